@@ -36,7 +36,7 @@ test('given four nodes and a witness, when they are killed one by one, then VMs 
     const told = lab.details.getByRole('region', { name: 'What took it down' });
     await expect(told).toContainText('A fault was injected on HVNODE02: Node power loss');
     await expect(told).toContainText('VM-SQL01 on HVNODE02 went down');
-    await expect(lab.details.getByRole('region', { name: 'How it came back' })).toContainText('1135');
+    await expect(lab.details.getByRole('region', { name: 'What happened next' })).toContainText('1135');
     await expect(lab.details.getByRole('region', { name: 'What would have helped' })).toBeVisible();
   });
 

@@ -192,9 +192,11 @@ const ofFailure = (told: Told, design: Design, facts: readonly Fact[]): string[]
   const faults = [...causes, ...circumstances].filter(faultOf);
   const lost = circumstances.find(({ kind }) => kind === 'quorumLost');
   if (!lost) return isBlackout(faults) ? [SEPARATE_POWER] : own;
-  // A virtual machine that stopped with its cluster would not have been saved by anything about the node that was lost.
+  // A virtual machine that stopped with its cluster would not have been saved by anything about the node or site that was lost.
   const isOfOtherNode =
-    causes.some(({ id }) => id === lost.id) && cause?.ids.host && !separatesNodes(causes[0]);
+    causes.some(({ id }) => id === lost.id) &&
+    (cause?.ids.host ?? cause?.ids.site) &&
+    !separatesNodes(causes[0]);
   return [...quorumAdvice(lost, faults, withClusterOf(told, design)), ...(isOfOtherNode ? [] : own)];
 };
 

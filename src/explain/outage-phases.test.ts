@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { accepted, hostNamed, kill, vmNamed } from '../engine/testing/run.ts';
-import { outagePhases } from './outage-phases.ts';
+import { diceOf } from '../engine/testing/dice.ts';
+import { formatDuration, formatElapsed } from '../format/format.ts';
+import { addingUp, outagePhases } from './outage-phases.ts';
 import { openDatacenter } from './testing/datacenter.ts';
 
 const opened = () => {
@@ -32,6 +34,42 @@ describe('the phases of an outage', () => {
       expect(lab.phases()).toEqual(expected);
     }
     expect(lab.phases({ facts: [] })).toEqual([['Down', 102_500]]);
+  });
+
+  it('given random lengths of less than an hour in all, then those that are shown add up to the total that is shown', () => {
+    const UNITS: Record<string, number> = { ms: 1, s: 1_000, min: 60_000 };
+    const read = (text: string) =>
+      [...text.matchAll(/(?<!< )\b([\d.]+) (\w+)/g)].reduce(
+        (all, [, count, unit]) => all + Math.round(Number(count) * UNITS[unit]),
+        0,
+      );
+    for (let i = 0; i < 500; i += 1) {
+      const dice = diceOf(`phases-${i}`);
+      const most = dice.pick([200, 3_000, 600_000]);
+      const phases = Array.from({ length: 1 + dice.below(5) }, () => ({
+        label: '',
+        ms: 1 + dice.below(most),
+      }));
+      const total = phases.reduce((all, { ms }) => all + ms, 0);
+      const isRunning = dice.roll() < 0.5;
+      expect(
+        read(
+          addingUp(phases, isRunning)
+            .map(({ length }) => length)
+            .join(),
+        ),
+        `phases-${i}`,
+      ).toBe(read((isRunning ? formatElapsed : formatDuration)(total)));
+    }
+  });
+
+  it('given a saved machine, when its node is evacuated, then it is still Saved', () => {
+    const lab = opened();
+    accepted(lab.engine, 'saveVm', { vm: lab.id });
+    lab.after(300_000);
+    accepted(lab.engine, 'evacuateNode', { host: hostNamed(lab.engine, 'HVNODE02') });
+    lab.after(900_000);
+    expect(lab.phases().map(([label]) => label)).toEqual(['Save memory', 'Saved']);
   });
 
   it('given a loss of quorum, then detection ends with the cluster, and the rest counts like a stopwatch', () => {

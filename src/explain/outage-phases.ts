@@ -1,10 +1,11 @@
 /** Where the time of an outage goes: its steps with their lengths, as `PhaseBar` shows them. */
 import { phasesOf, stepsOf, type Step } from '../domain/outages/outage-steps.ts';
 import type { Outage, Vm } from '../domain/records/virtual-machines.ts';
-import type { SimMs } from '../domain/units.ts';
+import { SECOND, type SimMs } from '../domain/units.ts';
+import { formatDuration } from '../format/format.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';
 import type { Phase } from '../ui/phase-bar.tsx';
-import { elapsedText, recoveryOf } from './recovery.ts';
+import { recoveryOf } from './recovery.ts';
 import { applicationMs, migrationLeftMs, type Mirror } from './time-left.ts';
 
 /** Returns the steps that are to come and the expected end, as far as they can be known. */
@@ -24,6 +25,19 @@ const expected = (vm: Vm, state: Mirror, now: SimMs): { steps: Step[]; end: SimM
   return { steps: steps.slice(3 - parts.length), end };
 };
 
+/** Rounds the instants at which phases end, as their total is rounded, so that their lengths add up to it. */
+export const addingUp = (phases: readonly Phase[], isRunning: boolean): Phase[] => {
+  let end = 0;
+  const ends = phases.map(({ ms }) => (end += ms));
+  const unit = isRunning || end >= 9_950 ? SECOND : end < SECOND ? 1 : 100;
+  // A stopwatch rounds down.
+  const rounded = (ms = 0) => unit * (isRunning ? Math.floor : Math.round)(ms / unit);
+  return phases.map((phase, i) => {
+    const ms = rounded(ends[i]) - rounded(ends[i - 1]);
+    return { ...phase, length: ms === 0 ? `< ${formatDuration(unit)}` : formatDuration(ms) };
+  });
+};
+
 /**
  * Returns the phases of a past or present outage; those of a present one include what is expected. An outage whose
  * beginning is no longer among `state.facts` is one phase.
@@ -41,8 +55,5 @@ export const outagePhases = (
   if (outage.to === null && vm.migration !== null && last.label === 'Saved') last.label = 'Disk';
   const { steps, end } = outage.to === null ? expected(vm, state, now) : { steps: [], end: outage.to };
   const isShared = state.tables.luns.get(vm.luns[0])?.kind === 'csv';
-  const phases: Phase[] = phasesOf([...past, ...steps], end, isShared);
-  const running = outage.to === null && end === now ? phases.at(-1) : undefined;
-  // Rounded, it would be a second ahead of the stopwatch beside it.
-  return running ? phases.with(-1, { ...running, length: elapsedText(running.ms) }) : phases;
+  return addingUp(phasesOf([...past, ...steps], end, isShared), outage.to === null);
 };

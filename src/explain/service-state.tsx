@@ -15,4 +15,4 @@ export function ServiceBadge({ state, planned }: { state: ServiceState; planned?
 
 /** The first cause as a sentence of its own, without a period. */
 export const capitalized = (cause: string): string =>
-  /^(the|no|all) /.test(cause) ? cause[0].toUpperCase() + cause.slice(1) : cause;
+  /^(the|no) /.test(cause) ? cause[0].toUpperCase() + cause.slice(1) : cause;

@@ -2,7 +2,7 @@
 import { causeOf, chainOf, type Cause } from './causes.ts';
 import { clauses, sentences } from '../diagnosis/wording.ts';
 import { factSentence, factText, type NameOf } from './fact-text.ts';
-import type { Fact } from '../facts.ts';
+import type { Fact, FactName } from '../facts.ts';
 import type { FaultKind } from '../faults.ts';
 import { listed } from '../text/listed.ts';
 import { DECIDES_TO_MOVE, type ExplainedOutage } from '../records/outages.ts';
@@ -22,6 +22,12 @@ export const FAULTS_OF_VOTES: Partial<Record<FaultKind, 'node' | 'witness'>> = {
   witnessShareDown: 'witness',
   witnessSlow: 'witness',
 };
+
+export const WITNESS_LOSSES: ReadonlySet<FactName> = new Set([
+  'witnessLost',
+  'shareWitnessLost',
+  'cloudWitnessLost',
+]);
 
 const APART: ReadonlySet<FaultKind | null> = new Set<FaultKind>([
   'partition',
@@ -119,6 +125,9 @@ export const outageCause = (
   // That they survive without quorum is unconfirmed (R-1354): one report saw them pause, and another one restart.
   const doubt =
     isSplit && memory === undefined ? ' A real cluster may restart its virtual machines then.' : '';
-  const quorum = `${lead} lost quorum: ${shortage(lost, isSplit)}.${doubt}`;
+  const witness = circumstances.some(({ kind }) => WITNESS_LOSSES.has(kind))
+    ? ' Its witness had failed earlier, and was not online again yet.'
+    : '';
+  const quorum = `${lead} lost quorum: ${shortage(lost, isSplit)}.${witness}${doubt}`;
   return { clause, sentence, sequel: isResult ? sentences(quorum, afterward) : sentences(afterward, quorum) };
 };

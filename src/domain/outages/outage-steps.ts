@@ -17,6 +17,7 @@ const BEGINS: Partial<Record<FactName, string>> = {
   groupStaysOffline: 'Down',
   groupUnmonitored: 'Unmonitored',
   vmPausedWithoutStorage: 'Paused-Critical',
+  vmPausedCritical: 'Paused-Critical',
   groupTakenOver: 'Disk',
   groupOwnerChanged: 'Disk',
   vmStarting: 'Boot',
@@ -109,6 +110,8 @@ export const stepsOf = (vm: Vm, outage: Outage, facts: readonly Fact[], cluster?
     const label = hasStopped ? 'Down' : isPlaced ? 'Placement' : isOwn ? BEGINS[kind] : undefined;
     if (label === undefined || label === last.label) continue;
     const isHandover = last.label === 'Saved' && label === 'Disk' && at - last.at < HANDOVER_MS;
+    // A machine that is saved or off stays so when its group moves.
+    if (label === 'Disk' && !isHandover && (last.label === 'Saved' || last.label === 'Off')) continue;
     if (isHandover || at <= last.at) last.label = label;
     else steps.push({ label, at });
   }

@@ -26,7 +26,7 @@ export type PastOutage = Outage &
 export type ExplainedOutage = Outage & {
   /**
    * Events beside its chain of causes, in order: other faults that took away a spare connection or a missing vote, and the
-   * stop of its cluster with the loss of quorum behind it.
+   * stop of its cluster with the loss of quorum behind it and the loss of a witness that it still lacked.
    */
   circumstances: Fact[];
   /** The other faults that hit the virtual machine while it was unavailable. */

@@ -2,7 +2,7 @@
 import { atOnce, type Sliced } from '../slices.ts';
 import { MINUTE, type SimMs } from '../units.ts';
 import { inOrder } from './order.ts';
-import type { MemberDown, MemberId, MemberSlow, Need, Service, Stretch } from './service.ts';
+import type { MemberDown, MemberId, MemberSlow, Need, Service, ServiceState, Stretch } from './service.ts';
 
 export type Span = { from: SimMs; to: SimMs };
 export type Down = Span & { cause: MemberDown };
@@ -62,7 +62,9 @@ const ownTroubles = (service: Service, { lifeOf, downsOf }: Evidence): Trouble[]
     const causes = [...down.values()];
     if (down.size >= members) {
       const cause = causes.at(-1) ?? { kind: 'absent', since: from };
-      const all = causes.length > 1 && { ofAll: { planned: causes.every(({ planned }) => planned) } };
+      const all = causes.length > 1 && {
+        ofAll: { members: [...down.keys()], planned: causes.every(({ planned }) => planned) },
+      };
       troubles.push({ from, to, state: 'Unavailable', lost: 1, cause, ...all, ...OWN });
     } else if (down.size > 0) {
       const lost = service.split ? down.size / members : 0;
@@ -81,7 +83,7 @@ export const runsOf = (stretches: readonly Stretch[], counts: (stretch: Stretch)
   return runs;
 };
 
-export const isUnavailable = ({ state }: Pick<Stretch, 'state'>): boolean => state === 'Unavailable';
+export const isUnavailable = ({ state }: { state: ServiceState }): boolean => state === 'Unavailable';
 
 const passedOn = ({ service, through, ...stretch }: Stretch): Trouble => ({
   ...stretch,

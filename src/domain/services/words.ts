@@ -1,6 +1,7 @@
 /** Why a service is not Available, and what its users notice, in words. */
 import { formatCount, formatDuration } from '../../format/format.ts';
 import type { NameOf } from '../outages/fact-text.ts';
+import { listed } from '../text/listed.ts';
 import type { SimMs } from '../units.ts';
 import type { ClientKind, MemberDown, Service, Stretch } from './service.ts';
 import { isOnlyDelayed, NAME_WAITS_MS } from './sessions.ts';
@@ -18,7 +19,7 @@ const downText = (cause: MemberDown, nameOf: NameOf, is: string): string => {
 
 /** The first cause, as a clause that can follow "because". */
 export const causeText = (
-  { service, cause, ofAll, through, recovering }: Stretch,
+  { cause, ofAll, through, recovering }: Stretch,
   nameOf: NameOf,
   isOver = false,
 ): string => {
@@ -26,7 +27,7 @@ export const causeText = (
   const [is, are] = isOver || recovering ? ['was', 'were'] : ['is', 'are'];
   if (cause.kind === 'absent') return `no machine of ${through.at(-1) ?? 'this service'} ${is} in operation`;
   const down = ofAll
-    ? `all machines of ${through.at(-1) ?? service} ${are} ${stateWord(cause)}${ofAll.planned ? ' as planned' : ''}`
+    ? `${listed(ofAll.members.map(nameOf))} ${ofAll.members.length > 1 ? are : is} ${stateWord(cause)}${ofAll.planned ? ' as planned' : ''}`
     : downText(cause, nameOf, is);
   return recovering && !isOver ? `${down}, and the connection to ${through[0]} is not restored yet` : down;
 };
@@ -59,9 +60,13 @@ const weakenedText = ({ role, uses }: Service, { through: [other] }: Stretch): s
 const isPause = ({ client }: Service, { cause, to }: Stretch, now: SimMs): boolean =>
   cause.kind === 'down' && !cause.memory && isOnlyDelayed(client, Math.min(to, now) - cause.since);
 
-/** The stretch that users notice most: the first with the greatest loss. A mere pause counts for less than any other loss. */
+/** The stretch that users notice most: the first with the greatest loss. A mere pause counts for less than any other loss, and least when it is over. */
 export const mostNoticed = (service: Service, stretches: readonly Stretch[], now: SimMs): Stretch => {
-  const weightOf = (it: Stretch) => (it.lost > 0 && !isPause(service, it, now) ? 1 + it.lost : it.lost);
+  const weightOf = (it: Stretch) => {
+    if (it.lost === 0) return 0;
+    if (!isPause(service, it, now)) return 2 + it.lost;
+    return Number(it.to > now) + it.lost;
+  };
   return stretches.reduce((a, b) => (weightOf(b) > weightOf(a) ? b : a));
 };
 

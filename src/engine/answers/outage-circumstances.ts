@@ -1,8 +1,8 @@
 /** What an outage needed besides its chain of causes. The chain leads to one fault, but it often takes two. */
 import { availabilityChanges, wasClusteredBefore } from '../../domain/outages/availability-changes.ts';
 import type { Fact, FactName } from '../../domain/facts.ts';
-import { DECISION_MS, FAULTS_OF_VOTES, faultOf } from '../../domain/outages/outage-cause.ts';
-import type { ClusterId, FactId, HostId, VmId } from '../../domain/ids.ts';
+import { DECISION_MS, FAULTS_OF_VOTES, faultOf, WITNESS_LOSSES } from '../../domain/outages/outage-cause.ts';
+import type { ClusterId, FactId, HostId, SiteId, VmId } from '../../domain/ids.ts';
 import type { Outage } from '../../domain/records/virtual-machines.ts';
 import { allFacts, chainOf, factOf, factsSince } from '../kernel/history.ts';
 import type { World } from '../kernel/world.ts';
@@ -12,18 +12,20 @@ import { poolCircumstancesIn } from './pool-circumstances.ts';
 /** `tookWitness`: the events with which it cost a cluster its witness, as the loss of a network or an array can. */
 type Span = { injected: Fact; healedBy: FactId; tookWitness?: Fact[] };
 
-const WITNESS_LOSSES: ReadonlySet<FactName> = new Set([
-  'witnessLost',
-  'shareWitnessLost',
-  'cloudWitnessLost',
+const WITNESS_RETURNS: ReadonlySet<FactName> = new Set([
+  'witnessClaimed',
+  'witnessReady',
+  'arbitrationWon',
+  'quorumChanged',
 ]);
 
 /** Of the older events only some are kept, and a fault whose repair was dropped must not pass for one in effect. */
-const readHistory = ({ history, faults }: World): { spans: Span[]; stops: Fact[] } => {
+const readHistory = ({ history, faults }: World): { spans: Span[]; stops: Fact[]; ofWitnesses: Fact[] } => {
   const spans: Span[] = Object.values(faults)
     .flatMap(({ because }) => (because < history.from ? (factOf(history, because) ?? []) : []))
     .map((injected) => ({ injected, healedBy: Infinity }));
   const stops = history.older.filter(({ kind }) => kind === 'clusterDown');
+  const ofWitnesses: Fact[] = [];
   const open = new Map<string, Span[]>();
   const keyOf = ({ data }: Fact) => `${data?.kind} ${data?.subject}`;
   for (const fact of factsSince(history, history.from)) {
@@ -35,13 +37,30 @@ const readHistory = ({ history, faults }: World): { spans: Span[]; stops: Fact[]
     } else if (fact.kind === 'faultHealed') {
       const span = open.get(keyOf(fact))?.shift();
       if (span) span.healedBy = fact.id;
-    } else if (WITNESS_LOSSES.has(fact.kind)) {
+    } else if (WITNESS_RETURNS.has(fact.kind)) ofWitnesses.push(fact);
+    else if (WITNESS_LOSSES.has(fact.kind)) {
+      ofWitnesses.push(fact);
       const [root] = chainOf(history, fact.id);
       const span = spans.findLast(({ injected }) => injected.id === root.id);
       if (span) (span.tookWitness ??= []).push(fact);
     }
   }
-  return { spans, stops };
+  return { spans, stops, ofWitnesses };
+};
+
+/** A witness stays Failed after its fault is repaired, until the cluster tries it again (R-45). Then no fault in effect tells of it. */
+const untoldWitnessLoss = (
+  { history }: World,
+  ofWitnesses: readonly Fact[],
+  stop: Fact,
+  named: readonly Fact[],
+): Fact[] => {
+  const last = ofWitnesses.findLast(({ id, ids }) => id < stop.id && ids.cluster === stop.ids.cluster);
+  if (!last || !WITNESS_LOSSES.has(last.kind)) return [];
+  const [root] = chainOf(history, last.id);
+  return named.some((fact) => fact.id === root.id || FAULTS_OF_VOTES[faultOf(fact)!] === 'witness')
+    ? []
+    : [last];
 };
 
 /** What the connection that a fault broke is used for. Connections with the same purpose stand in for each other. */
@@ -60,12 +79,21 @@ const tookSpare = (world: World, fact: Fact, root: Fact, host: HostId | undefine
   return !fact.ids.host || [host, root.ids.host].some((id) => id && hit.includes(nameIn(world)(id)));
 };
 
+/** Whether a fault took a site with nodes of a cluster, or the link between two such sites. */
+const tookSite = ({ hosts, siteLinks }: World, fact: Fact, cluster: ClusterId | undefined): boolean => {
+  const hasNodes = (site: SiteId | undefined) =>
+    Object.values(hosts).some((it) => it.cluster === cluster && it.site === site);
+  if (faultOf(fact) === 'siteLoss') return hasNodes(fact.ids.site);
+  return faultOf(fact) === 'siteLinkLoss' && siteLinks[fact.ids.siteLink!].between.every(hasNodes);
+};
+
 /** `decision` is the cause of the stop. Without a loss of quorum, the last node was lost and the witness played no part. */
 const tookVote = (world: World, fact: Fact, stop: Fact, decision: Fact | null | undefined): boolean => {
   const { cluster, host } = fact.ids;
   const kind = faultOf(fact)!;
   const isDiskOnly = decision?.data?.total === 1;
   const whose = FAULTS_OF_VOTES[kind];
+  if (decision?.kind === 'quorumLost' && !isDiskOnly && tookSite(world, fact, stop.ids.cluster)) return true;
   const counts =
     decision?.kind === 'quorumLost'
       ? whose === 'witness' || (whose === 'node' && !isDiskOnly)
@@ -93,7 +121,7 @@ const pastClustersIn = (world: World) => {
 /**
  * Returns a function that finds, in order, the other faults in effect that took away a spare connection or a missing vote,
  * what else took copies of a volume in a pool, and the first stop of the virtual machine's cluster during the outage, with
- * the loss of quorum behind it.
+ * the loss of quorum behind it and the loss of a witness that it still lacked.
  */
 export const circumstancesIn = (world: World) => {
   let known: ReturnType<typeof readHistory> | undefined;
@@ -103,7 +131,7 @@ export const circumstancesIn = (world: World) => {
     const { vm, from, to, because, planned } = outage;
     const [root] = chain;
     if (planned || !root) return [];
-    const { spans, stops } = (known ??= readHistory(world));
+    const { spans, stops, ofWitnesses } = (known ??= readHistory(world));
     const stop = stops.find(
       ({ id, at, ids }) => at >= from && at < (to ?? Infinity) && ids.cluster === clusterAt(vm, id),
     );
@@ -127,7 +155,9 @@ export const circumstancesIn = (world: World) => {
     const all = [
       ...faults,
       ...ofPool(outage, root),
-      ...(decision?.kind === 'quorumLost' ? [decision] : []),
+      ...(decision?.kind === 'quorumLost'
+        ? [decision, ...untoldWitnessLoss(world, ofWitnesses, stop!, [root, ...faults])]
+        : []),
       ...(stop ? [stop] : []),
     ];
     return [...new Map(all.map((fact) => [fact.id, fact])).values()].sort((a, b) => a.id - b.id);

@@ -46,6 +46,10 @@ export const setbacksIn = (world: World) => {
     const isDuring = ({ id }: Fact) => because < id && id < (endedBy ?? Infinity);
     const faults = [
       ...(blows.get(vm) ?? []).filter(isDuring).map(({ id }) => chainOf(world.history, id)[0]),
+      ...named
+        .filter((it) => it.kind === 'quorumLost')
+        .map(({ id }) => chainOf(world.history, id)[0])
+        .filter(isDuring),
       ...losses.filter((fact) => isDuring(fact) && takesGround(world, fact, vm)),
     ].filter((fact) => faultOf(fact) && !named.includes(fact));
     return [...new Set(faults)].sort((a, b) => a.id - b.id);

@@ -26,7 +26,7 @@ export function ActiveFaults({ disabled }: { disabled: boolean }) {
             <li key={id}>
               <Icon name="bolt" />
               <span>
-                {label} on <strong>{subject}</strong> <span className="ui-muted">since {clock(since)}</span>
+                {label}: <strong>{subject}</strong> <span className="ui-muted">since {clock(since)}</span>
               </span>
               <Button disabled={disabled} onClick={() => void order('healFault', { fault: id })}>
                 {heal}: {subject}

@@ -10,8 +10,11 @@ const MOST_CHANGES = 8;
 const isNarrow = ({ kind }: Change): number => Number(CHANGES[kind].of === 'vms');
 
 /** The changes that Why? tries, those against reasons first. Those that concern a single virtual machine come last. */
-export const changesFor = ({ longest }: Report, tables: Tables): Change[] => {
-  const present = longest.filter(({ vm }) => tables.vms.has(vm));
+export const changesFor = ({ longest, incident }: Report, tables: Tables): Change[] => {
+  // A change against a migration that merely falls into the period of a failure could help that failure only by chance.
+  const present = longest.filter(
+    ({ vm, outage }) => tables.vms.has(vm) && !(outage.planned && incident?.planned === false),
+  );
   const all = [
     ...present.flatMap(({ vm, reasons }) => changesAgainst(reasons, tables.vms.get(vm)!, tables)),
     ...present.flatMap((told) => changesToTry(told, tables.vms.get(told.vm)!, tables)),

@@ -178,7 +178,7 @@ export const reportText = (report: Report, savings: readonly TotalSaving[] | nul
     period: `${stampOf(startsAt, period.from)} to ${clock(period.to)}, simulated by Failover Lab`,
     summary: sentences(
       summaryOf(report),
-      report.cost !== undefined && report.cost.total > 0 && costText(report.cost),
+      report.cost !== undefined && report.cost.total >= 0.5 && costText(report.cost),
       !isFaithful &&
         'These figures follow the rules of this version and may differ from what the console showed.',
     ),

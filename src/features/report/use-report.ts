@@ -41,7 +41,10 @@ export const useReport = (
     const cost = await call(transporter, 'cost', asked);
     // Like the cost, this includes the time that services need after their virtual machines.
     const query = { ...period, to: period.to + cost.recoveryMs };
-    const services = await call(transporter, 'serviceOutages', { ...asked, query });
+    const { items, total } = await call(transporter, 'serviceOutages', { ...asked, query });
+    // What begins in that time belongs to the next incident.
+    const own = items.filter(({ from }) => from <= period.to);
+    const services = { items: own, total: total - items.length + own.length };
     const history = await fetchHistory(transporter, branch, period.to);
     const names = Object.fromEntries(Array.from(tables.vms.values(), ({ id, name }) => [id, name]));
     const replayed = await whatIf.ask('report', { history, period, names }, onProgress);

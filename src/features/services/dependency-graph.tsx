@@ -1,13 +1,12 @@
 /** The services as boxes, with a line from each to what it needs or uses. */
 import { useMemo, type CSSProperties, type KeyboardEvent } from 'react';
-import type { ServiceStatus } from '../../domain/services/status.ts';
-import { statusOfService } from '../../explain/service-state.tsx';
 import { useKept } from '../../store/hooks.tsx';
 import { StatusShape } from '../../ui/status-badge.tsx';
 import { layoutOf, type Layout, type Line } from './layout.ts';
+import { badgeOf, type ShownService } from './shown-service.ts';
 
 type GraphProps = {
-  services: readonly ServiceStatus[];
+  services: readonly ShownService[];
   selected: string | null;
   onSelect: (name: string) => void;
 };
@@ -49,8 +48,7 @@ export function DependencyGraph({ services, selected, onSelect }: GraphProps) {
   const layout = useMemo(() => layoutOf(depending), [depending]);
   const width = layout.columns - 1 + BOX;
   const byName = new Map(services.map((service) => [service.name, service]));
-  const toneOf = (name: string) =>
-    statusOfService(byName.get(name)!.state, byName.get(name)!.trouble?.planned);
+  const toneOf = (name: string) => badgeOf(byName.get(name)!).status;
   const isOwn = ({ from, to }: Line) => from === selected || to === selected;
   const current = selected !== null && byName.has(selected) ? selected : services[0].name;
   const move = (event: KeyboardEvent, name: string) => {
@@ -77,7 +75,8 @@ export function DependencyGraph({ services, selected, onSelect }: GraphProps) {
               />
             ))}
         </svg>
-        {services.map(({ name, state }) => {
+        {services.map(({ name }) => {
+          const state = badgeOf(byName.get(name)!).text;
           const { column, row } = layout.boxes.get(name)!;
           return (
             <button

@@ -1,16 +1,17 @@
 /** The columns of the Services grid. */
 import { amountText } from '../../domain/money/amount-text.ts';
 import { SERVICE_STATES } from '../../domain/services/service.ts';
-import type { ServiceStatus } from '../../domain/services/status.ts';
-import { capitalized, ServiceBadge } from '../../explain/service-state.tsx';
+import { capitalized } from '../../explain/service-state.tsx';
 import { formatCount, formatDuration } from '../../format/format.ts';
 import type { GridColumn } from '../../ui/grid/grid-types.ts';
+import { StatusBadge } from '../../ui/status-badge.tsx';
+import { badgeOf, type ShownService } from './shown-service.ts';
 
 const figure = { grow: 0, numeric: true, unsearchable: true } as const;
-const causeOf = ({ trouble }: ServiceStatus): string =>
-  trouble ? capitalized(trouble.cause || 'hidden') : '';
+const causeOf = ({ trouble, isFrozen }: ShownService): string =>
+  isFrozen ? 'Waiting for storage' : trouble ? capitalized(trouble.cause || 'hidden') : '';
 
-export const serviceColumns = (currency: string): readonly GridColumn<ServiceStatus>[] => [
+export const serviceColumns = (currency: string): readonly GridColumn<ShownService>[] => [
   { id: 'name', title: 'Service', width: 130, narrow: 130, grow: 0, names: true, value: ({ name }) => name },
   {
     id: 'state',
@@ -19,8 +20,8 @@ export const serviceColumns = (currency: string): readonly GridColumn<ServiceSta
     narrow: 116,
     grow: 0,
     value: ({ state }) => -SERVICE_STATES.indexOf(state),
-    text: ({ state }) => state,
-    render: ({ state, trouble }) => <ServiceBadge state={state} planned={trouble?.planned} />,
+    text: (service) => badgeOf(service).text,
+    render: (service) => <StatusBadge {...badgeOf(service)} />,
   },
   {
     id: 'users',

@@ -11,15 +11,17 @@ import { capitalized } from '../../explain/service-state.tsx';
 import { formatCount, formatDuration } from '../../format/format.ts';
 import { isFrozenIn } from '../../store/blocked.ts';
 import { useDateTimeText } from '../../store/date-clock.ts';
+import { machineOf } from '../../store/frozen-services.ts';
 import { useDatacenter, useNameOf, useStore } from '../../store/hooks.tsx';
 import { LinkButton } from '../../ui/link-button.tsx';
 import { PlainTable } from '../../ui/plain-table.tsx';
 import { PropertyColumns, PropertyList } from '../../ui/property-list.tsx';
 import { Tabs } from '../../ui/tabs.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
+import type { ShownService } from './shown-service.ts';
 
 type DetailsProps = Pick<ViewProps, 'tab' | 'onTab' | 'onSelect' | 'goTo'> & {
-  service: ServiceStatus;
+  service: ShownService;
   all: readonly ServiceStatus[];
   currency: string;
 };
@@ -39,13 +41,12 @@ const inLine = (items: readonly ReactNode[]): ReactNode =>
 /** A guest cluster is shown with its active node, and a server outside nowhere. */
 function Machine({ id, isDown, goTo }: { id: MemberId; isDown: boolean } & Pick<ViewProps, 'goTo'>) {
   const name = useNameOf()(id);
-  const { vms, guestClusters } = useStore().getState().tables;
-  const vm = vms.get(id as never)?.id ?? guestClusters.get(id as never)?.lastActive;
+  const vm = machineOf(useStore().getState().tables, id);
   const isFrozen = useDatacenter((state) => vm !== undefined && isFrozenIn(state, vm));
   return (
     <>
       {vm ? <LinkButton onClick={() => goTo('virtual-machines', vm)}>{name}</LinkButton> : name}
-      {isDown ? ' (down)' : isFrozen && ' (frozen)'}
+      {isDown ? ' (unavailable)' : isFrozen && ' (frozen)'}
     </>
   );
 }
@@ -69,7 +70,13 @@ function Overview({ service, all, currency, onSelect, goTo }: DetailsProps) {
   const dependents = all.filter((other) => dependenciesOf(other).includes(name));
   return (
     <>
-      {trouble && (
+      {service.isFrozen && (
+        <p className="services-sentence">
+          <strong>{name} is frozen.</strong> Virtual machines that it needs are waiting for their storage,
+          which does not count as downtime.
+        </p>
+      )}
+      {trouble && !service.isFrozen && (
         <p className="services-sentence">
           <strong>{serviceSentence({ name, state, ...trouble })}</strong> {trouble.notice}
         </p>
@@ -77,7 +84,9 @@ function Overview({ service, all, currency, onSelect, goTo }: DetailsProps) {
       <PropertyColumns>
         <PropertyList
           properties={[
-            { name: state, value: since === null ? 'since the start' : `since ${clock(since)}` },
+            ...(service.isFrozen
+              ? []
+              : [{ name: state, value: since === null ? 'since the start' : `since ${clock(since)}` }]),
             {
               name: 'Users',
               value: `${formatCount(service.sessions)} now, ${formatCount(service.users)} at the peak`,

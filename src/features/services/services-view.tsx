@@ -3,7 +3,8 @@ import { useMemo, useState, type CSSProperties, type ReactNode } from 'react';
 import { useOrder } from '../../client/order.tsx';
 import { useServices } from '../../client/services.ts';
 import type { ServiceStatus } from '../../domain/services/status.ts';
-import { useDatacenter } from '../../store/hooks.tsx';
+import { frozenServices } from '../../store/frozen-services.ts';
+import { useDatacenter, useStore } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
 import type { Action } from '../../ui/action.ts';
 import { EmptyState } from '../../ui/empty-state.tsx';
@@ -30,7 +31,13 @@ const rowId = ({ name }: ServiceStatus): string => name;
 export function ServicesView({ incident, ...props }: ViewProps & { incident?: ReactNode }) {
   const { selected, onSelect, query, onQuery, goTo } = props;
   const { data, error, refetch } = useServices(useDatacenter((state) => state));
-  const { items = NONE, currency = '' } = data ?? {};
+  const { items: statuses = NONE, currency = '' } = data ?? {};
+  const diagnosis = useDatacenter((state) => state.diagnosis);
+  const { tables } = useStore().getState();
+  const items = useMemo(() => {
+    const frozen = frozenServices(statuses, { diagnosis, tables });
+    return statuses.map((it) => ({ ...it, isFrozen: frozen.has(it.name) }));
+  }, [statuses, diagnosis, tables]);
   const columns = useMemo(() => serviceColumns(currency), [currency]);
   const memory = useGridMemory('services', columns);
   const selection = useOneSelected(selected, onSelect);

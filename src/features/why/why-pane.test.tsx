@@ -38,12 +38,12 @@ describe('why a VM was down', () => {
     const down = await lines('What took it down');
     expect(down.at(0)).toContain('A fault was injected on NODE2: Node power loss');
     expect(down.at(-1)).toContain('VM02 on NODE2 went down');
-    const back = await lines('How it came back');
+    const back = await lines('What happened next');
     expect(back.find((line) => line.includes('NODE2 missed 5 heartbeats in a row'))).toContain('5 s later');
     expect(back.find((line) => line.includes('NODE2 was removed'))).toContain('(event 1135)');
     expect(
       screen.getByRole('img', {
-        name: 'Downtime of VM02: Detection 6 s, Disk 4.5 s, Boot 1 min 2 s, App 30 s',
+        name: 'Downtime of VM02: Detection 6 s, Disk 5 s, Boot 1 min 2 s, App 30 s',
       }),
     ).toBeTruthy();
     expect(back.at(-1)).toContain('VM02 is available');

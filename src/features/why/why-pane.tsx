@@ -88,6 +88,8 @@ function Causes({ vm: id, from, goTo, proofs }: WhyPaneProps) {
   const host = causes.find(({ kind }) => kind === 'hostPowerLost' || kind === 'hostStopError')?.ids.host;
   const told = { outage, causes, recovery };
   const endsDeleted = recovery.some(({ kind }) => kind === 'vmDeleted');
+  // The way back can begin with an older event, such as the stop of a service that restarts.
+  const next = recovery.filter(({ at }) => at >= outage.from);
   const changes = vm ? changesToTry(told, vm, tables) : [];
   return (
     <div className="why">
@@ -120,13 +122,8 @@ function Causes({ vm: id, from, goTo, proofs }: WhyPaneProps) {
       )}
       <div className="why-columns">
         <CauseChain goTo={goTo} title="What took it down" facts={causes} />
-        {recovery.length > 0 && (
-          <CauseChain
-            title={outage.to === null || endsDeleted ? 'What has happened since' : 'How it came back'}
-            facts={recovery}
-            after={outage.from}
-            goTo={goTo}
-          />
+        {next.length > 0 && (
+          <CauseChain title="What happened next" facts={next} after={outage.from} goTo={goTo} />
         )}
       </div>
       <Advice texts={adviceFor(told, { vm, tables, facts })} />

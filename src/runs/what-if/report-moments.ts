@@ -57,6 +57,7 @@ const REPAIRED: Partial<Record<FaultKind, (named: Named) => string>> = {
   arrayDown: ({ subject }) => `${subject} was turned on again`,
   controllerFailover: ({ array }) => `The failed controller of ${array} was replaced`,
   driveFailure: ({ host }) => `The failed drive of ${host} was replaced`,
+  guestHang: ({ subject }) => `${subject} was reset`,
   appCrash: ({ subject }) => `The application on ${subject} was started again`,
   witnessDiskFail: ({ subject }) => `The witness disk of ${subject} was replaced`,
   witnessShareDown: ({ subject }) => `The file share witness of ${subject} was repaired`,

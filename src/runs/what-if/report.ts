@@ -8,7 +8,7 @@ import type { VmId } from '../../domain/ids.ts';
 import type { MachineDowntime, Period, Report, TotalSaving, VmNames } from '../../domain/outages/report.ts';
 import { MINUTE, type SimMs } from '../../domain/units.ts';
 import type { Engine } from '../../engine/wiring/core.ts';
-import { chainOf, factsSince } from '../../engine/kernel/history.ts';
+import { chainOf, factOf, factsSince } from '../../engine/kernel/history.ts';
 import { nameIn } from '../../engine/checks/names.ts';
 import { warningsIn } from '../../engine/answers/diagnosis/warnings/warnings.ts';
 import { wordsIn } from '../../engine/answers/diagnosis/words.ts';
@@ -66,6 +66,11 @@ const sumOf = (outages: readonly Counted[]): SimMs => outages.reduce((sum, { ms 
 /** The longest downtime first. */
 const machinesOf = ({ world, reasons }: Watched, outages: readonly Counted[], period: Period) => {
   const causeOf = causeIn(world);
+  // Planned downtime that turns into a failure takes the cause of that failure.
+  const causeText = (outage: Counted) => {
+    const hasTurned = !outage.planned && (factOf(world.history, outage.because)?.at ?? 0) > outage.from;
+    return (hasTurned ? 'It began as planned. ' : '') + (causeOf(outage) || 'The cause is no longer stored');
+  };
   const byVm = new Map<VmId, Counted[]>(outages.map(({ vm }) => [vm, []]));
   for (const outage of outages) byVm.get(outage.vm)!.push(outage);
   return Array.from(byVm, ([vm, own]): MachineDowntime & { vm: VmId } => {
@@ -83,7 +88,7 @@ const machinesOf = ({ world, reasons }: Watched, outages: readonly Counted[], pe
       lostMemory: own.some(({ memory }) => memory === 'lost'),
       ...(own.some(({ memory }) => memory === 'shutDown') && { wasShutDown: true }),
       ...(reasons.isStuck(vm) && { isStuck: true }),
-      causes: [...new Set(own.map((outage) => causeOf(outage) || 'The cause is no longer stored'))],
+      causes: [...new Set(own.map(causeText))],
       reason: reasons.textOf(vm),
     };
   }).toSorted((a, b) => b.downtimeMs - a.downtimeMs);

@@ -33,6 +33,36 @@ describe('the causes and services of an incident', () => {
     expect(incidentOf(engine).cause).toBe('The whole datacenter lost power');
   });
 
+  it('given one site lost, when the site of the witness is lost too, then both are the cause', () => {
+    const engine = after('two-sites', () => [
+      { kind: 'siteLoss', site: 'site:2' },
+      { kind: 'siteLoss', site: 'site:3' },
+    ]);
+    expect(incidentOf(engine).cause).toMatch(/^Site B and Site C were lost\. The cluster then lost quorum/);
+  });
+
+  it('given a repaired witness, when a node is lost after any time, then the cause tells the witness if it was still Failed', () => {
+    const states = new Set<string>();
+    for (let i = 0; i < 12; i += 1) {
+      const dice = diceOf(`witness-${i}`);
+      const engine = after('two-node', () => [{ kind: 'witnessDiskFail', cluster: 'cluster:1' }]);
+      const { world } = engine;
+      accepted(engine, 'healFault', { fault: 'fault:1' });
+      engine.runUntil(world.now + dice.below(120 * MINUTE));
+      const { state } = world.resources[world.clusters['cluster:1'].witness!];
+      accepted(engine, 'injectFault', {
+        fault: {
+          kind: dice.pick(['partition', 'nodePowerLoss'] as const),
+          host: dice.pick(['host:1', 'host:2'] as const),
+        },
+      });
+      wait(engine);
+      states.add(state);
+      expect(incidentOf(engine).cause.includes('witness'), `witness-${i}`).toBe(state === 'Failed');
+    }
+    expect([...states].toSorted()).toEqual(['Failed', 'Online']);
+  });
+
   it('given a crashed application, when the array fails, then the outage and the incident name both', () => {
     const engine = after('cloud-witness', (it) => [
       { kind: 'appCrash', vm: vmNamed(it, 'VM-DC02') },

@@ -5,6 +5,8 @@ import { answer } from '../../engine/answers/queries.ts';
 import type { Engine } from '../../engine/engine.ts';
 import { diceOf } from '../../engine/testing/dice.ts';
 import { accepted, kill, vmNamed } from '../../engine/testing/run.ts';
+import { consoleOf } from '../../explain/testing/datacenter.ts';
+import { frozenServices } from '../../store/frozen-services.ts';
 import { referenceAt } from '../reference.ts';
 import { sampleSize } from '../sample-size.ts';
 import { sweptHistory } from './histories.ts';
@@ -39,9 +41,7 @@ describe('the outage of a service', () => {
 
   it('given both machines of a service off, then the cause is not one of them', () => {
     const engine = played(['turnOffVm', 'VM-APP01', 0], ['turnOffVm', 'VM-APP02', MINUTE]);
-    expect(told(engine, 'Order processing').cause).toBe(
-      'all machines of Order processing are down as planned',
-    );
+    expect(told(engine, 'Order processing').cause).toBe('VM-APP01 and VM-APP02 are down as planned');
   });
 
   it.each(['Order database', 'Order processing', 'Intranet'])(
@@ -83,6 +83,42 @@ it('given a migration whose host loses power, then Why? does not blame its begin
   const first = { ...diceOf('first'), pick: <T>(of: readonly T[]) => of[0] };
   expect(engine.world.outages.past.at(-1)).toMatchObject({ vm, from: 0, failedAt: 5 * SECOND });
   expect(untrueServices(engine, first)).toEqual([]);
+});
+
+it('given the next outage while services reconnect, then the cost of the incident is as without it', () => {
+  const costAfter = (...next: Step[]) => {
+    const engine = played(
+      ['pauseVm', 'VM-SQL01', 2 * MINUTE],
+      ['resumeVm', 'VM-SQL01', 20 * SECOND],
+      ...next,
+    );
+    engine.runUntil(10 * MINUTE);
+    const { total, recoveryMs } = answer(engine, 'cost', { from: 0, to: 2 * MINUTE });
+    return [total.toFixed(2), recoveryMs];
+  };
+  expect(costAfter(['pauseVm', 'VM-EX01', SECOND])).toEqual([costAfter()[0], MINUTE]);
+});
+
+it('given a pause that is over and one that lasts, then requests are not merely delayed', () => {
+  const engine = played(
+    ['pauseVm', 'VM-WEB01', SECOND],
+    ['pauseVm', 'VM-SQL02', SECOND],
+    ['resumeVm', 'VM-SQL02', SECOND],
+    ['pauseVm', 'VM-SQL02', SECOND],
+  );
+  expect(told(engine, 'Web shop').notice).toBe('Requests get no answer yet.');
+});
+
+it('given one web server off and the storage of all others paused, then services are frozen, not Degraded or Available', () => {
+  const engine = played(['turnOffVm', 'VM-WEB01', MINUTE], ['turnOffVm', 'VM-EX01', MINUTE]);
+  const frozen = () => frozenServices(answer(engine, 'services', {}).items, consoleOf(engine).state());
+  expect(frozen().size).toBe(0);
+  for (const vm of ['VM-WEB02', 'VM-WEB03', 'VM-SQL01', 'VM-EX01'])
+    accepted(engine, 'injectFault', {
+      fault: { kind: 'lunLost', lun: engine.world.vms[vmNamed(engine, vm)].luns[0] },
+    });
+  engine.runUntil(engine.world.now + SECOND);
+  expect([...frozen()].toSorted()).toEqual(['Intranet', 'Order database', 'Order processing', 'Web shop']);
 });
 
 it('given random histories, then the report and Why? tell services as they were', () => {

@@ -109,10 +109,20 @@ const ofCause = ({ world }: Engine, { vm, from, to, planned, cause }: ListedOuta
     .filter(({ kind, ids, at }) => kind === 'vmDied' && ids.vm === vm && from < at && at < (to ?? Infinity))
     .map(({ id }) => chainOf(world.history, id)[0])
     .filter(({ kind, at }) => kind === 'faultInjected' && at > from);
+  const stop = allFacts(world.history).find(
+    ({ kind, at, ids }) =>
+      kind === 'clusterDown' &&
+      at >= from &&
+      at < (to ?? Infinity) &&
+      ids.cluster === world.groups[world.vms[vm]?.group ?? 'group:0']?.cluster,
+  );
+  const [last] = stop && cause.includes('lost quorum') ? chainOf(world.history, stop.id) : [];
   const names = faults.flatMap(({ ids }) => ids.vm ?? ids.lun ?? ids.array ?? []).map(nameIn(world));
   return untrue(
     {
       'later cause': planned || names.every((name) => cause.includes(name)),
+      'cause of a lost quorum':
+        last?.data?.kind !== 'nodePowerLoss' || cause.includes(nameIn(world)(last.ids.host!)),
       'cause of a power cut': !/drive, and the whole datacenter lost power/.test(cause),
     },
     `${vm} from ${from} ms: ${cause}`,
@@ -143,6 +153,27 @@ const ofMembers = (engine: Engine, { services, stretches, outages }: Trace): str
   });
 };
 
+/** The cost of an incident covers the time in which services reconnect after it, and a cost of 0 has its reason. */
+const ofCost = (engine: Engine, { now, services, stretches }: Trace): string[] => {
+  const incident = answer(engine, 'currentIncident', {});
+  if (!incident) return [];
+  const { from, to, cost } = incident;
+  const priced = stretches.filter(
+    ({ service, state }) =>
+      state === 'Unavailable' &&
+      services.some((it) => it.name === service && it.users * it.workLostPercent + it.salesLostPercent > 0),
+  );
+  const reconnecting = priced.filter((it) => it.recovering && to !== null && it.from <= to && it.to > to);
+  const isReturn = engine.world.outages.past.some((it) => it.to === to);
+  return untrue(
+    {
+      'end of a cost': !isReturn || reconnecting.every((it) => Math.min(it.to, now) <= cost.to),
+      'cost of 0': cost.total > 0 || !priced.some((it) => Math.max(it.from, from) < Math.min(it.to, cost.to)),
+    },
+    `${cost.total} from ${from} to ${cost.to} ms`,
+  );
+};
+
 /** Takes the whole history, and a few outages of machines: each in Why?, and its time as the period of a report. */
 export const untrueServices = (engine: Engine, dice: Dice): string[] => {
   const { world } = engine;
@@ -153,6 +184,7 @@ export const untrueServices = (engine: Engine, dice: Dice): string[] => {
   const periods = [{}, ...Array.from(some, ({ from, to }) => ({ from, to: to ?? world.now }))];
   return [
     ...ofMembers(engine, trace),
+    ...ofCost(engine, trace),
     ...outages.flatMap((outage) => ofCause(engine, outage)),
     ...periods.flatMap((period) =>
       answer(engine, 'serviceOutages', period).items.flatMap((told) => ofOutage(trace, told)),

@@ -66,20 +66,26 @@ const aftermathEnd = (losses: readonly CausedLoss[], from: SimMs): SimMs =>
     .sort((a, b) => a.from - b.from)
     .reduce((reached, loss) => (loss.from <= reached ? Math.max(reached, loss.to) : reached), from);
 
-/** If a period ends with the return of a virtual machine, it lasts until services are back too, or the next outage begins. */
+/**
+ * If a period ends with the return of a virtual machine, it lasts until services are back too. Once the next outage has
+ * begun, only the services count that are still reconnecting.
+ */
 function* withAftermath(world: World, services: Services, { from, to }: Period): Sliced<Counted> {
   const outages = machineOutages(world);
   const isReturn = outages.some((outage) => outage.to !== null && outage.to <= to && outage.to > to - SECOND);
-  const latest = outages.reduce(
-    (next, outage) => (outage.from >= to ? Math.min(next, outage.from) : next),
-    isReturn ? Math.min(world.now, to + LONGEST_AFTERMATH_MS) : to,
-  );
+  const latest = isReturn ? Math.min(world.now, to + LONGEST_AFTERMATH_MS) : to;
+  const next = outages.reduce((first, it) => (it.from >= to ? Math.min(first, it.from) : first), latest);
+  const own = ({ losses }: Found) =>
+    losses.flatMap((loss) => {
+      if (loss.recovering && loss.since < to) return loss;
+      return loss.from < next ? { ...loss, to: Math.min(loss.to, next) } : [];
+    });
   // A large datacenter samples only the end of a long period, so the outage itself is asked for apart from the day after it.
   const soon = Math.min(latest, to + USUAL_AFTERMATH_MS);
   const first = yield* lossesOver(world, services, { from, to: soon });
-  const goesOn = soon < latest && aftermathEnd(first.losses, to) >= soon;
+  const goesOn = soon < latest && aftermathEnd(own(first), to) >= soon;
   const rest = goesOn ? yield* lossesOver(world, services, { from: soon, to: latest }) : null;
-  const losses = [...first.losses, ...(rest?.losses ?? [])];
+  const losses = [...own(first), ...(rest ? own(rest) : [])];
   const end = aftermathEnd(losses, to);
   const isComplete = first.knownFrom <= from && (rest === null || rest.knownFrom <= soon);
   return { ...cutTo(losses, { from, to: end }), isComplete, recoveryMs: end - to };

@@ -12,7 +12,12 @@ import { amountsIn, moneyIn } from './figures.ts';
 import { readAll } from '../../kernel/small-tables.ts';
 
 /** `since`: when its cause began. `isAftermath`: its cause is not a virtual machine that is down at the time. */
-export type CausedLoss = Loss & { by: MemberId | null; since: SimMs; isAftermath: boolean };
+export type CausedLoss = Loss & {
+  by: MemberId | null;
+  since: SimMs;
+  isAftermath: boolean;
+  recovering?: boolean;
+};
 
 /** The listed outages of virtual machines, and those in progress. */
 export const machineOutages = (world: World): { vm: VmId; from: SimMs; to: SimMs | null }[] => [
@@ -43,7 +48,7 @@ export const ofServices = (
     const { service, from, to, cause, recovering } = stretch;
     const by = 'member' in cause ? cause.member : null;
     const isAftermath = recovering || cause.kind !== 'down' || !cause.member.startsWith('vm:');
-    return { ...stakeOf(stretch), name: service, from, to, by, since: cause.since, isAftermath };
+    return { ...stakeOf(stretch), name: service, from, to, by, since: cause.since, isAftermath, recovering };
   });
 };
 

@@ -87,7 +87,11 @@ const causesText = (world: World, stretches: readonly Stretch[], noticed: Stretc
   const [first] = stretches;
   if (noticed.lost <= first.lost || isSame(first, noticed))
     return causeText(first, nameIn(world), first !== stretches.at(-1) || first.to <= world.now);
-  return [first, noticed].map((it) => causeText(it, nameIn(world), true)).join(', and then ');
+  const { ofAll } = noticed;
+  const others =
+    ofAll?.members.filter((id) => !(first.ofAll?.members ?? [memberOf(first)]).includes(id)) ?? [];
+  const worse = ofAll && others.length > 0 ? { ...noticed, ofAll: { ...ofAll, members: others } } : noticed;
+  return [first, worse].map((it) => causeText(it, nameIn(world), true)).join(', and then ');
 };
 
 /** The part of a run that lies in a period. What users notice follows from the uncut stretches. */

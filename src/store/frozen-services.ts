@@ -1,0 +1,34 @@
+/** A freeze is no outage, so it changes the state of no service. But a service that answers nobody must not look usable. */
+import type { VmId } from '../domain/ids.ts';
+import type { MemberId } from '../domain/services/service.ts';
+import type { ServiceStatus } from '../domain/services/status.ts';
+import { isUnavailable, stretchesWithout } from '../domain/services/stretches.ts';
+import { isFrozenIn } from './blocked.ts';
+import type { DatacenterState } from './datacenter-store.ts';
+
+type Mirror = Pick<DatacenterState, 'diagnosis' | 'tables'>;
+
+/** The virtual machine of a member: of a guest cluster its active node. A server outside has none. */
+export const machineOf = (
+  { vms, guestClusters, servers }: Mirror['tables'],
+  id: MemberId,
+): VmId | undefined =>
+  vms.get(id as never)?.id ??
+  guestClusters.get(id as never)?.lastActive ??
+  servers.get(id as never)?.vm ??
+  undefined;
+
+/** The names of the services that are not Unavailable, but would be at once if the frozen machines were down. */
+export const frozenServices = (services: readonly ServiceStatus[], state: Mirror): Set<string> => {
+  if (state.diagnosis.stalled.length === 0) return new Set();
+  const down = new Set(services.flatMap((it) => it.down));
+  const isFrozen = (id: MemberId) => {
+    const vm = machineOf(state.tables, id);
+    return vm !== undefined && isFrozenIn(state, vm);
+  };
+  const stopped = stretchesWithout(services, (id) => down.has(id) || isFrozen(id), 1).filter(
+    (it) => it.from === 0 && isUnavailable(it),
+  );
+  const names = new Set(stopped.map(({ service }) => service));
+  return new Set(services.flatMap((it) => (names.has(it.name) && !isUnavailable(it) ? it.name : [])));
+};

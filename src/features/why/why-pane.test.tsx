@@ -25,6 +25,18 @@ const lines = async (title: string) =>
     .map((line) => line.textContent ?? '');
 
 describe('why a VM was down', () => {
+  it('given a way back that begins with an older fault, then that is not what happened next', async () => {
+    const { engine, kill: killNode, runUntil, ask } = opened({ nodes: 2, vmsPerNode: 1 });
+    accepted(engine, 'injectFault', {
+      fault: { kind: 'clusterServiceKill', host: hostNamed(engine, 'NODE1') },
+    });
+    runUntil(1_000);
+    killNode('NODE2');
+    runUntil(600_000);
+    ask('VM02');
+    expect((await lines('What happened next')).filter((line) => line.startsWith('08:00:00'))).toEqual([]);
+  });
+
   it('given a failover that is over, then the whole chain stands there, with times between and event ids', async () => {
     const { kill: killNode, runUntil, ask } = opened({ nodes: 4, vmsPerNode: 1 });
     killNode('NODE2');

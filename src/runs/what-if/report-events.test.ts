@@ -36,6 +36,23 @@ it('given a machine that was saved during an old fault, then the report has the 
   expect(moments.map(({ at }) => at / MINUTE)).toEqual([1, 2, 3]);
 });
 
+it('given a machine whose host loses power while it is saved, then its cause is not told as the beginning of its downtime', () => {
+  const [scenario] = PRODUCT_DATACENTERS;
+  const { lastHost: host, name } = createEngine(scenario).world.vms['vm:3'];
+  const { machines } = reportOf(
+    scenario,
+    [
+      { at: MINUTE, name: 'saveVm', args: { vm: 'vm:3' } },
+      { at: MINUTE + SECOND, name: 'injectFault', args: { fault: { kind: 'nodePowerLoss', host } } },
+    ],
+    0,
+    10 * MINUTE,
+  );
+  expect(machines.filter(({ causes }) => causes[0].startsWith('It began as planned.'))).toMatchObject([
+    { name },
+  ]);
+});
+
 it('given an eviction that moves machines with their memory, then none of them was starting', () => {
   const scenario = smallSamples().find(({ name }) => name.includes('Four servers with Storage Spaces'))!;
   const evict: JournalEntry = { at: SECOND, name: 'evictNode', args: { host: 'host:2' } };

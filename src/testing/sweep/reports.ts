@@ -199,8 +199,10 @@ export const untrueInReport = ({ world }: Engine, dice: Dice, history: History):
   );
   const one = { ...watched({ ...history, scenario: file }, period), told, history, nameOf };
   const texts = JSON.stringify([told.moments, told.machines, told.reasons, told.warnings, told.frozen]);
-  // A LUN that was named after its machine keeps that name.
-  const former = renamed && new RegExp(`.{0,60}(?<![\\w-]|LUN )${renamed.name}(?![\\w-]).{0,20}`).exec(texts);
+  // A LUN or a domain controller that was named after its machine keeps that name.
+  const isKept = Object.values(world.servers).some(({ name }) => name === renamed?.name);
+  const former =
+    renamed && !isKept && new RegExp(`.{0,60}(?<![\\w-]|LUN )${renamed.name}(?![\\w-]).{0,20}`).exec(texts);
   return [
     ...[ofPresent, ofMachines, ofFreezes, ofReasons, ofMoments].flatMap((check) => check(one)),
     ...(former ? [`former name: ${former[0]}`] : []),

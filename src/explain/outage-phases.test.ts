@@ -5,8 +5,8 @@ import { formatDuration, formatElapsed } from '../format/format.ts';
 import { addingUp, outagePhases } from './outage-phases.ts';
 import { openDatacenter } from './testing/datacenter.ts';
 
-const opened = () => {
-  const lab = openDatacenter('reference', { timing: { profile: 'reference', jitter: false } });
+const opened = (name: 'reference' | 'three-nodes' = 'reference') => {
+  const lab = openDatacenter(name, { timing: { profile: 'reference', jitter: false } });
   const id = vmNamed(lab.engine, 'VM-SQL01');
   const phases = (change = {}) => {
     const state = { ...lab.state(), ...change };
@@ -64,10 +64,10 @@ describe('the phases of an outage', () => {
   });
 
   it('given a saved machine, when its node is evacuated, then it is still Saved', () => {
-    const lab = opened();
+    const lab = opened('three-nodes');
     accepted(lab.engine, 'saveVm', { vm: lab.id });
     lab.after(300_000);
-    accepted(lab.engine, 'evacuateNode', { host: hostNamed(lab.engine, 'HVNODE02') });
+    accepted(lab.engine, 'evacuateNode', { host: lab.engine.world.vms[lab.id].lastHost });
     lab.after(900_000);
     expect(lab.phases().map(([label]) => label)).toEqual(['Save memory', 'Saved']);
   });

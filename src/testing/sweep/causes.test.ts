@@ -41,6 +41,16 @@ describe('the causes and services of an incident', () => {
     expect(incidentOf(engine).cause).toMatch(/^Site B and Site C were lost\. The cluster then lost quorum/);
   });
 
+  it('given machines without their array, when the loss of a node stops the cluster, then their cause names it', () => {
+    const engine = after('two-node', () => [
+      { kind: 'arrayDown', array: 'array:1' },
+      { kind: 'nodePowerLoss', host: 'host:1' },
+    ]);
+    expect(answer(engine, 'outages', {}).outages[0].cause).toMatch(
+      /^MD3000 went down\. Later, NODE1 lost power\./,
+    );
+  });
+
   it('given a repaired witness, when a node is lost after any time, then the cause tells the witness if it was still Failed', () => {
     const states = new Set<string>();
     for (let i = 0; i < 12; i += 1) {

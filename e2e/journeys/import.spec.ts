@@ -47,6 +47,17 @@ test('given an inventory, then it is reviewed, opens calmly, and one of its host
     await expect(page).toHaveURL(/weak-points/);
   });
 
+  await test.step('an answer stands above the verdict after a reload, and can be undone', async () => {
+    await page.getByRole('button', { name: 'Yes: Are all hosts in one site?' }).click();
+    const answers = page.getByRole('list', { name: 'Your answers' });
+    await answers.waitFor();
+    await page.reload();
+    await expect(answers).toHaveText('Are all hosts in one site? Yes.');
+    await page.getByRole('button', { name: 'Undo the last answer' }).click();
+    await page.getByRole('button', { name: 'Yes: Are all hosts in one site?' }).waitFor();
+    await expect(answers).toBeHidden();
+  });
+
   await test.step('after a reload, a machine that is off is no problem, and a host fails over', async () => {
     await lab.show('Overview');
     await page.reload();

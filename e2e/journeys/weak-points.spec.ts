@@ -14,7 +14,7 @@ test('given an imported datacenter, when its weak points are watched and it is s
   await lab.show('Risks');
   const dialog = page.getByRole('dialog');
   await expect(page.getByText(/^(\d+) of \1 failures played\.$/)).toBeVisible();
-  await expect(page.getByRole('heading', { name: /^Survives any one host/ })).toBeVisible();
+  await expect(page.getByRole('heading', { name: /^HVCLUSTER01 survives the loss of a host/ })).toBeVisible();
 
   await test.step('a failure plays on the Map, and Escape leads back to its row', async () => {
     const row = page.getByRole('button', { name: 'Watch it: Loss of HVNODE02', exact: true });

@@ -1,8 +1,11 @@
 /** An analysis of weak points as text, and as lines of JSON. */
+import { sentences } from '../domain/diagnosis/wording.ts';
 import { isSingle, type Analysis, type WeakPoint } from '../domain/weak-points/analysis.ts';
 import { appliedLists } from '../domain/weak-points/applied.ts';
 import { caveatsText } from '../domain/weak-points/caveats.ts';
+import { checksOf } from '../domain/weak-points/checks.ts';
 import { evidenceText, mendText } from '../domain/weak-points/evidence-text.ts';
+import { footnoteOf, footnotesOf } from '../domain/weak-points/footnotes.ts';
 import {
   doublesText,
   failsWithOneHost,
@@ -10,11 +13,19 @@ import {
   headlineOf,
   restOfHeadline,
 } from '../domain/weak-points/headline.ts';
+import { marginsOf } from '../domain/weak-points/margin.ts';
 import { originOf, originText } from '../domain/weak-points/origins.ts';
 import { questionsOf } from '../domain/weak-points/questions.ts';
 import { scriptOf } from '../domain/weak-points/script.ts';
 import { caseTitle, cellText, KIND_LABELS, whyText } from '../domain/weak-points/text.ts';
-import { changedText, verdictsOf, verdictText } from '../domain/weak-points/verdicts.ts';
+import {
+  clusterSummaries,
+  supportLines,
+  verdictsSummary,
+  type ClusterSummary,
+} from '../domain/weak-points/summary.ts';
+import { supportOf } from '../domain/weak-points/support.ts';
+import { verdictsOf } from '../domain/weak-points/verdicts.ts';
 import {
   mendOf,
   otherWeaknesses,
@@ -49,16 +60,29 @@ const pointLines = (point: WeakPoint, place: number, analysis: Analysis): string
     ]),
   );
 
-const headLines = (analysis: Analysis): string[] => {
-  const verdicts = verdictsOf(analysis);
-  if (verdicts.length === 0) return [headlineOf(analysis)];
-  return [
-    ...verdicts.flatMap((it) => [
-      verdictText(it),
-      it.ifAssumed && `  As simulated, with our assumptions: ${it.ifAssumed}`,
+const clusterLines = ({ title, margin, lines, checks }: ClusterSummary): string[] =>
+  section(
+    title,
+    present([
+      margin?.text ?? null,
+      ...lines.flatMap(({ label, text, ifAssumed }) => [
+        label ? `${label}: ${text}` : text,
+        ifAssumed && `  As simulated, with our assumptions: ${ifAssumed}`,
+      ]),
+      ...checks,
     ]),
-    changedText(analysis),
-    restOfHeadline(analysis),
+  );
+
+/** Of an import, all that a reader needs before the details. */
+const headLines = (analysis: Analysis): string[] => {
+  const clusters = clusterSummaries(analysis);
+  if (clusters.length === 0) return present([headlineOf(analysis), doublesText(analysis)]);
+  return [
+    sentences(verdictsSummary(analysis), restOfHeadline(analysis)),
+    ...clusters.flatMap(clusterLines),
+    ...section('Support', supportLines(analysis)),
+    '',
+    'Details',
   ];
 };
 
@@ -85,11 +109,11 @@ const failureLines = (analysis: Analysis): string[] => {
 
 /** Of the pairs, which can be thousands, it has the sums and the weak points. */
 export const textLines = (analysis: Analysis): string[] => {
-  const { known, assumed } = sortedPoints(analysis);
+  const { known, double, assumed } = sortedPoints(analysis);
   return [
     ...appliedLists(analysis).flatMap(({ title, items }) => [...section(`${title}:`, items).slice(1), '']),
-    ...present([...headLines(analysis), doublesText(analysis)]),
-    ...[...known, ...assumed].flatMap((point, place) => pointLines(point, place, analysis)),
+    ...headLines(analysis),
+    ...known.flatMap((point, place) => pointLines(point, place, analysis)),
     ...section(
       'Also in your files',
       otherWeaknesses(analysis).flatMap((it) => [
@@ -97,11 +121,16 @@ export const textLines = (analysis: Analysis): string[] => {
         ...indented(scriptOf(mendOf(it), analysis, it.cluster ?? null)),
       ]),
     ),
+    ...[...double, ...assumed].flatMap((point, place) => pointLines(point, known.length + place, analysis)),
     ...section(
       'Questions',
       questionsOf(analysis).map(({ text, hint }) => `${text} ${hint}`.trim()),
     ),
-    ...section('Failures', failureLines(analysis)),
+    ...section('Failures', [
+      ...failureLines(analysis),
+      ...present([analysis.imported ? doublesText(analysis) : null]),
+    ]),
+    ...section('Footnotes', footnotesOf(analysis)),
     ...section('Notes', analysis.notes),
   ];
 };
@@ -124,12 +153,13 @@ export const caseJson = (analysis: Analysis, place: number): string => {
 
 /** The lines that follow those of the cases. */
 export const summaryJson = (analysis: Analysis): string[] => {
-  const { cases, cells, weakPoints, ...survey } = analysis;
+  const { cases, cells, weakPoints, capacities: _, ...survey } = analysis;
   const points = weakPoints.map(({ kind, remedy, ...point }, place) => ({
     kind: 'weakPoint',
     failure: kind,
     title: weakPointTitle(weakPoints[place], cases),
     ...point,
+    isFootnote: footnoteOf(analysis, weakPoints[place]) !== null,
     remedy: remedy && {
       text: remedyText(remedy),
       ...remedy,
@@ -146,7 +176,15 @@ export const summaryJson = (analysis: Analysis): string[] => {
     caveats: headlineCaveats(analysis),
     ...survey,
     ...(survey.applied && { appliedText: appliedLists(analysis) }),
-    ...(survey.imported && { verdicts: verdictsOf(analysis), questions: questionsOf(analysis) }),
+    ...(survey.imported && {
+      verdicts: verdictsOf(analysis).map((it) => ({
+        ...it,
+        checks: checksOf(analysis, it.cluster),
+        support: supportOf(analysis, it.cluster),
+      })),
+      margins: marginsOf(analysis),
+      questions: questionsOf(analysis),
+    }),
   };
   return [...points, total].map((line) => JSON.stringify(line));
 };

@@ -67,6 +67,22 @@ const SHIPPED: readonly Fixture[] = [
     links: true,
   },
   {
+    name: 'changes-were-applied',
+    file: () => ({
+      ...shipped('reference', [{ at: '10s', do: 'injectFault', fault: 'nodePowerLoss', host: 'HVNODE02' }])(),
+      assumptions: [{ topic: 'site', answered: true }],
+      evidence: [{ topic: 'host-use', cluster: 'HVCLUSTER01', host: 'HVNODE01', cpuPercent: 30, cores: 8 }],
+      applied: [
+        { fixes: [{ kind: 'answer', assumption: { topic: 'site' }, isYes: true }] },
+        { fixes: [{ kind: 'mend', evidence: { topic: 'ha-off', cluster: 'HVCLUSTER01' } }] },
+        { changes: [{ kind: 'oneMoreNode', name: 'HVCLUSTER01' }] },
+        { edited: true },
+      ],
+    }),
+    until: 40 * SECOND,
+    links: true,
+  },
+  {
     name: 'things-are-created-and-updated',
     file: shipped('reference', [
       { at: '10s', do: 'turnOffVm', vm: 'VM-VDI01' },

@@ -128,6 +128,24 @@ export type Imported = {
   changedClusters: string[];
 };
 
+export type MemoryLeft = { neededMB: number; leftMB: number };
+
+/** A cluster of an import without its largest `host`, with all assumptions. `marginsOf` keeps what the files tell of it. */
+export type Capacity = {
+  cluster: string;
+  host: string;
+  /** Those that run, or would if they had room. */
+  machines: number;
+  /** What they take with their overhead, and what the other hosts have for machines. */
+  assigned: MemoryLeft;
+  /** One of them has more memory than any other host. */
+  hasOversized: boolean;
+  /** The use in the files, as a share of what is left without the host that has the most processing power. */
+  processors: number | null;
+  /** With so many more machines it still has the memory for the loss of any one host. Without `isExact`, more may fit. */
+  more: { count: number; sizeMB: number; isExact: boolean } | null;
+};
+
 export type Remedy = {
   /** The smallest trial with which nothing stayed down in any case of the weak point; null if there is none. */
   found: Trial | null;
@@ -173,6 +191,7 @@ export type Survey = {
   /** What is not played, and why, in whole sentences. */
   notes: string[];
   imported?: Imported;
+  capacities?: Capacity[];
   applied?: AppliedChange[];
 };
 

@@ -5,7 +5,7 @@ import { sentences } from '../diagnosis/wording.ts';
 import type { Evidence, EvidenceTopic } from '../evidence.ts';
 import { listed } from '../text/listed.ts';
 import type { Analysis } from './analysis.ts';
-import { concerns, decidingIn } from './origins.ts';
+import { concerns, decidingIn, evidenceOf } from './origins.ts';
 import { doubtText, hintText } from './questions.ts';
 
 export type Scope = {
@@ -13,6 +13,13 @@ export type Scope = {
   cluster: string | null;
   shown: (...topics: EvidenceTopic[]) => Evidence[];
 };
+
+export const scopeOf = (analysis: Analysis, cluster: string | null): Scope => ({
+  analysis,
+  cluster,
+  shown: (...topics) => evidenceOf(analysis, cluster, ...topics),
+});
+
 /** Why the files cannot tell, and what to export. */
 export type Gap = { lacks: string; next: string };
 

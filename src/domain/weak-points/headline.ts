@@ -4,6 +4,7 @@ import type { AssumptionTopic } from '../assumptions.ts';
 import { sentences } from '../diagnosis/wording.ts';
 import { isSingle, playedOf, staysDown, type Analysis, type Case, type Cell } from './analysis.ts';
 import { originOf } from './origins.ts';
+import { isMadeUp } from './questions.ts';
 import { anyOf, machinesCount } from './text.ts';
 import { changedText, verdictsOf, verdictText } from './verdicts.ts';
 
@@ -54,11 +55,11 @@ const COUNTED: Partial<Record<Case['kind'], { plural: string; most: number }>> =
   controller: { plural: 'array controllers', most: 2 },
 };
 
-/** Of an imported datacenter, only the failures that rest on no assumption. */
+/** Of an imported datacenter, only the failures that rest on no assumption, and are more than an answer restated. */
 const ofOthers = (analysis: Analysis): string => {
   const { played, lost: down, all } = sift(analysis, (one) => isSingle(one) && !isHost(one), true);
   const isKnown = ({ cell, ...one }: (typeof played)[number]) =>
-    originOf(analysis, one, cell.reasons) !== 'assumed';
+    (isMadeUp(one.kind) ? ['files'] : ['files', 'answers']).includes(originOf(analysis, one, cell.reasons));
   const lost = down.filter(isKnown);
   if (lost.length === 0)
     return all > 0 && played.length === all && !analysis.imported

@@ -6,7 +6,7 @@ import { formatCount, formatMB, formatQuantity } from '../../format/format.ts';
 import { sentences } from '../diagnosis/wording.ts';
 import type { Evidence } from '../evidence.ts';
 import { listed } from '../text/listed.ts';
-import { playedOf, staysDown, type Analysis, type Reason } from './analysis.ts';
+import { playedOf, staysDown, type Analysis, type Cell, type Reason } from './analysis.ts';
 import { evidenceText, someText } from './evidence-text.ts';
 import {
   assumed,
@@ -16,10 +16,11 @@ import {
   gapOf,
   gapsOfHa,
   gapsText,
+  scopeOf,
   type Gap,
   type Scope,
 } from './gaps.ts';
-import { evidenceOf, hasChanges, lastNodeOf } from './origins.ts';
+import { hasChanges, lastNodeOf } from './origins.ts';
 import { proposalText } from './questions.ts';
 import { anyOf, machinesCount, stayDownText } from './text.ts';
 
@@ -34,9 +35,14 @@ export type ClusterVerdict = {
   survives: boolean | null;
   text: string;
   ifAssumed: string;
+  /** Neither a change nor an action has touched the cluster since the import. */
+  isAsItIs: boolean;
+  /** Of the second answer for a cluster: its text without what the first one says. Empty if they are the same. */
+  brief?: string;
 };
 
-type Said = Pick<ClusterVerdict, 'survives' | 'text'>;
+/** `again` stands for the text in the second answer for a cluster, if the first one has it. */
+type Said = Pick<ClusterVerdict, 'survives' | 'text'> & { again?: string };
 const PINS = [
   'local-disk',
   'reach',
@@ -105,7 +111,7 @@ const unexplained = (scope: Scope) => {
   );
 };
 
-const playedText = (played: number, all: number): string =>
+export const playedText = (played: number, all: number): string =>
   `The loss of ${formatCount(played)} of ${formatQuantity(all, 'host')} has been played.`;
 
 const survivalText = (scope: Scope): string => {
@@ -154,12 +160,18 @@ const asShown = (scope: Scope): Said[] => {
   const loss = lossText([...new Set(pins.map(({ host }) => host!))], hostCases(scope).all);
   const witness = scope.shown('witness-failed').filter(stopsCluster);
   const [last, volumes] = [lastNodeLost(scope), scope.shown('volume-down')];
+  const pinned = {
+    survives: false,
+    text: `Does not survive the loss of ${loss}. ${someText(pins)}`,
+    again: `Does not survive the loss of ${loss} either.`,
+  };
   return [
     ...(last ? [`Does not survive the loss of ${last}, the only node that can take machines.`] : []),
     ...(volumes.length > 0 ? [`Does not survive the loss of a host. ${someText(volumes)}`] : []),
     ...witness.map((it) => `Does not survive the loss of a host. ${evidenceText(it)}`),
-    ...(pins.length > 0 ? [`Does not survive the loss of ${loss}. ${someText(pins)}`] : []),
-  ].map((text) => ({ survives: false, text }));
+  ]
+    .map((text): Said => ({ survives: false, text }))
+    .concat(pins.length > 0 ? [pinned] : []);
 };
 
 const WARNINGS = [
@@ -199,23 +211,49 @@ const lostIn = (told: readonly Said[]): Said[] => told.filter(({ survives }) => 
 const leadOf = (told: readonly Said[], gaps: readonly Gap[]): readonly Said[] =>
   lostIn(told).length > 0 || gaps.length > 0 ? lostIn(told) : told;
 
-/** `told` comes first, and `gaps` turn a survival into "cannot tell". */
-const combined = (told: readonly Said[], gaps: readonly Gap[], warnings: readonly string[]): Said => {
-  const lost = lostIn(told);
-  const lead = leadOf(told, gaps);
-  const text = sentences(
+type Parts = { lead: readonly Said[]; gaps: readonly Gap[]; warnings: readonly string[] };
+
+const textOf = ({ lead, gaps, warnings }: Parts, isLost = lostIn(lead).length > 0): string =>
+  sentences(
     ...lead.map((it) => it.text),
-    lost.length === 0 && gapsText('Cannot tell whether it survives the loss of a host', gaps),
+    !isLost && gapsText('Cannot tell whether it survives the loss of a host', gaps),
     ...warnings,
-    lost.length > 0 && gapsText('Cannot tell the rest', gaps),
+    isLost && gapsText('Cannot tell the rest', gaps),
   );
-  return { survives: lead.at(0)?.survives ?? null, text };
+
+/** `told` comes first, and `gaps` turn a survival into "cannot tell". */
+const combined = (
+  told: readonly Said[],
+  gaps: readonly Gap[],
+  warnings: readonly string[],
+): Said & { parts: Parts } => {
+  const parts = { lead: leadOf(told, gaps), gaps, warnings: warnings.filter((it) => it !== '') };
+  return { survives: parts.lead.at(0)?.survives ?? null, text: textOf(parts), parts };
 };
 
 const present = <T>(...all: (T | null | false)[]): T[] =>
   all.filter((it): it is T => it !== null && it !== false);
 
-type Answer = Said & Pick<ClusterVerdict, 'ifAssumed'>;
+type Answer = Said & Pick<ClusterVerdict, 'ifAssumed'> & { parts: Parts };
+
+const statementsIn = ({ lead, gaps, warnings }: Parts): Set<string> =>
+  new Set([...lead.map(({ text }) => text), ...gaps.map(({ lacks }) => lacks), ...warnings]);
+
+const briefOf = ({ survives, parts }: Answer, first: Answer): string => {
+  const [said, own] = [statementsIn(first.parts), statementsIn(parts)];
+  if (survives === first.survives && said.size === own.size && [...own].every((it) => said.has(it)))
+    return '';
+  const usual = survives ? 'Survives, too.' : 'Does not survive either.';
+  const lead = new Set(parts.lead.map(({ text, again = usual }) => (said.has(text) ? again : text)));
+  const gaps = parts.gaps.filter(({ lacks }) => !said.has(lacks));
+  const warnings = parts.warnings.filter((text) => !said.has(text));
+  const isOpenAlike =
+    survives === null && gaps.length === 0 && parts.lead.every(({ text }) => said.has(text));
+  return sentences(
+    ...(isOpenAlike ? ['Cannot tell, for the reasons above.'] : lead),
+    textOf({ lead: [], gaps, warnings }, survives === false),
+  );
+};
 
 /** `isSecond`: the answer before it has said what to export. */
 const onHyperV = (scope: Scope, isSecond = false): Answer => {
@@ -254,10 +292,46 @@ const NOT_OF_VMWARE: Gap = {
   next: '',
 };
 
-const isOfMemory = (kind: string): boolean => kind === 'memory' || kind === 'parked';
+const lacksMemory = (scope: Scope, countsTurnedOff = true): boolean =>
+  (countsTurnedOff && scope.shown('no-room').length > 0) ||
+  unexplained(scope).some(({ reasons }) =>
+    reasons.some(({ kind }) => kind === 'memory' || kind === 'parked'),
+  );
 
-/** VMware HA is not played. If the configured memory fits on the other hosts of a Hyper-V cluster, it fits there, too. */
-const onVmware = (scope: Scope, { neededMB = 0, hasMB = Infinity }: Evidence): Answer => {
+/** The same analysis if no machine stayed down for lack of memory. */
+const withEnoughMemory = ({ analysis, cluster }: Scope): Scope => {
+  const cells = analysis.cells.map((cell, place): Cell | null => {
+    if (cell?.verdict !== 'down' || analysis.cases[place].cluster !== cluster) return cell;
+    const reasons = cell.reasons.filter(
+      ({ kind, isHighlyAvailable }) => kind !== 'memory' || !isHighlyAvailable,
+    );
+    const down = new Set(reasons.flatMap(({ vms }) => vms));
+    const machines = cell.machines.map((it) =>
+      down.has(it.name) ? it : { ...it, downtimeMs: it.downtimeMs ?? 0 },
+    );
+    return {
+      ...cell,
+      reasons,
+      machines,
+      verdict: reasons.some((it) => it.isHighlyAvailable) ? 'down' : 'recovers',
+    };
+  });
+  return scopeOf({ ...analysis, cells }, cluster);
+};
+
+const BY_USE = 'The memory in use fits, but not all that is assigned, so this relies on overcommitment.';
+
+/**
+ * VMware HA is not played. If the configured memory fits on the other hosts of a Hyper-V cluster, it fits there, too. VMware
+ * overcommits, so it is also enough that the memory in use fits, unless one machine is larger than the hosts that are left.
+ */
+const onVmware = (asOnHyperV: Scope, { neededMB = 0, hasMB = Infinity }: Evidence): Answer => {
+  const { capacities = [] } = asOnHyperV.analysis;
+  const fitsByUse =
+    hasMB < Infinity &&
+    neededMB <= hasMB &&
+    capacities.some((it) => it.cluster === asOnHyperV.cluster && !it.hasOversized);
+  const scope = fitsByUse ? withEnoughMemory(asOnHyperV) : asOnHyperV;
   const { all } = hostCases(scope);
   const no = (why: string): Said => ({
     survives: false,
@@ -267,7 +341,7 @@ const onVmware = (scope: Scope, { neededMB = 0, hasMB = Infinity }: Evidence): A
   const doubts = doubtsOf(scope);
   const isLast = lastNodeLost(scope) !== undefined;
   const isShort = all > 1 && !isLast && neededMB > hasMB && doubts.length === 0;
-  const lacksRoom = scope.shown('no-room').length > 0 || [...kinds].some(isOfMemory);
+  const lacksRoom = lacksMemory(scope, !fitsByUse);
   const isUnsure = all > 1 && (lacksRoom || [...kinds].some((kind) => kind !== 'idle' && kind !== 'noOwner'));
   const told = present(
     ...scope.shown('ha-off', 'monitoring-off').map((it) => no(evidenceText(it))),
@@ -286,7 +360,9 @@ const onVmware = (scope: Scope, { neededMB = 0, hasMB = Infinity }: Evidence): A
     ...blindSpots(scope),
   ];
   const isos = scope.shown('local-iso').filter(({ host }) => host === undefined);
-  const said = combined(told, isLast ? [] : gaps, warningsOf(scope, scope.shown('admission-off'), isos));
+  const isByUse = fitsByUse && lacksMemory(asOnHyperV) && leadOf(told, gaps).at(0)?.survives === true;
+  const warnings = [isByUse ? BY_USE : '', ...warningsOf(scope, scope.shown('admission-off'), isos)];
+  const said = combined(told, isLast ? [] : gaps, warnings);
   const played =
     said.survives === null && !isUnsure && assumed(scope, 'hosts').length === 0 ? asPlayed(scope) : null;
   return {
@@ -304,7 +380,7 @@ const ofStandAlone = (scope: Scope): Said => {
     : { survives: false, text: `No cluster restarts their machines: ${stayDownText(down)} with the host.` };
 };
 
-const nameOf = (analysis: Analysis, cluster: string): string =>
+export const nameOf = (analysis: Analysis, cluster: string): string =>
   hasChanges(analysis, cluster) ? `${cluster} with your changes` : cluster;
 
 /** Empty unless the datacenter was imported. */
@@ -313,26 +389,25 @@ export const verdictsOf = (analysis: Analysis): ClusterVerdict[] => {
     ? [...new Set(analysis.cases.flatMap(({ kind, cluster }) => (kind === 'host' ? [cluster] : [])))]
     : [];
   return clusters.flatMap((cluster): ClusterVerdict[] => {
-    const scope: Scope = {
-      analysis,
-      cluster,
-      shown: (...topics) => evidenceOf(analysis, cluster, ...topics),
-    };
-    const asIs = { cluster, answers: 'as-is', ifAssumed: '' } as const;
-    if (cluster === null) return [{ ...asIs, title: 'Stand-alone hosts', ...ofStandAlone(scope) }];
+    const scope = scopeOf(analysis, cluster);
+    const isAsItIs = !analysis.imported!.isChanged && !hasChanges(analysis, cluster);
+    const verdict = (
+      answers: ClusterVerdict['answers'],
+      title: string,
+      { survives, text, ifAssumed }: Omit<Answer, 'parts'>,
+    ) => ({ cluster, answers, title, survives, text, ifAssumed, isAsItIs });
+    if (cluster === null)
+      return [verdict('as-is', 'Stand-alone hosts', { ...ofStandAlone(scope), ifAssumed: '' })];
     const today = scope.shown('vmware', 'other-platform').at(0);
     const [name, isTried] = [nameOf(analysis, cluster), hasChanges(analysis, cluster)];
     if (today === undefined)
-      return [{ ...asIs, title: clusters.length > 1 || isTried ? name : '', ...onHyperV(scope) }];
-    const moved = {
-      cluster,
-      answers: 'on-hyper-v',
-      title: `${name}${isTried ? ',' : ''} on Hyper-V`,
-      ...onHyperV(scope, today.topic === 'vmware'),
-    } as const;
+      return [verdict('as-is', clusters.length > 1 || isTried ? name : '', onHyperV(scope))];
+    const second = onHyperV(scope, today.topic === 'vmware');
+    const moved = verdict('on-hyper-v', `${name}${isTried ? ',' : ''} on Hyper-V`, second);
     if (today.topic !== 'vmware') return [moved];
-    const title = `${name}${isTried ? ',' : analysis.imported!.isChanged ? '' : ' as it is,'} on VMware`;
-    return [{ ...asIs, title, ...onVmware(scope, today) }, moved];
+    const first = onVmware(scope, today);
+    const title = `${name}${isTried ? ',' : isAsItIs ? ' as it is,' : ''} on VMware`;
+    return [verdict('as-is', title, first), { ...moved, brief: briefOf(second, first) }];
   });
 };
 
@@ -343,30 +418,3 @@ export const changedText = ({ imported }: Analysis): string =>
     : '';
 
 export const verdictText = ({ title, text }: ClusterVerdict): string => (title ? `${title}: ${text}` : text);
-
-/** One sentence for all verdicts. Of a cluster with two, the first counts. */
-export const verdictsSummary = (analysis: Analysis, verdicts: readonly ClusterVerdict[]): string => {
-  const hosts = analysis.cases.filter(({ kind }) => kind === 'host').length;
-  const played = playedOf(analysis, ({ kind }) => kind === 'host').length;
-  if (played < hosts) return playedText(played, hosts);
-  const first = Array.from(Map.groupBy(verdicts, ({ cluster }) => cluster).values(), ([one]) => one);
-  const clusters = first.filter(({ cluster }) => cluster !== null);
-  const [yes, no, open] = [true, false, null].map((is) =>
-    clusters
-      .filter(({ survives }) => survives === is)
-      .map(
-        ({ cluster, answers }) => `${nameOf(analysis, cluster!)}${answers === 'as-is' ? '' : ' on Hyper-V'}`,
-      ),
-  );
-  return sentences(
-    no.length > 0 && `${listed(no)} ${no.length === 1 ? 'does' : 'do'} not survive the loss of a host.`,
-    open.length > 0 &&
-      `${analysis.imported!.isChanged ? 'Cannot' : 'The files cannot'} tell whether ${listed(open)} ${open.length === 1 ? 'survives' : 'survive'} the loss of a host.`,
-    yes.length > 0 && `${listed(yes)} ${yes.length === 1 ? 'survives' : 'survive'} the loss of a host.`,
-    clusters.length === 0 && 'The files have no cluster, so nothing fails over.',
-    no.length === 0 &&
-      analysis.imported!.evidence.some((it) => evidenceText(it) !== '') &&
-      'The files show a weakness.',
-    changedText(analysis),
-  );
-};

@@ -7,6 +7,7 @@ import type { Evidence } from '../evidence.ts';
 import type { Analysis, Case, CaseKind, Fix, Remedy, Trial, WeakPoint } from './analysis.ts';
 import { isSingle } from './analysis.ts';
 import { mendText } from './evidence-text.ts';
+import { footnoteOf } from './footnotes.ts';
 import { isMadeUp, questionText } from './questions.ts';
 import { anyOf, applicationText, caseTitle, downtimeText, machinesCount, stayDownText } from './text.ts';
 
@@ -107,11 +108,19 @@ export const remedyText = ({ found, tried, advice, outage }: Remedy): string => 
   return sentences(lead, advice);
 };
 
-/** The weak points that follow from what is known, and those that hold only as assumed. Made-up parts are questions instead. */
-export const sortedPoints = ({ weakPoints }: Analysis): Record<'known' | 'assumed', WeakPoint[]> => ({
-  known: weakPoints.filter(({ origin }) => origin !== 'assumed'),
-  assumed: weakPoints.filter(({ origin, kind }) => origin === 'assumed' && !isMadeUp(kind)),
-});
+/**
+ * The weak points that follow from what is known, and those that hold only as assumed. In an import, those of two hosts are
+ * apart, so that all that the files show comes before them. Made-up parts are questions instead, and some losses footnotes.
+ */
+export const sortedPoints = (analysis: Analysis): Record<'known' | 'double' | 'assumed', WeakPoint[]> => {
+  const points = analysis.weakPoints.filter((it) => footnoteOf(analysis, it) === null);
+  const certain = points.filter(({ origin }) => origin !== 'assumed');
+  return {
+    known: certain.filter((it) => isSingle(it) || !analysis.imported),
+    double: certain.filter((it) => !isSingle(it) && analysis.imported),
+    assumed: points.filter(({ origin, kind }) => origin === 'assumed' && !isMadeUp(kind)),
+  };
+};
 
 /** The weaknesses that the files show, but that are behind no weak point of a single failure. */
 export const otherWeaknesses = ({ imported, weakPoints }: Analysis): Evidence[] => {

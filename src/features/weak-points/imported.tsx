@@ -1,33 +1,45 @@
 /** The parts of the sheet that only an imported datacenter has: a verdict for each cluster, weaknesses that no play shows, and questions. */
 import type { Analysis, Trial } from '../../domain/weak-points/analysis.ts';
 import { evidenceText, mendText } from '../../domain/weak-points/evidence-text.ts';
+import { isOverloaded } from '../../domain/weak-points/margin.ts';
 import { questionsOf, type OpenQuestion } from '../../domain/weak-points/questions.ts';
 import { scriptOf } from '../../domain/weak-points/script.ts';
-import type { ClusterVerdict } from '../../domain/weak-points/verdicts.ts';
+import type { ClusterSummary, VerdictLine } from '../../domain/weak-points/summary.ts';
 import { mendOf, otherWeaknesses } from '../../domain/weak-points/weak-point-text.ts';
 import { StatusShape } from '../../ui/status-badge.tsx';
 import { ApplyButton, Script, type Applying } from './applying.tsx';
 
-const lookOf = ({ survives }: ClusterVerdict) =>
-  survives === null
-    ? ({ status: 'warning', title: 'Cannot tell' } as const)
-    : survives
-      ? ({ status: 'ok', title: 'Survives' } as const)
-      : ({ status: 'error', title: 'Does not survive' } as const);
+const lookOf = ({ survives }: VerdictLine, { margin }: ClusterSummary) => {
+  if (survives === null) return { status: 'warning', title: 'Cannot tell' } as const;
+  if (!survives) return { status: 'error', title: 'Does not survive' } as const;
+  return margin && isOverloaded(margin)
+    ? ({ status: 'warning', title: 'Survives, overloaded' } as const)
+    : ({ status: 'ok', title: 'Survives' } as const);
+};
 
-export function Verdicts({ verdicts }: { verdicts: readonly ClusterVerdict[] }) {
+export function Verdicts({ clusters }: { clusters: readonly ClusterSummary[] }) {
   return (
     <ul className="weak-verdicts" aria-label="Verdicts">
-      {verdicts.map((verdict) => (
-        <li key={verdict.title}>
-          <StatusShape {...lookOf(verdict)} />
+      {clusters.map((cluster) => (
+        <li key={cluster.title}>
           <p>
-            {verdict.title && <b>{verdict.title}: </b>}
-            {verdict.text}
-            {verdict.ifAssumed && (
-              <span className="ui-muted"> As simulated, with our assumptions: {verdict.ifAssumed}</span>
-            )}
+            <b>{cluster.title}.</b> {cluster.margin?.text}
           </p>
+          {cluster.lines.map((line) => (
+            <div key={line.label} className="weak-line">
+              <StatusShape {...lookOf(line, cluster)} />
+              <p>
+                {line.label && `${line.label}: `}
+                {line.text}
+                {line.ifAssumed && (
+                  <span className="ui-muted"> As simulated, with our assumptions: {line.ifAssumed}</span>
+                )}
+              </p>
+            </div>
+          ))}
+          {cluster.checks.map((text) => (
+            <small key={text}>{text}</small>
+          ))}
         </li>
       ))}
     </ul>

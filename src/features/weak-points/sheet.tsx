@@ -2,8 +2,9 @@
 import { useEffect, useRef, type ReactNode } from 'react';
 import { sentences } from '../../domain/diagnosis/wording.ts';
 import type { Analysis } from '../../domain/weak-points/analysis.ts';
+import { footnotesOf } from '../../domain/weak-points/footnotes.ts';
 import { doublesText, headlineOf, restOfHeadline } from '../../domain/weak-points/headline.ts';
-import { verdictsOf, verdictsSummary } from '../../domain/weak-points/verdicts.ts';
+import { clusterSummaries, supportLines, verdictsSummary } from '../../domain/weak-points/summary.ts';
 import { useClockText } from '../../store/clock.ts';
 import { Applied, type Applying } from './applying.tsx';
 import { DoubleFailures } from './double-failures.tsx';
@@ -21,9 +22,24 @@ type SheetProps = {
   applying: Applying;
 };
 
+function Remarks({ id, title, texts }: { id: string; title: string; texts: readonly string[] }) {
+  return (
+    texts.join('') !== '' && (
+      <section aria-labelledby={id}>
+        <h4 id={id}>{title}</h4>
+        {texts.map((text) => (
+          <p key={text} className="ui-muted">
+            {text}
+          </p>
+        ))}
+      </section>
+    )
+  );
+}
+
 export function Sheet({ name, analysis, isRunning, watch, status, applying }: SheetProps) {
-  const verdicts = verdictsOf(analysis);
-  const isShort = verdicts.length === 0 || (verdicts.length === 1 && verdicts[0].survives === true);
+  const clusters = clusterSummaries(analysis);
+  const isImport = clusters.length > 0;
   const list = { analysis, isRunning, watch, applying };
   const clock = useClockText();
   const sentence = useRef<HTMLHeadingElement>(null);
@@ -40,25 +56,25 @@ export function Sheet({ name, analysis, isRunning, watch, status, applying }: Sh
         </p>
         <Applied survey={analysis} applying={applying} />
         <h3 id="weak-sentence" ref={sentence} tabIndex={-1}>
-          {isShort ? headlineOf(analysis) : verdictsSummary(analysis, verdicts)}
+          {isImport ? verdictsSummary(analysis) : headlineOf(analysis)}
         </h3>
-        {!isShort && <Verdicts verdicts={verdicts} />}
-        <p>{sentences(!isShort && restOfHeadline(analysis), doublesText(analysis))}</p>
+        {isImport && <Verdicts clusters={clusters} />}
+        <p>
+          {isImport ? sentences(restOfHeadline(analysis), ...supportLines(analysis)) : doublesText(analysis)}
+        </p>
         {status}
       </header>
       <WeakPointList which="known" {...list} />
       <OtherWeaknesses analysis={analysis} applying={applying} />
+      <WeakPointList which="double" {...list} />
       <Questions analysis={analysis} applying={applying} />
       <WeakPointList which="assumed" {...list} />
       {analysis.cases.length > 0 && <SingleFailures analysis={analysis} watch={watch} />}
+      {isImport && doublesText(analysis) !== '' && <p className="ui-muted">{doublesText(analysis)}</p>}
       <DoubleFailures kind="pair" analysis={analysis} watch={watch} />
       <DoubleFailures kind="maintenance" analysis={analysis} watch={watch} />
-      {analysis.notes.length > 0 && (
-        <section aria-labelledby="weak-notes">
-          <h4 id="weak-notes">Limits of this analysis</h4>
-          <p className="ui-muted">{analysis.notes.join(' ')}</p>
-        </section>
-      )}
+      <Remarks id="weak-footnotes" title="Footnotes" texts={footnotesOf(analysis)} />
+      <Remarks id="weak-notes" title="Limits of this analysis" texts={[analysis.notes.join(' ')]} />
     </article>
   );
 }

@@ -68,12 +68,16 @@ function Item({ point, analysis, isRunning, watch, applying }: ListProps & { poi
   );
 }
 
-const TITLES = { known: 'Weak points and what removes them', assumed: 'Weak points if our assumptions hold' };
+const TITLES = {
+  known: 'Weak points and what removes them',
+  double: 'Weak points with two hosts out',
+  assumed: 'Weak points if our assumptions hold',
+};
 
 export function WeakPointList({ which, ...props }: ListProps & { which: keyof typeof TITLES }) {
   const { isComplete, imported } = props.analysis;
   const weakPoints = sortedPoints(props.analysis)[which];
-  if (weakPoints.length === 0 && (!isComplete || imported || which === 'assumed')) return null;
+  if (weakPoints.length === 0 && (!isComplete || imported || which !== 'known')) return null;
   return (
     <section aria-labelledby={`weak-${which}`}>
       <h4 id={`weak-${which}`}>{TITLES[which]}</h4>

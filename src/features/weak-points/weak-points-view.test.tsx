@@ -44,7 +44,7 @@ const press = (...keys: string[]) => {
 
 it('given a result, then each verdict has its words and caveats, and the keys lead to a cell and play it', async () => {
   opened(async () => ANALYSIS).showView();
-  await screen.findByRole('heading', { name: /^Survives any one host/ });
+  await screen.findByRole('heading', { name: /^CLUSTER1 survives the loss of a host/ });
   expect(screen.getByLabelText('Watch it: Loss of NODE1').closest('tr')!.textContent).toMatch(
     /Recovers \(on assumptions\)VM01 is down for/,
   );

@@ -3,6 +3,7 @@ import { useCallback, useEffect, useState, type ReactNode } from 'react';
 import { HIDDEN } from '../../domain/hidden.ts';
 import type { Case, Cell, FindWeakPoints, Remedy, WeakPointsJob } from '../../domain/weak-points/analysis.ts';
 import { headlineOf } from '../../domain/weak-points/headline.ts';
+import { verdictsSummary } from '../../domain/weak-points/summary.ts';
 import { progressOf } from '../../domain/weak-points/text.ts';
 import { useAll, useDatacenter } from '../../store/hooks.tsx';
 import type { Action } from '../../ui/action.ts';
@@ -82,7 +83,8 @@ export function WeakPointsView({ onReport, ...props }: RisksProps & { onReport: 
         foldActions
       />
       <p role="status" className="ui-visually-hidden">
-        {run.result?.analysis.isComplete && headlineOf(run.result.analysis)}
+        {run.result?.analysis.isComplete &&
+          (run.result.analysis.imported ? verdictsSummary : headlineOf)(run.result.analysis)}
       </p>
     </>
   );

@@ -7,6 +7,7 @@ import { unavailableIn } from '../../engine/answers/diagnosis/diagnose.ts';
 import { blockerOf } from '../../engine/answers/diagnosis/machines.ts';
 
 import { formatDuration, formatQuantity } from '../../format/format.ts';
+import { capacitiesIn } from './capacity.ts';
 import { doubleCases } from './double-cases.ts';
 import { realCases } from './imported.ts';
 import { isHighlyAvailable } from './reasons.ts';
@@ -43,7 +44,7 @@ export const surveyOf = ({ world, imported, applied }: Testbed, at: SimMs, singl
     highlyAvailable: available.filter((vm) => isHighlyAvailable(world, vm)).length,
     alreadyDown,
     notes: [...notes.filter((note) => note !== false), ...doubles.notes],
-    ...(imported && { imported }),
+    ...(imported && { imported, capacities: capacitiesIn(world, imported.evidence, applied) }),
     ...(applied && { applied }),
   };
 };

@@ -306,12 +306,12 @@ describe('Storage Spaces Direct', () => {
 });
 
 describe('parts that the import made up', () => {
-  it('given one cluster network, then array, site and switches are questions, and an answer makes a weak point of each', async () => {
+  it('given one cluster network, then array, site and switches are questions, and only an answer that says more makes a weak point', async () => {
     const imported = await importOf([collected(PAIR)]);
     expect([headlineOf(imported.analysis), known(imported.analysis)]).toEqual([SURVIVES, []]);
     const after = (topic: AssumptionTopic, isYes: boolean) =>
       headlineOf(answered(imported, topic, isYes).analysis);
-    expect(after('array', true)).toBe(`${SURVIVES} Does not survive the loss of the array ARRAY1.`);
+    expect(after('array', true)).toBe(SURVIVES);
     expect(after('site', false)).toBe(SURVIVES);
     expect(after('switches', false)).toContain('the Office switch');
     expect(after('paths', false)).toContain('oak and elm have only one storage path');

@@ -1,0 +1,56 @@
+/** Losses that tell the owner of an imported cluster nothing: no design of that size survives them, or an answer has said as much. */
+import { sentences } from '../diagnosis/wording.ts';
+import { listed } from '../text/listed.ts';
+import type { Analysis, Survey, WeakPoint } from './analysis.ts';
+import { isMadeUp } from './questions.ts';
+import { anyOf, stayDownText } from './text.ts';
+
+type Footnote = 'two-hosts' | 'three-nodes' | 'answered';
+
+/** Hosts that are down count, because their repair is a remedy. */
+const sizeOf = ({ cases, imported }: Survey, cluster: string): number =>
+  new Set([
+    ...cases.flatMap((it) => (it.kind === 'host' && it.cluster === cluster ? it.hosts : [])),
+    ...imported!.idle.flatMap((it) => (it.cluster === cluster ? it.host : [])),
+  ]).size;
+
+export const footnoteOf = (survey: Survey, { kind, origin, worst, reasons }: WeakPoint): Footnote | null => {
+  const { cluster } = survey.cases[worst];
+  if (isMadeUp(kind) && origin === 'answers') return 'answered';
+  if (!survey.imported || cluster === null || (kind !== 'pair' && kind !== 'maintenance')) return null;
+  const size = sizeOf(survey, cluster);
+  if (size === 2) return 'two-hosts';
+  return size === 3 && kind === 'pair' && reasons.every((it) => it.kind === 'votes') ? 'three-nodes' : null;
+};
+
+/** One for each kind, however many clusters it concerns. */
+export const footnotesOf = (analysis: Analysis): string[] => {
+  const { cases, weakPoints } = analysis;
+  const points = Map.groupBy(weakPoints, (it) => footnoteOf(analysis, it));
+  const ofClusters = (footnote: Footnote, text: string) => {
+    const names = new Set(points.get(footnote)?.map(({ worst }) => cases[worst].cluster!));
+    return names.size > 0 ? [`${listed([...names], Infinity)}: ${text}`] : [];
+  };
+  const answered = Array.from(
+    Map.groupBy(points.get('answered') ?? [], ({ kind }) => kind).values(),
+    (alike) => {
+      const subjects = new Set(alike.map(({ worst }) => cases[worst].subject));
+      const [most] = alike.toSorted((a, b) => b.machines.length - a.machines.length);
+      return sentences(
+        `As your answer implies, ${subjects.size > 1 ? 'up to ' : ''}${stayDownText(most.machines)} after the loss of ${anyOf([...subjects], 'arrays')}.`,
+        most.remedy?.advice,
+      );
+    },
+  );
+  return [
+    ...ofClusters(
+      'two-hosts',
+      'no cluster of two hosts survives the loss of both, or of one while the other is in maintenance.',
+    ),
+    ...ofClusters(
+      'three-nodes',
+      'a failover cluster of three nodes has no majority if two are lost at once.',
+    ),
+    ...answered,
+  ];
+};

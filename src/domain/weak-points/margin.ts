@@ -1,0 +1,83 @@
+/** How full a cluster of an import is without its largest host, and how many more machines fit, as far as the files tell. */
+import { formatCount, formatMB, formatPercent, formatQuantity } from '../../format/format.ts';
+import { sentences } from '../diagnosis/wording.ts';
+import type { Analysis, Capacity, MemoryLeft } from './analysis.ts';
+import { assumed, scopeOf, type Scope } from './gaps.ts';
+
+/** Null stands for "cannot tell". */
+export type Margin = Pick<Capacity, 'cluster' | 'host' | 'processors' | 'more'> & {
+  /** What the machines take on Hyper-V. */
+  assigned: MemoryLeft | null;
+  /** What the hosts use today. Only of a VMware cluster. */
+  inUse?: MemoryLeft | null;
+  text: string;
+};
+
+const knowsHosts = (scope: Scope): boolean =>
+  assumed(scope, 'hosts', 'unlisted-hosts').length +
+    scope.shown('missing-hosts', 'host-joined', 'hosts-started', 'values-differ', 'incomplete', 'not-kept')
+      .length ===
+  0;
+
+const knowsSizes = (scope: Scope): boolean => knowsHosts(scope) && assumed(scope, 'host-size').length === 0;
+
+/** Machines that were turned off for lack of room still count with their size, but not one that was made smaller. */
+const knowsMachines = (scope: Scope): boolean =>
+  assumed(scope, 'power-state', 'memory', 'placement', 'clustered', 'missing-machines').length +
+    scope.shown('tiny-memory').length ===
+    0 &&
+  (scope.shown('no-room').length > 0 || assumed(scope, 'did-not-fit').length === 0);
+
+const memoryText = (what: string, memory: MemoryLeft | null): string =>
+  memory
+    ? `${what} ${formatPercent(memory.neededMB / memory.leftMB)} (${formatMB(memory.neededMB)} of ${formatMB(memory.leftMB)})`
+    : `${what} unknown`;
+
+/** If the processors run out first, they are counted too, with the average load of the present machines. */
+const moreText = ({ more, processors }: Omit<Margin, 'text'>, machines: number): string => {
+  if (more === null || (more.count === 0 && !more.isExact)) return 'cannot tell how many more machines fit';
+  const size = formatMB(more.sizeMB);
+  if (more.count === 0) return `no memory for another machine of ${size}`;
+  const carried = processors ? Math.floor((machines * (1 - processors)) / processors) : Infinity;
+  const limit = carried < 1 ? 'none' : `about ${formatCount(carried)}`;
+  return `memory for ${more.isExact ? '' : 'at least '}${formatQuantity(more.count, 'more machine')} of ${size}${carried < more.count ? `, but processors for ${limit}` : ''}`;
+};
+
+const textOf = (margin: Omit<Margin, 'text'>, machines: number): string => {
+  const { assigned, inUse, processors } = margin;
+  if (!assigned && !inUse && processors === null) return 'Cannot tell the margin without its largest host.';
+  const load = processors === null ? 'processor use unknown' : `processors ${formatPercent(processors)}`;
+  const more = moreText(margin, machines);
+  if (inUse === undefined)
+    return `Without its largest host: ${memoryText('memory', assigned)}, ${load}; ${more}.`;
+  return sentences(
+    `Without its largest host: ${memoryText('memory in use', inUse)}, ${load}.`,
+    `On Hyper-V: ${assigned ? `${memoryText('assigned memory', assigned)}; ` : ''}${more}.`,
+  );
+};
+
+const marginOf = (analysis: Analysis, capacity: Capacity): Margin => {
+  const { cluster, host, machines } = capacity;
+  const scope = scopeOf(analysis, cluster);
+  const vmware = scope.shown('vmware').at(0);
+  const { neededMB, hasMB } = vmware ?? {};
+  const assigned = knowsSizes(scope) && knowsMachines(scope) ? capacity.assigned : null;
+  const margin = {
+    cluster,
+    host,
+    assigned,
+    ...(vmware && {
+      inUse: knowsSizes(scope) && neededMB !== undefined && hasMB ? { neededMB, leftMB: hasMB } : null,
+    }),
+    processors: knowsHosts(scope) ? capacity.processors : null,
+    // Machines with Dynamic Memory may restart with more than the simulation gives them.
+    more: assigned && scope.shown('startup-memory').length === 0 ? capacity.more : null,
+  };
+  return { ...margin, text: textOf(margin, machines) };
+};
+
+export const marginsOf = (analysis: Analysis): Margin[] =>
+  (analysis.capacities ?? []).map((it) => marginOf(analysis, it));
+
+/** Its machines restart, and then wait for processors. */
+export const isOverloaded = ({ processors }: Margin): boolean => (processors ?? 0) > 1;

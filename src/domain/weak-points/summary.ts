@@ -1,0 +1,119 @@
+/** What page, Report and command line say about an import before the details: one sentence, then a few lines for each cluster. */
+import { sentences } from '../diagnosis/wording.ts';
+import { listed } from '../text/listed.ts';
+import { playedOf, type Analysis } from './analysis.ts';
+import { checksOf } from './checks.ts';
+import { evidenceText } from './evidence-text.ts';
+import { isOverloaded, marginsOf, type Margin } from './margin.ts';
+import { supportOf } from './support.ts';
+import { changedText, nameOf, playedText, verdictsOf, type ClusterVerdict } from './verdicts.ts';
+
+/** `label`: the platform that the line is about; empty if there is only one. */
+export type VerdictLine = Pick<ClusterVerdict, 'survives' | 'text' | 'ifAssumed'> & { label: string };
+
+export type ClusterSummary = {
+  title: string;
+  margin: Margin | null;
+  lines: VerdictLine[];
+  /** What a "Survives" rests on, and what it does not; empty without one. */
+  checks: string[];
+};
+
+const linesOf = ([first, second]: readonly ClusterVerdict[]): VerdictLine[] => {
+  const { survives, text, ifAssumed, answers, isAsItIs } = first;
+  if (!second) return [{ label: answers === 'as-is' ? '' : 'On Hyper-V', survives, text, ifAssumed }];
+  const today = isAsItIs ? 'As it is, on VMware' : 'On VMware';
+  const isSameGuess = second.ifAssumed === ifAssumed;
+  if (second.brief === '' && isSameGuess)
+    return [{ label: `${today}, and on Hyper-V`, survives, text, ifAssumed }];
+  return [
+    { label: today, survives, text, ifAssumed },
+    {
+      label: 'On Hyper-V',
+      survives: second.survives,
+      text: second.brief || 'The same.',
+      ifAssumed: isSameGuess ? '' : second.ifAssumed,
+    },
+  ];
+};
+
+const checkLines = (analysis: Analysis, cluster: string): string[] => {
+  const checks = checksOf(analysis, cluster);
+  if (checks === null) return [];
+  return [`Checked: ${checks.checked.join(', ')}.`, `Not checked: ${checks.notChecked.join(', ')}.`];
+};
+
+/** Empty unless the datacenter was imported. Clusters with the same checks refer to the first of them. */
+export const clusterSummaries = (analysis: Analysis): ClusterSummary[] => {
+  const margins = marginsOf(analysis);
+  const firstWith = new Map<string, string>();
+  return Array.from(
+    Map.groupBy(verdictsOf(analysis), ({ cluster }) => cluster),
+    ([cluster, verdicts]) => {
+      const lines = linesOf(verdicts);
+      if (cluster === null) return { title: verdicts[0].title, margin: null, lines, checks: [] };
+      const own = lines.some(({ survives }) => survives) ? checkLines(analysis, cluster) : [];
+      const first = firstWith.get(own.join());
+      if (own.length > 0 && first === undefined) firstWith.set(own.join(), cluster);
+      return {
+        title: nameOf(analysis, cluster),
+        margin: margins.find((it) => it.cluster === cluster) ?? null,
+        lines,
+        checks: first === undefined ? own : [`Checked and not checked: as for ${first}.`],
+      };
+    },
+  );
+};
+
+/** One sentence for each version that the hosts run, with its clusters; the one whose support ends first comes first. */
+export const supportLines = (analysis: Analysis): string[] => {
+  const clusters = new Set(analysis.cases.flatMap(({ kind, cluster }) => (kind === 'host' ? [cluster] : [])));
+  const all = [...clusters]
+    .flatMap((cluster) =>
+      supportOf(analysis, cluster).map((it) => ({ ...it, name: cluster ?? 'stand-alone hosts' })),
+    )
+    .toSorted((a, b) => Number(a.endsOn > b.endsOn) - Number(a.endsOn < b.endsOn));
+  return Array.from(
+    Map.groupBy(all, ({ text }) => text),
+    ([text, own]) =>
+      clusters.size > 1
+        ? `${text} It runs in ${listed([...new Set(own.map(({ name }) => name))], Infinity)}.`
+        : text,
+  );
+};
+
+const verb = (names: readonly string[], one: string, several: string): string =>
+  `${listed(names)} ${names.length === 1 ? one : several}`;
+
+/** One sentence for all verdicts. Of a cluster with two, the first counts. */
+export const verdictsSummary = (analysis: Analysis, verdicts = verdictsOf(analysis)): string => {
+  const hosts = analysis.cases.filter(({ kind }) => kind === 'host').length;
+  const played = playedOf(analysis, ({ kind }) => kind === 'host').length;
+  if (played < hosts) return playedText(played, hosts);
+  const first = Array.from(Map.groupBy(verdicts, ({ cluster }) => cluster).values(), ([one]) => one);
+  const clusters = first.filter(({ cluster }) => cluster !== null);
+  const overloaded = new Set(marginsOf(analysis).flatMap((it) => (isOverloaded(it) ? it.cluster : [])));
+  const namesOf = (isWanted: (one: ClusterVerdict) => boolean) =>
+    clusters
+      .filter(isWanted)
+      .map(
+        ({ cluster, answers }) => `${nameOf(analysis, cluster!)}${answers === 'as-is' ? '' : ' on Hyper-V'}`,
+      );
+  const [no, open] = [false, null].map((is) => namesOf(({ survives }) => survives === is));
+  const [slow, yes] = [true, false].map((is) =>
+    namesOf(({ survives, cluster }) => survives === true && overloaded.has(cluster!) === is),
+  );
+  return sentences(
+    no.length > 0 && `${verb(no, 'does', 'do')} not survive the loss of a host.`,
+    slow.length > 0 &&
+      `${verb(slow, 'survives', 'survive')} the loss of a host, but with overloaded processors.`,
+    open.length > 0 &&
+      `${analysis.imported!.isChanged ? 'Cannot' : 'The files cannot'} tell whether ${verb(open, 'survives', 'survive')} the loss of a host.`,
+    yes.length > 0 && `${verb(yes, 'survives', 'survive')} the loss of a host.`,
+    clusters.length === 0 && 'The files have no cluster, so nothing fails over.',
+    no.length === 0 &&
+      analysis.imported!.evidence.some((it) => evidenceText(it) !== '') &&
+      'The files show a weakness.',
+    changedText(analysis),
+  );
+};

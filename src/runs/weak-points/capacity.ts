@@ -1,0 +1,144 @@
+/** What each cluster of an import needs and has without its largest host, from the records of the engine and the use in the files. */
+import type { Evidence } from '../../domain/evidence.ts';
+import { keptMB, parentMB, vmMemoryMB } from '../../domain/hosts/memory.ts';
+import { isActive } from '../../domain/machines/vm-status.ts';
+import type { Cluster, Node } from '../../domain/records/failover-cluster.ts';
+import type { Host } from '../../domain/records/hardware.ts';
+import type { Vm } from '../../domain/records/virtual-machines.ts';
+import { priorityOf } from '../../domain/roles/settings.ts';
+import { can } from '../../domain/versions.ts';
+import type { AppliedChange, Capacity } from '../../domain/weak-points/analysis.ts';
+import { isPossibleOwner, startsAfter } from '../../engine/cluster/failover-policy.ts';
+import { isActiveNode } from '../../engine/cluster/resource.ts';
+import { freeMemoryMB } from '../../engine/hardware/free-memory.ts';
+import { hasProcessorsFor } from '../../engine/hyperv/processors.ts';
+import { runningLimit } from '../../engine/hyperv/virtual-machine.ts';
+import type { World } from '../../engine/kernel/world.ts';
+import { sum, sumOf } from '../../format/numbers.ts';
+import { moreMachines, type Taker } from './more-machines.ts';
+
+type Member = { node: Node; host: Host; receives: boolean; vms: Vm[] };
+
+const takesMB = (vm: Vm): number => vmMemoryMB(keptMB(vm));
+const roomOf = ({ host }: Member): number => host.ramMB - parentMB(host);
+
+const takerOf = (world: World, own: Member, members: readonly Member[]): Taker => {
+  const others = members.filter((it) => it.receives && it !== own);
+  const movers = own.vms.flatMap((vm) => {
+    if (vm.group === null) return [];
+    const group = world.groups[vm.group];
+    const owners = others.filter(({ node }) => isPossibleOwner(world, group.id, node.id));
+    // Without another owner it stays down whatever memory is free, and the verdict says so.
+    if (owners.length === 0) return [];
+    const able = owners.filter(({ host }) => hasProcessorsFor(host, vm));
+    const isSteered =
+      group.preferredOwners.length + group.antiAffinity.length > 0 || group.role?.affinityRule;
+    return {
+      takesMB: takesMB(vm),
+      priority: priorityOf(group),
+      to: able.length < others.length ? able.map((it) => members.indexOf(it)) : null,
+      isPlain: !isSteered && able.length === others.length && startsAfter(group, 'nodeLoss'),
+    };
+  });
+  return {
+    freeMB: freeMemoryMB({ world }, own.host.id),
+    receives: own.receives,
+    running: own.vms.length,
+    movers,
+    isPlain: world.clusters[own.node.cluster].randomizeOwners && movers.every(({ isPlain }) => isPlain),
+  };
+};
+
+/** Before 2012 R2, a failover tries nodes without a look at their memory. Hard rules can forbid a node that has it. */
+const isUpToMemory = ({ groups }: World, { os, groups: own, roleSettings }: Cluster): boolean =>
+  can(os, 'failoverByMemory') &&
+  own.every((id) => {
+    const { antiAffinity, role } = groups[id];
+    return !role?.affinityRule?.hard && !(roleSettings?.hardAntiAffinity && antiAffinity.length > 0);
+  });
+
+/** The further machines have the median size of the running ones. */
+const moreIn = (world: World, cluster: Cluster, members: readonly Member[]): Capacity['more'] => {
+  if (!isUpToMemory(world, cluster)) return null;
+  const sizes = members.flatMap(({ vms }) => vms.map(keptMB)).toSorted((a, b) => a - b);
+  const sizeMB = sizes[Math.floor(sizes.length / 2)];
+  const added = { takesMB: vmMemoryMB(sizeMB), priority: priorityOf({}), to: null };
+  const most = Math.min(...members.map(({ host }) => runningLimit(world, host)));
+  const takers = members.map((it) => takerOf(world, it, members));
+  return { ...moreMachines(takers, added, most), sizeMB };
+};
+
+/** The last `added` nodes came with a change, and are like the one before them. The load is that of the export. */
+const processorsIn = (
+  members: readonly Member[],
+  uses: readonly Evidence[],
+  added: number,
+): number | null => {
+  const told = uses.filter(({ cpuPercent, cores }) => cpuPercent !== undefined && cores);
+  const hasSpeeds = told.every(({ coreMHz }) => coreMHz);
+  const powerOf = ({ cores, coreMHz }: Evidence) => cores! * (hasSpeeds ? coreMHz! : 1);
+  const powers = members.flatMap(({ receives }, place) => {
+    const { name } = members[Math.max(0, Math.min(place, members.length - added - 1))].host;
+    const use = told.find(({ host }) => host === name);
+    return receives ? (use ? powerOf(use) : NaN) : [];
+  });
+  const share =
+    sumOf(told, (it) => (powerOf(it) * it.cpuPercent!) / 100) / (sum(powers) - Math.max(...powers));
+  return Number.isFinite(share) ? share : null;
+};
+
+const capacityOf = (
+  world: World,
+  cluster: Cluster,
+  evidence: readonly Evidence[],
+  addedNodes: number,
+): Capacity | [] => {
+  const members = cluster.nodes.map((id): Member => {
+    const [node, host] = [world.nodes[id], world.hosts[world.nodes[id].host]];
+    const vms = host.vms.map((vm) => world.vms[vm]).filter(({ phase }) => isActive(phase));
+    // A failover takes groups of one priority in the order of the cluster.
+    const placeOf = ({ group }: Vm) => cluster.groups.indexOf(group!);
+    return {
+      node,
+      host,
+      receives: isActiveNode(world, id) && !node.paused,
+      vms: vms.toSorted((a, b) => placeOf(a) - placeOf(b)),
+    };
+  });
+  const running = members.flatMap(({ vms }) => vms);
+  const staying = (it: Member) => sumOf(it.vms, (vm) => (vm.group === null ? takesMB(vm) : 0));
+  const [lost, ...left] = members
+    .filter(({ receives }) => receives)
+    .toSorted((a, b) => roomOf(b) - roomOf(a) || staying(a) - staying(b));
+  if (left.length === 0 || running.length === 0) return [];
+  const withoutRoom = new Set(evidence.flatMap(({ topic, vms = [] }) => (topic === 'no-room' ? vms : [])));
+  const waiting = Object.values(world.vms).filter(
+    ({ name, phase }) => withoutRoom.has(name) && !isActive(phase),
+  );
+  const all = [...running, ...waiting];
+  const more = moreIn(world, cluster, members);
+  const uses = evidence.filter(({ topic }) => topic === 'host-use');
+  return {
+    cluster: cluster.name,
+    host: lost.host.name,
+    machines: all.length,
+    assigned: { neededMB: sumOf(all, takesMB) - staying(lost), leftMB: sumOf(left, roomOf) },
+    hasOversized: all.some(({ ramMB }) => ramMB > left[0].host.ramMB),
+    processors: processorsIn(members, uses, addedNodes),
+    more: more && waiting.length > 0 ? { ...more, count: 0, isExact: true } : more,
+  };
+};
+
+/** A cluster without a second host that takes machines, or without a running machine, has none. */
+export const capacitiesIn = (
+  world: World,
+  evidence: readonly Evidence[],
+  applied: readonly AppliedChange[] = [],
+): Capacity[] =>
+  Object.values(world.clusters).flatMap((cluster) => {
+    const added = applied
+      .flatMap(({ changes }) => changes)
+      .filter(({ kind, name }) => kind === 'oneMoreNode' && name === cluster.name);
+    const own = evidence.filter((it) => it.cluster === cluster.name);
+    return capacityOf(world, cluster, own, added.length);
+  });

@@ -1,0 +1,101 @@
+/**
+ * How many more machines a cluster has the memory for, so that it still survives the loss of any one host. Each is added to
+ * the node with the most free memory. A play for each number and host would take minutes, so the placement of a failover
+ * (R-1681) is calculated here, and `margin.test.ts` compares the result with plays.
+ */
+import { sum, sumOf } from '../../format/numbers.ts';
+
+/** `to`: the places of the nodes that can run it; null for all. */
+export type Mover = { takesMB: number; priority: number; to: readonly number[] | null };
+
+export type Taker = {
+  freeMB: number;
+  /** False if it is paused. It can still be lost. */
+  receives: boolean;
+  /** The number of machines that run on it, and those that would fail over, in the order of their groups. */
+  running: number;
+  movers: readonly Mover[];
+  /** Only free memory decides where its machines go: no owners, affinity or other settings. */
+  isPlain: boolean;
+};
+
+/** Without `isExact`, more may fit. */
+export type More = { count: number; isExact: boolean };
+
+/** Bounds the time for large clusters: each try places the machines of every node again. */
+const MOST_TRIED_LOSSES = 4_096;
+
+/** The place of the first node with the most memory. */
+const roomiest = (free: readonly number[]): number => free.indexOf(Math.max(...free));
+
+const freeWithout = (nodes: readonly Taker[], lost?: Taker): number[] =>
+  nodes.map((it) => (it.receives && it !== lost ? it.freeMB : -Infinity));
+
+/** In any order and by any choice of nodes: the others cannot fill all nodes so far that one machine fits on none. */
+const surelyFits = (nodes: readonly Taker[], lost: Taker): boolean => {
+  const [free, allMB] = [freeWithout(nodes, lost), sumOf(lost.movers, ({ takesMB }) => takesMB)];
+  return lost.movers.every(({ takesMB, to }) => {
+    const toFill = (to?.map((place) => free[place]) ?? free).map((mb) => Math.max(0, mb - takesMB + 1));
+    return allMB - takesMB < sum(toFill);
+  });
+};
+
+const fitsInOrder = (nodes: readonly Taker[], lost: Taker): boolean => {
+  const free = freeWithout(nodes, lost);
+  return lost.movers
+    .toSorted((a, b) => b.priority - a.priority)
+    .every(({ takesMB }) => (free[roomiest(free)] -= takesMB) >= 0);
+};
+
+/** The node of each further machine, until none has the memory, or a failover could exceed the `most` machines of a node. */
+const placesFor = (nodes: readonly Taker[], { takesMB }: Mover, most: number) => {
+  const [free, running, places] = [freeWithout(nodes), nodes.map((it) => it.running), [] as number[]];
+  for (;;) {
+    const place = roomiest(free);
+    if (free[place] < takesMB) return { places, isFull: true };
+    running[place] += 1;
+    if (2 * Math.max(...running) > most) return { places, isFull: false };
+    free[place] -= takesMB;
+    places.push(place);
+  }
+};
+
+/** The largest number up to `most` for which something holds that never holds again once it has ended; -1 for none. */
+const lastThat = (holds: (count: number) => boolean, most: number): number => {
+  let [yes, no] = [-1, most + 1];
+  while (no - yes > 1) {
+    const middle = Math.floor((yes + no) / 2);
+    if (holds(middle)) yes = middle;
+    else no = middle;
+  }
+  return yes;
+};
+
+/** `most`: the machines that a node can run. */
+export const moreMachines = (nodes: readonly Taker[], added: Mover, most: number): More => {
+  const { places, isFull } = placesFor(nodes, added, most);
+  const withMore = (count: number): Taker[] => {
+    const own = Map.groupBy(places.slice(0, count), (place) => place);
+    return nodes.map((node, place) => {
+      const more = own.get(place)?.map(() => added) ?? [];
+      return {
+        ...node,
+        freeMB: node.freeMB - more.length * added.takesMB,
+        movers: [...node.movers, ...more],
+      };
+    });
+  };
+  const inDoubt = (all: readonly Taker[]) => all.filter((lost) => !surelyFits(all, lost));
+  const sure = lastThat((count) => inDoubt(withMore(count)).length === 0, places.length);
+  // From here on, one more machine can make the placement luckier, so no number is skipped.
+  const last = Math.min(places.length, sure + Math.ceil(MOST_TRIED_LOSSES / nodes.length));
+  for (let count = sure + 1; count <= last; count += 1) {
+    const all = withMore(count);
+    const missed = inDoubt(all).filter((lost) => !lost.isPlain || !fitsInOrder(all, lost));
+    // A machine may still come back by turning off one of a lower priority, which then finds room elsewhere.
+    const isOneClass = all.every(({ movers }) => movers.every(({ priority }) => priority === added.priority));
+    if (missed.length > 0)
+      return { count: Math.max(0, count - 1), isExact: isOneClass && missed.some(({ isPlain }) => isPlain) };
+  }
+  return { count: last, isExact: isFull && last === places.length };
+};

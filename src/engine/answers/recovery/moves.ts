@@ -5,6 +5,7 @@ import { keptMB } from '../../../domain/hosts/memory.ts';
 import type { PlanAction } from '../../../domain/outages/recovery-plan.ts';
 import { isActive } from '../../../domain/machines/vm-status.ts';
 import { isLoss, isRestorable } from '../../manage/backup/lost.ts';
+import { hardConflict } from '../../cluster/affinity.ts';
 import { resourcesOf } from '../../cluster/resource.ts';
 import { hostAbsence } from '../../checks/absence.ts';
 import { accepts } from '../offers/refusal.ts';
@@ -55,7 +56,11 @@ export const repairsIn = (world: ReadWorld): PlanAction[] => [
 
 /** Returns the hosts on which it could start, those on which users can also reach it if there are any. */
 const homesOf = (world: ReadWorld, vm: Machine): HostId[] => {
-  const able = candidatesOf(world, vm).filter((host) => obstacleOn(world, vm, host) === null);
+  const isAllowed = (host: HostId) =>
+    vm.group === null || !hardConflict(world, vm.group, world.hosts[host].node!);
+  const able = candidatesOf(world, vm).filter(
+    (host) => obstacleOn(world, vm, host) === null && isAllowed(host),
+  );
   const reached = able.filter((host) => reachesGuest(world, world.hosts[host], vm));
   return reached.length > 0 ? reached : able;
 };

@@ -79,11 +79,11 @@ describe('the forecast of an action', () => {
 
   it('given a witness that the cluster tries again later, when a node is to be killed, then its vote is not counted', () => {
     const engine = without([]);
-    const fault = accepted(engine, 'injectFault', {
+    const { fault } = accepted(engine, 'injectFault', {
       fault: { kind: 'witnessDiskFail', cluster: 'cluster:1' },
     });
     engine.runUntil(1_200_000);
-    accepted(engine, 'healFault', fault);
+    accepted(engine, 'healFault', { fault: fault! });
     const { quorum } = forecast(engine, { action: 'nodePowerLoss', host: 'host:2' });
     expect(quorum?.count).toMatchObject({ nodes: 3, votes: 3, total: 5, spare: 0 });
   });

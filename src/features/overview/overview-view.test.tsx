@@ -12,7 +12,10 @@ import type { ViewProps } from '../../ui/view-props.ts';
 import { openConsole } from '../faults/testing/console.tsx';
 import { OverviewView } from './overview-view.tsx';
 
-afterEach(cleanup);
+afterEach(() => {
+  cleanup();
+  vi.unstubAllGlobals();
+});
 
 const opened = (shape: Shape = { nodes: 4, vmsPerNode: 2 }) => {
   const console = openConsole(shape);
@@ -125,15 +128,24 @@ describe('a failover', () => {
     expect(region('What to do').getByText(/^Nothing yet.* Then repair the cause/)).toBeTruthy();
   });
 
-  it('given an outage beside a fault that did not cause it, then only its row offers the repair', async () => {
-    const { engine, runUntil } = opened();
-    accepted(engine, 'injectFault', { fault: { kind: 'patchDrift', host: hostNamed(engine, 'NODE1') } });
-    accepted(engine, 'injectFault', { fault: { kind: 'blueScreen', host: hostNamed(engine, 'NODE2') } });
-    runUntil(20_000);
-    expect(await region('What is wrong').findByRole('button', { name: /: NODE1$/ })).toBeTruthy();
-    expect(region('What to do').queryByText(/repair the cause/)).toBeNull();
-    expect(document.querySelector('.overview-foot [aria-label$=": NODE1"]')).toBeNull();
-  });
+  it.each(['wide', 'narrow'])(
+    'given an outage beside another fault in a %s window, then only its row offers the repair',
+    async (width) => {
+      const wide = matchMedia;
+      if (width === 'narrow')
+        vi.stubGlobal('matchMedia', (query: string) => wide(query.includes('max-width') ? 'all' : query));
+      const { engine, runUntil } = opened();
+      accepted(engine, 'injectFault', { fault: { kind: 'patchDrift', host: hostNamed(engine, 'NODE1') } });
+      accepted(engine, 'injectFault', { fault: { kind: 'blueScreen', host: hostNamed(engine, 'NODE2') } });
+      runUntil(20_000);
+      if (width === 'narrow') fireEvent.click(screen.getByRole('button', { name: 'What is wrong' }));
+      await within(await screen.findByRole('region', { name: 'What is wrong' })).findByRole('button', {
+        name: /: NODE1$/,
+      });
+      expect(document.querySelectorAll('[aria-label$=": NODE1"]')).toHaveLength(1);
+      expect(region('What to do').queryByText(/repair the cause/)).toBeNull();
+    },
+  );
 
   it('given the first failover is over, then its result and three next steps stay until the next action', async () => {
     const { engine, killNode, runUntil, show, versions } = opened();

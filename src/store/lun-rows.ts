@@ -130,7 +130,10 @@ export const lunAccess = (lun: Lun, tables: Tables): Access => {
   if (host && host.pathStallUntil !== null)
     return { access: `Switching to another path from ${host.name}`, accessSince: null };
   if (lun.space === 'critical') return says('Critically low disk space', 'lunFill');
-  return lun.space === 'low' ? says('Low disk space', 'lunFill') : { access: '', accessSince: null };
+  // A witness disk is smaller than the limit for a warning.
+  return lun.space === 'low' && lun.vms.length > 0
+    ? says('Low disk space', 'lunFill')
+    : { access: '', accessSince: null };
 };
 
 const UNUSED = 'Unused';

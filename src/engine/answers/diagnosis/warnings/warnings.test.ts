@@ -39,6 +39,19 @@ describe('the warnings of the diagnosis', () => {
     });
   });
 
+  it('given a witness that had failed, then the node whose loss moved it is not called the cause', () => {
+    const lab = openDatacenter('reference');
+    const { fault } = lab.inject({ kind: 'witnessDiskFail', cluster: 'cluster:1' })!;
+    lab.after(5 * MINUTE);
+    const { groups, clusters, nodes } = lab.engine.world;
+    kill(lab.engine, nodes[groups[clusters['cluster:1'].coreGroup].owner!].name);
+    lab.after(5 * MINUTE);
+    accepted(lab.engine, 'healFault', { fault: fault! });
+    const [warning] = toldOf(lab).warnings.filter((text) => text.startsWith('The witness disk'));
+    expect(warning).toMatch(/has failed/);
+    expect(warning).not.toMatch(/lost power/);
+  });
+
   it('given a quarantined node, then they name the end of the quarantine and how to clear it', () => {
     const lab = openDatacenter('cloud-witness');
     for (let losses = 0; losses < 3; losses += 1) {

@@ -96,7 +96,12 @@ export default defineConfig({
     still([firstDatacenter()]),
     workerBuild({
       shared: 'src/engine',
-      standIns: ['src/import/inventory/answer.ts', 'src/runs/trainer/answer.ts'],
+      standIns: [
+        'src/import/inventory/answer.ts',
+        'src/runs/trainer/answer.ts',
+        'src/runs/weak-points/serve.ts',
+        'src/runs/weak-points/applied/answer.ts',
+      ],
       chunks: { simulation: 'src/worker/simulation.worker.ts', desk: 'src/engine/desk.ts' },
       plugins: [fetchAgainAfterFailure()],
     }),

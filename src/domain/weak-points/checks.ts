@@ -36,6 +36,9 @@ const labelsOf = (checks: readonly Check[] = []): string[] => checks.map((it) =>
 export const checksOf = (survey: Survey, cluster: string | null) => {
   const found = evidenceOf(survey, cluster, 'checked').at(0);
   if (found === undefined) return null;
-  const lacking = labelsOf(found.notInFiles).map((label) => `${label} (not in the files)`);
-  return { checked: labelsOf(found.checked), notChecked: [...lacking, ...labelsOf(found.notChecked)] };
+  return {
+    checked: labelsOf(found.checked),
+    notInFiles: labelsOf(found.notInFiles),
+    notChecked: labelsOf(found.notChecked),
+  };
 };

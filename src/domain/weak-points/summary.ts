@@ -37,10 +37,27 @@ const linesOf = ([first, second]: readonly ClusterVerdict[]): VerdictLine[] => {
   ];
 };
 
+/** The first "Survives" says it. */
+const withOverload = (lines: VerdictLine[], margin: Margin | null): VerdictLine[] => {
+  const first = margin && isOverloaded(margin) && lines.find(({ survives }) => survives);
+  return lines.map((it) =>
+    it === first
+      ? { ...it, text: sentences(it.text, 'The processors that are left cannot carry the load.') }
+      : it,
+  );
+};
+
 const checkLines = (analysis: Analysis, cluster: string): string[] => {
   const checks = checksOf(analysis, cluster);
   if (checks === null) return [];
-  return [`Checked: ${checks.checked.join(', ')}.`, `Not checked: ${checks.notChecked.join(', ')}.`];
+  const lists = {
+    Checked: checks.checked,
+    'Not checked': checks.notChecked,
+    'Not in the files': checks.notInFiles,
+  };
+  return Object.entries(lists).flatMap(([title, all]) =>
+    all.length > 0 ? `${title}: ${all.join(', ')}.` : [],
+  );
 };
 
 /** Empty unless the datacenter was imported. Clusters with the same checks refer to the first of them. */
@@ -50,14 +67,15 @@ export const clusterSummaries = (analysis: Analysis): ClusterSummary[] => {
   return Array.from(
     Map.groupBy(verdictsOf(analysis), ({ cluster }) => cluster),
     ([cluster, verdicts]) => {
-      const lines = linesOf(verdicts);
+      const margin = margins.find((it) => it.cluster === cluster) ?? null;
+      const lines = withOverload(linesOf(verdicts), margin);
       if (cluster === null) return { title: verdicts[0].title, margin: null, lines, checks: [] };
       const own = lines.some(({ survives }) => survives) ? checkLines(analysis, cluster) : [];
       const first = firstWith.get(own.join());
       if (own.length > 0 && first === undefined) firstWith.set(own.join(), cluster);
       return {
         title: nameOf(analysis, cluster),
-        margin: margins.find((it) => it.cluster === cluster) ?? null,
+        margin,
         lines,
         checks: first === undefined ? own : [`Checked and not checked: as for ${first}.`],
       };

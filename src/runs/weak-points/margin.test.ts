@@ -27,6 +27,14 @@ describe('the margin of a VMware cluster', () => {
     expect(verdictsSummary(analysis)).toBe(
       'Main survives the loss of a host, but with overloaded processors.',
     );
+    expect(clusterSummaries(analysis)[0]).toMatchObject({
+      lines: [{ text: 'Survives any one host. The processors that are left cannot carry the load.' }],
+      checks: [
+        /^Checked: .*processor use/,
+        /^Not checked: .*reservations/,
+        /^Not in the files: .*virtual switches/,
+      ].map((it) => expect.stringMatching(it)),
+    });
     const larger = withApplied(scenario, {
       repairs: false,
       changes: [{ kind: 'oneMoreNode', name: 'Main' }],

@@ -49,7 +49,7 @@ const layers: Record<string, Layer> = {
     ],
     packages: ['zod'],
   },
-  'import/tables': { folders: [], packages: ['papaparse', 'read-excel-file', 'fflate'] },
+  'import/tables': { folders: [], packages: ['papaparse', 'fflate'] },
   'import/assessment': {
     folders: ['threads', 'runs/files', 'scenario', 'import/tables', 'domain'],
     packages: ['idb'],

@@ -5,10 +5,7 @@
  * other kinds along, or at its ends.
  */
 export const cleanName = (written: string): string =>
-  written
-    .normalize('NFC')
-    .replaceAll(/\p{Zs}/gu, ' ')
-    .trim();
+  (/[^ -~]/.test(written) ? written.normalize('NFC').replaceAll(/\p{Zs}/gu, ' ') : written).trim();
 
 const PLAIN = String.raw`^[\p{L}\p{N}][\p{L}\p{N} ._()&-]{0,62}$`;
 /** Many scripts write vowels as marks. An alternative of its own, so that the published pattern only gets wider. */

@@ -57,3 +57,6 @@ export const contentOf = ({ file: name, set, seed }: RunArguments, outside: Outs
   if (problems.length > 0) throw new BadInput(...problems);
   return seed === null ? file : { ...file, seed };
 };
+
+/** Not 1, which says that the datacenter has the weakness, and not 0, which says that it has not. */
+export const NO_ANSWER = 3;

@@ -5,7 +5,7 @@ import { progressOf } from '../domain/weak-points/text.ts';
 import { savedAtStart, savedOf } from '../runs/weak-points/job.ts';
 import { findWeakPointsWith } from '../runs/weak-points/share-out.ts';
 import type { RunArguments } from './arguments.ts';
-import { BadInput, type Outside } from './input.ts';
+import { NO_ANSWER, BadInput, type Outside } from './input.ts';
 import { readGiven } from './lab.ts';
 import { startOf } from './resume.ts';
 import { isInventory } from './run-import.ts';
@@ -13,8 +13,6 @@ import { workersOf } from './run-years.ts';
 import { caseJson, summaryJson, textLines } from './weak-points-lines.ts';
 import { inAThread } from './weak-points-threads.ts';
 
-/** Not 1, which says that the datacenter has the weakness, and not 0, which says that it has not. */
-export const NO_ANSWER = 3;
 const CANCELED = 130;
 
 const savedIn = (args: RunArguments, outside: Outside): WeakPointsJob['saved'] => {

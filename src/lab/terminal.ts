@@ -4,11 +4,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { buffer } from 'node:stream/consumers';
 import { gunzipSync } from 'node:zlib';
 import { readArguments, USAGE } from './arguments.ts';
-import type { Outside } from './input.ts';
-import { lab } from './lab.ts';
+import { NO_ANSWER, type Outside } from './input.ts';
 import { importedFiles, runImport } from './run-import.ts';
-import { NO_ANSWER, runWeakPoints } from './run-weak-points.ts';
-import { runYears } from './run-years.ts';
 
 const MOST_BYTES = 256 * 1024 * 1024;
 
@@ -25,10 +22,7 @@ const readInput = async () => (process.stdin.isTTY ? null : buffer(process.stdin
  * Runs a command line and returns its exit code. `program` is what the user typed before the command, for the usage
  * line: the runner is started by `npm run lab` in a checkout and by `failover-lab` where the package is installed.
  */
-export const runInTerminal = (
-  args: readonly string[],
-  program = 'npm run lab --',
-): number | Promise<number> => {
+export const runInTerminal = async (args: readonly string[], program = 'npm run lab --'): Promise<number> => {
   const read = readArguments(args);
   const givesVerdict = read.ok && read.value.command === 'weak-points';
   // A program that reads the output, such as `head`, may close the pipe early. A verdict must still be reached.
@@ -47,12 +41,16 @@ export const runInTerminal = (
     return 0;
   }
   if (importedFiles(args)) return runImport(args, outside);
-  // Loaded on demand, so that the other commands do not wait for the interpreter and the API.
+  // Loaded on demand, so that an import does not wait for the engine, and only the shell for the interpreter and the API.
   if (read.ok && read.value.command === 'shell')
     return import('./run-shell.ts').then(({ runShell }) => runShell(read.value, outside, readInput));
-  if (!read.ok || !['years', 'weak-points'].includes(read.value.command)) return lab(args, outside);
+  if (!read.ok || !['years', 'weak-points'].includes(read.value.command))
+    return (await import('./lab.ts')).lab(args, outside);
   // These run in other threads, so this one can react to Ctrl+C.
   const canceling = new AbortController();
   process.once('SIGINT', () => canceling.abort());
-  return (read.value.command === 'years' ? runYears : runWeakPoints)(read.value, outside, canceling.signal);
+  const run = givesVerdict
+    ? (await import('./run-weak-points.ts')).runWeakPoints
+    : (await import('./run-years.ts')).runYears;
+  return run(read.value, outside, canceling.signal);
 };

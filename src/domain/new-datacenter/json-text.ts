@@ -3,22 +3,29 @@ const WIDTH = 110;
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
 
-const inOneLine = (value: unknown): string => {
+/** Null as soon as it is longer than `room`, so that a list of 25,000 machines is not written twice. */
+const inOneLine = (value: unknown, room: number): string | null => {
   if (!isObject(value)) return JSON.stringify(value);
-  if (Array.isArray(value)) return `[${value.map(inOneLine).join(', ')}]`;
-  const entries = Object.entries(value).map(
-    ([name, inner]) => `${JSON.stringify(name)}: ${inOneLine(inner)}`,
-  );
-  return entries.length === 0 ? '{}' : `{ ${entries.join(', ')} }`;
+  const isList = Array.isArray(value);
+  let line = '';
+  for (const [name, inner] of isList ? value.slice(0, room).entries() : Object.entries(value)) {
+    line += `${line === '' ? '' : ', '}${isList ? '' : `${JSON.stringify(name)}: `}`;
+    const text = line.length < room ? inOneLine(inner, room - line.length) : null;
+    if (text === null) return null;
+    line += text;
+  }
+  const whole = isList ? `[${line}]` : line === '' ? '{}' : `{ ${line} }`;
+  return whole.length <= room ? whole : null;
 };
 
 export const jsonText = (value: unknown, indent = ''): string => {
-  const line = inOneLine(value);
-  if (!isObject(value) || (indent !== '' && indent.length + line.length <= WIDTH)) return line;
+  if (!isObject(value)) return JSON.stringify(value);
+  const line = indent === '' ? null : inOneLine(value, WIDTH - indent.length);
+  if (line !== null) return line;
   const deeper = `${indent}  `;
   const [open, close] = Array.isArray(value) ? '[]' : '{}';
   const parts = Array.isArray(value)
     ? value.map((inner) => jsonText(inner, deeper))
     : Object.entries(value).map(([name, inner]) => `${JSON.stringify(name)}: ${jsonText(inner, deeper)}`);
-  return `${open}\n${parts.map((part) => `${deeper}${part}`).join(',\n')}\n${indent}${close}`;
+  return `${open}\n${parts.length > 0 ? deeper : ''}${parts.join(`,\n${deeper}`)}\n${indent}${close}`;
 };

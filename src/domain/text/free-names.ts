@@ -3,7 +3,8 @@ import { cleanName, nameKey } from '../names.ts';
 
 const LONGEST = 63;
 
-const cut = (text: string, most: number): string => Array.from(text).slice(0, most).join('').trim();
+const cut = (text: string, most: number): string =>
+  (text.length > most ? Array.from(text).slice(0, most).join('') : text).trim();
 
 export class FreeNames {
   readonly #used: Set<string>;

@@ -77,22 +77,23 @@ export const amountReader = (amount: Amount, { numbers, mark }: NumberColumn, us
   const unitFor = (text: string) =>
     (known.has(text) ? known : known.set(text, unitSpelled(units, text))).get(text);
   return (cell: Cell, place: number): number | Complaint => {
-    const [written, shown] = [numbers[place], `"${shortened(cell)}"`];
+    const [written, shown] = [numbers[place], () => `"${shortened(cell)}"`];
     const unit = unitFor(written?.unit ?? '');
     if (written === null || (written.unit !== '' && unit === undefined))
       return {
-        reason: `${shown} is not a number${units.length > 0 ? ' in a known unit' : ''}.`,
+        reason: `${shown()} is not a number${units.length > 0 ? ' in a known unit' : ''}.`,
         next: 'Correct the cell, or choose another column.',
       };
     const value = valueOf(written, mark);
     if (value === null)
       return {
-        reason: `${shown} can mean ${written['.']} or ${written[',']}.`,
+        reason: `${shown()} can mean ${written['.']} or ${written[',']}.`,
         next: 'Choose the decimal mark.',
       };
     // Twelve digits remove what a conversion adds: 0.07 × 100 is not exactly 7.
-    const result = Number((value * (unit?.factor ?? 1)).toPrecision(12));
+    const product = value * (unit?.factor ?? 1);
+    const result = Number.isInteger(product) && product < 1e12 ? product : Number(product.toPrecision(12));
     const fits = result >= least && result <= most && (!whole || Number.isInteger(result));
-    return fits ? result : outOfRange(shown, amount, unit);
+    return fits ? result : outOfRange(shown(), amount, unit);
   };
 };

@@ -73,5 +73,7 @@ export const readDelimited = (written: string): { rows: Cell[][]; separators: st
       reason: 'A quotation mark opens this cell, but none closes it.',
       next: 'Remove the quotation mark, or add one at the end of the cell.',
     });
-  return { rows: data.map((cells) => cells.map(cellOf)), separators: SEPARATORS[separator] };
+  // In place: a copy of 2 million cells keeps the garbage collector busy.
+  for (const cells of data) for (let i = 0; i < cells.length; i += 1) cells[i] = cellOf(cells[i]);
+  return { rows: data, separators: SEPARATORS[separator] };
 };

@@ -42,8 +42,9 @@ const endsWithTotals = (rows: readonly Row[]): boolean => {
   if (rows.length < (rows.at(-1)?.cells[0] === '' ? 3 : 5)) return false;
   const [above, { cells }] = [rows.slice(0, -1), rows.at(-1)!];
   const numbers = [...cells.keys()].filter((place) => writtenIn(cells[place]));
+  if (filledIn(cells).length > numbers.length + 1) return false;
   const sums = numbers.filter((place) => isSumOf(above, cells[place], place));
-  return sums.length >= 2 && sums.length > numbers.length / 2 && filledIn(cells).length <= numbers.length + 1;
+  return sums.length >= 2 && sums.length > numbers.length / 2;
 };
 
 const other = ({ row, cells }: Row, is: OtherRow['is']): OtherRow => ({
@@ -56,9 +57,10 @@ const other = ({ row, cells }: Row, is: OtherRow['is']): OtherRow => ({
 export const sortRows = ({ rows }: Sheet, { headingRow, headings }: Layout, marks: readonly number[]) => {
   const repeated = filledIn(headings).map(compact);
   const isMarked = (row: number) =>
-    marks
-      .map((place) => String(rows[row - 1][place] ?? ''))
-      .some((cell) => cell !== '' && !TOTALS.test(cell));
+    marks.some((place) => {
+      const cell = String(rows[row - 1][place] ?? '');
+      return cell !== '' && !TOTALS.test(cell);
+    });
   const kindOf = (row: number, filled: Cell[]): OtherRow['is'] | null => {
     if (row < headingRow) return 'title';
     if (filled.length === repeated.length && filled.every((cell, i) => compact(cell) === repeated[i]))

@@ -65,9 +65,12 @@ export const shortened = (cell: Cell, most = 40): string => {
   return text.length > most ? `${text.slice(0, most - 1).toWellFormed()}…` : text;
 };
 
+/** Most cells are plain ASCII, and need no more than this test. */
+const UNCLEAN = /[^ -~]|^ | $| {2}/;
+
 /** One spelling for text that looks the same: without invisible characters, and with single, plain spaces. */
 export const cleanCell = (text: string): string =>
-  /^[!-~]*$/.test(text)
+  !UNCLEAN.test(text)
     ? text
     : text
         .normalize('NFC')

@@ -1,7 +1,7 @@
-/** Reads an Excel workbook, after checking that it stays within the limits when it is unpacked and laid out. */
-import { strFromU8, strToU8, Unzip, UnzipInflate, zipSync } from 'fflate';
-import readXlsxFile from 'read-excel-file/universal';
-import { checkLimit, cleanCell, Unreadable, type Cell, type Sheet } from './sheet.ts';
+/** Reads an Excel workbook, and stops as soon as it exceeds a limit. */
+import { Unzip, UnzipInflate } from 'fflate';
+import { checkLimit, Unreadable, type Sheet } from './sheet.ts';
+import { attributeOf, dateStylesIn, notAWorkbook, rowsIn, sharedStringsIn, tagsIn } from './workbook-xml.ts';
 
 export type WorkbookOptions = {
   /** Given the names of all sheets, returns those that are read as empty, without being unpacked. */
@@ -12,15 +12,18 @@ export type WorkbookOptions = {
 
 /** Deflate expands at most about 1,000 times, so one step adds no more than 16 MB. */
 const STEP = 16_384;
-const EXCEL_ROWS = 1_048_576;
 
-const notAWorkbook = () =>
-  new Unreadable({
-    reason: 'The file is damaged, or is another kind of archive than an Excel workbook.',
-    next: 'Save the table as an Excel workbook (.xlsx) or as CSV UTF-8.',
-  });
+const joined = (chunks: readonly Uint8Array[]): Uint8Array => {
+  const whole = new Uint8Array(chunks.reduce((sum, { length }) => sum + length, 0));
+  let at = 0;
+  for (const chunk of chunks) {
+    whole.set(chunk, at);
+    at += chunk.length;
+  }
+  return whole;
+};
 
-/** Counts the bytes as they come out, because the sizes in the headers of an archive can be false. */
+/** Returns a function that gives the text of a part. Counts the bytes as they come out, because the sizes in the headers of an archive can be false. */
 const unpack = (bytes: Uint8Array, isWanted: (part: string) => boolean, most?: number) => {
   const parts = new Map<string, Uint8Array<ArrayBuffer>[]>();
   let total = 0;
@@ -41,82 +44,66 @@ const unpack = (bytes: Uint8Array, isWanted: (part: string) => boolean, most?: n
     checkLimit('unpackedBytes', total, most);
   }
   if (failure !== null) throw notAWorkbook();
-  return parts;
+  return (part: string): string | undefined => {
+    const chunks = parts.get(part);
+    return chunks && new TextDecoder().decode(joined(chunks));
+  };
 };
 
-const INDEX = ['xl/workbook.xml', 'xl/_rels/workbook.xml.rels'];
-const EMPTY_SHEET = '<worksheet><sheetData/></worksheet>';
+const [BOOK, LINKS] = ['xl/workbook.xml', 'xl/_rels/workbook.xml.rels'];
 
-const attributeOf = (tag: string, name: string): string =>
-  new RegExp(`\\s${name}="([^"]*)"`).exec(tag)?.[1] ?? '';
+/** Days from 1970 back to the day 0 of Excel. Workbooks of old Macs count from 1904. */
+const firstDayOf = (book: string): number =>
+  /^(1|true)$/.test(attributeOf(tagsIn(book, 'workbookPr')[0] ?? '', 'date1904')) ? -24_107 : -25_569;
 
-const skippedParts = async (bytes: Uint8Array, { skipped }: WorkbookOptions): Promise<Set<string>> => {
-  if (skipped === undefined) return new Set();
-  const parts = unpack(bytes, (part) => INDEX.includes(part));
-  const [book, links] = await Promise.all(INDEX.map((part) => new Blob(parts.get(part)).text()));
-  const sheets = book.match(/<(?:\w+:)?sheet\s[^<>]*>/g) ?? [];
-  const names = new Set(skipped(sheets.map((tag) => attributeOf(tag, 'name'))));
-  const ids = new Set(
-    sheets.filter((tag) => names.has(attributeOf(tag, 'name'))).map((tag) => attributeOf(tag, '\\w+:id')),
-  );
-  const targets = (links.match(/<Relationship\s[^<>]*>/g) ?? []).filter((tag) =>
-    ids.has(attributeOf(tag, 'Id')),
-  );
-  return new Set(targets.map((tag) => attributeOf(tag, 'Target').replace(/^(\/?xl\/)?/, 'xl/')));
+const indexOf = (bytes: Uint8Array) => {
+  const textOf = unpack(bytes, (part) => part === BOOK || part === LINKS);
+  const book = textOf(BOOK) ?? '';
+  const links = tagsIn(textOf(LINKS) ?? '', 'Relationship').map((tag) => ({
+    id: attributeOf(tag, 'Id'),
+    type: attributeOf(tag, 'Type').split('/').at(-1),
+    part: attributeOf(tag, 'Target').replace(/^(\/?xl\/)?/, 'xl/'),
+  }));
+  const byId = new Map(links.map((it) => [it.id, it]));
+  const partOf = (type: string) => links.find((it) => it.type === type)?.part ?? `xl/${type}.xml`;
+  // A chart can be a sheet, too.
+  const sheets = tagsIn(book, 'sheet').flatMap((tag) => {
+    const link = byId.get(attributeOf(tag, '\\w+:id'));
+    return link?.type === 'worksheet' ? { name: attributeOf(tag, 'name'), part: link.part } : [];
+  });
+  // A part that many sheets name would be read as often.
+  if (sheets.length === 0 || new Set(sheets.map(({ part }) => part)).size < sheets.length)
+    throw notAWorkbook();
+  return { sheets, strings: partOf('sharedStrings'), styles: partOf('styles'), firstDay: firstDayOf(book) };
 };
 
-const ADDRESSED = /<(?:\w+:)?(row|c)\s(?:[^<>]*?\s)?r\s*=\s*["']([A-Z]{0,3})([^"'<>]*)["'][^<>]*>/g;
-
-const columnNumber = (letters: string): number =>
-  letters === '' ? 0 : 26 * columnNumber(letters.slice(0, -1)) + letters.charCodeAt(letters.length - 1) - 64;
-
-/** Rows times columns of a sheet. The library fills that rectangle, so a single far cell could use all memory. */
-const checkedArea = (xml: string): number => {
-  let [rows, columns] = [0, 0];
-  for (const [tag, kind, letters, row] of xml.matchAll(ADDRESSED)) {
-    if (!(Number(row) <= EXCEL_ROWS && Number.isInteger(Number(row)))) throw notAWorkbook();
-    // Rows and cells that have only formatting do not count.
-    if (kind === 'row' || tag.endsWith('/>')) continue;
-    [rows, columns] = [Math.max(rows, Number(row)), Math.max(columns, columnNumber(letters))];
-    checkLimit('rows', rows);
-    checkLimit('columns', columns);
-  }
-  return rows * columns;
-};
-
-/** The library would read an error such as #N/A as an empty cell. */
-const withErrorsAsText = (xml: string): string => xml.replaceAll(/(<(?:\w+:)?c\s[^<>]*?\bt=)"e"/g, '$1"str"');
-
-/**
- * Packs the checked parts again without compression. The library then sees only those, and starts no workers from `blob:`
- * addresses to inflate them, which the content policy forbids.
- */
-const checkedArchive = async (bytes: Uint8Array, options: WorkbookOptions): Promise<Uint8Array> => {
-  const skipped = await skippedParts(bytes, options);
-  const files: Record<string, Uint8Array> = Object.fromEntries(
-    [...skipped].map((part) => [part, strToU8(EMPTY_SHEET)]),
-  );
+const sheetsIn = (bytes: Uint8Array, options: WorkbookOptions): Sheet[] => {
+  const { sheets, strings, styles, firstDay } = indexOf(bytes);
+  const skipped = new Set(options.skipped?.(sheets.map(({ name }) => name)));
+  const wanted = new Set([
+    strings,
+    styles,
+    ...sheets.flatMap(({ name, part }) => (skipped.has(name) ? [] : part)),
+  ]);
+  const textOf = unpack(bytes, (part) => wanted.has(part), options.unpackedBytes);
+  const shared = {
+    strings: sharedStringsIn(textOf(strings) ?? ''),
+    dateStyles: dateStylesIn(textOf(styles) ?? ''),
+    firstDay,
+  };
   let cells = 0;
-  for (const [name, chunks] of unpack(bytes, (part) => !skipped.has(part), options.unpackedBytes)) {
-    files[name] = new Uint8Array(await new Blob(chunks).arrayBuffer());
-    const xml = strFromU8(files[name]);
-    if (!xml.includes('sheetData')) continue;
-    checkLimit('cells', (cells += checkedArea(xml)));
-    if (xml.includes('t="e"')) files[name] = strToU8(withErrorsAsText(xml));
-  }
-  return zipSync(files, { level: 0 });
+  return sheets.map(({ name, part }) => {
+    const xml = skipped.has(name) ? '' : textOf(part);
+    if (xml === undefined) throw notAWorkbook();
+    const rows = rowsIn(xml, shared, cells);
+    cells += rows.length * (rows.at(0)?.length ?? 0);
+    return { name, rows };
+  });
 };
 
-const cellOf = (value: unknown): Cell => {
-  if (typeof value === 'number') return value;
-  if (value instanceof Date) return value.toJSON()?.slice(0, 10) ?? 'a date';
-  return typeof value === 'string' || typeof value === 'boolean' ? cleanCell(String(value)) : '';
-};
-
-export const readWorkbook = async (bytes: Uint8Array, options: WorkbookOptions = {}): Promise<Sheet[]> => {
+export const readWorkbook = (bytes: Uint8Array, options: WorkbookOptions = {}): Sheet[] => {
   try {
-    const sheets = await readXlsxFile(await checkedArchive(bytes, options));
-    return sheets.map(({ sheet, data }) => ({ name: sheet, rows: data.map((row) => row.map(cellOf)) }));
+    return sheetsIn(bytes, options);
   } catch (error) {
     throw error instanceof Unreadable ? error : notAWorkbook();
   }

@@ -1,5 +1,5 @@
 /** What keeps a machine off other hosts: a local file, a volume that they do not reach, a network that they lack or that leads nowhere, too few processors. */
-import type { Evidence } from '../../../domain/evidence.ts';
+import type { Evidence, EvidenceTopic } from '../../../domain/evidence.ts';
 import { nameKey } from '../../../domain/names.ts';
 import type { InventoryHost, InventoryMachine, PortGroup } from '../inventory.ts';
 import type { Context } from './machines.ts';
@@ -15,6 +15,11 @@ export const isLocal = (volume: string, { volumes, settings }: Context): boolean
   const kind = volumes.get(volume)?.kind;
   return kind === 'local' || (kind === 'drive' && settings.drives === 'local');
 };
+
+const isOtherThan =
+  (home: InventoryHost | undefined): Bar['excludes'] =>
+  (host) =>
+    home !== undefined && host !== home;
 
 const isNamed = (wanted: string) => (it: { name: string }) => it.name.toLowerCase() === wanted.toLowerCase();
 
@@ -76,37 +81,62 @@ export const loneSwitchesOf = (
 };
 
 /** The most processors that a machine can have on a host. */
-export const mostProcessors = (host: InventoryHost | null): number =>
+const mostProcessors = (host: InventoryHost | null): number =>
   (host?.logicalProcessors ?? Infinity) * (host?.mayHaveThreads ? 2 : 1);
 
-const ofProcessors = ({ processors: count }: InventoryMachine, home: InventoryHost | undefined): Bar[] =>
-  count && home && mostProcessors(home) >= count
-    ? [{ cause: { topic: 'few-processors', count }, excludes: (host) => mostProcessors(host) < count }]
+const ofProcessors = (
+  { processors }: InventoryMachine,
+  home: InventoryHost | undefined,
+  fewest: number,
+): Bar[] =>
+  processors && processors > fewest && home && mostProcessors(home) >= processors
+    ? [
+        {
+          cause: { topic: 'few-processors', count: processors },
+          excludes: (host) => mostProcessors(host) < processors,
+        },
+      ]
     : [];
 
-/** A list that lacks the machine's own host or switch is not to be trusted. */
-export const barsOf = (given: InventoryMachine, home: InventoryHost | undefined, context: Context): Bar[] => {
-  const isOther = (host: InventoryHost | null) => home !== undefined && host !== home;
-  const ofVolumes = given.volumes.flatMap((name): Bar[] => {
-    const [volume, { hosts = [], accessible, servedBy } = {}] = [labelOf(name), context.volumes.get(name)];
-    if (isLocal(name, context)) return [{ cause: { topic: 'local-disk', volume }, excludes: isOther }];
-    if (home && servedBy === home.name)
-      return [{ cause: { topic: 'node-share', volume }, excludes: isOther }];
-    if (accessible === false && given.power !== 'off')
-      return [{ cause: { topic: 'volume-down', volume }, excludes: isOther }];
+const ofVolumes = (given: InventoryMachine, home: InventoryHost | undefined, context: Context): Bar[] =>
+  given.volumes.flatMap((name): Bar | [] => {
+    const { hosts = [], accessible, servedBy } = context.volumes.get(name) ?? {};
+    const bar = (topic: EvidenceTopic, excludes = isOtherThan(home)) => ({
+      cause: { topic, volume: labelOf(name) },
+      excludes,
+    });
+    if (isLocal(name, context)) return bar('local-disk');
+    if (home && servedBy === home.name) return bar('node-share');
+    if (accessible === false && given.power !== 'off') return bar('volume-down');
     return home && hosts.includes(home.name)
-      ? [
-          {
-            cause: { topic: 'reach', volume },
-            excludes: (host) => host !== null && !hosts.includes(host.name),
-          },
-        ]
+      ? bar('reach', (host) => host !== null && !hosts.includes(host.name))
       : [];
   });
-  const ofAny = [...ofVolumes, ...ofLinks(given), ...ofProcessors(given, home)];
-  // On VMware, an ISO file hinders only vMotion.
-  if (home?.platform !== 'hyper-v') return home ? [...ofAny, ...ofPortGroups(given, home)] : ofAny;
-  const ofSwitches = given.switches.filter((name) => hasSwitch(home, name)).map(lacksSwitch);
-  const ofIso: Bar[] = given.hasLocalIso ? [{ cause: { topic: 'local-iso' }, excludes: isOther }] : [];
-  return [...ofAny, ...ofSwitches, ...ofIso];
+
+const hasDeadLink = ({ paths, switches }: InventoryHost): boolean =>
+  paths.some(({ working }) => working === 0) || switches.some(({ uplinks }) => uplinks === 0);
+
+/**
+ * Returns a function that gives the bars of a machine among these hosts. A list that lacks the machine's own host or switch
+ * is not to be trusted.
+ */
+export const barsAmong = (hosts: readonly InventoryHost[], context: Context) => {
+  const byName = new Map(hosts.map((host) => [host.name, host]));
+  const fewest = hosts.reduce((least, host) => Math.min(least, mostProcessors(host)), Infinity);
+  const hasDeadLinks = hosts.some(hasDeadLink);
+  return (given: InventoryMachine): Bar[] => {
+    const home = byName.get(given.host ?? '');
+    const bars = [
+      ...ofVolumes(given, home, context),
+      ...(hasDeadLinks ? ofLinks(given) : []),
+      ...ofProcessors(given, home, fewest),
+    ];
+    // On VMware, an ISO file hinders only vMotion.
+    if (home?.platform !== 'hyper-v') return home ? [...bars, ...ofPortGroups(given, home)] : bars;
+    const ofSwitches = given.switches.filter((name) => hasSwitch(home, name)).map(lacksSwitch);
+    const ofIso: Bar[] = given.hasLocalIso
+      ? [{ cause: { topic: 'local-iso' }, excludes: isOtherThan(home) }]
+      : [];
+    return [...bars, ...ofSwitches, ...ofIso];
+  };
 };

@@ -4,10 +4,10 @@
  */
 import { CORE_GROUP_NAMES, FreeNames } from '../../../domain/text/free-names.ts';
 import { LIMITS } from '../../../scenario/limits.ts';
-import type { Inventory, InventoryMachine } from '../inventory.ts';
+import type { Inventory } from '../inventory.ts';
 import type { ImportChoices, Review, Size } from '../review.ts';
 import { sumOf } from '../../../format/numbers.ts';
-import { barsOf } from './bars.ts';
+import { barsAmong } from './bars.ts';
 import { fileOf } from './file.ts';
 import { groupsOf, knownOs, type Group } from './groups.ts';
 import { hostsOf, shortNames } from './hosts.ts';
@@ -36,15 +36,14 @@ const allParts = (groups: readonly Group[], context: Context): Part[] => {
   findStandIns(machines, notes);
   return groups.flatMap((group) => {
     const platform = { os: knownOs(group) ?? settings.os, isCluster: group.isCluster };
-    const byName = new Map(group.hosts.map((host) => [host.name, host]));
-    const barsFor = (it: InventoryMachine) => barsOf(it, byName.get(it.host ?? ''), context);
+    const barsOf = barsAmong(group.hosts, context);
     const rules = { ...platform, placement: settings.placement, mayMove: mayMove(notes, false) };
     const given = {
       group,
       rules,
       machines: group.machines.map((it) => ({
         ...machineOf(it, vmName(it), platform, context),
-        bars: barsFor(it),
+        bars: barsOf(it),
       })),
     };
     const own = hostsOf({ ...given, notes, nameOf, freeNames, isOneOfSeveral: groups.length > 1 });

@@ -37,7 +37,9 @@ const OF_VOLUMES: ReadonlySet<string> = new Set(['volume-down', 'node-share']);
 
 const ownersOf = (placed: Placed, part: Part, { notes }: Context) => {
   const [{ machine, on }, { hosts, name: cluster }] = [placed, part];
-  const [{ preferredOwners }, allowed] = [machine.given, allowedFor(placed, part)];
+  const { preferredOwners, possibleOwners } = machine.given;
+  if (machine.bars.length + preferredOwners.length + possibleOwners.length === 0) return {};
+  const allowed = allowedFor(placed, part);
   const barred = new Set<Host>();
   for (const { cause, excludes } of machine.bars) {
     const lacking = allowed.filter((host) => host !== on && excludes(host.given));

@@ -40,7 +40,7 @@ const readSource = async (source: InventorySource, seen: Seen, context: FileCont
       return NOT_READ;
     }
     seen.push({ name: source.name, bytes });
-    return readFile(await tablesIn(bytes), source.choices ?? {}, context);
+    return readFile(tablesIn(bytes), source.choices ?? {}, context);
   } catch (error) {
     if (error instanceof Unreadable) return { ...NOT_READ, problem: error.problem };
     throw error;

@@ -10,7 +10,7 @@ import type { Form, RowContext } from './form.ts';
 import { PLAIN_LIST } from './lists.ts';
 import { PROXMOX } from './proxmox.ts';
 import type { Table } from './table.ts';
-import { CUT, lookUp } from './values.ts';
+import { CUT, rememberingLookUp } from './values.ts';
 
 /** What the tables of one file are read into. `label`: its name, if there are several files. */
 export type FileContext = {
@@ -131,6 +131,7 @@ export const readTable = (table: Table, form: Form, read: Records<Fields>, conte
   const { facts, findings, file } = context;
   reportRows(read, form === PLAIN_LIST, table, context);
   reportColumns(form, read.reading, table, context);
+  const remembered = rememberingLookUp();
   const at: RowContext = {
     facts,
     findings,
@@ -139,7 +140,7 @@ export const readTable = (table: Table, form: Form, read: Records<Fields>, conte
     hasColumn: (field) => read.reading.columns[field] !== null,
     asked: askedIn(table.prompt),
     meaning: (text, vocabulary) => {
-      const meaning = text === null ? null : lookUp(text, vocabulary);
+      const meaning = text === null ? null : remembered(text, vocabulary);
       if (meaning === undefined)
         findings.addUnknownWord(`${at.place}: "${shortened(text!)}" is not ${vocabulary.what}.`, vocabulary);
       return meaning ?? null;

@@ -19,31 +19,36 @@ const sheetsAmong = (names: string[], kind: RegExp): string[] =>
 export type FileTables = Tables & { savedAs: string; skipped: string[]; tooLarge?: string[] };
 
 /** The sheets that are not needed are most of a large export, and would take it beyond the limits. */
-const readSheets = async (bytes: Uint8Array, withDevices: boolean): Promise<FileTables> => {
+const readSheets = (bytes: Uint8Array, withDevices: boolean): FileTables => {
   const unread = (names: string[]) => ({
     skipped: sheetsAmong(names, RVTOOLS_EXTRAS),
     tooLarge: withDevices ? [] : sheetsAmong(names, RVTOOLS_DEVICES),
   });
-  const tables = await readWorkbook(bytes, {
+  const tables = readWorkbook(bytes, {
     skipped: (names) => Object.values(unread(names)).flat(),
     unpackedBytes: INVENTORY_LIMITS.unpackedBytes,
   });
   return { tables, stray: [], savedAs: 'Excel workbook', ...unread(tables.map(({ name }) => name)) };
 };
 
-const read = async (bytes: Uint8Array): Promise<FileTables> => {
-  if (isArchive(bytes))
-    return readSheets(bytes, true).catch((error: unknown) => {
-      if (error instanceof Unreadable) return readSheets(bytes, false);
-      throw error;
-    });
+const readWithinLimits = (bytes: Uint8Array): FileTables => {
+  try {
+    return readSheets(bytes, true);
+  } catch (error) {
+    if (error instanceof Unreadable) return readSheets(bytes, false);
+    throw error;
+  }
+};
+
+const read = (bytes: Uint8Array): FileTables => {
+  if (isArchive(bytes)) return readWithinLimits(bytes);
   const { text, encoding } = decode(bytes);
   const { kinds, ...found } = readOutputs(text);
   return { ...found, savedAs: [...kinds, encoding].join(', '), skipped: [] };
 };
 
-export const tablesIn = async (bytes: Uint8Array): Promise<FileTables> => {
-  const found = await read(bytes);
+export const tablesIn = (bytes: Uint8Array): FileTables => {
+  const found = read(bytes);
   const tables = found.tables
     .flatMap(unstacked)
     .filter(({ rows }) => rows.some((row) => row.some((cell) => cell !== '')));

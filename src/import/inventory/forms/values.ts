@@ -61,6 +61,15 @@ export const lookUp = <T>(text: string, { words }: Vocabulary<T>): T | null | un
   return words.find(([pattern]) => pattern.test(word))?.[1];
 };
 
+/** For one table, whose columns repeat a few words in every row. */
+export const rememberingLookUp = (): typeof lookUp => {
+  const found = new Map<object, Map<string, unknown>>();
+  return <T>(text: string, words: Vocabulary<T>) => {
+    const own = found.get(words) ?? found.set(words, new Map()).get(words)!;
+    return (own.has(text) ? own : own.set(text, lookUp(text, words))).get(text) as T | null | undefined;
+  };
+};
+
 /** Excel translates True and False when it saves a CSV file. */
 export const YES = 'true|yes|y|x|1|enabled|wahr|ja|vrai|oui|verdadero|verdadeiro|vero|si|waar|sant|prawda';
 export const NO = 'false|no|n|0|disabled|falsch|nein|faux|non|falso|onwaar|nee|falskt|fałsz';

@@ -7,7 +7,8 @@ Writes an inventory of a Hyper-V failover cluster to a file that Failover Lab ca
 
 .DESCRIPTION
 Run it as an administrator on one node, in Windows PowerShell 5.1. It only reads, and sends nothing anywhere.
-The file contains names, sizes, states, failover settings and the paths of virtual disks and ISO files.
+The file contains names, sizes, states, failover settings, the server of a file share witness,
+and the paths of virtual disks and ISO files.
 It contains no notes, accounts, IP addresses, serial numbers, error messages or witness keys.
 A node that does not respond is recorded in the file, and the other nodes are still read.
 It asks before it replaces a file, unless you add -Force.
@@ -64,13 +65,14 @@ function Get-UplinkCount($Switch, [string]$Node) {
     if ($names) { @($adapters | Where-Object { $_.Name -in $names -and "$($_.Status)" -eq 'Up' }).Count }
 }
 
-$own = Get-Cluster
+# The name of the module keeps PowerCLI, which also has a Get-Cluster, from answering.
+$own = FailoverClusters\Get-Cluster
 $letters = Read-Extra 'The drive letters of cluster disks' {
     $paths = @(Get-CimInstance -Namespace root/MSCluster -ClassName MSCluster_DiskPartition | ForEach-Object { "$($_.Path)" })
     if ($paths -match '^[A-Z]:$') { ($paths -match '^[A-Z]:$') -join ', ' } else { 'no letters' }
 }
 $cluster = $own | Select-Object Name, SameSubnetDelay, SameSubnetThreshold, CrossSubnetDelay, CrossSubnetThreshold,
-    DynamicQuorum, DrainOnShutdown, QuarantineThreshold, ResiliencyDefaultPeriod, S2DEnabled,
+    DynamicQuorum, DrainOnShutdown, QuarantineThreshold, ResiliencyDefaultPeriod, S2DEnabled, ClusterEnforcedAntiAffinity,
     @{ Name = 'ClusterDrives'; Expression = { $letters } }
 
 # A node can be in a chassis and a rack within its site.
@@ -92,9 +94,14 @@ $nodes = @(foreach ($node in Get-ClusterNode) {
 })
 $quorum = Read-Part Get-ClusterQuorum $own.Name {
     $votes = Get-ClusterQuorum
+    # Only this parameter is asked for, because a cloud witness has its key among them.
+    $share = if ($votes.QuorumResource.ResourceType.Name -eq 'File Share Witness') {
+        Read-Extra 'The share of the witness' { ($votes.QuorumResource | Get-ClusterParameter -Name SharePath).Value }
+    }
     [ordered]@{
         QuorumType = "$($votes.QuorumType)"; QuorumResource = "$($votes.QuorumResource.Name)"
         ResourceType = "$($votes.QuorumResource.ResourceType.Name)"; WitnessState = "$($votes.QuorumResource.State)"
+        WitnessServer = "$(("$share" -split '\\')[2])" -replace '^[\d.]+$'
     }
 }
 $networks = @(foreach ($network in @(Read-Part Get-ClusterNetwork $own.Name { Get-ClusterNetwork })) {
@@ -118,7 +125,10 @@ $drives = @(if ($own.S2DEnabled) {
 })
 $volumes = @(foreach ($volume in @(Read-Part Get-ClusterSharedVolume $own.Name { Get-ClusterSharedVolume })) {
     $info = @($volume.SharedVolumeInfo)[0]
-    $disk = $virtualDisks | Where-Object { $volume.Name -eq "Cluster Virtual Disk ($($_.FriendlyName))" }
+    # A volume can be renamed, and its default name depends on the language, so its id comes first.
+    $id = if ($virtualDisks) { Read-Extra "The id of $($volume.Name)" { ($volume | Get-ClusterParameter -Name VirtualDiskId).Value } }
+    $disk = $virtualDisks | Where-Object { $id -and $_.ObjectId -like "*$id*" }
+    if (-not $disk) { $disk = $virtualDisks | Where-Object { $volume.Name -eq "Cluster Virtual Disk ($($_.FriendlyName))" } }
     [ordered]@{
         Name = $volume.Name; State = "$($volume.State)"; FriendlyVolumeName = $info.FriendlyVolumeName; Size = $info.Partition.Size
         ResiliencySettingName = $disk.ResiliencySettingName; PhysicalDiskRedundancy = $disk.PhysicalDiskRedundancy
@@ -140,7 +150,10 @@ $groups = @(foreach ($group in @(Read-Part Get-ClusterGroup $own.Name { Get-Clus
 })
 $rules = @(if (Test-Command Get-ClusterAffinityRule) {
     foreach ($rule in @(Read-Extra 'The affinity rules' { Get-ClusterAffinityRule })) {
-        [ordered]@{ Name = $rule.Name; RuleType = "$($rule.RuleType)"; Enabled = $rule.Enabled; Groups = @($rule.Groups | ForEach-Object { "$_" }) }
+        [ordered]@{
+            Name = $rule.Name; RuleType = "$($rule.RuleType)"; Enabled = $rule.Enabled; SoftAntiAffinity = $rule.SoftAntiAffinity
+            Groups = @($rule.Groups | ForEach-Object { "$_" })
+        }
     }
 })
 

@@ -16,7 +16,7 @@ $script = (Get-Content -Raw $Collector) -replace '(?m)^#Requires.*$'
 function Invoke-Collector([string]$Case, [string]$Path, [string]$Answer = 'y') {
     $shell = [powershell]::Create()
     $shell.Runspace.LanguageMode = 'FullLanguage'
-    [void]$shell.AddScript("& '$PSScriptRoot/stand-ins.ps1' $Case; function global:Read-Host { '$Answer' }").Invoke()
+    [void]$shell.AddScript("& '$PSScriptRoot/stand-ins.ps1' $Case; function global:Read-Host { '$Answer' }; function global:Get-Cluster { throw 'PowerCLI answered.' }").Invoke()
     $shell.Commands.Clear()
     $shell.Runspace.LanguageMode = 'ConstrainedLanguage'
     $shell.AddScript($script, $true).AddParameter('Path', $Path).Invoke()

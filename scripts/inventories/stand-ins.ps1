@@ -1,6 +1,6 @@
 # Stand-ins for the cmdlets of FailoverClusters and Hyper-V, which PowerShell on Linux lacks.
 # States are enums and owners are objects, as in the real modules, so that JSON and CSV get the real shapes.
-# The cluster "weak" has a pool, two sites, a failed witness, and a switch, an adapter and an ISO file that hinder a failover.
+# The cluster "weak" has a pool, two sites, a failed witness on one of its machines, renamed volumes, and a switch, an adapter and an ISO file that hinder a failover.
 param([ValidateSet('one-node', 'whole', 'silent-node', 'weak')][string]$Case)
 
 enum VMState { Running = 2; Off = 3; Saved = 6 }
@@ -63,12 +63,12 @@ $witness = if ($Case -ne 'one-node') {
         ResourceType = New-Named 'File Share Witness'; State = $(if ($Case -eq 'weak') { 'Failed' } else { 'Online' })
     })
 }
-$cluster = New-Named CL1 ([ordered]@{ SameSubnetDelay = 1000; SameSubnetThreshold = 20; DynamicQuorum = 1; S2DEnabled = [int]($Case -eq 'weak') })
+$cluster = New-Named CL1 ([ordered]@{ SameSubnetDelay = 1000; SameSubnetThreshold = 20; DynamicQuorum = 1; S2DEnabled = [int]($Case -eq 'weak'); ClusterEnforcedAntiAffinity = [int]($Case -eq 'weak') })
 $data = @{ Case = $Case; Cluster = $cluster; Nodes = $nodes; Machines = $machines; Groups = $groups; Witness = $witness }
 $data.Networks = @(New-Named 'Cluster Network 1' ([ordered]@{ State = 'Up'; Metric = 70000; Role = [NetworkRole]3 }))
 $data.Volumes = 1, 2 | ForEach-Object {
     $info = [pscustomobject]@{ FriendlyVolumeName = "C:\ClusterStorage\Volume$_"; Partition = @{ Size = 2TB } }
-    New-Named $(if ($Case -eq 'weak') { "Cluster Virtual Disk (Volume$_)" } else { "Cluster Disk $_" }) ([ordered]@{ State = 'Online'; SharedVolumeInfo = @($info) })
+    New-Named $(if ($Case -eq 'weak') { "Renamed $_" } else { "Cluster Disk $_" }) ([ordered]@{ State = 'Online'; SharedVolumeInfo = @($info) })
 }
 
 New-Module -Name FailoverClusters -ArgumentList $data {
@@ -87,6 +87,10 @@ New-Module -Name FailoverClusters -ArgumentList $data {
         function Get-ClusterFaultDomain {
             'Name,Type,ParentName', 'North,Site,', 'South,Site,', 'Rack 1,Rack,North', 'HV1,Node,Rack 1', 'HV2,Node,North', 'HV3,Node,South' | ConvertFrom-Csv
         }
+    }
+    filter Get-ClusterParameter($Name) {
+        $values = @{ SharePath = $(if ($data.Case -eq 'weak') { '\\DC.corp.example\Witness' } else { '\\FS1\Witness' }); VirtualDiskId = $_.Name -replace 'Renamed ', 'disk-' }
+        [pscustomobject]@{ Name = $Name; Value = $values[$Name] }
     }
     filter Get-ClusterResource {
         if ($_.GroupType -eq 'VirtualMachine') { [pscustomobject]@{ Name = "Virtual Machine $_"; ResourceType = @{ Name = 'Virtual Machine' } } }
@@ -107,7 +111,7 @@ New-Module -Name Windows -ArgumentList $data {
     }
     function Get-NetLbfoTeamNic($CimSession) { 'Name,Team', 'Team,Team' | ConvertFrom-Csv }
     function Get-NetLbfoTeamMember($CimSession) { 'Name,Team', 'NIC1,Team', 'NIC2,Team' | ConvertFrom-Csv }
-    function Get-VirtualDisk { 1, 2 | ForEach-Object { [pscustomobject]@{ FriendlyName = "Volume$_"; ResiliencySettingName = 'Mirror'; PhysicalDiskRedundancy = $_ } } }
+    function Get-VirtualDisk { 1, 2 | ForEach-Object { [pscustomobject]@{ FriendlyName = "Volume$_"; ObjectId = "VD:{pool}{disk-$_}"; ResiliencySettingName = 'Mirror'; PhysicalDiskRedundancy = $_ } } }
     function Get-StoragePool($IsPrimordial) { 'Pool' }
     function Get-StorageNode { $data.Nodes + $data.Nodes | ForEach-Object { [pscustomobject]@{ Name = "$($_.Name).corp.example" } } }
     function Get-PhysicalDisk($StorageNode, [switch]$PhysicallyConnected) {

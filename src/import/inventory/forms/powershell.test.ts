@@ -22,7 +22,7 @@ describe('the collector', () => {
     const others = recorded('collector-commands')
       .trim()
       .split('\n')
-      .filter((name) => !/^(Hyper-V\\)?(Get|Read|Test)-|-Object$/.test(name));
+      .filter((name) => !/^(Hyper-V\\|FailoverClusters\\)?(Get|Read|Test)-|-Object$/.test(name));
     expect(others).toEqual(['ConvertTo-Json', 'Set-Content', 'Split-Path', 'Write-Warning']);
   });
 
@@ -49,7 +49,13 @@ describe('the collector', () => {
     const { clusters, hosts, machines, volumes, findings } = await read(recorded('collector-weak'));
     expect(findings.map(({ code }) => code)).toEqual(['other-role']);
     expect(clusters).toMatchObject([
-      { witnessWorks: false, storageSpacesDirect: true, driveLetters: ['Q:'] },
+      {
+        witnessWorks: false,
+        witnessServer: 'DC.corp.example',
+        enforcesAntiAffinity: true,
+        storageSpacesDirect: true,
+        driveLetters: ['Q:'],
+      },
     ]);
     expect(hosts.map(({ site, switches: [{ name, uplinks }] }) => `${site} ${name} ${uplinks}`)).toEqual([
       'North Guests 2',

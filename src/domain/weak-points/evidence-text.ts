@@ -47,6 +47,7 @@ const TEXTS: Partial<Record<EvidenceTopic, Text>> = {
   'witness-inside': {
     shows: ({ vms, host }) =>
       `The file share witness is on ${vms && `${vms}, a virtual machine of `}${host}.`,
+    mend: ({ cluster }) => `the witness of ${cluster} on a server outside of the cluster`,
   },
   'no-port-group': {
     shows: (it) =>

@@ -90,6 +90,10 @@ const MENDS: Partial<Record<EvidenceTopic, (design: Design, evidence: Evidence) 
   'no-uplink': freeOwners,
   'volume-down': freeOwners,
   'node-share': freeOwners,
+  'witness-inside': ({ clusters, hosts }, { cluster }) => {
+    for (const it of clusters)
+      if (it.name === cluster && it.share) it.share = `\\\\${freeName('FS1', hosts)}\\Witness`;
+  },
   'no-port-group': freeOwners,
   'few-processors': (design, evidence) => {
     for (const vm of among(design.vms, evidence.vms))

@@ -164,7 +164,10 @@ export const evidenceOfPart = (all: readonly Evidence[], { kind, hosts: [host] }
 /** The evidence that explains why these machines stay down. */
 export const evidenceBehind = (all: readonly Evidence[], one: Case, { kind, vms }: Reason): Evidence[] => {
   if (kind === 'votes')
-    return all.filter(({ topic, cluster }) => topic === 'witness-failed' && cluster === one.cluster);
+    return all.filter(
+      ({ topic, cluster }) =>
+        (topic === 'witness-failed' || topic === 'witness-inside') && cluster === one.cluster,
+    );
   const down = new Set(vms);
   // A switch that only some machines use does not explain why others are down.
   if (!LOSES_HOSTS.has(one.kind))

@@ -6,6 +6,7 @@ import { questionsOf } from '../../domain/weak-points/questions.ts';
 import { verdictsOf } from '../../domain/weak-points/verdicts.ts';
 import { mendOf, otherWeaknesses, sortedPoints } from '../../domain/weak-points/weak-point-text.ts';
 import { diceOf, type Dice } from '../../engine/testing/dice.ts';
+import { ATTRIBUTES } from '../../import/inventory/forms/testing/whole-sheets.ts';
 import type { Question } from '../../import/inventory/review.ts';
 import { sampleSize } from '../../testing/sample-size.ts';
 import { singlesOf } from './testing/analyze.ts';
@@ -13,7 +14,7 @@ import {
   collected,
   designOf,
   importOf,
-  rvtools,
+  wholeExport,
   sharedVolume,
   withApplied,
   type Site,
@@ -33,8 +34,10 @@ const soundSite = ({ below, pick }: Dice, count = 2 + below(3)): Site => {
   return { hosts, hostSize, guests };
 };
 
-const vmware = (site: VmwareSite) => Object.values(rvtools(site));
-const either = ({ roll }: Dice, site: Site) => (roll() < 0.5 ? vmware(site) : [collected(site)]);
+/** With all columns of an old or a new version, and some custom attributes. */
+const vmware = ({ roll }: Dice, site: VmwareSite, edit?: Parameters<typeof wholeExport>[1]) =>
+  wholeExport(site, edit, { isOld: roll() < 0.25, attributes: ATTRIBUTES.filter(() => roll() < 0.2) });
+const either = (dice: Dice, site: Site) => (dice.roll() < 0.5 ? vmware(dice, site) : [collected(site)]);
 
 const withDisk = (site: Site, place: number, on: string[]): Site => ({
   ...site,
@@ -57,7 +60,32 @@ const PLANTS: Record<string, (dice: Dice) => [files: string[], cause: RegExp]> =
       each.length > 1 ? /Does not fit on Hyper-V/ : /too little memory/,
     ];
   },
-  'HA off': (dice) => [vmware({ ...soundSite(dice), isHaOn: false }), /Does not survive .* VMware HA is off/],
+  'HA off': (dice) => [
+    vmware(dice, { ...soundSite(dice), isHaOn: false }),
+    /Does not survive .* VMware HA is off/,
+  ],
+  'host monitoring off': (dice) => [
+    vmware(dice, soundSite(dice), ({ vCluster }) => (vCluster[0]['Host monitoring'] = 'disabled')),
+    /Does not survive .* Host monitoring is off/,
+  ],
+  'port group': (dice) => {
+    const site = soundSite(dice);
+    const place = dice.below(site.guests.length);
+    const { name, host } = site.guests[place];
+    const files = vmware(dice, site, ({ vNetwork, vPort }) => {
+      vNetwork[place].Network = 'DMZ';
+      vPort.push({ Host: host, 'Port Group': 'DMZ' });
+    });
+    return [files, new RegExp(`loss of ${host}\\. ${name} needs the port group DMZ`)];
+  },
+  'share on a node': (dice) => {
+    const site = soundSite(dice);
+    const [place, server] = [dice.below(site.guests.length), dice.pick(site.hosts)];
+    return [
+      [collected(withDisk(site, place, [`\\\\${server.toUpperCase()}\\vms`]))],
+      new RegExp(`loss of ${server}\\. ${site.guests[place].name} has a file on .* down with ${server}`),
+    ];
+  },
   witness: (dice) => [
     [collected({ ...soundSite(dice), witness: dice.pick(['Failed', 'Offline']) })],
     /The witness has failed/,
@@ -68,7 +96,10 @@ const PLANTS: Record<string, (dice: Dice) => [files: string[], cause: RegExp]> =
     const { name, host } = site.guests[place];
     const files =
       dice.roll() < 0.5
-        ? vmware({ ...withDisk(site, place, dice.pick([['gold', 'own'], ['own']])), stores: { own: [host] } })
+        ? vmware(dice, {
+            ...withDisk(site, place, dice.pick([['gold', 'own'], ['own']])),
+            stores: { own: [host] },
+          })
         : [collected({ ...withDisk(site, place, ['D:']), settings: { ClusterDrives: 'Q:' } })];
     return [files, new RegExp(`${name} (has a file|is) on (own|D:), which only ${host} reaches`)];
   },
@@ -76,18 +107,18 @@ const PLANTS: Record<string, (dice: Dice) => [files: string[], cause: RegExp]> =
     const site = soundSite(dice);
     const place = dice.below(site.guests.length);
     const { name, host } = site.guests[place];
-    const files = vmware({ ...withDisk(site, place, ['iron']), stores: { iron: [host, 'elsewhere'] } });
+    const files = vmware(dice, { ...withDisk(site, place, ['iron']), stores: { iron: [host, 'elsewhere'] } });
     return [files, new RegExp(`loss of ${host}\\. ${name} is on iron, which .* not reach`)];
   },
   'dead path': (dice) => {
     const site = soundSite(dice);
     const deadPathOn = dice.pick(site.hosts);
-    return [vmware({ ...site, deadPathOn }), new RegExp(`${deadPathOn} has a dead storage path`)];
+    return [vmware(dice, { ...site, deadPathOn }), new RegExp(`${deadPathOn} has a dead storage path`)];
   },
   'no working path': (dice) => {
     const site = soundSite(dice);
     const noPathOn = dice.pick(site.hosts);
-    return [vmware({ ...site, noPathOn }), unassured(`${noPathOn} has no working storage path`)];
+    return [vmware(dice, { ...site, noPathOn }), unassured(`${noPathOn} has no working storage path`)];
   },
   'no working adapter': (dice) => {
     const site = soundSite(dice);
@@ -108,7 +139,7 @@ const PLANTS: Record<string, (dice: Dice) => [files: string[], cause: RegExp]> =
     const site = soundSite(dice);
     const host = dice.pick(site.hosts);
     return [
-      vmware({ ...site, unlisted: [host] }),
+      vmware(dice, { ...site, unlisted: [host] }),
       new RegExp(`run on ${host}, which the list of hosts lacks`),
     ];
   },

@@ -70,7 +70,9 @@ const performance = form({
   title: 'Live Optics performance',
   sheet: LIVE_OPTICS_SHEETS['ESX Performance'],
   platform: 'vmware',
-  fits: ({ has }) => has('host(name)?', 'averagecpupercent', 'peakcpughz'),
+  fits: ({ has }) =>
+    has('host(name)?', 'averagecpupercent', 'peakcpughz|averagememorypercent') &&
+    !has('\\w*(vm|guest)\\w*|memory\\w*'),
   fields: {
     name: { label: 'Host', headings: 'host(name)?' },
     cpuUsed: { label: 'Average CPU %', headings: 'averagecpupercent', amount: USE_PERCENT },

@@ -23,8 +23,9 @@ const vDisk = form({
   title: 'RVTools vDisk',
   sheet: RVTOOLS_SHEETS.vDisk,
   platform: 'vmware',
-  fits: ({ has }) =>
-    has('vdiskvm(name)?', 'vdiskpath') || (has('vm', 'disk', 'path') && !has('memory(mi?b)?')),
+  fits: ({ has, first }) =>
+    has('vdiskvm(name)?', 'vdiskpath') ||
+    (has('vm', 'path') && (has('disk') || first('path').endsWith('.vmdk')) && !has('memory(mi?b)?')),
   fields: {
     ...ofMachine('vdisk'),
     path: { label: 'Path', headings: '(vdisk)?path', marksRecord: true },

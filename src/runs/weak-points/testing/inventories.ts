@@ -2,6 +2,14 @@
 import type { Scenario } from '../../../domain/scenario.ts';
 import type { Analysis, Trial } from '../../../domain/weak-points/analysis.ts';
 import { convert } from '../../../import/inventory/convert/convert.ts';
+import { sumOf } from '../../../format/numbers.ts';
+import {
+  wholeSheet,
+  type SheetName,
+  type Style,
+  type Values,
+} from '../../../import/inventory/forms/testing/whole-sheets.ts';
+import type { Cell } from '../../../import/tables/sheet.ts';
 import { read } from '../../../import/inventory/forms/testing/read.ts';
 import type { ImportChoices } from '../../../import/inventory/review.ts';
 import { parseNewScenario } from '../../../scenario/parse.ts';
@@ -34,6 +42,7 @@ export type VmwareSite = Site & {
   noPathOn?: string;
 };
 
+/** An export that was cut down to the columns that matter. */
 export const rvtools = (site: VmwareSite) => {
   const {
     hosts,
@@ -90,6 +99,94 @@ export const rvtools = (site: VmwareSite) => {
       ]),
     ),
   };
+};
+
+/** The rows of each sheet of a complete export, by their headings. All machines are on the port group LAN of vSwitch0. */
+export const exportRows = (site: VmwareSite) => {
+  const { hosts, hostSize, guests, cluster = () => 'Main', isHaOn = true, unlisted = [] } = site;
+  const on = (host: string) => guests.filter((it) => it.host === host);
+  const places = hosts.map((Host) => ({ Host, Cluster: cluster(Host) }));
+  const machines = guests.map(({ name: VM, host: Host }, i) => ({
+    VM,
+    Host,
+    Cluster: cluster(Host),
+    'VM ID': `vm-${i}`,
+  }));
+  const storesOf = (i: number) => guests[i].on ?? ['gold'];
+  const rows = {
+    vInfo: machines.map((it, i) => ({
+      ...it,
+      Memory: guests[i].size * 1_024,
+      Disks: storesOf(i).length,
+      Path: `[${storesOf(i)[0]}] ${it.VM}/${it.VM}.vmx`,
+    })),
+    vHost: places
+      .filter(({ Host }) => !unlisted.includes(Host))
+      .map((it) => ({
+        ...it,
+        '# Memory': hostSize * 1_024,
+        'Memory usage %': Math.min(99, Math.round((100 * sumOf(on(it.Host), ({ size }) => size)) / hostSize)),
+        '# VMs': on(it.Host).length,
+      })),
+    vCluster: Array.from(Map.groupBy(hosts, cluster), ([Name, { length }]) => ({
+      Name,
+      NumHosts: length,
+      numEffectiveHosts: length,
+      'HA enabled': isHaOn,
+    })),
+    vDatastore: Object.entries({ gold: hosts, ...site.stores }).map(([Name, own]) => ({
+      Name,
+      '# Hosts': own.length,
+      Hosts: own.join(', '),
+    })),
+    vDisk: machines.flatMap((it, i) =>
+      storesOf(i).map((store, n) => ({
+        ...it,
+        'Disk Path': ['C:\\', '/', '', 'D:\\, E:\\'][(i + n) % 4],
+        Path: `[${store}] ${it.VM}/${n}.vmdk`,
+      })),
+    ),
+    vNetwork: machines,
+    vCD: machines,
+    vNIC: places.flatMap((it) => [0, 1].map((n) => ({ ...it, 'Network Device': `vmnic${n}` }))),
+    vPort: places,
+    vMultiPath: places.map((it) => ({
+      ...it,
+      Datastore: 'gold',
+      'Path 1': 'vmhba2:C0:T0:L0',
+      'Path 1 state': it.Host === site.noPathOn ? 'dead' : 'active',
+      'Path 2': 'vmhba3:C0:T0:L0',
+      'Path 2 state': it.Host === site.deadPathOn || it.Host === site.noPathOn ? 'dead' : 'standby',
+    })),
+    vCPU: machines,
+    vMemory: machines,
+    vPartition: machines,
+    vUSB: machines.slice(0, 1),
+  };
+  return Object.fromEntries(
+    Object.entries(rows).map(([name, all]) => [name, all.map((it): Values => ({ ...it }))]),
+  ) as Record<keyof typeof rows, Values[]>;
+};
+
+type ExportRows = ReturnType<typeof exportRows>;
+
+export const sheetsOf = (
+  rows: Partial<Record<SheetName, Values[]>>,
+  style?: Style,
+): Record<string, Cell[][]> =>
+  Object.fromEntries(
+    Object.entries(rows).map(([name, all]) => [name, wholeSheet(name as SheetName, all, style)]),
+  );
+
+/** A file for each sheet, with all of its columns. `edit` changes the rows first. */
+export const wholeExport = (
+  site: VmwareSite,
+  edit?: (rows: ExportRows) => unknown,
+  style?: Style,
+): string[] => {
+  const rows = exportRows(site);
+  edit?.(rows);
+  return Object.values(sheetsOf(rows, style)).map((sheet) => csv(...sheet));
 };
 
 const SHARED = String.raw`C:\ClusterStorage\Gold`;

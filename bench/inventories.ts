@@ -61,9 +61,11 @@ const FILES: Record<string, () => BlobPart> = {
 
 for (const [name, write] of Object.entries(FILES)) {
   const content = new Blob([write()]);
-  const start = performance.now();
+  const start = process.cpuUsage();
   const inventory = await readInventory([{ name, content }]);
-  const seconds = ((performance.now() - start) / 1_000).toFixed(1);
+  // Processor time, with that of the garbage collector, does not depend on what else the computer is doing.
+  const { user, system } = process.cpuUsage(start);
+  const seconds = ((user + system) / 1e6).toFixed(1);
   console.log(
     `${name}: ${seconds} s, ${inventory.files[0].problem?.reason ?? `${totalsOf(inventory).machines} machines`}`,
   );

@@ -190,7 +190,7 @@ describe('settings that keep a machine down', () => {
       ]),
     );
     expect(texts(analysis)[0]).toBe(SURVIVES);
-    expect(checksOf(analysis, 'Main')!.notChecked).toContain('processor counts (not in the files)');
+    expect(checksOf(analysis, 'Main')!.notInFiles).toContain('processor counts');
   });
 
   const roles = (more: object = {}) =>

@@ -1,4 +1,4 @@
-/** Bundles the headless runner and its packages for Node, for the package of Failover Lab. `shell` is a chunk of its own. */
+/** Bundles the headless runner and its packages for Node, for the package of Failover Lab. The engine and `shell` load on demand. */
 import { defineConfig } from 'vite';
 
 export default defineConfig({

@@ -103,7 +103,7 @@ export const supportLines = (analysis: Analysis): string[] => {
 const verb = (names: readonly string[], one: string, several: string): string =>
   `${listed(names)} ${names.length === 1 ? one : several}`;
 
-/** One sentence for all verdicts. Of a cluster with two, the first counts. */
+/** One sentence for all verdicts. Of a cluster with two, the first counts, and the second if it is worse. */
 export const verdictsSummary = (analysis: Analysis, verdicts = verdictsOf(analysis)): string => {
   const hosts = analysis.cases.filter(({ kind }) => kind === 'host').length;
   const played = playedOf(analysis, ({ kind }) => kind === 'host').length;
@@ -121,6 +121,11 @@ export const verdictsSummary = (analysis: Analysis, verdicts = verdictsOf(analys
   const [slow, yes] = [true, false].map((is) =>
     namesOf(({ survives, cluster }) => survives === true && overloaded.has(cluster!) === is),
   );
+  const worse = clusters.flatMap(({ cluster, survives }) =>
+    survives !== false && verdicts.some((it) => it.cluster === cluster && it.survives === false)
+      ? cluster!
+      : [],
+  );
   return sentences(
     no.length > 0 && `${verb(no, 'does', 'do')} not survive the loss of a host.`,
     slow.length > 0 &&
@@ -128,6 +133,7 @@ export const verdictsSummary = (analysis: Analysis, verdicts = verdictsOf(analys
     open.length > 0 &&
       `${analysis.imported!.isChanged ? 'Cannot' : 'The files cannot'} tell whether ${verb(open, 'survives', 'survive')} the loss of a host.`,
     yes.length > 0 && `${verb(yes, 'survives', 'survive')} the loss of a host.`,
+    worse.length > 0 && `On Hyper-V, ${listed(worse)} would not survive it.`,
     clusters.length === 0 && 'The files have no cluster, so nothing fails over.',
     no.length === 0 &&
       analysis.imported!.evidence.some((it) => evidenceText(it) !== '') &&

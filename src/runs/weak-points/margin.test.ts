@@ -58,6 +58,9 @@ describe('the margin of a VMware cluster', () => {
       { survives: true, text: expect.stringContaining('relies on overcommitment') },
       { survives: false, text: expect.stringContaining('too little memory') },
     ]);
+    expect(verdictsSummary(analysis)).toBe(
+      'Main survives the loss of a host. On Hyper-V, Main would not survive it.',
+    );
     expect(textOf(analysis)).toMatch(
       /in use 5[23] % \(134 GB of 256 GB\).* 115 % .*no memory for another machine of 24 GB/,
     );

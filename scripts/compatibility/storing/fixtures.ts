@@ -61,7 +61,12 @@ const SHIPPED: readonly Fixture[] = [
         { at: '10s', do: 'injectFault', fault: 'nodePowerLoss', host: 'HVNODE02' },
       ])();
       const hosts = (file.hosts as object[]).map((host, i) => (i === 0 ? { ...host, paused: true } : host));
-      return { ...file, hosts, assumptions: [{ topic: 'witness', cluster: 'HVCLUSTER01' }] };
+      return {
+        ...file,
+        hosts,
+        realNames: false,
+        assumptions: [{ topic: 'witness', cluster: 'HVCLUSTER01' }],
+      };
     },
     until: 40 * SECOND,
     links: true,
@@ -70,6 +75,8 @@ const SHIPPED: readonly Fixture[] = [
     name: 'changes-were-applied',
     file: () => ({
       ...shipped('reference', [{ at: '10s', do: 'injectFault', fault: 'nodePowerLoss', host: 'HVNODE02' }])(),
+      // The report of a datacenter with real names has no link.
+      realNames: false,
       assumptions: [{ topic: 'site', answered: true }],
       evidence: [{ topic: 'host-use', cluster: 'HVCLUSTER01', host: 'HVNODE01', cpuPercent: 30, cores: 8 }],
       applied: [

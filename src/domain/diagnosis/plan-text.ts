@@ -148,9 +148,9 @@ const textOf = (steps: readonly AnyStep[], words: Names, isAgain: boolean): stri
   const { nameOf } = words;
   switch (step.name) {
     case 'healFault':
-      return repairText(step.fault!, words).replace(/the failed drive/, (one) =>
-        steps.length > 1 ? `${steps.length} failed drives` : one,
-      );
+      return step.fault?.kind === 'driveFailure' && steps.length > 1
+        ? `Replace ${steps.length} failed drives of ${nameOf(step.fault.host)}`
+        : repairText(step.fault!, words);
     case 'forceQuorum':
       return `Force quorum on ${nameOf(step.args.host)}`;
     case 'startHost':

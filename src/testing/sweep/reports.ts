@@ -41,16 +41,19 @@ const watched = ({ scenario, journal }: History, { from, to }: Period) => {
   for (let first = world.nextFact, isLast = false; !isLast; first = world.nextFact) {
     engine.runUntil(Math.min(to, engine.nextAt() ?? to, actions.at(0)?.at ?? to));
     const { now } = world;
+    const thawed = new Set<VmId>();
     for (; actions.at(0)?.at === now; actions.shift()) {
       if (actions[0].name === 'healFault' || actions[0].name === 'healEverything') repairs.add(now);
       engine.order(actions[0].name, actions[0].args);
+      const frozen = frozenIn(world);
+      for (const { vm } of freezes) if (!frozen.has(vm)) thawed.add(vm);
     }
     facts.push(...factsSince(world.history, first));
     isLast = now === to;
     const until = Math.min(to, engine.nextAt() ?? to, actions.at(0)?.at ?? to);
     for (const vm of frozenIn(world)) {
       const open = freezes.find((it) => it.vm === vm && it.to === now);
-      if (open) open.to = until;
+      if (open && !thawed.has(vm)) open.to = until;
       else freezes.push({ vm, from: now, to: until });
     }
     for (const vm of until < from ? [] : Object.values(world.vms))

@@ -92,9 +92,12 @@ export const ofLostStorage = (world: ReadWorld, vm: Machine, host: HostId, offAt
     );
   }
   const obstacle = storageObstacle(world, vm, host);
-  const isForGood = obstacle?.kind === 'pool' && obstacle.why === 'dataLost';
+  const group = vm.group && world.groups[vm.group];
+  // A failback turns off a machine that cannot be saved, so nobody can tell how long it keeps its memory.
+  const mayFailBack = group?.autoFailback && (group.preferredOwners[0] ?? group.owner) !== group.owner;
+  const keepsMemory = !mayFailBack && (obstacle?.kind !== 'pool' || obstacle.why !== 'dataLost');
   return (
     ofClosedVolume(world, vm) ??
-    (obstacle && { kind: 'obstacle', obstacle, hosts: [host], others: 0, ...(!isForGood && { offAt }) })
+    (obstacle && { kind: 'obstacle', obstacle, hosts: [host], others: 0, ...(keepsMemory && { offAt }) })
   );
 };

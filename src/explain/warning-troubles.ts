@@ -14,6 +14,7 @@ const repeatsFault = (warning: Warning): boolean => {
   if (warning.kind === 'witnessFailed')
     return repairs.some(({ fault }) => 'cluster' in fault || ('lun' in fault && !('host' in fault)));
   if (warning.kind === 'lunAccess') return warning.how !== 'redirected' && warning.how !== 'disconnected';
+  if (warning.kind === 'cutOff') return !warning.isForced;
   if ('obstacle' in warning)
     return warning.obstacle !== 'noDirectory' && warning.obstacle !== 'noWitnessDisk';
   return warning.kind !== 'quarantined' && warning.kind !== 'isolated' && warning.kind !== 'nameFailed';

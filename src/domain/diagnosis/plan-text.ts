@@ -280,6 +280,10 @@ const leftText = (lead: string, left: readonly Warning[], words: Words): string 
   return left.length === 0 ? '' : `${lead}: ${clauses(told)}.`;
 };
 
+/** Nothing is in its way any more, but bringing it online is a step that cannot wait for others. */
+const awaitsAttempt = (it: Warning): boolean =>
+  it.kind === 'witnessFailed' && it.repairs.length === 0 && !it.lacksDirectory && it.action !== null;
+
 const protectionText = ({ at, steps, leftAlone, protection }: WholePlan, words: Words): string => {
   const { mended, mendedAt, left, disturbed } = protection;
   const hasSteps = steps.length + protection.steps.length > 0;
@@ -288,6 +292,7 @@ const protectionText = ({ at, steps, leftAlone, protection }: WholePlan, words: 
     left,
     ({ isIntended }) => `${isIntended}`,
   );
+  const witnesses = hasSteps ? stuck.filter(awaitsAttempt) : [];
   const restores =
     mended.some(({ isIntended }) => !isIntended) || (protection.steps.length > 0 && stuck.length === 0);
   return sentences(
@@ -295,7 +300,15 @@ const protectionText = ({ at, steps, leftAlone, protection }: WholePlan, words: 
       `Protection will be ${how} ${mendedAt === at ? 'at once' : `within ${aboutText(mendedAt - at)}`}.`,
     disturbed.length > 0 &&
       `Along the way, ${machinesText(disturbed, words)} will be unavailable for a while.`,
-    leftText('These problems will remain', stuck, words),
+    ...witnesses.map(
+      (it) =>
+        `Afterward, ${warningLine(it, words).name} will remain offline until you bring it online or the cluster tries it again.`,
+    ),
+    leftText(
+      'These problems will remain',
+      stuck.filter((it) => !witnesses.includes(it)),
+      words,
+    ),
     (hasSteps || restores) && leftText('The plan does not undo what was done on purpose', intended, words),
   );
 };

@@ -99,7 +99,10 @@ const ofFinding = (it: Exclude<Finding, { kind: 'pool' }>, words: Words): Said =
     case 'serviceStopped':
       return ['serious', withDetail('is Down', 'its cluster service is stopped')];
     case 'cutOff':
-      return ['serious', 'is no longer a member of its cluster'];
+      return [
+        'serious',
+        it.isForced ? 'runs a second cluster with forced quorum' : 'is no longer a member of its cluster',
+      ];
     case 'joining':
       if (it.obstacle) return ['serious', 'cannot join its cluster'];
       return ['warning', it.isClusterUp ? 'is joining its cluster' : 'is waiting for its cluster to start'];
@@ -203,6 +206,7 @@ const obstacleText = (warning: Warning, words: Words): string | null => {
 
 /** What led to it and what is in its way, as sentences; empty if its line says it all. */
 export const warningReason = (warning: Warning, words: Words): string => {
+  if (warning.kind === 'cutOff' && warning.isForced) return '';
   const causes = warning.causes.map((fact) => causeOf([fact], words.nameOf)!);
   return sentences(
     obstacleText(warning, words),

@@ -10,6 +10,7 @@ import { diagnose } from '../answers/diagnosis/diagnose.ts';
 import { toldDiagnosis } from '../answers/recovery/told.ts';
 import { fork, type Engine } from '../engine.ts';
 import { stateHash } from '../kernel/hash.ts';
+import { allFacts } from '../kernel/history.ts';
 import type { World } from '../kernel/world.ts';
 import { copyOf } from '../manage/replication/copy.ts';
 import { giveOrder } from '../wiring/by-name.ts';
@@ -215,6 +216,28 @@ const ofList = (world: World, { diagnosis, warnings }: Told): string[] => {
   ];
 };
 
+/** A fault that is told as a cause without being in the way is not another host's, and is not what cost an isolated node its quorum. */
+const ofCauses = (world: World, { diagnosis }: Told): string[] =>
+  diagnosis.warnings.flatMap((it) => {
+    if (!('host' in it) || it.repairs.length > 0 || it.causes.length === 0) return [];
+    const isOfOther = it.causes.some(({ ids }) => (ids.host ?? it.host) !== it.host);
+    const isStopped =
+      it.kind === 'isolated' && world.clusters[world.hosts[it.host].cluster!].component === null;
+    return isOfOther || isStopped ? `one of several causes: ${idOf(it)}` : [];
+  });
+
+const ofSecondClusters = ({ clusters, components, nodes }: World, { warnings }: Told): string[] =>
+  Object.values(clusters)
+    .flatMap(({ forced, component }) =>
+      forced === null || forced === component ? [] : components[forced].members,
+    )
+    .filter((node) =>
+      warnings.some(
+        ({ id, text }) => id === `${nodes[node].host}/state` && text.includes('no longer a member'),
+      ),
+    )
+    .map((node) => `a second cluster is not told: ${node}`);
+
 const ofPlan = (running: Engine, { diagnosis, plan, orders, warnings }: Told): string[] => {
   const engine = fork(running);
   const { world } = engine;
@@ -250,6 +273,16 @@ const ofPlan = (running: Engine, { diagnosis, plan, orders, warnings }: Told): s
     engine.runUntil(at);
     take();
   }
+  const isShort = allFacts(world.history).some(
+    ({ kind, ids }) => kind === 'nodeEvicted' && world.hosts[ids.host!]?.node === null,
+  );
+  if (isShort && plan.outlook.includes('Protection will be restored')) wrong.push('restored without a node');
+  if (
+    orders.some((it) => it.do === 'healFault' && it.fault === 'witnessDiskFail') &&
+    /will remain: the witness disk/.test(plan.outlook) &&
+    diagnose(world).warnings.some((it) => it.kind === 'witnessFailed' && it.repairs.length === 0)
+  )
+    wrong.push('replaces a witness that is to stay failed');
   const chosen = diagnosis.warnings
     .filter(({ isIntended, action }) => isIntended && action)
     .map(({ action }) => JSON.stringify(action));
@@ -287,6 +320,8 @@ export const checkWarnings = (engine: Engine) => {
   return {
     wrong: [
       ...ofList(engine.world, told),
+      ...ofCauses(engine.world, told),
+      ...ofSecondClusters(engine.world, told),
       ...ofPlan(engine, told),
       ...(isChanged ? ['changes the datacenter'] : []),
     ],

@@ -9,10 +9,12 @@ import type { AnyStep, PlanAction, RecoveryPlan, WholePlan } from '../../../doma
 import { same } from '../../../domain/same.ts';
 import { SECOND, type SimMs } from '../../../domain/units.ts';
 import type { Sliced } from '../../../domain/slices.ts';
+import { evictedIn } from '../../checks/evicted.ts';
 import { copy } from '../../kernel/copy.ts';
 import type { World } from '../../kernel/world.ts';
 import { troubledClusters } from '../diagnosis/clusters.ts';
 import { followChanges, inOrder, suspectsIn, type Suspects } from '../diagnosis/suspects.ts';
+import { warningOf } from '../diagnosis/warnings/warning.ts';
 import { warningsAmong, warningsIn } from '../diagnosis/warnings/warnings.ts';
 import { givesWayToBackup } from './from-backup.ts';
 import { MOMENT_MS } from './plan.ts';
@@ -198,6 +200,13 @@ function* withoutAutomatic(world: World, plan: RecoveryPlan, first: Protector): 
   return best;
 }
 
+/** A host that was evicted has no warning unless a pool needs it, but its cluster has one node less to fall back on. */
+const evictionsIn = (world: World, told: readonly Warning[]): Warning[] =>
+  [...new Set(evictedIn(world).map(([, host]) => host))]
+    .filter((host) => world.hosts[host]?.node === null)
+    .filter((host) => !told.some((it) => it.kind === 'evicted' && it.host === host))
+    .map((host) => warningOf(world, { kind: 'evicted', host }, { since: null, isIntended: true }));
+
 /** A warning counts as mended if none of its topics has had another for as long as a virtual machine has to stay back. */
 const resultOf = ({ endedAt, play, warnings: last }: Protector, first: readonly Warning[], at: SimMs) => {
   const isCalm = (endAt: SimMs) => endAt + CALM_MS <= play.world.now;
@@ -209,7 +218,7 @@ const resultOf = ({ endedAt, play, warnings: last }: Protector, first: readonly 
   );
   return {
     mended,
-    left: [...last, ...recurring],
+    left: [...last, ...recurring, ...evictionsIn(play.world, last)],
     mendedAt: [...endedAt.values()].filter(isCalm).reduce((a, b) => Math.max(a, b), at),
   };
 };

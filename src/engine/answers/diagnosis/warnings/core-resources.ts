@@ -12,7 +12,6 @@ import { hasLink } from '../../../hardware/network.ts';
 import { shareSiteOf } from '../../../hardware/sites.ts';
 import { endsOfShare, hostOfShare } from '../../../hardware/witness-share.ts';
 import type { ReadWorld } from '../../../kernel/context.ts';
-import { chainOf } from '../../../kernel/history.ts';
 import {
   keepsFromDirectory,
   keepsFromLun,
@@ -50,8 +49,6 @@ const ofWitness = (world: ReadWorld, it: Cluster): Warning[] => {
   const { id: cluster, witness, witnessFailure: failure, quorumModel: model } = it;
   if (witness === null || (failure === null && world.resources[witness].state !== 'Failed')) return [];
   const { since, because } = world.resources[witness];
-  // A fault of one host only makes the cluster try the witness on another. It is not why that attempt failed.
-  const isOfHost = because !== undefined && chainOf(world.history, because)[0]?.ids.host !== undefined;
   return [
     warningOf(
       world,
@@ -64,7 +61,7 @@ const ofWitness = (world: ReadWorld, it: Cluster): Warning[] => {
       },
       {
         since: failure?.since ?? since,
-        because: isOfHost ? undefined : because,
+        because,
         isInTheWay: (fault) => keepsFromWitness(world, fault, it),
         action: { name: 'bringWitnessOnline', args: { cluster } },
       },

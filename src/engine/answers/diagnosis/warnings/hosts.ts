@@ -69,7 +69,13 @@ const ofNode = (world: ReadWorld, node: NodeAsRead): Found | null => {
       { kind: 'isolated', until: isolation.until },
       { since: null, isInTheWay, because: isolation.because },
     ];
-  if (phase.kind === 'active') return [{ kind: 'cutOff' }, { since: null, isInTheWay }];
+  const { forced } = world.clusters[node.cluster];
+  const isForced = forced !== null && world.components[forced].members.includes(id);
+  if (phase.kind === 'active')
+    return [
+      { kind: 'cutOff', isForced },
+      { since: null, isInTheWay },
+    ];
   if (phase.kind !== 'stopped') {
     const isClusterUp = world.clusters[node.cluster].component !== null;
     return [

@@ -1,5 +1,10 @@
 /** Completes a finding with its causes and its remedy. */
-import type { Finding, Warning, WarningAction } from '../../../../domain/diagnosis/warnings.ts';
+import {
+  lacksDirectory,
+  type Finding,
+  type Warning,
+  type WarningAction,
+} from '../../../../domain/diagnosis/warnings.ts';
 import type { Fault } from '../../../../domain/faults.ts';
 import type { FactId } from '../../../../domain/ids.ts';
 import type { SimMs } from '../../../../domain/units.ts';
@@ -21,10 +26,29 @@ export type Circumstances = {
   action?: WarningAction | null;
 };
 
+/**
+ * An event explains a warning only while nothing else is known to hold it. A fault of another host merely set it off, as one of
+ * the losses that cost the quorum does, or one that makes the cluster try a resource elsewhere.
+ */
+const explains = (world: ReadWorld, finding: Finding, because: FactId): boolean => {
+  if (lacksDirectory(finding) || ('obstacle' in finding && finding.obstacle !== null)) return false;
+  const host = chainOf(world.history, because)[0]?.ids.host;
+  if (!('host' in finding)) return host === undefined || ('hosts' in finding && finding.hosts.includes(host));
+  const { cluster } = world.hosts[finding.host];
+  if (cluster !== null && world.clusters[cluster].component !== null)
+    return host === undefined || host === finding.host;
+  return host === finding.host && finding.kind !== 'isolated';
+};
+
 export const warningOf = (world: ReadWorld, finding: Finding, around: Circumstances): Warning => {
   const { isIntended = false, isInTheWay, because, action = null } = around;
   const faults = allOf(world.faults).filter(({ fault }) => isInTheWay?.(fault as Fault));
-  const beginnings = faults.length > 0 ? faults.map((it) => it.because) : because ? [because] : [];
+  const beginnings =
+    faults.length > 0
+      ? faults.map((it) => it.because)
+      : because && explains(world, finding, because)
+        ? [because]
+        : [];
   const events = beginnings.flatMap((id) => chainOf(world.history, id).slice(0, 1));
   return {
     ...finding,

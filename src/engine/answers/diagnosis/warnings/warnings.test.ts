@@ -39,6 +39,43 @@ describe('the warnings of the diagnosis', () => {
     });
   });
 
+  it('given an evicted node, then protection is only partly restored', () => {
+    const lab = openDatacenter('reference');
+    kill(lab.engine, 'HVNODE01');
+    kill(lab.engine, 'HVNODE02');
+    lab.after(5 * MINUTE);
+    accepted(lab.engine, 'evictNode', { host: hostNamed(lab.engine, 'HVNODE01') });
+    lab.after(MINUTE);
+    expect(toldOf(lab).outlook).toMatch(/partly restored .* on purpose: HVNODE01 was evicted\./);
+  });
+
+  it('given a witness disk that is replaced late in the plan, then the plan says what is left to do', () => {
+    const lab = openDatacenter('reference');
+    lab.inject({ kind: 'witnessDiskFail', cluster: 'cluster:1' });
+    lab.after(5 * MINUTE);
+    for (const name of ['HVNODE02', 'HVNODE04']) kill(lab.engine, name);
+    lab.after(7 * MINUTE);
+    expect(toldOf(lab).outlook).not.toContain('These problems will remain');
+  });
+
+  it('given two lost nodes of three, then neither is called the cause of the isolation of the third', () => {
+    const lab = openDatacenter('three-nodes');
+    kill(lab.engine, 'HVNODE02');
+    lab.after(10 * SECOND);
+    kill(lab.engine, 'HVNODE01');
+    lab.after(45 * SECOND);
+    expect(toldOf(lab).warnings.at(-1)).toMatch(/^HVNODE03 is Isolated.* at most\.$/);
+  });
+
+  it('given quorum that is forced beside a side with quorum, then the second cluster is told', () => {
+    const lab = openDatacenter('four-in-two-sites');
+    lab.inject({ kind: 'siteLinkLoss', siteLink: 'siteLink:1' });
+    lab.after(20 * MINUTE);
+    accepted(lab.engine, 'forceQuorum', { host: hostNamed(lab.engine, 'HV-B2') });
+    lab.after(3 * MINUTE);
+    expect(toldOf(lab).warnings.join()).toContain('HV-B2 runs a second cluster with forced quorum.');
+  });
+
   it('given a witness that had failed, then the node whose loss moved it is not called the cause', () => {
     const lab = openDatacenter('reference');
     const { fault } = lab.inject({ kind: 'witnessDiskFail', cluster: 'cluster:1' })!;

@@ -50,12 +50,17 @@ describe('the warnings of the diagnosis', () => {
   });
 
   it('given a witness disk that is replaced late in the plan, then the plan says what is left to do', () => {
-    const lab = openDatacenter('reference');
+    const lab = openDatacenter('fuel-company', { orders: [], expect: [] });
+    lab.after(MINUTE);
     lab.inject({ kind: 'witnessDiskFail', cluster: 'cluster:1' });
-    lab.after(5 * MINUTE);
-    for (const name of ['HVNODE02', 'HVNODE04']) kill(lab.engine, name);
+    lab.after(200 * SECOND);
+    kill(lab.engine, 'HVNODE02');
+    lab.after(60 * MINUTE);
+    accepted(lab.engine, 'evacuateNode', { host: hostNamed(lab.engine, 'HVNODE03') });
     lab.after(7 * MINUTE);
-    expect(toldOf(lab).outlook).not.toContain('These problems will remain');
+    accepted(lab.engine, 'shutDownHost', { host: hostNamed(lab.engine, 'HVNODE04') });
+    lab.after(7 * MINUTE);
+    expect(toldOf(lab).outlook).toContain('will remain offline until you bring it online');
   });
 
   it('given two lost nodes of three, then neither is called the cause of the isolation of the third', () => {

@@ -123,15 +123,15 @@ export const incidentByHand = (gaps: readonly Gap[], now: number, perHour: (vm: 
   if (!own) return null;
   const open = own.filter(({ to }) => to === null);
   const vms = [...new Set(own.map(({ vm }) => vm))];
-  const from = Math.min(...own.map(({ begins }) => begins));
+  const from = Math.min(...own.map((gap) => gap.from));
   const end = Math.max(...own.map(({ to }) => to ?? now));
-  const sumOf = (vm: VmId) => own.reduce((sum, gap) => sum + (gap.vm === vm ? gap.to! - gap.begins : 0), 0);
+  const sumOf = (vm: VmId) => own.reduce((sum, gap) => sum + (gap.vm === vm ? gap.to! - gap.from : 0), 0);
   return {
     from,
     isOver: open.length === 0,
     planned: own[0].planned,
     machines: vms.length,
-    waitMs: Math.max(...(open.length > 0 ? open.map(({ begins }) => now - begins) : vms.map(sumOf))),
+    waitMs: Math.max(...(open.length > 0 ? open.map((gap) => now - gap.from) : vms.map(sumOf))),
     /** Up to the instant at which services were back too. */
     costUntil: (until: number) =>
       gaps.reduce(

@@ -208,10 +208,15 @@ const ACTIONS = ORDER_NAMES.filter((name) => !REPRICING.includes(name));
 const watchFailures = (engine: Engine) => {
   const spans: { from: number; to: number | null }[] = [];
   const look = () => {
-    const isDown = Object.values(engine.world.vms).some(({ outage }) => outage?.planned === false);
+    const failed = Object.values(engine.world.vms).flatMap(({ outage }) =>
+      outage?.planned === false ? outage.from : [],
+    );
+    const isDown = failed.length > 0;
     const open = spans.at(-1)?.to === null ? spans.at(-1) : undefined;
     if (isDown && !open) spans.push({ from: engine.world.now, to: null });
     if (!isDown && open) open.to = engine.world.now;
+    // Planned downtime that became a failure counts from its start.
+    if (isDown) spans.at(-1)!.from = Math.min(spans.at(-1)!.from, ...failed);
   };
   const runUntil = (at: number, each: () => void) => {
     for (let next: number | null = engine.world.now; next !== null && next <= at; next = engine.nextAt()) {

@@ -31,7 +31,8 @@ export const factText = (fact: Fact, nameOf: NameOf): string =>
 
 /** The same as a sentence of its own: with a capital letter, unless it begins with the name of a thing. */
 export const factSentence = (fact: Fact, nameOf: NameOf): string => {
-  const text = factText(fact, nameOf);
+  // The group of a shared volume is named after its LUN, which is often called Volume1.
+  const text = factText(fact, nameOf).replace('Volume Volume', 'Volume');
   return FACTS[fact.kind].text.startsWith('{') ? text : text.charAt(0).toUpperCase() + text.slice(1);
 };
 

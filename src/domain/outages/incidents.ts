@@ -67,7 +67,7 @@ export type ListedIncident = Pick<Incident, 'from' | 'to' | 'planned' | 'vms' | 
 /** `services` were unavailable at some time while it lasted, or while they recovered from it. */
 export type ToldIncident = ListedIncident & { services: string[]; cost: PeriodCost };
 
-/** Planned downtime that turns into a failure belongs to an incident from that instant. */
+/** Planned downtime that turns into a failure joins the incident of that instant, with its whole length. */
 export const startOf = ({ from, failedAt }: Outage & Turns): SimMs => failedAt ?? from;
 
 /** The migrations of an evacuation follow each other with pauses. */

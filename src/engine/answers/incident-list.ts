@@ -51,7 +51,10 @@ const listing = (world: World) => {
     const causes = all.filter((_, i) => kept[i]);
     const more = causes.length - CAUSES_NAMED;
     const quorum = told.findLast(({ sequel }) => sequel !== '')?.sequel.replace(/\.$/, '');
+    const began = outages.reduce((first, { from }) => Math.min(first, from), Infinity);
+    const hasTurned = outages.every(({ from, failedAt = from }) => from > began || failedAt > from);
     return [
+      ...(hasTurned && causes.length > 0 ? ['Planned downtime became a failure'] : []),
       ...causes.slice(0, CAUSES_NAMED),
       ...(more > 0 ? [`Not listed: ${formatQuantity(more, 'later cause')}`] : []),
       ...(quorum ? [causes.length > 1 ? 'The cluster also lost quorum' : quorum] : []),

@@ -33,7 +33,11 @@ const machinesOf = (outages: readonly AnyOutage[]): VmId[] =>
 const lastEnd = (outages: readonly AnyOutage[]): SimMs | null =>
   outages.reduce<SimMs | null>((last, { to }) => (to === null ? last : Math.max(last ?? to, to)), null);
 
-const waitOf = ({ now }: World, outage: AnyOutage): SimMs => (outage.to ?? now) - startOf(outage);
+/** Users wait from the start of an outage, also of one that began as planned. */
+const firstFrom = (outages: readonly AnyOutage[]): SimMs =>
+  outages.reduce((first, { from }) => Math.min(first, from), Infinity);
+
+const waitOf = ({ now }: World, { from, to }: AnyOutage): SimMs => (to ?? now) - from;
 
 /** Of equal ones, the first machine: the order of the list changes when an outage ends. */
 const longestOf = (world: World, outages: readonly AnyOutage[]): AnyOutage =>
@@ -46,7 +50,7 @@ const longestSum = (outages: readonly AnyOutage[]): SimMs => {
   let longest = 0;
   for (const outage of outages) {
     if (outage.to === null) continue;
-    sums.set(outage.vm, (sums.get(outage.vm) ?? 0) + outage.to - startOf(outage));
+    sums.set(outage.vm, (sums.get(outage.vm) ?? 0) + outage.to - outage.from);
     longest = Math.max(longest, sums.get(outage.vm)!);
   }
   return longest;
@@ -83,13 +87,12 @@ const isolationIn = (world: World, outage: AnyOutage): Incident['isolation'] => 
   return undefined;
 };
 
-/** `outages` are in the order of their start. */
 export const incidentOf = (world: World, outages: readonly AnyOutage[]): Incident => {
   const open = outages.filter(({ to }) => to === null);
   const kept = outages.filter(({ deleted }) => !deleted);
   const { vm, from } = longestOf(world, outages);
   return {
-    from: startOf(outages[0]),
+    from: firstFrom(outages),
     to: open.length > 0 ? null : lastEnd(outages),
     planned: outages[0].planned,
     vms: machinesOf(outages),
@@ -97,7 +100,7 @@ export const incidentOf = (world: World, outages: readonly AnyOutage[]): Inciden
     deleted: machinesOf(outages.filter(({ deleted }) => deleted)),
     backAt: lastEnd(kept),
     wait: {
-      since: open.length > 0 ? startOf(open[0]) : null,
+      since: open.length > 0 ? firstFrom(open) : null,
       ms: longestSum(outages),
       backMs: longestSum(kept),
     },

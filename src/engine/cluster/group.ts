@@ -12,6 +12,7 @@ import { livingMembers } from './component.ts';
 import { awaitWindow } from './failback-window.ts';
 import { allMayRunOn, coreTarget, firstFit, nodeList, startsAfter } from './failover-policy.ts';
 import { startOnline } from './online.ts';
+import { overtake } from './overtaken.ts';
 import { receiver, untried } from './receiver.ts';
 import { isActiveNode, isPending, isStray, paced, placedIn, resourcesOf, setState } from './resource.ts';
 
@@ -263,6 +264,7 @@ export const strand = (ctx: Ctx, id: GroupId, reason: MoveReason, cause: CauseId
   group.owner = keeperOf(ctx.world, group.cluster);
   group.stranded = true;
   group.because = ctx.tell('groupStranded', { group: id }, { cause });
+  overtake(ctx, id, group.because);
 };
 
 // ------------------------------------------------------------------------------------------------ coming online

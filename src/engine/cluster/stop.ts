@@ -6,6 +6,7 @@ import { timingOf } from '../kernel/timing.ts';
 import { release, unmount } from '../hardware/lun.ts';
 import { componentsOf, isOf } from './component.ts';
 import { hasUnmonitored, isolateAll, keepMachines } from './isolation.ts';
+import { overtake } from './overtaken.ts';
 import { isPending, setState } from './resource.ts';
 import { clearGroup } from './takeover.ts';
 import { endFailure } from './witness.ts';
@@ -102,6 +103,7 @@ const clusterLost = (ctx: Ctx, id: ClusterId, cause: CauseId): void => {
   endFailure(ctx, id);
   isolateAll(ctx, id, told);
   for (const groupId of cluster.groups) {
+    overtake(ctx, groupId, told);
     clearGroup(ctx, groupId, told);
     const group = ctx.edit('groups', groupId);
     if (group.owner !== null) group.lastOwner = group.owner;

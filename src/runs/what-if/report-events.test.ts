@@ -48,9 +48,9 @@ it('given a machine whose host loses power while it is saved, then its cause is 
     0,
     10 * MINUTE,
   );
-  expect(machines.filter(({ causes }) => causes[0].startsWith('It began as planned.'))).toMatchObject([
-    { name },
-  ]);
+  expect(
+    machines.filter(({ causes }) => causes[0].startsWith('Planned downtime became a failure.')),
+  ).toMatchObject([{ name }]);
 });
 
 it('given an eviction that moves machines with their memory, then none of them was starting', () => {

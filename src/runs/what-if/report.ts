@@ -69,7 +69,10 @@ const machinesOf = ({ world, reasons }: Watched, outages: readonly Counted[], pe
   // Planned downtime that turns into a failure takes the cause of that failure.
   const causeText = (outage: Counted) => {
     const hasTurned = !outage.planned && (factOf(world.history, outage.because)?.at ?? 0) > outage.from;
-    return (hasTurned ? 'It began as planned. ' : '') + (causeOf(outage) || 'The cause is no longer stored');
+    return (
+      (hasTurned ? 'Planned downtime became a failure. ' : '') +
+      (causeOf(outage) || 'The cause is no longer stored')
+    );
   };
   const byVm = new Map<VmId, Counted[]>(outages.map(({ vm }) => [vm, []]));
   for (const outage of outages) byVm.get(outage.vm)!.push(outage);

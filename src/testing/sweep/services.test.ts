@@ -5,7 +5,7 @@ import { answer } from '../../engine/answers/queries.ts';
 import type { Engine } from '../../engine/engine.ts';
 import { diceOf } from '../../engine/testing/dice.ts';
 import { accepted, kill, vmNamed } from '../../engine/testing/run.ts';
-import { consoleOf } from '../../explain/testing/datacenter.ts';
+import { consoleOf, openDatacenter } from '../../explain/testing/datacenter.ts';
 import { frozenServices } from '../../store/frozen-services.ts';
 import { referenceAt } from '../reference.ts';
 import { sampleSize } from '../sample-size.ts';
@@ -83,6 +83,19 @@ it('given a migration whose host loses power, then Why? does not blame its begin
   const first = { ...diceOf('first'), pick: <T>(of: readonly T[]) => of[0] };
   expect(engine.world.outages.past.at(-1)).toMatchObject({ vm, from: 0, failedAt: 5 * SECOND });
   expect(untrueServices(engine, first)).toEqual([]);
+});
+
+it('given a quick migration that a power loss leaves without a node, then the incident has all of its outage', () => {
+  const { engine, after, inject } = openDatacenter('two-node');
+  after(MINUTE);
+  accepted(engine, 'evacuateNode', { host: 'host:1' });
+  after(10 * SECOND);
+  inject({ kind: 'nodePowerLoss', host: 'host:2' });
+  after(100 * SECOND);
+  const incident = answer(engine, 'currentIncident', {})!;
+  expect(incident).toMatchObject({ from: MINUTE, planned: false, waitMs: 110 * SECOND });
+  expect(incident.unavailable).toContain(vmNamed(engine, 'FILE01'));
+  expect(untrueServices(engine, diceOf('stranded'))).toEqual([]);
 });
 
 it('given the next outage while services reconnect, then the cost of the incident is as without it', () => {

@@ -174,6 +174,32 @@ const ofCost = (engine: Engine, { now, services, stretches }: Trace): string[] =
   );
 };
 
+/** An incident has the whole length of its outages, and what a fault has left without a node is not down as planned. */
+const ofOvertaken = (engine: Engine, { outages }: Trace): string[] => {
+  const { vms, groups, clusters, resources, history } = engine.world;
+  const incidents = answer(engine, 'incidents', {});
+  const services = answer(engine, 'services', {}).items;
+  return outages.flatMap(({ vm, name, from, to, ms, planned }) => {
+    const own = incidents.find((it) => it.vms.includes(vm) && it.outagesFrom.includes(from));
+    const { group, resource } = to === null ? vms[vm] : { group: null, resource: null };
+    const cluster = group === null ? undefined : clusters[groups[group].cluster];
+    const isStopped = cluster?.component === null;
+    const isStranded = group !== null && (isStopped || groups[group].stranded) && resources[resource!].wanted;
+    const chain = isStranded ? chainOf(history, isStopped ? cluster.downBecause : groups[group].because) : [];
+    const isByFault =
+      chain.some(({ kind }) => kind === 'faultInjected' || kind === 'quorumLost') && chain.at(-1)!.at > from;
+    return untrue(
+      {
+        'length of an incident': !own || (own.from <= from && (own.to === null || own.waitMs >= ms)),
+        'plan of a stranded machine': !(planned && isByFault),
+        'plan of a service':
+          !isStranded || !services.some((it) => it.trouble?.cause === `${name} is down as planned`),
+      },
+      `${name} from ${from} ms`,
+    );
+  });
+};
+
 /** Takes the whole history, and a few outages of machines: each in Why?, and its time as the period of a report. */
 export const untrueServices = (engine: Engine, dice: Dice): string[] => {
   const { world } = engine;
@@ -185,6 +211,7 @@ export const untrueServices = (engine: Engine, dice: Dice): string[] => {
   return [
     ...ofMembers(engine, trace),
     ...ofCost(engine, trace),
+    ...ofOvertaken(engine, trace),
     ...outages.flatMap((outage) => ofCause(engine, outage)),
     ...periods.flatMap((period) =>
       answer(engine, 'serviceOutages', period).items.flatMap((told) => ofOutage(trace, told)),

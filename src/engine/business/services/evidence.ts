@@ -17,12 +17,16 @@ type Noted = Down & { role: ServerRole | undefined };
 const isOnlyFrozen = ({ application, members }: ReadGuestCluster): boolean =>
   application.kind === 'online' && !memberOf({ members }, application.on).silent?.gone;
 
-/** A downtime that began as planned is no longer so if the machine should run, and its cluster has stopped. */
+/** A downtime that began as planned is no longer so if the machine should run, and its cluster has stopped or cannot start it. */
 const waitsForCluster = (
   { resources, groups, clusters }: ReadWorld,
   { resource, group }: ReadWorld['vms'][string],
 ): boolean =>
-  resource !== null && resources[resource].wanted && clusters[groups[group!].cluster].component === null;
+  resource !== null &&
+  resources[resource].wanted &&
+  (resources[resource].state === 'Failed' ||
+    groups[group!].stranded ||
+    clusters[groups[group!].cluster].component === null);
 
 /** Until when outages that were dropped from their lists can have affected a service; 0 if none was dropped. */
 export const forgottenUntil = ({ outages }: ReadWorld, services: readonly Service[]): SimMs => {

@@ -50,7 +50,7 @@ export const QUORUM_OUTCOMES = [
   'forced',
   /** Chance decides. */
   'uncertain',
-  /** More happens than a forecast can follow. */
+  /** More happens than a forecast can follow, or a forced membership runs beside the one that has quorum. */
   'unknown',
 ] as const;
 
@@ -87,7 +87,9 @@ export const MACHINE_OUTCOMES = [
   'moves',
   /** It is unavailable now, and comes back later than without the action. */
   'delayed',
-  /** It is unavailable now, and comes back only with the action, or sooner. */
+  /** It is unavailable now, and comes back sooner than without the action. */
+  'sooner',
+  /** It is unavailable now, and comes back only with the action. */
   'recovers',
 ] as const;
 
@@ -100,7 +102,7 @@ export type MachineOutlook = {
   outcome: MachineOutcome;
   /** The host on which it runs in the end; null if it does not run, or chance decides. */
   to: HostId | null;
-  /** The sum of its outages from now on; null unless it is available in the end. */
+  /** The sum of its outages from now on; null unless it is available in the end, and its outcome is certain. */
   downtime: Span | null;
 };
 

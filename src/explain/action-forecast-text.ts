@@ -21,9 +21,8 @@ const countText = ({ votes, total, need }: VoteCount): string =>
 const leftText = (count: VoteCount): string =>
   `${formatQuantity(count.nodes, 'node')} left, ${countText(count)}`;
 
-/** Follows "1 virtual machine" or "2 virtual machines" that are cut off while they run, and precedes "and …". */
-export const lossText = (count: number): string =>
-  `${count === 1 ? 'goes down, loses' : 'go down, lose'} all data in memory`;
+/** Follows "1 virtual machine" or "2 virtual machines" that are cut off while they run. They may be unavailable already. */
+export const lossText = (count: number): string => `${count === 1 ? 'loses' : 'lose'} all data in memory`;
 
 /** For volumes of a storage pool, by their names. */
 export const offlineText = (volumes: readonly string[]): string =>
@@ -43,8 +42,11 @@ export const quorumOutlookText = (outlook: QuorumOutlook, nameOf: NameOf) => {
     }
     case 'lost': {
       // Without the votes that are left: the cluster does not count a witness that cannot save it, and the views do.
+      // Nodes that would be enough have no vote.
+      const left =
+        count && count.nodes < count.need ? `, and has ${formatQuantity(count.nodes, 'node')} left` : '';
       const stops = count
-        ? `${name} loses quorum and stops: it needs ${count.need} of ${formatQuantity(count.total, 'vote')}, and has ${formatQuantity(count.nodes, 'node')} left`
+        ? `${name} loses quorum and stops: it needs ${count.need} of ${formatQuantity(count.total, 'vote')}${left}`
         : `${name} stops because no active node is left`;
       return `${stops}.\nThe cluster ${after ? `starts again ${after}` : 'stays down'}.`;
     }
@@ -100,8 +102,8 @@ const WORDS: Record<MachineOutcome, Words> = {
     short: 'Stays down',
   },
   keptDown: {
-    one: 'that is down now no longer comes back',
-    several: 'that are down now no longer come back',
+    one: 'that is down now no longer comes back within an hour',
+    several: 'that are down now no longer come back within an hour',
     short: 'Stays down',
   },
   unavailable: {
@@ -141,6 +143,11 @@ const WORDS: Record<MachineOutcome, Words> = {
     several: 'that are unavailable now come back later',
     short: 'Comes back later',
   },
+  sooner: {
+    one: 'that is unavailable now comes back sooner',
+    several: 'that are unavailable now come back sooner',
+    short: 'Comes back sooner',
+  },
   recovers: {
     one: 'that is unavailable now becomes available',
     several: 'that are unavailable now become available',
@@ -148,8 +155,13 @@ const WORDS: Record<MachineOutcome, Words> = {
   },
 };
 
+/** The downtime of the others has begun already, and the forecast has only the rest of it. */
+const WITH_DOWNTIME: readonly MachineOutcome[] = ['restarts', 'returns', 'moves'];
+
 const downtimeText = (machines: readonly MachineOutlook[]): string => {
-  const times = machines.flatMap(({ downtime }) => downtime?.ms ?? []);
+  const times = machines.flatMap(({ outcome, downtime }) =>
+    downtime && WITH_DOWNTIME.includes(outcome) ? downtime.ms : [],
+  );
   if (times.length === 0) return '';
   return ` Downtime: ${times.length > 1 ? 'up to' : 'about'} ${formatDuration(Math.max(...times))}.`;
 };

@@ -7,6 +7,7 @@ import { datacenter, type Shape } from '../engine/testing/datacenters.ts';
 import { accepted, hostNamed, inject, kill } from '../engine/testing/run.ts';
 import { productDatacenter } from '../testing/product-datacenters.ts';
 import { comparedForecast, withoutChance } from '../testing/sweep/forecasts.ts';
+import { machineSentences, quorumOutlookText } from './action-forecast-text.ts';
 import { powerLossText } from './forecast-text.ts';
 
 const textOf = (engine: Engine, name: string): string => {
@@ -20,7 +21,7 @@ const two = (shape: Partial<Shape> = {}) => createEngine(datacenter({ nodes: 2, 
 
 it('given the owner of the witness in a cluster of two, then its machines restart after arbitration', () => {
   expect(textOf(two(), 'NODE1')).toBe(
-    '2 virtual machines go down, lose all data in memory and restart on other nodes. ' +
+    '2 virtual machines lose all data in memory and restart on another node. ' +
       'CLUSTER1 keeps quorum after arbitration for the witness: 1 node left, 2 of 3 votes, 2 needed. ' +
       'The cluster stops if one more node fails.',
   );
@@ -28,9 +29,9 @@ it('given the owner of the witness in a cluster of two, then its machines restar
 
 it('given no witness, then the cluster stops, and the machines of both nodes stay down', () => {
   expect(textOf(two({ quorumModel: 'NM' }), 'NODE1')).toBe(
-    '2 virtual machines go down, lose all data in memory and stay down, because CLUSTER1 is left without quorum. ' +
+    '2 virtual machines lose all data in memory and stay down, because CLUSTER1 is left without quorum. ' +
       'CLUSTER1 loses quorum and stops: it needs 2 of 2 votes, and has 1 node left. The cluster stays down. ' +
-      '2 other virtual machines (VM02 and VM04) go down, lose all data in memory and stay down.',
+      '2 other virtual machines (VM02 and VM04) lose all data in memory and stay down.',
   );
 });
 
@@ -38,7 +39,7 @@ it('given an array without persistent reservations, then no restart is promised'
   const engine = createEngine(productDatacenter('reference'));
   inject(engine, { kind: 'prUnsupported', array: 'array:1' });
   expect(textOf(engine, 'HVNODE02')).toMatch(
-    /^4 virtual machines go down, lose all data in memory and stay down, because no other node can use their storage\./,
+    /^4 virtual machines lose all data in memory and stay down, because no other node can use their storage\./,
   );
 });
 
@@ -48,7 +49,7 @@ it('given that the only other node is booting, then the machines restart when th
   engine.runUntil(10 * MINUTE);
   accepted(engine, 'healEverything', {});
   expect(textOf(engine, 'NODE1')).toMatch(
-    /^4 virtual machines .* and restart on other nodes\. .* The cluster starts again after/,
+    /^4 virtual machines .* and restart on another node\. .* The cluster starts again after/,
   );
 });
 
@@ -67,4 +68,38 @@ it('given a node without machines that run, then only quorum is told', () => {
   expect(textOf(two({ vm: () => ({ state: 'off' }) }), 'NODE2')).toMatch(
     /^No virtual machine loses its memory on NODE2\. CLUSTER1 keeps quorum: 1 node left/,
   );
+});
+
+it('given a forced membership beside the one with quorum, then no votes are told', () => {
+  const engine = createEngine(productDatacenter('four-in-two-sites'));
+  inject(engine, { kind: 'siteLinkLoss', siteLink: 'siteLink:1' });
+  engine.runUntil(20 * MINUTE);
+  accepted(engine, 'forceQuorum', { host: hostNamed(engine, 'HV-B2') });
+  for (const at of [20, 25]) {
+    engine.runUntil(at * MINUTE);
+    expect(textOf(engine, 'HV-A1')).toContain('The effect on the quorum of HVCLUSTER01 cannot be predicted.');
+  }
+});
+
+it('given machines that wait for a retry, then a power loss is not told as their cure, and a shutdown only as faster', () => {
+  const engine = createEngine(productDatacenter('reference'));
+  inject(engine, { kind: 'arrayDown', array: 'array:1' });
+  engine.runUntil(15 * MINUTE);
+  accepted(engine, 'healFault', { fault: 'fault:1' });
+  engine.runUntil(40 * MINUTE);
+  expect(textOf(engine, 'HVNODE03')).not.toContain('unavailable now');
+  const host = hostNamed(engine, 'HVNODE03');
+  const { told } = comparedForecast(withoutChance(engine), { action: 'shutDownHost', host });
+  expect(machineSentences(told.machines).map(({ text }) => text)).toEqual([
+    expect.stringMatching(/unavailable now come back sooner\.$/),
+  ]);
+});
+
+it('given that the node that is left has no vote, then it is not counted against the votes', () => {
+  const count = { nodes: 1, votes: 0, total: 1, need: 1, spare: 0 };
+  const text = quorumOutlookText(
+    { cluster: 'cluster:1', outcome: 'lost', count, backAfter: null },
+    () => 'C',
+  );
+  expect(text).toMatch(/^C loses quorum and stops: it needs 1 of 1\svote\./);
 });

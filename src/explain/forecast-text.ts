@@ -52,10 +52,11 @@ const OUTCOMES: readonly Restart['outcome'][] = [
 const fateText = (some: readonly Restart[], host: LostHost, nameOf: NameOf): string => {
   const [{ outcome, why }] = some;
   const isOne = some.length === 1;
+  const isOneHost = isOne || some.every(({ to }) => to !== null && to === some[0].to);
   const restart = isOne ? 'restarts' : 'restart';
   switch (outcome) {
     case 'restarts':
-      return `${restart} on ${isOne ? `another ${nodeWord(host)}` : `other ${nodeWord(host)}s`}`;
+      return `${restart} on ${isOneHost ? `another ${nodeWord(host)}` : `other ${nodeWord(host)}s`}`;
     case 'unreachable':
       return `${restart} where users ${some.every(({ to }) => to) ? 'cannot' : 'may not be able to'} reach ${isOne ? 'it' : 'them'}`;
     case 'uncertain':
@@ -63,7 +64,7 @@ const fateText = (some: readonly Restart[], host: LostHost, nameOf: NameOf): str
     case 'unknown':
       return `${isOne ? 'is' : 'are'} unavailable for a time that cannot be predicted`;
     case 'staysDown':
-      return `${isOne ? 'stays' : 'stay'} down${becauseText(why, some.length, host, nameOf)}`;
+      return `${isOne ? 'stays' : 'stay'} down${becauseText(why, some.length, host, nameOf) || ' for at least an hour'}`;
   }
 };
 
@@ -75,7 +76,7 @@ const ownSentences = (restarts: readonly Restart[], host: LostHost, nameOf: Name
   if (groups.length === 1)
     return [`${all} ${lossText(restarts.length)} and ${fateText(restarts, host, nameOf)}.`];
   return [
-    `${all} go down and lose all data in memory.`,
+    `${all} ${lossText(restarts.length)}.`,
     ...groups.map(
       (some) =>
         `${listed(
@@ -103,11 +104,13 @@ export const powerLossText = (forecast: ActionForecast, host: LostHost, nameOf: 
   if (refusal) return refusalText(refusal).reason;
   const others = (vms: readonly VmId[]) =>
     `${formatQuantity(vms.length, 'other virtual machine')} (${listed(vms.map(nameOf), 3)})`;
+  // A power loss is no cure, even if it makes the cluster try again.
+  const harmed = machines.filter(({ outcome }) => outcome !== 'recovers' && outcome !== 'sooner');
   return [
     ...ownSentences(restarts, host, nameOf),
     ...waitText(restarts, host),
     ...(quorum ? [quorumOutlookText(quorum, nameOf)] : []),
     ...(offline && quorum?.outcome !== 'lost' ? [offlineText(offline.map(nameOf))] : []),
-    ...machineSentences(machines, others).map(({ text }) => text),
+    ...machineSentences(harmed, others).map(({ text }) => text),
   ].join(' ');
 };

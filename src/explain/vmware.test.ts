@@ -32,7 +32,7 @@ describe('the console on ESX', () => {
     const [{ world }, host] = [lab.engine, hostNamed(lab.engine, 'ESX01')];
     const forecast = answer(lab.engine, 'actionForecast', { action: 'nodePowerLoss', host });
     expect(powerLossText(forecast, world.hosts[host], nameIn(world))).toMatch(
-      /^2 virtual machines .* restart on other hosts\. VMware HA declares ESX01 failed after 15 s/,
+      /^2 virtual machines .* restart on another host\. VMware HA declares ESX01 failed after 15 s/,
     );
     kill(lab.engine, 'ESX01');
     const headlines = [5, 15, 20].map((seconds) => {

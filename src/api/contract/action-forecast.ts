@@ -121,14 +121,17 @@ const machineOutlook = z.object({
   vm: vmId,
   outcome: z.enum(MACHINE_OUTCOMES).meta({
     description:
-      'With staysDown and restarts, its memory is lost. If unavailable, it runs but users cannot use it. It returns on the same host, or moves to another one. If it is unavailable now, it recovers thanks to the action, is delayed by it, or is keptDown. If uncertain, chance decides. If unknown, the outcome cannot be predicted',
+      'With staysDown and restarts, its memory is lost. If unavailable, it runs but users cannot use it. It returns on the same host, or moves to another one. If it is unavailable now, it recovers thanks to the action, comes back sooner, is delayed, or is keptDown. If uncertain, chance decides. If unknown, the outcome cannot be predicted',
   }),
   to: hostId
     .nullable()
     .meta({ description: 'Its host in the end; null if it does not run, or if chance decides' }),
   downtime: spanSchema
     .nullable()
-    .meta({ description: 'Sum of its outages from now on; null unless it is available in the end' }),
+    .meta({
+      description:
+        'Sum of its outages from now on; null unless it is available in the end, and its outcome is certain',
+    }),
 });
 
 const poolOutlook = z.object({

@@ -47,9 +47,7 @@ it('given the form to restart a host, when nodes fail meanwhile, then the foreca
     /^CLUSTER1 loses quorum and stops: it needs 3 of 5 votes, and has 1 node left\. The cluster starts again after \d+ min/,
   );
   expect(forecast.getByRole('img', { name: 'The cluster stops' })).toBeTruthy();
-  expect(
-    forecast.getByText(/^2 virtual machines go down, lose all data in memory and restart\./),
-  ).toBeTruthy();
+  expect(forecast.getByText(/^2 virtual machines lose all data in memory and restart\./)).toBeTruthy();
   expect(
     forecast.getByText(/^6 virtual machines move to other nodes\. Downtime: up to \d+ min/),
   ).toBeTruthy();
@@ -61,9 +59,7 @@ it('given the form for quorum, when another model is chosen, then the forecast i
   await forecast.findByText(
     /loses quorum and stops: it needs 3 of 4 votes, and has 2 nodes left\. The cluster stays down/,
   );
-  expect(
-    forecast.getByText('8 virtual machines go down, lose all data in memory and stay down.'),
-  ).toBeTruthy();
+  expect(forecast.getByText('8 virtual machines lose all data in memory and stay down.')).toBeTruthy();
   await choose('Model', 'DO');
   await forecast.findByText('No virtual machine is affected.');
 });

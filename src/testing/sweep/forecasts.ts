@@ -105,11 +105,12 @@ const STATES: Partial<Record<MachineOutcome, string>> = {
 
 /** What has to be said of a machine that is unavailable now, and available in the end. */
 const returnOf = (ms: number, idleMs: number | null): MachineOutcome | undefined => {
-  if (idleMs === null || ms < idleMs - NOTICED_SHIFT_MS) return 'recovers';
+  if (idleMs === null) return 'recovers';
+  if (ms < idleMs - NOTICED_SHIFT_MS) return 'sooner';
   return ms > idleMs + NOTICED_SHIFT_MS ? 'delayed' : undefined;
 };
 
-/** A machine that the forecast does not name has to fare as it does without the action. */
+/** A machine that the forecast does not name has to be left alone, or fare as it does without the action. */
 const ofMachines = (
   { machines, restarts = [] }: ActionForecast,
   before: World,
@@ -122,6 +123,8 @@ const ofMachines = (
       return [];
     const [{ name, phase }, { ms }] = [before.vms[vm], endOf(real, vm)];
     if (told?.outcome === 'staysDown' && phase.kind === 'off') return [`${name} cannot go down: it is off`];
+    if (told?.outcome === 'uncertain') return [`${name} is called uncertain, but nothing is left to chance`];
+    if (!told && ms === 0 && isServing(before.vms[vm]) && endOf(real, vm).to === vmHost(phase)) return [];
     if (!isServing(before.vms[vm]) && ms !== null) {
       const untrue = differs(
         `the return of ${name}`,
@@ -159,10 +162,14 @@ const votesIn = (world: World, id: ClusterId): number => {
 const ofQuorum = (
   told: QuorumOutlook,
   { action }: PlannedAction,
+  before: World,
   { world, facts, lowest }: Observed,
 ): string[] => {
   const { cluster, outcome, count, backAfter } = told;
   if (outcome === 'unknown') return [];
+  const { forced, component } = before.clusters[cluster];
+  if (outcome === 'kept' && forced !== null && forced !== component)
+    return ['one count is told of two memberships'];
   const stops = facts.some(({ kind, ids }) => kind === 'clusterDown' && ids.cluster === cluster);
   const runs = world.clusters[cluster].component !== null;
   const isDown = outcome === 'staysDown' || (outcome === 'lost' && backAfter === null);
@@ -273,7 +280,7 @@ export const comparedForecast = (engine: Engine, planned: PlannedAction) => {
   const real = observe(world, played);
   const untrue = [
     ...named('machines', ofMachines(told, world, real, observe(world, fork(engine)))),
-    ...named('quorum', told.quorum ? ofQuorum(told.quorum, planned, real) : []),
+    ...named('quorum', told.quorum ? ofQuorum(told.quorum, planned, world, real) : []),
     ...named(
       'restarts',
       planned.action === 'nodePowerLoss' ? ofPowerLoss(world, planned.host, told.restarts!, real) : [],

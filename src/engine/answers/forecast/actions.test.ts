@@ -100,7 +100,7 @@ describe('the forecast of an action', () => {
     engine.runUntil(40_000);
     expect(isServing(engine.world.vms['vm:2'])).toBe(false);
     const told = forecast(engine, { action: 'offlineGroup', group: engine.world.vms['vm:1'].group! });
-    expect(told.machines.filter(({ outcome }) => outcome !== 'recovers')).toEqual([
+    expect(told.machines.filter(({ outcome }) => outcome !== 'recovers' && outcome !== 'sooner')).toEqual([
       { vm: 'vm:1', outcome: 'saved', to: null, downtime: null },
     ]);
     expect(told.machines.map(({ vm }) => vm)).not.toContain('vm:3');

@@ -64,12 +64,9 @@ const outlookOf = (vm: VmId, all: readonly Seen[]): MachineOutlook => {
   const downtime = times.length === all.length ? spanOf(times) : null;
   const to = all.every(({ host }) => host === usual.host) ? usual.host : null;
   const isCertain = all.every(({ outcome }) => outcome === usual.outcome);
-  return {
-    vm,
-    outcome: isCertain && usual.outcome !== 'untouched' ? usual.outcome : 'uncertain',
-    to,
-    downtime,
-  };
+  return isCertain && usual.outcome !== 'untouched'
+    ? { vm, outcome: usual.outcome, to, downtime }
+    : { vm, outcome: 'uncertain', to, downtime: null };
 };
 
 /** `endings`: the usual one first. `without`: the usual ending if the action is not taken. */
@@ -91,6 +88,8 @@ export const machineOutlooks = (
     .toSorted((a, b) => numberOf(a) - numberOf(b))
     .flatMap((vm) => {
       const all = readers.map((read) => read(vm));
+      // Nothing happens to it, even if something would without the action.
+      if (all.every(({ outcome }) => outcome === 'untouched')) return [];
       const idle = otherwise(vm);
       // Plays with other draws also differ for a machine that is in the middle of something else.
       const compared = idle.outcome === 'untouched' ? all : all.slice(0, 1);
@@ -100,6 +99,6 @@ export const machineOutlooks = (
       // It comes back anyway, which is no merit of the action.
       const shiftMs = all[0].ms! - idle.ms!;
       if (Math.abs(shiftMs) <= NOTICED_SHIFT_MS) return [];
-      return shiftMs > 0 ? { ...outlook, outcome: 'delayed' as const } : outlook;
+      return { ...outlook, outcome: shiftMs > 0 ? ('delayed' as const) : ('sooner' as const) };
     });
 };

@@ -37,6 +37,16 @@ const countAtStop = (facts: readonly Fact[], down: Fact): VoteCount | null => {
 type Watched = Ending & { whileAway: VoteCount | null };
 type Seen = Pick<QuorumOutlook, 'outcome' | 'count'> & { backMs: number | null };
 
+/** Whether a forced membership runs, or is about to, beside another one. No single count is true of both. */
+const isSplit = ({ clusters, nodes }: World, id: ClusterId): boolean => {
+  const { component, forced, nodes: own } = clusters[id];
+  const isForming = own.some((node) => {
+    const { phase } = nodes[node];
+    return phase.kind === 'forming' && phase.forced;
+  });
+  return component !== null && (isForming || (forced !== null && forced !== component));
+};
+
 const seenIn = (world: World, id: ClusterId, { after, facts, isComplete, whileAway }: Watched): Seen => {
   const { component, forced } = after.clusters[id];
   const own = facts.filter(({ ids }) => ids.cluster === id);
@@ -44,7 +54,7 @@ const seenIn = (world: World, id: ClusterId, { after, facts, isComplete, whileAw
   const backMs = formed && component !== null ? formed.at - world.now : null;
   const down = own.find(({ kind }) => kind === 'clusterDown');
   if (down) return { outcome: 'lost', count: countAtStop(facts, down), backMs };
-  if (!isComplete) return { outcome: 'unknown', count: null, backMs: null };
+  if (!isComplete || isSplit(world, id)) return { outcome: 'unknown', count: null, backMs: null };
   if (component === null) return { outcome: 'staysDown', count: null, backMs };
   const wasUp = world.clusters[id].component !== null;
   // A membership that was forced may have run the cluster with too few votes in between.

@@ -126,12 +126,10 @@ const machineOutlook = z.object({
   to: hostId
     .nullable()
     .meta({ description: 'Its host in the end; null if it does not run, or if chance decides' }),
-  downtime: spanSchema
-    .nullable()
-    .meta({
-      description:
-        'Sum of its outages from now on; null unless it is available in the end, and its outcome is certain',
-    }),
+  downtime: spanSchema.nullable().meta({
+    description:
+      'Sum of its outages from now on; null unless it is available in the end, and its outcome is certain',
+  }),
 });
 
 const poolOutlook = z.object({

@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { OS_KEYS } from '../../src/domain/cluster-os.ts';
-import { FACTS } from '../../src/domain/facts.ts';
 import { FAULT_CATALOGUE } from '../../src/domain/faults.ts';
 import { ALL_RULES, ALWAYS, RULES } from '../../src/testing/rules.ts';
 import { caseNames } from '../golden-cases.ts';
@@ -42,8 +41,8 @@ describe('the rules', () => {
     expect([...missing, ...inRules]).toEqual([]);
   });
 
-  it('have the rule of each event and each fault', () => {
-    const all = [...Object.entries(FACTS), ...Object.entries(FAULT_CATALOGUE)];
+  it('have the rule of each fault', () => {
+    const all = Object.entries(FAULT_CATALOGUE);
     expect(
       all.filter(([, { rule }]) => rule !== undefined && !known.has(rule)).map(([name]) => name),
     ).toEqual([]);

@@ -66,6 +66,7 @@ export type WindowsEvent = {
     | 'Hyper-V-VMMS';
 };
 
+/** A comment above an entry names the rule in `docs/rules` that it follows from. */
 export type FactInfo = {
   area: Area;
   /** That of the entry in the log of Windows, where there is one: the console shows them side by side. */
@@ -81,8 +82,6 @@ export type FactInfo = {
   resourceEvent?: number;
   /** The ID that takes the place of that of `event` if the data has `later`, as it does in later versions. */
   laterEvent?: number;
-  /** The rule in `docs/rules` that it follows from. */
-  rule?: string;
 };
 
 const facts = {

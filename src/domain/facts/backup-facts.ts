@@ -1,41 +1,40 @@
 /** Backups from the host, and restores. */
 import type { FactInfo } from '../facts.ts';
 
-const ofVm = (level: FactInfo['level'], rule: string, text: string) =>
-  ({ area: 'vm', level, text, rule }) as const;
+const ofVm = (level: FactInfo['level'], text: string) => ({ area: 'vm', level, text }) as const;
 
 export const backupFacts = {
-  backupSaves: ofVm('warning', 'R-1121', '{vm} must be saved for its backup: {why}'),
+  // R-1121
+  backupSaves: ofVm('warning', '{vm} must be saved for its backup: {why}'),
+  // R-1120
   backupReading: ofVm(
     'info',
-    'R-1120',
     '{host} took a snapshot of {vm} and is copying {megabytes} MB to the backup server',
   ),
-  backupCompleted: ofVm('info', 'R-1120', '{vm} was backed up'),
-  backupLacksDisk: ofVm(
-    'warning',
-    'R-1623',
-    'the backup of {vm} does not contain its pass-through disk {lun}',
-  ),
-  backupFailed: ofVm('error', 'R-1123', 'the backup of {vm} failed: {why}'),
+  // R-1120
+  backupCompleted: ofVm('info', '{vm} was backed up'),
+  // R-1623
+  backupLacksDisk: ofVm('warning', 'the backup of {vm} does not contain its pass-through disk {lun}'),
+  // R-1123
+  backupFailed: ofVm('error', 'the backup of {vm} failed: {why}'),
+  // R-1122
   volumeRedirectedForBackup: {
     area: 'disk',
     level: 'error',
     text: '{host} redirects its I/O to {lun} through {coordinator} during a backup, which is harmless',
     event: { id: 5121, log: 'System' },
-    rule: 'R-1122',
   },
-  restoreWriting: ofVm('info', 'R-1124', '{host} is copying the backup of {vm} to {lun}: {megabytes} MB'),
-  backupRestored: ofVm('warning', 'R-1124', '{vm} was restored from its backup to {lun}: {lost} was lost'),
+  // R-1124
+  restoreWriting: ofVm('info', '{host} is copying the backup of {vm} to {lun}: {megabytes} MB'),
+  // R-1124
+  backupRestored: ofVm('warning', '{vm} was restored from its backup to {lun}: {lost} was lost'),
+  // R-1623
   restoreLacksDisk: ofVm(
     'warning',
-    'R-1623',
     'the pass-through disk {lun} was not restored, and may not match the other disks of {vm}',
   ),
-  restoredVmAvailable: ofVm(
-    'info',
-    'R-1124',
-    'users can work with {vm} again, {downtime} after it went down',
-  ),
-  restoreFailed: ofVm('error', 'R-1123', 'the restore of {vm} failed: {why}'),
+  // R-1124
+  restoredVmAvailable: ofVm('info', 'users can work with {vm} again, {downtime} after it went down'),
+  // R-1123
+  restoreFailed: ofVm('error', 'the restore of {vm} failed: {why}'),
 } as const satisfies Record<string, FactInfo>;

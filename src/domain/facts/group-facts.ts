@@ -3,68 +3,68 @@ import type { FactInfo } from '../facts.ts';
 
 export const groupFacts = {
   // groups, resources, disks
+  //
   groupTakenOver: {
     area: 'group',
     level: 'warning',
     text: '{node} took over {group}{from}',
-    rule: 'R-79',
   },
+  //
   groupStranded: {
     area: 'group',
     level: 'error',
     text: '{group} stays Offline: none of its possible owners is available',
-    rule: 'R-78',
   },
+  //
   groupStaysOffline: {
     area: 'group',
     level: 'info',
     text: '{group} stays Offline until an administrator brings it Online',
-    rule: 'R-405',
   },
+  //
   groupMoving: {
     area: 'group',
     level: 'info',
     text: '{group} is moving from {from} to {node}',
-    rule: 'R-88',
   },
+  //
   groupMeetsRival: {
     area: 'group',
     level: 'warning',
     text: '{group} is moving to {node}, which already hosts {others} with the same anti-affinity class',
-    rule: 'R-87',
   },
+  //
   groupFailingBack: {
     area: 'group',
     level: 'info',
     text: '{group} is failing back from {from} to {node}',
     event: { id: 1154, log: 'FailoverClustering/Operational' },
-    rule: 'R-413',
   },
+  //
   failbackWindowOpened: {
     area: 'group',
     level: 'info',
     text: 'the failback time window of {group} opened',
-    rule: 'R-414',
   },
+  // F-30
   resourceHangs: {
     area: 'group',
     level: 'warning',
     text: '{resource} on {node} no longer responds to health checks; its resource monitor is terminated after {seconds} s',
-    rule: 'F-30',
   },
+  // F-30
   resourceDeadlocked: {
     area: 'group',
     level: 'error',
     text: '{resource} on {node} exceeded its deadlock timeout, and its resource monitor is restarting',
     event: { id: 1230, log: 'System' },
-    rule: 'F-30',
   },
+  // F-30
   monitorEnded: {
     area: 'group',
     level: 'critical',
     text: 'a resource monitor on {node} was terminated and is restarting, and every resource in it failed',
     event: { id: 1146, log: 'System' },
-    rule: 'F-30',
   },
   groupConfigured: { area: 'group', level: 'info', text: 'the settings of {group} were changed ({what})' },
   resourceConfigured: {
@@ -73,20 +73,20 @@ export const groupFacts = {
     text: 'the policies or possible owners of {resource} were changed',
   },
   /** Nothing tells this any more: for histories and files of earlier versions. */
+  //
   groupStaysOnline: {
     area: 'group',
     level: 'error',
     text: '{group} stays Online on {node}: {vm} {why} and cannot be shut down',
     event: { id: 1155, log: 'System' },
     resourceEvent: 21108,
-    rule: 'R-401',
   },
+  //
   moveNotCompleted: {
     area: 'group',
     level: 'warning',
     text: 'the move of {group} to {node} did not complete',
     event: { id: 1155, log: 'System' },
-    rule: 'R-84',
   },
   groupOwnerChanged: { area: 'group', level: 'info', text: '{group} is now owned by {node}' },
   groupGoingOnline: {
@@ -113,77 +113,77 @@ export const groupFacts = {
     text: '{group} went offline',
     event: { id: 1204, log: 'FailoverClustering/Operational' },
   },
+  //
   groupPartial: {
     area: 'group',
     level: 'error',
     text: '{group} did not come online completely on {node}',
     event: { id: 1205, log: 'System' },
-    rule: 'R-76',
   },
+  //
   groupFailingOver: {
     area: 'group',
     level: 'info',
     text: '{group} is failing over from {from} to {node}',
     event: { id: 1153, log: 'FailoverClustering/Operational' },
-    rule: 'R-406',
   },
+  //
   groupFailed: {
     area: 'group',
     level: 'error',
     text: '{group} stays Failed on {node}: {reason}; {next}',
     event: { id: 1254, log: 'System' },
-    rule: 'R-74',
   },
+  //
   groupIncomplete: {
     area: 'group',
     level: 'error',
     text: '{group} is only partially online on {node}',
     event: { id: 1205, log: 'System' },
-    rule: 'R-76',
   },
+  //
   resourceLeftFailed: {
     area: 'group',
     level: 'warning',
     text: '{resource} stays Failed on {node}, as set in its policies; {next}',
-    rule: 'R-406',
   },
+  //
   resourceStaysFailed: {
     area: 'group',
     level: 'warning',
     text: '{resource} stays Failed on {node} until {until}',
-    rule: 'R-74',
   },
+  //
   resourceRetried: {
     area: 'group',
     level: 'info',
     text: 'the cluster is trying to bring {resource} online again on {node}',
-    rule: 'R-74',
   },
+  //
   groupRetried: {
     area: 'group',
     level: 'info',
     text: 'the cluster is trying to bring {group} online again on {node}',
-    rule: 'R-74',
   },
+  //
   groupNotStarted: {
     area: 'group',
     level: 'warning',
     text: '{group} stays Offline on {node}: the group is not set to start automatically',
-    rule: 'R-402',
   },
+  //
   resourceRestarting: {
     area: 'group',
     level: 'info',
     text: '{resource} is restarting on {node}',
-    rule: 'R-407',
   },
+  //
   resourceFailed: {
     area: 'group',
     level: 'error',
     text: '{resource} failed on {node}: {reason}',
     event: { id: 1069, log: 'System' },
     resourceEvent: 21502,
-    rule: 'R-406',
   },
   configurationOnline: {
     area: 'group',
@@ -196,73 +196,74 @@ export const groupFacts = {
     level: 'info',
     text: 'the configuration of {vm} was unregistered from {node}',
   },
+  // F-29
   configurationForcedOff: {
     area: 'group',
     level: 'error',
     text: 'the configuration of {vm} could not be unregistered from {node}: the Virtual Machine Management service is not running there',
     event: { id: 21104, log: 'Hyper-V-High-Availability' },
-    rule: 'F-29',
   },
-  diskReserved: { area: 'disk', level: 'info', text: '{host} reserved {lun}', rule: 'R-49' },
+  //
+  diskReserved: { area: 'disk', level: 'info', text: '{host} reserved {lun}' },
   diskOnline: { area: 'disk', level: 'info', text: '{lun} came online on {host}' },
   diskOffline: {
     area: 'disk',
     level: 'info',
     text: '{lun} went offline on {host}, and its reservation was released',
   },
+  //
   diskFenced: {
     area: 'disk',
     level: 'error',
     text: '{host} lost the reservation on {lun} to another node',
     event: { id: 1038, log: 'System' },
-    rule: 'R-49',
   },
+  // F-21
   reservationStolen: {
     area: 'disk',
     level: 'warning',
     text: 'a host outside the cluster took the reservation on {lun} from {host}',
-    rule: 'F-21',
   },
   lunFilled: { area: 'disk', level: 'warning', text: '{lun} was filled with files: {freeMB} MB free' },
   lunEmptied: { area: 'disk', level: 'info', text: 'files on {lun} were deleted: {freeMB} MB free' },
+  // F-23
   lunLow: {
     area: 'disk',
     level: 'warning',
     text: '{lun} is running out of space: {freeMB} MB free',
     event: { id: 16050, log: 'Hyper-V-VMMS' },
-    rule: 'F-23',
   },
+  // F-23
   lunFull: {
     area: 'disk',
     level: 'error',
     text: '{lun} ran out of space: {freeMB} MB free; Hyper-V pauses the affected virtual machines',
-    rule: 'F-23',
   },
+  // F-23
   lunHasSpace: {
     area: 'disk',
     level: 'info',
     text: '{lun} has enough space again: {freeMB} MB free',
-    rule: 'F-23',
   },
+  // F-17
   diskLost: {
     area: 'disk',
     level: 'error',
     text: '{host} unexpectedly lost the reservation on {lun}',
     event: { id: 1038, log: 'System' },
-    rule: 'F-17',
   },
+  //
   diskNotFound: {
     area: 'disk',
     level: 'error',
     text: '{lun} could not be brought online on {host}: the host has no path to the LUN',
     event: { id: 1034, log: 'System' },
-    rule: 'R-84',
   },
+  // F-22
   diskNotReserved: {
     area: 'disk',
     level: 'error',
     text: '{lun} could not be brought online on {host}: the storage array does not support persistent reservations',
-    rule: 'F-22',
   },
   diskChecked: {
     area: 'disk',

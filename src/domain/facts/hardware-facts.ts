@@ -7,31 +7,31 @@ export const hardwareFacts = {
   faultInjected: { area: 'order', level: 'warning', text: 'a fault was injected on {subject}: {fault}' },
   faultHealed: { area: 'order', level: 'info', text: 'the fault "{fault}" ended on {subject}' },
 
+  //
   memoryFilesGrew: {
     area: 'disk',
     level: 'info',
     text: 'memory files on {lun} grew: {freeMB} MB free',
-    rule: 'R-515',
   },
+  //
   disksGrew: {
     area: 'disk',
     level: 'info',
     text: 'virtual hard disks on {lun} grew: {freeMB} MB free',
-    rule: 'R-621',
   },
+  //
   driveLetterChanged: {
     area: 'disk',
     level: 'info',
     text: 'the volume on {lun} is now available at {path}',
-    rule: 'R-613',
   },
 
   // hardware
+  //
   powerPlanChanged: {
     area: 'power',
     level: 'info',
     text: '{host} switched to the {plan} power plan: {parked} of {of|logical processor|logical processors} parked, power consumption {watts} W',
-    rule: 'R-321',
   },
   hostPowerLost: {
     area: 'power',
@@ -45,11 +45,11 @@ export const hardwareFacts = {
     text: '{host} booted after an unexpected shutdown',
     event: { id: 6008, log: 'System' },
   },
+  // F-02
   hostStopError: {
     area: 'power',
     level: 'critical',
     text: '{host} crashed with stop error {code}: {why}; everything in its memory was lost',
-    rule: 'F-02',
   },
   hostRestarts: { area: 'power', level: 'info', text: '{host} wrote its memory dump and is restarting' },
   stopErrorReported: {
@@ -59,19 +59,20 @@ export const hardwareFacts = {
     event: { id: 1001, log: 'System' },
   },
 
-  hostShuttingDown: { area: 'power', level: 'info', text: '{host} is shutting down', rule: 'R-302' },
+  //
+  hostShuttingDown: { area: 'power', level: 'info', text: '{host} is shutting down' },
+  //
   hostShutDown: {
     area: 'power',
     level: 'info',
     text: '{host} was shut down and is off',
     event: { id: 6006, log: 'System' },
-    rule: 'R-302',
   },
+  //
   hostForcedOff: {
     area: 'power',
     level: 'critical',
     text: '{host} was powered off before everything on it had stopped, and the contents of its memory were lost',
-    rule: 'R-302',
   },
   hostReboots: { area: 'power', level: 'info', text: '{host} is restarting' },
   hostTurnedOn: { area: 'power', level: 'info', text: '{host} was turned on and is booting' },
@@ -111,100 +112,100 @@ export const hardwareFacts = {
   },
   pathReturned: { area: 'network', level: 'info', text: '{host} can communicate with {others} again' },
   // storage paths and arrays
+  // F-16
   storagePathLost: {
     area: 'disk',
     level: 'warning',
     text: '{host} lost a path to storage: I/O pauses for {seconds} s, then continues over {up} of {of|path|paths}',
-    rule: 'F-16',
   },
+  //
   standbyPathLost: {
     area: 'disk',
     level: 'warning',
     text: '{host} lost a standby path to storage: I/O continues, with {up} of {of|path|paths} left',
-    rule: 'R-603',
   },
+  // F-16
   storagePathSwitched: {
     area: 'disk',
     level: 'info',
     text: 'the storage I/O of {host} continues over {up} of {of|path|paths}',
-    rule: 'F-16',
   },
+  //
   storagePathBack: {
     area: 'disk',
     level: 'info',
     text: '{host} regained a path to storage: {up} of {of|path|paths} working',
-    rule: 'R-604',
   },
+  // F-17
   lunFrozen: {
     area: 'disk',
     level: 'error',
     text: '{host} has no path to {lun}: its I/O is paused, and the LUN will be disconnected if no path is restored within {seconds} s',
-    rule: 'F-17',
   },
+  //
   lunThawed: {
     area: 'disk',
     level: 'info',
     text: '{host} has a path to {lun} again: its I/O continues after a pause of {seconds} s, and nothing was lost',
-    rule: 'R-604',
   },
+  // F-17
   lunRemoved: {
     area: 'disk',
     level: 'critical',
     text: '{host} disconnected {lun}: no path was restored in time',
-    rule: 'F-17',
   },
+  // F-20
   controllerFailedOver: {
     area: 'disk',
     level: 'warning',
     text: 'controller {controller} of {array} failed: I/O to {luns|LUN|LUNs} pauses for {seconds} s',
-    rule: 'F-20',
   },
+  //
   controllersLost: {
     area: 'disk',
     level: 'critical',
     text: 'controller {controller} of {array} failed, and no other controller is working: the array does not respond',
-    rule: 'R-609',
   },
+  //
   controllerReturned: {
     area: 'disk',
     level: 'info',
     text: 'controller {controller} of {array} is working again and owns {luns|LUN|LUNs}',
-    rule: 'R-608',
   },
+  //
   lunsRebalanced: {
     area: 'disk',
     level: 'info',
     text: '{luns|LUN|LUNs} of {array} returned to the preferred controller',
-    rule: 'R-608',
   },
+  //
   arrayDegraded: {
     area: 'disk',
     level: 'warning',
     text: 'a disk of {array} failed: rebuilding its data on a spare disk takes {minutes} min, and the array is slower until then',
-    rule: 'R-617',
   },
+  //
   arrayRebuilt: {
     area: 'disk',
     level: 'info',
     text: 'all disks of {array} are working again',
-    rule: 'R-617',
   },
+  //
   arrayBears: {
     area: 'disk',
     level: 'warning',
     text: 'a second disk of {array} failed, which {raid} tolerated',
-    rule: 'R-617',
   },
+  //
   arrayDataLost: {
     area: 'disk',
     level: 'critical',
     text: 'a second disk of {array} failed, and {raid} could not protect the data: all LUNs of the array are lost',
-    rule: 'R-617',
   },
+  //
   arrayGoesOn: {
     area: 'disk',
     level: 'info',
     text: 'controller {controller} of {array} took over all LUNs',
-    rule: 'R-609',
   },
 } as const satisfies Record<string, FactInfo>;

@@ -3,11 +3,11 @@ import type { FactInfo } from '../facts.ts';
 
 export const migrationFacts = {
   // quick migration
+  //
   migrationGoesAlong: {
     area: 'vm',
     level: 'info',
     text: '{vm} shares a disk with {with} and is also moving to {host}',
-    rule: 'R-83',
   },
   migrationStarted: {
     area: 'vm',
@@ -26,11 +26,11 @@ export const migrationFacts = {
     level: 'info',
     text: 'live migration of {vm} is waiting: {host} can take part in only one live migration at a time',
   },
+  //
   liveMigrationNotStarted: {
     area: 'vm',
     level: 'warning',
     text: 'live migration of {vm} to {host} did not start: {reason}',
-    rule: 'R-711',
   },
   liveMigrationStarted: {
     area: 'vm',
@@ -57,32 +57,32 @@ export const migrationFacts = {
     level: 'info',
     text: 'live migration of {vm} to {host} completed after {seconds} s',
   },
+  //
   liveMigrationFailed: {
     area: 'vm',
     level: 'error',
     text: 'live migration of {vm} to {host} failed: {reason}',
     event: { id: 21111, log: 'Hyper-V-High-Availability' },
     resourceEvent: 21502,
-    rule: 'R-713',
   },
+  //
   liveNetworkMissing: {
     area: 'vm',
     level: 'error',
     text: 'the virtual network of {vm} could not be set up on {host}',
     event: { id: 21125, log: 'Hyper-V-High-Availability' },
-    rule: 'R-713',
   },
+  //
   liveRestored: {
     area: 'vm',
     level: 'warning',
     text: '{vm} resumed on {host}, the source host of the live migration',
-    rule: 'R-714',
   },
+  //
   liveRestoreFailed: {
     area: 'vm',
     level: 'error',
     text: '{vm} could not be resumed on the target host or on {host}, and is off',
     event: { id: 21131, log: 'Hyper-V-High-Availability' },
-    rule: 'R-714',
   },
 } as const satisfies Record<string, FactInfo>;

@@ -2,140 +2,140 @@
 import type { FactInfo } from '../facts.ts';
 
 export const poolFacts = {
+  // R-1508
   poolServerAway: {
     area: 'disk',
     level: 'warning',
     text: '{array} lost communication with the drives of {host}',
     event: { id: 205, log: 'StorageSpaces-Driver/Operational' },
-    rule: 'R-1508',
   },
+  // R-1509
   poolServerBack: {
     area: 'disk',
     level: 'info',
     text: '{array} reached the drives of {host} again',
-    rule: 'R-1509',
   },
+  // R-1505
   poolDriveFailed: {
     area: 'disk',
     level: 'error',
     text: 'drive {drive} of {host} failed',
     event: { id: 203, log: 'StorageSpaces-Driver/Operational' },
-    rule: 'R-1505',
   },
+  // R-1507
   poolCacheFailed: {
     area: 'disk',
     level: 'error',
     text: 'cache drive {drive} of {host} failed',
     event: { id: 203, log: 'StorageSpaces-Driver/Operational' },
-    rule: 'R-1507',
   },
+  // R-1505
   poolDrivePulled: {
     area: 'disk',
     level: 'warning',
     text: '{array} lost communication with drive {drive} of {host}',
     event: { id: 205, log: 'StorageSpaces-Driver/Operational' },
-    rule: 'R-1505',
   },
+  // R-1505
   poolDriveRetired: {
     area: 'disk',
     level: 'warning',
     text: '{array} retired {what} {drive} of {host}',
-    rule: 'R-1505',
   },
+  // R-1505
   poolDriveBack: {
     area: 'disk',
     level: 'info',
     text: '{what} {drive} of {host} was {how}',
-    rule: 'R-1505',
   },
+  // R-1513
   poolGrew: {
     area: 'disk',
     level: 'info',
     text: '{host} added {drives|drive|drives} to {array}',
-    rule: 'R-1513',
   },
+  // R-1514
   poolOverThreshold: {
     area: 'disk',
     level: 'warning',
     text: 'more than {percent} % of {array} is allocated',
     event: { id: 103, log: 'StorageSpaces-Driver/Operational' },
-    rule: 'R-1514',
   },
+  // R-1514
   poolFull: {
     area: 'disk',
     level: 'error',
     text: '{array} ran out of space',
     event: { id: 310, log: 'StorageSpaces-Driver/Operational' },
-    rule: 'R-1514',
   },
+  // R-1504
   poolQuorumLost: {
     area: 'disk',
     level: 'critical',
     text: '{array} lost its quorum: too few of its servers are left',
-    rule: 'R-1504',
   },
+  // R-1504
   poolQuorumBack: {
     area: 'disk',
     level: 'info',
     text: '{array} regained its quorum',
-    rule: 'R-1504',
   },
+  // R-1503
   poolVolumeDegraded: {
     area: 'disk',
     level: 'warning',
     text: '{lun} is online, but degraded',
     event: { id: 304, log: 'StorageSpaces-Driver/Operational' },
-    rule: 'R-1503',
   },
+  // R-1503
   poolVolumeHealthy: {
     area: 'disk',
     level: 'info',
     text: '{lun} is healthy again',
     event: { id: 305, log: 'StorageSpaces-Driver/Operational' },
-    rule: 'R-1503',
   },
+  // R-1503
   poolVolumeDetached: {
     area: 'disk',
     level: 'error',
     text: '{lun} was detached: too few current copies can be reached',
     event: { id: 312, log: 'StorageSpaces-Driver/Operational' },
-    rule: 'R-1503',
   },
+  // R-1503
   poolVolumeLost: {
     area: 'disk',
     level: 'critical',
     text: '{lun} lost its data: too many copies were destroyed',
-    rule: 'R-1503',
   },
+  // R-1510
   poolRepairStarted: {
     area: 'disk',
     level: 'info',
     text: '{array} started to repair {amount} for {host}',
-    rule: 'R-1510',
   },
+  // R-1506
   poolRepairSuspended: {
     area: 'disk',
     level: 'warning',
     text: '{array} has no space to repair {amount} for {host}',
-    rule: 'R-1506',
   },
+  // R-1503
   poolRepairsFromStale: {
     area: 'disk',
     level: 'error',
     text: '{lun} is being repaired from stale copies: recent writes may be lost',
     event: { id: 311, log: 'StorageSpaces-Driver/Operational' },
-    rule: 'R-1503',
   },
+  // R-1511
   storageMaintenanceStarted: {
     area: 'disk',
     level: 'info',
     text: 'the drives of {host} entered storage maintenance mode',
-    rule: 'R-1511',
   },
+  // R-1511
   storageMaintenanceStopped: {
     area: 'disk',
     level: 'info',
     text: 'the drives of {host} left storage maintenance mode',
-    rule: 'R-1511',
   },
 } as const satisfies Record<string, FactInfo>;

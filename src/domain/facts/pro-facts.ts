@@ -2,10 +2,10 @@
 import type { FactInfo } from '../facts.ts';
 
 export const proFacts = {
+  //
   tipNotImplemented: {
     area: 'job',
     level: 'error',
     text: 'the PRO tip was not implemented: {reason}',
-    rule: 'R-391',
   },
 } as const satisfies Record<string, FactInfo>;

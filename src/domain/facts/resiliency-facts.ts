@@ -2,122 +2,122 @@
 import type { FactInfo } from '../facts.ts';
 
 export const resiliencyFacts = {
+  // R-1350
   nodeIsolated: {
     area: 'node',
     level: 'warning',
     text: '{node} was isolated: the cluster waits for the node to come back',
     event: { id: 1673, log: 'System' },
-    rule: 'R-1350',
   },
+  // R-1350
   machinesUnmonitored: {
     area: 'node',
     level: 'warning',
     text: 'the virtual machines on {node} are unmonitored',
     event: { id: 1681, log: 'System' },
-    rule: 'R-1350',
   },
+  // R-1350
   groupUnmonitored: {
     area: 'group',
     level: 'warning',
     text: '{group} is Unmonitored and stays on {node} for up to {seconds} s',
-    rule: 'R-1350',
   },
+  // R-1352
   isolationEnded: {
     area: 'group',
     level: 'error',
     text: 'the resiliency period of {group} ended, and {node} has not come back',
-    rule: 'R-1352',
   },
+  // R-1353
   groupMonitored: {
     area: 'group',
     level: 'info',
     text: '{group} is monitored again: {node} came back within the resiliency period',
     event: { id: 1682, log: 'System' },
-    rule: 'R-1353',
   },
+  // R-1352
   groupMonitoredElsewhere: {
     area: 'group',
     level: 'info',
     text: '{group} failed over from the isolated node {node}, and is monitored again',
     event: { id: 1682, log: 'System' },
-    rule: 'R-1352',
   },
+  // R-1352
   nodeLeftIsolation: {
     area: 'node',
     level: 'info',
     text: '{node} is no longer isolated: {why}',
     event: { id: 1680, log: 'System' },
-    rule: 'R-1352',
   },
+  // R-1356
   nodeQuarantined: {
     area: 'node',
     level: 'critical',
     text: '{node} was quarantined until {time}: the node was lost {times|time|times} within an hour',
     event: { id: 1672, log: 'System' },
-    rule: 'R-1356',
   },
+  // R-1356
   quarantineAnnounced: {
     area: 'node',
     level: 'warning',
     text: '{node} will try to join the cluster again at {time}',
     event: { id: 1676, log: 'System' },
-    rule: 'R-1356',
   },
+  // R-1356
   joinQuarantined: {
     area: 'node',
     level: 'warning',
     text: '{node} is quarantined and may not join {cluster}, so its cluster service stopped',
     event: { id: 1675, log: 'System' },
-    rule: 'R-1356',
   },
+  // R-1357
   quarantineDrains: {
     area: 'node',
     level: 'warning',
     text: '{node} is quarantined, and has joined only to hand over its virtual machines',
-    rule: 'R-1357',
   },
+  // R-1358
   quarantineEnded: {
     area: 'node',
     level: 'info',
     text: 'the quarantine of {node} ended: {why}',
-    rule: 'R-1358',
   },
+  // R-1360
   vmPausedWithoutStorage: {
     area: 'vm',
     level: 'critical',
     text: '{vm} was paused for up to {minutes} min: {host} cannot reach {lun}',
-    rule: 'R-1360',
   },
+  // R-1361
   vmStorageTimedOut: {
     area: 'vm',
     level: 'error',
     text: 'the storage of {vm} did not come back in time',
-    rule: 'R-1361',
   },
+  // R-1368
   coordinatorLostPaths: {
     area: 'disk',
     level: 'error',
     text: '{host}, the coordinator node of {lun}, has no path to the disk and hands the volume over',
     event: { id: 5120, log: 'System' },
-    rule: 'R-1368',
   },
+  // R-1362
   volumeReachable: {
     area: 'disk',
     level: 'info',
     text: '{host} can reach the disk of the failed volume {lun} again',
-    rule: 'R-1362',
   },
+  // R-1366
   volumeBalanced: {
     area: 'disk',
     level: 'info',
     text: '{host} coordinates fewer volumes than other nodes, and takes over {lun}',
-    rule: 'R-1366',
   },
+  // R-1367
   volumeBlocksRedirected: {
     area: 'disk',
     level: 'error',
     text: '{host} has no direct access to {lun}: its I/O is redirected at block level through {coordinator}',
     event: { id: 5121, log: 'System' },
-    rule: 'R-1367',
   },
 } as const satisfies Record<string, FactInfo>;

@@ -2,55 +2,58 @@
 import type { FactInfo } from '../facts.ts';
 
 export const siteFacts = {
+  // R-1150
   siteAdded: {
     area: 'node',
     level: 'info',
     text: '{site} was added, with a domain controller and a link to {firstSite} of {mbits} Mbit/s over {km} km',
-    rule: 'R-1150',
   },
-  siteLost: { area: 'power', level: 'critical', text: '{site} lost its power and its lines', rule: 'R-1141' },
-  siteReturned: { area: 'power', level: 'info', text: '{site} has power and lines again', rule: 'R-1141' },
-  siteLinkLost: { area: 'network', level: 'error', text: 'the link {siteLink} was cut', rule: 'R-1142' },
+  // R-1141
+  siteLost: { area: 'power', level: 'critical', text: '{site} lost its power and its lines' },
+  // R-1141
+  siteReturned: { area: 'power', level: 'info', text: '{site} has power and lines again' },
+  // R-1142
+  siteLinkLost: { area: 'network', level: 'error', text: 'the link {siteLink} was cut' },
+  // R-1142
   siteLinkReturned: {
     area: 'network',
     level: 'info',
     text: 'the link {siteLink} works again',
-    rule: 'R-1142',
   },
+  // R-1146
   siteFailedOver: {
     area: 'group',
     level: 'info',
     text: '{site} was failed over to {to}: {outcome}',
-    rule: 'R-1146',
   },
+  // R-1145
   siteFailoverFailed: {
     area: 'group',
     level: 'error',
     text: 'the failover of {site} to {to} stopped: {reason}',
-    rule: 'R-1145',
   },
+  // R-1147
   vmLeftOff: {
     area: 'vm',
     level: 'warning',
     text: '{vm} was left off: no node in {site} can start it',
-    rule: 'R-1147',
   },
+  // R-1148
   addressesUpdated: {
     area: 'network',
     level: 'info',
     text: 'clients found the new addresses of {count|virtual machine|virtual machines} in {site} after their cached names expired',
-    rule: 'R-1148',
   },
+  // R-1149
   twoTruthsBegan: {
     area: 'disk',
     level: 'critical',
     text: '{site} started the virtual machines from its own copy while they are also running in {other}',
-    rule: 'R-1149',
   },
+  // R-1149
   twoTruthsEnded: {
     area: 'disk',
     level: 'error',
     text: 'the second set of virtual machines stopped, and {time} of work in {site} was lost',
-    rule: 'R-1149',
   },
 } as const satisfies Record<string, FactInfo>;

@@ -2,37 +2,37 @@
 import type { FactInfo } from '../facts.ts';
 
 export const voteFacts = {
+  // R-1321
   votesChanged: {
     area: 'quorum',
     level: 'info',
     text: '{cluster} recalculated its votes: {need} of {total} needed, held by {holders}',
-    rule: 'R-1321',
   },
+  // R-1326
   formWithoutNewest: {
     area: 'quorum',
     level: 'error',
     text: '{cluster} could not start on {node}: the running nodes do not have the latest cluster configuration',
     event: { id: 5398, log: 'System' },
-    rule: 'R-1326',
   },
+  // R-1329
   yieldsToForced: {
     area: 'node',
     level: 'error',
     text: '{node} found nodes that were started with forced quorum: its cluster service is stopping, and will rejoin them',
     event: { id: 5396, log: 'System' },
-    rule: 'R-1329',
   },
+  // R-1330
   siteTakesOver: {
     area: 'disk',
     level: 'warning',
     text: '{cluster} is failing its disks over to {site} automatically: the copies on {array} are in sync',
-    rule: 'R-1330',
   },
+  // R-1331
   siteCopyStale: {
     area: 'disk',
     level: 'error',
     text: '{cluster} did not fail its disks over to {site}: the copies on {array} are not in sync, or do not respond (this rule is unsure)',
-    rule: 'R-1331',
   },
   cloudKeyChanged: {
     area: 'quorum',
@@ -44,16 +44,16 @@ export const voteFacts = {
     level: 'info',
     text: '{cluster} has the current key of the storage account again',
   },
+  // R-1327
   cloudWitnessLost: {
     area: 'quorum',
     level: 'warning',
     text: '{node} could not use the cloud witness, which lost its vote',
-    rule: 'R-1327',
   },
+  // R-1327
   cloudArbitrationLost: {
     area: 'quorum',
     level: 'critical',
     text: 'arbitration for the cloud witness failed: {reason}',
-    rule: 'R-1327',
   },
 } as const satisfies Record<string, FactInfo>;

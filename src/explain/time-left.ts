@@ -130,12 +130,23 @@ const transferLeftMs = (flow: Flow, tables: Tables, now: SimMs): number => {
 /** The usual time from the last byte that is restored until the guest runs. */
 const RESUME_MS = 2_000;
 
-/** Returns what is left of the present part of a migration and of each later one; null where it is held up or overdue. */
+/** The time of a live migration is foretold for links that it has to itself. */
+const sharesLinks = ({ id, from, to, live }: Migration, { hosts, vms, migrations }: Tables): boolean =>
+  live !== null &&
+  [from, to].some((host) => {
+    const { vms: own = [], shells = [] } = hosts.get(host) ?? {};
+    return [...own, ...shells].some((vm) => {
+      const other = vms.get(vm)?.migration;
+      return other && other !== id && migrations.get(other)?.live;
+    });
+  });
+
+/** Returns what is left of the present part of a migration and of each later one; null where it is held up, overdue or not known. */
 export const migrationLeftMs = (vm: Vm, migration: Migration, state: Mirror, now: SimMs): number[] | null => {
   const { startedAt, savedAt, restoringAt, predicted, drawn, live } = migration;
   const { phase } = vm;
   const flow = flowOf(vm, state.tables);
-  if (flow?.stalled || isHeldUp(vm, state.tables)) return null;
+  if (flow?.stalled || isHeldUp(vm, state.tables) || sharesLinks(migration, state.tables)) return null;
   if (phase.kind === 'restoring' && phase.read) return [Math.max(0, (phase.until ?? now) - now)];
   const [present, ...later] = [
     predicted.saveMs * drawn.save,

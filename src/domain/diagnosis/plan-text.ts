@@ -213,7 +213,7 @@ const backText = (plan: WholePlan, words: Words): string => {
   const when = `${steps.length === 0 && !plan.protection.quickens ? 'automatically ' : ''}within ${aboutText(backAt - at)}`;
   const later = machinesText(interrupted, words);
   if (awaited.length === 0) {
-    if (interrupted.length > 0) return `${later} will go down for a while and be back ${when}.`;
+    if (interrupted.length > 0) return `${later} will be interrupted, and be back ${when}.`;
     return back.length === 0 ? '' : `${machinesText(back, words)} will be back ${when}.`;
   }
   const isAll = awaited.length === back.length && leftDownIn(plan).length + plan.keptDown.length === 0;

@@ -31,8 +31,7 @@ export const factText = (fact: Fact, nameOf: NameOf): string =>
 
 /** The same as a sentence of its own: with a capital letter, unless it begins with the name of a thing. */
 export const factSentence = (fact: Fact, nameOf: NameOf): string => {
-  // The group of a shared volume is named after its LUN, which is often called Volume1.
-  const text = factText(fact, nameOf).replace('Volume Volume', 'Volume');
+  const text = factText(fact, nameOf);
   return FACTS[fact.kind].text.startsWith('{') ? text : text.charAt(0).toUpperCase() + text.slice(1);
 };
 

@@ -202,7 +202,7 @@ const EXCEPTIONS: readonly Exception[] = [
     holds: (vm, world, { past }) => {
       const { role, cluster } = groupOf(world, vm)!;
       const isHard = role?.affinityRule?.hard || world.clusters[cluster]!.roleSettings?.hardAntiAffinity;
-      return past(vm.id).has('groupKeptOffline') && isHard === true;
+      return (past(vm.id).has('groupKeptOffline') || past(vm.id).has('groupPreempted')) && isHard === true;
     },
   },
   {

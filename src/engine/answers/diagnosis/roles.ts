@@ -24,6 +24,7 @@ export const roleBlocker = (
     return world.clusters[cluster].roleChecks?.parked === undefined
       ? null
       : { kind: 'underWay', doing: 'starting' };
-  const holds = parked.why === 'preempted' ? obstacle === 'memory' : hardConflict(world, id, owner!) !== null;
-  return holds ? { kind: 'parked', ...parked } : null;
+  if (parked.why === 'preempted' && obstacle === 'memory') return { kind: 'parked', ...parked };
+  const conflict = hardConflict(world, id, owner!);
+  return conflict && { kind: 'parked', ...(parked.why === 'preempted' ? conflict : parked) };
 };

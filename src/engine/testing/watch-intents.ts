@@ -1,6 +1,7 @@
 /** What people asked for, machine by machine: from the orders that were accepted, not from what the engine made of them. */
 import type { Fact } from '../../domain/facts.ts';
 import type { ResourceId } from '../../domain/ids.ts';
+import { isActive } from '../../domain/machines/vm-status.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import type { World } from '../kernel/world.ts';
 
@@ -64,7 +65,11 @@ export const watchIntents = (world: World): Intents => {
       const ids = [...concerned(args).map(({ id }) => String(id)), ...group];
       // One that runs is turned off for it; what has failed is tried again all the same.
       const resource = world.vms[String(args.vm)]?.resource;
-      const turnedOff = name === 'restoreCheckpoint' && !(resource && isWanted(resource));
+      // What a site failover has left off starts on the way back.
+      const isLeftOff = Object.values(world.sites).some(({ failover }) =>
+        failover?.leftOff.some((id) => id === args.vm),
+      );
+      const turnedOff = name === 'restoreCheckpoint' && !(resource && isWanted(resource)) && !isLeftOff;
       if (STOPS.has(name) || turnedOff)
         for (const id of ids) {
           stopped.add(id);
@@ -87,7 +92,8 @@ export const watchIntents = (world: World): Intents => {
             }
         if (kind === 'vmDied') forgotten.delete(ids.vm!);
         if (kind === 'groupGoingOnline')
-          for (const vm of membersOf(ids.group)) if (forgotten.delete(vm.id)) stopped.delete(vm.id);
+          for (const vm of membersOf(ids.group))
+            if (forgotten.delete(vm.id) && isActive(vm.phase)) stopped.delete(vm.id);
         if (kind === 'vmSavedForMaintenance' || kind === 'newVmLeftOff' || kind === 'vmStaysShutDown')
           stopped.add(ids.vm!);
         // A tip that is overtaken, or cannot start what it has shut down, leaves that to an administrator.

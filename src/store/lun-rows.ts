@@ -40,6 +40,8 @@ export type LunRow = {
   access: string;
   accessSince: SimMs | null;
   ofPaths: number;
+  /** Set while one controller of the array has failed. A path leads to both, so it still counts as working. */
+  failedController?: string;
   mount: string;
   vms: VmId[];
   vmNames: string;
@@ -166,6 +168,7 @@ const made = (lun: Lun, { tables, disks, guests }: Parts): LunRow => {
   const host = disk ? node && tables.nodes.get(node)?.host : lun.reservedBy;
   const owner = host ? tables.hosts.get(host) : undefined;
   const paths = storagePaths(owner);
+  const out = tables.arrays.get(lun.array)?.controllersOut;
   return {
     id: lun.id,
     name: lun.name,
@@ -188,6 +191,7 @@ const made = (lun: Lun, { tables, disks, guests }: Parts): LunRow => {
     ...lunAccess(lun, tables),
     paths: lunPaths(lun, owner, paths.up, tables),
     ofPaths: paths.of,
+    ...(out?.length === 1 && { failedController: out[0] }),
     mount: mountOf(lun, tables),
     vms: lun.vms,
     vmNames: lun.vms.map((id) => tables.vms.get(id)?.name ?? id).join(', '),

@@ -1,4 +1,4 @@
-/** Planned downtime that a failure keeps from ending. */
+/** Planned downtime that a failure keeps from ending (R-1683). */
 import type { FactId, GroupId } from '../../domain/ids.ts';
 import type { Ctx } from '../kernel/context.ts';
 import { chainOf } from '../kernel/history.ts';

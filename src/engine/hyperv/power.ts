@@ -213,11 +213,13 @@ export const terminate: Rule = (ctx, ids) => {
   const { phase } = ctx.world.vms[ids.vm!];
   if (kind === 'monitorEnded' && 'on' in phase)
     ctx.tell('vmFoundRunning', { vm: ids.vm, host: phase.on, resource: ids.resource });
+  // A host that shuts down waits for its virtual machines (R-302).
+  const isAwaited = 'on' in phase && ctx.world.hosts[phase.on].goingDown !== null;
   const ended =
     kind === 'monitorEnded'
       ? 'its resource monitor was terminated'
       : kind === 'isolationEnded'
-        ? 'its node was isolated for longer than the resiliency period'
+        ? `its node was isolated for longer than the resiliency period${isAwaited ? '; the shutdown of the host was still waiting for it' : ''}`
         : 'another node took over its group';
   die(ctx, ids.vm!, failed || ended);
   // A cluster that formed in this very instant has just found it running.

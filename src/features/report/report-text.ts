@@ -39,7 +39,7 @@ const happened = ({ moments, moreMoments }: Report, clock: ClockText): Omit<Sect
       };
 
 const causeText = ({ causes, outages }: MachineDowntime): string =>
-  outages === 1 ? causes[0] : `Longest of ${formatCount(outages)} outages: ${causes[0]}`;
+  outages === 1 ? causes[0] : `${formatCount(outages)} outages in all. The longest: ${causes[0]}`;
 
 /** Rows with the same long cause refer to the first of them. */
 const causeCells = (machines: readonly MachineDowntime[]): string[] => {

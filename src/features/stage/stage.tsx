@@ -53,7 +53,7 @@ const useCaptionWithCost = (position: Position | null) => {
   if (!cost?.amount || caption.figures.length < 2) return caption;
   const isRecovering = !position && open?.recoveryMs;
   // The open datacenter can have had several outages.
-  const ended = position ? 'cost' : 'last outage cost';
+  const ended = position ? 'cost' : caption.figures[0].isBad ? 'cost so far' : 'last outage cost';
   const label = !cost.isBad ? ended : isRecovering ? 'services recovering' : 'cost so far';
   return {
     ...caption,

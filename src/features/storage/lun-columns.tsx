@@ -116,7 +116,7 @@ export const LUN_COLUMNS: readonly GridColumn<LunRow>[] = [
     grow: 0,
     optional: 4,
     numeric: true,
-    hint: 'Working paths from the owner to the LUN',
+    hint: 'Working paths from the owner to the LUN, through any controller',
     value: ({ owner, paths, resiliency }) => (owner === null || resiliency ? null : paths),
     text: ({ owner, paths, ofPaths, resiliency }) =>
       owner === null || resiliency ? '' : `${paths} of ${ofPaths}`,

@@ -113,8 +113,10 @@ function Ownership({ row, goTo }: LunOverviewProps) {
 /** The nodes of a guest cluster connect to their disk themselves. */
 const unpresentedText = ({ isOfGuests }: LunRow): string => (isOfGuests ? 'The guests' : 'No host');
 
-const pathsText = ({ kind, owner, paths, ofPaths, resiliency }: LunRow): string => {
+const pathsText = ({ kind, owner, paths, ofPaths, resiliency, failedController }: LunRow): string => {
   if (resiliency) return 'The networks of the cluster';
+  if (paths > 0 && failedController)
+    return `${paths} of ${ofPaths} reach the array, but controller ${failedController} has failed`;
   if (owner !== null) return `${paths} of ${ofPaths} working`;
   if (kind === 'smb') return 'Each node connects to the file server';
   if (kind === 'vmfs') return 'Each ESX host uses its own paths';

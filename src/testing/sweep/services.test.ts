@@ -98,6 +98,18 @@ it('given a quick migration that a power loss leaves without a node, then the in
   expect(untrueServices(engine, diceOf('stranded'))).toEqual([]);
 });
 
+it('given a restart of an isolated host, then Why? says that the shutdown waited for its paused machines', () => {
+  const { engine, after, inject } = openDatacenter('cloud-witness');
+  after(MINUTE);
+  inject({ kind: 'partition', host: 'host:1' });
+  after(100 * SECOND);
+  accepted(engine, 'restartHost', { host: 'host:2' });
+  after(5 * MINUTE);
+  const { recovery } = answer(engine, 'why', { vm: vmNamed(engine, 'VM-WEB01') })!;
+  expect(JSON.stringify(recovery)).toContain('the shutdown of the host was still waiting for it');
+  expect(untrueServices(engine, diceOf('restart'))).toEqual([]);
+});
+
 it('given the next outage while services reconnect, then the cost of the incident is as without it', () => {
   const costAfter = (...next: Step[]) => {
     const engine = played(

@@ -200,6 +200,22 @@ const ofOvertaken = (engine: Engine, { outages }: Trace): string[] => {
   });
 };
 
+const POWER = new Set(['hostShuttingDown', 'hostShutDown', 'hostForcedOff', 'hostPowerLost', 'hostStopError']);
+
+/** A machine that outlasts the order to shut its host down, until the resiliency period ends, says that the host waited. */
+const ofShutdowns = ({ world: { history } }: Engine): string[] => {
+  const facts = allFacts(history);
+  return facts.flatMap(({ id, kind, ids, at, data }, i) => {
+    if (kind !== 'vmDied' || chainOf(history, id).at(-2)?.kind !== 'isolationEnded') return [];
+    const last = facts.slice(0, i).findLast((it) => it.ids.host === ids.host && POWER.has(it.kind));
+    const said = JSON.stringify(data);
+    return untrue(
+      { 'shutdown in Why': said.includes('shutdown') === (last?.kind === 'hostShuttingDown') },
+      `${ids.vm} at ${at} ms: ${said}`,
+    );
+  });
+};
+
 /** Takes the whole history, and a few outages of machines: each in Why?, and its time as the period of a report. */
 export const untrueServices = (engine: Engine, dice: Dice): string[] => {
   const { world } = engine;
@@ -212,6 +228,7 @@ export const untrueServices = (engine: Engine, dice: Dice): string[] => {
     ...ofMembers(engine, trace),
     ...ofCost(engine, trace),
     ...ofOvertaken(engine, trace),
+    ...ofShutdowns(engine),
     ...outages.flatMap((outage) => ofCause(engine, outage)),
     ...periods.flatMap((period) =>
       answer(engine, 'serviceOutages', period).items.flatMap((told) => ofOutage(trace, told)),

@@ -23,7 +23,9 @@ const verdictsOf = ({ stop, deciding, votes, total, need }: ClusterHealth): stri
 
 const SHORT = { working: 'Users work', waiting: 'Users wait' };
 
-const withUsers = ({ machines }: PlacedPanel) => machines.filter(({ users }) => users !== null);
+/** Only a story has a crowd. In the open datacenter, users depend on services, which have their own line. */
+const withUsers = ({ machines, view }: PlacedPanel) =>
+  view.isLive ? [] : machines.filter(({ users }) => users !== null);
 
 /** The verdict of the votes, and the width that it and the label leave for the users. */
 const shareOut = ({ label, votes, rooms, plan }: PlacedPanel) => {

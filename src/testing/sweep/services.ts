@@ -200,7 +200,13 @@ const ofOvertaken = (engine: Engine, { outages }: Trace): string[] => {
   });
 };
 
-const POWER = new Set(['hostShuttingDown', 'hostShutDown', 'hostForcedOff', 'hostPowerLost', 'hostStopError']);
+const POWER = new Set([
+  'hostShuttingDown',
+  'hostShutDown',
+  'hostForcedOff',
+  'hostPowerLost',
+  'hostStopError',
+]);
 
 /** A machine that outlasts the order to shut its host down, until the resiliency period ends, says that the host waited. */
 const ofShutdowns = ({ world: { history } }: Engine): string[] => {

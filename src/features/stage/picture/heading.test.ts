@@ -1,3 +1,4 @@
+import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
 import { MINUTE } from '../../../domain/units.ts';
@@ -14,8 +15,12 @@ it('given a lost host, then only a story speaks of users: the open datacenter le
   const { store } = consoleOf(engine);
   const headingOf = (isLive: boolean) => {
     const view = { camera: EVERYTHING, selected: null, newsSince: Infinity, isLive };
-    const { panels } = drawingOf({ state: store.getState(), outage: null, voters: voters(store) }, view, WIDE);
-    return renderToStaticMarkup(<Heading panel={panels[0]} each={1} />);
+    const { panels } = drawingOf(
+      { state: store.getState(), outage: null, voters: voters(store) },
+      view,
+      WIDE,
+    );
+    return renderToStaticMarkup(createElement(Heading, { panel: panels[0], each: 1 }));
   };
   expect(headingOf(false)).toContain('are waiting');
   expect(headingOf(true)).not.toMatch(/users/i);

@@ -114,11 +114,17 @@ export const CHECKED_OFF: readonly Checked[] = [
     sees: false,
   },
   {
-    ...off('R-1683', 'planned downtime stays planned', 'src/testing/sweep/services.test.ts', ['cluster/overtaken.ts', 'overtake'], idle),
+    ...off(
+      'R-1683',
+      'planned downtime stays planned',
+      'src/testing/sweep/services.test.ts',
+      ['cluster/overtaken.ts', 'overtake'],
+      idle,
+    ),
     check: (lab) =>
       later(opened(lab), (engine) => {
         engine.order('evacuateNode', { host: 'host:1' });
-        engine.runUntil(2_000);
+        engine.runUntil(20_000);
         lose(engine, 2, 3);
       }).world.vms['vm:1'].outage?.planned,
     sees: false,

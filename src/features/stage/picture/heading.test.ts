@@ -12,14 +12,11 @@ it('given a lost host, then only a story speaks of users: the open datacenter le
   const { engine, after, inject } = openDatacenter('two-node');
   inject({ kind: 'nodePowerLoss', host: 'host:2' });
   after(MINUTE / 3);
-  const { store } = consoleOf(engine);
+  const lab = consoleOf(engine);
+  const state = lab.state();
   const headingOf = (isLive: boolean) => {
     const view = { camera: EVERYTHING, selected: null, newsSince: Infinity, isLive };
-    const { panels } = drawingOf(
-      { state: store.getState(), outage: null, voters: voters(store) },
-      view,
-      WIDE,
-    );
+    const { panels } = drawingOf({ state, outage: null, voters: voters(lab.store) }, view, WIDE);
     return renderToStaticMarkup(createElement(Heading, { panel: panels[0], each: 1 }));
   };
   expect(headingOf(false)).toContain('are waiting');

@@ -214,6 +214,7 @@ export type Blocker =
         | 'notClustered'
         | 'hostDidNotFail'
         | 'hostStopped'
+        | 'savedCrashed'
         | 'volumeMaintenance'
         | 'paused';
     }

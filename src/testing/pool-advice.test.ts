@@ -40,7 +40,18 @@ it('given a repair of an hour, then the plan waits for it', () => {
 it('given a pool without quorum and a long repair, then the plan does not deny what it mends', () => {
   const { plan } = after(drive(1), power(2), power(3));
   expect(plan.lost).toEqual([]);
-  expect(plan.outlook).not.toContain('will remain');
+  expect(plan.outlook).not.toContain('does not solve');
+});
+
+it('given a server that stays off, then the plan still waits for the stale data of another', () => {
+  const engine = createEngine(poolScenario({ servers: 4, volumes: [{ gb: 9_600 }] }));
+  inject(engine, power(3));
+  engine.runUntil(engine.world.now + 20 * MINUTE);
+  accepted(engine, 'shutDownHost', { host: 'host:2' });
+  engine.runUntil(engine.world.now + 20 * MINUTE);
+  const { outlook } = toldDiagnosis(engine.world).plan;
+  expect(outlook).toContain('degraded');
+  expect(outlook).not.toMatch(/stale data|last copy/);
 });
 
 it('given that all data is lost, then nothing promises that machines continue or that a server can be spared', () => {

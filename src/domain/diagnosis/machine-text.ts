@@ -174,6 +174,11 @@ const ofIdle = ({ why }: Of<'idle'>, { who, subject, v, one, short, isPast }: Co
         reason: `VMware HA ${one.does} not restart ${who}, because it reacts only to the failure of a host.`,
         next: start,
       };
+    case 'savedCrashed':
+      return {
+        reason: `${subject} ${v.is} saved, and the application inside had stopped before.`,
+        next: `Start ${short}, then the application`,
+      };
     case 'hostStopped':
       return {
         reason: `${subject} ${v.has} not been started again since ${v.its} host was taken out of service.`,

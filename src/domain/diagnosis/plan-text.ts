@@ -305,7 +305,7 @@ const protectionText = ({ at, steps, leftAlone, protection }: WholePlan, words: 
         `Afterward, ${warningLine(it, words).name} will remain offline until you bring it online or the cluster tries it again.`,
     ),
     leftText(
-      'These problems will remain',
+      'The plan does not solve these problems',
       stuck.filter((it) => !witnesses.includes(it)),
       words,
     ),

@@ -252,7 +252,12 @@ const ofPlan = (running: Engine, { diagnosis, plan, orders, warnings }: Told): s
   const moments = [
     ...orders.map((order) => ({
       at: order.at,
-      take: () => giveOrder(engine, order).ok || wrong.push(`refused: ${JSON.stringify(order)}`),
+      take: () => {
+        const inside = order.do === 'healFault' && order.fault === 'appCrash' && order.vm;
+        if (Object.values(world.vms).some(({ name, phase }) => name === inside && phase.kind === 'saved'))
+          wrong.push('starts an application in a saved machine');
+        if (!giveOrder(engine, order).ok) wrong.push(`refused: ${JSON.stringify(order)}`);
+      },
     })),
     {
       at: plan.backAt,
@@ -279,7 +284,7 @@ const ofPlan = (running: Engine, { diagnosis, plan, orders, warnings }: Told): s
   if (isShort && plan.outlook.includes('Protection will be restored')) wrong.push('restored without a node');
   if (
     orders.some((it) => it.do === 'healFault' && it.fault === 'witnessDiskFail') &&
-    /will remain: the witness disk/.test(plan.outlook) &&
+    /these problems: the witness disk/.test(plan.outlook) &&
     diagnose(world).warnings.some((it) => it.kind === 'witnessFailed' && it.repairs.length === 0)
   )
     wrong.push('replaces a witness that is to stay failed');
@@ -300,12 +305,18 @@ const ofPlan = (running: Engine, { diagnosis, plan, orders, warnings }: Told): s
       engine.runUntil(world.now + MINUTE);
     return areGone();
   };
+  if (/does not solve.*(stale data|is repairing the data)/.test(plan.outlook)) {
+    const later = fork(engine);
+    later.runUntil(world.now + 240 * MINUTE);
+    const isRepair = (it: Warning) => it.kind === 'pool' && (it.why === 'stale' || it.why === 'rebuilding');
+    if (!diagnose(later.world).warnings.some(isRepair)) wrong.push('leaves a repair that ends without help');
+  }
   return [
     ...wrong,
     ...undone.map(({ name }) => `undoes a choice: ${name}`),
     ...(left.length > 0 &&
     !isChoice &&
-    !plan.outlook.includes('will remain') &&
+    !/will remain|does not solve/.test(plan.outlook) &&
     !(plan.stages.length === 0 && endAlone())
       ? ['leaves a warning without saying so']
       : []),

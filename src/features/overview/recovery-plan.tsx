@@ -16,6 +16,7 @@ import { focusSentence } from './overview-band.tsx';
 
 /** More would push the problems out of sight. */
 const MOST = 6;
+const TRYING = 'Trying repairs on a copy of the datacenter…';
 
 export function RecoveryPlan() {
   const planned = useDatacenter((state) => state.planned);
@@ -69,9 +70,14 @@ const numbers = new WeakMap<object, number>();
 let count = 0;
 
 /** What a plan depends on, as a text that changes with it. While the clock is paused, that includes the instant. */
-const circumstances = ({ diagnosis, versions, transport, at }: DatacenterState): string => {
+const circumstances = ({ diagnosis, versions, tables, transport, at }: DatacenterState): string => {
   if (!numbers.has(diagnosis)) numbers.set(diagnosis, (count += 1));
-  return [numbers.get(diagnosis), versions.faults, transport.mode === 'paused' && at].join();
+  return [
+    numbers.get(diagnosis),
+    versions.faults,
+    tables.nodes.size,
+    transport.mode === 'paused' && at,
+  ].join();
 };
 
 function Proposal() {
@@ -85,7 +91,7 @@ function Proposal() {
         The plan could not be made. {error.detail} <LinkButton onClick={retry}>Try again</LinkButton>
       </p>
     );
-  if (!plan) return <p className="ui-muted">Trying repairs on a copy of the datacenter…</p>;
+  if (!plan) return <p className="ui-muted">{TRYING}</p>;
   const mayRiskData = plan.stages.some(({ risk }) => risk !== null);
   const carryOut = () => {
     focusSentence();
@@ -100,7 +106,8 @@ function Proposal() {
           ))}
         </Steps>
       )}
-      <p>{plan.outlook}</p>
+      {/* The promise of an earlier instant may be false now. A running clock would make the line flicker. */}
+      <p>{isCurrent || isRunning ? plan.outlook : TRYING}</p>
       {plan.stages.length > 0 && (
         <Button
           look={mayRiskData ? 'danger' : 'primary'}

@@ -124,6 +124,10 @@ export const stoppedBlocker = (world: ReadWorld, vm: Machine): Blocker | null =>
   if (failover !== null) return failover;
   if (!isLeftOff(world, vm) && isStoppedOnPurpose(world, vm))
     return { kind: 'stopped', state: vm.phase.kind === 'saved' ? 'saved' : 'off' };
-  if (vm.group === null) return esxBlocker(world, vm) ?? ofUnclustered(world, vm);
-  return ofClustered(world, vm, world.groups[vm.group]);
+  const blocker =
+    vm.group === null
+      ? (esxBlocker(world, vm) ?? ofUnclustered(world, vm))
+      : ofClustered(world, vm, world.groups[vm.group]);
+  const isCrashed = vm.phase.kind === 'saved' && vm.phase.guest.kind === 'applicationFailed';
+  return isCrashed && blocker?.kind === 'idle' ? { kind: 'idle', why: 'savedCrashed' } : blocker;
 };

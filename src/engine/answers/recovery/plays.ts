@@ -32,6 +32,14 @@ const restoresPower = (world: Rehearsal['world'], action: PlanAction): boolean =
   action.name === 'healFault' &&
   ['nodePowerLoss', 'sitePowerLoss', 'siteLoss'].includes(world.faults[action.args.fault].fault.kind);
 
+/** Nobody can work inside a guest that is saved or paused. */
+const awaitsGuest = (world: Rehearsal['world'], action: PlanAction): boolean => {
+  const fault = action.name === 'healFault' ? world.faults[action.args.fault]?.fault : undefined;
+  if (fault?.kind !== 'appCrash') return false;
+  const { phase } = world.vms[fault.vm];
+  return 'guest' in phase && phase.kind !== 'running';
+};
+
 /** A soft affinity rule lets a group start beside its partner, but a hard one does not. So the hard one must start first. */
 const partnersBefore = (world: Rehearsal['world'], vm: VmId) => {
   const { group } = world.vms[vm];
@@ -74,7 +82,7 @@ export function* improvise(play: Rehearsal, { repairs, mayRiskData }: Means, lim
   do {
     if (world.nextFact !== told) {
       told = world.nextFact;
-      waiting = waiting.filter((repair) => !play.take(repair));
+      waiting = waiting.filter((repair) => awaitsGuest(world, repair) || !play.take(repair));
       const lastResortFor = lastResortsIn(world);
       for (const id of inTurn(play)) yield help(id, lastResortFor);
     }

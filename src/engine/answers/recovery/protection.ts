@@ -3,13 +3,15 @@
  * are kept only if its promise still holds. What an administrator chose, such as a paused node, is left as it is.
  */
 import { leftDownIn } from '../../../domain/diagnosis/plan-text.ts';
-import { needsHelp, topicsOf, type Warning } from '../../../domain/diagnosis/warnings.ts';
+import { idOf, needsHelp, topicsOf, type Warning } from '../../../domain/diagnosis/warnings.ts';
 import type { FaultId, VmId } from '../../../domain/ids.ts';
 import type { AnyStep, PlanAction, RecoveryPlan, WholePlan } from '../../../domain/outages/recovery-plan.ts';
 import { same } from '../../../domain/same.ts';
 import { SECOND, type SimMs } from '../../../domain/units.ts';
 import type { Sliced } from '../../../domain/slices.ts';
 import { evictedIn } from '../../checks/evicted.ts';
+import { endsAt } from '../../manage/pools/repairs.ts';
+import { poolsIn } from '../../hardware/pools.ts';
 import { copy } from '../../kernel/copy.ts';
 import type { World } from '../../kernel/world.ts';
 import { troubledClusters } from '../diagnosis/clusters.ts';
@@ -35,6 +37,8 @@ class Protector {
   readonly added: { step: AnyStep; topics: string[] }[] = [];
   /** For each topic that has had a warning, the look at which the last one was gone; Infinity while there is one. */
   readonly endedAt = new Map<string, SimMs>();
+  /** The same for each warning of a pool, because one of them can end while their topic stays open. */
+  readonly poolEndedAt = new Map<string, SimMs>();
   /** As of the last look. */
   warnings: Warning[] = [];
   readonly #plan: RecoveryPlan;
@@ -42,7 +46,7 @@ class Protector {
   readonly from: SimMs;
   readonly hopeless: ReadonlySet<string>;
   readonly #tried = new Set<FaultId>();
-  #seen = -1;
+  #seen = '';
   /** When the repairs of pools and resynchronizations end, which can take hours and need nobody. */
   #repairedAt = 0;
 
@@ -88,7 +92,7 @@ class Protector {
 
   get #endsAt(): SimMs {
     const acted = Math.max(this.#actedAt, this.#repairedAt);
-    const ended = [...this.endedAt.values()].reduce(
+    const ended = [...this.endedAt.values(), ...this.poolEndedAt.values()].reduce(
       (last, at) => (at < Infinity ? Math.max(last, at) : last),
       acted,
     );
@@ -97,18 +101,30 @@ class Protector {
     return Math.min(acted + PATIENCE_MS, isOpen || isDown ? Infinity : ended + CALM_MS);
   }
 
+  #note(endAt: SimMs): void {
+    for (const topic of this.warnings.flatMap(topicsOf)) this.endedAt.set(topic, endAt);
+    for (const it of this.warnings) if (it.kind === 'pool') this.poolEndedAt.set(idOf(it), endAt);
+  }
+
   #look(): void {
     const { world } = this.play;
-    if (this.#seen === world.nextFact) return;
-    this.#seen = world.nextFact;
-    for (const topic of this.warnings.flatMap(topicsOf)) this.endedAt.set(topic, world.now);
+    // A repair ends without an event if its volume stays degraded.
+    const state = [world.nextFact, ...poolsIn(world).map(({ pool }) => pool.gaps.length)].join();
+    if (this.#seen === state) return;
+    this.#seen = state;
+    this.#note(world.now);
     this.warnings = warningsAmong(world, this.#suspects, troubledClusters(world));
-    for (const topic of this.warnings.flatMap(topicsOf)) this.endedAt.set(topic, Infinity);
+    this.#note(Infinity);
     // A host that keeps failing would make the wait endless.
     if (world.now > this.#actedAt + PATIENCE_MS) return;
     for (const it of this.warnings)
       if (it.kind === 'pool' || it.kind === 'noCopy')
         this.#repairedAt = Math.max(this.#repairedAt, it.until ?? 0);
+    // A pool that lacks a server has no time at which it is healthy, but its repairs end all the same.
+    for (const { pool } of poolsIn(world))
+      for (const gap of pool.gaps)
+        if (pool.healthyAt === null && gap.rate < 0)
+          this.#repairedAt = Math.max(this.#repairedAt, endsAt(gap, pool.at));
   }
 
   /**
@@ -208,7 +224,8 @@ const evictionsIn = (world: World, told: readonly Warning[]): Warning[] =>
     .map((host) => warningOf(world, { kind: 'evicted', host }, { since: null, isIntended: true }));
 
 /** A warning counts as mended if none of its topics has had another for as long as a virtual machine has to stay back. */
-const resultOf = ({ endedAt, play, warnings: last }: Protector, first: readonly Warning[], at: SimMs) => {
+const resultOf = (protector: Protector, first: readonly Warning[], at: SimMs) => {
+  const { endedAt, poolEndedAt, play, warnings: last } = protector;
   const isCalm = (endAt: SimMs) => endAt + CALM_MS <= play.world.now;
   const mended = first.filter((it) => topicsOf(it).every((topic) => isCalm(endedAt.get(topic) ?? at)));
   // One that comes and goes may be missing at the last look.
@@ -219,7 +236,9 @@ const resultOf = ({ endedAt, play, warnings: last }: Protector, first: readonly 
   return {
     mended,
     left: [...last, ...recurring, ...evictionsIn(play.world, last)],
-    mendedAt: [...endedAt.values()].filter(isCalm).reduce((a, b) => Math.max(a, b), at),
+    mendedAt: [...endedAt.values(), ...poolEndedAt.values()]
+      .filter(isCalm)
+      .reduce((a, b) => Math.max(a, b), at),
   };
 };
 

@@ -26,6 +26,7 @@ export type DatacenterName =
   | 'cloud-witness'
   | 'three-nodes'
   | 'hyperconverged'
+  | 'fuel-company'
   | 'twelve-nodes';
 
 const fileOf = (name: DatacenterName): object =>

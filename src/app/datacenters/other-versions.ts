@@ -16,6 +16,7 @@ import {
 } from '../../domain/other-versions.ts';
 import type { Fault } from '../../domain/faults.ts';
 import { refusalText } from '../../domain/refusals.ts';
+import type { Scenario } from '../../domain/scenario.ts';
 import { MINUTE, SECOND } from '../../domain/units.ts';
 import type { Link } from '../../link/link.ts';
 import { designSum, type Moved } from '../../runs/files/designs.ts';
@@ -36,6 +37,17 @@ const GONE = 'The datacenter on this version is no longer under My datacenters.'
 
 const startedOn = (version: Version) =>
   `This datacenter already started on ${fullName(version)}. To return to its start, choose File, Start over.`;
+
+/** On another version, an import is no longer the cluster of its files. */
+const asChange = (
+  { assumptions, clusters, applied = [] }: Scenario,
+  version: Version,
+): Pick<Scenario, 'applied'> => {
+  const changes = clusters.map(({ name }) => ({ kind: 'newestVersion' as const, name }));
+  const move =
+    version === OFFERED.at(-1) && changes.length > 0 ? { changes } : { changes: [], edited: true as const };
+  return assumptions ? { applied: [...applied, { repairs: false, ...move }] } : {};
+};
 
 export const createOtherVersions = (
   link: Link,
@@ -142,7 +154,11 @@ export const createOtherVersions = (
       // An entry without actions has nothing to lose.
       const reused = entry?.design!.isUntouched ? entry : undefined;
       const name = reused?.name ?? nameOnVersion(scenario.name, shortName(version));
-      const next = { scenario: { ...fresh, name }, past: null, keptAs: reused?.id };
+      const next = {
+        scenario: { ...fresh, name, ...asChange(fresh, version) },
+        past: null,
+        keptAs: reused?.id,
+      };
       const opened = await replace(next);
       if (!opened.ok) return opened;
       if (!fault) return { ok: true, actionsLeft: actions, figures: await carry() };

@@ -138,8 +138,10 @@ export type Capacity = {
   machines: number;
   /** What they take with their overhead, and what the other hosts have for machines. */
   assigned: MemoryLeft;
-  /** One of them has more memory than any other host. */
-  hasOversized: boolean;
+  /** The memory of the largest host that is left. */
+  largestMB: number;
+  /** The machines that have more than that. `usesMore`: the use of their host shows that they need it. */
+  oversized: { name: string; ramMB: number; usesMore: boolean }[];
   /** The use in the files, as a share of what is left without the host that has the most processing power. */
   processors: number | null;
   /** With so many more machines it still has the memory for the loss of any one host. Without `isExact`, more may fit. */

@@ -1,7 +1,7 @@
 /** How full a cluster of an import is without its largest host, and how many more machines fit, as far as the files tell. */
 import { formatCount, formatMB, formatPercent, formatQuantity } from '../../format/format.ts';
 import { sentences } from '../diagnosis/wording.ts';
-import type { Analysis, Capacity, MemoryLeft } from './analysis.ts';
+import { playedOf, type Analysis, type Capacity, type MemoryLeft } from './analysis.ts';
 import { assumed, scopeOf, type Scope } from './gaps.ts';
 
 /** Null stands for "cannot tell". */
@@ -33,8 +33,16 @@ const memoryText = (what: string, memory: MemoryLeft | null): string =>
     ? `${what} ${formatPercent(memory.neededMB / memory.leftMB)} (${formatMB(memory.neededMB)} of ${formatMB(memory.leftMB)})`
     : `${what} unknown`;
 
+/** `isShort`: the loss of some host leaves a machine without memory. */
+type Load = { machines: number; isShort: boolean };
+
 /** If the processors run out first, they are counted too, with the average load of the present machines. */
-const moreText = ({ more, processors }: Omit<Margin, 'text'>, machines: number): string => {
+const moreText = (
+  { more, processors, assigned }: Omit<Margin, 'text'>,
+  { machines, isShort }: Load,
+): string => {
+  if (isShort && assigned && assigned.neededMB <= assigned.leftMB)
+    return 'not all present machines find room';
   if (more === null || (more.count === 0 && !more.isExact)) return 'cannot tell how many more machines fit';
   const size = formatMB(more.sizeMB);
   if (more.count === 0) return `no memory for another machine of ${size}`;
@@ -43,11 +51,11 @@ const moreText = ({ more, processors }: Omit<Margin, 'text'>, machines: number):
   return `memory for ${more.isExact ? '' : 'at least '}${formatQuantity(more.count, 'more machine')} of ${size}${carried < more.count ? `, but processors for ${limit}` : ''}`;
 };
 
-const textOf = (margin: Omit<Margin, 'text'>, machines: number): string => {
+const textOf = (margin: Omit<Margin, 'text'>, present: Load): string => {
   const { assigned, inUse, processors } = margin;
   if (!assigned && !inUse && processors === null) return 'Cannot tell the margin without its largest host.';
   const load = processors === null ? 'processor use unknown' : `processors ${formatPercent(processors)}`;
-  const more = moreText(margin, machines);
+  const more = moreText(margin, present);
   if (inUse === undefined)
     return `Without its largest host: ${memoryText('memory', assigned)}, ${load}; ${more}.`;
   return sentences(
@@ -62,6 +70,11 @@ const marginOf = (analysis: Analysis, capacity: Capacity): Margin => {
   const vmware = scope.shown('vmware').at(0);
   const { neededMB, hasMB } = vmware ?? {};
   const assigned = knowsSizes(scope) && knowsMachines(scope) ? capacity.assigned : null;
+  const isShort = playedOf(analysis, (one) => one.kind === 'host' && one.cluster === cluster).some(
+    ({ cell }) => cell.reasons.some(({ kind, isHighlyAvailable }) => kind === 'memory' && isHighlyAvailable),
+  );
+  const isFull = isShort || capacity.assigned.neededMB > capacity.assigned.leftMB;
+  const more = capacity.more && isFull ? { ...capacity.more, count: 0, isExact: true } : capacity.more;
   const margin = {
     cluster,
     host,
@@ -71,9 +84,9 @@ const marginOf = (analysis: Analysis, capacity: Capacity): Margin => {
     }),
     processors: knowsHosts(scope) ? capacity.processors : null,
     // Machines with Dynamic Memory may restart with more than the simulation gives them.
-    more: assigned && scope.shown('startup-memory').length === 0 ? capacity.more : null,
+    more: assigned && (isFull || scope.shown('startup-memory').length === 0) ? more : null,
   };
-  return { ...margin, text: textOf(margin, machines) };
+  return { ...margin, text: textOf(margin, { machines, isShort }) };
 };
 
 export const marginsOf = (analysis: Analysis): Margin[] =>

@@ -4,7 +4,7 @@ import type { Assumption, AssumptionTopic } from '../assumptions.ts';
 import { sentences } from '../diagnosis/wording.ts';
 import { listed } from '../text/listed.ts';
 import { playedOf, staysDown, type Analysis, type CaseKind } from './analysis.ts';
-import { decidingIn } from './origins.ts';
+import { decidingIn, evidenceOf } from './origins.ts';
 import { stayDownText } from './text.ts';
 
 type Asking = {
@@ -94,17 +94,18 @@ const ASKING: Partial<Record<AssumptionTopic, Asking>> = {
   ha: {
     asks: ({ cluster = 'the cluster' }) => `Is VMware HA turned on in ${cluster}?`,
     lacks: () => 'the files do not say whether VMware HA is on',
-    hint: () => 'Add the sheet vCluster.',
+    hint: () => 'RVTools has it in the sheet vCluster.',
     takesNo: true,
   },
   shared: {
     asks: (it) => `Do all hosts of ${it.cluster ?? 'the cluster'} reach ${datastoresOf(it)}?`,
     lacks: (it) => `${datastoresOf(it)} may be local to one host`,
-    hint: () => 'Add the sheet vDatastore, with its column Hosts.',
+    hint: () => 'RVTools has the hosts of each in the sheet vDatastore.',
   },
   disks: {
     asks: () => 'Are all disks of each virtual machine on the datastore of its configuration?',
-    hint: () => 'A disk on a local datastore keeps its machine down. Add the sheet vDisk.',
+    hint: () =>
+      'A disk on a local datastore keeps its machine down. RVTools has each disk in the sheet vDisk.',
   },
   array: {
     asks: () => 'Is each volume on one array, without a mirror on another one?',
@@ -120,7 +121,7 @@ const ASKING: Partial<Record<AssumptionTopic, Asking>> = {
   paths: {
     asks: ({ cluster = 'the cluster' }) =>
       `Does each host of ${cluster} have two storage paths, over separate switches?`,
-    hint: () => 'For VMware, the sheet vMultiPath has the paths.',
+    hint: () => 'RVTools has the paths in the sheet vMultiPath.',
     takesNo: true,
   },
 };
@@ -163,13 +164,15 @@ export const questionsOf = (analysis: Analysis): OpenQuestion[] => {
       decidingIn(analysis, { kind: 'host', cluster: it.cluster ?? null, hosts: [] }).includes(it)
     );
   };
+  const hasHint = ({ topic, cluster }: Assumption) =>
+    topic !== 'paths' || evidenceOf(analysis, cluster ?? null, 'vmware').length > 0;
   return (analysis.imported?.assumptions ?? [])
     .filter((it) => !it.answered && order.includes(it.topic) && matters(it))
     .toSorted((a, b) => order.indexOf(a.topic) - order.indexOf(b.topic))
     .map((assumption) => ({
       assumption,
       text: questionText(assumption),
-      hint: sentences(ifSoText(analysis, assumption.topic), hintText(assumption)),
+      hint: sentences(ifSoText(analysis, assumption.topic), hasHint(assumption) && hintText(assumption)),
       takesNo: ASKING[assumption.topic]!.takesNo === true,
     }));
 };

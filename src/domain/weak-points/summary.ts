@@ -4,9 +4,17 @@ import { listed } from '../text/listed.ts';
 import { playedOf, type Analysis } from './analysis.ts';
 import { checksOf } from './checks.ts';
 import { evidenceText } from './evidence-text.ts';
+import { scopeOf } from './gaps.ts';
 import { isOverloaded, marginsOf, type Margin } from './margin.ts';
 import { supportOf } from './support.ts';
-import { changedText, nameOf, playedText, verdictsOf, type ClusterVerdict } from './verdicts.ts';
+import {
+  changedText,
+  exceptionText,
+  nameOf,
+  playedText,
+  verdictsOf,
+  type ClusterVerdict,
+} from './verdicts.ts';
 
 /** `label`: the platform that the line is about; empty if there is only one. */
 export type VerdictLine = Pick<ClusterVerdict, 'survives' | 'text' | 'ifAssumed'> & { label: string };
@@ -37,14 +45,19 @@ const linesOf = ([first, second]: readonly ClusterVerdict[]): VerdictLine[] => {
   ];
 };
 
-/** The first "Survives" says it. */
+/** The first "Survives" says it, and a first "Cannot tell" instead of a survival that is only simulated. */
 const withOverload = (lines: VerdictLine[], margin: Margin | null): VerdictLine[] => {
-  const first = margin && isOverloaded(margin) && lines.find(({ survives }) => survives);
-  return lines.map((it) =>
-    it === first
-      ? { ...it, text: sentences(it.text, 'The processors that are left cannot carry the load.') }
-      : it,
-  );
+  if (!margin || !isOverloaded(margin)) return lines;
+  const first = lines.find(({ survives }) => survives);
+  return lines.map((it, place) => ({
+    ...it,
+    text: sentences(
+      it.text,
+      (it === first || (place === 0 && it.survives === null)) &&
+        'The processors that are left cannot carry the load.',
+    ),
+    ifAssumed: it.ifAssumed.startsWith('Survives') ? '' : it.ifAssumed,
+  }));
 };
 
 const checkLines = (analysis: Analysis, cluster: string): string[] => {
@@ -118,8 +131,19 @@ export const verdictsSummary = (analysis: Analysis, verdicts = verdictsOf(analys
         ({ cluster, answers }) => `${nameOf(analysis, cluster!)}${answers === 'as-is' ? '' : ' on Hyper-V'}`,
       );
   const [no, open] = [false, null].map((is) => namesOf(({ survives }) => survives === is));
+  const exceptionOf = ({ survives, cluster }: ClusterVerdict) =>
+    survives ? exceptionText(scopeOf(analysis, cluster)) : '';
   const [slow, yes] = [true, false].map((is) =>
-    namesOf(({ survives, cluster }) => survives === true && overloaded.has(cluster!) === is),
+    namesOf((it) => it.survives === true && overloaded.has(it.cluster!) === is && !exceptionOf(it)),
+  );
+  const partly = clusters
+    .filter(exceptionOf)
+    .map((one) => `${namesOf((it) => it === one)[0]} survives the loss of a host${exceptionOf(one)}.`);
+  const busy = namesOf(
+    (it) => overloaded.has(it.cluster!) && (it.survives === null || exceptionOf(it) !== ''),
+  );
+  const weak = namesOf(({ cluster }) =>
+    analysis.imported!.evidence.some((it) => it.cluster === cluster && evidenceText(it) !== ''),
   );
   const worse = clusters.flatMap(({ cluster, survives }) =>
     survives !== false && verdicts.some((it) => it.cluster === cluster && it.survives === false)
@@ -132,12 +156,12 @@ export const verdictsSummary = (analysis: Analysis, verdicts = verdictsOf(analys
       `${verb(slow, 'survives', 'survive')} the loss of a host, but with overloaded processors.`,
     open.length > 0 &&
       `${analysis.imported!.isChanged ? 'Cannot' : 'The files cannot'} tell whether ${verb(open, 'survives', 'survive')} the loss of a host.`,
+    ...partly,
+    busy.length > 0 && `The processors that are left in ${listed(busy)} cannot carry the load.`,
     yes.length > 0 && `${verb(yes, 'survives', 'survive')} the loss of a host.`,
     worse.length > 0 && `On Hyper-V, ${listed(worse)} would not survive it.`,
     clusters.length === 0 && 'The files have no cluster, so nothing fails over.',
-    no.length === 0 &&
-      analysis.imported!.evidence.some((it) => evidenceText(it) !== '') &&
-      'The files show a weakness.',
+    no.length === 0 && weak.length > 0 && `The files show a weakness in ${listed(weak)}.`,
     changedText(analysis),
   );
 };

@@ -78,7 +78,19 @@ const LACKING: Partial<Record<string, (vms: string, isOne: boolean) => string>> 
   processors: (vms) => `the other hosts have too few processors for ${vms}`,
 };
 
-const lackText = (reasons: readonly Reason[], all: number, running: number): string => {
+const capacityOf = ({ analysis, cluster }: Scope) =>
+  analysis.capacities?.find((it) => it.cluster === cluster);
+
+/** Empty if each machine fits on a second host. */
+const oversizedText = (scope: Scope): string => {
+  const { oversized = [], largestMB = 0 } = capacityOf(scope) ?? {};
+  const sizes = listed(oversized.map(({ name, ramMB }) => `${name} has ${formatMB(ramMB)}`));
+  return oversized.length > 0 ? `${sizes}, and no other host more than ${formatMB(largestMB)}` : '';
+};
+
+const lackText = (scope: Scope, reasons: readonly Reason[], running: number): string => {
+  const { all } = hostCases(scope);
+  const oversized = new Set(capacityOf(scope)?.oversized.map(({ name }) => name));
   if (all === 1) return 'the files have no other host that is running';
   const texts = Array.from(
     Map.groupBy(reasons, ({ kind }) => kind),
@@ -86,6 +98,9 @@ const lackText = (reasons: readonly Reason[], all: number, running: number): str
       const vms = [...new Set(alike.flatMap((it) => it.vms))];
       const named =
         vms.length > 3 ? `${formatCount(vms.length)} of ${formatQuantity(running, 'machine')}` : listed(vms);
+      if (kind === 'memory' && vms.every((name) => oversized.has(name))) return oversizedText(scope);
+      if (kind === 'idle' && scope.shown('vmware').length > 0)
+        return `the restart priority is Disabled for ${named}`;
       return LACKING[kind]?.(named, vms.length === 1) ?? alike[0].label.toLowerCase();
     },
   );
@@ -114,12 +129,25 @@ const unexplained = (scope: Scope) => {
 export const playedText = (played: number, all: number): string =>
   `The loss of ${formatCount(played)} of ${formatQuantity(all, 'host')} has been played.`;
 
-const survivalText = (scope: Scope): string => {
+/** The words that limit a survival, if machines stay down with their host in any case; otherwise empty. */
+export const exceptionText = (scope: Scope): string => {
   const apart = hostCases(scope).played.flatMap(({ cell }) =>
-    cell.machines.filter((it) => staysDown(it) && !it.isHighlyAvailable),
+    cell.machines.flatMap((it) => (staysDown(it) && !it.isHighlyAvailable ? it.name : [])),
   );
-  const exception = `, except for ${machinesCount(apart.length)} that ${apart.length === 1 ? 'is' : 'are'} not highly available`;
-  return `Survives any one host${apart.length > 0 ? exception : ''}.`;
+  const which = apart.length > 3 ? `${machinesCount(apart.length)} that` : `${listed(apart)}, which`;
+  const fate = apart.length === 1 ? 'is not highly available and stays' : 'are not highly available and stay';
+  return apart.length > 0 ? `, except for ${which} ${fate} down` : '';
+};
+
+/** With Dynamic Memory, all may restart with their startup RAM, and then not get back what they had. */
+const survivalOf = (scope: Scope): Said => {
+  const { neededMB = 0, leftMB = 0 } = capacityOf(scope)?.assigned ?? {};
+  return neededMB > leftMB && scope.shown('vmware', 'no-room').length === 0
+    ? {
+        survives: false,
+        text: `Is short of memory after the loss of a host: ${formatMB(neededMB)} are assigned, and ${formatMB(leftMB)} would be left. The machines restart only with less than Dynamic Memory gives them now.`,
+      }
+    : { survives: true, text: `Survives any one host${exceptionText(scope)}.` };
 };
 
 /** What the play shows. Null if evidence explains all that stays down. */
@@ -133,8 +161,8 @@ const asPlayed = (scope: Scope): Said | null => {
     return {
       survives: false,
       text: `Does not survive the loss of ${loss}: ${lackText(
+        scope,
         lost.flatMap(({ reasons }) => reasons),
-        all,
         new Set(played.flatMap(({ cell }) => cell.machines.map(({ name }) => name))).size,
       )}.`,
     };
@@ -147,9 +175,7 @@ const asPlayed = (scope: Scope): Said | null => {
       survives: false,
       text: 'Does not survive the loss of a host: no virtual machine is highly available.',
     };
-  return down.length > 0
-    ? { survives: true, text: survivalText(scope) }
-    : { survives: null, text: 'No virtual machine is running.' };
+  return down.length > 0 ? survivalOf(scope) : { survives: null, text: 'No virtual machine is running.' };
 };
 
 const stopsCluster = ({ count }: Evidence): boolean => count === 0 || count === 2;
@@ -245,7 +271,9 @@ const briefOf = ({ survives, parts }: Answer, first: Answer): string => {
     return '';
   const usual = survives ? 'Survives, too.' : 'Does not survive either.';
   const lead = new Set(parts.lead.map(({ text, again = usual }) => (said.has(text) ? again : text)));
-  const gaps = parts.gaps.filter(({ lacks }) => !said.has(lacks));
+  // "The reasons above" must not include one that holds only on VMware.
+  const hasAll = survives !== null || first.parts.gaps.every(({ lacks }) => own.has(lacks));
+  const gaps = parts.gaps.filter(({ lacks }) => !hasAll || !said.has(lacks));
   const warnings = parts.warnings.filter((text) => !said.has(text));
   const isOpenAlike =
     survives === null && gaps.length === 0 && parts.lead.every(({ text }) => said.has(text));
@@ -319,18 +347,16 @@ const withEnoughMemory = ({ analysis, cluster }: Scope): Scope => {
   return scopeOf({ ...analysis, cells }, cluster);
 };
 
-const BY_USE = 'The memory in use fits, but not all that is assigned, so this relies on overcommitment.';
+const BY_USE =
+  'The memory in use fits, but not all that is assigned, so this relies on overcommitment, which reservations can forbid.';
 
 /**
  * VMware HA is not played. If the configured memory fits on the other hosts of a Hyper-V cluster, it fits there, too. VMware
  * overcommits, so it is also enough that the memory in use fits, unless one machine is larger than the hosts that are left.
  */
 const onVmware = (asOnHyperV: Scope, { neededMB = 0, hasMB = Infinity }: Evidence): Answer => {
-  const { capacities = [] } = asOnHyperV.analysis;
-  const fitsByUse =
-    hasMB < Infinity &&
-    neededMB <= hasMB &&
-    capacities.some((it) => it.cluster === asOnHyperV.cluster && !it.hasOversized);
+  const { host, oversized } = capacityOf(asOnHyperV) ?? {};
+  const fitsByUse = hasMB < Infinity && neededMB <= hasMB && oversized?.length === 0;
   const scope = fitsByUse ? withEnoughMemory(asOnHyperV) : asOnHyperV;
   const { all } = hostCases(scope);
   const no = (why: string): Said => ({
@@ -341,6 +367,10 @@ const onVmware = (asOnHyperV: Scope, { neededMB = 0, hasMB = Infinity }: Evidenc
   const doubts = doubtsOf(scope);
   const isLast = lastNodeLost(scope) !== undefined;
   const isShort = all > 1 && !isLast && neededMB > hasMB && doubts.length === 0;
+  const isTooLarge = !isLast && doubts.length === 0 && oversized?.some(({ usesMore }) => usesMore) === true;
+  const ofRoom = oversized?.length
+    ? { lacks: oversizedText(scope), next: 'VMware restarts a machine only if its reservation fits.' }
+    : OVERCOMMITS;
   const lacksRoom = lacksMemory(scope, !fitsByUse);
   const isUnsure = all > 1 && (lacksRoom || [...kinds].some((kind) => kind !== 'idle' && kind !== 'noOwner'));
   const told = present(
@@ -349,13 +379,16 @@ const onVmware = (asOnHyperV: Scope, { neededMB = 0, hasMB = Infinity }: Evidenc
       survives: false,
       text: `Is short of memory after the loss of a host: ${formatMB(neededMB)} are in use, and ${formatMB(hasMB)} would be left.`,
     },
+    isTooLarge && { survives: false, text: `Does not survive the loss of ${host}: ${oversizedText(scope)}.` },
     ...asShown(scope),
     doubts.length === 0 && !isUnsure && asPlayed(scope),
   );
   const gaps = [
     ...assumed(scope, 'ha').map(gapOf),
     ...doubts,
-    ...present(doubts.length === 0 && isUnsure && !isShort && (lacksRoom ? OVERCOMMITS : NOT_OF_VMWARE)),
+    ...present(
+      doubts.length === 0 && isUnsure && !isShort && !isTooLarge && (lacksRoom ? ofRoom : NOT_OF_VMWARE),
+    ),
     ...gapsOfHa(scope),
     ...blindSpots(scope),
   ];

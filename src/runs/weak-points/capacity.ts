@@ -6,8 +6,9 @@ import type { Cluster, Node } from '../../domain/records/failover-cluster.ts';
 import type { Host } from '../../domain/records/hardware.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { priorityOf } from '../../domain/roles/settings.ts';
+import type { Scenario } from '../../domain/scenario.ts';
 import { can } from '../../domain/versions.ts';
-import type { AppliedChange, Capacity } from '../../domain/weak-points/analysis.ts';
+import type { Capacity } from '../../domain/weak-points/analysis.ts';
 import { isPossibleOwner, startsAfter } from '../../engine/cluster/failover-policy.ts';
 import { isActiveNode } from '../../engine/cluster/resource.ts';
 import { freeMemoryMB } from '../../engine/hardware/free-memory.ts';
@@ -15,11 +16,29 @@ import { hasProcessorsFor } from '../../engine/hyperv/processors.ts';
 import { runningLimit } from '../../engine/hyperv/virtual-machine.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { sum, sumOf } from '../../format/numbers.ts';
+import type { Origins } from './imported.ts';
 import { moreMachines, type Taker } from './more-machines.ts';
 
 type Member = { node: Node; host: Host; receives: boolean; vms: Vm[] };
 
-const takesMB = (vm: Vm): number => vmMemoryMB(keptMB(vm));
+/** The simulation varies a demand from hour to hour. The margin is that of the export. */
+const withDemandOf = (designed: Scenario['vms'], vm: Vm): Vm => {
+  const usualMB = designed[Number(vm.id.split(':')[1]) - 1]?.dynamicMemory?.demandMB;
+  return vm.dynamicMemory && usualMB
+    ? { ...vm, dynamicMemory: { ...vm.dynamicMemory, demandMB: [usualMB] } }
+    : vm;
+};
+
+/** With Dynamic Memory, what its mean demand gets, in the steps of 2 MB in which Hyper-V assigns it. */
+const assignedMB = (vm: Vm): number => {
+  if (vm.dynamicMemory === null) return keptMB(vm);
+  const { demandMB, bufferPercent, maximumMB } = vm.dynamicMemory;
+  const wantedMB = (sum(demandMB) / demandMB.length) * (1 + bufferPercent / 100);
+  return Math.max(keptMB(vm), Math.min(maximumMB, 2 * Math.round(wantedMB / 2)));
+};
+
+const takesMB = (vm: Vm): number => vmMemoryMB(assignedMB(vm));
+const grownMB = (vm: Vm): number => takesMB(vm) - vmMemoryMB(keptMB(vm));
 const roomOf = ({ host }: Member): number => host.ramMB - parentMB(host);
 
 const takerOf = (world: World, own: Member, members: readonly Member[]): Taker => {
@@ -41,7 +60,7 @@ const takerOf = (world: World, own: Member, members: readonly Member[]): Taker =
     };
   });
   return {
-    freeMB: freeMemoryMB({ world }, own.host.id),
+    freeMB: freeMemoryMB({ world }, own.host.id) - sumOf(own.vms, grownMB),
     receives: own.receives,
     running: own.vms.length,
     movers,
@@ -60,12 +79,14 @@ const isUpToMemory = ({ groups }: World, { os, groups: own, roleSettings }: Clus
 /** The further machines have the median size of the running ones. */
 const moreIn = (world: World, cluster: Cluster, members: readonly Member[]): Capacity['more'] => {
   if (!isUpToMemory(world, cluster)) return null;
-  const sizes = members.flatMap(({ vms }) => vms.map(keptMB)).toSorted((a, b) => a - b);
+  const sizes = members.flatMap(({ vms }) => vms.map(assignedMB)).toSorted((a, b) => a - b);
   const sizeMB = sizes[Math.floor(sizes.length / 2)];
   const added = { takesMB: vmMemoryMB(sizeMB), priority: priorityOf({}), to: null };
   const most = Math.min(...members.map(({ host }) => runningLimit(world, host)));
   const takers = members.map((it) => takerOf(world, it, members));
-  return { ...moreMachines(takers, added, most), sizeMB };
+  const { count, isExact } = moreMachines(takers, added, most);
+  // A machine that has grown restarts with less, so more may fit.
+  return { count, isExact: isExact && members.every(({ vms }) => sumOf(vms, grownMB) === 0), sizeMB };
 };
 
 /** The last `added` nodes came with a change, and are like the one before them. The load is that of the export. */
@@ -91,11 +112,16 @@ const capacityOf = (
   world: World,
   cluster: Cluster,
   evidence: readonly Evidence[],
-  addedNodes: number,
+  { applied = [], vms: designed = [] }: Origins,
 ): Capacity | [] => {
+  const addedNodes = applied
+    .flatMap(({ changes }) => changes)
+    .filter(({ kind, name }) => kind === 'oneMoreNode' && name === cluster.name).length;
   const members = cluster.nodes.map((id): Member => {
     const [node, host] = [world.nodes[id], world.hosts[world.nodes[id].host]];
-    const vms = host.vms.map((vm) => world.vms[vm]).filter(({ phase }) => isActive(phase));
+    const vms = host.vms
+      .map((vm) => withDemandOf(designed, world.vms[vm]))
+      .filter(({ phase }) => isActive(phase));
     // A failover takes groups of one priority in the order of the cluster.
     const placeOf = ({ group }: Vm) => cluster.groups.indexOf(group!);
     return {
@@ -118,27 +144,28 @@ const capacityOf = (
   const all = [...running, ...waiting];
   const more = moreIn(world, cluster, members);
   const uses = evidence.filter(({ topic }) => topic === 'host-use');
+  const largestMB = left[0].host.ramMB;
+  const usedMB = uses.find(({ host }) => host === lost.host.name)?.neededMB ?? 0;
+  const leastUseOf = (vm: Vm) => usedMB - sumOf(lost.vms, (it) => (it === vm ? 0 : takesMB(it)));
   return {
     cluster: cluster.name,
     host: lost.host.name,
     machines: all.length,
     assigned: { neededMB: sumOf(all, takesMB) - staying(lost), leftMB: sumOf(left, roomOf) },
-    hasOversized: all.some(({ ramMB }) => ramMB > left[0].host.ramMB),
+    largestMB,
+    oversized: all.flatMap((vm) =>
+      vm.group !== null && vm.ramMB > largestMB
+        ? { name: vm.name, ramMB: vm.ramMB, usesMore: leastUseOf(vm) > largestMB }
+        : [],
+    ),
     processors: processorsIn(members, uses, addedNodes),
     more: more && waiting.length > 0 ? { ...more, count: 0, isExact: true } : more,
   };
 };
 
 /** A cluster without a second host that takes machines, or without a running machine, has none. */
-export const capacitiesIn = (
-  world: World,
-  evidence: readonly Evidence[],
-  applied: readonly AppliedChange[] = [],
-): Capacity[] =>
+export const capacitiesIn = (world: World, evidence: readonly Evidence[], origins: Origins): Capacity[] =>
   Object.values(world.clusters).flatMap((cluster) => {
-    const added = applied
-      .flatMap(({ changes }) => changes)
-      .filter(({ kind, name }) => kind === 'oneMoreNode' && name === cluster.name);
     const own = evidence.filter((it) => it.cluster === cluster.name);
-    return capacityOf(world, cluster, own, added.length);
+    return capacityOf(world, cluster, own, origins);
   });

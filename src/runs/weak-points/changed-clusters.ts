@@ -7,7 +7,11 @@ import type { World } from '../../engine/kernel/world.ts';
 /** Whatever cannot be traced to one cluster, such as a switch or a machine that has another name by now, changes all. */
 export const changedClustersIn = (
   { clusters, hosts, vms }: World,
-  applied: Scenario['applied'] = [],
+  {
+    applied = [],
+    evidence = [],
+    hosts: designed = [],
+  }: Partial<Pick<Scenario, 'applied' | 'evidence' | 'hosts'>>,
 ): string[] => {
   const all = Object.values(clusters).map(({ name }) => name);
   const ofChange = ({ kind, name }: Change): string[] => {
@@ -21,7 +25,19 @@ export const changedClustersIn = (
     const { cluster } = fix.kind === 'mend' ? fix.evidence : fix;
     return cluster === undefined ? all : [cluster];
   };
+  const idle = new Set(
+    designed.flatMap(({ name, power, paused }) => (paused || power === 'off' ? name : [])),
+  );
+  const broken = [
+    ...Object.values(hosts).flatMap(({ name, cluster }) =>
+      cluster && idle.has(name) ? clusters[cluster].name : [],
+    ),
+    ...evidence.flatMap(({ topic, cluster = [] }) =>
+      topic === 'witness-failed' || topic === 'dead-path' ? cluster : [],
+    ),
+  ];
+  const repaired = broken.length > 0 ? broken : all;
   const ofOne = ({ repairs, edited, changes, fixes = [] }: AppliedChange): string[] =>
-    repairs || edited ? all : [...changes.flatMap(ofChange), ...fixes.flatMap(ofFix)];
+    edited ? all : [...(repairs ? repaired : []), ...changes.flatMap(ofChange), ...fixes.flatMap(ofFix)];
   return [...new Set(applied.flatMap(ofOne))];
 };

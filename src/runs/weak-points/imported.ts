@@ -15,7 +15,8 @@ import type { SavedAction } from '../../protocol/saved.ts';
 import { changedClustersIn } from './changed-clusters.ts';
 import { namesToday, renamedIn } from './renamed.ts';
 
-export type Origins = Pick<Scenario, 'assumptions' | 'evidence'> & Partial<Pick<Scenario, 'vms' | 'applied'>>;
+export type Origins = Pick<Scenario, 'assumptions' | 'evidence'> &
+  Partial<Pick<Scenario, 'vms' | 'applied' | 'hosts'>>;
 
 const WITNESS_FAULTS: readonly string[] = ['witnessDiskFail', 'witnessShareDown', 'cloudKeyChanged'];
 
@@ -134,7 +135,7 @@ export const importedIn = (world: World, origins: Origins, isChanged = false): I
     ),
     renamed: renamedIn(today),
     isChanged,
-    changedClusters: changedClustersIn(world, origins.applied),
+    changedClusters: changedClustersIn(world, origins),
   };
 };
 

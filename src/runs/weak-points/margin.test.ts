@@ -70,7 +70,29 @@ describe('the margin of a VMware cluster', () => {
     const [first, ...others] = OVERCOMMITTED.hosts;
     const hosts = [{ ...first, size: 256, used: 10, guests: [200] }, ...others];
     const { analysis } = await importOf(measured([{ name: 'Main', hosts }]));
-    expect(verdictsOf(analysis)[0].survives).toBeNull();
+    expect(verdictsOf(analysis)[0]).toMatchObject({
+      survives: null,
+      text: expect.stringContaining('has 200 GB, and no other host more than 128 GB'),
+    });
+  });
+
+  it('given a machine that uses more than any other host has, then it is named, and no more machines fit', async () => {
+    const [first, ...others] = alike({ hosts: 4, each: 1, size: 8, cpu: 10, used: 8 }).hosts;
+    const hosts = [{ ...first, size: 256, used: 75, guests: [200] }, ...others];
+    const { analysis } = await importOf(measured([{ name: 'Main', hosts }]));
+    expect(verdictsOf(analysis)).toMatchObject(
+      [0, 1].map(() => ({ survives: false, text: expect.stringMatching(/of main1: .* has 200 GB/) })),
+    );
+    expect(textOf(analysis)).toContain('not all present machines find room');
+  });
+
+  it('given busy processors and no HA settings, then the headline has the overload, and nothing says that it survives unharmed', async () => {
+    const { analysis } = await importOf(measured([BUSY]).filter((it) => !it.includes('HA enabled')));
+    expect(verdictsSummary(analysis)).toMatch(/cannot tell.*left in Main cannot carry the load/);
+    expect(clusterSummaries(analysis)[0].lines[0]).toMatchObject({
+      text: expect.stringContaining('cannot carry the load'),
+      ifAssumed: '',
+    });
   });
 
   it('given hosts that count more machines than are listed, then their use is told, and nothing about the machines', async () => {

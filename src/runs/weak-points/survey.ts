@@ -15,7 +15,7 @@ import { singleCases } from './single-cases.ts';
 import type { Testbed } from './testbed.ts';
 
 /** `at` is the analyzed moment. */
-export const surveyOf = ({ world, imported, applied }: Testbed, at: SimMs, singlesOnly: boolean): Survey => {
+export const surveyOf = ({ world, imported, origins }: Testbed, at: SimMs, singlesOnly: boolean): Survey => {
   const available = Object.values(world.vms).filter(isServing);
   const unavailable = unavailableIn(world).map((id) => world.vms[id]);
   const alreadyDown = unavailable
@@ -44,7 +44,7 @@ export const surveyOf = ({ world, imported, applied }: Testbed, at: SimMs, singl
     highlyAvailable: available.filter((vm) => isHighlyAvailable(world, vm)).length,
     alreadyDown,
     notes: [...notes.filter((note) => note !== false), ...doubles.notes],
-    ...(imported && { imported, capacities: capacitiesIn(world, imported.evidence, applied) }),
-    ...(applied && { applied }),
+    ...(imported && { imported, capacities: capacitiesIn(world, imported.evidence, origins) }),
+    ...(origins.applied && { applied: origins.applied }),
   };
 };

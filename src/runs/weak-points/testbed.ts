@@ -79,8 +79,8 @@ export class Testbed {
     this.#untouched = new Branch(this.world, chance);
   }
 
-  get applied(): Origins['applied'] {
-    return this.#options.origins?.applied;
+  get origins(): Origins {
+    return this.#options.origins ?? {};
   }
 
   /** The random draws of a changed datacenter, which follow those of the original. */

@@ -138,7 +138,7 @@ describe('settings that keep a machine down', () => {
         set(vInfo.slice(0, 1), { 'HA Restart Priority': 'clusterRestartPriority' }),
         set(vCluster, { 'Restart Priority': 'disabled' }),
       ],
-      /^Does not survive the loss of oak: mail is set not to start automatically/,
+      /^Does not survive the loss of oak: the restart priority is Disabled for mail/,
     ],
     [
       'a machine with more processors than the other host',
@@ -179,7 +179,7 @@ describe('settings that keep a machine down', () => {
   it('given 11 of 12 machines with the priority Disabled, then the verdict counts them', async () => {
     const guests = Array.from({ length: 12 }, (_, i) => ({ ...GUESTS[i % 2], name: `vm${i}` }));
     const edit: Edit = ({ vInfo }) => set(vInfo.slice(1), { 'HA Restart Priority': 'disabled' });
-    expect(await asItIs(edit, { ...PAIR, guests })).toContain('11 of 12 machines are set not to start');
+    expect(await asItIs(edit, { ...PAIR, guests })).toContain('Disabled for 11 of 12 machines');
   });
 
   it('given hosts whose threads are not known, then a machine that may need them is not said to stay down', async () => {
@@ -384,7 +384,7 @@ describe('what the files tell of themselves', () => {
       { hosts: ['elm'], text: "End of support for ESXi 7.0: 2 October 2025 (VMware's product lifecycle)." },
       { hosts: ['oak'], endsOn: '2027-10-11' },
     ]);
-    expect(review.findings).toContainEqual(expect.objectContaining({ code: 'support', count: 2 }));
+    expect(review.findings).toContainEqual(expect.objectContaining({ code: 'support', count: 1 }));
     const nodes = [14_393, 20_349].map((BuildNumber, i) => ({
       Name: PAIR.hosts[i],
       State: 'Up',

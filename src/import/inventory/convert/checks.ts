@@ -153,12 +153,14 @@ const showUse = ({ name: cluster, hosts }: Part, { notes }: Context): void => {
 const SOON = '2028';
 
 const showProducts = ({ name: cluster, hosts }: Part, { notes }: Context): void => {
+  const ending: string[] = [];
   for (const [product, own] of Map.groupBy(hosts, ({ given }) => given?.product)) {
     if (!product) continue;
     notes.show({ topic: 'product', cluster, product, hosts: own.map(({ name }) => name) });
     const { endsOn, text } = supportFor(product);
-    if (endsOn < SOON) notes.find('support', `${cluster}: ${text}`);
+    if (endsOn < SOON) ending.push(text);
   }
+  if (ending.length > 0) notes.find('support', `${cluster}: ${ending.join(' ')}`);
 };
 
 export const recordChecks = (part: Part, inventory: Inventory, context: Context): void => {

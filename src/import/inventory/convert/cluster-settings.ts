@@ -95,7 +95,11 @@ export const ofClusters = (groups: readonly Group[], notes: Notes) => {
   );
   const ha = yesOrNo(
     notes,
-    { key: 'ha', label: 'VMware HA', because: 'Not given in the files. Add the sheet vCluster.' },
+    {
+      key: 'ha',
+      label: 'VMware HA',
+      because: 'Not given in the files. RVTools has it in the sheet vCluster.',
+    },
     ['On', 'Off'],
     groups.some(
       (it) => it.isCluster && platformOf(it) === 'vmware' && (it.cluster?.haEnabled ?? null) === null,

@@ -40,7 +40,7 @@ export const FINDING_TEXTS = {
     'doubt',
     '# [cluster has|clusters have] host monitoring turned off, so VMware HA restarts nothing after the loss of a host.',
   ),
-  support: text('doubt', 'The support of # [version|versions] of hosts ends before 2028, or has ended.'),
+  support: text('doubt', '# [cluster has|clusters have] hosts whose support ends before 2028, or has ended.'),
   'witness-inside': text(
     'doubt',
     '# file share [witness is|witnesses are] on a node or virtual machine of [its|their] own cluster.',

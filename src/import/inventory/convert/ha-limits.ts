@@ -2,13 +2,8 @@
 import type { Context } from './machines.ts';
 import type { Part } from './parts.ts';
 
-/** vCenter replaces its agents for DRS by itself. */
-const isAgent = (name: string): boolean => name.startsWith('vCLS');
-
 export const showHaLimits = ({ name: cluster, group, hosts, placed }: Part, { notes }: Context): void => {
-  const running = placed.flatMap(({ machine }) =>
-    machine.state === 'running' && !isAgent(machine.given.name) ? machine : [],
-  );
+  const running = placed.flatMap(({ machine }) => (machine.state === 'running' ? machine : []));
   const able = hosts.filter(({ isOn, isPaused }) => isOn && !isPaused).length;
   const lost = Math.min(able, group.cluster?.hostCount ?? able) - (group.cluster?.effectiveHosts ?? able);
   // Without the column for maintenance, a host in maintenance is among them, and takes no machines either.

@@ -74,11 +74,11 @@ const memoryOf = (
   if (startupMB > presentMB)
     notes.find('startup-memory', `${name}: ${formatMB(presentMB)} instead of ${formatMB(startupMB)}`);
   const maximumMB = wholeWithin(dynamic.maximumMB ?? TB, presentMB, most);
-  const demandMB = wholeWithin(
-    dynamic.demandMB || presentMB / (1 + USUAL_MEMORY.bufferPercent / 100),
-    1,
-    maximumMB,
-  );
+  // The simulation assigns the demand and a buffer, so the demand is the one that gives what the machine has in the files.
+  const forPresentMB = presentMB / (1 + USUAL_MEMORY.bufferPercent / 100);
+  const wantedMB =
+    startupMB < presentMB ? forPresentMB : Math.min(dynamic.demandMB || Infinity, forPresentMB);
+  const demandMB = wholeWithin(wantedMB, 1, maximumMB);
   return {
     ramMB: wholeWithin(startupMB, least, presentMB),
     presentMB,

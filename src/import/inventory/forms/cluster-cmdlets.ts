@@ -11,6 +11,15 @@ import { BYTES, lookUp, TRUTH, healthVocabulary, vocabulary, volumesIn, wholeMB 
 /** Several cmdlets print only Name and State, and so can a list of machines. */
 const isBare = ({ has }: Clues): boolean => has('name', 'state') && !has('\\w*(memory|ram|cpu)\\w*');
 
+/** A cluster behaves as the version of its functional level. Its nodes can be newer, so this tells no end of support. */
+const LEVELS: Partial<Record<number, ClusterOs>> = {
+  8: '2012R2',
+  9: '2016',
+  10: '2019',
+  11: '2022',
+  12: '2025',
+};
+
 const cluster = form({
   title: 'Get-Cluster',
   platform: 'hyper-v',
@@ -28,11 +37,13 @@ const cluster = form({
     drain: { label: 'DrainOnShutdown', headings: 'drainonshutdown' },
     direct: { label: 'S2DEnabled', headings: 's2denabled' },
     apart: { label: 'ClusterEnforcedAntiAffinity', headings: 'clusterenforcedantiaffinity' },
+    level: setting('clusterfunctionallevel'),
     letters: { label: 'ClusterDrives', headings: 'clusterdrives', verbatim: true },
   },
   read: (row, at) => {
     at.facts.clusters.push({
       ...factOf(row.name, at),
+      os: LEVELS[row.level ?? 0] ?? null,
       sameSubnetDelayMs: set(row.sameDelay),
       sameSubnetThreshold: set(row.sameThreshold),
       crossSubnetDelayMs: set(row.crossDelay),
@@ -132,6 +143,7 @@ const sharedVolumes = form({
     name: NAME,
     cluster: CLUSTER,
     state: STATE,
+    node: { label: 'OwnerNode', headings: '(owner)?node' },
     path: { label: 'FriendlyVolumeName', headings: 'friendlyvolumename|sharedvolumeinfo' },
     size: { label: 'Size', headings: 'size', amount: BYTES },
     resiliency: { label: 'ResiliencySettingName', headings: 'resiliencysettingname' },
@@ -143,6 +155,7 @@ const sharedVolumes = form({
       ...factOf(row.cluster, at),
       name: folder?.name ?? row.name!,
       isResourceName: folder === undefined,
+      node: row.node,
       kind: 'csv',
       sizeMB: wholeMB(row.size),
       resiliency: row.resiliency === null ? null : { name: row.resiliency, tolerates: row.tolerates },

@@ -67,10 +67,13 @@ type HostPartFact = Partial<Pick<InventoryHost, 'paths' | 'switches' | 'portGrou
   use?: Pick<InventoryHost, 'cpuUsedPercent' | 'memoryUsedPercent'>;
   /** It stands for a template that was left out, and that the host may count. */
   isTemplate?: true;
+  /** The same for an agent of vCenter that runs. */
+  isRunningAgent?: true;
 };
 
-/** `isResourceName`: machines name the folder of a Cluster Shared Volume, which its table lacks. */
-export type VolumeFact = Fact & InventoryVolume & { isResourceName?: boolean };
+/** `isResourceName`: machines name the folder of a Cluster Shared Volume, which its table lacks. `node`: its owner. `isDevice`: a row of the devices of one host, which need not be a datastore. */
+export type VolumeFact = Fact &
+  InventoryVolume & { isResourceName?: boolean; node?: string | null; isDevice?: true };
 
 export type Facts = {
   clusters: ClusterFact[];

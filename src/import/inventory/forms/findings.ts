@@ -85,6 +85,16 @@ const FINDINGS = {
     (n) => `${was(n, 'clustered role')} left out. Only virtual machines are imported.`,
   ],
   template: ['left-out', (n) => `${was(n, 'template')} left out.`],
+  agent: ['left-out', (n) => `${was(n, 'vCLS agent')} left out. vCenter replaces those by itself.`],
+  'which-cluster': [
+    'left-out',
+    (n) =>
+      `${was(n, 'row')} left out, because the files have several clusters and do not say which is meant. Put the name of the cluster into the name of the file.`,
+  ],
+  'fault-of-which': [
+    'doubt',
+    (n) => `${was(n, 'failed part')} left out, because the files do not say of which cluster.`,
+  ],
   placeholder: ['left-out', (n) => `${was(n, 'SRM placeholder')} left out.`],
   rule: [
     'left-out',

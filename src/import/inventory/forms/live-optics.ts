@@ -83,6 +83,22 @@ const performance = form({
   },
 });
 
+const devices = form({
+  title: 'Live Optics devices',
+  platform: 'vmware',
+  fits: ({ has }) => has('servername', 'devicename', 'devicetype'),
+  fields: {
+    name: { label: 'Device Name', headings: 'devicename' },
+    host: { label: 'Server Name', headings: 'servername' },
+    type: { label: 'Device Type', headings: 'devicetype' },
+  },
+  read: ({ name, host, type }, { facts, origin }) => {
+    const kind = /vsan/i.test(`${type} ${name}`) ? 'vsan' : /^local$/i.test(type ?? '') ? 'local' : 'vmfs';
+    const unknown = { cluster: null, sizeMB: null, accessible: null };
+    if (host) facts.volumes.push({ ...unknown, origin, name: name!, kind, hosts: [host], isDevice: true });
+  },
+});
+
 const machinesOf = (platform: Platform | null, isOwn: (clues: Clues) => boolean) =>
   form({
     title: 'Live Optics machines',
@@ -141,6 +157,7 @@ export const LIVE_OPTICS = [
   hostsOf('vmware', ({ has, first }) => has('vcenter') || /esx/i.test(first('os'))),
   hostsOf(null, () => true),
   performance,
+  devices,
   machinesOf(
     'vmware',
     ({ has, first }) => has('vcenter|mobid') || /^(powered|suspended)/.test(first('powerstate')),

@@ -67,5 +67,13 @@ export const readInventory = async (sources: readonly InventorySource[]): Promis
     findings.add('not-needed', shortened(name, 100));
     return { name, ...file, problem: null, reading: null };
   });
-  return { files, ...merge(facts, findings), findings: findings.list() };
+  return {
+    files,
+    ...merge(
+      facts,
+      findings,
+      sources.map(({ name }) => name),
+    ),
+    findings: findings.list(),
+  };
 };

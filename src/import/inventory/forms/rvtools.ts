@@ -6,6 +6,7 @@ import {
   EXPORTED_DISK,
   EXPORTED_MEMORY,
   HOST_MEMORY,
+  isAgent,
   itemsIn,
   powerStates,
   RESTART_PRIORITIES,
@@ -31,11 +32,18 @@ export const CONNECTED = vocabulary('a connection state', [
   ['disconnected|orphaned|inaccessible|invalid|notresponding', false],
 ]);
 
-/** Returns true for a template or placeholder, and reports it. */
+/** Returns true for a template, a placeholder or an agent of vCenter, and reports it. */
 export const isLeftOut = (
-  row: { name: string | null; template: string | null; placeholder: string | null },
+  row: Record<'name' | 'template' | 'placeholder', string | null> &
+    Partial<Record<'host' | 'power', string | null>>,
   at: RowContext,
 ): boolean => {
+  if (isAgent(row.name!)) {
+    at.findings.add('agent', row.name!);
+    if (row.host && /on$|^(1|true)$/i.test(row.power ?? ''))
+      at.facts.hostParts.push({ host: row.host, isRunningAgent: true });
+    return true;
+  }
   const code = at.meaning(row.template, TRUTH)
     ? 'template'
     : at.meaning(row.placeholder, TRUTH)

@@ -142,3 +142,6 @@ export const volumesIn = (paths: string | null): VolumeName[] => {
     )
     .filter(({ name, kind }) => !CUT.test(kind === 'drive' ? paths : name));
 };
+
+/** A machine of vSphere Cluster Services. vCenter makes a new one when it is lost, and Hyper-V needs none. */
+export const isAgent = (name: string): boolean => /^vCLS($|-[\da-f]+(-|$)| ?\(\d+\))/.test(name);

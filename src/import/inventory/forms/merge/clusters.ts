@@ -41,7 +41,10 @@ export class Clusters {
   /** The clusters that each table of Hyper-V names, in the order of the tables. */
   readonly #named: { origin: Origin; names: Set<string> }[];
 
-  constructor(facts: readonly Fact[]) {
+  readonly #fileNames: readonly string[];
+
+  constructor(facts: readonly Fact[], fileNames: readonly string[]) {
+    this.#fileNames = fileNames;
     const named = facts.filter(({ cluster }) => cluster !== null);
     for (const scope of SCOPES) {
       const within = named.filter((fact) => fact[scope]);
@@ -90,17 +93,29 @@ export class Clusters {
     return name === null ? null : this.#get(name, fact.origin);
   }
 
-  /** For a fact that is of some cluster: the one named last before it in its file, or the only one of its file or of all. */
+  /** For a fact that is of some cluster. */
   of(fact: Fact): InventoryCluster {
-    const { origin } = fact;
-    const named = this.named(fact);
-    if (named) return named;
+    return this.named(fact) ?? this.#get(this.#meantIn(fact.origin) ?? UNNAMED, fact.origin);
+  }
+
+  /** Whether a fact of Hyper-V can be of several of the clusters that are named. */
+  isUnclear({ cluster, origin }: Fact): boolean {
+    return (
+      cluster === null && origin.platform === 'hyper-v' && this.#named.length > 0 && !this.#meantIn(origin)
+    );
+  }
+
+  /** The cluster named last before a table in its file, or the only one of its file, of the name of its file, or of all. */
+  #meantIn(origin: Origin): string | undefined {
     const inFile = this.#named.filter((it) => it.origin.file === origin.file);
     const before = inFile.filter((it) => it.origin.table <= origin.table).slice(-1);
     const choices = [before, inFile, this.#named].map(
       (tables) => new Set(tables.flatMap(({ names }) => [...names])),
     );
-    const [name] = choices.find(({ size }) => size === 1) ?? [UNNAMED];
-    return this.#get(name, origin);
+    const words = (text: string) => ` ${text.toLowerCase().replaceAll(/[^\p{L}\d]+/gu, ' ')} `;
+    const file = words(this.#fileNames[origin.file]?.split(/[\\/]/).at(-1) ?? '');
+    const ofFile = new Set([...choices[2]].filter((name) => file.includes(words(name))));
+    const [name] = [...choices, ofFile].find(({ size }) => size === 1) ?? [];
+    return name;
   }
 }

@@ -63,13 +63,15 @@ export const mergeHosts = (
 export const addHostParts = ({ hostParts }: Facts, { hosts, findings }: Merging): void => {
   for (const [host, parts] of Map.groupBy(hostParts, (part) => hosts.find(part.host))) {
     if (host === undefined) {
-      for (const name of new Set(parts.map((part) => part.host))) findings.add('device-unmatched', name);
+      for (const name of new Set(parts.flatMap((part) => (part.isRunningAgent ? [] : part.host))))
+        findings.add('device-unmatched', name);
       continue;
     }
     host.paths = parts.flatMap(({ paths = [] }) => paths);
     host.portGroups = parts.flatMap(({ portGroups = [] }) => portGroups);
     for (const { use } of parts) if (use) fillIn<Host>(host, use);
     if (host.allMachines) host.allMachines -= parts.filter(({ isTemplate }) => isTemplate).length;
+    if (host.runningMachines) host.runningMachines -= parts.filter((it) => it.isRunningAgent).length;
     host.drives = parts.flatMap(({ drives = [] }) => drives);
     const switches = Map.groupBy(
       parts.flatMap((part) => part.switches ?? []),

@@ -3,7 +3,7 @@ import { nameKey } from '../../../../domain/names.ts';
 import { formatMB } from '../../../../format/format.ts';
 import type { Facts, MachineFact, RoleFact } from '../facts.ts';
 import type { Findings } from '../findings.ts';
-import { CUT } from '../values.ts';
+import { CUT, isAgent } from '../values.ts';
 import type { Merging } from './hosts.ts';
 import { fillIn, HostIndex, isSameHost, matcher } from './names.ts';
 
@@ -135,7 +135,7 @@ const addDevices = (machines: readonly MachineFact[], { devices }: Facts, findin
   const byMachine = Map.groupBy(devices, ({ machine }) => nameKey(machine));
   const names = new Set(machines.map(({ name }) => nameKey(name)));
   for (const [key, [{ machine }]] of byMachine)
-    if (!names.has(key)) findings.add('device-unmatched', machine);
+    if (!names.has(key) && !isAgent(machine)) findings.add('device-unmatched', machine);
   for (const machine of devices.length > 0 ? machines : []) {
     const own = byMachine.get(nameKey(machine.name))?.filter(({ host }) => agree(host, machine.host)) ?? [];
     fillIn(machine, {

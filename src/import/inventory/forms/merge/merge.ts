@@ -1,14 +1,14 @@
 /** Merges the facts of all tables into clusters, hosts, machines, volumes and networks that refer to each other by name. */
 import { OS_KEYS } from '../../../../domain/cluster-os.ts';
 import type { Inventory, InventoryHost, InventoryMachine, InventoryNetwork } from '../../inventory.ts';
-import type { Facts, MachineFact } from '../facts.ts';
+import type { Fact, Facts, MachineFact } from '../facts.ts';
 import type { Findings } from '../findings.ts';
 import { checkClusters, checkHosts, checkMachines, checkVolumes } from './checks.ts';
 import { Clusters } from './clusters.ts';
 import { takeHostTables } from './host-tables.ts';
 import { addHostParts, mergeHosts, placeMachines, type Host, type Merging } from './hosts.ts';
 import { mergeMachines } from './machines.ts';
-import { fillIn } from './names.ts';
+import { fillIn, isSameHost } from './names.ts';
 import { mergeVolumes, type Stored } from './volumes.ts';
 
 const machineOf = (fact: MachineFact, stored: Stored, { hosts, clusters }: Merging): InventoryMachine => {
@@ -77,11 +77,37 @@ const networksOf = ({ networks }: Facts, clusters: Clusters): InventoryNetwork[]
   );
 };
 
-export const merge = (facts: Facts, findings: Findings): Omit<Inventory, 'files' | 'findings'> => {
+/** A volume is of the cluster of its owner. */
+const nameClusters = ({ volumes, hosts }: Facts): void => {
+  for (const volume of volumes.filter(({ node, cluster }) => node && cluster === null))
+    volume.cluster = hosts.find((it) => it.cluster && isSameHost(it.name, volume.node!))?.cluster ?? null;
+};
+
+/** What may be of any cluster would otherwise form one of its own, and take its faults along. */
+const dropUnclear = (facts: Facts, clusters: Clusters, findings: Findings): void => {
+  if (facts.hosts.some((it) => it.isNode && clusters.isUnclear(it))) return;
+  const isKept = (fact: Fact, name: string, works?: boolean | null) => {
+    if (!clusters.isUnclear(fact)) return true;
+    findings.add(works === false ? 'fault-of-which' : 'which-cluster', name);
+    return false;
+  };
+  facts.volumes = facts.volumes.filter((it) => isKept(it, it.name, it.accessible));
+  facts.networks = facts.networks.filter((it) => isKept(it, it.name, it.up));
+  facts.clusters = facts.clusters.filter((it) => isKept(it, 'Witness', it.witnessWorks));
+};
+
+export const merge = (
+  facts: Facts,
+  findings: Findings,
+  fileNames: readonly string[],
+): Omit<Inventory, 'files' | 'findings'> => {
   takeHostTables(facts, findings);
+  nameClusters(facts);
   const clusters = new Clusters(
     [facts.clusters, facts.hosts, facts.machines, facts.roles, facts.volumes, facts.networks].flat(),
+    fileNames,
   );
+  dropUnclear(facts, clusters, findings);
   const merging = { clusters, findings, hosts: mergeHosts(facts.hosts, clusters, findings) };
   const merged = mergeMachines(facts, merging);
   addSettings(facts, clusters);
@@ -97,7 +123,8 @@ export const merge = (facts: Facts, findings: Findings): Omit<Inventory, 'files'
   const hosts = merging.hosts.all.map((host) => hostOf(host, idle.get(host.name)?.length));
   const members = Map.groupBy(hosts, ({ cluster }) => cluster);
   for (const cluster of clusters.all)
-    cluster.os = OS_KEYS.find((os) => members.get(cluster.name)?.some((host) => host.os === os)) ?? null;
+    cluster.os =
+      OS_KEYS.find((os) => members.get(cluster.name)?.some((host) => host.os === os)) ?? cluster.os;
   checkMachines(merged, merging);
   checkHosts(machines, merging);
   checkClusters(machines, merging);

@@ -28,6 +28,21 @@ const volumeFor = (
 /** A machine fails over only with its configuration, too. */
 const namesOf = ({ disksOn = [], filesOn = [] }: MachineFact): VolumeName[] => [...disksOn, ...filesOn];
 
+/**
+ * Keeps the devices that machines name as their datastore. A shared one that is listed for one host only may be listed
+ * once for all, so its hosts stay unknown.
+ */
+const withUsedDevices = (facts: readonly VolumeFact[], machines: readonly MachineFact[]): VolumeFact[] => {
+  const used = new Set(machines.flatMap(namesOf).map(({ name }) => nameKey(name)));
+  const rows = Map.groupBy(facts, ({ name }) => nameKey(name));
+  return facts.flatMap((fact) => {
+    if (!fact.isDevice) return fact;
+    const isOnce = rows.get(nameKey(fact.name))!.length === 1;
+    if (!used.has(nameKey(fact.name))) return [];
+    return isOnce && fact.kind !== 'local' ? { ...fact, hosts: [] } : fact;
+  });
+};
+
 /** `stored`: for each machine, in their order. */
 export const mergeVolumes = (
   facts: readonly VolumeFact[],
@@ -37,7 +52,9 @@ export const mergeVolumes = (
   const byKey = new Map<string, Owned>();
   const keyOf = ({ name, owner }: Owned) => `${owner}\n${nameKey(name)}`;
   const hasFolders = machines.some((machine) => namesOf(machine).some(({ kind }) => kind === 'csv'));
-  for (const fact of facts.filter(({ isResourceName }) => !(isResourceName && hasFolders))) {
+  for (const fact of withUsedDevices(facts, machines).filter(
+    ({ isResourceName }) => !(isResourceName && hasFolders),
+  )) {
     const { name, kind, sizeMB, accessible, address, resiliency } = fact;
     const connected = fact.hosts.flatMap((host) => hosts.find(host)?.name ?? []);
     const volume = {

@@ -156,3 +156,11 @@ it('given entered cost figures, when the version changes, then they go along, an
   expect(await opened(tab)).toEqual(['2025', 3]);
   expect(await names(tab)).toHaveLength(2);
 });
+
+it('given an import, when it is opened on 2025, then that is listed as a change, and not on the way back', async () => {
+  const { tab } = await begin(await edited('two-node.json', { assumptions: [{ topic: 'boot-times' }] }));
+  await go(tab, '2025');
+  expect((await tab.saved()).scenario.applied).toMatchObject([{ changes: [{ kind: 'newestVersion' }] }]);
+  await go(tab, '2008');
+  expect((await tab.saved()).scenario.applied).toBeUndefined();
+});

@@ -73,8 +73,8 @@ export type Stretch = {
   /** The part of its use that is lost: 1 if Unavailable, up to 0.5 if slow, 0 if only redundancy is lost, or a part of a split one. */
   lost: number;
   cause: FirstCause;
-  /** If the cause is only the last of several machines that are all down: those, and whether all of that was planned. */
-  ofAll?: { members: MemberId[]; planned: boolean };
+  /** If the cause is one of several machines of a service that are down: all of them, oldest first. */
+  together?: MemberDown[];
   /** The services through which the cause reaches it, the nearest first; empty for a machine of its own. */
   through: string[];
   /** What it needs is back, and it has not reconnected yet. */

@@ -60,15 +60,13 @@ const ownTroubles = (service: Service, { lifeOf, downsOf }: Evidence): Trouble[]
       if (!('cause' in span)) members += 1;
       else if (!down.has(span.cause.member)) down.set(span.cause.member, span.cause);
     const causes = [...down.values()];
+    const all = causes.length > 1 && { together: causes };
     if (down.size >= members) {
       const cause = causes.at(-1) ?? { kind: 'absent', since: from };
-      const all = causes.length > 1 && {
-        ofAll: { members: [...down.keys()], planned: causes.every(({ planned }) => planned) },
-      };
       troubles.push({ from, to, state: 'Unavailable', lost: 1, cause, ...all, ...OWN });
     } else if (down.size > 0) {
       const lost = service.split ? down.size / members : 0;
-      troubles.push({ from, to, state: 'Degraded', lost, cause: causes[0], ...OWN });
+      troubles.push({ from, to, state: 'Degraded', lost, cause: causes[0], ...all, ...OWN });
     }
   }
   return troubles;
@@ -117,6 +115,8 @@ const byWeight = (a: Trouble, b: Trouble): number =>
 const continues = (last: Stretch, next: Stretch): boolean =>
   last.to === next.from &&
   last.cause === next.cause &&
+  last.together?.length === next.together?.length &&
+  (last.together ?? []).every((cause, i) => cause === next.together![i]) &&
   last.lost === next.lost &&
   last.recovering === next.recovering &&
   last.through.join() === next.through.join();

@@ -19,15 +19,15 @@ const downText = (cause: MemberDown, nameOf: NameOf, is: string): string => {
 
 /** The first cause, as a clause that can follow "because". */
 export const causeText = (
-  { cause, ofAll, through, recovering }: Stretch,
+  { cause, together, through, recovering }: Stretch,
   nameOf: NameOf,
   isOver = false,
 ): string => {
   if (cause.kind === 'slow') return isOver ? cause.pastReason : cause.reason;
   const [is, are] = isOver || recovering ? ['was', 'were'] : ['is', 'are'];
   if (cause.kind === 'absent') return `no machine of ${through.at(-1) ?? 'this service'} ${is} in operation`;
-  const down = ofAll
-    ? `${listed(ofAll.members.map(nameOf))} ${ofAll.members.length > 1 ? are : is} ${stateWord(cause)}${ofAll.planned ? ' as planned' : ''}`
+  const down = together
+    ? `${listed(together.map(({ member }) => nameOf(member)))} ${are} ${together.every((it) => stateWord(it) === 'down') ? 'down' : 'unavailable'}${together.every(({ planned }) => planned) ? ' as planned' : ''}`
     : downText(cause, nameOf, is);
   return recovering && !isOver ? `${down}, and the connection to ${through[0]} is not restored yet` : down;
 };
@@ -85,7 +85,7 @@ export const effectText = (service: Service, stretch: Stretch, now: SimMs, isPar
   const effect = isBrief ? 'Requests get no answer yet.' : usual;
   return lost === 1
     ? effect
-    : `${effect} This affects ${Math.max(1, Math.round(100 * lost))} % of its users.`;
+    : `${effect} This affects ${isPart ? 'up to ' : ''}${Math.max(1, Math.round(100 * lost))} % of its users.`;
 };
 
 export const sessionsText = (lost: number, sessions: number): string =>

@@ -37,7 +37,7 @@ export function KillOutlook({ host, hasBar }: { host: HostRow; hasBar: boolean }
           )}
         </p>
       )}
-      <Slowest restarts={restarts} hasBar={hasBar} downtimeText={loss.downtimeText} />
+      <Slowest host={host.name} restarts={restarts} hasBar={hasBar} downtimeText={loss.downtimeText} />
     </>
   );
 }
@@ -51,10 +51,15 @@ function QuorumShape({ outcome, arbitrates }: QuorumOutlook) {
   return outcome === 'kept' ? null : <StatusShape status="warning" title="Warning" />;
 }
 
-type SlowestProps = { restarts: readonly Restart[]; hasBar: boolean; downtimeText: (span: Span) => string };
+type SlowestProps = {
+  host: string;
+  restarts: readonly Restart[];
+  hasBar: boolean;
+  downtimeText: (span: Span) => string;
+};
 
-/** The downtime of the virtual machine that restarts last. */
-function Slowest({ restarts, hasBar, downtimeText }: SlowestProps) {
+/** The downtime of the virtual machine of the host that restarts last. Those of other hosts can take longer. */
+function Slowest({ host, restarts, hasBar, downtimeText }: SlowestProps) {
   const nameOf = useNameOf();
   const back = restarts.filter(({ downtime }) => downtime !== null);
   if (back.length === 0) return null;
@@ -63,7 +68,7 @@ function Slowest({ restarts, hasBar, downtimeText }: SlowestProps) {
     <>
       <Outlook>
         {nameOf(vm)} will be unavailable{' '}
-        {back.length > 1 && back.length === restarts.length && 'the longest, '}for{' '}
+        {back.length > 1 && back.length === restarts.length && `the longest of those on ${host}, `}for{' '}
         <strong>{downtimeText(downtime!)}</strong>.
       </Outlook>
       {hasBar && <PhaseBar label={`Restart of ${nameOf(vm)}`} phases={phases} />}

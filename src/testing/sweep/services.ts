@@ -42,6 +42,24 @@ const ofSessions = ({ now, services, outages }: Trace, told: ServiceOutage): boo
   return client === 'none' || role !== undefined || share * users < 20;
 };
 
+/** A share of users comes with the machines that make it up, and what follows "and then" did not fail with the first. */
+const ofNames = ({ now, services, outages }: Trace, told: ServiceOutage): Record<string, boolean> => {
+  const { machines } = services.find(({ name }) => name === told.name)!;
+  const during = outages.filter((it) => it.from < (told.to ?? now + 1) && (it.to ?? Infinity) > told.from);
+  const namedIn = (text = '') => during.filter(({ name }) => text.split(/,? /).includes(name));
+  const [first, later] = told.cause.split(', and then ').map((text) => namedIn(text));
+  const own = new Set(namedIn(told.cause).flatMap(({ vm }) => (machines.includes(vm) ? vm : [])));
+  const isOwn = own.size > 0 && namedIn(told.cause).every(({ vm }) => own.has(vm));
+  const percent = Number(/(\d+) % of its users/.exec(told.notice)?.[1] ?? 0);
+  const begin = Math.min(...first.map(({ from }) => from));
+  return {
+    'share of users': !isOwn || percent <= Math.ceil((100 * own.size) / machines.length),
+    'order of causes':
+      first.length === 0 ||
+      (later ?? []).every(({ vm }) => during.some((it) => it.vm === vm && it.from > begin)),
+  };
+};
+
 const ofOutage = (trace: Trace, told: ServiceOutage): string[] => {
   const { now, outages } = trace;
   const [from, to] = [told.from, told.to ?? now + 1];
@@ -66,6 +84,7 @@ const ofOutage = (trace: Trace, told: ServiceOutage): string[] => {
         length.includes('before') === (at(from - 1) !== undefined) &&
         /afterward|so far/.test(length) === (at(Math.min(to, now)) !== undefined),
       'first cause of a service': first?.kind !== 'down' || first.member === told.member,
+      ...ofNames(trace, told),
       'sessions of a service': ofSessions(trace, told),
       'pause of a service':
         losing.length === 0 ||

@@ -1,6 +1,6 @@
 /** The outages of services in words: those in progress, those of a period, and those that one machine caused. */
 import type { VmId } from '../../../domain/ids.ts';
-import type { Service, Stretch } from '../../../domain/services/service.ts';
+import type { FirstCause, Service, Stretch } from '../../../domain/services/service.ts';
 import { brokenIn, sessionsAt } from '../../../domain/services/sessions.ts';
 import type { ServiceOutage, ServiceTroubles, Told } from '../../../domain/services/status.ts';
 import { isUnavailable, recoveryMs, runsOf } from '../../../domain/services/stretches.ts';
@@ -49,7 +49,10 @@ const noticeOf = ({ now, datacenter }: World, run: Run, effect: string, from: Si
 };
 
 const memberOf = ({ cause }: Stretch) => ('member' in cause ? cause.member : null);
-const isPlanned = ({ cause, ofAll }: Stretch): boolean => cause.kind === 'down' && (ofAll ?? cause).planned;
+const causesOf = ({ cause, together }: Stretch): FirstCause[] => together ?? [cause];
+const keyOf = (cause: FirstCause): string => `${cause.kind} ${'member' in cause ? cause.member : ''}`;
+const isPlanned = (stretch: Stretch): boolean =>
+  causesOf(stretch).every((it) => it.kind === 'down' && it.planned);
 
 /** The present state of a service, from a run that lasts. */
 export const toldOf = (world: World, run: Run): Told => {
@@ -82,16 +85,16 @@ export const lengthOf = ({ now }: World, stretches: readonly Stretch[]): SimMs =
 
 /** What began the outage, and then what made it worse, if that is something else. */
 const causesText = (world: World, stretches: readonly Stretch[], noticed: Stretch): string => {
-  const isSame = (a: Stretch, b: Stretch) =>
-    a.cause.kind === b.cause.kind && memberOf(a) === memberOf(b) && !a.ofAll === !b.ofAll;
   const [first] = stretches;
-  if (noticed.lost <= first.lost || isSame(first, noticed))
+  const before = causesOf(first);
+  const others = causesOf(noticed).filter((it) => !before.some((old) => keyOf(old) === keyOf(it)));
+  if (others.length === 0)
     return causeText(first, nameIn(world), first !== stretches.at(-1) || first.to <= world.now);
-  const { ofAll } = noticed;
-  const others =
-    ofAll?.members.filter((id) => !(first.ofAll?.members ?? [memberOf(first)]).includes(id)) ?? [];
-  const worse = ofAll && others.length > 0 ? { ...noticed, ofAll: { ...ofAll, members: others } } : noticed;
-  return [first, worse].map((it) => causeText(it, nameIn(world), true)).join(', and then ');
+  const together = others.length > 1 ? others.filter((it) => it.kind === 'down') : undefined;
+  const isLater = others.every(({ since }) => before.every((old) => old.since < since));
+  return [first, { ...noticed, cause: others[0], together }]
+    .map((it) => causeText(it, nameIn(world), true))
+    .join(isLater ? ', and then ' : ', and ');
 };
 
 /** The part of a run that lies in a period. What users notice follows from the uncut stretches. */
@@ -107,6 +110,8 @@ const outageOf = (world: World, whole: Run, period: Span): ServiceOutage => {
   const stateAt = (at: SimMs) =>
     whole.stretches.find((it) => it.from <= at && at < it.to)?.state ?? 'Available';
   const noticed = mostNoticed(run.service, stretches, world.now);
+  const isPart =
+    noticed.cause.kind === 'slow' ? stretches.length > 1 : stretches.some(({ lost }) => lost < noticed.lost);
   const unavailableMs = lengthOf(world, cut.filter(isUnavailable));
   return {
     name: run.service.name,
@@ -114,7 +119,7 @@ const outageOf = (world: World, whole: Run, period: Span): ServiceOutage => {
     cause: causesText(world, stretches, noticed),
     member: memberOf(stretches[0]),
     planned: stretches.every(isPlanned),
-    ...noticeOf(world, run, effectText(run.service, noticed, world.now, stretches.length > 1), from),
+    ...noticeOf(world, run, effectText(run.service, noticed, world.now, isPart), from),
     from,
     to: to > world.now ? null : to,
     unavailableMs,

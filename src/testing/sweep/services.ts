@@ -49,7 +49,9 @@ const ofNames = ({ now, services, outages }: Trace, told: ServiceOutage): Record
   const namedIn = (text = '') => during.filter(({ name }) => text.split(/,? /).includes(name));
   const [first, later] = told.cause.split(', and then ').map((text) => namedIn(text));
   const own = new Set(namedIn(told.cause).flatMap(({ vm }) => (machines.includes(vm) ? vm : [])));
-  const isOwn = own.size > 0 && namedIn(told.cause).every(({ vm }) => own.has(vm));
+  // Only virtual machines have outages to count by.
+  const isCountable = services.every((it) => !it.split || it.machines.every((id) => id.startsWith('vm:')));
+  const isOwn = isCountable && own.size > 0 && namedIn(told.cause).every(({ vm }) => own.has(vm));
   const percent = Number(/(\d+) % of its users/.exec(told.notice)?.[1] ?? 0);
   const begin = Math.min(...first.map(({ from }) => from));
   return {

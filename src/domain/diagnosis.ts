@@ -146,6 +146,8 @@ export type Obstructed = {
   others: number;
   /** They are paused until the storage is back, and are turned off at this time. */
   offAt?: SimMs;
+  /** They are paused too, but nobody can tell for how long. */
+  isPaused?: true;
   onEsx?: true;
 };
 

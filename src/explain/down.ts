@@ -86,13 +86,15 @@ const ofObstacle = (
   blocker: Obstructed,
 ): Omit<Told, 'vms' | 'remedy' | 'retryAt'> => {
   const each = all.flatMap(({ vms, blocker: it }) => (it.kind === 'obstacle' ? { ...it, vms } : []));
-  const paused = each.filter(({ offAt }) => offAt !== undefined);
+  const paused = each.filter(({ offAt, isPaused }) => isPaused ?? offAt !== undefined);
   const backups = all.flatMap((it) => it.backups ?? []);
   return {
     blocker: {
       ...blocker,
       hosts: [...new Set(each.flatMap(({ hosts }) => hosts))],
-      ...(paused.length > 0 && { offAt: Math.min(...paused.map(({ offAt }) => offAt!)) }),
+      ...(paused.some(({ isPaused }) => isPaused)
+        ? { isPaused: true, offAt: undefined }
+        : paused.length > 0 && { offAt: Math.min(...paused.map(({ offAt }) => offAt!)) }),
     },
     paused: paused.flatMap(({ vms }) => vms),
     ...(backups.length > 0 && {

@@ -320,7 +320,7 @@ export const explainMachines = (blocked: Told, diagnosis: Diagnosis, words: Word
     const also = obstacleClause(vms, second, { ...words, named: undefined });
     return { ...inParts(...partsOf(told), `Also, ${also}`), next: '' };
   }
-  if (blocker.kind === 'obstacle' && blocker.offAt !== undefined) {
+  if (blocker.kind === 'obstacle' && (blocker.isPaused ?? blocker.offAt !== undefined)) {
     const paused = withPause(told, blocked, blocker.offAt, words);
     return words.isPast ? { ...paused, next: '' } : paused;
   }

@@ -39,7 +39,7 @@ export const explainIsolation = (
 export const withPause = (
   told: Explanation,
   { vms, paused = vms }: { vms: readonly VmId[]; paused?: readonly VmId[] },
-  offAt: SimMs,
+  offAt: SimMs | undefined,
   words: Words,
 ): Explanation => {
   const { is, it } = verbsFor(paused.length, words);
@@ -48,7 +48,9 @@ export const withPause = (
   return {
     ...inParts(...partsOf(told), `${who} ${is} Paused-Critical.`),
     next: sentences(
-      `If storage is online again within ${leftText(offAt - words.now)}, ${it} will continue without a restart.`,
+      offAt === undefined
+        ? ''
+        : `If storage is online again within ${leftText(offAt - words.now)}, ${it} will continue without a restart.`,
       told.next,
     ),
   };

@@ -79,6 +79,13 @@ const tookSpare = (world: World, fact: Fact, root: Fact, host: HostId | undefine
   return !fact.ids.host || [host, root.ids.host].some((id) => id && hit.includes(nameIn(world)(id)));
 };
 
+/** Whether a fault is why a node did not find a disk. The chain of that leads only to the move of the disk. */
+const hidDisk = ({ luns }: World, fact: Fact, { ids: { lun, host } }: Fact): boolean => {
+  if (faultOf(fact) === 'lunLost') return fact.ids.lun === lun;
+  if (faultOf(fact) === 'arrayDown') return fact.ids.array === luns[lun!]?.array;
+  return faultOf(fact) === 'storagePathLoss' && fact.ids.host === host;
+};
+
 /** Whether a fault took a site with nodes of a cluster, or the link between two such sites. */
 const tookSite = ({ hosts, siteLinks }: World, fact: Fact, cluster: ClusterId | undefined): boolean => {
   const hasNodes = (site: SiteId | undefined) =>
@@ -119,7 +126,7 @@ const pastClustersIn = (world: World) => {
 };
 
 /**
- * Returns a function that finds, in order, the other faults in effect that took away a spare connection or a missing vote,
+ * Returns a function that finds, in order, the other faults in effect that took away a spare connection, a disk or a vote,
  * what else took copies of a volume in a pool, and the first stop of the virtual machine's cluster during the outage, with
  * the loss of quorum behind it and the loss of a witness that it still lacked.
  */
@@ -141,9 +148,11 @@ export const circumstancesIn = (world: World) => {
     const isStopped = stop !== undefined && isRelated && stop.at - from < DECISION_MS;
     const isConnection = purposeOf(world, root) !== null;
     const host = factOf(world.history, because)?.ids.host;
+    const missed = chain.find(({ kind }) => kind === 'diskNotFound');
     const isPart = ({ injected, healedBy, tookWitness = [] }: Span): boolean => {
       const wasInEffect = (at: FactId) => injected.id < at && at < healedBy;
       if (injected.id === root.id) return false;
+      if (missed && wasInEffect(missed.id) && hidDisk(world, injected, missed)) return true;
       if (isStopped && wasInEffect(stop.id)) {
         const wasNeeded = ({ id, ids }: Fact) =>
           decision?.kind === 'quorumLost' && id < stop.id && ids.cluster === stop.ids.cluster;
@@ -151,9 +160,15 @@ export const circumstancesIn = (world: World) => {
       }
       return isConnection && wasInEffect(because) && tookSpare(world, injected, root, host);
     };
-    const faults = isConnection || isStopped ? spans.filter(isPart).map(({ injected }) => injected) : [];
+    const faults =
+      isConnection || isStopped || missed ? spans.filter(isPart).map(({ injected }) => injected) : [];
+    // A cluster takes some time to stop, so the fault behind that can be older than the outage, and be repaired already.
+    const behindStop = (
+      decision?.kind === 'quorumLost' ? chainOf(world.history, decision.id).slice(0, 1) : []
+    ).filter((fact) => faultOf(fact) && fact.id !== root.id && fact.id < because);
     const all = [
       ...faults,
+      ...behindStop,
       ...ofPool(outage, root),
       ...(decision?.kind === 'quorumLost'
         ? [decision, ...untoldWitnessLoss(world, ofWitnesses, stop!, [root, ...faults])]

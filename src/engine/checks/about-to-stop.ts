@@ -8,7 +8,8 @@ import {
   votersOf,
 } from '../../domain/clusters/votes.ts';
 import { hasConnectivity } from '../cluster/routes.ts';
-import { witnessBarrier } from '../cluster/witness-reach.ts';
+import { witnessBarrier, witnessLun } from '../cluster/witness-reach.ts';
+import { canReserve } from '../hardware/lun.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { sidesAmong } from './sides.ts';
 
@@ -21,11 +22,16 @@ export const isAboutToStop = (world: ReadWorld, cluster: ReadWorld['clusters'][s
   if (!running.some((node) => hasConnectivity(world, node))) return true;
   if (forced !== null) return false;
   const [best] = sidesAmong(world, id, running);
+  const lun = witnessLun(world, id);
   // The node that holds the witness needs no arbitration, which is all that some faults prevent.
   const mayVote =
     witness !== null &&
     world.resources[witness].state !== 'Failed' &&
-    best.nodes.some((node) => witnessBarrier(world, id, world.nodes[node].host) === null);
+    best.nodes
+      .map((node) => world.nodes[node].host)
+      .some(
+        (host) => witnessBarrier(world, id, host) === null && (lun === null || canReserve(world, lun, host)),
+      );
   // Under dynamic quorum, a node that leaves passes its vote on (R-1323).
   const inherits = isDynamic(cluster) && best.nodes.some((node) => hasAssignedVote(cluster, node));
   const leaving = inherits ? nodes.filter((node) => world.nodes[node].leaving !== null) : [];

@@ -44,7 +44,8 @@ const findingsIn = (world: World, vms: ReadonlySet<VmId>): Map<VmId, Finding> =>
     const { blocker, cluster } = reasonOf({ blocked, diagnosis });
     const kind = blocker.kind === 'obstacle' ? blocker.obstacle.kind : (cluster?.stop?.lacks ?? blocker.kind);
     // Paused-Critical ends after its timeout, even if the obstacle stays.
-    const stage = blocker.kind === 'obstacle' && blocker.offAt !== undefined ? ' paused' : '';
+    const stage =
+      blocker.kind === 'obstacle' && (blocker.isPaused ?? blocker.offAt !== undefined) ? ' paused' : '';
     const finding = { kind: isDark && isTrouble(blocked) ? SITE_POWER : kind + stage, blocked, diagnosis };
     for (const vm of blocked.vms) findings.set(vm, finding);
   }

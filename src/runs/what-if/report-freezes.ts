@@ -16,9 +16,10 @@ export class Freezes {
     this.#world = world;
   }
 
-  /** Call it with the events of each instant. A freeze begins with an event of a disk. */
+  /** Call it with the events of each instant. A freeze begins with an event of a disk, or with a fault while a volume moves. */
   follow(facts: readonly Fact[]): void {
-    if (!facts.some(({ kind }) => this.#since.size > 0 || FACTS[kind].area === 'disk')) return;
+    if (!facts.some(({ kind }) => this.#since.size > 0 || ['disk', 'order'].includes(FACTS[kind].area)))
+      return;
     const { now } = this.#world;
     const frozen = frozenIn(this.#world);
     for (const [vm, from] of this.#since) {

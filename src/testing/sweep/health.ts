@@ -132,14 +132,14 @@ export const untrueTolerance = (running: Engine, dice: Dice): string[] => {
     const without = (hosts: readonly HostId[]) => {
       const copy = fork(engine);
       for (const host of hosts) copy.order('injectFault', { fault: { kind: 'nodePowerLoss', host } });
-      const { history, groups, vms } = after(copy, HOUR - 1).world;
+      const { history, vms } = after(copy, HOUR - 1).world;
       const facts = factsSince(history, world.nextFact);
       return {
         stops: facts.some(({ kind, ids }) => kind === 'clusterDown' && ids.cluster === id),
-        up: rolesUp(copy.world).filter((vm) => groups[vms[vm].group!].cluster === id),
+        up: Object.values(vms).flatMap((vm) => (isServing(vm) ? vm.id : [])),
       };
     };
-    // One that is still being moved into the cluster is not highly available yet.
+    // One that is still being moved into the cluster is not highly available yet, and one that is being moved out still needs its node.
     const roles = Object.values(world.vms).filter(
       ({ group }) => group !== null && world.groups[group].cluster === id,
     );

@@ -95,9 +95,10 @@ export const ofLostStorage = (world: ReadWorld, vm: Machine, host: HostId, offAt
   const group = vm.group && world.groups[vm.group];
   // A failback turns off a machine that cannot be saved, so nobody can tell how long it keeps its memory.
   const mayFailBack = group?.autoFailback && (group.preferredOwners[0] ?? group.owner) !== group.owner;
-  const keepsMemory = !mayFailBack && (obstacle?.kind !== 'pool' || obstacle.why !== 'dataLost');
+  const keepsMemory = obstacle?.kind !== 'pool' || obstacle.why !== 'dataLost';
+  const pause = mayFailBack ? { isPaused: true as const } : { offAt };
   return (
     ofClosedVolume(world, vm) ??
-    (obstacle && { kind: 'obstacle', obstacle, hosts: [host], others: 0, ...(keepsMemory && { offAt }) })
+    (obstacle && { kind: 'obstacle', obstacle, hosts: [host], others: 0, ...(keepsMemory && pause) })
   );
 };

@@ -40,6 +40,11 @@ const awaitsGuest = (world: Rehearsal['world'], action: PlanAction): boolean => 
   return 'guest' in phase && phase.kind !== 'running';
 };
 
+/** Until its host is empty, a machine that is started there is saved again. */
+const awaitsEmptyHost = ({ hosts, vms }: Rehearsal['world'], id: VmId): boolean =>
+  id in vms &&
+  hosts[vms[id].lastHost]?.evacuation?.machines.some(({ vm, how }) => vm === id && how === 'save') === true;
+
 /** A soft affinity rule lets a group start beside its partner, but a hard one does not. So the hard one must start first. */
 const partnersBefore = (world: Rehearsal['world'], vm: VmId) => {
   const { group } = world.vms[vm];
@@ -74,15 +79,18 @@ export function* improvise(play: Rehearsal, { repairs, mayRiskData }: Means, lim
   const help = (id: VmId, lastResortFor: ReturnType<typeof lastResortsIn>): void => {
     const vm = world.vms[id];
     const count = tries.get(id) ?? 0;
-    if (count >= MOST_TRIES || !play.down.has(id) || waitsForPartner(world, id)) return;
+    if (count >= MOST_TRIES || !play.down.has(id) || waitsForPartner(world, id) || awaitsEmptyHost(world, id))
+      return;
     const blocker = blockerOf(world, vm);
     const action = actionFor(world, vm, blocker) ?? (mayRiskData ? lastResortFor(vm, blocker) : null);
     if (action !== null && play.take(action)) tries.set(id, count + 1);
   };
+  const isEarly = (repair: PlanAction): boolean =>
+    repair.name === 'startVm' ? awaitsEmptyHost(world, repair.args.vm) : awaitsGuest(world, repair);
   do {
     if (world.nextFact !== told) {
       told = world.nextFact;
-      waiting = waiting.filter((repair) => awaitsGuest(world, repair) || !play.take(repair));
+      waiting = waiting.filter((repair) => isEarly(repair) || !play.take(repair));
       const lastResortFor = lastResortsIn(world);
       for (const id of inTurn(play)) yield help(id, lastResortFor);
     }

@@ -4,6 +4,7 @@ import type { SiteFailover } from '../../../domain/sites/failover.ts';
 import { isActive } from '../../../domain/machines/vm-status.ts';
 import { firstFit, isEligible, nodeList } from '../../cluster/failover-policy.ts';
 import { beginOffline, beginOnline, changeOwner, isFrozen, strand } from '../../cluster/group.ts';
+import { overtake } from '../../cluster/overtaken.ts';
 import { isActiveNode, placedIn, vmsOf } from '../../cluster/resource.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import { isSettled } from '../../checks/cluster-checks.ts';
@@ -70,6 +71,11 @@ export const letGo = (
   failover.waiting = failover.waiting.filter((other) => other !== id);
   failover.held = failover.held.filter((resource) => !own.includes(resource));
   want(ctx, own, true);
+  // What stopped its cluster or took its node during the hold could not yet end the planned downtime (R-1683).
+  const { cluster, stranded, because } = world.groups[id];
+  const { component, downBecause } = world.clusters[cluster];
+  const lost = component === null ? downBecause : stranded ? because : null;
+  if (lost) overtake(ctx, id, lost);
   if (!isFree(world, id)) return;
   const owner = world.groups[id].owner!;
   const node = to ?? (isEligible(world, id, owner) ? owner : firstFit(world, id, nodeList(world, id)));

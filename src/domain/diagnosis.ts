@@ -113,7 +113,11 @@ export type StopLabel = 'No domain controller' | 'Starting' | 'No power' | 'No q
 
 /** Why a host cannot use a LUN. `networks`: any one of them would give it a path again. */
 export type StorageObstacle =
-  | { kind: 'array'; array: ArrayId; why: 'off' | 'dataLost' | 'noController' | 'noReservations' }
+  | {
+      kind: 'array';
+      array: ArrayId;
+      why: 'off' | 'dataLost' | 'noController' | 'noReservations' | 'takeover';
+    }
   | PoolObstacle
   | { kind: 'lun'; lun: LunId; why: 'lost' | 'offline' | 'maintenance' }
   /** File and printer sharing is off on the network to the coordinator of a shared volume. */
@@ -258,12 +262,12 @@ export type Blocked = {
   remedy: (typeof REMEDIES)[number] | null;
 };
 
-/** Virtual machines that still count as available while their I/O is paused. At `until` the first of them loses its disk. */
+/** Virtual machines that still count as available while their I/O is paused. At `until` the first of them loses its disk, or a takeover ends. */
 export type Stalled = {
   vms: VmId[];
   blocker: Obstructed;
   until: SimMs;
-  /** Their shared volume can be reached through another node instead, so they need not go down. */
+  /** Their shared volume can be reached through another node instead, or their LUN through another controller, so they need not go down. */
   mayRedirect: boolean;
   /** At `until` they are paused instead. */
   pauses?: true;

@@ -63,7 +63,7 @@ const sharesStep = ({ told }: Reason): boolean => {
   return told.blocker.offAt === undefined;
 };
 
-/** The first reason in full, and the others if they fit. `more` refers to those that do not. */
+/** The first reason in full, and the others if they fit. `more` counts those that do not. */
 const reasonsText = (all: readonly Reason[]): { text: string; told: readonly Reason[]; more: string } => {
   const [first, ...others] = all;
   // A sentence or a step that several reasons share follows the last of them.
@@ -75,7 +75,7 @@ const reasonsText = (all: readonly Reason[]): { text: string; told: readonly Rea
     ]),
   );
   if (text.length <= DETAIL || others.length === 0) return { text, told: all, more: '' };
-  const more = `See What is wrong for ${formatQuantity(others.length, 'more reason')}.`;
+  const more = `Not shown: ${formatQuantity(others.length, 'more reason')}.`;
   return { text: sentences(first.reason, first.next), told: [first], more };
 };
 

@@ -16,7 +16,7 @@ import { consoleOf, openDatacenter, type Opened } from '../explain/testing/datac
 import { firstChoice, periodOf } from '../features/report/periods.ts';
 import type { CommandName } from '../protocol/commands.ts';
 import { followIncidents } from '../runs/play/frames.ts';
-import { PRODUCT_DATACENTERS } from './product-datacenters.ts';
+import { PRODUCT_DATACENTERS, productDatacenter } from './product-datacenters.ts';
 import { sampleSize } from './sample-size.ts';
 
 /** What the figures of the Overview and the report say. */
@@ -33,6 +33,21 @@ const told = ({ engine, state }: Opened) => {
     report: report && { from: report.from, planned: report.planned },
   };
 };
+
+it('given machines that a restart left off, when another is saved an hour later, then the wait stays theirs', () => {
+  const opened = consoleOf(createEngine(productDatacenter('vmware-beside-hyper-v')));
+  const { engine } = opened;
+  const host = Object.values(engine.world.hosts).find(({ name }) => name === 'ESX02')!.id;
+  opened.after(SECOND);
+  expect(engine.order('restartHost', { host } as never)).toMatchObject({ ok: true });
+  opened.after(60 * MINUTE);
+  const before = shownIncident(incidentsIn(engine.world))!;
+  expect(before.to).toBeNull();
+  const vm = Object.values(engine.world.vms).find(({ name }) => name === 'HV-WEB')!.id;
+  expect(engine.order('saveVm', { vm })).toMatchObject({ ok: true });
+  opened.after(SECOND);
+  expect(shownIncident(incidentsIn(engine.world))).toMatchObject({ from: before.from, vms: before.vms });
+});
 
 describe('given a node that was killed, and its failover is over', () => {
   const afterFailover = (name: 'reference' | 'r2-shared-volumes') => {

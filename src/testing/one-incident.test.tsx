@@ -6,6 +6,7 @@ import type { VmId } from '../domain/ids.ts';
 import { countedText } from '../domain/money/amount-text.ts';
 import type { Scenario } from '../domain/scenario.ts';
 import { timeText } from '../domain/text/clock-text.ts';
+import { momentText } from '../store/clock.ts';
 import { MINUTE } from '../domain/units.ts';
 import { numberOf } from '../engine/kernel/world.ts';
 import { diceOf } from '../engine/testing/dice.ts';
@@ -67,9 +68,10 @@ const checkViews = async (file: Scenario, look: Look, where: string): Promise<bo
 
   expect(figures, `in ${where}`).toContain(`${isOver ? 'Users waited' : 'Users have waited'}${wait} `);
   expect(figures, `in ${where}`).toContain(`Downtime cost${amount} `);
-  expect(stage, `in ${where}`).toContain(
-    `${planned ? 'planned downtime' : isOver ? 'last outage' : 'outage'}: ${wait};`,
-  );
+  const ended =
+    incident.to === null ? '' : ` until ${momentText(file.startsAt, incident.to, look.world.now)}`;
+  expect(figures, `in ${where}`).toContain(ended);
+  expect(stage, `in ${where}`).toContain(`${planned ? 'planned downtime' : 'outage'}${ended}: ${wait};`);
   expect(line, `in ${where}`).toContain(began);
   for (const text of [line, diagnosed]) {
     expect(/^(Last planned|Planned)/.test(text), `in ${where}`).toBe(planned);

@@ -343,7 +343,8 @@ export const explainStall = (
   words: Words,
   isPart = false,
 ): Explanation => {
-  const { reason } = explainObstacle(vms, blocker, words);
+  const { reason, next: step } = explainObstacle(vms, blocker, words);
+  if (blocker.obstacle.kind === 'array' && blocker.obstacle.why === 'takeover') return { reason, next: step };
   if (mayRedirect) return { reason, next: 'The cluster will try to redirect the I/O through another node.' };
   const left = until - words.now;
   const who = isPart || vms.length === 1 ? machinesText(vms, words) : 'the virtual machines';

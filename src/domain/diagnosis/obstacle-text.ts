@@ -43,6 +43,8 @@ export const explainArray = ({ array, why }: Of<'array'>, words: Words): Explana
   switch (why) {
     case 'off':
       return { reason: `${name} ${one.is} off, ${so}`, next: 'Turn the array on.' };
+    case 'takeover':
+      return { reason: `${name} ${one.is} switching to its other controller.`, next: '' };
     case 'noController':
       return { reason: `${name} ${one.has} no working controller, ${so}`, next: 'Replace a controller.' };
     case 'dataLost':

@@ -274,7 +274,10 @@ const MOST_LEFT = 2;
 
 const leftText = (lead: string, left: readonly Warning[], words: Words): string => {
   const lines = left.slice(0, MOST_LEFT).map((warning) => warningLine(warning, words));
-  const told = lines.map(({ name, text, gist = text }) => `${name} ${gist}`);
+  // These are the warnings at the end of the plan, when an update can be at another stage than now.
+  const told = lines.map(
+    ({ name, text, gist = text }, i) => `${name} ${left[i].kind === 'updating' ? 'is being updated' : gist}`,
+  );
   const more = left.length - told.length;
   if (more > 0) told.push(`${more} more`);
   return left.length === 0 ? '' : `${lead}: ${clauses(told)}.`;

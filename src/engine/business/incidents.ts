@@ -163,7 +163,7 @@ const restoreAfter = (world: World, from: SimMs): AnyOutage[] | undefined => {
       );
 };
 
-/** Machines that should be back come first, however long ago their downtime began: the headline counts them as down. */
+/** Machines that should be back come first, and of them those that have waited longest: the headline counts them as down. */
 const plannedAfter = (world: World, open: readonly AnyOutage[], failure: AnyOutage[] | undefined) => {
   const planned = open.filter((outage) => outage.planned);
   const from = failure ? startOf(failure[0]) : 0;
@@ -171,7 +171,8 @@ const plannedAfter = (world: World, open: readonly AnyOutage[], failure: AnyOuta
   const expected = noticed.filter((outage) => isExpected(world, outage));
   const told = new Set(expected.length > 0 ? expected : noticed.filter((outage) => outage.from >= from));
   if (told.size === 0) return failure ? restoreAfter(world, from) : recentGroups(world, planned, true).at(-1);
-  return recentGroups(world, planned, true).findLast((group) => group.some((outage) => told.has(outage)));
+  const groups = recentGroups(world, planned, true).filter((group) => group.some((it) => told.has(it)));
+  return groups.at(expected.length > 0 ? 0 : -1);
 };
 
 /** The outages of the incidents that views tell. */

@@ -2,6 +2,7 @@
 import { useLive } from '../../client/live.ts';
 import type { Tolerance } from '../../domain/clusters/tolerance.ts';
 import { namesOf } from '../../domain/diagnosis/wording.ts';
+import { downIn } from '../../explain/down.ts';
 import { formatQuantity } from '../../format/format.ts';
 import type { ClusterHealth } from '../../store/cluster-health.ts';
 import { clusterWord } from '../../store/cluster-word.ts';
@@ -47,10 +48,14 @@ function SpareNodes({ cluster }: Props) {
   // A drill hides what a play would show, and a large cluster is not played. Their votes can still be counted.
   const played = state.veiled ? null : data?.nodes;
   if (played === undefined) return <b>–</b>;
-  if (played !== 0 && !state.veiled && data?.isMoot)
+  // Only a lack of votes is certain while the outcome depends on where machines start, or on how an update goes on.
+  const lacksVotes = played === 0 && (data!.needed !== undefined || !data!.limit!.keepsQuorum);
+  const isDown = played === 0 ? downIn(state).length > 0 : data?.isMoot;
+  const isUpdating = played !== null && state.tables.clusters.get(cluster.id)?.updateRun;
+  if (!state.veiled && !lacksVotes && (isDown || isUpdating))
     return (
       <>
-        <b>–</b> <small>not known while machines stay down</small>
+        <b>–</b> <small>not known {isDown ? 'while machines are down' : 'during updates'}</small>
       </>
     );
   const count = played ?? Math.max(0, cluster.survives - silent);

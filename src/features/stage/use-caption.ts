@@ -4,6 +4,7 @@ import { endedHeadline } from '../../explain/outage-headline.ts';
 import { currentOutage } from '../../explain/outage.ts';
 import type { Incident } from '../../domain/outages/incidents.ts';
 import { MINUTE } from '../../domain/units.ts';
+import { useClockText, type ClockText } from '../../store/clock.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { useClusterHealth, useDerived } from '../../store/rows.ts';
 import { availableIn } from '../../store/never-started.ts';
@@ -15,8 +16,8 @@ export type ShownFigure = { label: string; value: string; isBad: boolean };
 /** A presenter talks about a result for longer than it is news in the console. */
 const RESULT_MS = MINUTE;
 
-const labelOf = ({ planned, to }: Incident): string =>
-  planned ? 'planned downtime' : to === null ? 'outage' : 'last outage';
+const labelOf = ({ planned, to }: Incident, clock: ClockText): string =>
+  `${planned ? 'planned downtime' : 'outage'}${to === null ? '' : ` until ${clock(to)}`}`;
 
 const countFigure = ({ vms, serving, frozen }: VmCount): ShownFigure => {
   const all = `of ${formatCount(vms)}`;
@@ -31,9 +32,12 @@ export const useCaption = (): { sentence: string; detail: string; figures: Shown
   const headline = useHeadline();
   const outage = useDerived(currentOutage);
   const incident = useIncident();
+  const clock = useClockText();
   const isVoting = useClusterHealth().some(({ deciding }) => deciding !== null);
   const figures = [
-    ...(incident ? [{ label: labelOf(incident), value: incident.text, isBad: incident.to === null }] : []),
+    ...(incident
+      ? [{ label: labelOf(incident, clock), value: incident.text, isBad: incident.to === null }]
+      : []),
     countFigure(availableIn(state)),
   ];
   if (outage?.state === 'deciding')

@@ -22,6 +22,8 @@ import { differs, withoutChance } from './forecasts.ts';
 const hasWay = (world: World, host: HostId, lun: World['luns'][string]): boolean => {
   const how = lun.access.find((it) => it.host === host)?.how;
   if (how === 'lost' || (lun.kind === 'plain' && lun.frozen !== null)) return false;
+  const { stallUntil, controllersOut } = world.arrays[lun.array];
+  if (stallUntil !== null && controllersOut.includes(lun.controller)) return false;
   return reaches(world, how === 'redirected' ? lun.mountedOn! : host, lun);
 };
 

@@ -13,7 +13,7 @@ import type { Changed } from '../../../protocol/frames.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { allOf, readAll } from '../../kernel/small-tables.ts';
 import { diagnoseCluster, troubledClusters } from './clusters.ts';
-import { blockedAmong, isHeld, stalledOn } from './machines.ts';
+import { blockedAmong, stalledOn } from './machines.ts';
 import { followChanges, hasNone, inOrder, suspectsIn, type Suspects } from './suspects.ts';
 import { warningsAmong } from './warnings/warnings.ts';
 
@@ -23,10 +23,7 @@ type Among = { clusters: readonly ClusterId[]; vms: Iterable<VmId>; luns: Iterab
 export const diagnoseAmong = (world: ReadWorld, { clusters, vms, luns }: Among): Diagnosis => ({
   clusters: clusters.map((id) => diagnoseCluster(world, id)),
   machines: blockedAmong(world, inOrder(vms)),
-  stalled: stalledOn(
-    world,
-    inOrder(luns).filter((id) => isHeld(world.luns[id])),
-  ),
+  stalled: stalledOn(world, inOrder(luns)),
   warnings: [],
 });
 
@@ -35,8 +32,8 @@ export const unavailableIn = (world: ReadWorld): VmId[] =>
 
 /** The virtual machines whose I/O is paused. They have no outage yet, but no count calls them available. */
 export const frozenIn = (world: ReadWorld): Set<VmId> => {
-  const held = readAll(world.luns).flatMap((lun) => (isHeld(lun) ? lun.id : []));
-  return new Set(stalledOn(world, held).flatMap(({ vms }) => vms));
+  const luns = readAll(world.luns).map(({ id }) => id);
+  return new Set(stalledOn(world, luns).flatMap(({ vms }) => vms));
 };
 
 const diagnoseAll = (world: ReadWorld, suspects: Suspects, clusters: readonly ClusterId[]): Diagnosis => ({

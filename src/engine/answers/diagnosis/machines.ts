@@ -11,6 +11,8 @@ import { unsharedNetwork } from '../../cluster/file-sharing.ts';
 import { pausesWithoutStorage } from '../../hyperv/storage-pause.ts';
 import { lunOutOfReach } from '../../hyperv/vm-files.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
+import { readAll } from '../../kernel/small-tables.ts';
+import { serves } from '../../hardware/lun-access.ts';
 import { accepts } from '../offers/refusal.ts';
 import { obstacleBehind, obstacleOn, pathObstacle } from '../../checks/obstacles.ts';
 import { runningBlocker } from './running-machine.ts';
@@ -89,7 +91,7 @@ export const blockedAmong = (world: ReadWorld, ids: readonly VmId[]): Blocked[] 
 };
 
 /** Whether a host holds the I/O to this LUN, or has given it up. Its virtual machines may not have noticed yet. */
-export const isHeld = ({ frozen, access }: Lun): boolean =>
+const isHeld = ({ frozen, access }: Lun): boolean =>
   frozen !== null || access.some(({ how }) => how === 'waiting' || how === 'lost');
 
 /** The time is in the past if the volume is already dismounted. */
@@ -107,10 +109,26 @@ const holdOn = (world: ReadWorld, lun: Lun, host: HostId): StorageObstacle | nul
 const canRedirect = (world: ReadWorld, { id, kind, access }: Lun): boolean =>
   kind === 'csv' && access.some(({ host }) => pathObstacle(world, host, id) === null);
 
+/** Those that wait for the other controller of an array (F-20), and for nothing worse. */
+const inTakeover = (world: ReadWorld, seen: Set<VmId>): Stalled[] =>
+  readAll(world.arrays).flatMap((array): Stalled[] => {
+    if (array.stallUntil === null || !serves(array)) return [];
+    const vms = readAll(world.luns)
+      .flatMap((lun) =>
+        lun.array === array.id && array.controllersOut.includes(lun.controller) ? lun.vms : [],
+      )
+      .filter((vm) => isServing(world.vms[vm]) && !seen.has(vm) && seen.add(vm));
+    if (vms.length === 0) return [];
+    const hosts = [...new Set(vms.map((vm) => world.vms[vm].lastHost))];
+    const obstacle = { kind: 'array', array: array.id, why: 'takeover' } as const;
+    const blocker = { kind: 'obstacle', obstacle, hosts, others: 0 } as const;
+    return [{ vms, blocker, until: array.stallUntil, mayRedirect: true }];
+  });
+
 export const stalledOn = (world: ReadWorld, luns: readonly LunId[]): Stalled[] => {
   const groups = new Map<string, Stalled>();
   const seen = new Set<VmId>();
-  for (const id of luns)
+  for (const id of luns.filter((one) => isHeld(world.luns[one])))
     for (const vm of world.luns[id].vms.map((one) => world.vms[one])) {
       const until = isServing(vm) && !seen.has(vm.id) ? heldUntil(world.luns[id], vm) : null;
       const obstacle = until === null ? null : holdOn(world, world.luns[id], vm.lastHost);
@@ -134,5 +152,5 @@ export const stalledOn = (world: ReadWorld, luns: readonly LunId[]): Stalled[] =
       group.until = Math.min(group.until, until);
       if (!group.blocker.hosts.includes(vm.lastHost)) group.blocker.hosts.push(vm.lastHost);
     }
-  return [...groups.values()];
+  return [...groups.values(), ...inTakeover(world, seen)];
 };

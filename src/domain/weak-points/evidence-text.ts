@@ -1,8 +1,8 @@
 /** The evidence of an import in words: what the files show, and the change that ends it. */
-import { formatCount, formatMB } from '../../format/format.ts';
+import { formatCount } from '../../format/format.ts';
 import type { Evidence, EvidenceTopic } from '../evidence.ts';
 import { listed } from '../text/listed.ts';
-import { machinesCount } from './text.ts';
+import { machinesCount, memorySize } from './text.ts';
 
 /** Names, and verbs that agree with them. */
 const wordsOf = ({ vms = [], hosts = [], ...rest }: Evidence) => ({
@@ -64,7 +64,8 @@ const TEXTS: Partial<Record<EvidenceTopic, Text>> = {
     mend: ({ cluster }) => `admission control turned on in ${cluster}`,
   },
   'witness-failed': {
-    shows: ({ count = 1 }) => `The witness has failed${WITHOUT_WITNESS[count] ?? ''}.`,
+    shows: ({ count = 1, host }) =>
+      `The witness has failed${host ? `, and only ${host} has a vote` : (WITHOUT_WITNESS[count] ?? '')}.`,
     mend: ({ cluster }) => `the witness of ${cluster} online again`,
   },
   'dead-path': {
@@ -131,7 +132,7 @@ const TEXTS: Partial<Record<EvidenceTopic, Text>> = {
   },
   'no-room': {
     shows: (it) =>
-      `Does not fit on Hyper-V, which does not overcommit static memory: ${it.vms} ${it.ofVms('finds', 'find')} no room. The running machines have ${formatMB(it.neededMB ?? 0)}, and the hosts ${formatMB(it.hasMB ?? 0)}.`,
+      `Does not fit on Hyper-V, which does not overcommit static memory: ${it.vms} ${it.ofVms('finds', 'find')} no room. The running machines have ${memorySize(it.neededMB ?? 0)}, and the hosts ${memorySize(it.hasMB ?? 0)}.`,
   },
 };
 

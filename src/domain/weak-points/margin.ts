@@ -1,8 +1,10 @@
 /** How full a cluster of an import is without its largest host, and how many more machines fit, as far as the files tell. */
-import { formatCount, formatMB, formatPercent, formatQuantity } from '../../format/format.ts';
+import { formatCount, formatPercent, formatQuantity } from '../../format/format.ts';
 import { sentences } from '../diagnosis/wording.ts';
 import { playedOf, type Analysis, type Capacity, type MemoryLeft } from './analysis.ts';
 import { assumed, scopeOf, type Scope } from './gaps.ts';
+import { memorySize } from './text.ts';
+import { verdictsOf } from './verdicts.ts';
 
 /** Null stands for "cannot tell". */
 export type Margin = Pick<Capacity, 'cluster' | 'host' | 'processors' | 'more'> & {
@@ -30,21 +32,22 @@ const knowsMachines = (scope: Scope): boolean =>
 
 const memoryText = (what: string, memory: MemoryLeft | null): string =>
   memory
-    ? `${what} ${formatPercent(memory.neededMB / memory.leftMB)} (${formatMB(memory.neededMB)} of ${formatMB(memory.leftMB)})`
+    ? `${what} ${formatPercent(memory.neededMB / memory.leftMB)} (${memorySize(memory.neededMB)} of ${memorySize(memory.leftMB)})`
     : `${what} unknown`;
 
-/** `isShort`: the loss of some host leaves a machine without memory. */
-type Load = { machines: number; isShort: boolean };
+/** `isShort`: the loss of some host leaves a machine without memory. `isLost`: a verdict is "Does not survive". */
+type Load = { machines: number; isShort: boolean; isLost: boolean };
 
 /** If the processors run out first, they are counted too, with the average load of the present machines. */
 const moreText = (
   { more, processors, assigned }: Omit<Margin, 'text'>,
-  { machines, isShort }: Load,
+  { machines, isShort, isLost }: Load,
 ): string => {
   if (isShort && assigned && assigned.neededMB <= assigned.leftMB)
     return 'not all present machines find room';
+  if (isLost && !(more?.count === 0 && more.isExact)) return '';
   if (more === null || (more.count === 0 && !more.isExact)) return 'cannot tell how many more machines fit';
-  const size = formatMB(more.sizeMB);
+  const size = memorySize(more.sizeMB);
   if (more.count === 0) return `no memory for another machine of ${size}`;
   const carried = processors ? Math.floor((machines * (1 - processors)) / processors) : Infinity;
   const limit = carried < 1 ? 'none' : `about ${formatCount(carried)}`;
@@ -57,14 +60,15 @@ const textOf = (margin: Omit<Margin, 'text'>, present: Load): string => {
   const load = processors === null ? 'processor use unknown' : `processors ${formatPercent(processors)}`;
   const more = moreText(margin, present);
   if (inUse === undefined)
-    return `Without its largest host: ${memoryText('memory', assigned)}, ${load}; ${more}.`;
+    return `Without its largest host: ${memoryText('memory', assigned)}, ${load}${more && `; ${more}`}.`;
+  const moved = [assigned && memoryText('assigned memory', assigned), more].filter(Boolean).join('; ');
   return sentences(
     `Without its largest host: ${memoryText('memory in use', inUse)}, ${load}.`,
-    `On Hyper-V: ${assigned ? `${memoryText('assigned memory', assigned)}; ` : ''}${more}.`,
+    moved && `On Hyper-V: ${moved}.`,
   );
 };
 
-const marginOf = (analysis: Analysis, capacity: Capacity): Margin => {
+const marginOf = (analysis: Analysis, capacity: Capacity, isLost: boolean): Margin => {
   const { cluster, host, machines } = capacity;
   const scope = scopeOf(analysis, cluster);
   const vmware = scope.shown('vmware').at(0);
@@ -86,11 +90,13 @@ const marginOf = (analysis: Analysis, capacity: Capacity): Margin => {
     // Machines with Dynamic Memory may restart with more than the simulation gives them.
     more: assigned && (isFull || scope.shown('startup-memory').length === 0) ? more : null,
   };
-  return { ...margin, text: textOf(margin, { machines, isShort }) };
+  return { ...margin, text: textOf(margin, { machines, isShort, isLost }) };
 };
 
-export const marginsOf = (analysis: Analysis): Margin[] =>
-  (analysis.capacities ?? []).map((it) => marginOf(analysis, it));
+export const marginsOf = (analysis: Analysis): Margin[] => {
+  const lost = new Set(verdictsOf(analysis).flatMap((it) => (it.survives === false ? it.cluster : [])));
+  return (analysis.capacities ?? []).map((it) => marginOf(analysis, it, lost.has(it.cluster)));
+};
 
 /** Its machines restart, and then wait for processors. */
 export const isOverloaded = ({ processors }: Margin): boolean => (processors ?? 0) > 1;

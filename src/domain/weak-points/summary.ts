@@ -1,9 +1,9 @@
 /** What page, Report and command line say about an import before the details: one sentence, then a few lines for each cluster. */
 import { sentences } from '../diagnosis/wording.ts';
+import type { EvidenceTopic } from '../evidence.ts';
 import { listed } from '../text/listed.ts';
 import { playedOf, type Analysis } from './analysis.ts';
 import { checksOf } from './checks.ts';
-import { evidenceText } from './evidence-text.ts';
 import { scopeOf } from './gaps.ts';
 import { isOverloaded, marginsOf, type Margin } from './margin.ts';
 import { supportOf } from './support.ts';
@@ -113,6 +113,17 @@ export const supportLines = (analysis: Analysis): string[] => {
   );
 };
 
+/** The faults that a verdict names although they need not decide it. A setting, such as admission control, is none. */
+const WEAKNESSES: Partial<Record<EvidenceTopic, string>> = {
+  'dead-path': 'a dead storage path',
+  'one-path': 'a host without a second storage path or adapter',
+  'one-uplink': 'a virtual switch without a second working adapter',
+  'network-down': 'a cluster network that is not up',
+  'drive-unhealthy': 'a drive that is not healthy',
+  'witness-failed': 'a failed witness',
+  'witness-inside': 'a witness that depends on a node',
+};
+
 const verb = (names: readonly string[], one: string, several: string): string =>
   `${listed(names)} ${names.length === 1 ? one : several}`;
 
@@ -142,9 +153,12 @@ export const verdictsSummary = (analysis: Analysis, verdicts = verdictsOf(analys
   const busy = namesOf(
     (it) => overloaded.has(it.cluster!) && (it.survives === null || exceptionOf(it) !== ''),
   );
-  const weak = namesOf(({ cluster }) =>
-    analysis.imported!.evidence.some((it) => it.cluster === cluster && evidenceText(it) !== ''),
-  );
+  const weak = Object.entries(WEAKNESSES).flatMap(([topic, what]) => {
+    const names = namesOf(({ cluster }) =>
+      analysis.imported!.evidence.some((it) => it.cluster === cluster && it.topic === topic),
+    );
+    return names.length > 0 ? `${what} in ${listed(names)}` : [];
+  });
   const worse = clusters.flatMap(({ cluster, survives }) =>
     survives !== false && verdicts.some((it) => it.cluster === cluster && it.survives === false)
       ? cluster!
@@ -161,7 +175,7 @@ export const verdictsSummary = (analysis: Analysis, verdicts = verdictsOf(analys
     yes.length > 0 && `${verb(yes, 'survives', 'survive')} the loss of a host.`,
     worse.length > 0 && `On Hyper-V, ${listed(worse)} would not survive it.`,
     clusters.length === 0 && 'The files have no cluster, so nothing fails over.',
-    no.length === 0 && weak.length > 0 && `The files show a weakness in ${listed(weak)}.`,
+    no.length === 0 && weak.length > 0 && `The files show ${weak.join('; ')}.`,
     changedText(analysis),
   );
 };

@@ -1,5 +1,5 @@
 /** Cases, cells and progress in words, for the page, the CSV file and the command line. */
-import { formatCount, formatDuration, formatQuantity } from '../../format/format.ts';
+import { formatCount, formatDuration, formatMB, formatQuantity } from '../../format/format.ts';
 import { sentences } from '../diagnosis/wording.ts';
 import { listed } from '../text/listed.ts';
 import { SECOND } from '../units.ts';
@@ -31,6 +31,10 @@ export const VERDICT_LABELS: Record<Verdict, string> = {
 };
 
 export const machinesCount = (count: number): string => formatQuantity(count, 'virtual machine');
+
+/** Never in TB, so that two sizes in one sentence can be compared. */
+export const memorySize = (mb: number): string =>
+  mb < 1_000 * 1_024 ? formatMB(mb) : `${formatCount(Math.round(mb / 1_024))} GB`;
 
 const MOST_NAMED = 5;
 

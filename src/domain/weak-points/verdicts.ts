@@ -2,7 +2,8 @@
  * Whether each cluster of an import survives the loss of a host. A verdict holds only what follows from the files and the
  * user's answers, so it is the same whatever is assumed. What the play shows beyond that is kept apart, in `ifAssumed`.
  */
-import { formatCount, formatMB, formatQuantity } from '../../format/format.ts';
+import { formatCount, formatQuantity } from '../../format/format.ts';
+import { sum } from '../../format/numbers.ts';
 import { sentences } from '../diagnosis/wording.ts';
 import type { Evidence } from '../evidence.ts';
 import { listed } from '../text/listed.ts';
@@ -22,7 +23,7 @@ import {
 } from './gaps.ts';
 import { hasChanges, lastNodeOf } from './origins.ts';
 import { proposalText } from './questions.ts';
-import { anyOf, machinesCount, stayDownText } from './text.ts';
+import { anyOf, machinesCount, memorySize, stayDownText } from './text.ts';
 
 export type ClusterVerdict = {
   /** null: the stand-alone hosts. */
@@ -84,8 +85,8 @@ const capacityOf = ({ analysis, cluster }: Scope) =>
 /** Empty if each machine fits on a second host. */
 const oversizedText = (scope: Scope): string => {
   const { oversized = [], largestMB = 0 } = capacityOf(scope) ?? {};
-  const sizes = listed(oversized.map(({ name, ramMB }) => `${name} has ${formatMB(ramMB)}`));
-  return oversized.length > 0 ? `${sizes}, and no other host more than ${formatMB(largestMB)}` : '';
+  const sizes = listed(oversized.map(({ name, ramMB }) => `${name} has ${memorySize(ramMB)}`));
+  return oversized.length > 0 ? `${sizes}, and no other host more than ${memorySize(largestMB)}` : '';
 };
 
 const lackText = (scope: Scope, reasons: readonly Reason[], running: number): string => {
@@ -129,11 +130,32 @@ const unexplained = (scope: Scope) => {
 export const playedText = (played: number, all: number): string =>
   `The loss of ${formatCount(played)} of ${formatQuantity(all, 'host')} has been played.`;
 
+/** The machines that are not highly available, each with the host whose loss it does not survive. */
+const apartIn = (scope: Scope): Map<string, string> =>
+  new Map(
+    hostCases(scope).played.flatMap(({ subject, cell }) =>
+      cell.machines.flatMap((it) =>
+        staysDown(it) && !it.isHighlyAvailable ? [[it.name, subject] as const] : [],
+      ),
+    ),
+  );
+
+const NONE_AVAILABLE = 'Does not survive the loss of a host: no virtual machine is highly available.';
+
+/** Names them where no "Survives" has them as its exception, and no warning their local storage. */
+const apartText = (scope: Scope, told: readonly Said[]): string => {
+  if (told.every(({ survives }) => survives !== false) || told.some(({ text }) => text === NONE_AVAILABLE))
+    return '';
+  const local = new Set(scope.shown('local-only').flatMap(({ vms = [] }) => vms));
+  const apart = [...apartIn(scope)].filter(([name]) => !local.has(name));
+  if (apart.length === 1) return `${apart[0][0]} is not highly available and stays down with ${apart[0][1]}.`;
+  const which = apart.length > 3 ? machinesCount(apart.length) : listed(apart.map(([name]) => name));
+  return apart.length > 0 ? `${which} are not highly available and stay down with their hosts.` : '';
+};
+
 /** The words that limit a survival, if machines stay down with their host in any case; otherwise empty. */
 export const exceptionText = (scope: Scope): string => {
-  const apart = hostCases(scope).played.flatMap(({ cell }) =>
-    cell.machines.flatMap((it) => (staysDown(it) && !it.isHighlyAvailable ? it.name : [])),
-  );
+  const apart = [...apartIn(scope).keys()];
   const which = apart.length > 3 ? `${machinesCount(apart.length)} that` : `${listed(apart)}, which`;
   const fate = apart.length === 1 ? 'is not highly available and stays' : 'are not highly available and stay';
   return apart.length > 0 ? `, except for ${which} ${fate} down` : '';
@@ -145,7 +167,7 @@ const survivalOf = (scope: Scope): Said => {
   return neededMB > leftMB && scope.shown('vmware', 'no-room').length === 0
     ? {
         survives: false,
-        text: `Is short of memory after the loss of a host: ${formatMB(neededMB)} are assigned, and ${formatMB(leftMB)} would be left. The machines restart only with less than Dynamic Memory gives them now.`,
+        text: `Is short of memory after the loss of its largest host: ${memorySize(neededMB)} are assigned, and ${memorySize(leftMB)} would be left. The machines restart only with less than Dynamic Memory gives them now.`,
       }
     : { survives: true, text: `Survives any one host${exceptionText(scope)}.` };
 };
@@ -171,10 +193,7 @@ const asPlayed = (scope: Scope): Said | null => {
   if (played.some(({ cell }) => cell.verdict === 'down')) return null;
   const down = played.flatMap(({ cell }) => cell.machines);
   if (down.length > 0 && down.every(({ isHighlyAvailable }) => !isHighlyAvailable))
-    return {
-      survives: false,
-      text: 'Does not survive the loss of a host: no virtual machine is highly available.',
-    };
+    return { survives: false, text: NONE_AVAILABLE };
   return down.length > 0 ? survivalOf(scope) : { survives: null, text: 'No virtual machine is running.' };
 };
 
@@ -194,7 +213,7 @@ const asShown = (scope: Scope): Said[] => {
   return [
     ...(last ? [`Does not survive the loss of ${last}, the only node that can take machines.`] : []),
     ...(volumes.length > 0 ? [`Does not survive the loss of a host. ${someText(volumes)}`] : []),
-    ...witness.map((it) => `Does not survive the loss of a host. ${evidenceText(it)}`),
+    ...witness.map((it) => `Does not survive the loss of ${it.host ?? 'a host'}. ${evidenceText(it)}`),
   ]
     .map((text): Said => ({ survives: false, text }))
     .concat(pins.length > 0 ? [pinned] : []);
@@ -300,7 +319,7 @@ const onHyperV = (scope: Scope, isSecond = false): Answer => {
     doubts.length > 0 ? asShown(scope) : [...noRoom, ...asShown(scope), ...outcome.slice(noRoom.length)];
   const gaps = [...doubts, ...blind].map((gap) => (isSecond ? { ...gap, next: '' } : gap));
   const open = lastNodeLost(scope) ? [] : gaps;
-  const [said, lead] = [combined(told, open, warnings), leadOf(told, open)];
+  const [said, lead] = [combined(told, open, [apartText(scope, told), ...warnings]), leadOf(told, open)];
   const proposal = played?.survives && noRoom.length === 0 && assumed(scope, 'hosts').at(0);
   const isRefuted = said.survives === false || isTooKind(scope);
   const unsaid = outcome.flatMap(({ survives, text }) =>
@@ -347,6 +366,18 @@ const withEnoughMemory = ({ analysis, cluster }: Scope): Scope => {
   return scopeOf({ ...analysis, cells }, cluster);
 };
 
+/** Names the hosts only while their sizes are those of the files. */
+const shortText = (scope: Scope, neededMB: number, hasMB: number): string => {
+  const idle = new Set(scope.analysis.imported!.idle.map(({ host }) => host));
+  const hosts = scope.shown('host-use').filter(({ host }) => !idle.has(host!));
+  const sizes = hosts.map((it) => it.hasMB ?? NaN);
+  const isAsRead = Math.abs(sum(sizes) - Math.max(...sizes) - hasMB) < 1_024;
+  const short = hosts.flatMap(({ host }, i) => (isAsRead && neededMB > sum(sizes) - sizes[i] ? host! : []));
+  const differ = hosts.some(({ host }, i) => short.includes(host!) && Math.max(...sizes) - sizes[i] >= 1_024);
+  const loss = short.length > 0 ? anyOf(short, 'hosts') : 'its largest host';
+  return `Is short of memory after the loss of ${loss}: ${memorySize(neededMB)} are in use, and ${memorySize(hasMB)} would be left${differ ? ' without the largest' : ''}.`;
+};
+
 const BY_USE =
   'The memory in use fits, but not all that is assigned, so this relies on overcommitment, which reservations can forbid.';
 
@@ -375,10 +406,7 @@ const onVmware = (asOnHyperV: Scope, { neededMB = 0, hasMB = Infinity }: Evidenc
   const isUnsure = all > 1 && (lacksRoom || [...kinds].some((kind) => kind !== 'idle' && kind !== 'noOwner'));
   const told = present(
     ...scope.shown('ha-off', 'monitoring-off').map((it) => no(evidenceText(it))),
-    isShort && {
-      survives: false,
-      text: `Is short of memory after the loss of a host: ${formatMB(neededMB)} are in use, and ${formatMB(hasMB)} would be left.`,
-    },
+    isShort && { survives: false, text: shortText(scope, neededMB, hasMB) },
     isTooLarge && { survives: false, text: `Does not survive the loss of ${host}: ${oversizedText(scope)}.` },
     ...asShown(scope),
     doubts.length === 0 && !isUnsure && asPlayed(scope),
@@ -394,7 +422,11 @@ const onVmware = (asOnHyperV: Scope, { neededMB = 0, hasMB = Infinity }: Evidenc
   ];
   const isos = scope.shown('local-iso').filter(({ host }) => host === undefined);
   const isByUse = fitsByUse && lacksMemory(asOnHyperV) && leadOf(told, gaps).at(0)?.survives === true;
-  const warnings = [isByUse ? BY_USE : '', ...warningsOf(scope, scope.shown('admission-off'), isos)];
+  const warnings = [
+    isByUse ? BY_USE : '',
+    apartText(scope, told),
+    ...warningsOf(scope, scope.shown('admission-off'), isos),
+  ];
   const said = combined(told, isLast ? [] : gaps, warnings);
   const played =
     said.survives === null && !isUnsure && assumed(scope, 'hosts').length === 0 ? asPlayed(scope) : null;

@@ -36,8 +36,8 @@ export type Field = {
   required?: true;
   /** Words such as `NA` and `unknown` are values. */
   verbatim?: true;
-  /** A row with a value here is a record, even if it looks like a note or totals. */
-  marksRecord?: true;
+  /** A row with a value here is a record, even if it looks like a note or totals. With `alone`, also if it has no other value. */
+  marksRecord?: true | 'alone';
   /** Left out: it is text. */
   amount?: Amount;
 };

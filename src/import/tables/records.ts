@@ -110,7 +110,8 @@ export const readRecords = <F extends Fields>(
   const layout = layoutOf(book, fields, choices);
   const { headings, ...where } = layout;
   const marks = Object.keys(fields).flatMap((key) => (fields[key].marksRecord && layout.columns[key]) ?? []);
-  const { data, others } = sortRows(book.sheets[layout.sheet], layout, marks);
+  const fewest = Object.values(fields).some(({ marksRecord }) => marksRecord === 'alone') ? 1 : 2;
+  const { data, others } = sortRows(book.sheets[layout.sheet], layout, marks, fewest);
   const { decimalMark, columns } = numberColumns(data, layout, fields, choices);
   const wanted = Object.entries(fields).map(([key, field]) => {
     const column = columns.get(key);

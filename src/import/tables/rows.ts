@@ -53,8 +53,13 @@ const other = ({ row, cells }: Row, is: OtherRow['is']): OtherRow => ({
   text: shortened(filledIn(cells).join(', '), 60),
 });
 
-/** `marks`: the columns in which a value shows that the row is a record. */
-export const sortRows = ({ rows }: Sheet, { headingRow, headings }: Layout, marks: readonly number[]) => {
+/** `marks`: the columns in which a value shows that the row is a record, if it has at least `fewest` values. */
+export const sortRows = (
+  { rows }: Sheet,
+  { headingRow, headings }: Layout,
+  marks: readonly number[],
+  fewest: number,
+) => {
   const repeated = filledIn(headings).map(compact);
   const isMarked = (row: number) =>
     marks.some((place) => {
@@ -66,7 +71,7 @@ export const sortRows = ({ rows }: Sheet, { headingRow, headings }: Layout, mark
     if (filled.length === repeated.length && filled.every((cell, i) => compact(cell) === repeated[i]))
       return 'headings';
     if (isRule(filled)) return 'note';
-    if (filled.length > 1 && isMarked(row)) return null;
+    if (filled.length >= fewest && isMarked(row)) return null;
     return isLabeledTotals(filled) ? 'totals' : isNote(filled) ? 'note' : null;
   };
   const [data, others]: [Row[], OtherRow[]] = [[], []];

@@ -8,6 +8,7 @@ import { diceOf, type Dice } from '../../engine/testing/dice.ts';
 import { sumOf } from '../../format/numbers.ts';
 import { sampleSize } from '../../testing/sample-size.ts';
 import { savedAtStart } from './job.ts';
+import { moreMachines } from './more-machines.ts';
 import { openForCases } from './open.ts';
 import { surveyOf } from './survey.ts';
 import { collected, designOf, importOf, withApplied } from './testing/inventories.ts';
@@ -114,6 +115,40 @@ describe('the margin of a VMware cluster', () => {
   });
 });
 
+it.each(Array.from({ length: sampleSize(20, 500) }, (_, i) => `order-${i}`))(
+  'given the small and large machines of %s, then all find room with the further ones, however they are shuffled',
+  (seed) => {
+    const { below, pick } = diceOf(seed);
+    const mover = (takesMB: number) => ({ takesMB, priority: 0, to: null });
+    const nodes = Array.from({ length: 3 + below(3) }, () => {
+      const movers = [pick([16, 64, 128]), ...Array.from({ length: below(6) }, () => pick([4, 8, 16]))].map(
+        mover,
+      );
+      return { freeMB: 250 + below(150), receives: true, running: movers.length, movers, isPlain: true };
+    });
+    const { count } = moreMachines(nodes, mover(16), 1_024);
+    const roomiest = (all: typeof nodes) => all.reduce((a, b) => (b.freeMB > a.freeMB ? b : a));
+    for (let added = 0; added < count; added += 1) {
+      const node = roomiest(nodes);
+      node.freeMB -= 16;
+      node.movers.push(mover(16));
+    }
+    const leastLeft = nodes.flatMap((lost) =>
+      Array.from({ length: 30 }, () => {
+        const [others, waiting] = [
+          nodes.filter((it) => it !== lost).map((it) => ({ ...it })),
+          [...lost.movers],
+        ];
+        while (waiting.length > 0)
+          roomiest(others).freeMB -= waiting.splice(below(waiting.length), 1)[0].takesMB;
+        return Math.min(...others.map(({ freeMB }) => freeMB));
+      }),
+    );
+    expect(count).toBeGreaterThan(0);
+    expect(Math.min(...leastLeft)).toBeGreaterThanOrEqual(0);
+  },
+);
+
 const takesMB = (ramMB: number) => ramMB + 24 + 8 * Math.ceil(ramMB / 1_024);
 
 /** Hosts of mixed sizes, each up to 45 % full of machines of mixed sizes. `isSteered`: more than memory decides their failover. */
@@ -176,7 +211,7 @@ const SEEDS = Array.from({ length: sampleSize(8, 150) }, (_, i) => `margin-${i}`
 
 describe.each([false, true])('with settings that steer a failover: %s', (isSteered) => {
   it.each(SEEDS)(
-    'given the cluster of %s, then all come back with as many more machines as its margin says, and not with one more',
+    'given the cluster of %s, then all come back with as many more machines as its margin says, in any order, and not with one more',
     async (seed) => {
       const [scenario, unsteered] = [
         await randomCluster(diceOf(seed), isSteered),
@@ -193,13 +228,22 @@ describe.each([false, true])('with settings that steer a failover: %s', (isSteer
         neededMB: sumOf(scenario.vms, ({ ramMB }) => takesMB(ramMB)),
         leftMB: sumOf(left, ({ ramMB }) => ramMB - 2_048),
       });
-      const survivesWith = (added: number) =>
-        survives(withMore(scenario, { ...unsteered.vms[0], ramMB: sizeMB }, added));
+      const [full, over] = [count, count + 1].map((added) =>
+        withMore(scenario, { ...unsteered.vms[0], ramMB: sizeMB }, added),
+      );
+      const { roll } = diceOf(`${seed}-order`);
+      // The worst order is usually that with the largest machine last.
+      const keys: ((vm: Scenario['vms'][number]) => number)[] = [() => 0, ({ ramMB }) => ramMB, () => roll()];
+      const orders = keys.map((keyOf) =>
+        full!.vms
+          .map((vm) => ({ vm, key: keyOf(vm) }))
+          .toSorted((a, b) => a.key - b.key)
+          .map(({ vm }) => vm),
+      );
       expect({
-        isExact: isExact || isSteered,
-        withAll: count === 0 || survivesWith(count),
-        withOneMore: isExact && survivesWith(count + 1),
-      }).toEqual({ isExact: true, withAll: true, withOneMore: false });
+        withAll: count === 0 || orders.every((vms) => survives({ ...full!, vms })),
+        withOneMore: isExact && survives(over),
+      }).toEqual({ withAll: true, withOneMore: false });
     },
   );
 });

@@ -1,6 +1,6 @@
 /**
  * How many more machines a cluster has the memory for, so that it still survives the loss of any one host. Each is added to
- * the node with the most free memory. A play for each number and host would take minutes, so the placement of a failover
+ * the node with the most free memory. No file tells the order of a failover, so the number holds for every order. The placement
  * (R-1681) is calculated here, and `margin.test.ts` compares the result with plays.
  */
 import { sum, sumOf } from '../../format/numbers.ts';
@@ -22,9 +22,6 @@ export type Taker = {
 /** Without `isExact`, more may fit. */
 export type More = { count: number; isExact: boolean };
 
-/** Bounds the time for large clusters: each try places the machines of every node again. */
-const MOST_TRIED_LOSSES = 4_096;
-
 /** The place of the first node with the most memory. */
 const roomiest = (free: readonly number[]): number => free.indexOf(Math.max(...free));
 
@@ -42,9 +39,7 @@ const surelyFits = (nodes: readonly Taker[], lost: Taker): boolean => {
 
 const fitsInOrder = (nodes: readonly Taker[], lost: Taker): boolean => {
   const free = freeWithout(nodes, lost);
-  return lost.movers
-    .toSorted((a, b) => b.priority - a.priority)
-    .every(({ takesMB }) => (free[roomiest(free)] -= takesMB) >= 0);
+  return lost.movers.every(({ takesMB }) => (free[roomiest(free)] -= takesMB) >= 0);
 };
 
 /** The node of each further machine, until none has the memory, or a failover could exceed the `most` machines of a node. */
@@ -85,17 +80,14 @@ export const moreMachines = (nodes: readonly Taker[], added: Mover, most: number
       };
     });
   };
-  const inDoubt = (all: readonly Taker[]) => all.filter((lost) => !surelyFits(all, lost));
-  const sure = lastThat((count) => inDoubt(withMore(count)).length === 0, places.length);
-  // From here on, one more machine can make the placement luckier, so no number is skipped.
-  const last = Math.min(places.length, sure + Math.ceil(MOST_TRIED_LOSSES / nodes.length));
-  for (let count = sure + 1; count <= last; count += 1) {
-    const all = withMore(count);
-    const missed = inDoubt(all).filter((lost) => !lost.isPlain || !fitsInOrder(all, lost));
-    // A machine may still come back by turning off one of a lower priority, which then finds room elsewhere.
-    const isOneClass = all.every(({ movers }) => movers.every(({ priority }) => priority === added.priority));
-    if (missed.length > 0)
-      return { count: Math.max(0, count - 1), isExact: isOneClass && missed.some(({ isPlain }) => isPlain) };
-  }
-  return { count: last, isExact: isFull && last === places.length };
+  const isSure = (all: readonly Taker[]) => all.every((lost) => surelyFits(all, lost));
+  const count = Math.max(
+    0,
+    lastThat((it) => isSure(withMore(it)), places.length),
+  );
+  if (count === places.length) return { count, isExact: isFull };
+  const all = withMore(count + 1);
+  // A machine may still come back by turning off one of a lower priority, which then finds room elsewhere.
+  const isOneClass = all.every(({ movers }) => movers.every(({ priority }) => priority === added.priority));
+  return { count, isExact: isOneClass && all.some((lost) => lost.isPlain && !fitsInOrder(all, lost)) };
 };

@@ -129,3 +129,82 @@ it('given a host in maintenance, when all is repaired, then the other cluster ha
       .toSorted(),
   ).toEqual(['East with your changes', 'West']);
 });
+
+const guests = hosts.map((host) => ({ name: `${host}-app`, host, size: 8 }));
+
+const withLocal = async (name: string, priority: string) => {
+  const site = { hosts, hostSize: 64, stores: { own: ['oak'] } };
+  const files = wholeExport(
+    { ...site, guests: [{ name, host: 'oak', size: 4, on: ['own'] }, ...guests] },
+    ({ vInfo }) => (vInfo[0]['HA Restart Priority'] = priority),
+  );
+  return (await importOf(files)).analysis;
+};
+
+it.each(['medium', ''])(
+  'given a machine of restart priority "%s" wholly on a datastore of one host, then the cluster does not survive, and no further machines are counted',
+  async (priority) => {
+    const analysis = await withLocal('maps', priority);
+    expect(verdictsSummary(analysis)).toBe('Main does not survive the loss of a host.');
+    expect(verdictsOf(analysis)[0].text).toBe(
+      'Does not survive the loss of oak. maps has a file on own, which only oak reaches.',
+    );
+    expect(marginsOf(analysis)[0].text).not.toContain('more machine');
+  },
+);
+
+it.each([
+  ['scanner', 'disabled'],
+  ['Z-VRA-oak', 'medium'],
+])(
+  'given %s of restart priority %s on a local datastore, then it is an exception and no weakness',
+  async (name, priority) => {
+    expect(verdictsSummary(await withLocal(name, priority))).toBe(
+      `Main survives the loss of a host, except for ${name}, which is not highly available and stays down.`,
+    );
+  },
+);
+
+it('given a dead path and no admission control, then the headline names only the path', async () => {
+  const main = alike({ hosts: 2, each: 1, size: 8, cpu: 10, used: 10 });
+  const other = {
+    ...alike({ name: 'Lab', hosts: 2, each: 1, size: 8, cpu: 10, used: 10 }),
+    isAdmissionOff: true,
+  };
+  main.hosts[0].hasDeadPath = true;
+  expect(verdictsSummary((await importOf(measured([main, other]))).analysis)).toMatch(
+    /of a host\. The files show a dead storage path in Main\.$/,
+  );
+});
+
+it('given one large host, then the verdict names it, with both sizes in GB', async () => {
+  const main = alike({ hosts: 3, each: 1, size: 8, cpu: 10, used: 50 });
+  Object.assign(main.hosts[1], { size: 2_048 });
+  expect(verdictsOf((await importOf(measured([main]))).analysis)[0].text).toContain(
+    'after the loss of main2: 1,152 GB are in use, and 256 GB would be left.',
+  );
+});
+
+it('given a failed witness, one vote and a machine that is no role, then the verdict names both hosts', async () => {
+  const nodes = hosts.map((Name, i) => ({
+    Name,
+    State: 'Up',
+    NodeWeight: 1,
+    DynamicWeight: i,
+    BuildNumber: 17_763,
+  }));
+  const file = collected({ hosts, hostSize: 64, guests, witness: 'Failed', parts: { nodes } });
+  const { analysis } = await importOf([file.replace('"IsClustered":true', '"IsClustered":false')]);
+  expect(verdictsOf(analysis)[0].text).toBe(
+    'Does not survive the loss of elm. The witness has failed, and only elm has a vote. oak-app is not highly available and stays down with oak.',
+  );
+});
+
+it('given a group with a space in its name and no preferred owners, then it is not taken for a note', async () => {
+  const owners = [
+    { ClusterObject: 'Cluster Group', OwnerNodes: [] },
+    { ClusterObject: 'oak-app', OwnerNodes: ['oak'] },
+  ];
+  const inventory = await read(collected({ hosts, hostSize: 64, guests }), JSON.stringify(owners));
+  expect(inventory.files[1].forms).toMatchObject([{ rows: 2 }]);
+});

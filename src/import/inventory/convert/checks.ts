@@ -117,7 +117,11 @@ const showChecks = (part: Part, inventory: Inventory, context: Context): void =>
   const files = filesOf(part, inventory, context);
   const { asked, never } = OF_PLATFORMS[platformOf(part.group) ?? 'other'];
   const told = new Map<Check, boolean | null>(asked.map((check) => [check, TOLD[check](files)]));
-  const unread = files.machines.some(({ isOfLiveOptics }) => isOfLiveOptics) ? UNREAD_OF_LIVE_OPTICS : [];
+  const unread = [
+    ...(files.machines.some(({ isOfLiveOptics }) => isOfLiveOptics) ? UNREAD_OF_LIVE_OPTICS : []),
+    // Get-VM has the CPUUsage of one instant, which is not read.
+    ...(platformOf(part.group) === 'hyper-v' ? ['processor-use'] : []),
+  ];
   const lacking = CHECKS.filter(
     (it) => told.get(it) === false && (!DETAIL_OF[it] || told.get(DETAIL_OF[it])),
   );

@@ -83,8 +83,8 @@ export const ofClusters = (groups: readonly Group[], notes: Notes) => {
   const balancing = notes.option<'off' | 'always'>(
     {
       key: 'balancing',
-      label: 'Load balancing',
-      because: 'With load balancing, the cluster moves virtual machines off hosts that are over 80 % full.',
+      label: 'Load balancing in the simulation',
+      because: 'It moves virtual machines off hosts that are over 80 % full. The real setting is not read.',
       options: [
         ['off', 'Off: machines stay on their hosts'],
         ['always', 'On, as Windows has it by default'],
@@ -138,8 +138,8 @@ export const ofHardware = (groups: readonly Group[], notes: Notes) => ({
   }),
   array: notes.option({
     key: 'array',
-    label: 'Storage array',
-    because: 'Each array has a typical speed.',
+    label: 'Array in the simulation',
+    because: 'Each array has a typical speed. The kind of the real one is not read.',
     options: ARRAYS.map((key) => [key, STORAGE[key].label.replace(/^(?!Flash)/, 'Hard disks, ')]),
     suggestion: ARRAYS[0] as (typeof ARRAYS)[number],
   }),

@@ -9,7 +9,7 @@ import type { ImportChoices, Review, Size } from '../review.ts';
 import { sumOf } from '../../../format/numbers.ts';
 import { barsAmong } from './bars.ts';
 import { fileOf } from './file.ts';
-import { groupsOf, knownOs, type Group } from './groups.ts';
+import { groupsOf, knownOs, platformOf, type Group } from './groups.ts';
 import { hostsOf, shortNames } from './hosts.ts';
 import { findStandIns, machineOf, type Context } from './machines.ts';
 import { Notes } from './notes.ts';
@@ -36,13 +36,14 @@ const allParts = (groups: readonly Group[], context: Context): Part[] => {
   findStandIns(machines, notes);
   return groups.flatMap((group) => {
     const platform = { os: knownOs(group) ?? settings.os, isCluster: group.isCluster };
+    const isVmware = platformOf(group) === 'vmware';
     const barsOf = barsAmong(group.hosts, context);
     const rules = { ...platform, placement: settings.placement, mayMove: mayMove(notes, false) };
     const given = {
       group,
       rules,
       machines: group.machines.map((it) => ({
-        ...machineOf(it, vmName(it), platform, context),
+        ...machineOf(it, vmName(it), { ...platform, isVmware }, context),
         bars: barsOf(it),
       })),
     };

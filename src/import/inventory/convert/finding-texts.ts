@@ -22,7 +22,7 @@ export const FINDING_TEXTS = {
   'no-machines': text('doubt', '# [cluster has|clusters have] no virtual machines in the files.'),
   'processors-differ': text(
     'doubt',
-    '# [cluster has|clusters have] processors of different generations or vendors. Processor compatibility mode is assumed to be off, so running virtual machines cannot move to every node.',
+    '# [cluster has|clusters have] processors of different generations or vendors. On Hyper-V, processor compatibility mode is assumed to be off, so running virtual machines cannot move to every node.',
   ),
   'processors-unknown': text(
     'doubt',

@@ -86,12 +86,26 @@ const memoryOf = (
   };
 };
 
-/** A machine that is a clustered role, or has shared storage too, is meant to fail over. Its local file is then a weak point. */
-const isClusteredOn = (given: InventoryMachine, name: string, context: Context): boolean => {
+/** Appliances of Zerto, NSX, Deep Security, Nutanix, HyperFlex and SimpliVity, of which each host has its own. */
+const OF_ITS_HOST =
+  /^(Z-VRAH?-|Guest Introspection|Trend Micro Deep Security|NTNX-.*-CVM$|stCtlVM-|OmniStackVC-)/i;
+
+/**
+ * A machine is meant to fail over if it is a clustered role, has shared storage too, or runs on VMware with its restart not
+ * disabled. Its local file is then a weak point.
+ */
+const isClusteredOn = (
+  given: InventoryMachine,
+  name: string,
+  isVmware: boolean,
+  context: Context,
+): boolean => {
   if (!(given.clustered ?? context.settings.clustered === 'yes')) return false;
   const local = given.volumes.filter((volume) => isLocal(volume, context));
   if (local.length === 0) return true;
-  const isMeant = given.clustered === true || local.length < given.volumes.length;
+  const isRestarted =
+    isVmware && given.power !== 'off' && given.priority !== 'none' && !OF_ITS_HOST.test(given.name);
+  const isMeant = given.clustered === true || isRestarted || local.length < given.volumes.length;
   context.notes.find(isMeant ? 'local-disk' : 'on-local-storage', `${name}: ${local[0]}`);
   return isMeant;
 };
@@ -99,7 +113,7 @@ const isClusteredOn = (given: InventoryMachine, name: string, context: Context):
 export const machineOf = (
   given: InventoryMachine,
   name: string,
-  platform: Platform,
+  platform: Platform & { isVmware: boolean },
   context: Context,
 ): Omit<Machine, 'bars'> => {
   const { notes, settings } = context;
@@ -115,7 +129,7 @@ export const machineOf = (
     name,
     guest,
     state: STATES[given.power ?? settings.power],
-    isClustered: platform.isCluster && isClusteredOn(given, name, context),
+    isClustered: platform.isCluster && isClusteredOn(given, name, platform.isVmware, context),
     vcpus: limited('processors', given.processors ?? Math.min(settings.processors, mostCpus), [1, mostCpus]),
     ...memoryOf(given, name, platform, context),
     diskMB,

@@ -268,7 +268,9 @@ export const recordWitness = (
   if (group.cluster?.witnessWorks !== false || fault === undefined) return [];
   const voters = hosts.filter(({ isOn, given }) => isOn && given?.hasVote !== false);
   const count = quorumModel === 'DO' ? 0 : voters.length;
-  notes.show({ topic: 'witness-failed', cluster, count });
+  const [holder, ...others] = voters.filter(({ given }) => given?.hasVoteNow !== false);
+  const isKnown = count === 2 && holder && others.length === 0 && group.cluster.dynamicQuorum !== false;
+  notes.show({ topic: 'witness-failed', cluster, count, ...(isKnown && { host: holder.name }) });
   notes.find('witness-failed', cluster);
   return [{ fault, cluster }];
 };

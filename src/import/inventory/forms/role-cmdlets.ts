@@ -9,7 +9,7 @@ export const owners = form({
   platform: 'hyper-v',
   fits: ({ has }) => has('clusterobject', 'ownernodes'),
   fields: {
-    name: { ...NAME, headings: 'clusterobject', marksRecord: true },
+    name: { ...NAME, headings: 'clusterobject', marksRecord: 'alone' },
     nodes: { label: 'OwnerNodes', headings: 'ownernodes' },
   },
   read: ({ name, nodes }, { facts }) => {

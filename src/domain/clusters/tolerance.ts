@@ -14,6 +14,8 @@ export type Tolerance = {
   } | null;
   /** The nodes without any one of which it loses quorum, if there are such nodes. */
   needed?: HostId[];
+  /** If quorum needs no node: those without any one of which virtual machines stay down, if several were found. */
+  neededByVms?: HostId[];
   /** Virtual machines stay down even without a loss. They need no node, so `nodes` may be too high. */
   isMoot?: true;
 };

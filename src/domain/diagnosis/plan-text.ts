@@ -11,7 +11,7 @@ import type { FailoverOutcome } from '../sites/failover.ts';
 import { workLostClause } from '../sites/outcome-text.ts';
 import type { SimMs } from '../units.ts';
 import { explainMachines } from './machine-text.ts';
-import { warningLine } from './warning-text.ts';
+import { warningLine, worstFirst } from './warning-text.ts';
 import type { Warning, WarningAction } from './warnings.ts';
 import { aboutText, clauses, machinesText, namesOf, sentences, verbsFor, type Words } from './wording.ts';
 
@@ -272,12 +272,19 @@ const lostText = (plan: RecoveryPlan, words: Words): string => {
 
 const MOST_LEFT = 2;
 
+/** At the end of the plan, these can be at another stage, or on another node, than now. */
+const PASSING: Partial<Record<Warning['kind'], string>> = {
+  updating: 'will be getting its updates',
+  restarting: 'will be restarting',
+  shuttingDown: 'will be shutting down',
+};
+
 const leftText = (lead: string, left: readonly Warning[], words: Words): string => {
-  const lines = left.slice(0, MOST_LEFT).map((warning) => warningLine(warning, words));
-  // These are the warnings at the end of the plan, when an update can be at another stage than now.
-  const told = lines.map(
-    ({ name, text, gist = text }, i) => `${name} ${left[i].kind === 'updating' ? 'is being updated' : gist}`,
-  );
+  const told = left
+    .map((warning) => ({ ...warningLine(warning, words), later: PASSING[warning.kind] }))
+    .toSorted(worstFirst)
+    .slice(0, MOST_LEFT)
+    .map(({ name, text, gist = text, later = gist }) => `${name} ${later}`);
   const more = left.length - told.length;
   if (more > 0) told.push(`${more} more`);
   return left.length === 0 ? '' : `${lead}: ${clauses(told)}.`;
@@ -290,7 +297,6 @@ const awaitsAttempt = (it: Warning): boolean =>
 const protectionText = ({ at, steps, leftAlone, protection }: WholePlan, words: Words): string => {
   const { mended, mendedAt, left, disturbed } = protection;
   const hasSteps = steps.length + protection.steps.length > 0;
-  const how = `${left.length + leftAlone.length > 0 ? 'partly ' : ''}restored${hasSteps ? '' : ' automatically'}`;
   const { true: intended = [], false: stuck = [] } = Object.groupBy(
     left,
     ({ isIntended }) => `${isIntended}`,
@@ -300,7 +306,8 @@ const protectionText = ({ at, steps, leftAlone, protection }: WholePlan, words: 
     mended.some(({ isIntended }) => !isIntended) || (protection.steps.length > 0 && stuck.length === 0);
   return sentences(
     restores &&
-      `Protection will be ${how} ${mendedAt === at ? 'at once' : `within ${aboutText(mendedAt - at)}`}.`,
+      left.length + leftAlone.length === 0 &&
+      `Protection will be restored${hasSteps ? '' : ' automatically'} ${mendedAt === at ? 'at once' : `within ${aboutText(mendedAt - at)}`}.`,
     disturbed.length > 0 &&
       `Along the way, ${machinesText(disturbed, words)} will be unavailable for a while.`,
     ...witnesses.map(
@@ -308,7 +315,7 @@ const protectionText = ({ at, steps, leftAlone, protection }: WholePlan, words: 
         `Afterward, ${warningLine(it, words).name} will remain offline until you bring it online or the cluster tries it again.`,
     ),
     leftText(
-      'The plan does not solve these problems',
+      'The plan will end with these problems',
       stuck.filter((it) => !witnesses.includes(it)),
       words,
     ),

@@ -305,7 +305,7 @@ const ofPlan = (running: Engine, { diagnosis, plan, orders, warnings }: Told): s
       engine.runUntil(world.now + MINUTE);
     return areGone();
   };
-  if (/does not solve.*(stale data|is repairing the data)/.test(plan.outlook)) {
+  if (/these problems.*(stale data|is repairing the data)/.test(plan.outlook)) {
     const later = fork(engine);
     later.runUntil(world.now + 240 * MINUTE);
     const isRepair = (it: Warning) => it.kind === 'pool' && (it.why === 'stale' || it.why === 'rebuilding');
@@ -316,7 +316,7 @@ const ofPlan = (running: Engine, { diagnosis, plan, orders, warnings }: Told): s
     ...undone.map(({ name }) => `undoes a choice: ${name}`),
     ...(left.length > 0 &&
     !isChoice &&
-    !/will remain|does not solve/.test(plan.outlook) &&
+    !/will remain|these problems/.test(plan.outlook) &&
     !(plan.stages.length === 0 && endAlone())
       ? ['leaves a warning without saying so']
       : []),

@@ -3,7 +3,6 @@ import { memo, useContext } from 'react';
 import { useClockText, type ClockText } from '../../store/clock.ts';
 import { Bar } from '../../ui/bar.tsx';
 import { Icon } from '../../ui/icons.tsx';
-import { formatQuantity } from '../../format/format.ts';
 import type { Status } from '../../ui/status-badge.tsx';
 import type { Heartbeats } from '../../explain/picture/heartbeats.ts';
 import { NO_POWER } from '../../explain/picture/host-rows.ts';
@@ -27,12 +26,10 @@ const LEAST = { room: 24, bar: 40 };
 const SIGN_HEIGHT = 44;
 
 /** The most important note first. */
-const notesOf = ({ row, layout }: NodeProps, clock: ClockText): Note[] => {
-  const { heartbeats, removedAt, links, tiles } = row;
-  const left = layout.tiles.squares ? tiles.filter(({ kind }) => kind === 'left').length : 0;
+const notesOf = (row: NodeRow, clock: ClockText): Note[] => {
+  const { heartbeats, removedAt, links } = row;
   const plain = [
     heartbeats !== null && `${heartbeats.missed} of ${heartbeats.threshold} heartbeats missed`,
-    left > 0 && `${formatQuantity(left, 'machine')} moved away`,
     removedAt !== null && `Found unreachable at ${clock(removedAt)}`,
     row.platform !== null && row.platform,
   ];
@@ -67,7 +64,7 @@ export const Node = memo(({ row, layout }: NodeProps) => {
     Math.ceil(row.tiles.length / tiles.columns) * (tiles.squares ? tiles.h : tiles.least + tiles.gap);
   const notes = [
     ...(isFine || hasAside ? [] : [{ tone: look.tone, text: aside }]),
-    ...notesOf({ row, layout }, clock),
+    ...notesOf(row, clock),
   ].filter((_, i, all) => (i === 0 && !small) || heightOf(all.slice(0, i + 1), layout) <= height - least);
   const isAtRisk = (isFine || look.state === 'planned') && row.links.warnings.length > 0;
   const Machines = tiles.squares ? Squares : Tiles;

@@ -12,7 +12,14 @@ import { Explained } from '../../ui/explained.tsx';
 
 type Props = { cluster: ClusterHealth };
 
-function Note({ cluster, nodes, limit, needed, hasLost }: Props & Tolerance & { hasLost: boolean }) {
+function Note({
+  cluster,
+  nodes,
+  limit,
+  needed,
+  neededByVms,
+  hasLost,
+}: Props & Tolerance & { hasLost: boolean }) {
   const nameOf = useNameOf();
   const quorum = <Explained word={clusterWord(cluster)}>quorum</Explained>;
   if (limit === null) return 'or more';
@@ -25,13 +32,14 @@ function Note({ cluster, nodes, limit, needed, hasLost }: Props & Tolerance & { 
       cluster.dynamic && cluster.members > 2 && 'at a time'
     );
   if (limit.hosts.length === 0) return <>it is about to lose {quorum}</>;
-  const hosts = needed ?? limit.hosts;
-  const names = namesOf(hosts, { nameOf });
+  const hosts = needed ?? neededByVms ?? limit.hosts;
+  const names =
+    hosts.length > 1 && hosts.length >= cluster.members ? 'every running node' : namesOf(hosts, { nameOf });
   return limit.keepsQuorum && !needed ? (
-    `${formatQuantity(limit.down, 'machine needs', 'machines need')} ${names}`
+    `${neededByVms ? 'its machines need' : formatQuantity(limit.down, 'machine needs', 'machines need')} ${names}`
   ) : (
     <>
-      {quorum} needs {hosts.length > 1 && hosts.length >= cluster.members ? 'every running node' : names}
+      {quorum} needs {names}
     </>
   );
 }

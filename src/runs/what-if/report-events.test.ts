@@ -59,3 +59,18 @@ it('given an eviction that moves machines with their memory, then none of them w
   const { reasons } = reportOf(scenario, [evict], 0, 3 * MINUTE);
   expect(reasons.map(({ text }) => text)).toEqual([expect.stringMatching(/ were moving to another node\.$/)]);
 });
+
+it('given a machine that is restored to a checkpoint, then the report says that work was lost', () => {
+  const [scenario] = PRODUCT_DATACENTERS;
+  const args = { vm: 'vm:3', checkpoint: 'A' } as const;
+  const { moments } = reportOf(
+    scenario,
+    [
+      { at: MINUTE, name: 'createCheckpoint', args: { ...args, description: '' } },
+      { at: 10 * MINUTE, name: 'restoreCheckpoint', args },
+    ],
+    0,
+    20 * MINUTE,
+  );
+  expect(moments.filter(({ text }) => text.endsWith('since then was lost'))).toHaveLength(1);
+});

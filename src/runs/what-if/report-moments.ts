@@ -21,6 +21,8 @@ const RANKS: Partial<Record<FactName, number>> = {
   siteFailedOver: 0,
   siteFailoverFailed: 0,
   copyMadeWritable: 0,
+  backupRestored: 1,
+  checkpointRestored: 1,
   twoTruthsBegan: 0,
   twoTruthsEnded: 0,
   clusterDown: 1,

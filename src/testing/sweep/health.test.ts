@@ -137,6 +137,17 @@ describe('the nodes that a cluster of two can lose', () => {
   });
 });
 
+it('given a pool that has lost one of four servers and a drive, then every node that the machines need is named', () => {
+  const lab = openDatacenter('hyperconverged');
+  lab.inject({ kind: 'driveFailure', host: 'host:1' });
+  lab.after(MINUTE);
+  lab.inject({ kind: 'nodePowerLoss', host: 'host:2' });
+  lab.after(6 * MINUTE);
+  expect(answer(lab.engine, 'tolerance', { cluster: 'cluster:1' })?.neededByVms).toEqual(
+    expect.arrayContaining(['host:3', 'host:4']),
+  );
+});
+
 it('given an update, when a node loses its storage paths, then the headline leads with that', () => {
   const lab = openDatacenter('r2-shared-volumes');
   accepted(lab.engine, 'updateCluster', { cluster: 'cluster:1', updates: 'next', afterward: 'spread' });

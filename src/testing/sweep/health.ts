@@ -129,7 +129,13 @@ export const untrueTolerance = (running: Engine, dice: Dice): string[] => {
   const engine = withoutChance(running);
   const { world } = engine;
   return Object.values(world.clusters).flatMap(({ id, component, nodes: members }) => {
-    const { nodes, limit, needed = [], isMoot } = answer(engine, 'tolerance', { cluster: id })!;
+    const {
+      nodes,
+      limit,
+      needed = [],
+      neededByVms = [],
+      isMoot,
+    } = answer(engine, 'tolerance', { cluster: id })!;
     if (component === null || nodes === null) return [];
     const without = (hosts: readonly HostId[]) => {
       const copy = fork(engine);
@@ -163,6 +169,7 @@ export const untrueTolerance = (running: Engine, dice: Dice): string[] => {
       nodes === 0 && limit!.hosts.length > 0 ? hosts.filter((host) => harmOf([host]) === 'quorum') : [];
     return [
       ...differs('the nodes that quorum needs', needed.toSorted(), fatal.toSorted()),
+      ...neededByVms.flatMap((host) => (harmOf([host]) === 0 ? `no machine needs it: ${host}` : [])),
       ...(nodes > 0 && !isMoot && roles.some((vm) => stuck.includes(vm.id))
         ? [`spare nodes while machines stay down: ${nodes}`]
         : []),

@@ -153,6 +153,8 @@ const ofMoments = ({ told: { moments, moreMoments, period }, facts, repairs, wor
       return textsAt(fact.at).some((text) =>
         /^The job .* failed|^The update .* stopped|was not evacuated|did not enter/.test(text),
       );
+    if (fact.kind === 'backupRestored' || fact.kind === 'checkpointRestored')
+      return textsAt(fact.at).some((text) => text.endsWith('was lost'));
     if (fact.kind !== 'quorumLost') return true;
     const hosts = stoppedBy(fact).map(nameIn(world));
     const sides = textsAt(fact.at).flatMap((text) => /^(.*) lost quorum/.exec(text)?.[1] ?? []);

@@ -75,6 +75,24 @@ function* neededAmong(world: World, cluster: ClusterId, hosts: readonly HostId[]
   return needed;
 }
 
+/** The hosts without any one of which some of `vms` stay down, as far as `work` lasts. */
+function* neededByVmsAmong(
+  world: World,
+  { cluster, vms, work }: { cluster: ClusterId; vms: readonly VmId[]; work: number },
+  hosts: readonly HostId[],
+): Sliced<HostId[]> {
+  const needed: HostId[] = [];
+  let left = work;
+  for (const host of hosts) {
+    const ending = yield* withoutHosts(world, { cluster, vms, work: left }, [host]);
+    if (ending === null) break;
+    if (ending.up.length < vms.length) needed.push(host);
+    left -= ending.work;
+    if (left < ending.work) break;
+  }
+  return needed;
+}
+
 const staysDown = (after: World, id: VmId): boolean =>
   id in after.vms && !isServing(after.vms[id]) && blockerOf(after, after.vms[id]).kind !== 'stopped';
 
@@ -97,7 +115,12 @@ function* search(
       const down = idle.up.length - up.length;
       if (!keepsQuorum || down > 0) {
         const needed = size === 1 ? yield* neededAmong(world, cluster, running) : [];
-        return { nodes: size - 1, limit: { hosts, keepsQuorum, down }, ...(needed.length > 0 && { needed }) };
+        const found = { nodes: size - 1, limit: { hosts, keepsQuorum, down } };
+        if (needed.length > 0) return { ...found, needed };
+        if (size > 1 || !keepsQuorum) return found;
+        const rest = running.slice(running.indexOf(hosts[0]) + 1);
+        const others = yield* neededByVmsAmong(world, { cluster, vms: idle.up, work }, rest);
+        return others.length === 0 ? found : { ...found, neededByVms: [...hosts, ...others] };
       }
       [work, left] = [work - ending.work, left - 1];
       if (left * ending.work > 2 * work) return untried;

@@ -39,14 +39,16 @@ describe('the warnings of the diagnosis', () => {
     });
   });
 
-  it('given an evicted node, then protection is only partly restored', () => {
+  it('given an evicted node, then no protection is promised', () => {
     const lab = openDatacenter('reference');
     kill(lab.engine, 'HVNODE01');
     kill(lab.engine, 'HVNODE02');
     lab.after(5 * MINUTE);
     accepted(lab.engine, 'evictNode', { host: hostNamed(lab.engine, 'HVNODE01') });
     lab.after(MINUTE);
-    expect(toldOf(lab).outlook).toMatch(/partly restored .* on purpose: HVNODE01 was evicted\./);
+    const { outlook } = toldOf(lab);
+    expect(outlook).toMatch(/on purpose: HVNODE01 was evicted\./);
+    expect(outlook).not.toContain('Protection');
   });
 
   it('given a witness disk that is replaced late in the plan, then the plan says what is left to do', () => {
@@ -136,7 +138,7 @@ describe('the warnings of the diagnosis', () => {
     expect(toldOf(lab)).toMatchObject({
       steps: ['Restore power to HVNODE02'],
       outlook: expect.stringMatching(
-        /partly restored .* does not undo what was done on purpose: HVNODE02 is paused\.$/,
+        /^(?!.*Protection).* does not undo what was done on purpose: HVNODE02 is paused\.$/,
       ),
     });
   });

@@ -19,6 +19,7 @@ import { formatCount, formatQuantity } from '../format/format.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';
 import { missingIn, neverStartedIn } from '../store/never-started.ts';
 import { downIn, type Reason } from './down.ts';
+import type { Trouble } from './trouble.ts';
 import { wordsOf } from './words.ts';
 
 /** The letters that fit into the first line of a window of 1280 px. */
@@ -37,6 +38,8 @@ export const together = (cause: Statement | null, effect: Statement | null): str
   cause?.who && cause.who === effect?.who
     ? `${cause.who} ${cause.what} and ${effect.what}.`
     : sentences(sentenceOf(cause), sentenceOf(effect));
+
+export const briefly = ({ name, text, gist = text }: Trouble): string => `${name} ${gist}.`;
 
 const OUT_OF_REACH = 'hosts cannot reach their disks.';
 

@@ -16,12 +16,13 @@ import { formatCount, formatDuration, formatQuantity } from '../format/format.ts
 import { sumOf } from '../format/numbers.ts';
 import { downIn, reasonsIn } from './down.ts';
 import { withTwoClusters } from './forced-headline.ts';
-import { stallOf, type Lines } from './headline-parts.ts';
+import { briefly, stallOf, type Lines } from './headline-parts.ts';
 import { settingOf, waitedText } from './isolation-wait.ts';
 import { endedHeadline, outageHeadline, recap } from './outage-headline.ts';
 import { movedHeadline, movingHeadline } from './moving.ts';
 import type { Outage } from './outage.ts';
 import { leftText, recoveryOf } from './recovery.ts';
+import { restoredText } from './restoring.ts';
 import { withFailover } from './site-headline.ts';
 import type { Trouble } from './trouble.ts';
 import { updateLines } from './update-headline.ts';
@@ -141,8 +142,6 @@ const leadOf = (problems: readonly Trouble[], state: DatacenterState): Trouble |
   newsAmong(problems, state).find(({ severity }) => severity === problems[0].severity) ??
   problems.at(0);
 
-const briefly = ({ name, text, gist = text }: Trouble): string => `${name} ${gist}.`;
-
 /** The leading problem, with all hosts that have the same one. The second line has its detail, and names what is newer or may be its cause. */
 const ofProblems = (
   lead: Trouble,
@@ -184,7 +183,7 @@ const recapped = (
 
 const usersText = (state: DatacenterState, outage: Outage | null, problems: readonly Trouble[]): string => {
   const told = recapped(state, outage, problems);
-  if (told) return recap(told, state);
+  if (told) return sentences(recap(told, state), restoredText(told, state));
   return problems[0]?.severity === 'serious' && missingIn(state) <= 0
     ? 'No virtual machine is down at the moment.'
     : availability(state);
@@ -293,4 +292,7 @@ const fromSeat = (headline: Headline, { exercise }: DatacenterState): Headline =
 };
 
 export const headlineOf: typeof usualHeadline = (state, outage, problems) =>
-  fromSeat(withFailover(withTwoClusters(usualHeadline(state, outage, problems), state), state), state);
+  fromSeat(
+    withFailover(withTwoClusters(usualHeadline(state, outage, problems), state), state, problems),
+    state,
+  );

@@ -26,7 +26,7 @@ export const jobTroubles = (state: DatacenterState): Trouble[] => {
       on: id,
       name: `The job "${jobLabel(kind)}"`,
       text: `${on ? `for ${nameOf(on)} ` : ''}failed at ${clock(since!)}`,
-      ...(fact && { reason: `${factSentence(fact, nameOf)}.` }),
+      ...(fact && { reason: `At that time, it reported "${factSentence(fact, nameOf)}".` }),
       severity: 'warning',
       since,
       remedy: null,

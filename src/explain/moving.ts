@@ -36,7 +36,9 @@ export const movingHeadline = (state: DatacenterState) => {
           sentence: `${formatCount(all.length)} virtual machines are moving with their files.`,
           detail: all.every(({ move }) => move!.live)
             ? 'They keep running while their files are copied.'
-            : 'Each is unavailable until its files have arrived. This downtime is planned.',
+            : all.every(({ move }) => move!.resumes && !move!.live && move!.stage !== 'queued')
+              ? 'Each is unavailable until its files have arrived. This downtime is planned.'
+              : '',
         }
       : {
           sentence: converts

@@ -14,13 +14,14 @@ import { restartLines } from './restart-lines.ts';
 import { restoredText, restoreLines } from './restoring.ts';
 
 /** Returns how an outage ended. */
-export const recap = ({ hit, overAt, since, waitedMs }: Outage, state: DatacenterState): string => {
+export const recap = ({ hit, overAt, since, waitedMs, causes }: Outage, state: DatacenterState): string => {
   const who =
     hit.length === 1
       ? `${nameOfIn(state.tables)(hit[0])} is`
       : `${formatCount(hit.length)} virtual machines are`;
   const waited = formatDuration(waitedMs);
-  const isForAll = hit.length === 1 || waited === formatDuration((overAt ?? state.at) - since);
+  const isForAll =
+    hit.length === 1 || (causes.length <= 1 && waited === formatDuration((overAt ?? state.at) - since));
   return `${who} available again after ${isForAll ? '' : 'up to '}${waited}.`;
 };
 

@@ -21,7 +21,7 @@ const isElsewhere = (
   return host !== null && Boolean(node) && (vmHost(phase) ?? tables.nodes.get(node!)?.host) !== host;
 };
 
-const keepsMemory = ({ phase }: Vm): boolean => ['saving', 'saved', 'restoring'].includes(phase.kind);
+export const keepsMemory = ({ phase }: Vm): boolean => ['saving', 'saved', 'restoring'].includes(phase.kind);
 
 /** Whether all of them are being moved, which is no recovery from what took them down. */
 const areMoving = (down: readonly Vm[], { diagnosis }: DatacenterState): boolean => {

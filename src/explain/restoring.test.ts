@@ -5,6 +5,7 @@ import { timeText } from '../domain/text/clock-text.ts';
 import { MINUTE } from '../domain/units.ts';
 import { nextStep } from './next-step.ts';
 import { openDatacenter } from './testing/datacenter.ts';
+import { underWayIn } from './under-way.ts';
 
 const CASE = new URL('../../scenarios/a-lost-lun-is-restored/case.json', import.meta.url);
 const file = JSON.parse(readFileSync(CASE, 'utf8')) as object;
@@ -22,8 +23,11 @@ it('given a lost LUN, when its virtual machine is restored, then the headline te
   expect(`${lab.headline().sentence} ${lab.headline().detail}`).toMatch(
     /SQL01 is being restored from backup\. Copying takes about 3 min/,
   );
+  expect(underWayIn(lab.state())).toMatchObject({ isComingBack: false, hasJob: true });
   lab.after(4 * MINUTE + 50_000);
   expect(`${lab.headline().sentence} ${lab.headline().detail}`).toMatch(
     /available again after 14 min .*The restore lost 10 h 1 min of work/,
   );
+  lab.after(5 * MINUTE);
+  expect(lab.headline().detail).toContain('The restore lost 10 h 1 min of work');
 });

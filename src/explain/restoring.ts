@@ -1,9 +1,9 @@
 /** Virtual machines that are restored from their backups, in the headline of their outage. */
-import { leftText } from '../domain/diagnosis/wording.ts';
+import { leftText, sentences } from '../domain/diagnosis/wording.ts';
 import type { Vm } from '../domain/records/virtual-machines.ts';
 import { workText } from '../domain/replication/text.ts';
 import { flowDone } from '../domain/machines/vm-status.ts';
-import { formatCount } from '../format/format.ts';
+import { formatCount, formatQuantity } from '../format/format.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';
 import type { Outage } from './outage.ts';
 
@@ -22,9 +22,13 @@ export const restoreLines = (down: readonly Vm[], state: DatacenterState) => {
   return {
     effect: { who, what: `${is} being restored from backup` },
     isOfAll: all.length > 1 && all.length === down.length,
-    outlook: Number.isFinite(leftMs)
-      ? `Copying takes about ${leftText(leftMs)} more; then ${all.length === 1 ? 'the guest boots' : 'the guests boot'}.`
-      : 'The copy is waiting for storage.',
+    outlook: sentences(
+      Number.isFinite(leftMs)
+        ? `Copying takes about ${leftText(leftMs)} more; then ${all.length === 1 ? 'the guest boots' : 'the guests boot'}.`
+        : 'The copy is waiting for storage.',
+      down.length > all.length &&
+        `${formatQuantity(down.length - all.length, 'other virtual machine is', 'other virtual machines are')} unavailable.`,
+    ),
   };
 };
 

@@ -11,5 +11,5 @@ export const failoverAdvice = ({ from, to }: ExplainedOutage, vm: Vm, tables: Ta
     if (failover === null || failover.workLostMs === null || !failover.vms.includes(vm.id)) return [];
     if (from > (failover.endedAt ?? Infinity) || (to ?? Infinity) < failover.startedAt) return [];
     const nameOf = nameOfIn(tables);
-    return `${name} was failed over to ${nameOf(failover.to)}. ${outcomeText(failover, { nameOf })}`;
+    return `${name} was failed over to ${nameOf(failover.to)}. ${outcomeText({ ...failover, availableAt: null }, { nameOf })}`;
   });

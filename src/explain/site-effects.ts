@@ -4,7 +4,15 @@ import type { Effects } from './trouble.ts';
 import { withDetail } from '../domain/diagnosis/predicate.ts';
 
 export const siteEffects: Effects<SiteFaults> = {
-  siteLoss: () => ({ severity: 'serious', ...withDetail('is lost', 'it has no power and no connection') }),
+  siteLoss: ({ site }, { tables }) => {
+    const failover = tables.sites.get(site)?.failover;
+    const isAtStake = failover?.forced && failover.endedAt === null && failover.workLostMs === null;
+    return {
+      severity: 'serious',
+      ...withDetail('is lost', 'it has no power and no connection'),
+      ...(isAtStake ? { reason: 'Restoring it now can stop the failover.' } : {}),
+    };
+  },
   siteLinkLoss: ({ siteLink }, { tables, nameOf }) => ({
     severity: 'serious',
     name: `The link ${nameOf(siteLink)}`,

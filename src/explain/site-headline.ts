@@ -5,20 +5,26 @@ import { MINUTE, SECOND } from '../domain/units.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';
 import { reasonsIn } from './down.ts';
 import type { Headline } from './headline.ts';
+import { briefly } from './headline-parts.ts';
+import type { Trouble } from './trouble.ts';
 import { wordsOf } from './words.ts';
 
 const OUTCOME_SHOWN_MS = 30 * MINUTE;
 const GOOD_NEWS_MS = 10 * SECOND;
 
 /** `usual`: the headline without sites. It stays while something keeps virtual machines down that no failover is about to end. */
-export const withFailover = (usual: Headline, state: DatacenterState): Headline => {
+export const withFailover = (
+  usual: Headline,
+  state: DatacenterState,
+  problems: readonly Trouble[],
+): Headline => {
   const { sites, jobs, faults, hosts } = state.tables;
   const [site] = [...sites.values()]
     .filter(({ failover }) => failover !== null)
     .sort((a, b) => b.failover!.startedAt - a.failover!.startedAt);
   if (!site?.failover) return usual;
   const { failover } = site;
-  const { endedAt, forced, workLostMs, twoTruths } = failover;
+  const { endedAt, forced, workLostMs, twoTruths, failure } = failover;
   const words = wordsOf(state);
   const to = words.nameOf(failover.to);
   const isStuck = reasonsIn(state).length > 0 || state.diagnosis.stalled.length > 0;
@@ -32,12 +38,24 @@ export const withFailover = (usual: Headline, state: DatacenterState): Headline 
     );
     if (isStuck)
       return { ...usual, detail: sentences(usual.detail, `The failover to ${to} is running.`, detail) };
-    return { tone: forced ? 'error' : 'busy', sentence: `${site.name} is failing over to ${to}.`, detail };
+    const newer = problems.find(
+      ({ remedy, since }) => remedy?.name === 'healFault' && (since ?? 0) > failover.startedAt,
+    );
+    return {
+      tone: forced || newer ? 'error' : 'busy',
+      sentence: newer ? briefly(newer) : `${site.name} is failing over to ${to}.`,
+      detail: sentences(newer && `The failover to ${to} has not ended.`, detail),
+    };
   }
   const needsDns =
     failover.unreached.length > 0 &&
     state.diagnosis.machines.some(({ blocker }) => blocker.kind === 'otherSubnet');
-  const outcome = sentences(outcomeText(failover, words), needsDns && `Update addresses and DNS in ${to}.`);
+  // How long users waited is a figure of its own, and the row of a failed job has its reason.
+  const outcome = sentences(
+    failure !== null && `The failover to ${to} was not completed.`,
+    outcomeText({ ...failover, availableAt: null, failure: null }, words),
+    needsDns && `Update addresses and DNS in ${to}.`,
+  );
   if (twoTruths?.until === null && !isStuck)
     return {
       tone: 'error',
@@ -51,11 +69,11 @@ export const withFailover = (usual: Headline, state: DatacenterState): Headline 
   const sentence = `${to} has taken over from ${site.name}.`;
   // A cluster can fail back automatically.
   const isThere = [...hosts.values()].some((it) => it.site === failover.to && it.vms.length > 0);
+  const hasTakenOver = isThere && workLostMs !== null && failure === null;
   // Never "All is well": the other site may have fewer nodes and votes, or no domain controller.
   if (!isLatest || state.at - toldAt > OUTCOME_SHOWN_MS)
-    return usual.tone === 'calm' && workLostMs !== null && isThere ? { ...usual, sentence } : usual;
-  if (usual.tone === 'error' || workLostMs === null)
-    return { ...usual, detail: sentences(usual.detail, outcome) };
+    return usual.tone === 'calm' && hasTakenOver ? { ...usual, sentence } : usual;
+  if (usual.tone === 'error' || !hasTakenOver) return { ...usual, detail: sentences(usual.detail, outcome) };
   const tone = state.at - toldAt < GOOD_NEWS_MS ? 'good' : usual.tone === 'warning' ? 'warning' : 'info';
   return { tone, sentence, detail: outcome };
 };

@@ -33,7 +33,7 @@ export type Trouble = Predicate & {
 export type Around = { tables: Tables; nameOf: NameOf; now: SimMs };
 
 /** What a fault in effect does. `on` and `name`: left out for the first thing that the fault names. */
-export type Effect = Predicate & { severity: Severity; on?: AnyId; name?: string };
+export type Effect = Predicate & { severity: Severity; on?: AnyId; name?: string; reason?: string };
 
 /**
  * For each fault of the catalogue the effect that lasts until it is healed. null as an answer: there is nothing to see of

@@ -2,8 +2,8 @@
 import { useServiceTroubles } from '../../client/services.ts';
 import { downIn, hasPlan, isStuck } from '../../explain/down.ts';
 import { currentOutage, type Outage } from '../../explain/outage.ts';
-import { recoveryOf } from '../../explain/recovery.ts';
 import type { Trouble } from '../../explain/trouble.ts';
+import { underWayIn } from '../../explain/under-way.ts';
 import { formatQuantity } from '../../format/format.ts';
 import { WHY_HEALTHY_NODES_STOP } from '../../store/cluster-word.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
@@ -32,12 +32,6 @@ const LINKS = [
   { id: 'charts', label: 'Charts', icon: 'chart' },
 ] as const;
 
-/** Until a machine has a new host, it is not known whether it will get one. */
-const isRestarting = (state: DatacenterState): boolean => {
-  const down = downIn(state);
-  return down.length > 0 && down.every((vm) => (recoveryOf(vm, state, state.at)?.word ?? 'Down') !== 'Down');
-};
-
 /** The remedy of any other problem stays in its row, where it does not read as the way out of the outage. */
 const isOfOutage = ({ claim, on, remedy }: Trouble, outage: Outage | null, state: DatacenterState): boolean =>
   claim !== undefined ||
@@ -49,11 +43,12 @@ const isOfOutage = ({ claim, on, remedy }: Trouble, outage: Outage | null, state
 
 const situation = stableValue((state: DatacenterState) => {
   const isSimple = !isStuck(state.diagnosis) && state.planned.length === 0;
+  const { isComingBack, hasJob, holdsPlan } = underWayIn(state);
   return {
-    isSimple,
-    hasSteps: state.planned.length > 0 || hasPlan(state),
+    offersRemedy: isSimple && !hasJob,
+    hasSteps: state.planned.length > 0 || (hasPlan(state) && !holdsPlan),
     isDown: downIn(state).length > 0,
-    waits: isSimple && isRestarting(state),
+    waits: isSimple && isComingBack,
     faults: state.tables.faults.size,
     hasHistory: state.incidents.failure !== null || state.tables.jobs.size + state.tables.faults.size > 0,
   };
@@ -65,7 +60,7 @@ export const useNews = () => {
   const now = useDerived(situation);
   const remedies = problems.filter(({ remedy }) => remedy !== null);
   // A plan of one step would only repeat the remedy.
-  const only = now.isSimple && remedies.length === 1 ? remedies[0] : null;
+  const only = now.offersRemedy && remedies.length === 1 ? remedies[0] : null;
   const outage = useDerived(currentOutage);
   const isUnrelated = useDatacenter(
     (state) => now.isDown && only !== null && !isOfOutage(only, outage, state),
@@ -120,11 +115,7 @@ export function News(props: NewsProps) {
       )}
       {(showsPlan || waits || remedy) && (
         <Section title="What to do">
-          {waits && (
-            <p>
-              Nothing yet: the machines are restarting automatically.{remedy && ' Then repair the cause.'}
-            </p>
-          )}
+          {waits && <p>Nothing yet: the recovery is under way.{remedy && ' Then repair the cause.'}</p>}
           {remedy && (
             <Part name="The repair" look="line" loading={null}>
               <RemedyButton trouble={remedy} onResume={onResume} />

@@ -32,7 +32,7 @@ export const EVIDENCE_TOPICS = [
   'no-room',
   /** The cluster counts `count` more hosts than the files name. */
   'missing-hosts',
-  /** Rows, sheets or answers of nodes were lost. */
+  /** Rows, sheets or answers of nodes were lost. With `count`, only paths or lists are cut off; with `vms`, their owners. */
   'incomplete',
   /** The datacenter was imported by a version that kept no evidence. */
   'not-kept',

@@ -11,7 +11,8 @@ import { parseNewScenario } from '../scenario/parse.ts';
 import { findingSections, jsonLines, textLines } from './import-lines.ts';
 import { BadInput, bytesOf, refusedFile, type Outside } from './input.ts';
 
-const USAGE = 'usage: npm run lab -- import FILE… [--out FILE] [--answer KEY=VALUE]… [--format text|ndjson]';
+export const USAGE =
+  'usage: npm run lab -- import FILE… [--out FILE] [--answer KEY=VALUE]… [--format text|ndjson]';
 
 const options = {
   answer: { type: 'string', multiple: true },

@@ -5,7 +5,7 @@ import { buffer } from 'node:stream/consumers';
 import { gunzipSync } from 'node:zlib';
 import { readArguments, USAGE } from './arguments.ts';
 import { NO_ANSWER, type Outside } from './input.ts';
-import { importedFiles, runImport } from './run-import.ts';
+import { importedFiles, runImport, USAGE as IMPORT_USAGE } from './run-import.ts';
 
 const MOST_BYTES = 256 * 1024 * 1024;
 
@@ -38,6 +38,10 @@ export const runInTerminal = async (args: readonly string[], program = 'npm run 
   };
   if (args[0] === '--help' || args[0] === '-h') {
     outside.out(USAGE);
+    return 0;
+  }
+  if (importedFiles(args) && args.some((it) => it === '--help' || it === '-h')) {
+    outside.out(IMPORT_USAGE.replace('npm run lab --', program));
     return 0;
   }
   if (importedFiles(args)) return runImport(args, outside);

@@ -37,7 +37,18 @@ const IN_REVIEW = 'The review of the import names it.';
 
 /** What the files show or lack, and the play knows nothing of. False where it cannot change the result. */
 const UNPLAYED: Partial<Record<EvidenceTopic, (evidence: Evidence) => Gap | false>> = {
-  incomplete: () => ({ lacks: 'a part of the files is missing or could not be read', next: IN_REVIEW }),
+  incomplete: ({ vms, count }) =>
+    vms
+      ? {
+          lacks: `the console has cut off the possible owners of ${formatQuantity(vms.length, 'machine')}`,
+          next: 'Set $FormatEnumerationLimit = -1, and list them again.',
+        }
+      : {
+          lacks: count
+            ? 'the console has cut off paths or lists'
+            : 'a part of the files is missing or could not be read',
+          next: IN_REVIEW,
+        },
   'not-kept': () => ({
     lacks: 'the version that imported the files did not keep what they show, such as VMware HA that is off',
     next: 'Import the files again.',

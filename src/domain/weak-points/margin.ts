@@ -17,9 +17,10 @@ export type Margin = Pick<Capacity, 'cluster' | 'host' | 'processors' | 'more'> 
 
 const knowsHosts = (scope: Scope): boolean =>
   assumed(scope, 'hosts', 'unlisted-hosts').length +
-    scope.shown('missing-hosts', 'host-joined', 'hosts-started', 'values-differ', 'incomplete', 'not-kept')
-      .length ===
-  0;
+    scope.shown('missing-hosts', 'host-joined', 'hosts-started', 'values-differ', 'not-kept').length ===
+    0 &&
+  // With a count, only paths and lists are cut off, and no size.
+  scope.shown('incomplete').every(({ count }) => count);
 
 const knowsSizes = (scope: Scope): boolean => knowsHosts(scope) && assumed(scope, 'host-size').length === 0;
 
@@ -46,7 +47,7 @@ const moreText = (
   if (isShort && assigned && assigned.neededMB <= assigned.leftMB)
     return 'not all present machines find room';
   if (isLost && !(more?.count === 0 && more.isExact)) return '';
-  if (more === null || (more.count === 0 && !more.isExact)) return 'cannot tell how many more machines fit';
+  if (more === null || (more.count === 0 && !more.isExact)) return '';
   const size = memorySize(more.sizeMB);
   if (more.count === 0) return `no memory for another machine of ${size}`;
   const carried = processors ? Math.floor((machines * (1 - processors)) / processors) : Infinity;
@@ -88,7 +89,7 @@ const marginOf = (analysis: Analysis, capacity: Capacity, isLost: boolean): Marg
     }),
     processors: knowsHosts(scope) ? capacity.processors : null,
     // Machines with Dynamic Memory may restart with more than the simulation gives them.
-    more: assigned && (isFull || scope.shown('startup-memory').length === 0) ? more : null,
+    more: assigned && (isFull || scope.shown('startup-memory', 'incomplete').length === 0) ? more : null,
   };
   return { ...margin, text: textOf(margin, { machines, isShort, isLost }) };
 };

@@ -152,11 +152,15 @@ const ifSoText = (analysis: Analysis, topic: AssumptionTopic): string => {
 /** Those that decide the loss of a host come first. None is asked about a part whose loss is not played. */
 export const questionsOf = (analysis: Analysis): OpenQuestion[] => {
   const [order, kinds] = [Object.keys(ASKING), new Set(analysis.cases.map(({ kind }) => kind))];
+  const isOnNfs = (cluster: string | null) =>
+    evidenceOf(analysis, cluster, 'vmware').length > 0 &&
+    evidenceOf(analysis, cluster, 'checked').some(({ notChecked }) => notChecked?.includes('paths'));
   const matters = (it: Assumption) => {
     if (it.topic === 'array' || it.topic === 'site') return kinds.has(it.topic);
     if (it.topic === 'paths')
-      return analysis.cases.some(
-        ({ kind, cluster }) => kind === 'path' && (it.cluster ?? cluster) === cluster,
+      return (
+        !isOnNfs(it.cluster ?? null) &&
+        analysis.cases.some(({ kind, cluster }) => kind === 'path' && (it.cluster ?? cluster) === cluster)
       );
     return (
       it.topic !== 'witness' ||

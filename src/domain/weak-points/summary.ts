@@ -10,6 +10,7 @@ import { supportOf } from './support.ts';
 import {
   changedText,
   exceptionText,
+  isOnlyShort,
   nameOf,
   playedText,
   verdictsOf,
@@ -141,7 +142,8 @@ export const verdictsSummary = (analysis: Analysis, verdicts = verdictsOf(analys
       .map(
         ({ cluster, answers }) => `${nameOf(analysis, cluster!)}${answers === 'as-is' ? '' : ' on Hyper-V'}`,
       );
-  const [no, open] = [false, null].map((is) => namesOf(({ survives }) => survives === is));
+  const [no, open] = [false, null].map((is) => namesOf((it) => it.survives === is && !isOnlyShort(it)));
+  const short = namesOf(isOnlyShort);
   const exceptionOf = ({ survives, cluster }: ClusterVerdict) =>
     survives ? exceptionText(scopeOf(analysis, cluster)) : '';
   const [slow, yes] = [true, false].map((is) =>
@@ -159,13 +161,15 @@ export const verdictsSummary = (analysis: Analysis, verdicts = verdictsOf(analys
     );
     return names.length > 0 ? `${what} in ${listed(names)}` : [];
   });
-  const worse = clusters.flatMap(({ cluster, survives }) =>
-    survives !== false && verdicts.some((it) => it.cluster === cluster && it.survives === false)
-      ? cluster!
+  const worse = clusters.flatMap((one) =>
+    (one.survives !== false || isOnlyShort(one)) &&
+    verdicts.some((it) => it !== one && it.cluster === one.cluster && it.survives === false)
+      ? one.cluster!
       : [],
   );
   return sentences(
     no.length > 0 && `${verb(no, 'does', 'do')} not survive the loss of a host.`,
+    short.length > 0 && `${verb(short, 'is', 'are')} short of memory after the loss of a host.`,
     slow.length > 0 &&
       `${verb(slow, 'survives', 'survive')} the loss of a host, but with overloaded processors.`,
     open.length > 0 &&
@@ -175,7 +179,7 @@ export const verdictsSummary = (analysis: Analysis, verdicts = verdictsOf(analys
     yes.length > 0 && `${verb(yes, 'survives', 'survive')} the loss of a host.`,
     worse.length > 0 && `On Hyper-V, ${listed(worse)} would not survive it.`,
     clusters.length === 0 && 'The files have no cluster, so nothing fails over.',
-    no.length === 0 && weak.length > 0 && `The files show ${weak.join('; ')}.`,
+    no.length + short.length === 0 && weak.length > 0 && `The files show ${weak.join('; ')}.`,
     changedText(analysis),
   );
 };

@@ -115,12 +115,28 @@ const lastNodeLost = (scope: Scope): string | undefined => {
     ?.subject;
 };
 
+/** The machines that are set not to restart. Like those without a role, they are an exception, unless they are most. */
+const disabledIn = (scope: Scope): string[] => {
+  const cells = hostCases(scope).played.map(({ cell }) => cell);
+  const disabled = new Set(
+    cells.flatMap(({ reasons }) => reasons.flatMap((it) => (it.kind === 'idle' ? it.vms : []))),
+  );
+  const all = new Set(
+    cells.flatMap(({ machines }) => machines.flatMap((it) => (it.isHighlyAvailable ? it.name : []))),
+  );
+  return 2 * disabled.size > all.size ? [] : [...disabled];
+};
+
+const namesOrCount = (vms: readonly string[]): string =>
+  vms.length > 3 ? machinesCount(vms.length) : listed(vms);
+
 /** The failures that no evidence explains by itself. */
 const unexplained = (scope: Scope) => {
   const pinned = new Set([...pinsOf(scope), ...scope.shown('volume-down')].flatMap(({ vms = [] }) => vms));
-  const last = lastNodeLost(scope);
+  const [last, hasDisabled] = [lastNodeLost(scope), disabledIn(scope).length > 0];
   const isOwn = ({ isHighlyAvailable, kind, causes, vms }: Reason) =>
     isHighlyAvailable &&
+    !(hasDisabled && kind === 'idle') &&
     (kind === 'votes' ? !causes?.includes('witness-failed') : vms.some((vm) => !pinned.has(vm)));
   return hostCases(scope).played.flatMap(({ subject, cell }) =>
     subject !== last && cell.reasons.some(isOwn) ? { subject, reasons: cell.reasons.filter(isOwn) } : [],
@@ -158,7 +174,19 @@ export const exceptionText = (scope: Scope): string => {
   const apart = [...apartIn(scope).keys()];
   const which = apart.length > 3 ? `${machinesCount(apart.length)} that` : `${listed(apart)}, which`;
   const fate = apart.length === 1 ? 'is not highly available and stays' : 'are not highly available and stay';
-  return apart.length > 0 ? `, except for ${which} ${fate} down` : '';
+  const disabled = disabledIn(scope);
+  const all = [
+    apart.length > 0 && `${which} ${fate} down`,
+    disabled.length > 0 &&
+      `${namesOrCount(disabled)}, whose restart is disabled and which ${disabled.length === 1 ? 'stays' : 'stay'} down`,
+  ].filter(Boolean);
+  return all.length > 0 ? `, except for ${all.join(', and for ')}` : '';
+};
+
+/** Names them where no "Survives" has them as its exception. */
+const disabledText = (scope: Scope, lead: readonly Said[]): string => {
+  const disabled = lead.at(0)?.survives ? [] : disabledIn(scope);
+  return disabled.length > 0 ? `The restart of ${namesOrCount(disabled)} is disabled.` : '';
 };
 
 /** With Dynamic Memory, all may restart with their startup RAM, and then not get back what they had. */
@@ -190,7 +218,10 @@ const asPlayed = (scope: Scope): Said | null => {
     };
   }
   if (played.length < all) return { survives: null, text: playedText(played.length, all) };
-  if (played.some(({ cell }) => cell.verdict === 'down')) return null;
+  const hasDisabled = disabledIn(scope).length > 0;
+  const isExcepted = ({ reasons }: Cell) =>
+    hasDisabled && reasons.every(({ kind, isHighlyAvailable }) => kind === 'idle' || !isHighlyAvailable);
+  if (played.some(({ cell }) => cell.verdict === 'down' && !isExcepted(cell))) return null;
   const down = played.flatMap(({ cell }) => cell.machines);
   if (down.length > 0 && down.every(({ isHighlyAvailable }) => !isHighlyAvailable))
     return { survives: false, text: NONE_AVAILABLE };
@@ -319,7 +350,8 @@ const onHyperV = (scope: Scope, isSecond = false): Answer => {
     doubts.length > 0 ? asShown(scope) : [...noRoom, ...asShown(scope), ...outcome.slice(noRoom.length)];
   const gaps = [...doubts, ...blind].map((gap) => (isSecond ? { ...gap, next: '' } : gap));
   const open = lastNodeLost(scope) ? [] : gaps;
-  const [said, lead] = [combined(told, open, [apartText(scope, told), ...warnings]), leadOf(told, open)];
+  const lead = leadOf(told, open);
+  const said = combined(told, open, [apartText(scope, told), disabledText(scope, lead), ...warnings]);
   const proposal = played?.survives && noRoom.length === 0 && assumed(scope, 'hosts').at(0);
   const isRefuted = said.survives === false || isTooKind(scope);
   const unsaid = outcome.flatMap(({ survives, text }) =>
@@ -425,6 +457,7 @@ const onVmware = (asOnHyperV: Scope, { neededMB = 0, hasMB = Infinity }: Evidenc
   const warnings = [
     isByUse ? BY_USE : '',
     apartText(scope, told),
+    disabledText(scope, leadOf(told, gaps)),
     ...warningsOf(scope, scope.shown('admission-off'), isos),
   ];
   const said = combined(told, isLast ? [] : gaps, warnings);
@@ -481,5 +514,9 @@ export const changedText = ({ imported }: Analysis): string =>
   imported?.isChanged
     ? 'This follows from what was done in the simulation since the import, not from your files alone.'
     : '';
+
+/** Its machines may restart with less memory than they have now, so "does not survive" would say too much. */
+export const isOnlyShort = ({ text }: ClusterVerdict): boolean =>
+  text.startsWith('Is short of memory') && !text.includes('Does not survive');
 
 export const verdictText = ({ title, text }: ClusterVerdict): string => (title ? `${title}: ${text}` : text);

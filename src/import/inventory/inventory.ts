@@ -21,6 +21,8 @@ export type InventoryFile = {
   problem: TableProblem | null;
   /** The guesses for a plain list, by the keys of `LIST_FIELDS`; also if the problem is a column that was not found. */
   reading: Reading | null;
+  /** The clusters that it is about, if the files have others, too. */
+  clusters?: string[];
 };
 
 export type Platform = 'vmware' | 'hyper-v';
@@ -153,6 +155,8 @@ export type InventoryMachine = {
   /** Names of hosts. */
   preferredOwners: string[];
   possibleOwners: string[];
+  /** The console has left out some of its possible owners, and the nodes do not tell which. */
+  areOwnersCut?: true;
   autoFailback: boolean | null;
   failoverThreshold: number | null;
   failoverPeriodHours: number | null;
@@ -197,6 +201,8 @@ export type InventoryFinding = {
   details: string[];
   /** One of these things is the health of a node, host, path or resource. */
   isOfHealth?: true;
+  /** The only clusters that it can concern, if the files have others, too. */
+  clusters?: string[];
 };
 
 export type Inventory = {

@@ -257,7 +257,7 @@ describe('what was done since the import', () => {
     expect(texts(analysis)).toEqual([SURVIVES, SURVIVES]);
     const changed = after(scenario, { name: 'shutDownHost', args: { host: 'host:1' } });
     expect(verdictsSummary(changed, verdictsOf(changed))).toMatch(
-      /^Main does not survive .* in the simulation since the import/,
+      /^Main is short of memory .* in the simulation since the import/,
     );
     expect(verdictsOf(changed)[0]).toMatchObject({
       title: 'Main on VMware',

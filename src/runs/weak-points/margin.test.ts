@@ -99,9 +99,7 @@ describe('the margin of a VMware cluster', () => {
   it('given hosts that count more machines than are listed, then their use is told, and nothing about the machines', async () => {
     const hosts = BUSY.hosts.map((it) => ({ ...it, counted: 40 }));
     const { analysis } = await importOf(measured([{ name: 'Main', hosts }]));
-    expect(textOf(analysis)).toMatch(
-      /in use 40 % .*170 %\. On Hyper-V: cannot tell how many more machines fit\.$/,
-    );
+    expect(textOf(analysis)).toMatch(/in use 40 % .*170 %\.$/);
   });
 
   it('given no list of hosts, then the margin is not told from assumed ones', async () => {

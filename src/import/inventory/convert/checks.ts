@@ -125,12 +125,17 @@ const showChecks = (part: Part, inventory: Inventory, context: Context): void =>
   const lacking = CHECKS.filter(
     (it) => told.get(it) === false && (!DETAIL_OF[it] || told.get(DETAIL_OF[it])),
   );
+  // The way to a file server is a network, which no list of paths has.
+  const isOnShares = told.get('paths') === null && (files.kinds.has('nfs') || files.kinds.has('smb'));
+  const unchecked = isOnShares ? [...never, 'paths'] : never;
   context.notes.show({
     topic: 'checked',
     cluster: part.name,
     checked: CHECKS.filter((it) => told.get(it) && !DETAIL_OF[it]),
     notInFiles: lacking.filter((it) => !unread.includes(it)),
-    notChecked: CHECKS.filter((it) => never.includes(it) || (lacking.includes(it) && unread.includes(it))),
+    notChecked: CHECKS.filter(
+      (it) => unchecked.includes(it) || (lacking.includes(it) && unread.includes(it)),
+    ),
   });
 };
 

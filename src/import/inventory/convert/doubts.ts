@@ -22,6 +22,8 @@ const BEARING: Record<ReadCode, EvidenceTopic | 'recorded' | 'harmless'> = {
   'one-host-only': 'incomplete',
   'cell-unreadable': 'incomplete',
   cut: 'incomplete',
+  'cut-list': 'incomplete',
+  'cut-owners': 'recorded',
   'fault-of-which': 'incomplete',
   'values-differ': 'values-differ',
   'unknown-volume': 'unknown-volume',
@@ -122,18 +124,34 @@ const showChanges = ({ name: cluster, group, hosts, placed }: Part, { notes }: C
     notes.show({ topic: 'values-differ', cluster });
 };
 
+const showCutOwners = ({ name: cluster, placed }: Part, { notes }: Context): void => {
+  const vms = placed
+    .filter(isRunning)
+    .flatMap(({ machine }) => (machine.given.areOwnersCut ? machine.name : []));
+  if (vms.length > 0) notes.show({ topic: 'incomplete', cluster, vms, count: vms.length });
+};
+
 export const showDoubts = (parts: readonly Part[], inventory: Inventory, context: Context): void => {
   const [clusters, { notes }] = [parts.filter(({ isCluster }) => isCluster), context];
-  if (inventory.files.some(({ problem }) => problem)) notes.show({ topic: 'incomplete' });
+  const among = (names: readonly string[]) =>
+    clusters.filter(({ group: { cluster } }) => !cluster || names.includes(cluster.name));
+  const showIncomplete = (own: readonly Part[] | undefined, count?: number) => {
+    for (const about of own?.map(({ name }) => ({ cluster: name })) ?? [{}])
+      notes.show({ topic: 'incomplete', ...about, ...(count && { count }) });
+  };
+  for (const file of inventory.files) if (file.problem) showIncomplete(file.clusters && among(file.clusters));
   for (const finding of inventory.findings.filter((it) => bears(it, inventory))) {
     const topic = BEARING[finding.code as ReadCode];
-    if (topic === 'incomplete') notes.show({ topic });
+    const own = finding.clusters && among(finding.clusters);
+    if (finding.code === 'one-host-only') showIncomplete(concernedBy(finding, clusters));
+    else if (topic === 'incomplete') showIncomplete(own, finding.code === 'cut-list' ? finding.count : 0);
     else if (topic !== 'recorded' && topic !== 'harmless')
-      for (const { name } of concernedBy(finding, clusters)) notes.show({ topic, cluster: name });
+      for (const { name } of concernedBy(finding, own ?? clusters)) notes.show({ topic, cluster: name });
   }
   for (const part of clusters) {
     showNetworks(part, inventory, context);
     showStartup(part, context);
     showChanges(part, context);
+    showCutOwners(part, context);
   }
 };

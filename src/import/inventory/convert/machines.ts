@@ -106,7 +106,8 @@ const isClusteredOn = (
   const isRestarted =
     isVmware && given.power !== 'off' && given.priority !== 'none' && !OF_ITS_HOST.test(given.name);
   const isMeant = given.clustered === true || isRestarted || local.length < given.volumes.length;
-  context.notes.find(isMeant ? 'local-disk' : 'on-local-storage', `${name}: ${local[0]}`);
+  const state = given.power === 'off' ? ' (turned off)' : '';
+  context.notes.find(isMeant ? 'local-disk' : 'on-local-storage', `${name}${state}: ${local[0]}`);
   return isMeant;
 };
 

@@ -40,6 +40,8 @@ export type MachineFact = Fact &
     disksOn?: VolumeName[];
     filesOn?: VolumeName[];
     isosOn?: VolumeName[];
+    /** The possible owners that a shortened list shows. */
+    firstOwners?: string[];
     /** How many disks it has, as the table of machines says. */
     diskCount?: number | null;
     /** Of a row that may describe a host: how many machines it has. */
@@ -81,7 +83,7 @@ export type Facts = {
   machines: MachineFact[];
   roles: RoleFact[];
   /** Of Get-ClusterOwnerNode: of a role or of a resource. */
-  owners: { of: string; nodes: string[] }[];
+  owners: { of: string; nodes: string[]; isShortened: boolean }[];
   /** Of Get-ClusterResource. */
   resources: { name: string; role: string; isMachine: boolean }[];
   devices: DeviceFact[];

@@ -154,6 +154,16 @@ const FINDINGS = {
     'doubt',
     (n) => `The console has cut off ${some(n, 'value')}. For whole values, use Export-Csv or ConvertTo-Json.`,
   ],
+  'cut-list': [
+    'doubt',
+    (n) =>
+      `The console has cut off ${some(n, 'path or list', 'paths or lists')}. For whole values, use ConvertTo-Json.`,
+  ],
+  'cut-owners': [
+    'doubt',
+    (n) =>
+      `The console has cut off the possible owners of ${machines(n)}. Set $FormatEnumerationLimit = -1, and list them again.`,
+  ],
   unnamed: ['doubt', (n) => `${has(n, 'machine')} no name. Such a machine is called Unnamed.`],
   numbered: ['doubt', (n) => `The list has no column of names, so ${was(n, 'machine')} numbered.`],
   'host-table': [
@@ -183,8 +193,18 @@ const LISTED = 100;
 export class Findings {
   readonly #found = new Map<FindingCode, Pick<InventoryFinding, 'count' | 'details' | 'isOfHealth'>>();
 
+  readonly #files = new Map<FindingCode, Set<number | null>>();
+  /** The file that is being read. */
+  file: number | null = null;
+
+  #trace(code: FindingCode, file: number | null): void {
+    this.#files.set(code, (this.#files.get(code) ?? new Set<number | null>()).add(file));
+  }
+
   /** `count`: how many things the line stands for. */
-  add(code: FindingCode, detail: string, count = 1): void {
+  add(code: FindingCode, detail: string, count = 1, file = this.file): void {
+    // Of the cells, only those about health put a cluster in doubt.
+    if (code !== 'cell-unreadable') this.#trace(code, file);
     const found = this.#found.get(code) ?? { count: 0, details: [] };
     found.count += count;
     if (found.details.length < LISTED) found.details.push(detail);
@@ -193,13 +213,18 @@ export class Findings {
 
   addUnknownWord(detail: string, { isOfHealth }: { isOfHealth?: boolean }): void {
     this.add('cell-unreadable', detail);
-    if (isOfHealth) this.#found.get('cell-unreadable')!.isOfHealth = true;
+    if (!isOfHealth) return;
+    this.#found.get('cell-unreadable')!.isOfHealth = true;
+    this.#trace('cell-unreadable', this.file);
   }
 
-  list(): InventoryFinding[] {
+  /** `ofFiles`: the clusters of each file; null if it may be about any. */
+  list(ofFiles: readonly (string[] | null)[] = []): InventoryFinding[] {
     return (Object.keys(FINDINGS) as FindingCode[]).flatMap((code) => {
       const [found, [kind, text]] = [this.#found.get(code), FINDINGS[code]];
-      return found ? { code, kind, text: text(found.count), ...found } : [];
+      const own = Array.from(this.#files.get(code) ?? [null], (file) => ofFiles[file ?? -1]);
+      const clusters = own.every(Boolean) && [...new Set(own.flatMap((it) => it!))];
+      return found ? { code, kind, text: text(found.count), ...found, ...(clusters && { clusters }) } : [];
     });
   }
 }

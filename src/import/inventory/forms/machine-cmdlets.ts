@@ -178,24 +178,37 @@ const hostsOf = (product: Omit<Product, 'states'>): Form =>
     },
   });
 
-const hardDisks = form({
-  title: 'Get-VMHardDiskDrive',
-  platform: 'hyper-v',
-  fits: ({ has, command }) =>
-    has('vmname', 'path') && (has('controller(type|number)') || command === 'get-vmharddiskdrive'),
-  fields: {
-    name: { label: 'VMName', headings: 'vmname', verbatim: true },
-    host: { label: 'ComputerName', headings: 'computername' },
-    path: { label: 'Path', headings: 'path' },
-  },
-  read: ({ name, host, path }, { facts }) => {
-    facts.devices.push({ machine: name!, host, disksOn: volumesIn(path) });
-  },
-});
+/** Without its own column or command, a DVD drive is told from a disk by its file. */
+const drivesOf = (product: Pick<Form, 'title' | 'fits'>, { areDvds = false } = {}): Form =>
+  form({
+    ...product,
+    platform: 'hyper-v',
+    fields: {
+      name: { label: 'VMName', headings: 'vmname', verbatim: true },
+      host: { label: 'ComputerName', headings: 'computername' },
+      path: { label: 'Path', headings: 'path' },
+    },
+    read: ({ name, host, path }, { facts }) => {
+      const [on, isDvd] = [volumesIn(path), areDvds || /\.iso$/i.test(path ?? '')];
+      facts.devices.push({ machine: name!, host, ...(isDvd ? { isosOn: on } : { disksOn: on }) });
+    },
+  });
 
 /** The numbers of the states are from memory, except Running and Off of Hyper-V. An unknown number is reported. */
 export const MACHINE_CMDLETS = [
-  hardDisks,
+  drivesOf(
+    {
+      title: 'Get-VMDvdDrive',
+      fits: ({ has, command }) =>
+        has('vmname', 'path') && (has('dvdmediatype') || command === 'get-vmdvddrive'),
+    },
+    { areDvds: true },
+  ),
+  drivesOf({
+    title: 'Get-VMHardDiskDrive',
+    fits: ({ has, command }) =>
+      has('vmname', 'path') && (has('controller(type|number)') || command === 'get-vmharddiskdrive'),
+  }),
   hostsOf({
     title: 'Get-VMHost',
     platform: 'hyper-v',

@@ -57,23 +57,26 @@ export const readInventory = async (sources: readonly InventorySource[]): Promis
   let tables = 0;
   for (const [file, source] of sources.entries()) {
     const label = sources.length > 1 ? shortened(source.name, 100) : '';
+    findings.file = file;
     read.push(
       await readSource(source, seen, { facts, findings, file, label, nextTable: () => (tables += 1) }),
     );
   }
+  findings.file = null;
   const files = read.map(({ isExtra, ...file }, i) => {
     const { name } = sources[i];
     if (!isExtra || facts.machines.length === 0) return { name, ...file };
     findings.add('not-needed', shortened(name, 100));
     return { name, ...file, problem: null, reading: null };
   });
+  const { ofFiles, ...merged } = merge(
+    facts,
+    findings,
+    sources.map(({ name }) => name),
+  );
   return {
-    files,
-    ...merge(
-      facts,
-      findings,
-      sources.map(({ name }) => name),
-    ),
-    findings: findings.list(),
+    files: files.map((file, i) => (ofFiles[i] ? { ...file, clusters: ofFiles[i] } : file)),
+    ...merged,
+    findings: findings.list(ofFiles),
   };
 };

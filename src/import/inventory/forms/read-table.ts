@@ -9,8 +9,9 @@ import type { Findings } from './findings.ts';
 import type { Form, RowContext } from './form.ts';
 import { PLAIN_LIST } from './lists.ts';
 import { PROXMOX } from './proxmox.ts';
+import { owners } from './role-cmdlets.ts';
 import type { Table } from './table.ts';
-import { CUT, rememberingLookUp } from './values.ts';
+import { CUT, rememberingLookUp, SHORTENED } from './values.ts';
 
 /** What the tables of one file are read into. `label`: its name, if there are several files. */
 export type FileContext = {
@@ -38,6 +39,9 @@ const LONG_FIELDS = new Set([
   'switches',
   'roles',
 ]);
+
+/** Fields that tell where a machine can run, and nothing about the memory of a cluster. */
+const OF_PLACES = new Set(['disks', 'path', 'isos', 'switches', 'nodes', 'preferred', 'possible', 'apart']);
 
 /** As Excel saves a large number that it shows in a narrow column. */
 const ROUNDED = /^\d([.,]\d{1,5})?E\+(0?[7-9]|1\d)$/;
@@ -103,7 +107,8 @@ const prepare = (record: Record<string, unknown>, form: Form, at: RowContext): b
   for (const key in record) {
     const value = record[key];
     if (typeof value !== 'string') continue;
-    if (CUT.test(value) && key !== 'system') findings.add('cut', `${place}: ${shortened(value, 60)}`);
+    if (CUT.test(value) && key !== 'system' && !(form === owners && SHORTENED.test(value)))
+      findings.add(OF_PLACES.has(key) ? 'cut-list' : 'cut', `${place}: ${shortened(value, 60)}`);
     if (!LONG_FIELDS.has(key)) record[key] = shortened(value, LONGEST_NAME);
   }
   if (form === PLAIN_LIST && !at.hasColumn('name')) {

@@ -2,7 +2,7 @@
 import { compact } from '../../tables/fields.ts';
 import { CLUSTER, factOf, NAME, set, setting, STATE } from './cluster-columns.ts';
 import { form } from './form.ts';
-import { itemsIn, LIST_TYPE, RESTART_PRIORITIES, TRUTH, vocabulary } from './values.ts';
+import { itemsIn, LIST_TYPE, RESTART_PRIORITIES, SHORTENED, TRUTH, vocabulary } from './values.ts';
 
 export const owners = form({
   title: 'Get-ClusterOwnerNode',
@@ -13,7 +13,8 @@ export const owners = form({
     nodes: { label: 'OwnerNodes', headings: 'ownernodes' },
   },
   read: ({ name, nodes }, { facts }) => {
-    facts.owners.push({ of: name!, nodes: itemsIn(nodes) });
+    const isShortened = SHORTENED.test(nodes ?? '');
+    facts.owners.push({ of: name!, nodes: itemsIn(nodes?.replace(SHORTENED, '') ?? null), isShortened });
   },
 });
 

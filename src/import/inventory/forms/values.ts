@@ -108,6 +108,9 @@ export const RESTART_PRIORITIES = vocabulary('a priority', [
 /** A console ends a value that does not fit with dots. */
 export const CUT = /(\.\.\.|…)\}?$/;
 
+/** The end of a list of which the console shows only the first items, each of them whole. */
+export const SHORTENED = /(\.\.\.|…)\}$/;
+
 /** What Export-Csv writes in place of a list. */
 export const LIST_TYPE = /^(System|Microsoft)\.[\w.]+(`|\[|Collection$)/;
 

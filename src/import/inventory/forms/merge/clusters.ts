@@ -34,6 +34,8 @@ const shortName = ({ cluster, origin }: Fact): string =>
 /** VMware allows the same name in each of these. The wider one comes first. */
 const SCOPES = ['server', 'datacenter'] as const;
 
+const words = (text: string) => ` ${text.toLowerCase().replaceAll(/[^\p{L}\d]+/gu, ' ')} `;
+
 export class Clusters {
   readonly #byKey = new Map<string, InventoryCluster>();
   /** For each scope, the keys of the names that occur in several of its kind. */
@@ -105,6 +107,13 @@ export class Clusters {
     );
   }
 
+  /** The clusters of Hyper-V that the name of a file has. */
+  inNameOf(file: number): string[] {
+    const own = words(this.#fileNames[file]?.split(/[\\/]/).at(-1) ?? '');
+    const all = new Set(this.#named.flatMap(({ names }) => [...names]));
+    return [...all].filter((name) => own.includes(words(name)));
+  }
+
   /** The cluster named last before a table in its file, or the only one of its file, of the name of its file, or of all. */
   #meantIn(origin: Origin): string | undefined {
     const inFile = this.#named.filter((it) => it.origin.file === origin.file);
@@ -112,9 +121,7 @@ export class Clusters {
     const choices = [before, inFile, this.#named].map(
       (tables) => new Set(tables.flatMap(({ names }) => [...names])),
     );
-    const words = (text: string) => ` ${text.toLowerCase().replaceAll(/[^\p{L}\d]+/gu, ' ')} `;
-    const file = words(this.#fileNames[origin.file]?.split(/[\\/]/).at(-1) ?? '');
-    const ofFile = new Set([...choices[2]].filter((name) => file.includes(words(name))));
+    const ofFile = new Set(this.inNameOf(origin.file));
     const [name] = [...choices, ofFile].find(({ size }) => size === 1) ?? [];
     return name;
   }

@@ -63,7 +63,7 @@ const mergeTables = (facts: readonly MachineFact[], findings: Findings): Machine
 };
 
 /** The resource of a machine is called as its role, with words in front. Its owners are the possible ones. */
-const describeRoles = ({ roles, resources, owners, rules }: Facts): void => {
+const describeRoles = ({ roles, resources, owners, rules }: Facts, hosts: Merging['hosts']): void => {
   const byName = Map.groupBy(roles, ({ role }) => nameKey(role));
   const rolesOf = (name: string) => byName.get(nameKey(name)) ?? [];
   for (const [name, parts] of Map.groupBy(resources, ({ role }) => role))
@@ -75,11 +75,15 @@ const describeRoles = ({ roles, resources, owners, rules }: Facts): void => {
       if (rule.isApart && !rule.isSoft) role.hardRules = [...(role.hardRules ?? []), rule.name];
     }
   }
-  for (const { of, nodes } of owners) {
+  for (const { of, nodes, isShortened } of owners.filter((it) => it.nodes.length > 0)) {
+    // Two clusters can have a role of the same name.
+    const cluster = hosts.find(nodes[0].split(' ')[0])?.cluster;
+    const ownOf = (role: string) => rolesOf(role).filter((it) => agree(it.hostCluster, cluster));
     const name = /^(?:Virtual Machine|SCVMM) (?!Configuration )(.+)/.exec(of)?.[1];
-    for (const role of rolesOf(of)) role.preferredOwners = nodes;
+    for (const role of ownOf(of)) role.preferredOwners = nodes;
     if (name === undefined || rolesOf(of).length > 0) continue;
-    for (const role of [...rolesOf(name), ...rolesOf(`SCVMM ${name} Resources`)]) role.possibleOwners = nodes;
+    for (const role of [...ownOf(name), ...ownOf(`SCVMM ${name} Resources`)])
+      role[isShortened ? 'firstOwners' : 'possibleOwners'] = nodes;
   }
 };
 
@@ -105,7 +109,6 @@ const matchRoles = (
 
 /** Get-VM lists one host. A role on another host is a machine of unknown size; one on that host has been renamed, or is no machine. */
 const addRoles = (machines: MachineFact[], facts: Facts, findings: Findings): void => {
-  describeRoles(facts);
   const sized = [...machines];
   let areAllMatched = facts.roles.some(({ isCore }) => isCore);
   for (const rows of byTable(facts.roles.filter(({ isCore }) => !isCore))) {
@@ -121,7 +124,12 @@ const addRoles = (machines: MachineFact[], facts: Facts, findings: Findings): vo
       if (name && !listed.find(name)) listed.add({ name });
     for (const role of rest) {
       const isListed = Boolean(role.host && listed.find(role.host));
-      findings.add(isListed ? 'group-unmatched' : 'only-role', `${role.role} on ${role.host ?? 'no node'}`);
+      findings.add(
+        isListed ? 'group-unmatched' : 'only-role',
+        `${role.role} on ${role.host ?? 'no node'}`,
+        1,
+        role.origin.file,
+      );
       if (isListed) areAllMatched = false;
       else machines.push({ ...role, isOnlyRole: true });
     }
@@ -151,6 +159,7 @@ export const mergeMachines = (facts: Facts, { hosts, findings }: Merging): Machi
   for (const fact of [...facts.machines, ...facts.roles])
     if (fact.host) fact.hostCluster = hosts.find(fact.host)?.cluster;
   const machines = mergeTables(facts.machines, findings);
+  describeRoles(facts, hosts);
   addRoles(machines, facts, findings);
   addDevices(machines, facts, findings);
   return machines;

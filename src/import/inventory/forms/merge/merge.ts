@@ -11,7 +11,18 @@ import { mergeMachines } from './machines.ts';
 import { fillIn, isSameHost } from './names.ts';
 import { mergeVolumes, type Stored } from './volumes.ts';
 
-const machineOf = (fact: MachineFact, stored: Stored, { hosts, clusters }: Merging): InventoryMachine => {
+/** A list that the console has shortened has at least one more name. If only one node is left, it has them all. */
+const cutOwnersOf = ({ name, cluster, firstOwners }: MachineFact, { hosts, findings }: Merging) => {
+  if (!firstOwners) return {};
+  const nodes = hosts.all.filter((it) => it.cluster === cluster).map((it) => it.name);
+  const areNodes = firstOwners.every((it) => nodes.includes(hosts.find(it)?.name ?? ''));
+  if (areNodes && nodes.length === firstOwners.length + 1) return { possibleOwners: nodes };
+  findings.add('cut-owners', name);
+  return { areOwnersCut: true as const };
+};
+
+const machineOf = (fact: MachineFact, stored: Stored, merging: Merging): InventoryMachine => {
+  const { hosts, clusters } = merging;
   // Below its depth, ConvertTo-Json joins a list with spaces.
   const known = (names: string[] = []) =>
     names.flatMap((it) => it.split(' ')).flatMap((name) => hosts.find(name)?.name ?? []);
@@ -42,6 +53,7 @@ const machineOf = (fact: MachineFact, stored: Stored, { hosts, clusters }: Mergi
     affinity: fact.affinity ?? [],
     preferredOwners: known(fact.preferredOwners),
     possibleOwners: known(fact.possibleOwners),
+    ...cutOwnersOf(fact, merging),
     autoFailback: fact.autoFailback ?? null,
     failoverThreshold: fact.failoverThreshold ?? null,
     failoverPeriodHours: fact.failoverPeriodHours ?? null,
@@ -96,11 +108,29 @@ const dropUnclear = (facts: Facts, clusters: Clusters, findings: Findings): void
   facts.clusters = facts.clusters.filter((it) => isKept(it, 'Witness', it.witnessWorks));
 };
 
+/** For each file, the clusters of its hosts and machines, or else the one in its name. Null if it may be about all. */
+const clustersOfFiles = (facts: Facts, { hosts, clusters }: Merging, fileNames: readonly string[]) => {
+  const found = fileNames.map(() => new Set<string | null>());
+  const add = (fact: Fact, host?: string | null) =>
+    found[fact.origin.file].add((host ? hosts.find(host)?.cluster : null) ?? fact.cluster);
+  if (fileNames.length > 1 && clusters.all.length > 1) {
+    for (const fact of facts.hosts) add(fact, fact.name);
+    for (const fact of [...facts.machines, ...facts.roles]) add(fact, fact.host);
+  }
+  const all = clusters.all.map(({ name }) => name);
+  return found.map((names, file) => {
+    const inName = clusters.inNameOf(file);
+    const own = names.size === 0 && inName.length === 1 ? inName : [...names];
+    const known = all.filter((name) => own.includes(name));
+    return known.length > 0 && known.length === own.length && known.length < all.length ? known : null;
+  });
+};
+
 export const merge = (
   facts: Facts,
   findings: Findings,
   fileNames: readonly string[],
-): Omit<Inventory, 'files' | 'findings'> => {
+): Omit<Inventory, 'files' | 'findings'> & { ofFiles: (string[] | null)[] } => {
   takeHostTables(facts, findings);
   nameClusters(facts);
   const clusters = new Clusters(
@@ -129,5 +159,6 @@ export const merge = (
   checkHosts(machines, merging);
   checkClusters(machines, merging);
   checkVolumes(machines, volumes, findings);
-  return { clusters: clusters.all, hosts, machines, volumes, networks };
+  const ofFiles = clustersOfFiles(facts, merging, fileNames);
+  return { clusters: clusters.all, hosts, machines, volumes, networks, ofFiles };
 };

@@ -84,8 +84,14 @@ export const mergeVolumes = (
   const withLocalIso = machines.map((machine) =>
     (machine.isosOn ?? []).some((named) => isLocal(volumeOf(named, machine), machine)),
   );
+  // An ISO file counts like a disk where it may be lost with a node.
+  const isosAtRisk = (machine: MachineFact) =>
+    (machine.isosOn ?? []).filter((named) => {
+      const { kind, servedBy } = volumeOf(named, machine);
+      return kind === 'drive' || (servedBy !== undefined && servedBy !== machine.host);
+    });
   const used = machines.map((machine) =>
-    namesOf(machine).map((named) => {
+    [...namesOf(machine), ...isosAtRisk(machine)].map((named) => {
       const volume = volumeOf(named, machine);
       if (byKey.has(keyOf(volume))) return byKey.get(keyOf(volume))!;
       if (/csv|datastore/.test(named.kind) && listedOwners.has(volume.owner))

@@ -37,7 +37,11 @@ const EXCEPTIONS: Record<string, [why: string, ...searches: string[]]> = {
   'features/scripts/in-cluster.ts': ['the syntax of cmd.exe', "'rem '"],
   'features/stage/picture/servers.ts': ['cut to one word where room is short', '/(?<!^No) .*/'],
   'features/stage/stage.tsx': ['typography: lines break between sentences', String.raw`/(?<=^[^.]*\.) /`],
-  'lab/terminal.ts': ['a command line', "'usage: npm run lab --'"],
+  'import/inventory/convert/machines.ts': [
+    'names in an export',
+    '/^(Z-VRAH?-|Guest Introspection|Trend Micro Deep Security|NTNX-.*-CVM$|stCtlVM-|OmniStackVC-)/i',
+  ],
+  'lab/terminal.ts': ['a command line', "'npm run lab --'", "'usage: npm run lab --'"],
   'protocol/gesture.ts': ['a stored key', String.raw`/ in (\S+)$/`],
   'runs/files/neutral/names.ts': [
     'neutral names',

@@ -200,13 +200,10 @@ const reads = {
           .array(hostId)
           .optional()
           .meta({ description: 'The nodes without any one of which it loses quorum' }),
-        neededByVms: z
-          .array(hostId)
-          .optional()
-          .meta({
-            description:
-              'If quorum needs no node: those without any one of which virtual machines stay down, if several were found',
-          }),
+        neededByVms: z.array(hostId).optional().meta({
+          description:
+            'If quorum needs no node: those without any one of which virtual machines stay down, if several were found',
+        }),
         isMoot: z.literal(true).optional().meta({
           description:
             'Virtual machines stay down even without a loss. They need no node, so `nodes` may be too high',

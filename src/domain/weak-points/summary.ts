@@ -10,7 +10,6 @@ import { supportOf } from './support.ts';
 import {
   changedText,
   exceptionText,
-  isOnlyShort,
   nameOf,
   playedText,
   verdictsOf,
@@ -142,8 +141,8 @@ export const verdictsSummary = (analysis: Analysis, verdicts = verdictsOf(analys
       .map(
         ({ cluster, answers }) => `${nameOf(analysis, cluster!)}${answers === 'as-is' ? '' : ' on Hyper-V'}`,
       );
-  const [no, open] = [false, null].map((is) => namesOf((it) => it.survives === is && !isOnlyShort(it)));
-  const short = namesOf(isOnlyShort);
+  const [no, open] = [false, null].map((is) => namesOf((it) => it.survives === is && !it.isOnlyShort));
+  const short = namesOf((it) => it.isOnlyShort === true);
   const exceptionOf = ({ survives, cluster }: ClusterVerdict) =>
     survives ? exceptionText(scopeOf(analysis, cluster)) : '';
   const [slow, yes] = [true, false].map((is) =>
@@ -162,7 +161,7 @@ export const verdictsSummary = (analysis: Analysis, verdicts = verdictsOf(analys
     return names.length > 0 ? `${what} in ${listed(names)}` : [];
   });
   const worse = clusters.flatMap((one) =>
-    (one.survives !== false || isOnlyShort(one)) &&
+    (one.survives !== false || one.isOnlyShort) &&
     verdicts.some((it) => it !== one && it.cluster === one.cluster && it.survives === false)
       ? one.cluster!
       : [],

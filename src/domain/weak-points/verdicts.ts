@@ -34,6 +34,8 @@ export type ClusterVerdict = {
   title: string;
   /** null: the files cannot tell. */
   survives: boolean | null;
+  /** Its machines may restart with less memory than they have now, so "does not survive" would say too much. */
+  isOnlyShort?: true;
   text: string;
   ifAssumed: string;
   /** Neither a change nor an action has touched the cluster since the import. */
@@ -43,7 +45,7 @@ export type ClusterVerdict = {
 };
 
 /** `again` stands for the text in the second answer for a cluster, if the first one has it. */
-type Said = Pick<ClusterVerdict, 'survives' | 'text'> & { again?: string };
+type Said = Pick<ClusterVerdict, 'survives' | 'text' | 'isOnlyShort'> & { again?: string };
 const PINS = [
   'local-disk',
   'reach',
@@ -115,28 +117,12 @@ const lastNodeLost = (scope: Scope): string | undefined => {
     ?.subject;
 };
 
-/** The machines that are set not to restart. Like those without a role, they are an exception, unless they are most. */
-const disabledIn = (scope: Scope): string[] => {
-  const cells = hostCases(scope).played.map(({ cell }) => cell);
-  const disabled = new Set(
-    cells.flatMap(({ reasons }) => reasons.flatMap((it) => (it.kind === 'idle' ? it.vms : []))),
-  );
-  const all = new Set(
-    cells.flatMap(({ machines }) => machines.flatMap((it) => (it.isHighlyAvailable ? it.name : []))),
-  );
-  return 2 * disabled.size > all.size ? [] : [...disabled];
-};
-
-const namesOrCount = (vms: readonly string[]): string =>
-  vms.length > 3 ? machinesCount(vms.length) : listed(vms);
-
 /** The failures that no evidence explains by itself. */
 const unexplained = (scope: Scope) => {
   const pinned = new Set([...pinsOf(scope), ...scope.shown('volume-down')].flatMap(({ vms = [] }) => vms));
-  const [last, hasDisabled] = [lastNodeLost(scope), disabledIn(scope).length > 0];
+  const last = lastNodeLost(scope);
   const isOwn = ({ isHighlyAvailable, kind, causes, vms }: Reason) =>
     isHighlyAvailable &&
-    !(hasDisabled && kind === 'idle') &&
     (kind === 'votes' ? !causes?.includes('witness-failed') : vms.some((vm) => !pinned.has(vm)));
   return hostCases(scope).played.flatMap(({ subject, cell }) =>
     subject !== last && cell.reasons.some(isOwn) ? { subject, reasons: cell.reasons.filter(isOwn) } : [],
@@ -174,19 +160,7 @@ export const exceptionText = (scope: Scope): string => {
   const apart = [...apartIn(scope).keys()];
   const which = apart.length > 3 ? `${machinesCount(apart.length)} that` : `${listed(apart)}, which`;
   const fate = apart.length === 1 ? 'is not highly available and stays' : 'are not highly available and stay';
-  const disabled = disabledIn(scope);
-  const all = [
-    apart.length > 0 && `${which} ${fate} down`,
-    disabled.length > 0 &&
-      `${namesOrCount(disabled)}, whose restart is disabled and which ${disabled.length === 1 ? 'stays' : 'stay'} down`,
-  ].filter(Boolean);
-  return all.length > 0 ? `, except for ${all.join(', and for ')}` : '';
-};
-
-/** Names them where no "Survives" has them as its exception. */
-const disabledText = (scope: Scope, lead: readonly Said[]): string => {
-  const disabled = lead.at(0)?.survives ? [] : disabledIn(scope);
-  return disabled.length > 0 ? `The restart of ${namesOrCount(disabled)} is disabled.` : '';
+  return apart.length > 0 ? `, except for ${which} ${fate} down` : '';
 };
 
 /** With Dynamic Memory, all may restart with their startup RAM, and then not get back what they had. */
@@ -195,6 +169,7 @@ const survivalOf = (scope: Scope): Said => {
   return neededMB > leftMB && scope.shown('vmware', 'no-room').length === 0
     ? {
         survives: false,
+        isOnlyShort: true,
         text: `Is short of memory after the loss of its largest host: ${memorySize(neededMB)} are assigned, and ${memorySize(leftMB)} would be left. The machines restart only with less than Dynamic Memory gives them now.`,
       }
     : { survives: true, text: `Survives any one host${exceptionText(scope)}.` };
@@ -218,10 +193,7 @@ const asPlayed = (scope: Scope): Said | null => {
     };
   }
   if (played.length < all) return { survives: null, text: playedText(played.length, all) };
-  const hasDisabled = disabledIn(scope).length > 0;
-  const isExcepted = ({ reasons }: Cell) =>
-    hasDisabled && reasons.every(({ kind, isHighlyAvailable }) => kind === 'idle' || !isHighlyAvailable);
-  if (played.some(({ cell }) => cell.verdict === 'down' && !isExcepted(cell))) return null;
+  if (played.some(({ cell }) => cell.verdict === 'down')) return null;
   const down = played.flatMap(({ cell }) => cell.machines);
   if (down.length > 0 && down.every(({ isHighlyAvailable }) => !isHighlyAvailable))
     return { survives: false, text: NONE_AVAILABLE };
@@ -304,7 +276,13 @@ const combined = (
   warnings: readonly string[],
 ): Said & { parts: Parts } => {
   const parts = { lead: leadOf(told, gaps), gaps, warnings: warnings.filter((it) => it !== '') };
-  return { survives: parts.lead.at(0)?.survives ?? null, text: textOf(parts), parts };
+  const isOnlyShort = parts.lead.length > 0 && parts.lead.every((it) => it.isOnlyShort);
+  return {
+    survives: parts.lead.at(0)?.survives ?? null,
+    ...(isOnlyShort && { isOnlyShort }),
+    text: textOf(parts),
+    parts,
+  };
 };
 
 const present = <T>(...all: (T | null | false)[]): T[] =>
@@ -350,8 +328,7 @@ const onHyperV = (scope: Scope, isSecond = false): Answer => {
     doubts.length > 0 ? asShown(scope) : [...noRoom, ...asShown(scope), ...outcome.slice(noRoom.length)];
   const gaps = [...doubts, ...blind].map((gap) => (isSecond ? { ...gap, next: '' } : gap));
   const open = lastNodeLost(scope) ? [] : gaps;
-  const lead = leadOf(told, open);
-  const said = combined(told, open, [apartText(scope, told), disabledText(scope, lead), ...warnings]);
+  const [said, lead] = [combined(told, open, [apartText(scope, told), ...warnings]), leadOf(told, open)];
   const proposal = played?.survives && noRoom.length === 0 && assumed(scope, 'hosts').at(0);
   const isRefuted = said.survives === false || isTooKind(scope);
   const unsaid = outcome.flatMap(({ survives, text }) =>
@@ -438,7 +415,7 @@ const onVmware = (asOnHyperV: Scope, { neededMB = 0, hasMB = Infinity }: Evidenc
   const isUnsure = all > 1 && (lacksRoom || [...kinds].some((kind) => kind !== 'idle' && kind !== 'noOwner'));
   const told = present(
     ...scope.shown('ha-off', 'monitoring-off').map((it) => no(evidenceText(it))),
-    isShort && { survives: false, text: shortText(scope, neededMB, hasMB) },
+    isShort && { survives: false, isOnlyShort: true as const, text: shortText(scope, neededMB, hasMB) },
     isTooLarge && { survives: false, text: `Does not survive the loss of ${host}: ${oversizedText(scope)}.` },
     ...asShown(scope),
     doubts.length === 0 && !isUnsure && asPlayed(scope),
@@ -457,7 +434,6 @@ const onVmware = (asOnHyperV: Scope, { neededMB = 0, hasMB = Infinity }: Evidenc
   const warnings = [
     isByUse ? BY_USE : '',
     apartText(scope, told),
-    disabledText(scope, leadOf(told, gaps)),
     ...warningsOf(scope, scope.shown('admission-off'), isos),
   ];
   const said = combined(told, isLast ? [] : gaps, warnings);
@@ -492,8 +468,17 @@ export const verdictsOf = (analysis: Analysis): ClusterVerdict[] => {
     const verdict = (
       answers: ClusterVerdict['answers'],
       title: string,
-      { survives, text, ifAssumed }: Omit<Answer, 'parts'>,
-    ) => ({ cluster, answers, title, survives, text, ifAssumed, isAsItIs });
+      { survives, isOnlyShort, text, ifAssumed }: Omit<Answer, 'parts'>,
+    ) => ({
+      cluster,
+      answers,
+      title,
+      survives,
+      ...(isOnlyShort && { isOnlyShort }),
+      text,
+      ifAssumed,
+      isAsItIs,
+    });
     if (cluster === null)
       return [verdict('as-is', 'Stand-alone hosts', { ...ofStandAlone(scope), ifAssumed: '' })];
     const today = scope.shown('vmware', 'other-platform').at(0);
@@ -514,9 +499,5 @@ export const changedText = ({ imported }: Analysis): string =>
   imported?.isChanged
     ? 'This follows from what was done in the simulation since the import, not from your files alone.'
     : '';
-
-/** Its machines may restart with less memory than they have now, so "does not survive" would say too much. */
-export const isOnlyShort = ({ text }: ClusterVerdict): boolean =>
-  text.startsWith('Is short of memory') && !text.includes('Does not survive');
 
 export const verdictText = ({ title, text }: ClusterVerdict): string => (title ? `${title}: ${text}` : text);

@@ -132,10 +132,7 @@ const capacityOf = (
     };
   });
   const running = members.flatMap(({ vms }) => vms);
-  const staying = (it: Member) =>
-    sumOf(it.vms, (vm) =>
-      vm.group !== null && startsAfter(world.groups[vm.group], 'nodeLoss') ? 0 : takesMB(vm),
-    );
+  const staying = (it: Member) => sumOf(it.vms, (vm) => (vm.group === null ? takesMB(vm) : 0));
   const [lost, ...left] = members
     .filter(({ receives }) => receives)
     .toSorted((a, b) => roomOf(b) - roomOf(a) || staying(a) - staying(b));

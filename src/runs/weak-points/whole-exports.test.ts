@@ -138,7 +138,7 @@ describe('settings that keep a machine down', () => {
         set(vInfo.slice(0, 1), { 'HA Restart Priority': 'clusterRestartPriority' }),
         set(vCluster, { 'Restart Priority': 'disabled' }),
       ],
-      /^Survives any one host, except for mail, whose restart is disabled and which stays down\.$/,
+      /^Does not survive the loss of oak: the restart priority is Disabled for mail/,
     ],
     [
       'a machine with more processors than the other host',

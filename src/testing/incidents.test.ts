@@ -1,6 +1,7 @@
 /** All views tell the same incident, and nothing changes one that has ended. */
 import { describe, expect, it } from 'vitest';
 import type { VmId } from '../domain/ids.ts';
+import { incidentText } from '../domain/outages/incident-text.ts';
 import { shownIncident, type Incidents } from '../domain/outages/incidents.ts';
 import { MINUTE, SECOND } from '../domain/units.ts';
 import { answer } from '../engine/answers/queries.ts';
@@ -151,6 +152,34 @@ it('given two nodes that fail one after the other, then the incident names both,
   expect(cause).toBe('HVNODE02 lost power. HVNODE03 lost power');
   expect(waitMs).toBeLessThan(to! - from);
   expect(opened.headline().detail).toContain(`available again after up to ${told(opened).waited}.`);
+});
+
+it('given a machine that is still down after others are back, then wait and cost each name what they cover', () => {
+  const { engine, inject, after } = openDatacenter('reference');
+  inject({ kind: 'nodePowerLoss', host: 'host:2' });
+  after(MINUTE);
+  const incident = answer(engine, 'currentIncident', {})!;
+  const late = { ...incident, unavailable: incident.vms.slice(0, 1), waitMs: 5 * SECOND };
+  expect(incidentText(late, (at) => `second ${at / SECOND}`)).toContain(
+    'is still unavailable. Users have been waiting 5 s for it. Cost of all downtime since second 0: ',
+  );
+});
+
+it('given three faults that are repaired at once, then Why? tells all repairs', () => {
+  const { engine, inject, after } = openDatacenter('two-sites');
+  const { world } = engine;
+  const vm = vmNamed(engine, 'VM-EX01');
+  const network = Object.values(world.networks).find(({ name }) => name === 'Heartbeat')!.id;
+  inject({ kind: 'networkDown', network });
+  after(100 * SECOND);
+  inject({ kind: 'siteLinkLoss', siteLink: 'siteLink:1' });
+  after(10 * SECOND);
+  inject({ kind: 'partition', host: world.vms[vm].lastHost });
+  after(100 * SECOND);
+  for (const { id } of Object.values(world.faults).toReversed()) engine.order('healFault', { fault: id });
+  after(10 * MINUTE);
+  const { recovery } = answer(engine, 'why', { vm })!;
+  expect(recovery.filter(({ kind }) => kind === 'faultHealed')).toHaveLength(3);
 });
 
 it('given a node that is quarantined, then the cause of its planned migrations is the quarantine', () => {

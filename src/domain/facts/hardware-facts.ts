@@ -108,7 +108,7 @@ export const hardwareFacts = {
   pathLost: {
     area: 'network',
     level: 'warning',
-    text: '{host} cannot communicate with {others}, although all links are up',
+    text: '{host} cannot communicate with {others}',
   },
   pathReturned: { area: 'network', level: 'info', text: '{host} can communicate with {others} again' },
   // storage paths and arrays

@@ -21,17 +21,21 @@ const extentOf = ({ vms, unavailable, services, to }: ToldIncident): string => {
   return `${hit.join(' and ')} ${vms.length + services.length === 1 ? 'was' : 'were'} interrupted${rest}.`;
 };
 
-const waitOf = ({ to, vms, waitMs }: ToldIncident): string =>
-  to === null
-    ? `Users have been waiting ${formatElapsed(waitMs)}.`
-    : `Users waited ${vms.length > 1 ? 'up to ' : ''}${formatDuration(waitMs)}.`;
+/** While some machines are still down, the wait is theirs alone: those that are back may have taken longer. */
+const waitOf = ({ to, vms, unavailable, waitMs }: ToldIncident): string => {
+  if (to !== null) return `Users waited ${vms.length > 1 ? 'up to ' : ''}${formatDuration(waitMs)}.`;
+  const whom = unavailable.length === 1 ? ' for it' : ' for them';
+  return `Users have been waiting ${formatElapsed(waitMs)}${unavailable.length < vms.length ? whom : ''}.`;
+};
 
-const costOf = ({ cost: { total, currency, isComplete, isGrowing } }: ToldIncident): string => {
+/** Names its period, which can be much longer than the wait before it. */
+const costOf = ({ to, cost }: ToldIncident, clock: (at: SimMs) => string): string => {
+  const { total, currency, isComplete, isGrowing } = cost;
   const amount = countedText(total, currency, isComplete);
-  if (isGrowing) return `Cost of all downtime since then: ${amount}.`;
-  return total === 0 && isComplete
-    ? `Cost: ${amount}, because ${NOT_PRICED}.`
-    : `Cost of all downtime in that time: ${amount}.`;
+  if (!isGrowing && total === 0 && isComplete) return `Cost: ${amount}, because ${NOT_PRICED}.`;
+  const began = clock(cost.from);
+  const period = isGrowing || to === null ? `since ${began}` : `from ${began} to ${clock(cost.to)}`;
+  return `Cost of all downtime ${period}: ${amount}.`;
 };
 
 export const incidentText = (incident: ToldIncident, clock: (at: SimMs) => string): string =>
@@ -39,5 +43,5 @@ export const incidentText = (incident: ToldIncident, clock: (at: SimMs) => strin
     `${titleOf(incident)} ${clock(incident.from)}${incident.cause && `: ${incident.cause.replace(/\.$/, '')}`}.`,
     extentOf(incident),
     waitOf(incident),
-    costOf(incident),
+    costOf(incident, clock),
   );

@@ -106,13 +106,14 @@ export const why = (world: World, { vm: id, from }: QueryArgs<'why'>): Why | nul
   const back = chainOf(history, outage.endedBy ?? world.vms[id].lastFact).filter(
     (fact) => !seen.has(fact.id),
   );
-  const own = factsSince(history, outage.because + 1).filter(
-    (fact) =>
-      (outage.endedBy === null || fact.id <= outage.endedBy) &&
-      fact.ids.vm === id &&
-      FACTS[fact.kind].area !== 'job',
+  const during = factsSince(history, outage.because + 1).filter(
+    (fact) => outage.endedBy === null || fact.id <= outage.endedBy,
   );
-  const recovery = [...new Map([...back, ...own].map((fact) => [fact.id, fact])).values()]
+  const own = during.filter((fact) => fact.ids.vm === id && FACTS[fact.kind].area !== 'job');
+  // An event has one cause, so the way back names only one repair, which need not be the one that helped.
+  const repairedAt = back.findLast(({ kind }) => kind === 'faultHealed')?.at ?? -1;
+  const repairs = during.filter(({ kind, at }) => kind === 'faultHealed' && at <= repairedAt);
+  const recovery = [...new Map([...back, ...repairs, ...own].map((fact) => [fact.id, fact])).values()]
     .filter((fact) => !seen.has(fact.id))
     .sort((a, b) => a.id - b.id);
   const truncated = chain.length === 0 || chain[0].cause !== 0;

@@ -63,6 +63,18 @@ describe('the files of a report', () => {
     expect(text).toContain(NO_LINK['too-large']);
   });
 
+  it('given a machine that is still down and one that was down for longer, then the summary tells both', () => {
+    const incident: Report['incident'] = {
+      planned: false,
+      vms: ['vm:1', 'vm:2'],
+      unavailable: ['vm:2'],
+      waitMs: 20_000,
+    };
+    expect(reportText({ ...report, incident }, []).summary).toContain(
+      '1 was still down at the end. Users have been waiting 20 s for it. The longest downtime was 1 min 30 s (SQL01).',
+    );
+  });
+
   it('given only changes that save next to nothing, then the report says that none helps', () => {
     const text = markdownOf(reportText(report, [saving({ kind: 'serverCore' }, 119_000)]), '');
     expect(text).toContain('- No tested change helps.\n\nTested: Server Core.');

@@ -1,6 +1,7 @@
 /** The first sentences of a report. */
 import { sentences } from '../../domain/diagnosis/wording.ts';
 import type { MachineDowntime, Report } from '../../domain/outages/report.ts';
+import { SECOND } from '../../domain/units.ts';
 import { formatCount, formatDuration, formatElapsed, formatQuantity } from '../../format/format.ts';
 
 export const was = (count: number): string => (count === 1 ? 'was' : 'were');
@@ -28,6 +29,22 @@ const leadOf = ({ machines, vms, incident }: Report): string => {
   );
 };
 
+/** The wait is for those that are still down, so a longer downtime is told beside it. */
+const stillWaitingText = (
+  { vms, unavailable, waitMs }: NonNullable<Report['incident']>,
+  longest: MachineDowntime,
+  down: number,
+): string => {
+  // The count before it can include machines of another incident.
+  const isPart = down === unavailable.length && down < vms.length;
+  const whom = down === 1 ? ' for it' : ' for them';
+  return sentences(
+    `Users have been waiting ${formatElapsed(waitMs)}${isPart ? whom : ''}.`,
+    longest.downtimeMs >= waitMs + SECOND &&
+      `The longest downtime was ${downtimeOf(longest)} (${longest.name}).`,
+  );
+};
+
 const outagesText = (report: Report): string => {
   const { machines, incident } = report;
   if (machines.length === 0) return 'No virtual machine had an outage in this period.';
@@ -37,10 +54,7 @@ const outagesText = (report: Report): string => {
     leadOf(report),
     isPlanned && 'All downtime was planned.',
     down > 0 && `${formatCount(down)} ${was(down)} still down at the end.`,
-    // This is the wait for those that are still down. Others may have been down for longer.
-    incident &&
-      incident.unavailable.length > 0 &&
-      `Users have been waiting ${formatElapsed(incident.waitMs)}.`,
+    incident && incident.unavailable.length > 0 && stillWaitingText(incident, machines[0], down),
   );
 };
 

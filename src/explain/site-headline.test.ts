@@ -32,7 +32,7 @@ it('given a forced failover, then no repair is advised while it runs, and its en
   expect(reasons()).not.toContain('Restoring it now can stop the failover.');
   expect(lab.headline()).toMatchObject({
     sentence: 'Site B has taken over from Site A.',
-    detail: 'No work was lost.',
+    detail: 'No data on disk was lost.',
   });
 });
 

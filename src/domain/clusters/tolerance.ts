@@ -2,7 +2,7 @@
 import type { HostId } from '../ids.ts';
 
 export type Tolerance = {
-  /** Any so many can lose power at once: the cluster keeps quorum, and its virtual machines come back. Null: too large to try. */
+  /** Any so many can lose power at once: the cluster keeps quorum, and its virtual machines come back. Null: too large to try, or still partitioned. */
   nodes: number | null;
   /** A loss of one more node that it does not survive. Null if those were not all tried. */
   limit: {

@@ -18,7 +18,9 @@ export const wholeSeconds = (ms: SimMs): string => formatDuration(Math.ceil(ms /
 export const workLostClause = (ms: SimMs, verb = 'was'): string =>
   `${ms === 0 ? 'no' : `${wholeSeconds(ms)} of`} work ${verb} lost`;
 
-export const workLostText = (ms: SimMs, verb?: string): string => `${capitalized(workLostClause(ms, verb))}.`;
+/** Complete copies say nothing about what machines had in memory. */
+export const workLostText = (ms: SimMs, verb = 'was'): string =>
+  ms === 0 ? `No data on disk ${verb} lost.` : `${capitalized(workLostClause(ms, verb))}.`;
 
 /** From the first outage until the last virtual machine that was started is available; null until then. */
 export const recoveryMs = ({ downSince, availableAt }: FailoverOutcome): SimMs | null =>

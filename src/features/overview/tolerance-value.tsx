@@ -25,7 +25,7 @@ function Note({
   if (limit === null) return 'or more';
   if (nodes !== 0)
     return limit.keepsQuorum ? (
-      'and still run its machines'
+      'and usually restart its machines'
     ) : hasLost ? (
       <>and keep {quorum}</>
     ) : (

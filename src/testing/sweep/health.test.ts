@@ -107,6 +107,16 @@ describe('the nodes that a cluster of two can lose', () => {
     expect(toleranceIn(openDatacenter('two-node'))?.nodes).toBe(1);
   });
 
+  it('given a partition that is still being decided, then nothing is promised of the side that is losing', () => {
+    const lab = openDatacenter('two-node');
+    lab.inject({ kind: 'partition', host: 'host:1' });
+    lab.after(10 * SECOND);
+    const { quorum } = answer(lab.engine, 'actionForecast', { action: 'nodePowerLoss', host: 'host:1' });
+    expect([toleranceIn(lab)?.nodes, quorum?.outcome]).toEqual([null, 'unknown']);
+    lab.after(10 * MINUTE);
+    expect(toleranceIn(lab)?.nodes).toBe(0);
+  });
+
   it('given a node without a path to the witness disk, then quorum needs the other', () => {
     const lab = openDatacenter('two-node');
     lab.inject({ kind: 'hostStorageLoss', host: 'host:2' });
@@ -146,6 +156,21 @@ it('given a pool that has lost one of four servers and a drive, then every node 
   expect(answer(lab.engine, 'tolerance', { cluster: 'cluster:1' })?.neededByVms).toEqual(
     expect.arrayContaining(['host:3', 'host:4']),
   );
+});
+
+it('given a node that an update restarts, then the plan leaves it to the update to resume it', () => {
+  const lab = openDatacenter('hyperconverged');
+  const { networks, hosts } = lab.engine.world;
+  accepted(lab.engine, 'updateCluster', { cluster: 'cluster:1', updates: 'next', afterward: 'spread' });
+  lab.after(45 * SECOND);
+  const network = Object.values(networks).find(({ name }) => name === 'VM traffic')!.id;
+  lab.inject({ kind: 'networkDown', network });
+  const plans: string[] = [];
+  for (let minute = 0; minute < 90; minute += 1) {
+    lab.after(MINUTE);
+    if (lab.engine.world.hosts[Object.values(hosts)[3].id].power.kind !== 'on') plans.push(...planOf(lab));
+  }
+  expect([...new Set(plans)]).toEqual([expect.stringContaining('switch')]);
 });
 
 it('given an update, when a node loses its storage paths, then the headline leads with that', () => {

@@ -3,7 +3,7 @@ import type { QuorumOutlook, VoteCount } from '../../../domain/action-forecast.t
 import type { Fact } from '../../../domain/facts.ts';
 import type { ClusterId } from '../../../domain/ids.ts';
 import { survivesMore } from '../../../domain/clusters/quorum.ts';
-import { livingMembers } from '../../cluster/component.ts';
+import { componentsOf, livingMembers } from '../../cluster/component.ts';
 import { votesOf } from '../../cluster/quorum.ts';
 import { witnessVotes } from '../../cluster/witness.ts';
 import type { World } from '../../kernel/world.ts';
@@ -54,7 +54,10 @@ const seenIn = (world: World, id: ClusterId, { after, facts, isComplete, whileAw
   const backMs = formed && component !== null ? formed.at - world.now : null;
   const down = own.find(({ kind }) => kind === 'clusterDown');
   if (down) return { outcome: 'lost', count: countAtStop(facts, down), backMs };
-  if (!isComplete || isSplit(world, id)) return { outcome: 'unknown', count: null, backMs: null };
+  // The sides of a partition still compete for the witness, so the winner may be one that is shown without quorum.
+  const isContested = componentsOf(world, id).length > 1 && own.some(({ kind }) => kind === 'arbitrationWon');
+  if (!isComplete || isContested || isSplit(world, id))
+    return { outcome: 'unknown', count: null, backMs: null };
   if (component === null) return { outcome: 'staysDown', count: null, backMs };
   const wasUp = world.clusters[id].component !== null;
   // A membership that was forced may have run the cluster with too few votes in between.

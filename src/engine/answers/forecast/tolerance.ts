@@ -7,6 +7,7 @@ import type { ClusterId, HostId, VmId } from '../../../domain/ids.ts';
 import { isServing } from '../../../domain/machines/vm-status.ts';
 import type { Sliced } from '../../../domain/slices.ts';
 import { sumOf } from '../../../format/numbers.ts';
+import { componentsOf } from '../../cluster/component.ts';
 import { vmsOf } from '../../cluster/resource.ts';
 import { factsSince } from '../../kernel/history.ts';
 import { firstAt } from '../../kernel/queue.ts';
@@ -145,5 +146,7 @@ export function* toleranceOf(world: World, cluster: ClusterId): Sliced<Tolerance
     .toSorted((a, b) => b.vms.length - a.vms.length)
     .map(({ id }) => id);
   const found = yield* search(world, cluster, running, idle);
+  // Until a partition is decided, a play may be survived only by the side that is losing it.
+  if (found.nodes !== 0 && componentsOf(world, cluster).length > 1) return UNKNOWN;
   return roles.some((vm) => staysDown(idle.after, vm)) ? { ...found, isMoot: true } : found;
 }

@@ -12,6 +12,7 @@ import { accepts } from '../offers/refusal.ts';
 import { obstacleOn } from '../../checks/obstacles.ts';
 import { diagnoseStopped } from '../../checks/stopped-cluster.ts';
 import { candidatesOf } from '../diagnosis/stopped-machine.ts';
+import { plannedStageOf } from '../diagnosis/warnings/hosts.ts';
 import { stepsToRejoin } from '../diagnosis/warnings/pools.ts';
 import { isController } from '../../hardware/directory.ts';
 import { reachesGuest } from '../../hardware/network.ts';
@@ -31,7 +32,8 @@ const ofHost = (world: ReadWorld, { id: host, node }: ReadWorld['hosts'][string]
   const names = [
     (why === 'shutDown' || why === 'shuttingDown') && 'startHost',
     why === null && isStopped && 'startClusterService',
-    paused && 'resumeNode',
+    // A rolling update resumes its node itself.
+    paused && plannedStageOf(world, host) === null && 'resumeNode',
     pool && serverIn(pool, host).maintenance === 'administrator' && 'stopStorageMaintenance',
   ] as const;
   return [

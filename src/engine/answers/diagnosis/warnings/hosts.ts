@@ -91,6 +91,15 @@ const ofNode = (world: ReadWorld, node: NodeAsRead): Found | null => {
   ];
 };
 
+/** The stage of the rolling update that holds this host, as long as all goes as planned. */
+export const plannedStageOf = (world: ReadWorld, id: HostId): ReturnType<typeof updateStageOn> => {
+  const host = world.hosts[id];
+  const node = host.node === null ? null : world.nodes[host.node];
+  const run = node && world.clusters[node.cluster].updateRun;
+  // Only read, so the casts merely drop `readonly`.
+  return updateStageOn(host as Host, run as Cluster['updateRun'], node as Node);
+};
+
 /** The roles that are still on a paused node after the last job that was to move them has failed. */
 const notDrained = (world: ReadWorld, { host, pausedSince }: NodeAsRead): VmId[] => {
   const job = allOf(world.jobs).findLast((it) => it.kind === 'evacuateNode' && it.host === host);
@@ -121,9 +130,7 @@ const ofMaintenance = (world: ReadWorld, { id: host, maintenance }: HostAsRead):
 export const hostWarnings = (world: ReadWorld, id: HostId): Warning[] => {
   const host = world.hosts[id];
   const node = host.node === null ? undefined : world.nodes[host.node];
-  const run = node && world.clusters[node.cluster].updateRun;
-  // Only read, so the casts merely drop `readonly`.
-  const stage = updateStageOn(host as Host, run as Cluster['updateRun'], node as Node);
+  const stage = plannedStageOf(world, id);
   if (stage)
     return [warningOf(world, { kind: 'updating', host: id, stage }, { since: null, isIntended: true })];
   const found = ofPower(world, host) ?? (node && ofNode(world, node));

@@ -1,9 +1,12 @@
 /** Clusters that are whole, but have too little left for the next failure: memory, or failovers. */
+import { nearThresholdUntil } from '../domain/clusters/failover-threshold.ts';
 import { withDetail } from '../domain/diagnosis/predicate.ts';
 import { formatCount } from '../format/format.ts';
+import type { Group } from '../domain/records/groups.ts';
 import { listed } from '../domain/text/listed.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';
 import type { Trouble } from './trouble.ts';
+import { wordsOf } from './words.ts';
 
 const ofMemory = ({ overCommitted, tables }: DatacenterState): Trouble[] =>
   overCommitted.map(({ cluster: on, lost }) => {
@@ -19,19 +22,16 @@ const ofMemory = ({ overCommitted, tables }: DatacenterState): Trouble[] =>
   });
 
 /** Roles with too few failovers left to try every node (R-72). This lasts for hours, so it is told only when nothing else is wrong. */
-const ofThresholds = ({ tables, diagnosis, at, veiled }: DatacenterState): Trouble[] => {
+const ofThresholds = (state: DatacenterState): Trouble[] => {
+  const { tables, diagnosis, at, veiled } = state;
   if (veiled || diagnosis.machines.length + diagnosis.warnings.length > 0) return [];
-  const short = [...tables.groups.values()].filter((group) => {
-    if (group.failoverTimes.length === 0 || group.kind !== 'vm') return false;
-    const used = group.failoverTimes.filter((time) => time + group.failoverPeriodMs > at).length;
-    const others = tables.clusters.get(group.cluster)!.nodes.length - 1;
-    return used > 0 && (group.failoverThreshold ?? others) - used < others;
-  });
+  const untilOf = (group: Group) => nearThresholdUntil(group, tables.clusters.get(group.cluster)!);
+  const short = [...tables.groups.values()].filter((group) => untilOf(group) > at);
   if (short.length === 0) return [];
   const [{ cluster: on, name, failoverTimes }] = short;
   const said = withDetail(
     `${short.length > 1 ? 'are' : 'is'} at or near the failover threshold`,
-    'after another failure, the cluster may not try every node',
+    `until ${wordsOf(state).clock(Math.max(...short.map(untilOf)))}, the cluster may not try every node after a failure`,
   );
   const who = short.length > 1 ? `${formatCount(short.length)} roles` : name;
   return [

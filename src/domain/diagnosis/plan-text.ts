@@ -295,7 +295,7 @@ const awaitsAttempt = (it: Warning): boolean =>
   it.kind === 'witnessFailed' && it.repairs.length === 0 && !it.lacksDirectory && it.action !== null;
 
 const protectionText = ({ at, steps, leftAlone, protection }: WholePlan, words: Words): string => {
-  const { mended, mendedAt, left, disturbed } = protection;
+  const { mended, mendedAt, left, disturbed, isNearThreshold } = protection;
   const hasSteps = steps.length + protection.steps.length > 0;
   const { true: intended = [], false: stuck = [] } = Object.groupBy(
     left,
@@ -307,7 +307,9 @@ const protectionText = ({ at, steps, leftAlone, protection }: WholePlan, words: 
   return sentences(
     restores &&
       left.length + leftAlone.length === 0 &&
-      `Protection will be restored${hasSteps ? '' : ' automatically'} ${mendedAt === at ? 'at once' : `within ${aboutText(mendedAt - at)}`}.`,
+      (isNearThreshold
+        ? 'Afterward, at least one role will be at or near its failover threshold.'
+        : `Protection will be restored${hasSteps ? '' : ' automatically'} ${mendedAt === at ? 'at once' : `within ${aboutText(mendedAt - at)}`}.`),
     disturbed.length > 0 &&
       `Along the way, ${machinesText(disturbed, words)} will be unavailable for a while.`,
     ...witnesses.map(

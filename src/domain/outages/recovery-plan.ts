@@ -74,6 +74,8 @@ export type Protection = {
   mended: Warning[];
   left: Warning[];
   mendedAt: SimMs;
+  /** Some roles are at or near their failover threshold after `mendedAt`. */
+  isNearThreshold: boolean;
   /** The virtual machines that are unavailable for a while although they are back by then, as in a failback. */
   disturbed: VmId[];
   /** Its steps also bring virtual machines back sooner, or keep them up. */

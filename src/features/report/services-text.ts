@@ -19,5 +19,8 @@ export const servicesSection = (
       .slice(0, MOST_ROWS)
       .map((it) => [it.name, clock(it.from), lengthText(it), capitalized(it.cause), it.notice]),
   },
-  note: total > MOST_ROWS ? `Not listed: ${formatQuantity(total - MOST_ROWS, 'more outage')}.` : undefined,
+  note:
+    total > MOST_ROWS
+      ? `Each row is one outage of a service. Not listed: ${formatQuantity(total - MOST_ROWS, 'more row')}.`
+      : undefined,
 });

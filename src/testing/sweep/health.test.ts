@@ -140,6 +140,15 @@ describe('the nodes that a cluster of two can lose', () => {
     expect(toleranceIn(lab)?.isMoot).toBe(true);
   });
 
+  it('given machines that wait for a planned site failover, then the figure is moot', () => {
+    const lab = openDatacenter('four-in-two-sites');
+    accepted(lab.engine, 'failOverSite', { site: 'site:1', to: null, forced: false, updateDns: true });
+    lab.after(MINUTE);
+    expect(toleranceIn(lab)?.isMoot).toBe(true);
+    lab.after(HOUR);
+    expect(toleranceIn(lab)?.isMoot).toBeUndefined();
+  });
+
   it('given a paused node, then the machines of the other have nowhere to go', () => {
     const lab = openDatacenter('two-node');
     accepted(lab.engine, 'pauseNode', { host: 'host:2' });

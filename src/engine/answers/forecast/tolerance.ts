@@ -97,6 +97,11 @@ function* neededByVmsAmong(
 const staysDown = (after: World, id: VmId): boolean =>
   id in after.vms && !isServing(after.vms[id]) && blockerOf(after, after.vms[id]).kind !== 'stopped';
 
+const awaitsSite = (world: World, id: VmId): boolean =>
+  Object.values(world.sites).some(
+    ({ failover }) => failover?.endedAt === null && failover.vms.includes(id),
+  ) && !isServing(world.vms[id]);
+
 const UNKNOWN: Tolerance = { nodes: null, limit: null };
 
 function* search(
@@ -148,5 +153,7 @@ export function* toleranceOf(world: World, cluster: ClusterId): Sliced<Tolerance
   const found = yield* search(world, cluster, running, idle);
   // Until a partition is decided, a play may be survived only by the side that is losing it.
   if (found.nodes !== 0 && componentsOf(world, cluster).length > 1) return UNKNOWN;
-  return roles.some((vm) => staysDown(idle.after, vm)) ? { ...found, isMoot: true } : found;
+  return roles.some((vm) => staysDown(idle.after, vm) || awaitsSite(world, vm))
+    ? { ...found, isMoot: true }
+    : found;
 }

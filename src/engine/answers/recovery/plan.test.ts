@@ -66,6 +66,15 @@ describe('the recovery plan', () => {
     ]);
   });
 
+  it('given roles that used up their failovers while the array was off, then no protection is promised', () => {
+    const lab = openDatacenter('fuel-company');
+    inject(lab.engine, { kind: 'arrayDown', array: 'array:1' });
+    lab.after(10 * MINUTE);
+    const { outlook } = planOf(lab);
+    expect(outlook).not.toContain('Protection');
+    expect(outlook).toContain('at or near its failover threshold');
+  });
+
   it('given I/O that is only paused, then the repair keeps the virtual machines up', () => {
     const lab = openDatacenter('reference');
     inject(lab.engine, { kind: 'arrayDown', array: 'array:1' });

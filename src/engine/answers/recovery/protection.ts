@@ -2,6 +2,7 @@
  * Adds the steps that end warnings to a plan that brings virtual machines back. They are played together with its steps, and
  * are kept only if its promise still holds. What an administrator chose, such as a paused node, is left as it is.
  */
+import { nearThresholdUntil } from '../../../domain/clusters/failover-threshold.ts';
 import { leftDownIn } from '../../../domain/diagnosis/plan-text.ts';
 import { idOf, needsHelp, topicsOf, type Warning } from '../../../domain/diagnosis/warnings.ts';
 import type { FaultId, VmId } from '../../../domain/ids.ts';
@@ -233,12 +234,17 @@ const resultOf = (protector: Protector, first: readonly Warning[], at: SimMs) =>
   const recurring = first.filter(
     (it) => !mended.includes(it) && !topicsOf(it).some((topic) => known.has(topic)),
   );
+  const mendedAt = [...endedAt.values(), ...poolEndedAt.values()]
+    .filter(isCalm)
+    .reduce((a, b) => Math.max(a, b), at);
+  const { groups, clusters } = play.world;
   return {
     mended,
     left: [...last, ...recurring, ...evictionsIn(play.world, last)],
-    mendedAt: [...endedAt.values(), ...poolEndedAt.values()]
-      .filter(isCalm)
-      .reduce((a, b) => Math.max(a, b), at),
+    mendedAt,
+    isNearThreshold: Object.values(groups).some(
+      (it) => nearThresholdUntil(it, clusters[it.cluster]) > mendedAt,
+    ),
   };
 };
 
@@ -273,6 +279,7 @@ export function* withProtection(world: World, plan: RecoveryPlan): Sliced<WholeP
       mended: [],
       left: warnings,
       mendedAt: plan.at,
+      isNearThreshold: false,
       disturbed: [],
       quickens: false,
     };

@@ -68,7 +68,7 @@ const expectShown = async (lab: Lab, { faults, machines, jobs }: ReturnType<type
   const dialog = lab.page.getByRole('dialog', { name: 'Faults' });
   await dialog.waitFor();
   const labels = async () =>
-    (await dialog.getByRole('listitem').allInnerTexts()).map((text) => text.split(' on ')[0]);
+    (await dialog.getByRole('listitem').allInnerTexts()).map((text) => text.split(': ')[0]);
   await expect.poll(labels).toEqual(faults);
   await dialog.getByRole('button', { name: 'Close', exact: true }).click();
   await lab.show('Virtual Machines');

@@ -30,7 +30,10 @@ export const useLive = <N extends OperationName>(
   const { transporter, view, scope } = useClient();
   const lastTookMs = useRef(0);
   const question = JSON.stringify(options);
-  const { data, error, isFetching, refetch } = useQuery<{ answer: AnswerOf<N>; tookMs: number }, ApiProblem>({
+  const { data, error, isFetching, isPlaceholderData, refetch } = useQuery<
+    { answer: AnswerOf<N>; tookMs: number },
+    ApiProblem
+  >({
     queryKey: [scope, name, question, asked.event, asked.at],
     queryFn: async ({ signal }) => {
       const from = performance.now();
@@ -55,5 +58,7 @@ export const useLive = <N extends OperationName>(
     const timer = setTimeout(askAgain, isPlaying ? dueAt - performance.now() : 0);
     return () => clearTimeout(timer);
   }, [enabled, isOld, isFetching, isPlaying, asked, data]);
-  return { data: data?.answer, error, refetch };
+  // The clock stands still, and the answer is that of another instant.
+  const isOutdated = enabled && !isPlaying && (isOld || isPlaceholderData);
+  return { data: data?.answer, error, refetch, isOutdated };
 };

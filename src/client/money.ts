@@ -14,6 +14,9 @@ export const useEnteredMoney = (fresh: string | number) => useAsked('enteredMone
 export const useCostForecast = (vm: VmId, ms: SimMs) =>
   useAsked('costForecast', { params: { vm }, query: { ms: Math.round(ms) } }).data;
 
+export const useLiveCost = (moment: Moment, enabled = true) =>
+  useLive('cost', moment, { enabled, hasAged: ({ perHour }) => perHour !== 0 });
+
 /** The cost of the incident that is in progress, or else of the last one. Undefined until it is known. */
 export const useIncidentCost = (moment: Moment, enabled = true): PeriodCost | undefined =>
-  useLive('cost', moment, { enabled, hasAged: ({ perHour }) => perHour !== 0 }).data;
+  useLiveCost(moment, enabled).data;

@@ -1,5 +1,5 @@
 /** The value of the cost figure, which the engine counts while an outage lasts. */
-import { useIncidentCost } from '../../client/money.ts';
+import { useLiveCost } from '../../client/money.ts';
 import { amountText, NOT_PRICED } from '../../domain/money/amount-text.ts';
 import type { PeriodCost } from '../../domain/money/period-cost.ts';
 import { shownIncident } from '../../domain/outages/incidents.ts';
@@ -18,17 +18,20 @@ const noteOf = ({ currency, perHour, isGrowing, from, recoveryMs }: PeriodCost, 
 };
 
 export function CostValue({ onOpen }: { onOpen: () => void }) {
-  const cost = useIncidentCost(useDatacenter((state) => state));
+  const { data: cost, isOutdated } = useLiveCost(useDatacenter((state) => state));
   const clock = useClockText();
   const hasIncident = useDatacenter(({ incidents }) => shownIncident(incidents) !== null);
   const hasLoss = cost !== undefined && cost.total + cost.perHour > 0;
   return (
     <>
       {cost?.isComplete === false && 'at least '}
-      <b className={cost?.isGrowing ? 'overview-error' : hasLoss ? undefined : 'overview-zero'}>
+      <b
+        aria-busy={isOutdated}
+        className={cost?.isGrowing ? 'overview-error' : hasLoss ? undefined : 'overview-zero'}
+      >
         {cost ? amountText(cost.total, cost.currency) : '–'}
       </b>{' '}
-      <small>
+      <small style={{ visibility: isOutdated ? 'hidden' : undefined }}>
         {cost && (hasLoss || (hasIncident && cost.isComplete)) && (
           <LinkButton onClick={onOpen}>{hasLoss ? noteOf(cost, clock) : NOT_PRICED}</LinkButton>
         )}

@@ -46,7 +46,7 @@ function Note({
 
 function SpareNodes({ cluster }: Props) {
   const state = useDatacenter((all) => all);
-  const { data } = useLive('tolerance', state, {
+  const { data, isOutdated } = useLive('tolerance', state, {
     params: { cluster: cluster.id },
     enabled: !state.veiled,
     hasAged: () => false,
@@ -71,9 +71,11 @@ function SpareNodes({ cluster }: Props) {
   const unit = played === null && cluster.model !== 'DO' ? 'vote' : 'node';
   return (
     <>
-      <b className={count === 0 ? 'overview-warning' : undefined}>{count}</b>{' '}
+      <b aria-busy={isOutdated} className={count === 0 ? 'overview-warning' : undefined}>
+        {count}
+      </b>{' '}
       {`${hasLost ? 'more ' : ''}${unit}${count === 1 ? '' : 's'}`}{' '}
-      <small>
+      <small style={{ visibility: isOutdated ? 'hidden' : undefined }}>
         {played === null ? 'counting votes only' : <Note cluster={cluster} hasLost={hasLost} {...data!} />}
       </small>
     </>

@@ -135,6 +135,15 @@ describe('the forecast of an action', () => {
     expect([untrue, told.restarts!.length > 0]).toEqual([[], true]);
   });
 
+  it('given a rolling update, when a node is to lose power, then the later turns are not charged to that', () => {
+    const engine = createEngine(productDatacenter('three-nodes'));
+    accepted(engine, 'updateCluster', { cluster: 'cluster:1', updates: 'next', afterward: 'spread' });
+    engine.runUntil(600_000);
+    const told = forecast(engine, { action: 'nodePowerLoss', host: 'host:1' });
+    expect(told.quorum).toMatchObject({ outcome: 'unknown', count: null });
+    expect(outcomes(told).filter((outcome) => outcome !== 'unknown')).toEqual([]);
+  });
+
   it('given timing with chance, then about nine of ten downtimes lie in the range that was named', () => {
     const engine = without(['NODE2', 'NODE3'], { profile: 'calibrated', jitter: true });
     const told = forecast(engine, { action: 'restartHost', host: 'host:4' });

@@ -107,10 +107,18 @@ export function* forecastAction(world: World, planned: PlannedAction): Sliced<Ac
   // A failover that is in progress would also go on without the action.
   const without = endingOf(world, (yield* playUsually(world, { ...course, start: () => true }))!.world);
   const offline = detachedIn(endings[0]).filter((lun) => !detachedIn(without).includes(lun));
-  const machines = machineOutlooks(world, endings, without);
+  const seen = cluster && quorumOutlook(world, cluster, endings);
+  // The later turns of an update take nodes and machines away too, and a play cannot tell them from the power loss.
+  const isBlurred =
+    planned.action === 'nodePowerLoss' &&
+    seen?.outcome === 'kept' &&
+    world.clusters[seen.cluster].updateRun !== null;
+  const machines = machineOutlooks(world, endings, without).map((one): MachineOutlook =>
+    isBlurred ? { vm: one.vm, outcome: 'unknown', to: null, downtime: null } : one,
+  );
   return {
     refusal: null,
-    quorum: cluster && quorumOutlook(world, cluster, endings),
+    quorum: cluster && isBlurred ? { cluster, outcome: 'unknown', count: null, backAfter: null } : seen,
     ...(planned.action === 'nodePowerLoss'
       ? yield* withRestarts(world, planned.host, machines, endings[0])
       : { machines }),

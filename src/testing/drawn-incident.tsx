@@ -34,7 +34,7 @@ function DefaultReport() {
   return text ? `${text.period}. ${text.summary}` : null;
 }
 
-const Stage = () => useCaption().figures.map(({ label, value }) => `${label}: ${value}; `);
+const Stage = () => useCaption(false).figures.map(({ label, value }) => `${label}: ${value}; `);
 
 type Look = Pick<Awaited<ReturnType<Play['look']>>, 'api' | 'store'>;
 

@@ -161,9 +161,7 @@ export const reportText = (report: Report, savings: readonly TotalSaving[] | nul
   const clock: ClockText = (at) => momentText(startsAt, at, period.from);
   const ofOutages: Section[] = [
     { title: 'Downtime', table: downtime(report, clock) },
-    ...(report.reasons.length > 0
-      ? [{ title: 'What kept the machines down longest', ...stayedDown(report) }]
-      : []),
+    ...(report.reasons.length > 0 ? [{ title: 'What kept the machines down', ...stayedDown(report) }] : []),
     ...(savings?.length === 0
       ? []
       : [

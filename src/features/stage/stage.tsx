@@ -38,7 +38,7 @@ const storyCaption = ({ scene, at, figures }: Position): { sentence: string; fig
 
 /** Without a story, the cost appears beside the other figures once there is an outage. */
 const useCaptionWithCost = (position: Position | null) => {
-  const caption = useCaption();
+  const caption = useCaption(position === null);
   const open = useIncidentCost(
     useDatacenter((state) => state),
     position === null,

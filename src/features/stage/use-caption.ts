@@ -1,4 +1,5 @@
 /** The sentence and the figures for a datacenter that follows no story. */
+import { useServiceTroubles } from '../../client/services.ts';
 import { useHeadline, useIncident } from '../../explain/headline-band.tsx';
 import { endedHeadline } from '../../explain/outage-headline.ts';
 import { currentOutage } from '../../explain/outage.ts';
@@ -9,7 +10,7 @@ import { useDatacenter } from '../../store/hooks.tsx';
 import { useClusterHealth, useDerived } from '../../store/rows.ts';
 import { availableIn } from '../../store/never-started.ts';
 import type { VmCount } from '../../store/vm-rows.ts';
-import { formatCount } from '../../format/format.ts';
+import { formatCount, formatQuantity } from '../../format/format.ts';
 
 export type ShownFigure = { label: string; value: string; isBad: boolean };
 
@@ -27,9 +28,11 @@ const countFigure = ({ vms, serving, frozen }: VmCount): ShownFigure => {
   return { label, value: formatCount(serving), isBad: serving < vms };
 };
 
-export const useCaption = (): { sentence: string; detail: string; figures: ShownFigure[] } => {
+/** `isOpen`: it shows the open datacenter, whose services can be asked for. */
+export const useCaption = (isOpen: boolean): { sentence: string; detail: string; figures: ShownFigure[] } => {
   const state = useDatacenter((all) => all);
   const headline = useHeadline();
+  const troubled = useServiceTroubles(state, isOpen)?.troubled ?? [];
   const outage = useDerived(currentOutage);
   const incident = useIncident();
   const clock = useClockText();
@@ -51,5 +54,9 @@ export const useCaption = (): { sentence: string; detail: string; figures: Shown
     outage.hit.length > 0 &&
     state.at - outage.overAt < RESULT_MS &&
     ['calm', 'info', 'warning'].includes(headline.tone);
-  return { ...(isResult ? endedHeadline(outage, state) : headline), figures };
+  if (isResult) return { ...endedHeadline(outage, state), figures };
+  if (!isOpen || headline.tone !== 'calm' || troubled.length === 0) return { ...headline, figures };
+  const worst = troubled.filter((it) => it.state === troubled[0].state);
+  const subject = formatQuantity(worst.length, 'service is', 'services are');
+  return { ...headline, figures, sentence: `${subject} ${worst[0].state.toLowerCase()}.` };
 };

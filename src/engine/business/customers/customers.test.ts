@@ -76,6 +76,18 @@ describe('given the software company', () => {
     );
   });
 
+  it('when the host with the busiest guest ports loses their link, then the ports of another host are named', () => {
+    const engine = onTuesdayAt('09:00');
+    const busiest = () =>
+      atOnce(growthOutlook(engine.world, {}))!.strains.find(({ kind }) => kind === 'ports')!.name;
+    const before = busiest();
+    const host = Object.values(engine.world.hosts).find(({ name }) => name === before)!.id;
+    const network = Object.values(engine.world.networks).find(({ purpose }) => purpose === 'guest')!.id;
+    inject(engine, { kind: 'nicFailure', host, network, adapter: 'all' });
+    engine.runUntil(MINUTE);
+    expect(busiest()).not.toBe(before);
+  });
+
   it('when its array loses a controller, then it gives way with fewer customers than planned', () => {
     const engine = onTuesdayAt('09:00');
     inject(engine, { kind: 'controllerFailover', array: 'array:1', controller: 'A' });

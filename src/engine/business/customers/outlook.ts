@@ -39,11 +39,11 @@ const demandOf = (world: ReadWorld, users: readonly User[], part: keyof Load) =>
   users.reduce((sum, { vm, share }) => sum + share * workingLoad(world.vms[vm], moment)[part], 0);
 
 const ofHost = (world: ReadWorld, id: HostId, vms: readonly VmId[]): Resource[] => {
-  const { name, logicalCpus, ramMB } = world.hosts[id];
+  const { name, logicalCpus, ramMB, guestLink } = world.hosts[id];
   const users = vms.map((vm) => ({ vm, share: 1 }));
   const [busy, sent] = [demandOf(world, users, 'processors'), demandOf(world, users, 'networkMbps')];
   const [mbps, memory] = [capacityOfPorts(world, id).at(world.now), usedMB(world, id) / ramMB];
-  return [
+  const all: Resource[] = [
     {
       kind: 'processors',
       name,
@@ -59,6 +59,8 @@ const ofHost = (world: ReadWorld, id: HostId, vms: readonly VmId[]): Resource[] 
     // Assigned memory does not grow with customers.
     { kind: 'memory', name, limit: Infinity, use: () => memory },
   ];
+  // Ports without a link carry nothing.
+  return all.filter(({ kind }) => guestLink || kind !== 'ports');
 };
 
 /** The I/O of a virtual machine is divided evenly among its disks. */

@@ -10,9 +10,11 @@ import './shelf.css';
 function NamedDisk({ disk, origin }: { disk: Disk; origin: Point }) {
   const { part, titles, owner, level, hasVote, w } = disk;
   const hasShape = part.state !== 'fine' && part.state !== 'moving';
+  // A witness is also lost with its array, while nothing is wrong with the disk.
+  const lost = part.kind === 'witness' ? 'offline' : 'failed';
   const texts =
     part.state === 'failed' && part.kind !== 'paths'
-      ? [...titles.map((title) => `${title} failed`), ...titles]
+      ? [...titles.map((title) => `${title} ${lost}`), ...titles]
       : titles;
   return (
     <li

@@ -170,6 +170,13 @@ export const untrueTolerance = (running: Engine, dice: Dice): string[] => {
     return [
       ...differs('the nodes that quorum needs', needed.toSorted(), fatal.toSorted()),
       ...neededByVms.flatMap((host) => (harmOf([host]) === 0 ? `no machine needs it: ${host}` : [])),
+      ...(nodes === 0 && limit!.keepsQuorum && needed.length === 0 && hosts.length <= 4
+        ? hosts.flatMap((host) =>
+            [...limit!.hosts, ...neededByVms].includes(host) || harmOf([host]) === 0
+              ? []
+              : `machines need it, too: ${host}`,
+          )
+        : []),
       ...(nodes > 0 && !isMoot && roles.some((vm) => stuck.includes(vm.id))
         ? [`spare nodes while machines stay down: ${nodes}`]
         : []),

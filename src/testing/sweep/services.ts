@@ -4,6 +4,7 @@
  */
 import type { VmId } from '../../domain/ids.ts';
 import type { ListedOutage } from '../../domain/records/outages.ts';
+import { NOT_PRICED } from '../../domain/money/amount-text.ts';
 import { lengthText } from '../../domain/services/length-text.ts';
 import type { Service, Stretch } from '../../domain/services/service.ts';
 import type { ServiceOutage } from '../../domain/services/status.ts';
@@ -179,17 +180,18 @@ const ofCost = (engine: Engine, { now, services, stretches }: Trace): string[] =
   const incident = answer(engine, 'currentIncident', {});
   if (!incident) return [];
   const { from, to, cost } = incident;
-  const priced = stretches.filter(
-    ({ service, state }) =>
-      state === 'Unavailable' &&
-      services.some((it) => it.name === service && it.users * it.workLostPercent + it.salesLostPercent > 0),
+  const ofPriced = stretches.filter(({ service }) =>
+    services.some((it) => it.name === service && it.users * it.workLostPercent + it.salesLostPercent > 0),
   );
+  const priced = ofPriced.filter(({ state }) => state === 'Unavailable');
+  // Any other word would also deny that a service was degraded.
+  const denied = NOT_PRICED.endsWith('was unavailable') ? priced : ofPriced;
   const reconnecting = priced.filter((it) => it.recovering && to !== null && it.from <= to && it.to > to);
   const isReturn = engine.world.outages.past.some((it) => it.to === to);
   return untrue(
     {
       'end of a cost': !isReturn || reconnecting.every((it) => Math.min(it.to, now) <= cost.to),
-      'cost of 0': cost.total > 0 || !priced.some((it) => Math.max(it.from, from) < Math.min(it.to, cost.to)),
+      'cost of 0': cost.total > 0 || !denied.some((it) => Math.max(it.from, from) < Math.min(it.to, cost.to)),
     },
     `${cost.total} from ${from} to ${cost.to} ms`,
   );

@@ -54,6 +54,19 @@ test('given menus that are still loading, when one is clicked and a key follows,
   await expect(page.getByRole('dialog', { name: 'Glossary' })).toBeVisible();
 });
 
+test('given a prompt that is still loading, when a menu is opened, then the menu keeps the focus', async ({
+  page,
+}) => {
+  const release = await holdBack(page, 'drawer');
+  const lab = await Lab.visit(page);
+  await lab.statusBar.getByRole('button', { name: 'PowerShell' }).click();
+  await page.getByRole('menuitem', { name: 'View' }).click();
+  await expect(page.getByRole('menu')).toBeFocused();
+  release();
+  await expect(page.locator('.powershell textarea')).toBeAttached();
+  await expect(page.getByRole('menu')).toBeFocused();
+});
+
 test('given a link, when a view is chosen before the rest of the window has loaded, then the link still opens', async ({
   page,
 }) => {

@@ -16,6 +16,8 @@ import './powershell.css';
 /** A menu or dialog that opened the drawer gives the focus back to its own opener while it closes. */
 const afterClosing = (act: () => void) => requestAnimationFrame(() => requestAnimationFrame(act));
 
+const isMenuOpen = (): boolean => document.querySelector('[role=menu][data-open]') !== null;
+
 const hasSelection = (field: HTMLTextAreaElement | null): boolean =>
   document.activeElement === field
     ? field?.selectionStart !== field?.selectionEnd
@@ -39,12 +41,12 @@ export function Drawer() {
   const target = useIsTouch() ? '[role=log]' : 'textarea';
   const focus = () => root.current?.querySelector<HTMLElement>(target)?.focus();
   const takeFocus = useEffectEvent(() => {
-    focus();
-    // On a busy computer two frames take long enough for a click, and taking the focus would close the menu that it opens.
+    // A menu may have been opened while the drawer loaded, or a click may be opening one. It closes if it loses the focus then.
+    if (!isMenuOpen()) focus();
     const input = new AbortController();
     addEventListener('pointerdown', () => input.abort(), { capture: true, signal: input.signal });
     afterClosing(() => {
-      if (!input.signal.aborted) focus();
+      if (!input.signal.aborted && !isMenuOpen()) focus();
       input.abort();
     });
   });

@@ -231,6 +231,8 @@ const atRest = (state: DatacenterState, outage: Outage | null, problems: readonl
       sentence: 'No problem is reported.',
       detail: `${detail} A drill hides its faults.`,
     };
+  const late = [...state.tables.servers.values()].find(({ reachableAt }) => reachableAt > state.at);
+  if (late) return { tone: 'warning', sentence: `${late.name} is not responding yet.`, detail };
   return { tone: 'calm', sentence: 'All is well.', detail };
 };
 

@@ -54,9 +54,10 @@ const ofNames = ({ now, services, outages }: Trace, told: ServiceOutage): Record
   const isCountable = services.every((it) => !it.split || it.machines.every((id) => id.startsWith('vm:')));
   const isOwn = isCountable && own.size > 0 && namedIn(told.cause).every(({ vm }) => own.has(vm));
   const percent = Number(/(\d+) % of its users/.exec(told.notice)?.[1] ?? 0);
+  const unnamed = sumOf([...told.cause.matchAll(/and (\d+) more/g)], ([, count]) => Number(count));
   const begin = Math.min(...first.map(({ from }) => from));
   return {
-    'share of users': !isOwn || percent <= Math.ceil((100 * own.size) / machines.length),
+    'share of users': !isOwn || percent <= Math.ceil((100 * (own.size + unnamed)) / machines.length),
     'order of causes':
       first.length === 0 ||
       (later ?? []).every(({ vm }) => during.some((it) => it.vm === vm && it.from > begin)),

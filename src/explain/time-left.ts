@@ -103,7 +103,9 @@ const isHeldUp = ({ luns, phase, connected }: Vm, tables: Tables): boolean =>
 /** Returns the time until a starting virtual machine is available; null where it cannot be known. */
 export const startupLeftMs = (vm: Vm, state: Mirror, now: SimMs): number | null => {
   const { phase } = vm;
-  if (isHeldUp(vm, state.tables)) return null;
+  // A guest whose group is going offline is shut down as soon as it has booted.
+  const isLeaving = vm.group !== null && state.tables.groups.get(vm.group)?.work?.kind === 'goingOffline';
+  if (isLeaving || isHeldUp(vm, state.tables)) return null;
   const step = phase.kind === 'running' ? phase.guest : phase;
   const until = ('until' in step ? step.until : null) ?? now;
   if (step.kind === 'applicationStarting') return Math.max(0, until - now);

@@ -22,6 +22,8 @@ export type ClusterHealth = {
   /** It runs by force: quorum is not evaluated until the votes are there. */
   forced: boolean;
   deciding: 'regroup' | 'arbitration' | null;
+  /** Its members are on several sides: it has not yet noticed a split. */
+  isSplit: boolean;
   nodes: number;
   members: number;
   votes: number;
@@ -60,9 +62,7 @@ const troubleOf = (
     return `${health.name} is regrouping: its nodes are agreeing on the new membership`;
   if (health.deciding === 'arbitration')
     return `${health.name} is arbitrating for the ${witnessName(health.model)}`;
-  const [side] = diagnosis?.split ?? [];
-  if (side && side.nodes.length < health.members)
-    return `${health.name} is split, and has not yet removed any node`;
+  if (health.isSplit) return `${health.name} is split, and has not yet removed any node`;
   if (onlyVoter !== undefined) return `${health.name} goes down if ${onlyVoter} fails`;
   return health.survives === 0 ? `${health.name} goes down if it loses one more ${unitOf(health)}` : null;
 };
@@ -102,6 +102,9 @@ const healthOf = (cluster: Cluster, state: DatacenterState): ClusterHealth => {
           : 'No quorum',
     forced: component !== undefined && cluster.forced === component.id,
     deciding: phase === 'regrouping' ? 'regroup' : phase === 'arbitrating' ? 'arbitration' : null,
+    isSplit:
+      (diagnosis?.split ?? []).filter(({ nodes }) => nodes.some((id) => component?.members.includes(id)))
+        .length > 1,
     nodes: cluster.nodes.length,
     members,
     votes: count.votes,

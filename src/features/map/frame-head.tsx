@@ -2,7 +2,6 @@
 import { useContext } from 'react';
 import type { Frame } from '../../explain/picture/topology.ts';
 import { formatQuantity } from '../../format/format.ts';
-import { clusterDiagnosisIn } from '../../store/blocked.ts';
 import type { ClusterHealth } from '../../store/cluster-health.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { useClusterHealth } from '../../store/rows.ts';
@@ -22,10 +21,7 @@ export function FrameHead({ frame: { cluster, title }, brief, opens }: FrameHead
   const { selected } = useContext(PointingContext);
   const health = useClusterHealth().find(({ id }) => id === cluster);
   // Until the cluster notices a split, it still counts every vote, which would contradict the counts of the sides.
-  const strongest = useDatacenter(
-    (state) => cluster && clusterDiagnosisIn(state, cluster)?.split?.[0].nodes.length,
-  );
-  const isSplit = Boolean(strongest && health && strongest < health.members);
+  const isSplit = health?.isSplit ?? false;
   const votes = health && (
     <>
       {!brief && !isSplit && health.nodes <= MOST_VOTES && <Votes health={health} />}

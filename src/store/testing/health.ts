@@ -10,6 +10,7 @@ export const healthOf = (number: number, more: Partial<ClusterHealth> = {}): Clu
   stop: null,
   forced: false,
   deciding: null,
+  isSplit: false,
   nodes: 4,
   members: 4,
   votes: 5,

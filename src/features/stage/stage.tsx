@@ -16,20 +16,23 @@ import type { Show } from './use-show.ts';
 import './stage.css';
 import './small-screens.css';
 
-/** The letters of a line in the largest type, beside figures and without them. */
-const LINE = { narrow: 33, wide: 42 };
-
-const lengthOf = (text: string, isNarrow: boolean) => {
-  const lines = partsOf(text).reduce(
-    (sum, { length }) => sum + Math.ceil(length / LINE[isNarrow ? 'narrow' : 'wide']),
-    0,
-  );
-  return text.length > 100 ? 'longest' : lines > 2 ? 'long' : undefined;
-};
-
 /** Lines break between sentences if they can, and never between a number and its unit. */
 const partsOf = (text: string): string[] =>
   text.replaceAll(/(\d) (?=(s|min|h)\b)/g, '$1\u00a0').split(/(?<=^[^.]*\.) /);
+
+/** The small letters of a line in the largest type and in the next one, beside figures and without them. */
+const LINE = { narrow: [34, 42], wide: [43, 54] };
+
+/** Names in capitals are much wider than words. */
+const widthOf = (text: string): number => text.length + 0.35 * text.replaceAll(/[^A-Z]/g, '').length;
+
+/** The head has room for two lines of the largest type, or three of the next. */
+const lengthOf = (text: string, isNarrow: boolean) => {
+  const [largest, next] = LINE[isNarrow ? 'narrow' : 'wide'].map((line) =>
+    partsOf(text).reduce((sum, part) => sum + Math.ceil(widthOf(part) / line), 0),
+  );
+  return text.length > 100 || next > 3 ? 'longest' : largest > 2 ? 'long' : undefined;
+};
 
 const storyCaption = ({ scene, at, figures }: Position): { sentence: string; figures: ShownFigure[] } => ({
   sentence: at < scene.to ? scene.screen : scene.result,

@@ -3,6 +3,7 @@ import { useServiceTroubles } from '../../client/services.ts';
 import { useHeadline, useIncident } from '../../explain/headline-band.tsx';
 import { endedHeadline } from '../../explain/outage-headline.ts';
 import { currentOutage } from '../../explain/outage.ts';
+import { servicesHeadline } from '../../explain/services-headline.ts';
 import type { Incident } from '../../domain/outages/incidents.ts';
 import { MINUTE } from '../../domain/units.ts';
 import { useClockText, type ClockText } from '../../store/clock.ts';
@@ -10,7 +11,7 @@ import { useDatacenter } from '../../store/hooks.tsx';
 import { useClusterHealth, useDerived } from '../../store/rows.ts';
 import { availableIn } from '../../store/never-started.ts';
 import type { VmCount } from '../../store/vm-rows.ts';
-import { formatCount, formatQuantity } from '../../format/format.ts';
+import { formatCount } from '../../format/format.ts';
 
 export type ShownFigure = { label: string; value: string; isBad: boolean };
 
@@ -56,7 +57,5 @@ export const useCaption = (isOpen: boolean): { sentence: string; detail: string;
     ['calm', 'info', 'warning'].includes(headline.tone);
   if (isResult) return { ...endedHeadline(outage, state), figures };
   if (!isOpen || headline.tone !== 'calm' || troubled.length === 0) return { ...headline, figures };
-  const worst = troubled.filter((it) => it.state === troubled[0].state);
-  const subject = formatQuantity(worst.length, 'service is', 'services are');
-  return { ...headline, figures, sentence: `${subject} ${worst[0].state.toLowerCase()}.` };
+  return { ...servicesHeadline(troubled, headline), figures };
 };

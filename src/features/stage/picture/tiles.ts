@@ -40,10 +40,14 @@ const changesOf = (
 ): Change[] => {
   const arrives = (one: Machine): Change => ({ arrives: { id: one.vm.id, megabytes: sizeOf(one) } });
   const leaves = ({ vm }: Machine): Change => ({ leaves: vm.id });
-  const first = panel.machines.filter(
+  // A machine that has moved on leaves no mark here, so the others settle into its place.
+  const drawn = panel.machines.filter(
+    (one) => present.includes(one) || lastMoveOf(panel, one)?.from === host,
+  );
+  const first = drawn.filter(
     (one) => !panel.newcomers.has(one.vm.id) && (movesOfMachine(panel, one).at(0)?.from ?? one.host) === host,
   );
-  const moves = panel.machines
+  const moves = drawn
     .flatMap((one) => movesOfMachine(panel, one).map((move) => ({ ...move, one })))
     .filter(({ from, to, done }) => done !== null && (from === host || to === host))
     .toSorted((a, b) => a.done!.fact - b.done!.fact);

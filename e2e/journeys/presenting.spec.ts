@@ -1,9 +1,10 @@
 import { expect, test } from '@playwright/test';
 import { Lab } from '../console.ts';
+import { sample } from '../datacenters.ts';
 import { settled } from '../layout.ts';
 import { Stage } from '../stage.ts';
 
-test('given a clicker, then it plays a story, answers a question and returns, and the open datacenter stays as it was @main', async ({
+test('given a clicker, then it plays a story, answers a question, leaves the open datacenter as it was, and brings back what it breaks there @main', async ({
   page,
 }) => {
   const lab = await Lab.open(page);
@@ -48,4 +49,31 @@ test('given a clicker, then it plays a story, answers a question and returns, an
   await stage.screen.getByRole('button', { name: 'Leave the stage' }).click();
   await expect(page.getByRole('button', { name: 'Present', exact: true })).toBeFocused();
   expect(await lab.hash()).toBe(hash);
+
+  await test.step('the stage fails over a lost site, and carries out the plan for a lost array', async () => {
+    await lab.runFile(sample('two-sites'), 600_000);
+    await Stage.open(page);
+    const about = page.locator('#stage-about');
+    const figures = page.locator('.stage-figures');
+    await stage.choose('A site');
+    await expect(stage.screen.getByRole('button', { name: /^Site A, Site lost/ })).toBeVisible();
+    await lab.advance(120_000);
+    await stage.screen.getByRole('button', { name: 'Bring back…' }).click();
+    await expect(about).toContainText(/site failover to Site B .* would be lost/);
+    await stage.choose('Fail over');
+    await expect(stage.screen).toContainText(/failing over|failover/i);
+    await lab.advance(3_600_000);
+    await expect(stage.sentence).toContainText('Site B');
+    await expect(figures).toContainText(/(\d+)\s*of\s\1 available/);
+
+    await lab.runFile(sample('reference'), 4_000);
+    await stage.choose('An array');
+    await expect(stage.screen.getByRole('button', { name: /^Storage .*not responding/ })).toBeVisible();
+    await lab.advance(120_000);
+    await expect(figures).toContainText(/0\s*of\s16 available/);
+    await stage.choose('Carry out the plan');
+    await expect(stage.screen.getByRole('button', { name: /^Storage .*not responding/ })).toBeHidden();
+    await lab.advance(900_000);
+    await expect(figures).toContainText(/16\s*of\s16 available/);
+  });
 });

@@ -21,9 +21,9 @@ const restAfter = ({ plan: { back, spared, lost }, tookMs }: Known): number =>
 
 /**
  * Loaded again when `fresh` changes, and from time to time while `isRunning`. `isCurrent` is false while the plan that is
- * shown was made for other circumstances.
+ * shown was made for other circumstances. No plan is asked for while `fresh` is null.
  */
-export const useRecoveryPlan = (fresh: string, isRunning: boolean) => {
+export const useRecoveryPlan = (fresh: string | null, isRunning: boolean) => {
   const { transporter, view, scope } = useClient();
   const { data, error, isPlaceholderData, refetch } = useQuery<Known, ApiProblem>({
     queryKey: [scope, 'recoveryPlan', fresh],
@@ -34,7 +34,9 @@ export const useRecoveryPlan = (fresh: string, isRunning: boolean) => {
       const plan = await call(transporter, 'recoveryPlan', { view, signal });
       return { plan, tookMs: performance.now() - from };
     },
-    placeholderData: (previous, query) => (query?.queryKey[0] === scope ? previous : undefined),
+    placeholderData: (previous, query) =>
+      fresh !== null && query?.queryKey[0] === scope ? previous : undefined,
+    enabled: fresh !== null,
     refetchInterval: ({ state }) => isRunning && Math.max(AGAIN_MS, state.data ? restAfter(state.data) : 0),
     gcTime: 0,
   });

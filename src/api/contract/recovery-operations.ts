@@ -1,7 +1,7 @@
 /** The diagnosis, and the recovery plan. Carrying out a plan starts ordinary actions, each at its time. */
 import { ABSENCES, REMEDIES, WITNESS_OBSTACLES } from '../../domain/diagnosis.ts';
 import type { AnyStep, ToldPlan } from '../../domain/outages/recovery-plan.ts';
-import { clusterId, hostId, nodeId, vmId } from './ids.ts';
+import { clusterId, hostId, nodeId, siteId, vmId } from './ids.ts';
 import { operation } from './operation.ts';
 import { z } from './schema.ts';
 
@@ -117,6 +117,18 @@ const step = z.object({
   fault: described(ofKind.optional(), 'The fault that a repair heals'),
 }) as unknown as z.ZodType<AnyStep>;
 
+const failover = z.object({
+  site: siteId,
+  to: siteId,
+  forced: z.boolean(),
+  updateDns: z.boolean(),
+  back: z.array(vmId),
+  backAt: time('When all virtual machines in `back` are available again, with usual durations'),
+  workLostMs: described(z.int(), 'How much of the latest work the copies lack'),
+  isQuicker: described(z.boolean(), 'It brings back all that the steps of the plan do, and sooner'),
+  text: z.string(),
+});
+
 const plan = z
   .object({
     at: time('The instant for which it was made'),
@@ -142,6 +154,10 @@ const plan = z
       'The virtual machines that are unavailable for a while apart from the recovery, as in a failback',
     ),
     outlook: z.string(),
+    failover: described(
+      failover.nullable(),
+      'A site failover that would help, with the arguments of failOverSite. Carrying out the plan does not start it',
+    ),
   })
   .meta({ id: 'RecoveryPlan' }) satisfies z.ZodType<ToldPlan>;
 

@@ -5,9 +5,8 @@ import type { Fault, FaultKind } from '../faults.ts';
 import type { AnyId, VmId } from '../ids.ts';
 import { lunOfVolume } from '../storage/lun-sharing.ts';
 import { networkPhrase } from '../clusters/network-phrase.ts';
-import type { AnyStep, RecoveryPlan, Stage, WholePlan } from '../outages/recovery-plan.ts';
+import type { AnyStep, RecoveryPlan, SiteWay, Stage, WholePlan } from '../outages/recovery-plan.ts';
 import { same } from '../same.ts';
-import type { FailoverOutcome } from '../sites/failover.ts';
 import { workLostClause } from '../sites/outcome-text.ts';
 import type { SimMs } from '../units.ts';
 import { explainMachines } from './machine-text.ts';
@@ -325,11 +324,8 @@ const protectionText = ({ at, steps, leftAlone, protection }: WholePlan, words: 
   );
 };
 
-/** The other way back. `vms` are available after `ms`. */
-export type SiteWay = Pick<FailoverOutcome, 'to' | 'forced' | 'vms'> & { ms: SimMs; workLostMs: SimMs };
-
-export const siteWayText = ({ to, forced, vms, ms, workLostMs }: SiteWay, words: Words): string =>
-  `Instead, a ${forced ? 'forced' : 'planned'} site failover to ${words.nameOf(to)} would bring back ${machinesText(vms, words)} within ${aboutText(ms)}, and ${workLostClause(workLostMs, 'would be')}.`;
+export const siteWayText = (way: SiteWay, at: SimMs, words: Words): string =>
+  `A ${way.forced ? 'forced' : 'planned'} site failover to ${words.nameOf(way.to)} ${way.isQuicker ? 'is quicker than the plan' : 'needs no repair'}: it would bring back ${machinesText(way.back, words)} within ${aboutText(way.backAt - at)}, and ${workLostClause(way.workLostMs, 'would be')}.`;
 
 /** What the plan achieves, and what it cannot. */
 export const outlookText = (plan: WholePlan, words: Words): string => {

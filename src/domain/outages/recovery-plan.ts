@@ -100,6 +100,20 @@ export type Stage = {
   isForProtection: boolean;
 };
 
+/** A site failover as the other way back. `site`, `to`, `forced` and `updateDns` are the arguments of its action. */
+export type SiteWay = {
+  site: SiteId;
+  to: SiteId;
+  forced: boolean;
+  updateDns: boolean;
+  /** The virtual machines that are available again at `backAt`. */
+  back: VmId[];
+  backAt: SimMs;
+  workLostMs: SimMs;
+  /** It brings back all that the steps of the plan do, and sooner. */
+  isQuicker: boolean;
+};
+
 /** A plan as the API and the command line give it. `outlook` says what it achieves, and what it cannot. */
 export type ToldPlan = Pick<RecoveryPlan, 'at' | 'isTried' | 'back' | 'backAt' | 'spared' | 'keptDown'> & {
   stages: Stage[];
@@ -109,4 +123,6 @@ export type ToldPlan = Pick<RecoveryPlan, 'at' | 'isTried' | 'back' | 'backAt' |
   mendedAt: SimMs;
   disturbed: VmId[];
   outlook: string;
+  /** Its `text` is also the end of `outlook`. */
+  failover: (SiteWay & { text: string }) | null;
 };

@@ -1,6 +1,6 @@
 /** What the entries of a card do, on the Map and on the stage. */
 import type { Fault } from '../../domain/faults.ts';
-import type { FaultId, HostId, VmId } from '../../domain/ids.ts';
+import type { FaultId, HostId, SiteId, VmId } from '../../domain/ids.ts';
 import { faultOfferText, offerText } from '../../domain/offers.ts';
 import type { Action } from '../../ui/action.ts';
 import { WAYS, type Card, type CardEntry, type Way } from './card.ts';
@@ -16,7 +16,7 @@ type CardOrder = {
 export type CardTools = {
   order: CardOrder;
   onResume: (host: HostId) => void;
-  onCommand: (name: 'evacuateNode', on: HostId) => void;
+  onCommand: (...command: ['evacuateNode', HostId] | ['failOverSite', SiteId]) => void;
   inject: (fault: Fault) => void;
   /** The reason why this window cannot change anything. */
   readOnly: string | undefined;
@@ -113,6 +113,13 @@ const entryAction = (entry: CardEntry, { choices }: Card, tools: CardTools): Omi
         disabled,
         asks: offerText(entry.kind, entry.host),
         run: () => tools.onCommand('evacuateNode', entry.host),
+      };
+    case 'failOverSite':
+      return {
+        icon: 'migrate',
+        disabled,
+        asks: offerText(entry.kind, entry.site),
+        run: () => tools.onCommand('failOverSite', entry.site),
       };
     case 'migrate':
       return choices.kind === 'vm' ? migrateAction(entry.way, choices, tools) : {};

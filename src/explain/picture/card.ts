@@ -4,7 +4,7 @@
  */
 import { FAULT_CATALOGUE, faultValues, sameFault, type Fault } from '../../domain/faults.ts';
 import { takesPower } from '../../domain/faults/power.ts';
-import type { FaultId, HostId, VmId } from '../../domain/ids.ts';
+import type { FaultId, HostId, SiteId, VmId } from '../../domain/ids.ts';
 import { appLabel } from '../../domain/machines/guests.ts';
 import type { ActiveFault } from '../../domain/records/management.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
@@ -24,6 +24,7 @@ export type CardEntry = { label: string } & (
   | { kind: 'startVm' | 'resumeVm'; vm: VmId }
   | { kind: 'startHost' | 'resumeNode' | 'evacuateNode'; host: HostId }
   | { kind: 'migrate'; way: Way }
+  | { kind: 'failOverSite'; site: SiteId }
 );
 
 /** `about` is empty where the name says it all. */
@@ -120,6 +121,12 @@ const usualOf = (choices: Card['choices'], tables: Tables): CardEntry[] => {
   return node === 'Up' ? [{ kind: 'evacuateNode', label: choices.drainLabel, host }] : [];
 };
 
+/** A site with copies elsewhere can be failed over whether it is lost or not, so the entry tells a drill nothing. */
+const failoverOf = (id: string, { arrays }: Tables): CardEntry[] => {
+  const site = [...arrays.values()].find((array) => array.site === id && array.replication)?.site;
+  return site ? [{ kind: 'failOverSite', label: 'Fail over site…', site }] : [];
+};
+
 const aboutOf = (id: string, tables: Tables): string => {
   const vm = lookUp(tables.vms, id);
   if (vm) return `${appLabel(vm)}, ${formatMB(vm.ramMB)}`;
@@ -143,5 +150,9 @@ export const cardOf = (tables: Tables, id: string): Card | null => {
     .filter((fault) => choices.kind === 'part' || !active.some((one) => sameFault(one.fault, fault)))
     .map((fault): CardEntry => ({ kind: 'inject', label: FAULT_CATALOGUE[fault.kind].inject, fault }));
   const first = repairs.length > 0 ? repairs : usualOf(choices, tables);
-  return { choices, about: aboutOf(id, tables), entries: [...first, ...faults].slice(0, MOST) };
+  return {
+    choices,
+    about: aboutOf(id, tables),
+    entries: [...first, ...faults, ...failoverOf(id, tables)].slice(0, MOST),
+  };
 };

@@ -5,18 +5,18 @@ import { useOrder } from '../../client/order.tsx';
 import { usePlanOrder, useRecoveryPlan } from '../../client/recovery.ts';
 import { stagesOf } from '../../domain/diagnosis/plan-text.ts';
 import { aboutText, leftText } from '../../domain/diagnosis/wording.ts';
-import type { PlanStep, Stage, ToldPlan } from '../../domain/outages/recovery-plan.ts';
-import type { DatacenterState } from '../../store/datacenter-store.ts';
+import type { PlanStep, SiteWay, Stage, ToldPlan } from '../../domain/outages/recovery-plan.ts';
+import { carryOutOffer, circumstances, failoverArgs, TRYING } from '../../explain/plan-offer.ts';
 import { useDatacenter, useNameOf, useNow } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
 import { Button } from '../../ui/button.tsx';
 import { LinkButton } from '../../ui/link-button.tsx';
 import { StatusShape } from '../../ui/status-badge.tsx';
 import { focusSentence } from './overview-band.tsx';
+import './recovery-plan.css';
 
 /** More would push the problems out of sight. */
 const MOST = 6;
-const TRYING = 'Trying repairs on a copy of the datacenter…';
 
 export function RecoveryPlan() {
   const planned = useDatacenter((state) => state.planned);
@@ -66,20 +66,6 @@ function InProgress({ steps }: { steps: readonly PlanStep[] }) {
   );
 }
 
-const numbers = new WeakMap<object, number>();
-let count = 0;
-
-/** What a plan depends on, as a text that changes with it. While the clock is paused, that includes the instant. */
-const circumstances = ({ diagnosis, versions, tables, transport, at }: DatacenterState): string => {
-  if (!numbers.has(diagnosis)) numbers.set(diagnosis, (count += 1));
-  return [
-    numbers.get(diagnosis),
-    versions.faults,
-    tables.nodes.size,
-    transport.mode === 'paused' && at,
-  ].join();
-};
-
 function Proposal() {
   const isRunning = useDatacenter(({ transport }) => transport.mode === 'playing');
   const { plan, error, isCurrent, retry } = useRecoveryPlan(useDatacenter(circumstances), isRunning);
@@ -92,7 +78,7 @@ function Proposal() {
       </p>
     );
   if (!plan) return <p className="ui-muted">{TRYING}</p>;
-  const mayRiskData = plan.stages.some(({ risk }) => risk !== null);
+  const { mayRiskData, label } = carryOutOffer(plan);
   const carryOut = () => {
     focusSentence();
     if (!isPending) mutate({ body: { mayRiskData } });
@@ -108,17 +94,40 @@ function Proposal() {
       )}
       {/* The promise of an earlier instant may be false now. A running clock would make the line flicker. */}
       <p>{isCurrent || isRunning ? plan.outlook : TRYING}</p>
-      {plan.stages.length > 0 && (
-        <Button
-          look={mayRiskData ? 'danger' : 'primary'}
-          disabled={readOnly !== undefined}
-          title={readOnly}
-          onClick={carryOut}
-        >
-          {mayRiskData ? 'Carry out the plan and risk data' : 'Carry out the plan'}
-        </Button>
-      )}
+      <div className="overview-ways">
+        {plan.stages.length > 0 && (
+          <Button
+            look={mayRiskData ? 'danger' : 'primary'}
+            disabled={readOnly !== undefined}
+            title={readOnly}
+            onClick={carryOut}
+          >
+            {label}
+          </Button>
+        )}
+        {plan.failover && (isCurrent || isRunning) && <FailOver way={plan.failover} />}
+      </div>
     </div>
+  );
+}
+
+/** The outlook above it says what work is lost. */
+function FailOver({ way }: { way: SiteWay }) {
+  const order = useOrder();
+  const nameOf = useNameOf();
+  const readOnly = useReadOnly();
+  return (
+    <Button
+      look={way.workLostMs > 0 ? 'danger' : undefined}
+      disabled={readOnly !== undefined}
+      title={readOnly}
+      onClick={() => {
+        focusSentence();
+        void order('failOverSite', failoverArgs(way));
+      }}
+    >
+      Fail over to {nameOf(way.to)}
+    </Button>
   );
 }
 
@@ -140,7 +149,7 @@ function StageLine({
     <li className="overview-row">
       <span className="overview-text">
         {text}
-        {isForProtection && <span className="ui-quiet"> (restores protection)</span>}
+        {isForProtection && <span className="ui-quiet"> (adds protection)</span>}
         {risk !== null && (
           <span className="overview-reason">
             <StatusShape status="warning" title="Warning" /> {risk}

@@ -9,10 +9,12 @@ import type { Position, Talk } from './talk.ts';
 import './desk.css';
 
 function Buttons({ show, commands }: Pick<ScreenProps, 'show' | 'commands'>) {
-  const { menu, back, pause, next, film, power, black, leave } = commands;
+  const { menu, back, pause, next, film, power, bringBack, black, leave } = commands;
   return (
     <div className="stage-desk-buttons">
-      <CommandButtons commands={[menu, back, pause, next, film, black, commands.window, leave, power]} />
+      <CommandButtons
+        commands={[menu, back, pause, next, film, black, commands.window, leave, power, bringBack]}
+      />
       {show.fullScreen.hint && <strong role="alert">{show.fullScreen.hint}</strong>}
     </div>
   );

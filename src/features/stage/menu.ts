@@ -4,7 +4,9 @@ import type { Show } from './use-show.ts';
 import { chooseFiles } from './windows.ts';
 
 export type Entry = Command & { id: string; about?: string; topic?: string };
-export type Section = { title: string; entries: Entry[] };
+/** Sections with the same `column` stand below each other. */
+export type Section = { title: string; entries: Entry[]; column?: string };
+export type Requests = { breaks: Entry[]; waysBack: Entry[] };
 
 /** The room asks when it likes, so all questions of the story are offered. Those of this beat come first. */
 export const questionsOf = ({ talk, position, attempt }: Show): Entry[] => {
@@ -65,7 +67,7 @@ const storyEntries = (show: Show): Entry[] => {
   ];
 };
 
-export const menuOf = (show: Show, commands: Commands, requests: Entry[]): Section[] => {
+export const menuOf = (show: Show, commands: Commands, requests: Requests): Section[] => {
   const { talk, story, library, attempt, screen } = show;
   const stories = library.stories.map(({ id, title, takes, shows, topic }) => ({
     id,
@@ -90,7 +92,8 @@ export const menuOf = (show: Show, commands: Commands, requests: Entry[]): Secti
   return [
     { title: talk ? 'This story' : 'Last story', entries: storyEntries(show) },
     { title: 'Stories', entries: stories },
-    { title: 'Break', entries: requests },
+    { title: 'Break', entries: requests.breaks },
+    { title: 'Bring back', entries: requests.waysBack, column: 'Break' },
     { title: 'Stage', entries: stage },
   ].filter(({ entries }) => entries.length > 0);
 };

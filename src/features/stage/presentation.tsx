@@ -9,11 +9,11 @@ import { DialogPart } from '../../ui/part.tsx';
 import { AmountsDialog } from './amounts-dialog.tsx';
 import { Desk, DeskBar } from './desk.tsx';
 import { menuOf } from './menu.ts';
-import { useRequests } from './requests.ts';
 import { Screen } from './screen.tsx';
 import { useAddress } from './use-address.ts';
 import { useCommands } from './use-commands.ts';
 import { useKeys } from './use-keys.ts';
+import { useRequests } from './use-requests.ts';
 import { useShow, type PresentationProps } from './use-show.ts';
 import { setFullScreen } from './windows.ts';
 

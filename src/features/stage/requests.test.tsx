@@ -1,7 +1,9 @@
 import { act, cleanup, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import { afterEach, describe, expect, it } from 'vitest';
 import { FAULT_CATALOGUE } from '../../domain/faults.ts';
+import { MINUTE } from '../../domain/units.ts';
 import { vmNamed } from '../../engine/testing/run.ts';
+import { productDatacenter } from '../../testing/product-datacenters.ts';
 import { NoticesProvider, useNotify } from '../../ui/notices.tsx';
 import { openConsole } from '../faults/testing/console.tsx';
 import { Presentation } from './presentation.tsx';
@@ -29,9 +31,9 @@ function Refuse() {
   return <button type="button" aria-label="Refuse" onClick={refuse} />;
 }
 
-const opened = () => {
+const opened = (given: Parameters<typeof openConsole>[0] = { nodes: 4, vmsPerNode: 1 }) => {
   document.body.append(root);
-  const console = openConsole({ nodes: 4, vmsPerNode: 1 });
+  const console = openConsole(given);
   console.render(
     <NoticesProvider>
       <Refuse />
@@ -49,7 +51,7 @@ const pick = (name: RegExp) => click('Parts of the datacenter', name);
 const choose = (name: string | RegExp) => click(/^Card of/, name);
 const request = async (name: string) => {
   press('Escape');
-  await act(async () => click('Break', name, 'region'));
+  await act(async () => click(name === 'Repair everything' ? 'Bring back' : 'Break', name, 'region'));
 };
 
 describe('a request from the audience', () => {
@@ -115,5 +117,52 @@ describe('a request from the audience', () => {
     fireEvent.click(screen.getByRole('button', { name: 'Refuse' }));
     expect(document.querySelector('.stage-foot [role=alert]')?.textContent).toBe('NODE1 is off.');
     expect(document.querySelector('.stage-picture')).not.toBeNull();
+  });
+});
+
+describe('given a lost site', () => {
+  const lost = () => {
+    const lab = opened(productDatacenter('two-sites'));
+    lab.engine.runUntil(10 * MINUTE);
+    lab.engine.order('injectFault', { fault: { kind: 'siteLoss', site: 'site:1' } });
+    lab.runUntil(12 * MINUTE);
+    return { ...lab, failover: () => lab.engine.world.sites['site:1'].failover };
+  };
+
+  it('when Next is pressed, then the menu opens at the plan, and says what a failover loses before it starts one', async () => {
+    const { failover } = lost();
+    press('PageDown');
+    expect(document.activeElement!.textContent).toMatch(/^Carry out the plan/);
+    await screen.findByText(/^Restore Site A\./);
+    press('PageDown');
+    screen.getByText(/^A forced site failover to Site B .* work would be lost\.$/);
+    await act(async () => press('.'));
+    await waitFor(() => expect(failover()).toMatchObject({ forced: true, to: 'site:2' }));
+  });
+
+  it('when its card is asked to fail over, then it first says what is lost', async () => {
+    const { failover } = lost();
+    pick(/^Site A/);
+    choose('Fail over site');
+    await screen.findByText(/will be lost\. Users will work again/);
+    expect(failover()).toBeNull();
+    choose('Force the failover of Site A');
+    await waitFor(() => expect(failover()).toMatchObject({ forced: true }));
+  });
+
+  it('when a drill hides it, then there is no plan, and the card offers both kinds without a forecast', () => {
+    const { show } = lost();
+    show({ veiled: true });
+    expect(screen.queryByRole('button', { name: 'Bring back…' })).toBeNull();
+    pick(/^Site A/);
+    choose('Fail over site');
+    expect(screen.getByRole('toolbar', { name: 'Card of Site A' }).textContent).toBe(
+      'Site A There is no forecast during a drill.Fail over Site AForce the failover of Site A',
+    );
+    press('Escape');
+    press('Escape');
+    expect(screen.getAllByRole('region').map((region) => region.getAttribute('aria-label'))).toEqual([
+      'Stage',
+    ]);
   });
 });

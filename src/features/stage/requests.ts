@@ -1,17 +1,9 @@
-/** What an audience asks to see broken, as entries of the menu. Each chooses its object, so that a clicker is enough. */
-import { useOrder } from '../../client/order.tsx';
+/** What an audience asks to see broken. Each request chooses its object, so that a clicker is enough. */
 import type { Fault } from '../../domain/faults.ts';
-import { faultOfferText } from '../../domain/offers.ts';
 import { listed } from '../../domain/text/listed.ts';
-import { whyNoFaults } from '../../explain/picture/card-actions.ts';
 import { partsOf } from '../../explain/picture/parts.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
-import { useDatacenter } from '../../store/hooks.tsx';
-import { useReadOnly } from '../../store/rows.ts';
-import { useVerdicts } from '../../ui/checked.ts';
-import type { Entry } from './menu.ts';
 import { EVERYTHING, framing } from './picture/framing.ts';
-import type { Show } from './use-show.ts';
 
 /** Without `faults`, `about` says why there is nothing to break. */
 type Request = { label: string; about: string; faults: Fault[] };
@@ -26,7 +18,7 @@ const request = (
 };
 
 /** Each takes the next object in the picture that still works. Of hosts, that is the selected one, and then the busiest. */
-const requestsOf = (state: DatacenterState, selected: string | null): Request[] => {
+export const requestsOf = (state: DatacenterState, selected: string | null): Request[] => {
   const { tables } = state;
   const frames = framing(tables, EVERYTHING, [selected ?? '']);
   const frame = frames.find(({ hosts }) => hosts.some((id) => id === selected)) ?? frames.at(0);
@@ -73,41 +65,6 @@ const requestsOf = (state: DatacenterState, selected: string | null): Request[] 
         ? hosts.length > 0 && ['Cuts the power to all hosts and arrays.', { kind: 'sitePowerLoss' }]
         : site && [`Takes down ${site.name}.`, { kind: 'siteLoss', site: site.id }],
       'No site is running.',
-    ),
-  ];
-};
-
-/** There are none in a story, and in a window that cannot change the datacenter. */
-export const useRequests = ({ talk, cover, selected, attempt, setRefusal }: Show): Entry[] => {
-  const order = useOrder();
-  const readOnly = useReadOnly();
-  const state = useDatacenter((all) => (cover === 'menu' && talk === null ? all : null));
-  const isOffered = state !== null && whyNoFaults({ readOnly, veiled: state.veiled }) === undefined;
-  const requests = isOffered ? requestsOf(state, selected) : [];
-  const verdicts = useVerdicts(requests.flatMap(({ faults }) => faults.map(faultOfferText)));
-  if (!isOffered) return [];
-  const entry = (label: string, about: string, work: (() => void) | false): Entry => ({
-    id: label,
-    label,
-    about,
-    run: () =>
-      attempt(() => {
-        if (!work) throw new Error(about);
-        setRefusal(null);
-        work();
-      }),
-  });
-  const inject = (fault: Fault) => void order('injectFault', { fault });
-  const isBroken = state.tables.faults.size > 0;
-  return [
-    ...requests.map(({ label, about, faults }) => {
-      const refused = faults.map((fault) => verdicts.get(faultOfferText(fault))?.reason).find(Boolean);
-      return entry(label, refused ?? about, !refused && faults.length > 0 && (() => faults.forEach(inject)));
-    }),
-    entry(
-      'Repair everything',
-      isBroken ? 'Repairs all that is broken.' : 'Nothing is broken.',
-      isBroken && (() => void order('healEverything', {})),
     ),
   ];
 };

@@ -66,10 +66,7 @@ export function Screen({ show, commands, menu }: ScreenProps) {
             <CommandButtons commands={[back, pause, next]} hasIcons />
           </div>
           <CommandButtons
-            commands={[
-              { ...commands.menu, short: 'Menu' },
-              { ...leave, short: 'Leave' },
-            ]}
+            commands={[commands.bringBack, { ...commands.menu, short: 'Menu' }, { ...leave, short: 'Leave' }]}
           />
         </Stage>
       )}

@@ -1,10 +1,12 @@
 /** The bottom of the stage: where the talk is, and how fast time runs. */
 import type { ReactNode } from 'react';
+import { isStuck } from '../../explain/down.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { Bar } from '../../ui/bar.tsx';
 import { formatCount } from '../../format/format.ts';
 import type { Position, Talk } from './talk.ts';
 import type { Show } from './use-show.ts';
+import { nextStepText } from './ways-back.ts';
 
 const speedText = (speed: number | 'max', isFilm: boolean): string =>
   speed === 'max' ? 'Maximum' : `${isFilm && speed < 1_000 ? 'Film ' : ''}${formatCount(speed)}×`;
@@ -13,14 +15,17 @@ const INVITATION = 'Click anything to break it, or use the arrow keys and Enter.
 
 export function LiveFoot({ detail, show, children }: { detail: string; show: Show; children: ReactNode }) {
   const { isFilm, isReadOnly, refusal } = show;
-  const isIntact = useDatacenter(({ tables, veiled }) => tables.faults.size === 0 && !veiled);
+  const isIntact = useDatacenter(
+    ({ tables, veiled, diagnosis }) => tables.faults.size === 0 && !veiled && !isStuck(diagnosis),
+  );
   const { mode, speed } = useDatacenter(({ transport }) => transport);
   const isPast = useDatacenter(({ past }) => past !== null);
+  const nextStep = useDatacenter(nextStepText);
   return (
     <div className="stage-foot">
       {refusal === null ? (
         <p data-may-cut>
-          {detail} {isIntact && !isReadOnly && !isPast && INVITATION}
+          {nextStep ?? detail} {isIntact && nextStep === null && !isReadOnly && !isPast && INVITATION}
         </p>
       ) : (
         <p key="refusal" role="alert" title={refusal} data-may-cut>

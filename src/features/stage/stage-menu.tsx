@@ -3,7 +3,45 @@ import { entryAt, type Section } from './menu.ts';
 import type { Show } from './use-show.ts';
 import './stage-menu.css';
 
+/** A longer text, such as a plan, takes the room of the hint below it. */
+const LONG = 130;
+
 const focus = (button: HTMLElement | null) => button?.focus();
+
+type EntriesProps = { section: Section; current: string; onPoint: (id: string) => void };
+
+function Entries({ section: { title, entries }, current, onPoint }: EntriesProps) {
+  return (
+    <section aria-label={title}>
+      <h2>{title}</h2>
+      <div className={entries[0].topic && 'stage-topics'}>
+        {Array.from(
+          Map.groupBy(entries, ({ topic }) => topic),
+          ([topic = '', members]) => (
+            <div key={topic}>
+              {topic && <h3>{topic}</h3>}
+              {members.map(({ id, label, key, run }) => (
+                <button
+                  key={id}
+                  type="button"
+                  ref={id === current ? focus : null}
+                  className={id === current ? 'ui-selected' : undefined}
+                  aria-keyshortcuts={key}
+                  aria-describedby="stage-about"
+                  onFocus={() => onPoint(id)}
+                  onPointerMove={() => onPoint(id)}
+                  onClick={run}
+                >
+                  {label} {key && <kbd aria-hidden="true">{key}</kbd>}
+                </button>
+              ))}
+            </div>
+          ),
+        )}
+      </div>
+    </section>
+  );
+}
 
 export function StageMenu({
   show: { cursor, setCursor, problem, talk, setCover, leave, library },
@@ -21,41 +59,21 @@ export function StageMenu({
         <Button onClick={leave}>Leave</Button>
       </div>
       <nav aria-label="Stories and menu">
-        {menu.map(({ title, entries }) => (
-          <section key={title} aria-label={title}>
-            <h2>{title}</h2>
-            <div className={entries[0].topic && 'stage-topics'}>
-              {Array.from(
-                Map.groupBy(entries, ({ topic }) => topic),
-                ([topic = '', members]) => (
-                  <div key={topic}>
-                    {topic && <h3>{topic}</h3>}
-                    {members.map(({ id, label, key, run }) => (
-                      <button
-                        key={id}
-                        type="button"
-                        ref={id === current.id ? focus : null}
-                        className={id === current.id ? 'ui-selected' : undefined}
-                        aria-keyshortcuts={key}
-                        aria-describedby="stage-about"
-                        onFocus={() => setCursor(id)}
-                        onPointerMove={() => setCursor(id)}
-                        onClick={run}
-                      >
-                        {label} {key && <kbd aria-hidden="true">{key}</kbd>}
-                      </button>
-                    ))}
-                  </div>
-                ),
-              )}
+        {Array.from(
+          Map.groupBy(menu, ({ title, column = title }) => column),
+          ([column, sections]) => (
+            <div key={column}>
+              {sections.map((section) => (
+                <Entries key={section.title} section={section} current={current.id} onPoint={setCursor} />
+              ))}
             </div>
-          </section>
-        ))}
+          ),
+        )}
       </nav>
       <div className="stage-menu-foot">
         <p id="stage-about">{library.progress ?? (current.about !== problem && current.about)}</p>
         {problem !== null && <p role="alert">{problem}</p>}
-        <small className="ui-muted">
+        <small className="ui-muted" hidden={(current.about?.length ?? 0) > LONG}>
           Move with Next and Back. Select with Enter or the clicker’s black-screen button.
           <br />
           Esc or the clicker’s start button closes this menu, or opens it for questions during a story.

@@ -1,6 +1,7 @@
 /** The card of the object that was clicked on the stage. It is that of the Map, with submenus that open in its place. */
 import { useState } from 'react';
 import { useOrder, type Order } from '../../client/order.tsx';
+import type { SiteId } from '../../domain/ids.ts';
 import { cardActions, type CardTools } from '../../explain/picture/card-actions.ts';
 import { Card, type OpenCard } from '../../explain/picture/card-view.tsx';
 import { cardOf } from '../../explain/picture/card.ts';
@@ -8,20 +9,27 @@ import { lookUp } from '../../explain/picture/topology.ts';
 import { useDatacenter, useStore } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
 import type { Action } from '../../ui/action.ts';
+import { FailoverCard } from './failover-card.tsx';
 import { EVERYTHING, framing } from './picture/framing.ts';
 import type { Picked } from './picture/target-buttons.tsx';
 import type { Command } from './use-commands.ts';
 import type { Show } from './use-show.ts';
 
-/** A card keeps the entries with which it opened. `faults`: those that were in effect when it opened. */
-type Opened = OpenCard & { picked: Picked; actions: readonly Action[]; faults: string };
+/**
+ * A card keeps the entries with which it opened. `faults`: those that were in effect when it opened.
+ * `site`: the one whose failover it asks about.
+ */
+type Opened = OpenCard & { picked: Picked; actions: readonly Action[]; faults: string; site?: SiteId };
 
-/** The stage has no dialogs, so every entry acts at once. */
-const toolsOf = (order: Order): Omit<CardTools, 'readOnly' | 'veiled'> => ({
+/** The stage has no dialogs, so every entry acts at once, except for a site failover, which can lose work. */
+const toolsOf = (
+  order: Order,
+  onFailover: (site: SiteId) => void,
+): Omit<CardTools, 'readOnly' | 'veiled'> => ({
   order,
   inject: (fault) => void order('injectFault', { fault }),
   onResume: (host) => void order('resumeNode', { host }),
-  onCommand: (name, host) => void order(name, { host }),
+  onCommand: (...[name, id]) => (name === 'failOverSite' ? onFailover(id) : void order(name, { host: id })),
 });
 
 /** A story can only have the power of a host cut or restored, which is what `power` does. */
@@ -40,17 +48,20 @@ export const useCard = ({ talk, selected, select, setRefusal }: Show, power: Com
     if (!card) return;
     // The selection decides which cluster of many is shown, and only hosts and machines are in just one.
     if (picked.kind === 'host' || picked.kind === 'vm') select(picked.id);
-    const own = talk ? [] : cardActions(card, { ...toolsOf(order), readOnly, veiled });
-    const actions = own.map((action) => ({ ...action, label: action.label.replace('…', '') }));
-    setRefusal(null);
-    setOpened({
+    const base = {
       id: picked.button,
       at: picked.at,
       name: card.choices.name,
       about: card.about,
       picked,
-      actions,
       faults,
+    };
+    const tools = toolsOf(order, (site) => setOpened({ ...base, actions: [], site }));
+    const own = talk ? [] : cardActions(card, { ...tools, readOnly, veiled });
+    setRefusal(null);
+    setOpened({
+      ...base,
+      actions: own.map((action) => ({ ...action, label: action.label.replace('…', '') })),
     });
   };
   const close = () => {
@@ -60,6 +71,7 @@ export const useCard = ({ talk, selected, select, setRefusal }: Show, power: Com
     if (!talk && shown.length === tables.hosts.size) select(null);
   };
   if (!opened) return { pick, card: null };
+  if (opened.site) return { pick, card: <FailoverCard card={opened} site={opened.site} onClose={close} /> };
 
   const inPlace = ({ items, ...action }: Action): Action => ({
     ...action,

@@ -1,5 +1,6 @@
 /** What a presenter can do, once for keys, buttons and the menu. A command that makes no sense now is missing. */
 import { useStore as useZustand } from 'zustand';
+import { isStuck } from '../../explain/down.ts';
 import { currentOutage } from '../../explain/outage.ts';
 import { lookUp } from '../../explain/picture/topology.ts';
 import { call } from '../../client/call.ts';
@@ -14,6 +15,7 @@ import { useDerived } from '../../store/rows.ts';
 import type { IconName } from '../../ui/icons.tsx';
 import type { Position, Talk } from './talk.ts';
 import type { Show } from './use-show.ts';
+import { CARRY_OUT, whyNoPlan } from './ways-back.ts';
 
 /** `key`: as `KeyboardEvent.key`, with capital letters. `short`: a word of the label, for a small button. */
 export type Command = { label: string; short?: string; icon?: IconName; key?: string; run: () => void };
@@ -86,12 +88,23 @@ const storyClock = (
   };
 };
 
+/** Opens the menu at the plan while virtual machines stay down and nothing is being done about it. */
+const useBringBack = ({ talk, isReadOnly, openMenu }: Show): Command | false => {
+  const isNeeded = useDatacenter(
+    (state) => !state.veiled && isStuck(state.diagnosis) && whyNoPlan(state) === null,
+  );
+  return (
+    isNeeded && !talk && !isReadOnly && { label: 'Bring back…', key: 'R', run: () => openMenu(CARRY_OUT) }
+  );
+};
+
 export const useCommands = (show: Show) => {
   const { talk, position, screen, windows, cover, setCover } = show;
   const liveClock = useLiveClock(show);
   return {
     ...(talk && position ? storyClock(talk, position, show) : liveClock),
     power: usePower(show),
+    bringBack: useBringBack(show),
     menu: {
       label: 'Stories and menu',
       key: 'Escape',

@@ -43,7 +43,7 @@ const actOf = (
   if (cover === 'menu' && step) return () => setCursor(entryAt(menu, cursor, step).id);
   if (cover === 'menu' && key === 'B') return entryAt(menu, cursor).run;
   const command = [...Object.values(commands), ...questionsOf(show)].find((one) => one && one.key === key);
-  return command ? command.run : key === 'PageDown' ? commands.menu.run : undefined;
+  return command ? command.run : key === 'PageDown' ? (commands.bringBack || commands.menu).run : undefined;
 };
 
 export const useKeys = (show: Show, commands: Commands, menu: readonly Section[]): void => {

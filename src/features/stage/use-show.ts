@@ -1,5 +1,6 @@
 /** Everything about a presentation that the stage and the presenter's desk share. */
 import { useEffect, useState, useSyncExternalStore } from 'react';
+import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { useStore } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
 import { useSpeedOrder } from '../../client/speed.ts';
@@ -20,6 +21,12 @@ const TICK_MS = 50;
 const LONGEST_TICK_MS = 250;
 
 const REFUSAL_MS = 15_000;
+
+/** A plan waits for its next step, and a site failover for the link or for cached names, with nothing to see. */
+const waiting = ({ planned, tables }: DatacenterState) =>
+  planned.length > 0 || [...tables.sites.values()].some(({ failover }) => failover?.endedAt === null)
+    ? 20
+    : 1;
 
 const never = () => () => {};
 
@@ -43,7 +50,7 @@ export const useShow = ({ library, selected: inConsole, onClose }: PresentationP
   const isReadOnly = useReadOnly() !== undefined;
   const [wantsFilm, setFilm] = useState(true);
   const isFilm = wantsFilm && talk === null && !isReadOnly;
-  useFilm({ isOn: isFilm, clock: useSpeedOrder(), onOverruled: () => setFilm(false) });
+  useFilm({ isOn: isFilm, clock: useSpeedOrder(), onOverruled: () => setFilm(false), waiting });
   const [selected, select] = useSelection(
     talk ? null : inConsole,
     position?.aside?.whatIf === null ? talk : position?.scene,

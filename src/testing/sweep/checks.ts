@@ -25,6 +25,7 @@ import {
 import { menus, menusAfterEvent, ofForms } from './menus.ts';
 import { untoldHealthFaults } from './pools.ts';
 import { untrueServices } from './services.ts';
+import { untrueStage } from './stage.ts';
 import { untrueReport, untrueStates } from './states.ts';
 
 export type Check = {
@@ -60,6 +61,7 @@ export const CHECKS: Record<string, Check> = {
   promises: { when: 'action', untrue: checkPromises },
   warnings: { when: 'end', untrue: (engine) => checkWarnings(engine).wrong },
   plan: { when: 'end', untrue: (_engine, _dice, history) => checkPlan(history).wrong },
+  stage: { when: 'end', untrue: untrueStage },
   powerLoss: { when: 'end', untrue: untruePowerLoss },
   actionForecast: { when: 'end', untrue: untrueActionForecast },
   migrationForecast: { when: 'end', untrue: untrueMigrationForecast },

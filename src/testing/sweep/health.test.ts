@@ -8,6 +8,7 @@ import { accepted } from '../../engine/testing/run.ts';
 import { lunRowsIn } from '../../store/lun-rows.ts';
 import { openDatacenter, type Opened } from '../../explain/testing/datacenter.ts';
 import { lunPartOf } from '../../explain/picture/luns.ts';
+import { clusterHealthIn } from '../../store/cluster-health.ts';
 import { sampleSize } from '../sample-size.ts';
 import type { Check } from './checks.ts';
 import { untrueAllIsWell, untrueAvailability, untrueTolerance } from './health.ts';
@@ -221,7 +222,7 @@ describe('the plan', () => {
       lab.inject(fault);
       lab.after(5 * MINUTE + diceOf(fault.kind).below(HOUR));
       const [, how, count, minutes] =
-        /Instead, a (\w+) site failover to Site B would bring back (\d+) virtual machines within (\d+) min/.exec(
+        /A (\w+) site failover to Site B [\w ]+: it would bring back (\d+) virtual machines within (\d+) min/.exec(
           outlookOf(lab),
         )!;
       accepted(lab.engine, 'failOverSite', {
@@ -302,4 +303,15 @@ it('given a restart of a host, when the cluster stops meanwhile, then no service
   const { troubled } = answer(lab.engine, 'serviceTroubles', {});
   expect(troubled).toHaveLength(10);
   expect(troubled.filter(({ planned }) => planned)).toEqual([]);
+});
+
+it('given a split that the cluster has noticed, when a member restarts, then the split is not told as unnoticed', () => {
+  const lab = openDatacenter('reference');
+  const isSplit = () => clusterHealthIn(lab.state())[0].isSplit;
+  lab.inject({ kind: 'partition', host: 'host:1' });
+  expect(isSplit()).toBe(true);
+  lab.after(100 * SECOND);
+  lab.engine.order('restartHost', { host: 'host:2' });
+  lab.after(45 * SECOND);
+  expect(isSplit()).toBe(false);
 });

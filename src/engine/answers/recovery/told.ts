@@ -69,6 +69,7 @@ export function* toldPlan(world: World): Sliced<ToldPlan> {
     isReady: stage.steps.every((step) => isReady(world, step)),
     isForProtection: protection.steps.includes(stage.steps[0]),
   }));
+  const failover = siteWay && { ...siteWay, text: siteWayText(siteWay, at, words) };
   return {
     at,
     isTried,
@@ -81,7 +82,8 @@ export function* toldPlan(world: World): Sliced<ToldPlan> {
     mended: protection.mended.map(idOf),
     mendedAt: protection.mendedAt,
     disturbed: protection.disturbed,
-    outlook: sentences(outlookText(plan, words), siteWay && siteWayText(siteWay, words)),
+    outlook: sentences(outlookText(plan, words), failover && failover.text),
+    failover,
   };
 }
 

@@ -1,0 +1,59 @@
+/** The entries of the menu that break the open datacenter, and that bring it back. */
+import { useOrder } from '../../client/order.tsx';
+import { usePlanOrder, useRecoveryPlan } from '../../client/recovery.ts';
+import type { Fault } from '../../domain/faults.ts';
+import { faultOfferText } from '../../domain/offers.ts';
+import { whyNoFaults } from '../../explain/picture/card-actions.ts';
+import { circumstances } from '../../explain/plan-offer.ts';
+import type { DatacenterState } from '../../store/datacenter-store.ts';
+import { useDatacenter } from '../../store/hooks.tsx';
+import { useReadOnly } from '../../store/rows.ts';
+import { useVerdicts } from '../../ui/checked.ts';
+import type { Entry, Requests } from './menu.ts';
+import { requestsOf } from './requests.ts';
+import type { Show } from './use-show.ts';
+import { waysBackOf, whyNoPlan, type Known, type Offer } from './ways-back.ts';
+
+/** The plan is made only while the menu is open. One that was made for other circumstances is not shown at a standstill. */
+const usePlan = (state: DatacenterState | null): Known => {
+  const isRunning = state?.transport.mode === 'playing';
+  const fresh = state && whyNoPlan(state) === null ? circumstances(state) : null;
+  const { plan, error, isCurrent } = useRecoveryPlan(fresh, isRunning);
+  if (error) return `The plan could not be made. ${error.detail}`;
+  return isCurrent || isRunning ? plan : undefined;
+};
+
+/** There are none in a story, in a drill, and in a window that cannot change the datacenter. */
+export const useRequests = ({ talk, cover, selected, attempt, setRefusal }: Show): Requests => {
+  const order = useOrder();
+  const { mutate } = usePlanOrder('carryOutPlan');
+  const readOnly = useReadOnly();
+  const state = useDatacenter((all) =>
+    cover === 'menu' && talk === null && whyNoFaults({ readOnly, veiled: all.veiled }) === undefined
+      ? all
+      : null,
+  );
+  const requests = state ? requestsOf(state, selected) : [];
+  const verdicts = useVerdicts(requests.flatMap(({ faults }) => faults.map(faultOfferText)));
+  const plan = usePlan(state);
+  if (!state) return { breaks: [], waysBack: [] };
+  const entry = ({ work, ...offer }: Offer): Entry => ({
+    ...offer,
+    run: () =>
+      attempt(() => {
+        if (!work) throw new Error(offer.about);
+        setRefusal(null);
+        work();
+      }),
+  });
+  const inject = (fault: Fault) => void order('injectFault', { fault });
+  const carryOut = (mayRiskData: boolean) => mutate({ body: { mayRiskData } });
+  return {
+    breaks: requests.map(({ label, about, faults }) => {
+      const refused = faults.map((fault) => verdicts.get(faultOfferText(fault))?.reason).find(Boolean);
+      const work = !refused && faults.length > 0 && (() => faults.forEach(inject));
+      return entry({ id: label, label, about: refused ?? about, work });
+    }),
+    waysBack: waysBackOf(state, plan, { order, carryOut }).map(entry),
+  };
+};

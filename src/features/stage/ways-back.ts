@@ -1,0 +1,93 @@
+/** How the stage brings things back: by repairing, by the engine's recovery plan, or by the site failover that it names. */
+import type { Order } from '../../client/order.tsx';
+import { stagesOf } from '../../domain/diagnosis/plan-text.ts';
+import { leftText, sentences } from '../../domain/diagnosis/wording.ts';
+import type { ToldPlan } from '../../domain/outages/recovery-plan.ts';
+import { wholeSeconds } from '../../domain/sites/outcome-text.ts';
+import { hasPlan } from '../../explain/down.ts';
+import { carryOutOffer, failoverArgs, TRYING } from '../../explain/plan-offer.ts';
+import { underWayIn } from '../../explain/under-way.ts';
+import type { DatacenterState } from '../../store/datacenter-store.ts';
+import { nameOfIn } from '../../store/name-of.ts';
+import { formatQuantity } from '../../format/format.ts';
+
+/** Without `work`, `about` says why there is nothing to do. `id` stays when the label changes. */
+export type Offer = { id: string; label: string; about: string; work: (() => void) | false };
+
+/** A text: the plan could not be made, and why. undefined: it is being made. */
+export type Known = ToldPlan | string | undefined;
+
+export type Means = { order: Order; carryOut: (mayRiskData: boolean) => void };
+
+export const CARRY_OUT = 'Carry out the plan';
+
+const MOST_STEPS = 3;
+
+/** What a plan that is being carried out does next; null if there is none. */
+export const nextStepText = ({ planned, tables, at }: DatacenterState): string | null => {
+  if (planned.length === 0) return null;
+  const [{ text }] = stagesOf(planned, { nameOf: nameOfIn(tables) });
+  return `The plan is being carried out. Next step, in ${leftText(planned[0].at - at)}: ${text}.`;
+};
+
+/** Why no plan is offered, so that none has to be made. Starting another would end or undo what is under way. */
+export const whyNoPlan = (state: DatacenterState): string | null => {
+  if (state.planned.length > 0) return nextStepText(state);
+  if (underWayIn(state).holdsPlan) return 'A site failover is running.';
+  const isIntact = state.tables.faults.size + state.diagnosis.machines.length === 0 && !hasPlan(state);
+  return isIntact ? 'Nothing is waiting for a repair.' : null;
+};
+
+/** A step that risks data is always named. */
+const stepsText = ({ stages }: ToldPlan): string => {
+  const named = stages.filter(({ risk }, i) => i < MOST_STEPS || risk !== null);
+  const more = stages.length - named.length;
+  return sentences(
+    ...named.map(({ text, risk }) => sentences(`${text}.`, risk !== null && risk)),
+    more > 0 && `The plan has ${formatQuantity(more, 'more step')}.`,
+  );
+};
+
+const repairOffer = ({ tables }: DatacenterState, { order }: Means): Offer => ({
+  id: 'Repair everything',
+  label: 'Repair everything',
+  about: tables.faults.size > 0 ? 'Repairs all that is broken.' : 'Nothing is broken.',
+  work: tables.faults.size > 0 && (() => void order('healEverything', {})),
+});
+
+/** It need not wait for the plan to be shown, because the worker makes its own, and refuses a risk that was not named. */
+const planOffer = (known: Known, { carryOut }: Means): Offer => {
+  if (typeof known === 'string') return { id: CARRY_OUT, label: CARRY_OUT, about: known, work: false };
+  const { label, mayRiskData } = carryOutOffer(known);
+  return {
+    id: CARRY_OUT,
+    label,
+    about: known ? sentences(stepsText(known), known.outlook) : TRYING,
+    work: known?.stages.length !== 0 && (() => carryOut(mayRiskData)),
+  };
+};
+
+const NO_FAILOVER =
+  'The plan finds no site failover that would help. The card of a site says what one would do.';
+
+/** It waits for the plan, because the audience must first be told what work is lost. */
+const failoverOffer = (known: Known, { order }: Means): Offer => {
+  const way = typeof known === 'object' && known.failover;
+  return {
+    id: 'Fail over',
+    label:
+      way && way.workLostMs > 0 ? `Fail over and lose ${wholeSeconds(way.workLostMs)} of work` : 'Fail over',
+    about: way ? way.text : typeof known === 'object' ? NO_FAILOVER : (known ?? TRYING),
+    work: way ? () => void order('failOverSite', failoverArgs(way)) : false,
+  };
+};
+
+export const waysBackOf = (state: DatacenterState, plan: Known, means: Means): Offer[] => {
+  const known = whyNoPlan(state) ?? plan;
+  const hasCopies = [...state.tables.arrays.values()].some(({ site, replication }) => site && replication);
+  return [
+    repairOffer(state, means),
+    planOffer(known, means),
+    ...(hasCopies ? [failoverOffer(known, means)] : []),
+  ];
+};

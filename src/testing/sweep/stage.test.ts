@@ -1,0 +1,74 @@
+import { describe, expect, it } from 'vitest';
+import { isServing } from '../../domain/machines/vm-status.ts';
+import { HOUR, MINUTE, SECOND } from '../../domain/units.ts';
+import { answer } from '../../engine/answers/queries.ts';
+import { createEngine, fork } from '../../engine/engine.ts';
+import { diceOf } from '../../engine/testing/dice.ts';
+import { openDatacenter } from '../../explain/testing/datacenter.ts';
+import { CARRY_OUT, waysBackOf } from '../../features/stage/ways-back.ts';
+import { smallSamples } from '../product-datacenters.ts';
+import { sampleSize } from '../sample-size.ts';
+import { Presenter, untrueTalk, untrueWayBack } from './stage.ts';
+
+const seeds = (count: number) => Array.from({ length: count }, (_, i) => `talk-${i}`);
+
+const downIn = ({ engine }: Presenter) => Object.values(engine.world.vms).filter((vm) => !isServing(vm));
+
+describe('the menu of the stage', () => {
+  it.each(smallSamples())('given requests in $name, then it brings back what the console could', (sample) => {
+    const talk = (seed: string) =>
+      untrueTalk(new Presenter(createEngine({ ...sample, seed })), diceOf(seed + sample.name));
+    expect(seeds(sampleSize(1, 25)).flatMap(talk)).toEqual([]);
+  });
+
+  describe('given an array that was repaired too late for its machines', () => {
+    const untrueWith = (ways: typeof waysBackOf) => {
+      const lab = openDatacenter('reference');
+      const presenter = new Presenter(lab.engine, ways);
+      lab.inject({ kind: 'arrayDown', array: 'array:1' });
+      presenter.wait(35 * SECOND);
+      presenter.choose('Repair everything');
+      presenter.wait(MINUTE);
+      return { wrong: untrueWayBack(presenter, diceOf('array')), down: downIn(presenter).length };
+    };
+
+    it('then it brings all back', () => expect(untrueWith(waysBackOf)).toEqual({ wrong: [], down: 0 }));
+
+    it('when it can only repair, then the sweep finds that they stay down', () => {
+      expect(untrueWith((...all) => waysBackOf(...all).slice(0, 1))).toEqual({
+        wrong: [expect.stringMatching(/^the stage leaves down/)],
+        down: 16,
+      });
+    });
+  });
+
+  it('given a site failover that is running, then it offers no plan that could undo it', () => {
+    const lab = openDatacenter('two-sites');
+    const presenter = new Presenter(lab.engine);
+    lab.inject({ kind: 'siteLoss', site: 'site:1' });
+    presenter.wait(MINUTE);
+    expect(presenter.choose('Fail over')).not.toBeNull();
+    expect([presenter.choose(CARRY_OUT), presenter.choose('Fail over')]).toEqual([null, null]);
+  });
+});
+
+// A lost site is restored at once, but a restore from backup takes hours.
+it.each([
+  [{ kind: 'siteLoss', site: 'site:1' }, false],
+  [{ kind: 'secondDiskFailure', array: 'array:1' }, true],
+] as const)('given %j, then the plan knows whether a failover is quicker: %s', (fault, expected) => {
+  const lab = openDatacenter('two-sites');
+  lab.inject({ kind: 'diskFailure', array: 'array:1', rebuildMs: 6 * HOUR });
+  lab.after(10 * MINUTE);
+  lab.inject(fault);
+  lab.after(5 * MINUTE);
+  const [byFailover, byPlan] = ['Fail over', CARRY_OUT].map((way) => {
+    const presenter = new Presenter(fork(lab.engine));
+    presenter.choose(way);
+    let ms = 0;
+    for (; ms < HOUR && downIn(presenter).length > 0; ms += 10 * SECOND) presenter.wait(10 * SECOND);
+    return ms;
+  });
+  const { isQuicker, text } = answer(lab.engine, 'recoveryPlan', {}).failover!;
+  expect([byFailover < byPlan, isQuicker, text.includes('quicker')]).toEqual([expected, expected, expected]);
+});

@@ -1,0 +1,186 @@
+/**
+ * Whatever an audience has had broken, the menu of the stage brings back every virtual machine that an administrator at the
+ * console could. The requests and the ways back are the stage's own; the administrator knows nothing of the plan.
+ */
+import type { Order } from '../../client/order.tsx';
+import type { VmId } from '../../domain/ids.ts';
+import { isServing } from '../../domain/machines/vm-status.ts';
+import type { ToldPlan } from '../../domain/outages/recovery-plan.ts';
+import { MINUTE, SECOND } from '../../domain/units.ts';
+import { answer } from '../../engine/answers/queries.ts';
+import { createEngine, fork, type Engine } from '../../engine/engine.ts';
+import type { Dice } from '../../engine/testing/dice.ts';
+import type { History } from '../../engine/testing/random-history.ts';
+import { answered } from '../../explain/testing/answered.ts';
+import { consoleOf } from '../../explain/testing/datacenter.ts';
+import { requestsOf } from '../../features/stage/requests.ts';
+import { CARRY_OUT, waysBackOf } from '../../features/stage/ways-back.ts';
+import type { CommandName } from '../../protocol/commands.ts';
+import { withPlan } from '../../worker/planned.ts';
+import { smallSamples } from '../product-datacenters.ts';
+import { menusOf } from './menus-of.ts';
+
+const WAITS = [0, 5 * SECOND, 40 * SECOND, 3 * MINUTE, 12 * MINUTE];
+/** The stage gets as long as the console took, and this much more. The cluster's own retry after an hour must not count. */
+const SLACK_MS = 5 * MINUTE;
+
+const upIn = ({ world }: Engine): VmId[] =>
+  Object.values(world.vms).flatMap((vm) => (isServing(vm) ? vm.id : []));
+
+/** A presenter, and what they have done. `ways`: the entries of the menu that bring things back. */
+export class Presenter {
+  readonly engine: Engine;
+  readonly done: string[] = [];
+  readonly #planned: ReturnType<typeof withPlan>;
+  readonly #ways: typeof waysBackOf;
+
+  constructor(engine: Engine, ways = waysBackOf) {
+    this.engine = engine;
+    this.#ways = ways;
+    this.#planned = withPlan(engine, { accepted: () => {}, threw: () => {}, ended: () => {} });
+  }
+
+  wait(ms: number): void {
+    this.#planned.engine.runUntil(this.engine.world.now + ms);
+  }
+
+  /** The menu offers no plan while another, or a site failover, is under way. */
+  waitUntilFree(): void {
+    const isFailingOver = () =>
+      Object.values(this.engine.world.sites).some(({ failover }) => failover?.endedAt === null);
+    for (let minute = 0; minute < 60 && (this.#planned.left().length > 0 || isFailingOver()); minute += 1)
+      this.wait(MINUTE);
+  }
+
+  request(dice: Dice): void {
+    const { label, faults } = dice.pick(requestsOf(consoleOf(this.engine).state(), null));
+    this.#note(label);
+    for (const fault of faults) this.#order('injectFault', { fault });
+  }
+
+  /** Chooses any enabled entry on the card of any object. */
+  click(dice: Dice): void {
+    const { hosts, vms, luns, arrays, sites, siteLinks, networks } = this.engine.world;
+    const sorts = [hosts, vms, luns, arrays, sites, siteLinks, networks].map(Object.keys);
+    const id = dice.pick(dice.pick(sorts.filter(({ length }) => length > 0)));
+    const lab = consoleOf(this.engine);
+    const { card } = lab.atOnce(() =>
+      menusOf(lab, id, (started) => {
+        if ('args' in started) this.#order(started.name, started.args);
+        else if (started.name === 'evacuateNode') this.#order(started.name, { host: id });
+        else
+          for (const forced of [false, true])
+            this.#order(started.name, { site: id, to: null, forced, updateDns: true });
+      }),
+    );
+    const enabled = answered(this.engine, card)
+      .flatMap((entry) => (entry.disabled === undefined ? (entry.items ?? entry) : []))
+      .filter(({ disabled }) => disabled === undefined);
+    if (enabled.length === 0) return;
+    const { label, run } = dice.pick(enabled);
+    this.#note(`${label} on ${id}`);
+    run?.();
+  }
+
+  /** Returns the plan that the menu showed, or null if the entry is missing or has nothing to do. */
+  choose(id: string): ToldPlan | null {
+    const plan = answer(this.engine, 'recoveryPlan', {});
+    const state = { ...consoleOf(this.engine).state(), planned: this.#planned.left() };
+    const order: Order = async (name, args) => this.#order(name, args);
+    const carryOut = (mayRiskData: boolean) => {
+      if (mayRiskData || plan.stages.every(({ risk }) => risk === null))
+        this.#planned.set(plan.stages.flatMap(({ steps }) => steps));
+    };
+    const work = this.#ways(state, plan, { order, carryOut }).find((way) => way.id === id)?.work;
+    if (!work) return null;
+    this.#note(id);
+    work();
+    this.wait(0);
+    return plan;
+  }
+
+  #order(name: CommandName, args: object): boolean {
+    const { ok } = this.engine.order(name, args as never);
+    if (ok) this.#planned.set([]);
+    return ok;
+  }
+
+  #note(what: string): void {
+    this.done.push(`${what} at ${this.engine.world.now} ms`);
+  }
+}
+
+/** Repairs everything, and then for an hour tries every plain action that starts something. */
+const upAtConsole = (from: Engine): { up: VmId[]; ms: number } => {
+  const engine = fork(from);
+  const { world } = engine;
+  const isAnyDown = () => upIn(engine).length < Object.keys(world.vms).length;
+  engine.order('healEverything', {});
+  // The first two rounds show whether those that are up are about to go down.
+  for (let round = 0; round < 12 && (round < 2 || isAnyDown()); round += 1) {
+    for (const { id: host } of Object.values(world.hosts))
+      for (const name of ['startHost', 'startClusterService', 'resumeNode'] as const)
+        engine.order(name, { host });
+    for (const { id: site } of Object.values(world.sites)) engine.order('updateSiteAddresses', { site });
+    for (const { id: group, kind } of Object.values(world.groups))
+      if (kind === 'csv') engine.order('onlineGroup', { group });
+    for (const { id: vm } of Object.values(world.vms))
+      for (const name of ['resumeVm', 'startVm'] as const) engine.order(name, { vm });
+    engine.runUntil(world.now + 5 * MINUTE);
+  }
+  return { up: upIn(engine), ms: world.now - from.world.now };
+};
+
+/** The forecast has usual durations, and the failover drawn ones. */
+const untrueFailover = (presenter: Presenter): string[] => {
+  const plan = presenter.choose('Fail over');
+  if (!plan) return [];
+  const { site, back, backAt, workLostMs } = plan.failover!;
+  const { world } = presenter.engine;
+  presenter.wait(Math.ceil(1.25 * (backAt - plan.at)) + MINUTE);
+  const late = back.filter((vm) => !isServing(world.vms[vm]));
+  const lostMs = world.sites[site].failover?.workLostMs;
+  return [
+    ...(late.length > 0 ? [`the failover does not bring back what it promised: ${late.join()}`] : []),
+    ...(Math.abs((lostMs ?? Infinity) - workLostMs) > SECOND
+      ? [`the failover loses other work than it said: ${lostMs} ms instead of ${workLostMs} ms`]
+      : []),
+  ];
+};
+
+/** One to four requests, clicks and ways back. */
+const talk = (presenter: Presenter, dice: Dice): void => {
+  presenter.wait(dice.below(10 * MINUTE));
+  for (let count = 1 + dice.below(4), i = 0; i < count; i += 1) {
+    const lot = dice.below(i === 0 ? 7 : 10);
+    if (lot < 5) presenter.request(dice);
+    else if (lot < 7) presenter.click(dice);
+    else presenter.choose(['Repair everything', CARRY_OUT, 'Fail over'][lot - 7]);
+    presenter.wait(dice.pick(WAITS));
+  }
+};
+
+/** The presenter may first fail over or repair, and then carries out the plan once. */
+export const untrueWayBack = (presenter: Presenter, dice: Dice): string[] => {
+  const { engine } = presenter;
+  const { up, ms } = upAtConsole(engine);
+  const wrong = dice.roll() < 0.5 ? untrueFailover(presenter) : [];
+  if (dice.roll() < 0.5 && presenter.choose('Repair everything')) presenter.wait(dice.pick(WAITS));
+  presenter.waitUntilFree();
+  presenter.choose(CARRY_OUT);
+  presenter.wait(ms + SLACK_MS);
+  const missing = up.filter((vm) => !isServing(engine.world.vms[vm]));
+  if (missing.length > 0) wrong.push(`the stage leaves down what the console brings back: ${missing.join()}`);
+  return wrong.map((text) => `${text}, after ${presenter.done.join(', ')}`);
+};
+
+export const untrueTalk = (presenter: Presenter, dice: Dice): string[] => {
+  talk(presenter, dice);
+  return untrueWayBack(presenter, dice);
+};
+
+/** A talk begins with a sample as it is, so it has a history of its own. */
+export const untrueStage = (_engine: Engine, dice: Dice, { scenario }: History): string[] =>
+  smallSamples().some(({ name }) => name === scenario.name)
+    ? untrueTalk(new Presenter(createEngine(scenario)), dice)
+    : [];

@@ -63,14 +63,14 @@ test('given a clicker, then it plays a story, answers a question, leaves the ope
     await stage.choose('Fail over');
     await expect(stage.screen).toContainText(/failing over|failover/i);
     await lab.advance(3_600_000);
-    await expect(stage.sentence).toContainText('Site B');
-    await expect(figures).toContainText(/(\d+)\s*of\s\1 available/);
+    await expect(figures).toContainText(/16\s*of\s16 available/);
+    await expect(stage.screen.getByRole('button', { name: /^Site A, Site lost/ })).toBeVisible();
 
     await lab.runFile(sample('reference'), 4_000);
     await stage.choose('An array');
     await expect(stage.screen.getByRole('button', { name: /^Storage .*not responding/ })).toBeVisible();
     await lab.advance(120_000);
-    await expect(figures).toContainText(/0\s*of\s16 available/);
+    await expect(figures).toContainText(/\D0\s*of\s16 available/);
     await stage.choose('Carry out the plan');
     await expect(stage.screen.getByRole('button', { name: /^Storage .*not responding/ })).toBeHidden();
     await lab.advance(900_000);

@@ -4,9 +4,9 @@ import { HOUR, MINUTE, SECOND } from '../../domain/units.ts';
 import { answer } from '../../engine/answers/queries.ts';
 import { createEngine, fork } from '../../engine/engine.ts';
 import { diceOf } from '../../engine/testing/dice.ts';
-import { openDatacenter } from '../../explain/testing/datacenter.ts';
+import { consoleOf, openDatacenter } from '../../explain/testing/datacenter.ts';
 import { CARRY_OUT, waysBackOf } from '../../features/stage/ways-back.ts';
-import { smallSamples } from '../product-datacenters.ts';
+import { productDatacenter, smallSamples } from '../product-datacenters.ts';
 import { sampleSize } from '../sample-size.ts';
 import { Presenter, untrueTalk, untrueWayBack } from './stage.ts';
 
@@ -52,15 +52,16 @@ describe('the menu of the stage', () => {
   });
 });
 
-// A lost site is restored at once, but a restore from backup takes hours.
+// Sixteen machines that boot together are slow on an array with little I/O.
 it.each([
-  [{ kind: 'siteLoss', site: 'site:1' }, false],
-  [{ kind: 'secondDiskFailure', array: 'array:1' }, true],
-] as const)('given %j, then the plan knows whether a failover is quicker: %s', (fault, expected) => {
-  const lab = openDatacenter('two-sites');
-  lab.inject({ kind: 'diskFailure', array: 'array:1', rebuildMs: 6 * HOUR });
-  lab.after(10 * MINUTE);
-  lab.inject(fault);
+  [2_500, false],
+  [300, true],
+])('given a lost site whose array has %i IOPS, then a failover is quicker: %s', (iops, expected) => {
+  const sample = productDatacenter('two-sites');
+  const lab = consoleOf(
+    createEngine({ ...sample, arrays: sample.arrays.with(0, { ...sample.arrays[0], iops }) }),
+  );
+  lab.inject({ kind: 'siteLoss', site: 'site:1' });
   lab.after(5 * MINUTE);
   const [byFailover, byPlan] = ['Fail over', CARRY_OUT].map((way) => {
     const presenter = new Presenter(fork(lab.engine));

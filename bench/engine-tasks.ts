@@ -61,7 +61,7 @@ const years = (name: string) => async (): Promise<Row[]> => {
   let downtimeMs = 0;
   const ms = msOf(() => {
     for (let year = 0; year < count; year += 1)
-      downtimeMs += playYear(base, `year-${year}`).machineDowntimeMs;
+      downtimeMs += playYear(base, { seed: 'year', number: year }).machineDowntimeMs;
   });
   return [told(`${count} years of ${name}.json`, ms / SECOND, 's', `${downtimeMs} ms of downtime`)];
 };

@@ -25,10 +25,10 @@ test('given an outage, then its cost is the same everywhere, and the figures beh
     await stage.press('q');
   });
 
-  await test.step('the verdict follows a typed figure and prints on two pages', async () => {
+  await test.step('a typed figure brings a verdict, which prints on two pages', async () => {
     await lab.show('Cost');
-    await expect(verdict).toContainText('The cluster does not pay');
-    await page.getByLabel('Online sales per day').fill('$48m');
+    await expect(verdict).toContainText('to buy and run');
+    await page.getByLabel('Cost of a working hour').fill('$2m');
     await page.keyboard.press('Enter');
     await expect(verdict).toContainText('The cluster pays');
     await page.getByRole('button', { name: 'Report…' }).first().click();
@@ -45,7 +45,7 @@ test('given an outage, then its cost is the same everywhere, and the figures beh
     const stage = new Stage(page);
     await expect(stage.sentence).toContainText('The cluster pays');
     await stage.choose('Change all figures');
-    await page.getByRole('dialog').getByLabel('Online sales per day').fill('96k');
+    await page.getByRole('dialog').getByLabel('Cost of a working hour').fill('9.6k');
     await stage.press('Enter');
     await expect(stage.sentence).toContainText('The cluster does not pay');
     await page.reload();
@@ -55,7 +55,7 @@ test('given an outage, then its cost is the same everywhere, and the figures beh
     const threshold = /\$[\d,]+/.exec(await stage.sentence.innerText())![0];
     await stage.press('q');
     await expect(page).toHaveURL(/#\/cost$/);
-    await expect(page.getByLabel('Online sales per day')).toHaveValue('96,000');
+    await expect(page.getByLabel('Cost of a working hour')).toHaveValue('9,600');
     await expect(page.getByRole('article').first()).toContainText(`costs more than ${threshold}`);
   });
 });

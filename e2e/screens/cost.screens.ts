@@ -20,7 +20,7 @@ tour('cost: the page, its figures and the end of a story', async ({ page, lab, l
   await new Stage(page).screen.getByText('Total for three years').waitFor();
   await page.keyboard.press('Shift');
   await look('cost-story');
-  for (const [beat, hasText] of Object.entries({ 1: 'to buy and run', 5: 'five ways' })) {
+  for (const [beat, hasText] of Object.entries({ 1: 'to buy and run', 5: 'six ways' })) {
     await page.goto(`./#/cost?story=does-it-pay&beat=${beat}`);
     await page.locator('.stage h1', { hasText }).waitFor();
     await look(`cost-does-it-pay-${beat}`);

@@ -1,30 +1,25 @@
 /**
- * What a cluster and its strongest rival cost over the term, over the cost of an hour of downtime. The two lines cross at
+ * What a cluster and its strongest rival cost over the term, over the cost of a working hour of downtime. The two lines cross at
  * the break-even. Sizes are in em and percent, so the chart fills the room and takes the font that it is given.
  */
 import { amountText, roughText } from '../domain/money/amount-text.ts';
-import { termText, type PlanText } from '../domain/money/plan-text.ts';
-import type { CostPlan, DesignCost } from '../domain/money/plan.ts';
-import { HOUR } from '../domain/units.ts';
+import { WHOSE_HOUR } from '../domain/money/hour-text.ts';
+import { hasVerdict, rivalsIn, termText, type PlanText } from '../domain/money/plan-text.ts';
+import { totalAt, type CostPlan, type DesignCost } from '../domain/money/plan.ts';
 import './break-even-chart.css';
 
 /** The axis goes on beyond the last mark by this factor, so that the lines are seen to part again. */
 const BEYOND = 1.6;
-
-const totalAt = ({ price, downtime, downtimeMs }: DesignCost, perHour: number, plan: CostPlan): number =>
-  price + perHour * (plan.perHour > 0 ? downtime / plan.perHour : (plan.years * downtimeMs) / HOUR);
 
 const percent = (share: number): string => `${(100 * share).toFixed(2)}%`;
 
 const anchorAt = (share: number) => (share < 0.3 ? 'start' : 'middle');
 
 export function BreakEvenChart({ plan }: { plan: CostPlan & Pick<PlanText, 'breakEven'> }) {
-  const { currency, perHour: here } = plan;
-  const [{ cluster, against, perHour: even }] = plan.breakEvens;
-  const lines = Object.entries({ cluster, against }).map(([role, key]) => ({
-    role,
-    design: plan.designs.find((one) => one.key === key)!,
-  }));
+  const { currency, workingHour: here } = plan;
+  const [{ perWorkingHour: even }] = plan.breakEvens;
+  const lines = rivalsIn(plan).map((design, i) => ({ role: i === 0 ? 'cluster' : 'against', design }));
+  const whose = WHOSE_HOUR[plan.hourFrom];
   const end = BEYOND * Math.max(here, even ?? 0, 1);
   const most = Math.max(1, ...lines.map(({ design }) => totalAt(design, end, plan)));
   const x = (perHour: number) => percent(perHour / end);
@@ -35,7 +30,8 @@ export function BreakEvenChart({ plan }: { plan: CostPlan & Pick<PlanText, 'brea
         <b>Total for {termText(plan)}</b>
         {lines.map(({ role, design }) => (
           <span key={role}>
-            <i data-line={role} /> {design.name}: {amountText(design.total, currency)}
+            <i data-line={role} /> {design.name}
+            {hasVerdict(plan) && `: ${amountText(design.total, currency)}`}
           </span>
         ))}
       </figcaption>
@@ -69,12 +65,12 @@ export function BreakEvenChart({ plan }: { plan: CostPlan & Pick<PlanText, 'brea
               <circle key={role} cx={x(here)} cy={y(design, here)} r="0.3em" />
             ))}
             <text x={x(here)} dy="-0.4em" textAnchor={anchorAt(here / end)}>
-              You are here: {amountText(here, currency)}
+              {amountText(here, currency)}, {whose}
             </text>
           </g>
         </svg>
       </div>
-      <p>Cost of an hour of downtime</p>
+      <p>Cost of a working hour of downtime</p>
     </figure>
   );
 }

@@ -1,13 +1,17 @@
 /** The designs as bars: what each costs to buy and to run, and what its downtime costs. */
 import { amountText } from '../domain/money/amount-text.ts';
-import { termText } from '../domain/money/plan-text.ts';
+import { hasVerdict, termText } from '../domain/money/plan-text.ts';
 import type { CostPlan, DesignCost } from '../domain/money/plan.ts';
 import './design-chart.css';
 
 const PARTS: readonly { id: string; label: string; of: (design: DesignCost) => number }[] = [
-  { id: 'purchase', label: 'Purchase and setup', of: ({ price, running }) => price - running },
-  { id: 'running', label: 'Running costs', of: ({ running }) => running },
-  { id: 'downtime', label: 'Expected downtime', of: ({ downtime }) => downtime },
+  {
+    id: 'purchase',
+    label: 'Purchase and setup',
+    of: ({ hardware, licenses, setup }) => hardware + licenses + setup,
+  },
+  { id: 'running', label: 'Running and support', of: ({ running, support }) => running + support },
+  { id: 'downtime', label: 'Expected losses', of: ({ downtime }) => downtime },
 ];
 
 export function DesignChart({ plan }: { plan: CostPlan }) {
@@ -40,7 +44,8 @@ export function DesignChart({ plan }: { plan: CostPlan }) {
                 />
               ))}
             </span>
-            <b>{amountText(design.total, currency)}</b> <em>{design.total === least && 'lowest'}</em>
+            <b>{amountText(design.total, currency)}</b>{' '}
+            <em>{hasVerdict(plan) && design.total === least && 'lowest'}</em>
           </li>
         ))}
       </ul>

@@ -44,8 +44,18 @@ const assumed = z
   )
   .meta({ description: 'Other defaults for this company, in US dollars. They are shown as assumptions' });
 
+const sizedFor = whole(1, 50_000).meta({
+  description:
+    'The number of virtual machines to which the default employees and sales are scaled; default: 16',
+});
+
 export const money = z
-  .strictObject({ ...figures, perHour: amountsPerHour.optional(), assumed: assumed.optional() })
+  .strictObject({
+    ...figures,
+    perHour: amountsPerHour.optional(),
+    assumed: assumed.optional(),
+    sizedFor: sizedFor.optional(),
+  })
   .meta({ description: 'The figures from which the cost of downtime and of the design is calculated' });
 
 export const moneyOrder = z.strictObject({

@@ -71,8 +71,9 @@ it.each([
 );
 
 it.each([
-  [undefined, /^The cluster does not pay[.:]/],
-  [{ costOfHour: 100_000 }, /^The cluster pays[:,]/],
+  [undefined, /^(This cluster costs|The cluster breaks even at) \$/],
+  [{ costOfHour: 1_000 }, /^The cluster does not pay[.:]/],
+  [{ costOfWorkingHour: 500_000, dependencePercent: 80 }, /^The cluster pays[:,]/],
 ])(
   'given the figures %o, then Cost, Does it pay? and Ten workloads have one verdict',
   async (money, verdict) => {
@@ -86,6 +87,6 @@ it.each([
     expect(beats.at(-1)!.plan).toEqual(plan);
     expect(beats[3].figures[1].value).toBe(roughText(plan.designs[0].badYear, '$'));
     // Its ten machines have nearly the services of the reference.
-    expect(ten.plan!.perHour / plan.perHour).toBeCloseTo(1, 1);
+    expect(ten.plan!.workingHour / plan.workingHour).toBeCloseTo(1, 1);
   },
 );

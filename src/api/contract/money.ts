@@ -8,7 +8,7 @@ import {
   VM_AMOUNT,
   type Figure,
 } from '../../domain/money/figures.ts';
-import type { FigureName } from '../../domain/money/money.ts';
+import { HOUR_ORIGINS, type FigureName } from '../../domain/money/money.ts';
 import type { PeriodCost } from '../../domain/money/period-cost.ts';
 import type { BreakEven, DesignCost } from '../../domain/money/plan.ts';
 import { rangeWords } from '../../domain/text/ranges.ts';
@@ -93,13 +93,21 @@ const design = shows<DesignCost>()({
   isPlural: about(z.boolean(), 'Whether the name is in the plural'),
   equipment: z.string(),
   hasCluster: z.boolean(),
+  hosts: z.int(),
+  items: about(
+    z.array(z.object({ name: z.string(), count: z.int(), amount })),
+    'The hardware at list prices',
+  ),
   hardware: amount,
   licenses: amount,
   setup: amount,
   running: about(amount, 'Electricity, rack space and administration over the term'),
+  support: about(amount, 'The contract for the repair of hardware over the term'),
   price: about(amount, 'The total without downtime'),
   downtime: about(amount, 'Expected cost of failures and planned restarts over the term'),
   restarts: about(amount, 'The part of downtime that planned restarts cost'),
+  lostData: about(amount, 'The part of downtime that lost data costs'),
+  lostCustomers: about(amount, 'The part of downtime that customers who leave cost'),
   total: amount,
   downtimeMs: about(z.int(), 'Expected unplanned downtime of a workload in one year'),
   serviceDowntimeMs: about(z.int(), 'The same of the average service'),
@@ -108,42 +116,67 @@ const design = shows<DesignCost>()({
   meanYear: about(amount, 'Cost of failures in the average year'),
   badYear: about(amount, 'Cost of failures that one year in twenty exceeds'),
   nextDayRepair: about(amount, 'What downtime grows by if servers are repaired on the next business day'),
+  nextDayCustomers: about(amount, 'The part of nextDayRepair that customers who leave cost'),
+  nextDaySupport: about(amount, 'What support falls by with such repairs'),
   longOutageChance: about(z.number(), 'Chance of a total outage of more than four hours in the term'),
 });
 
 const breakEven = shows<BreakEven>()({
   cluster: designKey,
   against: about(designKey, 'The design without a cluster that is hardest to beat'),
-  pays: z.boolean(),
+  pays: about(z.boolean(), 'At the figures in use, also if they are only assumed; see hourFrom'),
   extraPerYear: amount,
   avoidedMs: z.int(),
-  perHour: about(amount.nullable(), 'Cost of an hour without any service from which the cluster pays'),
+  avoidedHours: about(
+    z.number(),
+    'Downtime and lost data that are avoided in a year, in working hours of a total outage',
+  ),
+  keptCustomers: about(amount, 'The value of the customers who do not leave, in a year'),
+  perWorkingHour: about(amount.nullable(), 'Cost of a working hour from which the cluster pays'),
+  perHour: about(
+    amount.nullable(),
+    'Average cost of an hour without any service from which the cluster pays',
+  ),
 });
 
 const basis = about(
-  z.object({ priceYear: z.literal([2008, 2025]), assumed: z.record(z.string(), z.number()) }),
+  z.object({
+    priceYear: z.literal([2008, 2025]),
+    assumed: z.record(z.string(), z.number()),
+    sizedFor: z.int().optional(),
+  }),
   'What the default figures follow from: the price list, and what the file assumes about its company',
 );
 
 const amounts = z.array(z.object({ vm: vmId, name: z.string(), perHour: amount }));
 
 const plan = z.object({
-  verdict: z.string(),
+  verdict: about(z.string(), 'Whether the cluster pays; only its price if hourFrom is assumed'),
   breakEven: z.string(),
   reasons: z.array(z.string()),
   hour: about(z.string(), 'The calculation of perHour'),
+  working: about(z.string(), 'The calculation of workingHour'),
   assumptions: z.array(z.string()),
   currency: z.string(),
   years: about(z.int(), 'The term'),
   basis,
   quoteShare: about(z.number(), 'The quote as a share of the list price; 1 without a quote'),
   platforms: about(
-    z.array(z.object({ name: z.string(), licenses: amount })),
+    z.array(z.object({ name: z.string(), licenses: amount, isInUse: z.boolean() })),
     'With the prices of 2025: the licenses of this datacenter on each platform',
   ),
   workloads: z.int(),
   perHour: about(amount, 'Average cost of an hour without any service'),
-  lostDay: about(amount, 'Cost of a total outage from 08:30 to 17:30 on a weekday'),
+  workingHour: about(
+    amount,
+    'Cost of an hour without any virtual machine, on average from 08:30 to 17:30 on a weekday',
+  ),
+  hourFrom: about(
+    z.enum(HOUR_ORIGINS),
+    'Who gave that cost: the user, the company in the datacenter file, or nobody',
+  ),
+  dependence: about(z.number(), 'The share of all work that stops without any virtual machine'),
+  lostDay: about(amount, 'Cost of a total outage from 08:30 to 17:30 on a weekday, also of servers outside'),
   designs: z.array(design),
   breakEvens: z.array(breakEven),
 });

@@ -3,6 +3,7 @@ import { CORE_GROUP_NAMES, FreeNames } from '../text/free-names.ts';
 import { CURVES } from '../load/curves.ts';
 import type { ClusterOs } from '../cluster-os.ts';
 import { can, VERSIONS } from '../versions.ts';
+import { companyFor } from '../money/company-size.ts';
 import { hostsOf, lunMB, networksOf, sharedLuns } from '../new-datacenter/file.ts';
 import { twoDigits } from '../new-datacenter/machines.ts';
 import { changed, FIRST_VALUES, recommendedQuorum, STORAGE } from '../new-datacenter/values.ts';
@@ -138,6 +139,7 @@ export const datacenterFileOf = (clusters: readonly Cluster[], choice: HostChoic
     name,
     baseline: true,
     startsAt: VERSIONS[os].startsAt,
+    ...companyFor(sumOf(parts, ({ vms }) => vms.length)),
     networks: networksOf(values),
     hosts,
     arrays: parts.map(({ array }) => array),

@@ -1,9 +1,11 @@
 /** What the comparison of designs takes for granted, for the page and the Report. */
-import { formatCount, formatPercent, formatQuantity } from '../../format/format.ts';
+import { formatCount, formatDuration, formatPercent, formatQuantity } from '../../format/format.ts';
 import { sumOf } from '../../format/numbers.ts';
+import { MINUTE } from '../units.ts';
+import { amountText } from './amount-text.ts';
 import { devicesOf, type Design, type DesignArray } from './designs.ts';
 import type { Money } from './money.ts';
-import type { CostPlan } from './plan.ts';
+import { hasNextDayRepair, type CostPlan } from './plan.ts';
 import { RATES } from './rates.ts';
 
 export const diskFailuresPerYear = (arrays: readonly Pick<DesignArray, 'disks' | 'isFlash'>[]): number =>
@@ -27,6 +29,17 @@ const pricesText = ({ basis: { priceYear } }: CostPlan, { money, isLater }: Circ
 const restartsText = ({ updatesPerYear, restartsPerYear, restartMinutes }: Money): string =>
   `Hosts and servers restart together, ${formatQuantity(Math.max(updatesPerYear, restartsPerYear), 'time')} a year for ${restartMinutes} min, ${restartsPerYear > 0 ? `${restartsPerYear} of them at any hour and the rest ` : ''}in the cheapest hour of the week. A cluster moves its virtual machines first: live, or with two pauses of 35 s.`;
 
+const hardwareText = ({ designs: [{ items, phrase }], currency }: CostPlan): string =>
+  `Hardware of ${phrase}, at list prices: ${items.map(({ name, count, amount }) => `${name.toLowerCase()} (${formatCount(count)}) ${amountText(amount, currency)}`).join(', ')}. The switches of the office network are left out.`;
+
+const supportText = (money: Money): string =>
+  `Support with a four-hour contract costs ${money.supportPercent} % of the hardware a year.${hasNextDayRepair(money) ? ` Servers are repaired on the next business day, for ${money.nextDaySupportPercent} %.` : ''}`;
+
+const minutes = (count: number): string => formatDuration(count * MINUTE);
+
+const lostDataText = (money: Money): string =>
+  `A destroyed site is rebuilt in ${minutes(money.siteDestroyedMinutes)}; its hardware is taken to be insured. With it, or with local disks, the data since the last copy or backup is lost, without a copy ${minutes(30 * money.backupHours)} on average. An hour of lost data costs ${money.lostDataPercent} % of an hour of downtime.`;
+
 export const assumptionsOf = (plan: CostPlan, circumstances: Circumstances): string[] => {
   const { open, money, mostHosts } = circumstances;
   const hosts = sumOf(open.pools, (pool) => pool.hosts.length);
@@ -38,14 +51,20 @@ export const assumptionsOf = (plan: CostPlan, circumstances: Circumstances): str
     plan.quoteShare !== 1 &&
       `Your quote is ${formatPercent(plan.quoteShare)} of the list price. Hardware and licenses of the other designs are priced at the same share.`,
     `Each kind of failure is played on each design with its mean repair time, and weighed by its rate. Failures come one at a time.${hosts > mostHosts ? ` About ${mostHosts} of the ${formatCount(hosts)} hosts stand for the rest.` : ''}`,
-    'Every design has a four-hour repair contract. A computer that loses its local disks is restored from a backup; the work since that backup is not priced.',
+    hardwareText(plan),
+    supportText(money),
+    lostDataText(money),
+    money.leavingPercent * money.customersValue > 0
+      ? `Once sales have stopped for ${money.patienceHours} h, ${money.leavingPercent} % of the customers leave for each further day. All customers are worth ${amountText(money.customersValue, money.currency)}.`
+      : 'Customers who leave after a long outage have no price.',
+    `A standby host gets a copy every ${minutes(money.standbyCopyMinutes)}, and is started by hand after ${minutes(money.standbyMinutes)} if that loses less than the wait for the repair.`,
     restartsText(money),
     open.sites > 1 &&
-      `Where the cluster does not take over a lost site itself, an administrator does so after ${money.siteDecisionMinutes} min, but only with synchronous copies. Failures of the line between the sites are left out.`,
+      `Where the cluster does not take over a lost site itself, an administrator does so after ${money.siteDecisionMinutes} min, with copies that lag only if the site is destroyed. Failures of the line between the sites are left out.`,
     disks > 0 &&
       `Of the ${formatCount(disks)} disks in arrays, about ${diskFailuresPerYear(devices).toFixed(2)} fail a year. RAID is taken to cover them.`,
     pools.length > 0 &&
-      'Storage Spaces Direct is priced as its drives, at the price of flash, and the Datacenter edition. Its copies cover one failed drive; failures that overlap count only in the simulated years. The other clusters have an array of the same usable size.',
+      'Storage Spaces Direct is priced as its drives, at the price of flash, and the Datacenter edition. Its copies cover one failed drive; failures that overlap count only in the simulated years. The clusters with an array have one of the same usable size.',
     'Applications, their licenses, and about 3.5 h a year of faults in software and its operation are the same in every design, and are left out.',
   ].filter((text) => text !== false);
 };

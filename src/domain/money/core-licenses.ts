@@ -58,11 +58,16 @@ const onHyperV = (pool: Pool): Pool => ({
   hosts: pool.hosts.map((host) => ({ ...host, isEsx: false })),
 });
 
+const allDatacenter = (pool: Pool, money: Money): number =>
+  sumOf(pool.hosts, packsOf) * money.datacenterToday;
+
 /** What the licenses of a pool cost over the term on each platform. */
 export const PLATFORMS = {
   'Hyper-V': (pool, money) => windows(onHyperV(pool), money),
   'Hyper-V with System Center': (pool, money) => windows(onHyperV(pool), money) + systemCenter(pool, money),
-  'Hyper-V with Storage Spaces Direct': (pool, money) => sumOf(pool.hosts, packsOf) * money.datacenterToday,
+  'Hyper-V with Storage Spaces Direct': allDatacenter,
+  'Hyper-V with Storage Spaces Direct and System Center': (pool, money) =>
+    allDatacenter(pool, money) + systemCenter(pool, money),
   'Azure Local': (pool, money) => subscribed(pool, money, 12 * money.azureLocalToday, 0),
   'VMware vSphere Foundation': (pool, money) =>
     subscribed(pool, money, money.vsphereToday, LEAST_VMWARE_CORES),
@@ -70,10 +75,9 @@ export const PLATFORMS = {
     subscribed(pool, money, money.cloudFoundationToday, LEAST_VMWARE_CORES),
 } satisfies Record<string, (pool: Pool, money: Money) => number>;
 
-export const coreLicenses = (pool: Pool, money: Money): number =>
-  pool.needsDatacenter
-    ? PLATFORMS['Hyper-V with Storage Spaces Direct'](pool, money) + systemCenter(pool, money)
-    : PLATFORMS[pool.hosts[0].isEsx ? 'VMware vSphere Foundation' : 'Hyper-V with System Center'](
-        pool,
-        money,
-      );
+export const platformOf = ({ needsDatacenter, hosts }: Pool): keyof typeof PLATFORMS => {
+  if (needsDatacenter) return 'Hyper-V with Storage Spaces Direct and System Center';
+  return hosts[0].isEsx ? 'VMware vSphere Foundation' : 'Hyper-V with System Center';
+};
+
+export const coreLicenses = (pool: Pool, money: Money): number => PLATFORMS[platformOf(pool)](pool, money);

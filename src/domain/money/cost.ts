@@ -32,8 +32,12 @@ export const combined = (stakes: Iterable<Stake>): Stake => {
   return { work: 1 - work, sales: 1 - sales, perHour };
 };
 
+/** The share of all work that is lost with a stake. */
+export const workLost = ({ work }: Stake, { dependence }: Money): number =>
+  dependence ? Math.min(work, dependence.most) * dependence.factor : work;
+
 const priced = (money: Money, stake: Stake, { office, shop, flat }: Hours): Cost => {
-  const work = (money.employees * money.hourOfWork * stake.work * office) / CURVES.office.peak;
+  const work = (money.employees * money.hourOfWork * workLost(stake, money) * office) / CURVES.office.peak;
   const margin = (money.customersLostPercent / 100) * (money.marginPercent / 100);
   const sales = (money.salesPerDay / 24) * margin * stake.sales * shop;
   const fixed = (stake.perHour + money.penaltyPerHour * stake.sales) * flat;
@@ -50,6 +54,18 @@ export const rateAt = (stakes: Iterable<Stake>, money: Money, startsAt: string, 
 export const averageCost = (stakes: Iterable<Stake>, money: Money): Cost =>
   priced(money, combined(stakes), { office: OFFICE.average, shop: SHOP.average, flat: 1 });
 
+/** A working day lasts from 08:30 to 17:30, and a working hour is its average hour. */
+export const WORKING_DAY_HOURS = 9;
+
+// Times count from a Thursday.
+const inWorkingHour = (curve: typeof OFFICE): number =>
+  curve.hours(8.5 * HOUR, (8.5 + WORKING_DAY_HOURS) * HOUR) / WORKING_DAY_HOURS;
+const WORKING = { office: inWorkingHour(OFFICE), shop: inWorkingHour(SHOP), flat: 1 };
+
+/** What a working hour without these stakes costs. */
+export const workingCost = (stakes: Iterable<Stake>, money: Money): Cost =>
+  priced(money, combined(stakes), WORKING);
+
 /** What an hour without these stakes costs in the cheapest hour of the week. */
 export const quietestCost = (stakes: Iterable<Stake>, money: Money): number => {
   const stake = combined(stakes);
@@ -65,6 +81,7 @@ export const costBetween = ({ work, sales, fixed }: Cost, from: SimMs, to: SimMs
 
 /** In an average hour of the week: the share of employees who work, and of a weekday's sales that are made. */
 export const AVERAGE_HOUR = { atWork: OFFICE.average / CURVES.office.peak, ofDailySales: SHOP.average / 24 };
+export const WORKING_HOUR = { atWork: WORKING.office / CURVES.office.peak, ofDailySales: WORKING.shop / 24 };
 
 /** The stretches between the instants at which a loss begins or ends, each with the losses that cover it. */
 function* segmentsOf(losses: readonly Loss[], startsAt: string) {

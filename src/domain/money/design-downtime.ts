@@ -3,6 +3,7 @@ import { sumOf } from '../../format/numbers.ts';
 import { mix } from '../text/text-hash.ts';
 import { HOUR, SECOND, type SimMs } from '../units.ts';
 import { costBetween, WEEK_HOURS, type Cost } from './cost.ts';
+import { leavingCost } from './leaving.ts';
 import type { Money } from './money.ts';
 import { RATES, type RateName } from './rates.ts';
 
@@ -19,6 +20,12 @@ export type Harm = {
   lasting: Cost;
   /** Every workload is down until the repair. */
   isTotal: boolean;
+  /** The share of sales that stops until the repair. */
+  salesStopped: number;
+  /** What the data costs that is lost since the last copy or backup. */
+  lostData: number;
+  /** A standby host has taken over at `repairMs`, so the real repair does not matter. */
+  isTakenOver?: true;
 };
 
 const LONG_MS = 4 * HOUR;
@@ -30,33 +37,55 @@ const BAD_YEAR = 19 / 20;
 
 /* oxlint-disable no-restricted-properties -- Chances and the bad year are rounded, and no state depends on them. */
 
-/** The chance that a lognormal time is long. The normal distribution is approximated to three digits (Page, 1977). */
-const longChance = (meanMs: number, spread: number): number => {
-  if (spread === 0) return Number(meanMs > LONG_MS);
-  const z = Math.log(LONG_MS / meanMs) / spread + spread / 2;
-  return 1 / (1 + Math.exp(1.5976 * z + 0.070566 * z * z * z));
+/** The upper tail of the normal distribution, approximated to three digits (Page, 1977). */
+const above = (z: number): number => 1 / (1 + Math.exp(1.5976 * z + 0.070566 * z * z * z));
+
+/** The chance that a lognormal repair takes longer than `ms`. */
+const longerChance = ({ name, repairMs }: Harm, ms: SimMs): number => {
+  const { spread } = RATES[name];
+  return spread === 0 ? Number(repairMs > ms) : above(Math.log(ms / repairMs) / spread + spread / 2);
 };
+
+/** By how much it does so on average. */
+const meanBeyond = (harm: Harm, ms: SimMs): SimMs => {
+  const [{ repairMs }, { spread }] = [harm, RATES[harm.name]];
+  const share = spread === 0 ? Number(repairMs > ms) : above(Math.log(ms / repairMs) / spread - spread / 2);
+  return Math.max(0, repairMs * share - ms * longerChance(harm, ms));
+};
+
+const leavingOf = (harm: Harm, money: Money): number =>
+  leavingCost(harm.salesStopped * meanBeyond(harm, money.patienceHours * HOUR), money);
 
 /** The chance that something happens at least once, if it is expected so many times. */
 export const atLeastOnce = (expected: number): number => Math.round(1e4 * (1 - Math.exp(-expected))) / 1e4;
 
 /** Returns the cost of a failure at a random time of the week, with a random repair time. */
-const drawnCost = ({ name, repairMs, cost, lasting }: Harm, draw: () => number): number => {
+const drawnCost = (harm: Harm, money: Money, draw: () => number): number => {
+  const { name, repairMs, cost, lasting, lostData, salesStopped } = harm;
   const { spread } = RATES[name];
   const normal = Math.sqrt(-2 * Math.log(draw())) * Math.cos(2 * Math.PI * draw());
   const ms = repairMs * Math.exp(spread * normal - (spread * spread) / 2);
   const from = draw() * WEEK_HOURS * HOUR;
   const brief = (part: keyof Cost) => Math.max(0, cost[part] - (lasting[part] * repairMs) / HOUR);
   const rest = { total: 0, work: brief('work'), sales: brief('sales'), fixed: brief('fixed') };
-  return costBetween(lasting, from, from + ms) + (costBetween(rest, from, from + SECOND) * HOUR) / SECOND;
+  const leaving = leavingCost(salesStopped * Math.max(0, ms - money.patienceHours * HOUR), money);
+  return (
+    costBetween(lasting, from, from + ms) +
+    (costBetween(rest, from, from + SECOND) * HOUR) / SECOND +
+    lostData +
+    leaving
+  );
 };
 
 /** The cost that one year in twenty exceeds. The draws are the same each time. */
-const badYearOf = (harms: readonly Harm[]): number => {
+const badYearOf = (harms: readonly Harm[], money: Money): number => {
   const possible = harms.filter(({ perYear }) => perYear > 0);
-  const slight = SLIGHT * possible.reduce((most, { cost }) => Math.max(most, cost.total), 0);
-  const costly = possible.filter(({ cost }) => cost.total > slight);
-  const steady = sumOf(possible, ({ cost, perYear }) => (cost.total > slight ? 0 : perYear * cost.total));
+  const meanOf = (harm: Harm) => harm.cost.total + harm.lostData + leavingOf(harm, money);
+  // Beside a destroyed site, nearly all failures would be slight.
+  const usual = possible.filter(({ name }) => name !== 'siteDestroyed');
+  const slight = SLIGHT * usual.reduce((most, harm) => Math.max(most, meanOf(harm)), 0);
+  const costly = possible.filter((harm) => meanOf(harm) > slight);
+  const steady = sumOf(possible, (harm) => (meanOf(harm) > slight ? 0 : harm.perYear * meanOf(harm)));
   const failures = sumOf(costly, ({ perYear }) => perYear);
   const years = Math.max(DRAWN.leastYears, Math.min(DRAWN.years, Math.floor(DRAWN.failures / failures)));
   const costs = new Float64Array(years).fill(steady);
@@ -64,25 +93,32 @@ const badYearOf = (harms: readonly Harm[]): number => {
   const draw = () => (mix(Math.imul((drawn += 1), 0x9e3779b1)) + 0.5) / 2 ** 32;
   for (const harm of costly) {
     const wait = () => -Math.log(draw()) / harm.perYear;
-    for (let at = wait(); at < years; at += wait()) costs[Math.floor(at)] += drawnCost(harm, draw);
+    for (let at = wait(); at < years; at += wait()) costs[Math.floor(at)] += drawnCost(harm, money, draw);
   }
   return Number(costs.sort()[Math.floor(BAD_YEAR * years)].toPrecision(2));
 };
 
 /* oxlint-enable no-restricted-properties */
 
-/** `nextDayCost`: what a year costs more if failed servers are repaired on the next business day. */
+/** `cost` is that of the downtime alone. `nextDay`: what a year costs more if servers are repaired on the next business day. */
 export const downtimeOf = (harms: readonly Harm[], money: Money) => {
   const weighed = (valueOf: (harm: Harm) => number) => sumOf(harms, (harm) => harm.perYear * valueOf(harm));
-  const laterHours = Math.max(0, money.nextDayHours - money.serverStopsMinutes / 60);
+  const laterMs = Math.max(0, money.nextDayHours - money.serverStopsMinutes / 60) * HOUR;
+  const ofRepairs = (valueOf: (harm: Harm) => number) =>
+    weighed((harm) => (harm.name === 'serverStops' && !harm.isTakenOver ? valueOf(harm) : 0));
   return {
     ms: weighed(({ downtimeMs }) => downtimeMs),
     serviceMs: weighed(({ serviceDowntimeMs }) => serviceDowntimeMs),
     cost: weighed(({ cost }) => cost.total),
-    nextDayCost: weighed(({ name, lasting }) => (name === 'serverStops' ? laterHours * lasting.total : 0)),
-    badYear: badYearOf(harms),
-    longOutages: weighed(({ name, isTotal, repairMs }) =>
-      isTotal ? longChance(repairMs, RATES[name].spread) : 0,
-    ),
+    lostData: weighed(({ lostData }) => lostData),
+    leaving: weighed((harm) => leavingOf(harm, money)),
+    nextDay: {
+      cost: ofRepairs(({ lasting }) => (laterMs / HOUR) * lasting.total),
+      leaving: ofRepairs(
+        (harm) => leavingOf({ ...harm, repairMs: harm.repairMs + laterMs }, money) - leavingOf(harm, money),
+      ),
+    },
+    badYear: badYearOf(harms, money),
+    longOutages: weighed((harm) => (harm.isTotal ? longerChance(harm, LONG_MS) : 0)),
   };
 };

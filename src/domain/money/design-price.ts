@@ -1,15 +1,27 @@
 /** What a design costs to buy, set up and run. */
 import { sumOf } from '../../format/numbers.ts';
-import { devicesOf, hasLocalDisks, type Design, type Pool } from './designs.ts';
+import { devicesOf, hasLocalDisks, type Design, type DesignArray, type Pool } from './designs.ts';
 import type { Money } from './money.ts';
 import { drivesPrice, type PriceList } from './price-lists.ts';
 
-export type Price = { hardware: number; licenses: number; setup: number; runningPerYear: number };
+/** A line of the hardware, at list prices: so many things, and what they cost together. */
+export type Item = { name: string; count: number; amount: number };
+
+/** `computers`: the part of the hardware that is hosts and servers, with their ports and drives. */
+export type Price = {
+  items: Item[];
+  hardware: number;
+  computers: number;
+  licenses: number;
+  setup: number;
+  runningPerYear: number;
+};
 
 /** Rack units and watts, and the processors that a virtual machine keeps busy on average: our own assumptions. */
 const UNITS = { server: 2, array: 3, switch: 1 };
 const WATTS = { array: 400, switch: 50 };
 const BUSY = 0.2;
+const PORTS_ON_BOARD = 2;
 const KILOWATT_HOURS_PER_WATT = 8.76;
 
 /** For a year, with cooling. */
@@ -20,44 +32,86 @@ const setupHours = ({ hosts, workloads, isCluster }: Pool, money: Money): number
   workloads.length * money.hoursPerVm +
   (isCluster ? money.hoursPerCluster + Math.max(0, hosts.length - 2) * money.hoursPerNode : 0);
 
+const itemOf = (name: string, prices: readonly number[]): Item => ({
+  name,
+  count: prices.length,
+  amount: Math.round(sumOf(prices, (price) => price)),
+});
+
+const arrayPrice = (array: DesignArray, list: PriceList, money: Money): number =>
+  list.array(array, money) * (array.controllers === 1 ? 1 - money.controllerPercent / 100 : 1);
+
 export const priceOf = (design: Design, list: PriceList, money: Money): Price => {
-  const { pools, arrays, workloads, sites } = design;
+  const { pools, arrays, workloads, sites, outside } = design;
   const isLocal = hasLocalDisks(design);
   const hosts = pools.flatMap((pool) => pool.hosts);
-  const [servers, server] = [pools.length === 0 ? workloads : [], list.server(money)];
-  // A cluster has two switches in each of its sites.
-  const switches = pools.flatMap(({ isCluster, hosts: [first] }) =>
-    Array.from({ length: isCluster && !isLocal ? 2 * sites : 0 }, () => list.switch(first, money)),
+  const [singles, server] = [pools.length === 0 ? workloads : [], list.server(money)];
+  const servers = singles.length + outside;
+  const switches = new Map(
+    hosts.flatMap((host) =>
+      host.ports.flatMap(({ use, switch: name }) =>
+        name === null
+          ? []
+          : [[name, use === 'storage' ? list.switch(host, money) : money.networkSwitch] as const],
+      ),
+    ),
   );
-  const hardwareOf = (pool: Pool) => {
+  const hostPrices = pools.flatMap((pool) => {
     const localMB = isLocal ? sumOf(pool.workloads, ({ diskMB }) => diskMB) : null;
-    return sumOf(pool.hosts, (host) => list.host(host, localMB, money));
-  };
+    return pool.hosts.map((host) => list.host(host, localMB, money));
+  });
+  const portPrices = hosts.flatMap((host) => [
+    ...host.ports
+      .filter(({ use }) => use !== 'storage')
+      .slice(PORTS_ON_BOARD)
+      .map(() => money.networkPort),
+    ...host.ports.filter(({ use }) => use === 'storage').map(() => list.storagePort(host, money)),
+  ]);
+  const drivePrices = arrays.flatMap(({ drivesMB, disks }) =>
+    drivesMB === undefined ? [] : Array.from({ length: disks }, () => drivesPrice(drivesMB, money) / disks),
+  );
+  const computers = [
+    itemOf('Hosts', hostPrices),
+    itemOf(
+      'Single servers',
+      singles.map(() => server.hardware),
+    ),
+    itemOf(
+      'Domain controllers outside',
+      Array.from({ length: outside }, () => server.hardware),
+    ),
+    itemOf('Further ports', portPrices),
+    itemOf('Drives of the pool', drivePrices),
+  ];
+  const items = [
+    ...computers,
+    itemOf(
+      'Arrays',
+      devicesOf(design).map((array) => arrayPrice(array, list, money)),
+    ),
+    itemOf('Switches', [...switches.values()]),
+  ];
   const wattsOf = (pool: Pool) =>
     sumOf(pool.hosts, (host) => list.hostWatts(host, (BUSY * pool.workloads.length) / pool.hosts.length));
   const watts =
-    servers.length * server.watts +
+    servers * server.watts +
     sumOf(pools, wattsOf) +
     devicesOf(design).length * WATTS.array +
-    switches.length * WATTS.switch;
+    switches.size * WATTS.switch;
   const units =
-    servers.length * UNITS.server +
+    servers * UNITS.server +
     sumOf(hosts, list.rackUnits) +
     devicesOf(design).length * UNITS.array +
-    switches.length * UNITS.switch;
+    switches.size * UNITS.switch;
   const administrators =
-    (servers.length + hosts.length) / money.serversPerAdministrator +
-    (workloads.length - servers.length) / money.vmsPerAdministrator;
+    (servers + hosts.length) / money.serversPerAdministrator +
+    (workloads.length - singles.length) / money.vmsPerAdministrator;
   return {
-    hardware:
-      servers.length * server.hardware +
-      sumOf(pools, hardwareOf) +
-      sumOf(arrays, (array) =>
-        array.drivesMB === undefined ? list.array(array, money) : drivesPrice(array.drivesMB, money),
-      ) +
-      sumOf(switches, (price) => price),
+    items: items.filter(({ count }) => count > 0),
+    hardware: sumOf(items, ({ amount }) => amount),
+    computers: sumOf(computers, ({ amount }) => amount),
     licenses:
-      servers.filter(({ isWindows }) => isWindows).length * server.windows +
+      (singles.filter(({ isWindows }) => isWindows).length + outside) * server.windows +
       sumOf(pools, (pool) => list.licenses(pool, money)),
     setup: money.projectHour * sumOf(pools, (pool) => setupHours(pool, money)),
     runningPerYear:

@@ -4,7 +4,7 @@ import { sumOf } from '../../format/numbers.ts';
 import { HOST_RESERVE_MB, vmMemoryMB } from '../hosts/memory.ts';
 import type { ArrayId, HostId, VmId } from '../ids.ts';
 
-export const DESIGN_KEYS = ['open', 'servers', 'host', 'two', 'four'] as const;
+export const DESIGN_KEYS = ['open', 'servers', 'host', 'two', 'four', 'standby', 'pair'] as const;
 export type DesignKey = (typeof DESIGN_KEYS)[number];
 
 /** `processors`: how many it keeps busy at its peak. */
@@ -19,8 +19,18 @@ export type Workload = {
   movesQuickly?: boolean;
 };
 
+/** `switch`: null for a direct cable, and for the office network, which every design needs. */
+export type Port = { use: 'office' | 'cluster' | 'storage'; switch: string | null };
+
 /** `id`: the host of the open datacenter that it is, or that it is built like. */
-export type HostSize = { id: HostId; logicalCpus: number; ramGB: number; isOnFibre: boolean; isEsx: boolean };
+export type HostSize = {
+  id: HostId;
+  logicalCpus: number;
+  ramGB: number;
+  isOnFibre: boolean;
+  isEsx: boolean;
+  ports: Port[];
+};
 
 /** A cluster, or a host without one. `restarted`: those of its workloads that restart on another node. */
 export type Pool = {
@@ -41,6 +51,7 @@ export type DesignArray = {
   capacityMB: number;
   disks: number;
   isFlash: boolean;
+  controllers: 1 | 2;
   holds: 'machines' | 'guestClusters' | 'copies';
   /** For Storage Spaces Direct, which is no device: the size of all its drives in the hosts, with those of the cache. */
   drivesMB?: number | undefined;
@@ -60,15 +71,24 @@ export type Design = DesignName & {
   arrays: DesignArray[];
   /** Those with hosts. */
   sites: number;
+  /** Domain controllers and DNS servers that are computers of their own: all, and those that a single site would need. */
+  outside: number;
+  outsideInOneSite?: number;
 };
 
 /** What the other designs take over from the open one besides its hardware. */
-export type Alike = { movesLive: boolean; sharedByGuests: ReadonlySet<ArrayId> };
+export type Alike = { movesLive: boolean; hasPools: boolean; sharedByGuests: ReadonlySet<ArrayId> };
+
+/** The drive of the price list. */
+export const DRIVE_GB = 3_840;
+export const DRIVE_MB = (DRIVE_GB * 1_048_576) / 1_000;
 
 const MEMORY_STEP_GB = 8;
 /** Our assumptions: a host can be ordered with twice the memory, and may be this busy at the peak. */
 const MOST_MEMORY = 2;
 const MOST_BUSY = 0.75;
+/** A pool has room for so many times the disks and memory files, and a drive in reserve. */
+const POOL_ROOM = 1.25;
 /** Hyper-V 2008 supports eight virtual processors for each logical one. */
 const VCPUS_PER_CPU = 8;
 
@@ -98,6 +118,36 @@ const usualHost = ({ pools }: Design): HostSize => {
   return [...kinds.values()].reduce((a, b) => (b.length > a.length ? b : a))[0];
 };
 
+const officePorts = ({ ports }: HostSize): Port[] => ports.filter(({ use }) => use === 'office');
+
+const DIRECT: Port = { use: 'storage', switch: null };
+
+/** Two nodes with their own drives are joined by two cables, without a switch. */
+const withOwnDrives = (pool: Pool): Pool => ({
+  ...pool,
+  needsDatacenter: true,
+  hosts: pool.hosts.map((host) => ({
+    ...host,
+    isOnFibre: false,
+    ports: [...officePorts(host), DIRECT, DIRECT],
+  })),
+});
+
+const drivesOf = ({ workloads }: Pool, number: number): DesignArray => {
+  const neededMB = POOL_ROOM * sumOf(workloads, ({ diskMB, ramMB }) => diskMB + ramMB);
+  const disks = 2 * (Math.ceil(neededMB / DRIVE_MB) + 1);
+  return {
+    id: `array:${-number}`,
+    isLarge: false,
+    capacityMB: Math.ceil(neededMB),
+    disks,
+    isFlash: true,
+    controllers: 2,
+    holds: 'machines',
+    drivesMB: disks * DRIVE_MB,
+  };
+};
+
 /** As few pools of `nodes` hosts as the workloads need. A cluster keeps one node in reserve. */
 const poolsOf = (open: Design, nodes: number, movesLive: boolean): Pool[] => {
   const [{ workloads }, like] = [open, usualHost(open)];
@@ -112,7 +162,8 @@ const poolsOf = (open: Design, nodes: number, movesLive: boolean): Pool[] => {
     .flatMap((own) => spread(own, working))
     .reduce((most, own) => Math.max(most, sumOf(own, memoryOf)), 0);
   const steps = Math.ceil((fullest + HOST_RESERVE_MB) / 1_024 / MEMORY_STEP_GB);
-  const host = { ...like, isEsx: false, ramGB: Math.max(like.ramGB, steps * MEMORY_STEP_GB) };
+  const ports = nodes > 1 ? like.ports : officePorts(like);
+  const host = { ...like, ports, isEsx: false, ramGB: Math.max(like.ramGB, steps * MEMORY_STEP_GB) };
   return shares.map((own) => ({
     hosts: Array.from({ length: nodes }, () => host),
     workloads: own,
@@ -123,12 +174,12 @@ const poolsOf = (open: Design, nodes: number, movesLive: boolean): Pool[] => {
 };
 
 /**
- * The four usual designs, in one site, with the hosts and arrays of the open one. Where one host or cluster is too small for
+ * The usual designs, in one site, with the hosts and arrays of the open one. Where one host or cluster is too small for
  * the workloads, a design has several. Guest clusters belong to the applications, so every design keeps their array.
  * In place of Storage Spaces Direct, they have an array of the same usable size.
  */
-export const usualDesigns = (open: Design, { movesLive, sharedByGuests }: Alike): Design[] => {
-  const common = { workloads: open.workloads, sites: 1 };
+export const usualDesigns = (open: Design, { movesLive, hasPools, sharedByGuests }: Alike): Design[] => {
+  const common = { workloads: open.workloads, sites: 1, outside: open.outsideInOneSite ?? open.outside };
   const arrays = open.arrays.map((array) => ({ ...array, drivesMB: undefined }));
   const forGuests = arrays.flatMap((array) =>
     sharedByGuests.has(array.id) ? { ...array, holds: 'guestClusters' as const } : [],
@@ -148,11 +199,35 @@ export const usualDesigns = (open: Design, { movesLive, sharedByGuests }: Alike)
       : several(`${formatCount(alone.length)} separate hosts`);
   const { length } = open.workloads;
   const servers = (length === 1 ? single : several)(formatQuantity(length, 'single server'));
+  const standby: Design = {
+    ...common,
+    key: 'standby',
+    ...(alone.length === 1
+      ? single('Host and standby', 'one host with a standby')
+      : several(`${formatCount(alone.length)} hosts with standbys`)),
+    pools: alone.map((pool) => ({ ...pool, hosts: [pool.hosts[0], pool.hosts[0]] })),
+    arrays: forGuests,
+  };
+  const two = clusters('two', 2);
+  const pair: Design = {
+    ...common,
+    key: 'pair',
+    ...several(
+      two.pools.length === 1
+        ? 'two nodes with their own drives'
+        : `${formatCount(two.pools.length)} pairs with their own drives`,
+    ),
+    ...(two.pools.length === 1 && { name: 'Two nodes, own drives' }),
+    pools: two.pools.map(withOwnDrives),
+    arrays: [...two.pools.map(drivesOf), ...forGuests],
+  };
   return [
     { ...common, key: 'servers', ...servers, pools: [], arrays: forGuests },
     { ...common, key: 'host', ...name, pools: alone, arrays: forGuests },
-    clusters('two', 2),
+    two,
     clusters('four', 4),
+    standby,
+    ...(hasPools ? [pair] : []),
   ];
 };
 
@@ -164,7 +239,7 @@ const storageText = (design: Design): string => {
   return design.arrays.length > 0 ? `local disks, ${arrays} for guest clusters` : 'local disks';
 };
 
-/** Of the open design what it has, and of the others what differs: `1 of your hosts with 64 GB, local disks`. */
+/** Of the open design what it has, and of the others what differs: `1 host with 64 GB, local disks`. */
 export const equipmentText = (design: Design, open: Design): string => {
   const { key, pools } = design;
   if (pools.length === 0) return `one computer each, ${storageText(design)}`;
@@ -184,7 +259,7 @@ export const equipmentText = (design: Design, open: Design): string => {
           design.sites > 1 && formatQuantity(design.sites, 'site'),
         ]
       : [
-          `${formatCount(hosts.length)} of your hosts${own.ramGB === like.ramGB ? '' : `, but with ${memory}`}`,
+          `${formatQuantity(hosts.length, 'host')} with ${memory}`,
           storageText(design),
           open.sites > 1 && 'one site',
           pools.length > 0 && like.isEsx && 'Hyper-V',

@@ -3,6 +3,7 @@ import { MOST_RATE, RATE_NAMES, RATES, type RateName, type Rates } from './rates
 import { DEFAULT_OS, type ClusterOs } from '../cluster-os.ts';
 import { can } from '../versions.ts';
 import { MINUTE } from '../units.ts';
+import { USUAL_MACHINES } from './company-size.ts';
 import type { Assumed, Basis, FigureName, Figures, Money, OwnMoney, PriceYear } from './money.ts';
 
 export const FIGURE_GROUPS = [
@@ -77,7 +78,8 @@ export const FIGURES: Record<FigureName, Figure> = {
     employees: row('count', 0, 1_000_000)('Employees', 200),
     hourOfWork: amount('Cost of an employee’s hour', 27.07, 45),
     salesPerDay: amount('Online sales per day', 48_000),
-    costOfHour: row('amount', 0, 100_000_000)('Your own cost of an hour of downtime', 0),
+    dependencePercent: percent('Work that stops without the servers', 0),
+    costOfWorkingHour: row('amount', 0, 100_000_000)('Cost of a working hour of downtime', 0),
   }),
   ...inGroup('Offer', {
     quote: amount('Vendor’s quote for hardware and licenses', 0),
@@ -92,6 +94,12 @@ export const FIGURES: Record<FigureName, Figure> = {
     updatesPerYear: row('count', 0, 365)('Host restarts per year for updates', 12),
     restartMinutes: minutes('Minutes for a restart', 10),
     perCustomers: row('count', 0, 10_000_000)('Customers for whom sales and penalties are given', 0),
+    costOfHour: row('amount', 0, 100_000_000)('Cost of an hour, averaged over nights and weekends', 0),
+    backupHours: row('number', 0, 720)('Hours between backups that leave the site', 24),
+    lostDataPercent: row('percent', 0, 1_000)('Cost of an hour of lost data, against one of downtime', 100),
+    leavingPercent: percent('Customers who leave for each day of an outage', 0),
+    patienceHours: row('number', 0, 720)('Hours of an outage before customers leave', 4),
+    customersValue: amount('Value of all customers', 0),
   }),
   ...inGroup(
     'Hardware',
@@ -99,13 +107,13 @@ export const FIGURES: Record<FigureName, Figure> = {
       server: amount('Server for one workload', 4_000),
       host: amount('Host with up to 8 cores and 32 GB', 7_500),
       largeHost: amount('Large host: more cores and 32 GB', 15_000),
-      memoryPerGB: amount('Each further GB of memory', 60),
+      memoryPerGB: amount('Each GB of memory more or less', 60),
       localDisks: amount('Disks for a host without an array', 1_800),
       array: amount('Storage array, such as MD3000i', 18_000),
       largeArray: amount('Storage array, such as EqualLogic or CLARiiON', 45_000),
       ethernetSwitch: amount('iSCSI switch', 450),
       fibreSwitch: amount('Fibre Channel switch', 6_000),
-      fibreAdapter: amount('Fibre Channel adapter', 1_500),
+      fibreAdapter: amount('Fibre Channel adapter with two ports', 1_500),
     },
     2008,
   ),
@@ -122,6 +130,11 @@ export const FIGURES: Record<FigureName, Figure> = {
     },
     2025,
   ),
+  ...inGroup('Hardware', {
+    networkPort: price('Network or storage port, beyond two in a host', 100, 250),
+    networkSwitch: price('Switch of a further network', 450, 2_000),
+    controllerPercent: percent('Second controller, of the price of an array', 25),
+  }),
   ...inGroup(
     'Licenses',
     {
@@ -152,6 +165,8 @@ export const FIGURES: Record<FigureName, Figure> = {
     rackUnit: amount('Rack unit, per year', 300),
     administrator: amount('Administrator, per year', 85_000, 96_800),
     sitePerYear: amount('Further site with its line, per year', 12_000),
+    supportPercent: percent('Four-hour support, of the hardware per year', 10),
+    nextDaySupportPercent: percent('Next-day support, of the hardware per year', 5),
     serversPerAdministrator: perAdministrator('Servers per administrator', 45),
     vmsPerAdministrator: perAdministrator('Virtual machines per administrator', 76),
   }),
@@ -165,6 +180,8 @@ export const FIGURES: Record<FigureName, Figure> = {
     ...failures,
     siteDecisionMinutes: minutes('Minutes until a site is failed over by hand', 10),
     nextDayHours: row('number', 1, 720)('Hours to repair on the next business day', 36),
+    standbyMinutes: row('number', 1, 1_440)('Minutes until a standby host takes over', 60),
+    standbyCopyMinutes: minutes('Minutes between copies to a standby host', 1_440, 5),
   }),
 };
 
@@ -173,17 +190,26 @@ export const FIGURE_NAMES = Object.keys(FIGURES) as FigureName[];
 /** Whoever has entered a price into the list of 2008 keeps that list, so that the price stays in use. */
 export const basisOf = (own: OwnMoney = {}, os: ClusterOs = DEFAULT_OS): Basis => {
   const hasEarlyPrice = FIGURE_NAMES.some((name) => FIGURES[name].list === 2008 && own[name] !== undefined);
-  return { priceYear: can(os, 'laterHardware') && !hasEarlyPrice ? 2025 : 2008, assumed: own.assumed ?? {} };
+  const { assumed = {}, sizedFor } = own;
+  const priceYear = can(os, 'laterHardware') && !hasEarlyPrice ? 2025 : 2008;
+  return { priceYear, assumed, ...(sizedFor && { sizedFor }) };
 };
 
 /** The figures that count with a price list. */
 export const figuresOf = (priceYear: PriceYear): FigureName[] =>
   FIGURE_NAMES.filter((name) => (FIGURES[name].list ?? priceYear) === priceYear);
 
+/** These defaults grow with the datacenter. */
+export const isOfSize = (name: FigureName): boolean => name === 'employees' || name === 'salesPerDay';
+
 /** The default of a figure in a currency in which one US dollar is worth `exchangeRate`. */
-export const usualOf = (name: FigureName, { priceYear, assumed }: Basis, exchangeRate = 1): number => {
+export const usualOf = (name: FigureName, basis: Basis, exchangeRate = 1): number => {
+  const { priceYear, assumed, sizedFor = USUAL_MACHINES } = basis;
   const { unit, usual, today = usual, most } = FIGURES[name];
-  const value = assumed[name as keyof Assumed] ?? (priceYear === 2008 ? usual : today);
+  const listed = priceYear === 2008 ? usual : today;
+  const value =
+    assumed[name as keyof Assumed] ??
+    (isOfSize(name) ? Math.round((listed * sizedFor) / USUAL_MACHINES) : listed);
   return unit === 'amount' ? Math.min(most, Math.round(value * exchangeRate * 1e4) / 1e4) : value;
 };
 

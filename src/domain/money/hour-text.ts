@@ -1,29 +1,62 @@
-/** The calculation of the average hour without any service, so that a reader can check it. */
+/** The cost of an hour in words, with its calculation, so that a reader can check it. */
 import { formatPercent, formatQuantity } from '../../format/format.ts';
 import { amountText, inCurrency } from './amount-text.ts';
-import { AVERAGE_HOUR, averageCost, combined, type Stake } from './cost.ts';
-import type { Money } from './money.ts';
+import {
+  AVERAGE_HOUR,
+  averageCost,
+  combined,
+  WORKING_HOUR,
+  workingCost,
+  workLost,
+  type Stake,
+} from './cost.ts';
+import type { HourOrigin, Money } from './money.ts';
 import { figureText } from './typed-amount.ts';
 
-export const hourText = (stakes: readonly Stake[], money: Money): string => {
-  const { work, sales, fixed } = averageCost(stakes, money);
+const HOURS = {
+  average: { ...AVERAGE_HOUR, costOf: averageCost, words: 'an average hour of the week' },
+  working: { ...WORKING_HOUR, costOf: workingCost, words: 'a working hour' },
+};
+
+type Kind = keyof typeof HOURS;
+
+const enteredText = (kind: Kind, fixed: number, money: Money): string => {
+  const amount = (value: number) => amountText(value, money.currency);
+  const [own, entered]: [Kind, number] =
+    money.costOfWorkingHour > 0 ? ['working', money.costOfWorkingHour] : ['average', money.costOfHour];
+  const said = `You entered ${amount(entered)} for ${HOURS[own].words}`;
+  if (fixed > entered)
+    return `${said}, but the fixed amounts of virtual machines alone are ${amount(fixed)}, so they count instead. Lower them under Change all figures to use your figure.`;
+  const converted = own === kind ? '' : `, which is converted to ${HOURS[kind].words}`;
+  return `${said}${converted}. Employees and sales only decide how it is spread over services and the time of day.`;
+};
+
+export const hourText = (kind: Kind, stakes: readonly Stake[], money: Money): string => {
+  const { costOf, atWork, ofDailySales, words } = HOURS[kind];
+  const { work, sales, fixed, total } = costOf(stakes, money);
   const lost = combined(stakes);
   const amount = (value: number) => amountText(value, money.currency);
-  if (money.costOfHour > 0 && lost.perHour > money.costOfHour)
-    return `You entered ${amount(money.costOfHour)} for an hour, but the fixed amounts of virtual machines alone are ${amount(lost.perHour)}, so they count instead. Lower them under Change all figures to use your figure.`;
-  if (money.costOfHour > 0 && work + sales + fixed > 0)
-    return 'You entered the cost of an hour. Employees and sales only decide how it is spread over services and the time of day.';
+  if (total === 0) return 'No work and no sales depend on these services, so downtime has no price.';
+  if (money.costOfWorkingHour + money.costOfHour > 0) return enteredText(kind, lost.perHour, money);
   const wage = inCurrency(figureText(money.hourOfWork, 'amount'), money.currency);
-  const stopping = lost.sales < 1 ? ` × ${formatPercent(lost.sales)} that stop` : '';
-  const penalties = money.penaltyPerHour * lost.sales;
-  const parts = [
+  const stopping = lost.sales < 1 ? ` × ${formatPercent(lost.sales, 1)} that stop` : '';
+  const penalties = fixed - lost.perHour;
+  return [
     work > 0 &&
-      `Work: ${formatQuantity(money.employees, 'employee')} × ${wage} × ${formatPercent(AVERAGE_HOUR.atWork)} at work in an average hour of the week × ${formatPercent(lost.work)} of their work lost = ${amount(work)}.`,
+      `Work: ${formatQuantity(money.employees, 'employee')} × ${wage} × ${formatPercent(atWork, 1)} at work in ${words} × ${formatPercent(workLost(lost, money), 1)} of their work that stops = ${amount(work)}.`,
     sales > 0 &&
-      `Sales: ${amount(money.salesPerDay * AVERAGE_HOUR.ofDailySales)} in an average hour (weekends sell more)${stopping} × ${money.customersLostPercent} % who do not come back × ${money.marginPercent} % margin = ${amount(sales)}.`,
-    penalties > 0 && `Contract penalties: ${amount(penalties)}.`,
+      `Sales: ${amount(money.salesPerDay * ofDailySales)} in ${words}${stopping} × ${money.customersLostPercent} % who do not come back × ${money.marginPercent} % margin = ${amount(sales)}.`,
+    penalties >= 0.5 && `Contract penalties: ${amount(penalties)}.`,
     lost.perHour > 0 && `Fixed amounts: ${amount(lost.perHour)}.`,
     money.salesPerDay > 0 && lost.sales === 0 && 'No service of this datacenter takes online sales.',
-  ];
-  return parts.filter(Boolean).join(' ') || 'No work and no sales depend on these services.';
+  ]
+    .filter(Boolean)
+    .join(' ');
+};
+
+/** Whose figure the cost of an hour is. */
+export const WHOSE_HOUR: Record<HourOrigin, string> = {
+  entered: 'your figure',
+  company: 'this company’s figure',
+  assumed: 'our assumption',
 };

@@ -82,6 +82,22 @@ export type Figures = {
   azureLocalToday: number;
   vsphereToday: number;
   cloudFoundationToday: number;
+  costOfWorkingHour: number;
+  dependencePercent: number;
+  backupHours: number;
+  lostDataPercent: number;
+  leavingPercent: number;
+  patienceHours: number;
+  customersValue: number;
+  networkPort: number;
+  networkSwitch: number;
+  controllerPercent: number;
+  supportPercent: number;
+  nextDaySupportPercent: number;
+  siteDestroyedPerYear: number;
+  siteDestroyedMinutes: number;
+  standbyMinutes: number;
+  standbyCopyMinutes: number;
 };
 
 export type FigureName = keyof Figures;
@@ -94,6 +110,8 @@ export const COMPANY_FIGURES = [
   'marginPercent',
   'penaltyPerHour',
   'perCustomers',
+  'leavingPercent',
+  'customersValue',
 ] as const;
 
 /** What the author of a datacenter file assumes about its company, in US dollars. It replaces the defaults. */
@@ -102,18 +120,31 @@ export type Assumed = Partial<Pick<Figures, (typeof COMPANY_FIGURES)[number]>>;
 export type PriceYear = 2008 | 2025;
 
 /** What the defaults of a datacenter follow from. */
-export type Basis = { priceYear: PriceYear; assumed: Assumed };
+export type Basis = { priceYear: PriceYear; assumed: Assumed; sizedFor?: number };
 
 /** The figures that differ from the defaults. */
 export type OwnFigures = Partial<Figures> & { currency?: string };
 
 /**
  * `perHour`: a fixed amount for each hour in which a virtual machine is unavailable, besides lost work and sales. Its keys
- * are names in a file, and ids in a running datacenter.
+ * are names in a file, and ids in a running datacenter. `sizedFor`: the number of virtual machines to which the default
+ * company is scaled. It is a part of the file, so that neither a new machine nor a later version changes past amounts.
  */
-export type OwnMoney = OwnFigures & { perHour?: Record<string, number>; assumed?: Assumed };
+export type OwnMoney = OwnFigures & {
+  perHour?: Record<string, number>;
+  assumed?: Assumed;
+  sizedFor?: number;
+};
 
-export type Money = Figures & { currency: string };
+/**
+ * `dependence` is only there for calculations, once the user has said what a total outage takes: `most` is the share of work
+ * that the services lose without any virtual machine, and `factor` scales it to the user's share.
+ */
+export type Money = Figures & { currency: string; dependence?: { most: number; factor: number } };
+
+/** Who gave the cost of an hour: the user, the author of the datacenter file, or nobody. */
+export const HOUR_ORIGINS = ['entered', 'company', 'assumed'] as const;
+export type HourOrigin = (typeof HOUR_ORIGINS)[number];
 
 /** The fixed amount for each hour in which a virtual machine is unavailable. */
 export type VmAmount = { vm: VmId; name: string; perHour: number };

@@ -1,5 +1,6 @@
 /** Where the default of each figure comes from, of which year it is, and how sure. */
-import { FIGURES, usualOf } from './figures.ts';
+import { formatQuantity } from '../../format/format.ts';
+import { FIGURES, isOfSize, usualOf } from './figures.ts';
 import type { Basis, FigureName, PriceYear } from './money.ts';
 
 const read = (source: string) => `Source: ${source}`;
@@ -7,6 +8,7 @@ const quoted = (source: string) => `At second hand from ${source}`;
 const recalled = (source: string) => `Not checked; recalled from ${source}`;
 
 const STAFFING = read('ASG, server virtualization TCO example, 2016');
+const SUPPORT = read('TechTarget, on hardware service contracts: 10 to 30 %');
 const HARDWARE = 'Our estimate for 2025; quotes vary by 40 % or more';
 const VMWARE = 'Unsure by a third or more: license advisers, 2025';
 const WINDOWS = quoted('Microsoft’s price list, 2025');
@@ -20,6 +22,7 @@ const ORIGINS: Record<PriceYear, Partial<Record<FigureName, string>>> = {
     management: read('Directions on Microsoft, August 2009'),
     kilowattHour: read('US Energy Information Administration, 2008'),
     administrator: STAFFING,
+    supportPercent: SUPPORT,
     serversPerAdministrator: STAFFING,
     vmsPerAdministrator: STAFFING,
   },
@@ -43,6 +46,7 @@ const ORIGINS: Record<PriceYear, Partial<Record<FigureName, string>>> = {
     kilowattHour: quoted('US Energy Information Administration, 2024'),
     coolingPercent: recalled('Uptime Institute, 2024'),
     administrator: quoted('US labor statistics (BLS), 2024'),
+    supportPercent: SUPPORT,
     serversPerAdministrator: STAFFING,
     vmsPerAdministrator: STAFFING,
   },
@@ -50,7 +54,11 @@ const ORIGINS: Record<PriceYear, Partial<Record<FigureName, string>>> = {
 
 /** What 0 means where it is no amount. */
 const WITHOUT: Partial<Record<FigureName, string>> = {
-  costOfHour: '0: calculated from work and sales',
+  costOfWorkingHour: '0: calculated from work and sales',
+  costOfHour: '0: not used. A working hour takes its place',
+  dependencePercent: '0: as the services say',
+  leavingPercent: '0: nobody leaves',
+  customersValue: '0: customers who leave have no price',
   quote: '0: list prices',
   perCustomers: '0: they do not grow with customers',
   termYears: 'From 3 to 5',
@@ -65,6 +73,8 @@ export const originOf = (
 ): string => {
   if (value !== usualOf(name, basis, exchangeRate)) return 'Your figure';
   if (name in basis.assumed) return 'Our assumption for this company';
+  if (basis.sizedFor && isOfSize(name))
+    return `Our assumption for ${formatQuantity(basis.sizedFor, 'virtual machine')}`;
   const year = FIGURES[name].unit === 'amount' ? ` for ${basis.priceYear}` : '';
   return WITHOUT[name] ?? ORIGINS[basis.priceYear][name] ?? `Our assumption${year}`;
 };

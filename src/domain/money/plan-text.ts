@@ -1,23 +1,25 @@
-/** The comparison of designs in words, for the console, the stage and the API. */
+/** The comparison of designs in words, for the console, the stage and the API. All of it is about one rival. */
 import { formatCount, formatDuration } from '../../format/format.ts';
 import { MINUTE, type SimMs } from '../units.ts';
 import { amountText, roughText } from './amount-text.ts';
-import type { DesignKey } from './designs.ts';
+import { WORKING_DAY_HOURS } from './cost.ts';
+import { WHOSE_HOUR } from './hour-text.ts';
 import {
   breakEvenAtRate,
-  cheapestOf,
+  breakEvenBetween,
+  designIn,
   nextDayBreakEven,
-  type BreakEven,
   type CostPlan,
   type DesignCost,
 } from './plan.ts';
 
-/** `hour`: the calculation of an hour without any service. */
+/** `hour` and `working`: the calculations of `perHour` and of `workingHour`. */
 export type PlanText = {
   verdict: string;
   breakEven: string;
   reasons: string[];
   hour: string;
+  working: string;
   assumptions: string[];
 };
 
@@ -25,112 +27,163 @@ export type PlanText = {
 export const termText = ({ years }: Pick<CostPlan, 'years'>): string =>
   `${['three', 'four', 'five'][years - 3]} years`;
 
-export const designIn = ({ designs }: CostPlan, key: DesignKey): DesignCost =>
-  designs.find((one) => one.key === key)!;
+/** Such as `six ways`. */
+export const waysText = ({ designs }: CostPlan): string => `${['six', 'seven'][designs.length - 6]} ways`;
+
+/** Whether a cluster pays is said only if the user or the datacenter file has given the cost of an hour. */
+export const hasVerdict = ({ hourFrom }: CostPlan): boolean => hourFrom !== 'assumed';
 
 const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 /** Such as `one host costs` or `12 single servers cost`. */
 const costs = (design: DesignCost): string => `${design.phrase} ${design.isPlural ? 'cost' : 'costs'}`;
 
-export const minutesText = (ms: SimMs): string => formatDuration(Math.round(ms / MINUTE) * MINUTE);
-
-const cheapestWithout = ({ designs }: CostPlan): DesignCost =>
-  cheapestOf(designs.filter(({ hasCluster }) => !hasCluster));
-
-const verdictOf = (plan: CostPlan): string => {
-  const [{ cluster, pays }, other] = plan.breakEvens;
-  const [own, without] = [designIn(plan, cluster), cheapestWithout(plan)];
-  const less = (a: DesignCost, b: DesignCost, than = 'any design without a cluster') =>
-    `${costs(a)} ${roughText(b.total - a.total, plan.currency)} less than ${than} over ${termText(plan)}, downtime included.`;
-  const subject = cluster === 'open' ? 'The cluster' : 'A cluster';
-  if (other?.pays)
-    return `${pays ? 'The cluster pays, but a cheaper one pays more' : 'This cluster does not pay, but a cheaper one does'}: ${less(designIn(plan, other.cluster), without)}`;
-  return pays
-    ? `${subject} pays: ${less(own, without)}`
-    : `${subject} does not pay: ${less(without, own, own.phrase)}`;
+export const minutesText = (ms: SimMs): string => {
+  if (ms < MINUTE / 2) return ms === 0 ? 'None' : 'Under 1 min';
+  return formatDuration(Math.round(ms / MINUTE) * MINUTE);
 };
 
-/** What an hour of downtime must cost for a cluster to pay. */
-const thresholdOf = ({ perHour, pays }: BreakEven, currency: string): string =>
-  `it pays ${pays ? '' : 'only '}if an hour of downtime costs more than ${roughText(perHour ?? 0, currency)}`;
+/** The cluster that the verdict is about, and its rival. */
+export const rivalsIn = (plan: CostPlan): [cluster: DesignCost, rival: DesignCost] => {
+  const [{ cluster, against }] = plan.breakEvens;
+  return [designIn(plan, cluster), designIn(plan, against)];
+};
+
+const apart = (difference: number, { currency }: CostPlan): string =>
+  `${roughText(Math.abs(difference), currency)} ${difference > 0 ? 'more' : 'less'}`;
+
+const subjectOf = ({ breakEvens }: CostPlan): string =>
+  breakEvens[0].cluster === 'open' ? 'The cluster' : 'A cluster';
+
+const verdictOf = (plan: CostPlan): string => {
+  const [[{ pays }, other], [own, rival]] = [plan.breakEvens, rivalsIn(plan)];
+  if (!hasVerdict(plan))
+    return `${capital(costs(own))} ${roughText(own.price, plan.currency)} to buy and run for ${termText(plan)}, ${apart(own.price - rival.price, plan)} than ${rival.phrase}.`;
+  const less = (a: DesignCost, b: DesignCost) =>
+    `${costs(a)} ${apart(a.total - b.total, plan)} than ${b.phrase} over ${termText(plan)}, expected losses included.`;
+  if (other?.pays)
+    return `${pays ? 'The cluster pays, but a cheaper one pays more' : 'This cluster does not pay, but a cheaper one does'}: ${less(designIn(plan, other.cluster), rival)}`;
+  return pays
+    ? `${subjectOf(plan)} pays: ${less(own, rival)}`
+    : `${subjectOf(plan)} does not pay: ${less(rival, own)}`;
+};
+
+const boughtText = (plan: CostPlan): string => {
+  const [own, rival] = rivalsIn(plan);
+  const [down, restarts] = (['downtimeMs', 'restartsMs'] as const).map((part) =>
+    [own, rival].map((one) => (one[part] === 0 ? 'none' : minutesText(one[part]).toLowerCase())),
+  );
+  const planned =
+    restarts[0] === restarts[1] ? '' : `, and planned restarts ${restarts[0]} against ${restarts[1]}`;
+  return `${capital(costs(own))} ${apart(plan.breakEvens[0].extraPerYear, plan)} a year to buy and run. A server’s unplanned downtime a year is ${down[0]} against ${down[1]}${planned}.`;
+};
 
 const breakEvenText = (plan: CostPlan): string => {
-  const [first] = plan.breakEvens;
-  const { extraPerYear, perHour } = first;
-  const [own, without] = [designIn(plan, first.cluster), designIn(plan, first.against)];
-  const amount = (value: number) => roughText(value, plan.currency);
-  const difference = `${capital(costs(own))} ${amount(Math.abs(extraPerYear))} a year ${extraPerYear > 0 ? 'more' : 'less'} to buy and run than ${without.phrase}`;
-  if (perHour === null) return `${difference}, and does not lower the cost of downtime.`;
-  if (extraPerYear <= 0) return `${difference}, so it pays whatever downtime costs.`;
-  const worth = amount((without.downtime - own.downtime) / plan.years);
-  return `${difference} and avoids downtime worth ${worth} a year: ${thresholdOf(first, plan.currency)}, and yours costs ${amountText(plan.perHour, plan.currency)}.`;
+  const [{ extraPerYear, keptCustomers, perWorkingHour }] = plan.breakEvens;
+  const bought = boughtText(plan);
+  if (perWorkingHour === null)
+    return `${bought} It does not lower the cost of downtime, so ${extraPerYear > keptCustomers ? 'no cost of an hour makes up for its price' : 'there is no break-even'}.`;
+  if (perWorkingHour === 0) return `${bought} It is ahead whatever downtime costs.`;
+  const threshold = `It pays if a working hour of downtime costs more than ${roughText(perWorkingHour, plan.currency)}`;
+  if (hasVerdict(plan))
+    return `${bought} ${threshold}; ${WHOSE_HOUR[plan.hourFrom]} is ${amountText(plan.workingHour, plan.currency)}.`;
+  return `${bought} ${threshold}. ${plan.workingHour > 0 ? 'What does one cost you?' : 'Give the services users or sales to compare that with your own.'}`;
+};
+
+const rivalText = (plan: CostPlan): string => {
+  const [{ extraPerYear, keptCustomers, avoidedHours, perWorkingHour }] = plan.breakEvens;
+  const amount = (value: number) => amountText(value, plan.currency);
+  const rival = `The rival is ${rivalsIn(plan)[1].phrase}: of the designs without a cluster, that is the hardest to beat once downtime counts.`;
+  if (!perWorkingHour) return rival;
+  const customers =
+    Math.abs(keptCustomers) >= 0.5 ? `, less ${amount(keptCustomers)} for customers who stay,` : '';
+  return `${rival} The downtime and lost data that the cluster avoids in a year, at any hour and of any service, equal ${Number(avoidedHours.toPrecision(3))} working hours of a total outage. The break-even is ${amount(extraPerYear)} a year${customers} divided by these hours.`;
 };
 
 const cheaperClusterText = (plan: CostPlan): string | null => {
   const other = plan.breakEvens.at(1);
   if (!other) return null;
-  const design = designIn(plan, other.cluster);
-  const saved = roughText(designIn(plan, 'open').total - design.total, plan.currency);
-  const threshold = other.perHour
-    ? `. Against ${designIn(plan, other.against).phrase}, ${thresholdOf(other, plan.currency)}`
+  const [design, [own, rival]] = [designIn(plan, other.cluster), rivalsIn(plan)];
+  const { perWorkingHour } = breakEvenBetween(design, rival, plan);
+  const threshold = perWorkingHour
+    ? ` Against the same rival, that design breaks even at ${roughText(perWorkingHour, plan.currency)} a working hour.`
     : '';
-  return `${capital(design.phrase)} could run the same workloads for ${saved} less than ${designIn(plan, 'open').phrase}${threshold}.`;
+  return `${capital(costs(design))} ${apart(design.price - own.price, plan)} to buy and run for ${termText(plan)} than ${own.phrase}.${threshold}`;
 };
 
-const consolidationText = (plan: CostPlan): string => {
-  const servers = designIn(plan, 'servers');
-  const cheapest = cheapestOf(plan.designs.filter(({ hasCluster }) => hasCluster));
-  const beside = (design: DesignCost) =>
-    `${costs(design)} ${roughText(Math.abs(servers.total - design.total), plan.currency)} ${design.total <= servers.total ? 'less' : 'more'}`;
-  return `Compared with ${servers.phrase}, ${beside(designIn(plan, 'host'))}, and ${beside(cheapest)}.`;
+/** Beside the cluster in one site that comes nearest in size. */
+const secondSiteText = (plan: CostPlan): string => {
+  const [open, two, four] = (['open', 'two', 'four'] as const).map((key) => designIn(plan, key));
+  const other = Math.abs(two.hosts - open.hosts) < Math.abs(four.hosts - open.hosts) ? two : four;
+  const yearly = (value: number) => amountText(value / plan.years, plan.currency);
+  const saved = other.downtime - open.downtime;
+  return `Beside ${other.phrase} in one site, the design with several sites ${saved > 0 ? 'lowers' : 'raises'} the expected loss by ${yearly(Math.abs(saved))} a year, from ${yearly(other.downtime)} to ${yearly(open.downtime)}, and costs ${apart((open.price - other.price) / plan.years, plan)} a year to buy and run.`;
 };
 
 const riskText = (plan: CostPlan): string => {
-  const [cluster, against] = (['cluster', 'against'] as const).map((side) =>
-    designIn(plan, plan.breakEvens[0][side]),
-  );
+  const [own, rival] = rivalsIn(plan);
   const year = ({ badYear, meanYear }: DesignCost) =>
     `${roughText(badYear, plan.currency)} (on average ${roughText(meanYear, plan.currency)})`;
-  return `Averages hide the bad year. In one year of twenty, failures cost at least ${year(against)} with ${against.phrase}, and ${year(cluster)} with ${cluster.phrase}. A total outage for a whole working day, 08:30 to 17:30, costs ${roughText(plan.lostDay, plan.currency)}.`;
+  const leaving = own.lostCustomers + rival.lostCustomers > 0 ? ', besides customers who leave' : '';
+  return `In one year of twenty, failures cost at least ${year(own)} with the cluster, and ${year(rival)} with its rival. A total outage for a working day, 08:30 to 17:30, costs ${roughText(WORKING_DAY_HOURS * plan.workingHour, plan.currency)}${leaving}.`;
 };
 
 const repairText = (plan: CostPlan): string | null => {
   const [later, [usual]] = [nextDayBreakEven(plan), plan.breakEvens];
-  if (!later.perHour || later.perHour === usual.perHour) return null;
-  const result =
-    later.pays === usual.pays
-      ? 'the result stays the same'
-      : `the cluster ${later.pays ? 'pays' : 'does not pay'}`;
-  return `If failed servers are repaired on the next business day instead of under a four-hour contract, the break-even is ${roughText(later.perHour, plan.currency)} an hour, and ${result}.`;
+  if (!later.perWorkingHour || later.perWorkingHour === usual.perWorkingHour) return null;
+  const turned = `the cluster ${later.pays ? 'is ahead of' : 'is behind'} its rival`;
+  const result = hasVerdict(plan)
+    ? `, and ${later.pays === usual.pays ? 'the result stays the same' : turned}`
+    : '';
+  return `With the cheaper contract, which repairs servers on the next business day, the break-even is ${roughText(later.perWorkingHour, plan.currency)} a working hour${result}.`;
 };
 
 const rangeText = (plan: CostPlan): string | null => {
   const others = [2, 0.5].map((times) => breakEvenAtRate(plan, times));
-  if (others.some(({ perHour }) => !perHour)) return null;
-  const amounts = others.map(({ perHour }) => roughText(perHour!, plan.currency));
+  if (others.some(({ perWorkingHour }) => !perWorkingHour)) return null;
+  const amounts = others.map(({ perWorkingHour }) => roughText(perWorkingHour!, plan.currency));
   if (amounts[0] === amounts[1]) return null;
   const isClose = others.some(({ pays }) => pays !== plan.breakEvens[0].pays);
-  return `Failure rates are estimates. With twice or half as many failures, the break-even is ${amounts.join(' or ')} an hour, ${isClose ? 'so the result could turn' : 'and the result stays the same'}.`;
+  const result = isClose ? ', so the result could turn' : ', and the result stays the same';
+  return `Failure rates are estimates. With twice or half as many failures, the break-even is ${amounts.join(' or ')} a working hour${hasVerdict(plan) ? result : ''}.`;
 };
 
-export const planText = (plan: CostPlan): Omit<PlanText, 'hour' | 'assumptions'> => {
-  const reasons = [cheaperClusterText, consolidationText, riskText, repairText, rangeText].flatMap(
-    (textOf) => textOf(plan) ?? [],
-  );
+const assumedText = (plan: CostPlan): string | null =>
+  hasVerdict(plan) || plan.workingHour === 0
+    ? null
+    : `Until you enter your own, all losses are calculated with our assumption of ${amountText(plan.workingHour, plan.currency)} a working hour.`;
+
+/** `sites`: of the open design. */
+export const planText = (
+  plan: CostPlan,
+  sites: number,
+): Pick<PlanText, 'verdict' | 'breakEven' | 'reasons'> => {
+  const ofSites = sites > 1 ? [secondSiteText] : [];
+  const reasons = [
+    assumedText,
+    rivalText,
+    ...ofSites,
+    cheaperClusterText,
+    riskText,
+    repairText,
+    rangeText,
+  ].flatMap((textOf) => textOf(plan) ?? []);
   return { verdict: verdictOf(plan), breakEven: breakEvenText(plan), reasons };
 };
 
-/** The verdict in one line for the stage. */
+/** The verdict in one line for the stage, or else the break-even. */
 export const shortVerdict = (plan: CostPlan): string => {
-  const [{ cluster, pays, perHour }, other] = plan.breakEvens;
-  const subject = cluster === 'open' ? 'The cluster' : 'A cluster';
-  const saved = cheapestWithout(plan).total - designIn(plan, cluster).total;
-  if (pays) return `${subject} pays: it saves ${roughText(saved, plan.currency)} in ${termText(plan)}.`;
+  const [[{ pays, perWorkingHour, extraPerYear }, other], [own, rival]] = [plan.breakEvens, rivalsIn(plan)];
+  const subject = subjectOf(plan);
+  const even = perWorkingHour ? roughText(perWorkingHour, plan.currency) : null;
+  if (!hasVerdict(plan))
+    return even
+      ? `${subject} breaks even at ${even} a working hour of downtime.`
+      : `${subject} costs ${apart(extraPerYear, plan)} a year than ${rival.phrase}.`;
+  if (pays)
+    return `${subject} pays: it saves ${roughText(rival.total - own.total, plan.currency)} in ${termText(plan)}.`;
   if (other?.pays) return 'This cluster does not pay, but a cheaper one does.';
-  return perHour === null
-    ? `${subject} does not pay.`
-    : `${subject} does not pay. It would at ${roughText(perHour, plan.currency)} an hour.`;
+  return `${subject} does not pay.${even ? ` It would at ${even} a working hour.` : ''}`;
 };
 
 export const progressText = ({

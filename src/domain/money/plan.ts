@@ -1,12 +1,21 @@
 /** Compares designs over the term, downtime included, and finds out whether a cluster pays. */
 import { sumOf } from '../../format/numbers.ts';
 import { HOUR, MINUTE, SECOND, type SimMs } from '../units.ts';
-import { PLATFORMS } from './core-licenses.ts';
-import { averageCost, quietestCost, type Stake } from './cost.ts';
+import { coreLicenses, platformOf, PLATFORMS } from './core-licenses.ts';
+import {
+  AVERAGE_HOUR,
+  averageCost,
+  combined,
+  quietestCost,
+  WORKING_HOUR,
+  workingCost,
+  workLost,
+  type Stake,
+} from './cost.ts';
 import { atLeastOnce, downtimeOf, type Harm } from './design-downtime.ts';
-import { priceOf } from './design-price.ts';
+import { priceOf, type Item } from './design-price.ts';
 import { equipmentText, type Design, type DesignKey, type DesignName, type Workload } from './designs.ts';
-import type { Basis, Money } from './money.ts';
+import type { Basis, HourOrigin, Money } from './money.ts';
 import { PRICE_LISTS } from './price-lists.ts';
 
 /** Amounts are for the whole term. `price` is the total without `downtime`. */
@@ -14,15 +23,22 @@ export type DesignCost = DesignName & {
   key: DesignKey;
   equipment: string;
   hasCluster: boolean;
+  hosts: number;
+  /** The hardware at list prices. */
+  items: Item[];
   hardware: number;
   licenses: number;
   setup: number;
   running: number;
+  /** The contract that buys the repair time of the hardware. */
+  support: number;
   price: number;
-  /** Of failures and of planned restarts. */
+  /** The expected loss, from failures and from planned restarts. */
   downtime: number;
-  /** The part of it that planned restarts cost. */
+  /** The parts of it that planned restarts cost, lost data, and customers who leave. */
   restarts: number;
+  lostData: number;
+  lostCustomers: number;
   total: number;
   /** What failures take from the average workload in one year, and from the average service. */
   downtimeMs: SimMs;
@@ -36,6 +52,9 @@ export type DesignCost = DesignName & {
   badYear: number;
   /** What `downtime` grows by if failed servers are repaired on the next business day. */
   nextDayRepair: number;
+  /** The part of that which is customers who leave, and what `support` falls by. */
+  nextDayCustomers: number;
+  nextDaySupport: number;
   /** The chance that everything is down for more than four hours at least once in the term. */
   longOutageChance: number;
 };
@@ -48,8 +67,13 @@ export type BreakEven = {
   extraPerYear: number;
   /** The downtime that the cluster avoids in a year. */
   avoidedMs: SimMs;
-  /** The cost of an hour without any service at which both are equal; null if the cluster avoids no downtime. */
+  /** What it avoids in a year: downtime and lost data, as working hours without any machine, and customers who leave. */
+  avoidedHours: number;
+  keptCustomers: number;
+  /** The cost of an hour at which both are equal, averaged over the week; null if the cluster avoids no downtime. */
   perHour: number | null;
+  /** The same for a working hour, which is the one that people see. */
+  perWorkingHour: number | null;
 };
 
 export type CostPlan = {
@@ -59,6 +83,10 @@ export type CostPlan = {
   workloads: number;
   /** The cost of an hour without any service, on average over a week. */
   perHour: number;
+  /** The cost of a working hour without any virtual machine, who gave it, and the share of all work that stops in it. */
+  workingHour: number;
+  hourFrom: HourOrigin;
+  dependence: number;
   /** The cost of a total outage from 08:30 to 17:30 on a weekday. */
   lostDay: number;
   /** The vendor's quote as a share of the list price of the open design; 1 without a quote. */
@@ -67,16 +95,18 @@ export type CostPlan = {
   /** Of the open design if it has a cluster, and of the cheapest other cluster if that costs less. */
   breakEvens: BreakEven[];
   /** With the prices of 2025: what the licenses of the open design cost on each platform, at list prices. */
-  platforms: { name: string; licenses: number }[];
+  platforms: { name: string; licenses: number; isInUse: boolean }[];
 };
 
 export type PlayedDesign = { design: Design; harms: readonly Harm[] };
 
-/** `stakesOf`: what is lost while these workloads are down. */
+/** `stakesOf`: what is lost while these workloads are down. `all`: the same for all of them, beside servers outside that go on. */
 export type Company = {
   money: Money;
   basis: Basis;
   stakesOf: (down: readonly Workload[]) => Stake[];
+  all: Stake[];
+  hourFrom: HourOrigin;
   lostDay: number;
 };
 
@@ -109,6 +139,15 @@ const restartsOf = ({ workloads, pools }: Design, { money, stakesOf }: Company) 
   };
 };
 
+/** For a year. Servers have the contract that their repair time needs; arrays and switches keep the four-hour one. */
+const supportOf = (hardware: number, computers: number, isNextDay: boolean, money: Money): number =>
+  (hardware * money.supportPercent -
+    (isNextDay ? computers * (money.supportPercent - money.nextDaySupportPercent) : 0)) /
+  100;
+
+export const hasNextDayRepair = (money: Money): boolean =>
+  money.serverStopsMinutes >= 60 * money.nextDayHours;
+
 const costed = (
   { design, harms }: PlayedDesign,
   open: Design,
@@ -125,7 +164,12 @@ const costed = (
   const [setup, running] = [Math.round(listed.setup), inTerm(listed.runningPerYear)];
   const planned = restartsOf(design, company);
   const restarts = inTerm(planned.cost);
-  const [price, downtime] = [hardware + licenses + setup + running, inTerm(year.cost) + restarts];
+  const [support, nextDay] = [hasNextDayRepair(money), true].map((isNextDay) =>
+    inTerm(supportOf(hardware, quoteShare * listed.computers, isNextDay, money)),
+  );
+  const [lostData, lostCustomers] = [inTerm(year.lostData), inTerm(year.leaving)];
+  const price = hardware + licenses + setup + running + support;
+  const downtime = inTerm(year.cost) + lostData + lostCustomers + restarts;
   return {
     key: design.key,
     name: design.name,
@@ -133,21 +177,28 @@ const costed = (
     isPlural: design.isPlural,
     equipment: equipmentText(design, open),
     hasCluster: design.pools.some(({ restarted }) => restarted.length > 0),
+    hosts: sumOf(design.pools, ({ hosts }) => hosts.length),
+    items: listed.items,
     hardware,
     licenses,
     setup,
     running,
+    support,
     price,
     downtime,
     restarts,
+    lostData,
+    lostCustomers,
     total: price + downtime,
     downtimeMs: Math.round(year.ms),
     serviceDowntimeMs: Math.round(year.serviceMs),
     restartsMs: Math.round(planned.ms),
     perHour: year.ms > 0 ? (year.cost * HOUR) / year.ms : 0,
-    meanYear: Math.round(year.cost),
+    meanYear: Math.round(year.cost + year.lostData + year.leaving),
     badYear: year.badYear,
-    nextDayRepair: inTerm(year.nextDayCost),
+    nextDayRepair: inTerm(year.nextDay.cost) + inTerm(year.nextDay.leaving),
+    nextDayCustomers: inTerm(year.nextDay.leaving),
+    nextDaySupport: support - nextDay,
     longOutageChance: atLeastOnce(money.termYears * year.longOutages),
   };
 };
@@ -155,77 +206,126 @@ const costed = (
 export const cheapestOf = (designs: readonly DesignCost[]): DesignCost =>
   designs.reduce((a, b) => (b.total < a.total ? b : a));
 
-type Compared = Pick<CostPlan, 'designs' | 'perHour' | 'years'>;
+type Compared = Pick<CostPlan, 'designs' | 'perHour' | 'workingHour' | 'years'>;
 
-const compare = (cluster: DesignCost, against: DesignCost, { perHour, years }: Compared): BreakEven => {
+/** The loss of a design over the term in working hours of a total outage. Without a price, downtime counts as office work. */
+const lostHours = (
+  { downtime, lostCustomers, downtimeMs }: DesignCost,
+  { workingHour, years }: Compared,
+): number =>
+  workingHour > 0
+    ? (downtime - lostCustomers) / workingHour
+    : (((years * downtimeMs) / HOUR) * AVERAGE_HOUR.atWork) / WORKING_HOUR.atWork;
+
+/** The total of a design if a working hour cost so much. */
+export const totalAt = (design: DesignCost, workingHour: number, plan: Compared): number =>
+  design.price + design.lostCustomers + workingHour * lostHours(design, plan);
+
+export const breakEvenBetween = (cluster: DesignCost, against: DesignCost, plan: Compared): BreakEven => {
+  const { perHour, years } = plan;
   const extraPerYear = (cluster.price - against.price) / years;
   const avoidedMs = against.downtimeMs - cluster.downtimeMs;
+  // Customers who leave are worth the same whatever an hour costs.
+  const keptCustomers = (against.lostCustomers - cluster.lostCustomers) / years;
+  const avoided = (against.downtime - cluster.downtime) / years - keptCustomers;
   // Hours without some services count as their share of an hour without any.
-  const hours = perHour > 0 ? (against.downtime - cluster.downtime) / years / perHour : avoidedMs / HOUR;
+  const hours = perHour > 0 ? avoided / perHour : avoidedMs / HOUR;
+  const avoidedHours = (lostHours(against, plan) - lostHours(cluster, plan)) / years;
+  const even = (each: number) => (each > 0 ? Math.max(0, (extraPerYear - keptCustomers) / each) : null);
   return {
     cluster: cluster.key,
     against: against.key,
     pays: cluster.total <= against.total,
     extraPerYear,
     avoidedMs,
-    perHour: hours > 0 ? Math.max(0, extraPerYear / hours) : null,
+    avoidedHours,
+    keptCustomers,
+    perHour: even(hours),
+    perWorkingHour: even(avoidedHours),
   };
 };
 
-const hardness = ({ perHour, extraPerYear }: BreakEven): number =>
-  perHour ?? (extraPerYear > 0 ? Infinity : -1);
+const hardness = ({ perWorkingHour, extraPerYear, keptCustomers }: BreakEven): number =>
+  perWorkingHour ?? (extraPerYear > keptCustomers ? Infinity : -1);
 
+/** A design that the cluster does not beat comes first, so that the verdict holds for the rival that is named. */
 const breakEvenOf = (key: DesignKey, plan: Compared): BreakEven => {
   const cluster = plan.designs.find((one) => one.key === key)!;
   const all = plan.designs
     .filter(({ hasCluster }) => !hasCluster)
-    .map((other) => compare(cluster, other, plan));
-  const hardest = all.reduce((a, b) => (hardness(b) > hardness(a) ? b : a));
-  return { ...hardest, pays: all.every(({ pays }) => pays) };
+    .map((other) => breakEvenBetween(cluster, other, plan));
+  const unbeaten = all.filter(({ pays }) => !pays);
+  return (unbeaten.length > 0 ? unbeaten : all).reduce((a, b) => (hardness(b) > hardness(a) ? b : a));
 };
 
-/** The first break-even, if the downtime of each design costs so much more over the term, and is so many `times` as long. */
-const breakEvenWith = (plan: CostPlan, more: (design: DesignCost) => number, times = 1): BreakEven => {
-  const designs = plan.designs.map((one) => ({
-    ...one,
-    downtime: one.downtime + more(one),
-    downtimeMs: times * one.downtimeMs,
-    total: one.total + more(one),
-  }));
-  return breakEvenOf(plan.breakEvens[0].cluster, { ...plan, designs });
+export const designIn = ({ designs }: Pick<CostPlan, 'designs'>, key: DesignKey): DesignCost =>
+  designs.find((one) => one.key === key)!;
+
+/** The first break-even, against the same rival, if both designs are changed. */
+const breakEvenWith = (plan: CostPlan, changed: (design: DesignCost) => Partial<DesignCost>): BreakEven => {
+  const [cluster, against] = (['cluster', 'against'] as const).map((side) => {
+    const design = designIn(plan, plan.breakEvens[0][side]);
+    const other = { ...design, ...changed(design) };
+    return { ...other, total: other.price + other.downtime };
+  });
+  return breakEvenBetween(cluster, against, plan);
 };
 
-/** If failed servers are repaired on the next business day. */
+/** If failed servers are repaired on the next business day, under the cheaper contract. */
 export const nextDayBreakEven = (plan: CostPlan): BreakEven =>
-  breakEvenWith(plan, ({ nextDayRepair }) => nextDayRepair);
+  breakEvenWith(plan, (design) => ({
+    price: design.price - design.nextDaySupport,
+    downtime: design.downtime + design.nextDayRepair,
+    lostCustomers: design.lostCustomers + design.nextDayCustomers,
+  }));
 
 /** If every failure comes so many times as often. Planned restarts stay as they are. */
 export const breakEvenAtRate = (plan: CostPlan, times: number): BreakEven =>
-  breakEvenWith(plan, ({ downtime, restarts }) => (times - 1) * (downtime - restarts), times);
+  breakEvenWith(plan, ({ downtime, restarts, downtimeMs, lostCustomers }) => ({
+    downtime: times * (downtime - restarts) + restarts,
+    downtimeMs: times * downtimeMs,
+    lostCustomers: times * lostCustomers,
+  }));
+
+/** Each has the licenses of the servers outside, so that the one in use is the amount of the design. */
+const platformsOf = ({ pools, outside }: Design, money: Money): CostPlan['platforms'] => {
+  const used = new Set<string>(pools.map(platformOf));
+  const mixed = used.size > 1 && { 'The present mix of these': coreLicenses };
+  return Object.entries({ ...PLATFORMS, ...mixed }).map(([name, costOf]) => ({
+    name,
+    licenses: Math.round(sumOf(pools, (pool) => costOf(pool, money)) + outside * money.standardToday),
+    isInUse: mixed ? name in mixed : used.has(name),
+  }));
+};
+
+/** The open design alone, or with others. */
+export type DesignCosts = Pick<CostPlan, 'currency' | 'years' | 'basis' | 'quoteShare' | 'designs'>;
 
 /** The open design comes first, and needs at least one workload. A quote changes the prices of all designs alike. */
-export const planOf = (played: readonly PlayedDesign[], company: Company): CostPlan => {
-  const [{ money, basis, stakesOf, lostDay }, [{ design: open }]] = [company, played];
+export const costsOf = (played: readonly PlayedDesign[], company: Company): DesignCosts => {
+  const [{ money, basis }, [{ design: open }]] = [company, played];
   const { hardware, licenses } = priceOf(open, PRICE_LISTS[basis.priceYear], money);
   const quoteShare = money.quote > 0 && hardware + licenses > 0 ? money.quote / (hardware + licenses) : 1;
+  const designs = played.map((one) => costed(one, open, company, quoteShare));
+  return { currency: money.currency, years: money.termYears, basis, quoteShare, designs };
+};
+
+export const planOf = (played: readonly PlayedDesign[], company: Company): CostPlan => {
+  const [{ money, basis, stakesOf, all, hourFrom, lostDay }, [{ design: open }]] = [company, played];
   const compared = {
-    years: money.termYears,
+    ...costsOf(played, company),
     perHour: averageCost(stakesOf(open.workloads), money).total,
-    designs: played.map((one) => costed(one, open, company, quoteShare)),
+    workingHour: workingCost(all, money).total,
   };
   const clusters = compared.designs.filter(({ hasCluster }) => hasCluster);
   const shown = new Set([...clusters.filter(({ key }) => key === 'open'), cheapestOf(clusters)]);
   return {
     ...compared,
-    currency: money.currency,
-    basis,
     workloads: open.workloads.length,
+    hourFrom: compared.workingHour > 0 ? hourFrom : 'assumed',
+    dependence: workLost(combined(all), money),
     lostDay,
-    quoteShare,
     breakEvens: Array.from(shown, ({ key }) => breakEvenOf(key, compared)),
-    platforms: Object.entries(basis.priceYear === 2008 ? {} : PLATFORMS).map(([name, costOf]) => ({
-      name,
-      licenses: Math.round(sumOf(open.pools, (pool) => costOf(pool, money))),
-    })),
+    platforms: basis.priceYear === 2008 ? [] : platformsOf(open, money),
   };
 };

@@ -2,7 +2,7 @@
 import { sumOf } from '../../format/numbers.ts';
 import { hostDraw } from '../hosts/power.ts';
 import { coreLicenses, coresOf, mostOnHost } from './core-licenses.ts';
-import type { DesignArray, HostSize, Pool } from './designs.ts';
+import { DRIVE_MB, type DesignArray, type HostSize, type Pool } from './designs.ts';
 import type { Money, PriceYear } from './money.ts';
 
 export type PriceList = {
@@ -14,17 +14,19 @@ export type PriceList = {
   hostWatts: (host: HostSize, busy: number) => number;
   rackUnits: (host: HostSize) => number;
   array: (array: DesignArray, money: Money) => number;
+  /** For storage. */
   switch: (host: HostSize, money: Money) => number;
+  storagePort: (host: HostSize, money: Money) => number;
   /** For the whole term. */
   licenses: (pool: Pool, money: Money) => number;
 };
 
 /** What the prices of hosts include. Rack units and watts are our own assumptions. */
 const EARLY = { ramGB: 32, cores: 8, serverCores: 4, serverBusy: 0.3, enterpriseGuests: 4 };
-const LATER = { ramGB: 512, cores: 32, leastShare: 1 / 3, hostWatts: 400, serverWatts: 150 };
-const MB_PER_TB = 1_048_576;
-const DRIVE_MB = 3.84 * MB_PER_TB;
-const ARRAY_MB = 20 * MB_PER_TB;
+const LATER = { ramGB: 512, cores: 32, hostWatts: 400, serverWatts: 150 };
+const ARRAY_MB = 20 * 1_048_576;
+/** However little it has, a host costs this share of the usual one. */
+const LEAST_SHARE = 1 / 3;
 
 /** Only the list of 2025 has drives. */
 export const drivesPrice = (mb: number, money: Money): number => (mb / DRIVE_MB) * money.driveToday;
@@ -56,14 +58,18 @@ const OF_2008: PriceList = {
     windows: money.windowsStandard,
     watts: wattsOf(EARLY.serverCores, EARLY.serverBusy),
   }),
-  host: (host, localMB, money) =>
-    (isLarge(host) ? money.largeHost : money.host) +
-    Math.max(0, host.ramGB - EARLY.ramGB) * money.memoryPerGB +
-    (localMB === null ? Number(host.isOnFibre) * money.fibreAdapter : money.localDisks),
+  host: (host, localMB, money) => {
+    const usual = isLarge(host) ? money.largeHost : money.host;
+    return (
+      Math.max(LEAST_SHARE * usual, usual + (host.ramGB - EARLY.ramGB) * money.memoryPerGB) +
+      (localMB === null ? 0 : money.localDisks)
+    );
+  },
   hostWatts: ({ logicalCpus }, busy) => wattsOf(logicalCpus, busy),
   rackUnits: (host) => (isLarge(host) ? 4 : 2),
   array: (array, money) => (array.isLarge ? money.largeArray : money.array),
   switch: ({ isOnFibre }, money) => (isOnFibre ? money.fibreSwitch : money.ethernetSwitch),
+  storagePort: ({ isOnFibre }, money) => (isOnFibre ? money.fibreAdapter / 2 : money.networkPort),
   licenses: (pool, money) => {
     const most = mostOnHost(pool.workloads.filter(({ isWindows }) => isWindows).length, pool);
     return sumOf(
@@ -84,7 +90,7 @@ const OF_2025: PriceList = {
       (coresOf(host) - LATER.cores) * money.coreToday + (host.ramGB - LATER.ramGB) * money.memoryToday;
     const mirroredDrives = 2 * Math.ceil((localMB ?? 0) / DRIVE_MB);
     return (
-      Math.max(LATER.leastShare * money.hostToday, money.hostToday + more) + mirroredDrives * money.driveToday
+      Math.max(LEAST_SHARE * money.hostToday, money.hostToday + more) + mirroredDrives * money.driveToday
     );
   },
   hostWatts: () => LATER.hostWatts,
@@ -92,6 +98,7 @@ const OF_2025: PriceList = {
   array: ({ capacityMB }, money) =>
     money.arrayToday + Math.ceil(Math.max(0, capacityMB - ARRAY_MB) / DRIVE_MB) * money.driveToday,
   switch: (_, money) => money.switchToday,
+  storagePort: (_, money) => money.networkPort,
   licenses: coreLicenses,
 };
 

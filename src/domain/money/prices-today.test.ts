@@ -9,7 +9,14 @@ import { PRICE_LISTS } from './price-lists.ts';
 import { readAmount } from './typed-amount.ts';
 
 const money = moneyOf({}, '2025');
-const HOST: HostSize = { id: 'host:1', logicalCpus: 64, ramGB: 512, isOnFibre: false, isEsx: false };
+const HOST: HostSize = {
+  id: 'host:1',
+  logicalCpus: 64,
+  ramGB: 512,
+  isOnFibre: false,
+  isEsx: false,
+  ports: [],
+};
 const SMALL_VM: Workload = { id: 'vm:1', isWindows: true, ramMB: 4_096, vcpus: 2, processors: 1, diskMB: 1 };
 
 const pool = (hosts: number, machines: number): Pool => ({
@@ -38,6 +45,7 @@ describe('the prices of 2025', () => {
       54_168,
       85_912,
       54_168,
+      85_912,
       54_168 + 46_080,
       54_168 + 72_960,
       54_168 + 134_400,

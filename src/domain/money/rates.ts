@@ -2,7 +2,7 @@
  * How often the infrastructure under a virtual machine fails, and for how long. Cost plays each row once and weighs it
  * by its rate, and Years ahead draws faults from it. See docs/years.md.
  */
-import { HOUR, MINUTE } from '../units.ts';
+import { DAY, HOUR, MINUTE } from '../units.ts';
 
 export const RATE_NAMES = [
   'serverStops',
@@ -16,6 +16,7 @@ export const RATE_NAMES = [
   'localDisks',
   'hardDiskFails',
   'flashFails',
+  'siteDestroyed',
 ] as const;
 export type RateName = (typeof RATE_NAMES)[number];
 
@@ -134,6 +135,14 @@ export const RATES: Record<RateName, RateInfo> = {
     repairMs: 36 * HOUR,
     spread: 0.5,
     basis: 'A third as often as a hard disk, without a source; replaced on the next business day',
+  },
+  siteDestroyed: {
+    label: 'Destroyed site',
+    per: 'site',
+    perYear: 0.002,
+    repairMs: 10 * DAY,
+    spread: 0,
+    basis: 'Fire or water, once in 500 years, without a source; new rooms and hardware, then a restore',
   },
 };
 

@@ -1,5 +1,5 @@
 /** What depends on each service, as shares of all work and all sales. */
-import type { Service, Stretch } from '../services/service.ts';
+import type { MemberId, Service, Stretch } from '../services/service.ts';
 import type { Stake } from './cost.ts';
 import { FIGURES } from './figures.ts';
 import type { Money } from './money.ts';
@@ -24,3 +24,16 @@ export const stakesOf = (services: readonly Service[], { employees }: Money) => 
 };
 
 export const fixedStake = (perHour: number): Stake => ({ work: 0, sales: 0, perHour });
+
+/** What the services lose without any virtual machine. Those that a server outside can provide go on. */
+export const stakesOfAll = (
+  services: readonly Service[],
+  money: Money,
+  isOutside: (member: MemberId) => boolean,
+): Stake[] =>
+  services
+    .map(({ name, machines, split }) => {
+      const outside = machines.filter(isOutside).length;
+      return { service: name, lost: outside === 0 ? 1 : Number(split) * (1 - outside / machines.length) };
+    })
+    .map(stakesOf(services, money));

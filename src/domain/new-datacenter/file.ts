@@ -1,5 +1,6 @@
 /** The datacenter file of a form. What it leaves out is as the format has it. */
 import { witnessKind } from '../clusters/quorum.ts';
+import { companyFor } from '../money/company-size.ts';
 import { THIRD_PLACE_SHARE, USUAL_SITE } from '../sites/new-site.ts';
 import { allocatedMB, usualCapacityMB } from '../storage/array-capacity.ts';
 import { can, VERSIONS } from '../versions.ts';
@@ -169,6 +170,7 @@ const inOneSite = (values: FormValues) => {
     format: 'failover-lab/1',
     name: values.name,
     startsAt: VERSIONS[values.os].startsAt,
+    ...companyFor(machines.length),
     networks: networksOf(values),
     hosts: hostsOf(values, machines.length),
     arrays: [{ ...STORAGE[values.storage].array, raid: 'RAID-10' as const, luns: [...witness, ...luns] }],

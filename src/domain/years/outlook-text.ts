@@ -1,7 +1,8 @@
 /** An outlook in words, for the page and the command line. */
 import { formatCount, formatPercent, formatQuantity } from '../../format/format.ts';
 import { listed } from '../text/listed.ts';
-import { roughText } from '../money/amount-text.ts';
+import { amountText, roughText } from '../money/amount-text.ts';
+import { WHOSE_HOUR } from '../money/hour-text.ts';
 import { RATES } from '../money/rates.ts';
 import { MINUTE } from '../units.ts';
 import { YEAR_MS, type CauseName, type Estimate, type Outlook } from './outlook.ts';
@@ -28,10 +29,18 @@ const costText = ({ mean, low, high }: Estimate, currency: string): string =>
     ? roughText(0, currency)
     : `${roughText(mean, currency)} (${roughText(low, currency)} to ${roughText(high, currency)})`;
 
-export const summaryText = ({ years, downtimeMs, cost, worstYearCost, currency }: Outlook): string =>
+export const summaryText = ({
+  years,
+  downtimeMs,
+  cost,
+  worstYearCost,
+  currency,
+  workingHour,
+  hourFrom,
+}: Outlook): string =>
   [
     `Over ${formatQuantity(years, 'year')}, the average service is ${availability(downtimeMs.mean)} available and down for ${downtimeText(downtimeMs)} a year; with about 3.5 h of faults in software, which no design prevents, it is ${availability(downtimeMs.mean + SOFTWARE_MS, 2)}.`,
-    `Downtime costs ${costText(cost, currency)} a year, and ${roughText(worstYearCost, currency)} in the worst year.`,
+    `With ${WHOSE_HOUR[hourFrom]} of ${amountText(workingHour, currency)} for a working hour, failures cost ${costText(cost, currency)} a year, and ${roughText(worstYearCost, currency)} in the worst year.`,
   ].join(' ');
 
 export const SERVICE_COLUMNS = [
@@ -72,7 +81,19 @@ export const failuresText = ({ causes }: Outlook): string => {
   return `Failures played: ${counts.join(', ')}.${also}`;
 };
 
-export const notesOf = ({ leftOut, deadlocks, years }: Outlook): string[] => [
+export const notesOf = ({
+  leftOut,
+  deadlocks,
+  years,
+  lostData,
+  lostCustomers,
+  currency,
+}: Outlook): string[] => [
+  ...(lostData + lostCustomers >= 0.5
+    ? [
+        `Besides the cost of the services, the total has ${roughText(lostData, currency)} a year for lost data${lostCustomers > 0 ? ` and ${roughText(lostCustomers, currency)} for customers who leave` : ''}.`,
+      ]
+    : []),
   ...(deadlocks > 0
     ? [
         `After ${formatQuantity(deadlocks, 'repair')}, virtual machines could not be started, for example without a domain controller outside the cluster or after a storage pool lost a volume. Each time counts as a day of downtime.`,

@@ -1,4 +1,5 @@
 /** What many years of ordinary failures do to a datacenter, per year. See docs/years.md. */
+import type { HourOrigin } from '../money/money.ts';
 import { RATE_NAMES } from '../money/rates.ts';
 import type { Signal } from '../signal.ts';
 import { DAY } from '../units.ts';
@@ -37,6 +38,9 @@ export type Outlook = {
   years: number;
   seed: string;
   currency: string;
+  /** The cost of a working hour without any virtual machine, and who gave it. */
+  workingHour: number;
+  hourFrom: HourOrigin;
   /** The most expensive first. */
   services: ServiceOutlook[];
   /** Services that are Unavailable without any fault, because their virtual machines are off. */
@@ -46,6 +50,9 @@ export type Outlook = {
   machineDowntimeMs: Estimate;
   machineOutages: number;
   cost: Estimate;
+  /** The parts of its mean that belong to no service. */
+  lostData: number;
+  lostCustomers: number;
   worstYearCost: number;
   /** All causes, the most expensive first. */
   causes: CauseOutlook[];

@@ -2,6 +2,7 @@
 import { useState } from 'react';
 import { FIGURES, figuresOf, ratesOf, usualOf, type Figure } from '../../domain/money/figures.ts';
 import type { Basis, FigureName, Money } from '../../domain/money/money.ts';
+import { WHOSE_HOUR } from '../../domain/money/hour-text.ts';
 import { originOf } from '../../domain/money/origins.ts';
 import { minutesText, termText, type PlanText } from '../../domain/money/plan-text.ts';
 import type { CostPlan } from '../../domain/money/plan.ts';
@@ -22,7 +23,16 @@ type Priced = { money: Money; basis: Basis };
 
 /** The text of the paper tells these, or the table of rates. */
 const TOLD: Figure['group'][] = ['Currency', 'Failures'];
-const TOLD_FIGURES: FigureName[] = ['termYears', 'updatesPerYear', 'restartsPerYear', 'restartMinutes'];
+const TOLD_FIGURES: FigureName[] = [
+  'termYears',
+  'updatesPerYear',
+  'restartsPerYear',
+  'restartMinutes',
+  'backupHours',
+  'lostDataPercent',
+  'patienceHours',
+  'dependencePercent',
+];
 
 const valueText = (name: FigureName, money: Money): string => {
   const { unit } = FIGURES[name];
@@ -136,7 +146,8 @@ export function CostPaper({ plan, money }: { plan: CostPlan & PlanText; money: M
         <FailureRates {...priced} />
         <ul className="cost-reasons" aria-label="Assumptions">
           <li>
-            An average hour without any service costs {amountText(plan.perHour, plan.currency)}. {plan.hour}
+            A working hour with all servers down costs {amountText(plan.workingHour, plan.currency)} (
+            {WHOSE_HOUR[plan.hourFrom]}). {plan.working}
           </li>
           {plan.assumptions.map((text) => (
             <li key={text}>{text}</li>

@@ -1,6 +1,6 @@
 /** The page for a finance director: the result first, then the charts, the reasons and the tables. */
 import type { ReactNode } from 'react';
-import { termText, type PlanText } from '../../domain/money/plan-text.ts';
+import { termText, waysText, type PlanText } from '../../domain/money/plan-text.ts';
 import type { CostPlan } from '../../domain/money/plan.ts';
 import { BreakEvenChart } from '../../explain/break-even-chart.tsx';
 import { DesignChart } from '../../explain/design-chart.tsx';
@@ -23,9 +23,9 @@ export function CostSheet({ plan, progress, inputs, children }: CostSheetProps) 
       <article className="cost-sheet" aria-label={`Cost over ${termText(plan)}`}>
         <header aria-live="polite" aria-busy={Boolean(progress)}>
           <p className="cost-about">
-            Five ways to run {formatQuantity(plan.workloads, 'server')}, at prices of {plan.basis.priceYear}{' '}
-            unless you change them. A host is one computer that runs many servers. In a cluster, hosts stand
-            in for each other.
+            There are {waysText(plan)} to run {formatQuantity(plan.workloads, 'server')}, here at prices of{' '}
+            {plan.basis.priceYear} unless you change them. A host is one computer that runs many servers. In a
+            cluster, hosts stand in for each other.
           </p>
           <ImportedCosts />
           <h3>{plan.verdict}</h3>

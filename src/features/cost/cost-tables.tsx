@@ -8,16 +8,27 @@ import '../../ui/plain-table.css';
 
 type Row = [id: string, label: string, cell: (design: DesignCost) => string];
 
-const rowsOf = ({ currency }: CostPlan): Row[] => {
+const rowsOf = ({ currency, designs }: CostPlan): Row[] => {
   const amount = (value: number) => amountText(value, currency);
+  const leaving: Row[] = designs.some(({ lostCustomers }) => lostCustomers > 0)
+    ? [['customers', 'Expected loss of customers', ({ lostCustomers }) => amount(lostCustomers)]]
+    : [];
   return [
     ['hardware', 'Hardware', ({ hardware }) => amount(hardware)],
     ['licenses', 'Licenses', ({ licenses }) => amount(licenses)],
     ['setup', 'Move to hosts and cluster', ({ setup }) => amount(setup)],
     ['running', 'Power, rooms and administration', ({ running }) => amount(running)],
-    ['failures', 'Expected cost of failures', ({ downtime, restarts }) => amount(downtime - restarts)],
+    ['support', 'Hardware support', ({ support }) => amount(support)],
+    ['price', 'Price to buy and run', ({ price }) => amount(price)],
+    [
+      'failures',
+      'Expected cost of outages',
+      (it) => amount(it.downtime - it.restarts - it.lostData - it.lostCustomers),
+    ],
+    ['data', 'Expected cost of lost data', ({ lostData }) => amount(lostData)],
+    ...leaving,
     ['restarts', 'Cost of planned restarts', ({ restarts }) => amount(restarts)],
-    ['total', 'Total', ({ total }) => amount(total)],
+    ['total', 'Total with expected losses', ({ total }) => amount(total)],
     ['minutes', 'Unplanned downtime a year, per server', ({ downtimeMs }) => minutesText(downtimeMs)],
     [
       'service',
@@ -77,16 +88,16 @@ export function PlatformTable({ plan }: { plan: CostPlan }) {
       <table className="ui-table">
         <thead>
           <tr>
-            <th scope="col">Licenses for your hosts</th>
+            <th scope="col">Licenses for this datacenter</th>
             <th scope="col" className="ui-numeric">
               In {termText(plan)}
             </th>
           </tr>
         </thead>
         <tbody>
-          {plan.platforms.map(({ name, licenses }) => (
-            <tr key={name}>
-              <th scope="row">{name}</th>
+          {plan.platforms.map(({ name, licenses, isInUse }) => (
+            <tr key={name} data-row={isInUse ? 'used' : undefined}>
+              <th scope="row">{isInUse ? `${name} (in use)` : name}</th>
               <td className="ui-numeric">{amountText(licenses, plan.currency)}</td>
             </tr>
           ))}

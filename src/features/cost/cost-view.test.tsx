@@ -9,26 +9,26 @@ afterEach(cleanup);
 const opened = async () => {
   const console = openConsole({ nodes: 2, vmsPerNode: 2, vm: () => ({ app: 'file-server' }) });
   console.render(<CostView planCost={planCost} goTo={() => {}} onReport={() => {}} />);
-  await screen.findByRole('heading', { name: /^The cluster does not pay/ });
+  await screen.findByRole('heading', { name: /^This cluster costs \$/ });
   return console.engine.world;
 };
 
 const type = (field: HTMLElement, value: string) => fireEvent.change(field, { target: { value } });
 
-it('given an ambiguous amount, then its field says so and nothing changes; a clear one turns the verdict', async () => {
+it('given an ambiguous amount, then its field says so and nothing changes; a clear one brings a verdict', async () => {
   const world = await opened();
-  const field = screen.getByLabelText('Cost of an employee’s hour ($)');
+  const field = screen.getByLabelText('Cost of a working hour of downtime ($)');
   type(field, '48.000');
   fireEvent.keyDown(field, { key: 'Enter' });
   expect(screen.getByRole('alert').textContent).toBe(
-    '48.000 can be read in two ways. Enter 48000 or 48. The result still uses 27.07.',
+    '48.000 can be read in two ways. Enter 48000 or 48. The result still uses 0.',
   );
   expect(world.money).toBeUndefined();
-  type(field, '$48k');
+  type(field, '$480k');
   fireEvent.blur(field);
   await screen.findByRole('heading', { name: /^The cluster pays/ });
-  expect(world.money).toEqual({ hourOfWork: 48_000 });
-  await waitFor(() => expect(field).toHaveProperty('value', '48,000'));
+  expect(world.money).toEqual({ costOfWorkingHour: 480_000 });
+  await waitFor(() => expect(field).toHaveProperty('value', '480,000'));
 });
 
 it('given all figures, when the currency and a price change, then defaults are converted and one action keeps both', async () => {
@@ -44,22 +44,22 @@ it('given all figures, when the currency and a price change, then defaults are c
   expect(dialog.getByRole('alert').textContent).toContain('cannot be negative');
   type(dialog.getByLabelText('iSCSI switch (€)'), '1.200,50');
   fireEvent.click(dialog.getByText('Use these figures'));
-  await screen.findByText(/^The cluster does not pay: one host costs €/);
+  await screen.findByText(/^This cluster costs €[\d,]+ to buy/);
   expect(world.money).toEqual({ currency: '€', exchangeRate: 0.5, ethernetSwitch: 1_200.5 });
 });
 
-it('given 2025, then the section of the Report has design, verdict, prices with their origin and rates, and no control', async () => {
+it('given 2025, then the section of the Report has design, price, prices with their origin and rates, and no control', async () => {
   const console = openConsole({ nodes: 2, vmsPerNode: 1, os: '2025' });
   console.render(<CostSection planCost={planCost} goTo={() => {}} onReady={() => {}} />);
   const paper = await screen.findByRole('article');
   const parts = [
     /^Does a cluster pay\? 2 nodes\w+ \d+, 20\d\d\. Calculated with Failover Lab for three years, at prices of 2025\./,
     /The design: 2 servers as virtual machines on 2 hosts with 32 GB, 1 array\./,
-    /The cluster does not pay/,
+    /This cluster costs \$[\d,]+ to buy and run/,
     /Datacenter, 16 cores\$6,771At second hand from Microsoft’s price list, 2025/,
     /Server failure0\.05 per host9 hOur estimate/,
-    /Unplanned downtime a year, per service.*Planned restarts a year, per server0 \w+2 h/,
-    /four-hour repair contract/,
+    /Unplanned downtime a year, per service.*Planned restarts a year, per serverNone2 h/,
+    /four-hour contract costs 10 %/,
   ];
   expect(parts.filter((part) => !part.test(paper.textContent))).toEqual([]);
   expect(paper.querySelector('input, button')).toBeNull();

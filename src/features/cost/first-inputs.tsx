@@ -3,7 +3,8 @@ import { useState } from 'react';
 import { useOrder } from '../../client/order.tsx';
 import { amountText } from '../../domain/money/amount-text.ts';
 import { FIGURES } from '../../domain/money/figures.ts';
-import type { Basis, FigureName, Money } from '../../domain/money/money.ts';
+import { WHOSE_HOUR } from '../../domain/money/hour-text.ts';
+import type { FigureName, Money } from '../../domain/money/money.ts';
 import { originOf } from '../../domain/money/origins.ts';
 import type { PlanText } from '../../domain/money/plan-text.ts';
 import type { CostPlan } from '../../domain/money/plan.ts';
@@ -11,16 +12,20 @@ import { figureText, readAmount } from '../../domain/money/typed-amount.ts';
 import { AmountField } from '../../explain/amount-field.tsx';
 import { unitOf } from './figure-unit.ts';
 
-const COMPANY: FigureName[] = ['employees', 'hourOfWork', 'salesPerDay'];
-const OFFER: FigureName[] = ['costOfHour', 'quote', 'termYears'];
+const COMPANY: FigureName[] = ['employees', 'hourOfWork', 'dependencePercent', 'salesPerDay'];
+const OFFER: FigureName[] = ['costOfWorkingHour', 'quote', 'termYears'];
 
 /** `readOnly`: the reason why nothing can be changed. */
 type InputsProps = { money: Money; readOnly: string | undefined };
 
-function Input({ name, money, basis, readOnly }: InputsProps & { name: FigureName; basis: Basis }) {
+function Input({ name, money, plan, readOnly }: InputsProps & { name: FigureName; plan: CostPlan }) {
   const order = useOrder();
   const [draft, setDraft] = useState<{ text: string; problem?: string; isSent?: true } | null>(null);
-  const present = figureText(money[name], FIGURES[name].unit);
+  const isOfServices = name === 'dependencePercent' && money[name] === 0;
+  const present = figureText(
+    isOfServices ? Number((100 * plan.dependence).toFixed(1)) : money[name],
+    FIGURES[name].unit,
+  );
   const apply = async () => {
     if (draft === null || draft.isSent) return;
     const read = readAmount(draft.text, FIGURES[name], money.currency);
@@ -34,7 +39,11 @@ function Input({ name, money, basis, readOnly }: InputsProps & { name: FigureNam
       label={FIGURES[name].label}
       unit={unitOf(name, money.currency)}
       value={draft?.text ?? present}
-      hint={originOf(name, money[name], basis, money.exchangeRate)}
+      hint={
+        isOfServices
+          ? 'From the users of the services'
+          : originOf(name, money[name], plan.basis, money.exchangeRate)
+      }
       problem={draft?.problem && `${draft.problem} The result still uses ${present}.`}
       disabled={readOnly !== undefined}
       title={readOnly}
@@ -46,16 +55,16 @@ function Input({ name, money, basis, readOnly }: InputsProps & { name: FigureNam
 }
 
 export function FirstInputs({ plan, ...props }: InputsProps & { plan: CostPlan & PlanText }) {
-  const input = (name: FigureName) => <Input key={name} name={name} basis={plan.basis} {...props} />;
+  const input = (name: FigureName) => <Input key={name} name={name} plan={plan} {...props} />;
   return (
-    <div className="cost-inputs" role="group" aria-label="Your company">
+    <div className="cost-inputs" role="group" aria-label="The company">
       {COMPANY.map(input)}
-      <p className="cost-hour">
-        <span>An hour of downtime costs</span> <b>{amountText(plan.perHour, plan.currency)}</b>{' '}
-        <span className="ui-form-hint">All services, on average</span>
-      </p>
-      <p className="cost-working">{plan.hour}</p>
+      <p className="cost-working">{plan.working}</p>
       {OFFER.map(input)}
+      <p className="cost-hour">
+        <span>A working hour of downtime costs</span> <b>{amountText(plan.workingHour, plan.currency)}</b>{' '}
+        <span className="ui-form-hint">All servers down; {WHOSE_HOUR[plan.hourFrom]}</span>
+      </p>
     </div>
   );
 }

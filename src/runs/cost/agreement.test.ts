@@ -23,7 +23,8 @@ it.each(IS_THOROUGH ? SAMPLES : ['two-node'])(
     const [open] = planIn(engine.world)!.designs;
     const base = atRest(engine);
     const tally = new Tally(settingOf(base, base.seed));
-    while (tally.years < sampleSize(300, 1_000)) tally.add(playYear(base, `${base.seed}-${tally.years}`));
+    while (tally.years < sampleSize(500, 1_000))
+      tally.add(playYear(base, { seed: base.seed, number: tally.years }));
     const years = tally.outlook();
     const pairs: [number, Estimate][] = [
       [open.downtimeMs, years.machineDowntimeMs],

@@ -1,5 +1,13 @@
 /** Builds one of the other designs as a datacenter, with the machines, services and kind of hardware of the open one. */
-import { hasLocalDisks, spread, type Design, type Pool, type Workload } from '../../domain/money/designs.ts';
+import {
+  DRIVE_GB,
+  hasLocalDisks,
+  spread,
+  type Design,
+  type Pool,
+  type Workload,
+} from '../../domain/money/designs.ts';
+import { driveMB, layoutOf, REPAIR_MBS } from '../../domain/pools/layouts.ts';
 import type { Scenario, ScenarioArray, ScenarioHost, ScenarioVm } from '../../domain/scenario.ts';
 import { HOUR } from '../../domain/units.ts';
 import { isServing } from '../../domain/machines/vm-status.ts';
@@ -14,6 +22,7 @@ import { thingsIn, type Things } from '../years/failures.ts';
 /** No LUN of these designs fills up. */
 const AMPLE_MB = 64 * 1_048_576;
 const LOCAL = 'Disks of ';
+const POOL = 'Pool ';
 
 /** `lun`: the name of its LUN. `array`: the array of the open datacenter that has it, or its host for local disks. */
 type Placed = { workload: Workload; host: string; lun: string; array: string; isShared: boolean };
@@ -26,6 +35,7 @@ const hostsOf = (open: World, design: Design): ScenarioHost[] =>
       const { model, install, logicalCpus, cpu, fabric, mpio, nics } = open.hosts[pool.hosts[i].id];
       // Local disks need no switch. The array that replaces a pool is reached without the networks of the cluster.
       const isLocal = hasLocalDisks(design);
+      const isPair = design.key === 'pair';
       return {
         name,
         model,
@@ -36,8 +46,9 @@ const hostsOf = (open: World, design: Design): ScenarioHost[] =>
         edition: 'Datacenter',
         ramMB: pool.hosts[i].ramGB * 1_024,
         ...(isLocal ? { fabric: 'sas-3g' } : { fabric: fabric === 'pool' ? 'fc-32g' : fabric, mpio }),
+        ...(isPair && { fabric: 'pool', mpio: null }),
         nics: nics
-          .filter(({ purpose }) => !isLocal || purpose !== 'storage')
+          .filter(({ purpose }) => !(isLocal || isPair) || purpose !== 'storage')
           .map((nic) => ({ name: nic.name, purpose: nic.purpose, network: nic.network, team: nic.team })),
         power: 'on',
       };
@@ -49,6 +60,8 @@ const placedIn = (open: World, design: Design): Placed[] =>
     spread(pool.workloads, pool.hosts.length).flatMap((own, i) =>
       own.map((workload): Placed => {
         const host = hostNames(pool, number)[i];
+        if (design.key === 'pair')
+          return { workload, host, lun: `Volume ${number}`, isShared: true, array: POOL + number };
         const { array, kind } = open.luns[open.vms[workload.id].luns[0]];
         const isShared = pool.isCluster && kind !== 'plain' && can(versionIn(open), 'sharedVolumes');
         const lun = isShared ? `Volume ${number} on ${array}` : `LUN of ${workload.id}`;
@@ -115,6 +128,21 @@ const arraysOf = (open: World, luns: readonly Lun[]): ScenarioArray[] =>
     },
   );
 
+/** The drives of two nodes, with one mirrored volume that leaves a drive of each in reserve. */
+const poolOf = (array: ScenarioArray, design: Design): ScenarioArray => {
+  const number = Number(array.name.slice(POOL.length));
+  const { disks } = design.arrays[number];
+  const drives = { media: 'flash', drives: disks / 2, driveGB: DRIVE_GB, cacheDrives: 0 } as const;
+  const sizeMB = Math.floor((drives.drives - 1) * driveMB(drives));
+  return {
+    ...array,
+    disks,
+    capacityMB: sizeMB,
+    pool: { ...drives, repairMBs: REPAIR_MBS.flash, cluster: `CLUSTER${number}`, spare: 1 },
+    luns: array.luns.map((lun) => ({ ...lun, sizeMB, inPool: layoutOf('twoWayMirror', 2, drives) })),
+  };
+};
+
 /** Everything is named by its id in the open datacenter, so that services and amounts find their machines. */
 const scenarioOf = (open: World, design: Design): Scenario => {
   const placed = placedIn(open, design);
@@ -127,9 +155,10 @@ const scenarioOf = (open: World, design: Design): Scenario => {
       ? { name: `CLUSTER${number}`, witness: `Witness ${number}`, nodes: hostNames(pool, number) }
       : [],
   );
+  const isPair = design.key === 'pair';
   const luns = [
     ...placed.map(({ lun, array, isShared }) => lunOf(lun, array, isShared)),
-    ...clusters.map(({ witness }) => lunOf(witness, placed[0].array)),
+    ...(isPair ? [] : clusters).map(({ witness }) => lunOf(witness, placed[0].array)),
     ...guests.flatMap(({ lun }) => (lun ? lunOf(lun, open.luns[lun].array) : [])),
   ];
   return {
@@ -138,11 +167,13 @@ const scenarioOf = (open: World, design: Design): Scenario => {
     timing: open.timing,
     networks: Object.values(open.networks).map((network) => ({ ...network, name: network.id })),
     hosts: hostsOf(open, design),
-    arrays: arraysOf(open, luns),
+    arrays: arraysOf(open, luns).map((array) =>
+      array.name.startsWith(POOL) ? poolOf(array, design) : array,
+    ),
     clusters: clusters.map((one) => ({
       ...usualSettings(versionIn(open)),
       ...one,
-      quorumModel: 'NDM',
+      ...(isPair ? { quorumModel: 'NCM', witness: null } : { quorumModel: 'NDM' }),
       share: null,
     })),
     vms: placed.map((one) => machineOf(open, one)),
@@ -176,9 +207,12 @@ const scenarioOf = (open: World, design: Design): Scenario => {
   };
 };
 
-/** The design has at least one host. Its local disks fail as a part of their host, not as arrays. */
+/** The design has at least one host. Its local disks fail as a part of their host, not as arrays. A standby host is idle, and not built. */
 export const built = (open: World, design: Design): { world: World; things: Things } => {
-  const { world } = createEngine(scenarioOf(open, design));
+  const pools = design.pools.map((pool) =>
+    pool.isCluster ? pool : { ...pool, hosts: pool.hosts.slice(0, 1) },
+  );
+  const { world } = createEngine(scenarioOf(open, { ...design, pools }));
   const things = thingsIn(world);
   return {
     world,

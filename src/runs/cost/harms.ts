@@ -1,6 +1,6 @@
 /** Plays each kind of failure once on a design, and measures the harm. The faults are those that the years draw. */
 import type { VmId } from '../../domain/ids.ts';
-import { averageCost, averageCostOf, type Loss } from '../../domain/money/cost.ts';
+import { averageCost, averageCostOf, combined, type Loss } from '../../domain/money/cost.ts';
 import type { Harm } from '../../domain/money/design-downtime.ts';
 import { hasLocalDisks, type Design } from '../../domain/money/designs.ts';
 import { ratesOf } from '../../domain/money/figures.ts';
@@ -9,7 +9,7 @@ import { isOfDrives, RATE_NAMES, RATES, type RateName } from '../../domain/money
 import { fixedStake } from '../../domain/money/stakes.ts';
 import type { MemberId, Stretch } from '../../domain/services/service.ts';
 import { isUnavailable, stretchesWithout, type Span } from '../../domain/services/stretches.ts';
-import type { SimMs } from '../../domain/units.ts';
+import { MINUTE, type SimMs } from '../../domain/units.ts';
 import { amountsIn } from '../../engine/business/money/figures.ts';
 import { ofServices } from '../../engine/business/money/losses.ts';
 import { presentServices } from '../../engine/business/services/defined.ts';
@@ -21,6 +21,7 @@ import { wiring } from '../../engine/wiring/wiring.ts';
 import { sumOf } from '../../format/numbers.ts';
 import { outagesIn, troubleIn, type Booking } from '../years/books.ts';
 import { driveFault, typicalFailures, type Failure, type Things } from '../years/failures.ts';
+import { dataCost, dataLostBy, sinceBackup, type LostData } from '../years/lost-data.ts';
 import { playPart } from '../years/play-year.ts';
 
 /** Of more hosts than these, some stand for the rest. In a cluster that is built evenly and has room, any node does. */
@@ -35,15 +36,15 @@ export type Measure = { money: Money; services: ReadonlySet<string>; machines: R
 /** `outages`: of virtual machines. */
 type Trouble = { stretches: Stretch[]; losses: Loss[]; outages: Span[] };
 
-type Case = Pick<Harm, 'name' | 'perYear'> & { at: SimMs; until: SimMs };
+type Case = Pick<Harm, 'name' | 'perYear'> & { at: SimMs; until: SimMs; lost: LostData };
 
 const lengthOf = (spans: readonly Span[]): SimMs => sumOf(spans, ({ from, to }) => to - from);
 
 const harmOf = (
-  { name, perYear, at, until }: Case,
+  { name, perYear, at, until, lost }: Case,
   trouble: Trouble,
   measure: Measure,
-  startsAt: string,
+  world: World,
 ): Harm => {
   const { money, services, machines } = measure;
   const unavailable = trouble.stretches.filter((one) => isUnavailable(one) && services.has(one.service));
@@ -54,9 +55,11 @@ const harmOf = (
     repairMs: until - at,
     downtimeMs: lengthOf(trouble.outages) / Math.max(1, machines.size),
     serviceDowntimeMs: lengthOf(unavailable) / Math.max(1, services.size),
-    cost: averageCostOf(trouble.losses, money, startsAt),
+    cost: averageCostOf(trouble.losses, money, world.datacenter.startsAt),
     lasting: averageCost(trouble.losses.filter(lasts), money),
     isTotal: trouble.outages.filter(lasts).length >= machines.size,
+    salesStopped: combined(trouble.losses.filter(lasts)).sales,
+    lostData: dataCost(world, lost, { at, money, costOf: averageCostOf }),
   };
 };
 
@@ -84,7 +87,7 @@ const sampleOfDrives = (drives: readonly string[]): [string, number][] =>
     alike.length,
   ]);
 
-const harmIn = (base: World, failure: Failure, perYear: number, measure: Measure): Harm => {
+const harmIn = (base: World, failure: Failure, perYear: number, measure: Measure, lost: LostData): Harm => {
   const { name, at, blows } = failure;
   const { until } = blows.at(-1)!;
   const copied = () => engineOn(lazyCopy(base), wiring, () => later);
@@ -96,7 +99,7 @@ const harmIn = (base: World, failure: Failure, perYear: number, measure: Measure
     trouble.outages = trouble.outages.concat(outagesIn(booking).filter(({ vm }) => measure.machines.has(vm)));
   };
   playPart({ base, copied, failures: [failure], from: base.now, to: until, onBooking });
-  return harmOf({ name, perYear, at, until }, trouble, measure, base.datacenter.startsAt);
+  return harmOf({ name, perYear, at, until, lost }, trouble, measure, base);
 };
 
 /** Whether a failure leaves nothing to take over. Restarting every machine is the slowest thing to play. */
@@ -105,15 +108,41 @@ const stopsAll = (name: RateName, { site, array }: Things, design: Design): bool
   (name === 'sitePower' && site.length === 1) ||
   (name === 'arrayFails' && array.length === 1 && !hasLocalDisks(design));
 
+const OF_ONE_HOST: RateName[] = ['serverStops', 'parentCrash', 'operatorError', 'networkPath', 'localDisks'];
+
+/** The standby host takes over if that and the data since its last copy cost less than the repair and what that loses. */
+const isTakenOver = (name: RateName, { key }: Design, money: Money): boolean => {
+  const lost = (minutes: number) => (minutes / 2) * (money.lostDataPercent / 100);
+  const waiting = money[`${name}Minutes`] + (name === 'localDisks' ? lost(60 * money.backupHours) : 0);
+  return (
+    key === 'standby' &&
+    OF_ONE_HOST.includes(name) &&
+    money.standbyMinutes + lost(money.standbyCopyMinutes) < waiting
+  );
+};
+
 /** `world` is the design at rest, and stays unchanged. */
 export const playsOf = (
   { world, things, design }: { world: World; things: Things; design: Design },
   measure: Measure,
 ): Play[] => {
-  const rates = ratesOf(measure.money);
+  const { money, machines } = measure;
+  const rates = ratesOf(money);
   const isEven = design.key !== 'open' && design.pools[0].isCluster;
   return RATE_NAMES.flatMap((name) => {
+    // Beside days of rebuilding, the time that machines need to boot does not count.
+    if (name === 'siteDestroyed' && things.site.length === 1)
+      return { name, standsFor: 1, play: () => totalOutage(world, name, measure) };
     const all = things[RATES[name].per];
+    const takesOver = isTakenOver(name, design, money);
+    const repairMs = takesOver ? Math.round(money.standbyMinutes * MINUTE) : rates[name].repairMs;
+    const play = (failure: Failure, perYear: number): Harm => {
+      if (!takesOver)
+        return harmIn(world, failure, perYear, measure, dataLostBy(world, failure, [...machines], money));
+      const own = [...machines].filter((vm) => world.vms[vm].lastHost === failure.on);
+      const lost = new Map(own.map((vm) => [vm, (money.standbyCopyMinutes * MINUTE) / 2]));
+      return { ...harmIn(world, failure, perYear, measure, lost), isTakenOver: true };
+    };
     const sample = (ids: readonly string[], most: number) =>
       new Map(all[0] in world.hosts ? sampleOf(world, ids, most) : ids.map((id) => [id, 1]));
     const targets = isOfDrives(name)
@@ -121,12 +150,12 @@ export const playsOf = (
       : sample(all, isEven ? MOST_HOSTS.ofEvenClusters : MOST_HOSTS.any);
     const first = sample(stopsAll(name, things, design) ? [] : [...targets.keys()], MOST_HOSTS.atFirst);
     return [...targets].flatMap(([on, weight]) =>
-      typicalFailures(world, name, on, { ...rates[name], perYear: weight * rates[name].perYear })
+      typicalFailures(world, name, on, { repairMs, perYear: weight * rates[name].perYear })
         .filter(({ failure, perYear }) => perYear > 0 && failure.blows.length > 0)
         .map(({ failure, perYear }) => ({
           name,
           standsFor: first.get(on) ?? 0,
-          play: () => harmIn(world, failure, perYear, measure),
+          play: () => play(failure, perYear),
         })),
     );
   });
@@ -160,18 +189,17 @@ const calculating = (open: World, measure: Measure) => {
       losses: [...ofServices(open, stretches, services), fixed],
       outages: down.map(() => fixed),
     };
-    return harmOf(
-      { name, perYear: times * perYear, at: 0, until },
-      trouble,
-      measure,
-      open.datacenter.startsAt,
-    );
+    const lost = sinceBackup(name === 'localDisks' || name === 'siteDestroyed' ? down : [], measure.money);
+    return harmOf({ name, perYear: times * perYear, at: 0, until, lost }, trouble, measure, open);
   };
 };
 
-/** What the first estimate counts for a failure that stops everything. It leaves out the time that machines need to boot. */
+/** As in the simulation, servers outside go on. */
+const isInside = (open: World) => (member: MemberId) => !Object.hasOwn(open.servers, member);
+
+/** The harm of a failure that stops everything, without playing it. It leaves out the time that machines need to boot. */
 export const totalOutage = (open: World, name: RateName, measure: Measure): Harm =>
-  calculating(open, measure)({ name, isDown: () => true, down: [...measure.machines] });
+  calculating(open, measure)({ name, isDown: isInside(open), down: [...measure.machines] });
 
 /**
  * A single server has nothing that could take over, so it is down for its repair time. A guest cluster lasts while it has a
@@ -199,7 +227,6 @@ export const serverPlays = (open: World, design: Design, measure: Measure): Play
       OF_SERVERS.map((name) => play(name, (member) => member === vm, [vm], 1 + others.length)),
     ),
     ...design.arrays.map(({ id }) => play('arrayFails', isOn(id), [])),
-    play('sitePower', () => true, vms),
-    play('allSites', () => true, vms),
+    ...(['sitePower', 'allSites', 'siteDestroyed'] as const).map((name) => play(name, isInside(open), vms)),
   ];
 };

@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { amountText } from '../../domain/money/amount-text.ts';
 import { moneyOf } from '../../domain/money/figures.ts';
 import type { OwnMoney } from '../../domain/money/money.ts';
+import { shortVerdict } from '../../domain/money/plan-text.ts';
 import { breakEvenAtRate, nextDayBreakEven } from '../../domain/money/plan.ts';
 import { windowsLicenses } from '../../domain/money/price-lists.ts';
 import { RATE_NAMES, type RateName } from '../../domain/money/rates.ts';
@@ -70,19 +72,26 @@ describe('downtime follows the design', () => {
 describe('the side without a cluster', () => {
   const withoutCluster = (money: OwnMoney) => planOf(small(money)).designs.slice(1, 3);
 
-  it('given lost local disks, then single servers and one host wait for the restore, and a cluster does not', () => {
+  it('given lost local disks, then single servers and one host wait for the restore and lose half a day of data, and a cluster does not', () => {
     const costs = planOf(small(only('localDisks'))).designs.map(({ meanYear }) => meanYear);
-    expect(costs).toEqual([0, 0.005 * 16 * 1_000, near(80, 0.02), 0, 0]);
+    expect(costs).toEqual([
+      0,
+      0.005 * (16 + 12) * 1_000,
+      near(140, 0.02),
+      0,
+      0,
+      near(0.005 * (1 + 12) * 1_000, 0.02),
+    ]);
   });
 
   it('given twelve restarts of a service that costs the same at any hour, then only a cluster shortens them', () => {
     const restartsOn = (os: Shape['os']) =>
       planOf(small({ ...only(), updatesPerYear: 12 }, { os })).designs.map(({ restarts }) => restarts);
     // Three years of 12 × 10 min, or of 12 × 70 s.
-    expect(restartsOn('2008')).toEqual([700, 6_000, 6_000, 700, 700]);
-    expect(restartsOn('2022')).toEqual([0, 6_000, 6_000, 0, 0]);
+    expect(restartsOn('2008')).toEqual([700, 6_000, 6_000, 700, 700, 6_000]);
+    expect(restartsOn('2022')).toEqual([0, 6_000, 6_000, 0, 0, 6_000, 0]);
     const { designs } = planOf(small({ ...only(), updatesPerYear: 12 }));
-    expect(designs.map(({ restartsMs }) => restartsMs / MINUTE)).toEqual([14, 120, 120, 14, 14]);
+    expect(designs.map(({ restartsMs }) => restartsMs / MINUTE)).toEqual([14, 120, 120, 14, 14, 120]);
   });
 
   it('given a virtual machine that cannot be live migrated, then its restarts cost on 2022 what they do on 2008', () => {
@@ -125,31 +134,98 @@ describe('the side without a cluster', () => {
   });
 });
 
+describe('what a long outage takes', () => {
+  it('given one site, when it is destroyed, then every design loses ten days, and half a day of data', () => {
+    const designs = planOf(small(only('siteDestroyed'), { os: '2022' })).designs;
+    expect(designs.map(({ downtime, lostData }) => [downtime, lostData])).toEqual(
+      Array.from({ length: 7 }, () => [3 * 0.002 * (240 + 12) * 1_000, 3 * 0.002 * 12 * 1_000]),
+    );
+  });
+
+  it.each([
+    ['asynchronous', 0],
+    ['scheduled', 2],
+  ] as const)(
+    'given a second site with %s copies, then a destroyed one costs minutes and %d h of data, and the page says what that saves',
+    (kind, hours) => {
+      const two = productDatacenter('two-sites');
+      const arrays = two.arrays.map((it) =>
+        it.replication ? { ...it, replication: { ...it.replication, kind, intervalMinutes: 240 } } : it,
+      );
+      const money = {
+        ...only('siteDestroyed'),
+        employees: 0,
+        salesPerDay: 0,
+        perHour: { [two.vms[0].name]: 100_000 },
+      };
+      const { designs, reasons } = planOf({ ...two, arrays, money });
+      const [open, inOneSite] = [designs[0], designs[4]];
+      expect(inOneSite.meanYear).toBe(0.002 * 252 * 100_000);
+      expect(open.downtimeMs / MINUTE / 0.002).toBeLessThan(30);
+      expect(Math.abs(open.lostData / (3 * 0.002 * 100_000) - hours)).toBeLessThan(0.3);
+      expect(reasons.join(' ')).toContain(
+        `lowers the expected loss by ${amountText((inOneSite.downtime - open.downtime) / 3, '$')} a year, from $50,400`,
+      );
+    },
+  );
+
+  it('given customers of whom 1 % leave a day after 4 h, then a destroyed site costs nearly a tenth of them', () => {
+    const money = { ...only('siteDestroyed'), leavingPercent: 1, customersValue: 1_000_000 };
+    const [{ lostCustomers }] = planOf({ ...productDatacenter('reference'), money }).designs;
+    expect(lostCustomers).toBe(Math.round(3 * 0.002 * 10_000 * (236 / 24)));
+  });
+
+  it('given a standby host with copies every 5 min, then a failed server costs an hour instead of nine', () => {
+    const standby = planOf(small(only('serverStops'), { os: '2022' })).designs[5];
+    expect(standby.downtimeMs / MINUTE).toEqual(near(0.05 * 61, 0.03));
+    expect(standby.lostData).toBe(Math.round(3 * 0.05 * (2.5 / 60) * 1_000));
+  });
+});
+
 describe('the reference datacenter', () => {
   const plan = planOf(productDatacenter('reference'));
 
   it('given the default figures, then the other designs have its hosts and array, and say what differs', () =>
     expect(plan.designs).toMatchObject([
-      { equipment: '4 hosts with 32 GB, 1 array', price: near(224_500) },
-      { equipment: 'one computer each, local disks', hardware: 16 * 4_000 },
-      { equipment: '1 of your hosts, but with 48 GB, local disks', hardware: 15_000 + 16 * 60 + 1_800 },
-      { equipment: '2 of your hosts, but with 48 GB, 1 array', hardware: 2 * (15_960 + 450) + 18_000 },
-      { equipment: '4 of your hosts, 1 array', price: plan.designs[0].price },
+      // Each has the domain controller outside. A host has six office and cluster ports, of which two are on board, and two for storage.
+      { equipment: '4 hosts with 32 GB, 1 array', hardware: 4_000 + 4 * (15_000 + 600) + 18_000 + 3 * 450 },
+      { equipment: 'one computer each, local disks', hardware: 17 * 4_000, support: 0.3 * 17 * 4_000 },
+      { equipment: '1 host with 48 GB, local disks', hardware: 4_000 + 15_000 + 16 * 60 + 1_800 + 300 },
+      { equipment: '2 hosts with 48 GB, 1 array', hardware: 4_000 + 2 * (15_960 + 600) + 18_000 + 3 * 450 },
+      { equipment: '4 hosts with 32 GB, 1 array', price: plan.designs[0].price },
+      { equipment: '2 hosts with 48 GB, local disks', hardware: 4_000 + 2 * (15_960 + 1_800 + 300) },
     ]));
 
   it('given the default figures, then the cost of an hour is shown with its calculation', () =>
-    expect(plan.hour).toBe(
-      'Work: 200 employees × $27.07 × 33 % at work in an average hour of the week × 44 % of their work lost = $790. Sales: $2,031 in an average hour (weekends sell more) × 60 % who do not come back × 35 % margin = $427.',
+    expect(plan.working).toBe(
+      'Work: 200 employees × $27.07 × 86.6 % at work in a working hour × 41.2 % of their work that stops = $1,933. Sales: $2,544 in a working hour × 60 % who do not come back × 35 % margin = $534.',
     ));
 
-  it('given an hour that costs just more or less than the break-even, then the cluster pays or does not', () => {
+  it('given the default figures, then no text has a verdict or calls a figure yours, and each is about one rival', () => {
+    const texts = [plan.verdict, plan.breakEven, shortVerdict(plan), ...plan.reasons].join(' ');
+    expect(texts).not.toMatch(
+      /cluster pays|does not pay|yours|your figure|the result|single servers|standby/,
+    );
+    expect(plan.breakEven).toMatch(/What does one cost you\?$/);
+  });
+
+  it('given an average hour that was stored, then it keeps its meaning', () =>
+    expect(
+      planOf({ ...productDatacenter('reference'), money: { ...only(), costOfHour: 10_000 } }),
+    ).toMatchObject({
+      perHour: near(10_000),
+      lostDay: near(193_000, 0.003),
+      hourFrom: 'entered',
+    }));
+
+  it('given a working hour that costs just more or less than the break-even, then the cluster pays or does not', () => {
     const [less, more] = [0.99, 1.01].map((factor) =>
       planOf({
         ...productDatacenter('reference'),
-        money: { costOfHour: factor * plan.breakEvens[0].perHour! },
+        money: { costOfWorkingHour: factor * plan.breakEvens[0].perWorkingHour! },
       }),
     );
-    expect(less.perHour).toEqual(near(0.99 * plan.breakEvens[0].perHour!));
+    expect(less.workingHour).toEqual(near(0.99 * plan.breakEvens[0].perWorkingHour!));
     expect(less.verdict).toMatch(/^This cluster does not pay, but a cheaper one does/);
     expect(more.verdict).toMatch(/^The cluster pays/);
   });
@@ -159,7 +235,7 @@ it('given fixed amounts above the entered cost of an hour, then the calculation 
   const [below, above] = [400, 4_000].map((costOfHour) => planOf(small({ ...only(), costOfHour })));
   expect(below.perHour).toBe(1_000);
   expect(below.hour).toMatch(/^You entered \$400 .* alone are \$1,000, so they count instead/);
-  expect(above.hour).toMatch(/^You entered the cost of an hour/);
+  expect(above.hour).toMatch(/^You entered \$4,000 for an average hour of the week\./);
 });
 
 describe('prices', () => {
@@ -189,14 +265,20 @@ describe('prices', () => {
       planOf(small({ ...only(), ...money }, { os: '2022' })),
     );
     expect([usual.basis.priceYear, own.basis.priceYear]).toEqual([2025, 2008]);
+    expect(usual.platforms.filter(({ isInUse }) => isInUse)).toMatchObject([
+      { name: 'Hyper-V with System Center', licenses: usual.designs[0].licenses },
+    ]);
     expect(usual.platforms.map(({ name }) => name)).toContain('VMware Cloud Foundation');
-    expect(own.designs[0].hardware).toBe(2 * (9_999 + 450) + 18_000);
+    expect(own.designs[0].items[0]).toEqual({ name: 'Hosts', count: 2, amount: 2 * 9_999 });
   });
 });
 
 describe('other datacenters', () => {
   it('given no cluster, then the verdict is about a cluster that could be built', () => {
-    const scenario = small(only('serverStops'), { vm: () => ({ highlyAvailable: false }) });
+    const scenario = small(
+      { ...only('serverStops'), costOfWorkingHour: 1_000 },
+      { vm: () => ({ highlyAvailable: false }) },
+    );
     const { designs, verdict, breakEvens } = planOf({ ...scenario, clusters: [] });
     expect(designs[0]).toMatchObject({
       hasCluster: false,
@@ -215,6 +297,7 @@ describe('other datacenters', () => {
       '3 separate hosts',
       '3 clusters of two',
       'Cluster of four',
+      '3 hosts with standbys',
     ]));
 
   it('given 40 virtual machines, then a first estimate after less than half of the failures has the downtime within a tenth', () => {

@@ -1,17 +1,29 @@
 /** Compares the design of a datacenter, or of a part of it, with the usual designs for the same workloads. */
 import { assumptionsOf } from '../../domain/money/assumptions-text.ts';
-import { costOf } from '../../domain/money/cost.ts';
+import { costOf, WORKING_DAY_HOURS } from '../../domain/money/cost.ts';
 import type { Harm } from '../../domain/money/design-downtime.ts';
 import { usualDesigns, type Design, type Workload } from '../../domain/money/designs.ts';
 import { basisOf } from '../../domain/money/figures.ts';
 import { hourText } from '../../domain/money/hour-text.ts';
 import { planText } from '../../domain/money/plan-text.ts';
-import { planOf, type PlayedDesign } from '../../domain/money/plan.ts';
+import {
+  costsOf,
+  planOf,
+  type Company,
+  type DesignCosts,
+  type PlayedDesign,
+} from '../../domain/money/plan.ts';
 import type { CostAnswer, PlanProgress } from '../../domain/money/planning.ts';
 import type { MemberId } from '../../domain/services/service.ts';
 import { HOUR } from '../../domain/units.ts';
 import { can } from '../../domain/versions.ts';
-import { amountsIn, moneyIn, versionIn } from '../../engine/business/money/figures.ts';
+import {
+  allAtStake,
+  amountsIn,
+  hourOriginIn,
+  moneyIn,
+  versionIn,
+} from '../../engine/business/money/figures.ts';
 import { stakesIn } from '../../engine/business/money/if-down.ts';
 import { openDesign, sharedArrays, type Part } from '../../engine/business/money/open-design.ts';
 import { presentServices } from '../../engine/business/services/defined.ts';
@@ -35,7 +47,7 @@ import {
 type Plan = CostAnswer['plan'];
 
 /** A Tuesday, from 08:30 to 17:30. */
-const WORKING_DAY = { startsAt: '2008-11-04T08:30:00', from: 0, to: 9 * HOUR };
+const WORKING_DAY = { startsAt: '2008-11-04T08:30:00', from: 0, to: WORKING_DAY_HOURS * HOUR };
 
 /** The same datacenter with only the services and amounts of some workloads, so that no other outage counts. */
 const limitedTo = (world: World, workloads: readonly Workload[]): World => {
@@ -65,24 +77,30 @@ const playsFor = (base: World, design: Design, measure: Measure): Play[] => {
   return playsOf({ ...other, design }, { ...measure, machines: new Set(availableIn(other.world)) });
 };
 
-const told = (base: World, played: readonly PlayedDesign[], { money }: Measure): NonNullable<Plan> => {
-  const [{ design: open }] = played;
+const companyOf = (base: World, open: Design, { money }: Measure): Company => {
   const stakesOfMachines = stakesIn(base);
   const stakesOf = (down: readonly Workload[]) => stakesOfMachines(down.map(({ id }) => id));
   const { startsAt, ...day } = WORKING_DAY;
-  const all = stakesOf(open.workloads);
   const lostDay = costOf(
-    all.map((stake, i) => ({ ...stake, ...day, name: String(i) })),
+    stakesOf(open.workloads).map((stake, i) => ({ ...stake, ...day, name: String(i) })),
     money,
     startsAt,
   ).total;
-  const os = versionIn(base);
-  const plan = planOf(played, { money, basis: basisOf(base.money, os), stakesOf, lostDay });
-  const circumstances = { open, money, isLater: can(os, 'laterHardware'), mostHosts: MOST_HOSTS.any };
+  const basis = basisOf(base.money, versionIn(base));
+  return { money, basis, stakesOf, all: allAtStake(base, money), hourFrom: hourOriginIn(base), lostDay };
+};
+
+const told = (base: World, played: readonly PlayedDesign[], measure: Measure): NonNullable<Plan> => {
+  const [[{ design: open }], { money }] = [played, measure];
+  const company = companyOf(base, open, measure);
+  const plan = planOf(played, company);
+  const isLater = can(versionIn(base), 'laterHardware');
+  const circumstances = { open, money, isLater, mostHosts: MOST_HOSTS.any };
   return {
     ...plan,
-    ...planText(plan),
-    hour: hourText(all, money),
+    ...planText(plan, open.sites),
+    hour: hourText('average', company.stakesOf(open.workloads), money),
+    working: hourText('working', company.all, money),
     assumptions: assumptionsOf(plan, circumstances),
   };
 };
@@ -94,11 +112,8 @@ const isFirst = ({ standsFor }: Play): boolean => standsFor > 0;
 
 const timesAsOften = (harm: Harm, times: number): Harm => ({ ...harm, perYear: times * harm.perYear });
 
-/**
- * Yields after each failure that it has played, in a larger datacenter once with a first estimate. Returns null without
- * virtual machines. Uses up `world`.
- */
-export function* planning(world: World, part?: Part): Generator<PlanProgress, Plan> {
+/** The datacenter at rest, with its design and what counts in it; null without virtual machines. Uses up `world`. */
+const prepared = (world: World, part?: Part): { base: World; open: Design; measure: Measure } | null => {
   const rested = atRest(restoreEngine(world));
   const open = openDesign(rested, part);
   if (open.workloads.length === 0) return null;
@@ -109,8 +124,29 @@ export function* planning(world: World, part?: Part): Generator<PlanProgress, Pl
     services: new Set(settingOf(base, base.seed).services.map(({ name }) => name)),
     machines: new Set(open.workloads.flatMap(({ id }) => (available.has(id) ? id : []))),
   };
+  return { base, open, measure };
+};
+
+/** The first column of the comparison alone, on a copy: what `changeValue` needs of each side of a change. */
+export const ownCostIn = (world: World): DesignCosts | null => {
+  const ready = prepared(copy(world));
+  if (ready === null) return null;
+  const { base, open, measure } = ready;
+  const harms = playsFor(base, open, measure).map(({ play }) => play());
+  return costsOf([{ design: open, harms }], companyOf(base, open, measure));
+};
+
+/**
+ * Yields after each failure that it has played, in a larger datacenter once with a first estimate. Returns null without
+ * virtual machines. Uses up `world`.
+ */
+export function* planning(world: World, part?: Part): Generator<PlanProgress, Plan> {
+  const ready = prepared(world, part);
+  if (ready === null) return null;
+  const { base, open, measure } = ready;
   const others = usualDesigns(open, {
     movesLive: can(versionIn(base), 'liveMigration'),
+    hasPools: can(versionIn(base), 'storagePools'),
     sharedByGuests: sharedArrays(base, open.workloads),
   });
   const all = [open, ...others].map((design) => ({ design, plays: playsFor(base, design, measure) }));

@@ -33,18 +33,12 @@ it('given a pool, then it is priced as drives and the Datacenter edition, and no
 it('given a pool, then the other clusters have an array, which can fail', () => {
   const world = worldWith(4);
   const open = openDesign(world);
-  const [, , two] = usualDesigns(open, { movesLive: true, sharedByGuests: new Set() });
+  const [, , two] = usualDesigns(open, { movesLive: true, hasPools: true, sharedByGuests: new Set() });
   expect([equipmentText(two, open), built(world, two).things.array]).toEqual([
-    '2 of your hosts, 1 array',
+    '2 hosts with 256 GB, 1 array',
     ['array:1'],
   ]);
-  expect(planIn(world)!.designs.map(({ downtimeMs }) => downtimeMs > 0)).toEqual([
-    true,
-    true,
-    true,
-    true,
-    true,
-  ]);
+  expect(planIn(world)!.designs.filter(({ downtimeMs }) => downtimeMs > 0)).toHaveLength(7);
 });
 
 it('given hard disks with a cache, then one drive of each kind and server is played for all, and stops nothing', () => {

@@ -1,8 +1,8 @@
 /** The amounts of a story or of its presenter become figures of its datacenter, so that stage, console and report calculate alike. */
 import { amountText } from '../../domain/money/amount-text.ts';
-import { averageCost } from '../../domain/money/cost.ts';
+import { averageCost, combined, workingCost, workLost } from '../../domain/money/cost.ts';
 import { FIGURES, moneyOf, ratesOf } from '../../domain/money/figures.ts';
-import type { EnteredMoney, Money } from '../../domain/money/money.ts';
+import type { EnteredMoney, Money, OwnMoney } from '../../domain/money/money.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { StoryAmounts } from '../../domain/runs/story.ts';
 import { moneyIn } from '../../engine/business/money/figures.ts';
@@ -42,17 +42,37 @@ export const amountsOf = (file: StoryFile, scenario: Scenario): StoryAmounts | n
 export const withAmounts = (scenario: Scenario, amounts: StoryAmounts | null): Scenario => {
   if (amounts === null) return scenario;
   const { currency, perHour } = amounts;
-  const fixed = perHour && { employees: 0, salesPerDay: 0, penaltyPerHour: 0, costOfHour: 0, perHour };
+  const fixed = perHour && {
+    employees: 0,
+    salesPerDay: 0,
+    penaltyPerHour: 0,
+    costOfHour: 0,
+    costOfWorkingHour: 0,
+    perHour,
+  };
   return { ...scenario, money: { ...scenario.money, currency, ...fixed } };
 };
 
-/** Returns the cost of an hour for both sides together at which the machines of one side cost what was entered. */
-const hourOfBoth = (scenario: Scenario, side: readonly string[], entered: number): number => {
-  const { world } = createEngine(scenario);
+/** Returns the figures for both sides together at which the machines of one side take what was entered. */
+const ofBoth = (scenario: Scenario, side: readonly string[], entered: OwnMoney): OwnMoney => {
   const names = new Set(partOf(scenario, scenario.vms, side).vms);
-  const down = Object.values(world.vms).flatMap(({ id, name }) => (names.has(name) ? id : []));
-  const ofSide = averageCost(stakesIn(world)(down), moneyIn(world)).total;
-  return ofSide > 0 ? Math.min(FIGURES.costOfHour.most, (entered * entered) / ofSide) : entered;
+  const ofSide = (money: OwnMoney) => {
+    const { world } = createEngine({ ...scenario, money });
+    const down = Object.values(world.vms).flatMap(({ id, name }) => (names.has(name) ? id : []));
+    return [stakesIn(world)(down), moneyIn(world)] as const;
+  };
+  const { dependencePercent, ...money } = entered;
+  if (dependencePercent) {
+    // Both sides together could need more than 100 %, so the wage takes the factor.
+    const [stakes, usual] = ofSide({ ...money, costOfHour: 0, costOfWorkingHour: 0 });
+    const factor = dependencePercent / 100 / (workLost(combined(stakes), usual) || Infinity);
+    money.hourOfWork = Math.min(FIGURES.hourOfWork.most, factor * usual.hourOfWork);
+  }
+  const name = money.costOfWorkingHour ? 'costOfWorkingHour' : 'costOfHour';
+  const hour = money[name];
+  if (!hour) return money;
+  const { total } = (name === 'costOfHour' ? averageCost : workingCost)(...ofSide(money));
+  return total > 0 ? { ...money, [name]: Math.min(FIGURES[name].most, (hour * hour) / total) } : money;
 };
 
 /**
@@ -67,15 +87,14 @@ export const withEntered = (file: StoryFile, scenario: Scenario, entered: Entere
     names.has(name) ? [[name, perHour] as const] : [],
   );
   const money = { ...figures, ...(amounts.length > 0 && { perHour: Object.fromEntries(amounts) }) };
-  if (side && money.costOfHour)
-    money.costOfHour = hourOfBoth({ ...scenario, money }, side.of, money.costOfHour);
-  return { ...scenario, money };
+  return { ...scenario, money: side ? ofBoth(scenario, side.of, money) : money };
 };
 
 const enteredHourText = (money: Money, fixed: number): string => {
   const amount = (value: number) => amountText(value, money.currency);
-  if (fixed > money.costOfHour)
+  if (fixed > (money.costOfWorkingHour || money.costOfHour))
     return `an hour without any service costs your fixed amounts, ${amount(fixed)}, which exceed the hour that you entered`;
+  if (money.costOfWorkingHour > 0) return 'a working hour with all servers down costs what you entered';
   const busy = money.employees * money.hourOfWork > 0 ? 'office' : money.salesPerDay > 0 && 'shopping';
   return `the hour of downtime that you entered is the week’s average${busy ? `; ${busy} hours cost more` : ''}`;
 };
@@ -88,7 +107,7 @@ export const assumedText = (
 ): string => {
   const repair = `Assumed: a repair takes ${formatDuration(repairMs)}`;
   if (perHour === null)
-    return money.costOfHour > 0
+    return money.costOfWorkingHour + money.costOfHour > 0
       ? `${repair}, and ${enteredHourText(money, fixed)}.`
       : `${repair}, and the company has ${formatQuantity(money.employees, 'employee')} and ${amountText(money.salesPerDay, currency)} of online sales a day.`;
   const amounts = Object.values(perHour).toSorted((a, b) => a - b);

@@ -1,12 +1,15 @@
 /** Tells the comparison of Cost as a story of still pictures. It calculates nothing, so both have the same verdict. */
 import { amountText, roughText } from '../../domain/money/amount-text.ts';
 import {
-  designIn,
   minutesText,
+  rivalsIn,
+  waysText,
   shortVerdict,
   termText,
   type PlanText,
 } from '../../domain/money/plan-text.ts';
+import { WORKING_DAY_HOURS } from '../../domain/money/cost.ts';
+import { WHOSE_HOUR } from '../../domain/money/hour-text.ts';
 import type { CostPlan, DesignCost } from '../../domain/money/plan.ts';
 import type { Beat, PlayedStory } from '../../domain/runs/story.ts';
 import type { Scenario } from '../../domain/scenario.ts';
@@ -55,7 +58,7 @@ type Row = Pick<Beat, 'title' | 'say' | 'note'> & {
 const rowsOf = (plan: Plan, compared: readonly DesignCost[]): Row[] => {
   const text = (amount: number) => roughText(amount, plan.currency);
   const [without, cluster] = compared.map(({ name, equipment }) => `${name}: ${equipment}.`);
-  const restarts = compared.map(({ restartsMs }) => minutesText(restartsMs));
+  const restarts = compared.map(({ restartsMs }) => minutesText(restartsMs).toLowerCase());
   return [
     {
       title: 'The price',
@@ -63,7 +66,7 @@ const rowsOf = (plan: Plan, compared: readonly DesignCost[]): Row[] => {
       of: ({ price }) => price / plan.years,
       text,
       note: `${without} ${cluster}`,
-      say: `This is hardware, licenses, setup and operation, spread over ${termText(plan)}. ${plan.assumptions[0]}`,
+      say: `This is hardware, licenses, setup, operation and support, spread over ${termText(plan)}. ${plan.assumptions[0]}`,
     },
     {
       title: 'The downtime',
@@ -71,15 +74,15 @@ const rowsOf = (plan: Plan, compared: readonly DesignCost[]): Row[] => {
       of: ({ downtimeMs }) => downtimeMs,
       text: minutesText,
       note: `Of the average virtual machine, from estimated failure rates. Planned restarts add ${restarts[1]} with a cluster, ${restarts[0]} without.`,
-      say: 'Each kind of failure was played on both designs, and weighed by how often it happens. A cluster in one site does not help if its power or its array fails.',
+      say: 'Each kind of failure was played on both designs, and weighed by how often it happens. A cluster in one site does not help if its power or its array fails, or the site is destroyed.',
     },
     {
       title: 'Its cost',
-      subject: 'What downtime costs a year',
+      subject: 'Expected losses a year',
       of: ({ downtime }) => downtime / plan.years,
       text,
-      note: `Failures and restarts for updates. An average hour without any service costs ${amountText(plan.perHour, plan.currency)}.`,
-      say: plan.hour,
+      note: `Outages, lost data and restarts, with ${WHOSE_HOUR[plan.hourFrom]} of ${amountText(plan.workingHour, plan.currency)} for a working hour.`,
+      say: plan.working,
     },
     {
       title: 'A bad year',
@@ -87,14 +90,13 @@ const rowsOf = (plan: Plan, compared: readonly DesignCost[]): Row[] => {
       of: ({ badYear }) => badYear,
       text,
       note: 'One year in twenty costs at least this much.',
-      say: `Averages hide the bad year. A total outage for a whole working day costs ${text(plan.lostDay)}.`,
+      say: `Averages hide the bad year. A total outage for a whole working day costs ${text(WORKING_DAY_HOURS * plan.workingHour)}.`,
     },
   ];
 };
 
 const comparisonsOf = (plan: Plan): Beat[] => {
-  const [{ against, cluster }] = plan.breakEvens;
-  const compared = [designIn(plan, against), designIn(plan, cluster)];
+  const compared = rivalsIn(plan).toReversed();
   return rowsOf(plan, compared).map(({ subject, of, text, ...beat }) => {
     const figures = compared.map((one) => ({
       label: one.name,
@@ -114,8 +116,8 @@ export const doesItPay = (plan: Plan): PlayedStory => ({
   beats: [
     ...comparisonsOf(plan),
     still({
-      title: 'Five designs',
-      screen: `There are five ways to run ${formatQuantity(plan.workloads, 'server')}.`,
+      title: 'The designs',
+      screen: `There are ${waysText(plan)} to run ${formatQuantity(plan.workloads, 'server')}.`,
       say: plan.verdict,
       plan,
       showsDesigns: true,

@@ -1,5 +1,6 @@
 /** Adds up the downtime and the cost of one year, by service and by cause. */
-import { costByName } from '../../domain/money/cost.ts';
+import { costByName, costOf } from '../../domain/money/cost.ts';
+import { lateMsOf, leavingCost } from '../../domain/money/leaving.ts';
 import { isUnavailable } from '../../domain/services/stretches.ts';
 import { HOUR, type SimMs } from '../../domain/units.ts';
 import { CAUSE_NAMES, type CauseName } from '../../domain/years/outlook.ts';
@@ -8,6 +9,7 @@ import { moneyIn } from '../../engine/business/money/figures.ts';
 import { lossesIn, machineOutages } from '../../engine/business/money/losses.ts';
 import { stretchesIn } from '../../engine/business/services/states.ts';
 import type { Failure } from './failures.ts';
+import { dataCost, type LostData } from './lost-data.ts';
 
 export type ByCause = Record<CauseName, number>;
 
@@ -16,8 +18,10 @@ export const noneByCause = (): ByCause => Object.fromEntries(CAUSE_NAMES.map((na
 export type Year = {
   /** By name. Those without downtime or cost are left out. */
   services: Map<string, { downtimeMs: ByCause; cost: number }>;
-  /** Includes the fixed amounts of virtual machines, which belong to no service. */
+  /** Includes what belongs to no service: the fixed amounts of virtual machines, and the next two. */
   cost: ByCause;
+  lostData: number;
+  lostCustomers: number;
   failures: ByCause;
   overlapped: ByCause;
   /** Of all virtual machines together. */
@@ -29,6 +33,8 @@ export type Year = {
 export const emptyYear = (): Year => ({
   services: new Map(),
   cost: noneByCause(),
+  lostData: 0,
+  lostCustomers: 0,
   failures: noneByCause(),
   overlapped: noneByCause(),
   machineDowntimeMs: 0,
@@ -37,8 +43,11 @@ export const emptyYear = (): Year => ({
 });
 
 /** An outage belongs to the latest failure that had begun and was not long repaired. */
+const failureAt = (failures: readonly Failure[], since: SimMs): Failure | undefined =>
+  failures.findLast(({ at, until }) => at <= since && since <= until + HOUR);
+
 const causeAt = (failures: readonly Failure[], since: SimMs): CauseName =>
-  failures.findLast(({ at, until }) => at <= since && since <= until + HOUR)?.name ?? 'other';
+  failureAt(failures, since)?.name ?? 'other';
 
 /** `begin`: when the year began. What was down before then was stopped on purpose. */
 export type Booking = { world: World; begin: SimMs; from: SimMs; failures: readonly Failure[] };
@@ -73,6 +82,13 @@ export const troubleIn = ({ world, begin, from }: Booking) => {
   return { stretches, losses };
 };
 
+export const bookData = (year: Year, base: World, lost: LostData, { name, at }: Failure): void => {
+  if (lost.size === 0) return;
+  const cost = dataCost(base, lost, { at, money: moneyIn(base), costOf });
+  year.cost[name] += cost;
+  year.lostData += cost;
+};
+
 /** Adds what happened from an instant until now. */
 export const book = (year: Year, booking: Booking): void => {
   const { world, failures } = booking;
@@ -80,10 +96,17 @@ export const book = (year: Year, booking: Booking): void => {
   for (const { service, cause, ...stretch } of stretches.filter(isUnavailable))
     serviceOf(year, service).downtimeMs[causeAt(failures, cause.since)] += stretch.to - stretch.from;
   const numbered = losses.map((loss, i) => ({ ...loss, name: String(i) }));
-  for (const [i, cost] of costByName(numbered, moneyIn(world), world.datacenter.startsAt)) {
+  const [money, { startsAt }] = [moneyIn(world), world.datacenter];
+  for (const [i, cost] of costByName(numbered, money, startsAt)) {
     const { name, since } = losses[Number(i)];
     year.cost[causeAt(failures, since)] += cost;
     serviceOf(year, name).cost += cost;
+  }
+  const noticed = money.leavingPercent > 0 ? losses : [];
+  for (const [failure, own] of Map.groupBy(noticed, ({ since }) => failureAt(failures, since))) {
+    const cost = leavingCost(lateMsOf(own, money, startsAt), money);
+    year.cost[failure?.name ?? 'other'] += cost;
+    year.lostCustomers += cost;
   }
   bookMachines(year, booking);
 };

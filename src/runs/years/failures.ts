@@ -23,10 +23,11 @@ import { happenings, medianOf } from '../../engine/random-faults.ts';
 export type Blow = { at: SimMs; until: SimMs } & (
   | { fault: Fault }
   | { turnsOff: HostId }
-  | { failsOver: SiteId }
+  | { failsOver: SiteId; acceptsLoss: boolean }
 );
 
-export type Failure = { name: RateName; at: SimMs; until: SimMs; blows: Blow[] };
+/** `on`: the thing that fails. */
+export type Failure = { name: RateName; on: string; at: SimMs; until: SimMs; blows: Blow[] };
 
 /** `on` is the thing that fails, as the rate says. `chance` lies between 0 and 1. */
 type Drawn = { world: World; on: string; at: SimMs; until: SimMs; chance: number };
@@ -39,22 +40,25 @@ const powerLoss = ({ world, at, until }: Drawn, fault: Fault, host: string): Blo
 });
 
 /** A site is failed over once somebody has decided to. */
-const withTakeover = ({ world }: Drawn, blow: Blow, site: SiteId | null): Blow[] => {
+const withTakeover = ({ world }: Drawn, blow: Blow, site: SiteId | null, acceptsLoss = false): Blow[] => {
   const at = blow.at + Math.round(figuresIn(world).siteDecisionMinutes * MINUTE);
-  return site !== null && at < blow.until ? [blow, { failsOver: site, at, until: blow.until }] : [blow];
+  return site !== null && at < blow.until
+    ? [blow, { failsOver: site, acceptsLoss, at, until: blow.until }]
+    : [blow];
 };
 
 const allPowerLost = (drawn: Drawn): Blow[] => [
   powerLoss(drawn, { kind: 'sitePowerLoss' }, Object.keys(drawn.world.hosts)[0]),
 ];
 
-const siteLost = (drawn: Drawn): Blow[] => {
+const siteLost = (drawn: Drawn, isDestroyed = false): Blow[] => {
   const site = drawn.on as SiteId;
   if (!Object.hasOwn(drawn.world.sites, site)) return allPowerLost(drawn);
   return withTakeover(
     drawn,
     powerLoss(drawn, { kind: 'siteLoss', site }, Object.keys(drawn.world.hosts)[0]),
     site,
+    isDestroyed,
   );
 };
 
@@ -129,6 +133,7 @@ const BLOWS: Record<RateName, (drawn: Drawn) => Blow[]> = {
   localDisks: (drawn) => [hostOff(drawn)],
   hardDiskFails: driveLost,
   flashFails: driveLost,
+  siteDestroyed: (drawn) => siteLost(drawn, true),
 };
 
 /** What can fail in a datacenter. The switches for guests count as a part of each host's network path. */
@@ -160,20 +165,46 @@ export const typicalFailures = (world: World, name: RateName, on: string, { perY
   let reached = 0;
   return waysOf(world, name, on).map((share) => {
     const chance = (reached += share) - share / 2;
-    const failure: Failure = { name, at, until, blows: BLOWS[name]({ world, on, at, until, chance }) };
+    const failure: Failure = { name, on, at, until, blows: BLOWS[name]({ world, on, at, until, chance }) };
     return { failure, perYear: share * perYear };
   });
 };
 
-/** In the order of time. Each depends only on the seed, its kind and the thing that fails. */
-export const failuresOf = (world: World, rates: Rates, seed: string): Failure[] => {
+/** Year `number` of the years of a `seed`. */
+export type YearOf = { seed: string; number: number };
+
+/**
+ * A thousand years would have anything from none to six destroyed sites, which outweigh most other failures. So these are
+ * spread evenly over the years, from a random first one, and only their day and hour is left to chance.
+ */
+const evenly = (
+  { perYear, repairMs }: Rate,
+  number: number,
+  first: number,
+  draw: () => number,
+  from: SimMs,
+) => {
+  const until = (years: number) => Math.floor(first + years * perYear);
+  return Array.from({ length: until(number + 1) - until(number) }, () => {
+    const at = from + 1 + Math.floor(draw() * (YEAR_MS - 1));
+    return { at, healed: at + repairMs };
+  });
+};
+
+/** In the order of time. Each depends only on the year, its kind and the thing that fails. */
+export const failuresOf = (world: World, rates: Rates, { seed, number }: YearOf): Failure[] => {
   const things = thingsIn(world);
   const ofKind = (name: RateName, on: string): Failure[] => {
     const [{ perYear, repairMs }, { spread }] = [rates[name], RATES[name]];
-    const draw = keyedInTurn(seed, name, on);
+    const draw = keyedInTurn(`${seed}-${number}`, name, on);
     const plan = { perYear, spread, repairMs: medianOf(repairMs, spread), from: world.now };
-    return happenings(plan, draw, world.now + YEAR_MS).map(({ at, healed: until }) => ({
+    const times =
+      name === 'siteDestroyed'
+        ? evenly(rates[name], number, keyedInTurn(seed, name, on)(), draw, world.now)
+        : happenings(plan, draw, world.now + YEAR_MS);
+    return times.map(({ at, healed: until }) => ({
       name,
+      on,
       at,
       until,
       blows: BLOWS[name]({ world, on, at, until, chance: draw() }),

@@ -14,20 +14,21 @@ import { moneyIn } from '../../engine/business/money/figures.ts';
 import { createPlayer, type Step } from '../play/player.ts';
 import { Administrator } from './administrator.ts';
 import { availableIn } from './at-rest.ts';
-import { book, emptyYear, type Booking, type Year } from './books.ts';
-import { failuresOf, type Blow, type Failure } from './failures.ts';
+import { book, bookData, emptyYear, type Booking, type Year } from './books.ts';
+import { dataLostBy, sinceBackup } from './lost-data.ts';
+import { failuresOf, type Blow, type Failure, type YearOf } from './failures.ts';
 
 /** Virtual machines that are still down so long after the last repair count as back: by then, someone has found a way. */
 const DEADLOCK_MS = DAY;
 /** Outages are booked long before the datacenter drops them from its list. */
 const MOST_UNBOOKED = 400;
 
-/** Only with synchronous copies: others would lose work, so the site waits for its repair. */
-const failOver = (engine: Engine, site: SiteId): void => {
+/** Copies that lag would lose work, so with those a site waits for its repair, unless it is destroyed. */
+const failOver = (engine: Engine, site: SiteId, acceptsLoss: boolean): void => {
   const { arrays, vms } = engine.world;
   const hasCopies = Object.values(arrays).some(
     ({ site: own, replication }) =>
-      own === site && replication?.kind === 'synchronous' && !replication.suspended,
+      own === site && replication?.suspended === false && (acceptsLoss || replication.kind === 'synchronous'),
   );
   if (hasCopies && Object.values(vms).some(({ outage }) => outage?.planned === false))
     engine.order('failOverSite', { site, to: null, forced: true, updateDns: true });
@@ -47,7 +48,7 @@ const strike = (engine: Engine, blow: Blow, { overlooked }: Administrator): (() 
     return reply.ok ? () => heal(reply.value.fault) : null;
   }
   if ('failsOver' in blow) {
-    failOver(engine, blow.failsOver);
+    failOver(engine, blow.failsOver, blow.acceptsLoss);
     return () => {};
   }
   const { power, vms } = engine.world.hosts[blow.turnsOff];
@@ -85,6 +86,7 @@ type Part = {
   to: SimMs;
   onBooking: (booking: Booking) => void;
   overlapped?: (name: RateName) => void;
+  onDeadlock?: (world: World) => void;
   check?: Check;
 };
 
@@ -108,7 +110,11 @@ export const playPart = (part: Part): SimMs | null => {
     engine.takeChanges();
     if (at >= administrator.looksAt) administrator.look();
     const isWaiting = administrator.looksAt < Infinity && at - administrator.repairedAt >= DEADLOCK_MS;
-    if (isWaiting && !coming.some((it) => it.at <= at && at < it.until)) return (bookUntilNow(), at + 1);
+    if (isWaiting && !coming.some((it) => it.at <= at && at < it.until)) {
+      bookUntilNow();
+      part.onDeadlock?.(world);
+      return at + 1;
+    }
     if ((world.outages.past.at(-MOST_UNBOOKED)?.to ?? 0) > booked) bookUntilNow();
   }
   // Services follow their machines a little later.
@@ -121,14 +127,24 @@ export const playPart = (part: Part): SimMs | null => {
 type Check = (world: World) => void;
 
 /** `base` is a datacenter at rest, and stays unchanged. A failure belongs in full to the year in which it begins. */
-export const playYear = (base: World, seed: string, check?: Check): Year => {
-  const failures = failuresOf(base, ratesOf(moneyIn(base)), seed);
+export const playYear = (base: World, of: YearOf, check?: Check): Year => {
+  const [money, vms] = [moneyIn(base), availableIn(base)];
+  const failures = failuresOf(base, ratesOf(money), of);
   const year = emptyYear();
-  for (const { name } of failures) year.failures[name] += 1;
+  for (const failure of failures) {
+    year.failures[failure.name] += 1;
+    bookData(year, base, dataLostBy(base, failure, vms, money), failure);
+  }
+  const onDeadlock = (world: World) => {
+    const isLost = (vm: VmId) => world.vms[vm].luns.some((lun) => world.luns[lun].inPool?.state === 'lost');
+    const last = failures.findLast(({ at }) => at <= world.now);
+    if (last) bookData(year, base, sinceBackup(vms.filter(isLost), money), last);
+  };
   let from: SimMs | null = base.now;
   const whole = {
     base,
-    copied: () => withSeed(base, seed),
+    copied: () => withSeed(base, `${of.seed}-${of.number}`),
+    onDeadlock,
     failures,
     check,
     to: base.now + YEAR_MS,

@@ -1,11 +1,12 @@
 /** What a worker of the years does: it opens a datacenter once, and then plays the years that it is given. */
+import { workingCost } from '../../domain/money/cost.ts';
 import { countedUnder } from '../../domain/services/counted-under.ts';
 import { isUnavailable } from '../../domain/services/stretches.ts';
 import type { YearsJob } from '../../domain/years/outlook.ts';
 import { reopenEngine } from '../../engine/engine.ts';
 import { copy } from '../../engine/kernel/copy.ts';
 import type { World } from '../../engine/kernel/world.ts';
-import { moneyIn } from '../../engine/business/money/figures.ts';
+import { allAtStake, hourOriginIn, moneyIn } from '../../engine/business/money/figures.ts';
 import { servicesIn } from '../../engine/business/services/defined.ts';
 import { troubledNow } from '../../engine/business/services/states.ts';
 import { atRest, availableIn } from './at-rest.ts';
@@ -21,7 +22,16 @@ export const settingOf = (base: World, seed: string): Setting => {
   const leftOut = [...troubledNow(base).values()].filter(isUnavailable).map(({ service }) => service);
   const played = servicesIn(base).filter(({ name, until }) => until === undefined && !leftOut.includes(name));
   const services = played.map((it) => ({ name: it.name, countedUnder: countedUnder(it, played) }));
-  return { seed, services, leftOut, currency: moneyIn(base).currency, machines: availableIn(base).length };
+  const money = moneyIn(base);
+  return {
+    seed,
+    services,
+    leftOut,
+    currency: money.currency,
+    workingHour: workingCost(allAtStake(base, money), money).total,
+    hourFrom: hourOriginIn(base),
+    machines: availableIn(base).length,
+  };
 };
 
 /** `check` is called at every settled instant, and may throw. */
@@ -30,7 +40,7 @@ export const serveYears = (check?: (world: World) => void): ((question: Question
   let seed: string;
   const answer = (question: Question): Answer => {
     if (typeof question === 'number')
-      return { number: question, year: playYear(base, `${seed}-${question}`, check) };
+      return { number: question, year: playYear(base, { seed, number: question }, check) };
     base = atRest(reopenEngine(copy(question.state), null));
     seed = question.seed ?? base.seed;
     return { setting: settingOf(base, seed) };

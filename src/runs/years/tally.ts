@@ -10,7 +10,7 @@ import {
 import { emptyYear, noneByCause, type ByCause, type Year } from './books.ts';
 
 /** What all years have in common. */
-export type Setting = Pick<Outlook, 'seed' | 'currency' | 'leftOut'> & {
+export type Setting = Pick<Outlook, 'seed' | 'currency' | 'leftOut' | 'workingHour' | 'hourFrom'> & {
   services: Pick<Outlook['services'][number], 'name' | 'countedUnder'>[];
   machines: number;
 };
@@ -76,12 +76,13 @@ export class Tally {
     this.#all.cost.add(total(year.cost));
     this.#worstYearCost = Math.max(this.#worstYearCost, total(year.cost));
     for (const part of ['cost', 'failures', 'overlapped'] as const) addTo(this.#sums[part], year[part]);
-    for (const part of ['machineOutages', 'deadlocks'] as const) this.#sums[part] += year[part];
+    for (const part of ['machineOutages', 'deadlocks', 'lostData', 'lostCustomers'] as const)
+      this.#sums[part] += year[part];
   }
 
   outlook(): Outlook {
     const { years } = this;
-    const { seed, currency, leftOut, machines } = this.#setting;
+    const { seed, currency, leftOut, machines, workingHour, hourFrom } = this.#setting;
     const services = this.#services.map(({ name, countedUnder, downtimeMs, cost, byCause }) => ({
       name,
       countedUnder,
@@ -93,12 +94,16 @@ export class Tally {
       years,
       seed,
       currency,
+      workingHour,
+      hourFrom,
       services: services.sort((a, b) => b.cost.mean - a.cost.mean),
       leftOut,
       downtimeMs: this.#all.downtimeMs.estimate(years),
       machineDowntimeMs: this.#all.machineDowntimeMs.estimate(years),
       machineOutages: this.#sums.machineOutages / Math.max(1, machines) / years,
       cost: this.#all.cost.estimate(years),
+      lostData: this.#sums.lostData / years,
+      lostCustomers: this.#sums.lostCustomers / years,
       worstYearCost: this.#worstYearCost,
       causes: this.#causes().sort((a, b) => b.cost - a.cost || b.downtimeMs - a.downtimeMs),
       deadlocks: this.#sums.deadlocks,

@@ -125,6 +125,21 @@ describe('years ahead', () => {
     expect(outlook.deadlocks).toBe(0);
   });
 
+  it('given a site that is destroyed every fourth year, then eight years have two, each with its days, data and customers', async () => {
+    const money = only('siteDestroyed', 0.25, {
+      employees: 0,
+      salesPerDay: 0,
+      perHour: { 'VM-EX01': 100 },
+      leavingPercent: 1,
+      customersValue: 24_000,
+    });
+    const { cost, lostData, lostCustomers } = await played(referenceAt(undefined, { money }), 8);
+    expect(lostData).toBeCloseTo(0.25 * 12 * 100);
+    // The machines need some minutes to start after the 240 h.
+    expect(lostCustomers / 0.25 / 10).toBeCloseTo(236, 0);
+    expect((cost.mean - lostData - lostCustomers) / 0.25 / 100).toBeCloseTo(240, 0);
+  });
+
   it('given a run, when it is canceled, then it ends with the years so far', async () => {
     const canceling = new AbortController();
     const onProgress = ({ years }: Outlook) => void (years === 5 && canceling.abort());

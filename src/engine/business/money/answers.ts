@@ -7,7 +7,7 @@ import { listedAmounts, moneyIn, versionIn } from './figures.ts';
 import { costIfDown } from './if-down.ts';
 
 export const enteredMoney = (world: World): EnteredMoney => {
-  const { perHour: _amounts, assumed: _assumed, ...figures } = world.money ?? {};
+  const { perHour: _amounts, assumed: _assumed, sizedFor: _sizedFor, ...figures } = world.money ?? {};
   return { figures, amounts: listedAmounts(world), basis: basisOf(world.money, versionIn(world)) };
 };
 

@@ -1,10 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { averageCost } from '../../../domain/money/cost.ts';
+import { averageCost, rateAt } from '../../../domain/money/cost.ts';
 import type { VmId } from '../../../domain/ids.ts';
 import { productDatacenter } from '../../../testing/product-datacenters.ts';
+import { HOUR } from '../../../domain/units.ts';
+import { costIn } from './cost.ts';
 import { createEngine, type Engine } from '../../engine.ts';
 import { accepted } from '../../testing/run.ts';
-import { figuresIn, moneyIn } from './figures.ts';
+import { figuresIn, hourOriginIn, moneyIn } from './figures.ts';
 import { stakesIn } from './if-down.ts';
 
 const opened = (name: string) => createEngine(productDatacenter(name));
@@ -38,6 +40,58 @@ describe('the figures of a datacenter', () => {
       expect(hourIn(engine).total).toBeCloseTo(5_000);
     },
   );
+
+  it.each([
+    ['reference', {}],
+    ['reference', { employees: 0, salesPerDay: 0 }],
+    ['reference', { costOfHour: 7, dependencePercent: 90 }],
+    ['two-sites', {}],
+    ['software-company', {}],
+  ])(
+    'given %s with %o and a working hour, when all is down from 08:30 to 17:30, then that costs nine of them',
+    (name, others) => {
+      const engine = createEngine({ ...productDatacenter(name), startsAt: '2008-11-04T08:30:00' });
+      accepted(engine, 'configureMoney', { ...others, costOfWorkingHour: 10_000 });
+      accepted(engine, 'injectFault', { fault: { kind: 'sitePowerLoss' } });
+      engine.runUntil(9 * HOUR);
+      expect(costIn(engine.world, { from: 0, to: 9 * HOUR }).total).toBeCloseTo(90_000, 0);
+    },
+  );
+
+  it('given an hour of one kind, when one of the other is entered, then it takes its place', () => {
+    const engine = opened('two-node');
+    accepted(engine, 'configureMoney', { costOfWorkingHour: 1 });
+    accepted(engine, 'configureMoney', { costOfHour: 2 });
+    expect(engine.world.money).toEqual({ costOfHour: 2 });
+  });
+
+  it('given that all work stops without the servers, then an hour at the peak costs all wages', () => {
+    const engine = opened('reference');
+    accepted(engine, 'configureMoney', { dependencePercent: 100, salesPerDay: 0 });
+    const { world } = engine;
+    const stakes = stakesIn(world)(Object.keys(world.vms) as VmId[]);
+    expect(rateAt(stakes, moneyIn(world), '2008-11-04T10:30:00', 0)).toBeCloseTo(200 * 27.07);
+  });
+
+  it('given 120 machines, then the default company grows only if the file says so, and stays so after a change', () => {
+    const engine = opened('twelve-nodes');
+    accepted(engine, 'configureMoney', { restoreDefaults: true, hourOfWork: 60 });
+    expect(figuresIn(engine.world)).toMatchObject({ employees: 1_500, salesPerDay: 360_000 });
+    const stored = createEngine({ ...productDatacenter('twelve-nodes'), money: undefined });
+    expect(figuresIn(stored.world)).toMatchObject({ employees: 200, salesPerDay: 48_000 });
+  });
+
+  it.each([
+    ['twelve-nodes', { termYears: 5 }, 'assumed'],
+    ['reference', { employees: 50 }, 'assumed'],
+    ['reference', { employees: 50, salesPerDay: 0 }, 'entered'],
+    ['fuel-company', { employees: 50 }, 'company'],
+    ['fuel-company', { costOfWorkingHour: 50 }, 'entered'],
+  ])('given %s with %o, then the cost of an hour is %s', (name, change, origin) => {
+    const engine = opened(name);
+    accepted(engine, 'configureMoney', change);
+    expect(hourOriginIn(engine.world)).toBe(origin);
+  });
 
   it('given 2022, when the wage of 2008 is entered, then it is kept', () => {
     const engine = opened('cloud-witness');

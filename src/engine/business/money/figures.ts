@@ -12,10 +12,10 @@ import {
   VM_AMOUNT,
   type Figure,
 } from '../../../domain/money/figures.ts';
-import { averageCost } from '../../../domain/money/cost.ts';
-import { stakesOf } from '../../../domain/money/stakes.ts';
+import { averageCost, combined, workingCost, type Stake } from '../../../domain/money/cost.ts';
+import { fixedStake, stakesOfAll } from '../../../domain/money/stakes.ts';
 import { sumOf } from '../../../format/numbers.ts';
-import type { Money, MoneyChange, OwnMoney, VmAmount } from '../../../domain/money/money.ts';
+import type { HourOrigin, Money, MoneyChange, OwnMoney, VmAmount } from '../../../domain/money/money.ts';
 import { newestOf } from '../../../domain/versions.ts';
 import { rangeWords } from '../../../domain/text/ranges.ts';
 import { same } from '../../../domain/same.ts';
@@ -51,21 +51,52 @@ export const listedAmounts = (world: ReadWorld): VmAmount[] =>
 
 const withCustomers = (money: Money, { customers }: ReadWorld): Money => {
   const growth = customers && money.perCustomers > 0 ? customers.count / money.perCustomers : 1;
-  return { ...money, salesPerDay: growth * money.salesPerDay, penaltyPerHour: growth * money.penaltyPerHour };
+  const { salesPerDay, penaltyPerHour, customersValue } = money;
+  return {
+    ...money,
+    salesPerDay: growth * salesPerDay,
+    penaltyPerHour: growth * penaltyPerHour,
+    customersValue: growth * customersValue,
+  };
 };
 
-/** Scales work, sales and penalties, so that an average hour without any service costs what the user has entered. */
+const ofAllServices = (world: ReadWorld, money: Money): Stake[] =>
+  stakesOfAll(presentServices(world), money, (member) => Object.hasOwn(world.servers, member));
+
+const fixedIn = (world: ReadWorld): number => sumOf(listedAmounts(world), ({ perHour }) => perHour);
+
+/** What is at stake without any virtual machine. A working hour is the price of this. */
+export const allAtStake = (world: ReadWorld, money: Money): Stake[] => [
+  ...ofAllServices(world, money),
+  fixedStake(fixedIn(world)),
+];
+
+/** Once the user has said what a total outage takes, none takes more, not even with the servers outside. */
+const withDependence = (money: Money, world: ReadWorld): Money => {
+  const { dependencePercent, costOfWorkingHour } = money;
+  const most = dependencePercent + costOfWorkingHour > 0 ? combined(ofAllServices(world, money)).work : 0;
+  const factor = dependencePercent > 0 ? dependencePercent / 100 / most : 1;
+  return most > 0 ? { ...money, dependence: { most, factor } } : money;
+};
+
+/** Scales work, sales and penalties, so that the working hour, or else the average one, costs what the user has entered. */
 const withOwnHour = (given: Money, world: ReadWorld): Money => {
   const services = presentServices(world);
   const hourOf = (money: Money) =>
-    averageCost(
-      services.map(({ name }) => ({ service: name, lost: 1 })).map(stakesOf(services, money)),
-      money,
+    (money.costOfWorkingHour > 0
+      ? workingCost(ofAllServices(world, money), money)
+      : averageCost(
+          stakesOfAll(services, money, () => false),
+          money,
+        )
     ).total;
   // Without any wages or sales to scale, the amount is spread like office work.
-  const money = hourOf(given) > 0 ? given : { ...given, employees: FIGURES.employees.usual, hourOfWork: 1 };
-  const fixed = sumOf([...amountsIn(world)], ([vm, amount]) => (Object.hasOwn(world.vms, vm) ? amount : 0));
-  const scale = Math.max(0, money.costOfHour - fixed) / (hourOf(money) || Infinity);
+  const money =
+    hourOf(given) > 0
+      ? given
+      : withDependence({ ...given, employees: FIGURES.employees.usual, hourOfWork: 1 }, world);
+  const entered = money.costOfWorkingHour || money.costOfHour;
+  const scale = Math.max(0, entered - fixedIn(world)) / (hourOf(money) || Infinity);
   const { hourOfWork, salesPerDay, penaltyPerHour } = money;
   return {
     ...money,
@@ -77,8 +108,20 @@ const withOwnHour = (given: Money, world: ReadWorld): Money => {
 
 /** The figures from which every amount is calculated. */
 export const moneyIn = (world: ReadWorld): Money => {
-  const money = withCustomers(figuresIn(world), world);
-  return money.costOfHour > 0 ? withOwnHour(money, world) : money;
+  const money = withDependence(withCustomers(figuresIn(world), world), world);
+  return money.costOfWorkingHour + money.costOfHour > 0 ? withOwnHour(money, world) : money;
+};
+
+/** An hour counts as given if it was entered, or if both its employees and its sales were, as far as services need them. */
+export const hourOriginIn = (world: ReadWorld): HourOrigin => {
+  const { assumed = {}, ...own } = world.money ?? {};
+  if (own.costOfWorkingHour || own.costOfHour) return 'entered';
+  const { work, sales } = combined(ofAllServices(world, figuresIn(world)));
+  const needed = [work > 0 && ('employees' as const), sales > 0 && ('salesPerDay' as const)].filter(
+    (name) => name !== false,
+  );
+  if (needed.every((name) => name in own)) return 'entered';
+  return needed.every((name) => name in own || name in assumed) ? 'company' : 'assumed';
 };
 
 const bad = (field: string, what: string, needed: string) => refuse('bad-figure', field, { what, needed });
@@ -104,15 +147,21 @@ const checkAmount = (world: ReadWorld, { vm, perHour }: MoneyChange<VmId>): Chec
  */
 const changed = (world: World, change: MoneyChange<VmId>): OwnMoney => {
   const present = world.money ?? {};
-  const kept = change.restoreDefaults ? {} : present;
+  // An hour of one kind replaces that of the other.
+  const isHour = change.costOfHour || change.costOfWorkingHour;
+  const kept: OwnMoney = change.restoreDefaults
+    ? {}
+    : { ...present, ...(isHour && { costOfHour: 0, costOfWorkingHour: 0 }) };
   const rate = change.exchangeRate ?? kept.exchangeRate;
-  const { assumed } = present;
+  const { assumed, sizedFor } = present;
   const given = FIGURE_NAMES.map((name) => [name, change[name] ?? kept[name]] as const);
   const lists = new Set([2008, basisOf({}, versionIn(world)).priceYear] as const);
   const figures = given.filter(
     ([name, value]) =>
       value !== undefined &&
-      [...lists].some((priceYear) => value !== usualOf(name, { priceYear, assumed: assumed ?? {} }, rate)),
+      [...lists].some(
+        (priceYear) => value !== usualOf(name, { priceYear, assumed: assumed ?? {}, sizedFor }, rate),
+      ),
   );
   const currency = change.currency ?? kept.currency ?? '$';
   const amounts = Object.entries({
@@ -124,6 +173,7 @@ const changed = (world: World, change: MoneyChange<VmId>): OwnMoney => {
     ...(currency !== '$' && { currency }),
     ...(amounts.length > 0 && { perHour: Object.fromEntries(amounts) }),
     ...(assumed && { assumed }),
+    ...(sizedFor && { sizedFor }),
   };
 };
 

@@ -20,9 +20,10 @@ const stretchesIfDown = (
   services: readonly Service[],
   down: readonly VmId[],
   ms: SimMs,
+  isOutsideUp = false,
 ): Stretch[] => {
   const lost = new Set<MemberId>(down);
-  const isAll = down.length === Object.keys(world.vms).length;
+  const isAll = !isOutsideUp && down.length === Object.keys(world.vms).length;
   for (const { id, members } of Object.values(world.guestClusters))
     if (members.every(({ vm }) => lost.has(vm))) lost.add(id);
   return stretchesWithout(services, (member) => isAll || lost.has(member), ms);
@@ -46,12 +47,15 @@ export const costIfDown = (world: World, down: readonly VmId[], { from, to }: Pe
 };
 
 /** Returns what is at stake in a typical outage of some virtual machines. */
-export const stakesIn = (world: World): ((down: readonly VmId[]) => Stake[]) => {
+export const stakesIn = (
+  world: World,
+  { isOutsideUp = false } = {},
+): ((down: readonly VmId[]) => Stake[]) => {
   const services = presentServices(world);
   const stakeOf = stakesOf(services, moneyIn(world));
   const amounts = amountsIn(world);
   const without = (down: readonly VmId[]): Stake[] =>
-    stretchesIfDown(world, services, down, TYPICAL_OUTAGE_MS)
+    stretchesIfDown(world, services, down, TYPICAL_OUTAGE_MS, isOutsideUp)
       .filter(({ from, to }) => from < TYPICAL_OUTAGE_MS && to >= TYPICAL_OUTAGE_MS)
       .map(stakeOf);
   // Machines of the same services have the same stakes, which saves thousands of calculations in a large datacenter.

@@ -1,8 +1,9 @@
 /** The design of a datacenter as it is now, for the comparison with other designs. */
 import { keptMB } from '../../../domain/hosts/memory.ts';
 import type { ArrayId, HostId, VmId } from '../../../domain/ids.ts';
-import type { Design, Pool, Workload, DesignName } from '../../../domain/money/designs.ts';
+import type { Design, Pool, Port, Workload, DesignName } from '../../../domain/money/designs.ts';
 import { PROFILES } from '../../../domain/load/profiles.ts';
+import { pathsOf } from '../../../domain/storage/fabrics.ts';
 import { can } from '../../../domain/versions.ts';
 import { hasHa } from '../../../domain/vmware/esx.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
@@ -37,8 +38,33 @@ const workloadOf = ({ customers, groups }: ReadWorld, vm: Machine): Workload => 
 };
 
 /** Prices count a terabyte as it is sold. A cache drive is priced like any other. */
-const drivesMBOf = ({ servers, cacheDrives, driveGB }: ReadPool): number =>
-  (sumOf(servers, ({ drives }) => drives + cacheDrives) * driveGB * 1_048_576) / 1_000;
+const drivesOf = ({ servers, cacheDrives, driveGB }: ReadPool) => {
+  const disks = sumOf(servers, ({ drives }) => drives + cacheDrives);
+  return { disks, drivesMB: (disks * driveGB * 1_048_576) / 1_000 };
+};
+
+/**
+ * A network has one switch in each site, and so has a storage path that the file gives no network. The first networks for
+ * management and for guests are those of the office.
+ */
+const portsOf = ({ networks }: ReadWorld, host: ReadWorld['hosts'][HostId]): Port[] => {
+  const { nics, site, fabric } = host;
+  const isOffice = (id: string, purpose: string) =>
+    Object.values(networks).find((it) => it.purpose === purpose)?.id === id;
+  const others = nics.flatMap(({ purpose, network }): Port | [] => {
+    if (purpose === 'storage') return [];
+    const name = network && `${site} ${network}`;
+    if (purpose === 'heartbeat') return { use: fabric === 'pool' ? 'storage' : 'cluster', switch: name };
+    return { use: 'office', switch: network && isOffice(network, purpose) ? null : name };
+  });
+  const listed = nics.filter(({ purpose }) => purpose === 'storage');
+  const paths = Array.from({ length: fabric === 'pool' ? 0 : pathsOf(host).of }, (_, i): Port => ({
+    use: 'storage',
+    switch:
+      fabric === 'sas-3g' ? null : `${site} ${listed.at(i)?.network ?? `${fabric.startsWith('fc-')} ${i}`}`,
+  }));
+  return [...others, ...paths];
+};
 
 /** The arrays on which the guest clusters of these machines share a disk. */
 export const sharedArrays = (world: ReadWorld, vms: readonly { id: VmId }[]): Set<ArrayId> =>
@@ -71,6 +97,7 @@ export const openDesign = (world: ReadWorld, part?: Part): Design => {
           isEsx: esx !== null,
           ramGB: ramMB / 1_024,
           isOnFibre: fabric.startsWith('fc-'),
+          ports: portsOf(world, world.hosts[host]),
         })),
         workloads,
         restarted: workloads.filter(
@@ -84,6 +111,7 @@ export const openDesign = (world: ReadWorld, part?: Part): Design => {
   );
   const used = new Set(vms.flatMap(({ luns }) => luns.map((lun) => world.luns[lun].array)));
   const shared = sharedArrays(world, vms);
+  const outside = Object.values(world.servers).filter(({ vm }) => vm === null);
   const whole = pools.length === 1 && pools[0].isCluster ? 'cluster' : 'datacenter';
   return {
     key: 'open',
@@ -94,15 +122,18 @@ export const openDesign = (world: ReadWorld, part?: Part): Design => {
     pools,
     arrays: Object.values(world.arrays)
       .filter(({ id }) => !only || used.has(id) || shared.has(id))
-      .map(({ id, model, capacityMB, disks, iops, pool }) => ({
+      .map(({ id, model, capacityMB, disks, iops, pool, controllers }) => ({
         id,
         isLarge: LARGE_ARRAY.test(model),
         capacityMB,
         disks,
+        controllers,
         isFlash: pool ? pool.media === 'flash' : iops >= FLASH_IOPS,
-        ...(pool && { drivesMB: drivesMBOf(pool) }),
+        ...(pool && drivesOf(pool)),
         holds: used.has(id) ? 'machines' : shared.has(id) ? 'guestClusters' : 'copies',
       })),
     sites: new Set(hosts.map(({ site }) => site)).size,
+    outside: outside.length,
+    outsideInOneSite: outside.filter(({ site }) => site === null || site === hosts.at(0)?.site).length,
   };
 };

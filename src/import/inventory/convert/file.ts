@@ -2,6 +2,7 @@
 import { FreeNames } from '../../../domain/text/free-names.ts';
 import { witnessKind } from '../../../domain/clusters/quorum.ts';
 import { SHARE_PATTERN } from '../../../domain/clusters/witness-share.ts';
+import { companyFor } from '../../../domain/money/company-size.ts';
 import { newestOf, VERSIONS } from '../../../domain/versions.ts';
 import { LIMITS } from '../../../scenario/limits.ts';
 import type { Inventory } from '../inventory.ts';
@@ -105,6 +106,7 @@ export const fileOf = (parts: readonly Part[], inventory: Inventory, context: Co
     .map((fault) => ({ at: '0s', do: 'injectFault', ...fault }));
   recordDatacenter(parts, inventory, context, arrays.length > 0 || pools.length === 0);
   const clusters = parts.filter(({ isCluster }) => isCluster);
+  const vms = pieces.flatMap((piece) => piece.vms);
   return {
     format: 'failover-lab/1',
     name: clusters.length === 1 && clusters[0].group.cluster ? clusters[0].name : 'Imported datacenter',
@@ -113,13 +115,14 @@ export const fileOf = (parts: readonly Part[], inventory: Inventory, context: Co
     startsAt: VERSIONS[newestOf(parts)].startsAt,
     assumptions: notes.assumptions,
     evidence: notes.evidence,
+    ...companyFor(vms.length),
     networks: shared.networks.all,
     hosts: pieces.flatMap(({ hosts }) => hosts),
     arrays,
     ...(pools.length > 0 && { pools }),
     clusters: pieces.flatMap((piece) => piece.clusters),
     ...serversOf(parts, context),
-    vms: pieces.flatMap(({ vms }) => vms),
+    vms,
     ...(orders.length > 0 && { orders }),
   };
 };

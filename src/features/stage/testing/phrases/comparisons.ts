@@ -17,8 +17,8 @@ export const MONEY_AND_TIME: Phrases = [
         ),
   ],
   [
-    /the cluster (?:does not pay|pays)/,
-    (s) => s.says('Cluster of three') && s.says('Break-even') && s.says('You are here'),
+    /the cluster (?:does not pay|pays|breaks even)/,
+    (s) => s.says('Cluster of three') && s.says('Break-even') && s.says('our assumption'),
   ],
   [/users waited (\d+ s)/, (s, { words }) => s.says(words[0]) && s.back > 0 && s.waiting === 0],
   [

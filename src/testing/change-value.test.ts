@@ -46,7 +46,7 @@ const WEAK: Scenario = {
     offlineAction: 'shutDown',
     possibleOwners: i === 1 ? [vm.on] : [],
     ...(i === 2 && { highlyAvailable: false, preferredOwners: [], antiAffinity: [] }),
-    ...(i === 3 && { disks: [{ lun: vm.luns[0], type: 'dynamic', sizeMB: 1_024, usedMB: 512 }] }),
+    ...(i === 3 && { disks: [{ type: 'dynamic', usedMB: 512 }] }),
   })),
 } as Scenario;
 

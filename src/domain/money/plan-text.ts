@@ -4,14 +4,7 @@ import { MINUTE, type SimMs } from '../units.ts';
 import { amountText, roughText } from './amount-text.ts';
 import { WORKING_DAY_HOURS } from './cost.ts';
 import { WHOSE_HOUR } from './hour-text.ts';
-import {
-  breakEvenAtRate,
-  breakEvenBetween,
-  designIn,
-  nextDayBreakEven,
-  type CostPlan,
-  type DesignCost,
-} from './plan.ts';
+import { breakEvenAtRate, designIn, nextDayBreakEven, type CostPlan, type DesignCost } from './plan.ts';
 
 /** `hour` and `working`: the calculations of `perHour` and of `workingHour`. */
 export type PlanText = {
@@ -103,10 +96,9 @@ const rivalText = (plan: CostPlan): string => {
 const cheaperClusterText = (plan: CostPlan): string | null => {
   const other = plan.breakEvens.at(1);
   if (!other) return null;
-  const [design, [own, rival]] = [designIn(plan, other.cluster), rivalsIn(plan)];
-  const { perWorkingHour } = breakEvenBetween(design, rival, plan);
-  const threshold = perWorkingHour
-    ? ` Against the same rival, that design breaks even at ${roughText(perWorkingHour, plan.currency)} a working hour.`
+  const [design, own] = [designIn(plan, other.cluster), designIn(plan, 'open')];
+  const threshold = other.perWorkingHour
+    ? ` That beats every design without a cluster from ${roughText(other.perWorkingHour, plan.currency)} a working hour.`
     : '';
   return `${capital(costs(design))} ${apart(design.price - own.price, plan)} to buy and run for ${termText(plan)} than ${own.phrase}.${threshold}`;
 };
@@ -135,7 +127,7 @@ const repairText = (plan: CostPlan): string | null => {
   const result = hasVerdict(plan)
     ? `, and ${later.pays === usual.pays ? 'the result stays the same' : turned}`
     : '';
-  return `With the cheaper contract, which repairs servers on the next business day, the break-even is ${roughText(later.perWorkingHour, plan.currency)} a working hour${result}.`;
+  return `With the cheaper contract, which repairs servers on the next business day, the break-even against the same rival is ${roughText(later.perWorkingHour, plan.currency)} a working hour${result}.`;
 };
 
 const rangeText = (plan: CostPlan): string | null => {

@@ -102,5 +102,5 @@ export const notesOf = ({
   ...(leftOut.length > 0
     ? [`Left out, because they are unavailable without any fault: ${listed(leftOut)}.`]
     : []),
-  `Ranges in parentheses contain the long-term average with 95 % confidence, if the failure rates are right${years < 300 ? '; with so few years they are too narrow, because long outages are rare' : ''}.`,
+  `Ranges in parentheses contain the long-term average with 95 % confidence, if the failure rates are right${years < 500 ? '; with so few years they are too narrow, because long outages are rare' : ''}.`,
 ];

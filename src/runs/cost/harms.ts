@@ -111,7 +111,7 @@ const stopsAll = (name: RateName, { site, array }: Things, design: Design): bool
 const OF_ONE_HOST: RateName[] = ['serverStops', 'parentCrash', 'operatorError', 'networkPath', 'localDisks'];
 
 /** The standby host takes over if that and the data since its last copy cost less than the repair and what that loses. */
-const isTakenOver = (name: RateName, { key }: Design, money: Money): boolean => {
+export const isTakenOver = (name: RateName, { key }: Design, money: Money): boolean => {
   const lost = (minutes: number) => (minutes / 2) * (money.lostDataPercent / 100);
   const waiting = money[`${name}Minutes`] + (name === 'localDisks' ? lost(60 * money.backupHours) : 0);
   return (

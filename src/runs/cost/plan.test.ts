@@ -3,7 +3,7 @@ import { amountText } from '../../domain/money/amount-text.ts';
 import { moneyOf } from '../../domain/money/figures.ts';
 import type { OwnMoney } from '../../domain/money/money.ts';
 import { shortVerdict } from '../../domain/money/plan-text.ts';
-import { breakEvenAtRate, nextDayBreakEven } from '../../domain/money/plan.ts';
+import { breakEvenAtRate, breakEvenBetween, designIn, nextDayBreakEven } from '../../domain/money/plan.ts';
 import { windowsLicenses } from '../../domain/money/price-lists.ts';
 import { RATE_NAMES, type RateName } from '../../domain/money/rates.ts';
 import type { PlanProgress } from '../../domain/money/planning.ts';
@@ -99,11 +99,12 @@ describe('the side without a cluster', () => {
     expect(planOf(small({ ...only(), updatesPerYear: 12 }, shape)).designs[0].restarts).toBe(700);
   });
 
-  it('given a repair on the next business day, then it costs what a repair time of 36 h does', () => {
+  it('given a repair on the next business day, then it costs and saves what a repair time of 36 h does', () => {
     const [usual, slow] = [540, 2_160].map((serverStopsMinutes) =>
       planOf(small({ ...only('serverStops'), serverStopsMinutes })),
     );
-    expect(nextDayBreakEven(usual).perHour).toEqual(near(slow.breakEvens[0].perHour!, 0.01));
+    const same = breakEvenBetween(slow.designs[0], designIn(slow, usual.breakEvens[0].against), slow);
+    expect(nextDayBreakEven(usual).perHour).toEqual(near(same.perHour!, 0.01));
   });
 
   it('given restarts and failures, then the break-even for twice as many failures is that of twice the rate', () => {
@@ -136,9 +137,10 @@ describe('the side without a cluster', () => {
 
 describe('what a long outage takes', () => {
   it('given one site, when it is destroyed, then every design loses ten days, and half a day of data', () => {
+    // Three years × 0.002 × $1,000 are $6 for each hour.
     const designs = planOf(small(only('siteDestroyed'), { os: '2022' })).designs;
     expect(designs.map(({ downtime, lostData }) => [downtime, lostData])).toEqual(
-      Array.from({ length: 7 }, () => [3 * 0.002 * (240 + 12) * 1_000, 3 * 0.002 * 12 * 1_000]),
+      Array.from({ length: 7 }, () => [6 * (240 + 12), 6 * 12]),
     );
   });
 
@@ -250,11 +252,11 @@ describe('prices', () => {
 
   it('given a quote and five years, then the open design costs the quote, and the others the same share', () => {
     const listed = planOf(small(only())).designs;
-    const quote = (listed[0].hardware + listed[0].licenses) / 2;
+    const quote = Math.round((listed[0].hardware + listed[0].licenses) / 2);
     const { designs, verdict } = planOf(small({ ...only(), quote, termYears: 5 }));
     expect(designs[0].hardware + designs[0].licenses).toBe(quote);
     expect(designs[2]).toMatchObject({
-      hardware: listed[2].hardware / 2,
+      hardware: near(listed[2].hardware / 2),
       running: near((listed[2].running * 5) / 3),
     });
     expect(verdict).toContain('over five years');

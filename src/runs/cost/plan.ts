@@ -35,6 +35,7 @@ import { thingsIn } from '../years/failures.ts';
 import { settingOf } from '../years/serve.ts';
 import { built } from './built.ts';
 import {
+  isTakenOver,
   MOST_HOSTS,
   playsOf,
   serverPlays,
@@ -150,7 +151,12 @@ export function* planning(world: World, part?: Part): Generator<PlanProgress, Pl
     sharedByGuests: sharedArrays(base, open.workloads),
   });
   const all = [open, ...others].map((design) => ({ design, plays: playsFor(base, design, measure) }));
-  const plays = all.flatMap((one) => one.plays);
+  // Where the standby does not take over, the harm is that of the host alone.
+  const [alone, standby] = ['host', 'standby'].map((key) => all.find(({ design }) => design.key === key)!);
+  standby.plays = standby.plays.map((own, i) =>
+    isTakenOver(own.name, standby.design, measure.money) ? own : alone.plays[i],
+  );
+  const plays = [...new Set(all.flatMap((one) => one.plays))];
   const harms = new Map<Play, Harm>();
   function* playing(some: readonly Play[]): Generator<PlanProgress> {
     for (const one of some) yield { played: harms.set(one, one.play()).size, of: plays.length };

@@ -18,19 +18,23 @@ export type Setting = Pick<Outlook, 'seed' | 'currency' | 'leftOut' | 'workingHo
 /** 95 % of a normal distribution lie within so many standard deviations. */
 const Z_95 = 1.96;
 
+/** Destroyed sites are spread evenly instead of drawn, so their years count for the mean, but not for its uncertainty. */
 class Sample {
   #sum = 0;
-  #squares = 0;
+  readonly #drawn = { count: 0, sum: 0, squares: 0 };
 
-  add(value: number): void {
+  add(value: number, isDrawn: boolean): void {
     this.#sum += value;
-    this.#squares += value * value;
+    if (!isDrawn) return;
+    this.#drawn.count += 1;
+    this.#drawn.sum += value;
+    this.#drawn.squares += value * value;
   }
 
-  estimate(count: number): Estimate {
-    const mean = this.#sum / count;
-    const variance = Math.max(0, this.#squares - this.#sum * mean) / Math.max(1, count - 1);
-    const margin = Z_95 * Math.sqrt(variance / count);
+  estimate(years: number): Estimate {
+    const [mean, { count, sum, squares }] = [this.#sum / years, this.#drawn];
+    const variance = count > 1 ? Math.max(0, squares - (sum * sum) / count) / (count - 1) : 0;
+    const margin = Z_95 * Math.sqrt(variance / years);
     return { mean, low: Math.max(0, mean - margin), high: mean + margin };
   }
 }
@@ -40,6 +44,8 @@ const total = (values: ByCause): number => CAUSE_NAMES.reduce((sum, name) => sum
 const addTo = (sums: ByCause, values: ByCause): void => {
   for (const name of CAUSE_NAMES) sums[name] += values[name];
 };
+
+const UNHARMED = { downtimeMs: noneByCause(), cost: 0 };
 
 export class Tally {
   years = 0;
@@ -62,18 +68,18 @@ export class Tally {
   /** The order of the years decides the last digits of the sums. */
   add(year: Year): void {
     this.years += 1;
+    const isDrawn = year.failures.siteDestroyed === 0;
     let downtimeMs = 0;
     for (const service of this.#services) {
-      const own = year.services.get(service.name);
-      if (!own) continue;
-      service.downtimeMs.add(total(own.downtimeMs));
-      service.cost.add(own.cost);
+      const own = year.services.get(service.name) ?? UNHARMED;
+      service.downtimeMs.add(total(own.downtimeMs), isDrawn);
+      service.cost.add(own.cost, isDrawn);
       addTo(service.byCause, own.downtimeMs);
       downtimeMs += total(own.downtimeMs) / this.#services.length;
     }
-    this.#all.downtimeMs.add(downtimeMs);
-    this.#all.machineDowntimeMs.add(year.machineDowntimeMs / Math.max(1, this.#setting.machines));
-    this.#all.cost.add(total(year.cost));
+    this.#all.downtimeMs.add(downtimeMs, isDrawn);
+    this.#all.machineDowntimeMs.add(year.machineDowntimeMs / Math.max(1, this.#setting.machines), isDrawn);
+    this.#all.cost.add(total(year.cost), isDrawn);
     this.#worstYearCost = Math.max(this.#worstYearCost, total(year.cost));
     for (const part of ['cost', 'failures', 'overlapped'] as const) addTo(this.#sums[part], year[part]);
     for (const part of ['machineOutages', 'deadlocks', 'lostData', 'lostCustomers'] as const)

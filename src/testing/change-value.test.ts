@@ -54,7 +54,8 @@ const DATACENTERS = [
   WEAK,
   applyChange(WEAK, { kind: 'noWitness', name: WEAK.clusters[0].name }) as Scenario,
   poolScenario({ servers: 2 }),
-  poolScenario({ servers: 4 }),
+  poolScenario({ servers: 4, volumes: [{ gb: 1_000, resiliency: 'twoWayMirror' }] }),
+  poolScenario({ servers: 3 }),
   ...['cloud-witness', 'r2-shared-volumes', 'two-sites', 'vmware-beside-hyper-v'].map((name) =>
     productDatacenter(name),
   ),

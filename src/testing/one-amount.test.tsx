@@ -72,7 +72,7 @@ it.each([
 
 it.each([
   [undefined, /^(This cluster costs|The cluster breaks even at) \$/],
-  [{ costOfHour: 1_000 }, /^The cluster does not pay[.:]/],
+  [{ costOfHour: 1_000 }, /^The cluster does not pay[ :]/],
   [{ costOfWorkingHour: 500_000, dependencePercent: 80 }, /^The cluster pays[:,]/],
 ])(
   'given the figures %o, then Cost, Does it pay? and Ten workloads have one verdict',

@@ -163,19 +163,19 @@ export const planText = (
   return { verdict: verdictOf(plan), breakEven: breakEvenText(plan), reasons };
 };
 
-/** The verdict in one line for the stage, or else the break-even. */
+/** The verdict in one line for the stage, which has room for 60 characters, or else the break-even. */
 export const shortVerdict = (plan: CostPlan): string => {
   const [[{ pays, perWorkingHour, extraPerYear }, other], [own, rival]] = [plan.breakEvens, rivalsIn(plan)];
   const subject = subjectOf(plan);
   const even = perWorkingHour ? roughText(perWorkingHour, plan.currency) : null;
   if (!hasVerdict(plan))
     return even
-      ? `${subject} breaks even at ${even} a working hour of downtime.`
-      : `${subject} costs ${apart(extraPerYear, plan)} a year than ${rival.phrase}.`;
+      ? `${subject} breaks even at ${even} a working hour.`
+      : `${subject} costs ${apart(extraPerYear, plan)} a year than its rival.`;
   if (pays)
     return `${subject} pays: it saves ${roughText(rival.total - own.total, plan.currency)} in ${termText(plan)}.`;
   if (other?.pays) return 'This cluster does not pay, but a cheaper one does.';
-  return `${subject} does not pay.${even ? ` It would at ${even} a working hour.` : ''}`;
+  return `${subject} does not pay${even ? ` below ${even} a working hour` : ''}.`;
 };
 
 export const progressText = ({

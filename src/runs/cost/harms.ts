@@ -132,7 +132,7 @@ export const playsOf = (
   return RATE_NAMES.flatMap((name) => {
     // Beside days of rebuilding, the time that machines need to boot does not count.
     if (name === 'siteDestroyed' && things.site.length === 1)
-      return { name, standsFor: 1, play: () => totalOutage(world, name, measure) };
+      return { name, standsFor: 0, play: () => totalOutage(world, name, measure) };
     const all = things[RATES[name].per];
     const takesOver = isTakenOver(name, design, money);
     const repairMs = takesOver ? Math.round(money.standbyMinutes * MINUTE) : rates[name].repairMs;

@@ -67,7 +67,7 @@ const caseOf = (kind: ChangeKind) => {
   for (const before of DATACENTERS)
     for (const { name } of of === null ? [{ name: undefined }] : before[of]) {
       const after = applyChange(before, { kind, name });
-      if (!('reason' in after)) return { before, after, change: { kind, name } };
+      if (!('reason' in after)) return { before, after };
     }
   throw new Error(`No datacenter takes ${kind}.`);
 };
@@ -84,18 +84,17 @@ const shown = once((scenario) => planIn(createEngine(scenario).world)!.designs[0
 const valueOf = (before: Scenario, change: Change) =>
   changeValue(own(before), own(applyChange(before, change) as Scenario), [change]);
 
-const expectDifference = (before: Scenario, after: Scenario) =>
-  expect(changeValue(own(before), own(after), [])).toMatchObject({
-    price: shown(after).price - shown(before).price,
-    savedMs: shown(before).downtimeMs - shown(after).downtimeMs,
-    savedLoss: shown(before).downtime - shown(after).downtime,
-  });
+const differenceOf = (before: Scenario, after: Scenario) => ({
+  price: shown(after).price - shown(before).price,
+  savedMs: shown(before).downtimeMs - shown(after).downtimeMs,
+  savedLoss: shown(before).downtime - shown(after).downtime,
+});
 
 it.each(CHANGE_KINDS)(
   'given the change %s, then its price and savings are the differences that Cost shows',
   (kind) => {
     const { before, after } = caseOf(kind);
-    expectDifference(before, after);
+    expect(changeValue(own(before), own(after), [])).toMatchObject(differenceOf(before, after));
   },
 );
 
@@ -115,7 +114,8 @@ it('given the fixes of an import, then they are priced alike: memory by the GB, 
   const afters = fixes.map(
     (fix) => revised(before, { repairs: false, changes: [], fixes: [fix] }) as Scenario,
   );
-  for (const after of afters) expectDifference(before, after);
+  for (const after of afters)
+    expect(changeValue(own(before), own(after), [])).toMatchObject(differenceOf(before, after));
   expect(afters.map((after) => changeValue(own(before), own(after), []).purchase)).toEqual([100, 2 * 8 * 60]);
 });
 

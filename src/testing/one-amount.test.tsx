@@ -87,6 +87,7 @@ it.each([
     expect(beats.at(-1)!.plan).toEqual(plan);
     expect(beats[3].figures[1].value).toBe(roughText(plan.designs[0].badYear, '$'));
     // Its ten machines have nearly the services of the reference.
-    expect(ten.plan!.workingHour / plan.workingHour).toBeCloseTo(1, 1);
+    const hour = money && 'costOfWorkingHour' in money ? 'workingHour' : 'perHour';
+    expect(ten.plan![hour] / plan[hour]).toBeCloseTo(1, 1);
   },
 );

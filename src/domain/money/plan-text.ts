@@ -90,7 +90,7 @@ const rivalText = (plan: CostPlan): string => {
   if (!perWorkingHour) return rival;
   const customers =
     Math.abs(keptCustomers) >= 0.5 ? `, less ${amount(keptCustomers)} for customers who stay,` : '';
-  return `${rival} The downtime and lost data that the cluster avoids in a year, at any hour and of any service, equal ${Number(avoidedHours.toPrecision(3))} working hours of a total outage. The break-even is ${amount(extraPerYear)} a year${customers} divided by these hours.`;
+  return `${rival} The downtime and lost data that the cluster avoids in a year, at any hour and of any service, equal ${Number(avoidedHours.toPrecision(3))} working hours without any virtual machine. The break-even is ${amount(extraPerYear)} a year${customers} divided by these hours.`;
 };
 
 const cheaperClusterText = (plan: CostPlan): string | null => {
@@ -117,7 +117,7 @@ const riskText = (plan: CostPlan): string => {
   const year = ({ badYear, meanYear }: DesignCost) =>
     `${roughText(badYear, plan.currency)} (on average ${roughText(meanYear, plan.currency)})`;
   const leaving = own.lostCustomers + rival.lostCustomers > 0 ? ', besides customers who leave' : '';
-  return `In one year of twenty, failures cost at least ${year(own)} with the cluster, and ${year(rival)} with its rival. A total outage for a working day, 08:30 to 17:30, costs ${roughText(WORKING_DAY_HOURS * plan.workingHour, plan.currency)}${leaving}.`;
+  return `In one year of twenty, failures cost at least ${year(own)} with the cluster, and ${year(rival)} with its rival. A working day without any virtual machine, 08:30 to 17:30, costs ${roughText(WORKING_DAY_HOURS * plan.workingHour, plan.currency)}${leaving}.`;
 };
 
 const repairText = (plan: CostPlan): string | null => {

@@ -146,7 +146,7 @@ export function CostPaper({ plan, money }: { plan: CostPlan & PlanText; money: M
         <FailureRates {...priced} />
         <ul className="cost-reasons" aria-label="Assumptions">
           <li>
-            A working hour with all servers down costs {amountText(plan.workingHour, plan.currency)} (
+            A working hour without any virtual machine costs {amountText(plan.workingHour, plan.currency)} (
             {WHOSE_HOUR[plan.hourFrom]}). {plan.working}
           </li>
           {plan.assumptions.map((text) => (

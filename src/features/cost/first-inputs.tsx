@@ -63,7 +63,7 @@ export function FirstInputs({ plan, ...props }: InputsProps & { plan: CostPlan &
       {OFFER.map(input)}
       <p className="cost-hour">
         <span>A working hour of downtime costs</span> <b>{amountText(plan.workingHour, plan.currency)}</b>{' '}
-        <span className="ui-form-hint">All servers down; {WHOSE_HOUR[plan.hourFrom]}</span>
+        <span className="ui-form-hint">No virtual machine runs; {WHOSE_HOUR[plan.hourFrom]}</span>
       </p>
     </div>
   );

@@ -194,12 +194,9 @@ const calculating = (open: World, measure: Measure) => {
   };
 };
 
-/** As in the simulation, servers outside go on. */
-const isInside = (open: World) => (member: MemberId) => !Object.hasOwn(open.servers, member);
-
 /** The harm of a failure that stops everything, without playing it. It leaves out the time that machines need to boot. */
 export const totalOutage = (open: World, name: RateName, measure: Measure): Harm =>
-  calculating(open, measure)({ name, isDown: isInside(open), down: [...measure.machines] });
+  calculating(open, measure)({ name, isDown: () => true, down: [...measure.machines] });
 
 /**
  * A single server has nothing that could take over, so it is down for its repair time. A guest cluster lasts while it has a
@@ -227,6 +224,6 @@ export const serverPlays = (open: World, design: Design, measure: Measure): Play
       OF_SERVERS.map((name) => play(name, (member) => member === vm, [vm], 1 + others.length)),
     ),
     ...design.arrays.map(({ id }) => play('arrayFails', isOn(id), [])),
-    ...(['sitePower', 'allSites', 'siteDestroyed'] as const).map((name) => play(name, isInside(open), vms)),
+    ...(['sitePower', 'allSites', 'siteDestroyed'] as const).map((name) => play(name, () => true, vms)),
   ];
 };

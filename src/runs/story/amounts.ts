@@ -94,7 +94,7 @@ const enteredHourText = (money: Money, fixed: number): string => {
   const amount = (value: number) => amountText(value, money.currency);
   if (fixed > (money.costOfWorkingHour || money.costOfHour))
     return `an hour without any service costs your fixed amounts, ${amount(fixed)}, which exceed the hour that you entered`;
-  if (money.costOfWorkingHour > 0) return 'a working hour with all servers down costs what you entered';
+  if (money.costOfWorkingHour > 0) return 'a working hour without any virtual machine costs what you entered';
   const busy = money.employees * money.hourOfWork > 0 ? 'office' : money.salesPerDay > 0 && 'shopping';
   return `the hour of downtime that you entered is the week’s average${busy ? `; ${busy} hours cost more` : ''}`;
 };

@@ -90,7 +90,7 @@ const rowsOf = (plan: Plan, compared: readonly DesignCost[]): Row[] => {
       of: ({ badYear }) => badYear,
       text,
       note: 'One year in twenty costs at least this much.',
-      say: `Averages hide the bad year. A total outage for a whole working day costs ${text(WORKING_DAY_HOURS * plan.workingHour)}.`,
+      say: `Averages hide the bad year. A working day without any virtual machine costs ${text(WORKING_DAY_HOURS * plan.workingHour)}.`,
     },
   ];
 };

@@ -203,7 +203,7 @@ const costed = (
   };
 };
 
-export const cheapestOf = (designs: readonly DesignCost[]): DesignCost =>
+const cheapestOf = (designs: readonly DesignCost[]): DesignCost =>
   designs.reduce((a, b) => (b.total < a.total ? b : a));
 
 type Compared = Pick<CostPlan, 'designs' | 'perHour' | 'workingHour' | 'years'>;

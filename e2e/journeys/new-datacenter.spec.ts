@@ -11,35 +11,29 @@ const openForm = async (page: Page) => {
   return dialog;
 };
 
-test('given a new user, when three hosts, ten machines and Fibre Channel are opened and a host is killed, then its machines come back @main', async ({
+test('given a new user, when three hosts for 40 machines are opened and a host is killed, then its machines come back @main', async ({
   page,
 }) => {
   const lab = await Lab.open(page, '#/virtual-machines');
   const dialog = await openForm(page);
   await page.keyboard.type('Branch office');
-  await dialog.getByRole('combobox', { name: 'Number' }).selectOption('3');
-  await dialog.getByRole('radio', { name: /^Fibre Channel/ }).check();
-  for (const [role, count] of [
-    ['Web server (ASP.NET)', '4'],
-    ['SQL Server 2008', '2'],
-    ['Exchange 2007 mailbox', '1'],
-  ])
-    await dialog.getByRole('spinbutton', { name: role }).fill(count);
-  await expect(dialog.getByRole('group', { name: 'Virtual machines: 10' })).toBeVisible();
-  await expect(dialog.getByText(/can lose 1 host and stay up/)).toBeVisible();
+  await dialog.getByRole('spinbutton', { name: 'Total' }).click();
+  await page.keyboard.type('40');
+  await expect(dialog.getByRole('spinbutton', { name: 'SQL Server' })).toHaveValue('6');
+  await expect(dialog.getByText(/enough memory to tolerate the loss of 1\shost/)).toBeVisible();
 
   await dialog.getByRole('button', { name: 'Open Branch office' }).click();
   await dialog.waitFor({ state: 'hidden' });
   await expect(page.getByRole('heading', { level: 1, name: 'Branch office' })).toBeVisible();
-  await expect(lab.available).toContainText(/10\s*of\s10/);
+  await expect(lab.available).toContainText(/40\s*of\s40/);
 
   await lab.pause();
   await lab.show('Virtual Machines');
   const host = await lab.cell('Virtual Machines', 'VM-SQL01', 'Host');
   await lab.killNode(host);
-  await expect(lab.statusBar.getByText(/^[5-7] of 10 virtual machines/)).toBeVisible();
-  await lab.advance(600_000);
-  await expect(lab.statusBar.getByText(/^10 of 10 virtual machines/)).toBeVisible();
+  await expect(lab.statusBar.getByText(/^2\d of 40 virtual machines/)).toBeVisible();
+  await lab.advance(900_000);
+  await expect(lab.statusBar.getByText(/^40 of 40 virtual machines/)).toBeVisible();
   expect(await lab.cell('Virtual Machines', 'VM-SQL01', 'Host')).not.toBe(host);
 });
 
@@ -77,7 +71,8 @@ test('given a small screen and the keyboard alone, when a datacenter is made, th
 
   await test.step('every field is seen and axe finds nothing', async () => {
     const dialog = await openForm(page);
-    await dialog.getByRole('spinbutton', { name: 'Exchange 2007 mailbox' }).fill('20');
+    await dialog.getByRole('combobox', { name: 'Memory per host' }).selectOption('128');
+    await dialog.getByRole('spinbutton', { name: 'Exchange' }).fill('20');
     await expect(dialog.getByText(/^No host has room for/)).toBeVisible();
     for (const field of await dialog.getByRole('spinbutton').all()) await expect(field).toBeInViewport();
     expect(await axeFindings(page, { within: '.ui-dialog' })).toEqual([]);

@@ -19,7 +19,6 @@ test('given two new servers with a pool, when the second is stopped while the fi
   await test.step('the form shows what is usable', async () => {
     await lab.choose('File', /^New…/);
     const dialog = page.getByRole('dialog', { name: 'New datacenter' });
-    await dialog.getByRole('combobox', { name: 'Operating system' }).selectOption('2025');
     await dialog.getByRole('combobox', { name: 'Number' }).selectOption('2');
     await dialog.getByRole('radio', { name: /^Storage Spaces Direct/ }).check();
     await expect(dialog.getByText(/^10\.5\sTB usable/)).toBeVisible();

@@ -104,6 +104,7 @@ export const FIRST_SAMPLES = [
   'reference',
   'two-node',
   'cloud-witness',
+  'hyperconverged',
   'four-in-two-sites',
   'twelve-nodes',
   'vmware-beside-hyper-v',

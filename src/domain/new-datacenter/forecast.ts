@@ -62,6 +62,12 @@ const loadOf = (hosts: readonly HostForecast[], machines: readonly Machine[]): C
   })),
 });
 
+/** Whether all virtual machines have room, also after the loss of any one host. */
+export const survivesOneHost = (values: FormValues): boolean => {
+  const machines = machinesOf(values);
+  return reserveOf(loadOf(hostsOf(values, machines), machines), 1).survives > 0;
+};
+
 const WHY = {
   NM: 'an odd number of votes cannot end in a tie.',
   NDM: 'the witness disk has the deciding vote if the cluster splits into two halves.',

@@ -182,8 +182,9 @@ export type FormValues = {
 export const recommendedQuorum = (hosts: number, os?: ClusterOs): QuorumModel =>
   hosts % 2 === 0 || can(os, 'dynamicQuorum') ? 'NDM' : 'NM';
 
-const none = Object.fromEntries(ROLE_KEYS.map((role) => [role, 0])) as Record<RoleKey, number>;
+export const NO_MACHINES = Object.fromEntries(ROLE_KEYS.map((role) => [role, 0])) as Record<RoleKey, number>;
 
+/** The small datacenter of the first version. Those of later versions are derived from it with `changed`. */
 export const FIRST_VALUES: FormValues = {
   name: 'My datacenter',
   hosts: 3,
@@ -196,7 +197,7 @@ export const FIRST_VALUES: FormValues = {
   volumes: 'luns',
   quorum: 'NM',
   secondSite: 'none',
-  machines: { ...none, 'domain-controller': 2, 'file-server': 1, 'web-aspnet': 2, 'sql-server': 1 },
+  machines: { ...NO_MACHINES, 'domain-controller': 2, 'file-server': 1, 'web-aspnet': 2, 'sql-server': 1 },
   own: {},
 };
 

@@ -3,8 +3,10 @@ import { useId } from 'react';
 import { OS_KEYS, OS_NAMES } from '../../domain/cluster-os.ts';
 import { appLabel } from '../../domain/machines/guests.ts';
 import { quorumAdvice } from '../../domain/new-datacenter/forecast.ts';
+import { isTypical, MOST_IN_MIX, totalOf, typicalMix } from '../../domain/new-datacenter/mix.ts';
 import { offersFor } from '../../domain/new-datacenter/offers.ts';
 import { mayHavePool, usualPool } from '../../domain/new-datacenter/pool.ts';
+import type { Hardware } from '../../domain/new-datacenter/sizing.ts';
 import {
   hasVolumes,
   LEAST_HOSTS,
@@ -19,6 +21,7 @@ import {
   type FormValues,
 } from '../../domain/new-datacenter/values.ts';
 import { MODEL_NAMES, modelsOf, witnessKind } from '../../domain/clusters/quorum.ts';
+import { listed } from '../../domain/text/listed.ts';
 import { can, versionWith } from '../../domain/versions.ts';
 import { formatMB } from '../../format/format.ts';
 import { Choice, Count, Section } from './fields.tsx';
@@ -27,6 +30,7 @@ import { PoolFields } from './pool-fields.tsx';
 
 type FormProps = {
   values: FormValues;
+  following: readonly Hardware[];
   onChange: (change: Partial<FormValues>) => void;
   /** The next step where the datacenter cannot be opened. */
   problem: string | null;
@@ -39,9 +43,9 @@ export function DatacenterForm(props: FormProps) {
     <div className="draft-form">
       <Name {...props} />
       <Hosts {...props} />
+      <Machines {...props} />
       <Storage {...props} />
       <Quorum {...props} />
-      <Machines {...props} />
     </div>
   );
 }
@@ -77,8 +81,10 @@ const countsUpTo = (most: number) =>
     (_, i) => [LEAST_HOSTS + i, String(LEAST_HOSTS + i)] as const,
   );
 
-function Hosts({ values, onChange }: FormProps) {
+function Hosts({ values, following, onChange }: FormProps) {
   const offers = offersFor(values.os);
+  const id = useId();
+  const sized = following.filter((hardware) => hardware !== 'drives' || values.pool);
   return (
     <Section title="Hosts">
       <div className="draft-row">
@@ -92,12 +98,14 @@ function Hosts({ values, onChange }: FormProps) {
           label="Memory per host"
           value={values.memoryGB}
           options={offers.memoryGB.map((gigabytes) => [gigabytes, `${gigabytes} GB`])}
+          describedBy={id}
           onChange={(memoryGB) => onChange({ memoryGB })}
         />
         <Choice
           label="Logical processors"
           value={values.processors}
           options={offers.processors.map((count) => [count, String(count)])}
+          describedBy={id}
           onChange={(processors) => onChange({ processors })}
         />
         <Choice
@@ -116,6 +124,11 @@ function Hosts({ values, onChange }: FormProps) {
           onChange={(install) => onChange({ install })}
         />
       </div>
+      <span id={id} className="ui-muted">
+        {sized.length > 0
+          ? `We size the ${listed(sized)} for the virtual machines, until you choose a size.`
+          : 'The hosts keep these sizes.'}
+      </span>
     </Section>
   );
 }
@@ -168,16 +181,18 @@ function Storage(props: FormProps) {
             onChoose={() => onChange({ storage: kind, pool: undefined })}
           />
         ))}
-        {can(values.os, 'storagePools') && (
-          <Kind
-            group={group}
-            label="Storage Spaces Direct"
-            meaning="No array: the drives of the hosts form a pool. For up to 16 hosts in one site."
-            checked={values.pool !== undefined}
-            disabled={!mayHavePool(values)}
-            onChoose={() => onChange({ pool: usualPool(values.hosts) })}
-          />
-        )}
+        <Kind
+          group={group}
+          label="Storage Spaces Direct"
+          meaning={
+            can(values.os, 'storagePools')
+              ? 'No array: the drives of the hosts form a pool. For up to 16 hosts in one site.'
+              : `Requires ${OS_NAMES[versionWith('storagePools')]} or later.`
+          }
+          checked={values.pool !== undefined}
+          disabled={!mayHavePool(values)}
+          onChoose={() => onChange({ pool: usualPool(values.hosts) })}
+        />
       </div>
       {values.pool ? (
         <PoolFields values={values} pool={values.pool} onChange={(pool) => onChange({ pool })} />
@@ -273,9 +288,23 @@ function Quorum({ values, onChange }: FormProps) {
 }
 
 function Machines({ values: { machines, os }, onChange }: FormProps) {
-  const total = ROLE_KEYS.reduce((sum, role) => sum + machines[role], 0);
+  const id = useId();
   return (
-    <Section title={`Virtual machines: ${total}`}>
+    <Section title="Virtual machines">
+      <div className="draft-total">
+        <Count
+          label="Total"
+          value={totalOf(machines)}
+          most={MOST_IN_MIX}
+          describedBy={id}
+          onChange={(total) => onChange({ machines: typicalMix(total) })}
+        />
+        <span id={id} className="ui-muted">
+          {isTypical(machines)
+            ? 'This typical mix is our assumption. Change any number below.'
+            : 'Your own mix. A new total replaces it with a typical one.'}
+        </span>
+      </div>
       <div className="draft-machines">
         {ROLE_KEYS.map((role) => (
           <Count

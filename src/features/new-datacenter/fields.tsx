@@ -33,14 +33,15 @@ export function Choice<T extends string | number>(props: ChoiceProps<T>) {
 
 type CountProps = {
   label: string;
-  detail: string;
+  detail?: string;
+  describedBy?: string;
   value: number;
   most: number;
   onChange: (n: number) => void;
 };
 
 /** None is an empty field, so that those with a number stand out. */
-export function Count({ label, detail, value, most, onChange }: CountProps) {
+export function Count({ label, detail, describedBy, value, most, onChange }: CountProps) {
   const id = useId();
   return (
     <span className="draft-count">
@@ -50,13 +51,15 @@ export function Count({ label, detail, value, most, onChange }: CountProps) {
         min={0}
         max={most}
         placeholder="0"
+        aria-describedby={describedBy}
+        onFocus={(event) => event.target.select()}
         value={value === 0 ? '' : value}
         onChange={(event) =>
           onChange(Math.min(most, Math.max(0, Math.floor(event.target.valueAsNumber || 0))))
         }
       />
       <label htmlFor={id}>
-        {label} <span className="ui-muted">{detail}</span>
+        {label} {detail && <span className="ui-muted">{detail}</span>}
       </label>
     </span>
   );

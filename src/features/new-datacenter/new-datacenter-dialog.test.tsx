@@ -23,15 +23,47 @@ const opened = (file?: object) =>
 
 const choice = (name: string) => screen.findByRole<HTMLSelectElement>('combobox', { name });
 const openTab = (name: string) => fireEvent.click(screen.getByRole('tab', { name }));
+const count = (name: RegExp) => screen.getByRole<HTMLInputElement>('spinbutton', { name });
+const enter = (field: HTMLElement, value: number | string) => fireEvent.change(field, { target: { value } });
 const editor = () => screen.getByRole<HTMLTextAreaElement>('textbox', { name: 'Datacenter file' });
 
 describe('the dialog for a new datacenter', () => {
+  it('given a new form, then it has 2025 and offers Storage Spaces Direct, of which 2008 says what it needs', async () => {
+    opened();
+    const pool = screen.getByRole<HTMLInputElement>('radio', { name: /^Storage Spaces Direct/ });
+    expect([(await choice('Operating system')).value, pool.disabled]).toEqual(['2025', false]);
+    enter(await choice('Operating system'), '2008');
+    expect(pool.disabled).toBe(true);
+    expect(screen.getByText('Requires Windows Server 2016 or later.')).toBeTruthy();
+  });
+
+  it('given a total, then the mix is marked as ours until a role is changed, and the total follows the roles', () => {
+    opened();
+    enter(count(/^Total/), 40);
+    expect(count(/^SQL Server/).value).toBe('6');
+    expect(screen.getByText(/our assumption/)).toBeTruthy();
+    enter(count(/^SQL Server/), 1);
+    expect(count(/^Total/).value).toBe('35');
+    expect(screen.getByText(/^Your own mix/)).toBeTruthy();
+  });
+
+  it('given many machines, then new hosts grow, and those of an existing datacenter do not', async () => {
+    opened();
+    enter(count(/^Total/), 60);
+    expect((await choice('Memory per host')).value).toBe('384');
+    cleanup();
+    opened(fileOf(FIRST_VALUES));
+    const memory = await choice('Memory per host');
+    enter(count(/^Total/), 60);
+    expect(memory.value).toBe('32');
+  });
+
   it('given an answer that is changed, then the preview follows', async () => {
     opened();
     const preview = within(screen.getByRole('region', { name: 'Preview' }));
-    expect(preview.getByText(/can lose 1 host and stay up/)).toBeTruthy();
+    expect(preview.getByText(/can lose 2 hosts one after another and stay up/)).toBeTruthy();
     fireEvent.change(await choice('Number'), { target: { value: '5' } });
-    expect(await preview.findByText(/can lose 2 hosts and stay up/)).toBeTruthy();
+    expect(await preview.findByText(/can lose 4 hosts one after another and stay up/)).toBeTruthy();
     expect(preview.getAllByRole('listitem')).toHaveLength(5);
   });
 
@@ -98,12 +130,12 @@ describe('the dialog for a new datacenter', () => {
     opened();
     openTab('File');
     const text = editor().value;
-    fireEvent.change(editor(), { target: { value: text.replaceAll('"ramMB": 32768', '"ramMB": 65536') } });
+    fireEvent.change(editor(), { target: { value: text.replaceAll('"ramMB": 262144', '"ramMB": 65536') } });
     expect(await screen.findByText('No errors')).toBeTruthy();
     openTab('Form');
     expect((await choice('Memory per host')).value).toBe('64');
     openTab('File');
-    const edited = text.replace('"sizeMB": 51200', '"sizeMB": 60000');
+    const edited = text.replace('"sizeMB": 512,', '"sizeMB": 600,');
     fireEvent.change(editor(), { target: { value: edited } });
     expect(await screen.findByText('arrays[0].luns[0].sizeMB')).toBeTruthy();
     openTab('Form');

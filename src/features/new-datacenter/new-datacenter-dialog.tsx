@@ -90,7 +90,13 @@ function FormTab({ draft, first, toFile }: FormTabProps) {
     problem && (problem.field === 'name' ? problem.next : 'Correct the error on the Virtual machines tab.');
   return (
     <div className="draft-columns">
-      <DatacenterForm values={values} onChange={draft.change} problem={next ?? null} first={first} />
+      <DatacenterForm
+        values={values}
+        following={draft.following}
+        onChange={draft.change}
+        problem={next ?? null}
+        first={first}
+      />
       <Preview values={values} />
     </div>
   );

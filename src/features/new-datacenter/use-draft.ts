@@ -3,7 +3,8 @@ import { useEffect, useEffectEvent, useState } from 'react';
 import { fileOf } from '../../domain/new-datacenter/file.ts';
 import { jsonText } from '../../domain/new-datacenter/json-text.ts';
 import type { ReadText } from '../../domain/new-datacenter/reading.ts';
-import { changed, FIRST_VALUES, type FormValues } from '../../domain/new-datacenter/values.ts';
+import { answered, OPENING_ANSWERS, type Answers } from '../../domain/new-datacenter/sizing.ts';
+import type { FormValues } from '../../domain/new-datacenter/values.ts';
 
 /** Reads a datacenter file. It comes from the window, because its reader is large and belongs to no view. */
 export type TextReader = (text: string) => Promise<ReadText>;
@@ -33,6 +34,7 @@ const useReadText = (text: string, reader: TextReader): ReadText | null => {
 export type Draft = {
   /** null: the form cannot show the file, or not yet. */
   values: FormValues | null;
+  following: Answers['following'];
   text: string;
   read: ReadText | null;
   /** Whether the file differs from the one that the dialog began with. */
@@ -44,26 +46,28 @@ export type Draft = {
 };
 
 /** `edited` is null as long as the file follows from the answers. */
-type Source = { answers: FormValues; edited: string | null };
+type Source = { answers: Answers; edited: string | null };
 
 export const useDraft = (reader: TextReader, file: object | undefined): Draft => {
   const [{ answers, edited }, setSource] = useState<Source>(() => ({
-    answers: FIRST_VALUES,
+    answers: OPENING_ANSWERS,
     edited: file === undefined ? null : jsonText(file),
   }));
-  const text = edited ?? jsonText(fileOf(answers));
+  const text = edited ?? jsonText(fileOf(answers.values));
   const [firstText] = useState(text);
   const read = useReadText(text, reader);
   const inFile = read?.ok ? read.values : null;
-  const values = edited === null ? answers : inFile;
+  // The hardware of a file is somebody's choice, and stays as it is.
+  const shown: Answers | null = edited === null ? answers : inFile && { values: inFile, following: [] };
   return {
-    values,
+    values: shown?.values ?? null,
+    following: shown?.following ?? [],
     text,
     read,
     isChanged: text !== firstText,
-    change: (change) => setSource({ answers: changed(values ?? answers, change), edited: null }),
+    change: (change) => setSource({ answers: answered(shown ?? answers, change), edited: null }),
     // Files of some editors on Windows begin with a mark that is not JSON.
-    edit: (next) => setSource({ answers: values ?? answers, edited: next.replace(/^\uFEFF/, '') }),
+    edit: (next) => setSource({ answers: shown ?? answers, edited: next.replace(/^\uFEFF/, '') }),
     restoreAnswers: () => setSource({ answers, edited: null }),
   };
 };

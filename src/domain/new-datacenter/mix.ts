@@ -1,0 +1,47 @@
+/** A typical mix of roles for a total of virtual machines. It is our assumption, not the result of a survey. */
+import { sum } from '../../format/numbers.ts';
+import { MOST_OF_A_ROLE, NO_MACHINES, ROLE_KEYS, type FormValues, type RoleKey } from './values.ts';
+
+type Mix = FormValues['machines'];
+
+/** The roles of the first machines. Two domain controllers are enough for any total. */
+const FIRST: readonly RoleKey[] = [
+  'domain-controller',
+  'file-server',
+  'web-aspnet',
+  'sql-server',
+  'domain-controller',
+  'web-aspnet',
+];
+
+/** Of 40 machines, beside the domain controllers. */
+const SHARES: readonly (readonly [RoleKey, number])[] = [
+  ['web-aspnet', 10],
+  ['line-of-business', 10],
+  ['sql-server', 6],
+  ['terminal-server', 6],
+  ['file-server', 4],
+  ['exchange', 2],
+];
+
+/** The roles of the mix have room for 596. */
+export const MOST_IN_MIX = 500;
+
+/** The role that is furthest behind its share (Sainte-Laguë), so a larger total never takes a machine away. */
+const nextRole = (mix: Mix): RoleKey =>
+  SHARES.filter(([role]) => mix[role] < MOST_OF_A_ROLE)
+    .map(([role, share]) => ({ role, claim: share / (2 * mix[role] + 1) }))
+    .reduce((best, one) => (one.claim > best.claim ? one : best)).role;
+
+export const typicalMix = (total: number): Mix => {
+  const mix = { ...NO_MACHINES };
+  for (let i = 0; i < Math.min(total, MOST_IN_MIX); i += 1) mix[FIRST.at(i) ?? nextRole(mix)] += 1;
+  return mix;
+};
+
+export const totalOf = (mix: Mix): number => sum(Object.values(mix));
+
+export const isTypical = (mix: Mix): boolean => {
+  const typical = typicalMix(totalOf(mix));
+  return ROLE_KEYS.every((role) => mix[role] === typical[role]);
+};

@@ -40,9 +40,23 @@ test('given an inventory, then it is reviewed, opens calmly, and one of its host
   await test.step('an export of RVTools is recognized even there, and an assumption changes the result', async () => {
     await send(page, 'drop', VINFO);
     await expect(result).toHaveText(/5\svirtual machines on 3\sHyper-V hosts/);
-    await expect(dialog.getByRole('region', { name: 'Left out' })).toContainText('template');
+    await expect(dialog.getByLabel('Wait for a lost node')).toBeHidden();
+    await dialog.getByText(/routine changes?$/).click();
+    await expect(dialog.getByRole('region', { name: 'Routine changes' })).toContainText('template');
     await dialog.getByLabel('Host memory').fill('64');
     await expect(dialog.getByRole('status')).toContainText(/of 192\sGB/);
+  });
+
+  await test.step('a wrong detail that was folded away is shown instead of imported', async () => {
+    const wait = dialog.getByLabel('Wait for a lost node');
+    await dialog.getByText(/assumed details/).click();
+    await wait.fill('soon');
+    await dialog.getByText(/assumed details/).click();
+    await dialog.getByRole('button', { name: 'Import and find weak points' }).click();
+    await expect(wait).toBeFocused();
+    await dialog.getByRole('button', { name: 'Restore the suggestions' }).click();
+    await dialog.getByLabel('Host memory').fill('64');
+    await expect(dialog.getByText(/^Your answer/)).toBeVisible();
     await dialog.getByRole('button', { name: 'Import and find weak points' }).click();
     await expect(page).toHaveURL(/weak-points/);
   });

@@ -1,5 +1,6 @@
 /** What contradicts itself, was changed or was left out, each with the things that it concerns. */
-import { findingsByKind } from '../../import/inventory/review-text.ts';
+import { formatQuantity } from '../../format/format.ts';
+import { findingsByKind, isRoutine } from '../../import/inventory/review-text.ts';
 import type { Finding } from '../../import/inventory/review.ts';
 import { StatusShape } from '../../ui/status-badge.tsx';
 
@@ -20,16 +21,30 @@ function Line({ finding: { text, details } }: { finding: Finding }) {
   );
 }
 
+const lines = (findings: readonly Finding[]) =>
+  findings.map((finding) => <Line key={finding.code} finding={finding} />);
+
 export function FindingList({ findings }: { findings: readonly Finding[] }) {
-  return findingsByKind(findings).map(({ kind, title, own }) => (
-    <section key={kind} aria-label={title}>
-      <header>
-        {(kind === 'contradiction' || kind === 'doubt') && <StatusShape status="warning" title="Warning" />}
-        <h4>{title}</h4>
-      </header>
-      {own.map((finding) => (
-        <Line key={finding.code} finding={finding} />
+  const routine = findings.filter(isRoutine);
+  return (
+    <>
+      {findingsByKind(findings.filter((it) => !isRoutine(it))).map(({ kind, title, own }) => (
+        <section key={kind} aria-label={title}>
+          <header>
+            {(kind === 'contradiction' || kind === 'doubt') && (
+              <StatusShape status="warning" title="Warning" />
+            )}
+            <h4>{title}</h4>
+          </header>
+          {lines(own)}
+        </section>
       ))}
-    </section>
-  ));
+      {routine.length > 0 && (
+        <details className="import-more">
+          <summary>{formatQuantity(routine.length, 'routine change')}</summary>
+          <section aria-label="Routine changes">{lines(routine)}</section>
+        </details>
+      )}
+    </>
+  );
 }

@@ -44,6 +44,8 @@ export function ImportDialog({
   const onAdd = () => chooseFiles(add);
   const open = () => {
     const invalid = page.current?.querySelector<HTMLElement>('input[aria-invalid=true]');
+    // A field that is folded away cannot take the focus.
+    invalid?.closest('details')?.setAttribute('open', '');
     if (invalid) invalid.focus();
     else if (shown?.file) void opening.start(shown.file);
   };

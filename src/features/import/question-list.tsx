@@ -1,6 +1,6 @@
 /** What the files do not tell, each with its suggestion, which a person can change. */
 import { useState } from 'react';
-import { formatCount } from '../../format/format.ts';
+import { formatCount, formatQuantity } from '../../format/format.ts';
 import type {
   AmountQuestion,
   ImportChoices,
@@ -89,22 +89,32 @@ export function QuestionList({ questions, answers, onChange }: QuestionListProps
     setResets(resets + 1);
     onChange({});
   };
+  const rowOf = (question: Question) => {
+    const key = `${resets} ${question.key}`;
+    const onAnswer = (value: Answers[string]) => onChange({ ...answers, [question.key]: value });
+    const row = { answer: answers[question.key], onAnswer };
+    return 'options' in question ? (
+      <OptionRow key={key} question={question} {...row} />
+    ) : (
+      <AmountRow key={key} question={question} {...row} />
+    );
+  };
+  const details = questions.filter(({ isDetail }) => isDetail);
   return (
     <section className="import-questions" aria-label="Assumed">
       <header>
         <h4>Assumed</h4>
         <LinkButton onClick={reset}>Restore the suggestions</LinkButton>
       </header>
-      {questions.map((question) => {
-        const key = `${resets} ${question.key}`;
-        const onAnswer = (value: Answers[string]) => onChange({ ...answers, [question.key]: value });
-        const row = { answer: answers[question.key], onAnswer };
-        return 'options' in question ? (
-          <OptionRow key={key} question={question} {...row} />
-        ) : (
-          <AmountRow key={key} question={question} {...row} />
-        );
-      })}
+      {questions.filter(({ isDetail }) => !isDetail).map(rowOf)}
+      {details.length > 0 && (
+        <details className="import-more">
+          <summary>
+            {formatQuantity(details.length, 'assumed detail')}, such as the network and the storage
+          </summary>
+          <div className="import-questions">{details.map(rowOf)}</div>
+        </details>
+      )}
     </section>
   );
 }

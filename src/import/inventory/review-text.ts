@@ -1,6 +1,8 @@
 /** The sentences about an import that the review page and the command line share. */
 import { formatCount, formatMB, formatPercent, formatQuantity } from '../../format/format.ts';
 import { problemText } from '../tables/sheet.ts';
+import type { FindingCode as ChangeCode } from './convert/finding-texts.ts';
+import type { FindingCode } from './forms/findings.ts';
 import { totalsOf, type Inventory, type InventoryFile } from './inventory.ts';
 import type { Finding, Question, Size } from './review.ts';
 
@@ -57,6 +59,21 @@ const KINDS: readonly [Finding['kind'], string][] = [
   ['changed', 'Changed'],
   ['left-out', 'Left out'],
 ];
+
+/** What nearly every import does, and what takes no machine, host or risk out of the datacenter. */
+const ROUTINE: readonly string[] = [
+  'from-vmware',
+  'other-guest',
+  'renamed',
+  'template',
+  'agent',
+  'placeholder',
+  'not-needed',
+  'same-file',
+  'unused-volume',
+] satisfies (ChangeCode | FindingCode)[];
+
+export const isRoutine = ({ code }: Finding): boolean => ROUTINE.includes(code);
 
 export const findingsByKind = (findings: readonly Finding[]) =>
   KINDS.map(([kind, title]) => ({ kind, title, own: findings.filter((it) => it.kind === kind) })).filter(

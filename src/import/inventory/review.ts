@@ -17,6 +17,8 @@ type Asked<Value> = {
   suggestion: Value;
   value: Value;
   isAnswered: boolean;
+  /** It does not change which machines run where, or the verdict asks for it again. The review folds it away. */
+  isDetail?: boolean;
 };
 
 export type OptionQuestion<Value extends string = string> = Asked<Value> & {

@@ -19,6 +19,7 @@ const yesOrNo = (
   notes.option<'unknown' | 'yes' | 'no'>(
     {
       ...asked,
+      isDetail: true,
       options: [
         ['unknown', 'Not known'],
         ['yes', yes],
@@ -33,6 +34,7 @@ const isolationOf = (groups: readonly Group[], os: ClusterOs, notes: Notes): num
   notes.amount(
     {
       key: 'isolation',
+      isDetail: true,
       label: 'Wait for a lost node',
       because: 'Windows keeps a silent node Isolated this long before its virtual machines fail over.',
       least: RESILIENCY_RANGES.resiliencyPeriodSeconds[0],
@@ -64,6 +66,7 @@ export const ofClusters = (groups: readonly Group[], notes: Notes) => {
   const witness = notes.option<'disk' | 'share' | 'cloud' | 'none'>(
     {
       key: 'witness',
+      isDetail: pairs.length === 0,
       label: 'Witness',
       because:
         pairs.length > 0
@@ -83,6 +86,7 @@ export const ofClusters = (groups: readonly Group[], notes: Notes) => {
   const balancing = notes.option<'off' | 'always'>(
     {
       key: 'balancing',
+      isDetail: true,
       label: 'Load balancing in the simulation',
       because: 'It moves virtual machines off hosts that are over 80 % full. The real setting is not read.',
       options: [
@@ -128,6 +132,7 @@ export const ofHardware = (groups: readonly Group[], notes: Notes) => ({
   ),
   switches: notes.option<'two' | 'one'>({
     key: 'switches',
+    isDetail: true,
     label: 'Network',
     because: 'Inventories do not show how the hosts are cabled.',
     options: [
@@ -138,6 +143,7 @@ export const ofHardware = (groups: readonly Group[], notes: Notes) => ({
   }),
   array: notes.option({
     key: 'array',
+    isDetail: true,
     label: 'Array in the simulation',
     because: 'Each array has a typical speed. The kind of the real one is not read.',
     options: ARRAYS.map((key) => [key, STORAGE[key].label.replace(/^(?!Flash)/, 'Hard disks, ')]),
@@ -146,6 +152,7 @@ export const ofHardware = (groups: readonly Group[], notes: Notes) => ({
   paths: notes.option<'two' | 'one'>(
     {
       key: 'paths',
+      isDetail: true,
       label: 'Storage paths',
       because: 'From each host to the array.',
       options: [

@@ -116,6 +116,7 @@ const ofGuests = (machines: readonly InventoryMachine[], notes: Notes) => {
     guest: notes.option<GuestKey>(
       {
         key: 'guest',
+        isDetail: true,
         label: 'Operating system',
         because: `Not given or not known for ${formatQuantity(unknown, 'machine')}. It decides the boot time.`,
         options: (Object.keys(GUESTS) as GuestKey[]).map((key) => [key, GUESTS[key].label]),
@@ -126,6 +127,7 @@ const ofGuests = (machines: readonly InventoryMachine[], notes: Notes) => {
     applications: notes.option<'none' | 'guessed'>(
       {
         key: 'applications',
+        isDetail: true,
         label: 'Boot times and load',
         because:
           'Boot times are estimates. Applications add their start time, a typical load, and services with sample users and costs.',
@@ -139,6 +141,7 @@ const ofGuests = (machines: readonly InventoryMachine[], notes: Notes) => {
     ),
     directory: notes.option<'outside' | 'inside'>({
       key: 'directory',
+      isDetail: true,
       label: 'Domain controller',
       because: 'Inventories do not show which domain controllers the hosts use.',
       options: [

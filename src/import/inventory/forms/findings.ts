@@ -14,7 +14,7 @@ const FINDINGS = {
   'missing-machines': [
     'contradiction',
     (n) =>
-      `The hosts count ${some(n, 'virtual machine')} more than the files list. The result is too optimistic, because the memory of missing machines is not counted.`,
+      `${some(n, 'running machine is', 'running machines are')} missing from the files, so the result is too optimistic.`,
   ],
   'missing-hosts': [
     'contradiction',

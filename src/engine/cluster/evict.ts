@@ -10,7 +10,7 @@ import { votesOf } from './quorum.ts';
 import { lookAround } from './service.ts';
 import { adoptShutdownTimeout } from './shutdown-timeout.ts';
 import { setWeights } from './weights.ts';
-import { defaultVmVersion } from '../../domain/machines/vm-versions.ts';
+import { DEFAULT_OS } from '../../domain/cluster-os.ts';
 
 /** If no other node has an assigned vote, all get theirs back: a cluster without votes could never run. */
 const forgetVote = (ctx: Ctx, id: ClusterId, gone: NodeId): void => {
@@ -69,8 +69,8 @@ const removeNode = (ctx: Ctx, id: NodeId, cause: CauseId): void => {
   const host = ctx.edit('hosts', hostId);
   host.node = null;
   host.cluster = null;
-  // Its version was that of its cluster, and its own virtual machines still need it (R-1600).
-  if (defaultVmVersion(cluster.os)) host.os ??= cluster.os;
+  // It keeps the version of its cluster. A single host that names none runs the default one.
+  if (cluster.os !== DEFAULT_OS) host.os ??= cluster.os;
   adoptShutdownTimeout(host, null);
   ctx.remove('nodes', id);
   forgetVote(ctx, clusterId, id);

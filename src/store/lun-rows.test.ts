@@ -66,6 +66,18 @@ describe('what stands between a LUN and its host', () => {
     expect(lunAccess({ ...lun, frozen: null } as Lun, tablesOf(engine)).accessSince).toBe(60_000);
   });
 
+  it('given two faults that each turn an array off, then it is down since the first', () => {
+    const engine = createEngine(datacenter({ nodes: 2, vmsPerNode: 1 }));
+    engine.runUntil(5_000);
+    accepted(engine, 'injectFault', { fault: { kind: 'arrayDown', array: 'array:1' } });
+    engine.runUntil(60_000);
+    accepted(engine, 'injectFault', { fault: { kind: 'sitePowerLoss' } });
+    const lun = engine.world.luns[engine.world.vms[vmNamed(engine, 'VM01')]!.luns[0]!]!;
+    expect(lunAccess({ ...lun, frozen: null } as Lun, tablesOf(engine))).toMatchObject({
+      accessSince: 5_000,
+    });
+  });
+
   it('given a full LUN, then it says what that does', () => {
     expect(saidAfter(({ lun }) => ({ kind: 'lunFill', lun, freeMB: 0 }), 60_000)).toMatchObject({
       access: 'Critically low disk space',

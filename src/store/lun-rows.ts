@@ -61,8 +61,8 @@ const lunPaths = (lun: Lun, owner: Host | undefined, up: number, tables: Tables)
 type Access = Pick<LunRow, 'access' | 'accessSince'>;
 
 /**
- * When a fault of this kind hit the LUN or its array. Of several the last one, which completed the state: an array has no
- * controller left since its second one failed.
+ * When a fault of this kind hit the LUN or its array. An array is off since the first of several. Otherwise the last one
+ * completed the state: an array has no controller left since its second one failed.
  */
 const faultSince = (kind: FaultKind, lun: Lun, tables: Tables): SimMs | null => {
   const about = [...tables.faults.values()].filter(
@@ -74,7 +74,8 @@ const faultSince = (kind: FaultKind, lun: Lun, tables: Tables): SimMs | null => 
       (fault.kind === kind &&
         (('lun' in fault && fault.lun === lun.id) || ('array' in fault && fault.array === lun.array))),
   );
-  return about.length === 0 ? null : Math.max(...about.map(({ since }) => since));
+  const pick = kind === 'arrayDown' ? Math.min : Math.max;
+  return about.length === 0 ? null : pick(...about.map(({ since }) => since));
 };
 
 const arrayFault = ({ down, dataLost }: StorageArray): FaultKind =>

@@ -125,8 +125,9 @@ export const outageCause = (
   // That they survive without quorum is unconfirmed (R-1354): one report saw them pause, and another one restart.
   const doubt =
     isSplit && memory === undefined ? ' A real cluster may restart its virtual machines then.' : '';
+  // The witness may have failed long before, or through the same fault as the quorum.
   const witness = circumstances.some(({ kind }) => WITNESS_LOSSES.has(kind))
-    ? ' Its witness had failed earlier, and was not online again yet.'
+    ? ' Its witness was not online at that time.'
     : '';
   const quorum = `${lead} lost quorum: ${shortage(lost, isSplit)}.${witness}${doubt}`;
   return { clause, sentence, sequel: isResult ? sentences(quorum, afterward) : sentences(afterward, quorum) };

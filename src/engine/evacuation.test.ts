@@ -1,5 +1,6 @@
 /** What is told before maintenance mode starts is what happens then. */
 import { describe, expect, it } from 'vitest';
+import { productDatacenter } from '../testing/product-datacenters.ts';
 import type { DepartureChoice, MaintenanceChoice } from '../domain/hosts/maintenance.ts';
 import { createEngine, type Engine } from './engine.ts';
 import { answer } from './answers/queries.ts';
@@ -103,6 +104,40 @@ describe('what becomes of the machines of a host in maintenance mode', () => {
     start(engine, 'migrate');
     expect(factsOf(engine, 'maintenanceModeNotStarted')).toHaveLength(1);
     expect(factsOf(engine, 'vmSaved')).toEqual([]);
+  });
+
+  it.each(['move', 'migrate'] as const)(
+    'given an array that is off, then %s promises no machine a move',
+    (machines) => {
+      const engine = createEngine(productDatacenter('r2-shared-volumes'));
+      inject(engine, { kind: 'arrayDown', array: 'array:1' });
+      engine.runUntil(10_000);
+      const { items } = answer(engine, 'departures', { host: hostNamed(engine, 'R2NODE02'), machines })!;
+      expect(items.map(({ why, ms, gapMs }) => [why !== null, ms, gapMs])).toEqual(
+        Array.from({ length: 4 }, () => [true, null, null]),
+      );
+    },
+  );
+
+  it('given a migration that is under way, then its machine leaves without a duration of its own', () => {
+    const engine = opened({ os: '2008' });
+    accepted(engine, 'quickMigrate', { vm: 'vm:1', to: hostNamed(engine, 'NODE2') });
+    engine.runUntil(1_000);
+    expect(forecast(engine, 'move')[0]).toMatchObject({ vm: 'vm:1', why: null, to: null, ms: null });
+  });
+
+  it('given a rolling update, then a target is awaited exactly if it is paused now', () => {
+    const updatedUntil = (at: number) => {
+      const engine = createEngine(datacenter({ nodes: 3, vmsPerNode: 3, os: '2008R2', jitter: false }));
+      accepted(engine, 'updateCluster', { cluster: 'cluster:1', updates: 'next', afterward: 'spread' });
+      engine.runUntil(at);
+      return engine;
+    };
+    const again = updatedUntil(factsOf(updatedUntil(60 * 60_000), 'nodeResumed')[0]!.at - 1_000);
+    const [paused] = Object.values(again.world.nodes).filter((node) => node.paused);
+    const { items } = answer(again, 'departures', { host: hostNamed(again, 'NODE3'), machines: 'move' })!;
+    expect(items.map(({ to }) => to)).toContain(paused!.host);
+    for (const { to, isTargetAwaited = false } of items) expect(isTargetAwaited).toBe(to === paused!.host);
   });
 
   it('given an id that is no host’s, then there is no answer', () => {

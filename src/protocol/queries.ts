@@ -95,15 +95,17 @@ export type MigrationTarget = {
 export type Departure = {
   vm: VmId;
   how: 'live' | 'quick' | 'save';
-  /** null: it is saved, waits for another operation, or has nowhere to go. */
+  /** null: it is saved, leaves through another operation, or has nowhere to go. */
   to: HostId | null;
   /** The rating of that node once the earlier ones have arrived. */
   stars?: number;
   /** Says so if it is only assumed that the processors of that node fit. */
   doubt?: string;
-  /** Why it would stay or, with `to`, why its migration would fail and end there; null: it would leave as planned. */
+  /** That node takes no machine now, and is expected back in time, as in a rolling update. */
+  isTargetAwaited?: boolean;
+  /** Why it would stay or, with `to` or `afterMs`, why it would leave otherwise than planned; null: as planned. */
   why: string | null;
-  /** How long its migration or its save takes; null: it stays. */
+  /** How long its migration or its save takes; null: it has none of its own. */
   ms: number | null;
   /** For how much of a migration nothing answers. */
   gapMs: number | null;

@@ -199,6 +199,10 @@ export const departureSchema = z
       .optional()
       .meta({ description: 'Rating of that node once the earlier ones have arrived, from 0 to 5' }),
     doubt: z.string().optional().meta({ description: PROCESSOR_DOUBT }),
+    isTargetAwaited: z.boolean().optional().meta({
+      description:
+        'That node takes no virtual machine now, and is expected back in time, as in a rolling update',
+    }),
     why: z
       .string()
       .nullable()

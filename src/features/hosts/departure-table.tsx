@@ -27,7 +27,7 @@ export const useEmptying = (host: HostRow, choice: DepartureChoice) => {
   };
 };
 
-const isStaying = ({ how, why }: Departure): boolean => how !== 'save' && why !== null;
+const isStaying = ({ how, afterMs }: Departure): boolean => how !== 'save' && afterMs === null;
 
 const forecastOf = (items: readonly Departure[]): Span | undefined => {
   if (items.length === 0 || items.some(isStaying)) return undefined;
@@ -56,11 +56,13 @@ export function DepartureTable({ host, emptying, afterwards, otherwise }: Depart
     { title: 'Virtual machine', cell: ({ vm }) => nameOf(vm) },
     {
       title: 'What happens',
-      cell: ({ how, to, why }) => {
-        if (why !== null) return <StatusBadge status="warning" text={`${to ? 'Fails' : 'Stays'}: ${why}`} />;
+      cell: ({ how, to, why, afterMs }) => {
+        const isStill = to === null && afterMs === null;
+        if (why !== null)
+          return <StatusBadge status="warning" text={`${isStill ? 'Stays' : 'Fails'}: ${why}`} />;
         if (how === 'save') return 'State is saved';
         const way = how === 'live' ? 'Live migration' : 'Quick migration';
-        return to === null ? `${way}, target not chosen yet` : `${way} to ${nameOf(to)}`;
+        return to === null ? 'Leaves with another migration' : `${way} to ${nameOf(to)}`;
       },
     },
     { title: 'Rating', cell: ({ stars }) => stars !== undefined && <Stars count={stars} /> },
@@ -87,7 +89,7 @@ export function DepartureTable({ host, emptying, afterwards, otherwise }: Depart
           </div>
         )
       )}
-      {[...new Set(items.flatMap(({ doubt }) => doubt ?? []))].map((doubt) => (
+      {doubtsOf(items, nameOf).map((doubt) => (
         <StatusBadge key={doubt} status="warning" text={doubt} />
       ))}
       <PlainTable
@@ -100,6 +102,17 @@ export function DepartureTable({ host, emptying, afterwards, otherwise }: Depart
     </div>
   );
 }
+
+const doubtsOf = (items: readonly Departure[], nameOf: NameOf): string[] => [
+  ...new Set(
+    items.flatMap(({ doubt, to, isTargetAwaited }) => [
+      ...(doubt ? [doubt] : []),
+      ...(to && isTargetAwaited
+        ? [`${nameOf(to)} cannot take virtual machines now. This forecast expects it back in time.`]
+        : []),
+    ]),
+  ),
+];
 
 /** Migrations take turns. The saves follow at the same time, so they are one phase. */
 const turnsOf = (items: readonly Departure[], nameOf: NameOf): Phase[] => {
@@ -114,5 +127,6 @@ const turnsOf = (items: readonly Departure[], nameOf: NameOf): Phase[] => {
 
 const awayText = ({ how, why, gapMs }: Departure): string => {
   if (why !== null) return '';
-  return how === 'save' ? 'Until it is started again' : formatDuration(gapMs ?? 0);
+  if (how === 'save') return 'Until it is started again';
+  return gapMs === null ? '' : formatDuration(gapMs);
 };

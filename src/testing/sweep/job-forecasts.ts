@@ -80,7 +80,7 @@ export const untrueDepartures = (given: Engine, dice: Dice): string[] => {
     return [
       `forecast of departures: the job that empties ${name} (${machines}): ${failure ?? 'no failure'} is untrue`,
     ];
-  return told.flatMap(({ vm, to, why, afterMs }) => {
+  return told.flatMap(({ vm, to, why, afterMs, how, ms }) => {
     const what = `forecast of departures: as ${name} is emptied (${machines}), ${vm}`;
     const { phase, lastHost } = engine.world.vms[vm];
     const last = migrationsOf(engine, vm, known).findLast(({ from }) => from === host);
@@ -88,6 +88,7 @@ export const untrueDepartures = (given: Engine, dice: Dice): string[] => {
     if (why !== null && last?.phase.kind === 'failed')
       return differs(`${what}: its host`, to ?? host, lastHost);
     if (why !== null) return differs(`${what}: its arrival`, false, hasArrived);
+    if (to === null && how !== 'save' && ms !== null) return [`${what}: it has a duration, but no target`];
     if (to === null) return differs(`${what}: its stop`, true, !isActive(phase) || lastHost !== host);
     return differs(
       what,

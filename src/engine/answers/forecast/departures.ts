@@ -2,6 +2,7 @@
 import type { HostId, JobId, VmId } from '../../../domain/ids.ts';
 import type { DepartureChoice } from '../../../domain/hosts/maintenance.ts';
 import { factText } from '../../../domain/outages/fact-text.ts';
+import { vmHost } from '../../../domain/machines/vm-status.ts';
 import type { Leaving } from '../../../domain/records/hardware.ts';
 import { refusalText } from '../../../domain/refusals.ts';
 import type { Sliced } from '../../../domain/slices.ts';
@@ -9,6 +10,7 @@ import type { Departure, Departures } from '../../../protocol/queries.ts';
 import type { Engine } from '../../wiring/core.ts';
 import { nameIn } from '../../checks/names.ts';
 import { processorDoubt } from '../../checks/processor-doubt.ts';
+import { isActiveNode } from '../../cluster/resource.ts';
 import { factOf, factsSince } from '../../kernel/history.ts';
 import type { World } from '../../kernel/world.ts';
 import { leavingOf } from '../../manage/hosts/evacuation.ts';
@@ -35,6 +37,23 @@ const leftAfter = (world: World, started: Started, i: number, now: number): numb
   if (step.state !== 'completed') return null;
   const moved = moveOf(world, started, started.machines[i].vm);
   return (moved?.endedAt ?? step.endedAt!) - now;
+};
+
+/** Whether a machine that the job neither moved nor saved stopped on the host. Otherwise another operation took it away. */
+const hasStopped = (world: World, after: World, host: HostId, vm: VmId): boolean => {
+  const { phase, group } = world.vms[vm];
+  const wasTaken = factsSince(after.history, world.nextFact).some(
+    ({ kind, ids }) =>
+      (kind === 'migrationCompleted' || kind === 'liveMigrationCompleted') &&
+      ids.host !== host &&
+      (ids.vm === vm || (group !== null && after.vms[ids.vm!]?.group === group)),
+  );
+  return vmHost(phase) === host && !wasTaken && after.vms[vm]?.phase.kind !== 'saved';
+};
+
+const takesMachines = (world: World, host: HostId): boolean => {
+  const { node } = world.hosts[host];
+  return isActiveNode(world, node) && !world.nodes[node].paused;
 };
 
 /** The job can also fail over what is not listed, such as a shared volume that no other node may own. */
@@ -84,6 +103,9 @@ export function* departures(world: World, host: HostId, choice: DepartureChoice)
       return { ...STAYS, vm, how, why };
     }
     const { ms: afterMs, leastMs, mostMs } = spanOf(ends.filter((ms) => ms !== null));
+    const ending = { afterMs, afterRange: { leastMs, mostMs } };
+    if (!moved && hasStopped(world, after, host, vm)) return { ...STAYS, vm, how, why: STOPS, ...ending };
+    if (!moved && how !== 'save') return { ...STAYS, vm, how, why: null, ...ending };
     const step = after.jobs[started.job].steps[i];
     const doubt = to && processorDoubt(world, vm, to);
     return {
@@ -92,14 +114,15 @@ export function* departures(world: World, host: HostId, choice: DepartureChoice)
       to,
       ...(to && { stars: starsAt(vm, to) }),
       ...(doubt && { doubt }),
+      ...(to && !takesMachines(world, to) && { isTargetAwaited: true }),
       why: null,
       ms: moved ? moved.endedAt! - moved.startedAt : step.endedAt! - step.since!,
       gapMs: moved ? gapOf(moved) : null,
-      afterMs,
-      afterRange: { leastMs, mostMs },
+      ...ending,
     };
   });
   return { items, failure: failureOf(after, started.job) };
 }
 
+const STOPS = 'the virtual machine stops running before its turn';
 const TOO_LONG = 'its migration takes too long to predict';

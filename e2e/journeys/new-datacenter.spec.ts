@@ -75,6 +75,7 @@ test('given a small screen and the keyboard alone, when a datacenter is made, th
     await dialog.getByRole('spinbutton', { name: 'Exchange' }).fill('20');
     await expect(dialog.getByText(/^No host has room for/)).toBeVisible();
     for (const field of await dialog.getByRole('spinbutton').all()) await expect(field).toBeInViewport();
+    await expect(dialog.getByRole('combobox', { name: 'Model' })).toBeInViewport({ ratio: 1 });
     expect(await axeFindings(page, { within: '.ui-dialog' })).toEqual([]);
     await dialog.getByRole('tab', { name: 'File' }).click();
     await dialog.getByRole('textbox', { name: 'Datacenter file' }).fill('{\n "name": 1 2\n}');

@@ -31,7 +31,10 @@ describe('the typical mix', () => {
   });
 
   it('given any total, then the roles add up to it, and one more machine takes none away', () => {
-    for (const count of [...Array.from({ length: sampleSize(60, MOST_IN_MIX) }, (_, i) => i + 1), MOST_IN_MIX]) {
+    for (const count of [
+      ...Array.from({ length: sampleSize(60, MOST_IN_MIX) }, (_, i) => i + 1),
+      MOST_IN_MIX,
+    ]) {
       const [fewer, mix] = [typicalMix(count - 1), typicalMix(count)];
       expect(totalOf(mix)).toBe(count);
       expect(ROLE_KEYS.filter((role) => mix[role] < fewer[role] || mix[role] > 99)).toEqual([]);

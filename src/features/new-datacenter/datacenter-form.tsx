@@ -21,7 +21,6 @@ import {
   type FormValues,
 } from '../../domain/new-datacenter/values.ts';
 import { MODEL_NAMES, modelsOf, witnessKind } from '../../domain/clusters/quorum.ts';
-import { listed } from '../../domain/text/listed.ts';
 import { can, versionWith } from '../../domain/versions.ts';
 import { formatMB } from '../../format/format.ts';
 import { Choice, Count, Section } from './fields.tsx';
@@ -84,7 +83,6 @@ const countsUpTo = (most: number) =>
 function Hosts({ values, following, onChange }: FormProps) {
   const offers = offersFor(values.os);
   const id = useId();
-  const sized = following.filter((hardware) => hardware !== 'drives' || values.pool);
   return (
     <Section title="Hosts">
       <div className="draft-row">
@@ -123,12 +121,10 @@ function Hosts({ values, following, onChange }: FormProps) {
           ]}
           onChange={(install) => onChange({ install })}
         />
+        <span id={id} className="draft-sized ui-muted">
+          {following.length > 0 && 'Sizes that you do not choose follow the machines.'}
+        </span>
       </div>
-      <span id={id} className="ui-muted">
-        {sized.length > 0
-          ? `We size the ${listed(sized)} for the virtual machines, until you choose a size.`
-          : 'The hosts keep these sizes.'}
-      </span>
     </Section>
   );
 }

@@ -74,7 +74,7 @@ describe('the hardware that follows the machines', () => {
 
   it('given three hosts for 40 machines, when any one loses power, then all machines come back', () => {
     for (const host of ['HVNODE01', 'HVNODE02', 'HVNODE03'])
-      expect(downAfterLossOf(host, after(total(40))), host).toEqual([]);
+      expect(downAfterLossOf(host, after(total(40))), `without ${host}`).toEqual([]);
   });
 
   it('given any version, hosts and total, when a host loses power, then all machines come back', () => {

@@ -77,14 +77,13 @@ describe('the hardware that follows the machines', () => {
       expect(downAfterLossOf(host, after(total(40))), `without ${host}`).toEqual([]);
   });
 
-  it('given any version, hosts and total, when a host loses power, then all machines come back', () => {
-    for (let i = 0; i < sampleSize(4, 80); i += 1) {
-      const dice = diceOf(`sizing-${i}`);
-      const hosts = 2 + dice.below(3);
-      const storage = dice.roll() < 0.3 ? { pool: usualPool(hosts) } : {};
-      const values = after({ os: dice.pick(OS_KEYS), hosts }, storage, total(15 + dice.below(55)));
-      expect(forecastOf(values).warnings, `sizing-${i}`).toEqual([]);
-      expect(downAfterLossOf(`HVNODE0${1 + dice.below(hosts)}`, values), `sizing-${i}`).toEqual([]);
-    }
+  const SEEDS = Array.from({ length: sampleSize(4, 80) }, (_, i) => `sizing-${i}`);
+  it.each(SEEDS)('given any version, hosts and total (%s), then all machines survive a host', (seed) => {
+    const dice = diceOf(seed);
+    const hosts = 2 + dice.below(3);
+    const storage = dice.roll() < 0.3 ? { pool: usualPool(hosts) } : {};
+    const values = after({ os: dice.pick(OS_KEYS), hosts }, storage, total(15 + dice.below(55)));
+    expect(forecastOf(values).warnings).toEqual([]);
+    expect(downAfterLossOf(`HVNODE0${1 + dice.below(hosts)}`, values)).toEqual([]);
   });
 });

@@ -126,8 +126,9 @@ const ofGoodNews = ({ headline: { sentence, detail } }: Overview, { vms }: World
     ? [`good news hides downtime: ${sentence}`]
     : [];
 
-const ofWait = ({ down, incident }: Overview): string[] =>
-  down.length === 0 || incident?.unavailable.some((vm) => down.includes(vm))
+/** A machine that was off or saved from the start has no outage, so nobody's wait is counted for it. */
+const ofWait = ({ down, incident }: Overview, { vms }: World): string[] =>
+  down.every((vm) => isNeverStarted(vms[vm])) || incident?.unavailable.some((vm) => down.includes(vm))
     ? []
     : [`the wait is not that of the machines that are down: ${down.join(', ')}`];
 
@@ -183,7 +184,7 @@ export const untrueClaims = (engine: Engine): string[] => {
     ...ofRows(overview),
     ...ofWitness(overview, world),
     ...ofGoodNews(overview, world),
-    ...ofWait(overview),
+    ...ofWait(overview, world),
     ...ofLead(overview, world),
     ...ofWork(overview, world),
     ...ofRegroup(overview, world),

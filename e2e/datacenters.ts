@@ -9,6 +9,8 @@ export const sample = (
     | 'two-node'
     | 'twelve-nodes'
     | 'two-sites'
+    | 'four-in-two-sites'
+    | 'hyperconverged'
     | 'software-company'
     | 'r2-shared-volumes'
     | 'four-nodes-and-a-spare'

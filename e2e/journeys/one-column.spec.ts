@@ -23,6 +23,17 @@ test.describe(() => {
     await expectInSight(page.getByRole('button', { name: /^Cut the power/ }));
     expect(await faults()).toEqual([]);
 
+    await test.step('a failure neither moves nor shrinks the hosts', async () => {
+      const host = page.locator('#root').getByRole('group', { name: 'HVNODE03' });
+      const before = await host.boundingBox();
+      await page.getByRole('button', { name: /^Cut the power/ }).tap();
+      await expect(headline).toContainText('HVNODE02 lost power');
+      await page.getByRole('button', { name: /^Undo/ }).first().waitFor();
+      expect(await host.boundingBox()).toEqual(before);
+      await page.getByRole('button', { name: /^Undo/ }).first().tap();
+      await expect(headline).not.toContainText('lost power');
+    });
+
     await showView(page, 'Virtual Machines');
     await page.getByRole('gridcell', { name: 'VM-SQL01', exact: true }).tap();
     await page.getByRole('dialog', { name: 'Actions' }).getByRole('button', { name: 'Pause' }).tap();

@@ -31,7 +31,7 @@ for (const [device, viewport] of Object.entries({ phone: PHONE, tablet: TABLET }
         await expect(page.getByRole('button', { name: /^Cut the power/ })).toBeInViewport();
         await expectLegible();
         await page.getByRole('button', { name: 'Pause' }).tap();
-        await expect(page.getByText(/tap anything below/)).toBeVisible();
+        await expect(page.getByText(/Tap anything below/)).toBeVisible();
       });
 
       await test.step('a swipe to the right does not go back, and one upward scrolls, also from a machine', async () => {

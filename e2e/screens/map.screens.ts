@@ -112,7 +112,7 @@ tour('map: other states', async (walk) => {
     ['no-quorum', down, 100_000],
     ['array-down', withOrders(sample('reference'), fault('arrayDown', { array: 'MD3000i' })), 10_000],
   ]);
-  await toggleLayer(walk, 'Other networks');
+  await toggleLayer(walk, 'Storage networks');
   await lookAtEach(walk, [
     ['partition', withOrders(sample('reference'), fault('partition', { host: 'HVNODE03' })), 9_700],
   ]);
@@ -134,6 +134,15 @@ tour('map: parts that fail', async (walk) => {
   ]);
   await walk.page.getByRole('button', { name: /^Cable from HVNODE02 to LAN/ }).click();
   await walk.look('map-cable');
+});
+
+tour('map: designs', async (walk) => {
+  await lookAtEach(walk, [
+    ['pool', sample('hyperconverged'), 1_000],
+    ['pool-failover', withOrders(sample('hyperconverged'), powerLoss('HVNODE02')), 270_000],
+    ['sites', sample('four-in-two-sites'), 1_000],
+    ['site-lost', withOrders(sample('four-in-two-sites'), fault('siteLoss', { site: 'Site A' })), 60_000],
+  ]);
 });
 
 tour('map: large datacenters and long names', async (walk) => {

@@ -5,12 +5,16 @@ import { SmallMap } from '../features/map/small-map.tsx';
 import { WatchedMap } from '../features/map/watched-map.tsx';
 import type { Watched } from '../features/weak-points/weak-points-view.tsx';
 import { startWatching } from '../runs/weak-points/watch/start.ts';
+import { useDatacenter } from '../store/hooks.tsx';
 import { Part } from '../ui/part.tsx';
 
 export function WatchedFailure({ remedy, ...watched }: Watched) {
+  const original = useDatacenter(({ tables }) => tables);
   const trial = remedy?.found;
   const map = (
-    <Part name="The Map">{trial ? <SmallMap /> : <WatchedMap cluster={watched.failure.cluster} />}</Part>
+    <Part name="The Map">
+      {trial ? <SmallMap original={original} /> : <WatchedMap cluster={watched.failure.cluster} />}
+    </Part>
   );
   const shared = { ...watched, start: startWatching, map };
   return remedy && trial ? (

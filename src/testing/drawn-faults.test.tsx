@@ -168,7 +168,11 @@ describe('in a drill', () => {
 
   it('given a failed switch, then the links are shown as lost, but not why', () => {
     const { parts } = seenBy(injected('reference', 'networkDown'));
-    expect(parts.filter(({ kind }) => kind === 'switch').map(({ state }) => state)).toEqual(['fine', 'fine']);
+    expect(parts.filter(({ kind }) => kind === 'switch').map(({ state }) => state)).toEqual([
+      'fine',
+      'fine',
+      'fine',
+    ]);
     expect(parts.filter(({ kind, state }) => kind === 'cable' && state === 'failed')).toHaveLength(4);
   });
 

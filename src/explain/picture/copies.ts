@@ -1,5 +1,5 @@
 /** The copies of a mirrored volume in the servers of its pool. A few parts stand for all: one for each choice of servers. */
-import type { HostId } from '../../domain/ids.ts';
+import type { ArrayId, HostId } from '../../domain/ids.ts';
 import { isAway } from '../../domain/pools/copies.ts';
 import { LAYOUTS } from '../../domain/pools/layouts.ts';
 import type { Pool } from '../../domain/pools/pool.ts';
@@ -7,6 +7,19 @@ import type { Lun } from '../../domain/records/hardware.ts';
 import type { Status } from '../../ui/status-badge.tsx';
 
 export type Copy = { part: string; tone: Status; word: string };
+
+const RANK = ['lost', 'detached', 'degraded', 'healthy'];
+
+const worstFirst = ({ inPool: a }: Lun, { inPool: b }: Lun): number =>
+  RANK.indexOf(a!.state) - RANK.indexOf(b!.state) ||
+  LAYOUTS[a!.resiliency].survives - LAYOUTS[b!.resiliency].survives;
+
+/** The volume of a pool that is worst off, which stands for all. */
+export const worstVolume = (luns: Iterable<Lun>, pool: ArrayId): Lun | undefined =>
+  [...luns]
+    .filter(({ array }) => array === pool)
+    .toSorted(worstFirst)
+    .at(0);
 
 const PARTS = ['A', 'B', 'C', 'D'];
 
@@ -46,7 +59,7 @@ export const copiesOf = (pool: Pool, volume: Lun): Map<HostId, Copy>[] => {
     return new Map(
       holders.map((host) => [
         host,
-        { part: choices.length > 1 ? PARTS[i] : volume.name, ...(lackOf(pool, volume, host) ?? intact) },
+        { part: choices.length > 1 ? PARTS[i] : 'Copy', ...(lackOf(pool, volume, host) ?? intact) },
       ]),
     );
   });

@@ -1,5 +1,5 @@
 /** A LUN in the picture: owner, state, and the vote if it is the witness disk. */
-import type { ClusterId, HostId, LunId } from '../../domain/ids.ts';
+import type { ArrayId, ClusterId, HostId, LunId } from '../../domain/ids.ts';
 import type { Cluster } from '../../domain/records/failover-cluster.ts';
 import type { Resource, ResourceState } from '../../domain/records/groups.ts';
 import type { Lun } from '../../domain/records/hardware.ts';
@@ -12,6 +12,7 @@ import { isOffline } from '../../domain/pools/pool.ts';
 
 export type LunRow = Part & {
   id: LunId;
+  array: ArrayId;
   /** The vote of the witness disk; null for all other disks. */
   vote: 0 | 1 | null;
   tone: Status;
@@ -133,6 +134,7 @@ export const lunRowOf = (lun: Lun, disk: Resource | undefined, tables: Tables): 
     look.tone === 'error' || isGone(lun, tables) ? 'error' : trouble === '' ? look.tone : 'warning';
   return {
     id: lun.id,
+    array: lun.array,
     kind: lun.witness ? 'witness' : 'lun',
     name: diskName(lun),
     state: STATES[tone] ?? 'fine',

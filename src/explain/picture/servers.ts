@@ -8,8 +8,8 @@ import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { marksOn } from './marks.ts';
 import { failed, fine, halted, moving, partId, partOf, type Condition, type Part } from './part-state.ts';
 
-/** `vm`: the virtual machine that it runs in. */
-export type ServerPart = Part & { vm: VmId | null };
+/** `vm`: the virtual machine that it runs in. `isExplained`: it is lost with its site, and the cluster does not wait for it. */
+export type ServerPart = Part & { vm: VmId | null; isExplained?: boolean };
 
 const ROLES: Record<ServerRole, string> = { directory: 'Domain controller', dns: 'DNS server' };
 
@@ -25,8 +25,9 @@ const serverParts = (server: Server, cluster: Cluster, state: DatacenterState): 
   const silent = clusterDiagnosisIn(state, cluster.id)?.stop?.controllers?.find(
     (one) => one.server === server.id,
   );
+  const isLost = !vm && server.site !== null && state.tables.sites.get(server.site)?.down === true;
   const conditionOf = (role: ServerRole): Condition => {
-    if (!vm && server.site && state.tables.sites.get(server.site)?.down) return failed('No power');
+    if (isLost) return failed('No power');
     if (server.stopped.includes(role)) return failed('Stopped');
     if (silent) return SILENCES[silent.why];
     return vm && !isServing(vm) ? halted('Unavailable') : fine('Running');
@@ -36,6 +37,7 @@ const serverParts = (server: Server, cluster: Cluster, state: DatacenterState): 
     // A running cluster does not miss a domain controller that is merely failing over.
     isForward: server.stopped.includes(role) || (role === 'directory' && silent !== undefined),
     vm: server.vm,
+    isExplained: isLost && silent === undefined,
   }));
 };
 

@@ -20,7 +20,7 @@ import {
 } from './part-state.ts';
 import type { Pool } from '../../domain/pools/pool.ts';
 
-export type Paths = Part & { host: HostId; up: number; of: number };
+export type Paths = Part & { host: HostId; up: number; of: number; isDrives?: true };
 /** `copy`: its replication to another array. `pool`: it is none, but the drives of so many servers. */
 export type ArrayPart = Part & {
   id: ArrayId;
@@ -88,6 +88,7 @@ export const drivesPartOf = ({ id, name }: Host, { servers, gaps }: Pool): Paths
     host: id,
     up: Number(isPresent),
     of: 1,
+    isDrives: true,
   };
 };
 

@@ -7,7 +7,8 @@ import { atRisk, failed, fine, halted, partId, partOf, type Condition, type Part
 import type { Frame } from './topology.ts';
 
 export type Cable = Part & { host: HostId };
-export type Switch = Part & { id: NetworkId; carriesHeartbeats: boolean; cables: Cable[] };
+/** `isPath`: it is one of several networks for storage, and the storage paths of the hosts stand for it. */
+export type Switch = Part & { id: NetworkId; carriesHeartbeats: boolean; isPath?: boolean; cables: Cable[] };
 
 /** A host that is off has no link either, but its cable is not the reason. */
 const cableCondition = (host: Host, network: Network, lostRoutes: ReadonlySet<HostId | null>): Condition => {
@@ -58,7 +59,7 @@ export const switchOf = (
 
 /**
  * Returns the switches of these hosts, those that carry heartbeats first. These come forward together, and in a split,
- * because what matters then is whether one of them is left.
+ * because what matters then is whether one of them is left. So do those that carry the traffic of virtual machines.
  */
 export const switchesOf = (
   tables: Tables,
@@ -73,8 +74,17 @@ export const switchesOf = (
     .map((network) => switchOf(network, hosts, network.role !== 0 && ofCluster.includes(network.id), tables));
   const heartbeats = all.filter(({ carriesHeartbeats }) => carriesHeartbeats);
   const isForward = isSplit || heartbeats.some((one) => one.isForward);
+  const usedFor = (purpose: Network['purpose']) =>
+    all.filter(({ id }) => tables.networks.get(id)!.purpose === purpose);
+  const [guests, storage] = [usedFor('guest'), usedFor('storage')];
   return [
     ...heartbeats.map((one) => ({ ...one, isForward })),
-    ...all.filter(({ carriesHeartbeats }) => !carriesHeartbeats),
+    ...all
+      .filter(({ carriesHeartbeats }) => !carriesHeartbeats)
+      .map((one) => ({
+        ...one,
+        isForward: (guests.includes(one) ? guests : [one]).some((it) => it.isForward),
+        isPath: storage.length > 1 && storage.includes(one),
+      })),
   ];
 };

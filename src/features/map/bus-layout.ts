@@ -7,8 +7,11 @@ export type BusLayout = {
   /** The height of the row of a switch, and the distance between two cables of a node. */
   pitch: number;
   cablePitch: number;
-  /** Quiet switches share a low band. Each stands above another node, so that they are still apart for a pointer. */
-  isTight: boolean;
+  /**
+   * Cables end in the middle of their node, and switches stand between them, in so many places for each pair of nodes.
+   * With 0 there is no room for that: switches stand at the left, and cables end at the right of their node.
+   */
+  places: number;
   /** Switches have room for their names only. */
   isBrief: boolean;
   /** The height that a switch takes above its line, where it has no room on it. */
@@ -28,29 +31,42 @@ export const switchText = ({ name, state, word, isForward }: Switch, isBrief: bo
   return state === 'atRisk' ? `${name}: ${word}` : `${name} switch${state === 'failed' ? ' failed' : ''}`;
 };
 
-type Row = { columns: number; w: number; small: boolean };
+/** `columns`: the nodes of the shortest row. */
+type Row = { columns: number; w: number; gap: number; small: boolean };
+
+/** The glyph or the shape of a switch, and its padding. */
+export const BESIDE_SWITCH = 34;
 
 export const busLayoutOf = (
   { switches, ties }: Parts,
-  { columns, w, small }: Row,
+  { columns, w, gap, small }: Row,
   { measure }: Pane,
 ): BusLayout => {
   const count = switches.length;
+  const heightOf = (rows: number) => (count + ties.length === 0 ? 0 : rows + ties.length * TIE_HEIGHT);
+  // Only names count here, so that a failure moves nothing.
+  const name = Math.max(0, ...switches.map((one) => measure(one.name, true))) + BESIDE_SWITCH;
+  const fitting = small || columns < 2 ? 0 : Math.floor((w + gap - count * TARGET) / name);
+  if (fitting > 0) {
+    const places = columns === 2 && fitting > 1 ? 2 : 1;
+    const pitch = places * (columns - 1) > 1 ? 16 : TARGET;
+    return {
+      pitch,
+      cablePitch: TARGET,
+      places,
+      isBrief: false,
+      lift: 0,
+      height: heightOf(count * pitch + 6),
+    };
+  }
   const widest = (isBrief: boolean) =>
-    Math.max(
-      0,
-      ...switches.map(
-        (one) => measure(switchText(one, isBrief), one.isForward) + (one.state === 'fine' ? 32 : BESIDE_CHIP),
-      ),
-    );
+    Math.max(0, ...switches.map((one) => measure(switchText(one, isBrief), one.isForward) + BESIDE_SWITCH));
   const isBrief = widest(false) + TARGET + (count - 1) * CLOSE > w;
   const chip = widest(isBrief);
   const wide = small ? 16 : TARGET;
   const hasRoom = chip + count * wide <= w;
-  const isTight = !small && hasRoom && columns > 1 && !switches.some(({ isForward }) => isForward);
   const cablePitch = hasRoom ? wide : Math.min(CLOSE, (w - TARGET) / Math.max(1, count));
   const lift = hasRoom || chip + TARGET + (count - 1) * cablePitch <= w ? 0 : small ? 14 : TARGET;
-  const pitch = isTight ? 16 : small ? 22 : 26;
-  const rows = count * (pitch + lift) + ties.length * TIE_HEIGHT;
-  return { pitch, cablePitch, isTight, isBrief, lift, height: rows === 0 ? 0 : rows + (isTight ? 4 : 8) };
+  const pitch = small ? 22 : TARGET;
+  return { pitch, cablePitch, places: 0, isBrief, lift, height: heightOf(count * (pitch + lift) + 8) };
 };

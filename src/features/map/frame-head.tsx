@@ -7,7 +7,7 @@ import { useDatacenter } from '../../store/hooks.tsx';
 import { useClusterHealth } from '../../store/rows.ts';
 import { useVoters } from '../../store/voters.ts';
 import { Icon } from '../../ui/icons.tsx';
-import { decisionText } from './decisions.ts';
+import { useMore } from './later-parts.tsx';
 import { Shape } from '../../explain/picture/shape.tsx';
 import { MOST_VOTES } from './scene.ts';
 import { classes, PointingContext, Thing } from './thing.tsx';
@@ -58,7 +58,8 @@ function Count({
   /** While all votes are there, only their number is told. */
   isShort?: boolean;
 }) {
-  const decision = useDatacenter(({ tables, at }) => decisionText(id, tables, at));
+  const more = useMore();
+  const decision = useDatacenter(({ tables, at }) => more?.decisionText(id, tables, at) ?? '');
   const count = `${votes} of ${total} votes, ${need} needed`;
   if (decision !== '') return <span className="map-count map-name map-busy">{decision}</span>;
   if (isSplit) return <span className="map-count map-name map-warning">Split, not noticed yet</span>;

@@ -1,6 +1,6 @@
-/** What the picture shows only after something is selected or dragged, or only for a pool or many hosts. The first picture does not wait for it. */
+/** What the picture shows only after something has happened, or only in other designs than the first. The first picture does not wait for it. */
 import type { ComponentType } from 'react';
-import { later } from '../../ui/later.tsx';
+import { later, laterValue } from '../../ui/later.tsx';
 import { Part } from '../../ui/part.tsx';
 
 const laterLine = <P extends object>(name: string, load: () => Promise<ComponentType<P>>) => {
@@ -20,7 +20,5 @@ export const DragGhost = laterLine('The forecast', async () => (await import('./
 export const HeatMap = laterLine('The map', async () => (await import('./heat-map.tsx')).HeatMap);
 export const DetailsLine = laterLine('The details', async () => (await details()).DetailsLine);
 export const SelectedDetails = laterLine('The details', async () => (await details()).SelectedDetails);
-export const PoolColumns = laterLine(
-  'The storage pool',
-  async () => (await import('./pool.tsx')).PoolColumns,
-);
+
+export const [useMore, MoreMissing] = laterValue(() => import('./more.ts'));

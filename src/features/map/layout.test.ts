@@ -27,10 +27,19 @@ it('given four nodes with four virtual machines each, when one fails, then no si
   expect(layoutOf(lab.framed())).toEqual(before);
 });
 
-it('given 120 virtual machines on 12 nodes, then they are squares, and the disks are hidden', () => {
+it('given a switch that fails, then no size changes', () => {
+  const lab = pictured({ nodes: 4, vmsPerNode: 4 });
+  const before = layoutOf(lab.framed());
+  lab.engine.order('injectFault', { fault: { kind: 'networkDown', network: 'network:2' } });
+  expect(lab.framed().parts.switches.map(({ state }) => state)).toContain('failed');
+  expect(layoutOf(lab.framed())).toEqual(before);
+});
+
+it('given 120 virtual machines on 12 nodes, then they are squares above their array, and the disks are hidden', () => {
   expect(layoutOf(pictured({ nodes: 12, vmsPerNode: 10 }).framed())).toMatchObject({
     tiles: { squares: true },
-    disks: null,
+    disks: { rows: 0, isAll: false },
+    scrolls: false,
   });
 });
 

@@ -1,5 +1,5 @@
 /** Chooses rows, columns and sizes for the room that the picture has. The style sheets place everything from these. */
-import { clamp } from '../../format/numbers.ts';
+import { clamp, sum, sumOf } from '../../format/numbers.ts';
 import { BESIDE_CHIP, busLayoutOf, TARGET, type BusLayout } from './bus-layout.ts';
 import type { Size } from './geometry.ts';
 import type { Places } from './places.ts';
@@ -12,6 +12,11 @@ export type Pane = Size & { em: number; measure: (text: string, bold?: boolean) 
 type Grid = Size & { columns: number; gap: number };
 export type Layout = {
   small: boolean;
+  /** The width of the frame, and its rows of nodes. With one row, its sites stand side by side. */
+  width: number;
+  rows: number;
+  /** The frames stand side by side, above one box for their storage. */
+  isBeside: boolean;
   nodes: Grid;
   /** The room inside a node, below its head. */
   body: Size;
@@ -21,8 +26,8 @@ export type Layout = {
   /** `w`: the least width of a disk with a name; 0 if there are too many for names. */
   disks: { rows: number; w: number; isAll: boolean } | null;
   buses: BusLayout;
-  /** The lines for the copies of a pool, above its drives; null if no pool is drawn. */
-  copies: number | null;
+  /** The lines for the copies of a pool, and the height that they take in a node with its drives. */
+  pool: { lines: number; h: number };
   /** The height between nodes and disks. Arrows need all nodes in one row. */
   lane: number;
   arrows: boolean;
@@ -46,7 +51,20 @@ type Sizes = typeof SIZES.full;
 const ONE_ROW = 6;
 /** The length of a NetBIOS name. Longer names may end in an ellipsis. */
 const WHOLE_LETTERS = 15;
-const HEIGHTS = { frameHead: 30, chips: 24, run: 30, arrows: 34, array: 34, disk: 24, copy: 22, tile: 132 };
+export const HEIGHTS = {
+  frameHead: 30,
+  chips: 24,
+  run: 30,
+  arrows: 34,
+  array: 34,
+  disk: 24,
+  copy: 21,
+  tile: 132,
+};
+/** The frame of a site: its head, its padding, and the room for links between two that stand side by side or not. */
+export const SITE = { head: 28, padding: 8, between: 100, below: 36 };
+/** Frames that stand side by side: the least width for each host, and their distance. */
+export const FRAMES = { host: 150, gap: 20 };
 /** The height that a tile needs for its lines of text and its bar, in em. */
 export const LINES = { two: 3.4, three: 5.2 };
 const MOST_DISK_ROWS = 4;
@@ -70,14 +88,36 @@ const share = (length: number, parts: number, gap: number): number => (length - 
 export const leftOf = ({ nodes }: Pick<Layout, 'nodes'>, column: number): number =>
   column * (nodes.w + nodes.gap);
 
-/** One row up to six nodes, then two, and more where names would be cut. */
-const nodeRows = ({ hosts, names }: Places, pane: Pane, small: boolean, sizes: Sizes) => {
+/** One row up to six nodes, then two, and more where names would be cut. Sites share a row only if all fit into it. */
+const nodeRows = (
+  { places: { hosts, names }, sites }: Scene,
+  pane: Pane,
+  small: boolean,
+  { gap, padding }: Sizes,
+) => {
   const vms = small ? 0 : widest([...names.vms, 'Moving disk'], pane, true) + BESIDE.name;
-  const least = Math.max(widest(names.hosts, pane, true) + (small ? 6 : 20), vms) + 2 * sizes.padding;
-  const most = Math.max(1, Math.floor((pane.w + sizes.gap) / (least + sizes.gap)));
-  const rows = Math.max(hosts.length > ONE_ROW ? 2 : 1, Math.ceil(hosts.length / most));
-  const columns = Math.ceil(hosts.length / rows);
-  return { rows, columns, w: share(pane.w, columns, sizes.gap) };
+  const least = Math.max(widest(names.hosts, pane, true) + (small ? 6 : 20), vms) + 2 * padding;
+  const mostIn = (width: number) => Math.max(1, Math.floor((width + gap) / (least + gap)));
+  const counts = sites.length > 0 ? sites.map((site) => site.hosts.length) : [hosts.length];
+  const inner = pane.w - (sites.length > 0 ? 2 * SITE.padding : 0);
+  const beside = inner - (counts.length - 1) * (2 * SITE.padding + SITE.between - gap);
+  if (hosts.length <= Math.min(ONE_ROW, mostIn(beside)))
+    return {
+      rows: 1,
+      stacks: 1,
+      columns: hosts.length,
+      fewest: Math.min(...counts),
+      w: share(beside, hosts.length, gap),
+    };
+  const most = Math.max(...counts);
+  const columns = Math.ceil(most / Math.max(most > ONE_ROW ? 2 : 1, Math.ceil(most / mostIn(inner))));
+  return {
+    rows: sumOf(counts, (count) => Math.ceil(count / columns)),
+    stacks: counts.length,
+    columns,
+    fewest: Math.min(...counts.map((count) => count % columns || columns)),
+    w: share(inner, columns, gap),
+  };
 };
 
 /** A disk is a glyph, and has a name while it explains something. The small Map names all that it draws. */
@@ -130,49 +170,73 @@ const tileGrid = (places: Places, room: number, body: Size, pane: Pane, small: b
 };
 
 /** The height of the row above a frame, which wraps like text. */
-const outsideHeight = (scene: Scene, isOneRow: boolean, pane: Pane, small: boolean): number => {
-  const chips = outsideOf(scene, isOneRow, pane.w).map(
-    ({ name, word }) => pane.measure(`${name}: ${word}`, true) + BESIDE_CHIP,
+const outsideHeight = (scene: Scene, pane: Pane, small: boolean): number => {
+  const chips = outsideOf(scene, pane.w).map(({ name, word, isForward }) =>
+    isForward ? pane.measure(`${name}: ${word}`, true) + BESIDE_CHIP : pane.measure(name) + 40,
   );
-  const width = chips.reduce((sum, one) => sum + one, small && !scene.isWhole ? 0.6 * pane.w : 0);
+  const width = sum(chips) + (small && !scene.isWhole ? 0.6 * pane.w : 0);
   return width === 0 ? 0 : Math.ceil(width / pane.w) * (HEIGHTS.chips + 4) + 2;
 };
 
 /** Four servers have four parts, fewer at most three; the copies of more are not drawn (`explain/picture/copies.ts`). */
-const copyLines = ({ parts }: Scene, { w }: Pane): number | null => {
-  const servers = parts.arrays.find(({ pool }) => pool)?.pool;
-  if (servers === undefined) return null;
-  return servers > 4 || w < NARROW ? 0 : servers === 2 ? 1 : servers;
+const poolOf = ({ pool }: Scene, hasCopies: boolean): Layout['pool'] => {
+  const servers = pool?.pool ?? 0;
+  const lines = servers > 4 || !hasCopies ? 0 : servers === 2 ? 1 : servers;
+  return { lines, h: pool ? HEIGHTS.disk + 6 + (lines && (lines + 1) * HEIGHTS.copy) : 0 };
 };
 
-/** Everything about a frame that follows from the width alone. `fixed` is the height that its nodes cannot use. */
+/** Without disks to stand below their owners, several rows of nodes share one box for their storage. */
+export const hasOneBox = ({ disks, small }: Pick<Layout, 'disks' | 'small'>): boolean =>
+  !small && disks?.rows === 0;
+
+/** Everything about a frame that follows from the width alone. `above` and `below`: the height that its nodes cannot use. */
 const acrossOf = (scene: Scene, pane: Pane, small: boolean, sizes: Sizes) => {
-  const { places, parts } = scene;
-  const { rows, columns, w } = nodeRows(places, pane, small, sizes);
-  const inner = w - 2 * sizes.padding;
+  const { places, parts, sites } = scene;
+  const { rows, stacks, columns, fewest, w } = nodeRows(scene, pane, small, sizes);
   const disks = scene.storage && diskGrid(scene, w, pane, small);
   const arrows = !small && rows === 1 && (places.cluster !== null || places.title !== null);
-  const lane = arrows ? HEIGHTS.arrows : disks ? TARGET + 4 : 0;
-  const buses = busLayoutOf(parts, { columns, w, small }, pane);
-  const runs = [parts.rooms, parts.sides].filter(({ length }) => length > 0).length;
-  const copies = small ? null : copyLines(scene, pane);
-  const ofPool = copies === null ? 0 : copies * HEIGHTS.copy + HEIGHTS.disk + 2;
-  const below = lane + ofPool + (disks ? HEIGHTS.array + disks.rows * HEIGHTS.disk : 0);
-  const band = runs * HEIGHTS.run + buses.height + below;
-  const fixed = rows * band + (rows - 1) * sizes.gap + outsideHeight(scene, rows === 1, pane, small);
-  return { places, rows, columns, w, inner, disks, copies, arrows, lane, buses, fixed };
+  const hasPaths = disks && !(scene.isQuiet && sizes === SIZES.narrow);
+  const lane = arrows ? HEIGHTS.arrows : hasPaths ? TARGET : disks ? 4 : 0;
+  const buses = busLayoutOf(parts, { columns: fewest, w, gap: sizes.gap, small }, pane);
+  const pool = poolOf(scene, !small && rows === 1);
+  const walls = sites.length && stacks * (SITE.head + SITE.padding) + (stacks - 1) * SITE.below;
+  const above =
+    outsideHeight(scene, pane, small) + rows * ((parts.sides.length && HEIGHTS.run) + buses.height);
+  const boxes = disks
+    ? (hasOneBox({ disks, small }) ? stacks : rows) * HEIGHTS.array + rows * disks.rows * HEIGHTS.disk
+    : 0;
+  const below = walls + boxes + rows * (lane + pool.h) + (rows - stacks) * sizes.gap;
+  return { places, width: pane.w, rows, columns, w, disks, pool, arrows, lane, buses, above, below };
+};
+
+/** The frames side by side, if each has room for one row of nodes; otherwise null. */
+const besideOf = (frames: readonly Scene[], pane: Pane) => {
+  // The head of a cluster needs the width of two hosts.
+  const weights = frames.map(({ places }) => Math.max(places.hosts.length, places.cluster ? 2 : 1));
+  const unit = (pane.w - (frames.length - 1) * FRAMES.gap) / sum(weights);
+  if (frames.length < 2 || unit < FRAMES.host || frames.some(({ pool, sites }) => pool || sites.length > 0))
+    return null;
+  const all = frames.map((scene, i) => acrossOf(scene, { ...pane, w: unit * weights[i] }, false, SIZES.full));
+  if (all.some(({ rows }) => rows > 1)) return null;
+  return all.map((one) => ({ ...one, lane: HEIGHTS.arrows, below: one.below + HEIGHTS.arrows - one.lane }));
 };
 
 /** Returns a layout for each frame. Together they fill the pane, or exceed it where nodes would be too low to read. */
 export const layoutsOf = (frames: readonly Scene[], pane: Pane, small: boolean): Layout[] => {
   const sizes = small ? SIZES.small : pane.w < NARROW ? SIZES.narrow : SIZES.full;
-  const all = frames.map((scene) => acrossOf(scene, pane, small, sizes));
-  const heads = small ? (frames.length - 1) * sizes.gap : frames.length * HEIGHTS.frameHead;
+  const beside = sizes === SIZES.full ? besideOf(frames, pane) : null;
+  const all = beside ?? frames.map((scene) => acrossOf(scene, pane, small, sizes));
   const around = sizes.head + sizes.padding;
-  const bands = all.reduce((sum, { rows }) => sum + rows, 0);
-  const offered = Math.floor(all.reduce((left, { fixed }) => left - fixed, pane.h - heads) / bands) - around;
+  const heads = small ? (frames.length - 1) * sizes.gap : frames.length * HEIGHTS.frameHead;
+  const fixed = beside
+    ? HEIGHTS.frameHead +
+      Math.max(...all.map(({ above }) => above)) +
+      Math.max(...all.map(({ below }) => below))
+    : heads + sumOf(all, ({ above, below }) => above + below);
+  const offered = Math.floor((pane.h - fixed) / (beside ? 1 : sumOf(all, ({ rows }) => rows))) - around;
 
-  return all.map(({ places, columns, w, inner, disks, copies, arrows, lane, buses }) => {
+  return all.map(({ places, width, rows, columns, w, disks, pool, arrows, lane, buses }) => {
+    const inner = w - 2 * sizes.padding;
     const room = Math.max(4, roomFor(places.vms));
     const perRow = Math.max(1, Math.floor(inner / sizes.square));
     const squares = {
@@ -186,15 +250,18 @@ export const layoutsOf = (frames: readonly Scene[], pane: Pane, small: boolean):
     const grid = tileGrid(places, room, body, pane, small, sizes);
     // Among many nodes, a hundred bare names would hide the few that matter.
     const named = grid && (places.hosts.length <= ONE_ROW || grid.h >= LINES.two * pane.em) ? grid : null;
-    const fontFor = (text: number, width: number) => Math.floor((pane.em * width) / text);
+    const fontFor = (text: number, length: number) => Math.floor((pane.em * length) / text);
     return {
       small,
+      width,
+      rows,
+      isBeside: beside !== null,
       nodes: { columns, gap: sizes.gap, w, h: body.h + around },
       body,
       scrolls: body.h > offered,
       tiles: { ...(named ?? squares), squares: named === null, least: sizes.line },
       disks,
-      copies,
+      pool,
       buses,
       lane,
       arrows,
@@ -218,23 +285,32 @@ export const layoutsOf = (frames: readonly Scene[], pane: Pane, small: boolean):
 export const hasRoomFor = (name: string, { body, measure }: Layout): boolean =>
   name.length > WHOLE_LETTERS || measure(name) + BESIDE.oneLine <= body.w;
 
+/** The fullest first. */
+const STRUCTURES = [
+  { arrays: true, networks: true, disks: true },
+  { arrays: true, networks: true },
+  { arrays: true, disks: true },
+  { arrays: true },
+];
+
 /**
- * The layers that leave the tiles their names. What comes forward is not counted, so that a failure does
+ * The layers for which no virtual machine loses its name. What comes forward is not counted, so that a failure does
  * not make other things disappear.
  */
-export const layersWithRoom = (
-  frames: readonly Framed[],
-  pane: Pane,
-): Pick<PartLayers, 'disks' | 'networks'> => {
+export const layersWithRoom = (frames: readonly Framed[], pane: Pane): Partial<PartLayers> => {
   const layoutsWith = (layers: Partial<PartLayers>) =>
     layoutsOf(
       frames.map((frame) => sceneOf(atRest(frame), { ...NO_LAYERS, chips: true, ...layers }, null)),
       pane,
       false,
     );
-  const isRoomy = (layout: Layout, i: number) =>
-    !layout.scrolls && layout.nodes.columns === frames[i].places.hosts.length && !layout.tiles.squares;
-  const disks = layoutsWith({ disks: true }).every(isRoomy);
-  const networks = layoutsWith({ disks, networks: true }).every(isRoomy);
-  return { disks, networks };
+  const bare = layoutsWith({});
+  const fits = (layers: Partial<PartLayers>) =>
+    layoutsWith(layers).every(
+      ({ scrolls, rows, tiles: { squares } }, i) =>
+        !scrolls &&
+        (rows === 1 || !(layers.networks || layers.disks)) &&
+        (!squares || (bare[i].tiles.squares && !layers.disks)),
+    );
+  return STRUCTURES.find(fits) ?? {};
 };

@@ -87,7 +87,7 @@ describe('the map at rest', () => {
     fireEvent.click(await screen.findByRole('menuitemcheckbox', { name: 'Disks' }));
     cleanup();
     opened();
-    expect(stage().queryByRole('group', { name: 'Storage' })).toBeNull();
+    expect(stage().queryByRole('button', { name: /^LUN/ })).toBeNull();
     cleanup();
     opened(undefined, 'lun:2');
     expect(thing(/^LUN01/).getAttribute('aria-pressed')).toBe('true');

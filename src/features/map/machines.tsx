@@ -7,7 +7,8 @@ import { AppGlyph } from '../../explain/picture/app-glyph.tsx';
 import { StateShape } from '../../explain/picture/glyphs.tsx';
 import { Shape } from '../../explain/picture/shape.tsx';
 import { classes, PointingContext, Thing, variables } from './thing.tsx';
-import { Outline, Tile } from './tile.tsx';
+import { useMore } from './later-parts.tsx';
+import { Tile } from './tile.tsx';
 
 /** `height`: what the notes of the node leave. */
 type MachinesProps = { row: NodeRow; layout: Layout; height: number };
@@ -36,15 +37,17 @@ export function Tiles(props: MachinesProps) {
   const { row, layout } = props;
   const { columns, gap, w } = layout.tiles;
   const heights = tileHeights(props);
+  const more = useMore();
   return (
     <div className="map-grid map-tiles" style={gridOf(columns, 0, gap)}>
       {row.tiles.map((tile, i) => {
         const size = { w, h: heights[i] };
-        if (tile.kind === 'free') return <div key={tile.id} style={{ height: size.h }} />;
-        return tile.kind === 'tile' ? (
-          <Tile key={tile.id} row={tile} size={size} layout={layout} echo={layout.small} />
+        if (tile.kind === 'tile')
+          return <Tile key={tile.id} row={tile} size={size} layout={layout} echo={layout.small} />;
+        return tile.kind === 'free' || !more ? (
+          <div key={tile.id} style={{ height: size.h }} />
         ) : (
-          <Outline key={tile.id} row={tile} size={size} layout={layout} />
+          <more.Outline key={tile.id} row={tile} size={size} layout={layout} />
         );
       })}
     </div>

@@ -52,7 +52,10 @@ export function MapPane({
   const { layers, actions } = useLayers({
     heat,
     withRoom: pane === null || heat ? {} : layersWithRoom(framed, pane),
-    needsDisks: places.flatMap(disksIn).some((id) => id === selected) && part?.isForward !== true,
+    needsDisks:
+      places.flatMap(disksIn).some((id) => id === selected) &&
+      part?.isForward !== true &&
+      part?.kind !== 'witness',
   });
   const fullScreen = {
     ...FULL_SCREEN,
@@ -97,8 +100,12 @@ export function MapPane({
               ...frames.flatMap(({ hosts }) => hosts),
               ...places.flatMap(({ cluster }) => cluster ?? []),
               ...places.flatMap(vmsIn),
-              ...(layers.disks ? places.flatMap(disksIn) : []),
-              ...scenes.flatMap((scene) => [...partsIn(scene), ...scene.chips]).map(({ id }) => id),
+              ...(layers.disks
+                ? places.flatMap(disksIn)
+                : scenes.flatMap(({ witnessDisks }) => witnessDisks)),
+              ...scenes
+                .flatMap((scene) => [...partsIn(scene), ...scene.drives, ...scene.chips, ...scene.forward])
+                .map(({ id }) => id),
             ]}
             selected={selected}
             offer={offer}

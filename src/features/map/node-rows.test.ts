@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { accepted, firstAt, inject, kill } from '../../engine/testing/run.ts';
+import { diskOf } from './node-rows.ts';
 import { pictured } from './testing/pictured.ts';
 import { tripsOf, wayLeft } from './trips.ts';
 
@@ -27,10 +28,10 @@ describe('a failover, in a window that opens at any instant', () => {
     const lab = pictured(TWO);
     const power = kill(lab.engine, 'NODE2');
     expect(tiles(lab)).toEqual(['VM01 ok, VM03 ok', 'VM02 error, VM04 error']);
-    expect(disks(lab)).toEqual(['Witness LUN01 LUN03', 'LUN02 LUN04']);
+    expect(disks(lab)).toEqual(['LUN01 LUN03', 'LUN02 LUN04']);
     lab.after(30_000);
     expect(tiles(lab)).toEqual(['VM01 ok, VM03 ok, VM02 busy, VM04 busy', 'VM02 left, VM04 left']);
-    expect(disks(lab)).toEqual(['Witness LUN01 LUN03 LUN02 LUN04', '- -']);
+    expect(disks(lab)).toEqual(['LUN01 LUN03 LUN02 LUN04', '- -']);
     expect(arrows(lab)).toEqual([['host:2', 'host:2'], []]);
     lab.after(600_000);
     expect(tiles(lab)).toEqual(['VM01 ok, VM03 ok, VM02 ok, VM04 ok', 'VM02 left, VM04 left']);
@@ -99,7 +100,7 @@ describe('a migration, in a window that opens at any instant', () => {
     lab.after(5_000);
     expect(arrows(lab)).toEqual([[], ['host:1']]);
     while (lab.engine.world.vms['vm:1'].phase.kind !== 'saved') lab.engine.step();
-    expect(lab.nodes()[0].disks[1]).toMatchObject({ name: 'LUN01', tone: 'busy', saved: 1 });
+    expect(lab.nodes()[0].disks[0]).toMatchObject({ name: 'LUN01', tone: 'busy', saved: 1 });
   });
 });
 
@@ -107,7 +108,12 @@ it('given the owner of the witness disk is lost, then the disk is marked while t
   const lab = pictured(TWO);
   kill(lab.engine, 'NODE1');
   lab.after(9_000);
-  expect(lab.nodes()[0].disks[0]).toMatchObject({ name: 'Witness', tone: 'busy', word: 'Under arbitration' });
+  const [id] = lab.places().unowned;
+  expect(diskOf({ id, state: 'here', move: null }, lab.places(), lab.state())).toMatchObject({
+    name: 'Witness',
+    tone: 'busy',
+    word: 'Under arbitration',
+  });
 });
 
 it.each([

@@ -1,5 +1,5 @@
 /** A host: its head is the button, with its virtual machines and its notes below. */
-import { memo, useContext } from 'react';
+import { memo, useContext, type ReactNode } from 'react';
 import { useClockText, type ClockText } from '../../store/clock.ts';
 import { Bar } from '../../ui/bar.tsx';
 import { Icon } from '../../ui/icons.tsx';
@@ -16,7 +16,8 @@ import { Shape } from '../../explain/picture/shape.tsx';
 import { classes, PointingContext, Thing } from './thing.tsx';
 
 type Note = { tone: Status; text: string };
-type NodeProps = { row: NodeRow; layout: Layout };
+/** `children`: what it holds of a pool. */
+type NodeProps = { row: NodeRow; layout: Layout; children?: ReactNode };
 
 const BOXES_HEIGHT = 14;
 const NOTES_PADDING = 4;
@@ -46,7 +47,7 @@ const heightOf = (notes: readonly Note[], { measure, body, em }: Layout): number
     return sum + (width <= body.w ? 1 : Math.ceil(width / (0.8 * body.w))) * em * 1.3 + NOTES_PADDING;
   }, 0);
 
-export const Node = memo(({ row, layout }: NodeProps) => {
+export const Node = memo(({ row, layout, children }: NodeProps) => {
   const { drag, offer, selected } = useContext(PointingContext);
   const clock = useClockText();
   const { id, name, look, heartbeats, bar } = row;
@@ -106,6 +107,7 @@ export const Node = memo(({ row, layout }: NodeProps) => {
           {heartbeats && height >= least && <HeartbeatBoxes {...heartbeats} />}
         </div>
       </div>
+      {layout.pool.h > 0 && <div style={{ height: layout.pool.h }}>{children}</div>}
     </div>
   );
 });

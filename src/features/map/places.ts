@@ -1,5 +1,5 @@
 /** Where the virtual machines and disks of a frame are. This changes only with the records and events, not with time. */
-import type { ArrayId, HostId, LunId, ResourceId, VmId } from '../../domain/ids.ts';
+import type { HostId, LunId, ResourceId, VmId } from '../../domain/ids.ts';
 import type { Lun } from '../../domain/records/hardware.ts';
 import type { SimMs } from '../../domain/units.ts';
 import type { DatacenterState, Tables } from '../../store/datacenter-store.ts';
@@ -8,14 +8,14 @@ import { hostOf, moverOf, movesOf, ownerOf, whereIs, type Mover } from '../../ex
 import { slotsOf, type Slot } from './slots.ts';
 import type { Frame } from '../../explain/picture/topology.ts';
 
-/** `vms`, `disks` and `removedAt` have an entry for each host. */
+/** The hosts of a site stand together. `vms`, `disks` and `removedAt` have an entry for each host. */
 export type Places = Frame & {
   vms: Slot<VmId>[][];
   disks: Slot<LunId>[][];
   /** When the cluster last removed the node. */
   removedAt: (SimMs | null)[];
+  /** The disks that stand below no host: the witness, and those without an owner. */
   unowned: LunId[];
-  arrays: ArrayId[];
   resources: Partial<Record<LunId, ResourceId>>;
   names: { hosts: string[]; vms: string[]; disks: string[] };
 };
@@ -27,7 +27,10 @@ const localHostOf = (lun: Lun, tables: Tables): HostId | null =>
 /** `spares`: this frame also shows the LUNs that belong to no cluster and no host. */
 export const placesOf = (state: DatacenterState, frame: Frame, spares: boolean): Places => {
   const { tables, facts } = state;
-  const { hosts, cluster } = frame;
+  const { cluster } = frame;
+  const sites = [...tables.sites.keys()];
+  const siteOf = (id: HostId) => sites.indexOf(tables.hosts.get(id)!.site!);
+  const hosts = frame.hosts.toSorted((a, b) => siteOf(a) - siteOf(b));
   const shown = new Set(hosts);
   const moves = movesOf(state, hosts);
   const movesFor = (mover: Mover | null | undefined) => (mover && moves.get(mover)) ?? [];
@@ -36,6 +39,7 @@ export const placesOf = (state: DatacenterState, frame: Frame, spares: boolean):
 
   const vms = [...tables.vms.values()].filter((vm) => shown.has(whereIs(vm, tables)));
   const luns = [...tables.luns.values()].filter((lun) => {
+    if (lun.inPool) return false;
     if (lun.cluster !== null) return lun.cluster === cluster;
     if (lun.kind === 'vmfs') return isDatastoreOf(lun, hosts, tables);
     const host = diskHost(lun);
@@ -43,12 +47,15 @@ export const placesOf = (state: DatacenterState, frame: Frame, spares: boolean):
   });
   const owned = luns.flatMap((lun) => {
     const host = diskHost(lun);
-    return host && shown.has(host) ? [{ id: lun.id, host, moves: movesFor(disks.get(lun.id)?.group) }] : [];
+    return host && shown.has(host) && !lun.witness
+      ? [{ id: lun.id, host, moves: movesFor(disks.get(lun.id)?.group) }]
+      : [];
   });
   const ownedIds = new Set(owned.map(({ id }) => id));
   const removals = facts.filter(({ kind }) => kind === 'nodeRemoved');
   return {
     ...frame,
+    hosts,
     vms: slotsOf(
       hosts,
       vms.map((vm) => ({ id: vm.id, host: whereIs(vm, tables), moves: movesFor(moverOf(vm)) })),
@@ -58,7 +65,6 @@ export const placesOf = (state: DatacenterState, frame: Frame, spares: boolean):
       (host) => removals.findLast(({ ids }) => hostOf(tables, ids.node) === host)?.at ?? null,
     ),
     unowned: luns.map(({ id }) => id).filter((id) => !ownedIds.has(id)),
-    arrays: [...new Set(luns.map(({ array }) => array))],
     resources: Object.fromEntries([...disks].map(([lun, { id }]) => [lun, id])),
     names: {
       hosts: hosts.map((id) => tables.hosts.get(id)?.name ?? ''),

@@ -1,81 +1,105 @@
-/** What the nodes of a cluster with Storage Spaces Direct hold: copies of a volume, and their drives. */
-import type { ArrayId, HostId } from '../../domain/ids.ts';
-import { LAYOUTS } from '../../domain/pools/layouts.ts';
+/** What a node of a cluster with Storage Spaces Direct holds: copies of a volume, and its drives. */
+import type { HostId } from '../../domain/ids.ts';
 import type { PoolServer } from '../../domain/pools/pool.ts';
-import type { Lun } from '../../domain/records/hardware.ts';
-import { copiesOf } from '../../explain/picture/copies.ts';
-import { StateShape } from '../../explain/picture/glyphs.tsx';
+import { copiesOf, worstVolume, type Copy } from '../../explain/picture/copies.ts';
+import { Glyph, StateShape } from '../../explain/picture/glyphs.tsx';
 import { TONES } from '../../explain/picture/part-state.ts';
 import { Shape } from '../../explain/picture/shape.tsx';
 import type { Paths } from '../../explain/picture/storage-parts.ts';
+import { LAYOUTS } from '../../domain/pools/layouts.ts';
 import { useAll, useEntity } from '../../store/hooks.tsx';
-import { Thing } from './thing.tsx';
+import { HEIGHTS, type Layout } from './layout.ts';
+import type { Scene } from './scene.ts';
+import { classes, Thing, variables } from './thing.tsx';
 import './pool.css';
 
-type PoolProps = { id: ArrayId; hosts: readonly HostId[]; drives: readonly Paths[]; lines: number };
-
-const RANK = ['lost', 'detached', 'degraded', 'healthy'];
-
-const worstFirst = ({ inPool: a }: Lun, { inPool: b }: Lun): number =>
-  RANK.indexOf(a!.state) - RANK.indexOf(b!.state) ||
-  LAYOUTS[a!.resiliency].survives - LAYOUTS[b!.resiliency].survives;
-
-/** `lines`: the room for copies. The volume that is worst off stands for all. */
-export function PoolColumns({ id, hosts, drives, lines }: PoolProps) {
+export function InServer({ host, scene, layout }: { host: HostId; scene: Scene; layout: Layout }) {
+  const { id } = scene.pool!;
   const pool = useEntity('arrays', id)?.pool;
-  const volume = useAll('luns')
-    .filter(({ array }) => array === id)
-    .toSorted(worstFirst)
-    .at(0);
-  if (!pool) return null;
+  const volume = worstVolume(useAll('luns'), id);
+  const server = pool?.servers.find((it) => it.host === host);
+  const drives = scene.drives.find((it) => it.host === host);
+  if (!pool || !server || !drives) return null;
+  const { lines } = layout.pool;
   const parts = volume ? copiesOf(pool, volume).slice(0, lines) : [];
   return (
-    <div className="map-columns">
-      {hosts.map((host) => {
-        const [server, part] = [
-          pool.servers.find((it) => it.host === host),
-          drives.find((it) => it.host === host),
-        ];
-        return (
-          <div key={host} className="map-pool">
-            {parts.map((copies) => {
-              const copy = copies.get(host);
-              return (
-                <div
-                  key={[...copies.keys()].join()}
-                  className={copy && `map-copy map-${copy.tone}`}
-                  title={copy && `A copy of ${volume!.name}`}
-                >
-                  {copy && (
-                    <>
-                      <b>{copy.part}</b> {copy.word} {copy.tone !== 'ok' && <Shape tone={copy.tone} />}
-                    </>
-                  )}
-                </div>
-              );
-            })}
-            {server && part && <Drives server={server} part={part} />}
-          </div>
-        );
-      })}
+    <div className="map-pool" style={variables({ '--copy': `${HEIGHTS.copy}px` })}>
+      {lines > 0 && volume && (
+        <p className="map-volume" title="Each line joins the copies of one part of this volume.">
+          <Glyph kind="lun" size={14} />
+          <span className="map-name">{volume.name}</span>
+        </p>
+      )}
+      {lines > 0 && volume && parts.length === 0 && (
+        <p className="map-spread">{LAYOUTS[volume.inPool!.resiliency].label}</p>
+      )}
+      {parts.map((copies) => (
+        <CopyLine key={[...copies.keys()].join()} copies={copies} host={host} hosts={scene.places.hosts} />
+      ))}
+      <Drives server={server} part={drives} layout={layout} />
+    </div>
+  );
+}
+
+type CopyProps = { copies: ReadonlyMap<HostId, Copy>; host: HostId; hosts: readonly HostId[] };
+
+/** A server's piece of the line that joins the copies of a part. Data flows from current copies to the one that is repaired. */
+function CopyLine({ copies, host, hosts }: CopyProps) {
+  const place = hosts.indexOf(host);
+  const tonesIn = (some: readonly HostId[]) => some.flatMap((id) => copies.get(id)?.tone ?? []);
+  const piece = (border: number) => {
+    const [before, after] = [tonesIn(hosts.slice(0, border)), tonesIn(hosts.slice(border))];
+    const feeds = (from: string[], to: string[]) => from.includes('warning') && to.includes('busy');
+    if (before.length === 0 || after.length === 0) return undefined;
+    return feeds(before, after) || feeds(after, before) ? 'map-join map-flow' : 'map-join';
+  };
+  const copy = copies.get(host);
+  return (
+    <div className={classes('map-copies', copy?.tone === 'busy' && 'map-fed')}>
+      <i className={piece(place)} />
+      {copy && (
+        <span className={`map-copy map-${copy.tone}`}>
+          <b>{copy.part}</b> {copy.word}{' '}
+          {copy.tone !== 'ok' && copy.tone !== 'busy' && <Shape tone={copy.tone} />}
+        </span>
+      )}
+      <i className={piece(place + 1)} />
     </div>
   );
 }
 
 /** More drives than this are only counted. */
 const MOST_DRAWN = 8;
+/** The least width of a bay with its gap. */
+const BAY = 9;
 
-function Drives({ server: { drives }, part }: { server: PoolServer; part: Paths }) {
+function Drives({
+  server: { drives, out },
+  part,
+  layout,
+}: {
+  server: PoolServer;
+  part: Paths;
+  layout: Layout;
+}) {
   const { id, name, word, state } = part;
+  const spare = (text: string) => layout.body.w - layout.measure(text) - (state === 'fine' ? 8 : 26);
+  const text = [word, word.split(' ').at(-1)!].find((one) => spare(one) >= 0);
+  const hasBays = drives <= MOST_DRAWN && spare(text ?? '') >= drives * BAY;
+  const isOut = (drive: number) => out.some((one) => one.drive === drive && one.why !== 'cacheFailed');
   return (
     <Thing
       id={id}
       part={part}
       label={`${name}, ${word}`}
+      echo={layout.small}
       className={`map-disk map-drives map-${TONES[state]}`}
     >
-      {state === 'fine' && drives <= MOST_DRAWN && Array.from({ length: drives }, (_, i) => <i key={i} />)}
-      <span className="map-name">{word}</span>
+      {hasBays &&
+        Array.from({ length: drives }, (_, i) => (
+          <i key={i} className={isOut(i + 1) ? 'map-out' : undefined} />
+        ))}
+      <span className="map-name">{text}</span>
       <StateShape state={state} size={14} />
     </Thing>
   );

@@ -1,10 +1,13 @@
 /** What is drawn of a frame: the layers that are on, the selected part, and whatever comes forward. */
 import { recordOf, type Part } from '../../explain/picture/part-state.ts';
 import type { Parts } from '../../explain/picture/parts.ts';
+import type { Room, RoomLink } from '../../explain/picture/sites.ts';
+import type { ArrayPart, Paths } from '../../explain/picture/storage-parts.ts';
 import type { Places } from './places.ts';
 
-/** `chips`: arrays and heartbeat networks that are not drawn stand above the frame, so that they can be clicked. */
+/** `chips`: the parts that no layer draws stand above the frame, so that they are named and can be clicked. */
 export type PartLayers = {
+  arrays: boolean;
   disks: boolean;
   networks: boolean;
   otherNetworks: boolean;
@@ -12,13 +15,34 @@ export type PartLayers = {
   chips?: boolean;
 };
 
-export const NO_LAYERS: PartLayers = { disks: false, networks: false, otherNetworks: false, servers: false };
+export const NO_LAYERS: PartLayers = {
+  arrays: false,
+  disks: false,
+  networks: false,
+  otherNetworks: false,
+  servers: false,
+};
 
 /** `isWhole`: its cluster has all of its votes. */
 export type Framed = { places: Places; parts: Parts; isWhole: boolean };
 
-/** `parts` has only those that are drawn. `storage` says which disks are. */
-export type Scene = Framed & { storage: 'all' | 'forward' | null; chips: Part[] };
+/** `parts` has only those that are drawn. */
+export type Scene = Framed & {
+  /** Which disks are drawn; null if not even the arrays are. */
+  storage: 'all' | 'forward' | null;
+  /** Nothing about the storage is selected or comes forward. */
+  isQuiet: boolean;
+  /** The witness disks that are drawn in their arrays. */
+  witnessDisks: string[];
+  /** A pool has no box: its drives are in the nodes. */
+  pool: ArrayPart | undefined;
+  drives: Paths[];
+  /** The sites that have nodes of this frame. */
+  sites: Room[];
+  /** The parts that are attached to no node: those that are always named, and those that come forward. */
+  chips: Part[];
+  forward: Part[];
+};
 
 /** The votes of more nodes are only counted. */
 export const MOST_VOTES = 6;
@@ -26,43 +50,82 @@ export const MOST_VOTES = 6;
 const isOpen = ({ id, isForward }: Part, selected: string | null): boolean =>
   isForward || (selected !== null && recordOf(selected) === id);
 
+const isBetween = ({ between }: RoomLink, a: Room, b: Room | undefined): boolean =>
+  between.every((id) => id === a.id || id === b?.id);
+
+/** The link between a site and the next one. */
+export const linkAfter = (
+  { sites, parts }: Pick<Scene, 'sites' | 'parts'>,
+  i: number,
+): RoomLink | undefined => parts.links.find((link) => isBetween(link, sites[i], sites[i + 1]));
+
 export const sceneOf = (
   { places, parts, isWhole }: Framed,
   layers: PartLayers,
   selected: string | null,
 ): Scene => {
   const isWanted = ({ id, isForward }: Part) => isForward || id === selected;
-  const { paths, arrays, luns, witness } = parts;
-  const hasTrouble =
-    [...paths, ...luns].some(isWanted) ||
-    arrays.some((one) => one.copy !== null || one.pool || isOpen(one, selected));
-  const storage = arrays.length === 0 ? null : layers.disks ? 'all' : hasTrouble ? 'forward' : null;
-  // A witness disk is drawn once: among the disks if it is there.
+  const hasControllers = (one: ArrayPart) =>
+    isOpen({ ...one, isForward: one.controllers.some(isWanted) }, selected);
+  const { witness, rooms } = parts;
+  const pool = parts.arrays.find((one) => one.pool);
+  const arrays = parts.arrays.filter((one) => one !== pool);
+  const paths = parts.paths.filter(({ isDrives }) => !isDrives);
+  const luns = parts.luns.filter(({ array }) => array !== pool?.id);
+  const isQuiet = !layers.disks && ![...paths, ...luns].some(isWanted);
+  const hasArrays =
+    layers.arrays || !isQuiet || arrays.some((one) => one.copy !== null || isOpen(one, selected));
+  const storage = arrays.length === 0 || !hasArrays ? null : layers.disks ? 'all' : 'forward';
+  // A witness disk is drawn once, unless its disk does not show what is wrong.
   const isAmongDisks =
     witness?.isShare === false &&
-    ((storage === 'all' && witness.state !== 'atRisk') || luns.some(({ id }) => id === witness.id));
+    storage !== null &&
+    (((layers.disks || layers.chips) && witness.state !== 'atRisk') ||
+      luns.some(({ id }) => id === witness.id));
   // Where single votes are drawn, they show a witness that is intact.
   const isAmongVotes =
     places.hosts.length <= MOST_VOTES && witness?.state !== 'failed' && witness?.state !== 'atRisk';
-  const isAsked = layers.servers || witness?.id === selected;
+  const isAsked = layers.servers || layers.chips;
   const hasWitness = witness !== null && !isAmongDisks && (isAsked || (witness.isForward && !isAmongVotes));
   const switches = parts.switches.filter(
-    (one) =>
-      (one.carriesHeartbeats ? layers.networks : layers.otherNetworks) || [one, ...one.cables].some(isWanted),
+    (one) => (one.isPath ? layers.otherNetworks : layers.networks) || [one, ...one.cables].some(isWanted),
   );
-  const left = parts.switches.filter((one) => one.carriesHeartbeats && !switches.includes(one));
+  const servers = parts.servers.filter((one) => layers.servers || (isWanted(one) && !one.isExplained));
+  const sites = rooms.filter(({ hosts }) => hosts.length > 0);
+  const inline = sites.map((_, i) => linkAfter({ sites, parts }, i));
+  const named = [
+    ...(layers.chips ? parts.switches.filter((one) => !one.isPath && !switches.includes(one)) : []),
+    ...(layers.chips && !storage ? arrays : []),
+    ...(pool && (layers.chips || pool.isForward) ? [pool] : []),
+    ...(hasWitness ? [witness] : []),
+    ...rooms
+      .filter((room) => !sites.includes(room))
+      .map((room) => (room.fileServers.length > 0 ? { ...room, name: `${room.name} (witness)` } : room)),
+    ...parts.links.filter((link) => !inline.includes(link)),
+  ];
   return {
     places,
     isWhole,
     storage,
-    chips: layers.chips ? [...left, ...(storage ? [] : arrays)] : [],
+    isQuiet,
+    witnessDisks: isAmongDisks ? [witness.id] : [],
+    pool,
+    drives: parts.paths.filter(({ isDrives }) => isDrives),
+    sites,
+    chips: layers.chips ? named : [],
+    forward: [
+      ...(layers.chips ? [] : named),
+      ...servers,
+      ...parts.luns.flatMap((lun) => (luns.includes(lun) ? [] : { ...lun, word: lun.brief })),
+    ],
     parts: {
       ...parts,
       switches,
+      luns,
       paths: storage ? paths : [],
-      arrays: storage ? arrays.map((one) => (isOpen(one, selected) ? one : { ...one, controllers: [] })) : [],
+      arrays: storage ? arrays.map((one) => (hasControllers(one) ? one : { ...one, controllers: [] })) : [],
       witness: hasWitness ? witness : null,
-      servers: parts.servers.filter((one) => layers.servers || isWanted(one)),
+      servers,
     },
   };
 };
@@ -85,33 +148,15 @@ export const atRest = ({ places, parts }: Framed): Framed => ({
   },
 });
 
-const joinsRooms = ({ places, parts }: Scene, between: readonly string[]): boolean => {
-  const sites = places.hosts.map((host) => parts.rooms.find(({ hosts }) => hosts.includes(host))?.id ?? '');
-  const runs = sites.filter((site, i) => site !== sites[i - 1]);
-  return runs.length === 2 && runs.every((site) => between.includes(site));
-};
+/** Beside the votes they take no height. Only their names count, so that they stay there when they fail. */
+export const hasChipsInHead = ({ chips }: Scene, width: number): boolean =>
+  chips.reduce((used, { name }) => used + 6 * name.length + 48, 480) <= width;
 
-/** The link that is drawn as a line between its two sites, which needs them side by side. */
-export const inlineLinkOf = (scene: Scene, isOneRow: boolean): Part | undefined =>
-  isOneRow ? scene.parts.links.find(({ between }) => joinsRooms(scene, between)) : undefined;
-
-/** Beside the votes they take no height. */
-export const hasChipsInHead = ({ chips }: Scene, width: number): boolean => chips.length * 90 + 480 <= width;
-
-/** The parts that stand in a row above the frame, because they are attached to no node. */
-export const outsideOf = (scene: Scene, isOneRow: boolean, width: number): Part[] => {
-  const { witness, servers, rooms, links } = scene.parts;
-  const inline = inlineLinkOf(scene, isOneRow);
-  return [
-    ...(hasChipsInHead(scene, width) ? [] : scene.chips),
-    ...(witness ? [witness] : []),
-    ...servers,
-    ...rooms
-      .filter(({ hosts }) => hosts.length === 0)
-      .map((room) => (room.fileServers.length > 0 ? { ...room, name: `${room.name} (witness)` } : room)),
-    ...links.filter((link) => link !== inline),
-  ];
-};
+/** The parts that stand in a row above the frame. */
+export const outsideOf = (scene: Scene, width: number): Part[] => [
+  ...(hasChipsInHead(scene, width) ? [] : scene.chips),
+  ...scene.forward,
+];
 
 /** All parts that can be selected. */
 export const partsIn = ({ parts }: Framed): Part[] => [

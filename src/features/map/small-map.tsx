@@ -1,10 +1,17 @@
 /** The picture in small, for comparisons. It has the parts that are fine as far as there is room, to show what a change has added. */
+import { useContext, useMemo } from 'react';
+import type { Tables } from '../../store/datacenter-store.ts';
+import { useDerived } from '../../store/rows.ts';
+import { stableValue } from '../../store/stable-rows.ts';
+import { addedIn, withAdded } from './added.ts';
 import { HeatMap } from './heat-map.tsx';
 import { layoutsOf, type Pane } from './layout.ts';
 import { Picture } from './picture.tsx';
 import { NO_LAYERS, sceneOf, type Framed, type PartLayers, type Scene } from './scene.ts';
+import { PointingContext } from './thing.tsx';
 import { usePane } from './use-pane.ts';
 import { usePlaces } from './use-places.ts';
+import './small-map.css';
 
 /** The first of these that leaves virtual machines their names is drawn. */
 const WHOLE: PartLayers[] = [
@@ -29,7 +36,12 @@ const scenesOf = (all: readonly Framed[], pane: Pane): Scene[] => {
   return scenesWith(WHOLE.find(fits) ?? NO_LAYERS);
 };
 
-export function SmallMap() {
+/** With `original`, all that this datacenter has beyond that one is drawn as a fix. */
+export function SmallMap({ original }: { original?: Tables }) {
+  const pointing = useContext(PointingContext);
+  const added = useDerived(
+    useMemo(() => stableValue(({ tables }) => (original ? addedIn(tables, original) : [])), [original]),
+  );
   const { topology, framed } = usePlaces(null);
   const { ref, pane } = usePane();
   return (
@@ -37,7 +49,18 @@ export function SmallMap() {
     <div ref={ref} className="map-pane map-small" tabIndex={0} role="img" aria-label="Map of the datacenter">
       <div className="map-small-frames" aria-hidden="true">
         {pane && topology.heat && <HeatMap frames={topology.frames} pane={pane} small />}
-        {pane && <Picture scenes={scenesOf(framed, pane)} pane={pane} small />}
+        <PointingContext value={{ ...pointing, added }}>
+          {pane && (
+            <Picture
+              scenes={scenesOf(
+                framed.map((frame) => withAdded(frame, added)),
+                pane,
+              )}
+              pane={pane}
+              small
+            />
+          )}
+        </PointingContext>
       </div>
     </div>
   );

@@ -1,5 +1,5 @@
 /** Shared storage below a row of nodes, with each disk below its owner. */
-import { Fragment, useContext, useMemo } from 'react';
+import { Fragment, useContext, useMemo, type ReactNode } from 'react';
 import { Glyph } from '../../explain/picture/glyphs.tsx';
 import { TONES, type Part } from '../../explain/picture/part-state.ts';
 import { Shape } from '../../explain/picture/shape.tsx';
@@ -12,18 +12,11 @@ import type { Layout } from './layout.ts';
 import { diskOf, type DiskRow, type NodeRow } from './node-rows.ts';
 import type { Scene } from './scene.ts';
 import { classes, PointingContext, Thing, variables } from './thing.tsx';
-import { PoolColumns } from './later-parts.tsx';
 
-const poolCaption = (copies: number | null): string =>
-  copies
-    ? 'Each letter is a part of the data, with its copies in several nodes'
-    : 'The drives inside the nodes';
+type InScene = { scene: Scene; layout: Layout };
 
-/** `first`: of several rows of nodes, only the first has the disks without an owner. */
-type StorageProps = { rows: readonly NodeRow[]; scene: Scene; layout: Layout; first: boolean };
-
-const isDrawn = (id: string, { storage, parts }: Scene): boolean =>
-  storage === 'all' || parts.luns.some((lun) => lun.id === id);
+const isDrawn = (id: string, { storage, parts, witnessDisks }: Scene): boolean =>
+  storage === 'all' || witnessDisks.includes(id) || parts.luns.some((lun) => lun.id === id);
 
 /** A replication stands before the later of its two arrays, whichever of them is the source. */
 const copyBefore = (arrays: readonly ArrayPart[], place: number): Part | null | undefined =>
@@ -48,11 +41,17 @@ const widthAmong = (all: NodeRow['disks'], layout: Layout): number => {
   return Math.max(disks.w, Math.floor(left / Math.ceil(named / disks.rows)) - 2);
 };
 
-export function Storage({ rows, scene, layout, first }: StorageProps) {
-  const { disks: grid, small } = layout;
-  if (grid === null) return null;
+/** `first`: of several boxes for the same arrays, only the first has the disks without an owner. */
+export function Storage({
+  scene,
+  layout,
+  first,
+  children,
+}: InScene & { first: boolean; children: ReactNode }) {
+  const { small } = layout;
   const { arrays } = scene.parts;
   const isDown = arrays.every(({ state }) => state === 'failed');
+  const isShared = !small && scene.sites.length === 0 && scene.places.hosts.length > 1;
   return (
     <div role="group" aria-label="Storage" className={classes('map-storage', isDown && 'map-error')}>
       <div className="map-storage-head">
@@ -65,43 +64,39 @@ export function Storage({ rows, scene, layout, first }: StorageProps) {
             </Fragment>
           );
         })}
-        {!small && arrays.length === 1 && arrays[0].state === 'fine' && rows.length > 1 && (
-          <span className="ui-muted">{arrays[0].pool ? poolCaption(layout.copies) : 'Shared storage'}</span>
+        {isShared && arrays.length === 1 && arrays[0].state === 'fine' && (
+          <span className="ui-muted">Shared storage</span>
         )}
         {first && <Unowned scene={scene} layout={layout} />}
       </div>
-      {grid.rows > 0 && (
-        <div className="map-columns">
-          {rows.map(({ id, disks }) => (
-            <div key={id} className="map-disks" data-disks={id} style={variables({ '--rows': grid.rows })}>
-              {disks
-                .filter(
-                  (disk) => scene.storage === 'all' || (disk.kind === 'disk' && isDrawn(disk.id, scene)),
-                )
-                .map((disk) =>
-                  disk.kind === 'free' ? (
-                    <div key={disk.id} className="map-disk-slot" data-slot={disk.id} />
-                  ) : (
-                    <Disk
-                      key={disk.id}
-                      row={disk}
-                      width={isNamed(disk, layout) ? widthAmong(disks, layout) : 0}
-                      layout={layout}
-                    />
-                  ),
-                )}
-            </div>
-          ))}
+      {children}
+    </div>
+  );
+}
+
+export function Disks({ rows, scene, layout }: InScene & { rows: readonly NodeRow[] }) {
+  if (!layout.disks?.rows) return null;
+  const style = variables({ '--rows': layout.disks.rows });
+  return (
+    <div className="map-columns">
+      {rows.map(({ id, disks }) => (
+        <div key={id} className="map-disks" data-disks={id} style={style}>
+          {disks
+            .filter((disk) => scene.storage === 'all' || (disk.kind === 'disk' && isDrawn(disk.id, scene)))
+            .map((disk) =>
+              disk.kind === 'free' ? (
+                <div key={disk.id} className="map-disk-slot" data-slot={disk.id} />
+              ) : (
+                <Disk
+                  key={disk.id}
+                  row={disk}
+                  width={isNamed(disk, layout) ? widthAmong(disks, layout) : 0}
+                  layout={layout}
+                />
+              ),
+            )}
         </div>
-      )}
-      {layout.copies !== null && (
-        <PoolColumns
-          id={arrays.find(({ pool }) => pool)!.id}
-          hosts={rows.map(({ id }) => id)}
-          drives={scene.parts.paths}
-          lines={layout.copies}
-        />
-      )}
+      ))}
     </div>
   );
 }
@@ -131,7 +126,7 @@ function ArrayChips({ array, echo }: { array: ArrayPart; echo: boolean }) {
   );
 }
 
-function Unowned({ scene, layout }: Pick<StorageProps, 'scene' | 'layout'>) {
+function Unowned({ scene, layout }: InScene) {
   const { places } = scene;
   const disks = useDerived(
     useMemo(
@@ -141,16 +136,23 @@ function Unowned({ scene, layout }: Pick<StorageProps, 'scene' | 'layout'>) {
         ),
       [places],
     ),
-  ).filter((disk): disk is DiskRow => disk.kind === 'disk' && isDrawn(disk.id, scene));
-  if (disks.length === 0) return null;
+  ).filter(
+    (disk): disk is DiskRow =>
+      disk.kind === 'disk' &&
+      isDrawn(disk.id, scene) &&
+      scene.parts.arrays.some(({ id }) => id === disk.array),
+  );
+  const others = disks.filter(({ vote }) => vote === null);
   return (
     <>
-      <span className="map-unowned">{disks.every(({ isShared }) => isShared) ? 'Shared:' : 'No owner:'}</span>
-      {disks.map((disk) => (
+      <span className="map-unowned">
+        {others.length > 0 && (others.every(({ isShared }) => isShared) ? 'Shared:' : 'No owner:')}
+      </span>
+      {[...others, ...disks.filter(({ vote }) => vote !== null)].map((disk) => (
         <Disk
           key={disk.id}
           row={disk}
-          width={disks.length > 2 ? layout.measure(disk.name) + 24 : 280}
+          width={others.length > 2 && disk.vote === null ? layout.measure(disk.name) + 24 : 280}
           layout={layout}
         />
       ))}

@@ -3,8 +3,14 @@ import { createContext, useContext, type CSSProperties, type ReactNode } from 'r
 import { partAttributes, type Part } from '../../explain/picture/part-state.ts';
 import type { Carried, Drag } from './use-drag.ts';
 
-/** `stop`: the one object that Tab reaches. `offer`: the selected virtual machine, if it can move. */
-type Pointing = { selected: string | null; stop: string | null; drag: Drag | null; offer: Carried | null };
+/** `stop`: the one object that Tab reaches. `offer`: the selected virtual machine, if it can move. `added`: what a fix has added. */
+type Pointing = {
+  selected: string | null;
+  stop: string | null;
+  drag: Drag | null;
+  offer: Carried | null;
+  added?: readonly string[];
+};
 
 export const PointingContext = createContext<Pointing>({
   selected: null,
@@ -13,7 +19,8 @@ export const PointingContext = createContext<Pointing>({
   offer: null,
 });
 
-export const classes = (...names: (string | false | null)[]): string => names.filter(Boolean).join(' ');
+export const classes = (...names: (string | false | null | undefined)[]): string =>
+  names.filter(Boolean).join(' ');
 
 /** Custom properties for the style sheets, which React's type for styles does not know. */
 export const variables = (values: Record<`--${string}`, string | number>): CSSProperties =>
@@ -31,11 +38,11 @@ type ThingProps = {
 };
 
 export function Thing({ id, part, label, className, style, echo, children }: ThingProps) {
-  const { selected, stop } = useContext(PointingContext);
+  const { selected, stop, added } = useContext(PointingContext);
   const common = {
     'data-id': id,
     ...(part && partAttributes(part)),
-    className: classes(className, selected === id && 'map-selected'),
+    className: classes(className, selected === id && 'map-selected', added?.includes(id) && 'map-added'),
     style,
     title: label,
   };

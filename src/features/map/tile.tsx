@@ -1,19 +1,17 @@
-/** A virtual machine as a tile, and the outline of one that has left or is about to arrive. */
+/** A virtual machine as a tile. */
 import { Bar } from '../../ui/bar.tsx';
-import { Icon } from '../../ui/icons.tsx';
 import type { Size } from './geometry.ts';
 import { BESIDE, LINES, type Layout } from './layout.ts';
-import type { OutlineRow, TileRow } from './node-rows.ts';
+import type { TileRow } from './node-rows.ts';
 import { AppGlyph } from '../../explain/picture/app-glyph.tsx';
 import { Shape } from '../../explain/picture/shape.tsx';
-import { shortName } from '../../explain/picture/short-names.ts';
 import { Glyph, StateShape } from '../../explain/picture/glyphs.tsx';
 import { classes, Thing, variables } from './thing.tsx';
 import { COLD_BOOT } from '../../explain/picture/tile-look.ts';
 
-type Room = { size: Size; layout: Layout };
+export type Room = { size: Size; layout: Layout };
 
-const linesIn = ({ size, layout: { em } }: Room): number =>
+export const linesIn = ({ size, layout: { em } }: Room): number =>
   size.h >= LINES.three * em ? 3 : size.h >= LINES.two * em ? 2 : 1;
 
 export function Tile({
@@ -69,33 +67,5 @@ export function Tile({
       )}
       {fraction !== undefined && <Bar fraction={fraction} tone="busy" />}
     </Thing>
-  );
-}
-
-export function Outline({ row: { id, kind, name, host, level }, ...room }: Room & { row: OutlineRow }) {
-  const { size, layout } = room;
-  const lines = linesIn(room);
-  const spare = lines > 1 ? size.w - BESIDE.shape : size.w - layout.measure(name) - (layout.small ? 15 : 24);
-  // Beside a name the host is always short, so that all lines of a node look alike.
-  const hosts = [host, shortName(host, layout.hostNames)].slice(lines > 1 ? 0 : 1);
-  const texts = kind === 'coming' ? ['Arriving'] : hosts;
-  const text = texts.find((one) => layout.measure(one) <= spare) ?? (lines > 1 ? texts[0] : null);
-  return (
-    <div
-      className={classes(`map-tile map-${kind} map-lines-${lines}`, level > 0 && 'map-filled')}
-      style={variables({ '--level': level, '--height': `${size.h}px` })}
-      data-slot={id}
-      title={kind === 'left' ? `${name} moved to ${host}` : `${name} is arriving from ${host}`}
-    >
-      <span className="map-face" aria-hidden="true">
-        <span className="map-tile-name">{name}</span>
-        {text !== null && (
-          <span className="map-tile-word">
-            {kind === 'left' && <Icon name="migrate" size={12} />}
-            <span className="map-name">{text}</span>
-          </span>
-        )}
-      </span>
-    </div>
   );
 }

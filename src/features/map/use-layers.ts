@@ -8,9 +8,9 @@ import { NO_LAYERS, type PartLayers } from './scene.ts';
 
 const LAYERS = [
   { id: 'disks', label: 'Disks' },
-  { id: 'networks', label: 'Heartbeat networks' },
-  { id: 'otherNetworks', label: 'Other networks' },
-  { id: 'servers', label: 'Witness and domain controllers' },
+  { id: 'networks', label: 'Networks' },
+  { id: 'otherNetworks', label: 'Storage networks' },
+  { id: 'servers', label: 'Domain controllers' },
 ] as const;
 
 type Layers = Record<(typeof LAYERS)[number]['id'], boolean>;
@@ -29,7 +29,7 @@ type LayersInput = {
 
 export const useLayers = ({ heat, withRoom, needsDisks }: LayersInput) => {
   const [chosen, choose] = useStored<Partial<Layers>>('map.layers', {}, isChoice);
-  const layers: Layers = {
+  const layers: PartLayers = {
     ...NO_LAYERS,
     ...withRoom,
     ...chosen,

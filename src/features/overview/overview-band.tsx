@@ -44,7 +44,7 @@ const useFirstResult = (): Headline | null => {
 const welcome = (isTouch: boolean): Headline => ({
   tone: 'calm',
   sentence: 'A simulated Hyper-V cluster. Break it.',
-  detail: `Cut the power, or ${isTouch ? 'tap' : 'click'} anything below.`,
+  detail: `${isTouch ? 'Tap' : 'Click'} anything below.`,
 });
 
 /** Services can be slow, or still recovering, while nothing is wrong with any host or virtual machine. */

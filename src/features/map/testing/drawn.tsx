@@ -48,14 +48,19 @@ const textOf = (element: Element): string => {
   return copy.textContent;
 };
 
-export const drawnOn = (name: MapName, store: DatacenterStore) => {
+/** The picture stays in the page, for questions about what is inside what. */
+export const pageOf = (name: MapName, store: DatacenterStore, view = MAPS[name].view): HTMLElement => {
   room = MAPS[name];
-  const { container } = render(
+  return render(
     <DatacenterProvider store={store}>
       <style>{'.map-pane { font-size: 12px }'}</style>
-      {room.view}
+      {view}
     </DatacenterProvider>,
-  );
+  ).container;
+};
+
+export const drawnOn = (name: MapName, store: DatacenterStore) => {
+  const container = pageOf(name, store);
   const all = (selector: string) => [...container.querySelectorAll<HTMLElement>(selector)];
   const drawn = {
     parts: all('[data-part]').map((element): Drawn => {

@@ -11,6 +11,7 @@ import { journeysOf } from './journeys.ts';
 import { chipsBeside, chipsIn, type Marks, type Wire } from './marks.ts';
 import { networkOf } from './network.ts';
 import { NO_ROOM, panelOf, type Panel, type PlacedPanel, type View } from './panel.ts';
+import { poolHeight } from './pool.ts';
 import { serversOf, type Server } from './servers.ts';
 import { shareMarks } from './share.ts';
 import { pathsOf, shelvesOf, type Shelf } from './storage.ts';
@@ -34,6 +35,7 @@ const wantedBy = ({ rooms, hosts, machines, parts, state: { tables } }: Panel): 
       ...(machines.some(({ misfit }) => misfit) ? [misfits] : []),
     ],
     hasShare: parts.witness?.isShare === true,
+    inside: poolHeight(parts),
   };
 };
 

@@ -7,8 +7,8 @@ import { spans, type Point, type Rect, type Size } from './geometry.ts';
 
 /** What needs a place: for each room of each panel, its hosts with their memory. */
 type Rooms = { hasWalls: boolean; cells: { id: string; ramMB: number }[] }[];
-/** `hasShare`: its witness is in a place of its own, above the rooms. */
-export type Wanted = { rooms: Rooms; hasShare: boolean };
+/** `hasShare`: its witness is in a place of its own, above the rooms. `inside`: the height that a pool takes in each host. */
+export type Wanted = { rooms: Rooms; hasShare: boolean; inside: number };
 
 /** `tank` is the memory of the host. Its area is in proportion to that of every other tank in the picture. */
 export type Cell = { id: string; box: Rect; tank: Rect; ramMB: number; isTop: boolean; isBottom: boolean };
@@ -26,6 +26,7 @@ const HEIGHTS = {
   votes: 1.4,
   paths: 6.2,
   storage: 10,
+  pool: 4,
   leastHost: 15,
 };
 const GAP = { panels: 4, rooms: 4, wideRooms: 14, hosts: 2, wall: 1 };
@@ -52,6 +53,8 @@ const wallOf = (rooms: Rooms): number => (rooms.some(({ hasWalls }) => hasWalls)
 
 const shareOf = ({ hasShare }: Wanted): number => (hasShare ? HEIGHTS.share : 0);
 
+const storageOf = ({ inside }: Wanted): number => (inside > 0 ? HEIGHTS.pool : HEIGHTS.storage);
+
 const lanesOf = (wanted: Wanted): number =>
   HEIGHTS.heading +
   shareOf(wanted) +
@@ -59,7 +62,7 @@ const lanesOf = (wanted: Wanted): number =>
   HEIGHTS.network +
   HEIGHTS.votes +
   HEIGHTS.paths +
-  HEIGHTS.storage;
+  storageOf(wanted);
 
 const cellsIn = (area: Rect, cells: Rooms[number]['cells'], weights: number[], rows: number): Cell[] => {
   const columns = spans(area.x, area.w, weights, GAP.hosts);
@@ -95,16 +98,18 @@ const planOf = (area: Rect, wanted: Wanted, weightOf: (ramMB: number) => number)
   const walls = spans(area.x, area.w, weights.map(sum), isSpacious ? GAP.wideRooms : GAP.rooms).map(
     ({ from: x, length: w }): Rect => ({ x, y: top, w, h: paths.y + GAP.wall - top }),
   );
-  const cells = walls.flatMap(({ x, w }, i) => {
-    const inset = rooms[i].hasWalls ? GAP.wall : 0;
-    return cellsIn({ ...hosts, x: x + inset, w: w - 2 * inset }, rooms[i].cells, weights[i], rows);
-  });
+  const cells = walls
+    .flatMap(({ x, w }, i) => {
+      const inset = rooms[i].hasWalls ? GAP.wall : 0;
+      return cellsIn({ ...hosts, x: x + inset, w: w - 2 * inset }, rooms[i].cells, weights[i], rows);
+    })
+    .map(({ tank, ...cell }) => ({ ...cell, tank: { ...tank, h: tank.h - wanted.inside } }));
   return {
     heading,
     share,
     network,
     paths,
-    storage: lane(paths.y + paths.h, HEIGHTS.storage),
+    storage: lane(paths.y + paths.h, storageOf(wanted)),
     rooms: walls,
     cells,
     rows,
@@ -138,7 +143,8 @@ export const floorPlan = (panels: readonly Wanted[], size: Size): { plans: Plan[
         GAP.panels,
       );
   const needs = panels.map(
-    (wanted, i) => lanesOf(wanted) + HEIGHTS.leastHost * rowsFor(wanted.rooms, widths[i].length),
+    (wanted, i) =>
+      lanesOf(wanted) + (HEIGHTS.leastHost + wanted.inside) * rowsFor(wanted.rooms, widths[i].length),
   );
   const h = Math.max(size.h, isUpright ? sum(needs) + GAP.hosts * (panels.length - 1) : Math.max(...needs));
   const heights = isUpright ? spans(0, h, needs, GAP.hosts) : panels.map(() => ({ from: 0, length: h }));

@@ -33,8 +33,12 @@ function NamedDisk({ disk, origin }: { disk: Disk; origin: Point }) {
   );
 }
 
-export function ArrayShelf({ shelf: { array, rect, disks, isShared } }: { shelf: Shelf }) {
-  const name = array.pool ? 'Drives inside the servers' : isShared ? 'Shared storage' : 'Storage';
+export function ArrayShelf({
+  shelf: { array, rect, disks, isShared, copies = [], joins = [] },
+}: {
+  shelf: Shelf;
+}) {
+  const name = array.pool ? 'Storage pool of these drives' : isShared ? 'Shared storage' : 'Storage';
   const controllers = array.controllers.map((part) => ({
     part,
     text: part.state === 'fine' ? '' : `${part.name} failed`,
@@ -42,11 +46,19 @@ export function ArrayShelf({ shelf: { array, rect, disks, isShared } }: { shelf:
   const width = rect.w - 2 * SHAPE - 2 - sum(controllers.map(({ text }) => textWidth(text) + SHAPE + 1));
   return (
     <div
-      className="stage-shelf"
+      className={array.pool ? 'stage-shelf stage-pool' : 'stage-shelf'}
       style={placed(rect)}
       data-tone={TONES[array.state]}
       {...partAttributes(array)}
     >
+      {joins.map((join) => (
+        <i key={join.x} className="stage-join" style={placed(join, rect)} />
+      ))}
+      {copies.map(({ part, word, tone, ...place }) => (
+        <b key={`${place.x} ${place.y}`} className="stage-copy" style={placed(place, rect)} data-tone={tone}>
+          {fitting([...(word ? [`${part}: ${word}`] : []), part], place.w - 1)}
+        </b>
+      ))}
       {disks.length > 0 && (
         <ul aria-label="Disks">
           {disks.map((disk) =>

@@ -11,6 +11,7 @@ import type { Machine } from './machines.ts';
 import { labelOf, wireOf, type Label, type Wire } from './marks.ts';
 import { isForStorage, portOf, switchLabels } from './network.ts';
 import { cellOf, type PlacedPanel } from './panel.ts';
+import { inServers, type Copies } from './pool.ts';
 
 export type Disk = Rect & {
   part: Part;
@@ -21,7 +22,7 @@ export type Disk = Rect & {
   level: number;
   hasVote: boolean | null;
 };
-export type Shelf = { array: ArrayPart; rect: Rect; disks: Disk[]; isShared: boolean };
+export type Shelf = { array: ArrayPart; rect: Rect; disks: Disk[]; isShared: boolean } & Partial<Copies>;
 
 const DISK = { named: 30, witness: 13, quiet: 2.6, least: 8, h: 5.8, gap: 0.5, margin: 0.7 };
 const GAP_BETWEEN_ARRAYS = 4;
@@ -66,22 +67,6 @@ const diskOf = (lun: Lun, row: Part, users: readonly Machine[], panel: PlacedPan
     owner: (owner && state.tables.hosts.get(owner)?.name) ?? '',
     level: sum(transfers.map(({ inLun }) => inLun)) / Math.max(1, transfers.length),
     hasVote: witness && votes ? witness.votes || parts.sides.some(({ hasWitness }) => hasWitness) : null,
-  };
-};
-
-/** In a pool, the drives of each server stand in the place of the disks. */
-const drivesOf = (part: Paths, panel: PlacedPanel): Disk => {
-  const [{ box }, { word, state }] = [cellOf(panel, part.host)!, part];
-  return {
-    x: middleOf(box),
-    y: panel.plan.storage.y + DISK.margin,
-    w: box.w,
-    h: DISK.h,
-    part,
-    titles: state === 'fine' ? [`${word}, up to date`, word, 'OK'] : [word, word.split(' ').at(-1)!],
-    owner: '',
-    level: 0,
-    hasVote: null,
   };
 };
 
@@ -148,10 +133,7 @@ export const shelvesOf = (panel: PlacedPanel): Shelf[] => {
   const places = shelfPlaces(arrays, panel);
   return arrays.map((array, i) => {
     const rect = places[i];
-    if (array.pool) {
-      const drives = parts.paths.map((part) => drivesOf(part, panel));
-      return { array, rect, disks: linedUp(drives, rect), isShared: true };
-    }
+    if (array.pool) return { array, rect, ...inServers(array, panel), isShared: true };
     const disks = luns
       .filter((lun) => lun.array === array.id)
       .map((lun) =>
@@ -187,7 +169,7 @@ export const pathsOf = (panel: PlacedPanel): { wires: Wire[]; labels: Label[] } 
   const { parts, plan } = panel;
   const end = plan.paths.x + plan.paths.w;
   return {
-    wires: parts.paths.flatMap((paths) => pathWires(paths, panel)),
+    wires: parts.paths.flatMap((paths) => (paths.isDrives ? [] : pathWires(paths, panel))),
     labels: [
       ...switchLabels(
         parts.switches.filter((one) => isForStorage(one, panel)),

@@ -1,19 +1,17 @@
-/** Labels over neighboring nodes: the site that they stand in, and their side of a split, with a wall between sides. */
+/** Labels over neighboring nodes: their side of a split, with a wall between sides. */
 import type { HostId } from '../../domain/ids.ts';
-import { TONES, type Part } from '../../explain/picture/part-state.ts';
+import { TONES } from '../../explain/picture/part-state.ts';
 import type { SidePart } from '../../explain/picture/quorum-parts.ts';
-import type { Room } from '../../explain/picture/sites.ts';
 import { BESIDE_CHIP } from './bus-layout.ts';
-import { Chip, chipText } from './chip.tsx';
+import { Chip } from './chip.tsx';
 import { leftOf, type Layout } from './layout.ts';
 
-type Grouping = Part & { hosts: readonly HostId[] };
 /** `isFirst`: it has the first host of its part. */
-type Run<P> = { part: P; start: number; length: number; isFirst: boolean };
+type Run = { part: SidePart; start: number; length: number; isFirst: boolean };
 type RowProps = { hosts: readonly HostId[]; layout: Layout };
 
-const runsOf = <P extends Grouping>(hosts: readonly HostId[], parts: readonly P[]): Run<P>[] => {
-  const runs: Run<P>[] = [];
+const runsOf = (hosts: readonly HostId[], parts: readonly SidePart[]): Run[] => {
+  const runs: Run[] = [];
   for (const [start, host] of hosts.entries()) {
     const part = parts.find((one) => one.hosts.includes(host));
     const last = runs.at(-1);
@@ -24,50 +22,15 @@ const runsOf = <P extends Grouping>(hosts: readonly HostId[], parts: readonly P[
   return runs;
 };
 
-const placeOf = ({ start, length }: Run<Part>) => ({ gridColumn: `${start + 1} / span ${length}` });
+const placeOf = ({ start, length }: Run) => ({ gridColumn: `${start + 1} / span ${length}` });
 
 /** Returns the first of the texts that fits above a run, or else the last. */
-const fitting = (texts: readonly string[], { length }: Run<Part>, layout: Layout): string =>
+const fitting = (texts: readonly string[], { length }: Run, layout: Layout): string =>
   texts.find(
     (text) => layout.measure(text, true) + BESIDE_CHIP <= leftOf(layout, length) - layout.nodes.gap,
   ) ?? texts.at(-1)!;
 
-export function Rooms({ rooms, link, hosts, layout }: RowProps & { rooms: readonly Room[]; link?: Part }) {
-  const runs = runsOf(hosts, rooms);
-  const line = (run: Run<Part>) =>
-    link && <span className={`map-line map-${TONES[link.state]}`} style={{ flexGrow: run.length }} />;
-  return (
-    <>
-      {link && (
-        <div className="map-linked">
-          <Chip part={runs[0].part} echo={layout.small} />
-          {line(runs[0])}
-          <Chip part={link} echo={layout.small} />
-          {line(runs[1])}
-          <Chip part={runs[1].part} echo={layout.small} />
-        </div>
-      )}
-      <div className="map-columns">
-        {runs.map((run) => (
-          <div key={run.start} className={`map-run map-${TONES[run.part.state]}`} style={placeOf(run)}>
-            {!link && (
-              <Chip
-                part={run.part}
-                text={fitting([chipText(run.part), run.part.name], run, layout)}
-                echo={layout.small || !run.isFirst}
-              />
-            )}
-          </div>
-        ))}
-      </div>
-    </>
-  );
-}
-
-const sideTexts = (
-  { name, word, votes, total, need, hasWitness, hosts }: SidePart,
-  { length }: Run<Part>,
-) => {
+const sideTexts = ({ name, word, votes, total, need, hasWitness, hosts }: SidePart, { length }: Run) => {
   // A side that is drawn in several pieces needs its name, or its votes would be added up.
   const prefix = length < hosts.length ? `${name}: ` : '';
   const count = `${prefix}${word}${hasWitness ? ' with the witness' : ''}`;

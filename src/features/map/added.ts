@@ -1,0 +1,63 @@
+/** What a changed copy of a datacenter has that the original lacks. Names decide, because a change can shift ids. */
+import { CONTROLLERS } from '../../domain/storage/controllers.ts';
+import { pathsOf } from '../../domain/storage/fabrics.ts';
+import type { Host } from '../../domain/records/hardware.ts';
+import { partId, type Part } from '../../explain/picture/part-state.ts';
+import type { Tables } from '../../store/datacenter-store.ts';
+import type { Framed } from './scene.ts';
+
+/** The id of a part, and a text that is the same for the same part in every copy. */
+type Entry = [id: string, key: string];
+
+const wiresOf = (host: Host, { networks }: Tables): Entry[] => [
+  [partId(host.id, 'paths'), `${host.name} paths ${pathsOf(host).of}`],
+  ...[...Map.groupBy(host.nics, ({ network }) => network)].flatMap(([id, ports]): Entry[] =>
+    id === null ? [] : [[partId(host.id, id), `${host.name} ${networks.get(id)?.name} ${ports.length}`]],
+  ),
+];
+
+/** `isKnown`: the wires of a new host need no mark of their own. */
+const entriesOf = (tables: Tables, isKnown: (host: Host) => boolean): Entry[] => [
+  ...[...tables.hosts.values()].flatMap((host): Entry[] => [
+    [host.id, `host ${host.name}`],
+    ...(isKnown(host) ? wiresOf(host, tables) : []),
+  ]),
+  ...Array.from(tables.networks.values(), ({ id, name }): Entry => [id, `network ${name}`]),
+  ...Array.from(tables.servers.values(), ({ id, name }): Entry => [
+    partId(id, 'directory'),
+    `server ${name}`,
+  ]),
+  ...Array.from(tables.clusters.values(), ({ id, name, quorumModel }): Entry => [
+    partId(id, 'share'),
+    `witness ${name} ${quorumModel}`,
+  ]),
+  ...[...tables.arrays.values()].flatMap(({ id, name, controllers }) =>
+    CONTROLLERS.slice(0, controllers).map((key): Entry => [partId(id, key), `controller ${name} ${key}`]),
+  ),
+];
+
+export const addedIn = (tables: Tables, original: Tables): string[] => {
+  const known = new Set(entriesOf(original, () => true).map(([, key]) => key));
+  return entriesOf(tables, ({ name }) => known.has(`host ${name}`)).flatMap(([id, key]) =>
+    known.has(key) ? [] : id,
+  );
+};
+
+/** Brings the added parts forward, so that they are drawn however little room there is. */
+export const withAdded = ({ parts, ...frame }: Framed, added: readonly string[]): Framed => {
+  const shown = <P extends Part>(part: P, inside: readonly Part[] = []): P =>
+    [part, ...inside].some(({ id }) => added.includes(id)) ? { ...part, isForward: true } : part;
+  return {
+    ...frame,
+    parts: {
+      ...parts,
+      switches: parts.switches.map((one) => shown(one, one.cables)),
+      arrays: parts.arrays.map((one) => ({
+        ...shown(one, one.controllers),
+        controllers: one.controllers.map((part) => shown(part)),
+      })),
+      paths: parts.paths.map((one) => shown(one)),
+      servers: parts.servers.map((one) => shown(one)),
+    },
+  };
+};

@@ -1,0 +1,58 @@
+/** Frames side by side, such as a cluster and the ESX hosts next to it, above one box for the storage that they use. */
+import { useMemo, type ReactNode } from 'react';
+import { useKept } from '../../store/hooks.tsx';
+import { FRAMES, HEIGHTS, type Layout } from './layout.ts';
+import type { Scene } from './scene.ts';
+import { Storage } from './storage.tsx';
+import './beside.css';
+
+type BesideProps = { scenes: readonly Scene[]; layouts: readonly Layout[]; frames: readonly ReactNode[] };
+
+const once = <T extends { id: string }>(all: readonly T[]): T[] => [
+  ...new Map(all.map((one) => [one.id, one])).values(),
+];
+
+const disksHeight = ({ disks }: Layout): number => (disks?.rows ?? 0) * HEIGHTS.disk;
+
+/** One scene with the arrays of all, and with all disks that stand below no host. */
+const useJoined = (scenes: readonly Scene[]): Scene => {
+  const [first] = scenes;
+  const all = useKept({
+    hosts: scenes.flatMap(({ places }) => places.hosts),
+    unowned: [...new Set(scenes.flatMap(({ places }) => places.unowned))],
+    resources: Object.fromEntries(scenes.flatMap(({ places }) => Object.entries(places.resources))),
+  });
+  const places = useMemo(() => ({ ...first.places, ...all }), [first.places, all]);
+  const luns = scenes.flatMap(({ parts }) => parts.luns);
+  return {
+    ...first,
+    places,
+    storage: scenes.some(({ storage }) => storage === 'all') ? 'all' : 'forward',
+    witnessDisks: scenes.flatMap(({ witnessDisks }) => witnessDisks),
+    parts: { ...first.parts, luns, arrays: once(scenes.flatMap(({ parts }) => parts.arrays)) },
+  };
+};
+
+export function Beside({ scenes, layouts, frames }: BesideProps) {
+  const joined = useJoined(scenes);
+  const disks = Math.max(...layouts.map(disksHeight));
+  return (
+    <>
+      <div className="map-beside" style={{ gap: FRAMES.gap, marginBottom: disks && -disks }}>
+        {layouts.map((layout, i) => (
+          <div
+            key={scenes[i].places.hosts[0]}
+            style={{ width: layout.width, paddingBottom: disks - disksHeight(layout) }}
+          >
+            {frames[i]}
+          </div>
+        ))}
+      </div>
+      {joined.parts.arrays.length > 0 && (
+        <Storage scene={joined} layout={layouts[0]} first>
+          {disks > 0 && <div style={{ height: disks }} />}
+        </Storage>
+      )}
+    </>
+  );
+}

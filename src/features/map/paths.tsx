@@ -1,0 +1,27 @@
+/** The paths from a node down to its storage. */
+import { StateShape } from '../../explain/picture/glyphs.tsx';
+import { TONES } from '../../explain/picture/part-state.ts';
+import type { Paths } from '../../explain/picture/storage-parts.ts';
+import { classes, Thing } from './thing.tsx';
+
+/** Two lines stand for two or more paths. After a loss they are what is left, and what is lost. */
+export function PathLines({ part, left, echo }: { part: Paths; left: number; echo: boolean }) {
+  const { id, name, word, state, up, of } = part;
+  return (
+    <Thing
+      id={id}
+      part={part}
+      label={`${name}, ${word}`}
+      echo={echo}
+      className={`map-paths map-${TONES[state]}`}
+      style={{ left }}
+    >
+      {up > 0 && <span className={classes('map-path', state === 'fine' && of > 1 && 'map-pair')} />}
+      {state !== 'fine' && (
+        <span className={classes('map-path map-error', up === 0 && of > 1 && 'map-pair')}>
+          <StateShape state="failed" size={14} />
+        </span>
+      )}
+    </Thing>
+  );
+}

@@ -1,0 +1,100 @@
+/** Each site as a frame around its nodes and its storage, with the link and the replication between two of them. */
+import { Fragment } from 'react';
+import { TONES, type Part } from '../../explain/picture/part-state.ts';
+import type { ArrayPart } from '../../explain/picture/storage-parts.ts';
+import { Bands, type BandsProps } from './band.tsx';
+import { Chip, chipText } from './chip.tsx';
+import { leftOf, SITE } from './layout.ts';
+import { linkAfter, type Scene } from './scene.ts';
+import { classes, variables } from './thing.tsx';
+import './sites.css';
+
+/** An array in a site without nodes of this frame is drawn in the first one. */
+const siteOf = (array: string, { sites }: Scene): number =>
+  Math.max(
+    0,
+    sites.findIndex(({ arrays }) => arrays.some((id) => id === array)),
+  );
+
+const arraysIn = (scene: Scene, site: number): ArrayPart[] =>
+  scene.parts.arrays
+    .filter(({ id }) => siteOf(id, scene) === site)
+    .map((array) => (array.copy && siteOf(array.copy.to, scene) !== site ? { ...array, copy: null } : array));
+
+/** The replications that end in the next site or begin there. `isBack`: against the order of the sites. */
+const copiesAfter = (scene: Scene, site: number) =>
+  scene.parts.arrays.flatMap(({ id, copy }) => {
+    const [from, to] = [siteOf(id, scene), siteOf(copy?.to ?? id, scene)];
+    return copy && from !== to && Math.max(from, to) === site + 1 ? { copy, isBack: to < from } : [];
+  });
+
+export function Sites({ scene, rows, ...props }: BandsProps) {
+  const { layout } = props;
+  const isBeside = layout.rows === 1;
+  const style = variables({
+    '--site-head': `${SITE.head}px`,
+    '--site-padding': `${SITE.padding}px`,
+    '--between': `${isBeside ? SITE.between : SITE.below}px`,
+  });
+  return (
+    <div className={classes('map-sites', !isBeside && 'map-stacked')} style={style}>
+      {scene.sites.map((site, i) => (
+        <Fragment key={site.id}>
+          {i > 0 && <Between scene={scene} site={i - 1} echo={layout.small} />}
+          <div
+            role="group"
+            aria-label={site.name}
+            className={`map-site map-${TONES[site.state]}`}
+            style={
+              isBeside
+                ? { width: leftOf(layout, site.hosts.length) - layout.nodes.gap + 2 * SITE.padding }
+                : undefined
+            }
+          >
+            <div className="map-site-head">
+              <Chip part={site} echo={layout.small} className="map-array" />
+            </div>
+            <div className="map-frame-rows">
+              <Bands
+                {...props}
+                rows={rows.filter(({ id }) => site.hosts.includes(id))}
+                scene={{ ...scene, parts: { ...scene.parts, arrays: arraysIn(scene, i) } }}
+                isEcho={i > 0}
+              />
+            </div>
+          </div>
+        </Fragment>
+      ))}
+    </div>
+  );
+}
+
+function Between({ scene, site, echo }: { scene: Scene; site: number; echo: boolean }) {
+  const link = linkAfter(scene, site);
+  return (
+    <div className="map-between">
+      <div>{link && <Link part={link} text={chipText(link)} echo={echo} />}</div>
+      <div>
+        {copiesAfter(scene, site).map(({ copy, isBack }) => (
+          <Link
+            key={copy.id}
+            part={copy}
+            text={copy.state === 'fine' ? 'Replication' : copy.state === 'moving' ? 'Copying' : copy.word}
+            echo={echo}
+            head={isBack ? 'map-to-first' : 'map-to-second'}
+          />
+        ))}
+      </div>
+    </div>
+  );
+}
+
+/** `head`: the class of its arrowhead. */
+function Link({ part, text, echo, head }: { part: Part; text: string; echo: boolean; head?: string }) {
+  return (
+    <div className={classes(`map-link map-${TONES[part.state]}`, head)}>
+      <Chip part={part} text={text} echo={echo} />
+      <span className={`map-line map-forward map-${TONES[part.state]}`} />
+    </div>
+  );
+}

@@ -1,0 +1,48 @@
+/** The ties between the nodes of guest clusters, below the lines of the switches. */
+import type { HostId } from '../../domain/ids.ts';
+import { Glyph, StateShape } from '../../explain/picture/glyphs.tsx';
+import { partAttributes, TONES } from '../../explain/picture/part-state.ts';
+import type { Tie } from '../../explain/picture/ties.ts';
+import { BESIDE_CHIP, TARGET, TIE_HEIGHT } from './bus-layout.ts';
+import { leftOf, type Layout } from './layout.ts';
+
+type RowProps = { hosts: readonly HostId[]; layout: Layout };
+
+export function Ties({ ties, hosts, layout }: RowProps & { ties: readonly Tie[] }) {
+  return ties.map((tie, i) => (
+    <TieLine
+      key={tie.id}
+      tie={tie}
+      hosts={hosts}
+      layout={layout}
+      y={layout.buses.height - (ties.length - i) * TIE_HEIGHT + 8}
+      x={8 + 6 * i}
+    />
+  ));
+}
+
+type TieProps = RowProps & { tie: Tie; x: number; y: number };
+
+/** A bracket from the host of one partner to that of the other. Its label says where the application is active. */
+function TieLine({ tie, hosts, layout, x, y }: TieProps) {
+  const columns = tie.members.map(({ host }) => hosts.indexOf(host)).filter((column) => column >= 0);
+  if (columns.length === 0) return null;
+  const left = leftOf(layout, Math.min(...columns)) + x;
+  const width = Math.max(12, leftOf(layout, Math.max(...columns)) + x - left);
+  const whole = `${tie.name}: ${tie.word}`;
+  const room = leftOf(layout, layout.rows > 1 ? layout.nodes.columns : hosts.length) - left - TARGET;
+  return (
+    <div
+      role="img"
+      aria-label={`Guest cluster ${whole}`}
+      className={`map-tie map-${TONES[tie.state]}`}
+      style={{ top: y, left, width, height: layout.buses.height - y }}
+      {...partAttributes(tie)}
+    >
+      <span>
+        <Glyph kind="tie" /> {layout.measure(whole, true) + BESIDE_CHIP <= room ? whole : tie.name}
+        <StateShape state={tie.state} />
+      </span>
+    </div>
+  );
+}

@@ -19,6 +19,7 @@ type SheetProps = {
   isRunning: boolean;
   watch: Watch;
   status: ReactNode;
+  picture: ReactNode;
   applying: Applying;
 };
 
@@ -37,7 +38,7 @@ function Remarks({ id, title, texts }: { id: string; title: string; texts: reado
   );
 }
 
-export function Sheet({ name, analysis, isRunning, watch, status, applying }: SheetProps) {
+export function Sheet({ name, analysis, isRunning, watch, status, picture, applying }: SheetProps) {
   const clusters = clusterSummaries(analysis);
   const isImport = clusters.length > 0;
   const list = { analysis, isRunning, watch, applying };
@@ -64,6 +65,7 @@ export function Sheet({ name, analysis, isRunning, watch, status, applying }: Sh
         </p>
         {status}
       </header>
+      {picture}
       <WeakPointList which="known" {...list} />
       <OtherWeaknesses analysis={analysis} applying={applying} />
       <WeakPointList which="double" {...list} />

@@ -19,6 +19,7 @@ import { ViewLayout } from '../../ui/view-layout.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
 import { useApplying, type Changes } from './applying.tsx';
 import { listOf } from './csv.ts';
+import { RiskPicture } from './risk-picture.tsx';
 import { Sheet } from './sheet.tsx';
 import { useAnalysis, type Result } from './use-analysis.ts';
 import type { Watch } from './weak-point-list.tsx';
@@ -78,7 +79,7 @@ export function WeakPointsView({ onReport, ...props }: RisksProps & { onReport: 
         tools={actions.map((action) => (
           <ToolButton key={action.id} action={action} />
         ))}
-        main={<Risks {...props} run={run} />}
+        main={<Risks {...props} run={run} hasPicture />}
         sections={[{ title: 'Risks', actions }]}
         foldActions
       />
@@ -99,7 +100,7 @@ export function RisksSection({ onReady, ...props }: RisksProps & { onReady: (isR
   return <Risks {...props} run={run} />;
 }
 
-function Risks({ run, dialog, goTo, changes }: RisksProps & { run: Run }) {
+function Risks({ run, dialog, goTo, changes, hasPicture }: RisksProps & { run: Run; hasPicture?: true }) {
   const { result, isRunning } = run;
   const applying = useApplying(changes, result?.analysis.applied !== undefined);
   const name = useDatacenter(({ datacenter }) => datacenter?.name ?? '');
@@ -114,6 +115,14 @@ function Risks({ run, dialog, goTo, changes }: RisksProps & { run: Run }) {
         isRunning={isRunning}
         watch={watch}
         applying={applying}
+        picture={
+          hasPicture && (
+            <RiskPicture
+              key={`${result.analysis.at} ${result.analysis.applied?.length}`}
+              analysis={result.analysis}
+            />
+          )
+        }
         status={
           <>
             <Status run={run} result={result} />

@@ -1,0 +1,122 @@
+/**
+ * A datacenter as Plan draws it: what it is built of, without states and without time. It is plain data from the parts of the
+ * Overview, so it outlives its store. Parts have names instead of ids, like the cases of an analysis.
+ */
+import type { HostId } from '../../domain/ids.ts';
+import { CONTROLLERS } from '../../domain/storage/controllers.ts';
+import type { DatacenterState } from '../../store/datacenter-store.ts';
+import { usedMemory } from '../../store/host-memory.ts';
+import { whereIs } from '../picture/moves.ts';
+import { partsOf, type Parts } from '../picture/parts.ts';
+import { lookUp, topologyOf, type Frame } from '../picture/topology.ts';
+
+export type DrawnHost = {
+  name: string;
+  /** The share of its memory that is in use. */
+  load: number;
+  machines: string[];
+  networks: string[];
+  /** Its paths to an array; 0 without one. */
+  paths: number;
+  /** Its drives in a pool; 0 without one. */
+  drives: number;
+};
+export type DrawnArray = { name: string; controllers: string[]; hasWitness: boolean; copyTo: string | null };
+/** `name` is null in a datacenter without sites. `link` leads to the next site. */
+export type DrawnSite = {
+  name: string | null;
+  hosts: DrawnHost[];
+  arrays: DrawnArray[];
+  link: string | null;
+};
+
+export type Drawing = {
+  /** The failover cluster or VMware cluster; null for hosts that are in none. */
+  cluster: string | null;
+  sites: DrawnSite[];
+  networks: { name: string; isForGuests: boolean }[];
+  /** The kind of its witness, unless that is a disk. */
+  witness: string | null;
+  /** Domain controllers. */
+  directories: string[];
+  /** The sites without hosts of this cluster, and the links that join no neighbors in `sites`. */
+  otherSites: string[];
+  otherLinks: string[];
+};
+
+const hostOf = (id: HostId, parts: Parts, state: DatacenterState, machines: string[]): DrawnHost => {
+  const { tables, at } = state;
+  const host = tables.hosts.get(id)!;
+  const paths = parts.paths.find((one) => one.host === id);
+  const servers = parts.arrays.flatMap((array) => tables.arrays.get(array.id)!.pool?.servers ?? []);
+  return {
+    name: host.name,
+    load: host.power.kind === 'on' ? usedMemory(host, tables, at) / host.ramMB : 0,
+    machines,
+    networks: parts.switches
+      .filter(({ cables }) => cables.some((one) => one.host === id))
+      .map(({ name }) => name),
+    paths: paths && !paths.isDrives ? paths.of : 0,
+    drives: servers.find((one) => one.host === id)?.drives ?? 0,
+  };
+};
+
+const arraysOf = ({ arrays, witness }: Parts, { tables }: DatacenterState) =>
+  arrays
+    .filter(({ pool }) => !pool)
+    .map(({ id, name, controllers, copy }) => ({
+      site: tables.arrays.get(id)!.site,
+      array: {
+        name,
+        controllers: CONTROLLERS.slice(0, controllers.length),
+        hasWitness: witness !== null && lookUp(tables.luns, witness.id)?.array === id,
+        copyTo: copy && tables.arrays.get(copy.to)!.name,
+      },
+    }));
+
+const drawingOf = (
+  frame: Frame,
+  state: DatacenterState,
+  machines: Map<HostId, { name: string }[]>,
+): Drawing => {
+  const { tables } = state;
+  const parts = partsOf(state, frame);
+  const arrays = arraysOf(parts, state);
+  const rooms = parts.rooms.filter(
+    ({ hosts, id }) => hosts.length > 0 || arrays.some(({ site }) => site === id),
+  );
+  const places = rooms.length > 0 ? rooms : [{ id: null, name: null, hosts: frame.hosts }];
+  const sites = places.map(({ id, name, hosts }, i): DrawnSite => ({
+    name,
+    hosts: hosts.map((host) => hostOf(host, parts, state, machines.get(host)?.map((vm) => vm.name) ?? [])),
+    arrays: arrays.filter(({ site }) => (site ?? places[0].id) === id).map(({ array }) => array),
+    link:
+      parts.links.find(({ between }) => between.every((end) => end === id || end === places[i + 1]?.id))
+        ?.name ?? null,
+  }));
+  return {
+    cluster: frame.cluster
+      ? tables.clusters.get(frame.cluster)!.name
+      : (tables.hosts.get(frame.hosts[0])!.esx?.cluster ?? null),
+    sites,
+    networks: parts.switches.map(({ id, name }) => ({
+      name,
+      isForGuests: tables.networks.get(id)!.purpose === 'guest',
+    })),
+    witness: parts.witness?.isShare ? parts.witness.name : null,
+    directories: [...tables.servers.values()]
+      .filter(({ roles }) => roles.includes('directory'))
+      .map(({ name }) => name),
+    otherSites: parts.rooms.filter((room) => !rooms.includes(room)).map(({ name }) => name),
+    otherLinks: parts.links
+      .map(({ name }) => name)
+      .filter((name) => !sites.some(({ link }) => link === name)),
+  };
+};
+
+/** One for each cluster, then those for the hosts outside of clusters. */
+export const drawingsOf = (state: DatacenterState): Drawing[] => {
+  const { tables } = state;
+  const machines = Map.groupBy(tables.vms.values(), (vm) => whereIs(vm, tables));
+  return topologyOf(tables, null).frames.map((frame) => drawingOf(frame, state, machines));
+};

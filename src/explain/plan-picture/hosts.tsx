@@ -1,0 +1,77 @@
+/** The hosts of a site, with their machines as squares, and with their drives if they have a pool. */
+import { staysDown, type Downed } from '../../domain/weak-points/analysis.ts';
+import { formatCount, formatDuration, formatQuantity } from '../../format/format.ts';
+import { Bar } from '../../ui/bar.tsx';
+import { Icon } from '../../ui/icons.tsx';
+import type { DrawnHost } from './drawing.ts';
+import { Added, markAttributes, marksOn, Piece, useMarked } from './piece.tsx';
+
+/** More drives than this are only counted. */
+const MOST_DRIVES = 8;
+
+const fateOf = (down: Downed | undefined): string | null => {
+  if (!down) return null;
+  return down.downtimeMs === null ? 'stays down' : `down for ${formatDuration(down.downtimeMs)}`;
+};
+
+function Machine({ name }: { name: string }) {
+  const marked = useMarked();
+  const down = marked.down.get(name);
+  const isWeak = marksOn({ kind: 'vm', name }, marked).weak !== undefined;
+  const fix = marked.additions.find((one) => one.at === 'vm' && one.name === name);
+  const words = [fateOf(down), isWeak && 'weak point', fix && `fix: ${fix.label}`].filter(Boolean).join(', ');
+  return (
+    <i
+      className="plan-machine"
+      title={words === '' ? name : `${name}: ${words}`}
+      data-fate={down && (staysDown(down) ? 'down' : 'back')}
+      data-fixed={fix && ''}
+    >
+      {isWeak && <Icon name="warning" />}
+    </i>
+  );
+}
+
+export function HostBox({ host: { name, load, machines, drives } }: { host: DrawnHost }) {
+  const marked = useMarked();
+  const part = { kind: 'host', name } as const;
+  const down = machines.flatMap((one) => marked.down.get(one) ?? []);
+  const staying = down.filter(staysDown).length;
+  const all = formatQuantity(machines.length, 'machine');
+  const fates = [
+    staying > 0 && `${formatCount(staying)} down`,
+    down.length > staying && `${formatCount(down.length - staying)} back later`,
+  ].filter(Boolean);
+  return (
+    <div className="plan-host" {...markAttributes(part, marked)}>
+      <Piece part={part} label={[name, all, ...fates].join(', ')} className="plan-host-head">
+        <b>{name}</b>
+        <Bar fraction={load} />
+      </Piece>
+      <div className="plan-machines" aria-hidden="true">
+        {machines.map((one) => (
+          <Machine key={one} name={one} />
+        ))}
+      </div>
+      <p className="plan-host-foot">
+        {marked.additions
+          .filter(({ at }) => at === 'inHosts')
+          .map(({ label }) => (
+            <Added key={label} label={label} />
+          ))}
+        <span aria-hidden="true">{fates.join(', ') || all}</span>
+      </p>
+      {drives > 0 && (
+        <Piece
+          part={{ kind: 'drive', name }}
+          label={`${formatQuantity(drives, 'drive')} of ${name}`}
+          className="plan-drives"
+        >
+          {drives > MOST_DRIVES
+            ? formatQuantity(drives, 'drive')
+            : Array.from({ length: drives }, (_, i) => <i key={i} />)}
+        </Piece>
+      )}
+    </div>
+  );
+}

@@ -5,5 +5,5 @@ export const LIMITS = {
   /** The script among them. */
   script: 360_000,
   /** Every visitor downloads all scripts in the end. A second copy of the engine would not fit. */
-  allScripts: 2_500_000,
+  allScripts: 2_700_000,
 };

@@ -7,14 +7,10 @@ import { checksOf } from './checks.ts';
 import { scopeOf } from './gaps.ts';
 import { isOverloaded, marginsOf, type Margin } from './margin.ts';
 import { supportOf } from './support.ts';
-import {
-  changedText,
-  exceptionText,
-  nameOf,
-  playedText,
-  verdictsOf,
-  type ClusterVerdict,
-} from './verdicts.ts';
+import { changedText, nameOf, verdictsOf } from './verdicts.ts';
+import { exceptionText } from './verdicts/as-played.ts';
+import { playedText } from './verdicts/host-losses.ts';
+import type { ClusterVerdict } from './verdicts/statements.ts';
 
 /** `label`: the platform that the line is about; empty if there is only one. */
 export type VerdictLine = Pick<ClusterVerdict, 'survives' | 'text' | 'ifAssumed'> & { label: string };

@@ -1,0 +1,35 @@
+/** The verdict for a cluster that runs Hyper-V, or would. */
+import { sentences } from '../../diagnosis/wording.ts';
+import { evidenceText } from '../evidence-text.ts';
+import { assumed, blindSpots, doubtsOf, isTooKind, type Scope } from '../gaps.ts';
+import { proposalText } from '../questions.ts';
+import { lastNodeLost } from './host-losses.ts';
+import { apartText, asPlayed } from './as-played.ts';
+import { asShown, stopsCluster, warningsOf } from './as-shown.ts';
+import { combined, leadOf, present, type Answer } from './statements.ts';
+
+/** `isSecond`: the answer before it has said what to export. */
+export const onHyperV = (scope: Scope, isSecond = false): Answer => {
+  const [doubts, blind, played] = [doubtsOf(scope), blindSpots(scope), asPlayed(scope)];
+  const noRoom = scope.shown('no-room').map((it) => ({ survives: false, text: evidenceText(it) }));
+  // With machines turned off, a play that goes well shows nothing.
+  const outcome = [
+    ...noRoom,
+    ...present(played && (noRoom.length === 0 || played.survives === false) && played),
+  ];
+  const warnings = warningsOf(
+    scope,
+    scope.shown('witness-failed').filter((it) => !stopsCluster(it)),
+  );
+  const told =
+    doubts.length > 0 ? asShown(scope) : [...noRoom, ...asShown(scope), ...outcome.slice(noRoom.length)];
+  const gaps = [...doubts, ...blind].map((gap) => (isSecond ? { ...gap, next: '' } : gap));
+  const open = lastNodeLost(scope) ? [] : gaps;
+  const [said, lead] = [combined(told, open, [apartText(scope, told), ...warnings]), leadOf(told, open)];
+  const proposal = played?.survives && noRoom.length === 0 && assumed(scope, 'hosts').at(0);
+  const isRefuted = said.survives === false || isTooKind(scope);
+  const unsaid = outcome.flatMap(({ survives, text }) =>
+    lead.some((it) => it.text === text) || (survives && isRefuted) ? [] : text,
+  );
+  return { ...said, ifAssumed: proposal ? proposalText(proposal) : sentences(...unsaid) };
+};

@@ -1,0 +1,82 @@
+/** How the statements, gaps and warnings of a verdict become one text, and what a second answer need not repeat. */
+import { sentences } from '../../diagnosis/wording.ts';
+import { gapsText, type Gap } from '../gaps.ts';
+
+export type ClusterVerdict = {
+  /** null: the stand-alone hosts. */
+  cluster: string | null;
+  /** `as-is`: the cluster that the files describe. `on-hyper-v`: the same machines on a Hyper-V cluster. */
+  answers: 'as-is' | 'on-hyper-v';
+  /** "Prod as it is, on VMware". Empty for the only cluster, if that runs Hyper-V and has no change. */
+  title: string;
+  /** null: the files cannot tell. */
+  survives: boolean | null;
+  /** Its machines may restart with less memory than they have now, so "does not survive" would say too much. */
+  isOnlyShort?: true;
+  text: string;
+  ifAssumed: string;
+  /** Neither a change nor an action has touched the cluster since the import. */
+  isAsItIs: boolean;
+  /** Of the second answer for a cluster: its text without what the first one says. Empty if they are the same. */
+  brief?: string;
+};
+
+/** `again` stands for the text in the second answer for a cluster, if the first one has it. */
+export type Said = Pick<ClusterVerdict, 'survives' | 'text' | 'isOnlyShort'> & { again?: string };
+const lostIn = (told: readonly Said[]): Said[] => told.filter(({ survives }) => survives === false);
+
+/** The statements that an answer begins with. */
+export const leadOf = (told: readonly Said[], gaps: readonly Gap[]): readonly Said[] =>
+  lostIn(told).length > 0 || gaps.length > 0 ? lostIn(told) : told;
+
+type Parts = { lead: readonly Said[]; gaps: readonly Gap[]; warnings: readonly string[] };
+
+const textOf = ({ lead, gaps, warnings }: Parts, isLost = lostIn(lead).length > 0): string =>
+  sentences(
+    ...lead.map((it) => it.text),
+    !isLost && gapsText('Cannot tell whether it survives the loss of a host', gaps),
+    ...warnings,
+    isLost && gapsText('Cannot tell the rest', gaps),
+  );
+
+/** `told` comes first, and `gaps` turn a survival into "cannot tell". */
+export const combined = (
+  told: readonly Said[],
+  gaps: readonly Gap[],
+  warnings: readonly string[],
+): Said & { parts: Parts } => {
+  const parts = { lead: leadOf(told, gaps), gaps, warnings: warnings.filter((it) => it !== '') };
+  const isOnlyShort = parts.lead.length > 0 && parts.lead.every((it) => it.isOnlyShort);
+  return {
+    survives: parts.lead.at(0)?.survives ?? null,
+    ...(isOnlyShort && { isOnlyShort }),
+    text: textOf(parts),
+    parts,
+  };
+};
+
+export const present = <T>(...all: (T | null | false)[]): T[] =>
+  all.filter((it): it is T => it !== null && it !== false);
+
+export type Answer = Said & Pick<ClusterVerdict, 'ifAssumed'> & { parts: Parts };
+
+const statementsIn = ({ lead, gaps, warnings }: Parts): Set<string> =>
+  new Set([...lead.map(({ text }) => text), ...gaps.map(({ lacks }) => lacks), ...warnings]);
+
+export const briefOf = ({ survives, parts }: Answer, first: Answer): string => {
+  const [said, own] = [statementsIn(first.parts), statementsIn(parts)];
+  if (survives === first.survives && said.size === own.size && [...own].every((it) => said.has(it)))
+    return '';
+  const usual = survives ? 'Survives, too.' : 'Does not survive either.';
+  const lead = new Set(parts.lead.map(({ text, again = usual }) => (said.has(text) ? again : text)));
+  // "The reasons above" must not include one that holds only on VMware.
+  const hasAll = survives !== null || first.parts.gaps.every(({ lacks }) => own.has(lacks));
+  const gaps = parts.gaps.filter(({ lacks }) => !hasAll || !said.has(lacks));
+  const warnings = parts.warnings.filter((text) => !said.has(text));
+  const isOpenAlike =
+    survives === null && gaps.length === 0 && parts.lead.every(({ text }) => said.has(text));
+  return sentences(
+    ...(isOpenAlike ? ['Cannot tell, for the reasons above.'] : lead),
+    textOf({ lead: [], gaps, warnings }, survives === false),
+  );
+};

@@ -135,7 +135,7 @@ export function ViewLayout(props: ViewLayoutProps) {
 }
 
 /** Puts Details and Actions into the View menu. null stands for a pane that the view does not have. */
-function usePaneEntries(
+export function usePaneEntries(
   hasDetails: boolean | null,
   hasActions: boolean | null,
   onToggle: (pane: 'details' | 'actions') => void,

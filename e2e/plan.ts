@@ -1,0 +1,55 @@
+/** The limits of a page of Plan, and how a person opens its folds and its menu. */
+import { expect, type Locator, type Page } from '@playwright/test';
+import { settled } from './layout.ts';
+
+const LIMITS = { words: 175, controls: 16 };
+
+/** Runs in the page, so that it must not use anything from outside. The picture is one control. */
+const countIn = (main: Element) => {
+  const isShown = (one: Element): boolean =>
+    one.checkVisibility({ checkVisibilityCSS: true }) && one.closest('.ui-visually-hidden') === null;
+  const hidden = [...main.querySelectorAll<HTMLElement>('.ui-visually-hidden')];
+  for (const one of hidden) one.style.display = 'none';
+  // A no-break space inside a figure parts words, too. A sign alone, such as a plus, is none.
+  const words = (main as HTMLElement).innerText.split(/\s+/).filter((word) => /[\p{L}\d]/u.test(word));
+  for (const one of hidden) one.style.display = '';
+  const all = main.querySelectorAll<HTMLElement>(
+    'button, a[href], input, select, textarea, summary, [role=button], [role=slider]',
+  );
+  const controls = new Set(
+    [...all].filter(isShown).map((one) => one.closest<HTMLElement>('.plan-picture') ?? one),
+  );
+  const scrolling = [main, ...main.querySelectorAll('*')].filter((one) => {
+    const { overflowX, overflowY } = getComputedStyle(one);
+    const isLarger = one.scrollHeight > one.clientHeight + 1 || one.scrollWidth > one.clientWidth + 1;
+    return isShown(one) && isLarger && /auto|scroll/.test(overflowX + overflowY);
+  });
+  return {
+    words,
+    controls: Array.from(controls, (one) => (one.ariaLabel ?? one.innerText).slice(0, 40)),
+    scrolling: scrolling.map((one) => `${one.className}: ${one.scrollHeight} px in ${one.clientHeight}`),
+  };
+};
+
+/** For a window of 1280 by 720 with all folds closed. `what` names the datacenter in a failure. */
+export const expectWithinLimits = async (page: Page, what: string): Promise<void> => {
+  await settled(page);
+  const { words, controls, scrolling } = await page.locator('main.app-view').evaluate(countIn);
+  expect.soft(words.length, `${what}: ${words.join(' ')}`).toBeLessThanOrEqual(LIMITS.words);
+  expect.soft(controls.length, `${what}: ${controls.join(' | ')}`).toBeLessThanOrEqual(LIMITS.controls);
+  expect.soft(scrolling, `${what} scrolls`).toEqual([]);
+};
+
+export const openFold = async (page: Page, name: string | RegExp): Promise<Locator> => {
+  const button = page.locator('.planning-fold-row').getByRole('button', { name });
+  if ((await button.getAttribute('aria-expanded')) === 'false') await button.click();
+  return page.locator('.planning-fold');
+};
+
+export const closeFold = (page: Page): Promise<void> =>
+  page.locator('.planning-fold-row [aria-expanded=true]').click();
+
+export const chooseMore = async (page: Page, name: string | RegExp): Promise<void> => {
+  await page.locator('.planning-bar').getByRole('button', { name: 'More', exact: true }).click();
+  await page.getByRole('menuitem', { name }).click();
+};

@@ -1,0 +1,75 @@
+/** The frame of Risks and Cost. It has no Actions pane: the Report is a button, and all else is under More. */
+import { use, useEffect, useRef, type ReactNode } from 'react';
+import type { Action } from '../../ui/action.ts';
+import { Button } from '../../ui/button.tsx';
+import { ActionsSheetContext } from '../../ui/column.ts';
+import { later } from '../../ui/later.tsx';
+import { MenuButton } from '../../ui/menu.tsx';
+import { DialogPart, Part } from '../../ui/part.tsx';
+import { usePaneEntries } from '../../ui/view-layout.tsx';
+import { ViewTabs, ViewTabsContext } from '../../ui/view-tabs.tsx';
+import './plan-page.css';
+
+const ActionsSheet = later(async () => (await import('../../ui/actions-sheet.tsx')).ActionsSheet);
+
+type PlanPageProps = {
+  title: 'Risks' | 'Cost';
+  onReport: () => void;
+  /** The entries of More, before that of the manual. */
+  more: readonly Action[];
+  /** Stands between the tabs and the buttons, where its coming and going moves nothing: progress, or Undo. */
+  status?: ReactNode;
+  children: ReactNode;
+};
+
+export function PlanPage({ title, onReport, more, status, children }: PlanPageProps) {
+  const [tabs, sheet] = [use(ViewTabsContext), use(ActionsSheetContext)];
+  usePaneEntries(null, null, () => {});
+  const manual: Action = {
+    id: 'manual',
+    label: 'Manual',
+    icon: 'book',
+    separatorBefore: true,
+    run: () => open(`manual/?view=${title}`, '_blank', 'noopener'),
+  };
+  const actions = [...more, manual];
+  const closeSheet = () => sheet.setOpen(false);
+  return (
+    <section className="ui-view-main planning" aria-label={title}>
+      <header className="planning-bar">
+        <h2 className="ui-visually-hidden">{title}</h2>
+        {tabs && <ViewTabs tabs={tabs} current={title} />}
+        <div className="planning-status">{status}</div>
+        <Button onClick={onReport}>Report…</Button>
+        <MenuButton label="More" actions={actions} />
+      </header>
+      <div className="planning-body">
+        <Part name={`The ${title} pane`}>{children}</Part>
+      </div>
+      {sheet.isOpen && (
+        <DialogPart title="Actions" onClose={closeSheet}>
+          <ActionsSheet sections={[{ title, actions }]} onClose={closeSheet} />
+        </DialogPart>
+      )}
+    </section>
+  );
+}
+
+type PlanHeadlineProps = { sentence: string; children?: ReactNode };
+
+/** The answer in one line, and `children` in a quiet one below it. It keeps room for both. */
+export function PlanHeadline({ sentence, children }: PlanHeadlineProps) {
+  const heading = useRef<HTMLHeadingElement>(null);
+  // The button that led here, in the import or on this page, may have left with the focus.
+  useEffect(() => {
+    if (document.activeElement === document.body) heading.current?.focus();
+  }, []);
+  return (
+    <div className="planning-headline">
+      <h3 ref={heading} tabIndex={-1}>
+        {sentence}
+      </h3>
+      <p>{children}</p>
+    </div>
+  );
+}

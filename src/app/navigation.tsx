@@ -9,6 +9,7 @@ import { hostRowsIn, type HostRow } from '../store/host-rows.ts';
 import { useClusterHealth, useDerived } from '../store/rows.ts';
 import { stableRows } from '../store/stable-rows.ts';
 import { Icon } from '../ui/icons.tsx';
+import { loadLater } from '../ui/later.tsx';
 import { useNotify } from '../ui/notices.tsx';
 import { placeOf } from '../ui/place-of.ts';
 import type { Status } from '../ui/status-badge.tsx';
@@ -108,15 +109,12 @@ type TreeProps = {
   onMigrate: (vms: readonly VmId[], to?: HostId) => void;
 };
 
-const isHost = (id: string): id is HostId => id.startsWith('host:');
-const isHostGroup = (id: string): id is HostGroupId => id.startsWith('hostGroup:');
-const isVm = (id: string): id is VmId => id.startsWith('vm:');
+const treeInput = () => import('./tree-input.ts');
+loadLater(treeInput);
 
 function HostTree({ place, go, onMigrate }: TreeProps) {
   const items = useTree();
-  const notify = useNotify();
-  const order = useOrder();
-  const store = useStore();
+  const tools = { notify: useNotify(), order: useOrder(), store: useStore(), go, onMigrate };
   // The Overview shows everything, so the tree selects there instead of narrowing.
   const isOverview = place.view === 'overview';
   const select = (id: string) => {
@@ -125,24 +123,7 @@ function HostTree({ place, go, onMigrate }: TreeProps) {
     else go({ within: id, view: viewFor(id, place.view), selected: null, tab: null });
   };
   const open = (id: string) =>
-    go({ view: placeOf(id)[0], within: id, selected: isHostGroup(id) ? null : id, tab: null, query: '' });
-  /** A node takes its whole cluster along. */
-  const regroup = (host: HostId, to: HostGroupId | null) => {
-    const cluster = store.getState().tables.hosts.get(host)?.cluster;
-    void (cluster ? order('moveCluster', { cluster, to }) : order('moveHost', { host, to }));
-  };
-  const drop = (rows: readonly string[], on: string) => {
-    if (isHost(rows[0]) && (isHostGroup(on) || on === EVERYTHING))
-      return regroup(rows[0], isHostGroup(on) ? on : null);
-    if (!rows.every(isVm)) return;
-    if (!on.startsWith('array:')) return onMigrate(rows, isHost(on) ? on : undefined);
-    notify({
-      kind: 'info',
-      title: 'Nothing was moved',
-      text: 'To migrate a virtual machine, drop it onto a host.',
-      action: { label: 'Choose a host…', run: () => onMigrate(rows) },
-    });
-  };
+    go({ view: placeOf(id)[0], within: id, selected: id.startsWith('hostGroup:') ? null : id, tab: null, query: '' });
   return (
     <div className="app-tree">
       <Tree
@@ -151,7 +132,8 @@ function HostTree({ place, go, onMigrate }: TreeProps) {
         selected={(isOverview ? place.selected : place.within) ?? EVERYTHING}
         onSelect={select}
         onOpen={open}
-        onDrop={drop}
+        onMenu={(item, line) => void treeInput().then((it) => it.openMenu(item, line, tools))}
+        onDrop={(rows, on) => void treeInput().then((it) => it.drop(rows, on, tools))}
       />
     </div>
   );

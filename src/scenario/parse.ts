@@ -1,7 +1,7 @@
 /** Reads a datacenter file and returns a scenario that the engine can run, or the problems of the file. */
 import { USUAL_CROSS_SITE } from '../domain/clusters/cluster-networks.ts';
 import type { Condition } from '../domain/runs/condition.ts';
-import { DRILL_FORMAT, FIRST_DRILL_FORMAT } from '../domain/learn/drill.ts';
+import { DRILL_FORMATS } from '../domain/learn/drill.ts';
 import { PROGRESS_FORMAT } from '../domain/learn/progress.ts';
 import { RESULT_FORMAT } from '../domain/learn/result.ts';
 import type { Scenario, ScenarioOrder } from '../domain/scenario.ts';
@@ -40,7 +40,7 @@ const otherFile = (file: object): ScenarioProblem | null => {
       is: 'a story, not a datacenter',
       next: 'Open it with Present, or play it with the command "story".',
     });
-  if (format === DRILL_FORMAT || format === FIRST_DRILL_FORMAT)
+  if (DRILL_FORMATS.some((one) => one === format))
     return kindProblem({
       is: 'a drill, not a datacenter',
       next: 'Open it with Learn, or try it out with the command "drill".',

@@ -118,13 +118,14 @@ const healthOf = (cluster: Cluster, state: DatacenterState): ClusterHealth => {
   // Spare votes promise nothing: a node can take the vote of the witness along.
   const sentence = trouble ?? `${health.name} has ${plural(health.survives, unitOf(health))} to spare`;
   const pool = [...tables.arrays.values()].find((it) => it.pool?.cluster === cluster.id)?.pool;
-  if (!pool || pool.spare > health.survives || health.survives === 0 || health.deciding || health.forced)
+  // In a drill, thinking of the storage is the learner's task.
+  if (!pool || state.veiled || pool.spare > health.survives || health.survives === 0 || health.deciding || health.forced)
     return { ...health, sentence, ...(trouble === null && { isMargin: true }) };
   return { ...health, poolSpare: pool.spare, sentence: poolSentence(cluster, pool), isMargin: true };
 };
 
 export const clusterHealthIn = followedRows('clusters', {
-  shared: (state) => [membershipIn(state), state.diagnosis.clusters, state.versions.arrays],
+  shared: (state) => [membershipIn(state), state.diagnosis.clusters, state.versions.arrays, state.veiled],
   touched: ({ tables }, { resources = [] }) => {
     const changed = new Set(resources);
     return [...tables.clusters.values()].filter(({ witness }) => changed.has(witness!)).map(({ id }) => id);

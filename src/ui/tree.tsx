@@ -1,4 +1,4 @@
-import { memo, useMemo, useRef, useState, type DragEvent, type KeyboardEvent, type MouseEvent } from 'react';
+import { memo, useMemo, useRef, useState, type DragEvent, type KeyboardEvent, type MouseEvent, type SyntheticEvent } from 'react';
 import { draggedIds } from './dragging.ts';
 import { Icon, type IconName } from './icons.tsx';
 import { StatusShape, type Status } from './status-badge.tsx';
@@ -23,6 +23,8 @@ type TreeProps = {
   onSelect: (id: string) => void;
   /** A double-click on an item without children. */
   onOpen?: (id: string) => void;
+  /** A right-click or a menu key on the line of an item. */
+  onMenu?: (item: TreeItem, line: Element) => void;
   /** Rows of a list were dropped onto an item. */
   onDrop?: (rows: readonly string[], on: string) => void;
 };
@@ -67,7 +69,7 @@ const isOnToggle = ({ target }: MouseEvent): boolean =>
   (target as Element).closest('.ui-tree-toggle') !== null;
 
 /** One tab stop; arrows walk and open, as in Explorer. The tree is drawn flat, levels are told by attribute. */
-export function Tree({ label, items, selected, onSelect, onOpen, onDrop }: TreeProps) {
+export function Tree({ label, items, selected, onSelect, onOpen, onMenu, onDrop }: TreeProps) {
   const [target, setTarget] = useState<string | null>(null);
   const [closed, setClosed] = useState<ReadonlySet<string>>(new Set());
   const root = useRef<HTMLDivElement>(null);
@@ -98,6 +100,14 @@ export function Tree({ label, items, selected, onSelect, onOpen, onDrop }: TreeP
     onSelect(line.item.id);
     root.current?.querySelectorAll<HTMLElement>('[role=treeitem]')[index]?.focus();
   };
+  const lineOf = ({ target }: SyntheticEvent): Line | undefined =>
+    lines[Number((target as Element).closest<HTMLElement>('[data-line]')?.dataset.line)];
+  const openMenu = (event: SyntheticEvent) => {
+    const line = lineOf(event);
+    if (!line || !onMenu) return;
+    event.preventDefault();
+    onMenu(line.item, event.target as Element);
+  };
   const onKeyDown = (event: KeyboardEvent) => {
     const line = lines[current];
     if (!line || event.altKey || event.ctrlKey || event.metaKey) return;
@@ -113,6 +123,7 @@ export function Tree({ label, items, selected, onSelect, onOpen, onDrop }: TreeP
         line.open ? setOpen(line.item, false) : go(lines.findIndex(({ item }) => item.id === line.parent)),
       Enter: () => go(current),
       ' ': () => go(current),
+      [event.shiftKey ? 'F10' : 'ContextMenu']: () => openMenu(event),
     };
     const typed = typeahead(
       event,
@@ -124,8 +135,6 @@ export function Tree({ label, items, selected, onSelect, onOpen, onDrop }: TreeP
     event.preventDefault();
     act();
   };
-  const lineOf = ({ target }: MouseEvent): Line | undefined =>
-    lines[Number((target as Element).closest<HTMLElement>('[data-line]')?.dataset.line)];
   const onClick = (event: MouseEvent) => {
     const line = lineOf(event);
     if (line && isOnToggle(event) && line.item.children?.length) setOpen(line.item, !line.open);
@@ -157,6 +166,7 @@ export function Tree({ label, items, selected, onSelect, onOpen, onDrop }: TreeP
       onKeyDown={onKeyDown}
       onClick={onClick}
       onDoubleClick={onDoubleClick}
+      onContextMenu={openMenu}
       onDragOver={onDrag}
       onDrop={onDrag}
       onDragLeave={() => setTarget(null)}

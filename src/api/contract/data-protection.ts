@@ -93,6 +93,10 @@ const report = z
     currentTo: amount('The copy has every write up to this time; null: it cannot be used').nullable(),
     workLostMs: amount('Work that a failover would lose now').nullable(),
     worstLossMs: amount('The most work that a failover would lose in the next day').nullable(),
+    lastContactAt: amount('When an interrupted replication last sent anything').optional(),
+    unknown: z.literal(true).optional().meta({
+      description: 'In a drill: what was written since the last contact is hidden, so backlog and losses say nothing',
+    }),
     drainMs: amount('Time to send the backlog if nothing more is written; null: nothing is sent').nullable(),
     writesMBs: z.number(),
     linkMBs: z.number(),

@@ -126,7 +126,7 @@ const drill = z.object({
   kind: z.literal('drill'),
   id: z.string().nullable().meta({ description: 'The id of a bundled drill' }),
   identity: z.string().meta({ description: 'A hash of its file' }),
-  format: z.literal(2).optional().meta({ description: 'Missing for a drill file of the first format' }),
+  format: z.literal([2, 3]).optional().meta({ description: 'Missing for a drill file of the first format' }),
   learner: z.string().optional().meta({ description: 'Whose result a trainer has opened' }),
   title: z.string(),
   level: z.literal([1, 2, 3]),

@@ -6,7 +6,7 @@ import type { Scenario } from '../../domain/scenario.ts';
 import { MINUTE } from '../../domain/units.ts';
 import type { Guide } from '../../features/learn/lesson/guide.ts';
 import { keyInGesture } from '../../protocol/gesture.ts';
-import { afterSteps, playHalf, playOn2008, solutionOf, stateOf } from '../../runs/lesson/follow.ts';
+import { afterSteps, evidenceIn, playHalf, playOn2008, solutionOf, stateOf } from '../../runs/lesson/follow.ts';
 import type { History } from '../../runs/lesson/run.ts';
 import { fileOn, type LessonFile } from '../../runs/lesson/versions.ts';
 import type { DatacenterStore } from '../../store/datacenter-store.ts';
@@ -52,6 +52,12 @@ export const createGuide = (id: LessonId, { link, begin }: Exercises, store: Dat
         if (reply.error === 'gesture-undone') return;
         throw new Error(reply.message);
       }
+    },
+    inquire: async (seat, asked) => {
+      await toPresent();
+      const { at, text } = evidenceIn(await history(), seat, asked);
+      await skipTo(at);
+      return text;
     },
     playTo: async (to) => {
       const { at: from, datacenter } = store.getState();

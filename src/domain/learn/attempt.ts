@@ -89,7 +89,7 @@ export type CostliestMoment = {
 export type Verdict = {
   score: number;
   passed: boolean;
-  /** The name of the variant; empty if the drill has only one. */
+  /** The name of the variant, and below it the news that a call brings; empty if the drill has only one. */
   cause: string;
   rows: VerdictRow[];
   /** With their figures filled in: all dangerous answers and mistakes, then others up to two in all. */

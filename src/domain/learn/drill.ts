@@ -9,9 +9,14 @@ import type { Inquiry } from './evidence.ts';
 import type { RepairObject } from './repairs.ts';
 import type { Seat } from './seat.ts';
 
-export const DRILL_FORMAT = 'failover-lab-drill/2';
+export const DRILL_FORMAT = 'failover-lab-drill/3';
+/** It does not charge for needless restarts, and judges each answer alone. Nights on call have it, because their results name them by their hash. */
+export const SECOND_DRILL_FORMAT = 'failover-lab-drill/2';
 /** It knows no dangers and no price of repairs. Its files are scored that way for ever, so that results keep their scores. */
 export const FIRST_DRILL_FORMAT = 'failover-lab-drill/1';
+
+/** Oldest first. */
+export const DRILL_FORMATS = [FIRST_DRILL_FORMAT, SECOND_DRILL_FORMAT, DRILL_FORMAT] as const;
 
 /** The title of a night on call, before its number. Saved results have no other mark of a night, so it must not change. */
 export const NIGHT_TITLE = 'On call, night';
@@ -27,7 +32,8 @@ export const LEVELS = { 1: 'Easy', 2: 'Medium', 3: 'Hard' };
 export const FULL_SCORE = 100;
 export const PASSING_SCORE = 70;
 export const HINT_PRICE = 10;
-export const USELESS_REPAIR_PRICE = 15;
+/** What a useless repair costs, and from the third format a needless restart. With 20 points each, two guesses fail a drill. */
+export const guessPrice = ({ format }: Pick<Drill, 'format'>): number => (format === 3 ? 20 : 15);
 /** The most that a dangerous answer or mistake leaves. It is far from passing, so that it is not read as a near miss. */
 export const DANGEROUS_SCORE = 40;
 
@@ -104,7 +110,7 @@ export type Drill = DrillCard & {
   /** A hash of its file. A result counts only for the drill with the same identity. */
   identity: string;
   /** Missing in a drill of the first format. */
-  format?: 2;
+  format?: 2 | 3;
   story: string;
   task: string;
   debrief: string;

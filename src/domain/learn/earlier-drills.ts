@@ -1,6 +1,6 @@
 /**
  * Released editions of bundled drills whose scoring has changed since. Each is the file `public/earlier-drills/ID.json`,
- * which never changes, and is loaded only to check a result that has its identity.
+ * which never changes, and is loaded only to check a result that has its identity. Second editions are in a folder.
  */
 export const EARLIER_DRILLS: readonly { id: string; identity: string }[] = [
   { id: 'after-the-blackout', identity: '1d84e140df8b3450' },
@@ -22,4 +22,13 @@ export const EARLIER_DRILLS: readonly { id: string; identity: string }[] = [
   { id: 'the-wrong-node-first', identity: '860ed5869c6f0409' },
   { id: 'two-hosts-left', identity: '247bba43c16cdaf9' },
   { id: 'two-interruptions', identity: 'acd1c22b68f1a4a6' },
+  { id: 'second/bring-a-host-back', identity: 'a5b55fee7e346124' },
+  { id: 'second/site-a-is-silent', identity: 'e92d5d76c194be50' },
+  { id: 'second/sql-does-not-start', identity: '8ccc7315079af356' },
+  { id: 'second/sql-is-unreachable', identity: '68cc274708bbf9d8' },
+  { id: 'second/the-file-server-froze', identity: '2cc7a844a1624a1e' },
+  { id: 'second/the-file-server-is-paused', identity: 'db02e9a8a9c72da9' },
+  { id: 'second/the-other-room-is-silent', identity: 'b0c91ab864e33349' },
+  { id: 'second/the-wrong-node-first', identity: '03664a816acbe4d6' },
+  { id: 'second/two-interruptions', identity: '7e2ee7be2b715c2e' },
 ];

@@ -3,6 +3,8 @@
  * `public/lessons/ID.json`. Texts have the form of those of a drill.
  */
 import type { Condition } from '../runs/condition.ts';
+import type { Inquiry } from './evidence.ts';
+import type { Seat } from './seat.ts';
 import type { FactName } from '../facts.ts';
 import type { OutagePhase } from '../outages/outage-steps.ts';
 import type { ScenarioOrder } from '../scenario.ts';
@@ -38,6 +40,10 @@ export type Spot = {
 
 export type LessonStep = {
   task: string;
+  /** Names what the step uses that only Failover Lab has, and says what to do on a real cluster instead. */
+  onlyHere?: string;
+  /** Evidence that the learner requests in the panel, as in a drill. The step ends with the answer to the last request. */
+  inquiries?: { seat: Seat; offered: Omit<Inquiry, 'at'>[] };
   /** Where the task is done. */
   startsAt: Spot;
   /**

@@ -90,4 +90,8 @@ export type ReplicationReport = ReplicationSettings &
     chart: { at: SimMs; backlogMB: number }[];
     /** The most work that a loss of the source would cost in the next day; null if the copy is never usable in it. */
     worstLossMs: SimMs | null;
+    /** When an interrupted replication last sent anything; left out if the log no longer has that. */
+    lastContactAt?: SimMs | undefined;
+    /** A drill hides what was written since the last contact. Backlog and losses say nothing then. */
+    unknown?: true | undefined;
   };

@@ -9,6 +9,7 @@ import { useAll } from '../../store/hooks.tsx';
 import type { HostRow } from '../../store/host-rows.ts';
 import { useMeasuredHosts, type MeasuredHost } from '../../store/measured-hosts.ts';
 import { useClusterHealth, useReadOnly } from '../../store/rows.ts';
+import type { ActionListProps } from '../../ui/action-list.tsx';
 import { EmptyState } from '../../ui/empty-state.tsx';
 import { later } from '../../ui/later.tsx';
 import { MenuButton } from '../../ui/menu.tsx';
@@ -16,6 +17,7 @@ import { DialogPart } from '../../ui/part.tsx';
 import { ColumnsButton, GroupButton, PersistentGrid } from '../../ui/grid/persistent-grid.tsx';
 import { SearchBox } from '../../ui/search-box.tsx';
 import { useGridMemory } from '../../ui/grid/use-grid-memory.ts';
+import { TreeMenu } from '../../ui/tree-menu.tsx';
 import { useOneSelected } from '../../ui/use-one-selected.ts';
 import { ViewLayout } from '../../ui/view-layout.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
@@ -102,6 +104,29 @@ export function HostsView(props: HostsViewProps) {
   const toPause = all.find(({ id }) => id === pausing);
   const toEvacuate = all.find(({ id }) => id === evacuating);
   const toMaintain = all.find(({ id }) => id === maintaining);
+  const sections: ActionListProps[] = [
+          {
+            title: host?.name ?? 'Host',
+            actions: host ? actionsOf(host.id) : [],
+            missing: <HostActionsMissing />,
+            emptyText: 'Select a host to see the available actions.',
+          },
+          ...clusterSection(host?.cluster ?? selected ?? within),
+          groupSection,
+          {
+            title: 'Datacenter',
+            actions: [
+              {
+                id: 'kill-any',
+                label: 'Kill a node…',
+                icon: 'bolt',
+                danger: true,
+                disabled: readOnly,
+                run: () => onKill(null),
+              },
+            ],
+          },
+];
   return (
     <>
       <ViewLayout
@@ -149,30 +174,9 @@ export function HostsView(props: HostsViewProps) {
           )
         }
         longDetails={isValidation}
-        sections={[
-          {
-            title: host?.name ?? 'Host',
-            actions: host ? actionsOf(host.id) : [],
-            missing: <HostActionsMissing />,
-            emptyText: 'Select a host to see the available actions.',
-          },
-          ...clusterSection(host?.cluster ?? selected ?? within),
-          groupSection,
-          {
-            title: 'Datacenter',
-            actions: [
-              {
-                id: 'kill-any',
-                label: 'Kill a node…',
-                icon: 'bolt',
-                danger: true,
-                disabled: readOnly,
-                run: () => onKill(null),
-              },
-            ],
-          },
-        ]}
+        sections={sections}
       />
+      <TreeMenu sections={sections} />
       {returning && slots.migrate(returning.vms, returning.host, () => setReturning(null))}
       {toPause && (
         <DialogPart title="Pause node" onClose={() => setPausing(null)}>

@@ -47,7 +47,7 @@ export function ReplicationPart({ array }: { array: ArrayId }) {
       )}
       <div className="replication-columns">
         <Copy report={data} />
-        <BacklogChart report={data} />
+        {!data.unknown && <BacklogChart report={data} />}
         <Settings report={data} />
       </div>
     </div>
@@ -57,6 +57,8 @@ export function ReplicationPart({ array }: { array: ArrayId }) {
 function Copy({ report }: { report: ReplicationReport }) {
   const { state, target, backlogMB, drainMs, currentTo, workLostMs, worstLossMs } = report;
   const [clock, nameOf] = [useClockText(), useNameOf()];
+  const { unknown, lastContactAt } = report;
+  const known = (text: string) => (unknown ? 'Not known' : text);
   const sentIn = drainMs ? `, ${formatDuration(drainMs)} on the link` : '';
   return (
     <PropertyList
@@ -66,11 +68,12 @@ function Copy({ report }: { report: ReplicationReport }) {
         {
           name: 'Backlog',
           word: 'backlog',
-          value: backlogMB === 0 ? 'None' : `${formatMB(backlogMB)}${sentIn}`,
+          value: known(backlogMB === 0 ? 'None' : `${formatMB(backlogMB)}${sentIn}`),
         },
+        ...(lastContactAt === undefined ? [] : [{ name: 'Last contact', value: clock(lastContactAt) }]),
         { name: 'Current to', value: currentTo === null ? 'No usable copy' : clock(currentTo) },
-        { name: 'Work lost now', word: 'workLost', value: lossText(workLostMs) },
-        { name: 'At worst, next 24 h', value: lossText(worstLossMs) },
+        { name: 'Work lost now', word: 'workLost', value: known(lossText(workLostMs)) },
+        { name: 'At worst, next 24 h', value: known(lossText(worstLossMs)) },
       ]}
     />
   );
@@ -87,7 +90,7 @@ function Settings({ report }: { report: ReplicationReport }) {
         { name: 'Kind', word: 'replication', value: `${KIND_LABELS[kind]}${every}` },
         { name: 'LUNs', word: 'lun', value: formatCount(luns.length) },
         { name: 'Link', value: `${linkMbits} Mbit/s over ${formatCount(km)} km` },
-        { name: 'Writes', value: `${formatRate(writesMBs)}; the link carries ${formatRate(linkMBs)}` },
+        { name: 'Writes', value: `${report.unknown ? 'Not known' : formatRate(writesMBs)}; the link carries ${formatRate(linkMBs)}` },
         { name: 'Time of a write', value: `${Number(writeLatencyMs.toFixed(1))} ms` },
       ]}
     />

@@ -49,6 +49,13 @@ export function LastFailover({ site, failover }: { site: Site; failover: SiteFai
         </div>
       )}
       {remarks !== '' && <p>{remarks}</p>}
+      {failover.twoTruths?.site === to && (
+        <p className="ui-muted">
+          The job is listed as failed because {site.name} never gave its virtual machines up. The forced nodes
+          cannot know that, so the simulation assumes that they start a second set from the copies. The steps
+          below and all lists show only the set in {site.name}.
+        </p>
+      )}
       <ol className="sites-steps">
         {job?.steps.map((step) => (
           <li key={step.name}>

@@ -3,8 +3,9 @@ import { formatQuantity } from '../../format/format.ts';
 import { StatusBadge } from '../../ui/status-badge.tsx';
 import type { SiteRow } from './site-rows.ts';
 
-const machinesText = ({ running, available, hosts }: SiteRow): string => {
+const machinesText = ({ running, available, doubled, hosts }: SiteRow): string => {
   if (hosts.length === 0) return '';
+  if (doubled > 0) return `A second set of ${formatQuantity(doubled, 'virtual machine')}`;
   if (running === 0) return 'No virtual machines';
   const all = formatQuantity(running, 'virtual machine');
   return available === running ? all : `${available} of ${all} available`;

@@ -21,6 +21,8 @@ export type SiteRow = Site & {
   /** The virtual machines on its hosts. */
   running: number;
   available: number;
+  /** How many virtual machines run here a second time, after a forced failover. They have no records. */
+  doubled: number;
   /** Its arrays whose LUNs are replicated, and the sites that have the copies. */
   sources: { array: ArrayId; to: SiteId; isSuspended: boolean }[];
 };
@@ -92,6 +94,10 @@ export const siteRowsIn = (state: DatacenterState): SiteRow[] => {
       hosts: hostsOf(state, site.id),
       arrays: arraysOf(state, site.id),
       servers: serversOf(state, site, isSilent),
+      doubled:
+        [...sites.values()].find(
+          ({ failover }) => failover?.twoTruths?.site === site.id && failover.twoTruths.until === null,
+        )?.failover?.vms.length ?? 0,
       running: here.length,
       available: here.filter((vm) => vmCondition(vm, state) === 'available').length,
       sources: [...arrays.values()].flatMap(({ id, site: of, replication }) =>

@@ -4,6 +4,7 @@ import type { CommandName } from '../../client/order.tsx';
 import { useAll } from '../../store/hooks.tsx';
 import { useLunRows, type LunRow } from '../../store/lun-rows.ts';
 import { useReadOnly } from '../../store/rows.ts';
+import type { ActionListProps } from '../../ui/action-list.tsx';
 import { EmptyState } from '../../ui/empty-state.tsx';
 import { later } from '../../ui/later.tsx';
 import { ColumnsButton, GroupButton, PersistentGrid } from '../../ui/grid/persistent-grid.tsx';
@@ -11,6 +12,7 @@ import { SearchBox } from '../../ui/search-box.tsx';
 import { useGridMemory } from '../../ui/grid/use-grid-memory.ts';
 import { NotInDatacenter } from '../../ui/not-in-datacenter.tsx';
 import { useMedia } from '../../ui/use-media.ts';
+import { TreeMenu } from '../../ui/tree-menu.tsx';
 import { useOneSelected } from '../../ui/use-one-selected.ts';
 import { ViewLayout } from '../../ui/view-layout.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
@@ -60,6 +62,16 @@ export function StorageView(props: StorageViewProps) {
   const arrayDetails = array ? <ArrayDetails {...props} array={array} /> : null;
   const notFound =
     selected === null ? null : <NotInDatacenter noun="LUN" onShowAll={() => goTo('storage')} />;
+  const sections: ActionListProps[] = [
+          {
+            title: lun?.name ?? 'LUN',
+            actions: lunActions(lun, doors),
+            emptyText: 'Select a LUN to see the available actions.',
+          },
+          ...(acted
+            ? [{ title: acted.name, actions: (acted.pool ? poolActions : arrayActions)(acted, doors) }]
+            : []),
+];
   return (
     <>
       {' '}
@@ -93,17 +105,9 @@ export function StorageView(props: StorageViewProps) {
           />
         }
         details={lun ? <LunDetails {...props} lun={lun} /> : (arrayDetails ?? notFound)}
-        sections={[
-          {
-            title: lun?.name ?? 'LUN',
-            actions: lunActions(lun, doors),
-            emptyText: 'Select a LUN to see the available actions.',
-          },
-          ...(acted
-            ? [{ title: acted.name, actions: (acted.pool ? poolActions : arrayActions)(acted, doors) }]
-            : []),
-        ]}
+        sections={sections}
       />
+      <TreeMenu sections={sections} />
       {dialog && <LunDialog of={dialog} onClose={() => onDialog(null)} />}
     </>
   );

@@ -1,5 +1,5 @@
-/** Checks the fields that only the second format of drills has. */
-import { DRILL_FORMAT } from '../../domain/learn/drill.ts';
+/** Checks the fields that the first format of drills lacks. */
+import { DRILL_FORMAT, FIRST_DRILL_FORMAT } from '../../domain/learn/drill.ts';
 import { known } from '../../scenario/check-names.ts';
 import type { Path } from '../../scenario/problems.ts';
 import type { Context } from './check-parts.ts';
@@ -54,7 +54,7 @@ const checkSeat = ({ file: { seat, variants, takeover }, names, tell }: Context)
 export const checkSecondFormat = (context: Context): void => {
   const { file, tell } = context;
   checkSeat(context);
-  if (file.format === DRILL_FORMAT) return checkDangerousAnswers(context);
+  if (file.format !== FIRST_DRILL_FORMAT) return checkDangerousAnswers(context);
   for (const path of newFieldsIn(file))
     tell(
       path,

@@ -1,5 +1,5 @@
 /** Checks the parts that a drill file has in several places: criteria, moves, answers and claims. */
-import { DRILL_FORMAT, forbiddenBy, type Fixed, type Repair } from '../../domain/learn/drill.ts';
+import { DRILL_FORMAT, FIRST_DRILL_FORMAT, forbiddenBy, type Fixed, type Repair } from '../../domain/learn/drill.ts';
 import { openRepairIn } from '../../domain/learn/repairs.ts';
 import type { Inquiry } from '../../domain/learn/evidence.ts';
 import { checkCondition } from '../../scenario/check-conditions.ts';
@@ -26,7 +26,7 @@ const checkTime = (at: number, path: Path, { file: { takeover, datacenter }, tel
 };
 
 const inSecondFormat = (path: Path, { file, tell }: Context): void => {
-  if (file.format !== DRILL_FORMAT)
+  if (file.format === FIRST_DRILL_FORMAT)
     tell(path, `The format "${file.format}" has no evidence.`, `Change "format" to "${DRILL_FORMAT}".`);
 };
 

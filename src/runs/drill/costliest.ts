@@ -78,7 +78,7 @@ const beyond = (run: Run, needed: ReadonlyMap<string, Cost>): Cost[] => {
   });
 };
 
-const whenText = ({ world }: Run, at: SimMs): string => {
+export const whenText = ({ world }: Run, at: SimMs): string => {
   const { startsAt } = world.datacenter;
   const day = new Date(Date.parse(`${startsAt}Z`) + at).toLocaleDateString('en', {
     weekday: 'long',

@@ -7,6 +7,7 @@ import { repairIn } from '../../domain/learn/repairs.ts';
 import { seenScenario } from '../../domain/learn/seat.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { sidesOf } from './evidence.ts';
+import { isAskedFor } from './restarts.ts';
 import { openRun, type Deeds, type Run, type Setting } from './run.ts';
 
 export const settingOf = (drill: Drill, variant: number): Setting => {
@@ -14,6 +15,7 @@ export const settingOf = (drill: Drill, variant: number): Setting => {
   return {
     scenario: scenarioOf(drill, variant),
     takeoverMs,
+    isNeedless: drill.format === 3 ? (order) => !isAskedFor(variants[variant], order) : undefined,
     repairOf: (request) => repairIn(drill, request)!,
     from: seat && {
       sides: sidesOf(drill.scenario, seat),

@@ -2,6 +2,7 @@
 import type { z } from 'zod';
 import {
   DRILL_FORMAT,
+  SECOND_DRILL_FORMAT,
   type Criterion,
   type Drill,
   type Move,
@@ -89,7 +90,8 @@ const toDrill = (file: ReadFile, { scenario, identity }: Pick<Drill, 'scenario' 
     claims.map((claim) => ({ ...toCondition(claim), at: claim.at ?? scenario.untilMs }));
   return {
     identity,
-    ...(file.format === DRILL_FORMAT && { format: 2 }),
+    ...(file.format === SECOND_DRILL_FORMAT && { format: 2 }),
+    ...(file.format === DRILL_FORMAT && { format: 3 }),
     title,
     level,
     takes,

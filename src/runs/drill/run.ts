@@ -17,12 +17,15 @@ import { countUp, newTally, noteOrder, takeIn, tallyFromNow, type Tally } from '
 import { createPlayer, type Step } from '../play/player.ts';
 import { answerTo, type Answered, type Sides } from './evidence.ts';
 import { namedOrder } from './named-order.ts';
+import { restartsHealthy } from './restarts.ts';
 import { silenceBeside } from './silence.ts';
 import { deciding, lookAt, standingOf, type Look, type Standing } from './standing.ts';
 
 export type Setting = {
   scenario: Scenario;
   takeoverMs: SimMs;
+  /** Whether a restart of something healthy is needless. Without it, none is. */
+  isNeedless?: ((order: ScenarioOrder) => boolean) | undefined;
   /** Without it, no repair is carried out. */
   repairOf?: (request: string) => Repair;
   /** `seen` is the datacenter that the console shows while the seat is cut off. */
@@ -46,6 +49,8 @@ export type Run = {
   readonly repaired: ReadonlyMap<number, boolean>;
   /** The positions of the actions in the tally whose job has failed. */
   readonly failed: ReadonlySet<number>;
+  /** The positions of the needless restarts in the tally. */
+  readonly needless: ReadonlySet<number>;
   /** The answers that have arrived, by the position of their request. */
   readonly answers: ReadonlyMap<number, Answered>;
   /** Until the silence around the seat is broken, or a repair helps. */
@@ -64,7 +69,7 @@ const give = (engine: Pick<Engine, 'world' | 'order'>, action: Deeds['actions'][
     : engine.order(action.name as CommandName, action.args as Args<CommandName>);
 
 export const openRun = (
-  { scenario, takeoverMs, repairOf, from }: Setting,
+  { scenario, takeoverMs, isNeedless, repairOf, from }: Setting,
   criteria: readonly Criterion[],
 ): Run => {
   const engine = createEngine(scenario);
@@ -74,6 +79,7 @@ export const openRun = (
   const requested = new Map<number, { order: HealOrder; wasThere: boolean }>();
   const jobs = new Map<number, JobId>();
   const failed = new Set<number>();
+  const needless = new Set<number>();
   const answers = new Map<number, Answered>();
   const silence = from && silenceBeside(engine, from.seen, from.sides);
   let isCutOff = silence !== undefined;
@@ -118,7 +124,9 @@ export const openRun = (
     // What the console refuses does not reach the other side, which might have accepted it.
     if (isCutOff && !give(silence!.seen, action).ok) return;
     const order = 'do' in action ? action : namedOrder(world, action);
+    const isGuess = isNeedless?.(order) && restartsHealthy(world, tally, order);
     const outcome = give(recording, action);
+    if (isGuess && outcome.ok) needless.add(tally.orders.size);
     const job = (outcome as { value?: { job?: JobId } }).value?.job;
     if (job) jobs.set(tally.orders.size, job);
     noteOrder(tally, order, tally.orders.size, outcome);
@@ -174,6 +182,7 @@ export const openRun = (
     taken,
     repaired,
     failed,
+    needless,
     hadFault: (place) => {
       const request = requested.get(place);
       if (!request) return false;

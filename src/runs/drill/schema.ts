@@ -1,6 +1,6 @@
 /** Schema of a drill file. Its datacenter, actions and conditions are those of datacenter files. */
 import { z } from 'zod';
-import { DRILL_FORMAT, FIRST_DRILL_FORMAT, FULL_SCORE } from '../../domain/learn/drill.ts';
+import { DRILL_FORMAT, DRILL_FORMATS, FULL_SCORE } from '../../domain/learn/drill.ts';
 import { EVIDENCE_KINDS } from '../../domain/learn/evidence.ts';
 import { REPAIR_OBJECTS } from '../../domain/learn/repairs.ts';
 import { slidingAmount, slidingTime } from '../../scenario/comparison.ts';
@@ -169,8 +169,8 @@ const mistake = z.strictObject({
 
 export const drillFile = z.strictObject({
   $schema: text(500).optional(),
-  format: z.literal([FIRST_DRILL_FORMAT, DRILL_FORMAT], {
-    error: `it must be "${DRILL_FORMAT}" or "${FIRST_DRILL_FORMAT}"`,
+  format: z.literal(DRILL_FORMATS, {
+    error: `it must be "${DRILL_FORMAT}", or an earlier format`,
   }),
   title: oneLine(100, 'The name of the drill'),
   level: z.literal([1, 2, 3], { error: '1, 2 or 3 is needed' }).default(1),

@@ -1,6 +1,6 @@
 /** The points of a drill. */
 import type { VerdictRow } from '../../domain/learn/attempt.ts';
-import { DANGEROUS_SCORE, HINT_PRICE, USELESS_REPAIR_PRICE, type Drill } from '../../domain/learn/drill.ts';
+import { DANGEROUS_SCORE, guessPrice, HINT_PRICE, type Drill } from '../../domain/learn/drill.ts';
 import { formatPercent, formatQuantity } from '../../format/format.ts';
 import { sum } from '../../format/numbers.ts';
 
@@ -8,26 +8,28 @@ import { sum } from '../../format/numbers.ts';
 export type Part = Omit<VerdictRow, 'points'> & { share: number };
 
 /** How often a learner did what has a price. */
-export type Charged = { hints: number; repairs: number };
+export type Charged = { hints: number; repairs: number; restarts: number };
 
-const PRICES = [
-  { kind: 'hints', name: 'hint', price: HINT_PRICE },
-  { kind: 'repairs', name: 'useless repair', price: USELESS_REPAIR_PRICE },
-] as const;
+const billOf = (drill: Drill, { hints, repairs, restarts }: Charged) =>
+  [
+    { kind: 'hints', name: 'hint', count: hints, price: HINT_PRICE },
+    { kind: 'repairs', name: 'useless repair', count: repairs, price: guessPrice(drill) },
+    { kind: 'repairs', name: 'needless restart', count: restarts, price: guessPrice(drill) },
+  ] as const;
 
-const deductionsOf = (charged: Charged): VerdictRow[] =>
-  PRICES.filter(({ kind }) => charged[kind] > 0).map(({ kind, name, price }) => ({
+const deductionsOf = (drill: Drill, charged: Charged): VerdictRow[] =>
+  billOf(drill, charged).filter(({ count }) => count > 0).map(({ kind, name, count, price }) => ({
     kind,
-    text: formatQuantity(charged[kind], name),
-    points: -charged[kind] * price,
+    text: formatQuantity(count, name),
+    points: -count * price,
     of: 0,
     reason: `Each ${name} costs ${price} points.`,
   }));
 
 /** Doing nothing breaks no limit, so limits count only as far as the goals are met. The first format counts questions as goals. */
-export const rowsOf = ({ format }: Drill, parts: readonly Part[], charged: Charged): VerdictRow[] => {
+export const rowsOf = (drill: Drill, parts: readonly Part[], charged: Charged): VerdictRow[] => {
   const has = (wanted: Part['kind']) => parts.some(({ kind }) => kind === wanted);
-  const withQuestions = has('question') && !(format && has('goal'));
+  const withQuestions = has('question') && !(drill.format && has('goal'));
   const goals = parts.filter(({ kind }) => kind === 'goal' || (withQuestions && kind === 'question'));
   const deed = [has('goal') && 'reached the goals', withQuestions && 'answered the questions correctly']
     .filter(Boolean)
@@ -46,7 +48,7 @@ export const rowsOf = ({ format }: Drill, parts: readonly Part[], charged: Charg
       reason: isScaled ? `${row.reason} ${scaled}` : row.reason,
     };
   });
-  return [...rows, ...deductionsOf(charged)];
+  return [...rows, ...deductionsOf(drill, charged)];
 };
 
 export const scoreOf = (rows: readonly VerdictRow[]): number =>

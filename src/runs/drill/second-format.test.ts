@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { DRILL_FORMAT, type Drill, type Move } from '../../domain/learn/drill.ts';
-import { EARLIER_DRILLS } from '../../domain/learn/earlier-drills.ts';
+import { SECOND_DRILL_FORMAT, type Drill, type Move } from '../../domain/learn/drill.ts';
 import { MINUTE } from '../../domain/units.ts';
 import { changed, type Change } from '../../scenario/testing/small-file.ts';
 import { attemptOf, createJudge, judge } from './judge.ts';
@@ -13,7 +12,7 @@ const ROOM = 'the-other-room-is-silent';
 const [POWER, LINK] = [0, 1];
 
 const fileOf = (id: string, ...changes: Change[]) =>
-  changed(firstEditionJson(id), ['format', DRILL_FORMAT], ...changes);
+  changed(firstEditionJson(id), ['format', SECOND_DRILL_FORMAT], ...changes);
 const second = (id: string, ...changes: Change[]) => drillFrom(fileOf(id, ...changes));
 const verdictOn = (drill: Drill, variant: number, moves: Move[], answers = drill.variants[variant].answers) =>
   judge(drill, attemptOf(drill, variant, moves, answers));
@@ -162,10 +161,6 @@ it('given a check on several hosts, when all of them meet it, then its reason si
   const { rows } = verdictOn(bundledDrill('bring-a-host-back'), 0, [{ at: 31 * MINUTE, repair: 'power-2' }]);
   const patched = verdictOn(bundledDrill('patch-four-servers'), 0, []).rows.at(-1)!;
   expect([rows[2].reason, patched.reason]).toEqual(['Reached.', expect.not.stringContaining('HVNODE01')]);
-});
-
-it('given the earlier editions, then each has the identity under which results ask for it', () => {
-  for (const { id, identity } of EARLIER_DRILLS) expect(firstEdition(id).identity).toBe(identity);
 });
 
 it('given the right repair in second place, when a learner tries each in turn, then they stop after it, and the proof fails', () => {

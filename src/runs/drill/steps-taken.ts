@@ -127,6 +127,7 @@ export const stepsTaken = (
       ...wordsOf(order),
       ...(refused !== null && { outcome: 'refused' }),
       ...(run.failed.has(place) && { outcome: 'failed' }),
+      ...(run.needless.has(place) && { outcome: 'useless' }),
     }));
   return [...evidence, ...requests, ...actions].toSorted((a, b) => a.at - b.at);
 };

@@ -1,20 +1,20 @@
 /** What an attempt that was played to its end is worth, and why. */
 import { FAULT_CATALOGUE } from '../../domain/faults.ts';
 import { faultSubject } from '../../domain/outages/fact-text.ts';
-import type { Attempt, Verdict } from '../../domain/learn/attempt.ts';
+import type { Verdict } from '../../domain/learn/attempt.ts';
 import {
   FULL_SCORE,
   PASSING_SCORE,
   type Check,
   type Drill,
-  type Question,
 } from '../../domain/learn/drill.ts';
 import { repairIn } from '../../domain/learn/repairs.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
 import type { ActiveFault } from '../../domain/records/management.ts';
 import { nameIn } from '../../engine/checks/names.ts';
 import { factOf } from '../../engine/kernel/history.ts';
-import { costliestOf } from './costliest.ts';
+import { dangerousAnswers, questionParts } from './answers.ts';
+import { costliestOf, whenText } from './costliest.ts';
 import { downtimeBesides, filled, leftDownIn } from './figures.ts';
 import { deedsOf, playSolution, type Played } from './play.ts';
 import { progressOf } from './progress.ts';
@@ -39,22 +39,6 @@ const checkPart = (run: Run, check: Check): Part => {
   return { kind: check.kind, text: check.text, of: check.points, share, reason };
 };
 
-const answerReason = ({ answers }: Question, given: number | null, right: number): string => {
-  const chosen = given === null ? undefined : answers[given];
-  const { text, feedback } = answers[right];
-  if (given === right) return `Right: ${text} ${feedback}`.trim();
-  const wrong = chosen ? `You answered: ${chosen.text} ${chosen.feedback}`.trim() : 'Not answered.';
-  return `${wrong}\n\nThe right answer: ${text} ${feedback}`.trim();
-};
-
-const questionPart = (question: Question, given: number | null, right: number): Part => ({
-  kind: 'question',
-  text: question.text,
-  of: question.points,
-  share: Number(given === right),
-  reason: answerReason(question, given, right),
-});
-
 const repairsOf = (drill: Drill, { attempt, run }: Played): Verdict['repairs'] =>
   deedsOf(drill, attempt).repairs.map(({ repair }, place) => ({
     text: repairIn(drill, repair)!.text,
@@ -70,18 +54,8 @@ const mistakesIn = ({ mistakes }: Drill, { attempt, run }: Played): Drill['mista
 export const chargedIn = (drill: Drill, played: Played): Charged => ({
   hints: Math.max(0, played.attempt.hints),
   repairs: drill.format ? repairsOf(drill, played).filter(({ outcome }) => outcome === 'useless').length : 0,
+  restarts: played.run.needless.size,
 });
-
-const dangerousAnswers = ({ questions }: Drill, { answers, variant }: Attempt): Verdict['mistakes'] =>
-  questions.flatMap((question, i) => {
-    const chosen = question.answers.find((_, place) => place === answers[i]);
-    if (!chosen?.dangerousIn?.includes(variant)) return [];
-    return {
-      title: `You answered "${chosen.text.replace(/\.$/, '')}"`,
-      feedback: chosen.feedback,
-      dangerous: true,
-    };
-  });
 
 /** A danger counts even if it did no harm. Otherwise, an unusual way that meets every check is no mistake. */
 const feedbackOf = (drill: Drill, played: Played, meetsAll: boolean): Verdict['mistakes'] => {
@@ -96,16 +70,21 @@ const feedbackOf = (drill: Drill, played: Played, meetsAll: boolean): Verdict['m
   return [...dangers, ...others].slice(0, Math.max(MOST_MISTAKES, dangers.length));
 };
 
-/** A learner cannot inject faults, so all that are in effect were hidden. */
-const remainingIn = ({ world }: Run): string[] => {
+/** A learner cannot inject faults, so all that are in effect were hidden. One that came after the takeover says so. */
+const remainingIn = ({ takeoverMs }: Drill, run: Run): string[] => {
+  const { world } = run;
   const nameOf = nameIn(world);
-  const sentenceOf = ({ fault, because }: ActiveFault): string => {
+  const faultText = ({ fault, because }: ActiveFault): string => {
     const began = factOf(world.history, because);
     // The log forgets old events.
     return began?.kind === 'faultInjected'
       ? causeOf([began], nameOf)!.sentence
       : `${FAULT_CATALOGUE[fault.kind].label}: ${faultSubject(fault, nameOf)}`;
   };
+  const sentenceOf = (one: ActiveFault): string =>
+    one.since > takeoverMs
+      ? `The drill added a fault ${whenText(run, one.since)}, after you took over: ${faultText(one)}`
+      : faultText(one);
   return [...Map.groupBy(Object.values(world.faults), sentenceOf)].map(([sentence, { length }]) =>
     length > 1 ? `${sentence}, ${length === 2 ? 'twice' : `${length} times`}.` : `${sentence}.`,
   );
@@ -119,22 +98,21 @@ export const verdictOf = (drill: Drill, played: Played): Verdict => {
   const stepsOf = (one: Played) => stepsTaken(drill, one, repairsOf(drill, one));
   const steps = stepsOf(played);
   const checks = drill.checks.map((check) => checkPart(run, check));
-  const questions = drill.questions.map((one, i) =>
-    questionPart(one, attempt.answers[i] ?? null, variant.answers[i]),
-  );
+  const questions = questionParts(drill, attempt);
   const meetsAll = checks.every(({ share }) => share === 1);
   const mistakes = feedbackOf(drill, played, meetsAll);
   const earned = rowsOf(drill, [...questions, ...checks], chargedIn(drill, played));
   const rows = mistakes.some(({ dangerous }) => dangerous) ? capped(earned) : earned;
   const score = scoreOf(rows);
-  const remaining = remainingIn(run);
+  const remaining = remainingIn(drill, run);
   // What the solution leaves down may stay down.
   const excused = drill.format ? leftDownIn(solution) : [];
   const [own, par] = [run, solution].map((one) => downtimeBesides(one, excused));
   return {
     score,
     passed: score >= PASSING_SCORE,
-    cause: variant.name,
+    // A learner who did not call has not heard the news, on which the other texts may build.
+    cause: [variant.name, variant.news].filter(Boolean).join('\n\n'),
     rows,
     mistakes,
     ...(remaining.length > 0 && { remaining }),

@@ -146,7 +146,7 @@ checkClaims('a-new-virtual-machine', [
   ),
   told(
     'advice',
-    'After you add machines, validate the cluster: it must still have room for the loss of a node.',
+    'After you add machines, check that the cluster still has room for the loss of a node. Validation tests that only in this lab, not in Windows.',
   ),
   always(
     [

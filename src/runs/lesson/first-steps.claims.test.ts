@@ -63,7 +63,7 @@ checkClaims('what-a-cluster-is', [
   ),
   told(
     'pointer',
-    'To move machines back yourself, open Hosts, right-click the host in the list, and choose Bring machines back.',
+    'To move machines back yourself, open Hosts, right-click the host in the list, and choose Bring machines back. Only this lab has that shortcut: in Windows, you live migrate each machine.',
   ),
   here('The machines need a node that is Up to move to. The witness only votes. It runs nothing.', (begin) =>
     without('HVNODE01', without('HVNODE02', begin())).sees({ all: true, unavailable: 4 }),

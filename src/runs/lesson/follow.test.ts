@@ -4,6 +4,7 @@ import { COURSE } from '../../domain/learn/course.ts';
 import { LESSONS } from '../../domain/learn/lessons/all.ts';
 import { kill } from '../../domain/learn/lessons/how-to.ts';
 import { HOUR, MINUTE, SECOND } from '../../domain/units.ts';
+import { BEST_PRACTICES } from '../../domain/validation/best-practices.ts';
 import { sampleSize } from '../../testing/sample-size.ts';
 import { afterSteps, playOn2008, stateOf } from './follow.ts';
 import { datacenterOf, Learner } from './testing/learner.ts';
@@ -53,10 +54,20 @@ describe.each(COURSE)('$title', ({ id }) => {
     }
   });
 
-  it('when a task says to right-click, then it says where, because the tree has no menu', () => {
+  it('when a task says to right-click, then it says where, because the picture and the lists have different menus', () => {
     for (const { task, startsAt } of lesson.steps)
       for (const [words] of task.matchAll(/right-click [^,]*/gi))
         expect(words).toContain(startsAt.view === 'overview' ? 'in the picture' : 'in the list');
+  });
+
+  it('when a step uses a test, a forecast or a list that Windows lacks, then it says so', () => {
+    const unmarked = lesson.steps.filter(
+      ({ task, until, onlyHere }) =>
+        !onlyHere &&
+        (/forecast|\*Why\?\*|\*Outages\*|recovery plan/i.test(task) ||
+          until.some(({ test = '' }) => Object.hasOwn(BEST_PRACTICES, test))),
+    );
+    expect(unmarked).toEqual([]);
   });
 
   it('when a step is started again, then it can be completed', () => {

@@ -2,6 +2,8 @@
  * Follows a learner through a lesson. Everything is derived from the history of the datacenter, so any way to the result
  * counts, and Undo, branches and a reload need no care.
  */
+import { EVIDENCE_TAKES, type Inquiry } from '../../domain/learn/evidence.ts';
+import type { Seat } from '../../domain/learn/seat.ts';
 import type {
   Half,
   Lesson,
@@ -17,6 +19,7 @@ import { isServing } from '../../domain/machines/vm-status.ts';
 import { named } from '../../engine/checks/names.ts';
 import { giveOrder } from '../../engine/wiring/by-name.ts';
 import type { JournalEntry } from '../../protocol/commands.ts';
+import { answerTo, sidesOf } from '../drill/evidence.ts';
 import { astrayText } from './astray.ts';
 import { isReached, resultOf } from './result.ts';
 import { runOf, type History, type LessonRun } from './run.ts';
@@ -81,6 +84,15 @@ export const solutionOf = (step: LessonStep, history: History): JournalEntry[] =
   };
   for (const one of timed(step, history.now)) giveOrder({ world: engine.world, order }, one);
   return accepted;
+};
+
+/** The answer to a request for evidence that is made now, and when it arrives. */
+export const evidenceIn = (history: History, seat: Seat, asked: Omit<Inquiry, 'at'>) => {
+  const { engine, player } = runOf(history);
+  const at = history.now + EVIDENCE_TAKES[asked.evidence];
+  player.runUntil(at);
+  const sides = sidesOf(history.scenario, seat);
+  return { at, text: answerTo(engine.world, { ...asked, at }, { sides }).text };
 };
 
 /** The datacenter with the first steps as its timed actions, and the time at which their results are there. */

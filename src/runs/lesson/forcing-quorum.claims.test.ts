@@ -22,10 +22,7 @@ const roomARuns: Change = (file) => (threeVotes(file), (file.orders = []));
 
 checkClaims('forcing-quorum', [
   shown('Find out whether room A is really off.'),
-  told(
-    'pointer',
-    'In a drill, as in real life, you have to find that out: ask the management controller of each host, or call the other room.',
-  ),
+  told('advice', 'Only that is proof: a silent controller may just be out of reach.'),
   always('A node cannot tell a dead room from a dead link.', (begin) => {
     const cutOff = begin(roomARuns)
       .act(link('injectFault'))

@@ -1,6 +1,6 @@
 /** A drill, and the result of an attempt at it, with neutral names. */
 import { nightNumber, type Criterion, type Drill, type Move } from '../../domain/learn/drill.ts';
-import { DRILL_FORMAT, FIRST_DRILL_FORMAT } from '../../domain/learn/drill.ts';
+import { DRILL_FORMATS } from '../../domain/learn/drill.ts';
 import { openRepairIn, requestFor } from '../../domain/learn/repairs.ts';
 import type { Result } from '../../domain/learn/result.ts';
 import type { Scenario } from '../../domain/scenario.ts';
@@ -83,7 +83,7 @@ const rewritten = (drill: Drill, design: Design): object => {
   });
   const title = prose(drill.title);
   return {
-    format: drill.format ? DRILL_FORMAT : FIRST_DRILL_FORMAT,
+    format: DRILL_FORMATS[(drill.format ?? 1) - 1],
     title,
     level: drill.level,
     takes: prose(drill.takes),

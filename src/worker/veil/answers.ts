@@ -7,6 +7,7 @@ import type { Answer, QueryArgs, QueryName } from '../../protocol/queries.ts';
 import { veiledEvents } from './events.ts';
 import { veiledRecords } from './records.ts';
 import { hiddenError, veiledVerdict, withoutDiagnosis } from './refusals.ts';
+import { veiledReplication } from './replication.ts';
 import { SERVICE_ANSWERS } from './services.ts';
 
 /** `hidden` is the text of the error that replaces the answer. */
@@ -64,6 +65,7 @@ const ANSWERS: { [N in QueryName]: Rule<N> } = {
   // Whether a guest responds shows when its memory is changed, not before.
   vmOptions: (options) =>
     options && { mostVcpus: options.mostVcpus, locks: options.evident ?? options.locks },
+  replication: (report) => ('ok' in report ? report : veiledReplication(report)),
   // The wizards of VMM check their choices. They do not know how the job will go.
   moveForecast: (told) =>
     'ok' in told ? told : { ...told, refusal: withoutDiagnosis(told.refusal), duration: null, failure: null },
@@ -73,7 +75,6 @@ const ANSWERS: { [N in QueryName]: Rule<N> } = {
   series: 'shown',
   loadHistory: 'shown',
   vmStatuses: 'shown',
-  replication: 'shown',
   memory: 'shown',
   power: 'shown',
   validation: 'shown',

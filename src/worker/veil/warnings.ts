@@ -42,8 +42,8 @@ const MASKS: { [K in Finding['kind']]: Mask<K> } = {
   // It is what a play of the loss of the link would show.
   witnessAway: 'hidden',
   nameOffline: 'shown',
-  // Windows shows the health of pools and volumes, and its storage jobs, but not when they will end.
-  pool: () => ({ until: null }),
+  // While its volumes are online, the health of a pool is for the learner to look up. Windows never says when a repair will end.
+  pool: ({ why }) => (why === 'noQuorum' || why === 'detached' ? { until: null } : null),
   // The array shows the state of its replication.
   noCopy: 'shown',
   volumesLost: 'shown',

@@ -102,7 +102,7 @@ export const aNewVirtualMachine: Lesson = {
 
 The rating is only advice, and moves nothing later. Since Windows Server 2016, the cluster itself moves machines off a node that is too busy. That is turned off here.
 
-After you add machines, validate the cluster: it must still have room for the loss of a node.`,
+After you add machines, check that the cluster still has room for the loss of a node. Validation tests that only in this lab, not in Windows.`,
   check: {
     question:
       'You create a virtual machine on a node of a cluster, but not as highly available. The node fails. What happens?',

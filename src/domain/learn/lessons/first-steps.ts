@@ -67,7 +67,7 @@ The nodes keep asking each other whether they are alive. To decide who may conti
 
 A machine does not return just because its node is back, unless you have set up *failback* for it. Since Windows Server 2016, the cluster also moves machines off a node that is too busy.
 
-To move machines back yourself, open *Hosts*, right-click the host in the list, and choose *Bring machines back*.`,
+To move machines back yourself, open *Hosts*, right-click the host in the list, and choose *Bring machines back*. Only this lab has that shortcut: in Windows, you live migrate each machine.`,
   check: {
     question: 'HVNODE02 is off again. Can you shut down HVNODE01, too, without users noticing?',
     answers: [

@@ -159,6 +159,8 @@ export const howManyNodesMayFail: Lesson = {
   steps: [
     {
       task: 'Nothing has failed yet. Let the cluster be tested: choose *Hosts*, and then *Validate This Cluster* under *Actions*.',
+      onlyHere:
+        'The test *Room for the loss of a node* is our own: Windows gives no such warning. On a real cluster, compare the memory of the largest machine (*Get-VM*) with the free memory of each other node.',
       startsAt: { view: 'overview' },
       command: 'Test-Cluster',
       solution: [],
@@ -172,7 +174,7 @@ export const howManyNodesMayFail: Lesson = {
         'Find the warning *Room for the loss of a node*. VM-SQL01 on HVNODE03 needs 64 GB, and no other node has that much free.',
     },
     {
-      task: `See whether the report is right.
+      task: `See whether the warning is right.
 
 ${howToKill('HVNODE03')}`,
       startsAt: { view: 'overview' },

@@ -61,6 +61,7 @@ export const drainAndUpdate: Lesson = {
 - Read the forecast, and confirm.
 
 In Windows, run the command on a computer outside the cluster.`,
+      onlyHere: 'The dialog predicts the downtime. Windows can list the updates beforehand, but makes no such forecast.',
       startsAt: { view: 'hosts', object: 'HVCLUSTER01', tab: 'updates' },
       command: 'Invoke-CauRun -ClusterName HVCLUSTER01 -Force',
       solution: [{ do: 'updateCluster', cluster: 'HVCLUSTER01', updates: 'next', afterward: 'spread' }],
@@ -97,7 +98,7 @@ A paused node stays paused after a restart. Resume it before you drain the next 
 export const storageSpacesDirect: Lesson = {
   think: {
     question:
-      'HVCLUSTER01 has Windows Server 2025 and no storage array: each of its three nodes keeps a copy of all data. You update and restart one node. When is it the turn of the next?',
+      'HVCLUSTER01 has Windows Server 2025 and no storage array: each of its three nodes keeps a copy of all data. You update and restart one node. When may you restart the next node?',
     answers: [
       'As soon as the first one is Up.',
       'When the volumes are healthy again.',
@@ -121,7 +122,7 @@ export const storageSpacesDirect: Lesson = {
       ...drain,
       events: [['poolVolumeDegraded', 'Volume1']],
       result:
-        'HVNODE02 is empty, and its drives are out of use. Volume1 is *degraded*: it works, but only two copies get new writes.',
+        'HVNODE02 is empty. As planned, the drain has also put its drives into maintenance mode. Volume1 is *degraded*: it works, but only two copies get new writes.',
     },
     { ...restart, result: 'HVNODE02 is back, but its copy has missed every write since the drain.' },
     {

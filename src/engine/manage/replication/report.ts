@@ -11,6 +11,7 @@ import { narrowLinkText, summaryText } from '../../../domain/replication/text.ts
 import { DAY, HOUR, MINUTE, type SimMs } from '../../../domain/units.ts';
 import type { Refusal } from '../../../domain/refusals.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
+import { allFacts } from '../../kernel/history.ts';
 import { backlogAt, copyOf, nextMultiple } from './copy.ts';
 import { chartUntil } from './follow.ts';
 import { checkReplicated } from './orders.ts';
@@ -57,6 +58,9 @@ const chartOf = (world: ReadWorld, source: ArrayId, nowMB: number): ReplicationR
   return [...points, { at: world.now, backlogMB: Math.round(nowMB) }].sort((a, b) => a.at - b.at);
 };
 
+const lastContactOf = ({ history }: ReadWorld, source: ArrayId): SimMs | undefined =>
+  allFacts(history).findLast(({ kind, ids }) => kind === 'replicationInterrupted' && ids.array === source)?.at;
+
 const reportOf = (world: ReadWorld, source: ArrayId): ReplicationReport => {
   const { to: target, kind } = replicationOf(world, source);
   const { mbits, km } = linkOf(world, source);
@@ -81,6 +85,7 @@ const reportOf = (world: ReadWorld, source: ArrayId): ReplicationReport => {
     warning: needed > mbits ? narrowLinkText(kind, mbits, needed) : null,
     chart: chartOf(world, source, copy.backlogMB),
     worstLossMs: worstLossMs(world, source),
+    ...(copy.state === 'interrupted' && { lastContactAt: lastContactOf(world, source) }),
   };
 };
 

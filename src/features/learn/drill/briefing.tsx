@@ -3,7 +3,7 @@ import {
   FULL_SCORE,
   HINT_PRICE,
   PASSING_SCORE,
-  USELESS_REPAIR_PRICE,
+  guessPrice,
   LEVELS,
 } from '../../../domain/learn/drill.ts';
 import type { ShownDrill } from '../../../domain/learn/exercise.ts';
@@ -82,7 +82,8 @@ export function Briefing({ drill }: { drill: ShownDrill }) {
             {drill.hintsLeft > 0 && ` A hint costs ${HINT_PRICE}.`}
             {drill.format &&
               drill.repairs.length + drill.work.length > 0 &&
-              ` A useless repair costs ${USELESS_REPAIR_PRICE}.`}
+              ` A useless repair costs ${guessPrice(drill)}.`}
+            {drill.format === 3 && ` A needless restart of a healthy host or machine costs ${guessPrice(drill)}.`}
             {drill.format && ' A dangerous answer or action fails the drill.'}
           </li>
         </ul>

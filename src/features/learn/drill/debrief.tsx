@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { useExerciseOrder } from '../../../client/exercise.ts';
 import type { Verdict, VerdictRow } from '../../../domain/learn/attempt.ts';
-import { FULL_SCORE, PASSING_SCORE } from '../../../domain/learn/drill.ts';
+import { FULL_SCORE, guessPrice, PASSING_SCORE } from '../../../domain/learn/drill.ts';
 import type { Debrief as Judged, ShownDrill } from '../../../domain/learn/exercise.ts';
 import type { SimMs } from '../../../domain/units.ts';
 import { formatCount, formatDuration } from '../../../format/format.ts';
@@ -22,9 +22,31 @@ const recordText = ({ isRetry, learner }: ShownDrill): string => {
     : 'Learn keeps your best score.';
 };
 
+/** Doing nothing can cause less downtime than the task does, so only a learner who reached the goals sees the par. */
+export function Downtime({ verdict, format }: { verdict: Verdict; format: ShownDrill['format'] }) {
+  const { rows, downtimeMs, parMs, stillDown, parStillDown } = verdict;
+  const hasPar = rows.every(({ kind, points, of }) => kind !== 'goal' || points === of);
+  if (downtimeMs + (hasPar ? parMs : 0) === 0) return null;
+  return (
+    <>
+      <dl className="drill-figures" data-small>
+        <Figure name="Your downtime">{downtimeText(downtimeMs, stillDown)}</Figure>
+        {hasPar && <Figure name="Par">{downtimeText(parMs, parStillDown)}</Figure>}
+      </dl>
+      <p className="drill-detail">
+        All virtual machines together, since you took over
+        {format && ', except any that the solution leaves off'}.{' '}
+        {hasPar
+          ? 'The par is that of the model solution, which is not always the fastest way.'
+          : 'Reach all goals to compare it with the model solution.'}
+      </p>
+    </>
+  );
+}
+
 function Score({ verdict, drill }: { verdict: Verdict; drill: ShownDrill }) {
   const isDangerous = verdict.mistakes.some(({ dangerous }) => dangerous);
-  const { score, passed, downtimeMs, parMs, stillDown, parStillDown } = verdict;
+  const { score, passed } = verdict;
   return (
     <PageTop label="Result">
       <dl className="drill-figures">
@@ -41,19 +63,7 @@ function Score({ verdict, drill }: { verdict: Verdict; drill: ShownDrill }) {
           : !passed && `${PASSING_SCORE} points pass. `}
         {recordText(drill)}
       </p>
-      {downtimeMs + parMs > 0 && (
-        <>
-          <dl className="drill-figures" data-small>
-            <Figure name="Your downtime">{downtimeText(downtimeMs, stillDown)}</Figure>
-            <Figure name="Par">{downtimeText(parMs, parStillDown)}</Figure>
-          </dl>
-          <p className="drill-detail">
-            All virtual machines together, since you took over
-            {drill.format && ', except any that the solution leaves off'}. The par is that of the model
-            solution, which is not always the fastest way.
-          </p>
-        </>
-      )}
+      <Downtime verdict={verdict} format={drill.format} />
     </PageTop>
   );
 }
@@ -144,7 +154,7 @@ export function Debrief({ drill, debrief: { verdict, text }, onShow, children }:
       <StepsTaken
         title={isOwn ? 'What you did' : 'What the learner did'}
         steps={steps}
-        isCharged={rows.some(({ kind }) => kind === 'repairs')}
+        price={rows.some(({ kind }) => kind === 'repairs') ? guessPrice(drill) : null}
         onShow={onShow}
       />
       {passed && lesson}

@@ -1,15 +1,15 @@
 /** What the learner did, step by step. Each time shows its moment in the console. */
 import { STEP_OUTCOMES, stepText, type TakenStep } from '../../../domain/learn/attempt.ts';
-import { USELESS_REPAIR_PRICE } from '../../../domain/learn/drill.ts';
 import type { SimMs } from '../../../domain/units.ts';
 import { useClockText } from '../../../store/clock.ts';
 import { LinkButton } from '../../../ui/link-button.tsx';
 import { Marked } from '../prose.tsx';
 import { Section } from './section.tsx';
 
-type Props = { title: string; steps: readonly TakenStep[]; isCharged: boolean; onShow: (at: SimMs) => void };
+/** `price` is what each useless step has cost, or null if the drill does not charge for them. */
+type Props = { title: string; steps: readonly TakenStep[]; price: number | null; onShow: (at: SimMs) => void };
 
-export function StepsTaken({ title, steps, isCharged, onShow }: Props) {
+export function StepsTaken({ title, steps, price, onShow }: Props) {
   const clockText = useClockText();
   return (
     <Section title={title}>
@@ -24,8 +24,8 @@ export function StepsTaken({ title, steps, isCharged, onShow }: Props) {
               <Marked text={stepText(step)} />
               {step.outcome && <p className="drill-detail">{STEP_OUTCOMES[step.outcome]}</p>}
             </div>
-            {isCharged && step.outcome === 'useless' && (
-              <span className="drill-points">−{USELESS_REPAIR_PRICE}</span>
+            {price !== null && step.outcome === 'useless' && (
+              <span className="drill-points">−{price}</span>
             )}
           </li>
         ))}

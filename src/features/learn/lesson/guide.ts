@@ -1,3 +1,5 @@
+import type { Inquiry } from '../../../domain/learn/evidence.ts';
+import type { Seat } from '../../../domain/learn/seat.ts';
 import type { LessonPlace } from '../../../domain/learn/exercise.ts';
 import type { Half, LessonStep, PlayedHalf, StepResult, StepState } from '../../../domain/learn/lesson.ts';
 import type { SimMs } from '../../../domain/units.ts';
@@ -8,6 +10,8 @@ export type Guide = {
   moveTo: (place: LessonPlace) => Promise<void>;
   stateOf: (step: LessonStep, since: SimMs) => Promise<StepState>;
   solve: (step: LessonStep) => Promise<void>;
+  /** Lets the time pass that a request for evidence takes, and returns its answer. */
+  inquire: (seat: Seat, asked: Omit<Inquiry, 'at'>) => Promise<string>;
   /** Starts the clock, and speeds it up until this time. */
   playTo: (at: SimMs) => Promise<void>;
   skipTo: (at: SimMs) => Promise<void>;

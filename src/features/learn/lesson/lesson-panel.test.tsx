@@ -5,7 +5,7 @@ import type { LessonId } from '../../../domain/learn/course.ts';
 import type { LessonPlace } from '../../../domain/learn/exercise.ts';
 import { LESSONS } from '../../../domain/learn/lessons/all.ts';
 import { NO_PROGRESS } from '../../../domain/learn/progress.ts';
-import { stateOf } from '../../../runs/lesson/follow.ts';
+import { evidenceIn, stateOf } from '../../../runs/lesson/follow.ts';
 import { Learner } from '../../../runs/lesson/testing/learner.ts';
 import { drawer } from '../../../store/drawer.ts';
 import { openConsole } from '../../faults/testing/console.tsx';
@@ -23,6 +23,7 @@ const show = async (id: LessonId, start: Partial<LessonPlace>, isOutdated = fals
   const places: LessonPlace[] = [];
   const guide = {
     stateOf: async (one, since) => stateOf(one, history, since),
+    inquire: async (seat, asked) => evidenceIn(history, seat, asked).text,
     moveTo: async (place) => void places.push(place),
     isOutdated: async () => isOutdated,
   } as Guide;
@@ -55,7 +56,7 @@ it.each([
   const places = await show(RESERVE, {});
   screen.getByRole('heading', { name: 'Do' });
   click(name);
-  await screen.findByText('Room for the loss of a node');
+  await screen.findByRole('heading', { name: 'See' });
   expect(screen.queryByRole('heading', { name: 'Do' })).toBeNull();
   expect(places.map((place) => place.helped)).toEqual(helped);
 });
@@ -68,7 +69,7 @@ it('given a step that only looks, then its command ends it, and neither an earli
   run('Get-ClusterNode');
   screen.getByRole('heading', { name: 'Do' });
   run('test-cluster | Format-List');
-  await screen.findByText('Room for the loss of a node');
+  await screen.findByRole('heading', { name: 'See' });
   expect(places).toEqual([]);
 });
 
@@ -104,4 +105,21 @@ it('given the check of a lesson, when it is shown again, then its answers can be
   const rising = Array.from({ length: 100 }, (_, n) => n / 100);
   expect(await orderWith(...rising)).toEqual(['Two', 'None', 'One']);
   expect(await orderWith(...rising.toReversed())).toEqual(['One', 'None', 'Two']);
+});
+
+it('given a step that asks for evidence, then a silent controller leaves it open, and the call ends it', async () => {
+  await show('forcing-quorum', { step: 2 });
+  click('Ask the management controller of HV-A1');
+  await screen.findByText(/^No answer/);
+  screen.getByRole('heading', { name: 'Do' });
+  click('Call room A');
+  await screen.findByRole('heading', { name: 'See' });
+});
+
+it('given a completed lesson, then its drills are offered with the easiest first', async () => {
+  await show('what-a-cluster-is', { step: 5, answers: [0] });
+  expect(screen.getAllByText(/^Practice it/).map(({ textContent }) => textContent)).toEqual([
+    'Practice it in a drill: Bring a host back (Easy)',
+    'Practice it in a drill: Four minutes too long (Medium)',
+  ]);
 });

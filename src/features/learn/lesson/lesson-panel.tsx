@@ -2,6 +2,7 @@
 import { useEffect, useEffectEvent, useState } from 'react';
 import { hostOs, OS_NAMES } from '../../../domain/cluster-os.ts';
 import { COURSE, type LessonId } from '../../../domain/learn/course.ts';
+import { LEVELS } from '../../../domain/learn/drill.ts';
 import { DRILLS } from '../../../domain/learn/drills.ts';
 import type { LessonPlace } from '../../../domain/learn/exercise.ts';
 import { RIGHT_ANSWER, type Spot } from '../../../domain/learn/lesson.ts';
@@ -58,7 +59,7 @@ type CompletedProps = {
 
 function Completed({ lesson, helped, onLearn, onAgain }: CompletedProps) {
   const topic = TOPICS.find((one) => one.lesson?.includes(lesson));
-  const drills = DRILLS.filter(({ id }) => topic?.drill?.includes(id));
+  const drills = DRILLS.filter(({ id }) => topic?.drill?.includes(id)).toSorted((a, b) => a.level - b.level);
   return (
     <section className="lesson-stage">
       <h3>{helped.length > 0 ? 'Lesson watched' : 'Lesson completed'}</h3>
@@ -68,9 +69,9 @@ function Completed({ lesson, helped, onLearn, onAgain }: CompletedProps) {
           lesson, <LinkButton onClick={onAgain}>do it yourself</LinkButton>.
         </p>
       )}
-      {drills.map(({ id, title }) => (
+      {drills.map(({ id, title, level }) => (
         <p key={id}>
-          Practice it in a drill: <LinkButton onClick={() => onLearn(id)}>{title}</LinkButton>
+          Practice it in a drill: <LinkButton onClick={() => onLearn(id)}>{title}</LinkButton> ({LEVELS[level]})
         </p>
       ))}
     </section>

@@ -9,9 +9,10 @@ import { Button } from '../../../ui/button.tsx';
 import { LinkButton } from '../../../ui/link-button.tsx';
 import { useNotify } from '../../../ui/notices.tsx';
 import { StatusBadge } from '../../../ui/status-badge.tsx';
-import { Prose } from '../prose.tsx';
+import { Marked, Prose } from '../prose.tsx';
 import { Command, offer, useHasTyped } from './command.tsx';
 import type { Guide } from './guide.ts';
+import { Inquiries } from './inquiries.tsx';
 import { Guess } from './questions.tsx';
 import { On2008, Result, WhatIf } from './result.tsx';
 import { revealed, Stage } from './stage.tsx';
@@ -69,7 +70,11 @@ export function Step({ lesson, place, guide, view, shows, frame, onShow, onNext,
   const isLook = step.solution.length === 0;
   const [hasLooked, setLooked] = useState(false);
   const hasTyped = useHasTyped(step.command);
-  if (isLook && !hasLooked && (hasTyped || shows(step.seenAt))) setLooked(true);
+  const { inquiries } = step;
+  const [answers, setAnswers] = useState<Partial<Record<number, string>>>({});
+  const lastInquiry = (inquiries?.offered.length ?? 0) - 1;
+  const isSeen = inquiries ? lastInquiry in answers : hasTyped || shows(step.seenAt);
+  if (isLook && !hasLooked && isSeen) setLooked(true);
   const result = state?.kind === 'done' && (!isLook || hasLooked) ? state.result : null;
   const isThere = useDatacenter((now) => result !== null && (isLook || presentOf(now) >= result.at));
 
@@ -83,12 +88,22 @@ export function Step({ lesson, place, guide, view, shows, frame, onShow, onNext,
 
   const helped = place.helped?.filter((one) => one !== place.step);
   const startAgain = () => void attempt(() => guide.startAgain({ ...place, helped }));
+  const ask = async (asked: number) => {
+    const text = await attempt(() => guide.inquire(inquiries!.seat, inquiries!.offered[asked]));
+    if (text !== null) setAnswers((earlier) => ({ ...earlier, [asked]: text }));
+  };
   const help = () => {
     onHelped(true);
+    if (inquiries) return void ask(lastInquiry);
     if (!isLook) return void attempt(() => guide.solve(step));
     if (step.seenAt.view === 'prompt' && step.command) return offer(step.command, { runs: true });
     onShow(step.seenAt);
   };
+  const onlyHere = step.onlyHere && (
+    <p className="lesson-note">
+      <strong>Only in this lab:</strong> <Marked text={step.onlyHere} />
+    </p>
+  );
   if (state?.kind === 'astray')
     return frame(
       <Stage title="Something else happened">
@@ -107,7 +122,9 @@ export function Step({ lesson, place, guide, view, shows, frame, onShow, onNext,
     return frame(
       <Stage title="Do">
         <Task text={step.task} />
+        {inquiries && <Inquiries {...inquiries} answers={answers} onAsk={(asked) => void ask(asked)} />}
         {step.command && <Command text={step.command} />}
+        {onlyHere}
         {state?.kind === 'to-do' && state.tried && (
           <p className="lesson-note" ref={revealed}>
             {state.tried} This step is not complete yet. You can continue from here, or{' '}
@@ -141,6 +158,7 @@ export function Step({ lesson, place, guide, view, shows, frame, onShow, onNext,
   return frame(
     <Stage title="See">
       <Result result={result} />
+      {isLook && onlyHere}
       {where}
       {place.step === (think.shownIn ?? steps.length) && place.guess !== null && (
         <Guess think={think} guess={place.guess} />

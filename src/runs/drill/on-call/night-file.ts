@@ -3,7 +3,7 @@ import type { Cause } from '../../../domain/outages/causes.ts';
 import { timeText } from '../../../domain/text/clock-text.ts';
 import { stagesOf } from '../../../domain/diagnosis/plan-text.ts';
 import { faultFields } from '../../../domain/faults.ts';
-import { DRILL_FORMAT, NIGHT_TITLE } from '../../../domain/learn/drill.ts';
+import { NIGHT_TITLE, SECOND_DRILL_FORMAT } from '../../../domain/learn/drill.ts';
 import { objectsIn, requestFor } from '../../../domain/learn/repairs.ts';
 import { listed } from '../../../domain/text/listed.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
@@ -71,7 +71,7 @@ const isGuessed = (scenario: Scenario, { world, faults }: Night): boolean =>
     );
 
 export const PRESENT_EDITION: Edition = {
-  format: DRILL_FORMAT,
+  format: SECOND_DRILL_FORMAT,
   technician: 'A technician can make repairs, but you must name the work and its object.',
   points: [20, 45],
   // Restarting everything cures a guest without finding it, so this limit alone decides between passing and failing.

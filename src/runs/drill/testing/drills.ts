@@ -20,3 +20,6 @@ export const drillFrom = (file: unknown): Drill => {
 export const bundledDrill = (id: string): Drill => drillFrom(drillJson(id));
 
 export const firstEdition = (id: string): Drill => drillFrom(firstEditionJson(id));
+
+/** `id` is that in `EARLIER_DRILLS`. */
+export const earlierEdition = (id: string): Drill => drillFrom(published(`earlier-drills/${id}`));

@@ -1,0 +1,20 @@
+/** The evidence that a step lets the learner request, with the answers so far. */
+import { EVIDENCE_TAKES, inquiryText } from '../../../domain/learn/evidence.ts';
+import type { LessonStep } from '../../../domain/learn/lesson.ts';
+import { formatDuration } from '../../../format/format.ts';
+import { Button } from '../../../ui/button.tsx';
+
+type InquiriesProps = NonNullable<LessonStep['inquiries']> & {
+  /** By the position of the request. */
+  answers: Partial<Record<number, string>>;
+  onAsk: (place: number) => void;
+};
+
+export function Inquiries({ seat, offered, answers, onAsk }: InquiriesProps) {
+  return offered.map((one, place) => (
+    <div key={place} className="lesson-note lesson-stage">
+      <Button onClick={() => onAsk(place)}>{inquiryText(one, seat.other)}</Button>
+      <p role="status">{answers[place] ?? `Takes ${formatDuration(EVIDENCE_TAKES[one.evidence])}.`}</p>
+    </div>
+  ));
+}

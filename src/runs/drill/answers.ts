@@ -1,0 +1,62 @@
+/** What the answers of a learner are worth, and which of them are dangerous. */
+import type { Attempt, Verdict } from '../../domain/learn/attempt.ts';
+import type { Answer, Drill, Question } from '../../domain/learn/drill.ts';
+import type { Part } from './score.ts';
+
+const chosenIn = ({ questions }: Drill, { answers }: Attempt, question: number): Answer | undefined =>
+  questions[question].answers.find((_, place) => place === answers[question]);
+
+/**
+ * Whether an answer is dangerous in the case that the learner's other answers describe, even if that case is not the true
+ * one. A learner who believes that the other nodes run, and forces quorum, was only lucky.
+ */
+const isContradiction = (drill: Drill, attempt: Attempt, question: number): boolean => {
+  const dangerousIn = chosenIn(drill, attempt, question)?.dangerousIn ?? [];
+  const believed = drill.variants.flatMap(({ answers }, variant) =>
+    answers.every((right, other) => other === question || attempt.answers[other] === right) ? variant : [],
+  );
+  return (
+    drill.format === 3 &&
+    !dangerousIn.includes(attempt.variant) &&
+    believed.length > 0 &&
+    believed.every((variant) => dangerousIn.includes(variant))
+  );
+};
+
+const CONTRADICTS = 'If your other answer were true, this one would do harm.';
+
+const answerReason = ({ answers }: Question, chosen: Answer | undefined, right: number): string => {
+  const { text, feedback } = answers[right];
+  if (chosen === answers[right]) return `Right: ${text} ${feedback}`.trim();
+  const wrong = chosen ? `You answered: ${chosen.text} ${chosen.feedback}`.trim() : 'Not answered.';
+  return `${wrong}\n\nThe right answer: ${text} ${feedback}`.trim();
+};
+
+export const questionParts = (drill: Drill, attempt: Attempt): Part[] =>
+  drill.questions.map((question, place) => {
+    const chosen = chosenIn(drill, attempt, place);
+    const right = drill.variants[attempt.variant].answers[place];
+    const isRight = chosen === question.answers[right];
+    const isLuck = isRight && isContradiction(drill, attempt, place);
+    return {
+      kind: 'question',
+      text: question.text,
+      of: question.points,
+      share: Number(isRight && !isLuck),
+      reason: isLuck
+        ? `You answered: ${chosen.text} That fits the hidden cause, but only by luck. ${CONTRADICTS}`
+        : answerReason(question, chosen, right),
+    };
+  });
+
+export const dangerousAnswers = (drill: Drill, attempt: Attempt): Verdict['mistakes'] =>
+  drill.questions.flatMap((_, place) => {
+    const chosen = chosenIn(drill, attempt, place);
+    const contradicts = isContradiction(drill, attempt, place);
+    if (!chosen || !(contradicts || chosen.dangerousIn?.includes(attempt.variant))) return [];
+    return {
+      title: `You answered "${chosen.text.replace(/\.$/, '')}"`,
+      feedback: contradicts ? `${CONTRADICTS} ${chosen.feedback}` : chosen.feedback,
+      dangerous: true,
+    };
+  });

@@ -1,0 +1,22 @@
+/** From the site of a copy, nobody can see whether its source is gone or still being written to. */
+import type { ReplicationReport } from '../../domain/replication/replication.ts';
+
+const UNKNOWN =
+  'The arrays have lost contact. How much work a failover would lose is not known: users may still be writing to the source.';
+
+/** Leaves of an interrupted replication what was known at the last contact. */
+export const veiledReplication = (report: ReplicationReport): ReplicationReport => {
+  const { state, currentTo, lastContactAt = 0, chart } = report;
+  if (state !== 'interrupted') return report;
+  return {
+    ...report,
+    unknown: true,
+    summary: UNKNOWN,
+    currentTo: currentTo === null ? null : Math.min(currentTo, lastContactAt),
+    backlogMB: 0,
+    writesMBs: 0,
+    workLostMs: null,
+    worstLossMs: null,
+    chart: chart.filter(({ at }) => at <= lastContactAt),
+  };
+};

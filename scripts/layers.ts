@@ -30,7 +30,16 @@ const layers: Record<string, Layer> = {
     packages: ['zod'],
   },
   'runs/lesson': {
-    folders: ['runs/story', 'runs/drill', 'runs/conditions', 'runs/play', 'engine', 'scenario', 'protocol', 'domain'],
+    folders: [
+      'runs/story',
+      'runs/drill',
+      'runs/conditions',
+      'runs/play',
+      'engine',
+      'scenario',
+      'protocol',
+      'domain',
+    ],
     packages: [],
   },
   'runs/practice': { folders: ['runs/lesson', 'engine', 'scenario', 'domain'], packages: [] },

@@ -123,7 +123,13 @@ function HostTree({ place, go, onMigrate }: TreeProps) {
     else go({ within: id, view: viewFor(id, place.view), selected: null, tab: null });
   };
   const open = (id: string) =>
-    go({ view: placeOf(id)[0], within: id, selected: id.startsWith('hostGroup:') ? null : id, tab: null, query: '' });
+    go({
+      view: placeOf(id)[0],
+      within: id,
+      selected: id.startsWith('hostGroup:') ? null : id,
+      tab: null,
+      query: '',
+    });
   return (
     <div className="app-tree">
       <Tree

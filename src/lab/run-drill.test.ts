@@ -16,8 +16,8 @@ describe('given the drill in the manual', () => {
     expect(play('--format', 'ndjson', '--seed', '7').out.map((line) => JSON.parse(line))).toMatchObject([
       { played: 'solution', variant: 0, score: 100 },
       { played: 'nothing', variant: 0, score: 0 },
-      { played: 'careless', score: 25 },
-      { played: 'careless', score: 55 },
+      { played: 'careless', score: 10 },
+      { played: 'careless', score: 40 },
       { played: 'mistake', passed: false, mistakes: [{ title: 'The guest was reset' }] },
     ]);
   });

@@ -119,7 +119,14 @@ const healthOf = (cluster: Cluster, state: DatacenterState): ClusterHealth => {
   const sentence = trouble ?? `${health.name} has ${plural(health.survives, unitOf(health))} to spare`;
   const pool = [...tables.arrays.values()].find((it) => it.pool?.cluster === cluster.id)?.pool;
   // In a drill, thinking of the storage is the learner's task.
-  if (!pool || state.veiled || pool.spare > health.survives || health.survives === 0 || health.deciding || health.forced)
+  if (
+    !pool ||
+    state.veiled ||
+    pool.spare > health.survives ||
+    health.survives === 0 ||
+    health.deciding ||
+    health.forced
+  )
     return { ...health, sentence, ...(trouble === null && { isMargin: true }) };
   return { ...health, poolSpare: pool.spare, sentence: poolSentence(cluster, pool), isMargin: true };
 };

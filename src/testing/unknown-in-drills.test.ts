@@ -1,9 +1,11 @@
 /** What a learner has to find out is neither told nor shown as good. */
 import { expect, it } from 'vitest';
 import type { AnswerOf } from '../api/contract/operations.ts';
+import type { Warning } from '../domain/diagnosis/warnings.ts';
 import { MINUTE } from '../domain/units.ts';
 import { bundledDrill } from '../runs/drill/testing/drills.ts';
 import { openDrillShell } from '../shell/testing/shell-lab.ts';
+import { veiledWarnings } from '../worker/veil/warnings.ts';
 
 it.each([0, 1])(
   'given variant %i of a silent site, then its copy is current to the last contact, and the loss is not known',
@@ -16,12 +18,11 @@ it.each([0, 1])(
   },
 );
 
-it('given a server that is catching up, then no warning tells it, but the storage jobs do', async () => {
-  const { lab, run } = await openDrillShell(bundledDrill('patch-four-servers'));
-  const kinds: string[] = [];
-  lab.link.onFrame(({ diagnosis }) => kinds.push(...(diagnosis?.warnings.map(({ kind }) => kind) ?? [])));
-  await run('Suspend-ClusterNode HVNODE04');
-  await lab.advance(MINUTE);
-  expect(new Set(kinds)).toEqual(new Set(['paused']));
+it('given a server that is catching up, then the storage jobs tell it, and the warning about it is hidden', async () => {
+  const drill = bundledDrill('patch-four-servers');
+  const { run } = await openDrillShell(drill);
   expect(await run('Get-StorageJob')).toContain('Repair');
+  const pool = (why: string) => ({ kind: 'pool', why }) as Warning;
+  const shown = veiledWarnings(['stale', 'rebuilding', 'degraded', 'lastCopy', 'detached'].map(pool));
+  expect(shown).toMatchObject([{ why: 'detached' }]);
 });

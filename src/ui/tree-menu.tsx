@@ -1,6 +1,5 @@
 /** The context menu of the tree. The tree asks for it, and the view of the object draws it from its actions. */
-import { useStore } from 'zustand';
-import { createStore } from 'zustand/vanilla';
+import { createStore, useStore } from 'zustand';
 import type { ActionListProps } from './action-list.tsx';
 import { ContextMenu, type MenuPoint } from './menu.tsx';
 

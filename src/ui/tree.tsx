@@ -1,4 +1,13 @@
-import { memo, useMemo, useRef, useState, type DragEvent, type KeyboardEvent, type MouseEvent, type SyntheticEvent } from 'react';
+import {
+  memo,
+  useMemo,
+  useRef,
+  useState,
+  type DragEvent,
+  type KeyboardEvent,
+  type MouseEvent,
+  type SyntheticEvent,
+} from 'react';
 import { draggedIds } from './dragging.ts';
 import { Icon, type IconName } from './icons.tsx';
 import { StatusShape, type Status } from './status-badge.tsx';

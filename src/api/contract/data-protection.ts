@@ -95,7 +95,8 @@ const report = z
     worstLossMs: amount('The most work that a failover would lose in the next day').nullable(),
     lastContactAt: amount('When an interrupted replication last sent anything').optional(),
     unknown: z.literal(true).optional().meta({
-      description: 'In a drill: what was written since the last contact is hidden, so backlog and losses say nothing',
+      description:
+        'In a drill: what was written since the last contact is hidden, so backlog and losses say nothing',
     }),
     drainMs: amount('Time to send the backlog if nothing more is written; null: nothing is sent').nullable(),
     writesMBs: z.number(),

@@ -6,7 +6,14 @@ import type { Scenario } from '../../domain/scenario.ts';
 import { MINUTE } from '../../domain/units.ts';
 import type { Guide } from '../../features/learn/lesson/guide.ts';
 import { keyInGesture } from '../../protocol/gesture.ts';
-import { afterSteps, evidenceIn, playHalf, playOn2008, solutionOf, stateOf } from '../../runs/lesson/follow.ts';
+import {
+  afterSteps,
+  evidenceIn,
+  playHalf,
+  playOn2008,
+  solutionOf,
+  stateOf,
+} from '../../runs/lesson/follow.ts';
 import type { History } from '../../runs/lesson/run.ts';
 import { fileOn, type LessonFile } from '../../runs/lesson/versions.ts';
 import type { DatacenterStore } from '../../store/datacenter-store.ts';

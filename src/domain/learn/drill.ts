@@ -10,7 +10,7 @@ import type { RepairObject } from './repairs.ts';
 import type { Seat } from './seat.ts';
 
 export const DRILL_FORMAT = 'failover-lab-drill/3';
-/** It does not charge for needless restarts, and judges each answer alone. Nights on call have it, because their results name them by their hash. */
+/** It does not charge for needless restarts, and judges each answer alone. Nights on call and drills that are made in the console have it. */
 export const SECOND_DRILL_FORMAT = 'failover-lab-drill/2';
 /** It knows no dangers and no price of repairs. Its files are scored that way for ever, so that results keep their scores. */
 export const FIRST_DRILL_FORMAT = 'failover-lab-drill/1';

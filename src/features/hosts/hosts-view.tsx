@@ -105,28 +105,28 @@ export function HostsView(props: HostsViewProps) {
   const toEvacuate = all.find(({ id }) => id === evacuating);
   const toMaintain = all.find(({ id }) => id === maintaining);
   const sections: ActionListProps[] = [
-          {
-            title: host?.name ?? 'Host',
-            actions: host ? actionsOf(host.id) : [],
-            missing: <HostActionsMissing />,
-            emptyText: 'Select a host to see the available actions.',
-          },
-          ...clusterSection(host?.cluster ?? selected ?? within),
-          groupSection,
-          {
-            title: 'Datacenter',
-            actions: [
-              {
-                id: 'kill-any',
-                label: 'Kill a node…',
-                icon: 'bolt',
-                danger: true,
-                disabled: readOnly,
-                run: () => onKill(null),
-              },
-            ],
-          },
-];
+    {
+      title: host?.name ?? 'Host',
+      actions: host ? actionsOf(host.id) : [],
+      missing: <HostActionsMissing />,
+      emptyText: 'Select a host to see the available actions.',
+    },
+    ...clusterSection(host?.cluster ?? selected ?? within),
+    groupSection,
+    {
+      title: 'Datacenter',
+      actions: [
+        {
+          id: 'kill-any',
+          label: 'Kill a node…',
+          icon: 'bolt',
+          danger: true,
+          disabled: readOnly,
+          run: () => onKill(null),
+        },
+      ],
+    },
+  ];
   return (
     <>
       <ViewLayout

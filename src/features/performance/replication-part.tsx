@@ -90,7 +90,10 @@ function Settings({ report }: { report: ReplicationReport }) {
         { name: 'Kind', word: 'replication', value: `${KIND_LABELS[kind]}${every}` },
         { name: 'LUNs', word: 'lun', value: formatCount(luns.length) },
         { name: 'Link', value: `${linkMbits} Mbit/s over ${formatCount(km)} km` },
-        { name: 'Writes', value: `${report.unknown ? 'Not known' : formatRate(writesMBs)}; the link carries ${formatRate(linkMBs)}` },
+        {
+          name: 'Writes',
+          value: `${report.unknown ? 'Not known' : formatRate(writesMBs)}; the link carries ${formatRate(linkMBs)}`,
+        },
         { name: 'Time of a write', value: `${Number(writeLatencyMs.toFixed(1))} ms` },
       ]}
     />

@@ -63,15 +63,15 @@ export function StorageView(props: StorageViewProps) {
   const notFound =
     selected === null ? null : <NotInDatacenter noun="LUN" onShowAll={() => goTo('storage')} />;
   const sections: ActionListProps[] = [
-          {
-            title: lun?.name ?? 'LUN',
-            actions: lunActions(lun, doors),
-            emptyText: 'Select a LUN to see the available actions.',
-          },
-          ...(acted
-            ? [{ title: acted.name, actions: (acted.pool ? poolActions : arrayActions)(acted, doors) }]
-            : []),
-];
+    {
+      title: lun?.name ?? 'LUN',
+      actions: lunActions(lun, doors),
+      emptyText: 'Select a LUN to see the available actions.',
+    },
+    ...(acted
+      ? [{ title: acted.name, actions: (acted.pool ? poolActions : arrayActions)(acted, doors) }]
+      : []),
+  ];
   return (
     <>
       {' '}

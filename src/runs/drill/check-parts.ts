@@ -1,5 +1,11 @@
 /** Checks the parts that a drill file has in several places: criteria, moves, answers and claims. */
-import { DRILL_FORMAT, FIRST_DRILL_FORMAT, forbiddenBy, type Fixed, type Repair } from '../../domain/learn/drill.ts';
+import {
+  DRILL_FORMAT,
+  FIRST_DRILL_FORMAT,
+  forbiddenBy,
+  type Fixed,
+  type Repair,
+} from '../../domain/learn/drill.ts';
 import { openRepairIn } from '../../domain/learn/repairs.ts';
 import type { Inquiry } from '../../domain/learn/evidence.ts';
 import { checkCondition } from '../../scenario/check-conditions.ts';

@@ -18,13 +18,15 @@ const billOf = (drill: Drill, { hints, repairs, restarts }: Charged) =>
   ] as const;
 
 const deductionsOf = (drill: Drill, charged: Charged): VerdictRow[] =>
-  billOf(drill, charged).filter(({ count }) => count > 0).map(({ kind, name, count, price }) => ({
-    kind,
-    text: formatQuantity(count, name),
-    points: -count * price,
-    of: 0,
-    reason: `Each ${name} costs ${price} points.`,
-  }));
+  billOf(drill, charged)
+    .filter(({ count }) => count > 0)
+    .map(({ kind, name, count, price }) => ({
+      kind,
+      text: formatQuantity(count, name),
+      points: -count * price,
+      of: 0,
+      reason: `Each ${name} costs ${price} points.`,
+    }));
 
 /** Doing nothing breaks no limit, so limits count only as far as the goals are met. The first format counts questions as goals. */
 export const rowsOf = (drill: Drill, parts: readonly Part[], charged: Charged): VerdictRow[] => {

@@ -14,7 +14,9 @@ const verdictOn = (drill: Drill, variant: number, moves: Move[], answers = drill
 
 /** The verdicts of the present edition and of the second. */
 const inBoth = (id: string, variant: number, moves: Move[], answers?: number[]) =>
-  [bundledDrill(id), earlierEdition(`second/${id}`)].map((drill) => verdictOn(drill, variant, moves, answers));
+  [bundledDrill(id), earlierEdition(`second/${id}`)].map((drill) =>
+    verdictOn(drill, variant, moves, answers),
+  );
 
 const restart = (host: string, minute: number): Move => ({ at: minute * MINUTE, do: 'restartHost', host });
 
@@ -45,7 +47,11 @@ it('given a host with a fault, or one that the task names, then its restart is f
   const faulty = verdictOn(bundledDrill('sql-is-unreachable'), 3, [restart('HVNODE02', 4)]);
   const patching = drillFrom(changed(drillJson('restart-two-hosts'), ['format', 'failover-lab-drill/3']));
   const asked = verdictOn(patching, 0, [restart('HVNODE03', 20), restart('HVNODE01', 35)]);
-  expect([...faulty.steps, ...asked.steps].map(({ outcome }) => outcome)).toEqual([undefined, undefined, 'useless']);
+  expect([...faulty.steps, ...asked.steps].map(({ outcome }) => outcome)).toEqual([
+    undefined,
+    undefined,
+    'useless',
+  ]);
 });
 
 it('given any bundled drill with repairs, then it has the third format', () => {

@@ -2,12 +2,7 @@
 import { FAULT_CATALOGUE } from '../../domain/faults.ts';
 import { faultSubject } from '../../domain/outages/fact-text.ts';
 import type { Verdict } from '../../domain/learn/attempt.ts';
-import {
-  FULL_SCORE,
-  PASSING_SCORE,
-  type Check,
-  type Drill,
-} from '../../domain/learn/drill.ts';
+import { FULL_SCORE, PASSING_SCORE, type Check, type Drill } from '../../domain/learn/drill.ts';
 import { repairIn } from '../../domain/learn/repairs.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
 import type { ActiveFault } from '../../domain/records/management.ts';

@@ -65,7 +65,7 @@ describe.each(COURSE)('$title', ({ id }) => {
       ({ task, until, onlyHere }) =>
         !onlyHere &&
         (/forecast|\*Why\?\*|\*Outages\*|recovery plan/i.test(task) ||
-          until.some(({ test = '' }) => Object.hasOwn(BEST_PRACTICES, test))),
+          until.some((one) => 'test' in one && Object.hasOwn(BEST_PRACTICES, String(one.test)))),
     );
     expect(unmarked).toEqual([]);
   });

@@ -4,7 +4,7 @@ import { checkText } from '../../domain/learn/draft.ts';
 import type { Figure, ProposedCheck, RecordedDraft, RecordedMove } from '../../domain/learn/draft.ts';
 import { lengthOf, timedMoves } from '../../domain/learn/draft-moves.ts';
 import { pointsOf } from '../../domain/learn/draft-points.ts';
-import { DRILL_FORMAT } from '../../domain/learn/drill.ts';
+import { SECOND_DRILL_FORMAT } from '../../domain/learn/drill.ts';
 import { cleanLine } from '../../domain/names.ts';
 import { formatDuration } from '../../scenario/duration.ts';
 import { orderIn, toFile } from '../../scenario/to-file.ts';
@@ -33,7 +33,8 @@ export const composeDrill = (draft: RecordedDraft, useless: readonly number[] = 
   const requests = solution.filter((move) => !('do' in move));
   const isNeeded = (_: unknown, place: number) => !useless.includes(requests.indexOf(solution[place]));
   return {
-    format: DRILL_FORMAT,
+    // A draft that is sent again must give the same drill, or earlier results would no longer count for it.
+    format: SECOND_DRILL_FORMAT,
     title,
     story: story.trim(),
     task: task.trim(),

@@ -33,7 +33,8 @@ export const forcingQuorum: Lesson = {
     },
     {
       task: `You need better evidence. Try the *management controller* of HV-A1, a small computer in the host with a network of its own. If that proves nothing, call room A.`,
-      onlyHere: 'The console shows the power of every host. A real one in room B would know only that room A is silent.',
+      onlyHere:
+        'The console shows the power of every host. A real one in room B would know only that room A is silent.',
       inquiries: {
         seat: { name: 'room B', other: 'room A', hosts: ['HV-B1'] },
         offered: [{ evidence: 'controller', of: 'HV-A1' }, { evidence: 'call' }],
@@ -83,7 +84,8 @@ Choose *Search*, type *split HV-B1*, press Enter, and confirm.`,
     {
       ...force,
       task: 'Make the mistake here, where it costs nothing: force quorum again, this time with the command below.',
-      onlyHere: 'The menu refuses *Force quorum* now, because the simulation knows that room A is running. Windows in room B cannot know that, and accepts the command.',
+      onlyHere:
+        'The menu refuses *Force quorum* now, because the simulation knows that room A is running. Windows in room B cannot know that, and accepts the command.',
       startsAt: { view: 'prompt' },
       until: [{ fact: 'forcedDiskDefended' }],
       seenAt: { view: 'events' },

@@ -61,7 +61,8 @@ export const drainAndUpdate: Lesson = {
 - Read the forecast, and confirm.
 
 In Windows, run the command on a computer outside the cluster.`,
-      onlyHere: 'The dialog predicts the downtime. Windows can list the updates beforehand, but makes no such forecast.',
+      onlyHere:
+        'The dialog predicts the downtime. Windows can list the updates beforehand, but makes no such forecast.',
       startsAt: { view: 'hosts', object: 'HVCLUSTER01', tab: 'updates' },
       command: 'Invoke-CauRun -ClusterName HVCLUSTER01 -Force',
       solution: [{ do: 'updateCluster', cluster: 'HVCLUSTER01', updates: 'next', afterward: 'spread' }],
@@ -122,7 +123,7 @@ export const storageSpacesDirect: Lesson = {
       ...drain,
       events: [['poolVolumeDegraded', 'Volume1']],
       result:
-        'HVNODE02 is empty. As planned, the drain has also put its drives into maintenance mode. Volume1 is *degraded*: it works, but only two copies get new writes.',
+        'The drain has emptied HVNODE02, and has put its drives into maintenance mode, as it should. Volume1 is *degraded*: it works, but only two copies get new writes.',
     },
     { ...restart, result: 'HVNODE02 is back, but its copy has missed every write since the drain.' },
     {

@@ -59,7 +59,8 @@ const chartOf = (world: ReadWorld, source: ArrayId, nowMB: number): ReplicationR
 };
 
 const lastContactOf = ({ history }: ReadWorld, source: ArrayId): SimMs | undefined =>
-  allFacts(history).findLast(({ kind, ids }) => kind === 'replicationInterrupted' && ids.array === source)?.at;
+  allFacts(history).findLast(({ kind, ids }) => kind === 'replicationInterrupted' && ids.array === source)
+    ?.at;
 
 const reportOf = (world: ReadWorld, source: ArrayId): ReplicationReport => {
   const { to: target, kind } = replicationOf(world, source);

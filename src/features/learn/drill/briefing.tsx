@@ -1,11 +1,5 @@
 import { DEFAULT_OS, OS_NAMES } from '../../../domain/cluster-os.ts';
-import {
-  FULL_SCORE,
-  HINT_PRICE,
-  PASSING_SCORE,
-  guessPrice,
-  LEVELS,
-} from '../../../domain/learn/drill.ts';
+import { FULL_SCORE, HINT_PRICE, PASSING_SCORE, guessPrice, LEVELS } from '../../../domain/learn/drill.ts';
 import type { ShownDrill } from '../../../domain/learn/exercise.ts';
 import { listed } from '../../../domain/text/listed.ts';
 import { ESX_NAMES } from '../../../domain/vmware/esx.ts';
@@ -83,7 +77,8 @@ export function Briefing({ drill }: { drill: ShownDrill }) {
             {drill.format &&
               drill.repairs.length + drill.work.length > 0 &&
               ` A useless repair costs ${guessPrice(drill)}.`}
-            {drill.format === 3 && ` A needless restart of a healthy host or machine costs ${guessPrice(drill)}.`}
+            {drill.format === 3 &&
+              ` A needless restart of a healthy host or machine costs ${guessPrice(drill)}.`}
             {drill.format && ' A dangerous answer or action fails the drill.'}
           </li>
         </ul>

@@ -9,8 +9,11 @@ it.each([
   [18, 0, ['Your downtime', 'Par']],
   [0, 0, []],
   [9, 3_000, ['Your downtime']],
-])('given %i of 18 points for the goal and %i ms of downtime, then the figures are %j', (points, downtimeMs, names) => {
-  const verdict = { rows: [{ kind: 'goal', points, of: 18 }], downtimeMs, parMs: 12_000 } as Verdict;
-  const { container } = render(<Downtime verdict={verdict} format={3} />);
-  expect([...container.querySelectorAll('dt')].map(({ textContent }) => textContent)).toEqual(names);
-});
+])(
+  'given %i of 18 points for the goal and %i ms of downtime, then the figures are %j',
+  (points, downtimeMs, names) => {
+    const verdict = { rows: [{ kind: 'goal', points, of: 18 }], downtimeMs, parMs: 12_000 } as Verdict;
+    const { container } = render(<Downtime verdict={verdict} format={3} />);
+    expect([...container.querySelectorAll('dt')].map(({ textContent }) => textContent)).toEqual(names);
+  },
+);

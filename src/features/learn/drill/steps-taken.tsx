@@ -7,7 +7,12 @@ import { Marked } from '../prose.tsx';
 import { Section } from './section.tsx';
 
 /** `price` is what each useless step has cost, or null if the drill does not charge for them. */
-type Props = { title: string; steps: readonly TakenStep[]; price: number | null; onShow: (at: SimMs) => void };
+type Props = {
+  title: string;
+  steps: readonly TakenStep[];
+  price: number | null;
+  onShow: (at: SimMs) => void;
+};
 
 export function StepsTaken({ title, steps, price, onShow }: Props) {
   const clockText = useClockText();
@@ -24,9 +29,7 @@ export function StepsTaken({ title, steps, price, onShow }: Props) {
               <Marked text={stepText(step)} />
               {step.outcome && <p className="drill-detail">{STEP_OUTCOMES[step.outcome]}</p>}
             </div>
-            {price !== null && step.outcome === 'useless' && (
-              <span className="drill-points">−{price}</span>
-            )}
+            {price !== null && step.outcome === 'useless' && <span className="drill-points">−{price}</span>}
           </li>
         ))}
       </ol>

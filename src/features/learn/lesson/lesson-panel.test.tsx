@@ -111,7 +111,7 @@ it('given a step that asks for evidence, then a silent controller leaves it open
   await show('forcing-quorum', { step: 2 });
   click('Ask the management controller of HV-A1');
   await screen.findByText(/^No answer/);
-  screen.getByRole('heading', { name: 'Do' });
+  expect(screen.queryByRole('heading', { name: 'See' })).toBeNull();
   click('Call room A');
   await screen.findByRole('heading', { name: 'See' });
 });

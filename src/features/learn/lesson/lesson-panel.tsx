@@ -71,7 +71,8 @@ function Completed({ lesson, helped, onLearn, onAgain }: CompletedProps) {
       )}
       {drills.map(({ id, title, level }) => (
         <p key={id}>
-          Practice it in a drill: <LinkButton onClick={() => onLearn(id)}>{title}</LinkButton> ({LEVELS[level]})
+          Practice it in a drill: <LinkButton onClick={() => onLearn(id)}>{title}</LinkButton> (
+          {LEVELS[level]})
         </p>
       ))}
     </section>

@@ -35,16 +35,22 @@ test('given a datacenter with work in it, when a story is watched and a lesson i
     await press('Enter');
     await first.getByRole('heading', { name: 'See' }).waitFor();
     await press('Alt+p');
+  });
+
+  await test.step('a host in the tree has the menu of the list', async () => {
+    await page.getByRole('treeitem', { name: /^HVNODE02/ }).click({ button: 'right' });
+    await page.getByRole('menuitem', { name: 'Drain roles' }).waitFor();
+    await press('Escape');
     await page.getByRole('button', { name: 'Leave the lesson' }).click();
-    await first.waitFor({ state: 'hidden' });
+    await page.getByRole('complementary', { name: 'What a cluster is' }).waitFor({ state: 'hidden' });
   });
 
   await test.step('the end of a story leads back to Learn, where the next lesson begins', async () => {
     await page.getByRole('button', { name: 'Learn' }).press('Enter');
     await learn.getByRole('button', { name: 'Watch the story' }).press('Enter');
     const stage = new Stage(page);
-    await expect(stage.sentence).toContainText('Four servers run');
-    for (let beat = 0; beat < 5; beat += 1) await stage.skip();
+    await expect(stage.sentence).toContainText('Three servers run');
+    for (let beat = 0; beat < 4; beat += 1) await stage.skip();
     await learn.getByRole('button', { name: 'Watch the story again' }).waitFor();
     await beginItem(page, 'What a failover costs');
     await panel.getByRole('button', { name: 'About 10 seconds.' }).click();

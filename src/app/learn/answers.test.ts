@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { countVotes } from '../../domain/clusters/quorum.ts';
 import { TOPICS, type TopicId } from '../../domain/learn/topics.ts';
+import type { Scenario } from '../../domain/scenario.ts';
 import { SECOND } from '../../domain/units.ts';
 import { ANSWERS } from '../../features/learn/topics/answers.ts';
 import { questionFile, QUESTIONS, type Question } from '../../features/questions/questions.ts';
@@ -38,7 +39,7 @@ const mayFail = (model: 'NM' | 'NDM', nodes: number): number => {
   return votes - need;
 };
 
-const MEASURED: Record<TopicId, () => number[]> = {
+const ON_2008: Partial<Record<TopicId, () => number[]>> = {
   failover: () => ['failover-time', 'four-minutes'].map((id) => secondsDown('FILE01', question(id))),
   moving: () =>
     [false, true].map((isChanged) => secondsDown('SQL01', question('quick-migration'), isChanged)),
@@ -54,7 +55,6 @@ const MEASURED: Record<TopicId, () => number[]> = {
         ],
       }),
     ),
-  building: () => [2, 4, 8].map((hosts) => (hosts - 1) / hosts),
   witness: () =>
     [false, true].map(
       (isChanged) => outagesIn(question('no-witness'), isChanged).filter(({ to }) => to === null).length,
@@ -62,20 +62,45 @@ const MEASURED: Record<TopicId, () => number[]> = {
   reserve: () => [mayFail('NM', 4), mayFail('NDM', 4), mayFail('NDM', 12)],
   paths: () => [false, true].map((isChanged) => outagesIn(question('switch-failed'), isChanged).length),
   guests: () => figuresOf('host-and-guest-clustering', 3).map(inSeconds),
+  sites: () => {
+    const { beats } = played('the-second-site');
+    return [beats[3], beats[5]].map(({ figures }) => inSeconds(figures[0].amount));
+  },
+  vmware: () => figuresOf('vmware-beside-hyper-v', 1).map(inSeconds),
+};
+
+/** The first figure of the answer to a question from the room. */
+const whatIfOf = (story: string, beat: number): number =>
+  played(story).beats[beat].whatIfs[0].scene.figures[0].amount;
+const lossesIn = ({ orders }: Scenario): number =>
+  orders.filter((order) => order.do === 'injectFault').length;
+const failover = () => inSeconds(figuresOf('a-host-dies', 3)[0]);
+const liveMigration = () => inSeconds(figuresOf('live-migration', 1)[0]);
+
+const MEASURED: Record<TopicId, () => number[]> = {
+  failover: () => [failover(), inSeconds(whatIfOf('a-host-dies', 3))],
+  moving: () => [liveMigration(), inSeconds(figuresOf('live-migration', 2)[0])],
+  patching: () => [inSeconds(figuresOf('updates-during-office-hours', 2)[0]), failover()],
+  witness: () => [whatIfOf('two-servers-and-a-witness', 0), ...figuresOf('two-servers-and-a-witness', 2)],
+  // The story claims that the cluster survives both.
+  reserve: () => {
+    const { beats, scenario } = played('down-to-the-last-server');
+    return [beats[0].whatIfs[0].scenario, scenario].map(lossesIn);
+  },
+  paths: () => [figuresOf('when-the-storage-is-gone', 3)[0], whatIfOf('when-the-storage-is-gone', 2)],
+  guests: () => figuresOf('a-partner-that-is-running', 2).map(inSeconds),
+  sites: () => [...figuresOf('a-site-goes-dark', 2), whatIfOf('a-site-goes-dark', 0)].map(inSeconds),
+  vmware: () => [liveMigration(), failover()],
+  building: () => [2, 4, 8].map((hosts) => (hosts - 1) / hosts),
   diagnosis: () =>
     new Learner('what-a-failover-costs')
       .solve()
       .next()
       .outages[0].phases.map(({ ms }) => inSeconds(ms)),
-  sites: () => {
-    const { beats } = played('the-second-site');
-    return [beats[3], beats[5]].map(({ figures }) => inSeconds(figures[0].amount));
-  },
   pools: () =>
     (['twoWayMirror', 'threeWayMirror', 'dualParity'] as const).map(
       (it) => 1 / layoutOf(it, 4, { media: 'flash', drives: 4 }).footprint,
     ),
-  vmware: () => figuresOf('vmware-beside-hyper-v', 1).map(inSeconds),
   cost: () => figuresOf('ten-workloads-on-one-server', 5),
 };
 
@@ -83,3 +108,12 @@ it.each(TOPICS)('given the picture of "$title", then its bars are those of the s
   const { bars, format } = ANSWERS[id].picture;
   expect(Object.values(bars).map(format)).toEqual(MEASURED[id]().map(format));
 });
+
+it.each(TOPICS.filter(({ id }) => ANSWERS[id].on2008))(
+  'given "$title", then its first picture is of 2025, and the bars of 2008 are those of the simulation',
+  ({ id }) => {
+    const { bars, format } = ANSWERS[id].on2008!;
+    expect(ANSWERS[id].picture.caption).toContain('on Server 2025');
+    expect(Object.values(bars).map(format)).toEqual(ON_2008[id]!().map(format));
+  },
+);

@@ -69,17 +69,17 @@ const path = pathThrough(ITEMS);
 it('given the path, then it begins gently, takes every lesson and drill once, and ends with the hard drills', () => {
   expect(path.slice(0, 16).map(keyOf)).toEqual([
     'what-a-cluster-is',
-    'story-a-dead-node',
+    'story-a-host-dies',
     'what-a-failover-costs',
     'bring-a-host-back',
-    'story-quick-migration',
+    'story-live-migration',
     'quick-and-live-migration',
     'maintenance-and-patching',
     'empty-a-host',
-    'story-a-whole-cluster-in-an-afternoon',
+    'story-updates-during-office-hours',
     'drain-and-update',
     'restart-two-hosts',
-    'question-not-highly-available',
+    'story-left-behind',
     'a-new-virtual-machine',
     'building-a-cluster',
     'place-a-new-server',
@@ -101,7 +101,28 @@ it('given all is done but a drill with 69 points, then that drill is next, and a
   expect([nextUp(path, failed, 'witness'), nextUp(path, all)]).toEqual([undefined, undefined]);
 });
 
-it('given a watched question, then the story with the same id is still to be watched', () => {
+it('given a watched question, then the story of its topic is still to be watched', () => {
   const progress = { ...NO_PROGRESS, watched: ['question-quick-migration'] };
-  expect(nextUp(path, progress, 'moving')).toMatchObject({ kind: 'story', id: 'quick-migration' });
+  expect(nextUp(path, progress, 'moving')).toMatchObject({ kind: 'story', id: 'live-migration' });
 });
+
+it('given a topic, then its first story runs on 2022 or later, unless it compares products or prices', () => {
+  const leads = TOPICS.map(({ id }) => ITEMS.find(({ topic }) => topic === id)!);
+  const earlier = leads.filter(({ kind, facts }) => kind !== 'story' || !/Server 202\d/.test(facts));
+  expect(earlier.filter(({ topic }) => topic !== 'vmware' && topic !== 'cost')).toEqual([]);
+});
+
+it.each([
+  ['failover', 'story-a-dead-node'],
+  ['building', 'question-not-highly-available'],
+  ['sites', 'story-the-second-site'],
+] as const)(
+  'given progress in which %s began with %s on 2008, then its Watch is still done',
+  (topic, key) => {
+    const progress = { ...NO_PROGRESS, watched: [key] };
+    expect([standingIn(path, progress, topic).done, nextUp(path, progress, topic)?.kind]).toEqual([
+      1,
+      'lesson',
+    ]);
+  },
+);

@@ -18,6 +18,15 @@ import { DATACENTERS } from '../datacenters/datacenters.ts';
  */
 const VERSIONS: Partial<Record<string, ClusterOs[]>> = {
   'story-2008-beside-2008-r2': ['2008', '2008R2'],
+  'story-a-host-dies': ['2025'],
+  'story-live-migration': ['2025'],
+  'story-updates-during-office-hours': ['2025'],
+  'story-left-behind': ['2025'],
+  'story-two-servers-and-a-witness': ['2025'],
+  'story-down-to-the-last-server': ['2025'],
+  'story-when-the-storage-is-gone': ['2025'],
+  'story-a-partner-that-is-running': ['2025'],
+  'story-a-site-goes-dark': ['2025'],
   'story-one-outage-read-from-its-events': ['2025'],
   'story-one-restart-too-early': ['2022'],
   'question-four-minutes': ['2022'],
@@ -71,7 +80,7 @@ const versionOf = (kind: ItemKind, id: string): string | false =>
     .map((os) => OS_YEARS[os])
     .join(' and ')}`;
 
-export const ITEMS: readonly Item[] = TOPICS.flatMap((topic) =>
+const LISTED: readonly Item[] = TOPICS.flatMap((topic) =>
   (Object.keys(CARDS) as ItemKind[]).flatMap((kind) =>
     (topic[kind] ?? []).map((id) => {
       const { length, ...card } = CARDS[kind].find((one) => one.id === id)!;
@@ -80,3 +89,14 @@ export const ITEMS: readonly Item[] = TOPICS.flatMap((topic) =>
     }),
   ),
 );
+
+const isWatched = (item: Item | undefined): item is Item =>
+  item?.kind === 'story' || item?.kind === 'question';
+const isOfToday = (item: Item): boolean => Object.hasOwn(VERSIONS, keyOf(item));
+
+export const ITEMS: readonly Item[] = LISTED.map((item, place) => {
+  const next = LISTED.at(place + 1);
+  const isFirst = LISTED[place - 1]?.topic !== item.topic;
+  const hasStandIn = isFirst && isOfToday(item) && isWatched(next) && next.topic === item.topic;
+  return hasStandIn ? { ...item, standIn: keyOf(next) } : item;
+});

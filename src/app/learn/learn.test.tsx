@@ -98,7 +98,7 @@ it('given an address with an unknown lesson, then Learn says so and begins nothi
 
 it('given the first lesson and story are done, then the next lesson has the only blue button, and Enter begins it', async () => {
   recordLesson('what-a-cluster-is');
-  recordWatched('story', 'a-dead-node');
+  recordWatched('story', 'a-host-dies');
   const begin = show();
   await waitFor(() => expect(blue()).toEqual([document.activeElement]));
   screen.getByRole('button', { name: /host dies\? 1 of 3/ });
@@ -144,4 +144,12 @@ it('given a browser that cannot keep the datacenter, when a sample is opened, th
   expect(blue().map((one) => one.textContent)).toEqual(['Open the sample anyway']);
   fireEvent.click(blue()[0]);
   await waitFor(() => expect(begin.mock.calls.map(([, keep]) => keep)).toEqual([true, false]));
+});
+
+it('given a topic, then its chart is that of 2025, and one click shows 2008', async () => {
+  show();
+  await choose(/need a witness/);
+  expect(screen.getByRole('figure').textContent).toContain('on Server 2025');
+  fireEvent.click(screen.getByRole('button', { name: 'Show 2008' }));
+  expect(screen.getByRole('figure').textContent).toContain('on Server 2008');
 });

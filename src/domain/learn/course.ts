@@ -20,6 +20,7 @@ export const COURSE = [
   { id: 'forcing-quorum', title: 'Forcing quorum', minutes: 10 },
   { id: 'checkpoints', title: 'Checkpoints', minutes: 7 },
   { id: 'storage-spaces-direct', title: 'Storage Spaces Direct', minutes: 7 },
+  { id: 'coming-from-vsphere', title: 'Hyper-V for those who know vSphere', minutes: 11 },
 ] as const;
 
 export type LessonId = (typeof COURSE)[number]['id'];

@@ -49,4 +49,5 @@ export const DRILLS: readonly (DrillCard & { id: string })[] = [
     level: 2,
     takes: '8 minutes, most of them in fast forward',
   },
+  { id: 'a-first-day-after-the-move', title: 'A first day after the move', level: 1, takes: '5 minutes' },
 ];

@@ -9,6 +9,8 @@ export type Item = {
   title: string;
   /** Its length, level and version of Windows Server, as one line. */
   facts: string;
+  /** Of a topic's first story: the key of its counterpart on 2008. Watching either is enough for the topic. */
+  standIn?: string;
   level?: DrillCard['level'];
 };
 

@@ -1,4 +1,7 @@
-/** The topics of Learn in their order. Every story, question, lesson, sample and drill belongs to exactly one. */
+/**
+ * The topics of Learn in their order. Every story, question, lesson, sample and drill belongs to exactly one.
+ * A topic leads with a story on today's version, and what it has on 2008 comes right after that.
+ */
 import type { LessonId } from './course.ts';
 
 export type ItemKind = 'story' | 'question' | 'lesson' | 'sample' | 'drill' | 'night' | 'practice';
@@ -12,7 +15,7 @@ const GROUPS = {
     {
       id: 'failover',
       title: 'What happens when a host dies?',
-      story: ['a-dead-node', 'server-core-or-full'],
+      story: ['a-host-dies', 'a-dead-node', 'server-core-or-full'],
       question: ['failover-time', 'four-minutes'],
       lesson: ['what-a-cluster-is', 'what-a-failover-costs'],
       sample: ['reference', 'three-demonstrations'],
@@ -21,7 +24,7 @@ const GROUPS = {
     {
       id: 'moving',
       title: 'How do I move a running machine?',
-      story: ['quick-migration', '2008-beside-2008-r2'],
+      story: ['live-migration', 'quick-migration', '2008-beside-2008-r2'],
       question: ['quick-migration'],
       lesson: ['quick-and-live-migration', 'maintenance-and-patching'],
       sample: ['r2-shared-volumes'],
@@ -30,13 +33,14 @@ const GROUPS = {
     {
       id: 'patching',
       title: 'How do I patch without downtime?',
-      story: ['a-whole-cluster-in-an-afternoon'],
+      story: ['updates-during-office-hours', 'a-whole-cluster-in-an-afternoon'],
       lesson: ['drain-and-update'],
       drill: ['restart-two-hosts', 'patch-night'],
     },
     {
       id: 'building',
       title: 'How do I build and grow a cluster?',
+      story: ['left-behind'],
       question: ['not-highly-available'],
       lesson: ['a-new-virtual-machine', 'building-a-cluster'],
       sample: ['two-node', 'four-nodes-and-a-spare'],
@@ -47,7 +51,7 @@ const GROUPS = {
     {
       id: 'witness',
       title: 'Why does a cluster need a witness?',
-      story: ['quorum-and-the-witness'],
+      story: ['two-servers-and-a-witness', 'quorum-and-the-witness'],
       question: ['no-witness', 'two-at-once'],
       lesson: ['why-quorum', 'the-witness', 'votes-that-adapt'],
       sample: ['cloud-witness', 'three-nodes'],
@@ -57,7 +61,7 @@ const GROUPS = {
     {
       id: 'reserve',
       title: 'How many hosts may fail?',
-      story: ['half-of-the-servers'],
+      story: ['down-to-the-last-server', 'half-of-the-servers'],
       question: ['how-many-hosts', 'not-enough-memory'],
       lesson: ['how-many-nodes-may-fail'],
       sample: ['half-of-the-nodes-fail', 'twelve-nodes'],
@@ -66,7 +70,7 @@ const GROUPS = {
     {
       id: 'paths',
       title: 'What if the network or storage fails?',
-      story: ['one-lun-or-many'],
+      story: ['when-the-storage-is-gone', 'one-lun-or-many'],
       question: ['switch-failed', 'shared-lun', 'storage-timeout'],
       lesson: ['two-of-everything', 'one-disk-one-owner', 'checkpoints'],
       drill: ['the-file-server-froze', 'the-file-server-is-paused'],
@@ -74,7 +78,7 @@ const GROUPS = {
     {
       id: 'guests',
       title: 'The cluster is fine: why are users waiting?',
-      story: ['host-and-guest-clustering'],
+      story: ['a-partner-that-is-running', 'host-and-guest-clustering'],
       question: ['guest-hangs'],
       lesson: ['guest-clusters'],
       drill: ['the-active-node', 'sql-is-unreachable'],
@@ -90,7 +94,7 @@ const GROUPS = {
     {
       id: 'sites',
       title: 'What if a whole site goes dark?',
-      story: ['the-second-site'],
+      story: ['a-site-goes-dark', 'the-second-site'],
       question: ['power-is-back'],
       lesson: ['domain-controllers', 'forcing-quorum'],
       sample: ['four-in-two-sites', 'two-sites'],
@@ -110,7 +114,9 @@ const GROUPS = {
       id: 'vmware',
       title: 'How does VMware compare?',
       story: ['vmware-beside-hyper-v'],
+      lesson: ['coming-from-vsphere'],
       sample: ['vmware-beside-hyper-v'],
+      drill: ['a-first-day-after-the-move'],
     },
     {
       id: 'cost',

@@ -31,6 +31,7 @@ export const LESSON_WORDS: Record<LessonId, readonly Word[]> = {
   'forcing-quorum': ['forceQuorum'],
   checkpoints: ['checkpoint', 'merge', 'pausedCritical'],
   'storage-spaces-direct': [],
+  'coming-from-vsphere': [],
 };
 
 export const lessonOf = (word: Word) => COURSE.find(({ id }) => LESSON_WORDS[id].includes(word));

@@ -1,13 +1,14 @@
-/** All words that the console explains, and all Windows event IDs that it logs. */
+/** All words that the console explains, the words of vSphere, and all Windows event IDs that it logs. */
 import { useState } from 'react';
 import { lessonOf } from '../../domain/learn/word-lessons.ts';
+import { VSPHERE_LESSON } from '../../domain/vmware/counterparts.ts';
 import { WORDS, type Word } from '../../domain/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { EmptyState } from '../../ui/empty-state.tsx';
 import { LinkButton } from '../../ui/link-button.tsx';
 import { SearchBox } from '../../ui/search-box.tsx';
-import { eventsFor, wordsFor } from './glossary.ts';
+import { counterpartsFor, eventsFor, wordsFor } from './glossary.ts';
 import './glossary.css';
 
 type Doors = { onLesson: (id: string) => void; onEvents: (id: string) => void };
@@ -15,12 +16,12 @@ type GlossaryProps = Doors & { asked?: string; onClose: () => void };
 
 export function GlossaryDialog({ asked = '', onLesson, onEvents, onClose }: GlossaryProps) {
   const [query, setQuery] = useState(asked);
-  const [words, events] = [wordsFor(query), eventsFor(query)];
+  const [words, counterparts, events] = [wordsFor(query), counterpartsFor(query), eventsFor(query)];
   return (
     <Dialog title="Glossary" open wide onClose={onClose} buttons={<Button onClick={onClose}>Close</Button>}>
       <SearchBox label="Find a word or an event ID" value={query} onChange={setQuery} />
       <div key={query} className="glossary" role="region" aria-label="Entries">
-        {words.length + events.length === 0 && (
+        {words.length + counterparts.length + events.length === 0 && (
           <div role="status">
             <EmptyState icon="search" title={`Nothing matches “${query.trim()}”`}>
               Try a shorter word, such as “vote”, or an event ID, such as 1135.
@@ -33,6 +34,22 @@ export function GlossaryDialog({ asked = '', onLesson, onEvents, onClose }: Glos
               <Entry key={word} word={word} onLesson={onLesson} />
             ))}
           </dl>
+        )}
+        {counterparts.length > 0 && (
+          <>
+            <h3>If you know vSphere</h3>
+            <dl>
+              {counterparts.map(({ title, text }) => (
+                <div key={title}>
+                  <dt>{title}</dt>
+                  <dd>
+                    <p>{text}</p>
+                  </dd>
+                </div>
+              ))}
+            </dl>
+            <LinkButton onClick={() => onLesson(VSPHERE_LESSON)}>Try these in a lesson</LinkButton>
+          </>
         )}
         {events.length > 0 && (
           <>

@@ -1,5 +1,6 @@
 /** The entries of the glossary that fit what is typed. */
 import { EVENT_MEANINGS } from '../../domain/outages/event-meanings.ts';
+import { COUNTERPARTS, type Counterpart } from '../../domain/vmware/counterparts.ts';
 import { WORDS, type Word } from '../../domain/words.ts';
 
 const ALPHABETICAL = (Object.keys(WORDS) as Word[]).toSorted((a, b) =>
@@ -19,6 +20,11 @@ export const wordsFor = (typed: string): Word[] => {
   ];
   return [...new Set(tests.flatMap((fits) => ALPHABETICAL.filter(fits)))];
 };
+
+export const counterpartsFor = (typed: string): Counterpart[] =>
+  COUNTERPARTS.filter(({ title, also = '' }) =>
+    has(`vmware vsphere ${title} ${also}`, typed.trim().toLowerCase()),
+  );
 
 export const eventsFor = (typed: string): [id: string, meaning: string][] =>
   (Object.entries(EVENT_MEANINGS) as [string, string][]).filter(([id, meaning]) =>

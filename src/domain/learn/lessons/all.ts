@@ -10,6 +10,7 @@ import { forcingQuorum } from './forcing-quorum.ts';
 import { howManyNodesMayFail, oneDiskOneOwner, twoOfEverything } from './hardware.ts';
 import { domainControllers, theWitness, whyQuorum } from './quorum.ts';
 import { drainAndUpdate, storageSpacesDirect } from './updating.ts';
+import { comingFromVsphere } from './vsphere.ts';
 
 export const LESSONS: Record<LessonId, Lesson> = {
   'what-a-failover-costs': whatAFailoverCosts,
@@ -32,4 +33,5 @@ export const LESSONS: Record<LessonId, Lesson> = {
   'forcing-quorum': forcingQuorum,
   checkpoints: checkpoints,
   'storage-spaces-direct': storageSpacesDirect,
+  'coming-from-vsphere': comingFromVsphere,
 };

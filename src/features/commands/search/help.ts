@@ -4,6 +4,7 @@ import { eventsOf, type Fact } from '../../../domain/facts.ts';
 import { COURSE } from '../../../domain/learn/course.ts';
 import { keyOf, KIND_NAMES, type Item } from '../../../domain/learn/item.ts';
 import { LESSON_WORDS } from '../../../domain/learn/word-lessons.ts';
+import { COUNTERPARTS } from '../../../domain/vmware/counterparts.ts';
 import { WORDS } from '../../../domain/words.ts';
 import { formatQuantity } from '../../../format/format.ts';
 import type { Result } from './entries.ts';
@@ -59,6 +60,17 @@ const topicsOf = ({ items, manualPages, onWord, onLearn }: HelpDoors): Topic[] =
     note: 'Glossary',
     names: [title, ...also],
     context: 'glossary',
+    run: () => onWord(title),
+  })),
+  ...COUNTERPARTS.map(({ title, text, also }): Topic => ({
+    id: `vsphere-${splitWords(title).join('-')}`,
+    icon: 'book',
+    title,
+    summary: text,
+    note: 'Glossary',
+    // The word of Hyper-V has an entry of its own.
+    names: [title.split(':')[0], ...(also ? [also] : [])],
+    context: 'glossary vmware vsphere',
     run: () => onWord(title),
   })),
   ...items.map((item): Topic => ({

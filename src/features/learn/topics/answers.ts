@@ -14,10 +14,17 @@ export type Picture = {
 const seconds = (amount: number) => (amount === 0 ? 'None' : formatDuration(amount * SECOND));
 const ofFour = (count: number) => `${count} of 4`;
 
-export const ANSWERS: Record<TopicId, { text: string; picture: Picture }> = {
+/** `picture` holds for today's version. `on2008` is one click away. */
+export const ANSWERS: Record<TopicId, { text: string; picture: Picture; on2008?: Picture }> = {
   failover: {
     text: 'Its virtual machines lose their memory and boot again on the other hosts. From Windows Server 2016, the cluster first waits four minutes for the host to return.',
     picture: {
+      caption: 'Downtime of a SQL Server whose host loses power, on Server 2025',
+      tone: 'error',
+      format: seconds,
+      bars: { 'Default wait of 4 min': 316, 'Wait of 30 s': 107 },
+    },
+    on2008: {
       caption: 'Downtime of a file server whose host loses power',
       tone: 'error',
       format: seconds,
@@ -25,8 +32,14 @@ export const ANSWERS: Record<TopicId, { text: string; picture: Picture }> = {
     },
   },
   moving: {
-    text: 'Quick migration saves its memory to disk, and users wait. Live migration, from Windows Server 2008 R2, copies the memory while the machine runs.',
+    text: 'Live migration copies its memory while the machine runs, so users hardly notice. Quick migration saves the memory to disk, and users wait. Windows Server 2008 has only the second.',
     picture: {
+      caption: 'Downtime of a SQL Server with 32 GB, on Server 2025',
+      tone: 'busy',
+      format: seconds,
+      bars: { 'Live migration': 1, 'Quick migration': 43 },
+    },
+    on2008: {
       caption: 'Downtime of a SQL Server with 4 GB',
       tone: 'busy',
       format: seconds,
@@ -34,8 +47,14 @@ export const ANSWERS: Record<TopicId, { text: string; picture: Picture }> = {
     },
   },
   patching: {
-    text: 'Move the machines off one host, patch and restart it, and go on to the next. On Windows Server 2008, every move interrupts users. From 2008 R2, live migration shortens that to a pause.',
+    text: 'Live migrate the machines off one host, patch and restart it, and go on to the next. Cluster-Aware Updating does that for you. On Windows Server 2008, every move interrupts users.',
     picture: {
+      caption: 'Longest interruption when a host goes down, on Server 2025',
+      tone: 'busy',
+      format: seconds,
+      bars: { 'Drained first': 1, 'Without warning': 316 },
+    },
+    on2008: {
       caption: 'Downtime of a SQL Server with 4 GB that is moved away and back',
       tone: 'busy',
       format: seconds,
@@ -54,6 +73,12 @@ export const ANSWERS: Record<TopicId, { text: string; picture: Picture }> = {
   witness: {
     text: 'A cluster runs only with more than half of its votes, so that two halves never run the same machine. The witness adds the vote that breaks a tie. From Windows Server 2012 R2, the votes adapt after each loss that leaves a majority.',
     picture: {
+      caption: 'Machines that stay down after the wrong one of two hosts fails, on Server 2025',
+      tone: 'error',
+      format: ofFour,
+      bars: { 'Without a witness': 4, 'With a witness': 0 },
+    },
+    on2008: {
       caption: 'Machines that stay down after one of two hosts fails, on Server 2008',
       tone: 'error',
       format: ofFour,
@@ -63,6 +88,12 @@ export const ANSWERS: Record<TopicId, { text: string; picture: Picture }> = {
   reserve: {
     text: 'As many as leave a majority of the votes, and enough memory for every machine. From Windows Server 2012 R2, the votes allow more losses if they come one after another.',
     picture: {
+      caption: 'Hosts of four, with a witness, that may fail before the votes run out, on Server 2025',
+      tone: 'load',
+      format: formatCount,
+      bars: { 'At once': 2, 'One after another': 3 },
+    },
+    on2008: {
       caption: 'Hosts that may fail before the votes run out, on Server 2008',
       tone: 'load',
       format: formatCount,
@@ -72,6 +103,12 @@ export const ANSWERS: Record<TopicId, { text: string; picture: Picture }> = {
   paths: {
     text: 'A second cluster network and a second storage path take over when the first one fails. Without them, machines go down although their hosts are running. From Windows Server 2016, machines that lose a shared volume pause for up to 30 minutes first.',
     picture: {
+      caption: 'Machines that restart after the storage array fails, on Server 2025',
+      tone: 'error',
+      format: (count) => `${count} of 6`,
+      bars: { 'Repaired in 10 min': 0, 'Repaired in 40 min': 6 },
+    },
+    on2008: {
       caption: 'Machines that go down when the switch of a cluster network fails, on Server 2008',
       tone: 'error',
       format: ofFour,
@@ -79,8 +116,14 @@ export const ANSWERS: Record<TopicId, { text: string; picture: Picture }> = {
     },
   },
   guests: {
-    text: 'The cluster watches the virtual machine, not the application in it. Windows Server 2008 does not even notice a guest that hangs. A guest cluster watches from inside, and has a partner that is already running.',
+    text: 'The cluster watches the virtual machine, not the application in it. A guest cluster watches from inside, and has a partner that is already running.',
     picture: {
+      caption: 'Downtime of a database whose host loses power, on Server 2025',
+      tone: 'error',
+      format: seconds,
+      bars: { 'One virtual machine': 316, 'Guest cluster': 38 },
+    },
+    on2008: {
       caption: 'Downtime of a database whose host loses power, on Server 2008',
       tone: 'error',
       format: seconds,
@@ -99,6 +142,12 @@ export const ANSWERS: Record<TopicId, { text: string; picture: Picture }> = {
   sites: {
     text: 'The other site needs a majority of the votes, and a copy of the disks. Work since the last copy is lost. From Windows Server 2016, a cluster fails synchronous storage over by itself.',
     picture: {
+      caption: 'Downtime after a site is lost, on Server 2025',
+      tone: 'error',
+      format: seconds,
+      bars: { 'Synchronous copy, automatic': 359, 'Hourly copy, decided in 15 min': 1_407 },
+    },
+    on2008: {
       caption: 'Work that is lost if a site fails halfway between two copies, on Server 2008',
       tone: 'error',
       format: seconds,
@@ -115,8 +164,14 @@ export const ANSWERS: Record<TopicId, { text: string; picture: Picture }> = {
     },
   },
   vmware: {
-    text: 'In 2008, VMotion moves a running machine with a short pause, which Hyper-V can do from 2008 R2. When a host dies, both boot its machines again on another host.',
+    text: 'Most things have a counterpart: vMotion is live migration, and HA is failover. But a Hyper-V cluster needs a majority of votes, waits four minutes before it restarts machines, and does not overcommit memory.',
     picture: {
+      caption: 'Downtime of a SQL Server on Hyper-V, on Server 2025',
+      tone: 'busy',
+      format: seconds,
+      bars: { 'Live migration': 1, Failover: 316 },
+    },
+    on2008: {
       caption: 'Downtime of a SQL Server that is moved',
       tone: 'busy',
       format: seconds,

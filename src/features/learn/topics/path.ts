@@ -53,17 +53,20 @@ export const pathThrough = (items: readonly Item[]): Item[] => {
   return [...new Set([...items.filter(({ id }) => id === FIRST_LESSON), ...first, ...second])];
 };
 
+const isSettled = (progress: Progress, item: Item): boolean =>
+  isDone(progress, item) || (item.standIn !== undefined && progress.watched.includes(item.standIn));
+
 /** The first item of the path that is not done, in one topic or in all. */
 export const nextUp = (path: readonly Item[], progress: Progress, topic?: TopicId): Item | undefined =>
-  path.find((one) => (topic ?? one.topic) === one.topic && !isDone(progress, one));
+  path.find((one) => (topic ?? one.topic) === one.topic && !isSettled(progress, one));
 
 /** Counts the parts of a topic. A part is done when the path has nothing left in it. */
 export const standingIn = (path: readonly Item[], progress: Progress, topic: TopicId) => {
   const steps = path.filter((one) => one.topic === topic);
   const parts = partsOf(steps);
   return {
-    isBegun: steps.some((one) => isDone(progress, one)),
-    done: parts.filter(([, items]) => items.every((one) => isDone(progress, one))).length,
+    isBegun: steps.some((one) => isSettled(progress, one)),
+    done: parts.filter(([, items]) => items.every((one) => isSettled(progress, one))).length,
     total: parts.length,
   };
 };

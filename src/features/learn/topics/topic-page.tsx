@@ -1,5 +1,5 @@
 /** One topic: its short answer, its picture, and a card each for Watch, Try and Test yourself. */
-import { useId, useState } from 'react';
+import { useId, useState, type ReactNode } from 'react';
 import { FULL_SCORE } from '../../../domain/learn/drill.ts';
 import { keyOf, type Item } from '../../../domain/learn/item.ts';
 import { bestScore, type Progress } from '../../../domain/learn/progress.ts';
@@ -27,12 +27,14 @@ const LINKS_IN_SIGHT = 2;
 /** In percent. An amount that is not zero stays visible beside a much larger one. */
 const SHORTEST_BAR = 0.8;
 
-function Lengths({ caption, tone, format, bars }: Picture) {
+function Lengths({ caption, tone, format, bars, children }: Picture & { children: ReactNode }) {
   const most = Math.max(...Object.values(bars));
   const lengthOf = (amount: number) => `${amount && Math.max(SHORTEST_BAR, (100 * amount) / most)}%`;
   return (
     <figure className="topic-lengths" data-tone={tone}>
-      <figcaption>{caption}</figcaption>
+      <figcaption>
+        {caption} {children}
+      </figcaption>
       {Object.entries(bars).map(([label, amount]) => (
         <p key={label}>
           <span>{label}</span>{' '}
@@ -119,12 +121,17 @@ function Way({ part, items, next, progress, onBegin }: PageProps & { part: Part 
 }
 
 export function TopicPage({ topic, ...props }: PageProps & { topic: Topic }) {
-  const { text, picture } = ANSWERS[topic.id];
+  const { text, picture, on2008 } = ANSWERS[topic.id];
+  const [shows2008, show2008] = useState(false);
   return (
     <>
       <h3 className="topic-title">{topic.title}</h3>
       <p className="topic-answer">{text}</p>
-      <Lengths {...picture} />
+      <Lengths {...(shows2008 && on2008 ? on2008 : picture)}>
+        {on2008 && (
+          <LinkButton onClick={() => show2008(!shows2008)}>Show {shows2008 ? '2025' : '2008'}</LinkButton>
+        )}
+      </Lengths>
       <div className="topic-ways">
         {partsOf(props.items).map(([part, items]) => (
           <Way key={part} {...props} part={part} items={items} />

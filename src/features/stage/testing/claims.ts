@@ -9,6 +9,7 @@ import { MAINTENANCE, MOVES } from './phrases/moves.ts';
 import { POOLS } from './phrases/pools.ts';
 import { QUORUM } from './phrases/quorum.ts';
 import { SITES } from './phrases/sites.ts';
+import { TODAY } from './phrases/today.ts';
 import { VMWARE } from './phrases/vmware.ts';
 import type { Seen } from './seen.ts';
 
@@ -16,6 +17,7 @@ type Claim = { phrase: string; holds: (seen: Seen) => boolean };
 
 /** They are tried in this order, and a phrase that has matched is taken out of the sentence. */
 const PHRASES = [
+  TODAY,
   EVENTS,
   POOLS,
   SITES,

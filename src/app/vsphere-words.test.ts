@@ -1,0 +1,22 @@
+import { expect, it } from 'vitest';
+import { helpFor } from '../features/commands/search/help.ts';
+import { counterpartsFor } from '../features/glossary/glossary.ts';
+import { ITEMS } from './learn/catalog.ts';
+
+const nothing = () => {};
+const doors = { manualPages: [], items: ITEMS, onWord: nothing, onLearn: nothing, onEvents: nothing };
+
+it.each([
+  ['HA', 'failover'],
+  ['vmotion', 'live migration'],
+  ['maintenance mode', 'drain'],
+  ['DRS', 'load balancing'],
+  ['datastore', 'Cluster Shared Volume'],
+  ['vSAN', 'Storage Spaces Direct'],
+  ['admission control', 'cluster reserve'],
+  ['ballooning', 'Dynamic Memory'],
+])('given "%s", then the search and the glossary name %s', (typed, word) => {
+  const found = helpFor(typed, [], doors).results.find(({ title }) => title.endsWith(`: ${word}`))!;
+  for (const query of [typed, found.title])
+    expect(counterpartsFor(query).map(({ title }) => title)).toContain(found.title);
+});

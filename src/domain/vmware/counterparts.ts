@@ -1,0 +1,67 @@
+/** The words of vSphere, with what corresponds to each in a Hyper-V cluster of today. docs/vmware.md has the sources. */
+import type { LessonId } from '../learn/course.ts';
+
+export type Counterpart = {
+  /** The word of vSphere, then that of Hyper-V. */
+  title: string;
+  /** What differs. */
+  text: string;
+  /** Other words of vSphere that people search for. */
+  also?: string;
+};
+
+export const VSPHERE_LESSON: LessonId = 'coming-from-vsphere';
+
+export const COUNTERPARTS: readonly Counterpart[] = [
+  {
+    title: 'vSphere HA: failover',
+    text: 'Both restart the virtual machines of a failed host. A failover cluster first waits four minutes, needs a majority of its votes, and protects only the machines that you have made highly available.',
+    also: 'VMware high availability',
+  },
+  {
+    title: 'vMotion: live migration',
+    text: 'Both move a running virtual machine to another host, with a pause of about a second.',
+  },
+  {
+    title: 'Storage vMotion: storage migration',
+    text: 'Both move the disks of a running virtual machine to other storage.',
+  },
+  {
+    title: 'Maintenance mode: drain',
+    text: 'Drain roles pauses a node and live migrates its virtual machines. Resume node ends the pause, and can bring them back.',
+  },
+  {
+    title: 'DRS: load balancing',
+    text: 'By default, the cluster checks every half hour, and moves virtual machines only off a node that is more than 80 % busy. Virtual Machine Manager has its own Dynamic Optimization.',
+    also: 'Distributed Resource Scheduler',
+  },
+  {
+    title: 'Datastore: Cluster Shared Volume',
+    text: 'A volume that all nodes use at once. One node, the coordinator, owns it, and another takes over if that one fails.',
+    also: 'VMFS',
+  },
+  {
+    title: 'vSAN: Storage Spaces Direct',
+    text: 'Both pool the drives of the hosts. After you restart a node, wait for its storage jobs before you restart the next.',
+    also: 'Virtual SAN',
+  },
+  {
+    title: 'Admission control: cluster reserve',
+    text: 'A failover cluster does not keep memory free for a failure. Virtual Machine Manager has a cluster reserve, and marks a cluster that lacks it as over-committed.',
+    also: 'failover capacity',
+  },
+  {
+    title: 'Memory overcommitment: Dynamic Memory',
+    text: 'Dynamic Memory shares out the memory that a host really has. A virtual machine whose startup memory is not free does not start, even after a failover.',
+    also: 'overcommit ballooning swapping',
+  },
+  {
+    title: 'Datastore heartbeats: votes and the witness',
+    text: 'A failover cluster does not use its volumes to find out whether a silent host is alive. The side with more than half of the votes continues, and a witness breaks the tie.',
+    also: 'heartbeating isolation response primary host',
+  },
+  {
+    title: 'vCenter: Failover Cluster Manager, or Virtual Machine Manager',
+    text: 'Failover, live migration and drains belong to the cluster itself, and need no management server.',
+  },
+];

@@ -31,7 +31,7 @@ it('given a learner who passes with a useless repair, then the mistakes of the r
     learner: 'Kim',
     savedAt,
     drill: { identity, title },
-    score: 85,
+    score: 80,
     attempt,
     scenario,
   });

@@ -93,7 +93,7 @@ ${howToKill('HVNODE02')}`,
       task: `The third surprise is votes. The cluster runs only with more than half of them. Now HVNODE01 has one, and a small disk, the *witness*, has another. Take the witness away.
 
 - Choose *Search*, type *fail witness disk*, and press Enter.
-- Confirm.`,
+- Choose *HVCLUSTER01*, and confirm.`,
       startsAt: { view: 'overview' },
       command: 'Start-LabFault WitnessDiskFail HVCLUSTER01',
       solution: [{ do: 'injectFault', fault: 'witnessDiskFail', cluster: CLUSTER }],

@@ -111,7 +111,7 @@ export const STORIES: readonly (StoryCard & { id: string })[] = [
   },
   {
     id: 'a-host-dies',
-    title: 'A host dies',
+    title: 'The four-minute wait',
     takes: '1 minute',
     audience: 'Everyone',
     shows: 'Why users of Windows Server 2025 wait five minutes after a server loses power',
@@ -167,7 +167,7 @@ export const STORIES: readonly (StoryCard & { id: string })[] = [
   },
   {
     id: 'a-site-goes-dark',
-    title: 'A site goes dark',
+    title: 'When a site goes dark',
     takes: '1 minute',
     audience: 'Managers who ask what a fire would cost',
     shows: 'How a cluster with a synchronous copy and a cloud witness fails over to its other site',

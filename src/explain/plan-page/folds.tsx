@@ -19,7 +19,8 @@ export function Folds({ folds, state, children }: FoldsProps) {
   const own = useState<string | null>(null);
   const [openId, setOpen] = state ?? own;
   const open = folds.find(({ id }) => id === openId);
-  const [panel, row] = [useId(), useRef<HTMLDivElement>(null)];
+  const panel = useId();
+  const row = useRef<HTMLDivElement>(null);
   const onKeyDown = (event: KeyboardEvent<HTMLElement>) => {
     // The events of a dialog that a fold has opened come through here, too.
     if (event.key !== 'Escape' || !open || !event.currentTarget.contains(event.target as Node)) return;

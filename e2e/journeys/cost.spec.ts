@@ -41,7 +41,7 @@ test('given an outage, then its cost is the same everywhere, and the figures beh
   });
 
   await test.step('stories take the typed figure, change it in the same form, and keep their beat across a reload', async () => {
-    await page.goto('./#/cost?story=ten-workloads-on-one-server&beat=7');
+    await page.goto('./#/cost?story=ten-workloads-on-one-server&beat=9');
     const stage = new Stage(page);
     await expect(stage.sentence).toContainText('The cluster pays');
     await stage.choose('Change all figures');

@@ -16,11 +16,11 @@ tour('cost: the page, its figures and the end of a story', async ({ page, lab, l
   await page.getByText('120 single servers').first().waitFor();
   await page.getByText('failures played').waitFor({ state: 'hidden' });
   await look('cost-many');
-  await page.goto('./#/cost?story=ten-workloads-on-one-server&beat=7');
-  await new Stage(page).screen.getByText('Total for three years').waitFor();
+  await page.goto('./#/cost?story=ten-workloads-on-one-server&beat=9');
+  await new Stage(page).screen.getByText('Break-even', { exact: false }).first().waitFor();
   await page.keyboard.press('Shift');
   await look('cost-story');
-  for (const [beat, hasText] of Object.entries({ 1: 'to buy and run', 5: 'six ways' })) {
+  for (const [beat, hasText] of Object.entries({ 2: 'once in', 3: 'to pay' })) {
     await page.goto(`./#/cost?story=does-it-pay&beat=${beat}`);
     await page.locator('.stage h1', { hasText }).waitFor();
     await look(`cost-does-it-pay-${beat}`);

@@ -84,7 +84,7 @@ tour('stage: time line, two writers and break-even', async ({ page, look }) => {
   const beats = [
     ['quorum-and-the-witness', 3, 'one disk'],
     ['the-second-site', 3, 'work is lost'],
-    ['ten-workloads-on-one-server', 7, 'breaks even'],
+    ['ten-workloads-on-one-server', 9, 'breaks even'],
   ] as const;
   for (const [story, beat, hasText] of beats) {
     await page.goto(`./#/overview?story=${story}&beat=${beat}`);

@@ -39,7 +39,8 @@ it('the stories that show money are all listed here, and none has figures of its
     JSON.stringify([fileOf(id, 'story'), fileOf(id, 'datacenter')]),
   ]);
   const having = (pattern: RegExp) => texts.flatMap(([id, text]) => (pattern.test(text) ? id : []));
-  expect(having(/["{](cost|verdict)/)).toEqual([...new Set(FAILURES.map(({ id }) => id))]);
+  // The detail `cost` only draws figures as bars. The amounts of boards are compared in runs/story/boards.test.ts.
+  expect(having(/(?<!"detail":)["{](cost|verdict)/)).toEqual([...new Set(FAILURES.map(({ id }) => id))]);
   expect(having(/"money"/)).toEqual([]);
 });
 
@@ -81,11 +82,11 @@ it.each([
     const open = openDatacenter(transporter, () => {});
     const plan = (await call(transporter, 'costPlan')).plan!;
     const { beats } = (await loadStory('does-it-pay', open)).story;
-    const ten = played(TEN, { entered: await open.entered() }).beats.at(-1)!;
-    for (const sentence of [plan.verdict, beats.at(-1)!.screen, ten.screen])
+    const ten = played(TEN, { entered: await open.entered() }).beats.at(-2)!;
+    for (const sentence of [plan.verdict, beats.at(-2)!.screen, ten.screen])
       expect(sentence).toMatch(verdict);
     expect(beats.at(-1)!.plan).toEqual(plan);
-    expect(beats[3].figures[1].value).toBe(roughText(plan.designs[0].badYear, '$'));
+    expect(beats[2].board!.rows[1].detail).toContain(`at least ${roughText(plan.designs[0].badYear, '$')} `);
     // Its ten machines have nearly the services of the reference.
     const hour = money && 'costOfWorkingHour' in money ? 'workingHour' : 'perHour';
     expect(ten.plan![hour] / plan[hour]).toBeCloseTo(1, 1);

@@ -11,6 +11,7 @@ import {
 import { HOUR_ORIGINS, type FigureName } from '../../domain/money/money.ts';
 import type { PeriodCost } from '../../domain/money/period-cost.ts';
 import type { BreakEven, DesignCost } from '../../domain/money/plan.ts';
+import { RATE_NAMES } from '../../domain/money/rates.ts';
 import { rangeWords } from '../../domain/text/ranges.ts';
 import { DAY } from '../../domain/units.ts';
 import { vmId } from './ids.ts';
@@ -115,6 +116,10 @@ const design = shows<DesignCost>()({
   perHour: about(amount, 'Cost of an hour of downtimeMs'),
   meanYear: about(amount, 'Cost of failures in the average year'),
   badYear: about(amount, 'Cost of failures that one year in twenty exceeds'),
+  failures: about(
+    z.array(z.object({ name: z.enum(RATE_NAMES), perYear: z.number(), loss: amount })),
+    'meanYear by kind of failure: how often it happens in the whole design, and what it loses in a year',
+  ),
   nextDayRepair: about(amount, 'What downtime grows by if servers are repaired on the next business day'),
   nextDayCustomers: about(amount, 'The part of nextDayRepair that customers who leave cost'),
   nextDaySupport: about(amount, 'What support falls by with such repairs'),
@@ -171,6 +176,7 @@ const plan = z.object({
     amount,
     'Cost of an hour without any virtual machine, on average from 08:30 to 17:30 on a weekday',
   ),
+  employees: z.number(),
   hourFrom: about(
     z.enum(HOUR_ORIGINS),
     'Who gave that cost: the user, the company in the datacenter file, or nobody',

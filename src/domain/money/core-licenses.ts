@@ -4,11 +4,11 @@ import type { HostSize, Pool } from './designs.ts';
 import type { Money } from './money.ts';
 
 /** A list price is for 16 cores, which is also the least for a host. */
-const PACK_CORES = 16;
+export const PACK_CORES = 16;
 const STANDARD_GUESTS = 2;
 const LEAST_VM_CORES = 8;
 /** VMware counts at least 16 cores for each of two processors. */
-const LEAST_VMWARE_CORES = 32;
+export const LEAST_VMWARE_CORES = 32;
 
 /** Our assumption: two processors, with two threads on each core. */
 export const coresOf = ({ logicalCpus }: Pick<HostSize, 'logicalCpus'>): number => Math.ceil(logicalCpus / 2);

@@ -56,6 +56,9 @@ const meanBeyond = (harm: Harm, ms: SimMs): SimMs => {
 const leavingOf = (harm: Harm, money: Money): number =>
   leavingCost(harm.salesStopped * meanBeyond(harm, money.patienceHours * HOUR), money);
 
+const meanCostOf = (harm: Harm, money: Money): number =>
+  harm.cost.total + harm.lostData + leavingOf(harm, money);
+
 /** The chance that something happens at least once, if it is expected so many times. */
 export const atLeastOnce = (expected: number): number => Math.round(1e4 * (1 - Math.exp(-expected))) / 1e4;
 
@@ -80,7 +83,7 @@ const drawnCost = (harm: Harm, money: Money, draw: () => number): number => {
 /** The cost that one year in twenty exceeds. The draws are the same each time. */
 const badYearOf = (harms: readonly Harm[], money: Money): number => {
   const possible = harms.filter(({ perYear }) => perYear > 0);
-  const meanOf = (harm: Harm) => harm.cost.total + harm.lostData + leavingOf(harm, money);
+  const meanOf = (harm: Harm) => meanCostOf(harm, money);
   // Beside a destroyed site, nearly all failures would be slight.
   const usual = possible.filter(({ name }) => name !== 'siteDestroyed');
   const slight = SLIGHT * usual.reduce((most, harm) => Math.max(most, meanOf(harm)), 0);
@@ -106,7 +109,16 @@ export const downtimeOf = (harms: readonly Harm[], money: Money) => {
   const laterMs = Math.max(0, money.nextDayHours - money.serverStopsMinutes / 60) * HOUR;
   const ofRepairs = (valueOf: (harm: Harm) => number) =>
     weighed((harm) => (harm.name === 'serverStops' && !harm.isTakenOver ? valueOf(harm) : 0));
+  const failures = Array.from(
+    Map.groupBy(harms, ({ name }) => name),
+    ([name, own]) => ({
+      name,
+      perYear: sumOf(own, ({ perYear }) => perYear),
+      loss: sumOf(own, (harm) => harm.perYear * meanCostOf(harm, money)),
+    }),
+  );
   return {
+    failures,
     ms: weighed(({ downtimeMs }) => downtimeMs),
     serviceMs: weighed(({ serviceDowntimeMs }) => serviceDowntimeMs),
     cost: weighed(({ cost }) => cost.total),

@@ -17,6 +17,7 @@ import { priceOf, type Item } from './design-price.ts';
 import { equipmentText, type Design, type DesignKey, type DesignName, type Workload } from './designs.ts';
 import type { Basis, HourOrigin, Money } from './money.ts';
 import { PRICE_LISTS } from './price-lists.ts';
+import type { RateName } from './rates.ts';
 
 /** Amounts are for the whole term. `price` is the total without `downtime`. */
 export type DesignCost = DesignName & {
@@ -50,6 +51,8 @@ export type DesignCost = DesignName & {
   /** What failures cost in the average year, and at least in one year of twenty. */
   meanYear: number;
   badYear: number;
+  /** `meanYear` by kind of failure: how often it happens in the whole design, and what it loses in a year. */
+  failures: { name: RateName; perYear: number; loss: number }[];
   /** What `downtime` grows by if failed servers are repaired on the next business day. */
   nextDayRepair: number;
   /** The part of that which is customers who leave, and what `support` falls by. */
@@ -81,6 +84,7 @@ export type CostPlan = {
   years: number;
   basis: Basis;
   workloads: number;
+  employees: number;
   /** The cost of an hour without any service, on average over a week. */
   perHour: number;
   /** The cost of a working hour without any virtual machine, who gave it, and the share of all work that stops in it. */
@@ -104,6 +108,8 @@ export type PlayedDesign = { design: Design; harms: readonly Harm[] };
 export type Company = {
   money: Money;
   basis: Basis;
+  /** As entered; `money` can have others, to spread an entered hour. */
+  employees: number;
   stakesOf: (down: readonly Workload[]) => Stake[];
   all: Stake[];
   hourFrom: HourOrigin;
@@ -196,6 +202,7 @@ const costed = (
     perHour: year.ms > 0 ? (year.cost * HOUR) / year.ms : 0,
     meanYear: Math.round(year.cost + year.lostData + year.leaving),
     badYear: year.badYear,
+    failures: year.failures,
     nextDayRepair: inTerm(year.nextDay.cost) + inTerm(year.nextDay.leaving),
     nextDayCustomers: inTerm(year.nextDay.leaving),
     nextDaySupport: support - nextDay,
@@ -288,7 +295,7 @@ export const breakEvenAtRate = (plan: CostPlan, times: number): BreakEven =>
   }));
 
 /** Each has the licenses of the servers outside, so that the one in use is the amount of the design. */
-const platformsOf = ({ pools, outside }: Design, money: Money): CostPlan['platforms'] => {
+export const platformsOf = ({ pools, outside }: Design, money: Money): CostPlan['platforms'] => {
   const used = new Set<string>(pools.map(platformOf));
   const mixed = used.size > 1 && { 'The present mix of these': coreLicenses };
   return Object.entries({ ...PLATFORMS, ...mixed }).map(([name, costOf]) => ({
@@ -322,6 +329,7 @@ export const planOf = (played: readonly PlayedDesign[], company: Company): CostP
   return {
     ...compared,
     workloads: open.workloads.length,
+    employees: company.employees,
     hourFrom: compared.workingHour > 0 ? hourFrom : 'assumed',
     dependence: workLost(combined(all), money),
     lostDay,

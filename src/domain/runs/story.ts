@@ -18,6 +18,20 @@ export const DETAILS = [
   'writes',
 ] as const;
 
+export const BOARD_NAMES = ['company', 'failures', 'premium', 'breakEven', 'choice', 'licenses'] as const;
+export type BoardName = (typeof BOARD_NAMES)[number];
+
+/** With an `amount`, it has a bar. */
+export type BoardCell = { value: string; amount?: number; tone?: 'load' | 'error' | 'good' };
+
+/** Figures that are shown in place of the datacenter. `note` says what they rest on. */
+export type Board = {
+  heading?: string;
+  columns?: string[];
+  rows: { label: string; detail?: string; cells: BoardCell[]; isSum?: true }[];
+  note?: string;
+};
+
 /** A part of the datacenter, by the names of what belongs to it. `of`: the names that the story gives. */
 export type Side = { label: string; of: string[]; clusters: string[]; hosts: string[]; vms: string[] };
 
@@ -60,10 +74,10 @@ export type Scene = {
   figures: Figure[];
   /** With the detail `cost`: what the bars rest on. */
   note?: string;
-  /** With the detail `plan`: the first side beside other designs. */
+  /** With a board about money: the first side beside other designs. */
   plan?: CostPlan & PlanText;
-  /** All designs of the plan are drawn, in place of its break-even. */
-  showsDesigns?: true;
+  /** A named board, or that of the details `cost` and `plan`. */
+  board?: Board;
   /** With the detail `timeline`: shown at its end, in place of the datacenter. */
   timeLine?: TimeLine;
 };

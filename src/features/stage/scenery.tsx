@@ -1,11 +1,10 @@
 /** The middle of the stage: the datacenter, or the comparison that a story shows in its place. */
-import { BreakEvenChart } from '../../explain/break-even-chart.tsx';
-import { DesignChart } from '../../explain/design-chart.tsx';
 import { currentOutage } from '../../explain/outage.ts';
+import type { Board } from '../../domain/runs/story.ts';
 import { MINUTE } from '../../domain/units.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { useDerived } from '../../store/rows.ts';
-import { Bars } from './figures.tsx';
+import { StageBoard } from './board.tsx';
 import { EVERYTHING } from './picture/framing.ts';
 import { Picture } from './picture/picture.tsx';
 import type { Picked } from './picture/target-buttons.tsx';
@@ -20,19 +19,22 @@ type SceneryProps = {
 
 const MOVES_ARE_NEWS_MS = 3 * MINUTE;
 
-export const hasBars = (position: Position | null): boolean =>
-  position?.scene.camera.detail === 'cost' && position.scene.figures.length > 0;
+/** The bars of the detail `cost` follow their figures while a scene plays. */
+const boardAt = (board: Board, { scene, at, figures }: Position): Board => {
+  if (at >= scene.to || scene.plan) return board;
+  const rows = board.rows.map((row, i) => {
+    const { value, amount } = figures[i];
+    return { ...row, cells: [{ ...row.cells[0], value, amount }] };
+  });
+  return { ...board, rows };
+};
 
 export function Scenery({ position, selected, onPick }: SceneryProps) {
   const outage = useDerived(currentOutage);
   const now = useDatacenter(({ at }) => at);
-  if (position?.scene.plan) {
-    const Chart = position.scene.showsDesigns ? DesignChart : BreakEvenChart;
-    return <Chart plan={position.scene.plan} />;
-  }
+  if (position?.scene.board) return <StageBoard board={boardAt(position.scene.board, position)} />;
   if (position?.scene.timeLine && position.at >= position.scene.to)
     return <TimeLineChart line={position.scene.timeLine} />;
-  if (position && hasBars(position)) return <Bars figures={position.figures} note={position.scene.note} />;
   // In a story, the news is whatever followed from its latest action.
   const newsSince = position
     ? (position.scenario.orders.findLast(({ at }) => at <= now)?.at ?? 0)

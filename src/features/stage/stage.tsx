@@ -4,7 +4,7 @@ import { countedText } from '../../domain/money/amount-text.ts';
 import { useIncidentCost } from '../../client/money.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { Figures } from './figures.tsx';
-import { hasBars, Scenery } from './scenery.tsx';
+import { Scenery } from './scenery.tsx';
 import { Services } from './services.tsx';
 import { LiveFoot, StoryFoot } from './stage-foot.tsx';
 import type { Position } from './talk.ts';
@@ -76,12 +76,17 @@ export function Stage({ show, commands, children }: StageProps) {
   const isTold = position !== null && position.aside?.whatIf !== null;
   const held = useHeld(live.sentence, position ? !isTold && position.isPlaying : isPlaying, epoch);
   const { sentence, figures } = isTold ? storyCaption(position) : { ...live, sentence: held };
-  const bars = hasBars(position);
+  const hasBoard = position?.scene.board !== undefined;
   return (
-    <div className="stage" data-beat={position ? position.beat + 1 : undefined} data-at={position?.at}>
+    <div
+      className="stage"
+      data-board={hasBoard || undefined}
+      data-beat={position ? position.beat + 1 : undefined}
+      data-at={position?.at}
+    >
       <div className="stage-head">
         <h1
-          data-length={lengthOf(sentence, !bars && figures.length > 0)}
+          data-length={lengthOf(sentence, !hasBoard && figures.length > 0)}
           aria-live="polite"
           aria-atomic="true"
         >
@@ -91,13 +96,11 @@ export function Stage({ show, commands, children }: StageProps) {
             </Fragment>
           ))}
         </h1>
-        {!bars && <Figures figures={figures} />}
+        {!hasBoard && <Figures figures={figures} />}
       </div>
       <Scenery position={position} selected={selected} onPick={pick} />
       {card}
-      {!position?.scene.plan && !bars && (
-        <Services position={position} hasMoney={Boolean(talk?.story.money)} />
-      )}
+      {!hasBoard && <Services position={position} hasMoney={Boolean(talk?.story.money)} />}
       {talk && position ? (
         <StoryFoot talk={talk} position={position}>
           {children}

@@ -102,6 +102,7 @@ export class Talk {
       camera: { ...scene.camera, sides: [], detail: null },
       figures: [],
       plan: undefined,
+      board: undefined,
       timeLine: undefined,
     };
     this.#set({ ...this.#run(scenario), ...this.#aside(null), scene: endless, at });

@@ -20,6 +20,7 @@ import { can } from '../../domain/versions.ts';
 import {
   allAtStake,
   amountsIn,
+  figuresIn,
   hourOriginIn,
   moneyIn,
   versionIn,
@@ -88,7 +89,16 @@ const companyOf = (base: World, open: Design, { money }: Measure): Company => {
     startsAt,
   ).total;
   const basis = basisOf(base.money, versionIn(base));
-  return { money, basis, stakesOf, all: allAtStake(base, money), hourFrom: hourOriginIn(base), lostDay };
+  const { employees } = figuresIn(base);
+  return {
+    money,
+    basis,
+    employees,
+    stakesOf,
+    all: allAtStake(base, money),
+    hourFrom: hourOriginIn(base),
+    lostDay,
+  };
 };
 
 const told = (base: World, played: readonly PlayedDesign[], measure: Measure): NonNullable<Plan> => {

@@ -9,7 +9,7 @@ import { moneyIn } from '../../engine/business/money/figures.ts';
 import { stakesIn } from '../../engine/business/money/if-down.ts';
 import { createEngine } from '../../engine/engine.ts';
 import { formatDuration, formatQuantity } from '../../format/format.ts';
-import { figuresIn, readFigure } from './figures.ts';
+import { figuresIn, readFigure, textsOf } from './figures.ts';
 import { partOf } from './parts.ts';
 import type { StoryFile } from './schema.ts';
 
@@ -18,7 +18,7 @@ const scenesOf = ({ beats }: StoryFile) => beats.flatMap((beat) => [beat, ...bea
 /** Whether a story shows money, or needs the repair time. */
 const asksForMoney = (file: StoryFile): boolean =>
   scenesOf(file).some((scene) => {
-    const texts = [scene.screen, scene.result, 'answer' in scene ? scene.answer : scene.say];
+    const texts = textsOf(scene).map(([, text]) => text);
     const written = [...figuresIn(texts.join(' ')), ...scene.figures.map(({ value }) => value)];
     return (
       scene.repair ||
@@ -26,6 +26,9 @@ const asksForMoney = (file: StoryFile): boolean =>
       written.some((one) => /^(cost|repair|verdict)/.test(readFigure(one).name))
     );
   });
+
+/** Boards take the figures of the presenter, but need no amounts of outages. */
+export const hasBoards = (file: StoryFile): boolean => scenesOf(file).some(({ board }) => board);
 
 /** Without `money`, a repair takes as long as that of a server in the figures of the datacenter. */
 export const amountsOf = (file: StoryFile, scenario: Scenario): StoryAmounts | null => {

@@ -21,7 +21,7 @@ export const STORIES: readonly (StoryCard & { id: string })[] = [
   {
     id: 'ten-workloads-on-one-server',
     title: 'Ten workloads on one server',
-    takes: '3 minutes',
+    takes: '4 minutes',
     audience: 'Managers who ask why virtualization needs a cluster',
     shows: 'What a single server takes down with it, and how a cluster handles the same failure',
   },
@@ -35,7 +35,7 @@ export const STORIES: readonly (StoryCard & { id: string })[] = [
   {
     id: 'one-restart-too-early',
     title: 'One restart too early',
-    takes: '2 minutes',
+    takes: '3 minutes',
     audience: 'Administrators who update a cluster without an array',
     shows: 'Why a server that is back is not yet ready for the restart of the next',
   },
@@ -91,7 +91,7 @@ export const STORIES: readonly (StoryCard & { id: string })[] = [
   {
     id: 'the-second-site',
     title: 'The second site',
-    takes: '4 minutes',
+    takes: '5 minutes',
     audience: 'Managers who ask what a fire would cost',
     shows: 'How much work is lost with a site, and how long users wait for the other one',
   },
@@ -105,9 +105,9 @@ export const STORIES: readonly (StoryCard & { id: string })[] = [
   {
     id: 'vmware-beside-hyper-v',
     title: 'VMware beside Hyper-V',
-    takes: '3 minutes',
+    takes: '4 minutes',
     audience: 'Anyone who already has VMware',
-    shows: 'Where the two products of 2008 differ, and where they do not',
+    shows: 'Where the two products of 2008 differ, and what has changed by 2025',
   },
   {
     id: 'a-host-dies',

@@ -6,7 +6,7 @@ import { checkOrder } from '../../scenario/check-orders.ts';
 import type { Index, Tell } from '../../scenario/check.ts';
 import { namesIn, type Names } from '../../scenario/created-names.ts';
 import { fieldOf, type Path, type ScenarioProblem } from '../../scenario/problems.ts';
-import { FIGURE_NAMES, figuresIn, readFigure } from './figures.ts';
+import { FIGURE_NAMES, figuresIn, FINDING, readFigure, textsOf } from './figures.ts';
 import type { StoryFile, WrittenScene } from './schema.ts';
 
 type Context = { names: Names; parts: ReadonlyMap<string, unknown>; tell: Tell };
@@ -19,6 +19,12 @@ const checkFigure = (written: string, path: Path, { names, parts, tell }: Contex
     tell(path, `There is no figure ${shown(name)}.`, `Use one of: ${FIGURE_NAMES.join(', ')}.`);
   else if (name === 'votes' && !names.of('cluster').has(of ?? ''))
     tell(path, 'The figure "votes" needs a cluster.', 'Write "votes of" and the name of a cluster.');
+  else if (name === 'liveMigration' && !names.of('vm').has(of ?? ''))
+    tell(
+      path,
+      'The figure "liveMigration" needs a virtual machine.',
+      'Write "liveMigration of" and its name.',
+    );
   else if (of !== null) known(of, parts, PART, path, tell);
 };
 
@@ -70,8 +76,12 @@ const checkScene = (
   checkActions(scene, path, context);
   for (const field of ['until', 'expect'] as const)
     scene[field].forEach((condition, i) => checkInStory(condition, [...path, field, i], context));
-  for (const field of ['screen', 'result', 'say', 'answer'] as const)
-    for (const figure of figuresIn(scene[field] ?? '')) checkFigure(figure, [...path, field], context);
+  for (const [field, text] of textsOf(scene))
+    for (const figure of figuresIn(text))
+      if (figure !== FINDING || !scene.board || field[0] !== 'screen')
+        checkFigure(figure, [...path, ...field], context);
+  if (scene.board && scene.until.length > 0)
+    tell([...path, 'board'], 'A board is a still picture.', 'Give it a beat without "until".');
   scene.figures.forEach(({ value }, i) => checkFigure(value, [...path, 'figures', i, 'value'], context));
   scene.camera?.sides.forEach(({ of }, i) => {
     for (const name of of) known(name, parts, PART, [...path, 'camera', 'sides', i, 'of'], tell);

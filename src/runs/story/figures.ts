@@ -3,6 +3,7 @@ import { ofCluster } from '../conditions/readings.ts';
 import { lastOutageMs, sumsOf, type Service } from '../conditions/tally.ts';
 import { amountText } from '../../domain/money/amount-text.ts';
 import type { DesignName } from '../../domain/money/designs.ts';
+import { basisOf } from '../../domain/money/figures.ts';
 import { shortVerdict } from '../../domain/money/plan-text.ts';
 import { grouped } from '../../domain/text/ranges.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
@@ -13,11 +14,14 @@ import { frozenIn } from '../../engine/answers/diagnosis/diagnose.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { costIn, rateIn } from '../../engine/business/money/cost.ts';
 import { costIfDown } from '../../engine/business/money/if-down.ts';
-import { moneyIn } from '../../engine/business/money/figures.ts';
+import { figuresIn as enteredIn, moneyIn, versionIn } from '../../engine/business/money/figures.ts';
 import { named } from '../../engine/checks/names.ts';
+import type { Path } from '../../scenario/problems.ts';
 import { planIn } from '../cost/plan.ts';
 import { partOf } from './parts.ts';
+import type { WrittenScene } from './schema.ts';
 import type { Take } from './take.ts';
+import { liveMigrationMs } from './today.ts';
 
 type Measured = Omit<Figure, 'label' | 'of'>;
 /** `since`: only outages that lasted beyond this time count. */
@@ -82,8 +86,8 @@ const longest = (scope: Scope): SimMs =>
     ? sums(scope).longest
     : outagesOf(scope).reduce((most, { from, to }) => Math.max(most, (to ?? scope.world.now) - from), 0);
 
-/** A beat shows the plan of its side and says its verdict, and playing the failures takes most of the time of a story. */
-const lastPlans = new WeakMap<World, { key: string; plan: ReturnType<typeof planIn> }>();
+/** Several beats show the plan of one side, and playing the failures takes most of the time of a story. */
+const lastPlans = new WeakMap<World, { key: string; label?: string; plan: ReturnType<typeof planIn> }>();
 
 const keyOf = ({ engine: { world } }: Take, hosts?: readonly string[]) =>
   `${world.now} ${world.nextFact} ${hosts?.toSorted().join()}`;
@@ -98,12 +102,14 @@ const nameOfSide = (name: string): DesignName => ({
 /** The hosts of a side, or else the whole datacenter, beside other designs. Null without virtual machines. */
 export const planOfPart = (take: Take, side?: Pick<Side, 'label' | 'hosts'>) => {
   const { world } = take.engine;
+  const [last, key] = [lastPlans.get(world), keyOf(take, side?.hosts)];
+  if (last?.key === key && last.label === side?.label) return last.plan;
   const hosts = Object.values(world.hosts).filter(({ name }) => side?.hosts.includes(name));
   const plan = planIn(
     world,
     side && { ...nameOfSide(side.label), hosts: new Set(hosts.map(({ id }) => id)) },
   );
-  lastPlans.set(world, { key: keyOf(take, side?.hosts), plan });
+  lastPlans.set(world, { key, label: side?.label, plan });
   return plan;
 };
 
@@ -111,6 +117,7 @@ const verdict = (scope: Scope): Measured => {
   const { scenario, of } = scope;
   const side = of === null ? undefined : { label: of, ...partOf(scenario, scenario.vms, [of]) };
   const last = lastPlans.get(scope.world);
+  // The verdict does not name its side, so the plan of any label will do.
   const plan = last?.key === keyOf(scope, side?.hosts) ? last.plan : planOfPart(scope, side);
   return { amount: 0, value: plan ? shortVerdict(plan) : 'There are no virtual machines to compare.' };
 };
@@ -122,11 +129,28 @@ const availableIn = ({ world, vms }: Scope): number => {
   return vms.filter((vm) => isServing(vm) && !frozen.has(vm.id)).length;
 };
 
+/** A reel has the actions in its scenario, and a take that is being played has them as `given`. */
+const gap = ({ scenario, given, world }: Scope): SimMs => {
+  const times = [...scenario.orders, ...given].flatMap(({ at }) => (at <= world.now ? at : []));
+  return (times.at(-1) ?? 0) - (times.at(-2) ?? 0);
+};
+
+const firstOutageMs = ({ outage, pastOutages }: Service, now: SimMs): SimMs => {
+  const first = pastOutages.toSorted((a, b) => a.from - b.from).at(0) ?? outage;
+  return first ? (first.to ?? now) - first.from : 0;
+};
+
 const FIGURES: Record<string, (scope: Scope) => Measured> = {
   machines: ({ vms }) => count(vms.length),
   available: (scope) => count(availableIn(scope)),
   unavailable: (scope) => count(scope.vms.length - availableIn(scope)),
   outage: ({ world, services }) => time(Math.max(0, ...services.map((one) => lastOutageMs(world, one)))),
+  firstOutage: ({ world, services }) =>
+    time(Math.max(0, ...services.map((one) => firstOutageMs(one, world.now)))),
+  liveMigration: ({ scenario, of }) => {
+    const ms = liveMigrationMs(scenario, of!);
+    return ms === null ? { amount: 0, value: 'not possible' } : time(ms);
+  },
   longest: (scope) => time(longest(scope)),
   downtime: (scope) => time(sums(scope).downtime),
   lostMemory: (scope) => count(sums(scope, scope.vms).lostMemory),
@@ -136,6 +160,12 @@ const FIGURES: Record<string, (scope: Scope) => Measured> = {
     return time(failovers.toSorted((a, b) => a.startedAt - b.startedAt).at(-1)?.workLostMs ?? 0);
   },
   elapsed: ({ world }) => time(world.now),
+  gap: (scope) => time(gap(scope)),
+  employees: ({ world }) => count(enteredIn(world).employees),
+  priceYear: ({ world }) => {
+    const amount = basisOf(world.money, versionIn(world)).priceYear;
+    return { amount, value: String(amount) };
+  },
   repair: ({ money }) => time(money!.repairMs),
   cost: (scope) =>
     money(
@@ -173,5 +203,19 @@ const IN_BRACES = /\{([^{}]*)\}/g;
 export const figuresIn = (text: string): string[] =>
   [...text.matchAll(IN_BRACES)].map(([, figure]) => figure);
 
-export const filled = (text: string, take: Take): string =>
-  text.replaceAll(IN_BRACES, (_, figure: string) => measured(figure, take).value);
+/** The texts of a scene that can have figures in braces, with their fields. */
+export const textsOf = (scene: WrittenScene & { say?: string; answer?: string }): [Path, string][] => [
+  ...(['screen', 'result', 'say', 'answer', 'heading', 'note'] as const).map((field): [Path, string] => [
+    [field],
+    scene[field] ?? '',
+  ]),
+  ...scene.figures.map(({ detail = '' }, i): [Path, string] => [['figures', i, 'detail'], detail]),
+];
+
+export const FINDING = 'finding';
+
+/** `finding`: the sentence of the board that is shown. */
+export const filled = (text: string, take: Take, finding = ''): string =>
+  text.replaceAll(IN_BRACES, (_, figure: string) =>
+    figure === FINDING ? finding : measured(figure, take).value,
+  );

@@ -34,6 +34,9 @@ it.each([
   [{ orders: [{ ...move, at: '0s' }] }, 'orders[0].at: An action at 0s'],
   [{ orders: [{ ...move, to: 'node2' }] }, 'orders[0].to: There is no host with the name node2. Write NODE2'],
   [{ orders: [{ ...move, to: 'NODE1' }] }, 'orders[0]: The action was refused:'],
+  [{ board: 'premium' }, 'board: A board is a still picture.'],
+  [{ screen: '{finding}' }, 'screen: There is no figure "finding".'],
+  [{ note: '{liveMigration of NODE1}' }, 'note: The figure "liveMigration" needs a virtual machine.'],
   [{ until: [] }, 'until: A beat with actions needs a condition'],
   [{ until: [{ vm: 'SQL01' }] }, 'until[0]: The condition names no value'],
   [

@@ -1,6 +1,6 @@
 import type { EnteredMoney } from '../../domain/money/money.ts';
 import type { StoryAmounts, PlayedStory } from '../../domain/runs/story.ts';
-import { amountsOf, withEntered } from './amounts.ts';
+import { amountsOf, hasBoards, withEntered } from './amounts.ts';
 import { playStory } from './play.ts';
 import { readStory, refused, withDatacenter, type Refused } from './read.ts';
 
@@ -25,7 +25,8 @@ export const openStory = (
   if (!read.ok) return read;
   const checked = withDatacenter(read.story, datacenter);
   if (!checked.ok) return checked;
-  const isOpenToFigures = !checked.scenario.money && amountsOf(read.story, checked.scenario) !== null;
+  const isOpenToFigures =
+    !checked.scenario.money && (hasBoards(read.story) || amountsOf(read.story, checked.scenario) !== null);
   const takes = read.story.money ? 'amounts' : isOpenToFigures ? 'entered' : null;
   const hasEntered =
     takes === 'entered' && entered && Object.keys(entered.figures).length + entered.amounts.length > 0;

@@ -3,14 +3,14 @@ import { watch } from '../conditions/watch.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { Beat, StoryAmounts, PlayedStory, Scene, WhatIf } from '../../domain/runs/story.ts';
 import { SECOND } from '../../domain/units.ts';
-import { listedAmounts, moneyIn } from '../../engine/business/money/figures.ts';
-import { clamp, sumOf } from '../../format/numbers.ts';
+import { clamp } from '../../format/numbers.ts';
 import type { Tell } from '../../scenario/check.ts';
 import { toCondition } from '../../scenario/parse.ts';
 import { fieldOf, type Path, type ScenarioProblem } from '../../scenario/problems.ts';
-import { amountsOf, assumedText, withAmounts } from './amounts.ts';
-import { filled, measured, planOfPart } from './figures.ts';
+import { amountsOf, withAmounts } from './amounts.ts';
+import { filled, measured } from './figures.ts';
 import { cameraOf, placesIn } from './parts.ts';
+import { arguedOf, barsOf } from './scene-board.ts';
 import type { StoryFile, WrittenCamera, WrittenScene } from './schema.ts';
 import { advance, branchOf, newTake, scenarioOf, type Take } from './take.ts';
 import { timeLineOf } from './time-line.ts';
@@ -28,14 +28,14 @@ const into =
 
 const playScene = (
   take: Take,
-  written: WrittenScene & Pick<StoryFile, 'rooms'> & { camera: WrittenCamera },
+  written: WrittenScene & Pick<StoryFile, 'rooms' | 'comparison'> & { camera: WrittenCamera },
   path: Path,
   findings: Findings,
 ): Scene | null => {
   const { world } = take.engine;
   const doubt = into(findings.untrue, path);
-  const sentence = (field: string, text: string): string => {
-    const said = filled(text, take);
+  const sentence = (field: string, text: string, finding?: string): string => {
+    const said = filled(text, take, finding);
     if (said.length > MOST_CHARACTERS)
       doubt([field], `"${said}" has ${said.length} characters.`, `Shorten it to ${MOST_CHARACTERS}.`);
     return said;
@@ -51,7 +51,8 @@ const playScene = (
       doubt(['expect', i], `${line}.`, 'Correct the claim and the text that makes it.');
   });
   const camera = cameraOf(written.camera, take.scenario, [...before, ...placesIn(world)]);
-  const plan = camera.detail === 'plan' && planOfPart(take, camera.sides.at(0));
+  const { finding = '', ...argued } = arguedOf(take, written, camera, into(findings.mistakes, path));
+  const figures = written.figures.map(({ label, value }) => ({ label, of: value, ...measured(value, take) }));
   const isWaitShown = written.repair && written.orders.length === 0;
   const { skip } = written;
   const first = take.given.slice(firstOrder).find(({ at }) => at >= from + skip)?.at;
@@ -62,18 +63,14 @@ const playScene = (
     to: world.now,
     pace: written.pace,
     camera: { ...camera, rooms: written.rooms },
-    screen: opening ?? sentence('screen', written.screen),
-    result: written.result === undefined ? filled(written.screen, take) : sentence('result', written.result),
-    figures: written.figures.map(({ label, value }) => ({ label, of: value, ...measured(value, take) })),
-    ...(camera.detail === 'cost' &&
-      take.money && {
-        note: assumedText(
-          take.money,
-          moneyIn(world),
-          sumOf(listedAmounts(world), ({ perHour }) => perHour),
-        ),
-      }),
-    ...(plan && { plan }),
+    screen: opening ?? sentence('screen', written.screen, finding),
+    result:
+      written.result === undefined
+        ? filled(written.screen, take, finding)
+        : sentence('result', written.result, finding),
+    figures,
+    ...(camera.detail === 'cost' && barsOf(take, written, figures)),
+    ...argued,
     ...(camera.detail === 'timeline' && { timeLine: timeLineOf(take, camera.sides) }),
   };
 };
@@ -87,15 +84,20 @@ export const playStory = (
   const take = newTake(withAmounts(scenario, money), money);
   const findings: Findings = { mistakes: [], untrue: [] };
   const beats: Beat[] = [];
-  const { rooms } = file;
+  const { rooms, comparison } = file;
   let camera: WrittenCamera = { sides: [], detail: null };
   for (const [i, beat] of file.beats.entries()) {
     camera = beat.camera ?? camera;
-    const played = playScene(take, { ...beat, camera, rooms }, ['beats', i], findings);
+    const played = playScene(take, { ...beat, camera, rooms, comparison }, ['beats', i], findings);
     if (played === null) break;
     const whatIfs = beat.whatIfs.flatMap(({ question, answer, ...written }, key): WhatIf[] => {
       const branch = branchOf(take);
-      const scene = playScene(branch, { camera, rooms, ...written }, ['beats', i, 'whatIfs', key], findings);
+      const scene = playScene(
+        branch,
+        { camera, rooms, comparison, ...written },
+        ['beats', i, 'whatIfs', key],
+        findings,
+      );
       return scene ? [{ question, answer: filled(answer, branch), scene, scenario: scenarioOf(branch) }] : [];
     });
     beats.push({ title: beat.title, ...played, say: filled(beat.say ?? '', take), whatIfs });

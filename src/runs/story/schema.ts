@@ -1,6 +1,7 @@
 /** Schema of a story file. Actions and conditions are those of datacenter files. */
 import { z } from 'zod';
-import { DETAILS } from '../../domain/runs/story.ts';
+import { DESIGN_KEYS } from '../../domain/money/designs.ts';
+import { BOARD_NAMES, DETAILS } from '../../domain/runs/story.ts';
 import { condition, expectation } from '../../scenario/condition-schema.ts';
 import { duration, list, name, oneOf, text, whole } from '../../scenario/fields.ts';
 import { STORY_FORMAT } from '../../scenario/file-kind.ts';
@@ -30,6 +31,7 @@ const camera = z.strictObject({
 const figure = z.strictObject({
   label: words(20, 'What the figure means'),
   value: words(100, 'A figure without braces, such as: downtime of SQL01'),
+  detail: words(120, 'With the detail "cost": a line below the label').optional(),
 });
 
 const scene = z.strictObject({
@@ -51,6 +53,14 @@ const scene = z.strictObject({
     .default('film'),
   camera: camera.optional().meta({ description: 'Default: as in the beat before' }),
   figures: list(figure, 3).default([]),
+  heading: words(100, 'With the detail "cost": what the bars measure').optional(),
+  note: words(
+    300,
+    'With the detail "cost": what the bars rest on; default: repair time and company',
+  ).optional(),
+  board: oneOf(BOARD_NAMES)
+    .optional()
+    .meta({ description: 'Shown in place of the datacenter, in a still picture; {finding} is its sentence' }),
   expect: list(expectation.omit({ at: true }), 50)
     .default([])
     .meta({ description: 'What the texts claim; checked at the end of the beat' }),
@@ -81,6 +91,16 @@ const money = z.strictObject({
   repair: duration.prefault('4h').meta({ description: 'How long the repair of a host takes' }),
 });
 
+const [, ...RIVALS] = DESIGN_KEYS;
+
+const comparison = z.strictObject({
+  label: words(30, 'The name of the design of the story; default: the label of the first side').optional(),
+  rival: oneOf(RIVALS)
+    .optional()
+    .meta({ description: 'The design that boards compare it with; default: the rival of Cost' }),
+  rivalLabel: words(30, 'The name of "rival"').optional(),
+});
+
 export const storyFile = z.strictObject({
   $schema: text(500).optional(),
   format: z.literal(STORY_FORMAT, { error: `it must be "${STORY_FORMAT}"` }),
@@ -94,6 +114,7 @@ export const storyFile = z.strictObject({
   money: money
     .optional()
     .meta({ description: 'Default: the figures of the datacenter, with the repair time of a server' }),
+  comparison: comparison.optional(),
   rooms: list(room, 4).optional().meta({ description: 'Rooms that are drawn with walls around their hosts' }),
   beats: list(beat, 20, 1),
 });

@@ -18,8 +18,10 @@ export const MONEY_AND_TIME: Phrases = [
   ],
   [
     /the cluster (?:does not pay|pays|breaks even)/,
-    (s) => s.says('Cluster of three') && s.says('Break-even') && s.says('our assumption'),
+    (s) => s.says('Cluster of three') && s.says('Break-even') && s.says('Our assumption'),
   ],
+  [/a (?:server fails|site is destroyed) about (once in \d+ years)/, (s, { words }) => s.says(words[0])],
+  [/(\S+) more to pay, (\S+) less to lose/, (s, { words }) => words.every((amount) => s.says(amount))],
   [/users waited (\d+ s)/, (s, { words }) => s.says(words[0]) && s.back > 0 && s.waiting === 0],
   [
     /(\d[\d mins]*s) without a partner, (\d+ s) with one/,

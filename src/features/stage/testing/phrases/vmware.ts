@@ -2,7 +2,7 @@ import { onBothSides, WORKING, type Phrases } from './phrase.ts';
 
 export const VMWARE: Phrases = [
   [
-    /the same two machines run on Hyper-V and on VMware ESX/,
+    /the same two machines run on Hyper-V and VMware ESX/,
     (s) => s.panel('Hyper-V').working === 2 && s.panel('VMware ESX').working === 2,
   ],
   [
@@ -10,7 +10,7 @@ export const VMWARE: Phrases = [
     (s) => s.panel('Hyper-V').goes('quick down') && s.panel('ESX').goes('live across'),
   ],
   [
-    /in 2008, users waited (.*) on Hyper-V, and (.*) on ESX/,
+    /a planned move stops users (.*) on Hyper-V, (.*) on ESX/,
     (s, { words }) =>
       words.every((time) => s.says(time)) &&
       onBothSides(s, (side) => side.says('2008')) &&
@@ -18,7 +18,14 @@ export const VMWARE: Phrases = [
       s.goes('live done'),
   ],
   [/a server loses power on each side/, (s) => onBothSides(s, (side) => side.count('host', 'failed') === 1)],
-  [/both rebooted/, (s) => onBothSides(s, (side) => side.goes('restart done'))],
+  [
+    /in 2025, the same move on Hyper-V stops users for (.*)\./,
+    (s, { words }) =>
+      s
+        .all('tr')
+        .some(({ textContent }) => /2025/.test(textContent) && textContent.trim().endsWith(words[0])),
+  ],
+  [/after a power loss, both rebooted/, (s) => onBothSides(s, (side) => side.goes('restart done'))],
   [
     /the web server on ESX is shut down and converted/,
     (s) =>
@@ -27,7 +34,7 @@ export const VMWARE: Phrases = [
       s.count('host', 'fine') === 4,
   ],
   [
-    /it runs on Hyper-V/,
+    /one machine was converted/,
     (s) => s.panel('Hyper-V').machines('ESX-WEB', WORKING).length === 1 && s.goes('convert done'),
   ],
 ];

@@ -1,0 +1,263 @@
+/**
+ * The argument about money, as boards of the stage: the company, how often things fail, the price beside the saving, the
+ * break-even, and the choice. Every amount is one of the plan of Cost, for one year, and all are about one rival.
+ */
+import { amountText, roughText } from '../../domain/money/amount-text.ts';
+import type { DesignKey } from '../../domain/money/designs.ts';
+import { WHOSE_HOUR } from '../../domain/money/hour-text.ts';
+import {
+  hasVerdict,
+  minutesText,
+  rivalsIn,
+  shortVerdict,
+  termText,
+  type PlanText,
+} from '../../domain/money/plan-text.ts';
+import {
+  breakEvenAtRate,
+  breakEvenBetween,
+  designIn,
+  type BreakEven,
+  type CostPlan,
+  type DesignCost,
+} from '../../domain/money/plan.ts';
+import { RATES, type RateName } from '../../domain/money/rates.ts';
+import type { Board, BoardCell, BoardName } from '../../domain/runs/story.ts';
+import { formatCount, formatQuantity } from '../../format/format.ts';
+import { sumOf } from '../../format/numbers.ts';
+
+export type Plan = CostPlan & PlanText;
+
+/** `finding` is the sentence that belongs above the board. */
+export type Argued = { finding: string; board: Board };
+
+/** `label` names the design of the story, and `rivalLabel` its rival. */
+export type Comparison = { label?: string; rival?: DesignKey; rivalLabel?: string };
+
+const named = (design: DesignCost, name?: string): DesignCost =>
+  name === undefined
+    ? design
+    : { ...design, name, phrase: name.replace(/^\p{Lu}(?=\p{Ll})/u, (first) => first.toLowerCase()) };
+
+/** Returns the plan with the rival and the names of a story. Beside a rival that is a cluster, a cheaper cluster is no choice. */
+export const compared = (plan: Plan, { label, rival, rivalLabel }: Comparison): Plan => {
+  const against = plan.designs.find(({ key }) => key === rival);
+  const names = { open: label, ...(against && { [against.key]: rivalLabel }) } as Partial<
+    Record<DesignKey, string>
+  >;
+  const designs = plan.designs.map((design) => named(design, names[design.key]));
+  if (!against) return { ...plan, designs };
+  const clusters = plan.breakEvens.slice(0, against.hasCluster ? 1 : 2);
+  const breakEvens = clusters.map(({ cluster }) => breakEvenBetween(designIn(plan, cluster), against, plan));
+  return { ...plan, designs, breakEvens };
+};
+
+/** Whole amounts, so that the figures of a board add up. */
+const yearly = (amount: number, { years }: Plan): number => Math.round(amount / years);
+
+const bar = (amount: number, { currency }: Plan, tone: BoardCell['tone']): BoardCell => ({
+  value: amountText(amount, currency),
+  amount,
+  tone,
+});
+
+const hourOf = (plan: Plan): string => amountText(plan.workingHour, plan.currency);
+
+const basisText = (plan: Plan): string =>
+  `Prices of ${plan.basis.priceYear}, ${formatQuantity(plan.employees, 'employee')}, ${hourOf(plan)} for a working hour without ${plan.workloads === 1 ? 'the machine' : `all ${formatCount(plan.workloads)} machines`} (${WHOSE_HOUR[plan.hourFrom]}).`;
+
+const company = (plan: Plan): Argued => {
+  const [own, rival] = rivalsIn(plan);
+  const [{ priceYear }, staff] = [plan.basis, formatQuantity(plan.employees, 'employee')];
+  const listed = plan.quoteShare === 1 ? 'US list prices before tax' : 'Scaled to your quote';
+  const rows = [
+    ['Prices', `${listed}, spread over ${termText(plan)}`, String(priceYear)],
+    ['The company', `It runs ${formatQuantity(plan.workloads, 'virtual machine')}`, staff],
+    ['A working hour of downtime', `Without any virtual machine; ${WHOSE_HOUR[plan.hourFrom]}`, hourOf(plan)],
+    ['The proposal', own.equipment, own.name],
+    [rival.hasCluster ? 'Its rival' : 'Its rival, without a cluster', rival.equipment, rival.name],
+  ];
+  return {
+    finding: `Prices of ${priceYear}, for ${hasVerdict(plan) ? 'a' : 'an assumed'} company of ${staff}.`,
+    board: {
+      heading: 'What all figures rest on',
+      rows: rows.map(([label, detail, value]) => ({ label, detail, cells: [{ value }] })),
+      note: plan.working,
+    },
+  };
+};
+
+const NEVER = { perYear: 0, loss: 0 };
+
+const failureOf = ({ failures }: DesignCost, name: RateName) =>
+  failures.find((one) => one.name === name) ?? NEVER;
+
+/** Such as `once in 20 years` or `3 times a year`. */
+const oftenText = (perYear: number): string => {
+  const rough = (count: number) => count.toLocaleString('en-US', { maximumSignificantDigits: 3 });
+  if (perYear === 0) return 'never';
+  if (rough(perYear) === '1') return 'once a year';
+  return perYear < 1 ? `once in ${rough(1 / perYear)} years` : `${rough(perYear)} times a year`;
+};
+
+/** With the rest and the sum, more do not fit. */
+const MOST_FAILURES = 4;
+
+const failures = (plan: Plan): Argued => {
+  const [own, rival] = rivalsIn(plan);
+  // Against another cluster, the proposal is a second site.
+  const lead: RateName = rival.hasCluster ? 'siteDestroyed' : 'serverStops';
+  const others = rival.failures.filter(({ name }) => name !== lead).toSorted((a, b) => b.loss - a.loss);
+  const names = [lead, ...others.map(({ name }) => name)].slice(0, MOST_FAILURES);
+  const lossOf = (design: DesignCost, name: RateName) => Math.round(failureOf(design, name).loss);
+  const cellsOf = (amountOf: (design: DesignCost) => number) => [
+    bar(amountOf(rival), plan, 'error'),
+    bar(amountOf(own), plan, 'error'),
+  ];
+  const all = (design: DesignCost) => yearly(design.downtime, plan);
+  const rest = (design: DesignCost) =>
+    Math.max(0, all(design) - sumOf(names, (name) => lossOf(design, name)));
+  const rows = names.map((name) => {
+    const { perYear, loss } = failureOf(rival, name);
+    const each = perYear > 0 ? `, ${roughText(loss / perYear, plan.currency)} on average` : '';
+    return {
+      label: RATES[name].label,
+      detail: `${oftenText(perYear)}${each}`,
+      cells: cellsOf((design) => lossOf(design, name)),
+    };
+  });
+  const perYear = rival.hasCluster
+    ? failureOf(rival, lead).perYear
+    : failureOf(own, lead).perYear / own.hosts;
+  return {
+    finding: `${rival.hasCluster ? 'A site is destroyed' : 'A server fails'} ${perYear > 0 ? 'about ' : ''}${oftenText(perYear)}.`,
+    board: {
+      heading: 'Expected losses a year',
+      columns: [rival.name, own.name],
+      rows: [
+        ...rows,
+        { label: 'Other failures, planned restarts', cells: cellsOf(rest) },
+        { label: 'All losses', cells: cellsOf(all), isSum: true },
+      ],
+      note: `The small lines are estimates for ${rival.phrase}. Averages include nights and weekends, so a failure on a working morning costs more. ${basisText(plan)}`,
+    },
+  };
+};
+
+const sumsOf = (plan: Plan) => {
+  const [own, rival] = rivalsIn(plan);
+  const both = (part: 'price' | 'downtime') => [own, rival].map((design) => yearly(design[part], plan));
+  const [prices, losses] = [both('price'), both('downtime')];
+  return { prices, losses, extra: prices[0] - prices[1], saved: losses[1] - losses[0] };
+};
+
+const premium = (plan: Plan): Argued => {
+  const [own, rival] = rivalsIn(plan);
+  const { prices, losses, extra, saved } = sumsOf(plan);
+  const amount = (value: number) => amountText(Math.abs(value), plan.currency);
+  const against = (values: number[]) => values.map(amount).join(' against ');
+  const bad = [own, rival].map(({ badYear }) => badYear);
+  return {
+    finding: `Each year: ${amount(extra)} ${extra < 0 ? 'less' : 'more'} to pay, ${amount(saved)} ${saved < 0 ? 'more' : 'less'} to lose.`,
+    board: {
+      heading: `${own.name} against ${rival.phrase}, each year`,
+      rows: [
+        {
+          label: extra < 0 ? 'Lower price' : 'Extra price',
+          detail: `Hardware, licenses, setup, operation and support: ${against(prices)}`,
+          cells: [bar(Math.abs(extra), plan, extra < 0 ? 'good' : 'load')],
+        },
+        {
+          label: `${saved < 0 ? 'Extra losses' : 'Losses avoided'}, estimated`,
+          detail: `Losses of an average year: ${against(losses)}. Of the worst year in twenty: at least ${against(bad)}`,
+          cells: [bar(Math.abs(saved), plan, saved < 0 ? 'error' : 'good')],
+        },
+      ],
+      note: `${own.name}: ${own.equipment}. ${rival.name}: ${rival.equipment}. Purchases are spread over ${termText(plan)}. ${basisText(plan)}`,
+    },
+  };
+};
+
+const thresholdText = ({ perWorkingHour }: BreakEven, { currency }: Plan): string =>
+  perWorkingHour === null ? 'Never' : roughText(perWorkingHour, currency);
+
+/** Why the break-even is what it is, in amounts of the board before. */
+const reckoningText = (plan: Plan): string => {
+  const [[{ perWorkingHour, keptCustomers }], { extra, saved }] = [plan.breakEvens, sumsOf(plan)];
+  const amount = (value: number) => amountText(value, plan.currency);
+  if (perWorkingHour === null)
+    return 'It avoids no downtime, so the cost of an hour does not change the result.';
+  if (perWorkingHour === 0) return 'It is ahead whatever downtime costs.';
+  if (plan.workingHour === 0)
+    return `At this cost of an hour, the losses avoided equal the extra price, ${amount(extra)} a year.`;
+  const kept =
+    Math.abs(keptCustomers) >= 0.5
+      ? ` Of them, ${amount(keptCustomers)} for customers who stay does not depend on the hour.`
+      : '';
+  return `At this cost of an hour, the losses avoided would go from ${amount(saved)} to the extra price, ${amount(extra)} a year.${kept}`;
+};
+
+const breakEven = (plan: Plan): Argued => {
+  const [[own, rival], [even]] = [rivalsIn(plan), plan.breakEvens];
+  const whose = WHOSE_HOUR[plan.hourFrom];
+  const range = [2, 0.5].map((times) => thresholdText(breakEvenAtRate(plan, times), plan));
+  return {
+    finding: shortVerdict(plan),
+    board: {
+      heading: `${own.name} against ${rival.phrase}: the cost of a working hour of downtime`,
+      rows: [
+        {
+          label: 'Break-even',
+          detail: reckoningText(plan),
+          cells: [{ ...bar(even.perWorkingHour ?? 0, plan, 'load'), value: thresholdText(even, plan) }],
+        },
+        {
+          label: whose.charAt(0).toUpperCase() + whose.slice(1),
+          detail: hasVerdict(plan)
+            ? 'For an hour without any virtual machine'
+            : 'What lost work and sales cost in such an hour. Your own figure decides.',
+          cells: [bar(plan.workingHour, plan, 'load')],
+        },
+      ],
+      note: `Prices of ${plan.basis.priceYear}.${range[0] === range[1] ? '' : ` With twice or half as many failures as estimated, the break-even is ${range.join(' or ')}.`}`,
+    },
+  };
+};
+
+const choice = (plan: Plan): Argued => {
+  const [, rival] = rivalsIn(plan);
+  const options = [
+    { design: rival, from: '–' },
+    ...plan.breakEvens.map((even) => ({
+      design: designIn(plan, even.cluster),
+      from: thresholdText(even, plan),
+    })),
+  ].toSorted((a, b) => a.design.price - b.design.price);
+  const totalOf = ({ price, downtime }: DesignCost) => yearly(price, plan) + yearly(downtime, plan);
+  const best = options.map(({ design }) => design).reduce((a, b) => (b.total < a.total ? b : a));
+  const isGiven = hasVerdict(plan);
+  return {
+    finding: isGiven
+      ? `Lowest total of these: ${best.phrase}.`
+      : 'Your choice: what does a working hour of downtime cost?',
+    board: {
+      heading: `A design pays if your working hour costs more than its break-even`,
+      columns: ['Price a year', isGiven ? 'With expected losses' : 'Downtime a year', 'Break-even'],
+      rows: options.map(({ design, from }) => ({
+        label: design.name,
+        detail: design.equipment,
+        cells: [
+          bar(yearly(design.price, plan), plan, 'load'),
+          { value: isGiven ? amountText(totalOf(design), plan.currency) : minutesText(design.downtimeMs) },
+          { value: from },
+        ],
+      })),
+      note: `${isGiven ? '' : 'Downtime is unplanned, of the average machine; much of it falls outside working hours. '}${basisText(plan)}`,
+    },
+  };
+};
+
+export const BOARDS_OF_PLAN = { company, failures, premium, breakEven, choice } satisfies Record<
+  Exclude<BoardName, 'licenses'>,
+  (plan: Plan) => Argued
+>;

@@ -1,0 +1,76 @@
+/** What a story on an earlier version can show of the newest: a live migration, and the licenses of its hosts. */
+import { lastOutageMs } from '../conditions/tally.ts';
+import { amountText } from '../../domain/money/amount-text.ts';
+import { coresOf, LEAST_VMWARE_CORES, PACK_CORES, type PLATFORMS } from '../../domain/money/core-licenses.ts';
+import { termText } from '../../domain/money/plan-text.ts';
+import { platformsOf } from '../../domain/money/plan.ts';
+import type { Side } from '../../domain/runs/story.ts';
+import type { Scenario } from '../../domain/scenario.ts';
+import { HOUR, type SimMs } from '../../domain/units.ts';
+import { moneyIn } from '../../engine/business/money/figures.ts';
+import { openDesign } from '../../engine/business/money/open-design.ts';
+import { named } from '../../engine/checks/names.ts';
+import { createEngine, type Engine } from '../../engine/engine.ts';
+import { giveOrder } from '../../engine/wiring/by-name.ts';
+import { formatQuantity } from '../../format/format.ts';
+import { sumOf } from '../../format/numbers.ts';
+import { onVersion } from '../../scenario/move-to-version.ts';
+import type { Argued } from './boards.ts';
+
+const TODAY = '2025';
+
+/** The datacenter as it started, on the newest version; null if that cannot run it. */
+const engineOfToday = (scenario: Scenario): Engine | null => {
+  const moved = onVersion({ ...scenario, orders: [] }, TODAY);
+  return 'reason' in moved ? null : createEngine(moved);
+};
+
+/** Plays the move to another node of its cluster, and returns its downtime; null if the machine cannot move like that. */
+export const liveMigrationMs = (scenario: Scenario, vm: string): SimMs | null => {
+  const on = scenario.vms.find(({ name }) => name === vm)?.on ?? '';
+  const to = scenario.clusters.find(({ nodes }) => nodes.includes(on))?.nodes.find((node) => node !== on);
+  const engine = engineOfToday(scenario);
+  if (!engine || !to || !giveOrder(engine, { at: 0, do: 'liveMigrate', vm, to }).ok) return null;
+  engine.runUntil(HOUR);
+  return lastOutageMs(engine.world, named(engine.world, 'vms', vm)!);
+};
+
+/** Those that use the array of the story, with what they add to the licenses of Windows. */
+const SHOWN = {
+  'Hyper-V': 'A part of Windows Server',
+  'Hyper-V with System Center': 'With central management',
+  'VMware vSphere Foundation': 'A subscription, with central management',
+  'VMware Cloud Foundation': 'A subscription for a whole private cloud',
+} satisfies Partial<Record<keyof typeof PLATFORMS, string>>;
+
+/** The table of licenses of Cost, for the hosts of a side or for all. Null if the newest version cannot run the datacenter. */
+export const licenses = (scenario: Scenario, side?: Side): Argued | null => {
+  const world = engineOfToday(scenario)?.world;
+  if (!world) return null;
+  const own = Object.values(world.hosts).filter(({ name }) => side?.hosts.includes(name) ?? true);
+  const design = openDesign(world, {
+    name: '',
+    phrase: '',
+    isPlural: false,
+    hosts: new Set(own.map(({ id }) => id)),
+  });
+  const money = moneyIn(world);
+  const platforms = platformsOf(design, money);
+  const rows = Object.entries(SHOWN).map(([label, detail]) => {
+    const amount = platforms.find(({ name }) => name === label)!.licenses;
+    return {
+      label,
+      detail,
+      cells: [{ value: amountText(amount, money.currency), amount, tone: 'load' as const }],
+    };
+  });
+  const sorted = rows.map(({ cells }) => cells[0]).toSorted((a, b) => a.amount - b.amount);
+  return {
+    finding: `The choice in ${TODAY}: licenses from ${sorted[0].value} to ${sorted.at(-1)!.value}.`,
+    board: {
+      heading: `Licenses for ${termText({ years: money.termYears })}: ${formatQuantity(own.length, 'server')} with ${formatQuantity(design.workloads.length, 'virtual machine')}`,
+      rows,
+      note: `US list prices of ${TODAY}, with the licenses of Windows guests. The servers have ${formatQuantity(sumOf(own, coresOf), 'core')} in all; Microsoft charges for at least ${PACK_CORES} a server, VMware for ${LEAST_VMWARE_CORES}. VMware’s prices are unsure by a third or more. The work of changing over is left out.`,
+    },
+  };
+};

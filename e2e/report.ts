@@ -1,5 +1,5 @@
 /** The report as a person opens and prints it. */
-import type { Locator, Page } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import type { Lab } from './console.ts';
 
 export const readyReport = async (page: Page): Promise<Locator> => {
@@ -13,3 +13,33 @@ export const openReport = async (lab: Lab): Promise<Locator> => {
 };
 
 export const pagesIn = (pdf: Buffer): number => pdf.toString('latin1').match(/\/Type \/Page\b/g)?.length ?? 0;
+
+/** What A4 and Letter both have between the margins, in CSS pixels. */
+const PAPER = { width: 703, height: 965 };
+
+/** The summary fits one page, nothing is wider than the paper, and no type of Risks or Cost is below 10 pt. */
+export const expectFirstPage = async (page: Page): Promise<void> => {
+  const window = page.viewportSize()!;
+  await page.setViewportSize(PAPER);
+  await page.emulateMedia({ media: 'print' });
+  const summary = page.getByRole('article', { name: 'Summary' });
+  expect((await summary.boundingBox())!.height).toBeLessThanOrEqual(PAPER.height);
+  const faults = await page.locator('.report-first, .report-page').evaluateAll((parts) =>
+    parts
+      .flatMap((part) => Array.from(part.querySelectorAll('*')))
+      .filter(
+        (one) =>
+          one.checkVisibility() &&
+          [...one.childNodes].some((node) => node instanceof Text && node.data.trim()),
+      )
+      .filter(
+        (one) =>
+          Number.parseFloat(getComputedStyle(one).fontSize) < 13.3 ||
+          one.getBoundingClientRect().right > innerWidth + 1,
+      )
+      .map((one) => one.textContent),
+  );
+  expect(faults).toEqual([]);
+  await page.emulateMedia({ media: null });
+  await page.setViewportSize(window);
+};

@@ -2,14 +2,15 @@
 import { expect, test } from '@playwright/test';
 import { Lab } from '../console.ts';
 import { powerLoss, sample, withOrders } from '../datacenters.ts';
-import { openReport, pagesIn, readyReport } from '../report.ts';
+import { expectWithinLimits } from '../plan.ts';
+import { expectFirstPage, openReport, pagesIn, readyReport } from '../report.ts';
 import { Stage } from '../stage.ts';
 
 test('given an outage, then its cost is the same everywhere, and the figures behind it are kept @main', async ({
   page,
 }) => {
   const lab = await Lab.open(page);
-  const verdict = page.getByRole('article').getByRole('heading').first();
+  const verdict = page.locator('.planning-headline').getByRole('heading');
 
   await test.step('Overview, report and stage show one amount', async () => {
     await lab.runFile(withOrders(sample('reference'), powerLoss('HVNODE02')), 46_000);
@@ -25,18 +26,19 @@ test('given an outage, then its cost is the same everywhere, and the figures beh
     await stage.press('q');
   });
 
-  await test.step('a typed figure brings a verdict, which prints on two pages', async () => {
+  await test.step('a typed figure brings a verdict, and a paper with Risks, which begins with one page', async () => {
     await lab.show('Cost');
-    await expect(verdict).toContainText('to buy and run');
+    await expect(verdict).toContainText('Your four hosts cost');
     await page.getByLabel('Cost of a working hour').fill('$2m');
     await page.keyboard.press('Enter');
     await expect(verdict).toContainText('The cluster pays');
     await page.getByRole('button', { name: 'Report…' }).first().click();
     await page.getByRole('button', { name: 'Print report', disabled: false }).waitFor();
-    for (const format of ['A4', 'Letter']) expect(pagesIn(await page.pdf({ format }))).toBe(2);
+    await expectFirstPage(page);
+    const pages = pagesIn(await page.pdf({ format: 'A4' }));
     await page.getByRole('checkbox', { name: 'Incident' }).check();
     await readyReport(page);
-    expect(pagesIn(await page.pdf({ format: 'A4' }))).toBe(3);
+    expect(pagesIn(await page.pdf({ format: 'A4' }))).toBe(pages + 1);
     await page.keyboard.press('Escape');
   });
 
@@ -56,6 +58,35 @@ test('given an outage, then its cost is the same everywhere, and the figures beh
     await stage.press('q');
     await expect(page).toHaveURL(/#\/cost$/);
     await expect(page.getByLabel('Cost of a working hour')).toHaveValue('9,600');
-    await expect(page.getByRole('article').first()).toContainText(`costs more than ${threshold}`);
+    await expect(page.getByRole('group', { name: 'Break-even' })).toContainText(`Break-even: ${threshold}`);
   });
+});
+
+test('given any kind of datacenter, then Cost fits one screen, with few words and controls', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  const lab = await Lab.open(page, '#/cost');
+  const expectFit = async (what: string, headline: RegExp) => {
+    await expect(page.locator('.planning-headline')).toContainText(headline);
+    await expect(page.getByRole('group', { name: 'Break-even' })).toContainText('Cheaper');
+    await expect(page.getByRole('progressbar')).toBeHidden();
+    await expectWithinLimits(page, what);
+  };
+  await expectFit('the reference', /Your four hosts/);
+  // Each has another number of hosts than the one before, which tells that the page has followed.
+  const others: [string, object, RegExp][] = [
+    ['an import', { ...sample('two-node'), assumptions: [{ topic: 'hardware' }] }, /Your two hosts/],
+    ['a pool', sample('hyperconverged'), /Your four hosts/],
+    ['VMware', sample('vmware-beside-hyper-v'), /Your five hosts/],
+    [
+      'two sites',
+      sample('four-in-two-sites'),
+      /Your four hosts.*Beside one site, expected losses fall by \$/,
+    ],
+  ];
+  for (const [what, file, headline] of others) {
+    await lab.runFile(file, 1_000);
+    await expectFit(what, headline);
+  }
 });

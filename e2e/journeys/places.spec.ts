@@ -39,7 +39,7 @@ const VIEWS: [address: string, key: string, name: string, content: Content][] = 
     'Weak points',
     ({ page }) => page.getByRole('heading', { name: /^Survives any one host/ }),
   ],
-  ['cost', 'c', 'Cost', ({ page }) => page.getByRole('heading', { name: 'Years ahead' })],
+  ['cost', 'c', 'Cost', ({ page }) => page.getByRole('button', { name: 'Years ahead' })],
   ['assessment', 'a', 'Assessment', ({ page }) => page.getByText('Drop a CSV file')],
   ['overview', '1', 'Overview', view('Overview')],
 ];
@@ -213,11 +213,10 @@ test('given a first visit, then the frame is quiet, and its controls come when t
     ]);
     await page.getByRole('button', { name: 'Report…' }).first().click();
     const report = dialog('Report')(lab);
-    await expect(report.getByRole('checkbox', { checked: true })).toHaveAccessibleName('Risks');
-    for (const name of ['Incident', 'Validation', 'Cost'])
-      await report.getByRole('checkbox', { name }).check();
+    for (const name of ['Risks', 'Cost']) await expect(report.getByRole('checkbox', { name })).toBeChecked();
+    for (const name of ['Incident', 'Validation']) await report.getByRole('checkbox', { name }).check();
     await report.getByRole('button', { name: 'Print report', disabled: false }).waitFor();
-    await expect(report.getByRole('article')).toHaveCount(4);
+    await expect(report.getByRole('article')).toHaveCount(5);
     await report.getByRole('button', { name: 'Validation warnings of HVCLUSTER01' }).click();
     await expect(validation(lab)).toBeVisible();
     await expect(page.getByRole('checkbox', { name: 'Show only findings' })).toBeChecked();

@@ -1,6 +1,7 @@
 /** From the page Cost to a thousand years, in real workers. */
 import { expect, test } from '@playwright/test';
 import { Lab } from '../console.ts';
+import { openFold } from '../plan.ts';
 
 test('given the page Cost, when years are simulated and canceled, then the figures so far stay until the datacenter changes', async ({
   page,
@@ -8,7 +9,7 @@ test('given the page Cost, when years are simulated and canceled, then the figur
   const lab = await Lab.open(page, '#/cost');
   await lab.pause();
   const hash = await lab.hash();
-  const years = page.getByRole('region', { name: 'Years ahead' });
+  const years = await openFold(page, 'Years ahead');
   const workers = () => page.workers().filter((worker) => worker.url().includes('years'));
 
   await test.step('figures appear while all processors work', async () => {
@@ -27,9 +28,12 @@ test('given the page Cost, when years are simulated and canceled, then the figur
   await test.step('the result outlives another view, but not another figure', async () => {
     await lab.show('Overview');
     await page.goBack();
+    await openFold(page, 'Years ahead');
     await expect(years).toContainText('the average service is');
+    await openFold(page, 'Your figures');
     await page.getByRole('textbox', { name: 'Employees' }).fill('400');
     await page.keyboard.press('Enter');
+    await openFold(page, 'Years ahead');
     await expect(years.getByRole('status')).toHaveText('The datacenter has changed since the last run.');
   });
 });

@@ -1,13 +1,19 @@
 import { manyMachines } from '../datacenters.ts';
+import { chooseMore, closeFold, openFold } from '../plan.ts';
 import { Stage } from '../stage.ts';
 import { tour } from './tour.ts';
 
 tour('cost: the page, its figures and the end of a story', async ({ page, lab, look }) => {
   await lab.pause();
   await lab.show('Cost');
-  await page.getByRole('article').waitFor();
+  await page.getByText('Break-even:').waitFor();
   await look('cost');
-  await page.getByRole('button', { name: 'Change all figures…' }).first().click();
+  for (const fold of ['Your figures', 'All costs', 'Licenses', 'Assumptions']) {
+    await openFold(page, fold);
+    await look(`cost-${fold.toLowerCase().replace(' ', '-')}`);
+  }
+  await closeFold(page);
+  await chooseMore(page, 'Change all figures…');
   await page.getByRole('dialog').getByLabel('Online sales per day').fill('48.000');
   await page.keyboard.press('Enter');
   await look('cost-figures');

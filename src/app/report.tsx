@@ -13,6 +13,7 @@ const Validation = later(
   async () => (await import('../features/validation/validation.tsx')).ValidationSection,
 );
 const Cost = later(async () => (await import('./cost.tsx')).CostInReport);
+const CostSummary = later(async () => (await import('./cost.tsx')).CostOnFirstPage);
 
 type ReportProps = Pick<ViewProps, 'goTo'> & {
   files: FilesLater;
@@ -30,9 +31,10 @@ export function Report({ files, goTo, onCompare, ...props }: ReportProps) {
   };
   const draw: DrawSection = (id, onReady) => {
     if (id === 'risks') return <Risks goTo={leaveFor} onReady={onReady} />;
-    if (id === 'cost') return <Cost goTo={leaveFor} onReady={onReady} />;
+    if (id === 'cost') return <Cost files={files} goTo={leaveFor} onReady={onReady} />;
     return <Validation goTo={leaveFor} onReady={onReady} onShow={(practice) => onCompare({ practice })} />;
   };
+  const summaries = { risks: null, cost: <CostSummary files={files} /> };
   const tools = { start: startWhatIf, linkTo: link, neutralLinkTo: withoutNames };
-  return <ReportDialog {...props} tools={tools} draw={draw} />;
+  return <ReportDialog {...props} tools={tools} draw={draw} summaries={summaries} />;
 }

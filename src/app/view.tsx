@@ -174,7 +174,7 @@ function Chosen({ name, props, doors, files }: ViewSwitchProps) {
     case 'weak-points':
       return <WeakPoints goTo={props.goTo} files={files} onReport={() => doors.onPrint('risks')} />;
     case 'cost':
-      return <CostView goTo={props.goTo} onReport={() => doors.onPrint('cost')} />;
+      return <CostView goTo={props.goTo} files={files} onReport={() => doors.onPrint('cost')} />;
     case 'assessment':
       return <AssessmentView {...props} files={files} onImport={doors.onImport} />;
     case 'events':

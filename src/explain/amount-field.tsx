@@ -3,7 +3,10 @@ import { useId, type ComponentProps, type ReactNode } from 'react';
 import { FormProblem } from '../ui/form-row.tsx';
 import './amount-field.css';
 
-type AmountFieldProps = Pick<ComponentProps<'input'>, 'onBlur' | 'onKeyDown' | 'disabled' | 'title'> & {
+type AmountFieldProps = Pick<
+  ComponentProps<'input'>,
+  'onBlur' | 'onKeyDown' | 'disabled' | 'title' | 'placeholder'
+> & {
   label: string;
   /** Shown after the label, such as the currency. */
   unit?: string;

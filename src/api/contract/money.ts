@@ -95,6 +95,11 @@ const design = shows<DesignCost>()({
   equipment: z.string(),
   hasCluster: z.boolean(),
   hosts: z.int(),
+  shape: z.object({
+    ramGB: about(z.number().nullable(), 'The memory of each host; null if they differ, or if there are none'),
+    storage: z.enum(['local', 'array', 'pool']),
+    sites: z.int(),
+  }),
   items: about(
     z.array(z.object({ name: z.string(), count: z.int(), amount })),
     'The hardware at list prices',
@@ -166,6 +171,10 @@ const plan = z.object({
   years: about(z.int(), 'The term'),
   basis,
   quoteShare: about(z.number(), 'The quote as a share of the list price; 1 without a quote'),
+  usedFigures: about(
+    z.array(z.string()),
+    'The prices that an amount depends on, and the rates of the failures that a design can have',
+  ),
   platforms: about(
     z.array(z.object({ name: z.string(), licenses: amount, isInUse: z.boolean() })),
     'With the prices of 2025: the licenses of this datacenter on each platform',

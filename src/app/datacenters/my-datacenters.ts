@@ -6,6 +6,7 @@
  * Every way of opening another datacenter goes through here. The worker refuses to replace a datacenter that changed
  * after it was kept.
  */
+import type { EarlierDatacenter } from '../../domain/money/planning.ts';
 import type { Exercise } from '../../domain/learn/exercise.ts';
 import { cleanLine, isReadable, LINE_PATTERN, LINE_RULE } from '../../domain/names.ts';
 import { versionAtStart } from '../../domain/other-versions.ts';
@@ -159,9 +160,16 @@ export class MyDatacenters {
   }
 
   async hasEarlier(): Promise<boolean> {
-    await this.#keeping;
-    const { scenario, open } = valueOf(await this.#link.ask('saved', { withState: false }));
-    return (await this.#earlierOf(keptAsIn(open), scenario)) !== undefined;
+    return (await this.#earlierOfOpen()) !== undefined;
+  }
+
+  /** The form before the last change, if this browser has it. */
+  async readEarlier(): Promise<EarlierDatacenter | undefined> {
+    const earlier = await this.#earlierOfOpen();
+    const file = earlier && (await this.#earlier.fileOf(earlier.id));
+    if (!file) return undefined;
+    const { scenario, past } = await readKept(file);
+    return past?.state ? { scenario, state: past.state } : undefined;
   }
 
   /** Opens the form before the last change in the same entry. What the user did since that change gets an entry of its own. */
@@ -225,6 +233,12 @@ export class MyDatacenters {
 
   #addCopy({ name, keptAt, state, work }: Kept, bytes: Blob): Promise<number> {
     return this.#shelf.add({ name: copyName(name), keptAt, state, work }, bytes);
+  }
+
+  async #earlierOfOpen(): Promise<Earlier | undefined> {
+    await this.#keeping;
+    const { scenario, open } = valueOf(await this.#link.ask('saved', { withState: false }));
+    return this.#earlierOf(keptAsIn(open), scenario);
   }
 
   async #earlierOf(id: number | null, scenario: Scenario): Promise<Earlier | undefined> {

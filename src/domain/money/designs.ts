@@ -231,6 +231,19 @@ export const usualDesigns = (open: Design, { movesLive, hasPools, sharedByGuests
   ];
 };
 
+/** What a sketch of a design shows. `ramGB`: of each host; null if they differ, or if there are none. */
+export type DesignShape = { ramGB: number | null; storage: 'local' | 'array' | 'pool'; sites: number };
+
+export const shapeOf = (design: Design): DesignShape => {
+  const sizes = [...new Set(design.pools.flatMap(({ hosts }) => hosts.map(({ ramGB }) => ramGB)))];
+  const hasPool = devicesOf(design).length < design.arrays.length;
+  return {
+    ramGB: sizes.length === 1 ? sizes[0] : null,
+    storage: hasPool ? 'pool' : hasLocalDisks(design) ? 'local' : 'array',
+    sites: design.sites,
+  };
+};
+
 const storageText = (design: Design): string => {
   const { length } = devicesOf(design);
   const arrays = formatQuantity(length, 'array');

@@ -199,6 +199,10 @@ export const basisOf = (own: OwnMoney = {}, os: ClusterOs = DEFAULT_OS): Basis =
 export const figuresOf = (priceYear: PriceYear): FigureName[] =>
   FIGURE_NAMES.filter((name) => (FIGURES[name].list ?? priceYear) === priceYear);
 
+/** Whether it counts toward the price of a design, and not toward its losses. */
+export const isOfPrices = (name: FigureName): boolean =>
+  ['Hardware', 'Licenses', 'Operation', 'Setup'].includes(FIGURES[name].group);
+
 /** These defaults grow with the datacenter. */
 export const isOfSize = (name: FigureName): boolean => name === 'employees' || name === 'salesPerDay';
 

@@ -60,3 +60,12 @@ export const WHOSE_HOUR: Record<HourOrigin, string> = {
   company: 'this company’s figure',
   assumed: 'our assumption',
 };
+
+/** The working hour in use, with its calculation. */
+export const workingHourText = (plan: {
+  workingHour: number;
+  currency: string;
+  hourFrom: HourOrigin;
+  working: string;
+}): string =>
+  `A working hour without any virtual machine costs ${amountText(plan.workingHour, plan.currency)} (${WHOSE_HOUR[plan.hourFrom]}). ${plan.working}`;

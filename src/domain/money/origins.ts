@@ -27,7 +27,7 @@ const ORIGINS: Record<PriceYear, Partial<Record<FigureName, string>>> = {
     vmsPerAdministrator: STAFFING,
   },
   2025: {
-    hourOfWork: recalled('US labor statistics, about 2025'),
+    hourOfWork: 'Rough US estimate. Enter your own',
     serverToday: HARDWARE,
     hostToday: HARDWARE,
     coreToday: HARDWARE,
@@ -52,14 +52,18 @@ const ORIGINS: Record<PriceYear, Partial<Record<FigureName, string>>> = {
   },
 };
 
+/** For these, 0 means that nothing was entered, so their fields are empty. */
+export const isOptional = (name: FigureName): boolean =>
+  ['costOfWorkingHour', 'costOfHour', 'dependencePercent', 'quote'].includes(name);
+
 /** What 0 means where it is no amount. */
 const WITHOUT: Partial<Record<FigureName, string>> = {
-  costOfWorkingHour: '0: calculated from work and sales',
-  costOfHour: '0: not used. A working hour takes its place',
-  dependencePercent: '0: as the services say',
+  costOfWorkingHour: 'If empty, calculated from work and sales',
+  costOfHour: 'If empty, a working hour takes its place',
+  dependencePercent: 'If empty, as the services say',
   leavingPercent: '0: nobody leaves',
   customersValue: '0: customers who leave have no price',
-  quote: '0: list prices',
+  quote: 'If empty, list prices apply',
   perCustomers: '0: they do not grow with customers',
   termYears: 'From 3 to 5',
 };

@@ -4,7 +4,14 @@ import { MINUTE, type SimMs } from '../units.ts';
 import { amountText, roughText } from './amount-text.ts';
 import { WORKING_DAY_HOURS } from './cost.ts';
 import { WHOSE_HOUR } from './hour-text.ts';
-import { breakEvenAtRate, designIn, nextDayBreakEven, type CostPlan, type DesignCost } from './plan.ts';
+import {
+  breakEvenAtRate,
+  designIn,
+  nextDayBreakEven,
+  type CostPlan,
+  type DesignCost,
+  type DesignPrice,
+} from './plan.ts';
 
 /** `hour` and `working`: the calculations of `perHour` and of `workingHour`. */
 export type PlanText = {
@@ -24,9 +31,9 @@ export const termText = ({ years }: Pick<CostPlan, 'years'>): string =>
 export const waysText = ({ designs }: CostPlan): string => `${['six', 'seven'][designs.length - 6]} ways`;
 
 /** Whether a cluster pays is said only if the user or the datacenter file has given the cost of an hour. */
-export const hasVerdict = ({ hourFrom }: CostPlan): boolean => hourFrom !== 'assumed';
+export const hasVerdict = ({ hourFrom }: Pick<CostPlan, 'hourFrom'>): boolean => hourFrom !== 'assumed';
 
-const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+export const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 /** Such as `one host costs` or `12 single servers cost`. */
 const costs = (design: DesignCost): string => `${design.phrase} ${design.isPlural ? 'cost' : 'costs'}`;
@@ -45,7 +52,7 @@ export const rivalsIn = (plan: CostPlan): [cluster: DesignCost, rival: DesignCos
 const apart = (difference: number, { currency }: CostPlan): string =>
   `${roughText(Math.abs(difference), currency)} ${difference > 0 ? 'more' : 'less'}`;
 
-const subjectOf = ({ breakEvens }: CostPlan): string =>
+export const subjectOf = ({ breakEvens }: CostPlan): string =>
   breakEvens[0].cluster === 'open' ? 'The cluster' : 'A cluster';
 
 const verdictOf = (plan: CostPlan): string => {
@@ -103,10 +110,16 @@ const cheaperClusterText = (plan: CostPlan): string | null => {
   return `${capital(costs(design))} ${apart(design.price - own.price, plan)} to buy and run for ${termText(plan)} than ${own.phrase}.${threshold}`;
 };
 
-/** Beside the cluster in one site that comes nearest in size. */
+/** The cluster in one site that comes nearest in size to the open design, which is the first. */
+export const nearestInOneSite = <D extends DesignPrice>(designs: readonly D[]): D => {
+  const [open, two, four] = (['open', 'two', 'four'] as const).map((key) =>
+    designs.find((one) => one.key === key)!,
+  );
+  return Math.abs(two.hosts - open.hosts) < Math.abs(four.hosts - open.hosts) ? two : four;
+};
+
 const secondSiteText = (plan: CostPlan): string => {
-  const [open, two, four] = (['open', 'two', 'four'] as const).map((key) => designIn(plan, key));
-  const other = Math.abs(two.hosts - open.hosts) < Math.abs(four.hosts - open.hosts) ? two : four;
+  const [open, other] = [plan.designs[0], nearestInOneSite(plan.designs)];
   const yearly = (value: number) => amountText(value / plan.years, plan.currency);
   const saved = other.downtime - open.downtime;
   return `Beside ${other.phrase} in one site, the design with several sites ${saved > 0 ? 'lowers' : 'raises'} the expected loss by ${yearly(Math.abs(saved))} a year, from ${yearly(other.downtime)} to ${yearly(open.downtime)}, and costs ${apart((open.price - other.price) / plan.years, plan)} a year to buy and run.`;

@@ -14,17 +14,27 @@ import {
 } from './cost.ts';
 import { atLeastOnce, downtimeOf, type Harm } from './design-downtime.ts';
 import { priceOf, type Item } from './design-price.ts';
-import { equipmentText, type Design, type DesignKey, type DesignName, type Workload } from './designs.ts';
-import type { Basis, HourOrigin, Money } from './money.ts';
+import {
+  equipmentText,
+  shapeOf,
+  type Design,
+  type DesignKey,
+  type DesignName,
+  type DesignShape,
+  type Workload,
+} from './designs.ts';
+import { figuresOf, isOfPrices } from './figures.ts';
+import type { Basis, FigureName, HourOrigin, Money } from './money.ts';
 import { PRICE_LISTS } from './price-lists.ts';
 import type { RateName } from './rates.ts';
 
-/** Amounts are for the whole term. `price` is the total without `downtime`. */
-export type DesignCost = DesignName & {
+/** What is known of a design without playing a failure. Amounts are for the whole term. */
+export type DesignPrice = DesignName & {
   key: DesignKey;
   equipment: string;
   hasCluster: boolean;
   hosts: number;
+  shape: DesignShape;
   /** The hardware at list prices. */
   items: Item[];
   hardware: number;
@@ -34,6 +44,12 @@ export type DesignCost = DesignName & {
   /** The contract that buys the repair time of the hardware. */
   support: number;
   price: number;
+  /** What `support` falls by if failed servers are repaired on the next business day. */
+  nextDaySupport: number;
+};
+
+/** `total` is the price with `downtime`. */
+export type DesignCost = DesignPrice & {
   /** The expected loss, from failures and from planned restarts. */
   downtime: number;
   /** The parts of it that planned restarts cost, lost data, and customers who leave. */
@@ -55,9 +71,8 @@ export type DesignCost = DesignName & {
   failures: { name: RateName; perYear: number; loss: number }[];
   /** What `downtime` grows by if failed servers are repaired on the next business day. */
   nextDayRepair: number;
-  /** The part of that which is customers who leave, and what `support` falls by. */
+  /** The part of that which is customers who leave. */
   nextDayCustomers: number;
-  nextDaySupport: number;
   /** The chance that everything is down for more than four hours at least once in the term. */
   longOutageChance: number;
 };
@@ -100,6 +115,8 @@ export type CostPlan = {
   breakEvens: BreakEven[];
   /** With the prices of 2025: what the licenses of the open design cost on each platform, at list prices. */
   platforms: { name: string; licenses: number; isInUse: boolean }[];
+  /** The prices that an amount depends on, and the rates of the failures that a design can have. */
+  usedFigures: string[];
 };
 
 export type PlayedDesign = { design: Design; harms: readonly Harm[] };
@@ -154,28 +171,19 @@ const supportOf = (hardware: number, computers: number, isNextDay: boolean, mone
 export const hasNextDayRepair = (money: Money): boolean =>
   money.serverStopsMinutes >= 60 * money.nextDayHours;
 
-const costed = (
-  { design, harms }: PlayedDesign,
-  open: Design,
-  company: Company,
-  quoteShare: number,
-): DesignCost => {
-  const { money, basis } = company;
+type Pricing = Pick<Company, 'money' | 'basis'>;
+
+/** Whole amounts, so that the columns of the table add up. */
+const overTerm = (perYear: number, { termYears }: Money): number => Math.round(termYears * perYear);
+
+const priced = (design: Design, open: Design, { money, basis }: Pricing, quoteShare: number): DesignPrice => {
   const listed = priceOf(design, PRICE_LISTS[basis.priceYear], money);
-  const year = downtimeOf(harms, money);
-  // Whole amounts, so that the columns of the table add up.
-  const inTerm = (perYear: number) => Math.round(money.termYears * perYear);
   const hardware = Math.round(quoteShare * listed.hardware);
   const licenses = Math.round(quoteShare * (listed.hardware + listed.licenses)) - hardware;
-  const [setup, running] = [Math.round(listed.setup), inTerm(listed.runningPerYear)];
-  const planned = restartsOf(design, company);
-  const restarts = inTerm(planned.cost);
+  const [setup, running] = [Math.round(listed.setup), overTerm(listed.runningPerYear, money)];
   const [support, nextDay] = [hasNextDayRepair(money), true].map((isNextDay) =>
-    inTerm(supportOf(hardware, quoteShare * listed.computers, isNextDay, money)),
+    overTerm(supportOf(hardware, quoteShare * listed.computers, isNextDay, money), money),
   );
-  const [lostData, lostCustomers] = [inTerm(year.lostData), inTerm(year.leaving)];
-  const price = hardware + licenses + setup + running + support;
-  const downtime = inTerm(year.cost) + lostData + lostCustomers + restarts;
   return {
     key: design.key,
     name: design.name,
@@ -184,18 +192,33 @@ const costed = (
     equipment: equipmentText(design, open),
     hasCluster: design.pools.some(({ restarted }) => restarted.length > 0),
     hosts: sumOf(design.pools, ({ hosts }) => hosts.length),
+    shape: shapeOf(design),
     items: listed.items,
     hardware,
     licenses,
     setup,
     running,
     support,
-    price,
+    price: hardware + licenses + setup + running + support,
+    nextDaySupport: support - nextDay,
+  };
+};
+
+const costed = ({ design, harms }: PlayedDesign, price: DesignPrice, company: Company): DesignCost => {
+  const { money } = company;
+  const year = downtimeOf(harms, money);
+  const inTerm = (perYear: number) => overTerm(perYear, money);
+  const planned = restartsOf(design, company);
+  const restarts = inTerm(planned.cost);
+  const [lostData, lostCustomers] = [inTerm(year.lostData), inTerm(year.leaving)];
+  const downtime = inTerm(year.cost) + lostData + lostCustomers + restarts;
+  return {
+    ...price,
     downtime,
     restarts,
     lostData,
     lostCustomers,
-    total: price + downtime,
+    total: price.price + downtime,
     downtimeMs: Math.round(year.ms),
     serviceDowntimeMs: Math.round(year.serviceMs),
     restartsMs: Math.round(planned.ms),
@@ -205,7 +228,6 @@ const costed = (
     failures: year.failures,
     nextDayRepair: inTerm(year.nextDay.cost) + inTerm(year.nextDay.leaving),
     nextDayCustomers: inTerm(year.nextDay.leaving),
-    nextDaySupport: support - nextDay,
     longOutageChance: atLeastOnce(money.termYears * year.longOutages),
   };
 };
@@ -308,13 +330,42 @@ export const platformsOf = ({ pools, outside }: Design, money: Money): CostPlan[
 /** The open design alone, or with others. */
 export type DesignCosts = Pick<CostPlan, 'currency' | 'years' | 'basis' | 'quoteShare' | 'designs'>;
 
+/** The same before any failure is played. */
+export type DesignPrices = Omit<DesignCosts, 'designs'> & { designs: DesignPrice[] };
+
 /** The open design comes first, and needs at least one workload. A quote changes the prices of all designs alike. */
-export const costsOf = (played: readonly PlayedDesign[], company: Company): DesignCosts => {
-  const [{ money, basis }, [{ design: open }]] = [company, played];
+export const pricesOf = (designs: readonly Design[], pricing: Pricing): DesignPrices => {
+  const [{ money, basis }, [open]] = [pricing, designs];
   const { hardware, licenses } = priceOf(open, PRICE_LISTS[basis.priceYear], money);
   const quoteShare = money.quote > 0 && hardware + licenses > 0 ? money.quote / (hardware + licenses) : 1;
-  const designs = played.map((one) => costed(one, open, company, quoteShare));
-  return { currency: money.currency, years: money.termYears, basis, quoteShare, designs };
+  const all = designs.map((one) => priced(one, open, pricing, quoteShare));
+  return { currency: money.currency, years: money.termYears, basis, quoteShare, designs: all };
+};
+
+export const costsOf = (played: readonly PlayedDesign[], company: Company): DesignCosts => {
+  const prices = pricesOf(
+    played.map(({ design }) => design),
+    company,
+  );
+  return { ...prices, designs: played.map((one, i) => costed(one, prices.designs[i], company)) };
+};
+
+/** A price is used if a higher one would change an amount. Of two ways to license a host, that leaves the cheaper one. */
+const usedFiguresOf = (played: readonly PlayedDesign[], { money, basis }: Company): FigureName[] => {
+  const amounts = played.map(
+    ({ design }) =>
+      (figures: Money) =>
+        priced(design, design, { money: figures, basis }, 1).price,
+  );
+  if (basis.priceYear !== 2008)
+    amounts.push((figures) => sumOf(platformsOf(played[0].design, figures), ({ licenses }) => licenses));
+  const present = amounts.map((amountOf) => amountOf(money));
+  const prices = figuresOf(basis.priceYear).filter((name) => {
+    const higher = { ...money, [name]: 2 * money[name] + 1 };
+    return isOfPrices(name) && amounts.some((amountOf, i) => amountOf(higher) !== present[i]);
+  });
+  const failures = new Set(played.flatMap(({ harms }) => harms.map(({ name }) => `${name}PerYear` as const)));
+  return [...prices, ...failures];
 };
 
 export const planOf = (played: readonly PlayedDesign[], company: Company): CostPlan => {
@@ -335,5 +386,6 @@ export const planOf = (played: readonly PlayedDesign[], company: Company): CostP
     lostDay,
     breakEvens: Array.from(shown, ({ key }) => breakEvenOf(key, compared)),
     platforms: basis.priceYear === 2008 ? [] : platformsOf(open, money),
+    usedFigures: usedFiguresOf(played, company),
   };
 };

@@ -1,25 +1,27 @@
-/** Cost as a section of the Report: the decision first, then all that it rests on, on two pages. It needs no console to be read. */
-import { useState } from 'react';
-import { FIGURES, figuresOf, ratesOf, usualOf, type Figure } from '../../domain/money/figures.ts';
-import type { Basis, FigureName, Money } from '../../domain/money/money.ts';
-import { WHOSE_HOUR } from '../../domain/money/hour-text.ts';
+/** Cost in the Report: its part of the page that is signed, and its details. They need no console to be read. */
+import { useEffect } from 'react';
+import { inCurrency } from '../../domain/money/amount-text.ts';
+import { FIGURES, figuresOf, isOfPrices, ratesOf, usualOf, type Figure } from '../../domain/money/figures.ts';
+import { workingHourText } from '../../domain/money/hour-text.ts';
+import type { FigureName, Money } from '../../domain/money/money.ts';
 import { originOf } from '../../domain/money/origins.ts';
-import { minutesText, termText, type PlanText } from '../../domain/money/plan-text.ts';
+import { minutesText, termText } from '../../domain/money/plan-text.ts';
 import type { CostPlan } from '../../domain/money/plan.ts';
-import { isOfDrives, RATE_NAMES, RATES } from '../../domain/money/rates.ts';
+import { RATE_NAMES, RATES } from '../../domain/money/rates.ts';
+import { costHeadline } from '../../domain/money/side-by-side.ts';
 import { figureText, typedText } from '../../domain/money/typed-amount.ts';
-import { amountText, inCurrency } from '../../domain/money/amount-text.ts';
-import { BreakEvenChart } from '../../explain/break-even-chart.tsx';
-import { DesignChart } from '../../explain/design-chart.tsx';
-import { formatQuantity } from '../../format/format.ts';
-import { useAll, useDatacenter } from '../../store/hooks.tsx';
-import { DesignTable, PlatformTable } from './cost-tables.tsx';
-import { ImportedCosts } from './imported-costs.tsx';
+import type { ViewProps } from '../../ui/view-props.ts';
+import { BreakEvenScale } from './break-even-scale.tsx';
+import { AllCosts, Assumptions, ImportedCosts, LastChange } from './cost-details.tsx';
+import { LicenseTable } from './cost-tables.tsx';
+import { DesignColumns } from './design-columns.tsx';
+import { NoCost } from './no-cost.tsx';
+import { useCostPlan, type CostSource } from './use-cost-plan.ts';
 import '../../ui/print.css';
 import './cost.css';
 import './cost-paper.css';
 
-type Priced = { money: Money; basis: Basis };
+type Priced = { money: Money; plan: CostPlan };
 
 /** The text of the paper tells these, or the table of rates. */
 const TOLD: Figure['group'][] = ['Currency', 'Failures'];
@@ -41,13 +43,12 @@ const valueText = (name: FigureName, money: Money): string => {
   return unit === 'percent' ? `${number} %` : number;
 };
 
-/** Figures whose default is 0 are listed only where they are used. */
-function UnitPrices({ money, basis }: Priced) {
+function UnitPrices({ money, plan: { basis, usedFigures } }: Priced) {
   const names = figuresOf(basis.priceYear).filter(
     (name) =>
       !TOLD.includes(FIGURES[name].group) &&
       !TOLD_FIGURES.includes(name) &&
-      money[name] + FIGURES[name].usual > 0,
+      (isOfPrices(name) ? usedFigures.includes(name) : money[name] + FIGURES[name].usual > 0),
   );
   return (
     <table className="ui-table">
@@ -73,9 +74,8 @@ function UnitPrices({ money, basis }: Priced) {
   );
 }
 
-function FailureRates({ money, basis }: Priced) {
+function FailureRates({ money, plan: { basis, usedFigures } }: Priced) {
   const rates = ratesOf(money);
-  const hasPool = useAll('arrays').some(({ pool }) => pool);
   const isOwn = (figure: FigureName) => money[figure] !== usualOf(figure, basis);
   return (
     <table className="ui-table">
@@ -88,7 +88,7 @@ function FailureRates({ money, basis }: Priced) {
         </tr>
       </thead>
       <tbody>
-        {RATE_NAMES.filter((name) => hasPool || !isOfDrives(name)).map((name) => (
+        {RATE_NAMES.filter((name) => usedFigures.includes(`${name}PerYear`)).map((name) => (
           <tr key={name}>
             <th scope="row">{RATES[name].label}</th>
             <td>
@@ -107,52 +107,47 @@ function FailureRates({ money, basis }: Priced) {
   );
 }
 
-const today = (): string => new Date().toLocaleDateString('en-US', { dateStyle: 'long' });
-
-export function CostPaper({ plan, money }: { plan: CostPlan & PlanText; money: Money }) {
-  const name = useDatacenter(({ datacenter }) => datacenter?.name);
-  const [date] = useState(today);
-  const priced = { money, basis: plan.basis };
+/** Its part of the first page. */
+export function CostSummary(source: CostSource) {
+  const { comparison, costed, error } = useCostPlan(source);
+  if (!comparison || error) return null;
+  const { sentence, detail } = costHeadline(comparison);
   return (
-    <article className="cost-sheet cost-paper ui-printed" aria-label={`Cost over ${termText(plan)}`}>
-      <header>
-        <h3>Does a cluster pay? {name}</h3>
-        <p className="cost-about">
-          {date}. Calculated with Failover Lab for {termText(plan)}, at prices of {plan.basis.priceYear}.
-        </p>
-        <ImportedCosts />
-      </header>
-      <p>
-        <b>The design:</b> {formatQuantity(plan.workloads, 'server')} as virtual machines on{' '}
-        {plan.designs[0].equipment}. A host is one computer that runs many servers. In a cluster, hosts stand
-        in for each other.
-      </p>
-      <h4>{plan.verdict}</h4>
-      <p>{plan.breakEven}</p>
-      <BreakEvenChart plan={plan} />
-      <DesignChart plan={plan} />
-      <DesignTable plan={plan} />
-      <ul className="cost-reasons" aria-label="Reasons">
-        {plan.reasons.map((reason) => (
-          <li key={reason}>{reason}</li>
-        ))}
-      </ul>
-      <p className="cost-signed">
-        <span>Decision</span> <span>Name and date</span> <span>Signature</span>
-      </p>
+    <div className="cost-summary">
+      <h4>{sentence}</h4>
+      <p>{detail}</p>
+      <DesignColumns comparison={comparison} />
+      <div className="cost-even">
+        <p>Cost of a working hour of downtime</p>
+        <BreakEvenScale plan={comparison.plan} />
+      </div>
+      {costed && <LastChange {...costed} />}
+    </div>
+  );
+}
+
+type CostSectionProps = CostSource & Pick<ViewProps, 'goTo'> & { onReady: (isReady: boolean) => void };
+
+export function CostSection({ onReady, goTo, ...source }: CostSectionProps) {
+  const run = useCostPlan(source);
+  const { costed, money, error, isCurrent } = run;
+  const isReady = costed !== undefined && money !== undefined && !error && isCurrent;
+  useEffect(() => onReady(isReady), [onReady, isReady]);
+  if (!isReady) return <NoCost run={run} goTo={goTo} />;
+  const { plan } = costed;
+  return (
+    <article className="cost-details cost-paper ui-printed" aria-label={`Cost over ${termText(plan)}`}>
+      <h3>Cost in detail</h3>
+      <ImportedCosts />
+      <p>{workingHourText(plan)}</p>
+      <AllCosts {...costed} />
+      <h4>Licenses</h4>
+      <LicenseTable plan={plan} />
+      <h4>Assumptions</h4>
+      <Assumptions plan={plan} />
       <section className="cost-basis" aria-label="What the result rests on">
-        <UnitPrices {...priced} />
-        <PlatformTable plan={plan} />
-        <FailureRates {...priced} />
-        <ul className="cost-reasons" aria-label="Assumptions">
-          <li>
-            A working hour without any virtual machine costs {amountText(plan.workingHour, plan.currency)} (
-            {WHOSE_HOUR[plan.hourFrom]}). {plan.working}
-          </li>
-          {plan.assumptions.map((text) => (
-            <li key={text}>{text}</li>
-          ))}
-        </ul>
+        <UnitPrices plan={plan} money={money} />
+        <FailureRates plan={plan} money={money} />
       </section>
     </article>
   );

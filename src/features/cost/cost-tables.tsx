@@ -1,19 +1,21 @@
 /** The tables that the page Cost and its section of the Report share. */
 import { amountText } from '../../domain/money/amount-text.ts';
 import { minutesText, termText } from '../../domain/money/plan-text.ts';
-import type { CostPlan, DesignCost } from '../../domain/money/plan.ts';
+import type { CostPlan, DesignCost, DesignCosts } from '../../domain/money/plan.ts';
+import { EARLIER_TITLE, longOutageLabel, titleOf } from '../../domain/money/side-by-side.ts';
 import { formatPercent } from '../../format/format.ts';
 import { useIsColumn } from '../../ui/column.ts';
 import '../../ui/plain-table.css';
 
 type Row = [id: string, label: string, cell: (design: DesignCost) => string];
 
-const rowsOf = ({ currency, designs }: CostPlan): Row[] => {
+const rowsOf = ({ currency, designs, years }: CostPlan): Row[] => {
   const amount = (value: number) => amountText(value, currency);
   const leaving: Row[] = designs.some(({ lostCustomers }) => lostCustomers > 0)
     ? [['customers', 'Expected loss of customers', ({ lostCustomers }) => amount(lostCustomers)]]
     : [];
   return [
+    ['equipment', 'Equipment', ({ equipment }) => equipment],
     ['hardware', 'Hardware', ({ hardware }) => amount(hardware)],
     ['licenses', 'Licenses', ({ licenses }) => amount(licenses)],
     ['setup', 'Move to hosts and cluster', ({ setup }) => amount(setup)],
@@ -36,19 +38,23 @@ const rowsOf = ({ currency, designs }: CostPlan): Row[] => {
       ({ serviceDowntimeMs }) => minutesText(serviceDowntimeMs),
     ],
     ['planned', 'Planned restarts a year, per server', ({ restartsMs }) => minutesText(restartsMs)],
-    ['mean', 'Failures in an average year', ({ meanYear }) => amount(meanYear)],
-    ['bad', 'Failures in a bad year (1 in 20)', ({ badYear }) => amount(badYear)],
-    ['risk', 'Risk of a total outage over 4 h', ({ longOutageChance }) => formatPercent(longOutageChance)],
+    ['mean', 'An average year’s failures cost', ({ meanYear }) => amount(meanYear)],
+    ['bad', 'A bad year (1 in 20) costs', ({ badYear }) => amount(badYear)],
+    ['risk', longOutageLabel({ years }), ({ longOutageChance }) => formatPercent(longOutageChance)],
   ];
 };
 
-export function DesignTable({ plan }: { plan: CostPlan }) {
+export function DesignTable({ plan, earlier }: { plan: CostPlan; earlier: DesignCosts | undefined }) {
+  const columns = [
+    ...(earlier ? [{ title: EARLIER_TITLE, design: earlier.designs[0] }] : []),
+    ...plan.designs.map((design) => ({ title: titleOf(design), design })),
+  ];
   const isColumn = useIsColumn();
   return (
     <div
       className="cost-table"
       role="region"
-      aria-label="The table behind the chart"
+      aria-label="All designs"
       // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- It scrolls sideways in one column.
       tabIndex={isColumn ? 0 : undefined}
     >
@@ -56,9 +62,9 @@ export function DesignTable({ plan }: { plan: CostPlan }) {
         <thead>
           <tr>
             <th scope="col">In {termText(plan)}</th>
-            {plan.designs.map(({ key, name }) => (
-              <th key={key} scope="col" className="ui-numeric">
-                {name}
+            {columns.map(({ title }) => (
+              <th key={title} scope="col" className="ui-numeric">
+                {title}
               </th>
             ))}
           </tr>
@@ -67,8 +73,8 @@ export function DesignTable({ plan }: { plan: CostPlan }) {
           {rowsOf(plan).map(([id, label, cell]) => (
             <tr key={id} data-row={id}>
               <th scope="row">{label}</th>
-              {plan.designs.map((design) => (
-                <td key={design.key} className="ui-numeric">
+              {columns.map(({ title, design }) => (
+                <td key={title} className="ui-numeric">
                   {cell(design)}
                 </td>
               ))}
@@ -80,9 +86,16 @@ export function DesignTable({ plan }: { plan: CostPlan }) {
   );
 }
 
-/** Only the prices of 2025 have platforms. */
-export function PlatformTable({ plan }: { plan: CostPlan }) {
-  if (plan.platforms.length === 0) return null;
+/** Only the prices of 2025 have other platforms. */
+export function LicenseTable({ plan }: { plan: CostPlan }) {
+  if (plan.platforms.length === 0)
+    return (
+      <p>
+        The licenses of this datacenter cost {amountText(plan.designs[0].licenses, plan.currency)}. Each host
+        has the cheapest edition of Windows Server that covers its virtual machines. Other platforms are
+        compared only with the prices of 2025.
+      </p>
+    );
   return (
     <div className="cost-table cost-platforms">
       <table className="ui-table">
@@ -104,7 +117,8 @@ export function PlatformTable({ plan }: { plan: CostPlan }) {
         </tbody>
       </table>
       <p className="cost-assumed">
-        List prices, with the licenses of Windows guests. VMware’s prices are unsure by a third or more.
+        List prices{plan.quoteShare !== 1 && ', without your quote'}, with the licenses of Windows guests.
+        VMware’s prices are unsure by a third or more.
       </p>
     </div>
   );

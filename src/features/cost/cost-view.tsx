@@ -1,114 +1,114 @@
-/** Plan, Cost: what this datacenter costs over the term beside other designs, and whether a cluster pays. */
-import { useEffect, useState, type ReactNode } from 'react';
-import { useMoney } from '../../client/money.ts';
-import { progressText } from '../../domain/money/plan-text.ts';
-import type { PlanCost } from '../../domain/money/planning.ts';
-import { useDatacenter } from '../../store/hooks.tsx';
+/** Plan, Cost: the price first, the designs side by side, and the break-even on one scale. All else is in the folds. */
+import { useState, type ReactNode } from 'react';
+import type { Money } from '../../domain/money/money.ts';
+import { costHeadline, type Comparison } from '../../domain/money/side-by-side.ts';
+import { BreakEvenChart } from '../../explain/break-even-chart.tsx';
+import { Folds, type Fold } from '../../explain/plan-page/folds.tsx';
+import { PlanHeadline, PlanPage } from '../../explain/plan-page/plan-page.tsx';
 import { useReadOnly } from '../../store/rows.ts';
 import type { Action } from '../../ui/action.ts';
+import { Button } from '../../ui/button.tsx';
 import { EmptyState } from '../../ui/empty-state.tsx';
-import { ProgressBar } from '../../ui/progress-bar.tsx';
-import { ToolButton } from '../../ui/tool-button.tsx';
-import { ViewLayout } from '../../ui/view-layout.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
-import { CostPaper } from './cost-paper.tsx';
-import { CostSheet } from './cost-sheet.tsx';
+import { BreakEvenScale } from './break-even-scale.tsx';
+import { AllCosts, Assumptions, ImportedCosts, LastChange, type Costed } from './cost-details.tsx';
+import { LicenseTable } from './cost-tables.tsx';
+import { DesignColumns } from './design-columns.tsx';
+import { CompanyInputs, FigureInput } from './figure-inputs.tsx';
 import { FiguresDialog } from './figures-dialog.tsx';
-import { FirstInputs } from './first-inputs.tsx';
-import { freshness } from './freshness.ts';
-import { useCostPlan } from './use-cost-plan.ts';
+import { CostProgress, NoCost } from './no-cost.tsx';
+import { useCostPlan, type CostSource } from './use-cost-plan.ts';
+import './cost.css';
 
-type CostProps = Pick<ViewProps, 'goTo'> & { planCost: PlanCost };
-
-/** `shown`: the figures and the comparison. `instead` says why there are none. */
-const useCostPage = ({ goTo, planCost }: CostProps) => {
-  const fresh = useDatacenter(freshness);
-  const [figures, { costs, progress }] = [useMoney(fresh), useCostPlan(planCost, fresh)];
-  const [money, plan] = [figures.data, progress?.estimate ?? costs.data?.plan];
-  const error = figures.error ?? costs.error;
-  const retry = () => void Promise.all([figures.refetch(), costs.refetch()]);
-  const bar = costs.isFetching && (
-    <ProgressBar
-      fraction={progress ? progress.played / progress.of : 0}
-      label="Failures played"
-      text={progress ? progressText(progress) : ''}
-    />
-  );
-  const instead = error ? (
-    <EmptyState
-      icon="warning"
-      title="The cost could not be calculated"
-      action={{ label: 'Try again', run: retry }}
-    >
-      {error.message}
-    </EmptyState>
-  ) : plan === null ? (
-    <EmptyState
-      icon="vm"
-      title="No virtual machines to compare"
-      action={{ label: 'Show the virtual machines', run: () => goTo('virtual-machines') }}
-    >
-      Create a virtual machine to see what its design costs beside others.
-    </EmptyState>
-  ) : (
-    <EmptyState icon="chart" title="Calculating the cost…">
-      {bar}
-    </EmptyState>
-  );
-  const shown = money && plan && !error ? { money, plan } : null;
-  return {
-    shown,
-    instead,
-    bar,
-    isCurrent: !costs.isFetching && !figures.isFetching,
-  };
+type SheetProps = {
+  comparison: Comparison;
+  costed: Costed | undefined;
+  money: Money;
+  years: ReactNode;
+  changeAll: Action;
 };
 
-export function CostView({
-  onReport,
-  years,
-  ...props
-}: CostProps & { onReport: () => void; years?: ReactNode }) {
-  const { shown, instead, bar } = useCostPage(props);
-  const readOnly = useReadOnly();
-  const main = shown ? (
-    <CostSheet plan={shown.plan} progress={bar} inputs={<FirstInputs {...shown} readOnly={readOnly} />}>
-      {years}
-    </CostSheet>
-  ) : (
-    instead
-  );
-  const [isEditing, setEditing] = useState(false);
-  const actions: Action[] = [
-    {
-      id: 'figures',
-      label: 'Change all figures…',
-      icon: 'settings',
-      disabled: readOnly,
-      run: () => setEditing(true),
-    },
-    { id: 'report', label: 'Report…', icon: 'print', run: onReport },
+const foldsOf = ({ costed, money, years, changeAll }: SheetProps): Fold[] => {
+  const fold = (title: string, draw: (costed: Costed) => ReactNode): Fold => ({
+    id: title,
+    title,
+    content: costed ? (
+      <div className="cost-details">{draw(costed)}</div>
+    ) : (
+      <EmptyState icon="chart" title="Playing the failures…" />
+    ),
+  });
+  return [
+    fold('Your figures', ({ plan }) => (
+      <>
+        <CompanyInputs plan={plan} money={money} />
+        <BreakEvenChart plan={plan} />
+        <p>
+          <Button disabled={changeAll.disabled !== undefined} onClick={changeAll.run}>
+            {changeAll.label}
+          </Button>
+        </p>
+      </>
+    )),
+    fold('All costs', (all) => (
+      <>
+        <LastChange {...all} />
+        <AllCosts {...all} />
+      </>
+    )),
+    fold('Licenses', ({ plan }) => <LicenseTable plan={plan} />),
+    fold('Assumptions', (all) => (
+      <>
+        <ImportedCosts />
+        <Assumptions {...all} />
+      </>
+    )),
+    { id: 'years', title: 'Years ahead', content: years },
   ];
+};
+
+function Sheet(props: SheetProps) {
+  const { comparison, money } = props;
+  const { sentence, detail } = costHeadline(comparison);
   return (
     <>
-      <ViewLayout
-        title="Cost"
-        tools={actions.map((action) => (
-          <ToolButton key={action.id} action={action} />
-        ))}
-        main={main}
-        sections={[{ title: 'Cost', actions }]}
-        foldActions
-      />
-      {isEditing && <FiguresDialog onClose={() => setEditing(false)} />}
+      <div aria-live="polite">
+        <PlanHeadline sentence={sentence}>{detail}</PlanHeadline>
+      </div>
+      <Folds folds={foldsOf(props)}>
+        <DesignColumns comparison={comparison} />
+        <div className="cost-even">
+          <FigureInput name="costOfWorkingHour" money={money} placeholder="Enter yours" />
+          <BreakEvenScale plan={comparison.plan} />
+        </div>
+      </Folds>
     </>
   );
 }
 
-/** The section of the Report. */
-export function CostSection({ onReady, ...props }: CostProps & { onReady: (isReady: boolean) => void }) {
-  const { shown, instead, isCurrent } = useCostPage(props);
-  const isReady = shown !== null && isCurrent;
-  useEffect(() => onReady(isReady), [onReady, isReady]);
-  return shown && isCurrent ? <CostPaper {...shown} /> : instead;
+type CostViewProps = CostSource & Pick<ViewProps, 'goTo'> & { onReport: () => void; years?: ReactNode };
+
+export function CostView({ onReport, years, goTo, ...source }: CostViewProps) {
+  const run = useCostPlan(source);
+  const { comparison, costed, money, error } = run;
+  const [isEditing, setEditing] = useState(false);
+  const changeAll: Action = {
+    id: 'figures',
+    label: 'Change all figures…',
+    icon: 'settings',
+    disabled: useReadOnly(),
+    run: () => setEditing(true),
+  };
+  return (
+    <>
+      <PlanPage title="Cost" onReport={onReport} more={[changeAll]} status={<CostProgress run={run} />}>
+        {comparison && money && !error ? (
+          <Sheet {...{ comparison, costed, money, years, changeAll }} />
+        ) : (
+          <NoCost run={run} goTo={goTo} />
+        )}
+      </PlanPage>
+      {isEditing && <FiguresDialog onClose={() => setEditing(false)} />}
+    </>
+  );
 }

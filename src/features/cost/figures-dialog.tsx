@@ -11,7 +11,7 @@ import { AmountField, focusProblem } from '../../explain/amount-field.tsx';
 import { useAll, useDatacenter } from '../../store/hooks.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
-import { unitOf } from './figure-unit.ts';
+import { unitOf } from './figure-field.ts';
 import { readDraft, type Draft, type Field } from './figures-draft.ts';
 import { freshness } from './freshness.ts';
 import './cost.css';

@@ -9,7 +9,8 @@ import {
   VM_AMOUNT,
 } from '../../domain/money/figures.ts';
 import type { Basis, FigureName, Money, MoneyChange, VmAmount } from '../../domain/money/money.ts';
-import { figureText, readAmount, typedText, type Typed } from '../../domain/money/typed-amount.ts';
+import { readAmount, typedText, type Typed } from '../../domain/money/typed-amount.ts';
+import { fieldText, readField } from './figure-field.ts';
 
 export type Field = FigureName | 'currency' | VmId;
 
@@ -35,10 +36,10 @@ export const readDraft = (
       ? usualOf(name, basis, exchangeRate)
       : before[name];
   const figures = FIGURE_NAMES.map((name) => {
-    const text = typed[name] ?? figureText(untouched(name), FIGURES[name].unit);
+    const text = typed[name] ?? fieldText(name, untouched(name));
     // The text is rounded, so a field that was not typed in keeps its value.
     const read: Typed =
-      typed[name] === undefined ? { value: untouched(name) } : readAmount(text, FIGURES[name], currency);
+      typed[name] === undefined ? { value: untouched(name) } : readField(name, text, currency);
     return { name, text, read };
   });
   const machines = amounts.map(({ vm, name, perHour }) => {

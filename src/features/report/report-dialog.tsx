@@ -8,9 +8,16 @@ import { CopyOut } from '../../ui/door/copy-out.tsx';
 import { useLetOut } from '../../ui/door/use-let-out.ts';
 import { EmptyState } from '../../ui/empty-state.tsx';
 import { Part } from '../../ui/part.tsx';
+import { FirstPage } from './first-page.tsx';
 import { IncidentSection, useIncidentSection } from './incident-section.tsx';
 import { csvParcel, markdownParcel, neutralReplayLink, printParcel } from './report-parcels.ts';
-import { SECTIONS, type OtherSection, type ReportSection } from './sections.ts';
+import {
+  PLAN_SECTIONS,
+  SECTIONS,
+  type OtherSection,
+  type PlanSection,
+  type ReportSection,
+} from './sections.ts';
 import type { ReportTools } from './use-report.ts';
 import './report.css';
 
@@ -24,17 +31,29 @@ type ReportDialogProps = {
   section?: ReportSection | undefined;
   tools: ReportTools;
   draw: DrawSection;
+  /** What each section of Plan has on the first page. */
+  summaries: Record<PlanSection, ReactNode>;
   onClose: () => void;
 };
 
 type Ready = Partial<Record<OtherSection, boolean>>;
 
-export function ReportDialog({ at, section = 'incident', tools, draw, onClose }: ReportDialogProps) {
+export function ReportDialog({
+  at,
+  section = 'incident',
+  tools,
+  draw,
+  summaries,
+  onClose,
+}: ReportDialogProps) {
   const isVeiled = useDatacenter(({ veiled }) => veiled);
   const offered = SECTIONS.filter(({ isHiddenInDrill }) => !isVeiled || !isHiddenInDrill);
-  const [wanted, setWanted] = useState<readonly ReportSection[]>([section]);
+  const [wanted, setWanted] = useState<readonly ReportSection[]>(
+    PLAN_SECTIONS.some((id) => id === section) ? PLAN_SECTIONS : [section],
+  );
   const chosen = offered.filter(({ id }) => wanted.includes(id));
   const others = chosen.filter((one) => one.id !== 'incident');
+  const summarized = PLAN_SECTIONS.filter((id) => chosen.some((one) => one.id === id));
   const hasIncident = others.length < chosen.length;
   const incident = useIncidentSection(hasIncident, at, tools);
   const { page, whole, link } = incident;
@@ -100,6 +119,15 @@ export function ReportDialog({ at, section = 'incident', tools, draw, onClose }:
           <p className="ui-muted">CSV and Markdown contain only the incident.</p>
         )}
       </div>
+      {summarized.length > 0 && (
+        <FirstPage>
+          {summarized.map((id) => (
+            <Part key={id} name="The first page">
+              {summaries[id]}
+            </Part>
+          ))}
+        </FirstPage>
+      )}
       {hasIncident && <IncidentSection {...incident} />}
       {others.map(({ id, title }) => (
         <Other key={id} id={id} title={title} draw={draw} setReady={setReady} />

@@ -9,3 +9,7 @@ export const SECTIONS = [
 export type ReportSection = (typeof SECTIONS)[number]['id'];
 /** The sections that other features draw. */
 export type OtherSection = Exclude<ReportSection, 'incident'>;
+
+/** These are chosen together at first, and each has a part of the page that is signed. */
+export const PLAN_SECTIONS = ['risks', 'cost'] as const;
+export type PlanSection = (typeof PLAN_SECTIONS)[number];

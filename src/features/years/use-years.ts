@@ -12,7 +12,7 @@ const SHOW_EVERY_MS = 250;
 /** The last result for each way of playing years. It outlives the view, so that a look at another one does not lose it. */
 const kept = new WeakMap<PlayYears, YearsRun>();
 
-/** Plays the years of the datacenter that the window shows. Leaving the view cancels them. */
+/** Plays the years of the datacenter that the window shows. Closing the fold cancels them. */
 export const useYears = (play: PlayYears, asOf: string) => {
   const { transporter, view } = useClient();
   const [run, setRun] = useState(kept.get(play) ?? null);

@@ -1,4 +1,4 @@
-/** Years ahead: what a thousand years of ordinary failures do to the open datacenter. A part of the page Cost. */
+/** Years ahead: what a thousand years of ordinary failures do to the open datacenter. A fold of the page Cost. */
 import { HIDDEN } from '../../domain/hidden.ts';
 import { USUAL_YEARS, type Outlook, type PlayYears } from '../../domain/years/outlook.ts';
 import { failuresText, largestCauses, notesOf, SERVICE_COLUMNS } from '../../domain/years/outlook-text.ts';
@@ -84,11 +84,10 @@ export function YearsAhead({ play }: { play: PlayYears }) {
     return outlook?.years === USUAL_YEARS ? `Finished ${YEARS}.` : `Canceled after ${played}.`;
   };
   return (
-    <section className="years" aria-labelledby="years-title" data-has-result={outlook !== null}>
-      <h3 id="years-title">Years ahead</h3>
+    <div className="years">
       <p className="years-intro">
-        Simulates this datacenter, with everything repaired, through {YEARS} of random failures at the same
-        rates as above. The open datacenter does not change.
+        Simulates this datacenter, with everything repaired, through {YEARS} of random failures at the rates
+        that Cost uses. The open datacenter does not change.
       </p>
       <div className="years-controls">
         <Button
@@ -105,6 +104,6 @@ export function YearsAhead({ play }: { play: PlayYears }) {
       </div>
       {error && <p role="alert">The years could not be simulated. {error}</p>}
       {outlook && <Result outlook={outlook} />}
-    </section>
+    </div>
   );
 }

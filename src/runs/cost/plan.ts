@@ -9,11 +9,12 @@ import { planText } from '../../domain/money/plan-text.ts';
 import {
   costsOf,
   planOf,
+  pricesOf,
   type Company,
   type DesignCosts,
   type PlayedDesign,
 } from '../../domain/money/plan.ts';
-import type { CostAnswer, PlanProgress } from '../../domain/money/planning.ts';
+import type { CostAnswer, FirstPrices, PlanProgress } from '../../domain/money/planning.ts';
 import type { MemberId } from '../../domain/services/service.ts';
 import { HOUR } from '../../domain/units.ts';
 import { can } from '../../domain/versions.ts';
@@ -138,6 +139,24 @@ const prepared = (world: World, part?: Part): { base: World; open: Design; measu
   return { base, open, measure };
 };
 
+const designsBeside = (world: World, open: Design): Design[] => [
+  open,
+  ...usualDesigns(open, {
+    movesLive: can(versionIn(world), 'liveMigration'),
+    hasPools: can(versionIn(world), 'storagePools'),
+    sharedByGuests: sharedArrays(world, open.workloads),
+  }),
+];
+
+/** The prices of all designs, which need no simulation; null without virtual machines. */
+export const pricesIn = (world: World): FirstPrices['prices'] | null => {
+  const open = openDesign(world);
+  if (open.workloads.length === 0) return null;
+  const pricing = { money: moneyIn(world), basis: basisOf(world.money, versionIn(world)) };
+  const prices = pricesOf(designsBeside(world, open), pricing);
+  return { ...prices, workloads: open.workloads.length, hourFrom: hourOriginIn(world) };
+};
+
 /** The first column of the comparison alone, on a copy: what `changeValue` needs of each side of a change. */
 export const ownCostIn = (world: World): DesignCosts | null => {
   const ready = prepared(copy(world));
@@ -155,12 +174,7 @@ export function* planning(world: World, part?: Part): Generator<PlanProgress, Pl
   const ready = prepared(world, part);
   if (ready === null) return null;
   const { base, open, measure } = ready;
-  const others = usualDesigns(open, {
-    movesLive: can(versionIn(base), 'liveMigration'),
-    hasPools: can(versionIn(base), 'storagePools'),
-    sharedByGuests: sharedArrays(base, open.workloads),
-  });
-  const all = [open, ...others].map((design) => ({ design, plays: playsFor(base, design, measure) }));
+  const all = designsBeside(base, open).map((design) => ({ design, plays: playsFor(base, design, measure) }));
   // Where the standby does not take over, the harm is that of the host alone.
   const [alone, standby] = ['host', 'standby'].map((key) => all.find(({ design }) => design.key === key)!);
   standby.plays = standby.plays.map((own, i) =>

@@ -1,21 +1,22 @@
 /** Compares designs for a window or the API. One worker is enough: more would take longer to start than they save. */
-import type { CostAnswer, PlanCost } from '../../domain/money/planning.ts';
+import type { CostAnswer, PlanAnswer, PlanCost } from '../../domain/money/planning.ts';
 import { runPool } from '../../threads/pool.ts';
 import { onAllProcessors, type StartWorker } from '../../threads/workers.ts';
 import type { Answer, Question } from './serve.ts';
 
 const planCostWith =
   (start: StartWorker<Question, Answer>): PlanCost =>
-  (job, { onProgress, signal }) => {
-    let found: CostAnswer | null = null;
+  (state, { onProgress, onPrices, earlier, signal }) => {
+    let found: PlanAnswer | null = null;
     return runPool(
-      { start, count: 1, job, signal },
+      { start, count: 1, job: { state, earlier }, signal },
       {
         receive: (answer, from, send) => {
           if ('plan' in answer) found = answer;
           else {
             send(from, 'more');
-            onProgress(answer);
+            if ('prices' in answer) onPrices?.(answer);
+            else onProgress(answer);
           }
           return found !== null;
         },

@@ -1,0 +1,16 @@
+/** The field of a figure: its unit, its text, and what is typed into it. */
+import { FIGURES } from '../../domain/money/figures.ts';
+import type { FigureName } from '../../domain/money/money.ts';
+import { isOptional } from '../../domain/money/origins.ts';
+import { figureText, readAmount, type Typed } from '../../domain/money/typed-amount.ts';
+
+export const unitOf = (name: FigureName, currency: string): string | undefined => {
+  const { unit } = FIGURES[name];
+  return unit === 'amount' || name === 'exchangeRate' ? currency : unit === 'percent' ? '%' : undefined;
+};
+
+export const fieldText = (name: FigureName, value: number): string =>
+  value === 0 && isOptional(name) ? '' : figureText(value, FIGURES[name].unit);
+
+export const readField = (name: FigureName, text: string, currency: string): Typed =>
+  text.trim() === '' && isOptional(name) ? { value: 0 } : readAmount(text, FIGURES[name], currency);

@@ -1,0 +1,78 @@
+/** The figures that matter most. Each takes effect on Enter, or when the focus leaves its field. */
+import { useState } from 'react';
+import { useOrder } from '../../client/order.tsx';
+import { FIGURES } from '../../domain/money/figures.ts';
+import { workingHourText } from '../../domain/money/hour-text.ts';
+import type { FigureName, Money } from '../../domain/money/money.ts';
+import { originOf } from '../../domain/money/origins.ts';
+import type { PlanText } from '../../domain/money/plan-text.ts';
+import type { CostPlan } from '../../domain/money/plan.ts';
+import { AmountField } from '../../explain/amount-field.tsx';
+import { useReadOnly } from '../../store/rows.ts';
+import { fieldText, readField, unitOf } from './figure-field.ts';
+
+const COMPANY: FigureName[] = [
+  'employees',
+  'hourOfWork',
+  'dependencePercent',
+  'salesPerDay',
+  'quote',
+  'termYears',
+];
+
+type FigureInputProps = { name: FigureName; money: Money; hint?: string; placeholder?: string | undefined };
+
+export function FigureInput({ name, money, ...field }: FigureInputProps) {
+  const [order, readOnly] = [useOrder(), useReadOnly()];
+  const [draft, setDraft] = useState<{ text: string; problem?: string; isSent?: true } | null>(null);
+  const present = fieldText(name, money[name]);
+  const apply = async () => {
+    if (draft === null || draft.isSent) return;
+    const read = readField(name, draft.text, money.currency);
+    if ('problem' in read) return setDraft({ ...draft, ...read });
+    setDraft({ text: draft.text, isSent: true });
+    if (read.value !== money[name]) await order('configureMoney', { [name]: read.value });
+    setDraft((now) => (now?.isSent ? null : now));
+  };
+  return (
+    <AmountField
+      {...field}
+      label={FIGURES[name].label}
+      unit={unitOf(name, money.currency)}
+      value={draft?.text ?? present}
+      problem={
+        draft?.problem && `${draft.problem} The result ${present ? `still uses ${present}` : 'is unchanged'}.`
+      }
+      disabled={readOnly !== undefined}
+      title={readOnly}
+      onChange={(text) => setDraft({ text })}
+      onBlur={() => void apply()}
+      onKeyDown={(event) => {
+        if (event.key === 'Enter') void apply();
+        if (event.key !== 'Escape' || draft === null) return;
+        // The next Escape closes the fold.
+        event.stopPropagation();
+        setDraft(null);
+      }}
+    />
+  );
+}
+
+export function CompanyInputs({ plan, money }: { plan: CostPlan & PlanText; money: Money }) {
+  return (
+    <>
+      <div className="cost-inputs" role="group" aria-label="The company">
+        {COMPANY.map((name) => (
+          <FigureInput
+            key={name}
+            name={name}
+            money={money}
+            hint={originOf(name, money[name], plan.basis, money.exchangeRate)}
+            placeholder={name === 'dependencePercent' ? (100 * plan.dependence).toFixed(1) : undefined}
+          />
+        ))}
+      </div>
+      <p>{workingHourText(plan)}</p>
+    </>
+  );
+}

@@ -1,0 +1,41 @@
+/** What stands in the place of the comparison while there is none. */
+import { progressText } from '../../domain/money/plan-text.ts';
+import { EmptyState } from '../../ui/empty-state.tsx';
+import { ProgressBar } from '../../ui/progress-bar.tsx';
+import type { ViewProps } from '../../ui/view-props.ts';
+import type { CostRun } from './use-cost-plan.ts';
+
+export function CostProgress({ run: { isBusy, progress } }: { run: CostRun }) {
+  return (
+    isBusy && (
+      <ProgressBar
+        fraction={progress ? progress.played / progress.of : 0}
+        label="Failures played"
+        text={progress ? progressText(progress) : ''}
+      />
+    )
+  );
+}
+
+export function NoCost({ run: { error, retry, isEmpty }, goTo }: Pick<ViewProps, 'goTo'> & { run: CostRun }) {
+  if (error)
+    return (
+      <EmptyState
+        icon="warning"
+        title="The cost could not be calculated"
+        action={{ label: 'Try again', run: retry }}
+      >
+        {error.message}
+      </EmptyState>
+    );
+  if (!isEmpty) return <EmptyState icon="chart" title="Calculating the cost…" />;
+  return (
+    <EmptyState
+      icon="vm"
+      title="No virtual machines to compare"
+      action={{ label: 'Show the virtual machines', run: () => goTo('virtual-machines') }}
+    >
+      Create a virtual machine to see what its design costs beside others.
+    </EmptyState>
+  );
+}

@@ -4,7 +4,7 @@ import { settled } from './layout.ts';
 
 const LIMITS = { words: 175, controls: 16 };
 
-/** Runs in the page, so that it must not use anything from outside. The picture is one control. */
+/** Runs in the page, so that it must not use anything from outside. The picture is one control, and the tab of the open page none. */
 const countIn = (main: Element) => {
   const isShown = (one: Element): boolean =>
     one.checkVisibility({ checkVisibilityCSS: true }) && one.closest('.ui-visually-hidden') === null;
@@ -14,10 +14,12 @@ const countIn = (main: Element) => {
   const words = (main as HTMLElement).innerText.split(/\s+/).filter((word) => /[\p{L}\d]/u.test(word));
   for (const one of hidden) one.style.display = '';
   const all = main.querySelectorAll<HTMLElement>(
-    'button, a[href], input, select, textarea, summary, [role=button], [role=slider]',
+    'button, a[href], input, select, textarea, summary, [role=button], [role=slider], [role=listbox]',
   );
   const controls = new Set(
-    [...all].filter(isShown).map((one) => one.closest<HTMLElement>('.plan-picture') ?? one),
+    [...all]
+      .filter((one) => isShown(one) && one.ariaCurrent !== 'page')
+      .map((one) => one.closest<HTMLElement>('.plan-picture') ?? one),
   );
   const scrolling = [main, ...main.querySelectorAll('*')].filter((one) => {
     const { overflowX, overflowY } = getComputedStyle(one);
@@ -53,3 +55,10 @@ export const chooseMore = async (page: Page, name: string | RegExp): Promise<voi
   await page.locator('.planning-bar').getByRole('button', { name: 'More', exact: true }).click();
   await page.getByRole('menuitem', { name }).click();
 };
+
+/** Waits until Risks has played everything. */
+export const analyzed = (page: Page): Promise<void> =>
+  page
+    .getByRole('status')
+    .filter({ hasText: /failures played\.$/ })
+    .waitFor({ state: 'attached' });

@@ -172,7 +172,7 @@ function Chosen({ name, props, doors, files }: ViewSwitchProps) {
         />
       );
     case 'weak-points':
-      return <WeakPoints goTo={props.goTo} files={files} onReport={() => doors.onPrint('risks')} />;
+      return <WeakPoints {...props} {...doors} files={files} />;
     case 'cost':
       return <CostView goTo={props.goTo} files={files} onReport={() => doors.onPrint('cost')} />;
     case 'assessment':

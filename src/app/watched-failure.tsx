@@ -3,12 +3,12 @@ import { FailureDialog } from '../features/compare/failure-dialog.tsx';
 import { RemedyDialog } from '../features/compare/remedy-dialog.tsx';
 import { SmallMap } from '../features/map/small-map.tsx';
 import { WatchedMap } from '../features/map/watched-map.tsx';
-import type { Watched } from '../features/weak-points/weak-points-view.tsx';
+import type { Watched } from '../features/weak-points/use-watching.ts';
 import { startWatching } from '../runs/weak-points/watch/start.ts';
 import { useDatacenter } from '../store/hooks.tsx';
 import { Part } from '../ui/part.tsx';
 
-export function WatchedFailure({ remedy, ...watched }: Watched) {
+export function WatchedFailure({ remedy, fix, ...watched }: Watched) {
   const original = useDatacenter(({ tables }) => tables);
   const trial = remedy?.found;
   const map = (
@@ -17,8 +17,8 @@ export function WatchedFailure({ remedy, ...watched }: Watched) {
     </Part>
   );
   const shared = { ...watched, start: startWatching, map };
-  return remedy && trial ? (
-    <RemedyDialog {...shared} remedy={remedy} trial={trial} />
+  return remedy && trial && fix ? (
+    <RemedyDialog {...shared} remedy={remedy} trial={trial} fix={fix} />
   ) : (
     <FailureDialog {...shared} />
   );

@@ -1,6 +1,9 @@
 /** Risks as a view and as a section of the Report, with its workers, and the Map and Compare for what it finds. */
+import type { CompareRequest } from '../domain/runs/comparison.ts';
 import type { Changes } from '../features/weak-points/applying.tsx';
-import { RisksSection, WeakPointsView, type Watched } from '../features/weak-points/weak-points-view.tsx';
+import { RisksSection } from '../features/weak-points/risks-section.tsx';
+import type { Watched } from '../features/weak-points/use-watching.ts';
+import { WeakPointsView } from '../features/weak-points/weak-points-view.tsx';
 import { findWeakPoints } from '../runs/weak-points/start.ts';
 import { later, loadLater } from '../ui/later.tsx';
 import { DialogPart } from '../ui/part.tsx';
@@ -14,23 +17,41 @@ loadLater(() => import('../runs/weak-points/applied/answer.ts'));
 
 const WatchedFailure = later(async () => (await import('./watched-failure.tsx')).WatchedFailure);
 
+const Validation = later(
+  async () => (await import('../features/validation/validation.tsx')).ValidationSection,
+);
+
 const dialog = (watched: Watched) => (
   <DialogPart title="The failure" onClose={watched.onClose}>
     <WatchedFailure {...watched} />
   </DialogPart>
 );
 
-export function WeakPoints({
-  files,
-  ...props
-}: Pick<ViewProps, 'goTo'> & { files: FilesLater; onReport: () => void }) {
+type WeakPointsProps = Pick<ViewProps, 'goTo'> & {
+  files: FilesLater;
+  onPrint: (section: 'risks') => void;
+  onImport: () => void;
+  onCompare: (request: CompareRequest) => void;
+};
+
+export function WeakPoints({ files, goTo, onPrint, onImport, onCompare }: WeakPointsProps) {
   const opened = async () => (await files()).changes();
   const changes: Changes = {
     apply: async (trial) => (await opened()).apply(trial),
     takeBack: async () => (await opened()).takeBack(),
     canTakeBack: async () => (await opened()).canTakeBack(),
   };
-  return <WeakPointsView {...props} find={findWeakPoints} dialog={dialog} changes={changes} />;
+  return (
+    <WeakPointsView
+      goTo={goTo}
+      find={findWeakPoints}
+      dialog={dialog}
+      changes={changes}
+      validation={<Validation goTo={goTo} onShow={(practice) => onCompare({ practice })} isShort />}
+      onReport={() => onPrint('risks')}
+      onImport={() => onImport()}
+    />
+  );
 }
 
 export const RisksInReport = (props: Pick<ViewProps, 'goTo'> & { onReady: (isReady: boolean) => void }) => (

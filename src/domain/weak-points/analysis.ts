@@ -148,6 +148,9 @@ export type Capacity = {
   more: { count: number; sizeMB: number; isExact: boolean } | null;
 };
 
+/** What a failure does, in two figures. Applications count only if no machine stays down. */
+export type Loss = { down: number; longestMs: SimMs };
+
 export type Remedy = {
   /** The smallest trial with which nothing stayed down in any case of the weak point; null if there is none. */
   found: Trial | null;
@@ -157,6 +160,8 @@ export type Remedy = {
   advice: string;
   /** With `found`, if the cluster waits for a lost node: the longest outage of the worst case, and the wait within it. */
   outage?: { longestMs: SimMs; waitMs: SimMs };
+  /** With `found`, in the worst case: how many stay down for other reasons, and the longest outage that ends. */
+  after?: Loss;
 };
 
 /** Cases in which things stay down for the same reasons. */
@@ -214,6 +219,11 @@ export const staysDown = ({ downtimeMs }: Downed): boolean => downtimeMs === nul
 /** The longest downtime of those that come back; 0 if there are none. */
 export const longestMs = (downed: readonly Downed[]): SimMs =>
   downed.reduce((longest, { downtimeMs }) => Math.max(longest, downtimeMs ?? 0), 0);
+
+export const lossOf = ({ machines, applications }: Cell): Loss => ({
+  down: machines.filter(staysDown).length || applications.filter(staysDown).length,
+  longestMs: longestMs([...machines, ...applications]),
+});
 
 /** The played cases of some kinds. One that could not be played counts as not played. */
 export const playedOf = ({ cases, cells }: Analysis, isWanted: (one: Case) => boolean) =>

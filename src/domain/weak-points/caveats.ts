@@ -23,7 +23,7 @@ const onHosts: Concerns = (kind, outcome) => ofStorage(kind, outcome) || losesHo
 const ofNetworks = of('switch', 'adapter');
 const ofPools: Concerns = (kind, outcome) => kind === 'drive' || losesHosts(kind, outcome);
 
-/** `assumed` completes "Rests on assumptions about …". `says` is a sentence of its own. */
+/** `assumed` completes "Your files do not show …". `says` is a sentence of its own. */
 const CAVEATS: Record<AssumptionTopic, { concerns: Concerns } & ({ assumed: string } | { says: string })> = {
   'host-size': { concerns: needsRoom, assumed: 'the memory of the hosts' },
   hosts: { concerns: needsRoom, assumed: 'the number of hosts' },
@@ -46,12 +46,15 @@ const CAVEATS: Record<AssumptionTopic, { concerns: Concerns } & ({ assumed: stri
   paths: { concerns: of('path', 'controller'), assumed: 'the storage paths' },
   drives: { concerns: losesHosts, assumed: 'which drives are cluster disks' },
   disks: { concerns: () => false, assumed: 'the datastores of further disks' },
-  ha: { concerns: () => false, assumed: 'VMware HA' },
+  ha: { concerns: () => false, assumed: 'whether VMware HA is on' },
   'unlisted-hosts': { concerns: needsRoom, assumed: 'the memory of hosts that are not listed' },
   resiliency: { concerns: ofPools, assumed: 'the resiliency of volumes' },
   'pool-drives': { concerns: ofPools, assumed: 'the drives of the pool' },
   shared: { concerns: losesHosts, assumed: 'which datastores are shared' },
-  processors: { concerns: of('maintenance'), assumed: 'migrations between different processors' },
+  processors: {
+    concerns: of('maintenance'),
+    assumed: 'whether machines can migrate between the different processors',
+  },
   'missing-machines': {
     concerns: needsRoom,
     says: 'The hosts run more virtual machines than the inventory lists, so the real result may be worse.',
@@ -105,6 +108,6 @@ export const caveatsText = (topics: readonly AssumptionTopic[]): string => {
   const assumed = all.flatMap((it) => ('assumed' in it ? it.assumed : []));
   return sentences(
     ...all.map((it) => 'says' in it && it.says),
-    assumed.length > 0 && `Rests on assumptions about ${listed(assumed, Infinity)}.`,
+    assumed.length > 0 && `Your files do not show ${listed(assumed, Infinity)}, so we made assumptions.`,
   );
 };

@@ -2,7 +2,7 @@
 import { formatCount, formatQuantity } from '../../format/format.ts';
 import type { AssumptionTopic } from '../assumptions.ts';
 import { sentences } from '../diagnosis/wording.ts';
-import { isSingle, playedOf, staysDown, type Analysis, type Case, type Cell } from './analysis.ts';
+import { isSingle, lossOf, playedOf, staysDown, type Analysis, type Case, type Cell } from './analysis.ts';
 import { originOf } from './origins.ts';
 import { isMadeUp } from './questions.ts';
 import { anyOf, machinesCount } from './text.ts';
@@ -37,7 +37,7 @@ const ofHosts = (analysis: Analysis): string => {
     .size;
   const which =
     played.length === all
-      ? 'any one host'
+      ? 'the loss of any one host'
       : `the loss of ${formatCount(played.length)} of ${formatCount(all)} hosts, one at a time`;
   const exception = `, except for ${machinesCount(apart)} that ${apart === 1 ? 'is' : 'are'} not highly available`;
   return sentences(
@@ -75,14 +75,14 @@ const ofOthers = (analysis: Analysis): string => {
   return `${lead} not survive the loss of ${anyOf(things, 'parts')}.`;
 };
 
-const alreadyText = ({ alreadyDown: { length } }: Analysis): string =>
+export const alreadyText = ({ alreadyDown: { length } }: Analysis): string =>
   length > 0 ? `${machinesCount(length)} ${length === 1 ? 'is' : 'are'} already down.` : '';
 
 /** What the headline of an imported datacenter says after the verdicts of its clusters. */
 export const restOfHeadline = (analysis: Analysis): string =>
   sentences(ofOthers(analysis), alreadyText(analysis));
 
-/** "Survives any one host. Does not survive the loss of the LAN switch." */
+/** "Survives the loss of any one host. Does not survive the loss of the LAN switch." */
 export const headlineOf = (analysis: Analysis): string => {
   const verdicts = verdictsOf(analysis);
   if (verdicts.length > 0)
@@ -95,20 +95,27 @@ export const headlineOf = (analysis: Analysis): string => {
   );
 };
 
-const ofDouble = (analysis: Analysis, kind: Case['kind'], what: string): string => {
+/** `when` begins the sentence: "If two hosts fail at once". */
+const ofDouble = (analysis: Analysis, kind: Case['kind'], when: string): string => {
   const { played, lost, all } = sift(analysis, (one) => one.kind === kind);
   if (played.length === 0) return '';
   const cases = `${formatQuantity(played.length, 'case')}${played.length < all ? ' played so far' : ''}`;
-  const hasApart = analysis.highlyAvailable > 0 && played.some(({ cell }) => cell.verdict === 'unprotected');
-  const exception = hasApart ? ', except for virtual machines that are not highly available' : '';
-  return `${what}: survives ${formatCount(played.length - lost.length)} of ${cases}${exception}.`;
+  if (lost.length === 0) {
+    const hasApart = played.some(({ cell }) => cell.verdict === 'unprotected');
+    const which = hasApart ? 'only virtual machines that are not highly available stay' : 'nothing stays';
+    return `${when}, ${which} down (${cases}).`;
+  }
+  const counts = lost.map(({ cell }) => lossOf(cell).down);
+  const most = counts.reduce((a, b) => Math.max(a, b));
+  const down = `${counts.some((it) => it < most) ? 'up to ' : ''}${machinesCount(most)} ${most === 1 ? 'stays' : 'stay'} down`;
+  return `${when}, ${down} (${formatCount(lost.length)} of ${cases}).`;
 };
 
 /** The sentences about two hosts; empty until one such case has been played. */
 export const doublesText = (analysis: Analysis): string => {
   const text = sentences(
-    ofDouble(analysis, 'pair', 'Two hosts at once'),
-    ofDouble(analysis, 'maintenance', 'One host in maintenance and another one lost'),
+    ofDouble(analysis, 'pair', 'If two hosts fail at once'),
+    ofDouble(analysis, 'maintenance', 'If a host fails during maintenance'),
   );
   return text && analysis.imported ? `As simulated on Hyper-V, with our assumptions. ${text}` : text;
 };

@@ -103,7 +103,7 @@ const ASKING: Partial<Record<AssumptionTopic, Asking>> = {
     hint: () => 'RVTools has the hosts of each in the sheet vDatastore.',
   },
   disks: {
-    asks: () => 'Are all disks of each virtual machine on the datastore of its configuration?',
+    asks: () => 'Does each machine keep all its files on one datastore?',
     hint: () =>
       'A disk on a local datastore keeps its machine down. RVTools has each disk in the sheet vDisk.',
   },

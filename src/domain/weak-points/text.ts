@@ -3,7 +3,7 @@ import { formatCount, formatDuration, formatMB, formatQuantity } from '../../for
 import { sentences } from '../diagnosis/wording.ts';
 import { listed } from '../text/listed.ts';
 import { SECOND } from '../units.ts';
-import { longestMs, staysDown, type Analysis, type Case, type CaseKind } from './analysis.ts';
+import { longestMs, lossOf, staysDown, type Analysis, type Case, type CaseKind } from './analysis.ts';
 import type { Cell, Downed, Reason, Verdict } from './analysis.ts';
 
 export const KIND_LABELS: Record<CaseKind, string> = {
@@ -79,11 +79,10 @@ export const cellText = ({ verdict, machines, applications, remark }: Cell): str
 };
 
 /** The same in a few letters, for a matrix: "3 down", "2 min 10 s". */
-export const cellLabel = ({ verdict, machines, applications }: Cell): string => {
-  const all = [...machines, ...applications];
-  if (verdict === 'recovers') return downtimeText(longestMs(all));
-  const count = formatCount(machines.filter(staysDown).length || all.filter(staysDown).length);
-  return verdict === 'down' || verdict === 'unprotected' ? `${count} down` : VERDICT_LABELS[verdict];
+export const cellLabel = (cell: Cell): string => {
+  const loss = lossOf(cell);
+  if (cell.verdict === 'recovers') return downtimeText(loss.longestMs);
+  return loss.down > 0 ? `${formatCount(loss.down)} down` : VERDICT_LABELS[cell.verdict];
 };
 
 const alikeText = (alike: readonly Reason[]): string => {

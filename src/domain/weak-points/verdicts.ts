@@ -6,7 +6,7 @@ import { staysDown, type Analysis } from './analysis.ts';
 import { scopeOf, type Scope } from './gaps.ts';
 import { hasChanges } from './origins.ts';
 import { stayDownText } from './text.ts';
-import { briefOf, type Answer, type ClusterVerdict, type Said } from './verdicts/statements.ts';
+import { briefOf, combined, type Answer, type ClusterVerdict, type Said } from './verdicts/statements.ts';
 import { hostCases } from './verdicts/host-losses.ts';
 import { onHyperV } from './verdicts/on-hyper-v.ts';
 import { onVmware } from './verdicts/on-vmware.ts';
@@ -23,18 +23,20 @@ const ofStandAlone = (scope: Scope): Said => {
 export const nameOf = (analysis: Analysis, cluster: string): string =>
   hasChanges(analysis, cluster) ? `${cluster} with your changes` : cluster;
 
+export type VerdictInParts = ClusterVerdict & Pick<Answer, 'parts'>;
+
 /** Empty unless the datacenter was imported. */
-export const verdictsOf = (analysis: Analysis): ClusterVerdict[] => {
+export const verdictsInParts = (analysis: Analysis): VerdictInParts[] => {
   const clusters = analysis.imported
     ? [...new Set(analysis.cases.flatMap(({ kind, cluster }) => (kind === 'host' ? [cluster] : [])))]
     : [];
-  return clusters.flatMap((cluster): ClusterVerdict[] => {
+  return clusters.flatMap((cluster): VerdictInParts[] => {
     const scope = scopeOf(analysis, cluster);
     const isAsItIs = !analysis.imported!.isChanged && !hasChanges(analysis, cluster);
     const verdict = (
       answers: ClusterVerdict['answers'],
       title: string,
-      { survives, isOnlyShort, text, ifAssumed }: Omit<Answer, 'parts'>,
+      { survives, isOnlyShort, text, ifAssumed, parts }: Answer,
     ) => ({
       cluster,
       answers,
@@ -44,9 +46,12 @@ export const verdictsOf = (analysis: Analysis): ClusterVerdict[] => {
       text,
       ifAssumed,
       isAsItIs,
+      parts,
     });
     if (cluster === null)
-      return [verdict('as-is', 'Stand-alone hosts', { ...ofStandAlone(scope), ifAssumed: '' })];
+      return [
+        verdict('as-is', 'Stand-alone hosts', { ...combined([ofStandAlone(scope)], [], []), ifAssumed: '' }),
+      ];
     const today = scope.shown('vmware', 'other-platform').at(0);
     const [name, isTried] = [nameOf(analysis, cluster), hasChanges(analysis, cluster)];
     if (today === undefined)
@@ -59,6 +64,9 @@ export const verdictsOf = (analysis: Analysis): ClusterVerdict[] => {
     return [verdict('as-is', title, first), { ...moved, brief: briefOf(second, first) }];
   });
 };
+
+export const verdictsOf = (analysis: Analysis): ClusterVerdict[] =>
+  verdictsInParts(analysis).map(({ parts: _, ...verdict }) => verdict);
 
 /** The verdicts then are not about the real cluster. */
 export const changedText = ({ imported }: Analysis): string =>

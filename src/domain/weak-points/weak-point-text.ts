@@ -90,21 +90,24 @@ export const trialText = ({ repairs, changes, fixes = [] }: Trial): string =>
     Infinity,
   );
 
+/** Exactly what is different, in whole sentences. */
+export const changesText = ({ changes }: Trial): string =>
+  sentences(...new Set([...Map.groupBy(changes, ({ kind }) => kind).values()].map(summaryOf)));
+
 /** What removes a weak point, or that nothing does and what would. */
 export const remedyText = ({ found, tried, advice, outage }: Remedy): string => {
   if (found !== null) {
-    const summaries = new Set([...Map.groupBy(found.changes, ({ kind }) => kind).values()].map(summaryOf));
     return sentences(
       `Tested: with ${trialText(found)}, this weak point disappears.`,
-      ...summaries,
+      changesText(found),
       outage &&
-        `The machines are still down for up to ${downtimeText(outage.longestMs)}, of which the cluster waits ${downtimeText(outage.waitMs)} for the lost node.`,
+        `Recovery takes up to ${downtimeText(outage.longestMs)}, including a ${downtimeText(outage.waitMs)} wait for the host.`,
     );
   }
   const largest = tried.at(-1);
   const lead = largest
     ? `No tested change removes this, not even ${trialText(largest)}.`
-    : 'No change that can be tested removes this.';
+    : 'The simulator has no fix for this.';
   return sentences(lead, advice);
 };
 

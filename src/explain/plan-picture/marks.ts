@@ -8,6 +8,7 @@ import {
   type Downed,
   type Trial,
 } from '../../domain/weak-points/analysis.ts';
+import { fixOf, type Risk } from '../../domain/weak-points/page/risk.ts';
 
 /**
  * Whatever a single case can take away, or a virtual machine. `name` is that of the object: for a path, a drive and an
@@ -103,7 +104,7 @@ const unknownIn = (assumptions: readonly Assumption[]): Mark[] =>
 /** The parts whose loss alone leaves something down. Where only unprotected machines stay down, these are the weak parts. */
 const weakIn = ({ weakPoints, cases }: Analysis): Mark[] =>
   weakPoints
-    .filter(isSingle)
+    .filter((point) => isSingle(point) && point.origin !== 'assumed')
     .flatMap(({ isUnprotected, machines, cases: places }): Mark[] =>
       isUnprotected
         ? machines.map((name) => ({ kind: 'vm', name }))
@@ -125,3 +126,9 @@ export const marksOf = (analysis: Analysis, place: number | null = null): Marks 
     }),
   };
 };
+
+/** The same for a risk of the page. The machines of a play that an import's verdict does not rest on stay plain. */
+export const marksOfRisk = (analysis: Analysis, risk: Risk | undefined): Marks =>
+  !risk || risk.state === 'waiting' || risk.isFromFiles
+    ? marksOf(analysis)
+    : { ...marksOf(analysis, risk.place), fix: fixOf(risk) };

@@ -11,11 +11,16 @@ import type { FailureDialogProps } from './failure-dialog.tsx';
 import { resultSentence, stillDownText } from './result-text.ts';
 import './compare.css';
 
-type RemedyDialogProps = FailureDialogProps & { remedy: Remedy; trial: Trial };
+type RemedyDialogProps = FailureDialogProps & {
+  remedy: Remedy;
+  trial: Trial;
+  /** `name` follows "With". `apply` is null where the datacenter cannot be changed. */
+  fix: { name: string; button: string; apply: (() => void) | null };
+};
 
-const NAMES = { left: 'As it is', right: 'With the change' };
-
-export function RemedyDialog({ job, failure, cell, remedy, trial, start, map, onClose }: RemedyDialogProps) {
+export function RemedyDialog(props: RemedyDialogProps) {
+  const { job, failure, cell, remedy, trial, fix, start, map, onClose } = props;
+  const names = { left: 'As it is', right: `With ${fix.name}` };
   const state = useWhatIf(start, failure.subject, async (whatIf, onProgress) => {
     const comparison = await whatIf.ask('remedy', { job, failure, cell, trial }, onProgress);
     const { from, until } = comparison;
@@ -27,20 +32,25 @@ export function RemedyDialog({ job, failure, cell, remedy, trial, start, map, on
       <div className="compare">
         <div className="compare-failure">
           <p>
-            {remedyText(remedy)} <span className="ui-muted">Your datacenter does not change.</span>
+            {remedyText(remedy)} <span className="ui-muted">Both sides are copies.</span>
           </p>
           <Button onClick={onClose}>Back to Risks</Button>
+          {fix.apply && (
+            <Button look="primary" onClick={fix.apply}>
+              {fix.button}
+            </Button>
+          )}
         </div>
         <div role="status" aria-label="Result" className={result ? 'compare-result' : 'compare-no-result'}>
           <Pending state={state} />
           {result && (
             <>
-              <h3>{resultSentence(result.comparison, NAMES.right)}</h3>
+              <h3>{resultSentence(result.comparison, names.right)}</h3>
               <p>{stillDownText(result.comparison)}</p>
             </>
           )}
         </div>
-        {result && <BothSides {...result} names={NAMES} map={map} />}
+        {result && <BothSides {...result} names={names} map={map} />}
       </div>
     </Dialog>
   );

@@ -70,7 +70,9 @@ const stayingText = ({ left, differences }: Comparison): string | null => {
   if (lost.length > 0)
     return `${areText(lost.length, left.stillDown > 0 ? 'more ' : '')} still down at the end; otherwise ${otherwiseText(lost)}`;
   if (saved.length === 0) return null;
-  return `${areText(saved.length)} no longer down at the end: ${otherwiseText(saved)}`;
+  if (saved.every((ms) => ms === 0))
+    return `${formatQuantity(saved.length, 'virtual machine stays', 'virtual machines stay')} up`;
+  return `${otherwiseText(saved, areText(saved.length))} instead of staying down`;
 };
 
 const applicationText = ({ name, left, right }: ApplicationDifference): string => {

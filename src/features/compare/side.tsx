@@ -40,12 +40,10 @@ export function Side({ side, name, map }: SideProps) {
           status={count.serving < count.vms && tone === 'error' ? 'error' : 'ok'}
           text={availableText(count)}
         />
-        <p data-may-cut>{sentence}</p>
+        <p>{sentence}</p>
       </div>
       <div className="compare-detail">
-        <p className="ui-muted" data-may-cut>
-          {detail}
-        </p>
+        <p className="ui-muted">{detail}</p>
         <Outage />
       </div>
       <div className="compare-map">{map}</div>

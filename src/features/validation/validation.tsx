@@ -64,15 +64,15 @@ export function ValidationTab({ cluster, tab, onTab, onReport, ...links }: TabPr
   );
 }
 
-type SectionProps = Links & { onReady: (isReady: boolean) => void };
+type SectionProps = Links & { onReady?: (isReady: boolean) => void; isShort?: boolean };
 
 /** The section of the Report, with every cluster. */
-export function ValidationSection({ onReady, ...links }: SectionProps) {
+export function ValidationSection({ onReady, isShort = false, ...links }: SectionProps) {
   const clusters = useAll('clusters');
-  const [short, setShort] = useState(false);
+  const [short, setShort] = useState(isShort);
   const [done, setDone] = useState<readonly ClusterId[]>([]);
   const isReady = clusters.length > 0 && clusters.every(({ id }) => done.includes(id));
-  useEffect(() => onReady(isReady), [onReady, isReady]);
+  useEffect(() => onReady?.(isReady), [onReady, isReady]);
   if (clusters.length === 0) return <EmptyState icon="cluster" title="No cluster to validate" />;
   return (
     <>

@@ -48,29 +48,41 @@ export const useApplying = (changes: Changes | undefined, hasApplied: boolean): 
   return changes && !readOnly ? { start, takeBack, isPending: replacing.isPending } : null;
 };
 
-export function Applied({ survey, applying }: { survey: Survey; applying: Applying }) {
+export function Applied({ survey }: { survey: Survey }) {
   const lists = appliedLists(survey);
   return (
     lists.length > 0 && (
       <div className="weak-applied">
-        <div>
-          {lists.map(({ title, items }) => (
-            <div key={title}>
-              <b>{title}:</b>
-              <ul aria-label={title}>
-                {items.map((item, place) => (
-                  <li key={place}>{item}</li>
-                ))}
-              </ul>
-            </div>
-          ))}
-        </div>
+        {lists.map(({ title, items }) => (
+          <div key={title}>
+            <b>{title}:</b>
+            <ul aria-label={title}>
+              {items.map((item, place) => (
+                <li key={place}>{item}</li>
+              ))}
+            </ul>
+          </div>
+        ))}
+      </div>
+    )
+  );
+}
+
+/** For the bar of the page. All failures has the whole lists. */
+export function LastApplied({ survey, applying }: { survey: Survey; applying: Applying }) {
+  const last = survey.applied?.at(-1);
+  return (
+    last && (
+      <>
+        <p className="risks-applied" data-may-cut>
+          {appliedLists({ ...survey, applied: [last] })[0]?.items[0]}
+        </p>
         {applying?.takeBack && (
           <Button icon="undo" disabled={applying.isPending} onClick={applying.takeBack}>
-            {isTried(survey.applied!.at(-1)!) ? 'Undo the last change' : 'Undo the last answer'}
+            {isTried(last) ? 'Undo the last change' : 'Undo the last answer'}
           </Button>
         )}
-      </div>
+      </>
     )
   );
 }

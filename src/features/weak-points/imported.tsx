@@ -1,4 +1,4 @@
-/** The parts of the sheet that only an imported datacenter has: a verdict for each cluster, weaknesses that no play shows, and questions. */
+/** The parts of the details that only an imported datacenter has: a verdict for each cluster, weaknesses that no play shows, and questions. */
 import type { Analysis, Trial } from '../../domain/weak-points/analysis.ts';
 import { evidenceText, mendText } from '../../domain/weak-points/evidence-text.ts';
 import { isOverloaded } from '../../domain/weak-points/margin.ts';
@@ -82,6 +82,21 @@ const answerOf = ({ assumption }: OpenQuestion, isYes: boolean): Trial => ({
   fixes: [{ kind: 'answer', assumption, isYes }],
 });
 
+export function Answers({ question, applying }: { question: OpenQuestion; applying: Applying }) {
+  return (
+    <div className="weak-buttons weak-answers">
+      <ApplyButton applying={applying} trial={answerOf(question, true)} of={question.text}>
+        Yes
+      </ApplyButton>
+      {question.takesNo && (
+        <ApplyButton applying={applying} trial={answerOf(question, false)} of={question.text}>
+          No
+        </ApplyButton>
+      )}
+    </div>
+  );
+}
+
 export function Questions({ analysis, applying }: PartProps) {
   const questions = questionsOf(analysis);
   return (
@@ -96,16 +111,7 @@ export function Questions({ analysis, applying }: PartProps) {
                 <h5>{question.text}</h5>
                 <p className="ui-muted">{question.hint}</p>
               </div>
-              <div className="weak-buttons weak-answers">
-                <ApplyButton applying={applying} trial={answerOf(question, true)} of={question.text}>
-                  Yes
-                </ApplyButton>
-                {question.takesNo && (
-                  <ApplyButton applying={applying} trial={answerOf(question, false)} of={question.text}>
-                    No
-                  </ApplyButton>
-                )}
-              </div>
+              <Answers question={question} applying={applying} />
             </li>
           ))}
         </ul>

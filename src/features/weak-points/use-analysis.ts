@@ -6,17 +6,20 @@ import { call } from '../../client/call.ts';
 import { useClient } from '../../client/client.tsx';
 import type { Fact } from '../../domain/facts.ts';
 import type { Analysis, FindWeakPoints, WeakPointsJob } from '../../domain/weak-points/analysis.ts';
+import { drawingsOf, type Drawing } from '../../explain/plan-picture/drawing.ts';
 import { sumOf } from '../../format/numbers.ts';
 import type { DatacenterState, DatacenterStore } from '../../store/datacenter-store.ts';
 import { useDatacenter, useStore } from '../../store/hooks.tsx';
 
-export type Result = { job: WeakPointsJob; analysis: Analysis };
+type Result = { job: WeakPointsJob; analysis: Analysis };
 
-type Run = {
+type Kept = {
   /** The number of the datacenter. */
   datacenter: number | undefined;
   /** Null once it has ended. */
   running: AbortController | null;
+  /** The datacenter as it was analyzed. */
+  drawings: readonly Drawing[];
   result: Result | null;
   error: string | null;
 };
@@ -27,14 +30,14 @@ const SHOW_EVERY_MS = 250;
 /** A larger datacenter keeps all processors busy for a minute, which is too much for a user on the way to another tab. */
 const isSmall = ({ tables }: DatacenterState): boolean => tables.hosts.size <= 24 && tables.vms.size <= 1_000;
 
-const runs = new WeakMap<DatacenterStore, StoreApi<Run | null>>();
+const runs = new WeakMap<DatacenterStore, StoreApi<Kept | null>>();
 
-const runOf = (store: DatacenterStore): StoreApi<Run | null> =>
+const runOf = (store: DatacenterStore): StoreApi<Kept | null> =>
   runs.get(store) ??
   runs
     .set(
       store,
-      createStore<Run | null>(() => null),
+      createStore<Kept | null>(() => null),
     )
     .get(store)!;
 
@@ -58,6 +61,9 @@ const stateOf = ({ facts = [] }: { facts?: readonly Fact[] }, found: number): st
   return JSON.stringify([last?.id, last?.at, last?.kind, last?.ids]);
 };
 
+const hasPlayedHosts = ({ cases, cells }: Analysis): boolean =>
+  cases.every(({ kind }, place) => kind !== 'host' || cells[place] !== null);
+
 const analyze = async (
   store: DatacenterStore,
   find: FindWeakPoints,
@@ -66,19 +72,26 @@ const analyze = async (
   const [shown, running] = [runOf(store), new AbortController()];
   const datacenter = store.getState().datacenter?.run;
   shown.getState()?.running?.abort();
-  shown.setState({ datacenter, running, result: null, error: null }, true);
-  const show = (change: Partial<Run>) => shown.getState()?.running === running && shown.setState(change);
+  const drawings = drawingsOf(store.getState());
+  shown.setState({ datacenter, running, drawings, result: null, error: null }, true);
+  const show = (change: Partial<Kept>) => shown.getState()?.running === running && shown.setState(change);
   const unsubscribe = store.subscribe((now) => now.datacenter?.run !== datacenter && running.abort());
   let timer: ReturnType<typeof setTimeout> | undefined;
   try {
     const job = await fetchJob();
     let latest: Analysis;
+    let hasHosts = false;
     const showLatest = () => {
       timer = undefined;
       show({ result: { job, analysis: latest } });
     };
     const onResult = (analysis: Analysis) => {
       latest = analysis;
+      // The first tile does not wait for the timer.
+      if (!hasHosts && hasPlayedHosts(analysis)) {
+        hasHosts = true;
+        show({ result: { job, analysis } });
+      }
       timer ??= setTimeout(showLatest, SHOW_EVERY_MS);
     };
     const analysis = await find(job, { onResult, signal: running.signal });
@@ -121,9 +134,12 @@ export const useAnalysis = (find: FindWeakPoints) => {
     isRunning: isMissing || Boolean(run?.running),
     // By the state that was sent, because the window may have been a few frames behind it.
     isOutdated: Boolean(run?.result && stateOf(run.result.job.saved.state as object, found) !== state),
+    drawings: run?.drawings ?? [],
     result: run?.result ?? null,
     error: run?.error ?? null,
     start,
     cancel: () => run?.running?.abort(),
   };
 };
+
+export type Run = ReturnType<typeof useAnalysis>;

@@ -7,6 +7,7 @@ import { isServing } from '../../domain/machines/vm-status.ts';
 import { adviceFor } from '../../domain/weak-points/advice.ts';
 import {
   longestMs,
+  lossOf,
   staysDown,
   type Case,
   type Cell,
@@ -75,12 +76,13 @@ const trialOf = ({ candidates }: Attempt): Trial => {
 };
 
 /** From 2016 on, most of the outage that is left is the wait for the lost node, which no remedy shortens. */
-const outageIn = (testbed: Testbed, one: Case): Pick<Remedy, 'outage'> => {
+const outageIn = (testbed: Testbed, one: Case): Pick<Remedy, 'outage' | 'after'> => {
+  const cell = testbed.play(one);
   const cluster =
     one.faults[0].fault === 'nodePowerLoss' && named(testbed.world, 'clusters', one.cluster ?? '');
   const waitMs = cluster ? isolationMs(cluster) : 0;
-  const outage = { longestMs: waitMs && longestMs(testbed.play(one).machines), waitMs };
-  return outage.longestMs > waitMs ? { outage } : {};
+  const outage = { longestMs: waitMs && longestMs(cell.machines), waitMs };
+  return { after: lossOf(cell), ...(outage.longestMs > waitMs && { outage }) };
 };
 
 /** Memory is not added twice, since the larger step is a candidate anyway. Nodes and settings of further machines are. */

@@ -84,7 +84,7 @@ const survivalOf = (scope: Scope): Said => {
         isOnlyShort: true,
         text: `Is short of memory after the loss of its largest host: ${memorySize(neededMB)} are assigned, and ${memorySize(leftMB)} would be left. The machines restart only with less than Dynamic Memory gives them now.`,
       }
-    : { survives: true, text: `Survives any one host${exceptionText(scope)}.` };
+    : { survives: true, text: `Survives the loss of any one host${exceptionText(scope)}.` };
 };
 
 /** What the play shows. Null if evidence explains all that stays down. */

@@ -1,0 +1,186 @@
+/** The card of Risks as plain data: what the chosen failure does, and its fix, its advice, or how to find out. */
+import { formatCount, formatQuantity } from '../../../format/format.ts';
+import { sentences } from '../../diagnosis/wording.ts';
+import { listed } from '../../text/listed.ts';
+import {
+  lossOf,
+  staysDown,
+  type Analysis,
+  type Case,
+  type Loss,
+  type Remedy,
+  type Trial,
+} from '../analysis.ts';
+import { checksOf } from '../checks.ts';
+import { evidenceText, mendText } from '../evidence-text.ts';
+import { concerns, decidingIn, originText } from '../origins.ts';
+import { questionsOf, type OpenQuestion } from '../questions.ts';
+import { scriptOf } from '../script.ts';
+import { cellText } from '../text.ts';
+import { mendOf } from '../weak-point-text.ts';
+import { fixWords, type FixWords } from './fix-text.ts';
+import { fixOf, type Risk } from './risk.ts';
+import type { Row } from './rows.ts';
+import { findingsOf } from './tiles.ts';
+
+export type CardFix = FixWords & {
+  trial: Trial;
+  /** Null for a fault that no play shows. */
+  remedy: Remedy | null;
+  script: string;
+  /** Only if the fix was measured on the case of the card. */
+  change: { today: Loss; fixed: Loss } | null;
+};
+
+export type Card = {
+  /** The first has the title. */
+  parts: { heading: string; texts: string[] }[];
+  /** The case that can be watched. */
+  place: number | null;
+  fix: CardFix | null;
+  /** Other files would answer what these cannot. */
+  needsFiles: boolean;
+  question: (OpenQuestion & { of: number }) | null;
+};
+
+const NOTHING = { place: null, fix: null, needsFiles: false, question: null };
+
+const titleOf = ({ kind, subject, hosts }: Case): string => {
+  if (kind === 'maintenance') return `If ${hosts[1]} fails while ${hosts[0]} is in maintenance`;
+  return `If ${subject} ${kind === 'pair' ? 'fail' : 'fails'}`;
+};
+
+const part = (heading: string, ...texts: (string | false | null | undefined)[]) => ({
+  heading,
+  texts: texts.flatMap((text) => text || []),
+});
+
+export const WAITING_CARD: Card = {
+  ...NOTHING,
+  parts: [part('Playing…', 'Each failure is played on a copy of the datacenter.')],
+};
+
+/** What the card has room for. The folds have all of it. */
+const MOST_LETTERS = 260;
+
+const firstOf = (texts: readonly string[], most = MOST_LETTERS): string[] => {
+  const all = [...new Set(texts)].filter((text) => text !== '');
+  const shown = all.filter((_, i) => i === 0 || all.slice(0, i + 1).join(' ').length <= most);
+  return shown.length < all.length
+    ? [...shown, `${formatCount(all.length - shown.length)} more under Checked and assumed.`]
+    : shown;
+};
+
+/** The question that decides this failure, or else the first one about the cluster. */
+const questionFor = (analysis: Analysis, row: Row, one: Case): Card['question'] => {
+  const all = questionsOf(analysis).filter(({ assumption }) => concerns(assumption, row.cluster));
+  const deciding = decidingIn(analysis, one);
+  const first = all.find(({ assumption }) => deciding.includes(assumption)) ?? all.at(0);
+  return first ? { ...first, of: all.length } : null;
+};
+
+const verdictParts = (analysis: Analysis, { verdict, margin, cluster }: Row): Card['parts'] => {
+  const { survives, parts } = verdict!;
+  if (survives === null) {
+    const steps = parts.gaps.map(({ next }) => next);
+    const heading = steps.join('') === '' ? 'Why the files cannot tell' : 'How to find out';
+    return [
+      part(
+        heading,
+        ...firstOf([
+          ...steps,
+          ...parts.warnings,
+          ...parts.lead.map(({ text }) => text),
+          ...(steps.join('') === '' ? parts.gaps.map(({ lacks }) => `Why: ${lacks}.`) : []),
+        ]),
+      ),
+    ];
+  }
+  if (!survives)
+    return [part('If a host fails', ...firstOf([...parts.lead.map(({ text }) => text), ...parts.warnings]))];
+  const checks = checksOf(analysis, cluster);
+  const open = [...(checks?.notInFiles ?? []), ...(checks?.notChecked ?? [])];
+  return [
+    part('The margin', margin?.text ?? verdict!.text, open.length > 0 && `Not checked: ${listed(open)}.`),
+  ];
+};
+
+const effectOf = (analysis: Analysis, row: Row, risk: Risk): Card['parts'][number] => {
+  const [cell, { state, point, others }] = [risk.cell!, risk];
+  const staying = cell.machines.filter(staysDown);
+  const elsewhere = staying.filter(({ name }) => !row.machines.has(name)).length;
+  const reason = (point?.reasons ?? cell.reasons).at(0)?.text;
+  return part(
+    titleOf(analysis.cases[risk.place!]),
+    sentences(
+      state === 'unsure' && analysis.imported && 'As simulated, with our assumptions:',
+      state === 'weak' && reason ? reason : cellText(cell),
+      state === 'weak' &&
+        elsewhere > 0 &&
+        `Of those that stay down, ${formatQuantity(elsewhere, 'runs', 'run')} on other hosts.`,
+      state === 'weak' &&
+        others > 0 &&
+        `All failures lists ${formatQuantity(others, 'more weak point')} of this kind.`,
+    ),
+    state === 'weak' && point?.origin && `${originText(analysis, point)}.`,
+  );
+};
+
+const cardFixOf = (analysis: Analysis, row: Row, risk: Risk): CardFix | null => {
+  const trial = fixOf(risk);
+  if (!trial) return null;
+  const { remedy, worst } = risk.point!;
+  return {
+    ...fixWords(trial, row.hosts.size),
+    trial,
+    remedy,
+    script: scriptOf(trial, analysis, analysis.cases[worst].cluster),
+    change:
+      remedy!.after && worst === risk.place ? { today: lossOf(risk.cell!), fixed: remedy!.after } : null,
+  };
+};
+
+export const cardOf = (analysis: Analysis, row: Row, risk: Risk): Card => {
+  const { kind, state, place, point, isFromFiles } = risk;
+  if (state === 'waiting') return WAITING_CARD;
+  if (place === null) return { ...NOTHING, parts: [part('Not played', 'Choose More, Run again.')] };
+  const fix = cardFixOf(analysis, row, risk);
+  const isVerdict = isFromFiles || (kind === 'host' && state === 'fine' && row.verdict?.survives === true);
+  const remedy = state === 'weak' && !isVerdict && !fix && point?.remedy;
+  const isOpen = isVerdict && state === 'unsure';
+  return {
+    parts: [
+      ...(isVerdict ? verdictParts(analysis, row) : [effectOf(analysis, row, risk)]),
+      ...(remedy ? [part('The simulator has no fix for this', remedy.advice)] : []),
+    ],
+    // A play that the files contradict is not offered as the answer.
+    place: isFromFiles ? null : place,
+    fix,
+    needsFiles: isOpen && row.verdict!.parts.gaps.length > 0,
+    question: fix || remedy ? null : questionFor(analysis, row, analysis.cases[place]),
+  };
+};
+
+/** The first of the faults that only the files show. When it is corrected, the next one follows. */
+export const findingCard = (analysis: Analysis, row: Row): Card => {
+  const [first, ...rest] = findingsOf(analysis, row);
+  const trial = mendOf(first);
+  return {
+    ...NOTHING,
+    parts: [
+      part(
+        'Also in your files',
+        evidenceText(first),
+        rest.length > 0 && `All failures lists ${formatCount(rest.length)} more.`,
+      ),
+    ],
+    fix: {
+      ...fixWords(trial, row.hosts.size),
+      text: `This ends with ${mendText(first)}.`,
+      trial,
+      remedy: null,
+      script: scriptOf(trial, analysis, row.cluster),
+      change: null,
+    },
+  };
+};

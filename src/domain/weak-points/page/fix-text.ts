@@ -1,0 +1,82 @@
+/** A fix in a few words, for a tile, a heading and a button. `trialText` has the long form. */
+import { formatCount } from '../../../format/format.ts';
+import type { Change, ChangeKind } from '../../runs/changes.ts';
+import type { Trial } from '../analysis.ts';
+import { changesText, trialText } from '../weak-point-text.ts';
+import { spelled } from './words.ts';
+
+/** `name` follows "With" or "Fix:". `button` is the `heading`, unless it is given. */
+type Words = { name: string; heading: string; button?: string };
+export type FixWords = Required<Words> & { text: string };
+
+const adding = (thing: string): Words => ({
+  name: `a ${thing}`,
+  heading: `Add a ${thing}`,
+  button: `Add the ${thing}`,
+});
+const more = (name: string): Words => ({ name, heading: `Add ${name}` });
+const DOUBLED: Words = {
+  name: 'twice the memory',
+  heading: 'Double the memory of each host',
+  button: 'Double the memory',
+};
+
+const WORDS: Partial<Record<ChangeKind, Words>> = {
+  secondSwitch: adding('second switch'),
+  secondPath: adding('second path'),
+  secondController: adding('second controller'),
+  secondNetwork: adding('cluster network'),
+  secondDomainController: adding('domain controller'),
+  teamedAdapters: adding('second adapter'),
+  witness: adding('witness'),
+  outsideWitness: {
+    name: 'an outside witness',
+    heading: 'Move the witness outside the sites',
+    button: 'Move the witness',
+  },
+  nodeVotes: { name: 'votes for the nodes', heading: 'Give the nodes votes' },
+  quarterMoreMemory: more('25 % more memory'),
+  halfMoreMemory: more('50 % more memory'),
+  moreMemory: DOUBLED,
+  moreEsxMemory: DOUBLED,
+  highlyAvailable: { name: 'high availability', heading: 'Turn on high availability' },
+  allOwners: { name: 'all nodes as owners', heading: 'Allow all nodes as owners' },
+  autoStart: { name: 'automatic start', heading: 'Turn on automatic start' },
+  newestVersion: { name: 'Windows Server 2025', heading: 'Move to Windows Server 2025' },
+  sameProcessors: { name: 'equal processors', heading: 'Use equal processors' },
+};
+
+const ORDINALS = ['second', 'third', 'fourth', 'fifth', 'sixth', 'seventh'];
+
+const ofChanges = (alike: readonly Change[], hosts: number): Words | undefined => {
+  const [{ kind }] = alike;
+  if (kind !== 'oneMoreNode') return WORDS[kind];
+  if (alike.length > 1) return more(`${spelled(alike.length)} more hosts`);
+  return hosts > 0 && hosts <= ORDINALS.length
+    ? adding(`${ORDINALS[hosts - 1]} host`)
+    : more('one more host');
+};
+
+/** `hosts`: how many the cluster has. */
+export const fixWords = (trial: Trial, hosts: number): FixWords => {
+  const { repairs, changes, fixes = [] } = trial;
+  const kinds = [...Map.groupBy(changes, ({ kind }) => kind).values()];
+  const count = kinds.length + fixes.length + Number(repairs);
+  const known = count === 1 && kinds.length === 1 && ofChanges(kinds[0], hosts);
+  if (known) return { button: known.heading, ...known, text: changesText(trial) };
+  const text = `Tested with ${trialText(trial)}.`;
+  const [fix] = fixes;
+  const words: Words =
+    count > 1
+      ? {
+          name: `${spelled(count)} changes`,
+          heading: `Make ${spelled(count)} changes`,
+          button: 'Apply these changes',
+        }
+      : repairs
+        ? { name: 'repairs', heading: 'Repair what is broken' }
+        : fix?.kind === 'memory'
+          ? { name: `${formatCount(fix.gigabytes)} GB in each host`, heading: 'Add memory' }
+          : { name: 'a corrected setup', heading: 'Correct the setup', button: 'Apply this change' };
+  return { button: words.heading, ...words, text };
+};

@@ -1,0 +1,130 @@
+/** The headline of Risks for one cluster, and the line below it. Both are true while the analysis runs, too. */
+import { formatCount, formatQuantity } from '../../../format/format.ts';
+import { sentences } from '../../diagnosis/wording.ts';
+import { isSingle, lossOf, staysDown, type Analysis } from '../analysis.ts';
+import { alreadyText } from '../headline.ts';
+import { isOverloaded } from '../margin.ts';
+import { anyOf, KIND_LABELS } from '../text.ts';
+import { changedText } from '../verdicts.ts';
+import { fixWords } from './fix-text.ts';
+import { fixOf, type Risk } from './risk.ts';
+import type { Row } from './rows.ts';
+import { findingsOf, inOrder } from './tiles.ts';
+import { asOpening, spelled } from './words.ts';
+
+export type Lead = { sentence: string; detail: string };
+
+/** `isNamed`: the page has other rows, or is about an import. */
+type Told = { analysis: Analysis; row: Row; risks: readonly Risk[]; isNamed: boolean; isRunning: boolean };
+
+const pointsText = (count: number, more = ''): string =>
+  `${spelled(count)} ${more}weak point${count === 1 ? '' : 's'}`;
+
+const hostCells = ({ analysis: { cases, cells }, row }: Told) =>
+  row.places.flatMap((place) =>
+    cases[place].kind === 'host' && cells[place] ? { subject: cases[place].subject, cell: cells[place] } : [],
+  );
+
+/** Follows the name of the cluster. `count`: its other weak points, or 0 while that is not known. */
+const predicateOf = (told: Told, host: Risk, count: number): string => {
+  const { verdict, margin, cluster } = told.row;
+  const [survives, does] = cluster === null && told.isNamed ? ['survive', 'do'] : ['survives', 'does'];
+  const cells = hostCells(told);
+  const apart = new Set(
+    cells.flatMap(({ cell }) =>
+      cell.machines.flatMap((it) => (staysDown(it) && !it.isHighlyAvailable ? it.name : [])),
+    ),
+  );
+  const hasProtected = cells.some(({ cell }) => cell.machines.some((it) => it.isHighlyAvailable));
+  const lost = cells.filter(({ cell }) => (hasProtected ? cell.verdict === 'down' : lossOf(cell).down > 0));
+  if (verdict?.isOnlyShort) return 'is short of memory after the loss of a host';
+  if (verdict ? !verdict.survives : lost.length > 0) {
+    const isSome = !verdict && lost.length < Math.min(3, host.all);
+    return `${does} not survive the loss of ${
+      isSome
+        ? anyOf(
+            lost.map(({ subject }) => subject),
+            'hosts',
+          )
+        : 'a host'
+    }`;
+  }
+  const any = `${survives} the loss of any one host`;
+  if (margin && isOverloaded(margin)) return `${any}, but with overloaded processors`;
+  if (apart.size > 0) return `${any}, except for ${formatQuantity(apart.size, 'unprotected machine')}`;
+  return count > 0 ? `${any}, but has ${pointsText(count)}` : any;
+};
+
+const startText = ({ analysis, row }: Told, first: Risk): string => {
+  const { down } = lossOf(first.cell!);
+  if (first.kind === 'host' || !isSingle(first) || down < 2)
+    return `Start with ${fixWords(fixOf(first)!, row.hosts.size).name}.`;
+  const all = down === analysis.machines && down > 2 ? 'all ' : '';
+  return `Start with the ${KIND_LABELS[first.kind].toLowerCase()}: ${all}${formatCount(down)} machines depend on it.`;
+};
+
+/** `isCounted`: the headline has their number. */
+const fixesText = (told: Told, weak: readonly Risk[], isCounted: boolean): string => {
+  const fixed = weak.filter(fixOf);
+  const isAll = fixed.length === weak.length;
+  const some = fixed.length === 0 ? 'none' : isAll ? 'each' : spelled(fixed.length);
+  const have = `${isAll || fixed.length < 2 ? 'has' : 'have'} a tested fix`;
+  const count =
+    weak.length === 1
+      ? `${isCounted ? 'It' : 'This weak point'} has ${isAll ? 'a' : 'no'} tested fix.`
+      : isCounted
+        ? `${asOpening(some)} ${have}.`
+        : `Of ${pointsText(weak.length)}, ${some} ${have}.`;
+  return sentences(count, fixed.length > 0 && startText(told, fixed[0]));
+};
+
+/** The line has room for about so many letters of reasons. */
+const MOST_LETTERS = 130;
+
+const gapsText = ({ verdict }: Row): string => {
+  const all = [...new Set(verdict!.parts.gaps.map(({ lacks }) => lacks))];
+  if (all.length === 0) return verdict!.parts.lead.at(0)?.text ?? '';
+  const shown = all.filter((_, i) => i === 0 || all.slice(0, i + 1).join('; ').length <= MOST_LETTERS);
+  const rest = all.length - shown.length;
+  return `Why: ${shown.join('; ')}${rest > 0 ? `; and ${formatQuantity(rest, 'more reason')}` : ''}.`;
+};
+
+export const leadOf = (told: Told): Lead => {
+  const { analysis, row, risks, isNamed, isRunning } = told;
+  const host = risks.find(({ kind }) => kind === 'host');
+  const always = sentences(alreadyText(analysis), changedText(analysis));
+  if (isRunning && (host?.state ?? 'waiting') === 'waiting')
+    return { sentence: 'Playing the loss of each host…', detail: always };
+  if (analysis.machines === 0)
+    return { sentence: 'No virtual machine is available, so none can go down.', detail: always };
+  if (!host) return { sentence: `No host of ${row.name} is running.`, detail: always };
+  if (host.state === 'unsure' && host.played < host.all)
+    return {
+      sentence: `The loss of ${formatCount(host.played)} of ${formatQuantity(host.all, 'host')} has been played.`,
+      detail: always,
+    };
+  const both = row.platform === 'both' && 'This holds on VMware and on Hyper-V.';
+  if (row.verdict?.survives === null)
+    return {
+      sentence: `${analysis.imported!.isChanged ? 'Cannot' : 'Your files cannot'} tell whether ${row.cluster === null ? 'the stand-alone hosts survive' : `${row.name} survives`} the loss of a host.`,
+      detail: sentences(gapsText(row), both, always),
+    };
+  const weak = analysis.isComplete
+    ? inOrder(risks).filter(({ state, point, isFromFiles }) => state === 'weak' && point && !isFromFiles)
+    : [];
+  const isCounted = host.state === 'fine' && weak.length > 0;
+  const predicate = predicateOf(told, host, isCounted ? weak.length : 0);
+  const findings = findingsOf(analysis, row).length;
+  const isAllFine = analysis.isComplete && findings === 0 && risks.every(({ state }) => state === 'fine');
+  return {
+    sentence: `${isNamed ? `${row.name} ${predicate}` : asOpening(predicate)}.`,
+    detail: sentences(
+      both,
+      weak.length > 0 && fixesText(told, weak, isCounted),
+      findings > 0 && `Your files show ${formatQuantity(findings, 'more thing')} to correct.`,
+      isAllFine && 'No failure that was played leaves a machine down.',
+      !analysis.isComplete && (isRunning ? 'Playing the other failures…' : 'The analysis was canceled.'),
+      always,
+    ),
+  };
+};

@@ -1,0 +1,124 @@
+/** The worst of some cases of one kind, and how far it can be relied on. A tile and a card both tell one of these. */
+import {
+  isSingle,
+  lossOf,
+  type Analysis,
+  type CaseKind,
+  type Cell,
+  type Verdict,
+  type WeakPoint,
+} from '../analysis.ts';
+import { isOverloaded } from '../margin.ts';
+import { originOf } from '../origins.ts';
+import type { Row } from './rows.ts';
+
+export type Risk = {
+  kind: CaseKind;
+  /** `waiting`: its cases are being played. `unsure`: they were not, or the files of an import cannot tell. */
+  state: 'waiting' | 'fine' | 'weak' | 'unsure';
+  /** The place of the worst case; null if none has been played. */
+  place: number | null;
+  cell: Cell | null;
+  /** The weak point of that case, and how many others of this kind there are. */
+  point: WeakPoint | null;
+  others: number;
+  played: number;
+  all: number;
+  /** The state is the verdict of an import, which the play does not show. */
+  isFromFiles: boolean;
+};
+
+const SEVERITY: Record<Verdict, number> = { unknown: 0, unaffected: 1, recovers: 2, unprotected: 3, down: 4 };
+
+/** Among equals, the case on which a weak point's fix was measured. */
+const worstOf = (
+  { cells }: Analysis,
+  places: readonly number[],
+  points: readonly WeakPoint[],
+): number | null => {
+  const measured = new Set(points.map(({ worst }) => worst));
+  const ranked = places.map((place) => ({ place, verdict: cells[place]!.verdict, ...lossOf(cells[place]!) }));
+  ranked.sort(
+    (a, b) =>
+      SEVERITY[b.verdict] - SEVERITY[a.verdict] ||
+      b.down - a.down ||
+      Number(measured.has(b.place)) - Number(measured.has(a.place)) ||
+      b.longestMs - a.longestMs,
+  );
+  return ranked.at(0)?.place ?? null;
+};
+
+/** Whether the play of another failure than that of one host holds for the real cluster. */
+const holdsForImport = (
+  analysis: Analysis,
+  { verdict, platform }: Row,
+  place: number,
+  isDown: boolean,
+): boolean => {
+  const [one, cell] = [analysis.cases[place], analysis.cells[place]!];
+  const origin = originOf(analysis, one, cell.reasons);
+  if (origin === 'assumed') return false;
+  if (!isSingle(one))
+    return platform === 'hyper-v' && (isDown ? verdict?.survives !== null : verdict?.survives === true);
+  return (
+    isDown ||
+    (verdict?.survives !== null &&
+      cell.remark === null &&
+      (origin === 'answers' || cell.caveats.length === 0))
+  );
+};
+
+type Judged = Pick<Risk, 'state' | 'isFromFiles'>;
+
+/** The verdict decides. The figure of the play is shown only where it says the same. */
+const ofImportedHosts = ({ verdict, platform, margin }: Row, cell: Cell): Judged => {
+  const { survives, isOnlyShort } = verdict!;
+  const isDown = lossOf(cell).down > 0;
+  if (survives === null) return { state: 'unsure', isFromFiles: true };
+  if (!survives) {
+    const isShown = cell.verdict === 'down' || (isDown && verdict!.cluster === null);
+    return { state: 'weak', isFromFiles: !isShown || isOnlyShort === true || platform === 'vmware' };
+  }
+  if (margin && isOverloaded(margin)) return { state: 'weak', isFromFiles: true };
+  return { state: isDown && platform !== 'vmware' ? 'weak' : 'fine', isFromFiles: platform === 'vmware' };
+};
+
+/** `places`: cases of one kind. `isRunning`: the rest of them will be played. */
+export const riskOf = (analysis: Analysis, row: Row, places: readonly number[], isRunning: boolean): Risk => {
+  const { cases, cells, weakPoints, imported } = analysis;
+  const { kind } = cases[places[0]];
+  const played = places.filter((place) => cells[place] && cells[place].verdict !== 'unknown');
+  const own = new Set(places);
+  const points = weakPoints.filter((it) => it.kind === kind && it.cases.some((place) => own.has(place)));
+  const place = worstOf(analysis, played, points);
+  const cell = place === null ? null : cells[place];
+  const ofWorst = points.filter((it) => it.cases.includes(place!));
+  const point = ofWorst.find(({ isUnprotected }) => !isUnprotected) ?? ofWorst.at(0) ?? null;
+  const judge = (): Judged => {
+    const isDown = cell !== null && lossOf(cell).down > 0;
+    const as = (state: Risk['state']) => ({ state, isFromFiles: false });
+    if (isRunning && places.some((it) => cells[it] === null)) return as('waiting');
+    if (cell === null || (played.length < places.length && !isDown)) return as('unsure');
+    if (kind === 'host' && row.verdict) {
+      const judged = ofImportedHosts(row, cell);
+      // Of one host that the verdict does not turn on, only the play is known.
+      const isPart = places.length < row.places.filter((it) => cases[it].kind === 'host').length;
+      return isPart && judged.isFromFiles ? as('unsure') : judged;
+    }
+    const deciding = isDown ? [place!] : played;
+    if (imported && !deciding.every((it) => holdsForImport(analysis, row, it, isDown))) return as('unsure');
+    return as(isDown ? 'weak' : 'fine');
+  };
+  const others = points.length - (point ? 1 : 0);
+  return { kind, ...judge(), place, cell, point, others, played: played.length, all: places.length };
+};
+
+/** One for each kind of failure that the cluster has. */
+export const risksOf = (analysis: Analysis, row: Row, isRunning: boolean): Risk[] =>
+  Array.from(Map.groupBy(row.places, (place) => analysis.cases[place].kind).values(), (places) =>
+    riskOf(analysis, row, places, isRunning),
+  );
+
+/** The fix of a risk that is real. One that rests on an assumption has a question instead. */
+export const fixOf = ({ state, point, isFromFiles }: Risk) =>
+  (state === 'weak' && !isFromFiles && point?.remedy?.found) || null;

@@ -1,0 +1,72 @@
+/** What the page Risks can be about: a cluster, and for an import whose two verdicts differ, one of its platforms. */
+import type { Analysis, Case } from '../analysis.ts';
+import { evidenceOf } from '../origins.ts';
+import { marginsOf, type Margin } from '../margin.ts';
+import { nameOf, verdictsInParts, type VerdictInParts } from '../verdicts.ts';
+
+/** A cluster at the analyzed moment. `cluster` is null for the hosts outside of clusters. */
+export type Members = {
+  cluster: string | null;
+  hosts: ReadonlySet<string>;
+  machines: ReadonlySet<string>;
+  /** The arrays that have a copy in another one. */
+  copied: ReadonlySet<string>;
+};
+
+export type Row = Members & {
+  id: string;
+  name: string;
+  /** Only in an import. The play is always on Hyper-V, so on `vmware` it does not decide the verdict. */
+  platform: 'vmware' | 'hyper-v' | 'both' | null;
+  verdict: VerdictInParts | null;
+  margin: Margin | null;
+  /** The places of its cases. */
+  places: number[];
+};
+
+/**
+ * A shared part, such as a switch, belongs to each cluster whose machines its loss takes down, and to all if it takes none
+ * down. A pair from two clusters belongs to both if it is worse than its single failures.
+ */
+const placesOf = ({ cases, cells, weakPoints }: Analysis, { hosts, machines }: Members): number[] => {
+  const weak = new Set(weakPoints.flatMap((it) => it.cases));
+  const isOwn = (one: Case, place: number): boolean => {
+    const own = one.hosts.filter((host) => hosts.has(host)).length;
+    if (one.hosts.length > 0) return own === one.hosts.length || (own > 0 && weak.has(place));
+    const hit = cells[place]?.machines ?? [];
+    return hit.length === 0 || hit.some(({ name }) => machines.has(name));
+  };
+  return [...cases.keys()].filter((place) => isOwn(cases[place], place));
+};
+
+const agree = (a: VerdictInParts, b: VerdictInParts): boolean =>
+  a.survives === b.survives && a.isOnlyShort === b.isOnlyShort;
+
+export const rowsOf = (analysis: Analysis, clusters: readonly Members[]): Row[] => {
+  const [verdicts, margins] = [verdictsInParts(analysis), marginsOf(analysis)];
+  return clusters.flatMap((members): Row[] => {
+    const { cluster } = members;
+    const name =
+      cluster === null ? 'Stand-alone hosts' : analysis.imported ? nameOf(analysis, cluster) : cluster;
+    const places = placesOf(analysis, members).filter(
+      (place) => analysis.cases[place].kind !== 'witness' || analysis.cases[place].cluster === cluster,
+    );
+    const margin = margins.find((it) => it.cluster === cluster) ?? null;
+    const row = (platform: Row['platform'], verdict: VerdictInParts | null, on = ''): Row => ({
+      ...members,
+      id: JSON.stringify([cluster, on === 'Hyper-V']),
+      name: on ? `${name} on ${on}` : name,
+      platform,
+      verdict,
+      margin,
+      places,
+    });
+    const [first = null, second] = verdicts.filter((it) => it.cluster === cluster);
+    if (first && second)
+      return agree(first, second)
+        ? [row('both', first)]
+        : [row('vmware', first, 'VMware'), row('hyper-v', second, 'Hyper-V')];
+    const isMoved = cluster !== null && evidenceOf(analysis, cluster, 'other-platform').length > 0;
+    return [row(analysis.imported ? 'hyper-v' : null, first, isMoved ? 'Hyper-V' : '')];
+  });
+};

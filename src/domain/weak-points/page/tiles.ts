@@ -1,0 +1,168 @@
+/** The tiles of Risks as plain data: one host, then what can be fixed, then the rest. */
+import { formatCount, formatQuantity } from '../../../format/format.ts';
+import { isSingle, lossOf, type Analysis, type CaseKind } from '../analysis.ts';
+import { decidingIn } from '../origins.ts';
+import { cellLabel, downtimeText, VERDICT_LABELS } from '../text.ts';
+import { otherWeaknesses } from '../weak-point-text.ts';
+import { fixWords } from './fix-text.ts';
+import { fixOf, type Risk } from './risk.ts';
+import type { Row } from './rows.ts';
+
+/** `files`: faults that the files of an import show and no play does. `more`: the weak points that found no room. */
+export type TileId = CaseKind | 'files' | 'more';
+
+/** `place`: the case whose play the figure or the note tells. */
+export type Tile = {
+  id: TileId;
+  state: Risk['state'];
+  title: string;
+  figure: string;
+  note: string;
+  place: number | null;
+};
+
+const TITLES: Record<CaseKind, string> = {
+  host: 'One host fails',
+  switch: 'A switch fails',
+  adapter: 'An adapter fails',
+  path: 'A storage path fails',
+  controller: 'A controller fails',
+  drive: 'A drive fails',
+  witness: 'The witness fails',
+  directory: 'A domain controller fails',
+  siteLink: 'The site link fails',
+  pair: 'Two hosts fail',
+  maintenance: 'Host fails while patching',
+  array: 'The array fails',
+  site: 'The site fails',
+};
+const OF_SEVERAL: Partial<Record<CaseKind, string>> = {
+  array: 'An array fails',
+  site: 'A site fails',
+  siteLink: 'A site link fails',
+};
+
+/** Weak points have the order of the titles. Of the others, these are asked about most. */
+const ORDER = Object.keys(TITLES);
+const OTHER_ORDER = ['pair', 'maintenance', 'switch', 'site', 'array', ...ORDER];
+
+const ASKED: Partial<Record<CaseKind, string>> = {
+  switch: 'Are there two?',
+  path: 'Are there two?',
+  array: 'Is it mirrored?',
+  site: 'Is there only one?',
+};
+
+const unsureNote = (
+  analysis: Analysis,
+  { verdict }: Row,
+  { kind, cell, place, played, all, isFromFiles }: Risk,
+): string => {
+  if (played < all) return `${formatCount(played)} of ${formatCount(all)} played`;
+  const asked = decidingIn(analysis, analysis.cases[place!]).some(({ answered }) => !answered) && ASKED[kind];
+  if (asked) return asked;
+  const isDown = lossOf(cell!).down > 0;
+  // The verdict leaves out a survival that the files refute, and so do the tiles of hosts.
+  const isRefuted = verdict !== null && verdict.survives !== true && verdict.ifAssumed === '';
+  if (isRefuted && (isFromFiles || (!isDown && !isSingle({ kind })))) return 'The files leave it open';
+  return `Simulated: ${isDown ? cellLabel(cell!) : VERDICT_LABELS[cell!.verdict].toLowerCase()}`;
+};
+
+const weakNote = ({ cases, isComplete }: Analysis, row: Row, risk: Risk, isRunning: boolean): string => {
+  const [fix, { point, cell }, [fault]] = [fixOf(risk), risk, cases[risk.place!].faults];
+  if (fix) return `Fix: ${fixWords(fix, row.hosts.size).name}`;
+  if (!point?.remedy && !isComplete) return isRunning ? 'Testing fixes…' : 'No fix was tested';
+  if (fault.fault === 'sitePowerLoss') return 'Needs a second site';
+  if (fault.fault === 'arrayDown')
+    return row.copied.has(String(fault.array)) ? 'Needs a manual failover' : 'Needs a second copy';
+  return cell!.verdict === 'unprotected' ? VERDICT_LABELS.unprotected : 'No tested fix';
+};
+
+const ofVerdict = ({ verdict, platform }: Row, { state }: Risk): [string, string] => {
+  const note = platform === 'vmware' ? 'On VMware, by your files' : 'By your files';
+  if (state === 'fine') return ['Survives', note];
+  if (verdict!.survives) return ['Overloaded', 'Too few processors'];
+  return [verdict!.isOnlyShort ? 'Short of memory' : 'Does not survive', note];
+};
+
+export const tileOf = (analysis: Analysis, row: Row, risk: Risk, isRunning: boolean): Tile => {
+  const { kind, state, cell, place, played, all } = risk;
+  const words = (): [figure: string, note: string] => {
+    if (state === 'waiting') return ['Playing…', `${formatCount(played)} of ${formatCount(all)} played`];
+    if (state === 'unsure') return ['Cannot tell', unsureNote(analysis, row, risk)];
+    if (risk.isFromFiles) return ofVerdict(row, risk);
+    if (state === 'weak') return [cellLabel(cell!), weakNote(analysis, row, risk, isRunning)];
+    if (cell!.verdict === 'unaffected')
+      return [VERDICT_LABELS.unaffected, `${formatQuantity(all, 'case')} played`];
+    const where = row.platform === 'both' ? ' on Hyper-V' : '';
+    return [VERDICT_LABELS.recovers, `within ${downtimeText(lossOf(cell!).longestMs)}${where}`];
+  };
+  const [figure, note] = words();
+  const isOneOfSeveral = all > 1 || (kind === 'array' && row.copied.size > 0);
+  return {
+    id: kind,
+    state,
+    title: (isOneOfSeveral && OF_SEVERAL[kind]) || TITLES[kind],
+    figure,
+    note,
+    place,
+  };
+};
+
+/** The weaknesses that the files show for this cluster, and that are behind no weak point. */
+export const findingsOf = (analysis: Analysis, { cluster }: Row) =>
+  analysis.isComplete ? otherWeaknesses(analysis).filter((it) => (it.cluster ?? null) === cluster) : [];
+
+const rankOf = (risk: Risk): number => {
+  const { kind, state, point } = risk;
+  if (kind === 'host') return 0;
+  if (state === 'weak') return (fixOf(risk) ? 100 : point ? 200 : 300) + ORDER.indexOf(kind);
+  return 400 + OTHER_ORDER.indexOf(kind);
+};
+
+export const inOrder = (risks: readonly Risk[]): Risk[] => risks.toSorted((a, b) => rankOf(a) - rankOf(b));
+
+/**
+ * At most `room` tiles. While the analysis runs, only those whose place is final: the host, and once the single failures
+ * have their fixes, those. So a tile never moves.
+ */
+export const tilesOf = (
+  analysis: Analysis,
+  row: Row,
+  risks: readonly Risk[],
+  { room, isRunning }: { room: number; isRunning: boolean },
+): Tile[] => {
+  const ordered = inOrder(risks);
+  const told = (some: readonly Risk[]) => some.map((risk) => tileOf(analysis, row, risk, isRunning));
+  if (isRunning) {
+    const hasFixes =
+      analysis.cases.every((one, place) => !isSingle(one) || analysis.cells[place] !== null) &&
+      analysis.weakPoints.every((it) => !isSingle(it) || it.remedy !== null);
+    const isFinal = (risk: Risk) =>
+      risk.kind === 'host' || (hasFixes && rankOf(risk) < 100 + ORDER.indexOf('pair'));
+    return told(ordered.filter(isFinal)).slice(0, room - 1);
+  }
+  const { length } = findingsOf(analysis, row);
+  const files: Tile[] =
+    length === 0
+      ? []
+      : [
+          {
+            id: 'files',
+            state: 'weak',
+            title: 'Also in your files',
+            figure: formatQuantity(length, 'finding'),
+            note: 'Can be corrected',
+            place: null,
+          },
+        ];
+  const first = ordered.filter((it) => rankOf(it) < 200);
+  const all = [...told(first), ...files, ...told(ordered.slice(first.length))];
+  const isWeak = ({ state }: Tile) => state === 'weak';
+  if (!all.slice(room).some(isWeak)) return all.slice(0, room);
+  const figure = `${formatCount(all.slice(room - 1).filter(isWeak).length)} more`;
+  return [
+    ...all.slice(0, room - 1),
+    { id: 'more', state: 'weak', title: 'Other weak points', figure, note: 'See all failures', place: null },
+  ];
+};

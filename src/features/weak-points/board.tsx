@@ -1,0 +1,88 @@
+/** The page Risks below its bar: headline, clusters, tiles, the picture with its card, and the folds. */
+import { useState, type ReactNode } from 'react';
+import type { Analysis, Trial } from '../../domain/weak-points/analysis.ts';
+import { cardOf, findingCard, WAITING_CARD } from '../../domain/weak-points/page/card.ts';
+import { firstRisk, hostTileOf, pageOf } from '../../domain/weak-points/page/page.ts';
+import { riskOf } from '../../domain/weak-points/page/risk.ts';
+import { rowsOf } from '../../domain/weak-points/page/rows.ts';
+import type { TileId } from '../../domain/weak-points/page/tiles.ts';
+import { Folds, type Fold } from '../../explain/plan-page/folds.tsx';
+import { PlanHeadline } from '../../explain/plan-page/plan-page.tsx';
+import type { Drawing } from '../../explain/plan-picture/drawing.ts';
+import { marksOfRisk, placeOfPart, type PlanPart } from '../../explain/plan-picture/marks.ts';
+import { PlanPicture } from '../../explain/plan-picture/plan-picture.tsx';
+import { membersOf } from '../../explain/risk-tiles/members.ts';
+import { RiskTiles } from '../../explain/risk-tiles/risk-tiles.tsx';
+import type { Applying } from './applying.tsx';
+import { RiskCard } from './card.tsx';
+import { ClusterRows } from './cluster-rows.tsx';
+import type { Watch } from './weak-point-list.tsx';
+import './board.css';
+
+type BoardProps = {
+  analysis: Analysis;
+  drawings: readonly Drawing[];
+  isRunning: boolean;
+  /** The first has all failures. */
+  folds: readonly Fold[];
+  price: (trial: Trial) => ReactNode;
+  watch: Watch;
+  applying: Applying;
+  onImport: () => void;
+};
+
+/** A tile, or a part of the picture. Neither is a place among the cases, so the choice outlasts a new analysis. */
+type Choice = TileId | PlanPart | null;
+
+export function Board({ analysis, drawings, isRunning, folds, price, ...rest }: BoardProps) {
+  const [rowId, setRowId] = useState<string>();
+  const [choice, setChoice] = useState<Choice>(null);
+  const [fold, setFold] = useState<string | null>(null);
+  const rows = rowsOf(analysis, membersOf(drawings));
+  const hosts = rows.map((one) => hostTileOf(analysis, one, isRunning));
+  const row =
+    rows.find(({ id }) => id === rowId) ?? rows.find((_, i) => hosts[i]?.state === 'weak') ?? rows[0];
+  const page = pageOf(analysis, rows, row, isRunning);
+  const place = typeof choice === 'object' && choice ? placeOfPart(analysis, choice) : -1;
+  const isFinding = choice === 'files' && page.tiles.some(({ id }) => id === 'files');
+  const risk =
+    place >= 0
+      ? riskOf(analysis, row, [place], isRunning)
+      : (page.risks.find(({ kind }) => kind === choice) ?? firstRisk(page));
+  const card = isFinding ? findingCard(analysis, row) : risk ? cardOf(analysis, row, risk) : WAITING_CARD;
+  const marks = { ...marksOfRisk(analysis, isFinding ? undefined : risk), fix: card.fix?.trial ?? null };
+  const chooseTile = (id: TileId) => {
+    setFold(id === 'more' ? folds[0].id : null);
+    if (id !== 'more') setChoice(id);
+  };
+  const chooseRow = (id: string) => {
+    setRowId(id);
+    setChoice(null);
+  };
+  return (
+    <>
+      <PlanHeadline sentence={page.sentence}>{page.detail}</PlanHeadline>
+      <div className="risks-top">
+        {rows.length > 1 && <ClusterRows rows={rows} hosts={hosts} chosen={row} onChoose={chooseRow} />}
+        <RiskTiles
+          tiles={page.tiles}
+          room={isRunning ? page.room : 0}
+          chosen={isFinding ? 'files' : risk?.kind}
+          onChoose={chooseTile}
+        />
+      </div>
+      <Folds folds={folds} state={[fold, setFold]}>
+        <div className="risks-board">
+          <div className="risks-pictures">
+            {drawings
+              .filter(({ cluster }) => cluster === row.cluster)
+              .map((drawing, i) => (
+                <PlanPicture key={i} drawing={drawing} marks={marks} onChoose={setChoice} />
+              ))}
+          </div>
+          <RiskCard card={card} price={card.fix && price(card.fix.trial)} {...rest} />
+        </div>
+      </Folds>
+    </>
+  );
+}

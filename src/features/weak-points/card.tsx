@@ -1,0 +1,88 @@
+/** The card beside the picture: the chosen failure, its fix, and what can be done with both. */
+import type { ReactNode } from 'react';
+import type { Loss } from '../../domain/weak-points/analysis.ts';
+import type { Card, CardFix } from '../../domain/weak-points/page/card.ts';
+import { downtimeText } from '../../domain/weak-points/text.ts';
+import { formatCount } from '../../format/format.ts';
+import { Button } from '../../ui/button.tsx';
+import { Script, type Applying } from './applying.tsx';
+import { Answers } from './imported.tsx';
+import type { Watch } from './weak-point-list.tsx';
+
+type CardProps = {
+  card: Card;
+  /** Of its fix. */
+  price: ReactNode;
+  watch: Watch;
+  applying: Applying;
+  onImport: () => void;
+};
+
+function Figure({ title, loss, isFixed }: { title: string; loss: Loss; isFixed?: true }) {
+  return (
+    <div>
+      <dt>{title}</dt>
+      <dd>
+        <b>{formatCount(loss.down)}</b> down
+        {isFixed && loss.longestMs > 0 && <small>after {downtimeText(loss.longestMs)}</small>}
+      </dd>
+    </div>
+  );
+}
+
+function Fix({ fix: { heading, text, change, script }, price }: { fix: CardFix; price: ReactNode }) {
+  return (
+    <div className="risks-part">
+      <h4>{heading}</h4>
+      <p>{text}</p>
+      {change && (
+        <dl className="risks-change">
+          <Figure title="Today" loss={change.today} />
+          <Figure title="With the fix" loss={change.fixed} isFixed />
+        </dl>
+      )}
+      {price}
+      <Script text={script} />
+    </div>
+  );
+}
+
+export function RiskCard({ card, price, watch, applying, onImport }: CardProps) {
+  const { parts, place, fix, needsFiles, question } = card;
+  return (
+    <section className="risks-card" aria-label="The chosen failure">
+      {parts.map(({ heading, texts }) => (
+        <div key={heading} className="risks-part">
+          <h4>{heading}</h4>
+          {texts.map((text) => (
+            <p key={text}>{text}</p>
+          ))}
+        </div>
+      ))}
+      {fix && <Fix fix={fix} price={price} />}
+      <div className="risks-buttons">
+        {needsFiles && applying && (
+          <Button look="primary" onClick={onImport}>
+            Import again…
+          </Button>
+        )}
+        {fix && applying && (
+          <Button look="primary" disabled={applying.isPending} onClick={() => applying.start(fix.trial)}>
+            {fix.button}
+          </Button>
+        )}
+        {place !== null && <Button onClick={() => watch(place)}>Watch it fail</Button>}
+        {place !== null && fix?.remedy && <Button onClick={() => watch(place, fix.remedy)}>Compare</Button>}
+      </div>
+      {question && (
+        <div className="risks-part risks-question">
+          <small>
+            {question.of > 1 ? `One of ${formatCount(question.of)} open questions` : 'One open question'}
+          </small>
+          <p title={question.hint}>{question.text}</p>
+          <Answers question={question} applying={applying} />
+        </div>
+      )}
+    </section>
+  );
+}

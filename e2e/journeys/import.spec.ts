@@ -2,6 +2,7 @@
 import { expect, test } from '@playwright/test';
 import { Lab } from '../console.ts';
 import { MEASURED, send, VINFO } from '../inventories.ts';
+import { analyzed, openFold } from '../plan.ts';
 
 test('given an inventory, then it is reviewed, opens calmly, and one of its hosts can fail @main', async ({
   page,
@@ -61,15 +62,18 @@ test('given an inventory, then it is reviewed, opens calmly, and one of its host
     await expect(page).toHaveURL(/weak-points/);
   });
 
-  await test.step('an answer stands above the verdict after a reload, and can be undone', async () => {
+  await test.step('an answer stands in the bar above the verdict after a reload, and can be undone', async () => {
+    await analyzed(page);
+    await openFold(page, 'Checked and assumed');
     await page.getByRole('button', { name: 'Yes: Are all hosts in one site?' }).click();
-    const answers = page.getByRole('list', { name: 'Your answers' });
+    const answers = page.locator('.planning-bar').getByText(/^Are all hosts/);
     await answers.waitFor();
     await page.reload();
     await expect(answers).toHaveText('Are all hosts in one site? Yes.');
     await page.getByRole('button', { name: 'Undo the last answer' }).click();
-    await page.getByRole('button', { name: 'Yes: Are all hosts in one site?' }).waitFor();
     await expect(answers).toBeHidden();
+    await openFold(page, 'Checked and assumed');
+    await page.getByRole('button', { name: 'Yes: Are all hosts in one site?' }).waitFor();
   });
 
   await test.step('after a reload, a machine that is off is no problem, and a host fails over', async () => {

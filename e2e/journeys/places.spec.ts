@@ -37,7 +37,7 @@ const VIEWS: [address: string, key: string, name: string, content: Content][] = 
     'weak-points',
     'w',
     'Weak points',
-    ({ page }) => page.getByRole('heading', { name: /^Survives any one host/ }),
+    ({ page }) => page.getByRole('heading', { name: /^Survives the loss of any one host/ }),
   ],
   ['cost', 'c', 'Cost', ({ page }) => page.getByRole('button', { name: 'Years ahead' })],
   ['assessment', 'a', 'Assessment', ({ page }) => page.getByText('Drop a CSV file')],

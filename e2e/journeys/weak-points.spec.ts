@@ -2,8 +2,11 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { expect, test } from '@playwright/test';
+import { axeFindings } from '../axe.ts';
 import { Lab } from '../console.ts';
 import { sample } from '../datacenters.ts';
+import { send, WEAK } from '../inventories.ts';
+import { analyzed, expectWithinLimits, openFold } from '../plan.ts';
 
 test('given an imported datacenter, when its weak points are watched and it is sent, then it stays as it was @main', async ({
   page,
@@ -13,8 +16,11 @@ test('given an imported datacenter, when its weak points are watched and it is s
   const hash = await lab.hash();
   await lab.show('Risks');
   const dialog = page.getByRole('dialog');
-  await expect(page.getByText(/^(\d+) of \1 failures played\.$/)).toBeVisible();
-  await expect(page.getByRole('heading', { name: /^HVCLUSTER01 survives the loss of a host/ })).toBeVisible();
+  await analyzed(page);
+  await expect(
+    page.getByRole('heading', { name: /^HVCLUSTER01 survives the loss of any one host/ }),
+  ).toBeVisible();
+  await openFold(page, /^All/);
 
   await test.step('a failure plays on the Map, and Escape leads back to its row', async () => {
     const row = page.getByRole('button', { name: 'Watch it: Loss of HVNODE02', exact: true });
@@ -55,5 +61,64 @@ test('given an imported datacenter, when its weak points are watched and it is s
     expect(content).toContain('HOST04');
     expect(file.suggestedFilename() + content).not.toMatch(/HVNODE|VM-SQL|Dell/i);
     expect(await lab.hash()).toBe(hash);
+  });
+});
+
+test('given each kind of design, then Risks stays within its limits, and a fix is chosen by keys, compared and applied', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  const lab = await Lab.open(page);
+  const card = page.getByRole('region', { name: 'The chosen failure' });
+  const tiles = page.getByRole('group', { name: 'Kinds of failure' }).getByRole('button');
+  const expectReadable = async (what: string) => {
+    await analyzed(page);
+    await expect(card.locator('[aria-busy=true]')).toHaveCount(0);
+    await expectWithinLimits(page, what);
+  };
+  for (const name of ['hyperconverged', 'four-in-two-sites', 'vmware-beside-hyper-v', 'reference'] as const) {
+    await lab.show('Overview');
+    await lab.runFile(sample(name), 1_000);
+    await lab.show('Risks');
+    await expectReadable(name);
+  }
+  expect(await axeFindings(page)).toEqual([]);
+
+  await test.step('keys choose a tile, and a part of the picture', async () => {
+    await tiles.first().focus();
+    await page.keyboard.press('Tab');
+    await page.keyboard.press('Tab');
+    await page.keyboard.press('Enter');
+    await expect(card.getByRole('heading').first()).toHaveText('If the array MD3000i fails');
+    await tiles.last().focus();
+    await page.keyboard.press('Tab');
+    await page.keyboard.press('ArrowRight');
+    await page.keyboard.press('Enter');
+    await expect(card.getByRole('heading').first()).toHaveText('If controller A of MD3000i fails');
+  });
+
+  await test.step('Compare shows the second switch at work, and adds it', async () => {
+    await tiles.filter({ hasText: 'A switch fails' }).click();
+    await expect(card).toContainText(/Costs \$[\d,]+ over three years/);
+    await card.getByRole('button', { name: 'Compare' }).click();
+    const fixed = page.getByRole('region', { name: 'Right: With a second switch' });
+    await expect(fixed).toContainText('carries its traffic');
+    await expect(fixed).not.toContainText('No link');
+    await page.getByRole('dialog').getByRole('button', { name: 'Add the second switch' }).click();
+    await page.getByRole('button', { name: 'Undo the last change' }).waitFor();
+    await expect(tiles.filter({ hasText: 'A switch fails' })).toContainText('No outage');
+  });
+
+  await test.step('an import', async () => {
+    await lab.show('Overview');
+    await lab.find('Import');
+    await page.getByText('No export at hand?').waitFor();
+    for (const [name, rows] of Object.entries(WEAK)) {
+      await send(page, 'drop', rows.join('\n'));
+      await page.getByText(`RVTools ${name}`).waitFor();
+    }
+    await page.getByRole('button', { name: 'Import and find weak points' }).click();
+    await page.getByRole('heading', { name: /Prod/, level: 3 }).waitFor();
+    await expectReadable('an import');
   });
 });

@@ -1,5 +1,6 @@
 import { test } from '@playwright/test';
 import { MEASURED, send, VINFO, WEAK } from '../inventories.ts';
+import { analyzed, openFold } from '../plan.ts';
 import { tour, type Tour } from './tour.ts';
 import { PHONE } from './windows.ts';
 
@@ -29,11 +30,9 @@ const verdict =
       await page.getByText(`RVTools ${name}`).waitFor();
     }
     await page.getByRole('button', { name: 'Import and find weak points' }).click();
-    await page.getByText(/failures played\.$/).waitFor();
+    await analyzed(page);
     await look(`${prefix}-verdict`);
-    await page
-      .getByRole('heading', { name: 'Questions that your files leave open' })
-      .scrollIntoViewIfNeeded();
+    await openFold(page, 'Checked and assumed');
     await look(`${prefix}-verdict-questions`);
   };
 

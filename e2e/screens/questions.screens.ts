@@ -19,7 +19,7 @@ tour('questions: answer and change', async ({ page, lab, look }) => {
   await band.waitFor();
   await look('questions-answer');
   await band.getByRole('button', { name: /^Try/ }).click();
-  await page.getByRole('heading', { name: /no longer down at the end/ }).waitFor();
+  await page.getByRole('heading', { name: /instead of staying down|stays? up/ }).waitFor();
   await look('questions-change');
   await page.keyboard.press('Escape');
   await band.getByRole('button', { name: /^More/ }).click();

@@ -1,13 +1,21 @@
 import { manyMachines, sample } from '../datacenters.ts';
+import { analyzed, openFold } from '../plan.ts';
 import { tour } from './tour.ts';
 
 tour('weak points: the page, a failure, a remedy, and neutral names', async ({ page, lab, look }) => {
   const dialog = page.getByRole('dialog');
-  const finished = () => page.getByText(/failures played\.$/).waitFor();
+  const finished = () => analyzed(page);
+  await lab.runFile(sample('vmware-beside-hyper-v'), 1_000);
+  await lab.show('Risks');
+  await finished();
+  await look('weak-points-clusters');
+  await lab.show('Overview');
   await lab.runFile({ ...sample('reference'), assumptions: [{ topic: 'witness' }, { topic: 'nfs' }] }, 1_000);
   await lab.show('Risks');
   await finished();
   await look('weak-points');
+  await openFold(page, /^All/);
+  await look('weak-points-all');
   await page.getByRole('button', { name: 'Watch it: Loss of HVNODE02', exact: true }).click();
   await dialog.getByRole('button', { name: 'Go to the end' }).click();
   await dialog.getByRole('heading', { name: /available again/ }).waitFor();
@@ -25,8 +33,11 @@ tour('weak points: the page, a failure, a remedy, and neutral names', async ({ p
   await look('file-save-neutral');
   await page.keyboard.press('Escape');
   await lab.runFile(manyMachines(), 1_000);
+  await openFold(page, /^All/);
   await page.getByText(/^120 virtual machines, as it was/).waitFor();
   await finished();
+  await look('weak-points-many-all');
+  await openFold(page, 'Pairs of hosts');
   await page.getByRole('grid').last().getByRole('gridcell').nth(1).focus();
   await look('weak-points-many');
 });

@@ -2,8 +2,9 @@
 import type { CompareRequest } from '../domain/runs/comparison.ts';
 import type { Changes } from '../features/weak-points/applying.tsx';
 import { RisksSection } from '../features/weak-points/risks-section.tsx';
-import type { Watched } from '../features/weak-points/use-watching.ts';
+import type { Watched } from '../features/weak-points/use-watching.tsx';
 import { WeakPointsView } from '../features/weak-points/weak-points-view.tsx';
+import { askPrices } from '../runs/weak-points/price/ask.ts';
 import { findWeakPoints } from '../runs/weak-points/start.ts';
 import { later, loadLater } from '../ui/later.tsx';
 import { DialogPart } from '../ui/part.tsx';
@@ -14,6 +15,7 @@ import type { FilesLater } from './datacenters/files-later.ts';
 loadLater(() => import('../runs/weak-points/serve.ts'));
 loadLater(() => import('../runs/weak-points/watch/serve.ts'));
 loadLater(() => import('../runs/weak-points/applied/answer.ts'));
+loadLater(() => import('../runs/weak-points/price/answer.ts'));
 
 const WatchedFailure = later(async () => (await import('./watched-failure.tsx')).WatchedFailure);
 
@@ -45,6 +47,7 @@ export function WeakPoints({ files, goTo, onPrint, onImport, onCompare }: WeakPo
     <WeakPointsView
       goTo={goTo}
       find={findWeakPoints}
+      askPrices={askPrices}
       dialog={dialog}
       changes={changes}
       validation={<Validation goTo={goTo} onShow={(practice) => onCompare({ practice })} isShort />}
@@ -55,5 +58,5 @@ export function WeakPoints({ files, goTo, onPrint, onImport, onCompare }: WeakPo
 }
 
 export const RisksInReport = (props: Pick<ViewProps, 'goTo'> & { onReady: (isReady: boolean) => void }) => (
-  <RisksSection {...props} find={findWeakPoints} dialog={dialog} />
+  <RisksSection {...props} find={findWeakPoints} askPrices={askPrices} dialog={dialog} />
 );

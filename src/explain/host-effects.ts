@@ -7,6 +7,7 @@ import { listed } from '../domain/text/listed.ts';
 import { networkPhrase } from '../domain/clusters/network-phrase.ts';
 import type { Around, Effect, Effects } from './trouble.ts';
 import { NO_POWER, withDetail } from '../domain/diagnosis/predicate.ts';
+import { spareOf } from './picture/links.ts';
 
 export const nodeEffects: Effects<NodeFaults> = {
   nodePowerLoss: () => ({ severity: 'serious', ...NO_POWER }),
@@ -37,7 +38,7 @@ const adapterText = ({ tables, nameOf }: Around, host: HostId, network: NetworkI
       severity: 'warning',
       text: `has lost an adapter on ${name}${isInUse ? ', but another one still works' : ''}`,
     };
-  return vms.length > 0 && ports.some(({ purpose }) => purpose === 'guest')
+  return vms.length > 0 && !spareOf({ nics }, network) && ports.some(({ purpose }) => purpose === 'guest')
     ? {
         severity: 'serious',
         ...withDetail(`has no link to ${name}`, 'users cannot reach its virtual machines'),
@@ -56,6 +57,11 @@ export const networkEffects: Effects<NetworkFaults> = {
   networkDown: ({ network }, { tables, nameOf }) => {
     const purpose = tables.networks.get(network)?.purpose;
     const name = capitalized(networkPhrase(nameOf(network)));
+    const spares = [...tables.hosts.values()]
+      .filter(({ nics }) => nics.some((nic) => nic.network === network))
+      .map((host) => spareOf(host, network));
+    if (spares[0] && spares.every((it) => it === spares[0]))
+      return { severity: 'warning', name, text: `is down, and ${nameOf(spares[0])} carries its traffic` };
     if (purpose === 'guest')
       return {
         severity: 'serious',

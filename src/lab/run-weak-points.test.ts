@@ -29,7 +29,10 @@ const weakPoints = async (
 describe('the command weak-points', () => {
   it('given a cluster that survives any host, then it exits with 0 despite other weak points', async () => {
     const { code, out } = await weakPoints([]);
-    expect([code, out[0]]).toEqual([0, expect.stringMatching(/^Survives any one host\. Does not survive /)]);
+    expect([code, out[0]]).toEqual([
+      0,
+      expect.stringMatching(/^Survives the loss of any one host\. Does not survive /),
+    ]);
   });
 
   it('given a node without room for the machine of the other, then it exits with 1 and prints each case', async () => {

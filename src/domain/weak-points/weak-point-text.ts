@@ -91,7 +91,7 @@ export const trialText = ({ repairs, changes, fixes = [] }: Trial): string =>
   );
 
 /** Exactly what is different, in whole sentences. */
-export const changesText = ({ changes }: Trial): string =>
+const changesText = ({ changes }: Trial): string =>
   sentences(...new Set([...Map.groupBy(changes, ({ kind }) => kind).values()].map(summaryOf)));
 
 /** What removes a weak point, or that nothing does and what would. */

@@ -11,6 +11,14 @@ export type Links = { warnings: string[] };
 const hasLink = (host: Host, network: NetworkId): boolean =>
   host.nics.some((nic) => nic.network === network && nic.link === 'up');
 
+/** The network over which the virtual machines of a host are reached in place of one that it has lost. */
+export const spareOf = ({ nics }: Pick<Host, 'nics'>, lost: NetworkId): NetworkId | null | undefined => {
+  const ports = nics.filter(({ purpose }) => purpose === 'guest');
+  return ports.some(({ network }) => network === lost)
+    ? ports.find(({ link }) => link === 'up')?.network
+    : null;
+};
+
 const cutText = ({ cuts }: Host, tables: Tables): string => {
   if (cuts.some(({ other }) => other === null)) return 'Cut off from the other nodes';
   const names = [...new Set(cuts.flatMap(({ other }) => (other && tables.hosts.get(other)?.name) ?? []))];
@@ -25,13 +33,15 @@ const isRedirected = ({ id, cluster }: Host, tables: Tables): boolean =>
 
 export const linksOf = (host: Host, tables: Tables): Links => {
   const networks = [...new Set(host.nics.flatMap(({ network }) => network ?? []))];
-  const unlinked = networks
-    .filter((id) => !hasLink(host, id))
-    .map((id) => tables.networks.get(id)?.name ?? id);
+  const nameOf = (id: NetworkId) => tables.networks.get(id)?.name ?? id;
+  const lost = networks.filter((id) => !hasLink(host, id));
+  const unlinked = lost.filter((id) => !spareOf(host, id)).map(nameOf);
+  const spare = lost.map((id) => spareOf(host, id)).find(Boolean);
   const { up, of } = storagePaths(host);
   const warnings = [
     host.cuts.length > 0 && cutText(host, tables),
     unlinked.length > 0 && `No link to ${listed(unlinked)}`,
+    !!spare && `Switched to ${nameOf(spare)}`,
     host.jitters.length > 0 && 'Losing heartbeats',
     up < of && (up === 0 ? 'No path to storage' : `${up} of ${of} storage paths`),
     isRedirected(host, tables) && 'Redirected I/O',

@@ -60,10 +60,11 @@ type PlanHeadlineProps = { sentence: string; children?: ReactNode };
 /** The answer in one line, and `children` in a quiet one below it. It keeps room for both. */
 export function PlanHeadline({ sentence, children }: PlanHeadlineProps) {
   const heading = useRef<HTMLHeadingElement>(null);
-  // The button that led here, in the import or on this page, may have left with the focus.
+  // The button that led to this answer, in the import or on this page, may have left with the focus.
   useEffect(() => {
-    if (document.activeElement === document.body) heading.current?.focus();
-  }, []);
+    if (sentence !== '' && document.activeElement === document.body)
+      heading.current?.focus({ preventScroll: true });
+  }, [sentence]);
   return (
     <div className="planning-headline">
       <h3 ref={heading} tabIndex={-1}>

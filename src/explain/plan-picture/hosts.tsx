@@ -59,7 +59,7 @@ export function HostBox({ host: { name, load, machines, drives } }: { host: Draw
           .map(({ label }) => (
             <Added key={label} label={label} />
           ))}
-        <span aria-hidden="true">{fates.join(', ') || all}</span>
+        <span aria-hidden="true">{fates.join(', ') || (machines.length > 0 && all)}</span>
       </p>
       {drives > 0 && (
         <Piece

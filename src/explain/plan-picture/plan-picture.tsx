@@ -23,9 +23,10 @@ const SQUARES = { width: 700, beside: 24, height: 72, least: 9, most: 30 };
 /** More missing machines than this are only counted. */
 const MOST_MISSING = 100;
 
+/** It allows for one more host, so that a fix that adds one changes no square. */
 const squareOf = ({ sites }: Drawing): number => {
   const hosts = sites.flatMap((site) => site.hosts);
-  const area = Math.max(0, SQUARES.width / hosts.length - SQUARES.beside) * SQUARES.height;
+  const area = Math.max(0, SQUARES.width / (hosts.length + 1) - SQUARES.beside) * SQUARES.height;
   const most = Math.max(1, ...hosts.map(({ machines }) => machines.length));
   return clamp(Math.floor(Math.sqrt(area / most)), SQUARES.least, SQUARES.most);
 };
@@ -74,7 +75,10 @@ export function PlanPicture({ drawing, marks = {}, onChoose }: PlanPictureProps)
     <div
       ref={ref}
       className="plan-picture"
-      style={lengths({ '--wide-square': `${squareOf(drawing)}px` })}
+      style={lengths({
+        '--wide-square': `${squareOf(drawing)}px`,
+        '--hosts': sumOf(sites, ({ hosts }) => hosts.length),
+      })}
       role={onChoose ? 'toolbar' : 'group'}
       aria-label={`Picture of ${cluster ?? 'the hosts outside of clusters'}`}
       {...keys}

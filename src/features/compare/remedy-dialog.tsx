@@ -1,4 +1,5 @@
 /** The worst failure of a weak point, without and with the change that removes it. */
+import type { ReactNode } from 'react';
 import type { Remedy, Trial } from '../../domain/weak-points/analysis.ts';
 import { caseTitle } from '../../domain/weak-points/text.ts';
 import { remedyText } from '../../domain/weak-points/weak-point-text.ts';
@@ -15,7 +16,7 @@ type RemedyDialogProps = FailureDialogProps & {
   remedy: Remedy;
   trial: Trial;
   /** `name` follows "With". `apply` is null where the datacenter cannot be changed. */
-  fix: { name: string; button: string; apply: (() => void) | null };
+  fix: { name: string; button: string; price: ReactNode; apply: (() => void) | null };
 };
 
 export function RemedyDialog(props: RemedyDialogProps) {
@@ -31,9 +32,10 @@ export function RemedyDialog(props: RemedyDialogProps) {
     <Dialog title={`Compare: ${caseTitle(failure)}`} open onClose={onClose}>
       <div className="compare">
         <div className="compare-failure">
-          <p>
-            {remedyText(remedy)} <span className="ui-muted">Both sides are copies.</span>
-          </p>
+          <div>
+            <p>{remedyText(remedy)}</p>
+            {fix.price}
+          </div>
           <Button onClick={onClose}>Back to Risks</Button>
           {fix.apply && (
             <Button look="primary" onClick={fix.apply}>

@@ -1,6 +1,6 @@
 /** The page Risks below its bar: headline, clusters, tiles, the picture with its card, and the folds. */
-import { useState, type ReactNode } from 'react';
-import type { Analysis, Trial } from '../../domain/weak-points/analysis.ts';
+import { useState } from 'react';
+import type { Analysis } from '../../domain/weak-points/analysis.ts';
 import { cardOf, findingCard, WAITING_CARD } from '../../domain/weak-points/page/card.ts';
 import { firstRisk, hostTileOf, pageOf } from '../../domain/weak-points/page/page.ts';
 import { riskOf } from '../../domain/weak-points/page/risk.ts';
@@ -25,7 +25,6 @@ type BoardProps = {
   isRunning: boolean;
   /** The first has all failures. */
   folds: readonly Fold[];
-  price: (trial: Trial) => ReactNode;
   watch: Watch;
   applying: Applying;
   onImport: () => void;
@@ -34,14 +33,16 @@ type BoardProps = {
 /** A tile, or a part of the picture. Neither is a place among the cases, so the choice outlasts a new analysis. */
 type Choice = TileId | PlanPart | null;
 
-export function Board({ analysis, drawings, isRunning, folds, price, ...rest }: BoardProps) {
+export function Board({ analysis, drawings, isRunning, folds, ...rest }: BoardProps) {
   const [rowId, setRowId] = useState<string>();
   const [choice, setChoice] = useState<Choice>(null);
   const [fold, setFold] = useState<string | null>(null);
   const rows = rowsOf(analysis, membersOf(drawings));
   const hosts = rows.map((one) => hostTileOf(analysis, one, isRunning));
   const row =
-    rows.find(({ id }) => id === rowId) ?? rows.find((_, i) => hosts[i]?.state === 'weak') ?? rows[0];
+    rows.find(({ id }) => id === rowId) ??
+    rows.find(({ cluster }, i) => cluster !== null && hosts[i]?.state === 'weak') ??
+    rows[0];
   const page = pageOf(analysis, rows, row, isRunning);
   const place = typeof choice === 'object' && choice ? placeOfPart(analysis, choice) : -1;
   const isFinding = choice === 'files' && page.tiles.some(({ id }) => id === 'files');
@@ -80,7 +81,7 @@ export function Board({ analysis, drawings, isRunning, folds, price, ...rest }: 
                 <PlanPicture key={i} drawing={drawing} marks={marks} onChoose={setChoice} />
               ))}
           </div>
-          <RiskCard card={card} price={card.fix && price(card.fix.trial)} {...rest} />
+          <RiskCard card={card} {...rest} />
         </div>
       </Folds>
     </>

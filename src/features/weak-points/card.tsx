@@ -1,5 +1,4 @@
 /** The card beside the picture: the chosen failure, its fix, and what can be done with both. */
-import type { ReactNode } from 'react';
 import type { Loss } from '../../domain/weak-points/analysis.ts';
 import type { Card, CardFix } from '../../domain/weak-points/page/card.ts';
 import { downtimeText } from '../../domain/weak-points/text.ts';
@@ -7,12 +6,11 @@ import { formatCount } from '../../format/format.ts';
 import { Button } from '../../ui/button.tsx';
 import { Script, type Applying } from './applying.tsx';
 import { Answers } from './imported.tsx';
+import { Price } from './prices.tsx';
 import type { Watch } from './weak-point-list.tsx';
 
 type CardProps = {
   card: Card;
-  /** Of its fix. */
-  price: ReactNode;
   watch: Watch;
   applying: Applying;
   onImport: () => void;
@@ -30,24 +28,24 @@ function Figure({ title, loss, isFixed }: { title: string; loss: Loss; isFixed?:
   );
 }
 
-function Fix({ fix: { heading, text, change, script }, price }: { fix: CardFix; price: ReactNode }) {
+function Fix({ fix: { heading, text, change, trial, script } }: { fix: CardFix }) {
   return (
     <div className="risks-part">
       <h4>{heading}</h4>
-      <p>{text}</p>
+      {text && <p>{text}</p>}
       {change && (
         <dl className="risks-change">
           <Figure title="Today" loss={change.today} />
           <Figure title="With the fix" loss={change.fixed} isFixed />
         </dl>
       )}
-      {price}
+      <Price trial={trial} />
       <Script text={script} />
     </div>
   );
 }
 
-export function RiskCard({ card, price, watch, applying, onImport }: CardProps) {
+export function RiskCard({ card, watch, applying, onImport }: CardProps) {
   const { parts, place, fix, needsFiles, question } = card;
   return (
     <section className="risks-card" aria-label="The chosen failure">
@@ -59,7 +57,7 @@ export function RiskCard({ card, price, watch, applying, onImport }: CardProps) 
           ))}
         </div>
       ))}
-      {fix && <Fix fix={fix} price={price} />}
+      {fix && <Fix fix={fix} />}
       <div className="risks-buttons">
         {needsFiles && applying && (
           <Button look="primary" onClick={onImport}>

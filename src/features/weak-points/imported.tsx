@@ -8,6 +8,7 @@ import type { ClusterSummary, VerdictLine } from '../../domain/weak-points/summa
 import { mendOf, otherWeaknesses } from '../../domain/weak-points/weak-point-text.ts';
 import { StatusShape } from '../../ui/status-badge.tsx';
 import { ApplyButton, Script, type Applying } from './applying.tsx';
+import { Price } from './prices.tsx';
 
 const lookOf = ({ survives }: VerdictLine, { margin }: ClusterSummary) => {
   if (survives === null) return { status: 'warning', title: 'Cannot tell' } as const;
@@ -63,6 +64,7 @@ export function OtherWeaknesses({ analysis, applying }: PartProps) {
                   {evidence.cluster}: {evidenceText(evidence)}
                 </h5>
                 <p className="weak-remedy">This ends with {mendText(evidence)}.</p>
+                <Price trial={mendOf(evidence)} />
                 <Script text={scriptOf(mendOf(evidence), analysis, evidence.cluster ?? null)} />
               </div>
               <div className="weak-buttons">

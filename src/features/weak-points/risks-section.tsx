@@ -1,46 +1,52 @@
 /** The section of the Report. It shares its analysis with the view, so that nothing is played twice. */
 import { useEffect } from 'react';
 import type { FindWeakPoints } from '../../domain/weak-points/analysis.ts';
+import type { AskPrices } from '../../domain/weak-points/prices.ts';
 import { RisksSummary } from '../../explain/risk-tiles/risks-summary.tsx';
 import { useDatacenter } from '../../store/hooks.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
 import { AllFailures, Analyzed, CheckedAndAssumed, Pairs, ValidationLinks } from './details.tsx';
 import { NoResult } from './no-result.tsx';
+import { PricesContext, usePrices } from './prices.tsx';
 import { Status } from './status.tsx';
 import { useAnalysis } from './use-analysis.ts';
-import { useWatching, type DrawWatched } from './use-watching.ts';
+import { useWatching, type DrawWatched } from './use-watching.tsx';
 import '../../ui/print.css';
 
 type RisksSectionProps = Pick<ViewProps, 'goTo'> & {
   find: FindWeakPoints;
+  askPrices: AskPrices;
   dialog: DrawWatched;
   onReady: (isReady: boolean) => void;
 };
 
-export function RisksSection({ find, dialog: draw, goTo, onReady }: RisksSectionProps) {
+export function RisksSection({ find, askPrices, dialog: draw, goTo, onReady }: RisksSectionProps) {
   const run = useAnalysis(find);
   const { result, drawings, isRunning } = run;
   const { watch, dialog } = useWatching(run, draw, null);
   const hasMachines = useDatacenter(({ tables }) => tables.vms.size > 0);
-  const isReady = hasMachines && result !== null && !isRunning;
+  const prices = usePrices(run, askPrices);
+  const isReady = hasMachines && result !== null && !isRunning && prices.isComplete;
   useEffect(() => onReady(isReady), [onReady, isReady]);
   if (!result || !hasMachines) return <NoResult run={run} hasMachines={hasMachines} goTo={goTo} />;
   const { analysis } = result;
   const details = { analysis, isRunning, watch, applying: null };
   return (
-    <article className="weak ui-printed" aria-label="Risks">
-      <Analyzed {...details} />
-      {(isRunning || run.isOutdated) && (
-        <div className="weak-status">
-          <Status run={run} />
-        </div>
-      )}
-      {!isRunning && <RisksSummary analysis={analysis} drawings={drawings} />}
-      {analysis.imported && <CheckedAndAssumed {...details} />}
-      <AllFailures {...details} />
-      <Pairs {...details} />
-      <ValidationLinks goTo={goTo} />
-      {dialog}
-    </article>
+    <PricesContext value={prices.known}>
+      <article className="weak ui-printed" aria-label="Risks">
+        <Analyzed {...details} />
+        {(isRunning || run.isOutdated) && (
+          <div className="weak-status">
+            <Status run={run} />
+          </div>
+        )}
+        {!isRunning && <RisksSummary analysis={analysis} drawings={drawings} />}
+        {analysis.imported && <CheckedAndAssumed {...details} />}
+        <AllFailures {...details} />
+        <Pairs {...details} />
+        <ValidationLinks goTo={goTo} />
+        {dialog}
+      </article>
+    </PricesContext>
   );
 }

@@ -14,6 +14,7 @@ import { Button } from '../../ui/button.tsx';
 import { StatusShape } from '../../ui/status-badge.tsx';
 import { ApplyButton, Script, type Applying } from './applying.tsx';
 import { Caveats } from './caveats.tsx';
+import { Price } from './prices.tsx';
 import { LOOKS } from './verdict.tsx';
 
 /** A failure by its place among the cases, alone or beside the remedy of its weak point. */
@@ -46,6 +47,7 @@ function Item({ point, analysis, isRunning, watch, applying }: ListProps & { poi
           {down.length > 2 && <small className="weak-names">{listed(down, MOST_NAMED)}</small>}
         </p>
         <p className={remedy?.found ? 'weak-remedy' : 'ui-muted'}>{remedy ? remedyText(remedy) : untested}</p>
+        {remedy?.found && <Price trial={remedy.found} />}
         {remedy?.found && <Script text={scriptOf(remedy.found, analysis, cases[worst].cluster)} />}
         {origin === 'assumed' && <Caveats topics={point.caveats} />}
       </div>
@@ -76,7 +78,11 @@ const TITLES = {
 
 export function WeakPointList({ which, ...props }: ListProps & { which: keyof typeof TITLES }) {
   const { isComplete, imported } = props.analysis;
-  const weakPoints = sortedPoints(props.analysis)[which];
+  const all = sortedPoints(props.analysis)[which];
+  // What can be fixed comes first, but nothing moves while fixes are being found.
+  const weakPoints = isComplete
+    ? all.toSorted((a, b) => Number(!a.remedy?.found) - Number(!b.remedy?.found))
+    : all;
   if (weakPoints.length === 0 && (!isComplete || imported || which !== 'known')) return null;
   return (
     <section aria-labelledby={`weak-${which}`}>

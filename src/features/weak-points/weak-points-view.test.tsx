@@ -6,6 +6,7 @@ import { datacenter } from '../../engine/testing/datacenters.ts';
 import { kill } from '../../engine/testing/run.ts';
 import { LIVE } from '../../protocol/frames.ts';
 import { savedAtStart, savedOf } from '../../runs/weak-points/job.ts';
+import { pricesOf } from '../../runs/weak-points/price/answer.ts';
 import { analyze } from '../../runs/weak-points/testing/analyze.ts';
 import { csvOf, tableOf } from '../../ui/grid/grid-table.ts';
 import { openConsole } from '../faults/testing/console.tsx';
@@ -31,6 +32,9 @@ const opened = (find: FindWeakPoints, apply?: Changes['apply']) => {
         goTo={() => {}}
         {...(apply && { changes: { apply, takeBack: async () => {}, canTakeBack: async () => true } })}
         onReport={() => {}}
+        onImport={() => {}}
+        askPrices={async (question) => pricesOf(question)}
+        validation={null}
         dialog={({ failure }) => <p>Watching {failure.subject}</p>}
       />
     </ClientProvider>
@@ -38,16 +42,20 @@ const opened = (find: FindWeakPoints, apply?: Changes['apply']) => {
   return { ...console, showView: () => console.render(view) };
 };
 
+const unfold = async (name: RegExp) => fireEvent.click(await screen.findByRole('button', { name }));
+
 const press = (...keys: string[]) => {
   for (const key of keys) fireEvent.keyDown(document.activeElement!, { key });
 };
 
 it('given a result, then each verdict has its words and caveats, and the keys lead to a cell and play it', async () => {
   opened(async () => ANALYSIS).showView();
-  await screen.findByRole('heading', { name: /^CLUSTER1 survives the loss of a host/ });
+  await screen.findByRole('heading', { name: /^CLUSTER1 survives the loss of any one host/ });
+  await unfold(/^All \d+/);
   expect(screen.getByLabelText('Watch it: Loss of NODE1').closest('tr')!.textContent).toMatch(
     /Recovers \(on assumptions\)VM01 is down for/,
   );
+  await unfold(/^Pairs of hosts/);
   const grid = screen.getByRole('grid', { name: /^One host in maintenance/ });
   const stops = grid.querySelectorAll<HTMLElement>('[tabindex="0"]');
   expect(stops).toHaveLength(1);
@@ -70,6 +78,7 @@ it('given a question and a remedy, when each is chosen, then its change is appli
   fireEvent.click(await screen.findByLabelText('No: Does the cluster have a working witness?'));
   await expect.poll(() => trials.length).toBe(1);
   expect(trials[0].fixes).toEqual([{ kind: 'answer', assumption: { topic: 'witness' }, isYes: false }]);
+  await unfold(/^All \d+/);
   await expect.poll(() => screen.getAllByLabelText(/^Apply this change/)[0].ariaDisabled).not.toBe('true');
   fireEvent.click(screen.getAllByLabelText(/^Apply this change/)[0]);
   await expect
@@ -81,6 +90,7 @@ it('given hosts that each leave other machines down, then the names are those of
   const full = datacenter({ nodes: 3, vmsPerNode: 3, ramMB: 4_096, hostRamMB: 16_384 });
   const analysis = analyze({ saved: savedAtStart(full), singlesOnly: true });
   opened(async () => analysis).showView();
+  await unfold(/^All \d+/);
   const title = await screen.findByRole('heading', { name: 'Loss of NODE1, NODE2 or NODE3' });
   expect(title.nextElementSibling!.textContent).toMatch(
     /^3\svirtual machines stay down .*\.VM\d+, VM\d+ and VM\d+$/,
@@ -97,18 +107,18 @@ it('given a run that continues in another view, when it is canceled, then its ce
     return new Promise((resolve) => signal.addEventListener('abort', () => resolve(begun)));
   });
   const { unmount } = showView();
-  await screen.findByRole('progressbar');
+  await screen.findByRole('button', { name: /^One host fails Playing… 1 of 3 played/ });
   unmount();
   showView();
-  fireEvent.click(screen.getAllByRole('button', { name: 'Cancel' })[0]);
-  await screen.findByText(/^Canceled. 1 of \d+ failures played/);
-  expect([runs, screen.queryByText(/no longer in the state/)]).toEqual([1, null]);
+  fireEvent.click(await screen.findByRole('button', { name: 'More' }));
+  fireEvent.click(await screen.findByRole('menuitem', { name: 'Cancel' }));
+  await screen.findByRole('heading', { name: /^The loss of 1 of 3\shosts has been played/ });
+  expect([runs, screen.queryByText(/has changed since/)]).toEqual([1, null]);
   kill(engine, 'NODE2');
   show();
   fireEvent.click(screen.getByRole('button', { name: 'Analyze it again' }));
   await screen.findByRole('progressbar');
-  expect([runs, screen.queryByText(/no longer in the state/)]).toEqual([2, null]);
-  expect(document.activeElement).toBe(screen.getByRole('heading', { name: /^The loss of 1 of 3\shosts/ }));
+  expect([runs, screen.queryByText(/has changed since/)]).toEqual([2, null]);
 });
 
 it('given a dead path that an import found, when it begins after the analysis, then only a further fault outdates that', async () => {
@@ -124,10 +134,10 @@ it('given a dead path that an import found, when it begins after the analysis, t
   ).toBe(true);
   engine.runUntil(60_000);
   show();
-  expect(screen.queryByText(/no longer in the state/)).toBeNull();
+  expect(screen.queryByText(/has changed since/)).toBeNull();
   kill(engine, 'NODE2');
   show();
-  screen.getByText(/no longer in the state/);
+  screen.getByText(/has changed since/);
 });
 
 it('given a drill with hidden faults, then nothing is played until it is finished; an error then says why', async () => {
@@ -145,7 +155,7 @@ it('given names that a spreadsheet would run or convert, then the CSV file keeps
   const table = tableOf(listOf('Lab', JSON.parse(renamed) as Analysis));
   expect(table).toHaveLength(1 + ANALYSIS.cases.length);
   expect(csvOf(table)).toMatch(
-    /\r\nHost,'=cmd,\w+,Recovers,1,0,\d+,1E5 is down for .*,Rests on assumptions about the witness/,
+    /\r\nHost,'=cmd,\w+,Recovers,1,0,\d+,1E5 is down for .*,"Your files do not show the witness/,
   );
   expect(table.flat().filter((text) => /^[=+@-]/.test(text))).toEqual([]);
 });

@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import { HIDDEN } from '../../domain/hidden.ts';
 import type { Analysis, FindWeakPoints } from '../../domain/weak-points/analysis.ts';
 import { headlineOf } from '../../domain/weak-points/headline.ts';
+import type { AskPrices } from '../../domain/weak-points/prices.ts';
 import { verdictsSummary } from '../../domain/weak-points/summary.ts';
 import { progressOf } from '../../domain/weak-points/text.ts';
 import type { Fold } from '../../explain/plan-page/folds.tsx';
@@ -18,12 +19,14 @@ import { Board } from './board.tsx';
 import { listOf } from './csv.ts';
 import { AllFailures, Analyzed, CheckedAndAssumed, Pairs, ValidationLinks } from './details.tsx';
 import { NoResult } from './no-result.tsx';
+import { PricesContext, usePrices } from './prices.tsx';
 import { Status } from './status.tsx';
 import { useAnalysis, type Run } from './use-analysis.ts';
-import { useWatching, type DrawWatched } from './use-watching.ts';
+import { useWatching, type DrawWatched } from './use-watching.tsx';
 
 type WeakPointsViewProps = Pick<ViewProps, 'goTo'> & {
   find: FindWeakPoints;
+  askPrices: AskPrices;
   dialog: DrawWatched;
   /** The warnings of validation, for their fold. */
   validation: ReactNode;
@@ -82,6 +85,7 @@ export function WeakPointsView(props: WeakPointsViewProps) {
   const analysis = result?.analysis ?? NOT_BEGUN;
   const applying = useApplying(changes, analysis.applied !== undefined);
   const { watch, dialog } = useWatching(run, props.dialog, applying);
+  const prices = usePrices(run, props.askPrices);
   const hasMachines = useDatacenter(({ tables }) => tables.vms.size > 0);
   const details = { analysis, isRunning, watch, applying };
   const folds = [
@@ -113,12 +117,14 @@ export function WeakPointsView(props: WeakPointsViewProps) {
   );
   return (
     <PlanPage title="Risks" onReport={onReport} more={useActions(run)} status={status}>
-      {hasMachines && drawings.length > 0 && (result || isRunning) ? (
-        <Board {...details} drawings={drawings} folds={folds} price={() => null} onImport={onImport} />
-      ) : (
-        <NoResult run={run} hasMachines={hasMachines} goTo={goTo} />
-      )}
-      {dialog}
+      <PricesContext value={prices.known}>
+        {hasMachines && drawings.length > 0 && (result || isRunning) ? (
+          <Board {...details} drawings={drawings} folds={folds} onImport={onImport} />
+        ) : (
+          <NoResult run={run} hasMachines={hasMachines} goTo={goTo} />
+        )}
+        {dialog}
+      </PricesContext>
       <p role="status" className="ui-visually-hidden">
         {analysis.isComplete &&
           `${(analysis.imported ? verdictsSummary : headlineOf)(analysis)} ${progressOf(analysis).text}.`}

@@ -30,7 +30,7 @@ const MAIL = { name: 'mail', host: 'oak', size: 12 };
 const SHOP = { name: 'shop', host: 'elm', size: 6 };
 const PAIR = { hosts: ['oak', 'elm'], hostSize: 96, guests: [MAIL, SHOP] };
 const TRIO = { ...PAIR, hosts: ['oak', 'elm', 'ash'] };
-const SURVIVES = 'Survives any one host.';
+const SURVIVES = 'Survives the loss of any one host.';
 
 const sheets = (site: VmwareSite, replaced: object = {}) => Object.values({ ...rvtools(site), ...replaced });
 const texts = (analysis: Analysis) => verdictsOf(analysis).map(({ text }) => text);

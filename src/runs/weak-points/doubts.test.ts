@@ -24,7 +24,7 @@ it('given a failed request in the file of one cluster, then the other keeps its 
 });
 
 it.each([
-  [5, /^Survives any one host\.$/, true],
+  [5, /^Survives the loss of any one host\.$/, true],
   [6, /^Cannot tell .* cut off the possible owners of 1 machine\./, false],
 ])(
   'given four owners and an ellipsis among %i nodes, then the memory is told',

@@ -29,7 +29,9 @@ describe('the margin of a VMware cluster', () => {
       'Main survives the loss of a host, but with overloaded processors.',
     );
     expect(clusterSummaries(analysis)[0]).toMatchObject({
-      lines: [{ text: 'Survives any one host. The processors that are left cannot carry the load.' }],
+      lines: [
+        { text: 'Survives the loss of any one host. The processors that are left cannot carry the load.' },
+      ],
       checks: [
         /^Checked: .*processor use/,
         /^Not checked: .*reservations/,

@@ -9,7 +9,8 @@ import { foundFaults, isChangedBy } from './imported.ts';
 import { Testbed } from './testbed.ts';
 import { Variants } from './variants.ts';
 
-export const openForCases = ({ datacenter, state, actions, at, shown }: WeakPointsJob['saved']) => {
+/** The datacenter as it was saved, and the history that led to it. */
+export const openSaved = ({ datacenter, state, actions, at, shown }: WeakPointsJob['saved']) => {
   const read = parseScenario(datacenter);
   if (!read.ok) throw new Error(read.problems[0].reason);
   const { scenario } = read;
@@ -19,7 +20,12 @@ export const openForCases = ({ datacenter, state, actions, at, shown }: WeakPoin
     for (const order of foundFaults(scenario)) giveOrder(engine, order);
   // The simulation has accepted these actions.
   const history = { scenario, actions: actions as History['actions'], at, shown };
-  const isChanged = isChangedBy(history.actions, scenario);
-  const testbed = new Testbed(engine.world, { origins: scenario, isChanged });
+  return { history, world: engine.world };
+};
+
+export const openForCases = (saved: WeakPointsJob['saved']) => {
+  const { history, world } = openSaved(saved);
+  const isChanged = isChangedBy(history.actions, history.scenario);
+  const testbed = new Testbed(world, { origins: history.scenario, isChanged });
   return { testbed, variants: new Variants(history) };
 };

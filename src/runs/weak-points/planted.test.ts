@@ -177,7 +177,9 @@ const remedyOf = (analysis: Analysis): Trial => {
 };
 
 const expectSound = (analysis: Analysis): void => {
-  expect(headlineOf(analysis).replaceAll(/Main [^:]+: /g, '')).toMatch(/^(Survives any one host\. ?){1,2}$/);
+  expect(headlineOf(analysis).replaceAll(/Main [^:]+: /g, '')).toMatch(
+    /^(Survives the loss of any one host\. ?){1,2}$/,
+  );
   expect([sortedPoints(analysis).known, otherWeaknesses(analysis)]).toEqual([[], []]);
   expect(verdictsOf(analysis).every(({ survives }) => survives)).toBe(true);
 };

@@ -28,7 +28,7 @@ import {
 const MAIL = { name: 'mail', host: 'oak', size: 12 };
 const SHOP = { name: 'shop', host: 'elm', size: 6 };
 const PAIR = { hosts: ['oak', 'elm'], hostSize: 96, guests: [MAIL, SHOP] };
-const SURVIVES = 'Survives any one host.';
+const SURVIVES = 'Survives the loss of any one host.';
 
 const sheets = (site: Partial<VmwareSite> = {}, replaced: object = {}) =>
   Object.values({ ...rvtools({ ...PAIR, ...site }), ...replaced });

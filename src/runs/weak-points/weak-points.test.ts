@@ -91,7 +91,7 @@ describe('the headline', () => {
   it('given a machine that is not highly available, then it is said apart and does not count for the exit code', () => {
     const analysis = singlesOf(datacenter({ ...THREE, vm: (i) => ({ highlyAvailable: i > 0 }) }));
     expect(headlineOf(analysis)).toBe(
-      'Survives any one host, except for 1 virtual machine that is not highly available. Does not survive the loss of the array MD3000i or the whole site.',
+      'Survives the loss of any one host, except for 1 virtual machine that is not highly available. Does not survive the loss of the array MD3000i or the whole site.',
     );
     expect(cellText(cellOf(analysis, 'NODE1'))).toBe('Not highly available: VM01 stays down.');
     expect([failsWithOneHost(analysis), kindsOf(remedyOf(analysis, 'host').found)]).toEqual([
@@ -103,7 +103,7 @@ describe('the headline', () => {
   it('given such a machine, then the count of survived double failures names the exception', () => {
     const scenario = datacenter({ ...THREE, os: '2022', vm: (i) => ({ highlyAvailable: i > 0 }) });
     expect(doublesText(analyze({ saved: savedAtStart(scenario) }))).toMatch(
-      /: survives 0 of 3 cases\. .*: survives 6 of 6 cases, except for virtual machines that are not highly available\.$/,
+      / stay down \(3 of 3\scases\)\. .*, only virtual machines that are not highly available stay down \(6\scases\)\.$/,
     );
   });
 
@@ -179,7 +179,7 @@ describe('remedies', () => {
     ]);
     expect(remedyOf(analysis, 'switch').found?.changes).toEqual([{ kind: 'secondSwitch', name: 'Public' }]);
     expect(remedyText(remedyOf(analysis, 'array'))).toMatch(
-      /^No change that can be tested removes this\. No simulated design survives the loss of an array automatically/,
+      /^The simulator has no fix for this\. No simulated design survives the loss of an array automatically/,
     );
   });
 

@@ -37,7 +37,7 @@ const GUESTS = ['mail', 'shop', 'wiki', 'crm'].map((name, i) => ({
 const [MAIL, ...OTHERS] = GUESTS;
 const PAIR: VmwareSite = { hosts: ['oak', 'elm'], hostSize: 96, guests: GUESTS };
 const TRIO: VmwareSite = { ...PAIR, hosts: ['oak', 'elm', 'ash'] };
-const SURVIVES = 'Survives any one host.';
+const SURVIVES = 'Survives the loss of any one host.';
 
 type Edit = Parameters<typeof wholeExport>[1];
 

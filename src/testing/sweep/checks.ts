@@ -24,6 +24,7 @@ import {
 } from './job-forecasts.ts';
 import { menus, menusAfterEvent, ofForms } from './menus.ts';
 import { untoldHealthFaults } from './pools.ts';
+import { priceOfSome, tilesOfSome } from './risks.ts';
 import { untrueServices } from './services.ts';
 import { untrueStage } from './stage.ts';
 import { untrueReport, untrueStates } from './states.ts';
@@ -56,6 +57,8 @@ export const CHECKS: Record<string, Check> = {
   availability: { when: 'event', untrue: untrueAvailability },
   'all is well': { when: 'end', untrue: untrueAllIsWell },
   tolerance: { when: 'end', untrue: untrueTolerance },
+  tiles: { when: 'end', untrue: tilesOfSome },
+  prices: { when: 'end', untrue: priceOfSome },
   diagnosis: { when: 'end', untrue: checkDiagnosis },
   pools: { when: 'event', untrue: untoldHealthFaults },
   promises: { when: 'action', untrue: checkPromises },

@@ -8,6 +8,7 @@ import {
   type Analysis,
   type Case,
   type Loss,
+  type Reason,
   type Remedy,
   type Trial,
 } from '../analysis.ts';
@@ -105,11 +106,23 @@ const verdictParts = (analysis: Analysis, { verdict, margin, cluster }: Row): Ca
   ];
 };
 
+/** The title has the cause, so one reason is enough, and some need few words. */
+const reasonText = (reasons: readonly Reason[]): string => {
+  const are = (kind: string) => reasons.length > 0 && reasons.every((it) => it.kind === kind);
+  if (are('networkDown')) return 'Users cannot reach the machines.';
+  if (reasons.length > 1 && are('memory')) return 'The other hosts have too little memory.';
+  const rest = reasons.slice(1).flatMap(({ vms }) => vms).length;
+  return sentences(
+    reasons.at(0)?.text,
+    rest > 0 && `${formatQuantity(rest, 'more stays', 'more stay')} down, too.`,
+  );
+};
+
 const effectOf = (analysis: Analysis, row: Row, risk: Risk): Card['parts'][number] => {
   const [cell, { state, point, others }] = [risk.cell!, risk];
   const staying = cell.machines.filter(staysDown);
   const elsewhere = staying.filter(({ name }) => !row.machines.has(name)).length;
-  const reason = (point?.reasons ?? cell.reasons).at(0)?.text;
+  const reason = reasonText(point?.reasons ?? cell.reasons);
   return part(
     titleOf(analysis.cases[risk.place!]),
     sentences(

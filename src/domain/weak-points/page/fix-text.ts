@@ -2,12 +2,12 @@
 import { formatCount } from '../../../format/format.ts';
 import type { Change, ChangeKind } from '../../runs/changes.ts';
 import type { Trial } from '../analysis.ts';
-import { changesText, trialText } from '../weak-point-text.ts';
+import { trialText } from '../weak-point-text.ts';
 import { spelled } from './words.ts';
 
-/** `name` follows "With" or "Fix:". `button` is the `heading`, unless it is given. */
-type Words = { name: string; heading: string; button?: string };
-export type FixWords = Required<Words> & { text: string };
+/** `name` follows "With" or "Fix:". `button` is the `heading`, unless it is given. `text`: what else it takes. */
+type Words = { name: string; heading: string; button?: string; text?: string };
+export type FixWords = Required<Words>;
 
 const adding = (thing: string): Words => ({
   name: `a ${thing}`,
@@ -22,13 +22,13 @@ const DOUBLED: Words = {
 };
 
 const WORDS: Partial<Record<ChangeKind, Words>> = {
-  secondSwitch: adding('second switch'),
+  secondSwitch: { ...adding('second switch'), text: 'Each host gets another adapter.' },
   secondPath: adding('second path'),
   secondController: adding('second controller'),
   secondNetwork: adding('cluster network'),
   secondDomainController: adding('domain controller'),
   teamedAdapters: adding('second adapter'),
-  witness: adding('witness'),
+  witness: { ...adding('witness'), text: 'A file share gets a vote.' },
   outsideWitness: {
     name: 'an outside witness',
     heading: 'Move the witness outside the sites',
@@ -63,7 +63,7 @@ export const fixWords = (trial: Trial, hosts: number): FixWords => {
   const kinds = [...Map.groupBy(changes, ({ kind }) => kind).values()];
   const count = kinds.length + fixes.length + Number(repairs);
   const known = count === 1 && kinds.length === 1 && ofChanges(kinds[0], hosts);
-  if (known) return { button: known.heading, ...known, text: changesText(trial) };
+  if (known) return { button: known.heading, text: '', ...known };
   const text = `Tested with ${trialText(trial)}.`;
   const [fix] = fixes;
   const words: Words =

@@ -3,6 +3,7 @@ import type { NotApplicable } from '../../../domain/runs/comparison.ts';
 import type { Scenario } from '../../../domain/scenario.ts';
 import type { Trial } from '../../../domain/weak-points/analysis.ts';
 import { buildWorld } from '../../../engine/build.ts';
+import type { World } from '../../../engine/kernel/world.ts';
 import { ordersOf } from '../../../engine/random-faults.ts';
 import { engineOn, type Engine } from '../../../engine/wiring/core.ts';
 import { later } from '../../../engine/wiring/later.ts';
@@ -14,7 +15,11 @@ import { repairAll, Variants } from '../variants.ts';
 
 export type Applied = { scenario: Scenario } & Pick<Saved, 'actions' | 'at'>;
 
-export const applied = (history: History, trial: Trial): Applied | NotApplicable => {
+/** With the state that it leads to. */
+export const appliedWorld = (
+  history: History,
+  trial: Trial,
+): { made: Applied; world: World } | NotApplicable => {
   const plan = new Variants(history).planWith(trial);
   if ('reason' in plan) return plan;
   const { scenario } = plan;
@@ -44,7 +49,13 @@ export const applied = (history: History, trial: Trial): Applied | NotApplicable
   player.runUntil(history.at);
   if (trial.repairs) repairAll({ ...noting(), runUntil: player.runUntil });
   const remembered = [...(history.scenario.applied ?? []), trial];
-  return { scenario: { ...scenario, applied: remembered }, actions, at: engine.world.now };
+  const { world } = engine;
+  return { made: { scenario: { ...scenario, applied: remembered }, actions, at: world.now }, world };
+};
+
+export const applied = (history: History, trial: Trial): Applied | NotApplicable => {
+  const result = appliedWorld(history, trial);
+  return 'reason' in result ? result : result.made;
 };
 
 export const answer = ({ history, trial }: { history: History; trial: Trial }) =>

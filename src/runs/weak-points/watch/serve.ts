@@ -48,7 +48,7 @@ const since = ({ world, outages, applications, refused }: Run, from: SimMs, onCl
 
 const KEPT = { checkpoints: true };
 
-function* rehearse({ name, args }: Rehearsal) {
+export function* rehearse({ name, args }: Rehearsal) {
   const { job, failure, cell } = args;
   const { testbed, variants } = openForCases(job.saved);
   const left = replayOf(testbed, cell);

@@ -4,6 +4,7 @@ import type { Case, Cell, Remedy, WeakPointsJob } from '../../domain/weak-points
 import { fixWords } from '../../domain/weak-points/page/fix-text.ts';
 import { membersOf } from '../../explain/risk-tiles/members.ts';
 import type { Applying } from './applying.tsx';
+import { Price } from './prices.tsx';
 import type { Run } from './use-analysis.ts';
 import type { Watch } from './weak-point-list.tsx';
 
@@ -13,7 +14,7 @@ export type Watched = {
   failure: Case;
   cell: Cell;
   remedy: Remedy | null;
-  fix: { name: string; button: string; apply: (() => void) | null } | null;
+  fix: { name: string; button: string; price: ReactNode; apply: (() => void) | null } | null;
   onClose: () => void;
 };
 
@@ -32,6 +33,8 @@ export const useWatching = ({ result, drawings }: Run, draw: DrawWatched, applyi
     onClose();
     applying!.start(trial!);
   };
-  const fix = trial ? { ...fixWords(trial, hosts), apply: applying && apply } : null;
+  const fix = trial
+    ? { ...fixWords(trial, hosts), price: <Price trial={trial} />, apply: applying && apply }
+    : null;
   return { watch, dialog: draw({ job: result.job, failure, cell, remedy, fix, onClose }) };
 };

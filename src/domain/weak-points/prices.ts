@@ -1,0 +1,38 @@
+/** The prices of the fixes of an analysis, and their words. The amounts are those of Cost. */
+import { sentences } from '../diagnosis/wording.ts';
+import { amountText } from '../money/amount-text.ts';
+import type { ChangeValue } from '../money/change-value.ts';
+import { minutesText, termText } from '../money/plan-text.ts';
+import { MINUTE } from '../units.ts';
+import type { Analysis, Trial, WeakPointsJob } from './analysis.ts';
+import { mendOf, otherWeaknesses } from './weak-point-text.ts';
+
+export type PriceQuestion = { job: WeakPointsJob; trials: Trial[] };
+
+/** In the order of the trials; null for one that cannot be priced. */
+export type Prices = (ChangeValue | null)[];
+
+export type AskPrices = (question: PriceQuestion) => Promise<Prices>;
+
+/** All that the page offers to apply, as far as it is known. */
+export const trialsIn = (analysis: Analysis): Trial[] => [
+  ...analysis.weakPoints.flatMap(({ remedy }) => remedy?.found ?? []),
+  ...(analysis.isComplete ? otherWeaknesses(analysis).map(mendOf) : []),
+];
+
+const costText = (value: ChangeValue): string => {
+  const { price, currency, caveats } = value;
+  if (Math.round(price) === 0) return caveats.length > 0 ? 'Not priced.' : 'Nothing to buy.';
+  return `Costs ${amountText(Math.abs(price), currency)}${price < 0 ? ' less' : ''} over ${termText(value)}.`;
+};
+
+/** Cost has no rate for double failures, controllers, witnesses and the switch for guests, so 0 does not mean no gain. */
+const savingText = ({ savedMs }: ChangeValue): string =>
+  Math.abs(savedMs) < MINUTE / 2
+    ? 'No yearly saving calculated.'
+    : `${savedMs > 0 ? 'Saves' : 'Adds'} ${minutesText(Math.abs(savedMs))} of downtime a year.`;
+
+export const priceWords = (value: ChangeValue | null): { cost: string; rest: string } =>
+  value
+    ? { cost: costText(value), rest: sentences(savingText(value), ...value.caveats) }
+    : { cost: 'No price was calculated.', rest: '' };

@@ -1,0 +1,52 @@
+/** The price of each fix. It is asked for when the analysis has found the fix, and kept as long as the analysis. */
+import { createContext, use, useEffect } from 'react';
+import { useStore as useValueOf } from 'zustand';
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import type { ChangeValue } from '../../domain/money/change-value.ts';
+import type { Trial, WeakPointsJob } from '../../domain/weak-points/analysis.ts';
+import { priceWords, trialsIn, type AskPrices } from '../../domain/weak-points/prices.ts';
+import type { Run } from './use-analysis.ts';
+
+/** By the trial as JSON. */
+type Known = Readonly<Partial<Record<string, ChangeValue | null>>>;
+type Pricing = StoreApi<{ known: Known; isAsking: boolean }>;
+
+const newPricing = (): Pricing => createStore(() => ({ known: {}, isAsking: false }));
+const NO_JOB = newPricing();
+const pricings = new WeakMap<WeakPointsJob, Pricing>();
+const pricingOf = (job: WeakPointsJob): Pricing =>
+  pricings.get(job) ?? pricings.set(job, newPricing()).get(job)!;
+
+const price = async (job: WeakPointsJob, keys: readonly string[], ask: AskPrices) => {
+  const pricing = pricingOf(job);
+  if (pricing.getState().isAsking) return;
+  pricing.setState({ isAsking: true });
+  const prices = await ask({ job, trials: keys.map((key) => JSON.parse(key) as Trial) }).catch(() => []);
+  const found = Object.fromEntries(keys.map((key, i) => [key, prices[i] ?? null]));
+  pricing.setState(({ known }) => ({ known: { ...known, ...found }, isAsking: false }));
+};
+
+/** One worker at a time gets all fixes that have no price yet. */
+export const usePrices = ({ result }: Run, ask: AskPrices): { known: Known; isComplete: boolean } => {
+  const job = result?.job;
+  const { known, isAsking } = useValueOf(job ? pricingOf(job) : NO_JOB);
+  const all = new Set(result ? trialsIn(result.analysis).map((trial) => JSON.stringify(trial)) : []);
+  const open = [...all].filter((key) => known[key] === undefined);
+  useEffect(() => {
+    if (job && open.length > 0 && !isAsking) void price(job, open, ask);
+  }, [job, open, isAsking, ask]);
+  return { known, isComplete: open.length === 0 };
+};
+
+export const PricesContext = createContext<Known>({});
+
+export function Price({ trial }: { trial: Trial }) {
+  const value = use(PricesContext)[JSON.stringify(trial)];
+  const { cost, rest } =
+    value === undefined ? { cost: '', rest: 'Calculating the price…' } : priceWords(value);
+  return (
+    <p className="risks-price" aria-busy={value === undefined}>
+      <b>{cost}</b> <span>{rest}</span>
+    </p>
+  );
+}

@@ -1,0 +1,112 @@
+/**
+ * The figure of each tile of Risks is what Watch it fail plays, and the price of a fix is the difference that Cost shows
+ * once it is applied. Both need a whole analysis, so each takes a share of the histories.
+ */
+import { isServing } from '../../domain/machines/vm-status.ts';
+import { SECOND } from '../../domain/units.ts';
+import type { WeakPointsJob } from '../../domain/weak-points/analysis.ts';
+import { pageOf } from '../../domain/weak-points/page/page.ts';
+import { rowsOf } from '../../domain/weak-points/page/rows.ts';
+import type { Tile } from '../../domain/weak-points/page/tiles.ts';
+import { trialsIn } from '../../domain/weak-points/prices.ts';
+import { downtimeText } from '../../domain/weak-points/text.ts';
+import { createEngine, type Engine } from '../../engine/engine.ts';
+import type { Dice } from '../../engine/testing/dice.ts';
+import type { History } from '../../engine/testing/random-history.ts';
+import { drawingsOf } from '../../explain/plan-picture/drawing.ts';
+import { membersOf } from '../../explain/risk-tiles/members.ts';
+import { consoleOf } from '../../explain/testing/datacenter.ts';
+import { planIn } from '../../runs/cost/plan.ts';
+import { applied } from '../../runs/weak-points/applied/answer.ts';
+import { savedOf } from '../../runs/weak-points/job.ts';
+import { pricesOf } from '../../runs/weak-points/price/answer.ts';
+import { analyze } from '../../runs/weak-points/testing/analyze.ts';
+import { rehearse } from '../../runs/weak-points/watch/serve.ts';
+import type { Run } from '../../runs/what-if/replay.ts';
+import { finished } from '../../runs/what-if/testing/histories.ts';
+
+/** Larger datacenters have hundreds of pairs. */
+const MOST_HOSTS = 5;
+
+const jobOf = ({ scenario, engine, journal }: History, singlesOnly: boolean): WeakPointsJob => ({
+  saved: savedOf(scenario, engine.world, journal),
+  singlesOnly: singlesOnly || Object.keys(engine.world.hosts).length > MOST_HOSTS,
+});
+
+/** From the records of a run, for what was available at its start. The pause of a live migration is no outage. */
+const figureIn = (start: Run, { world, outages, applications }: Run, failsAt: number): string => {
+  const wasUp = (id: string) =>
+    id in start.world.vms ? isServing(start.world.vms[id]) : start.world.guestClusters[id]?.outage === null;
+  const machines = Object.values(world.vms).filter((vm) => wasUp(vm.id) && !isServing(vm)).length;
+  const guests = Object.values(world.guestClusters).filter(({ id, outage }) => wasUp(id) && outage).length;
+  if (machines + guests > 0) return `${machines || guests} down`;
+  const ended = [...outages.map((it) => ({ ...it, of: it.vm })), ...applications].filter(
+    ({ of, from, to, planned }) =>
+      wasUp(of) && to !== null && to > Math.max(from, failsAt) && !(planned && to - from < 2 * SECOND),
+  );
+  const sums = Array.from(Map.groupBy(ended, ({ of }) => of).values(), (own) =>
+    own.reduce((sum, { from, to }) => sum + to! - Math.max(from, failsAt), 0),
+  );
+  return sums.length === 0 ? 'No outage' : `Recovers within ${downtimeText(Math.max(...sums))}`;
+};
+
+const saidBy = ({ figure, note }: Tile): string => (figure === 'Recovers' ? `${figure} ${note}` : figure);
+
+export const untrueTiles = (history: History): string[] => {
+  const job = jobOf(history, false);
+  const analysis = analyze(job);
+  const rows = rowsOf(analysis, membersOf(drawingsOf(consoleOf(history.engine).look())));
+  const tiles = analysis.imported ? [] : rows.flatMap((row) => pageOf(analysis, rows, row).tiles);
+  return tiles.flatMap((tile) => {
+    if (tile.place === null || tile.state === 'unsure') return [];
+    const [failure, cell] = [analysis.cases[tile.place], analysis.cells[tile.place]!];
+    const watched = (steps: typeof cell.steps) => {
+      const { answer, replays } = finished(
+        rehearse({ name: 'watch', args: { job, failure, cell: { ...cell, steps } } }),
+      );
+      return figureIn(
+        finished(replays.left.run(answer.from - 1)),
+        finished(replays.left.run(answer.until)),
+        cell.failsAt,
+      );
+    };
+    const played = watched(cell.steps);
+    // A tile leaves out what goes down without the failure, too, as when a LUN fills up.
+    const isTrue =
+      played === saidBy(tile) || watched(cell.steps.filter(({ at }) => at < cell.failsAt)) !== 'No outage';
+    return isTrue
+      ? []
+      : `tile: "${tile.title}" says ${saidBy(tile)}, and the loss of ${failure.subject} plays ${played}`;
+  });
+};
+
+export const untruePrice = (history: History, dice: Dice): string[] => {
+  const { scenario, engine, journal } = history;
+  const job = jobOf(history, dice.below(2) === 0);
+  const trials = trialsIn(analyze(job));
+  if (trials.length === 0) return [];
+  const trial = dice.pick(trials);
+  const made = applied({ scenario, actions: journal, at: engine.world.now, shown: job.saved.shown }, trial);
+  if ('reason' in made) return [`price: a tested fix cannot be applied. ${made.reason}`];
+  const opened = createEngine(made.scenario);
+  for (const { at, name, args } of made.actions) {
+    opened.runUntil(at);
+    opened.order(name, args);
+  }
+  opened.runUntil(made.at);
+  const [before, after] = [engine, opened].map(({ world }) => planIn(world)?.designs[0]);
+  const [value] = pricesOf({ job, trials: [trial] });
+  const said = JSON.stringify(value && [value.price, value.savedMs]);
+  const shown = JSON.stringify(
+    before && after ? [after.price - before.price, before.downtimeMs - after.downtimeMs] : null,
+  );
+  return said === shown
+    ? []
+    : [`price: ${JSON.stringify(trial)} costs and saves ${said}, and Cost shows ${shown}`];
+};
+
+export const tilesOfSome = (_: Engine, dice: Dice, history: History): string[] =>
+  dice.below(16) === 0 ? untrueTiles(history) : [];
+
+export const priceOfSome = (_: Engine, dice: Dice, history: History): string[] =>
+  dice.below(40) === 0 ? untruePrice(history, dice) : [];

@@ -120,5 +120,7 @@ test('given each kind of design, then Risks stays within its limits, and a fix i
     await page.getByRole('button', { name: 'Import and find weak points' }).click();
     await page.getByRole('heading', { name: /Prod/, level: 3 }).waitFor();
     await expectReadable('an import');
+    await page.getByRole('listbox', { name: 'Clusters' }).press('ArrowDown');
+    await expect(page.getByRole('heading', { name: /^Prod on Hyper-V does not survive/ })).toBeVisible();
   });
 });

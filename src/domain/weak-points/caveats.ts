@@ -23,7 +23,7 @@ const onHosts: Concerns = (kind, outcome) => ofStorage(kind, outcome) || losesHo
 const ofNetworks = of('switch', 'adapter');
 const ofPools: Concerns = (kind, outcome) => kind === 'drive' || losesHosts(kind, outcome);
 
-/** `assumed` completes "Your files do not show …". `says` is a sentence of its own. */
+/** `assumed` completes "… where your files do not show …". `says` is a sentence of its own. */
 const CAVEATS: Record<AssumptionTopic, { concerns: Concerns } & ({ assumed: string } | { says: string })> = {
   'host-size': { concerns: needsRoom, assumed: 'the memory of the hosts' },
   hosts: { concerns: needsRoom, assumed: 'the number of hosts' },
@@ -108,6 +108,6 @@ export const caveatsText = (topics: readonly AssumptionTopic[]): string => {
   const assumed = all.flatMap((it) => ('assumed' in it ? it.assumed : []));
   return sentences(
     ...all.map((it) => 'says' in it && it.says),
-    assumed.length > 0 && `Your files do not show ${listed(assumed, Infinity)}, so we made assumptions.`,
+    assumed.length > 0 && `We made assumptions where your files do not show ${listed(assumed, Infinity)}.`,
   );
 };

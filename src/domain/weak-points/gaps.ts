@@ -131,7 +131,7 @@ export const blindSpots = (scope: Scope): Gap[] => [
   ...assumed(scope, 'resiliency', 'pool-drives', 'shared').map(gapOf),
   ...assumed(scope, 'vsan', 's2d').map(({ topic }) => ({
     lacks: `${topic === 'vsan' ? 'vSAN' : 'Storage Spaces Direct'} is not simulated for ${topic === 'vsan' ? 'an import' : 'this cluster'}, and loses drives with each host`,
-    next: `Check how many failures ${topic === 'vsan' ? 'its storage policies tolerate' : 'each volume tolerates, and that all nodes and drives are healthy'}.`,
+    next: `Check how many failures ${topic === 'vsan' ? 'the storage policies of vSAN tolerate' : 'each volume tolerates, and that all nodes and drives are healthy'}.`,
   })),
 ];
 

@@ -102,11 +102,6 @@ const ASKING: Partial<Record<AssumptionTopic, Asking>> = {
     lacks: (it) => `${datastoresOf(it)} may be local to one host`,
     hint: () => 'RVTools has the hosts of each in the sheet vDatastore.',
   },
-  disks: {
-    asks: () => 'Does each machine keep all its files on one datastore?',
-    hint: () =>
-      'A disk on a local datastore keeps its machine down. RVTools has each disk in the sheet vDisk.',
-  },
   array: {
     asks: () => 'Is each volume on one array, without a mirror on another one?',
     hint: () => '',
@@ -123,6 +118,11 @@ const ASKING: Partial<Record<AssumptionTopic, Asking>> = {
       `Does each host of ${cluster} have two storage paths, over separate switches?`,
     hint: () => 'RVTools has the paths in the sheet vMultiPath.',
     takesNo: true,
+  },
+  disks: {
+    asks: () => 'Does each machine keep all its files on one datastore?',
+    hint: () =>
+      'A disk on a local datastore keeps its machine down. RVTools has each disk in the sheet vDisk.',
   },
 };
 

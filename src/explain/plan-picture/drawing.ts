@@ -3,6 +3,7 @@
  * Overview, so it outlives its store. Parts have names instead of ids, like the cases of an analysis.
  */
 import type { HostId } from '../../domain/ids.ts';
+import { isServing } from '../../domain/machines/vm-status.ts';
 import { CONTROLLERS } from '../../domain/storage/controllers.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { usedMemory } from '../../store/host-memory.ts';
@@ -117,6 +118,8 @@ const drawingOf = (
 /** One for each cluster, then those for the hosts outside of clusters. */
 export const drawingsOf = (state: DatacenterState): Drawing[] => {
   const { tables } = state;
-  const machines = Map.groupBy(tables.vms.values(), (vm) => whereIs(vm, tables));
+  // Most machines of a real export are off, and no failure takes those down.
+  const inUse = [...tables.vms.values()].filter((vm) => isServing(vm) || vm.outage !== null);
+  const machines = Map.groupBy(inUse, (vm) => whereIs(vm, tables));
   return topologyOf(tables, null).frames.map((frame) => drawingOf(frame, state, machines));
 };

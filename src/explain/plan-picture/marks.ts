@@ -86,7 +86,7 @@ const UNKNOWN: Partial<Record<AssumptionTopic, Mark>> = {
   switches: { kind: 'switch' },
   paths: { kind: 'path' },
   'pool-drives': { kind: 'drive' },
-  vsan: { kind: 'array', note: 'vSAN is not simulated' },
+  vsan: { kind: 'array', note: 'Not simulated' },
   s2d: { kind: 'array', note: 'The pool is not simulated' },
   array: { kind: 'array', note: 'Assumed' },
 };

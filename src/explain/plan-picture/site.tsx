@@ -2,7 +2,7 @@
 import { Glyph } from '../picture/glyphs.tsx';
 import type { DrawnArray, DrawnSite } from './drawing.ts';
 import { HostBox } from './hosts.tsx';
-import { Added, hasMark, lengths, markAttributes, Piece, useMarked } from './piece.tsx';
+import { Added, hasMark, lengths, markAttributes, marksOn, Piece, useMarked } from './piece.tsx';
 import { Networks, Paths } from './wires.tsx';
 
 const ONLY_ONE = 'Only one';
@@ -50,6 +50,10 @@ function ArrayBox({ array: { name, controllers, hasWitness } }: { array: DrawnAr
   const { drawing, additions } = marked;
   const part = { kind: 'array', name } as const;
   const isAlone = drawing.sites.flatMap(({ arrays }) => arrays).length === 1;
+  const isMadeUp = marksOn(part, marked).unknown !== undefined;
+  const shown = controllers.filter(
+    (which) => !isMadeUp || hasMark({ kind: 'controller', name, which }, marked),
+  );
   const added = additions.find((one) => one.at === 'controller' && one.name === name);
   return (
     <div className="plan-array" {...markAttributes(part, marked)}>
@@ -57,7 +61,7 @@ function ArrayBox({ array: { name, controllers, hasWitness } }: { array: DrawnAr
         <Glyph kind="array" />
         <b>{name}</b>
       </Piece>
-      {controllers.map((which) => (
+      {shown.map((which) => (
         <Piece
           key={which}
           part={{ kind: 'controller', name, which }}

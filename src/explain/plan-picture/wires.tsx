@@ -2,19 +2,19 @@
 import { formatQuantity } from '../../format/format.ts';
 import type { Addition } from './additions.ts';
 import type { DrawnHost } from './drawing.ts';
-import { Added, hasMark, lengths, markAttributes, Piece, useMarked, type Marked } from './piece.tsx';
+import { Added, hasMark, lengths, markAttributes, marksOn, Piece, useMarked, type Marked } from './piece.tsx';
 
 /** `columns`: the hosts, and the one that a fix adds. `isFirst`: the first site has the labels. */
 type RowProps = { hosts: readonly DrawnHost[]; columns: number; isFirst: boolean };
 
 const gets = ({ hosts }: Addition, { name }: DrawnHost): boolean => hosts?.includes(name) ?? true;
 
-/** The networks of virtual machines, and any other with a mark on its switch or on an adapter. */
+/** The networks of virtual machines unless an import made them up, and any other with a mark on its switch or on an adapter. */
 const networksOf = (marked: Marked) => {
   const hosts = marked.drawing.sites.flatMap((site) => site.hosts);
   return marked.drawing.networks.filter(
     ({ name, isForGuests }) =>
-      isForGuests ||
+      (isForGuests && !marksOn({ kind: 'switch', name }, marked).unknown) ||
       hasMark({ kind: 'switch', name }, marked) ||
       hosts.some((host) => hasMark({ kind: 'adapter', name: host.name, which: name }, marked)),
   );
@@ -39,6 +39,7 @@ export function Networks({ hosts, columns, isFirst }: RowProps) {
   const switches = marked.additions.filter(({ at }) => at === 'switch');
   const adapters = marked.additions.filter(({ at }) => at === 'adapter');
   const rows = networks.length + Math.max(1, switches.length);
+  if (networks.length + switches.length === 0) return null;
   const placesOf = (isOn: (host: DrawnHost) => boolean) => hosts.flatMap((host, i) => (isOn(host) ? i : []));
   const rowStyle = (row: number, places: readonly number[]) =>
     lengths({

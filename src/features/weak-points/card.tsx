@@ -78,6 +78,7 @@ export function RiskCard({ card, watch, applying, onImport }: CardProps) {
             {question.of > 1 ? `One of ${formatCount(question.of)} open questions` : 'One open question'}
           </small>
           <p title={question.hint}>{question.text}</p>
+          {!question.takesNo && <small>If not: {question.hint}</small>}
           <Answers question={question} applying={applying} />
         </div>
       )}

@@ -50,7 +50,8 @@ export function ClusterRows({ rows, hosts, chosen, onChoose }: ClusterRowsProps)
           <b>{row.name}</b>{' '}
           <span data-state={hosts[i]?.state}>
             {hosts[i]?.state === 'weak' && <Icon name="warning" />}
-            {hosts[i] && `${hosts[i].title}: ${hosts[i].figure}`}
+            {hosts[i]?.figure}
+            <span className={i === 0 ? undefined : 'ui-visually-hidden'}> if one host fails</span>
           </span>
         </div>
       ))}

@@ -55,7 +55,7 @@ const saidBy = ({ figure, note }: Tile): string => (figure === 'Recovers' ? `${f
 export const untrueTiles = (history: History): string[] => {
   const job = jobOf(history, false);
   const analysis = analyze(job);
-  const rows = rowsOf(analysis, membersOf(drawingsOf(consoleOf(history.engine).look())));
+  const rows = rowsOf(analysis, membersOf(drawingsOf(consoleOf(history.engine).state())));
   const tiles = analysis.imported ? [] : rows.flatMap((row) => pageOf(analysis, rows, row).tiles);
   return tiles.flatMap((tile) => {
     if (tile.place === null || tile.state === 'unsure') return [];

@@ -72,11 +72,14 @@ const firstOf = (texts: readonly string[], most = MOST_LETTERS): string[] => {
     : shown;
 };
 
-/** The question that decides this failure, or else the first one about the cluster. */
+/** The question that decides this failure, or else the first one about the cluster that has two answers. */
 const questionFor = (analysis: Analysis, row: Row, one: Case): Card['question'] => {
   const all = questionsOf(analysis).filter(({ assumption }) => concerns(assumption, row.cluster));
   const deciding = decidingIn(analysis, one);
-  const first = all.find(({ assumption }) => deciding.includes(assumption)) ?? all.at(0);
+  const first =
+    all.find(({ assumption }) => deciding.includes(assumption)) ??
+    all.find(({ takesNo }) => takesNo) ??
+    all.at(0);
   return first ? { ...first, of: all.length } : null;
 };
 
@@ -128,14 +131,12 @@ const effectOf = (analysis: Analysis, row: Row, risk: Risk): Card['parts'][numbe
     sentences(
       state === 'unsure' && analysis.imported && 'As simulated, with our assumptions:',
       state === 'weak' && reason ? reason : cellText(cell),
-      state === 'weak' &&
-        elsewhere > 0 &&
-        `Of those that stay down, ${formatQuantity(elsewhere, 'runs', 'run')} on other hosts.`,
+      state === 'weak' && elsewhere > 0 && `${formatQuantity(elsewhere, 'is', 'are')} outside this picture.`,
       state === 'weak' &&
         others > 0 &&
         `All failures lists ${formatQuantity(others, 'more weak point')} of this kind.`,
     ),
-    state === 'weak' && point?.origin && `${originText(analysis, point)}.`,
+    state === 'weak' && row.platform === 'both' && point && `${originText(analysis, point)}.`,
   );
 };
 

@@ -57,8 +57,7 @@ const predicateOf = (told: Told, host: Risk, count: number): string => {
 
 const startText = ({ analysis, row }: Told, first: Risk): string => {
   const { down } = lossOf(first.cell!);
-  if (first.kind === 'host' || !isSingle(first) || down < 2)
-    return `Start with ${fixWords(fixOf(first)!, row.hosts.size).name}.`;
+  if (!isSingle(first) || down < 2) return `Start with ${fixWords(fixOf(first)!, row.hosts.size).name}.`;
   const all = down === analysis.machines && down > 2 ? 'all ' : '';
   return `Start with the ${KIND_LABELS[first.kind].toLowerCase()}: ${all}${formatCount(down)} machines depend on it.`;
 };
@@ -75,7 +74,7 @@ const fixesText = (told: Told, weak: readonly Risk[], isCounted: boolean): strin
       : isCounted
         ? `${asOpening(some)} ${have}.`
         : `Of ${pointsText(weak.length)}, ${some} ${have}.`;
-  return sentences(count, fixed.length > 0 && startText(told, fixed[0]));
+  return sentences(count, fixed.length > 0 && fixed[0].kind !== 'host' && startText(told, fixed[0]));
 };
 
 /** The line has room for about so many letters of reasons. */
@@ -121,7 +120,9 @@ export const leadOf = (told: Told): Lead => {
     detail: sentences(
       both,
       weak.length > 0 && fixesText(told, weak, isCounted),
-      findings > 0 && `Your files show ${formatQuantity(findings, 'more thing')} to correct.`,
+      findings > 0 &&
+        weak.length === 0 &&
+        `Your files show ${formatQuantity(findings, 'more thing')} to correct.`,
       isAllFine && 'No failure that was played leaves a machine down.',
       !analysis.isComplete && (isRunning ? 'Playing the other failures…' : 'The analysis was canceled.'),
       always,

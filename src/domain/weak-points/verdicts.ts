@@ -66,7 +66,10 @@ export const verdictsInParts = (analysis: Analysis): VerdictInParts[] => {
 };
 
 export const verdictsOf = (analysis: Analysis): ClusterVerdict[] =>
-  verdictsInParts(analysis).map(({ parts: _, ...verdict }) => verdict);
+  verdictsInParts(analysis).map((inParts) => {
+    const { parts: _, ...verdict } = inParts;
+    return verdict;
+  });
 
 /** The verdicts then are not about the real cluster. */
 export const changedText = ({ imported }: Analysis): string =>

@@ -3,7 +3,7 @@
  * Overview, so it outlives its store. Parts have names instead of ids, like the cases of an analysis.
  */
 import type { HostId } from '../../domain/ids.ts';
-import { isServing } from '../../domain/machines/vm-status.ts';
+import { isNeverStarted } from '../../domain/machines/vm-status.ts';
 import { CONTROLLERS } from '../../domain/storage/controllers.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { usedMemory } from '../../store/host-memory.ts';
@@ -119,7 +119,7 @@ const drawingOf = (
 export const drawingsOf = (state: DatacenterState): Drawing[] => {
   const { tables } = state;
   // Most machines of a real export are off, and no failure takes those down.
-  const inUse = [...tables.vms.values()].filter((vm) => isServing(vm) || vm.outage !== null);
+  const inUse = [...tables.vms.values()].filter((vm) => !isNeverStarted(vm));
   const machines = Map.groupBy(inUse, (vm) => whereIs(vm, tables));
   return topologyOf(tables, null).frames.map((frame) => drawingOf(frame, state, machines));
 };

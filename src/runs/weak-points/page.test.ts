@@ -44,7 +44,7 @@ it('given a running analysis, then a tile keeps its place and its words once it 
   }
   expect(shown(steps[3], true).tiles).toMatchObject([{ id: 'host', figure: 'Recovers' }]);
   const fixed = tiles.slice(1).map(({ note }) => note.startsWith('Fix: '));
-  expect(fixed).toEqual(fixed.toSorted().toReversed());
+  expect(fixed).toEqual(fixed.toSorted((a, b) => Number(b) - Number(a)));
   expect(tiles.find(({ id }) => id === 'pair')).toMatchObject({ state: 'weak', figure: '3 down' });
   expect(sentence).toMatch(/^Survives the loss of any one host, but has \w+ weak points\.$/);
   expect(card.fix!.change).toMatchObject({ today: { down: 3 }, fixed: { down: 0 } });

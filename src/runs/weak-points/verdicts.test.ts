@@ -373,7 +373,7 @@ describe('remedies', () => {
     ]);
     // Two nodes must hold nine machines, so one holds five: more than the even share of 184 GB.
     const remedy = known(analysis)[0].remedy!;
-    expect(remedyText(remedy)).toMatch(/with 2[01]\d GB of memory in each node .* the cluster waits 4 min/);
+    expect(remedyText(remedy)).toMatch(/with 2[01]\d GB of memory in each node .* a 4 min wait for the host/);
     expect(withApplied(scenario, remedy.found!).analysis.machines).toBe(9);
   });
 

@@ -11,6 +11,7 @@ import type { Tile } from '../../domain/weak-points/page/tiles.ts';
 import { trialsIn } from '../../domain/weak-points/prices.ts';
 import { downtimeText } from '../../domain/weak-points/text.ts';
 import { createEngine, type Engine } from '../../engine/engine.ts';
+import type { World } from '../../engine/kernel/world.ts';
 import type { Dice } from '../../engine/testing/dice.ts';
 import type { History } from '../../engine/testing/random-history.ts';
 import { drawingsOf } from '../../explain/plan-picture/drawing.ts';
@@ -19,6 +20,7 @@ import { consoleOf } from '../../explain/testing/datacenter.ts';
 import { planIn } from '../../runs/cost/plan.ts';
 import { applied } from '../../runs/weak-points/applied/answer.ts';
 import { savedOf } from '../../runs/weak-points/job.ts';
+import { openForCases } from '../../runs/weak-points/open.ts';
 import { pricesOf } from '../../runs/weak-points/price/answer.ts';
 import { analyze } from '../../runs/weak-points/testing/analyze.ts';
 import { rehearse } from '../../runs/weak-points/watch/serve.ts';
@@ -34,9 +36,9 @@ const jobOf = ({ scenario, engine, journal }: History, singlesOnly: boolean): We
 });
 
 /** From the records of a run, for what was available at its start. The pause of a live migration is no outage. */
-const figureIn = (start: Run, { world, outages, applications }: Run, failsAt: number): string => {
+const figureIn = (start: World, { world, outages, applications }: Run, failsAt: number): string => {
   const wasUp = (id: string) =>
-    id in start.world.vms ? isServing(start.world.vms[id]) : start.world.guestClusters[id]?.outage === null;
+    id in start.vms ? isServing(start.vms[id]) : start.guestClusters[id]?.outage === null;
   const machines = Object.values(world.vms).filter((vm) => wasUp(vm.id) && !isServing(vm)).length;
   const guests = Object.values(world.guestClusters).filter(({ id, outage }) => wasUp(id) && outage).length;
   if (machines + guests > 0) return `${machines || guests} down`;
@@ -55,6 +57,7 @@ const saidBy = ({ figure, note }: Tile): string => (figure === 'Recovers' ? `${f
 export const untrueTiles = (history: History): string[] => {
   const job = jobOf(history, false);
   const analysis = analyze(job);
+  const start = openForCases(job.saved).testbed.world;
   const rows = rowsOf(analysis, membersOf(drawingsOf(consoleOf(history.engine).state())));
   const tiles = analysis.imported ? [] : rows.flatMap((row) => pageOf(analysis, rows, row).tiles);
   return tiles.flatMap((tile) => {
@@ -64,11 +67,7 @@ export const untrueTiles = (history: History): string[] => {
       const { answer, replays } = finished(
         rehearse({ name: 'watch', args: { job, failure, cell: { ...cell, steps } } }),
       );
-      return figureIn(
-        finished(replays.left.run(answer.from - 1)),
-        finished(replays.left.run(answer.until)),
-        cell.failsAt,
-      );
+      return figureIn(start, finished(replays.left.run(answer.until)), cell.failsAt);
     };
     const played = watched(cell.steps);
     // A tile leaves out what goes down without the failure, too, as when a LUN fills up.

@@ -62,7 +62,7 @@ export const WAITING_CARD: Card = {
 };
 
 /** What the card has room for. The folds have all of it. */
-const MOST_LETTERS = 260;
+const MOST_LETTERS = 240;
 
 const firstOf = (texts: readonly string[], most = MOST_LETTERS): string[] => {
   const all = [...new Set(texts)].filter((text) => text !== '');
@@ -86,18 +86,10 @@ const questionFor = (analysis: Analysis, row: Row, one: Case): Card['question'] 
 const verdictParts = (analysis: Analysis, { verdict, margin, cluster }: Row): Card['parts'] => {
   const { survives, parts } = verdict!;
   if (survives === null) {
-    const steps = parts.gaps.map(({ next }) => next);
-    const heading = steps.join('') === '' ? 'Why the files cannot tell' : 'How to find out';
+    const steps = parts.gaps.flatMap(({ next }) => next || []);
+    const texts = [...steps, ...parts.lead.map(({ text }) => text), ...parts.warnings];
     return [
-      part(
-        heading,
-        ...firstOf([
-          ...steps,
-          ...parts.warnings,
-          ...parts.lead.map(({ text }) => text),
-          ...(steps.join('') === '' ? parts.gaps.map(({ lacks }) => `Why: ${lacks}.`) : []),
-        ]),
-      ),
+      part(steps.length > 0 ? 'How to find out' : 'If a host fails', ...firstOf(texts, MOST_LETTERS / 2)),
     ];
   }
   if (!survives)

@@ -86,7 +86,9 @@ it.each([
     for (const sentence of [plan.verdict, beats.at(-2)!.screen, ten.screen])
       expect(sentence).toMatch(verdict);
     expect(beats.at(-1)!.plan).toEqual(plan);
-    expect(beats[2].board!.rows[1].detail).toContain(`at least ${roughText(plan.designs[0].badYear, '$')} `);
+    expect(beats[2].board!.rows[1].detail).toContain(
+      `one year of twenty: ${roughText(plan.designs[0].badYear, '$')} `,
+    );
     // Its ten machines have nearly the services of the reference.
     const hour = money && 'costOfWorkingHour' in money ? 'workingHour' : 'perHour';
     expect(ten.plan![hour] / plan[hour]).toBeCloseTo(1, 1);

@@ -15,7 +15,13 @@ export const coresOf = ({ logicalCpus }: Pick<HostSize, 'logicalCpus'>): number 
 
 const inPairs = (cores: number): number => 2 * Math.ceil(cores / 2);
 
-const packsOf = (host: HostSize): number => Math.max(PACK_CORES, inPairs(coresOf(host))) / PACK_CORES;
+/** The cores of a host that each vendor charges for. */
+export const BILLED_CORES = {
+  Microsoft: (host) => Math.max(PACK_CORES, inPairs(coresOf(host))),
+  VMware: (host) => Math.max(LEAST_VMWARE_CORES, coresOf(host)),
+} satisfies Record<string, (host: Pick<HostSize, 'logicalCpus'>) => number>;
+
+const packsOf = (host: HostSize): number => BILLED_CORES.Microsoft(host) / PACK_CORES;
 
 /** Licenses do not follow a virtual machine, so a node needs them for its own share and that of a failed node. */
 export const mostOnHost = (machines: number, { hosts }: Pool): number =>

@@ -149,8 +149,8 @@ const designsBeside = (world: World, open: Design): Design[] => [
 ];
 
 /** The prices of all designs, which need no simulation; null without virtual machines. */
-export const pricesIn = (world: World): FirstPrices['prices'] | null => {
-  const open = openDesign(world);
+export const pricesIn = (world: World, part?: Part): FirstPrices['prices'] | null => {
+  const open = openDesign(world, part);
   if (open.workloads.length === 0) return null;
   const pricing = { money: moneyIn(world), basis: basisOf(world.money, versionIn(world)) };
   const prices = pricesOf(designsBeside(world, open), pricing);

@@ -15,20 +15,21 @@ import type { StoryFile } from './schema.ts';
 
 const scenesOf = ({ beats }: StoryFile) => beats.flatMap((beat) => [beat, ...beat.whatIfs]);
 
-/** Whether a story shows money, or needs the repair time. */
-const asksForMoney = (file: StoryFile): boolean =>
+const namesAnyFigure = (file: StoryFile, pattern: RegExp): boolean =>
   scenesOf(file).some((scene) => {
     const texts = textsOf(scene).map(([, text]) => text);
     const written = [...figuresIn(texts.join(' ')), ...scene.figures.map(({ value }) => value)];
-    return (
-      scene.repair ||
-      scene.camera?.detail === 'plan' ||
-      written.some((one) => /^(cost|repair|verdict)/.test(readFigure(one).name))
-    );
+    return written.some((one) => pattern.test(readFigure(one).name));
   });
 
-/** Boards take the figures of the presenter, but need no amounts of outages. */
-export const hasBoards = (file: StoryFile): boolean => scenesOf(file).some(({ board }) => board);
+/** Whether a story shows money, or needs the repair time. */
+const asksForMoney = (file: StoryFile): boolean =>
+  scenesOf(file).some(({ repair, camera }) => repair || camera?.detail === 'plan') ||
+  namesAnyFigure(file, /^(cost|repair|verdict)/);
+
+/** Boards and prices take the figures of the presenter, but need no amounts of outages. */
+export const showsPrices = (file: StoryFile): boolean =>
+  scenesOf(file).some(({ board }) => board) || namesAnyFigure(file, /^price$/);
 
 /** Without `money`, a repair takes as long as that of a server in the figures of the datacenter. */
 export const amountsOf = (file: StoryFile, scenario: Scenario): StoryAmounts | null => {

@@ -1,6 +1,6 @@
 /** The boards of the stories beside the plan of Cost, and beside the arithmetic that a reader would do. */
 import { describe, expect, it } from 'vitest';
-import { roughText } from '../../domain/money/amount-text.ts';
+import { amountText, roughText } from '../../domain/money/amount-text.ts';
 import type { DesignKey } from '../../domain/money/designs.ts';
 import { designIn } from '../../domain/money/plan.ts';
 import type { Beat, Board } from '../../domain/runs/story.ts';
@@ -80,7 +80,16 @@ describe.each([
     const even = (plan.workingHour * (own.price - rival.price)) / (rival.downtime - own.downtime);
     const [price, , from] = beats.at(-1)!.board!.rows.at(-1)!.cells;
     expectNear(price.amount!, own.price / 3);
-    expect(from.value).toBe(roughText(even, '$'));
+    expect(from.value).toBe(`${roughText(even, '$')} an hour`);
+    const working = /\$(\S+) extra price ÷ \$(\S+) losses avoided × \$(\S+)/.exec(
+      beats.at(-1)!.board!.note!,
+    )!;
+    const [more, less, hour] = working.slice(1).map((amount) => Number(amount.replaceAll(',', '')));
+    expect(((more / less) * hour) / even).toBeCloseTo(1, 2);
+  });
+
+  it('then its boards say server for a host, and count in whole years', () => {
+    expect(JSON.stringify(beats.map(({ board }) => board))).not.toMatch(/\bhosts?\b|\.\d+ years/i);
   });
 
   it('when nobody has given the cost of an hour, then it ends with a choice and has no verdict', () => {
@@ -92,6 +101,19 @@ describe.each([
 it('given Ten workloads, then its boards call the rival as its pictures do', () => {
   expect(JSON.stringify(ten.beats.map(({ board }) => board))).not.toMatch(/one host|single server|standby/i);
   expect(boardOf(ten.beats, 'How often').columns).toEqual(['One server', 'Cluster of three']);
+});
+
+it('given Ten workloads, then the server that is priced has the memory of the one that is shown', () => {
+  const { ramMB } = played('ten-workloads-on-one-server').scenario.hosts[0];
+  const { heading, rows } = boardOf(ten.beats, 'The choice');
+  expect(rows[0].detail).toContain(`1 server with ${ramMB / 1_024} GB`);
+  expect(heading).toContain('cluster of two gives the same downtime');
+});
+
+it('given Quorum and the witness, then both designs have the price of Cost, and the witness adds nothing', () => {
+  const { beats, scenario } = played('quorum-and-the-witness');
+  const price = amountText(Math.round(costOf(scenario, /[12]$/).designs[0].price / 3), '$');
+  for (const { detail } of boardOf(beats, 'The choice').rows) expect(detail).toContain(`${price} a year`);
 });
 
 it('given VMware beside Hyper-V, then 2025 stands beside the moves that were shown, with the licenses of Cost', () => {
@@ -110,5 +132,5 @@ it('given VMware beside Hyper-V, then 2025 stands beside the moves that were sho
     ),
   );
   // Two hosts with 32 cores for three years, at $350 and $190 a core.
-  expect(rows[3].cells[0].amount! - rows[2].cells[0].amount!).toBe(2 * 32 * 3 * (350 - 190));
+  expect(rows[3].cells[0].amount! - rows[1].cells[0].amount!).toBe(2 * 32 * 3 * (350 - 190));
 });

@@ -34,6 +34,19 @@ export type Argued = { finding: string; board: Board };
 /** `label` names the design of the story, and `rivalLabel` its rival. */
 export type Comparison = { label?: string; rival?: DesignKey; rivalLabel?: string };
 
+/** The pictures of a story say "server" and "storage", where Cost says "host" and "array". */
+export const plainly = (text: string): string =>
+  text
+    .replaceAll(/\bhost(?=s?\b)/g, 'server')
+    .replaceAll(/\bHost(?=s?\b)/g, 'Server')
+    .replaceAll(/(?<=\d )array/g, 'storage array');
+
+const inPlainWords = (design: DesignCost): DesignCost => ({
+  ...design,
+  ...(design.key !== 'open' && { name: plainly(design.name), phrase: plainly(design.phrase) }),
+  equipment: plainly(design.equipment),
+});
+
 const named = (design: DesignCost, name?: string): DesignCost =>
   name === undefined
     ? design
@@ -45,7 +58,7 @@ export const compared = (plan: Plan, { label, rival, rivalLabel }: Comparison): 
   const names = { open: label, ...(against && { [against.key]: rivalLabel }) } as Partial<
     Record<DesignKey, string>
   >;
-  const designs = plan.designs.map((design) => named(design, names[design.key]));
+  const designs = plan.designs.map((design) => named(inPlainWords(design), names[design.key]));
   if (!against) return { ...plan, designs };
   const clusters = plan.breakEvens.slice(0, against.hasCluster ? 1 : 2);
   const breakEvens = clusters.map(({ cluster }) => breakEvenBetween(designIn(plan, cluster), against, plan));
@@ -63,8 +76,11 @@ const bar = (amount: number, { currency }: Plan, tone: BoardCell['tone']): Board
 
 const hourOf = (plan: Plan): string => amountText(plan.workingHour, plan.currency);
 
+const stoppedText = ({ workloads }: Plan): string =>
+  `with ${workloads === 1 ? 'the machine' : `all ${formatCount(workloads)} machines`} stopped`;
+
 const basisText = (plan: Plan): string =>
-  `Prices of ${plan.basis.priceYear}, ${formatQuantity(plan.employees, 'employee')}, ${hourOf(plan)} for a working hour without ${plan.workloads === 1 ? 'the machine' : `all ${formatCount(plan.workloads)} machines`} (${WHOSE_HOUR[plan.hourFrom]}).`;
+  `Prices of ${plan.basis.priceYear}, ${formatQuantity(plan.employees, 'employee')}, ${hourOf(plan)} for a working hour ${stoppedText(plan)} (${WHOSE_HOUR[plan.hourFrom]}).`;
 
 const company = (plan: Plan): Argued => {
   const [own, rival] = rivalsIn(plan);
@@ -73,7 +89,11 @@ const company = (plan: Plan): Argued => {
   const rows = [
     ['Prices', `${listed}, spread over ${termText(plan)}`, String(priceYear)],
     ['The company', `It runs ${formatQuantity(plan.workloads, 'virtual machine')}`, staff],
-    ['A working hour of downtime', `Without any virtual machine; ${WHOSE_HOUR[plan.hourFrom]}`, hourOf(plan)],
+    [
+      'A working hour of downtime',
+      `An hour ${stoppedText(plan)}; ${WHOSE_HOUR[plan.hourFrom]}`,
+      hourOf(plan),
+    ],
     ['The proposal', own.equipment, own.name],
     [rival.hasCluster ? 'Its rival' : 'Its rival, without a cluster', rival.equipment, rival.name],
   ];
@@ -92,12 +112,17 @@ const NEVER = { perYear: 0, loss: 0 };
 const failureOf = ({ failures }: DesignCost, name: RateName) =>
   failures.find((one) => one.name === name) ?? NEVER;
 
-/** Such as `once in 20 years` or `3 times a year`. */
+const isWhole = (count: number): boolean => Math.abs(count / Math.round(count) - 1) < 0.02;
+
+/** Such as `once in 20 years`, `3 times in 10 years` or `3 times a year`. Years are whole. */
 const oftenText = (perYear: number): string => {
-  const rough = (count: number) => count.toLocaleString('en-US', { maximumSignificantDigits: 3 });
+  const rough = (count: number) => count.toLocaleString('en-US', { maximumSignificantDigits: 2 });
   if (perYear === 0) return 'never';
   if (rough(perYear) === '1') return 'once a year';
-  return perYear < 1 ? `once in ${rough(1 / perYear)} years` : `${rough(perYear)} times a year`;
+  if (perYear > 1) return `${rough(perYear)} times a year`;
+  if (perYear <= 0.1 || isWhole(1 / perYear)) return `once in ${formatCount(Math.round(1 / perYear))} years`;
+  const years = [10, 20].find((span) => isWhole(span * perYear)) ?? 100;
+  return `${Math.round(years * perYear)} times in ${years} years`;
 };
 
 /** With the rest and the sum, more do not fit. */
@@ -119,9 +144,9 @@ const failures = (plan: Plan): Argued => {
     Math.max(0, all(design) - sumOf(names, (name) => lossOf(design, name)));
   const rows = names.map((name) => {
     const { perYear, loss } = failureOf(rival, name);
-    const each = perYear > 0 ? `, ${roughText(loss / perYear, plan.currency)} on average` : '';
+    const each = perYear > 0 ? `, ${roughText(loss / perYear, plan.currency)} each time` : '';
     return {
-      label: RATES[name].label,
+      label: plainly(RATES[name].label),
       detail: `${oftenText(perYear)}${each}`,
       cells: cellsOf((design) => lossOf(design, name)),
     };
@@ -139,7 +164,7 @@ const failures = (plan: Plan): Argued => {
         { label: 'Other failures, planned restarts', cells: cellsOf(rest) },
         { label: 'All losses', cells: cellsOf(all), isSum: true },
       ],
-      note: `The small lines are estimates for ${rival.phrase}. Averages include nights and weekends, so a failure on a working morning costs more. ${basisText(plan)}`,
+      note: `Losses are work, sales and data, not the insured buildings and equipment. The small lines are estimates for ${rival.phrase}, averaged over all hours of the week: a working morning costs more. ${basisText(plan)}`,
     },
   };
 };
@@ -169,7 +194,7 @@ const premium = (plan: Plan): Argued => {
         },
         {
           label: `${saved < 0 ? 'Extra losses' : 'Losses avoided'}, estimated`,
-          detail: `Losses of an average year: ${against(losses)}. Of the worst year in twenty: at least ${against(bad)}`,
+          detail: `Losses of an average year: ${against(losses)}. Exceeded in one year of twenty: ${against(bad)}`,
           cells: [bar(Math.abs(saved), plan, saved < 0 ? 'error' : 'good')],
         },
       ],
@@ -197,6 +222,16 @@ const reckoningText = (plan: Plan): string => {
   return `At this cost of an hour, the losses avoided would go from ${amount(saved)} to the extra price, ${amount(extra)} a year.${kept}`;
 };
 
+/** Why the break-even does not simply halve or double with the number of failures. */
+const unscaledText = (plan: Plan): string => {
+  const [own, rival] = rivalsIn(plan);
+  const saved = yearly(rival.restarts - own.restarts, plan);
+  if (saved === 0) return '';
+  const share =
+    saved > 0 ? `${amountText(saved, plan.currency)} of the losses avoided` : 'some of the losses';
+  return ` That is not half and double, because ${share} come from planned restarts, which stay the same.`;
+};
+
 const breakEven = (plan: Plan): Argued => {
   const [[own, rival], [even]] = [rivalsIn(plan), plan.breakEvens];
   const whose = WHOSE_HOUR[plan.hourFrom];
@@ -214,14 +249,35 @@ const breakEven = (plan: Plan): Argued => {
         {
           label: whose.charAt(0).toUpperCase() + whose.slice(1),
           detail: hasVerdict(plan)
-            ? 'For an hour without any virtual machine'
+            ? `For an hour ${stoppedText(plan)}`
             : 'What lost work and sales cost in such an hour. Your own figure decides.',
           cells: [bar(plan.workingHour, plan, 'load')],
         },
       ],
-      note: `Prices of ${plan.basis.priceYear}.${range[0] === range[1] ? '' : ` With twice or half as many failures as estimated, the break-even is ${range.join(' or ')}.`}`,
+      note: `Prices of ${plan.basis.priceYear}.${range[0] === range[1] ? '' : ` With twice or half as many failures as estimated, the break-even is ${range.join(' or ')}.${unscaledText(plan)}`}`,
     },
   };
+};
+
+/** The break-even as a sum that a reader can check. Empty where it is not that simple. */
+const workingText = (plan: Plan): string => {
+  const [[own], [even], { extra, saved }] = [rivalsIn(plan), plan.breakEvens, sumsOf(plan)];
+  if (!even.perWorkingHour || Math.abs(even.keptCustomers) >= 0.5 || extra <= 0 || saved <= 0) return '';
+  const amount = (value: number) => amountText(value, plan.currency);
+  return `${own.name}: ${amount(extra)} extra price ÷ ${amount(saved)} losses avoided × ${hourOf(plan)} an hour = about ${thresholdText(even, plan)} an hour. `;
+};
+
+/** Names a cluster that costs less than the proposal and is down no longer. */
+const cheaperText = (plan: Plan): string => {
+  const [own, other] = plan.breakEvens.map(({ cluster }) => designIn(plan, cluster)) as [
+    DesignCost,
+    DesignCost?,
+  ];
+  if (!other) return '';
+  const less = yearly(own.price, plan) - yearly(other.price, plan);
+  const isSame = minutesText(other.downtimeMs) === minutesText(own.downtimeMs);
+  if (less <= 0 || (!isSame && other.downtimeMs > own.downtimeMs)) return '';
+  return ` But ${other.phrase} gives ${isSame ? 'the same downtime as' : 'less downtime than'} ${own.phrase}, for ${amountText(less, plan.currency)} less a year.`;
 };
 
 const choice = (plan: Plan): Argued => {
@@ -230,7 +286,7 @@ const choice = (plan: Plan): Argued => {
     { design: rival, from: '–' },
     ...plan.breakEvens.map((even) => ({
       design: designIn(plan, even.cluster),
-      from: thresholdText(even, plan),
+      from: `${thresholdText(even, plan)}${even.perWorkingHour === null ? '' : ' an hour'}`,
     })),
   ].toSorted((a, b) => a.design.price - b.design.price);
   const totalOf = ({ price, downtime }: DesignCost) => yearly(price, plan) + yearly(downtime, plan);
@@ -241,7 +297,7 @@ const choice = (plan: Plan): Argued => {
       ? `Lowest total of these: ${best.phrase}.`
       : 'Your choice: what does a working hour of downtime cost?',
     board: {
-      heading: `A design pays if your working hour costs more than its break-even`,
+      heading: `A design pays against ${rival.phrase} if a working hour of downtime costs more than its break-even.${cheaperText(plan)}`,
       columns: ['Price a year', isGiven ? 'With expected losses' : 'Downtime a year', 'Break-even'],
       rows: options.map(({ design, from }) => ({
         label: design.name,
@@ -252,7 +308,7 @@ const choice = (plan: Plan): Argued => {
           { value: from },
         ],
       })),
-      note: `${isGiven ? '' : 'Downtime is unplanned, of the average machine; much of it falls outside working hours. '}${basisText(plan)}`,
+      note: `${workingText(plan)}${isGiven ? '' : 'Downtime is unplanned, of the average machine; much of it falls outside working hours. '}${basisText(plan)}`,
     },
   };
 };

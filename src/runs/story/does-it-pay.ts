@@ -1,7 +1,7 @@
 /** Tells the comparison of Cost as a story of still pictures. It calculates nothing, so both have the same verdict. */
 import type { Beat, PlayedStory } from '../../domain/runs/story.ts';
 import type { Scenario } from '../../domain/scenario.ts';
-import { BOARDS_OF_PLAN, type Plan } from './boards.ts';
+import { BOARDS_OF_PLAN, compared, plainly, type Plan } from './boards.ts';
 import { DOES_IT_PAY } from './catalog.ts';
 
 /** The story shows only boards. */
@@ -23,10 +23,10 @@ const NO_DATACENTER: Scenario = {
 };
 
 const still = (plan: Plan, name: keyof typeof BOARDS_OF_PLAN, title: string, say: string): Beat => {
-  const { finding, board } = BOARDS_OF_PLAN[name](plan);
+  const { finding, board } = BOARDS_OF_PLAN[name](compared(plan, {}));
   return {
     title,
-    say,
+    say: plainly(say),
     from: 0,
     playsFrom: 0,
     to: 0,

@@ -17,7 +17,7 @@ import { costIfDown } from '../../engine/business/money/if-down.ts';
 import { figuresIn as enteredIn, moneyIn, versionIn } from '../../engine/business/money/figures.ts';
 import { named } from '../../engine/checks/names.ts';
 import type { Path } from '../../scenario/problems.ts';
-import { planIn } from '../cost/plan.ts';
+import { planIn, pricesIn } from '../cost/plan.ts';
 import { partOf } from './parts.ts';
 import type { WrittenScene } from './schema.ts';
 import type { Take } from './take.ts';
@@ -122,6 +122,15 @@ const verdict = (scope: Scope): Measured => {
   return { amount: 0, value: plan ? shortVerdict(plan) : 'There are no virtual machines to compare.' };
 };
 
+/** What it costs a year to buy and run the hosts of a part, or all. */
+const price = (scope: Scope): number => {
+  const { scenario, world, of } = scope;
+  const names = of === null ? null : partOf(scenario, scenario.vms, [of]).hosts;
+  const hosts = Object.values(world.hosts).flatMap(({ id, name }) => (names?.includes(name) ? id : []));
+  const prices = pricesIn(world, of === null ? undefined : { ...nameOfSide(of), hosts: new Set(hosts) });
+  return prices ? prices.designs[0].price / prices.years : 0;
+};
+
 const sums = (scope: Scope, services = scope.services) => sumsOf(scope.world, scope.tally, services);
 
 const availableIn = ({ world, vms }: Scope): number => {
@@ -130,8 +139,20 @@ const availableIn = ({ world, vms }: Scope): number => {
 };
 
 /** A reel has the actions in its scenario, and a take that is being played has them as `given`. */
-const gap = ({ scenario, given, world }: Scope): SimMs => {
-  const times = [...scenario.orders, ...given].flatMap(({ at }) => (at <= world.now ? at : []));
+const actionsOf = ({ scenario, given, world }: Scope) =>
+  [...scenario.orders, ...given].filter(({ at }) => at <= world.now);
+
+/** From the first fault to the last repair. It is an assumption of the story, so it is told in whole minutes. */
+const faultLasted = (scope: Scope): SimMs => {
+  const actions = actionsOf(scope);
+  const fault = actions.find((action) => action.do === 'injectFault');
+  const repair = actions.findLast((action) => action.do === 'healFault' || action.do === 'healEverything');
+  const ms = fault && repair ? Math.max(0, repair.at - fault.at) : 0;
+  return ms < MINUTE ? ms : Math.round(ms / MINUTE) * MINUTE;
+};
+
+const gap = (scope: Scope): SimMs => {
+  const times = actionsOf(scope).map(({ at }) => at);
   return (times.at(-1) ?? 0) - (times.at(-2) ?? 0);
 };
 
@@ -167,6 +188,8 @@ const FIGURES: Record<string, (scope: Scope) => Measured> = {
     return { amount, value: String(amount) };
   },
   repair: ({ money }) => time(money!.repairMs),
+  faultLasted: (scope) => time(faultLasted(scope)),
+  price: (scope) => money(scope, price(scope)),
   cost: (scope) =>
     money(
       scope,

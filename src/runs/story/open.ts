@@ -1,6 +1,6 @@
 import type { EnteredMoney } from '../../domain/money/money.ts';
 import type { StoryAmounts, PlayedStory } from '../../domain/runs/story.ts';
-import { amountsOf, hasBoards, withEntered } from './amounts.ts';
+import { amountsOf, showsPrices, withEntered } from './amounts.ts';
 import { playStory } from './play.ts';
 import { readStory, refused, withDatacenter, type Refused } from './read.ts';
 
@@ -26,7 +26,7 @@ export const openStory = (
   const checked = withDatacenter(read.story, datacenter);
   if (!checked.ok) return checked;
   const isOpenToFigures =
-    !checked.scenario.money && (hasBoards(read.story) || amountsOf(read.story, checked.scenario) !== null);
+    !checked.scenario.money && (showsPrices(read.story) || amountsOf(read.story, checked.scenario) !== null);
   const takes = read.story.money ? 'amounts' : isOpenToFigures ? 'entered' : null;
   const hasEntered =
     takes === 'entered' && entered && Object.keys(entered.figures).length + entered.amounts.length > 0;

@@ -34,7 +34,7 @@ const laneOf = ({ vms, now }: World, side?: Side): Lane => {
 };
 
 const labelOf = (order: Scenario['orders'][number]): string | null => {
-  if (order.do === 'healFault' || order.do === 'healEverything') return 'Repair';
+  if (order.do === 'healFault' || order.do === 'healEverything') return 'Repaired';
   return order.do === 'injectFault' && order.fault === 'siteLoss' ? 'Site lost' : null;
 };
 
@@ -64,7 +64,7 @@ export const timeLineOf = ({ engine: { world }, given }: Take, sides: readonly S
   return {
     lanes,
     marks: [...Map.groupBy(marks, ({ at }) => at).values()]
-      .map(([mark]) => ({ ...mark, time: timeText(world.datacenter.startsAt, mark.at).slice(0, 5) }))
+      .map(([mark]) => ({ ...mark, time: `at ${timeText(world.datacenter.startsAt, mark.at).slice(0, 5)}` }))
       .toSorted((a, b) => a.at - b.at),
   };
 };

@@ -1,7 +1,13 @@
 /** What a story on an earlier version can show of the newest: a live migration, and the licenses of its hosts. */
 import { lastOutageMs } from '../conditions/tally.ts';
 import { amountText } from '../../domain/money/amount-text.ts';
-import { coresOf, LEAST_VMWARE_CORES, PACK_CORES, type PLATFORMS } from '../../domain/money/core-licenses.ts';
+import {
+  BILLED_CORES,
+  coresOf,
+  LEAST_VMWARE_CORES,
+  PACK_CORES,
+  type PLATFORMS,
+} from '../../domain/money/core-licenses.ts';
 import { termText } from '../../domain/money/plan-text.ts';
 import { platformsOf } from '../../domain/money/plan.ts';
 import type { Side } from '../../domain/runs/story.ts';
@@ -35,13 +41,13 @@ export const liveMigrationMs = (scenario: Scenario, vm: string): SimMs | null =>
   return lastOutageMs(engine.world, named(engine.world, 'vms', vm)!);
 };
 
-/** Those that use the array of the story, with what they add to the licenses of Windows. */
-const SHOWN = {
-  'Hyper-V': 'A part of Windows Server',
-  'Hyper-V with System Center': 'With central management',
-  'VMware vSphere Foundation': 'A subscription, with central management',
-  'VMware Cloud Foundation': 'A subscription for a whole private cloud',
-} satisfies Partial<Record<keyof typeof PLATFORMS, string>>;
+/** Those that use the array of the story. The first two do the same job. */
+const SHOWN = [
+  ['Hyper-V with System Center', 'Microsoft', 'With central management'],
+  ['VMware vSphere Foundation', 'VMware', 'Its equal, as a subscription'],
+  ['Hyper-V', 'Microsoft', 'Less: no central management'],
+  ['VMware Cloud Foundation', 'VMware', 'More: a whole private cloud'],
+] satisfies [keyof typeof PLATFORMS, keyof typeof BILLED_CORES, string][];
 
 /** The table of licenses of Cost, for the hosts of a side or for all. Null if the newest version cannot run the datacenter. */
 export const licenses = (scenario: Scenario, side?: Side): Argued | null => {
@@ -56,21 +62,21 @@ export const licenses = (scenario: Scenario, side?: Side): Argued | null => {
   });
   const money = moneyIn(world);
   const platforms = platformsOf(design, money);
-  const rows = Object.entries(SHOWN).map(([label, detail]) => {
+  const rows = SHOWN.map(([label, vendor, scope]) => {
     const amount = platforms.find(({ name }) => name === label)!.licenses;
     return {
       label,
-      detail,
+      detail: `${scope}; ${formatQuantity(sumOf(own, BILLED_CORES[vendor]), 'core')} billed`,
       cells: [{ value: amountText(amount, money.currency), amount, tone: 'load' as const }],
     };
   });
-  const sorted = rows.map(({ cells }) => cells[0]).toSorted((a, b) => a.amount - b.amount);
+  const [hyperV, vmware] = rows.map(({ cells }) => cells[0].value);
   return {
-    finding: `The choice in ${TODAY}: licenses from ${sorted[0].value} to ${sorted.at(-1)!.value}.`,
+    finding: `Like for like: Hyper-V ${hyperV}, VMware ${vmware}.`,
     board: {
-      heading: `Licenses for ${termText({ years: money.termYears })}: ${formatQuantity(own.length, 'server')} with ${formatQuantity(design.workloads.length, 'virtual machine')}`,
+      heading: `The choice in ${TODAY}: licenses for ${termText({ years: money.termYears })}, on ${formatQuantity(own.length, 'server')} with ${formatQuantity(design.workloads.length, 'virtual machine')}`,
       rows,
-      note: `US list prices of ${TODAY}, with the licenses of Windows guests. The servers have ${formatQuantity(sumOf(own, coresOf), 'core')} in all; Microsoft charges for at least ${PACK_CORES} a server, VMware for ${LEAST_VMWARE_CORES}. VMware’s prices are unsure by a third or more. The work of changing over is left out.`,
+      note: `US list prices of ${TODAY}. Each includes the licenses for Windows inside the virtual machines. The processors have ${formatQuantity(sumOf(own, coresOf), 'core')} in all; Microsoft charges for at least ${PACK_CORES} a server, VMware for ${LEAST_VMWARE_CORES}. VMware’s prices are unsure by a third or more. The work of changing over is left out.`,
     },
   };
 };

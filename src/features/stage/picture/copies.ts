@@ -57,7 +57,7 @@ const arrowOf = ({ rect }: Shelf, disk: Disk): Wire => {
 const lossOf = ({ takenOver }: Replication, { rect }: Shelf, { view, state }: PlacedPanel): Label[] => {
   if (takenOver === null || takenOver.at < view.newsSince || !state.datacenter) return [];
   const x = middleOf(rect);
-  if (takenOver.workLostMs === 0) return [{ texts: ['No work is lost'], tone: 'good', x }];
+  if (takenOver.workLostMs === 0) return [{ texts: ['This move loses no work'], tone: 'good', x }];
   const lost = `${formatDuration(takenOver.workLostMs)} of work lost`;
   const time = timeText(state.datacenter.startsAt, takenOver.currentTo).slice(0, 5);
   return [{ texts: [`Copy of ${time}: ${lost}`, lost], tone: 'error', x }];

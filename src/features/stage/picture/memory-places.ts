@@ -91,6 +91,9 @@ export const placesIn = (
     }
   const rects = (blocks: Taken[]) => blocks.map((block) => [block.id, rectOf(tank, block, row)] as const);
   const isInside = ([, { y }]: readonly [string, Rect]) => y >= tank.rect.y - 1e-6;
+  // A host that was too full for gaps still shows every machine that has left it.
+  if (taken.length === 0 && !rects(left).every(isInside))
+    return { places: new Map(), left: packed(tank, left, row) };
   return rects(taken).every(isInside)
     ? { places: new Map(rects(taken)), left: new Map(rects(left).filter(isInside)) }
     : { places: packed(tank, taken, row), left: new Map() };

@@ -7,6 +7,17 @@ import { Vote } from './shapes.tsx';
 import type { Disk, Shelf } from './storage.ts';
 import './shelf.css';
 
+/** For a copy of all data, which needs no letter. */
+const WHOLE_COPY: Partial<Record<string, string>> = {
+  'Last copy': 'Only current copy',
+  Copying: 'Copy being updated',
+  Away: 'Copy out of reach',
+  Stale: 'Outdated copy',
+};
+
+const copyTitles = (part: string, word: string): string[] =>
+  [part === 'Copy' && WHOLE_COPY[word], word && `${part}: ${word}`, part].flatMap((title) => title || []);
+
 function NamedDisk({ disk, origin }: { disk: Disk; origin: Point }) {
   const { part, titles, owner, level, hasVote, w } = disk;
   const hasShape = part.state !== 'fine' && part.state !== 'moving';
@@ -56,7 +67,7 @@ export function ArrayShelf({
       ))}
       {copies.map(({ part, word, tone, ...place }) => (
         <b key={`${place.x} ${place.y}`} className="stage-copy" style={placed(place, rect)} data-tone={tone}>
-          {fitting([...(word ? [`${part}: ${word}`] : []), part], place.w - 1)}
+          {fitting(copyTitles(part, word), place.w - 1)}
         </b>
       ))}
       {disks.length > 0 && (

@@ -70,7 +70,7 @@ export const SIDES: Phrases = [
   ],
   [/both have to boot/, (s) => onBothSides(s, (side) => side.machines('Booting').length > 0)],
   [
-    /# machines are down on the left, # on the right/,
+    /(?:a server fails\. left: )?# machines are down(?: on the left,|\. right:) #(?: on the right)?/,
     (s, { n, m }) =>
       s.panel('left').waiting === n &&
       s.panel('right').waiting === m &&

@@ -13,7 +13,7 @@ export const POOLS: Phrases = [
   [/the other server restarts/, (s) => s.count('host', 'fine') === 1],
   [/all # machines kept running/, (s, { n }) => s.working === n],
   [
-    /the only current copy is away. all machines stop/,
+    /the second server restarts too early. all machines stop/,
     (s) => s.count('paths', 'fine') === 0 && s.working === 0,
   ],
   [/users wait for the server with the current copy/, (s) => s.waiting > 0 && s.says('Drives away')],

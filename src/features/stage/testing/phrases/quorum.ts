@@ -2,9 +2,10 @@ import { isEmpty, onBothSides, type Phrases } from './phrase.ts';
 
 export const QUORUM: Phrases = [
   [
-    /# servers in # rooms are joined by one cable/,
+    /# servers, one vote each, in # rooms joined by a cable/,
     (s, { n, m }) =>
       s.count('host') === n &&
+      s.all('[data-vote=true]').length === n &&
       s.all('[data-room=room]').length === m &&
       s.has('[data-part=link-0][data-state=fine]'),
   ],
@@ -17,7 +18,7 @@ export const QUORUM: Phrases = [
     (s) => s.says('No heartbeat from Room A') && s.says('No heartbeat from Room B'),
   ],
   [
-    /if both rooms continued, both would write to one disk/,
+    /if both rooms wrote to one disk, its data would be ruined/,
     (s) =>
       s.count('side') === 2 && s.all('[data-way=write]').length === 2 && s.all('.stage-disk').length === 1,
   ],
@@ -38,17 +39,20 @@ export const QUORUM: Phrases = [
     (s) => s.count('cluster', 'halted') === 1 && s.count('host', 'halted') > 0 && s.working === 0,
   ],
   [
-    /with a witness, the outage ended before the repair/,
+    /a witness ends the wait sooner/,
     (s) =>
-      s.extentOf('[data-span="With a witness"]').to < s.extentOf('[data-line=Repair]').from &&
-      s.extentOf('[data-span="Without a witness"]').to > s.extentOf('[data-line=Repair]').from,
+      s.extentOf('[data-span="With a witness"]').to < s.extentOf('[data-line=Repaired]').from &&
+      s.extentOf('[data-span="Without a witness"]').to > s.extentOf('[data-line=Repaired]').from,
   ],
-  [/a second cluster with a witness disk/, (s) => s.panel('with a witness').count('witness') === 1],
+  [/the same design plus a witness disk/, (s) => s.panel('plus a witness').count('witness') === 1],
+  [/add a witness, or wait/, (s) => s.says('Without a witness') && s.says('With a witness')],
   [/the witness disk fails/, (s) => s.count('witness', 'failed') === 1],
   [
-    /one room runs all # machines/,
-    (s, { n }) =>
-      s.count('side', 'fine') === 1 && s.hosts('[data-state=halted]').every(isEmpty) && s.working === n,
+    /one small witness disk gives Room A the casting vote/,
+    (s) =>
+      s.count('side', 'fine') === 1 &&
+      s.hosts('[data-state=halted]').every(isEmpty) &&
+      s.all('[data-kind=side]')[0].textContent.includes('3 of 5'),
   ],
   [
     /the cables are repaired, and the nodes find each other/,

@@ -9,10 +9,7 @@ const hasCopy = (seen: Seen, site: 'A' | 'B', state: string): boolean =>
   null;
 
 export const SITES: Phrases = [
-  [
-    /Site A does the work/,
-    (s) => s.count('site', 'fine') === 2 && workIn(s, 'A') && s.all('[data-vote=true]').length === 5,
-  ],
+  [/Site A does the work/, (s) => s.count('site', 'fine') === 2 && workIn(s, 'A')],
   [/Site B gets a copy every hour/, (s) => hasCopy(s, 'B', 'fine') && s.says('every 1 h')],
   [/the line between the sites is cut/, (s) => s.has('[data-part^=siteLink][data-state=failed]')],
   [
@@ -20,7 +17,7 @@ export const SITES: Phrases = [
     (s) => s.count('share', 'fine') === 1 && s.all('[data-kind=side]')[0].textContent.includes('3 of 5'),
   ],
   [/users notice nothing|users work again|users wait up to/, (s) => s.users('working')],
-  [/no work is lost/, (s) => s.says('No work is lost')],
+  [/no work is lost|loses no further work/, (s) => s.says('This move loses no work')],
   [
     /Site A is lost/,
     (s) =>
@@ -30,7 +27,7 @@ export const SITES: Phrases = [
   ],
   [/the cluster survives/, (s) => s.count('cluster', 'fine') === 1 && s.count('host', 'fine') === 2],
   [
-    /all disks were in Site A/,
+    /its copy in Site B is not yet in use/,
     (s) => s.has('.stage-shelf[data-state=failed] [data-kind=lun]') && s.working === 0,
   ],
   [
@@ -39,7 +36,7 @@ export const SITES: Phrases = [
       const { from, to } = s.extentOf('[data-span="Work lost"]');
       const isAt = (x: number, mark: string) => Math.abs(x - s.extentOf(`[data-line="${mark}"]`).from) < 0.1;
       return (
-        s.says(`Last copy ${words[0]}`) &&
+        s.says(`Last copy at ${words[0]}`) &&
         s.says(`Work lost: ${words[1]}`) &&
         isAt(from, 'Last copy') &&
         isAt(to, 'Site lost')

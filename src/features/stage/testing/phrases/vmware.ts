@@ -19,12 +19,13 @@ export const VMWARE: Phrases = [
   ],
   [/a server loses power on each side/, (s) => onBothSides(s, (side) => side.count('host', 'failed') === 1)],
   [
-    /in 2025, the same move on Hyper-V stops users for (.*)\./,
+    /in 2025, the planned move on Hyper-V stops users for (.*)\./,
     (s, { words }) =>
       s
         .all('tr')
         .some(({ textContent }) => /2025/.test(textContent) && textContent.trim().endsWith(words[0])),
   ],
+  [/like for like: Hyper-V (\S+), VMware (\S+)\./, (s, { words }) => words.every((amount) => s.says(amount))],
   [/after a power loss, both rebooted/, (s) => onBothSides(s, (side) => side.goes('restart done'))],
   [
     /the web server on ESX is shut down and converted/,

@@ -6,14 +6,18 @@ const percent = (share: number): string => `${(100 * share).toFixed(2)}%`;
 
 const UNKNOWN: Scale = { title: '', here: null, sides: null };
 
-/** Without a plan, it keeps its room. */
-export function BreakEvenScale({ plan }: { plan: CostPlan | null }) {
+/** Without a plan, it keeps its room. `unit` is for paper, where no field says what the amounts are. */
+export function BreakEvenScale({ plan, unit }: { plan: CostPlan | null; unit?: string }) {
   const { title, here, sides } = plan ? scaleOf(plan) : UNKNOWN;
   const [low, high] = [sides?.range.at(0), sides?.range.at(1)];
   return (
     <div className="cost-scale" role="group" aria-label="Break-even">
       <p>
-        <span data-side={here && here.at > 0.5 ? 'above' : 'below'}>{here?.text}</span> <b>{title}</b>
+        <span data-side={here && here.at > 0.5 ? 'above' : 'below'}>{here?.text}</span>{' '}
+        <b>
+          {title}
+          {sides && unit && ` for ${unit}`}
+        </b>
       </p>
       <svg aria-hidden="true">
         <rect data-mark="below" y="10" width="100%" height="8" rx="4" />

@@ -118,8 +118,7 @@ export function CostSummary(source: CostSource) {
       <p>{detail}</p>
       <DesignColumns comparison={comparison} />
       <div className="cost-even">
-        <p>Cost of a working hour of downtime</p>
-        <BreakEvenScale plan={comparison.plan} />
+        <BreakEvenScale plan={comparison.plan} unit="a working hour of downtime" />
       </div>
       {costed && <LastChange {...costed} />}
     </div>

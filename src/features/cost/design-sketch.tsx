@@ -2,7 +2,7 @@
 import type { DesignPrice } from '../../domain/money/plan.ts';
 
 const [WIDTH, HEIGHT] = [140, 66];
-const HOST = { step: 35, height: 36, most: 12 };
+const HOST = { step: 35, height: 36, most: 16 };
 const SERVERS = { inRow: 10, most: 40 };
 const SITE_GAP = 8;
 

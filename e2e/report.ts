@@ -20,6 +20,7 @@ const PAPER = { width: 703, height: 965 };
 /** The summary fits one page, nothing is wider than the paper, and no type of Risks or Cost is below 10 pt. */
 export const expectFirstPage = async (page: Page): Promise<void> => {
   const window = page.viewportSize()!;
+  await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
   await page.setViewportSize(PAPER);
   await page.emulateMedia({ media: 'print' });
   const summary = page.getByRole('article', { name: 'Summary' });

@@ -68,7 +68,16 @@ const layers: Record<string, Layer> = {
     packages: ['zod'],
   },
   'runs/weak-points': {
-    folders: ['threads', 'runs/what-if', 'runs/cost', 'runs/play', 'scenario', 'engine', 'protocol', 'domain'],
+    folders: [
+      'threads',
+      'runs/what-if',
+      'runs/cost',
+      'runs/play',
+      'scenario',
+      'engine',
+      'protocol',
+      'domain',
+    ],
     packages: [],
   },
   shell: { folders: ['client', 'api', 'domain'], packages: ['chevrotain', 're2js', 'papaparse'] },

@@ -79,11 +79,7 @@ test('given any kind of datacenter, then Cost fits one screen, with few words an
     ['an import', { ...sample('two-node'), assumptions: [{ topic: 'hardware' }] }, /Your two hosts/],
     ['a pool', sample('hyperconverged'), /Your four hosts/],
     ['VMware', sample('vmware-beside-hyper-v'), /Your five hosts/],
-    [
-      'two sites',
-      sample('four-in-two-sites'),
-      /Your four hosts.*Beside one site, expected losses fall by \$/,
-    ],
+    ['two sites', sample('four-in-two-sites'), /Your four hosts.*second site lowers expected losses by \$/],
   ];
   for (const [what, file, headline] of others) {
     await lab.runFile(file, 1_000);

@@ -9,6 +9,7 @@ import type { ViewProps } from '../ui/view-props.ts';
 import type { FilesLater } from './datacenters/files-later.ts';
 
 const Risks = later(async () => (await import('./weak-points.tsx')).RisksInReport);
+const RisksSummary = later(async () => (await import('./weak-points.tsx')).RisksInSummary);
 const Validation = later(
   async () => (await import('../features/validation/validation.tsx')).ValidationSection,
 );
@@ -34,7 +35,7 @@ export function Report({ files, goTo, onCompare, ...props }: ReportProps) {
     if (id === 'cost') return <Cost files={files} goTo={leaveFor} onReady={onReady} />;
     return <Validation goTo={leaveFor} onReady={onReady} onShow={(practice) => onCompare({ practice })} />;
   };
-  const summaries = { risks: null, cost: <CostSummary files={files} /> };
+  const summaries = { risks: <RisksSummary />, cost: <CostSummary files={files} /> };
   const tools = { start: startWhatIf, linkTo: link, neutralLinkTo: withoutNames };
   return <ReportDialog {...props} tools={tools} draw={draw} summaries={summaries} />;
 }

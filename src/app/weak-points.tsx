@@ -1,7 +1,7 @@
 /** Risks as a view and as a section of the Report, with its workers, and the Map and Compare for what it finds. */
 import type { CompareRequest } from '../domain/runs/comparison.ts';
 import type { Changes } from '../features/weak-points/applying.tsx';
-import { RisksSection } from '../features/weak-points/risks-section.tsx';
+import { RisksOnFirstPage, RisksSection } from '../features/weak-points/risks-section.tsx';
 import type { Watched } from '../features/weak-points/use-watching.tsx';
 import { WeakPointsView } from '../features/weak-points/weak-points-view.tsx';
 import { askPrices } from '../runs/weak-points/price/ask.ts';
@@ -60,3 +60,5 @@ export function WeakPoints({ files, goTo, onPrint, onImport, onCompare }: WeakPo
 export const RisksInReport = (props: Pick<ViewProps, 'goTo'> & { onReady: (isReady: boolean) => void }) => (
   <RisksSection {...props} find={findWeakPoints} askPrices={askPrices} dialog={dialog} />
 );
+
+export const RisksInSummary = () => <RisksOnFirstPage find={findWeakPoints} />;

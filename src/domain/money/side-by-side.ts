@@ -75,7 +75,7 @@ const secondSiteText = ({ designs, years, currency }: CostPlan): string | null =
   const [[open], other] = [designs, nearestInOneSite(designs)];
   const saved = (other.downtime - open.downtime) / years;
   if (open.shape.sites === 1 || saved < 1) return null;
-  return `. Beside one site, expected losses fall by ${amountText(saved, currency)} a year`;
+  return `. ${open.shape.sites === 2 ? 'The second site lowers' : 'The further sites lower'} expected losses by ${amountText(saved, currency)} a year`;
 };
 
 /** The sentence judges only once somebody has given the cost of an hour. `detail` is empty until the rival is known. */

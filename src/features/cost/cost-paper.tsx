@@ -8,7 +8,7 @@ import { originOf } from '../../domain/money/origins.ts';
 import { minutesText, termText } from '../../domain/money/plan-text.ts';
 import type { CostPlan } from '../../domain/money/plan.ts';
 import { RATE_NAMES, RATES } from '../../domain/money/rates.ts';
-import { costHeadline } from '../../domain/money/side-by-side.ts';
+import { costHeadline, titleOf } from '../../domain/money/side-by-side.ts';
 import { figureText, typedText } from '../../domain/money/typed-amount.ts';
 import type { ViewProps } from '../../ui/view-props.ts';
 import { BreakEvenScale } from './break-even-scale.tsx';
@@ -140,7 +140,9 @@ export function CostSection({ onReady, goTo, ...source }: CostSectionProps) {
       <ImportedCosts />
       <p>{workingHourText(plan)}</p>
       <AllCosts {...costed} />
-      <h4>Licenses</h4>
+      <p className="cost-equipment">
+        {plan.designs.map((design) => `${titleOf(design)}: ${design.equipment}.`).join(' ')}
+      </p>
       <LicenseTable plan={plan} />
       <h4>Assumptions</h4>
       <Assumptions plan={plan} />

@@ -2,9 +2,9 @@
 import { useState } from 'react';
 import type { Analysis } from '../../domain/weak-points/analysis.ts';
 import { cardOf, findingCard, WAITING_CARD } from '../../domain/weak-points/page/card.ts';
-import { firstRisk, hostTileOf, pageOf } from '../../domain/weak-points/page/page.ts';
+import { firstRisk, firstRow, hostTileOf, pageOf } from '../../domain/weak-points/page/page.ts';
 import { riskOf } from '../../domain/weak-points/page/risk.ts';
-import { rowsOf, type Row } from '../../domain/weak-points/page/rows.ts';
+import { rowsOf } from '../../domain/weak-points/page/rows.ts';
 import type { TileId } from '../../domain/weak-points/page/tiles.ts';
 import { Folds, type Fold } from '../../explain/plan-page/folds.tsx';
 import { PlanHeadline } from '../../explain/plan-page/plan-page.tsx';
@@ -39,10 +39,7 @@ export function Board({ analysis, drawings, isRunning, folds, ...rest }: BoardPr
   const [fold, setFold] = useState<string | null>(null);
   const rows = rowsOf(analysis, membersOf(drawings));
   const hosts = rows.map((one) => hostTileOf(analysis, one, isRunning));
-  // A move to Hyper-V and hosts outside of clusters are not what a visitor came for.
-  const isWorst = ({ cluster }: Row, i: number) =>
-    cluster !== null && cluster !== rows[i - 1]?.cluster && hosts[i]?.state === 'weak';
-  const row = rows.find(({ id }) => id === rowId) ?? rows.find(isWorst) ?? rows[0];
+  const row = rows.find(({ id }) => id === rowId) ?? firstRow(analysis, rows, isRunning);
   const page = pageOf(analysis, rows, row, isRunning);
   const place = typeof choice === 'object' && choice ? placeOfPart(analysis, choice) : -1;
   const isFinding = choice === 'files' && page.tiles.some(({ id }) => id === 'files');

@@ -34,13 +34,14 @@ export function RisksSection({ find, askPrices, dialog: draw, goTo, onReady }: R
   return (
     <PricesContext value={prices.known}>
       <article className="weak ui-printed" aria-label="Risks">
+        <h3>Risks in detail</h3>
         <Analyzed {...details} />
         {(isRunning || run.isOutdated) && (
           <div className="weak-status">
             <Status run={run} />
           </div>
         )}
-        {!isRunning && <RisksSummary analysis={analysis} drawings={drawings} />}
+        {!isRunning && <RisksSummary analysis={analysis} drawings={drawings} part="others" />}
         {analysis.imported && <CheckedAndAssumed {...details} />}
         <AllFailures {...details} />
         <Pairs {...details} />
@@ -48,5 +49,26 @@ export function RisksSection({ find, askPrices, dialog: draw, goTo, onReady }: R
         {dialog}
       </article>
     </PricesContext>
+  );
+}
+
+/** Its part of the first page. The section has the progress, and the way to a new analysis. */
+export function RisksOnFirstPage({ find }: Pick<RisksSectionProps, 'find'>) {
+  const { result, drawings, isRunning, isOutdated } = useAnalysis(find);
+  const hasMachines = useDatacenter(({ tables }) => tables.vms.size > 0);
+  if (!hasMachines) return null;
+  if (!result || isRunning)
+    return (
+      <p className="ui-muted">
+        {isRunning ? 'Playing every failure…' : 'To print the risks, find the weak points below.'}
+      </p>
+    );
+  const { analysis } = result;
+  return (
+    <>
+      <RisksSummary analysis={analysis} drawings={drawings} part="first" />
+      {!analysis.isComplete && <p>The analysis was canceled, so some failures are missing.</p>}
+      {isOutdated && <p>The datacenter has changed since these failures were played.</p>}
+    </>
   );
 }

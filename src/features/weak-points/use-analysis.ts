@@ -122,7 +122,10 @@ export const useAnalysis = (find: FindWeakPoints) => {
     return { saved: saved as WeakPointsJob['saved'] };
   };
   const start = () => void analyze(store, find, fetchJob);
-  const startFirst = useEffectEvent(start);
+  const startFirst = useEffectEvent(() => {
+    // The Report asks twice at once: for its first page, and for its section.
+    if (runOf(store).getState()?.datacenter !== datacenter) start();
+  });
   const isMissing = run === null && !isVeiled && datacenter !== undefined && startsUnasked;
   useEffect(() => {
     if (isMissing) startFirst();

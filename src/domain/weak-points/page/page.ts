@@ -34,3 +34,12 @@ export const firstRisk = ({ risks, tiles }: RisksPage): Risk | undefined => {
   const shown = tiles.flatMap(({ id }) => risks.find(({ kind }) => kind === id) ?? []);
   return (shown.at(0)?.state === 'fine' && shown.find(fixOf)) || shown.at(0);
 };
+
+/** The row that the page opens with. A move to Hyper-V and hosts outside of clusters are not what a visitor came for. */
+export const firstRow = (analysis: Analysis, rows: readonly Row[], isRunning: boolean): Row =>
+  rows.find(
+    (row, i) =>
+      row.cluster !== null &&
+      row.cluster !== rows[i - 1]?.cluster &&
+      hostTileOf(analysis, row, isRunning)?.state === 'weak',
+  ) ?? rows[0];

@@ -1,0 +1,45 @@
+/** From a new datacenter to a paper that a director can sign, with one fix. */
+import { expect, test, type Locator } from '@playwright/test';
+import { axeFindings } from '../axe.ts';
+import { Lab } from '../console.ts';
+import { expectFirstPage } from '../report.ts';
+
+const amountIn = async (cell: Locator): Promise<number> =>
+  Number((await cell.innerText()).replaceAll(/\D/g, ''));
+
+test('given three hosts for 40 machines, when a fix is applied, then the paper has it and its price within 12 clicks', async ({
+  page,
+}) => {
+  await Lab.saveData(page);
+  await page.addInitScript(() => {
+    let clicks = 0;
+    addEventListener('pointerdown', () => (clicks += 1), true);
+    window.print = () => void (document.documentElement.dataset.printedAfter = String(clicks));
+  });
+  const lab = await Lab.visit(page);
+  await lab.choose('File', /^New…/);
+  await page.getByRole('spinbutton', { name: 'Total' }).click();
+  await page.keyboard.type('40');
+  await page.getByRole('button', { name: 'Open My datacenter' }).click();
+  await expect(lab.available).toContainText(/40\s*of\s40/);
+  await lab.show('Risks');
+  await page.locator('.risks-board .ui-primary').click();
+  await page.getByRole('button', { name: /^Undo the last/ }).waitFor();
+  await lab.show('Cost');
+  const priceOf = (design: string) => page.locator(`main [data-design=${design}] b`);
+  await expect(page.getByRole('columnheader', { name: /^Before the change/ })).toBeVisible();
+  const more = (await amountIn(priceOf('open'))) - (await amountIn(priceOf('earlier')));
+  await expect(page.getByRole('progressbar')).toBeHidden();
+  expect(await axeFindings(page)).toEqual([]);
+
+  await page.getByRole('button', { name: 'Report…' }).click();
+  const print = page.getByRole('button', { name: 'Print report', disabled: false });
+  await print.waitFor();
+  const summary = page.getByRole('article', { name: 'Summary' });
+  await expect(summary.getByRole('group', { name: 'Kinds of failure' })).toBeVisible();
+  await expect(summary).toContainText(`$${more.toLocaleString('en-US')} more than before the change`);
+  expect(await axeFindings(page)).toEqual([]);
+  await expectFirstPage(page);
+  await print.click();
+  await expect(page.locator('html')).toHaveAttribute('data-printed-after', /^(\d|1[0-2])$/);
+});

@@ -43,7 +43,7 @@ function Site({ x, hosts, step, storage }: SiteProps) {
   );
 }
 
-function Hosts({ hosts, shape: { storage, sites } }: DesignPrice) {
+function Hosts({ hosts, shape: { storage, sites } }: Pick<DesignPrice, 'hosts' | 'shape'>) {
   const [count, groups] = [Math.min(hosts, HOST.most), Math.min(sites, HOST.most)];
   const step = Math.min(HOST.step, (WIDTH - SITE_GAP * (groups - 1)) / count);
   const before = (site: number) => Math.round((site * count) / groups);
@@ -66,7 +66,11 @@ export function DesignSketch({ design, workloads }: { design: DesignPrice; workl
       preserveAspectRatio="xMinYMin"
       aria-hidden="true"
     >
-      {design.hosts === 0 ? <Servers count={workloads} /> : <Hosts {...design} />}
+      {design.hosts === 0 ? (
+        <Servers count={workloads} />
+      ) : (
+        <Hosts hosts={design.hosts} shape={design.shape} />
+      )}
     </svg>
   );
 }

@@ -17,8 +17,7 @@ export type Lead = { sentence: string; detail: string };
 /** `isNamed`: the page has other rows, or is about an import. */
 type Told = { analysis: Analysis; row: Row; risks: readonly Risk[]; isNamed: boolean; isRunning: boolean };
 
-const pointsText = (count: number, more = ''): string =>
-  `${spelled(count)} ${more}weak point${count === 1 ? '' : 's'}`;
+const pointsText = (count: number): string => `${spelled(count)} weak point${count === 1 ? '' : 's'}`;
 
 const hostCells = ({ analysis: { cases, cells }, row }: Told) =>
   row.places.flatMap((place) =>

@@ -6,7 +6,7 @@ import type { Row } from './rows.ts';
 import { tileOf, tilesOf, type Tile } from './tiles.ts';
 
 /** `room`: how many tiles fit. */
-export type RisksPage = Lead & { risks: Risk[]; tiles: Tile[]; room: number };
+type RisksPage = Lead & { risks: Risk[]; tiles: Tile[]; room: number };
 
 /** `rows`: all that the datacenter has. They take the place of one tile, and so do the questions of an import. */
 export const pageOf = (analysis: Analysis, rows: readonly Row[], row: Row, isRunning = false): RisksPage => {

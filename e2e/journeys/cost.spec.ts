@@ -2,6 +2,7 @@
 import { expect, test } from '@playwright/test';
 import { Lab } from '../console.ts';
 import { powerLoss, sample, withOrders } from '../datacenters.ts';
+import { send, VINFO } from '../inventories.ts';
 import { expectWithinLimits } from '../plan.ts';
 import { expectFirstPage, openReport, pagesIn, readyReport } from '../report.ts';
 import { Stage } from '../stage.ts';
@@ -76,7 +77,7 @@ test('given any kind of datacenter, then Cost fits one screen, with few words an
   await expectFit('the reference', /Your four hosts/);
   // Each has another number of hosts than the one before, which tells that the page has followed.
   const others: [string, object, RegExp][] = [
-    ['an import', { ...sample('two-node'), assumptions: [{ topic: 'hardware' }] }, /Your two hosts/],
+    ['two nodes', sample('two-node'), /Your two hosts/],
     ['a pool', sample('hyperconverged'), /Your four hosts/],
     ['VMware', sample('vmware-beside-hyper-v'), /Your five hosts/],
     ['two sites', sample('four-in-two-sites'), /Your four hosts.*second site lowers expected losses by \$/],
@@ -85,4 +86,10 @@ test('given any kind of datacenter, then Cost fits one screen, with few words an
     await lab.runFile(file, 1_000);
     await expectFit(what, headline);
   }
+  await send(page, 'drop', VINFO);
+  await page.getByRole('button', { name: 'Import and find weak points' }).click();
+  await expect(page).toHaveURL(/weak-points/);
+  await lab.show('Cost');
+  await page.getByText('Import: partly assumed').waitFor();
+  await expectFit('an import', /Your three hosts/);
 });

@@ -93,7 +93,7 @@ const breakEvenText = (plan: CostPlan): string => {
 const rivalText = (plan: CostPlan): string => {
   const [{ extraPerYear, keptCustomers, avoidedHours, perWorkingHour }] = plan.breakEvens;
   const amount = (value: number) => amountText(value, plan.currency);
-  const rival = `The rival is ${rivalsIn(plan)[1].phrase}: of the designs without a cluster, that is the hardest to beat once downtime counts.`;
+  const rival = `The rival is ${rivalsIn(plan)[1].phrase}: of the designs without a cluster, it has the highest break-even. Another one may cost less at your hour.`;
   if (!perWorkingHour) return rival;
   const customers =
     Math.abs(keptCustomers) >= 0.5 ? `, less ${amount(keptCustomers)} for customers who stay,` : '';

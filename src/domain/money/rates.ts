@@ -78,7 +78,8 @@ export const RATES: Record<RateName, RateInfo> = {
     perYear: 0.04,
     repairMs: 230 * MINUTE,
     spread: 0.7,
-    basis: 'A port or cable (0.01 a year) and a switch (0.03)',
+    basis:
+      'A port or cable (a quarter) and a switch. A switch that the datacenter names counts as a switch failure instead',
   },
   arrayFails: {
     label: 'Storage array failure',
@@ -102,7 +103,7 @@ export const RATES: Record<RateName, RateInfo> = {
     perYear: 0.03,
     repairMs: 230 * MINUTE,
     spread: 0.7,
-    basis: 'Of a storage, cluster or management network',
+    basis: 'Of any network that the datacenter names',
   },
   allSites: {
     label: 'Disaster at all sites',
@@ -148,6 +149,9 @@ export const RATES: Record<RateName, RateInfo> = {
 
 /** The most that a user may enter. */
 export const MOST_RATE: Rate = { perYear: 52, repairMs: 720 * HOUR };
+
+/** Of the failures of a network path, this share is that of the port or cable. The rest are those of its switch. */
+export const PORT_SHARE_OF_PATH = 0.25;
 
 /** In a cluster, this share of operator errors is a clean failover. The rest stop the machines for a part of the repair. */
 export const OPERATOR_IN_CLUSTER = { failsOver: 0.5, partOfRepair: 0.3 };

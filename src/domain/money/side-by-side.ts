@@ -62,6 +62,8 @@ const verdictOf = (plan: CostPlan): string => {
   const [[{ pays }, other], [own, rival]] = [plan.breakEvens, rivalsIn(plan)];
   const less = (a: DesignCost, b: DesignCost) =>
     `${apart(a.total - b.total, plan.currency)} than ${phraseOf(b)}`;
+  if (pays && other?.pays)
+    return `This cluster pays, but ${designIn(plan, other.cluster).phrase} would pay more.`;
   if (pays) return `${subjectOf(plan)} pays: with expected losses, it costs ${less(own, rival)}.`;
   if (other?.pays) return `This cluster does not pay, but ${designIn(plan, other.cluster).phrase} would.`;
   return `${subjectOf(plan)} does not pay: with expected losses, it costs ${less(own, rival)}.`;
@@ -75,7 +77,8 @@ const secondSiteText = ({ designs, years, currency }: CostPlan): string | null =
   const [[open], other] = [designs, nearestInOneSite(designs)];
   const saved = (other.downtime - open.downtime) / years;
   if (open.shape.sites === 1 || saved < 1) return null;
-  return `. ${open.shape.sites === 2 ? 'The second site lowers' : 'The further sites lower'} expected losses by ${amountText(saved, currency)} a year`;
+  const price = apart((open.price - other.price) / years, currency);
+  return `. Against ${other.phrase}, each year: ${price} to pay, ${amountText(saved, currency)} less to lose`;
 };
 
 /** The sentence judges only once somebody has given the cost of an hour. `detail` is empty until the rival is known. */
@@ -120,12 +123,11 @@ const otherCluster = ({ prices: { designs }, plan }: Comparison): DesignPrice =>
   );
   if (named) return designs.find(({ key }) => key === named.cluster)!;
   if (open.shape.sites > 1) return nearestInOneSite(designs);
-  return designs
-    .filter(({ key, hasCluster }) => key !== 'open' && hasCluster)
-    .filter(
-      ({ hosts, shape }) => !open.hasCluster || hosts !== open.hosts || shape.storage !== open.shape.storage,
-    )
-    .reduce((a, b) => (b.price < a.price ? b : a));
+  const clusters = designs.filter(({ key, hasCluster }) => key !== 'open' && hasCluster);
+  const unlike = clusters.filter(
+    ({ hosts, shape }) => !open.hasCluster || hosts !== open.hosts || shape.storage !== open.shape.storage,
+  );
+  return (unlike.length > 0 ? unlike : clusters).reduce((a, b) => (b.price < a.price ? b : a));
 };
 
 const captionOf = ({ hosts, shape: { ramGB, sites } }: DesignPrice): string => {
@@ -181,6 +183,9 @@ export type Measure = { label: string; cells: { text: string; isWorst: boolean }
 /** The rows below the price. A figure is marked if it is the highest, and at least a quarter above that of the open design. */
 export const measuresOf = (columns: readonly Column[], { prices }: Comparison): Measure[] => {
   const amount = (value: number) => amountText(value, prices.currency);
+  // The rival is the design with the highest break-even, which need not be the cheapest at the hour that was given.
+  const lowest = Math.min(...columns.map(({ cost }) => cost?.total ?? Infinity));
+  const totalText = (total: number) => `${amount(total)}${total === lowest ? ' (lowest)' : ''}`;
   const row = (
     label: string,
     valueOf: (cost: DesignCost) => number,
@@ -204,7 +209,7 @@ export const measuresOf = (columns: readonly Column[], { prices }: Comparison): 
     return { label, cells };
   };
   return [
-    ...(hasVerdict(prices) ? [row('With expected losses', ({ total }) => total, amount, false)] : []),
+    ...(hasVerdict(prices) ? [row('With expected losses', ({ total }) => total, totalText, false)] : []),
     row('Unplanned downtime a year', ({ downtimeMs }) => downtimeMs, minutesText),
     row('Planned restarts a year', ({ restartsMs }) => restartsMs, minutesText, false),
     row(longOutageLabel(prices), ({ longOutageChance }) => longOutageChance, formatPercent),

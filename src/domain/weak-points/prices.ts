@@ -26,7 +26,7 @@ const costText = (value: ChangeValue): string => {
   return `Costs ${amountText(Math.abs(price), currency)}${price < 0 ? ' less' : ''} over ${termText(value)}.`;
 };
 
-/** Cost has no rate for double failures, controllers, witnesses and the switch for guests, so 0 does not mean no gain. */
+/** Cost has no rate for double failures, controllers and witnesses, so 0 does not mean no gain. */
 const savingText = ({ savedMs }: ChangeValue): string =>
   Math.abs(savedMs) < MINUTE / 2
     ? 'No yearly saving calculated.'

@@ -57,8 +57,9 @@ describe('downtime follows the design', () => {
       ...host,
       nics: host.nics.map((nic) => (nic.network === 'iSCSI B' ? { ...nic, network: 'iSCSI A' } : nic)),
     }));
-    expect(minutesOf(two)).toBe(0);
-    expect(minutesOf({ ...two, hosts })).toEqual(near(0.03 * 230, 0.05));
+    // The only switch for guests stops them in both cases.
+    expect(minutesOf(two)).toEqual(near(0.03 * 230, 0.05));
+    expect(minutesOf({ ...two, hosts })).toEqual(near(2 * 0.03 * 230, 0.05));
   });
 
   it('given 2025, then the wait for an isolated host makes a failure about four minutes longer than on 2008', () => {

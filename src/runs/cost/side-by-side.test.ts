@@ -6,6 +6,8 @@ import { columnsOf, costHeadline, measuresOf, scaleOf } from '../../domain/money
 import { createEngine } from '../../engine/engine.ts';
 import { storedForm } from '../../engine/stored/form.ts';
 import { datacenter, type Shape } from '../../engine/testing/datacenters.ts';
+import { smallSamples } from '../../testing/product-datacenters.ts';
+import { pricesIn } from './plan.ts';
 import { planCost } from './start.ts';
 
 const stored = (shape: Partial<Shape>, money: OwnMoney = {}) => {
@@ -63,6 +65,21 @@ it.each([
     expect(scaleOf(last.plan).here!.at > 0.5 ? 'above' : 'below').toBe(side);
   },
 );
+
+it('given any small sample, then it has a column for itself, and one for another cluster', () => {
+  for (const sample of smallSamples()) {
+    const prices = pricesIn(createEngine(sample).world)!;
+    const designs = columnsOf({ prices, plan: null }).map(({ design }) => design);
+    expect(
+      designs.map(({ key }) => key),
+      sample.name,
+    ).toContain('open');
+    expect(
+      designs.filter(({ key, hasCluster }) => hasCluster && key !== 'open'),
+      sample.name,
+    ).toHaveLength(1);
+  }
+});
 
 it('given an earlier design, then it has a column at the present figures, unless its virtual machines were others', async () => {
   const own = { termYears: 5, host: 9_000 };

@@ -50,7 +50,7 @@ export const doesItPay = (plan: Plan): PlayedStory => ({
       plan,
       'company',
       'The company',
-      `${plan.assumptions[0]} The rival is the design without a cluster that is hardest to beat. Change all figures in the menu takes your own.`,
+      `${plan.assumptions[0]} The rival is the design without a cluster that has the highest break-even. Change all figures in the menu takes your own.`,
     ),
     still(
       plan,

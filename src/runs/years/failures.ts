@@ -3,6 +3,7 @@ import type { Fault } from '../../domain/faults.ts';
 import type { ArrayId, HostId, NetworkId, SiteId } from '../../domain/ids.ts';
 import {
   OPERATOR_IN_CLUSTER,
+  PORT_SHARE_OF_PATH,
   RATE_NAMES,
   RATES,
   type Rate,
@@ -93,13 +94,17 @@ const operatorError = (drawn: Drawn): Blow[] => {
 const guestNetworksOf = (world: World, host: string): NetworkId[] =>
   world.hosts[host].nics.flatMap(({ purpose, network }) => (purpose === 'guest' && network ? network : []));
 
-/** One port for guests fails. Where the file names none, a host has a single path, and a node of a cluster has a second one. */
+/**
+ * One port for guests fails. The switch of a network that the file names fails once for all its hosts, as a switch. Where the
+ * file names none, a host has a single path, and a node of a cluster has a second one.
+ */
 const pathLoss = ({ world, on, at, until, chance }: Drawn): Blow[] => {
   const { id: host, cluster } = world.hosts[on];
   const networks = guestNetworksOf(world, host);
   if (networks.length === 0)
     return cluster ? [] : [{ fault: { kind: 'virtualNetworkMissing', host }, at, until }];
-  const network = networks[Math.floor(chance * networks.length)];
+  if (chance >= PORT_SHARE_OF_PATH) return [];
+  const network = networks[Math.floor((chance / PORT_SHARE_OF_PATH) * networks.length)];
   const adapter = teamOf(world, host, network).length > 1 ? '1' : 'all';
   return [{ fault: { kind: 'nicFailure', host, network, adapter }, at, until }];
 };
@@ -136,7 +141,7 @@ const BLOWS: Record<RateName, (drawn: Drawn) => Blow[]> = {
   siteDestroyed: (drawn) => siteLost(drawn, true),
 };
 
-/** What can fail in a datacenter. The switches for guests count as a part of each host's network path. */
+/** What can fail in a datacenter. */
 export type Things = Record<(typeof RATES)[RateName]['per'], string[]>;
 
 export const thingsIn = ({ hosts, arrays, sites, networks }: World): Things => ({
@@ -144,19 +149,20 @@ export const thingsIn = ({ hosts, arrays, sites, networks }: World): Things => (
   // A pool fails only with its servers and drives.
   array: Object.values(arrays).flatMap(({ id, pool }) => (pool ? [] : id)),
   site: Object.keys(sites).length > 1 ? Object.keys(sites) : ['site'],
-  switch: Object.values(networks).flatMap(({ id, purpose }) => (purpose === 'guest' ? [] : id)),
+  switch: Object.keys(networks),
   datacenter: ['all'],
   'computer with local disks': [],
   'hard disk': Object.values(arrays).flatMap(({ pool }) => (pool ? drivesOf(pool, 'hardDisks') : [])),
   'flash drive': Object.values(arrays).flatMap(({ pool }) => (pool ? drivesOf(pool, 'flash') : [])),
 });
 
-/** The shares of the ways in which a failure can go, in the order in which `chance` chooses them. */
+/** The shares of the ways in which a failure can go, in the order in which `chance` chooses them. The rest does nothing. */
 const waysOf = (world: World, name: RateName, on: string): number[] => {
   const { failsOver } = OPERATOR_IN_CLUSTER;
   if (name === 'operatorError' && world.hosts[on].cluster !== null) return [failsOver, 1 - failsOver];
   const ports = name === 'networkPath' ? guestNetworksOf(world, on) : [];
-  return new Set(ports).size > 1 ? ports.map(() => 1 / ports.length) : [1];
+  if (ports.length === 0) return [1];
+  return new Set(ports).size > 1 ? ports.map(() => PORT_SHARE_OF_PATH / ports.length) : [PORT_SHARE_OF_PATH];
 };
 
 /** Each way in which a thing can fail, at once and with the mean repair time, and how often a year it does. */

@@ -52,6 +52,7 @@ export const assumptionsOf = (plan: CostPlan, circumstances: Circumstances): str
       `Your quote is ${formatPercent(plan.quoteShare)} of the list price. Hardware and licenses of the other designs are priced at the same share.`,
     `Each kind of failure is played on each design with its mean repair time, and weighed by its rate. Failures come one at a time.${hosts > mostHosts ? ` About ${mostHosts} of the ${formatCount(hosts)} hosts stand for the rest.` : ''}`,
     hardwareText(plan),
+    'The other designs are built from your kind of host, with your networks, and sized for your virtual machines. So their prices follow a change of yours, and one with as many hosts may place the machines differently.',
     supportText(money),
     lostDataText(money),
     money.leavingPercent * money.customersValue > 0

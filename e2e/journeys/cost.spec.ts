@@ -80,7 +80,7 @@ test('given any kind of datacenter, then Cost fits one screen, with few words an
     ['two nodes', sample('two-node'), /Your two hosts/],
     ['a pool', sample('hyperconverged'), /Your four hosts/],
     ['VMware', sample('vmware-beside-hyper-v'), /Your five hosts/],
-    ['two sites', sample('four-in-two-sites'), /Your four hosts.*each year:.*more to pay,.*less to lose/],
+    ['two sites', sample('four-in-two-sites'), /Your four hosts.*more a year, and avoids \$/],
   ];
   for (const [what, file, headline] of others) {
     await lab.runFile(file, 1_000);

@@ -38,7 +38,7 @@ const supportText = (money: Money): string =>
 const minutes = (count: number): string => formatDuration(count * MINUTE);
 
 const lostDataText = (money: Money): string =>
-  `A destroyed site is rebuilt in ${minutes(money.siteDestroyedMinutes)}; its hardware is taken to be insured. With it, or with local disks, the data since the last copy or backup is lost, without a copy ${minutes(30 * money.backupHours)} on average. An hour of lost data costs ${money.lostDataPercent} % of an hour of downtime.`;
+  `A destroyed site is rebuilt in ${minutes(money.siteDestroyedMinutes)}; its hardware is assumed to be insured. If a site or local disks are destroyed, the data since the last copy or backup is lost. With only a backup, that is ${minutes(30 * money.backupHours)} on average. An hour of lost data costs ${money.lostDataPercent} % of an hour of downtime.`;
 
 export const assumptionsOf = (plan: CostPlan, circumstances: Circumstances): string[] => {
   const { open, money, mostHosts } = circumstances;
@@ -52,16 +52,16 @@ export const assumptionsOf = (plan: CostPlan, circumstances: Circumstances): str
       `Your quote is ${formatPercent(plan.quoteShare)} of the list price. Hardware and licenses of the other designs are priced at the same share.`,
     `Each kind of failure is played on each design with its mean repair time, and weighed by its rate. Failures come one at a time.${hosts > mostHosts ? ` About ${mostHosts} of the ${formatCount(hosts)} hosts stand for the rest.` : ''}`,
     hardwareText(plan),
-    'The other designs are built from your kind of host, with your networks, and sized for your virtual machines. So their prices follow a change of yours, and one with as many hosts may place the machines differently.',
+    'The other designs are built from your kind of host, with your networks, and sized for your virtual machines. If you add a switch, they get it too, and their price and downtime change.',
     supportText(money),
     lostDataText(money),
     money.leavingPercent * money.customersValue > 0
       ? `Once sales have stopped for ${money.patienceHours} h, ${money.leavingPercent} % of the customers leave for each further day. All customers are worth ${amountText(money.customersValue, money.currency)}.`
-      : 'Customers who leave after a long outage have no price.',
-    `A standby host gets a copy every ${minutes(money.standbyCopyMinutes)}, and is started by hand after ${minutes(money.standbyMinutes)} if that loses less than the wait for the repair.`,
+      : 'Customers who leave after a long outage are not counted.',
+    `A standby host gets a copy every ${minutes(money.standbyCopyMinutes)}, and is started by hand after ${minutes(money.standbyMinutes)} if that costs less than waiting for the repair.`,
     restartsText(money),
     open.sites > 1 &&
-      `Where the cluster does not take over a lost site itself, an administrator does so after ${money.siteDecisionMinutes} min, with copies that lag only if the site is destroyed. Failures of the line between the sites are left out.`,
+      `Where the cluster does not take over a lost site itself, an administrator does so after ${money.siteDecisionMinutes} min. If the copies are behind, that is done only for a destroyed site. Failures of the line between the sites are left out.`,
     disks > 0 &&
       `Of the ${formatCount(disks)} disks in arrays, about ${diskFailuresPerYear(devices).toFixed(2)} fail a year. RAID is taken to cover them.`,
     pools.length > 0 &&

@@ -93,7 +93,7 @@ const breakEvenText = (plan: CostPlan): string => {
 const rivalText = (plan: CostPlan): string => {
   const [{ extraPerYear, keptCustomers, avoidedHours, perWorkingHour }] = plan.breakEvens;
   const amount = (value: number) => amountText(value, plan.currency);
-  const rival = `The rival is ${rivalsIn(plan)[1].phrase}: of the designs without a cluster, it has the highest break-even. Another one may cost less at your hour.`;
+  const rival = `The rival is ${rivalsIn(plan)[1].phrase}: of the designs without a cluster, it has the highest break-even. At your own cost of an hour, another one may be cheaper.`;
   if (!perWorkingHour) return rival;
   const customers =
     Math.abs(keptCustomers) >= 0.5 ? `, less ${amount(keptCustomers)} for customers who stay,` : '';
@@ -122,7 +122,7 @@ const secondSiteText = (plan: CostPlan): string => {
   const [open, other] = [plan.designs[0], nearestInOneSite(plan.designs)];
   const yearly = (value: number) => amountText(value / plan.years, plan.currency);
   const saved = other.downtime - open.downtime;
-  return `Beside ${other.phrase} in one site, the design with several sites ${saved > 0 ? 'lowers' : 'raises'} the expected loss by ${yearly(Math.abs(saved))} a year, from ${yearly(other.downtime)} to ${yearly(open.downtime)}, and costs ${apart((open.price - other.price) / plan.years, plan)} a year to buy and run.`;
+  return `Compared with ${other.phrase} in one site, the design with several sites ${saved > 0 ? 'lowers' : 'raises'} the expected loss by ${yearly(Math.abs(saved))} a year, from ${yearly(other.downtime)} to ${yearly(open.downtime)}, and costs ${apart((open.price - other.price) / plan.years, plan)} a year to buy and run.`;
 };
 
 const riskText = (plan: CostPlan): string => {
@@ -156,7 +156,7 @@ const rangeText = (plan: CostPlan): string | null => {
 const assumedText = (plan: CostPlan): string | null =>
   hasVerdict(plan) || plan.workingHour === 0
     ? null
-    : `Until you enter your own, all losses are calculated with our assumption of ${amountText(plan.workingHour, plan.currency)} a working hour.`;
+    : `Until you enter your own cost of an hour, all losses are calculated with our assumption of ${amountText(plan.workingHour, plan.currency)} a working hour.`;
 
 /** `sites`: of the open design. */
 export const planText = (

@@ -232,6 +232,10 @@ const costed = ({ design, harms }: PlayedDesign, price: DesignPrice, company: Co
   };
 };
 
+/** A usual design that is the open one once more differs only in where its machines are placed. */
+export const isSameDesign = (a: DesignPrice, b: DesignPrice): boolean =>
+  a.price === b.price && a.hosts === b.hosts && a.hasCluster === b.hasCluster;
+
 const cheapestOf = (designs: readonly DesignCost[]): DesignCost =>
   designs.reduce((a, b) => (b.total < a.total ? b : a));
 
@@ -375,7 +379,10 @@ export const planOf = (played: readonly PlayedDesign[], company: Company): CostP
     perHour: averageCost(stakesOf(open.workloads), money).total,
     workingHour: workingCost(all, money).total,
   };
-  const clusters = compared.designs.filter(({ hasCluster }) => hasCluster);
+  const [own] = compared.designs;
+  const clusters = compared.designs.filter(
+    (one) => one.hasCluster && (one === own || !isSameDesign(one, own)),
+  );
   const shown = new Set([...clusters.filter(({ key }) => key === 'open'), cheapestOf(clusters)]);
   return {
     ...compared,

@@ -18,6 +18,7 @@ import {
 import {
   breakEvenAtRate,
   designIn,
+  isSameDesign,
   type CostPlan,
   type DesignCost,
   type DesignPrice,
@@ -63,7 +64,7 @@ const verdictOf = (plan: CostPlan): string => {
   const less = (a: DesignCost, b: DesignCost) =>
     `${apart(a.total - b.total, plan.currency)} than ${phraseOf(b)}`;
   if (pays && other?.pays)
-    return `This cluster pays, but ${designIn(plan, other.cluster).phrase} would pay more.`;
+    return `This cluster pays, but ${designIn(plan, other.cluster).phrase} would save more.`;
   if (pays) return `${subjectOf(plan)} pays: with expected losses, it costs ${less(own, rival)}.`;
   if (other?.pays) return `This cluster does not pay, but ${designIn(plan, other.cluster).phrase} would.`;
   return `${subjectOf(plan)} does not pay: with expected losses, it costs ${less(own, rival)}.`;
@@ -78,7 +79,7 @@ const secondSiteText = ({ designs, years, currency }: CostPlan): string | null =
   const saved = (other.downtime - open.downtime) / years;
   if (open.shape.sites === 1 || saved < 1) return null;
   const price = apart((open.price - other.price) / years, currency);
-  return `. Against ${other.phrase}, each year: ${price} to pay, ${amountText(saved, currency)} less to lose`;
+  return `. Compared with ${other.phrase}, it costs ${price} a year, and avoids ${amountText(saved, currency)} of expected losses`;
 };
 
 /** The sentence judges only once somebody has given the cost of an hour. `detail` is empty until the rival is known. */
@@ -115,19 +116,18 @@ export type Column = {
 
 const isPlayed = (design: DesignPrice): design is DesignCost => 'total' in design;
 
-/** The cluster that the headline names, or else the one that is most worth a look. */
-const otherCluster = ({ prices: { designs }, plan }: Comparison): DesignPrice => {
+/** The cluster that the headline names, or else the cheapest that is not the open design once more. */
+const otherCluster = ({ prices: { designs }, plan }: Comparison): DesignPrice | undefined => {
   const [open] = designs;
   const named = plan?.breakEvens.find(
     ({ cluster, pays }, i) => cluster !== 'open' && (i === 0 || (pays && hasVerdict(plan))),
   );
-  if (named) return designs.find(({ key }) => key === named.cluster)!;
+  if (named) return designs.find(({ key }) => key === named.cluster);
   if (open.shape.sites > 1) return nearestInOneSite(designs);
-  const clusters = designs.filter(({ key, hasCluster }) => key !== 'open' && hasCluster);
-  const unlike = clusters.filter(
-    ({ hosts, shape }) => !open.hasCluster || hosts !== open.hosts || shape.storage !== open.shape.storage,
-  );
-  return (unlike.length > 0 ? unlike : clusters).reduce((a, b) => (b.price < a.price ? b : a));
+  return designs
+    .filter((one) => one.hasCluster && !isSameDesign(one, open))
+    .toSorted((a, b) => a.price - b.price)
+    .at(0);
 };
 
 const captionOf = ({ hosts, shape: { ramGB, sites } }: DesignPrice): string => {

@@ -70,6 +70,14 @@ describe('downtime follows the design', () => {
   });
 });
 
+it('given a domain controller outside, when the cost of an hour is entered, then the break-even stays', () => {
+  const sample = productDatacenter('two-node');
+  const [assumed, entered] = [{}, { costOfWorkingHour: 44_500 }].map(
+    (own) => planOf({ ...sample, money: { ...sample.money, ...own } }).breakEvens[0].perWorkingHour!,
+  );
+  expect(entered).toEqual(near(assumed, 0.002));
+});
+
 describe('the side without a cluster', () => {
   const withoutCluster = (money: OwnMoney) => planOf(small(money)).designs.slice(1, 3);
 

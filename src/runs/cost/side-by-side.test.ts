@@ -66,7 +66,7 @@ it.each([
   },
 );
 
-it('given any small sample, then it has a column for itself, and one for another cluster', () => {
+it('given any small sample, then it has a column for itself, and no two columns with the same price', () => {
   for (const sample of smallSamples()) {
     const prices = pricesIn(createEngine(sample).world)!;
     const designs = columnsOf({ prices, plan: null }).map(({ design }) => design);
@@ -74,10 +74,7 @@ it('given any small sample, then it has a column for itself, and one for another
       designs.map(({ key }) => key),
       sample.name,
     ).toContain('open');
-    expect(
-      designs.filter(({ key, hasCluster }) => hasCluster && key !== 'open'),
-      sample.name,
-    ).toHaveLength(1);
+    expect(new Set(designs.map(({ price }) => price)).size, sample.name).toBe(designs.length);
   }
 });
 

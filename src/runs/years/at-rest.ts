@@ -8,6 +8,7 @@ import { storedForm } from '../../engine/stored/form.ts';
 import { historyOf } from '../../engine/kernel/history.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { repairsIn } from '../../engine/answers/recovery/moves.ts';
+import { limitedFigures } from '../../engine/business/money/figures.ts';
 import { Administrator } from './administrator.ts';
 
 const WEEK = 7 * DAY;
@@ -32,8 +33,10 @@ export const atRest = (engine: Engine): World => {
     administrator.look();
   }
   engine.runUntil(Math.ceil((world.now + DAY) / WEEK) * WEEK);
+  const money = limitedFigures(world);
   return {
     ...world,
+    ...(money && { money }),
     history: historyOf([], world.nextFact),
     outages: { ...world.outages, past: [], others: [] },
   };

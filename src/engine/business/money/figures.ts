@@ -79,6 +79,14 @@ const withDependence = (money: Money, world: ReadWorld): Money => {
   return most > 0 ? { ...money, dependence: { most, factor } } : money;
 };
 
+/** The same limit for an hour that nobody has entered, so that entering one moves no break-even. */
+export const limitedFigures = (world: ReadWorld): OwnMoney | null => {
+  const given = figuresIn(world);
+  if (given.dependencePercent + given.costOfWorkingHour + given.costOfHour > 0) return null;
+  const { work } = combined(ofAllServices(world, given));
+  return work > 0 && work <= 1 ? { ...world.money, dependencePercent: 100 * work } : null;
+};
+
 /** Scales work, sales and penalties, so that the working hour, or else the average one, costs what the user has entered. */
 const withOwnHour = (given: Money, world: ReadWorld): Money => {
   const services = presentServices(world);

@@ -109,6 +109,23 @@ test('given each kind of design, then Risks stays within its limits, and a fix i
     await expect(tiles.filter({ hasText: 'A switch fails' })).toContainText('No outage');
   });
 
+  await test.step('a host that is down is named, and its repair comes first', async () => {
+    await lab.show('Overview');
+    await lab.runFile(
+      {
+        ...sample('reference'),
+        orders: [{ at: '1s', do: 'injectFault', fault: 'nodePowerLoss', host: 'HVNODE02' }],
+      },
+      1_200_000,
+    );
+    await lab.show('Risks');
+    await expectReadable('a host that is down');
+    await expect(page.getByRole('heading', { name: /^HVNODE02 is already down\./ })).toBeVisible();
+    await card.getByRole('button', { name: 'Repair HVNODE02' }).click();
+    await page.getByRole('button', { name: 'Undo the last change' }).waitFor();
+    await expect(page.getByRole('heading', { name: /^Survives the loss of any one host/ })).toBeVisible();
+  });
+
   await test.step('an import', async () => {
     await lab.show('Overview');
     await lab.find('Import');
@@ -122,5 +139,6 @@ test('given each kind of design, then Risks stays within its limits, and a fix i
     await expectReadable('an import');
     await page.getByRole('listbox', { name: 'Clusters' }).press('ArrowDown');
     await expect(page.getByRole('heading', { name: /^Prod on Hyper-V does not survive/ })).toBeVisible();
+    await expectReadable('an import on Hyper-V');
   });
 });

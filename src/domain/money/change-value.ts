@@ -19,7 +19,7 @@ export type ChangeValue = {
   caveats: string[];
 };
 
-const UPGRADE = 'The upgrade of Windows Server has no price.';
+const UPGRADE = 'The upgrade itself is not included.';
 const SHARE = 'The file share of the witness is taken to exist.';
 const SPACE = 'The drives are taken to have room for it.';
 
@@ -50,9 +50,9 @@ export const changeValue = (
   const more = (of: (design: DesignCost) => number) => of(after.designs[0]) - of(before.designs[0]);
   const less = (of: (design: DesignCost) => number) => of(before.designs[0]) - of(after.designs[0]);
   const caveats = [
-    ...changes.map(({ kind }) => NOT_PRICED[kind]),
     before.basis.priceYear !== after.basis.priceYear &&
-      `The whole datacenter is then priced by the list of ${after.basis.priceYear}.`,
+      `The amount ${changes.length === 1 ? 'is only' : 'includes'} the gap between the price lists of ${before.basis.priceYear} and ${after.basis.priceYear}.`,
+    ...changes.map(({ kind }) => NOT_PRICED[kind]),
     before.quoteShare !== after.quoteShare &&
       'Your quote still stands for all hardware and licenses. Enter a new one to price the change.',
   ].filter((text) => typeof text === 'string');

@@ -184,6 +184,16 @@ export type WeakPoint = {
   remedy: Remedy | null;
 };
 
+/**
+ * Something that the repairs of a trial put back into service. `name` completes "Repair …". Only a host has a `state`.
+ * `isFault`: it was not taken out of service on purpose.
+ */
+export type Broken = {
+  name: string;
+  isFault: boolean;
+  state?: 'down' | 'in maintenance' | 'out of its cluster';
+};
+
 /** What is known before the first case is played. */
 export type Survey = {
   /** The analyzed moment, and the start of the cases. That is later if something is under way, such as a failover. */
@@ -195,6 +205,8 @@ export type Survey = {
   highlyAvailable: number;
   /** Virtual machines that are down at the start, but were not stopped on purpose. No case counts them. */
   alreadyDown: string[];
+  /** Left out if there is nothing to repair. */
+  broken?: Broken[];
   /** What is not played, and why, in whole sentences. */
   notes: string[];
   imported?: Imported;

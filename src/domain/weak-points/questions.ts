@@ -135,6 +135,7 @@ export const questionText = (assumption: Assumption): string =>
 /** "Needs 2 hosts of 128 GB." */
 export const proposalText = (assumption: Assumption): string => `Needs ${hostsOf(assumption)}.`;
 
+/** Without `takesNo`, the hint says what to do instead of answering No. */
 export type OpenQuestion = { assumption: Assumption; text: string; hint: string; takesNo: boolean };
 
 /** The parts that are wholly made up. Their loss is no weak point until the user confirms them. */
@@ -176,7 +177,11 @@ export const questionsOf = (analysis: Analysis): OpenQuestion[] => {
     .map((assumption) => ({
       assumption,
       text: questionText(assumption),
-      hint: sentences(ifSoText(analysis, assumption.topic), hasHint(assumption) && hintText(assumption)),
+      hint: sentences(
+        ifSoText(analysis, assumption.topic),
+        !ASKING[assumption.topic]!.takesNo && 'If not, import again with more data.',
+        hasHint(assumption) && hintText(assumption),
+      ),
       takesNo: ASKING[assumption.topic]!.takesNo === true,
     }));
 };

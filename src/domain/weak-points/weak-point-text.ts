@@ -80,11 +80,14 @@ const fixText = (fix: Fix): string => {
 };
 
 /** Completes "With …". */
-export const trialText = ({ repairs, changes, fixes = [] }: Trial): string =>
+export const trialText = (
+  { repairs, changes, fixes = [] }: Trial,
+  repaired = 'everything repaired and',
+): string =>
   listed(
     [
       ...fixes.map(fixText),
-      ...(repairs ? ['everything repaired and back in service'] : []),
+      ...(repairs ? [`${repaired} back in service`] : []),
       ...[...Map.groupBy(changes, likenessOf).values()].map(alikeText),
     ],
     Infinity,

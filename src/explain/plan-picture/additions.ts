@@ -1,7 +1,7 @@
 /** Where the changes of a fix are drawn. One that adds no part is named in the head of the picture, so none is left out. */
 import type { EvidenceTopic } from '../../domain/evidence.ts';
 import { CHANGES, type Change, type ChangeKind } from '../../domain/runs/changes.ts';
-import type { Fix, Trial } from '../../domain/weak-points/analysis.ts';
+import type { Broken, Fix, Trial } from '../../domain/weak-points/analysis.ts';
 import type { Drawing } from './drawing.ts';
 
 /**
@@ -75,11 +75,22 @@ const ofFix = (fix: Fix, { cluster }: Drawing): Addition[] => {
     : [{ at: 'head', label }, ...vms.map((name): Addition => ({ at: 'vm', label, name }))];
 };
 
-export const additionsOf = (fix: Trial | null | undefined, drawing: Drawing): Addition[] => {
+const ofRepairs = (broken: readonly Broken[], { sites }: Drawing): Addition[] =>
+  broken.map(({ name, isFault }) =>
+    sites.some(({ hosts }) => hosts.some((host) => host.name === name))
+      ? { at: 'inHosts', label: isFault ? 'Repair' : 'In service', hosts: [name] }
+      : { at: 'head', label: isFault ? `Repair of ${name}` : `${name} in service` },
+  );
+
+export const additionsOf = (
+  fix: Trial | null | undefined,
+  drawing: Drawing,
+  broken: readonly Broken[],
+): Addition[] => {
   if (!fix) return [];
   const names = namesIn(drawing);
   return [
-    ...(fix.repairs ? [{ at: 'head', label: 'Repairs' } as const] : []),
+    ...(fix.repairs ? ofRepairs(broken, drawing) : []),
     ...fix.changes.flatMap((change) => ofChange(change, names)),
     ...(fix.fixes ?? []).flatMap((one) => ofFix(one, drawing)),
   ];

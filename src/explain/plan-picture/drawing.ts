@@ -38,12 +38,17 @@ export type Drawing = {
   networks: { name: string; isForGuests: boolean }[];
   /** The kind of its witness, unless that is a disk. */
   witness: string | null;
+  isWitnessInCloud: boolean;
   /** Domain controllers. */
   directories: string[];
   /** The sites without hosts of this cluster, and the links that join no neighbors in `sites`. */
   otherSites: string[];
   otherLinks: string[];
 };
+
+/** Whether the parts that belong to no host stand above the frames of the sites, instead of inside the only one. */
+export const hasOutside = ({ sites, isWitnessInCloud }: Drawing): boolean =>
+  sites.length > 1 || isWitnessInCloud;
 
 const hostOf = (id: HostId, parts: Parts, state: DatacenterState, machines: string[]): DrawnHost => {
   const { tables, at } = state;
@@ -105,6 +110,7 @@ const drawingOf = (
       isForGuests: tables.networks.get(id)!.purpose === 'guest',
     })),
     witness: parts.witness?.isShare ? parts.witness.name : null,
+    isWitnessInCloud: frame.cluster !== null && tables.clusters.get(frame.cluster)!.quorumModel === 'NCM',
     directories: [...tables.servers.values()]
       .filter(({ roles }) => roles.includes('directory'))
       .map(({ name }) => name),

@@ -1,8 +1,10 @@
 /** The hosts of a site, with their machines as squares, and with their drives if they have a pool. */
 import { staysDown, type Downed } from '../../domain/weak-points/analysis.ts';
+import { asOpening } from '../../domain/weak-points/page/words.ts';
 import { formatCount, formatDuration, formatQuantity } from '../../format/format.ts';
 import { Bar } from '../../ui/bar.tsx';
 import { Icon } from '../../ui/icons.tsx';
+import { StatusShape } from '../../ui/status-badge.tsx';
 import type { DrawnHost } from './drawing.ts';
 import { Added, markAttributes, marksOn, Piece, useMarked } from './piece.tsx';
 
@@ -38,16 +40,27 @@ export function HostBox({ host: { name, load, machines, drives } }: { host: Draw
   const down = machines.flatMap((one) => marked.down.get(one) ?? []);
   const staying = down.filter(staysDown).length;
   const all = formatQuantity(machines.length, 'machine');
+  const out = marked.broken.find((one) => one.name === name)?.state;
   const fates = [
     staying > 0 && `${formatCount(staying)} down`,
     down.length > staying && `${formatCount(down.length - staying)} back later`,
   ].filter(Boolean);
   return (
-    <div className="plan-host" {...markAttributes(part, marked)}>
-      <Piece part={part} label={[name, all, ...fates].join(', ')} className="plan-host-head">
+    <div className="plan-host" data-out={out} {...markAttributes(part, marked)}>
+      <Piece
+        part={part}
+        label={[name, ...(out ? [`already ${out}`] : []), all, ...fates].join(', ')}
+        className="plan-host-head"
+      >
         <b>{name}</b>
-        <Bar fraction={load} />
+        {out !== 'down' && <Bar fraction={load} />}
       </Piece>
+      {out && (
+        <p className="plan-out" aria-hidden="true">
+          <StatusShape status={out === 'down' ? 'error' : 'warning'} title={out} />
+          <span>{asOpening(out)}</span>
+        </p>
+      )}
       <div className="plan-machines" aria-hidden="true">
         {machines.map((one) => (
           <Machine key={one} name={one} />
@@ -55,7 +68,7 @@ export function HostBox({ host: { name, load, machines, drives } }: { host: Draw
       </div>
       <p className="plan-host-foot">
         {marked.additions
-          .filter(({ at }) => at === 'inHosts')
+          .filter(({ at, hosts }) => at === 'inHosts' && (hosts?.includes(name) ?? true))
           .map(({ label }) => (
             <Added key={label} label={label} />
           ))}
@@ -67,9 +80,8 @@ export function HostBox({ host: { name, load, machines, drives } }: { host: Draw
           label={`${formatQuantity(drives, 'drive')} of ${name}`}
           className="plan-drives"
         >
-          {drives > MOST_DRIVES
-            ? formatQuantity(drives, 'drive')
-            : Array.from({ length: drives }, (_, i) => <i key={i} />)}
+          <small>{formatQuantity(drives, 'drive')}</small>
+          {drives <= MOST_DRIVES && Array.from({ length: drives }, (_, i) => <i key={i} />)}
         </Piece>
       )}
     </div>

@@ -3,6 +3,7 @@ import type { Assumption, AssumptionTopic } from '../../domain/assumptions.ts';
 import {
   isSingle,
   type Analysis,
+  type Broken,
   type Case,
   type CaseKind,
   type Downed,
@@ -35,6 +36,8 @@ export type Marks = {
   /** The parts of the chosen failure, and the machines that it takes down. */
   failing?: readonly Mark[];
   down?: readonly Downed[];
+  /** What is out of service at the analyzed moment. */
+  broken?: readonly Broken[];
   /** Dashed blue. */
   fix?: Trial | null;
 };
@@ -82,6 +85,7 @@ const UNKNOWN: Partial<Record<AssumptionTopic, Mark>> = {
   'unlisted-hosts': { kind: 'host' },
   witness: { kind: 'witness' },
   directory: { kind: 'directory' },
+  hardware: { kind: 'controller' },
   site: { kind: 'site', note: 'One site, assumed' },
   switches: { kind: 'switch' },
   paths: { kind: 'path' },
@@ -101,6 +105,12 @@ const unknownIn = (assumptions: readonly Assumption[]): Mark[] =>
       }),
   );
 
+/** Only a cluster of Hyper-V has a witness. Any other got one in order to be simulated. */
+const madeUpIn = ({ imported }: Analysis): Mark[] =>
+  (imported?.evidence ?? []).flatMap(({ topic, cluster }) =>
+    topic === 'vmware' || topic === 'other-platform' ? { kind: 'witness', cluster } : [],
+  );
+
 /** The parts whose loss alone leaves something down. Where only unprotected machines stay down, these are the weak parts. */
 const weakIn = ({ weakPoints, cases }: Analysis): Mark[] =>
   weakPoints
@@ -113,11 +123,12 @@ const weakIn = ({ weakPoints, cases }: Analysis): Mark[] =>
 
 /** The marks of an analysis. With the `place` of a case, also its failure, what that takes down, and its tested fix. */
 export const marksOf = (analysis: Analysis, place: number | null = null): Marks => {
-  const { cases, cells, weakPoints, imported } = analysis;
+  const { cases, cells, weakPoints, imported, broken = [] } = analysis;
   const assumptions = imported?.assumptions ?? [];
   return {
     weak: weakIn(analysis),
-    unknown: unknownIn(assumptions),
+    unknown: [...unknownIn(assumptions), ...madeUpIn(analysis)],
+    broken,
     missing: assumptions.filter(({ topic, answered }) => topic === 'missing-machines' && !answered),
     ...(place !== null && {
       failing: partsOfCase(cases[place]),

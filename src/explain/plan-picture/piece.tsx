@@ -1,6 +1,6 @@
 /** A part of Plan's picture with its marks. It is a button only where the picture can be chosen from. */
 import { createContext, useContext, type CSSProperties, type ReactNode } from 'react';
-import type { Downed } from '../../domain/weak-points/analysis.ts';
+import type { Broken, Downed } from '../../domain/weak-points/analysis.ts';
 import { Icon } from '../../ui/icons.tsx';
 import type { Addition } from './additions.ts';
 import type { Drawing } from './drawing.ts';
@@ -13,6 +13,7 @@ export type Marked = {
   unknown: readonly Mark[];
   failing: readonly Mark[];
   down: ReadonlyMap<string, Downed>;
+  broken: readonly Broken[];
   additions: readonly Addition[];
   onChoose: ((part: PlanPart) => void) | undefined;
 };
@@ -29,6 +30,10 @@ export const hasMark = (part: PlanPart, marked: Marked): boolean => {
   const { weak, failing } = marksOn(part, marked);
   return weak !== undefined || failing !== undefined;
 };
+
+/** A part that an import made up is drawn only while something is said about it. */
+export const isDrawn = (part: PlanPart, marked: Marked): boolean =>
+  marksOn(part, marked).unknown === undefined || hasMark(part, marked);
 
 /** The attributes by which the style sheet draws the marks of a part. */
 export const markAttributes = (part: PlanPart, marked: Marked) => {

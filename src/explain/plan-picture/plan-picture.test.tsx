@@ -96,6 +96,18 @@ it('given a picture to choose from, then it is one tab stop, which begins at the
   expect(onChoose).toHaveBeenCalledWith({ kind: 'witness', name: 'HVCLUSTER01' });
 });
 
+it('given a host that is already down, then it says so, and the repair is drawn in it alone', () => {
+  const page = drawn({
+    broken: [{ name: 'HVNODE02', state: 'down', isFault: true }],
+    fix: { repairs: true, changes: [] },
+  });
+  screen.getByRole('img', { name: /^HVNODE02, already down/ });
+  expect(page.querySelectorAll('.plan-added')).toHaveLength(1);
+  expect(page.querySelector('[data-out=down] .plan-added')!.textContent).toBe('+ Repair');
+});
+
+const NO_FINDINGS = { idle: [], renamed: [], isChanged: false, changedClusters: [] };
+
 describe('the marks of an analysis', () => {
   const scenario = sample('two-node');
   const analysis = analyze({ saved: savedAtStart(scenario), singlesOnly: true });
@@ -111,6 +123,18 @@ describe('the marks of an analysis', () => {
     expect(page.querySelectorAll('[data-fate=down]')).toHaveLength(scenario.vms.length);
   });
 
+  it.each(['vmware', 'other-platform'] as const)(
+    'given an import of %s, then its made-up witness is not drawn',
+    (topic) => {
+      const imported = { ...NO_FINDINGS, assumptions: [], evidence: [{ topic, cluster: 'HVCLUSTER01' }] };
+      const marks = marksOf({ ...analysis, weakPoints: [], imported });
+      for (const one of [REFERENCE, { ...REFERENCE, witness: 'File share witness' }]) {
+        expect(drawn({}, one).textContent).toMatch(/witness/i);
+        expect(drawn(marks, one).textContent).not.toMatch(/witness/i);
+      }
+    },
+  );
+
   it('given an import, then what is assumed and not answered is unknown, and missing machines are counted', () => {
     const imported: Analysis['imported'] = {
       assumptions: [
@@ -120,10 +144,7 @@ describe('the marks of an analysis', () => {
         { topic: 'missing-machines', count: 44 },
       ],
       evidence: [],
-      idle: [],
-      renamed: [],
-      isChanged: false,
-      changedClusters: [],
+      ...NO_FINDINGS,
     };
     const page = drawn(marksOf({ ...analysis, weakPoints: [], imported }), drawing);
     expect(titlesOf(page, '.plan-piece[data-unknown]')).toEqual(['Site, One site, assumed']);

@@ -8,7 +8,7 @@ import { clamp, sumOf } from '../../format/numbers.ts';
 import { Icon } from '../../ui/icons.tsx';
 import { nextButton } from '../picture/spatial.ts';
 import { additionsOf } from './additions.ts';
-import type { Drawing } from './drawing.ts';
+import { hasOutside, type Drawing } from './drawing.ts';
 import type { Marks, PlanPart } from './marks.ts';
 import { lengths, MarkedContext, type Marked } from './piece.tsx';
 import { Between, Outside, Site } from './site.tsx';
@@ -58,7 +58,7 @@ const useOneStop = () => {
 
 export function PlanPicture({ drawing, marks = {}, onChoose }: PlanPictureProps) {
   const { ref, ...keys } = useOneStop();
-  const { cluster, sites } = drawing;
+  const [{ cluster, sites }, { broken = [] }] = [drawing, marks];
   const here = <M extends { cluster?: string | undefined }>(all: readonly M[] = []) =>
     all.filter((one) => (one.cluster ?? cluster) === cluster);
   const marked: Marked = {
@@ -67,7 +67,8 @@ export function PlanPicture({ drawing, marks = {}, onChoose }: PlanPictureProps)
     unknown: here(marks.unknown),
     failing: here(marks.failing),
     down: new Map(marks.down?.map((one) => [one.name, one])),
-    additions: additionsOf(marks.fix, drawing),
+    broken,
+    additions: additionsOf(marks.fix, drawing, broken),
     onChoose,
   };
   const missing = sumOf(here(marks.missing), ({ count = 0 }) => count);
@@ -84,7 +85,7 @@ export function PlanPicture({ drawing, marks = {}, onChoose }: PlanPictureProps)
       {...keys}
     >
       <MarkedContext value={marked}>
-        {sites.length > 1 && <Outside />}
+        {hasOutside(drawing) && <Outside />}
         <div className="plan-sites">
           {sites.map((site, i) => (
             <Fragment key={site.name}>

@@ -1,8 +1,8 @@
 /** A site as a frame around its networks, hosts and arrays, and what joins it to the next one. */
 import { Glyph } from '../picture/glyphs.tsx';
-import type { DrawnArray, DrawnSite } from './drawing.ts';
+import { hasOutside, type DrawnArray, type DrawnSite } from './drawing.ts';
 import { HostBox } from './hosts.tsx';
-import { Added, hasMark, lengths, markAttributes, marksOn, Piece, useMarked } from './piece.tsx';
+import { Added, hasMark, isDrawn, lengths, markAttributes, marksOn, Piece, useMarked } from './piece.tsx';
 import { Networks, Paths } from './wires.tsx';
 
 const ONLY_ONE = 'Only one';
@@ -28,7 +28,7 @@ export function Site({ site, place }: { site: DrawnSite; place: number }) {
         >
           <b>{site.name ?? 'Site'}</b>
         </Piece>
-        {drawing.sites.length === 1 && <Outside />}
+        {!hasOutside(drawing) && <Outside />}
       </div>
       <Networks hosts={hosts} columns={columns} isFirst={isFirst} />
       <div className="plan-columns plan-hosts">
@@ -54,6 +54,7 @@ function ArrayBox({ array: { name, controllers, hasWitness } }: { array: DrawnAr
   const shown = controllers.filter(
     (which) => !isMadeUp || hasMark({ kind: 'controller', name, which }, marked),
   );
+  const witness = { kind: 'witness', name: drawing.cluster ?? '' } as const;
   const added = additions.find((one) => one.at === 'controller' && one.name === name);
   return (
     <div className="plan-array" {...markAttributes(part, marked)}>
@@ -73,12 +74,8 @@ function ArrayBox({ array: { name, controllers, hasWitness } }: { array: DrawnAr
         </Piece>
       ))}
       {added && <Added label={added.label} />}
-      {hasWitness && (
-        <Piece
-          part={{ kind: 'witness', name: drawing.cluster ?? '' }}
-          label="Witness disk"
-          className="plan-chip"
-        >
+      {hasWitness && isDrawn(witness, marked) && (
+        <Piece part={witness} label="Witness disk" className="plan-chip">
           Witness
         </Piece>
       )}
@@ -91,7 +88,9 @@ export function Outside() {
   const marked = useMarked();
   const { cluster, witness, directories, otherSites, otherLinks } = marked.drawing;
   const parts = [
-    ...(witness === null ? [] : [{ kind: 'witness', name: cluster ?? '', label: witness } as const]),
+    ...(witness === null ? [] : [{ kind: 'witness', name: cluster ?? '', label: witness } as const]).filter(
+      (part) => isDrawn(part, marked),
+    ),
     ...[
       ...directories.map(
         (name) => ({ kind: 'directory', name, label: `Domain controller ${name}` }) as const,

@@ -4,7 +4,7 @@ import type { Addition } from './additions.ts';
 import type { DrawnHost } from './drawing.ts';
 import { Added, hasMark, lengths, markAttributes, marksOn, Piece, useMarked, type Marked } from './piece.tsx';
 
-/** `columns`: the hosts, and the one that a fix adds. `isFirst`: the first site has the labels. */
+/** `columns`: the hosts, and the one that a fix adds. `isFirst`: the first site names the switch of a fix. */
 type RowProps = { hosts: readonly DrawnHost[]; columns: number; isFirst: boolean };
 
 const gets = ({ hosts }: Addition, { name }: DrawnHost): boolean => hosts?.includes(name) ?? true;
@@ -30,6 +30,11 @@ function Line({ places, attributes }: { places: readonly number[]; attributes: o
       ))}
     </span>
   );
+}
+
+/** A network has one switch, however many sites it reaches. */
+function SameSwitch({ className = '' }: { className?: string }) {
+  return <span className={`plan-switch plan-same ${className}`}>Same switch</span>;
 }
 
 /** The last row is kept free for a fix, so that choosing another failure moves nothing. */
@@ -58,16 +63,21 @@ export function Networks({ hosts, columns, isFirst }: RowProps) {
           (host) => isForGuests && host.networks.includes(name) && adapters.some((one) => gets(one, host)),
         );
         if (places.length === 0) return null;
+        const home = marked.drawing.sites.find((site) =>
+          site.hosts.some((host) => host.networks.includes(name)),
+        );
         return (
           <div key={name} className="plan-network" style={rowStyle(row, places)}>
             <Line places={places} attributes={markAttributes(part, marked)} />
             {teamed.map((place) => (
               <i key={place} className="plan-cable plan-teamed" style={lengths({ '--column': place })} />
             ))}
-            {isFirst && (
+            {home?.hosts === hosts ? (
               <Piece part={part} label={`${name} switch`} className="plan-switch">
                 {name} switch
               </Piece>
+            ) : (
+              <SameSwitch />
             )}
             {places.map((place) => {
               const adapter = { kind: 'adapter', name: hosts[place].name, which: name } as const;
@@ -92,7 +102,11 @@ export function Networks({ hosts, columns, isFirst }: RowProps) {
           places.length > 0 && (
             <div key={name ?? label} className="plan-network" style={rowStyle(networks.length + i, places)}>
               <Line places={places} attributes={{ 'data-fixed': '' }} />
-              {isFirst && <Added label={label} className="plan-switch" />}
+              {isFirst ? (
+                <Added label={label} className="plan-switch" />
+              ) : (
+                <SameSwitch className="plan-added" />
+              )}
             </div>
           )
         );

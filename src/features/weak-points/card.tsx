@@ -1,6 +1,7 @@
 /** The card beside the picture: the chosen failure, its fix, and what can be done with both. */
 import type { Loss } from '../../domain/weak-points/analysis.ts';
 import type { Card, CardFix } from '../../domain/weak-points/page/card.ts';
+import { spelled } from '../../domain/weak-points/page/words.ts';
 import { downtimeText } from '../../domain/weak-points/text.ts';
 import { formatCount } from '../../format/format.ts';
 import { Button } from '../../ui/button.tsx';
@@ -58,7 +59,7 @@ export function RiskCard({ card, watch, applying, onImport }: CardProps) {
         </div>
       ))}
       {fix && <Fix fix={fix} />}
-      <div className="risks-buttons">
+      <div className="risks-buttons" data-follows-text={needsFiles ? '' : undefined}>
         {needsFiles && applying && (
           <Button look="primary" onClick={onImport}>
             Import again…
@@ -75,10 +76,10 @@ export function RiskCard({ card, watch, applying, onImport }: CardProps) {
       {question && (
         <div className="risks-part risks-question">
           <small>
-            {question.of > 1 ? `One of ${formatCount(question.of)} open questions` : 'One open question'}
+            {question.of > 1 ? `One of ${spelled(question.of)} open questions` : 'One open question'}
           </small>
           <p title={question.hint}>{question.text}</p>
-          {!question.takesNo && <small>If not: {question.hint}</small>}
+          {!question.takesNo && <small>{question.hint}</small>}
           <Answers question={question} applying={applying} />
         </div>
       )}

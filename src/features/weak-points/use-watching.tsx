@@ -34,7 +34,11 @@ export const useWatching = ({ result, drawings }: Run, draw: DrawWatched, applyi
     applying!.start(trial!);
   };
   const fix = trial
-    ? { ...fixWords(trial, hosts), price: <Price trial={trial} />, apply: applying && apply }
+    ? {
+        ...fixWords(trial, hosts, result.analysis.broken),
+        price: <Price trial={trial} />,
+        apply: applying && apply,
+      }
     : null;
   return { watch, dialog: draw({ job: result.job, failure, cell, remedy, fix, onClose }) };
 };

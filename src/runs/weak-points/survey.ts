@@ -7,6 +7,7 @@ import { unavailableIn } from '../../engine/answers/diagnosis/diagnose.ts';
 import { blockerOf } from '../../engine/answers/diagnosis/machines.ts';
 
 import { formatDuration, formatQuantity } from '../../format/format.ts';
+import { brokenIn } from './broken.ts';
 import { capacitiesIn } from './capacity.ts';
 import { doubleCases } from './double-cases.ts';
 import { realCases } from './imported.ts';
@@ -23,6 +24,7 @@ export const surveyOf = ({ world, imported, origins }: Testbed, at: SimMs, singl
     .map(({ name }) => name);
   const stopped = unavailable.length - alreadyDown.length;
   const singles = singleCases(world);
+  const broken = brokenIn(world, singles.broken);
   const real = realCases(singles.cases, world, imported?.evidence);
   const doubles = singlesOnly
     ? { cases: [], notes: ['Only single failures are played.'] }
@@ -43,6 +45,7 @@ export const surveyOf = ({ world, imported, origins }: Testbed, at: SimMs, singl
     machines: available.length,
     highlyAvailable: available.filter((vm) => isHighlyAvailable(world, vm)).length,
     alreadyDown,
+    ...(broken.length > 0 && { broken }),
     notes: [...notes.filter((note) => note !== false), ...doubles.notes],
     ...(imported && { imported, capacities: capacitiesIn(world, imported.evidence, origins) }),
     ...(origins.applied && { applied: origins.applied }),

@@ -124,9 +124,7 @@ const effectOf = (analysis: Analysis, row: Row, risk: Risk): Card['parts'][numbe
       state === 'unsure' && analysis.imported && 'As simulated, with our assumptions:',
       state === 'weak' && reason ? reason : cellText(cell),
       state === 'weak' && elsewhere > 0 && `${formatQuantity(elsewhere, 'is', 'are')} outside this picture.`,
-      state === 'weak' &&
-        others > 0 &&
-        `All failures lists ${formatQuantity(others, 'more weak point')} of this kind.`,
+      state === 'weak' && others > 0 && `All failures lists ${formatCount(others)} more like it.`,
     ),
     state === 'weak' && row.platform === 'both' && point && `${originText(analysis, point)}.`,
   );
@@ -137,7 +135,7 @@ const cardFixOf = (analysis: Analysis, row: Row, risk: Risk): CardFix | null => 
   if (!trial) return null;
   const { remedy, worst } = risk.point!;
   return {
-    ...fixWords(trial, row.hosts.size),
+    ...fixWords(trial, row.hosts.size, analysis.broken),
     trial,
     remedy,
     script: scriptOf(trial, analysis, analysis.cases[worst].cluster),

@@ -1,7 +1,8 @@
 /** A fix in a few words, for a tile, a heading and a button. `trialText` has the long form. */
 import { formatCount } from '../../../format/format.ts';
 import type { Change, ChangeKind } from '../../runs/changes.ts';
-import type { Trial } from '../analysis.ts';
+import { listed } from '../../text/listed.ts';
+import type { Broken, Trial } from '../analysis.ts';
 import { trialText } from '../weak-point-text.ts';
 import { spelled } from './words.ts';
 
@@ -57,14 +58,24 @@ const ofChanges = (alike: readonly Change[], hosts: number): Words | undefined =
     : more('one more host');
 };
 
-/** `hosts`: how many the cluster has. */
-export const fixWords = (trial: Trial, hosts: number): FixWords => {
+const ofRepairs = (broken: readonly Broken[]): Words => {
+  if (broken.length === 0) return { name: 'repairs', heading: 'Repair what is broken' };
+  const [{ name, isFault }] = broken;
+  if (broken.length > 1)
+    return { name: `${spelled(broken.length)} repairs`, heading: `Make ${spelled(broken.length)} repairs` };
+  return isFault
+    ? { name: `${name} repaired`, heading: `Repair ${name}`, text: '' }
+    : { name: `${name} in service`, heading: `Put ${name} back into service`, text: '' };
+};
+
+/** `hosts`: how many the cluster has. `broken`: that of the analysis. */
+export const fixWords = (trial: Trial, hosts: number, broken: readonly Broken[] = []): FixWords => {
   const { repairs, changes, fixes = [] } = trial;
   const kinds = [...Map.groupBy(changes, ({ kind }) => kind).values()];
   const count = kinds.length + fixes.length + Number(repairs);
   const known = count === 1 && kinds.length === 1 && ofChanges(kinds[0], hosts);
   if (known) return { button: known.heading, text: '', ...known };
-  const text = `Tested with ${trialText(trial)}.`;
+  const text = `Tested with ${trialText(trial, broken.length > 0 ? listed(broken.map(({ name }) => name)) : undefined)}.`;
   const [fix] = fixes;
   const words: Words =
     count > 1
@@ -74,9 +85,9 @@ export const fixWords = (trial: Trial, hosts: number): FixWords => {
           button: 'Apply these changes',
         }
       : repairs
-        ? { name: 'repairs', heading: 'Repair what is broken' }
+        ? ofRepairs(broken)
         : fix?.kind === 'memory'
           ? { name: `${formatCount(fix.gigabytes)} GB in each host`, heading: 'Add memory' }
           : { name: 'a corrected setup', heading: 'Correct the setup', button: 'Apply this change' };
-  return { button: words.heading, ...words, text };
+  return { button: words.heading, text, ...words };
 };

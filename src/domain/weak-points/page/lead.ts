@@ -24,6 +24,18 @@ const hostCells = ({ analysis: { cases, cells }, row }: Told) =>
     cases[place].kind === 'host' && cells[place] ? { subject: cases[place].subject, cell: cells[place] } : [],
   );
 
+const outOfService = ({ analysis: { broken = [] }, row }: Told) =>
+  broken.filter(({ name, state }) => state && row.hosts.has(name));
+
+/** "HVNODE02 is already down." */
+const outText = (told: Told): string => {
+  const out = outOfService(told);
+  if (out.length === 0) return '';
+  const [{ name, state }] = out;
+  if (out.length === 1) return `${name} is already ${state}.`;
+  return `${asOpening(spelled(out.length))} hosts are already ${out.every((it) => it.state === state) ? state : 'out of service'}.`;
+};
+
 /** Follows the name of the cluster. `count`: its other weak points, or 0 while that is not known. */
 const predicateOf = (told: Told, host: Risk, count: number): string => {
   const { verdict, margin, cluster } = told.row;
@@ -48,7 +60,8 @@ const predicateOf = (told: Told, host: Risk, count: number): string => {
         : 'a host'
     }`;
   }
-  const any = `${survives} the loss of any one host`;
+  const isOneDown = outOfService(told).some(({ state }) => state === 'down');
+  const any = `${survives} the loss of ${isOneDown ? 'one more' : 'any one'} host`;
   if (margin && isOverloaded(margin)) return `${any}, but with overloaded processors`;
   if (apart.size > 0) return `${any}, except for ${formatQuantity(apart.size, 'unprotected machine')}`;
   return count > 0 ? `${any}, but has ${pointsText(count)}` : any;
@@ -56,9 +69,14 @@ const predicateOf = (told: Told, host: Risk, count: number): string => {
 
 const startText = ({ analysis, row }: Told, first: Risk): string => {
   const { down } = lossOf(first.cell!);
-  if (!isSingle(first) || down < 2) return `Start with ${fixWords(fixOf(first)!, row.hosts.size).name}.`;
-  const all = down === analysis.machines && down > 2 ? 'all ' : '';
-  return `Start with the ${KIND_LABELS[first.kind].toLowerCase()}: ${all}${formatCount(down)} machines depend on it.`;
+  const fix = fixOf(first)!;
+  const { name, heading } = fixWords(fix, row.hosts.size, analysis.broken);
+  if (fix.repairs) return `${heading} first.`;
+  if (!isSingle(first) || down < 2) return `Start with ${name}.`;
+  const own = first.cell!.machines.filter((it) => staysDown(it) && row.machines.has(it.name)).length;
+  const here = own > 0 && own < down ? `, ${formatCount(own)} of them here` : '';
+  const all = down === analysis.machines && down > 2 && here === '' ? 'all ' : '';
+  return `Start with the ${KIND_LABELS[first.kind].toLowerCase()}: ${all}${formatCount(down)} machines depend on it${here}.`;
 };
 
 /** `isCounted`: the headline has their number. */
@@ -77,17 +95,17 @@ const fixesText = (told: Told, weak: readonly Risk[], isCounted: boolean): strin
 };
 
 /** The line has room for about so many letters of reasons. */
-const MOST_LETTERS = 130;
+const MOST_LETTERS = 90;
 
 const gapsText = ({ verdict }: Row): string => {
   const all = [...new Set(verdict!.parts.gaps.map(({ lacks }) => lacks))];
   if (all.length === 0) return verdict!.parts.lead.at(0)?.text ?? '';
   const shown = all.filter((_, i) => i === 0 || all.slice(0, i + 1).join('; ').length <= MOST_LETTERS);
   const rest = all.length - shown.length;
-  return `Why: ${shown.join('; ')}${rest > 0 ? `; and ${formatQuantity(rest, 'more reason')}` : ''}.`;
+  return `Why: ${shown.join('; ')}${rest > 0 ? `, and ${spelled(rest)} more reason${rest === 1 ? '' : 's'}` : ''}.`;
 };
 
-export const leadOf = (told: Told): Lead => {
+const answerOf = (told: Told): Lead => {
   const { analysis, row, risks, isNamed, isRunning } = told;
   const host = risks.find(({ kind }) => kind === 'host');
   const always = sentences(alreadyText(analysis), changedText(analysis));
@@ -101,7 +119,7 @@ export const leadOf = (told: Told): Lead => {
       sentence: `The loss of ${formatCount(host.played)} of ${formatQuantity(host.all, 'host')} has been played.`,
       detail: always,
     };
-  const both = row.platform === 'both' && 'This holds on VMware and on Hyper-V.';
+  const both = row.platform === 'both' && 'On VMware and Hyper-V alike.';
   if (row.verdict?.survives === null)
     return {
       sentence: `${analysis.imported!.isChanged ? 'Cannot' : 'Your files cannot'} tell whether ${row.cluster === null ? 'the stand-alone hosts survive' : `${row.name} survives`} the loss of a host.`,
@@ -127,4 +145,9 @@ export const leadOf = (told: Told): Lead => {
       always,
     ),
   };
+};
+
+export const leadOf = (told: Told): Lead => {
+  const { sentence, detail } = answerOf(told);
+  return { sentence: sentences(outText(told), sentence), detail };
 };

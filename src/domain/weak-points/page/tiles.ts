@@ -1,12 +1,13 @@
-/** The tiles of Risks as plain data: one host, then what can be fixed, then the rest. */
+/** The tiles of Risks as plain data: one host, then what a repair ends, then what can be fixed, then the rest. */
 import { formatCount, formatQuantity } from '../../../format/format.ts';
 import { isSingle, lossOf, type Analysis, type CaseKind } from '../analysis.ts';
 import { decidingIn } from '../origins.ts';
-import { cellLabel, downtimeText, VERDICT_LABELS } from '../text.ts';
+import { cellLabel, downtimeText, KIND_LABELS, VERDICT_LABELS } from '../text.ts';
 import { otherWeaknesses } from '../weak-point-text.ts';
 import { fixWords } from './fix-text.ts';
 import { fixOf, type Risk } from './risk.ts';
 import type { Row } from './rows.ts';
+import { asOpening, spelled } from './words.ts';
 
 /** `files`: faults that the files of an import show and no play does. `more`: the weak points that found no room. */
 export type TileId = CaseKind | 'files' | 'more';
@@ -68,9 +69,14 @@ const unsureNote = (
   return `Simulated: ${isDown ? cellLabel(cell!) : VERDICT_LABELS[cell!.verdict].toLowerCase()}`;
 };
 
-const weakNote = ({ cases, isComplete }: Analysis, row: Row, risk: Risk, isRunning: boolean): string => {
+const weakNote = (
+  { cases, isComplete, broken }: Analysis,
+  row: Row,
+  risk: Risk,
+  isRunning: boolean,
+): string => {
   const [fix, { point, cell }, [fault]] = [fixOf(risk), risk, cases[risk.place!].faults];
-  if (fix) return `Fix: ${fixWords(fix, row.hosts.size).name}`;
+  if (fix) return `Fix: ${fixWords(fix, row.hosts.size, broken).name}`;
   if (!point?.remedy && !isComplete) return isRunning ? 'Testing fixes…' : 'No fix was tested';
   if (fault.fault === 'sitePowerLoss') return 'Needs a second site';
   if (fault.fault === 'arrayDown')
@@ -116,15 +122,30 @@ export const findingsOf = (analysis: Analysis, { cluster }: Row) =>
 const rankOf = (risk: Risk): number => {
   const { kind, state, point } = risk;
   if (kind === 'host') return 0;
+  if (fixOf(risk)?.repairs) return 50 + ORDER.indexOf(kind);
   if (state === 'weak') return (fixOf(risk) ? 100 : point ? 200 : 300) + ORDER.indexOf(kind);
   return 400 + OTHER_ORDER.indexOf(kind);
 };
 
 export const inOrder = (risks: readonly Risk[]): Risk[] => risks.toSorted((a, b) => rankOf(a) - rankOf(b));
 
+/** Like any tile, it has the figure of its worst case. */
+const moreTile = (hidden: readonly Tile[], risks: readonly Risk[]): Tile => {
+  const own = risks.filter(({ kind }) => hidden.some(({ id }) => id === kind));
+  const worst = own.toSorted((a, b) => lossOf(b.cell!).down - lossOf(a.cell!).down).at(0);
+  return {
+    id: 'more',
+    state: 'weak',
+    title: `${asOpening(spelled(hidden.length))} more weak point${hidden.length === 1 ? '' : 's'}`,
+    figure: worst ? cellLabel(worst.cell!) : hidden[0].figure,
+    note: worst ? `Worst: ${KIND_LABELS[worst.kind].toLowerCase()}` : 'See all failures',
+    place: null,
+  };
+};
+
 /**
  * At most `room` tiles. While the analysis runs, only those whose place is final: the host, and once the single failures
- * have their fixes, those. So a tile never moves.
+ * have their fixes, those, unless a repair may still come before them. So a tile never moves.
  */
 export const tilesOf = (
   analysis: Analysis,
@@ -136,6 +157,7 @@ export const tilesOf = (
   const told = (some: readonly Risk[]) => some.map((risk) => tileOf(analysis, row, risk, isRunning));
   if (isRunning) {
     const hasFixes =
+      !analysis.broken &&
       analysis.cases.every((one, place) => !isSingle(one) || analysis.cells[place] !== null) &&
       analysis.weakPoints.every((it) => !isSingle(it) || it.remedy !== null);
     const isFinal = (risk: Risk) =>
@@ -160,9 +182,5 @@ export const tilesOf = (
   const all = [...told(first), ...files, ...told(ordered.slice(first.length))];
   const isWeak = ({ state }: Tile) => state === 'weak';
   if (!all.slice(room).some(isWeak)) return all.slice(0, room);
-  const figure = `${formatCount(all.slice(room - 1).filter(isWeak).length)} more`;
-  return [
-    ...all.slice(0, room - 1),
-    { id: 'more', state: 'weak', title: 'Other weak points', figure, note: 'See all failures', place: null },
-  ];
+  return [...all.slice(0, room - 1), moreTile(all.slice(room - 1).filter(isWeak), risks)];
 };

@@ -31,7 +31,9 @@ export const addNetwork = (
   wanted: string,
   purpose: ScenarioNic['purpose'],
 ): string => {
-  const name = freeName(wanted, networks);
+  // A number right after a word would look like a typing error.
+  const needsSpace = freeName(wanted, networks) !== wanted && /\D$/.test(wanted);
+  const name = freeName(needsSpace ? `${wanted} 2` : wanted, networks);
   let third = 0;
   while (networks.some(({ subnet }) => subnet.startsWith(`172.31.${third}.`))) third += 1;
   networks.push({ name, purpose, role: purpose === 'heartbeat' ? 1 : 0, subnet: `172.31.${third}.0/24` });

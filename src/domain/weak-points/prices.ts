@@ -34,5 +34,5 @@ const savingText = ({ savedMs }: ChangeValue): string =>
 
 export const priceWords = (value: ChangeValue | null): { cost: string; rest: string } =>
   value
-    ? { cost: costText(value), rest: sentences(savingText(value), ...value.caveats) }
+    ? { cost: costText(value), rest: sentences(...value.caveats, savingText(value)) }
     : { cost: 'No price was calculated.', rest: '' };

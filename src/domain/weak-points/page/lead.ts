@@ -90,7 +90,9 @@ const fixesText = (told: Told, weak: readonly Risk[], isCounted: boolean): strin
       ? `${isCounted ? 'It' : 'This weak point'} has ${isAll ? 'a' : 'no'} tested fix.`
       : isCounted
         ? `${asOpening(some)} ${have}.`
-        : `Of ${pointsText(weak.length)}, ${some} ${have}.`;
+        : isAll
+          ? `${weak.length === 2 ? 'Both weak points' : `All ${pointsText(weak.length)}`} have a tested fix.`
+          : `Of ${pointsText(weak.length)}, ${some} ${have}.`;
   return sentences(count, fixed.length > 0 && fixed[0].kind !== 'host' && startText(told, fixed[0]));
 };
 

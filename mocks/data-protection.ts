@@ -1,6 +1,9 @@
 /** Handles the questions about replication and backup. */
 import type { Handlers } from './handling.ts';
 import { linkProblem, refused } from './problem.ts';
+import type { Refusal } from '../src/domain/refusals.ts';
+
+const told = <T extends object>(value: T | Refusal) => ('ok' in value ? refused(value) : { body: value });
 
 export const dataProtection = {
   replication: async ({ link, params: { array }, view }) => {
@@ -12,5 +15,13 @@ export const dataProtection = {
     const found = await link.ask('backupOutlook', { vm }, view);
     if (!found.ok) return linkProblem(found, view);
     return 'ok' in found.value ? refused(found.value) : { body: found.value };
+  },
+  replica: async ({ link, params: { vm }, view }) => {
+    const found = await link.ask('replica', { vm }, view);
+    return found.ok ? told(found.value) : linkProblem(found, view);
+  },
+  replicaForecast: async ({ link, params: { vm }, query, view }) => {
+    const found = await link.ask('replicaForecast', { vms: [vm], ...query }, view);
+    return found.ok ? told(found.value) : linkProblem(found, view);
   },
 } satisfies Partial<Handlers>;

@@ -28,6 +28,7 @@ const CHANGES: Record<PresentName, readonly [place: string, change: object]> = {
   roleSettings: ['/clusters/cluster:1/role-settings', { liveMigrations: 4 }],
   proSettings: ['/clusters/cluster:1/pro', { automatic: 'all' }],
   replicationSettings: ['/arrays/array:1/replication-settings', { kind: 'scheduled', linkMbits: 45 }],
+  replicaSettings: ['/virtual-machines/vm:1/replica-settings', { recoveryPoints: 4 }],
   money: ['/cost/figures', { employees: 50, currency: '€' }],
   driveLetter: ['/storage/luns/lun:1/drive-letter', { letter: 'R' }],
 };

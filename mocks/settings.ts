@@ -64,6 +64,11 @@ export const settings: { [N in PresentName]: Handlers[N] } = {
     if (!asked.ok) return linkProblem(asked, view);
     return 'ok' in asked.value ? refused(asked.value) : { body: asked.value };
   },
+  replicaSettings: async ({ link, params: { vm }, view }) => {
+    const found = await link.ask('replicaSettings', { vm }, view);
+    if (!found.ok) return linkProblem(found, view);
+    return 'ok' in found.value ? refused(found.value) : { body: found.value };
+  },
   quorum: async (call) => {
     const { cluster } = call.params;
     const asked = await call.link.ask('quorum', { cluster }, call.view);

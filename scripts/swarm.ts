@@ -25,6 +25,7 @@ const { values } = parseArgs({
     full: { type: 'string', default: '0' },
     /** Runs of datacenters with Storage Spaces Direct. Default: one for every ten other runs. */
     pools: { type: 'string' },
+    replicas: { type: 'string' },
     /** Histories for the sweep. */
     sweeps: { type: 'string', default: '0' },
     /** Without `--sweeps`: sweeps new histories for so many minutes of real time. */
@@ -47,6 +48,7 @@ const wholeNumber = (name: Exclude<keyof typeof values, 'seed' | 'no-heal'>, lea
 const runs = wholeNumber('runs', 0);
 const full = wholeNumber('full', 0);
 const pools = values.pools === undefined ? Math.floor(runs / 10) : wholeNumber('pools', 0);
+const replicas = values.replicas === undefined ? Math.floor(runs / 10) : wholeNumber('replicas', 0);
 const sweeps = wholeNumber('sweeps', 0);
 const sweepMs = sweeps === 0 ? wholeNumber('sweep-minutes', 0) * 60_000 : 0;
 const untilMs = wholeNumber('minutes', 1) * 60_000;
@@ -55,12 +57,12 @@ const heal = !values['no-heal'];
 /** From so many on it is a failure when something that can happen has not. */
 const ENOUGH = 10_000;
 /** Small enough that the workers end together. */
-const SEEDS_A_SHARE = { small: 100, full: 4, pool: 100, sweep: 10 };
+const SEEDS_A_SHARE = { small: 100, full: 4, replica: 20, pool: 100, sweep: 10 };
 
 type Size = Share['size'];
 
 const seedsOf = (count: number, size: Size, from = 0): string[] =>
-  count === 1 && runs + full + pools + sweeps === 1
+  count === 1 && runs + full + pools + replicas + sweeps === 1
     ? [values.seed]
     : Array.from(
         { length: count },
@@ -127,7 +129,12 @@ const tell = ({ seed, wrong, orders, shrunk }: Failure) => {
 };
 
 // The long ones come first.
-const all = [...shares(full, 'full'), ...shares(pools, 'pool'), ...shares(runs, 'small')];
+const all = [
+  ...shares(full, 'full'),
+  ...shares(pools, 'pool'),
+  ...shares(replicas, 'replica'),
+  ...shares(runs, 'small'),
+];
 const first = all.flatMap(({ size, seeds }) => (size === all.at(-1)!.size ? seeds : []));
 if (first.length > 0)
   console.log(first.length === 1 ? `seed ${first[0]}` : `seeds ${first[0]} to ${first.at(-1)}`);

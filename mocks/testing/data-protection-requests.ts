@@ -16,7 +16,56 @@ const lost: Before = [
   ['POST /faults', { kind: 'lunLost', lun: 'lun:1' }, 600_000],
 ];
 
+const withReplica = opened(withoutOrders('a-replica-is-tested'));
+const VM = '/virtual-machines/vm:1';
+const did = (path: string, body = {}): Before => [[`POST ${VM}/${path}`, body, 120_000]];
+const ofReplica = (path: string, ...steps: Before[]) => ({
+  path: `${VM}/replica/${path}`,
+  body: {},
+  before: [...withReplica, ...steps.flat()],
+});
+const [off, removed] = [did('turn-off'), did('replica/remove')];
+const failedOver = [...off, ...did('replica/failover')];
+
 export const DATA_PROTECTION_REQUESTS = {
+  replica: { path: `${VM}/replica`, before: withReplica },
+  replicaSettings: { path: `${VM}/replica-settings`, before: withReplica },
+  replicaForecast: { path: `${VM}/replica-forecast?kind=test`, before: withReplica },
+  configureVmReplication: {
+    path: `${VM}/replica-settings`,
+    body: { recoveryPoints: 2 },
+    before: withReplica,
+  },
+  addReplicaBroker: {
+    path: '/clusters/cluster:1/replica-broker',
+    body: { name: 'BROKER-A' },
+    before: opened(withoutOrders('a-replica-is-refused')),
+  },
+  configureReplicaServer: {
+    path: '/hosts/host:1/replica-server',
+    body: { enabled: false },
+    before: withReplica,
+  },
+  enableReplication: ofReplica('enable', removed),
+  startInitialReplication: ofReplica('start-initial', removed, did('replica/enable', { start: false })),
+  suspendVmReplication: ofReplica('suspend'),
+  resumeVmReplication: ofReplica('resume', did('replica/suspend')),
+  resyncVmReplication: ofReplica('resynchronize', [
+    ['POST /faults', { kind: 'nodePowerLoss', host: 'host:1' }, 600_000],
+  ]),
+  expandReplica: ofReplica('expand-disks', off, did('expand-disk', { sizeMB: 120_000 })),
+  removeVmReplication: ofReplica('remove'),
+  startTestFailover: ofReplica('test-failover'),
+  stopTestFailover: ofReplica('stop-test-failover', did('replica/test-failover')),
+  prepareFailover: ofReplica('prepare-failover', off),
+  plannedFailover: ofReplica('planned-failover', off),
+  failOverVm: ofReplica('failover', off),
+  cancelFailover: ofReplica('cancel-failover', failedOver),
+  completeFailover: ofReplica('complete-failover', failedOver),
+  startReplica: ofReplica('start', failedOver),
+  turnOffReplica: ofReplica('turn-off', failedOver, did('replica/start')),
+  markAsReplica: ofReplica('mark', failedOver),
+  reverseVmReplication: ofReplica('reverse', failedOver, did('replica/mark')),
   replication: { path: '/arrays/array:2/replication', before },
   replicationSettings: { path: '/arrays/array:1/replication-settings', before },
   configureReplication: { path: '/arrays/array:1/replication-settings', body: { kind: 'scheduled' }, before },

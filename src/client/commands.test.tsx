@@ -201,6 +201,51 @@ const COMMANDS: { [N in CommandName]: [args: CommandArgs[N], request: string] } 
     { lun: 'lun:2', cluster: null, host: 'host:1', kind: 'plain' },
     'POST /storage/luns/lun:2/presentation {"cluster":null,"host":"host:1","kind":"plain"}',
   ],
+  startInitialReplication: [{ vm: 'vm:1' }, 'POST /virtual-machines/vm:1/replica/start-initial {}'],
+  suspendVmReplication: [{ vm: 'vm:1' }, 'POST /virtual-machines/vm:1/replica/suspend {}'],
+  resumeVmReplication: [{ vm: 'vm:1' }, 'POST /virtual-machines/vm:1/replica/resume {}'],
+  resyncVmReplication: [{ vm: 'vm:1' }, 'POST /virtual-machines/vm:1/replica/resynchronize {}'],
+  expandReplica: [{ vm: 'vm:1' }, 'POST /virtual-machines/vm:1/replica/expand-disks {}'],
+  removeVmReplication: [{ vm: 'vm:1' }, 'POST /virtual-machines/vm:1/replica/remove {}'],
+  startTestFailover: [
+    { vm: 'vm:1', point: 0 },
+    'POST /virtual-machines/vm:1/replica/test-failover {"point":0}',
+  ],
+  stopTestFailover: [{ vm: 'vm:1' }, 'POST /virtual-machines/vm:1/replica/stop-test-failover {}'],
+  prepareFailover: [{ vm: 'vm:1' }, 'POST /virtual-machines/vm:1/replica/prepare-failover {}'],
+  plannedFailover: [
+    { vm: 'vm:1', shutDown: false, reverse: true, start: true },
+    'POST /virtual-machines/vm:1/replica/planned-failover {"shutDown":false,"reverse":true,"start":true}',
+  ],
+  failOverVm: [
+    { vm: 'vm:1', point: 0, start: true },
+    'POST /virtual-machines/vm:1/replica/failover {"point":0,"start":true}',
+  ],
+  cancelFailover: [{ vm: 'vm:1' }, 'POST /virtual-machines/vm:1/replica/cancel-failover {}'],
+  completeFailover: [{ vm: 'vm:1' }, 'POST /virtual-machines/vm:1/replica/complete-failover {}'],
+  startReplica: [{ vm: 'vm:1' }, 'POST /virtual-machines/vm:1/replica/start {}'],
+  turnOffReplica: [{ vm: 'vm:1' }, 'POST /virtual-machines/vm:1/replica/turn-off {}'],
+  markAsReplica: [{ vm: 'vm:1' }, 'POST /virtual-machines/vm:1/replica/mark {}'],
+  reverseVmReplication: [
+    { vm: 'vm:1', start: true },
+    'POST /virtual-machines/vm:1/replica/reverse {"start":true}',
+  ],
+  enableReplication: [
+    { vm: 'vm:1', to: null, lun: null, excludedDisks: [], start: true },
+    'POST /virtual-machines/vm:1/replica/enable {"to":null,"lun":null,"excludedDisks":[],"start":true}',
+  ],
+  configureVmReplication: [
+    { vm: 'vm:1', recoveryPoints: 4 },
+    'POST /virtual-machines/vm:1/replica-settings {"recoveryPoints":4}',
+  ],
+  addReplicaBroker: [
+    { cluster: 'cluster:1', name: 'B' },
+    'POST /clusters/cluster:1/replica-broker {"name":"B"}',
+  ],
+  configureReplicaServer: [
+    { host: 'host:1', enabled: true, lun: null },
+    'POST /hosts/host:1/replica-server {"enabled":true,"lun":null}',
+  ],
   configureReplication: [
     { array: 'array:1', linkMbits: 45 },
     'POST /arrays/array:1/replication-settings {"linkMbits":45}',

@@ -14,6 +14,7 @@ import { SITE_ACTIONS } from './sites/actions.ts';
 import { STORAGE_ACTIONS } from './storage/storage-actions.ts';
 import { VMWARE_ACTIONS } from './vmware/actions.ts';
 import { POOL_ACTIONS } from './pools/actions.ts';
+import { REPLICA_ACTIONS } from './replica/actions.ts';
 
 export type ActionName = ScenarioOrder['do'];
 
@@ -215,6 +216,7 @@ export const ACTIONS = {
   rebalanceLuns: { on: 'array', path: 'rebalance' },
   ...STORAGE_ACTIONS,
   ...POOL_ACTIONS,
+  ...REPLICA_ACTIONS,
   ...REPLICATION_ACTIONS,
   ...BACKUP_ACTIONS,
   injectFault: { on: null, path: null, values: true },

@@ -26,6 +26,7 @@ import { vmwareFacts } from './facts/vmware-facts.ts';
 import type { SimMs } from './units.ts';
 import { isOnEsx } from './vmware/wording.ts';
 import { poolFacts } from './facts/pool-facts.ts';
+import { replicaFacts } from './facts/replica-facts.ts';
 
 /** Everything that happened, told in order. `cause` is the fact that made it happen; 0 is the scenario's start. */
 export type Fact = {
@@ -97,6 +98,7 @@ const facts = {
   ...resiliencyFacts,
   ...lunFacts,
   ...poolFacts,
+  ...replicaFacts,
   ...replicationFacts,
   ...backupFacts,
   ...virtualMachineFacts,

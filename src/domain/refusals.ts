@@ -22,6 +22,7 @@ import { vmFileRefusals } from './refusals/vm-files.ts';
 import { provisioningRefusals } from './refusals/provisioning.ts';
 import { filled, type RefusalInfo } from './refusals/refusal-info.ts';
 import { NEXT_IN_POOL, poolRefusals } from './refusals/pools.ts';
+import { replicaRefusals } from './refusals/replicas.ts';
 
 const refusals = {
   ...clusterRefusals,
@@ -41,6 +42,7 @@ const refusals = {
   ...storageRefusals,
   ...lunRefusals,
   ...poolRefusals,
+  ...replicaRefusals,
   ...moveRefusals,
   ...vmwareRefusals,
   ...virtualMachineRefusals,

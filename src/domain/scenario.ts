@@ -61,6 +61,8 @@ import type { EsxSettings } from './vmware/esx.ts';
 import type { PoolHardware, VolumeLayout } from './pools/pool.ts';
 import type { PoolAction } from './pools/actions.ts';
 import type { VmVersion } from './machines/vm-versions.ts';
+import type { ReplicaOrder } from './replica/actions.ts';
+import type { ScenarioReplica, ScenarioReplicaServer } from './replica/replica.ts';
 
 export type TimingProfileName = 'reference' | 'calibrated';
 
@@ -103,6 +105,7 @@ export type ScenarioHost = {
   paused?: boolean;
   /** How long a shutdown waits for what runs on it. Left out: as long as Windows does by default. */
   shutdownGraceMs?: number;
+  replicaServer?: ScenarioReplicaServer;
 };
 
 export type ScenarioLun = {
@@ -206,6 +209,7 @@ export type ScenarioVm = Some<GroupResiliency> & {
   /** Left out: one, with a static MAC address. */
   adapters?: AdapterSettings[];
   dvd?: DvdSettings | null;
+  replica?: ScenarioReplica;
 } & Some<Role>;
 
 /** A failover cluster of guests; its members are virtual machines of the file. */
@@ -236,6 +240,8 @@ export type ScenarioServer = {
 export type ScenarioCluster = Some<ClusterResiliency> &
   NamedVotes & {
     name: string;
+    replicaBroker?: string;
+    replicaServer?: ScenarioReplicaServer;
     /** Left out: 2008. */
     os?: ClusterOs;
     quorumModel: QuorumModel;
@@ -260,6 +266,7 @@ export type NamedFaultFields = { [F in FaultFieldName]?: string | number | boole
 
 /** A timed order. Names stand for ids, as an administrator would write them. */
 export type ScenarioOrder =
+  | ReplicaOrder
   | { at: SimMs; do: 'quickMigrate' | 'liveMigrate'; vm: string; to: string }
   | {
       at: SimMs;

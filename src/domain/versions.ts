@@ -46,6 +46,10 @@ const SINCE = {
   maintenancePauses: '2012R2',
   /** Several live migrations run at once, and further ones wait in a queue. */
   migrationQueue: '2012R2',
+  /** Hyper-V Replica (R-1800). */
+  replica: '2012R2',
+  /** A disk that is added later can join a replication (R-1802). */
+  replicatedDisks: '2016',
   /** Live migration can use compression or SMB. */
   migrationTransports: '2012R2',
   liveStorageMigration: '2012R2',

@@ -58,6 +58,9 @@ export const emptyWorld = (of: Pick<World, 'seed' | 'timing' | 'datacenter'>): W
   series: {},
 });
 
+/** Set by `replica-rules.ts`, which is loaded only for a datacenter that needs it. */
+export const optionalParts: { replicas?: (world: World, scenario: Scenario, names: Names) => void } = {};
+
 const VMS_AT_ONCE = 100;
 
 export function* buildInSlices(scenario: Scenario, seed: string): Sliced<World> {
@@ -95,6 +98,7 @@ export function* buildInSlices(scenario: Scenario, seed: string): Sliced<World> 
   for (const guests of scenario.guestClusters ?? []) addGuestCluster(world, guests, names);
   addServers(world, scenario, names);
   addReplications(world, scenario);
+  optionalParts.replicas?.(world, scenario, names);
   addLibrary(world, scenario.library);
   if (scenario.services) world.services = scenario.services.map((it) => serviceByIds(world, it));
   if (scenario.money) world.money = moneyByIds(scenario.money, names);

@@ -9,6 +9,7 @@ import { later } from './wiring/later.ts';
 import { readWorld } from './stored/read.ts';
 import { wiring } from './wiring/wiring.ts';
 import './pool-rules.ts';
+import './replica-rules.ts';
 
 export { everything, type Engine } from './wiring/core.ts';
 

@@ -28,6 +28,7 @@
  * | I-37 memory files, I-38 connections              | `invariants/virtual-machines.ts`                            |
  * | I-40 sites                                       | `invariants/sites.ts`                                       |
  * | I-41 pools                                       | `invariants/pools.ts`                                       |
+ * | I-42 replicas                                    | `invariants/replicas.ts`                                    |
  */
 import type { Check } from './invariants/check.ts';
 import { groups, membership, services } from './invariants/cluster.ts';
@@ -39,6 +40,7 @@ import { connections, counts, memoryFiles, records, vmsAndHosts } from './invari
 import type { World } from './kernel/world.ts';
 import { hypervisors } from './invariants/esx.ts';
 import { pools } from './invariants/pools.ts';
+import { replicas } from './invariants/replicas.ts';
 
 const CHECKS: readonly Check[] = [
   time,
@@ -49,6 +51,7 @@ const CHECKS: readonly Check[] = [
   storage,
   controllers,
   pools,
+  replicas,
   mountPoints,
   groups,
   membership,

@@ -53,6 +53,7 @@ import type { DataProtectionCommands } from './data-protection.ts';
 import type { StorageCommands } from './storage-commands.ts';
 import type { VmwareCommands } from './vmware.ts';
 import type { ProvisioningCommands } from './provisioning-commands.ts';
+import type { ReplicaCommands } from './replicas.ts';
 
 type OnVm = { vm: VmId };
 /** `forecast`: what was shown before it was ordered. */
@@ -479,6 +480,7 @@ export type Commands = BasicCommands &
   VmwareCommands &
   StorageCommands &
   DataProtectionCommands &
+  ReplicaCommands &
   ProvisioningCommands;
 
 export type CommandName = keyof Commands;

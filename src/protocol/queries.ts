@@ -38,6 +38,7 @@ import type { Saved } from './saved.ts';
 import type { ServiceQueries } from './services.ts';
 import type { DataProtectionQueries } from './data-protection.ts';
 import type { StorageQueries } from './storage-commands.ts';
+import type { ReplicaQueries } from './replicas.ts';
 
 /** A measured quantity over time: a step function, value `values[i]` holds from `at[i]` on. */
 export type Series = { key: MeasuredKey; unit: 'MB' | 'MB/s' | 'VMs'; at: SimMs[]; values: number[] };
@@ -209,6 +210,9 @@ type BasicQueries = {
   replication: DataProtectionQueries['replication'];
   replicationSettings: DataProtectionQueries['replicationSettings'];
   backupOutlook: DataProtectionQueries['backupOutlook'];
+  replica: ReplicaQueries['replica'];
+  replicaSettings: ReplicaQueries['replicaSettings'];
+  replicaForecast: ReplicaQueries['replicaForecast'];
   deploymentForecast: { args: PlannedDeployment; answer: DeploymentForecast };
   migrationTargets: { args: { vm: VmId }; answer: MigrationTarget[] | null };
   /** These migrations, all ordered now. */

@@ -166,7 +166,8 @@ export const checkRandomFaults = ({ randomFaults }: DatacenterFile, names: Names
 /** Groups are named after their virtual machine or shared volume. The core groups are those of the first cluster. */
 export const knownGroup = (group: string, names: Names, path: Path, tell: Tell): void => {
   const core = group === 'Cluster Group' || group === 'Available Storage';
-  if (!core && !names.volumes.has(group)) known(group, names.of('vm'), 'group', path, tell);
+  if (!core && !names.volumes.has(group) && !names.of('group').has(group))
+    known(group, names.of('vm'), 'group', path, tell);
 };
 
 /** A resource is named after its virtual machine, its configuration or its disk. */

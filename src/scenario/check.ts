@@ -27,6 +27,7 @@ import { namesIn } from './created-names.ts';
 import { fieldOf, type Path, type ScenarioProblem } from './problems.ts';
 import { checkPools } from './check-pools.ts';
 import { writtenPath } from './pools.ts';
+import { checkReplicas } from './check-replicas.ts';
 
 export type Tell = (path: Path, reason: string, next: string) => void;
 
@@ -128,6 +129,7 @@ export const checkFile = (file: DatacenterFile): ScenarioProblem[] => {
   checkServers(file, index, tell);
   checkServices(file, index, tell);
   checkReplication(file, index, tell);
+  checkReplicas(file, tell);
   checkLibrary(file, tell);
   file.assumptions?.forEach(({ cluster }, i) => {
     if (cluster !== undefined) known(cluster, index.clusters, 'cluster', ['assumptions', i, 'cluster'], tell);

@@ -9,6 +9,7 @@ import { LIMITS } from './limits.ts';
 import { amount, timeAmount } from './comparison.ts';
 import { duration, name, oneOf, whole } from './fields.ts';
 import { ORDERS } from './order-schema.ts';
+import { REPLICA_HEALTHS, REPLICA_STATES } from '../domain/replica/replica.ts';
 
 const VM_STATES = [
   'Running',
@@ -73,6 +74,20 @@ export const condition = z
       .nullable()
       .optional()
       .meta({ description: 'For a VM with Dynamic Memory: its memory status' }),
+    replication: oneOf(REPLICA_STATES)
+      .nullable()
+      .optional()
+      .meta({ description: 'For a VM: state of its Hyper-V Replica; null: it has none' }),
+    replicaHealth: oneOf(REPLICA_HEALTHS)
+      .optional()
+      .meta({ description: 'For a VM: health of its replication' }),
+    recoveryPoints: count.optional().meta({ description: 'For a VM: hourly recovery points of its replica' }),
+    workAtRisk: timeAmount
+      .optional()
+      .meta({ description: 'For a VM: work that a failover to its replica would lose now' }),
+    workLost: timeAmount
+      .optional()
+      .meta({ description: 'For a VM: work that its last failover to a replica has lost' }),
     coldBoot: z.boolean().optional().meta({ description: 'For a VM: whether it restarted after a failure' }),
     available: z.boolean().optional().meta({ description: 'For a VM: whether users can reach it' }),
     downtime: timeAmount

@@ -6,6 +6,7 @@ import type { NewVirtualCenter } from '../domain/vmware/actions.ts';
 import { namesInInventory } from '../domain/vmware/inventory.ts';
 import type { Index } from './check.ts';
 import { LunNames } from './default-luns.ts';
+import { testName } from '../domain/replica/actions.ts';
 
 /** The action that first gives a name. Actions at the same time run in the order of the file. */
 export class Creation {
@@ -41,6 +42,9 @@ const definedIn = (index: Index): Record<string, ReadonlyMap<string, unknown>> =
   service: index.services,
   server: index.servers,
   guestCluster: index.guestClusters,
+  group: new Map(
+    [...index.clusters.values()].flatMap((it) => (it.replicaBroker ? [[it.replicaBroker, it]] : [])),
+  ),
 });
 
 type Given = [ObjectKind | 'service' | 'siteLink', string];
@@ -55,6 +59,9 @@ const namedBy = (order: Order): Given[] =>
 
 const givenBy = (order: Order, index: Index): Given[] => [
   ...namedBy(order),
+  ...(order.do === 'startTestFailover'
+    ? [['vm', testName(String(Reflect.get(order, 'vm')))] satisfies Given]
+    : []),
   ...(order.do === 'addSite' ? namesInSite(String(Reflect.get(order, 'name')), index.arrays.size) : []),
 ];
 

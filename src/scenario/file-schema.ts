@@ -32,6 +32,7 @@ import { esx } from './vmware-schema.ts';
 import { pool } from './pool-schema.ts';
 import type { ScenarioArray, ScenarioHost, ScenarioLun } from '../domain/scenario.ts';
 import { VM_VERSIONS } from '../domain/machines/vm-versions.ts';
+import { replica, replicaBroker, replicaServer } from './replica-schema.ts';
 
 const GIGANTIC_MB = 1_048_576;
 const keysOf = <K extends string>(table: Record<K, unknown>) => Object.keys(table) as [K, ...K[]];
@@ -129,6 +130,7 @@ const host = z.strictObject({
     description:
       'How long a shutdown waits for the virtual machines to stop before it turns off the host; default: 20 minutes, or for a node with 2008 R2 or later 100 minutes per 64 GB of memory if that is longer',
   }),
+  replicaServer,
 });
 
 const LETTER_WORDS = 'a drive letter from E to Z, or null, is needed';
@@ -245,6 +247,8 @@ const cluster = z.strictObject({
   nodes: list(name, LIMITS.nodes, 1).meta({
     description: 'Hosts in the order of their node numbers; the first one owns the Cluster Group',
   }),
+  replicaBroker,
+  replicaServer,
 });
 
 const disk = z.strictObject({
@@ -385,6 +389,7 @@ const vm = z.strictObject({
   startsWithHost: z.boolean().default(false).meta({
     description: 'Start the virtual machine automatically with its host; only if it is not clustered',
   }),
+  replica,
 });
 
 const guestCluster = z.strictObject({

@@ -47,6 +47,7 @@ import { roleFields, roleOrders } from './role-schema.ts';
 import { proOrders } from './pro-schema.ts';
 import { failbackWindow, policies } from './policies.ts';
 import { provisioningOrders } from './provisioning-schema.ts';
+import { replicaOrders } from './replica-schema.ts';
 
 const at = duration.meta({ description: 'Simulated time since the start' });
 const fault = oneOf(FAULT_KINDS as [FaultKind, ...FaultKind[]]);
@@ -231,6 +232,7 @@ export const order = z.discriminatedUnion(
     ...vmwareOrders,
     plain('lun'),
     ...dataProtectionOrders,
+    ...replicaOrders,
     z.strictObject({
       at,
       do: z.literal('cancelJob'),

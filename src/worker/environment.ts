@@ -31,7 +31,7 @@ export type Locks = {
 export type EngineParts = {
   /** Resolves once actions and queries can be answered; rejects if the code for them could not be loaded. With a
    * datacenter, it also waits for the rules that only some datacenters need. */
-  ready: (scenario?: Scenario) => Promise<void>;
+  ready: (scenario?: Scenario, withReplicas?: boolean) => Promise<void>;
   createEngine: (scenario: Scenario, options?: { seed?: string }) => Engine;
   /** The same for a replay, beside which the present goes on. */
   createInSlices: (scenario: Scenario) => Sliced<Engine>;

@@ -215,9 +215,9 @@ export const createHost = ({ parts, clock, locks, writerLock, journal, build }: 
   };
 
   /** Waits until the code that answers requests is loaded. Returns an error if it cannot be loaded. */
-  const notReady = async (): Promise<LinkError | null> => {
+  const notReady = async (withReplicas = false): Promise<LinkError | null> => {
     try {
-      await parts.ready();
+      await parts.ready(undefined, withReplicas);
       return null;
     } catch {
       return NOT_LOADED;
@@ -225,7 +225,7 @@ export const createHost = ({ parts, clock, locks, writerLock, journal, build }: 
   };
 
   const command = async (message: Extract<ToWorker, { type: 'command' }>) => {
-    const no = (await notReady()) ?? objection();
+    const no = (await notReady(message.name === 'enableReplication')) ?? objection();
     if (no) return no;
     playback.catchUp();
     const reply = session.command(message);

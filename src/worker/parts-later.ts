@@ -10,6 +10,7 @@ import type { Diagnoser } from '../engine/answers/diagnosis/diagnose.ts';
 import { storedForm } from '../engine/stored/form.ts';
 import { wiring } from '../engine/wiring/wiring.ts';
 import type { EngineParts } from './environment.ts';
+import { usesReplica } from '../domain/replica/replica.ts';
 
 let desk: typeof Desk | null = null;
 let loading: Promise<void> | null = null;
@@ -24,9 +25,10 @@ const load = async (): Promise<void> => {
   }
 };
 
-const ready: EngineParts['ready'] = async (scenario) => {
+const ready: EngineParts['ready'] = async (scenario, withReplicas) => {
   await (loading ??= load());
   if (scenario?.arrays.some(({ pool }) => pool)) await import('../engine/pool-rules.ts');
+  if (withReplicas || (scenario && usesReplica(scenario))) await import('../engine/replica-rules.ts');
 };
 
 const there = (): typeof Desk => {

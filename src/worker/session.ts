@@ -30,6 +30,7 @@ import type { ClockMark, Journal, Stored, Whole } from './journal.ts';
 import { stepsToCome, withPlan } from './planned.ts';
 import { createRecorder, type Recorder } from './recorder.ts';
 import { hasScript, withScript, type Accepted } from './script.ts';
+import { usesReplica } from '../domain/replica/replica.ts';
 
 /** More actions than a user ever starts. Only a script can reach this limit. */
 const MOST_COMMANDS = 50_000;
@@ -336,8 +337,18 @@ export const createSession = ({
     try {
       // Load balancing moves virtual machines without any action. Every cluster with a pool has it.
       const balances = scenario.clusters.some(({ os }) => can(os, 'loadBalancing'));
-      if (past !== null || exercise || balances || hasScript(scenario) || beginsDown(scenario))
-        await Promise.all([parts.ready(scenario), loadDrills({ exercise })]);
+      if (
+        past !== null ||
+        exercise ||
+        balances ||
+        hasScript(scenario) ||
+        beginsDown(scenario) ||
+        usesReplica(scenario)
+      )
+        await Promise.all([
+          parts.ready(scenario, past !== null || Boolean(exercise)),
+          loadDrills({ exercise }),
+        ]);
       const resume = past && (await import('./resume.ts'));
       if (replaces !== undefined && replaces !== revision)
         return linkError('storage-failed', 'The open datacenter was changed after it was kept.');

@@ -30,6 +30,7 @@ import { STORAGE_DETAILS } from './storage-actions.ts';
 import { VMWARE_DETAILS } from './vmware-actions.ts';
 import { ownDiskType } from './virtual-machine.ts';
 import { POOL_DETAILS } from './pools.ts';
+import { REPLICA_DETAILS } from './replicas.ts';
 
 const nothing = z.strictObject({});
 
@@ -275,6 +276,7 @@ const DETAILS = {
   ...STORAGE_DETAILS,
   ...POOL_DETAILS,
   ...DATA_PROTECTION_DETAILS,
+  ...REPLICA_DETAILS,
   forceQuorum: {
     summary:
       'Force quorum: this node starts the cluster without a majority, using its own copy of the cluster database',

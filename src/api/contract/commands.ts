@@ -70,6 +70,7 @@ import { dataProtectionArgs, type DataProtectionArgs } from './data-protection.t
 import { storageArgs, type StorageArgs } from './storage-actions.ts';
 import { vmwareArgs } from './vmware-actions.ts';
 import type { VmwareArgs } from '../../domain/vmware/actions.ts';
+import { replicaArgs, type ReplicaArgs } from './replicas.ts';
 
 const byFreeMemory = z
   .literal(true)
@@ -145,6 +146,7 @@ type OwnArgs = BasicArgs &
   VmwareArgs &
   StorageArgs &
   DataProtectionArgs &
+  ReplicaArgs &
   ProvisioningArgs;
 export type CommandName = ActionName;
 export type CommandArgs = {
@@ -210,6 +212,7 @@ const ownSchemas = {
   ...vmwareArgs,
   ...storageArgs,
   ...dataProtectionArgs,
+  ...replicaArgs,
   injectFault: z.object({ fault: faultSchema }),
   healEverything: z.object({}),
 } satisfies { [N in keyof OwnArgs | Exclude<CommandName, PlainAction>]: z.core.$ZodType<OwnArgs[N]> };

@@ -21,6 +21,7 @@ import {
 import { ofCluster, ofGroup, ofNode } from './resiliency.ts';
 import { roleShape } from './roles.ts';
 import { shows, z } from './schema.ts';
+import { replicaServer } from './replicas.ts';
 
 export const quorumModel = z.enum(QUORUM_MODELS).meta({
   description: 'Determines which nodes and witnesses have a vote',
@@ -28,6 +29,8 @@ export const quorumModel = z.enum(QUORUM_MODELS).meta({
 });
 
 export const clusterSchema = shows<Cluster>()({
+  replicaServer,
+  replicaBroker: groupId.optional(),
   id: clusterId,
   name: z.string(),
   os: z.enum(OS_KEYS).meta({ description: 'Version of Windows Server on its nodes' }),
@@ -188,7 +191,7 @@ const groupWork = z.discriminatedUnion('kind', [
 export const groupSchema = shows<Group>()({
   id: groupId,
   name: z.string(),
-  kind: z.enum(['core', 'storage', 'csv', 'vm']),
+  kind: z.enum(['core', 'storage', 'csv', 'vm', 'broker']),
   cluster: clusterId,
   resources: z.array(resourceId),
   owner: nodeId.nullable().meta({ description: 'Owner node; null while the cluster is down' }),
@@ -240,6 +243,7 @@ export const resourceSchema = shows<Resource>()({
   type: z.enum([
     'Virtual Machine',
     'Virtual Machine Configuration',
+    'Virtual Machine Replication Broker',
     'Physical Disk',
     'File Share Witness',
     'Cloud Witness',

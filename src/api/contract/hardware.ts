@@ -24,6 +24,7 @@ import {
 import { shows, z } from './schema.ts';
 import { replicationSchema } from './replication.ts';
 import { poolSchema, poolVolumeSchema } from './pools.ts';
+import { replicaServer } from './replicas.ts';
 
 const purpose = z.enum(['parent', 'heartbeat', 'storage', 'guest']);
 
@@ -57,6 +58,7 @@ export const hostGroupSchema = shows<HostGroup>()({
 }).meta({ id: 'HostGroup' });
 
 export const hostSchema = shows<Host>()({
+  replicaServer,
   id: hostId,
   name: z.string(),
   model: z.string(),

@@ -31,6 +31,7 @@ export type PresentName =
   | 'roleSettings'
   | 'proSettings'
   | 'replicationSettings'
+  | 'replicaSettings'
   | 'quorum'
   | 'money'
   | 'heartbeat'

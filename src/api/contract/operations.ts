@@ -48,6 +48,7 @@ import { timelineOperations } from './timeline-operations.ts';
 import { dataProtectionOperations } from './data-protection.ts';
 import { updateOperations } from './update-operations.ts';
 import { proTips } from './pro.ts';
+import { replicaOperations } from './replicas.ts';
 
 const nothing = z.strictObject({});
 const stateChoice = z.enum(['with', 'without']).default('with').meta({
@@ -381,6 +382,7 @@ export const OPERATIONS = {
   ...customerOperations,
   ...placementOperations,
   ...dataProtectionOperations,
+  ...replicaOperations,
   ...updateOperations,
   ...loadOperations,
   proTips,

@@ -17,6 +17,7 @@ import {
   quorumBody,
 } from './settings.ts';
 import { z } from './schema.ts';
+import { replicaSettings } from './replicas.ts';
 
 export const presentOperations = {
   groupSettings: operation({
@@ -47,6 +48,7 @@ export const presentOperations = {
   roleSettings,
   proSettings,
   replicationSettings,
+  replicaSettings,
   vmProperties,
   quorum: operation({
     method: 'GET',

@@ -33,6 +33,7 @@ import {
 import { shows, z } from './schema.ts';
 import { backupFields } from './data-protection.ts';
 import { VM_VERSIONS } from '../../domain/machines/vm-versions.ts';
+import { replicaFields } from './replicas.ts';
 
 const guest = z.discriminatedUnion('kind', [
   z.object({
@@ -271,7 +272,9 @@ export const vmSchema = shows<Vm>()({
   outage: outageSchema.nullable(),
   pastOutages: z.array(outageSchema),
   lastFact: factId,
-}).meta({ id: 'VirtualMachine' });
+})
+  .extend(replicaFields)
+  .meta({ id: 'VirtualMachine' });
 
 const migrationPhase = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal(['preparing', 'copying', 'switching']), since: simMs }),

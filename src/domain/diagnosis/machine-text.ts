@@ -25,6 +25,7 @@ import {
   type Explanation,
   type Words,
 } from './wording.ts';
+import { replicaNext } from '../replica/diagnosis-text.ts';
 
 type Of<Kind> = Extract<Blocker, { kind: Kind }>;
 
@@ -325,7 +326,8 @@ export const explainMachines = (blocked: Told, diagnosis: Diagnosis, words: Word
     return words.isPast ? { ...paused, next: '' } : paused;
   }
   if (words.isPast) return { ...told, next: '' };
-  if (blocker.kind !== 'idle') return { ...told, next: backupNext(blocked, told.next, words) };
+  if (blocker.kind !== 'idle')
+    return { ...told, next: sentences(backupNext(blocked, told.next, words), replicaNext(blocked, words)) };
   if (retryAt === null) return { ...told, next: remedy === null ? '' : `${told.next}.` };
   const at = words.clock(retryAt);
   return {

@@ -116,6 +116,20 @@ export const actionText = (step: WarningAction, { nameOf }: Names): string => {
   switch (step.name) {
     case 'startHost':
       return `Start ${nameOf(step.args.host)}`;
+    case 'turnOffReplica':
+      return `Turn off the former primary of ${nameOf(step.args.vm)}`;
+    case 'markAsReplica':
+      return `Give up the former primary of ${nameOf(step.args.vm)}`;
+    case 'expandReplica':
+      return `Expand the replica of ${nameOf(step.args.vm)}`;
+    case 'resumeVmReplication':
+      return `Resume the replication of ${nameOf(step.args.vm)}`;
+    case 'resyncVmReplication':
+      return `Resynchronize the replica of ${nameOf(step.args.vm)}`;
+    case 'startInitialReplication':
+      return `Start the first copy of ${nameOf(step.args.vm)}`;
+    case 'reverseVmReplication':
+      return `Reverse the replication of ${nameOf(step.args.vm)}`;
     case 'startClusterService':
       return `Start the cluster service on ${nameOf(step.args.host)}`;
     case 'resumeNode':

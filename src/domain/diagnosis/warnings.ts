@@ -18,6 +18,7 @@ import type {
 import type { QuorumModel } from '../records/failover-cluster.ts';
 import type { SimMs } from '../units.ts';
 import type { PoolFinding } from '../pools/diagnosis-text.ts';
+import type { ReplicaFinding } from '../replica/diagnosis-text.ts';
 
 /** Why a node whose cluster service runs, or keeps restarting, is not let in. */
 export type JoinObstacle = Extract<Absent['why'], 'cutOff' | 'otherOs' | 'noDirectory' | 'noWitnessDisk'>;
@@ -48,6 +49,7 @@ export type LunTrouble =
 export type Finding =
   | (HostState & { host: HostId })
   | PoolFinding
+  | ReplicaFinding
   | { kind: 'paused'; host: HostId }
   /** The node is paused, and `vms` did not leave it. */
   | { kind: 'drainFailed'; host: HostId; vms: VmId[] }
@@ -92,6 +94,17 @@ export type WarningAction =
   | { name: 'addNode'; args: { cluster: ClusterId; host: HostId } }
   | { name: 'bringWitnessOnline'; args: { cluster: ClusterId } }
   | { name: 'resyncReplication'; args: { array: ArrayId } }
+  | {
+      name:
+        | 'turnOffReplica'
+        | 'markAsReplica'
+        | 'expandReplica'
+        | 'resumeVmReplication'
+        | 'resyncVmReplication'
+        | 'startInitialReplication';
+      args: { vm: VmId };
+    }
+  | { name: 'reverseVmReplication'; args: { vm: VmId; start: boolean } }
   | { name: 'moveGroup'; args: { group: GroupId; to: HostId } }
   | { name: 'onlineGroup'; args: { group: GroupId } }
   | { name: 'stopVolumeMaintenance'; args: { lun: LunId } };
@@ -111,6 +124,7 @@ export type Warning = Finding & {
 
 /** The object to which a warning leads. */
 export const objectOf = (finding: Finding): AnyId => {
+  if (finding.kind === 'replica') return finding.vms[0];
   if ('host' in finding) return finding.host;
   if ('cluster' in finding) return finding.cluster;
   return 'luns' in finding ? finding.luns[0] : 'array' in finding ? finding.array : finding.network;
@@ -133,7 +147,11 @@ const OWN_TOPICS: Partial<Record<Finding['kind'], string>> = {
 
 /** What a warning is about, in keys that outlast its changes: a host without power boots and joins before it is back. */
 export const topicsOf = (finding: Finding): string[] =>
-  'luns' in finding ? finding.luns : [`${objectOf(finding)}/${OWN_TOPICS[finding.kind] ?? 'state'}`];
+  finding.kind === 'replica'
+    ? finding.vms.map((vm) => `${vm}/${finding.why}`)
+    : 'luns' in finding
+      ? finding.luns
+      : [`${objectOf(finding)}/${OWN_TOPICS[finding.kind] ?? 'state'}`];
 
 /** Unique among the warnings of an instant. */
 export const idOf = (finding: Finding): string => {

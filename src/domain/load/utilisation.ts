@@ -104,7 +104,7 @@ export const workingLoad = (vm: Workload, moment: Moment): Load => {
 };
 
 /** A guest that boots or shuts down has no users, but keeps its processors and disks busy. */
-const STARTING = { share: 0.6, iops: 300 };
+export const STARTING = { share: 0.6, iops: 300 };
 
 export const loadDuring = (activity: CpuActivity, vm: Workload, moment: Moment): Load => {
   if (activity === 'none') return NO_LOAD;

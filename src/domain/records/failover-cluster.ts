@@ -21,6 +21,7 @@ import type { ClusterRoles } from '../roles/settings.ts';
 import type { UpdateRun } from '../hosts/updates.ts';
 import type { ClusterVotes } from '../clusters/votes.ts';
 import type { Timer } from './timer.ts';
+import type { ReplicaServer } from '../replica/replica.ts';
 
 /** NM Node Majority, NDM Node and Disk Majority, NFSM Node and File Share Majority, DO No Majority: Disk Only, NCM with a cloud witness. */
 export type QuorumModel = 'NM' | 'NDM' | 'NFSM' | 'DO' | 'NCM';
@@ -110,6 +111,8 @@ export type Cluster = {
   /** Grows with every change of the cluster's configuration or membership. */
   epoch: number;
   timer: Timer;
+  replicaBroker?: GroupId | undefined;
+  replicaServer?: ReplicaServer | undefined;
 };
 
 /** A cluster that does not exist yet. With a model that needs a witness disk, a `lun` of null stands for a new LUN. */

@@ -11,6 +11,7 @@ import type { Timer } from './timer.ts';
 export type ResourceType =
   | 'Virtual Machine'
   | 'Virtual Machine Configuration'
+  | 'Virtual Machine Replication Broker'
   | 'Physical Disk'
   | 'File Share Witness'
   | 'Cloud Witness'
@@ -75,7 +76,7 @@ export type GroupWork =
 export type Group = {
   id: GroupId;
   name: string;
-  kind: 'core' | 'storage' | 'csv' | 'vm';
+  kind: 'core' | 'storage' | 'csv' | 'vm' | 'broker';
   cluster: ClusterId;
   resources: readonly ResourceId[];
   /** The node that owns it; null while the cluster is down. */

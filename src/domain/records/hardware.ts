@@ -25,6 +25,7 @@ import type { EsxHost } from '../vmware/esx.ts';
 import type { ClusterCreation } from './failover-cluster.ts';
 import type { Timer } from './timer.ts';
 import type { Pool, PoolVolume } from '../pools/pool.ts';
+import type { ReplicaServer } from '../replica/replica.ts';
 
 export type Install = 'Full' | 'Core';
 
@@ -186,6 +187,8 @@ export type Host = {
   /** When the host can begin to start its next VM (calibrated profile: one after another). */
   startSlot: SimMs;
   timer: Timer;
+  /** A single host that accepts replicas. */
+  replicaServer?: ReplicaServer | undefined;
 };
 
 /** Cluster network role: 0 none, 1 cluster only, 3 cluster and clients. */
@@ -326,6 +329,8 @@ export type Lun = {
   /** It is a volume of a pool. */
   inPool?: PoolVolume | undefined;
   timer: Timer;
+  /** The virtual machines whose other copy is on it. */
+  replicas?: VmId[] | undefined;
 };
 
 /** What the servers of the datacenter do that clusters depend on: a writable domain controller, or DNS. */

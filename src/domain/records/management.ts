@@ -22,8 +22,10 @@ import type { ProvisioningJob } from '../machines/provisioning.ts';
 import type { SimMs } from '../units.ts';
 import type { TipWork } from '../load/pro.ts';
 import type { VmwareJob } from '../vmware/actions.ts';
+import type { ReplicaJob } from '../replica/actions.ts';
 
 export type JobKind =
+  | ReplicaJob
   | 'quickMigrate'
   | 'liveMigrate'
   | 'startVm'

@@ -29,6 +29,7 @@ import type { Host } from './hardware.ts';
 import type { DeploymentFields, StoringFields } from './library.ts';
 import type { Timer } from './timer.ts';
 import type { VmVersion } from '../machines/vm-versions.ts';
+import type { Replica } from '../replica/replica.ts';
 
 /**
  * Inside a running VM. Booting is paced by a flow (shared processors, then shared disks) or by a constant, `until`.
@@ -262,6 +263,10 @@ export type Vm = {
   /** The newest fact about this VM. */
   lastFact: FactId;
   timer: Timer;
+  /** Hyper-V Replica keeps another copy of it. */
+  replica?: Replica | undefined;
+  /** It is the test failover of that virtual machine. */
+  testOf?: VmId | undefined;
 };
 
 export type FlowKind =

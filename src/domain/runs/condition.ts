@@ -31,6 +31,11 @@ export type Condition =
       togetherWith?: string;
       assignedMB?: Amount;
       memoryStatus?: MemoryStatus | null;
+      replication?: string | null;
+      replicaHealth?: string;
+      recoveryPoints?: Amount;
+      workAtRisk?: string;
+      workLost?: string;
     }
   | {
       host: string;

@@ -47,6 +47,8 @@ import { validate } from '../manage/validation/report.ts';
 import { loadHistory } from '../load/history.ts';
 import { verdicts } from './offers/verdicts.ts';
 import { copy } from '../kernel/copy.ts';
+import { replicaAnswers } from '../manage/replica/report.ts';
+import { forecastReplicas } from './forecast/replica.ts';
 
 /** Every other node of the VM's cluster, with what the command would say and how long it would take. */
 const migrationTargets = (world: World, id: VmId): MigrationTarget[] | null => {
@@ -101,6 +103,7 @@ function* packedEntities(world: World, args: QueryArgs<'packedEntities'>): Slice
 
 /** Those that play copies or read all machines or a long past, and can take seconds in a large datacenter. */
 const slow = {
+  replicaForecast: forecastReplicas,
   packedEntities,
   loadHistory,
   ratings: checkedRatings,
@@ -138,6 +141,7 @@ const quick: Omit<QuickAnswers, keyof typeof slow> = {
   migrationTargets: (world, { vm }) => migrationTargets(world, vm),
   ...replicationAnswers,
   backupOutlook,
+  ...replicaAnswers,
   power: (world) =>
     Object.values(world.hosts)
       .sort((a, b) => numberOf(a.id) - numberOf(b.id))

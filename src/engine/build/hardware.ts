@@ -28,6 +28,7 @@ export const buildHost = (world: World, { power, nics, esx, ...host }: HostDesig
   world.hosts[id] = newHost({
     ...host,
     id,
+    replicaServer: undefined,
     shutdownGraceMs: host.shutdownGraceMs ?? defaultShutdownMs(host.ramMB, null),
     shutdownGraceIsSet: host.shutdownGraceMs !== undefined,
     power: power === 'on' ? { kind: 'on', since } : { kind: 'off', since, because: 0 },

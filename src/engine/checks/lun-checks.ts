@@ -229,8 +229,8 @@ export const planLun = (
 
 /** The name of what needs a LUN: a virtual machine, a guest cluster, a cluster as its witness, or a disk that is mounted on it. */
 export const dependentOfLun = (world: ReadWorld, id: LunId): string | null => {
-  const { vms, incoming, witness, cluster, virtualCenter } = world.luns[id];
-  const vm = vms.at(0) ?? incoming.at(0);
+  const { vms, incoming, witness, cluster, virtualCenter, replicas } = world.luns[id];
+  const vm = vms.at(0) ?? incoming.at(0) ?? replicas?.[0];
   if (vm !== undefined) return world.vms[vm].name;
   if (witness) return world.clusters[cluster!].name;
   const user =

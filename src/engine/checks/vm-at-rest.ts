@@ -8,7 +8,7 @@ import { isDecided, isSettled, ownerAnswers } from './cluster-checks.ts';
 import { refuse, type Check } from './order.ts';
 
 /** The job that works on a virtual machine or its group, or that empties a host and has it on its list. */
-const jobOn = (world: ReadWorld, id: VmId): JobId | undefined => {
+export const jobOn = (world: ReadWorld, id: VmId): JobId | undefined => {
   const { job, group, backupWork } = world.vms[id];
   const emptied = allOf(world.hosts).find(({ evacuation }) =>
     evacuation?.machines.some(({ vm }) => vm === id),

@@ -12,7 +12,7 @@ import { comesHome } from './stray.ts';
 
 /** Cluster Group first, Available Storage second, then by priority and by group number (R-79, R-1681). */
 const inOrder = (world: ReadWorld, cluster: ClusterId): GroupId[] => {
-  const rank = { core: 0, storage: 1, csv: 2, vm: 3 };
+  const rank = { core: 0, storage: 1, csv: 2, vm: 3, broker: 3 };
   return world.clusters[cluster].groups
     .map((id) => world.groups[id])
     .sort((a, b) => rank[a.kind] - rank[b.kind] || priorityOf(b) - priorityOf(a))

@@ -18,6 +18,7 @@ import { needsMemoryFile } from './memory.ts';
 import { startRestore } from './saved-state.ts';
 import { startFailure } from './start-checks.ts';
 import { setPhase } from './virtual-machine.ts';
+import { isLocked } from '../../domain/replica/replica.ts';
 
 /** Rule: the cluster brings the Virtual Machine resource online: restore when there is a saved state, else start. */
 export const bringOnline: Rule = (ctx, ids) => {
@@ -48,6 +49,8 @@ export const powerUp = (ctx: Ctx, id: VmId, host: HostId, cause: CauseId): void 
   if (on.power.kind !== 'on') return;
   if (vm.phase.kind !== 'off' && vm.phase.kind !== 'saved') return;
   if (on.vmms === 'stopped') return failToStart(ctx, id, host, 'vmStartNotInitiated', {}, cause);
+  if (isLocked(vm.replica))
+    return failToStart(ctx, id, host, 'vmDiskInUse', { why: 'it is prepared for a planned failover' }, cause);
   // Nobody uses a disk that is being created.
   if (vm.phase.kind === 'off' && isBlocked(vm.fileWork) && vm.fileWork!.kind !== 'create')
     return failToStart(ctx, id, host, 'vmDiskInUse', { why: IN_USE[vm.fileWork!.kind] }, cause);

@@ -46,7 +46,7 @@ export const lunsGoingWith = (world: ReadWorld, vms: readonly VmId[]): LunId[] =
     readAll(world.vms).flatMap(({ id, disks }) => (own.has(id) ? [] : disks.map(({ parent }) => parent))),
   );
   const goes = (lun: LunId): boolean =>
-    owned.has(lun) && !parents.has(lun) && mountedUnder(world, lun).every(goes);
+    owned.has(lun) && !world.luns[lun].replicas && !parents.has(lun) && mountedUnder(world, lun).every(goes);
   return [...owned].filter(goes);
 };
 
@@ -55,7 +55,10 @@ export const fileLunsOf = (vm: ReadWorld['vms'][string]): LunId[] =>
   vm.luns.filter((lun) => !passThroughLuns(vm).includes(lun));
 
 /** The space that the files of a virtual machine take on a LUN, without its memory file, MiB. */
-export const storedOnMB = ({ disks, checkpoints, luns }: ReadWorld['vms'][string], lun: LunId): number => {
+export const storedOnMB = (
+  { disks, checkpoints, luns }: Pick<ReadWorld['vms'][string], 'disks' | 'checkpoints' | 'luns'>,
+  lun: LunId,
+): number => {
   const ofDisks = disks.flatMap((disk, i) =>
     disk.lun === lun ? [disk.usedMB, ...checkpoints.map(({ files }) => files[i])] : [],
   );

@@ -16,6 +16,7 @@ import { stateFileMB } from './memory.ts';
 import { lunsNeededBy, lunsOwnedBy, storedOnMB, usersOf } from './own-luns.ts';
 import { stateClass } from './virtual-machine.ts';
 import { dropWork } from './vm-files.ts';
+import { keepInCluster } from '../manage/replica/swap.ts';
 
 /** Removes the resources of a virtual machine and of the disks that no other clustered one needs. Its group goes with its last one. */
 export const leaveCluster = (ctx: Ctx, id: VmId, cause: CauseId): void => {
@@ -101,7 +102,8 @@ export const removeVm = (ctx: Ctx, id: VmId, cause: CauseId, luns: readonly LunI
   if (outage) world.removed[id].served = { ...served, ...(load?.curve && { curve: load.curve }) };
   delete world.outages.firstAvailable?.[id];
   for (const lun of owned)
-    if (luns.includes(lun)) removeLun(ctx, lun, cause);
+    if (world.luns[lun].replicas) keepInCluster(ctx, lun, cause);
+    else if (luns.includes(lun)) removeLun(ctx, lun, cause);
     else {
       freeLun(ctx, lun);
       ctx.tell('vmLunFreed', { lun }, { cause });

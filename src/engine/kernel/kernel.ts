@@ -24,6 +24,8 @@ type Subscriber = { rule: string; class: Class; when?: (world: World, ids: Ids) 
 export type Wiring = {
   rules: Readonly<Record<string, Rule>>;
   hears: Readonly<Partial<Record<FactName, readonly Subscriber[]>>>;
+  /** Hears every fact, once a world has had a replica. */
+  hearsAll?: readonly Subscriber[];
   asks: Readonly<Record<Ask, { rule: string; class: Class }>>;
 };
 
@@ -184,6 +186,7 @@ export const createKernel = (
       }
       const subscribers = hears.get(kind);
       if (subscribers) putAll(subscribers, ids, id);
+      if (world.nextId.replica && wiring.hearsAll) putAll(wiring.hearsAll, ids, id);
       return id;
     },
     ask: (what, ids, why) => putAll([wiring.asks[what]], ids, why ?? ctx.cause),

@@ -39,6 +39,8 @@ export const newCluster = (
   }),
   randomizeOwners: given.randomizeOwners,
   resiliency: given.resiliency ?? undefined,
+  replicaBroker: given.replicaBroker ?? undefined,
+  replicaServer: given.replicaServer ?? undefined,
   reserveNodes: given.reserveNodes ?? 1,
   component: given.component,
   forced: given.forced ?? null,

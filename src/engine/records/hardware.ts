@@ -75,6 +75,7 @@ export const newHost = (
   shutdownGraceIsSet: given.shutdownGraceIsSet ?? false,
   ...(given.coreSavesMemory && { coreSavesMemory: true }),
   ...(typeof given.formerCluster === 'string' && { formerCluster: given.formerCluster }),
+  replicaServer: given.replicaServer ?? undefined,
 });
 
 export const newHostGroup = (given: Given<HostGroup, 'id' | 'name'>): HostGroup => ({
@@ -203,6 +204,7 @@ export const newLun = (
   maintenance: given.maintenance ?? null,
   virtualCenter: given.virtualCenter ?? null,
   ...(given.inPool && { inPool: given.inPool }),
+  replicas: given.replicas ?? undefined,
 });
 
 export const newServer = (given: Given<Server, 'id' | 'name' | 'roles'>): Server => ({

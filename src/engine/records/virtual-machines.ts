@@ -55,6 +55,8 @@ export const newVm = (
   ...(given.generation && { generation: given.generation }),
   configurationVersion: given.configurationVersion ?? undefined,
   liveMigration: given.liveMigration ?? undefined,
+  replica: given.replica ?? undefined,
+  testOf: given.testOf ?? undefined,
   diskMB: given.diskMB,
   checkpoints: given.checkpoints ?? [],
   changesMBh: given.changesMBh ?? USUAL_CHANGES_MB,

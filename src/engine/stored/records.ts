@@ -61,7 +61,10 @@ const COMPLETE: { [K in Kind]: (stored: Entities[K]) => Entities[K] } = {
 
 /** Fields that an action can remove. A stored record that lacks one must not get it back from the beginning. */
 const REMOVABLE: { [K in Kind]?: Partial<Entities[K]> } = {
-  vms: { configurationVersion: undefined, liveMigration: undefined },
+  vms: { configurationVersion: undefined, liveMigration: undefined, replica: undefined },
+  hosts: { replicaServer: undefined },
+  clusters: { replicaBroker: undefined, replicaServer: undefined },
+  luns: { replicas: undefined },
 };
 
 /** `start`: the datacenter at its beginning, as today's engine builds it from the same file; null: nothing is missing. */

@@ -32,6 +32,7 @@ import { STORAGE_ORDERS } from './random-storage.ts';
 import { VMWARE_ORDERS } from './random-vmware.ts';
 import { POOL_FAULTS } from '../../domain/faults/pool-faults.ts';
 import { POOL_ACTIONS, type PoolAction } from '../../domain/pools/actions.ts';
+import { REPLICA_ORDERS } from './random-replicas.ts';
 
 const TABLES = {
   host: 'hosts',
@@ -381,6 +382,7 @@ export const ORDERS: Record<CommandName, Order> = {
   startStorageMaintenance: onHost('startStorageMaintenance'),
   stopStorageMaintenance: onHost('stopStorageMaintenance'),
   ...DATA_PROTECTION_ORDERS,
+  ...REPLICA_ORDERS,
   cancelJob: ({ world }, dice) => {
     const jobs = Object.values(world.jobs);
     return jobs.length === 0
@@ -397,6 +399,7 @@ export const ORDER_NAMES = (Object.keys(ORDERS) as CommandName[]).filter(
   (name) =>
     !REDESIGNS.includes(name) &&
     !(name in POOL_ACTIONS) &&
+    !(name in REPLICA_ORDERS) &&
     name !== 'clearNode' &&
     name !== 'updateVmVersion',
 );

@@ -17,6 +17,7 @@ import { goesOneWay } from './same-way.ts';
 import type { Tally } from './tally.ts';
 import { watched } from './watched.ts';
 import { likelyAtLimits } from './random-move-limits.ts';
+import { replicaActions } from './random-replicas.ts';
 
 export type RunOptions = {
   size?: Size;
@@ -48,7 +49,12 @@ export const randomRun = (seed: string, options: RunOptions = {}): RunResult => 
   const dice = diceOf(`${seed}/orders`);
   const run = watched(randomScenario(seed, options.size), { seed, wires: options.wires });
   const { engine } = run;
-  const mix = [...mixOf(dice), ...poolActions(engine.world), ...(options.also ?? [])];
+  const mix = [
+    ...mixOf(dice),
+    ...poolActions(engine.world),
+    ...replicaActions(engine.world),
+    ...(options.also ?? []),
+  ];
   const journal: JournalEntry[] = [];
   const until = options.untilMs ?? RUN_MS;
 

@@ -14,11 +14,12 @@ import { addSecondSite } from './random-sites.ts';
 import { addVoteSettings } from './random-votes.ts';
 import { addLaterMachines } from './random-later.ts';
 import { addMoveLimits } from './random-move-limits.ts';
+import { withReplicas } from './random-replicas.ts';
 
 const GUESTS = ['windows-2008-full', 'windows-2008-core', 'windows-2003-r2', 'sles-10'] as const;
 
 /** A few nodes with a few machines each; or as many nodes as a cluster can have, and well over a hundred machines. A `pool` is small, on Storage Spaces Direct. */
-export type Size = 'small' | 'full' | 'pool';
+export type Size = 'small' | 'full' | 'pool' | 'replica';
 const SIZES = { small: { nodes: 2, perNode: 1 }, full: { nodes: 13, perNode: 8 } } as const;
 
 const cluster = (seed: string, dice: Dice, size: keyof typeof SIZES): Scenario => {
@@ -296,6 +297,7 @@ const onPool = (seed: string, dice: Dice): Scenario => {
 
 export const randomScenario = (seed: string, size: Size = 'small'): Scenario => {
   const dice = diceOf(`${seed}/world`);
+  if (size === 'replica') return withReplicas(seed, dice);
   if (size === 'pool') return onPool(seed, dice);
   const scenario = cluster(seed, dice, size);
   const { hosts, clusters, vms } = scenario;

@@ -150,10 +150,16 @@ const readRecords = (world: World): string[] =>
     ),
     ...Object.values(world.arrays).flatMap((it) => [...ofPool(world, it), ofCopy(world, it)]),
     ...Object.values(world.luns).flatMap((lun) => ofLun(world, lun)),
+    ...Object.values(world.vms).map(
+      ({ id, replica }) => replica && replica.health !== 'Normal' && `${id} replica`,
+    ),
   ].filter((line) => typeof line === 'string');
 
 const WHAT: Record<
-  Exclude<Warning['kind'], 'noLink' | 'lunAccess' | 'array' | 'pool' | 'poolFull' | 'volumesLost' | 'noCopy'>,
+  Exclude<
+    Warning['kind'],
+    'noLink' | 'lunAccess' | 'array' | 'pool' | 'poolFull' | 'volumesLost' | 'noCopy' | 'replica'
+  >,
   string
 > = {
   noPower: 'down',
@@ -185,6 +191,7 @@ const WHAT: Record<
 
 const linesOf = (it: Warning): string[] => {
   if (it.kind === 'array' || it.kind === 'pool') return [`${it.array} array`];
+  if (it.kind === 'replica') return it.vms.map((vm) => `${vm} replica`);
   if (it.kind === 'poolFull') return [`${it.array} full`];
   if (it.kind === 'noCopy') return [`${it.array} copy`];
   if (it.kind === 'volumesLost') return it.luns.map((lun) => `${lun} all`);

@@ -45,6 +45,8 @@ import { withEsxGate } from '../manage/vmware/gate.ts';
 import { orVmotion, vmwareOrders } from '../manage/vmware/orders.ts';
 import { withPoolGate } from '../manage/pools/gate.ts';
 import { poolOrders } from '../manage/pools/orders.ts';
+import { withReplicaGate } from '../manage/replica/gate.ts';
+import { replicaOrders } from '../manage/replica/orders.ts';
 
 const injectFault: CommandRule<'injectFault'> = (ctx, { fault }) => {
   const refusal = checkFault(ctx.world, fault);
@@ -118,10 +120,11 @@ const rules: CommandRules = {
   moveVm,
   ...replicationOrders,
   ...backupOrders,
+  ...replicaOrders,
   injectFault,
   healFault,
   healEverything,
   cancelJob,
 };
 
-export const commandRules = withEsxGate(withPoolGate(rules));
+export const commandRules = withEsxGate(withPoolGate(withReplicaGate(rules)));

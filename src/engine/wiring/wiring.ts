@@ -273,6 +273,7 @@ const base: Wiring = {
     vmPaused: [guest, job],
     vmResumed: [guest, job],
   }),
+  hearsAll: [{ rule: 'replicas.hear', class: 9, atOnce: true }],
   asks: {
     vmOnline: { rule: 'hyperv.bringOnline', class: 7 },
     vmOffline: { rule: 'hyperv.takeOffline', class: 7 },

@@ -13,6 +13,7 @@ import { LIFECYCLE_WORDS } from './lifecycle-vocabulary.ts';
 import { DATA_PROTECTION_WORDS } from './data-protection-vocabulary.ts';
 import { STORAGE_WORDS } from './storage-vocabulary.ts';
 import { VMWARE_WORDS } from './vmware-vocabulary.ts';
+import { REPLICA_WORDS } from './replica-vocabulary.ts';
 
 type Words = readonly [phrase: string, synonyms: string];
 type Row = readonly [icon: IconName, ...Words];
@@ -147,6 +148,7 @@ const COMMANDS: Partial<Record<string, Row>> & Record<Exclude<CommandName, 'inje
   ...VMWARE_WORDS,
   ...STORAGE_WORDS,
   ...DATA_PROTECTION_WORDS,
+  ...REPLICA_WORDS,
   forceQuorum: [
     'warning',
     'Force quorum on {host}',

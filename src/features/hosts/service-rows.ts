@@ -17,6 +17,7 @@ export const GROUP_TYPES: Record<Group['kind'], string> = {
   storage: 'Available storage',
   csv: 'Shared volume',
   vm: 'Virtual machine',
+  broker: 'Hyper-V Replica Broker',
 };
 
 export const STATE_LOOKS: Record<GroupState | ResourceState, { status: Status; text: string }> = {

@@ -21,6 +21,13 @@ const LABELS: Record<Exclude<Remedy['name'], 'healFault'>, string> = {
   stopStorageMaintenance: 'Stop storage maintenance',
   clearNode: 'Clear configuration',
   addNode: 'Add node',
+  turnOffReplica: 'Turn off former primary',
+  markAsReplica: 'Mark as replica',
+  expandReplica: 'Expand replica',
+  resumeVmReplication: 'Resume replication',
+  resyncVmReplication: 'Resynchronize',
+  startInitialReplication: 'Start first copy',
+  reverseVmReplication: 'Reverse replication',
   stopVolumeMaintenance: 'Turn off maintenance',
 };
 

@@ -16,6 +16,7 @@ import { UPDATE_SCRIPTS } from './updates.ts';
 import { PRO_SCRIPTS } from './pro.ts';
 import { STORAGE_SCRIPTS } from './storage.ts';
 import { VMWARE_SCRIPTS } from './vmware.ts';
+import { REPLICA_SCRIPTS } from './replicas.ts';
 
 const WITHOUT = Object.fromEntries(
   Object.entries(NO_SCRIPTS).map(([name, none]) => [name, (): NoScript => ({ none })]),
@@ -35,6 +36,7 @@ export const SCRIPTS: { readonly [N in CommandName]: Writer<N> } = {
   ...OTHER_SCRIPTS,
   ...PLACEMENT_SCRIPTS,
   ...STORAGE_SCRIPTS,
+  ...REPLICA_SCRIPTS,
   ...WITHOUT,
 };
 

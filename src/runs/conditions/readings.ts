@@ -11,6 +11,8 @@ import { groupNamed, named } from '../../engine/checks/names.ts';
 import { drawOf } from '../../engine/manage/hosts/power-plan.ts';
 import { validate } from '../../engine/manage/validation/report.ts';
 import { lastOutageMs, sumsOf, type Service, type Tally } from './tally.ts';
+import { pointsNow } from '../../engine/manage/replica/failover.ts';
+import { isReplicated } from '../../engine/manage/replica/ends.ts';
 
 export type Value = string | number | boolean | null;
 type About<Subject extends string> = Extract<Condition, Record<Subject, unknown>>;
@@ -45,6 +47,11 @@ export const ofVm = (world: World, tally: Tally, condition: About<'vm'>): Readin
     ...ofService(world, tally, vm),
     assignedMB: () => memoryState(world, vm.id).assignedMB,
     memoryStatus: () => memoryState(world, vm.id).status,
+    replication: () => vm.replica?.state ?? null,
+    replicaHealth: () => vm.replica?.health ?? null,
+    recoveryPoints: () => (isReplicated(vm) ? Math.max(0, pointsNow(world, vm).length - 1) : 0),
+    workAtRisk: () => (isReplicated(vm) ? (pointsNow(world, vm).at(0)?.workLostMs ?? null) : null),
+    workLost: () => vm.replica?.lastFailover?.workLostMs ?? null,
     coldBoot: () => wasColdBooted(vm, world.now),
     available: () => isServing(vm),
     offlineAction: () => vm.offlineAction,

@@ -8,6 +8,7 @@ import type { Scenario } from '../../domain/scenario.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { buildWorld } from '../../engine/build.ts';
 import '../../engine/pool-rules.ts';
+import '../../engine/replica-rules.ts';
 import { later } from '../../engine/wiring/later.ts';
 import { engineOn, type Engine } from '../../engine/wiring/core.ts';
 import { copy } from '../../engine/kernel/copy.ts';

@@ -7,6 +7,7 @@ import { MACHINE_CMDLETS } from './machines.ts';
 import { MOVE_CMDLETS } from './moves.ts';
 import { SETTING_CMDLETS } from './settings.ts';
 import { SNAPSHOT_CMDLETS } from './snapshots.ts';
+import { REPLICA_CMDLETS } from './replicas.ts';
 
 export const HYPER_V_COMMANDS: readonly DatacenterCommand[] = [
   ...MACHINE_CMDLETS,
@@ -15,5 +16,6 @@ export const HYPER_V_COMMANDS: readonly DatacenterCommand[] = [
   ...DEVICE_CMDLETS,
   ...SNAPSHOT_CMDLETS,
   ...HOST_CMDLETS,
+  ...REPLICA_CMDLETS,
   getVhd,
 ];

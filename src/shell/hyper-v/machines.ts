@@ -4,9 +4,7 @@ import { guidOf } from '../../domain/text/guid.ts';
 import type { VmId } from '../../domain/ids.ts';
 import { currentGroup, type Item } from '../cluster/items.ts';
 import type { Connection } from '../connection/connection.ts';
-import { ShellError } from '../language/errors.ts';
 import type { PsObject } from '../language/object-type.ts';
-import { hasWildcard } from '../language/wildcard.ts';
 import { each, isRefusal, order } from '../vmm/change.ts';
 import { NAME, type Running } from '../vmm/define.ts';
 import { hostOf, isSameName, machineById, machinesOf, recordOf } from '../vmm/inventory.ts';
@@ -17,12 +15,10 @@ import {
   answering,
   AS_JOB,
   BY_NAME,
-  BY_VM_NAME,
   carryOut,
   COMPUTERS,
   computersOf,
   eachNamed,
-  eachTarget,
   hyperVCmdlet,
   machinesOn,
   reachable,
@@ -77,33 +73,6 @@ const get = hyperVCmdlet({
   },
 });
 
-const getReplication = hyperVCmdlet({
-  name: 'Get-VMReplication',
-  summary: 'Returns nothing, because no virtual machine uses Hyper-V Replica.',
-  example: 'Get-VMReplication -ComputerName NODE1',
-  parameters: { ...BY_VM_NAME, VMName: { ...BY_VM_NAME.VMName, aliases: ['Name'] } },
-  notSimulated: [
-    'PrimaryServerName',
-    'ReplicaServerName',
-    'ReplicationHealth',
-    'ReplicationMode',
-    'ReplicationState',
-  ],
-  async run({ VM, VMName, ComputerName }, call) {
-    const given = [...(VM ?? []), ...(VMName ?? [])];
-    if (given.every((it) => typeof it === 'string' && hasWildcard(it)))
-      return void (await computersOf(call, ComputerName));
-    await eachTarget(call, { VM, VMName, ComputerName }, ({ name }) => {
-      throw new ShellError(`Replication is not enabled for virtual machine with name ${name}.`, {
-        category: 'ObjectNotFound',
-        id: 'ObjectNotFound',
-        target: name,
-        exception: 'VirtualizationException',
-      });
-    });
-  },
-});
-
 const POWER = { ...BY_NAME, ...AS_JOB } as const;
 const FORCE = { Force: { type: 'switch' } } as const;
 
@@ -149,7 +118,6 @@ const unlessForced = <A extends { Force: boolean }>(args: A, what: string) => ({
 
 export const MACHINE_CMDLETS = [
   get,
-  getReplication,
   powerCmdlet('Start-VM', 'startVm', 'Starts a virtual machine that is off or saved.'),
   powerCmdlet('Save-VM', 'saveVm', 'Writes the memory of a virtual machine to disk, and stops it.'),
   powerCmdlet('Suspend-VM', 'pauseVm', 'Pauses a virtual machine.'),

@@ -42,6 +42,8 @@ const ANSWERS: { [N in QueryName]: Rule<N> } = {
   growth: FORECAST,
   updateForecast: FORECAST,
   backupOutlook: FORECAST,
+  replicaForecast: FORECAST,
+  replica: CAUSE,
   saved: HISTORY,
   state: HISTORY,
 
@@ -102,6 +104,7 @@ const ANSWERS: { [N in QueryName]: Rule<N> } = {
   driveLetter: 'shown',
   proSettings: 'shown',
   replicationSettings: 'shown',
+  replicaSettings: 'shown',
   vmProperties: 'shown',
   money: 'shown',
   enteredMoney: 'shown',

@@ -46,6 +46,7 @@ const MASKS: { [K in Finding['kind']]: Mask<K> } = {
   pool: ({ why }) => (why === 'noQuorum' || why === 'detached' ? { until: null } : null),
   // The array shows the state of its replication.
   noCopy: 'shown',
+  replica: 'shown',
   volumesLost: 'shown',
   storageMaintenance: 'shown',
   evicted: 'shown',

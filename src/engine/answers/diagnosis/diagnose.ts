@@ -16,13 +16,16 @@ import { diagnoseCluster, troubledClusters } from './clusters.ts';
 import { blockedAmong, stalledOn } from './machines.ts';
 import { followChanges, hasNone, inOrder, suspectsIn, type Suspects } from './suspects.ts';
 import { warningsAmong } from './warnings/warnings.ts';
+import { withReplicas } from './warnings/replicas.ts';
 
 type Among = { clusters: readonly ClusterId[]; vms: Iterable<VmId>; luns: Iterable<LunId> };
 
 /** Only what is down among these, without warnings. */
 export const diagnoseAmong = (world: ReadWorld, { clusters, vms, luns }: Among): Diagnosis => ({
   clusters: clusters.map((id) => diagnoseCluster(world, id)),
-  machines: blockedAmong(world, inOrder(vms)),
+  machines: blockedAmong(world, inOrder(vms)).map((it) =>
+    world.nextId.replica ? withReplicas(world, it) : it,
+  ),
   stalled: stalledOn(world, inOrder(luns)),
   warnings: [],
 });
@@ -37,7 +40,11 @@ export const frozenIn = (world: ReadWorld): Set<VmId> => {
 };
 
 const diagnoseAll = (world: ReadWorld, suspects: Suspects, clusters: readonly ClusterId[]): Diagnosis => ({
-  ...diagnoseAmong(world, { ...suspects, clusters }),
+  ...diagnoseAmong(world, {
+    ...suspects,
+    clusters,
+    vms: [...suspects.vms].filter((id) => !isServing(world.vms[id])),
+  }),
   warnings: warningsAmong(world, suspects, clusters),
 });
 

@@ -16,7 +16,7 @@ const isWeakened = ({ pool }: ReadWorld['arrays'][string]): boolean =>
   (pool.gaps.length > 0 || pool.servers.some(({ maintenance }) => maintenance !== null));
 
 const TESTS: { [K in Table]: Test<K> } = {
-  vms: (vm) => !isServing(vm),
+  vms: (vm) => !isServing(vm) || Boolean(vm.replica?.trouble),
   luns: ({ frozen, lost, stolen, maintenance, unreachableFrom, access, inPool }) =>
     inPool?.state === 'lost' ||
     frozen !== null ||

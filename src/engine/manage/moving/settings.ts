@@ -17,7 +17,7 @@ export const settingsOf = (world: ReadWorld, id: VmId): Settings | null => {
   return copy({ group: groups[group], resources: own });
 };
 
-const KEPT = [
+export const KEPT = [
   'antiAffinity',
   'failoverThreshold',
   'failoverPeriodMs',

@@ -50,7 +50,7 @@ const isMountPoint = (world: ReadWorld, { id, mountedUnder }: Lun): boolean =>
   mountedUnder !== null || readAll(world.luns).some((other) => other.mountedUnder === id);
 
 const whyNoSan = (world: ReadWorld, vm: Machine, lun: Lun): string | null => {
-  const other = [...lun.vms, ...lun.incoming].find((it) => it !== vm.id);
+  const other = [...lun.vms, ...lun.incoming, ...(lun.replicas ?? [])].find((it) => it !== vm.id);
   if (lun.kind !== 'plain') return `${lun.name} is a shared volume of its cluster`;
   if (other !== undefined) return `${lun.name} also has files of ${world.vms[other].name}`;
   return isMountPoint(world, lun) ? `${lun.name} is joined to another disk by a mount point` : null;

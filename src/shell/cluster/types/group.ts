@@ -76,11 +76,12 @@ const TYPES = {
   core: 'Cluster',
   storage: 'AvailableStorage',
   csv: 'ClusterSharedVolume',
+  broker: 'VMReplicaBroker',
   vm: 'VirtualMachine',
 } as const;
 
 /** Windows gives its own groups fixed priorities. */
-const OWN_PRIORITIES = { core: 13_000, storage: 1_000, csv: 10_000 };
+const OWN_PRIORITIES = { core: 13_000, storage: 1_000, csv: 10_000, broker: 2_000 };
 
 export const GROUP = objectType<GroupItem>({
   name: `${NAMESPACE}.ClusterGroup`,

@@ -11,6 +11,7 @@ import { copyWarnings, siteWitnessWarnings } from './sites.ts';
 import { arrayWarning, isImpaired, lunWarnings, pathWarnings } from './paths.ts';
 import { poolsIn } from '../../../hardware/pools.ts';
 import { poolWarnings } from './pools.ts';
+import { replicaWarnings } from './replicas.ts';
 
 /** A node that was removed from its cluster, or is being updated, need not show that in its own record. */
 export const warningsAmong = (
@@ -37,6 +38,7 @@ export const warningsAmong = (
     ...poolsIn(world).flatMap((it) => poolWarnings(world, it)),
     ...pathWarnings(world, hosts),
     ...lunWarnings(world, inOrder(suspects.luns)),
+    ...(world.nextId.replica ? replicaWarnings(world, inOrder(suspects.vms)) : []),
   ];
 };
 

@@ -1,0 +1,230 @@
+/** The requests, questions and fields of Hyper-V Replica. */
+import { ADDRESS_PATTERN } from '../../domain/replica/address.ts';
+import {
+  AUTHENTICATIONS,
+  FAILOVER_KINDS,
+  MOST_RECOVERY_POINTS,
+  REPLICA_HEALTHS,
+  REPLICA_STATES,
+  REPLICA_TROUBLES,
+  type ReplicaReport,
+} from '../../domain/replica/replica.ts';
+import { clusterId, hostId, lunId, simMs, vmId } from './ids.ts';
+import { operation } from './operation.ts';
+import { whole, z } from './schema.ts';
+
+const flag = (title: string, usual: boolean) => z.boolean().default(usual).meta({ title });
+
+const settings = z.strictObject({
+  frequencySeconds: whole(30, 900).meta({ title: 'Seconds between copies', description: '30, 300 or 900' }),
+  recoveryPoints: whole(0, MOST_RECOVERY_POINTS).meta({ title: 'Hourly recovery points' }),
+  autoResynchronize: z.boolean().meta({ title: 'Resynchronize automatically at night' }),
+  connected: z.boolean().meta({ title: 'Connect the network adapters of the replica' }),
+  failoverAddress: z
+    .string()
+    .regex(ADDRESS_PATTERN)
+    .nullable()
+    .meta({ title: 'IP address after a failover' }),
+});
+
+const server = {
+  authentication: z.enum(AUTHENTICATIONS).meta({ title: 'Authentication' }),
+  port: whole(1, 65_535).meta({ title: 'Port' }),
+};
+const lun = lunId.nullable().default(null).meta({ description: 'LUN for replicas; null: the usual one' });
+const point = whole(0, MOST_RECOVERY_POINTS)
+  .default(0)
+  .meta({ title: 'Recovery point', description: '0: the latest; 1: the newest hourly one, and so on' });
+const start = flag('Start the virtual machine', true);
+const copies = flag('Start the first copy now', true);
+
+const bodies = {
+  addReplicaBroker: z.strictObject({ name: z.string().min(1).max(63).meta({ title: 'Name' }) }),
+  configureReplicaServer: z.strictObject({
+    enabled: flag('Accept replicas', true),
+    lun,
+    ...z.object(server).partial().shape,
+  }),
+  enableReplication: z.strictObject({
+    to: hostId
+      .nullable()
+      .default(null)
+      .meta({ description: 'A single host, or any node of a cluster; null: the first replica server' }),
+    lun,
+    excludedDisks: z
+      .array(z.string().max(260))
+      .max(64)
+      .default([])
+      .meta({ title: 'Disks that are not copied' }),
+    start: copies,
+    ...settings.partial().shape,
+  }),
+  configureVmReplication: z.strictObject({
+    ...settings.partial().shape,
+    allDisks: z.boolean().optional().meta({ title: 'Copy all disks' }),
+  }),
+  startTestFailover: z.strictObject({ point }),
+  plannedFailover: z.strictObject({
+    shutDown: flag('Shut down the guest first', false),
+    reverse: flag('Reverse replication', true),
+    start,
+  }),
+  failOverVm: z.strictObject({ point, start }),
+  reverseVmReplication: z.strictObject({ start: copies }),
+};
+
+export const REPLICA_DETAILS = {
+  addReplicaBroker: {
+    summary: 'Add Replica Broker: the role that a cluster needs to send or receive replicas',
+    body: bodies.addReplicaBroker,
+  },
+  configureReplicaServer: {
+    summary: 'Configure replica server: a single host, or the cluster of a node, accepts replicas',
+    body: bodies.configureReplicaServer,
+  },
+  enableReplication: {
+    summary: 'Enable replication: Hyper-V keeps a copy of the virtual machine on a replica server',
+    body: bodies.enableReplication,
+  },
+  startInitialReplication: { summary: 'Start initial replication: sends the first copy over the network' },
+  configureVmReplication: {
+    summary: 'Change replication settings: frequency, recovery points, disks and failover address',
+    body: bodies.configureVmReplication,
+    ifMatch: 'the replication settings',
+    present: 'replicaSettings',
+  },
+  suspendVmReplication: { summary: 'Pause replication: nothing is sent, and the log grows' },
+  resumeVmReplication: { summary: 'Resume replication: sends the logs that have waited' },
+  resyncVmReplication: { summary: 'Resynchronize replica: compares all blocks and sends the differences' },
+  expandReplica: { summary: 'Expand disks of replica: gives them the sizes of those of the primary' },
+  removeVmReplication: { summary: 'Remove replication: ends it and deletes the other copy' },
+  startTestFailover: {
+    summary: 'Test failover: creates a virtual machine without a network from a recovery point',
+    body: bodies.startTestFailover,
+  },
+  stopTestFailover: { summary: 'Stop test failover: deletes the virtual machine of the test' },
+  prepareFailover: { summary: 'Prepare planned failover: sends the remaining writes and locks the primary' },
+  plannedFailover: {
+    summary: 'Planned failover: prepares the primary and fails over, without losing work',
+    body: bodies.plannedFailover,
+  },
+  failOverVm: {
+    summary: 'Fail over to replica: goes on from a recovery point, and loses the work since then',
+    body: bodies.failOverVm,
+  },
+  cancelFailover: { summary: 'Cancel failover: turns off the replica and returns to the primary' },
+  completeFailover: {
+    summary: 'Complete failover: removes the recovery points, after which it cannot be canceled',
+  },
+  startReplica: { summary: 'Start other copy: only the former primary of an unplanned failover can start' },
+  turnOffReplica: {
+    summary: 'Turn off former primary: ends the second running copy after an unplanned failover',
+  },
+  markAsReplica: { summary: 'Mark former primary as replica: gives up what only that copy has' },
+  reverseVmReplication: {
+    summary: 'Reverse replication: the former primary becomes the replica',
+    body: bodies.reverseVmReplication,
+  },
+} as const;
+
+/** As the journal stores them. */
+export const replicaArgs = {
+  addReplicaBroker: z.object({ cluster: clusterId, ...bodies.addReplicaBroker.shape }),
+  configureReplicaServer: z.object({ host: hostId, ...bodies.configureReplicaServer.shape }),
+  enableReplication: z.object({ vm: vmId, ...bodies.enableReplication.shape }),
+  configureVmReplication: z.object({ vm: vmId, ...bodies.configureVmReplication.shape }),
+  startTestFailover: z.object({ vm: vmId, point }),
+  plannedFailover: z.object({ vm: vmId, ...bodies.plannedFailover.shape }),
+  failOverVm: z.object({ vm: vmId, point, start }),
+  reverseVmReplication: z.object({ vm: vmId, start: copies }),
+};
+
+export type ReplicaArgs = { [N in keyof typeof replicaArgs]: z.infer<(typeof replicaArgs)[N]> };
+
+const time = z.number().meta({ description: 'Simulated time; negative before the start' });
+const standing = {
+  ...settings.shape,
+  mode: z.enum(['Primary', 'Replica']),
+  state: z.enum(REPLICA_STATES),
+  health: z.enum(REPLICA_HEALTHS),
+  trouble: z.enum(REPLICA_TROUBLES).nullable(),
+  lastFailover: z.object({ at: simMs, isPlanned: z.boolean(), pointAt: time, workLostMs: simMs }).nullable(),
+};
+
+const report = z
+  .object({
+    ...standing,
+    at: simMs,
+    primary: hostId,
+    replica: hostId,
+    lastCopyAt: time.nullable(),
+    points: z
+      .array(z.object({ at: time, workLostMs: simMs }))
+      .meta({ description: 'The recovery points, the latest first' }),
+    pendingMB: z.number(),
+    logMB: z.number(),
+    latencyMs: simMs.nullable(),
+    cycles: z.int(),
+    missedCycles: z.int(),
+    missingDisks: z.array(z.string()),
+    obstacle: z.string().nullable(),
+    summary: z.string(),
+  })
+  .meta({ id: 'ReplicaReport' }) satisfies z.ZodType<ReplicaReport>;
+
+const outlook = z.object({
+  vm: vmId,
+  refusal: z.object({ because: z.string(), field: z.string() }).nullable(),
+  pointAt: time.nullable(),
+  workLostMs: simMs.nullable(),
+  readyInMs: simMs.nullable(),
+  downtimeMs: simMs.nullable(),
+  failure: z.string().nullable(),
+  cautions: z.array(z.string()),
+});
+
+const onVm = { method: 'GET', tag: 'Virtual machines', params: z.strictObject({ vm: vmId }) } as const;
+
+export const replicaSettings = operation({
+  ...onVm,
+  path: '/virtual-machines/{vm}/replica-settings',
+  summary: 'Settings of the replication of a virtual machine',
+  answer: { status: 200, schema: z.object(settings.shape) },
+});
+
+export const replicaOperations = {
+  replica: operation({
+    ...onVm,
+    path: '/virtual-machines/{vm}/replica',
+    summary: 'State, health, last copy and recovery points of the replica of a virtual machine',
+    answer: { status: 200, schema: report },
+  }),
+  replicaForecast: operation({
+    ...onVm,
+    path: '/virtual-machines/{vm}/replica-forecast',
+    summary: 'Downtime and work lost of a test, planned or unplanned failover. Nothing is changed',
+    query: z.strictObject({
+      kind: z.enum(FAILOVER_KINDS),
+      point: z.coerce.number().int().min(0).max(MOST_RECOVERY_POINTS).default(0),
+    }),
+    answer: { status: 200, schema: z.object({ at: simMs, machines: z.array(outlook) }) },
+  }),
+};
+
+export const replicaFields = {
+  replica: z
+    .object({
+      ...standing,
+      host: hostId,
+      cluster: clusterId.nullable(),
+      test: z.object({ vm: vmId, pointAt: time }).nullable(),
+    })
+    .optional()
+    .meta({ description: 'Its other copy under Hyper-V Replica' }),
+  testOf: vmId.optional().meta({ description: 'It is the test failover of that virtual machine' }),
+};
+
+export const replicaServer = z
+  .object({ lun: lunId.nullable(), ...server })
+  .optional()
+  .meta({ description: 'It accepts replicas' });

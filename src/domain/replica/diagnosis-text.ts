@@ -1,0 +1,50 @@
+/** Replicas in the diagnosis (R-1817). The first view loads these texts. */
+import { formatDuration } from '../../format/format.ts';
+import type { Blocked } from '../diagnosis.ts';
+import { withDetail, type Predicate } from '../diagnosis/predicate.ts';
+import { machinesText, verbsFor, type Words } from '../diagnosis/wording.ts';
+import type { VmId } from '../ids.ts';
+import { workText } from '../replication/text.ts';
+import type { SimMs } from '../units.ts';
+import type { ReplicaTrouble } from './replica.ts';
+
+/** `lastCopyAt`: the oldest of their last copies, while nothing is sent. `until`: when the last of their copies should end. */
+export type ReplicaFinding = {
+  kind: 'replica';
+  vms: VmId[];
+  why: ReplicaTrouble;
+  lastCopyAt: SimMs | null;
+  until: SimMs | null;
+};
+
+const LINES: Record<ReplicaTrouble, [state: string, detail: string]> = {
+  twoCopies: ['running beside the former primary', 'the work on one of them will be lost'],
+  notReversed: ['not replicated after the failover', 'replication was not reversed'],
+  failed: ['behind', 'replication failed after a disk was expanded'],
+  needsResync: ['behind', 'nothing is sent until a resynchronization'],
+  interrupted: ['behind', 'nothing can be sent'],
+  suspended: ['behind', 'replication is paused'],
+  noCopy: ['not usable', 'the first copy has not been started'],
+  firstCopy: ['not usable yet', 'the first copy is being made'],
+  resynchronizing: ['behind', 'a resynchronization is in progress'],
+  old: ['behind', 'the last copy is more than an hour old'],
+  missed: ['at risk of falling behind', 'more than a fifth of the logs arrived late'],
+};
+
+export const replicaName = (vms: readonly VmId[], words: Pick<Words, 'nameOf'>): string =>
+  `the replica${vms.length === 1 ? '' : 's'} of ${machinesText(vms, words)}`;
+
+export const replicaLine = ({ vms, why, lastCopyAt }: ReplicaFinding, { now }: Words): Predicate => {
+  const [state, detail] = LINES[why];
+  const age =
+    lastCopyAt === null
+      ? ''
+      : `, and the ${vms.length === 1 ? 'last' : 'oldest'} copy is ${formatDuration(now - lastCopyAt)} old`;
+  return withDetail(`${verbsFor(vms.length, {}).is} ${state}`, detail + age);
+};
+
+/** What the replicas of unavailable virtual machines can do. */
+export const replicaNext = ({ replicas }: Pick<Blocked, 'replicas'>, words: Words): string =>
+  replicas
+    ? `A failover to ${replicaName(replicas.vms, words)} would lose ${replicas.vms.length > 1 && replicas.mostLostMs > 0 ? 'up to ' : ''}${workText(replicas.mostLostMs)}.`
+    : '';

@@ -1,0 +1,181 @@
+/**
+ * The logs of a replica at any later instant (R-1803 to R-1807). The record is brought up to date before anything changes
+ * that they depend on, so the load and the share of the link have been the same since. No cycle is an event.
+ */
+import { timeOfDay } from '../clusters/failback.ts';
+import { CURVE_KEYS, CURVES } from '../load/curves.ts';
+import { momentsOf, workingLoad, type Moment } from '../load/utilisation.ts';
+import { advance, backlogMB, writesMBs, type Queue } from '../replication/backlog.ts';
+import { HOUR, MINUTE, SECOND, type SimMs } from '../units.ts';
+import type { Replica, ReplicaLoad, ReplicaLog, ReplicaStage } from './replica.ts';
+
+/** What the logs depend on. */
+export type Logged = Readonly<Pick<Replica, 'frequencySeconds' | 'stage' | 'paused' | 'obstacle' | 'log'>>;
+type Log = ReplicaLog & Queue;
+
+/** Less than a byte, which rounding may leave of a transfer. */
+export const NOTHING_MB = 1e-6;
+/** The curves of load are straight within such a step of the clock, so its middle gives the exact sum. */
+const STEP_MS = 10 * MINUTE;
+/** Cycles are counted in periods of 12 hours from 09:00. */
+const PERIOD = { ms: 12 * HOUR, from: 9 * HOUR };
+const MOST_MOMENTS = 4_096;
+
+/** The clock of a datacenter. All replicas ask for the same instants, so their moments are calculated once. */
+export class Clock {
+  readonly #offset: SimMs;
+  readonly #momentAt: (at: SimMs) => Moment;
+  readonly #moments = new Map<SimMs, Moment>();
+
+  constructor(startsAt: string) {
+    this.#offset = timeOfDay(startsAt);
+    this.#momentAt = momentsOf({ startsAt, seed: '', timing: { jitter: false } });
+  }
+
+  /** The last instant up to `at` that is `from` plus a multiple of `period` after a midnight. */
+  last(at: SimMs, period: SimMs, from = 0): SimMs {
+    return Math.floor((at + this.#offset - from) / period) * period + from - this.#offset;
+  }
+
+  next(at: SimMs, period: SimMs, from = 0): SimMs {
+    return this.last(at, period, from) + period;
+  }
+
+  /** Noise is left out, because it cancels out over a log. */
+  writesAt(load: ReplicaLoad, at: SimMs): number {
+    if (load.iops === 0 || load.curve === 'flat') return writesMBs(load.iops);
+    if (this.#moments.size > MOST_MOMENTS) this.#moments.clear();
+    if (!this.#moments.has(at)) this.#moments.set(at, this.#momentAt(at));
+    return writesIn(load, this.#moments.get(at)!);
+  }
+}
+
+const clocks = new Map<string, Clock>();
+
+export const clockOf = (startsAt: string): Clock =>
+  clocks.get(startsAt) ?? clocks.set(startsAt, new Clock(startsAt)).get(startsAt)!;
+
+const writesIn = ({ app, curve, iops }: ReplicaLoad, moment: Moment): number =>
+  writesMBs(
+    workingLoad({ id: 'vm:0', app, vcpus: 1, ramMB: 0, load: { curve, iops }, surge: null }, moment).iops,
+  );
+
+/** The busiest hour of a Monday at the end of a month. */
+const PEAK: Moment = {
+  levels: Object.fromEntries(
+    CURVE_KEYS.map((key) => {
+      const { peak, weekend } = CURVES[key];
+      return [key, { ofPeak: 1, ofAverage: peak * Math.max(weekend, key === 'office' ? 1.15 : 1) }];
+    }),
+  ) as Moment['levels'],
+  isMonthEnd: true,
+  noise: null,
+};
+
+/** The most that it ever writes, MB/s. */
+export const peakMBs = (load: ReplicaLoad): number => writesIn(load, PEAK);
+
+const WITH_LOGS: ReadonlySet<ReplicaStage> = new Set(['copying', 'replicating', 'preparing', 'prepared']);
+
+/** Whether every log that is closed, and each that follows, arrives before the next one closes. */
+export const keepsUp = ({ frequencySeconds, log }: Logged, clock: Clock): boolean => {
+  const [peak, { at, sendsMBs, resyncMB, unsent }] = [peakMBs(log.load), log];
+  if (sendsMBs === 0 || peak > sendsMBs || resyncMB > 0) return false;
+  const seconds = (clock.next(at, frequencySeconds * SECOND) - at) / SECOND;
+  const last = unsent.at(-1);
+  const openMB = last && last.snapshotAt! > at ? last.megabytes : 0;
+  return (
+    backlogMB(log) - openMB <= sendsMBs * seconds && openMB + peak * seconds <= sendsMBs * frequencySeconds
+  );
+};
+
+const countFromPeriod = (log: Log, clock: Clock): void => {
+  const start = clock.last(log.at, PERIOD.ms, PERIOD.from);
+  if (start > log.countedFrom) Object.assign(log, { countedFrom: start, missed: 0 });
+};
+
+/** Advances to the closing of the open log at most. */
+const stepOn = ({ frequencySeconds, stage }: Logged, log: Log, clock: Clock, until: SimMs): void => {
+  const cycleMs = frequencySeconds * SECOND;
+  const closing = clock.next(log.at, cycleMs);
+  const to = Math.min(until, closing, clock.next(log.at, STEP_MS));
+  const writes = clock.writesAt(log.load, (log.at + to) / 2);
+  advance(log, { to, writesMBs: writes, sendsMBs: log.sendsMBs, snapshotAt: closing });
+  if (writes > 0) log.lastWriteAt = to;
+  if (stage === 'copying') return;
+  const oldest = log.unsent.at(0);
+  if (log.sendsMBs > 0) log.lastCopyAt = Math.max(log.lastCopyAt!, clock.last(oldest?.from ?? to, cycleMs));
+  if (to === closing && oldest && oldest.snapshotAt! <= closing - cycleMs) log.missed += 1;
+  countFromPeriod(log, clock);
+};
+
+/** Leaves out the cycles in which nothing can change but the time, so that a year costs as little as a minute. */
+const skip = (replica: Logged, log: Log, clock: Clock, until: SimMs): void => {
+  const cycleMs = replica.frequencySeconds * SECOND;
+  const lastButTwo = clock.last(until, cycleMs) - 2 * cycleMs;
+  if (lastButTwo <= log.at + 2 * cycleMs || replica.stage === 'copying') return;
+  if (log.sendsMBs === 0 && log.load.iops === 0)
+    log.at =
+      log.unsent.length === 0 ? lastButTwo : Math.max(log.at, clock.last(until, PERIOD.ms, PERIOD.from));
+  else if (keepsUp({ ...replica, log }, clock)) Object.assign(log, { at: lastButTwo, unsent: [] });
+  countFromPeriod(log, clock);
+};
+
+/** Without logs, only the amount of the differences matters. They are kept as one log that is closed. */
+const differOn = ({ stage, paused, obstacle }: Logged, log: Log, clock: Clock, until: SimMs): void => {
+  if (stage === 'comparing' && paused === null && obstacle === null)
+    log.compareMs = Math.max(0, log.compareMs - (until - log.at));
+  if (log.load.iops > 0) log.lastWriteAt = until;
+  while (log.at < until) {
+    const to = log.load.iops === 0 ? until : Math.min(until, clock.next(log.at, HOUR, HOUR / 2));
+    advance(log, { to, writesMBs: clock.writesAt(log.load, (log.at + to) / 2), sendsMBs: 0, snapshotAt: 0 });
+  }
+};
+
+/** With `stopsAt`, every step is taken, and the first log that it accepts is returned. */
+export const logAt = (
+  replica: Logged,
+  clock: Clock,
+  until: SimMs,
+  stopsAt?: (log: ReplicaLog) => boolean,
+): ReplicaLog => {
+  if (replica.log.at >= until) return replica.log;
+  const log: Log = { ...replica.log, unsent: [...replica.log.unsent] };
+  if (!WITH_LOGS.has(replica.stage)) differOn(replica, log, clock, until);
+  while (log.at < until) {
+    if (!stopsAt) skip(replica, log, clock, until);
+    if (log.at < until) stepOn(replica, log, clock, until);
+    if (stopsAt?.(log)) break;
+  }
+  return log;
+};
+
+/** Closes the open log now, instead of at the end of its cycle. */
+export const withClosedLog = (log: ReplicaLog): ReplicaLog => ({
+  ...log,
+  unsent: log.unsent.map((it) => ({ ...it, snapshotAt: Math.min(it.snapshotAt!, log.at) })),
+});
+
+/** The logs that have closed since the count began. */
+export const cyclesOf = ({ frequencySeconds, log }: Logged, clock: Clock): number => {
+  const cycleMs = frequencySeconds * SECOND;
+  return Math.max(0, (clock.last(log.at, cycleMs) - clock.last(log.countedFrom, cycleMs)) / cycleMs);
+};
+
+/** The count of a replica that has been running since before an instant. */
+export const periodStart = (clock: Clock, at: SimMs): SimMs => clock.last(at, PERIOD.ms, PERIOD.from);
+
+/** R-1805: the instants of its recovery points, the latest first. None while it has no usable copy. */
+export const pointsOf = (
+  { recoveryPoints, pointsFrom, log: { lastCopyAt } }: Pick<Replica, 'recoveryPoints' | 'pointsFrom' | 'log'>,
+  clock: Clock,
+): SimMs[] => {
+  if (lastCopyAt === null) return [];
+  const newest = clock.last(lastCopyAt, HOUR);
+  const hourly = Array.from({ length: recoveryPoints }, (_, i) => newest - i * HOUR);
+  return [lastCopyAt, ...hourly.filter((at) => at >= pointsFrom)];
+};
+
+/** R-1803: the work from a recovery point to the last write. */
+export const workSince = ({ lastWriteAt }: ReplicaLog, pointAt: SimMs): SimMs =>
+  Math.max(0, lastWriteAt - pointAt);

@@ -1,0 +1,288 @@
+/**
+ * Hyper-V Replica. A replicated virtual machine has one record, which follows the copy that may run, so that services,
+ * outages and cost follow a failover. Its `replica` describes the other copy, and what that one lacks.
+ */
+import type { ResourcePolicies } from '../clusters/policies.ts';
+import type { CauseId, ClusterId, HostId, JobId, LunId, NodeId, VmId } from '../ids.ts';
+import type { CurveKey } from '../load/curves.ts';
+import type { AppKey } from '../machines/guests.ts';
+import type { Group } from '../records/groups.ts';
+import type { Vm } from '../records/virtual-machines.ts';
+import type { Refusal } from '../refusals.ts';
+import type { Backlog } from '../replication/replication.ts';
+import type { Scenario } from '../scenario.ts';
+import type { SimMs } from '../units.ts';
+
+export const FREQUENCIES = [30, 300, 900] as const;
+export const MOST_RECOVERY_POINTS = 24;
+export const AUTHENTICATIONS = ['kerberos', 'certificate'] as const;
+export type Authentication = (typeof AUTHENTICATIONS)[number];
+export const USUAL_PORTS: Record<Authentication, number> = { kerberos: 80, certificate: 443 };
+
+/** A host or cluster that accepts replicas. `lun`: where they go; null: the volume with the most free space. */
+export type ReplicaServer = { lun: LunId | null; authentication: Authentication; port: number };
+
+export type ReplicaSettings = {
+  frequencySeconds: number;
+  /** Hourly ones, besides the latest. */
+  recoveryPoints: number;
+  autoResynchronize: boolean;
+  /** The network adapters of the replica are connected. */
+  connected: boolean;
+  /** The IP address that its guest gets when the replica boots. */
+  failoverAddress: string | null;
+};
+
+export const USUAL_REPLICA: ReplicaSettings = {
+  frequencySeconds: 300,
+  recoveryPoints: 0,
+  autoResynchronize: true,
+  connected: false,
+  failoverAddress: null,
+};
+
+export const REPLICA_STATES = [
+  'ReadyForInitialReplication',
+  'InitialReplicationInProgress',
+  'Replicating',
+  'Suspended',
+  'Error',
+  'WaitingForStartResynchronize',
+  'Resynchronizing',
+  'PreparedForFailover',
+  'FailedOverWaitingCompletion',
+  'FailedOver',
+] as const;
+export type ReplicaState = (typeof REPLICA_STATES)[number];
+
+export const REPLICA_HEALTHS = ['Normal', 'Warning', 'Critical'] as const;
+export type ReplicaHealth = (typeof REPLICA_HEALTHS)[number];
+
+/** Why the health is not Normal. `failed`: a disk of the replica was too small. `old` and `missed` are those of R-1807. */
+export const REPLICA_TROUBLES = [
+  'twoCopies',
+  'notReversed',
+  'failed',
+  'needsResync',
+  'interrupted',
+  'suspended',
+  'noCopy',
+  'firstCopy',
+  'resynchronizing',
+  'old',
+  'missed',
+] as const;
+export type ReplicaTrouble = (typeof REPLICA_TROUBLES)[number];
+
+/** What keeps logs from being sent. */
+export const REPLICA_OBSTACLES = [
+  'primary',
+  'network',
+  'replica',
+  'broker',
+  'server',
+  'space',
+  'disk',
+] as const;
+export type ReplicaObstacle = (typeof REPLICA_OBSTACLES)[number];
+
+/**
+ * A first copy goes from `ready` through `copying` to `replicating`. A resynchronization goes from `waiting` through
+ * `comparing` and `copying`, and so does the first copy after a reversal. A planned failover begins with `preparing` and
+ * `prepared`. After any failover come `failedOver`, `completed`, and `marked` once the former primary has become a replica.
+ */
+export type ReplicaStage =
+  | 'ready'
+  | 'waiting'
+  | 'comparing'
+  | 'copying'
+  | 'replicating'
+  | 'preparing'
+  | 'prepared'
+  | 'failedOver'
+  | 'completed'
+  | 'marked';
+
+/** What the primary writes to its replicated disks: `iops` is the average of a working day. */
+export type ReplicaLoad = { app: AppKey; curve: CurveKey; iops: number };
+
+/** The logs at the last change. Any later instant follows from it (`log.ts`), so nothing is written as time passes. */
+export type ReplicaLog = Backlog & {
+  load: ReplicaLoad;
+  /** What it gets of the link now, MB/s. */
+  sendsMBs: number;
+  /** The replica has every write up to this instant; null: it has no usable copy. Negative before the start. */
+  lastCopyAt: SimMs | null;
+  lastWriteAt: SimMs;
+  /** The instant whose disks `resyncMB` carries. */
+  copyOf: SimMs;
+  /** What is left of a comparison of all blocks. */
+  compareMs: SimMs;
+  /** The cycles that were missed since `countedFrom`. */
+  missed: number;
+  countedFrom: SimMs;
+};
+
+/** The fields of a virtual machine that each copy has for itself. Later changes of the primary do not follow (R-1802). */
+export type CopiedMachine = Pick<
+  Vm,
+  | 'luns'
+  | 'disks'
+  | 'diskMB'
+  | 'checkpoints'
+  | 'checkpoint'
+  | 'ramMB'
+  | 'usedMB'
+  | 'dynamicMemory'
+  | 'vcpus'
+  | 'dvd'
+  | 'configurationVersion'
+>;
+
+/** The failover settings that a copy had in its cluster. */
+export type CopiedRole = {
+  group: Partial<Group>;
+  policies: Partial<ResourcePolicies> | null;
+  possibleOwners: NodeId[] | null;
+};
+
+export type ReplicaFailover = {
+  at: SimMs;
+  isPlanned: boolean;
+  /** The instant of the recovery point, and the work from then to the last write. */
+  pointAt: SimMs;
+  workLostMs: SimMs;
+};
+
+/** What a failover that was not yet reversed has left behind. */
+export type FormerPrimary = {
+  /** It was not told of the failover, and runs with its own data; null: it is off. */
+  runsSince: SimMs | null;
+  /** Its cluster or host starts it as soon as that is back. */
+  restarts: boolean;
+  /** For a failover that is canceled: whether it needs a resynchronization then, and the subnet of its address. */
+  needsResync: boolean;
+  subnet: string | null;
+};
+
+export type ReplicaWork = {
+  job: JobId;
+  step: 'stopping' | 'sending' | 'starting';
+  /** The job has shut the virtual machine down, and starts it again if it fails. */
+  resumes: boolean;
+  /** What follows the preparation. */
+  failsOver: boolean;
+  reverses: boolean;
+  starts: boolean;
+};
+
+export type Replica = ReplicaSettings & {
+  /** Of the copy that the record follows. It is `Replica` from a failover until the reversal. */
+  mode: 'Primary' | 'Replica';
+  state: ReplicaState;
+  health: ReplicaHealth;
+  trouble: ReplicaTrouble | null;
+  /** The host that has the other copy, or had it last; and its cluster, if it is highly available. */
+  host: HostId;
+  cluster: ClusterId | null;
+  machine: CopiedMachine;
+  role: CopiedRole | null;
+  stage: ReplicaStage;
+  /** Nothing is sent until it is resumed. */
+  paused: 'suspended' | 'failed' | null;
+  /** Hyper-V notices it when the next log closes. */
+  obstacle: { why: ReplicaObstacle; since: SimMs; isNoticed: boolean; because: CauseId } | null;
+  log: ReplicaLog;
+  /** There is no hourly recovery point from before this instant. */
+  pointsFrom: SimMs;
+  test: { vm: VmId; pointAt: SimMs } | null;
+  work: ReplicaWork | null;
+  lastFailover: ReplicaFailover | null;
+  former: FormerPrimary | null;
+  /** The failover address of the copy that the record follows, and when clients have forgotten its former one. */
+  address: string | null;
+  addressAt: SimMs | null;
+  /** When something changes next without an event before it; null: nothing will. */
+  lookAt: SimMs | null;
+  /** The newest event about it. */
+  because: CauseId;
+};
+
+/** A primary that is prepared for a planned failover cannot start (R-1812). */
+export const isLocked = (replica: Pick<Replica, 'stage'> | undefined): boolean =>
+  replica?.stage === 'preparing' || replica?.stage === 'prepared';
+
+export const STARTING_STATES = [
+  'Replicating',
+  'ReadyForInitialReplication',
+  'Suspended',
+  'WaitingForStartResynchronize',
+] as const satisfies readonly ReplicaState[];
+
+export type ScenarioReplicaServer = Omit<ReplicaServer, 'lun' | 'port'> & {
+  lun?: string | undefined;
+  port?: number | undefined;
+};
+
+export type ScenarioReplica = ReplicaSettings & {
+  /** A cluster, or a single host. */
+  to: string;
+  lun?: string | undefined;
+  excludedDisks: string[];
+  state: (typeof STARTING_STATES)[number];
+  lastCopyAgeMinutes: number;
+};
+
+/** Whether a datacenter file needs the rules of Hyper-V Replica. A replica in it needs a server. */
+export const usesReplica = ({ hosts, clusters, orders }: Scenario): boolean =>
+  [...hosts, ...clusters].some((it) => it.replicaServer ?? ('replicaBroker' in it && it.replicaBroker)) ||
+  orders.some((order) => order.do === 'enableReplication');
+
+/** A replication at an instant, as the console and the API show it. */
+export type ReplicaReport = ReplicaSettings &
+  Pick<Replica, 'mode' | 'state' | 'health' | 'trouble' | 'lastFailover'> & {
+    at: SimMs;
+    /** The hosts of the two copies. They keep their parts until a failover is reversed. */
+    primary: HostId;
+    replica: HostId;
+    lastCopyAt: SimMs | null;
+    /** The recovery points to which a failover can go, the latest first, with the work that it would lose. */
+    points: { at: SimMs; workLostMs: SimMs }[];
+    pendingMB: number;
+    /** The size of a log at the present load, and the time to send it; null: nothing is sent. */
+    logMB: number;
+    latencyMs: SimMs | null;
+    cycles: number;
+    missedCycles: number;
+    /** The disks of the virtual machine that the other copy lacks. */
+    missingDisks: string[];
+    /** What keeps logs from being sent, as a clause. */
+    obstacle: string | null;
+    summary: string;
+  };
+
+export const FAILOVER_KINDS = ['test', 'planned', 'unplanned'] as const;
+export type ReplicaFailoverChoice = {
+  vms: readonly VmId[];
+  kind: (typeof FAILOVER_KINDS)[number];
+  /** 0: the latest recovery point; 1: the newest hourly one, and so on. */
+  point: number;
+};
+
+/** What a failover would mean for one virtual machine. */
+export type ReplicaOutlook = {
+  vm: VmId;
+  refusal: Refusal | null;
+  /** The instant whose data the started copy has, and the work that is lost for good. */
+  pointAt: SimMs | null;
+  workLostMs: SimMs | null;
+  /** Until users can work, or until the guest of a test has started; null: that does not happen. */
+  readyInMs: SimMs | null;
+  /** From the start of its outage until then. */
+  downtimeMs: SimMs | null;
+  /** Why it would not become available, and what else to know, in sentences. */
+  failure: string | null;
+  cautions: string[];
+};
+
+export type ReplicaForecast = { at: SimMs; machines: ReplicaOutlook[] };

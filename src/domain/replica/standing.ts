@@ -1,0 +1,154 @@
+/** The state and health of a replication (R-1807), and when they change next without an event. */
+import { backlogMB } from '../replication/backlog.ts';
+import { DAY, HOUR, MINUTE, SECOND, type SimMs } from '../units.ts';
+import { cyclesOf, keepsUp, logAt, NOTHING_MB, peakMBs, type Clock, type Logged } from './log.ts';
+import type {
+  Replica,
+  ReplicaHealth,
+  ReplicaLog,
+  ReplicaStage,
+  ReplicaState,
+  ReplicaTrouble,
+} from './replica.ts';
+
+type Judged = Logged & Readonly<Pick<Replica, 'former' | 'autoResynchronize'>>;
+
+const MOST_MISSED = 0.2;
+/** Hyper-V's default for automatic resynchronization: from 18:30 to 06:00. */
+const WINDOW = { from: 18 * HOUR + 30 * MINUTE, ms: 11 * HOUR + 30 * MINUTE };
+
+const HEALTHS: Record<ReplicaTrouble, ReplicaHealth> = {
+  twoCopies: 'Warning',
+  notReversed: 'Warning',
+  failed: 'Critical',
+  needsResync: 'Critical',
+  interrupted: 'Critical',
+  suspended: 'Warning',
+  noCopy: 'Warning',
+  firstCopy: 'Warning',
+  resynchronizing: 'Critical',
+  old: 'Warning',
+  missed: 'Warning',
+};
+
+/** The age of the last copy is judged when a log closes. */
+const lagOf = (replica: Logged, clock: Clock): ReplicaTrouble | null => {
+  const { at, lastCopyAt, missed } = replica.log;
+  if (clock.last(at, replica.frequencySeconds * SECOND) - lastCopyAt! > HOUR) return 'old';
+  return missed > MOST_MISSED * cyclesOf(replica, clock) + 1e-9 ? 'missed' : null;
+};
+
+export const troubleOf = (replica: Judged, clock: Clock): ReplicaTrouble | null => {
+  const { former, stage, paused, obstacle, log } = replica;
+  if (former !== null) return former.runsSince === null ? 'notReversed' : 'twoCopies';
+  if (paused === 'failed') return 'failed';
+  if (stage === 'waiting') return 'needsResync';
+  if (stage === 'ready') return 'noCopy';
+  if (paused !== null) return 'suspended';
+  if (obstacle?.isNoticed) return 'interrupted';
+  if (stage === 'comparing' || stage === 'copying')
+    return log.lastCopyAt === null ? 'firstCopy' : 'resynchronizing';
+  return stage === 'replicating' ? lagOf(replica, clock) : null;
+};
+
+const STATES: Record<ReplicaStage, ReplicaState> = {
+  ready: 'ReadyForInitialReplication',
+  waiting: 'WaitingForStartResynchronize',
+  comparing: 'Resynchronizing',
+  copying: 'Resynchronizing',
+  replicating: 'Replicating',
+  preparing: 'Replicating',
+  prepared: 'PreparedForFailover',
+  failedOver: 'FailedOverWaitingCompletion',
+  completed: 'FailedOver',
+  marked: 'FailedOver',
+};
+
+const stateOf = ({ stage, log }: Judged, trouble: ReplicaTrouble | null): ReplicaState => {
+  if (trouble === 'failed') return 'Error';
+  if (trouble === 'suspended') return 'Suspended';
+  return log.lastCopyAt === null && STATES[stage] === 'Resynchronizing'
+    ? 'InitialReplicationInProgress'
+    : STATES[stage];
+};
+
+export const standingOf = (
+  replica: Judged,
+  clock: Clock,
+): Pick<Replica, 'mode' | 'state' | 'health' | 'trouble'> => {
+  const trouble = troubleOf(replica, clock);
+  return {
+    mode: replica.former === null ? 'Primary' : 'Replica',
+    state: stateOf(replica, trouble),
+    health: trouble === null ? 'Normal' : HEALTHS[trouble],
+    trouble,
+  };
+};
+
+/** R-1809: the next instant from `at` on at which an automatic resynchronization may begin. */
+export const resyncOpensAt = (clock: Clock, at: SimMs): SimMs =>
+  at - clock.last(at, DAY, WINDOW.from) < WINDOW.ms ? at : clock.next(at, DAY, WINDOW.from);
+
+/** R-1808: whether the logs have outgrown half of the replicated disks. */
+export const isOverflowing = (log: ReplicaLog, disksMB: number): boolean =>
+  backlogMB(log) >= disksMB / 2 - NOTHING_MB;
+
+/** R-1806: when Hyper-V notices an obstacle; null if it has, or is not trying to send. */
+export const noticedAt = (
+  { obstacle, paused, stage, frequencySeconds }: Logged,
+  clock: Clock,
+): SimMs | null =>
+  obstacle?.isNoticed === false && paused === null && ['comparing', 'copying', 'replicating'].includes(stage)
+    ? clock.next(obstacle.since, frequencySeconds * SECOND)
+    : null;
+
+/** When the present step of a copy, a resynchronization or a preparation ends; null while it stands still. */
+export const stepEndsAt = ({ stage, paused, obstacle, log }: Logged): SimMs | null => {
+  if (paused !== null || obstacle !== null) return null;
+  if (stage === 'comparing') return log.at + log.compareMs;
+  if (log.sendsMBs === 0 || (stage !== 'copying' && stage !== 'preparing')) return null;
+  const megabytes = stage === 'copying' ? log.resyncMB : backlogMB(log);
+  return log.at + Math.max(1, Math.ceil(((megabytes - NOTHING_MB / 2) / log.sendsMBs) * SECOND));
+};
+
+const wholeSecond = (at: number): SimMs => Math.ceil(at / SECOND - 1e-6) * SECOND;
+
+type Outlook = { disksMB: number; cycles: number };
+
+/** Plays the logs ahead for some cycles. A link that is too narrow for the peak is looked at again after those. */
+const logsChangeAt = (replica: Judged, clock: Clock, { disksMB, cycles }: Outlook): SimMs | null => {
+  const { log: start, frequencySeconds } = replica;
+  const trouble = troubleOf(replica, clock);
+  const isCalm = (log: ReplicaLog) =>
+    trouble === null &&
+    peakMBs(log.load) * frequencySeconds < disksMB / 4 &&
+    keepsUp({ ...replica, log }, clock);
+  const until = start.at + cycles * frequencySeconds * SECOND;
+  if (isCalm(start)) return null;
+  if (start.sendsMBs === 0) {
+    const soonest = start.at + ((disksMB / 2 - backlogMB(start)) / peakMBs(start.load)) * SECOND;
+    if (soonest > until) return soonest === Infinity ? null : Math.floor(soonest);
+  }
+  let before = { at: start.at, megabytes: backlogMB(start) };
+  const end = logAt(replica, clock, until, (log) => {
+    if (isOverflowing(log, disksMB) || troubleOf({ ...replica, log }, clock) !== trouble) return true;
+    before = { at: log.at, megabytes: backlogMB(log) };
+    return isCalm(log);
+  });
+  if (!isOverflowing(end, disksMB)) return before.at === end.at && isCalm(end) ? null : end.at;
+  const part = (disksMB / 2 - before.megabytes) / (backlogMB(end) - before.megabytes);
+  return Math.max(start.at + 1, wholeSecond(before.at + part * (end.at - before.at)));
+};
+
+/** The next instant at which its stage, state or health may change if nothing else does; null: there is none. */
+export const changesAt = (replica: Judged, clock: Clock, outlook: Outlook): SimMs | null => {
+  const { stage, paused, obstacle, autoResynchronize, log } = replica;
+  const resyncs = stage === 'waiting' && autoResynchronize && paused === null && obstacle === null;
+  const instants = [
+    noticedAt(replica, clock),
+    stepEndsAt(replica),
+    resyncs ? resyncOpensAt(clock, log.at) : null,
+    stage === 'replicating' ? logsChangeAt(replica, clock, outlook) : null,
+  ].filter((at) => at !== null);
+  return instants.length === 0 ? null : Math.min(...instants);
+};

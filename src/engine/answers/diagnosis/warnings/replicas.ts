@@ -1,0 +1,116 @@
+/** Replicas whose health is not Normal, and what the replicas of unavailable virtual machines can do (R-1817). */
+import type { Blocked, Blocker } from '../../../../domain/diagnosis.ts';
+import type { Warning, WarningAction } from '../../../../domain/diagnosis/warnings.ts';
+import type { VmId } from '../../../../domain/ids.ts';
+import type { ReplicaTrouble } from '../../../../domain/replica/replica.ts';
+import { stepEndsAt } from '../../../../domain/replica/standing.ts';
+import type { SimMs } from '../../../../domain/units.ts';
+import type { ReadWorld } from '../../../kernel/context.ts';
+import { isReplicated, outgrownDisks, type Replicated } from '../../../manage/replica/ends.ts';
+import { checkFailover, pointsNow } from '../../../manage/replica/failover.ts';
+import { accepts } from '../../offers/refusal.ts';
+import { warningOf } from './warning.ts';
+
+/** An administrator chose these. Reversing gives up the work that only the former primary has, so that is a choice, too. */
+const INTENDED: ReadonlySet<ReplicaTrouble> = new Set(['suspended', 'noCopy', 'firstCopy', 'notReversed']);
+/** With these, the last copy stays what it is. */
+const STANDS_STILL: ReadonlySet<ReplicaTrouble> = new Set([
+  'failed',
+  'needsResync',
+  'interrupted',
+  'suspended',
+  'resynchronizing',
+]);
+
+const actionFor = (vm: Replicated): WarningAction | null => {
+  const { trouble, stage, lastFailover, machine } = vm.replica;
+  const args = { vm: vm.id };
+  switch (trouble) {
+    case 'twoCopies':
+      return { name: 'turnOffReplica', args };
+    case 'notReversed':
+      return stage === 'marked' || lastFailover!.isPlanned
+        ? { name: 'reverseVmReplication', args: { ...args, start: true } }
+        : { name: 'markAsReplica', args };
+    case 'failed':
+      return { name: outgrownDisks(vm, machine).length > 0 ? 'expandReplica' : 'resumeVmReplication', args };
+    case 'needsResync':
+      return { name: 'resyncVmReplication', args };
+    case 'suspended':
+      return { name: 'resumeVmReplication', args };
+    case 'noCopy':
+      return { name: 'startInitialReplication', args };
+    default:
+      return null;
+  }
+};
+
+const extreme = (
+  pick: (a: number, b: number) => number,
+  all: readonly (SimMs | null | undefined)[],
+): SimMs | null =>
+  all.reduce<SimMs | null>(
+    (best, at) => (at === null || at === undefined ? best : pick(best ?? at, at)),
+    null,
+  );
+
+const warningFor = (world: ReadWorld, why: ReplicaTrouble, all: readonly Replicated[]): Warning => {
+  const replicas = all.map(({ replica }) => replica);
+  const finding = {
+    kind: 'replica',
+    vms: all.map(({ id }) => id),
+    why,
+    lastCopyAt: STANDS_STILL.has(why)
+      ? extreme(
+          Math.min,
+          replicas.map(({ log }) => log.lastCopyAt),
+        )
+      : null,
+    until: extreme(Math.max, replicas.map(stepEndsAt)),
+  } as const;
+  const actions = all.flatMap((vm) => actionFor(vm) ?? []);
+  const [{ obstacle }] = replicas;
+  const isInterrupted = why === 'interrupted';
+  const isOneCause = isInterrupted && replicas.every((it) => it.obstacle!.because === obstacle!.because);
+  return warningOf(world, finding, {
+    since: isInterrupted
+      ? extreme(
+          Math.min,
+          replicas.map((it) => it.obstacle!.since),
+        )
+      : null,
+    isIntended: INTENDED.has(why),
+    // The fault that began it may be over, while another one is in the way.
+    ...(isOneCause && {
+      because: Object.values(world.faults).find((it) => it.because === obstacle!.because)?.because,
+    }),
+    action: actions.find(({ name, args }) => accepts(world, name, args)) ?? null,
+  });
+};
+
+/** One warning for each kind of trouble. Its action is that of the first virtual machine that would accept one. */
+export const replicaWarnings = (world: ReadWorld, ids: readonly VmId[]): Warning[] => {
+  const troubled = ids.map((id) => world.vms[id]).filter(isReplicated);
+  return [...Map.groupBy(troubled, ({ replica }) => replica.trouble)].flatMap(([why, all]) =>
+    why === null ? [] : warningFor(world, why, all),
+  );
+};
+
+const OF_STORAGE: ReadonlySet<string> = new Set(['array', 'pool', 'lun', 'noPath', 'configuration']);
+const OF_HOSTS: ReadonlySet<Blocker['kind']> = new Set(['clusterStopped', 'notClustered', 'noOwner', 'site']);
+
+/** Whether the primary has lost its storage or all of its hosts, so that a failover is another way back. */
+export const isOutOfService = (blocker: Blocker): boolean =>
+  blocker.kind === 'obstacle' ? OF_STORAGE.has(blocker.obstacle.kind) : OF_HOSTS.has(blocker.kind);
+
+export const canFailOver = (world: ReadWorld, id: VmId): boolean => {
+  const vm = world.vms[id];
+  return isReplicated(vm) && checkFailover(world, vm, 0) === null;
+};
+
+/** Adds to an entry of a diagnosis which of its virtual machines could be failed over now. */
+export const withReplicas = (world: ReadWorld, blocked: Blocked): Blocked => {
+  const vms = isOutOfService(blocked.blocker) ? blocked.vms.filter((id) => canFailOver(world, id)) : [];
+  const lost = vms.map((id) => pointsNow(world, world.vms[id] as Replicated)[0].workLostMs);
+  return vms.length === 0 ? blocked : { ...blocked, replicas: { vms, mostLostMs: extreme(Math.max, lost)! } };
+};

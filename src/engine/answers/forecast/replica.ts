@@ -1,0 +1,162 @@
+/** Predicts the three failovers of Hyper-V Replica by playing them on a copy of the datacenter (R-1818). */
+import { formatMB } from '../../../format/format.ts';
+import { explainMachines } from '../../../domain/diagnosis/machine-text.ts';
+import { sentences } from '../../../domain/diagnosis/wording.ts';
+import type { JobId, VmId } from '../../../domain/ids.ts';
+import { diskName } from '../../../domain/machines/disk-places.ts';
+import { isActive, isServing } from '../../../domain/machines/vm-status.ts';
+import { factSentence } from '../../../domain/outages/fact-text.ts';
+import type { Refusal } from '../../../domain/refusals.ts';
+import type {
+  ReplicaFailoverChoice,
+  ReplicaForecast,
+  ReplicaOutlook,
+} from '../../../domain/replica/replica.ts';
+import type { Sliced } from '../../../domain/slices.ts';
+import { listed } from '../../../domain/text/listed.ts';
+import { DAY, type SimMs } from '../../../domain/units.ts';
+import { nameIn } from '../../checks/names.ts';
+import { refuse } from '../../checks/order.ts';
+import { factOf, factsSince } from '../../kernel/history.ts';
+import type { World } from '../../kernel/world.ts';
+import { missingDisks } from '../../manage/replica/enable.ts';
+import { replicatedIn } from '../../manage/replica/record.ts';
+import type { Engine } from '../../wiring/core.ts';
+import { diagnoseAmong } from '../diagnosis/diagnose.ts';
+import { troubledClusters } from '../diagnosis/clusters.ts';
+import { wordsIn } from '../diagnosis/words.ts';
+import { MOST_WORK, playUsually } from './play.ts';
+
+/** A replica that has fallen behind may need days for its logs. */
+const LIMITS = { ms: 7 * DAY, work: 16 * MOST_WORK };
+
+/** `runs`: the virtual machine that is started, which in a test is another one. `endedAt`: when it got as far as it will. */
+type Begun = { vm: VmId; runs: VmId; job: JobId; endedAt: SimMs | null };
+
+const begin = (engine: Engine, vm: VmId, { kind, point }: ReplicaFailoverChoice): Begun | Refusal => {
+  const { world } = engine;
+  const reply =
+    kind === 'test'
+      ? engine.order('startTestFailover', { vm, point })
+      : kind === 'planned'
+        ? engine.order('plannedFailover', { vm, shutDown: true, reverse: true, start: true })
+        : engine.order('failOverVm', { vm, point, start: true });
+  if (!reply.ok) return reply;
+  if (kind !== 'test') return { vm, runs: vm, job: reply.value.job, endedAt: null };
+  const runs = world.vms[vm].replica!.test!.vm;
+  const started = engine.order('startVm', { vm: runs });
+  return { vm, runs, job: (started.ok ? started : reply).value.job, endedAt: null };
+};
+
+const isComingUp = (world: World, { runs, job }: Begun): boolean => {
+  const { phase, replica, connected } = world.vms[runs];
+  if (world.jobs[job]?.state === 'running') return true;
+  if (phase.kind !== 'running') return false;
+  const { kind } = phase.guest;
+  return (
+    kind === 'booting' ||
+    kind === 'applicationStarting' ||
+    (!connected && (replica?.addressAt ?? null) !== null)
+  );
+};
+
+const noteEnds = (world: World, all: readonly Begun[]): boolean => {
+  for (const one of all) if (one.endedAt === null && !isComingUp(world, one)) one.endedAt = world.now;
+  return all.every(({ endedAt }) => endedAt !== null);
+};
+
+const failureOf = (after: World, { runs, job }: Begun): string => {
+  const { error } = after.jobs[job] ?? { error: null };
+  const fact = error === null ? null : factOf(after.history, error);
+  const diagnosis = diagnoseAmong(after, {
+    clusters: troubledClusters(after),
+    vms: isServing(after.vms[runs]) ? [] : [runs],
+    luns: [],
+  });
+  const [blocked] = diagnosis.machines.filter(({ blocker }) => blocker.kind !== 'stopped');
+  const told = blocked && explainMachines(blocked, diagnosis, wordsIn(after));
+  return (
+    sentences(fact && `${factSentence(fact, nameIn(after))}.`, told?.reason, told?.next) ||
+    'It would not start.'
+  );
+};
+
+const cautionsOf = (world: World, after: World, id: VmId, kind: ReplicaFailoverChoice['kind']): string[] => {
+  const vm = replicatedIn(world, id);
+  const { name, replica } = vm;
+  const missing = missingDisks(vm).map((disk) => diskName(vm, disk));
+  const rollback = factsSince(after.history, world.nextFact).find(
+    (it) => it.kind === 'replicaRisksRollback' && it.ids.vm === id,
+  );
+  return [
+    kind === 'unplanned' &&
+      isActive(vm.phase) &&
+      `${name} is cut off but still running, so two copies would run, each with its own data.`,
+    missing.length > 0 && `The replica lacks ${listed(missing)}.`,
+    replica.machine.ramMB !== vm.ramMB &&
+      `The replica has ${formatMB(replica.machine.ramMB)} of memory instead of ${formatMB(vm.ramMB)}.`,
+    replica.machine.vcpus !== vm.vcpus &&
+      `The number of virtual processors of the replica is ${replica.machine.vcpus} instead of ${vm.vcpus}.`,
+    rollback && `${factSentence(rollback, nameIn(after))}.`,
+  ].filter((text) => typeof text === 'string');
+};
+
+const NOTHING = {
+  refusal: null,
+  pointAt: null,
+  workLostMs: null,
+  readyInMs: null,
+  downtimeMs: null,
+  failure: null,
+};
+
+const outlookOf = (
+  world: World,
+  after: World,
+  begun: Begun,
+  kind: ReplicaFailoverChoice['kind'],
+): ReplicaOutlook => {
+  const { vm, runs, endedAt } = begun;
+  const [{ replica }, started] = [after.vms[vm], after.vms[runs]];
+  const { test, lastFailover } = replica!;
+  const done =
+    kind === 'test'
+      ? { pointAt: test!.pointAt, workLostMs: 0 }
+      : lastFailover && lastFailover.at >= world.now
+        ? lastFailover
+        : null;
+  const isReady = done !== null && (kind === 'test' ? started.phase.kind === 'running' : isServing(started));
+  const known = {
+    ...NOTHING,
+    vm,
+    cautions: cautionsOf(world, after, vm, kind),
+    ...(done && { pointAt: done.pointAt, workLostMs: done.workLostMs }),
+  };
+  if (endedAt === null) return { ...known, failure: 'It would take too long to predict.' };
+  if (!isReady) return { ...known, failure: failureOf(after, begun) };
+  const downtimeMs = kind === 'test' ? 0 : endedAt - (world.vms[vm].outage?.from ?? world.now);
+  return { ...known, readyInMs: endedAt - world.now, downtimeMs };
+};
+
+/** All of them are failed over in this instant, so they share the link, the hosts and the storage of the replicas. */
+export function* forecastReplicas(
+  world: World,
+  choice: ReplicaFailoverChoice,
+): Sliced<ReplicaForecast | Refusal> {
+  const unknown = choice.vms.find((vm) => !Object.hasOwn(world.vms, vm));
+  if (unknown) return refuse('unknown-vm', 'vm', { id: unknown });
+  const vms = [...new Set(choice.vms)];
+  let replies: (Begun | Refusal)[] = [];
+  const played = yield* playUsually(world, {
+    clusters: Object.values(world.clusters).map(({ id }) => id),
+    limits: LIMITS,
+    start: (engine) => (replies = vms.map((vm) => begin(engine, vm, choice))).filter((it) => 'runs' in it),
+    isOver: noteEnds,
+  });
+  const machines = replies.map((it, i) =>
+    'runs' in it
+      ? outlookOf(world, played!.world, it, choice.kind)
+      : { ...NOTHING, vm: vms[i], refusal: it, cautions: [] },
+  );
+  return { at: world.now, machines };
+}

@@ -1,0 +1,130 @@
+/** The brokers, replica servers and replicas of a datacenter file. A replica begins as one that has been running for long. */
+import type { ClusterId, HostId, LunId } from '../../../domain/ids.ts';
+import { diskNamed } from '../../../domain/machines/disk-places.ts';
+import { clockOf, logAt, periodStart } from '../../../domain/replica/log.ts';
+import {
+  USUAL_PORTS,
+  type Replica,
+  type ReplicaServer,
+  type ScenarioReplica,
+  type ScenarioReplicaServer,
+} from '../../../domain/replica/replica.ts';
+import type { Scenario } from '../../../domain/scenario.ts';
+import { DAY, MINUTE, SECOND } from '../../../domain/units.ts';
+import { addGroup, addResource } from '../../build/groups.ts';
+import { attach } from '../../build/hardware.ts';
+import { found, newNumber, type Names } from '../../build/names.ts';
+import { share } from '../../build/virtual-machines.ts';
+import { push } from '../../kernel/queue.ts';
+import type { World } from '../../kernel/world.ts';
+import { settingsOf } from './enable.ts';
+import { hostsOf, obstacleOf, serverOf, type Replicated } from './ends.ts';
+import { FOLLOW, judged } from './follow.ts';
+import { loadOf, newReplica, noteCopy, usedBy } from './record.ts';
+import { BROKER, brokerResourceName } from './servers.ts';
+import { ratesOf } from './sharing.ts';
+
+type End = { host: HostId; cluster: ClusterId | null };
+
+const endOf = (world: World, names: Names, name: string): End => {
+  const cluster = names.cluster.get(name);
+  return cluster === undefined
+    ? { host: found(names.host, name), cluster: null }
+    : { host: world.nodes[world.clusters[cluster].nodes[0]].host, cluster };
+};
+
+/** A volume that no virtual machine uses belongs to its end all the same. */
+const present = (world: World, id: LunId, { host, cluster }: End): LunId => {
+  if (cluster !== null) {
+    world.luns[id].cluster = cluster;
+    share(world, id);
+  } else if (world.luns[id].reservedBy === null) attach(world, id, host);
+  return id;
+};
+
+const serverIn = (world: World, names: Names, name: string, given: ScenarioReplicaServer): ReplicaServer => {
+  const { lun, authentication, port = USUAL_PORTS[authentication] } = given;
+  return {
+    lun: lun === undefined ? null : present(world, found(names.lun, lun), endOf(world, names, name)),
+    authentication,
+    port,
+  };
+};
+
+const addServers = (world: World, { hosts, clusters }: Scenario, names: Names): void => {
+  for (const { name, replicaServer } of hosts)
+    if (replicaServer)
+      world.hosts[found(names.host, name)].replicaServer = serverIn(world, names, name, replicaServer);
+  for (const { name, replicaBroker, replicaServer } of clusters) {
+    if (replicaBroker === undefined) continue;
+    const cluster = world.clusters[found(names.cluster, name)];
+    const group = addGroup(world, cluster.id, 'broker', replicaBroker, world.groups[cluster.coreGroup].owner);
+    addResource(world, group, BROKER, brokerResourceName(replicaBroker), true);
+    cluster.replicaBroker = group.id;
+    if (replicaServer) cluster.replicaServer = serverIn(world, names, name, replicaServer);
+  }
+};
+
+/** The nodes that are on take the replicas of their cluster in turn. */
+const addReplica = (world: World, names: Names, name: string, given: ScenarioReplica): void => {
+  const vm = world.vms[found(names.vm, name)];
+  const end = endOf(world, names, given.to);
+  const hosts = hostsOf(world, end).filter(
+    (it) => end.cluster === null || world.hosts[it].power.kind === 'on',
+  );
+  const host = hosts[(newNumber(world, 'replica') - 1) % hosts.length];
+  const lun =
+    given.lun === undefined ? serverOf(world, host)!.lun! : present(world, found(names.lun, given.lun), end);
+  const disks = vm.disks.filter((disk) => !given.excludedDisks.some((it) => diskNamed(vm, it) === disk));
+  vm.replica = newReplica(world, vm, { ...end, host, lun, disks, settings: settingsOf(given) });
+  noteCopy(world.luns[lun], vm.id, true);
+  world.luns[lun].usedMB += usedBy(vm.replica.machine.disks);
+  const why = obstacleOf(world, vm as Replicated);
+  vm.replica.obstacle = why && { why, since: 0, isNoticed: true, because: 0 };
+  vm.replica.log.load = loadOf(world, vm as Replicated);
+  if (given.state !== 'ReadyForInitialReplication') givePast(world, vm.replica, given);
+};
+
+/** Its last copy is that of a closed log, and it has written as it does now ever since. */
+const givePast = (world: World, replica: Replica, { state, lastCopyAgeMinutes }: ScenarioReplica): void => {
+  const clock = clockOf(world.datacenter.startsAt);
+  const at = clock.last(-lastCopyAgeMinutes * MINUTE, replica.frequencySeconds * SECOND) + 0;
+  replica.stage = state === 'WaitingForStartResynchronize' ? 'waiting' : 'replicating';
+  replica.paused = state === 'Suspended' ? 'suspended' : null;
+  replica.pointsFrom = at - DAY;
+  replica.log = {
+    ...replica.log,
+    at,
+    lastCopyAt: at,
+    lastWriteAt: at,
+    copyOf: at,
+    countedFrom: periodStart(clock, at),
+  };
+  replica.log = logAt(replica, clock, 0);
+};
+
+export const addReplicas = (world: World, scenario: Scenario, names: Names): void => {
+  addServers(world, scenario, names);
+  for (const { name, replica } of scenario.vms) if (replica) addReplica(world, names, name, replica);
+  const all = Object.values(world.vms).filter((vm) => vm.replica) as Replicated[];
+  const rates = ratesOf(world, all);
+  let at = Infinity;
+  for (const vm of all) {
+    const replica = world.vms[vm.id].replica!;
+    replica.log = { ...replica.log, sendsMBs: rates.get(vm.id)! };
+    at = Math.min(at, Object.assign(replica, judged(world, vm)).lookAt ?? Infinity);
+  }
+  if (at === Infinity) return;
+  push(world.queue, {
+    at,
+    class: 9,
+    node: 0,
+    group: 0,
+    seq: world.nextSeq,
+    rule: FOLLOW,
+    ids: {},
+    cause: 0,
+    owner: null,
+  });
+  world.nextSeq += 1;
+};

@@ -1,0 +1,318 @@
+/** The actions that begin, change and end the replication of a virtual machine (R-1800, R-1802, R-1804, R-1810). */
+import type { CauseId, HostId, VmId } from '../../../domain/ids.ts';
+import { diskName, diskNamed } from '../../../domain/machines/disk-places.ts';
+import { expansionMB, passThroughLuns } from '../../../domain/machines/virtual-disks.ts';
+import type { GivenReplicaSettings } from '../../../domain/replica/actions.ts';
+import { pointsOf, withClosedLog } from '../../../domain/replica/log.ts';
+import {
+  FREQUENCIES,
+  MOST_RECOVERY_POINTS,
+  USUAL_REPLICA,
+  type ReplicaSettings,
+} from '../../../domain/replica/replica.ts';
+import { backlogMB } from '../../../domain/replication/backlog.ts';
+import { same } from '../../../domain/same.ts';
+import { listed } from '../../../domain/text/listed.ts';
+import type { Args } from '../../../protocol/commands.ts';
+import { knownLun } from '../../checks/lun-checks.ts';
+import { firstOf, inRange, knownHost, refuse, type Check, type CommandRule } from '../../checks/order.ts';
+import { versionHas } from '../../checks/version-has.ts';
+import { vmChecks } from '../../checks/vm-checks.ts';
+import { runsVersionOf } from '../../checks/vm-version.ts';
+import { storedOnMB } from '../../hyperv/own-luns.ts';
+import { keeperOf, versionOf } from '../../hyperv/vm-files.ts';
+import type { Ctx, ReadWorld } from '../../kernel/context.ts';
+import { allOf, readAll } from '../../kernel/small-tables.ts';
+import { timingOf } from '../../kernel/timing.ts';
+import {
+  acceptsReplicas,
+  atOnce,
+  cannotSend,
+  factsOf,
+  hasBroker,
+  hasNoTest,
+  hasRoom,
+  inOtherState,
+  isAtStage,
+  isReached,
+  replicaChecks,
+  takeSpace,
+} from './checks.ts';
+import {
+  canHold,
+  hostsOf,
+  isReplicated,
+  obstacleOf,
+  obstacleTo,
+  outgrownDisks,
+  senderOf,
+  serverName,
+  serverOf,
+  twinOf,
+  type Machine,
+  type Replicated,
+} from './ends.ts';
+import {
+  change,
+  clockIn,
+  copiedDisk,
+  logNow,
+  newReplica,
+  noteCopy,
+  replicatedIn,
+  tell,
+  usedBy,
+  type NewReplica,
+} from './record.ts';
+import { hasReplicaVersion, isVolumeOf, volumesOf } from './servers.ts';
+import { startCopy, startFirstCopy } from './stages.ts';
+
+export const settingsOf = (of: ReplicaSettings, given: GivenReplicaSettings = {}): ReplicaSettings => ({
+  frequencySeconds: given.frequencySeconds ?? of.frequencySeconds,
+  recoveryPoints: given.recoveryPoints ?? of.recoveryPoints,
+  autoResynchronize: given.autoResynchronize ?? of.autoResynchronize,
+  connected: given.connected ?? of.connected,
+  failoverAddress: given.failoverAddress === undefined ? of.failoverAddress : given.failoverAddress,
+});
+
+const checkSettings = ({ frequencySeconds: seconds, recoveryPoints }: ReplicaSettings): Check =>
+  FREQUENCIES.some((it) => it === seconds)
+    ? inRange('recoveryPoints', 'The number of hourly recovery points', recoveryPoints, [
+        0,
+        MOST_RECOVERY_POINTS,
+      ])
+    : refuse('replica-frequency', 'frequencySeconds', { seconds });
+
+export const isSameServer = ({ hosts }: ReadWorld, a: HostId, b: HostId): boolean =>
+  a === b || (hosts[a].cluster !== null && hosts[a].cluster === hosts[b].cluster);
+
+/** The first host that accepts replicas from another one. One in another site protects against more. */
+const usualServer = (world: ReadWorld, from: HostId): HostId | undefined => {
+  const servers = allOf(world.hosts).filter(
+    ({ id }) => serverOf(world, id) && !isSameServer(world, id, from),
+  );
+  return (servers.find(({ site }) => site !== world.hosts[from].site) ?? servers.at(0))?.id;
+};
+
+const checkPrimary = (world: ReadWorld, vm: Machine): Check => {
+  if (isReplicated(vm)) return refuse('vm-is-replicated', 'vm', factsOf(world, vm));
+  const host = keeperOf(world, vm.id)!;
+  const unfit = (why: string) => refuse('replica-unfit', 'vm', { vm: vm.name, why });
+  return firstOf(
+    () => hasReplicaVersion(world, host, 'vm'),
+    () => (passThroughLuns(vm).length > 0 ? unfit('it has a pass-through disk') : null),
+    () => vm.guestCluster && unfit('the replication of guest clusters is not simulated'),
+    () => hasBroker(world, world.hosts[host].cluster, 'vm'),
+  );
+};
+
+const checkExcluded = (vm: Machine, name: string): Check => {
+  const disk = diskNamed(vm, name);
+  const known = listed(vm.disks.map((it) => diskName(vm, it)));
+  if (disk === undefined) return refuse('no-such-disk', 'excludedDisks', { vm: vm.name, disk: name, known });
+  return disk === vm.disks[0]
+    ? refuse('replica-unfit', 'excludedDisks', {
+        vm: vm.name,
+        why: 'its replica could not boot without the system disk',
+      })
+    : null;
+};
+
+const checkServer = (world: ReadWorld, vm: Machine, to: HostId): Check => {
+  const server = serverName(world, { host: to, cluster: world.hosts[to].cluster });
+  return isSameServer(world, to, keeperOf(world, vm.id)!)
+    ? refuse('replica-at-primary', 'to', { vm: vm.name, server })
+    : (hasReplicaVersion(world, to, 'to') ??
+        acceptsReplicas(world, to, 'to') ??
+        runsVersionOf(world, vm.id, to));
+};
+
+/** R-1801: the broker places a replica on the node that has the fewest. */
+const leastUsed = (world: ReadWorld, hosts: readonly HostId[]): HostId | undefined => {
+  const counts = Map.groupBy(readAll(world.vms), ({ replica }) => replica?.host);
+  const countOn = (host: HostId) => counts.get(host)?.length ?? 0;
+  return hosts.toSorted((a, b) => countOn(a) - countOn(b)).at(0);
+};
+
+const planReplica = (world: ReadWorld, args: Args<'enableReplication'>): NewReplica | NonNullable<Check> => {
+  const vm = world.vms[args.vm];
+  const settings = settingsOf(USUAL_REPLICA, args);
+  const to = args.to ?? usualServer(world, keeperOf(world, vm.id)!);
+  const refusal =
+    checkPrimary(world, vm) ??
+    checkSettings(settings) ??
+    firstOf(...args.excludedDisks.map((name) => () => checkExcluded(vm, name))) ??
+    (to === undefined ? refuse('no-replica-server', 'to', {}) : checkServer(world, vm, to));
+  if (refusal) return refusal;
+  const volumes = volumesOf(world, to!);
+  const lun = args.lun ?? volumes.find((it) => it === serverOf(world, to!)!.lun) ?? volumes[0];
+  const disks = vm.disks.filter((disk) => !args.excludedDisks.some((name) => diskNamed(vm, name) === disk));
+  const place = { host: to!, cluster: world.hosts[to!].cluster, machine: { luns: [lun] } };
+  const unfit = isVolumeOf(world, to!, lun);
+  if (unfit) return unfit;
+  const host =
+    leastUsed(
+      world,
+      hostsOf(world, place).filter((it) => canHold(world, it, place)),
+    ) ?? to!;
+  return (
+    hasRoom(world, vm, lun, usedBy(disks.map((disk) => copiedDisk(vm, disk, lun))), 'lun') ??
+    cannotSend(world, vm, obstacleTo(world, senderOf(world, vm), { ...place, host }), place) ?? {
+      host,
+      cluster: place.cluster,
+      lun,
+      disks,
+      settings,
+    }
+  );
+};
+
+export const enableReplication: CommandRule<'enableReplication'> = (ctx, args) => {
+  const { world } = ctx;
+  const { vm: id, to, lun } = args;
+  const plan =
+    (to && knownHost(world, to, 'to')) ??
+    (lun && knownLun(world, lun)) ??
+    vmChecks(world, id) ??
+    planReplica(world, args);
+  if ('ok' in plan) return plan;
+  return atOnce(ctx, 'enableReplication', id, (cause) => {
+    const replica = newReplica(world, world.vms[id], plan);
+    ctx.edit('vms', id).replica = replica;
+    // The rules of replicas hear events only in a datacenter that has had one.
+    ctx.newNumber('replica');
+    noteCopy(ctx.edit('luns', plan.lun), id, true);
+    const what = `to ${serverName(world, plan)} was enabled, on ${world.luns[plan.lun].name}`;
+    const told = tell(ctx, id, 'replicaChanged', { data: { what }, cause });
+    takeSpace(ctx, plan.lun, usedBy(replica.machine.disks), told);
+    if (args.start) startFirstCopy(ctx, id, told);
+    return told;
+  });
+};
+
+export const missingDisks = (vm: Replicated) => vm.disks.filter((disk) => !twinOf(vm.replica.machine, disk));
+
+const addedDisks = (vm: Replicated) =>
+  missingDisks(vm).map((disk) => copiedDisk(vm, disk, vm.replica.machine.luns[0]));
+
+const canAddDisks = (world: ReadWorld, vm: Replicated): Check =>
+  versionHas(
+    { name: vm.name, os: versionOf(world, vm.id) },
+    'replicatedDisks',
+    'allDisks',
+    'adding a disk to a replica',
+  ) ??
+  isAtStage(vm, ['ready', 'replicating'], 'a replication that is running, or not yet started') ??
+  cannotSend(world, vm, obstacleOf(world, vm), vm.replica) ??
+  hasNoTest(world, vm) ??
+  hasRoom(world, vm, vm.replica.machine.luns[0], usedBy(addedDisks(vm)), 'allDisks');
+
+/** R-1802. The earlier recovery points lack the disks, and go. */
+const addDisks = (ctx: Ctx, id: VmId, cause: CauseId): void => {
+  const disks = addedDisks(replicatedIn(ctx.world, id));
+  const { machine, stage, log } = change(ctx, id, { pointsFrom: ctx.world.now + 1 });
+  machine.disks.push(...disks);
+  machine.diskMB += disks.reduce((sum, { sizeMB }) => sum + sizeMB, 0);
+  for (const { files } of machine.checkpoints) files.push(...disks.map(() => 0));
+  takeSpace(ctx, machine.luns[0], usedBy(disks), cause);
+  if (stage === 'replicating')
+    startCopy(ctx, id, backlogMB(log) + usedBy(disks) * timingOf(ctx.world).megabytesPerMiB);
+};
+
+export const configureVmReplication: CommandRule<'configureVmReplication'> = (
+  ctx,
+  { vm: id, allDisks, ...given },
+) => {
+  const { world } = ctx;
+  const refusal = replicaChecks(world, id, (vm) => {
+    const settings = settingsOf(vm.replica, given);
+    if (vm.replica.former !== null) return inOtherState(vm, 'a replication that was reversed');
+    if (allDisks && missingDisks(vm).length > 0) return checkSettings(settings) ?? canAddDisks(world, vm);
+    return same(settings, settingsOf(vm.replica))
+      ? refuse('nothing-to-change', 'frequencySeconds', { what: `The replication of ${vm.name}` })
+      : checkSettings(settings);
+  });
+  if (refusal) return refusal;
+  return atOnce(ctx, 'configureVmReplication', id, (cause) => {
+    const before = replicatedIn(world, id).replica;
+    const settings = settingsOf(before, given);
+    const log = logNow(world, before);
+    // Points that were not kept do not come back with a higher number.
+    const [, ...hourly] = pointsOf({ ...before, log }, clockIn(world));
+    const pointsFrom = hourly.at(-1) ?? Math.max(before.pointsFrom, (log.lastCopyAt ?? world.now) + 1);
+    const isOtherCycle = settings.frequencySeconds !== before.frequencySeconds;
+    const newCycle = isOtherCycle && { log: { ...withClosedLog(log), missed: 0, countedFrom: world.now } };
+    change(ctx, id, { ...settings, pointsFrom, ...newCycle });
+    const told = tell(ctx, id, 'replicaChanged', { data: { what: 'has new settings' }, cause });
+    if (allDisks && missingDisks(replicatedIn(world, id)).length > 0) addDisks(ctx, id, told);
+    return told;
+  });
+};
+
+const growthOf = (vm: Replicated) =>
+  outgrownDisks(vm, vm.replica.machine).map((disk) => {
+    const twin = twinOf(vm.replica.machine, disk)!;
+    return {
+      place: vm.replica.machine.disks.indexOf(twin),
+      lun: twin.lun,
+      sizeMB: disk.sizeMB,
+      moreMB: expansionMB(twin, disk.sizeMB),
+    };
+  });
+
+export const expandReplica: CommandRule<'expandReplica'> = (ctx, { vm: id }) => {
+  const { world } = ctx;
+  const refusal = replicaChecks(world, id, (vm) => {
+    const all = growthOf(vm);
+    if (all.length === 0) return refuse('replica-disks-fit', 'vm', { vm: vm.name });
+    const needs = [...Map.groupBy(all, ({ lun }) => lun)].map(
+      ([lun, some]) =>
+        () =>
+          hasRoom(
+            world,
+            vm,
+            lun,
+            some.reduce((sum, { moreMB }) => sum + moreMB, 0),
+          ),
+    );
+    return isReached(world, vm) ?? hasNoTest(world, vm) ?? firstOf(...needs);
+  });
+  if (refusal) return refusal;
+  return atOnce(ctx, 'expandReplica', id, (cause) => {
+    const all = growthOf(replicatedIn(world, id));
+    const { machine } = change(ctx, id);
+    for (const { place, lun, sizeMB, moreMB } of all) {
+      const disk = machine.disks[place];
+      machine.diskMB += sizeMB - disk.sizeMB;
+      Object.assign(disk, { sizeMB, usedMB: disk.usedMB + moreMB });
+      takeSpace(ctx, lun, moreMB, cause);
+    }
+    return tell(ctx, id, 'replicaChanged', {
+      data: { what: 'has disks of the same size at both ends again' },
+      cause,
+    });
+  });
+};
+
+export const isFormerOff = (world: ReadWorld, vm: Replicated): Check =>
+  (vm.replica.former?.runsSince ?? null) === null
+    ? null
+    : refuse('former-primary-runs', 'vm', factsOf(world, vm));
+
+/** Unlike in Hyper-V, the other copy is deleted with it. */
+export const removeVmReplication: CommandRule<'removeVmReplication'> = (ctx, { vm: id }) => {
+  const { world } = ctx;
+  const refusal = replicaChecks(world, id, (vm) => hasNoTest(world, vm) ?? isFormerOff(world, vm));
+  if (refusal) return refusal;
+  return atOnce(ctx, 'removeVmReplication', id, (cause) => {
+    const vm = replicatedIn(world, id);
+    const what = `was removed, and its copy on ${serverName(world, vm.replica)} was deleted`;
+    const told = tell(ctx, id, 'replicaChanged', { data: { what }, cause });
+    for (const lun of vm.replica.machine.luns) {
+      takeSpace(ctx, lun, -storedOnMB(vm.replica.machine, lun), told);
+      noteCopy(ctx.edit('luns', lun), id, false);
+    }
+    ctx.edit('vms', id).replica = undefined;
+    return told;
+  });
+};

@@ -1,0 +1,133 @@
+/** The two ends of a replication: which hosts have its copies, and what lies between them (R-1800, R-1801, R-1806). */
+import { hasManagementLink, managementPorts } from '../../../domain/hosts/adapters.ts';
+import type { ClusterId, HostId, LunId } from '../../../domain/ids.ts';
+import { placeOf } from '../../../domain/machines/disk-places.ts';
+import type { Replica, ReplicaObstacle, ReplicaServer } from '../../../domain/replica/replica.ts';
+import { obstacleText } from '../../../domain/replica/text.ts';
+import { isActiveNode } from '../../cluster/resource.ts';
+import { isServed } from '../../hardware/lun-access.ts';
+import { isCutBetween } from '../../hardware/network.ts';
+import { keeperOf, lunOutOfReach } from '../../hyperv/vm-files.ts';
+import type { DeepReadonly, ReadWorld } from '../../kernel/context.ts';
+import { timingOf } from '../../kernel/timing.ts';
+
+export type Machine = ReadWorld['vms'][string];
+export type ReadReplica = DeepReadonly<Replica>;
+export type Replicated = Machine & { readonly replica: ReadReplica };
+
+export const isReplicated = (vm: Machine): vm is Replicated => vm.replica !== undefined;
+
+/** Where a copy is, or is to be. */
+export type Place = { host: HostId; cluster: ClusterId | null; machine: { luns: readonly LunId[] } };
+
+/** The nodes of a cluster share their settings. */
+export const serverOf = (
+  { hosts, clusters }: ReadWorld,
+  id: HostId,
+): DeepReadonly<ReplicaServer> | undefined => {
+  const { cluster, replicaServer } = hosts[id];
+  return cluster === null ? replicaServer : clusters[cluster].replicaServer;
+};
+
+export const serverName = (
+  { hosts, clusters }: ReadWorld,
+  { host, cluster }: Omit<Place, 'machine'>,
+): string => (cluster === null ? hosts[host] : clusters[cluster]).name;
+
+export const hostsOf = (
+  { clusters, nodes }: ReadWorld,
+  { host, cluster }: Omit<Place, 'machine'>,
+): HostId[] => (cluster === null ? [host] : clusters[cluster].nodes.map((node) => nodes[node].host));
+
+const opens = (world: ReadWorld, id: HostId, luns: readonly LunId[]): boolean => {
+  const { power, vmms } = world.hosts[id];
+  return (
+    power.kind === 'on' &&
+    vmms === 'running' &&
+    lunOutOfReach(world, luns, id) === null &&
+    luns.every((lun) => isServed(world, world.luns[lun]))
+  );
+};
+
+/** Whether a host can have a copy now. A plain LUN must still belong to the cluster of the copy, or to none. */
+export const canHold = (world: ReadWorld, id: HostId, { cluster, machine: { luns } }: Place): boolean => {
+  const host = world.hosts[id];
+  if (cluster !== null) {
+    const { component } = world.clusters[cluster];
+    if (host.cluster !== cluster || component === null || !isActiveNode(world, host.node)) return false;
+    if (!world.components[component].members.includes(host.node)) return false;
+  }
+  return (
+    opens(world, id, luns) &&
+    luns.every((it) => world.luns[it].kind !== 'plain' || world.luns[it].cluster === cluster)
+  );
+};
+
+/** The host that has the other copy. In a cluster it is highly available, so any node that can open its files will do. */
+export const holderOf = (world: ReadWorld, place: Place): HostId | null =>
+  Object.hasOwn(world.hosts, place.host) && canHold(world, place.host, place)
+    ? place.host
+    : (hostsOf(world, place).find((host) => canHold(world, host, place)) ?? null);
+
+/** Logs cross the management network, and the link between the sites. */
+export const areConnected = (world: ReadWorld, a: HostId, b: HostId): boolean => {
+  const [near, far] = [world.hosts[a].nics, world.hosts[b].nics];
+  const network = managementPorts(near).at(0)?.network ?? null;
+  return (
+    a === b || (hasManagementLink(near) && hasManagementLink(far) && !isCutBetween(world, a, b, network))
+  );
+};
+
+/** A cluster that sends only needs to have a broker. One that receives needs it online, to find the replica. */
+const lacksBroker = (world: ReadWorld, host: HostId, receives: boolean): boolean => {
+  const { cluster } = world.hosts[host];
+  if (cluster === null) return false;
+  const { replicaBroker } = world.clusters[cluster];
+  if (replicaBroker === undefined) return true;
+  return receives && world.resources[world.groups[replicaBroker].resources[0]].state !== 'Online';
+};
+
+type Disks = Pick<Machine, 'disks'>;
+
+/** The disk of the other copy at the same place, if it has one. */
+export const twinOf = <D extends Disks['disks'][number]>(
+  { disks }: { disks: readonly D[] },
+  disk: Disks['disks'][number],
+): D | undefined => disks.find((other) => placeOf(other) === placeOf(disk));
+
+export const replicatedDisks = (vm: Disks, copy: Disks) => vm.disks.filter((disk) => twinOf(copy, disk));
+
+/** R-1810: the disks that were expanded without their replica. */
+export const outgrownDisks = (vm: Disks, copy: Disks) =>
+  vm.disks.filter((disk) => disk.sizeMB > (twinOf(copy, disk)?.sizeMB ?? Infinity));
+
+/** The size of the replicated disks, MB (10^6 bytes). Half of it is the most that the logs may take. */
+export const disksMB = (world: ReadWorld, vm: Replicated): number =>
+  replicatedDisks(vm, vm.replica.machine).reduce((sum, { sizeMB }) => sum + sizeMB, 0) *
+  timingOf(world).megabytesPerMiB;
+
+/** The host that sends the logs of a virtual machine, if any can. */
+export const senderOf = (world: ReadWorld, vm: Machine): HostId | null => {
+  const host = keeperOf(world, vm.id);
+  return host !== null && opens(world, host, vm.luns) ? host : null;
+};
+
+/** What keeps a host from sending to a place, in the order in which it would find that out. */
+export const obstacleTo = (world: ReadWorld, sender: HostId | null, place: Place): ReplicaObstacle | null => {
+  if (sender === null) return 'primary';
+  const holder = holderOf(world, place);
+  const responds = (host: HostId) =>
+    world.hosts[host].power.kind === 'on' && areConnected(world, sender, host);
+  if (holder === null) return hostsOf(world, place).some(responds) ? 'replica' : 'network';
+  if (!responds(holder)) return 'network';
+  if (lacksBroker(world, sender, false) || lacksBroker(world, holder, true)) return 'broker';
+  if (serverOf(world, holder) === undefined) return 'server';
+  return place.machine.luns.some((lun) => world.luns[lun].space === 'critical') ? 'space' : null;
+};
+
+export const obstacleOf = (world: ReadWorld, vm: Replicated): ReplicaObstacle | null =>
+  obstacleTo(world, senderOf(world, vm), vm.replica) ??
+  (outgrownDisks(vm, vm.replica.machine).length > 0 ? 'disk' : null);
+
+export const whyText = (world: ReadWorld, why: ReplicaObstacle, place: Place): string =>
+  obstacleText(why, serverName(world, place));

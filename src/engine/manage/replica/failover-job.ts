@@ -1,0 +1,86 @@
+/** The jobs of failovers that take time: the preparation, the planned failover, and the start that follows one (R-1812). */
+import type { CauseId, VmId } from '../../../domain/ids.ts';
+import { isActive } from '../../../domain/machines/vm-status.ts';
+import { isLocked, type ReplicaWork } from '../../../domain/replica/replica.ts';
+import type { Check } from '../../checks/order.ts';
+import { isPending, resourcesOf } from '../../cluster/resource.ts';
+import type { Ctx, ReadWorld } from '../../kernel/context.ts';
+import { completeStep, endJob } from '../../vmm/job.ts';
+import { resume } from '../moving/ending.ts';
+import { briefClause } from '../refusal-clause.ts';
+import { acceptsReplicas } from './checks.ts';
+import { whyText, type Replicated } from './ends.ts';
+import { checkFailover, failOver, reverse } from './failover.ts';
+import { change, replicatedIn, tell } from './record.ts';
+import { startPreparation } from './stages.ts';
+
+export const START_STEP = 'Start the virtual machine';
+
+const workOf = (ctx: Ctx, id: VmId): ReplicaWork => change(ctx, id).work!;
+
+const endStep = (ctx: Ctx, id: VmId, next: ReplicaWork['step'] | null, cause: CauseId): void => {
+  const work = workOf(ctx, id);
+  change(ctx, id, { work: next && { ...work, step: next } });
+  completeStep(ctx, work.job, cause);
+};
+
+/** Before the failover, the primary is unlocked, and runs again if the job has shut it down. */
+const giveUp = (ctx: Ctx, id: VmId, why: string): void => {
+  const { job, resumes, step } = workOf(ctx, id);
+  const replica = change(ctx, id, { work: null });
+  if (isLocked(replica)) replica.stage = 'replicating';
+  const told = tell(ctx, id, 'replicaFailed', { data: { what: 'failover', why } });
+  endJob(ctx, ctx.edit('jobs', job), 'failed', told);
+  if (resumes && step !== 'starting' && !isActive(ctx.world.vms[id].phase)) resume(ctx, id, told);
+};
+
+/** Goes on with the start, or ends the job without one. `cause`: the event that ends the step before. */
+export const startOrEnd = (ctx: Ctx, id: VmId, cause: CauseId): void => {
+  const { starts } = workOf(ctx, id);
+  endStep(ctx, id, starts ? 'starting' : null, cause);
+  if (starts) resume(ctx, id, cause);
+};
+
+/** The former primary has to accept the replica that it becomes. */
+export const canReverse = (world: ReadWorld, vm: Replicated): Check =>
+  acceptsReplicas(world, vm.lastHost, 'reverse');
+
+const finishSending = (ctx: Ctx, vm: Replicated, { job, failsOver, reverses }: ReplicaWork): void => {
+  const { world } = ctx;
+  const { id, replica } = vm;
+  if (!failsOver) return endStep(ctx, id, null, replica.because);
+  const refusal = checkFailover(world, vm, 0, job) ?? (reverses ? canReverse(world, vm) : null);
+  // A cluster that is deciding something is waited for.
+  if (refusal?.because === 'quorum-undecided') return;
+  if (refusal) return giveUp(ctx, id, briefClause(refusal));
+  completeStep(ctx, job, replica.because);
+  const told = failOver(ctx, id, 0, replica.because);
+  if (reverses) completeStep(ctx, job, told);
+  startOrEnd(ctx, id, reverses ? reverse(ctx, id, told) : told);
+};
+
+const isComingUp = (world: ReadWorld, { phase, group }: Replicated): boolean =>
+  phase.kind === 'starting' ||
+  (group !== null &&
+    (world.groups[group].work.kind !== 'none' ||
+      resourcesOf(world, world.groups[group]).some(({ state }) => isPending(state))));
+
+export const followWork = (ctx: Ctx, vm: Replicated): void => {
+  const { world } = ctx;
+  const { id, phase, replica } = vm;
+  const work = replica.work!;
+  if (work.step === 'starting') {
+    if (phase.kind === 'running') return endStep(ctx, id, null, vm.lastFact);
+    return isComingUp(world, vm)
+      ? undefined
+      : giveUp(ctx, id, 'the replica is in use now, but did not start');
+  }
+  if (replica.obstacle !== null) return giveUp(ctx, id, whyText(world, replica.obstacle.why, replica));
+  if (replica.stage === 'waiting') return giveUp(ctx, id, 'the replica needs a resynchronization');
+  if (work.step === 'stopping' && phase.kind !== 'stopping') {
+    if (phase.kind !== 'off') return giveUp(ctx, id, 'the virtual machine did not shut down');
+    endStep(ctx, id, 'sending', vm.lastFact);
+    startPreparation(ctx, id, vm.lastFact);
+  }
+  if (replicatedIn(world, id).replica.stage === 'prepared') finishSending(ctx, vm, work);
+};

@@ -1,0 +1,199 @@
+/** The failover to a replica, and what ends it: canceling, completing and reversing (R-1812 to R-1814, R-1816). */
+import { keptMB, vmMemoryMB } from '../../../domain/hosts/memory.ts';
+import type { CauseId, HostId, JobId, VmId } from '../../../domain/ids.ts';
+import { isFrom2012 } from '../../../domain/machines/guest-abilities.ts';
+import { FILE_WORK, isActive, isBlocked, vmHost, vmStatus } from '../../../domain/machines/vm-status.ts';
+import { pointsOf, workSince } from '../../../domain/replica/log.ts';
+import { isLocked } from '../../../domain/replica/replica.ts';
+import { writesMBs } from '../../../domain/replication/backlog.ts';
+import { workText } from '../../../domain/replication/text.ts';
+import { SECOND, type SimMs } from '../../../domain/units.ts';
+import { jobLabel } from '../../../domain/actions.ts';
+import { isDecided } from '../../checks/cluster-checks.ts';
+import { mayLeave } from '../../checks/lun-checks.ts';
+import { firstOf, refuse, type Check } from '../../checks/order.ts';
+import { jobOn } from '../../checks/vm-at-rest.ts';
+import { isController } from '../../hardware/directory.ts';
+import { freeMemoryMB } from '../../hardware/free-memory.ts';
+import type { Ctx, ReadWorld } from '../../kernel/context.ts';
+import { allOf } from '../../kernel/small-tables.ts';
+import { resume } from '../moving/ending.ts';
+import { checkHostInService } from '../moving/target.ts';
+import { startFormerPrimary } from './after-failover.ts';
+import {
+  acceptsReplicas,
+  cannotSend,
+  factsOf,
+  hasBroker,
+  hasNoTest,
+  inOtherState,
+  isReached,
+} from './checks.ts';
+import { areConnected, canHold, holderOf, hostsOf, obstacleTo, senderOf, type Replicated } from './ends.ts';
+import { change, changeLog, clockIn, logNow, replicatedIn, tell, usualLoad } from './record.ts';
+import { compareMs } from './stages.ts';
+import { swap } from './swap.ts';
+
+/** Its recovery points now, the latest first, with the work that a failover to each would lose. */
+export const pointsNow = (world: ReadWorld, { replica }: Replicated): { at: SimMs; workLostMs: SimMs }[] => {
+  const log = logNow(world, replica);
+  return pointsOf({ ...replica, log }, clockIn(world)).map((at) => ({ at, workLostMs: workSince(log, at) }));
+};
+
+export const checkPoint = (world: ReadWorld, vm: Replicated, point: number): Check => {
+  if (vm.replica.former !== null) return inOtherState(vm, 'a replica that has not been failed over to');
+  const { length } = pointsNow(world, vm);
+  if (length === 0) return refuse('replica-has-no-copy', 'vm', { vm: vm.name });
+  const count = isLocked(vm.replica) ? 0 : length - 1;
+  return Number.isInteger(point) && point >= 0 && point <= count
+    ? null
+    : refuse('no-such-recovery-point', 'point', { vm: vm.name, count });
+};
+
+/** The host on which the other copy would start: its own, unless another node is in service and has more room for it. */
+export const targetOf = (world: ReadWorld, vm: Replicated): HostId => {
+  const { replica } = vm;
+  const holder = holderOf(world, replica)!;
+  const freeOn = (host: HostId) => freeMemoryMB({ world }, host);
+  const able = hostsOf(world, replica).filter(
+    (host) =>
+      canHold(world, host, replica) && checkHostInService(world, vm, host, replica.cluster !== null) === null,
+  );
+  const needMB = vmMemoryMB(keptMB({ ...replica.machine, heldMB: null }));
+  if (able.includes(holder) && freeOn(holder) >= needMB) return holder;
+  return able.toSorted((a, b) => freeOn(b) - freeOn(a)).at(0) ?? holder;
+};
+
+const onVm = (refusal: Check): Check => refusal && { ...refusal, field: 'vm' };
+
+const disksAreSettled = (world: ReadWorld, { replica }: Replicated): Check =>
+  firstOf(
+    ...replica.machine.luns.map(
+      (lun) => () => (world.luns[lun].kind === 'plain' ? mayLeave(world, lun) : null),
+    ),
+  );
+
+export const checkTarget = (world: ReadWorld, vm: Replicated): Check =>
+  isReached(world, vm) ??
+  onVm(
+    checkHostInService(world, vm, targetOf(world, vm), vm.replica.cluster !== null) ??
+      disksAreSettled(world, vm),
+  );
+
+/** No other work may hold the record, although its host or cluster need not respond. `own`: the job that asks. */
+export const isFree = (world: ReadWorld, vm: Replicated, own?: JobId): Check => {
+  const job = jobOn(world, vm.id);
+  const isHeld = allOf(world.sites).some(({ failover }) => failover?.endedAt === null);
+  const state =
+    (job && job !== own && `part of the job "${jobLabel(world.jobs[job].kind)}"`) ||
+    ((vm.migration ?? vm.move) && 'moving') ||
+    (isBlocked(vm.fileWork) && FILE_WORK[vm.fileWork!.kind]) ||
+    (isHeld && 'waiting for a site failover');
+  return state ? refuse('operation-pending', 'vm', { group: vm.name, state }) : null;
+};
+
+/** R-1813: a primary that is cut off cannot be seen, and keeps running. */
+const isNotSeen = (world: ReadWorld, vm: Replicated): Check => {
+  const host = vmHost(vm.phase);
+  if (
+    host === null ||
+    world.hosts[host].vmms === 'stopped' ||
+    !areConnected(world, host, targetOf(world, vm))
+  )
+    return null;
+  return refuse('primary-is-running', 'vm', {
+    ...factsOf(world, vm),
+    state: vmStatus(vm.phase),
+    host: world.hosts[host].name,
+  });
+};
+
+export const checkFailover = (world: ReadWorld, vm: Replicated, point: number, own?: JobId): Check =>
+  checkPoint(world, vm, point) ??
+  hasNoTest(world, vm) ??
+  checkTarget(world, vm) ??
+  isNotSeen(world, vm) ??
+  isFree(world, vm, own);
+
+const restarts = (
+  world: ReadWorld,
+  { resource, startsWithHost, startsIfRunning, wasRunning, phase }: Replicated,
+): boolean =>
+  resource === null
+    ? startsWithHost || (startsIfRunning && (wasRunning || isActive(phase)))
+    : world.resources[resource].wanted;
+
+/** The virtual machine is off at the replica afterward. Returns the event. */
+export const failOver = (ctx: Ctx, id: VmId, point: number, cause: CauseId): CauseId => {
+  const { world } = ctx;
+  const vm = replicatedIn(world, id);
+  const { at: pointAt, workLostMs } = pointsNow(world, vm)[point];
+  const [host, wasActive, { stage, paused }] = [targetOf(world, vm), isActive(vm.phase), vm.replica];
+  const isPlanned = stage === 'prepared';
+  const former = {
+    runsSince: null,
+    restarts: !isPlanned && restarts(world, vm),
+    needsResync: paused === 'failed' || (stage !== 'replicating' && !isLocked(vm.replica)),
+    subnet: vm.subnet,
+  };
+  const told = tell(ctx, id, 'replicaFailedOver', {
+    host,
+    data: { lost: workText(workLostMs), workLostMs },
+    cause,
+  });
+  swap(ctx, id, host, told);
+  const lastFailover = { at: world.now, isPlanned, pointAt, workLostMs };
+  change(ctx, id, { stage: 'failedOver', paused: null, obstacle: null, former, lastFailover });
+  if (wasActive) startFormerPrimary(ctx, id, told);
+  if (isPlanned) return told;
+  ctx.edit('vms', id).memoryLost = true;
+  const isDirectory = vm.app === 'domain-controller' || isController(world, id);
+  if (isDirectory && !isFrom2012(vm.guest)) tell(ctx, id, 'replicaRisksRollback', { cause: told });
+  return told;
+};
+
+/** A cluster that is down takes the virtual machine back as well, and starts it when it forms. */
+export const checkReturn = (world: ReadWorld, vm: Replicated): Check => {
+  const { cluster } = vm.replica;
+  const runs = cluster !== null && world.clusters[cluster].component !== null;
+  if (!runs) return isFree(world, vm);
+  return isDecided(world, cluster, 'vm') ?? checkTarget(world, vm) ?? isFree(world, vm);
+};
+
+/** R-1813: what was written since the failover is discarded, and the former primary is the primary again. */
+export const turnBack = (ctx: Ctx, id: VmId, cause: CauseId): CauseId => {
+  const { world } = ctx;
+  const vm = replicatedIn(world, id);
+  const { former, lastFailover, host } = vm.replica;
+  const { runsSince, restarts: isWanted, needsResync, subnet } = former!;
+  const told = tell(ctx, id, 'replicaFailoverChanged', { data: { what: 'canceled' }, cause });
+  swap(ctx, id, holderOf(world, vm.replica) === null ? host : targetOf(world, vm), told);
+  ctx.edit('vms', id).subnet = subnet;
+  change(ctx, id, { stage: needsResync ? 'waiting' : 'replicating', former: null, lastFailover: null });
+  if (lastFailover!.isPlanned) changeLog(ctx, id, { unsent: [], lastCopyAt: world.now });
+  if (runsSince !== null || isWanted) resume(ctx, id, told);
+  return told;
+};
+
+/** R-1800: going back needs the former primary's end to accept replicas, too. */
+export const checkWayBack = (world: ReadWorld, vm: Replicated): Check =>
+  acceptsReplicas(world, vm.replica.host, 'vm') ??
+  hasBroker(world, world.hosts[vm.lastHost].cluster, 'vm') ??
+  cannotSend(world, vm, obstacleTo(world, senderOf(world, vm), vm.replica), vm.replica);
+
+/** R-1814: after a planned failover the two copies were equal. After any other, they must be compared first. */
+export const reverse = (ctx: Ctx, id: VmId, cause: CauseId): CauseId => {
+  const { world } = ctx;
+  const vm = replicatedIn(world, id);
+  const { at, isPlanned } = vm.replica.lastFailover!;
+  const { log } = change(ctx, id, {
+    stage: isPlanned ? 'replicating' : 'ready',
+    former: null,
+    pointsFrom: world.now + 1,
+  });
+  const ownMB = (writesMBs(usualLoad(world, vm).iops) * (world.now - at)) / SECOND;
+  const unequal = { lastCopyAt: null, resyncMB: log.resyncMB + ownMB, compareMs: compareMs(world, vm) };
+  changeLog(ctx, id, { missed: 0, countedFrom: world.now, ...(isPlanned ? { lastCopyAt: at } : unequal) });
+  const what = `was reversed: ${factsOf(world, vm).server} now has the replica`;
+  return tell(ctx, id, 'replicaChanged', { data: { what }, cause });
+};

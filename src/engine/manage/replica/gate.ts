@@ -1,0 +1,85 @@
+/** Stands before the rule of every other action, and refuses what a replica, its test or its lock does not allow (R-1802, R-1811, R-1812). */
+import { namingFields, type ActionName } from '../../../domain/actions.ts';
+import { isLocked } from '../../../domain/replica/replica.ts';
+import { listed } from '../../../domain/text/listed.ts';
+import { refuse, type Check, type CommandRule, type CommandRules } from '../../checks/order.ts';
+import { vmsOf } from '../../cluster/resource.ts';
+import { recordIn } from '../../hardware/esx-object.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { readAll } from '../../kernel/small-tables.ts';
+import { factsOf, replicaChecks } from './checks.ts';
+import { isSameServer } from './enable.ts';
+import { isReplicated, type Machine } from './ends.ts';
+import { REPLICA_ACTIONS } from '../../../domain/replica/actions.ts';
+
+type Fields = Readonly<Record<string, unknown>>;
+const among = (...names: ActionName[]): ReadonlySet<ActionName> => new Set(names);
+
+const POWER = [
+  'shutDownVm',
+  'turnOffVm',
+  'saveVm',
+  'pauseVm',
+  'resumeVm',
+  'resetVm',
+  'discardSavedState',
+] as const;
+const FOR_TESTS = among(...POWER, 'startVm', 'configureVm', 'configureMemory', 'reconnectVm', 'dismissTip');
+/** They end the virtual machine, or make it part of something that a failover would tear apart. */
+const NOT_REPLICATED = among('deleteVm', 'storeVm', 'createTemplate', 'createGuestCluster');
+/** They start the primary, or change its disks. */
+const NOT_LOCKED = among(
+  ...(['startVm', 'onlineGroup', 'restoreVm', 'restoreCheckpoint', 'moveVm'] as const),
+  ...(['addDisk', 'removeDisk', 'convertDisk', 'expandDisk'] as const),
+);
+
+const ofMachine = (world: ReadWorld, name: ActionName, args: Fields, field: string, vm: Machine): Check => {
+  if (vm.testOf && !FOR_TESTS.has(name))
+    return refuse('vm-is-test', field, { vm: vm.name, of: world.vms[vm.testOf].name });
+  if (!isReplicated(vm) || name in REPLICA_ACTIONS) return null;
+  if (NOT_REPLICATED.has(name)) return refuse('vm-is-replicated', field, factsOf(world, vm));
+  if (NOT_LOCKED.has(name) && isLocked(vm.replica))
+    return refuse('primary-is-locked', field, { vm: vm.name });
+  const to = name === 'moveVm' ? recordIn(world.hosts, args.to) : undefined;
+  if (to && isSameServer(world, to.id, vm.replica.host))
+    return refuse('replica-at-primary', 'to', factsOf(world, vm));
+  // The job of a failover keeps the virtual machine to itself.
+  const isBusy =
+    field === 'vm' && vm.replica.work !== null && !name.endsWith('Tip') && name !== 'configureMoney';
+  return isBusy ? replicaChecks(world, vm.id, () => null) : null;
+};
+
+const keepsReplicas = (world: ReadWorld, id: unknown): Check => {
+  const vms = readAll(world.vms).filter(({ replica }) => replica?.cluster === null && replica.host === id);
+  return vms.length === 0
+    ? null
+    : refuse('host-has-replicas', 'host', {
+        host: world.hosts[String(id)].name,
+        vms: listed(vms.map(({ name }) => name)),
+      });
+};
+
+const check = (world: ReadWorld, name: ActionName, args: Fields): Check => {
+  if (name === 'removeHost') return keepsReplicas(world, args.host);
+  for (const [field, kind] of namingFields(name)) {
+    const group = name === 'onlineGroup' ? recordIn(world.groups, args.group) : undefined;
+    for (const id of group ? vmsOf(world, group.id) : kind === 'vm' ? [args[field]].flat() : []) {
+      const vm = recordIn(world.vms, id);
+      const refusal = vm && ofMachine(world, name, args, field, vm);
+      if (refusal) return refusal;
+    }
+  }
+  return null;
+};
+
+export const withReplicaGate = (rules: CommandRules): CommandRules => ({
+  ...rules,
+  ...Object.fromEntries(
+    (Object.keys(rules) as ActionName[]).map((name) => {
+      const rule = rules[name] as CommandRule<ActionName>;
+      const gated: CommandRule<ActionName> = (ctx, args) =>
+        (ctx.world.nextId.replica === undefined ? null : check(ctx.world, name, args)) ?? rule(ctx, args);
+      return [name, gated];
+    }),
+  ),
+});

@@ -1,0 +1,283 @@
+/** The actions of Hyper-V Replica. */
+import type { CauseId, VmId } from '../../../domain/ids.ts';
+import { vmStatus } from '../../../domain/machines/vm-status.ts';
+import type { PlainReplicaAction, ReplicaJob } from '../../../domain/replica/actions.ts';
+import { accept, refuse, type Check, type CommandRule } from '../../checks/order.ts';
+import { isAtRest } from '../../checks/vm-at-rest.ts';
+import { canShutDown, isNoticed, vmChecks } from '../../checks/vm-checks.ts';
+import { startShutdown } from '../../hyperv/power.ts';
+import type { Ctx, ReadWorld } from '../../kernel/context.ts';
+import { stopAsAsked } from '../machines/stop.ts';
+import { startFormerPrimary, stopFormerPrimary } from './after-failover.ts';
+import {
+  atOnce,
+  cannotSend,
+  factsOf,
+  hasNoTest,
+  inOtherState,
+  isAtStage,
+  isReached,
+  replicaChecks,
+} from './checks.ts';
+import {
+  configureVmReplication,
+  enableReplication,
+  expandReplica,
+  isFormerOff,
+  removeVmReplication,
+} from './enable.ts';
+import { obstacleOf, outgrownDisks, senderOf, type Replicated } from './ends.ts';
+import { canReverse, START_STEP, startOrEnd } from './failover-job.ts';
+import {
+  checkFailover,
+  checkPoint,
+  checkReturn,
+  checkTarget,
+  checkWayBack,
+  failOver,
+  reverse,
+  turnBack,
+} from './failover.ts';
+import { change, replicatedIn, tell } from './record.ts';
+import { addReplicaBroker, configureReplicaServer } from './servers.ts';
+import { startComparison, startFirstCopy, startPreparation } from './stages.ts';
+import { startTestFailover, stopTestFailover } from './test-failover.ts';
+
+type Checks = (world: ReadWorld, vm: Replicated) => Check;
+
+const plain =
+  <N extends PlainReplicaAction>(
+    name: N,
+    checks: Checks,
+    act: (ctx: Ctx, id: VmId, cause: CauseId) => CauseId | void,
+  ) =>
+  (ctx: Ctx, { vm: id }: { vm: VmId }) =>
+    replicaChecks(ctx.world, id, (vm) => checks(ctx.world, vm)) ??
+    atOnce(ctx, name, id, (cause) => act(ctx, id, cause));
+
+const canSend: Checks = (world, vm) => cannotSend(world, vm, obstacleOf(world, vm), vm.replica);
+
+const primaryAnswers: Checks = (world, vm) =>
+  cannotSend(world, vm, senderOf(world, vm) === null ? 'primary' : null, vm.replica);
+
+const isNotPaused = (vm: Replicated): Check =>
+  vm.replica.paused === null ? null : inOtherState(vm, 'a replication that is not paused');
+
+const suspendVmReplication = plain(
+  'suspendVmReplication',
+  (world, vm) =>
+    isNotPaused(vm) ??
+    isAtStage(vm, ['comparing', 'copying', 'replicating'], 'a replication that is running') ??
+    primaryAnswers(world, vm),
+  (ctx, id, cause) => {
+    change(ctx, id, { paused: 'suspended' });
+    return tell(ctx, id, 'replicaSuspended', { cause });
+  },
+);
+
+const resumeVmReplication = plain(
+  'resumeVmReplication',
+  (world, vm) => {
+    if (vm.replica.paused === null) return inOtherState(vm, 'a replication that is paused or has failed');
+    const isTooSmall = outgrownDisks(vm, vm.replica.machine).length > 0;
+    return primaryAnswers(world, vm) ?? cannotSend(world, vm, isTooSmall ? 'disk' : null, vm.replica);
+  },
+  (ctx, id, cause) => {
+    const replica = change(ctx, id, { paused: null });
+    // What was in the way meanwhile is noticed with the next log.
+    replica.obstacle &&= { ...replica.obstacle, since: ctx.world.now };
+    return tell(ctx, id, 'replicaChanged', { data: { what: 'was resumed' }, cause });
+  },
+);
+
+const resyncVmReplication = plain(
+  'resyncVmReplication',
+  (world, vm) => isAtStage(vm, ['waiting'], 'a replica that must be resynchronized') ?? canSend(world, vm),
+  (ctx, id, cause) => {
+    change(ctx, id, { paused: null });
+    startComparison(ctx, id, cause);
+  },
+);
+
+/** R-1812: all that a planned failover needs, but for the state of the primary. */
+const canPrepare: Checks = (world, vm) =>
+  checkPoint(world, vm, 0) ??
+  isNotPaused(vm) ??
+  isAtStage(vm, ['replicating'], 'the state Replicating') ??
+  hasNoTest(world, vm) ??
+  vmChecks(world, vm.id, () => isAtRest(world, vm.id)) ??
+  canSend(world, vm);
+
+const isOff: Checks = (world, { id, name: vm, phase }) =>
+  phase.kind === 'off'
+    ? isNoticed(world, id)
+    : refuse('primary-not-off', 'vm', { vm, state: vmStatus(phase) });
+
+type Sequel = { shutsDown: boolean; failsOver: boolean; reverses: boolean; starts: boolean };
+
+const prepare = (ctx: Ctx, kind: ReplicaJob, id: VmId, { shutsDown, ...sequel }: Sequel) => {
+  const steps = [
+    shutsDown && 'Shut down the guest',
+    'Send the remaining writes to the replica',
+    sequel.failsOver && 'Fail over to the replica',
+    sequel.reverses && 'Reverse replication',
+    sequel.starts && START_STEP,
+  ].filter((step) => step !== false);
+  const { cause, job } = accept(ctx, kind, { vm: id, steps });
+  change(ctx, id, {
+    work: { job, step: shutsDown ? 'stopping' : 'sending', resumes: shutsDown, ...sequel },
+    because: cause,
+  });
+  if (shutsDown) stopAsAsked(ctx, id, cause, startShutdown);
+  else startPreparation(ctx, id, cause);
+  return { ok: true as const, value: { job } };
+};
+
+const ONLY_PREPARES = { shutsDown: false, failsOver: false, reverses: false, starts: false };
+
+const prepareFailover: CommandRule<'prepareFailover'> = (ctx, { vm: id }) =>
+  replicaChecks(ctx.world, id, (vm) => canPrepare(ctx.world, vm) ?? isOff(ctx.world, vm)) ??
+  prepare(ctx, 'prepareFailover', id, ONLY_PREPARES);
+
+const plannedFailover: CommandRule<'plannedFailover'> = (
+  ctx,
+  { vm: id, shutDown, reverse: reverses, start: starts },
+) => {
+  const { world } = ctx;
+  const shutsDown = shutDown && world.vms[id]?.phase.kind === 'running';
+  const refusal = replicaChecks(
+    world,
+    id,
+    (vm) =>
+      canPrepare(world, vm) ??
+      (shutsDown ? canShutDown(world, id) : isOff(world, vm)) ??
+      checkTarget(world, vm) ??
+      (reverses ? canReverse(world, vm) : null),
+  );
+  return refusal ?? prepare(ctx, 'plannedFailover', id, { shutsDown, failsOver: true, reverses, starts });
+};
+
+const failOverVm: CommandRule<'failOverVm'> = (ctx, { vm: id, point, start: starts }) => {
+  const refusal = replicaChecks(ctx.world, id, (vm) => checkFailover(ctx.world, vm, point));
+  if (refusal) return refusal;
+  const steps = ['Fail over to the replica', ...(starts ? [START_STEP] : [])];
+  const { cause, job } = accept(ctx, 'failOverVm', { vm: id, steps });
+  const told = failOver(ctx, id, point, cause);
+  change(ctx, id, {
+    work: { job, step: 'sending', resumes: false, failsOver: true, reverses: false, starts },
+  });
+  startOrEnd(ctx, id, told);
+  return { ok: true, value: { job } };
+};
+
+const cancelFailover = plain(
+  'cancelFailover',
+  (world, vm) =>
+    isAtStage(vm, ['prepared', 'failedOver'], 'a failover that is prepared, or not yet completed') ??
+    (vm.replica.stage === 'failedOver' ? checkReturn(world, vm) : null),
+  (ctx, id, cause) => {
+    if (replicatedIn(ctx.world, id).replica.stage === 'failedOver') return turnBack(ctx, id, cause);
+    change(ctx, id, { stage: 'replicating' });
+    return tell(ctx, id, 'replicaFailoverChanged', { data: { what: 'canceled' }, cause });
+  },
+);
+
+const completeFailover = plain(
+  'completeFailover',
+  (_, vm) => isAtStage(vm, ['failedOver'], 'a failover that is not yet completed'),
+  (ctx, id, cause) => {
+    change(ctx, id, { stage: 'completed', pointsFrom: ctx.world.now + 1 });
+    return tell(ctx, id, 'replicaFailoverChanged', {
+      data: { what: 'completed, and its recovery points were removed' },
+      cause,
+    });
+  },
+);
+
+/** Only after an unplanned failover does the other copy still take itself for the primary. */
+const isUntold = ({ replica: { former, lastFailover, stage } }: Replicated): boolean =>
+  former !== null && !lastFailover!.isPlanned && stage !== 'marked';
+
+const startReplica = plain(
+  'startReplica',
+  (world, vm) =>
+    isUntold(vm)
+      ? (isFormerOff(world, vm) ?? isReached(world, vm))
+      : refuse('replica-cannot-start', 'vm', factsOf(world, vm)),
+  (ctx, id, cause) => {
+    const { former, cluster } = change(ctx, id);
+    former!.restarts ||= cluster !== null;
+    return startFormerPrimary(ctx, id, cause);
+  },
+);
+
+const turnOffReplica = plain(
+  'turnOffReplica',
+  (_, vm) =>
+    vm.replica.trouble === 'twoCopies' ? null : inOtherState(vm, 'a former primary that is running'),
+  (ctx, id, cause) => {
+    change(ctx, id).former!.restarts = false;
+    return stopFormerPrimary(ctx, id, cause);
+  },
+);
+
+const markAsReplica = plain(
+  'markAsReplica',
+  (world, vm) =>
+    isUntold(vm)
+      ? (isFormerOff(world, vm) ?? isReached(world, vm))
+      : inOtherState(vm, 'an unplanned failover whose former primary is not yet marked'),
+  (ctx, id, cause) => {
+    change(ctx, id, { stage: 'marked', pointsFrom: ctx.world.now + 1 }).former!.restarts = false;
+    return tell(ctx, id, 'replicaChanged', {
+      data: { what: 'can be reversed: the former primary is now a replica' },
+      cause,
+    });
+  },
+);
+
+const reverseVmReplication: CommandRule<'reverseVmReplication'> = (ctx, { vm: id, start }) => {
+  const { world } = ctx;
+  const refusal = replicaChecks(world, id, (vm) => {
+    if (vm.replica.former === null) return inOtherState(vm, 'a failover');
+    return isUntold(vm)
+      ? refuse('former-primary-not-marked', 'vm', factsOf(world, vm))
+      : checkWayBack(world, vm);
+  });
+  return (
+    refusal ??
+    atOnce(ctx, 'reverseVmReplication', id, (cause) => {
+      const told = reverse(ctx, id, cause);
+      if (start && replicatedIn(world, id).replica.stage === 'ready') startFirstCopy(ctx, id, told);
+      return told;
+    })
+  );
+};
+
+export const replicaOrders = {
+  addReplicaBroker,
+  configureReplicaServer,
+  enableReplication,
+  startInitialReplication: plain(
+    'startInitialReplication',
+    (world, vm) => isAtStage(vm, ['ready'], 'the state ReadyForInitialReplication') ?? canSend(world, vm),
+    startFirstCopy,
+  ),
+  configureVmReplication,
+  suspendVmReplication,
+  resumeVmReplication,
+  resyncVmReplication,
+  expandReplica,
+  removeVmReplication,
+  startTestFailover,
+  stopTestFailover,
+  prepareFailover,
+  plannedFailover,
+  failOverVm,
+  cancelFailover,
+  completeFailover,
+  startReplica,
+  turnOffReplica,
+  markAsReplica,
+  reverseVmReplication,
+};

@@ -1,0 +1,163 @@
+/** Creates and changes the record of a replica. Every change first brings its logs up to now. */
+import { growthOf } from '../../../domain/customers/customers.ts';
+import type { FactName } from '../../../domain/facts.ts';
+import type { CauseId, ClusterId, HostId, LunId, VmId } from '../../../domain/ids.ts';
+import { cpuActivityOf } from '../../../domain/load/activity.ts';
+import { PROFILES } from '../../../domain/load/profiles.ts';
+import { STARTING } from '../../../domain/load/utilisation.ts';
+import type { VmDisk } from '../../../domain/records/virtual-machines.ts';
+import { clockOf, logAt, type Clock } from '../../../domain/replica/log.ts';
+import type {
+  CopiedMachine,
+  Replica,
+  ReplicaLoad,
+  ReplicaLog,
+  ReplicaSettings,
+} from '../../../domain/replica/replica.ts';
+import type { Lun } from '../../../domain/records/hardware.ts';
+import { configurationOf } from '../../checks/vm-version.ts';
+import type { Ctx, ReadWorld } from '../../kernel/context.ts';
+import { copy } from '../../kernel/copy.ts';
+import type { World } from '../../kernel/world.ts';
+import { replicatedDisks, type Machine, type ReadReplica, type Replicated } from './ends.ts';
+
+export const clockIn = ({ datacenter }: ReadWorld): Clock => clockOf(datacenter.startsAt);
+
+export const replicatedIn = (world: ReadWorld, id: VmId): Replicated => world.vms[id] as Replicated;
+
+export const logNow = (world: ReadWorld, replica: ReadReplica): ReplicaLog =>
+  logAt(replica, clockIn(world), world.now);
+
+/** Returns the record for a change, with its logs up to now. `follow.ts` judges it anew in the same instant. */
+export const change = (ctx: Ctx, id: VmId, fields: Partial<Replica> = {}): Replica => {
+  const replica = ctx.edit('vms', id).replica!;
+  return Object.assign(replica, { log: logNow(ctx.world, replica), lookAt: ctx.world.now }, fields);
+};
+
+export const changeLog = (ctx: Ctx, id: VmId, fields: Partial<ReplicaLog>): void => {
+  const replica = change(ctx, id);
+  replica.log = { ...replica.log, ...fields };
+};
+
+type Told = { data?: Record<string, string | number>; host?: HostId; cause?: CauseId };
+
+/** Tells an event about a replication. Without a cause, it follows from the event before it. */
+export const tell = (ctx: Ctx, id: VmId, fact: FactName, { data, host, cause }: Told = {}): CauseId => {
+  const replica = ctx.edit('vms', id).replica!;
+  const options = { ...(data && { data }), cause: cause ?? replica.because };
+  return (replica.because = ctx.tell(fact, { vm: id, ...(host && { host }) }, options));
+};
+
+const NO_WRITES: ReplicaLoad = { app: 'none', curve: 'flat', iops: 0 };
+
+/** The I/O of a virtual machine is divided evenly among its disks, as in R-1102. */
+const shareOf = (vm: Replicated): number => replicatedDisks(vm, vm.replica.machine).length / vm.disks.length;
+
+/** What its application writes while it works. */
+export const usualLoad = (world: ReadWorld, vm: Replicated): ReplicaLoad => {
+  const { app, load } = vm;
+  const curve = load?.curve ?? PROFILES[app].curve;
+  const growth = growthOf(world.customers);
+  const scale = growth?.curves.includes(curve) ? growth.scale : 1;
+  return { app, curve, iops: (load?.iops ?? PROFILES[app].iops) * scale * shareOf(vm) };
+};
+
+/** What the primary writes now. After an unplanned failover, that is still the former one. */
+export const loadOf = (world: ReadWorld, vm: Replicated): ReplicaLoad => {
+  const { former, lastFailover } = vm.replica;
+  const ofFormer = former?.runsSince === null ? 'none' : 'working';
+  const activity = former !== null && !lastFailover!.isPlanned ? ofFormer : cpuActivityOf(vm.phase);
+  if (activity === 'working') return usualLoad(world, vm);
+  return activity === 'starting' ? { ...NO_WRITES, iops: STARTING.iops * shareOf(vm) } : NO_WRITES;
+};
+
+/** The copy of a disk is one file, with the data of its parent and of its checkpoints. */
+export const copiedDisk = (vm: Machine, disk: Machine['disks'][number], lun: LunId): VmDisk => {
+  const place = vm.disks.indexOf(disk);
+  const usedMB = vm.checkpoints.reduce((sum, { files }) => sum + files[place], disk.usedMB);
+  const type = disk.type === 'differencing' ? 'dynamic' : disk.type;
+  return { ...disk, lun, type, usedMB: Math.ceil(Math.min(disk.sizeMB, usedMB)), rateMBh: 0, parent: null };
+};
+
+export const usedBy = (disks: readonly Pick<VmDisk, 'usedMB'>[]): number =>
+  disks.reduce((sum, { usedMB }) => sum + usedMB, 0);
+
+/** A virtual machine as it is now, for the copy that it leaves behind in a failover. */
+export const machineOf = (world: ReadWorld, id: VmId): CopiedMachine => {
+  const { luns, disks, diskMB, checkpoints, checkpoint, ramMB, usedMB, dynamicMemory, vcpus, dvd } = (
+    world as World
+  ).vms[id];
+  return {
+    ...copy({ luns, disks, diskMB, checkpoints, checkpoint, ramMB, usedMB, dynamicMemory, vcpus, dvd }),
+    configurationVersion: configurationOf(world, id),
+  };
+};
+
+export type NewReplica = {
+  host: HostId;
+  cluster: ClusterId | null;
+  lun: LunId;
+  disks: Machine['disks'];
+  settings: ReplicaSettings;
+};
+
+/** A replica without a copy. */
+export const newReplica = (
+  world: ReadWorld,
+  vm: Machine,
+  { host, cluster, lun, settings, ...given }: NewReplica,
+): Replica => {
+  const { now } = world;
+  const disks = given.disks.map((disk) => copiedDisk(vm, disk, lun));
+  const diskMB = disks.reduce((sum, { sizeMB }) => sum + sizeMB, 0);
+  return {
+    mode: 'Primary',
+    state: 'ReadyForInitialReplication',
+    health: 'Warning',
+    trouble: 'noCopy',
+    ...settings,
+    host,
+    cluster,
+    machine: {
+      ...machineOf(world, vm.id),
+      luns: [lun],
+      disks,
+      diskMB,
+      checkpoints: [],
+      checkpoint: null,
+      dvd: null,
+    },
+    role: null,
+    stage: 'ready',
+    paused: null,
+    obstacle: null,
+    log: {
+      at: now,
+      resyncMB: 0,
+      unsent: [],
+      load: NO_WRITES,
+      sendsMBs: 0,
+      lastCopyAt: null,
+      lastWriteAt: now,
+      copyOf: now,
+      compareMs: 0,
+      missed: 0,
+      countedFrom: now,
+    },
+    pointsFrom: now,
+    test: null,
+    work: null,
+    lastFailover: null,
+    former: null,
+    address: null,
+    addressAt: null,
+    lookAt: now,
+    because: 0,
+  };
+};
+
+/** Notes on a LUN whether it has files of the other copy of a virtual machine. */
+export const noteCopy = (lun: Lun, vm: VmId, isThere: boolean): void => {
+  const others = lun.replicas?.filter((it) => it !== vm) ?? [];
+  lun.replicas = isThere ? [...others, vm] : others.length > 0 ? others : undefined;
+};

@@ -1,0 +1,49 @@
+/** What the console and the API show of a replication. */
+import type { VmId } from '../../../domain/ids.ts';
+import { diskName } from '../../../domain/machines/disk-places.ts';
+import type { Refusal } from '../../../domain/refusals.ts';
+import { cyclesOf } from '../../../domain/replica/log.ts';
+import type { ReplicaReport } from '../../../domain/replica/replica.ts';
+import { summaryText } from '../../../domain/replica/text.ts';
+import { backlogMB } from '../../../domain/replication/backlog.ts';
+import { SECOND } from '../../../domain/units.ts';
+import { keeperOf } from '../../hyperv/vm-files.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { checkReplicated } from './checks.ts';
+import { missingDisks, settingsOf } from './enable.ts';
+import { whyText, type Replicated } from './ends.ts';
+import { pointsNow } from './failover.ts';
+import { clockIn, logNow, replicatedIn } from './record.ts';
+
+export const reportOf = (world: ReadWorld, vm: Replicated): ReplicaReport => {
+  const { replica } = vm;
+  const { mode, state, health, trouble, lastFailover, obstacle, host, stage } = replica;
+  const [log, clock, own] = [logNow(world, replica), clockIn(world), keeperOf(world, vm.id) ?? vm.lastHost];
+  const logMB = mode === 'Primary' ? clock.writesAt(log.load, world.now) * replica.frequencySeconds : 0;
+  const counts = stage === 'replicating';
+  const report = {
+    ...{ at: world.now, mode, state, health, trouble, lastFailover: lastFailover && { ...lastFailover } },
+    ...settingsOf(replica),
+    ...(mode === 'Primary' ? { primary: own, replica: host } : { primary: host, replica: own }),
+    lastCopyAt: log.lastCopyAt,
+    points: pointsNow(world, vm),
+    pendingMB: backlogMB(log),
+    logMB,
+    latencyMs: log.sendsMBs === 0 ? null : Math.ceil((logMB / log.sendsMBs) * SECOND),
+    cycles: counts ? cyclesOf({ ...replica, log }, clock) : 0,
+    missedCycles: counts ? log.missed : 0,
+    missingDisks: missingDisks(vm).map((disk) => diskName(vm, disk)),
+    obstacle: obstacle && whyText(world, obstacle.why, replica),
+  };
+  return { ...report, summary: summaryText(report) };
+};
+
+const ofReplica =
+  <T>(answer: (world: ReadWorld, vm: Replicated) => T) =>
+  (world: ReadWorld, { vm }: { vm: VmId }): T | Refusal =>
+    checkReplicated(world, vm) ?? answer(world, replicatedIn(world, vm));
+
+export const replicaAnswers = {
+  replica: ofReplica(reportOf),
+  replicaSettings: ofReplica((_, { replica }) => settingsOf(replica)),
+};

@@ -1,0 +1,164 @@
+/** The actions that prepare a host or cluster for replicas (R-1800, R-1801). */
+import type { ClusterId, GroupId, HostId, LunId, ResourceId } from '../../../domain/ids.ts';
+import { nameKey } from '../../../domain/names.ts';
+import { USUAL_PORTS, type ReplicaServer } from '../../../domain/replica/replica.ts';
+import { same } from '../../../domain/same.ts';
+import { clusterIsUp, isDecided } from '../../checks/cluster-checks.ts';
+import { knownLun } from '../../checks/lun-checks.ts';
+import {
+  accept,
+  firstOf,
+  inRange,
+  knownHost,
+  refuse,
+  type Check,
+  type CommandRule,
+} from '../../checks/order.ts';
+import { versionHas } from '../../checks/version-has.ts';
+import { writeDatabase } from '../../cluster/database.ts';
+import { beginOnline, keeperOf } from '../../cluster/group.ts';
+import { lunsOfOwner } from '../../cluster/presentation.ts';
+import { isActiveNode } from '../../cluster/resource.ts';
+import { freeSpaceMB } from '../../hardware/lun-space.ts';
+import { versionOn } from '../../hardware/version.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { readAll } from '../../kernel/small-tables.ts';
+import { newGroup, newResource } from '../../records/groups.ts';
+import { completeStep } from '../../vmm/job.ts';
+import { isNewComputer } from '../hosts/add-host.ts';
+import { hasBroker } from './checks.ts';
+import { serverName, serverOf } from './ends.ts';
+
+export const BROKER = 'Virtual Machine Replication Broker';
+export const brokerResourceName = (name: string): string => `Replication Broker ${name}`;
+
+const nameOf = (world: ReadWorld, host: HostId): string =>
+  serverName(world, { host, cluster: world.hosts[host].cluster });
+
+export const hasReplicaVersion = (world: ReadWorld, host: HostId, field: string): Check =>
+  versionHas({ name: nameOf(world, host), os: versionOn(world, host) }, 'replica', field, 'Hyper-V Replica');
+
+/** The volumes on which a host or its cluster can keep replicas, those with the most free space first. */
+export const volumesOf = (world: ReadWorld, host: HostId): LunId[] => {
+  const { cluster } = world.hosts[host];
+  return lunsOfOwner(world, cluster === null ? { host } : { cluster })
+    .filter(({ kind, passThrough }) =>
+      cluster === null ? kind === 'plain' && !passThrough : kind !== 'plain',
+    )
+    .map(({ id }) => id)
+    .toSorted((a, b) => freeSpaceMB(world, b) - freeSpaceMB(world, a));
+};
+
+export const isVolumeOf = (world: ReadWorld, host: HostId, lun: LunId | undefined): Check =>
+  lun !== undefined && volumesOf(world, host).includes(lun)
+    ? null
+    : refuse('replica-lun-unfit', 'lun', {
+        server: nameOf(world, host),
+        lun: lun === undefined ? 'any volume' : world.luns[lun].name,
+      });
+
+/** The broker has a computer name of its own, which is also the name of its role. */
+const isFreeName = (world: ReadWorld, name: string): Check => {
+  const other = [...readAll(world.groups), ...readAll(world.vms)].find(
+    (it) => nameKey(it.name) === nameKey(name),
+  );
+  return (
+    isNewComputer(world, name) ??
+    (other ? refuse('computer-name-taken', 'name', { what: 'role', name: other.name }) : null)
+  );
+};
+
+const takesRole = (world: ReadWorld, id: ClusterId): Check => {
+  const node = keeperOf(world, id);
+  return isActiveNode(world, node) && !world.nodes[node].paused && world.nodes[node].leaving === null
+    ? null
+    : refuse('quorum-undecided', 'cluster', {
+        cluster: world.clusters[id].name,
+        state: 'without a node that can take a role',
+      });
+};
+
+const checkBroker = (world: ReadWorld, id: ClusterId, name: string): Check => {
+  if (!Object.hasOwn(world.clusters, id)) return refuse('unknown-cluster', 'cluster', { id });
+  const cluster = world.clusters[id];
+  const broker = cluster.replicaBroker && world.groups[cluster.replicaBroker].name;
+  return firstOf(
+    () => versionHas(cluster, 'replica', 'cluster', 'Hyper-V Replica'),
+    () => (broker ? refuse('broker-exists', 'cluster', { cluster: cluster.name, broker }) : null),
+    () => clusterIsUp(world, id, 'cluster') ?? isDecided(world, id, 'cluster') ?? takesRole(world, id),
+    () => isFreeName(world, name),
+  );
+};
+
+export const addReplicaBroker: CommandRule<'addReplicaBroker'> = (ctx, { cluster: id, name }) => {
+  const { world } = ctx;
+  const refusal = checkBroker(world, id, name);
+  if (refusal) return refusal;
+  const { cause, job } = accept(ctx, 'addReplicaBroker', { cluster: id });
+  const data = { server: world.clusters[id].name, what: `has the Replica Broker ${name}` };
+  const because = ctx.tell('replicaServerChanged', { cluster: id }, { data, cause });
+  const group: GroupId = `group:${ctx.newNumber('group')}`;
+  const resource: ResourceId = `resource:${ctx.newNumber('resource')}`;
+  const owner = keeperOf(world, id);
+  ctx.add(
+    'groups',
+    newGroup({ id: group, cluster: id, kind: 'broker', name, owner, resources: [resource], because }),
+  );
+  ctx.add(
+    'resources',
+    newResource({
+      id: resource,
+      group,
+      type: BROKER,
+      name: brokerResourceName(name),
+      since: world.now,
+      because,
+    }),
+  );
+  const cluster = ctx.edit('clusters', id);
+  cluster.groups.push(group);
+  cluster.replicaBroker = group;
+  writeDatabase(ctx, id, because);
+  beginOnline(ctx, group, 'admin', because);
+  completeStep(ctx, job, because);
+  return { ok: true, value: { job } };
+};
+
+const answers = (world: ReadWorld, id: HostId): Check => {
+  const { name: host, power, cluster } = world.hosts[id];
+  if (cluster !== null) return hasBroker(world, cluster, 'host') ?? clusterIsUp(world, cluster, 'host');
+  return power.kind === 'on' ? null : refuse('host-not-on', 'host', { host, state: power.kind });
+};
+
+export const configureReplicaServer: CommandRule<'configureReplicaServer'> = (
+  ctx,
+  { host, enabled, lun, ...given },
+) => {
+  const { world } = ctx;
+  const refusal = firstOf(
+    () => knownHost(world, host, 'host') ?? (lun && knownLun(world, lun)),
+    () => hasReplicaVersion(world, host, 'host') ?? answers(world, host),
+    () => lun && isVolumeOf(world, host, lun),
+    () => (given.port === undefined ? null : inRange('port', 'The port', given.port, [1, 65_535])),
+  );
+  if (refusal) return refusal;
+  const [before, server] = [serverOf(world, host), nameOf(world, host)];
+  const { authentication = before?.authentication ?? 'kerberos' } = given;
+  const { port = authentication === before?.authentication ? before.port : USUAL_PORTS[authentication] } =
+    given;
+  const after: ReplicaServer | undefined = enabled
+    ? { lun: lun ?? before?.lun ?? null, authentication, port }
+    : undefined;
+  if (same(before, after))
+    return refuse('nothing-to-change', 'enabled', { what: `The replica server ${server}` });
+  const { cluster } = world.hosts[host];
+  const { cause, job } = accept(ctx, 'configureReplicaServer', cluster === null ? { host } : { cluster });
+  (cluster === null ? ctx.edit('hosts', host) : ctx.edit('clusters', cluster)).replicaServer = after;
+  const data = { server, what: enabled ? `accepts replicas on port ${port}` : 'no longer accepts replicas' };
+  completeStep(
+    ctx,
+    job,
+    ctx.tell('replicaServerChanged', cluster === null ? { host } : { cluster }, { data, cause }),
+  );
+  return { ok: true, value: { job } };
+};

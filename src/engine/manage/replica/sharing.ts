@@ -1,0 +1,72 @@
+/**
+ * How the replicas that cross one link in one direction share it (R-1803). Each has a fixed share for its logs, so that its
+ * logs can be calculated without those of the others. Whole copies get what the logs leave on average.
+ */
+import { sumOf } from '../../../format/numbers.ts';
+import { managementPorts } from '../../../domain/hosts/adapters.ts';
+import type { VmId } from '../../../domain/ids.ts';
+import { peakMBs } from '../../../domain/replica/log.ts';
+import { payloadMBs, writesMBs } from '../../../domain/replication/backlog.ts';
+import { linkOf } from '../../../domain/sites/reach.ts';
+import { replicationOf, sendsMBs, sourcesIn } from '../../hardware/array-pair.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { allOf } from '../../kernel/small-tables.ts';
+import type { ReadReplica, Replicated } from './ends.ts';
+import { usualLoad } from './record.ts';
+
+/** Whole copies get at least this part of a link whose logs leave less. */
+const LEAST_SPARE = 0.1;
+
+/** What a replica sends now. The rest of a planned failover goes as fast as a whole copy. */
+export const flowOf = ({ stage, paused, obstacle }: ReadReplica): 'nothing' | 'logs' | 'copy' => {
+  if (paused !== null || obstacle !== null) return 'nothing';
+  if (stage === 'copying' || stage === 'preparing') return 'copy';
+  return stage === 'replicating' || stage === 'prepared' ? 'logs' : 'nothing';
+};
+
+/** Without a link between sites, the management network is the limit. On a link, replicas count as one more array. */
+const capacityMBs = (world: ReadWorld, { lastHost, replica }: Replicated): number => {
+  const [from, to] = [world.hosts[lastHost], world.hosts[replica.host]];
+  const link = linkOf(allOf(world.siteLinks), from.site, to.site);
+  const network = managementPorts(to.nics).at(0)?.network;
+  if (link === null) return payloadMBs(1_000 * ((network && world.networks[network].gbits) ?? 1));
+  const arrays = sourcesIn(world).filter(
+    (id) =>
+      world.arrays[id].site === from.site &&
+      world.arrays[replicationOf(world, id).to].site === to.site &&
+      sendsMBs(world, id) > 0,
+  );
+  return payloadMBs(link.mbits) / (1 + arrays.length);
+};
+
+/** Each gets its peak and an equal part of the rest, or on a narrower link a share in proportion to its peak. */
+const share = (world: ReadWorld, vms: readonly Replicated[], rates: Map<VmId, number>): void => {
+  const capacity = capacityMBs(world, vms[0]);
+  const all = vms.map((vm) => {
+    const load = usualLoad(world, vm);
+    // One that writes only while it boots needs a share, too.
+    return {
+      vm,
+      flow: flowOf(vm.replica),
+      average: writesMBs(load.iops),
+      peak: Math.max(writesMBs(1), peakMBs(load)),
+    };
+  });
+  const peaks = sumOf(all, ({ peak }) => peak);
+  const logs = sumOf(all, ({ flow, average }) => (flow === 'logs' ? average : 0));
+  const copies = sumOf(all, ({ flow }) => Number(flow === 'copy'));
+  const ofCopy = Math.max(capacity - logs, LEAST_SPARE * capacity) / copies;
+  for (const { vm, flow, peak } of all) {
+    const ofLogs = peaks > capacity ? (capacity * peak) / peaks : peak + (capacity - peaks) / all.length;
+    rates.set(vm.id, flow === 'nothing' ? 0 : flow === 'copy' ? ofCopy : ofLogs);
+  }
+};
+
+/** What each of them sends now, MB/s. */
+export const ratesOf = (world: ReadWorld, all: readonly Replicated[]): Map<VmId, number> => {
+  const rates = new Map<VmId, number>();
+  const wayOf = ({ lastHost, replica }: Replicated) =>
+    replica.former === null && `${world.hosts[lastHost].site} ${world.hosts[replica.host].site}`;
+  for (const vms of Map.groupBy(all, wayOf).values()) share(world, vms, rates);
+  return rates;
+};

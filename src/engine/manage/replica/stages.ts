@@ -1,0 +1,121 @@
+/** How a replication goes from one stage to the next: first copy, interruption, resynchronization and preparation. */
+import { formatDuration } from '../../../format/format.ts';
+import type { CauseId, VmId } from '../../../domain/ids.ts';
+import { NOTHING_MB, withClosedLog } from '../../../domain/replica/log.ts';
+import { isOverflowing, noticedAt, resyncOpensAt } from '../../../domain/replica/standing.ts';
+import { backlogMB } from '../../../domain/replication/backlog.ts';
+import { HOUR, SECOND, type SimMs } from '../../../domain/units.ts';
+import type { Ctx, ReadWorld } from '../../kernel/context.ts';
+import { timingOf } from '../../kernel/timing.ts';
+import { unwant } from '../machines/stop.ts';
+import { disksMB, replicatedDisks, whyText, type Replicated } from './ends.ts';
+import { change, changeLog, clockIn, copiedDisk, replicatedIn, tell, usedBy } from './record.ts';
+
+/** Microsoft's team measured 1 to 2 hours for 80 GB. */
+const COMPARED_MB_PER_HOUR = 80_000;
+
+/** The data on the replicated disks, MB (10^6 bytes). */
+export const dataMB = (world: ReadWorld, vm: Replicated): number =>
+  Math.max(1, usedBy(replicatedDisks(vm, vm.replica.machine).map((disk) => copiedDisk(vm, disk, disk.lun)))) *
+  timingOf(world).megabytesPerMiB;
+
+export const compareMs = (world: ReadWorld, vm: Replicated): SimMs =>
+  Math.ceil(((dataMB(world, vm) / COMPARED_MB_PER_HOUR) * HOUR) / SECOND) * SECOND;
+
+/** Sends the disks as they are now, or what differs of them. Later writes go into logs, which follow. */
+export const startCopy = (ctx: Ctx, id: VmId, megabytes: number): void => {
+  change(ctx, id, { stage: 'copying' });
+  changeLog(ctx, id, { resyncMB: megabytes, unsent: [], copyOf: ctx.world.now });
+};
+
+/** R-1809: compares all blocks, and deletes the recovery points. */
+export const startComparison = (ctx: Ctx, id: VmId, cause?: CauseId): void => {
+  const ms = compareMs(ctx.world, replicatedIn(ctx.world, id));
+  change(ctx, id, { stage: 'comparing', pointsFrom: ctx.world.now + 1 });
+  changeLog(ctx, id, { compareMs: ms });
+  tell(ctx, id, 'replicaComparing', { data: { time: formatDuration(ms) }, ...(cause && { cause }) });
+};
+
+/** R-1804. After an unplanned failover and its reversal, the other copy has most of the data already (R-1814). */
+export const startFirstCopy = (ctx: Ctx, id: VmId, cause: CauseId): void => {
+  const vm = replicatedIn(ctx.world, id);
+  if (vm.replica.log.compareMs > 0) return startComparison(ctx, id, cause);
+  const megabytes = dataMB(ctx.world, vm);
+  startCopy(ctx, id, megabytes);
+  tell(ctx, id, 'replicaCopying', {
+    host: vm.replica.host,
+    data: { megabytes: Math.round(megabytes) },
+    cause,
+  });
+};
+
+/** R-1808: the logs no longer tell what has changed. A first copy begins again, and one that has not begun needs nothing. */
+export const needResync = (ctx: Ctx, id: VmId, why: string, cause?: CauseId): void => {
+  const { stage, former, log, because } = replicatedIn(ctx.world, id).replica;
+  if (former !== null || stage === 'ready' || stage === 'waiting') return;
+  if (log.lastCopyAt === null)
+    return stage === 'comparing'
+      ? startComparison(ctx, id, cause)
+      : startFirstCopy(ctx, id, cause ?? because);
+  change(ctx, id, { stage: 'waiting' });
+  tell(ctx, id, 'replicaNeedsResync', { data: { why }, ...(cause && { cause }) });
+};
+
+/** R-1812: locks the primary, which is off, and sends what is left. */
+export const startPreparation = (ctx: Ctx, id: VmId, cause: CauseId): void => {
+  unwant(ctx, id, cause);
+  const replica = change(ctx, id, { stage: 'preparing', because: cause });
+  replica.log = withClosedLog(replica.log);
+};
+
+const notice = (ctx: Ctx, id: VmId): void => {
+  const replica = change(ctx, id);
+  const { why, because: cause } = replica.obstacle!;
+  const data = { why: whyText(ctx.world, why, replica) };
+  replica.obstacle = { ...replica.obstacle!, isNoticed: true };
+  if (why === 'disk') {
+    replica.paused = 'failed';
+    tell(ctx, id, 'replicaFailed', { data: { ...data, what: 'replication' }, cause });
+  } else if (why === 'primary') {
+    // No host of the primary is left to log it.
+    tell(ctx, id, 'replicaChanged', { data: { what: `stopped: ${data.why}` }, cause });
+  } else {
+    tell(ctx, id, 'replicaInterrupted', { data, cause });
+    tell(ctx, id, 'replicaRetries');
+  }
+};
+
+const endComparison = (ctx: Ctx, vm: Replicated): void => {
+  const megabytes = Math.min(dataMB(ctx.world, vm), backlogMB(vm.replica.log));
+  startCopy(ctx, vm.id, megabytes);
+  tell(ctx, vm.id, 'replicaCompared', { data: { megabytes: Math.round(megabytes) } });
+};
+
+const endCopy = (ctx: Ctx, { id, replica: { log, host, pointsFrom } }: Replicated): void => {
+  change(ctx, id, { stage: 'replicating', pointsFrom: Math.max(pointsFrom, log.copyOf) });
+  changeLog(ctx, id, { resyncMB: 0, lastCopyAt: log.copyOf, missed: 0, countedFrom: ctx.world.now });
+  tell(ctx, id, 'replicaCopied', { host });
+};
+
+const endPreparation = (ctx: Ctx, id: VmId): void => {
+  change(ctx, id, { stage: 'prepared' });
+  changeLog(ctx, id, { unsent: [], lastCopyAt: ctx.world.now });
+  tell(ctx, id, 'replicaPrepared');
+};
+
+/** Takes the steps that are due. The logs must be up to now. */
+export const followStages = (ctx: Ctx, id: VmId): void => {
+  const { world } = ctx;
+  const [vm, clock] = [replicatedIn(world, id), clockIn(world)];
+  const { replica } = vm;
+  const isAt = (stage: typeof replica.stage) => replica.stage === stage;
+  if (isAt('replicating') && isOverflowing(replica.log, disksMB(world, vm)))
+    needResync(ctx, id, 'its logs have grown to half the size of its disks', replica.obstacle?.because);
+  if ((noticedAt(replica, clock) ?? Infinity) <= world.now) notice(ctx, id);
+  if (replica.paused !== null || replica.obstacle !== null) return;
+  if (isAt('waiting') && replica.autoResynchronize && resyncOpensAt(clock, world.now) === world.now)
+    startComparison(ctx, id);
+  if (isAt('comparing') && replica.log.compareMs === 0) endComparison(ctx, vm);
+  if (isAt('copying') && replica.log.resyncMB <= NOTHING_MB) endCopy(ctx, vm);
+  if (isAt('preparing') && backlogMB(replica.log) <= NOTHING_MB) endPreparation(ctx, id);
+};

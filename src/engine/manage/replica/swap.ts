@@ -1,0 +1,165 @@
+/**
+ * The one instant at which the record of a virtual machine changes to its other copy. No file moves, so the space on the LUNs
+ * stays as it is. The cluster that it leaves or enters may be down.
+ */
+import type { CauseId, ClusterId, HostId, LunId, NodeId, VmId } from '../../../domain/ids.ts';
+import { adaptersOf } from '../../../domain/machines/mac-addresses.ts';
+import { growthMBh } from '../../../domain/machines/virtual-disks.ts';
+import { vmHost } from '../../../domain/machines/vm-status.ts';
+import { keptVersion } from '../../../domain/machines/vm-versions.ts';
+import type { Group } from '../../../domain/records/groups.ts';
+import type { CopiedRole, Replica } from '../../../domain/replica/replica.ts';
+import { awaitWindow } from '../../cluster/failback-window.ts';
+import { addDiskTo, availableStorage } from '../../cluster/presentation.ts';
+import { diskOf, resourcesOf, setState } from '../../cluster/resource.ts';
+import { heal } from '../../faults/orders.ts';
+import { versionOn } from '../../hardware/version.ts';
+import { joinCluster } from '../../hyperv/availability.ts';
+import { settleGrowth } from '../../hyperv/disk-growth.ts';
+import { lunsNeededBy } from '../../hyperv/own-luns.ts';
+import { discardState, loseMemory } from '../../hyperv/power.ts';
+import { leaveCluster } from '../../hyperv/removal.ts';
+import { setPhase } from '../../hyperv/virtual-machine.ts';
+import { dropWork, keeperOf } from '../../hyperv/vm-files.ts';
+import { forgetLoad } from '../../kernel/activity-log.ts';
+import type { Ctx, ReadWorld } from '../../kernel/context.ts';
+import { copy } from '../../kernel/copy.ts';
+import { allOf } from '../../kernel/small-tables.ts';
+import type { World } from '../../kernel/world.ts';
+import { KEPT } from '../moving/settings.ts';
+import { change, machineOf, noteCopy } from './record.ts';
+
+const OWN_SETTINGS = [
+  ...KEPT,
+  'preferredOwners',
+  'role',
+  'resiliency',
+] as const satisfies readonly (keyof Group)[];
+
+const roleOf = ({ vms, groups, resources }: World, id: VmId): CopiedRole | null => {
+  const { group, resource } = vms[id];
+  if (group === null) return null;
+  const set = OWN_SETTINGS.flatMap((name) =>
+    groups[group][name] === undefined ? [] : [[name, groups[group][name]]],
+  );
+  const { policies, possibleOwners } = resources[resource!];
+  return copy({ group: Object.fromEntries(set) as Partial<Group>, policies, possibleOwners });
+};
+
+/** Nodes may have been evicted meanwhile. The node that has its files must be a possible owner. */
+const applyRole = (ctx: Ctx, id: VmId, role: CopiedRole, cause: CauseId): void => {
+  const { world } = ctx;
+  const group = Object.assign(ctx.edit('groups', world.vms[id].group!), role.group);
+  const isNode = (node: NodeId) => world.clusters[group.cluster].nodes.includes(node);
+  group.preferredOwners = group.preferredOwners.filter(isNode);
+  const owners = role.possibleOwners?.filter(isNode);
+  const possibleOwners = owners?.includes(group.owner ?? group.lastOwner!) ? owners : null;
+  for (const resource of group.resources)
+    Object.assign(ctx.edit('resources', resource), copy({ policies: role.policies, possibleOwners }));
+  awaitWindow(ctx, group, cause);
+};
+
+const enterCluster = (
+  ctx: Ctx,
+  id: VmId,
+  cluster: ClusterId,
+  role: CopiedRole | null,
+  cause: CauseId,
+): void => {
+  const { world } = ctx;
+  const groups = world.clusters[cluster].groups.length;
+  joinCluster(ctx, id, cause);
+  const group = ctx.edit('groups', world.vms[id].group!);
+  if (world.clusters[cluster].component === null) {
+    group.owner = null;
+    for (const resource of resourcesOf(world, group)) setState(ctx, resource.id, 'Offline', cause);
+  }
+  // A group that it shares with others keeps their settings.
+  if (role !== null && world.clusters[cluster].groups.length > groups) applyRole(ctx, id, role, cause);
+};
+
+/** A plain LUN that has left its group with the virtual machine waits in Available Storage, with the files of the copy. */
+export const keepInCluster = (ctx: Ctx, id: LunId, cause: CauseId): void => {
+  const { kind, cluster } = ctx.world.luns[id];
+  if (kind !== 'plain' || cluster === null || diskOf(ctx.world, id) !== null) return;
+  ctx.edit('luns', id).mountedUnder = null;
+  addDiskTo(ctx, availableStorage(ctx, cluster), id, cause);
+};
+
+/** The record stops describing this copy, whatever that goes on to do. */
+const letGo = (ctx: Ctx, id: VmId, cause: CauseId): void => {
+  const { world } = ctx;
+  const host = vmHost(world.vms[id].phase);
+  loseMemory(ctx, id, cause);
+  discardState(ctx, id, cause);
+  dropWork(ctx, id);
+  if (host !== null && world.hosts[host].goingDown !== null)
+    ctx.after(0, 'hyperv.hostEmpties', { vm: id, host }, { class: 9, cause });
+  for (const lun of world.vms[id].luns) settleGrowth(ctx, lun);
+  // Each copy has its own configuration file.
+  for (const { id: active, fault } of allOf(world.faults))
+    if (fault.kind === 'vmConfigCorrupt' && fault.vm === id) heal(ctx, active);
+};
+
+const leave = (ctx: Ctx, id: VmId, cause: CauseId): void => {
+  const { world } = ctx;
+  const { group, luns } = world.vms[id];
+  const needed = lunsNeededBy(world, id);
+  leaveCluster(ctx, id, cause);
+  if (group !== null && Object.hasOwn(world.groups, group))
+    ctx.after(0, 'cluster.advance', { group }, { class: 6, cause });
+  for (const it of luns) {
+    const lun = ctx.edit('luns', it);
+    lun.vms = lun.vms.filter((other) => other !== id);
+    lun.memoryWaits = lun.memoryWaits.filter((other) => other !== id);
+    noteCopy(lun, id, true);
+  }
+  for (const lun of needed) keepInCluster(ctx, lun, cause);
+};
+
+const takeFiles = (ctx: Ctx, id: VmId, { machine, connected }: Replica, host: HostId): void => {
+  const { world } = ctx;
+  const vm = ctx.edit('vms', id);
+  const configurationVersion = keptVersion(machine.configurationVersion, versionOn(world, host));
+  Object.assign(vm, machine, { lastHost: host, configurationVersion, heldMB: null, memoryFileMB: null });
+  Object.assign(vm, { wasRunning: false, queued: undefined });
+  if (adaptersOf(vm).some((it) => it.connected) !== connected)
+    vm.adapters = adaptersOf(vm).map((it) => ({ ...it, connected }));
+  for (const it of vm.luns) {
+    const lun = ctx.edit('luns', it);
+    noteCopy(lun, id, false);
+    lun.vms.push(id);
+    if (vm.disks.some((disk) => growthMBh(vm, disk) > 0))
+      lun.growth ??= { rateMBh: 0, at: world.now, nextAt: null };
+  }
+};
+
+/** The copy that the record leaves, as the other one. A guest that gets a failover address gets its own back at home. */
+const leftBehind = (world: ReadWorld, id: VmId) => {
+  const vm = world.vms[id];
+  const { address, failoverAddress } = vm.replica!;
+  return {
+    host: keeperOf(world, id) ?? vm.lastHost,
+    cluster: vm.group && world.groups[vm.group].cluster,
+    role: roleOf(world as World, id),
+    connected: adaptersOf(vm).some((it) => it.connected),
+    failoverAddress: address ?? (failoverAddress && (vm.subnet?.split('/')[0] ?? null)),
+    address: failoverAddress,
+    addressAt: null,
+  };
+};
+
+/** Afterward the virtual machine is off on `host`, and its `replica` describes the copy that it has left. */
+export const swap = (ctx: Ctx, id: VmId, host: HostId, cause: CauseId): void => {
+  const { world } = ctx;
+  const incoming = { ...change(ctx, id) };
+  const outgoing = leftBehind(world, id);
+  letGo(ctx, id, cause);
+  const machine = machineOf(world, id);
+  leave(ctx, id, cause);
+  forgetLoad(world);
+  takeFiles(ctx, id, incoming, host);
+  change(ctx, id, { ...outgoing, machine });
+  setPhase(ctx, id, { kind: 'off', since: world.now, because: cause }, cause);
+  if (incoming.cluster !== null) enterCluster(ctx, id, incoming.cluster, incoming.role, cause);
+};

@@ -1,0 +1,98 @@
+/** A test failover: one more virtual machine on the disks of the replica, while replication continues (R-1811). */
+import type { CauseId, VmId } from '../../../domain/ids.ts';
+import { adaptersOf } from '../../../domain/machines/mac-addresses.ts';
+import { isActive } from '../../../domain/machines/vm-status.ts';
+import { keptVersion } from '../../../domain/machines/vm-versions.ts';
+import { nameKey } from '../../../domain/names.ts';
+import { testName } from '../../../domain/replica/actions.ts';
+import { refuse, type Check, type CommandRule } from '../../checks/order.ts';
+import { isAtRest } from '../../checks/vm-at-rest.ts';
+import { versionOn } from '../../hardware/version.ts';
+import { turnOff } from '../../hyperv/power.ts';
+import { removeVm } from '../../hyperv/removal.ts';
+import type { Ctx, ReadWorld } from '../../kernel/context.ts';
+import { copy } from '../../kernel/copy.ts';
+import { shift } from '../../kernel/series.ts';
+import { readAll } from '../../kernel/small-tables.ts';
+import type { World } from '../../kernel/world.ts';
+import { newVm } from '../../records/virtual-machines.ts';
+import { atOnce, factsOf, hasNoTest, inOtherState, isReached, replicaChecks } from './checks.ts';
+import type { Replicated } from './ends.ts';
+import { checkPoint, pointsNow, targetOf } from './failover.ts';
+import { change, replicatedIn, tell } from './record.ts';
+
+const checkTest = (world: ReadWorld, vm: Replicated, point: number): Check => {
+  const { stage, cluster, machine } = vm.replica;
+  const namesake = readAll(world.vms).find(({ name }) => nameKey(name) === nameKey(testName(vm.name)));
+  const mayMove = cluster !== null && machine.luns.some((lun) => world.luns[lun].kind === 'plain');
+  return (
+    hasNoTest(world, vm) ??
+    checkPoint(world, vm, point) ??
+    (stage === 'comparing' || stage === 'copying'
+      ? inOtherState(vm, 'the end of the resynchronization')
+      : null) ??
+    isReached(world, vm) ??
+    (mayMove ? refuse('replica-test-needs-volume', 'vm', factsOf(world, vm)) : null) ??
+    (namesake ? refuse('vm-name-taken', 'vm', { vm: namesake.name }) : null)
+  );
+};
+
+/** It has no users, so it has no application that services or cost would count. Its own writes take no space. */
+const addTestMachine = (ctx: Ctx, of: VmId, cause: CauseId): VmId => {
+  const world = ctx.world as World;
+  const { name, guest, generation, integration, integrationServices, subnet, replica } = world.vms[of];
+  const { disks, configurationVersion, ...machine } = copy(replica!.machine);
+  const lastHost = targetOf(world, replicatedIn(world, of));
+  const id: VmId = `vm:${ctx.newNumber('vm')}`;
+  ctx.add(
+    'vms',
+    newVm({
+      ...machine,
+      ...{ id, name: testName(name), testOf: of, guest, app: 'none', subnet, lastHost, integrationServices },
+      ...(generation && { generation }),
+      disks: disks.map((disk) => ({
+        ...disk,
+        type: 'differencing',
+        parent: disk.lun,
+        usedMB: 0,
+        growMBh: 0,
+      })),
+      checkpoints: [],
+      checkpoint: null,
+      configurationVersion: keptVersion(configurationVersion, versionOn(world, lastHost)),
+      integration: { ...integration },
+      adapters: adaptersOf({ id, adapters: null }).map((it) => ({ ...it, connected: false })),
+      phase: { kind: 'off', since: world.now, because: cause },
+      startedOn: { ...world.hosts[lastHost].cpu },
+      offlineAction: 'turnOff',
+    }),
+  );
+  for (const lun of machine.luns) ctx.edit('luns', lun).vms.push(id);
+  shift(world, 'vms|off', 1);
+  return id;
+};
+
+export const startTestFailover: CommandRule<'startTestFailover'> = (ctx, { vm: id, point }) =>
+  replicaChecks(ctx.world, id, (vm) => checkTest(ctx.world, vm, point)) ??
+  atOnce(ctx, 'startTestFailover', id, (cause) => {
+    const pointAt = pointsNow(ctx.world, replicatedIn(ctx.world, id))[point].at;
+    const vm = addTestMachine(ctx, id, cause);
+    change(ctx, id, { test: { vm, pointAt } });
+    const told = ctx.tell('replicaTested', { vm, host: ctx.world.vms[vm].lastHost }, { cause });
+    return (ctx.edit('vms', vm).lastFact = told);
+  });
+
+export const stopTestFailover: CommandRule<'stopTestFailover'> = (ctx, { vm: id }) =>
+  replicaChecks(ctx.world, id, (vm) =>
+    vm.replica.test ? isAtRest(ctx.world, vm.replica.test.vm) : inOtherState(vm, 'a test failover'),
+  ) ??
+  atOnce(ctx, 'stopTestFailover', id, (cause) => {
+    const { vm } = replicatedIn(ctx.world, id).replica.test!;
+    const { phase, lastHost: host, disks } = ctx.world.vms[vm];
+    if (isActive(phase)) turnOff(ctx, vm, cause);
+    if (ctx.world.hosts[host].goingDown !== null)
+      ctx.after(0, 'hyperv.shutDownGoesOn', { host }, { class: 9, cause });
+    change(ctx, id, { test: null });
+    removeVm(ctx, vm, ctx.tell('vmDeleted', { vm }, { data: { disks: disks.length }, cause }));
+    return tell(ctx, id, 'replicaChanged', { data: { what: 'is no longer being tested' }, cause });
+  });

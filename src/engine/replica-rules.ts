@@ -1,0 +1,11 @@
+/**
+ * Importing this file gives every engine the rules of Hyper-V Replica. The simulation's worker does so only for a datacenter
+ * that has replicas or is about to get one; `engine.ts` always does.
+ */
+import { optionalParts } from './build.ts';
+import { addReplicas } from './manage/replica/build.ts';
+import { FOLLOW, followReplicas, hearEvent, spoilLogs } from './manage/replica/follow.ts';
+import { addRules } from './wiring/later.ts';
+
+addRules({ [FOLLOW]: followReplicas, 'replicas.hear': hearEvent, 'replicas.spoil': spoilLogs });
+optionalParts.replicas = addReplicas;

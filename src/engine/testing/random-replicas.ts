@@ -1,0 +1,87 @@
+/** Hyper-V Replica in random datacenters. Nothing is drawn for a datacenter without it. */
+import { readFileSync } from 'node:fs';
+import { PLAIN_REPLICA_ACTIONS, REPLICA_ACTIONS, type ReplicaJob } from '../../domain/replica/actions.ts';
+import { FREQUENCIES, STARTING_STATES } from '../../domain/replica/replica.ts';
+import type { Scenario } from '../../domain/scenario.ts';
+import type { Args, CommandName } from '../../protocol/commands.ts';
+import { parseScenarioText } from '../../scenario/parse.ts';
+import type { Engine } from '../engine.ts';
+import type { World } from '../kernel/world.ts';
+import type { Dice } from './dice.ts';
+
+const SAMPLE = new URL('../../../public/datacenters/replica.json', import.meta.url);
+const coin = (dice: Dice): boolean => dice.roll() < 0.5;
+const settings = (dice: Dice) => ({
+  frequencySeconds: dice.pick(FREQUENCIES),
+  recoveryPoints: dice.pick([0, 4]),
+  autoResynchronize: coin(dice),
+  connected: dice.roll() < 0.8,
+});
+
+/** The sample, with small disks so that copies end within a run. */
+export const withReplicas = (seed: string, dice: Dice): Scenario => {
+  const read = parseScenarioText(readFileSync(SAMPLE, 'utf8'));
+  if (!read.ok) throw new Error('The sample of Hyper-V Replica cannot be read.');
+  const { scenario } = read;
+  for (const vm of scenario.vms) {
+    vm.diskMB = dice.pick([1_024, 4_096]);
+    Object.assign(vm.replica!, settings(dice), {
+      state: coin(dice) ? 'Replicating' : dice.pick(STARTING_STATES),
+    });
+  }
+  return { ...scenario, seed };
+};
+
+type Choice<N extends ReplicaJob> = (engine: Engine, dice: Dice) => { name: N; args: Args<N> } | null;
+
+const onVm =
+  <N extends ReplicaJob>(name: N, more: (dice: Dice) => Omit<Args<N>, 'vm'>): Choice<N> =>
+  ({ world }, dice) => {
+    const vms = Object.values(world.vms);
+    return vms.length === 0 ? null : { name, args: { vm: dice.pick(vms).id, ...more(dice) } as Args<N> };
+  };
+
+type Plain = (typeof PLAIN_REPLICA_ACTIONS)[number];
+
+export const REPLICA_ORDERS: { [N in ReplicaJob]: Choice<N> } = {
+  ...(Object.fromEntries(PLAIN_REPLICA_ACTIONS.map((name) => [name, onVm(name, () => ({}))])) as {
+    [N in Plain]: Choice<N>;
+  }),
+  addReplicaBroker: ({ world }, dice) => {
+    const clusters = Object.values(world.clusters);
+    return clusters.length === 0
+      ? null
+      : { name: 'addReplicaBroker', args: { cluster: dice.pick(clusters).id, name: 'BROKER' } };
+  },
+  configureReplicaServer: ({ world }, dice) => ({
+    name: 'configureReplicaServer',
+    args: { host: dice.pick(Object.values(world.hosts)).id, enabled: dice.roll() < 0.8, lun: null },
+  }),
+  enableReplication: onVm('enableReplication', (dice) => ({
+    to: null,
+    lun: null,
+    excludedDisks: [],
+    start: true,
+    ...settings(dice),
+  })),
+  configureVmReplication: onVm('configureVmReplication', (dice) => ({
+    allDisks: coin(dice),
+    ...settings(dice),
+  })),
+  startTestFailover: onVm('startTestFailover', (dice) => ({ point: dice.pick([0, 1]) })),
+  plannedFailover: onVm('plannedFailover', (dice) => ({
+    shutDown: true,
+    reverse: coin(dice),
+    start: coin(dice),
+  })),
+  failOverVm: onVm('failOverVm', (dice) => ({ point: dice.pick([0, 0, 1]), start: coin(dice) })),
+  reverseVmReplication: onVm('reverseVmReplication', () => ({ start: true })),
+};
+
+const ALL = Object.keys(REPLICA_ACTIONS) as CommandName[];
+
+/** What a datacenter with replicas adds to the mix of actions. */
+export const replicaActions = (world: World): CommandName[] =>
+  world.nextId.replica
+    ? [...ALL, ...ALL, ...ALL, 'failOverVm', 'failOverVm', 'plannedFailover', 'injectFault', 'injectFault']
+    : [];

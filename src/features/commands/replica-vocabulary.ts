@@ -1,0 +1,32 @@
+/** Phrases and synonyms of the actions of Hyper-V Replica. */
+export const REPLICA_WORDS = {
+  addReplicaBroker: ['array', 'Add a Replica Broker to {cluster}', 'hyper-v replica role'],
+  configureReplicaServer: [
+    'array',
+    'Let {host} accept replicas',
+    'replica server, replication configuration',
+  ],
+  enableReplication: ['array', 'Enable replication for {vm}', 'hyper-v replica, disaster recovery'],
+  startInitialReplication: ['array', 'Start the initial replication of {vm}', 'first copy'],
+  configureVmReplication: [
+    'array',
+    'Change the replication settings of {vm}',
+    'frequency, recovery points, failover address',
+  ],
+  suspendVmReplication: ['array', 'Pause the replication of {vm}', 'suspend replica'],
+  resumeVmReplication: ['array', 'Resume the replication of {vm}', 'continue replica'],
+  resyncVmReplication: ['array', 'Resynchronize the replica of {vm}', 'compare blocks'],
+  expandReplica: ['array', 'Expand the disks of the replica of {vm}', 'resize replica'],
+  removeVmReplication: ['array', 'Remove the replication of {vm}', 'disable replica'],
+  startTestFailover: ['array', 'Start a test failover of {vm}', 'test replica'],
+  stopTestFailover: ['array', 'Stop the test failover of {vm}', 'end replica test'],
+  prepareFailover: ['array', 'Prepare a planned failover of {vm}', 'lock primary'],
+  plannedFailover: ['array', 'Start a planned failover of {vm}', 'switch to replica'],
+  failOverVm: ['array', 'Fail over {vm} to its replica', 'unplanned failover'],
+  cancelFailover: ['array', 'Cancel the failover of {vm}', 'return to primary'],
+  completeFailover: ['array', 'Complete the failover of {vm}', 'remove recovery points'],
+  startReplica: ['array', 'Start the other copy of {vm}', 'former primary'],
+  turnOffReplica: ['array', 'Turn off the former primary of {vm}', 'two copies'],
+  markAsReplica: ['array', 'Mark the former primary of {vm} as a replica', 'asreplica'],
+  reverseVmReplication: ['array', 'Reverse the replication of {vm}', 'reprotect replica'],
+} as const;

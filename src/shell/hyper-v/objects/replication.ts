@@ -1,0 +1,111 @@
+/** The objects of Hyper-V Replica. Each holds what was read when the cmdlet ran. */
+import type { Authentication, ReplicaReport, ReplicaServer } from '../../../domain/replica/replica.ts';
+import { USUAL_PORTS } from '../../../domain/replica/replica.ts';
+import { objectType } from '../../connection/definitions.ts';
+import { dateAt, type Properties } from '../../vmm/objects/properties.ts';
+import { BYTES_PER_MB } from '../../vmm/values.ts';
+import { HYPER_V } from './machine.ts';
+
+export const AUTH_TYPES: Record<Authentication, string> = {
+  kerberos: 'Kerberos',
+  certificate: 'Certificate',
+};
+
+/** `mode` is that of the copy on the host that was asked. */
+export type Replication = {
+  name: string;
+  mode: string;
+  primary: string;
+  replica: string;
+  server: ReplicaServer | undefined;
+  report: ReplicaReport;
+};
+
+const ofHyperV = (name: string) => ({ name: `Microsoft.HyperV.PowerShell.${name}`, module: HYPER_V });
+const column = <Data>(label: string, get: (data: Data) => string | number | boolean | null) => ({
+  label,
+  get,
+});
+
+const shared: Properties<Replication> = {
+  VMName: { get: ({ name }) => name },
+  Name: { get: ({ name }) => name },
+  State: { get: ({ report }) => report.state },
+  Health: { get: ({ report }) => report.health },
+  Mode: { get: ({ mode }) => mode },
+  PrimaryServer: { get: ({ primary }) => primary },
+  ReplicaServer: { get: ({ replica }) => replica },
+  LastReplicationTime: { get: ({ report }, c) => dateAt(c, report.lastCopyAt) },
+  Relationship: { get: () => 'Simple' },
+};
+
+export const VmReplication = objectType<Replication>({
+  ...ofHyperV('VMReplication'),
+  text: ({ name }) => name,
+  properties: {
+    ...shared,
+    FrequencySec: { get: ({ report }) => report.frequencySeconds },
+    ReplicaPort: { get: ({ server }) => server?.port ?? null },
+    AuthType: { get: ({ server }) => AUTH_TYPES[server?.authentication ?? 'kerberos'] },
+    RecoveryHistory: { get: ({ report }) => report.recoveryPoints },
+    AutoResynchronizeEnabled: { get: ({ report }) => report.autoResynchronize },
+  },
+  table: [
+    'VMName',
+    'State',
+    'Health',
+    'Mode',
+    'FrequencySec',
+    'PrimaryServer',
+    'ReplicaServer',
+    'ReplicaPort',
+    'AuthType',
+    'Relationship',
+  ],
+});
+
+const clockText = (ms: number | null): string | null =>
+  ms === null ? null : new Date(ms).toISOString().slice(11, 19);
+
+export const VmReplicationHealth = objectType<Replication>({
+  ...ofHyperV('VMReplicationHealth'),
+  text: ({ name }) => name,
+  properties: {
+    ...shared,
+    LReplTime: shared.LastReplicationTime!,
+    PendingReplicationSize: { get: ({ report }) => Math.round(report.pendingMB * BYTES_PER_MB) },
+    AvgLatency: { get: ({ report }) => clockText(report.latencyMs) },
+    MissedReplicationCount: { get: ({ report }) => report.missedCycles },
+    SuccessfulReplicationCount: { get: ({ report }) => Math.max(0, report.cycles - report.missedCycles) },
+  },
+  table: [
+    'VMName',
+    'State',
+    'Health',
+    'LReplTime',
+    column<Replication>('PReplSize(M)', ({ report }) => report.pendingMB.toFixed(2)),
+    'AvgLatency',
+    column<Replication>('AvgReplSize(M)', ({ report }) => report.logMB.toFixed(2)),
+    'Relationship',
+  ],
+});
+
+type Server = { name: string; server: ReplicaServer | undefined };
+const portOf = (kind: Authentication) => ({
+  get: ({ server }: Server) => (server?.authentication === kind ? server.port : USUAL_PORTS[kind]),
+});
+
+export const VmReplicationServer = objectType<Server>({
+  ...ofHyperV('VMReplicationServer'),
+  text: ({ name }) => name,
+  properties: {
+    ComputerName: { get: ({ name }) => name },
+    ReplicationEnabled: { get: ({ server }) => server !== undefined },
+    RepEnabled: { get: ({ server }) => server !== undefined },
+    AuthType: { get: ({ server }) => AUTH_TYPES[server?.authentication ?? 'kerberos'] },
+    KerbAuthPort: portOf('kerberos'),
+    CertAuthPort: portOf('certificate'),
+    AllowAnyServer: { get: ({ server }) => server !== undefined },
+  },
+  table: ['RepEnabled', 'AuthType', 'KerbAuthPort', 'CertAuthPort', 'AllowAnyServer'],
+});

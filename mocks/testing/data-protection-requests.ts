@@ -53,7 +53,7 @@ export const DATA_PROTECTION_REQUESTS = {
   resyncVmReplication: ofReplica('resynchronize', [
     ['POST /faults', { kind: 'nodePowerLoss', host: 'host:1' }, 600_000],
   ]),
-  expandReplica: ofReplica('expand-disks', off, did('expand-disk', { sizeMB: 120_000 })),
+  expandReplica: ofReplica('expand-disks', off, did('expand-disk', { disk: 'SQL01', sizeMB: 120_000 })),
   removeVmReplication: ofReplica('remove'),
   startTestFailover: ofReplica('test-failover'),
   stopTestFailover: ofReplica('stop-test-failover', did('replica/test-failover')),

@@ -29,6 +29,7 @@ import { REFUSED_UPDATES } from './refused/updates.ts';
 import { REFUSED_TIPS } from './refused/pro.ts';
 import { REFUSED_OF_VMWARE } from './refused/vmware.ts';
 import { REFUSED_OF_POOLS } from './refused/pools.ts';
+import { REFUSED_OF_REPLICAS } from './refused/replicas.ts';
 
 const REFUSED = [
   ...REFUSED_OF_MACHINES,
@@ -38,6 +39,7 @@ const REFUSED = [
   ...REFUSED_OF_STORAGE,
   ...REFUSED_OF_POOLS,
   ...REFUSED_OF_DATA_PROTECTION,
+  ...REFUSED_OF_REPLICAS,
   ...REFUSED_OF_INFRASTRUCTURE,
   ...REFUSED_SITES,
   ...REFUSED_OF_SERVICES,

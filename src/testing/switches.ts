@@ -26,6 +26,7 @@ import { VMWARE_SWITCHES } from './switches/vmware.ts';
 import { VOLUME_SWITCHES } from './switches/volumes.ts';
 import { LATER_MACHINE_SWITCHES } from './switches/later-machines.ts';
 import { POOL_SWITCHES } from './switches/pools.ts';
+import { REPLICA_SWITCHES } from './switches/replicas.ts';
 
 export const SWITCHED_OFF: readonly SwitchedOff[] = [
   ...MEMBER_SWITCHES,
@@ -44,6 +45,7 @@ export const SWITCHED_OFF: readonly SwitchedOff[] = [
   ...STORAGE_SWITCHES,
   ...LUN_SWITCHES,
   ...DATA_PROTECTION_SWITCHES,
+  ...REPLICA_SWITCHES,
   ...VOLUME_SWITCHES,
   ...POOL_SWITCHES,
   ...RESILIENCY_SWITCHES,

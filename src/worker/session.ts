@@ -32,6 +32,10 @@ import { createRecorder, type Recorder } from './recorder.ts';
 import { hasScript, withScript, type Accepted } from './script.ts';
 import { usesReplica } from '../domain/replica/replica.ts';
 
+/** Failback, growing disks and Dynamic Memory can move or pause a virtual machine without any action. */
+const changesAlone = (vm: Scenario['vms'][number]): boolean =>
+  Boolean(vm.autoFailback || vm.dynamicMemory || vm.disks?.some((disk) => disk.type !== 'fixed'));
+
 /** More actions than a user ever starts. Only a script can reach this limit. */
 const MOST_COMMANDS = 50_000;
 /** The beginning of a message; the recorder adds what happens on a reload. */
@@ -339,6 +343,7 @@ export const createSession = ({
       const balances = scenario.clusters.some(({ os }) => can(os, 'loadBalancing'));
       if (
         past !== null ||
+        scenario.vms.some(changesAlone) ||
         exercise ||
         balances ||
         hasScript(scenario) ||

@@ -39,6 +39,12 @@ export const DATACENTERS: readonly Bundled[] = [
       'Windows Server 2022: four hosts keep three copies of the data on their own flash drives, without an array. Restart a host, and see how long its copies are stale.',
   },
   {
+    file: 'replica.json',
+    name: 'Hyper-V Replica',
+    description:
+      'A cluster with Windows Server 2022 sends replicas of its virtual machines to a second cluster in another site, every 5 minutes. Take down site A and fail them over.',
+  },
+  {
     file: 'two-node.json',
     name: 'Two nodes on a shared SAS array',
     description:

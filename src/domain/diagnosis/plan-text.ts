@@ -13,6 +13,7 @@ import { explainMachines } from './machine-text.ts';
 import { warningLine, worstFirst } from './warning-text.ts';
 import type { Warning, WarningAction } from './warnings.ts';
 import { aboutText, clauses, machinesText, namesOf, sentences, verbsFor, type Words } from './wording.ts';
+import { replicaName } from '../replica/diagnosis-text.ts';
 
 /** The repair of each fault that lasts. Words in braces are the things that the fault names. */
 const REPAIRS: Record<FaultKind, string | null> = {
@@ -182,6 +183,8 @@ const textOf = (steps: readonly AnyStep[], words: Names, isAgain: boolean): stri
       return `Update addresses and DNS in ${nameOf(step.args.site)}`;
     case 'extendLun':
       return `Extend ${nameOf(step.args.lun)} to ${formatMB(step.args.sizeMB)}`;
+    case 'failOverVm':
+      return `Fail over to ${replicaName(idsIn(steps, 'vm') as VmId[], words)}`;
     case 'restoreVm':
       return `Restore ${namesOf(idsIn(steps, 'vm'), words)} from backup`;
     case 'moveGroup':
@@ -195,6 +198,7 @@ const RISKS: Partial<Record<AnyStep['name'], string>> = {
   forceQuorum:
     'This risks data, but nothing else works: changes to the cluster configuration that only other nodes have are lost.',
   restoreVm: 'This loses the work since the last backup.',
+  failOverVm: 'This loses the work since the last copy that reached the replica.',
   discardSavedState: 'This loses all data that was in memory, but nothing else works.',
 };
 

@@ -16,6 +16,7 @@ export type PlanAction =
   | { name: 'startVm' | 'resumeVm' | 'resetVm' | 'discardSavedState'; args: { vm: VmId } }
   | { name: 'ejectDvd' | 'reconnectVm'; args: { vm: VmId } }
   | { name: 'restoreVm'; args: { vm: VmId; lun: null; newLunMB: null } }
+  | { name: 'failOverVm'; args: { vm: VmId; point: number; start: boolean } }
   | { name: 'onlineGroup'; args: { group: GroupId } }
   | { name: 'stopVolumeMaintenance'; args: { lun: LunId } }
   | { name: 'updateSiteAddresses'; args: { site: SiteId } }
@@ -86,7 +87,7 @@ export type WholePlan = RecoveryPlan & { protection: Protection };
 
 /** Whether a step can cost data: changes to the configuration of the cluster, saved memory, or work since a backup. */
 export const risksData = ({ name }: Pick<AnyStep, 'name'>): boolean =>
-  name === 'forceQuorum' || name === 'discardSavedState' || name === 'restoreVm';
+  name === 'forceQuorum' || name === 'discardSavedState' || name === 'restoreVm' || name === 'failOverVm';
 
 /** Steps that are shown, and taken, as one: the same action on several virtual machines at the same time. */
 export type Stage = {

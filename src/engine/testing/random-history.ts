@@ -9,6 +9,7 @@ import { ORDER_NAMES, ORDERS } from './random-orders.ts';
 import { randomScenario } from './random-scenario.ts';
 import { likelyAtSites } from './random-sites.ts';
 import { likelyAtLimits } from './random-move-limits.ts';
+import { replicaActions } from './random-replicas.ts';
 
 /** Actions that take something down, or out of service, are drawn more often than the others. */
 const DISRUPTIVE: readonly CommandName[] = [
@@ -39,6 +40,8 @@ const nameOf = (dice: Dice, isFirst: boolean): CommandName => {
 
 /** Most faults of the catalogue take nothing down alone, so a fault is often followed by one of its kind. */
 const drawn = (engine: Engine, dice: Dice, before: readonly JournalEntry[]) => {
+  const ofReplicas = replicaActions(engine.world);
+  if (ofReplicas.length > 0 && dice.roll() < 0.5) return ORDERS[dice.pick(ofReplicas)](engine, dice);
   const name = likelyAtSites(engine, dice) ?? nameOf(dice, before.length === 0);
   const last = before.findLast((entry) => entry.name === 'injectFault')?.args.fault;
   const isAlike = name === 'injectFault' && last !== undefined && dice.roll() < 0.35;

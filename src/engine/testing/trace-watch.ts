@@ -19,6 +19,12 @@ const ROOTS: ReadonlySet<FactName> = new Set<FactName>([
   'faultHealed',
   // The clock sets off load balancing.
   'nodeBalanced',
+  // A replica of a file has no event before it: its logs grow, and the clock starts its resynchronization.
+  'replicaFallsBehind',
+  'replicaNeedsResync',
+  'replicaComparing',
+  'replicaCopied',
+  'replicaChanged',
   // What guests write comes from inside.
   'disksGrew',
   'memoryFilesGrew',

@@ -108,7 +108,12 @@ export const watchIntents = (world: World): Intents => {
           stopped[resource && world.resources[resource]!.wanted ? 'delete' : 'add'](ids.vm!);
         }
         // Whoever starts a group asks for those that it needs, too. A restore ends with a start.
-        if (kind === 'vmStartedForSet' || kind === 'backupRestored')
+        if (
+          kind === 'vmStartedForSet' ||
+          kind === 'backupRestored' ||
+          kind === 'replicaFailedOver' ||
+          kind === 'replicaFailoverChanged'
+        )
           for (const asked of [stopped, waiting]) asked.delete(ids.vm!);
         if (kind === 'clusterDown') down.add(ids.cluster);
         // Beside a membership that has quorum a forced one starts nothing.

@@ -12,6 +12,8 @@ import {
   liveSwitches,
   shellReady,
 } from '../hyperv/live-migration.ts';
+import { migrationFollows, migrationsStop } from '../hyperv/quick-migration.ts';
+import { jobFollows, jobRefreshed, jobsStop } from '../vmm/job.ts';
 import { commandRules } from './commands.ts';
 import type { Later } from './core.ts';
 import type { Rule } from '../kernel/context.ts';
@@ -45,6 +47,11 @@ export const laterRules: Record<string, Rule> = {
   'hyperv.liveSwitches': liveSwitches,
   'hyperv.liveBreaks': liveBreaks,
   'hyperv.liveFollows': liveFollows,
+  'hyperv.migrationFollows': migrationFollows,
+  'hyperv.migrationsStop': migrationsStop,
+  'vmm.jobFollows': jobFollows,
+  'vmm.jobsStop': jobsStop,
+  'vmm.jobRefreshed': jobRefreshed,
   ...vmotionRules,
   ...haRules,
   ...moveRules,

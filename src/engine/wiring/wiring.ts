@@ -72,7 +72,6 @@ import {
   takeOffline,
   terminate,
 } from '../hyperv/power.ts';
-import { migrationFollows, migrationsStop } from '../hyperv/quick-migration.ts';
 import { guestLinksChange } from '../hyperv/virtual-machine.ts';
 import { restoreResumes, restoreTransfers, restored, saveTransfers, saved } from '../hyperv/saved-state.ts';
 import { flowDue, shareLinks } from '../kernel/flows.ts';
@@ -81,7 +80,6 @@ import { balances, comesBack } from './resiliency-subscribers.ts';
 import { backups } from '../manage/backup/subscribers.ts';
 import { replication, settles } from '../manage/replication/subscribers.ts';
 import { awaitsCopies } from '../manage/sites/due.ts';
-import { jobFollows, jobRefreshed, jobsStop } from '../vmm/job.ts';
 import { withRoles } from '../manage/roles/subscribers.ts';
 import { esxBoots, esxNetwork } from '../manage/vmware/subscribers.ts';
 import {
@@ -406,14 +404,9 @@ const base: Wiring = {
     'hyperv.loseVolume': loseVolume,
     'hyperv.dieFenced': dieFenced,
     'hyperv.loseDisk': loseDisk,
-    'hyperv.migrationFollows': migrationFollows,
-    'hyperv.migrationsStop': migrationsStop,
     'guests.memberFollows': memberFollows,
     'guests.fallsDue': fallsDue,
     'guests.disksFollow': disksFollow,
-    'vmm.jobFollows': jobFollows,
-    'vmm.jobsStop': jobsStop,
-    'vmm.jobRefreshed': jobRefreshed,
   },
 };
 

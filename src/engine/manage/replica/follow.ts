@@ -119,20 +119,20 @@ export const followReplicas: Rule = (ctx) => {
   const { world } = ctx;
   const { vms, isAll, shares } = asked.get(world) ?? { vms: new Set<VmId>(), isAll: false, shares: false };
   asked.delete(world);
-  const some = replicasIn(world).filter((vm) => isAll || vms.has(vm.id) || isDue(world, vm));
+  const all = replicasIn(world);
+  const some = all.filter((vm) => isAll || vms.has(vm.id) || isDue(world, vm));
   const flows = () => some.map(({ id }) => flowOf(replicatedIn(world, id).replica)).join();
   const before = isAll || shares ? null : flows();
   for (const { id } of some) followOne(ctx, id);
   if (before === null || before !== flows()) {
-    const all = replicasIn(world);
     const rates = ratesOf(world, all);
     for (const { id, replica } of all)
       if (rates.get(id) !== replica.log.sendsMBs) changeLog(ctx, id, { sendsMBs: rates.get(id)! });
   }
-  for (const vm of replicasIn(world)) if (isDue(world, vm)) judge(ctx, vm.id);
+  for (const vm of all) if (isDue(world, vm)) judge(ctx, vm.id);
   awaitLook(
     ctx,
-    replicasIn(world).reduce((soonest, it) => Math.min(soonest, it.replica.lookAt ?? Infinity), Infinity),
+    all.reduce((soonest, it) => Math.min(soonest, it.replica.lookAt ?? Infinity), Infinity),
   );
 };
 
@@ -159,6 +159,8 @@ const CHANGES_SHARES: ReadonlySet<FactName> = new Set([
   'vmRestoring',
   'liveMigrationCompleted',
   'replicaFailedOver',
+  'replicaChanged',
+  'replicaCopying',
 ]);
 
 /** The replicas that an event concerns; null: any of them. */

@@ -74,7 +74,7 @@ const takesRole = (world: ReadWorld, id: ClusterId): Check => {
     ? null
     : refuse('quorum-undecided', 'cluster', {
         cluster: world.clusters[id].name,
-        state: 'without a node that can take a role',
+        state: 'paused or leaving',
       });
 };
 

@@ -10,7 +10,7 @@ import { neutralSeed } from './seed.ts';
 
 /** Fields whose text is a choice from a list, an amount or a time. */
 const WITHOUT_NAMES = new Set(
-  `adapter afterward app application assignedMB automatic balancing balancingLevel client configurationVersion controller count
+  `adapter afterward app application assignedMB authentication replication replicaHealth workAtRisk workLost automatic balancing balancingLevel client configurationVersion controller count
   criticalErrorAction currency curve curves diskType do downtime edition fabric fact fault goal guest hostsOn install kind
   letter longest lostMemory macType machines media memoryStatus moveType mpio newLunKind node obtained offlineAction os outage parked path place
   plan power powerPlan priority profile purpose quorumModel raid readyWhen refused resiliency resiliencyLevel restartAction restarted
@@ -68,6 +68,10 @@ const formsWith = (names: NeutralNames): Partial<Record<string, Replace>> => {
     seed: neutralSeed,
     // No company has the addresses that RFC 2544 sets aside for tests.
     subnet: (text) => `198.${18 + (subnet(text) >> 8)}.${subnet(text) & 255}.0/24`,
+    failoverAddress: (text) => {
+      const n = subnet(`${networkOf(text)}.0/24`);
+      return `198.${18 + (n >> 8)}.${n & 255}.${text.split('.')[3]}`;
+    },
     mac: (text) => (GIVEN_MAC.test(text) ? text : macOf(mac(text))),
     model: (text) => text && `Model ${model(text)}`,
     // The series decides where a running virtual machine can move, see `domain/hosts/processors.ts`.

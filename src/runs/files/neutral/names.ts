@@ -25,9 +25,9 @@ const isBuiltIn = (name: string): boolean => BUILT_IN.has(nameKey(name)) || /^LU
 
 /** How the engine names groups, resources, disks and new LUNs after other objects: prefix, the other name, suffix. */
 const DERIVED = [
-  /^(Disk |Volume |Configuration |Name: |LUN[ -])(.+)()$/,
+  /^(Disk |Volume |Configuration |Name: |LUN[ -]|Replication Broker )(.+)()$/,
   /^(LUN[ -])(.+)(-\d{1,2})$/,
-  /^()(.+)( Witness(?:-\d{1,2})?|_disk_\d+)$/,
+  /^()(.+)( Witness(?:-\d{1,2})?|_disk_\d+| - Test)$/,
 ];
 
 /** Returns the same letters in other capitals, for the `variant`th spelling of a name. */

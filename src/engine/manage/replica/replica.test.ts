@@ -1,0 +1,104 @@
+import { readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { FREQUENCIES } from '../../../domain/replica/replica.ts';
+import type { Scenario } from '../../../domain/scenario.ts';
+import { parseScenarioText } from '../../../scenario/parse.ts';
+import { diagnose } from '../../answers/diagnosis/diagnose.ts';
+import { answer } from '../../answers/queries.ts';
+import { createEngine } from '../../engine.ts';
+import { pending } from '../../kernel/queue.ts';
+import { diceOf } from '../../testing/dice.ts';
+import { randomRun } from '../../testing/random-run.ts';
+
+/** SQL01 writes 1 MB/s, and its link carries 10 MB/s. */
+const opened = (change: (vm: Scenario['vms'][number]) => void = () => undefined) => {
+  const read = parseScenarioText(readFileSync('scenarios/a-replica-is-tested/case.json', 'utf8'));
+  if (!read.ok) throw new Error('The scenario cannot be read.');
+  change(read.scenario.vms[0]!);
+  return createEngine(read.scenario);
+};
+
+const vm = 'vm:1';
+const LOSE_SITE = { fault: { kind: 'siteLoss', site: 'site:1' } } as const;
+const FAIL_OVER = { vm, point: 0, start: true } as const;
+
+/** Second by second, in tenths of a megabyte: each log is the sum of its writes, and the link carries the oldest first. */
+const lostSeconds = (tenths: number, every: number, [cutAt, healedAt, lostAt]: number[]): number => {
+  const logs: { closedAt: number; left: number }[] = [];
+  let [open, copiedTo] = [0, 0];
+  for (let second = 0; second < lostAt!; second += 1) {
+    let room = second >= cutAt! && second < healedAt! ? 0 : 100;
+    while (logs.length > 0 && room > 0) {
+      const sent = Math.min(room, logs[0]!.left);
+      room -= sent;
+      logs[0]!.left -= sent;
+      if (logs[0]!.left === 0) copiedTo = logs.shift()!.closedAt;
+    }
+    open += tenths;
+    if ((second + 1) % every > 0) continue;
+    logs.push({ closedAt: second + 1, left: open });
+    open = 0;
+  }
+  return lostAt! - copiedTo;
+};
+
+it('given any writes, frequency and interruption, when the site is lost, then the work lost is that of the logs that had not arrived', () => {
+  for (let seed = 0; seed < 100; seed += 1) {
+    const dice = diceOf(`replica/${seed}`);
+    const [tenths, every, cutAt] = [1 + dice.below(60), dice.pick(FREQUENCIES), 1 + dice.below(2_000)];
+    const healedAt = cutAt + 1 + dice.below(1_500);
+    const lostAt = healedAt + 1 + dice.below(1_500);
+    const engine = opened((it) => {
+      it.load!.iops = (it.load!.iops! * tenths) / 10;
+      it.replica!.frequencySeconds = every;
+    });
+    engine.runUntil(cutAt * 1_000);
+    engine.order('injectFault', { fault: { kind: 'siteLinkLoss', siteLink: 'siteLink:1' } });
+    engine.runUntil(healedAt * 1_000);
+    engine.order('healEverything', {});
+    // A log that arrives exactly on the second has arrived.
+    engine.runUntil(lostAt * 1_000 + 5);
+    engine.order('injectFault', LOSE_SITE);
+    engine.order('failOverVm', FAIL_OVER);
+    expect([seed, engine.world.vms[vm].replica!.lastFailover!.workLostMs]).toEqual([
+      seed,
+      lostSeconds(tenths, every, [cutAt, healedAt, lostAt]) * 1_000 + 5,
+    ]);
+  }
+});
+
+it('given a healthy replica, when a day passes, then nothing waits for it and no event is told', () => {
+  const engine = opened();
+  const { nextFact } = engine.world;
+  engine.runUntil(86_400_000);
+  expect(engine.world.nextFact).toBe(nextFact);
+  expect(pending(engine.world.queue).filter(({ rule }) => rule.startsWith('replicas.'))).toEqual([]);
+});
+
+it('given a lost site, when the diagnosis and the forecast are read, then both say what the failover then does', () => {
+  const engine = opened((it) => void (it.app = 'domain-controller'));
+  engine.runUntil(640_000);
+  engine.order('injectFault', LOSE_SITE);
+  engine.runUntil(1_000_000);
+  const { machines, warnings } = diagnose(engine.world);
+  expect(machines[0]!.replicas).toEqual({ vms: [vm], mostLostMs: 40_000 });
+  expect(warnings.map(({ kind }) => kind)).toContain('replica');
+  const forecast = answer(engine, 'replicaForecast', { vms: [vm], kind: 'unplanned', point: 0 });
+  engine.order('failOverVm', FAIL_OVER);
+  engine.runUntil(2_000_000);
+  expect(forecast).toMatchObject({
+    machines: [{ workLostMs: 40_000, downtimeMs: engine.world.vms[vm].outage!.to! - 640_000 }],
+  });
+  expect(JSON.stringify(engine.world.history)).toContain('replicaRisksRollback');
+});
+
+it('given a LUN that is lost, when a recovery is planned, then the plan fails over', () => {
+  const engine = opened();
+  engine.order('injectFault', { fault: { kind: 'lunLost', lun: 'lun:1' } });
+  engine.runUntil(900_000);
+  expect(JSON.stringify(answer(engine, 'recoveryPlan', {}))).toContain('"failOverVm"');
+});
+
+it.each([0, 1, 2])('given random run %i with replicas, then every invariant holds', (seed) => {
+  expect(randomRun(`replica-${seed}`, { size: 'replica' }).wrong).toEqual([]);
+});

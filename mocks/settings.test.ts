@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Operation, PresentName } from '../src/api/contract/operation.ts';
 import { OPERATIONS } from '../src/api/contract/operations.ts';
-import { replicatedFile } from './testing/data-protection-requests.ts';
+import { replicaFile, replicatedFile } from './testing/data-protection-requests.ts';
 import { ofR2, ofToday } from './testing/files.ts';
 import { openLab, type ApiLab } from './testing/api-lab.ts';
 
@@ -45,6 +45,8 @@ const labFor = async (path: string): Promise<ApiLab> => {
   const lab = await openLab();
   if (path === PLAN) await lab.send('PUT /datacenter', { body: { scenario: ofR2 } });
   if (path.endsWith('/role-settings')) await lab.send('PUT /datacenter', { body: { scenario: ofToday } });
+  if (path.endsWith('/replica-settings'))
+    await lab.send('PUT /datacenter', { body: { scenario: replicaFile } });
   if (path.startsWith('/arrays')) await lab.send('PUT /datacenter', { body: { scenario: replicatedFile } });
   return lab;
 };

@@ -12,6 +12,7 @@ const read = (path: string) => readFileSync(new URL(path, root), 'utf8');
 
 /** Entries about failover clusters and Hyper-V that an administrator of Windows Server may find, by log. */
 const KNOWN = {
+  'Hyper-V Replica': [29242, 29244, 32022, 32086, 32315, 33680],
   system: [
     1000, 1001, 1006, 1007, 1011, 1034, 1035, 1037, 1038, 1045, 1049, 1061, 1062, 1063, 1066, 1069, 1070,
     1073, 1077, 1092, 1119, 1125, 1126, 1127, 1128, 1129, 1130, 1135, 1146, 1177, 1183, 1193, 1194, 1195,

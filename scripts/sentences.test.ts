@@ -45,8 +45,8 @@ const EXCEPTIONS: Record<string, [why: string, ...searches: string[]]> = {
   'protocol/gesture.ts': ['a stored key', String.raw`/ in (\S+)$/`],
   'runs/files/neutral/names.ts': [
     'neutral names',
-    '/^(Disk |Volume |Configuration |Name: |LUN[ -])(.+)()$/',
-    String.raw`/^()(.+)( Witness(?:-\d{1,2})?|_disk_\d+)$/`,
+    '/^(Disk |Volume |Configuration |Name: |LUN[ -]|Replication Broker )(.+)()$/',
+    String.raw`/^()(.+)( Witness(?:-\d{1,2})?|_disk_\d+| - Test)$/`,
   ],
   'runs/lesson/result.ts': [
     'placeholders of a lesson file',

@@ -16,7 +16,8 @@ const lost: Before = [
   ['POST /faults', { kind: 'lunLost', lun: 'lun:1' }, 600_000],
 ];
 
-const withReplica = opened(withoutOrders('a-replica-is-tested'));
+export const replicaFile = withoutOrders('a-replica-is-tested');
+const withReplica = opened(replicaFile);
 const VM = '/virtual-machines/vm:1';
 const did = (path: string, body = {}): Before => [[`POST ${VM}/${path}`, body, 120_000]];
 const ofReplica = (path: string, ...steps: Before[]) => ({
@@ -53,7 +54,7 @@ export const DATA_PROTECTION_REQUESTS = {
   resyncVmReplication: ofReplica('resynchronize', [
     ['POST /faults', { kind: 'nodePowerLoss', host: 'host:1' }, 600_000],
   ]),
-  expandReplica: ofReplica('expand-disks', off, did('expand-disk', { disk: 'SQL01', sizeMB: 120_000 })),
+  expandReplica: ofReplica('expand-disks', off, did('expand-disk', { disk: 'SQL01', sizeMB: 101_000 })),
   removeVmReplication: ofReplica('remove'),
   startTestFailover: ofReplica('test-failover'),
   stopTestFailover: ofReplica('stop-test-failover', did('replica/test-failover')),

@@ -118,6 +118,12 @@ export const EVENT_MEANINGS: Readonly<Partial<Record<string, string>>> = {
   21117:
     'The network adapter of a virtual machine is not connected because its virtual network does not exist on the host.',
   21119: 'A highly available virtual machine started.',
+  29242: 'The resynchronization of a replica began.',
+  29244: 'The blocks of a replica and its primary were compared.',
+  32022: 'Hyper-V could not replicate a virtual machine.',
+  32086: 'Hyper-V suspended a replication after an error.',
+  32315: 'Hyper-V will retry a replication.',
+  33680: 'An operation of a replication failed.',
   21120: 'The configuration of a virtual machine was registered on a node.',
   21125: 'A live migration failed because the virtual network could not be set up on the target.',
   21128: 'The cluster forced a virtual machine to stop.',

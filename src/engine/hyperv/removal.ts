@@ -16,7 +16,7 @@ import { stateFileMB } from './memory.ts';
 import { lunsNeededBy, lunsOwnedBy, storedOnMB, usersOf } from './own-luns.ts';
 import { stateClass } from './virtual-machine.ts';
 import { dropWork } from './vm-files.ts';
-import { keepInCluster } from '../manage/replica/swap.ts';
+import { keepInCluster } from './replica-luns.ts';
 
 /** Removes the resources of a virtual machine and of the disks that no other clustered one needs. Its group goes with its last one. */
 export const leaveCluster = (ctx: Ctx, id: VmId, cause: CauseId): void => {

@@ -58,7 +58,7 @@ export const REPLICA_ORDERS: { [N in ReplicaJob]: Choice<N> } = {
     args: { host: dice.pick(Object.values(world.hosts)).id, enabled: dice.roll() < 0.8, lun: null },
   }),
   enableReplication: onVm('enableReplication', (dice) => ({
-    to: null,
+    to: dice.pick([null, 'host:1', 'host:4'] as const),
     lun: null,
     excludedDisks: [],
     start: true,

@@ -4,6 +4,7 @@ import type { ResourceId } from '../../domain/ids.ts';
 import { isActive } from '../../domain/machines/vm-status.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import type { World } from '../kernel/world.ts';
+import { REPLICA_ACTIONS } from '../../domain/replica/actions.ts';
 
 const STARTS: ReadonlySet<string> = new Set(['startVm', 'onlineGroup']);
 const STOPS: ReadonlySet<string> = new Set(['shutDownVm', 'turnOffVm', 'saveVm', 'offlineGroup']);
@@ -55,7 +56,8 @@ export const watchIntents = (world: World): Intents => {
     waiting,
     ordered: (name, args) => {
       // The actions that create a virtual machine have this field. A conversion keeps the one that it has.
-      if (args.start === false && name !== 'convertVm') stopped.add(`vm:${world.nextId.vm}`);
+      if (args.start === false && name !== 'convertVm' && !(name in REPLICA_ACTIONS))
+        stopped.add(`vm:${world.nextId.vm}`);
       // It takes the groups on the volume Offline, as far as they were not.
       if (name === 'startVolumeMaintenance')
         for (const vm of world.luns[String(args.lun)]!.vms)
@@ -107,13 +109,14 @@ export const watchIntents = (world: World): Intents => {
           const resource = world.vms[ids.vm!]?.resource;
           stopped[resource && world.resources[resource]!.wanted ? 'delete' : 'add'](ids.vm!);
         }
+        // After a failover, or when it is canceled or prepared, the role says whether this copy is to run.
+        if (kind === 'replicaFailedOver' || kind === 'replicaFailoverChanged' || kind === 'replicaPrepared') {
+          const resource = world.vms[ids.vm!]?.resource;
+          stopped[resource && isWanted(resource) ? 'delete' : 'add'](ids.vm!);
+          waiting.delete(ids.vm!);
+        }
         // Whoever starts a group asks for those that it needs, too. A restore ends with a start.
-        if (
-          kind === 'vmStartedForSet' ||
-          kind === 'backupRestored' ||
-          kind === 'replicaFailedOver' ||
-          kind === 'replicaFailoverChanged'
-        )
+        if (kind === 'vmStartedForSet' || kind === 'backupRestored')
           for (const asked of [stopped, waiting]) asked.delete(ids.vm!);
         if (kind === 'clusterDown') down.add(ids.cluster);
         // Beside a membership that has quorum a forced one starts nothing.

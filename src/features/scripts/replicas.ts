@@ -86,8 +86,8 @@ export const REPLICA_SCRIPTS: { [N in Exclude<ReplicaJob, keyof typeof NO_SCRIPT
         start && `Start-VMInitialReplication ${own}`,
       ];
     },
-    (args) => [
-      ...(args.to ? [] : ['Choose a replica server.']),
+    (args, { tables }) => [
+      ...(args.to && tables.hosts.has(args.to) ? [] : ['Choose a replica server.']),
       ...ofLun(args.lun),
       ...ofNetwork(args),
       ...(args.excludedDisks?.length ? ['Disks are excluded by their paths, with -ExcludedVhdPath.'] : []),

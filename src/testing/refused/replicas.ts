@@ -49,7 +49,12 @@ export const REFUSED_OF_REPLICAS: RefusedOrder[] = [
     changes: [...BROKER, ['hosts[3].replicaServer', { lun: 'Tiny' }]],
   }),
   refused('a replica', enable(), 'vm-is-replicated vm', after()),
-  refused('a replica server that is off', on('prepareFailover'), 'replica-not-reached vm', after(aloneIsOff)),
+  refused(
+    'a replica server that is off',
+    on('startTestFailover'),
+    'replica-not-reached vm',
+    after(aloneIsOff),
+  ),
   refused('a server that is off', on('startInitialReplication'), 'replica-cannot-send vm', {
     changes: SERVER,
     before: [enable({ start: false }), aloneIsOff],
@@ -58,7 +63,7 @@ export const REFUSED_OF_REPLICAS: RefusedOrder[] = [
   refused('no hourly point', on('startTestFailover', { point: 1 }), 'no-such-recovery-point point', after()),
   refused(
     'a test machine',
-    on('createCheckpoint', { vm: 'SQL01 - Test' }),
+    on('backUpVm', { vm: 'SQL01 - Test' }),
     'vm-is-test vm',
     after(on('startTestFailover')),
   ),

@@ -146,7 +146,7 @@ const SPOILS_LOGS: Partial<Record<FactName, string>> = {
 const spoils = (world: ReadWorld, { kind }: Fact, vm: Replicated): string | undefined =>
   SPOILS_LOGS[kind] ??
   (kind === 'vmDied' && world.hosts[vm.lastHost].power.kind !== 'on'
-    ? 'its host went down while it was running'
+    ? 'the host of the running primary went down'
     : undefined);
 
 /** After these, a virtual machine may send another amount, or over another link. */

@@ -11,10 +11,10 @@ import { diceOf } from '../../testing/dice.ts';
 import { randomRun } from '../../testing/random-run.ts';
 
 /** SQL01 writes 1 MB/s, and its link carries 10 MB/s. */
-const opened = (change: (vm: Scenario['vms'][number]) => void = () => undefined) => {
+const opened = (change: (vm: Scenario['vms'][number], all: Scenario) => void = () => undefined) => {
   const read = parseScenarioText(readFileSync('scenarios/a-replica-is-tested/case.json', 'utf8'));
   if (!read.ok) throw new Error('The scenario cannot be read.');
-  change(read.scenario.vms[0]!);
+  change(read.scenario.vms[0]!, read.scenario);
   return createEngine(read.scenario);
 };
 
@@ -87,15 +87,16 @@ it('given a lost site, when the diagnosis and the forecast are read, then both s
   engine.order('failOverVm', FAIL_OVER);
   engine.runUntil(2_000_000);
   expect(forecast).toMatchObject({
-    machines: [{ workLostMs: 40_000, downtimeMs: engine.world.vms[vm].outage!.to! - 640_000 }],
+    machines: [{ workLostMs: 40_000, downtimeMs: engine.world.outages.past.at(-1)!.to! - 640_000 }],
   });
   expect(JSON.stringify(engine.world.history)).toContain('replicaRisksRollback');
 });
 
-it('given a LUN that is lost, when a recovery is planned, then the plan fails over', () => {
-  const engine = opened();
-  engine.order('injectFault', { fault: { kind: 'lunLost', lun: 'lun:1' } });
-  engine.runUntil(900_000);
+it('given an array that has lost its data, when a recovery is planned, then the plan fails over', () => {
+  const engine = opened((_, { arrays }) => void (arrays[0]!.raid = 'RAID-5'));
+  engine.order('injectFault', { fault: { kind: 'diskFailure', array: 'array:1', rebuildMs: 600_000 } });
+  engine.order('injectFault', { fault: { kind: 'secondDiskFailure', array: 'array:1' } });
+  engine.runUntil(3_600_000);
   expect(JSON.stringify(answer(engine, 'recoveryPlan', {}))).toContain('"failOverVm"');
 });
 

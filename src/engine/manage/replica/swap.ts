@@ -2,7 +2,7 @@
  * The one instant at which the record of a virtual machine changes to its other copy. No file moves, so the space on the LUNs
  * stays as it is. The cluster that it leaves or enters may be down.
  */
-import type { CauseId, ClusterId, HostId, LunId, NodeId, VmId } from '../../../domain/ids.ts';
+import type { CauseId, ClusterId, HostId, NodeId, VmId } from '../../../domain/ids.ts';
 import { adaptersOf } from '../../../domain/machines/mac-addresses.ts';
 import { growthMBh } from '../../../domain/machines/virtual-disks.ts';
 import { vmHost } from '../../../domain/machines/vm-status.ts';
@@ -10,8 +10,7 @@ import { keptVersion } from '../../../domain/machines/vm-versions.ts';
 import type { Group } from '../../../domain/records/groups.ts';
 import type { CopiedRole, Replica } from '../../../domain/replica/replica.ts';
 import { awaitWindow } from '../../cluster/failback-window.ts';
-import { addDiskTo, availableStorage } from '../../cluster/presentation.ts';
-import { diskOf, resourcesOf, setState } from '../../cluster/resource.ts';
+import { resourcesOf, setState } from '../../cluster/resource.ts';
 import { heal } from '../../faults/orders.ts';
 import { versionOn } from '../../hardware/version.ts';
 import { joinCluster } from '../../hyperv/availability.ts';
@@ -28,6 +27,7 @@ import { allOf } from '../../kernel/small-tables.ts';
 import type { World } from '../../kernel/world.ts';
 import { KEPT } from '../moving/settings.ts';
 import { change, machineOf, noteCopy } from './record.ts';
+import { keepInCluster } from '../../hyperv/replica-luns.ts';
 
 const OWN_SETTINGS = [
   ...KEPT,
@@ -76,14 +76,6 @@ const enterCluster = (
   }
   // A group that it shares with others keeps their settings.
   if (role !== null && world.clusters[cluster].groups.length > groups) applyRole(ctx, id, role, cause);
-};
-
-/** A plain LUN that has left its group with the virtual machine waits in Available Storage, with the files of the copy. */
-export const keepInCluster = (ctx: Ctx, id: LunId, cause: CauseId): void => {
-  const { kind, cluster } = ctx.world.luns[id];
-  if (kind !== 'plain' || cluster === null || diskOf(ctx.world, id) !== null) return;
-  ctx.edit('luns', id).mountedUnder = null;
-  addDiskTo(ctx, availableStorage(ctx, cluster), id, cause);
 };
 
 /** The record stops describing this copy, whatever that goes on to do. */

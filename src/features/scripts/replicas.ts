@@ -63,7 +63,7 @@ const ofPoint = ({ point }: { point?: number | undefined }): string[] =>
     : [];
 
 export const REPLICA_SCRIPTS: { [N in Exclude<ReplicaJob, keyof typeof NO_SCRIPTS>]: Writer<N> } = {
-  configureReplicaServer: ({ tables }, { host, enabled = true, lun, authentication, port }) => {
+  configureReplicaServer: ({ tables }, { host, enabled, lun, authentication, port }) => {
     const isCertificate = authentication === 'certificate';
     const how = `${authentication ? ` -AllowedAuthenticationType ${isCertificate ? 'Certificate' : 'Kerberos'}` : ''}${port ? ` -${isCertificate ? 'Certificate' : 'Kerberos'}AuthenticationPort ${port}` : ''}`;
     return unless(
@@ -74,7 +74,7 @@ export const REPLICA_SCRIPTS: { [N in Exclude<ReplicaJob, keyof typeof NO_SCRIPT
     );
   },
   enableReplication: onCopies(
-    ({ own }, { to, start = true, ...settings }, { tables }) => {
+    ({ own }, { to, start, ...settings }, { tables }) => {
       const host = to ? tables.hosts.get(to) : undefined;
       if (!host) return [];
       const cluster = host.cluster && tables.clusters.get(host.cluster);
@@ -108,7 +108,7 @@ export const REPLICA_SCRIPTS: { [N in Exclude<ReplicaJob, keyof typeof NO_SCRIPT
   ),
   stopTestFailover: line(({ other }) => `Stop-VMFailover ${other}`),
   prepareFailover: line(({ own }) => `Start-VMFailover ${own} -Prepare${NO_QUESTION}`),
-  plannedFailover: onCopies(({ own, other }, { shutDown, reverse = true, start = true }) => [
+  plannedFailover: onCopies(({ own, other }, { shutDown, reverse, start }) => [
     shutDown === true && `Stop-VM ${own}`,
     `Start-VMFailover ${own} -Prepare${NO_QUESTION}`,
     `Start-VMFailover ${other}${NO_QUESTION}`,
@@ -116,7 +116,7 @@ export const REPLICA_SCRIPTS: { [N in Exclude<ReplicaJob, keyof typeof NO_SCRIPT
     start && `Start-VM ${other}`,
   ]),
   failOverVm: onCopies<ScriptArgs<'failOverVm'>>(
-    ({ other }, { start = true }) => [
+    ({ other }, { start }) => [
       `Start-VMFailover ${other}${NO_QUESTION}`,
       start && `Start-VM ${other}`,
     ],
@@ -125,7 +125,7 @@ export const REPLICA_SCRIPTS: { [N in Exclude<ReplicaJob, keyof typeof NO_SCRIPT
   cancelFailover: line(({ own }) => `Stop-VMFailover ${own}`),
   completeFailover: line(({ own }) => `Complete-VMFailover ${own}${NO_QUESTION}`),
   markAsReplica: line(({ other }) => `Set-VMReplication ${other} -AsReplica`),
-  reverseVmReplication: onCopies(({ own }, { vm, start = true }, { tables }) => [
+  reverseVmReplication: onCopies(({ own }, { vm, start }, { tables }) => [
     `Set-VMReplication ${own} -Reverse`,
     start &&
       tables.vms.get(vm)!.replica?.lastFailover?.isPlanned === false &&

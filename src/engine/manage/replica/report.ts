@@ -22,7 +22,7 @@ export const reportOf = (world: ReadWorld, vm: Replicated): ReplicaReport => {
   const logMB = mode === 'Primary' ? clock.writesAt(log.load, world.now) * replica.frequencySeconds : 0;
   const counts = stage === 'replicating';
   const report = {
-    ...{ at: world.now, mode, state, health, trouble, lastFailover: lastFailover && { ...lastFailover } },
+    at: world.now, mode, state, health, trouble, lastFailover: lastFailover && { ...lastFailover },
     ...settingsOf(replica),
     ...(mode === 'Primary' ? { primary: own, replica: host } : { primary: host, replica: own }),
     lastCopyAt: log.lastCopyAt,

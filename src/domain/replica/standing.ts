@@ -38,7 +38,7 @@ const lagOf = (replica: Logged, clock: Clock): ReplicaTrouble | null => {
   return missed > MOST_MISSED * cyclesOf(replica, clock) + 1e-9 ? 'missed' : null;
 };
 
-export const troubleOf = (replica: Judged, clock: Clock): ReplicaTrouble | null => {
+const troubleOf = (replica: Judged, clock: Clock): ReplicaTrouble | null => {
   const { former, stage, paused, obstacle, log } = replica;
   if (former !== null) return former.runsSince === null ? 'notReversed' : 'twoCopies';
   if (paused === 'failed') return 'failed';

@@ -81,7 +81,7 @@ export const checkTarget = (world: ReadWorld, vm: Replicated): Check =>
   );
 
 /** No other work may hold the record, although its host or cluster need not respond. `own`: the job that asks. */
-export const isFree = (world: ReadWorld, vm: Replicated, own?: JobId): Check => {
+const isFree = (world: ReadWorld, vm: Replicated, own?: JobId): Check => {
   const job = jobOn(world, vm.id);
   const isHeld = allOf(world.sites).some(({ failover }) => failover?.endedAt === null);
   const state =

@@ -27,7 +27,7 @@ export const FOLLOW = 'replicas.follow';
 /** How many cycles are played ahead. A guest that boots will soon write at another rate. */
 const CYCLES_AHEAD = { usual: 288, starting: 4 };
 
-export const replicasIn = (world: ReadWorld): Replicated[] => readAll(world.vms).filter(isReplicated);
+const replicasIn = (world: ReadWorld): Replicated[] => readAll(world.vms).filter(isReplicated);
 
 const isDue = (world: ReadWorld, { replica }: Replicated): boolean =>
   (replica.lookAt ?? Infinity) <= world.now;

@@ -15,14 +15,19 @@ import { whyText, type Replicated } from './ends.ts';
 import { pointsNow } from './failover.ts';
 import { clockIn, logNow, replicatedIn } from './record.ts';
 
-export const reportOf = (world: ReadWorld, vm: Replicated): ReplicaReport => {
+const reportOf = (world: ReadWorld, vm: Replicated): ReplicaReport => {
   const { replica } = vm;
   const { mode, state, health, trouble, lastFailover, obstacle, host, stage } = replica;
   const [log, clock, own] = [logNow(world, replica), clockIn(world), keeperOf(world, vm.id) ?? vm.lastHost];
   const logMB = mode === 'Primary' ? clock.writesAt(log.load, world.now) * replica.frequencySeconds : 0;
   const counts = stage === 'replicating';
   const report = {
-    at: world.now, mode, state, health, trouble, lastFailover: lastFailover && { ...lastFailover },
+    at: world.now,
+    mode,
+    state,
+    health,
+    trouble,
+    lastFailover: lastFailover && { ...lastFailover },
     ...settingsOf(replica),
     ...(mode === 'Primary' ? { primary: own, replica: host } : { primary: host, replica: own }),
     lastCopyAt: log.lastCopyAt,

@@ -48,7 +48,14 @@ const addTestMachine = (ctx: Ctx, of: VmId, cause: CauseId): VmId => {
     'vms',
     newVm({
       ...machine,
-      id, name: testName(name), testOf: of, guest, app: 'none', subnet, lastHost, integrationServices,
+      id,
+      name: testName(name),
+      testOf: of,
+      guest,
+      app: 'none',
+      subnet,
+      lastHost,
+      integrationServices,
       ...(generation && { generation }),
       disks: disks.map((disk) => ({
         ...disk,

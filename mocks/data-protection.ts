@@ -2,6 +2,8 @@
 import type { Handlers } from './handling.ts';
 import { linkProblem, refused } from './problem.ts';
 import type { Refusal } from '../src/domain/refusals.ts';
+import type { VmId } from '../src/domain/ids.ts';
+import { idsIn } from '../src/domain/offers.ts';
 
 const told = <T extends object>(value: T | Refusal) => ('ok' in value ? refused(value) : { body: value });
 
@@ -20,8 +22,9 @@ export const dataProtection = {
     const found = await link.ask('replica', { vm }, view);
     return found.ok ? told(found.value) : linkProblem(found, view);
   },
-  replicaForecast: async ({ link, params: { vm }, query, view }) => {
-    const found = await link.ask('replicaForecast', { vms: [vm], ...query }, view);
+  replicaForecast: async ({ link, params: { vm }, query: { kind, point, with: others }, view }) => {
+    const vms = [vm, ...(idsIn(others) as VmId[])];
+    const found = await link.ask('replicaForecast', { vms, kind, point }, view);
     return found.ok ? told(found.value) : linkProblem(found, view);
   },
 } satisfies Partial<Handlers>;

@@ -1,5 +1,9 @@
 /** The state of a replication, and what a backup or a restore would mean. Each is loaded again when `fresh` changes. */
 import type { ArrayId, VmId } from '../domain/ids.ts';
+import type { ReplicaFailoverChoice } from '../domain/replica/replica.ts';
+import { call } from './call.ts';
+import { useClient } from './client.tsx';
+import { usePacedForecast } from './paced-forecast.ts';
 import { useAsked } from './queries.ts';
 
 export const useReplication = (array: ArrayId, fresh: string) =>
@@ -7,3 +11,21 @@ export const useReplication = (array: ArrayId, fresh: string) =>
 
 export const useBackupOutlook = (vm: VmId, fresh: string) =>
   useAsked('backupOutlook', { params: { vm }, fresh });
+
+export const useReplica = (vm: VmId, fresh: string, enabled: boolean) =>
+  useAsked('replica', { params: { vm }, fresh, enabled });
+
+/** Undefined until the answer for this choice is there, and null if the request failed. */
+export const useReplicaForecast = (
+  choice: ReplicaFailoverChoice,
+  { version, records }: { version: string; records: () => readonly unknown[] },
+) => {
+  const { transporter, view } = useClient();
+  const [vm, ...others] = choice.vms;
+  const query = { kind: choice.kind, point: choice.point, with: others.join() || undefined };
+  return usePacedForecast({
+    key: ['replicaForecast', choice, version],
+    records,
+    load: (signal) => call(transporter, 'replicaForecast', { params: { vm }, query, view, signal }),
+  });
+};

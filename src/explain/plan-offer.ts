@@ -1,5 +1,5 @@
 /** What the Overview and the stage share when they offer the recovery plan. */
-import type { SiteWay, ToldPlan } from '../domain/outages/recovery-plan.ts';
+import type { ReplicaWay, SiteWay, ToldPlan } from '../domain/outages/recovery-plan.ts';
 import type { SiteArgs } from '../domain/sites/actions.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';
 
@@ -31,3 +31,6 @@ export const failoverArgs = ({ site, to, forced, updateDns }: SiteWay): SiteArgs
   forced,
   updateDns,
 });
+
+export const replicaFailoverArgs = ({ back }: ReplicaWay) =>
+  back.map((vm) => ({ vm, point: 0, start: true }));

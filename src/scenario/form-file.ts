@@ -67,10 +67,16 @@ const poolOf = ([array]: Scenario['arrays'], hosts: number): Pick<FormValues, 'p
 };
 
 /** The values of the form that come closest to this datacenter. */
-const closestValues = ({ name, hosts, arrays, clusters, vms }: Scenario): FormValues => {
-  const [host] = hosts;
+const closestValues = (scenario: Scenario): FormValues => {
+  const { name, clusters, vms } = scenario;
+  const [host] = scenario.hosts;
+  const hasReplicas = clusters[0]?.replicaBroker !== undefined;
+  // The site of the replicas follows from the first.
+  const hosts = scenario.hosts.filter(({ site }) => !hasReplicas || site === host.site);
+  const arrays = scenario.arrays.filter(({ site, pool }) => !hasReplicas || pool || site === host.site);
   const os = clusters[0]?.os ?? DEFAULT_OS;
-  const secondSite = among(SECOND_SITES, arrays[0]?.replication?.kind, 'none');
+  const replicaSite = clusters.length > 1 ? 'replicaCluster' : 'replicaHost';
+  const secondSite = hasReplicas ? replicaSite : among(SECOND_SITES, arrays[0]?.replication?.kind, 'none');
   const perSite = Math.floor(hosts.length / siteCount({ secondSite }));
   const { memoryGB, processors, storage, usual } = offersFor(os);
   const counted = ROLE_KEYS.map((role) => [role, vms.filter(({ app }) => app === role).length] as const);

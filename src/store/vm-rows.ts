@@ -16,6 +16,7 @@ import { roleText } from './guest-role.ts';
 import { nameOfIn } from './name-of.ts';
 import { formatCount } from '../format/format.ts';
 import { same } from '../domain/same.ts';
+import type { ReplicaHealth } from '../domain/replica/replica.ts';
 
 export type VmRow = {
   id: VmId;
@@ -44,6 +45,8 @@ export type VmRow = {
   app: string;
   luns: LunId[];
   lunNames: string;
+  /** The health of its Hyper-V Replica, if it has one. */
+  replica?: ReplicaHealth;
   /** Since when it has not served its users. */
   downSince: number | null;
   /** Whether nobody asked for that. */
@@ -140,6 +143,7 @@ const made = (given: Given, parts: Parts): Kept => {
     app: guests ? `${appLabel(vm)}, ${roleText(guests, vm.id)}` : appLabel(vm),
     luns: vm.luns,
     lunNames: vm.luns.map(nameOf).join(', '),
+    ...(vm.replica && { replica: vm.replica.health }),
     downSince: vm.outage?.from ?? null,
     failed: vm.outage !== null && !vm.outage.planned,
   };
@@ -307,6 +311,11 @@ const upToDate = followed(allAnew, afterFrame);
 
 export const vmRowIn = (state: DatacenterState, id: VmId): VmRow | undefined =>
   upToDate(state).kept.get(id)?.row;
+
+export const hasReplicasIn = ({ tables }: Pick<DatacenterState, 'tables'>): boolean => {
+  for (const { replica } of tables.vms.values()) if (replica) return true;
+  return false;
+};
 
 /** The memory of the largest virtual machine. */
 export const largestVmMB = (state: DatacenterState): number => upToDate(state).largestMB;

@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import type { Scenario } from '../domain/scenario.ts';
 import { parseScenario } from '../scenario/parse.ts';
+import { usesReplica } from '../domain/replica/replica.ts';
 
 const FOLDER = new URL('../../public/datacenters/', import.meta.url);
 
@@ -21,9 +22,9 @@ const MOST_MACHINES = 40;
 
 let small: readonly Scenario[] | undefined;
 
-/** Every small sample, so that a new one is swept without an entry here. Read on first use. */
+/** Every small sample without replicas, which have histories of their own, so that a new one is swept without an entry here. Read on first use. */
 export const smallSamples = (): readonly Scenario[] =>
   (small ??= readdirSync(FOLDER)
     .toSorted()
     .map((file) => productDatacenter(file.replace('.json', '')))
-    .filter(({ vms }) => vms.length <= MOST_MACHINES));
+    .filter((it) => it.vms.length <= MOST_MACHINES && !usesReplica(it)));

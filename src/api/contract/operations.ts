@@ -49,6 +49,7 @@ import { dataProtectionOperations } from './data-protection.ts';
 import { updateOperations } from './update-operations.ts';
 import { proTips } from './pro.ts';
 import { replicaOperations } from './replicas.ts';
+import { replicaForecast } from './replica-forecast.ts';
 
 const nothing = z.strictObject({});
 const stateChoice = z.enum(['with', 'without']).default('with').meta({
@@ -383,6 +384,7 @@ export const OPERATIONS = {
   ...placementOperations,
   ...dataProtectionOperations,
   ...replicaOperations,
+  replicaForecast,
   ...updateOperations,
   ...loadOperations,
   proTips,

@@ -113,7 +113,7 @@ const diagnosis = z
 const step = z.object({
   at: time('When it is taken'),
   name: described(z.string(), 'The operation of the action'),
-  args: z.record(z.string(), z.union([z.string(), z.number()])),
+  args: z.record(z.string(), z.union([z.string(), z.number(), z.boolean(), z.null()])),
   fault: described(ofKind.optional(), 'The fault that a repair heals'),
 }) as unknown as z.ZodType<AnyStep>;
 
@@ -157,6 +157,10 @@ const plan = z
     failover: described(
       failover.nullable(),
       'A site failover that would help, with the arguments of failOverSite. Carrying out the plan does not start it',
+    ),
+    replicaFailover: described(
+      failover.omit({ site: true, to: true, forced: true, updateDns: true }).optional(),
+      'What failOverVm would do for the virtual machines in `back`, if that would help',
     ),
   })
   .meta({ id: 'RecoveryPlan' }) satisfies z.ZodType<ToldPlan>;

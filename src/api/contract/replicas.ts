@@ -2,7 +2,6 @@
 import { ADDRESS_PATTERN } from '../../domain/replica/address.ts';
 import {
   AUTHENTICATIONS,
-  FAILOVER_KINDS,
   MOST_RECOVERY_POINTS,
   REPLICA_HEALTHS,
   REPLICA_STATES,
@@ -141,7 +140,7 @@ export const replicaArgs = {
 
 export type ReplicaArgs = { [N in keyof typeof replicaArgs]: z.infer<(typeof replicaArgs)[N]> };
 
-const time = z.number().meta({ description: 'Simulated time; negative before the start' });
+export const time = z.number().meta({ description: 'Simulated time; negative before the start' });
 const standing = {
   ...settings.shape,
   mode: z.enum(['Primary', 'Replica']),
@@ -172,18 +171,7 @@ const report = z
   })
   .meta({ id: 'ReplicaReport' }) satisfies z.ZodType<ReplicaReport>;
 
-const outlook = z.object({
-  vm: vmId,
-  refusal: z.object({ because: z.string(), field: z.string() }).nullable(),
-  pointAt: time.nullable(),
-  workLostMs: simMs.nullable(),
-  readyInMs: simMs.nullable(),
-  downtimeMs: simMs.nullable(),
-  failure: z.string().nullable(),
-  cautions: z.array(z.string()),
-});
-
-const onVm = { method: 'GET', tag: 'Virtual machines', params: z.strictObject({ vm: vmId }) } as const;
+export const onVm = { method: 'GET', tag: 'Virtual machines', params: z.strictObject({ vm: vmId }) } as const;
 
 export const replicaSettings = operation({
   ...onVm,
@@ -198,16 +186,6 @@ export const replicaOperations = {
     path: '/virtual-machines/{vm}/replica',
     summary: 'State, health, last copy and recovery points of the replica of a virtual machine',
     answer: { status: 200, schema: report },
-  }),
-  replicaForecast: operation({
-    ...onVm,
-    path: '/virtual-machines/{vm}/replica-forecast',
-    summary: 'Downtime and work lost of a test, planned or unplanned failover. Nothing is changed',
-    query: z.strictObject({
-      kind: z.enum(FAILOVER_KINDS),
-      point: z.coerce.number().int().min(0).max(MOST_RECOVERY_POINTS).default(0),
-    }),
-    answer: { status: 200, schema: z.object({ at: simMs, machines: z.array(outlook) }) },
   }),
 };
 

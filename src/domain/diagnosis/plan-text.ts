@@ -5,7 +5,14 @@ import type { Fault, FaultKind } from '../faults.ts';
 import type { AnyId, VmId } from '../ids.ts';
 import { lunOfVolume } from '../storage/lun-sharing.ts';
 import { networkPhrase } from '../clusters/network-phrase.ts';
-import type { AnyStep, RecoveryPlan, SiteWay, Stage, WholePlan } from '../outages/recovery-plan.ts';
+import type {
+  AnyStep,
+  RecoveryPlan,
+  ReplicaWay,
+  SiteWay,
+  Stage,
+  WholePlan,
+} from '../outages/recovery-plan.ts';
 import { same } from '../same.ts';
 import { workLostClause } from '../sites/outcome-text.ts';
 import type { SimMs } from '../units.ts';
@@ -14,6 +21,7 @@ import { warningLine, worstFirst } from './warning-text.ts';
 import type { Warning, WarningAction } from './warnings.ts';
 import { aboutText, clauses, machinesText, namesOf, sentences, verbsFor, type Words } from './wording.ts';
 import { replicaName } from '../replica/diagnosis-text.ts';
+import { workText } from '../replication/text.ts';
 
 /** The repair of each fault that lasts. Words in braces are the things that the fault names. */
 const REPAIRS: Record<FaultKind, string | null> = {
@@ -93,6 +101,10 @@ const ON_MACHINES = {
   ejectDvd: 'Eject the ISO image of',
   reconnectVm: 'Repair the network connection of',
   discardSavedState: 'Discard the saved state of',
+  turnOffReplica: 'Turn off the former primary of',
+  expandReplica: 'Expand the replica of',
+  resumeVmReplication: 'Resume the replication of',
+  resyncVmReplication: 'Resynchronize the replica of',
 };
 
 const MOST_NAMED = 4;
@@ -118,15 +130,12 @@ export const actionText = (step: WarningAction, { nameOf }: Names): string => {
     case 'startHost':
       return `Start ${nameOf(step.args.host)}`;
     case 'turnOffReplica':
-      return `Turn off the former primary of ${nameOf(step.args.vm)}`;
+    case 'expandReplica':
+    case 'resumeVmReplication':
+    case 'resyncVmReplication':
+      return `${ON_MACHINES[step.name]} ${nameOf(step.args.vm)}`;
     case 'markAsReplica':
       return `Give up the former primary of ${nameOf(step.args.vm)}`;
-    case 'expandReplica':
-      return `Expand the replica of ${nameOf(step.args.vm)}`;
-    case 'resumeVmReplication':
-      return `Resume the replication of ${nameOf(step.args.vm)}`;
-    case 'resyncVmReplication':
-      return `Resynchronize the replica of ${nameOf(step.args.vm)}`;
     case 'startInitialReplication':
       return `Start the first copy of ${nameOf(step.args.vm)}`;
     case 'reverseVmReplication':
@@ -344,6 +353,9 @@ const protectionText = ({ at, steps, leftAlone, protection }: WholePlan, words: 
 
 export const siteWayText = (way: SiteWay, at: SimMs, words: Words): string =>
   `A ${way.forced ? 'forced' : 'planned'} site failover to ${words.nameOf(way.to)} ${way.isQuicker ? 'is quicker than the plan' : 'needs no repair'}: it would bring back ${machinesText(way.back, words)} within ${aboutText(way.backAt - at)}, and ${workLostClause(way.workLostMs, 'would be')}.`;
+
+export const replicaWayText = (way: ReplicaWay, at: SimMs, words: Words): string =>
+  `A failover to Hyper-V Replica ${way.isQuicker ? 'is quicker than the plan' : 'needs no repair'}: it would bring back ${machinesText(way.back, words)} within ${aboutText(way.backAt - at)}, and lose ${way.back.length > 1 && way.workLostMs > 0 ? 'up to ' : ''}${workText(way.workLostMs)}.`;
 
 /** What the plan achieves, and what it cannot. */
 export const outlookText = (plan: WholePlan, words: Words): string => {

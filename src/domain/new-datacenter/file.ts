@@ -7,7 +7,8 @@ import { can, VERSIONS } from '../versions.ts';
 import { machinesOf, twoDigits, type Machine } from './machines.ts';
 import { pathsOf } from './mount-points.ts';
 import { volumesOfPool, type PoolValues } from './pool.ts';
-import { SAS_HOSTS, SERVERS, siteCount, STORAGE, type FormValues } from './values.ts';
+import { offersFor } from './offers.ts';
+import { hasReplicaSite, SAS_HOSTS, SERVERS, siteCount, STORAGE, type FormValues } from './values.ts';
 import { isFrom2012 } from '../machines/guest-abilities.ts';
 
 const CLUSTER = 'HVCLUSTER01';
@@ -182,12 +183,29 @@ const inOneSite = (values: FormValues) => {
   };
 };
 
+const TWO_SITES = {
+  sites: [{ name: USUAL_SITE.firstSite }, { name: USUAL_SITE.name }],
+  siteLinks: [
+    {
+      name: 'WAN',
+      between: [USUAL_SITE.firstSite, USUAL_SITE.name],
+      mbits: USUAL_SITE.mbits,
+      km: USUAL_SITE.km,
+    },
+  ],
+};
+
+const SERVERS_OF_SITES = [
+  { name: 'DC-A', site: USUAL_SITE.firstSite },
+  { name: 'DC-B', site: USUAL_SITE.name },
+];
+
 /** The second site stands by: it has the same hosts, array and domain controller, and no virtual machines. */
 const withSecondSite = (
   file: ReturnType<typeof inOneSite>,
   { hosts: count, secondSite: kind }: FormValues,
 ) => {
-  const { firstSite: first, name: second, mbits, km } = USUAL_SITE;
+  const { firstSite: first, name: second } = USUAL_SITE;
   const [array] = file.arrays;
   const copy = `${array.name}-B`;
   const hosts = [
@@ -197,18 +215,14 @@ const withSecondSite = (
   const capacityMB = usualCapacityMB(array, allocatedMB(array.luns));
   return {
     ...file,
-    sites: [{ name: first }, { name: second }],
-    siteLinks: [{ name: 'WAN', between: [first, second], mbits, km }],
+    ...TWO_SITES,
     hosts,
     arrays: [
       { ...array, site: first, capacityMB, replication: { to: copy, kind } },
       { ...array, name: copy, site: second, capacityMB, luns: [] },
     ],
     clusters: [{ ...file.clusters[0], nodes: hosts.map(({ name }) => name) }],
-    servers: [
-      { name: 'DC-A', site: first },
-      { name: 'DC-B', site: second },
-    ],
+    servers: SERVERS_OF_SITES,
   };
 };
 
@@ -225,8 +239,76 @@ const withPool = (file: ReturnType<typeof inOneSite>, { hosts }: FormValues, poo
   };
 };
 
+/** The least memory on offer that runs all virtual machines, with a tenth and 4 GB to spare for the host, or else the most. */
+export const replicaHostGB = (values: FormValues): number => {
+  const needGB = (1.1 * machinesOf(values).reduce((sum, { ramMB }) => sum + ramMB, 0)) / GB + 4;
+  const { memoryGB } = offersFor(values.os);
+  return memoryGB.find((gigabytes) => gigabytes >= needGB) ?? memoryGB.at(-1)!;
+};
+
+/** The receiving side has an array in any case. Beside a pool it has Fibre Channel, which needs no further networks. */
+const replicaSide = (values: FormValues, machines: readonly Sized[]) => {
+  const isCluster = values.secondSite === 'replicaCluster';
+  const { fabric, array } = STORAGE[values.pool ? 'flashFibreChannel' : values.storage];
+  const { name: site } = USUAL_SITE;
+  const hosts = hostsOf(values, machines.length)
+    .slice(0, isCluster ? values.hosts : 1)
+    .map((host, place) => ({
+      ...host,
+      name: `HVREPLICA${twoDigits(place)}`,
+      site,
+      fabric,
+      ...(!isCluster && { os: values.os, ramMB: replicaHostGB(values) * GB, replicaServer: {} }),
+    }));
+  const shared = sharedLuns(machines, { volumes: 'csv', os: values.os });
+  const renamed = (name: string) => name.replace('Volume', 'Replicas');
+  const luns = shared.luns.map(({ name, sizeMB }) => ({
+    name: renamed(name),
+    sizeMB,
+    kind: isCluster ? 'csv' : 'plain',
+  }));
+  const witness = { name: 'Witness-B', sizeMB: WITNESS.sizeMB };
+  const cluster = {
+    name: 'HVCLUSTER02',
+    os: values.os,
+    quorumModel: 'NDM',
+    witness: witness.name,
+    nodes: hosts.map(({ name }) => name),
+    replicaBroker: 'HVBROKER02',
+    replicaServer: {},
+  };
+  const to = isCluster ? cluster.name : hosts[0].name;
+  return {
+    hosts,
+    array: {
+      ...array,
+      name: `${array.name}-B`,
+      raid: 'RAID-10',
+      site,
+      luns: isCluster ? [witness, ...luns] : luns,
+    },
+    clusters: isCluster ? [cluster] : [],
+    replicas: shared.used.map((lun) => ({ to, lun: renamed(lun), connected: true })),
+  };
+};
+
+const withReplicaSite = (file: ReturnType<typeof inOneSite | typeof withPool>, values: FormValues) => {
+  const { hosts, array, clusters, replicas } = replicaSide(values, file.vms);
+  const inFirst = <T extends object>(one: T) => ({ ...one, site: USUAL_SITE.firstSite });
+  return {
+    ...file,
+    ...TWO_SITES,
+    hosts: [...file.hosts.map(inFirst), ...hosts],
+    arrays: [...file.arrays.map(inFirst), array],
+    clusters: [{ ...file.clusters[0], replicaBroker: 'HVBROKER01', replicaServer: {} }, ...clusters],
+    vms: file.vms.map((vm, i) => ({ ...vm, replica: replicas[i] })),
+    servers: SERVERS_OF_SITES,
+  };
+};
+
 export const fileOf = (values: FormValues) => {
   const file = inOneSite(values);
-  if (values.pool) return withPool(file, values, values.pool);
-  return siteCount(values) === 1 ? file : withSecondSite(file, values);
+  if (siteCount(values) > 1 && !values.pool) return withSecondSite(file, values);
+  const own = values.pool ? withPool(file, values, values.pool) : file;
+  return hasReplicaSite(values) ? withReplicaSite(own, values) : own;
 };

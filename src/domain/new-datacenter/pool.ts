@@ -29,7 +29,7 @@ export const usualPool = (hosts: number): PoolValues => ({
 });
 
 export const mayHavePool = ({ os, secondSite }: FormValues): boolean =>
-  can(os, 'storagePools') && secondSite === 'none';
+  can(os, 'storagePools') && secondSite !== 'synchronous' && secondSite !== 'asynchronous';
 
 /** The form gives hard disks a cache. */
 export const leastDrivesOf = ({ media }: PoolValues): number => leastDrives(media === 'hardDisks');

@@ -156,6 +156,9 @@ export type OwnValues = Pick<Role, 'ramMB' | 'vcpus' | 'diskMB'> & { name: strin
 
 export const SECOND_SITES = ['none', 'synchronous', 'asynchronous'] as const;
 
+/** Hyper-V Replica leaves the cluster in one site, and sends copies to a host or a cluster in another. */
+const REPLICA_SITES = ['replicaHost', 'replicaCluster'] as const;
+
 export type FormValues = {
   name: string;
   hosts: number;
@@ -170,8 +173,8 @@ export type FormValues = {
   /** Storage Spaces Direct, which takes the place of `storage` and `volumes`. */
   pool?: PoolValues | undefined;
   quorum: QuorumModel;
-  /** How the array is copied to a second site, which has as many hosts again. */
-  secondSite: (typeof SECOND_SITES)[number];
+  /** How the array is copied to a second site, which has as many hosts again, or what receives the replicas there. */
+  secondSite: (typeof SECOND_SITES | typeof REPLICA_SITES)[number];
   /** How many virtual machines of each role. */
   machines: Record<RoleKey, number>;
   /** By the usual name of a virtual machine: where it differs from its role. */
@@ -220,8 +223,12 @@ const withVersion = ({ os: before, hosts, own }: FormValues, os: ClusterOs): Par
   };
 };
 
-export const siteCount = ({ secondSite }: Pick<FormValues, 'secondSite'>): number =>
-  secondSite === 'none' ? 1 : 2;
+export const hasReplicaSite = ({ secondSite }: Pick<FormValues, 'secondSite'>): boolean =>
+  REPLICA_SITES.some((it) => it === secondSite);
+
+/** The sites that the cluster spans. */
+export const siteCount = (values: Pick<FormValues, 'secondSite'>): number =>
+  values.secondSite === 'none' || hasReplicaSite(values) ? 1 : 2;
 
 /** In each site. */
 export const mostHosts = (values: Pick<FormValues, 'os' | 'secondSite' | 'pool'>): number =>
@@ -246,6 +253,7 @@ const forTwoSites = (values: FormValues): FormValues => ({
 /** The values after one of them was changed, with those that depend on it. */
 export const changed = (values: FormValues, change: Partial<FormValues>): FormValues => {
   const { pool, ...next } = { ...values, ...withVersion(values, change.os ?? values.os), ...change };
+  if (hasReplicaSite(next) && !can(next.os, 'replica')) next.secondSite = 'none';
   if (pool && mayHavePool(next)) return forPool(next, pool, values);
   if (next.quorum === 'NCM' && !can(next.os, 'cloudWitness'))
     next.quorum = recommendedQuorum(next.hosts, next.os);

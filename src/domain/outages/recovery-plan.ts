@@ -17,6 +17,10 @@ export type PlanAction =
   | { name: 'ejectDvd' | 'reconnectVm'; args: { vm: VmId } }
   | { name: 'restoreVm'; args: { vm: VmId; lun: null; newLunMB: null } }
   | { name: 'failOverVm'; args: { vm: VmId; point: number; start: boolean } }
+  | {
+      name: 'turnOffReplica' | 'expandReplica' | 'resumeVmReplication' | 'resyncVmReplication';
+      args: { vm: VmId };
+    }
   | { name: 'onlineGroup'; args: { group: GroupId } }
   | { name: 'stopVolumeMaintenance'; args: { lun: LunId } }
   | { name: 'updateSiteAddresses'; args: { site: SiteId } }
@@ -115,6 +119,9 @@ export type SiteWay = {
   isQuicker: boolean;
 };
 
+/** An unplanned failover of each virtual machine in `back` to its latest recovery point. `workLostMs`: the most that one loses. */
+export type ReplicaWay = Pick<SiteWay, 'back' | 'backAt' | 'workLostMs' | 'isQuicker'>;
+
 /** A plan as the API and the command line give it. `outlook` says what it achieves, and what it cannot. */
 export type ToldPlan = Pick<RecoveryPlan, 'at' | 'isTried' | 'back' | 'backAt' | 'spared' | 'keptDown'> & {
   stages: Stage[];
@@ -126,4 +133,6 @@ export type ToldPlan = Pick<RecoveryPlan, 'at' | 'isTried' | 'back' | 'backAt' |
   outlook: string;
   /** Its `text` is also the end of `outlook`. */
   failover: (SiteWay & { text: string }) | null;
+  /** Only if replicas would help. Its `text` is part of `outlook`, too. */
+  replicaFailover?: (ReplicaWay & { text: string }) | undefined;
 };

@@ -123,6 +123,22 @@ export type ReplicaLog = Backlog & {
   countedFrom: SimMs;
 };
 
+export const NO_WRITES: ReplicaLoad = { app: 'none', curve: 'flat', iops: 0 };
+
+export const emptyLog = (at: SimMs): ReplicaLog => ({
+  at,
+  resyncMB: 0,
+  unsent: [],
+  load: NO_WRITES,
+  sendsMBs: 0,
+  lastCopyAt: null,
+  lastWriteAt: at,
+  copyOf: at,
+  compareMs: 0,
+  missed: 0,
+  countedFrom: at,
+});
+
 /** The fields of a virtual machine that each copy has for itself. Later changes of the primary do not follow (R-1802). */
 export type CopiedMachine = Pick<
   Vm,
@@ -260,6 +276,9 @@ export type ReplicaReport = ReplicaSettings &
     obstacle: string | null;
     summary: string;
   };
+
+/** In one forecast of the API, and so in one dialog. */
+export const MOST_FAILED_OVER = 100;
 
 export const FAILOVER_KINDS = ['test', 'planned', 'unplanned'] as const;
 export type ReplicaFailoverChoice = {

@@ -14,6 +14,7 @@ import { transferOf, type Transfer } from '../../explain/picture/transfers.ts';
 import type { Places } from './places.ts';
 import type { Slot } from './slots.ts';
 import { NEWS_MS, tileLook, type Look } from '../../explain/picture/tile-look.ts';
+import { copiesByHost, replicaNotes, type ReplicaNote } from '../../explain/picture/replicas.ts';
 
 export type TileRow = {
   kind: 'tile';
@@ -45,6 +46,7 @@ export type NodeRow = HostRow & {
   removedAt: SimMs | null;
   /** Of an ESX host: its version, and whether VMM lacks its credentials. */
   platform: string | null;
+  replicas?: ReplicaNote[];
   /** The virtual machines that are changing to this node. */
   arrivals: { vm: VmId; from: HostId }[];
 };
@@ -145,16 +147,22 @@ const arrivalsIn = (slots: readonly Slot<VmId>[], state: DatacenterState): NodeR
 };
 
 /** `hasDisks`: false leaves the disks out, for a picture in which they are not drawn. */
-export const nodeRowsOf = (state: DatacenterState, places: Places, hasDisks = true): NodeRow[] =>
-  places.hosts.flatMap((id, i): NodeRow[] => {
+export const nodeRowsOf = (state: DatacenterState, places: Places, hasDisks = true): NodeRow[] => {
+  const copies = copiesByHost(state.tables);
+  return places.hosts.flatMap((id, i): NodeRow[] => {
     const { tables } = state;
     const host = tables.hosts.get(id);
     if (!host) return [];
     const tiles = places.vms[i].map((slot) => tileOf(slot, host, state));
     const removedAt = places.removedAt[i];
+    const [row, replicas] = [hostRowOf(host, state), replicaNotes(copies.get(id))];
     return [
       {
-        ...hostRowOf(host, state),
+        ...row,
+        ...(replicas.length > 0 && {
+          replicas,
+          label: [row.label, ...replicas.map(({ text }) => text)].join(', '),
+        }),
         tiles: tiles.slice(0, tiles.findLastIndex(({ kind }) => kind !== 'free') + 1),
         disks: hasDisks ? places.disks[i].map((slot) => diskOf(slot, places, state)) : [],
         removedAt: removedAt !== null && removedAt >= outSince(host, tables) ? removedAt : null,
@@ -165,3 +173,4 @@ export const nodeRowsOf = (state: DatacenterState, places: Places, hasDisks = tr
       },
     ];
   });
+};

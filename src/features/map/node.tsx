@@ -37,6 +37,7 @@ const notesOf = (row: NodeRow, clock: ClockText): Note[] => {
   return [
     ...links.warnings.map((text): Note => ({ tone: 'warning', text })),
     ...plain.filter((text) => text !== false).map((text): Note => ({ tone: 'ok', text })),
+    ...(row.replicas ?? []),
   ];
 };
 

@@ -232,6 +232,8 @@ const SITE_HINTS = {
   none: 'If the site is lost, everything stops.',
   synchronous: 'A failover loses no work, but each write waits.',
   asynchronous: 'A failover can lose the last writes.',
+  replicaHost: 'You start the failover, and it loses the last minutes.',
+  replicaCluster: 'You start the failover, and it loses the last minutes.',
 };
 
 const quorumHint = (values: FormValues): string => {
@@ -255,6 +257,8 @@ function Quorum({ values, onChange }: FormProps) {
             ['none', 'One site'],
             ['synchronous', 'Two sites, with a synchronous copy'],
             ['asynchronous', 'Two sites, with an asynchronous copy'],
+            ['replicaHost', 'Hyper-V Replica to a host in a second site', !can(values.os, 'replica')],
+            ['replicaCluster', 'Hyper-V Replica to a cluster in a second site', !can(values.os, 'replica')],
           ]}
           describedBy={`${id}-sites`}
           onChange={(secondSite) => onChange({ secondSite })}

@@ -4,9 +4,10 @@ import { listed } from '../../domain/text/listed.ts';
 import { vmMemoryMB } from '../../domain/hosts/memory.ts';
 import { forecastOf, type Forecast, type HostForecast } from '../../domain/new-datacenter/forecast.ts';
 import { poolCanLose } from '../../domain/new-datacenter/pool.ts';
-import { siteCount, type FormValues } from '../../domain/new-datacenter/values.ts';
+import { hasReplicaSite, siteCount, type FormValues } from '../../domain/new-datacenter/values.ts';
 import { formatMB, formatQuantity } from '../../format/format.ts';
 import { StatusBadge } from '../../ui/status-badge.tsx';
+import { replicaHostGB } from '../../domain/new-datacenter/file.ts';
 
 const votesText = ({ canLose, quorum: { total, need } }: Forecast): string => {
   const votes = `${formatQuantity(total, 'vote')}, ${need} needed`;
@@ -58,6 +59,15 @@ export function Preview({ values }: { values: FormValues }) {
         <p>
           The second site has {hosts.length} more hosts of this size. They run virtual machines only after a
           site failover.
+        </p>
+      )}
+      {hasReplicaSite(values) && (
+        <p>
+          The second site has{' '}
+          {values.secondSite === 'replicaHost'
+            ? `one host with ${replicaHostGB(values)} GB`
+            : `a cluster of ${hosts.length} more hosts of this size`}{' '}
+          and its own array. It receives a replica of each virtual machine every 5 minutes.
         </p>
       )}
       <p className="ui-muted">

@@ -5,8 +5,14 @@ import { useOrder } from '../../client/order.tsx';
 import { usePlanOrder, useRecoveryPlan } from '../../client/recovery.ts';
 import { stagesOf } from '../../domain/diagnosis/plan-text.ts';
 import { aboutText, leftText } from '../../domain/diagnosis/wording.ts';
-import type { PlanStep, SiteWay, Stage, ToldPlan } from '../../domain/outages/recovery-plan.ts';
-import { carryOutOffer, circumstances, failoverArgs, TRYING } from '../../explain/plan-offer.ts';
+import type { PlanStep, Stage, ToldPlan } from '../../domain/outages/recovery-plan.ts';
+import {
+  carryOutOffer,
+  circumstances,
+  failoverArgs,
+  replicaFailoverArgs,
+  TRYING,
+} from '../../explain/plan-offer.ts';
 import { useDatacenter, useNameOf, useNow } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
 import { Button } from '../../ui/button.tsx';
@@ -105,29 +111,38 @@ function Proposal() {
             {label}
           </Button>
         )}
-        {plan.failover && (isCurrent || isRunning) && <FailOver way={plan.failover} />}
+        {(isCurrent || isRunning) && <FailOvers plan={plan} />}
       </div>
     </div>
   );
 }
 
 /** The outlook above it says what work is lost. */
-function FailOver({ way }: { way: SiteWay }) {
+function FailOvers({ plan: { failover: site, replicaFailover: replicas } }: { plan: ToldPlan }) {
   const order = useOrder();
   const nameOf = useNameOf();
   const readOnly = useReadOnly();
-  return (
+  const button = (workLostMs: number, target: string, start: () => unknown) => (
     <Button
-      look={way.workLostMs > 0 ? 'danger' : undefined}
+      look={workLostMs > 0 ? 'danger' : undefined}
       disabled={readOnly !== undefined}
       title={readOnly}
       onClick={() => {
         focusSentence();
-        void order('failOverSite', failoverArgs(way));
+        start();
       }}
     >
-      Fail over to {nameOf(way.to)}
+      Fail over to {target}
     </Button>
+  );
+  return (
+    <>
+      {site && button(site.workLostMs, nameOf(site.to), () => order('failOverSite', failoverArgs(site)))}
+      {replicas &&
+        button(replicas.workLostMs, replicas.back.length === 1 ? 'the replica' : 'the replicas', () =>
+          replicaFailoverArgs(replicas).map((args) => order('failOverVm', args)),
+        )}
+    </>
   );
 }
 

@@ -5,11 +5,12 @@ import { leftText, sentences } from '../../domain/diagnosis/wording.ts';
 import type { ToldPlan } from '../../domain/outages/recovery-plan.ts';
 import { wholeSeconds } from '../../domain/sites/outcome-text.ts';
 import { hasPlan } from '../../explain/down.ts';
-import { carryOutOffer, failoverArgs, TRYING } from '../../explain/plan-offer.ts';
+import { carryOutOffer, failoverArgs, replicaFailoverArgs, TRYING } from '../../explain/plan-offer.ts';
 import { underWayIn } from '../../explain/under-way.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { nameOfIn } from '../../store/name-of.ts';
 import { formatQuantity } from '../../format/format.ts';
+import { hasReplicasIn } from '../../store/vm-rows.ts';
 
 /** Without `work`, `about` says why there is nothing to do. `id` stays when the label changes. */
 export type Offer = { id: string; label: string; about: string; work: (() => void) | false };
@@ -70,24 +71,32 @@ const planOffer = (known: Known, { carryOut }: Means): Offer => {
 const NO_FAILOVER =
   'The plan finds no site failover that would help. The card of a site says what one would do.';
 
+const NO_REPLICA = 'The plan finds no failover to a replica that would help.';
+
 /** It waits for the plan, because the audience must first be told what work is lost. */
-const failoverOffer = (known: Known, { order }: Means): Offer => {
-  const way = typeof known === 'object' && known.failover;
+const failoverOffer = (known: Known, { order }: Means, none: string): Offer => {
+  const { failover: site, replicaFailover: replicas } = typeof known === 'object' ? known : {};
+  const way = site ?? replicas;
+  const start = () => {
+    if (site) void order('failOverSite', failoverArgs(site));
+    else for (const args of replicaFailoverArgs(replicas!)) void order('failOverVm', args);
+  };
   return {
     id: 'Fail over',
     label:
       way && way.workLostMs > 0 ? `Fail over and lose ${wholeSeconds(way.workLostMs)} of work` : 'Fail over',
-    about: way ? way.text : typeof known === 'object' ? NO_FAILOVER : (known ?? TRYING),
-    work: way ? () => void order('failOverSite', failoverArgs(way)) : false,
+    about: way ? way.text : typeof known === 'object' ? none : (known ?? TRYING),
+    work: way ? start : false,
   };
 };
 
 export const waysBackOf = (state: DatacenterState, plan: Known, means: Means): Offer[] => {
   const known = whyNoPlan(state) ?? plan;
   const hasCopies = [...state.tables.arrays.values()].some(({ site, replication }) => site && replication);
+  const hasReplicas = hasReplicasIn(state);
   return [
     repairOffer(state, means),
     planOffer(known, means),
-    ...(hasCopies ? [failoverOffer(known, means)] : []),
+    ...(hasCopies || hasReplicas ? [failoverOffer(known, means, hasCopies ? NO_FAILOVER : NO_REPLICA)] : []),
   ];
 };

@@ -13,8 +13,10 @@ import type { Action } from '../../ui/action.ts';
 import type { IconName } from '../../ui/icons.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
 import { ratedEntries } from './rated-targets.tsx';
+import { replicaEntries, type ReplicaDialogOf } from './replica/entries.ts';
 import { entryOf } from './vm-actions.ts';
 import { vmForms, type OpenForm } from './vm-forms.ts';
+import { can } from '../../domain/versions.ts';
 
 /** Orders that cost a machine its memory, or what was saved of it: several are asked about first. */
 const LOSES_MEMORY = ['turnOffVm', 'resetVm', 'discardSavedState'] as const;
@@ -24,6 +26,7 @@ export type MemoryLoss = { order: (typeof LOSES_MEMORY)[number]; vms: readonly V
 export type VmDialogOf =
   | { vms: VmId[]; way: 'live' | null; to?: HostId; scope?: 'lun' | 'host' }
   | MemoryLoss
+  | ReplicaDialogOf
   | { vms: VmId[]; deletes: true }
   | { vms: [VmId]; converts: true }
   | { vms: [VmId]; properties: true };
@@ -118,6 +121,26 @@ const repairsOf = (vm: Vm, { order, readOnly }: Context): Action[] => {
   ];
 };
 
+/** Hyper-V Replica is listed beside the backup, from the version that has it. */
+const protectionMenu = (backup: Action[], vms: readonly VmId[], context: Context): Action => {
+  const { order, readOnly, elsewhere } = context;
+  const tables = context.tables();
+  const host = tables.hosts.get(tables.vms.get(vms[0])!.lastHost);
+  const os = host?.cluster ? tables.clusters.get(host.cluster)?.os : host?.os;
+  const menu = {
+    id: 'backup',
+    label: 'Backup',
+    icon: 'camera',
+    separatorBefore: true,
+    items: backup,
+  } as const;
+  if (host?.esx || !can(os, 'replica')) return menu;
+  const all = vms.flatMap((id) => tables.vms.get(id) ?? []);
+  const entries = replicaEntries(all, { ...elsewhere, order, readOnly });
+  const items = [...backup, ...entries.map((it, i) => ({ ...it, separatorBefore: i === 0 }))];
+  return { ...menu, label: 'Backup and replication', items };
+};
+
 /** Twelve entries, which keep their places in every state. */
 export const selectionActions = (ids: ReadonlySet<string>, context: Context): Action[] => {
   const { readOnly, elsewhere, isMenu } = context;
@@ -197,7 +220,7 @@ export const selectionActions = (ids: ReadonlySet<string>, context: Context): Ac
     entry('discardSavedState'),
     ...(isOfEsx ? [convert] : [...(isMenu ? [] : [live]), withFiles('lun'), withFiles('host')]),
     guestCluster,
-    { id: 'backup', label: 'Backup', icon: 'camera', separatorBefore: true, items: backup } satisfies Action,
+    protectionMenu(backup, vms, context),
   ];
   return [
     ...(['startVm', 'shutDownVm', 'turnOffVm', 'saveVm'] as const).map((name) => entry(name)),

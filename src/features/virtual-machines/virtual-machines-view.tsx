@@ -8,7 +8,7 @@ import { useClockText } from '../../store/clock.ts';
 import { useDatacenter, useNameOf } from '../../store/hooks.tsx';
 import { useDerived, useReadOnly } from '../../store/rows.ts';
 import { useScopeOf, type Scope } from '../../store/use-scope.ts';
-import { largestVmMB, type VmRow } from '../../store/vm-rows.ts';
+import { hasReplicasIn, largestVmMB, type VmRow } from '../../store/vm-rows.ts';
 import { EmptyState } from '../../ui/empty-state.tsx';
 import { formatCount, formatQuantity } from '../../format/format.ts';
 import { later } from '../../ui/later.tsx';
@@ -25,6 +25,7 @@ import { useSelection } from './use-selection.ts';
 import { useVmActions, VmActionsMissing } from './use-vm-actions.ts';
 import { vmColumns } from './vm-columns.tsx';
 import type { DetailSlots } from './vm-details.tsx';
+import type { TabDoors } from './replica/replica-tab.tsx';
 import './virtual-machines.css';
 
 const VmDetails = later(async () => (await import('./vm-details.tsx')).VmDetails);
@@ -53,7 +54,13 @@ export function VirtualMachinesView(props: VirtualMachinesProps) {
     if (checked) setSelection(new Set());
   };
   const hasRoles = useDatacenter(({ tables }) => tables.guestClusters.size > 0);
-  const columns = vmColumns(useClockText(), useDatacenter(largestVmMB), hasRoles, useCpuColumn());
+  const hasReplicas = useDatacenter(hasReplicasIn);
+  const columns = vmColumns(
+    useClockText(),
+    useDatacenter(largestVmMB),
+    { hasRoles, hasReplicas },
+    useCpuColumn(),
+  );
   const memory = useCpuOrder(useGridMemory('virtual-machines', columns));
   const { actions, actionsOf } = useVmActions(selection, {
     goTo,
@@ -127,6 +134,7 @@ export function VirtualMachinesView(props: VirtualMachinesProps) {
               onTab={onTab}
               goTo={goTo}
               slots={slots}
+              doors={{ onDialog: setDialog, onCommand }}
             />
           )
         }
@@ -172,10 +180,11 @@ function LiveGrid({ rowsIn, isFiltered, ...props }: LiveGridProps) {
 type DetailsProps = Pick<VirtualMachinesProps, 'tab' | 'onTab' | 'goTo' | 'slots'> & {
   selected: string;
   of: number;
+  doors: TabDoors;
 };
 
 /** The details of another row are drawn after its selection is painted, so that the list answers a key at once. */
-function Details({ selected, of, tab, onTab, goTo, slots }: DetailsProps) {
+function Details({ selected, of, tab, onTab, goTo, slots, doors }: DetailsProps) {
   const earlier = useDeferredValue(selected);
   // A link to a tab can name an outage, which must not meet the machine before.
   const isSameTab = useDeferredValue(tab) === tab;
@@ -184,7 +193,7 @@ function Details({ selected, of, tab, onTab, goTo, slots }: DetailsProps) {
   return (
     // An error in a tab is left behind when these details change, which is later than the address.
     <AboutProvider value={`${id} ${tab}`}>
-      <VmDetails id={id} of={of} tab={tab} onTab={onTab} goTo={goTo} slots={slots} />
+      <VmDetails id={id} of={of} tab={tab} onTab={onTab} goTo={goTo} slots={slots} doors={doors} />
     </AboutProvider>
   );
 }

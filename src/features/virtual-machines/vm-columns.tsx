@@ -6,14 +6,24 @@ import type { VmRow } from '../../store/vm-rows.ts';
 import { formatMB } from '../../format/format.ts';
 import { BarCell } from '../../ui/grid/grid-bar-cell.tsx';
 import type { GridColumn } from '../../ui/grid/grid-types.ts';
+import { HealthBadge } from './replica/health.tsx';
 
 const memoryText = (vm: VmRow): string => `${vm.dynamicMemory ? '≥ ' : ''}${formatMB(vm.ramMB)}`;
+
+const REPLICATION: GridColumn<VmRow> = {
+  id: 'replication',
+  title: 'Replication',
+  width: 104,
+  value: (vm) => vm.replica ?? null,
+  render: (vm) => vm.replica && <HealthBadge health={vm.replica} />,
+  hint: 'The health of its Hyper-V Replica',
+};
 
 /** `largestMB`: the memory that a full bar stands for. `hasRoles`: some applications are followed by "active" or "passive". */
 export const vmColumns = (
   clock: ClockText,
   largestMB: number,
-  hasRoles: boolean,
+  { hasRoles, hasReplicas }: { hasRoles: boolean; hasReplicas: boolean },
   cpu: GridColumn<VmRow>,
 ): GridColumn<VmRow>[] => [
   { id: 'name', title: 'Name', width: 92, narrow: 92, names: true, value: (vm) => vm.name },
@@ -27,6 +37,7 @@ export const vmColumns = (
     render: (vm) => <VmStatusCell row={vm} />,
   },
   { id: 'host', title: 'Host', width: 80, narrow: 80, names: true, value: (vm) => vm.hostName || null },
+  ...(hasReplicas ? [REPLICATION] : []),
   { ...cpu, optional: 1.5 },
   {
     id: 'memory',

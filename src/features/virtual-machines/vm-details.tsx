@@ -10,6 +10,10 @@ import { VmIntegration } from './vm-integration.tsx';
 import { VmJobs } from './vm-jobs.tsx';
 import { VmOverview } from './vm-overview.tsx';
 import { VmStorage } from './vm-storage.tsx';
+import { later } from '../../ui/later.tsx';
+import type { TabDoors } from './replica/replica-tab.tsx';
+
+const ReplicaTab = later(async () => (await import('./replica/replica-tab.tsx')).ReplicaTab);
 
 /** What other features show about a machine. */
 export type DetailSlots = {
@@ -26,9 +30,10 @@ type VmDetailsProps = Pick<ViewProps, 'onTab' | 'goTo'> & {
   /** How many are selected: details are of one of them. */
   of: number;
   slots: DetailSlots;
+  doors: TabDoors;
 };
 
-export function VmDetails({ id, of, tab, onTab, goTo, slots }: VmDetailsProps) {
+export function VmDetails({ id, of, tab, onTab, goTo, slots, doors }: VmDetailsProps) {
   const vm = useEntity('vms', id);
   const deleted = useDatacenter(({ tables }) => (wasRemoved(tables, id) ? nameOfIn(tables)(id) : null));
   if (!vm && deleted !== null)
@@ -50,6 +55,7 @@ export function VmDetails({ id, of, tab, onTab, goTo, slots }: VmDetailsProps) {
       </EmptyState>
     );
   const [, from] = /^why-(\d{1,15})$/.exec(tab ?? '') ?? [];
+  const { replica } = vm;
   return (
     <Tabs
       label={`Details of ${vm.name}`}
@@ -63,6 +69,15 @@ export function VmDetails({ id, of, tab, onTab, goTo, slots }: VmDetailsProps) {
           content: () => <VmOverview vm={vm} onTab={onTab} goTo={goTo} />,
         },
         { id: 'storage', title: 'Storage', content: () => <VmStorage vm={vm} goTo={goTo} /> },
+        ...(replica
+          ? [
+              {
+                id: 'replication',
+                title: 'Replication',
+                content: () => <ReplicaTab key={id} vm={vm} replica={replica} doors={doors} />,
+              },
+            ]
+          : []),
         ...(vm.esx
           ? []
           : [{ id: 'integration', title: 'Integration', content: () => <VmIntegration vm={vm} /> }]),

@@ -5,8 +5,12 @@ import { DeleteDialog } from './delete-dialog.tsx';
 import { LoseMemoryDialog } from './lose-memory-dialog.tsx';
 import { MigrateDialog } from './migrate-dialog.tsx';
 import { PropertiesDialog, type PropertiesDoors } from './properties-dialog.tsx';
+import { later } from '../../ui/later.tsx';
+
+const ReplicaDialog = later(async () => (await import('./replica/replica-dialog.tsx')).ReplicaDialog);
 
 export function VmDialog(props: VmDialogOf & PropertiesDoors & { onDeleted: () => void }) {
+  if ('replica' in props) return <ReplicaDialog {...props} />;
   if ('deletes' in props) return <DeleteDialog {...props} />;
   if ('converts' in props) return <ConvertDialog vm={props.vms[0]} onClose={props.onClose} />;
   if ('properties' in props) return <PropertiesDialog {...props} id={props.vms[0]} />;

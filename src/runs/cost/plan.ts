@@ -46,6 +46,8 @@ import {
   type Measure,
   type Play,
 } from './harms.ts';
+import { REPLICAS_NOT_COUNTED } from '../../domain/replica/text.ts';
+import { hasReplicas } from '../../engine/manage/replica/ends.ts';
 
 type Plan = CostAnswer['plan'];
 
@@ -108,12 +110,15 @@ const told = (base: World, played: readonly PlayedDesign[], measure: Measure): N
   const plan = planOf(played, company);
   const isLater = can(versionIn(base), 'laterHardware');
   const circumstances = { open, money, isLater, mostHosts: MOST_HOSTS.any };
+  const text = planText(plan, open.sites);
+  const caveats = hasReplicas(base) ? [REPLICAS_NOT_COUNTED] : [];
   return {
     ...plan,
-    ...planText(plan, open.sites),
+    ...text,
+    verdict: [text.verdict, ...caveats].join(' '),
     hour: hourText('average', company.stakesOf(open.workloads), money),
     working: hourText('working', company.all, money),
-    assumptions: assumptionsOf(plan, circumstances),
+    assumptions: [...caveats, ...assumptionsOf(plan, circumstances)],
   };
 };
 

@@ -10,7 +10,10 @@ import {
 import { emptyYear, noneByCause, type ByCause, type Year } from './books.ts';
 
 /** What all years have in common. */
-export type Setting = Pick<Outlook, 'seed' | 'currency' | 'leftOut' | 'workingHour' | 'hourFrom'> & {
+export type Setting = Pick<
+  Outlook,
+  'seed' | 'currency' | 'leftOut' | 'hasReplicas' | 'workingHour' | 'hourFrom'
+> & {
   services: Pick<Outlook['services'][number], 'name' | 'countedUnder'>[];
   machines: number;
 };
@@ -104,6 +107,7 @@ export class Tally {
       hourFrom,
       services: services.sort((a, b) => b.cost.mean - a.cost.mean),
       leftOut,
+      ...(this.#setting.hasReplicas && { hasReplicas: true }),
       downtimeMs: this.#all.downtimeMs.estimate(years),
       machineDowntimeMs: this.#all.machineDowntimeMs.estimate(years),
       machineOutages: this.#sums.machineOutages / Math.max(1, machines) / years,

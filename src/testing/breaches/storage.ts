@@ -4,6 +4,7 @@ import type { Ctx } from '../../engine/kernel/context.ts';
 import { always, idle } from '../switches/off.ts';
 import { aMinute, after, breach, type Breach, first, inject, lose, order } from './breach.ts';
 import { poolScenario } from '../pool-files.ts';
+import { productDatacenter } from '../product-datacenters.ts';
 
 const apart = () => (vms: unknown) => new Map((vms as { name: string }[]).map(({ name }) => [name, name]));
 
@@ -169,5 +170,13 @@ export const STORAGE_BREACHES: readonly Breach[] = [
     () => () => undefined,
     lose(2),
     { but: (scenario) => void Object.assign(scenario, poolScenario({ servers: 3 })) },
+  ),
+  breach(
+    'I-42',
+    'a replica that is paused keeps its share of the link',
+    ['manage/replica/sharing.ts', 'ratesOf'],
+    always({ get: () => 1 }),
+    first(order('suspendVmReplication', { vm: 'vm:1' }), aMinute),
+    { but: (scenario) => void Object.assign(scenario, productDatacenter('replica')) },
   ),
 ];

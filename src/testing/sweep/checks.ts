@@ -25,6 +25,7 @@ import {
 import { menus, menusAfterEvent, ofForms } from './menus.ts';
 import { untoldHealthFaults } from './pools.ts';
 import { priceOfSome, tilesOfSome } from './risks.ts';
+import { untrueReplicaForecast } from './replica-forecast.ts';
 import { untrueServices } from './services.ts';
 import { untrueStage } from './stage.ts';
 import { untrueReport, untrueStates } from './states.ts';
@@ -73,4 +74,5 @@ export const CHECKS: Record<string, Check> = {
   moveForecast: { when: 'end', untrue: untrueMoveForecast },
   updateForecast: { when: 'end', untrue: untrueUpdateForecast },
   siteFailoverForecast: { when: 'end', untrue: untrueSiteFailoverForecast },
+  replicaForecast: { when: 'end', untrue: untrueReplicaForecast },
 };

@@ -23,8 +23,6 @@ const firstThat = (seed: string, size: Size, fits: (scenario: Scenario) => boole
 /** Of 20 datacenters, 8 are from 2016 on with a shared volume, 3 have a pool, 6 are samples, and 3 are of any kind. */
 export const sweptDatacenter = (seed: string): Scenario => {
   const dice = diceOf(`${seed}/swept`);
-  // Of dice of their own, so that the other seeds keep their datacenters.
-  if (diceOf(`${seed}/replicas`).below(20) === 0) return randomScenario(seed, 'replica');
   const lot = dice.below(20);
   if (lot < 8) return firstThat(seed, 'small', (it) => isFrom2016(it) && hasSharedVolume(it));
   if (lot < 11) return firstThat(seed, 'pool', isFrom2016);
@@ -33,3 +31,7 @@ export const sweptDatacenter = (seed: string): Scenario => {
 
 export const sweptHistory = (seed: string): History =>
   historyIn(sweptDatacenter(seed), diceOf(`${seed}/history`));
+
+/** Hyper-V Replica has histories of its own, so that the seeds of the others keep theirs. */
+export const replicaHistory = (seed: string): History =>
+  historyIn(randomScenario(seed, 'replica'), diceOf(`${seed}/history`));

@@ -1,13 +1,18 @@
 /** The sweep's share of a swarm. */
 import { newResult, SHRUNK, type ShareResult } from '../swarm-share.ts';
-import { sweptHistory } from './histories.ts';
+import { replicaHistory, sweptHistory } from './histories.ts';
 import { shrinkHistory } from './shrunk.ts';
 import { sweep } from './sweep.ts';
+import { diceOf } from '../../engine/testing/dice.ts';
+
+/** One new seed in 20, and each that has the word in it. Those of the fixed sample stand for the same history as in its test. */
+const hasReplicas = (seed: string): boolean =>
+  seed.includes('replica') || (!seed.startsWith('sample-') && diceOf(`${seed}/replicas`).below(20) === 0);
 
 export const sweepShare = (seeds: readonly string[]): ShareResult => {
   const total = { ...newResult(), sweeps: seeds.length };
   for (const seed of seeds) {
-    const history = sweptHistory(seed);
+    const history = hasReplicas(seed) ? replicaHistory(seed) : sweptHistory(seed);
     const wrong = sweep(history);
     if (wrong.length === 0) continue;
     const shrunk = total.failures.length < SHRUNK ? shrinkHistory(history, wrong[0]) : null;

@@ -19,6 +19,7 @@ import type { CommandName } from '../../protocol/commands.ts';
 import { withPlan } from '../../worker/planned.ts';
 import { smallSamples } from '../product-datacenters.ts';
 import { menusOf } from './menus-of.ts';
+import { usesReplica } from '../../domain/replica/replica.ts';
 
 const WAITS = [0, 5 * SECOND, 40 * SECOND, 3 * MINUTE, 12 * MINUTE];
 /** The stage gets as long as the console took, and this much more. The cluster's own retry after an hour must not count. */
@@ -135,11 +136,13 @@ const upAtConsole = (from: Engine): { up: VmId[]; ms: number } => {
 const untrueFailover = (presenter: Presenter): string[] => {
   const plan = presenter.choose('Fail over');
   if (!plan) return [];
-  const { site, back, backAt, workLostMs } = plan.failover!;
+  const { back, backAt, workLostMs } = (plan.failover ?? plan.replicaFailover)!;
   const { world } = presenter.engine;
   presenter.wait(Math.ceil(1.25 * (backAt - plan.at)) + MINUTE);
   const late = back.filter((vm) => !isServing(world.vms[vm]));
-  const lostMs = world.sites[site].failover?.workLostMs;
+  const lostMs = plan.failover
+    ? world.sites[plan.failover.site].failover?.workLostMs
+    : Math.max(...back.map((vm) => world.vms[vm].replica?.lastFailover?.workLostMs ?? Infinity));
   return [
     ...(late.length > 0 ? [`the failover does not bring back what it promised: ${late.join()}`] : []),
     ...(Math.abs((lostMs ?? Infinity) - workLostMs) > SECOND
@@ -181,6 +184,6 @@ export const untrueTalk = (presenter: Presenter, dice: Dice): string[] => {
 
 /** A talk begins with a sample as it is, so it has a history of its own. */
 export const untrueStage = (_engine: Engine, dice: Dice, { scenario }: History): string[] =>
-  smallSamples().some(({ name }) => name === scenario.name)
+  usesReplica(scenario) || smallSamples().some(({ name }) => name === scenario.name)
     ? untrueTalk(new Presenter(createEngine(scenario)), dice)
     : [];

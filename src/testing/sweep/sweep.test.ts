@@ -4,7 +4,7 @@ import type { CaseFile } from '../case-file.ts';
 import { smallSamples } from '../product-datacenters.ts';
 import { sampleSize } from '../sample-size.ts';
 import type { Check } from './checks.ts';
-import { sweptDatacenter, sweptHistory } from './histories.ts';
+import { replicaHistory, sweptDatacenter, sweptHistory } from './histories.ts';
 import { historyOf, shrinkHistory } from './shrunk.ts';
 import { sweep } from './sweep.ts';
 
@@ -25,6 +25,13 @@ describe('the sweep', () => {
     'given the history %s, then all that the console claims is true',
     (seed) => {
       expect(sweep(sweptHistory(seed))).toEqual([]);
+    },
+  );
+
+  it.each(Array.from({ length: sampleSize(2, 60) }, (_, i) => `sample-replica-${i}`))(
+    'given the history %s with replicas, then all that the console claims is true',
+    (seed) => {
+      expect(sweep(replicaHistory(seed))).toEqual([]);
     },
   );
 

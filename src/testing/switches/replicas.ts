@@ -1,4 +1,7 @@
 /** Hyper-V Replica. */
+import { allFacts } from '../../engine/kernel/history.ts';
+import { productDatacenter } from '../product-datacenters.ts';
+import type { Checked, Lab } from './checks.ts';
 import { always, idle, off, type SwitchedOff } from './off.ts';
 
 export const REPLICA_SWITCHES: readonly SwitchedOff[] = [
@@ -114,4 +117,58 @@ export const REPLICA_SWITCHES: readonly SwitchedOff[] = [
     ['manage/replica/after-failover.ts', 'followAddress'],
     idle,
   ),
+];
+
+const TESTED = 'src/engine/manage/replica/replica.test.ts';
+
+/** The site of an old domain controller was lost 100 s after its last log closed. */
+const afterLoss = (lab: Lab) => {
+  const scenario = productDatacenter('replica');
+  scenario.vms[0].app = 'domain-controller';
+  const engine = lab.createEngine(scenario);
+  engine.runUntil(400_000);
+  engine.order('injectFault', { fault: { kind: 'siteLoss', site: 'site:1' } });
+  engine.runUntil(700_000);
+  return engine;
+};
+
+export const REPLICA_CHECKS: readonly Checked[] = [
+  {
+    ...off(
+      'R-1816',
+      'every domain controller is safe',
+      TESTED,
+      ['../domain/machines/guest-abilities.ts', 'isFrom2012'],
+      always(true),
+    ),
+    check: (lab) => {
+      const engine = afterLoss(lab);
+      engine.order('failOverVm', { vm: 'vm:1', point: 0, start: true });
+      return allFacts(engine.world.history).some(({ kind }) => kind === 'replicaRisksRollback');
+    },
+    sees: true,
+  },
+  {
+    ...off(
+      'R-1817',
+      'the diagnosis knows no replica',
+      TESTED,
+      ['answers/diagnosis/warnings/replicas.ts', 'withReplicas'],
+      () => (_, blocked) => blocked,
+    ),
+    check: (lab) => lab.answer(afterLoss(lab), 'recoveryPlan', {}).replicaFailover?.workLostMs,
+    sees: 100_000,
+  },
+  {
+    ...off('R-1818', 'a forecast plays no start', TESTED, ['manage/moving/ending.ts', 'resume'], idle),
+    check: (lab) => {
+      const told = lab.answer(afterLoss(lab), 'replicaForecast', {
+        vms: ['vm:1'],
+        kind: 'unplanned',
+        point: 0,
+      });
+      return 'machines' in told && told.machines[0].failure;
+    },
+    sees: null,
+  },
 ];

@@ -2,6 +2,7 @@
 import type { GuestCluster } from '../../domain/clusters/guest-clusters.ts';
 import type { EntityOf, Kind } from '../../domain/records.ts';
 import type { Outage, Vm } from '../../domain/records/virtual-machines.ts';
+import { veiledReplica } from './replication.ts';
 
 const withoutCause = (outage: Outage): Outage => (outage.planned ? outage : { ...outage, because: 0 });
 
@@ -56,7 +57,11 @@ const MASKS: { [K in Kind]: Mask<K> } = {
   arrays: () => ({ persistentReservations: true }),
   luns: () => ({ broken: false, stolen: false, checkMs: 0, fillMB: 0 }),
   resources: () => ({ hungUntil: null }),
-  vms: (vm) => ({ ...outagesOf(vm), ...fromOutside(vm) }),
+  vms: (vm) => ({
+    ...outagesOf(vm),
+    ...fromOutside(vm),
+    ...(vm.replica && { replica: veiledReplica(vm.replica) }),
+  }),
   guestClusters: (cluster) => ({ ...outagesOf(cluster), ...untilNoticed(cluster) }),
   servers: () => ({ stopped: [] }),
   hostGroups: 'shown',

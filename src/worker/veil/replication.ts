@@ -1,5 +1,6 @@
 /** From the site of a copy, nobody can see whether its source is gone or still being written to. */
 import type { ReplicationReport } from '../../domain/replication/replication.ts';
+import { emptyLog, type Replica } from '../../domain/replica/replica.ts';
 
 const UNKNOWN =
   'The arrays have lost contact. How much work a failover would lose is not known: users may still be writing to the source.';
@@ -20,3 +21,12 @@ export const veiledReplication = (report: ReplicationReport): ReplicationReport 
     chart: chart.filter(({ at }) => at <= lastContactAt),
   };
 };
+
+/** Hyper-V shows state and health. The obstacle and the logs would tell what has failed, and when. */
+export const veiledReplica = (replica: Replica): Replica => ({
+  ...replica,
+  obstacle: null,
+  lookAt: null,
+  because: 0,
+  log: emptyLog(0),
+});

@@ -46,7 +46,7 @@ const MASKS: { [K in Finding['kind']]: Mask<K> } = {
   pool: ({ why }) => (why === 'noQuorum' || why === 'detached' ? { until: null } : null),
   // The array shows the state of its replication.
   noCopy: 'shown',
-  replica: 'shown',
+  replica: () => ({ since: null }),
   volumesLost: 'shown',
   storageMaintenance: 'shown',
   evicted: 'shown',

@@ -1,13 +1,15 @@
-/** A site failover as the other way back. It is no step of a plan, because it is a choice that can cost work. */
+/** A failover of a site, or to replicas, as the other way back. It is no step of a plan, because it is a choice that can cost work. */
 import { lostIn } from '../../../domain/diagnosis/plan-text.ts';
 import type { VmId } from '../../../domain/ids.ts';
-import { isServing } from '../../../domain/machines/vm-status.ts';
-import type { RecoveryPlan, SiteWay } from '../../../domain/outages/recovery-plan.ts';
+import { isActive, isServing } from '../../../domain/machines/vm-status.ts';
+import type { RecoveryPlan, ReplicaWay, SiteWay } from '../../../domain/outages/recovery-plan.ts';
 import type { Sliced } from '../../../domain/slices.ts';
 import type { SimMs } from '../../../domain/units.ts';
 import type { World } from '../../kernel/world.ts';
 import { forecastFailover } from '../forecast/site.ts';
 import { MOMENT_MS } from './plan.ts';
+import { diagnose } from '../diagnosis/diagnose.ts';
+import { forecastReplicas } from '../forecast/replica.ts';
 
 /** The failover is foretold with usual durations, so a lead of a moment proves nothing. */
 const beats = (plan: RecoveryPlan, back: readonly VmId[], backAt: SimMs): boolean =>
@@ -15,9 +17,12 @@ const beats = (plan: RecoveryPlan, back: readonly VmId[], backAt: SimMs): boolea
   plan.awaited.every((vm) => back.includes(vm)) &&
   backAt + MOMENT_MS < plan.backAt;
 
+const waitingIn = (plan: RecoveryPlan): Set<VmId> =>
+  new Set([...(plan.steps.length > 0 ? plan.awaited : []), ...lostIn(plan)]);
+
 /** Only a site in which nothing is available is tried, and only if its machines do not come back without help. */
 export function* siteWayIn(world: World, plan: RecoveryPlan): Sliced<SiteWay | null> {
-  const waiting = new Set([...(plan.steps.length > 0 ? plan.awaited : []), ...lostIn(plan)]);
+  const waiting = waitingIn(plan);
   for (const { id: site } of Object.values(world.sites)) {
     const own = Object.values(world.vms).filter(({ luns }) =>
       luns.some((lun) => world.arrays[world.luns[lun].array].site === site),
@@ -34,4 +39,22 @@ export function* siteWayIn(world: World, plan: RecoveryPlan): Sliced<SiteWay | n
     }
   }
   return null;
+}
+
+/** A primary that is cut off but still running is left out, because two copies of it would run (R-1817). */
+export function* replicaWayIn(world: World, plan: RecoveryPlan): Sliced<ReplicaWay | null> {
+  if (world.nextId.replica === undefined) return null;
+  const waiting = waitingIn(plan);
+  for (const step of plan.steps) if (step.name === 'failOverVm') waiting.delete(step.args.vm);
+  const vms = diagnose(world)
+    .machines.flatMap(({ replicas }) => replicas?.vms ?? [])
+    .filter((vm) => waiting.has(vm) && !isActive(world.vms[vm].phase));
+  if (vms.length === 0) return null;
+  const forecast = yield* forecastReplicas(world, { vms, kind: 'unplanned', point: 0 });
+  const ready = 'machines' in forecast ? forecast.machines.filter(({ readyInMs }) => readyInMs !== null) : [];
+  if (ready.length === 0) return null;
+  const back = ready.map(({ vm }) => vm);
+  const backAt = world.now + Math.max(...ready.map(({ readyInMs }) => readyInMs!));
+  const workLostMs = Math.max(...ready.map((it) => it.workLostMs!));
+  return { back, backAt, workLostMs, isQuicker: beats(plan, back, backAt) };
 }

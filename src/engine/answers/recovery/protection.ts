@@ -119,7 +119,7 @@ class Protector {
     // A host that keeps failing would make the wait endless.
     if (world.now > this.#actedAt + PATIENCE_MS) return;
     for (const it of this.warnings)
-      if (it.kind === 'pool' || it.kind === 'noCopy')
+      if (it.kind === 'pool' || it.kind === 'noCopy' || (it.kind === 'replica' && !it.isIntended))
         this.#repairedAt = Math.max(this.#repairedAt, it.until ?? 0);
     // A pool that lacks a server has no time at which it is healthy, but its repairs end all the same.
     for (const { pool } of poolsIn(world))

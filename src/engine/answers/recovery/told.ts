@@ -1,6 +1,12 @@
 /** The diagnosis and the recovery plan with their texts, for the API and the command line. */
 import { namingFields } from '../../../domain/actions.ts';
-import { lostIn, outlookText, siteWayText, stagesOf } from '../../../domain/diagnosis/plan-text.ts';
+import {
+  lostIn,
+  outlookText,
+  replicaWayText,
+  siteWayText,
+  stagesOf,
+} from '../../../domain/diagnosis/plan-text.ts';
 import { problemsOf } from '../../../domain/diagnosis/problems.ts';
 import { toldWarnings } from '../../../domain/diagnosis/told-warnings.ts';
 import { idOf } from '../../../domain/diagnosis/warnings.ts';
@@ -21,7 +27,7 @@ import { wordsIn } from '../diagnosis/words.ts';
 import type { World } from '../../kernel/world.ts';
 import { nameIn } from '../../checks/names.ts';
 import { vmsOf } from '../../cluster/resource.ts';
-import { siteWayIn } from './other-site.ts';
+import { replicaWayIn, siteWayIn } from './other-site.ts';
 import { planRecovery } from './plan.ts';
 import { withProtection } from './protection.ts';
 import { Rehearsal } from './rehearsal.ts';
@@ -59,6 +65,7 @@ export const namesFor = (world: World, steps: readonly AnyStep[]): NameOf => {
 export function* toldPlan(world: World): Sliced<ToldPlan> {
   const plan = yield* withProtection(world, yield* planRecovery(world));
   const siteWay = yield* siteWayIn(world, plan);
+  const replicaWay = yield* replicaWayIn(world, plan);
   yield;
   const { at, isTried, back, backAt, spared, keptDown, protection } = plan;
   // At the same instant, the steps for virtual machines come first, as they did when they were played.
@@ -70,6 +77,7 @@ export function* toldPlan(world: World): Sliced<ToldPlan> {
     isForProtection: protection.steps.includes(stage.steps[0]),
   }));
   const failover = siteWay && { ...siteWay, text: siteWayText(siteWay, at, words) };
+  const replicaFailover = replicaWay && { ...replicaWay, text: replicaWayText(replicaWay, at, words) };
   return {
     at,
     isTried,
@@ -82,8 +90,9 @@ export function* toldPlan(world: World): Sliced<ToldPlan> {
     mended: protection.mended.map(idOf),
     mendedAt: protection.mendedAt,
     disturbed: protection.disturbed,
-    outlook: sentences(outlookText(plan, words), failover && failover.text),
+    outlook: sentences(outlookText(plan, words), failover && failover.text, replicaFailover?.text),
     failover,
+    ...(replicaFailover && { replicaFailover }),
   };
 }
 

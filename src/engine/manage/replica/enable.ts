@@ -1,5 +1,5 @@
 /** The actions that begin, change and end the replication of a virtual machine (R-1800, R-1802, R-1804, R-1810). */
-import type { CauseId, HostId, VmId } from '../../../domain/ids.ts';
+import type { CauseId, ClusterId, HostId, VmId } from '../../../domain/ids.ts';
 import { diskName, diskNamed } from '../../../domain/machines/disk-places.ts';
 import { expansionMB, passThroughLuns } from '../../../domain/machines/virtual-disks.ts';
 import type { GivenReplicaSettings } from '../../../domain/replica/actions.ts';
@@ -134,6 +134,12 @@ const leastUsed = (world: ReadWorld, hosts: readonly HostId[]): HostId | undefin
   return hosts.toSorted((a, b) => countOn(a) - countOn(b)).at(0);
 };
 
+/** A broker that was just added is waited for, so that a cluster can be prepared and used in one go. */
+const isBrokerStarting = ({ clusters, groups }: ReadWorld, id: ClusterId | null): boolean => {
+  const broker = id && clusters[id].replicaBroker;
+  return Boolean(broker && groups[broker].work.kind === 'comingOnline');
+};
+
 const planReplica = (world: ReadWorld, args: Args<'enableReplication'>): NewReplica | NonNullable<Check> => {
   const vm = world.vms[args.vm];
   const settings = settingsOf(USUAL_REPLICA, args);
@@ -155,9 +161,11 @@ const planReplica = (world: ReadWorld, args: Args<'enableReplication'>): NewRepl
       world,
       hostsOf(world, place).filter((it) => canHold(world, it, place)),
     ) ?? to!;
+  const why = obstacleTo(world, senderOf(world, vm), { ...place, host });
+  const isPassing = why === 'broker' && isBrokerStarting(world, place.cluster);
   return (
     hasRoom(world, vm, lun, usedBy(disks.map((disk) => copiedDisk(vm, disk, lun))), 'lun') ??
-    cannotSend(world, vm, obstacleTo(world, senderOf(world, vm), { ...place, host }), place) ?? {
+    cannotSend(world, vm, isPassing ? null : why, place) ?? {
       host,
       cluster: place.cluster,
       lun,

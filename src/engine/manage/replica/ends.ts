@@ -17,6 +17,8 @@ export type Replicated = Machine & { readonly replica: ReadReplica };
 
 export const isReplicated = (vm: Machine): vm is Replicated => vm.replica !== undefined;
 
+export const hasReplicas = ({ vms }: ReadWorld): boolean => Object.values(vms).some(isReplicated);
+
 /** Where a copy is, or is to be. */
 export type Place = { host: HostId; cluster: ClusterId | null; machine: { luns: readonly LunId[] } };
 

@@ -75,9 +75,11 @@ export const followWork = (ctx: Ctx, vm: Replicated): void => {
       ? undefined
       : giveUp(ctx, id, 'the replica is in use now, but did not start');
   }
+  // A shutdown cannot be called off, so a job that gave up during it could not start the primary again.
+  if (phase.kind === 'stopping') return;
   if (replica.obstacle !== null) return giveUp(ctx, id, whyText(world, replica.obstacle.why, replica));
   if (replica.stage === 'waiting') return giveUp(ctx, id, 'the replica needs a resynchronization');
-  if (work.step === 'stopping' && phase.kind !== 'stopping') {
+  if (work.step === 'stopping') {
     if (phase.kind !== 'off') return giveUp(ctx, id, 'the virtual machine did not shut down');
     endStep(ctx, id, 'sending', vm.lastFact);
     startPreparation(ctx, id, vm.lastFact);

@@ -7,12 +7,14 @@ import { PROFILES } from '../../../domain/load/profiles.ts';
 import { STARTING } from '../../../domain/load/utilisation.ts';
 import type { VmDisk } from '../../../domain/records/virtual-machines.ts';
 import { clockOf, logAt, type Clock } from '../../../domain/replica/log.ts';
-import type {
-  CopiedMachine,
-  Replica,
-  ReplicaLoad,
-  ReplicaLog,
-  ReplicaSettings,
+import {
+  emptyLog,
+  NO_WRITES,
+  type CopiedMachine,
+  type Replica,
+  type ReplicaLoad,
+  type ReplicaLog,
+  type ReplicaSettings,
 } from '../../../domain/replica/replica.ts';
 import type { Lun } from '../../../domain/records/hardware.ts';
 import { configurationOf } from '../../checks/vm-version.ts';
@@ -47,8 +49,6 @@ export const tell = (ctx: Ctx, id: VmId, fact: FactName, { data, host, cause }: 
   const options = { ...(data && { data }), cause: cause ?? replica.because };
   return (replica.because = ctx.tell(fact, { vm: id, ...(host && { host }) }, options));
 };
-
-const NO_WRITES: ReplicaLoad = { app: 'none', curve: 'flat', iops: 0 };
 
 /** The I/O of a virtual machine is divided evenly among its disks, as in R-1102. */
 const shareOf = (vm: Replicated): number => replicatedDisks(vm, vm.replica.machine).length / vm.disks.length;
@@ -131,19 +131,7 @@ export const newReplica = (
     stage: 'ready',
     paused: null,
     obstacle: null,
-    log: {
-      at: now,
-      resyncMB: 0,
-      unsent: [],
-      load: NO_WRITES,
-      sendsMBs: 0,
-      lastCopyAt: null,
-      lastWriteAt: now,
-      copyOf: now,
-      compareMs: 0,
-      missed: 0,
-      countedFrom: now,
-    },
+    log: emptyLog(now),
     pointsFrom: now,
     test: null,
     work: null,

@@ -100,6 +100,35 @@ it('given an array that has lost its data, when a recovery is planned, then the 
   expect(JSON.stringify(answer(engine, 'recoveryPlan', {}))).toContain('"failOverVm"');
 });
 
+it.each([0, 10_000, 24_999, 25_000])(
+  'given a planned failover, when the site of the replica is lost %i ms into it, then the primary runs again',
+  (ms) => {
+    const engine = opened();
+    engine.runUntil(200_000);
+    engine.order('plannedFailover', { vm, shutDown: true, reverse: true, start: false });
+    engine.runUntil(200_000 + ms);
+    engine.order('injectFault', { fault: { kind: 'siteLoss', site: 'site:2' } });
+    engine.runUntil(900_000);
+    expect(engine.world.vms[vm]).toMatchObject({ phase: { kind: 'running' }, replica: { mode: 'Primary' } });
+  },
+);
+
+it('given a lost site, when a recovery is planned, then the failover is offered, and afterward the plan ends the second copy', () => {
+  const engine = opened();
+  engine.runUntil(640_000);
+  engine.order('injectFault', LOSE_SITE);
+  engine.runUntil(700_000);
+  expect(answer(engine, 'recoveryPlan', {}).replicaFailover).toMatchObject({
+    back: [vm],
+    workLostMs: 40_000,
+  });
+  engine.order('failOverVm', FAIL_OVER);
+  engine.runUntil(1_200_000);
+  const { stages, replicaFailover } = answer(engine, 'recoveryPlan', {});
+  expect(replicaFailover).toBeUndefined();
+  expect(stages.map(({ text }) => text)).toContain('Turn off the former primary of SQL01');
+});
+
 it.each([0, 1, 2])('given random run %i with replicas, then every invariant holds', (seed) => {
   expect(randomRun(`replica-${seed}`, { size: 'replica' }).wrong).toEqual([]);
 });

@@ -1,0 +1,83 @@
+/** Hyper-V Replica from the first copy to the way home. */
+import { expect, test } from '@playwright/test';
+import { axeFindings } from '../axe.ts';
+import { Lab } from '../console.ts';
+
+const MINUTE = 60_000;
+const VMS = 'Virtual Machines';
+
+test('given a replicated virtual machine, when its site is lost, then it fails over, and comes home after the repair', async ({
+  page,
+}) => {
+  const lab = await Lab.open(page);
+  const dialog = page.getByRole('dialog');
+  const step = (name: string) =>
+    lab.details.getByRole('group', { name: 'Replication' }).getByRole('button', { name }).click();
+  const confirm = async (name: string) => {
+    await dialog.getByRole('button', { name, exact: true }).click();
+    await dialog.waitFor({ state: 'hidden' });
+  };
+  const expectCell = (column: string, text: RegExp) =>
+    expect.poll(() => lab.cell(VMS, 'FS01', column)).toMatch(text);
+  const showReplication = async () => {
+    await lab.show(VMS);
+    await lab.select(VMS, 'FS01');
+    await lab.openTab('Replication');
+  };
+
+  await test.step('replication is enabled, and the first copy ends', async () => {
+    await lab.openDatacenter('Hyper-V Replica');
+    await lab.pause();
+    await showReplication();
+    await step('Remove replication');
+    await confirm('Remove the replication of FS01');
+    await expectCell('Replication', /^$/);
+    await lab.actIn('More actions', 'Backup and replication');
+    await page.getByRole('menuitem', { name: 'Enable replication…' }).click();
+    await expect(dialog.getByRole('combobox', { name: 'Replica server' })).toContainText('CLUSTER-B');
+    expect(await axeFindings(page)).toEqual([]);
+    await confirm('Replicate FS01');
+    await expectCell('Replication', /Warning/);
+    await lab.advance(8 * 60 * MINUTE);
+    await expectCell('Replication', /Normal/);
+  });
+
+  await test.step('the site is lost, and the plan offers the failover', async () => {
+    await page.keyboard.press('Control+k');
+    await lab.injectChosen('lose site', { Site: 'A' }, 'Take down A');
+    await lab.advance(2 * MINUTE);
+    await lab.show('Overview');
+    const plan = page.getByRole('region', { name: 'Recovery plan' });
+    await expect(plan).toContainText(/A failover to Hyper-V Replica .* of\swork/);
+    await lab.ordered(() => plan.getByRole('button', { name: 'Fail over to the replicas' }).click());
+    await expect(page.getByRole('group', { name: 'A1', exact: true })).toContainText('Former primar');
+    await lab.advance(10 * MINUTE);
+    await expect(lab.available).toContainText(/5\s*of\s5/);
+  });
+
+  await test.step('the site returns, and replication is reversed', async () => {
+    await lab.chooseCommand('Heal everything');
+    await confirm('Heal everything');
+    await lab.advance(15 * MINUTE);
+    await showReplication();
+    await expect(lab.details).toContainText('The former primary is running, too.');
+    expect(await axeFindings(page)).toEqual([]);
+    await lab.ordered(() => step('Turn off former primary'));
+    await step('Mark as replica');
+    await confirm('Give up the former primary of FS01');
+    await step('Reverse replication');
+    await confirm('Reverse the replication of FS01');
+    await lab.advance(3 * 60 * MINUTE);
+    await expectCell('Replication', /Normal/);
+  });
+
+  await test.step('a planned failover goes home without losing work', async () => {
+    await expectCell('Host', /^B/);
+    await step('Planned failover');
+    await expect(dialog).toContainText(/FS01 would be available again .* loses no work/);
+    await confirm('Shut down and fail over FS01');
+    await lab.advance(10 * MINUTE);
+    await expectCell('Host', /^A/);
+    await expectCell('Replication', /Normal/);
+  });
+});

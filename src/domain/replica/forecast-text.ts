@@ -1,0 +1,52 @@
+/** The forecast of a failover to replicas in words. */
+import { aboutText, machinesText, sentences, type Words } from '../diagnosis/wording.ts';
+import { refusalText } from '../refusals.ts';
+import { reasonAndNext } from '../refusals/refusal-info.ts';
+import { workText } from '../replication/text.ts';
+import type { ReplicaFailoverChoice, ReplicaOutlook } from './replica.ts';
+
+type Names = Pick<Words, 'nameOf'>;
+
+/** `machines`: those that would be failed over. */
+export const forecastText = (
+  kind: ReplicaFailoverChoice['kind'],
+  machines: readonly ReplicaOutlook[],
+  words: Names,
+): string => {
+  const ready = machines.filter(({ readyInMs }) => readyInMs !== null);
+  const ms = Math.max(0, ...ready.map(({ readyInMs }) => readyInMs!));
+  if (kind === 'test')
+    return sentences(
+      'Users notice nothing.',
+      ready.length > 0 &&
+        `Once you start ${ready.length === 1 ? 'it, the test boots' : 'them, the tests boot'} within ${aboutText(ms)}.`,
+    );
+  const lostMs = Math.max(...machines.map(({ workLostMs }) => workLostMs!));
+  const who = machinesText(
+    ready.map(({ vm }) => vm),
+    words,
+  );
+  return sentences(
+    ready.length > 0 && `${who} would be available again within ${aboutText(ms)}.`,
+    `The failover loses ${machines.length > 1 && lostMs > 0 ? 'up to ' : ''}${workText(lostMs)}.`,
+  );
+};
+
+const MOST_REMARKS = 5;
+
+/** Refusals first, then failures, then what else to know. */
+export const outlookRemarks = (machines: readonly ReplicaOutlook[], { nameOf }: Names): string[] => {
+  const named = ({ vm }: ReplicaOutlook, text: string) =>
+    machines.length > 1 ? `${nameOf(vm)}: ${text}` : text;
+  const all = [
+    ...new Set([
+      ...machines.flatMap(({ refusal }) => (refusal ? reasonAndNext(refusalText(refusal)) : [])),
+      ...machines.flatMap((it) =>
+        it.failure ? `${nameOf(it.vm)} would not be available. ${it.failure}` : [],
+      ),
+      ...machines.flatMap((it) => it.cautions.map((text) => named(it, text))),
+    ]),
+  ];
+  const more = all.length - MOST_REMARKS;
+  return more > 1 ? [...all.slice(0, MOST_REMARKS), `There are ${more} more warnings.`] : all;
+};

@@ -1,0 +1,36 @@
+/** What a host says about the copies of Hyper-V Replica that it keeps. They are off, so they get a note and no tile. */
+import type { HostId } from '../../domain/ids.ts';
+import type { Vm } from '../../domain/records/virtual-machines.ts';
+import { listed } from '../../domain/text/listed.ts';
+import type { Tables } from '../../store/datacenter-store.ts';
+
+export type ReplicaNote = { tone: 'ok' | 'warning'; text: string };
+
+/** What one copy is called, and several. The worst come first, because a small host has room for one note. */
+const KINDS = {
+  runs: ['Former primary running', 'Former primaries running'],
+  Critical: ['Critical replica', 'Critical replicas'],
+  Warning: ['Replica with a warning', 'Replicas with a warning'],
+  former: ['Former primary', 'Former primaries'],
+  Normal: ['Replica', 'Replicas'],
+} as const;
+
+const kindOf = ({ replica }: Vm): string =>
+  replica!.mode === 'Primary' ? replica!.health : replica!.trouble === 'twoCopies' ? 'runs' : 'former';
+
+const MOST_NAMED = 2;
+
+export const copiesByHost = ({ vms }: Tables): Map<HostId, Vm[]> => {
+  const all = new Map<HostId, Vm[]>();
+  for (const vm of vms.values())
+    if (vm.replica) (all.get(vm.replica.host) ?? all.set(vm.replica.host, []).get(vm.replica.host)!).push(vm);
+  return all;
+};
+
+export const replicaNotes = (vms: readonly Vm[] = []): ReplicaNote[] =>
+  Object.entries(KINDS).flatMap(([kind, [one, several]]) => {
+    const names = vms.filter((vm) => kindOf(vm) === kind).map(({ name }) => name);
+    if (names.length === 0) return [];
+    const text = `${names.length === 1 ? one : several}: ${names.length > MOST_NAMED ? names.length : listed(names)}`;
+    return { tone: kind === 'Normal' || kind === 'former' ? 'ok' : 'warning', text };
+  });

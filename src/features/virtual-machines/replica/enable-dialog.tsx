@@ -1,0 +1,115 @@
+/** Enable replication: where the replicas go and how often, after whatever the two ends still lack. */
+import { useState } from 'react';
+import { FREQUENCIES, MOST_RECOVERY_POINTS, USUAL_REPLICA } from '../../../domain/replica/replica.ts';
+import { formatDuration } from '../../../format/format.ts';
+import { useDatacenter, useNameOf, useStore } from '../../../store/hooks.tsx';
+import { FormRow } from '../../../ui/form-row.tsx';
+import { useChoice } from '../../../ui/use-choice.ts';
+import { Frame, useSubject, type Machines, type ReplicaOrder } from './frame.tsx';
+import { preparationOf, sourcesOf, targetsOf } from './preparation.ts';
+
+type SelectProps = {
+  label: string;
+  hint: string;
+  value: string | number;
+  options: readonly (readonly [value: string | number, text: string])[];
+  onChange: (value: string) => void;
+};
+
+function Select({ label, hint, value, options, onChange }: SelectProps) {
+  return (
+    <FormRow label={label} hint={hint}>
+      {(control) => (
+        <select {...control} value={value} onChange={({ target }) => onChange(target.value)}>
+          {options.map(([option, text]) => (
+            <option key={option} value={option}>
+              {text}
+            </option>
+          ))}
+        </select>
+      )}
+    </FormRow>
+  );
+}
+
+const NO_TARGET =
+  'Replicas need another host or cluster. Add a host first, or choose a replica site in File, New.';
+
+export function EnableDialog({ vms: all, onClose }: Machines) {
+  const nameOf = useNameOf();
+  useDatacenter(({ versions }) => [versions.vms, versions.hosts, versions.clusters].join());
+  const { tables } = useStore().getState();
+  // After a refusal halfway, the button continues with the others.
+  const left = all.filter((vm) => !tables.vms.get(vm)?.replica);
+  const vms = left.length > 0 ? left : all;
+  const sources = sourcesOf(tables, vms);
+  const targets = targetsOf(tables, sources);
+  const [chosen, choose] = useChoice<string>(targets.at(0)?.id ?? null);
+  const [frequencySeconds, setFrequency] = useState(USUAL_REPLICA.frequencySeconds);
+  const [recoveryPoints, setPoints] = useState(USUAL_REPLICA.recoveryPoints);
+  const [connected, setConnected] = useState(true);
+  const target = targets.find(({ id }) => id === chosen);
+  const first = target ? preparationOf([target, ...sources]) : [];
+  const settings = { lun: null, excludedDisks: [], start: true, frequencySeconds, recoveryPoints, connected };
+  const enable = target
+    ? vms.map((vm): ReplicaOrder => ({
+        name: 'enableReplication',
+        args: { vm, to: target.host, ...settings },
+      }))
+    : [];
+  return (
+    <Frame
+      title={`Enable replication: ${useSubject(all)}`}
+      description="Hyper-V copies the disks to another host or cluster, and then sends the changes. It never fails over automatically."
+      label={`Replicate ${useSubject(vms)}`}
+      orders={[...first.map(({ order }) => order), ...enable]}
+      blocked={target ? undefined : targets.length > 0 ? 'Choose a replica server.' : NO_TARGET}
+      onClose={onClose}
+    >
+      <Select
+        label="Replica server"
+        hint="A cluster needs a shared volume for replicas, and a single host a LUN."
+        value={chosen ?? ''}
+        options={targets.map(({ id, name, site }) => [id, site ? `${name}, in ${nameOf(site)}` : name])}
+        onChange={choose}
+      />
+      <Select
+        label="Send changes every"
+        hint="A failover loses about this much work, and more if replication is behind."
+        value={frequencySeconds}
+        options={FREQUENCIES.map((seconds) => [seconds, formatDuration(seconds * 1_000)])}
+        onChange={(value) => setFrequency(Number(value))}
+      />
+      <Select
+        label="Hourly recovery points"
+        hint="The latest point is always kept."
+        value={recoveryPoints}
+        options={Array.from({ length: MOST_RECOVERY_POINTS + 1 }, (_, i) => [
+          i,
+          i === 0 ? 'None' : String(i),
+        ])}
+        onChange={(value) => setPoints(Number(value))}
+      />
+      <Select
+        label="Network of the replica"
+        hint="Hyper-V leaves it disconnected by default. Users then cannot reach it after a failover."
+        value={String(connected)}
+        options={[
+          ['true', 'Connected'],
+          ['false', 'Disconnected'],
+        ]}
+        onChange={(value) => setConnected(value === 'true')}
+      />
+      {first.length > 0 && (
+        <section aria-label="Preparation">
+          <p>Both ends are prepared first, so that a failover can be reversed:</p>
+          <ol>
+            {first.map(({ text }) => (
+              <li key={text}>{text}</li>
+            ))}
+          </ol>
+        </section>
+      )}
+    </Frame>
+  );
+}

@@ -1,0 +1,144 @@
+/** The entries of Hyper-V Replica for selected virtual machines. Only those that fit a state among them are listed. */
+import type { Order } from '../../../client/order.tsx';
+import type { VmId } from '../../../domain/ids.ts';
+import { offerText } from '../../../domain/offers.ts';
+import type { Vm } from '../../../domain/records/virtual-machines.ts';
+import {
+  MOST_FAILED_OVER,
+  type Replica,
+  type ReplicaFailoverChoice,
+} from '../../../domain/replica/replica.ts';
+import type { Action } from '../../../ui/action.ts';
+import type { IconName } from '../../../ui/icons.tsx';
+import type { OpenForm } from '../vm-forms.ts';
+
+/** They give something up, or cannot be taken back in Hyper-V, so a dialog says what they do. */
+export type ReplicaStep =
+  | 'cancelFailover'
+  | 'completeFailover'
+  | 'markAsReplica'
+  | 'reverseVmReplication'
+  | 'removeVmReplication';
+
+export type ReplicaDialogOf = {
+  vms: VmId[];
+  replica: 'enable' | ReplicaFailoverChoice['kind'] | ReplicaStep;
+};
+
+type AtOnce =
+  | 'startInitialReplication'
+  | 'suspendVmReplication'
+  | 'resumeVmReplication'
+  | 'resyncVmReplication'
+  | 'expandReplica'
+  | 'stopTestFailover'
+  | 'turnOffReplica';
+
+export type ReplicaDoors = {
+  order: Order;
+  onDialog: (dialog: ReplicaDialogOf) => void;
+  onCommand: OpenForm;
+  readOnly: string | undefined;
+};
+
+type Row = { label: string; icon: IconName; fits: (replica: Replica) => boolean } & (
+  | { sends: AtOnce }
+  | { opens: ReplicaDialogOf['replica'] }
+);
+
+const isPrimary = ({ mode }: Replica): boolean => mode === 'Primary';
+const isAt =
+  (...stages: Replica['stage'][]) =>
+  ({ stage }: Replica): boolean =>
+    stages.includes(stage);
+const isUntold = (it: Replica): boolean => isAt('failedOver', 'completed')(it) && !it.lastFailover!.isPlanned;
+
+const ROWS: readonly Row[] = [
+  { label: 'Test failover', icon: 'play', opens: 'test', fits: (it) => isPrimary(it) && it.test === null },
+  { label: 'Stop test failover', icon: 'stop', sends: 'stopTestFailover', fits: (it) => it.test !== null },
+  { label: 'Planned failover', icon: 'migrate', opens: 'planned', fits: isPrimary },
+  { label: 'Unplanned failover', icon: 'migrate', opens: 'unplanned', fits: isPrimary },
+  { label: 'Cancel failover', icon: 'rewind', opens: 'cancelFailover', fits: isAt('prepared', 'failedOver') },
+  { label: 'Complete failover', icon: 'check', opens: 'completeFailover', fits: isAt('failedOver') },
+  {
+    label: 'Turn off former primary',
+    icon: 'stop',
+    sends: 'turnOffReplica',
+    fits: (it) => it.trouble === 'twoCopies',
+  },
+  { label: 'Mark as replica', icon: 'array', opens: 'markAsReplica', fits: isUntold },
+  {
+    label: 'Reverse replication',
+    icon: 'refresh',
+    opens: 'reverseVmReplication',
+    fits: (it) => !isPrimary(it) && !isUntold(it),
+  },
+  { label: 'Start first copy', icon: 'play', sends: 'startInitialReplication', fits: isAt('ready') },
+  { label: 'Resynchronize', icon: 'refresh', sends: 'resyncVmReplication', fits: isAt('waiting') },
+  { label: 'Expand replica', icon: 'lun', sends: 'expandReplica', fits: (it) => it.paused === 'failed' },
+  {
+    label: 'Pause replication',
+    icon: 'pause',
+    sends: 'suspendVmReplication',
+    fits: (it) => it.paused === null && isAt('comparing', 'copying', 'replicating')(it),
+  },
+  {
+    label: 'Resume replication',
+    icon: 'play',
+    sends: 'resumeVmReplication',
+    fits: (it) => it.paused !== null,
+  },
+  { label: 'Remove replication', icon: 'remove', opens: 'removeVmReplication', fits: () => true },
+];
+
+const TOO_MANY = `Select at most ${MOST_FAILED_OVER} virtual machines.`;
+
+const entryOf = (row: Row, vms: VmId[], of: number, { order, onDialog, readOnly }: ReplicaDoors): Action => {
+  const label = `${row.label}${vms.length < of ? ` (${vms.length} of ${of})` : ''}`;
+  const entry = {
+    icon: row.icon,
+    disabled: readOnly ?? (vms.length > MOST_FAILED_OVER ? TOO_MANY : undefined),
+  };
+  if ('opens' in row)
+    return { ...entry, id: row.opens, label: `${label}…`, run: () => onDialog({ vms, replica: row.opens }) };
+  const run = () => {
+    for (const vm of vms) void order(row.sends, { vm });
+  };
+  return { ...entry, id: row.sends, label, asks: offerText(row.sends, vms), run };
+};
+
+export const replicaEntries = (all: readonly Vm[], doors: ReplicaDoors): Action[] => {
+  const [first] = all;
+  if (all.length === 1 && first.testOf) return [entryOf(ROWS[1], [first.testOf], 1, doors)];
+  const entries = (row: Row, some: readonly Vm[]) =>
+    some.length === 0
+      ? []
+      : [
+          entryOf(
+            row,
+            some.map(({ id }) => id),
+            all.length,
+            doors,
+          ),
+        ];
+  const settings: Action = {
+    id: 'configureVmReplication',
+    label: 'Replication settings…',
+    icon: 'settings',
+    disabled: doors.readOnly,
+    run: () => doors.onCommand('configureVmReplication', first.id),
+  };
+  return [
+    ...entries(
+      { label: 'Enable replication', icon: 'array', opens: 'enable', fits: () => true },
+      all.filter(({ replica, testOf }) => !replica && !testOf),
+    ),
+    ...ROWS.flatMap((row) =>
+      entries(
+        row,
+        all.filter(({ replica }) => replica && row.fits(replica)),
+      ),
+    ),
+    ...(all.length === 1 && first.replica?.mode === 'Primary' ? [settings] : []),
+  ];
+};

@@ -1,0 +1,64 @@
+/** What the dialogs of Hyper-V Replica share: a button that starts several actions as one gesture, and their script. */
+import { useState, type ComponentProps } from 'react';
+import { orderInTurn } from '../../../client/in-turn.ts';
+import { useOrder } from '../../../client/order.tsx';
+import { ViewScript, type ScriptOrder } from '../../../client/view-script.tsx';
+import type { VmId } from '../../../domain/ids.ts';
+import { formatQuantity } from '../../../format/format.ts';
+import { useNameOf } from '../../../store/hooks.tsx';
+import { useReadOnly } from '../../../store/rows.ts';
+import { Button } from '../../../ui/button.tsx';
+import { ConfirmButton } from '../../../ui/confirm-button.tsx';
+import { Dialog } from '../../../ui/dialog.tsx';
+import type { ReplicaJob } from '../../../domain/replica/actions.ts';
+
+export type Machines = { vms: readonly VmId[]; onClose: () => void };
+
+export const useSubject = (vms: readonly VmId[]): string => {
+  const nameOf = useNameOf();
+  return vms.length === 1 ? nameOf(vms[0]) : formatQuantity(vms.length, 'virtual machine');
+};
+
+export type ReplicaOrder = Extract<ScriptOrder, { name: ReplicaJob }>;
+
+type FrameProps = Pick<ComponentProps<typeof Dialog>, 'title' | 'description' | 'children' | 'onClose'> & {
+  label: string;
+  orders: readonly ReplicaOrder[];
+  isDangerous?: boolean;
+  /** Why the button cannot be pressed. */
+  blocked?: string | undefined;
+};
+
+export function Frame({ label, orders, isDangerous, blocked, children, ...dialog }: FrameProps) {
+  const order = useOrder();
+  const readOnly = useReadOnly();
+  const [isSending, setSending] = useState(false);
+  const start = async () => {
+    if (isSending) return;
+    setSending(true);
+    if (await orderInTurn(order, orders)) dialog.onClose();
+    setSending(false);
+  };
+  return (
+    <Dialog
+      {...dialog}
+      topic="Hyper-V Replica"
+      open
+      buttons={
+        <>
+          <Button onClick={dialog.onClose}>Close</Button>
+          <ConfirmButton
+            look={isDangerous ? 'danger' : 'primary'}
+            disabled={readOnly ?? blocked}
+            onClick={() => void start()}
+          >
+            {label}
+          </ConfirmButton>
+        </>
+      }
+    >
+      {children}
+      <ViewScript orders={() => (orders.length > 0 ? orders : null)} />
+    </Dialog>
+  );
+}

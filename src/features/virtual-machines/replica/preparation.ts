@@ -1,0 +1,56 @@
+/** Where replicas can go, and the actions that both ends need first (R-1800, R-1801). The engine refuses what cannot be done. */
+import type { VmId } from '../../../domain/ids.ts';
+import type { Host } from '../../../domain/records/hardware.ts';
+import type { Tables } from '../../../store/datacenter-store.ts';
+import type { ReplicaOrder } from './frame.tsx';
+
+/** A cluster, for which one of its nodes stands, or a single host. */
+const endOf = ({ clusters }: Tables, host: Host) => {
+  const cluster = host.cluster === null ? undefined : clusters.get(host.cluster);
+  const { id, name, replicaServer } = cluster ?? host;
+  return { id, name, host: host.id, site: host.site, cluster, accepts: replicaServer !== undefined };
+};
+
+type End = ReturnType<typeof endOf>;
+
+const endsOf = (tables: Tables, hosts: readonly Host[]): End[] =>
+  [
+    ...new Map(hosts.toReversed().map((host) => [host.cluster ?? host.id, endOf(tables, host)])).values(),
+  ].toReversed();
+
+export const sourcesOf = (tables: Tables, vms: readonly VmId[]): End[] =>
+  endsOf(
+    tables,
+    vms.flatMap((vm) => tables.hosts.get(tables.vms.get(vm)?.lastHost ?? 'host:0') ?? []),
+  );
+
+/** Those in another site come first, because they protect against more, and among them those that accept replicas. */
+export const targetsOf = (tables: Tables, sources: readonly End[]): End[] => {
+  const rank = ({ site, accepts }: End) =>
+    2 * Number(sources.some((it) => it.site === site)) + Number(!accepts);
+  return endsOf(
+    tables,
+    [...tables.hosts.values()].filter(({ esx }) => !esx),
+  )
+    .filter(({ id }) => !sources.some((it) => it.id === id))
+    .toSorted((a, b) => rank(a) - rank(b));
+};
+
+/** The name of a computer has at most 15 letters. */
+const brokerName = ({ name, id }: End): string =>
+  name.length <= 11 ? `${name}-BRK` : `BROKER${id.slice('cluster:'.length)}`;
+
+export const preparationOf = (ends: readonly End[]): { text: string; order: ReplicaOrder }[] =>
+  ends.flatMap((end) => {
+    const { cluster, name, host, accepts } = end;
+    const broker = cluster &&
+      !cluster.replicaBroker && {
+        text: `Add the Replica Broker ${brokerName(end)} to ${name}`,
+        order: { name: 'addReplicaBroker', args: { cluster: cluster.id, name: brokerName(end) } } as const,
+      };
+    const server = !accepts && {
+      text: `Let ${name} accept replicas`,
+      order: { name: 'configureReplicaServer', args: { host, enabled: true, lun: null } } as const,
+    };
+    return [broker, server].flatMap((it) => it || []);
+  });

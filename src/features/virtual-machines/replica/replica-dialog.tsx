@@ -1,0 +1,12 @@
+/** The dialogs of Hyper-V Replica, loaded with the first of them. */
+import { EnableDialog } from './enable-dialog.tsx';
+import type { ReplicaDialogOf } from './entries.ts';
+import { ReplicaFailoverDialog } from './failover-dialog.tsx';
+import { StepDialog } from './step-dialog.tsx';
+
+export function ReplicaDialog({ replica, ...props }: ReplicaDialogOf & { onClose: () => void }) {
+  if (replica === 'enable') return <EnableDialog {...props} />;
+  if (replica === 'test' || replica === 'planned' || replica === 'unplanned')
+    return <ReplicaFailoverDialog kind={replica} {...props} />;
+  return <StepDialog step={replica} {...props} />;
+}

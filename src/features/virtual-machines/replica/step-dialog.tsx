@@ -1,0 +1,38 @@
+/** Says what a step after a failover, or the end of a replication, gives up. */
+import type { ReplicaStep } from './entries.ts';
+import { Frame, useSubject, type Machines, type ReplicaOrder } from './frame.tsx';
+
+const WORDS: Record<ReplicaStep, [verb: string, does: string]> = {
+  cancelFailover: [
+    'Cancel the failover of',
+    'The former primary is the primary again. Whatever was written to the replica since the failover is lost.',
+  ],
+  completeFailover: [
+    'Complete the failover of',
+    'The recovery points are removed, and the failover can no longer be canceled.',
+  ],
+  markAsReplica: [
+    'Give up the former primary of',
+    'The former primary becomes the replica, so that replication can be reversed. The work that only it has is lost.',
+  ],
+  reverseVmReplication: [
+    'Reverse the replication of',
+    'The copy that is in use now sends its writes to the former primary. After an unplanned failover, all blocks are compared first.',
+  ],
+  removeVmReplication: [
+    'Remove the replication of',
+    'Replication ends, and the other copy is deleted. The copy that is in use stays where it is.',
+  ],
+};
+
+export function StepDialog({ step, vms, onClose }: Machines & { step: ReplicaStep }) {
+  const [verb, does] = WORDS[step];
+  const title = `${verb} ${useSubject(vms)}`;
+  const orders = vms.map((vm): ReplicaOrder =>
+    step === 'reverseVmReplication'
+      ? { name: step, args: { vm, start: true } }
+      : { name: step, args: { vm } },
+  );
+  const isDangerous = step !== 'reverseVmReplication' && step !== 'completeFailover';
+  return <Frame {...{ title, orders, isDangerous, onClose }} label={title} description={does} />;
+}

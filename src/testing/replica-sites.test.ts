@@ -1,0 +1,53 @@
+/** The replica sites that New datacenter offers. */
+import { expect, it } from 'vitest';
+import { isServing } from '../domain/machines/vm-status.ts';
+import { fileOf } from '../domain/new-datacenter/file.ts';
+import { usualPool } from '../domain/new-datacenter/pool.ts';
+import { changed, FIRST_VALUES, type FormValues } from '../domain/new-datacenter/values.ts';
+import { REPLICAS_NOT_COUNTED } from '../domain/replica/text.ts';
+import { createEngine } from '../engine/engine.ts';
+import { checkInvariants } from '../engine/invariants.ts';
+import { planIn } from '../runs/cost/plan.ts';
+import { settingOf } from '../runs/years/serve.ts';
+import { valuesIn } from '../scenario/form-file.ts';
+import { parseScenario } from '../scenario/parse.ts';
+import { productDatacenter } from './product-datacenters.ts';
+
+const DESIGNS: Partial<FormValues>[][] = [
+  [{ os: '2012R2' }, { volumes: 'luns' }],
+  [{ os: '2016' }, { volumes: 'smb' }],
+  [{ os: '2025' }],
+  [{ os: '2022' }, { pool: usualPool(3) }],
+];
+
+it.each(
+  DESIGNS.flatMap((design) =>
+    (['replicaHost', 'replicaCluster'] as const).map((secondSite) => [[...design, { secondSite }]]),
+  ),
+)('given %j, when the first site is lost, then every virtual machine can be failed over', (changes) => {
+  const values = changes.reduce<FormValues>((before, change) => changed(before, change), FIRST_VALUES);
+  const read = parseScenario(fileOf(values));
+  if (!read.ok) throw new Error(JSON.stringify(read.problems));
+  expect(valuesIn(read.scenario)).toMatchObject({ values: { secondSite: values.secondSite } });
+  const engine = createEngine(read.scenario);
+  const vms = Object.values(engine.world.vms).map(({ id }) => id);
+  expect(vms.map((vm) => engine.world.vms[vm].replica!.health)).toEqual(vms.map(() => 'Normal'));
+  engine.order('injectFault', { fault: { kind: 'siteLoss', site: 'site:1' } });
+  engine.runUntil(60_000);
+  for (const vm of vms)
+    expect(engine.order('failOverVm', { vm, point: 0, start: true })).toMatchObject({ ok: true });
+  engine.runUntil(1_200_000);
+  expect(vms.filter((vm) => !isServing(engine.world.vms[vm]))).toEqual([]);
+  expect(checkInvariants(engine.world)).toEqual([]);
+});
+
+it('given a replica site, when a version without Hyper-V Replica is chosen, then there is one site', () => {
+  const values = changed(changed(FIRST_VALUES, { os: '2022' }), { secondSite: 'replicaHost' });
+  expect(changed(values, { os: '2008R2' }).secondSite).toBe('none');
+});
+
+it('given replicas, then the cost and the years say that they do not count them', () => {
+  const { world } = createEngine(productDatacenter('replica'));
+  expect(planIn(world)!.verdict).toContain(REPLICAS_NOT_COUNTED);
+  expect(settingOf(world, 'seed').hasReplicas).toBe(true);
+});

@@ -1,0 +1,58 @@
+/** The forecast of a failover to replicas agrees with starting it on a full copy of the datacenter, both without chance. */
+import type { VmId } from '../../domain/ids.ts';
+import { isServing } from '../../domain/machines/vm-status.ts';
+import { FAILOVER_KINDS, type ReplicaFailoverChoice } from '../../domain/replica/replica.ts';
+import { MINUTE } from '../../domain/units.ts';
+import { answer } from '../../engine/answers/queries.ts';
+import type { Engine } from '../../engine/engine.ts';
+import type { Dice } from '../../engine/testing/dice.ts';
+import { differs, withoutChance } from './forecasts.ts';
+
+/** Returns whether it was accepted. */
+const start = (engine: Engine, vm: VmId, { kind, point }: ReplicaFailoverChoice): boolean => {
+  if (kind === 'planned')
+    return engine.order('plannedFailover', { vm, shutDown: true, reverse: true, start: true }).ok;
+  if (kind === 'unplanned') return engine.order('failOverVm', { vm, point, start: true }).ok;
+  const { ok } = engine.order('startTestFailover', { vm, point });
+  if (ok) engine.order('startVm', { vm: engine.world.vms[vm].replica!.test!.vm });
+  return ok;
+};
+
+export const untrueReplicaForecast = (given: Engine, dice: Dice): string[] => {
+  const replicated = Object.values(given.world.vms).filter(({ replica }) => replica);
+  if (replicated.length === 0) return [];
+  const engine = withoutChance(given);
+  const { world } = engine;
+  const vms = [...new Set([1, 2, 3].map(() => dice.pick(replicated).id))];
+  const choice = { vms, kind: dice.pick(FAILOVER_KINDS), point: dice.pick([0, 0, 1]) };
+  // Few histories end with a primary that cannot be seen.
+  const { site } = world.hosts[world.vms[vms[0]].lastHost];
+  if (choice.kind === 'unplanned' && site && dice.roll() < 0.7) {
+    engine.order('injectFault', { fault: { kind: 'siteLoss', site } });
+    engine.runUntil(world.now + dice.below(10 * MINUTE));
+  }
+  const forecast = answer(engine, 'replicaForecast', choice);
+  if ('ok' in forecast) return [`forecast of a replica: it was refused with ${forecast.because}`];
+  const what = (vm: VmId) => `forecast of a replica: of the ${choice.kind} failover of ${vm},`;
+  const wrong = forecast.machines.flatMap(({ vm, refusal }) =>
+    differs(`${what(vm)} acceptance`, refusal === null, start(engine, vm, choice)),
+  );
+  const ready = forecast.machines.filter(({ readyInMs }) => readyInMs !== null);
+  for (const { vm, readyInMs, pointAt, workLostMs } of ready.toSorted(
+    (a, b) => a.readyInMs! - b.readyInMs!,
+  )) {
+    const at = forecast.at + readyInMs!;
+    if (choice.kind !== 'test' && at > world.now) {
+      engine.runUntil(at - 1);
+      wrong.push(...differs(`${what(vm)} availability just before`, false, isServing(world.vms[vm])));
+    }
+    engine.runUntil(at);
+    const { test, lastFailover } = world.vms[vm].replica!;
+    const happened =
+      choice.kind === 'test'
+        ? [test && world.vms[test.vm].phase.kind === 'running', test?.pointAt, 0]
+        : [isServing(world.vms[vm]), lastFailover?.pointAt, lastFailover?.workLostMs];
+    wrong.push(...differs(`${what(vm)} the outcome`, [true, pointAt, workLostMs], happened));
+  }
+  return wrong;
+};

@@ -49,8 +49,15 @@ test('given a replicated virtual machine, when its site is lost, then it fails o
     await lab.show('Overview');
     const plan = page.getByRole('region', { name: 'Recovery plan' });
     await expect(plan).toContainText(/A failover to Hyper-V Replica .* of\swork/);
-    await lab.ordered(() => plan.getByRole('button', { name: 'Fail over to the replicas' }).click());
-    await expect(page.getByRole('group', { name: 'A1', exact: true })).toContainText('Former primar');
+    const failOver = async () => {
+      await plan.getByRole('button', { name: 'Fail over to the replicas' }).click();
+      await expect(page.getByRole('button', { name: /^A\d, .*Former primar/ })).toHaveCount(3);
+      await expect(page.getByRole('button', { name: /^\w+ on B\d/ })).toHaveCount(5);
+    };
+    await failOver();
+    await lab.statusBar.getByRole('button', { name: /^Undo/ }).click();
+    await expect(page.getByRole('button', { name: /^\w+ on B\d/ })).toHaveCount(0);
+    await failOver();
     await lab.advance(10 * MINUTE);
     await expect(lab.available).toContainText(/5\s*of\s5/);
   });

@@ -7,7 +7,9 @@ export function SiteButton() {
     diagnosis.machines.some(({ blocker }) =>
       blocker.kind === 'site'
         ? blocker.copyIn !== null
-        : blocker.kind === 'clusterStopped' && [...tables.sites.values()].some(({ down }) => down),
+        : blocker.kind === 'clusterStopped' &&
+          [...tables.sites.values()].some(({ down }) => down) &&
+          [...tables.arrays.values()].some(({ replication }) => replication),
     ),
   );
   return isOffered && <Button onClick={() => (location.hash = '/sites')}>Site failover</Button>;

@@ -53,8 +53,8 @@ export type ReplicaCommands = {
     ok: { job: JobId };
     no: RefusalCode;
   };
-  /** At the replica: unplanned, unless the primary was prepared. */
-  failOverVm: { args: { vm: VmId; point: number; start: boolean }; ok: { job: JobId }; no: RefusalCode };
+  /** At the replica: unplanned, unless the primary was prepared. It is started, unless `start` is false. */
+  failOverVm: { args: { vm: VmId; point: number; start?: boolean }; ok: { job: JobId }; no: RefusalCode };
   /** `start`: also starts the first copy that follows an unplanned failover. */
   reverseVmReplication: { args: { vm: VmId; start: boolean }; ok: { job: JobId }; no: RefusalCode };
   startInitialReplication: OnReplica;

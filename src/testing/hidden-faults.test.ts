@@ -98,6 +98,7 @@ const QUERIES: Partial<Record<string, string>> = {
   deploymentForecast: 'action=cloneVm&vm=vm:1&name=COPY&host=host:1',
   costForecast: 'ms=60000',
   performance: 'key=vms|running',
+  replicaForecast: 'kind=test',
   ratings: 'vms=vm:1',
   plannedRatings: 'ramMB=1024',
 };

@@ -16,7 +16,7 @@ export type PlanAction =
   | { name: 'startVm' | 'resumeVm' | 'resetVm' | 'discardSavedState'; args: { vm: VmId } }
   | { name: 'ejectDvd' | 'reconnectVm'; args: { vm: VmId } }
   | { name: 'restoreVm'; args: { vm: VmId; lun: null; newLunMB: null } }
-  | { name: 'failOverVm'; args: { vm: VmId; point: number; start: boolean } }
+  | { name: 'failOverVm'; args: { vm: VmId; point: number } }
   | {
       name: 'turnOffReplica' | 'expandReplica' | 'resumeVmReplication' | 'resyncVmReplication';
       args: { vm: VmId };

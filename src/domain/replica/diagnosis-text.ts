@@ -19,7 +19,7 @@ export type ReplicaFinding = {
 
 const LINES: Record<ReplicaTrouble, [state: string, detail: string]> = {
   twoCopies: ['running beside the former primary', 'the work on one of them will be lost'],
-  notReversed: ['not replicated after the failover', 'replication was not reversed'],
+  notReversed: ['without a copy after the failover', 'replication was not reversed'],
   failed: ['behind', 'replication failed after a disk was expanded'],
   needsResync: ['behind', 'nothing is sent until a resynchronization'],
   interrupted: ['behind', 'nothing can be sent'],

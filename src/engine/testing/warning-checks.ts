@@ -150,8 +150,10 @@ const readRecords = (world: World): string[] =>
     ),
     ...Object.values(world.arrays).flatMap((it) => [...ofPool(world, it), ofCopy(world, it)]),
     ...Object.values(world.luns).flatMap((lun) => ofLun(world, lun)),
-    ...Object.values(world.vms).map(
-      ({ id, replica }) => replica && replica.health !== 'Normal' && `${id} replica`,
+    ...Object.values(world.vms).map(({ id, replica }) =>
+      typeof replica?.former?.runsSince === 'number'
+        ? `${id} twice`
+        : replica && replica.health !== 'Normal' && `${id} replica`,
     ),
   ].filter((line) => typeof line === 'string');
 
@@ -191,7 +193,7 @@ const WHAT: Record<
 
 const linesOf = (it: Warning): string[] => {
   if (it.kind === 'array' || it.kind === 'pool') return [`${it.array} array`];
-  if (it.kind === 'replica') return it.vms.map((vm) => `${vm} replica`);
+  if (it.kind === 'replica') return it.vms.map((vm) => `${vm} ${it.why === 'twoCopies' ? 'twice' : 'replica'}`);
   if (it.kind === 'poolFull') return [`${it.array} full`];
   if (it.kind === 'noCopy') return [`${it.array} copy`];
   if (it.kind === 'volumesLost') return it.luns.map((lun) => `${lun} all`);

@@ -47,7 +47,7 @@ const COUNT = /(\d+) of (\d+) votes?(?: available)?(?:, (?:and )?(\d+) (?:is |ar
 const BLAME = /no quorum|only \d+ of|is down: \d|not a majority/i;
 
 const ofTexts = (said: Said, { world }: Engine): string[] => {
-  const [health] = clusterHealthIn(said.lab.state());
+  const clusters = clusterHealthIn(said.lab.state());
   // A headline leaves out those that have not run since the datacenter began. The figure below it lists them apart.
   const unavailable = Object.values(world.vms).filter((vm) => !isServing(vm) && !isNeverStarted(vm)).length;
   return textsOf(said).flatMap((text) => {
@@ -57,10 +57,12 @@ const ofTexts = (said: Said, { world }: Engine): string[] => {
         ? []
         : [...text.matchAll(COUNT)].map((match) => match.slice(1).map(Number));
     const count = text === said.headline && /(?<!of )(\d+) virtual machines are unavailable/.exec(text)?.[1];
+    const named = clusters.filter(({ name }) => text.includes(name));
+    const meant = named.length > 0 ? named : clusters;
     return Object.entries({
       'blames votes that are enough': counts.some(([votes, , need]) => votes >= need && BLAME.test(text)),
-      [`differs from ${health.votes} of ${health.total} votes`]: counts.some(
-        ([votes, total]) => votes !== health.votes || total !== health.total,
+      [`differs from ${meant.map((it) => `${it.votes} of ${it.total}`).join(' and ')} votes`]: counts.some(
+        ([votes, total]) => !meant.some((it) => votes === it.votes && total === it.total),
       ),
       [`differs from ${unavailable} unavailable`]: Boolean(count) && Number(count) !== unavailable,
       'has an id or a hole': /\b[a-zA-Z]+:\d|undefined|null|NaN|Infinity|[{}]|\.\.| {2}|^ /.test(text),

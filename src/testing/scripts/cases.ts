@@ -21,6 +21,20 @@ const FILES = readdirSync(SCENARIOS, { withFileTypes: true })
   .map(({ name }) => ({ name, text: readFileSync(new URL(`${name}/case.json`, SCENARIOS), 'utf8') }))
   .toSorted((a, b) => (a.name < b.name ? -1 : 1));
 
+const REPLICAS = new URL('../../../public/datacenters/replica.json', import.meta.url);
+
+/** Random datacenters have no replicas, and no scenario has these actions in a form that has a script. */
+const orders = [
+  { at: '0s', do: 'removeVmReplication', vm: 'FS01' },
+  { at: '10s', do: 'enableReplication', vm: 'FS01', to: 'B1', frequencySeconds: 30 },
+  { at: '20s', do: 'injectFault', fault: 'nodePowerLoss', host: 'A1' },
+  { at: '15m', do: 'resyncVmReplication', vm: 'SQL01' },
+];
+FILES.push({
+  name: 'public/datacenters/replica.json',
+  text: JSON.stringify({ ...(JSON.parse(readFileSync(REPLICAS, 'utf8')) as object), orders }, null, 1),
+});
+
 /** Every accepted action of this name in `scenarios/`. */
 export function* fixedCases(name: CommandName): Generator<Case> {
   for (const file of FILES.filter(({ text }) => text.includes(`"do": "${name}"`))) {

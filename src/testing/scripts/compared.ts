@@ -2,6 +2,7 @@
 import { KINDS, type Kind } from '../../domain/records.ts';
 import { roleOf } from '../../domain/roles/settings.ts';
 import type { World } from '../../engine/kernel/world.ts';
+import { logNow } from '../../engine/manage/replica/record.ts';
 
 /** The record of what was done. A script may take several jobs, or one of another name, for the same result. */
 const HISTORY: readonly Kind[] = ['jobs', 'migrations'];
@@ -35,12 +36,29 @@ const spelledOut = ({ groups, resources, clusters }: World) => ({
   ),
 });
 
+/** The logs of a replica are stored as of its last change, and a job makes other changes than its script. */
+const withLogsNow = (world: World) =>
+  Object.fromEntries(
+    Object.values(world.vms).map(({ replica, ...vm }) => [
+      vm.id,
+      { ...vm, replica: replica && { ...replica, log: logNow(world, replica) } },
+    ]),
+  );
+
 /** All records and settings. The queue, the events and what is measured or counted from them are not compared. */
 export const comparedState = (world: World, { withTimes }: { withTimes: boolean }): unknown => {
   const { money, customers, placement, services } = world;
   const tables = KINDS.filter((kind) => !HISTORY.includes(kind)).map((kind) => [kind, world[kind]]);
   return stripped(
-    { ...Object.fromEntries(tables), ...spelledOut(world), money, customers, placement, services },
+    {
+      ...Object.fromEntries(tables),
+      ...spelledOut(world),
+      vms: withLogsNow(world),
+      money,
+      customers,
+      placement,
+      services,
+    },
     (key) => NUMBERS.test(key) || (!withTimes && (TIMES.test(key) || OVER_TIME.test(key))),
   );
 };

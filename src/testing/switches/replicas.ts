@@ -3,6 +3,8 @@ import { allFacts } from '../../engine/kernel/history.ts';
 import { productDatacenter } from '../product-datacenters.ts';
 import type { Checked, Lab } from './checks.ts';
 import { always, idle, off, type SwitchedOff } from './off.ts';
+import type { VmId } from '../../domain/ids.ts';
+import type { Ctx } from '../../engine/kernel/context.ts';
 
 export const REPLICA_SWITCHES: readonly SwitchedOff[] = [
   off(
@@ -73,7 +75,10 @@ export const REPLICA_SWITCHES: readonly SwitchedOff[] = [
     'no resynchronization starts',
     'a-crash-stops-replication-until-the-night',
     ['manage/replica/stages.ts', 'followStages'],
-    idle,
+    (real) => (ctx, id) => {
+      (ctx as Ctx).edit('vms', id as VmId).replica!.autoResynchronize = false;
+      real(ctx, id);
+    },
   ),
   off(
     'R-1810',

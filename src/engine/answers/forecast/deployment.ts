@@ -42,14 +42,17 @@ function* timesOf(
   const vm: VmId = `vm:${(world.nextId.vm ?? 0) + 1}`;
   const { cluster } = world.hosts[host];
   const source = 'vm' in args ? world.hosts[world.vms[args.vm].lastHost].cluster : null;
-  const { world: after, started: id } = (yield* playUsually(world, {
+  const played = yield* playUsually(world, {
     clusters: [cluster, source].filter((it) => it !== null),
     start: (engine) => {
       const reply = engine.order(action, { ...args, host });
       return reply.ok ? reply.value.job : null;
     },
     isOver: ({ vms }) => !(vm in vms) || (args.start ? isServing(vms[vm]) : vms[vm].job === null),
-  }))!;
+  });
+  // The clone of a test failover is refused only as an action.
+  if (played === null) return null;
+  const { world: after, started: id } = played;
   const job = after.jobs[id];
   if (job?.state !== 'completed') return null;
   const copiedAt = job.steps[0].endedAt!;

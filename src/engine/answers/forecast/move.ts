@@ -14,6 +14,7 @@ import { nameIn } from '../../checks/names.ts';
 import { movesRunning } from '../../manage/moving/live.ts';
 import { checkMove, checkNames, planMove, type MovePlan } from '../../manage/moving/plan.ts';
 import { checkReceiver, checkSan, filesMB, receiversOf, sparesFor } from '../../manage/moving/storage.ts';
+import { checkReplicaGate } from '../../manage/replica/gate.ts';
 
 /** Terabytes take days over a link of one gigabit. */
 const LIMITS = { ms: 7 * 24 * HOUR, work: 4 * MOST_WORK };
@@ -51,7 +52,7 @@ export function* forecastMove(world: World, choice: MoveChoice): Sliced<MoveFore
   if (unknown) return unknown;
   const vm = world.vms[choice.vm];
   const plan = planMove(world, choice);
-  const refusal = checkMove(world, choice, plan);
+  const refusal = checkReplicaGate(world, 'moveVm', choice) ?? checkMove(world, choice, plan);
   const luns = [receiversOf, sparesFor].flatMap((of) => of(world, vm, plan).slice(0, MOST_LUNS));
   return {
     refusal,

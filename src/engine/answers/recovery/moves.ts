@@ -143,7 +143,7 @@ const forceOf = (world: ReadWorld, id: ClusterId): PlanAction | null => {
 const lastResortFor = (world: ReadWorld, vm: Machine, blocker: Blocker): PlanAction | null => {
   // A replica is newer than a backup (R-1817).
   if (blocker.kind === 'obstacle' && isLoss(blocker.obstacle) && canFailOver(world, vm.id))
-    return { name: 'failOverVm', args: { vm: vm.id, point: 0, start: true } };
+    return { name: 'failOverVm', args: { vm: vm.id, point: 0 } };
   if (blocker.kind === 'obstacle' && isLoss(blocker.obstacle) && isRestorable(world, vm))
     return { name: 'restoreVm', args: { vm: vm.id, lun: null, newLunMB: null } };
   if (blocker.kind === 'lunFull') return extensionOf(world, blocker.lun);

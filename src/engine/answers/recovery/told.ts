@@ -115,7 +115,7 @@ export const orderOf = ({ at, name, args, fault }: AnyStep, nameOf: NameOf): Sce
     do: name,
     ...(fault && { fault: fault.kind }),
     ...('sizeMB' in args && { sizeMB: args.sizeMB }),
-    ...('point' in args && { point: args.point, start: args.start }),
+    ...('point' in args && { point: args.point, start: true }),
     ...Object.fromEntries(fields),
   } as ScenarioOrder;
 };

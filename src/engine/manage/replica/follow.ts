@@ -13,7 +13,7 @@ import { vmsOf } from '../../cluster/resource.ts';
 import { recordIn } from '../../hardware/esx-object.ts';
 import type { Ctx, ReadWorld, Rule } from '../../kernel/context.ts';
 import { pending } from '../../kernel/queue.ts';
-import { readAll } from '../../kernel/small-tables.ts';
+import { allWhere } from '../../kernel/small-tables.ts';
 import { triggeringFact } from '../../kernel/triggering-fact.ts';
 import { followAddress, followFormerPrimary } from './after-failover.ts';
 import { disksMB, holderOf, hostsOf, isReplicated, obstacleOf, type Replicated } from './ends.ts';
@@ -27,7 +27,9 @@ export const FOLLOW = 'replicas.follow';
 /** How many cycles are played ahead. A guest that boots will soon write at another rate. */
 const CYCLES_AHEAD = { usual: 288, starting: 4 };
 
-const replicasIn = (world: ReadWorld): Replicated[] => readAll(world.vms).filter(isReplicated);
+/** Not `readAll`: in the copy of a forecast it gives originals, which would not show what this rule then changes. */
+const replicasIn = (world: ReadWorld): Replicated[] =>
+  allWhere(world.vms, isReplicated) as Replicated[];
 
 const isDue = (world: ReadWorld, { replica }: Replicated): boolean =>
   (replica.lookAt ?? Infinity) <= world.now;

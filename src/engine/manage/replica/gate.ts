@@ -59,7 +59,8 @@ const keepsReplicas = (world: ReadWorld, id: unknown): Check => {
       });
 };
 
-const check = (world: ReadWorld, name: ActionName, args: Fields): Check => {
+export const checkReplicaGate = (world: ReadWorld, name: ActionName, args: Fields): Check => {
+  if (world.nextId.replica === undefined) return null;
   if (name === 'removeHost') return keepsReplicas(world, args.host);
   for (const [field, kind] of namingFields(name)) {
     const group = name === 'onlineGroup' ? recordIn(world.groups, args.group) : undefined;
@@ -78,7 +79,7 @@ export const withReplicaGate = (rules: CommandRules): CommandRules => ({
     (Object.keys(rules) as ActionName[]).map((name) => {
       const rule = rules[name] as CommandRule<ActionName>;
       const gated: CommandRule<ActionName> = (ctx, args) =>
-        (ctx.world.nextId.replica === undefined ? null : check(ctx.world, name, args)) ?? rule(ctx, args);
+        checkReplicaGate(ctx.world, name, args) ?? rule(ctx, args);
       return [name, gated];
     }),
   ),

@@ -157,7 +157,7 @@ const plannedFailover: CommandRule<'plannedFailover'> = (
   return refusal ?? prepare(ctx, 'plannedFailover', id, { shutsDown, failsOver: true, reverses, starts });
 };
 
-const failOverVm: CommandRule<'failOverVm'> = (ctx, { vm: id, point, start: starts }) => {
+const failOverVm: CommandRule<'failOverVm'> = (ctx, { vm: id, point, start: starts = true }) => {
   const refusal = replicaChecks(ctx.world, id, (vm) => checkFailover(ctx.world, vm, point));
   if (refusal) return refusal;
   const steps = ['Fail over to the replica', ...(starts ? [START_STEP] : [])];

@@ -129,6 +129,15 @@ it('given a lost site, when a recovery is planned, then the failover is offered,
   expect(stages.map(({ text }) => text)).toContain('Turn off the former primary of SQL01');
 });
 
+it('given a cut link, when a recovery is planned, then its copy sends again after the repair, as the datacenter would', () => {
+  const engine = opened();
+  engine.order('injectFault', { fault: { kind: 'siteLinkLoss', siteLink: 'siteLink:1' } });
+  engine.runUntil(400_000);
+  const { stages, mended } = answer(engine, 'recoveryPlan', {});
+  expect(stages.map(({ steps }) => steps[0].name)).toEqual(['healFault']);
+  expect(mended).toContain('vm:1/replica');
+});
+
 it.each([0, 1, 2])('given random run %i with replicas, then every invariant holds', (seed) => {
   expect(randomRun(`replica-${seed}`, { size: 'replica' }).wrong).toEqual([]);
 });

@@ -15,6 +15,8 @@ import { openConsole } from '../../faults/testing/console.tsx';
 import { OrderButtons, OrderFormPart } from '../order-form.tsx';
 import { amountText } from '../read-form.ts';
 import { NONE } from '../start-values.ts';
+import type { Shape } from '../../../engine/testing/datacenters.ts';
+import { productDatacenter } from '../../../testing/product-datacenters.ts';
 
 export const labelled = (label: string) =>
   screen.getByLabelText(label, { selector: 'select, input, textarea' });
@@ -29,16 +31,18 @@ type Around = {
 
 /** The form alone, over a datacenter in which there is something for every one of them. */
 export const openForm = (form: OrderForm, { os = '2008', script = () => null }: Around = {}) => {
-  const console = openConsole({
+  const shape: Shape = {
     nodes: 2,
     vmsPerNode: 1,
     guests: {},
     // No earlier version has any of these settings.
     os: form.present === 'roleSettings' ? '2025' : os,
     hasCopy: form.present === 'replicationSettings' || /site/i.test(form.id),
-  });
+  };
+  const hasReplicas = form.present === 'replicaSettings';
+  const console = openConsole(hasReplicas ? productDatacenter('replica') : shape);
   // So that there is a fault to heal, and a job to cancel.
-  kill(console.engine, 'NODE2');
+  kill(console.engine, hasReplicas ? 'A2' : 'NODE2');
   accepted(console.engine, 'evacuateNode', { host: 'host:1' });
   accepted(console.engine, 'createHostGroup', { name: 'Berlin', parent: null });
   console.show();
@@ -97,7 +101,9 @@ const anything = (shape: FieldShape, control: HTMLElement): string => {
     case 'json':
       return '{"a":1}';
     default:
-      return 'x';
+      return (control as HTMLInputElement).labels?.[0]?.textContent.startsWith('IP address')
+        ? '10.1.20.15'
+        : 'x';
   }
 };
 

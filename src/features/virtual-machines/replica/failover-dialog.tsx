@@ -14,6 +14,7 @@ import { Outlook } from '../../../ui/outlook.tsx';
 import { PlainTable } from '../../../ui/plain-table.tsx';
 import { StatusShape } from '../../../ui/status-badge.tsx';
 import { Frame, useSubject, type Machines, type ReplicaOrder } from './frame.tsx';
+import './replica.css';
 
 type Kind = ReplicaFailoverChoice['kind'];
 
@@ -78,7 +79,7 @@ export function ReplicaFailoverDialog({ kind, vms, onClose }: Machines & { kind:
           )}
         </FormRow>
       )}
-      <section aria-label="Forecast" aria-live="polite">
+      <section className="replica-forecast" aria-label="Forecast" aria-live="polite">
         {forecast ? (
           <Forecast kind={kind} machines={forecast.machines} />
         ) : (

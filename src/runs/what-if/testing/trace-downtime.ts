@@ -27,6 +27,7 @@ const EFFECTS: [Partial<State>, FactName[]][] = [
       'vmFoundRunning',
       'vmShutDown',
       'vmShutDownInside',
+      'replicaFailedOver',
     ],
   ],
   [
@@ -67,8 +68,9 @@ const isUp = ({ executes, isReady, isConnected }: State) => executes && isReady 
 /** `by`: the events that began and ended a gap. */
 const gapsIn = (facts: readonly Fact[], state: State) => {
   const gaps: { from: number; to: number | null; by: FactName[] }[] = [];
-  for (const { kind, at } of facts) {
+  for (const { kind, at, data } of facts) {
     const wasUp = isUp(state);
+    if (kind === 'replicaFailoverChanged' && data!.what === 'canceled') state.executes = false;
     for (const [effect, kinds] of EFFECTS) if (kinds.includes(kind)) Object.assign(state, effect);
     if (wasUp && !isUp(state)) gaps.push({ from: at, to: null, by: [kind] });
     const ends = kind === 'vmDeleted' || isUp(state);

@@ -1,0 +1,53 @@
+import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/react';
+import { afterEach, expect, it } from 'vitest';
+import type { VmId } from '../../../domain/ids.ts';
+import { productDatacenter } from '../../../testing/product-datacenters.ts';
+import { openConsole } from '../../faults/testing/console.tsx';
+import type { ReplicaDialogOf } from './entries.ts';
+import { ReplicaDialog } from './replica-dialog.tsx';
+
+afterEach(cleanup);
+
+const vms: VmId[] = ['vm:1', 'vm:2'];
+
+const open = (lab: ReturnType<typeof openConsole>, replica: ReplicaDialogOf['replica']) => {
+  lab.show();
+  lab.render(<ReplicaDialog vms={vms} replica={replica} onClose={() => undefined} />);
+  return within(screen.getByRole('dialog'));
+};
+
+it('given two clusters without a broker, when replication is enabled, then both are prepared, and the first copies end', async () => {
+  const scenario = productDatacenter('replica');
+  const lab = openConsole({
+    ...scenario,
+    clusters: scenario.clusters.map((it) => ({ ...it, replicaBroker: undefined, replicaServer: undefined })),
+    vms: scenario.vms.map((it, i) => ({
+      ...it,
+      replica: undefined,
+      // A volume belongs to the cluster whose virtual machines use it.
+      ...(i === 4 && { on: 'B1', luns: ['CSV-B'] }),
+    })),
+  });
+  const healths = () => vms.map((vm) => lab.engine.world.vms[vm].replica?.health);
+  const dialog = open(lab, 'enable');
+  expect(dialog.getAllByRole('listitem')).toHaveLength(4);
+  fireEvent.click(dialog.getByRole('button', { name: 'Replicate 2 virtual machines' }));
+  await waitFor(() => expect(healths()).toEqual(['Warning', 'Warning']));
+  lab.engine.runUntil(8 * 3_600_000);
+  expect(healths()).toEqual(['Normal', 'Normal']);
+});
+
+it('given one primary that is off and one that runs, then an unplanned failover says why it leaves out the second', async () => {
+  const lab = openConsole(productDatacenter('replica'));
+  lab.engine.runUntil(400_000);
+  lab.engine.order('turnOffVm', { vm: 'vm:1' });
+  lab.engine.runUntil(410_000);
+  const dialog = open(lab, 'unplanned');
+  await dialog.findByText(/can see that SQL02 is Running/);
+  // The last log closed at 300 s.
+  expect(dialog.getByText(/The failover loses 1\smin\s40\ss of work/)).toBeTruthy();
+  fireEvent.click(dialog.getByRole('button', { name: 'Fail over SQL01' }));
+  await waitFor(() =>
+    expect(vms.map((vm) => lab.engine.world.vms[vm].replica!.mode)).toEqual(['Replica', 'Primary']),
+  );
+});

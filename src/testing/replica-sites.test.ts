@@ -12,6 +12,7 @@ import { settingOf } from '../runs/years/serve.ts';
 import { valuesIn } from '../scenario/form-file.ts';
 import { parseScenario } from '../scenario/parse.ts';
 import { productDatacenter } from './product-datacenters.ts';
+import { costHeadline } from '../domain/money/side-by-side.ts';
 
 const DESIGNS: Partial<FormValues>[][] = [
   [{ os: '2012R2' }, { volumes: 'luns' }],
@@ -48,6 +49,8 @@ it('given a replica site, when a version without Hyper-V Replica is chosen, then
 
 it('given replicas, then the cost and the years say that they do not count them', () => {
   const { world } = createEngine(productDatacenter('replica'));
-  expect(planIn(world)!.verdict).toContain(REPLICAS_NOT_COUNTED);
+  const plan = planIn(world)!;
+  expect(plan.verdict).toContain(REPLICAS_NOT_COUNTED);
+  expect(costHeadline({ prices: plan, plan }).detail).toBe(REPLICAS_NOT_COUNTED);
   expect(settingOf(world, 'seed').hasReplicas).toBe(true);
 });

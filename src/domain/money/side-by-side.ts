@@ -25,6 +25,7 @@ import {
   type DesignPrices,
 } from './plan.ts';
 import type { FirstPrices } from './planning.ts';
+import { REPLICAS_NOT_COUNTED } from '../replica/text.ts';
 
 /** `plan` is null until failures have been played. With it, `prices` is the plan itself. */
 export type Comparison = FirstPrices & { plan: CostPlan | null };
@@ -87,6 +88,7 @@ export const costHeadline = ({ prices, plan }: Comparison): { sentence: string; 
   const [{ currency }, [open]] = [prices, prices.designs];
   const price = `${costs(open)} ${amountText(open.price, currency)} over ${termText(prices)}.`;
   if (plan === null) return { sentence: price, detail: '' };
+  if (plan.hasReplicas) return { sentence: price, detail: REPLICAS_NOT_COUNTED };
   const [own, rival] = rivalsIn(plan);
   const bought = `${apart(own.price - rival.price, currency)} than ${rival.phrase}${secondSiteText(plan) ?? gainText(own, rival)}.`;
   if (hasVerdict(plan))

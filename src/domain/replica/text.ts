@@ -54,4 +54,4 @@ export const summaryText = (report: Omit<ReplicaReport, 'summary'>): string => {
 
 /** For the analyses that do not play a failover to a replica. */
 export const REPLICAS_NOT_COUNTED =
-  'Hyper-V Replica is not counted: no failover to a replica is played, so the loss of a site or an array looks worse here than it would be.';
+  'Hyper-V Replica is not counted: no failover to a replica is played, so the loss of a site or an array is overstated.';

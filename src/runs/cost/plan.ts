@@ -115,6 +115,7 @@ const told = (base: World, played: readonly PlayedDesign[], measure: Measure): N
   return {
     ...plan,
     ...text,
+    ...(caveats.length > 0 && { hasReplicas: true }),
     verdict: [text.verdict, ...caveats].join(' '),
     hour: hourText('average', company.stakesOf(open.workloads), money),
     working: hourText('working', company.all, money),

@@ -95,6 +95,8 @@ export type BreakEven = {
 };
 
 export type CostPlan = {
+  /** The open design has Hyper-V Replica, whose benefit is in no figure, so the page gives no verdict. */
+  hasReplicas?: true | undefined;
   currency: string;
   years: number;
   basis: Basis;

@@ -193,7 +193,8 @@ const WHAT: Record<
 
 const linesOf = (it: Warning): string[] => {
   if (it.kind === 'array' || it.kind === 'pool') return [`${it.array} array`];
-  if (it.kind === 'replica') return it.vms.map((vm) => `${vm} ${it.why === 'twoCopies' ? 'twice' : 'replica'}`);
+  if (it.kind === 'replica')
+    return it.vms.map((vm) => `${vm} ${it.why === 'twoCopies' ? 'twice' : 'replica'}`);
   if (it.kind === 'poolFull') return [`${it.array} full`];
   if (it.kind === 'noCopy') return [`${it.array} copy`];
   if (it.kind === 'volumesLost') return it.luns.map((lun) => `${lun} all`);

@@ -16,10 +16,10 @@ export const REPLICA_SWITCHES: readonly SwitchedOff[] = [
   ),
   off(
     'R-1801',
-    'a replica stays on its node',
+    'no broker finds the copies',
     'the-brokers-follow-both-copies',
-    ['manage/replica/ends.ts', 'holderOf'],
-    always(null),
+    ['manage/replica/ends.ts', 'obstacleOf'],
+    always('broker'),
   ),
   off(
     'R-1802',

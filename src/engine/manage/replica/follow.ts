@@ -28,8 +28,7 @@ export const FOLLOW = 'replicas.follow';
 const CYCLES_AHEAD = { usual: 288, starting: 4 };
 
 /** Not `readAll`: in the copy of a forecast it gives originals, which would not show what this rule then changes. */
-const replicasIn = (world: ReadWorld): Replicated[] =>
-  allWhere(world.vms, isReplicated) as Replicated[];
+const replicasIn = (world: ReadWorld): Replicated[] => allWhere(world.vms, isReplicated) as Replicated[];
 
 const isDue = (world: ReadWorld, { replica }: Replicated): boolean =>
   (replica.lookAt ?? Infinity) <= world.now;

@@ -12,7 +12,10 @@ test('given a replicated virtual machine, when its site is lost, then it fails o
   const lab = await Lab.open(page);
   const dialog = page.getByRole('dialog');
   const step = (name: string) =>
-    lab.details.getByRole('group', { name: 'Replication' }).getByRole('button', { name }).click();
+    lab.details
+      .getByRole('group', { name: 'Replication' })
+      .getByRole('button', { name: new RegExp(`^${name}`) })
+      .click();
   const confirm = async (name: string) => {
     await dialog.getByRole('button', { name, exact: true }).click();
     await dialog.waitFor({ state: 'hidden' });
@@ -26,7 +29,11 @@ test('given a replicated virtual machine, when its site is lost, then it fails o
   };
 
   await test.step('replication is enabled, and the first copy ends', async () => {
-    await lab.openDatacenter('Hyper-V Replica');
+    // Actions and pages of the manual have these words, too.
+    await page.keyboard.press('Control+k');
+    await lab.search.fill('Hyper-V Replica');
+    await page.getByRole('option', { name: /^Hyper-V Replica(?!.*Glossary$)/ }).click();
+    await page.getByRole('heading', { level: 1, name: 'Hyper-V Replica' }).waitFor();
     await lab.pause();
     await showReplication();
     await step('Remove replication');

@@ -54,7 +54,11 @@ export type ReplicaCommands = {
     no: RefusalCode;
   };
   /** At the replica: unplanned, unless the primary was prepared. It is started, unless `start` is false. */
-  failOverVm: { args: { vm: VmId; point: number; start?: boolean }; ok: { job: JobId }; no: RefusalCode };
+  failOverVm: {
+    args: { vm: VmId; point: number; start?: boolean | undefined };
+    ok: { job: JobId };
+    no: RefusalCode;
+  };
   /** `start`: also starts the first copy that follows an unplanned failover. */
   reverseVmReplication: { args: { vm: VmId; start: boolean }; ok: { job: JobId }; no: RefusalCode };
   startInitialReplication: OnReplica;

@@ -134,7 +134,8 @@ export const replicaArgs = {
   configureVmReplication: z.object({ vm: vmId, ...bodies.configureVmReplication.shape }),
   startTestFailover: z.object({ vm: vmId, point }),
   plannedFailover: z.object({ vm: vmId, ...bodies.plannedFailover.shape }),
-  failOverVm: z.object({ vm: vmId, point, start }),
+  // The step of a recovery plan leaves `start` out, which starts it.
+  failOverVm: z.object({ vm: vmId, point, start: z.boolean().optional() }),
   reverseVmReplication: z.object({ vm: vmId, start: copies }),
 };
 

@@ -35,6 +35,7 @@ const VERSIONS: Partial<Record<string, ClusterOs[]>> = {
   'sample-cloud-witness': ['2022'],
   'sample-four-in-two-sites': ['2022'],
   'sample-hyperconverged': ['2022'],
+  'sample-replica': ['2022'],
   'sample-r2-shared-volumes': ['2008R2'],
   'sample-three-nodes': ['2022'],
   'votes-that-adapt': ['2022'],

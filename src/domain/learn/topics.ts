@@ -97,7 +97,7 @@ const GROUPS = {
       story: ['a-site-goes-dark', 'the-second-site'],
       question: ['power-is-back'],
       lesson: ['domain-controllers', 'forcing-quorum'],
-      sample: ['four-in-two-sites', 'two-sites'],
+      sample: ['four-in-two-sites', 'two-sites', 'replica'],
       drill: ['after-the-blackout', 'the-other-room-is-silent', 'site-a-is-silent'],
     },
   ],

@@ -116,7 +116,10 @@ export const REPLICA_SCRIPTS: { [N in Exclude<ReplicaJob, keyof typeof NO_SCRIPT
     start && `Start-VM ${other}`,
   ]),
   failOverVm: onCopies<ScriptArgs<'failOverVm'>>(
-    ({ other }, { start }) => [`Start-VMFailover ${other}${NO_QUESTION}`, start && `Start-VM ${other}`],
+    ({ other }, { start = true }) => [
+      `Start-VMFailover ${other}${NO_QUESTION}`,
+      start && `Start-VM ${other}`,
+    ],
     ofPoint,
   ),
   cancelFailover: line(({ own }) => `Stop-VMFailover ${own}`),

@@ -22,7 +22,7 @@ export const REPLICA_WORDS = {
   stopTestFailover: ['array', 'Stop the test failover of {vm}', 'end replica test'],
   prepareFailover: ['array', 'Prepare a planned failover of {vm}', 'lock primary'],
   plannedFailover: ['array', 'Start a planned failover of {vm}', 'switch to replica'],
-  failOverVm: ['array', 'Fail over {vm} to its replica', 'unplanned failover'],
+  failOverVm: ['array', 'Start an unplanned failover of {vm}', 'recovery point'],
   cancelFailover: ['array', 'Cancel the failover of {vm}', 'return to primary'],
   completeFailover: ['array', 'Complete the failover of {vm}', 'remove recovery points'],
   startReplica: ['array', 'Start the other copy of {vm}', 'former primary'],

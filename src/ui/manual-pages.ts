@@ -49,7 +49,7 @@ export const MANUAL_PAGES = {
     'Stop test failover',
     'Prepare planned failover',
     'Planned failover',
-    'Fail over to replica',
+    'Unplanned failover',
     'Cancel failover',
     'Complete failover',
     'Start other copy',

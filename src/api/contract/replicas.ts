@@ -108,7 +108,7 @@ export const REPLICA_DETAILS = {
     body: bodies.plannedFailover,
   },
   failOverVm: {
-    summary: 'Fail over to replica: goes on from a recovery point, and loses the work since then',
+    summary: 'Unplanned failover: goes on from a recovery point, and loses the work since then',
     body: bodies.failOverVm,
   },
   cancelFailover: { summary: 'Cancel failover: turns off the replica and returns to the primary' },

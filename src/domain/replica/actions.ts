@@ -105,7 +105,7 @@ export const REPLICA_ACTIONS = {
   stopTestFailover: plain('stop-test-failover', 'Stop test failover'),
   prepareFailover: plain('prepare-failover', 'Prepare planned failover'),
   plannedFailover: withValues('planned-failover', 'Planned failover'),
-  failOverVm: withValues('failover', 'Fail over to replica'),
+  failOverVm: withValues('failover', 'Unplanned failover'),
   cancelFailover: plain('cancel-failover', 'Cancel failover'),
   completeFailover: plain('complete-failover', 'Complete failover'),
   startReplica: plain('start', 'Start other copy'),

@@ -1,6 +1,7 @@
 /** The headline of Risks for one cluster, and the line below it. Both are true while the analysis runs, too. */
 import { formatCount, formatQuantity } from '../../../format/format.ts';
 import { sentences } from '../../diagnosis/wording.ts';
+import { REPLICAS_NOT_COUNTED } from '../../replica/text.ts';
 import { isSingle, lossOf, staysDown, type Analysis } from '../analysis.ts';
 import { alreadyText } from '../headline.ts';
 import { isOverloaded } from '../margin.ts';
@@ -110,7 +111,8 @@ const gapsText = ({ verdict }: Row): string => {
 const answerOf = (told: Told): Lead => {
   const { analysis, row, risks, isNamed, isRunning } = told;
   const host = risks.find(({ kind }) => kind === 'host');
-  const always = sentences(alreadyText(analysis), changedText(analysis));
+  const replicas = analysis.notes.includes(REPLICAS_NOT_COUNTED) && REPLICAS_NOT_COUNTED;
+  const always = sentences(replicas, alreadyText(analysis), changedText(analysis));
   if (isRunning && (host?.state ?? 'waiting') === 'waiting')
     return { sentence: 'Playing the loss of each host…', detail: always };
   if (analysis.machines === 0)

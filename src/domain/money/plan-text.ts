@@ -27,9 +27,6 @@ export type PlanText = {
 export const termText = ({ years }: Pick<CostPlan, 'years'>): string =>
   `${['three', 'four', 'five'][years - 3]} years`;
 
-/** Such as `six ways`. */
-export const waysText = ({ designs }: CostPlan): string => `${['six', 'seven'][designs.length - 6]} ways`;
-
 /** Whether a cluster pays is said only if the user or the datacenter file has given the cost of an hour. */
 export const hasVerdict = ({ hourFrom }: Pick<CostPlan, 'hourFrom'>): boolean => hourFrom !== 'assumed';
 

@@ -23,14 +23,15 @@ const pricesText = ({ basis: { priceYear } }: CostPlan, { money, isLater }: Circ
       : '';
   const cores =
     priceYear === 2025 ? ' Hosts are taken to have two processors, and two threads on each core.' : '';
-  return `Prices are US list prices of ${priceYear} before tax${rate}, except for your own figures.${kept}${cores}`;
+  const estimated = priceYear === 2025 ? ' Those of the hardware are our estimates.' : '';
+  return `Prices are US list prices of ${priceYear} before tax${rate}, except for your own figures.${estimated}${kept}${cores}`;
 };
 
 const restartsText = ({ updatesPerYear, restartsPerYear, restartMinutes }: Money): string =>
   `Hosts and servers restart together, ${formatQuantity(Math.max(updatesPerYear, restartsPerYear), 'time')} a year for ${restartMinutes} min, ${restartsPerYear > 0 ? `${restartsPerYear} of them at any hour and the rest ` : ''}in the cheapest hour of the week. A cluster moves its virtual machines first: live, or with two pauses of 35 s.`;
 
 const hardwareText = ({ designs: [{ items, phrase }], currency }: CostPlan): string =>
-  `Hardware of ${phrase}, at list prices: ${items.map(({ name, count, amount }) => `${name.toLowerCase()} (${formatCount(count)}) ${amountText(amount, currency)}`).join(', ')}. The switches of the office network are left out.`;
+  `Hardware of ${phrase}, before any quote: ${items.map(({ name, count, amount }) => `${name.toLowerCase()} (${formatCount(count)}) ${amountText(amount, currency)}`).join(', ')}. The switches of the office network are left out.`;
 
 const supportText = (money: Money): string =>
   `Support with a four-hour contract costs ${money.supportPercent} % of the hardware a year.${hasNextDayRepair(money) ? ` Servers are repaired on the next business day, for ${money.nextDaySupportPercent} %.` : ''}`;

@@ -5,7 +5,7 @@ import { HOUR, SECOND, type SimMs } from '../units.ts';
 import { costBetween, WEEK_HOURS, type Cost } from './cost.ts';
 import { leavingCost } from './leaving.ts';
 import type { Money } from './money.ts';
-import { RATES, type RateName } from './rates.ts';
+import { RATE_NAMES, RATES, type RateName } from './rates.ts';
 
 /** One failure with its mean repair time. Amounts are those of an average hour of the week. */
 export type Harm = {
@@ -80,7 +80,7 @@ const drawnCost = (harm: Harm, money: Money, draw: () => number): number => {
   );
 };
 
-/** The cost that one year in twenty exceeds. The draws are the same each time. */
+/** The cost that one year in twenty exceeds. Each kind of failure has its own draws, so designs meet the same years. */
 const badYearOf = (harms: readonly Harm[], money: Money): number => {
   const possible = harms.filter(({ perYear }) => perYear > 0);
   const meanOf = (harm: Harm) => meanCostOf(harm, money);
@@ -92,9 +92,12 @@ const badYearOf = (harms: readonly Harm[], money: Money): number => {
   const failures = sumOf(costly, ({ perYear }) => perYear);
   const years = Math.max(DRAWN.leastYears, Math.min(DRAWN.years, Math.floor(DRAWN.failures / failures)));
   const costs = new Float64Array(years).fill(steady);
-  let drawn = 0;
-  const draw = () => (mix(Math.imul((drawn += 1), 0x9e3779b1)) + 0.5) / 2 ** 32;
+  const counted = new Map<RateName, number>();
   for (const harm of costly) {
+    const place = counted.get(harm.name) ?? 0;
+    counted.set(harm.name, place + 1);
+    let drawn = mix(RATE_NAMES.indexOf(harm.name) + RATE_NAMES.length * place + 1);
+    const draw = () => (mix(Math.imul((drawn += 1), 0x9e3779b1)) + 0.5) / 2 ** 32;
     const wait = () => -Math.log(draw()) / harm.perYear;
     for (let at = wait(); at < years; at += wait()) costs[Math.floor(at)] += drawnCost(harm, money, draw);
   }

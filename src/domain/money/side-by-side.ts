@@ -94,7 +94,7 @@ export const costHeadline = ({ prices, plan }: Comparison): { sentence: string; 
   if (hasVerdict(plan))
     return {
       sentence: verdictOf(plan),
-      detail: `The price${own.key === 'open' ? '' : ` of ${own.phrase}`} is ${bought}`,
+      detail: `The ${plan.years}-year price${own.key === 'open' ? '' : ` of ${own.phrase}`} is ${bought}`,
     };
   return { sentence: price, detail: `${own.key === 'open' ? 'That is' : costs(own)} ${bought}` };
 };

@@ -78,6 +78,11 @@ it('given a domain controller outside, when the cost of an hour is entered, then
   expect(entered).toEqual(near(assumed, 0.002));
 });
 
+it('given a standby that only shortens repairs, then its bad year is no worse than that of one host', () => {
+  const plan = planOf({ ...productDatacenter('two-sites'), money: { costOfWorkingHour: 93_080 } });
+  expect(designIn(plan, 'standby').badYear).toBeLessThanOrEqual(designIn(plan, 'host').badYear);
+});
+
 describe('the side without a cluster', () => {
   const withoutCluster = (money: OwnMoney) => planOf(small(money)).designs.slice(1, 3);
 

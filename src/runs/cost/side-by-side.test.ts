@@ -70,11 +70,8 @@ it('given any small sample, then it has a column for itself, and no two columns 
   for (const sample of smallSamples()) {
     const prices = pricesIn(createEngine(sample).world)!;
     const designs = columnsOf({ prices, plan: null }).map(({ design }) => design);
-    expect(
-      designs.map(({ key }) => key),
-      sample.name,
-    ).toContain('open');
-    expect(new Set(designs.map(({ price }) => price)).size, sample.name).toBe(designs.length);
+    expect(designs.map(({ key }) => key)).toContain('open');
+    expect(new Set(designs.map(({ price }) => price)).size).toBe(designs.length);
   }
 });
 

@@ -66,10 +66,11 @@ const DOCUMENTED: Record<WindowsEvent['log'], Partial<Record<Level, readonly num
     error: [3050, 3322, 12010, 12030],
     info: [18500, 18502, 18504, 18508, 18510, 18512, 18514, 18516, 18518],
   },
+  // The levels of the events of Hyper-V Replica, from 29242 on, are unconfirmed.
   'Hyper-V-VMMS': {
-    error: [12240, 15130, 16060, 16300, 19100],
-    warning: [16050, 19090],
-    info: [19070, 19080],
+    error: [12240, 15130, 16060, 16300, 19100, 32022, 33680],
+    warning: [16050, 19090, 32086, 32315],
+    info: [19070, 19080, 29242, 29244],
   },
 };
 

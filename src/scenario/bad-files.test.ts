@@ -18,6 +18,7 @@ import { BAD_NAMES } from './testing/bad-names.ts';
 import { BAD_ORDERS } from './testing/bad-orders.ts';
 import { BAD_POOLS } from './testing/bad-pools.ts';
 import { BAD_RANGES } from './testing/bad-ranges.ts';
+import { BAD_REPLICAS } from './testing/bad-replicas.ts';
 import { BAD_REPLICATION } from './testing/bad-replication.ts';
 import { BAD_ESX } from './testing/bad-esx.ts';
 import { BAD_HOST_GROUPS } from './testing/bad-host-groups.ts';
@@ -48,6 +49,7 @@ const BAD_FILES = [
   ...BAD_SERVERS,
   ...BAD_SERVICES,
   ...BAD_REPLICATION,
+  ...BAD_REPLICAS,
   ...BAD_HOST_GROUPS,
   ...BAD_ESX,
   ...BAD_SITES,

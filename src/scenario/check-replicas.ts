@@ -24,10 +24,10 @@ export const checkReplicas = ({ hosts, clusters, arrays, vms }: DatacenterFile, 
       );
   };
   const checkEnd = (end: End, path: Path): void => {
-    const { name, os, replicaServer } = end;
+    const { name, replicaServer } = end;
     const hasBroker = 'nodes' in end && end.replicaBroker !== undefined;
     if (!replicaServer && !hasBroker) return;
-    if (!can(os ?? '2008', 'replica'))
+    if (!can(end.os, 'replica'))
       tell(path, `${name} has no Hyper-V Replica.`, 'Set "os" to 2012R2 or later.');
     if ('nodes' in end ? !hasBroker : endOf(name) !== end)
       tell(
@@ -49,7 +49,7 @@ export const checkReplicas = ({ hosts, clusters, arrays, vms }: DatacenterFile, 
         `${to.name} cannot receive a replica of ${name}.`,
         'Name another cluster or single host that has "replicaServer".',
       );
-    if (from && ('nodes' in from ? from.replicaBroker === undefined : !can(from.os ?? '2008', 'replica')))
+    if (from && ('nodes' in from ? from.replicaBroker === undefined : !can(from.os, 'replica')))
       tell(
         path,
         `${from.name} cannot send replicas.`,

@@ -17,6 +17,7 @@ const CONSTANTS: Record<string, Record<string, string>> = {
     IsManagementOs: 'only the adapters of virtual machines are listed',
     SnapshotType: 'production checkpoints have this type too, and a backup makes no checkpoint',
   },
+  'hyper-v/objects/replication.ts': { Relationship: 'extended replicas are not simulated' },
   'hyper-v/settings.ts': { CompatibilityForOlderOperatingSystemsEnabled: 'nothing turns it on' },
   'programs/host-classes.ts': { DeviceID: 'one instance stands for all processors of a host' },
   'programs/ping.ts': { StatusCode: 'only a reply becomes an object' },

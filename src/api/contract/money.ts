@@ -188,7 +188,7 @@ const plan = z.object({
   employees: z.number(),
   hourFrom: about(
     z.enum(HOUR_ORIGINS),
-    'Who gave that cost: the user, the company in the datacenter file, or nobody',
+    'Where that cost comes from: the user, the company in the datacenter file, or our assumption',
   ),
   dependence: about(z.number(), 'The share of all work that stops without any virtual machine'),
   lostDay: about(amount, 'Cost of a total outage from 08:30 to 17:30 on a weekday, also of servers outside'),

@@ -108,7 +108,7 @@ export const REPLICA_DETAILS = {
     body: bodies.plannedFailover,
   },
   failOverVm: {
-    summary: 'Unplanned failover: goes on from a recovery point, and loses the work since then',
+    summary: 'Unplanned failover: continues from a recovery point, and loses the work since then',
     body: bodies.failOverVm,
   },
   cancelFailover: { summary: 'Cancel failover: turns off the replica and returns to the primary' },
@@ -119,7 +119,7 @@ export const REPLICA_DETAILS = {
   turnOffReplica: {
     summary: 'Turn off former primary: ends the second running copy after an unplanned failover',
   },
-  markAsReplica: { summary: 'Mark former primary as replica: gives up what only that copy has' },
+  markAsReplica: { summary: 'Mark former primary as replica: discards the work that only that copy has' },
   reverseVmReplication: {
     summary: 'Reverse replication: the former primary becomes the replica',
     body: bodies.reverseVmReplication,

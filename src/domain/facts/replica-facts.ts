@@ -17,7 +17,7 @@ export const replicaFacts = {
   // R-1806
   replicaInterrupted: logged('error', '{vm} could not be replicated: {why}', 32022),
   // R-1806
-  replicaRetries: logged('warning', 'Hyper-V will retry the replication of {vm}', 32315),
+  replicaRetries: logged('warning', 'the replication of {vm} will be retried', 32315),
   // R-1806
   replicaSuspended: logged('warning', 'the replication of {vm} was suspended', 32086),
   // R-1807
@@ -27,7 +27,7 @@ export const replicaFacts = {
   // R-1809
   replicaComparing: logged(
     'info',
-    'Hyper-V began to compare {vm} with its replica, which takes {time}',
+    'the comparison of {vm} with its replica began, which takes {time}',
     29242,
   ),
   // R-1809

@@ -114,12 +114,12 @@ export const replicaRefusals = {
   'primary-not-off': {
     title: 'The primary is not off',
     reason: '{vm} is {state}. A planned failover needs it to be off.',
-    next: 'Shut it down first.',
+    next: 'Shut down the primary first.',
   },
   'primary-is-running': {
     title: 'The primary is still running',
     reason: '{server} can see that {vm} is {state} on {host}.',
-    next: 'Shut it down and use a planned failover, which loses no work, or turn it off first.',
+    next: 'Shut down the primary and use a planned failover, which loses no work, or turn it off first.',
   },
   'primary-is-locked': {
     title: 'The primary is prepared for a failover',

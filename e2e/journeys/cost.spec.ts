@@ -32,7 +32,7 @@ test('given an outage, then its cost is the same everywhere, and the figures beh
     await expect(verdict).toContainText('Your four hosts cost');
     await page.getByLabel('Cost of a working hour').fill('$2m');
     await page.keyboard.press('Enter');
-    await expect(verdict).toContainText('The cluster pays');
+    await expect(verdict).toContainText('This cluster pays, but a cluster of two would save more.');
     await page.getByRole('button', { name: 'Report…' }).first().click();
     await page.getByRole('button', { name: 'Print report', disabled: false }).waitFor();
     await expectFirstPage(page);

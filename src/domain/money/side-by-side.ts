@@ -80,7 +80,7 @@ const secondSiteText = ({ designs, years, currency }: CostPlan): string | null =
   const saved = (other.downtime - open.downtime) / years;
   if (open.shape.sites === 1 || saved < 1) return null;
   const price = apart((open.price - other.price) / years, currency);
-  return `. Compared with ${other.phrase}, it costs ${price} a year, and avoids ${amountText(saved, currency)} of expected losses`;
+  return `. Compared with ${other.phrase}, it costs ${price} a year, and avoids ${amountText(saved, currency)} of losses`;
 };
 
 /** The sentence judges only once somebody has given the cost of an hour. `detail` is empty until the rival is known. */

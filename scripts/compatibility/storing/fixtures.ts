@@ -240,6 +240,7 @@ const SITUATIONS: Readonly<Record<string, SimMs>> = {
   'a-check-waits-for-its-disk': 5_850,
   'a-checkpoint-fills-its-lun': 1_050_000,
   'a-dead-node-is-isolated': 100_000,
+  'a-replica-goes-home': 22_000_000,
   'a-lost-lun-is-restored': 700_000,
   'a-lost-site-is-failed-over': 2_250_000,
   'a-drain-meets-a-machine-that-cannot-move-live': 425_000,

@@ -1,13 +1,17 @@
 /** The tiles, the headline and the card of Risks, from real analyses. */
 import { expect, it } from 'vitest';
 import type { Scenario } from '../../domain/scenario.ts';
+import { MINUTE } from '../../domain/units.ts';
 import { isSingle, type Analysis } from '../../domain/weak-points/analysis.ts';
 import { cardOf } from '../../domain/weak-points/page/card.ts';
 import { firstRisk, pageOf } from '../../domain/weak-points/page/page.ts';
 import { rowsOf } from '../../domain/weak-points/page/rows.ts';
+import { createEngine } from '../../engine/engine.ts';
 import { datacenter } from '../../engine/testing/datacenters.ts';
+import { productDatacenter } from '../../testing/product-datacenters.ts';
 import { Agenda } from './agenda.ts';
 import { savedAtStart } from './job.ts';
+import { reasonsOf } from './reasons.ts';
 import { serveWeakPoints } from './serve.ts';
 import { analyze } from './testing/analyze.ts';
 
@@ -77,4 +81,21 @@ it('given VMware with HA off, then each platform has a row, and the play on Hype
   expect(tiles.map(({ id }) => id)).toContain('files');
   expect(risks.filter((risk) => !isSingle(risk)).map(({ state }) => state)).toEqual(['unsure', 'unsure']);
   expect(card.place).toBeNull();
+});
+
+it('given a storage path that has failed, then the line below the headline says that a fault is active', () => {
+  const analysis = analyze({ saved: savedAtStart(THREE) });
+  expect(shown(analysis).detail).not.toContain('active faults');
+  const broken = [{ name: 'the active fault', isFault: true }];
+  expect(shown({ ...analysis, broken }).detail).toContain('The results include active faults');
+});
+
+it('given both nodes of one site without power, then the reason says why those of the other site do not help', () => {
+  const engine = createEngine(productDatacenter('four-in-two-sites'));
+  const { hosts, vms } = engine.world;
+  for (const { id: host } of Object.values(hosts).filter(({ name }) => name.startsWith('HV-A')))
+    engine.order('injectFault', { fault: { kind: 'nodePowerLoss', host } });
+  engine.runUntil(20 * MINUTE);
+  const down = Object.values(vms).map(({ id }) => id);
+  expect(reasonsOf(engine.world, down)[0].text).toContain('The nodes of another site cannot reach the disks');
 });

@@ -3,13 +3,14 @@ import { timeText } from '../../domain/text/clock-text.ts';
 import type { Blocker, Diagnosis } from '../../domain/diagnosis.ts';
 import { blockerLabel } from '../../domain/diagnosis/labels.ts';
 import { explainMachines } from '../../domain/diagnosis/machine-text.ts';
-import type { Words } from '../../domain/diagnosis/wording.ts';
+import { sentences, type Words } from '../../domain/diagnosis/wording.ts';
 import type { VmId } from '../../domain/ids.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { hasHa } from '../../domain/vmware/esx.ts';
 import type { Reason } from '../../domain/weak-points/analysis.ts';
 import { troubledClusters } from '../../engine/answers/diagnosis/clusters.ts';
 import { diagnoseAmong } from '../../engine/answers/diagnosis/diagnose.ts';
+import { lunElsewhere } from '../../engine/cluster/site-storage.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { nameIn } from '../../engine/checks/names.ts';
 
@@ -24,6 +25,17 @@ const kindOf = (blocker: Blocker, { clusters }: Diagnosis): string => {
   return clusters.find(({ cluster }) => cluster === blocker.cluster)!.stop!.lacks;
 };
 
+/** Nodes of another site look idle in the picture, so the reason says why they do not help. */
+const ofOtherSite = (world: World, { blocker, vms }: Diagnosis['machines'][number]): string | false => {
+  const { group } = world.vms[vms[0]];
+  if (blocker.kind !== 'noOwner' || group === null) return false;
+  const hosts = world.clusters[world.groups[group].cluster].nodes.map((node) => world.nodes[node].host);
+  return (
+    hosts.some((host) => lunElsewhere(world, group, host) !== null) &&
+    'The nodes of another site cannot reach the disks until an administrator fails the site over to a copy.'
+  );
+};
+
 export const reasonsOf = (world: World, down: readonly VmId[]): Reason[] => {
   const clock: Words['clock'] = (at) => timeText(world.datacenter.startsAt, at);
   const words: Words = { nameOf: nameIn(world), now: world.now, clock };
@@ -34,7 +46,7 @@ export const reasonsOf = (world: World, down: readonly VmId[]): Reason[] => {
     return diagnosis.machines.map((blocked) => ({
       kind: kindOf(blocked.blocker, diagnosis),
       label: blockerLabel(blocked.blocker, diagnosis) ?? 'Down',
-      text: explainMachines(blocked, diagnosis, words).reason,
+      text: sentences(explainMachines(blocked, diagnosis, words).reason, ofOtherSite(world, blocked)),
       vms: blocked.vms.map((id) => world.vms[id].name),
       isHighlyAvailable: isProtected,
     }));

@@ -37,6 +37,12 @@ const outText = (told: Told): string => {
   return `${asOpening(spelled(out.length))} hosts are already ${out.every((it) => it.state === state) ? state : 'out of service'}.`;
 };
 
+/** The picture shows a host that is down, but no other fault. Those of an import are among its findings. */
+const faultsText = ({ broken = [], imported }: Analysis): string | false =>
+  !imported &&
+  broken.some(({ isFault, state }) => isFault && !state) &&
+  'The results include active faults, which are not drawn.';
+
 /** Follows the name of the cluster. `count`: its other weak points, or 0 while that is not known. */
 const predicateOf = (told: Told, host: Risk, count: number): string => {
   const { verdict, margin, cluster } = told.row;
@@ -112,7 +118,7 @@ const answerOf = (told: Told): Lead => {
   const { analysis, row, risks, isNamed, isRunning } = told;
   const host = risks.find(({ kind }) => kind === 'host');
   const replicas = analysis.notes.includes(REPLICAS_NOT_COUNTED) && REPLICAS_NOT_COUNTED;
-  const always = sentences(replicas, alreadyText(analysis), changedText(analysis));
+  const always = sentences(replicas, faultsText(analysis), alreadyText(analysis), changedText(analysis));
   if (isRunning && (host?.state ?? 'waiting') === 'waiting')
     return { sentence: 'Playing the loss of each host…', detail: always };
   if (analysis.machines === 0)

@@ -32,6 +32,8 @@ const setupHours = ({ hosts, workloads, isCluster }: Pool, money: Money): number
   workloads.length * money.hoursPerVm +
   (isCluster ? money.hoursPerCluster + Math.max(0, hosts.length - 2) * money.hoursPerNode : 0);
 
+export const ARRAYS = 'Arrays';
+
 const itemOf = (name: string, prices: readonly number[]): Item => ({
   name,
   count: prices.length,
@@ -86,7 +88,7 @@ export const priceOf = (design: Design, list: PriceList, money: Money): Price =>
   const items = [
     ...computers,
     itemOf(
-      'Arrays',
+      ARRAYS,
       devicesOf(design).map((array) => arrayPrice(array, list, money)),
     ),
     itemOf('Switches', [...switches.values()]),

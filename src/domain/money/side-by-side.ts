@@ -5,6 +5,7 @@
 import { formatCount, formatPercent } from '../../format/format.ts';
 import { MINUTE, type SimMs } from '../units.ts';
 import { amountText, roughText } from './amount-text.ts';
+import { ARRAYS } from './design-price.ts';
 import { WHOSE_HOUR } from './hour-text.ts';
 import {
   capital,
@@ -132,9 +133,12 @@ const otherCluster = ({ prices: { designs }, plan }: Comparison): DesignPrice | 
     .at(0);
 };
 
-const captionOf = ({ hosts, shape: { ramGB, sites } }: DesignPrice): string => {
-  if (hosts === 0) return 'Not virtualized';
+const captionOf = ({ hosts, items, shape: { ramGB, sites, storage } }: DesignPrice): string => {
+  // Guest clusters need an array in any design, and the sketch of local disks has none.
+  const hasArray = storage === 'local' && items.some(({ name, count }) => name === ARRAYS && count > 0);
+  if (hosts === 0) return hasArray ? 'With an array' : 'Not virtualized';
   const memory = ramGB === null ? 'Mixed sizes' : `${formatCount(ramGB)} GB${hosts > 1 ? ' each' : ''}`;
+  if (hasArray) return `${memory}, and an array`;
   return sites > 1 ? `${memory}, ${sites} sites` : memory;
 };
 

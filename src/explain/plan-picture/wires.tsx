@@ -32,9 +32,9 @@ function Line({ places, attributes }: { places: readonly number[]; attributes: o
   );
 }
 
-/** A network has one switch, however many sites it reaches. */
-function SameSwitch({ className = '' }: { className?: string }) {
-  return <span className={`plan-switch plan-same ${className}`}>Same switch</span>;
+/** A network fails as a whole, however many sites it reaches. */
+function SameNetwork({ className = '' }: { className?: string }) {
+  return <span className={`plan-switch plan-same ${className}`}>Same network</span>;
 }
 
 /** The last row is kept free for a fix, so that choosing another failure moves nothing. */
@@ -77,7 +77,7 @@ export function Networks({ hosts, columns, isFirst }: RowProps) {
                 {name} switch
               </Piece>
             ) : (
-              <SameSwitch />
+              <SameNetwork />
             )}
             {places.map((place) => {
               const adapter = { kind: 'adapter', name: hosts[place].name, which: name } as const;
@@ -105,7 +105,7 @@ export function Networks({ hosts, columns, isFirst }: RowProps) {
               {isFirst ? (
                 <Added label={label} className="plan-switch" />
               ) : (
-                <SameSwitch className="plan-added" />
+                <SameNetwork className="plan-added" />
               )}
             </div>
           )

@@ -6,7 +6,7 @@ import { columnsOf, costHeadline, measuresOf, scaleOf } from '../../domain/money
 import { createEngine } from '../../engine/engine.ts';
 import { storedForm } from '../../engine/stored/form.ts';
 import { datacenter, type Shape } from '../../engine/testing/datacenters.ts';
-import { smallSamples } from '../../testing/product-datacenters.ts';
+import { productDatacenter, smallSamples } from '../../testing/product-datacenters.ts';
 import { pricesIn } from './plan.ts';
 import { planCost } from './start.ts';
 
@@ -73,6 +73,12 @@ it('given any small sample, then it has a column for itself, and no two columns 
     expect(designs.map(({ key }) => key)).toContain('open');
     expect(new Set(designs.map(({ price }) => price)).size).toBe(designs.length);
   }
+});
+
+it('given guest clusters, then the designs with local disks say that they have an array, too', () => {
+  const prices = pricesIn(createEngine(productDatacenter('fuel-company')).world)!;
+  const local = columnsOf({ prices, plan: null }).filter(({ design }) => !design.hasCluster);
+  expect(local.map(({ caption }) => caption.endsWith('an array'))).toEqual([true, true, true]);
 });
 
 it('given an earlier design, then it has a column at the present figures, unless its virtual machines were others', async () => {

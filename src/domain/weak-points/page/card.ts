@@ -134,8 +134,14 @@ const cardFixOf = (analysis: Analysis, row: Row, risk: Risk): CardFix | null => 
   const trial = fixOf(risk);
   if (!trial) return null;
   const { remedy, worst } = risk.point!;
+  const isInSites =
+    trial.changes.length === 1 &&
+    trial.changes[0].kind === 'secondSwitch' &&
+    !trial.repairs &&
+    analysis.cases.filter(({ kind }) => kind === 'site').length > 1;
   return {
     ...fixWords(trial, row.hosts.size, analysis.broken),
+    ...(isInSites && { text: 'One per site, with adapters.' }),
     trial,
     remedy,
     script: scriptOf(trial, analysis, analysis.cases[worst].cluster),

@@ -137,3 +137,10 @@ export const costByName = (losses: readonly Loss[], money: Money, startsAt: stri
   }
   return sums;
 };
+
+/** The average hour of the API is one without any service, so it has no limit unless the user has set one. */
+export const forAverageHour = (money: Money): Money => {
+  const { dependence, ...unlimited } = money;
+  const isOwn = money.costOfWorkingHour > 0 || Math.abs((dependence?.factor ?? 1) - 1) > 1e-9;
+  return isOwn ? money : unlimited;
+};

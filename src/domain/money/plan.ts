@@ -3,6 +3,7 @@ import { sumOf } from '../../format/numbers.ts';
 import { HOUR, MINUTE, SECOND, type SimMs } from '../units.ts';
 import { coreLicenses, platformOf, PLATFORMS } from './core-licenses.ts';
 import {
+  forAverageHour,
   AVERAGE_HOUR,
   averageCost,
   combined,
@@ -378,7 +379,7 @@ export const planOf = (played: readonly PlayedDesign[], company: Company): CostP
   const [{ money, basis, stakesOf, all, hourFrom, lostDay }, [{ design: open }]] = [company, played];
   const compared = {
     ...costsOf(played, company),
-    perHour: averageCost(stakesOf(open.workloads), money).total,
+    perHour: averageCost(stakesOf(open.workloads), forAverageHour(money)).total,
     workingHour: workingCost(all, money).total,
   };
   const [own] = compared.designs;

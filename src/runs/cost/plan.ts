@@ -1,6 +1,6 @@
 /** Compares the design of a datacenter, or of a part of it, with the usual designs for the same workloads. */
 import { assumptionsOf } from '../../domain/money/assumptions-text.ts';
-import { costOf, WORKING_DAY_HOURS } from '../../domain/money/cost.ts';
+import { forAverageHour, costOf, WORKING_DAY_HOURS } from '../../domain/money/cost.ts';
 import type { Harm } from '../../domain/money/design-downtime.ts';
 import { usualDesigns, type Design, type Workload } from '../../domain/money/designs.ts';
 import { basisOf } from '../../domain/money/figures.ts';
@@ -88,7 +88,7 @@ const companyOf = (base: World, open: Design, { money }: Measure): Company => {
   const { startsAt, ...day } = WORKING_DAY;
   const lostDay = costOf(
     stakesOf(open.workloads).map((stake, i) => ({ ...stake, ...day, name: String(i) })),
-    money,
+    forAverageHour(money),
     startsAt,
   ).total;
   const basis = basisOf(base.money, versionIn(base));
@@ -117,7 +117,7 @@ const told = (base: World, played: readonly PlayedDesign[], measure: Measure): N
     ...text,
     ...(caveats.length > 0 && { hasReplicas: true }),
     verdict: [text.verdict, ...caveats].join(' '),
-    hour: hourText('average', company.stakesOf(open.workloads), money),
+    hour: hourText('average', company.stakesOf(open.workloads), forAverageHour(money)),
     working: hourText('working', company.all, money),
     assumptions: [...caveats, ...assumptionsOf(plan, circumstances)],
   };

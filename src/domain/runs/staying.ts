@@ -31,5 +31,7 @@ export const otherwiseText = (
 ): string => {
   const longest = downtimes.reduce((a, b) => Math.max(a, b), 0);
   if (longest === 0) return `${they} never down`;
-  return `${they} back after ${downtimes.length === 1 ? '' : 'at most '}${formatDuration(longest)} of downtime`;
+  // A machine that never stopped does not come back.
+  const state = downtimes.includes(0) ? 'available' : 'back';
+  return `${they} ${state} after ${downtimes.length === 1 ? '' : 'at most '}${formatDuration(longest)} of downtime`;
 };

@@ -1,5 +1,6 @@
 /** Compares a diagnosis with what happens when the datacenter is left alone. */
 import { isStopped, type Blocker } from '../../domain/diagnosis.ts';
+import type { ClusterId } from '../../domain/ids.ts';
 import { HOUR, MINUTE } from '../../domain/units.ts';
 import { isServing, waitsForStorage } from '../../domain/machines/vm-status.ts';
 import { diagnose } from '../answers/diagnosis/diagnose.ts';
@@ -31,15 +32,21 @@ const later = (engine: Engine, ms: number): World => {
   return copy.world;
 };
 
+const formsSoon = (engine: Engine, cluster: ClusterId): boolean => {
+  const copy = fork(engine);
+  const until = copy.world.now + 10 * MINUTE;
+  const hasFormed = () => (copy.world.clusters[cluster]?.component ?? null) !== null;
+  while (!hasFormed() && (copy.nextAt() ?? Infinity) <= until) copy.runUntil(copy.nextAt()!);
+  return hasFormed();
+};
+
 const ofClusters = (engine: Engine): string[] =>
   diagnose(engine.world)
     .clusters.filter(isStopped)
     .flatMap(({ cluster, stop: { lacks, startsAt, controllers } }) => {
       if (startsAt !== null) return [];
       const mayStart = controllers?.some(({ why }) => why === 'starting' || why === 'down');
-      const starts =
-        !mayStart && later(engine, 10 * MINUTE).nextId.component !== engine.world.nextId.component;
-      return starts ? [`${cluster} starts although it lacks ${lacks}`] : [];
+      return !mayStart && formsSoon(engine, cluster) ? [`${cluster} starts although it lacks ${lacks}`] : [];
     });
 
 /** Checked once the datacenter has come to rest: what is blocked stays down, and nothing is under way for ever. */

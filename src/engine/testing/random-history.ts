@@ -54,11 +54,17 @@ const drawn = (engine: Engine, dice: Dice, before: readonly JournalEntry[]) => {
 
 export type History = { scenario: Scenario; journal: JournalEntry[]; engine: Engine };
 
-export const historyIn = (scenario: Scenario, dice: Dice): History => {
+/** Actions that lead to a state which so few random ones would seldom reach. Those that are refused are left out. */
+export type Opening = (engine: Engine) => Iterable<Omit<JournalEntry, 'at'>>;
+
+export const historyIn = (scenario: Scenario, dice: Dice, opening: Opening = () => []): History => {
   const engine = createEngine(scenario);
   engine.runUntil(0);
   const journal: JournalEntry[] = [];
-  const length = 1 + Math.max(dice.below(4), dice.below(4));
+  for (const order of opening(engine))
+    if (engine.order(order.name, order.args as never).ok)
+      journal.push({ at: engine.world.now, ...order } as JournalEntry);
+  const length = journal.length + 1 + Math.max(dice.below(4), dice.below(4));
   for (let tries = 0; journal.length < length && tries < 30; tries += 1) {
     const order = likelyAtLimits(engine, dice) ?? drawn(engine, dice, journal);
     if (order === null || !engine.order(order.name, order.args as never).ok) continue;

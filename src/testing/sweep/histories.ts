@@ -31,7 +31,3 @@ export const sweptDatacenter = (seed: string): Scenario => {
 
 export const sweptHistory = (seed: string): History =>
   historyIn(sweptDatacenter(seed), diceOf(`${seed}/history`));
-
-/** Hyper-V Replica has histories of its own, so that the seeds of the others keep theirs. */
-export const replicaHistory = (seed: string): History =>
-  historyIn(randomScenario(seed, 'replica'), diceOf(`${seed}/history`));

@@ -1,6 +1,7 @@
 /** The sweep's share of a swarm. */
 import { newResult, SHRUNK, type ShareResult } from '../swarm-share.ts';
-import { replicaHistory, sweptHistory } from './histories.ts';
+import { sweptHistory } from './histories.ts';
+import { replicaHistory } from './replica-histories.ts';
 import { shrinkHistory } from './shrunk.ts';
 import { sweep } from './sweep.ts';
 import { diceOf } from '../../engine/testing/dice.ts';

@@ -4,7 +4,8 @@ import type { CaseFile } from '../case-file.ts';
 import { smallSamples } from '../product-datacenters.ts';
 import { sampleSize } from '../sample-size.ts';
 import type { Check } from './checks.ts';
-import { replicaHistory, sweptDatacenter, sweptHistory } from './histories.ts';
+import { replicaHistory } from './replica-histories.ts';
+import { sweptDatacenter, sweptHistory } from './histories.ts';
 import { historyOf, shrinkHistory } from './shrunk.ts';
 import { sweep } from './sweep.ts';
 

@@ -15,13 +15,21 @@ const sharing = (world: World): Set<ClusterId | null>[] => {
   return [...byArray.values()];
 };
 
-/** These, and all that directly or through others share an array with them. */
+/** The two ends of each replication, between which a failover may be taking a virtual machine. */
+const replicating = (world: World): Set<ClusterId | null>[] =>
+  world.nextId.replica === undefined
+    ? []
+    : Object.values(world.vms).flatMap(({ replica, lastHost }) =>
+        replica ? [new Set([world.hosts[lastHost].cluster, replica.cluster])] : [],
+      );
+
+/** These, and all that directly or through others share an array or a replica with them. */
 const together = (world: World, clusters: readonly (ClusterId | null)[]): Set<ClusterId | null> => {
   const found = new Set(clusters);
-  const arrays = sharing(world);
+  const links = [...sharing(world), ...replicating(world)];
   for (let before = -1; before < found.size;) {
     before = found.size;
-    for (const some of arrays)
+    for (const some of links)
       if ([...some].some((id) => found.has(id)))
         // Spare LUNs on two arrays do not connect the clusters of those arrays.
         for (const id of some) if (id !== null) found.add(id);
@@ -38,7 +46,7 @@ const clusterOf = (world: World, { cluster, group, vm, host, node }: Ids): Clust
   return on === null ? null : (world.hosts[on]?.cluster ?? null);
 };
 
-/** What is pending for these clusters, and for all that share storage with them; null: for every cluster. */
+/** What is pending for these clusters, and for all that share storage or replicas with them; null: for every cluster. */
 export const concerning = (
   world: World,
   clusters: readonly (ClusterId | null)[],

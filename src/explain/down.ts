@@ -108,7 +108,16 @@ const ofObstacle = (
 };
 
 const together = (all: readonly Blocked[]): Told => {
-  const [first] = all;
+  const replicas = all.flatMap((it) => it.replicas ?? []);
+  const first = {
+    ...all[0],
+    ...(replicas.length > 0 && {
+      replicas: {
+        vms: replicas.flatMap((it) => it.vms),
+        mostLostMs: Math.max(...replicas.map(({ mostLostMs }) => mostLostMs)),
+      },
+    }),
+  };
   const vms = all.flatMap((it) => it.vms);
   const { blocker } = first;
   const hosts = new Set(

@@ -1,5 +1,5 @@
 /** Virtual machines that users cannot reach, and those that an administrator has stopped: a row for each reason. */
-import type { Blocked } from '../domain/diagnosis.ts';
+import { isStopped, type Blocked } from '../domain/diagnosis.ts';
 import { explainMachines, type Told } from '../domain/diagnosis/machine-text.ts';
 import { machinesText } from '../domain/diagnosis/wording.ts';
 import type { AnyId, VmId } from '../domain/ids.ts';
@@ -38,15 +38,18 @@ const ofLasting = (claim: Told, state: DatacenterState): Trouble => {
   const [is, it] = ids.length === 1 ? ['is', 'it'] : ['are', 'them'];
   const words = wordsOf(state);
   const name = machinesText(ids, words);
+  const { blocker } = claim;
+  const hasSeveral = state.diagnosis.clusters.filter(isStopped).length > 1;
+  const where = blocker.kind === 'clusterStopped' && hasSeveral ? ` in ${words.nameOf(blocker.cluster)}` : '';
   return {
     id: `blocked ${ids[0]}`,
     on: ids[0],
     name,
     severity: 'serious',
     since: sinceOf(vms),
-    text: isRunning ? `${is} running, but users cannot reach ${it}` : `${is} unavailable`,
+    text: isRunning ? `${is} running, but users cannot reach ${it}` : `${is} unavailable${where}`,
     // The row of a stopped cluster has its reason.
-    ...(claim.blocker.kind !== 'clusterStopped' && {
+    ...(blocker.kind !== 'clusterStopped' && {
       reason: explainMachines(claim, state.diagnosis, { ...words, named: name }).reason,
     }),
     claim,

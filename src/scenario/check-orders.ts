@@ -1,3 +1,4 @@
+import { CORE_GROUP_NAMES, coreGroupOf } from '../domain/text/free-names.ts';
 import { namingFields, type ObjectKind } from '../domain/actions.ts';
 import {
   FAULT_CATALOGUE,
@@ -163,9 +164,11 @@ export const checkRandomFaults = ({ randomFaults }: DatacenterFile, names: Names
     for (const other of others) known(other, names.of(field.is), NOUNS[field.is], [...path, first], tell);
   });
 
-/** Groups are named after their virtual machine or shared volume. The core groups are those of the first cluster. */
+/** Groups are named after their virtual machine or shared volume. */
 export const knownGroup = (group: string, names: Names, path: Path, tell: Tell): void => {
-  const core = group === 'Cluster Group' || group === 'Available Storage';
+  const core = CORE_GROUP_NAMES.some(
+    (name) => group === name || [...names.of('cluster').keys()].some((it) => group === coreGroupOf(name, it)),
+  );
   if (!core && !names.volumes.has(group) && !names.of('group').has(group))
     known(group, names.of('vm'), 'group', path, tell);
 };

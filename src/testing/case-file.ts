@@ -8,7 +8,7 @@ import type { JournalEntry } from '../protocol/commands.ts';
 import { formatDuration } from '../scenario/duration.ts';
 import { parseScenario } from '../scenario/parse.ts';
 import { storageIn } from '../scenario/pools.ts';
-import { nameIn } from '../engine/checks/names.ts';
+import { distinctNameIn } from '../engine/checks/names.ts';
 import { numberOf } from '../engine/kernel/world.ts';
 
 /** A datacenter file as plain data, before it is read. */
@@ -62,7 +62,7 @@ const plain = (engine: Engine, value: unknown): unknown =>
     : typeof value === 'string' && /^\w+:\d+$/.test(value)
       ? value.startsWith('job:')
         ? numberOf(value)
-        : nameIn(engine.world)(value as AnyId)
+        : distinctNameIn(engine.world)(value as AnyId)
       : value;
 
 const namedFault = (engine: Engine, fault: Fault) => ({

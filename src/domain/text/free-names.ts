@@ -53,3 +53,6 @@ export class FreeNames {
 
 /** The names of the groups that every cluster has, which no virtual machine can take. */
 export const CORE_GROUP_NAMES = ['Cluster Group', 'Available Storage'];
+
+/** Tells such a group from those of other clusters. Without this, a file means the first cluster. */
+export const coreGroupOf = (group: string, cluster: string): string => `${group} of ${cluster}`;

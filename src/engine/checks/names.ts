@@ -5,6 +5,7 @@ import { KINDS, type EntityOf, type Kind } from '../../domain/records.ts';
 import { type Group } from '../../domain/records/groups.ts';
 import { FAULT_CATALOGUE } from '../../domain/faults.ts';
 import { removedName } from '../../domain/outages/removed.ts';
+import { CORE_GROUP_NAMES, coreGroupOf } from '../../domain/text/free-names.ts';
 import { evictedIn } from './evicted.ts';
 import type { World } from '../kernel/world.ts';
 
@@ -33,10 +34,18 @@ export const named = <
 ): EntityOf<K> | undefined =>
   (Object.values(world[kind]) as EntityOf<K>[]).find((thing) => thing.name === name);
 
+const fullNameOf = ({ clusters }: World, { name, cluster }: Group): string =>
+  CORE_GROUP_NAMES.includes(name) ? coreGroupOf(name, clusters[cluster].name) : name;
+
 /** A group bears the name of its first virtual machine, and is found by that of any other. */
 export const groupNamed = (world: World, name: string): Group | undefined => {
   const group = named(world, 'vms', name)?.group ?? null;
-  return named(world, 'groups', name) ?? (group === null ? undefined : world.groups[group]);
+  return (
+    named(world, 'groups', name) ??
+    (group === null
+      ? Object.values(world.groups).find((it) => fullNameOf(world, it) === name)
+      : world.groups[group])
+  );
 };
 
 /** The name of anything that events can name, even if it was removed since. */
@@ -56,4 +65,11 @@ export const nameIn = (world: World): NameOf => {
     return host ? nameOf(host) : removedName(id);
   };
   return nameOf;
+};
+
+/** As `nameIn`, for an action: no two groups have the same name. */
+export const distinctNameIn = (world: World): NameOf => {
+  const nameOf = nameIn(world);
+  if (Object.keys(world.clusters).length < 2) return nameOf;
+  return (id) => (Object.hasOwn(world.groups, id) ? fullNameOf(world, world.groups[id]) : nameOf(id));
 };

@@ -25,7 +25,7 @@ import { blockerOf } from '../diagnosis/machines.ts';
 import { warningsIn } from '../diagnosis/warnings/warnings.ts';
 import { wordsIn } from '../diagnosis/words.ts';
 import type { World } from '../../kernel/world.ts';
-import { nameIn } from '../../checks/names.ts';
+import { distinctNameIn, nameIn } from '../../checks/names.ts';
 import { vmsOf } from '../../cluster/resource.ts';
 import { replicaWayIn, siteWayIn } from './other-site.ts';
 import { planRecovery } from './plan.ts';
@@ -50,7 +50,7 @@ const isReady = (world: World, step: AnyStep): boolean => {
 
 /** A step may be about a group that a move with the files is yet to create. Its name is then taken from a copy. */
 export const namesFor = (world: World, steps: readonly AnyStep[]): NameOf => {
-  const nameOf = nameIn(world);
+  const nameOf = distinctNameIn(world);
   const isNew = (id: string) => id.startsWith('group:') && !Object.hasOwn(world.groups, id);
   if (!steps.some(({ args }) => 'group' in args && isNew(args.group))) return nameOf;
   const play = new Rehearsal(world, new Set());

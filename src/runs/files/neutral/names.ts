@@ -25,7 +25,7 @@ const isBuiltIn = (name: string): boolean => BUILT_IN.has(nameKey(name)) || /^LU
 
 /** How the engine names groups, resources, disks and new LUNs after other objects: prefix, the other name, suffix. */
 const DERIVED = [
-  /^(Disk |Volume |Configuration |Name: |LUN[ -]|Replication Broker )(.+)()$/,
+  /^(Disk |Volume |Configuration |Name: |LUN[ -]|Replication Broker |Cluster Group of |Available Storage of )(.+)()$/,
   /^(LUN[ -])(.+)(-\d{1,2})$/,
   /^()(.+)( Witness(?:-\d{1,2})?|_disk_\d+| - Test)$/,
 ];

@@ -71,8 +71,8 @@ test('given four nodes and a witness, when they are killed one by one, then VMs 
     );
     await expect(plan.getByRole('listitem')).toHaveText([
       /^Restore power to HVNODE02(?! \()/,
-      /^Restore power to HVNODE01 \(adds protection\)/,
-      /^Restore power to HVNODE03 \(adds protection\)/,
+      /^Restore power to HVNODE01 \(no machine waits for this\)/,
+      /^Restore power to HVNODE03 \(no machine waits for this\)/,
     ]);
     const promise = plan.getByText(
       /^One node is enough\. All 16 virtual machines will be back within \d+\smin\. Protection will be restored/,

@@ -66,7 +66,7 @@ const recoveringIn = (state: DatacenterState): Vm[] =>
 
 const ofRecovering = (state: DatacenterState, explained: ReadonlySet<AnyId>): Trouble[] => {
   const down = recoveringIn(state).filter(({ id }) => !explained.has(id));
-  const row = { severity: 'serious', remedy: null } as const;
+  const row = { severity: 'serious', isRecovering: true, remedy: null } as const;
   if (down.length <= MOST)
     return down.map((vm) => ({
       ...row,

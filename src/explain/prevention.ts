@@ -194,8 +194,10 @@ export const PREVENTION: Record<FaultKind, string | ((victim: Victim) => string 
   nodePowerLoss: byAvailability(ofPower),
   sitePowerLoss:
     'A failover cluster does not protect against the loss of its site. An uninterruptible power supply bridges minutes; for longer failures, you need a generator or a second site.',
-  siteLoss:
-    'Virtual machines restart in the other site only after a site failover. A rehearsed decision shortens the downtime, synchronous replication loses no work, and a witness in a third site keeps the cluster up.',
+  siteLoss: ({ vm }) =>
+    vm.replica
+      ? 'Hyper-V Replica never fails over automatically. A rehearsed decision shortens the downtime. Keep the health of the replicas Normal, and send changes more often to lose less work.'
+      : 'Virtual machines restart in the other site only after a site failover. A rehearsed decision shortens the downtime, synchronous replication loses no work, and a witness in a third site keeps the cluster up.',
   siteLinkLoss:
     'Use two lines on different routes between the sites. Keep the Cluster Group in the site that runs the virtual machines, since that side keeps the witness.',
   blueScreen:

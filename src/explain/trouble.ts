@@ -27,6 +27,9 @@ export type Trouble = Predicate & {
   reason?: string;
   /** What a row of virtual machines is made from. */
   claim?: Told;
+  /** Virtual machines that are on their way back. */
+  isRecovering?: true;
+  isOfReplica?: true;
   remedy: Remedy | null;
 };
 

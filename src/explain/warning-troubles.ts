@@ -10,7 +10,7 @@ import { wordsOf } from './words.ts';
 const repeatsFault = (warning: Warning): boolean => {
   const { repairs } = warning;
   if (repairs.length === 0) return false;
-  if (warning.kind === 'pool' || warning.kind === 'noCopy') return false;
+  if (warning.kind === 'pool' || warning.kind === 'noCopy' || warning.kind === 'replica') return false;
   if (warning.kind === 'witnessFailed')
     return repairs.some(({ fault }) => 'cluster' in fault || ('lun' in fault && !('host' in fault)));
   if (warning.kind === 'lunAccess') return warning.how !== 'redirected' && warning.how !== 'disconnected';
@@ -34,6 +34,7 @@ export const warningTroubles = (state: DatacenterState): Trouble[] =>
         on: objectOf(warning),
         since: warning.since,
         ...(reason && { reason }),
+        ...(warning.kind === 'replica' && { isOfReplica: true as const }),
         // The row of the fault has the repair, which comes first.
         remedy: warning.repairs.length === 0 ? warning.action : null,
       };

@@ -144,7 +144,8 @@ const UNUSED = 'Unused';
 const purposeOf = (lun: Lun, guests: string | undefined): string => {
   if (guests !== undefined) return `Guest cluster ${guests}, over iSCSI`;
   if (lun.witness) return 'Witness disk';
-  if (lun.vms.length > 0) return 'Virtual machines';
+  if (lun.vms.length > 0) return lun.replicas ? 'Virtual machines and replicas' : 'Virtual machines';
+  if (lun.replicas) return 'Replicas';
   return lun.incoming.length > 0 ? 'Target of a move' : UNUSED;
 };
 

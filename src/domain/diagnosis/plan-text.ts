@@ -194,6 +194,10 @@ const textOf = (steps: readonly AnyStep[], words: Names, isAgain: boolean): stri
       return `Extend ${nameOf(step.args.lun)} to ${formatMB(step.args.sizeMB)}`;
     case 'failOverVm':
       return `Fail over to ${replicaName(idsIn(steps, 'vm') as VmId[], words)}`;
+    case 'expandReplica':
+      return `Expand ${replicaName(idsIn(steps, 'vm') as VmId[], words)}`;
+    case 'resyncVmReplication':
+      return `Resynchronize ${replicaName(idsIn(steps, 'vm') as VmId[], words)}`;
     case 'restoreVm':
       return `Restore ${namesOf(idsIn(steps, 'vm'), words)} from backup`;
     case 'moveGroup':

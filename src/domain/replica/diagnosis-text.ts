@@ -28,7 +28,7 @@ const LINES: Record<ReplicaTrouble, [state: string, detail: string]> = {
   firstCopy: ['not usable yet', 'the first copy is being made'],
   resynchronizing: ['behind', 'a resynchronization is in progress'],
   old: ['behind', 'the last copy is more than an hour old'],
-  missed: ['at risk of falling behind', 'more than a fifth of the logs arrived late'],
+  missed: ['possibly behind', 'more than a fifth of the logs were late'],
 };
 
 export const replicaName = (vms: readonly VmId[], words: Pick<Words, 'nameOf'>): string =>

@@ -5,7 +5,10 @@ import { VersionsContext } from '../../client/versions-context.ts';
 import type { OtherVersions } from '../../domain/other-versions.ts';
 import type { HostId } from '../../domain/ids.ts';
 import type { CompareRequest } from '../../domain/runs/comparison.ts';
+import type { Scenario } from '../../domain/scenario.ts';
 import type { Shape } from '../../engine/testing/datacenters.ts';
+import { diceOf } from '../../engine/testing/dice.ts';
+import { withReplicas } from '../../engine/testing/random-replicas.ts';
 import { accepted, hostNamed, kill, vmNamed } from '../../engine/testing/run.ts';
 import { applyStatus } from '../../store/datacenter-store.ts';
 import type { ViewProps } from '../../ui/view-props.ts';
@@ -17,7 +20,7 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-const opened = (shape: Shape = { nodes: 4, vmsPerNode: 2 }) => {
+const opened = (shape: Shape | Scenario = { nodes: 4, vmsPerNode: 2 }) => {
   const console = openConsole(shape);
   const goTo = vi.fn<ViewProps['goTo']>();
   const doors = {
@@ -310,4 +313,15 @@ it('given an array that stops responding, then its machines are frozen and not a
     /I\/O of 8 virtual machines is frozen/,
   );
   expect(figures()[0]).toBe('0 of 8 8 frozen');
+});
+
+it('given replicas, when their link is cut, then they are listed beside the link, and lead to their tab', async () => {
+  const scenario = withReplicas('listed', diceOf('listed'));
+  for (const vm of scenario.vms) vm.replica!.state = 'Replicating';
+  const { engine, runUntil, goTo } = opened(scenario);
+  accepted(engine, 'injectFault', { fault: { kind: 'siteLinkLoss', siteLink: 'siteLink:1' } });
+  runUntil(960_000);
+  fireEvent.click(await screen.findByRole('button', { name: 'The replicas of 5 virtual machines' }));
+  expect(problems()).toHaveLength(2);
+  expect(goTo).toHaveBeenCalledWith('virtual-machines', 'vm:1', 'replication');
 });

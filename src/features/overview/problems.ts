@@ -3,5 +3,4 @@ import { troubles } from '../../explain/troubles.ts';
 import { useDerived } from '../../store/rows.ts';
 
 /** What the Overview lists as wrong. The picture shows the virtual machines that are on their way back. */
-export const useProblems = (): Trouble[] =>
-  useDerived(troubles).filter(({ id }) => id !== 'unavailable' && !id.startsWith('vm:'));
+export const useProblems = (): Trouble[] => useDerived(troubles).filter(({ isRecovering }) => !isRecovering);

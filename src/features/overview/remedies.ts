@@ -40,5 +40,10 @@ export const remedyLabel = (remedy: Remedy, { faults }: Tables): string => {
 };
 
 /** During a drill, Why has nothing to show. */
-export const placeOfProblem = ({ on }: Trouble, isVeiled: boolean): Parameters<ViewProps['goTo']> =>
-  on.startsWith('vm:') ? ['virtual-machines', on, isVeiled ? null : 'why'] : placeOf(on);
+export const placeOfProblem = (
+  { on, isOfReplica }: Trouble,
+  isVeiled: boolean,
+): Parameters<ViewProps['goTo']> => {
+  if (isOfReplica) return ['virtual-machines', on, 'replication'];
+  return on.startsWith('vm:') ? ['virtual-machines', on, isVeiled ? null : 'why'] : placeOf(on);
+};

@@ -1,5 +1,5 @@
 /** Every configured node of a cluster and its witness, and whether each one votes now. */
-import type { ClusterId } from '../domain/ids.ts';
+import type { ClusterId, NodeId } from '../domain/ids.ts';
 import { witnessName } from '../domain/clusters/quorum.ts';
 import type { Cluster, NodeState } from '../domain/records/failover-cluster.ts';
 import type { ResourceState } from '../domain/records/groups.ts';
@@ -28,11 +28,18 @@ const witnessState = (state: ResourceState): Voter['state'] =>
   state === 'OnlinePending' ? 'Coming online' : state;
 
 /** A stopped cluster counts the nodes of its strongest side, which are waiting to form it, and the witness if they can win it. */
+const presentIn = (cluster: Cluster, state: DatacenterState) => {
+  const component = cluster.component === null ? undefined : state.tables.components.get(cluster.component);
+  const sides = component ? [] : (clusterDiagnosisIn(state, cluster.id)?.sides ?? []);
+  return { component, sides, counted: component?.members ?? sides.at(0)?.nodes ?? [] };
+};
+
+export const nodeVotes = (cluster: Cluster, node: NodeId, state: DatacenterState): boolean =>
+  presentIn(cluster, state).counted.includes(node) && votersAmong(cluster, [node]) > 0;
+
 const votersIn = (cluster: Cluster, state: DatacenterState): Voter[] => {
   const { tables } = state;
-  const component = cluster.component === null ? undefined : tables.components.get(cluster.component);
-  const sides = component ? [] : (clusterDiagnosisIn(state, cluster.id)?.sides ?? []);
-  const counted = component?.members ?? sides.at(0)?.nodes ?? [];
+  const { component, sides, counted } = presentIn(cluster, state);
   const nodes = cluster.nodes.flatMap((id): Voter[] => {
     const node = tables.nodes.get(id);
     if (!node) return [];

@@ -6,11 +6,12 @@ import type { HostId } from '../../domain/ids.ts';
 import type { Node } from '../../domain/records/failover-cluster.ts';
 import { type Host } from '../../domain/records/hardware.ts';
 import { clusterDiagnosisIn } from '../../store/blocked.ts';
-import type { DatacenterState, Tables } from '../../store/datacenter-store.ts';
+import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { usedMemory } from '../../store/host-memory.ts';
 import { shownState } from '../../store/node-state.ts';
 import { UPDATE_STAGES } from '../../domain/hosts/update-stages.ts';
 import { updateStageOf } from '../../store/updating.ts';
+import { nodeVotes } from '../../store/voters.ts';
 import { formatQuantity } from '../../format/format.ts';
 import type { Status } from '../../ui/status-badge.tsx';
 import { TONES, type PartState } from './part-state.ts';
@@ -140,13 +141,11 @@ export const hostLook = (host: Host, state: DatacenterState, now: number | null)
   return node ? nodeLook(host, node, state, progress) : (maintenanceLook(host) ?? lookOf('fine', 'On'));
 };
 
-const voteOf = (node: Node | undefined, tables: Tables): 0 | 1 | null => {
-  if (!node) return null;
-  const cluster = tables.clusters.get(node.cluster);
+const voteOf = (node: Node | undefined, state: DatacenterState): string | null => {
+  const cluster = node && state.tables.clusters.get(node.cluster);
   // With Disk Only no node has a vote.
-  if (cluster?.quorumModel === 'DO') return null;
-  const component = cluster?.component ?? null;
-  return component !== null && tables.components.get(component)?.members.includes(node.id) ? 1 : 0;
+  if (!cluster || cluster.quorumModel === 'DO') return null;
+  return nodeVotes(cluster, node.id, state) ? '1 vote' : 'no vote';
 };
 
 const gigabytes = (megabytes: number): number => Math.round(megabytes / 102.4) / 10;
@@ -160,12 +159,11 @@ export const hostRowOf = (host: Host, state: DatacenterState): HostRow => {
   const heartbeats = heartbeatsOf(host, tables, now);
   const progress = hostProgress(host, node, now);
   const links = linksOf(host, tables);
-  const vote = voteOf(node, tables);
   const memory = `${gigabytes(used)} of ${gigabytes(host.ramMB)} GB`;
   const label = [
     host.name,
     look.text,
-    vote !== null && (vote === 1 ? '1 vote' : 'no vote'),
+    voteOf(node, state),
     // A host without power runs nothing, but its box shows the virtual machines that wait for a new one.
     isOn && formatQuantity(host.vms.length, 'virtual machine'),
     isOn && `${memory} used`,

@@ -1,4 +1,5 @@
 /** A LUN in the picture: owner, state, and the vote if it is the witness disk. */
+import { countingModel } from '../../domain/clusters/votes.ts';
 import type { ArrayId, ClusterId, HostId, LunId } from '../../domain/ids.ts';
 import type { Cluster } from '../../domain/records/failover-cluster.ts';
 import type { Resource, ResourceState } from '../../domain/records/groups.ts';
@@ -66,8 +67,8 @@ export const isContested = (cluster: Cluster | null | undefined, tables: Tables)
 
 const voteOf = (lun: Lun, disk: Resource | undefined, tables: Tables): 0 | 1 | null => {
   if (!lun.witness) return null;
-  const up = lun.cluster !== null && (tables.clusters.get(lun.cluster)?.component ?? null) !== null;
-  return up && disk?.state === 'Online' ? 1 : 0;
+  const cluster = lun.cluster && tables.clusters.get(lun.cluster);
+  return cluster?.component && countingModel(cluster) !== 'NM' && disk?.state === 'Online' ? 1 : 0;
 };
 
 /** Whether something is wrong with this LUN itself, as opposed to its array or its owner. */

@@ -245,6 +245,14 @@ const withWait = (headline: Headline, outage: Outage | null, state: DatacenterSt
       }
     : headline;
 
+/** A cluster can be down while no user notices it: it has only replicas, or its virtual machines were failed over. */
+const withUsers = (headline: Headline, outage: Outage | null, state: DatacenterState): Headline => {
+  const { vms, serving } = availableIn(state);
+  if (vms === 0 || serving < vms || reasonsIn(state).length === 0) return headline;
+  const lost = outage && restoredText(outage, state);
+  return { ...headline, detail: sentences(availability(state), lost, headline.detail) };
+};
+
 const usualHeadline = (
   state: DatacenterState,
   outage: Outage | null,
@@ -252,7 +260,7 @@ const usualHeadline = (
 ): Headline => {
   const open = outage?.overAt === null ? outage : null;
   if ((open && (open.state !== 'recovering' || downIn(state).length > 0)) || reasonsIn(state).length > 0)
-    return { tone: 'error', ...outageHeadline(open, state) };
+    return withUsers({ tone: 'error', ...outageHeadline(open, state) }, outage, state);
   const stall = stallOf(state);
   if (stall) return { tone: 'error', sentence: stall.effect, detail: sentences(stall.reason, stall.next) };
   const migrations = [...state.tables.migrations.values()];

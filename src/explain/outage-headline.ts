@@ -11,7 +11,7 @@ import { LINE, sentenceOf, together, type Lines, type Statement, frozenText } fr
 import { settingOf, waitedText } from './isolation-wait.ts';
 import type { Outage } from './outage.ts';
 import { restartLines } from './restart-lines.ts';
-import { restoredText, restoreLines } from './restoring.ts';
+import { replicaLines, restoredText, restoreLines } from './restoring.ts';
 
 /** Returns how an outage ended. */
 export const recap = ({ hit, overAt, since, waitedMs, causes }: Outage, state: DatacenterState): string => {
@@ -52,6 +52,12 @@ export const endedHeadline = (outage: Outage, state: DatacenterState): Lines & {
 
 /** `outage` is null if nothing failed, but a planned downtime does not end. */
 export const outageHeadline = (outage: Outage | null, state: DatacenterState): Lines => {
+  const starting = replicaLines(downIn(state), state);
+  if (starting)
+    return {
+      ...starting,
+      detail: sentences(outage?.cause, starting.detail, stopWarning(state), frozenText(state)),
+    };
   if (outage === null || reasonsIn(state).length > 0) return blockedLines(outage, state);
   const { effect, isOfAll, outlook: detail } = progress(outage, state);
   const sentence = sentenceOf(effect);

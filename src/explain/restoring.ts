@@ -1,10 +1,12 @@
-/** Virtual machines that are restored from their backups, in the headline of their outage. */
+/** Virtual machines that are restored from their backups or replicas, in the headline of their outage. */
 import { leftText, sentences } from '../domain/diagnosis/wording.ts';
 import type { Vm } from '../domain/records/virtual-machines.ts';
 import { workText } from '../domain/replication/text.ts';
 import { flowDone } from '../domain/machines/vm-status.ts';
 import { formatCount, formatQuantity } from '../format/format.ts';
+import { blockedIn } from '../store/blocked.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';
+import type { Lines } from './headline-parts.ts';
 import type { Outage } from './outage.ts';
 
 const copyLeftMs = ({ backupWork }: Vm, { tables, at }: DatacenterState): number => {
@@ -32,13 +34,44 @@ export const restoreLines = (down: readonly Vm[], state: DatacenterState) => {
   };
 };
 
-/** Empty unless a restore ended the outage of one of its virtual machines. */
-export const restoredText = ({ hit, since }: Outage, { tables }: DatacenterState): string => {
-  const lost = hit.flatMap((id) => {
-    const restore = tables.vms.get(id)?.lastRestore;
-    return restore && restore.at >= since ? restore.workLostMs : [];
-  });
+const hasFailedOver = ({ replica, outage }: Vm): boolean =>
+  outage !== null && (replica?.lastFailover?.at ?? -1) >= outage.from;
+
+/** Null unless all of them are starting after a failover to their replicas. */
+export const replicaLines = (down: readonly Vm[], state: DatacenterState): Lines | null => {
+  if (down.length === 0 || !down.every((vm) => hasFailedOver(vm) && !blockedIn(state, vm.id))) return null;
+  const who = down.length === 1 ? `${down[0].name} is` : `${formatCount(down.length)} virtual machines are`;
+  return {
+    sentence: `${who} starting after a failover to Hyper-V Replica.`,
+    detail: lostText(
+      'failover',
+      down.map(({ replica }) => replica!.lastFailover!.workLostMs),
+    ),
+  };
+};
+
+const lostText = (what: string, lost: readonly number[]): string => {
   if (lost.length === 0) return '';
   const most = Math.max(...lost);
-  return `The restore lost ${lost.length > 1 && most > 0 ? 'up to ' : ''}${workText(most)}.`;
+  return `The ${what} lost ${lost.length > 1 && most > 0 ? 'up to ' : ''}${workText(most)}.`;
+};
+
+/** Empty unless a restore or a failover to a replica ended the outage of one of its virtual machines. */
+export const restoredText = ({ hit, since }: Outage, { tables }: DatacenterState): string => {
+  const lostIn = (lastOf: (vm: Vm) => { at: number; workLostMs: number } | null | undefined) =>
+    hit.flatMap((id) => {
+      const vm = tables.vms.get(id);
+      const last = vm && lastOf(vm);
+      return last && last.at >= since ? last.workLostMs : [];
+    });
+  return sentences(
+    lostText(
+      'restore',
+      lostIn((vm) => vm.lastRestore),
+    ),
+    lostText(
+      'failover',
+      lostIn((vm) => vm.replica?.lastFailover),
+    ),
+  );
 };

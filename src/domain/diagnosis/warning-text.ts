@@ -18,7 +18,7 @@ import {
   type Words,
 } from './wording.ts';
 import { poolLine } from '../pools/diagnosis-text.ts';
-import { replicaLine, replicaName } from '../replica/diagnosis-text.ts';
+import { replicaLine, replicaSubject } from '../replica/diagnosis-text.ts';
 
 /** Serious: users have lost something. Warning: they may with the next failure. Note: an administrator wanted it so. */
 export type Severity = 'serious' | 'warning' | 'note';
@@ -174,7 +174,7 @@ const ofFinding = (it: Exclude<Finding, { kind: 'pool' }>, words: Words): Said =
 };
 
 const nameOf = (it: Finding, words: Words): string => {
-  if (it.kind === 'replica') return replicaName(it.vms, words);
+  if (it.kind === 'replica') return replicaSubject(it, words);
   if (it.kind === 'witnessFailed') return `the ${witnessName(it.model)} of ${words.nameOf(it.cluster)}`;
   if (it.kind === 'witnessAway') return `the Cluster Group of ${words.nameOf(it.cluster)}`;
   if ('cluster' in it) return `the cluster name ${words.nameOf(it.cluster)}`;

@@ -97,10 +97,14 @@ export const wasColdBooted = (vm: Pick<Vm, 'coldBootAt'>, now: SimMs): boolean =
 export const hasColdBootMark = (vm: Pick<Vm, 'coldBootAt' | 'outage' | 'pastOutages'>, now: SimMs): boolean =>
   wasColdBooted(vm, now) && ((vm.outage ?? vm.pastOutages.at(0))?.from ?? 0) <= vm.coldBootAt!;
 
-/** Whether it has been off or saved since the datacenter began. */
+/** Whether it has been off or saved since the datacenter began, or since a test failover created it. */
 export const isNeverStarted = ({
   phase,
   outage,
   fileWork,
-}: Pick<Vm, 'phase'> & { outage: unknown; fileWork: unknown }): boolean =>
-  (phase.kind === 'off' || phase.kind === 'saved') && phase.since === 0 && !outage && !fileWork;
+  testOf,
+}: Pick<Vm, 'phase' | 'testOf'> & { outage: unknown; fileWork: unknown }): boolean =>
+  (phase.kind === 'off' || phase.kind === 'saved') &&
+  (phase.since === 0 || testOf !== undefined) &&
+  !outage &&
+  !fileWork;

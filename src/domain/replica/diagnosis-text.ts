@@ -18,8 +18,8 @@ export type ReplicaFinding = {
 };
 
 const LINES: Record<ReplicaTrouble, [state: string, detail: string]> = {
-  twoCopies: ['running beside the former primary', 'the work on one of them will be lost'],
-  notReversed: ['without a copy after the failover', 'replication was not reversed'],
+  twoCopies: ['running despite the failover', 'the work done there will be lost'],
+  notReversed: ['without a replica after the failover', 'replication was not reversed'],
   failed: ['behind', 'replication failed after a disk was expanded'],
   needsResync: ['behind', 'nothing is sent until a resynchronization'],
   interrupted: ['behind', 'nothing can be sent'],
@@ -33,6 +33,14 @@ const LINES: Record<ReplicaTrouble, [state: string, detail: string]> = {
 
 export const replicaName = (vms: readonly VmId[], words: Pick<Words, 'nameOf'>): string =>
   `the replica${vms.length === 1 ? '' : 's'} of ${machinesText(vms, words)}`;
+
+/** What a finding is about: after a failover, the other copy is no replica yet. */
+export const replicaSubject = ({ vms, why }: ReplicaFinding, words: Words): string => {
+  if (why === 'notReversed') return machinesText(vms, words);
+  return why === 'twoCopies'
+    ? `the former ${vms.length === 1 ? 'primary' : 'primaries'} of ${machinesText(vms, words)}`
+    : replicaName(vms, words);
+};
 
 export const replicaLine = ({ vms, why, lastCopyAt }: ReplicaFinding, { now }: Words): Predicate => {
   const [state, detail] = LINES[why];

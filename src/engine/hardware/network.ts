@@ -34,7 +34,9 @@ export const hasSubnetOf = (
 
 /** Is this virtual machine reached on this host? */
 export const reachesGuest = (world: ReadWorld, host: HostAsRead, vm: ReadWorld['vms'][string]): boolean =>
-  reachesGuests(host) && hasSubnetOf(world, host, vm) && adapterObstacle(vm) === null;
+  // A test failover has no users, and needs no network (R-1811).
+  vm.testOf !== undefined ||
+  (reachesGuests(host) && hasSubnetOf(world, host, vm) && adapterObstacle(vm) === null);
 
 const isOn = (cut: Cut, to: HostId, network: NetworkId | null): boolean =>
   (cut.other === null || cut.other === to) && (cut.network === null || cut.network === network);

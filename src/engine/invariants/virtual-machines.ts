@@ -85,7 +85,7 @@ export const connections: Check = (world) =>
   Object.values(world.vms).flatMap((vm) => {
     const { name, phase, connected, subnet } = vm;
     const on = vmHost(phase);
-    if (on === null) return [];
+    if (on === null || vm.testOf) return [];
     const { guestNetwork, guestLink, nics } = world.hosts[on];
     const offered = guestSubnets(nics, (id) => world.networks[id].subnet);
     return connected ===

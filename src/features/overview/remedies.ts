@@ -31,9 +31,12 @@ const LABELS: Record<Exclude<Remedy['name'], 'healFault'>, string> = {
   stopVolumeMaintenance: 'Turn off maintenance',
 };
 
-export const remedyLabel = (remedy: Remedy, { faults }: Tables): string => {
+export const remedyLabel = (remedy: Remedy, { faults, vms }: Tables): string => {
   if ('vms' in remedy && remedy.vms.length > 1)
     return `${LABELS[remedy.name]} ${remedy.vms.length === 2 ? 'both' : `all ${formatCount(remedy.vms.length)}`}`;
+  // A row of several replicas offers the step for one at a time.
+  if ('args' in remedy && remedy.name !== 'healFault' && 'vm' in remedy.args)
+    return `${LABELS[remedy.name]}: ${vms.get(remedy.args.vm)?.name}`;
   if (remedy.name !== 'healFault') return LABELS[remedy.name];
   const active = faults.get(remedy.args.fault);
   return (active && FAULT_CATALOGUE[active.fault.kind].heal) ?? 'Repair';

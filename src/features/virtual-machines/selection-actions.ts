@@ -117,7 +117,9 @@ const repairsOf = (vm: Vm, { order, readOnly }: Context): Action[] => {
   });
   return [
     ...(vm.dvd ? [entry('ejectDvd', 'Eject ISO image', 'remove')] : []),
-    ...(adapterObstacle(vm) ? [entry('reconnectVm', 'Repair network connection', 'refresh')] : []),
+    ...(adapterObstacle(vm) && !vm.testOf
+      ? [entry('reconnectVm', 'Repair network connection', 'refresh')]
+      : []),
   ];
 };
 

@@ -128,6 +128,13 @@ export const stoppedBlocker = (world: ReadWorld, vm: Machine): Blocker | null =>
     vm.group === null
       ? (esxBlocker(world, vm) ?? ofUnclustered(world, vm))
       : ofClustered(world, vm, world.groups[vm.group]);
+  // A failover starts the replica only if it is told to.
+  if (
+    blocker?.kind === 'idle' &&
+    blocker.why === 'hostStopped' &&
+    vm.replica?.lastFailover?.at === vm.phase.since
+  )
+    return { kind: 'stopped', state: 'off' };
   const isCrashed = vm.phase.kind === 'saved' && vm.phase.guest.kind === 'applicationFailed';
   return isCrashed && blocker?.kind === 'idle' ? { kind: 'idle', why: 'savedCrashed' } : blocker;
 };

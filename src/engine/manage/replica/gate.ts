@@ -24,7 +24,7 @@ const POWER = [
   'resetVm',
   'discardSavedState',
 ] as const;
-const FOR_TESTS = among(...POWER, 'startVm', 'configureVm', 'configureMemory', 'reconnectVm', 'dismissTip');
+const FOR_TESTS = among(...POWER, 'startVm', 'configureVm', 'configureMemory', 'dismissTip');
 /** They end the virtual machine, or make it part of something that a failover would tear apart. */
 const NOT_REPLICATED = among('deleteVm', 'storeVm', 'createTemplate', 'createGuestCluster');
 /** They start the primary, or change its disks. */

@@ -1,0 +1,41 @@
+/** What the headline says on the way through a test and a failover. */
+import { expect, it } from 'vitest';
+import { MINUTE } from '../domain/units.ts';
+import { createEngine } from '../engine/engine.ts';
+import { diceOf } from '../engine/testing/dice.ts';
+import { withReplicas } from '../engine/testing/random-replicas.ts';
+import { accepted, vmNamed } from '../engine/testing/run.ts';
+import { consoleOf } from './testing/datacenter.ts';
+
+const opened = () => {
+  const scenario = withReplicas('headline', diceOf('headline'));
+  for (const { replica } of scenario.vms)
+    Object.assign(replica!, { state: 'Replicating', frequencySeconds: 300, connected: true });
+  const engine = createEngine(scenario);
+  const at = (minutes: number) => {
+    engine.runUntil(minutes * MINUTE);
+    return consoleOf(engine).headline();
+  };
+  return { engine, at };
+};
+
+it('given a test failover, when it is created and started, then nothing is wrong', () => {
+  const { engine, at } = opened();
+  accepted(engine, 'startTestFailover', { vm: 'vm:1', point: 0 });
+  expect(at(1).sentence).toBe('All is well.');
+  accepted(engine, 'startVm', { vm: vmNamed(engine, 'SQL01 - Test') });
+  expect(at(8).sentence).toBe('All is well.');
+});
+
+it('given a site that is lost 4 min after a log, when all are failed over, then it tells of them and of the work lost', () => {
+  const { engine, at } = opened();
+  at(4);
+  accepted(engine, 'injectFault', { fault: { kind: 'siteLoss', site: 'site:1' } });
+  at(6);
+  for (const { id: vm } of Object.values(engine.world.vms))
+    accepted(engine, 'failOverVm', { vm, point: 0, start: true });
+  expect(at(6.25).sentence).toBe('5 virtual machines are starting after a failover to Hyper-V Replica.');
+  expect(at(15).detail).toContain(
+    'All 5 virtual machines are available. The failover lost up to 4 min of work.',
+  );
+});

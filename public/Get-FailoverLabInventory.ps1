@@ -8,7 +8,7 @@ Writes an inventory of a Hyper-V failover cluster to a file that Failover Lab ca
 .DESCRIPTION
 Run it as an administrator on one node, in Windows PowerShell 5.1. It only reads, and sends nothing anywhere.
 The file contains names, sizes, states, failover settings, the server of a file share witness,
-and the paths of virtual disks and ISO files.
+the health of Hyper-V Replica, and the paths of virtual disks and ISO files.
 It contains no notes, accounts, IP addresses, serial numbers, error messages or witness keys.
 A node that does not respond is recorded in the file, and the other nodes are still read.
 It asks before it replaces a file, unless you add -Force.
@@ -172,6 +172,13 @@ $switches = @(foreach ($node in $nodes) {
 $machines = @(foreach ($node in $nodes) {
     foreach ($vm in @(Read-Part Get-VM $node.Name { Hyper-V\Get-VM -ComputerName $node.Name })) {
         $role = if ($vm.IsClustered) { Read-Part Get-ClusterGroup $vm.Name { Get-ClusterGroup -VMId $vm.VMId } }
+        # A replica that feeds an extended replica has two replications, so the time is that of the first one.
+        $replicated = if ("$($vm.ReplicationMode)" -in 'Primary', 'Replica', 'ExtendedReplica') {
+            Read-Extra "The replication of $($vm.Name)" {
+                $time = @(Hyper-V\Get-VMReplication -VM $vm)[0].LastReplicationTime
+                if ($time) { $time.ToString('s') }
+            }
+        }
         [ordered]@{
             Name = $vm.Name; VMId = "$($vm.VMId)"; ComputerName = $node.Name; State = "$($vm.State)"
             IsClustered = $vm.IsClustered; ClusterGroup = "$($role.Name)"; ProcessorCount = $vm.ProcessorCount
@@ -179,6 +186,7 @@ $machines = @(foreach ($node in $nodes) {
             DynamicMemoryEnabled = $vm.DynamicMemoryEnabled; MemoryDemand = $vm.MemoryDemand
             MemoryMinimum = $vm.MemoryMinimum; MemoryMaximum = $vm.MemoryMaximum
             ConfigurationLocation = "$($vm.ConfigurationLocation)"
+            ReplicationMode = "$($vm.ReplicationMode)"; ReplicationHealth = "$($vm.ReplicationHealth)"; LastReplicationTime = "$replicated"
             SwitchNames = @($vm.NetworkAdapters | ForEach-Object { $_.SwitchName } | Where-Object { $_ })
             IsoFiles = @($vm.DVDDrives | ForEach-Object { $_.Path } | Where-Object { $_ })
             HardDrives = @(Read-Part Get-VMHardDiskDrive $vm.Name {

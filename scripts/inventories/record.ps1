@@ -28,7 +28,7 @@ function Assert-Refused([string]$Path, [string]$Words) {
     throw "The collector wrote $Path."
 }
 
-foreach ($case in 'one-node', 'silent-node', 'weak', 'whole') { Invoke-Collector $case "$Folder/collector-$case.txt" }
+foreach ($case in 'one-node', 'silent-node', 'weak', 'replicas', 'whole') { Invoke-Collector $case "$Folder/collector-$case.txt" }
 Assert-Refused "$Folder/collector-whole.txt" 'was not replaced'
 Assert-Refused "$Folder/missing/inventory.json" 'does not exist'
 & "$PSScriptRoot/stand-ins.ps1" whole

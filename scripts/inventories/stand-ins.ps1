@@ -1,9 +1,12 @@
 # Stand-ins for the cmdlets of FailoverClusters and Hyper-V, which PowerShell on Linux lacks.
 # States are enums and owners are objects, as in the real modules, so that JSON and CSV get the real shapes.
 # The cluster "weak" has a pool, two sites, a failed witness on one of its machines, renamed volumes, and a switch, an adapter and an ISO file that hinder a failover.
-param([ValidateSet('one-node', 'whole', 'silent-node', 'weak')][string]$Case)
+# The cluster "replicas" has a replica, a primary that is critical, and one without a first copy.
+param([ValidateSet('one-node', 'whole', 'silent-node', 'weak', 'replicas')][string]$Case)
 
 enum VMState { Running = 2; Off = 3; Saved = 6 }
+enum VMReplicationMode { None; Primary; Replica; TestReplica; ExtendedReplica }
+enum VMReplicationHealthState { NotApplicable; Normal; Warning; Critical }
 enum NodeState { Up; Down; Paused }
 enum GroupState { Online; Offline; Failed }
 enum GroupType { Cluster = 1; AvailableStorage = 2; FileServer = 100; VirtualMachine = 111 }
@@ -19,6 +22,10 @@ $nodes = foreach ($name in $(if ($Case -eq 'one-node') { 'HV1' } else { 'HV1', '
     New-Named $name ([ordered]@{ State = [NodeState]::Up; NodeWeight = 1; DynamicWeight = 1; BuildNumber = 20348 })
 }
 
+$replications = @(if ($Case -eq 'replicas') {
+    'Name,Mode,Health,Time', 'SQL 01,Primary,Critical,2025-03-04T07:05:09', 'Büro,Replica,Normal,2025-03-04T16:55:02', 'Mail,Primary,Warning,' | ConvertFrom-Csv
+})
+
 $number = 0
 $machines = @'
 Name,Node,State,GB,Role,Volumes
@@ -30,13 +37,15 @@ Mail,HV3,Running,16,SCVMM Mail Resources,Volume1
 '@ | ConvertFrom-Csv | Select-Object -First $(if ($Case -eq 'one-node') { 1 } else { 5 }) | ForEach-Object {
     $bytes = [long]([double]$_.GB * 1GB)
     $folders = if ($_.Volumes) { $_.Volumes.Split(' ').ForEach{ "C:\ClusterStorage\$_" } } else { 'D:\VMs' }
-    @{ Row = $_; Disks = @($folders.ForEach{ "$_\disk.vhdx" }); Vm = [pscustomobject]@{
+    $replication = $replications | Where-Object Name -EQ $_.Name
+    @{ Row = $_; Replication = $replication; Disks = @($folders.ForEach{ "$_\disk.vhdx" }); Vm = [pscustomobject]@{
         Name = $_.Name; State = [VMState]$_.State; ComputerName = $_.Node; IsClustered = [bool]$_.Role
         VMId = [guid]('00000000-0000-0000-0000-{0:d12}' -f ++$number); ProcessorCount = 2
         MemoryAssigned = $(if ($_.State -eq 'Off') { 0 } else { $bytes }); MemoryStartup = $bytes
         DynamicMemoryEnabled = $_.Name -like 'Web*'; MemoryDemand = 1GB; MemoryMinimum = 512MB; MemoryMaximum = 1TB
         ConfigurationLocation = "$(@($folders)[0])\$($_.Name)"; NetworkAdapters = @([pscustomobject]@{ SwitchName = 'Guests' })
         DVDDrives = @([pscustomobject]@{ Path = $(if ($Case -eq 'weak' -and $_.Name -eq 'Mail') { 'C:\ISO\setup.iso' }) })
+        ReplicationMode = [VMReplicationMode]($replication.Mode ?? 'None'); ReplicationHealth = [VMReplicationHealthState]($replication.Health ?? 'NotApplicable')
         Path = @($folders)[0]; Notes = "password: secret`nsecond line"
     } }
 }
@@ -140,6 +149,10 @@ New-Module -Name Hyper-V -ArgumentList $data {
             NetAdapterInterfaceDescriptions = $(if ($ComputerName -eq 'HV1') { 'Port 1', 'Port 2' } else { 'Network Adapter Multiplexor Driver' })
         }
         [pscustomobject]@{ Name = 'Lab'; SwitchType = 'Private' }
+    }
+    function Get-VMReplication($VM) {
+        $time = ($data.Machines | Where-Object { $_.Vm -eq $VM }).Replication.Time
+        [pscustomobject]@{ LastReplicationTime = $(if ($time) { [datetime]$time }) }
     }
     function Get-VMHardDiskDrive($VM) { ($data.Machines | Where-Object { $_.Vm -eq $VM }).Disks | ForEach-Object { @{ Path = $_ } } }
 } | Import-Module -Global -Force

@@ -210,7 +210,7 @@ export type Inventory = {
   files: InventoryFile[];
   clusters: InventoryCluster[];
   hosts: InventoryHost[];
-  /** Without templates and placeholders. */
+  /** Without templates, placeholders, and replicas that are off. */
   machines: InventoryMachine[];
   volumes: InventoryVolume[];
   networks: InventoryNetwork[];

@@ -50,6 +50,12 @@ const BEARING: Record<ReadCode, EvidenceTopic | 'recorded' | 'harmless'> = {
   agent: 'harmless',
   'which-cluster': 'harmless',
   placeholder: 'harmless',
+  // The verdict is about failovers inside a cluster, in which a replica has no part.
+  replica: 'harmless',
+  replicated: 'harmless',
+  'replica-critical': 'harmless',
+  'replica-runs': 'harmless',
+  'replica-unreadable': 'harmless',
   'other-row': 'harmless',
   'same-file': 'harmless',
   'device-unmatched': 'harmless',

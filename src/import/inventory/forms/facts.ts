@@ -22,6 +22,13 @@ export type Fact = {
 /** `drive`: a drive letter, which is a cluster disk or a local one. */
 export type VolumeName = { name: string; kind: 'csv' | 'smb' | 'drive' | 'datastore' };
 
+/** Its part in Hyper-V Replica. `lastAt`: the local time of the last replication, as text. */
+export type ReplicationFact = {
+  mode: 'primary' | 'replica' | 'test';
+  health: 'Normal' | 'Warning' | 'Critical' | null;
+  lastAt: string | null;
+};
+
 export type MachineFact = Fact &
   Partial<Omit<InventoryMachine, 'volumes'>> & {
     name: string;
@@ -46,6 +53,7 @@ export type MachineFact = Fact &
     diskCount?: number | null;
     /** Of a row that may describe a host: how many machines it has. */
     guests?: number | null;
+    replication?: ReplicationFact | null;
   };
 
 /** A clustered role. `isMachine` is null if its table does not say. */

@@ -84,6 +84,16 @@ const FINDINGS = {
     'left-out',
     (n) => `${was(n, 'clustered role')} left out. Only virtual machines are imported.`,
   ],
+  replica: [
+    'left-out',
+    (n) =>
+      `${was(n, 'replica')} left out. A replica is a copy that Hyper-V Replica keeps turned off until a failover, so it is not down, and needs no memory now.`,
+  ],
+  replicated: [
+    'left-out',
+    (n) =>
+      `${has(n, 'machine')} a replica on another host or cluster. The simulation starts without it, so no failover to it is played.`,
+  ],
   template: ['left-out', (n) => `${was(n, 'template')} left out.`],
   agent: ['left-out', (n) => `${was(n, 'vCLS agent')} left out. vCenter replaces those by itself.`],
   'which-cluster': [
@@ -118,6 +128,21 @@ const FINDINGS = {
     (n) => `${was(n, 'Proxmox resource')} left out. Only nodes and guests are imported.`,
   ],
   'not-needed': ['left-out', (n) => `${was(n, 'RVTools sheet')} not needed.`],
+  'replica-critical': [
+    'doubt',
+    (n) =>
+      `The replication of ${machines(n)} is Critical. A failover would lose all work since the last replication. Run Measure-VMReplication on the host, then resume or resynchronize.`,
+  ],
+  'replica-runs': [
+    'doubt',
+    (n) =>
+      `${some(n, 'replica is', 'replicas are')} running after a failover, and counted like any other machine. Nothing is replicated until you reverse the replication.`,
+  ],
+  'replica-unreadable': [
+    'doubt',
+    (n) =>
+      `${some(n, 'value')} about Hyper-V Replica could not be read. A replica may be counted as a machine, or a critical one overlooked.`,
+  ],
   'cell-unreadable': ['doubt', (n) => `${some(n, 'cell')} could not be read. Such a cell counts as empty.`],
   'unit-guessed': [
     'doubt',

@@ -2,6 +2,7 @@
 import type { TableRecord } from '../../tables/fields.ts';
 import type { Platform } from '../inventory.ts';
 import { form, type Form } from './form.ts';
+import { REPLICA_FIELDS, replicationIn } from './replicas.ts';
 import {
   BYTES,
   COUNT,
@@ -66,6 +67,7 @@ const MACHINE_FIELDS = {
   id: { label: 'VMId', headings: 'vmid' },
   isos: { label: 'IsoFiles', headings: 'isofiles' },
   switches: { label: 'SwitchNames', headings: 'switchnames' },
+  ...REPLICA_FIELDS,
 } as const;
 
 type Product = Pick<Form, 'title' | 'fits'> & { platform: Platform; states: ReturnType<typeof powerStates> };
@@ -106,6 +108,7 @@ const machinesOf = ({ states, ...product }: Product, { isOwnHost = false } = {})
         filesOn: storesIn(row.path),
         isosOn: storesIn(row.isos),
         switches: itemsIn(row.switches),
+        replication: replicationIn(row, at),
         // JSON has numbers for it, which differ from those of a cluster.
         priority: /^\d$/.test(row.priority ?? '') ? null : at.meaning(row.priority, RESTART_PRIORITIES),
       });

@@ -3,6 +3,7 @@ import { nameKey } from '../../../../domain/names.ts';
 import { formatMB } from '../../../../format/format.ts';
 import type { Facts, MachineFact, RoleFact } from '../facts.ts';
 import type { Findings } from '../findings.ts';
+import { withoutReplicas } from '../replicas.ts';
 import { CUT, isAgent } from '../values.ts';
 import type { Merging } from './hosts.ts';
 import { fillIn, HostIndex, isSameHost, matcher } from './names.ts';
@@ -20,6 +21,7 @@ const canShareCluster = (a: MachineFact, b: MachineFact): boolean =>
 /** A machine can move between two exports. A replica has the same id, too, but is off while the original runs. */
 const isSame = (a: MachineFact, b: MachineFact): boolean => {
   if (!canShareCluster(a, b)) return false;
+  if (a.replication && b.replication && a.replication.mode !== b.replication.mode) return false;
   // Two exports can call one vCenter server by its name and by its address, which only a common host shows.
   if (!agree(a.server, b.server) && !(a.host && b.host && isSameHost(a.host, b.host))) return false;
   if (!a.id || !b.id) return agree(a.host, b.host);
@@ -162,5 +164,6 @@ export const mergeMachines = (facts: Facts, { hosts, findings }: Merging): Machi
   describeRoles(facts, hosts);
   addRoles(machines, facts, findings);
   addDevices(machines, facts, findings);
-  return machines;
+  // Last, so that the role and the disks of a replica leave with it.
+  return withoutReplicas(machines, findings);
 };

@@ -17,6 +17,12 @@ const CONSTANTS: Record<string, Record<string, string>> = {
     IsManagementOs: 'only the adapters of virtual machines are listed',
     SnapshotType: 'production checkpoints have this type too, and a backup makes no checkpoint',
   },
+  'hyper-v/objects/other-copy.ts': {
+    Status: 'a replica is off, and a former primary has no faults of its own',
+    CPUUsage: 'the other copy takes nothing of its host (R-1813)',
+    MemoryAssigned: 'the other copy takes nothing of its host (R-1813)',
+    SnapshotType: 'application-consistent points are not simulated',
+  },
   'hyper-v/objects/replication.ts': { Relationship: 'extended replicas are not simulated' },
   'hyper-v/settings.ts': { CompatibilityForOlderOperatingSystemsEnabled: 'nothing turns it on' },
   'programs/host-classes.ts': { DeviceID: 'one instance stands for all processors of a host' },

@@ -29,7 +29,7 @@ it('given an unknown command, then its error has the form of PowerShell', async 
 describe('given a line whose answer would be empty for the wrong reason', () => {
   it.each([
     ['Get-Cluster | fl AutoBalancer*', 'AutoBalancerLevel needs Windows Server 2016'],
-    ['& { Get-VM } | select *replica*', "'*replica*'"],
+    ['& { Get-VM } | select *paging*', "'*paging*'"],
     ["Get-VM | where Status -eq 'Operating normally'", 'Hyper-V\\Get-VM'],
     ["Get-VM | where { $_.State -eq 'Off', 'Saved' }", 'Use -in'],
     ['(Get-VM -ComputerName localhost).Count', "'localhost'"],

@@ -120,13 +120,13 @@ describe('given a prompt on the first of three nodes', () => {
     const { run, engine } = onNode();
     const text = await run(`Stop-VM VM-WEB02
 function f { param([ValidateScript({ Test-Path ($_) })]$a) Send-MailMessage -To $Host }
-try { Get-VM | select Name, ReplicationState, Notes > vms.txt } catch [IO.IOException] { Send-MailMessage } catch { }
+try { Get-VM | select Name, SmartPagingFilePath, Notes > vms.txt } catch [IO.IOException] { Send-MailMessage } catch { }
 Set-VMProcessor VM-WEB02 -Reserve 1 -Maximum 2
 trap { Get-Service WinRM }`);
     expect(text.match(/^ {2}Lines? [\d, ]+:/gm)?.join('')).toBe(
       '  Line 2:  Lines 2, 3:  Line 2:  Line 3:  Line 3:  Line 3:  Line 3:  Line 4:  Line 4:  Line 5:  Line 5:',
     );
-    for (const name of 'ValidateScript Send-MailMessage $Host ReplicationState Notes > IOException -Reserve -Maximum trap WinRM'.split(
+    for (const name of 'ValidateScript Send-MailMessage $Host SmartPagingFilePath Notes > IOException -Reserve -Maximum trap WinRM'.split(
       ' ',
     ))
       expect(text).toContain(name);

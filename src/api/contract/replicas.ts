@@ -1,4 +1,5 @@
 /** The requests, questions and fields of Hyper-V Replica. */
+import { VM_VERSIONS } from '../../domain/machines/vm-versions.ts';
 import { ADDRESS_PATTERN } from '../../domain/replica/address.ts';
 import {
   AUTHENTICATIONS,
@@ -197,6 +198,25 @@ export const replicaFields = {
       host: hostId,
       cluster: clusterId.nullable(),
       test: z.object({ vm: vmId, pointAt: time }).nullable(),
+      machine: z
+        .object({
+          ramMB: z.number(),
+          vcpus: z.int(),
+          configurationVersion: z.enum(VM_VERSIONS).optional(),
+          disks: z.array(
+            z.object({
+              name: z.string().optional(),
+              place: z.string().optional(),
+              lun: lunId,
+              sizeMB: z.number(),
+            }),
+          ),
+        })
+        .meta({ description: 'The hardware of the other copy' }),
+      former: z
+        .object({ runsSince: simMs.nullable() })
+        .nullable()
+        .meta({ description: 'From a failover until its reversal: since when the former primary runs' }),
     })
     .optional()
     .meta({ description: 'Its other copy under Hyper-V Replica' }),

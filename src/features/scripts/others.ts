@@ -81,11 +81,6 @@ export const OTHER_SCRIPTS = {
 
 /** Actions without a script, and the reason. */
 export const NO_SCRIPTS = {
-  addReplicaBroker:
-    'The broker needs an IP address of your network. Use Add-ClusterServerRole and Add-ClusterResource, or the High Availability Wizard.',
-  expandReplica: 'Use Resize-VHD on the host of the replica, for each disk that was expanded.',
-  startReplica: 'Use Start-VM on the host of the former primary.',
-  turnOffReplica: 'Use Stop-VM -TurnOff on the host of the former primary.',
   startHost:
     'A host that is off cannot run commands. Turn it on with its power button or its remote management card.',
   addHostAdapter:

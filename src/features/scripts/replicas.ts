@@ -1,10 +1,14 @@
 /** The scripts of Hyper-V Replica. Each line names the host of the copy that it is about. */
-import type { HostId, LunId, VmId } from '../../domain/ids.ts';
+import type { HostId, VmId } from '../../domain/ids.ts';
+import { placeOf } from '../../domain/machines/disk-places.ts';
+import type { Cluster } from '../../domain/records/failover-cluster.ts';
 import type { GivenReplicaSettings, ReplicaJob } from '../../domain/replica/actions.ts';
-import { USUAL_PORTS } from '../../domain/replica/replica.ts';
+import { USUAL_PORTS, USUAL_REPLICA, type ReplicaSettings } from '../../domain/replica/replica.ts';
+import { pathToVolume } from '../../domain/storage/volume-paths.ts';
+import { virtualNetworkName } from '../../domain/vmm-names.ts';
+import { inCluster } from './in-cluster.ts';
 import { inPowerShell as quoted } from './quoting.ts';
 import { gone, nameIn, unless, type Around, type Part, type Write, type Writer } from './script.ts';
-import type { NO_SCRIPTS } from './others.ts';
 import type { ScriptArgs } from '../../client/view-script.tsx';
 
 const part = (lines: readonly (string | false)[]): Part[] => [
@@ -49,62 +53,136 @@ const settingsText = ({
     )
     .join('');
 
-const ofNetwork = ({ connected, failoverAddress }: GivenReplicaSettings): string[] =>
-  connected || failoverAddress
-    ? [
-        'The network of the replica is set on its host, with Connect-VMNetworkAdapter and Set-VMNetworkAdapterFailoverConfiguration.',
-      ]
-    : [];
-const ofLun = (lun: LunId | null | undefined): string[] =>
-  lun ? ['The folder for replicas is set on the replica server, with -DefaultStorageLocation.'] : [];
-const ofPoint = ({ point }: { point?: number | undefined }): string[] =>
-  point
-    ? ['An earlier recovery point is chosen from those that Get-VMSnapshot -SnapshotType Replica lists.']
-    : [];
+/** The lines that take the network of the replica at `on` from its `present` settings to the wanted ones. */
+const networkLines = (
+  on: string,
+  { connected, failoverAddress: address }: GivenReplicaSettings,
+  present: Pick<ReplicaSettings, 'connected' | 'failoverAddress'>,
+  { tables }: Around,
+): string[] => {
+  const lines: string[] = [];
+  if (connected === true && !present.connected)
+    lines.push(
+      `Connect-VMNetworkAdapter ${on} -SwitchName ${quoted(virtualNetworkName(tables.networks.values()))}`,
+    );
+  if (connected === false && present.connected) lines.push(`Disconnect-VMNetworkAdapter ${on}`);
+  if (address !== undefined && address !== present.failoverAddress)
+    lines.push(
+      `Set-VMNetworkAdapterFailoverConfiguration ${on} ${address === null ? '-ClearFailoverIPv4Settings' : `-IPv4Address ${quoted(address)}`}`,
+    );
+  return lines;
+};
 
-export const REPLICA_SCRIPTS: { [N in Exclude<ReplicaJob, keyof typeof NO_SCRIPTS>]: Writer<N> } = {
+const failoverLines = (other: string, point: number | undefined, options: string): string[] =>
+  point
+    ? [
+        `$Points = Get-VMSnapshot ${other} -SnapshotType Replica | Sort-Object CreationTime -Descending`,
+        `Start-VMFailover -VMRecoverySnapshot $Points[${point}]${options}`,
+      ]
+    : [`Start-VMFailover ${other}${options}`];
+
+/** Its broker may be one that an earlier part of the same script adds. */
+const brokerOf = ({ id, name, replicaBroker }: Cluster, { tables, orders = [] }: Around): string => {
+  const added = orders.flatMap((it) =>
+    it.name === 'addReplicaBroker' && it.args.cluster === id ? it.args.name : [],
+  );
+  return replicaBroker ? nameIn(tables.groups, replicaBroker) : (added.at(0) ?? name);
+};
+
+/** All disks but those that the replica lacks, or already has at their size. */
+const outgrownDisks = ({ vm }: { vm: VmId }, { tables }: Around) => {
+  const { disks, replica } = tables.vms.get(vm)!;
+  return disks.filter(
+    (disk) =>
+      replica?.machine.disks.some((it) => placeOf(it) === placeOf(disk) && it.sizeMB < disk.sizeMB) ?? true,
+  );
+};
+
+const BROKER = 'Virtual Machine Replication Broker';
+
+export const REPLICA_SCRIPTS: { [N in ReplicaJob]: Writer<N> } = {
+  addReplicaBroker: (around, { cluster, name }) => {
+    const [role, resource] = [quoted(name), quoted(`${BROKER} ${name}`)];
+    const cmdlets = (at: string) => [
+      '# Without DHCP, add -StaticAddress with a free IP address.',
+      `Add-ClusterServerRole -Name ${role} ${at}`,
+      `Add-ClusterResource -Name ${resource} -Group ${role} -ResourceType '${BROKER}' ${at}`,
+      `Add-ClusterResourceDependency -Resource ${resource} -Provider ${role} ${at}`,
+      `Start-ClusterGroup -Name ${role} ${at}`,
+    ];
+    return inCluster(around, cluster, { exe: [], cmdlets });
+  },
   configureReplicaServer: ({ tables }, { host, enabled, lun, authentication, port }) => {
     const isCertificate = authentication === 'certificate';
     const how = `${authentication ? ` -AllowedAuthenticationType ${isCertificate ? 'Certificate' : 'Kerberos'}` : ''}${port ? ` -${isCertificate ? 'Certificate' : 'Kerberos'}AuthenticationPort ${port}` : ''}`;
-    return unless(
-      ofLun(lun),
-      part([
-        `Set-VMReplicationServer -ComputerName ${quoted(nameIn(tables.hosts, host))} -ReplicationEnabled $${enabled}${how}`,
-      ]),
-    );
+    const volume = lun && tables.luns.get(lun);
+    const where = volume
+      ? ` -DefaultStorageLocation ${quoted(pathToVolume(volume, tables.luns, tables.hosts.get(host) ?? null))}`
+      : '';
+    return part([
+      `Set-VMReplicationServer -ComputerName ${quoted(nameIn(tables.hosts, host))} -ReplicationEnabled $${enabled}${how}${where}`,
+    ]);
   },
   enableReplication: onCopies(
-    ({ own }, { to, start, ...settings }, { tables }) => {
+    ({ own }, { vm, to, start, ...settings }, around) => {
+      const { tables } = around;
       const host = to ? tables.hosts.get(to) : undefined;
       if (!host) return [];
       const cluster = host.cluster && tables.clusters.get(host.cluster);
       const { authentication = 'kerberos', port = USUAL_PORTS.kerberos } =
         (cluster ?? host).replicaServer ?? {};
-      const server = cluster?.replicaBroker ? nameIn(tables.groups, cluster.replicaBroker) : host.name;
+      const server = cluster ? brokerOf(cluster, around) : host.name;
+      const name = quoted(nameIn(tables.vms, vm));
+      const on = `-VMName ${name} -ComputerName ${cluster ? '$Replica.ComputerName' : quoted(host.name)}`;
+      const network = networkLines(on, settings, USUAL_REPLICA, around);
+      // The broker chooses the node of the replica.
+      if (cluster && network.length > 0)
+        network.unshift(
+          `$Nodes = Get-ClusterNode -Cluster ${quoted(cluster.name)} | Where-Object State -in Up, Paused`,
+          `$Replica = Get-VM -ComputerName $Nodes.Name | Where-Object Name -eq ${name}`,
+        );
       return [
         `Enable-VMReplication ${own} -ReplicaServerName ${quoted(server)} -ReplicaServerPort ${port} -AuthenticationType ${authentication === 'kerberos' ? 'Kerberos' : 'Certificate'}${settingsText(settings)}`,
+        ...network,
         start && `Start-VMInitialReplication ${own}`,
       ];
     },
     (args, { tables }) => [
       ...(args.to && tables.hosts.has(args.to) ? [] : ['Choose a replica server.']),
-      ...ofLun(args.lun),
-      ...ofNetwork(args),
+      ...(args.lun
+        ? ['The folder for replicas is set on the replica server, with -DefaultStorageLocation.']
+        : []),
       ...(args.excludedDisks?.length ? ['Disks are excluded by their paths, with -ExcludedVhdPath.'] : []),
     ],
   ),
   startInitialReplication: line(({ own }) => `Start-VMInitialReplication ${own}`),
   configureVmReplication: onCopies(
-    ({ own }, args) => [`Set-VMReplication ${own}${settingsText(args)}`],
-    (args) => [...ofNetwork(args), ...(args.allDisks ? ['Disks are added with -ReplicatedDisks.'] : [])],
+    ({ own, other }, args, around) => [
+      settingsText(args) !== '' && `Set-VMReplication ${own}${settingsText(args)}`,
+      ...networkLines(other, args, around.tables.vms.get(args.vm)!.replica ?? USUAL_REPLICA, around),
+    ],
+    (args) => (args.allDisks ? ['Disks are added with -ReplicatedDisks.'] : []),
   ),
+  expandReplica: onCopies(
+    ({ other }, args, around) =>
+      outgrownDisks(args, around).flatMap((disk) => {
+        const [bus, channel, position] = placeOf(disk).split(/[ :]/);
+        return [
+          `$Disk = Get-VMHardDiskDrive ${other} -ControllerType ${bus} -ControllerNumber ${channel} -ControllerLocation ${position}`,
+          `Resize-VHD -Path $Disk.Path -SizeBytes ${disk.sizeMB}MB -ComputerName $Disk.ComputerName`,
+        ];
+      }),
+    (args, around) =>
+      outgrownDisks(args, around).length > 0 ? [] : ['The disks of the replica are large enough.'],
+  ),
+  startReplica: line(({ other }) => `Start-VM ${other}`),
+  turnOffReplica: line(({ other }) => `Stop-VM ${other} -TurnOff`),
   suspendVmReplication: line(({ own }) => `Suspend-VMReplication ${own}`),
   resumeVmReplication: line(({ own }) => `Resume-VMReplication ${own}`),
   resyncVmReplication: line(({ own }) => `Resume-VMReplication ${own} -Resynchronize`),
   removeVmReplication: line(({ own }) => `Remove-VMReplication ${own}`),
-  startTestFailover: onCopies<ScriptArgs<'startTestFailover'>>(
-    ({ other }) => [`Start-VMFailover ${other} -AsTest${NO_QUESTION}`],
-    ofPoint,
+  startTestFailover: onCopies<ScriptArgs<'startTestFailover'>>(({ other }, { point }) =>
+    failoverLines(other, point, ` -AsTest${NO_QUESTION}`),
   ),
   stopTestFailover: line(({ other }) => `Stop-VMFailover ${other}`),
   prepareFailover: line(({ own }) => `Start-VMFailover ${own} -Prepare${NO_QUESTION}`),
@@ -115,13 +193,10 @@ export const REPLICA_SCRIPTS: { [N in Exclude<ReplicaJob, keyof typeof NO_SCRIPT
     reverse && `Set-VMReplication ${other} -Reverse`,
     start && `Start-VM ${other}`,
   ]),
-  failOverVm: onCopies<ScriptArgs<'failOverVm'>>(
-    ({ other }, { start = true }) => [
-      `Start-VMFailover ${other}${NO_QUESTION}`,
-      start && `Start-VM ${other}`,
-    ],
-    ofPoint,
-  ),
+  failOverVm: onCopies<ScriptArgs<'failOverVm'>>(({ other }, { point, start = true }) => [
+    ...failoverLines(other, point, NO_QUESTION),
+    start && `Start-VM ${other}`,
+  ]),
   cancelFailover: line(({ own }) => `Stop-VMFailover ${own}`),
   completeFailover: line(({ own }) => `Complete-VMFailover ${own}${NO_QUESTION}`),
   markAsReplica: line(({ other }) => `Set-VMReplication ${other} -AsReplica`),

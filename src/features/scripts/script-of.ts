@@ -62,7 +62,7 @@ const joined = (parts: readonly Part[]): Part[] => {
 const UNCHANGED = 'There is nothing to change.';
 
 export const scriptOf = (around: Around, orders: readonly ScriptOrder[]): readonly Part[] | NoScript => {
-  const written = orders.map((order) => write(around, order));
+  const written = orders.map((order) => write({ ...around, orders }, order));
   const parts = written.flatMap(partsOf);
   const reasons = new Set(
     written.flatMap((one) => ('none' in one && one.none !== UNCHANGED ? one.none : [])),

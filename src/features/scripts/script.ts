@@ -1,5 +1,5 @@
 /** The parts of a script, and the types of the functions that write them. */
-import type { ScriptArgs } from '../../client/view-script.tsx';
+import type { ScriptArgs, ScriptOrder } from '../../client/view-script.tsx';
 import type { CommandName } from '../../client/order.tsx';
 import type { ClusterId, HostId, VmId } from '../../domain/ids.ts';
 import type { UpdateForecast } from '../../domain/hosts/updates.ts';
@@ -33,6 +33,8 @@ export type Around = {
   destinations: readonly Destination[] | null;
   /** The turns and moves of a rolling update, as the datacenter has chosen them. */
   update?: Pick<UpdateForecast, 'nodes' | 'moves'> | null;
+  /** All actions of the script, for a part that needs what an earlier one creates. */
+  orders?: readonly ScriptOrder[];
 };
 
 /** Writes the script for commands with these arguments. */

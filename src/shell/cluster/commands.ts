@@ -4,6 +4,7 @@ import type { DatacenterCommand } from '../connection/definitions.ts';
 import type { Cmdlet } from '../language/cmdlet.ts';
 import { AFFINITY_RULE_CMDLETS } from './affinity-rules.ts';
 import { AVAILABILITY_CMDLETS } from './availability.ts';
+import { BROKER_CMDLETS } from './broker.ts';
 import { WHOLE_CLUSTER_CMDLETS } from './clusters.ts';
 import { DISK_CMDLETS } from './disks.ts';
 import { GROUP_SET_CMDLETS } from './group-sets.ts';
@@ -34,6 +35,7 @@ export const CLUSTER_COMMANDS: readonly DatacenterCommand[] = [
   moveRole,
   ...AVAILABILITY_CMDLETS,
   ...RESOURCE_CMDLETS,
+  ...BROKER_CMDLETS,
   ...OWNER_CMDLETS,
   ...PRIVATE_PROPERTY_CMDLETS,
   ...QUORUM_CMDLETS,

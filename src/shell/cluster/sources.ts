@@ -43,7 +43,9 @@ export const GROUPS: Source<'groups'> = {
   kind: 'groups',
   noun: 'group',
   all: async (c, cluster) => [
-    ...(await groupsIn(c, cluster)).filter(({ kind }) => kind === 'vm' || kind === 'core'),
+    ...(await groupsIn(c, cluster)).filter(
+      ({ kind }) => kind === 'vm' || kind === 'core' || kind === 'broker',
+    ),
     await availableStorage(c, cluster),
   ],
   of: async (c, cluster, object) => {
@@ -78,9 +80,16 @@ const resources = (noun: string, ...kinds: Shown<'groups'>['kind'][]): Source<'r
   };
 };
 
-export const RESOURCES = resources('resource', 'core', 'storage', 'vm');
+export const RESOURCES = resources('resource', 'core', 'storage', 'vm', 'broker');
 export const VOLUMES = resources('Cluster Shared Volume', 'csv');
-export const RESOURCES_AND_VOLUMES = resources('resource or volume', 'core', 'storage', 'vm', 'csv');
+export const RESOURCES_AND_VOLUMES = resources(
+  'resource or volume',
+  'core',
+  'storage',
+  'vm',
+  'broker',
+  'csv',
+);
 
 export const NETWORKS: Source<'networks'> = {
   kind: 'networks',

@@ -13,7 +13,7 @@ import { unpacked, type PackedItem } from '../../domain/packed.ts';
 import type { IdOf } from '../../domain/records.ts';
 import type { JobKind } from '../../domain/records/management.ts';
 import type { SimMs } from '../../domain/units.ts';
-import { gone, replaced, rethrow } from './errors.ts';
+import { gone, notForOtherCopy, replaced, rethrow } from './errors.ts';
 import { followJob } from './jobs.ts';
 import { markOf, nameOf, type Identified, type Kind, type Ref, type Shown } from './records.ts';
 import { Whereabouts } from './whereabouts.ts';
@@ -108,7 +108,8 @@ export class Connection {
   }
 
   /** The object as it is now. Throws if it no longer exists, so the ids for an action are taken from here. */
-  async record<K extends Kind>({ kind, id, name, mark, jumps }: Ref<K>): Promise<Shown<K>> {
+  async record<K extends Kind>({ kind, id, name, mark, jumps, isOtherCopy }: Ref<K>): Promise<Shown<K>> {
+    if (isOtherCopy) throw notForOtherCopy(name);
     const record = (await this.table(kind)).get(id);
     if (!record || (jumps !== this.#line.jumps() && mark !== markOf(record))) throw gone(name);
     return record;

@@ -32,3 +32,8 @@ export const gone = (name: string): ShellError =>
 
 export const replaced = (): NotSimulated =>
   new Interrupted('Another datacenter was opened while the command was running.');
+
+export const notForOtherCopy = (name: string) =>
+  new NotSimulated(
+    `This is not simulated for the replica or former primary of ${name}. Use the host of the copy that may run.`,
+  );

@@ -55,6 +55,8 @@ export type Ref<K extends Kind = Kind> = {
   /** After Undo, or on another branch, the same id can belong to another object. These two tell them apart. */
   readonly jumps: number;
   readonly mark: string;
+  /** It stands for the other copy of a replicated virtual machine, which has no record of its own. */
+  readonly isOtherCopy?: true;
 };
 
 export type Identified = { id: string; name?: string; because?: number; startedAt?: number };

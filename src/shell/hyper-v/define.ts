@@ -2,6 +2,7 @@
 import type { VmReading } from '../../domain/console-status.ts';
 import type { Connection } from '../connection/connection.ts';
 import { cmdlet } from '../connection/definitions.ts';
+import { notForOtherCopy } from '../connection/errors.ts';
 import type { Shown } from '../connection/records.ts';
 import type { Cmdlet, CmdletDefinition, Parameters } from '../language/cmdlet.ts';
 import { NotSimulated, ShellError } from '../language/errors.ts';
@@ -23,6 +24,7 @@ import {
 } from '../vmm/inventory.ts';
 import { HyperV } from '../vmm/objects/types.ts';
 import { HYPER_V } from './objects/machine.ts';
+import { replicatedIn, replicatedOf, type Replicated } from './objects/other-copy.ts';
 
 type Host = Shown<'hosts'>;
 
@@ -157,11 +159,30 @@ export async function reachable(c: Connection, machine: Machine): Promise<VmRead
   return reading;
 }
 
-export function withName(among: readonly VmReading[], name: string): VmReading[] {
+/** The replicated virtual machines whose other copy is on one of these hosts. */
+export async function otherCopiesOn(c: Connection, hosts: readonly Host[]): Promise<Replicated[]> {
+  const clusters = await c.list('clusters');
+  // The records of thousands of machines take long to read, so that is spared where nothing is set up for replicas.
+  const isSetUp = [...(await c.list('hosts')), ...clusters].some(({ replicaServer }) => replicaServer);
+  if (!isSetUp && !clusters.some(({ replicaBroker }) => replicaBroker)) return [];
+  return (await replicatedIn(c)).filter(({ replica }) => hosts.some(({ id }) => id === replica.host));
+}
+
+/** Returns the record of an other copy if its host answers. */
+export async function reachableCopy(c: Connection, machine: Machine): Promise<Replicated> {
+  const vm = await replicatedOf(c, machine);
+  answering(await hostById(c, vm.replica.host));
+  return vm;
+}
+
+export function withName<T extends { name: string }>(among: readonly T[], name: string): T[] {
   const found = named(among, name);
   if (found.length > 0 || hasWildcard(name)) return found;
   throw unknownMachine(name);
 }
+
+/** The other copy is given by the whole record, whose phase is an object. */
+const isOtherCopy = (vm: VmReading | Replicated): vm is Replicated => typeof vm.phase !== 'string';
 
 export type Targets = {
   VM: readonly Given[] | undefined;
@@ -169,12 +190,17 @@ export type Targets = {
   ComputerName: readonly string[] | undefined;
 };
 
-/** Works on each virtual machine that the parameters name. */
+/**
+ * Works on each virtual machine that the parameters name. A name means the other copy of a replicated one only if the host
+ * of the copy that may run was not asked. Without `onOtherCopy`, a wildcard leaves such copies out, with a warning.
+ */
 export async function eachTarget(
   call: Running,
   { VM: given = [], VMName = [], ComputerName }: Targets,
   work: (vm: VmReading) => Promise<Value>,
+  onOtherCopy?: (vm: Replicated) => Promise<Value>,
 ) {
+  const c = call.context;
   const all = [...given, ...VMName];
   if (all.length === 0)
     throw new ShellError('Name a virtual machine, or pipe one in.', {
@@ -189,10 +215,26 @@ export async function eachTarget(
   const hasNames = all.some((one) => typeof one === 'string');
   const hosts = hasNames ? await computersOf(call, ComputerName) : [];
   if (hasNames && ComputerName && hosts.length === 0) return;
-  const among = hasNames ? await machinesOn(call.context, hosts) : [];
-  const find = async (one: Given) =>
-    typeof one === 'string' ? withName(among, one) : [await reachable(call.context, one.data as Machine)];
-  await eachOf(call, all, find, work);
+  const own = hasNames ? await machinesOn(c, hosts) : [];
+  const ids = new Set(own.map(({ id }) => id));
+  const copies = hasNames ? (await otherCopiesOn(c, hosts)).filter(({ id }) => !ids.has(id)) : [];
+  const find = async (one: Given): Promise<(VmReading | Replicated)[]> => {
+    if (typeof one !== 'string') {
+      const machine = one.data as Machine;
+      return [await (machine.isOtherCopy ? reachableCopy : reachable)(c, machine)];
+    }
+    const found = withName([...own, ...copies], one);
+    if (!onOtherCopy && !hasWildcard(one) && found.every(isOtherCopy)) throw notForOtherCopy(one);
+    return found;
+  };
+  await eachOf(call, all, find, async (vm) => {
+    if (!isOtherCopy(vm)) return work(vm);
+    if (onOtherCopy) return onOtherCopy(vm);
+    await call.warning(
+      `The replica or former primary of ${vm.name} is left out, because this is not simulated for it.`,
+    );
+    return undefined;
+  });
 }
 
 /** For the parameters `BY_NAME`. */
@@ -200,7 +242,8 @@ export const eachNamed = (
   call: Running,
   args: Targets & { Name: readonly string[] | undefined },
   work: (vm: VmReading) => Promise<Value>,
-) => eachTarget(call, { ...args, VMName: args.Name }, work);
+  onOtherCopy?: (vm: Replicated) => Promise<Value>,
+) => eachTarget(call, { ...args, VMName: args.Name }, work, onOtherCopy);
 
 export async function vmObject(c: Connection, { id }: Pick<VmReading, 'id'>): Promise<Value> {
   const machine = await machineById(c, id);

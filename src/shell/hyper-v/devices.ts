@@ -6,7 +6,7 @@ import type { Connection } from '../connection/connection.ts';
 import { objectType } from '../connection/definitions.ts';
 import type { Shown } from '../connection/records.ts';
 import type { Arguments } from '../language/cmdlet.ts';
-import type { Order } from '../vmm/change.ts';
+import { order, type Order } from '../vmm/change.ts';
 import type { Running } from '../vmm/define.ts';
 import { machinesOf, named, type Given, type Machine } from '../vmm/inventory.ts';
 import { adaptersIn, drivesOf, partsOf } from '../vmm/objects/devices.ts';
@@ -16,6 +16,7 @@ import { adapter, checkSwitch, macFrom, ordersFor } from '../vmm/settings.ts';
 import { BY_VM_NAME, carryOut, eachTarget, hyperVCmdlet, PASSTHRU } from './define.ts';
 import { ADAPTER_NAME } from './objects/devices.ts';
 import { heartbeatOf, OF_ITS_MACHINE } from './objects/machine.ts';
+import { otherDrivesOf, OtherHardDiskDrive, type Replicated } from './objects/other-copy.ts';
 import { ofGroup } from './settings.ts';
 
 export async function withRecord(c: Connection, reading: VmReading): Promise<[Shown<'vms'>, Machine]> {
@@ -46,7 +47,7 @@ function setAdapters(
 ) {
   const given = args.VM?.flatMap((one) => adapterIn(one) ?? []) ?? [];
   const VM = args.VM?.map((one) => (adapterIn(one) ? HyperV.vm.of(adapterIn(one)!.vm) : one));
-  return eachTarget(call, { ...args, VM }, async (reading) => {
+  const ofOwn = async (reading: VmReading) => {
     const [record, vm] = await withRecord(call.context, reading);
     const own = given.filter((one) => one.vm.id === vm.id);
     const which = own.length > 0 ? own : isCalled(args.Name) ? adaptersIn(record, vm) : [];
@@ -55,7 +56,15 @@ function setAdapters(
     return carryOut(call, args, [...orders, ...(await more(reading))], () =>
       which.map((one) => HyperV.adapter.of(one)),
     );
-  });
+  };
+  const { connected } = fields;
+  const ofReplica = ({ id, name }: Replicated) =>
+    carryOut(
+      call,
+      {},
+      isCalled(args.Name) ? [order(name, 'configureVmReplication', { vm: id, connected })] : [],
+    );
+  return eachTarget(call, { ...args, VM }, ofOwn, connected === undefined ? undefined : ofReplica);
 }
 
 const SERVICES: Record<IntegrationService, string> = {
@@ -102,17 +111,24 @@ export const DEVICE_CMDLETS = [
       ControllerNumber: { type: 'integer' },
       ControllerLocation: { type: 'integer' },
     },
-    outputs: [HyperV.drive],
-    run: (args, call) =>
-      eachTarget(call, args, async (vm) =>
-        drivesOf(...(await withRecord(call.context, vm))).flatMap((drive) => {
-          const { bus, channel, position } = partsOf(drive);
-          const { ControllerType = bus, ControllerNumber = channel, ControllerLocation = position } = args;
-          const isAsked =
-            ControllerType === bus && ControllerNumber === channel && ControllerLocation === position;
-          return isAsked ? HyperV.drive.of(drive) : [];
-        }),
-      ),
+    outputs: [HyperV.drive, OtherHardDiskDrive],
+    run(args, call) {
+      const c = call.context;
+      const isAsked = (drive: { place: string }) => {
+        const { bus, channel, position } = partsOf(drive);
+        const { ControllerType = bus, ControllerNumber = channel, ControllerLocation = position } = args;
+        return ControllerType === bus && ControllerNumber === channel && ControllerLocation === position;
+      };
+      return eachTarget(
+        call,
+        args,
+        async (vm) =>
+          drivesOf(...(await withRecord(c, vm)))
+            .filter(isAsked)
+            .map((one) => HyperV.drive.of(one)),
+        async (vm) => (await otherDrivesOf(c, vm)).filter(isAsked).map((one) => OtherHardDiskDrive.of(one)),
+      );
+    },
   }),
   hyperVCmdlet({
     name: 'Get-VMNetworkAdapter',

@@ -1,4 +1,5 @@
-/** The files of virtual machines: Get-VHD, and what Test-Path finds. */
+/** The files of virtual machines: Get-VHD, Resize-VHD, and what Test-Path finds. */
+import { placeOf } from '../../domain/machines/disk-places.ts';
 import { isActive } from '../../domain/machines/vm-status.ts';
 import { folderOfVolume } from '../../domain/storage/volume-paths.ts';
 import { guidOf } from '../../domain/text/guid.ts';
@@ -7,13 +8,14 @@ import { objectType } from '../connection/definitions.ts';
 import { NotSimulated, ShellError } from '../language/errors.ts';
 import { leadsTo } from '../language/files.ts';
 import type { PathKind } from '../language/host.ts';
-import { each } from '../vmm/change.ts';
-import { machinesOf, readings } from '../vmm/inventory.ts';
+import { each, order, type Order } from '../vmm/change.ts';
+import { isSameName, machinesOf, readings } from '../vmm/inventory.ts';
 import { diskOf, drivesOf, fileBytes, fileOf } from '../vmm/objects/devices.ts';
 import { from, type Drive } from '../vmm/objects/properties.ts';
 import { BYTES_PER_MB } from '../vmm/values.ts';
-import { COMPUTERS, computersOf, hyperVCmdlet } from './define.ts';
+import { carryOut, COMPUTERS, computersOf, hyperVCmdlet, machinesOn, otherCopiesOn } from './define.ts';
 import { OF_ITS_MACHINE } from './objects/machine.ts';
+import { otherDrivesOf, type OtherDrive } from './objects/other-copy.ts';
 
 /** All disks that are files, by path in lower case. Volumes without a shared path can have the same one on several hosts. */
 const diskFiles = (c: Connection): Promise<Map<string, { path: string; drive: Drive }[]>> =>
@@ -57,6 +59,13 @@ const VHD = objectType<Drive>({
   },
 });
 
+const noSuchFile = (path: string) =>
+  new ShellError(`'${path}' is not an existing virtual hard disk file.`, {
+    category: 'ObjectNotFound',
+    id: 'ObjectNotFound',
+    target: path,
+  });
+
 export const getVhd = hyperVCmdlet({
   name: 'Get-VHD',
   summary: 'Gets the type and the sizes of the virtual hard disks of virtual machines.',
@@ -77,13 +86,54 @@ export const getVhd = hyperVCmdlet({
       const key = given.toLowerCase();
       const found =
         files.get(key) ?? [...files.values()].flat().filter(({ drive }) => guidOf(drive.vm.id) === key);
-      if (found.length === 0)
-        throw new ShellError(`'${given}' is not an existing virtual hard disk file.`, {
-          category: 'ObjectNotFound',
-          id: 'ObjectNotFound',
-          target: given,
-        });
+      if (found.length === 0) throw noSuchFile(given);
       return found.map(({ drive }) => VHD.of(drive));
+    });
+  },
+});
+
+/** One action expands all disks of a replica, so the next of them may already have its size. */
+function expandingReplica({ vm, place, path, sizeMB: presentMB }: OtherDrive, sizeMB: number): Order[] {
+  if (sizeMB === presentMB) return [];
+  if (sizeMB !== vm.disks.find((disk) => placeOf(disk) === place)?.sizeMB)
+    throw new NotSimulated(
+      `The disk of a replica can only be given the size that it has in the primary, ${vm.name}.`,
+    );
+  return [order(path, 'expandReplica', { vm: vm.id })];
+}
+
+export const resizeVhd = hyperVCmdlet({
+  name: 'Resize-VHD',
+  summary: 'Expands a virtual hard disk of a virtual machine or of a replica.',
+  example: 'Resize-VHD -Path (Get-VMHardDiskDrive WEB01)[0].Path -SizeBytes 80GB',
+  parameters: {
+    Path: {
+      type: 'string',
+      list: true,
+      position: 0,
+      mandatory: true,
+      pipeline: 'both',
+      aliases: ['FullName'],
+    },
+    SizeBytes: { type: 'number', position: 1, mandatory: true },
+    ...COMPUTERS,
+  },
+  notSimulated: ['ToMinimumSize', 'AsJob', 'Passthru'],
+  changes: true,
+  async run({ Path, SizeBytes, ComputerName }, call) {
+    const c = call.context;
+    const [hosts, sizeMB] = [await computersOf(call, ComputerName), Math.ceil(SizeBytes / BYTES_PER_MB)];
+    if (hosts.length === 0) return;
+    await each(call, Path, async (path) => {
+      const copies = await Promise.all((await otherCopiesOn(c, hosts)).map((vm) => otherDrivesOf(c, vm)));
+      const here = new Set((await machinesOn(c, hosts)).map(({ id }) => id));
+      const files = (await diskFiles(c)).get(path.toLowerCase()) ?? [];
+      const own = files.find(({ drive }) => here.has(drive.vm.id));
+      const other = copies.flat().find((drive) => isSameName(drive.path, path));
+      if (!own && other) return carryOut(call, {}, expandingReplica(other, sizeMB));
+      if (!own) throw noSuchFile(path);
+      const { vm, name: disk } = await diskOf(c, own.drive);
+      return carryOut(call, {}, [order(path, 'expandDisk', { vm: vm.id, disk, sizeMB })]);
     });
   },
 });

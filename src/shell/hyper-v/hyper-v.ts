@@ -1,7 +1,7 @@
 /** All cmdlets of the Hyper-V module. */
 import type { DatacenterCommand } from '../connection/definitions.ts';
 import { DEVICE_CMDLETS } from './devices.ts';
-import { getVhd } from './disks.ts';
+import { getVhd, resizeVhd } from './disks.ts';
 import { HOST_CMDLETS } from './hosts.ts';
 import { MACHINE_CMDLETS } from './machines.ts';
 import { MOVE_CMDLETS } from './moves.ts';
@@ -18,4 +18,5 @@ export const HYPER_V_COMMANDS: readonly DatacenterCommand[] = [
   ...HOST_CMDLETS,
   ...REPLICA_CMDLETS,
   getVhd,
+  resizeVhd,
 ];

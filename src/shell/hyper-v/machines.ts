@@ -4,10 +4,12 @@ import { guidOf } from '../../domain/text/guid.ts';
 import type { VmId } from '../../domain/ids.ts';
 import { currentGroup, type Item } from '../cluster/items.ts';
 import type { Connection } from '../connection/connection.ts';
+import type { Shown } from '../connection/records.ts';
+import type { Arguments } from '../language/cmdlet.ts';
 import type { PsObject } from '../language/object-type.ts';
 import { each, isRefusal, order } from '../vmm/change.ts';
 import { NAME, type Running } from '../vmm/define.ts';
-import { hostOf, isSameName, machineById, machinesOf, recordOf } from '../vmm/inventory.ts';
+import { hostOf, isSameName, machineById, machinesOf, recordOf, type Machine } from '../vmm/inventory.ts';
 import type { PowerAction } from '../vmm/machines.ts';
 import { Task } from '../vmm/objects/job.ts';
 import { HyperV } from '../vmm/objects/types.ts';
@@ -21,11 +23,14 @@ import {
   eachNamed,
   hyperVCmdlet,
   machinesOn,
+  otherCopiesOn,
   reachable,
   vmObject,
   withName,
   type Options,
 } from './define.ts';
+import { otherCopyOf, otherRuns, type Replicated } from './objects/other-copy.ts';
+import { notForOtherCopy } from '../connection/errors.ts';
 import { needsAnywhere } from '../connection/versions.ts';
 
 /** The virtual machines of a cluster group or resource. */
@@ -38,10 +43,17 @@ async function idsIn(c: Connection, object: PsObject): Promise<VmId[]> {
   return [...new Set(ids.flatMap((id) => resources.get(id)?.vm ?? []))];
 }
 
-async function machinesIn(c: Connection, object: PsObject): Promise<VmReading[]> {
+/** All that these hosts list: their own virtual machines, then the replicas and former primaries that they keep. */
+async function listedOn(c: Connection, hosts: readonly Shown<'hosts'>[]): Promise<Machine[]> {
+  const copies = await Promise.all((await otherCopiesOn(c, hosts)).map((vm) => otherCopyOf(c, vm)));
+  return [...(await machinesOf(c, await machinesOn(c, hosts))), ...copies];
+}
+
+async function machinesIn(c: Connection, object: PsObject): Promise<Machine[]> {
   const kind = object.reference?.kind;
-  if (kind === 'nodes' || kind === 'hosts') return machinesOn(c, [answering(await hostOf(c, object))]);
-  return Promise.all((await idsIn(c, object)).map(async (id) => reachable(c, (await machineById(c, id))!)));
+  if (kind === 'nodes' || kind === 'hosts') return listedOn(c, [answering(await hostOf(c, object))]);
+  const ids = await idsIn(c, object);
+  return machinesOf(c, await Promise.all(ids.map(async (id) => reachable(c, (await machineById(c, id))!))));
 }
 
 const get = hyperVCmdlet({
@@ -64,17 +76,19 @@ const get = hyperVCmdlet({
     const c = call.context;
     const hosts = ClusterObject ? null : await computersOf(call, ComputerName);
     if (hosts?.length === 0) return;
-    const among = hosts ? await machinesOn(c, hosts) : [];
+    const among = hosts ? await listedOn(c, hosts) : [];
     await each(call, ClusterObject ?? [], async (one) => void among.push(...(await machinesIn(c, one))));
     await each(call, Name ?? ['*'], async (name) => {
       const found = withName(among, name).filter(({ id }) => Id === undefined || isSameName(guidOf(id), Id));
-      return (await machinesOf(c, found)).map((one) => HyperV.vm.of(one));
+      return found.map((one) => HyperV.vm.of(one));
     });
   },
 });
 
 const POWER = { ...BY_NAME, ...AS_JOB } as const;
 const FORCE = { Force: { type: 'switch' } } as const;
+
+const ALREADY_SO = 'The virtual machine is already in the specified state.';
 
 const GOALS: Partial<Record<PowerAction, VmReading['phase']>> = {
   startVm: 'running',
@@ -94,10 +108,34 @@ async function power(call: Running, args: Options, action: PowerAction, vm: VmRe
   } catch (error) {
     if (GOALS[action] !== vm.phase || !isRefusal(error, 'vm-not-stopped', 'vm-not-running', 'vm-not-paused'))
       throw error;
-    await call.warning('The virtual machine is already in the specified state.');
+    await call.warning(ALREADY_SO);
     return args.Passthru ? vmObject(call.context, vm) : undefined;
   }
 }
+
+/** Only a former primary can run, and the simulation can only start it and turn it off. */
+async function powerOfCopy(call: Running, args: Options, action: PowerAction, vm: Replicated) {
+  const result = async () => HyperV.vm.of(await otherCopyOf(call.context, vm));
+  const starts = action === 'startVm';
+  if (!starts && GOALS[action] !== 'off') throw notForOtherCopy(vm.name);
+  if (starts !== otherRuns(vm))
+    return carryOut(
+      call,
+      args,
+      [order(vm.name, starts ? 'startReplica' : 'turnOffReplica', { vm: vm.id })],
+      result,
+    );
+  await call.warning(ALREADY_SO);
+  return args.Passthru ? result() : undefined;
+}
+
+const switchPower = (call: Running, args: Arguments<typeof POWER>, action: PowerAction) =>
+  eachNamed(
+    call,
+    args,
+    (vm) => power(call, args, action, vm),
+    (vm) => powerOfCopy(call, args, action, vm),
+  );
 
 const CHANGES = { changes: true, outputs: [HyperV.vm, Task] } as const;
 
@@ -108,7 +146,7 @@ const powerCmdlet = (name: string, action: PowerAction, summary: string) =>
     example: `${name} -Name WEB01 -ComputerName NODE1`,
     parameters: POWER,
     ...CHANGES,
-    run: (args, call) => eachNamed(call, args, (vm) => power(call, args, action, vm)),
+    run: (args, call) => switchPower(call, args, action),
   });
 
 const unlessForced = <A extends { Force: boolean }>(args: A, what: string) => ({
@@ -132,9 +170,7 @@ export const MACHINE_CMDLETS = [
     exclusive: [['TurnOff', 'Save']],
     ...CHANGES,
     run: (args, call) =>
-      eachNamed(call, args, (vm) =>
-        power(call, args, args.TurnOff ? 'turnOffVm' : args.Save ? 'saveVm' : 'shutDownVm', vm),
-      ),
+      switchPower(call, args, args.TurnOff ? 'turnOffVm' : args.Save ? 'saveVm' : 'shutDownVm'),
   }),
   hyperVCmdlet({
     name: 'Restart-VM',

@@ -1,6 +1,7 @@
-/** The cmdlets of Hyper-V Replica. A virtual machine is found on the host of either of its copies. */
-import type { HostId } from '../../domain/ids.ts';
+/** The cmdlets of Hyper-V Replica. As in Hyper-V, each works on the copy that the asked host has, and most need a certain one. */
+import type { HostId, LunId } from '../../domain/ids.ts';
 import { REPLICA_HEALTHS, REPLICA_STATES } from '../../domain/replica/replica.ts';
+import { volumeAt } from '../../domain/storage/volume-paths.ts';
 import type { Connection } from '../connection/connection.ts';
 import type { Shown } from '../connection/records.ts';
 import type { Arguments, Parameters } from '../language/cmdlet.ts';
@@ -8,7 +9,7 @@ import { ShellError } from '../language/errors.ts';
 import type { Value } from '../language/values.ts';
 import { hasWildcard } from '../language/wildcard.ts';
 import { eachOf, order, type Order } from '../vmm/change.ts';
-import type { Running } from '../vmm/define.ts';
+import { FIRST, type Running } from '../vmm/define.ts';
 import {
   hostById,
   isSameName,
@@ -29,8 +30,17 @@ import {
   computersOf,
   eachTarget,
   hyperVCmdlet,
+  reachableCopy,
   type Targets,
 } from './define.ts';
+import {
+  otherMode,
+  RecoveryPoint,
+  recoveryPointsOf,
+  replicatedIn,
+  type Point,
+  type Replicated,
+} from './objects/other-copy.ts';
 import {
   AUTH_TYPES,
   VmReplication,
@@ -39,9 +49,9 @@ import {
   type Replication,
 } from './objects/replication.ts';
 
-type Vm = Shown<'vms'>;
-/** `isOther`: only the host of the copy that cannot run was asked. */
-type Found = { vm: Vm; isOther: boolean };
+type Mode = 'Primary' | 'Replica';
+/** `modes`: those of the copies that the asked hosts have. */
+type Found = { vm: Replicated; modes: Mode[] };
 
 const BY = { ...BY_VM_NAME, VMName: { ...BY_VM_NAME.VMName, aliases: ['Name'] } } as const;
 const SWITCH = { type: 'switch' } as const;
@@ -57,6 +67,9 @@ const notFound = (message: string, target: string) =>
 const notEnabled = (name: string) =>
   notFound(`Replication is not enabled for virtual machine with name ${name}.`, name);
 
+const ownHostOf = async (c: Connection, { id }: Replicated): Promise<HostId> =>
+  (await readingOf(c, (await machineById(c, id))!)).host;
+
 async function eachReplica(
   call: Running,
   { VM = [], VMName = [], ComputerName }: Targets,
@@ -64,19 +77,44 @@ async function eachReplica(
 ) {
   const c = call.context;
   const hosts = new Set((await computersOf(call, ComputerName)).map(({ id }) => id));
-  const all = (await c.list('vms')).filter(({ replica }) => replica);
-  const find = async (one: Given): Promise<Found[]> => {
-    const name = typeof one === 'string' ? one : (await readingOf(c, one.data as Machine)).name;
-    const found: Found[] = [];
-    for (const vm of named(all, name)) {
-      const isHere =
-        typeof one !== 'string' || hosts.has((await readingOf(c, (await machineById(c, vm.id))!)).host);
-      if (isHere || hosts.has(vm.replica!.host)) found.push({ vm, isOther: !isHere });
+  const all = await replicatedIn(c);
+  const ofObject = async (machine: Machine): Promise<Found> => {
+    if (machine.isOtherCopy) {
+      const vm = await reachableCopy(c, machine);
+      return { vm, modes: [otherMode(vm)] };
     }
-    if (found.length === 0 && !hasWildcard(name)) throw notEnabled(name);
+    const { id, name } = await readingOf(c, machine);
+    const vm = all.find((it) => it.id === id);
+    if (!vm) throw notEnabled(name);
+    return { vm, modes: [vm.replica.mode] };
+  };
+  const find = async (one: Given): Promise<Found[]> => {
+    if (typeof one !== 'string') return [await ofObject(one.data as Machine)];
+    const found: Found[] = [];
+    for (const vm of named(all, one)) {
+      const modes: Mode[] = hosts.has(await ownHostOf(c, vm)) ? [vm.replica.mode] : [];
+      if (hosts.has(vm.replica.host)) modes.push(otherMode(vm));
+      if (modes.length > 0) found.push({ vm, modes });
+    }
+    if (found.length === 0 && !hasWildcard(one)) throw notEnabled(one);
     return found;
   };
   await eachOf(call, [...VM, ...VMName], find, work);
+}
+
+/** Throws unless the copy with this mode was asked. */
+async function checkEnd(c: Connection, { vm, modes }: Found, mode: Mode): Promise<void> {
+  if (modes.includes(mode)) return;
+  const { name } = await hostById(c, mode === vm.replica.mode ? await ownHostOf(c, vm) : vm.replica.host);
+  throw new ShellError(
+    `This must be done at the ${mode.toLowerCase()} of ${vm.name}, which is on ${name}. Use -ComputerName ${name}.`,
+    {
+      category: 'InvalidOperation',
+      id: 'InvalidState',
+      target: vm.name,
+      exception: 'VirtualizationException',
+    },
+  );
 }
 
 /** A node has the settings of its cluster, and the name of its broker. */
@@ -87,10 +125,9 @@ async function endOf(c: Connection, id: HostId) {
   return { name: (broker ?? host).name, server: (cluster ?? host).replicaServer };
 }
 
-async function replicationOf(c: Connection, { vm, isOther }: Found): Promise<Replication> {
+async function replicationOf(c: Connection, vm: Replicated, mode: Mode): Promise<Replication> {
   const report = await c.read('replica', { params: { vm: vm.id } });
   const [primary, replica] = [await endOf(c, report.primary), await endOf(c, report.replica)];
-  const mode = isOther === (report.mode === 'Primary') ? 'Replica' : 'Primary';
   return {
     name: vm.name,
     mode,
@@ -116,18 +153,20 @@ const reading = (name: string, summary: string, type: typeof VmReplication) =>
     notSimulated: ['PrimaryServerName', 'ReplicaServerName'],
     outputs: [type],
     run: (args, call) =>
-      eachReplica(call, { ...args, VMName: args.VMName ?? (args.VM ? [] : ['*']) }, async (found) => {
-        const it = await replicationOf(call.context, found);
-        const asked = [
-          [args.ReplicationHealth, it.report.health],
-          [args.ReplicationState, it.report.state],
-          [args.ReplicationMode, it.mode],
-        ] as const;
-        return asked.every(([wanted, has]) => wanted === undefined || isSameName(wanted, has))
-          ? type.of(it)
-          : undefined;
+      eachReplica(call, { ...args, VMName: args.VMName ?? (args.VM ? [] : ['*']) }, async ({ vm, modes }) => {
+        const all = await Promise.all(modes.map((mode) => replicationOf(call.context, vm, mode)));
+        const isAsked = (it: Replication) =>
+          [
+            [args.ReplicationHealth, it.report.health],
+            [args.ReplicationState, it.report.state],
+            [args.ReplicationMode, it.mode],
+          ].every(([wanted, has]) => wanted === undefined || wanted === has);
+        return all.filter(isAsked).map((it) => type.of(it));
       }),
   });
+
+/** An action, and the copy at which Hyper-V takes it; null: either. */
+type AtEnd = [end: Mode | null, order: Order];
 
 type Common = Arguments<typeof BY & typeof AS_JOB>;
 
@@ -135,7 +174,7 @@ const changing = <const P extends Parameters>(
   name: string,
   summary: string,
   own: P,
-  orderOf: (vm: Vm, args: Arguments<P>) => Order,
+  orderOf: (vm: Replicated, args: Arguments<P>) => AtEnd,
 ) =>
   hyperVCmdlet({
     name,
@@ -146,13 +185,17 @@ const changing = <const P extends Parameters>(
     run: (all, call) => {
       // The compiler cannot split the arguments of joined parameters.
       const args = all as unknown as Common & Arguments<P>;
-      return eachReplica(call, args, ({ vm }) => carryOut(call, args, [orderOf(vm, args)]));
+      return eachReplica(call, args, async (found) => {
+        const [end, action] = orderOf(found.vm, args);
+        if (end !== null) await checkEnd(call.context, found, end);
+        return carryOut(call, args, [action]);
+      });
     },
   });
 
 type Plain = 'startInitialReplication' | 'suspendVmReplication' | 'removeVmReplication' | 'completeFailover';
-const plain = (name: string, summary: string, action: Plain) =>
-  changing(name, summary, {}, (vm) => order(vm.name, action, { vm: vm.id }));
+const plain = (name: string, summary: string, action: Plain, end: Mode | null) =>
+  changing(name, summary, {}, (vm) => [end, order(vm.name, action, { vm: vm.id })]);
 
 const SETTINGS = {
   ReplicationFrequencySec: INTEGER,
@@ -173,6 +216,38 @@ async function serverNamed(call: Running, name: string): Promise<HostId> {
     (it) => it.kind === 'broker' && isSameName(it.name, shortName(name)),
   );
   return broker?.owner ? (await c.table('nodes')).get(broker.owner)!.host : (await computerOf(call, name)).id;
+}
+
+const failingOver = ({ id: vm, name }: Replicated, isTest: boolean, point: number): Order =>
+  isTest
+    ? order(name, 'startTestFailover', { vm, point })
+    : order(name, 'failOverVm', { vm, point, start: false });
+
+const START_FAILOVER = 'Prepares, tests or starts a failover. It starts no virtual machine.';
+
+const toRecoveryPoint = hyperVCmdlet({
+  name: 'Start-VMFailover',
+  summary: START_FAILOVER,
+  example: '(Get-VMSnapshot SQL01 -SnapshotType Replica)[0] | Start-VMFailover -AsTest',
+  parameters: {
+    VMRecoverySnapshot: { type: 'object', accepts: [RecoveryPoint], ...FIRST },
+    AsTest: SWITCH,
+    ...AS_JOB,
+  },
+  changes: true,
+  async run(args, call) {
+    const { vm: copy, at, name } = args.VMRecoverySnapshot.data as Point;
+    const vm = await reachableCopy(call.context, copy);
+    const point = (await recoveryPointsOf(call.context, vm)).toReversed().findIndex((it) => it.at === at);
+    if (point === -1) throw notFound(`The recovery point ${name} no longer exists. List them again.`, name);
+    return carryOut(call, args, [failingOver(vm, args.AsTest, point)]);
+  },
+});
+
+async function lunAt(c: Connection, path: string, host: Shown<'hosts'>): Promise<LunId> {
+  const lun = volumeAt(path, await c.table('luns'), host);
+  if (lun === undefined) throw notFound(`${host.name} has no volume with the path '${path}'.`, path);
+  return lun;
 }
 
 export const REPLICA_CMDLETS = [
@@ -210,22 +285,21 @@ export const REPLICA_CMDLETS = [
       AllowedAuthenticationType: { type: 'string', values: valuesOf(AUTH_TYPES) },
       KerberosAuthenticationPort: INTEGER,
       CertificateAuthenticationPort: INTEGER,
+      DefaultStorageLocation: { type: 'string', help: 'Only its volume is kept.' },
     },
-    notSimulated: ['ReplicationAllowedFromAnyServer', 'DefaultStorageLocation', 'CertificateThumbprint'],
+    notSimulated: ['ReplicationAllowedFromAnyServer', 'CertificateThumbprint'],
     changes: true,
     run: async (args, call) => {
       const how = given({
         authentication: settingFor(AUTH_TYPES, args.AllowedAuthenticationType),
         port: args.KerberosAuthenticationPort ?? args.CertificateAuthenticationPort,
       });
-      const hosts = await computersOf(call, args.ComputerName);
-      await carryOut(
-        call,
-        {},
-        hosts.map(({ id, name }) =>
-          order(name, 'configureReplicaServer', { host: id, enabled: args.ReplicationEnabled, ...how }),
-        ),
-      );
+      const { ReplicationEnabled: enabled, DefaultStorageLocation: path } = args;
+      const orders = (await computersOf(call, args.ComputerName)).map(async (host) => {
+        const lun = path === undefined ? null : await lunAt(call.context, path, host);
+        return order(host.name, 'configureReplicaServer', { host: host.id, enabled, lun, ...how });
+      });
+      await carryOut(call, {}, await Promise.all(orders));
     },
   }),
   hyperVCmdlet({
@@ -264,52 +338,71 @@ export const REPLICA_CMDLETS = [
     'Changes the settings of a replication, or reverses it after a failover.',
     { ...SETTINGS, Reverse: SWITCH, AsReplica: SWITCH },
     ({ id: vm, name }, args) => {
-      if (args.AsReplica) return order(name, 'markAsReplica', { vm });
+      if (args.AsReplica) return ['Primary', order(name, 'markAsReplica', { vm })];
       return args.Reverse
-        ? order(name, 'reverseVmReplication', { vm, start: false })
-        : order(name, 'configureVmReplication', { vm, ...settingsIn(args) });
+        ? ['Replica', order(name, 'reverseVmReplication', { vm, start: false })]
+        : ['Primary', order(name, 'configureVmReplication', { vm, ...settingsIn(args) })];
     },
   ),
   plain(
     'Start-VMInitialReplication',
     'Sends the first copy of a virtual machine.',
     'startInitialReplication',
+    'Primary',
   ),
-  plain('Suspend-VMReplication', 'Pauses a replication.', 'suspendVmReplication'),
+  plain(
+    'Suspend-VMReplication',
+    'Pauses a replication. Unlike in Hyper-V, only at the primary.',
+    'suspendVmReplication',
+    'Primary',
+  ),
   changing(
     'Resume-VMReplication',
     'Resumes or resynchronizes a replication.',
     { Resynchronize: SWITCH },
-    ({ id: vm, name }, { Resynchronize }) =>
+    ({ id: vm, name }, { Resynchronize }) => [
+      'Primary',
       order(name, Resynchronize ? 'resyncVmReplication' : 'resumeVmReplication', { vm }),
+    ],
   ),
-  plain('Remove-VMReplication', 'Ends a replication, and deletes the other copy.', 'removeVmReplication'),
+  plain(
+    'Remove-VMReplication',
+    'Ends a replication, and deletes the other copy.',
+    'removeVmReplication',
+    null,
+  ),
   changing(
     'Start-VMFailover',
-    'Prepares, tests or starts a failover to the latest recovery point. It starts no virtual machine.',
+    START_FAILOVER,
     { AsTest: SWITCH, Prepare: SWITCH },
-    ({ id: vm, name }, { AsTest, Prepare }) => {
-      if (Prepare) return order(name, 'prepareFailover', { vm });
-      return AsTest
-        ? order(name, 'startTestFailover', { vm })
-        : order(name, 'failOverVm', { vm, start: false });
-    },
+    (vm, { AsTest, Prepare }) =>
+      Prepare
+        ? ['Primary', order(vm.name, 'prepareFailover', { vm: vm.id })]
+        : ['Replica', failingOver(vm, AsTest, 0)],
   ),
+  toRecoveryPoint,
   changing(
     'Stop-VMFailover',
     'Cancels a failover, or ends a test failover.',
     {},
     ({ id: vm, name, replica }) =>
-      order(name, replica!.test && replica!.mode === 'Primary' ? 'stopTestFailover' : 'cancelFailover', {
-        vm,
-      }),
+      replica.test && replica.mode === 'Primary'
+        ? ['Replica', order(name, 'stopTestFailover', { vm })]
+        : [replica.mode, order(name, 'cancelFailover', { vm })],
   ),
-  plain('Complete-VMFailover', 'Completes a failover, and removes its recovery points.', 'completeFailover'),
+  plain(
+    'Complete-VMFailover',
+    'Completes a failover, and removes its recovery points.',
+    'completeFailover',
+    'Replica',
+  ),
   changing(
     'Set-VMNetworkAdapterFailoverConfiguration',
-    'Sets the IP address that a guest gets after a failover.',
-    { IPv4Address: { type: 'string', mandatory: true } },
-    ({ id: vm, name }, { IPv4Address }) =>
-      order(name, 'configureVmReplication', { vm, failoverAddress: IPv4Address }),
+    'Sets the IP address that the guest of a replica gets after a failover.',
+    { IPv4Address: { type: 'string' }, ClearFailoverIPv4Settings: SWITCH },
+    ({ id: vm, name }, { IPv4Address, ClearFailoverIPv4Settings: clears }) => [
+      'Replica',
+      order(name, 'configureVmReplication', { vm, failoverAddress: clears ? null : IPv4Address }),
+    ],
   ),
 ];

@@ -21,10 +21,11 @@ import {
   type Options,
 } from './define.ts';
 import { withRecord } from './devices.ts';
+import { RecoveryPoint, recoveryPointsOf } from './objects/other-copy.ts';
 
 const SNAPSHOTS = { ...BY_VM_NAME, Name: { type: 'string', position: 1 } } as const;
 
-function withName(all: readonly Snapshot[], name: string | undefined): Snapshot[] {
+function withName<T extends { name: string }>(all: readonly T[], name: string | undefined): T[] {
   const found = named(all, name);
   if (found.length > 0 || name === undefined || hasWildcard(name)) return found;
   throw new ShellError(`Unable to find a snapshot with the name "${name}".`, {
@@ -94,16 +95,24 @@ export const SNAPSHOT_CMDLETS = [
   hyperVCmdlet({
     name: 'Get-VMSnapshot',
     aliases: ['Get-VMCheckpoint'],
-    summary: 'Lists the checkpoints of virtual machines.',
+    summary: 'Lists the checkpoints of virtual machines, and the recovery points of replicas.',
     example: 'Get-VM | Get-VMSnapshot',
-    parameters: SNAPSHOTS,
-    notSimulated: ['SnapshotType', 'ParentOf', 'ChildOf', 'Id'],
-    outputs: [HyperV.snapshot],
+    parameters: { ...SNAPSHOTS, SnapshotType: { type: 'string', values: ['Standard', 'Replica'] } },
+    notSimulated: ['ParentOf', 'ChildOf', 'Id'],
+    outputs: [HyperV.snapshot, RecoveryPoint],
     run: (args, call) =>
-      eachTarget(call, args, async (vm) =>
-        withName(snapshotsOf(...(await withRecord(call.context, vm))), args.Name).map((one) =>
-          HyperV.snapshot.of(one),
-        ),
+      eachTarget(
+        call,
+        args,
+        async (vm) => {
+          const all =
+            args.SnapshotType === 'Replica' ? [] : snapshotsOf(...(await withRecord(call.context, vm)));
+          return withName(all, args.Name).map((one) => HyperV.snapshot.of(one));
+        },
+        async (vm) => {
+          const all = args.SnapshotType === 'Standard' ? [] : await recoveryPointsOf(call.context, vm);
+          return withName(all, args.Name).map((one) => RecoveryPoint.of(one));
+        },
       ),
   }),
   hyperVCmdlet({

@@ -7,7 +7,7 @@ import type { HostReading, VmReading } from '../../domain/console-status.ts';
 import { ROOT_GROUP, hostGroupPath } from '../../domain/hosts/host-groups.ts';
 import type { HostGroupId, HostId, VmId } from '../../domain/ids.ts';
 import type { Connection } from '../connection/connection.ts';
-import { gone } from '../connection/errors.ts';
+import { gone, notForOtherCopy } from '../connection/errors.ts';
 import { nameOf, type Kind, type Ref, type Shown } from '../connection/records.ts';
 import { ShellError } from '../language/errors.ts';
 import { PsObject } from '../language/object-type.ts';
@@ -132,6 +132,7 @@ export const readings = async (c: Connection): Promise<readonly VmReading[]> =>
 const readingsById = (c: Connection) => c.keep('readings by id', async () => byId(await readings(c)));
 
 export async function readingOf(c: Connection, machine: Ref<'vms'>): Promise<VmReading> {
+  if (machine.isOtherCopy) throw notForOtherCopy(machine.name);
   const reading = (await readingsById(c)).get(machine.id);
   const now = reading && c.ref('vms', reading);
   if (!reading || (now!.jumps !== machine.jumps && now!.mark !== machine.mark)) throw gone(machine.name);

@@ -23,21 +23,47 @@ const FILES = readdirSync(SCENARIOS, { withFileTypes: true })
 
 const REPLICAS = new URL('../../../public/datacenters/replica.json', import.meta.url);
 
-/** Random datacenters have no replicas, and no scenario has these actions in a form that has a script. */
-const orders = [
-  { at: '0s', do: 'removeVmReplication', vm: 'FS01' },
-  { at: '10s', do: 'enableReplication', vm: 'FS01', to: 'B1', frequencySeconds: 30 },
-  { at: '20s', do: 'injectFault', fault: 'nodePowerLoss', host: 'A1' },
-  { at: '15m', do: 'resyncVmReplication', vm: 'SQL01' },
-];
-FILES.push({
-  name: 'public/datacenters/replica.json',
-  text: JSON.stringify({ ...(JSON.parse(readFileSync(REPLICAS, 'utf8')) as object), orders }, null, 1),
-});
+type Sample = { vms: object[] };
+const SAMPLE = JSON.parse(readFileSync(REPLICAS, 'utf8')) as Sample;
 
-/** Every accepted action of this name in `scenarios/`. */
-export function* fixedCases(name: CommandName): Generator<Case> {
-  for (const file of FILES.filter(({ text }) => text.includes(`"do": "${name}"`))) {
+/** The same without brokers, servers and replicas. A machine in the second cluster keeps its volume there. */
+export const WITHOUT_REPLICAS = JSON.parse(
+  JSON.stringify({ ...SAMPLE, vms: [SAMPLE.vms[0], { ...SAMPLE.vms[1], on: 'B1', luns: ['CSV-B'] }] }),
+  (key, value: unknown) => (key.startsWith('replica') ? undefined : value),
+) as Sample;
+
+const replicaSample = (orders: readonly object[], file = SAMPLE): string =>
+  JSON.stringify({ ...file, orders, until: '3h' }, null, 1);
+
+/** Random datacenters have no replicas, and no scenario has these actions in all their forms. */
+export const REPLICA_FILES = [
+  replicaSample([
+    { at: '0s', do: 'removeVmReplication', vm: 'FS01' },
+    { at: '10s', do: 'enableReplication', vm: 'FS01', to: 'B1', frequencySeconds: 30, connected: true },
+    { at: '11s', do: 'configureVmReplication', vm: 'WEB01', connected: false, failoverAddress: '10.9.0.5' },
+    { at: '12s', do: 'configureVmReplication', vm: 'WEB01', recoveryPoints: 2, failoverAddress: null },
+    { at: '20s', do: 'injectFault', fault: 'nodePowerLoss', host: 'A1' },
+    { at: '15m', do: 'resyncVmReplication', vm: 'SQL01' },
+  ]),
+  replicaSample([
+    { at: '150m', do: 'startTestFailover', vm: 'WEB01', point: 1 },
+    { at: '151m', do: 'turnOffVm', vm: 'SQL01' },
+    { at: '152m', do: 'failOverVm', vm: 'SQL01', point: 2 },
+    { at: '160m', do: 'startReplica', vm: 'SQL01' },
+    { at: '161m', do: 'turnOffReplica', vm: 'SQL01' },
+  ]),
+  replicaSample(
+    [
+      { at: '1s', do: 'addReplicaBroker', cluster: 'CLUSTER-B', name: 'BROKER' },
+      { at: '1m', do: 'configureReplicaServer', host: 'B1', lun: 'CSV-B' },
+    ],
+    WITHOUT_REPLICAS,
+  ),
+].map((text, i) => ({ name: `replica sample ${i + 1}`, text }));
+
+/** Every accepted action of this name in `scenarios/`, or in the given files. */
+export function* fixedCases(name: CommandName, files = [...FILES, ...REPLICA_FILES]): Generator<Case> {
+  for (const file of files.filter(({ text }) => text.includes(`"do": "${name}"`))) {
     const read = parseScenarioText(file.text);
     if (!read.ok) continue;
     const engine = createEngine(read.scenario);

@@ -2,6 +2,8 @@
 import { KINDS, type Kind } from '../../domain/records.ts';
 import { roleOf } from '../../domain/roles/settings.ts';
 import type { World } from '../../engine/kernel/world.ts';
+import { isReplicated } from '../../engine/manage/replica/ends.ts';
+import { pointsNow } from '../../engine/manage/replica/failover.ts';
 import { logNow } from '../../engine/manage/replica/record.ts';
 
 /** The record of what was done. A script may take several jobs, or one of another name, for the same result. */
@@ -36,13 +38,17 @@ const spelledOut = ({ groups, resources, clusters }: World) => ({
   ),
 });
 
-/** The logs of a replica are stored as of its last change, and a job makes other changes than its script. */
+/**
+ * The logs of a replica are stored as of its last change, and a job makes other changes than its script. So is `pointsFrom`,
+ * in whose place the recovery points themselves are compared.
+ */
 const withLogsNow = (world: World) =>
   Object.fromEntries(
-    Object.values(world.vms).map(({ replica, ...vm }) => [
-      vm.id,
-      { ...vm, replica: replica && { ...replica, log: logNow(world, replica) } },
-    ]),
+    Object.values(world.vms).map((vm) => {
+      if (!isReplicated(vm)) return [vm.id, vm];
+      const now = { log: logNow(world, vm.replica), pointsFrom: undefined, points: pointsNow(world, vm) };
+      return [vm.id, { ...vm, replica: { ...vm.replica, ...now } }];
+    }),
   );
 
 /** All records and settings. The queue, the events and what is measured or counted from them are not compared. */

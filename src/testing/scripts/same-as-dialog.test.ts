@@ -6,9 +6,15 @@ import { expect, it } from 'vitest';
 import { ACTION_NAMES, type ActionName } from '../../domain/actions.ts';
 import { OS_KEYS } from '../../domain/cluster-os.ts';
 import { NO_SCRIPTS } from '../../features/scripts/others.ts';
+import { scriptOf } from '../../features/scripts/script-of.ts';
+import { tablesOf } from '../../features/scripts/testing/tables-of.ts';
+import { toPrompt } from '../../features/scripts/to-prompt.ts';
+import { preparationOf, sourcesOf, targetsOf } from '../../features/virtual-machines/replica/preparation.ts';
+import { openShell } from '../../shell/testing/shell-lab.ts';
+import { scenarioIn } from '../case-file.ts';
 import { IS_THOROUGH, sampleSize } from '../sample-size.ts';
 import { bothWays } from './both-ways.ts';
-import { fixedCases, randomCases, type Case } from './cases.ts';
+import { fixedCases, randomCases, REPLICA_FILES, WITHOUT_REPLICAS, type Case } from './cases.ts';
 
 /** These begin with a step on the array or inside guests, which has no command. View Script shows the rest without Run. */
 const BY_HAND: readonly ActionName[] = [
@@ -44,6 +50,42 @@ it.each(SCRIPTED)(
     expect([...new Set(results)].filter(Boolean).slice(0, 3).join('\n\n')).toBe('');
   },
 );
+
+it.each([
+  ['configureVmReplication', 2],
+  ['configureReplicaServer', 1],
+  ['startTestFailover', 1],
+  ['failOverVm', 1],
+] as const)(
+  'given %s with a network, a volume or an hourly point, then it has the same script',
+  async (name, count) => {
+    expect(await compare(fixedCases(name, REPLICA_FILES), count)).toEqual(
+      Array.from({ length: count }, () => ''),
+    );
+  },
+);
+
+it('given two clusters without brokers, when the script of Enable replication is run, then the replica is connected and is being copied', async () => {
+  const { engine, result } = openShell(scenarioIn({ ...WITHOUT_REPLICAS, orders: [] }));
+  const tables = tablesOf(engine.world);
+  const sources = sourcesOf(tables, ['vm:1']);
+  const [target] = targetsOf(tables, sources);
+  const script = scriptOf({ tables, destinations: null }, [
+    ...preparationOf([target, ...sources]).map(({ order }) => order),
+    {
+      name: 'enableReplication',
+      args: { vm: 'vm:1', to: target.host, lun: null, excludedDisks: [], start: true, connected: true },
+    },
+  ]);
+  if ('none' in script) throw new Error(script.none);
+  expect(await result(`$ErrorActionPreference = 'Stop'\n${toPrompt(script)}`)).toMatchObject({
+    outcome: 'succeeded',
+  });
+  expect(engine.world.vms['vm:1'].replica).toMatchObject({
+    connected: true,
+    state: 'InitialReplicationInProgress',
+  });
+});
 
 it.each(BY_HAND)('given %s, then there is nothing to run', async (name) => {
   const [first] = fixedCases(name);

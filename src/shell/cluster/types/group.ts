@@ -110,7 +110,7 @@ export const GROUP = objectType<GroupItem>({
     ),
     GroupType: async (item, c) => GROUP_TYPE.of(TYPES[(await currentGroup(c, item)).kind]),
     Id: ({ id, of }) => guidOf(id === NO_STORAGE ? `storage of ${of.id}` : id),
-    IsCoreGroup: async (item, c) => (await currentGroup(c, item)).kind !== 'vm',
+    IsCoreGroup: async (item, c) => !['vm', 'broker'].includes((await currentGroup(c, item)).kind),
     Name: NAME,
     OwnerNode: async (item, c) => nodeObject(c, item.of, (await currentGroup(c, item)).owner),
     PersistentState: setting(

@@ -19,7 +19,7 @@ import { vmVersionOf } from '../../../domain/machines/vm-versions.ts';
 
 export const HYPER_V = 'Hyper-V';
 
-const VM_STATE = enumType('Microsoft.HyperV.PowerShell.VMState', {
+export const VM_STATE = enumType('Microsoft.HyperV.PowerShell.VMState', {
   Running: 2,
   Off: 3,
   Stopping: 4,
@@ -135,6 +135,14 @@ export const hyperVMachine = (links: Links): Properties<Machine> => ({
     NetworkAdapters: (vm, _, machine) => adaptersIn(vm, machine).map((one) => links.adapter(one)),
   }),
   ...unless<Machine>(
+    (name, machine) => lacking(name, 'replica', machine),
+    from(recordIn, {
+      ReplicationState: ({ replica }) => replica?.state ?? 'Disabled',
+      ReplicationHealth: ({ replica }) => replica?.health ?? 'NotApplicable',
+      ReplicationMode: ({ replica, testOf }) => replica?.mode ?? (testOf ? 'TestReplica' : 'None'),
+    }),
+  ),
+  ...unless<Machine>(
     (name, machine) => lacking(name, 'storageResiliency', machine),
     from(resiliencyOf, {
       AutomaticCriticalErrorAction: ({ criticalErrorAction }) => ERROR_ACTIONS[criticalErrorAction],
@@ -153,12 +161,19 @@ export const figure = <Data>(
   align: 'left',
 });
 
+/** The other copy of a replicated machine takes nothing of its host, even while a former primary runs. */
+const useOf = async (
+  c: Connection,
+  machine: Machine,
+): Promise<Pick<VmReading, 'cpuPercent' | 'assignedMB'>> =>
+  machine.isOtherCopy ? { cpuPercent: 0, assignedMB: 0 } : readingOf(c, machine);
+
 /** The column Version came in 2016, together with the other changes to virtual machines. */
 export const machineTable = ({ os }: Machine): Column<Machine, Connection>[] => [
   'Name',
   'State',
-  figure('CPUUsage(%)', async (c, machine: Machine) => (await readingOf(c, machine)).cpuPercent),
-  figure('MemoryAssigned(M)', async (c, machine: Machine) => (await readingOf(c, machine)).assignedMB),
+  figure('CPUUsage(%)', async (c, machine: Machine) => (await useOf(c, machine)).cpuPercent),
+  figure('MemoryAssigned(M)', async (c, machine: Machine) => (await useOf(c, machine)).assignedMB),
   'Uptime',
   'Status',
   ...(can(os, 'storageResiliency') ? ['Version'] : []),

@@ -85,7 +85,7 @@ export const switchName = async (c: Connection): Promise<string> =>
   virtualNetworkName(await c.list('networks'));
 
 /** `SCSI 0:1` in its parts. */
-export const partsOf = ({ place }: Drive) => {
+export const partsOf = ({ place }: Pick<Drive, 'place'>) => {
   const [bus, channel, position] = place.split(/[ :]/);
   return { bus, channel: Number(channel), position: Number(position) };
 };

@@ -14,6 +14,7 @@ import {
 } from '../../hyper-v/objects/devices.ts';
 import { HOST_TABLE, hyperVHost } from '../../hyper-v/objects/host.ts';
 import { HYPER_V, hyperVMachine, machineTable } from '../../hyper-v/objects/machine.ts';
+import { withOtherCopy } from '../../hyper-v/objects/other-copy.ts';
 import type { ObjectType } from '../../language/object-type.ts';
 import { folderOf, hostById, serverOf, type Folder, type Machine, type Server } from '../inventory.ts';
 import { vmmAdapter, vmmDrive, vmmSnapshot } from './devices.ts';
@@ -111,15 +112,14 @@ export const HyperV: Dialect = {
   vm: objectType<Machine>({
     ...ofHyperV('VirtualMachine'),
     ...standsFor('vms'),
-    properties: both(hyperVMachine(inHyperV), vmmMachine(inHyperV)),
+    properties: withOtherCopy(both(hyperVMachine(inHyperV), vmmMachine(inHyperV))),
     table: machineTable,
-    list: [
+    list: ({ isOtherCopy }) => [
       'Name',
       'State',
       'CPUUsage',
       'MemoryAssigned',
-      'MemoryDemand',
-      'MemoryStatus',
+      ...(isOtherCopy ? [] : ['MemoryDemand', 'MemoryStatus']),
       'Uptime',
       'Status',
       'Generation',

@@ -1,0 +1,142 @@
+/**
+ * The other copy of a replicated virtual machine: its replica, or after a failover its former primary. The simulation keeps
+ * little of it, so its object has few properties, and is refused wherever the record of the machine would be read.
+ */
+import { diskName, placeOf } from '../../../domain/machines/disk-places.ts';
+import { vmVersionOf } from '../../../domain/machines/vm-versions.ts';
+import { guidOf } from '../../../domain/text/guid.ts';
+import type { Connection } from '../../connection/connection.ts';
+import { objectType } from '../../connection/definitions.ts';
+import { gone } from '../../connection/errors.ts';
+import type { Shown } from '../../connection/records.ts';
+import { DateTime, TimeSpan } from '../../language/values.ts';
+import { hostById, serverOf, type Machine } from '../../vmm/inventory.ts';
+import { folderOn, partsOf } from '../../vmm/objects/devices.ts';
+import { from, type Properties } from '../../vmm/objects/properties.ts';
+import { BYTES_PER_MB } from '../../vmm/values.ts';
+import { DRIVE_TABLE } from './devices.ts';
+import { HYPER_V, VM_STATE } from './machine.ts';
+
+export type Replicated = Shown<'vms'> & { replica: NonNullable<Shown<'vms'>['replica']> };
+
+export const replicatedIn = async (c: Connection): Promise<Replicated[]> =>
+  (await c.list('vms')).filter((vm): vm is Replicated => vm.replica !== undefined);
+
+export const otherCopyOf = async (c: Connection, vm: Replicated): Promise<Machine> => ({
+  ...c.ref('vms', vm),
+  os: (await serverOf(c, await hostById(c, vm.replica.host))).os,
+  isOtherCopy: true,
+});
+
+/** The record that describes both copies. */
+export async function replicatedOf(
+  c: Connection,
+  { kind, id, name, mark, jumps }: Machine,
+): Promise<Replicated> {
+  const vm = await c.record({ kind, id, name, mark, jumps });
+  if (!vm.replica) throw gone(`The other copy of ${vm.name}`);
+  return vm as Replicated;
+}
+
+export const otherMode = ({ replica }: Replicated) => (replica.mode === 'Primary' ? 'Replica' : 'Primary');
+export const otherRuns = ({ replica }: Replicated): boolean => replica.trouble === 'twoCopies';
+
+const OWN = from(replicatedOf, {
+  Name: ({ name }) => name,
+  VMName: ({ name }) => name,
+  State: (vm) => VM_STATE.of(otherRuns(vm) ? 'Running' : 'Off'),
+  Status: () => 'Operating normally',
+  ComputerName: async ({ replica }, c) => (await hostById(c, replica.host)).name,
+  CPUUsage: () => 0,
+  ProcessorCount: ({ replica }) => replica.machine.vcpus,
+  MemoryAssigned: () => 0,
+  MemoryStartup: ({ replica }) => replica.machine.ramMB * BYTES_PER_MB,
+  Uptime: async ({ replica }, c) => {
+    const now = await c.now();
+    return new TimeSpan(now - (replica.former?.runsSince ?? now));
+  },
+  IsClustered: ({ replica }) => replica.cluster !== null,
+  Id: ({ id }) => guidOf(id),
+  VMId: ({ id }) => guidOf(id),
+  Version: ({ replica }, _, { os }) => vmVersionOf(replica.machine, os),
+  Generation: ({ generation }) => generation ?? 1,
+  ReplicationState: ({ replica }) => replica.state,
+  ReplicationHealth: ({ replica }) => replica.health,
+  ReplicationMode: otherMode,
+});
+
+/** Returns the properties of a virtual machine, so that they also describe its other copy, or are absent from it. */
+export const withOtherCopy = (properties: Properties<Machine>): Properties<Machine> =>
+  Object.fromEntries(
+    Object.entries(properties).map(([name, given]) => {
+      const property = typeof given === 'function' ? { get: given } : given;
+      const own = Object.hasOwn(OWN, name) ? OWN[name] : null;
+      const get = (vm: Machine, c: Connection) => (vm.isOtherCopy ? own! : property).get(vm, c);
+      const absent = (vm: Machine, c: Connection) =>
+        vm.isOtherCopy && !own
+          ? `${name} is not simulated for a replica or a former primary.`
+          : (property.absent?.(vm, c) ?? null);
+      return [name, { ...property, get, absent }];
+    }),
+  );
+
+/** Like the recovery point below, it holds what was read when the cmdlet ran. */
+export type OtherDrive = { vm: Replicated; computer: string; place: string; path: string; sizeMB: number };
+
+export const otherDrivesOf = async (c: Connection, vm: Replicated): Promise<OtherDrive[]> => {
+  const { name: computer } = await hostById(c, vm.replica.host);
+  return Promise.all(
+    vm.replica.machine.disks.map(async (disk) => ({
+      vm,
+      computer,
+      place: placeOf(disk),
+      path: `${await folderOn(c, vm, disk.lun)}\\${diskName(vm, disk)}.vhdx`,
+      sizeMB: disk.sizeMB,
+    })),
+  );
+};
+
+export const OtherHardDiskDrive = objectType<OtherDrive>({
+  name: 'Microsoft.HyperV.PowerShell.HardDiskDrive',
+  module: HYPER_V,
+  properties: {
+    VMName: ({ vm }) => vm.name,
+    ComputerName: ({ computer }) => computer,
+    ControllerType: (drive) => partsOf(drive).bus,
+    ControllerNumber: (drive) => partsOf(drive).channel,
+    ControllerLocation: (drive) => partsOf(drive).position,
+    Path: ({ path }) => path,
+  },
+  table: DRIVE_TABLE,
+});
+
+/** `date`: its local time, as `Connection.date` gives it. */
+export type Point = { vm: Machine; at: number; date: number; name: string };
+
+const pointName = (vm: string, date: number): string =>
+  `${vm} - Standard Replica - (${new Date(date).toISOString().slice(0, 19).replace('T', ' ')})`;
+
+export const RecoveryPoint = objectType<Point>({
+  name: 'Microsoft.HyperV.PowerShell.VMSnapshot',
+  module: HYPER_V,
+  text: ({ name }) => name,
+  properties: {
+    VMName: ({ vm }) => vm.name,
+    Name: ({ name }) => name,
+    SnapshotType: () => 'Replica',
+    CreationTime: ({ date }) => new DateTime(date),
+  },
+  table: ['VMName', 'Name', 'SnapshotType', 'CreationTime'],
+});
+
+/** The oldest first. A former primary has none. */
+export async function recoveryPointsOf(c: Connection, vm: Replicated): Promise<Point[]> {
+  if (otherMode(vm) !== 'Replica') return [];
+  const [{ points }, copy] = [await c.read('replica', { params: { vm: vm.id } }), await otherCopyOf(c, vm)];
+  return Promise.all(
+    points.toReversed().map(async ({ at }) => {
+      const date = await c.date(at);
+      return { vm: copy, at, date, name: pointName(vm.name, date) };
+    }),
+  );
+}

@@ -67,6 +67,39 @@ const ROWS: Parameters<typeof bad>[] = [
     'SQL01 has a pass-through disk, which cannot be replicated. Remove "replica".',
   ],
   [
+    'a node that accepts replicas apart from its cluster',
+    [
+      ['hosts[0].os', '2022'],
+      ['hosts[0].replicaServer', {}],
+    ],
+    'hosts[0].replicaServer',
+    'NODE1 cannot accept replicas without a broker. Give the cluster "replicaBroker" and "replicaServer".',
+  ],
+  [
+    'a replica on an unknown server',
+    [['vms[0].replica.to', 'NOWHERE']],
+    'vms[0].replica.to',
+    'There is no cluster or host with the name NOWHERE. Use a name that the file defines: NODE1, NODE2, ALONE, CLUSTER1.',
+  ],
+  [
+    'a replica on an unknown LUN',
+    [['vms[0].replica.lun', 'NOWHERE']],
+    'vms[0].replica.lun',
+    'There is no LUN with the name NOWHERE. Use a name that the file defines: Witness, LUN1, LUN2, Tiny.',
+  ],
+  [
+    'a replica on the LUN of its primary',
+    [['vms[0].replica.lun', 'LUN1']],
+    'vms[0].replica.lun',
+    'LUN1 has virtual machines that are not on ALONE. Name another LUN.',
+  ],
+  [
+    'a replica on a host that accepts none',
+    [['hosts[2].replicaServer', undefined]],
+    'vms[0].replica.to',
+    'ALONE cannot receive a replica of SQL01. Name another cluster or single host that has "replicaServer".',
+  ],
+  [
     'a replica without a LUN',
     [['hosts[2].replicaServer', {}]],
     'vms[0].replica',

@@ -12,8 +12,7 @@ export const useReplication = (array: ArrayId, fresh: string) =>
 export const useBackupOutlook = (vm: VmId, fresh: string) =>
   useAsked('backupOutlook', { params: { vm }, fresh });
 
-export const useReplica = (vm: VmId, fresh: string, enabled: boolean) =>
-  useAsked('replica', { params: { vm }, fresh, enabled });
+export const useReplica = (vm: VmId, fresh: string) => useAsked('replica', { params: { vm }, fresh });
 
 /** Undefined until the answer for this choice is there, and null if the request failed. */
 export const useReplicaForecast = (

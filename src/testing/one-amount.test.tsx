@@ -25,12 +25,15 @@ const opened = async (scenario: Scenario, at = 0) => {
 const withMoney = (money?: OwnMoney): Scenario => ({ ...productDatacenter('reference'), money });
 
 const TEN = 'ten-workloads-on-one-server';
+const TODAY = 'one-server-or-three';
 
 /** The beat and the figure that price the loss of a host. The datacenter of A dead node is the reference. */
 const FAILURES = [
   { id: 'a-dead-node', beat: 4, figure: 1, host: 'HVNODE02' },
   { id: TEN, beat: 5, figure: 0, host: 'SERVER01' },
   { id: TEN, beat: 5, figure: 1, host: 'HVNODE02' },
+  { id: TODAY, beat: 3, figure: 0, host: 'SERVER01' },
+  { id: TODAY, beat: 3, figure: 1, host: 'HVNODE02' },
 ];
 
 it('the stories that show money are all listed here, and none has figures of its own', () => {
@@ -50,6 +53,7 @@ it.each([
   ['the default figures', 'a-dead-node', '$', undefined],
   ['euros and 450 employees', 'a-dead-node', '€', EUROS],
   ['euros and 450 employees', TEN, '€', EUROS],
+  ['the default figures', TODAY, '$', undefined],
 ])(
   'given %s, when a host fails as in %s, then story, stage, Overview and Report show one amount',
   async (_, id, sign, money) => {
@@ -60,7 +64,7 @@ it.each([
       const { value } = story.beats[beat].figures[figure];
       talk.showAt(beat);
       const orders = story.scenario.orders.filter((order) => !('host' in order) || order.host === host);
-      const live = { ...(id === TEN ? story.scenario : withMoney(money)), orders };
+      const live = { ...(id === 'a-dead-node' ? withMoney(money) : story.scenario), orders };
       const { figures, report } = await drawn((await opened(live, story.scenario.untilMs + HOUR / 6)).look);
       expect([value[0], talk.position.getState().figures[figure].value]).toEqual([sign, value]);
       expect(story.beats[beat].screen).toContain(value);

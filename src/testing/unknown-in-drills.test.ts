@@ -18,6 +18,16 @@ it.each([0, 1])(
   },
 );
 
+it('given a lost site with replicas, then the prompt has the time of each last copy, and the API neither cause nor loss', async () => {
+  const { run, lab } = await openDrillShell(bundledDrill('fail-over-and-back'), 1);
+  const hours = 'Measure-VMReplication -ComputerName HV-B1 | % { "$($_.Name) $($_.LReplTime.Hour)" }';
+  expect((await run(hours)).split('\n').toSorted()).toEqual(['VM-APP01 10', 'VM-FS01 7', 'VM-SQL01 10']);
+  const report = await lab.json<AnswerOf<'replica'>>('GET /virtual-machines/vm:1/replica');
+  // The last copy is from 10:00, the site was lost at 10:04, and it is 10:10.
+  expect(report).toMatchObject({ obstacle: null, points: [{ workLostMs: 10 * MINUTE }] });
+  expect(report.summary).toContain('hidden');
+});
+
 it('given a server that is catching up, then the storage jobs tell it, and the warning about it is hidden', async () => {
   const drill = bundledDrill('patch-four-servers');
   const { run } = await openDrillShell(drill);

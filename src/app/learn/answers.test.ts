@@ -67,6 +67,7 @@ const ON_2008: Partial<Record<TopicId, () => number[]>> = {
     return [beats[3], beats[5]].map(({ figures }) => inSeconds(figures[0].amount));
   },
   vmware: () => figuresOf('vmware-beside-hyper-v', 1).map(inSeconds),
+  cost: () => figuresOf('ten-workloads-on-one-server', 5),
 };
 
 /** The first figure of the answer to a question from the room. */
@@ -101,7 +102,9 @@ const MEASURED: Record<TopicId, () => number[]> = {
     (['twoWayMirror', 'threeWayMirror', 'dualParity'] as const).map(
       (it) => 1 / layoutOf(it, 4, { media: 'flash', drives: 4 }).footprint,
     ),
-  cost: () => figuresOf('ten-workloads-on-one-server', 5),
+  replica: () =>
+    [figuresOf('the-last-five-minutes', 2)[1], whatIfOf('the-last-five-minutes', 0)].map(inSeconds),
+  cost: () => figuresOf('one-server-or-three', 3),
 };
 
 it.each(TOPICS)('given the picture of "$title", then its bars are those of the simulation', ({ id }) => {

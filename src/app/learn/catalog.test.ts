@@ -106,16 +106,17 @@ it('given a watched question, then the story of its topic is still to be watched
   expect(nextUp(path, progress, 'moving')).toMatchObject({ kind: 'story', id: 'live-migration' });
 });
 
-it('given a topic, then its first story runs on 2022 or later, unless it compares products or prices', () => {
+it('given a topic, then its first story runs on 2022 or later', () => {
   const leads = TOPICS.map(({ id }) => ITEMS.find(({ topic }) => topic === id)!);
   const earlier = leads.filter(({ kind, facts }) => kind !== 'story' || !/Server 202\d/.test(facts));
-  expect(earlier.filter(({ topic }) => topic !== 'vmware' && topic !== 'cost')).toEqual([]);
+  expect(earlier).toEqual([]);
 });
 
 it.each([
   ['failover', 'story-a-dead-node'],
   ['building', 'question-not-highly-available'],
   ['sites', 'story-the-second-site'],
+  ['vmware', 'story-vmware-beside-hyper-v'],
 ] as const)(
   'given progress in which %s began with %s on 2008, then its Watch is still done',
   (topic, key) => {

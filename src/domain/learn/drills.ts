@@ -50,4 +50,10 @@ export const DRILLS: readonly (DrillCard & { id: string })[] = [
     takes: '8 minutes, most of them in fast forward',
   },
   { id: 'a-first-day-after-the-move', title: 'A first day after the move', level: 1, takes: '5 minutes' },
+  {
+    id: 'fail-over-and-back',
+    title: 'Fail over, and back',
+    level: 2,
+    takes: '10 minutes; the waits pass in fast forward',
+  },
 ];

@@ -32,6 +32,7 @@ export const LESSON_WORDS: Record<LessonId, readonly Word[]> = {
   checkpoints: ['checkpoint', 'merge', 'pausedCritical'],
   'storage-spaces-direct': [],
   'coming-from-vsphere': [],
+  'hyper-v-replica': [],
 };
 
 export const lessonOf = (word: Word) => COURSE.find(({ id }) => LESSON_WORDS[id].includes(word));

@@ -20,7 +20,7 @@ export const COUNTERPARTS: readonly Counterpart[] = [
   },
   {
     title: 'vMotion: live migration',
-    text: 'Both move a running virtual machine to another host, with a pause of about a second.',
+    text: 'Both move a running virtual machine to another host while it stays available. A live migration pauses it for about a second.',
   },
   {
     title: 'Storage vMotion: storage migration',

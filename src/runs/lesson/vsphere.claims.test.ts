@@ -34,12 +34,12 @@ checkClaims('coming-from-vsphere', [
     'reason',
     'vSphere HA elects a primary host, which uses heartbeats on the datastores to tell a dead host from one that is cut off.',
     'vSphere HA restarts machines once it has declared their host failed.',
-    'ESXi can overcommit memory, and admission control keeps a reserve for failover.',
+    'ESXi can overcommit memory, and admission control can keep a reserve for failover.',
   ),
   told(
     'pointer',
     'vSAN corresponds to Storage Spaces Direct, which has its own lesson. Type any vSphere word into the search to find its counterpart.',
-    "Today's vSphere is not simulated here. What this lesson says about it comes from VMware's guides vSphere Availability and vSphere Resource Management, and from its API reference. The manual links to them.",
+    "Today's vSphere is not simulated here. What this lesson says about it comes from VMware's documentation. The manual links to each source.",
   ),
   here('The machines need 152 GB in all, and a host has 128 GB.', (begin) => {
     const { vms, hosts } = begin().history.scenario;

@@ -172,4 +172,26 @@ export const STORIES: readonly (StoryCard & { id: string })[] = [
     audience: 'Managers who ask what a fire would cost',
     shows: 'How a cluster with a synchronous copy and a cloud witness fails over to its other site',
   },
+  {
+    id: 'the-last-five-minutes',
+    title: 'The last five minutes',
+    takes: '2 minutes',
+    audience: 'Anyone whose second site is Hyper-V Replica',
+    shows: 'Why a replica needs a person to start it, and how much work it loses',
+  },
+  {
+    id: 'the-same-jobs-on-hyper-v',
+    title: 'The same jobs on Hyper-V',
+    takes: '2 minutes',
+    audience: 'Anyone who runs vSphere today',
+    shows: 'What vMotion, maintenance mode and HA are in Windows Server 2025, and what the licenses cost',
+  },
+  {
+    id: 'one-server-or-three',
+    title: 'One server or three',
+    takes: '3 minutes',
+    audience: 'Managers who ask whether a cluster is worth its price today',
+    shows:
+      'What one failure costs with and without a cluster, and when the cluster pays, at the prices of 2025',
+  },
 ];

@@ -176,7 +176,9 @@ const FIGURES: Record<string, (scope: Scope) => Measured> = {
   downtime: (scope) => time(sums(scope).downtime),
   lostMemory: (scope) => count(sums(scope, scope.vms).lostMemory),
   votes: ({ world, of }) => count(Number(ofCluster(world, { cluster: of! }).votes())),
-  workLost: ({ world }) => {
+  workLost: ({ world, vms }) => {
+    const ofReplicas = vms.flatMap(({ replica }) => replica?.lastFailover?.workLostMs ?? []);
+    if (ofReplicas.length > 0) return time(Math.max(...ofReplicas));
     const failovers = Object.values(world.sites).flatMap(({ failover }) => failover ?? []);
     return time(failovers.toSorted((a, b) => a.startedAt - b.startedAt).at(-1)?.workLostMs ?? 0);
   },

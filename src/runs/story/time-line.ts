@@ -1,4 +1,4 @@
-/** The outages of a story so far as lengths, beside its repairs. After a site failover, also the work that was lost. */
+/** The outages of a story so far as lengths, beside its repairs. After a failover to a copy, also the work that was lost. */
 import type { Side, TimeLine } from '../../domain/runs/story.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { timeText } from '../../domain/text/clock-text.ts';
@@ -38,11 +38,19 @@ const labelOf = (order: Scenario['orders'][number]): string | null => {
   return order.do === 'injectFault' && order.fault === 'siteLoss' ? 'Site lost' : null;
 };
 
-export const timeLineOf = ({ engine: { world }, given }: Take, sides: readonly Side[]): TimeLine => {
-  const losses = Object.values(world.arrays)
-    .flatMap(({ replication }) => replication?.takenOver ?? [])
+/** The first takeover of an array that lost work, or else the failover to a replica that lost the most. */
+const lossesIn = ({ arrays, vms }: World) => {
+  const ofReplicas = Object.values(vms)
+    .flatMap(({ replica }) => replica?.lastFailover ?? [])
+    .map(({ at, pointAt, workLostMs }) => ({ at, currentTo: pointAt, workLostMs }))
+    .toSorted((a, b) => b.workLostMs - a.workLostMs);
+  return [...Object.values(arrays).flatMap(({ replication }) => replication?.takenOver ?? []), ...ofReplicas]
     .filter(({ workLostMs }) => workLostMs > 0)
     .slice(0, 1);
+};
+
+export const timeLineOf = ({ engine: { world }, given }: Take, sides: readonly Side[]): TimeLine => {
+  const losses = lossesIn(world);
   const lanes = [
     ...losses.map(({ currentTo, workLostMs }) => ({
       label: 'Work lost',

@@ -7,7 +7,7 @@ import type { Answer, QueryArgs, QueryName } from '../../protocol/queries.ts';
 import { veiledEvents } from './events.ts';
 import { veiledRecords } from './records.ts';
 import { hiddenError, veiledVerdict, withoutDiagnosis } from './refusals.ts';
-import { veiledReplication } from './replication.ts';
+import { veiledReplicaReport, veiledReplication } from './replication.ts';
 import { SERVICE_ANSWERS } from './services.ts';
 
 /** `hidden` is the text of the error that replaces the answer. */
@@ -43,7 +43,6 @@ const ANSWERS: { [N in QueryName]: Rule<N> } = {
   updateForecast: FORECAST,
   backupOutlook: FORECAST,
   replicaForecast: FORECAST,
-  replica: CAUSE,
   saved: HISTORY,
   state: HISTORY,
 
@@ -68,6 +67,7 @@ const ANSWERS: { [N in QueryName]: Rule<N> } = {
   vmOptions: (options) =>
     options && { mostVcpus: options.mostVcpus, locks: options.evident ?? options.locks },
   replication: (report) => ('ok' in report ? report : veiledReplication(report)),
+  replica: (report) => ('ok' in report ? report : veiledReplicaReport(report)),
   // The wizards of VMM check their choices. They do not know how the job will go.
   moveForecast: (told) =>
     'ok' in told ? told : { ...told, refusal: withoutDiagnosis(told.refusal), duration: null, failure: null },

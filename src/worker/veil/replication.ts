@@ -1,6 +1,7 @@
 /** From the site of a copy, nobody can see whether its source is gone or still being written to. */
+import { HIDDEN } from '../../domain/hidden.ts';
 import type { ReplicationReport } from '../../domain/replication/replication.ts';
-import { emptyLog, type Replica } from '../../domain/replica/replica.ts';
+import { emptyLog, type Replica, type ReplicaReport } from '../../domain/replica/replica.ts';
 
 const UNKNOWN =
   'The arrays have lost contact. How much work a failover would lose is not known: users may still be writing to the source.';
@@ -29,4 +30,13 @@ export const veiledReplica = (replica: Replica): Replica => ({
   lookAt: null,
   because: 0,
   log: emptyLog(0),
+});
+
+/** Hyper-V shows the time of the last copy. It does not know when the primary last wrote, or why nothing arrives. */
+export const veiledReplicaReport = (report: ReplicaReport): ReplicaReport => ({
+  ...report,
+  points: report.points.map(({ at }) => ({ at, workLostMs: report.at - at })),
+  latencyMs: null,
+  obstacle: null,
+  summary: HIDDEN.forecast,
 });

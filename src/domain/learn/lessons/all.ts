@@ -9,6 +9,7 @@ import { whatAClusterIs } from './first-steps.ts';
 import { forcingQuorum } from './forcing-quorum.ts';
 import { howManyNodesMayFail, oneDiskOneOwner, twoOfEverything } from './hardware.ts';
 import { domainControllers, theWitness, whyQuorum } from './quorum.ts';
+import { hyperVReplica } from './replica.ts';
 import { drainAndUpdate, storageSpacesDirect } from './updating.ts';
 import { comingFromVsphere } from './vsphere.ts';
 
@@ -34,4 +35,5 @@ export const LESSONS: Record<LessonId, Lesson> = {
   checkpoints: checkpoints,
   'storage-spaces-direct': storageSpacesDirect,
   'coming-from-vsphere': comingFromVsphere,
+  'hyper-v-replica': hyperVReplica,
 };

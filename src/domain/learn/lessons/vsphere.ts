@@ -112,13 +112,13 @@ ${howToKill('HVNODE02')}`,
 
 *The wait.* vSphere HA restarts machines once it has declared their host failed. Since Windows Server 2016, a cluster first waits four minutes, so a short network outage restarts nothing. You can shorten this *resiliency period*.
 
-*Memory.* ESXi can overcommit memory, and admission control keeps a reserve for failover. Hyper-V starts a machine only if its startup memory is free, and the cluster lets you use up the reserve.
+*Memory.* ESXi can overcommit memory, and admission control can keep a reserve for failover. Hyper-V starts a machine only if its startup memory is free, and the cluster lets you use up the reserve.
 
 *Each machine.* A cluster restarts only the machines that you have made *highly available*, one by one.
 
 *vSAN* corresponds to *Storage Spaces Direct*, which has its own lesson. Type any vSphere word into the search to find its counterpart.
 
-Today's vSphere is not simulated here. What this lesson says about it comes from VMware's guides vSphere Availability and vSphere Resource Management, and from its API reference. The manual links to them.`,
+Today's vSphere is not simulated here. What this lesson says about it comes from VMware's documentation. The manual links to each source.`,
   check: {
     question:
       'A cluster with Windows Server 2025 has four nodes, plenty of memory and no witness. A power strip fails, and takes two nodes with it. What can happen?',

@@ -12,6 +12,7 @@ export type Picture = {
 };
 
 const seconds = (amount: number) => (amount === 0 ? 'None' : formatDuration(amount * SECOND));
+const dollars = (amount: number) => `$${formatCount(amount)}`;
 const ofFour = (count: number) => `${count} of 4`;
 
 /** `picture` holds for today's version. `on2008` is one click away. */
@@ -163,6 +164,15 @@ export const ANSWERS: Record<TopicId, { text: string; picture: Picture; on2008?:
       bars: { 'Two-way mirror': 1 / 2, 'Three-way mirror': 1 / 3, 'Dual parity': 1 / 2 },
     },
   },
+  replica: {
+    text: 'Yes, if someone is there to start the failover, and you can do without the last minutes of work. It copies virtual machines to any other host or cluster. A replica that nobody watches can be hours behind.',
+    picture: {
+      caption: 'Work that is lost with a site, with a copy every 5 minutes, on Server 2025',
+      tone: 'error',
+      format: seconds,
+      bars: { 'Healthy replica': 290, '7 h after a host crash': 25_200 },
+    },
+  },
   vmware: {
     text: 'Most things have a counterpart: vMotion is live migration, and HA is failover. But a Hyper-V cluster needs a majority of votes, waits four minutes before it restarts machines, and does not overcommit memory.',
     picture: {
@@ -181,9 +191,15 @@ export const ANSWERS: Record<TopicId, { text: string; picture: Picture; on2008?:
   cost: {
     text: 'A cluster shortens the outage after a host failure from hours to minutes. It pays if the downtime that it avoids costs more than the extra hosts, storage and licenses.',
     picture: {
-      caption: 'Cost of one host failure for ten workloads, with 200 employees and a repair of 9 hours',
+      caption: 'Cost of one host failure for 200 employees, with a repair of 9 hours, on Server 2025',
       tone: 'error',
-      format: (dollars) => `$${formatCount(dollars)}`,
+      format: dollars,
+      bars: { 'One server': 37_058, 'Cluster of three': 208 },
+    },
+    on2008: {
+      caption: 'Cost of one host failure for 200 employees, with a repair of 9 hours, in 2008',
+      tone: 'error',
+      format: dollars,
       bars: { 'One server': 24_303, 'Cluster of three': 61 },
     },
   },

@@ -19,14 +19,13 @@ function Sign({ server: { state, tone, free } }: { server: Server }) {
   return state === 'planned' && free === '' ? <Icon name="power" /> : <StateShape state={state} />;
 }
 
-/** The part of the tank above its machines: free memory, or a large sign of the state of the host. */
+/** The part of the tank above its machines: free memory, its replicas, or a large sign of the state of the host. */
 function FreeRoom({ server, rect }: { server: Server; rect: Rect }) {
-  const { box, state, tone, free, words } = server;
+  const { box, state, tone, free, words, replicas } = server;
   const hasSign = (tone === 'good' || (state !== 'fine' && state !== 'atRisk')) && rect.h >= SIGN.least;
-  const text =
-    words.length > 0 && state !== 'halted' && !hasSign && rect.h > 3.2
-      ? fitting([free && `${free} free`], rect.w)
-      : '';
+  const freeText = words.length > 0 && free !== '' ? [`${free} free`] : [];
+  const texts = replicas === '' ? freeText : [replicas, ...freeText];
+  const text = state !== 'halted' && !hasSign && rect.h > 3.2 ? fitting(texts, rect.w) : '';
   return (
     <p
       className="stage-free"

@@ -1,6 +1,7 @@
 /** A host on the stage: its state in a few words, its vote, and its memory with the machines in it. */
 import { hostRowOf, type HostRow } from '../../../explain/picture/host-rows.ts';
 import { TONES, type PartState } from '../../../explain/picture/part-state.ts';
+import { copiesByHost, replicaNotes } from '../../../explain/picture/replicas.ts';
 import { shortName } from '../../../explain/picture/short-names.ts';
 import { lookUp } from '../../../explain/picture/topology.ts';
 import type { Host } from '../../../domain/records/hardware.ts';
@@ -24,7 +25,8 @@ export type Server = Cell &
     row: HostRow | null;
     tiles: Tile[];
     keptMB: number;
-    /** Empty while the host is not running. */
+    /** What it says of the copies of Hyper-V Replica that it keeps; empty if it has none. */
+    replicas: string;
     /** The amount of free memory; empty where none is shown. */
     free: string;
     /** Null while votes are not shown. */
@@ -83,6 +85,7 @@ const misfitsOf = (panel: PlacedPanel, cell: Cell): Server => {
     words,
     name,
     row: null,
+    replicas: '',
     free: '',
     hasVote: null,
   };
@@ -95,6 +98,7 @@ export const serversOf = (panel: PlacedPanel, voters: readonly Voter[]): Server[
   const isNarrow = plan.cells.some(
     ({ id, tank }) => textWidth(lookUp(tables.hosts, id)?.name ?? '') > tank.w - 0.4,
   );
+  const copies = copiesByHost(tables);
   return plan.cells.map((cell) => {
     const host = lookUp(tables.hosts, cell.id);
     if (!host) return misfitsOf(panel, cell);
@@ -107,6 +111,7 @@ export const serversOf = (panel: PlacedPanel, voters: readonly Voter[]): Server[
       ...tilesOf(panel, cell),
       name: isNarrow ? shortName(host.name, names) : host.name,
       row,
+      replicas: replicaNotes(copies.get(host.id)).at(0)?.text ?? '',
       free:
         host.power.kind === 'on'
           ? formatMB(freeMB < 2_048 ? freeMB : Math.floor(freeMB / 1_024) * 1_024)

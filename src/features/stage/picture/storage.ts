@@ -1,6 +1,7 @@
 /** The lane below the hosts: their paths to storage, the arrays, and each disk below its owner. */
 import { disksOf, lunRowOf } from '../../../explain/picture/luns.ts';
 import { moving, recordOf, type Part } from '../../../explain/picture/part-state.ts';
+import { copiesByHost } from '../../../explain/picture/replicas.ts';
 import type { ArrayPart, Paths } from '../../../explain/picture/storage-parts.ts';
 import { lookUp } from '../../../explain/picture/topology.ts';
 import type { Lun } from '../../../domain/records/hardware.ts';
@@ -124,7 +125,16 @@ export const shelvesOf = (panel: PlacedPanel): Shelf[] => {
     machines.flatMap((one) => one.vm.luns.map((lun) => ({ lun, one }))),
     ({ lun }) => lun,
   );
-  const ids = new Set([...users.keys(), ...resources.keys(), ...parts.luns.map(({ id }) => id)]);
+  const copies = copiesByHost(tables);
+  const ofReplicas = panel.hosts
+    .flatMap((id) => copies.get(id) ?? [])
+    .flatMap((vm) => vm.replica!.machine.luns);
+  const ids = new Set([
+    ...users.keys(),
+    ...resources.keys(),
+    ...ofReplicas,
+    ...parts.luns.map(({ id }) => id),
+  ]);
   const luns = [...ids].flatMap((id) => tables.luns.get(id) ?? []);
   const arrays = parts.arrays.filter(
     ({ id, isForward }) =>

@@ -8,6 +8,7 @@ import { MAINTENANCE, MOVES } from './phrases/moves.ts';
 
 import { POOLS } from './phrases/pools.ts';
 import { QUORUM } from './phrases/quorum.ts';
+import { REPLICAS } from './phrases/replicas.ts';
 import { SITES } from './phrases/sites.ts';
 import { TODAY } from './phrases/today.ts';
 import { VMWARE } from './phrases/vmware.ts';
@@ -18,6 +19,7 @@ type Claim = { phrase: string; holds: (seen: Seen) => boolean };
 /** They are tried in this order, and a phrase that has matched is taken out of the sentence. */
 const PHRASES = [
   TODAY,
+  REPLICAS,
   EVENTS,
   POOLS,
   SITES,

@@ -1,7 +1,6 @@
 /** The replication of a virtual machine: its health, what a failover would lose, and the steps that fit its state. */
 import { useReplica } from '../../../client/data-protection.ts';
 import { useOrder } from '../../../client/order.tsx';
-import { HIDDEN } from '../../../domain/hidden.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
 import type { Replica, ReplicaReport } from '../../../domain/replica/replica.ts';
 import { workText } from '../../../domain/replication/text.ts';
@@ -29,8 +28,8 @@ export function ReplicaTab({ vm, replica, doors }: { vm: Vm; replica: Replica; d
   const instant = useDatacenter(({ transport, at }) =>
     transport.mode === 'paused' ? at : Math.floor(Date.now() / RENEW_MS),
   );
-  const { data: report } = useReplica(vm.id, [instant, state, health, replica.because].join(), !isVeiled);
-  const shown = !isVeiled && report?.mode === mode ? report : undefined;
+  const { data: report } = useReplica(vm.id, [instant, state, health, replica.because, isVeiled].join());
+  const shown = report?.mode === mode ? report : undefined;
   return (
     <>
       <div className="replica-steps" role="group" aria-label="Replication">
@@ -38,7 +37,7 @@ export function ReplicaTab({ vm, replica, doors }: { vm: Vm; replica: Replica; d
           <ToolButton key={action.id} action={action} />
         ))}
       </div>
-      <p className="replica-summary">{isVeiled ? HIDDEN.forecast : shown?.summary}</p>
+      <p className="replica-summary">{shown?.summary}</p>
       <PropertyColumns>
         <PropertyList
           title="Replication"

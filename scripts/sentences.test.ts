@@ -45,7 +45,7 @@ const EXCEPTIONS: Record<string, [why: string, ...searches: string[]]> = {
   'protocol/gesture.ts': ['a stored key', String.raw`/ in (\S+)$/`],
   'runs/files/neutral/names.ts': [
     'neutral names',
-    '/^(Disk |Volume |Configuration |Name: |LUN[ -]|Replication Broker )(.+)()$/',
+    '/^(Disk |Volume |Configuration |Name: |LUN[ -]|Replication Broker |Cluster Group of |Available Storage of )(.+)()$/',
     String.raw`/^()(.+)( Witness(?:-\d{1,2})?|_disk_\d+| - Test)$/`,
   ],
   'runs/lesson/result.ts': [

@@ -1,7 +1,7 @@
 /** Datacenter files that strain the layout. */
 import { readFileSync } from 'node:fs';
 import { fileOf } from '../src/domain/new-datacenter/file.ts';
-import { FIRST_VALUES } from '../src/domain/new-datacenter/values.ts';
+import { changed, FIRST_VALUES } from '../src/domain/new-datacenter/values.ts';
 
 export const sample = (
   name:
@@ -9,6 +9,7 @@ export const sample = (
     | 'two-node'
     | 'twelve-nodes'
     | 'two-sites'
+    | 'replica'
     | 'four-in-two-sites'
     | 'hyperconverged'
     | 'software-company'
@@ -58,4 +59,13 @@ export const manyMachines = (): object =>
       'sql-server': 12,
       'line-of-business': 24,
     },
+  });
+
+/** 256 virtual machines on 16 hosts with Windows Server 2025. */
+export const sixteenHosts = (): object =>
+  fileOf({
+    ...changed(FIRST_VALUES, { os: '2025' }),
+    name: '256 virtual machines',
+    hosts: 16,
+    machines: { ...FIRST_VALUES.machines, 'file-server': 30, 'web-aspnet': 192, 'sql-server': 32 },
   });

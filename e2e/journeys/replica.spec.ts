@@ -36,6 +36,10 @@ test('given a replicated virtual machine, when its site is lost, then it fails o
     await page.getByRole('option', { name: /^Hyper-V Replica(?!.*Glossary$)/ }).click();
     await page.getByRole('heading', { level: 1, name: 'Hyper-V Replica' }).waitFor();
     await lab.pause();
+    const site = async (name: string) =>
+      (await page.getByRole('group', { name, exact: true }).boundingBox())!;
+    await page.getByRole('img', { name: 'Replication to B, Normal' }).waitFor();
+    expect((await site('B')).y).toBe((await site('A')).y);
     await showReplication();
     await step('Remove replication');
     await confirm('Remove the replication of FS01');

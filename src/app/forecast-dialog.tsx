@@ -36,6 +36,9 @@ const WAYS = { migrate: null, quickMigrate: 'quick', liveMigrate: 'live', vmotio
 const FailoverDialog = later(
   async () => (await import('../features/sites/failover-dialog.tsx')).FailoverDialog,
 );
+const ReplicaDialog = later(
+  async () => (await import('../features/virtual-machines/replica/replica-dialog.tsx')).ReplicaDialog,
+);
 
 export function ForecastDialog({
   action,
@@ -78,7 +81,14 @@ export function ForecastDialog({
     case 'createCluster':
       return <CreateClusterDialog onClose={onClose} />;
     case 'failOverSite':
-      return <FailoverDialog site={subject as SiteId} to={(to || null) as SiteId | null} onClose={onClose} />;
+      return (
+        <FailoverDialog
+          site={subject as SiteId}
+          to={(to || null) as SiteId | null}
+          toReplicas={(choice) => <ReplicaDialog {...choice} onClose={onClose} />}
+          onClose={onClose}
+        />
+      );
     case 'updateCluster':
       return <UpdateDialog cluster={subject as ClusterId} earlier={earlier} onClose={onClose} />;
     default: {

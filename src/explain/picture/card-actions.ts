@@ -121,6 +121,8 @@ const entryAction = (entry: CardEntry, { choices }: Card, tools: CardTools): Omi
         asks: offerText(entry.kind, entry.site),
         run: () => tools.onCommand('failOverSite', entry.site),
       };
+    case 'failOverReplicas':
+      return { icon: 'migrate', disabled, run: () => tools.onCommand('failOverSite', entry.site) };
     case 'migrate':
       return choices.kind === 'vm' ? migrateAction(entry.way, choices, tools) : {};
   }

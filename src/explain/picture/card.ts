@@ -13,6 +13,7 @@ import { formatMB, formatQuantity } from '../../format/format.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
 import { VM_ORDERS } from '../../store/vm-orders.ts';
 import { choicesOf, type Choices } from './choices.ts';
+import { flowsFrom, replicatedIn, TO_REPLICAS } from './replica-flows.ts';
 import { lookUp } from './topology.ts';
 
 export const WAYS = { liveMigrate: 'Live migrate to', quickMigrate: 'Quick migrate to' } as const;
@@ -24,7 +25,7 @@ export type CardEntry = { label: string } & (
   | { kind: 'startVm' | 'resumeVm'; vm: VmId }
   | { kind: 'startHost' | 'resumeNode' | 'evacuateNode'; host: HostId }
   | { kind: 'migrate'; way: Way }
-  | { kind: 'failOverSite'; site: SiteId }
+  | { kind: 'failOverSite' | 'failOverReplicas'; site: SiteId }
 );
 
 /** `about` is empty where the name says it all. */
@@ -122,8 +123,11 @@ const usualOf = (choices: Card['choices'], tables: Tables): CardEntry[] => {
 };
 
 /** A site with copies elsewhere can be failed over whether it is lost or not, so the entry tells a drill nothing. */
-const failoverOf = (id: string, { arrays }: Tables): CardEntry[] => {
-  const site = [...arrays.values()].find((array) => array.site === id && array.replication)?.site;
+const failoverOf = (id: string, tables: Tables): CardEntry[] => {
+  const own = lookUp(tables.sites, id)?.id;
+  if (own && replicatedIn(tables, own).length > 0)
+    return [{ kind: 'failOverReplicas', label: TO_REPLICAS, site: own }];
+  const site = [...tables.arrays.values()].find((array) => array.site === id && array.replication)?.site;
   return site ? [{ kind: 'failOverSite', label: 'Fail over site…', site }] : [];
 };
 
@@ -132,6 +136,11 @@ const aboutOf = (id: string, tables: Tables): string => {
   if (vm) return `${appLabel(vm)}, ${formatMB(vm.ramMB)}`;
   const host = lookUp(tables.hosts, id);
   if (host) return host.power.kind === 'on' ? formatQuantity(host.vms.length, 'virtual machine') : '';
+  const site = lookUp(tables.sites, id);
+  if (site)
+    return flowsFrom(tables, site.id)
+      .map(({ sends, to, word }) => `Replication${sends ? ` to ${to.name}` : ''}: ${word}`)
+      .join('. ');
   const lun = lookUp(tables.luns, id);
   return lun ? formatMB(lun.sizeMB) : '';
 };

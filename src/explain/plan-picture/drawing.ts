@@ -8,7 +8,9 @@ import { CONTROLLERS } from '../../domain/storage/controllers.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { usedMemory } from '../../store/host-memory.ts';
 import { whereIs } from '../picture/moves.ts';
+import type { PartState } from '../picture/part-state.ts';
 import { partsOf, type Parts } from '../picture/parts.ts';
+import { flowsBetween, type Flow } from '../picture/replica-flows.ts';
 import { lookUp, topologyOf, type Frame } from '../picture/topology.ts';
 
 export type DrawnHost = {
@@ -23,18 +25,29 @@ export type DrawnHost = {
   drives: number;
 };
 export type DrawnArray = { name: string; controllers: string[]; hasWitness: boolean; copyTo: string | null };
-/** `name` is null in a datacenter without sites. `link` leads to the next site. */
+/** A replication. `head`: where its arrow points. Only Hyper-V Replica has a `health`, which is that of the analyzed moment. */
+export type DrawnFlow = { head: 'forth' | 'back' | null; health?: { state: PartState; word: string } };
+/** `name` is null in a datacenter without sites. `link` and `flows` lead to the next site. */
 export type DrawnSite = {
   name: string | null;
   hosts: DrawnHost[];
   arrays: DrawnArray[];
   link: string | null;
+  flows: DrawnFlow[];
+};
+/** The other end of Hyper-V Replica. `name` is that of its cluster or host, and `site` null unless that is another one. */
+export type DrawnPartner = Pick<DrawnSite, 'link' | 'flows'> & {
+  site: string | null;
+  name: string;
+  /** The virtual machines of this cluster whose other copy it keeps. */
+  copies: string[];
 };
 
 export type Drawing = {
   /** The failover cluster or VMware cluster; null for hosts that are in none. */
   cluster: string | null;
   sites: DrawnSite[];
+  partner: DrawnPartner | null;
   networks: { name: string; isForGuests: boolean }[];
   /** The kind of its witness, unless that is a disk. */
   witness: string | null;
@@ -80,8 +93,44 @@ const arraysOf = ({ arrays, witness }: Parts, { tables }: DatacenterState) =>
       },
     }));
 
+const drawnFlow = ({ isBack, sends, state, word }: Flow): DrawnFlow => ({
+  head: sends ? (isBack ? 'back' : 'forth') : null,
+  health: { state, word },
+});
+
+/** Of several, the one that shares the most replicas with this frame. */
+const partnerOf = (
+  frame: Frame,
+  frames: readonly Frame[],
+  { tables }: DatacenterState,
+): DrawnPartner | null => {
+  const count = (flows: readonly Flow[]) => flows.flatMap(({ vms }) => vms).length;
+  const best = frames
+    .filter((other) => other !== frame)
+    .map((other) => ({ other, flows: flowsBetween(tables, frame.hosts, other.hosts) }))
+    .toSorted((a, b) => count(b.flows) - count(a.flows))
+    .at(0);
+  if (!best?.flows.length) return null;
+  const { other, flows } = best;
+  const [{ isBack, vms }] = flows;
+  const host = tables.hosts.get(isBack ? whereIs(vms[0], tables) : vms[0].replica!.host)!;
+  const own = frame.hosts.map((id) => tables.hosts.get(id)!.site);
+  const site = host.site !== null && !own.includes(host.site) ? tables.sites.get(host.site)! : null;
+  const link = [...tables.siteLinks.values()].find(
+    ({ between }) => site && between.includes(site.id) && between.some((id) => own.includes(id)),
+  );
+  return {
+    site: site?.name ?? null,
+    name: (other.cluster ? tables.clusters.get(other.cluster)! : host).name,
+    link: link?.name ?? null,
+    flows: flows.map(drawnFlow),
+    copies: isBack ? [] : vms.map(({ name }) => name),
+  };
+};
+
 const drawingOf = (
   frame: Frame,
+  partner: DrawnPartner | null,
   state: DatacenterState,
   machines: Map<HostId, { name: string }[]>,
 ): Drawing => {
@@ -92,6 +141,17 @@ const drawingOf = (
     ({ hosts, id }) => hosts.length > 0 || arrays.some(({ site }) => site === id),
   );
   const places = rooms.length > 0 ? rooms : [{ id: null, name: null, hosts: frame.hosts }];
+  const copies = (from: number, to: number) =>
+    arrays.some(
+      ({ site, array: { copyTo } }) =>
+        (site ?? places[0].id) === places[from].id &&
+        arrays.some((one) => (one.site ?? places[0].id) === places[to].id && one.array.name === copyTo),
+    );
+  const flowsAfter = (i: number): DrawnFlow[] => [
+    ...(copies(i, i + 1) ? [{ head: 'forth' } as const] : []),
+    ...(copies(i + 1, i) ? [{ head: 'back' } as const] : []),
+    ...flowsBetween(tables, places[i].hosts, places[i + 1].hosts).map(drawnFlow),
+  ];
   const sites = places.map(({ id, name, hosts }, i): DrawnSite => ({
     name,
     hosts: hosts.map((host) => hostOf(host, parts, state, machines.get(host)?.map((vm) => vm.name) ?? [])),
@@ -99,12 +159,14 @@ const drawingOf = (
     link:
       parts.links.find(({ between }) => between.every((end) => end === id || end === places[i + 1]?.id))
         ?.name ?? null,
+    flows: i + 1 < places.length ? flowsAfter(i) : [],
   }));
   return {
     cluster: frame.cluster
       ? tables.clusters.get(frame.cluster)!.name
       : (tables.hosts.get(frame.hosts[0])!.esx?.cluster ?? null),
     sites,
+    partner,
     networks: parts.switches.map(({ id, name }) => ({
       name,
       isForGuests: tables.networks.get(id)!.purpose === 'guest',
@@ -114,10 +176,12 @@ const drawingOf = (
     directories: [...tables.servers.values()]
       .filter(({ roles }) => roles.includes('directory'))
       .map(({ name }) => name),
-    otherSites: parts.rooms.filter((room) => !rooms.includes(room)).map(({ name }) => name),
+    otherSites: parts.rooms
+      .filter((room) => !rooms.includes(room) && room.name !== partner?.site)
+      .map(({ name }) => name),
     otherLinks: parts.links
       .map(({ name }) => name)
-      .filter((name) => !sites.some(({ link }) => link === name)),
+      .filter((name) => name !== partner?.link && !sites.some(({ link }) => link === name)),
   };
 };
 
@@ -127,5 +191,9 @@ export const drawingsOf = (state: DatacenterState): Drawing[] => {
   // Most machines of a real export are off, and no failure takes those down.
   const inUse = [...tables.vms.values()].filter((vm) => !isNeverStarted(vm));
   const machines = Map.groupBy(inUse, (vm) => whereIs(vm, tables));
-  return topologyOf(tables, null).frames.map((frame) => drawingOf(frame, state, machines));
+  const { frames } = topologyOf(tables, null);
+  const hasReplicas = inUse.some(({ replica }) => replica);
+  return frames.map((frame) =>
+    drawingOf(frame, hasReplicas ? partnerOf(frame, frames, state) : null, state, machines),
+  );
 };

@@ -26,6 +26,7 @@ function Machine({ name }: { name: string }) {
     <i
       className="plan-machine"
       title={words === '' ? name : `${name}: ${words}`}
+      data-name={marked.onChoose && name}
       data-fate={down && (staysDown(down) ? 'down' : 'back')}
       data-fixed={fix && ''}
     >

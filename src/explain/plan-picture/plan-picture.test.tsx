@@ -152,3 +152,12 @@ describe('the marks of an analysis', () => {
     expect(page.querySelectorAll('.plan-missing .plan-machine')).toHaveLength(44);
   });
 });
+
+it('given a cluster with replicas in another site, then each picture has the other end, and the arrow leads to the replicas', () => {
+  const [primary, replica] = drawingsIn(sample('replica'));
+  const arrowIn = (page: Element) => page.querySelector<HTMLElement>('.plan-link[data-head]')!;
+  const page = drawn({}, primary);
+  expect(page.querySelector('.plan-partner')!.textContent).toMatch(/^BCLUSTER-B5\scopies$/);
+  expect([arrowIn(page).dataset.head, arrowIn(page).textContent]).toEqual(['forth', 'Replication Normal']);
+  expect(arrowIn(drawn({}, replica)).dataset.head).toBe('back');
+});

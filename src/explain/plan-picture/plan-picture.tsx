@@ -11,9 +11,10 @@ import { additionsOf } from './additions.ts';
 import { hasOutside, type Drawing } from './drawing.ts';
 import type { Marks, PlanPart } from './marks.ts';
 import { lengths, MarkedContext, type Marked } from './piece.tsx';
-import { Between, Outside, Site } from './site.tsx';
+import { Between, Outside, Partner, Site } from './site.tsx';
 import './plan-picture.css';
 import './wires.css';
+import './large.css';
 
 /** Without `onChoose`, nothing in it can be pressed. */
 type PlanPictureProps = { drawing: Drawing; marks?: Marks; onChoose?: (part: PlanPart) => void };
@@ -23,12 +24,27 @@ const SQUARES = { width: 700, beside: 24, height: 72, least: 9, most: 30 };
 /** More missing machines than this are only counted. */
 const MOST_MISSING = 100;
 
-/** It allows for one more host, so that a fix that adds one changes no square. */
-const squareOf = ({ sites }: Drawing): number => {
+/** The same room in a window of 1920 by 1080. */
+const LARGE = { width: 1_250, height: 320 };
+
+/**
+ * The side of a square allows for one more host, so that a fix that adds one changes none. A large window takes the
+ * columns and rows that give the largest squares instead.
+ */
+const squaresOf = ({ sites, partner }: Drawing) => {
   const hosts = sites.flatMap((site) => site.hosts);
   const area = Math.max(0, SQUARES.width / (hosts.length + 1) - SQUARES.beside) * SQUARES.height;
   const most = Math.max(1, ...hosts.map(({ machines }) => machines.length));
-  return clamp(Math.floor(Math.sqrt(area / most)), SQUARES.least, SQUARES.most);
+  const width = Math.max(SQUARES.least, LARGE.width / (hosts.length + (partner ? 2 : 1)) - SQUARES.beside);
+  const sideWith = (columns: number) => Math.min(width / columns, LARGE.height / Math.ceil(most / columns));
+  let across = 1;
+  for (let columns = 2; columns <= most; columns += 1)
+    if (sideWith(columns) > sideWith(across)) across = columns;
+  return {
+    '--wide-square': `${clamp(Math.floor(Math.sqrt(area / most)), SQUARES.least, SQUARES.most)}px`,
+    '--across': across,
+    '--down': Math.ceil(most / across),
+  };
 };
 
 const buttonsIn = (picture: Element | null): HTMLElement[] => [
@@ -77,7 +93,7 @@ export function PlanPicture({ drawing, marks = {}, onChoose }: PlanPictureProps)
       ref={ref}
       className="plan-picture"
       style={lengths({
-        '--wide-square': `${squareOf(drawing)}px`,
+        ...squaresOf(drawing),
         '--hosts': sumOf(sites, ({ hosts }) => hosts.length),
       })}
       role={onChoose ? 'toolbar' : 'group'}
@@ -89,10 +105,11 @@ export function PlanPicture({ drawing, marks = {}, onChoose }: PlanPictureProps)
         <div className="plan-sites">
           {sites.map((site, i) => (
             <Fragment key={site.name}>
-              {i > 0 && <Between from={sites[i - 1]} to={site} />}
+              {i > 0 && <Between link={sites[i - 1].link} flows={sites[i - 1].flows} />}
               <Site site={site} place={i} />
             </Fragment>
           ))}
+          {drawing.partner && <Partner partner={drawing.partner} />}
         </div>
       </MarkedContext>
       {missing > 0 && <Missing count={missing} />}

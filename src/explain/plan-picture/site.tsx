@@ -1,6 +1,7 @@
 /** A site as a frame around its networks, hosts and arrays, and what joins it to the next one. */
-import { Glyph } from '../picture/glyphs.tsx';
-import { hasOutside, type DrawnArray, type DrawnSite } from './drawing.ts';
+import { formatQuantity } from '../../format/format.ts';
+import { Glyph, StateShape } from '../picture/glyphs.tsx';
+import { hasOutside, type DrawnArray, type DrawnPartner, type DrawnSite } from './drawing.ts';
 import { HostBox } from './hosts.tsx';
 import { Added, hasMark, isDrawn, lengths, markAttributes, marksOn, Piece, useMarked } from './piece.tsx';
 import { Networks, Paths } from './wires.tsx';
@@ -49,7 +50,7 @@ function ArrayBox({ array: { name, controllers, hasWitness } }: { array: DrawnAr
   const marked = useMarked();
   const { drawing, additions } = marked;
   const part = { kind: 'array', name } as const;
-  const isAlone = drawing.sites.flatMap(({ arrays }) => arrays).length === 1;
+  const isAlone = !drawing.partner && drawing.sites.flatMap(({ arrays }) => arrays).length === 1;
   const isMadeUp = marksOn(part, marked).unknown !== undefined;
   const shown = controllers.filter(
     (which) => !isMadeUp || hasMark({ kind: 'controller', name, which }, marked),
@@ -114,28 +115,60 @@ export function Outside() {
   );
 }
 
-export function Between({ from, to }: { from: DrawnSite; to: DrawnSite }) {
-  const copies = (source: DrawnSite, target: DrawnSite) =>
-    source.arrays.some(({ copyTo }) => target.arrays.some(({ name }) => name === copyTo));
-  const [forth, back] = [copies(from, to), copies(to, from)];
+export function Between({ link, flows }: Pick<DrawnSite, 'link' | 'flows'>) {
   return (
     <div className="plan-between">
-      <div className={from.link === null ? undefined : 'plan-link'}>
-        {from.link !== null && (
-          <Piece
-            part={{ kind: 'siteLink', name: from.link }}
-            label={`Link ${from.link}`}
-            className="plan-title"
-          >
-            {from.link}
+      <div className={link === null ? undefined : 'plan-link'}>
+        {link !== null && (
+          <Piece part={{ kind: 'siteLink', name: link }} label={`Link ${link}`} className="plan-title">
+            {link}
           </Piece>
         )}
       </div>
-      {(forth || back) && (
-        <div className="plan-link" data-forth={forth ? '' : undefined} data-back={back ? '' : undefined}>
+      {flows.map(({ head, health }, i) => (
+        <div key={i} className="plan-link" data-head={head} data-health={health?.state}>
           Replication
+          {health && (
+            <b>
+              <StateShape state={health.state} /> {health.word}
+            </b>
+          )}
         </div>
-      )}
+      ))}
     </div>
+  );
+}
+
+/** More replicas than this are only counted. */
+const MOST_COPIES = 24;
+
+/** Its own failures have another row of Risks, so only its site can be chosen here. */
+export function Partner({ partner: { site, name, copies, ...between } }: { partner: DrawnPartner }) {
+  const marked = useMarked();
+  const part = site === null ? null : ({ kind: 'site', name: site } as const);
+  return (
+    <>
+      <Between {...between} />
+      <div className="plan-site plan-partner" {...(part && markAttributes(part, marked))}>
+        <div className="plan-site-head">
+          {part && (
+            <Piece part={part} label={part.name} className="plan-title">
+              <b>{site}</b>
+            </Piece>
+          )}
+        </div>
+        <div className="plan-keeper">
+          <b>{name}</b>
+          <div className="plan-machines" aria-hidden="true">
+            {copies.slice(0, MOST_COPIES).map((one) => (
+              <i key={one} className="plan-machine" title={`The other copy of ${one}`} />
+            ))}
+          </div>
+          {copies.length > 0 && (
+            <p className="plan-host-foot">{formatQuantity(copies.length, 'copy', 'copies')}</p>
+          )}
+        </div>
+      </div>
+    </>
   );
 }

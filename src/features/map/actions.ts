@@ -7,6 +7,7 @@ import { migrateAction, whyNoFaults, type CardTools } from '../../explain/pictur
 import type { Way } from '../../explain/picture/card.ts';
 import type { Choices } from '../../explain/picture/choices.ts';
 import type { PartChoices } from '../../explain/picture/part-faults.ts';
+import { TO_REPLICAS } from '../../explain/picture/replica-flows.ts';
 import { VM_ORDERS, type VmOrder } from '../../store/vm-orders.ts';
 import type { Action } from '../../ui/action.ts';
 import { placeOf } from '../../ui/place-of.ts';
@@ -154,16 +155,16 @@ const partActions = ({ breakages }: PartChoices, tools: Tools): Action[] => {
   });
 };
 
-const siteActions = ({ id, isSite }: PartChoices, { onCommand, readOnly }: Tools): Action[] =>
+const siteActions = ({ id, isSite, hasReplicas }: PartChoices, { onCommand, readOnly }: Tools): Action[] =>
   !isSite
     ? []
     : [
         {
           id: 'failOver',
-          label: 'Fail over site…',
+          label: hasReplicas ? TO_REPLICAS : 'Fail over site…',
           icon: 'migrate',
           disabled: readOnly,
-          asks: offerText('failOverSite', id),
+          asks: hasReplicas ? undefined : offerText('failOverSite', id),
           run: () => onCommand('failOverSite', id),
         },
       ];

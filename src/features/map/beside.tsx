@@ -6,7 +6,11 @@ import type { Scene } from './scene.ts';
 import { Storage } from './storage.tsx';
 import './beside.css';
 
-type BesideProps = { scenes: readonly Scene[]; layouts: readonly Layout[]; frames: readonly ReactNode[] };
+export type BesideProps = {
+  scenes: readonly Scene[];
+  layouts: readonly Layout[];
+  frames: readonly ReactNode[];
+};
 
 const once = <T extends { id: string }>(all: readonly T[]): T[] => [
   ...new Map(all.map((one) => [one.id, one])).values(),

@@ -1,9 +1,19 @@
 /** Chooses rows, columns and sizes for the room that the picture has. The style sheets place everything from these. */
+import type { Part } from '../../explain/picture/part-state.ts';
 import { clamp, sum, sumOf } from '../../format/numbers.ts';
 import { BESIDE_CHIP, busLayoutOf, TARGET, type BusLayout } from './bus-layout.ts';
 import type { Size } from './geometry.ts';
 import type { Places } from './places.ts';
-import { atRest, NO_LAYERS, outsideOf, sceneOf, type Framed, type PartLayers, type Scene } from './scene.ts';
+import {
+  atRest,
+  linkAfter,
+  NO_LAYERS,
+  outsideOf,
+  sceneOf,
+  type Framed,
+  type PartLayers,
+  type Scene,
+} from './scene.ts';
 import { roomFor } from './slots.ts';
 
 /** The room for the picture, with the size and the widths of its smallest text. */
@@ -72,6 +82,8 @@ const MOST_DISK_ROWS = 4;
 const BESIDE_DISK = 24;
 /** Below this width a finger is likely, and nodes have their own sizes. */
 const NARROW = 500;
+/** From this width on, two sites with a frame each stand side by side. */
+const APART = 700;
 /** The border and padding beside a name, the same with a shape in front of it, and in a tile of one line; and the glyph of an application. */
 export const BESIDE = { name: 16, shape: 32, oneLine: 10, app: 24 };
 
@@ -221,9 +233,33 @@ const besideOf = (frames: readonly Scene[], pane: Pane) => {
   return all.map((one) => ({ ...one, lane: HEIGHTS.arrows, below: one.below + HEIGHTS.arrows - one.lane }));
 };
 
+/**
+ * Two frames that each have a site of their own stand side by side, with their link between them. Returns them without the
+ * chips that this replaces, and their widths; null for other frames, and in a narrow pane.
+ */
+export const apartOf = (frames: readonly Scene[], { w }: Pane, small: boolean) => {
+  const sites = frames.flatMap((frame) => frame.sites);
+  const isTwo = frames.length === 2 && frames.every((frame) => frame.sites.length === 1);
+  if (small || w < APART || !isTwo || sites[0].id === sites[1].id) return null;
+  const link = linkAfter({ sites, parts: frames[0].parts }, 0);
+  const isLeft = ({ id }: Part) => ![...sites, link].some((one) => one?.id === id);
+  const weights = frames.map(({ places }) => clamp(places.hosts.length, 2, 4));
+  return frames.map((frame, i) => ({
+    scene: { ...frame, chips: frame.chips.filter(isLeft), forward: frame.forward.filter(isLeft) },
+    w: ((w - SITE.between) * weights[i]) / sum(weights),
+  }));
+};
+
 /** Returns a layout for each frame. Together they fill the pane, or exceed it where nodes would be too low to read. */
 export const layoutsOf = (frames: readonly Scene[], pane: Pane, small: boolean): Layout[] => {
-  const sizes = small ? SIZES.small : pane.w < NARROW ? SIZES.narrow : SIZES.full;
+  const apart = apartOf(frames, pane, small);
+  return apart
+    ? apart.flatMap(({ scene, w }) => sharing([scene], { ...pane, w }, SIZES.full))
+    : sharing(frames, pane, small ? SIZES.small : pane.w < NARROW ? SIZES.narrow : SIZES.full);
+};
+
+const sharing = (frames: readonly Scene[], pane: Pane, sizes: Sizes): Layout[] => {
+  const small = sizes === SIZES.small;
   const beside = sizes === SIZES.full ? besideOf(frames, pane) : null;
   const all = beside ?? frames.map((scene) => acrossOf(scene, pane, small, sizes));
   const around = sizes.head + sizes.padding;

@@ -5,6 +5,6 @@ export { decisionText } from './decisions.ts';
 export { Outline } from './outline.tsx';
 export { InServer } from './pool.tsx';
 export { Sides } from './sides.tsx';
-export { Sites } from './sites.tsx';
+export { Apart, Sites } from './sites.tsx';
 export { Ties } from './ties.tsx';
 export { Travel } from './travel.tsx';

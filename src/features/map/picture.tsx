@@ -8,7 +8,7 @@ import { Bands } from './band.tsx';
 import { Chip } from './chip.tsx';
 import { FrameHead } from './frame-head.tsx';
 import { MoreMissing, useMore } from './later-parts.tsx';
-import { layoutsOf, type Layout, type Pane } from './layout.ts';
+import { apartOf, layoutsOf, type Layout, type Pane } from './layout.ts';
 import { nodeRowsOf, type NodeRow } from './node-rows.ts';
 import { hasChipsInHead, outsideOf, type Scene } from './scene.ts';
 import { classes, variables } from './thing.tsx';
@@ -25,9 +25,11 @@ export function Picture({ scenes, pane, small }: { scenes: readonly Scene[]; pan
   const more = useMore();
   const layouts = layoutsOf(scenes, pane, small);
   const isBeside = layouts.at(0)?.isBeside;
+  const apart = apartOf(scenes, pane, small);
   const frames = scenes.map((scene, i) => (
-    <Frame key={scene.places.hosts[0]} scene={scene} layout={layouts[i]} />
+    <Frame key={scene.places.hosts[0]} scene={apart?.[i].scene ?? scene} layout={layouts[i]} />
   ));
+  const Side = apart ? more?.Apart : more?.Beside;
   return (
     <>
       {!more && (isBeside || scenes.some(needsMore)) && (
@@ -35,7 +37,7 @@ export function Picture({ scenes, pane, small }: { scenes: readonly Scene[]; pan
           <MoreMissing />
         </Part>
       )}
-      {isBeside ? more && <more.Beside scenes={scenes} layouts={layouts} frames={frames} /> : frames}
+      {isBeside || apart ? Side && <Side scenes={scenes} layouts={layouts} frames={frames} /> : frames}
     </>
   );
 }

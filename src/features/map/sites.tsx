@@ -1,9 +1,14 @@
 /** Each site as a frame around its nodes and its storage, with the link and the replication between two of them. */
-import { Fragment } from 'react';
-import { TONES, type Part } from '../../explain/picture/part-state.ts';
+import { Fragment, useMemo, type ReactNode } from 'react';
+import { StateShape } from '../../explain/picture/glyphs.tsx';
+import { partAttributes, TONES, type Part } from '../../explain/picture/part-state.ts';
+import { flowsBetween, type Flow } from '../../explain/picture/replica-flows.ts';
 import type { ArrayPart } from '../../explain/picture/storage-parts.ts';
+import { useDerived } from '../../store/rows.ts';
+import { stableValue } from '../../store/stable-rows.ts';
 import { Bands, type BandsProps } from './band.tsx';
-import { Chip, chipText } from './chip.tsx';
+import type { BesideProps } from './beside.tsx';
+import { Chip } from './chip.tsx';
 import { leftOf, SITE } from './layout.ts';
 import { linkAfter, type Scene } from './scene.ts';
 import { classes, variables } from './thing.tsx';
@@ -69,31 +74,84 @@ export function Sites({ scene, rows, ...props }: BandsProps) {
   );
 }
 
+/** Two frames with a site each, such as a cluster and its replica cluster. */
+export function Apart({ scenes, layouts, frames }: BesideProps) {
+  const both = { ...scenes[0], sites: scenes.flatMap(({ sites }) => sites) };
+  const frame = (i: number) => <div style={{ width: layouts[i].width }}>{frames[i]}</div>;
+  return (
+    <div className="map-sites map-apart" style={variables({ '--between': `${SITE.between}px` })}>
+      {frame(0)}
+      <Between scene={both} site={0} echo={false} />
+      {frame(1)}
+    </div>
+  );
+}
+
 function Between({ scene, site, echo }: { scene: Scene; site: number; echo: boolean }) {
   const link = linkAfter(scene, site);
+  const [first, second] = [scene.sites[site].hosts, scene.sites[site + 1].hosts];
+  const flows = useDerived(
+    useMemo(
+      () =>
+        stableValue(({ tables }) =>
+          flowsBetween(tables, first, second).map((flow) => ({ ...flow, vms: [] })),
+        ),
+      [first, second],
+    ),
+  );
   return (
     <div className="map-between">
-      <div>{link && <Link part={link} text={chipText(link)} echo={echo} />}</div>
+      <div>
+        {link && (
+          <Link part={link}>
+            <Chip part={link} echo={echo} />
+          </Link>
+        )}
+      </div>
+      {flows.map((flow) => (
+        <Link key={flow.id} part={flow} isBack={flow.sends ? flow.isBack : undefined}>
+          <Replicas flow={flow} to={scene.sites[flow.isBack ? site : site + 1].name} />
+        </Link>
+      ))}
       <div>
         {copiesAfter(scene, site).map(({ copy, isBack }) => (
-          <Link
-            key={copy.id}
-            part={copy}
-            text={copy.state === 'fine' ? 'Replication' : copy.state === 'moving' ? 'Copying' : copy.word}
-            echo={echo}
-            head={isBack ? 'map-to-first' : 'map-to-second'}
-          />
+          <Link key={copy.id} part={copy} isBack={isBack}>
+            <Chip
+              part={copy}
+              text={copy.state === 'fine' ? 'Replication' : copy.state === 'moving' ? 'Copying' : copy.word}
+              echo={echo}
+            />
+          </Link>
         ))}
       </div>
     </div>
   );
 }
 
-/** `head`: the class of its arrowhead. */
-function Link({ part, text, echo, head }: { part: Part; text: string; echo: boolean; head?: string }) {
+/** It stands for many virtual machines, so it cannot be selected. */
+function Replicas({ flow, to }: { flow: Flow; to: string }) {
+  const { name, word, state, sends } = flow;
+  return (
+    <span
+      className="map-replicas"
+      role="img"
+      aria-label={`${name}${sends ? ` to ${to}` : ''}, ${word}`}
+      {...partAttributes(flow)}
+    >
+      {name}
+      <b>
+        <StateShape state={state} /> {word}
+      </b>
+    </span>
+  );
+}
+
+/** It has an arrowhead if `isBack` is given. */
+function Link({ part, isBack, children }: { part: Part; isBack?: boolean | undefined; children: ReactNode }) {
+  const head = isBack !== undefined && (isBack ? 'map-to-first' : 'map-to-second');
   return (
     <div className={classes(`map-link map-${TONES[part.state]}`, head)}>
-      <Chip part={part} text={text} echo={echo} />
+      {children}
       <span className={`map-line map-forward map-${TONES[part.state]}`} />
     </div>
   );

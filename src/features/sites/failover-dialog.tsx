@@ -1,10 +1,13 @@
 /** Fail over site: planned or forced, with the work that will be lost and the time until users work again. */
-import { useId, useState } from 'react';
+import { useId, useState, type ReactNode } from 'react';
 import { useFailoverForecast } from '../../client/failover-forecast.ts';
 import { useOrder } from '../../client/order.tsx';
 import { ViewScript } from '../../client/view-script.tsx';
-import type { SiteId } from '../../domain/ids.ts';
+import type { SiteId, VmId } from '../../domain/ids.ts';
+import { isServing } from '../../domain/machines/vm-status.ts';
+import { MOST_FAILED_OVER } from '../../domain/replica/replica.ts';
 import { failoverLabel, failoverOutlook, NO_FORECAST, whyRefused } from '../../explain/failover-forecast.ts';
+import { replicatedIn } from '../../explain/picture/replica-flows.ts';
 import { useDatacenter, useStore } from '../../store/hooks.tsx';
 import { nameOfIn } from '../../store/name-of.ts';
 import { useReadOnly } from '../../store/rows.ts';
@@ -21,7 +24,23 @@ const KINDS = [
 
 type Props = { site: SiteId; to: SiteId | null; onClose: () => void };
 
-export function FailoverDialog({ site, to, onClose }: Props) {
+type ToReplicas = { vms: VmId[]; replica: 'planned' | 'unplanned' };
+
+/** A site that has only Hyper-V Replica gets that dialog: for a planned failover, unless none of its machines is available. */
+export function FailoverDialog({
+  toReplicas,
+  ...props
+}: Props & { toReplicas: (choice: ToReplicas) => ReactNode }) {
+  const store = useStore();
+  const [vms] = useState(() => replicatedIn(store.getState().tables, props.site));
+  if (vms.length === 0) return <ArrayFailover {...props} />;
+  return toReplicas({
+    vms: vms.slice(0, MOST_FAILED_OVER).map(({ id }) => id),
+    replica: vms.some(isServing) ? 'planned' : 'unplanned',
+  });
+}
+
+function ArrayFailover({ site, to, onClose }: Props) {
   const order = useOrder();
   const readOnly = useReadOnly();
   const store = useStore();

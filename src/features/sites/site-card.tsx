@@ -3,10 +3,10 @@ import { formatQuantity } from '../../format/format.ts';
 import { StatusBadge } from '../../ui/status-badge.tsx';
 import type { SiteRow } from './site-rows.ts';
 
-const machinesText = ({ running, available, doubled, hosts }: SiteRow): string => {
+const machinesText = ({ running, available, doubled, hosts, copies }: SiteRow): string => {
   if (hosts.length === 0) return '';
   if (doubled > 0) return `A second set of ${formatQuantity(doubled, 'virtual machine')}`;
-  if (running === 0) return 'No virtual machines';
+  if (running === 0) return copies.length > 0 ? '' : 'No virtual machines';
   const all = formatQuantity(running, 'virtual machine');
   return available === running ? all : `${available} of ${all} available`;
 };
@@ -32,6 +32,7 @@ export function SiteCard({ site }: { site: SiteRow }) {
           </div>
         ))}
       </dl>
+      {site.copies.length > 0 && <p className="ui-muted">{site.copies.join('. ')}</p>}
     </section>
   );
 }

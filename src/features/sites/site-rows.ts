@@ -1,9 +1,15 @@
 /** What stands in each site, and how it is. */
 import { isSiteSilent } from '../../domain/console-status.ts';
 import type { ArrayId, SiteId } from '../../domain/ids.ts';
+import type { StorageArray } from '../../domain/records/hardware.ts';
+import type { Vm } from '../../domain/records/virtual-machines.ts';
+import { listed } from '../../domain/text/listed.ts';
 import type { Site } from '../../domain/records/sites.ts';
 import { siteOfShare } from '../../domain/sites/share-site.ts';
 import { isActive } from '../../domain/machines/vm-status.ts';
+import { flowsFrom, replicatedIn } from '../../explain/picture/replica-flows.ts';
+import { replicaNotes } from '../../explain/picture/replicas.ts';
+import { formatQuantity } from '../../format/format.ts';
 import { arrayHealth } from '../../store/array-health.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { hostRowsIn, type HostRow } from '../../store/host-rows.ts';
@@ -25,6 +31,11 @@ export type SiteRow = Site & {
   doubled: number;
   /** Its arrays whose LUNs are replicated, and the sites that have the copies. */
   sources: { array: ArrayId; to: SiteId; isSuspended: boolean }[];
+  /** Hyper-V Replica from here to other sites, and whether a failover of the site takes that way. */
+  flows: ReturnType<typeof flowsFrom>;
+  failsOverToReplicas: boolean;
+  /** The other copies that its hosts keep, such as "Replicas: 5". */
+  copies: string[];
 };
 
 const ROLES = { directory: 'domain controller', dns: 'DNS' };
@@ -42,6 +53,18 @@ const hostsOf = (state: DatacenterState, site: SiteId): SitePart[] =>
     .filter(({ id }) => state.tables.hosts.get(id)!.site === site)
     .map((row) => ({ id: row.id, name: row.name, ...lookOf(row) }));
 
+/** Hyper-V Replica copies virtual machines, whatever their arrays can do. */
+const replicaRole = ({ luns }: StorageArray, { vms }: DatacenterState['tables']): string => {
+  const all = [...vms.values()].filter(({ replica }) => replica);
+  const isHere = (disks: Pick<Vm, 'luns'>) => disks.luns.some((id) => luns.includes(id));
+  const [own, others] = [all.filter(isHere), all.filter(({ replica }) => isHere(replica!.machine))];
+  if (own.length + others.length === 0) return 'Not replicated';
+  return listed([
+    ...(own.length > 0 ? [formatQuantity(own.length, 'replicated machine')] : []),
+    ...(others.length > 0 ? [formatQuantity(others.length, 'copy', 'copies')] : []),
+  ]);
+};
+
 const arraysOf = ({ tables }: DatacenterState, site: SiteId): SitePart[] => {
   const all = [...tables.arrays.values()];
   return all
@@ -49,7 +72,11 @@ const arraysOf = ({ tables }: DatacenterState, site: SiteId): SitePart[] => {
     .map((array) => {
       const { status, says } = arrayHealth(array);
       const source = all.find(({ replication }) => replication?.to === array.id);
-      const role = source ? `Copy of ${source.name}` : array.replication ? 'Writable LUNs' : 'Not replicated';
+      const role = source
+        ? `Copy of ${source.name}`
+        : array.replication
+          ? 'Writable LUNs'
+          : replicaRole(array, tables);
       return { id: array.id, name: array.name, status, text: status === 'ok' ? role : `${role}, ${says}` };
     });
 };
@@ -98,6 +125,11 @@ export const siteRowsIn = (state: DatacenterState): SiteRow[] => {
         [...sites.values()].find(
           ({ failover }) => failover?.twoTruths?.site === site.id && failover.twoTruths.until === null,
         )?.failover?.vms.length ?? 0,
+      flows: flowsFrom(state.tables, site.id),
+      failsOverToReplicas: replicatedIn(state.tables, site.id).length > 0,
+      copies: replicaNotes(
+        [...vms.values()].filter(({ replica }) => replica && hosts.get(replica.host)?.site === site.id),
+      ).map(({ text }) => text),
       running: here.length,
       available: here.filter((vm) => vmCondition(vm, state) === 'available').length,
       sources: [...arrays.values()].flatMap(({ id, site: of, replication }) =>

@@ -10,6 +10,7 @@ import { EmptyState } from '../../ui/empty-state.tsx';
 import { StatusBadge } from '../../ui/status-badge.tsx';
 import { ViewLayout } from '../../ui/view-layout.tsx';
 import { LastFailover } from './last-failover.tsx';
+import { ReplicaCard } from './replica-card.tsx';
 import { SiteCard } from './site-card.tsx';
 import { siteRowsIn, type SiteRow } from './site-rows.ts';
 import { useSiteSections } from './use-site-sections.ts';
@@ -55,6 +56,9 @@ function Sites({ sites, replication }: { sites: readonly SiteRow[] } & Pick<Site
       ))}
       <div className="sites-row sites-wide">
         {last?.failover && <LastFailover site={last} failover={last.failover} />}
+        {sites.flatMap(({ id, name, flows }) =>
+          flows.map((flow) => <ReplicaCard key={id + flow.to.id} from={name} flow={flow} />),
+        )}
         {sites
           .flatMap(({ sources }) => sources)
           .map(({ array }) => (

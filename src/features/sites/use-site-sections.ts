@@ -3,6 +3,7 @@ import { useOrder, type CommandName } from '../../client/order.tsx';
 import type { Fault } from '../../domain/faults.ts';
 import { sameFault } from '../../domain/faults.ts';
 import { faultOfferText, offerText, type OfferedAction } from '../../domain/offers.ts';
+import { TO_REPLICAS } from '../../explain/picture/replica-flows.ts';
 import { useAll } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
 import type { ActionListProps } from '../../ui/action-list.tsx';
@@ -62,6 +63,9 @@ export const useSiteSections = (
     }));
   return [
     ...ofSources,
+    ...sites
+      .filter(({ failsOverToReplicas }) => failsOverToReplicas)
+      .map(({ id, name }) => ({ title: name, actions: [form('failOverSite', id, TO_REPLICAS, 'migrate')] })),
     {
       title: 'Faults',
       actions: [

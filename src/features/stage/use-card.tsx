@@ -57,7 +57,9 @@ export const useCard = ({ talk, selected, select, setRefusal }: Show, power: Com
       faults,
     };
     const tools = toolsOf(order, (site) => setOpened({ ...base, actions: [], site }));
-    const own = talk ? [] : cardActions(card, { ...tools, readOnly, veiled });
+    // A failover to replicas needs its dialog. On the stage, the menu offers it when it helps.
+    const entries = card.entries.filter(({ kind }) => kind !== 'failOverReplicas');
+    const own = talk ? [] : cardActions({ ...card, entries }, { ...tools, readOnly, veiled });
     setRefusal(null);
     setOpened({
       ...base,

@@ -12,6 +12,7 @@ import { chipsBeside, chipsIn, type Marks, type Wire } from './marks.ts';
 import { networkOf } from './network.ts';
 import { NO_ROOM, panelOf, type Panel, type PlacedPanel, type View } from './panel.ts';
 import { poolHeight } from './pool.ts';
+import { areReplicated, replicaMarksIn, type ReplicaMarks } from './replicas.ts';
 import { serversOf, type Server } from './servers.ts';
 import { shareMarks } from './share.ts';
 import { pathsOf, shelvesOf, type Shelf } from './storage.ts';
@@ -43,6 +44,7 @@ const draw = (
   panel: PlacedPanel,
   voters: Instant['voters'],
   conversion: ReturnType<typeof conversionIn>,
+  replicas: readonly ReplicaMarks[],
 ): DrawnPanel => {
   const servers = serversOf(panel, voters.find(({ id }) => id === panel.cluster)?.voters ?? []);
   const copies = withCopies(shelvesOf(panel), panel);
@@ -55,19 +57,25 @@ const draw = (
   const ties = panel.parts.ties.map((tie) => tieMarks(tie, servers));
   const arriving = conversion?.target === panel ? [conversion] : [];
   // An arrow above the hosts takes the place of the quiet switch.
-  const isCrossed = journeys.above.length > 0 || conversion !== null;
+  const replicaLabels = replicas.flatMap(({ labels }) => labels);
+  const isCrossed = journeys.above.length + replicaLabels.length > 0 || conversion !== null;
   const above = network.labels.filter(({ tone }) => !isCrossed || tone !== 'ok');
   const below = journeys.wires.filter(({ way }) => !way?.startsWith('live'));
   return {
     ...panel,
     servers,
     shelves,
-    wires: [share, network, paths, copies, writers, journeys].flatMap(({ wires }) => wires),
+    wires: [share, network, paths, copies, writers, journeys, ...replicas].flatMap(({ wires }) => wires),
     ties: [...ties.flatMap(({ wires }) => wires), ...arriving.map(({ wire }) => wire)],
     chips: [
-      ...chipsIn(panel.plan.network, [...above, ...journeys.above, ...arriving.map(({ label }) => label)]),
+      ...chipsIn(panel.plan.network, [
+        ...above,
+        ...journeys.above,
+        ...arriving.map(({ label }) => label),
+        ...replicaLabels,
+      ]),
       ...chipsBeside(panel.plan.paths, below, journeys.below, [...copies.labels, ...paths.labels]),
-      ...[share, network, copies, writers, ...ties].flatMap(({ chips }) => chips),
+      ...[share, network, copies, writers, ...ties, ...replicas].flatMap(({ chips }) => chips),
     ],
   };
 };
@@ -82,8 +90,10 @@ export const drawingOf = (
     outage?.host ?? '',
     outage?.hit[0] ?? '',
   ]).map((frame) => panelOf(frame, state, view));
-  const { plans, size } = floorPlan(panels.map(wantedBy), room);
+  const { plans, size } = floorPlan(panels.map(wantedBy), room, areReplicated(panels));
   const placed = panels.map((panel, i) => ({ ...panel, plan: plans[i] }));
   const conversion = conversionIn(placed);
-  return { panels: placed.map((panel) => draw(panel, voters, conversion)), size };
+  const replicas = replicaMarksIn(placed);
+  const ownOf = (panel: PlacedPanel) => replicas.filter((marks) => marks.panel === panel);
+  return { panels: placed.map((panel) => draw(panel, voters, conversion, ownOf(panel))), size };
 };

@@ -29,7 +29,7 @@ const HEIGHTS = {
   pool: 4,
   leastHost: 15,
 };
-const GAP = { panels: 4, rooms: 4, wideRooms: 14, hosts: 2, wall: 1 };
+const GAP = { panels: 4, widePanels: 19, rooms: 4, wideRooms: 14, hosts: 2, wall: 1 };
 const TANK = { head: 7.6, margin: 0.8 };
 const LEAST_WIDTH = 15;
 /** A host with more memory is wider, up to this factor. */
@@ -128,8 +128,15 @@ const toOneScale = (plans: Plan[]): Plan[] => {
   return plans.map((plan) => ({ ...plan, cells: plan.cells.map(scaled) }));
 };
 
-/** Panels stand side by side, or on an upright screen one above the other. The plan is higher than `size` only if it must be. */
-export const floorPlan = (panels: readonly Wanted[], size: Size): { plans: Plan[]; size: Size } => {
+/**
+ * Panels stand side by side, or on an upright screen one above the other. The plan is higher than `size` only if it must be.
+ * `isWide`: an arrow with its text stands between them.
+ */
+export const floorPlan = (
+  panels: readonly Wanted[],
+  size: Size,
+  isWide = false,
+): { plans: Plan[]; size: Size } => {
   const memories = panels.map(({ rooms }) => rooms.flatMap(({ cells }) => cells.map(({ ramMB }) => ramMB)));
   const least = Math.min(...memories.flat());
   const weightOf = (ramMB: number) => Math.min(WIDEST, ramMB / least);
@@ -140,7 +147,7 @@ export const floorPlan = (panels: readonly Wanted[], size: Size): { plans: Plan[
         0,
         size.w,
         memories.map((all) => Math.max(WIDEST, sum(all.map(weightOf)))),
-        GAP.panels,
+        isWide ? GAP.widePanels : GAP.panels,
       );
   const needs = panels.map(
     (wanted, i) =>

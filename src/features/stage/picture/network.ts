@@ -47,7 +47,7 @@ const linkOf = ({ rooms, parts }: PlacedPanel, i: number): Part => {
 };
 
 /** Where the gap between two rooms is wide enough, the name of their link stands in it, below the line. */
-const captionOf = (part: Part, from: number, to: number, y: number): Chip[] => {
+export const captionOf = (part: Part, from: number, to: number, y: number): Chip[] => {
   const label = labelOf(part, from);
   const text = label.texts.find((one) => one.split(' ').every((word) => textWidth(word) < to - from));
   return text ? [{ ...label, text, isUpright: true, y: y + 1.5, w: to - from, h: 16 }] : [];

@@ -1,0 +1,48 @@
+import { expect } from '@playwright/test';
+import { sample, withOrders } from '../datacenters.ts';
+import { analyzed } from '../plan.ts';
+import { Stage } from '../stage.ts';
+import { tour } from './tour.ts';
+
+const lost = { at: '1s', do: 'injectFault', fault: 'siteLoss', site: 'A' };
+
+tour('replica: two sites, the loss of one, and the failover', async ({ page, lab, look }) => {
+  const dialog = page.getByRole('dialog');
+  const showSites = async (card: string) => {
+    await lab.show('Hosts');
+    await page.getByRole('link', { name: 'Sites' }).click();
+    await expect(page.getByRole('region', { name: card })).toContainText(/FS01.*(lose|lost)/);
+  };
+  await lab.runFile(sample('replica'), 1_000);
+  await page.getByRole('img', { name: 'Replication to B, Normal' }).waitFor();
+  await look('replica-overview');
+  const stage = await Stage.open(page);
+  await stage.screen.getByText('Replication Normal').waitFor();
+  await look('replica-stage');
+  await stage.press('q');
+  await lab.show('Risks');
+  await analyzed(page);
+  await look('replica-risks');
+  await lab.show('Virtual Machines');
+  await lab.select('Virtual Machines', 'FS01');
+  await lab.openTab('Replication');
+  await lab.details.getByText(/^A failover would lose/).waitFor();
+  await look('replica-tab');
+
+  await lab.runFile(withOrders(sample('replica'), lost), 600_000);
+  await showSites('Hyper-V Replica from A to B');
+  await look('replica-sites');
+  await lab.show('Overview');
+  await page.getByRole('button', { name: 'A, Site lost' }).click();
+  await look('replica-lost');
+  await page.locator('.picture-card').getByText('Fail over to replicas…').click();
+  await dialog.getByRole('table').waitFor();
+  await look('replica-failover-dialog');
+  await lab.ordered(() => dialog.getByRole('button', { name: 'Fail over 5 virtual machines' }).click());
+  await dialog.waitFor({ state: 'hidden' });
+  await lab.advance(600_000);
+  await page.getByRole('img', { name: 'Replication, Not reversed' }).waitFor();
+  await look('replica-failed-over');
+  await showSites('Failed over from A to B');
+  await look('replica-sites-failed-over');
+});

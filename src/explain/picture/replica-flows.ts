@@ -1,0 +1,79 @@
+/** Hyper-V Replica between two groups of hosts: one flow for each direction, with the health of its worst replica. */
+import type { HostId, SiteId } from '../../domain/ids.ts';
+import type { Vm } from '../../domain/records/virtual-machines.ts';
+import { formatCount } from '../../format/format.ts';
+import type { Tables } from '../../store/datacenter-store.ts';
+import { whereIs } from './moves.ts';
+import { atRisk, failed, fine, halted, moving, partOf, type Condition, type Part } from './part-state.ts';
+
+/**
+ * It leads from the copies that may run to the others. `isBack`: from the second group to the first. `sends`: it has a
+ * direction, which it lacks from a failover until the reversal.
+ */
+export type Flow = Part & { isBack: boolean; sends: boolean; vms: Vm[] };
+
+const WORST_FIRST = [
+  failed('Critical'),
+  atRisk('Two copies run'),
+  halted('Not reversed'),
+  atRisk('Warning'),
+  moving('Copying'),
+  fine('Normal'),
+];
+
+/** A place in `WORST_FIRST`. */
+const rankOf = ({ replica }: Vm): number => {
+  const { mode, health, trouble } = replica!;
+  if (mode === 'Replica') return trouble === 'twoCopies' ? 1 : 2;
+  if (health === 'Critical') return 0;
+  if (health === 'Normal') return 5;
+  return trouble === 'firstCopy' || trouble === 'resynchronizing' ? 4 : 3;
+};
+
+const conditionOf = (vms: readonly Vm[]): Condition => {
+  const worst = WORST_FIRST[rankOf(vms[0])];
+  const { length } = vms.filter((vm) => rankOf(vm) === rankOf(vms[0]));
+  return length === vms.length
+    ? worst
+    : { ...worst, word: `${worst.word} (${formatCount(length)} of ${formatCount(vms.length)})` };
+};
+
+/** The worst of a flow's `vms` come first. */
+export const flowsBetween = (tables: Tables, first: readonly HostId[], second: readonly HostId[]): Flow[] =>
+  [false, true].flatMap((isBack) => {
+    const [from, to] = isBack ? [second, first] : [first, second];
+    const vms = [...tables.vms.values()]
+      .filter((vm) => vm.replica && to.includes(vm.replica.host) && from.includes(whereIs(vm, tables)))
+      .toSorted((a, b) => rankOf(a) - rankOf(b));
+    if (vms.length === 0) return [];
+    const sends = vms.some(({ replica }) => replica!.mode === 'Primary');
+    return {
+      ...partOf(`replicas-of-${from[0]}`, 'link', 'Replication', conditionOf(vms)),
+      isBack,
+      sends,
+      vms,
+    };
+  });
+
+const hostsIn = ({ hosts }: Tables, site: SiteId): HostId[] =>
+  [...hosts.values()].flatMap((host) => (host.site === site ? host.id : []));
+
+/** The flows that leave a site, each with the site at its other end. */
+export const flowsFrom = (tables: Tables, site: SiteId) =>
+  [...tables.sites.values()]
+    .filter(({ id }) => id !== site)
+    .flatMap((to) =>
+      flowsBetween(tables, hostsIn(tables, site), hostsIn(tables, to.id)).flatMap((flow) =>
+        flow.isBack ? [] : { ...flow, to },
+      ),
+    );
+
+/** The virtual machines that a failover of a site takes to their replicas. A site with a replicated array fails that over. */
+export const replicatedIn = (tables: Tables, site: SiteId): Vm[] =>
+  [...tables.arrays.values()].some((array) => array.site === site && array.replication)
+    ? []
+    : flowsFrom(tables, site)
+        .flatMap(({ vms }) => vms)
+        .filter(({ replica }) => replica!.mode === 'Primary');
+
+export const TO_REPLICAS = 'Fail over to replicas…';

@@ -135,7 +135,7 @@ function Waiting({ goTo }: Pick<ViewProps, 'goTo'>) {
     );
   return (
     <Figure name="Users waited" value={text}>
-      {`${planned ? 'in planned downtime' : 'for the machines'}, until ${clock(to)}. `}
+      {`${planned ? 'as planned' : 'for machines'}, until ${clock(to)}. `}
       {vm && (
         <LinkButton
           label={`Why was ${vm.name} down?`}

@@ -17,7 +17,22 @@ export const pagesIn = (pdf: Buffer): number => pdf.toString('latin1').match(/\/
 /** What A4 and Letter both have between the margins, in CSS pixels. */
 const PAPER = { width: 703, height: 965 };
 
-/** The summary fits one page, nothing is wider than the paper, and no type of Risks or Cost is below 10 pt. */
+/** Runs in the page: the texts that are printed below 10 pt, or beyond the right edge, for which Chromium would shrink all pages. */
+const unreadableIn = (parts: Element[]) =>
+  parts
+    .flatMap((part) => Array.from(part.querySelectorAll('*')))
+    .filter(
+      (one) =>
+        one.checkVisibility() && [...one.childNodes].some((node) => node instanceof Text && node.data.trim()),
+    )
+    .map((one) => ({
+      text: one.textContent,
+      points: 0.75 * one.currentCSSZoom * Number.parseFloat(getComputedStyle(one).fontSize),
+      beyond: one.getBoundingClientRect().right - innerWidth,
+    }))
+    .filter(({ points, beyond }) => points < 9.99 || beyond > 1);
+
+/** The summary fits one page with its picture, and all of Risks and Cost is readable. */
 export const expectFirstPage = async (page: Page): Promise<void> => {
   const window = page.viewportSize()!;
   await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
@@ -25,22 +40,8 @@ export const expectFirstPage = async (page: Page): Promise<void> => {
   await page.emulateMedia({ media: 'print' });
   const summary = page.getByRole('article', { name: 'Summary' });
   expect((await summary.boundingBox())!.height).toBeLessThanOrEqual(PAPER.height);
-  const faults = await page.locator('.report-first, .report-page').evaluateAll((parts) =>
-    parts
-      .flatMap((part) => Array.from(part.querySelectorAll('*')))
-      .filter(
-        (one) =>
-          one.checkVisibility() &&
-          [...one.childNodes].some((node) => node instanceof Text && node.data.trim()),
-      )
-      .filter(
-        (one) =>
-          Number.parseFloat(getComputedStyle(one).fontSize) < 13.3 ||
-          one.getBoundingClientRect().right > innerWidth + 1,
-      )
-      .map((one) => one.textContent),
-  );
-  expect(faults).toEqual([]);
+  await expect(summary.getByRole('group', { name: /^Picture of/ }).first()).toBeVisible();
+  expect(await page.locator('.report-first, .report-page').evaluateAll(unreadableIn)).toEqual([]);
   await page.emulateMedia({ media: null });
   await page.setViewportSize(window);
 };

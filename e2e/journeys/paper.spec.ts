@@ -1,7 +1,9 @@
-/** From a new datacenter to a paper that a director can sign, with one fix. */
+/** From a new datacenter to a paper that a director can sign, with one fix; and that paper for each kind of design. */
 import { expect, test, type Locator } from '@playwright/test';
 import { axeFindings } from '../axe.ts';
 import { Lab } from '../console.ts';
+import { sample, sixteenHosts } from '../datacenters.ts';
+import { send, VINFO } from '../inventories.ts';
 import { expectFirstPage } from '../report.ts';
 
 const amountIn = async (cell: Locator): Promise<number> =>
@@ -43,3 +45,34 @@ test('given three hosts for 40 machines, when a fix is applied, then the paper h
   await print.click();
   await expect(page.locator('html')).toHaveAttribute('data-printed-after', /^(\d|1[0-2])$/);
 });
+
+// The reference is printed in the journey of Cost.
+const DESIGNS: [string, (() => object) | null][] = [
+  ['a pool', () => sample('hyperconverged')],
+  ['two sites', () => sample('two-sites')],
+  ['VMware', () => sample('vmware-beside-hyper-v')],
+  ['an import', null],
+  ['16 hosts', sixteenHosts],
+];
+
+for (const [what, file] of DESIGNS)
+  test(`given ${what}, then the paper begins with one page, and no type is below 10 pt`, async ({ page }) => {
+    test.slow(file === sixteenHosts);
+    const lab = await Lab.open(page);
+    if (file) {
+      await lab.runFile(file(), 1_000);
+      await lab.show('Risks');
+    } else {
+      await send(page, 'drop', VINFO);
+      await page.getByRole('button', { name: 'Import and find weak points' }).click();
+      await expect(page).toHaveURL(/weak-points/);
+    }
+    await page.getByRole('button', { name: 'Report…' }).click();
+    await page.getByRole('button', { name: 'Print report', disabled: false }).waitFor({ timeout: 0 });
+    await expectFirstPage(page);
+    if (!file) return;
+    const advice = await page.locator('.report-first .risks-price').innerText();
+    expect(advice).toMatch(/^Costs \$[\d,]+ over/);
+    await page.keyboard.press('Escape');
+    await expect(page.locator('.risks-card .risks-price')).toHaveText(advice);
+  });

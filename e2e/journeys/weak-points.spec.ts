@@ -109,6 +109,15 @@ test('given each kind of design, then Risks stays within its limits, and a fix i
     await expect(tiles.filter({ hasText: 'A switch fails' })).toContainText('No outage');
   });
 
+  await test.step('a price with several caveats keeps the limits', async () => {
+    await lab.show('Overview');
+    await lab.runFile(sample('two-sites'), 1_000);
+    await lab.show('Risks');
+    await analyzed(page);
+    await tiles.filter({ hasText: 'A site fails' }).click();
+    await expectReadable('the loss of a site');
+  });
+
   await test.step('a host that is down is named, and its repair comes first', async () => {
     await lab.show('Overview');
     await lab.runFile(

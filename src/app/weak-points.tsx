@@ -61,4 +61,4 @@ export const RisksInReport = (props: Pick<ViewProps, 'goTo'> & { onReady: (isRea
   <RisksSection {...props} find={findWeakPoints} askPrices={askPrices} dialog={dialog} />
 );
 
-export const RisksInSummary = () => <RisksOnFirstPage find={findWeakPoints} />;
+export const RisksInSummary = () => <RisksOnFirstPage find={findWeakPoints} askPrices={askPrices} />;

@@ -68,10 +68,11 @@ const downtime = ({ machines }: Report, clock: ClockText, causes = causeCells(ma
 
 const stayedDown = ({ reasons }: Report): Omit<Section, 'title'> => ({
   items: reasons.slice(0, MOST_REASONS).map(({ text }) => text),
-  note:
-    reasons.length > MOST_REASONS
-      ? `Not listed: ${formatQuantity(reasons.length - MOST_REASONS, 'more reason')}. The CSV file has all.`
-      : undefined,
+  note: sentences(
+    'Of several reasons in a row, only the one that lasted longest is named.',
+    reasons.length > MOST_REASONS &&
+      `Not listed: ${formatQuantity(reasons.length - MOST_REASONS, 'more reason')}. The CSV file has all.`,
+  ),
 });
 
 const atRisk = ({ warnings, period }: Report, clock: ClockText): Section => ({

@@ -2,7 +2,7 @@
 import type { NoLink } from '../../domain/outages/report.ts';
 import { formatQuantity } from '../../format/format.ts';
 import { LINK_LABEL, NO_LINK, type ReportText, type Table } from './report-text.ts';
-import { useOnePage } from './use-one-page.ts';
+import { scaleDown, useOnePage } from './use-one-page.ts';
 import '../../ui/print.css';
 
 const MOST_ROWS = 500;
@@ -11,7 +11,11 @@ type SheetProps = { text: ReportText; link: string | NoLink | null; isOnePage: b
 
 export function Sheet({ text, link, isOnePage }: SheetProps) {
   return (
-    <article ref={useOnePage(isOnePage)} className="report-sheet ui-printed" aria-label="Incident report">
+    <article
+      ref={useOnePage(isOnePage ? scaleDown : null)}
+      className="report-sheet ui-printed"
+      aria-label="Incident report"
+    >
       <h3>{text.title}</h3>
       <p className="ui-muted">{text.period}</p>
       <p className="report-summary">{text.summary}</p>

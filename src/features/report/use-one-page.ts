@@ -1,26 +1,34 @@
+/** Long names and causes need more lines, so a page is measured at the width of paper before it is printed. */
 import { useEffect, useRef } from 'react';
 
 /** What A4 and Letter both have between the margins, in CSS pixels. */
-const PAPER = { width: 690, height: 940 };
+const PAPER = { width: 690, height: 955 };
 
-/** Long names and causes need more lines, so the page is measured at the width of paper and scaled down if necessary. */
-export const useOnePage = (isWanted: boolean) => {
-  const sheet = useRef<HTMLElement>(null);
+const fitsAt = (page: HTMLElement, zoom: number): boolean => {
+  page.style.width = `${PAPER.width / zoom}px`;
+  const fits = page.offsetHeight * zoom <= PAPER.height;
+  page.style.width = '';
+  return fits;
+};
+
+/** For the report of an incident, which is one table. */
+export const scaleDown = (page: HTMLElement): void => {
+  let zoom = 1;
+  while (!fitsAt(page, zoom) && zoom > 0.5) zoom -= 0.05;
+  page.style.setProperty('--report-zoom', String(zoom));
+};
+
+/** The page that is signed keeps its type. If it is too long, the style sheets print its picture with the details. */
+export const movePicture = (page: HTMLElement): void =>
+  void page.toggleAttribute('data-overfull', !fitsAt(page, 1));
+
+export const useOnePage = (fit: ((page: HTMLElement) => void) | null) => {
+  const page = useRef<HTMLElement>(null);
   useEffect(() => {
-    if (!isWanted) return;
-    const fit = () => {
-      const element = sheet.current!;
-      const fitsAt = (zoom: number) => {
-        element.style.width = `${PAPER.width / zoom}px`;
-        return element.offsetHeight * zoom <= PAPER.height;
-      };
-      let zoom = 1;
-      while (!fitsAt(zoom) && zoom > 0.5) zoom -= 0.05;
-      element.style.width = '';
-      element.style.setProperty('--report-zoom', String(zoom));
-    };
-    addEventListener('beforeprint', fit);
-    return () => removeEventListener('beforeprint', fit);
-  }, [isWanted]);
-  return sheet;
+    if (!fit) return;
+    const onPrint = () => fit(page.current!);
+    addEventListener('beforeprint', onPrint);
+    return () => removeEventListener('beforeprint', onPrint);
+  }, [fit]);
+  return page;
 };

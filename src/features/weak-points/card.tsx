@@ -40,7 +40,7 @@ function Fix({ fix: { heading, text, change, trial, script } }: { fix: CardFix }
           <Figure title="With the fix" loss={change.fixed} isFixed />
         </dl>
       )}
-      <Price trial={trial} />
+      <Price trial={trial} isShort />
       <Script text={script} />
     </div>
   );

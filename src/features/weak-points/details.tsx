@@ -64,12 +64,12 @@ export function AllFailures(props: DetailsProps) {
   );
 }
 
-export function Pairs({ analysis, watch }: DetailsProps) {
+export function Pairs({ analysis, watch, isPaper = false }: DetailsProps & { isPaper?: boolean }) {
   return (
     <>
       <p>{analysis.cases.every(isSingle) ? 'There is no pair of hosts to play.' : doublesText(analysis)}</p>
-      <DoubleFailures kind="pair" analysis={analysis} watch={watch} />
-      <DoubleFailures kind="maintenance" analysis={analysis} watch={watch} />
+      <DoubleFailures kind="pair" analysis={analysis} watch={watch} isPaper={isPaper} />
+      <DoubleFailures kind="maintenance" analysis={analysis} watch={watch} isPaper={isPaper} />
     </>
   );
 }

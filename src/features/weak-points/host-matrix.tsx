@@ -64,7 +64,7 @@ export function HostMatrix({ label, corner, square, analysis: { cases, cells }, 
     event.preventDefault();
   };
   return (
-    <div className="weak-matrix" data-size={hasWords ? 'words' : hosts.length > 32 ? 'large' : 'signs'}>
+    <div className="weak-matrix" data-size={hasWords ? 'words' : 'signs'}>
       <div>
         <table
           // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-to-interactive-role -- ARIA builds a grid on a table

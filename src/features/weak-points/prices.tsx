@@ -40,10 +40,17 @@ export const usePrices = ({ result }: Run, ask: AskPrices): { known: Known; isCo
 
 export const PricesContext = createContext<Known>({});
 
-export function Price({ trial }: { trial: Trial }) {
+/** `isShort`: the card has no room for several caveats, and gives no amount without them. */
+export function Price({ trial, isShort = false }: { trial: Trial; isShort?: boolean }) {
   const value = use(PricesContext)[JSON.stringify(trial)];
   const { cost, rest } =
     value === undefined ? { cost: '', rest: 'Calculating the price…' } : priceWords(value);
+  if (isShort && value && value.caveats.length > 1)
+    return (
+      <p className="risks-price" title={`${cost} ${rest}`}>
+        Partly priced: see All failures.
+      </p>
+    );
   return (
     <p className="risks-price" aria-busy={value === undefined}>
       <b>{cost}</b> <span>{rest}</span>

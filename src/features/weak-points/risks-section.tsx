@@ -1,13 +1,13 @@
 /** The section of the Report. It shares its analysis with the view, so that nothing is played twice. */
 import { useEffect } from 'react';
-import type { FindWeakPoints } from '../../domain/weak-points/analysis.ts';
+import type { FindWeakPoints, Trial } from '../../domain/weak-points/analysis.ts';
 import type { AskPrices } from '../../domain/weak-points/prices.ts';
 import { RisksSummary } from '../../explain/risk-tiles/risks-summary.tsx';
 import { useDatacenter } from '../../store/hooks.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
 import { AllFailures, Analyzed, CheckedAndAssumed, Pairs, ValidationLinks } from './details.tsx';
 import { NoResult } from './no-result.tsx';
-import { PricesContext, usePrices } from './prices.tsx';
+import { Price, PricesContext, usePrices } from './prices.tsx';
 import { Status } from './status.tsx';
 import { useAnalysis } from './use-analysis.ts';
 import { useWatching, type DrawWatched } from './use-watching.tsx';
@@ -19,6 +19,8 @@ type RisksSectionProps = Pick<ViewProps, 'goTo'> & {
   dialog: DrawWatched;
   onReady: (isReady: boolean) => void;
 };
+
+const price = (trial: Trial) => <Price trial={trial} />;
 
 export function RisksSection({ find, askPrices, dialog: draw, goTo, onReady }: RisksSectionProps) {
   const run = useAnalysis(find);
@@ -41,10 +43,10 @@ export function RisksSection({ find, askPrices, dialog: draw, goTo, onReady }: R
             <Status run={run} />
           </div>
         )}
-        {!isRunning && <RisksSummary analysis={analysis} drawings={drawings} part="others" />}
+        {!isRunning && <RisksSummary analysis={analysis} drawings={drawings} part="others" price={price} />}
         {analysis.imported && <CheckedAndAssumed {...details} />}
         <AllFailures {...details} />
-        <Pairs {...details} />
+        <Pairs {...details} isPaper />
         <ValidationLinks goTo={goTo} />
         {dialog}
       </article>
@@ -53,8 +55,10 @@ export function RisksSection({ find, askPrices, dialog: draw, goTo, onReady }: R
 }
 
 /** Its part of the first page. The section has the progress, and the way to a new analysis. */
-export function RisksOnFirstPage({ find }: Pick<RisksSectionProps, 'find'>) {
-  const { result, drawings, isRunning, isOutdated } = useAnalysis(find);
+export function RisksOnFirstPage({ find, askPrices }: Pick<RisksSectionProps, 'find' | 'askPrices'>) {
+  const run = useAnalysis(find);
+  const { result, drawings, isRunning, isOutdated } = run;
+  const { known } = usePrices(run, askPrices);
   const hasMachines = useDatacenter(({ tables }) => tables.vms.size > 0);
   if (!hasMachines) return null;
   if (!result || isRunning)
@@ -65,10 +69,10 @@ export function RisksOnFirstPage({ find }: Pick<RisksSectionProps, 'find'>) {
     );
   const { analysis } = result;
   return (
-    <>
-      <RisksSummary analysis={analysis} drawings={drawings} part="first" />
+    <PricesContext value={known}>
+      <RisksSummary analysis={analysis} drawings={drawings} part="first" price={price} />
       {!analysis.isComplete && <p>The analysis was canceled, so some failures are missing.</p>}
       {isOutdated && <p>The datacenter has changed since these failures were played.</p>}
-    </>
+    </PricesContext>
   );
 }

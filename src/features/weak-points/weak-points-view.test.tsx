@@ -86,6 +86,18 @@ it('given a question and a remedy, when each is chosen, then its change is appli
     .toEqual(ANALYSIS.weakPoints.find(({ remedy }) => remedy?.found)!.remedy!.found);
 });
 
+it('given a fix that is being applied, then the bar says so', async () => {
+  const { promise, resolve } = Promise.withResolvers<object>();
+  opened(
+    async () => ANALYSIS,
+    () => promise,
+  ).showView();
+  fireEvent.click(await screen.findByLabelText('No: Does the cluster have a working witness?'));
+  await screen.findByText('Changing the datacenter…');
+  resolve({ run: 101 });
+  await expect.poll(() => screen.queryByText('Changing the datacenter…')).toBeNull();
+});
+
 it('given hosts that each leave other machines down, then the names are those of the worst case', async () => {
   const full = datacenter({ nodes: 3, vmsPerNode: 3, ramMB: 4_096, hostRamMB: 16_384 });
   const analysis = analyze({ saved: savedAtStart(full), singlesOnly: true });

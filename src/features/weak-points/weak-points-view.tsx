@@ -13,6 +13,7 @@ import { useDatacenter } from '../../store/hooks.tsx';
 import type { Action } from '../../ui/action.ts';
 import { useLetOut } from '../../ui/door/use-let-out.ts';
 import { csvParcel } from '../../ui/grid/grid-export.ts';
+import { StatusBadge } from '../../ui/status-badge.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
 import { LastApplied, useApplying, type Changes } from './applying.tsx';
 import { Board } from './board.tsx';
@@ -111,7 +112,10 @@ export function WeakPointsView(props: WeakPointsViewProps) {
   ];
   const status = (
     <>
-      <Status run={run} />
+      <span role="status">
+        {applying?.isPending && <StatusBadge status="busy" text="Changing the datacenter…" />}
+      </span>
+      {!applying?.isPending && <Status run={run} />}
       <LastApplied survey={analysis} applying={applying} />
     </>
   );

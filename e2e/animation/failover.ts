@@ -1,4 +1,4 @@
-/** Writes `docs/failover.gif` and `docs/overview.png`: a node of the reference datacenter loses power, and its virtual machines fail over. */
+/** Writes the pictures of the README. In `docs/failover.gif`, a node of the reference datacenter loses power, and its virtual machines fail over. */
 import { writeFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import type { FactName } from '../../src/domain/facts.ts';
@@ -7,6 +7,7 @@ import { scenarioIn } from '../../src/testing/case-file.ts';
 import { Lab } from '../console.ts';
 import { powerLoss, sample, withOrders } from '../datacenters.ts';
 import { instantsOnMap } from '../map-film.ts';
+import { analyzed } from '../plan.ts';
 import { gifOf, type Still } from './gif.ts';
 
 const MOST_BYTES = 2_000_000;
@@ -64,4 +65,12 @@ test('the picture of the README', async ({ page }) => {
   await page.getByRole('button', { name: /^VM-SQL01/ }).click();
   await expect(page.getByText(/of downtime$/)).toHaveCount(3);
   await page.screenshot({ path: 'docs/overview.png', animations: 'disabled' });
+});
+
+test('the picture of Plan', async ({ page }) => {
+  const lab = await Lab.visit(page);
+  await lab.show('Risks');
+  await analyzed(page);
+  await expect(page.locator('.risks-card .risks-price')).toContainText('Costs');
+  await page.screenshot({ path: 'docs/plan.png', animations: 'disabled' });
 });

@@ -51,7 +51,7 @@ export function ClusterRows({ rows, hosts, chosen, onChoose }: ClusterRowsProps)
           <span data-state={hosts[i]?.state}>
             {hosts[i]?.state === 'weak' && <Icon name="warning" />}
             {hosts[i]?.figure}
-            <span className={i === 0 ? undefined : 'ui-visually-hidden'}> (loss of one host)</span>
+            <span className={i === 0 ? undefined : 'ui-visually-hidden'}> (one host lost)</span>
           </span>
         </div>
       ))}

@@ -21,7 +21,7 @@ const line = (from: number, to: number, y: number) => [from, to].map((x) => ({ x
 
 const arrowOf = (flow: Flow, from: number, to: number, y: number): { wire: Wire; chip: Chip } => {
   const wire = wireOf(flow.isBack ? line(to, from, y) : line(from, to, y), flow);
-  const text = `${flow.name} ${flow.word}`;
+  const text = `${flow.name}: ${flow.word}`;
   return {
     wire: flow.sends && wire.form === 'cable' ? { ...wire, form: 'flow' } : wire,
     chip: {

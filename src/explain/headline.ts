@@ -228,7 +228,7 @@ const atRest = (state: DatacenterState, outage: Outage | null, problems: readonl
   if (state.veiled)
     return {
       tone: 'info',
-      sentence: 'No problem is reported.',
+      sentence: 'No host or virtual machine reports a problem.',
       detail: `${detail} A drill hides its faults.`,
     };
   const late = [...state.tables.servers.values()].find(({ reachableAt }) => reachableAt > state.at);

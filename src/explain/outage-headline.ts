@@ -1,6 +1,9 @@
 /** An outage in two lines: what failed and who is affected, then what is in the way now, or how long it takes. */
 import { sentences } from '../domain/diagnosis/wording.ts';
+import type { VmId } from '../domain/ids.ts';
+import { MINUTE } from '../domain/units.ts';
 import { formatCount, formatDuration } from '../format/format.ts';
+import { sumOf } from '../format/numbers.ts';
 import type { AskedForm } from '../store/asked-form.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';
 import { nameOfIn } from '../store/name-of.ts';
@@ -20,8 +23,15 @@ export const recap = ({ hit, overAt, since, waitedMs, causes }: Outage, state: D
       ? `${nameOfIn(state.tables)(hit[0])} is`
       : `${formatCount(hit.length)} virtual machines are`;
   const waited = formatDuration(waitedMs);
+  // Guests that were started together are ready within a minute of each other.
+  const waitedAsLong = (id: VmId) =>
+    sumOf(state.tables.vms.get(id)?.pastOutages ?? [], ({ from, to }) => (from < since ? 0 : to! - from)) >
+    waitedMs - MINUTE;
   const isForAll =
-    hit.length === 1 || (causes.length <= 1 && waited === formatDuration((overAt ?? state.at) - since));
+    hit.length === 1 ||
+    (causes.length <= 1 &&
+      waited === formatDuration((overAt ?? state.at) - since) &&
+      hit.every(waitedAsLong));
   return `${who} available again after ${isForAll ? '' : 'up to '}${waited}.`;
 };
 

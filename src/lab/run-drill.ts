@@ -3,6 +3,7 @@ import type { Verdict } from '../domain/learn/attempt.ts';
 import type { Drill } from '../domain/learn/drill.ts';
 import { counted } from '../domain/text/listed.ts';
 import { formatDuration } from '../format/format.ts';
+import { explainedVerdict } from '../runs/drill/costliest.ts';
 import { prove, type Proof } from '../runs/drill/prove.ts';
 import { readDrill } from '../runs/drill/read.ts';
 import type { RunArguments } from './arguments.ts';
@@ -44,7 +45,7 @@ export const runDrill = (args: RunArguments, outside: Outside): number => {
   const seed = args.seed === null ? [] : [`datacenter.seed=${JSON.stringify(args.seed)}`];
   const read = readDrill(contentOf({ ...args, seed: null, set: [...args.set, ...seed] }, outside));
   if (!read.ok) throw refusedFile(args.file, read.problems);
-  const proof = prove(read.drill);
+  const proof = prove(read.drill, args.format === 'text' ? undefined : explainedVerdict);
   for (const line of args.format === 'text' ? textLines(read.drill, proof) : jsonLines(proof))
     outside.out(line);
   const wrong = refusedFile(args.file, proof.untrue).lines;

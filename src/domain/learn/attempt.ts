@@ -79,7 +79,7 @@ export const stepText = ({ kind, text, details }: TakenStep): string =>
 export type CostliestMoment = {
   at: SimMs;
   event: number;
-  /** The whole sentence, with the time of day and the cost. */
+  /** The whole text, with the time of day, and the downtime with and without these steps. */
   text: string;
   costMs: SimMs;
   /** Where another attempt can still avoid the cost. */
@@ -96,6 +96,7 @@ export type Verdict = {
   mistakes: { title: string; feedback: string; dangerous?: true }[];
   /** The hidden faults that are still in effect at the end, as sentences, if any. */
   remaining?: string[];
+  /** null if no replay shows one, and in a verdict that is only needed for its score. */
   costliest: CostliestMoment | null;
   /** Of all virtual machines together since the takeover, and the same for the solution. The second format leaves out those that the solution leaves down. */
   downtimeMs: SimMs;

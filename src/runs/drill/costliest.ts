@@ -1,143 +1,122 @@
 /**
- * Finds the moment that cost most: the outage with the most downtime beyond that of the solution, and the learner's part
- * in it. A hidden fault is nobody's mistake, so for its outage the moment is where the learner left the solution.
+ * Finds the moment that cost most, by playing the attempt again without some of its departures from the solution. Those
+ * that are named account for most of the avoidable downtime, and each is needed for that. The text has the figure of
+ * the attempt and that of the replay. If no such replay is found, nothing is blamed.
  */
-import { causeOf } from '../../domain/outages/causes.ts';
-import { timeText } from '../../domain/text/clock-text.ts';
-import { factSentence } from '../../domain/outages/fact-text.ts';
-import { FACTS, type Fact } from '../../domain/facts.ts';
-import type { CostliestMoment } from '../../domain/learn/attempt.ts';
-import { DAY, SECOND, type SimMs } from '../../domain/units.ts';
-import { chainOf, factOf } from '../../engine/kernel/history.ts';
-import { nameIn } from '../../engine/checks/names.ts';
-import { formatDuration, formatQuantity } from '../../format/format.ts';
-import { departureOf } from './departure.ts';
-import { stillDownIn, totalOf } from './figures.ts';
-import type { Run } from './run.ts';
-import type { ComparedStep } from './steps-taken.ts';
+import type { CostliestMoment, Verdict } from '../../domain/learn/attempt.ts';
+import type { Drill } from '../../domain/learn/drill.ts';
+import { MINUTE, SECOND } from '../../domain/units.ts';
+import { chainOf } from '../../engine/kernel/history.ts';
+import { clamp } from '../../format/numbers.ts';
+import { deedsWithout, departuresOf, sentencesOf, type Departure } from './departure.ts';
+import { measuresOf, type Measure } from './measures.ts';
+import { deedsOf, playSolution, settingOf, type Played } from './play.ts';
+import { openRun, type Run } from './run.ts';
+import { excusedIn, stepsOf, verdictOf, whenText } from './verdict.ts';
 
-/** `until`: when the last of its outages ended. `byVm` divides `ms` among the virtual machines. */
-type Cost = { root: Fact; sentence: string; ms: SimMs; until: SimMs; byVm: Map<string, SimMs> };
+/** The learner waits for the replays, so a large datacenter gets fewer: about this many virtual machines in all. */
+const REPLAYS = { least: 3, most: 30, vms: 1_000 };
+const MOST_SENTENCES = 3;
 
-const isAction = ({ kind }: Fact): boolean => kind !== 'faultInjected' && FACTS[kind].area === 'order';
-
-/** The downtime since the takeover, by the event that it began with. */
-const costsOf = ({ world, tally }: Run): Cost[] => {
-  const { history, now } = world;
-  const nameOf = nameIn(world);
-  const outages = [
-    ...world.outages.past.map(({ vm, from, to, reasons }) => ({
-      vm,
-      from,
-      to,
-      root: factOf(history, reasons[0]),
-    })),
-    ...Object.values(world.vms).flatMap(({ id, outage }) =>
-      outage ? { vm: id, from: outage.from, to: now, root: chainOf(history, outage.because).at(0) } : [],
-    ),
-  ];
-  const costs = new Map<number, Cost>();
-  for (const { vm, from, to, root } of outages) {
-    const ms = to - Math.max(from, tally.since.at);
-    if (!root || ms <= 0) continue;
-    const cost = costs.get(root.id) ?? {
-      root,
-      sentence: isAction(root) ? factSentence(root, nameOf) : causeOf([root], nameOf)!.text,
-      ms: 0,
-      until: 0,
-      byVm: new Map<string, SimMs>(),
-    };
-    cost.byVm.set(vm, (cost.byVm.get(vm) ?? 0) + ms);
-    costs.set(root.id, { ...cost, ms: cost.ms + ms, until: Math.max(cost.until, to) });
+/** Returns departures that are enough, of which none can be dropped. Whole halves are tried first. */
+const fewest = (all: readonly Departure[], isEnough: (some: Departure[]) => boolean): Departure[] => {
+  let kept = [...all];
+  const drop = (part: readonly Departure[]): void => {
+    const rest = kept.filter((one) => !part.includes(one));
+    if (rest.length > 0 && isEnough(rest)) kept = rest;
+    else if (part.length > 1) for (const half of halves(part)) drop(half);
+  };
+  drop(all);
+  // One that was needed beside others may no longer be.
+  for (let before = all.length; kept.length < before;) {
+    before = kept.length;
+    for (const one of kept) drop([one]);
   }
-  return [...costs.values()];
+  return kept;
 };
 
-/** A hidden event has the same time in both runs. The same action of the learner can have another. */
-const keyOf = ({ taken }: Run, { root, sentence }: Cost): string =>
-  taken.some(({ at }) => at === root.at) && isAction(root) ? sentence : `${root.at} ${sentence}`;
+const halves = <T>(list: readonly T[]): T[][] => [
+  list.slice(0, list.length >> 1),
+  list.slice(list.length >> 1),
+];
 
-/**
- * The costs without what the solution has too. If the solution takes a machine down in another way, such as saving it
- * instead of shutting it down, that downtime is no cost either.
- */
-const beyond = (run: Run, needed: ReadonlyMap<string, Cost>): Cost[] => {
-  const costs = costsOf(run).toSorted((a, b) => a.root.at - b.root.at);
-  const keys = new Set(costs.map((cost) => keyOf(run, cost)));
-  const credit = new Map<string, SimMs>();
-  for (const [key, { byVm }] of needed)
-    if (!keys.has(key)) for (const [vm, ms] of byVm) credit.set(vm, (credit.get(vm) ?? 0) + ms);
-  return costs.map((cost) => {
-    let ms = cost.ms - (needed.get(keyOf(run, cost))?.ms ?? 0);
-    for (const [vm, own] of cost.byVm) {
-      const used = Math.min(own, Math.max(0, ms), credit.get(vm) ?? 0);
-      credit.set(vm, (credit.get(vm) ?? 0) - used);
-      ms -= used;
-    }
-    return { ...cost, ms };
-  });
+/** The event that began the longest outage of whatever the replay spares most. */
+const eventOf = (run: Run, replay: Run, { services }: Measure): number => {
+  const worst = services(run)
+    .map((one) => ({ ...one, ms: one.ms - (services(replay).find(({ id }) => id === one.id)?.ms ?? 0) }))
+    .toSorted((a, b) => b.ms - a.ms)
+    .at(0)?.service;
+  const { now, history } = run.world;
+  const longest = [worst?.outage ?? [], worst?.pastOutages ?? []]
+    .flat()
+    .toSorted((a, b) => (b.to ?? now) - b.from - ((a.to ?? now) - a.from))
+    .at(0);
+  return longest ? (chainOf(history, longest.because).at(0)?.id ?? longest.because) : 0;
 };
 
-export const whenText = ({ world }: Run, at: SimMs): string => {
-  const { startsAt } = world.datacenter;
-  const day = new Date(Date.parse(`${startsAt}Z`) + at).toLocaleDateString('en', {
-    weekday: 'long',
-    timeZone: 'UTC',
-  });
-  return `${world.now > DAY ? `on ${day} at` : 'at'} ${timeText(startsAt, at)}`;
+/** With the departures that are blamed, and the replay without them. */
+export const blameOf = (drill: Drill, played: Played) => {
+  const { attempt, run } = played;
+  const steps = stepsOf(drill, played);
+  const model = playSolution(drill, attempt.variant);
+  const shares = drill.checks.map((check) => run.standing(check).share);
+  // A way that meets every check is sound, and only a step that it can do without is worth a remark.
+  const isSound = shares.every((share) => share === 1);
+  const all = departuresOf(steps, stepsOf(drill, model)).filter(({ kind }) => !isSound || kind === 'extra');
+  if (all.length === 0) return null;
+
+  const most = clamp(REPLAYS.vms / drill.scenario.vms.length, REPLAYS.least, REPLAYS.most);
+  const replays = new Map<string, Run | null>();
+  let isCutShort = false;
+  /** null if the replay would lose points, which makes it no advice. */
+  const replayOf = (undone: readonly Departure[]): Run | null => {
+    const key = undone.map((one) => all.indexOf(one)).join();
+    if (replays.has(key)) return replays.get(key)!;
+    isCutShort = replays.size >= most;
+    if (isCutShort) return null;
+    const replay = openRun(settingOf(drill, attempt.variant), drill.checks);
+    replay.catchUp({ ...deedsOf(drill, attempt), ...deedsWithout(steps, undone) }, drill.scenario.untilMs);
+    const isNoWorse = drill.checks.every((check, place) => replay.standing(check).share >= shares[place]);
+    return replays.set(key, isNoWorse ? replay : null).get(key)!;
+  };
+
+  const best = isSound ? replayOf(all) : model.run;
+  const measure =
+    best &&
+    measuresOf(run, excusedIn(drill, model.run)).find(
+      (one) => one.saving(best) >= (one.isCount ? 1 : isSound ? MINUTE : SECOND),
+    );
+  if (!measure) return null;
+  const isEnough = (undone: readonly Departure[]) => {
+    const replay = replayOf(undone);
+    return replay !== null && 2 * measure.saving(replay) > measure.saving(best);
+  };
+  const blamed = fewest(all, isEnough);
+  return isEnough(blamed) && !isCutShort ? { blamed, measure, replay: replayOf(blamed)! } : null;
 };
 
-/** A run, and the steps that were taken in it. */
-type Way = { run: Run; steps: readonly ComparedStep[] };
-
-/** `par` is the same outage in the solution, if it has one. */
-const momentOf = (way: Way, model: Way, { root, until }: Cost, par: Cost | undefined) =>
-  departureOf(way.steps, model.steps, {
-    beganAt: root.at,
-    endedAt: until,
-    parEndedAt: par?.until ?? null,
-    when: (at) => whenText(way.run, at),
-  });
-
-const effectOf = (run: Run, solution: Run, worst: Cost, par: Cost | undefined): string => {
-  const left = stillDownIn(run) - stillDownIn(solution);
-  // What is still down has no duration.
-  if (left > 0 && worst.until === run.world.now)
-    return `At the end, ${formatQuantity(left, 'virtual machine was', 'virtual machines were')} still down, unlike in the solution.`;
-  const more = `${formatDuration(worst.ms)} more downtime`;
-  if (keyOf(run, worst) === worst.sentence)
-    return par
-      ? `The solution does this too, but at another time or beside other actions. Yours cost ${more}.`
-      : `What followed cost ${more} than the solution.`;
-  const total = formatDuration(totalOf(run, 'downtime') - totalOf(solution, 'downtime'));
-  const ends =
-    par && par.until < worst.until && worst.until < run.world.now
-      ? `The outage ended ${whenText(run, worst.until)}, and in the solution ${whenText(run, par.until)}. `
-      : '';
-  return `${ends}In all, you had ${total} more downtime than the solution.`;
-};
-
-export const costliestOf = (way: Way, model: Way): CostliestMoment | null => {
-  const [{ run }, solution] = [way, model.run];
-  const extra = totalOf(run, 'downtime') - totalOf(solution, 'downtime');
-  const needed = new Map(costsOf(solution).map((cost) => [keyOf(solution, cost), cost]));
-  const [worst] = beyond(run, needed).toSorted((a, b) => b.ms - a.ms);
-  const costMs = Math.min(extra, worst?.ms ?? 0);
-  if (costMs < SECOND) return null;
-  const { root, sentence } = worst;
-  const takeover = run.tally.since.at;
-  const isOwn = keyOf(run, worst) === sentence;
-  const par = needed.get(keyOf(run, worst));
-  const moment = isOwn
-    ? { at: root.at, text: `${whenText(run, root.at)}, you chose "${sentence}".` }
-    : momentOf(way, model, worst, par);
-  if (moment === null) return null;
+const costliestOf = (drill: Drill, played: Played): CostliestMoment | null => {
+  const { attempt, run } = played;
+  const blame = blameOf(drill, played);
+  if (!blame) return null;
+  const { blamed, measure, replay } = blame;
+  const sentences = sentencesOf(blamed, (at) => whenText(run, at));
+  if (sentences.length > MOST_SENTENCES) return null;
+  const condition = blamed.every(({ kind }) => kind === 'extra')
+    ? `Without ${blamed.length > 1 ? 'these steps' : 'this step'}`
+    : 'If you had followed the solution here';
+  const times = blamed.flatMap(({ taken, wanted }) => [taken?.at ?? [], wanted?.at ?? []].flat());
   return {
-    at: moment.at,
-    event: root.id,
-    text: `${moment.text[0].toUpperCase()}${moment.text.slice(1)} ${effectOf(run, solution, { ...worst, ms: costMs }, par)}`,
-    costMs,
-    // A fault may have needed precautions long before it came.
-    retryAt: isOwn ? Math.max(takeover, root.at - SECOND) : takeover,
+    at: sentences[0].at,
+    event: eventOf(run, replay, measure),
+    text: [...sentences.map(({ text }) => text), `${condition}, ${measure.text(replay)}.`].join(' '),
+    costMs: Math.max(0, measure.ms(run) - measure.ms(replay)),
+    retryAt: Math.max(drill.takeoverMs, Math.min(attempt.finishedAt ?? Infinity, ...times) - SECOND),
   };
 };
+
+/** The verdict with the moment that cost most, for those who show it. */
+export const explainedVerdict = (drill: Drill, played: Played): Verdict => ({
+  ...verdictOf(drill, played),
+  costliest: costliestOf(drill, played),
+});

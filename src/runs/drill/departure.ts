@@ -1,89 +1,100 @@
-/** Where a learner left the solution, as far as that can matter for one outage. Each text states only what was done. */
+/** Where a learner left the solution, what the attempt would be without some of these departures, and their words. */
+import { listed } from '../../domain/text/listed.ts';
 import { SECOND, type SimMs } from '../../domain/units.ts';
 import { formatDuration } from '../../format/format.ts';
+import type { Deed, Deeds } from './run.ts';
 import type { ComparedStep } from './steps-taken.ts';
 
-/** Nobody keeps the times of the solution, so a shorter delay says less than another step or other values. */
-const NOTABLE_DELAY = 30 * SECOND;
+/** `taken` is a step of the learner, and `wanted` one of the solution. */
+export type Departure =
+  | { kind: 'extra'; taken: ComparedStep; wanted?: undefined }
+  | { kind: 'missing'; taken?: undefined; wanted: ComparedStep }
+  | { kind: 'time' | 'values'; taken: ComparedStep; wanted: ComparedStep };
 
-/** `parEndedAt` is null if the solution prevents the outage. `when` puts a time into words. */
-type Outage = { beganAt: SimMs; endedAt: SimMs; parEndedAt: SimMs | null; when: (at: SimMs) => string };
-type Pair = { wanted: ComparedStep; taken: ComparedStep; delay: SimMs };
-type Moment = { at: SimMs; text: string };
+const MOST_NAMED = 3;
 
-const counts = ({ kind, outcome }: ComparedStep): boolean => kind !== 'evidence' && outcome !== 'refused';
+const isAccepted = ({ outcome }: ComparedStep): boolean => outcome !== 'refused';
 
-/** The most telling come first, which among the pairs is the longest delay. */
-const matched = (steps: readonly ComparedStep[], solution: readonly ComparedStep[]) => {
-  const added = steps.filter(counts);
-  const missing: ComparedStep[] = [];
-  const pairs: Pair[] = [];
-  for (const wanted of solution.filter(counts)) {
-    const place = added.findIndex(({ text }) => text === wanted.text);
-    const taken = place < 0 ? undefined : added.splice(place, 1)[0];
-    if (taken) pairs.push({ wanted, taken, delay: taken.at - wanted.at });
-    else missing.push(wanted);
-  }
-  // Another action on the same object may have served as well.
-  const isReplaced = (step: ComparedStep) => Number(added.some((one) => one.object === step.object));
-  missing.sort((a, b) => isReplaced(a) - isReplaced(b));
-  return { added, missing, pairs: pairs.toSorted((a, b) => b.delay - a.delay) };
-};
-
-/** Any host with room will do as a target, so that is no difference to speak of. */
-const hasOtherValues = ({ wanted, taken }: Pair): boolean =>
-  taken.details !== wanted.details && !(taken.details === undefined ? wanted : taken).hasTarget;
-
-export const departureOf = (
+/** Returns the departures, the least telling first. A refused step is none, but it was not left out either. */
+export const departuresOf = (
   steps: readonly ComparedStep[],
   solution: readonly ComparedStep[],
-  { beganAt, endedAt, parEndedAt, when }: Outage,
-): Moment | null => {
-  const { added, missing, pairs } = matched(steps, solution);
-  // Later steps of the solution neither prevented nor shortened the outage.
-  const matters = ({ at }: ComparedStep) => at <= (parEndedAt ?? beganAt);
-  const due = pairs.filter(({ wanted }) => matters(wanted));
-  const extras = added.filter(({ at }) => at <= endedAt);
-  const extra = extras.find((one) => !missing.some((step) => one.object === step.object));
-  const did = ({ kind, text }: ComparedStep) => `you ${kind === 'repair' ? 'requested' : 'chose'} "${text}"`;
-  const taking = (step: ComparedStep, rest: string) => ({
-    at: step.at,
-    text: `${when(step.at)}, ${did(step)}${rest}.`,
+): Departure[] => {
+  const left = steps.filter(({ deed }) => deed).toSorted((a, b) => +isAccepted(b) - +isAccepted(a));
+  const found = solution
+    .filter((step) => step.deed && isAccepted(step))
+    .flatMap((wanted): Departure[] => {
+      const place = left.findIndex(({ text }) => text === wanted.text);
+      if (place < 0) return [{ kind: 'missing', wanted }];
+      const [taken] = left.splice(place, 1);
+      return [
+        ...(taken.at === wanted.at ? [] : [{ kind: 'time' as const, taken, wanted }]),
+        ...(taken.details === wanted.details ? [] : [{ kind: 'values' as const, taken, wanted }]),
+      ];
+    });
+  return [
+    ...(['time', 'values', 'missing'] as const).flatMap((kind) =>
+      found.filter((one) => one.kind === kind).toReversed(),
+    ),
+    ...left.filter(isAccepted).map((taken) => ({ kind: 'extra' as const, taken })),
+  ];
+};
+
+/** The actions and repairs of the learner, had these departures not been made. */
+export const deedsWithout = (steps: readonly ComparedStep[], undone: readonly Departure[]): Deeds => {
+  const own = steps.flatMap((step): Deed[] => {
+    const undoing = (kind: Departure['kind']) =>
+      undone.find((one) => one.kind === kind && one.taken === step);
+    if (!step.deed || undoing('extra')) return [];
+    return [{ ...(undoing('values')?.wanted ?? step).deed!, at: (undoing('time')?.wanted ?? step).at }];
   });
-
-  const leftOut = (step?: ComparedStep) => {
-    if (!step) return undefined;
-    const other =
-      extras.find((one) => one.label === step.label) ??
-      extras.find((one) => one.object === step.object) ??
-      extra;
-    const instead = other ? ` Instead, ${did(other)} ${when(other.at)}.` : '';
-    return {
-      at: step.at,
-      text: `${when(step.at)}, the solution has a step that you left out: "${step.text}".${instead}`,
-    };
+  const added = undone.flatMap(({ kind, wanted }) => (kind === 'missing' ? wanted.deed! : [])).toReversed();
+  const all = [...added, ...own].toSorted((a, b) => a.at - b.at);
+  return {
+    actions: all.filter((deed): deed is Deeds['actions'][number] => !('repair' in deed)),
+    repairs: all.filter((deed): deed is Deeds['repairs'][number] => 'repair' in deed),
   };
-  const timed = (pair?: Pair) =>
-    pair &&
-    taking(
-      pair.taken,
-      `, ${formatDuration(Math.abs(pair.delay))} ${pair.delay > 0 ? 'later' : 'earlier'} than the solution`,
-    );
-  const valued = (pair?: Pair) =>
-    pair &&
-    taking(pair.taken, ` with other values than the solution: ${pair.taken.details ?? 'the defaults'}`);
+};
 
-  return (
-    leftOut(missing.find(matters)) ??
-    timed(
-      due.find(
-        ({ taken, delay }) => taken.at > beganAt && delay >= (parEndedAt === null ? 1 : NOTABLE_DELAY),
-      ),
-    ) ??
-    valued(due.find(hasOtherValues)) ??
-    (extra && taking(extra, ', which the solution does not need')) ??
-    leftOut(missing.find(({ at }) => at <= endedAt)) ??
-    timed(pairs.find(({ delay }) => delay > 0) ?? pairs.findLast(({ delay }) => delay < 0)) ??
-    null
-  );
+const stepOf = ({ taken, wanted }: Departure): ComparedStep => taken ?? wanted;
+
+/** What follows the name of a step that the learner took. */
+const differenceOf = ({ kind, taken, wanted }: Departure): string => {
+  if (kind === 'extra' || kind === 'missing') return '';
+  if (kind === 'values') return ` with other values than the solution: ${taken.details ?? 'the defaults'}`;
+  const delay = taken.at - wanted.at;
+  const amount = Math.abs(delay) < SECOND ? 'a moment' : formatDuration(Math.abs(delay));
+  return `, ${amount} ${delay > 0 ? 'later' : 'earlier'} than the solution`;
+};
+
+/** Returns a sentence for each group of like departures, those about the learner's own steps first. `when` puts a time into words. */
+export const sentencesOf = (
+  departures: readonly Departure[],
+  when: (at: SimMs) => string,
+): { at: SimMs; text: string }[] => {
+  const sorted = departures
+    .toReversed()
+    .toSorted((a, b) => +!a.taken - +!b.taken || stepOf(a).at - stepOf(b).at);
+  const groups = Map.groupBy(sorted, (one) => `${one.taken?.kind} ${one.taken?.at} ${differenceOf(one)}`);
+  const isReplaced = departures.some(({ kind }) => kind === 'extra');
+  return [...groups.values()].map((group) => {
+    const [first] = group;
+    const { at, kind } = stepOf(first);
+    const names = listed(
+      group.map((one) => `"${stepOf(one).text}"`),
+      MOST_NAMED,
+    );
+    const time = when(at);
+    const opening = `${time[0].toUpperCase()}${time.slice(1)}`;
+    if (first.taken)
+      return {
+        at,
+        text: `${opening}, you ${kind === 'repair' ? 'requested' : 'chose'} ${names}${differenceOf(first)}.`,
+      };
+    // A step such as a drain may have done a part of what the solution does.
+    if (isReplaced) return { at, text: `The solution has ${names} instead.` };
+    const later = group.some((one) => stepOf(one).at > at) ? ' and later' : '';
+    const steps = group.length > 1 ? 'steps' : 'a step';
+    return { at, text: `${opening}${later}, the solution has ${steps} that you left out: ${names}.` };
+  });
 };

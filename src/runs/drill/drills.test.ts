@@ -1,6 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { DRILLS } from '../../domain/learn/drills.ts';
+import { explainedVerdict } from './costliest.ts';
 import { judge, solutionOf } from './judge.ts';
 import { prove } from './prove.ts';
 import { bundledDrill } from './testing/drills.ts';
@@ -33,6 +34,10 @@ describe.each(DRILLS)('given the drill $title', ({ id, title, level, takes }) =>
 
   it('when the solution is stored as an attempt with all hints, then it passes with 70', () => {
     const stored = JSON.parse(JSON.stringify(solutionOf(drill, drill.variants.length - 1)));
-    expect(judge(drill, { ...stored, hints: 3 })).toMatchObject({ score: 70, passed: true, costliest: null });
+    expect(judge(drill, { ...stored, hints: 3 }, explainedVerdict)).toMatchObject({
+      score: 70,
+      passed: true,
+      costliest: null,
+    });
   });
 });

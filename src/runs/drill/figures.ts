@@ -22,7 +22,7 @@ export const machineWith = ({ world, tally }: Run, longest: SimMs): string | und
 export const leftDownIn = ({ world }: Run): string[] =>
   Object.values(world.vms).flatMap(({ id, outage }) => (outage === null ? [] : id));
 
-export const stillDownIn = (run: Run): number => leftDownIn(run).length;
+const stillDownIn = (run: Run): number => leftDownIn(run).length;
 
 /** Of all virtual machines together, except those with these ids. */
 export const downtimeBesides = (run: Run, excused: readonly string[]) => {

@@ -4,8 +4,9 @@ import type { Drill, Move } from '../../domain/learn/drill.ts';
 import { MINUTE, SECOND } from '../../domain/units.ts';
 import { createEngine } from '../../engine/engine.ts';
 import { changed } from '../../scenario/testing/small-file.ts';
+import { explainedVerdict } from './costliest.ts';
 import { attemptOf, createJudge, judge, solutionOf } from './judge.ts';
-import { firstEdition, drillFrom, firstEditionJson } from './testing/drills.ts';
+import { bundledDrill, firstEdition, drillFrom, firstEditionJson } from './testing/drills.ts';
 
 const emptyAHost = firstEdition('empty-a-host');
 const unreachable = firstEdition('sql-is-unreachable');
@@ -13,6 +14,8 @@ const SERVICE_STOPPED = 1;
 
 const verdictOn = (drill: Drill, moves: Move[], variant = 0) =>
   judge(drill, attemptOf(drill, variant, moves, drill.variants[variant].answers));
+const costliestOn = (drill: Drill, moves: Move[], variant = 0) =>
+  judge(drill, attemptOf(drill, variant, moves, []), explainedVerdict).costliest;
 const pointsOf = (drill: Drill, moves: Move[], variant = 0) =>
   verdictOn(drill, moves, variant).rows.map(({ points }) => points);
 
@@ -63,10 +66,11 @@ describe('given a host that is to be emptied', () => {
   });
 
   it('when it is shut down instead, then that action is the moment that cost most, and can be tried again', () => {
-    const verdict = verdictOn(emptyAHost, [{ at: MINUTE, do: 'shutDownHost', host: 'HVNODE02' }]);
-    expect(verdict.costliest).toMatchObject({
+    const moves: Move[] = [{ at: MINUTE, do: 'shutDownHost', host: 'HVNODE02' }];
+    const verdict = verdictOn(emptyAHost, moves);
+    expect(costliestOn(emptyAHost, moves)).toMatchObject({
       at: MINUTE,
-      retryAt: MINUTE - SECOND,
+      retryAt: evacuate.at - SECOND,
       costMs: verdict.downtimeMs - verdict.parMs,
       text: expect.stringContaining('At 08:01:00, you chose "Shut down host: HVNODE02".'),
     });
@@ -188,22 +192,23 @@ it('given memory that was lost before the takeover, when nothing more is lost, t
 });
 
 it('given an outage from before the takeover, when the solution comes late or never, then the costliest moment is the delay', () => {
-  const { takeoverMs, variants } = unreachable;
+  const { variants } = unreachable;
   const late = variants[0].solution.map((move) => ({ ...move, at: move.at + 3 * MINUTE }));
-  const [slow, idle] = [late, []].map((moves) => verdictOn(unreachable, moves).costliest!);
-  expect(slow).toMatchObject({ at: late[0].at, retryAt: takeoverMs });
+  const [slow, idle] = [late, []].map((moves) => costliestOn(unreachable, moves)!);
+  expect(slow).toMatchObject({ at: late[0].at, retryAt: variants[0].solution[0].at - SECOND });
+  expect(slow.costMs).toBe(3 * MINUTE);
   expect(slow.text).toMatch(
-    /^At 09:06:00, you chose "Reset virtual machine: VM-SQL01", 3 min later than the solution\. .* 3 min more downtime than the solution\.$/,
+    /^At 09:06:00, you chose "Reset virtual machine: VM-SQL01", 3 min later than the solution\. .* instead of \d min \d+ s\.$/,
   );
   expect(idle.text).toBe(
-    'At 09:03:00, the solution has a step that you left out: "Reset virtual machine: VM-SQL01". At the end, 1 virtual machine was still down, unlike in the solution.',
+    'At 09:03:00, the solution has a step that you left out: "Reset virtual machine: VM-SQL01". If you had followed the solution here, no virtual machine would still have been down at the end, instead of 1.',
   );
 });
 
-it('given a fault after the takeover, when another precaution than that of the solution fails, then the costliest moment names both, and not the fault', () => {
+it('given a fault after the takeover, when another precaution than that of the solution fails, then the costliest moment names the one that helps, and not the fault', () => {
   const drill = firstEdition('two-interruptions');
-  const { text } = verdictOn(drill, [{ at: drill.takeoverMs, do: 'pauseNode', host: 'HVNODE02' }]).costliest!;
-  expect(text).toMatch(/left out: "Evacuate node: HVNODE01"\. Instead, you chose "Pause node: HVNODE02"/);
+  const { text } = costliestOn(drill, [{ at: drill.takeoverMs, do: 'pauseNode', host: 'HVNODE02' }])!;
+  expect(text).toMatch(/left out: "Evacuate node: HVNODE01"/);
   expect(text).not.toContain('stop error');
 });
 
@@ -220,26 +225,25 @@ it.each([
     const drill = firstEdition(id);
     const { moves, variant } = drill.mistakes.find((one) => one.title === title)!.example!;
     const later = moves.map((move) => ({ ...move, at: move.at + MINUTE }));
-    expect(verdictOn(drill, later, variant).costliest!.text).toMatch(says);
+    expect(costliestOn(drill, later, variant)!.text).toMatch(says);
   },
 );
 
 it('given machines that are shut down where the solution saves them, when the wrong host is kept, then the costliest moment is the host', () => {
-  const drill = firstEdition('two-hosts-left');
-  const moves = drill.mistakes[1].example!.moves.map((move): Move =>
+  const drill = bundledDrill('two-hosts-left');
+  const moves = drill.mistakes[0].example!.moves.map((move): Move =>
     'do' in move && move.do === 'saveVm' ? { ...move, do: 'shutDownVm' } : move,
   );
-  expect(verdictOn(drill, moves).costliest!.text).toMatch(
-    /left out: "Evacuate node: HVNODE04"\. Instead, you chose "Evacuate node: HVNODE03"/,
+  expect(costliestOn(drill, moves)!.text).toMatch(
+    /you chose "[^"]*HVNODE03"\. The solution has "[^"]*HVNODE04"/,
   );
 });
 
 it('given more downtime than the solution has, when every check allows it, then no moment has cost anything', () => {
   const [step] = unreachable.variants[0].solution;
-  const { score, downtimeMs, parMs, costliest } = verdictOn(unreachable, [
-    { ...step, at: step.at + 5 * SECOND },
-  ]);
-  expect([score, downtimeMs - parMs, costliest]).toEqual([100, 5 * SECOND, null]);
+  const moves = [{ ...step, at: step.at + 5 * SECOND }];
+  const { score, downtimeMs, parMs } = verdictOn(unreachable, moves);
+  expect([score, downtimeMs - parMs, costliestOn(unreachable, moves)]).toEqual([100, 5 * SECOND, null]);
 });
 
 it('given actions with values, a refused one and a repair, then the verdict tells them in the order of time', () => {

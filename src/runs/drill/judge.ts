@@ -11,10 +11,10 @@ import type { Standing } from './standing.ts';
 import { chargedIn, verdictOf } from './verdict.ts';
 
 /** After the learner has finished, the rest of the time passes, with its hidden faults and repairs. */
-export const judge = (drill: Drill, attempt: Attempt): Verdict => {
+export const judge = (drill: Drill, attempt: Attempt, verdictFor = verdictOf): Verdict => {
   const run = runOf(drill, attempt.variant);
   run.catchUp(deedsOf(drill, attempt), drill.scenario.untilMs);
-  return verdictOf(drill, { attempt, run });
+  return verdictFor(drill, { attempt, run });
 };
 
 export const attemptOf = (

@@ -5,7 +5,7 @@ import { formatCount, formatDuration, formatMB, formatQuantity } from '../../for
 import { shareOf, type Finding } from '../conditions/unmet.ts';
 import { machineWith } from './figures.ts';
 import type { Run } from './run.ts';
-import type { Standing } from './standing.ts';
+import { GROWING, type Standing } from './standing.ts';
 
 type Words = (finding: Finding, run: Run, soFar: string) => string;
 
@@ -31,10 +31,13 @@ const WORDS: Partial<Record<string, Words>> = {
     found === 0
       ? `No downtime${ofSubject(subject)}${soFar}`
       : `Downtime${ofSubject(subject)} since you took over: ${formatDuration(Number(found))}`,
-  lostMemory: ({ subject, found }) =>
-    found === 0
+  // A check allows the losses that its faults cause, so their count would contradict a limit that is kept.
+  lostMemory: (finding) => {
+    const { subject, found } = finding;
+    return found === 0 || shareOf(finding) === 1
       ? ''
-      : `${subject === 'all' ? 'Memory was lost' : `${subject} lost its memory`} ${timesText(found)}`,
+      : `${subject === 'all' ? 'Memory was lost' : `${subject} lost its memory`} ${timesText(found)}`;
+  },
   unavailable: ({ found }) => `${machines(found)} ${verb(found, 'is', 'are')} unavailable`,
   available: ({ subject, found }) => (found ? '' : `${subject} is unavailable`),
   exists: ({ subject, found }) => (found ? '' : `${subject} does not exist`),
@@ -70,5 +73,7 @@ export const progressOf = (run: Run, { when }: Criterion, standing: Standing, is
   const isPast = typeof when === 'number' ? at === when : when === 'always' && share < 1;
   const text = worst && WORDS[worst.field]?.(worst, run, isOver || isPast ? '' : ' so far');
   if (!text || (when === 'always' && share === 1)) return '';
-  return isPast ? `${text} (at ${timeText(run.world.datacenter.startsAt, at)})` : text;
+  // A sum was only read at that time.
+  const word = GROWING.has(worst.field) ? 'by' : 'at';
+  return isPast ? `${text} (${word} ${timeText(run.world.datacenter.startsAt, at)})` : text;
 };

@@ -98,13 +98,13 @@ const untrueOfVariant = (drill: Drill, trial: Trial): ScenarioProblem[] => {
   return [...untrue, ...failingAlternatives(trial), ...passingCareless(trial)];
 };
 
-export const prove = (drill: Drill): Proof => {
-  const trials = tryOut(drill);
+export const prove = (drill: Drill, verdictFor = verdictOf): Proof => {
+  const trials = tryOut(drill, verdictFor);
   const untrue = [...trials.flatMap((trial) => untrueOfVariant(drill, trial)), ...unprovenDangers(drill)];
   const examples = drill.mistakes.flatMap(({ title, example }, place) => {
     if (example === null) return [];
     const { variant, moves, answers } = example;
-    const verdict = verdictOf(
+    const verdict = verdictFor(
       drill,
       playMoves(drill, variant, moves, answers ?? drill.variants[variant].answers),
     );

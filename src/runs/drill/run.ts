@@ -39,12 +39,16 @@ export type Deeds = {
   evidence?: readonly Inquiry[];
 };
 
+export type Deed = Deeds['actions' | 'repairs'][number];
+
 export type Run = {
   readonly world: World;
   /** Counts from the takeover, and only the actions of the learner. */
   readonly tally: Tally;
   /** The actions of the learner so far, with ids. */
   readonly taken: readonly TakenAction[];
+  /** The same as they were given, by their position in the tally. */
+  readonly given: ReadonlyMap<number, Deed>;
   /** Whether a repair healed a fault, by the position of its request. It is missing until the repair ends. */
   readonly repaired: ReadonlyMap<number, boolean>;
   /** The positions of the actions in the tally whose job has failed. */
@@ -75,6 +79,7 @@ export const openRun = (
   const engine = createEngine(scenario);
   const { world } = engine;
   const taken: TakenAction[] = [];
+  const given = new Map<number, Deed>();
   const repaired = new Map<number, boolean>();
   const requested = new Map<number, { order: HealOrder; wasThere: boolean }>();
   const jobs = new Map<number, JobId>();
@@ -129,6 +134,7 @@ export const openRun = (
     if (isGuess && outcome.ok) needless.add(tally.orders.size);
     const job = (outcome as { value?: { job?: JobId } }).value?.job;
     if (job) jobs.set(tally.orders.size, job);
+    given.set(tally.orders.size, action);
     noteOrder(tally, order, tally.orders.size, outcome);
   };
 
@@ -180,6 +186,7 @@ export const openRun = (
       return tally;
     },
     taken,
+    given,
     repaired,
     failed,
     needless,

@@ -19,7 +19,7 @@ export const lookAt = (world: World, tally: Tally, conditions: readonly Conditio
 };
 
 /** Values that never go down again. */
-const GROWING = new Set(['downtime', 'longest', 'lostMemory', 'restarted', 'times', 'count']);
+export const GROWING = new Set(['downtime', 'longest', 'lostMemory', 'restarted', 'times', 'count']);
 
 const ceilingOf = ({ field, found, expected }: Finding): number =>
   GROWING.has(field) ? shareBelow(Number(found), String(expected)) : 1;

@@ -9,20 +9,15 @@ import { MINUTE, SECOND } from '../../domain/units.ts';
 import { formatDuration, formatMB, formatPercent } from '../../format/format.ts';
 import { orderIn } from '../../scenario/to-file.ts';
 import { deedsOf, type Played } from './play.ts';
+import type { Deed } from './run.ts';
 
-/**
- * A step with the parts by which two ways are compared: `label` is what was done, and `object` to what. `hasTarget`: its
- * details begin with where something goes.
- */
-export type ComparedStep = TakenStep & { label: string; object: string; hasTarget?: boolean };
+/** `deed` plays the step again. A request for evidence has none. */
+export type ComparedStep = TakenStep & { deed?: Deed };
 
 export const shownStep = (compared: ComparedStep): TakenStep => {
-  const { label: _, object: __, hasTarget: ___, ...step } = compared;
+  const { deed: _, ...step } = compared;
   return step;
 };
-
-/** Repairs and inquiries have no parts. */
-const whole = (text: string) => ({ text, label: text, object: text });
 
 /** Returns "drive letter" for `driveLetter`. */
 const spelled = (name: string): string =>
@@ -81,19 +76,17 @@ const fieldsText = (fields: object): string =>
     .join('; ');
 
 /** The text is that of the action's event in the log. */
-const wordsOf = (order: ScenarioOrder): Omit<ComparedStep, 'at' | 'kind'> => {
+const wordsOf = (order: ScenarioOrder): Pick<TakenStep, 'text' | 'details'> => {
   const { at: _, do: __, [actionOf(order.do).on ?? 'name']: subject, ...fields } = orderIn(order);
   const label = hasJob(order.do)
     ? jobLabel(order.do)
     : spelled(order.do).replace(/^./, (it) => it.toUpperCase());
   const quorum = order.do === 'changeQuorum' || order.do === 'createCluster' ? order.model : undefined;
   const details = fieldsText({ ...fields, ...(quorum && { model: MODEL_NAMES[quorum] }) });
-  const object = subject === undefined ? label : valueText(subject);
+  // The role of a LUN named Volume2 is "Volume Volume2".
+  const object = valueText(subject).replace(/^(\w+)\s(?=\1)/, '');
   return {
     text: subject === undefined ? label : `${label}: ${object}`,
-    label,
-    object,
-    hasTarget: givenIn(fields).at(0)?.[0] === 'to',
     ...(details && { details }),
   };
 };
@@ -104,10 +97,11 @@ export const stepsTaken = (
   { attempt, run }: Played,
   repairs: Verdict['repairs'],
 ): ComparedStep[] => {
-  const requests = deedsOf(drill, attempt).repairs.map(({ at }, place): ComparedStep => ({
-    at,
+  const requests = deedsOf(drill, attempt).repairs.map((deed, place): ComparedStep => ({
+    at: deed.at,
+    deed,
     kind: 'repair',
-    ...whole(repairs[place].text),
+    text: repairs[place].text,
     outcome: repairs[place].outcome,
   }));
   const evidence = deedsOf(drill, attempt).evidence.map((inquiry, place): ComparedStep => {
@@ -115,7 +109,7 @@ export const stepsTaken = (
     return {
       at: inquiry.at,
       kind: 'evidence',
-      ...whole(inquiryText(inquiry, drill.seat?.other)),
+      text: inquiryText(inquiry, drill.seat?.other),
       ...(details && { details }),
     };
   });
@@ -124,6 +118,7 @@ export const stepsTaken = (
     .map(([place, { order, refused }]): ComparedStep => ({
       at: order.at,
       kind: 'action',
+      deed: run.given.get(place)!,
       ...wordsOf(order),
       ...(refused !== null && { outcome: 'refused' }),
       ...(run.failed.has(place) && { outcome: 'failed' }),

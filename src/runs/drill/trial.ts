@@ -88,22 +88,22 @@ const carelessWays = (drill: Drill, variant: number): { way: string; moves: Move
 };
 
 /** A careless learner takes the answers that stand first in the first attempt that has this variant. */
-const carelessIn = (drill: Drill, variant: number): Trial['careless'] => {
+const carelessIn = (drill: Drill, variant: number, verdictFor: typeof verdictOf): Trial['careless'] => {
   const answers = drill.questions.map((question) => answersInOrder(question, variant)[0].answer);
   return carelessWays(drill, variant).map(({ way, moves }) => ({
     way,
-    verdict: verdictOf(drill, playMoves(drill, variant, moves, answers)),
+    verdict: verdictFor(drill, playMoves(drill, variant, moves, answers)),
   }));
 };
 
-export const tryOut = (drill: Drill): Trial[] =>
+export const tryOut = (drill: Drill, verdictFor = verdictOf): Trial[] =>
   drill.variants.map(({ alternatives = [], answers }, variant) => ({
     variant,
-    solution: verdictOf(drill, playSolution(drill, variant)),
-    idle: verdictOf(drill, playMoves(drill, variant, [], [])),
+    solution: verdictFor(drill, playSolution(drill, variant)),
+    idle: verdictFor(drill, playMoves(drill, variant, [], [])),
     alternatives: alternatives.map(({ solution }) =>
-      verdictOf(drill, playMoves(drill, variant, solution, answers)),
+      verdictFor(drill, playMoves(drill, variant, solution, answers)),
     ),
     // The first format makes no promise about them.
-    careless: drill.format ? carelessIn(drill, variant) : [],
+    careless: drill.format ? carelessIn(drill, variant, verdictFor) : [],
   }));

@@ -2,21 +2,22 @@
 import { FAULT_CATALOGUE } from '../../domain/faults.ts';
 import { faultSubject } from '../../domain/outages/fact-text.ts';
 import type { Verdict } from '../../domain/learn/attempt.ts';
-import { FULL_SCORE, PASSING_SCORE, type Check, type Drill } from '../../domain/learn/drill.ts';
+import { PASSING_SCORE, type Check, type Drill } from '../../domain/learn/drill.ts';
 import { repairIn } from '../../domain/learn/repairs.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
 import type { ActiveFault } from '../../domain/records/management.ts';
+import { timeText } from '../../domain/text/clock-text.ts';
+import { DAY, type SimMs } from '../../domain/units.ts';
 import { nameIn } from '../../engine/checks/names.ts';
 import { factOf } from '../../engine/kernel/history.ts';
 import { dangerousAnswers, questionParts } from './answers.ts';
-import { costliestOf, whenText } from './costliest.ts';
 import { downtimeBesides, filled, leftDownIn } from './figures.ts';
 import { deedsOf, playSolution, type Played } from './play.ts';
 import { progressOf } from './progress.ts';
 import { endOfRepair } from './repair-outcome.ts';
 import type { Run } from './run.ts';
 import { capped, rowsOf, scoreOf, type Charged, type Part } from './score.ts';
-import { shownStep, stepsTaken } from './steps-taken.ts';
+import { shownStep, stepsTaken, type ComparedStep } from './steps-taken.ts';
 
 const MOST_MISTAKES = 2;
 
@@ -65,6 +66,15 @@ const feedbackOf = (drill: Drill, played: Played, meetsAll: boolean): Verdict['m
   return [...dangers, ...others].slice(0, Math.max(MOST_MISTAKES, dangers.length));
 };
 
+export const whenText = ({ world }: Run, at: SimMs): string => {
+  const { startsAt } = world.datacenter;
+  const day = new Date(Date.parse(`${startsAt}Z`) + at).toLocaleDateString('en', {
+    weekday: 'long',
+    timeZone: 'UTC',
+  });
+  return `${world.now > DAY ? `on ${day} at` : 'at'} ${timeText(startsAt, at)}`;
+};
+
 /** A learner cannot inject faults, so all that are in effect were hidden. One that came after the takeover says so. */
 const remainingIn = ({ takeoverMs }: Drill, run: Run): string[] => {
   const { world } = run;
@@ -85,13 +95,17 @@ const remainingIn = ({ takeoverMs }: Drill, run: Run): string[] => {
   );
 };
 
+export const stepsOf = (drill: Drill, played: Played): ComparedStep[] =>
+  stepsTaken(drill, played, repairsOf(drill, played));
+
+/** What the solution leaves down may stay down. */
+export const excusedIn = ({ format }: Drill, solution: Run): string[] => (format ? leftDownIn(solution) : []);
+
+/** It has no moment that cost most, which takes many replays: see `explainedVerdict`. */
 export const verdictOf = (drill: Drill, played: Played): Verdict => {
   const { attempt, run } = played;
   const variant = drill.variants[attempt.variant];
-  const model = playSolution(drill, attempt.variant);
-  const solution = model.run;
-  const stepsOf = (one: Played) => stepsTaken(drill, one, repairsOf(drill, one));
-  const steps = stepsOf(played);
+  const solution = playSolution(drill, attempt.variant).run;
   const checks = drill.checks.map((check) => checkPart(run, check));
   const questions = questionParts(drill, attempt);
   const meetsAll = checks.every(({ share }) => share === 1);
@@ -100,8 +114,7 @@ export const verdictOf = (drill: Drill, played: Played): Verdict => {
   const rows = mistakes.some(({ dangerous }) => dangerous) ? capped(earned) : earned;
   const score = scoreOf(rows);
   const remaining = remainingIn(drill, run);
-  // What the solution leaves down may stay down.
-  const excused = drill.format ? leftDownIn(solution) : [];
+  const excused = excusedIn(drill, solution);
   const [own, par] = [run, solution].map((one) => downtimeBesides(one, excused));
   return {
     score,
@@ -111,17 +124,13 @@ export const verdictOf = (drill: Drill, played: Played): Verdict => {
     rows,
     mistakes,
     ...(remaining.length > 0 && { remaining }),
-    // Downtime that every check allows has cost nothing.
-    costliest:
-      meetsAll || score === FULL_SCORE
-        ? null
-        : costliestOf({ run, steps }, { run: solution, steps: stepsOf(model) }),
+    costliest: null,
     downtimeMs: own.ms,
     parMs: par.ms,
     ...(own.stillDown > 0 && { stillDown: own.stillDown }),
     ...(par.stillDown > 0 && { parStillDown: par.stillDown }),
     repairs: repairsOf(drill, played),
-    steps: steps.map(shownStep),
+    steps: stepsOf(drill, played).map(shownStep),
     solution: variant.steps,
     ...(variant.alternatives && { alternatives: variant.alternatives.map(({ steps }) => steps) }),
   };

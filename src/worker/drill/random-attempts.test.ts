@@ -6,6 +6,7 @@ import { EVIDENCE_KINDS } from '../../domain/learn/evidence.ts';
 import { objectsIn, requestFor } from '../../domain/learn/repairs.ts';
 import { diceOf } from '../../engine/testing/dice.ts';
 import { mixOf, ORDERS } from '../../engine/testing/random-orders.ts';
+import { explainedVerdict } from '../../runs/drill/costliest.ts';
 import { judge } from '../../runs/drill/judge.ts';
 import { deedsOf, runOf } from '../../runs/drill/play.ts';
 import { bundledDrill } from '../../runs/drill/testing/drills.ts';
@@ -90,7 +91,7 @@ it.each(SEEDS)(
 
     expect((await room.shown()).debrief).toEqual({
       attempt,
-      verdict: judge(drill, attempt),
+      verdict: judge(drill, attempt, explainedVerdict),
       text: drill.debrief,
     });
     replay.catchUp(deedsOf(drill, attempt), end);

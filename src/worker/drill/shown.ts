@@ -12,6 +12,7 @@ import {
 import type { Debrief, ShownDrill, ShownRepair, Sitting } from '../../domain/learn/exercise.ts';
 import { repairIn } from '../../domain/learn/repairs.ts';
 import type { SimMs } from '../../domain/units.ts';
+import { explainedVerdict } from '../../runs/drill/costliest.ts';
 import { judge, type Judge } from '../../runs/drill/judge.ts';
 import { deedsOf } from '../../runs/drill/play.ts';
 import { endOfRepair } from '../../runs/drill/repair-outcome.ts';
@@ -57,7 +58,7 @@ const debriefs = new WeakMap<Attempt, Debrief>();
 
 const debriefOf = ({ drill, attempt }: Sitting): Debrief => {
   if (!debriefs.has(attempt))
-    debriefs.set(attempt, { verdict: judge(drill, attempt), attempt, text: drill.debrief });
+    debriefs.set(attempt, { verdict: judge(drill, attempt, explainedVerdict), attempt, text: drill.debrief });
   return debriefs.get(attempt)!;
 };
 

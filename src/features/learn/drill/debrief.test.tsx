@@ -1,7 +1,9 @@
-import { cleanup, render } from '@testing-library/react';
-import { afterEach, expect, it } from 'vitest';
+import { act, cleanup, render } from '@testing-library/react';
+import { afterEach, expect, it, vi } from 'vitest';
 import type { Verdict } from '../../../domain/learn/attempt.ts';
-import { Downtime } from './debrief.tsx';
+import type { ShownDrill } from '../../../domain/learn/exercise.ts';
+import { recordScore } from '../progress-store.ts';
+import { Downtime, Score } from './debrief.tsx';
 
 afterEach(cleanup);
 
@@ -17,3 +19,16 @@ it.each([
     expect([...container.querySelectorAll('dt')].map(({ textContent }) => textContent)).toEqual(names);
   },
 );
+
+it('given a full storage, when the score cannot be stored, then the debrief says so', () => {
+  const verdict = { score: 100, passed: true, rows: [], mistakes: [], downtimeMs: 0, parMs: 0 };
+  const { container } = render(<Score verdict={verdict as unknown as Verdict} drill={{} as ShownDrill} />);
+  expect(container.textContent).toContain('Learn keeps your best score.');
+  const full = vi.spyOn(Object.getPrototypeOf(localStorage) as Storage, 'setItem').mockImplementation(() => {
+    throw new DOMException('', 'QuotaExceededError');
+  });
+  act(() => recordScore('empty-a-host', 100));
+  full.mockRestore();
+  expect(container.textContent).toContain('could not store your score');
+  expect(container.textContent).not.toContain('Learn keeps');
+});

@@ -8,6 +8,7 @@ import { formatCount, formatDuration } from '../../../format/format.ts';
 import { useClockText } from '../../../store/clock.ts';
 import { Button } from '../../../ui/button.tsx';
 import { StatusBadge, StatusShape } from '../../../ui/status-badge.tsx';
+import { useProgress } from '../progress-store.ts';
 import { Marked, Prose } from '../prose.tsx';
 import { Figure, PageTop, Section } from './section.tsx';
 import { StepsTaken } from './steps-taken.tsx';
@@ -15,11 +16,12 @@ import { StepsTaken } from './steps-taken.tsx';
 const downtimeText = (ms: number, stillDown?: number): string =>
   stillDown ? `${formatCount(stillDown)} still down` : ms === 0 ? '0 s' : formatDuration(ms);
 
-const recordText = ({ isRetry, learner }: ShownDrill): string => {
+const recordText = ({ isRetry, learner }: ShownDrill, isStored: boolean): string => {
   if (learner !== undefined) return `In this debrief, “you” is ${learner}.`;
-  return isRetry
-    ? 'You had seen the debrief, so this score is not recorded.'
-    : 'Learn keeps your best score.';
+  if (isRetry) return 'You had seen the debrief, so this score is not recorded.';
+  return isStored
+    ? 'Learn keeps your best score.'
+    : 'This browser could not store your score, so it is lost when you close or reload the page. To keep it, open Learn and choose Progress, then Save to a file.';
 };
 
 /** Doing nothing can cause less downtime than the task does, so only a learner who reached the goals sees the par. */
@@ -44,9 +46,10 @@ export function Downtime({ verdict, format }: { verdict: Verdict; format: ShownD
   );
 }
 
-function Score({ verdict, drill }: { verdict: Verdict; drill: ShownDrill }) {
+export function Score({ verdict, drill }: { verdict: Verdict; drill: ShownDrill }) {
   const isDangerous = verdict.mistakes.some(({ dangerous }) => dangerous);
   const { score, passed } = verdict;
+  const { trouble } = useProgress();
   return (
     <PageTop label="Result">
       <dl className="drill-figures">
@@ -61,7 +64,7 @@ function Score({ verdict, drill }: { verdict: Verdict; drill: ShownDrill }) {
         {isDangerous
           ? 'A dangerous answer or action fails the drill, whatever the points. '
           : !passed && `${PASSING_SCORE} points pass. `}
-        {recordText(drill)}
+        {recordText(drill, trouble !== 'blocked')}
       </p>
       <Downtime verdict={verdict} format={drill.format} />
     </PageTop>

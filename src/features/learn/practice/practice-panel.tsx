@@ -73,18 +73,15 @@ function Course({ one, played, until }: CourseProps) {
             <li key={at}>
               {stepText(one.steps[place], hosts)}
               {events.map(
-                (event) =>
+                (event, index) =>
                   event.at <= until && (
                     <p key={event.text} className="ui-muted">
                       {event.text}.
+                      {isWitnessLeftOut &&
+                        index === 0 &&
+                        ' This count leaves out the witness: its owner was lost, and the nodes had enough votes without it.'}
                     </p>
                   ),
-              )}
-              {isWitnessLeftOut && events[0].at <= until && (
-                <p className="ui-muted">
-                  The count leaves out the witness: its owner was lost, and the nodes had enough votes without
-                  it.
-                </p>
               )}
             </li>
           ),

@@ -228,7 +228,7 @@ const atRest = (state: DatacenterState, outage: Outage | null, problems: readonl
   if (state.veiled)
     return {
       tone: 'info',
-      sentence: 'No host or virtual machine reports a problem.',
+      sentence: 'No outage is reported.',
       detail: `${detail} A drill hides its faults.`,
     };
   const late = [...state.tables.servers.values()].find(({ reachableAt }) => reachableAt > state.at);

@@ -41,7 +41,7 @@ function Replicated({ vm }: { vm: Vm }) {
     mode === 'paused' ? at : Math.floor(Date.now() / RENEW_MS),
   );
   const { health, because } = vm.replica!;
-  const { data: report } = useReplica(vm.id, `${fresh} ${because}`, !isVeiled);
+  const { data: report } = useReplica(vm.id, `${fresh} ${because} ${isVeiled}`);
   return (
     <div>
       <dt>{vm.name}</dt>

@@ -72,6 +72,7 @@ const layers: Record<string, Layer> = {
       'threads',
       'runs/what-if',
       'runs/cost',
+      'runs/years',
       'runs/play',
       'scenario',
       'engine',

@@ -70,7 +70,7 @@ test('given any kind of datacenter, then Cost fits one screen, with few words an
   const lab = await Lab.open(page, '#/cost');
   const expectFit = async (what: string, headline: RegExp) => {
     await expect(page.locator('.planning-headline')).toContainText(headline);
-    await expect(page.getByRole('group', { name: 'Break-even' })).toContainText('Cheaper');
+    await expect(page.getByRole('group', { name: 'Break-even' })).toContainText('Yours beats');
     await expect(page.getByRole('progressbar')).toBeHidden();
     await expectWithinLimits(page, what);
   };
@@ -80,6 +80,7 @@ test('given any kind of datacenter, then Cost fits one screen, with few words an
     ['two nodes', sample('two-node'), /Your two hosts/],
     ['a pool', sample('hyperconverged'), /Your four hosts/],
     ['VMware', sample('vmware-beside-hyper-v'), /Your five hosts/],
+    ['replicas', sample('replica'), /Your six hosts.*than one host with a replica/],
     ['two sites', sample('four-in-two-sites'), /Your four hosts.*more a year, and avoids \$/],
   ];
   for (const [what, file, headline] of others) {

@@ -76,7 +76,13 @@ test('given each kind of design, then Risks stays within its limits, and a fix i
     await expect(card.locator('[aria-busy=true]')).toHaveCount(0);
     await expectWithinLimits(page, what);
   };
-  for (const name of ['hyperconverged', 'four-in-two-sites', 'vmware-beside-hyper-v', 'reference'] as const) {
+  for (const name of [
+    'hyperconverged',
+    'replica',
+    'four-in-two-sites',
+    'vmware-beside-hyper-v',
+    'reference',
+  ] as const) {
     await lab.show('Overview');
     await lab.runFile(sample(name), 1_000);
     await lab.show('Risks');
@@ -133,6 +139,27 @@ test('given each kind of design, then Risks stays within its limits, and a fix i
     await card.getByRole('button', { name: 'Repair HVNODE02' }).click();
     await page.getByRole('button', { name: 'Undo the last change' }).waitFor();
     await expect(page.getByRole('heading', { name: /^Survives the loss of any one host/ })).toBeVisible();
+  });
+
+  await test.step('a pool gets a replica site, which Cost shows beside the earlier design', async () => {
+    await lab.show('Overview');
+    await lab.runFile(sample('hyperconverged'), 1_000);
+    await lab.show('Risks');
+    await tiles.filter({ hasText: 'Fix: a replica site' }).click();
+    await expect(card).toContainText(/The failover is manual.*Costs \$[\d,]+ over three years\. Saves/);
+    await card.getByRole('button', { name: 'Compare' }).click();
+    await expect(page.getByRole('status', { name: 'Result' })).toContainText('instead of staying down');
+    await page.getByRole('dialog').getByRole('button', { name: 'Add the replica site' }).click();
+    await expect(tiles.filter({ hasText: 'A site fails' })).toContainText('Manual failover');
+    await analyzed(page);
+    await lab.show('Cost');
+    await expect(page.getByRole('columnheader', { name: /^Before the change/ })).toBeVisible();
+    await page.getByLabel('Cost of a working hour').fill('50k');
+    await page.keyboard.press('Enter');
+    await expect(page.getByRole('group', { name: 'Break-even' })).toContainText('your figure');
+    await lab.show('Risks');
+    await expect(tiles.first()).toBeVisible();
+    await expect(page.getByText('The datacenter has changed since.')).toBeHidden();
   });
 
   await test.step('an import', async () => {

@@ -91,7 +91,7 @@ describe('footnotes', () => {
     expect(beforeDetails(analysis).endsWith(beforeDetails(imported.analysis))).toBe(true);
     expect([sortedPoints(analysis).known, footnotesOf(analysis)]).toEqual([
       [],
-      ['array', 'power'].map((part) =>
+      ['array.*Hyper-V Replica', 'whole site.*Hyper-V Replica'].map((part) =>
         expect.stringMatching(`4 virtual machines stay down after the loss of .*${part}`),
       ),
     ]);

@@ -4,15 +4,10 @@ import { isServing } from '../domain/machines/vm-status.ts';
 import { fileOf } from '../domain/new-datacenter/file.ts';
 import { usualPool } from '../domain/new-datacenter/pool.ts';
 import { changed, FIRST_VALUES, type FormValues } from '../domain/new-datacenter/values.ts';
-import { REPLICAS_NOT_COUNTED } from '../domain/replica/text.ts';
 import { createEngine } from '../engine/engine.ts';
 import { checkInvariants } from '../engine/invariants.ts';
-import { planIn } from '../runs/cost/plan.ts';
-import { settingOf } from '../runs/years/serve.ts';
 import { valuesIn } from '../scenario/form-file.ts';
 import { parseScenario } from '../scenario/parse.ts';
-import { productDatacenter } from './product-datacenters.ts';
-import { costHeadline } from '../domain/money/side-by-side.ts';
 
 const DESIGNS: Partial<FormValues>[][] = [
   [{ os: '2012R2' }, { volumes: 'luns' }],
@@ -45,12 +40,4 @@ it.each(
 it('given a replica site, when a version without Hyper-V Replica is chosen, then there is one site', () => {
   const values = changed(changed(FIRST_VALUES, { os: '2022' }), { secondSite: 'replicaHost' });
   expect(changed(values, { os: '2008R2' }).secondSite).toBe('none');
-});
-
-it('given replicas, then the cost and the years say that they do not count them', () => {
-  const { world } = createEngine(productDatacenter('replica'));
-  const plan = planIn(world)!;
-  expect(plan.verdict).toContain(REPLICAS_NOT_COUNTED);
-  expect(costHeadline({ prices: plan, plan }).detail).toBe(REPLICAS_NOT_COUNTED);
-  expect(settingOf(world, 'seed').hasReplicas).toBe(true);
 });

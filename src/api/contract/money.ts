@@ -99,6 +99,7 @@ const design = shows<DesignCost>()({
     ramGB: about(z.number().nullable(), 'The memory of each host; null if they differ, or if there are none'),
     storage: z.enum(['local', 'array', 'pool']),
     sites: z.int(),
+    replicaHosts: about(z.int().optional(), 'The hosts that only keep replicas'),
   }),
   items: about(
     z.array(z.object({ name: z.string(), count: z.int(), amount })),

@@ -20,20 +20,20 @@ export type ChangeValue = {
 };
 
 const UPGRADE = 'The upgrade itself is not included.';
-const SHARE = 'The file share of the witness is taken to exist.';
-const SPACE = 'The drives are taken to have room for it.';
+const SHARE = 'File share not included.';
+const SPACE = 'We assume that the drives have room.';
 
 /** What the price lists do not know. */
 const NOT_PRICED: Partial<Record<ChangeKind, string>> = {
   r2: UPGRADE,
   newestVersion: UPGRADE,
   liveMigration: UPGRADE,
-  heartbeatMonitoring: 'An upgrade of Windows Server, if it is needed, has no price.',
-  processorCompatibility: 'An upgrade of Windows Server, if it is needed, has no price.',
+  heartbeatMonitoring: 'An upgrade of Windows Server, if it is needed, is not included.',
+  processorCompatibility: 'An upgrade of Windows Server, if it is needed, is not included.',
   witness: SHARE,
   outsideWitness: SHARE,
-  sameProcessors: 'The exchange of processors has no price.',
-  fasterStorage: 'Faster ports and switches have the price of the present ones.',
+  sameProcessors: 'The new processors are not included.',
+  fasterStorage: 'Faster ports and switches are priced like the present ones.',
   raid6: SPACE,
   threeWayMirror: SPACE,
   nestedMirror: SPACE,

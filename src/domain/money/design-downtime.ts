@@ -30,7 +30,13 @@ export type Harm = {
 
 const LONG_MS = 4 * HOUR;
 /** The bad year is found among so many drawn years, or fewer if those would have more than so many failures. */
-const DRAWN = { years: 20_000, failures: 100_000, leastYears: 200 };
+const DRAWN = {
+  years: 20_000,
+  failures: 100_000,
+  leastYears: 200,
+  /** Between the seeds of one kind. It is fixed, so that a new kind of failure leaves the draws of the others alone. */
+  stride: 12,
+};
 /** Failures that cost less than this share of the dearest count with their mean, which saves most of the draws. */
 const SLIGHT = 0.01;
 const BAD_YEAR = 19 / 20;
@@ -96,7 +102,7 @@ const badYearOf = (harms: readonly Harm[], money: Money): number => {
   for (const harm of costly) {
     const place = counted.get(harm.name) ?? 0;
     counted.set(harm.name, place + 1);
-    let drawn = mix(RATE_NAMES.indexOf(harm.name) + RATE_NAMES.length * place + 1);
+    let drawn = mix(RATE_NAMES.indexOf(harm.name) + DRAWN.stride * place + 1);
     const draw = () => (mix(Math.imul((drawn += 1), 0x9e3779b1)) + 0.5) / 2 ** 32;
     const wait = () => -Math.log(draw()) / harm.perYear;
     for (let at = wait(); at < years; at += wait()) costs[Math.floor(at)] += drawnCost(harm, money, draw);

@@ -1,6 +1,6 @@
 /** What a design costs to buy, set up and run. */
 import { sumOf } from '../../format/numbers.ts';
-import { devicesOf, hasLocalDisks, type Design, type DesignArray, type Pool } from './designs.ts';
+import { asLicensed, devicesOf, hasLocalDisks, type Design, type DesignArray, type Pool } from './designs.ts';
 import type { Money } from './money.ts';
 import { drivesPrice, type PriceList } from './price-lists.ts';
 
@@ -114,7 +114,7 @@ export const priceOf = (design: Design, list: PriceList, money: Money): Price =>
     computers: sumOf(computers, ({ amount }) => amount),
     licenses:
       (singles.filter(({ isWindows }) => isWindows).length + outside) * server.windows +
-      sumOf(pools, (pool) => list.licenses(pool, money)),
+      sumOf(pools, (pool) => list.licenses(asLicensed(pool), money)),
     setup: money.projectHour * sumOf(pools, (pool) => setupHours(pool, money)),
     runningPerYear:
       money.administrator * administrators +

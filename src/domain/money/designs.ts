@@ -4,7 +4,7 @@ import { sumOf } from '../../format/numbers.ts';
 import { HOST_RESERVE_MB, vmMemoryMB } from '../hosts/memory.ts';
 import type { ArrayId, HostId, VmId } from '../ids.ts';
 
-export const DESIGN_KEYS = ['open', 'servers', 'host', 'two', 'four', 'standby', 'pair'] as const;
+export const DESIGN_KEYS = ['open', 'servers', 'host', 'two', 'four', 'standby', 'pair', 'replica'] as const;
 export type DesignKey = (typeof DESIGN_KEYS)[number];
 
 /** `processors`: how many it keeps busy at its peak. */
@@ -42,7 +42,16 @@ export type Pool = {
   movesLive: boolean;
   /** Storage Spaces Direct needs the Datacenter edition. */
   needsDatacenter?: boolean;
+  /** The workloads of other pools whose replicas it keeps. */
+  replicas?: Workload[];
 };
+
+/** Replicas are licensed like the virtual machines that they become. */
+export const asLicensed = (pool: Pool): Pool =>
+  pool.replicas ? { ...pool, workloads: [...pool.workloads, ...pool.replicas] } : pool;
+
+const isForReplicas = ({ workloads, replicas }: Pool): boolean =>
+  workloads.length === 0 && replicas !== undefined;
 
 /** `holds`: the disks of virtual machines, only those that guest clusters share, or only copies, if anything. */
 export type DesignArray = {
@@ -77,7 +86,12 @@ export type Design = DesignName & {
 };
 
 /** What the other designs take over from the open one besides its hardware. */
-export type Alike = { movesLive: boolean; hasPools: boolean; sharedByGuests: ReadonlySet<ArrayId> };
+export type Alike = {
+  movesLive: boolean;
+  hasPools: boolean;
+  hasReplica?: boolean;
+  sharedByGuests: ReadonlySet<ArrayId>;
+};
 
 /** The drive of the price list. */
 export const DRIVE_GB = 3_840;
@@ -98,11 +112,11 @@ export const hasLocalDisks = ({ arrays }: Design): boolean =>
 export const devicesOf = ({ arrays }: Design): DesignArray[] =>
   arrays.filter(({ drivesMB }) => drivesMB === undefined);
 
-const memoryOf = ({ ramMB }: Workload): number => vmMemoryMB(ramMB);
+const memoryOf = ({ ramMB }: Pick<Workload, 'ramMB'>): number => vmMemoryMB(ramMB);
 
 /** Gives the largest first to the part that has the least memory in use. */
-export const spread = (workloads: readonly Workload[], count: number): Workload[][] => {
-  const parts = Array.from({ length: count }, () => ({ usedMB: 0, own: [] as Workload[] }));
+export const spread = <W extends Pick<Workload, 'ramMB'>>(workloads: readonly W[], count: number): W[][] => {
+  const parts = Array.from({ length: count }, () => ({ usedMB: 0, own: [] as W[] }));
   for (const one of workloads.toSorted((a, b) => b.ramMB - a.ramMB)) {
     const emptiest = parts.reduce((a, b) => (b.usedMB < a.usedMB ? b : a));
     emptiest.usedMB += memoryOf(one);
@@ -111,9 +125,9 @@ export const spread = (workloads: readonly Workload[], count: number): Workload[
   return parts.map(({ own }) => own);
 };
 
-/** The most frequent kind of host. */
+/** The most frequent kind of host, leaving out those that only keep replicas. */
 const usualHost = ({ pools }: Design): HostSize => {
-  const hosts = pools.flatMap((pool) => pool.hosts);
+  const hosts = pools.flatMap((pool) => (isForReplicas(pool) ? [] : pool.hosts));
   const kinds = Map.groupBy(hosts, ({ logicalCpus, ramGB }) => `${logicalCpus} ${ramGB}`);
   return [...kinds.values()].reduce((a, b) => (b.length > a.length ? b : a))[0];
 };
@@ -174,11 +188,12 @@ const poolsOf = (open: Design, nodes: number, movesLive: boolean): Pool[] => {
 };
 
 /**
- * The usual designs, in one site, with the hosts and arrays of the open one. Where one host or cluster is too small for
+ * The usual designs, all but the last in one site, with the hosts and arrays of the open one. Where one host or cluster is too small for
  * the workloads, a design has several. Guest clusters belong to the applications, so every design keeps their array.
  * In place of Storage Spaces Direct, they have an array of the same usable size.
  */
-export const usualDesigns = (open: Design, { movesLive, hasPools, sharedByGuests }: Alike): Design[] => {
+export const usualDesigns = (open: Design, alike: Alike): Design[] => {
+  const { movesLive, hasPools, hasReplica, sharedByGuests } = alike;
   const common = { workloads: open.workloads, sites: 1, outside: open.outsideInOneSite ?? open.outside };
   const arrays = open.arrays.map((array) => ({ ...array, drivesMB: undefined }));
   const forGuests = arrays.flatMap((array) =>
@@ -208,6 +223,16 @@ export const usualDesigns = (open: Design, { movesLive, hasPools, sharedByGuests
     pools: alone.map((pool) => ({ ...pool, hosts: [pool.hosts[0], pool.hosts[0]] })),
     arrays: forGuests,
   };
+  const replica: Design = {
+    ...standby,
+    key: 'replica',
+    ...(alone.length === 1
+      ? single('Host and replica', 'one host with a replica')
+      : several(`${formatCount(alone.length)} hosts with replicas`)),
+    sites: 2,
+    // A new site gets its own domain controller.
+    outside: open.outside + Number(open.sites === 1 && open.outside > 0),
+  };
   const two = clusters('two', 2);
   const pair: Design = {
     ...common,
@@ -228,11 +253,22 @@ export const usualDesigns = (open: Design, { movesLive, hasPools, sharedByGuests
     clusters('four', 4),
     standby,
     ...(hasPools ? [pair] : []),
+    // The shared disk of a guest cluster is not replicated.
+    ...(hasReplica && forGuests.length === 0 ? [replica] : []),
   ];
 };
 
 /** What a sketch of a design shows. `ramGB`: of each host; null if they differ, or if there are none. */
-export type DesignShape = { ramGB: number | null; storage: 'local' | 'array' | 'pool'; sites: number };
+export type DesignShape = {
+  ramGB: number | null;
+  storage: 'local' | 'array' | 'pool';
+  sites: number;
+  /** So many of the hosts only keep replicas. */
+  replicaHosts?: number | undefined;
+};
+
+const replicaHostsOf = ({ pools }: Design): number =>
+  sumOf(pools.filter(isForReplicas), ({ hosts }) => hosts.length);
 
 export const shapeOf = (design: Design): DesignShape => {
   const sizes = [...new Set(design.pools.flatMap(({ hosts }) => hosts.map(({ ramGB }) => ramGB)))];
@@ -241,6 +277,7 @@ export const shapeOf = (design: Design): DesignShape => {
     ramGB: sizes.length === 1 ? sizes[0] : null,
     storage: hasPool ? 'pool' : hasLocalDisks(design) ? 'local' : 'array',
     sites: design.sites,
+    ...(replicaHostsOf(design) > 0 && { replicaHosts: replicaHostsOf(design) }),
   };
 };
 
@@ -270,11 +307,12 @@ export const equipmentText = (design: Design, open: Design): string => {
           clusters === 0 ? 'no cluster' : clusters > 1 && formatQuantity(clusters, 'cluster'),
           storageText(design),
           design.sites > 1 && formatQuantity(design.sites, 'site'),
+          pools.some(({ replicas }) => replicas) && 'Hyper-V Replica',
         ]
       : [
           `${formatQuantity(hosts.length, 'host')} with ${memory}`,
           storageText(design),
-          open.sites > 1 && 'one site',
+          design.sites > 1 ? formatQuantity(design.sites, 'site') : open.sites > 1 && 'one site',
           pools.length > 0 && like.isEsx && 'Hyper-V',
         ];
   return parts.filter(Boolean).join(', ');

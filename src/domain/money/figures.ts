@@ -96,7 +96,11 @@ export const FIGURES: Record<FigureName, Figure> = {
     perCustomers: row('count', 0, 10_000_000)('Customers for whom sales and penalties are given', 0),
     costOfHour: row('amount', 0, 100_000_000)('Cost of an hour, averaged over nights and weekends', 0),
     backupHours: row('number', 0, 720)('Hours between backups that leave the site', 24),
-    lostDataPercent: row('percent', 0, 1_000)('Cost of an hour of lost data, against one of downtime', 100),
+    lostDataPercent: row(
+      'percent',
+      0,
+      1_000,
+    )('Cost of an hour of lost data, as a share of an hour of downtime', 100),
     leavingPercent: percent('Customers who leave for each day of an outage', 0),
     patienceHours: row('number', 0, 720)('Hours of an outage before customers leave', 4),
     customersValue: amount('Value of all customers', 0),
@@ -107,7 +111,7 @@ export const FIGURES: Record<FigureName, Figure> = {
       server: amount('Server for one workload', 4_000),
       host: amount('Host with up to 8 cores and 32 GB', 7_500),
       largeHost: amount('Large host: more cores and 32 GB', 15_000),
-      memoryPerGB: amount('Each GB of memory more or less', 60),
+      memoryPerGB: amount('Memory, per GB added or removed', 60),
       localDisks: amount('Disks for a host without an array', 1_800),
       array: amount('Storage array, such as MD3000i', 18_000),
       largeArray: amount('Storage array, such as EqualLogic or CLARiiON', 45_000),
@@ -122,8 +126,8 @@ export const FIGURES: Record<FigureName, Figure> = {
     {
       serverToday: price('Server for one workload', 5_000),
       hostToday: price('Host with 32 cores and 512 GB', 15_000),
-      coreToday: price('Each core more or less', 125),
-      memoryToday: price('Each GB of memory more or less', 8),
+      coreToday: price('Processors, per core added or removed', 125),
+      memoryToday: price('Memory, per GB added or removed', 8),
       driveToday: price('Flash drive of 3.84 TB', 1_000),
       arrayToday: price('Flash array of 20 TB', 30_000),
       switchToday: price('Storage switch', 8_000),
@@ -132,8 +136,8 @@ export const FIGURES: Record<FigureName, Figure> = {
   ),
   ...inGroup('Hardware', {
     networkPort: price('Network or storage port, beyond two in a host', 100, 250),
-    networkSwitch: price('Switch of a further network', 450, 2_000),
-    controllerPercent: percent('Second controller, of the price of an array', 25),
+    networkSwitch: price('Switch for an additional network', 450, 2_000),
+    controllerPercent: percent('Second controller, as a share of the array’s price', 25),
   }),
   ...inGroup(
     'Licenses',
@@ -164,21 +168,21 @@ export const FIGURES: Record<FigureName, Figure> = {
     coolingPercent: row('percent', 0, 1_000)('Cooling, on top of electricity', 100, 56),
     rackUnit: amount('Rack unit, per year', 300),
     administrator: amount('Administrator, per year', 85_000, 96_800),
-    sitePerYear: amount('Further site with its line, per year', 12_000),
-    supportPercent: percent('Four-hour support, of the hardware per year', 10),
-    nextDaySupportPercent: percent('Next-day support, of the hardware per year', 5),
-    serversPerAdministrator: perAdministrator('Servers per administrator', 45),
+    sitePerYear: amount('Additional site with its link, per year', 12_000),
+    supportPercent: percent('Four-hour support per year, as a share of the hardware price', 10),
+    nextDaySupportPercent: percent('Next-day support per year, as a share of the hardware price', 5),
+    serversPerAdministrator: perAdministrator('Physical servers per administrator', 45),
     vmsPerAdministrator: perAdministrator('Virtual machines per administrator', 76),
   }),
   ...inGroup('Setup', {
     projectHour: amount('Hour of project work', 50, 65),
     hoursPerVm: hours('Hours per virtual machine', 4),
     hoursPerCluster: hours('Hours for a cluster of two nodes', 24),
-    hoursPerNode: hours('Hours for each further node', 4),
+    hoursPerNode: hours('Hours for each additional node', 4),
   }),
   ...inGroup('Failures', {
     ...failures,
-    siteDecisionMinutes: minutes('Minutes until a site is failed over by hand', 10),
+    siteDecisionMinutes: minutes('Minutes until an administrator fails over a site', 10),
     nextDayHours: row('number', 1, 720)('Hours to repair on the next business day', 36),
     standbyMinutes: row('number', 1, 1_440)('Minutes until a standby host takes over', 60),
     standbyCopyMinutes: minutes('Minutes between copies to a standby host', 1_440, 5),
@@ -202,6 +206,15 @@ export const figuresOf = (priceYear: PriceYear): FigureName[] =>
 /** Whether it counts toward the price of a design, and not toward its losses. */
 export const isOfPrices = (name: FigureName): boolean =>
   ['Hardware', 'Licenses', 'Operation', 'Setup'].includes(FIGURES[name].group);
+
+export const FIGURES_COMMAND = 'Change cost figures';
+
+/** The entered figures that can change a tile or a price of Risks, as one text. The cost of an hour is none of them. */
+export const figuresOfRisks = (own: OwnMoney = {}): string =>
+  JSON.stringify([
+    own.currency,
+    FIGURE_NAMES.map((name) => FIGURES[name].group !== 'Company' && name !== 'costOfHour' && own[name]),
+  ]);
 
 /** These defaults grow with the datacenter. */
 export const isOfSize = (name: FigureName): boolean => name === 'employees' || name === 'salesPerDay';

@@ -98,6 +98,10 @@ export type Figures = {
   siteDestroyedMinutes: number;
   standbyMinutes: number;
   standbyCopyMinutes: number;
+  controllerFailsPerYear: number;
+  controllerFailsMinutes: number;
+  witnessFailsPerYear: number;
+  witnessFailsMinutes: number;
 };
 
 export type FigureName = keyof Figures;

@@ -10,7 +10,7 @@ const recalled = (source: string) => `Not checked; recalled from ${source}`;
 const STAFFING = read('ASG, server virtualization TCO example, 2016');
 const SUPPORT = read('TechTarget, on hardware service contracts: 10 to 30 %');
 const HARDWARE = 'Our estimate for 2025; quotes vary by 40 % or more';
-const VMWARE = 'Unsure by a third or more: license advisers, 2025';
+const VMWARE = 'May be off by a third or more: license advisers, 2025';
 const WINDOWS = quoted('Microsoft’s price list, 2025');
 
 /** Whatever is not listed is our own assumption. */
@@ -60,9 +60,9 @@ export const isOptional = (name: FigureName): boolean =>
 const WITHOUT: Partial<Record<FigureName, string>> = {
   costOfWorkingHour: 'If empty, calculated from work and sales',
   costOfHour: 'If empty, a working hour takes its place',
-  dependencePercent: 'If empty, as the services say',
-  leavingPercent: '0: nobody leaves',
-  customersValue: '0: customers who leave have no price',
+  dependencePercent: 'If empty, calculated from the services',
+  leavingPercent: '0: no customers leave',
+  customersValue: '0: lost customers are not counted',
   quote: 'If empty, list prices apply',
   perCustomers: '0: they do not grow with customers',
   termYears: 'From 3 to 5',

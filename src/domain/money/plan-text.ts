@@ -71,17 +71,19 @@ const boughtText = (plan: CostPlan): string => {
     [own, rival].map((one) => (one[part] === 0 ? 'none' : minutesText(one[part]).toLowerCase())),
   );
   const planned =
-    restarts[0] === restarts[1] ? '' : `, and planned restarts ${restarts[0]} against ${restarts[1]}`;
-  return `${capital(costs(own))} ${apart(plan.breakEvens[0].extraPerYear, plan)} a year to buy and run. A server’s unplanned downtime a year is ${down[0]} against ${down[1]}${planned}.`;
+    restarts[0] === restarts[1]
+      ? ''
+      : `, and its planned downtime is ${restarts[0]} instead of ${restarts[1]}`;
+  return `${capital(costs(own))} ${apart(plan.breakEvens[0].extraPerYear, plan)} a year to buy and run. The average virtual machine’s unplanned downtime a year is ${down[0]} instead of ${down[1]}${planned}.`;
 };
 
 const breakEvenText = (plan: CostPlan): string => {
   const [{ extraPerYear, keptCustomers, perWorkingHour }] = plan.breakEvens;
   const bought = boughtText(plan);
   if (perWorkingHour === null)
-    return `${bought} It does not lower the cost of downtime, so ${extraPerYear > keptCustomers ? 'no cost of an hour makes up for its price' : 'there is no break-even'}.`;
-  if (perWorkingHour === 0) return `${bought} It is ahead whatever downtime costs.`;
-  const threshold = `It pays if a working hour of downtime costs more than ${roughText(perWorkingHour, plan.currency)}`;
+    return `${bought} The cluster does not lower the cost of downtime, so ${extraPerYear > keptCustomers ? 'no cost of an hour makes up for its price' : 'there is no break-even'}.`;
+  if (perWorkingHour === 0) return `${bought} The cluster is ahead whatever downtime costs.`;
+  const threshold = `The cluster is worth its price if a working hour of downtime costs more than ${roughText(perWorkingHour, plan.currency)}`;
   if (hasVerdict(plan))
     return `${bought} ${threshold}; ${WHOSE_HOUR[plan.hourFrom]} is ${amountText(plan.workingHour, plan.currency)}.`;
   return `${bought} ${threshold}. ${plan.workingHour > 0 ? 'What does one cost you?' : 'Give the services users or sales to compare that with your own.'}`;
@@ -90,7 +92,7 @@ const breakEvenText = (plan: CostPlan): string => {
 const rivalText = (plan: CostPlan): string => {
   const [{ extraPerYear, keptCustomers, avoidedHours, perWorkingHour }] = plan.breakEvens;
   const amount = (value: number) => amountText(value, plan.currency);
-  const rival = `The rival is ${rivalsIn(plan)[1].phrase}: of the designs without a cluster, it has the highest break-even. At your own cost of an hour, another one may be cheaper.`;
+  const rival = `The rival is ${rivalsIn(plan)[1].phrase}: of the designs without a cluster${replicaBeside(plan) ? ' or a second site' : ''}, it has the highest break-even. At your own cost of an hour, another design may be cheaper.`;
   if (!perWorkingHour) return rival;
   const customers =
     Math.abs(keptCustomers) >= 0.5 ? `, less ${amount(keptCustomers)} for customers who stay,` : '';
@@ -102,7 +104,7 @@ const cheaperClusterText = (plan: CostPlan): string | null => {
   if (!other) return null;
   const [design, own] = [designIn(plan, other.cluster), designIn(plan, 'open')];
   const threshold = other.perWorkingHour
-    ? ` That beats every design without a cluster from ${roughText(other.perWorkingHour, plan.currency)} a working hour.`
+    ? ` That beats its hardest rival from ${roughText(other.perWorkingHour, plan.currency)} a working hour.`
     : '';
   return `${capital(costs(design))} ${apart(design.price - own.price, plan)} to buy and run for ${termText(plan)} than ${own.phrase}.${threshold}`;
 };
@@ -120,6 +122,16 @@ const secondSiteText = (plan: CostPlan): string => {
   const yearly = (value: number) => amountText(value / plan.years, plan.currency);
   const saved = other.downtime - open.downtime;
   return `Compared with ${other.phrase} in one site, the design with several sites ${saved > 0 ? 'lowers' : 'raises'} the expected loss by ${yearly(Math.abs(saved))} a year, from ${yearly(other.downtime)} to ${yearly(open.downtime)}, and costs ${apart((open.price - other.price) / plan.years, plan)} a year to buy and run.`;
+};
+
+/** The host with a replica, if it has a second site that the cluster lacks, and so is not its rival. */
+export const replicaBeside = (plan: CostPlan): DesignCost | undefined =>
+  plan.designs.find(({ key, shape }) => key === 'replica' && shape.sites > rivalsIn(plan)[0].shape.sites);
+
+const replicaText = (plan: CostPlan): string | null => {
+  const [replica, [own]] = [replicaBeside(plan), rivalsIn(plan)];
+  if (!replica) return null;
+  return `${capital(costs(replica))} ${apart(replica.price - own.price, plan)} to buy and run than ${own.phrase}, with ${apart(replica.downtime - own.downtime, plan)} in expected losses. That design needs a second site and a manual failover, so it is not the rival. A cluster can have replicas, too.`;
 };
 
 const riskText = (plan: CostPlan): string => {
@@ -166,6 +178,7 @@ export const planText = (
     rivalText,
     ...ofSites,
     cheaperClusterText,
+    replicaText,
     riskText,
     repairText,
     rangeText,

@@ -16,6 +16,7 @@ import {
 import { atLeastOnce, downtimeOf, type Harm } from './design-downtime.ts';
 import { priceOf, type Item } from './design-price.ts';
 import {
+  asLicensed,
   equipmentText,
   shapeOf,
   type Design,
@@ -96,8 +97,6 @@ export type BreakEven = {
 };
 
 export type CostPlan = {
-  /** The open design has Hyper-V Replica, whose benefit is in no figure, so the page gives no verdict. */
-  hasReplicas?: true | undefined;
   currency: string;
   years: number;
   basis: Basis;
@@ -284,11 +283,17 @@ export const breakEvenBetween = (cluster: DesignCost, against: DesignCost, plan:
 const hardness = ({ perWorkingHour, extraPerYear, keptCustomers }: BreakEven): number =>
   perWorkingHour ?? (extraPerYear > keptCustomers ? Infinity : -1);
 
-/** A design that the cluster does not beat comes first, so that the verdict holds for the rival that is named. */
+/**
+ * A design that the cluster does not beat comes first, so that the verdict holds for the rival that is named. One with a
+ * second site is no rival of a cluster without: the break-even would measure the site instead of the cluster.
+ */
 const breakEvenOf = (key: DesignKey, plan: Compared): BreakEven => {
   const cluster = plan.designs.find((one) => one.key === key)!;
   const all = plan.designs
-    .filter(({ hasCluster }) => !hasCluster)
+    .filter(
+      ({ key: other, hasCluster, shape }) =>
+        !hasCluster && (other === 'open' || shape.sites <= cluster.shape.sites),
+    )
     .map((other) => breakEvenBetween(cluster, other, plan));
   const unbeaten = all.filter(({ pays }) => !pays);
   return (unbeaten.length > 0 ? unbeaten : all).reduce((a, b) => (hardness(b) > hardness(a) ? b : a));
@@ -329,7 +334,9 @@ export const platformsOf = ({ pools, outside }: Design, money: Money): CostPlan[
   const mixed = used.size > 1 && { 'The present mix of these': coreLicenses };
   return Object.entries({ ...PLATFORMS, ...mixed }).map(([name, costOf]) => ({
     name,
-    licenses: Math.round(sumOf(pools, (pool) => costOf(pool, money)) + outside * money.standardToday),
+    licenses: Math.round(
+      sumOf(pools, (pool) => costOf(asLicensed(pool), money)) + outside * money.standardToday,
+    ),
     isInUse: mixed ? name in mixed : used.has(name),
   }));
 };

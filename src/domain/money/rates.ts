@@ -17,11 +17,17 @@ export const RATE_NAMES = [
   'hardDiskFails',
   'flashFails',
   'siteDestroyed',
+  'controllerFails',
+  'witnessFails',
 ] as const;
 export type RateName = (typeof RATE_NAMES)[number];
 
 /** Only Storage Spaces Direct has these failures. */
 export const isOfDrives = (name: string): boolean => name === 'hardDiskFails' || name === 'flashFails';
+
+/** Many datacenters have nothing that can fail like this. */
+export const isOfSome = (name: string): boolean =>
+  isOfDrives(name) || name === 'controllerFails' || name === 'witnessFails';
 
 /** The figures that a user may change. `repairMs` is the mean. */
 export type Rate = { perYear: number; repairMs: number };
@@ -36,6 +42,8 @@ type RateInfo = Rate & {
     | 'site'
     | 'switch'
     | 'datacenter'
+    | 'single controller'
+    | 'witness'
     | 'computer with local disks'
     | 'hard disk'
     | 'flash drive';
@@ -144,6 +152,22 @@ export const RATES: Record<RateName, RateInfo> = {
     repairMs: 10 * DAY,
     spread: 0,
     basis: 'Fire or water, once in 500 years, without a source; new rooms and hardware, then a restore',
+  },
+  controllerFails: {
+    label: 'Failure of an array’s only controller',
+    per: 'single controller',
+    perYear: 0.05,
+    repairMs: 540 * MINUTE,
+    spread: 0.9,
+    basis: 'As for a server, without a source. With two controllers, I/O only pauses, which is not counted',
+  },
+  witnessFails: {
+    label: 'Witness failure',
+    per: 'witness',
+    perYear: 0.1,
+    repairMs: 240 * MINUTE,
+    spread: 0.8,
+    basis: 'A disk, a share or a key, once in 10 years, without a source',
   },
 };
 

@@ -6,12 +6,14 @@ import { formatCount, formatPercent } from '../../format/format.ts';
 import { MINUTE, type SimMs } from '../units.ts';
 import { amountText, roughText } from './amount-text.ts';
 import { ARRAYS } from './design-price.ts';
+import type { DesignKey } from './designs.ts';
 import { WHOSE_HOUR } from './hour-text.ts';
 import {
   capital,
   hasVerdict,
   minutesText,
   nearestInOneSite,
+  replicaBeside,
   rivalsIn,
   subjectOf,
   termText,
@@ -26,7 +28,6 @@ import {
   type DesignPrices,
 } from './plan.ts';
 import type { FirstPrices } from './planning.ts';
-import { REPLICAS_NOT_COUNTED } from '../replica/text.ts';
 
 /** `plan` is null until failures have been played. With it, `prices` is the plan itself. */
 export type Comparison = FirstPrices & { plan: CostPlan | null };
@@ -67,6 +68,9 @@ const verdictOf = (plan: CostPlan): string => {
     `${apart(a.total - b.total, plan.currency)} than ${phraseOf(b)}`;
   if (pays && other?.pays)
     return `This cluster pays, but ${designIn(plan, other.cluster).phrase} would save more.`;
+  const replica = replicaBeside(plan);
+  if (pays && replica && replica.total < own.total)
+    return `${subjectOf(plan)} pays, but ${replica.phrase} would save more.`;
   if (pays) return `${subjectOf(plan)} pays: with expected losses, it costs ${less(own, rival)}.`;
   if (other?.pays) return `This cluster does not pay, but ${designIn(plan, other.cluster).phrase} would.`;
   return `${subjectOf(plan)} does not pay: with expected losses, it costs ${less(own, rival)}.`;
@@ -79,7 +83,7 @@ const gainText = (own: DesignCost, rival: DesignCost): string =>
 const secondSiteText = ({ designs, years, currency }: CostPlan): string | null => {
   const [[open], other] = [designs, nearestInOneSite(designs)];
   const saved = (other.downtime - open.downtime) / years;
-  if (open.shape.sites === 1 || saved < 1) return null;
+  if (open.shape.sites === 1 || !open.hasCluster || saved < 1) return null;
   const price = apart((open.price - other.price) / years, currency);
   return `. Compared with ${other.phrase}, it costs ${price} a year, and avoids ${amountText(saved, currency)} of losses`;
 };
@@ -89,7 +93,6 @@ export const costHeadline = ({ prices, plan }: Comparison): { sentence: string; 
   const [{ currency }, [open]] = [prices, prices.designs];
   const price = `${costs(open)} ${amountText(open.price, currency)} over ${termText(prices)}.`;
   if (plan === null) return { sentence: price, detail: '' };
-  if (plan.hasReplicas) return { sentence: price, detail: REPLICAS_NOT_COUNTED };
   const [own, rival] = rivalsIn(plan);
   const bought = `${apart(own.price - rival.price, currency)} than ${rival.phrase}${secondSiteText(plan) ?? gainText(own, rival)}.`;
   if (hasVerdict(plan))
@@ -133,9 +136,12 @@ const otherCluster = ({ prices: { designs }, plan }: Comparison): DesignPrice | 
     .at(0);
 };
 
-const captionOf = ({ hosts, items, shape: { ramGB, sites, storage } }: DesignPrice): string => {
+const captionOf = ({ key, hosts, items, shape }: DesignPrice): string => {
+  const { ramGB, sites, storage, replicaHosts } = shape;
+  if (replicaHosts) return `${formatCount(replicaHosts)} for replicas`;
   // Guest clusters need an array in any design, and the sketch of local disks has none.
   const hasArray = storage === 'local' && items.some(({ name, count }) => name === ARRAYS && count > 0);
+  if (key === 'replica') return `${sites} sites`;
   if (hosts === 0) return hasArray ? 'With an array' : 'Not virtualized';
   const memory = ramGB === null ? 'Mixed sizes' : `${formatCount(ramGB)} GB${hosts > 1 ? ' each' : ''}`;
   if (hasArray) return `${memory}, and an array`;
@@ -145,15 +151,20 @@ const captionOf = ({ hosts, items, shape: { ramGB, sites, storage } }: DesignPri
 const earlierCaption = ({ designs: [design], basis }: DesignPrices, present: DesignPrices): string =>
   basis.priceYear === present.basis.priceYear ? captionOf(design) : `Prices of ${basis.priceYear}`;
 
-/**
- * The open design, every design without a cluster and one other cluster, by price; the earlier design stands before the open
- * one. Whichever turns out to be the rival is among them, so the columns are known before any failure is played.
- */
+/** The page has room for three designs without a cluster. Of four, the single servers give way, unless they are the rival. */
+const leftOut = ({ prices, plan }: Comparison): DesignKey | undefined => {
+  if (prices.designs.every(({ key }) => key !== 'replica')) return undefined;
+  return plan?.breakEvens[0].against === 'servers' ? 'standby' : 'servers';
+};
+
+/** The open design, three designs without a cluster and one other cluster, by price. The earlier design stands before the open one. */
 export const columnsOf = (comparison: Comparison): Column[] => {
   const { prices, earlier } = comparison;
   const other = otherCluster(comparison);
   const shown = prices.designs
-    .filter((one) => one.key === 'open' || one === other || !one.hasCluster)
+    .filter(
+      (one) => one.key === 'open' || one === other || (!one.hasCluster && one.key !== leftOut(comparison)),
+    )
     .toSorted((a, b) => a.price - b.price)
     .flatMap((design) => [
       ...(earlier && design.key === 'open'
@@ -240,15 +251,16 @@ export const scaleOf = (plan: CostPlan): Scale => {
     rivalsIn(plan),
   ];
   const rough = (value: number) => roughText(value, plan.currency);
-  const cheaper = (design: DesignCost) =>
-    `Cheaper: ${design.key === 'open' ? 'yours' : design.name.toLowerCase()}`;
+  // Other columns may be cheaper than both, so the scale says whom a design beats.
+  const nameOf = ({ key, name }: DesignCost) => (key === 'open' ? 'yours' : name.toLowerCase());
+  const beats = (design: DesignCost, other = nameOf(design === own ? rival : own)) =>
+    `${capital(nameOf(design))} ${design.isPlural ? 'beat' : 'beats'} ${other}`;
   const hour = `${amountText(plan.workingHour, plan.currency)}, ${WHOSE_HOUR[plan.hourFrom]}`;
   const placeOf = (value: number) => (even ? value / (value + even) : 0);
   const here = plan.workingHour > 0 ? { at: placeOf(plan.workingHour), text: hour } : null;
-  if (even === 0) return { title: `${cheaper(own)}, whatever an hour costs`, here, sides: null };
+  if (even === 0) return { title: `${beats(own)}, whatever an hour costs`, here, sides: null };
   if (even === null) {
-    const title =
-      extraPerYear > keptCustomers ? `${cheaper(rival)}, whatever an hour costs` : 'No break-even';
+    const title = extraPerYear > keptCustomers ? `${beats(rival)}, whatever an hour costs` : 'No break-even';
     return { title, here, sides: null };
   }
   const [twice, half] = [2, 0.5].map((times) => breakEvenAtRate(plan, times).perWorkingHour);
@@ -262,6 +274,6 @@ export const scaleOf = (plan: CostPlan): Scale => {
   return {
     title: `Break-even: ${rough(even)}`,
     here,
-    sides: { below: cheaper(rival), above: cheaper(own), range },
+    sides: { below: beats(rival), above: beats(own, rival.isPlural ? 'them' : 'it'), range },
   };
 };

@@ -51,7 +51,3 @@ export const summaryText = (report: Omit<ReplicaReport, 'summary'>): string => {
     missingDisks.length > 0 && `The other copy lacks ${listed(missingDisks)}.`,
   );
 };
-
-/** For the analyses that do not play a failover to a replica. */
-export const REPLICAS_NOT_COUNTED =
-  'Hyper-V Replica is not counted: no failover to a replica is played, so the loss of a site or an array is overstated.';

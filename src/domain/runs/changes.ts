@@ -142,6 +142,13 @@ export const CHANGES = {
     phrase: 'one more domain controller',
     summary: 'The new domain controller and DNS server is a separate computer outside the clusters.',
   },
+  replicaSite: {
+    of: null,
+    label: 'Hyper-V Replica in another site',
+    phrase: 'Hyper-V Replica in another site',
+    summary:
+      'The new site has an array, and hosts with the memory for all virtual machines. Changes are sent every 5 min.',
+  },
   moreEsxMemory: {
     of: null,
     label: 'Twice the memory in each ESX host',
@@ -271,6 +278,9 @@ export const CHANGES = {
 
 export type ChangeKind = keyof typeof CHANGES;
 export const CHANGE_KINDS = Object.keys(CHANGES) as ChangeKind[];
+
+/** Compare repeats a history, in which no administrator fails over to a replica that was not there. So only Risks tries one. */
+export const COMPARED_KINDS = CHANGE_KINDS.filter((kind) => kind !== 'replicaSite');
 
 export const isOfPool = (kind: ChangeKind): boolean => 'isOfPool' in CHANGES[kind];
 

@@ -26,24 +26,33 @@ const UNUSED_COPY =
   'The disks have a copy in another site, but the cluster does not switch to it automatically. An administrator must fail the site over.';
 const OF_ARRAY =
   'No simulated design survives the loss of an array automatically. With a copy of the disks in another site, an administrator could fail the site over.';
+const REPLICA =
+  'From Windows Server 2012 R2, Hyper-V Replica can keep such a copy, except of guest clusters and pass-through disks.';
+const UNUSED_REPLICA =
+  'A failover to the replicas does not bring these virtual machines back. Each needs a finished copy elsewhere, a host with enough memory, and a connected network. Check the Replication tab.';
 const OF_SITE = 'A synchronous copy of the disks in another site would help.';
 const OF_ONLY_SITE =
-  'Only a second site would help, with its own nodes and a copy of the disks. That is another design, which the sample datacenter "Four nodes in two sites" shows. A generator would cover a power cut, but is not simulated.';
+  'Only a second site would help, with its own nodes and a copy of the disks. The sample datacenter "Four nodes in two sites" shows one.';
+const GENERATOR = 'A generator would cover a power cut, but is not simulated.';
 const LEFT_BEHIND = 'A virtual machine that is not highly available does not follow a failover.';
 
-/** `hasCopy`: the disks of all these virtual machines are replicated. */
+/** `array`: the disks of all virtual machines that stay down are copied to another array. `replica`: some have a replica. */
+export type Copies = 'array' | 'replica' | null;
+
 export const adviceFor = (
-  { faults: [{ fault }] }: Case,
+  { kind: lost, faults: [{ fault }] }: Case,
   reasons: readonly Reason[],
-  hasCopy: boolean,
+  copies: Copies,
 ): string => {
+  if (copies === 'replica' && (lost === 'site' || lost === 'array')) return UNUSED_REPLICA;
+  const hasCopy = copies === 'array';
   const ofDisks = (some: readonly Reason[], help: string) =>
     sentences(
       hasCopy ? UNUSED_COPY : `${help} ${NO_COPY}`,
       hasCopy && some.some((it) => !it.isHighlyAvailable) && LEFT_BEHIND,
     );
-  if (fault === 'arrayDown') return ofDisks(reasons, OF_ARRAY);
-  if (fault === 'sitePowerLoss') return OF_ONLY_SITE;
+  if (fault === 'arrayDown') return ofDisks(reasons, `${OF_ARRAY} ${REPLICA}`);
+  if (fault === 'sitePowerLoss') return sentences(OF_ONLY_SITE, REPLICA, GENERATOR);
   const all = [...Map.groupBy(reasons, ({ kind }) => kind)].map(([kind, some]) =>
     kind === 'site' ? ofDisks(some, OF_SITE) : byReason(some.flatMap(({ vms }) => vms).length === 1)[kind],
   );

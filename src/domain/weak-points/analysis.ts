@@ -4,7 +4,7 @@ import type { Evidence, EvidenceTopic } from '../evidence.ts';
 import type { Change } from '../runs/changes.ts';
 import type { SavedHistory } from '../runs/comparison.ts';
 import type { Fault, FaultKind } from '../faults.ts';
-import type { HostId } from '../ids.ts';
+import type { HostId, VmId } from '../ids.ts';
 import type { NamedFaultFields, ScenarioOrder } from '../scenario.ts';
 import type { Signal } from '../signal.ts';
 import type { SimMs } from '../units.ts';
@@ -46,6 +46,8 @@ export const isSingle = ({ kind }: Pick<Case, 'kind'>): boolean => kind !== 'pai
 export type CaseStep = { at: SimMs } & (
   | { name: 'injectFault'; args: { fault: Fault } }
   | { name: 'evacuateNode' | 'shutDownHost'; args: { host: HostId } }
+  | { name: 'turnOffVm'; args: { vm: VmId } }
+  | { name: 'failOverVm'; args: { vm: VmId; point: number; start: boolean } }
 );
 
 /** `downtimeMs` is counted from the failure on; null: it stays down. */
@@ -71,6 +73,9 @@ export type Reason = {
  */
 export type Verdict = 'unaffected' | 'recovers' | 'unprotected' | 'down' | 'unknown';
 
+/** So many `machines` were failed over to their replicas by hand, so long after the failure. `workLostMs`: the most of any. */
+export type Failover = { machines: number; afterMs: SimMs; workLostMs: SimMs };
+
 export type Cell = {
   verdict: Verdict;
   /** The timed actions that were played, for a datacenter file and for the API. Times are those of the datacenter. */
@@ -86,6 +91,7 @@ export type Cell = {
   applications: Downed[];
   /** Why machines stay down, the highly available ones first. */
   reasons: Reason[];
+  failover?: Failover;
   /** What is unusual about the play, in whole sentences. */
   remark: string | null;
   /** The assumptions of an import that the verdict rests on. */
@@ -149,7 +155,7 @@ export type Capacity = {
 };
 
 /** What a failure does, in two figures. Applications count only if no machine stays down. */
-export type Loss = { down: number; longestMs: SimMs };
+export type Loss = { down: number; longestMs: SimMs; failover?: Failover };
 
 export type Remedy = {
   /** The smallest trial with which nothing stayed down in any case of the weak point; null if there is none. */
@@ -232,9 +238,10 @@ export const staysDown = ({ downtimeMs }: Downed): boolean => downtimeMs === nul
 export const longestMs = (downed: readonly Downed[]): SimMs =>
   downed.reduce((longest, { downtimeMs }) => Math.max(longest, downtimeMs ?? 0), 0);
 
-export const lossOf = ({ machines, applications }: Cell): Loss => ({
+export const lossOf = ({ machines, applications, failover }: Cell): Loss => ({
   down: machines.filter(staysDown).length || applications.filter(staysDown).length,
   longestMs: longestMs([...machines, ...applications]),
+  ...(failover && { failover }),
 });
 
 /** The played cases of some kinds. One that could not be played counts as not played. */

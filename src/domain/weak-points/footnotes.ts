@@ -7,6 +7,9 @@ import { anyOf, stayDownText } from './text.ts';
 
 type Footnote = 'two-hosts' | 'three-nodes' | 'answered';
 
+/** No other change helps if the only array or site is lost. */
+const WITH_REPLICA = 'With Hyper-V Replica in another site, an administrator could fail them over.';
+
 /** Hosts that are down count, because their repair is a remedy. */
 const sizeOf = ({ cases, imported }: Survey, cluster: string): number =>
   new Set([
@@ -38,7 +41,7 @@ export const footnotesOf = (analysis: Analysis): string[] => {
       const [most] = alike.toSorted((a, b) => b.machines.length - a.machines.length);
       return sentences(
         `As your answer implies, ${subjects.size > 1 ? 'up to ' : ''}${stayDownText(most.machines)} after the loss of ${anyOf([...subjects], 'arrays')}.`,
-        most.remedy?.advice,
+        most.remedy?.found ? WITH_REPLICA : most.remedy?.advice,
       );
     },
   );

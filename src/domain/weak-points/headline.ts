@@ -75,6 +75,10 @@ const ofOthers = (analysis: Analysis): string => {
   return `${lead} not survive the loss of ${anyOf(things, 'parts')}.`;
 };
 
+/** A failure that is survived only with an administrator must not pass for one that the cluster handles. */
+export const manualText = (cells: readonly (Cell | null)[]): string =>
+  cells.some((cell) => cell?.failover) ? 'A failover to the replicas is manual, and loses work.' : '';
+
 export const alreadyText = ({ alreadyDown: { length } }: Analysis): string =>
   length > 0 ? `${machinesCount(length)} ${length === 1 ? 'is' : 'are'} already down.` : '';
 
@@ -91,6 +95,7 @@ export const headlineOf = (analysis: Analysis): string => {
     return sentences('No virtual machine is available, so none can go down.', alreadyText(analysis));
   return sentences(
     sentences(ofHosts(analysis), ofOthers(analysis)) || 'No failure has been played yet.',
+    manualText(analysis.cells),
     alreadyText(analysis),
   );
 };

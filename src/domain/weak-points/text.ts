@@ -1,10 +1,11 @@
 /** Cases, cells and progress in words, for the page, the CSV file and the command line. */
 import { formatCount, formatDuration, formatMB, formatQuantity } from '../../format/format.ts';
 import { sentences } from '../diagnosis/wording.ts';
+import { workText } from '../replication/text.ts';
 import { listed } from '../text/listed.ts';
 import { SECOND } from '../units.ts';
 import { longestMs, lossOf, staysDown, type Analysis, type Case, type CaseKind } from './analysis.ts';
-import type { Cell, Downed, Reason, Verdict } from './analysis.ts';
+import type { Cell, Downed, Failover, Reason, Verdict } from './analysis.ts';
 
 export const KIND_LABELS: Record<CaseKind, string> = {
   host: 'Host',
@@ -63,8 +64,15 @@ const backText = (back: readonly Downed[]): string =>
     ? `${back[0].name} is down for ${downtimeText(longestMs(back))}.`
     : `${machinesCount(back.length)} are down for up to ${downtimeText(longestMs(back))}.`;
 
+/** "up to 5 min of work". */
+export const lostWorkText = ({ workLostMs }: Failover): string =>
+  `${workLostMs > 0 ? 'up to ' : ''}${workText(Math.ceil(workLostMs / SECOND) * SECOND)}`;
+
+export const failoverText = (failover: Failover): string =>
+  `Replicas never start automatically: an administrator fails over after ${formatDuration(failover.afterMs)}, which loses ${lostWorkText(failover)}.`;
+
 /** What goes down and for how long, in whole sentences. */
-export const cellText = ({ verdict, machines, applications, remark }: Cell): string => {
+export const cellText = ({ verdict, machines, applications, failover, remark }: Cell): string => {
   const down = (isProtected: boolean) =>
     machines.filter((it) => staysDown(it) && it.isHighlyAvailable === isProtected).map(({ name }) => name);
   const [lost, apart, back] = [down(true), down(false), machines.filter((it) => !staysDown(it))];
@@ -74,6 +82,7 @@ export const cellText = ({ verdict, machines, applications, remark }: Cell): str
     back.length > 0 && backText(back),
     apart.length > 0 && `Not highly available: ${stayDownText(apart)}.`,
     ...applications.map(applicationText),
+    failover && failoverText(failover),
     remark,
   );
 };

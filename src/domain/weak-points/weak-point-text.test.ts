@@ -10,7 +10,7 @@ const node = (name: string): Change => ({ kind: 'oneMoreNode', name });
 
 const advice = (fault: 'nodePowerLoss' | 'arrayDown', kind: string, vms: string[]) => {
   const one: Case = { kind: 'host', subject: '', hosts: [], cluster: null, faults: [{ fault }] };
-  return adviceFor(one, [{ kind, vms, label: '', text: '', isHighlyAvailable: false }], true);
+  return adviceFor(one, [{ kind, vms, label: '', text: '', isHighlyAvailable: false }], 'array');
 };
 
 describe('a remedy in words', () => {

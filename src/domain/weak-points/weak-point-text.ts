@@ -9,7 +9,15 @@ import { isSingle } from './analysis.ts';
 import { mendText } from './evidence-text.ts';
 import { footnoteOf } from './footnotes.ts';
 import { isMadeUp, questionText } from './questions.ts';
-import { anyOf, applicationText, caseTitle, downtimeText, machinesCount, stayDownText } from './text.ts';
+import {
+  anyOf,
+  applicationText,
+  caseTitle,
+  downtimeText,
+  failoverText,
+  machinesCount,
+  stayDownText,
+} from './text.ts';
 
 const SEVERAL: Partial<Record<CaseKind, (count: string) => string>> = {
   adapter: (count) => `any one of ${count} network adapters`,
@@ -98,11 +106,12 @@ const changesText = ({ changes }: Trial): string =>
   sentences(...new Set([...Map.groupBy(changes, ({ kind }) => kind).values()].map(summaryOf)));
 
 /** What removes a weak point, or that nothing does and what would. */
-export const remedyText = ({ found, tried, advice, outage }: Remedy): string => {
+export const remedyText = ({ found, tried, advice, outage, after }: Remedy): string => {
   if (found !== null) {
     return sentences(
       `Tested: with ${trialText(found)}, this weak point disappears.`,
       changesText(found),
+      after?.failover && failoverText(after.failover),
       outage &&
         `Recovery takes up to ${downtimeText(outage.longestMs)}, including a ${downtimeText(outage.waitMs)} wait for the host.`,
     );

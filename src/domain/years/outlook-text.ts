@@ -6,7 +6,6 @@ import { WHOSE_HOUR } from '../money/hour-text.ts';
 import { RATES } from '../money/rates.ts';
 import { MINUTE } from '../units.ts';
 import { YEAR_MS, type CauseName, type Estimate, type Outlook } from './outlook.ts';
-import { REPLICAS_NOT_COUNTED } from '../replica/text.ts';
 
 const LARGEST = 3;
 /** Our estimate for guests, applications and their operators. */
@@ -38,12 +37,10 @@ export const summaryText = ({
   currency,
   workingHour,
   hourFrom,
-  hasReplicas,
 }: Outlook): string =>
   [
     `Over ${formatQuantity(years, 'year')}, the average service is ${availability(downtimeMs.mean)} available and down for ${downtimeText(downtimeMs)} a year; with about 3.5 h of faults in software, which no design prevents, it is ${availability(downtimeMs.mean + SOFTWARE_MS, 2)}.`,
     `With ${WHOSE_HOUR[hourFrom]} of ${amountText(workingHour, currency)} for a working hour, failures cost ${costText(cost, currency)} a year, and ${roughText(worstYearCost, currency)} in the worst year.`,
-    ...(hasReplicas ? [REPLICAS_NOT_COUNTED] : []),
   ].join(' ');
 
 export const SERVICE_COLUMNS = [

@@ -45,8 +45,6 @@ export type Outlook = {
   services: ServiceOutlook[];
   /** Services that are Unavailable without any fault, because their virtual machines are off. */
   leftOut: string[];
-  /** The datacenter has Hyper-V Replica, which the years do not use. */
-  hasReplicas?: true | undefined;
   /** Of the average service, and of the average virtual machine. */
   downtimeMs: Estimate;
   machineDowntimeMs: Estimate;

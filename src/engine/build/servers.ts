@@ -6,7 +6,12 @@ import { found, newNumber, type Names } from './names.ts';
 import { siteNamed } from './sites.ts';
 
 /** Somebody else looks after it, and it is always there. */
-const ELSEWHERE: ScenarioServer = { name: 'DC1', roles: ['directory', 'dns'], vm: null, reachableAtMs: 0 };
+export const ELSEWHERE: ScenarioServer = {
+  name: 'DC1',
+  roles: ['directory', 'dns'],
+  vm: null,
+  reachableAtMs: 0,
+};
 
 export const addServers = (world: World, scenario: Scenario, names: Names): void => {
   for (const { name, roles, vm, site, reachableAtMs } of scenario.servers ?? [ELSEWHERE]) {

@@ -29,6 +29,7 @@ const DRAWN: Partial<Record<ChangeKind, Pick<Addition, 'at' | 'label'>>> = {
   nodeVotes: { at: 'inHosts', label: 'Vote' },
   witness: { at: 'head', label: 'Witness' },
   outsideWitness: { at: 'head', label: 'Witness outside the sites' },
+  replicaSite: { at: 'head', label: 'Replica site' },
   secondDomainController: { at: 'head', label: 'Domain controller' },
 };
 

@@ -1,6 +1,12 @@
 /** What is compared with what, and until when. */
 import { useId, type ReactNode } from 'react';
-import { CHANGE_KINDS, CHANGES, type Change, type ChangeKind, isOfPool } from '../../domain/runs/changes.ts';
+import {
+  CHANGES,
+  COMPARED_KINDS,
+  type Change,
+  type ChangeKind,
+  isOfPool,
+} from '../../domain/runs/changes.ts';
 import { HOUR, MINUTE, type SimMs } from '../../domain/units.ts';
 import { useClockText } from '../../store/clock.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
@@ -91,7 +97,7 @@ export function Choices({ choice, branches, until, onChange }: ChoicesProps) {
   const of = change && CHANGES[change.kind].of;
   const others = branches.filter(({ id }) => id !== left);
   const chooseRight = (value: string) => {
-    const kind = CHANGE_KINDS.find((it) => it === value);
+    const kind = COMPARED_KINDS.find((it) => it === value);
     onChange({ ...choice, right: kind ? changeOf(kind, tables, change) : value });
   };
   return (
@@ -115,7 +121,7 @@ export function Choices({ choice, branches, until, onChange }: ChoicesProps) {
         )}
         {GROUPS.map((group) => (
           <optgroup key={group.label} label={group.label}>
-            {CHANGE_KINDS.filter((kind) => CHANGES[kind].of === group.of && isOffered(kind, tables)).map(
+            {COMPARED_KINDS.filter((kind) => CHANGES[kind].of === group.of && isOffered(kind, tables)).map(
               (kind) => option(kind, CHANGES[kind].label),
             )}
           </optgroup>

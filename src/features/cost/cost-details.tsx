@@ -53,7 +53,7 @@ export function ImportedCosts() {
 }
 
 const TERMS =
-  'A host is one computer that runs many servers as virtual machines. In a cluster, hosts stand in for each other. Downtime is that of the average server.';
+  'A host is one computer that runs many virtual machines. A single server runs one workload without virtualization. In a cluster, hosts stand in for each other. Downtime is that of the average virtual machine.';
 
 export function Assumptions({ plan }: Costed) {
   return <Sentences label="Assumptions" texts={[TERMS, ...plan.assumptions]} />;

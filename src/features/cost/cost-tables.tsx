@@ -31,13 +31,17 @@ const rowsOf = ({ currency, designs, years }: CostPlan): Row[] => {
     ...leaving,
     ['restarts', 'Cost of planned restarts', ({ restarts }) => amount(restarts)],
     ['total', 'Total with expected losses', ({ total }) => amount(total)],
-    ['minutes', 'Unplanned downtime a year, per server', ({ downtimeMs }) => minutesText(downtimeMs)],
+    [
+      'minutes',
+      'Unplanned downtime a year, per virtual machine',
+      ({ downtimeMs }) => minutesText(downtimeMs),
+    ],
     [
       'service',
       'Unplanned downtime a year, per service',
       ({ serviceDowntimeMs }) => minutesText(serviceDowntimeMs),
     ],
-    ['planned', 'Planned restarts a year, per server', ({ restartsMs }) => minutesText(restartsMs)],
+    ['planned', 'Planned restarts a year, per virtual machine', ({ restartsMs }) => minutesText(restartsMs)],
     ['mean', 'An average year’s failures cost', ({ meanYear }) => amount(meanYear)],
     ['bad', 'A bad year (1 in 20) costs', ({ badYear }) => amount(badYear)],
     ['risk', longOutageLabel({ years }), ({ longOutageChance }) => formatPercent(longOutageChance)],
@@ -118,7 +122,7 @@ export function LicenseTable({ plan }: { plan: CostPlan }) {
       </table>
       <p className="cost-assumed">
         List prices{plan.quoteShare !== 1 && ', without your quote'}, with the licenses of Windows guests.
-        VMware’s prices are unsure by a third or more.
+        VMware’s prices may be off by a third or more.
       </p>
     </div>
   );

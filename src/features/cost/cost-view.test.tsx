@@ -63,11 +63,11 @@ it('given 2025, then the section of the Report has the costs, only the prices in
     /Equipment2 hosts with 32 GB, 1 array/,
     /Datacenter, 16 cores\$6,771At second hand from Microsoft’s price list, 2025/,
     /Server failure0\.05 per host9 hOur estimate/,
-    /Unplanned downtime a year, per service.*Planned restarts a year, per serverNone2 h/,
+    /Unplanned downtime a year, per service.*Planned restarts a year, per virtual machineNone2 h/,
     /four-hour contract costs 10 %/,
   ];
   expect(parts.filter((part) => !part.test(paper.textContent))).toEqual([]);
-  // No design has a second site, or hard disks in a pool.
-  expect(paper.textContent).not.toMatch(/Further site|Hard disk failure/);
+  // No design has a single controller, or hard disks in a pool.
+  expect(paper.textContent).not.toMatch(/only controller|Hard disk failure/);
   expect(paper.querySelector('input, button')).toBeNull();
 });

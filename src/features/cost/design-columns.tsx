@@ -1,7 +1,7 @@
 /** The designs side by side. Every cell has its room before its figure is known, so that nothing jumps. */
 import { amountText } from '../../domain/money/amount-text.ts';
 import { hasVerdict, termText } from '../../domain/money/plan-text.ts';
-import { columnsOf, measuresOf, type Comparison } from '../../domain/money/side-by-side.ts';
+import { columnsOf, measuresOf, type Column, type Comparison } from '../../domain/money/side-by-side.ts';
 import { sumOf } from '../../format/numbers.ts';
 import { useIsColumn } from '../../ui/column.ts';
 import { StatusShape } from '../../ui/status-badge.tsx';
@@ -30,10 +30,10 @@ function Bar({ shares }: { shares: number[] }) {
 export function DesignColumns({ comparison }: { comparison: Comparison }) {
   const { prices } = comparison;
   const [isColumn, isImported] = [useIsColumn(), useImportedCosts() !== ''];
-  // A phone has room for two columns, so it begins with the user's own.
-  const columns = columnsOf(comparison).toSorted((a, b) =>
-    isColumn ? Number(b.id === 'open') - Number(a.id === 'open') : 0,
-  );
+  // A phone has room for two columns, so it begins with the two that the headline is about.
+  const { cluster, against } = comparison.plan?.breakEvens[0] ?? {};
+  const rankOf = ({ id }: Column) => (id === 'open' ? 0 : id === against || id === cluster ? 1 : 2);
+  const columns = columnsOf(comparison).toSorted((a, b) => (isColumn ? rankOf(a) - rankOf(b) : 0));
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- It scrolls sideways in one column.
     <div className="cost-columns" role="region" aria-label="Designs" tabIndex={isColumn ? 0 : undefined}>
@@ -43,6 +43,9 @@ export function DesignColumns({ comparison }: { comparison: Comparison }) {
             <td rowSpan={2}>
               Prices of {prices.basis.priceYear}
               {isImported && <small className="cost-imported">Import: partly assumed</small>}
+              {comparison.earlier && (
+                <small>The other designs are built from your changed hosts and networks.</small>
+              )}
             </td>
             {columns.map(({ id, title, caption, design }) => (
               <th key={id} scope="col" data-design={id} title={design.equipment}>

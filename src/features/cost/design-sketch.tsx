@@ -43,17 +43,20 @@ function Site({ x, hosts, step, storage }: SiteProps) {
   );
 }
 
-function Hosts({ hosts, shape: { storage, sites } }: Pick<DesignPrice, 'hosts' | 'shape'>) {
+function Hosts({ hosts, shape: { storage, sites, replicaHosts = 0 } }: Pick<DesignPrice, 'hosts' | 'shape'>) {
   const [count, groups] = [Math.min(hosts, HOST.most), Math.min(sites, HOST.most)];
   const step = Math.min(HOST.step, (WIDTH - SITE_GAP * (groups - 1)) / count);
-  const before = (site: number) => Math.round((site * count) / groups);
+  // The hosts for replicas stand in the last site, and the others are spread over the rest.
+  const apart = groups > 1 ? Math.ceil((replicaHosts * count) / hosts) : 0;
+  const shared = apart > 0 ? groups - 1 : groups;
+  const before = (site: number) => (site > shared ? count : Math.round((site * (count - apart)) / shared));
   return upTo(groups).map((site) => (
     <Site
       key={site}
       x={1 + before(site) * step + site * SITE_GAP}
       hosts={before(site + 1) - before(site)}
       step={step}
-      storage={storage}
+      storage={site < shared ? storage : 'array'}
     />
   ));
 }

@@ -2,14 +2,14 @@
 import { createContext, use, useEffect } from 'react';
 import { useStore as useValueOf } from 'zustand';
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { ChangeValue } from '../../domain/money/change-value.ts';
 import type { Trial, WeakPointsJob } from '../../domain/weak-points/analysis.ts';
-import { priceWords, trialsIn, type AskPrices } from '../../domain/weak-points/prices.ts';
+import { priceWords, toldValue, trialsIn } from '../../domain/weak-points/prices.ts';
+import type { AskPrices, FixValue, ToldValue } from '../../domain/weak-points/prices.ts';
 import type { Run } from './use-analysis.ts';
 
 /** By the trial as JSON. */
-type Known = Readonly<Partial<Record<string, ChangeValue | null>>>;
-type Pricing = StoreApi<{ known: Known; isAsking: boolean }>;
+type Known<Value = ToldValue> = Readonly<Partial<Record<string, Value | null>>>;
+type Pricing = StoreApi<{ known: Known<FixValue>; isAsking: boolean }>;
 
 const newPricing = (): Pricing => createStore(() => ({ known: {}, isAsking: false }));
 const NO_JOB = newPricing();
@@ -35,7 +35,11 @@ export const usePrices = ({ result }: Run, ask: AskPrices): { known: Known; isCo
   useEffect(() => {
     if (job && open.length > 0 && !isAsking) void price(job, open, ask);
   }, [job, open, isAsking, ask]);
-  return { known, isComplete: open.length === 0 };
+  const told = [...all].map((key) => {
+    const value = known[key];
+    return [key, value && toldValue(result!.analysis, JSON.parse(key) as Trial, value)] as const;
+  });
+  return { known: Object.fromEntries(told), isComplete: open.length === 0 };
 };
 
 export const PricesContext = createContext<Known>({});

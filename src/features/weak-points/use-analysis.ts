@@ -4,7 +4,10 @@ import { useStore as useValueOf } from 'zustand';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { call } from '../../client/call.ts';
 import { useClient } from '../../client/client.tsx';
+import { useEnteredMoney } from '../../client/money.ts';
 import type { Fact } from '../../domain/facts.ts';
+import { FIGURES_COMMAND, figuresOfRisks } from '../../domain/money/figures.ts';
+import type { OwnMoney } from '../../domain/money/money.ts';
 import type { Analysis, FindWeakPoints, WeakPointsJob } from '../../domain/weak-points/analysis.ts';
 import { drawingsOf, type Drawing } from '../../explain/plan-picture/drawing.ts';
 import { sumOf } from '../../format/numbers.ts';
@@ -55,9 +58,12 @@ const withoutFound = (facts: readonly Fact[], found: number): Fact[] => {
   return facts.filter(({ id }) => !known.has(id));
 };
 
+const isOfFigures = ({ kind, data }: Fact): boolean =>
+  kind === 'ordered' && data?.command === FIGURES_COMMAND;
+
 /** Every action and every change of a state is an event, so the last event stands for the state. */
 const stateOf = ({ facts = [] }: { facts?: readonly Fact[] }, found: number): string => {
-  const last = (found > 0 ? withoutFound(facts, found) : facts).at(-1);
+  const last = (found > 0 ? withoutFound(facts, found) : facts).findLast((it) => !isOfFigures(it));
   return JSON.stringify([last?.id, last?.at, last?.kind, last?.ids]);
 };
 
@@ -115,6 +121,9 @@ export const useAnalysis = (find: FindWeakPoints) => {
   const run = !isVeiled && last?.datacenter === datacenter ? last : null;
   const found = foundIn(run?.result?.analysis);
   const state = useDatacenter((now) => stateOf(now, found));
+  const entered = useEnteredMoney(useDatacenter(({ facts }) => facts.findLast(isOfFigures)?.id ?? 0)).data;
+  // By the state that was sent, because the window may have been a few frames behind it.
+  const sent = run?.result?.job.saved.state as { facts?: Fact[]; money?: OwnMoney } | undefined;
 
   const fetchJob = async (): Promise<WeakPointsJob> => {
     const saved = await call(transporter, 'savedDatacenter', { query: { state: 'with' }, view });
@@ -135,8 +144,10 @@ export const useAnalysis = (find: FindWeakPoints) => {
     isVeiled,
     isBegun: run !== null,
     isRunning: isMissing || Boolean(run?.running),
-    // By the state that was sent, because the window may have been a few frames behind it.
-    isOutdated: Boolean(run?.result && stateOf(run.result.job.saved.state as object, found) !== state),
+    isOutdated:
+      sent !== undefined &&
+      (stateOf(sent, found) !== state ||
+        (entered !== undefined && figuresOfRisks(entered.figures) !== figuresOfRisks(sent.money))),
     drawings: run?.drawings ?? [],
     result: run?.result ?? null,
     error: run?.error ?? null,

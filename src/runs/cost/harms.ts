@@ -108,17 +108,29 @@ const stopsAll = (name: RateName, { site, array }: Things, design: Design): bool
   (name === 'sitePower' && site.length === 1) ||
   (name === 'arrayFails' && array.length === 1 && !hasLocalDisks(design));
 
+/** Two nodes that are up have a majority without their witness, unless only its disk has a vote. */
+const needsWitness = ({ clusters }: World, id: string): boolean =>
+  clusters[id].quorumModel === 'DO' || clusters[id].nodes.length < 2;
+
 const OF_ONE_HOST: RateName[] = ['serverStops', 'parentCrash', 'operatorError', 'networkPath', 'localDisks'];
 
-/** The standby host takes over if that and the data since its last copy cost less than the repair and what that loses. */
+export const isOfSite = (name: RateName): boolean => RATES[name].per === 'site';
+
+const takeoverMinutes = (name: RateName, money: Money): number =>
+  isOfSite(name) ? money.siteDecisionMinutes : money.standbyMinutes;
+
+/**
+ * The standby host takes over if that and the data since its last copy cost less than the repair and what that loses. In
+ * another site, it does the same for the loss of the first one.
+ */
 export const isTakenOver = (name: RateName, { key }: Design, money: Money): boolean => {
   const lost = (minutes: number) => (minutes / 2) * (money.lostDataPercent / 100);
-  const waiting = money[`${name}Minutes`] + (name === 'localDisks' ? lost(60 * money.backupHours) : 0);
-  return (
-    key === 'standby' &&
-    OF_ONE_HOST.includes(name) &&
-    money.standbyMinutes + lost(money.standbyCopyMinutes) < waiting
-  );
+  const destroys = name === 'localDisks' || name === 'siteDestroyed';
+  const waiting = money[`${name}Minutes`] + (destroys ? lost(60 * money.backupHours) : 0);
+  const isSpared = isOfSite(name)
+    ? key === 'replica'
+    : (key === 'standby' || key === 'replica') && OF_ONE_HOST.includes(name);
+  return isSpared && takeoverMinutes(name, money) + lost(money.standbyCopyMinutes) < waiting;
 };
 
 /** `world` is the design at rest, and stays unchanged. */
@@ -130,16 +142,16 @@ export const playsOf = (
   const rates = ratesOf(money);
   const isEven = design.key !== 'open' && design.pools[0].isCluster;
   return RATE_NAMES.flatMap((name) => {
-    // Beside days of rebuilding, the time that machines need to boot does not count.
-    if (name === 'siteDestroyed' && things.site.length === 1)
-      return { name, standsFor: 0, play: () => totalOutage(world, name, measure) };
-    const all = things[RATES[name].per];
     const takesOver = isTakenOver(name, design, money);
-    const repairMs = takesOver ? Math.round(money.standbyMinutes * MINUTE) : rates[name].repairMs;
+    // Beside days of rebuilding, the time that machines need to boot does not count.
+    if (name === 'siteDestroyed' && things.site.length === 1 && !takesOver)
+      return { name, standsFor: 0, play: () => totalOutage(world, name, measure) };
+    const all = things[RATES[name].per].filter((on) => name !== 'witnessFails' || needsWitness(world, on));
+    const repairMs = takesOver ? Math.round(takeoverMinutes(name, money) * MINUTE) : rates[name].repairMs;
     const play = (failure: Failure, perYear: number): Harm => {
       if (!takesOver)
         return harmIn(world, failure, perYear, measure, dataLostBy(world, failure, [...machines], money));
-      const own = [...machines].filter((vm) => world.vms[vm].lastHost === failure.on);
+      const own = [...machines].filter((vm) => isOfSite(name) || world.vms[vm].lastHost === failure.on);
       const lost = new Map(own.map((vm) => [vm, (money.standbyCopyMinutes * MINUTE) / 2]));
       return { ...harmIn(world, failure, perYear, measure, lost), isTakenOver: true };
     };
@@ -148,7 +160,10 @@ export const playsOf = (
     const targets = isOfDrives(name)
       ? new Map(sampleOfDrives(all))
       : sample(all, isEven ? MOST_HOSTS.ofEvenClusters : MOST_HOSTS.any);
-    const first = sample(stopsAll(name, things, design) ? [] : [...targets.keys()], MOST_HOSTS.atFirst);
+    const first = sample(
+      stopsAll(name, things, design) && !takesOver ? [] : [...targets.keys()],
+      MOST_HOSTS.atFirst,
+    );
     return [...targets].flatMap(([on, weight]) =>
       typicalFailures(world, name, on, { repairMs, perYear: weight * rates[name].perYear })
         .filter(({ failure, perYear }) => perYear > 0 && failure.blows.length > 0)

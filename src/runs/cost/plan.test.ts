@@ -103,7 +103,7 @@ describe('the side without a cluster', () => {
       planOf(small({ ...only(), updatesPerYear: 12 }, { os })).designs.map(({ restarts }) => restarts);
     // Three years of 12 × 10 min, or of 12 × 70 s.
     expect(restartsOn('2008')).toEqual([700, 6_000, 6_000, 700, 700, 6_000]);
-    expect(restartsOn('2022')).toEqual([0, 6_000, 6_000, 0, 0, 6_000, 0]);
+    expect(restartsOn('2022')).toEqual([0, 6_000, 6_000, 0, 0, 6_000, 0, 6_000]);
     const { designs } = planOf(small({ ...only(), updatesPerYear: 12 }));
     expect(designs.map(({ restartsMs }) => restartsMs / MINUTE)).toEqual([14, 120, 120, 14, 14, 120]);
   });
@@ -150,9 +150,11 @@ describe('the side without a cluster', () => {
 });
 
 describe('what a long outage takes', () => {
-  it('given one site, when it is destroyed, then every design loses ten days, and half a day of data', () => {
+  it('given one site, when it is destroyed, then every design without a second one loses ten days, and half a day of data', () => {
     // Three years × 0.002 × $1,000 are $6 for each hour.
-    const designs = planOf(small(only('siteDestroyed'), { os: '2022' })).designs;
+    const designs = planOf(small(only('siteDestroyed'), { os: '2022' })).designs.filter(
+      ({ shape }) => shape.sites === 1,
+    );
     expect(designs.map(({ downtime, lostData }) => [downtime, lostData])).toEqual(
       Array.from({ length: 7 }, () => [6 * (240 + 12), 6 * 12]),
     );

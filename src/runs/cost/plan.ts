@@ -37,6 +37,7 @@ import { thingsIn } from '../years/failures.ts';
 import { settingOf } from '../years/serve.ts';
 import { built } from './built.ts';
 import {
+  isOfSite,
   isTakenOver,
   MOST_HOSTS,
   playsOf,
@@ -46,8 +47,6 @@ import {
   type Measure,
   type Play,
 } from './harms.ts';
-import { REPLICAS_NOT_COUNTED } from '../../domain/replica/text.ts';
-import { hasReplicas } from '../../engine/manage/replica/ends.ts';
 
 type Plan = CostAnswer['plan'];
 
@@ -110,16 +109,12 @@ const told = (base: World, played: readonly PlayedDesign[], measure: Measure): N
   const plan = planOf(played, company);
   const isLater = can(versionIn(base), 'laterHardware');
   const circumstances = { open, money, isLater, mostHosts: MOST_HOSTS.any };
-  const text = planText(plan, open.sites);
-  const caveats = hasReplicas(base) ? [REPLICAS_NOT_COUNTED] : [];
   return {
     ...plan,
-    ...text,
-    ...(caveats.length > 0 && { hasReplicas: true }),
-    verdict: [text.verdict, ...caveats].join(' '),
+    ...planText(plan, open.sites),
     hour: hourText('average', company.stakesOf(open.workloads), forAverageHour(money)),
     working: hourText('working', company.all, money),
-    assumptions: [...caveats, ...assumptionsOf(plan, circumstances)],
+    assumptions: assumptionsOf(plan, circumstances),
   };
 };
 
@@ -150,6 +145,7 @@ const designsBeside = (world: World, open: Design): Design[] => [
   ...usualDesigns(open, {
     movesLive: can(versionIn(world), 'liveMigration'),
     hasPools: can(versionIn(world), 'storagePools'),
+    hasReplica: can(versionIn(world), 'replica'),
     sharedByGuests: sharedArrays(world, open.workloads),
   }),
 ];
@@ -182,10 +178,14 @@ export function* planning(world: World, part?: Part): Generator<PlanProgress, Pl
   const { base, open, measure } = ready;
   const all = designsBeside(base, open).map((design) => ({ design, plays: playsFor(base, design, measure) }));
   // Where the standby does not take over, the harm is that of the host alone.
-  const [alone, standby] = ['host', 'standby'].map((key) => all.find(({ design }) => design.key === key)!);
-  standby.plays = standby.plays.map((own, i) =>
-    isTakenOver(own.name, standby.design, measure.money) ? own : alone.plays[i],
+  const [alone, standby, replica] = ['host', 'standby', 'replica'].map((key) =>
+    all.find(({ design }) => design.key === key),
   );
+  standby!.plays = standby!.plays.map((own, i) =>
+    isTakenOver(own.name, standby!.design, measure.money) ? own : alone!.plays[i],
+  );
+  // A replica differs from the standby only in its site.
+  if (replica) replica.plays = replica.plays.map((own, i) => (isOfSite(own.name) ? own : standby!.plays[i]));
   const plays = [...new Set(all.flatMap((one) => one.plays))];
   const harms = new Map<Play, Harm>();
   function* playing(some: readonly Play[]): Generator<PlanProgress> {

@@ -38,7 +38,7 @@ it('given a pool, then the other clusters have an array, which can fail', () => 
     '2 hosts with 256 GB, 1 array',
     ['array:1'],
   ]);
-  expect(planIn(world)!.designs.filter(({ downtimeMs }) => downtimeMs > 0)).toHaveLength(7);
+  expect(planIn(world)!.designs.filter(({ downtimeMs }) => downtimeMs > 0)).toHaveLength(8);
 });
 
 it('given hard disks with a cache, then one drive of each kind and server is played for all, and stops nothing', () => {

@@ -2,12 +2,14 @@
 import { CHANGES, type Change, type ChangeKind } from '../../domain/runs/changes.ts';
 import type { Evidence } from '../../domain/evidence.ts';
 import { HOST_RESERVE_MB, vmMemoryMB } from '../../domain/hosts/memory.ts';
+import type { LunId } from '../../domain/ids.ts';
 import { isServing } from '../../domain/machines/vm-status.ts';
 import type { Cluster } from '../../domain/records/failover-cluster.ts';
 import type { Host } from '../../domain/records/hardware.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { can } from '../../domain/versions.ts';
-import type { Case, Fix, Reason } from '../../domain/weak-points/analysis.ts';
+import type { Case, Fix, Imported, Reason } from '../../domain/weak-points/analysis.ts';
+import { versionOn } from '../../engine/hardware/version.ts';
 import { companionsOf } from '../../engine/hyperv/own-luns.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { named } from '../../engine/checks/names.ts';
@@ -44,6 +46,7 @@ const SIZES = {
   oneMoreNode: 9.1,
   newestVersion: 11,
   sameProcessors: 12,
+  replicaSite: 13,
 } satisfies Partial<Record<ChangeKind, number>>;
 type Kind = keyof typeof SIZES;
 
@@ -140,8 +143,18 @@ const candidateOf = (
     : [{ kind, changes, size: SIZES[kind] + nodes * (MEMORY_SHARES[kind] ?? 0) }];
 };
 
-/** No cluster switches to a copy because an array is lost, and a second site is another design rather than a change. */
-const isBeyondChanges = ({ faults: [{ fault }] }: Case): boolean =>
+/** Where the disks have a copy already, an administrator can fail over to that. */
+const replicaFor = (world: World, one: Case, down: readonly Vm[]): Candidate[] => {
+  const isCopied = (lun: LunId) => world.arrays[world.luns[lun].array].replication !== null;
+  const helps = (vm: Vm) =>
+    !vm.replica && !vm.luns.every(isCopied) && can(versionOn(world, vm.lastHost), 'replica');
+  return (one.kind === 'site' || one.kind === 'array') && down.some(helps)
+    ? candidateOf(world, 'replicaSite', one, down)
+    : [];
+};
+
+/** No change of the cluster helps if an array or the only site is lost. */
+const isBeyondCluster = ({ faults: [{ fault }] }: Case): boolean =>
   fault === 'arrayDown' || fault === 'sitePowerLoss';
 
 /** The machines of the cluster that run in reality, but found no room in the import. */
@@ -182,15 +195,18 @@ export const candidatesFor = (
   world: World,
   one: Case,
   reasons: readonly Reason[],
-  evidence: readonly Evidence[],
+  { evidence = [], assumptions = [] }: Partial<Imported>,
 ): Candidate[] => {
-  if (isBeyondChanges(one)) return [];
   // A setting would free such a machine in the simulation, and not in reality.
   const isFalseHelp = (kind: Kind, { causes }: Reason) =>
     causes !== undefined && (kind === 'allOwners' || kind === 'highlyAvailable');
   const vms = new Map(Object.values(world.vms).map((vm) => [vm.name, vm]));
   const downWith = (some: readonly Reason[]) =>
     some.flatMap((it) => it.vms.flatMap((name) => vms.get(name) ?? []));
+  // The array and the site of an import are made up, and need no fix until the user has confirmed them.
+  const isAssumed = assumptions.some(({ topic, answered }) => topic === one.kind && !answered);
+  const replica = isAssumed ? [] : replicaFor(world, one, downWith(reasons));
+  if (isBeyondCluster(one)) return replica;
   const isForGuests = named(world, 'networks', String(one.faults[0].network))?.purpose === 'guest';
   const spares = (BY_CASE[one.kind] ?? []).filter((kind) => isForGuests || kind !== 'teamedAdapters');
   const kinds = new Set([...spares, ...reasons.flatMap(({ kind }) => BY_REASON[kind] ?? [])]);
@@ -205,5 +221,6 @@ export const candidatesFor = (
         downWith(reasons.filter((it) => BY_REASON[it.kind]?.includes(kind) && !isFalseHelp(kind, it))),
       ),
     ),
+    ...replica,
   ];
 };

@@ -4,7 +4,7 @@ import { sentences } from '../../domain/diagnosis/wording.ts';
 import type { LunId } from '../../domain/ids.ts';
 import { isServing } from '../../domain/machines/vm-status.ts';
 
-import { adviceFor } from '../../domain/weak-points/advice.ts';
+import { adviceFor, type Copies } from '../../domain/weak-points/advice.ts';
 import {
   longestMs,
   lossOf,
@@ -105,6 +105,7 @@ const isWorthMore = ({ candidates, before }: Attempt, miss: Miss): boolean => {
     miss.goal.one.kind === 'maintenance' && candidates.at(-1)!.kind === 'oneMoreNode' && lacks('memory');
   return (
     candidates.length < MOST_CANDIDATES &&
+    candidates.at(-1)!.kind !== 'replicaSite' &&
     (lacks('votes') ||
       isNodeUsedUp ||
       candidates.at(-1)!.kind === 'fit' ||
@@ -112,10 +113,12 @@ const isWorthMore = ({ candidates, before }: Attempt, miss: Miss): boolean => {
   );
 };
 
-const haveCopies = ({ vms, luns, arrays }: World, reasons: readonly Reason[]): boolean => {
-  const down = new Set(reasons.flatMap((it) => it.vms));
+const copiesOf = ({ vms, luns, arrays }: World, reasons: readonly Reason[]): Copies => {
+  const names = new Set(reasons.flatMap((it) => it.vms));
+  const down = Object.values(vms).filter(({ name }) => names.has(name));
   const isCopied = (lun: LunId) => arrays[luns[lun].array].replication !== null;
-  return down.size > 0 && Object.values(vms).every((vm) => !down.has(vm.name) || vm.luns.every(isCopied));
+  if (down.length > 0 && down.every((vm) => vm.luns.every(isCopied))) return 'array';
+  return down.some(({ replica }) => replica) ? 'replica' : null;
 };
 
 /** `goals`: the worst case first. A trial that helps but is not enough is extended by what its own result calls for. */
@@ -135,7 +138,7 @@ export const findRemedy = (
     const isFirst = chosen.length === 0 && waiting.length > 0;
     for (const next of isFirst
       ? fitsFor(world, one, waiting)
-      : candidatesFor(world, one, before.reasons, evidence)) {
+      : candidatesFor(world, one, before.reasons, imported ?? {})) {
       const candidates = [...chosen, next];
       const key = candidates
         .map(({ changes, fixes }) => JSON.stringify([changes, fixes]))
@@ -170,7 +173,7 @@ export const findRemedy = (
     tried,
     advice: sentences(
       isHindered && NOT_REPEATABLE,
-      adviceFor(last.goal.one, last.reasons, haveCopies(world, last.reasons)),
+      adviceFor(last.goal.one, last.reasons, copiesOf(world, last.reasons)),
       !isHindered && whyNoNode !== undefined && `Another node could not be tested. ${whyNoNode}`,
     ),
   };

@@ -4,6 +4,7 @@ import { HOUR, MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
 import { isServing } from '../../domain/machines/vm-status.ts';
 import { pending } from '../../engine/kernel/queue.ts';
 import type { World } from '../../engine/kernel/world.ts';
+import { clamp } from '../../format/numbers.ts';
 import type { Branch, Gap } from './branch.ts';
 
 const LOOK_MS = 30 * SECOND;
@@ -70,13 +71,17 @@ const timersEndAt = ({ queue }: World): SimMs =>
  * Plays on until every timer that was running after the last change of availability has expired without another change. A
  * retry that fails sets a new timer, so an empty queue cannot be waited for. `gaps` returns the outages that count.
  */
-export const settle = (branch: Branch, gaps: () => Gap[]): { settledAt: SimMs; isSettled: boolean } => {
+export const settle = (
+  branch: Branch,
+  failsAt: SimMs,
+  gaps: () => Gap[],
+): { settledAt: SimMs; isSettled: boolean } => {
   const { world } = branch;
-  const { now: failsAt, nextSeq } = world;
+  const { nextSeq } = world;
   let settledAt = failsAt;
   let endsAt: SimMs | null = null;
   for (;;) {
-    branch.runUntil(Math.min(endsAt ?? settledAt + TRIED_MS, world.now + HOUR));
+    branch.runUntil(clamp(endsAt ?? settledAt + TRIED_MS, world.now, world.now + HOUR));
     const changedAt = gaps().reduce((latest, { from, to }) => Math.max(latest, to ?? from), settledAt);
     if (changedAt > settledAt) [settledAt, endsAt] = [changedAt, null];
     if (world.now >= settledAt + TRIED_MS)

@@ -1,8 +1,9 @@
 /** Every single failure that can happen to a datacenter as it is. */
+import { WITNESS_FAULTS } from '../../domain/clusters/witness-faults.ts';
 import { ADAPTERS } from '../../domain/hosts/adapters.ts';
 import { CONTROLLERS } from '../../domain/storage/controllers.ts';
 import { pathsOf } from '../../domain/storage/fabrics.ts';
-import type { Cluster, QuorumModel } from '../../domain/records/failover-cluster.ts';
+import type { Cluster } from '../../domain/records/failover-cluster.ts';
 import type { Host } from '../../domain/records/hardware.ts';
 import { CASE_KINDS, type Case, type CaseKind } from '../../domain/weak-points/analysis.ts';
 import { checkFault } from '../../engine/faults/orders.ts';
@@ -59,14 +60,6 @@ const ofHost = (world: World, host: Host): Part[] => {
     : [itself];
   return all.map((it) => ({ ...it, hosts: [name], cluster: clusterNameOf(world, host) }));
 };
-
-const WITNESS_FAULTS = {
-  NM: null,
-  NDM: 'witnessDiskFail',
-  DO: 'witnessDiskFail',
-  NFSM: 'witnessShareDown',
-  NCM: 'cloudKeyChanged',
-} as const satisfies Record<QuorumModel, NamedFault['fault'] | null>;
 
 const ofWitness = (world: World, { id, name, quorumModel }: Cluster): Part[] => {
   const fault = WITNESS_FAULTS[quorumModel];

@@ -14,8 +14,10 @@ import { realCases } from './imported.ts';
 import { isHighlyAvailable } from './reasons.ts';
 import { singleCases } from './single-cases.ts';
 import type { Testbed } from './testbed.ts';
-import { REPLICAS_NOT_COUNTED } from '../../domain/replica/text.ts';
 import { hasReplicas } from '../../engine/manage/replica/ends.ts';
+
+const ONLY_AFTER_LOSSES =
+  'An administrator fails over to replicas only after the loss of a site or an array. That loss comes just before a copy arrives.';
 
 /** `at` is the analyzed moment. */
 export const surveyOf = ({ world, imported, origins }: Testbed, at: SimMs, singlesOnly: boolean): Survey => {
@@ -32,7 +34,7 @@ export const surveyOf = ({ world, imported, origins }: Testbed, at: SimMs, singl
     ? { cases: [], notes: ['Only single failures are played.'] }
     : doubleCases(world);
   const notes = [
-    hasReplicas(world) && REPLICAS_NOT_COUNTED,
+    hasReplicas(world) && ONLY_AFTER_LOSSES,
     world.now > at &&
       `The datacenter is still changing, so each case begins ${formatDuration(world.now - at)} later, when it is at rest.`,
     singles.broken.length > 0 && `Already off or broken, and not played: ${listed(singles.broken, 8)}.`,

@@ -25,6 +25,7 @@ import { evidenceOfPart, importedIn, noticedAt, withCauses, type Origins } from 
 import { beginMaintenance } from './maintenance.ts';
 import { isHighlyAvailable, reasonsOf } from './reasons.ts';
 import { restsAt, settle } from './settle.ts';
+import { cyclesEndAt, failOverIn, replicatedFor } from './to-replicas.ts';
 
 const verdictOf = ({ machines, applications }: Pick<Cell, 'machines' | 'applications'>): Verdict => {
   if (applications.some(staysDown) || machines.some((it) => it.isHighlyAvailable && staysDown(it)))
@@ -51,6 +52,12 @@ const notPlayed = (at: SimMs, remark: string): Cell => ({
   reasons: [],
   caveats: [],
 });
+
+/** A fix may have added a site to a datacenter that had none. The loss of the whole site is then that of the first. */
+const faultsIn = ({ sites }: World, { faults }: Case): Case['faults'] => {
+  const first = Object.values(sites).at(0);
+  return first && faults[0].fault === 'sitePowerLoss' ? [{ fault: 'siteLoss', site: first.name }] : faults;
+};
 
 type Options = { chance?: Chance | undefined; origins?: Origins; isChanged?: boolean };
 
@@ -129,9 +136,12 @@ export class Testbed {
   #play(one: Case): Cell {
     const { branch, remark } = this.#begin(one);
     const { world, orders, steps } = branch;
+    const replicated = replicatedFor(this.world, one);
+    if (replicated.length > 0) branch.runUntil(cyclesEndAt(this.world, replicated));
     const failsAt = world.now;
-    for (const fault of one.faults) branch.take({ at: failsAt, do: 'injectFault', ...fault });
-    const { settledAt, isSettled } = settle(branch, () => this.#gapsOf(branch, failsAt));
+    for (const fault of faultsIn(this.world, one)) branch.take({ at: failsAt, do: 'injectFault', ...fault });
+    const failover = replicated.length > 0 && failOverIn(branch, replicated);
+    const { settledAt, isSettled } = settle(branch, failsAt, () => this.#gapsOf(branch, failsAt));
     const hit = [...Map.groupBy(this.#gapsOf(branch, failsAt), ({ of }) => of)]
       .map(([id, gaps]) => ({ id, downtimeMs: downtimeOf(gaps, failsAt) }))
       .sort((a, b) => numberOf(a.id) - numberOf(b.id));
@@ -165,6 +175,7 @@ export class Testbed {
       settledAt,
       endsAt: world.now,
       ...outcome,
+      ...(failover && { failover }),
       remark: !isSettled ? restless : lastPath.length > 0 ? `${someText(lastPath)} ${REDIRECTED}` : remark,
       caveats: caveatsOf(assumptions, one, affectedClusters(this.world, one), outcome),
     };

@@ -5,6 +5,7 @@ import { isServing } from '../../domain/machines/vm-status.ts';
 import type { Engine } from '../../engine/wiring/core.ts';
 import { blockerOf } from '../../engine/answers/diagnosis/machines.ts';
 import { actionFor, largestFirst, lastResortsIn } from '../../engine/answers/recovery/moves.ts';
+import { stepToReplica } from './replicas.ts';
 
 const LOOK_MS = 30 * SECOND;
 /** After so long without a repair, whatever is still down is looked at only once an hour. */
@@ -16,6 +17,9 @@ export class Administrator {
   repairedAt: SimMs = 0;
   /** Turned off by mistake, which has not been noticed yet. */
   readonly overlooked = new Set<VmId>();
+  /** It was decided to fail these over to their replicas, until their failure is repaired. */
+  readonly givenUp = new Set<VmId>();
+  hasFailedOver = false;
   readonly #engine: Engine;
   readonly #wanted: readonly VmId[];
 
@@ -36,11 +40,23 @@ export class Administrator {
     const isRepaired = Object.keys(world.faults).length === 0;
     const lastResortFor = lastResortsIn(world);
     for (const vm of down.map((id) => world.vms[id]).sort(largestFirst)) {
+      if (this.#takesToReplica(vm.id)) continue;
       const blocker = blockerOf(world, vm);
       const action = actionFor(world, vm, blocker) ?? (isRepaired ? lastResortFor(vm, blocker) : null);
       if (action) this.#engine.order(action.name, action.args);
     }
     const pause = world.now - this.repairedAt < PATIENCE_MS ? LOOK_MS : PATIENCE_MS;
     this.looksAt = down.length === 0 ? Infinity : world.now + pause;
+  }
+
+  #takesToReplica(vm: VmId): boolean {
+    const step = this.givenUp.has(vm) && stepToReplica(this.#engine.world, vm);
+    if (!step) return false;
+    this.hasFailedOver = true;
+    return (
+      step === 'turnOffVm'
+        ? this.#engine.order(step, { vm })
+        : this.#engine.order(step, { vm, point: 0, start: true })
+    ).ok;
   }
 }

@@ -1,6 +1,7 @@
 /** The failures of a year, drawn from the table of rates, and the faults that stand for them in the engine. */
+import { WITNESS_FAULTS } from '../../domain/clusters/witness-faults.ts';
 import type { Fault } from '../../domain/faults.ts';
-import type { ArrayId, HostId, NetworkId, SiteId } from '../../domain/ids.ts';
+import type { ArrayId, HostId, LunId, NetworkId, SiteId, VmId } from '../../domain/ids.ts';
 import {
   OPERATOR_IN_CLUSTER,
   PORT_SHARE_OF_PATH,
@@ -19,12 +20,14 @@ import { keyedInTurn } from '../../engine/kernel/random.ts';
 import { timingOf } from '../../engine/kernel/timing.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { happenings, medianOf } from '../../engine/random-faults.ts';
+import { hasCopy } from './replicas.ts';
 
-/** What is done to the datacenter at `at`, and undone at `until`: a fault, turning off the machines of a host, or the failover of a site. */
+/** What is done to the datacenter at `at`, and undone at `until`: a fault, turning off the machines of a host, or a failover. */
 export type Blow = { at: SimMs; until: SimMs } & (
   | { fault: Fault }
   | { turnsOff: HostId }
   | { failsOver: SiteId; acceptsLoss: boolean }
+  | { toReplicas: VmId[] }
 );
 
 /** `on`: the thing that fails. */
@@ -48,6 +51,28 @@ const withTakeover = ({ world }: Drawn, blow: Blow, site: SiteId | null, accepts
     : [blow];
 };
 
+/** The virtual machines that a failure takes away, and whose replicas it spares, are failed over so many minutes later. */
+const toReplicas = (
+  { world, at: failsAt }: Drawn,
+  { until }: Blow,
+  minutes: 'siteDecisionMinutes' | 'standbyMinutes',
+  isLost: (copy: { luns: readonly LunId[]; host: HostId }) => boolean,
+): Blow[] => {
+  if (world.nextId.replica === undefined) return [];
+  const vms = Object.values(world.vms).flatMap(({ id, luns, lastHost: host, replica }) =>
+    hasCopy(world, id) && isLost({ luns, host }) && !isLost({ ...replica!.machine, host: replica!.host })
+      ? id
+      : [],
+  );
+  const at = failsAt + Math.round(figuresIn(world)[minutes] * MINUTE);
+  return vms.length > 0 && at < until ? [{ toReplicas: vms, at, until }] : [];
+};
+
+const withArrays = (drawn: Drawn, blow: Blow, isLost: (array: ArrayId) => boolean): Blow[] =>
+  toReplicas(drawn, blow, 'siteDecisionMinutes', ({ luns }) =>
+    luns.some((lun) => isLost(drawn.world.luns[lun].array)),
+  );
+
 const allPowerLost = (drawn: Drawn): Blow[] => [
   powerLoss(drawn, { kind: 'sitePowerLoss' }, Object.keys(drawn.world.hosts)[0]),
 ];
@@ -55,12 +80,11 @@ const allPowerLost = (drawn: Drawn): Blow[] => [
 const siteLost = (drawn: Drawn, isDestroyed = false): Blow[] => {
   const site = drawn.on as SiteId;
   if (!Object.hasOwn(drawn.world.sites, site)) return allPowerLost(drawn);
-  return withTakeover(
-    drawn,
-    powerLoss(drawn, { kind: 'siteLoss', site }, Object.keys(drawn.world.hosts)[0]),
-    site,
-    isDestroyed,
-  );
+  const blow = powerLoss(drawn, { kind: 'siteLoss', site }, Object.keys(drawn.world.hosts)[0]);
+  return [
+    ...withTakeover(drawn, blow, site, isDestroyed),
+    ...withArrays(drawn, blow, (array) => drawn.world.arrays[array].site === site),
+  ];
 };
 
 const arrayLost = (drawn: Drawn): Blow[] => {
@@ -69,11 +93,37 @@ const arrayLost = (drawn: Drawn): Blow[] => {
   const isCopied = Object.values(world.arrays).some(
     ({ id, replication }) => replication && [id, replication.to].includes(on as ArrayId),
   );
-  return withTakeover(drawn, blow, isCopied ? world.arrays[on].site : null);
+  return [
+    ...withTakeover(drawn, blow, isCopied ? world.arrays[on].site : null),
+    ...withArrays(drawn, blow, (array) => array === on),
+  ];
+};
+
+const controllerLost = (drawn: Drawn): Blow[] => {
+  const { on, at, until } = drawn;
+  const blow: Blow = {
+    fault: { kind: 'controllerFailover', array: on as ArrayId, controller: 'A' },
+    at,
+    until,
+  };
+  return [blow, ...withArrays(drawn, blow, (array) => array === on)];
+};
+
+const witnessLost = ({ world, on, at, until }: Drawn): Blow[] => {
+  const { id: cluster, quorumModel } = world.clusters[on];
+  return [{ fault: { kind: WITNESS_FAULTS[quorumModel]!, cluster }, at, until }];
 };
 
 const hostOff = (drawn: Drawn): Blow =>
   powerLoss(drawn, { kind: 'nodePowerLoss', host: drawn.on as HostId }, drawn.on);
+
+/** Without a cluster, the replicas of a host are its standby. */
+const hostLost = (drawn: Drawn): Blow[] => {
+  const [blow, { world, on }] = [hostOff(drawn), drawn];
+  return world.hosts[on].cluster === null
+    ? [blow, ...toReplicas(drawn, blow, 'standbyMinutes', ({ host }) => host === on)]
+    : [blow];
+};
 
 /** If the repair takes longer than the memory dump and the restart, the host stays off in between. */
 const crash = (drawn: Drawn): Blow[] => {
@@ -87,7 +137,7 @@ const operatorError = (drawn: Drawn): Blow[] => {
   const { world, on, at, until, chance } = drawn;
   const { failsOver, partOfRepair } = OPERATOR_IN_CLUSTER;
   return world.hosts[on].cluster === null || chance < failsOver
-    ? [hostOff(drawn)]
+    ? hostLost(drawn)
     : [{ turnsOff: on as HostId, at, until: at + Math.ceil((until - at) * partOfRepair) }];
 };
 
@@ -125,7 +175,7 @@ export const driveFault = (drive: string) => {
 const driveLost = ({ on, at, until }: Drawn): Blow[] => [{ fault: driveFault(on), at, until }];
 
 const BLOWS: Record<RateName, (drawn: Drawn) => Blow[]> = {
-  serverStops: (drawn) => [hostOff(drawn)],
+  serverStops: hostLost,
   parentCrash: crash,
   operatorError,
   networkPath: pathLoss,
@@ -139,18 +189,24 @@ const BLOWS: Record<RateName, (drawn: Drawn) => Blow[]> = {
   hardDiskFails: driveLost,
   flashFails: driveLost,
   siteDestroyed: (drawn) => siteLost(drawn, true),
+  controllerFails: controllerLost,
+  witnessFails: witnessLost,
 };
 
 /** What can fail in a datacenter. */
 export type Things = Record<(typeof RATES)[RateName]['per'], string[]>;
 
-export const thingsIn = ({ hosts, arrays, sites, networks }: World): Things => ({
+export const thingsIn = ({ hosts, arrays, sites, networks, clusters }: World): Things => ({
   host: Object.keys(hosts),
   // A pool fails only with its servers and drives.
   array: Object.values(arrays).flatMap(({ id, pool }) => (pool ? [] : id)),
   site: Object.keys(sites).length > 1 ? Object.keys(sites) : ['site'],
   switch: Object.keys(networks),
   datacenter: ['all'],
+  'single controller': Object.values(arrays).flatMap(({ id, pool, controllers }) =>
+    !pool && controllers === 1 ? id : [],
+  ),
+  witness: Object.values(clusters).flatMap(({ id, quorumModel }) => (WITNESS_FAULTS[quorumModel] ? id : [])),
   'computer with local disks': [],
   'hard disk': Object.values(arrays).flatMap(({ pool }) => (pool ? drivesOf(pool, 'hardDisks') : [])),
   'flash drive': Object.values(arrays).flatMap(({ pool }) => (pool ? drivesOf(pool, 'flash') : [])),

@@ -9,6 +9,7 @@ import type { World } from '../../engine/kernel/world.ts';
 import { backlogAt } from '../../engine/manage/replication/copy.ts';
 import { sumOf } from '../../format/numbers.ts';
 import type { Failure } from './failures.ts';
+import { meanWorkLostMs } from './replicas.ts';
 
 /** The virtual machines that lose data, and how much time of it. */
 export type LostData = Map<VmId, SimMs>;
@@ -43,15 +44,27 @@ const withSite = (world: World, site: string, vms: readonly VmId[], money: Money
   );
 };
 
-/** Of these virtual machines, in the datacenter at rest. */
-export const dataLostBy = (
-  world: World,
-  { name, on }: Pick<Failure, 'name' | 'on'>,
-  vms: readonly VmId[],
-  money: Money,
-): LostData => {
+const destroyedBy = (world: World, { name, on }: Failure, vms: readonly VmId[], money: Money): LostData => {
   if (name === 'siteDestroyed') return withSite(world, on, vms, money);
   return sinceBackup(name === 'localDisks' ? vms.filter((vm) => world.vms[vm].lastHost === on) : [], money);
+};
+
+/** The site fails over to such a copy, which loses nothing. */
+const isMirrored = ({ vms, luns, arrays }: World, vm: VmId): boolean =>
+  vms[vm].luns.every((lun) => {
+    const { replication } = arrays[luns[lun].array];
+    return replication?.kind === 'synchronous' && !replication.suspended;
+  });
+
+/** Of these virtual machines, in the datacenter at rest. A failover to a replica loses work even if nothing is destroyed. */
+export const dataLostBy = (world: World, failure: Failure, vms: readonly VmId[], money: Money): LostData => {
+  const lost = destroyedBy(world, failure, vms, money);
+  const failedOver = new Set(failure.blows.flatMap((blow) => ('toReplicas' in blow ? blow.toReplicas : [])));
+  const hasTakeover = failure.blows.some((blow) => 'failsOver' in blow);
+  for (const vm of vms)
+    if (failedOver.has(vm) && !(hasTakeover && isMirrored(world, vm)))
+      lost.set(vm, meanWorkLostMs(world, vm));
+  return lost;
 };
 
 /** The price of lost data is a share of what an outage of the same machines would have cost in the time before `at`. */

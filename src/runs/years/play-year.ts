@@ -41,7 +41,8 @@ const resynchronize = (engine: Engine): void => {
 };
 
 /** Returns how to undo a blow, or null if it hit something that is already down. */
-const strike = (engine: Engine, blow: Blow, { overlooked }: Administrator): (() => void) | null => {
+const strike = (engine: Engine, blow: Blow, administrator: Administrator): (() => void) | null => {
+  const { overlooked, givenUp } = administrator;
   if ('fault' in blow) {
     const reply = engine.order('injectFault', { fault: blow.fault });
     const heal = (fault: FaultId | null) => void (fault && engine.order('healFault', { fault }));
@@ -50,6 +51,11 @@ const strike = (engine: Engine, blow: Blow, { overlooked }: Administrator): (() 
   if ('failsOver' in blow) {
     failOver(engine, blow.failsOver, blow.acceptsLoss);
     return () => {};
+  }
+  if ('toReplicas' in blow) {
+    for (const vm of blow.toReplicas) givenUp.add(vm);
+    administrator.repaired();
+    return () => blow.toReplicas.forEach((vm) => givenUp.delete(vm));
   }
   const { power, vms } = engine.world.hosts[blow.turnsOff];
   const isHit = (vm: VmId) => isServing(engine.world.vms[vm]) && engine.order('turnOffVm', { vm }).ok;
@@ -90,7 +96,10 @@ type Part = {
   check?: Check;
 };
 
-/** Plays the failures from an instant on, on a new copy. Returns the instant of a deadlock, or null at the end. */
+/**
+ * Plays the failures from an instant on, on a new copy. Returns null at the end, or else the instant from which a new
+ * copy takes over: after a deadlock, and after a failover to replicas, whose way home is planned and not counted.
+ */
 export const playPart = (part: Part): SimMs | null => {
   const { base, copied, failures, from, to, onBooking, check } = part;
   const engine = copied();
@@ -110,10 +119,17 @@ export const playPart = (part: Part): SimMs | null => {
     engine.takeChanges();
     if (at >= administrator.looksAt) administrator.look();
     const isWaiting = administrator.looksAt < Infinity && at - administrator.repairedAt >= DEADLOCK_MS;
-    if (isWaiting && !coming.some((it) => it.at <= at && at < it.until)) {
+    const isRepairedBy = (end: SimMs) => !coming.some((it) => it.at <= at && end < it.until);
+    if (isWaiting && isRepairedBy(at)) {
       bookUntilNow();
       part.onDeadlock?.(world);
       return at + 1;
+    }
+    const isCalm = administrator.looksAt === Infinity && nextAt() > at + HOUR;
+    if (administrator.hasFailedOver && isCalm && isRepairedBy(at + HOUR)) {
+      player.runUntil(at + HOUR);
+      bookUntilNow();
+      return at + HOUR + 1;
     }
     if ((world.outages.past.at(-MOST_UNBOOKED)?.to ?? 0) > booked) bookUntilNow();
   }
@@ -138,6 +154,7 @@ export const playYear = (base: World, of: YearOf, check?: Check): Year => {
   const onDeadlock = (world: World) => {
     const isLost = (vm: VmId) => world.vms[vm].luns.some((lun) => world.luns[lun].inPool?.state === 'lost');
     const last = failures.findLast(({ at }) => at <= world.now);
+    year.deadlocks += 1;
     if (last) bookData(year, base, sinceBackup(vms.filter(isLost), money), last);
   };
   let from: SimMs | null = base.now;
@@ -151,6 +168,6 @@ export const playYear = (base: World, of: YearOf, check?: Check): Year => {
     onBooking: (booking: Booking) => book(year, booking),
     overlapped: (name: RateName) => void (year.overlapped[name] += 1),
   };
-  while ((from = playPart({ ...whole, from })) !== null) year.deadlocks += 1;
+  while (from !== null) from = playPart({ ...whole, from });
   return year;
 };

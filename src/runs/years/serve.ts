@@ -13,7 +13,6 @@ import { atRest, availableIn } from './at-rest.ts';
 import type { Year } from './books.ts';
 import { playYear } from './play-year.ts';
 import type { Setting } from './tally.ts';
-import { hasReplicas } from '../../engine/manage/replica/ends.ts';
 
 /** First the job, then the numbers of years. */
 export type Question = YearsJob | number;
@@ -28,7 +27,6 @@ export const settingOf = (base: World, seed: string): Setting => {
     seed,
     services,
     leftOut,
-    ...(hasReplicas(base) && { hasReplicas: true }),
     currency: money.currency,
     workingHour: workingCost(allAtStake(base, money), money).total,
     hourFrom: hourOriginIn(base),

@@ -1,5 +1,5 @@
 /** Sums over years, which take the same memory however many there are. */
-import { isOfDrives } from '../../domain/money/rates.ts';
+import { isOfSome } from '../../domain/money/rates.ts';
 import {
   CAUSE_NAMES,
   type CauseName,
@@ -10,10 +10,7 @@ import {
 import { emptyYear, noneByCause, type ByCause, type Year } from './books.ts';
 
 /** What all years have in common. */
-export type Setting = Pick<
-  Outlook,
-  'seed' | 'currency' | 'leftOut' | 'hasReplicas' | 'workingHour' | 'hourFrom'
-> & {
+export type Setting = Pick<Outlook, 'seed' | 'currency' | 'leftOut' | 'workingHour' | 'hourFrom'> & {
   services: Pick<Outlook['services'][number], 'name' | 'countedUnder'>[];
   machines: number;
 };
@@ -107,7 +104,6 @@ export class Tally {
       hourFrom,
       services: services.sort((a, b) => b.cost.mean - a.cost.mean),
       leftOut,
-      ...(this.#setting.hasReplicas && { hasReplicas: true }),
       downtimeMs: this.#all.downtimeMs.estimate(years),
       machineDowntimeMs: this.#all.machineDowntimeMs.estimate(years),
       machineOutages: this.#sums.machineOutages / Math.max(1, machines) / years,
@@ -123,8 +119,8 @@ export class Tally {
   #causes(): CauseOutlook[] {
     const { cost, failures, overlapped } = this.#sums;
     const serviceYears = Math.max(1, this.#services.length) * this.years;
-    // Only the designs that Cost compares have local disks, and only pools have drives.
-    const isListed = (name: CauseName) => name !== 'localDisks' && (!isOfDrives(name) || failures[name] > 0);
+    // Only the designs that Cost compares have local disks, and only some datacenters have drives, a single controller or a witness.
+    const isListed = (name: CauseName) => name !== 'localDisks' && (!isOfSome(name) || failures[name] > 0);
     return CAUSE_NAMES.filter(isListed).map((name) => ({
       name,
       failures: failures[name],

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { OwnMoney } from '../../domain/money/money.ts';
-import { isOfDrives, RATE_NAMES, RATES, type RateName } from '../../domain/money/rates.ts';
+import { isOfDrives, isOfSome, RATE_NAMES, RATES, type RateName } from '../../domain/money/rates.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { HOUR, MINUTE } from '../../domain/units.ts';
 import type { Outlook } from '../../domain/years/outlook.ts';
@@ -53,9 +53,9 @@ describe('years ahead', () => {
   it('given one host, then its downtime agrees with rate × repair time within its range, and no failure is dropped', async () => {
     const years = 1_000;
     const outlook = await played(oneHost(), years);
-    // The host has no storage port, and its disks are on an array.
+    // The host has no storage port, and its disks are on an array with two controllers.
     const harmful = RATE_NAMES.filter(
-      (name) => name !== 'switchFails' && name !== 'localDisks' && !isOfDrives(name),
+      (name) => name !== 'switchFails' && name !== 'localDisks' && !isOfSome(name),
     );
     const formula = harmful.reduce((sum, name) => sum + RATES[name].perYear * RATES[name].repairMs, 0);
     expect(outlook.machineDowntimeMs.low).toBeLessThan(formula);

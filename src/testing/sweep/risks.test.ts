@@ -3,13 +3,24 @@ import { expect, it } from 'vitest';
 import { diceOf } from '../../engine/testing/dice.ts';
 import { randomHistory } from '../../engine/testing/random-history.ts';
 import { sampleSize } from '../sample-size.ts';
-import { untruePrice, untrueTiles } from './risks.ts';
+import { replicaHistory } from './replica-histories.ts';
+import { asImported, untruePrice, untrueTiles } from './risks.ts';
 
 const seeds = (count: number) => Array.from({ length: count }, (_, number) => `risks/${number}`);
 
 it.each(seeds(sampleSize(2, 40)))(
   'given the history %s, then each tile says what its failure plays',
   (seed) => expect(untrueTiles(randomHistory(seed))).toEqual([]),
+);
+
+it.each(seeds(sampleSize(1, 20)))(
+  'given the history %s as an import, then so does each of its tiles',
+  (seed) => expect(untrueTiles(asImported(randomHistory(seed), diceOf(seed)))).toEqual([]),
+);
+
+it.each(seeds(sampleSize(1, 20)))(
+  'given the history %s with replicas, then so does each of its tiles',
+  (seed) => expect(untrueTiles(replicaHistory(seed))).toEqual([]),
 );
 
 it.each(seeds(sampleSize(1, 20)))('given the history %s, then a fix costs what Cost shows after it', (seed) =>

@@ -3,8 +3,8 @@
  * once it is applied. Both need a whole analysis, so each takes a share of the histories.
  */
 import { isServing } from '../../domain/machines/vm-status.ts';
-import { SECOND } from '../../domain/units.ts';
-import type { WeakPointsJob } from '../../domain/weak-points/analysis.ts';
+import { MINUTE, SECOND } from '../../domain/units.ts';
+import type { Cell, WeakPointsJob } from '../../domain/weak-points/analysis.ts';
 import { pageOf } from '../../domain/weak-points/page/page.ts';
 import { rowsOf } from '../../domain/weak-points/page/rows.ts';
 import type { Tile } from '../../domain/weak-points/page/tiles.ts';
@@ -49,20 +49,37 @@ const figureIn = (start: World, { world, outages, applications }: Run, failsAt: 
   const sums = Array.from(Map.groupBy(ended, ({ of }) => of).values(), (own) =>
     own.reduce((sum, { from, to }) => sum + to! - Math.max(from, failsAt), 0),
   );
-  return sums.length === 0 ? 'No outage' : `Recovers within ${downtimeText(Math.max(...sums))}`;
+  if (sums.length === 0) return 'No outage';
+  const longest = downtimeText(Math.max(...sums));
+  const lost = Object.values(world.vms).flatMap(({ replica }) =>
+    replica?.lastFailover && replica.lastFailover.at >= failsAt ? replica.lastFailover.workLostMs : [],
+  );
+  if (lost.length === 0) return `Recovers within ${longest}`;
+  const [most, minutes] = [Math.max(...lost), Math.ceil(Math.max(...sums) / MINUTE)];
+  return `Manual failover: ${downtimeText(minutes * MINUTE)} down${most > 0 ? ', loses work' : ''} (${most} ms)`;
 };
 
-const saidBy = ({ figure, note }: Tile): string => (figure === 'Recovers' ? `${figure} ${note}` : figure);
+/** The figure that a tile claims for its play. Null if it claims none, as when it tells the verdict of an import. */
+const saidBy = ({ figure, note }: Tile, { failover }: Cell): string | null => {
+  if (figure === 'Recovers') return `${figure} ${note.replace(' on Hyper-V', '')}`;
+  // The card has the amount of work.
+  if (figure === 'Manual failover') return `${figure}: ${note} (${failover!.workLostMs} ms)`;
+  if (figure !== 'Cannot tell') return /^(\d+ down|No outage)$/.test(figure) ? figure : null;
+  const simulated = /^Simulated: (.)(.*)/.exec(note);
+  return simulated && simulated[1].toUpperCase() + simulated[2];
+};
 
 export const untrueTiles = (history: History): string[] => {
   const job = jobOf(history, false);
   const analysis = analyze(job);
   const start = openForCases(job.saved).testbed.world;
   const rows = rowsOf(analysis, membersOf(drawingsOf(consoleOf(history.engine).state())));
-  const tiles = analysis.imported ? [] : rows.flatMap((row) => pageOf(analysis, rows, row).tiles);
+  const tiles = rows.flatMap((row) => pageOf(analysis, rows, row).tiles);
   return tiles.flatMap((tile) => {
-    if (tile.place === null || tile.state === 'unsure') return [];
+    if (tile.place === null) return [];
     const [failure, cell] = [analysis.cases[tile.place], analysis.cells[tile.place]!];
+    const said = saidBy(tile, cell);
+    if (said === null) return [];
     const watched = (steps: typeof cell.steps) => {
       const { answer, replays } = finished(
         rehearse({ name: 'watch', args: { job, failure, cell: { ...cell, steps } } }),
@@ -72,10 +89,12 @@ export const untrueTiles = (history: History): string[] => {
     const played = watched(cell.steps);
     // A tile leaves out what goes down without the failure, too, as when a LUN fills up.
     const isTrue =
-      played === saidBy(tile) || watched(cell.steps.filter(({ at }) => at < cell.failsAt)) !== 'No outage';
+      played === said ||
+      (['Recovers', 'Manual failover'].includes(said) && played.startsWith(said)) ||
+      watched(cell.steps.filter(({ at }) => at < cell.failsAt)) !== 'No outage';
     return isTrue
       ? []
-      : `tile: "${tile.title}" says ${saidBy(tile)}, and the loss of ${failure.subject} plays ${played}`;
+      : `tile: "${tile.title}" says ${said}, and the loss of ${failure.subject} plays ${played}`;
   });
 };
 
@@ -104,8 +123,19 @@ export const untruePrice = (history: History, dice: Dice): string[] => {
     : [`price: ${JSON.stringify(trial)} costs and saves ${said}, and Cost shows ${shown}`];
 };
 
+/** The same history in a datacenter that was imported, with some questions open and some answered. */
+export const asImported = (history: History, dice: Dice): History => {
+  const topics = ['array', 'site', 'switches', 'witness', 'boot-times'] as const;
+  const assumptions = topics.map((topic) => ({
+    topic,
+    ...(dice.below(2) === 0 && { answered: true as const }),
+  }));
+  const evidence = dice.below(2) === 0 ? [{ topic: 'vmware' as const }] : [];
+  return { ...history, scenario: { ...history.scenario, assumptions, evidence } };
+};
+
 export const tilesOfSome = (_: Engine, dice: Dice, history: History): string[] =>
-  dice.below(16) === 0 ? untrueTiles(history) : [];
+  dice.below(16) === 0 ? untrueTiles(dice.below(3) === 0 ? asImported(history, dice) : history) : [];
 
 export const priceOfSome = (_: Engine, dice: Dice, history: History): string[] =>
-  dice.below(40) === 0 ? untruePrice(history, dice) : [];
+  dice.below(40) === 0 ? untruePrice(dice.below(3) === 0 ? asImported(history, dice) : history, dice) : [];

@@ -17,7 +17,7 @@ import { evidenceText, mendText } from '../evidence-text.ts';
 import { concerns, decidingIn, originText } from '../origins.ts';
 import { questionsOf, type OpenQuestion } from '../questions.ts';
 import { scriptOf } from '../script.ts';
-import { cellText } from '../text.ts';
+import { cellText, lostWorkText } from '../text.ts';
 import { mendOf } from '../weak-point-text.ts';
 import { fixWords, type FixWords } from './fix-text.ts';
 import { fixOf, type Risk } from './risk.ts';
@@ -142,6 +142,9 @@ const cardFixOf = (analysis: Analysis, row: Row, risk: Risk): CardFix | null => 
   return {
     ...fixWords(trial, row.hosts.size, analysis.broken),
     ...(isInSites && { text: 'One per site, with adapters.' }),
+    ...(remedy!.after?.failover && {
+      text: `The failover is manual, and loses ${lostWorkText(remedy!.after.failover)}.`,
+    }),
     trial,
     remedy,
     script: scriptOf(trial, analysis, analysis.cases[worst].cluster),

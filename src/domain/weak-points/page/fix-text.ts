@@ -28,6 +28,7 @@ const WORDS: Partial<Record<ChangeKind, Words>> = {
   secondController: adding('second controller'),
   secondNetwork: adding('cluster network'),
   secondDomainController: adding('domain controller'),
+  replicaSite: adding('replica site'),
   teamedAdapters: adding('second adapter'),
   witness: { ...adding('witness'), text: 'A file share gets a vote.' },
   outsideWitness: {
@@ -75,7 +76,7 @@ export const fixWords = (trial: Trial, hosts: number, broken: readonly Broken[] 
   const count = kinds.length + fixes.length + Number(repairs);
   const known = count === 1 && kinds.length === 1 && ofChanges(kinds[0], hosts);
   if (known) return { button: known.heading, text: '', ...known };
-  const text = `Tested with ${trialText(trial, broken.length > 0 ? listed(broken.map(({ name }) => name)) : undefined)}.`;
+  const text = `With ${trialText(trial, broken.length > 0 ? listed(broken.map(({ name }) => name)) : undefined)}.`;
   const [fix] = fixes;
   const words: Words =
     count > 1

@@ -1,9 +1,8 @@
 /** The headline of Risks for one cluster, and the line below it. Both are true while the analysis runs, too. */
 import { formatCount, formatQuantity } from '../../../format/format.ts';
 import { sentences } from '../../diagnosis/wording.ts';
-import { REPLICAS_NOT_COUNTED } from '../../replica/text.ts';
 import { isSingle, lossOf, staysDown, type Analysis } from '../analysis.ts';
-import { alreadyText } from '../headline.ts';
+import { alreadyText, manualText } from '../headline.ts';
 import { isOverloaded } from '../margin.ts';
 import { anyOf, KIND_LABELS } from '../text.ts';
 import { changedText } from '../verdicts.ts';
@@ -79,9 +78,12 @@ const startText = ({ analysis, row }: Told, first: Risk): string => {
   const fix = fixOf(first)!;
   const { name, heading } = fixWords(fix, row.hosts.size, analysis.broken);
   if (fix.repairs) return `${heading} first.`;
-  if (!isSingle(first) || down < 2) return `Start with ${name}.`;
+  // The tile and the card have the number of changes.
+  if (new Set(fix.changes.map(({ kind }) => kind)).size > 1 && !isSingle(first)) return '';
+  if (!isSingle(first) || down < 2 || fix.changes.some(({ kind }) => kind === 'replicaSite'))
+    return `Start with ${name}.`;
   const own = first.cell!.machines.filter((it) => staysDown(it) && row.machines.has(it.name)).length;
-  const here = own > 0 && own < down ? `, ${formatCount(own)} of them here` : '';
+  const here = own > 0 && own < down ? `, ${formatCount(own)} here` : '';
   const all = down === analysis.machines && down > 2 && here === '' ? 'all ' : '';
   return `Start with the ${KIND_LABELS[first.kind].toLowerCase()}: ${all}${formatCount(down)} machines depend on it${here}.`;
 };
@@ -117,8 +119,7 @@ const gapsText = ({ verdict }: Row): string => {
 const answerOf = (told: Told): Lead => {
   const { analysis, row, risks, isNamed, isRunning } = told;
   const host = risks.find(({ kind }) => kind === 'host');
-  const replicas = analysis.notes.includes(REPLICAS_NOT_COUNTED) && REPLICAS_NOT_COUNTED;
-  const always = sentences(replicas, faultsText(analysis), alreadyText(analysis), changedText(analysis));
+  const always = sentences(faultsText(analysis), alreadyText(analysis), changedText(analysis));
   if (isRunning && (host?.state ?? 'waiting') === 'waiting')
     return { sentence: 'Playing the loss of each host…', detail: always };
   if (analysis.machines === 0)
@@ -150,7 +151,11 @@ const answerOf = (told: Told): Lead => {
       findings > 0 &&
         weak.length === 0 &&
         `Your files show ${formatQuantity(findings, 'more thing')} to correct.`,
-      isAllFine && 'No failure that was played leaves a machine down.',
+      isAllFine &&
+        sentences(
+          'No failure that was played leaves a machine down.',
+          manualText(risks.map(({ cell }) => cell)),
+        ),
       !analysis.isComplete && (isRunning ? 'Playing the other failures…' : 'The analysis was canceled.'),
       always,
     ),

@@ -42,6 +42,7 @@ const worstOf = (
     (a, b) =>
       SEVERITY[b.verdict] - SEVERITY[a.verdict] ||
       b.down - a.down ||
+      Number(b.failover !== undefined) - Number(a.failover !== undefined) ||
       Number(measured.has(b.place)) - Number(measured.has(a.place)) ||
       b.longestMs - a.longestMs,
   );

@@ -1,5 +1,6 @@
 /** The tiles of Risks as plain data: one host, then what a repair ends, then what can be fixed, then the rest. */
 import { formatCount, formatQuantity } from '../../../format/format.ts';
+import { MINUTE } from '../../units.ts';
 import { isSingle, lossOf, type Analysis, type CaseKind } from '../analysis.ts';
 import { decidingIn } from '../origins.ts';
 import { cellLabel, downtimeText, KIND_LABELS, VERDICT_LABELS } from '../text.ts';
@@ -66,6 +67,7 @@ const unsureNote = (
   // The verdict leaves out a survival that the files refute, and so do the tiles of hosts.
   const isRefuted = verdict !== null && verdict.survives !== true && verdict.ifAssumed === '';
   if (isRefuted && (isFromFiles || (!isDown && !isSingle({ kind })))) return 'The files leave it open';
+  if (!isDown && cell!.failover) return 'Simulated: manual failover';
   return `Simulated: ${isDown ? cellLabel(cell!) : VERDICT_LABELS[cell!.verdict].toLowerCase()}`;
 };
 
@@ -78,6 +80,7 @@ const weakNote = (
   const [fix, { point, cell }, [fault]] = [fixOf(risk), risk, cases[risk.place!].faults];
   if (fix) return `Fix: ${fixWords(fix, row.hosts.size, broken).name}`;
   if (!point?.remedy && !isComplete) return isRunning ? 'Testing fixes…' : 'No fix was tested';
+  if (cell!.failover) return 'Despite a manual failover';
   if (fault.fault === 'sitePowerLoss') return 'Needs a second site';
   if (fault.fault === 'arrayDown')
     return row.copied.has(String(fault.array)) ? 'Needs a manual failover' : 'Needs a second copy';
@@ -100,8 +103,13 @@ export const tileOf = (analysis: Analysis, row: Row, risk: Risk, isRunning: bool
     if (state === 'weak') return [cellLabel(cell!), weakNote(analysis, row, risk, isRunning)];
     if (cell!.verdict === 'unaffected')
       return [VERDICT_LABELS.unaffected, `${formatQuantity(all, 'case')} played`];
+    const { longestMs, failover } = lossOf(cell!);
+    // The time to decide is an assumption, so seconds would tell nothing.
+    const minutes = downtimeText(Math.ceil(longestMs / MINUTE) * MINUTE);
+    if (failover)
+      return ['Manual failover', `${minutes} down${failover.workLostMs > 0 ? ', loses work' : ''}`];
     const where = row.platform === 'both' ? ' on Hyper-V' : '';
-    return [VERDICT_LABELS.recovers, `within ${downtimeText(lossOf(cell!).longestMs)}${where}`];
+    return [VERDICT_LABELS.recovers, `within ${downtimeText(longestMs)}${where}`];
   };
   const [figure, note] = words();
   const isOneOfSeveral = all > 1 || (kind === 'array' && row.copied.size > 0);
@@ -124,6 +132,8 @@ const rankOf = (risk: Risk): number => {
   if (kind === 'host') return 0;
   if (fixOf(risk)?.repairs) return 50 + ORDER.indexOf(kind);
   if (state === 'weak') return (fixOf(risk) ? 100 : point ? 200 : 300) + ORDER.indexOf(kind);
+  // It is survived, but not without an administrator, so it is not left out for lack of room.
+  if (risk.cell?.failover) return 350 + ORDER.indexOf(kind);
   return 400 + OTHER_ORDER.indexOf(kind);
 };
 

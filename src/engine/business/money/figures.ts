@@ -7,6 +7,7 @@ import {
   CURRENCY_WORDS,
   FIGURE_NAMES,
   FIGURES,
+  FIGURES_COMMAND,
   moneyOf,
   usualOf,
   VM_AMOUNT,
@@ -199,6 +200,6 @@ export const configureMoney: CommandRule<'configureMoney'> = (ctx, change) => {
   );
   if (refusal) return refusal as Reply<'configureMoney'>;
   world.money = changed(world, change);
-  ctx.tell('ordered', {}, { data: { command: 'Change cost figures', subject: 'Datacenter' } });
+  ctx.tell('ordered', {}, { data: { command: FIGURES_COMMAND, subject: 'Datacenter' } });
   return { ok: true, value: { at: world.now } };
 };

@@ -85,6 +85,10 @@ export const openDesign = (world: ReadWorld, part?: Part): Design => {
   const vms = Object.values(world.vms).filter(({ lastHost }) => only?.has(lastHost) ?? true);
   const poolOf = (host: HostId) => world.hosts[host].cluster ?? world.hosts[host].esx?.cluster ?? host;
   const vmsOf = Map.groupBy(vms, ({ lastHost }) => poolOf(lastHost));
+  const replicasOf = Map.groupBy(
+    vms,
+    ({ replica }): string | undefined => replica && (replica.cluster ?? replica.host),
+  );
   const pools = Array.from(
     Map.groupBy(hosts, ({ id }) => poolOf(id)),
     ([id, own]): Pool => {
@@ -103,6 +107,7 @@ export const openDesign = (world: ReadWorld, part?: Part): Design => {
         restarted: workloads.filter(
           (_, i) => own.length > 1 && (machines[i].group !== null || hasHa(machines[i], own[0])),
         ),
+        ...(replicasOf.has(id) && { replicas: replicasOf.get(id)!.map((vm) => workloadOf(world, vm)) }),
         isCluster: id !== own[0].id,
         ...(own[0].fabric === 'pool' && { needsDatacenter: true }),
         movesLive: own[0].cluster === null || can(world.clusters[own[0].cluster].os, 'liveMigration'),

@@ -4,6 +4,7 @@ import { couldRunServerCore } from '../../../domain/machines/guests.ts';
 import type { FabricKey } from '../../../domain/records/hardware.ts';
 import type { ScenarioHost, ScenarioNic, ScenarioArray } from '../../../domain/scenario.ts';
 import { addNetwork, freeName, type Edit, type Edits } from './edit.ts';
+import { replicaSite } from './replica-site.ts';
 import type { Resiliency } from '../../../domain/pools/pool.ts';
 
 const pathCount = ({ fabric, nics }: ScenarioHost): number =>
@@ -83,6 +84,7 @@ export const DATACENTER_EDITS: Edits<null> = {
         host.nics.push({ ...nic, name: freeName(nic.name, host.nics) });
       }
   },
+  replicaSite,
   moreEsxMemory: ({ hosts }) => {
     if (!hosts.some(({ esx }) => esx)) return 'This datacenter has no ESX host.';
     for (const host of hosts) if (host.esx) host.ramMB *= 2;

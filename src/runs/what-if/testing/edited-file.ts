@@ -63,7 +63,7 @@ const evacuation = ({ file, cluster }: Parts): void => {
 };
 
 /** The random datacenters have no pool; `changes/pools.test.ts` compares those changes with their files. */
-const EDITS: Record<Exclude<ChangeKind, Resiliency>, (parts: Parts) => unknown> = {
+const EDITS: Record<Exclude<ChangeKind, Resiliency | 'replicaSite'>, (parts: Parts) => unknown> = {
   oneMoreNode: ({ file, cluster, nodes }) => {
     const name = `NODE${file.hosts.length + 1}`;
     file.hosts.push({ ...nodes.at(-1)!, name });

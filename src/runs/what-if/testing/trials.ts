@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { changesToTry, examinedOutage } from '../../../explain/changes-to-try.ts';
 import {
-  CHANGE_KINDS,
+  COMPARED_KINDS,
   CHANGES,
   isOfPool,
   type Change,
@@ -41,7 +41,7 @@ const applicable = (scenario: Scenario, kind: ChangeKind): Change | undefined =>
   );
 };
 
-export const TRIED_KINDS = CHANGE_KINDS.filter((kind) => !isOfPool(kind));
+export const TRIED_KINDS = COMPARED_KINDS.filter((kind) => !isOfPool(kind));
 
 /** The changes take turns, so that rare ones are tried as often as the others. */
 export const comparisonTrial = (series: string, number: number): Trial =>

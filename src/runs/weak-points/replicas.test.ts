@@ -1,0 +1,155 @@
+/** Hyper-V Replica in Risks, Cost and the years. The sample sends its changes every 5 min. */
+import { expect, it } from 'vitest';
+import { RATE_NAMES, type RateName } from '../../domain/money/rates.ts';
+import { designIn } from '../../domain/money/plan.ts';
+import type { Scenario } from '../../domain/scenario.ts';
+import { HOUR, MINUTE } from '../../domain/units.ts';
+import { lossOf } from '../../domain/weak-points/analysis.ts';
+import { headlineOf } from '../../domain/weak-points/headline.ts';
+import { priceWords, toldValue } from '../../domain/weak-points/prices.ts';
+import { createEngine } from '../../engine/engine.ts';
+import { checkInvariants } from '../../engine/invariants.ts';
+import { datacenter } from '../../engine/testing/datacenters.ts';
+import { randomScenario } from '../../engine/testing/random-scenario.ts';
+import { poolScenario } from '../../testing/pool-files.ts';
+import { productDatacenter } from '../../testing/product-datacenters.ts';
+import { sampleSize } from '../../testing/sample-size.ts';
+import { ownCostIn, planIn } from '../cost/plan.ts';
+import { applyChange } from '../what-if/changes/apply.ts';
+import { atRest } from '../years/at-rest.ts';
+import { playYear } from '../years/play-year.ts';
+import { savedAtStart } from './job.ts';
+import { pricesOf } from './price/answer.ts';
+import { analyze, cellOf, singlesOf } from './testing/analyze.ts';
+import { withApplied } from './testing/inventories.ts';
+
+const SAMPLE = productDatacenter('replica');
+const REPLICA = { repairs: false, changes: [{ kind: 'replicaSite' as const }] };
+
+/** Only one kind of failure, and only the first virtual machine costs anything: $60 a minute. */
+const only = (scenario: Scenario, name: RateName, perYear: number): Scenario => ({
+  ...scenario,
+  money: {
+    ...Object.fromEntries(RATE_NAMES.map((other) => [`${other}PerYear`, other === name ? perYear : 0])),
+    updatesPerYear: 0,
+    employees: 0,
+    salesPerDay: 0,
+    perHour: { [scenario.vms[0].name]: 3_600 },
+  },
+});
+
+const small = (os: '2008R2' | '2012R2' | '2022') => datacenter({ nodes: 2, vmsPerNode: 1, os });
+
+it('given replicas and 25 min to decide, when their site or array is lost, then they start only after that, and lose a cycle', () => {
+  const analysis = singlesOf({ ...SAMPLE, money: { siteDecisionMinutes: 25 } });
+  for (const subject of ['the site A', 'the array SAN-A']) {
+    const { down, longestMs, failover } = lossOf(cellOf(analysis, subject));
+    expect([down, failover?.machines, failover?.afterMs]).toEqual([0, 5, 25 * MINUTE]);
+    expect(longestMs / MINUTE).toSatisfy((minutes: number) => minutes > 25 && minutes < 30);
+    expect(failover!.workLostMs).toBeGreaterThanOrEqual(5 * MINUTE);
+  }
+  expect(cellOf(analysis, 'the site B').failover).toBeUndefined();
+  expect(headlineOf(analysis)).toContain('A failover to the replicas is manual, and loses work.');
+});
+
+it('given replicas without a network, then they stay down after the failover, and no second replica is offered', () => {
+  const vms = SAMPLE.vms.map((vm) => ({ ...vm, replica: { ...vm.replica!, connected: false } }));
+  const point = singlesOf({ ...SAMPLE, vms }).weakPoints.find(({ kind }) => kind === 'site')!;
+  expect(point.machines).toHaveLength(5);
+  expect(point.remedy).toMatchObject({ found: null, advice: expect.stringContaining('a connected network') });
+});
+
+it.each([
+  ['an array on 2012 R2', small('2012R2'), ['array', 'site']],
+  ['a pool', poolScenario({ servers: 2 }), ['site']],
+  ['2008 R2', small('2008R2'), []],
+])(
+  'given %s, then a replica is the fix for the loss of a site or an array, as far as it has them and its version allows',
+  (_, scenario, kinds) => {
+    const fixed = singlesOf(scenario).weakPoints.filter(({ remedy }) =>
+      remedy!.found?.changes.some(({ kind }) => kind === 'replicaSite'),
+    );
+    expect(fixed.map(({ kind }) => kind)).toEqual(kinds);
+  },
+);
+
+it('given the applied replica, then neither a site nor an array is a weak point, and its price has the licenses and the link', () => {
+  const before = small('2022');
+  const { scenario, analysis } = withApplied(before, REPLICA);
+  expect(analysis.weakPoints.filter(({ kind }) => kind === 'site' || kind === 'array')).toEqual([]);
+  const [old, fixed] = [before, scenario].map((it) => ownCostIn(createEngine(it).world)!.designs[0]);
+  // One set of Standard and of System Center covers the two replicas, and another the domain controller.
+  expect(fixed.licenses - old.licenses).toBe(1_176 + 1_455 + 1_176);
+  expect(fixed.running - old.running).toBeGreaterThan(3 * 12_000);
+  expect(fixed.shape).toMatchObject({ sites: 2, replicaHosts: 1 });
+});
+
+it('given any datacenter from 2012 R2, then a replica site can be added, and all that must always hold does', () => {
+  const changed = Array.from({ length: sampleSize(12, 300) }, (_, i) =>
+    applyChange(randomScenario(`replica-site/${i}`), { kind: 'replicaSite' }),
+  );
+  const reasons = new Set(changed.flatMap((it) => ('reason' in it ? it.reason : [])));
+  expect([...reasons]).toEqual([expect.stringContaining('needs Windows Server 2012 R2')]);
+  const worlds = changed.flatMap((it) => ('reason' in it ? [] : createEngine(it).world));
+  expect(worlds.length).toBeGreaterThan(0);
+  expect(worlds.flatMap((world) => checkInvariants(world))).toEqual([]);
+});
+
+it.each(['sitePower', 'arrayFails', 'siteDestroyed'] as const)(
+  'given replicas and the failure %s once a year, then Cost counts the decision, the boot and half a cycle of work',
+  (name) => {
+    const [{ downtimeMs, lostData }] = ownCostIn(createEngine(only(SAMPLE, name, 1)).world)!.designs;
+    expect(downtimeMs / MINUTE).toSatisfy((minutes: number) => minutes > 10 && minutes < 14);
+    // Half a cycle, and the transfer of a log, which takes less than a cycle.
+    expect(lostData / 3 / 60).toSatisfy((minutes: number) => minutes >= 2.5 && minutes < 7.5);
+  },
+);
+
+it('given replicas and four power losses a year at each site, then each year fails over every time, and no machine is stuck', () => {
+  const scenario = only(SAMPLE, 'sitePower', 4);
+  const base = atRest(createEngine({ ...scenario, money: { ...scenario.money, sitePowerMinutes: 600 } }));
+  const years = [0, 1, 2].map((number) => playYear(base, { seed: 'replicas', number }));
+  expect(years.map(({ deadlocks }) => deadlocks)).toEqual([0, 0, 0]);
+  for (const { machineDowntimeMs, machineOutages, lostData } of years) {
+    expect(machineDowntimeMs).toBeLessThanOrEqual(machineOutages * 14 * MINUTE);
+    expect(lostData > 0).toBe(machineOutages > 0);
+  }
+  expect(Math.max(...years.map(({ machineOutages }) => machineOutages))).toBeGreaterThan(5);
+});
+
+it('given a destroyed site, then only the host with a replica is back within minutes, and is the rival only of two sites', () => {
+  const plan = planIn(createEngine(only(small('2022'), 'siteDestroyed', 1)).world)!;
+  const [standby, replica] = [designIn(plan, 'standby'), designIn(plan, 'replica')];
+  expect([standby.downtimeMs, replica.hardware - standby.hardware]).toEqual([240 * HOUR, 5_000]);
+  expect(replica.running - standby.running).toBeGreaterThan(3 * 12_000);
+  expect(replica.downtimeMs).toBeLessThan(15 * MINUTE);
+  expect(plan.breakEvens[0].against).not.toBe('replica');
+  expect(planIn(createEngine(only(SAMPLE, 'siteDestroyed', 1)).world)!.breakEvens[0].against).toBe('replica');
+});
+
+const savingsOf = (scenario: Scenario) => {
+  const job = { saved: savedAtStart(scenario) };
+  const analysis = analyze(job);
+  return (kind: string) => {
+    const trial = analysis.weakPoints.find((it) => it.kind === kind)!.remedy!.found!;
+    return priceWords(toldValue(analysis, trial, pricesOf({ job, trials: [trial] })[0]!)).rest;
+  };
+};
+
+it('given one controller and a quorum of the disk alone, then their fixes save rate × repair time', () => {
+  const plain = datacenter({ nodes: 2, vmsPerNode: 1, quorumModel: 'DO' });
+  const savingOf = savingsOf({ ...plain, arrays: plain.arrays.map((it) => ({ ...it, controllers: 1 })) });
+  // 0.05 × 540 min and 0.1 × 240 min, and the start of the machines.
+  expect(savingOf('controller')).toMatch(/^Saves 2[78]\smin of downtime a year/);
+  expect(savingOf('witness')).toMatch(/^Saves 2[45]\smin of downtime a year/);
+});
+
+it('given hosts that are each out for a hundredth of the year, then surviving two saves their overlaps', () => {
+  const three = datacenter({ nodes: 3, vmsPerNode: 1, quorumModel: 'NM' });
+  expect(savingsOf(three)('pair')).toContain('Saves seconds a year if hosts fail independently.');
+  const often = only(three, 'serverStops', 1);
+  // Three pairs, each for a ten-thousandth of 525,600 min: 158 min.
+  expect(savingsOf({ ...often, money: { ...often.money, serverStopsMinutes: 5_256 } })('pair')).toMatch(
+    /Saves up to 2\sh\s3[6-9]\smin/,
+  );
+});

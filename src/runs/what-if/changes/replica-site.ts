@@ -1,0 +1,131 @@
+/** A further site, with as few hosts as can run the replicas of all virtual machines that have none yet. */
+import type { ClusterOs } from '../../../domain/cluster-os.ts';
+import { HOST_RESERVE_MB, vmMemoryMB } from '../../../domain/hosts/memory.ts';
+import { spread } from '../../../domain/money/designs.ts';
+import { SAS_HOSTS, STORAGE } from '../../../domain/new-datacenter/values.ts';
+import { USUAL_REPLICA } from '../../../domain/replica/replica.ts';
+import type { Scenario, ScenarioHost, ScenarioLun, ScenarioVm } from '../../../domain/scenario.ts';
+import { USUAL_SITE } from '../../../domain/sites/new-site.ts';
+import { allocatedMB } from '../../../domain/storage/array-capacity.ts';
+import { can } from '../../../domain/versions.ts';
+import { ELSEWHERE } from '../../../engine/build/servers.ts';
+import { sumOf } from '../../../format/numbers.ts';
+import { freeName, type Edit } from './edit.ts';
+
+/** As in the designs of Cost, a host can be ordered with twice the memory. Memory and disks get a tenth to spare. */
+const MOST_MEMORY = 2;
+const SPARE = 1.1;
+const STEP_MB = 8 * 1_024;
+
+type Primary = { vm: ScenarioVm; host: ScenarioHost; os: ClusterOs | undefined; ramMB: number };
+
+const primariesIn = ({ vms, hosts, clusters, guestClusters = [] }: Scenario): Primary[] => {
+  const members = new Set(guestClusters.flatMap((it) => it.members));
+  const byName = new Map(hosts.map((host) => [host.name, host]));
+  return vms.flatMap((vm) => {
+    const host = byName.get(vm.on)!;
+    const { os } = clusters.find(({ nodes }) => nodes.includes(vm.on)) ?? host;
+    const isUnfit = members.has(vm.name) || vm.disks?.some(({ type }) => type === 'pass-through');
+    // A machine that is off needs no memory there.
+    const ramMB = vm.state === 'running' ? vm.ramMB : 0;
+    return vm.replica || isUnfit || host.esx || !can(os, 'replica') ? [] : { vm, host, os, ramMB };
+  });
+};
+
+/** Returns its name. A datacenter without sites becomes the first one. */
+const addSite = (scenario: Scenario, from: readonly ScenarioHost[]): string => {
+  const { firstSite, mbits, km } = USUAL_SITE;
+  const outside = (scenario.servers ??= [{ ...ELSEWHERE }]).filter(({ vm }) => vm === null);
+  if (!scenario.sites?.length) {
+    scenario.sites = [{ name: firstSite, fileServers: [] }];
+    for (const it of [...scenario.hosts, ...scenario.arrays, ...outside]) it.site = firstSite;
+  }
+  const site = freeName('Replica site', scenario.sites);
+  scenario.sites.push({ name: site, fileServers: [] });
+  const links = (scenario.siteLinks ??= []);
+  for (const other of new Set(from.map((host) => host.site!)))
+    links.push({ name: freeName('WAN', links), between: [other, site], mbits, km });
+  // A domain controller without a site survives the loss of any.
+  if (outside.length > 0 && outside.every((it) => it.site !== undefined)) {
+    const name = freeName('DC-REPLICA', scenario.servers);
+    scenario.servers.push({ name, roles: ['directory', 'dns'], site, vm: null, reachableAtMs: 0 });
+  }
+  return site;
+};
+
+const memoryOf = (some: readonly Primary[]): number =>
+  SPARE * sumOf(some, ({ ramMB }) => ramMB && vmMemoryMB(ramMB));
+
+/** Machines of the same version and guest networks share hosts, which are like the largest of their own. */
+const sharesOf = (all: readonly Primary[]): { like: Primary; own: Primary[] }[] => {
+  const kindOf = ({ os, host: { nics } }: Primary) =>
+    JSON.stringify([
+      os,
+      ...new Set(nics.flatMap((it) => (it.purpose === 'guest' ? `${it.network} ${it.subnet}` : []))),
+    ]);
+  return [...Map.groupBy(all, kindOf).values()].flatMap((alike) => {
+    const like = alike.reduce((a, b) => (b.host.logicalCpus > a.host.logicalCpus ? b : a));
+    const count = Math.ceil(memoryOf(alike) / (MOST_MEMORY * like.host.ramMB - HOST_RESERVE_MB));
+    return spread(alike, Math.max(1, Math.min(count, alike.length))).map((own) => ({ like, own }));
+  });
+};
+
+const inSteps = (mb: number): number => Math.ceil(mb / STEP_MB) * STEP_MB;
+
+export const replicaSite: Edit<Scenario> = (scenario) => {
+  const all = primariesIn(scenario);
+  if (all.length === 0)
+    return 'No virtual machine can get a replica. Hyper-V Replica needs Windows Server 2012 R2 or later.';
+  const site = addSite(
+    scenario,
+    all.map(({ host }) => host),
+  );
+  const shares = sharesOf(all);
+  const { array, fabric } = STORAGE.flashFibreChannel;
+  const luns: ScenarioLun[] = [];
+  for (const { like, own } of shares) {
+    const { model, install, logicalCpus, cpu, nics } = like.host;
+    const name = freeName('HVREPLICA01', scenario.hosts);
+    const lun = freeName('Replicas1', [...scenario.arrays.flatMap((it) => it.luns), ...luns]);
+    luns.push({
+      name: lun,
+      sizeMB: inSteps(SPARE * sumOf(own, ({ vm }) => vm.diskMB + vm.ramMB)),
+      letter: null,
+    });
+    scenario.hosts.push({
+      name,
+      site,
+      model,
+      install,
+      logicalCpus,
+      cpu,
+      os: like.os,
+      edition: 'Datacenter',
+      ramMB: inSteps(memoryOf(own) + 2 * HOST_RESERVE_MB),
+      // So few hosts are cabled directly to their array, without switches.
+      fabric: shares.length <= SAS_HOSTS.redundant ? STORAGE.sas.fabric : fabric,
+      nics: nics.filter(({ purpose }) => purpose === 'parent' || purpose === 'guest'),
+      power: 'on',
+      replicaServer: { lun, authentication: 'kerberos' },
+    });
+    for (const { vm } of own)
+      vm.replica = {
+        ...USUAL_REPLICA,
+        to: name,
+        connected: true,
+        excludedDisks: [],
+        state: 'Replicating',
+        lastCopyAgeMinutes: 0,
+      };
+  }
+  const name = freeName('SAN-REPLICA', scenario.arrays);
+  scenario.arrays.push({ ...array, name, site, raid: 'RAID-6', luns, capacityMB: allocatedMB(luns) });
+  const senders = new Set(all.map(({ host }) => host.name));
+  const brokers = () => scenario.clusters.map(({ replicaBroker = '' }) => ({ name: replicaBroker }));
+  for (const cluster of scenario.clusters)
+    if (cluster.nodes.some((node) => senders.has(node))) {
+      cluster.replicaBroker ??= freeName('HVBROKER01', brokers());
+      // The way home needs it (R-1800).
+      cluster.replicaServer ??= { authentication: 'kerberos' };
+    }
+};

@@ -1,0 +1,42 @@
+/** What an administrator does with Hyper-V Replica after a loss, and the work that it costs. Risks, Cost and the years share it. */
+import type { VmId } from '../../domain/ids.ts';
+import { isActive } from '../../domain/machines/vm-status.ts';
+import { logAt, workSince } from '../../domain/replica/log.ts';
+import { HOUR, SECOND, type SimMs } from '../../domain/units.ts';
+import type { World } from '../../engine/kernel/world.ts';
+import { isReplicated } from '../../engine/manage/replica/ends.ts';
+import { checkFailover, checkPoint, checkTarget } from '../../engine/manage/replica/failover.ts';
+import { clockIn } from '../../engine/manage/replica/record.ts';
+
+/** It has a replica with a copy, which has not been failed over to. */
+export const hasCopy = (world: World, id: VmId): boolean => {
+  const vm = world.vms[id];
+  return isReplicated(vm) && checkPoint(world, vm, 0) === null;
+};
+
+/**
+ * Returns the next action that takes an unavailable virtual machine to its replica. One that is paused without its storage
+ * is turned off first, because a failover is refused while the primary is seen running (R-1813).
+ */
+export const stepToReplica = (world: World, id: VmId): 'turnOffVm' | 'failOverVm' | null => {
+  const vm = world.vms[id];
+  if (!isReplicated(vm) || !hasCopy(world, id)) return null;
+  if (vm.phase.kind === 'paused' && vm.phase.withoutStorage && checkTarget(world, vm) === null)
+    return 'turnOffVm';
+  return !isActive(vm.phase) && checkFailover(world, vm, 0) === null ? 'failOverVm' : null;
+};
+
+/** Every three hours for a week, each time a little later in the cycle. */
+const SAMPLES = 56;
+
+/** The work that a failover loses, on average over the next week: half a cycle and its transfer, if the link keeps up. */
+export const meanWorkLostMs = (world: World, id: VmId): SimMs => {
+  const [replica, clock] = [world.vms[id].replica!, clockIn(world)];
+  let [{ log }, sum] = [replica, 0];
+  for (let i = 0; i < SAMPLES; i += 1) {
+    const inCycle = Math.round(((i + 0.5) / SAMPLES) * replica.frequencySeconds * SECOND);
+    log = logAt({ ...replica, log }, clock, world.now + 3 * i * HOUR + inCycle);
+    sum += workSince(log, log.lastCopyAt!);
+  }
+  return Math.round(sum / SAMPLES / SECOND) * SECOND;
+};

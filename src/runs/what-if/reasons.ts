@@ -156,20 +156,23 @@ export class Reasons {
     return longest ? textOf(longest, [vm], this.#words()) : '';
   }
 
-  /** The longest reason of each of these virtual machines, told once for all that share it. */
+  /** The longest reason of a virtual machine, and the one that still holds it at the end, which a reader has to act on. */
+  #told(vm: VmId): Finding[] {
+    const longest = this.#ranked(vm).slice(0, 1);
+    const last = this.isStuck(vm) && this.#sample.findings.get(vm);
+    return last && last.kind !== longest.at(0)?.kind ? [...longest, last] : longest;
+  }
+
+  /** The reasons of these virtual machines, each told once for all that share it. */
   sharedBy(vms: readonly VmId[]): SharedReason[] {
     const words = this.#words();
-    const found = vms.flatMap((vm) =>
-      this.#ranked(vm)
-        .slice(0, 1)
-        .map((finding) => ({ vm, finding })),
-    );
+    const found = vms.flatMap((vm) => this.#told(vm).map((finding) => ({ vm, finding })));
     const keys = new Map(
       Array.from(new Set(found.map(({ finding }) => finding)), (it) => [it, keyOf(it, words)]),
     );
     const groups = Map.groupBy(found, ({ finding }) => keys.get(finding));
     return Array.from(groups.values(), (group) => {
-      const ids = group.map(({ vm }) => vm);
+      const ids = [...new Set(group.map(({ vm }) => vm))];
       return {
         names: ids.map(words.nameOf),
         text: sharedText(

@@ -74,3 +74,16 @@ it('given a machine that is restored to a checkpoint, then the report says that 
   );
   expect(moments.filter(({ text }) => text.endsWith('since then was lost'))).toHaveLength(1);
 });
+
+it('given a machine that is still down for another reason than its longest, then the report has both', () => {
+  const [scenario] = PRODUCT_DATACENTERS;
+  const actions: JournalEntry[] = [
+    { at: SECOND, name: 'injectFault', args: { fault: { kind: 'nodePowerLoss', host: 'host:2' } } },
+    { at: 40 * SECOND, name: 'injectFault', args: { fault: { kind: 'sitePowerLoss' } } },
+  ];
+  const { reasons } = reportOf(scenario, actions, 0, 45 * SECOND);
+  expect(reasons.filter(({ names }) => names.includes('VM-SQL01')).map(({ text }) => text)).toEqual([
+    expect.stringMatching(/starting|booting/),
+    expect.stringMatching(/The datacenter had no power\.$/),
+  ]);
+});

@@ -14,6 +14,9 @@ it.each([
   ['datastore', 'Cluster Shared Volume'],
   ['vSAN', 'Storage Spaces Direct'],
   ['admission control', 'cluster reserve'],
+  ['isolation response', 'resiliency period'],
+  ['VMware Tools', 'integration services'],
+  ['EVC', 'processor compatibility'],
   ['ballooning', 'Dynamic Memory'],
 ])('given "%s", then the search and the glossary name %s', (typed, word) => {
   const found = helpFor(typed, [], doors).results.find(({ title }) => title.endsWith(`: ${word}`))!;

@@ -58,7 +58,24 @@ export const COUNTERPARTS: readonly Counterpart[] = [
   {
     title: 'Datastore heartbeats: votes and the witness',
     text: 'A failover cluster does not use its volumes to find out whether a silent host is alive. The side with more than half of the votes continues, and a witness breaks the tie.',
-    also: 'heartbeating isolation response primary host',
+    also: 'heartbeating primary host',
+  },
+  {
+    title: 'Isolation response: resiliency period',
+    text: 'By default, vSphere leaves the virtual machines of an isolated host running. A failover cluster pauses those on a shared volume, and restarts them elsewhere after four minutes.',
+  },
+  {
+    title: 'Restart priority: priority of a role',
+    text: 'After a failover, the cluster starts roles of high priority first.',
+  },
+  {
+    title: 'VMware Tools: integration services',
+    text: 'Software in the guest that lets the host shut it down, and see its heartbeat.',
+  },
+  {
+    title: 'EVC: processor compatibility',
+    text: 'It hides newer features of the processor, so that a virtual machine can move to an older one. In Hyper-V, it is a setting of each virtual machine.',
+    also: 'Enhanced vMotion Compatibility',
   },
   {
     title: 'vCenter: Failover Cluster Manager, or Virtual Machine Manager',

@@ -28,7 +28,10 @@ checkClaims('coming-from-vsphere', [
     'definition',
     'That is a Cluster Shared Volume: the datastore of Hyper-V, which all hosts use at once.',
   ),
-  told('definition', 'Votes. The wait. Memory. Each machine.'),
+  told(
+    'definition',
+    'Votes. The recount. The wait. Memory. Each machine. That is a setting of each machine.',
+  ),
   told('advice', 'Do not wait for DRS to do that. So give every cluster a witness.'),
   told(
     'reason',
@@ -38,7 +41,7 @@ checkClaims('coming-from-vsphere', [
   ),
   told(
     'pointer',
-    'vSAN corresponds to Storage Spaces Direct, which has its own lesson. Type any vSphere word into the search to find its counterpart.',
+    "vSAN corresponds to Storage Spaces Direct, which has its own lesson. The search knows the counterparts of vSphere's main words, such as DRS.",
     "Today's vSphere is not simulated here. What this lesson says about it comes from VMware's documentation. The manual links to each source.",
   ),
   here('The machines need 152 GB in all, and a host has 128 GB.', (begin) => {
@@ -58,7 +61,7 @@ checkClaims('coming-from-vsphere', [
     'A failover cluster counts votes instead, and stops wherever half of them or more are missing at once.',
     (begin) => begin(withoutWitness).act(kill('HVNODE02'), kill('HVNODE03')).wait(LATER).sees(DOWN),
   ),
-  always('Losing only the witness stops nothing.', (begin) =>
+  always('While all hosts are up, losing the witness stops nothing.', (begin) =>
     begin()
       .act(fault('witnessDiskFail', { cluster: 'HVCLUSTER01' }))
       .wait(LATER)
@@ -66,12 +69,28 @@ checkClaims('coming-from-vsphere', [
   ),
   on(
     ['2025'],
-    'Since Windows Server 2016, a cluster first waits four minutes, so a short network outage restarts nothing. You can shorten this resiliency period.',
+    'Since Windows Server 2012 R2, the cluster gives out its votes anew after each change. Of two hosts without a witness, only one has a vote, so only that one can continue alone.',
+    (begin) => {
+      const stops = ['HVNODE01', 'HVNODE02'].map((host) =>
+        begin(withoutWitness)
+          .act(kill('HVNODE03'))
+          .wait(LATER)
+          .act(kill(host))
+          .wait(LATER)
+          .run.facts.some(({ kind }) => kind === 'quorumLost'),
+      );
+      expect(stops.toSorted((a, b) => Number(a) - Number(b))).toEqual([false, true]);
+    },
+  ),
+  on(
+    ['2025'],
+    'Since Windows Server 2016, a cluster first waits four minutes, so a short network outage restarts nothing. Meanwhile the machines of the silent host are paused, whereas vSphere leaves them running by default. You can shorten this resiliency period.',
     (begin) => {
       const cut = { fault: 'partition', host: 'HVNODE03' } as const;
       begin()
         .act({ do: 'injectFault', ...cut })
         .wait(MINUTE)
+        .sees({ vm: 'VM-APP02', available: false })
         .act({ do: 'healFault', ...cut })
         .wait(LATER)
         .sees(ALL_AVAILABLE, { all: true, lostMemory: 0 });
@@ -85,7 +104,7 @@ checkClaims('coming-from-vsphere', [
     },
   ),
   here(
-    'Hyper-V starts a machine only if its startup memory is free, and the cluster lets you use up the reserve.',
+    'Hyper-V starts a machine only if its startup memory is free, and the cluster keeps no memory in reserve.',
     (begin) =>
       begin(withVm('VM-APP02', { ramMB: 100 * GB }))
         .act({ do: 'turnOffVm', vm: 'VM-APP02' })
@@ -97,7 +116,7 @@ checkClaims('coming-from-vsphere', [
         .wait(LATER)
         .sees(UP, { vm: 'VM-APP02', available: false }),
   ),
-  always('A cluster restarts only the machines that you have made highly available, one by one.', (begin) =>
+  always('A cluster restarts only the machines that you have made highly available.', (begin) =>
     begin(withVm('VM-WEB02', { highlyAvailable: false }))
       .act(kill('HVNODE03'))
       .wait(LATER)

@@ -53,7 +53,7 @@ The disks of VM-WEB01 stayed on Volume1. That is a *Cluster Shared Volume*: the 
 Do not wait for DRS to do that. Windows Server 2025 has *load balancing*, but by default it only relieves a node that is more than 80 % busy.`,
     },
     {
-      task: `So far, all is familiar. Now the first surprise: vSphere HA is *failover* here. Cut the power to HVNODE03.
+      task: `vSphere HA is called *failover* here, and the first surprise is how long it takes. Cut the power to HVNODE03.
 
 ${howToKill('HVNODE03')}`,
       startsAt: { view: 'overview', object: 'HVNODE03' },
@@ -65,7 +65,8 @@ ${howToKill('HVNODE03')}`,
         { all: true, unavailable: 0 },
       ],
       seenAt: { view: 'overview' },
-      watch: 'HVNODE03 is *Isolated*, and nothing restarts yet. The cluster is waiting for it to come back.',
+      watch:
+        'The cluster calls HVNODE03 *Isolated*, although it is dead. Nothing restarts yet: the cluster is waiting for it to come back.',
       result:
         'The machines of HVNODE03 are back after {outage of VM-APP02}. HVCLUSTER01 spent four of those minutes waiting, in case only the network had failed.',
       outages: ['VM-APP02'],
@@ -90,7 +91,7 @@ ${howToKill('HVNODE02')}`,
         'VM-SQL01 stays off, because HVNODE01 does not have 64 GB free. HVNODE01 does not squeeze the other machines to make room, as an ESXi host could.',
     },
     {
-      task: `The third surprise is votes. The cluster runs only with more than half of them. Now HVNODE01 has one, and a small disk, the *witness*, has another. Take the witness away.
+      task: `The third surprise is votes. The cluster runs only with more than half of them. Three votes count now: HVNODE01, the dead HVNODE02, and a small disk, the *witness*. Take the witness away.
 
 - Choose *Search*, type *fail witness disk*, and press Enter.
 - Choose *HVCLUSTER01*, and confirm.`,
@@ -108,15 +109,17 @@ ${howToKill('HVNODE02')}`,
         'HVNODE01 is healthy and can reach the disks of its machines, yet it has stopped them all. With one of three votes, HVCLUSTER01 has lost *quorum*.',
     },
   ],
-  why: `*Votes.* vSphere HA elects a primary host, which uses heartbeats on the datastores to tell a dead host from one that is cut off. A failover cluster counts votes instead, and stops wherever half of them or more are missing at once. So give every cluster a witness. Losing only the witness stops nothing.
+  why: `*Votes.* vSphere HA elects a primary host, which uses heartbeats on the datastores to tell a dead host from one that is cut off. A failover cluster counts votes instead, and stops wherever half of them or more are missing at once. So give every cluster a witness. While all hosts are up, losing the witness stops nothing.
 
-*The wait.* vSphere HA restarts machines once it has declared their host failed. Since Windows Server 2016, a cluster first waits four minutes, so a short network outage restarts nothing. You can shorten this *resiliency period*.
+*The recount.* Since Windows Server 2012 R2, the cluster gives out its votes anew after each change. Of two hosts without a witness, only one has a vote, so only that one can continue alone.
 
-*Memory.* ESXi can overcommit memory, and admission control can keep a reserve for failover. Hyper-V starts a machine only if its startup memory is free, and the cluster lets you use up the reserve.
+*The wait.* vSphere HA restarts machines once it has declared their host failed. Since Windows Server 2016, a cluster first waits four minutes, so a short network outage restarts nothing. Meanwhile the machines of the silent host are paused, whereas vSphere leaves them running by default. You can shorten this *resiliency period*.
 
-*Each machine.* A cluster restarts only the machines that you have made *highly available*, one by one.
+*Memory.* ESXi can overcommit memory, and admission control can keep a reserve for failover. Hyper-V starts a machine only if its startup memory is free, and the cluster keeps no memory in reserve.
 
-*vSAN* corresponds to *Storage Spaces Direct*, which has its own lesson. Type any vSphere word into the search to find its counterpart.
+*Each machine.* A cluster restarts only the machines that you have made *highly available*. That is a setting of each machine.
+
+*vSAN* corresponds to *Storage Spaces Direct*, which has its own lesson. The search knows the counterparts of vSphere's main words, such as DRS.
 
 Today's vSphere is not simulated here. What this lesson says about it comes from VMware's documentation. The manual links to each source.`,
   check: {

@@ -4,7 +4,7 @@ import type { Change, ChangeKind } from '../../runs/changes.ts';
 import { listed } from '../../text/listed.ts';
 import type { Broken, Trial } from '../analysis.ts';
 import { trialText } from '../weak-point-text.ts';
-import { spelled } from './words.ts';
+import { asOpening, spelled } from './words.ts';
 
 /** `name` follows "With" or "Fix:". `button` is the `heading`, unless it is given. `text`: what else it takes. */
 type Words = { name: string; heading: string; button?: string; text?: string };
@@ -76,14 +76,18 @@ export const fixWords = (trial: Trial, hosts: number, broken: readonly Broken[] 
   const count = kinds.length + fixes.length + Number(repairs);
   const known = count === 1 && kinds.length === 1 && ofChanges(kinds[0], hosts);
   if (known) return { button: known.heading, text: '', ...known };
-  const text = `With ${trialText(trial, broken.length > 0 ? listed(broken.map(({ name }) => name)) : undefined)}.`;
+  const names = kinds.flatMap((alike) => ofChanges(alike, hosts)?.name ?? []);
+  const text =
+    names.length === count && count > 1
+      ? `${asOpening(listed(names))}.`
+      : `With ${trialText(trial, broken.length > 0 ? listed(broken.map(({ name }) => name)) : undefined)}.`;
   const [fix] = fixes;
   const words: Words =
     count > 1
       ? {
           name: `${spelled(count)} changes`,
           heading: `Make ${spelled(count)} changes`,
-          button: 'Apply these changes',
+          button: count === 2 ? 'Apply both' : 'Apply these changes',
         }
       : repairs
         ? ofRepairs(broken)

@@ -128,11 +128,11 @@ export const LIFECYCLE_DETAILS = {
   },
   makeHighlyAvailable: {
     summary:
-      'Make highly available: the virtual machine and its own LUNs join the cluster of its host, with all virtual machines on those LUNs Before Windows Server 2012 R2, it must be stopped or saved.',
+      'Make highly available: the virtual machine and its own LUNs join the cluster of its host, with all virtual machines on those LUNs. Before Windows Server 2012 R2, it must be stopped or saved',
   },
   removeHighAvailability: {
     summary:
-      'Remove high availability: the virtual machine and its own LUNs stay on their present node, with all virtual machines on those LUNs Before Windows Server 2012 R2, it must be stopped or saved.',
+      'Remove high availability: the virtual machine and its own LUNs stay on their present node, with all virtual machines on those LUNs. Before Windows Server 2012 R2, it must be stopped or saved',
   },
   deleteVm: {
     summary:

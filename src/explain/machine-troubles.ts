@@ -1,7 +1,7 @@
 /** Virtual machines that users cannot reach, and those that an administrator has stopped: a row for each reason. */
 import { isStopped, type Blocked } from '../domain/diagnosis.ts';
 import { explainMachines, type Told } from '../domain/diagnosis/machine-text.ts';
-import { machinesText } from '../domain/diagnosis/wording.ts';
+import { machinesText, sentences } from '../domain/diagnosis/wording.ts';
 import type { AnyId, VmId } from '../domain/ids.ts';
 import type { Vm } from '../domain/records/virtual-machines.ts';
 import { formatQuantity } from '../format/format.ts';
@@ -41,6 +41,9 @@ const ofLasting = (claim: Told, state: DatacenterState): Trouble => {
   const { blocker } = claim;
   const hasSeveral = state.diagnosis.clusters.filter(isStopped).length > 1;
   const where = blocker.kind === 'clusterStopped' && hasSeveral ? ` in ${words.nameOf(blocker.cluster)}` : '';
+  const { reason, next } = explainMachines(claim, state.diagnosis, { ...words, named: name });
+  // Only this tells them from others on the same host.
+  const startsAlone = blocker.kind === 'notClustered' && blocker.startsWithHost;
   return {
     id: `blocked ${ids[0]}`,
     on: ids[0],
@@ -49,9 +52,7 @@ const ofLasting = (claim: Told, state: DatacenterState): Trouble => {
     since: sinceOf(vms),
     text: isRunning ? `${is} running, but users cannot reach ${it}` : `${is} unavailable${where}`,
     // The row of a stopped cluster has its reason.
-    ...(blocker.kind !== 'clusterStopped' && {
-      reason: explainMachines(claim, state.diagnosis, { ...words, named: name }).reason,
-    }),
+    ...(blocker.kind !== 'clusterStopped' && { reason: sentences(reason, startsAlone && next) }),
     claim,
     remedy: remedyOf(claim, ids),
   };

@@ -99,8 +99,9 @@ const ofHosts = (text: string, { hosts, nodes }: World): string[] =>
       ),
   );
 
-/** Rows that differ only in their subjects are one row. */
-const ofRows = ({ rows }: Overview): string[] => {
+/** Rows of What is wrong that differ only in their subjects are one row. */
+const ofRows = (overview: Overview): string[] => {
+  const rows = overview.rows.filter(({ isRecovering }) => !isRecovering);
   const texts = rows.flatMap(({ claim, name, text, reason, remedy }) =>
     claim && reason && claim.vms.length > 1
       ? [text, reason.replaceAll(name, 'they'), remedy?.name].join(' ')

@@ -11,6 +11,7 @@ import type { ServiceOutage } from '../../domain/services/status.ts';
 import { SECOND, type SimMs } from '../../domain/units.ts';
 import { answer } from '../../engine/answers/queries.ts';
 import { servicesIn } from '../../engine/business/services/defined.ts';
+import { moneyIn } from '../../engine/business/money/figures.ts';
 import { expectedStretches } from '../../engine/business/services/states.ts';
 import { atOnce } from '../../domain/slices.ts';
 import type { Engine } from '../../engine/engine.ts';
@@ -20,7 +21,14 @@ import type { Dice } from '../../engine/testing/dice.ts';
 import { whySummary } from '../../features/why/why-summary.ts';
 import { sumOf } from '../../format/numbers.ts';
 
-type Trace = { now: SimMs; services: Service[]; stretches: Stretch[]; outages: ListedOutage[] };
+/** `firstAvailable`: for the machines that were not in operation from the start. */
+type Trace = {
+  now: SimMs;
+  services: Service[];
+  stretches: Stretch[];
+  outages: ListedOutage[];
+  firstAvailable: Partial<Record<string, SimMs>>;
+};
 
 /** No request fails in a pause of up to 9 s (docs/services.md). */
 const HARMLESS_MS = 9 * SECOND;
@@ -44,7 +52,10 @@ const ofSessions = ({ now, services, outages }: Trace, told: ServiceOutage): boo
 };
 
 /** A share of users comes with the machines that make it up, and what follows "and then" did not fail with the first. */
-const ofNames = ({ now, services, outages }: Trace, told: ServiceOutage): Record<string, boolean> => {
+const ofNames = (
+  { now, services, outages, firstAvailable }: Trace,
+  told: ServiceOutage,
+): Record<string, boolean> => {
   const { machines } = services.find(({ name }) => name === told.name)!;
   const during = outages.filter((it) => it.from < (told.to ?? now + 1) && (it.to ?? Infinity) > told.from);
   const namedIn = (text = '') => during.filter(({ name }) => text.split(/,? /).includes(name));
@@ -55,9 +66,10 @@ const ofNames = ({ now, services, outages }: Trace, told: ServiceOutage): Record
   const isOwn = isCountable && own.size > 0 && namedIn(told.cause).every(({ vm }) => own.has(vm));
   const percent = Number(/(\d+) % of its users/.exec(told.notice)?.[1] ?? 0);
   const unnamed = sumOf([...told.cause.matchAll(/and (\d+) more/g)], ([, count]) => Number(count));
+  const inOperation = machines.filter((id) => (firstAvailable[id] ?? 0) <= told.from).length;
   const begin = Math.min(...first.map(({ from }) => from));
   return {
-    'share of users': !isOwn || percent <= Math.ceil((100 * (own.size + unnamed)) / machines.length),
+    'share of users': !isOwn || percent <= Math.ceil((100 * (own.size + unnamed)) / inOperation),
     'order of causes':
       first.length === 0 ||
       (later ?? []).every(({ vm }) => during.some((it) => it.vm === vm && it.from > begin)),
@@ -181,8 +193,11 @@ const ofCost = (engine: Engine, { now, services, stretches }: Trace): string[] =
   const incident = answer(engine, 'currentIncident', {});
   if (!incident) return [];
   const { from, to, cost } = incident;
+  const { employees, hourOfWork, salesPerDay } = moneyIn(engine.world);
+  const hasPrice = ({ users, workLostPercent, salesLostPercent }: Service) =>
+    employees * hourOfWork * users * workLostPercent + salesPerDay * salesLostPercent > 0;
   const ofPriced = stretches.filter(({ service }) =>
-    services.some((it) => it.name === service && it.users * it.workLostPercent + it.salesLostPercent > 0),
+    services.some((it) => it.name === service && hasPrice(it)),
   );
   const priced = ofPriced.filter(({ state }) => state === 'Unavailable');
   // Any other word would also deny that a service was degraded.
@@ -251,7 +266,8 @@ export const untrueServices = (engine: Engine, dice: Dice): string[] => {
   const { world } = engine;
   const { outages } = answer(engine, 'outages', {});
   const { stretches } = atOnce(expectedStretches(world, 0, world.now + 1));
-  const trace = { now: world.now, services: servicesIn(world), stretches, outages };
+  const { firstAvailable = {} } = world.outages;
+  const trace = { now: world.now, services: servicesIn(world), stretches, outages, firstAvailable };
   const some = new Set(outages.slice(0, MOST_OUTAGES).map(() => dice.pick(outages)));
   const periods = [{}, ...Array.from(some, ({ from, to }) => ({ from, to: to ?? world.now }))];
   return [

@@ -4,7 +4,6 @@ import { minutesText, termText } from '../../domain/money/plan-text.ts';
 import type { CostPlan, DesignCost, DesignCosts } from '../../domain/money/plan.ts';
 import { EARLIER_TITLE, longOutageLabel, titleOf } from '../../domain/money/side-by-side.ts';
 import { formatPercent } from '../../format/format.ts';
-import { useIsColumn } from '../../ui/column.ts';
 import '../../ui/plain-table.css';
 
 type Row = [id: string, label: string, cell: (design: DesignCost) => string];
@@ -53,14 +52,13 @@ export function DesignTable({ plan, earlier }: { plan: CostPlan; earlier: Design
     ...(earlier ? [{ title: EARLIER_TITLE, design: earlier.designs[0] }] : []),
     ...plan.designs.map((design) => ({ title: titleOf(design), design })),
   ];
-  const isColumn = useIsColumn();
   return (
     <div
       className="cost-table"
       role="region"
       aria-label="All designs"
-      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- It scrolls sideways in one column.
-      tabIndex={isColumn ? 0 : undefined}
+      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- It scrolls sideways if the designs find no room.
+      tabIndex={0}
     >
       <table className="ui-table">
         <thead>

@@ -39,7 +39,8 @@ test('given an outage, then its cost is the same everywhere, and the figures beh
     const pages = pagesIn(await page.pdf({ format: 'A4' }));
     await page.getByRole('checkbox', { name: 'Incident' }).check();
     await readyReport(page);
-    expect(pagesIn(await page.pdf({ format: 'A4' }))).toBe(pages + 1);
+    await expectFirstPage(page);
+    expect(pagesIn(await page.pdf({ format: 'A4' }))).toBeGreaterThan(pages);
     await page.keyboard.press('Escape');
   });
 

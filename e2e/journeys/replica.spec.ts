@@ -38,8 +38,8 @@ test('given a replicated virtual machine, when its site is lost, then it fails o
     await lab.pause();
     const site = async (name: string) =>
       (await page.getByRole('group', { name, exact: true }).boundingBox())!;
-    await page.getByRole('img', { name: 'Replication to B, Normal' }).waitFor();
-    expect((await site('B')).y).toBe((await site('A')).y);
+    await page.getByRole('img', { name: 'Replication to Site B, Normal' }).waitFor();
+    expect((await site('Site B')).y).toBe((await site('Site A')).y);
     await showReplication();
     await step('Remove replication');
     await confirm('Remove the replication of FS01');
@@ -56,7 +56,7 @@ test('given a replicated virtual machine, when its site is lost, then it fails o
 
   await test.step('the site is lost, and the plan offers the failover', async () => {
     await page.keyboard.press('Control+k');
-    await lab.injectChosen('lose site', { Site: 'A' }, 'Take down A');
+    await lab.injectChosen('lose site', { Site: 'Site A' }, 'Take down Site A');
     await lab.advance(2 * MINUTE);
     await lab.show('Overview');
     const plan = page.getByRole('region', { name: 'Recovery plan' });

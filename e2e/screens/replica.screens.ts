@@ -4,7 +4,7 @@ import { analyzed } from '../plan.ts';
 import { Stage } from '../stage.ts';
 import { tour } from './tour.ts';
 
-const lost = { at: '1s', do: 'injectFault', fault: 'siteLoss', site: 'A' };
+const lost = { at: '1s', do: 'injectFault', fault: 'siteLoss', site: 'Site A' };
 
 tour('replica: two sites, the loss of one, and the failover', async ({ page, lab, look }) => {
   const dialog = page.getByRole('dialog');
@@ -14,7 +14,7 @@ tour('replica: two sites, the loss of one, and the failover', async ({ page, lab
     await expect(page.getByRole('region', { name: card })).toContainText(/FS01.*(lose|lost)/);
   };
   await lab.runFile(sample('replica'), 1_000);
-  await page.getByRole('img', { name: 'Replication to B, Normal' }).waitFor();
+  await page.getByRole('img', { name: 'Replication to Site B, Normal' }).waitFor();
   await look('replica-overview');
   const stage = await Stage.open(page);
   await stage.screen.getByText('Replication: Normal').waitFor();
@@ -30,10 +30,10 @@ tour('replica: two sites, the loss of one, and the failover', async ({ page, lab
   await look('replica-tab');
 
   await lab.runFile(withOrders(sample('replica'), lost), 600_000);
-  await showSites('Hyper-V Replica from A to B');
+  await showSites('Hyper-V Replica from Site A to Site B');
   await look('replica-sites');
   await lab.show('Overview');
-  await page.getByRole('button', { name: 'A, Site lost' }).click();
+  await page.getByRole('button', { name: 'Site A, Site lost' }).click();
   await look('replica-lost');
   await page.locator('.picture-card').getByText('Fail over to replicas…').click();
   await dialog.getByRole('table').waitFor();
@@ -43,6 +43,6 @@ tour('replica: two sites, the loss of one, and the failover', async ({ page, lab
   await lab.advance(600_000);
   await page.getByRole('img', { name: 'Replication, Not reversed' }).waitFor();
   await look('replica-failed-over');
-  await showSites('Failed over from A to B');
+  await showSites('Failed over from Site A to Site B');
   await look('replica-sites-failed-over');
 });

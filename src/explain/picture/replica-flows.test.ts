@@ -9,7 +9,7 @@ import { flowsFrom } from './replica-flows.ts';
 
 const MINUTE = 60_000;
 
-/** All five virtual machines of site:1, which is A, have replicas in B. */
+/** All five virtual machines of site:1, which is Site A, have replicas in Site B. */
 const opened = () => {
   const file = JSON.parse(readFileSync('public/datacenters/replica.json', 'utf8')) as object;
   const engine = createEngine(scenarioIn({ orders: [], ...file }));
@@ -27,18 +27,18 @@ const opened = () => {
 
 it('given one paused replication of five, then the flow has its health and its count, and only their site can fail over', () => {
   const { engine, flows, offers } = opened();
-  expect(flows()).toEqual([['B', true, 'Normal', 5]]);
+  expect(flows()).toEqual([['Site B', true, 'Normal', 5]]);
   accepted(engine, 'suspendVmReplication', { vm: vmNamed(engine, 'FS01') });
-  expect(flows()).toEqual([['B', true, 'Warning (1 of 5)', 5]]);
+  expect(flows()).toEqual([['Site B', true, 'Warning (1 of 5)', 5]]);
   expect([offers('site:1'), offers('site:2')]).toEqual([true, false]);
 });
 
 it.each([
-  [true, ['A', true, 'Normal', 1]],
-  [false, ['A', false, 'Not reversed', 1]],
+  [true, ['Site A', true, 'Normal', 1]],
+  [false, ['Site A', false, 'Not reversed', 1]],
 ])('given a planned failover of one with reverse %s, then it has a flow of its own', (reverse, flow) => {
   const { engine, after, flows } = opened();
   accepted(engine, 'plannedFailover', { vm: vmNamed(engine, 'FS01'), shutDown: true, reverse, start: true });
   after(10 * MINUTE);
-  expect(flows()).toEqual([['B', true, 'Normal', 4], flow]);
+  expect(flows()).toEqual([['Site B', true, 'Normal', 4], flow]);
 });

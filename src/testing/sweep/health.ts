@@ -17,6 +17,7 @@ import { giveOrder } from '../../engine/wiring/by-name.ts';
 import { consoleOf } from '../../explain/testing/datacenter.ts';
 import type { CommandName } from '../../protocol/commands.ts';
 import { singleCases } from '../../runs/weak-points/single-cases.ts';
+import { policiesOf } from '../../domain/clusters/policies.ts';
 import { differs, withoutChance } from './forecasts.ts';
 
 const hasWay = (world: World, host: HostId, lun: World['luns'][string]): boolean => {
@@ -38,8 +39,13 @@ export const untrueAvailability = ({ world }: Engine): string[] => {
   );
 };
 
-const rolesUp = ({ vms }: World): VmId[] =>
-  Object.values(vms).flatMap((vm) => (vm.group !== null && isServing(vm) ? vm.id : []));
+/** A role whose policies forbid a second node comes back only if the first has room, which is chance in any state. */
+const rolesUp = ({ vms, resources }: World): VmId[] =>
+  Object.values(vms).flatMap((vm) =>
+    vm.resource !== null && isServing(vm) && policiesOf(resources[vm.resource]).restartAction === 2
+      ? vm.id
+      : [],
+  );
 
 const after = (engine: Engine, ms: number): Engine => {
   engine.runUntil(engine.world.now + ms);

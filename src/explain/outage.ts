@@ -74,6 +74,13 @@ const decisionOf = (facts: readonly Fact[], since: SimMs): Fact | undefined => {
     : later.slice(0, down).findLast(({ kind }) => kind === 'quorumLost');
 };
 
+/** Quorum that is forced beside a running cluster starts nothing again. */
+const hasStartedAgain = (facts: readonly Fact[], since: SimMs): boolean => {
+  const later = facts.filter(({ at }) => at >= since);
+  const has = (wanted: FactName) => later.some(({ kind }) => kind === wanted);
+  return has('clusterFormed') || (has('clusterForced') && has('clusterDown'));
+};
+
 /** Whether a lost node still counts as a member, or the regroup that removes it is running. */
 const isUndecided = (id: NodeId, { nodes, components }: Tables): boolean =>
   nodes.get(id)?.phase.kind !== 'active' &&
@@ -136,7 +143,7 @@ const outageOf = (state: DatacenterState): Outage | null => {
         ? quorumText(decision, state)
         : '',
     causes,
-    wasStopped: facts.some((fact) => fact.at >= begins && fact.kind === 'clusterFormed'),
+    wasStopped: hasStartedAgain(facts, begins),
     memoryLost: news?.memoryLost ?? true,
     ...(news?.isolation && { isolation: { ...news.isolation, vm: news.longest.vm } }),
   };

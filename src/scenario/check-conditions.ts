@@ -39,6 +39,7 @@ const FIELDS: Record<Subject, readonly (keyof Expectation)[]> = {
     'recoveryPoints',
     'workAtRisk',
     'workLost',
+    'runningCopies',
     'available',
     'downtime',
     'longest',

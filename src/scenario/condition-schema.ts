@@ -88,6 +88,7 @@ export const condition = z
     workLost: timeAmount
       .optional()
       .meta({ description: 'For a VM: work that its last failover to a replica has lost' }),
+    runningCopies: count.optional().meta({ description: 'For a VM: 2 while its former primary runs, too' }),
     coldBoot: z.boolean().optional().meta({ description: 'For a VM: whether it restarted after a failure' }),
     available: z.boolean().optional().meta({ description: 'For a VM: whether users can reach it' }),
     downtime: timeAmount

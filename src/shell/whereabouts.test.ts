@@ -65,3 +65,17 @@ describe('given a prompt that begins on the first node', () => {
     expect(session.computer).toBeNull();
   });
 });
+
+it('given quorum forced beside a running cluster, then each side reports only itself as Up', async () => {
+  const { run, engine } = onNode();
+  engine.order('injectFault', { fault: { kind: 'partition', host: 'host:3' } });
+  await run('sleep 600; Enter-PSSession HVNODE03');
+  expect(await run('Start-ClusterNode HVNODE03 -FixQuorum')).toMatch(/HVNODE03 .*Up/);
+  const states = (nodes: string) => run(`(${nodes}).State -join ' '`);
+  expect(await states('Get-ClusterNode')).toBe('Down Down Up');
+  expect(await states('Get-Cluster | Get-ClusterNode')).toBe('Down Down Up');
+  expect(await run('Get-ClusterGroup')).toContain('not simulated');
+  await run('Exit-PSSession');
+  expect(await states('Get-ClusterNode')).toBe('Up Up Down');
+  expect(await states('Get-ClusterNode -Cluster HVNODE03')).toBe('Down Down Up');
+});

@@ -95,6 +95,10 @@ const verdict = z.object({
     .int()
     .optional()
     .meta({ description: 'Virtual machines that are still down at the end, if any' }),
+  applications: z
+    .array(z.object({ name: z.string(), downtime: z.string() }))
+    .optional()
+    .meta({ description: 'Guest clusters whose application was unavailable, and for how long, in words' }),
   parStillDown: z.int().optional().meta({ description: 'The same for the solution' }),
   repairs: z.array(
     z.object({ text: z.string(), outcome: z.enum(['helped', 'useless', 'late', 'overtaken']) }),

@@ -9,7 +9,7 @@ import type { FabricKey, Install, NetworkRole } from '../records/hardware.ts';
 import type { SimMs } from '../units.ts';
 
 export const INFRASTRUCTURE_ACTIONS = {
-  configureHeartbeat: { on: 'cluster', path: 'heartbeat', job: 'Configure heartbeats', values: true },
+  configureHeartbeat: { on: 'cluster', path: 'heartbeat', job: 'Change cluster settings', values: true },
   changeNetworkRole: { on: 'network', path: 'role', job: 'Change network role', values: true },
   createCluster: {
     on: null,

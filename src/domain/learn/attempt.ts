@@ -68,7 +68,7 @@ export const STEP_OUTCOMES: Record<NonNullable<TakenStep['outcome']>, string> = 
   failed: 'The job failed',
   helped: 'A fault was repaired',
   overtaken: 'The right repair, but the fault had ended by then',
-  useless: 'Nothing was wrong there',
+  useless: 'This was not needed',
   late: 'Not done before the drill ended',
 };
 
@@ -104,6 +104,8 @@ export type Verdict = {
   /** Virtual machines that are still down at the end, if any. Their downtime only measures the drill, so texts count them. */
   stillDown?: number;
   parStillDown?: number;
+  /** The downtime of the applications of guest clusters, which is in no sum of virtual machines. Only those that had any. */
+  applications?: { name: string; downtime: string }[];
   /** The requested repairs, and whether each healed a fault. */
   repairs: { text: string; outcome: RepairOutcome }[];
   steps: TakenStep[];

@@ -74,6 +74,8 @@ const ACTED: Partial<Record<FactName, string>> = {
   hostShuttingDown: '{host} [was|were] shut down',
   nodeLeaving: 'the cluster service on {host} was stopped',
   vmReset: '{vm} [was|were] reset',
+  vmPausedWithoutStorage: '{vm} [was|were] paused without [its|their] storage',
+  vmPausedCritical: '{vm} [was|were] paused when {lun} ran out of space',
   groupMoving: '{group} [was|were] moved to {node}',
   groupFailingBack: '{group} failed back to {node}',
   migrationStarted: '{vm} [was|were] migrated to {host}',

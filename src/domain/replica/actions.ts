@@ -1,6 +1,6 @@
 /** The actions of Hyper-V Replica: their rows of the catalogue, and their form in a scenario. */
 import type { SimMs } from '../units.ts';
-import type { Authentication } from './replica.ts';
+import type { Authentication, Replica } from './replica.ts';
 
 /** Those that take nothing but a virtual machine. */
 export const PLAIN_REPLICA_ACTIONS = [
@@ -113,6 +113,10 @@ export const REPLICA_ACTIONS = {
   markAsReplica: plain('mark', 'Mark former primary as replica'),
   reverseVmReplication: withValues('reverse', 'Reverse replication'),
 } as const;
+
+/** A failover after a preparation is the second step of a planned one, whichever command starts it. */
+export const failoverJob = ({ state }: Pick<Replica, 'state'>): ReplicaJob =>
+  state === 'PreparedForFailover' ? 'plannedFailover' : 'failOverVm';
 
 /** The name of the virtual machine of a test failover, within the 63 letters of a name. */
 export const testName = (vm: string): string => `${vm.slice(0, 56)} - Test`;

@@ -36,6 +36,7 @@ export type Condition =
       recoveryPoints?: Amount;
       workAtRisk?: string;
       workLost?: string;
+      runningCopies?: Amount;
     }
   | {
       host: string;

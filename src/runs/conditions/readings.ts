@@ -52,6 +52,8 @@ export const ofVm = (world: World, tally: Tally, condition: About<'vm'>): Readin
     recoveryPoints: () => (isReplicated(vm) ? Math.max(0, pointsNow(world, vm).length - 1) : 0),
     workAtRisk: () => (isReplicated(vm) ? (pointsNow(world, vm).at(0)?.workLostMs ?? null) : null),
     workLost: () => vm.replica?.lastFailover?.workLostMs ?? null,
+    runningCopies: () =>
+      Number(isActive(vm.phase)) + Number((vm.replica?.former?.runsSince ?? null) !== null),
     coldBoot: () => wasColdBooted(vm, world.now),
     available: () => isServing(vm),
     offlineAction: () => vm.offlineAction,

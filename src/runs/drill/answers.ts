@@ -25,11 +25,19 @@ const isContradiction = (drill: Drill, attempt: Attempt, question: number): bool
 
 const CONTRADICTS = 'If your other answer were true, this one would do harm.';
 
-const answerReason = ({ answers }: Question, chosen: Answer | undefined, right: number): string => {
+/** A feedback is told once. That of a dangerous answer stands at the top of the debrief. */
+const answerReason = (
+  { answers }: Question,
+  chosen: Answer | undefined,
+  right: number,
+  isDangerous: boolean,
+): string => {
   const { text, feedback } = answers[right];
   if (chosen === answers[right]) return `Right: ${text} ${feedback}`.trim();
-  const wrong = chosen ? `You answered: ${chosen.text} ${chosen.feedback}`.trim() : 'Not answered.';
-  return `${wrong}\n\nThe right answer: ${text} ${feedback}`.trim();
+  const wrong = chosen
+    ? `You answered: ${chosen.text} ${isDangerous ? '' : chosen.feedback}`.trim()
+    : 'Not answered.';
+  return `${wrong}\n\nThe right answer: ${text} ${feedback === chosen?.feedback ? '' : feedback}`.trim();
 };
 
 export const questionParts = (drill: Drill, attempt: Attempt): Part[] =>
@@ -45,7 +53,7 @@ export const questionParts = (drill: Drill, attempt: Attempt): Part[] =>
       share: Number(isRight && !isLuck),
       reason: isLuck
         ? `You answered: ${chosen.text} That fits the hidden cause, but only by luck. ${CONTRADICTS}`
-        : answerReason(question, chosen, right),
+        : answerReason(question, chosen, right, chosen?.dangerousIn?.includes(attempt.variant) ?? false),
     };
   });
 

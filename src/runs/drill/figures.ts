@@ -69,6 +69,11 @@ const downtimeOf = ({ world, tally }: Run, name: string): string => {
   return lengthText(sumsOf(world, tally, service ? [service] : []).downtime, Boolean(service?.outage));
 };
 
+export const applicationsDownIn = (run: Run): { name: string; downtime: string }[] =>
+  Object.values(run.world.guestClusters)
+    .filter((one) => sumsOf(run.world, run.tally, [one]).downtime > 0)
+    .map(({ name }) => ({ name, downtime: downtimeOf(run, name) }));
+
 const machinesOn = ({ world }: Run, name: string): string => {
   const host = named(world, 'hosts', name)?.id;
   return namesOf(Object.values(world.vms).filter(({ phase }) => isActive(phase) && vmHost(phase) === host));

@@ -1,6 +1,8 @@
 /** The state of a check in words: during a drill, and as the reason for its points. */
 import { timeText } from '../../domain/text/clock-text.ts';
 import type { Criterion } from '../../domain/learn/drill.ts';
+import { isActive } from '../../domain/machines/vm-status.ts';
+import { named } from '../../engine/checks/names.ts';
 import { formatCount, formatDuration, formatMB, formatQuantity } from '../../format/format.ts';
 import { shareOf, type Finding } from '../conditions/unmet.ts';
 import { machineWith } from './figures.ts';
@@ -17,6 +19,21 @@ const verb = (count: unknown, one: string, many: string): string => (Number(coun
 const timesText = (count: unknown): string => (count === 1 ? 'once' : `${formatCount(Number(count))} times`);
 
 const ofSubject = (subject: string): string => (subject === 'all' ? '' : ` of ${subject}`);
+
+/** Why a virtual machine has neither memory nor a host; empty while it has both. */
+const absenceOf = (name: string, { world }: Run): string => {
+  const vm = named(world, 'vms', name);
+  if (!vm) return `${name} does not exist`;
+  return isActive(vm.phase) ? '' : `${name} is not running`;
+};
+
+/** Of a virtual machine, or of a group, which only a highly available one has. */
+const stateText: Words = ({ subject, found }, run) => {
+  const isMachine = Boolean(named(run.world, 'vms', subject));
+  if (found === 'none') return `${subject} ${isMachine ? 'is not highly available' : 'does not exist'}`;
+  const absence = isMachine && found === 'Partial Online' && absenceOf(subject, run);
+  return absence ? `${absence}, so its role is not Online` : `Status of ${subject}: ${found}`;
+};
 
 /** Only values that the console shows during a drill. The others would give a cause away, or mean nothing to a learner. */
 const WORDS: Partial<Record<string, Words>> = {
@@ -43,14 +60,19 @@ const WORDS: Partial<Record<string, Words>> = {
   exists: ({ subject, found }) => (found ? '' : `${subject} does not exist`),
   machines: ({ subject, found }) => `${machines(found)} ${verb(found, 'runs', 'run')} on ${subject}`,
   on: ({ subject, found }) => (found === null ? `${subject} is not running` : `${subject} runs on ${found}`),
-  state: ({ subject, found }) => `Status of ${subject}: ${found}`,
+  state: stateText,
   node: ({ subject, found }) =>
     found === 'none' ? `${subject} is not in a cluster` : `${subject} is ${found}`,
   inService: ({ subject, found }) => `${subject} ${found ? 'can' : 'cannot'} receive virtual machines`,
   restarted: ({ subject, found }) => (found === 0 ? `${subject} has not restarted` : ''),
-  apartFrom: ({ subject, found, expected }) =>
-    found === expected ? '' : `${subject} is not running apart from ${expected}`,
-  assignedMB: ({ subject, found }) => `${subject} has ${formatMB(Number(found))} of memory`,
+  apartFrom: ({ subject, found, expected }, run) =>
+    found === expected
+      ? ''
+      : absenceOf(subject, run) ||
+        absenceOf(String(expected), run) ||
+        `${subject} is not running apart from ${expected}`,
+  assignedMB: ({ subject, found }) =>
+    found === 0 ? `${subject} is not running` : `${subject} has ${formatMB(Number(found))} of memory`,
   hostsOn: ({ found }) => `${formatQuantity(Number(found), 'host')} running`,
   up: ({ subject, found }) => (found ? '' : `${subject} is down`),
   nodes: ({ subject, found }) => `${subject} has ${formatQuantity(Number(found), 'node')}`,

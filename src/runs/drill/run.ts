@@ -6,6 +6,7 @@ import type { Attempt, TakenAction } from '../../domain/learn/attempt.ts';
 import type { JobId } from '../../domain/ids.ts';
 import { repairOrder, type Criterion, type HealOrder, type Repair } from '../../domain/learn/drill.ts';
 import { EVIDENCE_TAKES, type Inquiry } from '../../domain/learn/evidence.ts';
+import type { JobKind } from '../../domain/records/management.ts';
 import type { Scenario, ScenarioOrder } from '../../domain/scenario.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { createEngine, type Engine } from '../../engine/engine.ts';
@@ -53,6 +54,8 @@ export type Run = {
   readonly repaired: ReadonlyMap<number, boolean>;
   /** The positions of the actions in the tally whose job has failed. */
   readonly failed: ReadonlySet<number>;
+  /** The kind of the job of an action, by its position in the tally. */
+  readonly jobKinds: ReadonlyMap<number, JobKind>;
   /** The positions of the needless restarts in the tally. */
   readonly needless: ReadonlySet<number>;
   /** The answers that have arrived, by the position of their request. */
@@ -83,6 +86,7 @@ export const openRun = (
   const repaired = new Map<number, boolean>();
   const requested = new Map<number, { order: HealOrder; wasThere: boolean }>();
   const jobs = new Map<number, JobId>();
+  const jobKinds = new Map<number, JobKind>();
   const failed = new Set<number>();
   const needless = new Set<number>();
   const answers = new Map<number, Answered>();
@@ -134,6 +138,7 @@ export const openRun = (
     if (isGuess && outcome.ok) needless.add(tally.orders.size);
     const job = (outcome as { value?: { job?: JobId } }).value?.job;
     if (job) jobs.set(tally.orders.size, job);
+    if (job && world.jobs[job]) jobKinds.set(tally.orders.size, world.jobs[job].kind);
     given.set(tally.orders.size, action);
     noteOrder(tally, order, tally.orders.size, outcome);
   };
@@ -188,6 +193,7 @@ export const openRun = (
     taken,
     given,
     repaired,
+    jobKinds,
     failed,
     needless,
     hadFault: (place) => {

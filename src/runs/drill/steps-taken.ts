@@ -4,6 +4,7 @@ import { MODEL_NAMES } from '../../domain/clusters/quorum.ts';
 import type { TakenStep, Verdict } from '../../domain/learn/attempt.ts';
 import type { Drill } from '../../domain/learn/drill.ts';
 import { inquiryText } from '../../domain/learn/evidence.ts';
+import type { JobKind } from '../../domain/records/management.ts';
 import type { ScenarioOrder } from '../../domain/scenario.ts';
 import { MINUTE, SECOND } from '../../domain/units.ts';
 import { formatDuration, formatMB, formatPercent } from '../../format/format.ts';
@@ -34,6 +35,9 @@ const valueText = (value: unknown): string => {
 
 /** Values whose names in a file say too little. */
 const PHRASES: Partial<Record<string, string>> = {
+  'point 0': 'latest recovery point',
+  'ignoreFailedTests yes': 'validation not required',
+  'ignoreFailedTests no': 'validation required',
   'updates next': 'updates as far as the next restart',
   'updates all': 'all updates',
   'afterward spread': 'afterward, the last node gets its virtual machines back',
@@ -76,10 +80,10 @@ const fieldsText = (fields: object): string =>
     .join('; ');
 
 /** The text is that of the action's event in the log. */
-const wordsOf = (order: ScenarioOrder): Pick<TakenStep, 'text' | 'details'> => {
+const wordsOf = (order: ScenarioOrder, job: JobKind | undefined): Pick<TakenStep, 'text' | 'details'> => {
   const { at: _, do: __, [actionOf(order.do).on ?? 'name']: subject, ...fields } = orderIn(order);
   const label = hasJob(order.do)
-    ? jobLabel(order.do)
+    ? jobLabel(order.do === 'failOverVm' ? (job ?? order.do) : order.do)
     : spelled(order.do).replace(/^./, (it) => it.toUpperCase());
   const quorum = order.do === 'changeQuorum' || order.do === 'createCluster' ? order.model : undefined;
   const details = fieldsText({ ...fields, ...(quorum && { model: MODEL_NAMES[quorum] }) });
@@ -119,7 +123,7 @@ export const stepsTaken = (
       at: order.at,
       kind: 'action',
       deed: run.given.get(place)!,
-      ...wordsOf(order),
+      ...wordsOf(order, run.jobKinds.get(place)),
       ...(refused !== null && { outcome: 'refused' }),
       ...(run.failed.has(place) && { outcome: 'failed' }),
       ...(run.needless.has(place) && { outcome: 'useless' }),

@@ -11,7 +11,7 @@ import { DAY, type SimMs } from '../../domain/units.ts';
 import { nameIn } from '../../engine/checks/names.ts';
 import { factOf } from '../../engine/kernel/history.ts';
 import { dangerousAnswers, questionParts } from './answers.ts';
-import { downtimeBesides, filled, leftDownIn } from './figures.ts';
+import { applicationsDownIn, downtimeBesides, filled, leftDownIn } from './figures.ts';
 import { deedsOf, playSolution, type Played } from './play.ts';
 import { progressOf } from './progress.ts';
 import { endOfRepair } from './repair-outcome.ts';
@@ -116,6 +116,7 @@ export const verdictOf = (drill: Drill, played: Played): Verdict => {
   const remaining = remainingIn(drill, run);
   const excused = excusedIn(drill, solution);
   const [own, par] = [run, solution].map((one) => downtimeBesides(one, excused));
+  const applications = applicationsDownIn(run);
   return {
     score,
     passed: score >= PASSING_SCORE,
@@ -129,6 +130,7 @@ export const verdictOf = (drill: Drill, played: Played): Verdict => {
     parMs: par.ms,
     ...(own.stillDown > 0 && { stillDown: own.stillDown }),
     ...(par.stillDown > 0 && { parStillDown: par.stillDown }),
+    ...(applications.length > 0 && { applications }),
     repairs: repairsOf(drill, played),
     steps: stepsOf(drill, played).map(shownStep),
     solution: variant.steps,

@@ -7,7 +7,7 @@ import { FNV_START, fold } from '../../domain/text/text-hash.ts';
 import { WORLD_VERSION } from '../../engine/kernel/world.ts';
 import { parseScenario } from '../../scenario/parse.ts';
 import { judge } from '../drill/judge.ts';
-import { FIRST_EDITION } from '../drill/on-call/first-edition.ts';
+import { EDITIONS } from '../drill/on-call/editions.ts';
 import type { Edition } from '../drill/on-call/night-file.ts';
 import { nightFile } from '../drill/on-call/night.ts';
 import { readDrill } from '../drill/read.ts';
@@ -43,7 +43,7 @@ const asItWasSent = (file: unknown): object[] => {
   }
 };
 
-const nightOf = ({ title, datacenter }: Result['drill'], edition?: Edition): Drill[] => {
+const nightOf = ({ title, datacenter }: Result['drill'], edition: Edition): Drill[] => {
   const number = nightNumber(title);
   const read = parseScenario(datacenter);
   const night = number !== null && read.ok ? nightFile(read.scenario, number, edition) : null;
@@ -92,8 +92,7 @@ const replayed = (drill: Drill, result: Result, misfit: Misfit): ResultCheck => 
 /** Returns the drill of a result. A night is drawn again, and added to the others. */
 const drillAmong = (drills: Drill[], { drill }: Result): Drill | undefined => {
   const find = () => drills.find(({ identity }) => identity === drill.identity);
-  for (const edition of [undefined, FIRST_EDITION])
-    if (!find() && drill.datacenter) drills.push(...nightOf(drill, edition));
+  for (const edition of EDITIONS) if (!find() && drill.datacenter) drills.push(...nightOf(drill, edition));
   return find();
 };
 

@@ -9,7 +9,8 @@ import { formatDuration } from '../../scenario/duration.ts';
 import { parseScenario } from '../../scenario/parse.ts';
 import { expectationIn, orderIn, toFile, withTimes } from '../../scenario/to-file.ts';
 import { DOWNTIME_OF, IN_BRACES, MACHINES_ON } from '../drill/figure-names.ts';
-import { FIRST_EDITION } from '../drill/on-call/first-edition.ts';
+import { EDITIONS } from '../drill/on-call/editions.ts';
+import type { Edition } from '../drill/on-call/night-file.ts';
 import { nightFile } from '../drill/on-call/night.ts';
 import { readDrill } from '../drill/read.ts';
 import { renamedDesign } from '../files/neutral/renamed-design.ts';
@@ -22,10 +23,19 @@ const drillOf = (file: unknown): Drill => {
   throw new Error(`${read.problems[0].field}: ${read.problems[0].reason}`);
 };
 
-const drawn = (scenario: Scenario, { title, format }: Pick<Drill, 'title' | 'format'>): object | null => {
+const drawn = (scenario: Scenario, title: string, edition: Edition): object | null => {
   const number = nightNumber(title);
-  const night = number === null ? null : nightFile(scenario, number, format ? undefined : FIRST_EDITION);
+  const night = number === null ? null : nightFile(scenario, number, edition);
   return night?.ok ? night.file : null;
+};
+
+/** Returns null for a drill that is no night in this datacenter. */
+const nightIn = (scenario: Scenario, { title, identity }: Pick<Drill, 'title' | 'identity'>) => {
+  for (const edition of EDITIONS) {
+    const file = drawn(scenario, title, edition);
+    if (file && drillOf(file).identity === identity) return { file, edition };
+  }
+  return null;
 };
 
 /** The names in the texts of a drill. A figure such as {downtime of NAME} needs the neutral name even for a usual word. */
@@ -160,9 +170,8 @@ const rewritten = (drill: Drill, design: Design): object => {
 const renamedDrill = (original: unknown) => {
   const drill = drillOf(original);
   const design = renamedDesign(drill.scenario);
-  const again = drawn(drill.scenario, drill);
-  const isNight = again !== null && drillOf(again).identity === drill.identity;
-  const file = (isNight && drawn(design.scenario, drill)) || rewritten(drill, design);
+  const night = nightIn(drill.scenario, drill);
+  const file = (night && drawn(design.scenario, drill.title, night.edition)) || rewritten(drill, design);
   return { file, design, before: drill, after: drillOf(file) };
 };
 
@@ -172,10 +181,9 @@ export const neutralDrill = (original: unknown): { file: object; names: Replacem
   return { file, names: design.table().names };
 };
 
-const nightOf = ({ title, identity, datacenter }: Result['drill']): object | null => {
-  const read = parseScenario(datacenter);
-  const night = read.ok ? drawn(read.scenario, { title, format: 2 }) : null;
-  return read.ok && night && drillOf(night).identity !== identity ? drawn(read.scenario, { title }) : night;
+const nightOf = (drill: Result['drill']): object | null => {
+  const read = parseScenario(drill.datacenter);
+  return (read.ok && nightIn(read.scenario, drill)?.file) || null;
 };
 
 /** Returns the result as an attempt at the neutral drill. `file` is its drill, which a night does not need. */

@@ -1,7 +1,7 @@
 /** What the objects of FailoverClusters hold. They read their records anew, as the real ones ask the cluster each time. */
 import type { ClusterOs } from '../../domain/cluster-os.ts';
 import { windowsName } from '../../domain/clusters/resource-names.ts';
-import type { GroupId } from '../../domain/ids.ts';
+import type { GroupId, NodeId } from '../../domain/ids.ts';
 import type { ResourceType } from '../../domain/records/groups.ts';
 import type { Connection } from '../connection/connection.ts';
 import type { Ref, Shown } from '../connection/records.ts';
@@ -14,7 +14,8 @@ export const NAMESPACE = 'Microsoft.FailoverClusters.PowerShell';
 export type ClusterCall = Call<Connection>;
 export type ItemKind = 'nodes' | 'groups' | 'resources' | 'networks';
 
-export type ClusterItem = Ref<'clusters'> & { readonly os: ClusterOs };
+/** `via` is the host that was asked, if the command named one or runs on one. */
+export type ClusterItem = Ref<'clusters'> & { readonly os: ClusterOs; readonly via?: string };
 /** `shownName` is its name in the console, which parameters also accept. */
 export type Item<K extends ItemKind = ItemKind> = Ref<K> & {
   readonly of: ClusterItem;
@@ -71,6 +72,16 @@ export const running = async (c: Connection, of: ClusterItem): Promise<Shown<'cl
       target: of.name,
     },
   );
+};
+
+/** The nodes that run with forced quorum beside the cluster, if one of them is asked; otherwise null. */
+export const forcedSide = async (c: Connection, of: ClusterItem): Promise<NodeId[] | null> => {
+  const { forced, component } = await c.record(of);
+  if (forced === null || forced === component) return null;
+  const side = (await c.list('nodes')).filter(
+    ({ phase }) => phase.kind === 'active' && phase.component === forced,
+  );
+  return side.some(({ name }) => name === (of.via ?? c.whereabouts.name)) ? side.map(({ id }) => id) : null;
 };
 
 export const current = async <K extends ItemKind>(c: Connection, item: Item<K>): Promise<Shown<K>> => {

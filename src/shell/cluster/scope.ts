@@ -29,7 +29,7 @@ export const hostNamed = async (c: Connection, name: string): Promise<Shown<'hos
 
 const clusterOfHost = async (c: Connection, { name, cluster }: Shown<'hosts'>): Promise<ClusterItem> => {
   if (cluster === null) throw notFound(`${name} is not a node of a cluster.`, name);
-  return clusterItem(c, (await c.table('clusters')).get(cluster)!);
+  return { ...clusterItem(c, (await c.table('clusters')).get(cluster)!), via: name };
 };
 
 /** Like Windows, this also takes the name of a node. */

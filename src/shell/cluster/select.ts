@@ -5,10 +5,12 @@ import { nameKey } from '../../domain/names.ts';
 import type { Connection } from '../connection/connection.ts';
 import type { Shown } from '../connection/records.ts';
 import { toText } from '../language/convert.ts';
+import { NotSimulated } from '../language/errors.ts';
 import { hasWildcard, wildcard } from '../language/wildcard.ts';
 import { forEach } from './acting.ts';
 import {
   clusterItem,
+  forcedSide,
   invalid,
   itemById,
   itemIn,
@@ -58,7 +60,7 @@ const candidates = async <K extends ItemKind>(
     return { ...by('name'), inConsole: () => (others ??= by('shownName')) };
   };
   if (piped && piped.reference?.kind !== 'clusters') return found(await source.of(c, cluster, piped));
-  return c.keep(`${source.noun}s of ${of.id}`, async () => found(await source.all(c, cluster)));
+  return c.keep(`${source.noun}s of ${of.id} via ${of.via}`, async () => found(await source.all(c, cluster)));
 };
 
 const fitting = <K extends ItemKind>({ entries, byName }: Found<K>, name: string): Entry<K>[] => {
@@ -113,6 +115,10 @@ export const select = async <K extends ItemKind>(
 ): Promise<Item<K>[]> => {
   const c = call.context;
   const clusters = await clustersIn(call, selection);
+  if (source.kind !== 'nodes' && clusters.length === 1 && (await forcedSide(c, clusters[0])))
+    throw new NotSimulated(
+      `This node runs a second cluster with forced quorum, whose ${source.noun}s are not simulated. Get-ClusterNode shows its nodes.`,
+    );
   if (selection.VMId !== undefined) return [await ofMachine(c, source.kind, selection.VMId, clusters)];
   const names = selection.Name === undefined ? ['*'] : [selection.Name].flat();
   if (clusters.length > 1 && names.some(hasWildcard)) throw whichCluster(clusters);

@@ -101,12 +101,12 @@ describe('the two ends', () => {
       const { outcome, text } = await result(`$ErrorActionPreference = 'Stop'; ${input}`);
       expect(outcome, `${input}\n${text}`).toBe('succeeded');
     };
-    await succeeds('Enter-PSSession $b; Start-Sleep (3 * 3600 + 22 * 60); Start-LabFault SiteLoss A');
+    await succeeds('Enter-PSSession $b; Start-Sleep (3 * 3600 + 22 * 60); Start-LabFault SiteLoss "Site A"');
     await succeeds(`$point = Get-VMSnapshot SQL01 -SnapshotType Replica | Where-Object { $_.CreationTime.Hour -eq 11 }
       Start-VMFailover -VMRecoverySnapshot $point -Confirm:$false; Start-VM SQL01`);
     expect(sql().replica!.lastFailover!.workLostMs).toBe(HOUR + 22 * MINUTE);
     await succeeds(
-      'Stop-LabFault SiteLoss A; Start-Sleep 900; $old = Get-VM -ComputerName A1, A2, A3 | ? Name -eq SQL01',
+      'Stop-LabFault SiteLoss "Site A"; Start-Sleep 900; $old = Get-VM -ComputerName A1, A2, A3 | ? Name -eq SQL01',
     );
     expect(await run('"$($old.State) $($old.ReplicationMode)"')).toBe('Running Primary');
     await succeeds(`$old | Stop-VM -TurnOff; $old | Set-VMReplication -AsReplica
@@ -116,5 +116,16 @@ describe('the two ends', () => {
       Start-VM SQL01 -ComputerName $a`);
     expect([engine.world.hosts[sql().lastHost].name[0], sql().phase.kind]).toEqual(['A', 'running']);
     expect(sql().replica).toMatchObject({ state: 'Replicating', lastFailover: { workLostMs: 0 } });
+  });
+
+  it('given a prepared failover, then -WhatIf and the job call its second step planned', async () => {
+    const { run, engine } = await open();
+    await run('Stop-VM SQL01; Start-VMFailover SQL01 -Prepare -Confirm:$false');
+    expect(await run('Start-VMFailover SQL01 -ComputerName $b -WhatIf')).toContain('"Planned failover"');
+    await run('Start-VMFailover SQL01 -ComputerName $b -Confirm:$false');
+    expect(Object.values(engine.world.jobs).at(-1)).toMatchObject({
+      kind: 'plannedFailover',
+      state: 'completed',
+    });
   });
 });

@@ -1,5 +1,6 @@
 /** The cmdlets of Hyper-V Replica. As in Hyper-V, each works on the copy that the asked host has, and most need a certain one. */
 import type { HostId, LunId } from '../../domain/ids.ts';
+import { failoverJob } from '../../domain/replica/actions.ts';
 import { REPLICA_HEALTHS, REPLICA_STATES } from '../../domain/replica/replica.ts';
 import { volumeAt } from '../../domain/storage/volume-paths.ts';
 import type { Connection } from '../connection/connection.ts';
@@ -218,10 +219,10 @@ async function serverNamed(call: Running, name: string): Promise<HostId> {
   return broker?.owner ? (await c.table('nodes')).get(broker.owner)!.host : (await computerOf(call, name)).id;
 }
 
-const failingOver = ({ id: vm, name }: Replicated, isTest: boolean, point: number): Order =>
+const failingOver = ({ id: vm, name, replica }: Replicated, isTest: boolean, point: number): Order =>
   isTest
     ? order(name, 'startTestFailover', { vm, point })
-    : order(name, 'failOverVm', { vm, point, start: false });
+    : { ...order(name, 'failOverVm', { vm, point, start: false }), job: failoverJob(replica) };
 
 const START_FAILOVER = 'Prepares, tests or starts a failover. It starts no virtual machine.';
 

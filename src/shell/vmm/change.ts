@@ -8,8 +8,13 @@ import type { Value } from '../language/values.ts';
 import type { Running } from './define.ts';
 import { taskOf } from './objects/job.ts';
 
-/** `target`: the name of its object, for -WhatIf and -Confirm. */
-export type Order<N extends JobKind = JobKind> = { action: N; fields: Fields<N>; target: string };
+/** `target`: the name of its object, for -WhatIf and -Confirm. `job`: its kind, if the action does not tell. */
+export type Order<N extends JobKind = JobKind> = {
+  action: N;
+  fields: Fields<N>;
+  target: string;
+  job?: JobKind;
+};
 
 export const order = <N extends JobKind>(target: string, action: N, fields: Fields<N>): Order =>
   // Action and fields were checked against each other here.
@@ -43,7 +48,7 @@ export const jobObject = async ({ context: c }: Running, job: JobId): Promise<Va
 
 /** Carries out actions one after another. Only the last one can be left running. */
 export async function change(call: Running, waiting: Waiting, ...orders: Order[]): Promise<Outcome> {
-  const operation = orders.map(({ action }) => jobLabel(action)).join(', ');
+  const operation = orders.map(({ action, job = action }) => jobLabel(job)).join(', ');
   if (orders.length > 0 && !(await call.shouldProcess(orders[0].target, operation))) return 'declined';
   if (waiting.question && !(await call.shouldContinue(waiting.question))) return 'declined';
   let job: JobId | null = null;

@@ -8,6 +8,7 @@ import { scenarioOf } from '../../../domain/learn/drill.ts';
 import type { CheckedResult } from '../../../domain/learn/result.ts';
 import { EXPORTED_COLUMNS } from '../../../features/learn/trainer/result-columns.tsx';
 import { solutionOf } from '../../../runs/drill/judge.ts';
+import { SECOND_EDITION } from '../../../runs/drill/on-call/editions.ts';
 import { FIRST_EDITION } from '../../../runs/drill/on-call/first-edition.ts';
 import { nightFile } from '../../../runs/drill/on-call/night.ts';
 import { firstEdition, drillFrom, drillJson, firstEditionJson } from '../../../runs/drill/testing/drills.ts';
@@ -132,6 +133,7 @@ it.each([
 
 it.each([
   ['present', undefined],
+  ['second', SECOND_EDITION],
   ['first', FIRST_EDITION],
 ])(
   'given a night on call of the %s edition that this browser has never seen, when its result is added, then it is verified',
@@ -206,7 +208,7 @@ it('given a guesser and an earlier file, when the table is exported, then it has
   expect(ada.slice(-3, -1)).toEqual(['not recorded', '']);
   expect(bob.slice(-3, -1)).toEqual(['3', 'The application on VM-SQL01 crashed.']);
   expect(bob.at(-1)!.split(' | ')).toEqual([
-    '09:01:00 Requested: Delete old backup files from LUN-SQL01. Nothing was wrong there',
+    '09:01:00 Requested: Delete old backup files from LUN-SQL01. This was not needed',
     '09:03:00 Finished',
     `Wrong answer to "${DRILL.questions[0].text}": ${DRILL.questions[0].answers[0].text}`,
     `No answer to "${DRILL.questions[1].text}"`,

@@ -1,7 +1,7 @@
 /** The actions of Hyper-V Replica. */
 import type { CauseId, VmId } from '../../../domain/ids.ts';
 import { vmStatus } from '../../../domain/machines/vm-status.ts';
-import type { PlainReplicaAction, ReplicaJob } from '../../../domain/replica/actions.ts';
+import { failoverJob, type PlainReplicaAction, type ReplicaJob } from '../../../domain/replica/actions.ts';
 import { accept, refuse, type Check, type CommandRule } from '../../checks/order.ts';
 import { isAtRest } from '../../checks/vm-at-rest.ts';
 import { canShutDown, isNoticed, vmChecks } from '../../checks/vm-checks.ts';
@@ -161,7 +161,7 @@ const failOverVm: CommandRule<'failOverVm'> = (ctx, { vm: id, point, start: star
   const refusal = replicaChecks(ctx.world, id, (vm) => checkFailover(ctx.world, vm, point));
   if (refusal) return refusal;
   const steps = ['Fail over to the replica', ...(starts ? [START_STEP] : [])];
-  const { cause, job } = accept(ctx, 'failOverVm', { vm: id, steps });
+  const { cause, job } = accept(ctx, failoverJob(replicatedIn(ctx.world, id).replica), { vm: id, steps });
   const told = failOver(ctx, id, point, cause);
   change(ctx, id, {
     work: { job, step: 'sending', resumes: false, failsOver: true, reverses: false, starts },

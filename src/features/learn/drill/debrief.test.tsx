@@ -32,3 +32,13 @@ it('given a full storage, when the score cannot be stored, then the debrief says
   expect(container.textContent).toContain('could not store your score');
   expect(container.textContent).not.toContain('Learn keeps');
 });
+
+it.each([0, 1_000])(
+  'given %i ms of downtime and an application that was down, then its time comes first',
+  (ms) => {
+    const applications = [{ name: 'SQL', downtime: '39 s' }];
+    const verdict = { rows: [], downtimeMs: ms, parMs: ms, applications } as unknown as Verdict;
+    const { container } = render(<Downtime verdict={verdict} format={3} />);
+    expect(container.textContent).toMatch(/^The application of SQL was unavailable for 39 s\./);
+  },
+);

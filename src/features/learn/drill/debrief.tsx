@@ -26,17 +26,24 @@ const recordText = ({ isRetry, learner }: ShownDrill, isStored: boolean): string
 
 /** Doing nothing can cause less downtime than the task does, so only a learner who reached the goals sees the par. */
 export function Downtime({ verdict, format }: { verdict: Verdict; format: ShownDrill['format'] }) {
-  const { rows, downtimeMs, parMs, stillDown, parStillDown } = verdict;
+  const { rows, downtimeMs, parMs, stillDown, parStillDown, applications = [] } = verdict;
   const hasPar = rows.every(({ kind, points, of }) => kind !== 'goal' || points === of);
-  if (downtimeMs + (hasPar ? parMs : 0) === 0) return null;
+  const ofApplications = applications.map(({ name, downtime }) => (
+    <p key={name}>
+      The application of {name} was unavailable for <strong>{downtime}</strong>.
+    </p>
+  ));
+  if (downtimeMs + (hasPar ? parMs : 0) === 0) return ofApplications;
   return (
     <>
+      {ofApplications}
       <dl className="drill-figures" data-small>
         <Figure name="Your downtime">{downtimeText(downtimeMs, stillDown)}</Figure>
         {hasPar && <Figure name="Par">{downtimeText(parMs, parStillDown)}</Figure>}
       </dl>
       <p className="drill-detail">
-        All virtual machines together, since you took over
+        All virtual machines together{applications.length > 0 && ', without applications of guest clusters'},
+        since you took over
         {format && ', except any that the solution leaves off'}.{' '}
         {hasPar
           ? 'The par is that of the model solution, which is not always the fastest way.'

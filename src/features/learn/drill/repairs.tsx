@@ -14,7 +14,7 @@ import { countdownText, useLeftUntil } from './time-left.ts';
 export const OUTCOMES = {
   helped: { status: 'good', text: 'Done: a fault was repaired' },
   overtaken: { status: 'info', text: 'Done: the fault had already ended' },
-  useless: { status: 'info', text: 'Done: nothing was wrong there' },
+  useless: { status: 'info', text: 'Done: this repair was not needed' },
   late: { status: 'warning', text: 'Not done before the drill ended' },
 } as const;
 

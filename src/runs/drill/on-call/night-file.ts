@@ -37,7 +37,9 @@ export type Night = {
 type Variant = DrillFile['variants'][number];
 export type Repair = NonNullable<DrillFile['repairs']>[number];
 
-const MOST_NAMED = 10;
+export const MOST_NAMED = 10;
+/** A check has at most 50 conditions. */
+const MOST_SPARED = 49;
 export const MOST_REPAIRS = 3;
 
 /** The actions of a plan and faults have no times besides `at`. */
@@ -70,22 +72,29 @@ const isGuessed = (scenario: Scenario, { world, faults }: Night): boolean =>
       faults.some(({ fault }) => request === requestFor(fault.kind, objectOf(world, fault))),
     );
 
+/** Restarting everything cures a guest without finding it, so this limit alone decides between passing and failing. */
+export const restartLimit =
+  (text: string, mostNamed: number): Edition['moreChecks'] =>
+  ({ healthy, mayLose }) => [
+    {
+      kind: 'limit',
+      points: 35,
+      text,
+      conditions: [
+        ...healthy.slice(0, mostNamed).map(({ name }) => ({ vm: name, lostMemory: 0 })),
+        { all: true, lostMemory: `<=${mayLose}` },
+      ],
+    },
+  ];
+
 export const PRESENT_EDITION: Edition = {
   format: SECOND_DRILL_FORMAT,
   technician: 'A technician can make repairs, but you must name the work and its object.',
   points: [20, 45],
-  // Restarting everything cures a guest without finding it, so this limit alone decides between passing and failing.
-  moreChecks: ({ healthy, mayLose }) => [
-    {
-      kind: 'limit',
-      points: 35,
-      text: 'No healthy virtual machine is restarted or loses its memory',
-      conditions: [
-        ...healthy.slice(0, MOST_NAMED).map(({ name }) => ({ vm: name, lostMemory: 0 })),
-        { all: true, lostMemory: `<=${mayLose}` },
-      ],
-    },
-  ],
+  moreChecks: restartLimit(
+    'Virtual machines that the faults spared are not restarted, and the others not repeatedly',
+    MOST_SPARED,
+  ),
   isTooEasy: isGuessed,
   signOf,
   repairsOf: () =>

@@ -11,6 +11,7 @@ import { sampleSize } from '../../../testing/sample-size.ts';
 import { attemptOf, createJudge, judge, solutionOf } from '../judge.ts';
 import { drillFrom } from '../testing/drills.ts';
 import { tryOut } from '../trial.ts';
+import { SECOND_EDITION } from './editions.ts';
 import { FIRST_EDITION } from './first-edition.ts';
 import type { Edition } from './night-file.ts';
 import { nightFile } from './night.ts';
@@ -83,6 +84,31 @@ describe('given a night in which the application on VM-DC01 has crashed', () => 
   it('when every virtual machine is reset, then that fails', () => {
     const { passed, rows } = verdictOn(...scenario.vms.map(({ name }) => reset(name)));
     expect([passed, rows[0].points, rows[2].points]).toEqual([false, 20, 0]);
+  });
+});
+
+describe('given nights in the three nodes', () => {
+  const datacenter = DATACENTERS.find(({ name }) => name === 'Three nodes with dynamic quorum')!;
+
+  it('when any one machine is reset after the repair, then the limit is kept only for the one that the fault hit', () => {
+    const drill = nightIn(datacenter, 17);
+    const at = drill.takeoverMs;
+    const keepsLimit = (vm: string) => {
+      const moves: Move[] = [
+        { at, repair: 'appCrash:VM-DC02' },
+        { at: at + 630 * SECOND, do: 'resetVm', vm },
+      ];
+      return judge(drill, attemptOf(drill, 0, moves, [])).rows[2].points > 0;
+    };
+    expect(datacenter.vms.map(({ name }) => name).filter(keepsLimit)).toEqual(['VM-DC02']);
+    expect(drill.checks[2].text).toContain('that the faults spared');
+  });
+
+  it('when they are drawn in the second edition, then they are the drills that released results name', () => {
+    expect([1, 17].map((n) => nightIn(datacenter, n, SECOND_EDITION).identity)).toEqual([
+      'e078e820069905a1',
+      'c8f419aab8b44fad',
+    ]);
   });
 });
 

@@ -6,7 +6,7 @@ import { hasAssignedVote, votersOf } from '../../../domain/clusters/votes.ts';
 import type { Connection } from '../../connection/connection.ts';
 import { objectType } from '../../connection/definitions.ts';
 import { drainsToTarget } from '../../connection/drafts.ts';
-import { itemById, MODULE, NAMESPACE, running, type ClusterItem, type Item } from '../items.ts';
+import { forcedSide, itemById, MODULE, NAMESPACE, running, type ClusterItem, type Item } from '../items.ts';
 import { BUILDS } from './builds.ts';
 import { changeVotes, clusterOf } from './cluster.ts';
 import { DRAIN_STATUS, NODE_STATE, NODE_STATUS, NODE_TYPE } from './enums.ts';
@@ -17,6 +17,9 @@ type NodeItem = Item<'nodes'>;
 /** Also while the cluster is down, so that the commands that start and stop it can show their nodes. */
 export const stateOfNode = async (c: Connection, item: NodeItem): Promise<NodeState> => {
   const node = await c.record(item);
+  const side = await forcedSide(c, item.of);
+  // What the other side has isolated or quarantined is not known here.
+  if (side) return nodeState({ ...node, isolation: null, quarantine: null }, side);
   const { members } = await c.read('clusterMembers', { params: { cluster: node.cluster } });
   return nodeState(node, members);
 };

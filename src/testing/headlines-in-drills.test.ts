@@ -1,0 +1,54 @@
+/** The sweep sees every event with its cause. A drill hides both, so its headlines take other events for causes. */
+import { expect, it } from 'vitest';
+import { DRILLS } from '../domain/learn/drills.ts';
+import { SECOND } from '../domain/units.ts';
+import { createEngine } from '../engine/engine.ts';
+import { ordersOf } from '../engine/random-faults.ts';
+import { giveOrder } from '../engine/wiring/by-name.ts';
+import { headlineOf } from '../explain/headline.ts';
+import { currentOutage } from '../explain/outage.ts';
+import { consoleOf } from '../explain/testing/datacenter.ts';
+import { bundledDrill } from '../runs/drill/testing/drills.ts';
+import { settingOf } from '../runs/drill/play.ts';
+import { createPlayer } from '../runs/play/player.ts';
+import { veiledEvents } from '../worker/veil/events.ts';
+
+/** Plays the actions of a solution, and looks at some seconds after each of them. */
+const looksAt = (id: string, variant: number, isVeiled: boolean, seconds: number[]) => {
+  const drill = bundledDrill(id);
+  const { scenario } = settingOf(drill, variant);
+  const engine = createEngine(scenario);
+  const lab = consoleOf(engine);
+  const moves = drill.variants[variant].solution.filter((move) => 'do' in move);
+  const orders = [...ordersOf(scenario), ...moves].toSorted((a, b) => a.at - b.at);
+  const player = createPlayer(
+    engine,
+    orders.map((order) => ({ at: order.at, take: () => void giveOrder(engine, order) })),
+  );
+  const times = new Set(moves.flatMap(({ at }) => seconds.map((later) => at + later * SECOND)));
+  return [...times]
+    .toSorted((a, b) => a - b)
+    .map((at) => {
+      player.runUntil(at);
+      const { facts } = lab.state();
+      if (isVeiled) lab.store.setState({ facts: veiledEvents(facts) });
+      const outage = currentOutage(lab.store);
+      return { outage, headline: headlineOf(lab.store.getState(), outage, []) };
+    });
+};
+
+it.each([true, false])(
+  'given a cluster that was started by force (events hidden: %s), then the headline is about the last restart',
+  (isVeiled) => {
+    const [{ headline }] = looksAt('the-other-room-is-silent', 0, isVeiled, [120]);
+    expect(headline.sentence).toBe('VM-EX01 is still restarting.');
+  },
+);
+
+it('given the solution of any drill, then no cause of an outage is told as a present state', () => {
+  const causes = DRILLS.flatMap(({ id }) => looksAt(id, 0, true, [30, 120])).flatMap(
+    ({ outage }) => outage?.causes.map(({ text }) => text) ?? [],
+  );
+  expect(causes).not.toEqual([]);
+  expect([...new Set(causes)].filter((text) => / (is|are|cannot|has no) /.test(text))).toEqual([]);
+});

@@ -42,7 +42,7 @@ export const DATACENTERS: readonly Bundled[] = [
     file: 'replica.json',
     name: 'Hyper-V Replica',
     description:
-      'A cluster with Windows Server 2022 sends replicas of its virtual machines to a second cluster in another site, every 5 minutes. Take down site A and fail them over.',
+      'A cluster with Windows Server 2022 sends replicas of its virtual machines to a second cluster in another site, every 5 minutes. Take down Site A and fail them over.',
   },
   {
     file: 'two-node.json',

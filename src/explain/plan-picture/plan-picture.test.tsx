@@ -157,7 +157,7 @@ it('given a cluster with replicas in another site, then each picture has the oth
   const [primary, replica] = drawingsIn(sample('replica'));
   const arrowIn = (page: Element) => page.querySelector<HTMLElement>('.plan-link[data-head]')!;
   const page = drawn({}, primary);
-  expect(page.querySelector('.plan-partner')!.textContent).toMatch(/^BCLUSTER-B5\scopies$/);
+  expect(page.querySelector('.plan-partner')!.textContent).toMatch(/^Site BCLUSTER-B5\scopies$/);
   expect([arrowIn(page).dataset.head, arrowIn(page).textContent]).toEqual(['forth', 'Replication Normal']);
   expect(arrowIn(drawn({}, replica)).dataset.head).toBe('back');
 });

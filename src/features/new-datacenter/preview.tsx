@@ -12,7 +12,7 @@ import { replicaHostGB } from '../../domain/new-datacenter/file.ts';
 const votesText = ({ canLose, quorum: { total, need } }: Forecast): string => {
   const votes = `${formatQuantity(total, 'vote')}, ${need} needed`;
   return canLose === 0
-    ? `The cluster stops if it loses a host (${votes}).`
+    ? `The loss of one host can stop the cluster (${votes}).`
     : `The cluster can lose ${formatQuantity(canLose, 'host')}${canLose > total - need ? ' one after another' : ''} and stay up (${votes}).`;
 };
 

@@ -30,7 +30,7 @@ checkClaims('coming-from-vsphere', [
   ),
   told(
     'definition',
-    'Votes. The recount. The wait. Memory. Each machine. That is a setting of each machine.',
+    'Votes. Dynamic quorum. The wait. Memory. Each machine. That is a setting of each machine.',
   ),
   told('advice', 'Do not wait for DRS to do that. So give every cluster a witness.'),
   told(

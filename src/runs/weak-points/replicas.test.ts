@@ -42,13 +42,13 @@ const small = (os: '2008R2' | '2012R2' | '2022') => datacenter({ nodes: 2, vmsPe
 
 it('given replicas and 25 min to decide, when their site or array is lost, then they start only after that, and lose a cycle', () => {
   const analysis = singlesOf({ ...SAMPLE, money: { siteDecisionMinutes: 25 } });
-  for (const subject of ['the site Site A', 'the array SAN-A']) {
+  for (const subject of ['Site A', 'the array SAN-A']) {
     const { down, longestMs, failover } = lossOf(cellOf(analysis, subject));
     expect([down, failover?.machines, failover?.afterMs]).toEqual([0, 5, 25 * MINUTE]);
     expect(longestMs / MINUTE).toSatisfy((minutes: number) => minutes > 25 && minutes < 30);
     expect(failover!.workLostMs).toBeGreaterThanOrEqual(5 * MINUTE);
   }
-  expect(cellOf(analysis, 'the site Site B').failover).toBeUndefined();
+  expect(cellOf(analysis, 'Site B').failover).toBeUndefined();
   expect(headlineOf(analysis)).toContain('A failover to the replicas is manual, and loses work.');
 });
 

@@ -129,7 +129,7 @@ const TESTED = 'src/engine/manage/replica/replica.test.ts';
 /** The site of an old domain controller was lost 100 s after its last log closed. */
 const afterLoss = (lab: Lab) => {
   const scenario = productDatacenter('replica');
-  scenario.vms[0].app = 'domain-controller';
+  Object.assign(scenario.vms[0], { app: 'domain-controller', guest: 'windows-2008-full' });
   const engine = lab.createEngine(scenario);
   engine.runUntil(400_000);
   engine.order('injectFault', { fault: { kind: 'siteLoss', site: 'site:1' } });

@@ -111,7 +111,7 @@ ${howToKill('HVNODE02')}`,
   ],
   why: `*Votes.* vSphere HA elects a primary host, which uses heartbeats on the datastores to tell a dead host from one that is cut off. A failover cluster counts votes instead, and stops wherever half of them or more are missing at once. So give every cluster a witness. While all hosts are up, losing the witness stops nothing.
 
-*The recount.* Since Windows Server 2012 R2, the cluster gives out its votes anew after each change. Of two hosts without a witness, only one has a vote, so only that one can continue alone.
+*Dynamic quorum.* Since Windows Server 2012 R2, the cluster gives out its votes anew after each change. Of two hosts without a witness, only one has a vote, so only that one can continue alone.
 
 *The wait.* vSphere HA restarts machines once it has declared their host failed. Since Windows Server 2016, a cluster first waits four minutes, so a short network outage restarts nothing. Meanwhile the machines of the silent host are paused, whereas vSphere leaves them running by default. You can shorten this *resiliency period*.
 

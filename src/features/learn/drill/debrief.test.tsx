@@ -1,8 +1,9 @@
 import { act, cleanup, render } from '@testing-library/react';
-import { afterEach, expect, it, vi } from 'vitest';
+import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import type { Verdict } from '../../../domain/learn/attempt.ts';
 import type { ShownDrill } from '../../../domain/learn/exercise.ts';
-import { recordScore } from '../progress-store.ts';
+import { NO_PROGRESS } from '../../../domain/learn/progress.ts';
+import { recordScore, setProgress } from '../progress-store.ts';
 import { Downtime, Score } from './debrief.tsx';
 
 afterEach(cleanup);
@@ -21,14 +22,22 @@ it.each([
 );
 
 it('given a full storage, when the score cannot be stored, then the debrief says so', () => {
+  // Test files share their globals, and the progress that is held in memory.
+  let stored: string | null = null;
+  const storage = { getItem: () => stored, setItem: vi.fn<Storage['setItem']>((_, text) => (stored = text)) };
+  vi.stubGlobal('localStorage', storage);
+  setProgress(NO_PROGRESS);
+  onTestFinished(() => {
+    setProgress(NO_PROGRESS);
+    vi.unstubAllGlobals();
+  });
   const verdict = { score: 100, passed: true, rows: [], mistakes: [], downtimeMs: 0, parMs: 0 };
   const { container } = render(<Score verdict={verdict as unknown as Verdict} drill={{} as ShownDrill} />);
   expect(container.textContent).toContain('Learn keeps your best score.');
-  const full = vi.spyOn(Object.getPrototypeOf(localStorage) as Storage, 'setItem').mockImplementation(() => {
+  storage.setItem.mockImplementationOnce(() => {
     throw new DOMException('', 'QuotaExceededError');
   });
   act(() => recordScore('empty-a-host', 100));
-  full.mockRestore();
   expect(container.textContent).toContain('could not store your score');
   expect(container.textContent).not.toContain('Learn keeps');
 });

@@ -250,7 +250,7 @@ export type Blocked = {
   /** What would stop them on every host, once the blocker is gone. */
   behind?: Obstacle;
   /** Those that could be failed over to their replicas now, and the most work that this would lose. */
-  replicas?: { vms: VmId[]; mostLostMs: SimMs };
+  replicas?: { vms: VmId[]; mostLostMs: SimMs; arePaused?: true };
   /** If their LUN is gone: those that have a backup, and the most work that a restore would lose. */
   backups?: {
     vms: VmId[];

@@ -115,6 +115,7 @@ const together = (all: readonly Blocked[]): Told => {
       replicas: {
         vms: replicas.flatMap((it) => it.vms),
         mostLostMs: Math.max(...replicas.map(({ mostLostMs }) => mostLostMs)),
+        ...(replicas.some(({ arePaused }) => arePaused) && { arePaused: true as const }),
       },
     }),
   };

@@ -39,3 +39,12 @@ it('given a site that is lost 4 min after a log, when all are failed over, then 
     'All 5 virtual machines are available. The failover lost up to 4 min of work.',
   );
 });
+
+it('given an array that goes down 2 min after a log, when its machines are paused, then it says how to fail over, and what is lost', () => {
+  const { engine, at } = opened();
+  at(2);
+  accepted(engine, 'injectFault', { fault: { kind: 'arrayDown', array: 'array:1' } });
+  expect(at(12).detail).toContain(
+    'After you turn off what is paused, a failover to the replicas of 5 virtual machines would lose up to 2 min of work.',
+  );
+});

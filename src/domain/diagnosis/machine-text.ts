@@ -323,7 +323,7 @@ export const explainMachines = (blocked: Told, diagnosis: Diagnosis, words: Word
   }
   if (blocker.kind === 'obstacle' && (blocker.isPaused ?? blocker.offAt !== undefined)) {
     const paused = withPause(told, blocked, blocker.offAt, words);
-    return words.isPast ? { ...paused, next: '' } : paused;
+    return { ...paused, next: words.isPast ? '' : sentences(paused.next, replicaNext(blocked, words)) };
   }
   if (words.isPast) return { ...told, next: '' };
   if (blocker.kind !== 'idle')

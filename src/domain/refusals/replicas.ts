@@ -119,7 +119,7 @@ export const replicaRefusals = {
   'primary-is-running': {
     title: 'The primary is still running',
     reason: '{server} can see that {vm} is {state} on {host}.',
-    next: 'Shut down the primary and use a planned failover, which loses no work, or turn it off first.',
+    next: 'Turn the primary off first. If it still has its storage, use a planned failover instead, which loses no work.',
   },
   'primary-is-locked': {
     title: 'The primary is prepared for a failover',

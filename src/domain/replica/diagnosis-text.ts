@@ -54,5 +54,5 @@ export const replicaLine = ({ vms, why, lastCopyAt }: ReplicaFinding, { now }: W
 /** What the replicas of unavailable virtual machines can do. */
 export const replicaNext = ({ replicas }: Pick<Blocked, 'replicas'>, words: Words): string =>
   replicas
-    ? `A failover to ${replicaName(replicas.vms, words)} would lose ${replicas.vms.length > 1 && replicas.mostLostMs > 0 ? 'up to ' : ''}${workText(replicas.mostLostMs)}.`
+    ? `${replicas.arePaused ? 'After you turn off what is paused, a' : 'A'} failover to ${replicaName(replicas.vms, words)} would lose ${replicas.vms.length > 1 && replicas.mostLostMs > 0 ? 'up to ' : ''}${workText(replicas.mostLostMs)}.`
     : '';

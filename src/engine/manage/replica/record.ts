@@ -18,6 +18,7 @@ import {
 } from '../../../domain/replica/replica.ts';
 import type { Lun } from '../../../domain/records/hardware.ts';
 import { configurationOf } from '../../checks/vm-version.ts';
+import { isServed } from '../../hardware/lun-access.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import { copy } from '../../kernel/copy.ts';
 import type { World } from '../../kernel/world.ts';
@@ -67,6 +68,8 @@ export const loadOf = (world: ReadWorld, vm: Replicated): ReplicaLoad => {
   const { former, lastFailover } = vm.replica;
   const ofFormer = former?.runsSince === null ? 'none' : 'working';
   const activity = former !== null && !lastFailover!.isPlanned ? ofFormer : cpuActivityOf(vm.phase);
+  // A guest whose storage is gone runs on for a while, but nothing that it writes is kept.
+  if (former === null && !vm.luns.every((lun) => isServed(world, world.luns[lun]))) return NO_WRITES;
   if (activity === 'working') return usualLoad(world, vm);
   return activity === 'starting' ? { ...NO_WRITES, iops: STARTING.iops * shareOf(vm) } : NO_WRITES;
 };

@@ -2,6 +2,7 @@
 import type { Blocked, Blocker } from '../../../../domain/diagnosis.ts';
 import type { Warning, WarningAction } from '../../../../domain/diagnosis/warnings.ts';
 import type { VmId } from '../../../../domain/ids.ts';
+import { waitsForStorage } from '../../../../domain/machines/vm-status.ts';
 import type { ReplicaTrouble } from '../../../../domain/replica/replica.ts';
 import { stepEndsAt } from '../../../../domain/replica/standing.ts';
 import type { SimMs } from '../../../../domain/units.ts';
@@ -108,9 +109,26 @@ export const canFailOver = (world: ReadWorld, id: VmId): boolean => {
   return isReplicated(vm) && checkFailover(world, vm, 0) === null;
 };
 
-/** Adds to an entry of a diagnosis which of its virtual machines could be failed over now. */
+/** A primary that is paused for lack of storage still counts as running (R-1813). */
+const needsTurnOff = (world: ReadWorld, id: VmId): boolean => {
+  const vm = world.vms[id];
+  return (
+    isReplicated(vm) &&
+    waitsForStorage(vm.phase) &&
+    checkFailover(world, vm, 0)?.because === 'primary-is-running'
+  );
+};
+
+/** Adds to an entry of a diagnosis which of its virtual machines could be failed over now, or once they are turned off. */
 export const withReplicas = (world: ReadWorld, blocked: Blocked): Blocked => {
-  const vms = isOutOfService(blocked.blocker) ? blocked.vms.filter((id) => canFailOver(world, id)) : [];
+  const vms = isOutOfService(blocked.blocker)
+    ? blocked.vms.filter((id) => canFailOver(world, id) || needsTurnOff(world, id))
+    : [];
   const lost = vms.map((id) => pointsNow(world, world.vms[id] as Replicated)[0].workLostMs);
-  return vms.length === 0 ? blocked : { ...blocked, replicas: { vms, mostLostMs: extreme(Math.max, lost)! } };
+  if (vms.length === 0) return blocked;
+  const arePaused = vms.some((id) => needsTurnOff(world, id));
+  return {
+    ...blocked,
+    replicas: { vms, mostLostMs: extreme(Math.max, lost)!, ...(arePaused && { arePaused }) },
+  };
 };

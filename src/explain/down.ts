@@ -150,7 +150,10 @@ export type Reason = Explanation & { told: Told | null; obstacles: Obstacle[] };
 export const reasonsIn = (state: DatacenterState, named?: string): Reason[] => {
   const { diagnosis } = state;
   const words = wordsOf(state);
-  const isWaitedFor = diagnosis.machines.some(({ blocker }) => blocker.kind === 'clusterStopped');
+  const awaited = diagnosis.machines.flatMap(({ blocker }) =>
+    blocker.kind === 'clusterStopped' ? blocker.cluster : [],
+  );
+  const isWaitedFor = awaited.length > 0;
   const shown = shownIn(diagnosis).filter(({ blocker }) => blocker.kind !== 'clusterStopped');
   const own = claimsOf(shown, state).map((told, i): Reason => ({
     ...explainMachines(told, diagnosis, i === 0 && !isWaitedFor ? { ...words, named } : words),
@@ -159,11 +162,14 @@ export const reasonsIn = (state: DatacenterState, named?: string): Reason[] => {
       (it) => it || [],
     ),
   }));
-  const clusters = diagnosis.clusters.filter(isStopped).map((cluster): Reason => ({
-    ...explainCluster(cluster, words),
-    told: null,
-    obstacles: cluster.stop.array ? [cluster.stop.array] : [],
-  }));
+  const clusters = diagnosis.clusters
+    .filter(isStopped)
+    .filter(({ cluster }) => !isWaitedFor || awaited.includes(cluster))
+    .map((cluster): Reason => ({
+      ...explainCluster(cluster, words),
+      told: null,
+      obstacles: cluster.stop.array ? [cluster.stop.array] : [],
+    }));
   const all = isWaitedFor ? [...clusters, ...own] : [...own, ...clusters];
   return [...new Map(all.map((one) => [one.reason, one])).values()];
 };

@@ -1,6 +1,7 @@
 /** What the headline says on the way through a test and a failover. */
 import { expect, it } from 'vitest';
 import { MINUTE } from '../domain/units.ts';
+import { answer } from '../engine/answers/queries.ts';
 import { createEngine } from '../engine/engine.ts';
 import { diceOf } from '../engine/testing/dice.ts';
 import { withReplicas } from '../engine/testing/random-replicas.ts';
@@ -9,8 +10,10 @@ import { consoleOf } from './testing/datacenter.ts';
 
 const opened = () => {
   const scenario = withReplicas('headline', diceOf('headline'));
-  for (const { replica } of scenario.vms)
-    Object.assign(replica!, { state: 'Replicating', frequencySeconds: 300, connected: true });
+  for (const vm of scenario.vms) {
+    vm.diskMB = 61_440;
+    Object.assign(vm.replica!, { state: 'Replicating', frequencySeconds: 300, connected: true });
+  }
   const engine = createEngine(scenario);
   const at = (minutes: number) => {
     engine.runUntil(minutes * MINUTE);
@@ -48,3 +51,13 @@ it('given an array that goes down 2 min after a log, when its machines are pause
     'After you turn off what is paused, a failover to the replicas of 5 virtual machines would lose up to 2 min of work.',
   );
 });
+
+it.each(['site:1', 'site:2'] as const)(
+  'given %s lost for an hour, then the plan waits until the replicas have caught up',
+  (site) => {
+    const { engine, at } = opened();
+    accepted(engine, 'injectFault', { fault: { kind: 'siteLoss', site } });
+    at(60);
+    expect(answer(engine, 'recoveryPlan', {}).outlook).toContain('Protection will be restored within');
+  },
+);

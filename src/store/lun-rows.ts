@@ -21,6 +21,7 @@ export type LunRow = {
   use: string;
   /** It is the disk of a guest cluster. */
   isOfGuests: boolean;
+  hasReplicas?: boolean;
   array: ArrayId;
   arrayName: string;
   /** The current controller, and the preferred one if it is different. */
@@ -177,6 +178,7 @@ const made = (lun: Lun, { tables, disks, guests }: Parts): LunRow => {
     kind: lun.kind,
     use: purposeOf(lun, guests.get(lun.id)),
     isOfGuests: guests.has(lun.id),
+    ...(lun.replicas && { hasReplicas: true }),
     array: lun.array,
     controller: controllerOf(lun),
     ...(lun.inPool && { resiliency: lun.inPool.resiliency, isDegraded: lun.inPool.state === 'degraded' }),

@@ -332,6 +332,7 @@ const protectionText = ({ at, steps, leftAlone, protection }: WholePlan, words: 
     ({ isIntended }) => `${isIntended}`,
   );
   const witnesses = hasSteps ? stuck.filter(awaitsAttempt) : [];
+  const lasting = stuck.filter((it) => !witnesses.includes(it));
   const restores =
     mended.some(({ isIntended }) => !isIntended) || (protection.steps.length > 0 && stuck.length === 0);
   return sentences(
@@ -347,8 +348,8 @@ const protectionText = ({ at, steps, leftAlone, protection }: WholePlan, words: 
         `Afterward, ${warningLine(it, words).name} will remain offline until you bring it online or the cluster tries it again.`,
     ),
     leftText(
-      'The plan will end with these problems',
-      stuck.filter((it) => !witnesses.includes(it)),
+      `The plan will end with ${lasting.length === 1 ? 'this problem' : 'these problems'}`,
+      lasting,
       words,
     ),
     (hasSteps || restores) && leftText('The plan does not undo what was done on purpose', intended, words),

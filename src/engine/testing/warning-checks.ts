@@ -294,7 +294,7 @@ const ofPlan = (running: Engine, { diagnosis, plan, orders, warnings }: Told): s
   if (isShort && plan.outlook.includes('Protection will be restored')) wrong.push('restored without a node');
   if (
     orders.some((it) => it.do === 'healFault' && it.fault === 'witnessDiskFail') &&
-    /these problems: the witness disk/.test(plan.outlook) &&
+    /will end with .*: the witness disk/.test(plan.outlook) &&
     diagnose(world).warnings.some((it) => it.kind === 'witnessFailed' && it.repairs.length === 0)
   )
     wrong.push('replaces a witness that is to stay failed');
@@ -315,7 +315,7 @@ const ofPlan = (running: Engine, { diagnosis, plan, orders, warnings }: Told): s
       engine.runUntil(world.now + MINUTE);
     return areGone();
   };
-  if (/these problems.*(stale data|is repairing the data)/.test(plan.outlook)) {
+  if (/will end with.*(stale data|is repairing the data)/.test(plan.outlook)) {
     const later = fork(engine);
     later.runUntil(world.now + 240 * MINUTE);
     const isRepair = (it: Warning) => it.kind === 'pool' && (it.why === 'stale' || it.why === 'rebuilding');
@@ -326,7 +326,7 @@ const ofPlan = (running: Engine, { diagnosis, plan, orders, warnings }: Told): s
     ...undone.map(({ name }) => `undoes a choice: ${name}`),
     ...(left.length > 0 &&
     !isChoice &&
-    !/will remain|these problems/.test(plan.outlook) &&
+    !/will remain|will end with/.test(plan.outlook) &&
     !(plan.stages.length === 0 && endAlone())
       ? ['leaves a warning without saying so']
       : []),

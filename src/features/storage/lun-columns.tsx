@@ -44,9 +44,10 @@ export const accessText = ({ access, state, owner, paths, resiliency, isOfGuests
 };
 
 /** The one virtual machine by name, several by their number. */
-const contentText = ({ vms, vmNames, use, isOfGuests }: LunRow): string => {
+const contentText = ({ vms, vmNames, use, isOfGuests, hasReplicas }: LunRow): string => {
   if (vms.length === 0) return isOfGuests ? 'Guest cluster' : use;
-  return vms.length === 1 ? vmNames : `${vms.length} virtual machines`;
+  const machines = vms.length === 1 ? vmNames : `${vms.length} virtual machines`;
+  return hasReplicas ? `Replicas and ${machines}` : machines;
 };
 
 export const LUN_COLUMNS: readonly GridColumn<LunRow>[] = [

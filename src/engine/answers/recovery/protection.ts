@@ -8,10 +8,11 @@ import { idOf, needsHelp, topicsOf, type Warning } from '../../../domain/diagnos
 import type { FaultId, VmId } from '../../../domain/ids.ts';
 import type { AnyStep, PlanAction, RecoveryPlan, WholePlan } from '../../../domain/outages/recovery-plan.ts';
 import { same } from '../../../domain/same.ts';
-import { SECOND, type SimMs } from '../../../domain/units.ts';
+import { DAY, SECOND, type SimMs } from '../../../domain/units.ts';
 import type { Sliced } from '../../../domain/slices.ts';
 import { evictedIn } from '../../checks/evicted.ts';
 import { endsAt } from '../../manage/pools/repairs.ts';
+import { flowOf } from '../../manage/replica/sharing.ts';
 import { poolsIn } from '../../hardware/pools.ts';
 import { copy } from '../../kernel/copy.ts';
 import type { World } from '../../kernel/world.ts';
@@ -109,23 +110,42 @@ class Protector {
 
   #look(): void {
     const { world } = this.play;
-    // A repair ends without an event if its volume stays degraded.
-    const state = [world.nextFact, ...poolsIn(world).map(({ pool }) => pool.gaps.length)].join();
+    // A repair ends without an event if its volume stays degraded, and a replica catches up without one.
+    const state = [
+      world.nextFact,
+      this.#replicasChangeAt(),
+      ...poolsIn(world).map(({ pool }) => pool.gaps.length),
+    ].join();
     if (this.#seen === state) return;
     this.#seen = state;
     this.#note(world.now);
     this.warnings = warningsAmong(world, this.#suspects, troubledClusters(world));
     this.#note(Infinity);
+    this.#repairedAt = Math.max(this.#repairedAt, this.#replicasChangeAt());
     // A host that keeps failing would make the wait endless.
     if (world.now > this.#actedAt + PATIENCE_MS) return;
     for (const it of this.warnings)
-      if (it.kind === 'pool' || it.kind === 'noCopy' || (it.kind === 'replica' && !it.isIntended))
+      if (it.kind === 'pool' || it.kind === 'noCopy')
         this.#repairedAt = Math.max(this.#repairedAt, it.until ?? 0);
     // A pool that lacks a server has no time at which it is healthy, but its repairs end all the same.
     for (const { pool } of poolsIn(world))
       for (const gap of pool.gaps)
         if (pool.healthyAt === null && gap.rate < 0)
           this.#repairedAt = Math.max(this.#repairedAt, endsAt(gap, pool.at));
+  }
+
+  /** A replica that is sending goes from comparing to copying to catching up without help. A day is enough unless its link is too narrow. */
+  #replicasChangeAt(): SimMs {
+    const { vms } = this.play.world;
+    const next = this.warnings
+      .flatMap((it) => (it.kind === 'replica' && !it.isIntended ? it.vms : []))
+      .flatMap((vm) => vms[vm]?.replica ?? [])
+      .reduce(
+        (last, it) =>
+          flowOf(it) !== 'nothing' || it.stage === 'comparing' ? Math.max(last, it.lookAt ?? 0) : last,
+        0,
+      );
+    return Math.min(next, this.#plan.at + DAY);
   }
 
   /**

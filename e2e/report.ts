@@ -32,7 +32,29 @@ const unreadableIn = (parts: Element[]) =>
     }))
     .filter(({ points, beyond }) => points < 9.99 || beyond > 1);
 
-/** The summary fits one page with its picture, and all of Risks and Cost is readable. */
+/** Runs in the page: the texts that lie on one another, or that touch although they are in different cells. */
+const collisionsIn = (part: Element): string[] => {
+  const lines = [...part.querySelectorAll('*')]
+    .filter((one) => one.checkVisibility() && !one.closest('.ui-visually-hidden, svg'))
+    .flatMap((one) =>
+      [...one.childNodes].flatMap((node) => {
+        if (!(node instanceof Text) || !node.data.trim()) return [];
+        const range = new Range();
+        range.selectNode(node);
+        return Array.from(range.getClientRects(), (box) => ({ node, box, cell: one.closest('td, th') }));
+      }),
+    );
+  return lines.flatMap((a, i) =>
+    lines.slice(i + 1).flatMap((b) => {
+      const across = Math.min(a.box.right, b.box.right) - Math.max(a.box.left, b.box.left);
+      const down = Math.min(a.box.bottom, b.box.bottom) - Math.max(a.box.top, b.box.top);
+      const isHit = a.node !== b.node && down > 3 && across > (a.cell === b.cell ? 1 : -6);
+      return isHit ? `${a.node.data} | ${b.node.data}` : [];
+    }),
+  );
+};
+
+/** The summary fits one page with its picture, none of its texts collide, and all of Risks and Cost is readable. */
 export const expectFirstPage = async (page: Page): Promise<void> => {
   const window = page.viewportSize()!;
   await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
@@ -42,6 +64,10 @@ export const expectFirstPage = async (page: Page): Promise<void> => {
   expect((await summary.boundingBox())!.height).toBeLessThanOrEqual(PAPER.height);
   await expect(summary.getByRole('group', { name: /^Picture of/ }).first()).toBeVisible();
   expect(await page.locator('.report-first, .report-page').evaluateAll(unreadableIn)).toEqual([]);
+  expect(await summary.evaluate(collisionsIn)).toEqual([]);
+  // Only a real print shows that a table outgrows a grid around it, and then lies under what follows.
+  for (const table of await summary.getByRole('table').all())
+    await expect(table.locator('..')).toHaveCSS('display', 'block');
   await page.emulateMedia({ media: null });
   await page.setViewportSize(window);
 };

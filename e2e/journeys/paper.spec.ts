@@ -76,3 +76,34 @@ for (const [what, file] of DESIGNS)
     await page.keyboard.press('Escape');
     await expect(page.locator('.risks-card .risks-price')).toHaveText(advice);
   });
+
+test('given a pool with a new replica site, then Compare shows the replica host, and six columns and its name fit the paper', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  const lab = await Lab.open(page);
+  await lab.runFile(sample('hyperconverged'), 1_000);
+  await lab.show('Risks');
+  await page.getByRole('button', { name: /Fix: a replica site/ }).click();
+  await page
+    .getByRole('region', { name: 'The chosen failure' })
+    .getByRole('button', { name: 'Compare' })
+    .click();
+  const fixed = page.getByRole('region', { name: /^Right/ });
+  await expect(fixed.locator('[data-host]', { hasText: 'HVREPLICA01' })).toBeInViewport({ ratio: 0.9 });
+  await page.getByRole('dialog').getByRole('button', { name: 'Add the replica site' }).click();
+  await page.getByRole('button', { name: /^A site fails.*Manual failover/ }).waitFor();
+  await page.getByRole('button', { name: 'Report…' }).click();
+  await page.getByRole('button', { name: 'Print report', disabled: false }).waitFor({ timeout: 0 });
+  await expect(page.getByRole('article', { name: 'Summary' })).toContainText('Changed: Hyper-V Replica');
+  await expectFirstPage(page);
+  const summary = page.getByRole('article', { name: 'Summary' });
+  await expect(summary).toContainText('Compared with a cluster of four with an array');
+  await expect(summary.getByRole('columnheader', { name: /^Cluster of four/ })).toContainText(
+    'With an array',
+  );
+  const name = summary.getByText('HVREPLICA01', { exact: true });
+  // Two lines of 10 pt have more than 26 px.
+  expect((await name.boundingBox())!.height).toBeLessThan(26);
+  await expect(page.getByRole('row', { name: /Loss of Site A/ })).toContainText('Manual failover');
+});

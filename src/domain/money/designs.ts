@@ -199,11 +199,12 @@ export const usualDesigns = (open: Design, alike: Alike): Design[] => {
   const forGuests = arrays.flatMap((array) =>
     sharedByGuests.has(array.id) ? { ...array, holds: 'guestClusters' as const } : [],
   );
+  const storage = open.arrays.some(({ drivesMB }) => drivesMB !== undefined) ? ' with an array' : '';
   const clusters = (key: 'two' | 'four', nodes: number): Design => {
     const pools = poolsOf(open, nodes, movesLive);
     const name =
       pools.length === 1
-        ? single(`Cluster of ${key}`, `a cluster of ${key}`)
+        ? single(`Cluster of ${key}`, `a cluster of ${key}${storage}`)
         : several(`${formatCount(pools.length)} clusters of ${key}`);
     return { ...common, key, ...name, pools, arrays: arrays.filter(({ holds }) => holds !== 'copies') };
   };

@@ -136,9 +136,11 @@ const otherCluster = ({ prices: { designs }, plan }: Comparison): DesignPrice | 
     .at(0);
 };
 
-const captionOf = ({ key, hosts, items, shape }: DesignPrice): string => {
+const captionOf = ({ key, hosts, items, shape }: DesignPrice, open: DesignPrice): string => {
   const { ramGB, sites, storage, replicaHosts } = shape;
   if (replicaHosts) return `${formatCount(replicaHosts)} for replicas`;
+  // Its hosts may be those of the pool, so that nothing else tells the two apart.
+  if (storage === 'array' && open.shape.storage === 'pool') return 'With an array';
   // Guest clusters need an array in any design, and the sketch of local disks has none.
   const hasArray = storage === 'local' && items.some(({ name, count }) => name === ARRAYS && count > 0);
   if (key === 'replica') return `${sites} sites`;
@@ -149,7 +151,9 @@ const captionOf = ({ key, hosts, items, shape }: DesignPrice): string => {
 };
 
 const earlierCaption = ({ designs: [design], basis }: DesignPrices, present: DesignPrices): string =>
-  basis.priceYear === present.basis.priceYear ? captionOf(design) : `Prices of ${basis.priceYear}`;
+  basis.priceYear === present.basis.priceYear
+    ? captionOf(design, present.designs[0])
+    : `Prices of ${basis.priceYear}`;
 
 /** The page has room for three designs without a cluster. Of four, the single servers give way, unless they are the rival. */
 const leftOut = ({ prices, plan }: Comparison): DesignKey | undefined => {
@@ -177,7 +181,7 @@ export const columnsOf = (comparison: Comparison): Column[] => {
             },
           ]
         : []),
-      { id: design.key, title: titleOf(design), caption: captionOf(design), design },
+      { id: design.key, title: titleOf(design), caption: captionOf(design, prices.designs[0]), design },
     ]);
   const parts = shown.map(({ design }) => [
     design.hardware + design.licenses + design.setup,

@@ -31,6 +31,10 @@ export const VERDICT_LABELS: Record<Verdict, string> = {
   unknown: 'Not played',
 };
 
+/** Machines that an administrator brings back have not recovered. */
+export const verdictLabel = ({ verdict, failover }: Cell): string =>
+  verdict === 'recovers' && failover ? 'Manual failover' : VERDICT_LABELS[verdict];
+
 export const machinesCount = (count: number): string => formatQuantity(count, 'virtual machine');
 
 /** Never in TB, so that two sizes in one sentence can be compared. */

@@ -149,7 +149,11 @@ export function Partner({ partner: { site, name, copies, ...between } }: { partn
   return (
     <>
       <Between {...between} />
-      <div className="plan-site plan-partner" {...(part && markAttributes(part, marked))}>
+      <div
+        className="plan-site plan-partner"
+        style={lengths({ '--letters': name.length })}
+        {...(part && markAttributes(part, marked))}
+      >
         <div className="plan-site-head">
           {part && (
             <Piece part={part} label={part.name} className="plan-title">

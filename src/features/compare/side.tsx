@@ -5,6 +5,7 @@ import { useDerived } from '../../store/rows.ts';
 import { stableValue } from '../../store/stable-rows.ts';
 import { availableText } from '../../store/vm-rows.ts';
 import { StatusBadge } from '../../ui/status-badge.tsx';
+import { useFailoverInView } from './use-failover-in-view.ts';
 
 export const SIDE_NAMES = { left: 'Left', right: 'Right' };
 
@@ -32,6 +33,7 @@ function Outage() {
 export function Side({ side, name, map }: SideProps) {
   const { sentence, detail, tone } = useHeadline();
   const count = useDerived(vmCount);
+  const box = useFailoverInView();
   return (
     <section className="compare-side" aria-label={`${SIDE_NAMES[side]}: ${name}`}>
       <div className="compare-side-head" aria-live="polite" aria-atomic="true">
@@ -46,7 +48,9 @@ export function Side({ side, name, map }: SideProps) {
         <p className="ui-muted">{detail}</p>
         <Outage />
       </div>
-      <div className="compare-map">{map}</div>
+      <div ref={box} className="compare-map">
+        {map}
+      </div>
     </section>
   );
 }

@@ -1,5 +1,6 @@
 /** Cost in the Report: its part of the page that is signed, and its details. They need no console to be read. */
 import { useEffect } from 'react';
+import { useSavedActions } from '../../client/queries.ts';
 import { inCurrency } from '../../domain/money/amount-text.ts';
 import { FIGURES, figuresOf, isOfPrices, ratesOf, usualOf, type Figure } from '../../domain/money/figures.ts';
 import { workingHourText } from '../../domain/money/hour-text.ts';
@@ -131,7 +132,9 @@ export function CostSection({ onReady, goTo, ...source }: CostSectionProps) {
   const run = useCostPlan(source);
   const { costed, money, error, isCurrent } = run;
   const isReady = costed !== undefined && money !== undefined && !error && isCurrent;
-  useEffect(() => onReady(isReady), [onReady, isReady]);
+  // The file has the last change and the caveat of an import, which must not be missing on paper.
+  const isWhole = !useSavedActions().isLoading && isReady;
+  useEffect(() => onReady(isWhole), [onReady, isWhole]);
   if (!isReady) return <NoCost run={run} goTo={goTo} />;
   const { plan } = costed;
   return (

@@ -1,8 +1,8 @@
 /** The page Risks below its bar: headline, clusters, tiles, the picture with its card, and the folds. */
 import { useState } from 'react';
 import type { Analysis } from '../../domain/weak-points/analysis.ts';
-import { cardOf, findingCard, WAITING_CARD } from '../../domain/weak-points/page/card.ts';
-import { firstRisk, firstRow, hostTileOf, pageOf } from '../../domain/weak-points/page/page.ts';
+import { cardOf, findingCard, NO_HOST_CARD, WAITING_CARD } from '../../domain/weak-points/page/card.ts';
+import { firstRisk, firstRow, pageOf, rowLabelOf } from '../../domain/weak-points/page/page.ts';
 import { riskOf } from '../../domain/weak-points/page/risk.ts';
 import { rowsOf } from '../../domain/weak-points/page/rows.ts';
 import type { TileId } from '../../domain/weak-points/page/tiles.ts';
@@ -38,7 +38,7 @@ export function Board({ analysis, drawings, isRunning, folds, ...rest }: BoardPr
   const [choice, setChoice] = useState<Choice>(null);
   const [fold, setFold] = useState<string | null>(null);
   const rows = rowsOf(analysis, membersOf(drawings));
-  const hosts = rows.map((one) => hostTileOf(analysis, one, isRunning));
+  const labels = rows.map((one) => rowLabelOf(analysis, one, isRunning));
   const row = rows.find(({ id }) => id === rowId) ?? firstRow(analysis, rows, isRunning);
   const page = pageOf(analysis, rows, row, isRunning);
   const place = typeof choice === 'object' && choice ? placeOfPart(analysis, choice) : -1;
@@ -47,11 +47,17 @@ export function Board({ analysis, drawings, isRunning, folds, ...rest }: BoardPr
     place >= 0
       ? riskOf(analysis, row, [place], isRunning)
       : (page.risks.find(({ kind }) => kind === choice) ?? firstRisk(page));
-  const card = isFinding ? findingCard(analysis, row) : risk ? cardOf(analysis, row, risk) : WAITING_CARD;
+  const blank = isRunning ? WAITING_CARD : NO_HOST_CARD;
+  const card = isFinding ? findingCard(analysis, row) : risk ? cardOf(analysis, row, risk) : blank;
   const marks = { ...marksOfRisk(analysis, isFinding ? undefined : risk), fix: card.fix?.trial ?? null };
+  // A worse cluster that is found later must not replace the one that is being read.
+  const choose = (chosen: Choice) => {
+    setRowId(row.id);
+    setChoice(chosen);
+  };
   const chooseTile = (id: TileId) => {
     setFold(id === 'more' ? folds[0].id : null);
-    if (id !== 'more') setChoice(id);
+    if (id !== 'more') choose(id);
   };
   const chooseRow = (id: string) => {
     setRowId(id);
@@ -61,7 +67,7 @@ export function Board({ analysis, drawings, isRunning, folds, ...rest }: BoardPr
     <>
       <PlanHeadline sentence={page.sentence}>{page.detail}</PlanHeadline>
       <div className="risks-top">
-        {rows.length > 1 && <ClusterRows rows={rows} hosts={hosts} chosen={row} onChoose={chooseRow} />}
+        {rows.length > 1 && <ClusterRows rows={rows} labels={labels} chosen={row} onChoose={chooseRow} />}
         <RiskTiles
           tiles={page.tiles}
           room={isRunning ? page.room : 0}
@@ -75,7 +81,7 @@ export function Board({ analysis, drawings, isRunning, folds, ...rest }: BoardPr
             {drawings
               .filter(({ cluster }) => cluster === row.cluster)
               .map((drawing, i) => (
-                <PlanPicture key={i} drawing={drawing} marks={marks} onChoose={setChoice} />
+                <PlanPicture key={i} drawing={drawing} marks={marks} onChoose={choose} />
               ))}
           </div>
           <RiskCard card={card} {...rest} />

@@ -1,20 +1,20 @@
 /** One row for each cluster, and for each platform whose verdict differs. The page below is about the chosen one. */
 import { useId, type KeyboardEvent } from 'react';
+import type { RowLabel } from '../../domain/weak-points/page/page.ts';
 import type { Row } from '../../domain/weak-points/page/rows.ts';
-import type { Tile } from '../../domain/weak-points/page/tiles.ts';
 import { clamp } from '../../format/numbers.ts';
 import { Icon } from '../../ui/icons.tsx';
 
-/** `hosts`: the tile for the loss of one host of each row. */
 type ClusterRowsProps = {
   rows: readonly Row[];
-  hosts: readonly (Tile | undefined)[];
+  labels: readonly (RowLabel | undefined)[];
   chosen: Row;
   onChoose: (id: string) => void;
 };
 
-export function ClusterRows({ rows, hosts, chosen, onChoose }: ClusterRowsProps) {
+export function ClusterRows({ rows, labels, chosen, onChoose }: ClusterRowsProps) {
   const [id, place] = [useId(), rows.indexOf(chosen)];
+  const explained = labels.findIndex((label) => label?.isOfHost);
   const onKeyDown = (event: KeyboardEvent) => {
     const moves: Partial<Record<string, number>> = {
       ArrowUp: place - 1,
@@ -48,10 +48,12 @@ export function ClusterRows({ rows, hosts, chosen, onChoose }: ClusterRowsProps)
           onClick={() => onChoose(row.id)}
         >
           <b>{row.name}</b>{' '}
-          <span data-state={hosts[i]?.state}>
-            {hosts[i]?.state === 'weak' && <Icon name="warning" />}
-            {hosts[i]?.figure}
-            <span className={i === 0 ? undefined : 'ui-visually-hidden'}> (one host lost)</span>
+          <span data-state={labels[i]?.state}>
+            {labels[i]?.state === 'weak' && <Icon name="warning" />}
+            {labels[i]?.figure}
+            {labels[i]?.isOfHost && (
+              <span className={i === explained ? undefined : 'ui-visually-hidden'}> (one host lost)</span>
+            )}
           </span>
         </div>
       ))}

@@ -9,7 +9,7 @@ import {
 } from '../../domain/weak-points/analysis.ts';
 import { caveatsText } from '../../domain/weak-points/caveats.ts';
 import { originLabel } from '../../domain/weak-points/origins.ts';
-import { cellText, KIND_LABELS, VERDICT_LABELS, whyText } from '../../domain/weak-points/text.ts';
+import { cellText, KIND_LABELS, verdictLabel, whyText } from '../../domain/weak-points/text.ts';
 import { remedyText } from '../../domain/weak-points/weak-point-text.ts';
 import type { GridColumn, GridList } from '../../ui/grid/grid-types.ts';
 import { NOT_YET } from './verdict.tsx';
@@ -30,7 +30,7 @@ const COLUMNS: GridColumn<Row>[] = [
   { id: 'kind', title: 'Kind', value: ({ failure }) => KIND_LABELS[failure.kind] },
   { id: 'subject', title: 'Loss of', value: ({ failure }) => failure.subject },
   { id: 'cluster', title: 'Cluster', value: ({ failure }) => failure.cluster },
-  { id: 'result', title: 'Result', value: ({ cell }) => (cell ? VERDICT_LABELS[cell.verdict] : NOT_YET) },
+  { id: 'result', title: 'Result', value: ({ cell }) => (cell ? verdictLabel(cell) : NOT_YET) },
   ofCell('Virtual machines that go down', ({ machines }) => machines.length),
   ofCell('Virtual machines that stay down', ({ machines }) => machines.filter(staysDown).length),
   ofCell('Longest outage that ends (s)', (cell) => Math.round(longestMs(downedIn(cell)) / SECOND)),

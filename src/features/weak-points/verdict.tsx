@@ -1,5 +1,5 @@
 import type { Cell, Verdict } from '../../domain/weak-points/analysis.ts';
-import { VERDICT_LABELS } from '../../domain/weak-points/text.ts';
+import { verdictLabel } from '../../domain/weak-points/text.ts';
 import { StatusBadge, type Status } from '../../ui/status-badge.tsx';
 
 /** `sign` stands for the verdict where a cell has no room for words. */
@@ -14,5 +14,5 @@ export const LOOKS: Record<Verdict, { status: Status; sign: string }> = {
 export const NOT_YET = 'Not played yet';
 
 export function VerdictBadge({ cell, text }: { cell: Cell; text?: string }) {
-  return <StatusBadge status={LOOKS[cell.verdict].status} text={text ?? VERDICT_LABELS[cell.verdict]} />;
+  return <StatusBadge status={LOOKS[cell.verdict].status} text={text ?? verdictLabel(cell)} />;
 }

@@ -61,6 +61,11 @@ export const WAITING_CARD: Card = {
   parts: [part('Playing…', 'Each failure is played on a copy of the datacenter.')],
 };
 
+export const NO_HOST_CARD: Card = {
+  ...NOTHING,
+  parts: [part('Nothing to play', 'Start or repair a host, then choose More, Run again.')],
+};
+
 /** What the card has room for. The folds have all of it. */
 const MOST_LETTERS = 240;
 

@@ -7,7 +7,7 @@ import { isOverloaded } from '../margin.ts';
 import { anyOf, KIND_LABELS } from '../text.ts';
 import { changedText } from '../verdicts.ts';
 import { fixWords } from './fix-text.ts';
-import { fixOf, type Risk } from './risk.ts';
+import { fixOf, isWeakPoint, type Risk } from './risk.ts';
 import type { Row } from './rows.ts';
 import { findingsOf, inOrder } from './tiles.ts';
 import { asOpening, spelled } from './words.ts';
@@ -125,6 +125,11 @@ const answerOf = (told: Told): Lead => {
   if (analysis.machines === 0)
     return { sentence: 'No virtual machine is available, so none can go down.', detail: always };
   if (!host) return { sentence: `No host of ${row.name} is running.`, detail: always };
+  if (row.isEmpty)
+    return {
+      sentence: `No virtual machine is available on ${row.cluster === null ? 'the stand-alone hosts' : row.name}.`,
+      detail: always,
+    };
   if (host.state === 'unsure' && host.played < host.all)
     return {
       sentence: `The loss of ${formatCount(host.played)} of ${formatQuantity(host.all, 'host')} has been played.`,
@@ -136,9 +141,7 @@ const answerOf = (told: Told): Lead => {
       sentence: `${analysis.imported!.isChanged ? 'Cannot' : 'Your files cannot'} tell whether ${row.cluster === null ? 'the stand-alone hosts survive' : `${row.name} survives`} the loss of a host.`,
       detail: sentences(gapsText(row), both, always),
     };
-  const weak = analysis.isComplete
-    ? inOrder(risks).filter(({ state, point, isFromFiles }) => state === 'weak' && point && !isFromFiles)
-    : [];
+  const weak = analysis.isComplete ? inOrder(risks).filter(isWeakPoint) : [];
   const isCounted = host.state === 'fine' && weak.length > 0;
   const predicate = predicateOf(told, host, isCounted ? weak.length : 0);
   const findings = findingsOf(analysis, row).length;
@@ -153,7 +156,7 @@ const answerOf = (told: Told): Lead => {
         `Your files show ${formatQuantity(findings, 'more thing')} to correct.`,
       isAllFine &&
         sentences(
-          'No failure that was played leaves a machine down.',
+          `No failure that was played leaves a machine down${analysis.cells.some((cell) => cell && lossOf(cell).down > 0) ? ' here, but some do elsewhere' : ''}.`,
           manualText(risks.map(({ cell }) => cell)),
         ),
       !analysis.isComplete && (isRunning ? 'Playing the other failures…' : 'The analysis was canceled.'),

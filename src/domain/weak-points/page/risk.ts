@@ -123,3 +123,7 @@ export const risksOf = (analysis: Analysis, row: Row, isRunning: boolean): Risk[
 /** The fix of a risk that is real. One that rests on an assumption has a question instead. */
 export const fixOf = ({ state, point, isFromFiles }: Risk) =>
   (state === 'weak' && !isFromFiles && point?.remedy?.found) || null;
+
+/** What the page counts as a weak point. */
+export const isWeakPoint = ({ state, point, isFromFiles }: Risk): boolean =>
+  state === 'weak' && point !== null && !isFromFiles;

@@ -22,21 +22,40 @@ export type Row = Members & {
   margin: Margin | null;
   /** The places of its cases. */
   places: number[];
+  /** No virtual machine is available on its hosts, so their loss proves nothing. */
+  isEmpty: boolean;
 };
 
 /**
- * A shared part, such as a switch, belongs to each cluster whose machines its loss takes down, and to all if it takes none
- * down. A pair from two clusters belongs to both if it is worse than its single failures.
+ * A shared part, such as a switch, belongs to each cluster whose machines its loss takes down, and to all that have a
+ * running host if it takes none down. A pair from two clusters belongs to both if it is worse than its single failures.
  */
 const placesOf = ({ cases, cells, weakPoints }: Analysis, { hosts, machines }: Members): number[] => {
   const weak = new Set(weakPoints.flatMap((it) => it.cases));
+  const isUp = cases.some((one) => one.kind === 'host' && hosts.has(one.hosts[0]));
   const isOwn = (one: Case, place: number): boolean => {
     const own = one.hosts.filter((host) => hosts.has(host)).length;
     if (one.hosts.length > 0) return own === one.hosts.length || (own > 0 && weak.has(place));
     const hit = cells[place]?.machines ?? [];
-    return hit.length === 0 || hit.some(({ name }) => machines.has(name));
+    return hit.length === 0 ? isUp : hit.some(({ name }) => machines.has(name));
   };
   return [...cases.keys()].filter((place) => isOwn(cases[place], place));
+};
+
+/** Until the loss of a host has been played, the picture tells. */
+const hasNoMachines = (
+  { cases, cells, alreadyDown }: Analysis,
+  { machines }: Members,
+  places: readonly number[],
+): boolean => {
+  const isBare = [...machines].every((name) => alreadyDown.includes(name));
+  return places.every((place) => {
+    const cell = cells[place];
+    return (
+      cases[place].kind !== 'host' ||
+      (cell && cell.verdict !== 'unknown' ? cell.machines.length === 0 : isBare)
+    );
+  });
 };
 
 const agree = (a: VerdictInParts, b: VerdictInParts): boolean =>
@@ -60,6 +79,8 @@ export const rowsOf = (analysis: Analysis, clusters: readonly Members[]): Row[] 
       verdict,
       margin,
       places,
+      // Files may lack the machines, which their verdict says.
+      isEmpty: (verdict === null || verdict.survives === true) && hasNoMachines(analysis, members, places),
     });
     const [first = null, second] = verdicts.filter((it) => it.cluster === cluster);
     if (first && second)

@@ -3,7 +3,7 @@ import { formatCount, formatQuantity } from '../../../format/format.ts';
 import { MINUTE } from '../../units.ts';
 import { isSingle, lossOf, type Analysis, type CaseKind } from '../analysis.ts';
 import { decidingIn } from '../origins.ts';
-import { cellLabel, downtimeText, KIND_LABELS, VERDICT_LABELS } from '../text.ts';
+import { cellLabel, downtimeText, KIND_LABELS, VERDICT_LABELS, verdictLabel } from '../text.ts';
 import { otherWeaknesses } from '../weak-point-text.ts';
 import { fixWords } from './fix-text.ts';
 import { fixOf, type Risk } from './risk.ts';
@@ -67,8 +67,7 @@ const unsureNote = (
   // The verdict leaves out a survival that the files refute, and so do the tiles of hosts.
   const isRefuted = verdict !== null && verdict.survives !== true && verdict.ifAssumed === '';
   if (isRefuted && (isFromFiles || (!isDown && !isSingle({ kind })))) return 'The files leave it open';
-  if (!isDown && cell!.failover) return 'Simulated: manual failover';
-  return `Simulated: ${isDown ? cellLabel(cell!) : VERDICT_LABELS[cell!.verdict].toLowerCase()}`;
+  return `Simulated: ${isDown ? cellLabel(cell!) : verdictLabel(cell!).toLowerCase()}`;
 };
 
 const weakNote = (
@@ -99,6 +98,7 @@ export const tileOf = (analysis: Analysis, row: Row, risk: Risk, isRunning: bool
   const words = (): [figure: string, note: string] => {
     if (state === 'waiting') return ['Playing…', `${formatCount(played)} of ${formatCount(all)} played`];
     if (state === 'unsure') return ['Cannot tell', unsureNote(analysis, row, risk)];
+    if (row.isEmpty && cell!.verdict === 'unaffected') return ['No machines', 'None is available here'];
     if (risk.isFromFiles) return ofVerdict(row, risk);
     if (state === 'weak') return [cellLabel(cell!), weakNote(analysis, row, risk, isRunning)];
     if (cell!.verdict === 'unaffected')
@@ -107,7 +107,7 @@ export const tileOf = (analysis: Analysis, row: Row, risk: Risk, isRunning: bool
     // The time to decide is an assumption, so seconds would tell nothing.
     const minutes = downtimeText(Math.ceil(longestMs / MINUTE) * MINUTE);
     if (failover)
-      return ['Manual failover', `${minutes} down${failover.workLostMs > 0 ? ', loses work' : ''}`];
+      return [verdictLabel(cell!), `${minutes} down${failover.workLostMs > 0 ? ', loses work' : ''}`];
     const where = row.platform === 'both' ? ' on Hyper-V' : '';
     return [VERDICT_LABELS.recovers, `within ${downtimeText(longestMs)}${where}`];
   };

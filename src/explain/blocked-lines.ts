@@ -25,6 +25,7 @@ import {
   isStuck,
   reasonsIn,
   shownIn,
+  stoppedIn,
   stopWarning,
   type Reason,
 } from './down.ts';
@@ -128,8 +129,8 @@ const leadOf = (outage: Outage | null, state: DatacenterState): Statement | null
   return repaired ?? stoppedText(state);
 };
 
-const stoppedText = ({ tables }: DatacenterState): Statement | null => {
-  const stopped = [...tables.clusters.values()].flatMap(({ name, component }) => (component ? [] : name));
+const stoppedText = (state: DatacenterState): Statement | null => {
+  const stopped = stoppedIn(state).map(({ cluster }) => state.tables.clusters.get(cluster)!.name);
   return stopped.length === 0
     ? null
     : { who: listed(stopped), what: `${verbsFor(stopped.length, {}).is} down` };

@@ -34,6 +34,14 @@ export const downIn = (state: DatacenterState): Vm[] => {
   );
 };
 
+/** The stopped clusters that explain an outage. Of several clusters, one that has none of its virtual machines does not. */
+export const stoppedIn = (state: DatacenterState) => {
+  const stopped = state.diagnosis.clusters.filter(isStopped);
+  if (stopped.length === 0 || state.tables.clusters.size === 1) return stopped;
+  const hit = new Set(downIn(state).map(({ lastHost }) => state.tables.hosts.get(lastHost)?.cluster));
+  return hit.size === 0 ? stopped : stopped.filter(({ cluster }) => hit.has(cluster));
+};
+
 /** Whether it is more than the time in which a cluster notices a failure, decides, and waits for an isolated node. */
 export const isLasting = ({ blocker }: Blocked): boolean =>
   blocker.kind === 'haRestart'
@@ -150,10 +158,7 @@ export type Reason = Explanation & { told: Told | null; obstacles: Obstacle[] };
 export const reasonsIn = (state: DatacenterState, named?: string): Reason[] => {
   const { diagnosis } = state;
   const words = wordsOf(state);
-  const awaited = diagnosis.machines.flatMap(({ blocker }) =>
-    blocker.kind === 'clusterStopped' ? blocker.cluster : [],
-  );
-  const isWaitedFor = awaited.length > 0;
+  const isWaitedFor = diagnosis.machines.some(({ blocker }) => blocker.kind === 'clusterStopped');
   const shown = shownIn(diagnosis).filter(({ blocker }) => blocker.kind !== 'clusterStopped');
   const own = claimsOf(shown, state).map((told, i): Reason => ({
     ...explainMachines(told, diagnosis, i === 0 && !isWaitedFor ? { ...words, named } : words),
@@ -162,14 +167,11 @@ export const reasonsIn = (state: DatacenterState, named?: string): Reason[] => {
       (it) => it || [],
     ),
   }));
-  const clusters = diagnosis.clusters
-    .filter(isStopped)
-    .filter(({ cluster }) => !isWaitedFor || awaited.includes(cluster))
-    .map((cluster): Reason => ({
-      ...explainCluster(cluster, words),
-      told: null,
-      obstacles: cluster.stop.array ? [cluster.stop.array] : [],
-    }));
+  const clusters = stoppedIn(state).map((cluster): Reason => ({
+    ...explainCluster(cluster, words),
+    told: null,
+    obstacles: cluster.stop.array ? [cluster.stop.array] : [],
+  }));
   const all = isWaitedFor ? [...clusters, ...own] : [...own, ...clusters];
   return [...new Map(all.map((one) => [one.reason, one])).values()];
 };

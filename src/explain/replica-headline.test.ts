@@ -61,3 +61,13 @@ it.each(['site:1', 'site:2'] as const)(
     expect(answer(engine, 'recoveryPlan', {}).outlook).toContain('Protection will be restored within');
   },
 );
+
+it('given the loss of the site of the replicas, when a host of the other one loses power, then that is the cause', () => {
+  const { engine, at } = opened();
+  accepted(engine, 'injectFault', { fault: { kind: 'siteLoss', site: 'site:2' } });
+  at(8);
+  accepted(engine, 'injectFault', { fault: { kind: 'nodePowerLoss', host: 'host:3' } });
+  const { sentence, detail } = at(9);
+  expect(sentence).toBe('A3 lost power. WEB01 is unavailable.');
+  expect(detail).not.toContain('CLUSTER-B');
+});

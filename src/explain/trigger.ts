@@ -4,7 +4,7 @@
  * on random histories.
  */
 import { causeOf, reworded, chainOf, type Cause } from '../domain/outages/causes.ts';
-import { isStopped, type Absent, type Blocked, type Obstacle, type Stopped } from '../domain/diagnosis.ts';
+import { type Absent, type Blocked, type Obstacle, type Stopped } from '../domain/diagnosis.ts';
 import type { Fact, FactName } from '../domain/facts.ts';
 import { FAULT_CATALOGUE, type FaultKind } from '../domain/faults.ts';
 import type { FactId } from '../domain/ids.ts';
@@ -15,7 +15,7 @@ import type { SimMs } from '../domain/units.ts';
 import type { DatacenterState, Tables } from '../store/datacenter-store.ts';
 import { nameOfIn } from '../store/name-of.ts';
 import { compareTexts } from '../ui/natural-order.ts';
-import { downIn, isStuck, shownIn } from './down.ts';
+import { downIn, isStuck, shownIn, stoppedIn } from './down.ts';
 import type { Statement } from './headline-parts.ts';
 
 const BACK: Partial<Record<FaultKind, [one: string, several: string]>> = {
@@ -126,7 +126,7 @@ const isOvertaken = (causes: readonly Cause[], { diagnosis, tables }: Datacenter
  * otherwise none, since a reader would blame them for virtual machines that they have nothing to do with.
  */
 export const triggersOf = (outage: Began, state: DatacenterState): readonly Cause[] => {
-  const stopped = state.diagnosis.clusters.filter(isStopped);
+  const stopped = stoppedIn(state);
   const { causes } = outage;
   const found =
     stopped.length > 0

@@ -2,19 +2,12 @@
 import { expect, it } from 'vitest';
 import { isServing } from '../domain/machines/vm-status.ts';
 import { fileOf } from '../domain/new-datacenter/file.ts';
-import { usualPool } from '../domain/new-datacenter/pool.ts';
 import { changed, FIRST_VALUES, type FormValues } from '../domain/new-datacenter/values.ts';
 import { createEngine } from '../engine/engine.ts';
 import { checkInvariants } from '../engine/invariants.ts';
 import { valuesIn } from '../scenario/form-file.ts';
 import { parseScenario } from '../scenario/parse.ts';
-
-const DESIGNS: Partial<FormValues>[][] = [
-  [{ os: '2012R2' }, { volumes: 'luns' }],
-  [{ os: '2016' }, { volumes: 'smb' }],
-  [{ os: '2025' }],
-  [{ os: '2022' }, { pool: usualPool(3) }],
-];
+import { DESIGNS } from './sweep/replica-histories.ts';
 
 it.each(
   DESIGNS.flatMap((design) =>

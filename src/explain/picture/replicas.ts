@@ -4,7 +4,7 @@ import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { listed } from '../../domain/text/listed.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
 
-export type ReplicaNote = { tone: 'ok' | 'warning'; text: string };
+export type ReplicaNote = { tone: 'ok' | 'warning'; text: string; short: string };
 
 /** What one copy is called, and several. The worst come first, because a small host has room for one note. */
 const KINDS = {
@@ -32,5 +32,9 @@ export const replicaNotes = (vms: readonly Vm[] = []): ReplicaNote[] =>
     const names = vms.filter((vm) => kindOf(vm) === kind).map(({ name }) => name);
     if (names.length === 0) return [];
     const text = `${names.length === 1 ? one : several}: ${names.length > MOST_NAMED ? names.length : listed(names)}`;
-    return { tone: kind === 'Normal' || kind === 'former' ? 'ok' : 'warning', text };
+    return {
+      tone: kind === 'Normal' || kind === 'former' ? 'ok' : 'warning',
+      text,
+      short: `${names.length === 1 ? one : several}: ${names.length}`,
+    };
   });

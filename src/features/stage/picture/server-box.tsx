@@ -24,7 +24,7 @@ function FreeRoom({ server, rect }: { server: Server; rect: Rect }) {
   const { box, state, tone, free, words, replicas } = server;
   const hasSign = (tone === 'good' || (state !== 'fine' && state !== 'atRisk')) && rect.h >= SIGN.least;
   const freeText = words.length > 0 && free !== '' ? [`${free} free`] : [];
-  const texts = replicas === '' ? freeText : [replicas, ...freeText];
+  const texts = [...replicas, ...freeText];
   const text = state !== 'halted' && !hasSign && rect.h > 3.2 ? fitting(texts, rect.w) : '';
   return (
     <p

@@ -25,8 +25,8 @@ export type Server = Cell &
     row: HostRow | null;
     tiles: Tile[];
     keptMB: number;
-    /** What it says of the copies of Hyper-V Replica that it keeps; empty if it has none. */
-    replicas: string;
+    /** What it says of the copies of Hyper-V Replica that it keeps, the longest form first. */
+    replicas: string[];
     /** The amount of free memory; empty where none is shown. */
     free: string;
     /** Null while votes are not shown. */
@@ -85,7 +85,7 @@ const misfitsOf = (panel: PlacedPanel, cell: Cell): Server => {
     words,
     name,
     row: null,
-    replicas: '',
+    replicas: [],
     free: '',
     hasVote: null,
   };
@@ -111,7 +111,9 @@ export const serversOf = (panel: PlacedPanel, voters: readonly Voter[]): Server[
       ...tilesOf(panel, cell),
       name: isNarrow ? shortName(host.name, names) : host.name,
       row,
-      replicas: replicaNotes(copies.get(host.id)).at(0)?.text ?? '',
+      replicas: replicaNotes(copies.get(host.id))
+        .slice(0, 1)
+        .flatMap(({ text, short }) => [text, short]),
       free:
         host.power.kind === 'on'
           ? formatMB(freeMB < 2_048 ? freeMB : Math.floor(freeMB / 1_024) * 1_024)

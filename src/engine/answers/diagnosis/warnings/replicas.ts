@@ -115,7 +115,7 @@ const needsTurnOff = (world: ReadWorld, id: VmId): boolean => {
   return (
     isReplicated(vm) &&
     waitsForStorage(vm.phase) &&
-    checkFailover(world, vm, 0)?.because === 'primary-is-running'
+    ['primary-is-running', 'operation-pending'].includes(checkFailover(world, vm, 0)?.because ?? '')
   );
 };
 

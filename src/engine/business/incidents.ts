@@ -145,10 +145,13 @@ const isExpected = (world: World, { vm, planned, because }: AnyOutage): boolean 
 const isWaitedFor = (world: World, outage: AnyOutage): boolean =>
   outage.to === null && (outage.stoppedAt === undefined || isExpected(world, outage));
 
-/** The pause of a live migration is too short to take the place of a failure. */
-const isNoticed = ({ vms, migrations }: World, { vm, to }: AnyOutage): boolean => {
+/** The pause of a live migration is too short to take the place of a failure. An outage that began before the migration is no such pause. */
+const isNoticed = ({ vms, migrations }: World, { vm, from, to }: AnyOutage): boolean => {
   const migration = to === null ? vms[vm].migration : null;
-  return to === null && !(migration !== null && migrations[migration].live);
+  return (
+    to === null &&
+    !(migration !== null && migrations[migration].live && migrations[migration].startedAt <= from)
+  );
 };
 
 /** The planned downtime of the last restore from backup, if that came after an instant. It has cost work, so it stays news. */

@@ -51,7 +51,7 @@ export const quorumOutlookText = (outlook: QuorumOutlook, nameOf: NameOf) => {
       return `${stops}.\nThe cluster ${after ? `starts again ${after}` : 'stays down'}.`;
     }
     case 'starts':
-      return `${name} is down now, and starts ${after ?? 'again'}: ${countText(count!)}.`;
+      return `${name} is down now, and starts ${after ?? 'again'}.`;
     case 'staysDown':
       return `${name} is down now, and stays down.`;
     case 'forced':

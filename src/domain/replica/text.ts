@@ -8,7 +8,7 @@ import type { ReplicaObstacle, ReplicaReport, ReplicaTrouble } from './replica.t
 /** `server`: the host or cluster with the other copy. */
 export const obstacleText = (why: ReplicaObstacle, server: string): string =>
   ({
-    primary: 'no host can read the files of the primary',
+    primary: 'the host of the primary is down, or cannot read its files',
     network: `${server} cannot be reached`,
     replica: `${server} cannot open the files of the other copy`,
     broker: 'a Replica Broker is missing or not online',

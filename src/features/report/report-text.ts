@@ -69,7 +69,7 @@ const downtime = ({ machines }: Report, clock: ClockText, causes = causeCells(ma
 const stayedDown = ({ reasons }: Report): Omit<Section, 'title'> => ({
   items: reasons.slice(0, MOST_REASONS).map(({ text }) => text),
   note: sentences(
-    'For each machine, this names the reason that lasted longest, and the one that still held at the end.',
+    'For each machine, this names the reason that lasted longest, even if it is over, and anything that still blocked the machine at the end.',
     reasons.length > MOST_REASONS &&
       `Not listed: ${formatQuantity(reasons.length - MOST_REASONS, 'more reason')}. The CSV file has all.`,
   ),

@@ -30,8 +30,11 @@ import { MOST_WORK, playUsually } from './play.ts';
 /** A replica that has fallen behind may need days for its logs. */
 const LIMITS = { ms: 7 * DAY, work: 16 * MOST_WORK };
 
-/** `runs`: the virtual machine that is started, which in a test is another one. `endedAt`: when it got as far as it will. */
-type Begun = { vm: VmId; runs: VmId; job: JobId; endedAt: SimMs | null };
+/**
+ * `runs`: the virtual machine that is started, which in a test is another one. `endedAt`: when it got as far as it will.
+ * `servedAt`: when users first reached it, which can be later if its cluster moves it to a host with a network.
+ */
+type Begun = { vm: VmId; runs: VmId; job: JobId; endedAt: SimMs | null; servedAt?: SimMs };
 
 const begin = (engine: Engine, vm: VmId, { kind, point }: ReplicaFailoverChoice): Begun | Refusal => {
   const { world } = engine;
@@ -61,7 +64,10 @@ const isComingUp = (world: World, { runs, job }: Begun): boolean => {
 };
 
 const noteEnds = (world: World, all: readonly Begun[]): boolean => {
-  for (const one of all) if (one.endedAt === null && !isComingUp(world, one)) one.endedAt = world.now;
+  for (const one of all) {
+    if (one.endedAt === null && !isComingUp(world, one)) one.endedAt = world.now;
+    if (one.endedAt !== null && isServing(world.vms[one.runs])) one.servedAt ??= world.now;
+  }
   return all.every(({ endedAt }) => endedAt !== null);
 };
 
@@ -116,7 +122,8 @@ const outlookOf = (
   begun: Begun,
   kind: ReplicaFailoverChoice['kind'],
 ): ReplicaOutlook => {
-  const { vm, runs, endedAt } = begun;
+  const { vm, runs, servedAt } = begun;
+  const endedAt = kind === 'test' ? begun.endedAt : (servedAt ?? begun.endedAt);
   const [{ replica }, started] = [after.vms[vm], after.vms[runs]];
   const { test, lastFailover } = replica!;
   const done =
@@ -125,7 +132,8 @@ const outlookOf = (
       : lastFailover && lastFailover.at >= world.now
         ? lastFailover
         : null;
-  const isReady = done !== null && (kind === 'test' ? started.phase.kind === 'running' : isServing(started));
+  const isReady =
+    done !== null && (kind === 'test' ? started.phase.kind === 'running' : servedAt !== undefined);
   const known = {
     ...NOTHING,
     vm,

@@ -145,8 +145,9 @@ const UNUSED = 'Unused';
 const purposeOf = (lun: Lun, guests: string | undefined): string => {
   if (guests !== undefined) return `Guest cluster ${guests}, over iSCSI`;
   if (lun.witness) return 'Witness disk';
-  if (lun.vms.length > 0) return lun.replicas ? 'Virtual machines and replicas' : 'Virtual machines';
-  if (lun.replicas) return 'Replicas';
+  if (lun.vms.length > 0) return lun.replicas ? 'Virtual machines and other copies' : 'Virtual machines';
+  // After a failover, the other copy is a former primary and no replica.
+  if (lun.replicas) return 'Other copies (Hyper-V Replica)';
   return lun.incoming.length > 0 ? 'Target of a move' : UNUSED;
 };
 

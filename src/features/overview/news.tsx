@@ -37,7 +37,8 @@ const isOfOutage = ({ claim, on, remedy }: Trouble, outage: Outage | null, state
   claim !== undefined ||
   (outage?.causes ?? []).some(({ fault, ids }) =>
     remedy?.name === 'healFault'
-      ? fault === state.tables.faults.get(remedy.args.fault)?.fault.kind
+      ? fault === state.tables.faults.get(remedy.args.fault)?.fault.kind &&
+        (fault !== 'nodePowerLoss' || ids.host === on)
       : ids.host === on,
   );
 

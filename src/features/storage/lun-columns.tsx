@@ -47,7 +47,7 @@ export const accessText = ({ access, state, owner, paths, resiliency, isOfGuests
 const contentText = ({ vms, vmNames, use, isOfGuests, hasReplicas }: LunRow): string => {
   if (vms.length === 0) return isOfGuests ? 'Guest cluster' : use;
   const machines = vms.length === 1 ? vmNames : `${vms.length} virtual machines`;
-  return hasReplicas ? `Replicas and ${machines}` : machines;
+  return hasReplicas ? `${machines} and other copies` : machines;
 };
 
 export const LUN_COLUMNS: readonly GridColumn<LunRow>[] = [

@@ -76,6 +76,8 @@ export function* toldPlan(world: World): Sliced<ToldPlan> {
     isReady: stage.steps.every((step) => isReady(world, step)),
     isForProtection: protection.steps.includes(stage.steps[0]),
   }));
+  // Nobody has stopped the machine of a test failover: it is created off.
+  const stopped = keptDown.filter((vm) => !world.vms[vm].testOf);
   const failover = siteWay && { ...siteWay, text: siteWayText(siteWay, at, words) };
   const replicaFailover = replicaWay && { ...replicaWay, text: replicaWayText(replicaWay, at, words) };
   return {
@@ -90,7 +92,11 @@ export function* toldPlan(world: World): Sliced<ToldPlan> {
     mended: protection.mended.map(idOf),
     mendedAt: protection.mendedAt,
     disturbed: protection.disturbed,
-    outlook: sentences(outlookText(plan, words), failover && failover.text, replicaFailover?.text),
+    outlook: sentences(
+      outlookText({ ...plan, keptDown: stopped }, words),
+      failover && failover.text,
+      replicaFailover?.text,
+    ),
     failover,
     ...(replicaFailover && { replicaFailover }),
   };

@@ -21,11 +21,10 @@ const copyTitles = (part: string, word: string): string[] =>
 function NamedDisk({ disk, origin }: { disk: Disk; origin: Point }) {
   const { part, titles, owner, level, hasVote, w } = disk;
   const hasShape = part.state !== 'fine' && part.state !== 'moving';
-  // A witness is also lost with its array, while nothing is wrong with the disk.
-  const lost = part.kind === 'witness' ? 'offline' : 'failed';
+  // A disk is also lost with its array or its paths, while nothing is wrong with it.
   const texts =
     part.state === 'failed' && part.kind !== 'paths'
-      ? [...titles.map((title) => `${title} ${lost}`), ...titles]
+      ? [...titles.map((title) => `${title} offline`), ...titles]
       : titles;
   return (
     <li

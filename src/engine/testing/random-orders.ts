@@ -288,6 +288,7 @@ export const ORDERS: Record<CommandName, Order> = {
   offlineGroup: (engine, dice) => ({ name: 'offlineGroup', args: { group: anyGroup(engine, dice) } }),
   onlineGroup: (engine, dice) => ({ name: 'onlineGroup', args: { group: anyGroup(engine, dice) } }),
   changeQuorum: ({ world }, dice) => {
+    if (Object.keys(world.clusters).length === 0) return null;
     const model = dice.pick(['NM', 'NDM', 'NFSM', 'DO'] as const);
     const onDisk = witnessKind(model) === 'disk' || dice.roll() < 0.1;
     const lun = onDisk

@@ -3,7 +3,7 @@ import { MINUTE, SECOND } from '../../domain/units.ts';
 import { createEngine } from '../../engine/engine.ts';
 import { shownSum } from '../../engine/kernel/shown-sum.ts';
 import type { JournalEntry } from '../../protocol/commands.ts';
-import { PRODUCT_DATACENTERS, smallSamples } from '../../testing/product-datacenters.ts';
+import { PRODUCT_DATACENTERS, productDatacenter, smallSamples } from '../../testing/product-datacenters.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { report } from './report.ts';
 import { finished } from './testing/histories.ts';
@@ -86,4 +86,13 @@ it('given a machine that is still down for another reason than its longest, then
     expect.stringMatching(/starting|booting/),
     expect.stringMatching(/The datacenter had no power\.$/),
   ]);
+});
+
+it('given a test failover that was never started, when the site is lost, then the report counts five machines of five', () => {
+  const actions: JournalEntry[] = [
+    { at: SECOND, name: 'startTestFailover', args: { vm: 'vm:1', point: 0 } },
+    { at: 2 * SECOND, name: 'injectFault', args: { fault: { kind: 'siteLoss', site: 'site:1' } } },
+  ];
+  const { vms, machines } = reportOf(productDatacenter('replica'), actions, 0, 45 * SECOND);
+  expect([machines.length, vms]).toEqual([5, 5]);
 });

@@ -1,4 +1,5 @@
 /** Runs a history again for a report. The simulation itself drops old events and outages, but a report needs them all. */
+import { isNeverStarted } from '../../domain/machines/vm-status.ts';
 import type { Change } from '../../domain/runs/changes.ts';
 import type { Measured, Pair } from '../../domain/runs/comparison.ts';
 import { stayingOf } from '../../domain/runs/staying.ts';
@@ -140,7 +141,10 @@ export function* report(history: History, period: Period, names: VmNames = {}): 
     clusters,
     period,
     hosts: Object.keys(world.hosts).length,
-    vms: Object.keys(world.vms).length + machines.filter(({ vm }) => !Object.hasOwn(world.vms, vm)).length,
+    // The machine of a test failover would seem to have survived.
+    vms:
+      Object.values(world.vms).filter((vm) => !(vm.testOf && isNeverStarted(vm))).length +
+      machines.filter(({ vm }) => !Object.hasOwn(world.vms, vm)).length,
     machines,
     frozen,
     reasons: reasons.sharedBy(machines.map(({ vm }) => vm)),

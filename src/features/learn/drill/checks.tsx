@@ -11,7 +11,7 @@ const SHAPES: Record<LiveCheck['state'], Status> = {
 };
 
 const WORDS: Record<LiveCheck['kind'], Record<LiveCheck['state'], string>> = {
-  goal: { met: 'Reached so far', open: 'Not reached yet', reduced: 'Partly missed', broken: 'Missed' },
+  goal: { met: 'Reached', open: 'Not reached yet', reduced: 'Partly missed', broken: 'Missed' },
   limit: { met: 'Kept so far', open: 'Not kept at the moment', reduced: 'Exceeded', broken: 'Broken' },
 };
 

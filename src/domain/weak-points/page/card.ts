@@ -128,7 +128,7 @@ const effectOf = (analysis: Analysis, row: Row, risk: Risk): Card['parts'][numbe
     sentences(
       state === 'unsure' && analysis.imported && 'As simulated, with our assumptions:',
       state === 'weak' && reason ? reason : cellText(cell),
-      state === 'weak' && elsewhere > 0 && `${formatQuantity(elsewhere, 'is', 'are')} outside this picture.`,
+      state === 'weak' && elsewhere > 0 && `${formatQuantity(elsewhere, 'is', 'are')} elsewhere.`,
       state === 'weak' && others > 0 && `All failures lists ${formatCount(others)} more like it.`,
     ),
     state === 'weak' && row.platform === 'both' && point && `${originText(analysis, point)}.`,

@@ -18,7 +18,7 @@ test('given an outage, then its cost is the same everywhere, and the figures beh
     const figure = page.locator('.overview-figures > div', { hasText: 'Downtime cost' });
     await expect(figure).toContainText('more each hour');
     await lab.advance(300_000);
-    await expect(figure).toContainText('with 1 min of recovery');
+    await expect(figure).toContainText('until services were back at');
     const amount = await figure.locator('b').innerText();
     await expect(await openReport(lab)).toContainText(`The downtime cost ${amount} in lost working time`);
     await page.keyboard.press('Escape');

@@ -71,11 +71,11 @@ test('given four nodes and a witness, when they are killed one by one, then VMs 
     );
     await expect(plan.getByRole('listitem')).toHaveText([
       /^Restore power to HVNODE02(?! \()/,
-      /^Restore power to HVNODE01 \(no machine waits for this\)/,
-      /^Restore power to HVNODE03 \(no machine waits for this\)/,
+      /^Restore power to HVNODE01 \(restores protection\)/,
+      /^Restore power to HVNODE03 \(restores protection\)/,
     ]);
     const promise = plan.getByText(
-      /^One node is enough\. All 16 virtual machines will be back within \d+\smin\. Protection will be restored/,
+      /^One node is enough: HVNODE\d+\. All 16 virtual machines will be back within \d+\smin\. Protection will be restored/,
     );
     const minutes = Number(/(\d+)\smin/.exec(await promise.innerText())![1]);
     await lab.ordered(() =>

@@ -102,7 +102,8 @@ const restartingText = (vms: readonly Vm[], hasTrigger: boolean, state: Datacent
   const words = wordsOf(state);
   const ids = vms.map(({ id }) => id);
   const [who, v] = [machinesText(ids, words), verbsFor(vms.length, {})];
-  const subject = vms.length > 2 ? `Another ${who}` : who;
+  // The first line has counted them already.
+  const subject = vms.length > 2 ? `${formatCount(vms.length)} of the unavailable machines` : who;
   const waits = ids.flatMap((id) => blockedIn(state, id)?.blocker ?? []);
   if (waits.length > 0) {
     if (waits.every(({ kind }) => kind === 'haRestart')) return `${subject} ${v.is} waiting for VMware HA.`;

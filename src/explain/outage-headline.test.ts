@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { MINUTE, SECOND } from '../domain/units.ts';
 import { named } from '../engine/checks/names.ts';
+import { briefPausesIn } from '../store/disk-waits.ts';
 import { openDatacenter } from './testing/datacenter.ts';
 
 it('given machines that were back long before the others, then the wait is only that of the longest', () => {
@@ -15,4 +16,37 @@ it('given machines that were back long before the others, then the wait is only 
   lab.after(10 * MINUTE);
   const { sentence, detail } = lab.headline();
   expect(`${sentence} ${detail}`).toMatch(/8 virtual machines are available again after up to 2\d min/);
+});
+
+it('given a cluster without its only vote and without its array, then the advice is not the array alone', () => {
+  const lab = openDatacenter('three-nodes');
+  const { world } = lab.engine;
+  lab.inject({ kind: 'nodePowerLoss', host: named(world, 'hosts', 'HVNODE01')!.id });
+  lab.after(20 * MINUTE);
+  lab.inject({ kind: 'arrayDown', array: 'array:1' });
+  for (const name of ['HVNODE02', 'HVNODE03'])
+    lab.inject({ kind: 'nodePowerLoss', host: named(world, 'hosts', name)!.id });
+  lab.after(5 * MINUTE);
+  expect(lab.headline().detail).toContain('Bring the missing nodes back. Turn the array on.');
+});
+
+it('given machines that users cannot reach, when the host of half of them is lost, then those are not counted twice', () => {
+  const lab = openDatacenter('cloud-witness');
+  const { world } = lab.engine;
+  lab.inject({ kind: 'networkDown', network: named(world, 'networks', 'VM traffic')!.id });
+  lab.after(5 * MINUTE);
+  lab.inject({ kind: 'nodePowerLoss', host: named(world, 'hosts', 'HVNODE01')!.id });
+  lab.after(10 * SECOND);
+  const { sentence, detail } = lab.headline();
+  expect(sentence).toContain('8 virtual machines are unavailable.');
+  expect(detail).toContain('4 of the unavailable machines are waiting');
+});
+
+it('given the loss of a coordinator, then the machines on the other nodes are counted with their I/O paused until it is replaced', () => {
+  const lab = openDatacenter('replica');
+  lab.inject({ kind: 'nodePowerLoss', host: named(lab.engine.world, 'hosts', 'A1')!.id });
+  lab.after(10 * SECOND);
+  expect(briefPausesIn(lab.state())).toBe(3);
+  lab.after(MINUTE);
+  expect(briefPausesIn(lab.state())).toBe(0);
 });

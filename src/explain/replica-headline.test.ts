@@ -48,7 +48,18 @@ it('given an array that goes down 2 min after a log, when its machines are pause
   at(2);
   accepted(engine, 'injectFault', { fault: { kind: 'arrayDown', array: 'array:1' } });
   expect(at(12).detail).toContain(
-    'After you turn off what is paused, a failover to the replicas of 5 virtual machines would lose up to 2 min of work.',
+    'Or turn off what is paused and fail over to the replicas of 5 virtual machines, which would lose up to 2 min of work.',
+  );
+});
+
+it('given a test failover, when the site is lost, then the plan says that the test is in the way', () => {
+  const { engine, at } = opened();
+  accepted(engine, 'startTestFailover', { vm: 'vm:1', point: 0 });
+  at(2);
+  accepted(engine, 'injectFault', { fault: { kind: 'siteLoss', site: 'site:1' } });
+  at(6);
+  expect(answer(engine, 'recoveryPlan', {}).outlook).toContain(
+    'SQL01 cannot fail over until you stop its test failover.',
   );
 });
 
@@ -58,7 +69,9 @@ it.each(['site:1', 'site:2'] as const)(
     const { engine, at } = opened();
     accepted(engine, 'injectFault', { fault: { kind: 'siteLoss', site } });
     at(60);
-    expect(answer(engine, 'recoveryPlan', {}).outlook).toContain('Protection will be restored within');
+    expect(answer(engine, 'recoveryPlan', {}).outlook).toMatch(
+      /Protection will be restored within .*, when the health of all replicas is Normal\./,
+    );
   },
 );
 

@@ -34,9 +34,12 @@ export const restingStatus = ({ status }: VmRow, condition: VmCondition): Status
     case 'failed':
     case 'recovering':
       return { status: 'error', text: statusText(status) };
+    case 'stopped':
+      // An administrator had paused it before it lost its storage.
+      if (status === 'Paused-Critical') return { status: 'paused', text: status };
+      return { status: SHAPES[status] ?? 'busy', text: statusText(status) };
     case 'available':
     case 'changing':
-    case 'stopped':
       return { status: SHAPES[status] ?? 'busy', text: statusText(status) };
   }
 };

@@ -59,7 +59,7 @@ const checkViews = async (file: Scenario, look: Look, where: string): Promise<bo
   const { headline, figures, line, stage, report } = await drawn(look);
   const wait = (isOver ? formatDuration : formatElapsed)(waitMs);
   const waited = isOver
-    ? `${machines > 1 ? 'up to ' : ''}${wait}.`
+    ? `${machines > 1 ? 'up to ' : ''}${wait}`
     : `Users have been waiting ${wait}${incident.unavailable.length < machines ? '' : '.'}`;
   const { total, currency, isComplete } = incident.cost;
   const amount = countedText(total, currency, isComplete).replace(/\s/g, ' ');

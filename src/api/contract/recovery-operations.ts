@@ -139,7 +139,10 @@ const plan = z
         text: z.string(),
         risk: described(z.string().nullable(), 'What it can cost, if it risks data'),
         isReady: described(z.boolean(), 'Whether it can be taken alone now'),
-        isForProtection: described(z.boolean(), 'It ends a warning, and no virtual machine waits for it'),
+        isForProtection: described(
+          z.boolean(),
+          'It ends a warning; the virtual machines would come back without it',
+        ),
       }),
     ),
     back: z.array(vmId),

@@ -145,7 +145,9 @@ const countText = (cluster: Stopped, words: Words): string => {
   if (model === 'DO' && stop.witness !== null)
     return `${name} ${v.cannot} run without its witness disk, and ${WITNESS[stop.witness](v, 'that disk')}.${sides.length === 0 ? ` Also, ${absentText(absent, words)}.` : ''}`;
   if (sides.length === 0) return `No node of ${name} ${v.is} running${why}.`;
-  return sentences(`${name} ${v.has} only ${neededText(cluster, words)}${why}.`, witnessText(cluster, words));
+  const votes = `${votesIn(cluster) > 0 ? 'only ' : ''}${neededText(cluster, words)}`;
+  const lack = cluster.total === 1 ? `${v.does} not have its only vote` : `${v.has} ${votes}`;
+  return sentences(`${name} ${lack}${why}.`, witnessText(cluster, words));
 };
 
 const moreNodesText = ({ stop, absent, sides, model }: Stopped): string => {
@@ -249,6 +251,16 @@ const quarantineText = ({ stop: { lacks, startsAt }, absent }: Stopped, words: W
 
 const BY_LACK = { votes: ofVotes, network: ofNetwork, directory: ofDirectory, time: ofTime, power: ofPower };
 
+/** The step for an array that is down stands alone only if the cluster lacks nothing else. */
+const withArray = (cluster: Stopped, next: string, ofArray: string): string => {
+  const { lacks, witness, controllers, cuts } = cluster.stop;
+  const hasVotes = cluster.sides.length > 0 && witness !== null && votesIn(cluster) + 1 >= cluster.need;
+  if (lacks === 'time' || (hasVotes && controllers === null && cuts.length === 0)) return ofArray;
+  const own =
+    lacks === 'votes' ? cuts.length === 0 && controllers === null && 'Bring the missing nodes back.' : next;
+  return own ? sentences(own, ofArray) : '';
+};
+
 export const explainCluster = (cluster: Stopped, words: Words): Explanation => {
   const { lacks, controllers, array } = cluster.stop;
   // An array that is down also explains a witness disk that does not vote, and has to be repaired in any case.
@@ -260,12 +272,11 @@ export const explainCluster = (cluster: Stopped, words: Words): Explanation => {
   );
   const witness = isCause && `The witness disk ${verbsFor(1, words).is} one of them.`;
   const also = controllers !== null && lacks !== 'directory' && alsoNeeded(controllers, words);
+  // A count of nodes would read as all that is missing.
+  const alone = also && lacks === 'votes' ? '' : quarantineText(cluster, words) || next;
   return {
     ...inParts(reason, also, storage?.reason, witness),
-    // A count of nodes would read as all that is missing.
-    next: words.isPast
-      ? ''
-      : (storage?.next ?? (also && lacks === 'votes' ? '' : quarantineText(cluster, words) || next)),
+    next: words.isPast ? '' : storage ? withArray(cluster, next, storage.next) : alone,
   };
 };
 

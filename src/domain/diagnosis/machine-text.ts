@@ -182,7 +182,7 @@ const ofIdle = ({ why }: Of<'idle'>, { who, subject, v, one, short, isPast }: Co
       };
     case 'hostStopped':
       return {
-        reason: `${subject} ${v.has} not been started again since ${v.its} host was taken out of service.`,
+        reason: `${subject} ${v.has} not been started again since planned work stopped ${v.them}.`,
         next: `Start ${short}`,
       };
     case 'paused':

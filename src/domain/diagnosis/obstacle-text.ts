@@ -209,7 +209,7 @@ export const explainObstacle = (vms: readonly VmId[], blocker: Obstructed, words
       capitalized(reason),
       blocker.others > 0 &&
         !EVERYWHERE.has(blocker.obstacle.kind) &&
-        `No other ${subjects.node} ${can} start ${subjects.who}, either.`,
+        `No other ${subjects.node} ${can} start ${vms.length > 2 ? 'these ' : ''}${subjects.who}, either.`,
     ),
     next,
   };

@@ -251,20 +251,20 @@ const backText = (plan: WholePlan, words: Words): string => {
   return sentences(
     `${who} will be back ${when}.`,
     interrupted.length > 0 &&
-      `Before then, ${machinesText(interrupted, words, true)} will also be down for a while.`,
+      `Before then, ${machinesText(interrupted, words, true)} will also be interrupted.`,
   );
 };
 
 const isPower = (fault?: Fault) => fault?.kind === 'nodePowerLoss';
 
-/** "One node is enough." is said where fewer hosts get their power back than have lost it. */
-const enoughText = ({ steps, leftAlone, lacksCluster, protection }: WholePlan): string => {
+/** Said where fewer hosts get their power back than have lost it. It names them, because not every node has a vote. */
+const enoughText = ({ steps, leftAlone, lacksCluster, protection }: WholePlan, words: Words): string => {
   const others = [...leftAlone, ...protection.steps.map(({ fault }) => fault)];
-  const restored = steps.filter(({ fault }) => isPower(fault)).length;
+  const restored = steps.flatMap(({ fault }) => (fault?.kind === 'nodePowerLoss' ? fault.host : []));
   const isOnlyPower = steps.every(({ name }) => name !== 'startHost' && name !== 'startClusterService');
-  if (!lacksCluster || !isOnlyPower || restored === 0 || !others.some(isPower)) return '';
-  if (steps.length === 1) return 'One node is enough.';
-  return `Restoring power to ${restored === 1 ? 'one node' : `${restored} nodes`} is enough.`;
+  if (!lacksCluster || !isOnlyPower || restored.length === 0 || !others.some(isPower)) return '';
+  if (steps.length === 1) return `One node is enough: ${namesOf(restored, words)}.`;
+  return `Of the nodes without power, the virtual machines need only ${namesOf(restored, words)}.`;
 };
 
 const leftAloneText = (plan: WholePlan): string => {
@@ -325,7 +325,7 @@ const awaitsAttempt = (it: Warning): boolean =>
   it.kind === 'witnessFailed' && it.repairs.length === 0 && !it.lacksDirectory && it.action !== null;
 
 const protectionText = ({ at, steps, leftAlone, protection }: WholePlan, words: Words): string => {
-  const { mended, mendedAt, left, disturbed, isNearThreshold } = protection;
+  const { mended, mendedAt, left, disturbed, isNearThreshold, endsWithReplicas } = protection;
   const hasSteps = steps.length + protection.steps.length > 0;
   const { true: intended = [], false: stuck = [] } = Object.groupBy(
     left,
@@ -340,7 +340,7 @@ const protectionText = ({ at, steps, leftAlone, protection }: WholePlan, words: 
       left.length + leftAlone.length === 0 &&
       (isNearThreshold
         ? 'Afterward, at least one role will be at or near its failover threshold.'
-        : `Protection will be restored${hasSteps ? '' : ' automatically'} ${mendedAt === at ? 'at once' : `within ${aboutText(mendedAt - at)}`}.`),
+        : `Protection will be restored${hasSteps ? '' : ' automatically'} ${mendedAt === at ? 'at once' : `within ${aboutText(mendedAt - at)}`}${endsWithReplicas ? ', when the health of all replicas is Normal' : ''}.`),
     disturbed.length > 0 &&
       `Along the way, ${machinesText(disturbed, words)} will be unavailable for a while.`,
     ...witnesses.map(
@@ -362,6 +362,11 @@ export const siteWayText = (way: SiteWay, at: SimMs, words: Words): string =>
 export const replicaWayText = (way: ReplicaWay, at: SimMs, words: Words): string =>
   `A failover to Hyper-V Replica ${way.isQuicker ? 'is quicker than the plan' : 'needs no repair'}: it would bring back ${machinesText(way.back, words)} within ${aboutText(way.backAt - at)}, and lose ${way.back.length > 1 && way.workLostMs > 0 ? 'up to ' : ''}${workText(way.workLostMs)}.`;
 
+export const inTestText = (vms: readonly VmId[], words: Words): string =>
+  vms.length === 0
+    ? ''
+    : `${machinesText(vms, words)} cannot fail over until you stop ${vms.length === 1 ? 'its test failover' : 'their test failovers'}.`;
+
 /** What the plan achieves, and what it cannot. */
 export const outlookText = (plan: WholePlan, words: Words): string => {
   if (!plan.isTried)
@@ -373,7 +378,7 @@ export const outlookText = (plan: WholePlan, words: Words): string => {
     `The plan keeps ${machinesText(spared, words, plan.back.length > 0)} from going down.`;
   const ofMachines =
     sentences(
-      enoughText(plan),
+      enoughText(plan, words),
       ...(plan.awaited.length > 0 ? [back, staying, lost] : [lost, back, staying]),
     ) ||
     (plan.keptDown.length > 0

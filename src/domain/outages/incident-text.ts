@@ -23,7 +23,8 @@ const extentOf = ({ vms, unavailable, services, to }: ToldIncident): string => {
 
 /** While some machines are still down, the wait is theirs alone: those that are back may have taken longer. */
 const waitOf = ({ to, vms, unavailable, waitMs }: ToldIncident): string => {
-  if (to !== null) return `Users waited ${vms.length > 1 ? 'up to ' : ''}${formatDuration(waitMs)}.`;
+  if (to !== null)
+    return `Users waited ${vms.length > 1 ? 'up to ' : ''}${formatDuration(waitMs)} for ${vms.length > 1 ? 'the machines' : 'the machine'}.`;
   const whom = unavailable.length === 1 ? ' for it' : ' for them';
   return `Users have been waiting ${formatElapsed(waitMs)}${unavailable.length < vms.length ? whom : ''}.`;
 };

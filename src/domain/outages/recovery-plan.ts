@@ -81,6 +81,8 @@ export type Protection = {
   mendedAt: SimMs;
   /** Some roles are at or near their failover threshold after `mendedAt`. */
   isNearThreshold: boolean;
+  /** The last warning to end is that of a replica, which can take hours. */
+  endsWithReplicas: boolean;
   /** The virtual machines that are unavailable for a while although they are back by then, as in a failback. */
   disturbed: VmId[];
   /** Its steps also bring virtual machines back sooner, or keep them up. */

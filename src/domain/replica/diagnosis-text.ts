@@ -28,7 +28,7 @@ const LINES: Record<ReplicaTrouble, [state: string, detail: string]> = {
   firstCopy: ['not usable yet', 'the first copy is being made'],
   resynchronizing: ['behind', 'a resynchronization is in progress'],
   old: ['behind', 'the last copy is more than an hour old'],
-  missed: ['possibly behind', 'more than a fifth of the logs were late'],
+  missed: ['unhealthy', 'more than a fifth of the logs were late'],
 };
 
 export const replicaName = (vms: readonly VmId[], words: Pick<Words, 'nameOf'>): string =>
@@ -52,7 +52,11 @@ export const replicaLine = ({ vms, why, lastCopyAt }: ReplicaFinding, { now }: W
 };
 
 /** What the replicas of unavailable virtual machines can do. */
-export const replicaNext = ({ replicas }: Pick<Blocked, 'replicas'>, words: Words): string =>
-  replicas
-    ? `${replicas.arePaused ? 'After you turn off what is paused, a' : 'A'} failover to ${replicaName(replicas.vms, words)} would lose ${replicas.vms.length > 1 && replicas.mostLostMs > 0 ? 'up to ' : ''}${workText(replicas.mostLostMs)}.`
-    : '';
+export const replicaNext = ({ replicas }: Pick<Blocked, 'replicas'>, words: Words): string => {
+  if (!replicas) return '';
+  const { vms, mostLostMs, arePaused } = replicas;
+  const lost = `would lose ${vms.length > 1 && mostLostMs > 0 ? 'up to ' : ''}${workText(mostLostMs)}`;
+  return arePaused
+    ? `Or turn off what is paused and fail over to ${replicaName(vms, words)}, which ${lost}.`
+    : `A failover to ${replicaName(vms, words)} ${lost}.`;
+};

@@ -7,6 +7,7 @@ import type { Outage } from '../../domain/records/virtual-machines.ts';
 import { allFacts, chainOf, factOf, factsSince } from '../kernel/history.ts';
 import type { World } from '../kernel/world.ts';
 import { nameIn } from '../checks/names.ts';
+import { takesGround } from './outage-setbacks.ts';
 import { poolCircumstancesIn } from './pool-circumstances.ts';
 
 /** `tookWitness`: the events with which it cost a cluster its witness, as the loss of a network or an array can. */
@@ -19,8 +20,10 @@ const WITNESS_RETURNS: ReadonlySet<FactName> = new Set([
   'quorumChanged',
 ]);
 
+const isStorageLoss = (fact: Fact): boolean => faultOf(fact) === 'arrayDown' || faultOf(fact) === 'lunLost';
+
 /** Of the older events only some are kept, and a fault whose repair was dropped must not pass for one in effect. */
-const readHistory = ({ history, faults }: World): { spans: Span[]; stops: Fact[]; ofWitnesses: Fact[] } => {
+const readHistory = ({ history, faults }: World) => {
   const spans: Span[] = Object.values(faults)
     .flatMap(({ because }) => (because < history.from ? (factOf(history, because) ?? []) : []))
     .map((injected) => ({ injected, healedBy: Infinity }));
@@ -45,7 +48,7 @@ const readHistory = ({ history, faults }: World): { spans: Span[]; stops: Fact[]
       if (span) (span.tookWitness ??= []).push(fact);
     }
   }
-  return { spans, stops, ofWitnesses };
+  return { spans, losses: spans.filter(({ injected }) => isStorageLoss(injected)), stops, ofWitnesses };
 };
 
 /** A witness stays Failed after its fault is repaired, until the cluster tries it again (R-45). Then no fault in effect tells of it. */
@@ -138,7 +141,7 @@ export const circumstancesIn = (world: World) => {
     const { vm, from, to, because, planned } = outage;
     const [root] = chain;
     if (planned || !root) return [];
-    const { spans, stops, ofWitnesses } = (known ??= readHistory(world));
+    const { spans, losses, stops, ofWitnesses } = (known ??= readHistory(world));
     const stop = stops.find(
       ({ id, at, ids }) => at >= from && at < (to ?? Infinity) && ids.cluster === clusterAt(vm, id),
     );
@@ -152,6 +155,9 @@ export const circumstancesIn = (world: World) => {
     const isPart = ({ injected, healedBy, tookWitness = [] }: Span): boolean => {
       const wasInEffect = (at: FactId) => injected.id < at && at < healedBy;
       if (injected.id === root.id) return false;
+      // It was frozen already, and its outage only began with another fault.
+      if (isStorageLoss(injected) && wasInEffect(because) && takesGround(world, injected, vm, from))
+        return true;
       if (missed && wasInEffect(missed.id) && hidDisk(world, injected, missed)) return true;
       if (isStopped && wasInEffect(stop.id)) {
         const wasNeeded = ({ id, ids }: Fact) =>
@@ -160,8 +166,8 @@ export const circumstancesIn = (world: World) => {
       }
       return isConnection && wasInEffect(because) && tookSpare(world, injected, root, host);
     };
-    const faults =
-      isConnection || isStopped || missed ? spans.filter(isPart).map(({ injected }) => injected) : [];
+    const suspects = isConnection || isStopped || missed ? spans : losses;
+    const faults = suspects.filter(isPart).map(({ injected }) => injected);
     // A cluster takes some time to stop, so the fault behind that can be older than the outage, and be repaired already.
     const behindStop = (
       decision?.kind === 'quorumLost' ? chainOf(world.history, decision.id).slice(0, 1) : []

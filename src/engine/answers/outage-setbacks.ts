@@ -1,8 +1,9 @@
 /** The other faults that hit a virtual machine while it was unavailable. They can cost its memory, and most of the time. */
 import type { Fact, FactName } from '../../domain/facts.ts';
-import type { VmId } from '../../domain/ids.ts';
+import type { LunId, VmId } from '../../domain/ids.ts';
 import { faultOf } from '../../domain/outages/outage-cause.ts';
 import type { Outage } from '../../domain/records/virtual-machines.ts';
+import type { SimMs } from '../../domain/units.ts';
 import { allFacts, chainOf } from '../kernel/history.ts';
 import type { World } from '../kernel/world.ts';
 
@@ -19,9 +20,16 @@ const BLOWS: ReadonlySet<FactName> = new Set([
   'applicationCrashed',
 ]);
 
+/** Before a failover to its replica, it was on the LUNs of what is now the other copy. */
+const lunsAt = ({ vms }: World, vm: VmId, at: SimMs): readonly LunId[] => {
+  if (!Object.hasOwn(vms, vm)) return [];
+  const { luns, replica } = vms[vm];
+  return replica?.lastFailover && replica.lastFailover.at > at ? replica.machine.luns : luns;
+};
+
 /** A virtual machine that is off has no event when it loses these, but cannot start without them. */
-const takesGround = ({ vms, luns }: World, fact: Fact, vm: VmId): boolean => {
-  const own = Object.hasOwn(vms, vm) ? vms[vm].luns : [];
+export const takesGround = (world: World, fact: Fact, vm: VmId, at: SimMs): boolean => {
+  const [{ luns }, own] = [world, lunsAt(world, vm, at)];
   if (faultOf(fact) === 'lunLost') return own.includes(fact.ids.lun!);
   return faultOf(fact) === 'sitePowerLoss' || own.some((id) => luns[id].array === fact.ids.array);
 };
@@ -50,7 +58,7 @@ export const setbacksIn = (world: World) => {
         .filter((it) => it.kind === 'quorumLost')
         .map(({ id }) => chainOf(world.history, id)[0])
         .filter(isDuring),
-      ...losses.filter((fact) => isDuring(fact) && takesGround(world, fact, vm)),
+      ...losses.filter((fact) => isDuring(fact) && takesGround(world, fact, vm, fact.at)),
     ].filter((fact) => faultOf(fact) && !named.includes(fact));
     return [...new Set(faults)].sort((a, b) => a.id - b.id);
   };

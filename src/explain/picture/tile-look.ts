@@ -6,7 +6,8 @@ import type { AppKey } from '../../domain/machines/guests.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { hasColdBootMark, isActive, vmStatus } from '../../domain/machines/vm-status.ts';
 import { blockedIn, clusterDiagnosisIn } from '../../store/blocked.ts';
-import type { DatacenterState, Tables } from '../../store/datacenter-store.ts';
+import type { DatacenterState } from '../../store/datacenter-store.ts';
+import { waitsForDisk } from '../../store/disk-waits.ts';
 import { activityOf, activityText, coldBootText, type Activity } from '../../store/vm-activity.ts';
 import { vmCondition } from '../../store/vm-condition.ts';
 import { formatMB } from '../../format/format.ts';
@@ -100,14 +101,6 @@ const inSentence = (label: string): string =>
   label.replace(/^[A-Z](?![A-Z])/, (first) => first.toLowerCase());
 
 const IO_PAUSED = plain('warning', 'I/O paused', 'Running, waiting for its disk');
-
-/** The diagnosis leaves out the pause in which a volume changes its coordinator, and a drill has no diagnosis of pauses. */
-const waitsForDisk = ({ luns, lastHost }: Vm, tables: Tables): boolean =>
-  luns.some((id) => {
-    const lun = tables.luns.get(id);
-    const access = lun?.access.find(({ host }) => host === lastHost);
-    return access ? access.how === 'waiting' : lun?.mountedOn === lastHost && lun.frozen !== null;
-  });
 
 const failedLook = (vm: Vm, state: DatacenterState): Look => {
   const { blocker } = blockedIn(state, vm.id)!;

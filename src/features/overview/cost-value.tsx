@@ -3,24 +3,24 @@ import { useLiveCost } from '../../client/money.ts';
 import { amountText, NOT_PRICED } from '../../domain/money/amount-text.ts';
 import type { PeriodCost } from '../../domain/money/period-cost.ts';
 import { shownIncident } from '../../domain/outages/incidents.ts';
-import { formatDuration } from '../../format/format.ts';
 import { useClockText, type ClockText } from '../../store/clock.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { LinkButton } from '../../ui/link-button.tsx';
 
-const noteOf = ({ currency, perHour, isGrowing, from, recoveryMs }: PeriodCost, clock: ClockText): string => {
+/** The amount is that of all downtime in a period, so the note names the period and no outage. */
+const noteOf = (cost: PeriodCost, isOpen: boolean, clock: ClockText): string => {
+  const { currency, perHour, isGrowing, from, to, recoveryMs } = cost;
   const rate = amountText(perHour, currency);
   if (isGrowing) return recoveryMs > 0 ? 'services are still recovering' : `${rate} more each hour`;
-  if (perHour > 0) return `other trouble costs ${rate} an hour`;
-  return recoveryMs > 0
-    ? `with ${formatDuration(recoveryMs)} of recovery`
-    : `in the outage of ${clock(from)}`;
+  if (perHour > 0) return `until ${clock(to)}; other trouble costs ${rate} an hour`;
+  if (isOpen) return `all downtime since ${clock(from)}`;
+  return recoveryMs > 0 ? `until services were back at ${clock(to)}` : `from ${clock(from)} to ${clock(to)}`;
 };
 
 export function CostValue({ onOpen }: { onOpen: () => void }) {
   const { data: cost, isOutdated } = useLiveCost(useDatacenter((state) => state));
   const clock = useClockText();
-  const hasIncident = useDatacenter(({ incidents }) => shownIncident(incidents) !== null);
+  const incident = useDatacenter(({ incidents }) => shownIncident(incidents));
   const hasLoss = cost !== undefined && cost.total + cost.perHour > 0;
   return (
     <>
@@ -32,8 +32,10 @@ export function CostValue({ onOpen }: { onOpen: () => void }) {
         {cost ? amountText(cost.total, cost.currency) : '–'}
       </b>{' '}
       <small style={{ visibility: isOutdated ? 'hidden' : undefined }}>
-        {cost && (hasLoss || (hasIncident && cost.isComplete)) && (
-          <LinkButton onClick={onOpen}>{hasLoss ? noteOf(cost, clock) : NOT_PRICED}</LinkButton>
+        {cost && (hasLoss || (incident && cost.isComplete)) && (
+          <LinkButton onClick={onOpen}>
+            {hasLoss ? noteOf(cost, incident?.to === null, clock) : NOT_PRICED}
+          </LinkButton>
         )}
       </small>
     </>

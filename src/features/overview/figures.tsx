@@ -4,6 +4,7 @@ import { useServiceTroubles } from '../../client/services.ts';
 import { downIn } from '../../explain/down.ts';
 import { useIncident } from '../../explain/headline-band.tsx';
 import { weakestOf } from '../../explain/headline.ts';
+import { briefPausesIn } from '../../store/disk-waits.ts';
 import { useClockText } from '../../store/clock.ts';
 import type { ClusterHealth } from '../../store/cluster-health.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
@@ -68,6 +69,7 @@ const comingCount = stableValue(
 );
 const offCount = stableValue((state) => neverStartedIn(state).length);
 const missingCount = stableValue(missingIn);
+const waitingCount = stableValue(briefPausesIn);
 const downCount = stableValue((state) => downIn(state).length);
 
 function Available() {
@@ -75,12 +77,14 @@ function Available() {
   const failed = useDerived(downCount);
   const coming = useDerived(comingCount);
   const off = useDerived(offCount);
+  const waiting = useDerived(waitingCount);
   const { troubled = [] } = useServiceTroubles(useDatacenter((state) => state)) ?? {};
   const services = troubled.filter(({ state }) => state === 'Unavailable').length;
   const planned = useDerived(missingCount) - failed - coming;
   const missing = [
     failed > 0 && `${formatCount(failed)} down`,
     frozen > 0 && `${formatCount(frozen)} frozen`,
+    waiting > 0 && `${formatCount(waiting)} available with I/O paused`,
     planned > 0 && `${formatCount(planned)} in planned downtime`,
     coming > 0 && `${formatCount(coming)} being created`,
     off > 0 && `${formatCount(off)} ${off === vms && serving === 0 ? '' : 'more '}not started`,
@@ -112,6 +116,7 @@ function Waiting({ goTo }: Pick<ViewProps, 'goTo'>) {
   });
   const clock = useClockText();
   const frozen = useDerived(frozenOnly);
+  const areOthersDown = useDerived(missingCount) > 0;
   if (frozen > 0)
     return (
       <Figure
@@ -135,7 +140,7 @@ function Waiting({ goTo }: Pick<ViewProps, 'goTo'>) {
     );
   return (
     <Figure name="Users waited" value={text}>
-      {`${planned ? 'as planned' : 'for machines'}, until ${clock(to)}. `}
+      {`${planned ? 'as planned' : areOthersDown ? 'in the last failure' : 'for machines'}, until ${clock(to)}. `}
       {vm && (
         <LinkButton
           label={`Why was ${vm.name} down?`}

@@ -164,7 +164,7 @@ function StageLine({
     <li className="overview-row">
       <span className="overview-text">
         {text}
-        {isForProtection && <span className="ui-quiet"> (no machine waits for this)</span>}
+        {isForProtection && <span className="ui-quiet"> (restores protection)</span>}
         {risk !== null && (
           <span className="overview-reason">
             <StatusShape status="warning" title="Warning" /> {risk}

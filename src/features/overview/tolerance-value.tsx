@@ -63,7 +63,7 @@ function SpareNodes({ cluster }: Props) {
   if (!state.veiled && !lacksVotes && (isDown || isUpdating))
     return (
       <>
-        <b>–</b> <small>not known {isDown ? 'while machines are down' : 'during updates'}</small>
+        <b>–</b> <small>not known {isDown ? 'while machines are unavailable' : 'during updates'}</small>
       </>
     );
   const count = played ?? Math.max(0, cluster.survives - silent);
@@ -90,10 +90,11 @@ export function ToleranceValue({ cluster }: Props) {
       <b className={up ? 'overview-warning' : 'overview-error'}>{up ? 'Forced' : 'Down'}</b>{' '}
       <small>
         {!up && votes >= need ? (
-          `${stop}; ${votes} of ${total} votes`
+          `${stop}; ${votes} of ${formatQuantity(total, 'vote')}`
         ) : (
           <>
-            {votes} of {total} votes; <Explained word={clusterWord(cluster)}>quorum</Explained> needs {need}
+            {votes} of {formatQuantity(total, 'vote')};{' '}
+            <Explained word={clusterWord(cluster)}>quorum</Explained> needs {need}
           </>
         )}
       </small>

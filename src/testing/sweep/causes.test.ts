@@ -51,6 +51,15 @@ describe('the causes and services of an incident', () => {
     );
   });
 
+  it('given machines that are frozen without their array, when their host is cut off, then the cause names both', () => {
+    const engine = after('replica', () => []);
+    accepted(engine, 'injectFault', { fault: { kind: 'arrayDown', array: 'array:1' } });
+    engine.runUntil(engine.world.now + MINUTE / 2);
+    accepted(engine, 'injectFault', { fault: { kind: 'partition', host: 'host:1' } });
+    wait(engine);
+    for (const { cause } of answer(engine, 'outages', {}).outages) expect(cause).toMatch(/^SAN-A went down/);
+  });
+
   it('given a repaired witness, when a node is lost after any time, then the cause tells the witness if it was still Failed', () => {
     const states = new Set<string>();
     for (let i = 0; i < 12; i += 1) {

@@ -93,10 +93,11 @@ export const ofLostStorage = (world: ReadWorld, vm: Machine, host: HostId, offAt
   }
   const obstacle = storageObstacle(world, vm, host);
   const group = vm.group && world.groups[vm.group];
-  // A failback turns off a machine that cannot be saved, so nobody can tell how long it keeps its memory.
+  // A failback or a drain turns off a machine that cannot be saved, so nobody can tell how long it keeps its memory.
   const mayFailBack = group?.autoFailback && (group.preferredOwners[0] ?? group.owner) !== group.owner;
   const keepsMemory = obstacle?.kind !== 'pool' || obstacle.why !== 'dataLost';
-  const pause = mayFailBack ? { isPaused: true as const } : { offAt };
+  const mayLeave = mayFailBack || vm.queued || world.hosts[host].goingDown !== null;
+  const pause = mayLeave ? { isPaused: true as const } : { offAt };
   return (
     ofClosedVolume(world, vm) ??
     (obstacle && { kind: 'obstacle', obstacle, hosts: [host], others: 0, ...(keepsMemory && pause) })

@@ -9,6 +9,7 @@ import type { World } from '../../kernel/world.ts';
 import { forecastFailover } from '../forecast/site.ts';
 import { MOMENT_MS } from './plan.ts';
 import { diagnose } from '../diagnosis/diagnose.ts';
+import { isOutOfService } from '../diagnosis/warnings/replicas.ts';
 import { forecastReplicas } from '../forecast/replica.ts';
 
 /** The failover is foretold with usual durations, so a lead of a moment proves nothing. */
@@ -40,6 +41,14 @@ export function* siteWayIn(world: World, plan: RecoveryPlan): Sliced<SiteWay | n
   }
   return null;
 }
+
+/** Those that wait for a repair, and could fail over but for a test (R-1811). */
+export const heldByTests = (world: World, plan: RecoveryPlan): VmId[] =>
+  world.nextId.replica === undefined
+    ? []
+    : diagnose(world)
+        .machines.flatMap(({ vms, blocker }) => (isOutOfService(blocker) ? vms : []))
+        .filter((vm) => world.vms[vm].replica?.test && waitingIn(plan).has(vm));
 
 /** A primary that is cut off but still running is left out, because two copies of it would run (R-1817). */
 export function* replicaWayIn(world: World, plan: RecoveryPlan): Sliced<ReplicaWay | null> {

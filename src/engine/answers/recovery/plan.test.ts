@@ -41,7 +41,7 @@ describe('the recovery plan', () => {
         'Install the updates of HVNODE04 on all hosts',
       ],
       outlook: expect.stringMatching(
-        /^One node is enough\. All 16 virtual machines will be back within \d+ min\. Protection will be restored within \d+ min\.$/,
+        /^One node is enough: HVNODE\d+\. All 16 virtual machines will be back within \d+ min\. Protection will be restored within \d+ min\.$/,
       ),
       orders: ['HVNODE02', 'HVNODE01', 'HVNODE03', 'HVNODE04'].map((host) => ({
         at: 9 * MINUTE,

@@ -262,6 +262,9 @@ const resultOf = (protector: Protector, first: readonly Warning[], at: SimMs) =>
     mended,
     left: [...last, ...recurring, ...evictionsIn(play.world, last)],
     mendedAt,
+    endsWithReplicas:
+      mendedAt > at &&
+      [...endedAt].some(([topic, endAt]) => endAt === mendedAt && topic.endsWith('/replica')),
     isNearThreshold: Object.values(groups).some(
       (it) => nearThresholdUntil(it, clusters[it.cluster]) > mendedAt,
     ),
@@ -300,6 +303,7 @@ export function* withProtection(world: World, plan: RecoveryPlan): Sliced<WholeP
       left: warnings,
       mendedAt: plan.at,
       isNearThreshold: false,
+      endsWithReplicas: false,
       disturbed: [],
       quickens: false,
     };

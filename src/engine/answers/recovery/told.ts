@@ -1,6 +1,7 @@
 /** The diagnosis and the recovery plan with their texts, for the API and the command line. */
 import { namingFields } from '../../../domain/actions.ts';
 import {
+  inTestText,
   lostIn,
   outlookText,
   replicaWayText,
@@ -27,7 +28,7 @@ import { wordsIn } from '../diagnosis/words.ts';
 import type { World } from '../../kernel/world.ts';
 import { distinctNameIn, nameIn } from '../../checks/names.ts';
 import { vmsOf } from '../../cluster/resource.ts';
-import { replicaWayIn, siteWayIn } from './other-site.ts';
+import { heldByTests, replicaWayIn, siteWayIn } from './other-site.ts';
 import { planRecovery } from './plan.ts';
 import { withProtection } from './protection.ts';
 import { Rehearsal } from './rehearsal.ts';
@@ -96,6 +97,7 @@ export function* toldPlan(world: World): Sliced<ToldPlan> {
       outlookText({ ...plan, keptDown: stopped }, words),
       failover && failover.text,
       replicaFailover?.text,
+      inTestText(heldByTests(world, plan), words),
     ),
     failover,
     ...(replicaFailover && { replicaFailover }),

@@ -101,7 +101,7 @@ const OF_STORAGE: ReadonlySet<string> = new Set(['array', 'pool', 'lun', 'noPath
 const OF_HOSTS: ReadonlySet<Blocker['kind']> = new Set(['clusterStopped', 'notClustered', 'noOwner', 'site']);
 
 /** Whether the primary has lost its storage or all of its hosts, so that a failover is another way back. */
-const isOutOfService = (blocker: Blocker): boolean =>
+export const isOutOfService = (blocker: Blocker): boolean =>
   blocker.kind === 'obstacle' ? OF_STORAGE.has(blocker.obstacle.kind) : OF_HOSTS.has(blocker.kind);
 
 export const canFailOver = (world: ReadWorld, id: VmId): boolean => {

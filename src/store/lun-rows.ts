@@ -9,6 +9,7 @@ import { arrayFailure } from './array-health.ts';
 import type { ChangedIds, DatacenterState, DatacenterStore, Tables } from './datacenter-store.ts';
 import { followed } from './followed.ts';
 import { useDerived } from './rows.ts';
+import { isApart } from '../domain/sites/reach.ts';
 import { same } from '../domain/same.ts';
 import { storagePaths } from './storage-paths.ts';
 import { isOffline } from '../domain/pools/pool.ts';
@@ -41,6 +42,8 @@ export type LunRow = {
   access: string;
   accessSince: SimMs | null;
   ofPaths: number;
+  /** Its owner is in another site than its array, and storage networks do not span sites. */
+  isApart?: boolean;
   /** Set while one controller of the array has failed. A path leads to both, so it still counts as working. */
   failedController?: string;
   mount: string;
@@ -53,11 +56,11 @@ export type LunRow = {
   isInMaintenance: boolean;
 };
 
-/** Working paths to this LUN: those of its owner, or none if the LUN is lost or hidden from the owner. */
-const lunPaths = (lun: Lun, owner: Host | undefined, up: number, tables: Tables): number =>
-  lun.lost || tables.arrays.get(lun.array)?.down || (owner && lun.unreachableFrom.includes(owner.id))
-    ? 0
-    : up;
+/** Working paths to this LUN: those of its owner, or none if the LUN is gone, hidden from the owner or in another site. */
+const lunPaths = (lun: Lun, owner: Host | undefined, array: StorageArray | undefined): number => {
+  if (!owner || !array || lun.lost || lun.broken || arrayFailure(array)) return 0;
+  return isApart(owner, array) || lun.unreachableFrom.includes(owner.id) ? 0 : storagePaths(owner).up;
+};
 
 type Access = Pick<LunRow, 'access' | 'accessSince'>;
 
@@ -128,6 +131,7 @@ export const lunAccess = (lun: Lun, tables: Tables): Access => {
   if (lun.lost) return says('Not presented to any host', 'lunLost');
   const failure = array && arrayFailure(array);
   if (failure) return says(`${array.name} ${failure}`, arrayFault(array));
+  if (lun.broken) return { access: 'The disk has failed', accessSince: null };
   if (lun.stolen) return says('A host outside the cluster took the reservation', 'reservationStolen');
   if (array?.controllersOut.includes(lun.controller))
     return says(`Waiting for the other controller of ${array.name}`, 'controllerFailover');
@@ -171,8 +175,8 @@ const made = (lun: Lun, { tables, disks, guests }: Parts): LunRow => {
   const node = disk && tables.groups.get(disk.group)?.owner;
   const host = disk ? node && tables.nodes.get(node)?.host : lun.reservedBy;
   const owner = host ? tables.hosts.get(host) : undefined;
-  const paths = storagePaths(owner);
-  const out = tables.arrays.get(lun.array)?.controllersOut;
+  const array = tables.arrays.get(lun.array);
+  const out = array?.controllersOut;
   return {
     id: lun.id,
     name: lun.name,
@@ -183,7 +187,7 @@ const made = (lun: Lun, { tables, disks, guests }: Parts): LunRow => {
     array: lun.array,
     controller: controllerOf(lun),
     ...(lun.inPool && { resiliency: lun.inPool.resiliency, isDegraded: lun.inPool.state === 'degraded' }),
-    arrayName: tables.arrays.get(lun.array)?.name ?? '',
+    arrayName: array?.name ?? '',
     cluster: lun.cluster,
     owner: host ?? null,
     ownerName: owner?.name ?? '',
@@ -194,8 +198,9 @@ const made = (lun: Lun, { tables, disks, guests }: Parts): LunRow => {
     space: lun.space,
     freeMB: lun.sizeMB - lun.usedMB,
     ...lunAccess(lun, tables),
-    paths: lunPaths(lun, owner, paths.up, tables),
-    ofPaths: paths.of,
+    paths: lunPaths(lun, owner, array),
+    ofPaths: storagePaths(owner).of,
+    ...(owner && array && isApart(owner, array) && { isApart: true }),
     ...(out?.length === 1 && { failedController: out[0] }),
     mount: mountOf(lun, tables),
     vms: lun.vms,
@@ -224,7 +229,7 @@ const partsOf = (tables: Tables): Parts => {
 /** The data of a host that the rows of its LUNs show. Its other data change all the time and must not cause updates. */
 const hostText = (host: Host): string => {
   const { up, of } = storagePaths(host);
-  return `${up} ${of} ${host.pathStallUntil}`;
+  return `${up} ${of} ${host.pathStallUntil} ${host.site}`;
 };
 
 type Cache = Parts & {

@@ -85,7 +85,6 @@ export const hasOwnTrouble = (lun: Lun): boolean =>
 const troubleOf = (lun: Lun, tables: Tables): string => {
   const { access } = lunAccess(lun, tables);
   if (access !== '') return access;
-  if (lun.broken) return 'The disk has failed';
   const cutOff = lun.unreachableFrom.flatMap((id) => tables.hosts.get(id)?.name ?? []);
   if (cutOff.length > 0) return `Not reachable from ${cutOff.join(', ')}`;
   if (lun.fillMB > 0) return 'Filled with files';

@@ -36,8 +36,10 @@ const stateBadge = ({ state, access, isDegraded }: LunRow) => {
 };
 
 /** The problem with access, or else why the LUN is not in use. */
-export const accessText = ({ access, state, owner, paths, resiliency, isOfGuests }: LunRow): string => {
+export const accessText = (row: LunRow): string => {
+  const { access, state, owner, paths, resiliency, isOfGuests } = row;
   if (access !== '') return access;
+  if (row.isApart) return `${row.ownerName} has no path to ${row.arrayName}, which is in another site`;
   if (owner !== null && paths === 0 && !resiliency) return 'The owner has no working path';
   if (state === 'Not clustered') return owner === null && !isOfGuests ? 'Not in use' : 'OK';
   return DISK_STATES[state].status === 'ok' ? 'OK' : 'The disk is not online';

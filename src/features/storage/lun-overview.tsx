@@ -38,7 +38,10 @@ function Volume({ row }: { row: LunRow }) {
         { name: 'Use', value: row.use },
         { name: row.resiliency ? 'Storage pool' : 'Array', value: row.arrayName },
         row.resiliency
-          ? { name: 'Resiliency', value: LAYOUTS[row.resiliency].label }
+          ? {
+              name: 'Resiliency',
+              value: LAYOUTS[row.resiliency].label + (row.isDegraded ? ', degraded' : ''),
+            }
           : { name: 'Controller', word: 'controller', value: row.controller },
         {
           name: 'Used',
@@ -65,11 +68,12 @@ function Ownership({ row, goTo }: LunOverviewProps) {
   const nameOf = useNameOf();
   const holder = lun?.reservedBy ?? null;
   const presentedTo = row.cluster ?? row.owner;
+  const presentedText = presentedTo === null ? unpresentedText(row) : nameOf(presentedTo);
   return (
     <PropertyList
       title="Ownership"
       properties={[
-        { name: 'Presented to', value: presentedTo === null ? unpresentedText(row) : nameOf(presentedTo) },
+        { name: 'Presented to', value: lun?.lost ? 'No host' : presentedText },
         {
           name: 'Reservation',
           word: 'reservation',
@@ -126,7 +130,7 @@ const pathsText = ({ kind, owner, paths, ofPaths, resiliency, failedController }
 const mountedOn = (lun: Lun | undefined): HostId[] => {
   if (!lun) return [];
   if (lun.kind !== 'plain') return lun.access.flatMap(({ host, how }) => (how === 'lost' ? [] : [host]));
-  return lun.mountedOn === null ? [] : [lun.mountedOn];
+  return lun.mountedOn === null || lun.frozen?.removed ? [] : [lun.mountedOn];
 };
 
 /** The access problem and, if known, when it began. */
@@ -156,6 +160,7 @@ function ClusterDisk({ row }: { row: LunRow }) {
   const clock = useClockText();
   if (!disk)
     return <PropertyList title="Cluster disk" properties={[{ name: 'State', value: NO_DISK[row.kind] }]} />;
+  const groupWord = group?.kind === 'storage' ? 'availableStorage' : 'group';
   return (
     <PropertyList
       title="Cluster disk"
@@ -163,11 +168,10 @@ function ClusterDisk({ row }: { row: LunRow }) {
         { name: 'Resource', word: 'resource', value: disk.name },
         { name: 'State', value: <StatusBadge {...DISK_STATES[disk.state]} /> },
         { name: 'Since', value: clock(disk.since) },
-        {
-          name: 'Group',
-          word: group?.kind === 'storage' ? 'availableStorage' : 'group',
-          value: group?.name ?? '',
-        },
+        // Windows does not show the group of a shared volume.
+        ...(row.kind === 'csv'
+          ? []
+          : [{ name: 'Group', word: groupWord, value: group?.name ?? '' } as const]),
         { name: 'Owner node', word: 'ownerNode', value: group?.owner ? nameOf(group.owner) : 'None' },
       ]}
     />

@@ -230,4 +230,12 @@ describe('actions', () => {
       'LUN01 has no owner.',
     );
   });
+
+  it('given a lost LUN, then its details do not say that it is presented to its cluster', () => {
+    const { look, lun, engine, runUntil } = opened();
+    accepted(engine, 'injectFault', { fault: { kind: 'lunLost', lun: lun('LUN01') } });
+    runUntil(120_000);
+    look({ selected: lun('LUN01') });
+    expect(valueOf('Presented to')).toBe('No host');
+  });
 });

@@ -11,6 +11,7 @@ import { frozenIn } from '../../engine/answers/diagnosis/diagnose.ts';
 import { blockerOf } from '../../engine/answers/diagnosis/machines.ts';
 import { answer } from '../../engine/answers/queries.ts';
 import type { Engine } from '../../engine/engine.ts';
+import { reaches } from '../../engine/hardware/lun-access.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { diceOf } from '../../engine/testing/dice.ts';
 import type { History } from '../../engine/testing/random-history.ts';
@@ -329,6 +330,10 @@ const ofLun = (row: Shown['luns'][number], world: World): string[] => {
   return untrue(
     {
       'access to a LUN': row.access !== 'OK' || (hasPath && (!disk || disk.state === 'Online')),
+      'paths to a LUN':
+        row.owner === null ||
+        row.resiliency !== undefined ||
+        row.paths > 0 === reaches(world, row.owner, world.luns[row.id]),
       'owner of a LUN': !disk || row.owner === (node ? world.nodes[node].host : null),
     },
     () => `${row.name} shows as ${row.state} on ${row.owner}, with ${row.paths} paths and "${row.access}"`,

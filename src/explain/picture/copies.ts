@@ -55,7 +55,7 @@ export const copiesOf = (pool: Pool, volume: Lun): Map<HostId, Copy>[] => {
     const intact: Omit<Copy, 'part'> =
       current === holders.length
         ? { tone: 'ok', word: '' }
-        : { tone: 'warning', word: current === 1 ? 'Last copy' : 'Needed' };
+        : { tone: 'warning', word: current === 1 ? 'Last copy' : `${current} left` };
     return new Map(
       holders.map((host) => [
         host,

@@ -3,6 +3,7 @@ import type { ClusterDiagnosis, Side } from '../../domain/diagnosis.ts';
 import type { HostId } from '../../domain/ids.ts';
 import type { Cluster } from '../../domain/records/failover-cluster.ts';
 import { countingModel, votersAmong } from '../../domain/clusters/votes.ts';
+import { formatQuantity } from '../../format/format.ts';
 import { clusterDiagnosisIn } from '../../store/blocked.ts';
 import type { DatacenterState, Tables } from '../../store/datacenter-store.ts';
 import { isContested, isGone } from './luns.ts';
@@ -32,7 +33,7 @@ export const sidesOf = ({ id }: Cluster, state: DatacenterState): SidePart[] => 
   if (!diagnosis) return [];
   const { total, need, stop } = diagnosis;
   return sidesIn(diagnosis).map(({ nodes, votes, hasWitness }, i) => {
-    const word = `${votes} of ${total} votes`;
+    const word = `${votes} of ${formatQuantity(total, 'vote')}`;
     const condition = votes >= need && stop === null ? fine(word) : halted(word);
     return {
       ...partOf(partId(id, `side-${i + 1}`), 'side', `Side ${i + 1}`, condition),

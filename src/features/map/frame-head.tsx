@@ -36,7 +36,7 @@ export function FrameHead({ frame: { cluster, title }, brief, opens }: FrameHead
       {health && opens ? (
         <Thing
           id={health.id}
-          label={`Quorum of ${health.name}: ${health.votes} of ${health.total} votes, ${health.need} needed`}
+          label={`Quorum of ${health.name}: ${health.votes} of ${formatQuantity(health.total, 'vote')}, ${health.need} needed`}
           className="map-cluster"
         >
           {votes}
@@ -60,7 +60,7 @@ function Count({
 }) {
   const more = useMore();
   const decision = useDatacenter(({ tables, at }) => more?.decisionText(id, tables, at) ?? '');
-  const count = `${votes} of ${total} votes, ${need} needed`;
+  const count = `${votes} of ${formatQuantity(total, 'vote')}, ${need} needed`;
   if (decision !== '') return <span className="map-count map-name map-busy">{decision}</span>;
   if (isSplit) return <span className="map-count map-name map-warning">Split, not noticed yet</span>;
   if (up && !forced)

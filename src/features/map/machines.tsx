@@ -130,7 +130,7 @@ export function Squares({ row, layout, height }: MachinesProps) {
           ))}
           {news.more > 0 && (
             <span className="ui-muted" aria-hidden="true">
-              and {news.more} above
+              and {news.more} more
             </span>
           )}
         </div>

@@ -2,6 +2,7 @@
 import { Fragment, type ReactNode } from 'react';
 import { countedText } from '../../domain/money/amount-text.ts';
 import { useIncidentCost } from '../../client/money.ts';
+import { useIncident } from '../../explain/headline-band.tsx';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { Figures } from './figures.tsx';
 import { Scenery } from './scenery.tsx';
@@ -42,6 +43,7 @@ const storyCaption = ({ scene, at, figures }: Position): { sentence: string; fig
 /** Without a story, the cost appears beside the other figures once there is an outage. */
 const useCaptionWithCost = (position: Position | null) => {
   const caption = useCaption(position === null);
+  const incident = useIncident();
   const open = useIncidentCost(
     useDatacenter((state) => state),
     position === null,
@@ -55,8 +57,9 @@ const useCaptionWithCost = (position: Position | null) => {
       };
   if (!cost?.amount || caption.figures.length < 2) return caption;
   const isRecovering = !position && open?.recoveryMs;
-  // The open datacenter can have had several outages.
-  const ended = position ? 'cost' : caption.figures[0].isBad ? 'cost so far' : 'last outage cost';
+  // The open datacenter can have had others since: the amount is that of the first figure.
+  const past = `cost of that ${incident?.planned ? 'downtime' : 'outage'}`;
+  const ended = position ? 'cost' : caption.figures[0].isBad ? 'cost so far' : past;
   const label = !cost.isBad ? ended : isRecovering ? 'services recovering' : 'cost so far';
   return {
     ...caption,

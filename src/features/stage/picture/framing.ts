@@ -5,7 +5,7 @@ import { ESX_NAMES, ESX_YEARS } from '../../../domain/vmware/esx.ts';
 import type { HostId } from '../../../domain/ids.ts';
 import type { Camera, Side, StoryRoom } from '../../../domain/runs/story.ts';
 import type { Tables } from '../../../store/datacenter-store.ts';
-import { formatCount } from '../../../format/format.ts';
+import { formatQuantity } from '../../../format/format.ts';
 
 export type Framed = Pick<Frame, 'cluster' | 'hosts'> & { label: string; rooms: StoryRoom[] };
 
@@ -78,7 +78,7 @@ export const framing = (
     {
       ...panel,
       hosts,
-      label: `${panel.label}: ${hosts.length} of all ${formatCount(tables.hosts.size)} hosts`,
+      label: `${panel.label} (${formatQuantity(tables.hosts.size - hosts.length, 'other host')} not shown)`,
     },
   ];
 };

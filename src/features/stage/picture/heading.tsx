@@ -1,6 +1,7 @@
 /** The line above a panel, with its votes and its users, and the rooms with theirs. */
 import { StateShape } from '../../../explain/picture/glyphs.tsx';
 import { partAttributes, TONES } from '../../../explain/picture/part-state.ts';
+import { formatQuantity } from '../../../format/format.ts';
 import { clamp } from '../../../format/numbers.ts';
 import type { ClusterHealth } from '../../../store/cluster-health.ts';
 import { fitting, placed, SHAPE, textWidth, type Rect } from './geometry.ts';
@@ -14,11 +15,12 @@ const CROWD = { least: 4, most: 10, each: 4.7 };
 const LARGE = 1.2;
 
 const verdictsOf = ({ stop, deciding, votes, total, need }: ClusterHealth): string[] => {
-  const count = `${votes} of ${total} votes`;
+  const count = `${votes} of ${formatQuantity(total, 'vote')}`;
   if (stop !== null && votes >= need) return [`${stop}: ${count}`, stop];
   if (deciding)
     return [deciding === 'regroup' ? `Voting: ${need} votes needed` : 'Asking the witness', 'Voting'];
-  return [`${stop === null ? '' : 'Stopped: '}${count}, ${need} needed`, count];
+  const state = stop === 'Starting' ? stop : 'Stopped';
+  return [`${stop === null ? '' : `${state}: `}${count}, ${need} needed`, count];
 };
 
 const SHORT = { working: 'Users work', waiting: 'Users wait' };
@@ -110,9 +112,9 @@ const tallyOf = ({ side }: Room, { rooms, votes, view }: PlacedPanel): string[] 
   const others = rooms.filter((room) => room.side && room.side !== side);
   if (isAboutHeartbeats(view) && votes?.up && others.length === 1 && others[0].label !== '')
     return [`No heartbeat from ${others[0].label}`, 'No heartbeat'];
-  const count = `${side.votes} of ${side.total}`;
+  const count = `${side.votes} of ${formatQuantity(side.total, 'vote')}`;
   const result = side.state === 'fine' ? 'majority' : side.votes < side.need ? 'no majority' : 'stopped';
-  return [`${count} votes: ${result}`, `${count} votes`, count];
+  return [`${count}: ${result}`, count, `${side.votes} of ${side.total}`];
 };
 
 export function Walls({ room, rect, panel }: { room: Room; rect: Rect; panel: PlacedPanel }) {

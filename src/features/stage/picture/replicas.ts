@@ -38,9 +38,15 @@ const arrowOf = (flow: Flow, from: number, to: number, y: number): { wire: Wire;
   };
 };
 
+/** Towards another panel, a side of a split stands for its whole cluster. */
+const hostsAt = ({ panel, room }: End, other: End) =>
+  panel !== other.panel && panel.rooms.some(({ kind }) => kind === 'side') ? panel.hosts : room.hosts;
+
+const siteAt = ({ panel, room }: End) => panel.state.tables.hosts.get(room.hosts[0])?.site;
+
 const between = (left: End, right: End): ReplicaMarks[] => {
   const { panel, rect } = right;
-  const flows = flowsBetween(panel.state.tables, left.room.hosts, right.room.hosts);
+  const flows = flowsBetween(panel.state.tables, hostsAt(left, right), hostsAt(right, left));
   if (flows.length === 0) return [];
   const [from, to] = [left.rect.x + left.rect.w, rect.x];
   if (to - from < textWidth(flows[0].name)) {
@@ -58,7 +64,7 @@ const between = (left: End, right: End): ReplicaMarks[] => {
   const arrows = flows.map((flow, i) => arrowOf(flow, from, to, rect.y + rect.h - (i + 1.3) * FLOW));
   const link = panel.parts.links.find(
     ({ between: ends }) =>
-      left.panel !== panel && ends.every((id) => id === left.room.site?.id || id === right.room.site?.id),
+      left.panel !== panel && ends.every((id) => id === siteAt(left) || id === siteAt(right)),
   );
   const y = Math.max(left.rect.y, rect.y) + 3;
   return [

@@ -5,8 +5,10 @@ import { copiesByHost, replicaNotes } from '../../../explain/picture/replicas.ts
 import { shortName } from '../../../explain/picture/short-names.ts';
 import { lookUp } from '../../../explain/picture/topology.ts';
 import type { Host } from '../../../domain/records/hardware.ts';
+import type { Vm } from '../../../domain/records/virtual-machines.ts';
 import { HOUR } from '../../../domain/units.ts';
 import { usedMemory } from '../../../store/host-memory.ts';
+import { storagePaths } from '../../../store/storage-paths.ts';
 import type { Voter } from '../../../store/voters.ts';
 import { formatMB } from '../../../format/format.ts';
 import type { Status } from '../../../ui/status-badge.tsx';
@@ -43,6 +45,21 @@ const wasRestarted = ({ id, power }: Host, { state: { facts, at } }: PlacedPanel
   facts.findLast(({ kind, ids }) => ids.host === id && (kind === 'hostStarted' || kind === 'hostBooted'))
     ?.kind === 'hostStarted';
 
+/** What is wrong with the connections of a host, for a box that is too narrow for the names of networks. */
+const briefWarning = (host: Host): string[] => {
+  const { up, of } = storagePaths(host);
+  if (up < of) return [up === 0 ? 'No disk path' : `${up} of ${of} paths`];
+  return host.nics.some(({ network, link }) => network !== null && link !== 'up') ? ['Link down'] : [];
+};
+
+/** The worst note, or else only the number: the arrow between the sites tells their health. */
+const replicaTexts = (vms: readonly Vm[] = []): string[] => {
+  const kind = vms.every(({ replica }) => replica!.mode === 'Primary') ? 'Replicas' : 'Copies';
+  return replicaNotes(vms)
+    .slice(0, 1)
+    .flatMap(({ text, short }) => [text, short, `${kind}: ${vms.length}`]);
+};
+
 const standingOf = (host: Host, { look, links, heartbeats }: HostRow, panel: PlacedPanel): Standing => {
   const { state, tone, text } = look;
   const word = look.word ?? text;
@@ -61,7 +78,7 @@ const standingOf = (host: Host, { look, links, heartbeats }: HostRow, panel: Pla
   if (state === 'halted') return { state, tone, words: [text, `On, ${word.toLowerCase()}`, word, 'Stopped'] };
   const [warning] = links.warnings;
   if (state === 'fine' && warning && !isApart)
-    return { state: 'atRisk', tone: TONES.atRisk, words: [warning, 'At risk'] };
+    return { state: 'atRisk', tone: TONES.atRisk, words: [warning, ...briefWarning(host), 'At risk'] };
   if ((state === 'fine' || state === 'planned') && wasRestarted(host, panel))
     return {
       state,
@@ -111,9 +128,7 @@ export const serversOf = (panel: PlacedPanel, voters: readonly Voter[]): Server[
       ...tilesOf(panel, cell),
       name: isNarrow ? shortName(host.name, names) : host.name,
       row,
-      replicas: replicaNotes(copies.get(host.id))
-        .slice(0, 1)
-        .flatMap(({ text, short }) => [text, short]),
+      replicas: replicaTexts(copies.get(host.id)),
       free:
         host.power.kind === 'on'
           ? formatMB(freeMB < 2_048 ? freeMB : Math.floor(freeMB / 1_024) * 1_024)

@@ -1,0 +1,64 @@
+/** What the stage writes where room is short, or where a cluster is not in one piece. */
+import { createElement } from 'react';
+import { renderToStaticMarkup } from 'react-dom/server';
+import { expect, it } from 'vitest';
+import type { Fault } from '../../../domain/faults.ts';
+import { MINUTE } from '../../../domain/units.ts';
+import { createEngine, type Engine } from '../../../engine/engine.ts';
+import { accepted, hostNamed, inject } from '../../../engine/testing/run.ts';
+import { consoleOf } from '../../../explain/testing/datacenter.ts';
+import { voters } from '../../../store/voters.ts';
+import { productDatacenter } from '../../../testing/product-datacenters.ts';
+import { drawingOf, WIDE } from './drawing.ts';
+import { EVERYTHING } from './framing.ts';
+import { Heading } from './heading.tsx';
+import { ServerBox } from './server-box.tsx';
+
+const panelsOf = (engine: Engine) => {
+  const lab = consoleOf(engine);
+  const view = { camera: EVERYTHING, selected: null, newsSince: Infinity, isLive: true };
+  return drawingOf({ state: lab.state(), outage: null, voters: voters(lab.store) }, view, WIDE).panels;
+};
+
+const replicaAfter = (fault: (engine: Engine) => Fault) => {
+  const engine = createEngine(productDatacenter('replica'));
+  inject(engine, fault(engine));
+  engine.runUntil(70 * MINUTE);
+  return panelsOf(engine);
+};
+
+const firstBoxOf = ({ servers }: ReturnType<typeof panelsOf>[number]) =>
+  renderToStaticMarkup(createElement(ServerBox, { server: servers[0] }));
+
+it('given unhealthy replicas, then their host still says that it keeps them', () => {
+  const [, siteB] = replicaAfter(() => ({ kind: 'siteLinkLoss', siteLink: 'siteLink:1' }));
+  expect(firstBoxOf(siteB)).toMatch(/replicas: 2/i);
+});
+
+it('given a narrow host without storage paths, then it says so', () => {
+  const [, siteB] = replicaAfter((engine) => ({ kind: 'hostStorageLoss', host: hostNamed(engine, 'B1') }));
+  expect(firstBoxOf(siteB)).toContain('No disk path');
+});
+
+it.each(['A3', 'B1', 'B3'])(
+  'given that %s is cut off, then the link between the sites keeps its name',
+  (name) => {
+    const panels = replicaAfter((engine) => ({ kind: 'partition', host: hostNamed(engine, name) }));
+    expect(panels.flatMap(({ chips }) => chips.map(({ text }) => text))).toContain('WAN');
+  },
+);
+
+it('given a cluster whose nodes are booting, then it is starting, as in the Overview', () => {
+  const engine = createEngine(productDatacenter('two-sites'));
+  inject(engine, { kind: 'sitePowerLoss' });
+  engine.runUntil(10 * MINUTE);
+  accepted(engine, 'healEverything', {});
+  engine.runUntil(11 * MINUTE);
+  const [panel] = panelsOf(engine);
+  expect(renderToStaticMarkup(createElement(Heading, { panel, each: 1 }))).toContain('Starting: 0 of 5');
+});
+
+it('given hosts that have no room on the stage, then the label counts them', () => {
+  const [{ label, hosts }] = panelsOf(createEngine(productDatacenter('vmware-beside-hyper-v')));
+  expect(label).toContain(`(${5 - hosts.length} other hosts not shown)`);
+});

@@ -66,6 +66,8 @@ export type QuorumOutlook = {
   backAfter: Span | null;
   /** The cluster keeps quorum only because its remaining nodes win the witness. */
   arbitrates?: true | undefined;
+  /** Why the outcome is `unknown`; left out if too much happens. */
+  blurredBy?: 'update' | 'split' | undefined;
 };
 
 /** The worst first. */

@@ -33,6 +33,10 @@ export const STAY_REASONS = [
 ] as const;
 export type StayReason = (typeof STAY_REASONS)[number];
 
+/** Why the cluster passes over a host that is on. `noMember`: it is cut off, or its cluster service does not work. */
+export const BARS = ['notOwner', 'quarantined', 'noMember', 'maintenance', 'paused'] as const;
+export type Barred = { host: HostId; why: (typeof BARS)[number] };
+
 /** What becomes of a virtual machine whose host loses power. */
 export type Restart = {
   vm: VmId;
@@ -49,6 +53,8 @@ export type Restart = {
   phases: OutagePhase[];
   /** Only if it stays down, and for the same one of these reasons whatever chance does. */
   why?: StayReason | undefined;
+  /** Only with `why`, which is not about them: the nodes that could run it, but may not. */
+  barred?: Barred[] | undefined;
   /** Only if it restarts after the cluster has waited for its host, or VMware HA for a heartbeat: for how long. */
   waitMs?: SimMs | undefined;
 };

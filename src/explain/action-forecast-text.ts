@@ -19,7 +19,9 @@ const countText = ({ votes, total, need }: VoteCount): string =>
   `${votes} of ${formatQuantity(total, 'vote')}, ${need} needed`;
 
 const leftText = (count: VoteCount): string =>
-  `${formatQuantity(count.nodes, 'node')} left, ${countText(count)}`;
+  `${formatQuantity(count.nodes, 'node')} left, ${count.total === 1 ? 'with the only vote that counts' : countText(count)}`;
+
+const BLURS = { update: 'while it is being updated', split: 'while its nodes are split' };
 
 /** Follows "1 virtual machine" or "2 virtual machines" that are cut off while they run. They may be unavailable already. */
 export const lossText = (count: number): string => `${count === 1 ? 'loses' : 'lose'} all data in memory`;
@@ -29,7 +31,7 @@ export const offlineText = (volumes: readonly string[]): string =>
   `${listed(volumes)} ${volumes.length === 1 ? 'goes' : 'go'} offline, because the storage pool cannot do without this server now. The virtual machines there are paused at first, and go down unless the storage is back in time.`;
 
 export const quorumOutlookText = (outlook: QuorumOutlook, nameOf: NameOf) => {
-  const { cluster, outcome, count, backAfter, arbitrates } = outlook;
+  const { cluster, outcome, count, backAfter, arbitrates, blurredBy } = outlook;
   const name = nameOf(cluster);
   const after = backAfter && `after ${spanText(backAfter, formatDuration)}`;
   switch (outcome) {
@@ -37,7 +39,7 @@ export const quorumOutlookText = (outlook: QuorumOutlook, nameOf: NameOf) => {
       const risk =
         count!.spare > 0
           ? ''
-          : ` The cluster stops if ${count!.total === 1 && count!.nodes > 1 ? 'the node with the only vote' : 'one more node'} fails.`;
+          : ` The cluster stops if ${count!.total === 1 && count!.nodes > 1 ? 'the node with that vote' : 'one more node'} fails.`;
       return `${name} keeps quorum${arbitrates ? ' after arbitration for the witness' : ''}: ${leftText(count!)}.${risk}`;
     }
     case 'lost': {
@@ -45,8 +47,12 @@ export const quorumOutlookText = (outlook: QuorumOutlook, nameOf: NameOf) => {
       // Nodes that would be enough have no vote.
       const left =
         count && count.nodes < count.need ? `, and has ${formatQuantity(count.nodes, 'node')} left` : '';
+      const lack =
+        count?.total === 1
+          ? 'loses the only vote that counts'
+          : `needs ${count?.need} of ${count?.total} votes${left}`;
       const stops = count
-        ? `${name} loses quorum and stops: it needs ${count.need} of ${formatQuantity(count.total, 'vote')}${left}`
+        ? `${name} loses quorum and stops: it ${lack}`
         : `${name} stops because no active node is left`;
       return `${stops}.\nThe cluster ${after ? `starts again ${after}` : 'stays down'}.`;
     }
@@ -59,7 +65,7 @@ export const quorumOutlookText = (outlook: QuorumOutlook, nameOf: NameOf) => {
     case 'uncertain':
       return `${name} may be without quorum afterward, depending on the timing.`;
     case 'unknown':
-      return `The effect on the quorum of ${name} cannot be predicted.`;
+      return `The effect on the quorum of ${name} cannot be predicted ${blurredBy ? BLURS[blurredBy] : 'because too much happens at once'}.`;
   }
 };
 
@@ -102,13 +108,13 @@ const WORDS: Record<MachineOutcome, Words> = {
     short: 'Stays down',
   },
   keptDown: {
-    one: 'that is down now no longer comes back within an hour',
-    several: 'that are down now no longer come back within an hour',
+    one: 'that would have come back stays down for at least an hour',
+    several: 'that would have come back stay down for at least an hour',
     short: 'Stays down',
   },
   unavailable: {
-    one: 'runs, but is not available to users',
-    several: 'run, but are not available to users',
+    one: 'ends up running, but unavailable to users',
+    several: 'end up running, but unavailable to users',
     short: 'Is unavailable',
   },
   uncertain: {
@@ -139,8 +145,8 @@ const WORDS: Record<MachineOutcome, Words> = {
   },
   moves: { one: 'moves to another node', several: 'move to other nodes', short: 'Moves' },
   delayed: {
-    one: 'that is unavailable now comes back later',
-    several: 'that are unavailable now come back later',
+    one: 'that is unavailable now takes longer to come back',
+    several: 'that are unavailable now take longer to come back',
     short: 'Comes back later',
   },
   sooner: {

@@ -57,11 +57,34 @@ it.each<[string, Partial<Shape>, string]>([
   [
     'a machine that only this node may own',
     { vm: (i) => (i === 0 ? { possibleOwners: ['NODE1'] } : {}) },
-    'VM03 restarts on another node. VM01 stays down, because no other node can take it over.',
+    'VM03 restarts on another node. VM01 stays down, because NODE2 is not a possible owner, and no other node can take it over.',
   ],
   ['no room', { ramMB: 12_288 }, 'stay down, because no other node has enough memory for them.'],
 ])('given %s, then the reason is named', (_, shape, text) => {
   expect(textOf(two(shape), 'NODE1')).toContain(text);
+});
+
+it.each<[string, Partial<Shape>, string]>([
+  ['the only other one', {}, 'because NODE2 is paused, and no other node can take them over.'],
+  [
+    'the only one with room',
+    { nodes: 3, ramMB: 12_288, vm: (i) => (i % 3 === 1 ? { state: 'off' } : {}) },
+    'because NODE2 is paused, and no other node has enough memory for them.',
+  ],
+  ['as full as the other', { nodes: 3, ramMB: 12_288 }, 'because no other node has enough memory for them.'],
+])('given a paused node that is %s, then it is named if it could run the machines', (_, shape, text) => {
+  const engine = two(shape);
+  accepted(engine, 'pauseNode', { host: hostNamed(engine, 'NODE2') });
+  expect(textOf(engine, 'NODE1')).toContain(text);
+});
+
+it('given a booting host, then its own machines that come back later are not called other ones', () => {
+  const engine = createEngine(productDatacenter('two-sites'));
+  inject(engine, { kind: 'sitePowerLoss' });
+  engine.runUntil(10 * MINUTE);
+  accepted(engine, 'healEverything', {});
+  engine.runUntil(11 * MINUTE);
+  expect(textOf(engine, 'HV-A1')).toMatch(/\d virtual machines \(.*\) that are unavailable now take longer/);
 });
 
 it('given a node without machines that run, then only quorum is told', () => {
@@ -77,7 +100,9 @@ it('given a forced membership beside the one with quorum, then no votes are told
   accepted(engine, 'forceQuorum', { host: hostNamed(engine, 'HV-B2') });
   for (const at of [20, 25]) {
     engine.runUntil(at * MINUTE);
-    expect(textOf(engine, 'HV-A1')).toContain('The effect on the quorum of HVCLUSTER01 cannot be predicted.');
+    expect(textOf(engine, 'HV-A1')).toContain(
+      'The effect on the quorum of HVCLUSTER01 cannot be predicted while its nodes are split.',
+    );
   }
 });
 
@@ -101,5 +126,5 @@ it('given that the node that is left has no vote, then it is not counted against
     { cluster: 'cluster:1', outcome: 'lost', count, backAfter: null },
     () => 'C',
   );
-  expect(text).toMatch(/^C loses quorum and stops: it needs 1 of 1\svote\./);
+  expect(text).toMatch(/^C loses quorum and stops: it loses the only vote that counts\./);
 });

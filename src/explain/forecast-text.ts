@@ -1,6 +1,6 @@
 /** The forecast of a power loss, as sentences. */
 import type { ActionForecast } from '../domain/action-forecast.ts';
-import type { Restart, StayReason } from '../domain/forecast.ts';
+import type { Barred, Restart, StayReason } from '../domain/forecast.ts';
 import type { VmId } from '../domain/ids.ts';
 import type { NameOf } from '../domain/outages/fact-text.ts';
 import type { Host } from '../domain/records/hardware.ts';
@@ -19,9 +19,22 @@ export type LostHost = Pick<Host, 'name' | 'cluster' | 'esx'>;
 
 const nodeWord = ({ esx }: LostHost): string => (esx ? 'host' : 'node');
 
+const BAR_TEXTS: Record<Barred['why'], [one: string, several: string]> = {
+  notOwner: ['is not a possible owner', 'are not possible owners'],
+  quarantined: ['is in quarantine', 'are in quarantine'],
+  noMember: ['is not an active member of the cluster', 'are not active members of the cluster'],
+  maintenance: ['is in maintenance mode', 'are in maintenance mode'],
+  paused: ['is paused', 'are paused'],
+};
+
+const barredText = (some: readonly Barred[], nameOf: NameOf): string => {
+  const names = some.map(({ host }) => nameOf(host));
+  return `${listed(names, 3)} ${BAR_TEXTS[some[0].why][some.length === 1 ? 0 : 1]}, `;
+};
+
 /** Completes "… stays down" with a comma and the reason, if there is one. */
 export const becauseText = (
-  why: StayReason | undefined,
+  { why, barred = [] }: Pick<Restart, 'why' | 'barred'>,
   count: number,
   host: LostHost,
   nameOf: NameOf,
@@ -33,11 +46,13 @@ export const becauseText = (
     clusterDown: `${host.cluster ? nameOf(host.cluster) : 'the cluster'} is left without quorum`,
     noAutoStart: 'automatic start is off',
     noHost: `${none} can take ${them} over`,
-    memory: `${none} has enough memory for ${them}`,
+    // VMware HA leaves out hosts in maintenance mode, and those outside its cluster.
+    memory: `${host.esx ? 'no host that VMware HA may use' : none} has enough memory for ${them}`,
     storage: `${none} can use ${their} storage`,
     obstacle: `${none} can start ${them}`,
   };
-  return why ? `, because ${reasons[why]}` : '';
+  const bars = [...Map.groupBy(barred, (one) => one.why).values()].map((some) => barredText(some, nameOf));
+  return why ? `, because ${bars.join('')}${bars.length > 0 ? 'and ' : ''}${reasons[why]}` : '';
 };
 
 const OUTCOMES: readonly Restart['outcome'][] = [
@@ -50,7 +65,7 @@ const OUTCOMES: readonly Restart['outcome'][] = [
 
 /** What becomes of machines with the same outcome and reason, after they have gone down. */
 const fateText = (some: readonly Restart[], host: LostHost, nameOf: NameOf): string => {
-  const [{ outcome, why }] = some;
+  const [{ outcome }] = some;
   const isOne = some.length === 1;
   const isOneHost = isOne || some.every(({ to }) => to !== null && to === some[0].to);
   const restart = isOne ? 'restarts' : 'restart';
@@ -64,14 +79,16 @@ const fateText = (some: readonly Restart[], host: LostHost, nameOf: NameOf): str
     case 'unknown':
       return `${isOne ? 'is' : 'are'} unavailable for a time that cannot be predicted`;
     case 'staysDown':
-      return `${isOne ? 'stays' : 'stay'} down${becauseText(why, some.length, host, nameOf) || ' for at least an hour'}`;
+      return `${isOne ? 'stays' : 'stay'} down${becauseText(some[0], some.length, host, nameOf) || ' for at least an hour'}`;
   }
 };
 
 const ownSentences = (restarts: readonly Restart[], host: LostHost, nameOf: NameOf): string[] => {
   if (restarts.length === 0) return [`No virtual machine loses its memory on ${host.name}.`];
   const sorted = OUTCOMES.flatMap((outcome) => restarts.filter((one) => one.outcome === outcome));
-  const groups = [...Map.groupBy(sorted, ({ outcome, why }) => `${outcome} ${why}`).values()];
+  const groups = [
+    ...Map.groupBy(sorted, ({ outcome, why, barred }) => JSON.stringify([outcome, why, barred])).values(),
+  ];
   const all = machinesText(restarts.length);
   if (groups.length === 1)
     return [`${all} ${lossText(restarts.length)} and ${fateText(restarts, host, nameOf)}.`];
@@ -103,7 +120,7 @@ export const powerLossText = (forecast: ActionForecast, host: LostHost, nameOf: 
   const { refusal, restarts = [], quorum, offline, machines } = forecast;
   if (refusal) return refusalText(refusal).reason;
   const others = (vms: readonly VmId[]) =>
-    `${formatQuantity(vms.length, 'other virtual machine')} (${listed(vms.map(nameOf), 3)})`;
+    `${formatQuantity(vms.length, `${restarts.length > 0 ? 'other ' : ''}virtual machine`)} (${listed(vms.map(nameOf), 3)})`;
   // A power loss is no cure, even if it makes the cluster try again.
   const harmed = machines.filter(({ outcome }) => outcome !== 'recovers' && outcome !== 'sooner');
   return [

@@ -1,6 +1,7 @@
 /** What the forecast for a host that loses power depends on, and how its downtime is written. */
 import { spanText, type Span } from '../domain/forecast.ts';
 import type { HostId } from '../domain/ids.ts';
+import { SECOND } from '../domain/units.ts';
 import type { DatacenterState, Tables } from '../store/datacenter-store.ts';
 import { useDatacenter, useStore } from '../store/hooks.tsx';
 import { formatDuration } from '../format/format.ts';
@@ -26,16 +27,26 @@ const recordsAround = (host: HostId, { tables, versions }: DatacenterState): unk
   return [versions.faults, cluster, nodes, hosts, vms, groups, resources, storage, flows].flat();
 };
 
+/** A narrower range would only show how its ends are rounded. */
+const NARROWEST_MS = 2 * SECOND;
+
 export const useHostLoss = (host: HostId) => {
   const store = useStore();
   const pausedAt = useDatacenter(({ transport, at }) => (transport.mode === 'paused' ? at : null));
   const heartbeatMs = useDatacenter(({ tables }) => clusterOf(host, tables)?.heartbeat.delayMs ?? 0);
   // While the clock runs, the failure can come at any point between two heartbeats.
   const slackMs = pausedAt === null ? heartbeatMs : 0;
+  const hasRange = ({ leastMs, mostMs }: Span) => mostMs - leastMs + 2 * slackMs >= NARROWEST_MS;
   return {
     pausedAt,
+    hasRange,
     records: () => recordsAround(host, store.getState()),
-    downtimeText: ({ ms, leastMs, mostMs }: Span) =>
-      spanText({ ms, leastMs: leastMs - slackMs, mostMs: mostMs + slackMs }, formatDuration),
+    downtimeText: (span: Span) =>
+      hasRange(span)
+        ? spanText(
+            { ms: span.ms, leastMs: span.leastMs - slackMs, mostMs: span.mostMs + slackMs },
+            formatDuration,
+          )
+        : formatDuration(span.ms),
   };
 };

@@ -115,6 +115,10 @@ const quorumOutlook = z.object({
     .literal(true)
     .optional()
     .meta({ description: 'The cluster keeps quorum after arbitration for the witness' }),
+  blurredBy: z.enum(['update', 'split']).optional().meta({
+    description:
+      'Why the outcome is unknown: the cluster is being updated, or is split. Left out if too much happens',
+  }),
 });
 
 const machineOutlook = z.object({

@@ -1,5 +1,6 @@
 /** Forecasts of how long an action takes, and the form in which a client sends back the forecast that it showed. */
 import {
+  BARS,
   STAY_REASONS,
   type Forecast,
   type MigrationParts,
@@ -65,6 +66,13 @@ export const restartSchema = z
       description:
         'Why the virtual machine stays down: it is not highly available, its cluster is down, it does not start automatically, no running host may take it over, or those that may lack memory, cannot use its storage or have another obstacle. Left out if the reason is another one or is not certain',
     }),
+    barred: z
+      .array(z.object({ host: hostId, why: z.enum(BARS) }))
+      .optional()
+      .meta({
+        description:
+          'The nodes that could run a virtual machine that stays down, but are not a possible owner, are in quarantine, are not an active member, are in maintenance mode, or are paused. Left out if there is none',
+      }),
     waitMs: duration.optional().meta({
       description: 'How long the cluster or VMware HA waits for the host before the restart, if it waits',
     }),

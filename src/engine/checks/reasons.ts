@@ -35,10 +35,16 @@ const OF_NODE: Partial<Record<RefusalCode, string>> = {
   'no-common-subnet': 'on another subnet',
 };
 
+/** A node that is cut off is Down for its cluster, but its host is not. */
+const stateOf = (world: ReadWorld, host: HostId, because: RefusalCode): string =>
+  because === 'target-down' && world.hosts[host].power.kind === 'on'
+    ? 'not an active member of the cluster'
+    : (OF_NODE[because] ?? 'not available');
+
 /** Why a machine does not go to a node; the whole sentences of refusals are not there when the simulation starts. */
 export const whyNotTo = (world: ReadWorld, host: HostId, refusal: NonNullable<Check>): string =>
   refusal.field === 'vm'
     ? whyStays(refusal)
     : 'lun' in refusal.facts
       ? `${world.hosts[host].name} cannot reach ${refusal.facts.lun}${refusal.because === 'target-in-other-site' ? ', which is in another site' : ''}`
-      : `${world.hosts[host].name} is ${OF_NODE[refusal.because] ?? 'not available'}`;
+      : `${world.hosts[host].name} is ${stateOf(world, host, refusal.because)}`;

@@ -1,7 +1,7 @@
 /** What the power loss of one host would do. All of it comes from one answer of the engine. */
 import { useActionForecast } from '../../client/action-forecast.ts';
 import type { QuorumOutlook } from '../../domain/action-forecast.ts';
-import type { Restart, Span } from '../../domain/forecast.ts';
+import type { Restart } from '../../domain/forecast.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { powerLossText } from '../../explain/forecast-text.ts';
 import { useHostLoss } from '../../explain/host-loss.ts';
@@ -37,7 +37,7 @@ export function KillOutlook({ host, hasBar }: { host: HostRow; hasBar: boolean }
           )}
         </p>
       )}
-      <Slowest host={host.name} restarts={restarts} hasBar={hasBar} downtimeText={loss.downtimeText} />
+      <Slowest host={host.name} restarts={restarts} hasBar={hasBar} loss={loss} />
     </>
   );
 }
@@ -55,11 +55,11 @@ type SlowestProps = {
   host: string;
   restarts: readonly Restart[];
   hasBar: boolean;
-  downtimeText: (span: Span) => string;
+  loss: ReturnType<typeof useHostLoss>;
 };
 
 /** The downtime of the virtual machine of the host that restarts last. Those of other hosts can take longer. */
-function Slowest({ host, restarts, hasBar, downtimeText }: SlowestProps) {
+function Slowest({ host, restarts, hasBar, loss }: SlowestProps) {
   const nameOf = useNameOf();
   const back = restarts.filter(({ downtime }) => downtime !== null);
   if (back.length === 0) return null;
@@ -69,10 +69,10 @@ function Slowest({ host, restarts, hasBar, downtimeText }: SlowestProps) {
       <Outlook>
         {nameOf(vm)} will be unavailable{' '}
         {back.length > 1 && back.length === restarts.length && `the longest of those on ${host}, `}for{' '}
-        <strong>{downtimeText(downtime!)}</strong>.
+        <strong>{loss.downtimeText(downtime!)}</strong>.
       </Outlook>
       {hasBar && <PhaseBar label={`Restart of ${nameOf(vm)}`} phases={phases} />}
-      {hasBar && downtime!.leastMs < downtime!.mostMs && (
+      {hasBar && downtime!.leastMs < downtime!.mostMs && loss.hasRange(downtime!) && (
         <p className="ui-muted">Nine out of ten restarts fall within this range.</p>
       )}
     </>

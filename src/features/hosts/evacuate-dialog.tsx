@@ -29,6 +29,11 @@ export function EvacuateDialog({ host, onClose }: { host: HostRow; onClose: () =
   });
   const title = `${drains ? 'Drain' : 'Evacuate'} ${host.name}`;
   const how = drains ? 'live, those of the highest priority first' : 'one at a time';
+  const record = useEntity('hosts', host.id);
+  const pause = useEntity('nodes', record?.node)?.paused ? 'is already paused' : 'will be paused';
+  const moves = record?.vms.length
+    ? `Its virtual machines move to other nodes ${how}, and each is unavailable only during its own move.`
+    : 'It has no virtual machines.';
   const start = async () => {
     if (await order('evacuateNode', { host: host.id, forecast: emptying.forecast })) onClose();
   };
@@ -40,7 +45,7 @@ export function EvacuateDialog({ host, onClose }: { host: HostRow; onClose: () =
       open
       wide
       onClose={onClose}
-      description={`${host.name} is paused so that nothing new moves to it. Its virtual machines then move to other nodes ${how}, and each is unavailable only during its own move.${drains ? ' Its shared volumes and other roles leave last.' : ''}`}
+      description={`${host.name} ${pause}, so that nothing new moves to it. ${moves}${drains ? ' Its shared volumes and other roles leave last.' : ''}`}
       buttons={
         <>
           <Button onClick={onClose}>Cancel</Button>

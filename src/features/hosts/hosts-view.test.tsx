@@ -355,6 +355,17 @@ describe('actions', () => {
     expect(dialog.queryByText(/This job will fail/)).toBeNull();
   });
 
+  it('given a paused node without machines, then the dialog of an evacuation says both', async () => {
+    const { look, host, engine, runUntil } = opened({ nodes: 2, vmsPerNode: 0 });
+    accepted(engine, 'pauseNode', { host: host('NODE2') });
+    runUntil(1_000);
+    look({ selected: host('NODE2') });
+    fireEvent.click(action('Evacuate node…'));
+    expect(
+      await screen.findByText(/^NODE2 is already paused, .* It has no virtual machines\.$/),
+    ).toBeTruthy();
+  });
+
   it('given a node of 2008, then it is evacuated on the second click, and paused', async () => {
     const { look, host, runUntil } = opened({ nodes: 3, vmsPerNode: 1, jitter: false });
     look({ selected: host('NODE2') });

@@ -24,6 +24,8 @@ import { HORIZON_MS } from '../../engine/answers/forecast/play.ts';
 import { answer } from '../../engine/answers/queries.ts';
 import { fork, restoreEngine, type Engine } from '../../engine/engine.ts';
 import { poolsIn } from '../../engine/hardware/pools.ts';
+import { reaches } from '../../engine/hardware/lun-access.ts';
+import { startFailure } from '../../engine/hyperv/start-checks.ts';
 import { factsSince } from '../../engine/kernel/history.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import type { Dice } from '../../engine/testing/dice.ts';
@@ -201,6 +203,21 @@ const isReason = ({ vm: id, why }: Restart, { vms, hosts, groups, clusters }: Wo
   return why === undefined || (why === 'clusterDown') === isClusterDown;
 };
 
+/** "No other node has enough memory" is untrue if one that is on, reaches the disks and has the room is not named. */
+const overlooked = ({ vm: id, why, barred = [] }: Restart, world: World): string[] => {
+  const vm = world.vms[id];
+  if (vm.group === null || (why !== 'memory' && why !== 'noHost')) return [];
+  return world.clusters[world.groups[vm.group].cluster].nodes
+    .map((node) => world.hosts[world.nodes[node].host])
+    .filter(
+      (host) =>
+        !barred.some((one) => one.host === host.id) &&
+        vm.luns.every((lun) => reaches(world, host.id, world.luns[lun])) &&
+        startFailure(world, vm, host) === null,
+    )
+    .map(({ name }) => `${vm.name} stays down for the reason ${why}, but ${name} could run it`);
+};
+
 const ofRestart = (told: Restart, { world, courses }: Observed): string[] => {
   const { vm, outcome, to, downtime, why } = told;
   if (outcome === 'unknown' || !courses.has(vm)) return [];
@@ -210,6 +227,7 @@ const ofRestart = (told: Restart, { world, courses }: Observed): string[] => {
     : { outcome: isActive(phase) ? 'unreachable' : 'staysDown', ms: null, to: vmHost(phase) };
   return [
     ...differs(name, { outcome, ms: downtime?.ms ?? null, to }, happened),
+    ...overlooked(told, world),
     ...(outcome === 'staysDown' && !isReason(told, world)
       ? [`${name} does not stay down for the reason ${why}`]
       : []),

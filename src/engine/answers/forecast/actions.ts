@@ -118,7 +118,10 @@ export function* forecastAction(world: World, planned: PlannedAction): Sliced<Ac
   );
   return {
     refusal: null,
-    quorum: cluster && isBlurred ? { cluster, outcome: 'unknown', count: null, backAfter: null } : seen,
+    quorum:
+      cluster && isBlurred
+        ? { cluster, outcome: 'unknown', count: null, backAfter: null, blurredBy: 'update' }
+        : seen,
     ...(planned.action === 'nodePowerLoss'
       ? yield* withRestarts(world, planned.host, machines, endings[0])
       : { machines }),

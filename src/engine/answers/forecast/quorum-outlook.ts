@@ -35,7 +35,7 @@ const countAtStop = (facts: readonly Fact[], down: Fact): VoteCount | null => {
 };
 
 type Watched = Ending & { whileAway: VoteCount | null };
-type Seen = Pick<QuorumOutlook, 'outcome' | 'count'> & { backMs: number | null };
+type Seen = Pick<QuorumOutlook, 'outcome' | 'count' | 'blurredBy'> & { backMs: number | null };
 
 /** Whether a forced membership runs, or is about to, beside another one. No single count is true of both. */
 const isSplit = ({ clusters, nodes }: World, id: ClusterId): boolean => {
@@ -56,8 +56,9 @@ const seenIn = (world: World, id: ClusterId, { after, facts, isComplete, whileAw
   if (down) return { outcome: 'lost', count: countAtStop(facts, down), backMs };
   // The sides of a partition still compete for the witness, so the winner may be one that is shown without quorum.
   const isContested = componentsOf(world, id).length > 1 && own.some(({ kind }) => kind === 'arbitrationWon');
-  if (!isComplete || isContested || isSplit(world, id))
-    return { outcome: 'unknown', count: null, backMs: null };
+  if (isContested || isSplit(world, id))
+    return { outcome: 'unknown', count: null, backMs: null, blurredBy: 'split' };
+  if (!isComplete) return { outcome: 'unknown', count: null, backMs: null };
   if (component === null) return { outcome: 'staysDown', count: null, backMs };
   const wasUp = world.clusters[id].component !== null;
   // A membership that was forced may have run the cluster with too few votes in between.
@@ -73,7 +74,7 @@ export const quorumOutlook = (
   endings: readonly Watched[],
 ): QuorumOutlook => {
   const all = endings.map((ending) => seenIn(world, cluster, ending));
-  const [{ outcome, count }] = all;
+  const [{ outcome, count, blurredBy }] = all;
   if (all.some((seen) => seen.outcome !== outcome))
     return { cluster, outcome: 'uncertain', count: null, backAfter: null };
   const times = all.flatMap(({ backMs }) => backMs ?? []);
@@ -83,5 +84,12 @@ export const quorumOutlook = (
       facts.some(({ kind, ids }) => kind === 'arbitrationWon' && ids.cluster === cluster),
     );
   const backAfter = times.length === all.length ? spanOf(times) : null;
-  return { cluster, outcome, count, backAfter, ...(arbitrates && { arbitrates }) };
+  return {
+    cluster,
+    outcome,
+    count,
+    backAfter,
+    ...(arbitrates && { arbitrates }),
+    ...(blurredBy && { blurredBy }),
+  };
 };

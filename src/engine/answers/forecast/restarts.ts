@@ -1,13 +1,19 @@
 /** What becomes of each running virtual machine of a host that loses power now. */
 import type { Blocker, Obstacle } from '../../../domain/diagnosis.ts';
 import type { Fact, FactName } from '../../../domain/facts.ts';
-import type { Restart, StayReason } from '../../../domain/forecast.ts';
-import type { HostId, VmId } from '../../../domain/ids.ts';
+import type { Barred, Restart, StayReason } from '../../../domain/forecast.ts';
+import type { GroupId, HostId, NodeId, VmId } from '../../../domain/ids.ts';
 import { phasesOf, stepsOf } from '../../../domain/outages/outage-steps.ts';
 import type { Outage, Vm } from '../../../domain/records/virtual-machines.ts';
 import type { SimMs } from '../../../domain/units.ts';
 import { isActive, isServing, vmHost } from '../../../domain/machines/vm-status.ts';
+import { same } from '../../../domain/same.ts';
 import type { Sliced } from '../../../domain/slices.ts';
+import { memberAbsence } from '../../checks/absence.ts';
+import { obstacleOn } from '../../checks/obstacles.ts';
+import { isPossibleOwner } from '../../cluster/failover-policy.ts';
+import { reaches } from '../../hardware/lun-access.ts';
+import { startFailure } from '../../hyperv/start-checks.ts';
 import { factsSince } from '../../kernel/history.ts';
 import type { World } from '../../kernel/world.ts';
 import { blockerOf } from '../diagnosis/machines.ts';
@@ -50,8 +56,42 @@ const reasonOf = (blocker: Blocker): StayReason | undefined => {
   }
 };
 
+const barOf = (world: World, group: GroupId, id: NodeId): Barred['why'] | null => {
+  const { host, cluster, paused, quarantine } = world.nodes[id];
+  if (!isPossibleOwner(world, group, id)) return 'notOwner';
+  if (quarantine) return 'quarantined';
+  if (world.clusters[cluster].component === null || memberAbsence(world, id) !== null) return 'noMember';
+  if (!paused) return null;
+  return world.hosts[host].maintenance === null ? 'paused' : 'maintenance';
+};
+
+/** A node that is no member has no shared volume mounted, so its paths count instead. */
+const couldRun = (world: World, vm: Vm, host: HostId): boolean =>
+  obstacleOn(world, vm, host) === null ||
+  (vm.luns.every((lun) => reaches(world, host, world.luns[lun])) &&
+    startFailure(world, vm, world.hosts[host]) === null);
+
+/** A diagnosis looks only at the nodes that the cluster would choose from. These are the others that would do. */
+const barredFor = (world: World, vm: Vm, group: GroupId): Barred[] =>
+  world.clusters[world.groups[group].cluster].nodes.flatMap((node) => {
+    const { host } = world.nodes[node];
+    const why = world.hosts[host].power.kind === 'on' && barOf(world, group, node);
+    return why && couldRun(world, vm, host) ? { host, why } : [];
+  });
+
+const OF_HOSTS: readonly StayReason[] = ['noHost', 'memory', 'storage', 'obstacle'];
+
+type Stay = Pick<Restart, 'why' | 'barred'>;
+
+const stayOf = (world: World, vm: Vm): Stay => {
+  const why = reasonOf(blockerOf(world, vm));
+  if (!why) return {};
+  const barred = vm.group !== null && OF_HOSTS.includes(why) ? barredFor(world, vm, vm.group) : [];
+  return { why, ...(barred.length > 0 && { barred }) };
+};
+
 /** A virtual machine at the end of one play, with the events of that play. */
-type End = { vm: Vm; facts: readonly Fact[]; why: StayReason | undefined };
+type End = { vm: Vm; facts: readonly Fact[]; stay: Stay };
 
 const waitOf = (world: World, { vm, facts }: End): SimMs | undefined => {
   const { lastHost } = world.vms[vm.id];
@@ -91,8 +131,8 @@ const restartOf = (world: World, id: VmId, ends: readonly End[]): Restart => {
       return { ...NO_RESTART, vm: id, outcome: 'unreachable', to: isCertain ? to : null };
     }
     const outcome = down === 0 ? 'unknown' : down === ends.length ? 'staysDown' : 'uncertain';
-    const why = ends.every((end) => end.why === ends[0].why) && ends.at(0)?.why;
-    return { ...NO_RESTART, vm: id, outcome, ...(why && { why }) };
+    const isAlike = ends.every(({ stay }) => same(stay, ends[0].stay));
+    return { ...NO_RESTART, vm: id, outcome, ...(isAlike && ends.at(0)?.stay) };
   }
   const downtime = countedSpan(back.map(({ ms }) => ms));
   const usual = back.find(({ ms }) => ms === downtime.ms)!;
@@ -117,7 +157,7 @@ export function* forecastRestarts(world: World, host: HostId): Sliced<Restart[] 
   const { cluster, vms } = world.hosts[host];
   const hit = vms.filter((vm) => isActive(world.vms[vm].phase));
   // Plays that end alike share their reasons. To diagnose each one costs a tenth more among 8,000 machines.
-  const reasons = new Map<string, (StayReason | undefined)[]>();
+  const reasons = new Map<string, Stay[]>();
   const played = yield* samples(
     world,
     {
@@ -134,11 +174,10 @@ export function* forecastRestarts(world: World, host: HostId): Sliced<Restart[] 
         cluster && after.clusters[cluster].component === null,
         left.map((vm) => vm && vmHost(vm.phase)),
       ].join();
-      const whys =
-        reasons.get(ending) ??
-        left.map((vm) => (vm && !isActive(vm.phase) ? reasonOf(blockerOf(after, vm)) : undefined));
-      reasons.set(ending, whys);
-      return left.map((vm, i): End | null => vm && { vm, facts, why: whys[i] });
+      const stays =
+        reasons.get(ending) ?? left.map((vm) => (vm && !isActive(vm.phase) ? stayOf(after, vm) : {}));
+      reasons.set(ending, stays);
+      return left.map((vm, i): End | null => vm && { vm, facts, stay: stays[i] });
     },
   );
   return hit.map((vm, i): Restart => {

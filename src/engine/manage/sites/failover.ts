@@ -3,6 +3,7 @@ import type { CauseId, SiteId, VmId } from '../../../domain/ids.ts';
 import type { SiteFailover } from '../../../domain/sites/failover.ts';
 import { recoveryMs, wholeSeconds, workLostClause } from '../../../domain/sites/outcome-text.ts';
 import { SECOND, type SimMs } from '../../../domain/units.ts';
+import { formatQuantity } from '../../../format/format.ts';
 import { reachesGuest } from '../../hardware/network.ts';
 import type { Ctx, ReadWorld, Rule } from '../../kernel/context.ts';
 import { completeStep, endJob } from '../../vmm/job.ts';
@@ -64,7 +65,11 @@ const tellDone = (ctx: Ctx, site: SiteId, failover: SiteFailover, cause: CauseId
   const ms = recoveryMs(failover);
   const lost = workLostClause(failover.workLostMs!);
   const users = failover.unreached.length > 0 ? ', but users cannot reach all virtual machines' : '';
-  const outcome = lost + (ms === null ? users : `, and users could work again after ${wholeSeconds(ms)}`);
+  const off = `${formatQuantity(failover.leftOff.length, 'virtual machine')} stayed off`;
+  const outcome =
+    failover.leftOff.length > 0
+      ? `${lost}, but ${off}${users && ', and users cannot reach all of the others'}`
+      : lost + (ms === null ? users : `, and users could work again after ${wholeSeconds(ms)}`);
   return ctx.tell(
     'siteFailedOver',
     { site },

@@ -29,6 +29,9 @@ const REQUEST_MS: Record<ClientKind, SimMs> = {
   none: Infinity,
 };
 
+/** ASP.NET ends a session that has had no request for so long. */
+const WEB_SESSION_MS = 20 * MINUTE;
+
 /** e^-x by squaring, because Math.exp may differ between browsers in the last bit. */
 const decay = (x: number): number => {
   let result = 1 / (1 + x / 1_048_576);
@@ -53,8 +56,10 @@ export const brokenIn = (
   { downs, members, from, now }: Losses,
 ): number => {
   if (client === 'none' || role) return 0;
-  const shareOf = ({ memory, since }: Down['cause'], to: SimMs) =>
-    memory ? 1 : brokenShare(client, Math.min(to, now) - since);
+  const shareOf = ({ memory, since }: Down['cause'], to: SimMs) => {
+    const gapMs = Math.min(to, now) - since;
+    return memory || (client === 'browser' && gapMs >= WEB_SESSION_MS) ? 1 : brokenShare(client, gapMs);
+  };
   const kept = new Map<MemberId, number>();
   for (const { cause, to } of downs)
     if (cause.since >= from) kept.set(cause.member, (kept.get(cause.member) ?? 1) * (1 - shareOf(cause, to)));

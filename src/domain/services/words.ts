@@ -88,5 +88,9 @@ export const effectText = (service: Service, stretch: Stretch, now: SimMs, isPar
     : `${effect} This affects ${isPart ? 'up to ' : ''}${Math.max(1, Math.round(100 * lost))} % of its users.`;
 };
 
-export const sessionsText = (lost: number, sessions: number): string =>
-  `Sessions lost: ${formatCount(lost)} of ${formatCount(sessions)}.`;
+/** `isTotal`: the service was unavailable, so the sessions that it kept were of no use either. */
+export const sessionsText = (lost: number, sessions: number, isTotal: boolean): string =>
+  `Sessions lost: ${formatCount(lost)} of ${formatCount(sessions)}.${isTotal && lost < sessions ? ' The others were only interrupted.' : ''}`;
+
+export const respondingText = (servers: readonly string[]): string =>
+  `${listed(servers)} still ${servers.length === 1 ? 'responds' : 'respond'} from outside the clusters.`;

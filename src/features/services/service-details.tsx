@@ -56,7 +56,8 @@ const holdsText = ({ holdsMs }: Need): string => (holdsMs === 0 ? '' : ` (after 
 const redundancyText = ({ machines, split }: ServiceStatus): string => {
   if (machines.length > 1 && !split) return 'Any machine can take over';
   const isClustered = machines.length > 0 && machines.every((id) => id.startsWith('guestCluster:'));
-  return isClustered ? 'Another node of the guest cluster can take over' : 'None';
+  if (isClustered) return 'Another node of the guest cluster can take over';
+  return machines.length > 1 ? 'None: each machine has its own users' : 'None';
 };
 
 function Overview({ service, all, currency, onSelect, goTo }: DetailsProps) {

@@ -35,13 +35,34 @@ describe('the outage of a service', () => {
     expect(told(engine, 'Web shop')).toMatchObject({
       length: 'Unavailable for 30 s so far, degraded for 1 min',
       cause: 'VM-WEB01 was down as planned, and then VM-SQL02 was down as planned',
-      notice: 'Pages fail to load. Sessions lost: 21 of 62.',
+      notice: 'Pages fail to load. Sessions lost: 21 of 62. The others were only interrupted.',
     });
   });
 
   it('given both machines of a service off, then the cause is not one of them', () => {
     const engine = played(['turnOffVm', 'VM-APP01', 0], ['turnOffVm', 'VM-APP02', MINUTE]);
     expect(told(engine, 'Order processing').cause).toBe('VM-APP01 and VM-APP02 are down as planned');
+  });
+
+  it('given web servers that are out of reach for 20 minutes, then their sessions have expired', () => {
+    const paused = ['VM-WEB02', 'VM-WEB03'].map((vm): Step => ['pauseVm', vm, 0]);
+    const engine = played(...paused, ['turnOffVm', 'VM-WEB01', 20 * MINUTE]);
+    expect(told(engine, 'Web shop').notice).toBe('Pages fail to load. Sessions lost: 62 of 62.');
+  });
+
+  it('given two domain controllers that go down in turn, then both are named, and the one that remains', () => {
+    const down: Step[] = [
+      ['pauseVm', 'VM-DC02', MINUTE],
+      ['pauseVm', 'VM-DC01', MINUTE],
+    ];
+    expect(told(played(...down), 'Directory')).toMatchObject({
+      cause: 'VM-DC02 and VM-DC01 are down as planned',
+      notice: 'Redundancy is reduced. DC1 still responds from outside the clusters.',
+    });
+    const back = played(...down, ['resumeVm', 'VM-DC01', 0], ['resumeVm', 'VM-DC02', MINUTE]);
+    expect(told(back, 'Directory').cause).toBe(
+      'VM-DC02 was down as planned, and then VM-DC01 was down as planned',
+    );
   });
 
   it.each(['Order database', 'Order processing', 'Intranet'])(

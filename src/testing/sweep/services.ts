@@ -8,7 +8,7 @@ import { NOT_PRICED } from '../../domain/money/amount-text.ts';
 import { lengthText } from '../../domain/services/length-text.ts';
 import type { Service, Stretch } from '../../domain/services/service.ts';
 import type { ServiceOutage } from '../../domain/services/status.ts';
-import { SECOND, type SimMs } from '../../domain/units.ts';
+import { MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
 import { answer } from '../../engine/answers/queries.ts';
 import { servicesIn } from '../../engine/business/services/defined.ts';
 import { moneyIn } from '../../engine/business/money/figures.ts';
@@ -32,6 +32,8 @@ type Trace = {
 
 /** No request fails in a pause of up to 9 s (docs/services.md). */
 const HARMLESS_MS = 9 * SECOND;
+/** No session outlasts a pause of 20 min. */
+const EXPIRED_MS = 20 * MINUTE;
 const MOST_OUTAGES = 3;
 
 const untrue = (statements: Record<string, boolean>, said: string): string[] =>
@@ -40,8 +42,11 @@ const untrue = (statements: Record<string, boolean>, said: string): string[] =>
 const ofSessions = ({ now, services, outages }: Trace, told: ServiceOutage): boolean => {
   const { machines, client, role, users } = services.find(({ name }) => name === told.name)!;
   const restarted = outages.filter(
-    ({ vm, from, memory }) =>
-      machines.includes(vm) && memory !== 'kept' && from >= told.from && from < (told.to ?? now),
+    ({ vm, from, ms, memory }) =>
+      machines.includes(vm) &&
+      (memory !== 'kept' || Math.min(ms, (told.to ?? now) - from) >= EXPIRED_MS) &&
+      from >= told.from &&
+      from < (told.to ?? now),
   );
   const share = new Set(restarted.map(({ vm }) => vm)).size / machines.length;
   const [, lost, all] = /lost: (\d+) of (\d+)/.exec(told.notice.replaceAll(',', '')) ?? [];
@@ -101,6 +106,11 @@ const ofOutage = (trace: Trace, told: ServiceOutage): string[] => {
         /afterward|so far/.test(length) === (at(Math.min(to, now)) !== undefined),
       'first cause of a service': first?.kind !== 'down' || first.member === told.member,
       ...ofNames(trace, told),
+      'tense of a cause':
+        told.to !== null ||
+        !within.every(({ cause, recovering }) => cause === first && cause.kind === 'down' && !recovering) ||
+        !/^\S+ was \w+$/.test(told.cause),
+      'server that responds': !told.notice.includes(' still respond') || told.unavailableMs === 0,
       'sessions of a service': ofSessions(trace, told),
       'pause of a service':
         losing.length === 0 ||

@@ -1,12 +1,19 @@
 /** The outages of services in words: those in progress, those of a period, and those that one machine caused. */
+import { sentences } from '../../../domain/diagnosis/wording.ts';
 import type { VmId } from '../../../domain/ids.ts';
 import type { FirstCause, Service, Stretch } from '../../../domain/services/service.ts';
 import { brokenIn, sessionsAt } from '../../../domain/services/sessions.ts';
 import type { ServiceOutage, ServiceTroubles, Told } from '../../../domain/services/status.ts';
 import { isUnavailable, recoveryMs, runsOf } from '../../../domain/services/stretches.ts';
 import type { Down, Evidence, Span } from '../../../domain/services/stretches.ts';
-import { causeText, effectText, mostNoticed, sessionsText } from '../../../domain/services/words.ts';
-import { MINUTE, type SimMs } from '../../../domain/units.ts';
+import {
+  causeText,
+  effectText,
+  mostNoticed,
+  respondingText,
+  sessionsText,
+} from '../../../domain/services/words.ts';
+import { MINUTE, SECOND, type SimMs } from '../../../domain/units.ts';
 import { mapInSlices, type Sliced } from '../../../domain/slices.ts';
 import type { World } from '../../kernel/world.ts';
 import { nameIn } from '../../checks/names.ts';
@@ -37,13 +44,35 @@ export const runsIn = (service: Service, all: readonly Stretch[], { lifeOf, down
   });
 };
 
-/** Adds to an effect the sessions that the machines of the run have lost since `from`. */
-const noticeOf = ({ now, datacenter }: World, run: Run, effect: string, from: SimMs) => {
+/** The servers that keep a directory or DNS service running, which no list of virtual machines shows. */
+const respondingIn = ({ servers }: World, { service, downs }: Run, span: Span): string[] =>
+  Object.values(servers)
+    .filter(
+      ({ id, vm, createdAt = 0 }) => vm === null && createdAt <= span.from && service.machines.includes(id),
+    )
+    .filter(({ id }) => !downs.some((it) => it.cause.member === id && overlaps(it, span)))
+    .map(({ name }) => name);
+
+/** Adds to an effect what was left of the service in the stretches `told`, and the sessions that the run has lost since `from`. */
+const noticeOf = (
+  world: World,
+  run: Run,
+  effect: string,
+  { told, from }: { told: Stretch[]; from: SimMs },
+) => {
+  const { now, datacenter } = world;
   const { service, stretches, downs, members } = run;
+  const responding =
+    service.role && told.every(({ lost }) => lost === 0) ? respondingIn(world, run, spanOf(told)) : [];
   const sessions = sessionsAt(service, datacenter.startsAt, Math.max(from, stretches[0].cause.since));
   const sessionsLost = Math.round(sessions * brokenIn(service, stretches, { downs, members, from, now }));
   return {
-    notice: sessionsLost > 0 ? `${effect} ${sessionsText(sessionsLost, sessions)}` : effect,
+    notice: sentences(
+      effect,
+      responding.length > 0 && respondingText(responding),
+      sessionsLost > 0 &&
+        sessionsText(sessionsLost, sessions, service.client === 'browser' && told.some(isUnavailable)),
+    ),
     sessionsLost,
   };
 };
@@ -61,7 +90,7 @@ export const toldOf = (world: World, run: Run): Told => {
     cause: causeText(last, nameIn(world)),
     member: memberOf(last),
     planned: isPlanned(last),
-    ...noticeOf(world, run, effectText(run.service, last, world.now), 0),
+    ...noticeOf(world, run, effectText(run.service, last, world.now), { told: [last], from: 0 }),
   };
 };
 
@@ -83,13 +112,22 @@ export function* serviceTroubles(world: World): Sliced<ServiceTroubles> {
 export const lengthOf = ({ now }: World, stretches: readonly Stretch[]): SimMs =>
   stretches.reduce((sum, { from, to }) => sum + Math.min(to, now) - from, 0);
 
-/** What began the outage, and then what made it worse, if that is something else. */
-const causesText = (world: World, stretches: readonly Stretch[], noticed: Stretch): string => {
-  const [first] = stretches;
-  const before = causesOf(first);
-  const others = causesOf(noticed).filter((it) => !before.some((old) => keyOf(old) === keyOf(it)));
-  if (others.length === 0)
-    return causeText(first, nameIn(world), first !== stretches.at(-1) || first.to <= world.now);
+const isAmong = (causes: readonly FirstCause[], cause: FirstCause): boolean =>
+  causes.some((it) => keyOf(it) === keyOf(cause));
+
+/** What began the outage, and then what made it worse, if that is something else. If all of that lasts, the present cause. */
+const causesText = (world: World, stretches: readonly Stretch[], worst: Stretch): string => {
+  // The length of an outage leaves out less than a second of slowness, too.
+  const first =
+    stretches.find(({ cause, from, to }) => cause.kind !== 'slow' || to - from >= SECOND) ?? worst;
+  // While only redundancy is lost, each further machine that is down makes it worse.
+  const noticed =
+    worst.lost > 0 ? worst : stretches.reduce((a, b) => (causesOf(b).length > causesOf(a).length ? b : a));
+  const [before, last] = [causesOf(first), stretches.at(-1)!];
+  const others = causesOf(noticed).filter((it) => !isAmong(before, it));
+  if (last.to > world.now && [...before, ...others].every((it) => isAmong(causesOf(last), it)))
+    return causeText(last, nameIn(world));
+  if (others.length === 0) return causeText(first, nameIn(world), true);
   const together = others.length > 1 ? others.filter((it) => it.kind === 'down') : undefined;
   const isLater = others.every(({ since }) => before.every((old) => old.since < since));
   return [first, { ...noticed, cause: others[0], together }]
@@ -119,7 +157,7 @@ const outageOf = (world: World, whole: Run, period: Span): ServiceOutage => {
     cause: causesText(world, stretches, noticed),
     member: memberOf(stretches[0]),
     planned: stretches.every(isPlanned),
-    ...noticeOf(world, run, effectText(run.service, noticed, world.now, isPart), from),
+    ...noticeOf(world, run, effectText(run.service, noticed, world.now, isPart), { told: stretches, from }),
     from,
     to: to > world.now ? null : to,
     unavailableMs,

@@ -235,6 +235,7 @@ export type Blocker =
       doing:
         | 'starting'
         | 'stopping'
+        | 'being saved'
         | 'moving'
         | 'transferring'
         | 'being backed up'

@@ -22,7 +22,7 @@ export type Moment = { at: SimMs; text: string };
 /** What kept a virtual machine down for a while. `cluster` is its cluster, if that was stopped. */
 export type Reason = { blocker: Blocker; cluster: ClusterDiagnosis | undefined };
 
-/** The reason that lasted longest for each of these virtual machines, in words that name them. */
+/** A main reason for which these virtual machines were down, in words that name them. */
 export type SharedReason = { names: string[]; text: string };
 
 /** Only the part of an outage that is inside the period counts. */
@@ -43,7 +43,7 @@ export type MachineDowntime = {
   wasShutDown?: true;
   /** A failure keeps it down at the end of the period, even if its downtime began as planned. */
   isStuck?: true;
-  /** The cause of the longest outage comes first. */
+  /** The cause of the longest outage comes first, even if a part of that outage is before the period. */
   causes: string[];
   /** What kept it down longest, whatever the cause was. Empty if its downtime was too short to be diagnosed. */
   reason: string;
@@ -64,7 +64,7 @@ export type Report = Pick<Scenario, 'name' | 'startsAt' | 'seed' | 'timing' | 'c
     | undefined;
   /** Those of the machines with the longest downtime first. */
   reasons: SharedReason[];
-  /** The warnings of the diagnosis at the end of the period, the worst first. */
+  /** At the end of the period: stopped clusters, faults without a warning, and the warnings, the worst first. */
   warnings: string[];
   /** The longest outages with their events and all reasons of their machines, from which the changes to try are chosen. */
   longest: { vm: VmId; outage: ExplainedOutage; causes: Fact[]; recovery: Fact[]; reasons: Reason[] }[];

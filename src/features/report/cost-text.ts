@@ -15,7 +15,9 @@ export const costText = (cost: PeriodCost): string => {
   const parts = PARTS.filter(([part]) => cost[part] >= 0.5).map(([, words]) => words);
   const amount = countedText(cost.total, cost.currency, cost.isComplete);
   const recovery =
-    cost.recoveryMs >= SECOND ? `, counted until ${formatDuration(cost.recoveryMs)} after the period` : '';
+    cost.recoveryMs >= SECOND
+      ? `, including the ${formatDuration(cost.recoveryMs)} after the period in which services were still recovering`
+      : '';
   return `The downtime cost ${amount}${parts.length > 0 ? ` in ${listed(parts)}` : ''}${recovery}.`;
 };
 

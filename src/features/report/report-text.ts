@@ -6,6 +6,7 @@ import { otherwiseText, type Staying } from '../../domain/runs/staying.ts';
 import { sentences } from '../../domain/diagnosis/wording.ts';
 import { MODEL_NAMES } from '../../domain/clusters/quorum.ts';
 import type { MachineDowntime, NoLink, Report, TotalSaving } from '../../domain/outages/report.ts';
+import { can } from '../../domain/versions.ts';
 import { momentText, type ClockText } from '../../store/clock.ts';
 import { formatCount, formatDuration, formatQuantity } from '../../format/format.ts';
 import { COST_ASSUMED, costText } from './cost-text.ts';
@@ -69,9 +70,9 @@ const downtime = ({ machines }: Report, clock: ClockText, causes = causeCells(ma
 const stayedDown = ({ reasons }: Report): Omit<Section, 'title'> => ({
   items: reasons.slice(0, MOST_REASONS).map(({ text }) => text),
   note: sentences(
-    'For each machine, this names the reason that lasted longest, even if it is over, and anything that still blocked the machine at the end.',
+    'Some of these reasons may be over. Where several things blocked a machine at the same time, only one of them may be named.',
     reasons.length > MOST_REASONS &&
-      `Not listed: ${formatQuantity(reasons.length - MOST_REASONS, 'more reason')}. The CSV file has all.`,
+      `Not listed: ${formatQuantity(reasons.length - MOST_REASONS, 'more reason')}. The CSV file has one for each machine.`,
   ),
 });
 
@@ -98,7 +99,9 @@ const figuresText = ({ left, right, differsBefore, staying: { saved, either } }:
   if (saved.length > 0)
     return `instead of staying down, ${otherwiseText(saved, formatQuantity(saved.length, 'virtual machine is', 'virtual machines are'))}.`;
   const over = either > 0 ? 'the virtual machines that come back' : 'all virtual machines';
-  if (differsBefore || left.isStillDown || right.isStillDown) return 'less downtime.';
+  if (differsBefore) return 'less downtime (no figure, because the change also affects earlier outages).';
+  if (left.isStillDown || right.isStillDown)
+    return 'less downtime (no figure, because downtime continues after the period).';
   return `less downtime, summed over ${over}: ${right.downtimeMs === 0 ? 'none' : formatDuration(right.downtimeMs)} instead of ${formatDuration(left.downtimeMs)}.`;
 };
 
@@ -107,9 +110,16 @@ const stillDownText = ({ lost: { length } }: Staying): string | false =>
   length > 0 &&
   `${formatQuantity(length, 'virtual machine stays', 'virtual machines stay')} down only with this change.`;
 
-const savingText = (saving: TotalSaving): string =>
+/** A cluster that has live migration needs no other version for it. */
+const phraseOf = ({ change }: TotalSaving, clusters: Report['clusters']): string =>
+  change.kind === 'liveMigration' &&
+  clusters.some(({ name, os }) => name === change.name && can(os ?? DEFAULT_OS, 'liveMigration'))
+    ? `With live migration instead of quick migration in ${change.name}`
+    : changePhrase(change);
+
+const savingText = (saving: TotalSaving, clusters: Report['clusters']): string =>
   sentences(
-    `${changePhrase(saving.change)}: ${figuresText(saving)}`,
+    `${phraseOf(saving, clusters)}: ${figuresText(saving)}`,
     stillDownText(saving.staying),
     saving.refused > 0 &&
       `${formatQuantity(saving.refused, 'action')} ${was(saving.refused)} refused with this change.`,
@@ -120,19 +130,22 @@ const noHelpText = (savings: readonly TotalSaving[]): string => {
   if (savings.every(({ staying }) => staying.either === 0)) return 'No tested change helps.';
   return savings.some(({ left }) => left.downtimeMs > 0)
     ? 'No tested change helps the virtual machines that come back.'
-    : 'No tested change ends the outage.';
+    : 'No tested change to the design would have ended the outage.';
 };
 
-const helped = (savings: readonly TotalSaving[]): Omit<Section, 'title'> => {
+const helped = (savings: readonly TotalSaving[], { clusters }: Report): Omit<Section, 'title'> => {
   const useful = savings.filter(helps);
   const useless = new Set(savings.map(({ change }) => change.kind));
   for (const { change } of useful) useless.delete(change.kind);
   return {
-    items: useful.length === 0 ? [noHelpText(savings)] : useful.slice(0, MOST_CHANGES).map(savingText),
+    items:
+      useful.length === 0
+        ? [noHelpText(savings)]
+        : useful.slice(0, MOST_CHANGES).map((it) => savingText(it, clusters)),
     note: sentences(
       useless.size > 0 &&
         `${useful.length === 0 ? 'Tested' : 'Also tested'}: ${Array.from(useless, (kind) => CHANGES[kind].label).join('; ')}.`,
-      'The history was run again with one change at a time, and downtime was counted in the same period. A virtual machine stays down if it is not back 10 minutes after the period without new actions.',
+      'Each change was made before the history began, with all faults and actions repeated, and downtime was counted in the same period. A virtual machine stays down if it is not back 10 minutes after the period without new actions.',
     ),
   };
 };
@@ -168,7 +181,7 @@ export const reportText = (report: Report, savings: readonly TotalSaving[] | nul
       : [
           {
             title: 'What would have helped',
-            ...(savings ? helped(savings) : { note: 'Testing changes…' }),
+            ...(savings ? helped(savings, report) : { note: 'Testing changes…' }),
           },
         ]),
   ];

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Change } from '../../domain/runs/changes.ts';
 import type { MachineDowntime, Report } from '../../domain/outages/report.ts';
 import type { Job } from '../../domain/records/management.ts';
+import { PRODUCT_DATACENTERS } from '../../testing/product-datacenters.ts';
 import { failedLater } from './failed-later.ts';
 import { readPeriod } from './periods.ts';
 import { csvOf, markdownOf } from './report-files.ts';
@@ -71,9 +72,34 @@ describe('the files of a report', () => {
       waitMs: 20_000,
     };
     expect(reportText({ ...report, incident }, []).summary).toContain(
-      '1 was still down at the end. Users have been waiting 20 s for it. The longest downtime was 1 min 30 s (SQL01).',
+      '1 was still down at the end. Users have been waiting 20 s for it. SQL01 had the most downtime: 1 min 30 s.',
     );
   });
+
+  it('given downtime that is a sum, then the summary says so', () => {
+    expect(reportText({ ...report, machines: [web] }, []).summary).toContain('for 30 s in 2 outages.');
+  });
+
+  it('given a saving without a figure, then it says why', () => {
+    const one = saving({ kind: 'serverCore' }, 0);
+    const savings = [
+      { ...one, differsBefore: true },
+      { ...one, left: { ...one.left, isStillDown: true } },
+    ];
+    expect(markdownOf(reportText(report, savings), '')).toMatch(/earlier outages\)\.\n.*after the period\)/);
+  });
+
+  it.each([
+    ['2008', 'With live migration (2008 R2 or later) in C:'],
+    ['2022', 'With live migration instead of quick migration in C:'],
+  ] as const)(
+    'given a cluster with %s, then live migration names a version only if it needs one',
+    (os, text) => {
+      const clusters = [{ ...PRODUCT_DATACENTERS[0].clusters[0], name: 'C', os }];
+      const savings = [saving({ kind: 'liveMigration', name: 'C' }, 0)];
+      expect(markdownOf(reportText({ ...report, clusters }, savings), '')).toContain(text);
+    },
+  );
 
   it('given only changes that save next to nothing, then the report says that none helps', () => {
     const text = markdownOf(reportText(report, [saving({ kind: 'serverCore' }, 119_000)]), '');
@@ -81,7 +107,7 @@ describe('the files of a report', () => {
   });
 
   it.each([
-    [0, 'No tested change ends the outage.'],
+    [0, 'No tested change to the design would have ended the outage.'],
     [120_000, 'No tested change helps the virtual machines that come back.'],
   ])(
     'given machines that stay down and %d ms of others, then only what was compared is judged',

@@ -15,11 +15,15 @@ export const downtimeOf = ({ downtimeMs, lastBackAt }: MachineDowntime): string 
 
 const forUpTo = (count: number, length: string): string => `for ${count === 1 ? '' : 'up to '}${length}`;
 
+/** The downtime of a machine is the sum of its outages. */
+const totalOf = (machine: MachineDowntime): string =>
+  downtimeOf(machine) + (machine.outages > 1 ? ` in ${formatQuantity(machine.outages, 'outage')}` : '');
+
 /** Without an incident, all outages of the period count. */
 const leadOf = ({ machines, vms, incident }: Report): string => {
   const count = incident?.vms.length ?? machines.length;
   const who = `${formatCount(count)} of ${formatQuantity(vms, 'virtual machine')} ${was(count)} unavailable`;
-  if (!incident) return `${who} ${forUpTo(count, downtimeOf(machines[0]))}.`;
+  if (!incident) return `${who} ${forUpTo(count, totalOf(machines[0]))}.`;
   const others = machines.length - count;
   return sentences(
     incident.unavailable.length > 0
@@ -40,8 +44,7 @@ const stillWaitingText = (
   const whom = down === 1 ? ' for it' : ' for them';
   return sentences(
     `Users have been waiting ${formatElapsed(waitMs)}${isPart ? whom : ''}.`,
-    longest.downtimeMs >= waitMs + SECOND &&
-      `The longest downtime was ${downtimeOf(longest)} (${longest.name}).`,
+    longest.downtimeMs >= waitMs + SECOND && `${longest.name} had the most downtime: ${totalOf(longest)}.`,
   );
 };
 
@@ -50,10 +53,12 @@ const outagesText = (report: Report): string => {
   if (machines.length === 0) return 'No virtual machine had an outage in this period.';
   const down = machines.filter(({ lastBackAt }) => lastBackAt === null).length;
   const isPlanned = machines.every((it) => it.plannedMs === it.downtimeMs && it.plannedMs > 0 && !it.isStuck);
+  const hasOthers = machines.length > (incident?.vms.length ?? Infinity);
   return sentences(
     leadOf(report),
     isPlanned && 'All downtime was planned.',
-    down > 0 && `${formatCount(down)} ${was(down)} still down at the end.`,
+    down > 0 &&
+      `${hasOthers ? `Of all ${formatCount(machines.length)}, ` : ''}${formatCount(down)} ${was(down)} still down at the end.`,
     incident && incident.unavailable.length > 0 && stillWaitingText(incident, machines[0], down),
   );
 };

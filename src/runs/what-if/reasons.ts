@@ -137,11 +137,11 @@ export class Reasons {
 
   /** A parked role has stored the name of its rival as text. Call it once, after the run. */
   rename(renamed: (text: string) => string): void {
-    for (const tally of [...this.#tallies.values()].flatMap((own) => [...own.values()])) {
-      const { blocked } = tally.finding;
-      if (blocked.blocker.kind !== 'parked') continue;
-      const blocker = { ...blocked.blocker, by: renamed(blocked.blocker.by) };
-      tally.finding = { ...tally.finding, blocked: { ...blocked, blocker } };
+    const tallies = [...this.#tallies.values()].flatMap((own) => [...own.values()]);
+    for (const finding of new Set([...tallies.map((it) => it.finding), ...this.#sample.findings.values()])) {
+      const { blocker } = finding.blocked;
+      if (blocker.kind === 'parked')
+        finding.blocked = { ...finding.blocked, blocker: { ...blocker, by: renamed(blocker.by) } };
     }
   }
 
@@ -156,11 +156,18 @@ export class Reasons {
     return longest ? textOf(longest, [vm], this.#words()) : '';
   }
 
-  /** The longest reason of a virtual machine, and the one that still holds it at the end, which a reader has to act on. */
+  /**
+   * The longest reason of a virtual machine, and the one that still holds it at the end, which a reader has to act on. A
+   * diagnosis has one blocker at a time, so trouble that counts half as long may have lasted longer behind another one.
+   */
   #told(vm: VmId): Finding[] {
-    const longest = this.#ranked(vm).slice(0, 1);
+    const main = this.#tallied(vm)
+      .filter(
+        ({ ms, finding }, i, [longest]) => i === 0 || (isTrouble(finding.blocked) && 2 * ms >= longest.ms),
+      )
+      .map(({ finding }) => finding);
     const last = this.isStuck(vm) && this.#sample.findings.get(vm);
-    return last && last.kind !== longest.at(0)?.kind ? [...longest, last] : longest;
+    return last && main.every(({ kind }) => kind !== last.kind) ? [...main, last] : main;
   }
 
   /** The reasons of these virtual machines, each told once for all that share it. */
@@ -195,10 +202,12 @@ export class Reasons {
     return { nameOf: nameIn(this.#world), now: this.#period.to, clock: String, isPast: true };
   }
 
+  #tallied(vm: VmId): Tally[] {
+    return [...(this.#tallies.get(vm)?.values() ?? [])].toSorted((a, b) => b.ms - a.ms);
+  }
+
   #ranked(vm: VmId): Finding[] {
-    return [...(this.#tallies.get(vm)?.values() ?? [])]
-      .toSorted((a, b) => b.ms - a.ms)
-      .map(({ finding }) => finding);
+    return this.#tallied(vm).map(({ finding }) => finding);
   }
 
   /** An outage begins and ends with an event of its virtual machine, so the others are never looked at again. */

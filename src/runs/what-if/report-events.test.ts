@@ -96,3 +96,62 @@ it('given a test failover that was never started, when the site is lost, then th
   const { vms, machines } = reportOf(productDatacenter('replica'), actions, 0, 45 * SECOND);
   expect([machines.length, vms]).toEqual([5, 5]);
 });
+
+it('given a lost LUN, and later a power cut of the same length, then the report has both reasons', () => {
+  const [scenario] = PRODUCT_DATACENTERS;
+  const { luns, name } = createEngine(scenario).world.vms['vm:3'];
+  const actions: JournalEntry[] = [
+    { at: 0, name: 'injectFault', args: { fault: { kind: 'lunLost', lun: luns[0] } } },
+    { at: 20 * MINUTE, name: 'injectFault', args: { fault: { kind: 'sitePowerLoss' } } },
+  ];
+  const { reasons } = reportOf(scenario, actions, 0, 40 * MINUTE);
+  expect(reasons.filter(({ names }) => names.includes(name)).map(({ text }) => text)).toEqual([
+    expect.stringMatching(/The datacenter had no power\.$/),
+    expect.stringMatching(/^No host could reach /),
+  ]);
+});
+
+it.each([
+  [{ kind: 'sitePowerLoss' }, 'the datacenter'],
+  [{ kind: 'siteLoss', site: 'site:1' }, 'Site A'],
+] as const)('given %j, when the power fault of a host ends, then it has no power yet', (fault, around) => {
+  const actions: JournalEntry[] = [
+    { at: SECOND, name: 'injectFault', args: { fault: { kind: 'nodePowerLoss', host: 'host:1' } } },
+    { at: 2 * SECOND, name: 'injectFault', args: { fault } },
+    { at: 3 * SECOND, name: 'healFault', args: { fault: 'fault:1' } },
+  ];
+  const { moments, warnings } = reportOf(productDatacenter('replica'), actions, 0, 4 * SECOND);
+  expect(moments.at(-1)!.text).toContain(`was repaired, but ${around} still had no power`);
+  expect(warnings[0]).toBe('CLUSTER-A is not running.');
+});
+
+it('given a fault that leads to no warning, then the report still ends with it', () => {
+  const crash: JournalEntry = {
+    at: 0,
+    name: 'injectFault',
+    args: { fault: { kind: 'appCrash', vm: 'vm:1' } },
+  };
+  expect(reportOf(PRODUCT_DATACENTERS[0], [crash], 0, MINUTE).warnings).toEqual([
+    'Still in effect: the application on VM-DC01 crashed.',
+  ]);
+});
+
+it('given a machine that is being saved, then it is not said to be stopping', () => {
+  const save: JournalEntry = { at: 0, name: 'saveVm', args: { vm: 'vm:3' } };
+  expect(reportOf(PRODUCT_DATACENTERS[0], [save], 0, 5 * SECOND).machines[0].reason).toMatch(
+    / was being saved\.$/,
+  );
+});
+
+it('given a backup whose host crashes, then the report says once that it failed', () => {
+  const [scenario] = PRODUCT_DATACENTERS;
+  const { lastHost: host, name } = createEngine(scenario).world.vms['vm:3'];
+  const actions: JournalEntry[] = [
+    { at: 0, name: 'backUpVm', args: { vm: 'vm:3' } },
+    { at: MINUTE, name: 'injectFault', args: { fault: { kind: 'blueScreen', host } } },
+  ];
+  const failures = reportOf(scenario, actions, 0, 2 * MINUTE).moments.filter((it) =>
+    it.text.includes('failed'),
+  );
+  expect(failures.map(({ text }) => text.split(':')[0])).toEqual([`The backup of ${name} failed`]);
+});

@@ -66,16 +66,44 @@ const REPAIRED: Partial<Record<FaultKind, (named: Named) => string>> = {
   dcDown: ({ subject }) => `The directory service on ${subject} was started again`,
 };
 
-const repairText = ({ ids, data }: Fact, nameOf: NameOf): string => {
+/** For a repair: the datacenter or the site around the repaired part, if it still had no power. */
+export type Unpowered = Map<FactId, string | undefined>;
+
+/** These repairs say that something has power or runs again. */
+const NEEDS_POWER = new Set<unknown>(['nodePowerLoss', 'siteLoss', 'arrayDown', 'dcDown']);
+
+export const unpoweredAround = ({ kind, ids, data }: Fact, world: World): string | undefined => {
+  if (kind !== 'faultHealed' || !NEEDS_POWER.has(data!.kind)) return undefined;
+  const faults = Object.values(world.faults).map(({ fault }) => fault);
+  if (faults.some((it) => it.kind === 'sitePowerLoss')) return 'the datacenter';
+  const part = ids.host
+    ? world.hosts[ids.host]
+    : ids.array
+      ? world.arrays[ids.array]
+      : ids.server && world.servers[ids.server];
+  const site = part?.site;
+  return site && faults.some((it) => it.kind === 'siteLoss' && it.site === site)
+    ? nameIn(world)(site)
+    : undefined;
+};
+
+const repairText = ({ ids, data }: Fact, nameOf: NameOf, unpowered?: string): string => {
   const subject = String(data!.subject);
+  const plain = `The fault "${data!.fault}" on ${subject} was repaired`;
+  if (unpowered) return `${plain}, but ${unpowered} still had no power`;
   const [host, array, network] = [ids.host, ids.array, ids.network].map((id) => (id ? nameOf(id) : ''));
   return (
-    REPAIRED[data!.kind as FaultKind]?.({ subject, host, array, network: networkPhrase(network) }) ??
-    `The fault "${data!.fault}" on ${subject} was repaired`
+    REPAIRED[data!.kind as FaultKind]?.({ subject, host, array, network: networkPhrase(network) }) ?? plain
   );
 };
 
-const SAYS_FAILURE = new Set<FactName>(['updateStopped', 'nodeNotEvacuated', 'maintenanceModeNotStarted']);
+const SAYS_FAILURE = new Set<FactName>([
+  'updateStopped',
+  'nodeNotEvacuated',
+  'maintenanceModeNotStarted',
+  'backupFailed',
+  'restoreFailed',
+]);
 
 /** Old jobs and events are dropped, and then the job has only its label. */
 const failureText = ({ ids, data, cause }: Fact, world: World): string => {
@@ -84,17 +112,17 @@ const failureText = ({ ids, data, cause }: Fact, world: World): string => {
   const what = order && order.kind === 'ordered' ? factText(order, nameOf) : data!.what;
   const reason = factOf(world.history, cause);
   if (reason && SAYS_FAILURE.has(reason.kind)) return factSentence(reason, nameOf);
-  return `The job "${what}" failed${reason && reason !== order ? `: ${clauseOf(reason, nameOf)}` : ''}`;
+  return `The job "${what}" failed${reason && reason !== order ? ` because ${clauseOf(reason, nameOf)}` : ''}`;
 };
 
 const clauseOf = (fact: Fact, nameOf: NameOf): string =>
   fact.kind === 'faultInjected' ? causeOf([fact], nameOf)!.text : factText(fact, nameOf);
 
-const textOf = (fact: Fact, world: World): string => {
+const textOf = (fact: Fact, world: World, unpowered?: string): string => {
   const nameOf = nameIn(world);
   if (fact.kind === 'faultInjected') return causeOf([fact], nameOf)!.sentence;
   if (fact.kind === 'clusterDown') return `${nameOf(fact.ids.cluster!)} stopped: no node had quorum`;
-  if (fact.kind === 'faultHealed') return repairText(fact, nameOf);
+  if (fact.kind === 'faultHealed') return repairText(fact, nameOf, unpowered);
   return fact.kind === 'jobFailed' ? failureText(fact, world) : factSentence(fact, nameOf);
 };
 
@@ -146,13 +174,14 @@ type Sources = {
   roots: readonly Fact[];
   notable: readonly Fact[];
   earlier: readonly Earlier[];
+  unpowered: Unpowered;
   machines: readonly MachineDowntime[];
   frozen: Report['frozen'];
 };
 
 /** The first causes of outages are chosen before any other event. */
 export const momentsOf = (
-  { roots, notable, earlier, machines, frozen }: Sources,
+  { roots, notable, earlier, unpowered, machines, frozen }: Sources,
   world: World,
 ): Pick<Report, 'moments' | 'moreMoments'> => {
   const ranked = [...roots, ...notable.toSorted((a, b) => rankOf(a)! - rankOf(b)!)];
@@ -166,7 +195,7 @@ export const momentsOf = (
     .toSorted((a, b) => a.id - b.id)
     .map((fact) => ({
       at: fact.at,
-      text: textOf(fact, world),
+      text: textOf(fact, world, unpowered.get(fact.id)),
     }));
   return {
     moments: [...standing, ...chosen, ...freezeOf(frozen), ...returnsOf(machines)].toSorted(

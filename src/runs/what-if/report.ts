@@ -3,7 +3,6 @@ import { isNeverStarted } from '../../domain/machines/vm-status.ts';
 import type { Change } from '../../domain/runs/changes.ts';
 import type { Measured, Pair } from '../../domain/runs/comparison.ts';
 import { stayingOf } from '../../domain/runs/staying.ts';
-import { toldWarnings } from '../../domain/diagnosis/told-warnings.ts';
 import type { Fact } from '../../domain/facts.ts';
 import type { VmId } from '../../domain/ids.ts';
 import type { MachineDowntime, Period, Report, TotalSaving, VmNames } from '../../domain/outages/report.ts';
@@ -11,8 +10,6 @@ import { MINUTE, type SimMs } from '../../domain/units.ts';
 import type { Engine } from '../../engine/wiring/core.ts';
 import { chainOf, factOf, factsSince } from '../../engine/kernel/history.ts';
 import { nameIn } from '../../engine/checks/names.ts';
-import { warningsIn } from '../../engine/answers/diagnosis/warnings/warnings.ts';
-import { wordsIn } from '../../engine/answers/diagnosis/words.ts';
 import { causeIn, why } from '../../engine/answers/outage-list.ts';
 import { sum } from '../../format/numbers.ts';
 import { plansOf, type History } from './history.ts';
@@ -20,14 +17,22 @@ import { AFTERWARDS_MS, measure } from './prove.ts';
 import { Reasons } from './reasons.ts';
 import { part, Replay, type Plan, type Run, type VmOutage, type Work } from './replay.ts';
 import { Freezes } from './report-freezes.ts';
-import { earlierIn, isNotable, momentsOf, type Earlier } from './report-moments.ts';
+import { earlierIn, isNotable, momentsOf, unpoweredAround } from './report-moments.ts';
+import type { Earlier, Unpowered } from './report-moments.ts';
 import { Names } from './report-names.ts';
+import { warningsAtEnd } from './report-warnings.ts';
 
 const LONGEST_EXPLAINED = 16;
 /** An older cause is named, but the replay does not go back to it. */
 const LONGEST_LEAD_MS = 5 * MINUTE;
 
-type Watched = Run & { notable: Fact[]; earlier: Earlier[]; reasons: Reasons; freezes: Freezes };
+type Watched = Run & {
+  notable: Fact[];
+  earlier: Earlier[];
+  unpowered: Unpowered;
+  reasons: Reasons;
+  freezes: Freezes;
+};
 
 function* runWithEvents(plan: Plan, { from, to }: Period, today: VmNames): Work<Watched> {
   let earlier: Earlier[] = [];
@@ -38,17 +43,21 @@ function* runWithEvents(plan: Plan, { from, to }: Period, today: VmNames): Work<
   const [names, freezes] = [new Names(world, today), new Freezes(world)];
   const work = reasons.run();
   const notable: Fact[] = [];
+  const unpowered: Unpowered = new Map();
   for (;;) {
     const first = world.nextFact;
     const next = work.next();
     if (next.done) {
       reasons.rename(names.apply(notable));
-      return { ...next.value, notable, earlier, reasons, freezes };
+      return { ...next.value, notable, earlier, unpowered, reasons, freezes };
     }
     const facts = factsSince(world.history, first);
     names.follow(facts);
     if (world.now >= from - LONGEST_LEAD_MS) freezes.follow(facts);
     notable.push(...facts.filter(isNotable));
+    // Several repairs can share an instant, and only its end counts.
+    for (const fact of notable.slice(notable.findLastIndex(({ at }) => at < world.now) + 1))
+      unpowered.set(fact.id, unpoweredAround(fact, world));
     yield next.value;
   }
 }
@@ -75,6 +84,7 @@ const machinesOf = ({ world, reasons }: Watched, outages: readonly Counted[], pe
       (causeOf(outage) || 'The cause is no longer stored')
     );
   };
+  const wholeMs = ({ from, to }: Counted) => (to ?? period.to) - from;
   const byVm = new Map<VmId, Counted[]>(outages.map(({ vm }) => [vm, []]));
   for (const outage of outages) byVm.get(outage.vm)!.push(outage);
   return Array.from(byVm, ([vm, own]): MachineDowntime & { vm: VmId } => {
@@ -92,7 +102,7 @@ const machinesOf = ({ world, reasons }: Watched, outages: readonly Counted[], pe
       lostMemory: own.some(({ memory }) => memory === 'lost'),
       ...(own.some(({ memory }) => memory === 'shutDown') && { wasShutDown: true }),
       ...(reasons.isStuck(vm) && { isStuck: true }),
-      causes: [...new Set(own.map(causeText))],
+      causes: [...new Set(own.toSorted((a, b) => wholeMs(b) - wholeMs(a)).map(causeText))],
       reason: reasons.textOf(vm),
     };
   }).toSorted((a, b) => b.downtimeMs - a.downtimeMs);
@@ -124,7 +134,7 @@ const notableFrom = (
 export function* report(history: History, period: Period, names: VmNames = {}): Work<Report> {
   const plans = plansOf(history);
   const run = yield* runWithEvents(plans.original, period, names);
-  const { world, outages, earlier, reasons, freezes } = run;
+  const { world, outages, earlier, unpowered, reasons, freezes } = run;
   const counted = countedIn(outages, period);
   const machines = machinesOf(run, counted, period);
   const roots = counted.flatMap(({ because }) => chainOf(world.history, because).slice(0, 1));
@@ -148,8 +158,8 @@ export function* report(history: History, period: Period, names: VmNames = {}): 
     machines,
     frozen,
     reasons: reasons.sharedBy(machines.map(({ vm }) => vm)),
-    warnings: toldWarnings(warningsIn(world), wordsIn(world)).map(({ text }) => text),
-    ...momentsOf({ roots, notable, earlier, machines, frozen }, world),
+    warnings: warningsAtEnd(world),
+    ...momentsOf({ roots, notable, earlier, unpowered, machines, frozen }, world),
     longest: counted.slice(0, LONGEST_EXPLAINED).flatMap((outage) => {
       const told = why(world, outage);
       return told?.outage ? { ...told, outage: told.outage, reasons: reasons.of(outage.vm) } : [];

@@ -7,7 +7,7 @@ import type { SimMs } from '../../domain/units.ts';
 import { frozenIn } from '../../engine/answers/diagnosis/diagnose.ts';
 import { nameIn } from '../../engine/checks/names.ts';
 import { createEngine, type Engine } from '../../engine/engine.ts';
-import { factsSince } from '../../engine/kernel/history.ts';
+import { factOf, factsSince } from '../../engine/kernel/history.ts';
 import { shownSum } from '../../engine/kernel/shown-sum.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import type { Dice } from '../../engine/testing/dice.ts';
@@ -31,12 +31,12 @@ const STATES: Record<string, (vm: Vm, world: World) => boolean> = {
 
 type Freeze = { vm: VmId; from: SimMs; to: SimMs };
 
-/** `states` has "ID STATE" for each state that a machine had in the period. */
+/** `states` has "ID STATE" for each state that a machine had in the period, and `dark` the instants without power. */
 const watched = ({ scenario, journal }: History, { from, to }: Period) => {
   const engine = createEngine(scenario);
   const { world } = engine;
   const [facts, freezes]: [Fact[], Freeze[]] = [[], []];
-  const [states, repairs] = [new Set<string>(), new Set<SimMs>()];
+  const [states, repairs, dark] = [new Set<string>(), new Set<SimMs>(), new Set<SimMs>()];
   const actions = journal.filter(({ at }) => at <= to);
   for (let first = world.nextFact, isLast = false; !isLast; first = world.nextFact) {
     engine.runUntil(Math.min(to, engine.nextAt() ?? to, actions.at(0)?.at ?? to));
@@ -49,6 +49,7 @@ const watched = ({ scenario, journal }: History, { from, to }: Period) => {
       for (const { vm } of freezes) if (!frozen.has(vm)) thawed.add(vm);
     }
     facts.push(...factsSince(world.history, first));
+    if (Object.values(world.faults).some(({ fault }) => fault.kind === 'sitePowerLoss')) dark.add(now);
     isLast = now === to;
     const until = Math.min(to, engine.nextAt() ?? to, actions.at(0)?.at ?? to);
     for (const vm of frozenIn(world)) {
@@ -60,7 +61,7 @@ const watched = ({ scenario, journal }: History, { from, to }: Period) => {
       for (const [state, has] of Object.entries(STATES))
         if (vm.outage && has(vm, world)) states.add(`${vm.id} ${state}`);
   }
-  return { world, facts, freezes, states, repairs };
+  return { world, facts, freezes, states, repairs, dark };
 };
 
 type Case = ReturnType<typeof watched> & { told: Report; history: History; nameOf: (id: VmId) => string };
@@ -151,7 +152,9 @@ const ofMoments = ({ told: { moments, moreMoments, period }, facts, repairs, wor
   const isTold = (fact: Fact): boolean => {
     if (fact.kind === 'jobFailed')
       return textsAt(fact.at).some((text) =>
-        /^The job .* failed|^The update .* stopped|was not evacuated|did not enter/.test(text),
+        /^The (job|backup|restore) .* failed|^The update .* stopped|was not evacuated|did not enter/.test(
+          text,
+        ),
       );
     if (fact.kind === 'backupRestored' || fact.kind === 'checkpointRestored')
       return textsAt(fact.at).some((text) => text.endsWith('was lost'));
@@ -189,6 +192,47 @@ const ofMoments = ({ told: { moments, moreMoments, period }, facts, repairs, wor
   ];
 };
 
+/** What a moment says of power or of users holds at the end of its instant. */
+const ofClaims = ({ told: { moments }, facts, dark, world }: Case): string[] => {
+  const leavesOff = (at: SimMs) =>
+    facts.some(({ kind, ids, ...fact }) => {
+      const failover = kind === 'siteFailedOver' && fact.at === at && world.sites[ids.site!].failover;
+      return failover && failover.startedAt <= at && failover.leftOff.length > 0;
+    });
+  return moments.flatMap(({ at, text }) =>
+    (/^Power was restored|was turned on again$/.test(text) && dark.has(at)) ||
+    (text.includes('users could work again') && leavesOff(at))
+      ? `claim of an event: ${text}`
+      : [],
+  );
+};
+
+/** A fault that is in effect, or a cluster that has stopped, is never without a warning. */
+const ofWarnings = ({ told: { warnings }, world }: Case): string[] => [
+  ...(warnings.length === 0 &&
+  Object.values(world.faults).some(({ because }) => factOf(world.history, because))
+    ? ['warning in the report: a fault is in effect']
+    : []),
+  ...Object.values(world.clusters).flatMap(({ name, component }) =>
+    differs(
+      'warning in the report',
+      [name, warnings.includes(`${name} is not running.`)],
+      [name, !component],
+    ),
+  ),
+];
+
+/** The duration that a migration reports is the time between its events, to a tenth of a second. */
+const ofMigrations = ({ facts }: Case): string[] =>
+  facts.flatMap(({ kind, at, ids, data }) => {
+    const start =
+      kind === 'liveMigrationCompleted' &&
+      facts.find((it) => it.kind === 'liveMigrationStarted' && it.ids.migration === ids.migration);
+    return start
+      ? differs('length of a migration', data!.seconds, Math.round((at - start.at) / 100) / 10)
+      : [];
+  });
+
 /** Checks a random period, as if a random virtual machine had been renamed after it. */
 export const untrueInReport = ({ world }: Engine, dice: Dice, history: History): string[] => {
   const { scenario, journal } = history;
@@ -209,7 +253,9 @@ export const untrueInReport = ({ world }: Engine, dice: Dice, history: History):
   const former =
     renamed && !isKept && new RegExp(`.{0,60}(?<![\\w-]|LUN )${renamed.name}(?![\\w-]).{0,20}`).exec(texts);
   return [
-    ...[ofPresent, ofMachines, ofFreezes, ofReasons, ofMoments].flatMap((check) => check(one)),
+    ...[ofPresent, ofMachines, ofFreezes, ofReasons, ofMoments, ofClaims, ofWarnings, ofMigrations].flatMap(
+      (check) => check(one),
+    ),
     ...(former ? [`former name: ${former[0]}`] : []),
   ];
 };

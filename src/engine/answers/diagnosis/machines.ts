@@ -37,7 +37,8 @@ const doingOf = (world: ReadWorld, { phase, migration, move, group, backupWork }
   const work = group === null ? null : world.groups[group].work;
   if (migration !== null || (work?.kind === 'goingOffline' && work.to !== null)) return 'moving';
   const step = phase.kind === 'running' ? phase.guest.kind : phase.kind;
-  return step === 'saving' || step === 'stopping' || step === 'shuttingDown' ? 'stopping' : 'starting';
+  if (step === 'saving') return 'being saved';
+  return step === 'stopping' || step === 'shuttingDown' ? 'stopping' : 'starting';
 };
 
 export const blockerOf = (world: ReadWorld, vm: Machine): Blocker => {

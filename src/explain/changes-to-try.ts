@@ -147,11 +147,13 @@ const changesOf = (kinds: Iterable<ChangeKind>, design: Design, arrayId?: ArrayI
 export const changesToTry = (told: Told, vm: Vm, tables: Tables): Change[] => {
   const cause = causeOf(told.causes, nameOfIn(tables));
   const events = [...told.causes, ...told.outage.circumstances, ...told.recovery].map(({ kind }) => kind);
+  const [isStopped, isOutvoted] = [events.includes('clusterDown'), events.includes('quorumLost')];
+  // If the cluster went on, only a minority lost quorum. Other votes would spare this machine by chance at most.
+  const addressed = isStopped ? events : events.filter((kind) => kind !== 'quorumLost');
   const kinds = new Set([
     ...(cause ? ofCause(cause, tables) : []),
-    ...events.flatMap((kind) => BY_EVENT[kind] ?? []),
+    ...addressed.flatMap((kind) => BY_EVENT[kind] ?? []),
   ]);
-  const [isStopped, isOutvoted] = [events.includes('clusterDown'), events.includes('quorumLost')];
   // An evacuated node stays on and keeps its vote, which would pass for a saving.
   if (isStopped || isOutvoted || told.outage.planned) kinds.delete('evacuation');
   // All nodes were lost. An added one has no faults, which would pass for a saving, too.

@@ -157,7 +157,7 @@ const ofProblems = (
   const also = news
     .filter((one) => !alike.includes(one) && (isEffect || one.claim || (one.since ?? 0) > (since ?? 0)))
     .slice(0, 2);
-  const others = problems.length - names.length - also.length;
+  const others = problems.filter((one) => !alike.includes(one) && !also.includes(one));
   return {
     tone: problems[0].severity === 'note' ? 'info' : 'warning',
     sentence: `${listed(names)} ${names.length === 1 ? gist : ofSeveral}.`,
@@ -165,7 +165,9 @@ const ofProblems = (
       why && `${why[0].toUpperCase()}${why.slice(1)}.`,
       names.length === 1 && reason,
       ...also.map(briefly),
-      others > 0 && `There ${others === 1 ? 'is' : 'are'} ${formatQuantity(others, 'more problem')}.`,
+      others.length > 1
+        ? `There are ${formatCount(others.length)} more problems.`
+        : others.map(briefly).join(''),
       rest,
     ),
   };

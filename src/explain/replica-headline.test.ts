@@ -63,6 +63,19 @@ it('given a test failover, when the site is lost, then the plan says that the te
   );
 });
 
+it('given five replicas that need a resynchronization, then one button starts it for all', () => {
+  const { engine, at } = opened();
+  for (const vm of Object.values(engine.world.vms)) vm.replica!.autoResynchronize = false;
+  accepted(engine, 'injectFault', { fault: { kind: 'siteLoss', site: 'site:1' } });
+  at(2);
+  accepted(engine, 'healFault', { fault: 'fault:1' });
+  at(30);
+  const { remedy } = consoleOf(engine)
+    .troubles()
+    .find(({ isOfReplica }) => isOfReplica)!;
+  expect(remedy).toEqual({ name: 'resyncVmReplication', vms: Object.keys(engine.world.vms) });
+});
+
 it.each(['site:1', 'site:2'] as const)(
   'given %s lost for an hour, then the plan waits until the replicas have caught up',
   (site) => {

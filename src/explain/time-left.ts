@@ -100,12 +100,21 @@ const isHeldUp = ({ luns, phase, connected }: Vm, tables: Tables): boolean =>
     return Boolean(lun?.frozen) || isCutOff;
   });
 
+/** A site failover shuts down whatever runs on the disks of the site that it leaves. */
+const isInFailingSite = (vm: Vm, { sites, luns, arrays }: Tables): boolean =>
+  sites.size > 0 &&
+  vm.luns.some((id) => {
+    const array = luns.get(id)?.array;
+    const site = array && arrays.get(array)?.site;
+    return Boolean(site) && sites.get(site!)?.failover?.endedAt === null;
+  });
+
 /** Returns the time until a starting virtual machine is available; null where it cannot be known. */
 export const startupLeftMs = (vm: Vm, state: Mirror, now: SimMs): number | null => {
   const { phase } = vm;
   // A guest whose group is going offline is shut down as soon as it has booted.
   const isLeaving = vm.group !== null && state.tables.groups.get(vm.group)?.work?.kind === 'goingOffline';
-  if (isLeaving || isHeldUp(vm, state.tables)) return null;
+  if (isLeaving || isInFailingSite(vm, state.tables) || isHeldUp(vm, state.tables)) return null;
   const step = phase.kind === 'running' ? phase.guest : phase;
   const until = ('until' in step ? step.until : null) ?? now;
   if (step.kind === 'applicationStarting') return Math.max(0, until - now);

@@ -9,10 +9,17 @@ import type { AnyId, FaultId, VmId } from '../domain/ids.ts';
 import type { SimMs } from '../domain/units.ts';
 import type { Tables } from '../store/datacenter-store.ts';
 
+/** The steps for replicas that give up no data, so that one button takes them for all. */
+export const FOR_ALL_REPLICAS = [
+  'resyncVmReplication',
+  'resumeVmReplication',
+  'startInitialReplication',
+] as const;
+
 /** The command that ends it. */
 export type Remedy =
   | { name: 'healFault'; args: { fault: FaultId } }
-  | { name: 'startVm' | 'resumeVm' | 'resetVm'; vms: VmId[] }
+  | { name: 'startVm' | 'resumeVm' | 'resetVm' | (typeof FOR_ALL_REPLICAS)[number]; vms: VmId[] }
   | WarningAction;
 
 export type Trouble = Predicate & {

@@ -3,7 +3,7 @@ import { warningLine, warningReason } from '../domain/diagnosis/warning-text.ts'
 import { idOf, objectOf, type Warning } from '../domain/diagnosis/warnings.ts';
 import { capitalized } from '../domain/diagnosis/wording.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';
-import type { Trouble } from './trouble.ts';
+import { FOR_ALL_REPLICAS, type Remedy, type Trouble } from './trouble.ts';
 import { wordsOf } from './words.ts';
 
 /** Whether the row of its fault says the same. What the cluster made of a fault, such as a quarantine, is news. */
@@ -18,6 +18,13 @@ const repeatsFault = (warning: Warning): boolean => {
   if ('obstacle' in warning)
     return warning.obstacle !== 'noDirectory' && warning.obstacle !== 'noWitnessDisk';
   return warning.kind !== 'quarantined' && warning.kind !== 'isolated' && warning.kind !== 'nameFailed';
+};
+
+const remedyOf = (warning: Warning): Remedy | null => {
+  const name = FOR_ALL_REPLICAS.find((it) => it === warning.action?.name);
+  return name && warning.kind === 'replica' && warning.ready.length > 1
+    ? { name, vms: warning.ready }
+    : warning.action;
 };
 
 export const warningTroubles = (state: DatacenterState): Trouble[] =>
@@ -36,6 +43,6 @@ export const warningTroubles = (state: DatacenterState): Trouble[] =>
         ...(reason && { reason }),
         ...(warning.kind === 'replica' && { isOfReplica: true as const }),
         // The row of the fault has the repair, which comes first.
-        remedy: warning.repairs.length === 0 ? warning.action : null,
+        remedy: warning.repairs.length === 0 ? remedyOf(warning) : null,
       };
     });

@@ -69,6 +69,12 @@ const down = (network: string) => ({ fault: 'networkDown', network });
 const kill = (host: string) => ({ fault: 'nodePowerLoss', host });
 
 describe('the cause and the advice', () => {
+  it('given one of three nodes cut off, then no change of the votes is tried', () => {
+    const outages = sample('three-nodes', { fault: 'partition', host: 'HVNODE02' });
+    expect(outages).toHaveLength(4);
+    for (const { changes } of outages) expect(changes).not.toContain('oneMoreNode');
+  });
+
   it.each([
     {
       given: 'both storage networks down',

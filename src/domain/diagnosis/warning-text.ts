@@ -152,7 +152,7 @@ const ofFinding = (it: Exclude<Finding, { kind: 'pool' }>, words: Words): Said =
     case 'lunAccess':
       return ofLuns(it, words);
     case 'replica':
-      return ['warning', replicaLine(it, words)];
+      return [it.why === 'twoCopies' ? 'serious' : 'warning', replicaLine(it, words)];
     case 'witnessFailed':
       return ['warning', 'has failed'];
     case 'witnessAway':

@@ -15,6 +15,8 @@ export type ReplicaFinding = {
   why: ReplicaTrouble;
   lastCopyAt: SimMs | null;
   until: SimMs | null;
+  /** Those that would accept the action of its warning now. */
+  ready: VmId[];
 };
 
 const LINES: Record<ReplicaTrouble, [state: string, detail: string]> = {

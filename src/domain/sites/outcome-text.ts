@@ -36,13 +36,14 @@ export const outcomeText = (outcome: FailoverOutcome, words: Names, isForecast =
   const { workLostMs, leftOff, unreached, twoTruths, failure, to } = outcome;
   const ms = recoveryMs(outcome);
   const off = verbsFor(leftOff.length, { isPast: true });
+  const users = leftOff.length + unreached.length > 0 ? 'Some users' : 'Users';
   return sentences(
     failure !== null && `The failover ${isForecast ? 'will stop' : 'stopped'} because ${failure}.`,
     workLostMs !== null && workLostText(workLostMs, isForecast ? 'will be' : 'was'),
     ms !== null &&
       (isForecast
-        ? `Users will work again after about ${aboutText(ms)} of downtime.`
-        : `Users could work again after ${wholeSeconds(ms)}.`),
+        ? `${users} will work again after about ${aboutText(ms)} of downtime.`
+        : `${users} could work again after ${wholeSeconds(ms)}.`),
     unreached.length > 0 &&
       `Users ${isForecast ? 'will' : 'could'} not reach ${machinesText(unreached, words)} in ${words.nameOf(to)}.`,
     leftOff.length > 0 &&

@@ -27,6 +27,7 @@ export type DatacenterName =
   | 'three-nodes'
   | 'hyperconverged'
   | 'fuel-company'
+  | 'replica'
   | 'twelve-nodes';
 
 const fileOf = (name: DatacenterName): object =>

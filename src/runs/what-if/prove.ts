@@ -6,7 +6,7 @@ import type { Reason } from '../../domain/outages/report.ts';
 import { MINUTE, type SimMs } from '../../domain/units.ts';
 import type { Engine } from '../../engine/wiring/core.ts';
 import type { World } from '../../engine/kernel/world.ts';
-import { named } from '../../engine/checks/names.ts';
+import { named, nameIn } from '../../engine/checks/names.ts';
 import { plansOf, type History } from './history.ts';
 import { Reasons } from './reasons.ts';
 import { part, Replay, type Plan, type Run, type VmOutage, type Work } from './replay.ts';
@@ -23,10 +23,11 @@ type Period = { from: SimMs; until: SimMs };
  * by the end of the run, and in a changed datacenter another id, so `find` is asked at that instant.
  */
 const watching = (plan: Plan, { from }: ExaminedOutage, find: (world: World) => Vm | undefined) => {
-  const found: { vm?: Pick<Vm, 'id' | 'name'> } = {};
+  const found: { vm?: Pick<Vm, 'id' | 'name'>; host?: string } = {};
   const take = ({ world }: Engine): undefined => {
     const vm = find(world);
     found.vm = vm && { id: vm.id, name: vm.name };
+    found.host = vm && nameIn(world)(vm.lastHost);
   };
   const steps = [...plan.steps, { at: from, take }].toSorted((a, b) => a.at - b.at);
   return { replay: new Replay({ ...plan, steps }), found };
@@ -93,6 +94,8 @@ export function* prove(
     // Every migration has some downtime. Without any, the virtual machine only stayed on a node that kept its power.
     else if (change.kind === 'evacuation' && right.downtimeMs === 0)
       proofs.push({ change, reason: `${examined.vm} was not migrated within the time that was run.` });
+    else if (change.kind === 'oneMoreNode' && right.downtimeMs === 0 && changed.found.host !== found.host)
+      proofs.push({ change, reason: `${examined.vm} would only have been on another host, by chance.` });
     else
       proofs.push({
         change,

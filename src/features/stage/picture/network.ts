@@ -42,8 +42,13 @@ const linkOf = ({ rooms, parts }: PlacedPanel, i: number): Part => {
   );
   if (link && (link.state !== 'fine' || !left.side)) return link;
   const isBroken = left.side !== null && right.side !== null;
-  const name = left.kind === 'room' ? 'Cable' : 'Link';
-  return partOf(`link-${i}`, 'cable', name, isBroken ? failed('broken') : fine('connected'));
+  const name = left.kind === 'room' ? 'Cable' : isBroken ? 'Heartbeats' : 'Link';
+  return partOf(
+    `link-${i}`,
+    'cable',
+    name,
+    isBroken ? failed(left.kind === 'room' ? 'broken' : 'lost') : fine('connected'),
+  );
 };
 
 /** Where the gap between two rooms is wide enough, the name of their link stands in it, below the line. */

@@ -38,10 +38,12 @@ export type Server = Cell &
 /** Long enough for the turn of every host in a cluster. */
 const RESTART_IS_NEWS_MS = 2 * HOUR;
 
+/** After a later fault, it would read as a result of that. */
 const wasRestarted = ({ id, power }: Host, { state: { facts, at } }: PlacedPanel): boolean =>
   power.kind === 'on' &&
   power.since > 0 &&
   at - power.since < RESTART_IS_NEWS_MS &&
+  !facts.some((it) => it.kind === 'faultInjected' && it.at > power.since) &&
   facts.findLast(({ kind, ids }) => ids.host === id && (kind === 'hostStarted' || kind === 'hostBooted'))
     ?.kind === 'hostStarted';
 
@@ -75,7 +77,8 @@ const standingOf = (host: Host, { look, links, heartbeats }: HostRow, panel: Pla
       ? { state: 'atRisk', tone: 'warning', words: missed }
       : { state, tone, words: [...missed.map((one) => `${word}: ${one}`), word] };
   }
-  if (state === 'halted') return { state, tone, words: [text, `On, ${word.toLowerCase()}`, word, 'Stopped'] };
+  if (state === 'halted')
+    return { state, tone, words: [text, `On, ${word.toLowerCase()}`, word, 'Not in cluster', 'Outside'] };
   const [warning] = links.warnings;
   if (state === 'fine' && warning && !isApart)
     return { state: 'atRisk', tone: TONES.atRisk, words: [warning, ...briefWarning(host), 'At risk'] };

@@ -23,7 +23,7 @@ const STANDS_STILL: ReadonlySet<ReplicaTrouble> = new Set([
   'resynchronizing',
 ]);
 
-const actionFor = (vm: Replicated): WarningAction | null => {
+const actionFor = (vm: Replicated): Extract<WarningAction, { args: { vm: VmId } }> | null => {
   const { trouble, stage, lastFailover, machine } = vm.replica;
   const args = { vm: vm.id };
   switch (trouble) {
@@ -57,6 +57,9 @@ const extreme = (
 
 const warningFor = (world: ReadWorld, why: ReplicaTrouble, all: readonly Replicated[]): Warning => {
   const replicas = all.map(({ replica }) => replica);
+  const actions = all
+    .flatMap((vm) => actionFor(vm) ?? [])
+    .filter(({ name, args }) => accepts(world, name, args));
   const finding = {
     kind: 'replica',
     vms: all.map(({ id }) => id),
@@ -68,8 +71,8 @@ const warningFor = (world: ReadWorld, why: ReplicaTrouble, all: readonly Replica
         )
       : null,
     until: extreme(Math.max, replicas.map(stepEndsAt)),
+    ready: actions.flatMap(({ name, args }) => (name === actions[0].name ? args.vm : [])),
   } as const;
-  const actions = all.flatMap((vm) => actionFor(vm) ?? []);
   const [{ obstacle }] = replicas;
   const isInterrupted = why === 'interrupted';
   const isOneCause = isInterrupted && replicas.every((it) => it.obstacle!.because === obstacle!.because);
@@ -85,7 +88,7 @@ const warningFor = (world: ReadWorld, why: ReplicaTrouble, all: readonly Replica
     ...(isOneCause && {
       because: Object.values(world.faults).find((it) => it.because === obstacle!.because)?.because,
     }),
-    action: actions.find(({ name, args }) => accepts(world, name, args)) ?? null,
+    action: actions.at(0) ?? null,
   });
 };
 

@@ -48,9 +48,9 @@ const STEPS: Partial<Record<Migration['phase']['kind'], string>> = {
   preparing: 'reserving memory',
   copying: 'copying memory while the guest keeps running',
   switching: 'paused to switch hosts',
-  saving: 'saving memory to the LUN',
+  saving: 'saving memory to disk',
   changingOwner: 'changing the owner',
-  restoring: 'restoring memory from the LUN',
+  restoring: 'restoring memory from disk',
 };
 
 const wayOf = (it: Migration): string =>

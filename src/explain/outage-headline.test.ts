@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { MINUTE, SECOND } from '../domain/units.ts';
+import { answer } from '../engine/answers/queries.ts';
 import { named } from '../engine/checks/names.ts';
 import { briefPausesIn } from '../store/disk-waits.ts';
 import { openDatacenter } from './testing/datacenter.ts';
@@ -49,4 +50,16 @@ it('given the loss of a coordinator, then the machines on the other nodes are co
   expect(briefPausesIn(lab.state())).toBe(3);
   lab.after(MINUTE);
   expect(briefPausesIn(lab.state())).toBe(0);
+});
+
+it('given a failed witness, when a node loses its storage later, then that is not told as its cause', () => {
+  const lab = openDatacenter('reference');
+  lab.inject({ kind: 'witnessDiskFail', cluster: 'cluster:1' });
+  lab.after(7 * MINUTE);
+  lab.inject({ kind: 'hostStorageLoss', host: named(lab.engine.world, 'hosts', 'HVNODE04')!.id });
+  lab.after(5 * MINUTE);
+  const { warnings } = answer(lab.engine, 'diagnosis', {});
+  const witness = JSON.stringify(warnings.find(({ kind }) => kind === 'witnessFailed'));
+  expect(witness).toContain('Since then, HVNODE04 lost all storage paths.');
+  expect(witness).not.toContain('Cause');
 });

@@ -48,7 +48,7 @@ describe('the headline', () => {
     killAll(lab, 'HVNODE01', 'HVNODE02', 'HVNODE03');
     lab.after(MINUTE);
     expect(told(lab)).toBe(
-      '16 virtual machines are unavailable. HVCLUSTER01 has only 2 of 5 votes, and 3 are needed: HVNODE01, HVNODE02 and HVNODE03 have no power. One more node is enough for quorum.',
+      '16 virtual machines are unavailable. HVCLUSTER01 has only 2 of 5 votes, and 3 are needed: HVNODE01, HVNODE02 and HVNODE03 have no power. Bringing one node back is enough for quorum.',
     );
     healAll(lab);
     lab.after(60 * MINUTE);

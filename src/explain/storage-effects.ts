@@ -46,7 +46,7 @@ export const storageEffects: Effects<StorageFaults & CloudFaults & PoolFaults> =
           severity: 'warning',
           ...(tables.arrays.get(array)?.down
             ? { text: `has lost controller ${controller}` }
-            : withDetail(`has lost controller ${controller}`, 'the other one takes over its LUNs')),
+            : withDetail(`has lost controller ${controller}`, 'all LUNs depend on the other one')),
         },
   diskFailure: ({ array }, { tables }) =>
     tables.arrays.get(array)?.dataLost

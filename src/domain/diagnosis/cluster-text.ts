@@ -157,7 +157,7 @@ const moreNodesText = ({ stop, absent, sides, model }: Stopped): string => {
   if (sides.length === 0 && booting.length > 0)
     return `Quorum requires ${formatQuantity(stop.nodesShort, more)} besides ${booting.length === 1 ? 'the one that is' : 'those that are'} booting.`;
   return stop.nodesShort === 1
-    ? `One ${more} is enough for quorum.`
+    ? 'Bringing one node back is enough for quorum.'
     : `Quorum requires ${formatQuantity(stop.nodesShort, more)}.`;
 };
 

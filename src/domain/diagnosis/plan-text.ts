@@ -324,7 +324,7 @@ const leftText = (lead: string, left: readonly Warning[], words: Words): string 
 const awaitsAttempt = (it: Warning): boolean =>
   it.kind === 'witnessFailed' && it.repairs.length === 0 && !it.lacksDirectory && it.action !== null;
 
-const protectionText = ({ at, steps, leftAlone, protection }: WholePlan, words: Words): string => {
+const protectionText = ({ at, backAt, steps, leftAlone, protection }: WholePlan, words: Words): string => {
   const { mended, mendedAt, left, disturbed, isNearThreshold, endsWithReplicas } = protection;
   const hasSteps = steps.length + protection.steps.length > 0;
   const { true: intended = [], false: stuck = [] } = Object.groupBy(
@@ -340,7 +340,7 @@ const protectionText = ({ at, steps, leftAlone, protection }: WholePlan, words: 
       left.length + leftAlone.length === 0 &&
       (isNearThreshold
         ? 'Afterward, at least one role will be at or near its failover threshold.'
-        : `Protection will be restored${hasSteps ? '' : ' automatically'} ${mendedAt === at ? 'at once' : `within ${aboutText(mendedAt - at)}`}${endsWithReplicas ? ', when the health of all replicas is Normal' : ''}.`),
+        : `Protection will be restored${hasSteps ? '' : ' automatically'} ${mendedAt === at ? 'at once' : `within ${aboutText(Math.max(mendedAt, backAt) - at)}`}${endsWithReplicas ? ', when the health of all replicas is Normal' : ''}.`),
     disturbed.length > 0 &&
       `Along the way, ${machinesText(disturbed, words)} will be unavailable for a while.`,
     ...witnesses.map(

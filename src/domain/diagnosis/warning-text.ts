@@ -4,7 +4,7 @@ import { networkPhrase } from '../clusters/network-phrase.ts';
 import { witnessName } from '../clusters/quorum.ts';
 import type { FaultKind } from '../faults.ts';
 import { UPDATE_STAGES } from '../hosts/update-stages.ts';
-import { causeOf } from '../outages/causes.ts';
+import { causeOf, type Cause } from '../outages/causes.ts';
 import { NO_POWER, withDetail, type Predicate } from './predicate.ts';
 import type { Finding, Warning } from './warnings.ts';
 import {
@@ -211,12 +211,16 @@ const obstacleText = (warning: Warning, words: Words): string | null => {
 /** What led to it and what is in its way, as sentences; empty if its line says it all. */
 export const warningReason = (warning: Warning, words: Words): string => {
   if (warning.kind === 'cutOff' && warning.isForced) return '';
-  const causes = warning.causes.map((fact) => causeOf([fact], words.nameOf)!);
+  const all = warning.causes.map((fact) => causeOf([fact], words.nameOf)!);
+  // A later fault is in the way of the repair, but has not caused the warning.
+  const later = all.filter(({ at }) => at > (warning.since ?? Infinity));
+  const causes = all.filter((it) => !later.includes(it));
+  const told = (some: readonly Cause[]) => clauses([...new Set(some.map(({ text }) => text))]);
   return sentences(
     obstacleText(warning, words),
     'lacksDirectory' in warning && warning.lacksDirectory && 'No domain controller responds.',
-    causes.some(({ fault }) => !OBVIOUS[warning.kind]?.includes(fault!)) &&
-      `Cause: ${clauses([...new Set(causes.map(({ text }) => text))])}.`,
+    causes.some(({ fault }) => !OBVIOUS[warning.kind]?.includes(fault!)) && `Cause: ${told(causes)}.`,
+    later.length > 0 && `Since then, ${told(later)}.`,
     'retryAt' in warning &&
       typeof warning.retryAt === 'number' &&
       `The cluster tries the ${'luns' in warning ? 'volume' : 'witness'} again in ${formatDuration(warning.retryAt - words.now)}.`,

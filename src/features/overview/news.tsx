@@ -60,8 +60,9 @@ export const useNews = () => {
   const troubled = useServiceTroubles(useDatacenter((state) => state))?.troubled ?? [];
   const now = useDerived(situation);
   const remedies = problems.filter(({ remedy }) => remedy !== null);
-  // A plan of one step would only repeat the remedy.
-  const only = now.offersRemedy && remedies.length === 1 ? remedies[0] : null;
+  // A plan of one step would only repeat the remedy. A replica may need a step of its own after the repair.
+  const needsMore = !now.isDown && problems.some(({ isOfReplica, remedy }) => isOfReplica && remedy === null);
+  const only = now.offersRemedy && remedies.length === 1 && !needsMore ? remedies[0] : null;
   const outage = useDerived(currentOutage);
   const isUnrelated = useDatacenter(
     (state) => now.isDown && only !== null && !isOfOutage(only, outage, state),
@@ -116,7 +117,9 @@ export function News(props: NewsProps) {
       )}
       {(showsPlan || waits || remedy) && (
         <Section title="What to do">
-          {waits && <p>Nothing yet: the recovery is under way.{remedy && ' Then repair the cause.'}</p>}
+          {waits && (
+            <p>Nothing yet: the recovery is under way.{remedy && ' When it is over, repair the cause.'}</p>
+          )}
           {remedy && (
             <Part name="The repair" look="line" loading={null}>
               <RemedyButton trouble={remedy} onResume={onResume} />

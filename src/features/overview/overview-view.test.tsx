@@ -128,7 +128,7 @@ describe('a failover', () => {
     expect(problems()).toEqual(['NODE2 has no power']);
     expect(region('What to do').queryByText(/^Nothing yet/)).toBeNull();
     runUntil(20_000);
-    expect(region('What to do').getByText(/^Nothing yet.* Then repair the cause/)).toBeTruthy();
+    expect(region('What to do').getByText(/^Nothing yet.* When it is over, repair the cause/)).toBeTruthy();
   });
 
   it.each(['wide', 'narrow'])(

@@ -25,7 +25,7 @@ function Note({
   if (limit === null) return 'or more';
   if (nodes !== 0)
     return limit.keepsQuorum ? (
-      'and usually restart its machines'
+      'with one more, machines may stay down'
     ) : hasLost ? (
       <>and keep {quorum}</>
     ) : (

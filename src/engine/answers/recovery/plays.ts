@@ -1,10 +1,11 @@
 /** The two ways to play a recovery: an administrator who reacts to the diagnosis, and a list of steps with fixed times. */
-import type { VmId } from '../../../domain/ids.ts';
+import type { GroupId, VmId } from '../../../domain/ids.ts';
 import type { PlanAction, PlanStep } from '../../../domain/outages/recovery-plan.ts';
 import { SECOND, type SimMs } from '../../../domain/units.ts';
 import { isActive } from '../../../domain/machines/vm-status.ts';
 import type { Sliced } from '../../../domain/slices.ts';
 import { partnersOf } from '../../cluster/affinity.ts';
+import { isPossibleOwner } from '../../cluster/failover-policy.ts';
 import { vmsOf } from '../../cluster/resource.ts';
 import { blockerOf } from '../diagnosis/machines.ts';
 import { actionFor, largestFirst, lastResortsIn } from './moves.ts';
@@ -45,11 +46,19 @@ const awaitsEmptyHost = ({ hosts, vms }: Rehearsal['world'], id: VmId): boolean 
   id in vms &&
   hosts[vms[id].lastHost]?.evacuation?.machines.some(({ vm, how }) => vm === id && how === 'save') === true;
 
-/** A soft affinity rule lets a group start beside its partner, but a hard one does not. So the hard one must start first. */
+/**
+ * A soft affinity rule lets a group start beside its partner, but a hard one does not. So the hard one must start first,
+ * and of two hard ones that with fewer possible owners.
+ */
 const partnersBefore = (world: Rehearsal['world'], vm: VmId) => {
   const { group } = world.vms[vm];
-  if (group === null || world.groups[group].role?.affinityRule?.hard) return [];
-  return partnersOf(world, world.groups[group]).filter(({ role }) => role?.affinityRule?.hard);
+  if (group === null) return [];
+  const choicesOf = (id: GroupId) =>
+    world.groups[id].role?.affinityRule?.hard
+      ? world.clusters[world.groups[id].cluster].nodes.filter((node) => isPossibleOwner(world, id, node))
+          .length
+      : Infinity;
+  return partnersOf(world, world.groups[group]).filter(({ id }) => choicesOf(id) < choicesOf(group));
 };
 
 const waitsForPartner = (world: Rehearsal['world'], vm: VmId): boolean =>

@@ -5,8 +5,8 @@ import { answer } from '../engine/answers/queries.ts';
 import { createEngine } from '../engine/engine.ts';
 import { diceOf } from '../engine/testing/dice.ts';
 import { withReplicas } from '../engine/testing/random-replicas.ts';
-import { accepted, vmNamed } from '../engine/testing/run.ts';
-import { consoleOf } from './testing/datacenter.ts';
+import { accepted, hostNamed, vmNamed } from '../engine/testing/run.ts';
+import { consoleOf, openDatacenter } from './testing/datacenter.ts';
 
 const opened = () => {
   const scenario = withReplicas('headline', diceOf('headline'));
@@ -74,6 +74,19 @@ it('given five replicas that need a resynchronization, then one button starts it
     .troubles()
     .find(({ isOfReplica }) => isOfReplica)!;
   expect(remedy).toEqual({ name: 'resyncVmReplication', vms: Object.keys(engine.world.vms) });
+});
+
+it('given a node with replicas in maintenance mode, when another node is lost, then the third one has them all', () => {
+  const { engine, after, inject } = openDatacenter('replica');
+  after(MINUTE);
+  accepted(engine, 'startMaintenanceMode', { host: hostNamed(engine, 'B1'), machines: 'migrate' });
+  after(MINUTE);
+  const holders = () =>
+    new Set(Object.values(engine.world.vms).map(({ replica }) => engine.world.hosts[replica!.host].name));
+  expect(holders()).toEqual(new Set(['B2', 'B3']));
+  inject({ kind: 'nodePowerLoss', host: hostNamed(engine, 'B3') });
+  after(MINUTE);
+  expect(holders()).toEqual(new Set(['B2']));
 });
 
 it.each(['site:1', 'site:2'] as const)(

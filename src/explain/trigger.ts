@@ -104,7 +104,12 @@ const ofStopped = ({ stop, absent }: Stopped, outage: Began, state: DatacenterSt
     const loss = state.facts.findLast(({ kind, ids }) => LOSSES.has(kind) && ids.host === host);
     return loss && (why === 'noPower' || (isBackSoon(why) && loss.at >= outage.since)) ? loss.id : [];
   });
-  return losses.length === absent.length ? causesAt(losses, state) : [];
+  const causes = losses.length === absent.length ? causesAt(losses, state) : [];
+  // A host that had lost power before its whole site did has added nothing.
+  const isCovered = ({ fault, ids: { host } }: Cause) =>
+    fault === 'nodePowerLoss' &&
+    causes.some((it) => it.fault === 'siteLoss' && it.ids.site === state.tables.hosts.get(host!)?.site);
+  return causes.filter((cause) => !isCovered(cause));
 };
 
 const isBackSoon = (why: Absent['why']): boolean => why === 'booting' || why === 'serviceRestarting';

@@ -263,6 +263,7 @@ const resultOf = (protector: Protector, first: readonly Warning[], at: SimMs) =>
     left: [...last, ...recurring, ...evictionsIn(play.world, last)],
     mendedAt,
     endsWithReplicas:
+      first.some(({ kind }) => kind === 'replica') &&
       mendedAt > at &&
       [...endedAt].some(([topic, endAt]) => endAt === mendedAt && topic.endsWith('/replica')),
     isNearThreshold: Object.values(groups).some(

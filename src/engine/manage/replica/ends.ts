@@ -65,11 +65,21 @@ export const canHold = (world: ReadWorld, id: HostId, { cluster, machine: { luns
   );
 };
 
-/** The host that has the other copy. In a cluster it is highly available, so any node that can open its files will do. */
-export const holderOf = (world: ReadWorld, place: Place): HostId | null =>
-  Object.hasOwn(world.hosts, place.host) && canHold(world, place.host, place)
-    ? place.host
-    : (hostsOf(world, place).find((host) => canHold(world, host, place)) ?? null);
+const isPaused = ({ hosts, nodes }: ReadWorld, host: HostId): boolean => {
+  const { node } = hosts[host];
+  return node !== null && nodes[node].paused;
+};
+
+/**
+ * The host that has the other copy. In a cluster it is highly available, so any node that can open its files will do. A
+ * paused node has it only while no other can.
+ */
+export const holderOf = (world: ReadWorld, place: Place): HostId | null => {
+  const stays = Object.hasOwn(world.hosts, place.host) && canHold(world, place.host, place);
+  if (stays && !isPaused(world, place.host)) return place.host;
+  const able = hostsOf(world, place).filter((host) => canHold(world, host, place));
+  return able.find((host) => !isPaused(world, host)) ?? (stays ? place.host : (able.at(0) ?? null));
+};
 
 /** Logs cross the management network, and the link between the sites. */
 export const areConnected = (world: ReadWorld, a: HostId, b: HostId): boolean => {

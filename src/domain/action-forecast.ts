@@ -54,8 +54,19 @@ export const QUORUM_OUTCOMES = [
   'unknown',
 ] as const;
 
-/** `spare`: how many more votes the cluster can lose and stay up; with Disk Only, how many nodes. */
-export type VoteCount = { nodes: number; votes: number; total: number; need: number; spare: number };
+export type VoteCount = {
+  nodes: number;
+  votes: number;
+  total: number;
+  need: number;
+  /** How many more votes the cluster can lose and stay up; with Disk Only, how many nodes. */
+  spare: number;
+  /** The host that has the only vote, if one has and chance does not decide which. */
+  voter?: HostId | undefined;
+};
+
+/** The hosts with which a cluster starts again. `witness`: they need its vote; `failed` if it is not online now. */
+export type Founders = { hosts: HostId[]; witness?: 'online' | 'failed' | undefined };
 
 export type QuorumOutlook = {
   cluster: ClusterId;
@@ -64,6 +75,8 @@ export type QuorumOutlook = {
   count: VoteCount | null;
   /** From the action until the cluster runs again; null if it does not stop, or stays down. */
   backAfter: Span | null;
+  /** Only if it is `lost` and starts again, in the same way whatever chance does. */
+  backWith?: Founders | undefined;
   /** The cluster keeps quorum only because its remaining nodes win the witness. */
   arbitrates?: true | undefined;
   /** Why the outcome is `unknown`; left out if too much happens. */
@@ -74,7 +87,7 @@ export type QuorumOutlook = {
 export const MACHINE_OUTCOMES = [
   /** It loses its memory and is not started again. */
   'staysDown',
-  /** It is off now, and would start again without the action. */
+  /** It is off now, and would start without the action, even if its users could not reach it. */
   'keptDown',
   /** It runs in the end, but users cannot use it. */
   'unavailable',
@@ -106,6 +119,8 @@ export type MachineOutlook = {
   to: HostId | null;
   /** The sum of its outages from now on; null unless it is available in the end, and its outcome is certain. */
   downtime: Span | null;
+  /** The action costs it its memory, although the outcome does not say so. */
+  losesMemory?: true | undefined;
 };
 
 export const POOL_OUTCOMES = [

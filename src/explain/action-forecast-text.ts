@@ -1,6 +1,7 @@
 /** The forecast of an action that takes something down, as sentences. */
 import {
   MACHINE_OUTCOMES,
+  type Founders,
   type MachineOutcome,
   type MachineOutlook,
   type PoolOutlook,
@@ -18,8 +19,16 @@ export const machinesText = (count: number): string => formatQuantity(count, 'vi
 const countText = ({ votes, total, need }: VoteCount): string =>
   `${votes} of ${formatQuantity(total, 'vote')}, ${need} needed`;
 
-const leftText = (count: VoteCount): string =>
-  `${formatQuantity(count.nodes, 'node')} left, ${count.total === 1 ? 'with the only vote that counts' : countText(count)}`;
+const leftText = (count: VoteCount, nameOf: NameOf): string =>
+  `${formatQuantity(count.nodes, 'node')} left, ${count.voter ? `and ${nameOf(count.voter)} has the only vote` : countText(count)}`;
+
+const lastStrawText = ({ voter, total, nodes }: VoteCount, nameOf: NameOf): string => {
+  if (voter) return nameOf(voter);
+  return total === 1 && nodes > 1 ? 'the node with that vote' : 'one more node';
+};
+
+const foundersText = ({ hosts, witness }: Founders, nameOf: NameOf): string =>
+  `, with ${witness ? `${hosts.map(nameOf).join(', ')} and the witness` : listed(hosts.map(nameOf))}${witness === 'failed' ? ', which it brings online again' : ''}`;
 
 const BLURS = { update: 'while it is being updated', split: 'while its nodes are split' };
 
@@ -31,16 +40,13 @@ export const offlineText = (volumes: readonly string[]): string =>
   `${listed(volumes)} ${volumes.length === 1 ? 'goes' : 'go'} offline, because the storage pool cannot do without this server now. The virtual machines there are paused at first, and go down unless the storage is back in time.`;
 
 export const quorumOutlookText = (outlook: QuorumOutlook, nameOf: NameOf) => {
-  const { cluster, outcome, count, backAfter, arbitrates, blurredBy } = outlook;
+  const { cluster, outcome, count, backAfter, backWith, arbitrates, blurredBy } = outlook;
   const name = nameOf(cluster);
   const after = backAfter && `after ${spanText(backAfter, formatDuration)}`;
   switch (outcome) {
     case 'kept': {
-      const risk =
-        count!.spare > 0
-          ? ''
-          : ` The cluster stops if ${count!.total === 1 && count!.nodes > 1 ? 'the node with that vote' : 'one more node'} fails.`;
-      return `${name} keeps quorum${arbitrates ? ' after arbitration for the witness' : ''}: ${leftText(count!)}.${risk}`;
+      const risk = count!.spare > 0 ? '' : ` The cluster stops if ${lastStrawText(count!, nameOf)} fails.`;
+      return `${name} keeps quorum${arbitrates ? ' after arbitration for the witness' : ''}: ${leftText(count!, nameOf)}.${risk}`;
     }
     case 'lost': {
       // Without the votes that are left: the cluster does not count a witness that cannot save it, and the views do.
@@ -54,7 +60,7 @@ export const quorumOutlookText = (outlook: QuorumOutlook, nameOf: NameOf) => {
       const stops = count
         ? `${name} loses quorum and stops: it ${lack}`
         : `${name} stops because no active node is left`;
-      return `${stops}.\nThe cluster ${after ? `starts again ${after}` : 'stays down'}.`;
+      return `${stops}.\nThe cluster ${after ? `starts again ${after}${backWith ? foundersText(backWith, nameOf) : ''}` : 'stays down'}.`;
     }
     case 'starts':
       return `${name} is down now, and starts ${after ?? 'again'}.`;
@@ -108,8 +114,8 @@ const WORDS: Record<MachineOutcome, Words> = {
     short: 'Stays down',
   },
   keptDown: {
-    one: 'that would have come back stays down for at least an hour',
-    several: 'that would have come back stay down for at least an hour',
+    one: 'that would have booted stays off for at least an hour',
+    several: 'that would have booted stay off for at least an hour',
     short: 'Stays down',
   },
   unavailable: {
@@ -172,6 +178,12 @@ const downtimeText = (machines: readonly MachineOutlook[]): string => {
   return ` Downtime: ${times.length > 1 ? 'up to' : 'about'} ${formatDuration(Math.max(...times))}.`;
 };
 
+const memoryText = (machines: readonly MachineOutlook[]): string => {
+  const { length } = machines.filter(({ losesMemory }) => losesMemory);
+  const all = length === 1 ? 'It' : 'They';
+  return length === 0 ? '' : ` ${length < machines.length ? `${length} of them` : all} ${lossText(length)}.`;
+};
+
 /** One sentence for each outcome, the worst first, with the virtual machines that it is about. */
 export const machineSentences = (
   machines: readonly MachineOutlook[],
@@ -182,7 +194,7 @@ export const machineSentences = (
     const vms = some.map(({ vm }) => vm);
     if (vms.length === 0) return [];
     const { one, several } = WORDS[outcome];
-    const text = `${subject(vms)} ${vms.length === 1 ? one : several}.`;
+    const text = `${subject(vms)} ${vms.length === 1 ? one : several}.${memoryText(some)}`;
     // Beside a cluster that stops, a move would otherwise read as if it were as short as usual.
     return { outcome, vms, text: some.length < machines.length ? text + downtimeText(some) : text };
   });

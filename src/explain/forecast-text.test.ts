@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { MINUTE } from '../domain/units.ts';
 import { nameIn } from '../engine/checks/names.ts';
+import { answer } from '../engine/answers/queries.ts';
 import { createEngine, type Engine } from '../engine/engine.ts';
 import { datacenter, type Shape } from '../engine/testing/datacenters.ts';
 import { accepted, hostNamed, inject, kill } from '../engine/testing/run.ts';
@@ -118,6 +119,73 @@ it('given machines that wait for a retry, then a power loss is not told as their
   expect(machineSentences(told.machines).map(({ text }) => text)).toEqual([
     expect.stringMatching(/unavailable now come back sooner\.$/),
   ]);
+});
+
+it('given machines that would boot without a link to their users, then they are not said to come back', () => {
+  const engine = createEngine(productDatacenter('cloud-witness'));
+  const host = hostNamed(engine, 'HVNODE01');
+  const network = Object.values(engine.world.networks).find(({ name }) => name === 'VM traffic')!.id;
+  inject(engine, { kind: 'networkDown', network });
+  kill(engine, 'HVNODE02');
+  engine.runUntil(20 * MINUTE);
+  accepted(engine, 'restartHost', { host });
+  engine.runUntil(21 * MINUTE);
+  expect(textOf(engine, 'HVNODE01')).toContain('(VM-DC01 and VM-DC02) that would have booted stay off');
+});
+
+it('given a paused machine on another node, when the cluster stops, then the loss of its memory is told', () => {
+  const engine = createEngine(productDatacenter('replica'));
+  inject(engine, { kind: 'arrayDown', array: 'array:1' });
+  engine.runUntil(3 * MINUTE);
+  kill(engine, 'A2');
+  engine.runUntil(23 * MINUTE);
+  expect(textOf(engine, 'A1')).toContain('1 other virtual machine (WEB01) loses all data in memory');
+});
+
+it('given a machine that was shut down and booted without a link, when the cluster stops, then it loses its memory', () => {
+  const engine = createEngine(productDatacenter('r2-shared-volumes'));
+  const network = Object.values(engine.world.networks).find(({ name }) => name === 'VM traffic')!.id;
+  inject(engine, { kind: 'networkDown', network });
+  accepted(engine, 'evictNode', { host: hostNamed(engine, 'R2NODE01') });
+  engine.runUntil(10 * MINUTE);
+  expect(engine.world.vms['vm:1']).toMatchObject({
+    phase: { kind: 'running' },
+    outage: { memory: 'shutDown' },
+  });
+  expect(textOf(engine, 'R2NODE02')).not.toContain('shut down');
+});
+
+it('given that one of two nodes keeps the only vote, then it is the one whose loss stops the cluster', () => {
+  const engine = createEngine(productDatacenter('replica'));
+  const [, voter] = /2 nodes left, and (A[23]) has the only vote\. The cluster stops if \1 fails\./.exec(
+    textOf(engine, 'A1'),
+  )!;
+  kill(engine, 'A1');
+  engine.runUntil(10 * MINUTE);
+  expect(textOf(engine, voter)).toContain('loses quorum and stops');
+});
+
+it('given a failed witness whose disk is back, then the cluster starts again with it', () => {
+  const engine = createEngine(productDatacenter('vmware-beside-hyper-v'));
+  inject(engine, {
+    kind: 'lunLost',
+    lun: Object.values(engine.world.luns).find(({ witness }) => witness)!.id,
+  });
+  engine.runUntil(4 * MINUTE);
+  accepted(engine, 'healFault', { fault: 'fault:1' });
+  engine.runUntil(10 * MINUTE);
+  expect(textOf(engine, 'HVNODE01')).toMatch(
+    /starts again after [^.]+, with HVNODE02 and the witness, which it brings online again\./,
+  );
+});
+
+it('given too little memory for all, when chance decides who gets it, then some are certain to stay down', () => {
+  const engine = createEngine(productDatacenter('fuel-company'));
+  kill(engine, 'HVNODE03');
+  engine.runUntil(20 * MINUTE);
+  const host = Object.values(engine.world.hosts).toSorted((a, b) => b.vms.length - a.vms.length)[0];
+  const told = answer(engine, 'actionForecast', { action: 'nodePowerLoss', host: host.id });
+  expect(powerLossText(told, host, nameIn(engine.world))).toContain('cannot all restart');
 });
 
 it('given that the node that is left has no vote, then it is not counted against the votes', () => {

@@ -1,5 +1,5 @@
 /** The forecast of a power loss, as sentences. */
-import type { ActionForecast } from '../domain/action-forecast.ts';
+import type { ActionForecast, MachineOutlook } from '../domain/action-forecast.ts';
 import type { Barred, Restart, StayReason } from '../domain/forecast.ts';
 import type { VmId } from '../domain/ids.ts';
 import type { NameOf } from '../domain/outages/fact-text.ts';
@@ -75,7 +75,9 @@ const fateText = (some: readonly Restart[], host: LostHost, nameOf: NameOf): str
     case 'unreachable':
       return `${restart} where users ${some.every(({ to }) => to) ? 'cannot' : 'may not be able to'} reach ${isOne ? 'it' : 'them'}`;
     case 'uncertain':
-      return 'may stay down, depending on the timing and on where the others restart';
+      return !isOne && some[0].someStayDown
+        ? 'cannot all restart: which of them stay down depends on the timing and on where the others restart'
+        : 'may stay down, depending on the timing and on where the others restart';
     case 'unknown':
       return `${isOne ? 'is' : 'are'} unavailable for a time that cannot be predicted`;
     case 'staysDown':
@@ -122,7 +124,10 @@ export const powerLossText = (forecast: ActionForecast, host: LostHost, nameOf: 
   const others = (vms: readonly VmId[]) =>
     `${formatQuantity(vms.length, `${restarts.length > 0 ? 'other ' : ''}virtual machine`)} (${listed(vms.map(nameOf), 3)})`;
   // A power loss is no cure, even if it makes the cluster try again.
-  const harmed = machines.filter(({ outcome }) => outcome !== 'recovers' && outcome !== 'sooner');
+  const harmed = machines.flatMap((one): MachineOutlook[] => {
+    if (one.outcome !== 'recovers' && one.outcome !== 'sooner') return [one];
+    return one.losesMemory ? [{ vm: one.vm, outcome: 'restarts', to: one.to, downtime: null }] : [];
+  });
   return [
     ...ownSentences(restarts, host, nameOf),
     ...waitText(restarts, host),

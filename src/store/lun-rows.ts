@@ -35,6 +35,8 @@ export type LunRow = {
   state: ResourceState | 'All nodes' | 'ESX hosts' | 'Not clustered';
   sizeMB: number;
   freeMB: number;
+  /** No host can read the volume, so none can tell its free space. */
+  isUnreadable?: boolean;
   space: Lun['space'];
   /** Working paths from its owner to the LUN; `ofPaths` is the number of all paths. */
   paths: number;
@@ -177,6 +179,8 @@ const made = (lun: Lun, { tables, disks, guests }: Parts): LunRow => {
   const owner = host ? tables.hosts.get(host) : undefined;
   const array = tables.arrays.get(lun.array);
   const out = array?.controllersOut;
+  const isCutOff = lun.lost || lun.broken || isOffline(lun) || (array && arrayFailure(array));
+  const isUnreadable = isCutOff || disk?.state === 'Offline' || disk?.state === 'Failed';
   return {
     id: lun.id,
     name: lun.name,
@@ -197,6 +201,7 @@ const made = (lun: Lun, { tables, disks, guests }: Parts): LunRow => {
     sizeMB: lun.sizeMB,
     space: lun.space,
     freeMB: lun.sizeMB - lun.usedMB,
+    ...(isUnreadable && { isUnreadable: true }),
     ...lunAccess(lun, tables),
     paths: lunPaths(lun, owner, array),
     ofPaths: storagePaths(owner).of,

@@ -102,6 +102,9 @@ const quorumOutlook = z.object({
       total: z.int(),
       need: z.int(),
       spare: z.int().meta({ description: 'Further votes that can be lost; with Disk Only, further nodes' }),
+      voter: hostId
+        .optional()
+        .meta({ description: 'The host that has the only vote, where that is certain' }),
     })
     .nullable()
     .meta({
@@ -111,6 +114,16 @@ const quorumOutlook = z.object({
   backAfter: spanSchema
     .nullable()
     .meta({ description: 'Time until the cluster runs again; null if it does not stop, or stays down' }),
+  backWith: z
+    .object({
+      hosts: z.array(hostId),
+      witness: z
+        .enum(['online', 'failed'])
+        .optional()
+        .meta({ description: 'Its state now, if the hosts need its vote' }),
+    })
+    .optional()
+    .meta({ description: 'What a cluster that stops starts again with, where that is certain' }),
   arbitrates: z
     .literal(true)
     .optional()
@@ -134,6 +147,10 @@ const machineOutlook = z.object({
     description:
       'Sum of its outages from now on; null unless it is available in the end, and its outcome is certain',
   }),
+  losesMemory: z
+    .literal(true)
+    .optional()
+    .meta({ description: 'The action costs it its memory, although the outcome does not say so' }),
 });
 
 const poolOutlook = z.object({

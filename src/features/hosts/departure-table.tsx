@@ -74,7 +74,7 @@ export function DepartureTable({ host, emptying, afterwards, otherwise }: Depart
       {failure !== null ? (
         <StatusBadge
           status="warning"
-          text={`This job will fail because ${failure}. ${host.name} ${otherwise}.`}
+          text={`This job will fail, and report that ${failure}. ${host.name} ${otherwise}.`}
         />
       ) : (
         forecast && (

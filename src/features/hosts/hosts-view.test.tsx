@@ -421,7 +421,9 @@ describe('actions', () => {
     const dialog = within(await screen.findByRole('dialog', { name: 'Start maintenance mode on NODE2' }));
     expect(await dialog.findAllByText('Stays: NODE1 does not have enough memory')).toHaveLength(2);
     expect(
-      dialog.getByText(/^This job will fail because .+ could not be moved\. NODE2 will stay in service/),
+      dialog.getByText(
+        /^This job will fail, and report that .+ could not be moved\. NODE2 will stay in service/,
+      ),
     ).toBeTruthy();
   });
 

@@ -5,7 +5,7 @@ import { hostNamed, inject } from '../../engine/testing/run.ts';
 import { consoleOf } from '../../explain/testing/datacenter.ts';
 import { lunRowsIn } from '../../store/lun-rows.ts';
 import { productDatacenter } from '../../testing/product-datacenters.ts';
-import { accessText } from './lun-columns.tsx';
+import { accessText, freeText } from './lun-columns.tsx';
 
 it('given an owner in another site than the array, then it has no path, and the list says why', () => {
   const engine = createEngine(productDatacenter('four-in-two-sites'));
@@ -17,6 +17,18 @@ it('given an owner in another site than the array, then it has no path, and the 
   expect(row.paths).toBe(0);
   expect(accessText(row)).toMatch(/^HV-B\d has no path to FLASH-A, which is in another site$/);
 });
+
+it.each([{ kind: 'arrayDown', array: 'array:1' }, { kind: 'sitePowerLoss' }] as const)(
+  'given $kind, then the volumes that no host can read show no free space',
+  (fault) => {
+    const engine = createEngine(productDatacenter('replica'));
+    const free = () => freeText(lunRowsIn(consoleOf(engine).state())[0]);
+    expect(free()).toMatch(/^172\sGB$/);
+    inject(engine, fault);
+    engine.runUntil(40 * MINUTE);
+    expect(free()).toBe('Unknown');
+  },
+);
 
 it('given a failed witness disk, then no path to it works, and the list says that it has failed', () => {
   const engine = createEngine(productDatacenter('reference'));

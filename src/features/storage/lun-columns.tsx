@@ -18,12 +18,16 @@ export const DISK_STATES: Record<LunRow['state'], { status: Status; text: string
 
 const SPACE_TONES = { enough: 'load', low: 'warning', critical: 'error' } as const;
 
-export const usedBar = ({ sizeMB, freeMB, space }: LunRow) => ({
-  fraction: 1 - freeMB / sizeMB,
+export const usedBar = ({ sizeMB, freeMB, space, isUnreadable }: LunRow) => ({
+  fraction: isUnreadable ? 0 : 1 - freeMB / sizeMB,
   tone: SPACE_TONES[space],
 });
 
-const usedText = ({ sizeMB, freeMB }: LunRow): string => formatMB(sizeMB - freeMB);
+const usedText = ({ sizeMB, freeMB, isUnreadable }: LunRow): string =>
+  isUnreadable ? 'Unknown' : formatMB(sizeMB - freeMB);
+
+export const freeText = ({ freeMB, isUnreadable }: LunRow): string =>
+  isUnreadable ? 'Unknown' : formatMB(freeMB);
 
 /** A disk stays Online while its I/O is paused or its space runs out, so the state alone would look fine. */
 const stateBadge = ({ state, access, isDegraded }: LunRow) => {
@@ -88,7 +92,7 @@ export const LUN_COLUMNS: readonly GridColumn<LunRow>[] = [
     width: 130,
     numeric: true,
     bar: true,
-    value: ({ sizeMB, freeMB }) => sizeMB - freeMB,
+    value: ({ sizeMB, freeMB, isUnreadable }) => (isUnreadable ? null : sizeMB - freeMB),
     text: usedText,
     render: (row) => <BarCell {...usedBar(row)} text={usedText(row)} />,
   },
@@ -109,8 +113,8 @@ export const LUN_COLUMNS: readonly GridColumn<LunRow>[] = [
     grow: 0,
     optional: 3,
     numeric: true,
-    value: ({ freeMB }) => freeMB,
-    text: ({ freeMB }) => formatMB(freeMB),
+    value: ({ freeMB, isUnreadable }) => (isUnreadable ? null : freeMB),
+    text: freeText,
   },
   {
     id: 'paths',

@@ -130,7 +130,7 @@ function ExtendLun({ lun, onClose }: OnLun) {
         <>
           <FormRow
             label="New size"
-            hint={`${lun.name} has ${formatMB(lun.sizeMB)}, of which ${formatMB(lun.freeMB)} is free. ${lun.arrayName} has ${room} free.`}
+            hint={`${lun.name} has ${formatMB(lun.sizeMB)}${lun.isUnreadable ? '' : `, of which ${formatMB(lun.freeMB)} is free`}. ${lun.arrayName} has ${room} free.`}
             problem={problemAt('sizeMB')}
           >
             {(control) => <GigabytesInput {...control} value={size} onChange={setSize} />}

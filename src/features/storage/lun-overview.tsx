@@ -12,7 +12,7 @@ import { LinkButton } from '../../ui/link-button.tsx';
 import { PropertyColumns, PropertyList } from '../../ui/property-list.tsx';
 import { StatusBadge } from '../../ui/status-badge.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
-import { accessText, DISK_STATES, usedBar } from './lun-columns.tsx';
+import { accessText, DISK_STATES, freeText, usedBar } from './lun-columns.tsx';
 import { Usage } from './usage.tsx';
 import { LAYOUTS } from '../../domain/pools/layouts.ts';
 
@@ -45,7 +45,9 @@ function Volume({ row }: { row: LunRow }) {
           : { name: 'Controller', word: 'controller', value: row.controller },
         {
           name: 'Used',
-          value: (
+          value: row.isUnreadable ? (
+            'Unknown while no host can read the volume'
+          ) : (
             <Usage
               label={`Used space on ${row.name}`}
               {...usedBar(row)}
@@ -53,7 +55,7 @@ function Volume({ row }: { row: LunRow }) {
             />
           ),
         },
-        { name: 'Free', value: formatMB(row.freeMB) },
+        { name: 'Free', value: freeText(row) },
         {
           name: 'Path',
           value: row.mount === 'GUID path' ? 'GUID path, without a drive letter' : row.mount,

@@ -8,6 +8,7 @@ import {
   POOL_FORECASTS,
   type ActionForecast,
   type MachineOutcome,
+  type MachineOutlook,
   type PlannedAction,
   type PoolOutlook,
   type QuorumOutlook,
@@ -112,6 +113,17 @@ const returnOf = (ms: number, idleMs: number | null): MachineOutcome | undefined
   return ms > idleMs + NOTICED_SHIFT_MS ? 'delayed' : undefined;
 };
 
+const diedAt = ({ facts }: Observed, vm: VmId): number =>
+  facts.find(({ kind, ids }) => kind === 'vmDied' && ids.vm === vm)?.at ?? Infinity;
+
+/** What the words of an outcome say beyond the state in the end. `dies`: the action costs the machine its memory. */
+const untrueWords = (told: MachineOutlook | undefined, dies: boolean, idleState: string): string[] => {
+  const saysLoss = told?.outcome === 'staysDown' || told?.outcome === 'restarts' || told?.losesMemory;
+  if (dies && !saysLoss) return ['loses its memory, which is not told'];
+  if (!dies && told?.losesMemory) return ['is told to lose its memory, but not through the action'];
+  return told?.outcome === 'keptDown' && idleState === 'off' ? ['would not have booted'] : [];
+};
+
 /** A machine that the forecast does not name has to be left alone, or fare as it does without the action. */
 const ofMachines = (
   { machines, restarts = [] }: ActionForecast,
@@ -126,12 +138,15 @@ const ofMachines = (
     const [{ name, phase }, { ms }] = [before.vms[vm], endOf(real, vm)];
     if (told?.outcome === 'staysDown' && phase.kind === 'off') return [`${name} cannot go down: it is off`];
     if (told?.outcome === 'uncertain') return [`${name} is called uncertain, but nothing is left to chance`];
+    const dies = isActive(phase) && diedAt(real, vm) + NOTICED_SHIFT_MS < diedAt(idle, vm);
+    const words = untrueWords(told, dies, endOf(idle, vm).state);
+    if (words.length > 0) return [`${name} ${words[0]}`];
     if (!told && ms === 0 && isServing(before.vms[vm]) && endOf(real, vm).to === vmHost(phase)) return [];
     if (!isServing(before.vms[vm]) && ms !== null) {
       const untrue = differs(
         `the return of ${name}`,
         told?.outcome ?? null,
-        returnOf(ms, endOf(idle, vm).ms) ?? null,
+        returnOf(ms, endOf(idle, vm).ms) ?? (dies ? 'restarts' : null),
       );
       if (untrue.length > 0 || !told) return untrue;
     }
@@ -193,6 +208,18 @@ const ofQuorum = (
       : []),
     ...(outcome === 'kept' ? differs('the number of votes', count?.votes, votes) : []),
   ];
+};
+
+/** `engine`: a copy on which the action has just been taken. */
+const ofFounders = ({ cluster, backAfter, backWith }: QuorumOutlook, engine: Engine): string[] => {
+  const { world } = engine;
+  engine.runUntil(world.now + backAfter!.ms);
+  const { nodes, component } = world.clusters[cluster];
+  const hosts = nodes.flatMap((node) => {
+    const { phase, host } = world.nodes[node];
+    return phase.kind === 'active' && phase.component === component ? host : [];
+  });
+  return differs('who starts the cluster again', backWith!.hosts, hosts);
 };
 
 /** The reasons that a record shows. The others are the diagnosis, which has its own check. */
@@ -295,10 +322,12 @@ export const comparedForecast = (engine: Engine, planned: PlannedAction) => {
   const reply = take(played, planned);
   const refusal = named('a refusal', differs('the refusal', told.refusal, reply.ok ? null : reply));
   if (!reply.ok || refusal.length > 0) return { told, untrue: refusal };
+  const founders = told.quorum?.backWith ? ofFounders(told.quorum, fork(played)) : [];
   const real = observe(world, played);
   const untrue = [
     ...named('machines', ofMachines(told, world, real, observe(world, fork(engine)))),
     ...named('quorum', told.quorum ? ofQuorum(told.quorum, planned, world, real) : []),
+    ...named('quorum', founders),
     ...named(
       'restarts',
       planned.action === 'nodePowerLoss' ? ofPowerLoss(world, planned.host, told.restarts!, real) : [],

@@ -2,6 +2,7 @@
 import {
   POOL_FORECASTS,
   type ActionForecast,
+  type Founders,
   type MachineOutlook,
   type PlannedAction,
   type VoteCount,
@@ -21,7 +22,7 @@ import type { Engine } from '../../wiring/core.ts';
 import { machineOutlooks } from './machine-outlooks.ts';
 import { HORIZON_MS, MOST_WORK, plays, playUsually, type Action, type Ending } from './play.ts';
 import { poolOutlook } from './pool-outlook.ts';
-import { countOf, quorumOutlook } from './quorum-outlook.ts';
+import { countOf, foundersOf, isWitnessOnline, quorumOutlook } from './quorum-outlook.ts';
 import { forecastRestarts } from './restarts.ts';
 
 /** A cluster that stops takes all its machines along, which is more work than a migration. */
@@ -55,10 +56,7 @@ const clusterOf = (world: World, planned: PlannedAction): ClusterId | null => {
   return Object.hasOwn(world.clusters, planned.cluster) ? planned.cluster : null;
 };
 
-const isWitnessOnline = ({ clusters, resources }: World, id: ClusterId): boolean => {
-  const { witness } = clusters[id];
-  return witness !== null && resources[witness].state === 'Online';
-};
+type Noted = { whileAway: VoteCount | null; spare: number; isDown: boolean; founders: Founders | null };
 
 const endingOf = (world: World, after: World): Ending => ({
   after,
@@ -83,21 +81,29 @@ export function* forecastAction(world: World, planned: PlannedAction): Sliced<Ac
   const cluster = found?.pool.cluster ?? clusterOf(world, planned);
   const course = { clusters: [cluster], limits: LIMITS, isOver: () => false };
   let refusal: Refusal | null = null;
-  const withAction: Action<{ whileAway: VoteCount | null; spare: number }> = {
+  const withAction: Action<Noted> = {
     ...course,
     start: (engine) => {
       const reply = give(engine, planned);
       if (!reply.ok) refusal = reply;
       return reply.ok
-        ? { whileAway: null, spare: found ? engine.world.arrays[found.id].pool!.spare : 0 }
+        ? {
+            whileAway: null,
+            spare: found ? engine.world.arrays[found.id].pool!.spare : 0,
+            isDown: false,
+            founders: null,
+          }
         : null;
     },
-    // A node that restarts, another one that is booting now, or a witness that is tried again brings its vote back, which
-    // says nothing about the risk.
     watch: (copy, seen) => {
-      const count = cluster !== null && TAKES_NODE.has(planned.action) ? countOf(copy, cluster) : null;
+      if (cluster === null) return;
+      if (seen.isDown) seen.founders = foundersOf(world, copy, cluster);
+      seen.isDown = copy.clusters[cluster].component === null;
+      // A node that restarts, another one that is booting now, or a witness that is tried again brings its vote back,
+      // which says nothing about the risk.
+      const count = TAKES_NODE.has(planned.action) ? countOf(copy, cluster) : null;
       if (!count || count.nodes > (seen.whileAway?.nodes ?? Infinity)) return;
-      const isWitnessBack = isWitnessOnline(copy, cluster!) && !isWitnessOnline(world, cluster!);
+      const isWitnessBack = isWitnessOnline(copy, cluster) && !isWitnessOnline(world, cluster);
       if (count.nodes !== seen.whileAway?.nodes || !isWitnessBack) seen.whileAway = count;
     },
   };

@@ -8,17 +8,24 @@ import type { Fact, FactName } from '../../../domain/facts.ts';
 import type { HostId, VmId } from '../../../domain/ids.ts';
 import type { PastOutage } from '../../../domain/records/outages.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
-import { isServing, vmHost } from '../../../domain/machines/vm-status.ts';
+import { isActive, isServing, vmHost } from '../../../domain/machines/vm-status.ts';
 import { numberOf, type World } from '../../kernel/world.ts';
 import { spanOf, type Ending } from './play.ts';
 
-/** `ms`: its downtime; null unless it is available in the end. */
-type Seen = { outcome: MachineOutcome | 'untouched'; host: HostId | null; ms: number | null };
+/** `ms`: its downtime; null unless it is available in the end. `diedAt`: when it lost the memory that it has now. */
+type Seen = { outcome: MachineOutcome | 'untouched'; host: HostId | null; ms: number | null; diedAt: number };
 
-const outcomeOf = (before: Vm, after: Vm, outages: readonly PastOutage[]): Seen['outcome'] => {
+const outcomeOf = (
+  before: Vm,
+  after: Vm,
+  outages: readonly PastOutage[],
+  hasDied: boolean,
+): Seen['outcome'] => {
   if (after.phase.kind === 'saved') return 'saved';
   if (after.phase.kind === 'off' && before.phase.kind === 'off') return 'keptDown';
-  if (after.phase.kind === 'off') return after.outage?.memory === 'shutDown' ? 'shutDown' : 'staysDown';
+  // An outage that began with a shutdown goes on if the machine then boots where users cannot reach it.
+  if (after.phase.kind === 'off')
+    return after.outage?.memory === 'shutDown' && !hasDied ? 'shutDown' : 'staysDown';
   if (!isServing(after)) return 'unavailable';
   if (!isServing(before)) return 'recovers';
   if (outages.some(({ memory }) => memory === 'lost')) return 'restarts';
@@ -43,16 +50,22 @@ const readerOf = (world: World, { after, facts, isComplete }: Ending) => {
     after.outages.past.filter(({ to }) => to > world.now),
     ({ vm }) => vm,
   );
+  const deaths = Map.groupBy(
+    facts.filter(({ kind }) => kind === 'vmDied'),
+    ({ ids }) => ids.vm,
+  );
   return (id: VmId): Seen => {
     const vm = after.vms[id];
     const outages = ended.get(id) ?? [];
     const host = vmHost(vm.phase);
-    if (!isComplete && !isServing(vm)) return { outcome: 'unknown', host: null, ms: null };
+    const diedAt = (isActive(world.vms[id].phase) ? deaths.get(id)?.[0].at : undefined) ?? Infinity;
+    if (!isComplete && !isServing(vm)) return { outcome: 'unknown', host: null, ms: null, diedAt };
     const ms = outages.reduce(
       (sum, { from, to }) => sum + to - Math.max(from, world.now),
       firstWaitMs(world, id, facts, outages.at(0)?.from),
     );
-    return { outcome: outcomeOf(world.vms[id], vm, outages), host, ms: isServing(vm) ? ms : null };
+    const outcome = outcomeOf(world.vms[id], vm, outages, diedAt < Infinity);
+    return { outcome, host, ms: isServing(vm) ? ms : null, diedAt };
   };
 };
 
@@ -67,6 +80,16 @@ const outlookOf = (vm: VmId, all: readonly Seen[]): MachineOutlook => {
   return isCertain && usual.outcome !== 'untouched'
     ? { vm, outcome: usual.outcome, to, downtime }
     : { vm, outcome: 'uncertain', to, downtime: null };
+};
+
+/** `idle`: what becomes of it without the action. Null: it comes back anyway, and at about the same time. */
+const comparedTo = (idle: Seen, outlook: MachineOutlook, usual: Seen): MachineOutcome | null => {
+  const { outcome } = outlook;
+  if (outcome === 'keptDown' && idle.outcome === 'unknown') return 'unknown';
+  if (outcome !== 'recovers' || idle.outcome !== 'recovers') return outcome;
+  const shiftMs = usual.ms! - idle.ms!;
+  if (Math.abs(shiftMs) <= NOTICED_SHIFT_MS) return null;
+  return shiftMs > 0 ? 'delayed' : 'sooner';
 };
 
 /** `endings`: the usual one first. `without`: the usual ending if the action is not taken. */
@@ -93,12 +116,14 @@ export const machineOutlooks = (
       const idle = otherwise(vm);
       // Plays with other draws also differ for a machine that is in the middle of something else.
       const compared = idle.outcome === 'untouched' ? all : all.slice(0, 1);
-      if (compared.every((seen) => isSame(seen, idle))) return [];
+      // A paused machine ends the same without the action, but until then a repair would save its memory.
+      const dies = all[0].diedAt + NOTICED_SHIFT_MS < idle.diedAt;
+      if (!dies && compared.every((seen) => isSame(seen, idle))) return [];
       const outlook = outlookOf(vm, all);
-      if (outlook.outcome !== 'recovers' || idle.outcome !== 'recovers') return outlook;
-      // It comes back anyway, which is no merit of the action.
-      const shiftMs = all[0].ms! - idle.ms!;
-      if (Math.abs(shiftMs) <= NOTICED_SHIFT_MS) return [];
-      return { ...outlook, outcome: shiftMs > 0 ? ('delayed' as const) : ('sooner' as const) };
+      const outcome = comparedTo(idle, outlook, all[0]) ?? (dies ? 'restarts' : null);
+      if (outcome === null) return [];
+      const isUntold = dies && outcome !== 'staysDown' && outcome !== 'restarts';
+      const losesMemory = isUntold && all.every(({ diedAt }) => diedAt < Infinity);
+      return { ...outlook, outcome, ...(losesMemory && { losesMemory }) };
     });
 };

@@ -1,8 +1,10 @@
 /** What became of the quorum of a cluster in the plays of an action. */
-import type { QuorumOutlook, VoteCount } from '../../../domain/action-forecast.ts';
+import type { Founders, QuorumOutlook, VoteCount } from '../../../domain/action-forecast.ts';
 import type { Fact } from '../../../domain/facts.ts';
 import type { ClusterId } from '../../../domain/ids.ts';
 import { survivesMore } from '../../../domain/clusters/quorum.ts';
+import { votersOf } from '../../../domain/clusters/votes.ts';
+import { same } from '../../../domain/same.ts';
 import { componentsOf, livingMembers } from '../../cluster/component.ts';
 import { votesOf } from '../../cluster/quorum.ts';
 import { witnessVotes } from '../../cluster/witness.ts';
@@ -16,12 +18,32 @@ export const countOf = (world: World, id: ClusterId): VoteCount | null => {
   const members = livingMembers(world, component);
   const count = votesOf(world, id, members, witnessVotes(world, id));
   const { votes, total, need } = count;
+  const isOfNode = total === 1 && votesOf(world, id, members, false).votes === 1;
+  const voter = isOfNode && members.find((node) => votersOf(world.clusters[id]).includes(node));
   return {
     nodes: members.length,
     votes,
     total,
     need,
     spare: survivesMore(quorumModel, count, members.length),
+    ...(voter && { voter: world.nodes[voter].host }),
+  };
+};
+
+export const isWitnessOnline = ({ clusters, resources }: World, id: ClusterId): boolean => {
+  const { witness } = clusters[id];
+  return witness !== null && resources[witness].state === 'Online';
+};
+
+/** `copy`: a play of `world` in which the cluster has just started. Null if it was forced. */
+export const foundersOf = (world: World, copy: World, id: ClusterId): Founders | null => {
+  const { component, forced } = copy.clusters[id];
+  if (component === null || component === forced) return null;
+  const members = livingMembers(copy, component);
+  const { votes, need } = votesOf(copy, id, members, false);
+  return {
+    hosts: copy.clusters[id].nodes.flatMap((node) => (members.includes(node) ? copy.nodes[node].host : [])),
+    ...(votes < need && { witness: isWitnessOnline(world, id) ? 'online' : 'failed' }),
   };
 };
 
@@ -34,7 +56,7 @@ const countAtStop = (facts: readonly Fact[], down: Fact): VoteCount | null => {
   return { nodes, votes: Number(votes), total: Number(total), need: Number(need), spare: 0 };
 };
 
-type Watched = Ending & { whileAway: VoteCount | null };
+type Watched = Ending & { whileAway: VoteCount | null; founders: Founders | null };
 type Seen = Pick<QuorumOutlook, 'outcome' | 'count' | 'blurredBy'> & { backMs: number | null };
 
 /** Whether a forced membership runs, or is about to, beside another one. No single count is true of both. */
@@ -84,11 +106,15 @@ export const quorumOutlook = (
       facts.some(({ kind, ids }) => kind === 'arbitrationWon' && ids.cluster === cluster),
     );
   const backAfter = times.length === all.length ? spanOf(times) : null;
+  const [{ founders }] = endings;
+  const isBackAlike = outcome === 'lost' && backAfter && endings.every((one) => same(one.founders, founders));
+  const { voter, ...votes } = count ?? {};
   return {
     cluster,
     outcome,
-    count,
+    count: all.every((seen) => seen.count?.voter === voter) ? count : count && (votes as VoteCount),
     backAfter,
+    ...(isBackAlike && founders && { backWith: founders }),
     ...(arbitrates && { arbitrates }),
     ...(blurredBy && { blurredBy }),
   };

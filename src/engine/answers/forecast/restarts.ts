@@ -180,10 +180,13 @@ export function* forecastRestarts(world: World, host: HostId): Sliced<Restart[] 
       return left.map((vm, i): End | null => vm && { vm, facts, stay: stays[i] });
     },
   );
-  return hit.map((vm, i): Restart => {
+  const restarts = hit.map((vm, i): Restart => {
     const ends = played.map((all) => all[i]);
     return ends.every((end) => end !== null)
       ? restartOf(world, vm, ends)
       : { ...NO_RESTART, vm, outcome: 'staysDown' };
   });
+  const isOpen = (i: number) => restarts[i].outcome === 'uncertain';
+  const someStayDown = played.every((all) => all.some((end, i) => isOpen(i) && !isActive(end!.vm.phase)));
+  return restarts.map((one, i) => (someStayDown && isOpen(i) ? { ...one, someStayDown } : one));
 }

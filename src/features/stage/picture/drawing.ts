@@ -1,4 +1,5 @@
 /** The picture as data: a function of the datacenter at one instant, the camera and the size, and of nothing before. */
+import { downIn } from '../../../explain/down.ts';
 import type { Outage } from '../../../explain/outage.ts';
 import type { DatacenterState } from '../../../store/datacenter-store.ts';
 import type { ClusterVoters } from '../../../store/voters.ts';
@@ -80,16 +81,21 @@ const draw = (
   };
 };
 
+/** Follows the last failure, unless all machines that are down are somewhere else. */
+const framesOf = (state: DatacenterState, outage: Outage | null, { camera, selected }: View) => {
+  const around = (...ids: string[]) => framing(state.tables, camera, [selected ?? '', ...ids]);
+  const frames = around(outage?.host ?? '', outage?.hit[0] ?? '');
+  const shown = new Set(frames.flatMap(({ hosts }) => hosts));
+  const down = shown.size === state.tables.hosts.size ? [] : downIn(state);
+  return down.length === 0 || down.some(({ lastHost }) => shown.has(lastHost)) ? frames : around(down[0].id);
+};
+
 export const drawingOf = (
   { state, outage, voters }: Instant,
   view: View,
   room: Size,
 ): { panels: DrawnPanel[]; size: Size } => {
-  const panels = framing(state.tables, view.camera, [
-    view.selected ?? '',
-    outage?.host ?? '',
-    outage?.hit[0] ?? '',
-  ]).map((frame) => panelOf(frame, state, view));
+  const panels = framesOf(state, outage, view).map((frame) => panelOf(frame, state, view));
   const { plans, size } = floorPlan(panels.map(wantedBy), room, areReplicated(panels));
   const placed = panels.map((panel, i) => ({ ...panel, plan: plans[i] }));
   const conversion = conversionIn(placed);

@@ -5,7 +5,7 @@ import { ESX_NAMES, ESX_YEARS } from '../../../domain/vmware/esx.ts';
 import type { HostId } from '../../../domain/ids.ts';
 import type { Camera, Side, StoryRoom } from '../../../domain/runs/story.ts';
 import type { Tables } from '../../../store/datacenter-store.ts';
-import { formatQuantity } from '../../../format/format.ts';
+import { formatCount, formatQuantity } from '../../../format/format.ts';
 
 export type Framed = Pick<Frame, 'cluster' | 'hosts'> & { label: string; rooms: StoryRoom[] };
 
@@ -74,11 +74,10 @@ export const framing = (
   const panel = panels.find(({ hosts }) => hosts.includes(host))!;
   const first = Math.floor(panel.hosts.indexOf(host) / MOST_HOSTS) * MOST_HOSTS;
   const hosts = panel.hosts.slice(first, first + MOST_HOSTS);
-  return [
-    {
-      ...panel,
-      hosts,
-      label: `${panel.label} (${formatQuantity(tables.hosts.size - hosts.length, 'other host')} not shown)`,
-    },
+  const [own, outside] = [panel.hosts.length - hosts.length, tables.hosts.size - panel.hosts.length];
+  const hidden = [
+    own > 0 && `${formatCount(own)} of its hosts`,
+    outside > 0 && `${formatQuantity(outside, 'host')} outside it`,
   ];
+  return [{ ...panel, hosts, label: `${panel.label} (not shown: ${hidden.filter(Boolean).join(', ')})` }];
 };

@@ -60,5 +60,24 @@ it('given a cluster whose nodes are booting, then it is starting, as in the Over
 
 it('given hosts that have no room on the stage, then the label counts them', () => {
   const [{ label, hosts }] = panelsOf(createEngine(productDatacenter('vmware-beside-hyper-v')));
-  expect(label).toContain(`(${5 - hosts.length} other hosts not shown)`);
+  expect(label).toContain(`(not shown: ${5 - hosts.length} hosts outside it)`);
+});
+
+it('given machines that are down only on hosts that have no room on the stage, then those hosts are shown', () => {
+  const engine = createEngine(productDatacenter('vmware-beside-hyper-v'));
+  const host = hostNamed(engine, 'ESX02');
+  accepted(engine, 'restartHost', { host });
+  engine.runUntil(20 * MINUTE);
+  expect(panelsOf(engine)[0].hosts).toContain(host);
+});
+
+it('given a guest cluster without power, then its label says what is down', () => {
+  const engine = createEngine(productDatacenter('fuel-company'));
+  inject(engine, { kind: 'sitePowerLoss' });
+  engine.runUntil(10 * MINUTE);
+  expect(
+    panelsOf(engine)[0]
+      .chips.map(({ text }) => text)
+      .join(),
+  ).toMatch(/Guest cluster .*down/);
 });

@@ -8,8 +8,11 @@ import type { Server } from './servers.ts';
 const WORDS: Partial<Record<PartState, string>> = {
   moving: 'The partner takes over',
   atRisk: 'One partner is down',
-  failed: 'The active partner is down',
+  failed: 'Guest cluster down',
 };
+
+const namedWords = ({ state, name }: Tie): string[] =>
+  state === 'failed' ? [`Guest cluster ${name} is down`] : [];
 
 export const tieMarks = (tie: Tie, servers: readonly Server[]): Marks => {
   const all = servers.flatMap(({ tiles }) => tiles);
@@ -28,7 +31,7 @@ export const tieMarks = (tie: Tie, servers: readonly Server[]): Marks => {
   const label = {
     part: tie,
     tone,
-    texts: [WORDS[tie.state] ?? 'Partners', 'Partners', ''],
+    texts: [...namedWords(tie), WORDS[tie.state] ?? 'Partners', 'Partners', ''],
     x: middleOf(lane),
   };
   return {

@@ -17,7 +17,8 @@ const toneOf = ({ machine: { tone, users, transfer }, role }: Tile) => {
 };
 
 const detailsOf = ({ machine: { vm, word, left, transfer, misfit }, role, megabytes }: Tile): string[] => {
-  if (role === 'left') return ['Moved away'];
+  // It may have moved, or crashed and been taken over.
+  if (role === 'left') return ['Was here'];
   if (role === 'arriving') return vm.move?.converts ? ['Converting from ESX', 'Converting'] : [];
   const size = formatMB(megabytes);
   if (misfit || word === '') return [size];

@@ -181,7 +181,9 @@ const downtimeText = (machines: readonly MachineOutlook[]): string => {
 const memoryText = (machines: readonly MachineOutlook[]): string => {
   const { length } = machines.filter(({ losesMemory }) => losesMemory);
   const all = length === 1 ? 'It' : 'They';
-  return length === 0 ? '' : ` ${length < machines.length ? `${length} of them` : all} ${lossText(length)}.`;
+  return length === 0
+    ? ''
+    : ` ${length < machines.length ? `${length} of them` : all} first ${lossText(length)}.`;
 };
 
 /** One sentence for each outcome, the worst first, with the virtual machines that it is about. */

@@ -60,7 +60,7 @@ export type LunRow = {
 
 /** Working paths to this LUN: those of its owner, or none if the LUN is gone, hidden from the owner or in another site. */
 const lunPaths = (lun: Lun, owner: Host | undefined, array: StorageArray | undefined): number => {
-  if (!owner || !array || lun.lost || lun.broken || arrayFailure(array)) return 0;
+  if (!owner || !array || lun.lost || arrayFailure(array)) return 0;
   return isApart(owner, array) || lun.unreachableFrom.includes(owner.id) ? 0 : storagePaths(owner).up;
 };
 

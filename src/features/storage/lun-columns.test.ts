@@ -30,10 +30,10 @@ it.each([{ kind: 'arrayDown', array: 'array:1' }, { kind: 'sitePowerLoss' }] as 
   },
 );
 
-it('given a failed witness disk, then no path to it works, and the list says that it has failed', () => {
+it('given a failed witness disk, then its paths still work, and the list says that it has failed', () => {
   const engine = createEngine(productDatacenter('reference'));
   inject(engine, { kind: 'witnessDiskFail', cluster: 'cluster:1' });
   engine.runUntil(10 * MINUTE);
   const row = lunRowsIn(consoleOf(engine).state()).find(({ witness }) => witness)!;
-  expect([row.paths, accessText(row)]).toEqual([0, 'The disk has failed']);
+  expect([row.paths, accessText(row)]).toEqual([2, 'The disk has failed']);
 });

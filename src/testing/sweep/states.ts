@@ -333,7 +333,8 @@ const ofLun = (row: Shown['luns'][number], world: World): string[] => {
       'paths to a LUN':
         row.owner === null ||
         row.resiliency !== undefined ||
-        row.paths > 0 === reaches(world, row.owner, world.luns[row.id]),
+        // The paths to a failed disk still work.
+        row.paths > 0 === reaches(world, row.owner, { ...world.luns[row.id], broken: false }),
       'owner of a LUN': !disk || row.owner === (node ? world.nodes[node].host : null),
     },
     () => `${row.name} shows as ${row.state} on ${row.owner}, with ${row.paths} paths and "${row.access}"`,

@@ -19,7 +19,7 @@ test('given a failure and a migration after it, when all outages are listed, the
   await lab.details.getByRole('button', { name: 'All outages' }).click();
   const outages = lab.grid('Outages').getByRole('row', { name: /VM-WEB02/ });
   await expect(outages).toHaveCount(2);
-  await expect(outages.first()).toContainText(/Planned.*Kept.*Quick migrate/);
+  await expect(outages.first()).toContainText(/Planned.*Kept.*The quick migration/);
   await expect(outages.last()).toContainText(/Unplanned.*Lost.*HVNODE02 lost power/);
   await outages.last().click();
   await expect(lab.details.getByRole('region', { name: 'What took it down' })).toContainText(

@@ -43,7 +43,13 @@ describe('the list of outages', () => {
   it('given a failure and a migration after it, then both are there, the newest first, each with its cause', () => {
     const { engine, vm } = failedThenMoved();
     expect(outages(engine, vm)).toMatchObject([
-      { vm, name: 'VM02', planned: true, memory: 'kept', cause: expect.stringMatching(/^Quick migrate/) },
+      {
+        vm,
+        name: 'VM02',
+        planned: true,
+        memory: 'kept',
+        cause: expect.stringMatching(/^The quick migration of VM02/),
+      },
       { vm, name: 'VM02', planned: false, memory: 'lost', cause: expect.stringMatching(/^NODE2 lost power/) },
     ]);
     for (const { from, to, ms } of outages(engine, vm)) expect(ms).toBe(to! - from);

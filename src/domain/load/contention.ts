@@ -90,18 +90,18 @@ export const serviceSlowdown = (own: Slowdown, database: Slowdown): Slowdown => 
   return { factor: own.factor + added, by: added > own.factor - 1 ? database.by : own.by };
 };
 
-/** A clause that can follow "because". */
+/** A clause that can follow "because". Afterward it has no level, which changed from one measurement to the next. */
 export const bottleneckText = (
   by: Bottleneck,
   nameOf: (id: HostId | ArrayId) => string,
   isOver = false,
 ): string => {
   const level = formatPercent(by.percent / 100);
-  const [isAt, areAt] = isOver ? ['reached', 'reached'] : ['is at', 'are at'];
+  const isAt = (limit: string) => (isOver ? 'was under heavy load' : `is at ${level} of its ${limit}`);
   if (by.kind === 'storage' && by.waitsForCopy)
-    return `writes to ${nameOf(by.array)} wait for the other site`;
-  if (by.kind === 'storage') return `${nameOf(by.array)} ${isAt} ${level} of its I/O limit`;
-  if (by.isEmulated) return `its emulated network adapter ${isAt} ${level} of its capacity`;
+    return `writes to ${nameOf(by.array)} ${isOver ? 'waited' : 'wait'} for the other site`;
+  if (by.kind === 'storage') return `${nameOf(by.array)} ${isAt('I/O limit')}`;
+  if (by.isEmulated) return `its emulated network adapter ${isAt('capacity')}`;
   const what = by.kind === 'network' ? 'guest network ports' : 'processors';
-  return `the ${what} of ${nameOf(by.host)} ${areAt} ${level} of their capacity`;
+  return `the ${what} of ${nameOf(by.host)} ${isOver ? 'were under heavy load' : `are at ${level} of their capacity`}`;
 };

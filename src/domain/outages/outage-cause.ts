@@ -1,6 +1,7 @@
 /** The cause of an outage in words, for Why?, the list of outages and the report. */
+import { actionText } from './action-text.ts';
 import { causeOf, chainOf, type Cause } from './causes.ts';
-import { clauses, sentences } from '../diagnosis/wording.ts';
+import { capitalized, clauses, sentences } from '../diagnosis/wording.ts';
 import { factSentence, factText, type NameOf } from './fact-text.ts';
 import type { Fact, FactName } from '../facts.ts';
 import type { FaultKind } from '../faults.ts';
@@ -78,12 +79,20 @@ export type CauseText = {
   sequel: string;
 };
 
-const plannedCause = (chain: readonly Fact[], nameOf: NameOf): CauseText => {
+/** Its `clause` can be the label of an action, for parentheses. `inSentence` never is. */
+export const plannedCause = (chain: readonly Fact[], nameOf: NameOf): CauseText & { inSentence: string } => {
   const fact = chain.findLast(({ kind }) => DECIDES_TO_MOVE.has(kind)) ?? chain[0];
   const fault = faultOf(fact) && causeOf(chain, nameOf);
-  return fault
-    ? { clause: fault.text, sentence: fault.sentence, sequel: '' }
-    : { clause: factText(fact, nameOf), sentence: factSentence(fact, nameOf), sequel: '' };
+  const clause = fault ? fault.text : factText(fact, nameOf);
+  if (fact.kind !== 'ordered')
+    return {
+      clause,
+      inSentence: clause,
+      sentence: fault?.sentence ?? factSentence(fact, nameOf),
+      sequel: '',
+    };
+  const inSentence = actionText(fact, nameOf);
+  return { clause, inSentence, sentence: capitalized(inSentence), sequel: '' };
 };
 
 /** Returns undefined if no event of the chain is known any more. */

@@ -4,7 +4,8 @@ import type { Service } from './service.ts';
 
 type Staked = Pick<Service, 'name' | 'needs' | 'uses' | 'workLostPercent' | 'salesLostPercent'>;
 
-const hasOwnCost = (service: Staked): boolean => service.workLostPercent + service.salesLostPercent > 0;
+export const hasOwnCost = (service: Staked): boolean =>
+  service.workLostPercent + service.salesLostPercent > 0;
 
 /** The nearest services that need it and have a cost of their own; none if it has one itself. */
 export const countedUnder = (service: Staked, all: readonly Staked[]): string[] => {

@@ -48,17 +48,21 @@ export type Losses = { downs: readonly Down[]; members: number; from: SimMs; now
 
 /**
  * The part of the sessions that an outage breaks. Each machine has an equal part, and loses it only once. A stretch names
- * only one machine, so those of the service itself are counted from their downs.
+ * only one machine, so those of the service itself are counted from their downs. `since`: when the first one broke.
  */
 export const brokenIn = (
   { client, role, split }: Service,
   stretches: readonly Stretch[],
   { downs, members, from, now }: Losses,
-): number => {
-  if (client === 'none' || role) return 0;
+): { share: number; since: SimMs } => {
+  let first = now;
+  if (client === 'none' || role) return { share: 0, since: first };
   const shareOf = ({ memory, since }: Down['cause'], to: SimMs) => {
     const gapMs = Math.min(to, now) - since;
-    return memory || (client === 'browser' && gapMs >= WEB_SESSION_MS) ? 1 : brokenShare(client, gapMs);
+    const share =
+      memory || (client === 'browser' && gapMs >= WEB_SESSION_MS) ? 1 : brokenShare(client, gapMs);
+    if (share > 0) first = Math.min(first, since);
+    return share;
   };
   const kept = new Map<MemberId, number>();
   for (const { cause, to } of downs)
@@ -70,7 +74,7 @@ export const brokenIn = (
   for (const { cause, through, lost, to } of client === 'sql' ? stretches : [])
     if (cause.kind === 'down' && through.length > 0 && cause.since >= from)
       needed = Math.max(needed, lost * shareOf(cause, to));
-  return 1 - (1 - own) * (1 - needed);
+  return { share: 1 - (1 - own) * (1 - needed), since: first };
 };
 
 const ATTEMPTS_MS = [0, 3 * SECOND, 9 * SECOND];

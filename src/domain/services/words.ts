@@ -7,8 +7,8 @@ import type { ClientKind, MemberDown, Service, Stretch } from './service.ts';
 import { isOnlyDelayed, NAME_WAITS_MS } from './sessions.ts';
 
 /** A virtual machine that still has its memory may be running, out of the reach of its users. */
-const stateWord = ({ member, planned, memory }: MemberDown): string =>
-  planned || memory || !member.startsWith('vm:') ? 'down' : 'unavailable';
+const stateWord = ({ member, planned, memory, isOverdue }: MemberDown): string =>
+  planned || memory || isOverdue || !member.startsWith('vm:') ? 'down' : 'not responding';
 
 const downText = (cause: MemberDown, nameOf: NameOf, is: string): string => {
   const { member, planned } = cause;
@@ -27,7 +27,7 @@ export const causeText = (
   const [is, are] = isOver || recovering ? ['was', 'were'] : ['is', 'are'];
   if (cause.kind === 'absent') return `no machine of ${through.at(-1) ?? 'this service'} ${is} in operation`;
   const down = together
-    ? `${listed(together.map(({ member }) => nameOf(member)))} ${are} ${together.every((it) => stateWord(it) === 'down') ? 'down' : 'unavailable'}${together.every(({ planned }) => planned) ? ' as planned' : ''}`
+    ? `${listed(together.map(({ member }) => nameOf(member)))} ${are} ${together.every((it) => stateWord(it) === 'down') ? 'down' : 'not responding'}${together.every(({ planned }) => planned) ? ' as planned' : ''}`
     : downText(cause, nameOf, is);
   return recovering && !isOver ? `${down}, and the connection to ${through[0]} is not restored yet` : down;
 };
@@ -36,7 +36,7 @@ const WITHOUT_SERVICE: Record<ClientKind, string> = {
   browser: 'Pages fail to load.',
   outlook: 'Outlook shows old mail and keeps new mail in the Outbox.',
   documents: 'Open documents stay in their programs, but cannot be saved.',
-  sql: 'Running statements fail.',
+  sql: 'Transactions in progress fail.',
   'remote-desktop': 'Remote Desktop freezes.',
   none: 'Requests get no answer.',
 };
@@ -57,7 +57,7 @@ const weakenedText = ({ role, uses }: Service, { through: [other] }: Stretch): s
     : 'Redundancy is reduced.';
 };
 
-const isPause = ({ client }: Service, { cause, to }: Stretch, now: SimMs): boolean =>
+export const isPause = ({ client }: Service, { cause, to }: Stretch, now: SimMs): boolean =>
   cause.kind === 'down' && !cause.memory && isOnlyDelayed(client, Math.min(to, now) - cause.since);
 
 /** The stretch that users notice most: the first with the greatest loss. A mere pause counts for less than any other loss, and least when it is over. */
@@ -87,6 +87,9 @@ export const effectText = (service: Service, stretch: Stretch, now: SimMs, isPar
     ? effect
     : `${effect} This affects ${isPart ? 'up to ' : ''}${Math.max(1, Math.round(100 * lost))} % of its users.`;
 };
+
+/** In place of the effect and the sessions, if it is not known what users do with the machines that are down. */
+export const PART_MISSING = 'A part of the service does not respond.';
 
 /** `isTotal`: the service was unavailable, so the sessions that it kept were of no use either. */
 export const sessionsText = (lost: number, sessions: number, isTotal: boolean): string =>

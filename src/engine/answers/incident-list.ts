@@ -12,6 +12,7 @@ import { nameIn } from '../checks/names.ts';
 import { chainOf } from '../kernel/history.ts';
 import type { World } from '../kernel/world.ts';
 import { explanationIn } from './outage-list.ts';
+import { originsIn } from './outage-origin.ts';
 
 const INCIDENTS_LISTED = 1_000;
 const CAUSES_NAMED = 4;
@@ -27,7 +28,7 @@ const firstOfEach = ({ history }: World, outages: readonly AnyOutage[]): AnyOuta
 };
 
 const listing = (world: World) => {
-  const [nameOf, explain] = [nameIn(world), explanationIn(world)];
+  const [nameOf, explain, originOf] = [nameIn(world), explanationIn(world), originsIn(world)];
   function* causesOf(outages: readonly AnyOutage[]): Sliced<string> {
     const firsts = yield* mapInSlices(firstOfEach(world, outages), explain);
     const named = new Set(firsts.flatMap(({ chain, circumstances }) => [...chain, ...circumstances]));
@@ -39,7 +40,13 @@ const listing = (world: World) => {
       planned: false,
       circumstances: [],
     }));
-    const inOrder = [...firsts, ...others].sort((a, b) => (a.chain[0]?.id ?? 0) - (b.chain[0]?.id ?? 0));
+    const origins = new Map((yield* mapInSlices(outages, originOf)).map((chain) => [chain[0], chain]));
+    const actions = [...origins].flatMap(([root, chain]) =>
+      root && !named.has(root) ? { chain, planned: true, circumstances: [] } : [],
+    );
+    const inOrder = [...firsts, ...others, ...actions].sort(
+      (a, b) => (a.chain[0]?.id ?? 0) - (b.chain[0]?.id ?? 0),
+    );
     const told = (yield* mapInSlices(
       inOrder,
       (it) => outageCause(it.chain, { ...it, setbacks: [] }, nameOf) ?? [],

@@ -1,7 +1,7 @@
 /** The list of outages, and why there was one. */
 import { FACTS } from '../../domain/facts.ts';
 import type { VmId } from '../../domain/ids.ts';
-import { outageCause } from '../../domain/outages/outage-cause.ts';
+import { outageCause, plannedCause } from '../../domain/outages/outage-cause.ts';
 import type { Downtime, ListedOutage, PastOutage } from '../../domain/records/outages.ts';
 import type { Outage } from '../../domain/records/virtual-machines.ts';
 import type { SimMs } from '../../domain/units.ts';
@@ -13,6 +13,7 @@ import type { World } from '../kernel/world.ts';
 import type { AnyOutage } from '../business/incidents.ts';
 import { nameIn } from '../checks/names.ts';
 import { circumstancesIn } from './outage-circumstances.ts';
+import { originsIn } from './outage-origin.ts';
 import { setbacksIn } from './outage-setbacks.ts';
 
 const isThere = (world: World, id: VmId): boolean => Object.hasOwn(world.vms, id);
@@ -38,13 +39,22 @@ export const explanationIn = (world: World) => {
   };
 };
 
-/** The cause in words. */
+/** The cause in words, with the action that began the downtime if that was planned at first. */
 export const causeIn = (world: World) => {
-  const [nameOf, explain] = [nameIn(world), explanationIn(world)];
+  const [nameOf, explain, originOf] = [nameIn(world), explanationIn(world), originsIn(world)];
   return (outage: AnyOutage): string => {
     const explained = explain(outage);
     const cause = outageCause(explained.chain, explained, nameOf);
-    return cause?.sequel ? `${cause.sentence}. ${cause.sequel}` : (cause?.sentence ?? '');
+    if (!cause) return '';
+    const origin = originOf(outage);
+    const planned =
+      origin.length > 0 && !explained.circumstances.includes(origin[0]) && plannedCause(origin, nameOf);
+    const lead = !planned
+      ? cause.sentence
+      : explained.chain[0].id < origin[0].id
+        ? `${cause.sentence}, and ${planned.inSentence}`
+        : `${planned.sentence}, and later ${cause.clause}`;
+    return cause.sequel ? `${lead}. ${cause.sequel}` : lead;
   };
 };
 

@@ -58,7 +58,7 @@ describe('the list of all outages', () => {
     eventful().look();
     const [moved, failed, ...others] = await rows();
     expect(others).toEqual([]);
-    expect(moved).toMatch(/^VM01\d{4}-\d\d-\d\d 08:05:00.*PlannedKept.*Quick migrate virtual machine: VM01/);
+    expect(moved).toMatch(/^VM01\d{4}-\d\d-\d\d 08:05:00.*PlannedKept.*The quick migration of VM01/);
     expect(failed).toMatch(/^VM02\d{4}-\d\d-\d\d 08:00:001 min 43 sUnplannedLost.* 08:01:42NODE2 lost power/);
     expect(screen.getByText(/^2 outages, which add up to .* of downtime, .* of it planned$/)).toBeTruthy();
   });

@@ -76,6 +76,13 @@ describe('the files of a report', () => {
     );
   });
 
+  it('given a machine of another incident, then the summary counts all that were unavailable', () => {
+    const incident: Report['incident'] = { planned: false, vms: ['vm:1'], unavailable: [], waitMs: 90_000 };
+    expect(reportText({ ...report, incident }, []).summary).toBe(
+      '1 of 4 virtual machines was unavailable for 1 min 30 s in this incident, and 1 more for another reason: 2 in all. 1 was still down at the end.',
+    );
+  });
+
   it('given downtime that is a sum, then the summary says so', () => {
     expect(reportText({ ...report, machines: [web] }, []).summary).toContain('for 30 s in 2 outages.');
   });

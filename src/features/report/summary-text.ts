@@ -24,13 +24,11 @@ const leadOf = ({ machines, vms, incident }: Report): string => {
   const count = incident?.vms.length ?? machines.length;
   const who = `${formatCount(count)} of ${formatQuantity(vms, 'virtual machine')} ${was(count)} unavailable`;
   if (!incident) return `${who} ${forUpTo(count, totalOf(machines[0]))}.`;
+  const length = incident.unavailable.length > 0 ? '' : ` ${forUpTo(count, formatDuration(incident.waitMs))}`;
   const others = machines.length - count;
-  return sentences(
-    incident.unavailable.length > 0
-      ? `${who}.`
-      : `${who} ${forUpTo(count, formatDuration(incident.waitMs))}.`,
-    others > 0 && `${formatCount(others)} more ${was(others)} unavailable in this period for another reason.`,
-  );
+  return others <= 0
+    ? `${who}${length}.`
+    : `${who}${length} in this incident, and ${formatCount(others)} more for another reason: ${formatCount(machines.length)} in all.`;
 };
 
 /** The wait is for those that are still down, so a longer downtime is told beside it. */
@@ -53,12 +51,10 @@ const outagesText = (report: Report): string => {
   if (machines.length === 0) return 'No virtual machine had an outage in this period.';
   const down = machines.filter(({ lastBackAt }) => lastBackAt === null).length;
   const isPlanned = machines.every((it) => it.plannedMs === it.downtimeMs && it.plannedMs > 0 && !it.isStuck);
-  const hasOthers = machines.length > (incident?.vms.length ?? Infinity);
   return sentences(
     leadOf(report),
     isPlanned && 'All downtime was planned.',
-    down > 0 &&
-      `${hasOthers ? `Of all ${formatCount(machines.length)}, ` : ''}${formatCount(down)} ${was(down)} still down at the end.`,
+    down > 0 && `${formatCount(down)} ${was(down)} still down at the end.`,
     incident && incident.unavailable.length > 0 && stillWaitingText(incident, machines[0], down),
   );
 };

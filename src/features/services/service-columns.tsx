@@ -1,11 +1,12 @@
 /** The columns of the Services grid. */
 import { amountText } from '../../domain/money/amount-text.ts';
+import { hasOwnCost } from '../../domain/services/counted-under.ts';
 import { SERVICE_STATES } from '../../domain/services/service.ts';
 import { capitalized } from '../../explain/service-state.tsx';
 import { formatCount, formatDuration } from '../../format/format.ts';
 import type { GridColumn } from '../../ui/grid/grid-types.ts';
 import { StatusBadge } from '../../ui/status-badge.tsx';
-import { badgeOf, type ShownService } from './shown-service.ts';
+import { badgeOf, isUnpriced, type ShownService } from './shown-service.ts';
 
 const figure = { grow: 0, numeric: true, unsearchable: true } as const;
 const causeOf = ({ trouble, isFrozen }: ShownService): string =>
@@ -39,8 +40,12 @@ export const serviceColumns = (currency: string): readonly GridColumn<ShownServi
     narrow: 84,
     hint: 'What its outages have cost since the start. A service such as a database counts in those that need it. With ≥, older trouble is no longer known.',
     value: ({ cost }) => cost,
-    text: ({ cost, countedUnder, isComplete }) =>
-      countedUnder.length > 0 ? 'In others' : `${isComplete ? '' : '≥ '}${amountText(cost, currency)}`,
+    text: (service) => {
+      const { cost, countedUnder, isComplete } = service;
+      if (!hasOwnCost(service)) return countedUnder.length > 0 ? 'In others' : 'No price';
+      if (!isComplete && cost === 0) return 'None known';
+      return `${isComplete ? '' : '≥ '}${amountText(cost, currency)}`;
+    },
     ...figure,
   },
   {
@@ -71,7 +76,7 @@ export const serviceColumns = (currency: string): readonly GridColumn<ShownServi
     optional: 2,
     hint: 'What an hour without it and its dependents would cost at this time of day',
     value: ({ stakePerHour }) => stakePerHour,
-    text: ({ stakePerHour }) => amountText(stakePerHour, currency),
+    text: (service) => (isUnpriced(service) ? 'No price' : amountText(service.stakePerHour, currency)),
     ...figure,
   },
 ];

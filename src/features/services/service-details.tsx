@@ -18,7 +18,7 @@ import { PlainTable } from '../../ui/plain-table.tsx';
 import { PropertyColumns, PropertyList } from '../../ui/property-list.tsx';
 import { Tabs } from '../../ui/tabs.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
-import type { ShownService } from './shown-service.ts';
+import { isUnpriced, type ShownService } from './shown-service.ts';
 
 type DetailsProps = Pick<ViewProps, 'tab' | 'onTab' | 'onSelect' | 'goTo'> & {
   service: ShownService;
@@ -60,8 +60,29 @@ const redundancyText = ({ machines, split }: ServiceStatus): string => {
   return machines.length > 1 ? 'None: each machine has its own users' : 'None';
 };
 
+const costsOf = (service: ServiceStatus, all: readonly ServiceStatus[], currency: string) => {
+  const { name, stakePerHour, cost, countedUnder, isComplete } = service;
+  if (isUnpriced(service))
+    return [{ name: 'Total cost', value: 'no price: the service is set to lose no work and no sales' }];
+  const total = !isComplete && cost === 0 ? 'none known' : countedText(cost, currency, isComplete);
+  const stopsOthers = all.some(({ needs }) => needs.some((it) => it.service === name && it.holdsMs === 0));
+  return [
+    {
+      name: 'An hour down',
+      value: `${amountText(stakePerHour, currency)} at this time${stopsOthers ? ', including the services that stop with it' : ''}`,
+    },
+    {
+      name: 'Total cost',
+      value:
+        countedUnder.length > 0
+          ? `counted under ${listed(countedUnder)}`
+          : `${total}${stopsOthers ? ' for this service alone' : ''}${isComplete ? '' : ' (older slowness or outages may be missing)'}`,
+    },
+  ];
+};
+
 function Overview({ service, all, currency, onSelect, goTo }: DetailsProps) {
-  const { name, state, since, trouble, machines, down, needs, uses, cost, countedUnder } = service;
+  const { name, state, since, trouble, machines, down, needs, uses } = service;
   const clock = useDateTimeText();
   const link = (other: string) => <LinkButton onClick={() => onSelect(other)}>{other}</LinkButton>;
   const isDown = new Set(down);
@@ -92,14 +113,7 @@ function Overview({ service, all, currency, onSelect, goTo }: DetailsProps) {
               name: 'Users',
               value: `${formatCount(service.sessions)} now, ${formatCount(service.users)} at the peak`,
             },
-            { name: 'An hour down', value: `${amountText(service.stakePerHour, currency)} at this time` },
-            {
-              name: 'Total cost',
-              value:
-                countedUnder.length > 0
-                  ? `counted under ${listed(countedUnder)}`
-                  : countedText(cost, currency, service.isComplete),
-            },
+            ...costsOf(service, all, currency),
           ]}
         />
         <PropertyList

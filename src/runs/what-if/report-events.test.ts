@@ -155,3 +155,10 @@ it('given a backup whose host crashes, then the report says once that it failed'
   );
   expect(failures.map(({ text }) => text.split(':')[0])).toEqual([`The backup of ${name} failed`]);
 });
+
+it('given a node that was shut down before the period, then the report says so at the time of the shutdown', () => {
+  const actions: JournalEntry[] = [{ at: MINUTE, name: 'shutDownHost', args: { host: 'host:1' } }];
+  expect(reportOf(productDatacenter('two-node'), actions, 20 * MINUTE, 21 * MINUTE).moments).toEqual([
+    { at: MINUTE, text: 'NODE1 was shut down, and the node was still down when the period began' },
+  ]);
+});

@@ -1,5 +1,7 @@
 /** Chooses the few events that tell what happened in a period. */
 import { networkPhrase } from '../../domain/clusters/network-phrase.ts';
+import { capitalized } from '../../domain/diagnosis/wording.ts';
+import { actionText } from '../../domain/outages/action-text.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
 import { factSentence, factText, type NameOf } from '../../domain/outages/fact-text.ts';
 import { FACTS, type Fact, type FactName } from '../../domain/facts.ts';
@@ -121,6 +123,7 @@ const clauseOf = (fact: Fact, nameOf: NameOf): string =>
 const textOf = (fact: Fact, world: World, unpowered?: string): string => {
   const nameOf = nameIn(world);
   if (fact.kind === 'faultInjected') return causeOf([fact], nameOf)!.sentence;
+  if (fact.kind === 'ordered') return capitalized(actionText(fact, nameOf));
   if (fact.kind === 'clusterDown') return `${nameOf(fact.ids.cluster!)} stopped: no node had quorum`;
   if (fact.kind === 'faultHealed') return repairText(fact, nameOf, unpowered);
   return fact.kind === 'jobFailed' ? failureText(fact, world) : factSentence(fact, nameOf);
@@ -154,7 +157,7 @@ export type Earlier = { at: SimMs; fact: FactId; what: Fact | string };
 
 const earlierText = ({ what }: Earlier, world: World): string =>
   typeof what === 'string'
-    ? `${what} was down when the period began`
+    ? `${what} when the period began`
     : `${textOf(what, world)}, and this had not been repaired when the period began`;
 
 /** Returns the faults that are in effect, the latest first, and the nodes that are down without one. */
@@ -163,9 +166,13 @@ export const earlierIn = (world: World): Earlier[] => {
   const ofFaults = faults.map((fact) => ({ at: fact.at, fact: fact.id, what: fact }));
   const ofNodes = Object.values(world.nodes).flatMap(({ name, phase }) => {
     if (phase.kind !== 'stopped' || phase.since === world.now) return [];
-    const fact = chainOf(world.history, phase.because).at(0)?.id ?? 0;
+    const cause = causeOf(chainOf(world.history, phase.because), nameIn(world));
+    const fact = cause?.id ?? 0;
+    if (faults.some(({ id }) => id === fact)) return [];
     // The time of this phase is not when the node went down: a boot begins it again.
-    return faults.some(({ id }) => id === fact) ? [] : [{ at: world.now, fact, what: name }];
+    return cause?.subject === name
+      ? { at: cause.at, fact, what: `${cause.sentence}, and the node was still down` }
+      : { at: world.now, fact, what: `${name} was already down` };
   });
   return [...ofFaults.filter(({ at }) => at < world.now).toReversed(), ...ofNodes];
 };

@@ -8,9 +8,10 @@ import type { VmId } from '../../domain/ids.ts';
 import type { MachineDowntime, Period, Report, TotalSaving, VmNames } from '../../domain/outages/report.ts';
 import { MINUTE, type SimMs } from '../../domain/units.ts';
 import type { Engine } from '../../engine/wiring/core.ts';
-import { chainOf, factOf, factsSince } from '../../engine/kernel/history.ts';
+import { chainOf, factsSince } from '../../engine/kernel/history.ts';
 import { nameIn } from '../../engine/checks/names.ts';
 import { causeIn, why } from '../../engine/answers/outage-list.ts';
+import { hasTurned } from '../../engine/answers/outage-origin.ts';
 import { sum } from '../../format/numbers.ts';
 import { plansOf, type History } from './history.ts';
 import { AFTERWARDS_MS, measure } from './prove.ts';
@@ -76,14 +77,9 @@ const sumOf = (outages: readonly Counted[]): SimMs => outages.reduce((sum, { ms 
 /** The longest downtime first. */
 const machinesOf = ({ world, reasons }: Watched, outages: readonly Counted[], period: Period) => {
   const causeOf = causeIn(world);
-  // Planned downtime that turns into a failure takes the cause of that failure.
-  const causeText = (outage: Counted) => {
-    const hasTurned = !outage.planned && (factOf(world.history, outage.because)?.at ?? 0) > outage.from;
-    return (
-      (hasTurned ? 'Planned downtime became a failure. ' : '') +
-      (causeOf(outage) || 'The cause is no longer stored')
-    );
-  };
+  const causeText = (outage: Counted) =>
+    (hasTurned(world, outage) ? 'Planned downtime became a failure. ' : '') +
+    (causeOf(outage) || 'The cause is no longer stored');
   const wholeMs = ({ from, to }: Counted) => (to ?? period.to) - from;
   const byVm = new Map<VmId, Counted[]>(outages.map(({ vm }) => [vm, []]));
   for (const outage of outages) byVm.get(outage.vm)!.push(outage);

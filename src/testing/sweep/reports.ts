@@ -163,7 +163,7 @@ const ofMoments = ({ told: { moments, moreMoments, period }, facts, repairs, wor
     const sides = textsAt(fact.at).flatMap((text) => /^(.*) lost quorum/.exec(text)?.[1] ?? []);
     return sides.some((side) => side.endsWith(' more') || hosts.every((name) => side.includes(name)));
   };
-  const isInjected = ({ at }: Fact) => textsAt(at).some((text) => !text.includes('had not been repaired'));
+  const isInjected = ({ at }: Fact) => textsAt(at).some((text) => !text.endsWith('when the period began'));
   const faults = facts.filter((fact) => fact.kind === 'faultInjected');
   const isAlone = (fault: Fact) => facts.every((it) => it.at !== fault.at || it.cause !== 0 || it === fault);
   const repairOf = ({ id, data }: Fact) =>

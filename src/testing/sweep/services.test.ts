@@ -2,11 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { lengthText } from '../../domain/services/length-text.ts';
 import { MINUTE, SECOND } from '../../domain/units.ts';
 import { answer } from '../../engine/answers/queries.ts';
-import type { Engine } from '../../engine/engine.ts';
+import { createEngine, type Engine } from '../../engine/engine.ts';
 import { diceOf } from '../../engine/testing/dice.ts';
 import { accepted, kill, vmNamed } from '../../engine/testing/run.ts';
 import { consoleOf, openDatacenter } from '../../explain/testing/datacenter.ts';
 import { frozenServices } from '../../store/frozen-services.ts';
+import { productDatacenter } from '../product-datacenters.ts';
 import { referenceAt } from '../reference.ts';
 import { sampleSize } from '../sample-size.ts';
 import { sweptHistory } from './histories.ts';
@@ -165,6 +166,70 @@ it('given one web server off and the storage of all others paused, then services
     });
   engine.runUntil(engine.world.now + SECOND);
   expect([...frozen()].toSorted()).toEqual(['Intranet', 'Order database', 'Order processing', 'Web shop']);
+});
+
+const hostIn = ({ world }: Engine, name: string) =>
+  Object.values(world.hosts).find((it) => it.name === name)!.id;
+
+it('given an eviction that leaves machines without a node, and then a lost site, then their cause names the eviction', () => {
+  const { engine, after, inject } = openDatacenter('four-in-two-sites');
+  inject({ kind: 'nodePowerLoss', host: hostIn(engine, 'HV-A2') });
+  after(45 * SECOND);
+  accepted(engine, 'evictNode', { host: hostIn(engine, 'HV-A1') });
+  after(100 * SECOND);
+  inject({ kind: 'siteLoss', site: 'site:2' });
+  after(MINUTE);
+  const { outages } = answer(engine, 'outages', {});
+  expect(outages.filter(({ from }) => from > 0).map(({ cause }) => cause)).toEqual(
+    Array(6).fill('The eviction of HV-A1 began, and later Site B was lost'),
+  );
+  expect(answer(engine, 'currentIncident', {})!.cause).toBe(
+    'HV-A2 lost power. The eviction of HV-A1 began. Site B was lost',
+  );
+  expect(untrueServices(engine, diceOf('evicted'))).toEqual([]);
+});
+
+it('given a service that was slow before it failed, then the view and the report count the same sessions', () => {
+  const { engine, after, inject } = openDatacenter('two-node');
+  inject({ kind: 'nodePowerLoss', host: 'host:2' });
+  inject({ kind: 'controllerFailover', array: 'array:1', controller: 'A' });
+  after(63 * MINUTE);
+  inject({ kind: 'blueScreen', host: 'host:1' });
+  after(45 * SECOND);
+  const { trouble } = answer(engine, 'services', {}).items.find(({ name }) => name === 'Files')!;
+  expect(told(engine, 'Files', { from: 63 * MINUTE })).toMatchObject({
+    stateBefore: 'Degraded',
+    notice: trouble!.notice,
+  });
+});
+
+it('given the print server of a service for files and printing, then documents are not said to be affected', () => {
+  const { engine, after } = openDatacenter('fuel-company');
+  accepted(engine, 'turnOffVm', { vm: vmNamed(engine, 'VM-PRT01') });
+  after(MINUTE);
+  expect(told(engine, 'Files and printing').notice).toBe('A part of the service does not respond.');
+});
+
+it('given a database that is back later than the servers that need it, then their row names it', () => {
+  const engine = played(
+    ['pauseVm', 'VM-SP01', SECOND],
+    ['pauseVm', 'VM-SQL01', MINUTE],
+    ['resumeVm', 'VM-SP01', MINUTE],
+    ['resumeVm', 'VM-SQL01', 2 * MINUTE],
+  );
+  expect(told(engine, 'Intranet').cause).toBe(
+    'VM-SP01 was down as planned; VM-SQL01 was down as planned too, and the service had to reconnect to Order database',
+  );
+});
+
+it('given machines that a restart of their host leaves off, then they are down as planned only until it is back', () => {
+  const engine = createEngine(productDatacenter('vmware-beside-hyper-v'));
+  const after = (ms: number) => engine.runUntil(engine.world.now + ms);
+  accepted(engine, 'restartHost', { host: hostIn(engine, 'ESX02') });
+  after(MINUTE);
+  expect(told(engine, 'Printing').cause).toBe('ESX-PRINT is down as planned');
+  after(20 * MINUTE);
+  expect(told(engine, 'Printing')).toMatchObject({ cause: 'ESX-PRINT is down', planned: false });
 });
 
 it('given random histories, then the report and Why? tell services as they were', () => {

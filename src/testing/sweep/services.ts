@@ -3,11 +3,12 @@
  * history. agreement.test.ts compares those states with an observer.
  */
 import type { VmId } from '../../domain/ids.ts';
-import type { ListedOutage } from '../../domain/records/outages.ts';
+import type { ListedOutage, OtherOutage } from '../../domain/records/outages.ts';
 import { NOT_PRICED } from '../../domain/money/amount-text.ts';
 import { lengthText } from '../../domain/services/length-text.ts';
 import type { Service, Stretch } from '../../domain/services/service.ts';
 import type { ServiceOutage } from '../../domain/services/status.ts';
+import { PART_MISSING } from '../../domain/services/words.ts';
 import { MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
 import { answer } from '../../engine/answers/queries.ts';
 import { servicesIn } from '../../engine/business/services/defined.ts';
@@ -28,6 +29,7 @@ type Trace = {
   stretches: Stretch[];
   outages: ListedOutage[];
   firstAvailable: Partial<Record<string, SimMs>>;
+  others: readonly OtherOutage[];
 };
 
 /** No request fails in a pause of up to 9 s (docs/services.md). */
@@ -53,18 +55,21 @@ const ofSessions = ({ now, services, outages }: Trace, told: ServiceOutage): boo
   if (all !== undefined)
     return Number(lost) === told.sessionsLost && Number(lost) >= share * Number(all) - 0.5;
   // At night, the part of a few users can be less than one session.
-  return client === 'none' || role !== undefined || share * users < 20;
+  return client === 'none' || role !== undefined || share * users < 20 || told.notice === PART_MISSING;
 };
 
 /** A share of users comes with the machines that make it up, and what follows "and then" did not fail with the first. */
 const ofNames = (
-  { now, services, outages, firstAvailable }: Trace,
+  { now, services, outages, firstAvailable, others }: Trace,
   told: ServiceOutage,
 ): Record<string, boolean> => {
   const { machines } = services.find(({ name }) => name === told.name)!;
   const during = outages.filter((it) => it.from < (told.to ?? now + 1) && (it.to ?? Infinity) > told.from);
   const namedIn = (text = '') => during.filter(({ name }) => text.split(/,? /).includes(name));
-  const [first, later] = told.cause.split(', and then ').map((text) => namedIn(text));
+  const [first, later] = told.cause
+    .split('; ')[0]
+    .split(', and then ')
+    .map((text) => namedIn(text));
   const own = new Set(namedIn(told.cause).flatMap(({ vm }) => (machines.includes(vm) ? vm : [])));
   // Only virtual machines have outages to count by.
   const isCountable = services.every((it) => !it.split || it.machines.every((id) => id.startsWith('vm:')));
@@ -72,7 +77,11 @@ const ofNames = (
   const percent = Number(/(\d+) % of its users/.exec(told.notice)?.[1] ?? 0);
   const unnamed = sumOf([...told.cause.matchAll(/and (\d+) more/g)], ([, count]) => Number(count));
   const inOperation = machines.filter((id) => (firstAvailable[id] ?? 0) <= told.from).length;
-  const begin = Math.min(...first.map(({ from }) => from));
+  // The role of a server can stop before its machine does.
+  const roles = others.filter(
+    ({ of, to }) => first.some(({ vm }) => vm === of) && (to ?? Infinity) > told.from,
+  );
+  const begin = Math.min(...[...first, ...roles].map(({ from }) => from));
   return {
     'share of users': !isOwn || percent <= Math.ceil((100 * (own.size + unnamed)) / inOperation),
     'order of causes':
@@ -106,10 +115,18 @@ const ofOutage = (trace: Trace, told: ServiceOutage): string[] => {
         /afterward|so far/.test(length) === (at(Math.min(to, now)) !== undefined),
       'first cause of a service': first?.kind !== 'down' || first.member === told.member,
       ...ofNames(trace, told),
+      'all causes of a service':
+        told.to === null ||
+        / and \d+ more/.test(told.cause) ||
+        within.every(({ state, cause }) => {
+          const down =
+            state === 'Unavailable' && cause.kind === 'down' && outages.find(({ vm }) => vm === cause.member);
+          return !down || told.cause.includes(down.name);
+        }),
       'tense of a cause':
         told.to !== null ||
         !within.every(({ cause, recovering }) => cause === first && cause.kind === 'down' && !recovering) ||
-        !/^\S+ was \w+$/.test(told.cause),
+        !/^\S+ was (down|not responding)$/.test(told.cause),
       'server that responds': !told.notice.includes(' still respond') || told.unavailableMs === 0,
       'sessions of a service': ofSessions(trace, told),
       'pause of a service':
@@ -249,6 +266,38 @@ const ofOvertaken = (engine: Engine, { outages }: Trace): string[] => {
   });
 };
 
+/** Of a loss that began at one instant, the Services view and a report from that instant count the same sessions. */
+const ofBothViews = (engine: Engine, { stretches, outages }: Trace): string[] =>
+  answer(engine, 'services', {}).items.flatMap(({ name, since, trouble, machines }) => {
+    const isAtOnce =
+      stretches.every(
+        ({ service, cause }) => service !== name || cause.kind !== 'down' || cause.since === since,
+      ) && outages.every(({ vm, from }) => !machines.includes(vm) || from === since);
+    if (!trouble || since === null || !isAtOnce) return [];
+    const [told] = answer(engine, 'serviceOutages', { service: name, from: since }).items;
+    return untrue(
+      { 'sessions in two views': told.sessionsLost === trouble.sessionsLost },
+      `${name}: ${trouble.notice} ${told.notice}`,
+    );
+  });
+
+/** Downtime that an action began names it, whatever has made a failure of it. */
+const ofOrigins = ({ world }: Engine, { outages }: Trace): string[] => {
+  const saves = allFacts(world.history).filter(({ kind }) => kind === 'vmSaving');
+  return outages.flatMap(({ vm, from, planned, cause }) => {
+    const save = saves.find(({ ids, at }) => ids.vm === vm && at === from);
+    const root = save && chainOf(world.history, save.id)[0];
+    if (planned || root?.kind !== 'ordered' || !root.ids.host || root.ids.vm) return [];
+    const failedAt =
+      (world.outages.past.find((it) => it.vm === vm && it.from === from) ?? world.outages.turns?.[vm])
+        ?.failedAt ?? from;
+    return untrue(
+      { 'action behind a failure': failedAt === from || cause.includes(String(root.data!.subject)) },
+      `${vm} from ${from} ms: ${cause}`,
+    );
+  });
+};
+
 const POWER = new Set([
   'hostShuttingDown',
   'hostShutDown',
@@ -276,14 +325,16 @@ export const untrueServices = (engine: Engine, dice: Dice): string[] => {
   const { world } = engine;
   const { outages } = answer(engine, 'outages', {});
   const { stretches } = atOnce(expectedStretches(world, 0, world.now + 1));
-  const { firstAvailable = {} } = world.outages;
-  const trace = { now: world.now, services: servicesIn(world), stretches, outages, firstAvailable };
+  const { firstAvailable = {}, others = [] } = world.outages;
+  const trace = { now: world.now, services: servicesIn(world), stretches, outages, firstAvailable, others };
   const some = new Set(outages.slice(0, MOST_OUTAGES).map(() => dice.pick(outages)));
   const periods = [{}, ...Array.from(some, ({ from, to }) => ({ from, to: to ?? world.now }))];
   return [
     ...ofMembers(engine, trace),
     ...ofCost(engine, trace),
     ...ofOvertaken(engine, trace),
+    ...ofBothViews(engine, trace),
+    ...ofOrigins(engine, trace),
     ...ofShutdowns(engine),
     ...outages.flatMap((outage) => ofCause(engine, outage)),
     ...periods.flatMap((period) =>

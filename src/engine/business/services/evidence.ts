@@ -3,14 +3,18 @@ import type { ServerRole } from '../../../domain/records/hardware.ts';
 import type { Outage } from '../../../domain/records/virtual-machines.ts';
 import type { MemberId, Service } from '../../../domain/services/service.ts';
 import { recoveryMs, type Down, type Evidence } from '../../../domain/services/stretches.ts';
+import { isActive } from '../../../domain/machines/vm-status.ts';
 import type { SimMs } from '../../../domain/units.ts';
+import { hostAbsence } from '../../checks/absence.ts';
 import { memberOf, type ReadGuestCluster } from '../../guests/member.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
+import { chainOf } from '../../kernel/history.ts';
+import type { World } from '../../kernel/world.ts';
 import { OUTAGES_LISTED } from '../../kernel/outages.ts';
 import { lifeIn } from './defined.ts';
 import { readAll } from '../../kernel/small-tables.ts';
 
-type Known = Omit<Outage, 'endedBy'> & { role?: ServerRole };
+type Known = Omit<Outage, 'endedBy'> & { role?: ServerRole; isOverdue?: true };
 type Noted = Down & { role: ServerRole | undefined };
 
 /** Otherwise its application starts again, on the same node or another. */
@@ -28,6 +32,16 @@ const waitsForCluster = (
     groups[group!].stranded ||
     clusters[groups[group!].cluster].component === null);
 
+/** Nor is it if the machine was stopped for work on its host, and nothing has started it since that work ended. */
+const isLeftOff = (world: ReadWorld, vm: ReadWorld['vms'][string]): boolean => {
+  const { phase, resource, migration, outage } = vm;
+  if (isActive(phase) || migration !== null || (resource !== null && world.resources[resource].wanted))
+    return false;
+  const { host, job, ...order } = chainOf((world as World).history, outage!.because).at(0)?.ids ?? {};
+  if (!host || order.vm || order.group || (job && world.jobs[job]?.endedAt === null)) return false;
+  return world.hosts[host]?.maintenance === null && !hostAbsence(world, host);
+};
+
 /** Until when outages that were dropped from their lists can have affected a service; 0 if none was dropped. */
 export const forgottenUntil = ({ outages }: ReadWorld, services: readonly Service[]): SimMs => {
   const { past, dropped, others = [] } = outages;
@@ -42,16 +56,27 @@ export const forgottenUntil = ({ outages }: ReadWorld, services: readonly Servic
 /** Outages that ended before `since` are left out. */
 export const evidenceIn = (world: ReadWorld, since: SimMs): Evidence => {
   const downs = new Map<MemberId, Noted[]>();
-  const note = (member: MemberId, { from, to, planned, memory, because, role }: Known) => {
-    const cause = { kind: 'down' as const, member, since: from, because, planned, ...(memory && { memory }) };
+  const note = (member: MemberId, { from, to, planned, memory, because, role, isOverdue }: Known) => {
+    const cause = {
+      kind: 'down' as const,
+      member,
+      since: from,
+      because,
+      planned,
+      ...(memory && { memory }),
+      ...(isOverdue && { isOverdue }),
+    };
     if (!downs.has(member)) downs.set(member, []);
     downs.get(member)!.push({ from, to: to ?? Infinity, cause, role });
   };
   const { past } = world.outages;
   for (const outage of past.slice(past.findLastIndex(({ to }) => to < since) + 1)) note(outage.vm, outage);
   for (const outage of world.outages.others ?? []) if ((outage.to ?? since) >= since) note(outage.of, outage);
-  for (const vm of readAll(world.vms))
-    if (vm.outage) note(vm.id, { ...vm.outage, planned: vm.outage.planned && !waitsForCluster(world, vm) });
+  for (const vm of readAll(world.vms)) {
+    if (!vm.outage) continue;
+    const isOverdue = vm.outage.planned && (waitsForCluster(world, vm) || isLeftOff(world, vm));
+    note(vm.id, isOverdue ? { ...vm.outage, planned: false, isOverdue } : vm.outage);
+  }
   for (const cluster of Object.values(world.guestClusters))
     if (cluster.outage)
       note(cluster.id, { ...cluster.outage, ...(!isOnlyFrozen(cluster) && { memory: 'lost' }) });

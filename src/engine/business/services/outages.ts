@@ -9,7 +9,9 @@ import type { Down, Evidence, Span } from '../../../domain/services/stretches.ts
 import {
   causeText,
   effectText,
+  isPause,
   mostNoticed,
+  PART_MISSING,
   respondingText,
   sessionsText,
 } from '../../../domain/services/words.ts';
@@ -53,19 +55,33 @@ const respondingIn = ({ servers }: World, { service, downs }: Run, span: Span): 
     .filter(({ id }) => !downs.some((it) => it.cause.member === id && overlaps(it, span)))
     .map(({ name }) => name);
 
-/** Adds to an effect what was left of the service in the stretches `told`, and the sessions that the run has lost since `from`. */
+/** Whether a stretch takes some machines of a service whose machines do different jobs, such as files and printing. */
+const isUnlikePart = ({ vms }: World, { machines }: Service, { cause, lost, through }: Stretch): boolean =>
+  cause.kind === 'down' &&
+  through.length === 0 &&
+  lost > 0 &&
+  lost < 1 &&
+  new Set(machines.flatMap((id) => (Object.hasOwn(vms, id) ? vms[id].app : []))).size > 1;
+
+/** The effect of `noticed`, what was left of the service in the stretches `told`, and the sessions that the run has lost since `from`. */
 const noticeOf = (
   world: World,
   run: Run,
-  effect: string,
+  noticed: Stretch,
   { told, from }: { told: Stretch[]; from: SimMs },
 ) => {
   const { now, datacenter } = world;
   const { service, stretches, downs, members } = run;
   const responding =
     service.role && told.every(({ lost }) => lost === 0) ? respondingIn(world, run, spanOf(told)) : [];
-  const sessions = sessionsAt(service, datacenter.startsAt, Math.max(from, stretches[0].cause.since));
-  const sessionsLost = Math.round(sessions * brokenIn(service, stretches, { downs, members, from, now }));
+  const { share, since } = brokenIn(service, stretches, { downs, members, from, now });
+  const sessions = sessionsAt(service, datacenter.startsAt, since);
+  const sessionsLost = Math.round(sessions * share);
+  const isPart =
+    noticed.cause.kind === 'slow' ? told.length > 1 : told.some(({ lost }) => lost < noticed.lost);
+  const effect = effectText(service, noticed, now, isPart);
+  if (!isPause(service, noticed, now) && isUnlikePart(world, service, noticed))
+    return { notice: PART_MISSING, sessionsLost };
   return {
     notice: sentences(
       effect,
@@ -86,11 +102,19 @@ const isPlanned = (stretch: Stretch): boolean =>
 /** The present state of a service, from a run that lasts. */
 export const toldOf = (world: World, run: Run): Told => {
   const last = run.stretches.at(-1)!;
+  // Mere slowness can join two outages to one run, and users have new sessions by then.
+  const between = run.stretches.findLast(
+    (it) =>
+      it !== last &&
+      it.cause.kind === 'slow' &&
+      !run.downs.some((down) => down.from < it.to && down.to >= it.to),
+  );
+  const from = last.cause.kind === 'slow' ? 0 : Math.min(between?.to ?? 0, last.cause.since);
   return {
     cause: causeText(last, nameIn(world)),
     member: memberOf(last),
     planned: isPlanned(last),
-    ...noticeOf(world, run, effectText(run.service, last, world.now), { told: [last], from: 0 }),
+    ...noticeOf(world, run, last, { told: [last], from }),
   };
 };
 
@@ -115,6 +139,23 @@ export const lengthOf = ({ now }: World, stretches: readonly Stretch[]): SimMs =
 const isAmong = (causes: readonly FirstCause[], cause: FirstCause): boolean =>
   causes.some((it) => keyOf(it) === keyOf(cause));
 
+/** What kept a service Unavailable besides the causes that are `named`, after a semicolon. */
+const restText = (world: World, stretches: readonly Stretch[], named: readonly FirstCause[]): string => {
+  const lost = stretches.filter(isUnavailable);
+  const seen = new Set(named.map(keyOf));
+  const more = lost
+    .flatMap(causesOf)
+    .filter((it) => it.kind === 'down')
+    .filter((it) => !seen.has(keyOf(it)) && seen.add(keyOf(it)));
+  const awaited = lost.findLast(({ recovering }) => recovering)?.through[0];
+  const rest = [
+    more.length > 0 &&
+      `${causeText({ ...lost[0], cause: more[0], together: more.length > 1 ? more : undefined }, nameIn(world), true)} too`,
+    awaited && `the service had to reconnect to ${awaited}`,
+  ].filter(Boolean);
+  return rest.length > 0 ? `; ${rest.join(', and ')}` : '';
+};
+
 /** What began the outage, and then what made it worse, if that is something else. If all of that lasts, the present cause. */
 const causesText = (world: World, stretches: readonly Stretch[], worst: Stretch): string => {
   // The length of an outage leaves out less than a second of slowness, too.
@@ -127,12 +168,15 @@ const causesText = (world: World, stretches: readonly Stretch[], worst: Stretch)
   const others = causesOf(noticed).filter((it) => !isAmong(before, it));
   if (last.to > world.now && [...before, ...others].every((it) => isAmong(causesOf(last), it)))
     return causeText(last, nameIn(world));
-  if (others.length === 0) return causeText(first, nameIn(world), true);
+  const rest = restText(world, stretches, [...before, ...others]);
+  if (others.length === 0) return causeText(first, nameIn(world), true) + rest;
   const together = others.length > 1 ? others.filter((it) => it.kind === 'down') : undefined;
   const isLater = others.every(({ since }) => before.every((old) => old.since < since));
-  return [first, { ...noticed, cause: others[0], together }]
-    .map((it) => causeText(it, nameIn(world), true))
-    .join(isLater ? ', and then ' : ', and ');
+  return (
+    [first, { ...noticed, cause: others[0], together }]
+      .map((it) => causeText(it, nameIn(world), true))
+      .join(isLater ? ', and then ' : ', and ') + rest
+  );
 };
 
 /** The part of a run that lies in a period. What users notice follows from the uncut stretches. */
@@ -148,8 +192,6 @@ const outageOf = (world: World, whole: Run, period: Span): ServiceOutage => {
   const stateAt = (at: SimMs) =>
     whole.stretches.find((it) => it.from <= at && at < it.to)?.state ?? 'Available';
   const noticed = mostNoticed(run.service, stretches, world.now);
-  const isPart =
-    noticed.cause.kind === 'slow' ? stretches.length > 1 : stretches.some(({ lost }) => lost < noticed.lost);
   const unavailableMs = lengthOf(world, cut.filter(isUnavailable));
   return {
     name: run.service.name,
@@ -157,7 +199,7 @@ const outageOf = (world: World, whole: Run, period: Span): ServiceOutage => {
     cause: causesText(world, stretches, noticed),
     member: memberOf(stretches[0]),
     planned: stretches.every(isPlanned),
-    ...noticeOf(world, run, effectText(run.service, noticed, world.now, isPart), { told: stretches, from }),
+    ...noticeOf(world, run, noticed, { told: stretches, from }),
     from,
     to: to > world.now ? null : to,
     unavailableMs,

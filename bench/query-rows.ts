@@ -68,6 +68,7 @@ const questionsAbout = (world: World): { [N in WorldQueryName]: QueryArgs<N> } =
   backupOutlook: { vm },
   replica: { vm },
   replicaSettings: { vm },
+  replicaSetup: { vms: [vm], to: 'host:1' },
   replicaForecast: { vms: [vm], kind: 'unplanned', point: 0 },
   validation: { cluster },
   clusterProposal: { nodes: [host, 'host:4'] },

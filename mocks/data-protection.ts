@@ -22,9 +22,13 @@ export const dataProtection = {
     const found = await link.ask('replica', { vm }, view);
     return found.ok ? told(found.value) : linkProblem(found, view);
   },
-  replicaForecast: async ({ link, params: { vm }, query: { kind, point, with: others }, view }) => {
+  replicaForecast: async ({ link, params: { vm }, query: { kind, point, turnOff, with: others }, view }) => {
     const vms = [vm, ...(idsIn(others) as VmId[])];
-    const found = await link.ask('replicaForecast', { vms, kind, point }, view);
+    const found = await link.ask('replicaForecast', { vms, kind, point, turnOff }, view);
+    return found.ok ? told(found.value) : linkProblem(found, view);
+  },
+  replicaSetup: async ({ link, params: { vm }, query: { to, with: others }, view }) => {
+    const found = await link.ask('replicaSetup', { vms: [vm, ...(idsIn(others) as VmId[])], to }, view);
     return found.ok ? told(found.value) : linkProblem(found, view);
   },
 } satisfies Partial<Handlers>;

@@ -31,6 +31,7 @@ const failedOver = [...off, ...did('replica/failover')];
 export const DATA_PROTECTION_REQUESTS = {
   replica: { path: `${VM}/replica`, before: withReplica },
   replicaSettings: { path: `${VM}/replica-settings`, before: withReplica },
+  replicaSetup: { path: `${VM}/replica-setup?to=host:1`, before: withReplica },
   replicaForecast: { path: `${VM}/replica-forecast?kind=test`, before: withReplica },
   configureVmReplication: {
     path: `${VM}/replica-settings`,

@@ -61,8 +61,12 @@ export type Refusal<C extends RefusalCode = RefusalCode> = {
   facts: Record<string, string | number>;
 };
 
-/** The refusal as sentences. One that concerns a pool has another word for `LUN` among its facts (R-1515). */
+/**
+ * The refusal as sentences. One that concerns a pool has another word for `LUN` among its facts (R-1515), and one whose
+ * next step depends on a state has that as `nextStep`.
+ */
 export const refusalText = ({ because, facts }: Refusal): RefusalInfo => {
   const info = REFUSALS[because];
-  return filled({ ...info, next: ('LUN' in facts && NEXT_IN_POOL[because]) || info.next }, facts);
+  const next = 'nextStep' in facts ? '{nextStep}' : ('LUN' in facts && NEXT_IN_POOL[because]) || info.next;
+  return filled({ ...info, next }, facts);
 };

@@ -32,5 +32,9 @@ export const failoverArgs = ({ site, to, forced, updateDns }: SiteWay): SiteArgs
   updateDns,
 });
 
-export const replicaFailoverArgs = ({ back }: ReplicaWay) =>
-  back.map((vm) => ({ vm, point: 0, start: true }));
+/** In the order in which the forecast has played them. */
+export const replicaFailoverOrders = ({ back, turnOff }: Pick<ReplicaWay, 'back' | 'turnOff'>, point = 0) =>
+  back.flatMap((vm) => [
+    ...(turnOff.includes(vm) ? [{ name: 'turnOffVm', args: { vm } } as const] : []),
+    { name: 'failOverVm', args: { vm, point, start: true } } as const,
+  ]);

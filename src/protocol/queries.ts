@@ -213,6 +213,7 @@ type BasicQueries = {
   replica: ReplicaQueries['replica'];
   replicaSettings: ReplicaQueries['replicaSettings'];
   replicaForecast: ReplicaQueries['replicaForecast'];
+  replicaSetup: ReplicaQueries['replicaSetup'];
   deploymentForecast: { args: PlannedDeployment; answer: DeploymentForecast };
   migrationTargets: { args: { vm: VmId }; answer: MigrationTarget[] | null };
   /** These migrations, all ordered now. */

@@ -8,6 +8,7 @@ import type {
   ReplicaForecast,
   ReplicaReport,
   ReplicaSettings,
+  ReplicaSetup,
 } from '../domain/replica/replica.ts';
 
 type Flat<T> = { [K in keyof T]: T[K] };
@@ -81,4 +82,6 @@ export type ReplicaQueries = {
   replicaSettings: { args: { vm: VmId }; answer: ReplicaSettings | Refusal };
   /** These virtual machines, all failed over now and started. */
   replicaForecast: { args: ReplicaFailoverChoice; answer: ReplicaForecast | Refusal };
+  /** Their replication to the host `to` or its cluster, after whatever the two ends still lack. */
+  replicaSetup: { args: { vms: readonly VmId[]; to: HostId }; answer: ReplicaSetup | Refusal };
 };

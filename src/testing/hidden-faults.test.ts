@@ -99,6 +99,7 @@ const QUERIES: Partial<Record<string, string>> = {
   costForecast: 'ms=60000',
   performance: 'key=vms|running',
   replicaForecast: 'kind=test',
+  replicaSetup: 'to=host:1',
   ratings: 'vms=vm:1',
   plannedRatings: 'ramMB=1024',
 };

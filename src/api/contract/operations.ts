@@ -49,7 +49,7 @@ import { dataProtectionOperations } from './data-protection.ts';
 import { updateOperations } from './update-operations.ts';
 import { proTips } from './pro.ts';
 import { replicaOperations } from './replicas.ts';
-import { replicaForecast } from './replica-forecast.ts';
+import { replicaForecast, replicaSetup } from './replica-forecast.ts';
 
 const nothing = z.strictObject({});
 const stateChoice = z.enum(['with', 'without']).default('with').meta({
@@ -385,6 +385,7 @@ export const OPERATIONS = {
   ...dataProtectionOperations,
   ...replicaOperations,
   replicaForecast,
+  replicaSetup,
   ...updateOperations,
   ...loadOperations,
   proTips,

@@ -162,8 +162,11 @@ const plan = z
       'A site failover that would help, with the arguments of failOverSite. Carrying out the plan does not start it',
     ),
     replicaFailover: described(
-      failover.omit({ site: true, to: true, forced: true, updateDns: true }).optional(),
-      'What failOverVm would do for the virtual machines in `back`, if that would help',
+      failover
+        .omit({ site: true, to: true, forced: true, updateDns: true })
+        .extend({ turnOff: z.array(vmId) })
+        .optional(),
+      'What failOverVm would do for the virtual machines in `back`, if that would help. Those in `turnOff` need turnOffVm first',
     ),
   })
   .meta({ id: 'RecoveryPlan' }) satisfies z.ZodType<ToldPlan>;

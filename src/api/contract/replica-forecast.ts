@@ -1,7 +1,7 @@
-/** The forecast of a failover to replicas. It is apart from `replicas.ts`, which the schemas of records import. */
+/** The forecasts of Hyper-V Replica. They are apart from `replicas.ts`, which the schemas of records import. */
 import { FAILOVER_KINDS, MOST_FAILED_OVER, MOST_RECOVERY_POINTS } from '../../domain/replica/replica.ts';
 import { refusalSchema } from './answers.ts';
-import { simMs, vmId } from './ids.ts';
+import { hostId, simMs, vmId } from './ids.ts';
 import { operation } from './operation.ts';
 import { onVm, time } from './replicas.ts';
 import { z } from './schema.ts';
@@ -9,6 +9,7 @@ import { z } from './schema.ts';
 const outlook = z.object({
   vm: vmId,
   refusal: refusalSchema.nullable(),
+  turnsOff: z.boolean(),
   pointAt: time.nullable(),
   workLostMs: simMs.nullable(),
   readyInMs: simMs.nullable(),
@@ -17,6 +18,12 @@ const outlook = z.object({
   cautions: z.array(z.string()),
 });
 
+const others = z
+  .string()
+  .regex(new RegExp(String.raw`^vm:\d{1,9}(,vm:\d{1,9}){0,${MOST_FAILED_OVER - 2}}$`))
+  .optional()
+  .meta({ description: 'Other virtual machines that are treated alike at the same time, such as vm:2,vm:3' });
+
 export const replicaForecast = operation({
   ...onVm,
   path: '/virtual-machines/{vm}/replica-forecast',
@@ -24,11 +31,23 @@ export const replicaForecast = operation({
   query: z.strictObject({
     kind: z.enum(FAILOVER_KINDS),
     point: z.coerce.number().int().min(0).max(MOST_RECOVERY_POINTS).default(0),
-    with: z
-      .string()
-      .regex(new RegExp(String.raw`^vm:\d{1,9}(,vm:\d{1,9}){0,${MOST_FAILED_OVER - 2}}$`))
+    turnOff: z
+      .enum(['paused'])
       .optional()
-      .meta({ description: 'Other virtual machines that fail over at the same time, such as vm:2,vm:3' }),
+      .meta({
+        description:
+          'Before an unplanned failover, turnOffVm ends a primary that is paused for lack of storage',
+      }),
+    with: others,
   }),
   answer: { status: 200, schema: z.object({ at: simMs, machines: z.array(outlook) }) },
+});
+
+export const replicaSetup = operation({
+  ...onVm,
+  path: '/virtual-machines/{vm}/replica-setup',
+  summary:
+    'Whether replication could be enabled once both ends have a broker and accept replicas. Nothing is changed',
+  query: z.strictObject({ to: hostId, with: others }),
+  answer: { status: 200, schema: z.object({ machines: z.array(outlook.pick({ vm: true, refusal: true })) }) },
 });

@@ -3,6 +3,7 @@ import { VM_VERSIONS } from '../../domain/machines/vm-versions.ts';
 import { ADDRESS_PATTERN } from '../../domain/replica/address.ts';
 import {
   AUTHENTICATIONS,
+  COPY_STATES,
   MOST_RECOVERY_POINTS,
   REPLICA_HEALTHS,
   REPLICA_STATES,
@@ -162,7 +163,10 @@ const report = z
     points: z
       .array(z.object({ at: time, workLostMs: simMs }))
       .meta({ description: 'The recovery points, the latest first' }),
-    pendingMB: z.number(),
+    pendingMB: z.number().meta({ description: 'What the other copy has yet to get, in millions of bytes' }),
+    other: z
+      .object({ mode: standing.mode, state: z.enum(COPY_STATES), health: standing.health })
+      .meta({ description: 'What the host of the other copy shows' }),
     logMB: z.number(),
     latencyMs: simMs.nullable(),
     cycles: z.int(),

@@ -360,7 +360,7 @@ export const siteWayText = (way: SiteWay, at: SimMs, words: Words): string =>
   `A ${way.forced ? 'forced' : 'planned'} site failover to ${words.nameOf(way.to)} ${way.isQuicker ? 'is quicker than the plan' : 'needs no repair'}: it would bring back ${machinesText(way.back, words)} within ${aboutText(way.backAt - at)}, and ${workLostClause(way.workLostMs, 'would be')}.`;
 
 export const replicaWayText = (way: ReplicaWay, at: SimMs, words: Words): string =>
-  `A failover to Hyper-V Replica ${way.isQuicker ? 'is quicker than the plan' : 'needs no repair'}: it would bring back ${machinesText(way.back, words)} within ${aboutText(way.backAt - at)}, and lose ${way.back.length > 1 && way.workLostMs > 0 ? 'up to ' : ''}${workText(way.workLostMs)}.`;
+  `A failover to Hyper-V Replica ${way.isQuicker ? 'is quicker than the plan' : 'needs no repair'}: it would bring back ${machinesText(way.back, words)} within ${aboutText(way.backAt - at)}, and lose ${way.back.length > 1 && way.workLostMs > 0 ? 'up to ' : ''}${workText(way.workLostMs)}.${way.turnOff.length > 0 ? ' It first turns off what is paused, which loses all data in memory.' : ''}`;
 
 export const inTestText = (vms: readonly VmId[], words: Words): string =>
   vms.length === 0

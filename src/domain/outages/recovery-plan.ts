@@ -122,7 +122,10 @@ export type SiteWay = {
 };
 
 /** An unplanned failover of each virtual machine in `back` to its latest recovery point. `workLostMs`: the most that one loses. */
-export type ReplicaWay = Pick<SiteWay, 'back' | 'backAt' | 'workLostMs' | 'isQuicker'>;
+export type ReplicaWay = Pick<SiteWay, 'back' | 'backAt' | 'workLostMs' | 'isQuicker'> & {
+  /** Those whose primary is paused, and must be turned off first. */
+  turnOff: VmId[];
+};
 
 /** A plan as the API and the command line give it. `outlook` says what it achieves, and what it cannot. */
 export type ToldPlan = Pick<RecoveryPlan, 'at' | 'isTried' | 'back' | 'backAt' | 'spared' | 'keptDown'> & {

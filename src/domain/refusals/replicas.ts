@@ -1,4 +1,4 @@
-/** Refusals of Hyper-V Replica. */
+/** Refusals of Hyper-V Replica. Where the next step depends on the state, the engine gives it as `nextStep`. */
 import type { RefusalInfo } from './refusal-info.ts';
 
 export const replicaRefusals = {
@@ -66,7 +66,7 @@ export const replicaRefusals = {
   'replica-cannot-send': {
     title: 'Nothing can be sent to the replica',
     reason: '{vm} cannot be replicated now, because {why}.',
-    next: 'Remove that obstacle, then try again.',
+    next: '',
   },
   'replica-disks-fit': {
     title: 'The disks of the replica are large enough',
@@ -81,7 +81,7 @@ export const replicaRefusals = {
   'replica-has-no-copy': {
     title: 'The replica has no copy yet',
     reason: 'The first copy of {vm} has not ended, so its replica cannot be used.',
-    next: 'Start the initial replication if it is not running, and wait until it ends.',
+    next: '',
   },
   'no-such-recovery-point': {
     title: 'There is no such recovery point',

@@ -2,13 +2,13 @@
 import { formatDuration } from '../../format/format.ts';
 import type { Blocked } from '../diagnosis.ts';
 import { withDetail, type Predicate } from '../diagnosis/predicate.ts';
-import { machinesText, verbsFor, type Words } from '../diagnosis/wording.ts';
+import { aboutText, machinesText, verbsFor, type Words } from '../diagnosis/wording.ts';
 import type { VmId } from '../ids.ts';
 import { workText } from '../replication/text.ts';
 import type { SimMs } from '../units.ts';
 import type { ReplicaTrouble } from './replica.ts';
 
-/** `lastCopyAt`: the oldest of their last copies, while nothing is sent. `until`: when the last of their copies should end. */
+/** `lastCopyAt`: the oldest of their last copies, while nothing is sent. `until`: when the last of their copies should end, if all are being sent. */
 export type ReplicaFinding = {
   kind: 'replica';
   vms: VmId[];
@@ -44,13 +44,19 @@ export const replicaSubject = ({ vms, why }: ReplicaFinding, words: Words): stri
     : replicaName(vms, words);
 };
 
-export const replicaLine = ({ vms, why, lastCopyAt }: ReplicaFinding, { now }: Words): Predicate => {
-  const [state, detail] = LINES[why];
+export const replicaLine = ({ vms, why, lastCopyAt, until }: ReplicaFinding, { now }: Words): Predicate => {
+  const [usual, detail] = LINES[why];
+  const hasNoCopy = lastCopyAt === null && ['failed', 'interrupted', 'suspended'].includes(why);
+  const state = hasNoCopy ? 'not usable' : usual;
   const age =
     lastCopyAt === null
       ? ''
       : `, and the ${vms.length === 1 ? 'last' : 'oldest'} copy is ${formatDuration(now - lastCopyAt)} old`;
-  return withDetail(`${verbsFor(vms.length, {}).is} ${state}`, detail + age);
+  const end =
+    why === 'firstCopy' && until !== null && until > now
+      ? `, and should end within ${aboutText(until - now)}`
+      : '';
+  return withDetail(`${verbsFor(vms.length, {}).is} ${state}`, detail + age + end);
 };
 
 /** What the replicas of unavailable virtual machines can do. */

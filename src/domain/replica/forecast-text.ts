@@ -26,7 +26,10 @@ export const forecastText = (
     ready.map(({ vm }) => vm),
     words,
   );
+  const paused = machines.flatMap(({ vm, turnsOff }) => (turnsOff ? vm : []));
   return sentences(
+    paused.length > 0 &&
+      `${machinesText(paused, words)} would be turned off first, which loses all data in memory.`,
     ready.length > 0 && `${who} would be available again within ${aboutText(ms)}.`,
     `The failover loses ${machines.length > 1 && lostMs > 0 ? 'up to ' : ''}${workText(lostMs)}.`,
   );
@@ -34,19 +37,26 @@ export const forecastText = (
 
 const MOST_REMARKS = 5;
 
+const shortened = (texts: readonly string[]): string[] => {
+  const all = [...new Set(texts)];
+  const more = all.length - MOST_REMARKS;
+  return more > 1 ? [...all.slice(0, MOST_REMARKS), `There are ${more} more warnings.`] : all;
+};
+
+type Tried = readonly Pick<ReplicaOutlook, 'refusal'>[];
+
+const refusalsIn = (machines: Tried): string[] =>
+  machines.flatMap(({ refusal }) => (refusal ? reasonAndNext(refusalText(refusal)) : []));
+
+export const refusalRemarks = (machines: Tried): string[] => shortened(refusalsIn(machines));
+
 /** Refusals first, then failures, then what else to know. */
 export const outlookRemarks = (machines: readonly ReplicaOutlook[], { nameOf }: Names): string[] => {
   const named = ({ vm }: ReplicaOutlook, text: string) =>
     machines.length > 1 ? `${nameOf(vm)}: ${text}` : text;
-  const all = [
-    ...new Set([
-      ...machines.flatMap(({ refusal }) => (refusal ? reasonAndNext(refusalText(refusal)) : [])),
-      ...machines.flatMap((it) =>
-        it.failure ? `${nameOf(it.vm)} would not be available. ${it.failure}` : [],
-      ),
-      ...machines.flatMap((it) => it.cautions.map((text) => named(it, text))),
-    ]),
-  ];
-  const more = all.length - MOST_REMARKS;
-  return more > 1 ? [...all.slice(0, MOST_REMARKS), `There are ${more} more warnings.`] : all;
+  return shortened([
+    ...refusalsIn(machines),
+    ...machines.flatMap((it) => (it.failure ? `${nameOf(it.vm)} would not be available. ${it.failure}` : [])),
+    ...machines.flatMap((it) => it.cautions.map((text) => named(it, text))),
+  ]);
 };

@@ -55,6 +55,9 @@ export const REPLICA_STATES = [
 ] as const;
 export type ReplicaState = (typeof REPLICA_STATES)[number];
 
+/** Only a copy that is to receive the first one has the last of these. */
+export const COPY_STATES = [...REPLICA_STATES, 'WaitingForInitialReplication'] as const;
+
 export const REPLICA_HEALTHS = ['Normal', 'Warning', 'Critical'] as const;
 export type ReplicaHealth = (typeof REPLICA_HEALTHS)[number];
 
@@ -228,6 +231,17 @@ export type Replica = ReplicaSettings & {
 export const isLocked = (replica: Pick<Replica, 'stage'> | undefined): boolean =>
   replica?.stage === 'preparing' || replica?.stage === 'prepared';
 
+/** Only after an unplanned failover does the other copy still take itself for the primary. */
+export const isUntold = ({
+  former,
+  lastFailover,
+  stage,
+}: Readonly<Pick<Replica, 'former' | 'lastFailover' | 'stage'>>): boolean =>
+  former !== null && !lastFailover!.isPlanned && stage !== 'marked';
+
+/** What Hyper-V shows for one of the two copies. */
+export type CopyStanding = Pick<Replica, 'mode' | 'health'> & { state: (typeof COPY_STATES)[number] };
+
 export const STARTING_STATES = [
   'Replicating',
   'ReadyForInitialReplication',
@@ -264,7 +278,10 @@ export type ReplicaReport = ReplicaSettings &
     lastCopyAt: SimMs | null;
     /** The recovery points to which a failover can go, the latest first, with the work that it would lose. */
     points: { at: SimMs; workLostMs: SimMs }[];
+    /** What the other copy has yet to get, MB (10^6 bytes). */
     pendingMB: number;
+    /** What the host of the other copy shows. */
+    other: CopyStanding;
     /** The size of a log at the present load, and the time to send it; null: nothing is sent. */
     logMB: number;
     latencyMs: SimMs | null;
@@ -286,12 +303,16 @@ export type ReplicaFailoverChoice = {
   kind: (typeof FAILOVER_KINDS)[number];
   /** 0: the latest recovery point; 1: the newest hourly one, and so on. */
   point: number;
+  /** Before an unplanned failover, a primary that is paused for lack of storage is turned off (R-1817). */
+  turnOff?: 'paused' | undefined;
 };
 
 /** What a failover would mean for one virtual machine. */
 export type ReplicaOutlook = {
   vm: VmId;
   refusal: Refusal | null;
+  /** Its primary is turned off first. */
+  turnsOff: boolean;
   /** The instant whose data the started copy has, and the work that is lost for good. */
   pointAt: SimMs | null;
   workLostMs: SimMs | null;
@@ -303,5 +324,8 @@ export type ReplicaOutlook = {
   failure: string | null;
   cautions: string[];
 };
+
+/** Why each virtual machine could not be replicated even after both ends are prepared; null: it could. */
+export type ReplicaSetup = { machines: { vm: VmId; refusal: Refusal | null }[] };
 
 export type ReplicaForecast = { at: SimMs; machines: ReplicaOutlook[] };

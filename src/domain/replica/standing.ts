@@ -3,6 +3,7 @@ import { backlogMB } from '../replication/backlog.ts';
 import { DAY, HOUR, MINUTE, SECOND, type SimMs } from '../units.ts';
 import { cyclesOf, keepsUp, logAt, NOTHING_MB, peakMBs, type Clock, type Logged } from './log.ts';
 import type {
+  CopyStanding,
   Replica,
   ReplicaHealth,
   ReplicaLog,
@@ -82,6 +83,25 @@ export const standingOf = (
     state: stateOf(replica, trouble),
     health: trouble === null ? 'Normal' : HEALTHS[trouble],
     trouble,
+  };
+};
+
+/**
+ * What the host of the other copy shows. A former primary is not told of a failover: it stays prepared, or goes on trying
+ * to send its logs, until it is made the replica (R-1812, R-1813).
+ */
+export const otherStanding = (
+  replica: Readonly<Pick<Replica, 'state' | 'health' | 'stage' | 'former' | 'lastFailover'>>,
+): CopyStanding => {
+  const { state, health, stage, former, lastFailover } = replica;
+  if (stage === 'ready' || stage === 'marked')
+    return { mode: 'Replica', state: 'WaitingForInitialReplication', health };
+  if (former === null) return { mode: 'Replica', state, health };
+  if (lastFailover!.isPlanned) return { mode: 'Primary', state: 'PreparedForFailover', health };
+  return {
+    mode: 'Primary',
+    state: former.needsResync ? 'WaitingForStartResynchronize' : 'Replicating',
+    health: 'Critical',
   };
 };
 

@@ -3,51 +3,119 @@ import { formatDuration } from '../../format/format.ts';
 import { sentences } from '../diagnosis/wording.ts';
 import { workText } from '../replication/text.ts';
 import { listed } from '../text/listed.ts';
-import type { ReplicaObstacle, ReplicaReport, ReplicaTrouble } from './replica.ts';
+import type { SimMs } from '../units.ts';
+import { isUntold, type Replica, type ReplicaObstacle, type ReplicaReport } from './replica.ts';
 
-/** `server`: the host or cluster with the other copy. */
-export const obstacleText = (why: ReplicaObstacle, server: string): string =>
-  ({
-    primary: 'the host of the primary is down, or cannot read its files',
-    network: `${server} cannot be reached`,
-    replica: `${server} cannot open the files of the other copy`,
-    broker: 'a Replica Broker is missing or not online',
-    server: `${server} does not accept replicas`,
-    space: 'the volume of the replica is full',
-    disk: 'a disk of the replica is smaller than that of the primary',
-  })[why];
-
-const TROUBLES: Record<ReplicaTrouble, string> = {
-  twoCopies:
-    'The former primary is running, too. Turn it off, mark it as the replica, then reverse replication.',
-  notReversed: 'Nothing is replicated until replication is reversed.',
-  failed:
-    'Replication failed, because a disk of the replica was too small. Expand it, then resume replication.',
-  needsResync: 'Nothing is sent until the replica is resynchronized.',
-  interrupted: 'Hyper-V keeps trying to send the logs.',
-  suspended: 'Replication is paused.',
-  noCopy: 'The first copy has not been started.',
-  firstCopy: 'The first copy is being made.',
-  resynchronizing: 'The replica is being resynchronized.',
-  old: 'The last copy is more than an hour old.',
-  missed: 'More than a fifth of the logs arrived late.',
+/** `isOutgrown`: a disk of the replica is smaller than that of the primary. */
+type Position = Readonly<Pick<Replica, 'stage' | 'paused' | 'former' | 'lastFailover'>> & {
+  isOutgrown: boolean;
 };
 
-const lossText = ({ mode, points, lastFailover, at }: Omit<ReplicaReport, 'summary'>): string => {
+const wayBackText = (it: Position): string => {
+  if (it.former!.runsSince !== null)
+    return 'Turn off the former primary, mark it as the replica, then reverse replication.';
+  return isUntold(it)
+    ? 'Mark the former primary as the replica, then reverse replication.'
+    : 'Reverse replication.';
+};
+
+/** What leads from any other state to Replicating; empty in that state. */
+export const nextStepText = (it: Position): string => {
+  const { stage, paused, former, isOutgrown } = it;
+  if (former !== null) return wayBackText(it);
+  if (stage === 'prepared') return 'Finish the planned failover, or cancel it.';
+  const step =
+    stage === 'waiting'
+      ? 'resynchronize it'
+      : stage === 'ready'
+        ? 'start the first copy'
+        : 'resume replication';
+  if (isOutgrown)
+    return paused === null && step === 'resume replication'
+      ? 'Expand the replica.'
+      : `Expand the replica, then ${step}.`;
+  if (stage === 'waiting') return 'Resynchronize the replica.';
+  if (stage === 'ready') return 'Start the first copy.';
+  if (paused !== null) return 'Resume replication.';
+  return stage === 'comparing' || stage === 'copying' ? 'Wait until the replica has a complete copy.' : '';
+};
+
+type Report = Omit<ReplicaReport, 'summary'>;
+
+/** `endsAt`: of the comparison or copy that is running. `isReached`: a host can open the files of the other copy. */
+type Circumstances = Position & {
+  why: ReplicaObstacle | null;
+  endsAt: SimMs | null;
+  isReached: boolean;
+  test: string | null;
+};
+
+const progressText = ({ at }: Report, { stage, endsAt }: Circumstances): string => {
+  if (endsAt === null) return '';
+  const left = formatDuration(Math.ceil((endsAt - at) / 1_000) * 1_000);
+  return stage === 'comparing'
+    ? `The comparison of all blocks ends in ${left}, and then the differences are sent.`
+    : `At the present rate, the rest is sent in ${left}.`;
+};
+
+const troubleText = ({ trouble, autoResynchronize }: Report, it: Circumstances): string => {
+  const next = nextStepText(it);
+  switch (trouble) {
+    case 'twoCopies':
+      return `The former primary is running, too. ${next}`;
+    case 'notReversed':
+      return it.isReached
+        ? `Nothing is replicated. ${next}`
+        : 'Nothing is replicated until the former primary is available again and replication is reversed.';
+    case 'failed':
+      return it.why === 'disk'
+        ? next
+        : `Replication failed, because a disk of the replica was too small. ${next}`;
+    case 'needsResync':
+      return autoResynchronize && it.paused === null && it.why === null
+        ? 'Nothing is sent until the replica is resynchronized, which starts automatically at 18:30.'
+        : 'The replica must be resynchronized.';
+    case 'interrupted':
+      return it.why === 'primary' ? '' : 'Hyper-V keeps trying.';
+    case 'suspended':
+      return 'Replication is paused.';
+    case 'noCopy':
+      return 'The first copy has not been started.';
+    case 'firstCopy':
+      return it.why === null ? 'The first copy is being made.' : 'The first copy has not ended.';
+    case 'resynchronizing':
+      return it.why === null
+        ? 'The replica is being resynchronized.'
+        : 'The resynchronization has not ended.';
+    case 'old':
+      return 'The last copy is more than an hour old.';
+    case 'missed':
+      return 'More than a fifth of the logs arrived late.';
+    case null:
+      return it.why === 'disk' ? next : '';
+  }
+};
+
+const lossText = ({ mode, points, lastFailover, at }: Report, { isReached }: Circumstances): string => {
   if (mode === 'Replica')
     return `The failover ${formatDuration(at - lastFailover!.at)} ago lost ${workText(lastFailover!.workLostMs)}.`;
-  return points.length === 0
-    ? 'No failover is possible yet.'
-    : `A failover would lose ${workText(points[0].workLostMs)}.`;
+  if (points.length === 0) return 'No failover is possible yet.';
+  const work = workText(points[0].workLostMs);
+  return isReached
+    ? `A failover would lose ${work}.`
+    : `The replica lacks ${work}, and no failover is possible until it is available again.`;
 };
 
-export const summaryText = (report: Omit<ReplicaReport, 'summary'>): string => {
-  const { trouble, state, obstacle, missingDisks } = report;
+export const summaryText = (report: Report, it: Circumstances): string => {
+  const { obstacle, missingDisks } = report;
   return sentences(
     obstacle !== null && `Nothing can be sent, because ${obstacle}.`,
-    trouble && TROUBLES[trouble],
-    state === 'PreparedForFailover' && 'The primary is prepared for a planned failover, and cannot start.',
-    lossText(report),
+    troubleText(report, it),
+    it.stage === 'preparing' && 'The primary is being prepared for a planned failover.',
+    progressText(report, it),
+    it.stage === 'prepared' && 'The primary is prepared for a planned failover, and cannot start.',
+    lossText(report, it),
+    it.test !== null && `The test failover with ${it.test} must be stopped before any other failover.`,
     missingDisks.length > 0 && `The other copy lacks ${listed(missingDisks)}.`,
   );
 };

@@ -48,6 +48,7 @@ import { loadHistory } from '../load/history.ts';
 import { verdicts } from './offers/verdicts.ts';
 import { copy } from '../kernel/copy.ts';
 import { replicaAnswers } from '../manage/replica/report.ts';
+import { tryReplicaSetup } from './forecast/replica-setup.ts';
 import { forecastReplicas } from './forecast/replica.ts';
 
 /** Every other node of the VM's cluster, with what the command would say and how long it would take. */
@@ -104,6 +105,7 @@ function* packedEntities(world: World, args: QueryArgs<'packedEntities'>): Slice
 /** Those that play copies or read all machines or a long past, and can take seconds in a large datacenter. */
 const slow = {
   replicaForecast: forecastReplicas,
+  replicaSetup: tryReplicaSetup,
   packedEntities,
   loadHistory,
   ratings: checkedRatings,

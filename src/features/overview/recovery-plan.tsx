@@ -10,7 +10,7 @@ import {
   carryOutOffer,
   circumstances,
   failoverArgs,
-  replicaFailoverArgs,
+  replicaFailoverOrders,
   TRYING,
 } from '../../explain/plan-offer.ts';
 import { useDatacenter, useNameOf, useNow } from '../../store/hooks.tsx';
@@ -122,7 +122,7 @@ function FailOvers({ plan: { failover: site, replicaFailover: replicas } }: { pl
   const order = useOrder();
   const nameOf = useNameOf();
   const readOnly = useReadOnly();
-  const button = (workLostMs: number, target: string, start: () => unknown) => (
+  const button = (workLostMs: number, label: string, start: () => unknown) => (
     <Button
       look={workLostMs > 0 ? 'danger' : undefined}
       disabled={readOnly !== undefined}
@@ -132,15 +132,20 @@ function FailOvers({ plan: { failover: site, replicaFailover: replicas } }: { pl
         start();
       }}
     >
-      Fail over to {target}
+      {label}
     </Button>
   );
   return (
     <>
-      {site && button(site.workLostMs, nameOf(site.to), () => order('failOverSite', failoverArgs(site)))}
+      {site &&
+        button(site.workLostMs, `Fail over to ${nameOf(site.to)}`, () =>
+          order('failOverSite', failoverArgs(site)),
+        )}
       {replicas &&
-        button(replicas.workLostMs, replicas.back.length === 1 ? 'the replica' : 'the replicas', () =>
-          replicaFailoverArgs(replicas).map((args) => order('failOverVm', args)),
+        button(
+          replicas.workLostMs,
+          `${replicas.turnOff.length > 0 ? 'Turn off and fail' : 'Fail'} over to the replica${replicas.back.length === 1 ? '' : 's'}`,
+          () => orderInTurn(order, replicaFailoverOrders(replicas)),
         )}
     </>
   );

@@ -1,4 +1,5 @@
 /** The entries of the menu that break the open datacenter, and that bring it back. */
+import { orderInTurn } from '../../client/in-turn.ts';
 import { useOrder } from '../../client/order.tsx';
 import { usePlanOrder, useRecoveryPlan } from '../../client/recovery.ts';
 import type { Fault } from '../../domain/faults.ts';
@@ -54,6 +55,8 @@ export const useRequests = ({ talk, cover, selected, attempt, setRefusal }: Show
       const work = !refused && faults.length > 0 && (() => faults.forEach(inject));
       return entry({ id: label, label, about: refused ?? about, work });
     }),
-    waysBack: waysBackOf(state, plan, { order, carryOut }).map(entry),
+    waysBack: waysBackOf(state, plan, { order, inTurn: (all) => void orderInTurn(order, all), carryOut }).map(
+      entry,
+    ),
   };
 };

@@ -5,7 +5,7 @@ import { leftText, sentences } from '../../domain/diagnosis/wording.ts';
 import type { ToldPlan } from '../../domain/outages/recovery-plan.ts';
 import { wholeSeconds } from '../../domain/sites/outcome-text.ts';
 import { hasPlan } from '../../explain/down.ts';
-import { carryOutOffer, failoverArgs, replicaFailoverArgs, TRYING } from '../../explain/plan-offer.ts';
+import { carryOutOffer, failoverArgs, replicaFailoverOrders, TRYING } from '../../explain/plan-offer.ts';
 import { underWayIn } from '../../explain/under-way.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { nameOfIn } from '../../store/name-of.ts';
@@ -18,7 +18,12 @@ export type Offer = { id: string; label: string; about: string; work: (() => voi
 /** A text: the plan could not be made, and why. undefined: it is being made. */
 export type Known = ToldPlan | string | undefined;
 
-export type Means = { order: Order; carryOut: (mayRiskData: boolean) => void };
+export type Means = {
+  order: Order;
+  /** Starts actions that wait for each other, as one gesture. */
+  inTurn: (actions: ReturnType<typeof replicaFailoverOrders>) => void;
+  carryOut: (mayRiskData: boolean) => void;
+};
 
 export const CARRY_OUT = 'Carry out the plan';
 
@@ -74,12 +79,12 @@ const NO_FAILOVER =
 const NO_REPLICA = 'The plan finds no failover to a replica that would help.';
 
 /** It waits for the plan, because the audience must first be told what work is lost. */
-const failoverOffer = (known: Known, { order }: Means, none: string): Offer => {
+const failoverOffer = (known: Known, { order, inTurn }: Means, none: string): Offer => {
   const { failover: site, replicaFailover: replicas } = typeof known === 'object' ? known : {};
   const way = site ?? replicas;
   const start = () => {
     if (site) void order('failOverSite', failoverArgs(site));
-    else for (const args of replicaFailoverArgs(replicas!)) void order('failOverVm', args);
+    else inTurn(replicaFailoverOrders(replicas!));
   };
   return {
     id: 'Fail over',

@@ -77,7 +77,44 @@ it('given a disk of a machine that is off, when Resize-VHD expands it, then its 
   expect([sql().disks[0].sizeMB, sql().replica!.machine.disks[0].sizeMB]).toEqual([81_920, 81_920]);
 });
 
+it.each(['B1', 'CLUSTER-B'])(
+  'given a cluster, when %s is named as the replica server, then its broker is asked for',
+  async (name) => {
+    const { run, sql } = await open();
+    await run('Remove-VMReplication SQL01');
+    expect(
+      (await run(`Enable-VMReplication SQL01 -ReplicaServerName ${name}`)).replaceAll('\n', ''),
+    ).toContain('-ReplicaServerName BROKER-B');
+    expect(sql().replica).toBeUndefined();
+    await run('Enable-VMReplication SQL01 -ReplicaServerName BROKER-B; Start-Sleep 600');
+    expect(await run('(Measure-VMReplication SQL01).PendingReplicationSize / 1GB')).toBe('60');
+  },
+);
+
 describe('the two ends', () => {
+  it('given each step of a planned failover, then the primary stays prepared until the reversal', async () => {
+    const { run } = await open();
+    const both = () =>
+      run(
+        `(Get-VMReplication SQL01 -ComputerName A1, $b | sort Mode | % { "$($_.Mode) $($_.State)" }) -join ', '`,
+      );
+    await run(
+      'Stop-VM SQL01; Start-VMFailover SQL01 -Prepare -Confirm:$false; Start-VMFailover SQL01 -ComputerName $b -Confirm:$false',
+    );
+    expect(await both()).toBe('Primary PreparedForFailover, Replica FailedOverWaitingCompletion');
+    expect(await run(`Get-VM SQL01 | ${SHOW}`)).toMatch(/^Off Primary PreparedForFailover/);
+    await run('Set-VMReplication SQL01 -ComputerName $b -Reverse');
+    expect(await both()).toBe('Primary Replicating, Replica Replicating');
+  });
+
+  it('given an unplanned failover, then the former primary knows nothing of it until it is marked', async () => {
+    const { run } = await open();
+    await run('Stop-VM SQL01 -TurnOff; Start-VMFailover SQL01 -ComputerName $b -Confirm:$false');
+    expect(await run(`Get-VM SQL01 | ${SHOW}`)).toBe('Off Primary Replicating Critical');
+    await run('Set-VMReplication SQL01 -AsReplica');
+    expect(await run(`Get-VM SQL01 | ${SHOW}`)).toBe('Off Replica WaitingForInitialReplication Warning');
+  });
+
   it.each([
     ['Start-VMFailover SQL01 -Confirm:$false', 'replica'],
     ['Start-VMFailover SQL01 -AsTest -Confirm:$false', 'replica'],

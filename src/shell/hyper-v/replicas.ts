@@ -1,7 +1,7 @@
 /** The cmdlets of Hyper-V Replica. As in Hyper-V, each works on the copy that the asked host has, and most need a certain one. */
 import type { HostId, LunId } from '../../domain/ids.ts';
 import { failoverJob } from '../../domain/replica/actions.ts';
-import { REPLICA_HEALTHS, REPLICA_STATES } from '../../domain/replica/replica.ts';
+import { COPY_STATES, REPLICA_HEALTHS } from '../../domain/replica/replica.ts';
 import { volumeAt } from '../../domain/storage/volume-paths.ts';
 import type { Connection } from '../connection/connection.ts';
 import type { Shown } from '../connection/records.ts';
@@ -129,9 +129,10 @@ async function endOf(c: Connection, id: HostId) {
 async function replicationOf(c: Connection, vm: Replicated, mode: Mode): Promise<Replication> {
   const report = await c.read('replica', { params: { vm: vm.id } });
   const [primary, replica] = [await endOf(c, report.primary), await endOf(c, report.replica)];
+  const { state, health } = report;
   return {
     name: vm.name,
-    mode,
+    ...(mode === report.mode ? { mode, state, health } : report.other),
     primary: primary.name,
     replica: replica.name,
     server: replica.server,
@@ -141,7 +142,7 @@ async function replicationOf(c: Connection, vm: Replicated, mode: Mode): Promise
 
 const FILTERS = {
   ReplicationHealth: { type: 'string', values: REPLICA_HEALTHS },
-  ReplicationState: { type: 'string', values: REPLICA_STATES },
+  ReplicationState: { type: 'string', values: COPY_STATES },
   ReplicationMode: { type: 'string', values: ['Primary', 'Replica'] },
 } as const;
 
@@ -158,8 +159,8 @@ const reading = (name: string, summary: string, type: typeof VmReplication) =>
         const all = await Promise.all(modes.map((mode) => replicationOf(call.context, vm, mode)));
         const isAsked = (it: Replication) =>
           [
-            [args.ReplicationHealth, it.report.health],
-            [args.ReplicationState, it.report.state],
+            [args.ReplicationHealth, it.health],
+            [args.ReplicationState, it.state],
             [args.ReplicationMode, it.mode],
           ].every(([wanted, has]) => wanted === undefined || wanted === has);
         return all.filter(isAsked).map((it) => type.of(it));
@@ -210,13 +211,25 @@ const settingsIn = (args: Arguments<typeof SETTINGS>) =>
     autoResynchronize: args.AutoResynchronizeEnabled,
   });
 
-/** The name of a broker leads to a node of its cluster. */
+/** The name of a broker leads to a node of its cluster. A cluster takes replicas under no other name (R-1801). */
 async function serverNamed(call: Running, name: string): Promise<HostId> {
   const c = call.context;
   const broker = (await c.list('groups')).find(
     (it) => it.kind === 'broker' && isSameName(it.name, shortName(name)),
   );
-  return broker?.owner ? (await c.table('nodes')).get(broker.owner)!.host : (await computerOf(call, name)).id;
+  if (broker?.owner) return (await c.table('nodes')).get(broker.owner)!.host;
+  const host = await computerOf(call, name);
+  const end = await endOf(c, host.id);
+  if (end.name === host.name) return host.id;
+  throw new ShellError(
+    `${name} is a failover cluster or one of its nodes, and accepts replicas only through its Replica Broker. Use -ReplicaServerName ${end.name}.`,
+    {
+      category: 'InvalidArgument',
+      id: 'InvalidParameter',
+      target: name,
+      exception: 'VirtualizationException',
+    },
+  );
 }
 
 const failingOver = ({ id: vm, name, replica }: Replicated, isTest: boolean, point: number): Order =>
@@ -306,7 +319,7 @@ export const REPLICA_CMDLETS = [
   hyperVCmdlet({
     name: 'Enable-VMReplication',
     summary: 'Enables the replication of a virtual machine. Start-VMInitialReplication sends the first copy.',
-    example: 'Enable-VMReplication SQL01 -ReplicaServerName BROKER2',
+    example: 'Enable-VMReplication SQL01 -ReplicaServerName BROKER-B',
     parameters: {
       ...BY,
       ReplicaServerName: { type: 'string', position: 1, mandatory: true },

@@ -1,6 +1,6 @@
 /** The forecast of a failover to replicas agrees with starting it on a full copy of the datacenter, both without chance. */
 import type { VmId } from '../../domain/ids.ts';
-import { isServing } from '../../domain/machines/vm-status.ts';
+import { isServing, waitsForStorage } from '../../domain/machines/vm-status.ts';
 import { FAILOVER_KINDS, type ReplicaFailoverChoice } from '../../domain/replica/replica.ts';
 import { MINUTE } from '../../domain/units.ts';
 import { answer } from '../../engine/answers/queries.ts';
@@ -24,19 +24,30 @@ export const untrueReplicaForecast = (given: Engine, dice: Dice): string[] => {
   const engine = withoutChance(given);
   const { world } = engine;
   const vms = [...new Set([1, 2, 3].map(() => dice.pick(replicated).id))];
-  const choice = { vms, kind: dice.pick(FAILOVER_KINDS), point: dice.pick([0, 0, 1]) };
+  const choice = {
+    vms,
+    kind: dice.pick(FAILOVER_KINDS),
+    point: dice.pick([0, 0, 1]),
+    turnOff: 'paused',
+  } as const;
   // Few histories end with a primary that cannot be seen.
   const { site } = world.hosts[world.vms[vms[0]].lastHost];
-  if (choice.kind === 'unplanned' && site && dice.roll() < 0.7) {
-    engine.order('injectFault', { fault: { kind: 'siteLoss', site } });
+  const lot = choice.kind === 'unplanned' && site ? dice.roll() : 1;
+  if (site && lot < 0.7) {
+    const { array } = world.luns[world.vms[vms[0]].luns[0]];
+    engine.order('injectFault', {
+      fault: lot < 0.2 ? { kind: 'arrayDown', array } : { kind: 'siteLoss', site },
+    });
     engine.runUntil(world.now + dice.below(10 * MINUTE));
   }
   const forecast = answer(engine, 'replicaForecast', choice);
   if ('ok' in forecast) return [`forecast of a replica: it was refused with ${forecast.because}`];
   const what = (vm: VmId) => `forecast of a replica: of the ${choice.kind} failover of ${vm},`;
-  const wrong = forecast.machines.flatMap(({ vm, refusal }) =>
-    differs(`${what(vm)} acceptance`, refusal === null, start(engine, vm, choice)),
-  );
+  const wrong = forecast.machines.flatMap(({ vm, refusal, turnsOff }) => {
+    // A primary that serves its users is never turned off.
+    if (turnsOff && waitsForStorage(world.vms[vm].phase)) engine.order('turnOffVm', { vm });
+    return differs(`${what(vm)} acceptance`, refusal === null, start(engine, vm, choice));
+  });
   const ready = forecast.machines.filter(({ readyInMs }) => readyInMs !== null);
   for (const { vm, readyInMs, pointAt, workLostMs } of ready.toSorted(
     (a, b) => a.readyInMs! - b.readyInMs!,

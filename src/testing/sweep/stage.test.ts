@@ -52,6 +52,16 @@ describe('the menu of the stage', () => {
   });
 });
 
+it('given replicas whose primaries are paused without their array, when the stage fails over, then all come back', () => {
+  const lab = consoleOf(createEngine(productDatacenter('replica')));
+  const presenter = new Presenter(lab.engine);
+  lab.inject({ kind: 'arrayDown', array: 'array:1' });
+  presenter.wait(5 * MINUTE);
+  presenter.choose('Fail over');
+  presenter.wait(10 * MINUTE);
+  expect(downIn(presenter)).toEqual([]);
+});
+
 // Sixteen machines that boot together are slow on an array with little I/O.
 it.each([
   [2_500, false],

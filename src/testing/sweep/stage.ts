@@ -14,7 +14,7 @@ import type { History } from '../../engine/testing/random-history.ts';
 import { answered } from '../../explain/testing/answered.ts';
 import { consoleOf } from '../../explain/testing/datacenter.ts';
 import { requestsOf } from '../../features/stage/requests.ts';
-import { CARRY_OUT, waysBackOf } from '../../features/stage/ways-back.ts';
+import { CARRY_OUT, waysBackOf, type Means } from '../../features/stage/ways-back.ts';
 import type { CommandName } from '../../protocol/commands.ts';
 import { withPlan } from '../../worker/planned.ts';
 import { smallSamples } from '../product-datacenters.ts';
@@ -92,7 +92,8 @@ export class Presenter {
       if (mayRiskData || plan.stages.every(({ risk }) => risk === null))
         this.#planned.set(plan.stages.flatMap(({ steps }) => steps));
     };
-    const work = this.#ways(state, plan, { order, carryOut }).find((way) => way.id === id)?.work;
+    const inTurn: Means['inTurn'] = (all) => void all.every(({ name, args }) => this.#order(name, args));
+    const work = this.#ways(state, plan, { order, inTurn, carryOut }).find((way) => way.id === id)?.work;
     if (!work) return null;
     this.#note(id);
     work();

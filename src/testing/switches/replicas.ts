@@ -84,7 +84,7 @@ export const REPLICA_SWITCHES: readonly SwitchedOff[] = [
     'R-1810',
     'no disk outgrows its replica',
     'a-replica-is-paused-and-a-disk-outgrows-it',
-    ['manage/replica/ends.ts', 'outgrownDisks'],
+    ['../domain/replica/disks.ts', 'outgrownDisks'],
     always([]),
   ),
   off(

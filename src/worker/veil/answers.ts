@@ -43,6 +43,7 @@ const ANSWERS: { [N in QueryName]: Rule<N> } = {
   updateForecast: FORECAST,
   backupOutlook: FORECAST,
   replicaForecast: FORECAST,
+  replicaSetup: FORECAST,
   saved: HISTORY,
   state: HISTORY,
 

@@ -20,6 +20,7 @@ import { refuse } from '../../checks/order.ts';
 import { factOf, factsSince } from '../../kernel/history.ts';
 import type { World } from '../../kernel/world.ts';
 import { missingDisks } from '../../manage/replica/enable.ts';
+import { needsTurnOff } from '../../manage/replica/failover.ts';
 import { replicatedIn } from '../../manage/replica/record.ts';
 import type { Engine } from '../../wiring/core.ts';
 import { diagnoseAmong } from '../diagnosis/diagnose.ts';
@@ -34,10 +35,24 @@ const LIMITS = { ms: 7 * DAY, work: 16 * MOST_WORK };
  * `runs`: the virtual machine that is started, which in a test is another one. `endedAt`: when it got as far as it will.
  * `servedAt`: when users first reached it, which can be later if its cluster moves it to a host with a network.
  */
-type Begun = { vm: VmId; runs: VmId; job: JobId; endedAt: SimMs | null; servedAt?: SimMs };
+type Begun = {
+  vm: VmId;
+  runs: VmId;
+  job: JobId;
+  turnsOff?: boolean;
+  endedAt: SimMs | null;
+  servedAt?: SimMs;
+};
 
-const begin = (engine: Engine, vm: VmId, { kind, point }: ReplicaFailoverChoice): Begun | Refusal => {
+const begin = (
+  engine: Engine,
+  vm: VmId,
+  { kind, point, turnOff }: ReplicaFailoverChoice,
+): Begun | Refusal => {
   const { world } = engine;
+  const turnsOff = kind === 'unplanned' && turnOff !== undefined && needsTurnOff(world, vm, point);
+  const stopped = turnsOff ? engine.order('turnOffVm', { vm }) : null;
+  if (stopped?.ok === false) return stopped;
   const reply =
     kind === 'test'
       ? engine.order('startTestFailover', { vm, point })
@@ -45,7 +60,7 @@ const begin = (engine: Engine, vm: VmId, { kind, point }: ReplicaFailoverChoice)
         ? engine.order('plannedFailover', { vm, shutDown: true, reverse: true, start: true })
         : engine.order('failOverVm', { vm, point, start: true });
   if (!reply.ok) return reply;
-  if (kind !== 'test') return { vm, runs: vm, job: reply.value.job, endedAt: null };
+  if (kind !== 'test') return { vm, runs: vm, job: reply.value.job, turnsOff, endedAt: null };
   const runs = world.vms[vm].replica!.test!.vm;
   const started = engine.order('startVm', { vm: runs });
   return { vm, runs, job: (started.ok ? started : reply).value.job, endedAt: null };
@@ -87,7 +102,12 @@ const failureOf = (after: World, { runs, job }: Begun): string => {
   );
 };
 
-const cautionsOf = (world: World, after: World, id: VmId, kind: ReplicaFailoverChoice['kind']): string[] => {
+const cautionsOf = (
+  world: World,
+  after: World,
+  { vm: id, turnsOff }: Begun,
+  kind: ReplicaFailoverChoice['kind'],
+): string[] => {
   const vm = replicatedIn(world, id);
   const { name, replica } = vm;
   const missing = missingDisks(vm).map((disk) => diskName(vm, disk));
@@ -97,6 +117,7 @@ const cautionsOf = (world: World, after: World, id: VmId, kind: ReplicaFailoverC
   return [
     kind === 'unplanned' &&
       isActive(vm.phase) &&
+      !turnsOff &&
       `${name} is cut off but still running, so two copies would run, each with its own data.`,
     missing.length > 0 && `The replica lacks ${listed(missing)}.`,
     replica.machine.ramMB !== vm.ramMB &&
@@ -109,6 +130,7 @@ const cautionsOf = (world: World, after: World, id: VmId, kind: ReplicaFailoverC
 
 const NOTHING = {
   refusal: null,
+  turnsOff: false,
   pointAt: null,
   workLostMs: null,
   readyInMs: null,
@@ -122,7 +144,7 @@ const outlookOf = (
   begun: Begun,
   kind: ReplicaFailoverChoice['kind'],
 ): ReplicaOutlook => {
-  const { vm, runs, servedAt } = begun;
+  const { vm, runs, servedAt, turnsOff = false } = begun;
   const endedAt = kind === 'test' ? begun.endedAt : (servedAt ?? begun.endedAt);
   const [{ replica }, started] = [after.vms[vm], after.vms[runs]];
   const { test, lastFailover } = replica!;
@@ -137,7 +159,8 @@ const outlookOf = (
   const known = {
     ...NOTHING,
     vm,
-    cautions: cautionsOf(world, after, vm, kind),
+    turnsOff,
+    cautions: cautionsOf(world, after, begun, kind),
     ...(done && { pointAt: done.pointAt, workLostMs: done.workLostMs }),
   };
   if (endedAt === null) return { ...known, failure: 'It would take too long to predict.' };

@@ -6,6 +6,7 @@ import type { RecoveryPlan, ReplicaWay, SiteWay } from '../../../domain/outages/
 import type { Sliced } from '../../../domain/slices.ts';
 import type { SimMs } from '../../../domain/units.ts';
 import type { World } from '../../kernel/world.ts';
+import { needsTurnOff } from '../../manage/replica/failover.ts';
 import { forecastFailover } from '../forecast/site.ts';
 import { MOMENT_MS } from './plan.ts';
 import { diagnose } from '../diagnosis/diagnose.ts';
@@ -57,13 +58,14 @@ export function* replicaWayIn(world: World, plan: RecoveryPlan): Sliced<ReplicaW
   for (const step of plan.steps) if (step.name === 'failOverVm') waiting.delete(step.args.vm);
   const vms = diagnose(world)
     .machines.flatMap(({ replicas }) => replicas?.vms ?? [])
-    .filter((vm) => waiting.has(vm) && !isActive(world.vms[vm].phase));
+    .filter((vm) => waiting.has(vm) && (!isActive(world.vms[vm].phase) || needsTurnOff(world, vm)));
   if (vms.length === 0) return null;
-  const forecast = yield* forecastReplicas(world, { vms, kind: 'unplanned', point: 0 });
+  const forecast = yield* forecastReplicas(world, { vms, kind: 'unplanned', point: 0, turnOff: 'paused' });
   const ready = 'machines' in forecast ? forecast.machines.filter(({ readyInMs }) => readyInMs !== null) : [];
   if (ready.length === 0) return null;
   const back = ready.map(({ vm }) => vm);
   const backAt = world.now + Math.max(...ready.map(({ readyInMs }) => readyInMs!));
   const workLostMs = Math.max(...ready.map((it) => it.workLostMs!));
-  return { back, backAt, workLostMs, isQuicker: beats(plan, back, backAt) };
+  const turnOff = ready.flatMap(({ vm, turnsOff }) => (turnsOff ? vm : []));
+  return { back, turnOff, backAt, workLostMs, isQuicker: beats(plan, back, backAt) };
 }

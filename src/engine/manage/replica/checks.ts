@@ -2,6 +2,8 @@
 import type { CauseId, ClusterId, HostId, LunId, VmId } from '../../../domain/ids.ts';
 import type { ReplicaJob } from '../../../domain/replica/actions.ts';
 import type { ReplicaObstacle, ReplicaStage } from '../../../domain/replica/replica.ts';
+import { outgrownDisks } from '../../../domain/replica/disks.ts';
+import { nextStepText } from '../../../domain/replica/text.ts';
 import { shortage } from '../../checks/lun-checks.ts';
 import { accept, refuse, type Check } from '../../checks/order.ts';
 import { freeSpaceMB, PAUSE_BELOW_MB } from '../../hardware/lun-space.ts';
@@ -40,15 +42,48 @@ export const replicaChecks = (world: ReadWorld, id: VmId, more: (vm: Replicated)
   return state ? refuse('operation-pending', 'vm', { group: vm.name, state }) : more(vm);
 };
 
+export const positionOf = (vm: Replicated) => {
+  const { stage, paused, former, lastFailover, machine } = vm.replica;
+  return { stage, paused, former, lastFailover, isOutgrown: outgrownDisks(vm, machine).length > 0 };
+};
+
+const REMEDIES: Record<ReplicaObstacle, string> = {
+  primary: 'Repair the host or the storage of the primary.',
+  network: 'Repair the replica server, or the connection to it.',
+  replica: 'Repair the replica server, or its storage.',
+  broker: 'Add the Replica Broker, or bring it online.',
+  server: 'Configure it as a replica server.',
+  space: 'Extend that volume, or free space on it.',
+  disk: 'Expand the replica first.',
+};
+
+/** An obstacle comes first, because every other step would be refused or wait for it. */
+export const nextStepOf = (vm: Replicated): string => {
+  const { obstacle, stage } = vm.replica;
+  const step = nextStepText(positionOf(vm));
+  return step !== '' && obstacle && obstacle.why !== 'disk' && stage !== 'prepared'
+    ? REMEDIES[obstacle.why]
+    : step;
+};
+
 /** `needs` completes "This action needs". */
-export const inOtherState = ({ name: vm, replica }: Replicated, needs: string): Check =>
-  refuse('replica-in-other-state', 'vm', { vm, is: replica.state, needs });
+export const inOtherState = ({ name: vm, replica }: Replicated, needs: string, nextStep = ''): Check =>
+  refuse('replica-in-other-state', 'vm', { vm, is: replica.state, needs, nextStep });
+
+/** For an action that the way to the state Replicating would allow, or make needless. */
+export const notReplicating = (vm: Replicated, needs: string): Check =>
+  inOtherState(vm, needs, nextStepOf(vm));
 
 export const isAtStage = (vm: Replicated, stages: readonly ReplicaStage[], needs: string): Check =>
   stages.includes(vm.replica.stage) ? null : inOtherState(vm, needs);
 
 export const cannotSend = (world: ReadWorld, vm: Machine, why: ReplicaObstacle | null, place: Place): Check =>
-  why && refuse('replica-cannot-send', 'vm', { vm: vm.name, why: whyText(world, why, place) });
+  why &&
+  refuse('replica-cannot-send', 'vm', {
+    vm: vm.name,
+    why: whyText(world, vm, why, place),
+    nextStep: REMEDIES[why],
+  });
 
 export const isReached = (world: ReadWorld, vm: Replicated): Check =>
   holderOf(world, vm.replica) === null ? refuse('replica-not-reached', 'vm', factsOf(world, vm)) : null;

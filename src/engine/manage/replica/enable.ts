@@ -1,4 +1,5 @@
 /** The actions that begin, change and end the replication of a virtual machine (R-1800, R-1802, R-1804, R-1810). */
+import { outgrownDisks, twinOf } from '../../../domain/replica/disks.ts';
 import type { CauseId, ClusterId, HostId, VmId } from '../../../domain/ids.ts';
 import { diskName, diskNamed } from '../../../domain/machines/disk-places.ts';
 import { expansionMB, passThroughLuns } from '../../../domain/machines/virtual-disks.ts';
@@ -32,9 +33,8 @@ import {
   hasBroker,
   hasNoTest,
   hasRoom,
-  inOtherState,
-  isAtStage,
   isReached,
+  notReplicating,
   replicaChecks,
   takeSpace,
 } from './checks.ts';
@@ -44,11 +44,9 @@ import {
   isReplicated,
   obstacleOf,
   obstacleTo,
-  outgrownDisks,
   senderOf,
   serverName,
   serverOf,
-  twinOf,
   type Machine,
   type Replicated,
 } from './ends.ts';
@@ -210,7 +208,9 @@ const canAddDisks = (world: ReadWorld, vm: Replicated): Check =>
     'allDisks',
     'adding a disk to a replica',
   ) ??
-  isAtStage(vm, ['ready', 'replicating'], 'a replication that is running, or not yet started') ??
+  (['ready', 'replicating'].includes(vm.replica.stage)
+    ? null
+    : notReplicating(vm, 'a replication that is running, or not yet started')) ??
   cannotSend(world, vm, obstacleOf(world, vm), vm.replica) ??
   hasNoTest(world, vm) ??
   hasRoom(world, vm, vm.replica.machine.luns[0], usedBy(addedDisks(vm)), 'allDisks');
@@ -234,7 +234,7 @@ export const configureVmReplication: CommandRule<'configureVmReplication'> = (
   const { world } = ctx;
   const refusal = replicaChecks(world, id, (vm) => {
     const settings = settingsOf(vm.replica, given);
-    if (vm.replica.former !== null) return inOtherState(vm, 'a replication that was reversed');
+    if (vm.replica.former !== null) return notReplicating(vm, 'a replication that was reversed');
     if (allDisks && missingDisks(vm).length > 0) return checkSettings(settings) ?? canAddDisks(world, vm);
     return same(settings, settingsOf(vm.replica))
       ? refuse('nothing-to-change', 'frequencySeconds', { what: `The replication of ${vm.name}` })

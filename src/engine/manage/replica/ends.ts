@@ -1,9 +1,8 @@
 /** The two ends of a replication: which hosts have its copies, and what lies between them (R-1800, R-1801, R-1806). */
 import { hasManagementLink, managementPorts } from '../../../domain/hosts/adapters.ts';
 import type { ClusterId, HostId, LunId } from '../../../domain/ids.ts';
-import { placeOf } from '../../../domain/machines/disk-places.ts';
+import { outgrownDisks, replicatedDisks } from '../../../domain/replica/disks.ts';
 import type { Replica, ReplicaObstacle, ReplicaServer } from '../../../domain/replica/replica.ts';
-import { obstacleText } from '../../../domain/replica/text.ts';
 import { isActiveNode } from '../../cluster/resource.ts';
 import { isServed } from '../../hardware/lun-access.ts';
 import { isCutBetween } from '../../hardware/network.ts';
@@ -99,20 +98,6 @@ const lacksBroker = (world: ReadWorld, host: HostId, receives: boolean): boolean
   return receives && world.resources[world.groups[replicaBroker].resources[0]].state !== 'Online';
 };
 
-type Disks = Pick<Machine, 'disks'>;
-
-/** The disk of the other copy at the same place, if it has one. */
-export const twinOf = <D extends Disks['disks'][number]>(
-  { disks }: { disks: readonly D[] },
-  disk: Disks['disks'][number],
-): D | undefined => disks.find((other) => placeOf(other) === placeOf(disk));
-
-export const replicatedDisks = (vm: Disks, copy: Disks) => vm.disks.filter((disk) => twinOf(copy, disk));
-
-/** R-1810: the disks that were expanded without their replica. */
-export const outgrownDisks = (vm: Disks, copy: Disks) =>
-  vm.disks.filter((disk) => disk.sizeMB > (twinOf(copy, disk)?.sizeMB ?? Infinity));
-
 /** The size of the replicated disks, MB (10^6 bytes). Half of it is the most that the logs may take. */
 export const disksMB = (world: ReadWorld, vm: Replicated): number =>
   replicatedDisks(vm, vm.replica.machine).reduce((sum, { sizeMB }) => sum + sizeMB, 0) *
@@ -141,5 +126,32 @@ export const obstacleOf = (world: ReadWorld, vm: Replicated): ReplicaObstacle | 
   obstacleTo(world, senderOf(world, vm), vm.replica) ??
   (outgrownDisks(vm, vm.replica.machine).length > 0 ? 'disk' : null);
 
-export const whyText = (world: ReadWorld, why: ReplicaObstacle, place: Place): string =>
-  obstacleText(why, serverName(world, place));
+/** Why `senderOf` finds no host. A drill shows it, so it says no more than an administrator could see. */
+const senderText = (world: ReadWorld, { id, name, lastHost, group }: Machine): string => {
+  const keeper = keeperOf(world, id);
+  const host = world.hosts[keeper ?? lastHost];
+  if (host.power.kind !== 'on') return `the host ${host.name} does not respond`;
+  if (keeper === null) {
+    const cluster = world.clusters[world.groups[group!].cluster];
+    return cluster.component === null ? `${cluster.name} is not running` : `no node owns ${name}`;
+  }
+  return host.vmms === 'running'
+    ? `${host.name} cannot read the files of ${name}`
+    : `the Virtual Machine Management service is not running on ${host.name}`;
+};
+
+/** An obstacle as a clause. */
+export const whyText = (world: ReadWorld, vm: Machine, why: ReplicaObstacle, place: Place): string => {
+  if (why === 'primary') return senderText(world, vm);
+  const server = serverName(world, place);
+  return {
+    network: `${server} cannot be reached`,
+    replica: `${server} cannot open the files of the other copy`,
+    broker: lacksBroker(world, place.host, true)
+      ? `no Replica Broker is online in ${server}`
+      : `the cluster of ${vm.name} has no Replica Broker`,
+    server: `${server} does not accept replicas`,
+    space: 'the volume of the replica is full',
+    disk: 'a disk of the replica is smaller than that of the primary',
+  }[why];
+};

@@ -77,7 +77,7 @@ export const followWork = (ctx: Ctx, vm: Replicated): void => {
   }
   // A shutdown cannot be called off, so a job that gave up during it could not start the primary again.
   if (phase.kind === 'stopping') return;
-  if (replica.obstacle !== null) return giveUp(ctx, id, whyText(world, replica.obstacle.why, replica));
+  if (replica.obstacle !== null) return giveUp(ctx, id, whyText(world, vm, replica.obstacle.why, replica));
   if (replica.stage === 'waiting') return giveUp(ctx, id, 'the replica needs a resynchronization');
   if (work.step === 'stopping') {
     if (phase.kind !== 'off') return giveUp(ctx, id, 'the virtual machine did not shut down');

@@ -2,7 +2,14 @@
 import { keptMB, vmMemoryMB } from '../../../domain/hosts/memory.ts';
 import type { CauseId, HostId, JobId, VmId } from '../../../domain/ids.ts';
 import { isFrom2012 } from '../../../domain/machines/guest-abilities.ts';
-import { FILE_WORK, isActive, isBlocked, vmHost, vmStatus } from '../../../domain/machines/vm-status.ts';
+import {
+  FILE_WORK,
+  isActive,
+  isBlocked,
+  vmHost,
+  vmStatus,
+  waitsForStorage,
+} from '../../../domain/machines/vm-status.ts';
 import { pointsOf, workSince } from '../../../domain/replica/log.ts';
 import { isLocked } from '../../../domain/replica/replica.ts';
 import { writesMBs } from '../../../domain/replication/backlog.ts';
@@ -26,10 +33,20 @@ import {
   factsOf,
   hasBroker,
   hasNoTest,
-  inOtherState,
   isReached,
+  nextStepOf,
+  notReplicating,
 } from './checks.ts';
-import { areConnected, canHold, holderOf, hostsOf, obstacleTo, senderOf, type Replicated } from './ends.ts';
+import {
+  areConnected,
+  canHold,
+  holderOf,
+  hostsOf,
+  isReplicated,
+  obstacleTo,
+  senderOf,
+  type Replicated,
+} from './ends.ts';
 import { change, changeLog, clockIn, logNow, replicatedIn, tell, usualLoad } from './record.ts';
 import { compareMs } from './stages.ts';
 import { swap } from './swap.ts';
@@ -41,9 +58,9 @@ export const pointsNow = (world: ReadWorld, { replica }: Replicated): { at: SimM
 };
 
 export const checkPoint = (world: ReadWorld, vm: Replicated, point: number): Check => {
-  if (vm.replica.former !== null) return inOtherState(vm, 'a replica that has not been failed over to');
+  if (vm.replica.former !== null) return notReplicating(vm, 'a replica that has not been failed over to');
   const { length } = pointsNow(world, vm);
-  if (length === 0) return refuse('replica-has-no-copy', 'vm', { vm: vm.name });
+  if (length === 0) return refuse('replica-has-no-copy', 'vm', { vm: vm.name, nextStep: nextStepOf(vm) });
   const count = isLocked(vm.replica) ? 0 : length - 1;
   return Number.isInteger(point) && point >= 0 && point <= count
     ? null
@@ -114,6 +131,16 @@ export const checkFailover = (world: ReadWorld, vm: Replicated, point: number, o
   checkTarget(world, vm) ??
   isNotSeen(world, vm) ??
   isFree(world, vm, own);
+
+/** A primary that is paused for lack of storage still counts as running (R-1813, R-1817). */
+export const needsTurnOff = (world: ReadWorld, id: VmId, point = 0): boolean => {
+  const vm = world.vms[id];
+  return (
+    isReplicated(vm) &&
+    waitsForStorage(vm.phase) &&
+    ['primary-is-running', 'operation-pending'].includes(checkFailover(world, vm, point)?.because ?? '')
+  );
+};
 
 const restarts = (
   world: ReadWorld,

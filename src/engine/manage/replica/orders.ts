@@ -1,7 +1,9 @@
 /** The actions of Hyper-V Replica. */
+import { outgrownDisks } from '../../../domain/replica/disks.ts';
 import type { CauseId, VmId } from '../../../domain/ids.ts';
 import { vmStatus } from '../../../domain/machines/vm-status.ts';
 import { failoverJob, type PlainReplicaAction, type ReplicaJob } from '../../../domain/replica/actions.ts';
+import { isUntold } from '../../../domain/replica/replica.ts';
 import { accept, refuse, type Check, type CommandRule } from '../../checks/order.ts';
 import { isAtRest } from '../../checks/vm-at-rest.ts';
 import { canShutDown, isNoticed, vmChecks } from '../../checks/vm-checks.ts';
@@ -17,6 +19,8 @@ import {
   inOtherState,
   isAtStage,
   isReached,
+  nextStepOf,
+  notReplicating,
   replicaChecks,
 } from './checks.ts';
 import {
@@ -26,7 +30,7 @@ import {
   isFormerOff,
   removeVmReplication,
 } from './enable.ts';
-import { obstacleOf, outgrownDisks, senderOf, type Replicated } from './ends.ts';
+import { obstacleOf, senderOf, type Replicated } from './ends.ts';
 import { canReverse, START_STEP, startOrEnd } from './failover-job.ts';
 import {
   checkFailover,
@@ -78,7 +82,7 @@ const suspendVmReplication = plain(
 const resumeVmReplication = plain(
   'resumeVmReplication',
   (world, vm) => {
-    if (vm.replica.paused === null) return inOtherState(vm, 'a replication that is paused or has failed');
+    if (vm.replica.paused === null) return notReplicating(vm, 'a replication that is paused or has failed');
     const isTooSmall = outgrownDisks(vm, vm.replica.machine).length > 0;
     return primaryAnswers(world, vm) ?? cannotSend(world, vm, isTooSmall ? 'disk' : null, vm.replica);
   },
@@ -92,21 +96,36 @@ const resumeVmReplication = plain(
 
 const resyncVmReplication = plain(
   'resyncVmReplication',
-  (world, vm) => isAtStage(vm, ['waiting'], 'a replica that must be resynchronized') ?? canSend(world, vm),
+  (world, vm) =>
+    vm.replica.stage === 'waiting'
+      ? canSend(world, vm)
+      : notReplicating(vm, 'a replica that must be resynchronized'),
   (ctx, id, cause) => {
     change(ctx, id, { paused: null });
     startComparison(ctx, id, cause);
   },
 );
 
+const orUnplanned = ({ replica }: Replicated, refusal: Check): Check =>
+  refusal?.facts.nextStep && replica.obstacle?.why === 'primary' && replica.stage !== 'prepared'
+    ? {
+        ...refusal,
+        facts: { ...refusal.facts, nextStep: `${refusal.facts.nextStep} Or start an unplanned failover.` },
+      }
+    : refusal;
+
 /** R-1812: all that a planned failover needs, but for the state of the primary. */
 const canPrepare: Checks = (world, vm) =>
   checkPoint(world, vm, 0) ??
-  isNotPaused(vm) ??
-  isAtStage(vm, ['replicating'], 'the state Replicating') ??
-  hasNoTest(world, vm) ??
-  vmChecks(world, vm.id, () => isAtRest(world, vm.id)) ??
-  canSend(world, vm);
+  orUnplanned(
+    vm,
+    (vm.replica.stage === 'replicating' && vm.replica.paused === null
+      ? null
+      : notReplicating(vm, 'the state Replicating')) ??
+      hasNoTest(world, vm) ??
+      vmChecks(world, vm.id, () => isAtRest(world, vm.id)) ??
+      canSend(world, vm),
+  );
 
 const isOff: Checks = (world, { id, name: vm, phase }) =>
   phase.kind === 'off'
@@ -172,9 +191,13 @@ const failOverVm: CommandRule<'failOverVm'> = (ctx, { vm: id, point, start: star
 
 const cancelFailover = plain(
   'cancelFailover',
-  (world, vm) =>
-    isAtStage(vm, ['prepared', 'failedOver'], 'a failover that is prepared, or not yet completed') ??
-    (vm.replica.stage === 'failedOver' ? checkReturn(world, vm) : null),
+  (world, vm) => {
+    const { stage, former } = vm.replica;
+    if (stage === 'prepared') return null;
+    if (stage === 'failedOver') return checkReturn(world, vm);
+    const next = former === null ? '' : `${nextStepOf(vm)} After that, a planned failover leads back.`;
+    return inOtherState(vm, 'a failover that is prepared, or not yet completed', next);
+  },
   (ctx, id, cause) => {
     if (replicatedIn(ctx.world, id).replica.stage === 'failedOver') return turnBack(ctx, id, cause);
     change(ctx, id, { stage: 'replicating' });
@@ -194,14 +217,10 @@ const completeFailover = plain(
   },
 );
 
-/** Only after an unplanned failover does the other copy still take itself for the primary. */
-const isUntold = ({ replica: { former, lastFailover, stage } }: Replicated): boolean =>
-  former !== null && !lastFailover!.isPlanned && stage !== 'marked';
-
 const startReplica = plain(
   'startReplica',
   (world, vm) =>
-    isUntold(vm)
+    isUntold(vm.replica)
       ? (isFormerOff(world, vm) ?? isReached(world, vm))
       : refuse('replica-cannot-start', 'vm', factsOf(world, vm)),
   (ctx, id, cause) => {
@@ -224,7 +243,7 @@ const turnOffReplica = plain(
 const markAsReplica = plain(
   'markAsReplica',
   (world, vm) =>
-    isUntold(vm)
+    isUntold(vm.replica)
       ? (isFormerOff(world, vm) ?? isReached(world, vm))
       : inOtherState(vm, 'an unplanned failover whose former primary is not yet marked'),
   (ctx, id, cause) => {
@@ -240,7 +259,7 @@ const reverseVmReplication: CommandRule<'reverseVmReplication'> = (ctx, { vm: id
   const { world } = ctx;
   const refusal = replicaChecks(world, id, (vm) => {
     if (vm.replica.former === null) return inOtherState(vm, 'a failover');
-    return isUntold(vm)
+    return isUntold(vm.replica)
       ? refuse('former-primary-not-marked', 'vm', factsOf(world, vm))
       : checkWayBack(world, vm);
   });

@@ -1,4 +1,5 @@
 /** Creates and changes the record of a replica. Every change first brings its logs up to now. */
+import { replicatedDisks } from '../../../domain/replica/disks.ts';
 import { growthOf } from '../../../domain/customers/customers.ts';
 import type { FactName } from '../../../domain/facts.ts';
 import type { CauseId, ClusterId, HostId, LunId, VmId } from '../../../domain/ids.ts';
@@ -22,7 +23,7 @@ import { isServed } from '../../hardware/lun-access.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import { copy } from '../../kernel/copy.ts';
 import type { World } from '../../kernel/world.ts';
-import { replicatedDisks, type Machine, type ReadReplica, type Replicated } from './ends.ts';
+import { type Machine, type ReadReplica, type Replicated } from './ends.ts';
 
 export const clockIn = ({ datacenter }: ReadWorld): Clock => clockOf(datacenter.startsAt);
 

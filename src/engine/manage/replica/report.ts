@@ -4,22 +4,24 @@ import { diskName } from '../../../domain/machines/disk-places.ts';
 import type { Refusal } from '../../../domain/refusals.ts';
 import { cyclesOf } from '../../../domain/replica/log.ts';
 import type { ReplicaReport } from '../../../domain/replica/replica.ts';
+import { otherStanding, stepEndsAt } from '../../../domain/replica/standing.ts';
 import { summaryText } from '../../../domain/replica/text.ts';
-import { backlogMB } from '../../../domain/replication/backlog.ts';
 import { SECOND } from '../../../domain/units.ts';
 import { keeperOf } from '../../hyperv/vm-files.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
-import { checkReplicated } from './checks.ts';
+import { checkReplicated, positionOf } from './checks.ts';
 import { missingDisks, settingsOf } from './enable.ts';
-import { whyText, type Replicated } from './ends.ts';
+import { holderOf, whyText, type Replicated } from './ends.ts';
 import { pointsNow } from './failover.ts';
 import { clockIn, logNow, replicatedIn } from './record.ts';
+import { pendingMB } from './stages.ts';
 
 const reportOf = (world: ReadWorld, vm: Replicated): ReplicaReport => {
   const { replica } = vm;
   const { mode, state, health, trouble, lastFailover, obstacle, host, stage } = replica;
   const [log, clock, own] = [logNow(world, replica), clockIn(world), keeperOf(world, vm.id) ?? vm.lastHost];
-  const logMB = mode === 'Primary' ? clock.writesAt(log.load, world.now) * replica.frequencySeconds : 0;
+  const hasLogs = mode === 'Primary' && log.lastCopyAt !== null;
+  const logMB = hasLogs ? clock.writesAt(log.load, world.now) * replica.frequencySeconds : 0;
   const counts = stage === 'replicating';
   const report = {
     at: world.now,
@@ -32,15 +34,23 @@ const reportOf = (world: ReadWorld, vm: Replicated): ReplicaReport => {
     ...(mode === 'Primary' ? { primary: own, replica: host } : { primary: host, replica: own }),
     lastCopyAt: log.lastCopyAt,
     points: pointsNow(world, vm),
-    pendingMB: backlogMB(log),
+    pendingMB: pendingMB(world, vm, log),
+    other: otherStanding(replica),
     logMB,
-    latencyMs: log.sendsMBs === 0 ? null : Math.ceil((logMB / log.sendsMBs) * SECOND),
+    latencyMs: !hasLogs || log.sendsMBs === 0 ? null : Math.ceil((logMB / log.sendsMBs) * SECOND),
     cycles: counts ? cyclesOf({ ...replica, log }, clock) : 0,
     missedCycles: counts ? log.missed : 0,
     missingDisks: missingDisks(vm).map((disk) => diskName(vm, disk)),
-    obstacle: obstacle && whyText(world, obstacle.why, replica),
+    obstacle: obstacle && whyText(world, vm, obstacle.why, replica),
   };
-  return { ...report, summary: summaryText(report) };
+  const summary = summaryText(report, {
+    ...positionOf(vm),
+    why: obstacle?.why ?? null,
+    endsAt: stepEndsAt({ ...replica, log }),
+    isReached: holderOf(world, replica) !== null,
+    test: replica.test && world.vms[replica.test.vm].name,
+  });
+  return { ...report, summary };
 };
 
 const ofReplica =

@@ -55,6 +55,9 @@ export const isVolumeOf = (world: ReadWorld, host: HostId, lun: LunId | undefine
     : refuse('replica-lun-unfit', 'lun', {
         server: nameOf(world, host),
         lun: lun === undefined ? 'any volume' : world.luns[lun].name,
+        ...(lun === undefined && {
+          nextStep: `Create a LUN, and present it to ${nameOf(world, host)}${world.hosts[host].cluster === null ? '' : ' as a shared volume'}.`,
+        }),
       });
 
 /** The broker has a computer name of its own, which is also the name of its role. */

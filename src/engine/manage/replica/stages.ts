@@ -1,14 +1,16 @@
 /** How a replication goes from one stage to the next: first copy, interruption, resynchronization and preparation. */
+import { replicatedDisks } from '../../../domain/replica/disks.ts';
 import { formatDuration } from '../../../format/format.ts';
 import type { CauseId, VmId } from '../../../domain/ids.ts';
 import { NOTHING_MB, withClosedLog } from '../../../domain/replica/log.ts';
+import type { ReplicaLog } from '../../../domain/replica/replica.ts';
 import { isOverflowing, noticedAt, resyncOpensAt } from '../../../domain/replica/standing.ts';
 import { backlogMB } from '../../../domain/replication/backlog.ts';
 import { HOUR, SECOND, type SimMs } from '../../../domain/units.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import { timingOf } from '../../kernel/timing.ts';
 import { unwant } from '../machines/stop.ts';
-import { disksMB, replicatedDisks, whyText, type Replicated } from './ends.ts';
+import { disksMB, whyText, type Replicated } from './ends.ts';
 import { change, changeLog, clockIn, copiedDisk, replicatedIn, tell, usedBy } from './record.ts';
 
 /** Microsoft's team measured 1 to 2 hours for 80 GB. */
@@ -71,7 +73,7 @@ export const startPreparation = (ctx: Ctx, id: VmId, cause: CauseId): void => {
 const notice = (ctx: Ctx, id: VmId): void => {
   const replica = change(ctx, id);
   const { why, because: cause } = replica.obstacle!;
-  const data = { why: whyText(ctx.world, why, replica) };
+  const data = { why: whyText(ctx.world, replicatedIn(ctx.world, id), why, replica) };
   replica.obstacle = { ...replica.obstacle!, isNoticed: true };
   if (why === 'disk') {
     replica.paused = 'failed';
@@ -85,8 +87,20 @@ const notice = (ctx: Ctx, id: VmId): void => {
   }
 };
 
+/** What a comparison finds. A block that was written many times is sent once. */
+const differencesMB = (world: ReadWorld, vm: Replicated, log: ReplicaLog): number =>
+  Math.min(dataMB(world, vm), backlogMB(log));
+
+/** What the other copy has yet to get. The logs of a former primary that was not prepared are never sent. */
+export const pendingMB = (world: ReadWorld, vm: Replicated, log: ReplicaLog): number => {
+  const { stage, former, lastFailover } = vm.replica;
+  if (former !== null && !lastFailover!.isPlanned) return 0;
+  if (stage === 'ready' && log.compareMs === 0) return dataMB(world, vm);
+  return ['ready', 'waiting', 'comparing'].includes(stage) ? differencesMB(world, vm, log) : backlogMB(log);
+};
+
 const endComparison = (ctx: Ctx, vm: Replicated): void => {
-  const megabytes = Math.min(dataMB(ctx.world, vm), backlogMB(vm.replica.log));
+  const megabytes = differencesMB(ctx.world, vm, vm.replica.log);
   startCopy(ctx, vm.id, megabytes);
   tell(ctx, vm.id, 'replicaCompared', { data: { megabytes: Math.round(megabytes) } });
 };

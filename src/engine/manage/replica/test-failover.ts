@@ -16,7 +16,15 @@ import { shift } from '../../kernel/series.ts';
 import { readAll } from '../../kernel/small-tables.ts';
 import type { World } from '../../kernel/world.ts';
 import { newVm } from '../../records/virtual-machines.ts';
-import { atOnce, factsOf, hasNoTest, inOtherState, isReached, replicaChecks } from './checks.ts';
+import {
+  atOnce,
+  factsOf,
+  hasNoTest,
+  inOtherState,
+  isReached,
+  notReplicating,
+  replicaChecks,
+} from './checks.ts';
 import type { Replicated } from './ends.ts';
 import { checkPoint, pointsNow, targetOf } from './failover.ts';
 import { change, replicatedIn, tell } from './record.ts';
@@ -29,7 +37,7 @@ const checkTest = (world: ReadWorld, vm: Replicated, point: number): Check => {
     hasNoTest(world, vm) ??
     checkPoint(world, vm, point) ??
     (stage === 'comparing' || stage === 'copying'
-      ? inOtherState(vm, 'the end of the resynchronization')
+      ? notReplicating(vm, 'the end of the resynchronization')
       : null) ??
     isReached(world, vm) ??
     (mayMove ? refuse('replica-test-needs-volume', 'vm', factsOf(world, vm)) : null) ??

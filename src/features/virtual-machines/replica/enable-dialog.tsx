@@ -1,9 +1,13 @@
 /** Enable replication: where the replicas go and how often, after whatever the two ends still lack. */
 import { useState } from 'react';
+import { useReplicaSetup } from '../../../client/data-protection.ts';
+import { refusalRemarks } from '../../../domain/replica/forecast-text.ts';
 import { FREQUENCIES, MOST_RECOVERY_POINTS, USUAL_REPLICA } from '../../../domain/replica/replica.ts';
 import { formatDuration } from '../../../format/format.ts';
+import { useForecastBasis } from '../../../store/forecast-basis.ts';
 import { useDatacenter, useNameOf, useStore } from '../../../store/hooks.tsx';
 import { FormRow } from '../../../ui/form-row.tsx';
+import { StatusShape } from '../../../ui/status-badge.tsx';
 import { useChoice } from '../../../ui/use-choice.ts';
 import { Frame, useSubject, type Machines, type ReplicaOrder } from './frame.tsx';
 import { preparationOf, sourcesOf, targetsOf } from './preparation.ts';
@@ -32,6 +36,8 @@ function Select({ label, hint, value, options, onChange }: SelectProps) {
   );
 }
 
+const TRYING = 'Trying it on a copy of the datacenter…';
+
 const NO_TARGET =
   'Replicas need another host or cluster. Add a host first, or choose a replica site in File, New.';
 
@@ -49,10 +55,15 @@ export function EnableDialog({ vms: all, onClose }: Machines) {
   const [recoveryPoints, setPoints] = useState(USUAL_REPLICA.recoveryPoints);
   const [connected, setConnected] = useState(true);
   const target = targets.find(({ id }) => id === chosen);
-  const first = target ? preparationOf([target, ...sources]) : [];
+  // In a drill, nothing can be tried ahead, and the actions are refused as they come.
+  const setup = useReplicaSetup(vms, target?.host, useForecastBasis());
+  const able = setup?.machines.flatMap(({ vm, refusal }) => (refusal ? [] : vm)) ?? vms;
+  const first = target && able.length > 0 ? preparationOf([target, ...sourcesOf(tables, able)]) : [];
+  const unfit =
+    setup === undefined ? TRYING : able.length === 0 ? 'This replication is not possible now.' : undefined;
   const settings = { lun: null, excludedDisks: [], start: true, frequencySeconds, recoveryPoints, connected };
   const enable = target
-    ? vms.map((vm): ReplicaOrder => ({
+    ? able.map((vm): ReplicaOrder => ({
         name: 'enableReplication',
         args: { vm, to: target.host, ...settings },
       }))
@@ -61,9 +72,9 @@ export function EnableDialog({ vms: all, onClose }: Machines) {
     <Frame
       title={`Enable replication: ${useSubject(all)}`}
       description="Hyper-V copies the disks to another host or cluster, and then sends the changes. It never fails over automatically."
-      label={`Replicate ${useSubject(vms)}`}
+      label={`Replicate ${useSubject(able.length > 0 ? able : vms)}`}
       orders={[...first.map(({ order }) => order), ...enable]}
-      blocked={target ? undefined : targets.length > 0 ? 'Choose a replica server.' : NO_TARGET}
+      blocked={target ? unfit : targets.length > 0 ? 'Choose a replica server.' : NO_TARGET}
       onClose={onClose}
     >
       <Select
@@ -100,6 +111,13 @@ export function EnableDialog({ vms: all, onClose }: Machines) {
         ]}
         onChange={(value) => setConnected(value === 'true')}
       />
+      <div aria-live="polite">
+        {refusalRemarks(setup?.machines ?? []).map((text) => (
+          <p key={text}>
+            <StatusShape status="warning" title="Warning" /> {text}
+          </p>
+        ))}
+      </div>
       {first.length > 0 && (
         <section aria-label="Preparation">
           <p>Both ends are prepared first, so that a failover can be reversed:</p>

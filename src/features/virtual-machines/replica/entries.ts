@@ -3,7 +3,9 @@ import type { Order } from '../../../client/order.tsx';
 import type { VmId } from '../../../domain/ids.ts';
 import { offerText } from '../../../domain/offers.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
+import { outgrownDisks } from '../../../domain/replica/disks.ts';
 import {
+  isUntold,
   MOST_FAILED_OVER,
   type Replica,
   type ReplicaFailoverChoice,
@@ -20,9 +22,12 @@ export type ReplicaStep =
   | 'reverseVmReplication'
   | 'removeVmReplication';
 
+/** `prepared`: the second step of a planned failover whose first was taken alone. */
+export type Failover = ReplicaFailoverChoice['kind'] | 'prepared';
+
 export type ReplicaDialogOf = {
   vms: VmId[];
-  replica: 'enable' | ReplicaFailoverChoice['kind'] | ReplicaStep;
+  replica: 'enable' | Failover | ReplicaStep;
 };
 
 type AtOnce =
@@ -41,7 +46,7 @@ export type ReplicaDoors = {
   readOnly: string | undefined;
 };
 
-type Row = { label: string; icon: IconName; fits: (replica: Replica) => boolean } & (
+type Row = { label: string; icon: IconName; fits: (replica: Replica, vm: Vm) => boolean } & (
   | { sends: AtOnce }
   | { opens: ReplicaDialogOf['replica'] }
 );
@@ -51,13 +56,14 @@ const isAt =
   (...stages: Replica['stage'][]) =>
   ({ stage }: Replica): boolean =>
     stages.includes(stage);
-const isUntold = (it: Replica): boolean => isAt('failedOver', 'completed')(it) && !it.lastFailover!.isPlanned;
+const isUnprepared = (it: Replica): boolean => isPrimary(it) && it.stage !== 'prepared';
 
 const ROWS: readonly Row[] = [
   { label: 'Test failover', icon: 'play', opens: 'test', fits: (it) => isPrimary(it) && it.test === null },
   { label: 'Stop test failover', icon: 'stop', sends: 'stopTestFailover', fits: (it) => it.test !== null },
-  { label: 'Planned failover', icon: 'migrate', opens: 'planned', fits: isPrimary },
-  { label: 'Unplanned failover', icon: 'migrate', opens: 'unplanned', fits: isPrimary },
+  { label: 'Planned failover', icon: 'migrate', opens: 'planned', fits: isUnprepared },
+  { label: 'Unplanned failover', icon: 'migrate', opens: 'unplanned', fits: isUnprepared },
+  { label: 'Finish planned failover', icon: 'migrate', opens: 'prepared', fits: isAt('prepared') },
   { label: 'Cancel failover', icon: 'rewind', opens: 'cancelFailover', fits: isAt('prepared', 'failedOver') },
   { label: 'Complete failover', icon: 'check', opens: 'completeFailover', fits: isAt('failedOver') },
   {
@@ -75,7 +81,12 @@ const ROWS: readonly Row[] = [
   },
   { label: 'Start first copy', icon: 'play', sends: 'startInitialReplication', fits: isAt('ready') },
   { label: 'Resynchronize', icon: 'refresh', sends: 'resyncVmReplication', fits: isAt('waiting') },
-  { label: 'Expand replica', icon: 'lun', sends: 'expandReplica', fits: (it) => it.paused === 'failed' },
+  {
+    label: 'Expand replica',
+    icon: 'lun',
+    sends: 'expandReplica',
+    fits: (it, vm) => isPrimary(it) && outgrownDisks(vm, it.machine).length > 0,
+  },
   {
     label: 'Pause replication',
     icon: 'pause',
@@ -136,7 +147,7 @@ export const replicaEntries = (all: readonly Vm[], doors: ReplicaDoors): Action[
     ...ROWS.flatMap((row) =>
       entries(
         row,
-        all.filter(({ replica }) => replica && row.fits(replica)),
+        all.filter((vm) => vm.replica && row.fits(vm.replica, vm)),
       ),
     ),
     ...(all.length === 1 && first.replica?.mode === 'Primary' ? [settings] : []),

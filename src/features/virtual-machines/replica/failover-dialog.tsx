@@ -5,6 +5,7 @@ import { HIDDEN } from '../../../domain/hidden.ts';
 import type { VmId } from '../../../domain/ids.ts';
 import { forecastText, outlookRemarks } from '../../../domain/replica/forecast-text.ts';
 import type { ReplicaFailoverChoice, ReplicaOutlook } from '../../../domain/replica/replica.ts';
+import { replicaFailoverOrders } from '../../../explain/plan-offer.ts';
 import { formatDuration } from '../../../format/format.ts';
 import { useClockText } from '../../../store/clock.ts';
 import { useForecastBasis } from '../../../store/forecast-basis.ts';
@@ -13,21 +14,28 @@ import { FormRow } from '../../../ui/form-row.tsx';
 import { Outlook } from '../../../ui/outlook.tsx';
 import { PlainTable } from '../../../ui/plain-table.tsx';
 import { StatusShape } from '../../../ui/status-badge.tsx';
+import type { Failover } from './entries.ts';
 import { Frame, useSubject, type Machines, type ReplicaOrder } from './frame.tsx';
+import { useReport } from './use-report.ts';
 import './replica.css';
 
 type Kind = ReplicaFailoverChoice['kind'];
 
-const WORDS: Record<Kind, { title: string; verb: string; does: string }> = {
+const WORDS: Record<Failover, { title: string; verb: string; does: string }> = {
   test: {
     title: 'Test failover',
     verb: 'Test',
-    does: 'Creates a test virtual machine from the replica, off and without a network. The primary keeps running, and replication continues.',
+    does: 'Creates a test virtual machine from the replica, off and without a network. The primary and its replication are not affected.',
   },
   planned: {
     title: 'Planned failover',
     verb: 'Shut down and fail over',
     does: 'Shuts down the primary, sends its last writes, starts the replica and reverses replication.',
+  },
+  prepared: {
+    title: 'Finish planned failover',
+    verb: 'Fail over',
+    does: 'The primary is off, and has sent its last writes. This starts the replica. Reverse replication afterward.',
   },
   unplanned: {
     title: 'Unplanned failover',
@@ -36,48 +44,67 @@ const WORDS: Record<Kind, { title: string; verb: string; does: string }> = {
   },
 };
 
-const orderOf = (vm: VmId, kind: Kind, point: number): ReplicaOrder => {
-  if (kind === 'test') return { name: 'startTestFailover', args: { vm, point } };
-  if (kind === 'unplanned') return { name: 'failOverVm', args: { vm, point, start: true } };
-  return { name: 'plannedFailover', args: { vm, shutDown: true, reverse: true, start: true } };
-};
+const orderOf = (vm: VmId, kind: Exclude<Kind, 'unplanned'>, point: number): ReplicaOrder =>
+  kind === 'test'
+    ? { name: 'startTestFailover', args: { vm, point } }
+    : { name: 'plannedFailover', args: { vm, shutDown: true, reverse: true, start: true } };
 
-const pointLabel = (point: number): string =>
-  point === 0 ? 'Latest' : `Hourly point ${point}${point === 1 ? ' (the newest)' : ''}`;
+type PointsProps = { vms: readonly VmId[]; hourly: number; point: number; onChange: (point: number) => void };
 
-export function ReplicaFailoverDialog({ kind, vms, onClose }: Machines & { kind: Kind }) {
+/** The times are those of the first virtual machine. Others may have points that it lacks. */
+function Points({ vms, hourly, point, onChange }: PointsProps) {
+  const [nameOf, clock, points] = [useNameOf(), useClockText(), useReport(vms[0])?.points];
+  const count = Math.max(point + 1, points && vms.length === 1 ? points.length : hourly + 1);
+  const labelOf = (i: number) => {
+    const name = i === 0 ? 'Latest' : `Hourly point ${i}`;
+    const at = points?.at(i)?.at;
+    return at === undefined ? name : `${name}: ${clock(at)}${vms.length > 1 ? ` for ${nameOf(vms[0])}` : ''}`;
+  };
+  return (
+    <FormRow label="Recovery point">
+      {(control) => (
+        <select {...control} value={point} onChange={({ target }) => onChange(Number(target.value))}>
+          {Array.from({ length: count }, (_, i) => (
+            <option key={i} value={i}>
+              {labelOf(i)}
+            </option>
+          ))}
+        </select>
+      )}
+    </FormRow>
+  );
+}
+
+export function ReplicaFailoverDialog({ failover, vms, onClose }: Machines & { failover: Failover }) {
+  // Hyper-V has one command for the failover of a replica, whether or not its primary was prepared.
+  const kind = failover === 'prepared' ? 'unplanned' : failover;
   const [point, setPoint] = useState(0);
   const isVeiled = useDatacenter(({ veiled }) => veiled);
   const hourly = useDatacenter(({ tables }) =>
     Math.max(...vms.map((vm) => tables.vms.get(vm)?.replica?.recoveryPoints ?? 0)),
   );
-  const forecast = useReplicaForecast({ vms, kind, point }, useForecastBasis());
+  const forecast = useReplicaForecast({ vms, kind, point, turnOff: 'paused' }, useForecastBasis());
   const able = forecast?.machines.flatMap(({ vm, refusal }) => (refusal ? [] : vm)) ?? vms;
-  const { title, verb, does } = WORDS[kind];
+  const turnOff = forecast?.machines.flatMap(({ vm, turnsOff }) => (turnsOff ? vm : [])) ?? [];
+  const { title, verb, does } = WORDS[failover];
   const waiting =
     forecast === null ? 'The forecast could not be made.' : 'Playing it on a copy of the datacenter…';
   return (
     <Frame
       title={`${title}: ${useSubject(vms)}`}
       description={does}
-      label={`${verb} ${useSubject(able.length > 0 ? able : vms)}`}
-      orders={able.map((vm) => orderOf(vm, kind, point))}
-      isDangerous={kind === 'unplanned'}
+      label={`${turnOff.length > 0 ? 'Turn off and fail over' : verb} ${useSubject(able.length > 0 ? able : vms)}`}
+      orders={
+        kind === 'unplanned'
+          ? replicaFailoverOrders({ back: [...able], turnOff }, point)
+          : able.map((vm) => orderOf(vm, kind, point))
+      }
+      isDangerous={failover === 'unplanned'}
       blocked={able.length === 0 ? 'This failover is not possible now.' : undefined}
       onClose={onClose}
     >
-      {kind !== 'planned' && hourly > 0 && (
-        <FormRow label="Recovery point">
-          {(control) => (
-            <select {...control} value={point} onChange={({ target }) => setPoint(Number(target.value))}>
-              {Array.from({ length: hourly + 1 }, (_, i) => (
-                <option key={i} value={i}>
-                  {pointLabel(i)}
-                </option>
-              ))}
-            </select>
-          )}
-        </FormRow>
+      {(failover === 'test' || failover === 'unplanned') && hourly > 0 && (
+        <Points {...{ vms, hourly, point }} onChange={setPoint} />
       )}
       <section className="replica-forecast" aria-label="Forecast" aria-live="polite">
         {forecast ? (

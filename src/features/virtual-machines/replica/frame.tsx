@@ -19,7 +19,7 @@ export const useSubject = (vms: readonly VmId[]): string => {
   return vms.length === 1 ? nameOf(vms[0]) : formatQuantity(vms.length, 'virtual machine');
 };
 
-export type ReplicaOrder = Extract<ScriptOrder, { name: ReplicaJob }>;
+export type ReplicaOrder = Extract<ScriptOrder, { name: ReplicaJob | 'turnOffVm' }>;
 
 type FrameProps = Pick<ComponentProps<typeof Dialog>, 'title' | 'description' | 'children' | 'onClose'> & {
   label: string;

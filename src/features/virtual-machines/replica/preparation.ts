@@ -1,6 +1,7 @@
 /** Where replicas can go, and the actions that both ends need first (R-1800, R-1801). The engine refuses what cannot be done. */
 import type { VmId } from '../../../domain/ids.ts';
 import type { Host } from '../../../domain/records/hardware.ts';
+import { brokerName } from '../../../domain/replica/actions.ts';
 import type { Tables } from '../../../store/datacenter-store.ts';
 import type { ReplicaOrder } from './frame.tsx';
 
@@ -35,10 +36,6 @@ export const targetsOf = (tables: Tables, sources: readonly End[]): End[] => {
     .filter(({ id }) => !sources.some((it) => it.id === id))
     .toSorted((a, b) => rank(a) - rank(b));
 };
-
-/** The name of a computer has at most 15 letters. */
-const brokerName = ({ name, id }: End): string =>
-  name.length <= 11 ? `${name}-BRK` : `BROKER${id.slice('cluster:'.length)}`;
 
 export const preparationOf = (ends: readonly End[]): { text: string; order: ReplicaOrder }[] =>
   ends.flatMap((end) => {

@@ -6,7 +6,7 @@ import { StepDialog } from './step-dialog.tsx';
 
 export function ReplicaDialog({ replica, ...props }: ReplicaDialogOf & { onClose: () => void }) {
   if (replica === 'enable') return <EnableDialog {...props} />;
-  if (replica === 'test' || replica === 'planned' || replica === 'unplanned')
-    return <ReplicaFailoverDialog kind={replica} {...props} />;
+  if (replica === 'test' || replica === 'planned' || replica === 'unplanned' || replica === 'prepared')
+    return <ReplicaFailoverDialog failover={replica} {...props} />;
   return <StepDialog step={replica} {...props} />;
 }

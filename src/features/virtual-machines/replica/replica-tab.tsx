@@ -1,34 +1,27 @@
 /** The replication of a virtual machine: its health, what a failover would lose, and the steps that fit its state. */
-import { useReplica } from '../../../client/data-protection.ts';
 import { useOrder } from '../../../client/order.tsx';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
 import type { Replica, ReplicaReport } from '../../../domain/replica/replica.ts';
 import { workText } from '../../../domain/replication/text.ts';
 import { formatDuration, formatMB } from '../../../format/format.ts';
 import { useClockText } from '../../../store/clock.ts';
-import { useDatacenter, useNameOf } from '../../../store/hooks.tsx';
+import { useNameOf } from '../../../store/hooks.tsx';
 import { useReadOnly } from '../../../store/rows.ts';
 import { useChecked } from '../../../ui/checked.ts';
 import { PropertyColumns, PropertyList } from '../../../ui/property-list.tsx';
 import { ToolButton } from '../../../ui/tool-button.tsx';
 import { replicaEntries, type ReplicaDoors } from './entries.ts';
 import { HealthBadge } from './health.tsx';
+import { useReport } from './use-report.ts';
 import './replica.css';
 
 export type TabDoors = Pick<ReplicaDoors, 'onDialog' | 'onCommand'>;
 
-/** While the clock runs, the report is renewed this often in real time. */
-const RENEW_MS = 2_000;
-
 export function ReplicaTab({ vm, replica, doors }: { vm: Vm; replica: Replica; doors: TabDoors }) {
   const nameOf = useNameOf();
-  const isVeiled = useDatacenter(({ veiled }) => veiled);
   const entries = useChecked(replicaEntries([vm], { ...doors, order: useOrder(), readOnly: useReadOnly() }));
   const { health, state, mode, cluster, host, frequencySeconds, connected, failoverAddress } = replica;
-  const instant = useDatacenter(({ transport, at }) =>
-    transport.mode === 'paused' ? at : Math.floor(Date.now() / RENEW_MS),
-  );
-  const { data: report } = useReplica(vm.id, [instant, state, health, replica.because, isVeiled].join());
+  const report = useReport(vm.id);
   const shown = report?.mode === mode ? report : undefined;
   return (
     <>
@@ -51,18 +44,30 @@ export function ReplicaTab({ vm, replica, doors }: { vm: Vm; replica: Replica; d
           ]}
         />
         {shown?.mode === 'Primary' && <Logs report={shown} />}
-        <PropertyList
-          title="Settings"
-          properties={[
-            { name: 'Changes sent', value: `Every ${formatDuration(frequencySeconds * 1_000)}` },
-            { name: 'Hourly points', value: replica.recoveryPoints || 'None' },
-            { name: 'Network', value: connected ? (failoverAddress ?? 'Connected') : 'Disconnected' },
-          ]}
-        />
+        {mode === 'Primary' && (
+          <PropertyList
+            title="Settings"
+            properties={[
+              { name: 'Changes sent', value: `Every ${formatDuration(frequencySeconds * 1_000)}` },
+              { name: 'Hourly points', value: replica.recoveryPoints || 'None' },
+              {
+                name: 'Network of replica',
+                value: connected ? (failoverAddress ?? 'Connected') : 'Disconnected',
+              },
+            ]}
+          />
+        )}
       </PropertyColumns>
     </>
   );
 }
+
+const pointsText = (points: ReplicaReport['points'], clock: (at: number) => string): string =>
+  points.length > 1
+    ? `${points.length}, back to ${clock(points.at(-1)!.at)}`
+    : points.length === 0
+      ? 'None'
+      : 'Only the latest';
 
 function Logs({ report: { lastCopyAt, pendingMB, points, lastFailover } }: { report: ReplicaReport }) {
   const clock = useClockText();
@@ -73,7 +78,7 @@ function Logs({ report: { lastCopyAt, pendingMB, points, lastFailover } }: { rep
       properties={[
         { name: 'Last copy', value: lastCopyAt === null ? 'None' : clock(lastCopyAt) },
         { name: 'Not yet sent', value: formatMB(Math.round(pendingMB / 1.048576)) },
-        { name: 'Recovery points', value: points.length },
+        { name: 'Recovery points', value: pointsText(points, clock) },
         ...(last ? [{ name: 'Last failover', value: last }] : []),
       ]}
     />

@@ -16,22 +16,53 @@ const open = (lab: ReturnType<typeof openConsole>, replica: ReplicaDialogOf['rep
   return within(screen.getByRole('dialog'));
 };
 
-it('given two clusters without a broker, when replication is enabled, then both are prepared, and the first copies end', async () => {
+const withoutBrokers = (hasVolume: boolean) => {
   const scenario = productDatacenter('replica');
-  const lab = openConsole({
+  return openConsole({
     ...scenario,
     clusters: scenario.clusters.map((it) => ({ ...it, replicaBroker: undefined, replicaServer: undefined })),
     vms: scenario.vms.map((it, i) => ({
       ...it,
       replica: undefined,
       // A volume belongs to the cluster whose virtual machines use it.
-      ...(i === 4 && { on: 'B1', luns: ['CSV-B'] }),
+      ...(hasVolume && i === 4 && { on: 'B1', luns: ['CSV-B'] }),
     })),
   });
+};
+
+it('given a cluster without a volume, then the dialog says so, and adds no broker', async () => {
+  const lab = withoutBrokers(false);
+  const dialog = open(lab, 'enable');
+  await dialog.findByText(/present it to CLUSTER-B as a shared volume/);
+  expect(dialog.queryAllByRole('listitem')).toEqual([]);
+  fireEvent.click(dialog.getByRole('button', { name: /^Replicate/ }));
+  expect(dialog.getByRole('button', { name: /^Replicate/ }).matches(':disabled, [aria-disabled=true]')).toBe(
+    true,
+  );
+  expect(lab.engine.world.jobs).toEqual({});
+});
+
+it('given primaries that are paused without their array, then the unplanned failover turns them off first', async () => {
+  const lab = openConsole(productDatacenter('replica'));
+  lab.engine.order('injectFault', { fault: { kind: 'arrayDown', array: 'array:1' } });
+  lab.engine.runUntil(300_000);
+  const dialog = open(lab, 'unplanned');
+  await dialog.findByText(/would be turned off first, which loses all data in memory/);
+  await dialog.findByRole('option', { name: 'Hourly point 2: 08:00:00 for SQL01' });
+  fireEvent.click(dialog.getByRole('button', { name: 'Turn off and fail over 2 virtual machines' }));
+  await waitFor(() =>
+    expect(vms.map((vm) => lab.engine.world.vms[vm].replica!.mode)).toEqual(['Replica', 'Replica']),
+  );
+});
+
+it('given two clusters without a broker, when replication is enabled, then both are prepared, and the first copies end', async () => {
+  const lab = withoutBrokers(true);
   const healths = () => vms.map((vm) => lab.engine.world.vms[vm].replica?.health);
   const dialog = open(lab, 'enable');
   expect(dialog.getAllByRole('listitem')).toHaveLength(4);
-  fireEvent.click(dialog.getByRole('button', { name: 'Replicate 2 virtual machines' }));
+  const button = dialog.getByRole('button', { name: 'Replicate 2 virtual machines' });
+  await waitFor(() => expect(button.matches(':disabled, [aria-disabled=true]')).toBe(false));
+  fireEvent.click(button);
   await waitFor(() => expect(healths()).toEqual(['Warning', 'Warning']));
   lab.engine.runUntil(8 * 3_600_000);
   expect(healths()).toEqual(['Normal', 'Normal']);

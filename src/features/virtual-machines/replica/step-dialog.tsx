@@ -1,11 +1,12 @@
 /** Says what a step after a failover, or the end of a replication, gives up. */
+import { useDatacenter } from '../../../store/hooks.tsx';
 import type { ReplicaStep } from './entries.ts';
 import { Frame, useSubject, type Machines, type ReplicaOrder } from './frame.tsx';
 
 const WORDS: Record<ReplicaStep, [verb: string, does: string]> = {
   cancelFailover: [
     'Cancel the failover of',
-    'The former primary is the primary again. Whatever was written to the replica since the failover is lost.',
+    'The replica is turned off, and the former primary is the primary again. Whatever was written to the replica since the failover is lost.',
   ],
   completeFailover: [
     'Complete the failover of',
@@ -25,14 +26,26 @@ const WORDS: Record<ReplicaStep, [verb: string, does: string]> = {
   ],
 };
 
+const UNLOCKS = 'The primary is unlocked, and stays off until you start it. No work is lost.';
+
 export function StepDialog({ step, vms, onClose }: Machines & { step: ReplicaStep }) {
   const [verb, does] = WORDS[step];
+  const unlocks = useDatacenter(
+    ({ tables }) =>
+      step === 'cancelFailover' && vms.every((vm) => tables.vms.get(vm)?.replica?.stage === 'prepared'),
+  );
   const title = `${verb} ${useSubject(vms)}`;
   const orders = vms.map((vm): ReplicaOrder =>
     step === 'reverseVmReplication'
       ? { name: step, args: { vm, start: true } }
       : { name: step, args: { vm } },
   );
-  const isDangerous = step !== 'reverseVmReplication' && step !== 'completeFailover';
-  return <Frame {...{ title, orders, isDangerous, onClose }} label={title} description={does} />;
+  const isDangerous = !unlocks && step !== 'reverseVmReplication' && step !== 'completeFailover';
+  return (
+    <Frame
+      {...{ title, orders, isDangerous, onClose }}
+      label={title}
+      description={unlocks ? UNLOCKS : does}
+    />
+  );
 }

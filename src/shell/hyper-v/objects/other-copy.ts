@@ -41,6 +41,9 @@ export async function replicatedOf(
 export const otherMode = ({ replica }: Replicated) => (replica.mode === 'Primary' ? 'Replica' : 'Primary');
 export const otherRuns = ({ replica }: Replicated): boolean => replica.trouble === 'twoCopies';
 
+const standingOf = async (c: Connection, { id: vm }: Replicated) =>
+  (await c.read('replica', { params: { vm } })).other;
+
 const OWN = from(replicatedOf, {
   Name: ({ name }) => name,
   VMName: ({ name }) => name,
@@ -60,9 +63,9 @@ const OWN = from(replicatedOf, {
   VMId: ({ id }) => guidOf(id),
   Version: ({ replica }, _, { os }) => vmVersionOf(replica.machine, os),
   Generation: ({ generation }) => generation ?? 1,
-  ReplicationState: ({ replica }) => replica.state,
-  ReplicationHealth: ({ replica }) => replica.health,
-  ReplicationMode: otherMode,
+  ReplicationState: async (vm, c) => (await standingOf(c, vm)).state,
+  ReplicationHealth: async (vm, c) => (await standingOf(c, vm)).health,
+  ReplicationMode: async (vm, c) => (await standingOf(c, vm)).mode,
 });
 
 /** Returns the properties of a virtual machine, so that they also describe its other copy, or are absent from it. */

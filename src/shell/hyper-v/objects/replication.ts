@@ -1,5 +1,10 @@
 /** The objects of Hyper-V Replica. Each holds what was read when the cmdlet ran. */
-import type { Authentication, ReplicaReport, ReplicaServer } from '../../../domain/replica/replica.ts';
+import type {
+  Authentication,
+  CopyStanding,
+  ReplicaReport,
+  ReplicaServer,
+} from '../../../domain/replica/replica.ts';
 import { USUAL_PORTS } from '../../../domain/replica/replica.ts';
 import { objectType } from '../../connection/definitions.ts';
 import { dateAt, type Properties } from '../../vmm/objects/properties.ts';
@@ -11,10 +16,9 @@ export const AUTH_TYPES: Record<Authentication, string> = {
   certificate: 'Certificate',
 };
 
-/** `mode` is that of the copy on the host that was asked. */
-export type Replication = {
+/** Mode, state and health are those of the copy on the host that was asked. */
+export type Replication = CopyStanding & {
   name: string;
-  mode: string;
   primary: string;
   replica: string;
   server: ReplicaServer | undefined;
@@ -30,11 +34,11 @@ const column = <Data>(label: string, get: (data: Data) => string | number | bool
 const shared: Properties<Replication> = {
   VMName: { get: ({ name }) => name },
   Name: { get: ({ name }) => name },
-  State: { get: ({ report }) => report.state },
-  Health: { get: ({ report }) => report.health },
+  State: { get: ({ state }) => state },
+  Health: { get: ({ health }) => health },
   Mode: { get: ({ mode }) => mode },
-  ReplicationState: { get: ({ report }) => report.state },
-  ReplicationHealth: { get: ({ report }) => report.health },
+  ReplicationState: { get: ({ state }) => state },
+  ReplicationHealth: { get: ({ health }) => health },
   ReplicationMode: { get: ({ mode }) => mode },
   PrimaryServer: { get: ({ primary }) => primary },
   ReplicaServer: { get: ({ replica }) => replica },
@@ -70,13 +74,16 @@ export const VmReplication = objectType<Replication>({
 const clockText = (ms: number | null): string | null =>
   ms === null ? null : new Date(ms).toISOString().slice(11, 19);
 
+/** The report counts in millions of bytes, and PowerShell in units of 1MB. */
+const inColumn = (megabytes: number): string => ((megabytes * 1e6) / BYTES_PER_MB).toFixed(2);
+
 export const VmReplicationHealth = objectType<Replication>({
   ...ofHyperV('VMReplicationHealth'),
   text: ({ name }) => name,
   properties: {
     ...shared,
     LReplTime: shared.LastReplicationTime!,
-    PendingReplicationSize: { get: ({ report }) => Math.round(report.pendingMB * BYTES_PER_MB) },
+    PendingReplicationSize: { get: ({ report }) => Math.round(report.pendingMB * 1e6) },
     AvgLatency: { get: ({ report }) => clockText(report.latencyMs) },
     MissedReplicationCount: { get: ({ report }) => report.missedCycles },
     SuccessfulReplicationCount: { get: ({ report }) => Math.max(0, report.cycles - report.missedCycles) },
@@ -86,9 +93,9 @@ export const VmReplicationHealth = objectType<Replication>({
     'State',
     'Health',
     'LReplTime',
-    column<Replication>('PReplSize(M)', ({ report }) => report.pendingMB.toFixed(2)),
+    column<Replication>('PReplSize(M)', ({ report }) => inColumn(report.pendingMB)),
     'AvgLatency',
-    column<Replication>('AvgReplSize(M)', ({ report }) => report.logMB.toFixed(2)),
+    column<Replication>('AvgReplSize(M)', ({ report }) => inColumn(report.logMB)),
     'Relationship',
   ],
 });

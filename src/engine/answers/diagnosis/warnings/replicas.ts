@@ -1,14 +1,14 @@
 /** Replicas whose health is not Normal, and what the replicas of unavailable virtual machines can do (R-1817). */
+import { outgrownDisks } from '../../../../domain/replica/disks.ts';
 import type { Blocked, Blocker } from '../../../../domain/diagnosis.ts';
 import type { Warning, WarningAction } from '../../../../domain/diagnosis/warnings.ts';
 import type { VmId } from '../../../../domain/ids.ts';
-import { waitsForStorage } from '../../../../domain/machines/vm-status.ts';
-import type { ReplicaTrouble } from '../../../../domain/replica/replica.ts';
+import { isUntold, type ReplicaTrouble } from '../../../../domain/replica/replica.ts';
 import { stepEndsAt } from '../../../../domain/replica/standing.ts';
 import type { SimMs } from '../../../../domain/units.ts';
 import type { ReadWorld } from '../../../kernel/context.ts';
-import { isReplicated, outgrownDisks, type Replicated } from '../../../manage/replica/ends.ts';
-import { checkFailover, pointsNow } from '../../../manage/replica/failover.ts';
+import { isReplicated, type Replicated } from '../../../manage/replica/ends.ts';
+import { checkFailover, needsTurnOff, pointsNow } from '../../../manage/replica/failover.ts';
 import { accepts } from '../../offers/refusal.ts';
 import { warningOf } from './warning.ts';
 
@@ -24,19 +24,19 @@ const STANDS_STILL: ReadonlySet<ReplicaTrouble> = new Set([
 ]);
 
 const actionFor = (vm: Replicated): Extract<WarningAction, { args: { vm: VmId } }> | null => {
-  const { trouble, stage, lastFailover, machine } = vm.replica;
+  const { trouble, machine } = vm.replica;
   const args = { vm: vm.id };
   switch (trouble) {
     case 'twoCopies':
       return { name: 'turnOffReplica', args };
     case 'notReversed':
-      return stage === 'marked' || lastFailover!.isPlanned
-        ? { name: 'reverseVmReplication', args: { ...args, start: true } }
-        : { name: 'markAsReplica', args };
+      return isUntold(vm.replica)
+        ? { name: 'markAsReplica', args }
+        : { name: 'reverseVmReplication', args: { ...args, start: true } };
     case 'failed':
       return { name: outgrownDisks(vm, machine).length > 0 ? 'expandReplica' : 'resumeVmReplication', args };
     case 'needsResync':
-      return { name: 'resyncVmReplication', args };
+      return { name: outgrownDisks(vm, machine).length > 0 ? 'expandReplica' : 'resyncVmReplication', args };
     case 'suspended':
       return { name: 'resumeVmReplication', args };
     case 'noCopy':
@@ -60,6 +60,8 @@ const warningFor = (world: ReadWorld, why: ReplicaTrouble, all: readonly Replica
   const actions = all
     .flatMap((vm) => actionFor(vm) ?? [])
     .filter(({ name, args }) => accepts(world, name, args));
+  // After a comparison, the differences have yet to be sent.
+  const ends = replicas.map((it) => (it.stage === 'copying' ? stepEndsAt(it) : null));
   const finding = {
     kind: 'replica',
     vms: all.map(({ id }) => id),
@@ -70,12 +72,13 @@ const warningFor = (world: ReadWorld, why: ReplicaTrouble, all: readonly Replica
           replicas.map(({ log }) => log.lastCopyAt),
         )
       : null,
-    until: extreme(Math.max, replicas.map(stepEndsAt)),
+    until: ends.includes(null) ? null : extreme(Math.max, ends),
     ready: actions.flatMap(({ name, args }) => (name === actions[0].name ? args.vm : [])),
   } as const;
   const [{ obstacle }] = replicas;
   const isInterrupted = why === 'interrupted';
   const isOneCause = isInterrupted && replicas.every((it) => it.obstacle!.because === obstacle!.because);
+  const full = new Set(replicas.flatMap((it) => (it.obstacle?.why === 'space' ? it.machine.luns : [])));
   return warningOf(world, finding, {
     since: isInterrupted
       ? extreme(
@@ -84,6 +87,7 @@ const warningFor = (world: ReadWorld, why: ReplicaTrouble, all: readonly Replica
         )
       : null,
     isIntended: INTENDED.has(why),
+    isInTheWay: (fault) => fault.kind === 'lunFill' && full.has(fault.lun),
     // The fault that began it may be over, while another one is in the way.
     ...(isOneCause && {
       because: Object.values(world.faults).find((it) => it.because === obstacle!.because)?.because,
@@ -110,16 +114,6 @@ export const isOutOfService = (blocker: Blocker): boolean =>
 export const canFailOver = (world: ReadWorld, id: VmId): boolean => {
   const vm = world.vms[id];
   return isReplicated(vm) && checkFailover(world, vm, 0) === null;
-};
-
-/** A primary that is paused for lack of storage still counts as running (R-1813). */
-const needsTurnOff = (world: ReadWorld, id: VmId): boolean => {
-  const vm = world.vms[id];
-  return (
-    isReplicated(vm) &&
-    waitsForStorage(vm.phase) &&
-    ['primary-is-running', 'operation-pending'].includes(checkFailover(world, vm, 0)?.because ?? '')
-  );
 };
 
 /** Adds to an entry of a diagnosis which of its virtual machines could be failed over now, or once they are turned off. */

@@ -1,0 +1,16 @@
+/** Which disks of a virtual machine its other copy has. */
+import { placeOf } from '../machines/disk-places.ts';
+import type { VmDisk } from '../records/virtual-machines.ts';
+
+type Disk = Readonly<VmDisk>;
+type Disks = { disks: readonly Disk[] };
+
+/** The disk of the other copy at the same place, if it has one. */
+export const twinOf = <D extends Disk>({ disks }: { disks: readonly D[] }, disk: Disk): D | undefined =>
+  disks.find((other) => placeOf(other) === placeOf(disk));
+
+export const replicatedDisks = (vm: Disks, copy: Disks) => vm.disks.filter((disk) => twinOf(copy, disk));
+
+/** R-1810: the disks that were expanded without their replica. */
+export const outgrownDisks = (vm: Disks, copy: Disks) =>
+  vm.disks.filter((disk) => disk.sizeMB > (twinOf(copy, disk)?.sizeMB ?? Infinity));

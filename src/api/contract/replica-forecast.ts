@@ -31,13 +31,10 @@ export const replicaForecast = operation({
   query: z.strictObject({
     kind: z.enum(FAILOVER_KINDS),
     point: z.coerce.number().int().min(0).max(MOST_RECOVERY_POINTS).default(0),
-    turnOff: z
-      .enum(['paused'])
-      .optional()
-      .meta({
-        description:
-          'Before an unplanned failover, turnOffVm ends a primary that is paused for lack of storage',
-      }),
+    turnOff: z.enum(['paused']).optional().meta({
+      description:
+        'Before an unplanned failover, turnOffVm ends a primary that is paused for lack of storage',
+    }),
     with: others,
   }),
   answer: { status: 200, schema: z.object({ at: simMs, machines: z.array(outlook) }) },

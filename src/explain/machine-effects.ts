@@ -72,7 +72,7 @@ export const directoryEffects: Effects<DirectoryFaults> = {
       ...(waiting
         ? withDetail(
             text,
-            `${withoutOther(tables, server, 'directory')} cluster services of ${waiting.name} cannot start`,
+            `${withoutOther(tables, server, 'directory')} the nodes of ${waiting.name} cannot join it after a restart`,
           )
         : { text }),
     };

@@ -52,6 +52,15 @@ it('given the loss of a coordinator, then the machines on the other nodes are co
   expect(briefPausesIn(lab.state())).toBe(0);
 });
 
+it('given two nodes with a cloud witness that lose power in turn, then the plan begins with the one that ran last', () => {
+  const lab = openDatacenter('cloud-witness');
+  for (const name of ['HVNODE02', 'HVNODE01']) {
+    lab.inject({ kind: 'nodePowerLoss', host: named(lab.engine.world, 'hosts', name)!.id });
+    lab.after(45 * SECOND);
+  }
+  expect(answer(lab.engine, 'recoveryPlan', {}).stages[0].text).toBe('Restore power to HVNODE01');
+});
+
 it('given a failed witness, when a node loses its storage later, then that is not told as its cause', () => {
   const lab = openDatacenter('reference');
   lab.inject({ kind: 'witnessDiskFail', cluster: 'cluster:1' });

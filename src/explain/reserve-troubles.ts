@@ -24,7 +24,9 @@ const ofMemory = ({ overCommitted, tables }: DatacenterState): Trouble[] =>
 /** Roles with too few failovers left to try every node. This lasts for hours, so it is told only when nothing else is wrong. */
 const ofThresholds = (state: DatacenterState): Trouble[] => {
   const { tables, diagnosis, at, veiled } = state;
-  if (veiled || diagnosis.machines.length + diagnosis.warnings.length > 0) return [];
+  const isCalm =
+    diagnosis.warnings.length === 0 && diagnosis.machines.every(({ blocker }) => blocker.kind === 'stopped');
+  if (veiled || !isCalm) return [];
   const untilOf = (group: Group) => nearThresholdUntil(group, tables.clusters.get(group.cluster)!);
   const short = [...tables.groups.values()].filter((group) => untilOf(group) > at);
   if (short.length === 0) return [];

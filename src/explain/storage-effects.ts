@@ -18,7 +18,7 @@ const pathsText = ({ tables }: Around, host: HostId): Effect => {
   const { up, of } = storagePaths(tables.hosts.get(host));
   return up === 0
     ? { severity: 'serious', text: 'cannot reach any storage' }
-    : { severity: 'warning', text: `has ${up} of ${formatQuantity(of, 'storage path')} left` };
+    : { severity: 'warning', text: `has lost ${of - up} of ${formatQuantity(of, 'storage path')}` };
 };
 
 /** Windows Server 2008 R2 pauses only machines with a disk that can grow there. */

@@ -238,7 +238,8 @@ const ofPower = ({ cluster }: Stopped, words: Words): Explanation => {
   const v = verbsFor(1, words);
   return {
     reason: `No node of ${words.nameOf(cluster)} ${v.is} running: the datacenter ${v.has} no power.`,
-    next: 'Restore power to the datacenter.',
+    // It hides whatever else keeps the nodes off.
+    next: 'First, restore power to the datacenter.',
   };
 };
 

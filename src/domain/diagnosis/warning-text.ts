@@ -121,7 +121,7 @@ const ofFinding = (it: Exclude<Finding, { kind: 'pool' }>, words: Words): Said =
     case 'storagePaths':
       return it.up === 0
         ? ['serious', 'cannot reach any storage']
-        : ['warning', `has ${it.up} of ${formatQuantity(it.of, 'storage path')} left`];
+        : ['warning', `has lost ${it.of - it.up} of ${formatQuantity(it.of, 'storage path')}`];
     case 'noLink':
       return [
         'warning',

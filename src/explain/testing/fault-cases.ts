@@ -81,7 +81,7 @@ export const FAULT_CASES: Record<FaultKind, FaultCase> = {
     problem: 'The datacenter has no power',
     host: 'Not Responding',
     machine: 'Host Not Responding',
-    next: 'Restore power to the datacenter',
+    next: 'First, restore power to the datacenter',
   }),
   blueScreen: nodeLost('{host} crashed with a stop error', 'drivers and firmware', {
     problem: '{host} is restarting after a stop error',
@@ -121,7 +121,7 @@ export const FAULT_CASES: Record<FaultKind, FaultCase> = {
     '{host} is losing 40 % of its heartbeats on the {network} network',
     'Needs Attention',
   ),
-  storagePathLoss: harmless('{host} has 1 of 2 storage paths left', 'Needs Attention'),
+  storagePathLoss: harmless('{host} has lost 1 of 2 storage paths', 'Needs Attention'),
   hostStorageLoss: nodeLost('{host} lost all storage paths', 'shared by all paths', {
     problem: '{host} cannot reach any storage',
     in: SHARED,

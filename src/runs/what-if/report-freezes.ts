@@ -5,6 +5,7 @@ import type { Report } from '../../domain/outages/report.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { frozenIn } from '../../engine/answers/diagnosis/diagnose.ts';
 import { nameIn } from '../../engine/checks/names.ts';
+import { allOf } from '../../engine/kernel/small-tables.ts';
 import type { World } from '../../engine/kernel/world.ts';
 
 export class Freezes {
@@ -16,10 +17,11 @@ export class Freezes {
     this.#world = world;
   }
 
-  /** Call it with the events of each instant. A freeze begins with an event of a disk, or with a fault while a volume moves. */
+  /** Call it with the events of each instant. A freeze begins with an event of a disk, with a fault while a volume moves, or when a machine resumes during the takeover of a controller. */
   follow(facts: readonly Fact[]): void {
-    if (!facts.some(({ kind }) => this.#since.size > 0 || ['disk', 'order'].includes(FACTS[kind].area)))
-      return;
+    const mayChange =
+      this.#since.size > 0 || allOf(this.#world.arrays).some(({ stallUntil }) => stallUntil !== null);
+    if (!facts.some(({ kind }) => mayChange || ['disk', 'order'].includes(FACTS[kind].area))) return;
     const { now } = this.#world;
     const frozen = frozenIn(this.#world);
     for (const [vm, from] of this.#since) {

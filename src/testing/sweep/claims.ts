@@ -127,9 +127,10 @@ const ofGoodNews = ({ headline: { sentence, detail } }: Overview, { vms }: World
     ? [`good news hides downtime: ${sentence}`]
     : [];
 
-/** A machine that was off or saved from the start has no outage, so nobody's wait is counted for it. */
+/** A machine that has never been available has no outage, so nobody's wait is counted for it. */
 const ofWait = ({ down, incident }: Overview, { vms }: World): string[] =>
-  down.every((vm) => isNeverStarted(vms[vm])) || incident?.unavailable.some((vm) => down.includes(vm))
+  down.every((vm) => vms[vm].outage === null && vms[vm].pastOutages.length === 0) ||
+  incident?.unavailable.some((vm) => down.includes(vm))
     ? []
     : [`the wait is not that of the machines that are down: ${down.join(', ')}`];
 

@@ -130,7 +130,9 @@ const ofFreezes = ({ told: { frozen, period, beganAt }, freezes, nameOf }: Case)
 const ofReasons = ({ told: { reasons }, world, states, nameOf }: Case): string[] => {
   const machines = Object.values(world.vms);
   const bare = reasons.map(({ names, text }) =>
-    names.reduce((rest, name) => rest.replaceAll(name, ''), text).replaceAll(/, | and /g, ''),
+    names
+      .reduce((rest, name) => rest.replaceAll(new RegExp(`(?<![\\w-])${name}(?![\\w-])`, 'g'), ''), text)
+      .replaceAll(/, | and /g, ''),
   );
   return reasons.flatMap(({ names, text }, i) => [
     ...(bare.indexOf(bare[i]) < i ? [`one reason in two lines: ${text}`] : []),
@@ -199,8 +201,10 @@ const ofClaims = ({ told: { moments }, facts, dark, world }: Case): string[] => 
       const failover = kind === 'siteFailedOver' && fact.at === at && world.sites[ids.site!].failover;
       return failover && failover.startedAt <= at && failover.leftOff.length > 0;
     });
+  const failsAgain = (at: SimMs) =>
+    facts.some((it) => it.at === at && it.kind === 'faultInjected' && it.data!.kind === 'sitePowerLoss');
   return moments.flatMap(({ at, text }) =>
-    (/^Power was restored|was turned on again$/.test(text) && dark.has(at)) ||
+    (/^Power was restored|was turned on again$/.test(text) && dark.has(at) && !failsAgain(at)) ||
     (text.includes('users could work again') && leavesOff(at))
       ? `claim of an event: ${text}`
       : [],

@@ -52,7 +52,9 @@ const figureIn = (start: World, { world, outages, applications }: Run, failsAt: 
   if (sums.length === 0) return 'No outage';
   const longest = downtimeText(Math.max(...sums));
   const lost = Object.values(world.vms).flatMap(({ replica }) =>
-    replica?.lastFailover && replica.lastFailover.at >= failsAt ? replica.lastFailover.workLostMs : [],
+    replica?.lastFailover?.isPlanned === false && replica.lastFailover.at >= failsAt
+      ? replica.lastFailover.workLostMs
+      : [],
   );
   if (lost.length === 0) return `Recovers within ${longest}`;
   const [most, minutes] = [Math.max(...lost), Math.ceil(Math.max(...sums) / MINUTE)];

@@ -53,8 +53,9 @@ const movesIn = (world: World, facts: readonly Fact[], run: Run): UpdateMove[] =
     if (kind === 'nodePaused') during = world.nodes[ids.node!].host;
     if (kind === 'clusterUpdated') during = null;
     if (!MOVES.includes(kind)) return [];
-    // A drain also moves groups that have no virtual machine.
-    const vm = ids.vm ?? vmsOf(world, ids.group!).at(0);
+    // A drain also moves groups that have no virtual machine, and a failover to a replica removes a group.
+    const vm =
+      ids.vm ?? (Object.hasOwn(world.groups, ids.group!) ? vmsOf(world, ids.group!).at(0) : undefined);
     if (vm === undefined) return [];
     return { vm, to: ids.host ?? world.nodes[ids.node!].host, during };
   });

@@ -44,12 +44,26 @@ const ofHost = (world: ReadWorld, { id: host, node }: ReadWorld['hosts'][string]
 };
 
 /**
+ * The faults in their order, but of nodes without a witness disk, the one that lost power last comes first. It has the newest
+ * configuration, and a real cluster may not start without it (R-206).
+ */
+const faultsInTurn = (world: ReadWorld) => {
+  const faults = allOf(world.faults);
+  const isOfShare = ({ fault }: (typeof faults)[number]) => {
+    const cluster = fault.kind === 'nodePowerLoss' ? world.hosts[fault.host].cluster : null;
+    return cluster !== null && ['NFSM', 'NCM'].includes(world.clusters[cluster].quorumModel);
+  };
+  const losses = faults.filter(isOfShare);
+  return faults.map((it) => (isOfShare(it) ? losses.pop()! : it));
+};
+
+/**
  * Returns all repairs, and the actions that put hosts, shared volumes and domain controllers back into service. Each is tried
  * as soon as it is accepted. Those at the end are the first that a plan tries to do without.
  */
 export const repairsIn = (world: ReadWorld): PlanAction[] => [
   ...allOf(world.hosts).flatMap((host) => ofHost(world, host)),
-  ...allOf(world.faults).map(({ id }): PlanAction => ({ name: 'healFault', args: { fault: id } })),
+  ...faultsInTurn(world).map(({ id }): PlanAction => ({ name: 'healFault', args: { fault: id } })),
   ...allOf(world.servers).flatMap(({ vm }): PlanAction[] => {
     const phase = vm !== null && isController(world, vm) ? world.vms[vm].phase : null;
     if (phase?.kind === 'paused') return [{ name: 'resumeVm', args: { vm: vm! } }];

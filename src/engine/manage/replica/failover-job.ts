@@ -4,6 +4,7 @@ import { isActive } from '../../../domain/machines/vm-status.ts';
 import { isLocked, type ReplicaWork } from '../../../domain/replica/replica.ts';
 import type { Check } from '../../checks/order.ts';
 import { isPending, resourcesOf } from '../../cluster/resource.ts';
+import { overtake } from '../../cluster/overtaken.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import { completeStep, endJob } from '../../vmm/job.ts';
 import { resume } from '../moving/ending.ts';
@@ -31,7 +32,14 @@ const giveUp = (ctx: Ctx, id: VmId, why: string): void => {
   if (isLocked(replica)) replica.stage = 'replicating';
   const told = tell(ctx, id, 'replicaFailed', { data: { what: 'failover', why } });
   endJob(ctx, ctx.edit('jobs', job), 'failed', told);
-  if (resumes && step !== 'starting' && !isActive(ctx.world.vms[id].phase)) resume(ctx, id, told);
+  const { phase, group } = ctx.world.vms[id];
+  if (!resumes || step === 'starting' || isActive(phase)) return;
+  resume(ctx, id, told);
+  if (group === null) return;
+  // It was not wanted when its cluster stopped or left it without a node, so that has not made its downtime a failure yet.
+  const { cluster, stranded, because } = ctx.world.groups[group];
+  const { component, downBecause } = ctx.world.clusters[cluster];
+  if (component === null || stranded) overtake(ctx, group, component === null ? downBecause : because);
 };
 
 /** Goes on with the start, or ends the job without one. `cause`: the event that ends the step before. */

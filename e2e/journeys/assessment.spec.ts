@@ -53,7 +53,7 @@ test('given physical servers, then they become a datacenter, and customers add t
     await lab.openDatacenter('A software company expects to triple');
     await lab.show('Services');
     const growth = page.getByRole('region', { name: 'Growth' });
-    await expect(growth).toContainText('With 2,400, every resource is within its limit.');
+    await expect(growth).toContainText('With 2,400, the busiest hour needs');
     await growth.getByRole('slider').press('End');
     await expect(growth).toContainText('With 28,800, the busiest hour needs');
     await expect(page.getByRole('row', { name: /Scheduling site/ })).toContainText('Degraded');

@@ -60,7 +60,7 @@ const checkViews = async (file: Scenario, look: Look, where: string): Promise<bo
   const wait = (isOver ? formatDuration : formatElapsed)(waitMs);
   const waited = isOver
     ? `${machines > 1 ? 'up to ' : ''}${wait}`
-    : `Users have been waiting ${wait}${incident.unavailable.length < machines ? '' : '.'}`;
+    : `been unavailable for ${incident.unavailable.length > 1 ? 'up to ' : ''}${wait}.`;
   const { total, currency, isComplete } = incident.cost;
   const amount = countedText(total, currency, isComplete).replace(/\s/g, ' ');
   const began = timeText(file.startsAt, from);

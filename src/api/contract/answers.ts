@@ -26,6 +26,10 @@ export const whySchema = z
     vm: vmId,
     outage: outageSchema
       .extend({
+        origin: z
+          .array(factSchema)
+          .optional()
+          .meta({ description: 'If planned downtime became a failure: the events that began it' }),
         circumstances: z.array(factSchema).meta({
           description:
             'Events beside the chain of causes: other faults that took away a spare connection or a missing vote, other faults and actions that took copies in a pool, and the stop of the cluster',

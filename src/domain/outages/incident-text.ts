@@ -5,9 +5,10 @@ import { countedText, NOT_PRICED } from '../money/amount-text.ts';
 import type { SimMs } from '../units.ts';
 import type { ToldIncident } from './incidents.ts';
 
+/** Its time is that of the first outage, which can be later than its cause. Services can also fail without an incident. */
 const titleOf = ({ planned, to }: ToldIncident): string => {
   if (to === null) return planned ? 'Planned downtime since' : 'Incident since';
-  return planned ? 'Last planned downtime, at' : 'Last incident, at';
+  return planned ? 'Last planned downtime, from' : 'Last incident of virtual machines, from';
 };
 
 const extentOf = ({ vms, unavailable, services, to }: ToldIncident): string => {
@@ -21,12 +22,16 @@ const extentOf = ({ vms, unavailable, services, to }: ToldIncident): string => {
   return `${hit.join(' and ')} ${vms.length + services.length === 1 ? 'was' : 'were'} interrupted${rest}.`;
 };
 
+/** Of the machines that are still down. It says nothing of users, whose service may only have lost redundancy. */
+export const stillDownText = (subject: string, count: number, ms: SimMs): string =>
+  `${subject} ${count === 1 ? 'has been unavailable for' : 'have been unavailable for up to'} ${formatElapsed(ms)}.`;
+
 /** While some machines are still down, the wait is theirs alone: those that are back may have taken longer. */
-const waitOf = ({ to, vms, unavailable, waitMs }: ToldIncident): string => {
+const waitOf = ({ to, vms, unavailable: { length }, waitMs }: ToldIncident): string => {
   if (to !== null)
-    return `Users waited ${vms.length > 1 ? 'up to ' : ''}${formatDuration(waitMs)} for ${vms.length > 1 ? 'the machines' : 'the machine'}.`;
-  const whom = unavailable.length === 1 ? ' for it' : ' for them';
-  return `Users have been waiting ${formatElapsed(waitMs)}${unavailable.length < vms.length ? whom : ''}.`;
+    return `The ${vms.length > 1 ? 'machines were unavailable for up to' : 'machine was unavailable for'} ${formatDuration(waitMs)}.`;
+  const [one, several] = length < vms.length ? ['It', 'They'] : ['The machine', 'The machines'];
+  return stillDownText(length === 1 ? one : several, length, waitMs);
 };
 
 /** Names its period, which can be much longer than the wait before it. */
@@ -36,12 +41,12 @@ const costOf = ({ to, cost }: ToldIncident, clock: (at: SimMs) => string): strin
   if (!isGrowing && total === 0 && isComplete) return `Cost: ${amount}, because ${NOT_PRICED}.`;
   const began = clock(cost.from);
   const period = isGrowing || to === null ? `since ${began}` : `from ${began} to ${clock(cost.to)}`;
-  return `Cost of all downtime ${period}: ${amount}.`;
+  return `Cost of all downtime ${period}, whatever its cause: ${amount}.`;
 };
 
 export const incidentText = (incident: ToldIncident, clock: (at: SimMs) => string): string =>
   sentences(
-    `${titleOf(incident)} ${clock(incident.from)}${incident.cause && `: ${incident.cause.replace(/\.$/, '')}`}.`,
+    `${titleOf(incident)} ${clock(incident.from)}${incident.cause && `. Cause: ${incident.cause.replace(/\.$/, '')}`}.`,
     extentOf(incident),
     waitOf(incident),
     costOf(incident, clock),

@@ -62,7 +62,7 @@ export type Report = Pick<Scenario, 'name' | 'startsAt' | 'seed' | 'timing' | 'c
   frozen?:
     | { names: string[]; first: { at: SimMs; names: string[] }; longestMs: SimMs; still: number }
     | undefined;
-  /** Those of the machines with the longest downtime first. */
+  /** Those of the machines with the longest downtime first, and starting last. */
   reasons: SharedReason[];
   /** At the end of the period: stopped clusters, faults without a warning, and the warnings, the worst first. */
   warnings: string[];

@@ -31,6 +31,8 @@ export type ExplainedOutage = Outage & {
   circumstances: Fact[];
   /** The other faults that hit the virtual machine while it was unavailable. */
   setbacks?: Fact[];
+  /** If it began as planned and became a failure: the chain of the event with which it began. */
+  origin?: Fact[];
 };
 
 /** An outage as lists show it, over or not. */

@@ -3,7 +3,7 @@ import { sumOf } from '../../format/numbers.ts';
 import { calendarAt, CURVES, localMs, multiplierAt } from '../load/curves.ts';
 import { MINUTE, SECOND, type SimMs } from '../units.ts';
 import type { ClientKind, MemberId, Service, Stretch } from './service.ts';
-import type { Down } from './stretches.ts';
+import { isUnavailable, runsOf, type Down } from './stretches.ts';
 
 /** `startsAt`: the local date and time at 0. */
 export const sessionsAt = (
@@ -51,7 +51,7 @@ export type Losses = { downs: readonly Down[]; members: number; from: SimMs; now
  * only one machine, so those of the service itself are counted from their downs. `since`: when the first one broke.
  */
 export const brokenIn = (
-  { client, role, split }: Service,
+  { client, role, split, needs }: Service,
   stretches: readonly Stretch[],
   { downs, members, from, now }: Losses,
 ): { share: number; since: SimMs } => {
@@ -74,6 +74,16 @@ export const brokenIn = (
   for (const { cause, through, lost, to } of client === 'sql' ? stretches : [])
     if (cause.kind === 'down' && through.length > 0 && cause.since >= from)
       needed = Math.max(needed, lost * shareOf(cause, to));
+  // A web session also expires while its own server runs, if its user cannot work for that long.
+  for (const run of client === 'browser' ? runsOf(stretches, isUnavailable) : []) {
+    const [{ cause, through, from: seen }] = run;
+    // The first stretch can be cut to a period.
+    const isAtOnce =
+      through.length === 1 && needs.some((it) => it.service === through[0] && it.holdsMs === 0);
+    const began = isAtOnce ? cause.since : seen;
+    if (began >= from && Math.min(run.at(-1)!.to, now) - began >= WEB_SESSION_MS)
+      return { share: 1, since: Math.min(first, began) };
+  }
   return { share: 1 - (1 - own) * (1 - needed), since: first };
 };
 

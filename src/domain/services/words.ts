@@ -91,9 +91,11 @@ export const effectText = (service: Service, stretch: Stretch, now: SimMs, isPar
 /** In place of the effect and the sessions, if it is not known what users do with the machines that are down. */
 export const PART_MISSING = 'A part of the service does not respond.';
 
-/** `isTotal`: the service was unavailable, so the sessions that it kept were of no use either. */
-export const sessionsText = (lost: number, sessions: number, isTotal: boolean): string =>
-  `Sessions lost: ${formatCount(lost)} of ${formatCount(sessions)}.${isTotal && lost < sessions ? ' The others were only interrupted.' : ''}`;
+export const sessionsText = (lost: number, sessions: number): string =>
+  `Sessions lost: ${formatCount(lost)} of ${formatCount(sessions)}.`;
 
-export const respondingText = (servers: readonly string[]): string =>
-  `${listed(servers)} still ${servers.length === 1 ? 'responds' : 'respond'} from outside the clusters.`;
+const SERVER_WORDS = { directory: 'domain controller', dns: 'DNS server' };
+
+/** Names the role, because the other role of the same server may have failed. */
+export const respondingText = (servers: readonly string[], role: keyof typeof SERVER_WORDS): string =>
+  `${listed(servers)} still ${servers.length === 1 ? `responds as a ${SERVER_WORDS[role]}` : `respond as ${SERVER_WORDS[role]}s`} outside the clusters.`;

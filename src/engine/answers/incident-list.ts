@@ -17,11 +17,16 @@ import { originsIn } from './outage-origin.ts';
 const INCIDENTS_LISTED = 1_000;
 const CAUSES_NAMED = 4;
 
+const rootOf = (
+  history: World['history'],
+  { reasons, because }: Pick<AnyOutage, 'reasons' | 'because'>,
+): number => reasons?.[0] ?? chainOf(history, because)[0]?.id ?? 0;
+
 /** The first outage of each fault or action, in their order. */
 const firstOfEach = ({ history }: World, outages: readonly AnyOutage[]): AnyOutage[] => {
   const byRoot = new Map<number, AnyOutage>();
   for (const outage of outages.toSorted((a, b) => a.because - b.because)) {
-    const root = outage.reasons?.[0] ?? chainOf(history, outage.because)[0]?.id ?? 0;
+    const root = rootOf(history, outage);
     if (!byRoot.has(root)) byRoot.set(root, outage);
   }
   return [...byRoot.values()];
@@ -84,13 +89,14 @@ export function* incidents(world: World): Sliced<ListedIncident[]> {
   return listed;
 }
 
-/** Other outages can fall into the time of an incident, such as a migration while a machine is shut down. */
-const resultsFrom = ({ guestClusters }: World, outages: readonly AnyOutage[]) => {
+/** Other outages can fall into the time of an incident, such as a migration, or the failure of a physical server. */
+const resultsFrom = ({ guestClusters, history }: World, outages: readonly AnyOutage[]) => {
+  const roots = new Set(outages.map((outage) => rootOf(history, outage)));
   const byVm = Map.groupBy(outages, ({ vm }): string => vm);
   return ({ cause }: Stretch): boolean => {
     if (cause.kind !== 'down') return true;
     const { member, since } = cause;
-    if (member.startsWith('server:')) return !outages[0].planned;
+    if (member.startsWith('server:')) return !outages[0].planned && roots.has(rootOf(history, cause));
     return Object.hasOwn(guestClusters, member)
       ? guestClusters[member].members.some(({ vm }) => byVm.has(vm))
       : (byVm.get(member)?.some(({ from }) => from === since) ?? false);

@@ -131,6 +131,12 @@ export const why = (world: World, { vm: id, from }: QueryArgs<'why'>): Why | nul
   const plain = { from: began, to, planned, because, endedBy, ...(memory && { memory }) };
   const circumstances = circumstancesIn(world)({ ...outage, vm: id }, causes);
   const setbacks = setbacksIn(world)({ ...outage, vm: id }, [...causes, ...circumstances]);
-  const explained = { ...plain, circumstances, ...(setbacks.length > 0 && { setbacks }) };
+  const origin = originsIn(world)({ ...outage, vm: id });
+  const explained = {
+    ...plain,
+    circumstances,
+    ...(setbacks.length > 0 && { setbacks }),
+    ...(origin.length > 0 && { origin }),
+  };
   return { vm: id, outage: explained, causes, recovery, truncated };
 };

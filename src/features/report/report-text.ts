@@ -24,6 +24,9 @@ export const NO_LINK: Record<NoLink['because'], string> = {
   'not-repeatable': 'A link might not replay this history as it happened. To share it, choose File, Save.',
 };
 
+const ROUNDING =
+  'Clock times are cut to the second and durations are rounded, so they may not add up exactly.';
+
 const MOST_CHANGES = 3;
 /** Almost any change shifts a few seconds, which is no reason to recommend it. */
 const NEGLIGIBLE_PERCENT = 2;
@@ -70,7 +73,7 @@ const downtime = ({ machines }: Report, clock: ClockText, causes = causeCells(ma
 const stayedDown = ({ reasons }: Report): Omit<Section, 'title'> => ({
   items: reasons.slice(0, MOST_REASONS).map(({ text }) => text),
   note: sentences(
-    'Some of these reasons may be over. Where several things blocked a machine at the same time, only one of them may be named.',
+    'These are the main reasons at some time in the period. Where several things blocked a machine at the same time, only one of them may be named.',
     reasons.length > MOST_REASONS &&
       `Not listed: ${formatQuantity(reasons.length - MOST_REASONS, 'more reason')}. The CSV file has one for each machine.`,
   ),
@@ -89,10 +92,12 @@ const saves = ({ left, right }: Pair<Measured>): boolean =>
   100 * right.downtimeMs < (100 - NEGLIGIBLE_PERCENT) * left.downtimeMs;
 
 /** A period can end before a change has had its effect. */
+const savesTime = (saving: TotalSaving): boolean =>
+  saves(saving.left.isStillDown || saving.right.isStillDown ? saving.continued : saving);
+
 const helps = (saving: TotalSaving): boolean => {
   const { saved, lost } = saving.staying;
-  if (saved.length + lost.length > 0) return saved.length > lost.length;
-  return saves(saving.left.isStillDown || saving.right.isStillDown ? saving.continued : saving);
+  return saved.length + lost.length > 0 ? saved.length > lost.length : savesTime(saving);
 };
 
 const figuresText = ({ left, right, differsBefore, staying: { saved, either } }: TotalSaving): string => {
@@ -117,31 +122,42 @@ const phraseOf = ({ change }: TotalSaving, clusters: Report['clusters']): string
     ? `With live migration instead of quick migration in ${change.name}`
     : changePhrase(change);
 
-const savingText = (saving: TotalSaving, clusters: Report['clusters']): string =>
+const savingText = (saving: TotalSaving, { clusters, machines }: Report): string =>
   sentences(
     `${phraseOf(saving, clusters)}: ${figuresText(saving)}`,
+    saving.staying.saved.length > machines.filter(({ lastBackAt }) => lastBackAt === null).length &&
+      'This counts outages that would begin after the period.',
     stillDownText(saving.staying),
     saving.refused > 0 &&
       `${formatQuantity(saving.refused, 'action')} ${was(saving.refused)} refused with this change.`,
   );
 
-/** The downtime of a machine that stays down either way is not compared. */
-const noHelpText = (savings: readonly TotalSaving[]): string => {
-  if (savings.every(({ staying }) => staying.either === 0)) return 'No tested change helps.';
+/** A change that leaves more machines down can still help the others. Those that stay down either way are not compared. */
+const noHelpTexts = (savings: readonly TotalSaving[], { clusters }: Report): string[] => {
+  const mixed = savings.filter((it) => it.staying.saved.length > 0 || savesTime(it));
+  if (mixed.length > 0)
+    return mixed
+      .slice(0, MOST_CHANGES)
+      .map(
+        (it) =>
+          `${phraseOf(it, clusters)}: better for some virtual machines, but ${stillDownText(it.staying)}`,
+      );
+  const none = 'No tested change noticeably reduces the total downtime';
+  if (savings.every(({ staying }) => staying.either === 0)) return [`${none}.`];
   return savings.some(({ left }) => left.downtimeMs > 0)
-    ? 'No tested change helps the virtual machines that come back.'
-    : 'No tested change to the design would have ended the outage.';
+    ? [`${none} of the virtual machines that come back.`]
+    : ['No tested change to the design would have ended the outage.'];
 };
 
-const helped = (savings: readonly TotalSaving[], { clusters }: Report): Omit<Section, 'title'> => {
+const helped = (savings: readonly TotalSaving[], report: Report): Omit<Section, 'title'> => {
   const useful = savings.filter(helps);
   const useless = new Set(savings.map(({ change }) => change.kind));
   for (const { change } of useful) useless.delete(change.kind);
   return {
     items:
       useful.length === 0
-        ? [noHelpText(savings)]
-        : useful.slice(0, MOST_CHANGES).map((it) => savingText(it, clusters)),
+        ? noHelpTexts(savings, report)
+        : useful.slice(0, MOST_CHANGES).map((it) => savingText(it, report)),
     note: sentences(
       useless.size > 0 &&
         `${useful.length === 0 ? 'Tested' : 'Also tested'}: ${Array.from(useless, (kind) => CHANGES[kind].label).join('; ')}.`,
@@ -166,7 +182,7 @@ const assumed = ({ hosts, clusters, timing, seed }: Report): string[] => [
       : 'Durations are round reference values.',
     timing.jitter && `Durations vary randomly; this run uses seed ${seed}.`,
   ),
-  'A virtual machine is available while its application is ready and its network is connected. The table counts only downtime inside the period, and its figures are rounded.',
+  'A virtual machine is available while its application is ready and its network is connected. The table counts only downtime inside the period.',
 ];
 
 /** `savings` is null until the changes have been tested. */
@@ -174,7 +190,7 @@ export const reportText = (report: Report, savings: readonly TotalSaving[] | nul
   const { name, startsAt, period, machines, isFaithful } = report;
   const clock: ClockText = (at) => momentText(startsAt, at, period.from);
   const ofOutages: Section[] = [
-    { title: 'Downtime', table: downtime(report, clock) },
+    { title: 'Downtime', table: downtime(report, clock), note: ROUNDING },
     ...(report.reasons.length > 0 ? [{ title: 'What kept the machines down', ...stayedDown(report) }] : []),
     ...(savings?.length === 0
       ? []

@@ -72,7 +72,7 @@ describe('the files of a report', () => {
       waitMs: 20_000,
     };
     expect(reportText({ ...report, incident }, []).summary).toContain(
-      '1 was still down at the end. Users have been waiting 20 s for it. SQL01 had the most downtime: 1 min 30 s.',
+      '1 was still down at the end. It has been unavailable for 20 s. SQL01 had the most downtime: 1 min 30 s.',
     );
   });
 
@@ -110,12 +110,17 @@ describe('the files of a report', () => {
 
   it('given only changes that save next to nothing, then the report says that none helps', () => {
     const text = markdownOf(reportText(report, [saving({ kind: 'serverCore' }, 119_000)]), '');
-    expect(text).toContain('- No tested change helps.\n\nTested: Server Core.');
+    expect(text).toContain(
+      '- No tested change noticeably reduces the total downtime.\n\nTested: Server Core.',
+    );
   });
 
   it.each([
     [0, 'No tested change to the design would have ended the outage.'],
-    [120_000, 'No tested change helps the virtual machines that come back.'],
+    [
+      120_000,
+      'No tested change noticeably reduces the total downtime of the virtual machines that come back.',
+    ],
   ])(
     'given machines that stay down and %d ms of others, then only what was compared is judged',
     (ms, line) => {
@@ -130,8 +135,17 @@ describe('the files of a report', () => {
       const staying = { saved: [1_000, 1_000], lost, either: 3 };
       return markdownOf(reportText(report, [{ ...saving({ kind: 'serverCore' }, 0), staying }]), '');
     };
-    expect(textWith([])).toContain('after at most 1 s of downtime.\n');
+    expect(textWith([])).toContain(
+      'after at most 1 s of downtime. This counts outages that would begin after the period.\n',
+    );
     expect(textWith([0])).toContain('1 virtual machine stays down only with this change.');
+  });
+
+  it('given a change that saves time but leaves a machine down, then both are told', () => {
+    const one = { ...saving({ kind: 'serverCore' }, 0), staying: { saved: [], lost: [0], either: 4 } };
+    expect(markdownOf(reportText(report, [one]), '')).toContain(
+      '- With Server Core: better for some virtual machines, but 1 virtual machine stays down only with this change.\n',
+    );
   });
 
   it('given planned downtime from which a machine cannot come back, then it is not called planned', () => {

@@ -1,5 +1,6 @@
 /** The first sentences of a report. */
 import { sentences } from '../../domain/diagnosis/wording.ts';
+import { stillDownText } from '../../domain/outages/incident-text.ts';
 import type { MachineDowntime, Report } from '../../domain/outages/report.ts';
 import { SECOND } from '../../domain/units.ts';
 import { formatCount, formatDuration, formatElapsed, formatQuantity } from '../../format/format.ts';
@@ -33,15 +34,15 @@ const leadOf = ({ machines, vms, incident }: Report): string => {
 
 /** The wait is for those that are still down, so a longer downtime is told beside it. */
 const stillWaitingText = (
-  { vms, unavailable, waitMs }: NonNullable<Report['incident']>,
+  { unavailable: { length }, waitMs }: NonNullable<Report['incident']>,
   longest: MachineDowntime,
   down: number,
 ): string => {
   // The count before it can include machines of another incident.
-  const isPart = down === unavailable.length && down < vms.length;
-  const whom = down === 1 ? ' for it' : ' for them';
+  const [one, several] =
+    down === length ? ['It', 'They'] : ['The one in this incident', 'Those in this incident'];
   return sentences(
-    `Users have been waiting ${formatElapsed(waitMs)}${isPart ? whom : ''}.`,
+    stillDownText(length === 1 ? one : several, length, waitMs),
     longest.downtimeMs >= waitMs + SECOND && `${longest.name} had the most downtime: ${totalOf(longest)}.`,
   );
 };

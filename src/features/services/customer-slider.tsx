@@ -40,7 +40,11 @@ function Resource({ kind, name, percent, limitPercent, givesWayAt }: Strain) {
       <Bar fraction={percent / 100} tone={isOver ? 'warning' : 'load'} />
       <span className="ui-form-hint">
         {name}:{' '}
-        {givesWayAt === null ? 'does not give way' : `${limitPercent} % at ${roughly(givesWayAt)} customers`}
+        {givesWayAt === null
+          ? kind === 'memory'
+            ? 'does not grow with customers'
+            : 'never reaches its limit'
+          : `${limitPercent} % at ${roughly(givesWayAt)} customers`}
       </span>
     </li>
   );

@@ -37,6 +37,28 @@ describe('why a VM was down', () => {
     expect((await lines('What happened next')).filter((line) => line.startsWith('08:00:00'))).toEqual([]);
   });
 
+  it('given a node whose loss costs quorum, then that is what happened next', async () => {
+    const { kill: killNode, runUntil, ask } = opened({ nodes: 3, vmsPerNode: 1 });
+    killNode('NODE1');
+    runUntil(300_000);
+    killNode('NODE2');
+    runUntil(400_000);
+    ask('VM02');
+    expect((await lines('What happened next')).join()).toContain('lost quorum');
+  });
+
+  it('given a save whose host loses power, then the summary names both', async () => {
+    const { engine, kill: killNode, runUntil, ask } = opened({ nodes: 3, vmsPerNode: 1 });
+    accepted(engine, 'saveVm', { vm: vmNamed(engine, 'VM02') });
+    runUntil(2_000);
+    killNode('NODE2');
+    runUntil(5_000);
+    ask('VM02');
+    expect((await screen.findByText(/It began as planned/)).textContent).toMatch(
+      /planned \(.*Save.*\), and became a failure because NODE2 lost power/,
+    );
+  });
+
   it('given a failover that is over, then the whole chain stands there, with times between and event ids', async () => {
     const { kill: killNode, runUntil, ask } = opened({ nodes: 4, vmsPerNode: 1 });
     killNode('NODE2');

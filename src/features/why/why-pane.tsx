@@ -88,8 +88,14 @@ function Causes({ vm: id, from, goTo, proofs }: WhyPaneProps) {
   const host = causes.find(({ kind }) => kind === 'hostPowerLost' || kind === 'hostStopError')?.ids.host;
   const told = { outage, causes, recovery };
   const endsDeleted = recovery.some(({ kind }) => kind === 'vmDeleted');
+  // A stop of the cluster explains the wait, although the way back does not lead to it.
+  const known = new Set([...causes, ...recovery].map((fact) => fact.id));
+  const stop = outage.circumstances.filter(
+    (it) =>
+      (it.kind === 'quorumLost' || it.kind === 'clusterDown') && it.id > outage.because && !known.has(it.id),
+  );
   // The way back can begin with an older event, such as the stop of a service that restarts.
-  const next = recovery.filter(({ at }) => at >= outage.from);
+  const next = [...stop, ...recovery].filter(({ at }) => at >= outage.from).toSorted((a, b) => a.id - b.id);
   const changes = vm ? changesToTry(told, vm, tables) : [];
   return (
     <div className="why">

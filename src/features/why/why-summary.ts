@@ -2,7 +2,7 @@
 import { elapsedText } from '../../explain/recovery.ts';
 import type { NameOf } from '../../domain/outages/fact-text.ts';
 import type { Fact } from '../../domain/facts.ts';
-import { outageCause } from '../../domain/outages/outage-cause.ts';
+import { outageCause, plannedCause } from '../../domain/outages/outage-cause.ts';
 import type { ExplainedOutage } from '../../domain/records/outages.ts';
 import type { SimMs } from '../../domain/units.ts';
 import type { ClockText } from '../../store/clock.ts';
@@ -25,6 +25,7 @@ export const whySummary = (
   if (outage.planned)
     return `${time}. This downtime ${outage.to === null ? 'is' : 'was'} planned (${cause.clause}).`;
   // Planned downtime that turns into a failure takes the cause of that failure.
-  const lead = causes.at(-1)!.at > outage.from ? '. It began as planned, and became a failure' : ',';
+  const action = outage.origin ? ` (${plannedCause(outage.origin, nameOf).clause})` : '';
+  const lead = causes.at(-1)!.at > outage.from ? `. It began as planned${action}, and became a failure` : ',';
   return `${time}${lead} because ${cause.clause}. ${cause.sequel}`.trimEnd();
 };

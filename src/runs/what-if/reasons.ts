@@ -19,6 +19,7 @@ const GAP_PER_MACHINE_MS = 10;
 const MOST_NAMES = 16;
 /** In a power cut, it makes no difference whether a virtual machine is highly available. */
 const SITE_POWER = 'sitePower';
+const PAUSED = ' paused';
 
 /** What one sample says about one virtual machine. Findings of the same `kind` differ only in their details. */
 type Finding = { kind: string; blocked: Blocked; diagnosis: Diagnosis };
@@ -45,7 +46,7 @@ const findingsIn = (world: World, vms: ReadonlySet<VmId>): Map<VmId, Finding> =>
     const kind = blocker.kind === 'obstacle' ? blocker.obstacle.kind : (cluster?.stop?.lacks ?? blocker.kind);
     // Paused-Critical ends after its timeout, even if the obstacle stays.
     const stage =
-      blocker.kind === 'obstacle' && (blocker.isPaused ?? blocker.offAt !== undefined) ? ' paused' : '';
+      blocker.kind === 'obstacle' && (blocker.isPaused ?? blocker.offAt !== undefined) ? PAUSED : '';
     const finding = { kind: isDark && isTrouble(blocked) ? SITE_POWER : kind + stage, blocked, diagnosis };
     for (const vm of blocked.vms) findings.set(vm, finding);
   }
@@ -167,17 +168,23 @@ export class Reasons {
       )
       .map(({ finding }) => finding);
     const last = this.isStuck(vm) && this.#sample.findings.get(vm);
-    return last && main.every(({ kind }) => kind !== last.kind) ? [...main, last] : main;
+    const all = last && main.every(({ kind }) => kind !== last.kind) ? [...main, last] : main;
+    // An obstacle that outlasted the pause is one reason.
+    return all.filter((it) => !all.some(({ kind }) => it.kind === kind + PAUSED));
   }
 
-  /** The reasons of these virtual machines, each told once for all that share it. */
+  /** The reasons of these virtual machines, each told once for all that share it. Starting follows any other reason. */
   sharedBy(vms: readonly VmId[]): SharedReason[] {
     const words = this.#words();
     const found = vms.flatMap((vm) => this.#told(vm).map((finding) => ({ vm, finding })));
     const keys = new Map(
       Array.from(new Set(found.map(({ finding }) => finding)), (it) => [it, keyOf(it, words)]),
     );
-    const groups = Map.groupBy(found, ({ finding }) => keys.get(finding));
+    const placeOf = ({ finding }: { finding: Finding }) => Number(isDoing(finding, 'starting'));
+    const groups = Map.groupBy(
+      found.toSorted((a, b) => placeOf(a) - placeOf(b)),
+      ({ finding }) => keys.get(finding),
+    );
     return Array.from(groups.values(), (group) => {
       const ids = [...new Set(group.map(({ vm }) => vm))];
       return {

@@ -83,8 +83,8 @@ it('given a machine that is still down for another reason than its longest, then
   ];
   const { reasons } = reportOf(scenario, actions, 0, 45 * SECOND);
   expect(reasons.filter(({ names }) => names.includes('VM-SQL01')).map(({ text }) => text)).toEqual([
-    expect.stringMatching(/starting|booting/),
     expect.stringMatching(/The datacenter had no power\.$/),
+    expect.stringMatching(/starting|booting/),
   ]);
 });
 

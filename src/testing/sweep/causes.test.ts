@@ -100,6 +100,22 @@ describe('the causes and services of an incident', () => {
     });
   });
 
+  it.each([
+    ['dcDown', false],
+    ['sitePowerLoss', true],
+  ] as const)(
+    'given a hung machine, when %s stops a physical server, then its services count: %s',
+    (kind, counts) => {
+      const engine = after('vmware-beside-hyper-v', (it) => [
+        { kind: 'guestHang', vm: vmNamed(it, 'HV-VMM') },
+        kind === 'dcDown' ? { kind, server: 'server:1' } : { kind },
+      ]);
+      const { items } = answer(engine, 'services', {});
+      expect(items.find(({ name }) => name === 'Directory')!.state).toBe('Unavailable');
+      expect(incidentOf(engine).services.includes('Directory')).toBe(counts);
+    },
+  );
+
   it('given a machine that is shut down, when others migrate later, then their services are not counted', () => {
     const engine = after('hyperconverged', () => []);
     accepted(engine, 'turnOffVm', { vm: vmNamed(engine, 'VM-SQL01') });

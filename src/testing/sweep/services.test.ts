@@ -36,7 +36,7 @@ describe('the outage of a service', () => {
     expect(told(engine, 'Web shop')).toMatchObject({
       length: 'Unavailable for 30 s so far, degraded for 1 min',
       cause: 'VM-WEB01 was down as planned, and then VM-SQL02 was down as planned',
-      notice: 'Pages fail to load. Sessions lost: 21 of 62. The others were only interrupted.',
+      notice: 'Pages fail to load. Sessions lost: 21 of 62.',
     });
   });
 
@@ -51,6 +51,25 @@ describe('the outage of a service', () => {
     expect(told(engine, 'Web shop').notice).toBe('Pages fail to load. Sessions lost: 62 of 62.');
   });
 
+  it('given a database that is out of reach for 20 minutes, then the sessions of running web servers have expired too', () => {
+    const engine = played(['turnOffVm', 'VM-WEB01', 0], ['pauseVm', 'VM-SQL02', 20 * MINUTE]);
+    const { troubled } = answer(engine, 'serviceTroubles', {});
+    for (const { notice } of [told(engine, 'Web shop'), troubled.find(({ name }) => name === 'Web shop')!])
+      expect(notice).toBe('Pages fail to load. Sessions lost: 62 of 62.');
+  });
+
+  it('given all web servers down while their database is, then they are named too', () => {
+    const each = (action: Step[0]) => [1, 2, 3].map((n): Step => [action, `VM-WEB0${n}`, SECOND]);
+    const engine = played(['pauseVm', 'VM-SQL02', SECOND], ...each('pauseVm'), ...each('resumeVm'), [
+      'resumeVm',
+      'VM-SQL02',
+      MINUTE,
+    ]);
+    expect(told(engine, 'Web shop').cause).toBe(
+      'VM-SQL02 was down as planned; VM-WEB01, VM-WEB02 and VM-WEB03 were down as planned too',
+    );
+  });
+
   it('given two domain controllers that go down in turn, then both are named, and the one that remains', () => {
     const down: Step[] = [
       ['pauseVm', 'VM-DC02', MINUTE],
@@ -58,12 +77,10 @@ describe('the outage of a service', () => {
     ];
     expect(told(played(...down), 'Directory')).toMatchObject({
       cause: 'VM-DC02 and VM-DC01 are down as planned',
-      notice: 'Redundancy is reduced. DC1 still responds from outside the clusters.',
+      notice: 'Redundancy is reduced. DC1 still responds as a domain controller outside the clusters.',
     });
     const back = played(...down, ['resumeVm', 'VM-DC01', 0], ['resumeVm', 'VM-DC02', MINUTE]);
-    expect(told(back, 'Directory').cause).toBe(
-      'VM-DC02 was down as planned, and then VM-DC01 was down as planned',
-    );
+    expect(told(back, 'Directory').cause).toBe('VM-DC02 and VM-DC01 were down as planned');
   });
 
   it.each(['Order database', 'Order processing', 'Intranet'])(

@@ -85,9 +85,8 @@ const noticeOf = (
   return {
     notice: sentences(
       effect,
-      responding.length > 0 && respondingText(responding),
-      sessionsLost > 0 &&
-        sessionsText(sessionsLost, sessions, service.client === 'browser' && told.some(isUnavailable)),
+      responding.length > 0 && respondingText(responding, service.role!),
+      sessionsLost > 0 && sessionsText(sessionsLost, sessions),
     ),
     sessionsLost,
   };
@@ -139,12 +138,19 @@ export const lengthOf = ({ now }: World, stretches: readonly Stretch[]): SimMs =
 const isAmong = (causes: readonly FirstCause[], cause: FirstCause): boolean =>
   causes.some((it) => keyOf(it) === keyOf(cause));
 
+/** Its own machines, if the last of them to go down left none. A stretch may name only what the service needs. */
+const allOwnDown = ({ downs, members }: Run): FirstCause[] => {
+  const last = downs.reduce((at, { from }) => Math.max(at, from), 0);
+  const causes = downs.filter(({ to }) => to > last).map(({ cause }) => cause);
+  return new Set(causes.map(keyOf)).size >= members ? causes.toReversed() : [];
+};
+
 /** What kept a service Unavailable besides the causes that are `named`, after a semicolon. */
-const restText = (world: World, stretches: readonly Stretch[], named: readonly FirstCause[]): string => {
-  const lost = stretches.filter(isUnavailable);
+const restText = (world: World, run: Run, named: readonly FirstCause[]): string => {
+  const lost = run.stretches.filter(isUnavailable);
+  if (lost.length === 0) return '';
   const seen = new Set(named.map(keyOf));
-  const more = lost
-    .flatMap(causesOf)
+  const more = [...lost.flatMap(causesOf), ...allOwnDown(run)]
     .filter((it) => it.kind === 'down')
     .filter((it) => !seen.has(keyOf(it)) && seen.add(keyOf(it)));
   const awaited = lost.findLast(({ recovering }) => recovering)?.through[0];
@@ -157,7 +163,8 @@ const restText = (world: World, stretches: readonly Stretch[], named: readonly F
 };
 
 /** What began the outage, and then what made it worse, if that is something else. If all of that lasts, the present cause. */
-const causesText = (world: World, stretches: readonly Stretch[], worst: Stretch): string => {
+const causesText = (world: World, run: Run, worst: Stretch): string => {
+  const { stretches } = run;
   // The length of an outage leaves out less than a second of slowness, too.
   const first =
     stretches.find(({ cause, from, to }) => cause.kind !== 'slow' || to - from >= SECOND) ?? worst;
@@ -168,8 +175,11 @@ const causesText = (world: World, stretches: readonly Stretch[], worst: Stretch)
   const others = causesOf(noticed).filter((it) => !isAmong(before, it));
   if (last.to > world.now && [...before, ...others].every((it) => isAmong(causesOf(last), it)))
     return causeText(last, nameIn(world));
-  const rest = restText(world, stretches, [...before, ...others]);
+  const rest = restText(world, run, [...before, ...others]);
   if (others.length === 0) return causeText(first, nameIn(world), true) + rest;
+  // They were down at the same time, not in turn.
+  if (before.every((it) => isAmong(causesOf(noticed), it)))
+    return causeText(noticed, nameIn(world), true) + rest;
   const together = others.length > 1 ? others.filter((it) => it.kind === 'down') : undefined;
   const isLater = others.every(({ since }) => before.every((old) => old.since < since));
   return (
@@ -196,7 +206,7 @@ const outageOf = (world: World, whole: Run, period: Span): ServiceOutage => {
   return {
     name: run.service.name,
     state: stretches.some(isUnavailable) ? 'Unavailable' : 'Degraded',
-    cause: causesText(world, stretches, noticed),
+    cause: causesText(world, run, noticed),
     member: memberOf(stretches[0]),
     planned: stretches.every(isPlanned),
     ...noticeOf(world, run, noticed, { told: stretches, from }),

@@ -212,7 +212,7 @@ const reads = {
     const found = await link.ask('departures', { host, machines }, view);
     if (!found.ok) return linkProblem(found, view);
     const list = listOfHost(host, found.value?.items ?? null);
-    return 'body' in list ? { body: { ...list.body, failure: found.value!.failure } } : list;
+    return 'body' in list ? { body: { ...found.value!, ...list.body } } : list;
   },
   restartForecast: async ({ link, params: { host }, view }) => {
     const found = await link.ask('restartForecast', { host }, view);

@@ -23,7 +23,7 @@ test('given an outage, then its cost is the same everywhere, and the figures beh
     await expect(await openReport(lab)).toContainText(`The downtime cost ${amount} in lost working time`);
     await page.keyboard.press('Escape');
     const stage = await Stage.open(page);
-    await expect(stage.screen).toContainText(`${amount} cost of that outage`);
+    await expect(stage.screen).toContainText(`${amount} cost from`);
     await stage.press('q');
   });
 

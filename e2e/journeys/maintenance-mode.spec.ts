@@ -58,7 +58,7 @@ test('given nodes of 2008 and of R2, when they are emptied for maintenance, then
     await lab.select('Hosts', 'R2NODE01');
     await lab.act('Start maintenance mode…');
     const dialog = page.getByRole('dialog', { name: 'Start maintenance mode on R2NODE01' });
-    const told = dialog.getByRole('table', { name: 'Virtual machines on R2NODE01' });
+    const told = dialog.getByRole('table', { name: 'Virtual machines running on R2NODE01' });
     await expect(
       told.getByRole('row', { name: /^R2-SQL01 Live migration to R2NODE03 .* 1\ss$/ }),
     ).toBeVisible();

@@ -158,13 +158,13 @@ tour('stage: Film speed and replay', async ({ page, lab }) => {
   await expect(stage.badge).toHaveText('Film 1×');
   await stage.screen.getByRole('button', { name: /^HVNODE02/ }).press('Enter');
   await stage.press('k');
-  for (const text of ['do not know yet', 'are voting', 'Film 20×', 'available again after'])
+  for (const text of ['does not know yet', 'is voting', 'Film 20×', 'available again after'])
     await page.waitForFunction(
       (wanted) => document.querySelector('.stage')!.textContent.includes(wanted),
       text,
     );
   await stage.press('PageUp');
-  await expect(stage.sentence).toContainText('do not know yet');
+  await expect(stage.sentence).toContainText('does not know yet');
   await stage.press('PageDown');
   await expect(stage.sentence).toContainText('available again after');
   await expect(stage.badge).toHaveText('Film 1×');

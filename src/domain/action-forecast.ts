@@ -1,7 +1,7 @@
 /** What an action that takes something down would lead to, as it is predicted before the click. */
 import type { GivenVotes } from './clusters/votes.ts';
 import type { Restart, Span } from './forecast.ts';
-import type { ArrayId, ClusterId, GroupId, HostId, LunId, VmId } from './ids.ts';
+import type { ArrayId, ClusterId, GroupId, HostId, LunId, SiteId, VmId } from './ids.ts';
 import type { QuorumModel } from './records/failover-cluster.ts';
 import type { Refusal } from './refusals.ts';
 import type { SimMs } from './units.ts';
@@ -73,6 +73,8 @@ export type QuorumOutlook = {
   outcome: (typeof QUORUM_OUTCOMES)[number];
   /** When quorum is lost, or else while the fewest nodes run if the action takes one away, or else afterward. Null if nothing is counted. */
   count: VoteCount | null;
+  /** Other nodes that are members now, but are not in `count` because they are already on their way down. */
+  goingDown?: HostId[] | undefined;
   /** From the action until the cluster runs again; null if it does not stop, or stays down. */
   backAfter: Span | null;
   /** Only if it is `lost` and starts again, in the same way whatever chance does. */
@@ -156,6 +158,8 @@ export type ActionForecast = {
   machines: MachineOutlook[];
   /** The volumes of a pool that go offline, at least for a while; left out if none does. */
   offline?: LunId[] | undefined;
+  /** The site whose failover is in progress, and fails only with the action. */
+  failsFailoverOf?: SiteId | undefined;
   /** Only for `POOL_FORECASTS`. */
   pool?: PoolOutlook | undefined;
   /** Only for a power loss: the virtual machines that lose their memory with the host. `machines` has the others. */

@@ -40,13 +40,16 @@ export const offlineText = (volumes: readonly string[]): string =>
   `${listed(volumes)} ${volumes.length === 1 ? 'goes' : 'go'} offline, because the storage pool cannot do without this server now. The virtual machines there are paused at first, and go down unless the storage is back in time.`;
 
 export const quorumOutlookText = (outlook: QuorumOutlook, nameOf: NameOf) => {
-  const { cluster, outcome, count, backAfter, backWith, arbitrates, blurredBy } = outlook;
+  const { cluster, outcome, count, backAfter, backWith, arbitrates, blurredBy, goingDown } = outlook;
+  const uncounted = goingDown
+    ? ` This does not count ${listed(goingDown.map(nameOf))}, which ${goingDown.length === 1 ? 'is' : 'are'} about to go down.`
+    : '';
   const name = nameOf(cluster);
   const after = backAfter && `after ${spanText(backAfter, formatDuration)}`;
   switch (outcome) {
     case 'kept': {
       const risk = count!.spare > 0 ? '' : ` The cluster stops if ${lastStrawText(count!, nameOf)} fails.`;
-      return `${name} keeps quorum${arbitrates ? ' after arbitration for the witness' : ''}: ${leftText(count!, nameOf)}.${risk}`;
+      return `${name} keeps quorum${arbitrates ? ' after arbitration for the witness' : ''}: ${leftText(count!, nameOf)}.${uncounted}${risk}`;
     }
     case 'lost': {
       // Without the votes that are left: the cluster does not count a witness that cannot save it, and the views do.
@@ -60,7 +63,7 @@ export const quorumOutlookText = (outlook: QuorumOutlook, nameOf: NameOf) => {
       const stops = count
         ? `${name} loses quorum and stops: it ${lack}`
         : `${name} stops because no active node is left`;
-      return `${stops}.\nThe cluster ${after ? `starts again ${after}${backWith ? foundersText(backWith, nameOf) : ''}` : 'stays down'}.`;
+      return `${stops}.${uncounted}\nThe cluster ${after ? `starts again ${after}${backWith ? foundersText(backWith, nameOf) : ''}` : 'stays down'}.`;
     }
     case 'starts':
       return `${name} is down now, and starts ${after ?? 'again'}.`;

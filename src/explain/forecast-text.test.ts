@@ -60,7 +60,7 @@ it.each<[string, Partial<Shape>, string]>([
     { vm: (i) => (i === 0 ? { possibleOwners: ['NODE1'] } : {}) },
     'VM03 restarts on another node. VM01 stays down, because NODE2 is not a possible owner, and no other node can take it over.',
   ],
-  ['no room', { ramMB: 12_288 }, 'stay down, because no other node has enough memory for them.'],
+  ['no room', { ramMB: 12_288 }, 'stay down, because no other node has enough memory left for them.'],
 ])('given %s, then the reason is named', (_, shape, text) => {
   expect(textOf(two(shape), 'NODE1')).toContain(text);
 });
@@ -70,9 +70,13 @@ it.each<[string, Partial<Shape>, string]>([
   [
     'the only one with room',
     { nodes: 3, ramMB: 12_288, vm: (i) => (i % 3 === 1 ? { state: 'off' } : {}) },
-    'because NODE2 is paused, and no other node has enough memory for them.',
+    'because NODE2 is paused, and no other node has enough memory left for them.',
   ],
-  ['as full as the other', { nodes: 3, ramMB: 12_288 }, 'because no other node has enough memory for them.'],
+  [
+    'as full as the other',
+    { nodes: 3, ramMB: 12_288 },
+    'because no other node has enough memory left for them.',
+  ],
 ])('given a paused node that is %s, then it is named if it could run the machines', (_, shape, text) => {
   const engine = two(shape);
   accepted(engine, 'pauseNode', { host: hostNamed(engine, 'NODE2') });
@@ -86,6 +90,24 @@ it('given a booting host, then its own machines that come back later are not cal
   accepted(engine, 'healEverything', {});
   engine.runUntil(11 * MINUTE);
   expect(textOf(engine, 'HV-A1')).toMatch(/\d virtual machines \(.*\) that are unavailable now take longer/);
+});
+
+it('given another node that is about to restart, then the count says that it is left out', () => {
+  const engine = two({ nodes: 5, os: '2012R2' });
+  accepted(engine, 'restartHost', { host: hostNamed(engine, 'NODE2') });
+  expect(textOf(engine, 'NODE1')).toMatch(
+    /3 nodes left, [^.]+\. This does not count NODE2, which is about to go down\./,
+  );
+});
+
+it('given a site failover, then it is said to fail only with the last node of its target', () => {
+  const engine = createEngine(productDatacenter('two-sites'));
+  kill(engine, 'HV-B2');
+  engine.runUntil(MINUTE);
+  accepted(engine, 'failOverSite', { site: 'site:1', to: null, forced: false, updateDns: true });
+  engine.runUntil(2 * MINUTE);
+  expect(textOf(engine, 'HV-B1')).toContain('The failover of Site A, which is in progress, fails.');
+  expect(textOf(engine, 'HV-A2')).not.toContain('The failover');
 });
 
 it('given a node without machines that run, then only quorum is told', () => {

@@ -47,7 +47,7 @@ export const becauseText = (
     noAutoStart: 'automatic start is off',
     noHost: `${none} can take ${them} over`,
     // VMware HA leaves out hosts in maintenance mode, and those outside its cluster.
-    memory: `${host.esx ? 'no host that VMware HA may use' : none} has enough memory for ${them}`,
+    memory: `${host.esx ? 'no host that VMware HA may use' : none} has enough memory left for ${them}`,
     storage: `${none} can use ${their} storage`,
     obstacle: `${none} can start ${them}`,
   };
@@ -94,15 +94,18 @@ const ownSentences = (restarts: readonly Restart[], host: LostHost, nameOf: Name
   const all = machinesText(restarts.length);
   if (groups.length === 1)
     return [`${all} ${lossText(restarts.length)} and ${fateText(restarts, host, nameOf)}.`];
+  // A node may show enough free memory now.
+  const mayOthersRestart = restarts.some(({ outcome }) => outcome !== 'staysDown');
   return [
     `${all} ${lossText(restarts.length)}.`,
-    ...groups.map(
-      (some) =>
-        `${listed(
-          some.map(({ vm }) => nameOf(vm)),
-          3,
-        )} ${fateText(some, host, nameOf)}.`,
-    ),
+    ...groups.map((some) => {
+      const names = some.map(({ vm }) => nameOf(vm));
+      const when =
+        some[0].outcome === 'staysDown' && some[0].why === 'memory' && mayOthersRestart
+          ? ' after the other restarts'
+          : '';
+      return `${listed(names, 3)} ${fateText(some, host, nameOf)}${when}.`;
+    }),
   ];
 };
 
@@ -119,7 +122,7 @@ const waitText = (restarts: readonly Restart[], { name, esx }: LostHost): string
 
 /** One paragraph about the machines of the host, quorum, volumes and other machines. */
 export const powerLossText = (forecast: ActionForecast, host: LostHost, nameOf: NameOf): string => {
-  const { refusal, restarts = [], quorum, offline, machines } = forecast;
+  const { refusal, restarts = [], quorum, offline, machines, failsFailoverOf } = forecast;
   if (refusal) return refusalText(refusal).reason;
   const others = (vms: readonly VmId[]) =>
     `${formatQuantity(vms.length, `${restarts.length > 0 ? 'other ' : ''}virtual machine`)} (${listed(vms.map(nameOf), 3)})`;
@@ -133,6 +136,7 @@ export const powerLossText = (forecast: ActionForecast, host: LostHost, nameOf: 
     ...waitText(restarts, host),
     ...(quorum ? [quorumOutlookText(quorum, nameOf)] : []),
     ...(offline && quorum?.outcome !== 'lost' ? [offlineText(offline.map(nameOf))] : []),
+    ...(failsFailoverOf ? [`The failover of ${nameOf(failsFailoverOf)}, which is in progress, fails.`] : []),
     ...machineSentences(harmed, others).map(({ text }) => text),
   ].join(' ');
 };

@@ -117,7 +117,12 @@ export type Departure = {
 };
 
 /** `failure`: why the job would fail, as a clause; null if it would not, or is refused, or outlasts the forecast. */
-export type Departures = { items: Departure[]; failure: string | null };
+export type Departures = {
+  items: Departure[];
+  failure: string | null;
+  /** The cluster would lose quorum if the host left it now. */
+  isNeededForQuorum: boolean;
+};
 
 export type MigrationWay = 'quick' | 'live';
 

@@ -12,7 +12,7 @@ import { VOTE_SETTING_KEYS } from '../../domain/clusters/votes.ts';
 import { refusalSchema } from './answers.ts';
 import { quorumModel } from './failover-cluster.ts';
 import { restartSchema, spanSchema } from './forecast.ts';
-import { arrayId, clusterId, groupId, hostId, lunId, simMs, vmId } from './ids.ts';
+import { arrayId, clusterId, groupId, hostId, lunId, simMs, siteId, vmId } from './ids.ts';
 import { witnessShare } from './names.ts';
 import { z } from './schema.ts';
 
@@ -111,6 +111,10 @@ const quorumOutlook = z.object({
       description:
         'The votes when quorum is lost, or else while the fewest nodes run if the action takes one away, or else afterward; null if no node is left to count them',
     }),
+  goingDown: z
+    .array(hostId)
+    .optional()
+    .meta({ description: 'Other nodes that are not counted, because they are already on their way down' }),
   backAfter: spanSchema
     .nullable()
     .meta({ description: 'Time until the cluster runs again; null if it does not stop, or stays down' }),
@@ -171,6 +175,9 @@ export const actionForecastSchema = z
   .object({
     refusal: refusalSchema.nullable().meta({ description: 'Why the action would be refused now' }),
     quorum: quorumOutlook.nullable().meta({ description: 'Null for a host that is in no cluster' }),
+    failsFailoverOf: siteId
+      .optional()
+      .meta({ description: 'The site whose failover is in progress, and fails only with the action' }),
     machines: z
       .array(machineOutlook)
       .meta({ description: 'The virtual machines for which the action makes a difference within an hour' }),

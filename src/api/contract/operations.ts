@@ -167,6 +167,9 @@ const reads = {
         total: z.int(),
         next: z.null(),
         failure: z.string().nullable().meta({ description: 'Why the job would fail; null if it would not' }),
+        isNeededForQuorum: z
+          .boolean()
+          .meta({ description: 'The cluster would lose quorum if the host left it now' }),
       }),
     },
   }),

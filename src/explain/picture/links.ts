@@ -1,4 +1,5 @@
 /** What is wrong with a host besides its state, above all with its connections to other nodes and to storage. */
+import { formatQuantity } from '../../format/format.ts';
 import type { NetworkId } from '../../domain/ids.ts';
 import { listed } from '../../domain/text/listed.ts';
 import type { Host } from '../../domain/records/hardware.ts';
@@ -43,7 +44,7 @@ export const linksOf = (host: Host, tables: Tables): Links => {
     unlinked.length > 0 && `No link to ${listed(unlinked)}`,
     !!spare && `Switched to ${nameOf(spare)}`,
     host.jitters.length > 0 && 'Losing heartbeats',
-    up < of && (up === 0 ? 'No path to storage' : `${up} of ${of} storage paths`),
+    up < of && (up === 0 ? 'No path to storage' : `${formatQuantity(of - up, 'storage path')} lost`),
     isRedirected(host, tables) && 'Redirected I/O',
   ];
   const crashed = host.power.kind === 'booting' && host.power.after === 'stopError';

@@ -9,7 +9,7 @@ export type ReplicaNote = { tone: 'ok' | 'warning'; text: string; short: string 
 /** What one copy is called, and several. The worst come first, because a small host has room for one note. */
 const KINDS = {
   runs: ['Former primary running', 'Former primaries running'],
-  Critical: ['Critical replica', 'Critical replicas'],
+  Critical: ['Replica in critical state', 'Replicas in critical state'],
   Warning: ['Replica with a warning', 'Replicas with a warning'],
   former: ['Former primary', 'Former primaries'],
   Normal: ['Replica', 'Replicas'],

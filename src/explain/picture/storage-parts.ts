@@ -32,7 +32,7 @@ export type ArrayPart = Part & {
 const pathsCondition = (up: number, of: number): Condition => {
   if (up === 0) return failed('No path to storage');
   const count = `${up} of ${of} storage ${of === 1 ? 'path' : 'paths'}`;
-  return up < of ? atRisk(count) : fine(count);
+  return up < of ? atRisk(`${of - up} of ${of} storage paths lost`) : fine(count);
 };
 
 /** The ports of a host that is off have no link, which says nothing about its paths. */

@@ -64,11 +64,12 @@ function Slowest({ host, restarts, hasBar, loss }: SlowestProps) {
   const back = restarts.filter(({ downtime }) => downtime !== null);
   if (back.length === 0) return null;
   const { vm, downtime, phases } = back.reduce((a, b) => (b.downtime!.ms > a.downtime!.ms ? b : a));
+  const isLongest = back.length > 1 && back.length === restarts.length;
   return (
     <>
       <Outlook>
-        {nameOf(vm)} will be unavailable{' '}
-        {back.length > 1 && back.length === restarts.length && `the longest of those on ${host}, `}for{' '}
+        {isLongest && `Of the virtual machines on ${host}, `}
+        {nameOf(vm)} will be unavailable {isLongest && 'the longest, '}for{' '}
         <strong>{loss.downtimeText(downtime!)}</strong>.
       </Outlook>
       {hasBar && <PhaseBar label={`Restart of ${nameOf(vm)}`} phases={phases} />}

@@ -23,6 +23,7 @@ export const useEmptying = (host: HostRow, choice: DepartureChoice) => {
     items: data?.items,
     error,
     failure,
+    isNeededForQuorum: data?.isNeededForQuorum === true,
     forecast: data && failure === null ? forecastOf(data.items) : undefined,
   };
 };
@@ -40,7 +41,7 @@ const forecastOf = (items: readonly Departure[]): Span | undefined => {
 type DepartureTableProps = {
   host: HostRow;
   emptying: ReturnType<typeof useEmptying>;
-  /** What it is once all have left: `in maintenance mode`. */
+  /** Follows "will", for when all have left: `be in maintenance mode`. */
   afterwards: string;
   /** What it is if not all can leave. */
   otherwise: string;
@@ -48,7 +49,7 @@ type DepartureTableProps = {
 
 export function DepartureTable({ host, emptying, afterwards, otherwise }: DepartureTableProps) {
   const nameOf = useNameOf();
-  const { items, error, failure, forecast } = emptying;
+  const { items, error, failure, forecast, isNeededForQuorum } = emptying;
   if (error?.type === '/problems/hidden') return <p className="ui-muted">{error.detail}</p>;
   if (error) return <EmptyState title="The forecast could not be loaded">{error.detail}</EmptyState>;
   if (!items) return <EmptyState title="Calculating the forecast…" />;
@@ -80,7 +81,7 @@ export function DepartureTable({ host, emptying, afterwards, otherwise }: Depart
         forecast && (
           <div className="hosts-forecast">
             <Outlook>
-              {host.name} will be {afterwards} after <strong>{spanText(forecast, formatDuration)}</strong>.
+              {host.name} will {afterwards} after <strong>{spanText(forecast, formatDuration)}</strong>.
             </Outlook>
             <PhaseBar label="Course of the job" phases={turnsOf(items, nameOf)} />
             {forecast.leastMs < forecast.mostMs && (
@@ -89,11 +90,17 @@ export function DepartureTable({ host, emptying, afterwards, otherwise }: Depart
           </div>
         )
       )}
+      {isNeededForQuorum && host.cluster !== null && (
+        <StatusBadge
+          status="warning"
+          text={`${nameOf(host.cluster)} needs ${host.name} for quorum now, and would stop without it.`}
+        />
+      )}
       {doubtsOf(items, nameOf).map((doubt) => (
         <StatusBadge key={doubt} status="warning" text={doubt} />
       ))}
       <PlainTable
-        title={`Virtual machines on ${host.name}`}
+        title={`Virtual machines running on ${host.name}`}
         rows={items}
         columns={columns}
         rowId={({ vm }) => vm}

@@ -1,6 +1,10 @@
 import { useOrder } from '../../client/order.tsx';
 import { ViewScript } from '../../client/view-script.tsx';
 import { offerText } from '../../domain/offers.ts';
+import type { HostId } from '../../domain/ids.ts';
+import { vmHost } from '../../domain/machines/vm-status.ts';
+import { whereIs } from '../../explain/picture/moves.ts';
+import type { Tables } from '../../store/datacenter-store.ts';
 import type { HostRow } from '../../store/host-rows.ts';
 import { can } from '../../domain/versions.ts';
 import { listed } from '../../domain/text/listed.ts';
@@ -13,6 +17,17 @@ import { Dialog } from '../../ui/dialog.tsx';
 import { StatusBadge } from '../../ui/status-badge.tsx';
 import { DepartureTable, useEmptying } from './departure-table.tsx';
 import { PowerWhenEmpty } from './power.tsx';
+
+/** Names the stopped and saved machines of a host, except those that move with a running one of their group. */
+const idleText = (host: HostId, tables: Tables): string | null => {
+  const own = [...tables.vms.values()].filter((vm) => whereIs(vm, tables) === host);
+  const moving = new Set(own.flatMap(({ phase, group }) => (vmHost(phase) && group) ?? []));
+  const names = own
+    .filter(({ phase, migration }) => vmHost(phase) === null && migration === null)
+    .flatMap(({ name, group }) => (group !== null && moving.has(group) ? [] : name));
+  if (names.length === 0) return null;
+  return `The evacuation does not move ${listed(names, 3)}, which ${names.length === 1 ? 'is' : 'are'} not running.`;
+};
 
 /** Pause a node and empty it: which machine goes where, and for how long it is away, before anything is done. */
 export function EvacuateDialog({ host, onClose }: { host: HostRow; onClose: () => void }) {
@@ -27,13 +42,15 @@ export function EvacuateDialog({ host, onClose }: { host: HostRow; onClose: () =
     if (names.length === 0) return null;
     return `${listed(names)} ${names.length === 1 ? 'is not highly available and stays' : 'are not highly available and stay'}`;
   });
+  // A drain moves them with the other roles.
+  const idle = useDatacenter(({ tables }) => (drains ? null : idleText(host.id, tables)));
   const title = `${drains ? 'Drain' : 'Evacuate'} ${host.name}`;
   const how = drains ? 'live, those of the highest priority first' : 'one at a time';
   const record = useEntity('hosts', host.id);
   const pause = useEntity('nodes', record?.node)?.paused ? 'is already paused' : 'will be paused';
   const moves = record?.vms.length
-    ? `Its virtual machines move to other nodes ${how}, and each is unavailable only during its own move.`
-    : 'It has no virtual machines.';
+    ? `Its running virtual machines move to other nodes ${how}, and each is unavailable only during its own move.`
+    : 'No virtual machine is running on it.';
   const start = async () => {
     if (await order('evacuateNode', { host: host.id, forecast: emptying.forecast })) onClose();
   };
@@ -70,10 +87,11 @@ export function EvacuateDialog({ host, onClose }: { host: HostRow; onClose: () =
         <DepartureTable
           host={host}
           emptying={emptying}
-          afterwards={staying ? 'without highly available virtual machines' : 'ready for maintenance'}
+          afterwards={`run no ${staying ? 'highly available ' : ''}virtual machines`}
           otherwise="will stay paused"
         />
       )}
+      {idle && <p>{idle}</p>}
       <p className="ui-muted">
         The node stays paused, even after a restart, until you resume it. You can then bring its virtual
         machines back; only groups that allow failback return automatically.

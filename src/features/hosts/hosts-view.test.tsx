@@ -276,7 +276,7 @@ describe('actions', () => {
     look({ selected: host('NODE2') });
     fireEvent.click(action('Start maintenance mode…'));
     const dialog = within(await screen.findByRole('dialog', { name: 'Start maintenance mode on NODE2' }));
-    const rows = within(await dialog.findByRole('table', { name: 'Virtual machines on NODE2' }));
+    const rows = within(await dialog.findByRole('table', { name: 'Virtual machines running on NODE2' }));
     expect(
       rows.getByRole('row', { name: /^VM02 State is saved .* Until it is started again$/ }),
     ).toBeTruthy();
@@ -340,7 +340,7 @@ describe('actions', () => {
     look({ selected: host('NODE1') });
     fireEvent.click(action('Evacuate node…'));
     const dialog = within(await screen.findByRole('dialog', { name: 'Evacuate NODE1' }));
-    expect(await dialog.findByText(/will be without highly available virtual machines after/)).toBeTruthy();
+    expect(await dialog.findByText(/will run no highly available virtual machines after/)).toBeTruthy();
     expect(dialog.getByText(/^VM01 is not highly available and stays on NODE1\./)).toBeTruthy();
   });
 
@@ -355,6 +355,16 @@ describe('actions', () => {
     expect(dialog.queryByText(/This job will fail/)).toBeNull();
   });
 
+  it('given a stopped machine and a cluster that needs every vote, then the dialog of an evacuation says both', async () => {
+    const vm = (i: number) => (i === 0 ? { state: 'off' as const } : {});
+    const { look, host } = opened({ nodes: 2, vmsPerNode: 2, quorumModel: 'NM', jitter: false, vm });
+    look({ selected: host('NODE1') });
+    fireEvent.click(action('Evacuate node…'));
+    expect(await screen.findByText(/^CLUSTER1 needs NODE1 for quorum now/)).toBeTruthy();
+    expect(screen.getByText(/^NODE1 will run no virtual machines after/)).toBeTruthy();
+    expect(screen.getByText('The evacuation does not move VM01, which is not running.')).toBeTruthy();
+  });
+
   it('given a paused node without machines, then the dialog of an evacuation says both', async () => {
     const { look, host, engine, runUntil } = opened({ nodes: 2, vmsPerNode: 0 });
     accepted(engine, 'pauseNode', { host: host('NODE2') });
@@ -362,7 +372,7 @@ describe('actions', () => {
     look({ selected: host('NODE2') });
     fireEvent.click(action('Evacuate node…'));
     expect(
-      await screen.findByText(/^NODE2 is already paused, .* It has no virtual machines\.$/),
+      await screen.findByText(/^NODE2 is already paused, .* No virtual machine is running on it\.$/),
     ).toBeTruthy();
   });
 

@@ -55,7 +55,7 @@ function Maintenance({ host, onClose, onEvacuate }: MaintenanceProps & { onEvacu
       open
       wide
       onClose={onClose}
-      description={`Virtual machines on ${host.name} are migrated or saved. No virtual machines are placed on the host until you stop maintenance mode.`}
+      description={`Virtual machines running on ${host.name} are migrated or saved. No virtual machines are placed on the host until you stop maintenance mode.`}
       buttons={
         <>
           <Button onClick={onClose}>Cancel</Button>
@@ -77,7 +77,7 @@ function Maintenance({ host, onClose, onEvacuate }: MaintenanceProps & { onEvacu
         <DepartureTable
           host={host}
           emptying={emptying}
-          afterwards="in maintenance mode"
+          afterwards="be in maintenance mode"
           otherwise="will stay in service"
         />
       )}

@@ -168,7 +168,7 @@ export const nodeRowsOf = (state: DatacenterState, places: Places, hasDisks = tr
         removedAt: removedAt !== null && removedAt >= outSince(host, tables) ? removedAt : null,
         platform:
           host.esx &&
-          `${ESX_NAMES[host.esx.version]}${host.esx.credentials || host.power.kind !== 'on' ? '' : ', OK (Limited)'}`,
+          `${ESX_NAMES[host.esx.version]}${host.esx.credentials || host.power.kind !== 'on' ? '' : ', no credentials'}`,
         arrivals: arrivalsIn(places.vms[i], state),
       },
     ];

@@ -126,6 +126,12 @@ function ArrayChips({ array, echo }: { array: ArrayPart; echo: boolean }) {
   );
 }
 
+/** Only a cluster disk can lack an owner: the LUN of a guest cluster stands here while it is in use. */
+const headingOf = (disks: readonly DiskRow[], { places }: Scene): string => {
+  if (disks.every(({ isShared }) => isShared)) return 'Shared:';
+  return disks.every(({ id, isShared }) => !isShared && places.resources[id]) ? 'No owner:' : 'Other:';
+};
+
 function Unowned({ scene, layout }: InScene) {
   const { places } = scene;
   const disks = useDerived(
@@ -145,9 +151,7 @@ function Unowned({ scene, layout }: InScene) {
   const others = disks.filter(({ vote }) => vote === null);
   return (
     <>
-      <span className="map-unowned">
-        {others.length > 0 && (others.every(({ isShared }) => isShared) ? 'Shared:' : 'No owner:')}
-      </span>
+      <span className="map-unowned">{others.length > 0 && headingOf(others, scene)}</span>
       {[...others, ...disks.filter(({ vote }) => vote !== null)].map((disk) => (
         <Disk
           key={disk.id}

@@ -1,8 +1,9 @@
 /** What the audience sees: one sentence, a few figures, the picture. */
 import { Fragment, type ReactNode } from 'react';
 import { countedText } from '../../domain/money/amount-text.ts';
+import type { PeriodCost } from '../../domain/money/period-cost.ts';
 import { useIncidentCost } from '../../client/money.ts';
-import { useIncident } from '../../explain/headline-band.tsx';
+import { useClockText, type ClockText } from '../../store/clock.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { Figures } from './figures.tsx';
 import { Scenery } from './scenery.tsx';
@@ -40,10 +41,14 @@ const storyCaption = ({ scene, at, figures }: Position): { sentence: string; fig
   figures,
 });
 
+/** Names a period and no outage, because the amount includes all downtime in it. */
+const periodLabel = ({ from, to, isGrowing }: PeriodCost, isOpen: boolean, clock: ClockText): string =>
+  isGrowing || isOpen ? `cost since ${clock(from)}` : `cost from ${clock(from)} to ${clock(to)}`;
+
 /** Without a story, the cost appears beside the other figures once there is an outage. */
 const useCaptionWithCost = (position: Position | null) => {
   const caption = useCaption(position === null);
-  const incident = useIncident();
+  const clock = useClockText();
   const open = useIncidentCost(
     useDatacenter((state) => state),
     position === null,
@@ -56,11 +61,8 @@ const useCaptionWithCost = (position: Position | null) => {
         isBad: open.isGrowing,
       };
   if (!cost?.amount || caption.figures.length < 2) return caption;
-  const isRecovering = !position && open?.recoveryMs;
-  // The open datacenter can have had others since: the amount is that of the first figure.
-  const past = `cost of that ${incident?.planned ? 'downtime' : 'outage'}`;
-  const ended = position ? 'cost' : caption.figures[0].isBad ? 'cost so far' : past;
-  const label = !cost.isBad ? ended : isRecovering ? 'services recovering' : 'cost so far';
+  const ofStory = cost.isBad ? 'cost so far' : 'cost';
+  const label = position || !open ? ofStory : periodLabel(open, caption.figures[0].isBad, clock);
   return {
     ...caption,
     figures: [...caption.figures, { ...cost, label }],

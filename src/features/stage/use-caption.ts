@@ -11,15 +11,20 @@ import { useDatacenter } from '../../store/hooks.tsx';
 import { useClusterHealth, useDerived } from '../../store/rows.ts';
 import { availableIn } from '../../store/never-started.ts';
 import type { VmCount } from '../../store/vm-rows.ts';
-import { formatCount } from '../../format/format.ts';
+import { formatCount, formatQuantity } from '../../format/format.ts';
 
 export type ShownFigure = { label: string; value: string; isBad: boolean };
 
 /** A presenter talks about a result for longer than it is news in the console. */
 const RESULT_MS = MINUTE;
 
-const labelOf = ({ planned, to }: Incident, clock: ClockText): string =>
-  `${planned ? 'planned downtime' : 'outage'}${to === null ? '' : ` until ${clock(to)}`}`;
+/** Says how many machines the time is about, if others are unavailable for another reason. */
+const labelOf = ({ planned, to, unavailable }: Incident, count: VmCount, clock: ClockText): string => {
+  const kind = planned ? 'planned downtime' : 'outage';
+  if (to !== null) return `${kind} until ${clock(to)}`;
+  const isOfSome = unavailable.length > 0 && unavailable.length < count.vms - count.serving - count.frozen;
+  return isOfSome ? `${kind} of ${formatQuantity(unavailable.length, 'machine')}` : kind;
+};
 
 const countFigure = ({ vms, serving, frozen }: VmCount): ShownFigure => {
   const all = `of ${formatCount(vms)}`;
@@ -38,17 +43,18 @@ export const useCaption = (isOpen: boolean): { sentence: string; detail: string;
   const incident = useIncident();
   const clock = useClockText();
   const isVoting = useClusterHealth().some(({ deciding }) => deciding !== null);
+  const count = availableIn(state);
   const figures = [
     ...(incident
-      ? [{ label: labelOf(incident, clock), value: incident.text, isBad: incident.to === null }]
+      ? [{ label: labelOf(incident, count, clock), value: incident.text, isBad: incident.to === null }]
       : []),
-    countFigure(availableIn(state)),
+    countFigure(count),
   ];
   if (outage?.state === 'deciding')
     return {
       ...headline,
       figures,
-      sentence: `${outage.cause} The others ${isVoting ? 'are voting' : 'do not know yet'}.`,
+      sentence: `${outage.cause} The cluster ${isVoting ? 'is voting' : 'does not know yet'}.`,
     };
   const isResult =
     outage?.overAt &&

@@ -42,6 +42,8 @@ const stateBadge = ({ state, access, isDegraded }: LunRow) => {
 /** The problem with access, or else why the LUN is not in use. */
 export const accessText = (row: LunRow): string => {
   const { access, state, owner, paths, resiliency, isOfGuests } = row;
+  // The nodes report the same of a shared volume that is offline as of one whose owner is silent.
+  if (access !== '' && row.kind === 'csv' && state === 'Offline') return `The disk is not online. ${access}`;
   if (access !== '') return access;
   if (row.isApart) return `${row.ownerName} has no path to ${row.arrayName}, which is in another site`;
   if (owner !== null && paths === 0 && !resiliency) return 'The owner has no working path';

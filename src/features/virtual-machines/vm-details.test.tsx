@@ -113,7 +113,7 @@ describe('details', () => {
       { quorumModel: 'NM' },
       /stays down, because CLUSTER1 is left without quorum/,
     ],
-    ['no room', { ramMB: 12_288 }, /stays down, because no other node has enough memory for it/],
+    ['no room', { ramMB: 12_288 }, /stays down, because no other node has enough memory left for it/],
     ['room for one of two', { ramMB: 8_192 }, /restarts on NODE2/],
     [
       'no other possible owner',

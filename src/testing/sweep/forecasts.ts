@@ -332,6 +332,12 @@ export const comparedForecast = (engine: Engine, planned: PlannedAction) => {
       'restarts',
       planned.action === 'nodePowerLoss' ? ofPowerLoss(world, planned.host, told.restarts!, real) : [],
     ),
+    ...named(
+      'a site failover',
+      told.failsFailoverOf && !played.world.sites[told.failsFailoverOf].failover?.failure
+        ? ['it does not fail']
+        : [],
+    ),
     ...named('a pool', told.pool ? ofPool(told.pool, world, played) : []),
   ];
   return { told, untrue };

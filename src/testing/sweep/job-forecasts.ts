@@ -6,7 +6,7 @@ import { isActive } from '../../domain/machines/vm-status.ts';
 import type { Refusal } from '../../domain/refusals.ts';
 import { DAY, HOUR, type SimMs } from '../../domain/units.ts';
 import { answer } from '../../engine/answers/queries.ts';
-import type { Engine } from '../../engine/engine.ts';
+import { fork, type Engine } from '../../engine/engine.ts';
 import type { Dice } from '../../engine/testing/dice.ts';
 import { ORDERS } from '../../engine/testing/random-orders.ts';
 import type { Args, CommandName } from '../../protocol/commands.ts';
@@ -68,7 +68,9 @@ export const untrueDepartures = (given: Engine, dice: Dice): string[] => {
     dice.pick(busy),
     dice.pick(['move', ...MAINTENANCE_CHOICES] as const),
   ];
-  const { items: told, failure } = answer(engine, 'departures', { host, machines })!;
+  const { items: told, failure, isNeededForQuorum } = answer(engine, 'departures', { host, machines })!;
+  if (isNeededForQuorum && fork(engine).order('stopClusterService', { host, keepQuorum: true }).ok)
+    return [`forecast of departures: quorum is said to need ${name}, but its service may be stopped`];
   const known = new Set(Object.keys(migrations));
   const reply =
     machines === 'move'

@@ -8,7 +8,7 @@ import {
   type VoteCount,
 } from '../../../domain/action-forecast.ts';
 import { FAULT_CATALOGUE, type Fault } from '../../../domain/faults.ts';
-import type { ClusterId, HostId, LunId } from '../../../domain/ids.ts';
+import type { ClusterId, HostId, LunId, SiteId } from '../../../domain/ids.ts';
 import type { Group } from '../../../domain/records/groups.ts';
 import type { Host } from '../../../domain/records/hardware.ts';
 import type { Refusal } from '../../../domain/refusals.ts';
@@ -22,7 +22,7 @@ import type { Engine } from '../../wiring/core.ts';
 import { machineOutlooks } from './machine-outlooks.ts';
 import { HORIZON_MS, MOST_WORK, plays, playUsually, type Action, type Ending } from './play.ts';
 import { poolOutlook } from './pool-outlook.ts';
-import { countOf, foundersOf, isWitnessOnline, quorumOutlook } from './quorum-outlook.ts';
+import { countOf, foundersOf, isWitnessOnline, quorumOutlook, withGoingDown } from './quorum-outlook.ts';
 import { forecastRestarts } from './restarts.ts';
 
 /** A cluster that stops takes all its machines along, which is more work than a migration. */
@@ -67,6 +67,12 @@ const endingOf = (world: World, after: World): Ending => ({
 const detachedIn = ({ facts }: Ending): LunId[] => [
   ...new Set(facts.flatMap(({ kind, ids }) => (kind === 'poolVolumeDetached' ? ids.lun! : []))),
 ];
+
+const failedFailover = (world: World, endings: readonly Ending[], without: Ending): SiteId | undefined =>
+  Object.values(world.sites).find(({ id, failover }) => {
+    const hasFailed = ({ after }: Ending) => Boolean(after.sites[id].failover?.failure);
+    return failover?.endedAt === null && endings.every(hasFailed) && !hasFailed(without);
+  })?.id;
 
 /** The host's own machines need many more plays than the rest, because chance decides in jumps where they restart. */
 function* withRestarts(world: World, host: HostId, all: MachineOutlook[], { facts }: Ending) {
@@ -113,7 +119,10 @@ export function* forecastAction(world: World, planned: PlannedAction): Sliced<Ac
   // A failover that is in progress would also go on without the action.
   const without = endingOf(world, (yield* playUsually(world, { ...course, start: () => true }))!.world);
   const offline = detachedIn(endings[0]).filter((lun) => !detachedIn(without).includes(lun));
-  const seen = cluster && quorumOutlook(world, cluster, endings);
+  const outlook = cluster && quorumOutlook(world, cluster, endings);
+  const isOfNode = 'host' in planned && TAKES_NODE.has(planned.action);
+  const seen = outlook && isOfNode ? withGoingDown(world, planned.host, outlook) : outlook;
+  const failsFailoverOf = failedFailover(world, endings, without);
   // The later turns of an update take nodes and machines away too, and a play cannot tell them from the power loss.
   const isBlurred =
     planned.action === 'nodePowerLoss' &&
@@ -132,6 +141,7 @@ export function* forecastAction(world: World, planned: PlannedAction): Sliced<Ac
       ? yield* withRestarts(world, planned.host, machines, endings[0])
       : { machines }),
     ...(offline.length > 0 && { offline }),
+    ...(failsFailoverOf && { failsFailoverOf }),
     ...(found && { pool: poolOutlook(world, found.id, endings[0], endings[0].spare) }),
   };
 }

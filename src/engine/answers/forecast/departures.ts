@@ -8,6 +8,7 @@ import { refusalText } from '../../../domain/refusals.ts';
 import type { Sliced } from '../../../domain/slices.ts';
 import type { Departure, Departures } from '../../../protocol/queries.ts';
 import type { Engine } from '../../wiring/core.ts';
+import { keepsQuorumWithout } from '../../checks/keeps-quorum.ts';
 import { nameIn } from '../../checks/names.ts';
 import { processorDoubt } from '../../checks/processor-doubt.ts';
 import { isActiveNode } from '../../cluster/resource.ts';
@@ -66,7 +67,8 @@ const failureOf = (world: World, job: JobId): string | null => {
 export function* departures(world: World, host: HostId, choice: DepartureChoice): Sliced<Departures | null> {
   if (!Object.hasOwn(world.hosts, host)) return null;
   const machines = leavingOf(world, host, choice);
-  const { cluster } = world.hosts[host];
+  const { cluster, node } = world.hosts[host];
+  const isNeededForQuorum = node !== null && keepsQuorumWithout(world, node) !== null;
   let refused = '';
   const played = yield* plays<Started>(world, {
     clusters: [cluster],
@@ -80,7 +82,11 @@ export function* departures(world: World, host: HostId, choice: DepartureChoice)
     isOver: (copy, { job }) => copy.jobs[job].endedAt !== null,
   });
   if (played === null)
-    return { items: machines.map(({ vm, how }) => ({ ...STAYS, vm, how, why: refused })), failure: null };
+    return {
+      items: machines.map(({ vm, how }) => ({ ...STAYS, vm, how, why: refused })),
+      failure: null,
+      isNeededForQuorum,
+    };
   const [{ world: after, started }] = played;
   const reasons = new Map(
     factsSince(after.history, world.nextFact)
@@ -121,7 +127,7 @@ export function* departures(world: World, host: HostId, choice: DepartureChoice)
       ...ending,
     };
   });
-  return { items, failure: failureOf(after, started.job) };
+  return { items, failure: failureOf(after, started.job), isNeededForQuorum };
 }
 
 const STOPS = 'the virtual machine stops running before its turn';

@@ -1,7 +1,7 @@
 /** What became of the quorum of a cluster in the plays of an action. */
 import type { Founders, QuorumOutlook, VoteCount } from '../../../domain/action-forecast.ts';
 import type { Fact } from '../../../domain/facts.ts';
-import type { ClusterId } from '../../../domain/ids.ts';
+import type { ClusterId, HostId } from '../../../domain/ids.ts';
 import { survivesMore } from '../../../domain/clusters/quorum.ts';
 import { votersOf } from '../../../domain/clusters/votes.ts';
 import { same } from '../../../domain/same.ts';
@@ -87,6 +87,19 @@ const seenIn = (world: World, id: ClusterId, { after, facts, isComplete, whileAw
   const count = wasUp && whileAway && whileAway.votes >= whileAway.need ? whileAway : countOf(after, id);
   if (component === forced) return { outcome: 'forced', count, backMs };
   return { outcome: wasUp ? 'kept' : 'starts', count, backMs };
+};
+
+/** Adds the members besides `host` that are going down anyway, if they are exactly what the count lacks. */
+export const withGoingDown = (world: World, host: HostId, outlook: QuorumOutlook): QuorumOutlook => {
+  const { component } = world.clusters[outlook.cluster];
+  const others = (component === null ? [] : livingMembers(world, component))
+    .map((id) => world.nodes[id])
+    .filter((node) => node.host !== host);
+  const goingDown = others.flatMap((node) =>
+    node.leaving !== null || world.hosts[node.host].goingDown !== null ? node.host : [],
+  );
+  const isLacking = goingDown.length > 0 && outlook.count?.nodes === others.length - goingDown.length;
+  return isLacking ? { ...outlook, goingDown } : outlook;
 };
 
 /** `endings`: the usual one first. */

@@ -10,7 +10,7 @@ import { HOUR } from '../../../domain/units.ts';
 import { usedMemory } from '../../../store/host-memory.ts';
 import { storagePaths } from '../../../store/storage-paths.ts';
 import type { Voter } from '../../../store/voters.ts';
-import { formatMB } from '../../../format/format.ts';
+import { formatMB, formatQuantity } from '../../../format/format.ts';
 import type { Status } from '../../../ui/status-badge.tsx';
 import type { Cell } from './floor-plan.ts';
 import { textWidth } from './geometry.ts';
@@ -50,16 +50,18 @@ const wasRestarted = ({ id, power }: Host, { state: { facts, at } }: PlacedPanel
 /** What is wrong with the connections of a host, for a box that is too narrow for the names of networks. */
 const briefWarning = (host: Host): string[] => {
   const { up, of } = storagePaths(host);
-  if (up < of) return [up === 0 ? 'No disk path' : `${up} of ${of} paths`];
+  if (up < of) return [up === 0 ? 'No disk path' : `${formatQuantity(of - up, 'path')} lost`];
   return host.nics.some(({ network, link }) => network !== null && link !== 'up') ? ['Link down'] : [];
 };
 
 /** The worst note, or else only the number: the arrow between the sites tells their health. */
 const replicaTexts = (vms: readonly Vm[] = []): string[] => {
-  const kind = vms.every(({ replica }) => replica!.mode === 'Primary') ? 'Replicas' : 'Copies';
+  const [one, several] = vms.every(({ replica }) => replica!.mode === 'Primary')
+    ? ['Replica', 'Replicas']
+    : ['Copy', 'Copies'];
   return replicaNotes(vms)
     .slice(0, 1)
-    .flatMap(({ text, short }) => [text, short, `${kind}: ${vms.length}`]);
+    .flatMap(({ short }) => [short, `${vms.length === 1 ? one : several}: ${vms.length}`]);
 };
 
 const standingOf = (host: Host, { look, links, heartbeats }: HostRow, panel: PlacedPanel): Standing => {

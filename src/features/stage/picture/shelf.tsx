@@ -21,10 +21,10 @@ const copyTitles = (part: string, word: string): string[] =>
 function NamedDisk({ disk, origin }: { disk: Disk; origin: Point }) {
   const { part, titles, owner, level, hasVote, w } = disk;
   const hasShape = part.state !== 'fine' && part.state !== 'moving';
-  // A disk is also lost with its array or its paths, while nothing is wrong with it.
+  // A disk is also lost with its array or its paths, while its cluster may still show it as Online.
   const texts =
     part.state === 'failed' && part.kind !== 'paths'
-      ? [...titles.map((title) => `${title} offline`), ...titles]
+      ? [...titles.map((title) => `${title} unusable`), ...titles]
       : titles;
   return (
     <li

@@ -3,7 +3,7 @@ import type { Phrases } from './phrase.ts';
 
 const hasReplicas = (seen: Seen): boolean =>
   seen.panel('replica').working === 0 &&
-  /replicas: 3/i.test(seen.panel('replica').all('.stage-free')[0].textContent);
+  /Replicas(?: in critical state)?: 3/.test(seen.panel('replica').all('.stage-free')[0].textContent);
 
 export const REPLICAS: Phrases = [
   [

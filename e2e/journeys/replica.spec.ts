@@ -69,7 +69,15 @@ test('given a replicated virtual machine, when its site is lost, then it fails o
     await failOver();
     await lab.statusBar.getByRole('button', { name: /^Undo/ }).click();
     await expect(page.getByRole('button', { name: /^\w+ on B\d/ })).toHaveCount(0);
+    await lab.play();
     await failOver();
+    // The clock waits only until the last one is sent.
+    await page.getByRole('group', { name: 'Time' }).getByRole('button', { name: 'Pause' }).waitFor();
+    await lab.pause();
+    const { items } = await lab.read<{ items: { replica: { lastFailover: { at: number } } }[] }>(
+      '/virtual-machines',
+    );
+    expect(new Set(items.map(({ replica }) => replica.lastFailover.at)).size).toBe(1);
     await lab.advance(10 * MINUTE);
     await expect(lab.available).toContainText(/5\s*of\s5/);
   });

@@ -282,7 +282,10 @@ const usualHeadline = (
   const moving = running.length > 0 ? ofMigrations(running, state) : movingHeadline(state);
   if (moving) return { ...moving, detail: sentences(moving.detail, lead && briefly(lead)) };
   const isNews = (at: number | null) => at !== null && state.at - at < GOOD_NEWS_MS;
-  if (outage?.hit.length && isNews(outage.overAt)) return { tone: 'good', ...endedHeadline(outage, state) };
+  // The figures tell a planned downtime that is in progress, so the end of a failure is no good news then.
+  const isPlannedOpen = state.incidents.planned?.to === null;
+  if (outage?.hit.length && isNews(outage.overAt) && !isPlannedOpen)
+    return { tone: 'good', ...endedHeadline(outage, state) };
   const ended = missingIn(state) <= 0 && migrations.findLast(({ endedAt }) => isNews(endedAt));
   if (ended) return ofEnded(ended, state);
   const isCalm = problems.every(({ severity }) => severity !== 'serious');

@@ -104,6 +104,9 @@ const quorumText = ({ kind, ids }: Fact, state: DatacenterState): string => {
     : `${name} kept quorum and now has ${votes} of ${total} votes.`;
 };
 
+/** If a node was lost beside these, its vote would read as their result. */
+const OF_STORAGE: ReadonlySet<Cause['fault']> = new Set(['arrayDown', 'lunLost']);
+
 const outageOf = (state: DatacenterState): Outage | null => {
   const { tables, facts } = state;
   const latest = latestLoss(state);
@@ -139,7 +142,10 @@ const outageOf = (state: DatacenterState): Outage | null => {
     cause: causesSentence(causes),
     quorum: isDeciding
       ? heartbeatsText(nameOfIn(tables)(lostNode), watchersOf(lostNode, tables), {})
-      : decision
+      : decision &&
+          (host !== null ||
+            decision.kind !== 'quorumKept' ||
+            causes.some(({ fault }) => !OF_STORAGE.has(fault)))
         ? quorumText(decision, state)
         : '',
     causes,

@@ -243,7 +243,8 @@ const backText = (plan: WholePlan, words: Words): string => {
   const when = `${steps.length === 0 && !plan.protection.quickens ? 'automatically ' : ''}within ${aboutText(backAt - at)}`;
   const later = machinesText(interrupted, words);
   if (awaited.length === 0) {
-    if (interrupted.length > 0) return `${later} will be interrupted, and be back ${when}.`;
+    const anyway = steps.length === 0 && plan.protection.steps.length > 0 ? 'With or without the plan, ' : '';
+    if (interrupted.length > 0) return `${anyway}${later} will be interrupted, and be back ${when}.`;
     return back.length === 0 ? '' : `${machinesText(back, words)} will be back ${when}.`;
   }
   const isAll = awaited.length === back.length && leftDownIn(plan).length + plan.keptDown.length === 0;
@@ -352,7 +353,12 @@ const protectionText = ({ at, backAt, steps, leftAlone, protection }: WholePlan,
       lasting,
       words,
     ),
-    (hasSteps || restores) && leftText('The plan does not undo what was done on purpose', intended, words),
+    (hasSteps || restores) &&
+      leftText(
+        'The plan does not undo what was done on purpose',
+        intended.filter((it) => it.kind !== 'replica' || it.why !== 'firstCopy'),
+        words,
+      ),
   );
 };
 

@@ -12,14 +12,17 @@ const titleOf = ({ planned, to }: ToldIncident): string => {
 };
 
 const extentOf = ({ vms, unavailable, services, to }: ToldIncident): string => {
-  const hit = [formatQuantity(vms.length, 'virtual machine')];
-  if (services.length > 0) hit.push(formatQuantity(services.length, 'service'));
+  // Services that a later fault takes down are not counted.
+  const along =
+    services.length > 0
+      ? `, and with ${vms.length === 1 ? 'it' : 'them'} ${formatQuantity(services.length, 'service')}`
+      : '';
   const back = to === null ? vms.length - unavailable.length : 0;
   const rest =
     back > 0
       ? `; ${formatCount(unavailable.length)} of the machines ${unavailable.length === 1 ? 'is' : 'are'} still unavailable`
       : '';
-  return `${hit.join(' and ')} ${vms.length + services.length === 1 ? 'was' : 'were'} interrupted${rest}.`;
+  return `${formatQuantity(vms.length, 'virtual machine was', 'virtual machines were')} interrupted${along}${rest}.`;
 };
 
 /** Of the machines that are still down. It says nothing of users, whose service may only have lost redundancy. */

@@ -72,7 +72,9 @@ const ofMachines = (engine: Engine): string[] => {
     vms.flatMap((id) => {
       const { name, lastFact } = after.vms[id];
       // The console names the end of this wait, after which the machine fails and may restart on another node.
-      const isLasting = LASTING.has(blocker.kind) && !waitsForStorage(rested.world.vms[id].phase);
+      // So may the machine that has parked it.
+      const waiting = blocker.kind === 'parked' ? Object.values(rested.world.vms) : [rested.world.vms[id]];
+      const isLasting = LASTING.has(blocker.kind) && !waiting.some(({ phase }) => waitsForStorage(phase));
       if (isLasting && isServing(after.vms[id])) return [`${name} is back despite ${blocker.kind}`];
       const isStill = !isServing(after.vms[id]) && lastFact === rested.world.vms[id].lastFact;
       const isPassing = ['underWay', 'deciding', 'unnoticed', 'startOrder', 'haRestart'].includes(

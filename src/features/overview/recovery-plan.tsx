@@ -1,5 +1,6 @@
 /** The way back from an outage, and to full protection: its steps, what they achieve, and the button for all of them. */
 import type { ReactNode } from 'react';
+import { useOrderAtOnce } from '../../client/at-once.ts';
 import { orderInTurn } from '../../client/in-turn.ts';
 import { useOrder } from '../../client/order.tsx';
 import { usePlanOrder, useRecoveryPlan } from '../../client/recovery.ts';
@@ -120,6 +121,7 @@ function Proposal() {
 /** The outlook above it says what work is lost. */
 function FailOvers({ plan: { failover: site, replicaFailover: replicas } }: { plan: ToldPlan }) {
   const order = useOrder();
+  const atOnce = useOrderAtOnce();
   const nameOf = useNameOf();
   const readOnly = useReadOnly();
   const button = (workLostMs: number, label: string, start: () => unknown) => (
@@ -145,7 +147,7 @@ function FailOvers({ plan: { failover: site, replicaFailover: replicas } }: { pl
         button(
           replicas.workLostMs,
           `${replicas.turnOff.length > 0 ? 'Turn off and fail' : 'Fail'} over to the replica${replicas.back.length === 1 ? '' : 's'}`,
-          () => orderInTurn(order, replicaFailoverOrders(replicas)),
+          () => atOnce(replicaFailoverOrders(replicas)),
         )}
     </>
   );

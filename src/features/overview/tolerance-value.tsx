@@ -25,7 +25,7 @@ function Note({
   if (limit === null) return 'or more';
   if (nodes !== 0)
     return limit.keepsQuorum ? (
-      'with one more, machines may stay down'
+      'if more fail, machines may stay down'
     ) : hasLost ? (
       <>and keep {quorum}</>
     ) : (

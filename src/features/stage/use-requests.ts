@@ -1,5 +1,5 @@
 /** The entries of the menu that break the open datacenter, and that bring it back. */
-import { orderInTurn } from '../../client/in-turn.ts';
+import { useOrderAtOnce } from '../../client/at-once.ts';
 import { useOrder } from '../../client/order.tsx';
 import { usePlanOrder, useRecoveryPlan } from '../../client/recovery.ts';
 import type { Fault } from '../../domain/faults.ts';
@@ -37,6 +37,7 @@ export const useRequests = ({ talk, cover, selected, attempt, setRefusal }: Show
   const requests = state ? requestsOf(state, selected) : [];
   const verdicts = useVerdicts(requests.flatMap(({ faults }) => faults.map(faultOfferText)));
   const plan = usePlan(state);
+  const atOnce = useOrderAtOnce();
   if (!state) return { breaks: [], waysBack: [] };
   const entry = ({ work, ...offer }: Offer): Entry => ({
     ...offer,
@@ -55,8 +56,6 @@ export const useRequests = ({ talk, cover, selected, attempt, setRefusal }: Show
       const work = !refused && faults.length > 0 && (() => faults.forEach(inject));
       return entry({ id: label, label, about: refused ?? about, work });
     }),
-    waysBack: waysBackOf(state, plan, { order, inTurn: (all) => void orderInTurn(order, all), carryOut }).map(
-      entry,
-    ),
+    waysBack: waysBackOf(state, plan, { order, inTurn: (all) => void atOnce(all), carryOut }).map(entry),
   };
 };

@@ -288,6 +288,10 @@ const ofOrigins = ({ world }: Engine, { outages }: Trace): string[] => {
     const save = saves.find(({ ids, at }) => ids.vm === vm && at === from);
     const root = save && chainOf(world.history, save.id)[0];
     if (planned || root?.kind !== 'ordered' || !root.ids.host || root.ids.vm) return [];
+    const { because } = (world.outages.past.find((it) => it.vm === vm && it.from === from) ??
+      world.vms[vm].outage)!;
+    // A failure that follows from the action itself is told by the step of it that went wrong.
+    if (chainOf(world.history, because)[0] === root) return [];
     const failedAt =
       (world.outages.past.find((it) => it.vm === vm && it.from === from) ?? world.outages.turns?.[vm])
         ?.failedAt ?? from;

@@ -9,7 +9,8 @@ import { CHECKS, type Check } from './checks.ts';
 
 /** Returns the untrue statements of the first instant that has any, each as "TIME ms: CHECK: sentence". */
 export const sweep = (history: History, checks: Record<string, Check> = CHECKS): string[] => {
-  const { scenario } = history;
+  // The timed actions of a sample are not given here, so a check that plays the history again must not find them.
+  const scenario = { ...history.scenario, orders: [], randomFaults: [] };
   const engine = createEngine(scenario);
   const { world } = engine;
   const journal: JournalEntry[] = [];

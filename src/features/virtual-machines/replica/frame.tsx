@@ -1,7 +1,6 @@
 /** What the dialogs of Hyper-V Replica share: a button that starts several actions as one gesture, and their script. */
 import { useState, type ComponentProps } from 'react';
-import { orderInTurn } from '../../../client/in-turn.ts';
-import { useOrder } from '../../../client/order.tsx';
+import { useOrderAtOnce } from '../../../client/at-once.ts';
 import { ViewScript, type ScriptOrder } from '../../../client/view-script.tsx';
 import type { VmId } from '../../../domain/ids.ts';
 import { formatQuantity } from '../../../format/format.ts';
@@ -30,13 +29,13 @@ type FrameProps = Pick<ComponentProps<typeof Dialog>, 'title' | 'description' | 
 };
 
 export function Frame({ label, orders, isDangerous, blocked, children, ...dialog }: FrameProps) {
-  const order = useOrder();
+  const atOnce = useOrderAtOnce();
   const readOnly = useReadOnly();
   const [isSending, setSending] = useState(false);
   const start = async () => {
     if (isSending) return;
     setSending(true);
-    if (await orderInTurn(order, orders)) dialog.onClose();
+    if (await atOnce(orders)) dialog.onClose();
     setSending(false);
   };
   return (

@@ -162,7 +162,7 @@ function ClusterDisk({ row }: { row: LunRow }) {
   const clock = useClockText();
   if (!disk)
     return <PropertyList title="Cluster disk" properties={[{ name: 'State', value: NO_DISK[row.kind] }]} />;
-  const groupWord = group?.kind === 'storage' ? 'availableStorage' : 'group';
+  const word = group?.kind === 'storage' ? 'availableStorage' : 'group';
   return (
     <PropertyList
       title="Cluster disk"
@@ -171,9 +171,7 @@ function ClusterDisk({ row }: { row: LunRow }) {
         { name: 'State', value: <StatusBadge {...DISK_STATES[disk.state]} /> },
         { name: 'Since', value: clock(disk.since) },
         // Windows does not show the group of a shared volume.
-        ...(row.kind === 'csv'
-          ? []
-          : [{ name: 'Group', word: groupWord, value: group?.name ?? '' } as const]),
+        ...(row.kind === 'csv' ? [] : [{ name: 'Group', word, value: group?.name ?? '' } as const]),
         { name: 'Owner node', word: 'ownerNode', value: group?.owner ? nameOf(group.owner) : 'None' },
       ]}
     />

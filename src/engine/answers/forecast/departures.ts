@@ -35,8 +35,9 @@ const moveOf = (world: World, { host, from }: Started, vm: VmId) =>
 /** When a machine has left the host or is saved, from now on; null: it stays. */
 const leftAfter = (world: World, started: Started, i: number, now: number): number | null => {
   const step = world.jobs[started.job].steps[i];
-  if (step.state !== 'completed') return null;
   const moved = moveOf(world, started, started.machines[i].vm);
+  // A failback can take away what the job could not move.
+  if (step.state !== 'completed' && moved?.phase.kind !== 'completed') return null;
   return (moved?.endedAt ?? step.endedAt!) - now;
 };
 

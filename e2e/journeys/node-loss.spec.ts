@@ -70,9 +70,9 @@ test('given four nodes and a witness, when they are killed one by one, then VMs 
       'only 2 of 5 votes, and 3 are needed: HVNODE01, HVNODE02 and HVNODE03 have no power',
     );
     await expect(plan.getByRole('listitem')).toHaveText([
-      /^Restore power to HVNODE02(?! \()/,
-      /^Restore power to HVNODE01 \(restores protection\)/,
-      /^Restore power to HVNODE03 \(restores protection\)/,
+      /^Restore power to HVNODE02/,
+      /^Restore power to HVNODE01/,
+      /^Restore power to HVNODE03/,
     ]);
     const promise = plan.getByText(
       /^One node is enough: HVNODE\d+\. All 16 virtual machines will be back within \d+\smin\. Protection will be restored/,

@@ -132,8 +132,8 @@ const WORDS: Record<MachineOutcome, Words> = {
     short: 'Uncertain',
   },
   unknown: {
-    one: 'is affected for a time that cannot be predicted',
-    several: 'are affected for a time that cannot be predicted',
+    one: 'may be affected; that cannot be predicted',
+    several: 'may be affected; that cannot be predicted',
     short: 'Cannot be predicted',
   },
   restarts: { one: `${lossText(1)} and restarts`, several: `${lossText(2)} and restart`, short: 'Restarts' },

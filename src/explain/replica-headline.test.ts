@@ -89,6 +89,16 @@ it('given a node with replicas in maintenance mode, when another node is lost, t
   expect(holders()).toEqual(new Set(['B2']));
 });
 
+it('given a drain that only migrates live, when a host of the other cluster is lost, then the plan announces no interruption', () => {
+  const { engine, after, inject } = openDatacenter('replica');
+  accepted(engine, 'evacuateNode', { host: hostNamed(engine, 'A1') });
+  inject({ kind: 'nodePowerLoss', host: hostNamed(engine, 'B3') });
+  after(1);
+  const { back, outlook } = answer(engine, 'recoveryPlan', {});
+  expect(back).not.toHaveLength(0);
+  expect(outlook).toMatch(/^No virtual machine is waiting for a repair/);
+});
+
 it.each(['site:1', 'site:2'] as const)(
   'given %s lost for an hour, then the plan waits until the replicas have caught up',
   (site) => {

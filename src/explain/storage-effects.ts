@@ -74,7 +74,9 @@ export const storageEffects: Effects<StorageFaults & CloudFaults & PoolFaults> =
   reservationStolen: null,
   lunFill: ({ lun: id }, { tables }) => {
     const lun = tables.luns.get(id);
-    return lun ? spaceEffect(lun, tables) : null;
+    if (!lun) return null;
+    // Nobody can read the free space of a disk that is gone.
+    return lun.broken || lun.lost ? null : spaceEffect(lun, tables);
   },
   dirtyVolume: null,
   witnessDiskFail: () => ({ severity: 'warning', text: 'has a failed witness disk' }),

@@ -69,7 +69,7 @@ describe('the console on ESX', () => {
     inject(engine, { kind: 'hostStorageLoss', host: hostNamed(engine, 'ESX01') });
     engine.runUntil(2 * MINUTE);
     const { headline, readySteps } = saidAbout(engine);
-    expect(headline).toContain('it reacts only to the failure of a host');
+    expect(headline).toContain('only machines that were running when their host failed');
     for (const { name, args } of readySteps.flat()) accepted(engine, name, args);
     engine.runUntil(5 * MINUTE);
     expect(engine.world.vms[vmNamed(engine, 'ESX-WEB')]).toMatchObject({

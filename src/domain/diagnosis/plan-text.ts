@@ -239,7 +239,11 @@ export const lostIn = ({ lost }: Pick<RecoveryPlan, 'lost'>): VmId[] =>
 export const leftDownIn = (plan: RecoveryPlan): VmId[] => [...lostIn(plan), ...plan.undecided];
 
 const backText = (plan: WholePlan, words: Words): string => {
-  const { awaited, interrupted, back, steps, at, backAt } = plan;
+  const { awaited, steps, at, backAt } = plan;
+  const unnoticed = new Set(plan.unnoticed);
+  const [interrupted, back] = [plan.interrupted, plan.back].map((vms) =>
+    vms.filter((vm) => !unnoticed.has(vm)),
+  );
   const when = `${steps.length === 0 && !plan.protection.quickens ? 'automatically ' : ''}within ${aboutText(backAt - at)}`;
   const later = machinesText(interrupted, words);
   if (awaited.length === 0) {
@@ -325,6 +329,15 @@ const leftText = (lead: string, left: readonly Warning[], words: Words): string 
 const awaitsAttempt = (it: Warning): boolean =>
   it.kind === 'witnessFailed' && it.repairs.length === 0 && !it.lacksDirectory && it.action !== null;
 
+/** Of what remains on purpose, this leaves out what merely follows from it, and a host that the plan has resumed. */
+const chosenAmong = (intended: readonly Warning[], steps: readonly AnyStep[]): readonly Warning[] => {
+  const isResumed = (it: Warning) =>
+    'host' in it && steps.some((step) => step.name === 'resumeNode' && step.args.host === it.host);
+  const chosen = intended.filter((it) => !isResumed(it) && (it.kind !== 'replica' || it.why !== 'firstCopy'));
+  const own = chosen.filter(({ kind }) => kind !== 'pool');
+  return own.length > 0 ? own : chosen;
+};
+
 const protectionText = ({ at, backAt, steps, leftAlone, protection }: WholePlan, words: Words): string => {
   const { mended, mendedAt, left, disturbed, isNearThreshold, endsWithReplicas } = protection;
   const hasSteps = steps.length + protection.steps.length > 0;
@@ -354,11 +367,7 @@ const protectionText = ({ at, backAt, steps, leftAlone, protection }: WholePlan,
       words,
     ),
     (hasSteps || restores) &&
-      leftText(
-        'The plan does not undo what was done on purpose',
-        intended.filter((it) => it.kind !== 'replica' || it.why !== 'firstCopy'),
-        words,
-      ),
+      leftText('The plan does not undo what was done on purpose', chosenAmong(intended, steps), words),
   );
 };
 

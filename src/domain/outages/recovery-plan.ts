@@ -55,6 +55,8 @@ export type RecoveryPlan = {
   /** Of those, the ones that are down now although nobody wanted that, and the ones that are still available. */
   awaited: VmId[];
   interrupted: VmId[];
+  /** Those of `interrupted` that only pause for a live migration, which the texts leave out. */
+  unnoticed: VmId[];
   /** Whether a cluster is stopped, or about to stop. */
   lacksCluster: boolean;
   /** The virtual machines that would go down without the plan, and do not with it. */

@@ -63,7 +63,7 @@ export function DepartureTable({ host, emptying, afterwards, otherwise }: Depart
           return <StatusBadge status="warning" text={`${isStill ? 'Stays' : 'Fails'}: ${why}`} />;
         if (how === 'save') return 'State is saved';
         const way = how === 'live' ? 'Live migration' : 'Quick migration';
-        return to === null ? 'Leaves with another migration' : `${way} to ${nameOf(to)}`;
+        return to === null ? 'Moves with another migration, not with this job' : `${way} to ${nameOf(to)}`;
       },
     },
     { title: 'Rating', cell: ({ stars }) => stars !== undefined && <Stars count={stars} /> },

@@ -155,11 +155,7 @@ function FailOvers({ plan: { failover: site, replicaFailover: replicas } }: { pl
 
 type StageLineProps = { stage: Stage; plan: ToldPlan; isCurrent: boolean };
 
-function StageLine({
-  stage: { text, risk, isReady, isForProtection, steps },
-  plan,
-  isCurrent,
-}: StageLineProps) {
+function StageLine({ stage: { text, risk, isReady, steps }, plan, isCurrent }: StageLineProps) {
   const order = useOrder();
   const readOnly = useReadOnly();
   const take = async () => {
@@ -171,7 +167,6 @@ function StageLine({
     <li className="overview-row">
       <span className="overview-text">
         {text}
-        {isForProtection && <span className="ui-quiet"> (restores protection)</span>}
         {risk !== null && (
           <span className="overview-reason">
             <StatusShape status="warning" title="Warning" /> {risk}

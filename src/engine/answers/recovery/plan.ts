@@ -246,6 +246,7 @@ export function* planRecovery(world: World): Sliced<RecoveryPlan> {
     backAt: at,
     awaited: [],
     interrupted: [],
+    unnoticed: [],
     lacksCluster: clusters.some(({ stop, isAboutToStop }) => stop !== null || isAboutToStop),
     spared: [],
     keptDown,
@@ -269,6 +270,7 @@ export function* planRecovery(world: World): Sliced<RecoveryPlan> {
     back,
     awaited: back.filter((vm) => stuck.has(vm) || world.vms[vm].outage?.planned === false),
     interrupted: back.filter((vm) => isServing(world.vms[vm])),
+    unnoticed: back.filter((vm) => isServing(world.vms[vm]) && !outcome.noticed.has(vm)),
     backAt: outcome.at,
     spared: inOrder(new Set([...(untouched?.hit ?? []), ...(untouched?.down ?? [])])).filter(
       (vm) => !hit.has(vm) && !down.has(vm),

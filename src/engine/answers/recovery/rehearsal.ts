@@ -22,8 +22,15 @@ export const CALM_MS = 6 * MINUTE;
 export const PATIENCE_MS = 30 * MINUTE;
 const UNNOTICED_MS = 5 * SECOND;
 
-/** From `at` on, only the virtual machines in `down` are unavailable. `hit` were unavailable before that. */
-export type Outcome = { steps: PlanStep[]; at: SimMs; down: Set<VmId>; hit: Set<VmId>; world: World };
+/** From `at` on, only the virtual machines in `down` are unavailable. `hit` were unavailable before that, and `noticed` went down for longer than a live migration. */
+export type Outcome = {
+  steps: PlanStep[];
+  at: SimMs;
+  down: Set<VmId>;
+  hit: Set<VmId>;
+  noticed: Set<VmId>;
+  world: World;
+};
 
 type Change = { at: SimMs; vm: VmId; isDown: boolean };
 
@@ -129,7 +136,8 @@ export class Rehearsal {
   outcome(): Outcome {
     const { at, down } = this.#start;
     const end = Math.max(this.world.now, at + CALM_MS);
-    return { ...bestPeriod(at, down, this.#changes, end), steps: this.#steps, world: this.world };
+    const noticed = new Set(this.interruptions().map(({ vm }) => vm));
+    return { ...bestPeriod(at, down, this.#changes, end), noticed, steps: this.#steps, world: this.world };
   }
 
   #note(): void {

@@ -75,8 +75,7 @@ export function* toldPlan(world: World): Sliced<ToldPlan> {
   const stages = stagesOf(steps, words).map((stage) => ({
     ...stage,
     isReady: stage.steps.every((step) => isReady(world, step)),
-    // Services may be down without a server, which the plan does not look at.
-    isForProtection: protection.steps.includes(stage.steps[0]) && !('server' in (stage.steps[0].fault ?? {})),
+    isForProtection: protection.steps.includes(stage.steps[0]),
   }));
   // Nobody has stopped the machine of a test failover: it is created off.
   const stopped = keptDown.filter((vm) => !world.vms[vm].testOf);

@@ -136,7 +136,7 @@ export const serversOf = (panel: PlacedPanel, voters: readonly Voter[]): Server[
       replicas: replicaTexts(copies.get(host.id)),
       free:
         host.power.kind === 'on'
-          ? formatMB(freeMB < 2_048 ? freeMB : Math.floor(freeMB / 1_024) * 1_024)
+          ? formatMB(freeMB < 1_024 ? freeMB : Math.floor(freeMB / 1_024) * 1_024)
           : '',
       hasVote: voter
         ? voter.votes || (voter.current && parts.sides.some(({ hosts }) => hosts.includes(host.id)))

@@ -152,12 +152,20 @@ const sharesLinks = ({ id, from, to, live }: Migration, { hosts, vms, migrations
     });
   });
 
+/** The cluster service of either node has to take the next step. */
+const hasHungEnd = ({ from, to }: Migration, { hosts, nodes }: Tables): boolean =>
+  [from, to].some((host) => {
+    const node = hosts.get(host)?.node;
+    return Boolean(node && nodes.get(node)?.hungUntil);
+  });
+
 /** Returns what is left of the present part of a migration and of each later one; null where it is held up, overdue or not known. */
 export const migrationLeftMs = (vm: Vm, migration: Migration, state: Mirror, now: SimMs): number[] | null => {
   const { startedAt, savedAt, restoringAt, predicted, drawn, live } = migration;
   const { phase } = vm;
   const flow = flowOf(vm, state.tables);
   if (flow?.stalled || isHeldUp(vm, state.tables) || sharesLinks(migration, state.tables)) return null;
+  if (hasHungEnd(migration, state.tables)) return null;
   if (phase.kind === 'restoring' && phase.read) return [Math.max(0, (phase.until ?? now) - now)];
   const [present, ...later] = [
     predicted.saveMs * drawn.save,

@@ -5,10 +5,19 @@ const RULES = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-pra
 
 type Scope = { within?: string; /** Themes differ in nothing else. */ colorsOnly?: boolean };
 
-/** What axe finds, of any impact. */
+/** axe would measure a color halfway through its transition, such as that of a button which was just enabled. */
+const endTransitions = (): void => {
+  const sheet = new CSSStyleSheet();
+  sheet.replaceSync('*, ::before, ::after { transition-property: none !important; }');
+  document.adoptedStyleSheets = [...document.adoptedStyleSheets, sheet];
+};
+
+/** What axe finds, of any impact. From then on, the page has no transitions. */
 export const axeFindings = async (page: Page, { within, colorsOnly }: Scope = {}): Promise<string[]> => {
+  const hasLooked = await page.evaluate(() => 'axe' in globalThis);
+  if (!hasLooked) await page.evaluate(endTransitions);
   // The builder would send and compile all of axe twice for each look.
-  const axeSource = (await page.evaluate(() => 'axe' in globalThis)) ? ';' : undefined;
+  const axeSource = hasLooked ? ';' : undefined;
   // The console has no frames, so axe needs no second page to put its results together.
   const axe = new AxeBuilder({ page, axeSource }).setLegacyMode().options({ resultTypes: ['violations'] });
   if (within) axe.include(within);

@@ -47,6 +47,7 @@ test('given a replicated virtual machine, when its site is lost, then it fails o
     await lab.actIn('More actions', 'Backup and replication');
     await page.getByRole('menuitem', { name: 'Enable replication…' }).click();
     await expect(dialog.getByRole('combobox', { name: 'Replica server' })).toContainText('CLUSTER-B');
+    await expect(dialog.getByRole('button', { name: 'Replicate FS01' })).toBeEnabled();
     expect(await axeFindings(page)).toEqual([]);
     await confirm('Replicate FS01');
     await expectCell('Replication', /Warning/);

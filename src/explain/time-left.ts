@@ -89,7 +89,7 @@ const isReference = ({ datacenter }: Mirror): boolean => datacenter?.timing.prof
 export const applicationMs = (vm: Vm, state: Mirror): number =>
   isReference(state) ? REFERENCE_STARTUP.application : APPS[vm.app].readyMs;
 
-/** Whether something has to be repaired first: the way to its disks, or to its users. */
+/** Whether it waits for the way to its disks, for the other controller of their array, or for the way to its users. */
 const isHeldUp = ({ luns, phase, connected }: Vm, tables: Tables): boolean =>
   !connected ||
   luns.some((id) => {
@@ -97,7 +97,9 @@ const isHeldUp = ({ luns, phase, connected }: Vm, tables: Tables): boolean =>
     const isCutOff = lun?.access.some(
       ({ host, how }) => host === vmHost(phase) && how !== 'direct' && how !== 'redirected',
     );
-    return Boolean(lun?.frozen) || isCutOff;
+    const array = lun && tables.arrays.get(lun.array);
+    const isStalled = Boolean(array?.stallUntil && array.controllersOut.includes(lun!.controller));
+    return Boolean(lun?.frozen) || isCutOff || isStalled;
   });
 
 /** A site failover shuts down whatever runs on the disks of the site that it leaves. */

@@ -27,11 +27,10 @@ export const explainIsolation = (
   const reason = `${who}: the cluster ${verbsFor(1, words).is} waiting for ${namesOf([host, ...alike], words)} to come back.`;
   // Without quorum, nothing will fail over.
   if (clusters.some(({ isAboutToStop }) => isAboutToStop)) return { reason, next: '' };
+  const end = offAt ? `${v.it} will be turned off` : 'the failover begins';
   return {
     reason,
-    next: isPaused
-      ? `If contact returns within ${left}, ${v.it} will continue without a restart; otherwise ${v.it} will ${offAt ? 'be turned off' : 'fail over'}.`
-      : `The failover begins in ${left}.`,
+    next: isPaused ? `Unless contact returns, ${end} in ${left}.` : `The failover begins in ${left}.`,
   };
 };
 

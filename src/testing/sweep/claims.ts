@@ -229,10 +229,10 @@ const ofContinuing = (given: Engine, vms: readonly VmId[], until: SimMs): VmId[]
 const brokenFor = (engine: Engine, { text, claim: { vms, paused = vms, blocker } }: Said): VmId[] => {
   if (blocker.kind === 'obstacle' && text.includes('continue without a restart'))
     return ofContinuing(engine, paused, blocker.offAt!);
-  if (blocker.kind === 'unmonitored' && text.includes('continue without a restart'))
-    return ofContinuing(engine, vms, blocker.offAt ?? blocker.until);
   const copy = fork(engine);
-  if (blocker.kind === 'unmonitored' && text.includes('The failover begins'))
+  if (blocker.kind === 'unmonitored' && text.includes('will be turned off'))
+    return neverUntil(copy, blocker.offAt! + SECOND, vms, ({ phase }) => phase.kind !== 'paused');
+  if (blocker.kind === 'unmonitored' && text.includes('failover begins'))
     return neverUntil(copy, blocker.until + SECOND, vms, ({ group }) => {
       const { unmonitored, cluster } = copy.world.groups[group!];
       return !unmonitored && copy.world.clusters[cluster].component !== null;

@@ -118,6 +118,8 @@ const NEVER_TOLD: readonly FactName[] = [
   'vmLacksProcessors',
   // No guest is a domain controller.
   'domainClockBehind',
+  // Both sites of a datacenter with replicas have the same subnets.
+  'replicaAddressed',
   // Of earlier versions.
   'groupStaysOnline',
   // Of actions that are not in the mix.
@@ -132,6 +134,7 @@ const NEVER_GIVEN: readonly CommandName[] = [...REDESIGNS, 'clearNode'];
 const SELDOM_REFUSED: readonly RefusalCode[] = [
   'witness-is-shared-volume',
   'adapters-need-generation-2',
+  'backup-pass-through',
   'convert-has-checkpoints',
   'convert-needs-off',
   'disk-name-taken',
@@ -168,12 +171,14 @@ const SELDOM_REFUSED: readonly RefusalCode[] = [
   'one-controller',
   'pool-is-full',
   'quorum-forced',
+  'replica-test-needs-volume',
   'restore-while-running',
   'service-stopping',
   'several-in-group',
   'shared-iso',
   'tip-in-progress',
   'unknown-fault',
+  'validation-failed',
   'vm-version-has-checkpoints',
   'vm-version-not-upgraded',
   'vm-version-too-new',

@@ -7,7 +7,7 @@ import { createEngine } from '../engine/engine.ts';
 import { checkInvariants } from '../engine/invariants.ts';
 import { valuesIn } from '../scenario/form-file.ts';
 import { parseScenario } from '../scenario/parse.ts';
-import { DESIGNS } from './sweep/replica-histories.ts';
+import { DESIGNS } from '../engine/testing/random-replicas.ts';
 
 it.each(
   DESIGNS.flatMap((design) =>

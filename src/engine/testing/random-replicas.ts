@@ -1,10 +1,13 @@
 /** Hyper-V Replica in random datacenters. Nothing is drawn for a datacenter without it. */
 import { readFileSync } from 'node:fs';
+import { fileOf } from '../../domain/new-datacenter/file.ts';
+import { usualPool } from '../../domain/new-datacenter/pool.ts';
+import { changed, FIRST_VALUES, type FormValues } from '../../domain/new-datacenter/values.ts';
 import { PLAIN_REPLICA_ACTIONS, REPLICA_ACTIONS, type ReplicaJob } from '../../domain/replica/actions.ts';
 import { FREQUENCIES, STARTING_STATES } from '../../domain/replica/replica.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { Args, CommandName } from '../../protocol/commands.ts';
-import { parseScenarioText } from '../../scenario/parse.ts';
+import { parseScenario, parseScenarioText } from '../../scenario/parse.ts';
 import type { Engine } from '../engine.ts';
 import type { World } from '../kernel/world.ts';
 import type { Dice } from './dice.ts';
@@ -18,7 +21,30 @@ const settings = (dice: Dice) => ({
   connected: dice.roll() < 0.8,
 });
 
-/** The sample, with small disks so that copies end within a run. */
+/** Changes of the form of New datacenter, in their order. */
+export const DESIGNS: Partial<FormValues>[][] = [
+  [{ os: '2012R2' }, { volumes: 'luns' }],
+  [{ os: '2016' }, { volumes: 'smb' }],
+  [{ os: '2025' }],
+  [{ os: '2022' }, { pool: usualPool(3) }],
+];
+
+export const designed = (seed: string, dice: Dice): Scenario => {
+  const secondSite = dice.pick(['replicaHost', 'replicaCluster'] as const);
+  const changes = [...dice.pick(DESIGNS), { secondSite }];
+  const read = parseScenario(fileOf(changes.reduce<FormValues>((all, it) => changed(all, it), FIRST_VALUES)));
+  if (!read.ok) throw new Error(read.problems[0].reason);
+  return { ...read.scenario, seed };
+};
+
+/** Nothing is replicated yet, and the second cluster has no broker. */
+const removeReplicas = ({ clusters: [, second], vms }: Scenario): void => {
+  delete second.replicaBroker;
+  delete second.replicaServer;
+  for (const vm of vms) delete vm.replica;
+};
+
+/** Mostly the sample, with small disks so that copies end within a run. */
 export const withReplicas = (seed: string, dice: Dice): Scenario => {
   const read = parseScenarioText(readFileSync(SAMPLE, 'utf8'));
   if (!read.ok) throw new Error('The sample of Hyper-V Replica cannot be read.');
@@ -29,6 +55,10 @@ export const withReplicas = (seed: string, dice: Dice): Scenario => {
       state: coin(dice) ? 'Replicating' : dice.pick(STARTING_STATES),
     });
   }
+  const lot = dice.below(10);
+  if (lot < 2) return designed(seed, dice);
+  if (lot === 2) Object.assign(scenario.vms[0], { app: 'domain-controller', guest: 'windows-2008-r2' });
+  if (lot === 3) removeReplicas(scenario);
   return { ...scenario, seed };
 };
 
@@ -82,6 +112,6 @@ const ALL = Object.keys(REPLICA_ACTIONS) as CommandName[];
 
 /** What a datacenter with replicas adds to the mix of actions. */
 export const replicaActions = (world: World): CommandName[] =>
-  world.nextId.replica
+  world.nextId.replica || Object.values(world.clusters).some(({ replicaBroker }) => replicaBroker)
     ? [...ALL, ...ALL, ...ALL, 'failOverVm', 'failOverVm', 'plannedFailover', 'injectFault', 'injectFault']
     : [];

@@ -17,6 +17,7 @@ import { goesOneWay } from './same-way.ts';
 import type { Tally } from './tally.ts';
 import { watched } from './watched.ts';
 import { likelyAtLimits } from './random-move-limits.ts';
+import { likelyAtReplicas } from './random-replica-steps.ts';
 import { replicaActions } from './random-replicas.ts';
 
 export type RunOptions = {
@@ -71,7 +72,7 @@ export const randomRun = (seed: string, options: RunOptions = {}): RunResult => 
       if (at >= until) return run.reach(until);
       if (!run.reach(at)) return false;
       const entry =
-        (soon === null ? likelyAtLimits(engine, dice) : null) ??
+        (soon === null ? (likelyAtLimits(engine, dice) ?? likelyAtReplicas(engine, dice)) : null) ??
         ORDERS[soon === null ? (likelyAtSites(engine, dice) ?? dice.pick(mix)) : 'injectFault'](engine, dice);
       if (entry && !give(entry)) return false;
     }

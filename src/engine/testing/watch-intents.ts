@@ -6,6 +6,7 @@ import type { Vm } from '../../domain/records/virtual-machines.ts';
 import type { World } from '../kernel/world.ts';
 import { REPLICA_ACTIONS } from '../../domain/replica/actions.ts';
 
+const FAILOVER_STEPS = new Set(['replicaFailedOver', 'replicaFailoverChanged', 'replicaPrepared']);
 const STARTS: ReadonlySet<string> = new Set(['startVm', 'onlineGroup']);
 const STOPS: ReadonlySet<string> = new Set(['shutDownVm', 'turnOffVm', 'saveVm', 'offlineGroup']);
 
@@ -84,7 +85,7 @@ export const watchIntents = (world: World): Intents => {
       }
     },
     told: (facts) =>
-      facts.flatMap(({ id, kind, ids }) => {
+      facts.flatMap(({ id, kind, ids, data }) => {
         // What was asked for while a node was away is lost with the rest of what it has not heard.
         if (kind === 'changesLost')
           for (const vm of Object.values(world.vms))
@@ -109,8 +110,8 @@ export const watchIntents = (world: World): Intents => {
           const resource = world.vms[ids.vm!]?.resource;
           stopped[resource && world.resources[resource]!.wanted ? 'delete' : 'add'](ids.vm!);
         }
-        // After a failover, or when it is canceled or prepared, the role says whether this copy is to run.
-        if (kind === 'replicaFailedOver' || kind === 'replicaFailoverChanged' || kind === 'replicaPrepared') {
+        // After a failover, or when it is canceled, prepared or fails (R-1812), the role says whether this copy is to run.
+        if (FAILOVER_STEPS.has(kind) || (kind === 'replicaFailed' && data?.what === 'failover')) {
           const resource = world.vms[ids.vm!]?.resource;
           stopped[resource && isWanted(resource) ? 'delete' : 'add'](ids.vm!);
           waiting.delete(ids.vm!);

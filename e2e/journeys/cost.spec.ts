@@ -18,9 +18,9 @@ test('given an outage, then its cost is the same everywhere, and the figures beh
     const figure = page.locator('.overview-figures > div', { hasText: 'Downtime cost' });
     await expect(figure).toContainText('more each hour');
     await lab.advance(300_000);
-    await expect(figure).toContainText('until services were back at');
+    await expect(figure).toContainText('including recovery');
     const amount = await figure.locator('b').innerText();
-    await expect(await openReport(lab)).toContainText(`The downtime cost ${amount} in lost working time`);
+    await expect(await openReport(lab)).toContainText(`cost ${amount} in lost working time`);
     await page.keyboard.press('Escape');
     const stage = await Stage.open(page);
     await expect(stage.screen).toContainText(`${amount} cost from`);

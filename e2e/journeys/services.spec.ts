@@ -10,7 +10,7 @@ test('given the reference datacenter, when its database fails over, then the ser
   const graph = page.getByRole('figure', { name: 'Dependencies' });
   const dialog = page.getByRole('dialog');
 
-  await test.step('Overview names them, and leads to their first cause', async () => {
+  await test.step('Overview names them, and leads to their cause', async () => {
     await lab.pause();
     await expect(onOverview).toBeHidden();
     await lab.killNode('HVNODE02');
@@ -18,7 +18,7 @@ test('given the reference datacenter, when its database fails over, then the ser
     await expect(onOverview).toContainText(/4 services are unavailable.*Intranet/);
     await onOverview.getByRole('button', { name: '4 services' }).click();
     await lab.select('Services', 'Intranet');
-    await expect(lab.details).toContainText('Intranet is unavailable because VM-SQL01 is down.');
+    await expect(lab.details).toContainText('Intranet is unavailable because VM-SQL01 is unavailable.');
     await graph.getByRole('button', { name: 'Intranet: Unavailable' }).press('ArrowRight');
     await expect(graph.getByRole('button', { name: 'Order database: Unavailable' })).toBeFocused();
     await expect(lab.details).toContainText('counted under Intranet and Order processing');
@@ -47,6 +47,8 @@ test('given the reference datacenter, when its database fails over, then the ser
       /Order processing: Unavailable for .* Sessions lost/,
     );
     await page.getByRole('combobox', { name: 'Type' }).selectOption('Outages of services');
-    await expect(page.getByRole('row', { name: /^Intranet/ }).first()).toContainText('VM-SQL01 was down');
+    await expect(page.getByRole('row', { name: /^Intranet/ }).first()).toContainText(
+      'VM-SQL01 was unavailable',
+    );
   });
 });

@@ -32,7 +32,6 @@ const AssessmentView = later(async () => (await import('./assessment.tsx')).Asse
 const ServicesView = later(async () => (await import('../features/services/services-view.tsx')).ServicesView);
 const EventsView = later(async () => (await import('../features/events/events-view.tsx')).EventsView);
 const OutagesView = later(async () => (await import('../features/outages/outages-view.tsx')).OutagesView);
-const IncidentLine = later(async () => (await import('../features/outages/incident-line.tsx')).IncidentLine);
 const EventsOf = later(async () => (await import('../features/events/events-of.tsx')).EventsOf);
 const WhyPane = later(async () => (await import('../features/why/why-pane.tsx')).WhyPane);
 const ProvedAdvice = later(async () => (await import('./compare.tsx')).ProvedAdvice);
@@ -161,16 +160,7 @@ function Chosen({ name, props, doors, files }: ViewSwitchProps) {
     case 'jobs':
       return <JobsView {...props} onCommand={onCommand} />;
     case 'services':
-      return (
-        <ServicesView
-          {...props}
-          incident={
-            <Part name="The incident" look="line" loading={null}>
-              <IncidentLine />
-            </Part>
-          }
-        />
-      );
+      return <ServicesView {...props} />;
     case 'weak-points':
       return <WeakPoints {...props} {...doors} files={files} />;
     case 'cost':

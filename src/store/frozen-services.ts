@@ -18,13 +18,16 @@ export const machineOf = (
   servers.get(id as never)?.vm ??
   undefined;
 
-/** The names of the services that are not Unavailable, but would be at once if the frozen machines were down. */
-export const frozenServices = (services: readonly ServiceStatus[], state: Mirror): Set<string> => {
-  if (state.diagnosis.stalled.length === 0) return new Set();
+/** The names of the services that are not Unavailable, but would be at once if the machines that wait were down. */
+export const servicesHeldBy = (
+  services: readonly ServiceStatus[],
+  tables: Mirror['tables'],
+  waits: (vm: VmId) => boolean,
+): Set<string> => {
   const down = new Set(services.flatMap((it) => it.down));
   const isFrozen = (id: MemberId) => {
-    const vm = machineOf(state.tables, id);
-    return vm !== undefined && isFrozenIn(state, vm);
+    const vm = machineOf(tables, id);
+    return vm !== undefined && waits(vm);
   };
   const stopped = stretchesWithout(services, (id) => down.has(id) || isFrozen(id), 1).filter(
     (it) => it.from === 0 && isUnavailable(it),
@@ -32,3 +35,8 @@ export const frozenServices = (services: readonly ServiceStatus[], state: Mirror
   const names = new Set(stopped.map(({ service }) => service));
   return new Set(services.flatMap((it) => (names.has(it.name) && !isUnavailable(it) ? it.name : [])));
 };
+
+export const frozenServices = (services: readonly ServiceStatus[], state: Mirror): Set<string> =>
+  state.diagnosis.stalled.length === 0
+    ? new Set()
+    : servicesHeldBy(services, state.tables, (vm) => isFrozenIn(state, vm));

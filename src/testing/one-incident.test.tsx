@@ -90,7 +90,10 @@ const checkViews = async (file: Scenario, look: Look, where: string): Promise<bo
     expect(report, `in ${where}`).toContain(`Failover Lab. ${machines} of `);
     expect(report, `in ${where}`).toContain(isOver ? `unavailable for ${waited}` : waited);
   }
-  if (incident.cost.total > 0) expect(report, `in ${where}`).toContain(`The downtime cost ${amount}`);
+  if (incident.cost.total > 0)
+    expect(report, `in ${where}`).toContain(
+      `whatever its cause, ${incident.cost.isGrowing ? 'has ' : ''}cost ${amount}`,
+    );
   // Without machines that were deleted or left stopped, the headline has the same result.
   const recap = /(\d+|\S+)(?: virtual machines are| is) available again after (?:up to )?(.+?)\.(?!\d)/.exec(
     headline,

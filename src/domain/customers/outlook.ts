@@ -41,5 +41,5 @@ export const outlookText = (count: number, [first]: readonly Strain[]): string =
   if (givesWayAt === 0)
     return `${words} ${name} ${isPlural ? 'are' : 'is'} more than ${limitPercent} % in use even without customers.`;
   const point = `${words} ${name} ${isPlural ? 'give' : 'gives'} way first, at about ${roughly(givesWayAt)} customers.`;
-  return `${point} With ${formatCount(count)}, the busiest hour needs ${formatCount(Math.round(percent))} % of the capacity.`;
+  return `${point} With ${formatCount(count)}, the busiest hour needs ${formatCount(Math.round(percent))} % of ${isPlural ? 'their' : 'its'} capacity.`;
 };

@@ -1,4 +1,4 @@
-/** An incident in one line, as Outages, Services and the command line tell it. */
+/** An incident in one line, as Outages and the command line tell it. */
 import { formatCount, formatDuration, formatElapsed, formatQuantity } from '../../format/format.ts';
 import { sentences } from '../diagnosis/wording.ts';
 import { countedText, NOT_PRICED } from '../money/amount-text.ts';
@@ -8,21 +8,16 @@ import type { ToldIncident } from './incidents.ts';
 /** Its time is that of the first outage, which can be later than its cause. Services can also fail without an incident. */
 const titleOf = ({ planned, to }: ToldIncident): string => {
   if (to === null) return planned ? 'Planned downtime since' : 'Incident since';
-  return planned ? 'Last planned downtime, from' : 'Last incident of virtual machines, from';
+  return planned ? 'Last planned downtime began at' : 'Last incident among virtual machines began at';
 };
 
-const extentOf = ({ vms, unavailable, services, to }: ToldIncident): string => {
-  // Services that a later fault takes down are not counted.
-  const along =
-    services.length > 0
-      ? `, and with ${vms.length === 1 ? 'it' : 'them'} ${formatQuantity(services.length, 'service')}`
-      : '';
+const extentOf = ({ vms, unavailable, to }: ToldIncident): string => {
   const back = to === null ? vms.length - unavailable.length : 0;
   const rest =
     back > 0
-      ? `; ${formatCount(unavailable.length)} of the machines ${unavailable.length === 1 ? 'is' : 'are'} still unavailable`
+      ? `; ${formatCount(unavailable.length)} of them ${unavailable.length === 1 ? 'is' : 'are'} still unavailable`
       : '';
-  return `${formatQuantity(vms.length, 'virtual machine was', 'virtual machines were')} interrupted${along}${rest}.`;
+  return `${formatQuantity(vms.length, 'virtual machine was', 'virtual machines were')} interrupted${rest}.`;
 };
 
 /** Of the machines that are still down. It says nothing of users, whose service may only have lost redundancy. */

@@ -47,8 +47,8 @@ export type MemberDown = Pick<Outage, 'planned' | 'memory'> & {
   member: MemberId;
   since: SimMs;
   because: FactId;
-  /** It was stopped as planned, but should be running again. */
-  isOverdue?: true;
+  /** Only this role of the server is known to be down. */
+  role?: ServerRole;
 };
 
 /** A machine that is `factor` times slower than at rest. `reason` completes "because …", and `pastReason` does so afterward. */

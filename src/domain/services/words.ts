@@ -6,29 +6,35 @@ import type { SimMs } from '../units.ts';
 import type { ClientKind, MemberDown, Service, Stretch } from './service.ts';
 import { isOnlyDelayed, NAME_WAITS_MS } from './sessions.ts';
 
-/** A virtual machine that still has its memory may be running, out of the reach of its users. */
-const stateWord = ({ member, planned, memory, isOverdue }: MemberDown): string =>
-  planned || memory || isOverdue || !member.startsWith('vm:') ? 'down' : 'not responding';
+const ROLE_WORDS = { directory: 'the directory service', dns: 'the DNS service' };
 
-const downText = (cause: MemberDown, nameOf: NameOf, is: string): string => {
-  const { member, planned } = cause;
-  if (member.startsWith('server:')) return `${nameOf(member)} ${is} not answering`;
-  const subject = member.startsWith('vm:') ? nameOf(member) : `the application of ${nameOf(member)}`;
-  return `${subject} ${is} ${stateWord(cause)}${planned ? ' as planned' : ''}`;
+const subjectOf = ({ member, role }: MemberDown, nameOf: NameOf): string => {
+  if (role) return `${ROLE_WORDS[role]} on ${nameOf(member)}`;
+  return member.startsWith('guestCluster:') ? `the guest cluster ${nameOf(member)}` : nameOf(member);
 };
 
-/** The first cause, as a clause that can follow "because". */
+/** Roles come last, so that none seems to be on the machines after it. */
+export const subjectsText = (causes: readonly MemberDown[], nameOf: NameOf): string =>
+  listed(causes.toSorted((a, b) => Number(!!a.role) - Number(!!b.role)).map((it) => subjectOf(it, nameOf)));
+
+/** An outage does not tell whether its machine is off, paused, hung, or running out of the reach of its users. */
+export const downText = (causes: readonly MemberDown[], nameOf: NameOf, isOver: boolean): string => {
+  const [is, are] = isOver ? ['was', 'were'] : ['is', 'are'];
+  const state = causes.every(({ planned }) => planned) ? 'down as planned' : 'unavailable';
+  return `${subjectsText(causes, nameOf)} ${causes.length > 1 ? are : is} ${state}`;
+};
+
+/** The cause of a stretch, as a clause that can follow "because". */
 export const causeText = (
   { cause, together, through, recovering }: Stretch,
   nameOf: NameOf,
   isOver = false,
 ): string => {
   if (cause.kind === 'slow') return isOver ? cause.pastReason : cause.reason;
-  const [is, are] = isOver || recovering ? ['was', 'were'] : ['is', 'are'];
-  if (cause.kind === 'absent') return `no machine of ${through.at(-1) ?? 'this service'} ${is} in operation`;
-  const down = together
-    ? `${listed(together.map(({ member }) => nameOf(member)))} ${are} ${together.every((it) => stateWord(it) === 'down') ? 'down' : 'not responding'}${together.every(({ planned }) => planned) ? ' as planned' : ''}`
-    : downText(cause, nameOf, is);
+  const isPast = isOver || recovering;
+  if (cause.kind === 'absent')
+    return `no machine of ${through.at(-1) ?? 'this service'} ${isPast ? 'was' : 'is'} in operation`;
+  const down = downText(together ?? [cause], nameOf, isPast);
   return recovering && !isOver ? `${down}, and the connection to ${through[0]} is not restored yet` : down;
 };
 
@@ -77,7 +83,7 @@ export const mostNoticed = (service: Service, stretches: readonly Stretch[], now
 export const effectText = (service: Service, stretch: Stretch, now: SimMs, isPart = false): string => {
   const { cause, lost, through, to } = stretch;
   if (cause.kind === 'slow')
-    return `Responses ${isPart ? 'at times ' : ''}take ${cause.factor.toFixed(1)} times as long as usual.`;
+    return `Responses take ${cause.factor.toFixed(1)} times as long as usual${isPart ? ' for part of the time' : ''}.`;
   const isBrief = isPause(service, stretch, now);
   if (isBrief && to <= now && (lost > 0 || through.length > 0)) return 'Requests are delayed.';
   if (lost === 0) return weakenedText(service, stretch);

@@ -9,12 +9,14 @@ import { LinkButton } from '../../ui/link-button.tsx';
 
 /** The amount is that of all downtime in a period, so the note names the period and no outage. */
 const noteOf = (cost: PeriodCost, isOpen: boolean, clock: ClockText): string => {
-  const { currency, perHour, isGrowing, from, to, recoveryMs } = cost;
+  const { total, currency, perHour, isGrowing, from, to, recoveryMs } = cost;
   const rate = amountText(perHour, currency);
   if (isGrowing) return recoveryMs > 0 ? 'services are still recovering' : `${rate} more each hour`;
-  if (perHour > 0) return `until ${clock(to)}; other trouble costs ${rate} an hour`;
-  if (isOpen) return `all downtime since ${clock(from)}`;
-  return recoveryMs > 0 ? `until services were back at ${clock(to)}` : `from ${clock(from)} to ${clock(to)}`;
+  const period = isOpen ? `since ${clock(from)}` : `from ${clock(from)} to ${clock(to)}`;
+  if (perHour > 0) return `${period}; now ${rate} an hour`;
+  if (total === 0) return `${NOT_PRICED} ${period}`;
+  if (isOpen) return `all downtime ${period}`;
+  return recoveryMs > 0 ? `${period}, including recovery` : period;
 };
 
 export function CostValue({ onOpen }: { onOpen: () => void }) {
@@ -33,9 +35,7 @@ export function CostValue({ onOpen }: { onOpen: () => void }) {
       </b>{' '}
       <small style={{ visibility: isOutdated ? 'hidden' : undefined }}>
         {cost && (hasLoss || (incident && cost.isComplete)) && (
-          <LinkButton onClick={onOpen}>
-            {hasLoss ? noteOf(cost, incident?.to === null, clock) : NOT_PRICED}
-          </LinkButton>
+          <LinkButton onClick={onOpen}>{noteOf(cost, incident?.to === null, clock)}</LinkButton>
         )}
       </small>
     </>

@@ -14,12 +14,13 @@ const PARTS = [
 export const costText = (cost: PeriodCost): string => {
   const parts = PARTS.filter(([part]) => cost[part] >= 0.5).map(([, words]) => words);
   const amount = countedText(cost.total, cost.currency, cost.isComplete);
+  const [verb, soFar] = cost.isGrowing ? ['has cost', ' so far'] : ['cost', ''];
   const recovery =
     cost.recoveryMs >= SECOND
-      ? `, including the ${formatDuration(cost.recoveryMs)} after the period in which services were still recovering`
+      ? ` That includes ${formatDuration(cost.recoveryMs)} of recovery after the period${soFar}.`
       : '';
-  return `The downtime cost ${amount}${parts.length > 0 ? ` in ${listed(parts)}` : ''}${recovery}.`;
+  return `Service downtime, whatever its cause, ${verb} ${amount}${parts.length > 0 ? ` in ${listed(parts)}` : ''}.${recovery}`;
 };
 
 export const COST_ASSUMED =
-  'The cost is an estimate from the figures under Plan, Cost, and depends on the time of day.';
+  'The cost is an estimate from the figures under Plan, Cost, and depends on the time of day. It leaves out services without a price.';

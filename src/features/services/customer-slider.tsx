@@ -44,7 +44,7 @@ function Resource({ kind, name, percent, limitPercent, givesWayAt }: Strain) {
           ? kind === 'memory'
             ? 'does not grow with customers'
             : 'never reaches its limit'
-          : `${limitPercent} % at ${roughly(givesWayAt)} customers`}
+          : `limit of ${limitPercent} % at ${roughly(givesWayAt)} customers`}
       </span>
     </li>
   );

@@ -6,11 +6,15 @@ import { capitalized } from '../../explain/service-state.tsx';
 import { formatCount, formatDuration } from '../../format/format.ts';
 import type { GridColumn } from '../../ui/grid/grid-types.ts';
 import { StatusBadge } from '../../ui/status-badge.tsx';
-import { badgeOf, isUnpriced, type ShownService } from './shown-service.ts';
+import { badgeOf, hasOnlyIndirectUsers, isUnpriced, type ShownService } from './shown-service.ts';
 
 const figure = { grow: 0, numeric: true, unsearchable: true } as const;
-const causeOf = ({ trouble, isFrozen }: ShownService): string =>
-  isFrozen ? 'Waiting for storage' : trouble ? capitalized(trouble.cause || 'hidden') : '';
+const causeOf = ({ trouble, isFrozen, isPaused }: ShownService): string => {
+  if (isFrozen) return 'Waiting for storage';
+  if (!trouble) return isPaused ? 'Disk I/O is paused' : '';
+  return `${capitalized(trouble.cause || 'hidden')}${isPaused ? '; disk I/O is paused' : ''}`;
+};
+const timeText = (ms: number): string => (ms === 0 ? 'None' : formatDuration(ms));
 
 export const serviceColumns = (currency: string): readonly GridColumn<ShownService>[] => [
   { id: 'name', title: 'Service', width: 130, narrow: 130, grow: 0, names: true, value: ({ name }) => name },
@@ -25,12 +29,23 @@ export const serviceColumns = (currency: string): readonly GridColumn<ShownServi
     render: (service) => <StatusBadge {...badgeOf(service)} />,
   },
   {
+    id: 'cause',
+    title: 'Present Cause',
+    width: 156,
+    value: causeOf,
+    render: (service) => (
+      <span className="services-cause" title={causeOf(service)} data-may-cut>
+        {causeOf(service)}
+      </span>
+    ),
+  },
+  {
     id: 'users',
     title: 'Users',
-    width: 64,
+    width: 72,
     hint: 'At this time of day',
     value: ({ sessions }) => sessions,
-    text: ({ sessions }) => formatCount(sessions),
+    text: (service) => (hasOnlyIndirectUsers(service) ? 'Indirect' : formatCount(service.sessions)),
     ...figure,
   },
   {
@@ -49,24 +64,23 @@ export const serviceColumns = (currency: string): readonly GridColumn<ShownServi
     ...figure,
   },
   {
-    id: 'cause',
-    title: 'First Cause',
-    width: 156,
-    value: causeOf,
-    render: (service) => (
-      <span className="services-cause" title={causeOf(service)} data-may-cut>
-        {causeOf(service)}
-      </span>
-    ),
-  },
-  {
     id: 'downtime',
-    title: 'Downtime',
-    width: 100,
+    title: 'Total Downtime',
+    width: 124,
     optional: 1,
     hint: 'How long it has been Unavailable in total',
     value: ({ unavailableMs }) => unavailableMs,
-    text: ({ unavailableMs }) => (unavailableMs === 0 ? '' : formatDuration(unavailableMs)),
+    text: ({ unavailableMs }) => timeText(unavailableMs),
+    ...figure,
+  },
+  {
+    id: 'partial',
+    title: 'Partly Down or Slow',
+    width: 152,
+    optional: 3,
+    hint: 'How long it has been down for some of its users, or slow, in total',
+    value: ({ partialMs }) => partialMs,
+    text: ({ partialMs }) => timeText(partialMs),
     ...figure,
   },
   {

@@ -7,6 +7,7 @@ import { dependenciesOf } from '../../domain/services/order.ts';
 import type { MemberId, Need } from '../../domain/services/service.ts';
 import { serviceSentence, type ServiceStatus } from '../../domain/services/status.ts';
 import { lengthText } from '../../domain/services/length-text.ts';
+import { HOUR } from '../../domain/units.ts';
 import { capitalized } from '../../explain/service-state.tsx';
 import { formatCount, formatDuration } from '../../format/format.ts';
 import { isFrozenIn } from '../../store/blocked.ts';
@@ -18,7 +19,7 @@ import { PlainTable } from '../../ui/plain-table.tsx';
 import { PropertyColumns, PropertyList } from '../../ui/property-list.tsx';
 import { Tabs } from '../../ui/tabs.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
-import { isUnpriced, type ShownService } from './shown-service.ts';
+import { hasOnlyIndirectUsers, isUnpriced, type ShownService } from './shown-service.ts';
 
 type DetailsProps = Pick<ViewProps, 'tab' | 'onTab' | 'onSelect' | 'goTo'> & {
   service: ShownService;
@@ -65,18 +66,18 @@ const costsOf = (service: ServiceStatus, all: readonly ServiceStatus[], currency
   if (isUnpriced(service))
     return [{ name: 'Total cost', value: 'no price: the service is set to lose no work and no sales' }];
   const total = !isComplete && cost === 0 ? 'none known' : countedText(cost, currency, isComplete);
-  const stopsOthers = all.some(({ needs }) => needs.some((it) => it.service === name && it.holdsMs === 0));
+  const stopsOthers = all.some(({ needs }) => needs.some((it) => it.service === name && it.holdsMs < HOUR));
   return [
     {
       name: 'An hour down',
-      value: `${amountText(stakePerHour, currency)} at this time${stopsOthers ? ', including the services that stop with it' : ''}`,
+      value: `${amountText(stakePerHour, currency)} at this time${stopsOthers ? ', including the services that stop within that hour' : ''}`,
     },
     {
       name: 'Total cost',
       value:
         countedUnder.length > 0
           ? `counted under ${listed(countedUnder)}`
-          : `${total}${stopsOthers ? ' for this service alone' : ''}${isComplete ? '' : ' (older slowness or outages may be missing)'}`,
+          : `${total}${stopsOthers ? ' for this service alone' : ''}${isComplete ? '' : ' (not all earlier trouble can still be calculated)'}`,
     },
   ];
 };
@@ -111,7 +112,9 @@ function Overview({ service, all, currency, onSelect, goTo }: DetailsProps) {
               : [{ name: state, value: since === null ? 'since the start' : `since ${clock(since)}` }]),
             {
               name: 'Users',
-              value: `${formatCount(service.sessions)} now, ${formatCount(service.users)} at the peak`,
+              value: hasOnlyIndirectUsers(service)
+                ? 'those of the services that need it'
+                : `${formatCount(service.sessions)} now, ${formatCount(service.users)} at the peak`,
             },
             ...costsOf(service, all, currency),
           ]}
@@ -145,7 +148,20 @@ function Overview({ service, all, currency, onSelect, goTo }: DetailsProps) {
               ),
             },
             ...(uses.length > 0 ? [{ name: 'Uses', value: inLine(uses.map(link)) }] : []),
-            { name: 'Needed by', value: inLine(dependents.map((other) => link(other.name))) },
+            {
+              name: 'Needed by',
+              value: inLine(
+                dependents.map((other) => {
+                  const need = other.needs.find((it) => it.service === name);
+                  return (
+                    <Fragment key={other.name}>
+                      {link(other.name)}
+                      {need ? holdsText(need) : ' (only uses it)'}
+                    </Fragment>
+                  );
+                }),
+              ),
+            },
           ]}
         />
       </PropertyColumns>

@@ -1,9 +1,9 @@
 /** What users get from the datacenter: each service with its state, and how they depend on each other. */
-import { useMemo, useState, type CSSProperties, type ReactNode } from 'react';
+import { useMemo, useState, type CSSProperties } from 'react';
 import { useOrder } from '../../client/order.tsx';
 import { useServices } from '../../client/services.ts';
 import type { ServiceStatus } from '../../domain/services/status.ts';
-import { frozenServices } from '../../store/frozen-services.ts';
+import { briefPausesIn } from '../../store/disk-waits.ts';
 import { useDatacenter, useStore } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
 import type { Action } from '../../ui/action.ts';
@@ -22,22 +22,23 @@ import { DependencyGraph } from './dependency-graph.tsx';
 import { serviceColumns } from './service-columns.tsx';
 import { ServiceDetails } from './service-details.tsx';
 import { ServiceDialog } from './service-dialog.tsx';
+import { shownServices } from './shown-service.ts';
 import './services.css';
 
 const NONE: readonly ServiceStatus[] = [];
 const rowId = ({ name }: ServiceStatus): string => name;
 
-/** `incident` tells the incident of the Overview. */
-export function ServicesView({ incident, ...props }: ViewProps & { incident?: ReactNode }) {
+export function ServicesView(props: ViewProps) {
   const { selected, onSelect, query, onQuery, goTo } = props;
   const { data, error, refetch } = useServices(useDatacenter((state) => state));
   const { items: statuses = NONE, currency = '' } = data ?? {};
   const diagnosis = useDatacenter((state) => state.diagnosis);
   const { tables } = useStore().getState();
-  const items = useMemo(() => {
-    const frozen = frozenServices(statuses, { diagnosis, tables });
-    return statuses.map((it) => ({ ...it, isFrozen: frozen.has(it.name) }));
-  }, [statuses, diagnosis, tables]);
+  const pauses = useDatacenter(briefPausesIn);
+  const items = useMemo(
+    () => shownServices(statuses, { diagnosis, tables }, pauses > 0),
+    [statuses, diagnosis, tables, pauses],
+  );
   const columns = useMemo(() => serviceColumns(currency), [currency]);
   const memory = useGridMemory('services', columns);
   const selection = useOneSelected(selected, onSelect);
@@ -109,7 +110,10 @@ export function ServicesView({ incident, ...props }: ViewProps & { incident?: Re
         }
         main={
           <div className="services-page">
-            {incident}
+            <p className="services-note ui-muted">
+              Totals cover all outages since the start. Services share users and sales, so several that are
+              down together cost less than the sum of each alone.
+            </p>
             <div className="services" style={{ '--services': Math.max(items.length, 5) } as CSSProperties}>
               {customers && <CustomerSlider customers={customers} readOnly={readOnly} />}
               <div className="services-grid">

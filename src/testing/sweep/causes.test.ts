@@ -96,7 +96,7 @@ describe('the causes and services of an incident', () => {
     const engine = after('fuel-company', (it) => [{ kind: 'appCrash', vm: vmNamed(it, 'VM-DC01') }]);
     expect(answer(engine, 'services', {}).items.find(({ name }) => name === 'Directory')).toMatchObject({
       state: 'Degraded',
-      trouble: { cause: 'VM-DC01 is not responding' },
+      trouble: { cause: 'VM-DC01 is unavailable' },
     });
   });
 

@@ -6,6 +6,7 @@ import { createEngine, type Engine } from '../../engine/engine.ts';
 import { diceOf } from '../../engine/testing/dice.ts';
 import { accepted, kill, vmNamed } from '../../engine/testing/run.ts';
 import { consoleOf, openDatacenter } from '../../explain/testing/datacenter.ts';
+import { shownServices } from '../../features/services/shown-service.ts';
 import { frozenServices } from '../../store/frozen-services.ts';
 import { productDatacenter } from '../product-datacenters.ts';
 import { referenceAt } from '../reference.ts';
@@ -35,7 +36,7 @@ describe('the outage of a service', () => {
     const engine = played(['turnOffVm', 'VM-WEB01', MINUTE], ['pauseVm', 'VM-SQL02', 30 * SECOND]);
     expect(told(engine, 'Web shop')).toMatchObject({
       length: 'Unavailable for 30 s so far, degraded for 1 min',
-      cause: 'VM-WEB01 was down as planned, and then VM-SQL02 was down as planned',
+      cause: 'VM-WEB01 is down as planned, and now VM-SQL02 is down as planned',
       notice: 'Pages fail to load. Sessions lost: 21 of 62.',
     });
   });
@@ -66,7 +67,7 @@ describe('the outage of a service', () => {
       MINUTE,
     ]);
     expect(told(engine, 'Web shop').cause).toBe(
-      'VM-SQL02 was down as planned; VM-WEB01, VM-WEB02 and VM-WEB03 were down as planned too',
+      'VM-SQL02 was down as planned; VM-WEB01, VM-WEB02 and VM-WEB03 were down as planned',
     );
   });
 
@@ -80,7 +81,9 @@ describe('the outage of a service', () => {
       notice: 'Redundancy is reduced. DC1 still responds as a domain controller outside the clusters.',
     });
     const back = played(...down, ['resumeVm', 'VM-DC01', 0], ['resumeVm', 'VM-DC02', MINUTE]);
-    expect(told(back, 'Directory').cause).toBe('VM-DC02 and VM-DC01 were down as planned');
+    expect(told(back, 'Directory').cause).toBe(
+      'VM-DC02 was down as planned, and later also VM-DC01 was down as planned',
+    );
   });
 
   it.each(['Order database', 'Order processing', 'Intranet'])(
@@ -235,7 +238,7 @@ it('given a database that is back later than the servers that need it, then thei
     ['resumeVm', 'VM-SQL01', 2 * MINUTE],
   );
   expect(told(engine, 'Intranet').cause).toBe(
-    'VM-SP01 was down as planned; VM-SQL01 was down as planned too, and the service had to reconnect to Order database',
+    'VM-SP01 was down as planned; VM-SQL01 was down as planned, and the service had to reconnect to Order database',
   );
 });
 
@@ -246,7 +249,66 @@ it('given machines that a restart of their host leaves off, then they are down a
   after(MINUTE);
   expect(told(engine, 'Printing').cause).toBe('ESX-PRINT is down as planned');
   after(20 * MINUTE);
-  expect(told(engine, 'Printing')).toMatchObject({ cause: 'ESX-PRINT is down', planned: false });
+  expect(told(engine, 'Printing')).toMatchObject({ cause: 'ESX-PRINT is unavailable', planned: false });
+});
+
+it('given a web server that restarts while its database is paused, then the row names it beside its lost sessions', () => {
+  const engine = played(
+    ['pauseVm', 'VM-SQL02', 0],
+    ['turnOffVm', 'VM-WEB01', SECOND],
+    ['startVm', 'VM-WEB01', 5 * MINUTE],
+  );
+  expect(told(engine, 'Web shop').cause).toBe('VM-SQL02 is down as planned; VM-WEB01 was down as planned');
+});
+
+it.each([
+  [MINUTE, 'VM-DC01 is down as planned, and for a time VM-DC02 was down as planned'],
+  [0, 'VM-DC01 and VM-DC02 were down as planned (VM-DC01 still is)'],
+])('given two machines that stop %d ms apart, when one is back, then the row tells which', (ms, cause) => {
+  const engine = played(
+    ['pauseVm', 'VM-DC01', ms],
+    ['pauseVm', 'VM-DC02', MINUTE],
+    ['resumeVm', 'VM-DC02', MINUTE],
+  );
+  expect(told(engine, 'Directory').cause).toBe(cause);
+});
+
+const statusOf = (engine: Engine, service: string) =>
+  answer(engine, 'services', {}).items.find(({ name }) => name === service)!;
+
+it('given a proxy that holds for 20 minutes without DNS, then an hour without DNS costs 40 minutes of it', () => {
+  const engine = referenceAt();
+  expect(statusOf(engine, 'DNS').stakePerHour).toBeCloseTo(
+    (statusOf(engine, 'Web proxy').stakePerHour * 40) / 60,
+  );
+});
+
+it('given one of several terminal servers paused for a minute, then the service was partly down for that long', () => {
+  const engine = createEngine(productDatacenter('fuel-company'));
+  accepted(engine, 'pauseVm', { vm: vmNamed(engine, 'VM-TS01') });
+  engine.runUntil(MINUTE);
+  expect(statusOf(engine, 'Terminal Services')).toMatchObject({ unavailableMs: 0, partialMs: MINUTE });
+});
+
+it('given running machines without their network, then no cause calls them down', () => {
+  const engine = referenceAt();
+  const { id } = Object.values(engine.world.networks).find(({ name }) => name === 'VM traffic')!;
+  accepted(engine, 'injectFault', { fault: { kind: 'networkDown', network: id } });
+  engine.runUntil(MINUTE);
+  expect(statusOf(engine, 'Files').trouble!.cause).toBe('VM-FS01 is unavailable');
+});
+
+it('given a lost owner of a shared volume, then the services that wait for it are paused, and not frozen', () => {
+  const engine = createEngine(productDatacenter('three-nodes'));
+  kill(engine, 'HVNODE02');
+  engine.runUntil(10 * SECOND);
+  const shown = shownServices(answer(engine, 'services', {}).items, consoleOf(engine).state(), true);
+  expect(shown.filter((it) => it.isPaused).map(({ name }) => name)).toEqual([
+    'Mail',
+    'Files',
+    'Order processing',
+  ]);
+  expect(shown.filter((it) => it.isFrozen)).toEqual([]);
 });
 
 it('given random histories, then the report and Why? tell services as they were', () => {

@@ -68,7 +68,7 @@ const ofNames = (
   const namedIn = (text = '') => during.filter(({ name }) => text.split(/,? /).includes(name));
   const [first, later] = told.cause
     .split('; ')[0]
-    .split(', and then ')
+    .split(/, and (?:then|now|later also|for a time) /)
     .map((text) => namedIn(text));
   const own = new Set(namedIn(told.cause).flatMap(({ vm }) => (machines.includes(vm) ? vm : [])));
   // Only virtual machines have outages to count by.
@@ -84,6 +84,15 @@ const ofNames = (
   const begin = Math.min(...[...first, ...roles].map(({ from }) => from));
   return {
     'share of users': !isOwn || percent <= Math.ceil((100 * (own.size + unnamed)) / inOperation),
+    'own machines of a service':
+      unnamed > 0 ||
+      during.every(
+        ({ vm, name, from, to }) =>
+          !machines.includes(vm) ||
+          (to ?? now) <= Math.max(from, told.from) ||
+          from >= (told.to ?? now) ||
+          told.cause.includes(name),
+      ),
     'order of causes':
       first.length === 0 ||
       (later ?? []).every(({ vm }) => during.some((it) => it.vm === vm && it.from > begin)),
@@ -126,7 +135,7 @@ const ofOutage = (trace: Trace, told: ServiceOutage): string[] => {
       'tense of a cause':
         told.to !== null ||
         !within.every(({ cause, recovering }) => cause === first && cause.kind === 'down' && !recovering) ||
-        !/^\S+ was (down|not responding)$/.test(told.cause),
+        !/^\S+ was (unavailable|down as planned)$/.test(told.cause),
       'server that responds': !told.notice.includes(' still respond') || told.unavailableMs === 0,
       'sessions of a service': ofSessions(trace, told),
       'pause of a service':

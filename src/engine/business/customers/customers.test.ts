@@ -95,7 +95,7 @@ describe('given the software company', () => {
     const { strains, sentence } = atOnce(growthOutlook(engine.world, { count: 7_200 }))!;
     expect(strains[0].givesWayAt! / ((7_200 * (4_000 - 761)) / 3_906)).toBeCloseTo(1, 2);
     expect(sentence).toMatch(
-      /^The array PS-GROUP gives way first, .* the busiest hour needs 93 % of the capacity/,
+      /^The array PS-GROUP gives way first, .* the busiest hour needs 93 % of its capacity/,
     );
     expect(strains.at(-1)).toMatchObject({ kind: 'memory', givesWayAt: null });
   });

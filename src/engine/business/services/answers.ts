@@ -11,7 +11,7 @@ import {
   stretchesWithout,
   type Evidence,
 } from '../../../domain/services/stretches.ts';
-import { MINUTE } from '../../../domain/units.ts';
+import { HOUR } from '../../../domain/units.ts';
 import { mapInSlices, type Sliced } from '../../../domain/slices.ts';
 import type { ServiceQueries } from '../../../protocol/services.ts';
 import type { World } from '../../kernel/world.ts';
@@ -21,14 +21,18 @@ import { presentServices, servicesIn } from './defined.ts';
 import { lengthOf, outagesThrough, runsIn, serviceOutages, serviceTroubles, toldOf } from './outages.ts';
 import { expectedStretches } from './states.ts';
 
-/** The rate at the start of an outage of one service, with the services that stop at once. */
+/** An hour without one service at the present rates. Each service that needs it counts from when it stops. */
 const stakePerHour = (world: World, services: readonly Service[], { name }: Service): number => {
   const alone = services.map((it): Service => ({ ...it, machines: [it.name === name ? 'vm:0' : 'vm:1'] }));
-  const lost = stretchesWithout(alone, (member) => member === 'vm:0', MINUTE).filter(
-    ({ from }) => from === 0,
-  );
+  const lost = stretchesWithout(alone, (member) => member === 'vm:0', HOUR).filter(({ from }) => from < HOUR);
   const money = moneyIn(world);
-  return rateAt(lost.map(stakesOf(services, money)), money, world.datacenter.startsAt, world.now);
+  const stakeOf = stakesOf(services, money);
+  const turns = [...new Set(lost.map(({ from }) => from))].sort((a, b) => a - b);
+  return turns.reduce((sum, at, i) => {
+    const stakes = lost.filter(({ from, to }) => from <= at && at < to).map(stakeOf);
+    const share = ((turns[i + 1] ?? HOUR) - at) / HOUR;
+    return sum + share * rateAt(stakes, money, world.datacenter.startsAt, world.now);
+  }, 0);
 };
 
 const stateOf = (world: World, service: Service, own: readonly Stretch[], evidence: Evidence) => {
@@ -61,6 +65,10 @@ function* statuses(world: World): Sliced<ServiceQueries['services']['answer']> {
       sessions: sessionsAt(service, datacenter.startsAt, now),
       down: service.machines.filter((id) => evidence.downsOf(id, service).some(({ to }) => to > now)),
       unavailableMs: lengthOf(world, own.filter(isUnavailable)),
+      partialMs: lengthOf(
+        world,
+        own.filter((it) => !isUnavailable(it) && it.lost > 0),
+      ),
       cost: costs.get(service.name) ?? 0,
       isComplete: knownFrom === 0,
       stakePerHour: stakePerHour(world, services, service),

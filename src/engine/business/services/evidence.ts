@@ -14,7 +14,7 @@ import { OUTAGES_LISTED } from '../../kernel/outages.ts';
 import { lifeIn } from './defined.ts';
 import { readAll } from '../../kernel/small-tables.ts';
 
-type Known = Omit<Outage, 'endedBy'> & { role?: ServerRole; isOverdue?: true };
+type Known = Omit<Outage, 'endedBy'> & { role?: ServerRole };
 type Noted = Down & { role: ServerRole | undefined };
 
 /** Otherwise its application starts again, on the same node or another. */
@@ -56,7 +56,7 @@ export const forgottenUntil = ({ outages }: ReadWorld, services: readonly Servic
 /** Outages that ended before `since` are left out. */
 export const evidenceIn = (world: ReadWorld, since: SimMs): Evidence => {
   const downs = new Map<MemberId, Noted[]>();
-  const note = (member: MemberId, { from, to, planned, memory, because, role, isOverdue }: Known) => {
+  const note = (member: MemberId, { from, to, planned, memory, because, role }: Known) => {
     const cause = {
       kind: 'down' as const,
       member,
@@ -64,7 +64,7 @@ export const evidenceIn = (world: ReadWorld, since: SimMs): Evidence => {
       because,
       planned,
       ...(memory && { memory }),
-      ...(isOverdue && { isOverdue }),
+      ...(role && { role }),
     };
     if (!downs.has(member)) downs.set(member, []);
     downs.get(member)!.push({ from, to: to ?? Infinity, cause, role });
@@ -75,7 +75,7 @@ export const evidenceIn = (world: ReadWorld, since: SimMs): Evidence => {
   for (const vm of readAll(world.vms)) {
     if (!vm.outage) continue;
     const isOverdue = vm.outage.planned && (waitsForCluster(world, vm) || isLeftOff(world, vm));
-    note(vm.id, isOverdue ? { ...vm.outage, planned: false, isOverdue } : vm.outage);
+    note(vm.id, isOverdue ? { ...vm.outage, planned: false } : vm.outage);
   }
   for (const cluster of Object.values(world.guestClusters))
     if (cluster.outage)

@@ -1,7 +1,8 @@
 /** The outages of services in words: those in progress, those of a period, and those that one machine caused. */
 import { sentences } from '../../../domain/diagnosis/wording.ts';
 import type { VmId } from '../../../domain/ids.ts';
-import type { FirstCause, Service, Stretch } from '../../../domain/services/service.ts';
+import type { Service, Stretch } from '../../../domain/services/service.ts';
+import { causesOf, causesText } from '../../../domain/services/causes-text.ts';
 import { brokenIn, sessionsAt } from '../../../domain/services/sessions.ts';
 import type { ServiceOutage, ServiceTroubles, Told } from '../../../domain/services/status.ts';
 import { isUnavailable, recoveryMs, runsOf } from '../../../domain/services/stretches.ts';
@@ -15,7 +16,7 @@ import {
   respondingText,
   sessionsText,
 } from '../../../domain/services/words.ts';
-import { MINUTE, SECOND, type SimMs } from '../../../domain/units.ts';
+import { MINUTE, type SimMs } from '../../../domain/units.ts';
 import { mapInSlices, type Sliced } from '../../../domain/slices.ts';
 import type { World } from '../../kernel/world.ts';
 import { nameIn } from '../../checks/names.ts';
@@ -93,8 +94,6 @@ const noticeOf = (
 };
 
 const memberOf = ({ cause }: Stretch) => ('member' in cause ? cause.member : null);
-const causesOf = ({ cause, together }: Stretch): FirstCause[] => together ?? [cause];
-const keyOf = (cause: FirstCause): string => `${cause.kind} ${'member' in cause ? cause.member : ''}`;
 const isPlanned = (stretch: Stretch): boolean =>
   causesOf(stretch).every((it) => it.kind === 'down' && it.planned);
 
@@ -135,60 +134,6 @@ export function* serviceTroubles(world: World): Sliced<ServiceTroubles> {
 export const lengthOf = ({ now }: World, stretches: readonly Stretch[]): SimMs =>
   stretches.reduce((sum, { from, to }) => sum + Math.min(to, now) - from, 0);
 
-const isAmong = (causes: readonly FirstCause[], cause: FirstCause): boolean =>
-  causes.some((it) => keyOf(it) === keyOf(cause));
-
-/** Its own machines, if the last of them to go down left none. A stretch may name only what the service needs. */
-const allOwnDown = ({ downs, members }: Run): FirstCause[] => {
-  const last = downs.reduce((at, { from }) => Math.max(at, from), 0);
-  const causes = downs.filter(({ to }) => to > last).map(({ cause }) => cause);
-  return new Set(causes.map(keyOf)).size >= members ? causes.toReversed() : [];
-};
-
-/** What kept a service Unavailable besides the causes that are `named`, after a semicolon. */
-const restText = (world: World, run: Run, named: readonly FirstCause[]): string => {
-  const lost = run.stretches.filter(isUnavailable);
-  if (lost.length === 0) return '';
-  const seen = new Set(named.map(keyOf));
-  const more = [...lost.flatMap(causesOf), ...allOwnDown(run)]
-    .filter((it) => it.kind === 'down')
-    .filter((it) => !seen.has(keyOf(it)) && seen.add(keyOf(it)));
-  const awaited = lost.findLast(({ recovering }) => recovering)?.through[0];
-  const rest = [
-    more.length > 0 &&
-      `${causeText({ ...lost[0], cause: more[0], together: more.length > 1 ? more : undefined }, nameIn(world), true)} too`,
-    awaited && `the service had to reconnect to ${awaited}`,
-  ].filter(Boolean);
-  return rest.length > 0 ? `; ${rest.join(', and ')}` : '';
-};
-
-/** What began the outage, and then what made it worse, if that is something else. If all of that lasts, the present cause. */
-const causesText = (world: World, run: Run, worst: Stretch): string => {
-  const { stretches } = run;
-  // The length of an outage leaves out less than a second of slowness, too.
-  const first =
-    stretches.find(({ cause, from, to }) => cause.kind !== 'slow' || to - from >= SECOND) ?? worst;
-  // While only redundancy is lost, each further machine that is down makes it worse.
-  const noticed =
-    worst.lost > 0 ? worst : stretches.reduce((a, b) => (causesOf(b).length > causesOf(a).length ? b : a));
-  const [before, last] = [causesOf(first), stretches.at(-1)!];
-  const others = causesOf(noticed).filter((it) => !isAmong(before, it));
-  if (last.to > world.now && [...before, ...others].every((it) => isAmong(causesOf(last), it)))
-    return causeText(last, nameIn(world));
-  const rest = restText(world, run, [...before, ...others]);
-  if (others.length === 0) return causeText(first, nameIn(world), true) + rest;
-  // They were down at the same time, not in turn.
-  if (before.every((it) => isAmong(causesOf(noticed), it)))
-    return causeText(noticed, nameIn(world), true) + rest;
-  const together = others.length > 1 ? others.filter((it) => it.kind === 'down') : undefined;
-  const isLater = others.every(({ since }) => before.every((old) => old.since < since));
-  return (
-    [first, { ...noticed, cause: others[0], together }]
-      .map((it) => causeText(it, nameIn(world), true))
-      .join(isLater ? ', and then ' : ', and ') + rest
-  );
-};
-
 /** The part of a run that lies in a period. What users notice follows from the uncut stretches. */
 const outageOf = (world: World, whole: Run, period: Span): ServiceOutage => {
   const stretches = whole.stretches.filter((it) => overlaps(it, period));
@@ -206,7 +151,7 @@ const outageOf = (world: World, whole: Run, period: Span): ServiceOutage => {
   return {
     name: run.service.name,
     state: stretches.some(isUnavailable) ? 'Unavailable' : 'Degraded',
-    cause: causesText(world, run, noticed),
+    cause: causesText(run, noticed, world.now, nameIn(world)),
     member: memberOf(stretches[0]),
     planned: stretches.every(isPlanned),
     ...noticeOf(world, run, noticed, { told: stretches, from }),

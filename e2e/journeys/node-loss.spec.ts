@@ -75,7 +75,7 @@ test('given four nodes and a witness, when they are killed one by one, then VMs 
       /^Restore power to HVNODE03/,
     ]);
     const promise = plan.getByText(
-      /^One node is enough: HVNODE\d+\. All 16 virtual machines will be back within \d+\smin\. Protection will be restored/,
+      /^Of the nodes without power, HVNODE\d+ is enough\. All 16 virtual machines will be back within \d+\smin\. Protection will be restored/,
     );
     const minutes = Number(/(\d+)\smin/.exec(await promise.innerText())![1]);
     await lab.ordered(() =>

@@ -194,6 +194,8 @@ const textOf = (steps: readonly AnyStep[], words: Names, isAgain: boolean): stri
       return `Extend ${nameOf(step.args.lun)} to ${formatMB(step.args.sizeMB)}`;
     case 'failOverVm':
       return `Fail over to ${replicaName(idsIn(steps, 'vm') as VmId[], words)}`;
+    case 'turnOffReplica':
+      return `Turn off the former ${steps.length > 1 ? 'primaries' : 'primary'} of ${machinesText(idsIn(steps, 'vm') as VmId[], words)}`;
     case 'expandReplica':
       return `Expand ${replicaName(idsIn(steps, 'vm') as VmId[], words)}`;
     case 'resyncVmReplication':
@@ -239,16 +241,18 @@ export const lostIn = ({ lost }: Pick<RecoveryPlan, 'lost'>): VmId[] =>
 export const leftDownIn = (plan: RecoveryPlan): VmId[] => [...lostIn(plan), ...plan.undecided];
 
 const backText = (plan: WholePlan, words: Words): string => {
-  const { awaited, steps, at, backAt } = plan;
+  const { awaited, steps, at, servedAt, protection } = plan;
   const unnoticed = new Set(plan.unnoticed);
   const [interrupted, back] = [plan.interrupted, plan.back].map((vms) =>
     vms.filter((vm) => !unnoticed.has(vm)),
   );
-  const when = `${steps.length === 0 && !plan.protection.quickens ? 'automatically ' : ''}within ${aboutText(backAt - at)}`;
+  const within = `within ${aboutText((servedAt > at ? servedAt : plan.backAt) - at)}`;
+  const anyway =
+    protection.steps.length > 0 ? `${within}, with or without the plan` : `automatically ${within}`;
+  const when = steps.length > 0 || protection.quickens ? within : anyway;
   const later = machinesText(interrupted, words);
   if (awaited.length === 0) {
-    const anyway = steps.length === 0 && plan.protection.steps.length > 0 ? 'With or without the plan, ' : '';
-    if (interrupted.length > 0) return `${anyway}${later} will be interrupted, and be back ${when}.`;
+    if (interrupted.length > 0) return `${later} will be interrupted, and be back ${when}.`;
     return back.length === 0 ? '' : `${machinesText(back, words)} will be back ${when}.`;
   }
   const isAll = awaited.length === back.length && leftDownIn(plan).length + plan.keptDown.length === 0;
@@ -268,11 +272,10 @@ const enoughText = ({ steps, leftAlone, lacksCluster, protection }: WholePlan, w
   const restored = steps.flatMap(({ fault }) => (fault?.kind === 'nodePowerLoss' ? fault.host : []));
   const isOnlyPower = steps.every(({ name }) => name !== 'startHost' && name !== 'startClusterService');
   if (!lacksCluster || !isOnlyPower || restored.length === 0 || !others.some(isPower)) return '';
-  if (steps.length === 1) return `One node is enough: ${namesOf(restored, words)}.`;
-  return `Of the nodes without power, the virtual machines need only ${namesOf(restored, words)}.`;
+  return `Of the nodes without power, ${namesOf(restored, words)} ${verbsFor(restored.length, {}).is} enough.`;
 };
 
-const leftAloneText = (plan: WholePlan): string => {
+const leftAloneText = (plan: WholePlan, words: Words): string => {
   const { steps, leftAlone, keptDown, protection } = plan;
   // The plan does not look at services, so it cannot say that a fault is harmless.
   const isNamed = protection.left.some(({ repairs }) => repairs.length > 0);
@@ -281,9 +284,8 @@ const leftAloneText = (plan: WholePlan): string => {
   return sentences(
     isTold &&
       `The plan does not repair the other ${leftAlone.length === 1 ? 'fault' : `${leftAlone.length} faults`}.`,
-    steps.length > 0 &&
-      keptDown.length > 0 &&
-      'The plan has no step for virtual machines that were stopped on purpose.',
+    keptDown.length > 0 &&
+      `The plan has no step for ${machinesText(keptDown, words)}, which ${verbsFor(keptDown.length, { isPast: true }).is} stopped on purpose.`,
   );
 };
 
@@ -334,7 +336,10 @@ const chosenAmong = (intended: readonly Warning[], steps: readonly AnyStep[]): r
   const isResumed = (it: Warning) =>
     'host' in it && steps.some((step) => step.name === 'resumeNode' && step.args.host === it.host);
   const chosen = intended.filter((it) => !isResumed(it) && (it.kind !== 'replica' || it.why !== 'firstCopy'));
-  const own = chosen.filter(({ kind }) => kind !== 'pool');
+  // Only the pause was chosen, not that the drain failed.
+  const own = chosen
+    .filter(({ kind }) => kind !== 'pool')
+    .map((it): Warning => (it.kind === 'drainFailed' ? { ...it, kind: 'paused' } : it));
   return own.length > 0 ? own : chosen;
 };
 
@@ -352,9 +357,8 @@ const protectionText = ({ at, backAt, steps, leftAlone, protection }: WholePlan,
   return sentences(
     restores &&
       left.length + leftAlone.length === 0 &&
-      (isNearThreshold
-        ? 'Afterward, at least one role will be at or near its failover threshold.'
-        : `Protection will be restored${hasSteps ? '' : ' automatically'} ${mendedAt === at ? 'at once' : `within ${aboutText(Math.max(mendedAt, backAt) - at)}`}${endsWithReplicas ? ', when the health of all replicas is Normal' : ''}.`),
+      !isNearThreshold &&
+      `Protection will be restored${hasSteps ? '' : ' automatically'} ${mendedAt === at ? 'at once' : `within ${aboutText(Math.max(mendedAt, backAt) - at)}`}${endsWithReplicas ? ', when the health of all replicas is Normal' : ''}.`,
     disturbed.length > 0 &&
       `Along the way, ${machinesText(disturbed, words)} will be unavailable for a while.`,
     ...witnesses.map(
@@ -366,8 +370,7 @@ const protectionText = ({ at, backAt, steps, leftAlone, protection }: WholePlan,
       lasting,
       words,
     ),
-    (hasSteps || restores) &&
-      leftText('The plan does not undo what was done on purpose', chosenAmong(intended, steps), words),
+    hasSteps && leftText('The plan does not change this', chosenAmong(intended, steps), words),
   );
 };
 
@@ -396,8 +399,6 @@ export const outlookText = (plan: WholePlan, words: Words): string => {
       enoughText(plan, words),
       ...(plan.awaited.length > 0 ? [back, staying, lost] : [lost, back, staying]),
     ) ||
-    (plan.keptDown.length > 0
-      ? 'No virtual machine is waiting for a repair: those that are down were stopped on purpose.'
-      : 'No virtual machine is waiting for a repair.');
-  return sentences(ofMachines, protectionText(plan, words), leftAloneText(plan));
+    (plan.keptDown.length === 0 && 'No virtual machine is waiting for a repair.');
+  return sentences(ofMachines, protectionText(plan, words), leftAloneText(plan, words));
 };

@@ -52,7 +52,9 @@ export type RecoveryPlan = {
   /** The virtual machines that are down, or about to go down, and are available again at `backAt`. */
   back: VmId[];
   backAt: SimMs;
-  /** Of those, the ones that are down now although nobody wanted that, and the ones that are still available. */
+  /** When the last outage ends. Between then and `backAt`, virtual machines only pause for live migrations. */
+  servedAt: SimMs;
+  /** Of those in `back`, the ones that are down now although nobody wanted that, and the ones that are still available. */
   awaited: VmId[];
   interrupted: VmId[];
   /** Those of `interrupted` that only pause for a live migration, which the texts leave out. */

@@ -3,7 +3,7 @@ import { leftDownIn } from '../../domain/diagnosis/plan-text.ts';
 import type { VmId } from '../../domain/ids.ts';
 import { risksData } from '../../domain/outages/recovery-plan.ts';
 import type { ScenarioOrder } from '../../domain/scenario.ts';
-import { MINUTE, type SimMs } from '../../domain/units.ts';
+import { MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
 import { isServing } from '../../domain/machines/vm-status.ts';
 import { atOnce } from '../../domain/slices.ts';
 import type { Engine } from '../engine.ts';
@@ -32,6 +32,19 @@ const carriedOut = (history: History, orders: readonly ScenarioOrder[], by: SimM
     for (const vm of downIn(engine)) down.add(vm);
   }
   return { refused, down };
+};
+
+/** The virtual machines that are down at `at`, and for longer than the pause of a live migration. */
+const waitingAt = (history: History, orders: readonly ScenarioOrder[], at: SimMs): VmId[] => {
+  const engine = replayed(history);
+  for (const order of orders.filter((it) => it.at <= at)) {
+    engine.runUntil(order.at);
+    giveOrder(engine, order);
+  }
+  engine.runUntil(at);
+  const down = downIn(engine);
+  engine.runUntil(at + 5 * SECOND);
+  return downIn(engine).filter((vm) => down.includes(vm));
 };
 
 /** The virtual machines that are available after everything was healed, and each was started from time to time. */
@@ -73,6 +86,10 @@ export const checkPlan = (history: History): { wrong: string[]; kinds: string[] 
   const counted = (down: ReadonlySet<VmId>) => [...down].filter((vm) => !leftAlone.includes(vm));
   const { refused, down } = carriedOut(history, orders, plan.backAt);
   const broken = [...plan.back, ...plan.spared].filter((vm) => down.has(vm));
+  const late =
+    plan.servedAt < plan.backAt
+      ? waitingAt(history, orders, plan.servedAt).filter((vm) => plan.back.includes(vm))
+      : [];
   const unnamed = downIn(history.engine).filter((vm) => ![...plan.back, ...lost, ...leftAlone].includes(vm));
   const needless = orders.filter((order) => {
     const others = orders.filter((other) => other !== order);
@@ -93,6 +110,7 @@ export const checkPlan = (history: History): { wrong: string[]; kinds: string[] 
   const checks = {
     [`refused: ${JSON.stringify(refused)}`]: refused.length === 0,
     [`promised, but down: ${names(broken)}`]: broken.length === 0,
+    [`later than the text says: ${names(late)}`]: late.length === 0,
     [`neither back nor lost: ${names(unnamed)}`]: unnamed.length === 0,
     [`needless: ${JSON.stringify(needless)}`]: needless.length === 0,
     [`brings up ${promised}, but healing and starting brings up ${possible}`]:

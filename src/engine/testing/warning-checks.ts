@@ -308,7 +308,7 @@ const ofPlan = (running: Engine, { diagnosis, plan, orders, warnings }: Told): s
   // A repair can uncover a choice: a host that has power again stays off, because it was shut down before.
   const areGone = () =>
     diagnose(world).warnings.every((it) => it.isIntended || left.every(({ id }) => id !== idOf(it)));
-  const isChoice = plan.outlook.includes('done on purpose') && areGone();
+  const isChoice = plan.outlook.includes('does not change this') && areGone();
   // A plan without steps may be silent on what ends without help, as the repairs of a pool do during a long update.
   const endAlone = () => {
     for (const until = world.now + 120 * MINUTE; !areGone() && world.now < until;)

@@ -29,9 +29,13 @@ const failureOfOlder = ({ tables }: DatacenterState): Fault | null => {
   return cluster && cluster.os !== NEWEST ? active.fault : null;
 };
 
+const hasOneHost = ({ tables }: DatacenterState): boolean =>
+  [...tables.hosts.values()].filter(({ power }) => power.kind !== 'off').length < 2;
+
 export function NextSteps({ onMove, onImport, onCompare }: NextStepsProps) {
   const disabled = useReadOnly();
   const fault = useDatacenter(failureOfOlder);
+  const isAlone = useDatacenter(hasOneHost);
   const openOn = useOpenOnVersion(useNotify());
   const isRefused = useVersionOffers(fault !== null)?.some(
     ({ version, reason }) => version === NEWEST && reason !== undefined,
@@ -39,7 +43,7 @@ export function NextSteps({ onMove, onImport, onCompare }: NextStepsProps) {
   const steps: Step[] = [
     {
       label: 'Move a machine',
-      why: 'A planned move needs no restart.',
+      why: `A planned move needs ${isAlone ? 'a second running host' : 'no restart'}.`,
       icon: 'migrate',
       run: onMove,
       disabled,

@@ -77,12 +77,7 @@ describe('before anything happened', () => {
     runUntil(3_900);
     expect(document.activeElement?.textContent).toBe('NODE2 lost power. 2 virtual machines are unavailable.');
     await waitFor(() =>
-      expect(figures()).toEqual([
-        '6 of 8 2 down',
-        '3 s since 08:00:00',
-        expect.any(String),
-        '1 more node and keep quorum',
-      ]),
+      expect(figures()).toEqual(['6 of 8 2 down', '3 s since 08:00:00', expect.any(String), '1 more node']),
     );
   });
 
@@ -110,6 +105,13 @@ describe('before anything happened', () => {
         .map(({ textContent }) => textContent)
         .filter(Boolean),
     ).toEqual(['Cut the power to NODE2', 'Break something…', 'Move a machine…', 'Import your cluster…']);
+  });
+
+  it('given a rolling update, then no number of nodes is given, even while every vote is needed', async () => {
+    const { engine, runUntil } = opened({ nodes: 2, vmsPerNode: 1 });
+    accepted(engine, 'updateCluster', { cluster: 'cluster:1', updates: 'next', afterward: 'spread' });
+    runUntil(300_000);
+    await waitFor(() => expect(figures().at(-1)).toBe('– not known during updates'));
   });
 
   it('given a window that may only watch, then a node can’t be killed from here', () => {

@@ -2,6 +2,7 @@
 import { useLive } from '../../client/live.ts';
 import type { Tolerance } from '../../domain/clusters/tolerance.ts';
 import { namesOf } from '../../domain/diagnosis/wording.ts';
+import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { downIn } from '../../explain/down.ts';
 import { formatQuantity } from '../../format/format.ts';
 import type { ClusterHealth } from '../../store/cluster-health.ts';
@@ -12,26 +13,14 @@ import { Explained } from '../../ui/explained.tsx';
 
 type Props = { cluster: ClusterHealth };
 
-function Note({
-  cluster,
-  nodes,
-  limit,
-  needed,
-  neededByVms,
-  hasLost,
-}: Props & Tolerance & { hasLost: boolean }) {
+function Note({ cluster, nodes, limit, needed, neededByVms }: Props & Tolerance) {
   const nameOf = useNameOf();
   const quorum = <Explained word={clusterWord(cluster)}>quorum</Explained>;
   if (limit === null) return 'or more';
-  if (nodes !== 0)
-    return limit.keepsQuorum ? (
-      'if more fail, machines may stay down'
-    ) : hasLost ? (
-      <>and keep {quorum}</>
-    ) : (
-      cluster.dynamic && cluster.members > 2 && 'at a time'
-    );
+  if (nodes !== 0) return limit.keepsQuorum && 'if more fail, machines may stay down';
   if (limit.hosts.length === 0) return <>it is about to lose {quorum}</>;
+  // While the sides compete, a node may be needed only for its vote, although the other side would keep quorum.
+  if (cluster.isSplit && limit.keepsQuorum && !needed) return null;
   const hosts = needed ?? neededByVms ?? limit.hosts;
   const names =
     hosts.length > 1 && hosts.length >= cluster.members ? 'every running node' : namesOf(hosts, { nameOf });
@@ -56,14 +45,16 @@ function SpareNodes({ cluster }: Props) {
   // A drill hides what a play would show, and a large cluster is not played. Their votes can still be counted.
   const played = state.veiled ? null : data?.nodes;
   if (played === undefined) return <b>–</b>;
-  // Only a lack of votes is certain while the outcome depends on where machines start, or on how an update goes on.
+  // Only a lack of votes is certain while the outcome depends on where machines start.
   const lacksVotes = played === 0 && (data!.needed !== undefined || !data!.limit!.keepsQuorum);
-  const isDown = played === 0 ? downIn(state).length > 0 : data?.isMoot;
+  const isOwn = ({ lastHost }: Vm) => state.tables.hosts.get(lastHost)?.cluster === cluster.id;
+  const isDown = played === 0 ? downIn(state).some(isOwn) : data?.isMoot;
+  // A play includes the restarts that the update has yet to make, so its result does not fit the votes of the moment.
   const isUpdating = played !== null && state.tables.clusters.get(cluster.id)?.updateRun;
-  if (!state.veiled && !lacksVotes && (isDown || isUpdating))
+  if (!state.veiled && (isUpdating || (isDown && !lacksVotes)))
     return (
       <>
-        <b>–</b> <small>not known {isDown ? 'while machines are unavailable' : 'during updates'}</small>
+        <b>–</b> <small>not known {isUpdating ? 'during updates' : 'at the moment'}</small>
       </>
     );
   const count = played ?? Math.max(0, cluster.survives - silent);
@@ -76,7 +67,7 @@ function SpareNodes({ cluster }: Props) {
       </b>{' '}
       {`${hasLost ? 'more ' : ''}${unit}${count === 1 ? '' : 's'}`}{' '}
       <small style={{ visibility: isOutdated ? 'hidden' : undefined }}>
-        {played === null ? 'counting votes only' : <Note cluster={cluster} hasLost={hasLost} {...data!} />}
+        {played === null ? 'counting votes only' : <Note cluster={cluster} {...data!} />}
       </small>
     </>
   );

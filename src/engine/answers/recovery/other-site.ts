@@ -17,7 +17,7 @@ import { forecastReplicas } from '../forecast/replica.ts';
 const beats = (plan: RecoveryPlan, back: readonly VmId[], backAt: SimMs): boolean =>
   plan.awaited.length > 0 &&
   plan.awaited.every((vm) => back.includes(vm)) &&
-  backAt + MOMENT_MS < plan.backAt;
+  backAt + MOMENT_MS < plan.servedAt;
 
 const waitingIn = (plan: RecoveryPlan): Set<VmId> =>
   new Set([...(plan.steps.length > 0 ? plan.awaited : []), ...lostIn(plan)]);

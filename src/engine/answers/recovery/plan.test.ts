@@ -41,7 +41,7 @@ describe('the recovery plan', () => {
         'Install the updates of HVNODE04 on all hosts',
       ],
       outlook: expect.stringMatching(
-        /^One node is enough: HVNODE\d+\. All 16 virtual machines will be back within \d+ min\. Protection will be restored within \d+ min\.$/,
+        /^Of the nodes without power, HVNODE\d+ is enough\. All 16 virtual machines will be back within \d+ min\. Protection will be restored within \d+ min\.$/,
       ),
       orders: ['HVNODE02', 'HVNODE01', 'HVNODE03', 'HVNODE04'].map((host) => ({
         at: 9 * MINUTE,
@@ -70,9 +70,65 @@ describe('the recovery plan', () => {
     const lab = openDatacenter('fuel-company');
     inject(lab.engine, { kind: 'arrayDown', array: 'array:1' });
     lab.after(10 * MINUTE);
-    const { outlook } = planOf(lab);
-    expect(outlook).not.toContain('Protection');
-    expect(outlook).toContain('at or near its failover threshold');
+    expect(planOf(lab).outlook).toMatch(/^All 28 virtual machines will be back within [^.]*\.$/);
+  });
+
+  it('given a machine that was shut down, then every plan names it, and does not say that none is waiting', () => {
+    const lab = openDatacenter('reference');
+    accepted(lab.engine, 'shutDownVm', { vm: vmNamed(lab.engine, 'VM-SQL01') });
+    lab.after(5 * MINUTE);
+    kill(lab.engine, 'HVNODE02');
+    const named = 'The plan has no step for VM-SQL01, which was stopped on purpose.';
+    expect(planOf(lab).outlook).toContain(named);
+    lab.after(10 * MINUTE);
+    expect(planOf(lab).outlook).toContain(named);
+    expect(planOf(lab).outlook).not.toContain('No virtual machine');
+  });
+
+  it('given a drain that failed, then only the pause is told as left unchanged', () => {
+    const lab = openDatacenter('two-node');
+    accepted(lab.engine, 'pauseNode', { host: hostNamed(lab.engine, 'NODE1') });
+    accepted(lab.engine, 'evacuateNode', { host: hostNamed(lab.engine, 'NODE2') });
+    lab.after(MINUTE);
+    inject(lab.engine, { kind: 'patchDrift', host: hostNamed(lab.engine, 'NODE1') });
+    expect(planOf(lab).outlook).toMatch(
+      /does not change this: NODE\d is paused\W+(and )?NODE\d is paused\.$/,
+    );
+  });
+
+  it('given a host without power in a site that is lost, then the site comes first', () => {
+    const lab = openDatacenter('four-in-two-sites');
+    killInTurn(lab, 'HV-B1');
+    inject(lab.engine, { kind: 'siteLoss', site: 'site:2' });
+    lab.after(10 * MINUTE);
+    expect(planOf(lab).protection.slice(0, 2)).toEqual(['Restore Site B', 'Restore power to HV-B1']);
+  });
+
+  it('given live migrations after the last machine is back, then their pauses do not count as waiting', () => {
+    const lab = openDatacenter('cloud-witness');
+    inject(lab.engine, { kind: 'guestBugcheck', vm: vmNamed(lab.engine, 'VM-APP01') });
+    const play = new Rehearsal(lab.engine.world, new Set());
+    while (play.down.size > 0) play.runUntil(play.nextAt()!);
+    const backAt = play.world.now;
+    play.runUntil(backAt + 3 * MINUTE);
+    const { id: vm, lastHost } = play.world.vms[vmNamed(lab.engine, 'VM-APP01')];
+    const to = lastHost === 'host:1' ? 'host:2' : 'host:1';
+    // No plan has this step, but a drain or a failback does the same.
+    expect(play.take({ name: 'liveMigrate', args: { vm, to } } as never)).toBe(true);
+    play.runUntil(backAt + 20 * MINUTE);
+    expect(play.outcome().at).toBeGreaterThan(backAt + 3 * MINUTE);
+    expect(play.outcome().servedAt).toBe(backAt);
+  });
+
+  it('given frozen machines that the plan cannot keep up, then no interruption is announced for them', () => {
+    const lab = openDatacenter('hyperconverged');
+    accepted(lab.engine, 'evacuateNode', { host: hostNamed(lab.engine, 'HVNODE03') });
+    lab.after(100 * SECOND);
+    inject(lab.engine, { kind: 'partition', host: hostNamed(lab.engine, 'HVNODE04') });
+    lab.after(7 * MINUTE);
+    lab.inject({ kind: 'driveFailure', host: hostNamed(lab.engine, 'HVNODE01') });
+    lab.after(45 * SECOND);
+    expect(planOf(lab).outlook).toMatch(/^All 12 virtual machines will be back within/);
   });
 
   it('given I/O that is only paused, then the repair keeps the virtual machines up', () => {
@@ -92,7 +148,7 @@ describe('the recovery plan', () => {
       texts: [],
       protection: ['Restore power to HVNODE02'],
       outlook:
-        'All 4 virtual machines will be back automatically within 2 min. Protection will be restored within 6 min.',
+        'All 4 virtual machines will be back within 2 min, with or without the plan. Protection will be restored within 6 min.',
     });
   });
 

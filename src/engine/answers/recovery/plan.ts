@@ -244,6 +244,7 @@ export function* planRecovery(world: World): Sliced<RecoveryPlan> {
     steps: [],
     back: [],
     backAt: at,
+    servedAt: at,
     awaited: [],
     interrupted: [],
     unnoticed: [],
@@ -272,6 +273,7 @@ export function* planRecovery(world: World): Sliced<RecoveryPlan> {
     interrupted: back.filter((vm) => isServing(world.vms[vm])),
     unnoticed: back.filter((vm) => isServing(world.vms[vm]) && !outcome.noticed.has(vm)),
     backAt: outcome.at,
+    servedAt: outcome.servedAt,
     spared: inOrder(new Set([...(untouched?.hit ?? []), ...(untouched?.down ?? [])])).filter(
       (vm) => !hit.has(vm) && !down.has(vm),
     ),

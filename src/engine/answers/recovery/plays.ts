@@ -1,4 +1,5 @@
 /** The two ways to play a recovery: an administrator who reacts to the diagnosis, and a list of steps with fixed times. */
+import type { Fault } from '../../../domain/faults.ts';
 import type { GroupId, VmId } from '../../../domain/ids.ts';
 import type { PlanAction, PlanStep } from '../../../domain/outages/recovery-plan.ts';
 import { SECOND, type SimMs } from '../../../domain/units.ts';
@@ -29,9 +30,14 @@ export const nextLook = (play: Rehearsal, from: SimMs, due = play.nextAt()): Sim
 const runOn = (play: Rehearsal, from: SimMs, limits: Limits, due?: SimMs | null): void =>
   play.runUntil(Math.min(nextLook(play, from, due), play.endsAt, limits.until));
 
-const restoresPower = (world: Rehearsal['world'], action: PlanAction): boolean =>
-  action.name === 'healFault' &&
-  ['nodePowerLoss', 'sitePowerLoss', 'siteLoss'].includes(world.faults[action.args.fault].fault.kind);
+export const isOfSite = ({ kind }: Fault): boolean => kind === 'sitePowerLoss' || kind === 'siteLoss';
+
+/** Nobody repairs a service on a host that has no power, or a host in a site that has none. */
+const urgencyOf = (world: Rehearsal['world'], action: PlanAction): number => {
+  if (action.name !== 'healFault') return 0;
+  const { fault } = world.faults[action.args.fault];
+  return isOfSite(fault) ? 2 : Number(fault.kind === 'nodePowerLoss');
+};
 
 /** Nobody can work inside a guest that is saved or paused. */
 const awaitsGuest = (world: Rehearsal['world'], action: PlanAction): boolean => {
@@ -82,8 +88,7 @@ export function* improvise(play: Rehearsal, { repairs, mayRiskData }: Means, lim
   const { world } = play;
   const from = world.now;
   const tries = new Map<VmId, number>();
-  // Nobody repairs a service on a host that has no power.
-  let waiting = repairs.toSorted((a, b) => Number(restoresPower(world, b)) - Number(restoresPower(world, a)));
+  let waiting = repairs.toSorted((a, b) => urgencyOf(world, b) - urgencyOf(world, a));
   let told = 0;
   const help = (id: VmId, lastResortFor: ReturnType<typeof lastResortsIn>): void => {
     const vm = world.vms[id];

@@ -22,7 +22,7 @@ import { warningOf } from '../diagnosis/warnings/warning.ts';
 import { warningsAmong, warningsIn } from '../diagnosis/warnings/warnings.ts';
 import { givesWayToBackup } from './from-backup.ts';
 import { MOMENT_MS } from './plan.ts';
-import { nextLook } from './plays.ts';
+import { isOfSite, nextLook } from './plays.ts';
 import { CALM_MS, PATIENCE_MS, Rehearsal } from './rehearsal.ts';
 
 /** The queue entries for one play. */
@@ -197,7 +197,8 @@ class Protector {
   }
 }
 
-const nextStepFor = ({ repairs: [repair], action }: Warning, at: SimMs): AnyStep | null => {
+const nextStepFor = ({ repairs, action }: Warning, at: SimMs): AnyStep | null => {
+  const repair = repairs.find(({ fault }) => isOfSite(fault)) ?? repairs.at(0);
   if (repair) return { name: 'healFault', args: { fault: repair.id }, fault: repair.fault, at };
   // Only what an administrator chose has an action that no plan takes, such as the end of maintenance mode.
   return action && { ...(action as PlanAction), at };
@@ -274,12 +275,13 @@ const resultOf = (protector: Protector, first: readonly Warning[], at: SimMs) =>
 
 /** The promise of a plan whose virtual machines are back sooner, or stay up, thanks to the added steps; otherwise null. */
 const quickened = (plan: RecoveryPlan, { added, play }: Protector): Partial<RecoveryPlan> | null => {
-  const { at: backAt, hit, down } = play.outcome();
+  const { at: backAt, servedAt, hit, down } = play.outcome();
   const isHit = (vm: VmId) => hit.has(vm);
   if (added.length === 0 || backAt > plan.backAt || down.size !== leftDownIn(plan).length) return null;
   if (backAt === plan.backAt && plan.back.every(isHit)) return null;
   return {
     backAt,
+    servedAt,
     back: plan.back.filter(isHit),
     awaited: plan.awaited.filter(isHit),
     interrupted: plan.interrupted.filter(isHit),
@@ -320,6 +322,7 @@ export function* withProtection(world: World, plan: RecoveryPlan): Sliced<WholeP
     .flatMap(({ vm, at }) => (lost.has(vm) || (back.has(vm) && at <= whole.backAt) ? [] : vm));
   return {
     ...whole,
+    servedAt: Math.max(whole.servedAt, protector.play.servedAt(whole.backAt)),
     leftAlone: plan.leftAlone.filter((fault) => !steps.some((step) => same(step.fault, fault))),
     protection: {
       ...resultOf(protector, warnings, plan.at),

@@ -22,10 +22,14 @@ export const CALM_MS = 6 * MINUTE;
 export const PATIENCE_MS = 30 * MINUTE;
 const UNNOTICED_MS = 5 * SECOND;
 
-/** From `at` on, only the virtual machines in `down` are unavailable. `hit` were unavailable before that, and `noticed` went down for longer than a live migration. */
+/**
+ * From `at` on, only the virtual machines in `down` are unavailable. `hit` were unavailable before that, and `noticed` went
+ * down for longer than a live migration. `servedAt` is `at` without such short pauses.
+ */
 export type Outcome = {
   steps: PlanStep[];
   at: SimMs;
+  servedAt: SimMs;
   down: Set<VmId>;
   hit: Set<VmId>;
   noticed: Set<VmId>;
@@ -137,7 +141,19 @@ export class Rehearsal {
     const { at, down } = this.#start;
     const end = Math.max(this.world.now, at + CALM_MS);
     const noticed = new Set(this.interruptions().map(({ vm }) => vm));
-    return { ...bestPeriod(at, down, this.#changes, end), noticed, steps: this.#steps, world: this.world };
+    const best = bestPeriod(at, down, this.#changes, end);
+    return { ...best, servedAt: this.servedAt(best.at), noticed, steps: this.#steps, world: this.world };
+  }
+
+  /** The end of the last outage up to `by` that was more than the pause of a live migration. */
+  servedAt(by: SimMs): SimMs {
+    const downSince = new Map<VmId, SimMs>();
+    let last = this.#start.at;
+    for (const { at, vm, isDown } of this.#changes) {
+      if (isDown) downSince.set(vm, at);
+      else if (at <= by && at - (downSince.get(vm) ?? -Infinity) > UNNOTICED_MS) last = at;
+    }
+    return last;
   }
 
   #note(): void {

@@ -13,9 +13,15 @@ import { toldWarnings } from '../../../domain/diagnosis/told-warnings.ts';
 import { idOf } from '../../../domain/diagnosis/warnings.ts';
 import { sentences } from '../../../domain/diagnosis/wording.ts';
 import { faultValues, isAmount, isTarget } from '../../../domain/faults.ts';
-import type { AnyId } from '../../../domain/ids.ts';
+import type { AnyId, VmId } from '../../../domain/ids.ts';
+import { isServing } from '../../../domain/machines/vm-status.ts';
 import type { NameOf } from '../../../domain/outages/fact-text.ts';
-import { canWait, type AnyStep, type ToldPlan } from '../../../domain/outages/recovery-plan.ts';
+import {
+  canWait,
+  type AnyStep,
+  type ToldPlan,
+  type WholePlan,
+} from '../../../domain/outages/recovery-plan.ts';
 import { same } from '../../../domain/same.ts';
 import type { ScenarioOrder } from '../../../domain/scenario.ts';
 import { atOnce, type Sliced } from '../../../domain/slices.ts';
@@ -63,6 +69,22 @@ export const namesFor = (world: World, steps: readonly AnyStep[]): NameOf => {
   return (id) => (isNew(id) ? nameIn(play.world) : nameOf)(id);
 };
 
+/** A frozen virtual machine is awaited like one that is down. One that never ran, or that a step starts, is not left stopped. */
+const asUsersSee = (world: World, plan: WholePlan, steps: readonly AnyStep[]): WholePlan => {
+  const frozen = new Set(diagnose(world).stalled.flatMap(({ vms }) => vms));
+  const isAwaited = (vm: VmId) => frozen.has(vm) && !plan.unnoticed.includes(vm);
+  const helped = new Set(steps.flatMap(({ args }) => ('vm' in args ? args.vm : [])));
+  return {
+    ...plan,
+    awaited: [...new Set([...plan.awaited, ...plan.interrupted.filter(isAwaited)])],
+    interrupted: plan.interrupted.filter((vm) => !isAwaited(vm)),
+    keptDown: plan.keptDown.filter((id) => {
+      const vm = world.vms[id];
+      return !vm.testOf && !helped.has(id) && (vm.outage !== null || isServing(vm));
+    }),
+  };
+};
+
 export function* toldPlan(world: World): Sliced<ToldPlan> {
   const plan = yield* withProtection(world, yield* planRecovery(world));
   const siteWay = yield* siteWayIn(world, plan);
@@ -77,8 +99,6 @@ export function* toldPlan(world: World): Sliced<ToldPlan> {
     isReady: stage.steps.every((step) => isReady(world, step)),
     isForProtection: protection.steps.includes(stage.steps[0]),
   }));
-  // Nobody has stopped the machine of a test failover: it is created off.
-  const stopped = keptDown.filter((vm) => !world.vms[vm].testOf);
   const failover = siteWay && { ...siteWay, text: siteWayText(siteWay, at, words) };
   const replicaFailover = replicaWay && { ...replicaWay, text: replicaWayText(replicaWay, at, words) };
   return {
@@ -94,7 +114,7 @@ export function* toldPlan(world: World): Sliced<ToldPlan> {
     mendedAt: protection.mendedAt,
     disturbed: protection.disturbed,
     outlook: sentences(
-      outlookText({ ...plan, keptDown: stopped }, words),
+      outlookText(asUsersSee(world, plan, steps), words),
       failover && failover.text,
       replicaFailover?.text,
       inTestText(heldByTests(world, plan), words),

@@ -47,7 +47,7 @@ describe('the warnings of the diagnosis', () => {
     accepted(lab.engine, 'evictNode', { host: hostNamed(lab.engine, 'HVNODE01') });
     lab.after(MINUTE);
     const { outlook } = toldOf(lab);
-    expect(outlook).toMatch(/on purpose: HVNODE01 was evicted\./);
+    expect(outlook).toMatch(/does not change this: HVNODE01 was evicted\./);
     expect(outlook).not.toContain('Protection');
   });
 
@@ -137,9 +137,7 @@ describe('the warnings of the diagnosis', () => {
     lab.after(5 * MINUTE);
     expect(toldOf(lab)).toMatchObject({
       steps: ['Restore power to HVNODE02'],
-      outlook: expect.stringMatching(
-        /^(?!.*Protection).* does not undo what was done on purpose: HVNODE02 is paused\.$/,
-      ),
+      outlook: expect.stringMatching(/^(?!.*Protection).* does not change this: HVNODE02 is paused\.$/),
     });
   });
 

@@ -152,6 +152,13 @@ describe('a failover', () => {
     },
   );
 
+  it('given a first failover to the only other node, then the step that moves a machine says what it needs', async () => {
+    const { killNode, runUntil } = opened({ nodes: 2, vmsPerNode: 1 });
+    killNode('NODE2');
+    runUntil(600_000);
+    expect(await screen.findByText('A planned move needs a second running host.')).toBeTruthy();
+  });
+
   it('given the first failover is over, then its result and three next steps stay until the next action', async () => {
     const { engine, killNode, runUntil, show, versions } = opened();
     const sentence = () => region('What is happening').getByRole('heading').textContent;

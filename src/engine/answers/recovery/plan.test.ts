@@ -106,7 +106,7 @@ describe('the recovery plan', () => {
 
   it('given live migrations after the last machine is back, then their pauses do not count as waiting', () => {
     const lab = openDatacenter('cloud-witness');
-    inject(lab.engine, { kind: 'guestBugcheck', vm: vmNamed(lab.engine, 'VM-APP01') });
+    lab.inject({ kind: 'guestBugcheck', vm: vmNamed(lab.engine, 'VM-APP01'), autoReboot: true });
     const play = new Rehearsal(lab.engine.world, new Set());
     while (play.down.size > 0) play.runUntil(play.nextAt()!);
     const backAt = play.world.now;

@@ -86,3 +86,11 @@ it('given that the power is back, then Why? tries a domain controller, and nothi
     { kind: 'secondDomainController' },
   ]);
 });
+
+it('given a failover with enough room and votes, then one more node is not tested', () => {
+  const { history, tables } = opened(asked('failover-time'), 5 * MINUTE);
+  const kinds = changesFor(finished(report(history, { from: 0, to: 5 * MINUTE })), tables).map(
+    (it) => it.kind,
+  );
+  expect([kinds.includes('serverCore'), kinds.includes('oneMoreNode')]).toEqual([true, false]);
+});

@@ -41,10 +41,12 @@ export type MachineDowntime = {
   lostMemory: boolean;
   /** Its guest was shut down, so it lost no data but has to boot. */
   wasShutDown?: true;
-  /** A failure keeps it down at the end of the period, even if its downtime began as planned. */
-  isStuck?: true;
+  /** Something went wrong while it was down, even if its downtime began as planned. */
+  hadTrouble?: true;
   /** The cause of the longest outage comes first, even if a part of that outage is before the period. */
   causes: string[];
+  /** The cause of its last outage. */
+  lastCause: string;
   /** What kept it down longest, whatever the cause was. Empty if its downtime was too short to be diagnosed. */
   reason: string;
 };
@@ -64,7 +66,7 @@ export type Report = Pick<Scenario, 'name' | 'startsAt' | 'seed' | 'timing' | 'c
     | undefined;
   /** Those of the machines with the longest downtime first, and starting last. */
   reasons: SharedReason[];
-  /** At the end of the period: stopped clusters, faults without a warning, and the warnings, the worst first. */
+  /** At the end of the period: stopped clusters, faults, and the warnings, the worst first. */
   warnings: string[];
   /** The longest outages with their events and all reasons of their machines, from which the changes to try are chosen. */
   longest: { vm: VmId; outage: ExplainedOutage; causes: Fact[]; recovery: Fact[]; reasons: Reason[] }[];
@@ -90,7 +92,11 @@ export type TotalSaving = Pair<Measured> & {
   /** The same until the runs end, which is later than the period. */
   continued: Pair<Measured>;
   staying: Staying;
-  /** The change already alters earlier downtime, so machines may be elsewhere, and the two figures cannot be compared. */
+  /** How many virtual machines are in the sums. */
+  summed: number;
+  /** How many virtual machines lose their memory only with the change. */
+  memoryLosses: number;
+  /** The change already alters downtime before the period, so the two figures cannot be compared. */
   differsBefore?: boolean;
 };
 

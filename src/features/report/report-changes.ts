@@ -1,6 +1,7 @@
 /** Chooses the changes that a report tests. */
 import { changesAgainst, changesToTry, distinct } from '../../explain/changes-to-try.ts';
 import { CHANGES, type Change } from '../../domain/runs/changes.ts';
+import type { FactName } from '../../domain/facts.ts';
 import type { Report } from '../../domain/outages/report.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
 
@@ -8,6 +9,22 @@ import type { Tables } from '../../store/datacenter-store.ts';
 const MOST_CHANGES = 8;
 
 const isNarrow = ({ kind }: Change): number => Number(CHANGES[kind].of === 'vms');
+
+type Told = Report['longest'][number];
+
+const SHORTAGES: ReadonlySet<FactName> = new Set(['vmStartFailed', 'groupStranded', 'clusterDown']);
+
+/** The period ended while at most half of the nodes were still deciding about quorum. */
+const isUndecided = ({ outage, reasons }: Told, { clusters }: Tables): boolean => {
+  const blocker = reasons.at(0)?.blocker;
+  if (outage.to !== null || blocker?.kind !== 'deciding') return false;
+  return 2 * blocker.nodes <= (clusters.get(blocker.cluster)?.nodes.length ?? 0);
+};
+
+/** Where neither room nor votes were short, another node only spreads the machines differently, and helps by chance. */
+const wasShort = (told: Told, tables: Tables): boolean =>
+  isUndecided(told, tables) ||
+  [...told.causes, ...told.outage.circumstances, ...told.recovery].some(({ kind }) => SHORTAGES.has(kind));
 
 /** The changes that Why? tries, those against reasons first. Those that concern a single virtual machine come last. */
 export const changesFor = ({ longest, incident }: Report, tables: Tables): Change[] => {
@@ -17,7 +34,11 @@ export const changesFor = ({ longest, incident }: Report, tables: Tables): Chang
   );
   const all = [
     ...present.flatMap(({ vm, reasons }) => changesAgainst(reasons, tables.vms.get(vm)!, tables)),
-    ...present.flatMap((told) => changesToTry(told, tables.vms.get(told.vm)!, tables)),
+    ...present.flatMap((told) =>
+      changesToTry(told, tables.vms.get(told.vm)!, tables).filter(
+        ({ kind }) => kind !== 'oneMoreNode' || wasShort(told, tables),
+      ),
+    ),
   ];
   // An evacuated node stays on, so a virtual machine that cannot leave it would count as saved.
   return distinct(all.filter(({ kind }) => kind !== 'evacuation'))

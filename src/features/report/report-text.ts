@@ -1,11 +1,12 @@
 /** A report in words. The page and the Markdown file show the same texts. */
-import { changePhrase, CHANGES } from '../../domain/runs/changes.ts';
+import { changeObject, changePhrase } from '../../domain/runs/changes.ts';
 import { DEFAULT_OS, OS_NAMES } from '../../domain/cluster-os.ts';
 import type { Measured, Pair } from '../../domain/runs/comparison.ts';
 import { otherwiseText, type Staying } from '../../domain/runs/staying.ts';
 import { sentences } from '../../domain/diagnosis/wording.ts';
 import { MODEL_NAMES } from '../../domain/clusters/quorum.ts';
 import type { MachineDowntime, NoLink, Report, TotalSaving } from '../../domain/outages/report.ts';
+import { SECOND } from '../../domain/units.ts';
 import { can } from '../../domain/versions.ts';
 import { momentText, type ClockText } from '../../store/clock.ts';
 import { formatCount, formatDuration, formatQuantity } from '../../format/format.ts';
@@ -28,8 +29,8 @@ const ROUNDING =
   'Clock times are cut to the second and durations are rounded, so they may not add up exactly.';
 
 const MOST_CHANGES = 3;
-/** Almost any change shifts a few seconds, which is no reason to recommend it. */
-const NEGLIGIBLE_PERCENT = 2;
+/** Almost any change shifts some seconds for each machine, which is no reason to recommend it. */
+const NEGLIGIBLE = { percent: 10, msEach: 30 * SECOND };
 const MOST_CLUSTERS = 2;
 const MOST_REASONS = 6;
 const LONGEST_REPEATED = 80;
@@ -42,8 +43,11 @@ const happened = ({ moments, moreMoments }: Report, clock: ClockText): Omit<Sect
         note: moreMoments > 0 ? `Not listed: ${formatQuantity(moreMoments, 'more event')}.` : undefined,
       };
 
-const causeText = ({ causes, outages }: MachineDowntime): string =>
-  outages === 1 ? causes[0] : `${formatCount(outages)} outages in all. The longest: ${causes[0]}`;
+const causeText = ({ causes: [longest], lastCause, outages }: MachineDowntime): string => {
+  if (outages === 1) return longest;
+  const first = `${formatCount(outages)} outages in all. The longest: ${longest}`;
+  return lastCause === longest ? first : `${first.replace(/\.$/, '')}. The last: ${lastCause}`;
+};
 
 /** Rows with the same long cause refer to the first of them. */
 const causeCells = (machines: readonly MachineDowntime[]): string[] => {
@@ -64,7 +68,7 @@ const downtime = ({ machines }: Report, clock: ClockText, causes = causeCells(ma
     machine.lastBackAt === null
       ? 'Still down'
       : clock(machine.lastBackAt) + (machine.deleted ? ' (deleted)' : ''),
-    downtimeOf(machine),
+    downtimeOf(machine) + (machine.wasDown ? ' in this period' : ''),
     machine.lostMemory ? 'Lost' : machine.wasShutDown ? 'Shut down' : 'Not lost',
     causes[i],
   ]),
@@ -88,12 +92,13 @@ const atRisk = ({ warnings, period }: Report, clock: ClockText): Section => ({
       : undefined,
 });
 
-const saves = ({ left, right }: Pair<Measured>): boolean =>
-  100 * right.downtimeMs < (100 - NEGLIGIBLE_PERCENT) * left.downtimeMs;
+const saves = ({ left, right }: Pair<Measured>, machines: number): boolean =>
+  left.downtimeMs - right.downtimeMs >
+  Math.min((NEGLIGIBLE.percent * left.downtimeMs) / 100, NEGLIGIBLE.msEach * machines);
 
 /** A period can end before a change has had its effect. */
 const savesTime = (saving: TotalSaving): boolean =>
-  saves(saving.left.isStillDown || saving.right.isStillDown ? saving.continued : saving);
+  saves(saving.left.isStillDown || saving.right.isStillDown ? saving.continued : saving, saving.summed);
 
 const helps = (saving: TotalSaving): boolean => {
   const { saved, lost } = saving.staying;
@@ -104,10 +109,9 @@ const figuresText = ({ left, right, differsBefore, staying: { saved, either } }:
   if (saved.length > 0)
     return `instead of staying down, ${otherwiseText(saved, formatQuantity(saved.length, 'virtual machine is', 'virtual machines are'))}.`;
   const over = either > 0 ? 'the virtual machines that come back' : 'all virtual machines';
-  if (differsBefore) return 'less downtime (no figure, because the change also affects earlier outages).';
-  if (left.isStillDown || right.isStillDown)
-    return 'less downtime (no figure, because downtime continues after the period).';
-  return `less downtime, summed over ${over}: ${right.downtimeMs === 0 ? 'none' : formatDuration(right.downtimeMs)} instead of ${formatDuration(left.downtimeMs)}.`;
+  // The sums would have only a part of these outages.
+  if (differsBefore || left.isStillDown || right.isStillDown) return 'less downtime.';
+  return `less downtime (${right.downtimeMs === 0 ? 'none' : formatDuration(right.downtimeMs)} instead of ${formatDuration(left.downtimeMs)}, summed over ${over}).`;
 };
 
 /** Those that stay down with and without the change are no argument against it. */
@@ -128,42 +132,41 @@ const savingText = (saving: TotalSaving, { clusters, machines }: Report): string
     saving.staying.saved.length > machines.filter(({ lastBackAt }) => lastBackAt === null).length &&
       'This counts outages that would begin after the period.',
     stillDownText(saving.staying),
+    saving.memoryLosses > 0 &&
+      `But ${formatQuantity(saving.memoryLosses, 'virtual machine')} would restart and lose what was in memory.`,
+    saving.change.kind === 'serverCore' && 'The change includes the guests that support Server Core.',
     saving.refused > 0 &&
       `${formatQuantity(saving.refused, 'action')} ${was(saving.refused)} refused with this change.`,
   );
 
-/** A change that leaves more machines down can still help the others. Those that stay down either way are not compared. */
-const noHelpTexts = (savings: readonly TotalSaving[], { clusters }: Report): string[] => {
-  const mixed = savings.filter((it) => it.staying.saved.length > 0 || savesTime(it));
-  if (mixed.length > 0)
-    return mixed
-      .slice(0, MOST_CHANGES)
-      .map(
-        (it) =>
-          `${phraseOf(it, clusters)}: better for some virtual machines, but ${stillDownText(it.staying)}`,
-      );
-  const none = 'No tested change noticeably reduces the total downtime';
-  if (savings.every(({ staying }) => staying.either === 0)) return [`${none}.`];
-  return savings.some(({ left }) => left.downtimeMs > 0)
-    ? [`${none} of the virtual machines that come back.`]
-    : ['No tested change to the design would have ended the outage.'];
-};
+/** A change that leaves more machines down can still help the others. */
+const isMixed = (saving: TotalSaving): boolean => saving.staying.saved.length > 0 || savesTime(saving);
 
-const helped = (savings: readonly TotalSaving[], report: Report): Omit<Section, 'title'> => {
-  const useful = savings.filter(helps);
-  const useless = new Set(savings.map(({ change }) => change.kind));
-  for (const { change } of useful) useless.delete(change.kind);
-  return {
-    items:
-      useful.length === 0
-        ? noHelpTexts(savings, report)
-        : useful.slice(0, MOST_CHANGES).map((it) => savingText(it, report)),
-    note: sentences(
-      useless.size > 0 &&
-        `${useful.length === 0 ? 'Tested' : 'Also tested'}: ${Array.from(useless, (kind) => CHANGES[kind].label).join('; ')}.`,
-      'Each change was made before the history began, with all faults and actions repeated, and downtime was counted in the same period. A virtual machine stays down if it is not back 10 minutes after the period without new actions.',
-    ),
-  };
+const mixedText = (saving: TotalSaving, { clusters }: Report): string =>
+  `${phraseOf(saving, clusters)}: better for some virtual machines, but ${stillDownText(saving.staying)}`;
+
+const HELPED = 'What would have helped';
+
+/** A change is not said to be useless while machines stay down with it, because their outage is not over. */
+const helped = (savings: readonly TotalSaving[], report: Report): Section[] => {
+  const [useful, mixed] = [savings.filter(helps), savings.filter(isMixed)];
+  const items = (useful.length > 0 ? useful : mixed)
+    .slice(0, MOST_CHANGES)
+    .map((it) => (useful.length > 0 ? savingText : mixedText)(it, report));
+  const useless = savings.filter(
+    ({ change, staying }) => staying.either === 0 && mixed.every((it) => it.change.kind !== change.kind),
+  );
+  if (items.length + useless.length === 0) return [];
+  const tested = `Tested, but saved little or no downtime: ${useless.map(({ change }) => changeObject(change)).join('; ')}.`;
+  const note = sentences(
+    items.length > 0 && useless.length > 0 && tested,
+    'Each change was made before the history began, and all faults and actions were repeated.',
+    mixed.some(({ staying: { saved, lost, either } }) => saved.length + lost.length + either > 0) &&
+      'A virtual machine counts as staying down if, without new actions, it is not back 10 minutes after the period.',
+  );
+  return [
+    { title: HELPED, items: items.length > 0 ? items : [`${tested} Other changes were not tested.`], note },
+  ];
 };
 
 const clusterText = ({ name, nodes, os, quorumModel, heartbeat }: Report['clusters'][number]): string =>
@@ -192,14 +195,7 @@ export const reportText = (report: Report, savings: readonly TotalSaving[] | nul
   const ofOutages: Section[] = [
     { title: 'Downtime', table: downtime(report, clock), note: ROUNDING },
     ...(report.reasons.length > 0 ? [{ title: 'What kept the machines down', ...stayedDown(report) }] : []),
-    ...(savings?.length === 0
-      ? []
-      : [
-          {
-            title: 'What would have helped',
-            ...(savings ? helped(savings, report) : { note: 'Testing changes…' }),
-          },
-        ]),
+    ...(savings ? helped(savings, report) : [{ title: HELPED, note: 'Testing changes…' }]),
   ];
   return {
     title: `Incident report: ${name}`,

@@ -18,6 +18,7 @@ const sql: MachineDowntime = {
   plannedMs: 0,
   lostMemory: true,
   causes: ['NODE2 lost power'],
+  lastCause: 'NODE2 lost power',
   reason: 'It was starting.',
 };
 const web = { ...sql, name: 'WEB01', lastBackAt: null, outages: 2, downtimeMs: 30_000, plannedMs: 10_000 };
@@ -44,6 +45,8 @@ const saving = (change: Change, downtimeMs: number) => ({
   change,
   staying: { saved: [], lost: [], either: 0 },
   refused: 0,
+  summed: 2,
+  memoryLosses: 0,
   left: over(120_000),
   right: over(downtimeMs),
   continued: { left: over(120_000), right: over(downtimeMs) },
@@ -54,11 +57,11 @@ describe('the files of a report', () => {
     const savings = [saving({ kind: 'serverCore' }, 100_000), saving({ kind: 'secondPath' }, 119_000)];
     const text = markdownOf(reportText(report, savings), { because: 'too-large' });
     expect(text).toContain(
-      '2 of 4 virtual machines were unavailable for up to 1 min 30 s. 1 was still down at the end.',
+      '2 of 4 virtual machines were unavailable for up to 1 min 30 s. 1 of the 2 was still down at the end.',
     );
     expect(text).toContain('| SQL01 | 23:59:01 | Nov 4, 00:00:31 | 1 min 30 s | Lost | NODE2 lost power |');
     expect(text).toContain(
-      '- With Server Core: less downtime, summed over all virtual machines: 1 min 40 s instead of 2 min.\n\nAlso tested: A second storage path.',
+      '- With Server Core: less downtime (1 min 40 s instead of 2 min, summed over all virtual machines). The change includes the guests that support Server Core.\n\nTested, but saved little or no downtime: a second storage path.',
     );
     expect(text).toContain('Warnings at Nov 4, 00:01:00, the end of the period\n\n- NODE2 has no power.');
     expect(text).toContain(NO_LINK['too-large']);
@@ -72,14 +75,14 @@ describe('the files of a report', () => {
       waitMs: 20_000,
     };
     expect(reportText({ ...report, incident }, []).summary).toContain(
-      '1 was still down at the end. It has been unavailable for 20 s. SQL01 had the most downtime: 1 min 30 s.',
+      '1 of the 2 was still down at the end, and had been unavailable for 20 s. SQL01 had the most downtime: 1 min 30 s.',
     );
   });
 
   it('given a machine of another incident, then the summary counts all that were unavailable', () => {
     const incident: Report['incident'] = { planned: false, vms: ['vm:1'], unavailable: [], waitMs: 90_000 };
     expect(reportText({ ...report, incident }, []).summary).toBe(
-      '1 of 4 virtual machines was unavailable for 1 min 30 s in this incident, and 1 more for another reason: 2 in all. 1 was still down at the end.',
+      '1 of 4 virtual machines was unavailable for 1 min 30 s in this incident, and 1 more in the same period: 2 in all. 1 of the 2 was still down at the end.',
     );
   });
 
@@ -87,13 +90,13 @@ describe('the files of a report', () => {
     expect(reportText({ ...report, machines: [web] }, []).summary).toContain('for 30 s in 2 outages.');
   });
 
-  it('given a saving without a figure, then it says why', () => {
+  it('given outages that reach beyond the period, then a saving has no figure', () => {
     const one = saving({ kind: 'serverCore' }, 0);
     const savings = [
       { ...one, differsBefore: true },
       { ...one, left: { ...one.left, isStillDown: true } },
     ];
-    expect(markdownOf(reportText(report, savings), '')).toMatch(/earlier outages\)\.\n.*after the period\)/);
+    expect(markdownOf(reportText(report, savings), '')).toMatch(/: less downtime\. .*\n.*: less downtime\. /);
   });
 
   it.each([
@@ -108,27 +111,36 @@ describe('the files of a report', () => {
     },
   );
 
-  it('given only changes that save next to nothing, then the report says that none helps', () => {
-    const text = markdownOf(reportText(report, [saving({ kind: 'serverCore' }, 119_000)]), '');
+  it('given only changes that save next to nothing, then the report judges only those', () => {
+    const text = markdownOf(reportText(report, [saving({ kind: 'serverCore' }, 110_000)]), '');
     expect(text).toContain(
-      '- No tested change noticeably reduces the total downtime.\n\nTested: Server Core.',
+      '- Tested, but saved little or no downtime: Server Core. Other changes were not tested.',
     );
   });
 
-  it.each([
-    [0, 'No tested change to the design would have ended the outage.'],
-    [
-      120_000,
-      'No tested change noticeably reduces the total downtime of the virtual machines that come back.',
-    ],
-  ])(
-    'given machines that stay down and %d ms of others, then only what was compared is judged',
-    (ms, line) => {
-      const staying = { saved: [], lost: [], either: 2 };
-      const one = { ...saving({ kind: 'serverCore' }, ms), left: over(ms), staying };
-      expect(markdownOf(reportText(report, [one]), '')).toContain(`- ${line}\n\nTested: Server Core.`);
-    },
-  );
+  it('given machines that stay down with every change, then no change is judged', () => {
+    const one = { ...saving({ kind: 'serverCore' }, 120_000), staying: { saved: [], lost: [], either: 2 } };
+    expect(markdownOf(reportText(report, [one]), '')).not.toContain('What would have helped');
+  });
+
+  it('given machines of two incidents that are still down, then the summary says how many are of this one', () => {
+    const incident: Report['incident'] = {
+      planned: false,
+      vms: ['vm:2'],
+      unavailable: ['vm:2'],
+      waitMs: 30_000,
+    };
+    expect(reportText({ ...report, machines: [web, web], incident }, []).summary).toContain(
+      'Both were still down at the end. Of these, 1 belongs to this incident and had been unavailable for 30 s.',
+    );
+  });
+
+  it('given a machine that went down before the period and later again, then its row has both causes', () => {
+    const machines = [{ ...web, wasDown: true as const, lastCause: 'NODE1 lost power' }];
+    expect(markdownOf(reportText({ ...report, machines }, []), '')).toContain(
+      '| 30 s in this period | Lost | 2 outages in all. The longest: NODE2 lost power. The last: NODE1 lost power |',
+    );
+  });
 
   it('given a machine that stays down with and without a change, then that is not held against the change', () => {
     const textWith = (lost: number[]) => {
@@ -136,7 +148,7 @@ describe('the files of a report', () => {
       return markdownOf(reportText(report, [{ ...saving({ kind: 'serverCore' }, 0), staying }]), '');
     };
     expect(textWith([])).toContain(
-      'after at most 1 s of downtime. This counts outages that would begin after the period.\n',
+      'after at most 1 s of downtime. This counts outages that would begin after the period. The change includes the guests that support Server Core.\n',
     );
     expect(textWith([0])).toContain('1 virtual machine stays down only with this change.');
   });
@@ -148,11 +160,11 @@ describe('the files of a report', () => {
     );
   });
 
-  it('given planned downtime from which a machine cannot come back, then it is not called planned', () => {
+  it('given planned downtime in which something went wrong, then it is not called planned', () => {
     const planned = { ...web, plannedMs: web.downtimeMs };
     const isPlanned = (machine: MachineDowntime) =>
       reportText({ ...report, machines: [machine] }, []).summary.includes('All downtime was planned.');
-    expect([isPlanned(planned), isPlanned({ ...planned, isStuck: true })]).toEqual([true, false]);
+    expect([isPlanned(planned), isPlanned({ ...planned, hadTrouble: true })]).toEqual([true, false]);
   });
 
   it('given jobs that fail after the period, then those are told that were running in it', () => {

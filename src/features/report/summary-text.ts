@@ -1,6 +1,5 @@
 /** The first sentences of a report. */
 import { sentences } from '../../domain/diagnosis/wording.ts';
-import { stillDownText } from '../../domain/outages/incident-text.ts';
 import type { MachineDowntime, Report } from '../../domain/outages/report.ts';
 import { SECOND } from '../../domain/units.ts';
 import { formatCount, formatDuration, formatElapsed, formatQuantity } from '../../format/format.ts';
@@ -29,34 +28,42 @@ const leadOf = ({ machines, vms, incident }: Report): string => {
   const others = machines.length - count;
   return others <= 0
     ? `${who}${length}.`
-    : `${who}${length} in this incident, and ${formatCount(others)} more for another reason: ${formatCount(machines.length)} in all.`;
+    : `${who}${length} in this incident, and ${formatCount(others)} more in the same period: ${formatCount(machines.length)} in all.`;
 };
 
-/** The wait is for those that are still down, so a longer downtime is told beside it. */
-const stillWaitingText = (
-  { unavailable: { length }, waitMs }: NonNullable<Report['incident']>,
-  longest: MachineDowntime,
-  down: number,
-): string => {
-  // The count before it can include machines of another incident.
-  const [one, several] =
-    down === length ? ['It', 'They'] : ['The one in this incident', 'Those in this incident'];
+const whoIsDown = (down: number, all: number): string => {
+  if (down < all) return `${formatCount(down)} of the ${formatCount(all)}`;
+  return down === 1 ? 'It' : down === 2 ? 'Both' : `All ${formatCount(down)}`;
+};
+
+/** The wait is for those of the incident that are still down, so a longer downtime is told beside it. */
+const stillDownText = ({ machines, incident }: Report, down: number): string => {
+  const lead = `${whoIsDown(down, machines.length)} ${was(down)} still down at the end`;
+  const own = incident?.unavailable.length;
+  if (!own) return `${lead}.`;
+  const wait = `had been unavailable ${forUpTo(own, formatElapsed(incident.waitMs))}.`;
+  const [longest] = machines;
   return sentences(
-    stillDownText(length === 1 ? one : several, length, waitMs),
-    longest.downtimeMs >= waitMs + SECOND && `${longest.name} had the most downtime: ${totalOf(longest)}.`,
+    own >= down
+      ? `${lead}, and ${wait}`
+      : `${lead}. Of these, ${formatCount(own)} ${own === 1 ? 'belongs' : 'belong'} to this incident and ${wait}`,
+    longest.downtimeMs >= incident.waitMs + SECOND &&
+      `${longest.name} had the most downtime: ${totalOf(longest)}.`,
   );
 };
 
 const outagesText = (report: Report): string => {
-  const { machines, incident } = report;
-  if (machines.length === 0) return 'No virtual machine had an outage in this period.';
+  const { machines, services } = report;
+  if (machines.length === 0)
+    return `No virtual machine had an outage in this period${services?.total ? ', but services were affected' : ''}.`;
   const down = machines.filter(({ lastBackAt }) => lastBackAt === null).length;
-  const isPlanned = machines.every((it) => it.plannedMs === it.downtimeMs && it.plannedMs > 0 && !it.isStuck);
+  const isPlanned = machines.every(
+    (it) => it.plannedMs === it.downtimeMs && it.plannedMs > 0 && !it.hadTrouble,
+  );
   return sentences(
     leadOf(report),
+    down > 0 && stillDownText(report, down),
     isPlanned && 'All downtime was planned.',
-    down > 0 && `${formatCount(down)} ${was(down)} still down at the end.`,
-    incident && incident.unavailable.length > 0 && stillWaitingText(incident, machines[0], down),
   );
 };
 

@@ -7,7 +7,7 @@ import { SECOND } from '../../domain/units.ts';
 import type { Replacement } from '../../format/renamer.ts';
 import { useStore } from '../../store/hooks.tsx';
 import { useWhatIf, type StartWhatIf } from '../../store/use-what-if.ts';
-import { failedLater } from './failed-later.ts';
+import { failedLater, laterFaults } from './failed-later.ts';
 import { changesFor } from './report-changes.ts';
 
 export type NeutralLink = { link: string | NoLink; names: Replacement[]; warning: string | undefined };
@@ -36,7 +36,7 @@ export const useReport = (
   const [drafts, setDrafts] = useState<Partial<Record<string, ReportDraft>>>({});
   const state = useWhatIf(start, key, async (whatIf, onProgress) => {
     if (period === null) return null;
-    const { branch, tables, past, at } = store.getState();
+    const { branch, tables, facts, past, at } = store.getState();
     const asked = { query: period, view: { branch, asOf: past?.now ?? at } };
     const cost = await call(transporter, 'cost', asked);
     // Like the cost, this includes the time that services need after their virtual machines.
@@ -48,9 +48,10 @@ export const useReport = (
     const history = await fetchHistory(transporter, branch, period.to);
     const names = Object.fromEntries(Array.from(tables.vms.values(), ({ id, name }) => [id, name]));
     const replayed = await whatIf.ask('report', { history, period, names }, onProgress);
+    const later = [...laterFaults(period, { tables, facts }), ...failedLater(period, tables)];
     const report = {
       ...replayed,
-      moments: [...replayed.moments, ...failedLater(period, tables)],
+      moments: [...replayed.moments, ...later.toSorted((a, b) => a.at - b.at)],
       cost,
       services,
       incident,

@@ -1,5 +1,5 @@
 /** Follows the diagnosis while a history is run again, to tell afterwards what kept each virtual machine down. */
-import { isTrouble, type Blocked, type Diagnosis } from '../../domain/diagnosis.ts';
+import { isTrouble, type Blocked, type Blocker, type Diagnosis } from '../../domain/diagnosis.ts';
 import { explainMachines } from '../../domain/diagnosis/machine-text.ts';
 import { machinesText, type Words } from '../../domain/diagnosis/wording.ts';
 import type { FactId, HostId, VmId } from '../../domain/ids.ts';
@@ -33,6 +33,11 @@ const reasonOf = ({ blocked: { blocker }, diagnosis }: Pick<Finding, 'blocked' |
   ),
 });
 
+const kindOf = (blocker: Blocker): string => {
+  if (blocker.kind === 'idle') return `idle ${blocker.why}`;
+  return blocker.kind === 'obstacle' ? blocker.obstacle.kind : blocker.kind;
+};
+
 const findingsIn = (world: World, vms: ReadonlySet<VmId>): Map<VmId, Finding> => {
   const findings = new Map<VmId, Finding>();
   if (vms.size === 0) return findings;
@@ -43,7 +48,7 @@ const findingsIn = (world: World, vms: ReadonlySet<VmId>): Map<VmId, Finding> =>
   const isDark = Object.values(world.faults).some(({ fault }) => fault.kind === 'sitePowerLoss');
   for (const blocked of diagnosis.machines) {
     const { blocker, cluster } = reasonOf({ blocked, diagnosis });
-    const kind = blocker.kind === 'obstacle' ? blocker.obstacle.kind : (cluster?.stop?.lacks ?? blocker.kind);
+    const kind = cluster?.stop?.lacks ?? kindOf(blocker);
     // Paused-Critical ends after its timeout, even if the obstacle stays.
     const stage =
       blocker.kind === 'obstacle' && (blocker.isPaused ?? blocker.offAt !== undefined) ? PAUSED : '';
@@ -53,18 +58,24 @@ const findingsIn = (world: World, vms: ReadonlySet<VmId>): Map<VmId, Finding> =>
   return findings;
 };
 
-const isDoing = (finding: Finding | undefined, doing: 'starting' | 'moving'): boolean =>
-  finding?.blocked.blocker.kind === 'underWay' && finding.blocked.blocker.doing === doing;
+const isDoing = (
+  finding: Finding | undefined,
+  doing: 'starting' | 'moving' | 'being saved' | 'stopping',
+): boolean => finding?.blocked.blocker.kind === 'underWay' && finding.blocked.blocker.doing === doing;
 
 const textOf = (
   { kind, blocked, diagnosis }: Finding,
   vms: VmId[],
   words: Words,
   alike: HostId[] = [],
-): string =>
-  kind === SITE_POWER
-    ? 'The datacenter had no power.'
-    : explainMachines({ ...blocked, vms, alike }, diagnosis, words).reason;
+): string => {
+  if (kind === SITE_POWER) return 'The datacenter had no power.';
+  const { blocker } = blocked;
+  // The console tells what the nodes see, but what keeps a machine down is that they wait.
+  if (blocker.kind === 'deciding' && blocker.step === 'heartbeats' && blocker.host !== null)
+    return `${words.nameOf(blocker.cluster)} had not yet reacted to the missing heartbeats.`;
+  return explainMachines({ ...blocked, vms, alike }, diagnosis, words).reason;
+};
 
 /** The host of a finding whose sentence can name several hosts. */
 const hostOf = ({ blocked: { blocker } }: Finding): HostId | undefined =>
@@ -83,7 +94,7 @@ const sharedText = (findings: readonly Finding[], vms: VmId[], words: Words): st
   const alike = [...new Set(findings.flatMap((finding) => hostOf(finding) ?? []))].slice(1);
   const text = textOf(findings[0], vms, words, alike);
   const [who, names] = [machinesText(vms, words), listed(vms.map(words.nameOf), MOST_NAMES)];
-  return text.includes(who) ? text.replace(who, () => names) : `${names}: ${text}`;
+  return text.includes(who) ? text.replace(who, () => names) : `${text} Affected: ${names}.`;
 };
 
 export class Reasons {
@@ -167,10 +178,14 @@ export class Reasons {
         ({ ms, finding }, i, [longest]) => i === 0 || (isTrouble(finding.blocked) && 2 * ms >= longest.ms),
       )
       .map(({ finding }) => finding);
-    const last = this.isStuck(vm) && this.#sample.findings.get(vm);
-    const all = last && main.every(({ kind }) => kind !== last.kind) ? [...main, last] : main;
-    // An obstacle that outlasted the pause is one reason.
-    return all.filter((it) => !all.some(({ kind }) => it.kind === kind + PAUSED));
+    const last = this.#sample.findings.get(vm);
+    const isHeld = last && (isTrouble(last.blocked) || last.kind === 'stopped');
+    const all = isHeld && main.every(({ kind }) => kind !== last.kind) ? [...main, last] : main;
+    // An obstacle that outlasted the pause is one reason, and so are stopping and being stopped.
+    const leadsTo = (it: Finding, { kind }: Finding) =>
+      it.kind === kind + PAUSED ||
+      (kind === 'stopped' && (isDoing(it, 'being saved') || isDoing(it, 'stopping')));
+    return all.filter((it) => !all.some((other) => leadsTo(it, other)));
   }
 
   /** The reasons of these virtual machines, each told once for all that share it. Starting follows any other reason. */
@@ -198,10 +213,9 @@ export class Reasons {
     });
   }
 
-  /** Whether something is wrong with a virtual machine at the end of the period. */
-  isStuck(vm: VmId): boolean {
-    const finding = this.#sample.findings.get(vm);
-    return finding !== undefined && isTrouble(finding.blocked);
+  /** Whether something was wrong with a virtual machine at some time in the period. */
+  hadTrouble(vm: VmId): boolean {
+    return this.#ranked(vm).some(({ blocked }) => isTrouble(blocked));
   }
 
   #words(): Words {

@@ -1,11 +1,13 @@
 import { expect, it } from 'vitest';
+import type { Fault } from '../../domain/faults.ts';
+import type { ChangeKind } from '../../domain/runs/changes.ts';
 import { MINUTE, SECOND } from '../../domain/units.ts';
 import { createEngine } from '../../engine/engine.ts';
 import { shownSum } from '../../engine/kernel/shown-sum.ts';
 import type { JournalEntry } from '../../protocol/commands.ts';
 import { PRODUCT_DATACENTERS, productDatacenter, smallSamples } from '../../testing/product-datacenters.ts';
 import type { Scenario } from '../../domain/scenario.ts';
-import { report } from './report.ts';
+import { report, savings } from './report.ts';
 import { finished } from './testing/histories.ts';
 
 const reportOf = (scenario: Scenario, actions: JournalEntry[], from: number, to: number) => {
@@ -83,7 +85,7 @@ it('given a machine that is still down for another reason than its longest, then
   ];
   const { reasons } = reportOf(scenario, actions, 0, 45 * SECOND);
   expect(reasons.filter(({ names }) => names.includes('VM-SQL01')).map(({ text }) => text)).toEqual([
-    expect.stringMatching(/The datacenter had no power\.$/),
+    expect.stringMatching(/^The datacenter had no power\. Affected: /),
     expect.stringMatching(/starting|booting/),
   ]);
 });
@@ -106,7 +108,7 @@ it('given a lost LUN, and later a power cut of the same length, then the report 
   ];
   const { reasons } = reportOf(scenario, actions, 0, 40 * MINUTE);
   expect(reasons.filter(({ names }) => names.includes(name)).map(({ text }) => text)).toEqual([
-    expect.stringMatching(/The datacenter had no power\.$/),
+    expect.stringMatching(/^The datacenter had no power\. Affected: /),
     expect.stringMatching(/^No host could reach /),
   ]);
 });
@@ -132,7 +134,7 @@ it('given a fault that leads to no warning, then the report still ends with it',
     args: { fault: { kind: 'appCrash', vm: 'vm:1' } },
   };
   expect(reportOf(PRODUCT_DATACENTERS[0], [crash], 0, MINUTE).warnings).toEqual([
-    'Still in effect: the application on VM-DC01 crashed.',
+    'Not repaired: the application on VM-DC01 crashed.',
   ]);
 });
 
@@ -161,4 +163,79 @@ it('given a node that was shut down before the period, then the report says so a
   expect(reportOf(productDatacenter('two-node'), actions, 20 * MINUTE, 21 * MINUTE).moments).toEqual([
     { at: MINUTE, text: 'NODE1 was shut down, and the node was still down when the period began' },
   ]);
+});
+
+const fault = (at: number, fault: Fault): JournalEntry => ({ at, name: 'injectFault', args: { fault } });
+
+it('given a node that was shut down, an array that is off and a power cut, then each fault is told once', () => {
+  const actions: JournalEntry[] = [
+    { at: 0, name: 'shutDownHost', args: { host: 'host:3' } },
+    fault(10 * MINUTE, { kind: 'arrayDown', array: 'array:1' }),
+    fault(11 * MINUTE, { kind: 'sitePowerLoss' }),
+  ];
+  const { warnings, moments } = reportOf(PRODUCT_DATACENTERS[0], actions, 11 * MINUTE, 12 * MINUTE);
+  expect(warnings.filter((text) => /power/.test(text))).toEqual([
+    'Not repaired: the whole datacenter lost power.',
+  ]);
+  expect(warnings.filter((text) => text.includes('MD3000i'))).toHaveLength(1);
+  expect(moments.map(({ text }) => text).join()).not.toContain('no node had quorum');
+});
+
+it('given a machine that is saved while it starts after a failure, then the report says why it is still down', () => {
+  const actions: JournalEntry[] = [
+    fault(0, {
+      kind: 'nodePowerLoss',
+      host: createEngine(PRODUCT_DATACENTERS[0]).world.vms['vm:3'].lastHost,
+    }),
+    { at: 80 * SECOND, name: 'saveVm', args: { vm: 'vm:3' } },
+  ];
+  const { reasons } = reportOf(PRODUCT_DATACENTERS[0], actions, 0, 150 * SECOND);
+  expect(reasons.filter(({ text }) => text.endsWith(' was saved on purpose.'))).toHaveLength(1);
+});
+
+it('given a guest that is still shutting down, then its memory is not said to be kept', () => {
+  const stop: JournalEntry = { at: 0, name: 'shutDownVm', args: { vm: 'vm:3' } };
+  expect(reportOf(PRODUCT_DATACENTERS[0], [stop], 0, SECOND).machines).toMatchObject([{ wasShutDown: true }]);
+});
+
+const threeNodes = () => smallSamples().find(({ name }) => name === 'Three nodes with dynamic quorum')!;
+
+it('given an array that stays off for more than 30 minutes, then the report says that the machines were turned off', () => {
+  const { moments } = reportOf(
+    threeNodes(),
+    [fault(0, { kind: 'arrayDown', array: 'array:1' })],
+    0,
+    31 * MINUTE,
+  );
+  expect(moments.at(-1)!.text).toMatch(/^The wait for storage ran out, and .* and 9 more were turned off$/);
+});
+
+const savingOf = (actions: JournalEntry[], from: number, kind: ChangeKind) => {
+  const [scenario, to] = [threeNodes(), 15 * MINUTE];
+  const change = { kind, name: scenario.clusters[0].name };
+  return finished(savings({ scenario, actions, shown: '', at: to }, { from, to, beganAt: 0 }, [change]))[0];
+};
+
+it('given a period that begins during an outage that a change shortens, then its figures are marked', () => {
+  const actions = [fault(0, { kind: 'nodePowerLoss', host: 'host:2' })];
+  expect(savingOf(actions, 0, 'shorterIsolation')).toMatchObject({ differsBefore: false, memoryLosses: 0 });
+  expect(savingOf(actions, 3 * MINUTE, 'shorterIsolation').differsBefore).toBe(true);
+});
+
+it('given four machines that wait for their node, then a shorter wait costs their memory', () => {
+  const actions: JournalEntry[] = [
+    fault(0, { kind: 'partition', host: 'host:2' }),
+    { at: 2 * MINUTE, name: 'healFault', args: { fault: 'fault:1' } },
+  ];
+  expect(savingOf(actions, 0, 'shorterIsolation').memoryLosses).toBe(4);
+});
+
+it('given the repair of an old fault that caused no outage, then the report has that fault too', () => {
+  const actions: JournalEntry[] = [
+    fault(0, { kind: 'hostStorageLoss', host: 'host:1' }),
+    fault(10 * MINUTE, { kind: 'arrayDown', array: 'array:1' }),
+    { at: 10 * MINUTE + SECOND, name: 'healFault', args: { fault: 'fault:1' } },
+  ];
+  const { moments } = reportOf(threeNodes(), actions, 10 * MINUTE + 40 * SECOND, 11 * MINUTE);
+  expect(moments[0]).toEqual({ at: 0, text: 'HVNODE01 lost all storage paths' });
 });

@@ -6,13 +6,14 @@ import { causeOf } from '../../domain/outages/causes.ts';
 import { factSentence, factText, type NameOf } from '../../domain/outages/fact-text.ts';
 import { FACTS, type Fact, type FactName } from '../../domain/facts.ts';
 import type { FaultKind } from '../../domain/faults.ts';
-import type { FactId } from '../../domain/ids.ts';
+import type { FactId, VmId } from '../../domain/ids.ts';
 import type { MachineDowntime, Moment, Report } from '../../domain/outages/report.ts';
 import { listed } from '../../domain/text/listed.ts';
-import type { SimMs } from '../../domain/units.ts';
+import { SECOND, type SimMs } from '../../domain/units.ts';
 import { chainOf, factOf } from '../../engine/kernel/history.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { nameIn } from '../../engine/checks/names.ts';
+import type { VmOutage } from './replay.ts';
 
 /** More would not leave room for 16 virtual machines on the page. */
 const MOST_EVENTS = 8;
@@ -124,7 +125,9 @@ const textOf = (fact: Fact, world: World, unpowered?: string): string => {
   const nameOf = nameIn(world);
   if (fact.kind === 'faultInjected') return causeOf([fact], nameOf)!.sentence;
   if (fact.kind === 'ordered') return capitalized(actionText(fact, nameOf));
-  if (fact.kind === 'clusterDown') return `${nameOf(fact.ids.cluster!)} stopped: no node had quorum`;
+  if (fact.kind === 'clusterDown') return `${nameOf(fact.ids.cluster!)} stopped`;
+  // Its votes are those of an instant, before the witness is taken over and the votes are adjusted.
+  if (fact.kind === 'quorumKept') return `${fact.data!.side} kept quorum`;
   if (fact.kind === 'faultHealed') return repairText(fact, nameOf, unpowered);
   return fact.kind === 'jobFailed' ? failureText(fact, world) : factSentence(fact, nameOf);
 };
@@ -134,19 +137,41 @@ const freezeOf = (frozen: Report['frozen']): Moment[] =>
     ? [{ at: frozen.first.at, text: `Storage stopped responding to ${listed(frozen.first.names)}` }]
     : [];
 
-const returnsOf = (machines: readonly MachineDowntime[]): Moment[] => {
+/** What explains lost memory or a late start, and is neither a fault nor an action. */
+const SETBACKS: Partial<Record<FactName, (who: string, was: string) => string>> = {
+  vmStorageTimedOut: (who, was) => `The wait for storage ran out, and ${who} ${was} turned off`,
+  vmStartFailed: (who) => `An attempt to start ${who} failed for lack of memory`,
+};
+
+export const isSetback = ({ kind }: Fact): boolean => kind in SETBACKS;
+
+/** Only the first time of each kind. */
+const setbacksOf = (facts: readonly Fact[], nameOf: NameOf): Moment[] =>
+  Array.from(
+    Map.groupBy(facts, ({ kind }) => kind),
+    ([kind, alike]) => {
+      const { at } = alike[0];
+      const names = new Set(alike.flatMap((it) => (it.at < at + SECOND ? nameOf(it.ids.vm!) : [])));
+      return { at, text: SETBACKS[kind]!(listed([...names]), names.size === 1 ? 'was' : 'were') };
+    },
+  );
+
+type Machine = MachineDowntime & { vm: VmId };
+
+/** A machine that is down at the end can have been back in between. */
+const returnsOf = (machines: readonly Machine[], outages: readonly VmOutage[]): Moment[] => {
   const back = machines
     .flatMap(({ name, lastBackAt: at, deleted }) => (at === null || deleted ? [] : { name, at }))
     .toSorted((a, b) => a.at - b.at);
   if (back.length < 3) return back.map(({ name, at }) => ({ at, text: `${name} was available again` }));
-  const [first, last] = [back[0], back.at(-1)!];
-  return [
-    { at: first.at, text: `${first.name} was available again` },
-    {
-      at: last.at,
-      text: `${last.name} was available again; ${back.length} of the ${machines.length} affected virtual machines were back`,
-    },
-  ];
+  const { at } = back.at(-1)!;
+  const begun = outages.filter(({ from }) => from <= at);
+  const hit = new Set(begun.map(({ vm }) => vm));
+  const away = new Set(begun.flatMap(({ vm, to, deleted }) => (to === null || to > at || deleted ? vm : [])));
+  const names = machines.flatMap(({ vm, name }) => (hit.has(vm) && !away.has(vm) ? name : []));
+  const who =
+    names.length === machines.length ? `all ${names.length} affected virtual machines` : listed(names);
+  return [{ at, text: `By this time, ${who} were available again` }];
 };
 
 /**
@@ -164,14 +189,15 @@ const earlierText = ({ what }: Earlier, world: World): string =>
 export const earlierIn = (world: World): Earlier[] => {
   const faults = Object.values(world.faults).flatMap(({ because }) => factOf(world.history, because) ?? []);
   const ofFaults = faults.map((fact) => ({ at: fact.at, fact: fact.id, what: fact }));
-  const ofNodes = Object.values(world.nodes).flatMap(({ name, phase }) => {
+  const ofNodes = Object.values(world.nodes).flatMap(({ name, phase, host }) => {
     if (phase.kind !== 'stopped' || phase.since === world.now) return [];
     const cause = causeOf(chainOf(world.history, phase.because), nameIn(world));
     const fact = cause?.id ?? 0;
     if (faults.some(({ id }) => id === fact)) return [];
+    const state = world.hosts[host].power.kind === 'booting' ? 'restarting' : 'down';
     // The time of this phase is not when the node went down: a boot begins it again.
     return cause?.subject === name
-      ? { at: cause.at, fact, what: `${cause.sentence}, and the node was still down` }
+      ? { at: cause.at, fact, what: `${cause.sentence}, and the node was still ${state}` }
       : { at: world.now, fact, what: `${name} was already down` };
   });
   return [...ofFaults.filter(({ at }) => at < world.now).toReversed(), ...ofNodes];
@@ -182,13 +208,15 @@ type Sources = {
   notable: readonly Fact[];
   earlier: readonly Earlier[];
   unpowered: Unpowered;
-  machines: readonly MachineDowntime[];
+  setbacks: readonly Fact[];
+  machines: readonly Machine[];
+  outages: readonly VmOutage[];
   frozen: Report['frozen'];
 };
 
 /** The first causes of outages are chosen before any other event. */
 export const momentsOf = (
-  { roots, notable, earlier, unpowered, machines, frozen }: Sources,
+  { roots, notable, earlier, unpowered, setbacks, machines, outages, frozen }: Sources,
   world: World,
 ): Pick<Report, 'moments' | 'moreMoments'> => {
   const ranked = [...roots, ...notable.toSorted((a, b) => rankOf(a)! - rankOf(b)!)];
@@ -205,9 +233,13 @@ export const momentsOf = (
       text: textOf(fact, world, unpowered.get(fact.id)),
     }));
   return {
-    moments: [...standing, ...chosen, ...freezeOf(frozen), ...returnsOf(machines)].toSorted(
-      (a, b) => a.at - b.at,
-    ),
+    moments: [
+      ...standing,
+      ...chosen,
+      ...freezeOf(frozen),
+      ...setbacksOf(setbacks, nameIn(world)),
+      ...returnsOf(machines, outages),
+    ].toSorted((a, b) => a.at - b.at),
     moreMoments: facts.length + before.length - chosen.length - standing.length,
   };
 };

@@ -39,7 +39,7 @@ it('given a period that begins after a node was lost, then the cause is named an
     moments: [
       { at: 0, text: 'NODE2 lost power' },
       { at: 6_000, text: 'NODE2 was removed from the active failover cluster membership' },
-      { at: 6_000, text: 'NODE1 kept quorum: 2 of 3 votes, 2 needed' },
+      { at: 6_000, text: 'NODE1 kept quorum' },
       { at: 102_500, text: 'SQL01 was available again' },
     ],
   });
@@ -54,7 +54,7 @@ it('given a node that is cut off and reconnected, then each side has its result,
   ]);
   expect(finished(report(history, { from: 0, to: 10 * MINUTE })).moments.map(({ text }) => text)).toEqual(
     expect.arrayContaining([
-      'NODE1 kept quorum: 2 of 3 votes, 2 needed',
+      'NODE1 kept quorum',
       'NODE2 lost quorum: 1 of 3 votes, 2 needed; the cluster service is stopping',
       'The connection of NODE2 to the other hosts was restored',
     ]),

@@ -18,7 +18,7 @@ import { AFTERWARDS_MS, measure } from './prove.ts';
 import { Reasons } from './reasons.ts';
 import { part, Replay, type Plan, type Run, type VmOutage, type Work } from './replay.ts';
 import { Freezes } from './report-freezes.ts';
-import { earlierIn, isNotable, momentsOf, unpoweredAround } from './report-moments.ts';
+import { earlierIn, isNotable, isSetback, momentsOf, unpoweredAround } from './report-moments.ts';
 import type { Earlier, Unpowered } from './report-moments.ts';
 import { Names } from './report-names.ts';
 import { warningsAtEnd } from './report-warnings.ts';
@@ -29,6 +29,7 @@ const LONGEST_LEAD_MS = 5 * MINUTE;
 
 type Watched = Run & {
   notable: Fact[];
+  setbacks: Fact[];
   earlier: Earlier[];
   unpowered: Unpowered;
   reasons: Reasons;
@@ -43,19 +44,20 @@ function* runWithEvents(plan: Plan, { from, to }: Period, today: VmNames): Work<
   const reasons = new Reasons(replay, { from, to });
   const [names, freezes] = [new Names(world, today), new Freezes(world)];
   const work = reasons.run();
-  const notable: Fact[] = [];
+  const [notable, setbacks]: Fact[][] = [[], []];
   const unpowered: Unpowered = new Map();
   for (;;) {
     const first = world.nextFact;
     const next = work.next();
     if (next.done) {
       reasons.rename(names.apply(notable));
-      return { ...next.value, notable, earlier, unpowered, reasons, freezes };
+      return { ...next.value, notable, setbacks, earlier, unpowered, reasons, freezes };
     }
     const facts = factsSince(world.history, first);
     names.follow(facts);
     if (world.now >= from - LONGEST_LEAD_MS) freezes.follow(facts);
     notable.push(...facts.filter(isNotable));
+    setbacks.push(...facts.filter((fact) => isSetback(fact) && fact.at >= from));
     // Several repairs can share an instant, and only its end counts.
     for (const fact of notable.slice(notable.findLastIndex(({ at }) => at < world.now) + 1))
       unpowered.set(fact.id, unpoweredAround(fact, world));
@@ -75,16 +77,21 @@ const countedIn = (outages: readonly VmOutage[], { from, to }: Period): Counted[
 const sumOf = (outages: readonly Counted[]): SimMs => outages.reduce((sum, { ms }) => sum + ms, 0);
 
 /** The longest downtime first. */
-const machinesOf = ({ world, reasons }: Watched, outages: readonly Counted[], period: Period) => {
+const machinesOf = ({ world, reasons, setbacks }: Watched, outages: readonly Counted[], period: Period) => {
   const causeOf = causeIn(world);
+  // A fault that came first did not spoil a plan, even if it took effect later.
+  const isSpoiled = (outage: Counted) =>
+    hasTurned(world, outage) && chainOf(world.history, outage.because)[0].at >= outage.from;
+  const failedToStart = new Set(setbacks.map(({ ids }) => ids.vm));
   const causeText = (outage: Counted) =>
-    (hasTurned(world, outage) ? 'Planned downtime became a failure. ' : '') +
+    (isSpoiled(outage) ? 'Planned downtime became a failure. ' : '') +
     (causeOf(outage) || 'The cause is no longer stored');
   const wholeMs = ({ from, to }: Counted) => (to ?? period.to) - from;
   const byVm = new Map<VmId, Counted[]>(outages.map(({ vm }) => [vm, []]));
   for (const outage of outages) byVm.get(outage.vm)!.push(outage);
   return Array.from(byVm, ([vm, own]): MachineDowntime & { vm: VmId } => {
     const inOrder = own.toSorted((a, b) => a.from - b.from);
+    const isStopping = Object.hasOwn(world.vms, vm) && world.vms[vm].phase.kind === 'stopping';
     return {
       vm,
       name: nameIn(world)(vm),
@@ -96,41 +103,45 @@ const machinesOf = ({ world, reasons }: Watched, outages: readonly Counted[], pe
       downtimeMs: sumOf(own),
       plannedMs: sumOf(own.filter(({ planned }) => planned)),
       lostMemory: own.some(({ memory }) => memory === 'lost'),
-      ...(own.some(({ memory }) => memory === 'shutDown') && { wasShutDown: true }),
-      ...(reasons.isStuck(vm) && { isStuck: true }),
+      ...((isStopping || own.some(({ memory }) => memory === 'shutDown')) && { wasShutDown: true }),
+      ...((reasons.hadTrouble(vm) || failedToStart.has(vm)) && { hadTrouble: true }),
       causes: [...new Set(own.toSorted((a, b) => wholeMs(b) - wholeMs(a)).map(causeText))],
+      lastCause: causeText(inOrder.at(-1)!),
       reason: reasons.textOf(vm),
     };
   }).toSorted((a, b) => b.downtimeMs - a.downtimeMs);
 };
 
-/** Of the events before `start`: the repair of each first cause, and what was done to a machine during its outage. */
+const isSameFault = ({ data: a }: Fact, { data: b }: Fact): boolean =>
+  a?.kind === b?.kind && a?.subject === b?.subject;
+
+/** Of the events before `start`: the repair of each first cause, the fault of each later repair, and what was done to a machine during its outage. */
 const notableFrom = (
   start: SimMs,
   all: readonly Fact[],
   roots: readonly Fact[],
   outages: readonly Counted[],
 ) => {
-  const repairOf = ({ id, data }: Fact) =>
-    all.find(
-      (it) =>
-        it.id > id &&
-        it.kind === 'faultHealed' &&
-        it.data!.kind === data?.kind &&
-        it.data!.subject === data?.subject,
-    );
+  const repairOf = (fault: Fact) =>
+    all.find((it) => it.id > fault.id && it.kind === 'faultHealed' && isSameFault(it, fault));
   const repairs = new Set(Array.from(new Set(roots), repairOf));
+  const faultOf = (repair: Fact) =>
+    all.findLast((it) => it.id < repair.id && it.kind === 'faultInjected' && isSameFault(it, repair));
+  const repaired = new Set(all.filter(({ kind, at }) => kind === 'faultHealed' && at >= start).map(faultOf));
   const older = outages.filter(({ from }) => from < start);
   return all.filter(
     (it) =>
-      it.at >= start || repairs.has(it) || older.some(({ vm, from }) => vm === it.ids.vm && from < it.at),
+      it.at >= start ||
+      repairs.has(it) ||
+      repaired.has(it) ||
+      older.some(({ vm, from }) => vm === it.ids.vm && from < it.at),
   );
 };
 
 export function* report(history: History, period: Period, names: VmNames = {}): Work<Report> {
   const plans = plansOf(history);
   const run = yield* runWithEvents(plans.original, period, names);
-  const { world, outages, earlier, unpowered, reasons, freezes } = run;
+  const { world, outages, setbacks, earlier, unpowered, reasons, freezes } = run;
   const counted = countedIn(outages, period);
   const machines = machinesOf(run, counted, period);
   const roots = counted.flatMap(({ because }) => chainOf(world.history, because).slice(0, 1));
@@ -155,7 +166,7 @@ export function* report(history: History, period: Period, names: VmNames = {}): 
     frozen,
     reasons: reasons.sharedBy(machines.map(({ vm }) => vm)),
     warnings: warningsAtEnd(world),
-    ...momentsOf({ roots, notable, earlier, unpowered, machines, frozen }, world),
+    ...momentsOf({ roots, notable, earlier, unpowered, setbacks, machines, outages: counted, frozen }, world),
     longest: counted.slice(0, LONGEST_EXPLAINED).flatMap((outage) => {
       const told = why(world, outage);
       return told?.outage ? { ...told, outage: told.outage, reasons: reasons.of(outage.vm) } : [];
@@ -175,6 +186,11 @@ const outagesByName = ({ world, outages }: Run, periodEnd: SimMs): Map<string, V
   const all = outages.map((outage) => (isPassing(outage) ? { ...outage, to: world.now } : outage));
   return Map.groupBy(all, ({ vm }) => nameOf(vm));
 };
+
+/** Such a machine comes back if it happens to be on a host that fails later, which is no merit of a change. */
+const staysHung = ({ world }: Run, { to, because }: VmOutage): boolean =>
+  to === null &&
+  ['appCrash', 'guestHang'].includes(String(chainOf(world.history, because).at(0)?.data?.kind));
 
 const both = ({ left, right }: Pair<VmOutage[]>, period: { from: SimMs; until: SimMs }): Pair<Measured> => ({
   left: measure(left, period),
@@ -214,17 +230,21 @@ export function* savings(
     const replay = new Replay({ ...plan, steps: plan.steps.filter(({ at }) => at <= to) });
     return part(replay.run(whole.until), place, changes.length + 1);
   };
-  const original = outagesByName(yield* run(plans.original, 0), to);
+  const losesMemory = (outages: readonly VmOutage[]) =>
+    outages.some((it) => it.memory === 'lost' && (it.to ?? Infinity) > from);
+  const unchanged = yield* run(plans.original, 0);
+  const original = outagesByName(unchanged, to);
   const found: TotalSaving[] = [];
   for (const [place, change] of changes.entries()) {
     const plan = plans.changed(change);
     if ('reason' in plan) continue;
     const changed = yield* run(plan, place + 1);
     const others = outagesByName(changed, to);
-    const machines = Array.from(new Set([...original.keys(), ...others.keys()]), (name) => ({
-      left: original.get(name) ?? [],
-      right: others.get(name) ?? [],
-    }));
+    const machines = Array.from(new Set([...original.keys(), ...others.keys()]), (name) => {
+      const left = original.get(name) ?? [];
+      const isChance = change.kind !== 'heartbeatMonitoring' && left.some((it) => staysHung(unchanged, it));
+      return { left, right: isChance ? left : (others.get(name) ?? []) };
+    });
     const back = machines.filter(({ left, right }) => [...left, ...right].every((it) => it.to !== null));
     const ofBack = { left: back.flatMap(({ left }) => left), right: back.flatMap(({ right }) => right) };
     const saving = both(ofBack, shown);
@@ -235,7 +255,9 @@ export function* savings(
       ...saving,
       continued: both(ofBack, whole),
       staying: stayingOf(machines.map((machine) => both(machine, whole))),
-      differsBefore: machines.some((machine) => savedMs(both(machine, { from: 0, until: whole.from })) !== 0),
+      differsBefore: machines.some((machine) => savedMs(both(machine, { from: 0, until: from })) !== 0),
+      summed: back.filter((machine) => measure(machine.left, whole).downtimeMs > 0).length,
+      memoryLosses: machines.filter(({ left, right }) => losesMemory(right) && !losesMemory(left)).length,
       refused: changed.refused.length,
     });
   }

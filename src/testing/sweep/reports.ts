@@ -71,6 +71,17 @@ const differs = (kind: string, told: unknown, expected: unknown): string[] => {
   return is === should ? [] : [`${kind}: the report has ${is} instead of ${should}`];
 };
 
+/** Of "all 7 affected …" or "A, B and 5 more". */
+const countIn = (who: string): number =>
+  who
+    .split(/, | and /)
+    .reduce((sum, part) => sum + Number(/^(?:all )?(\d+) (?:more|affected)/.exec(part)?.[1] ?? 1), 0);
+
+const downIn = (summary: string): number => {
+  const who = /(It|Both|\d+)(?: of the \d+)? w\w+ still down/.exec(summary)?.[1] ?? '0';
+  return { It: 1, Both: 2 }[who] ?? Number(who);
+};
+
 const ofMachines = ({ told, history, facts, nameOf }: Case): string[] => {
   const { from, to } = told.period;
   const rows = outagesInFacts(history.scenario, facts).flatMap(({ id, outages }) => {
@@ -79,9 +90,19 @@ const ofMachines = ({ told, history, facts, nameOf }: Case): string[] => {
     const hasBooted = facts.some((it) => it.kind === 'vmStarted' && it.ids.vm === id && isIn(it));
     return gaps.length === 0 ? [] : [{ name: nameOf(id), gaps, hasBooted }];
   });
+  const backAt = (at: SimMs) =>
+    rows.filter(
+      ({ gaps }) => gaps[0].from <= at && gaps.every((gap) => gap.from > at || (gap.to ?? Infinity) <= at),
+    );
   const down = rows.filter(({ gaps }) => gaps.at(-1)!.to === null).length;
   const summary = summaryOf(told);
   return [
+    ...told.moments.flatMap(({ at, text }) => {
+      const who = /^By this time, (.*) were available again$/.exec(text)?.[1];
+      // The events have no end of an outage for a machine that was deleted.
+      if (!who || told.machines.some(({ deleted }) => deleted)) return [];
+      return differs('machines that are back', countIn(who), backAt(at).length);
+    }),
     ...rows.flatMap(({ name, gaps, hasBooted }) => {
       const row = told.machines.find((it) => it.name === name);
       const ms = gaps.reduce((sum, gap) => sum + (gap.to ?? to) - Math.max(from, gap.from), 0);
@@ -99,7 +120,7 @@ const ofMachines = ({ told, history, facts, nameOf }: Case): string[] => {
     }),
     ...differs(
       'machine in the report',
-      [/^(\d+) of /, /(\d+) w\w+ still down/].map((count) => Number(count.exec(summary)?.[1] ?? 0)),
+      [Number(/^(\d+) of /.exec(summary)?.[1] ?? 0), downIn(summary)],
       [rows.length, down],
     ),
   ];

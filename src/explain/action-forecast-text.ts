@@ -19,8 +19,13 @@ export const machinesText = (count: number): string => formatQuantity(count, 'vi
 const countText = ({ votes, total, need }: VoteCount): string =>
   `${votes} of ${formatQuantity(total, 'vote')}, ${need} needed`;
 
-const leftText = (count: VoteCount, nameOf: NameOf): string =>
-  `${formatQuantity(count.nodes, 'node')} left, ${count.voter ? `and ${nameOf(count.voter)} has the only vote` : countText(count)}`;
+const leftText = (count: VoteCount, nameOf: NameOf, isOfLoss: boolean): string => {
+  const { nodes, voter, votes, total } = count;
+  const left = `${formatQuantity(nodes, 'node')} left`;
+  if (voter) return `${left}, and ${nameOf(voter)} has the only vote`;
+  // Dynamic quorum has recalculated these votes. They are not the ones with which the cluster survives the loss.
+  return isOfLoss && votes === total && total > 1 ? left : `${left}, ${countText(count)}`;
+};
 
 const lastStrawText = ({ voter, total, nodes }: VoteCount, nameOf: NameOf): string => {
   if (voter) return nameOf(voter);
@@ -30,8 +35,6 @@ const lastStrawText = ({ voter, total, nodes }: VoteCount, nameOf: NameOf): stri
 const foundersText = ({ hosts, witness }: Founders, nameOf: NameOf): string =>
   `, with ${witness ? `${hosts.map(nameOf).join(', ')} and the witness` : listed(hosts.map(nameOf))}${witness === 'failed' ? ', which it brings online again' : ''}`;
 
-const BLURS = { update: 'while it is being updated', split: 'while its nodes are split' };
-
 /** Follows "1 virtual machine" or "2 virtual machines" that are cut off while they run. They may be unavailable already. */
 export const lossText = (count: number): string => `${count === 1 ? 'loses' : 'lose'} all data in memory`;
 
@@ -39,17 +42,18 @@ export const lossText = (count: number): string => `${count === 1 ? 'loses' : 'l
 export const offlineText = (volumes: readonly string[]): string =>
   `${listed(volumes)} ${volumes.length === 1 ? 'goes' : 'go'} offline, because the storage pool cannot do without this server now. The virtual machines there are paused at first, and go down unless the storage is back in time.`;
 
-export const quorumOutlookText = (outlook: QuorumOutlook, nameOf: NameOf) => {
+/** `isOfLoss`: the action is the power loss of a node. */
+export const quorumOutlookText = (outlook: QuorumOutlook, nameOf: NameOf, isOfLoss = false) => {
   const { cluster, outcome, count, backAfter, backWith, arbitrates, blurredBy, goingDown } = outlook;
   const uncounted = goingDown
-    ? ` This does not count ${listed(goingDown.map(nameOf))}, which ${goingDown.length === 1 ? 'is' : 'are'} about to go down.`
+    ? ` This does not count ${listed(goingDown.map(nameOf))}, whose cluster service is about to stop.`
     : '';
   const name = nameOf(cluster);
   const after = backAfter && `after ${spanText(backAfter, formatDuration)}`;
   switch (outcome) {
     case 'kept': {
       const risk = count!.spare > 0 ? '' : ` The cluster stops if ${lastStrawText(count!, nameOf)} fails.`;
-      return `${name} keeps quorum${arbitrates ? ' after arbitration for the witness' : ''}: ${leftText(count!, nameOf)}.${uncounted}${risk}`;
+      return `${name} keeps quorum${arbitrates ? ' after arbitration for the witness' : ''}: ${leftText(count!, nameOf, isOfLoss)}.${uncounted}${risk}`;
     }
     case 'lost': {
       // Without the votes that are left: the cluster does not count a witness that cannot save it, and the views do.
@@ -74,7 +78,9 @@ export const quorumOutlookText = (outlook: QuorumOutlook, nameOf: NameOf) => {
     case 'uncertain':
       return `${name} may be without quorum afterward, depending on the timing.`;
     case 'unknown':
-      return `The effect on the quorum of ${name} cannot be predicted ${blurredBy ? BLURS[blurredBy] : 'because too much happens at once'}.`;
+      if (blurredBy === 'update')
+        return `${name} keeps quorum. Its votes depend on the update that is in progress.`;
+      return `The effect on the quorum of ${name} cannot be predicted ${blurredBy ? 'while its nodes are split' : 'because too much happens at once'}.`;
   }
 };
 
@@ -117,8 +123,8 @@ const WORDS: Record<MachineOutcome, Words> = {
     short: 'Stays down',
   },
   keptDown: {
-    one: 'that would have booted stays off for at least an hour',
-    several: 'that would have booted stay off for at least an hour',
+    one: 'that is down now stays down; otherwise it would start within an hour',
+    several: 'that are down now stay down; otherwise they would start within an hour',
     short: 'Stays down',
   },
   unavailable: {
@@ -143,8 +149,8 @@ const WORDS: Record<MachineOutcome, Words> = {
     short: 'Is shut down',
   },
   saved: {
-    one: 'is saved and stays unavailable',
-    several: 'are saved and stay unavailable',
+    one: 'ends up unavailable, with its state saved',
+    several: 'end up unavailable, with their state saved',
     short: 'Is saved',
   },
   returns: {

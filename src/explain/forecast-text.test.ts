@@ -30,7 +30,7 @@ it('given the owner of the witness in a cluster of two, then its machines restar
 
 it('given no witness, then the cluster stops, and the machines of both nodes stay down', () => {
   expect(textOf(two({ quorumModel: 'NM' }), 'NODE1')).toBe(
-    '2 virtual machines lose all data in memory and stay down, because CLUSTER1 is left without quorum. ' +
+    '2 virtual machines lose all data in memory and stay down. ' +
       'CLUSTER1 loses quorum and stops: it needs 2 of 2 votes, and has 1 node left. The cluster stays down. ' +
       '2 other virtual machines (VM02 and VM04) lose all data in memory and stay down.',
   );
@@ -96,7 +96,7 @@ it('given another node that is about to restart, then the count says that it is 
   const engine = two({ nodes: 5, os: '2012R2' });
   accepted(engine, 'restartHost', { host: hostNamed(engine, 'NODE2') });
   expect(textOf(engine, 'NODE1')).toMatch(
-    /3 nodes left, [^.]+\. This does not count NODE2, which is about to go down\./,
+    /3 nodes left\. This does not count NODE2, whose cluster service is about to stop\./,
   );
 });
 
@@ -112,7 +112,7 @@ it('given a site failover, then it is said to fail only with the last node of it
 
 it('given a node without machines that run, then only quorum is told', () => {
   expect(textOf(two({ vm: () => ({ state: 'off' }) }), 'NODE2')).toMatch(
-    /^No virtual machine loses its memory on NODE2\. CLUSTER1 keeps quorum: 1 node left/,
+    /^No available virtual machine goes down with NODE2\. CLUSTER1 keeps quorum: 1 node left/,
   );
 });
 
@@ -152,7 +152,7 @@ it('given machines that would boot without a link to their users, then they are 
   engine.runUntil(20 * MINUTE);
   accepted(engine, 'restartHost', { host });
   engine.runUntil(21 * MINUTE);
-  expect(textOf(engine, 'HVNODE01')).toContain('(VM-DC01 and VM-DC02) that would have booted stay off');
+  expect(textOf(engine, 'HVNODE01')).toContain('(VM-DC01 and VM-DC02) that are down now stay down;');
 });
 
 it('given a paused machine on another node, when the cluster stops, then the loss of its memory is told', () => {

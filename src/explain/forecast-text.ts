@@ -65,7 +65,7 @@ const OUTCOMES: readonly Restart['outcome'][] = [
 
 /** What becomes of machines with the same outcome and reason, after they have gone down. */
 const fateText = (some: readonly Restart[], host: LostHost, nameOf: NameOf): string => {
-  const [{ outcome }] = some;
+  const [{ outcome, why }] = some;
   const isOne = some.length === 1;
   const isOneHost = isOne || some.every(({ to }) => to !== null && to === some[0].to);
   const restart = isOne ? 'restarts' : 'restart';
@@ -80,13 +80,16 @@ const fateText = (some: readonly Restart[], host: LostHost, nameOf: NameOf): str
         : 'may stay down, depending on the timing and on where the others restart';
     case 'unknown':
       return `${isOne ? 'is' : 'are'} unavailable for a time that cannot be predicted`;
-    case 'staysDown':
-      return `${isOne ? 'stays' : 'stay'} down${becauseText(some[0], some.length, host, nameOf) || ' for at least an hour'}`;
+    case 'staysDown': {
+      const because = becauseText(some[0], some.length, host, nameOf) || ' for at least an hour';
+      // The sentence about quorum follows.
+      return `${isOne ? 'stays' : 'stay'} down${why === 'clusterDown' ? '' : because}`;
+    }
   }
 };
 
 const ownSentences = (restarts: readonly Restart[], host: LostHost, nameOf: NameOf): string[] => {
-  if (restarts.length === 0) return [`No virtual machine loses its memory on ${host.name}.`];
+  if (restarts.length === 0) return [];
   const sorted = OUTCOMES.flatMap((outcome) => restarts.filter((one) => one.outcome === outcome));
   const groups = [
     ...Map.groupBy(sorted, ({ outcome, why, barred }) => JSON.stringify([outcome, why, barred])).values(),
@@ -101,9 +104,7 @@ const ownSentences = (restarts: readonly Restart[], host: LostHost, nameOf: Name
     ...groups.map((some) => {
       const names = some.map(({ vm }) => nameOf(vm));
       const when =
-        some[0].outcome === 'staysDown' && some[0].why === 'memory' && mayOthersRestart
-          ? ' after the other restarts'
-          : '';
+        some[0].outcome === 'staysDown' && some[0].why === 'memory' && mayOthersRestart ? ' in the end' : '';
       return `${listed(names, 3)} ${fateText(some, host, nameOf)}${when}.`;
     }),
   ];
@@ -126,15 +127,17 @@ export const powerLossText = (forecast: ActionForecast, host: LostHost, nameOf: 
   if (refusal) return refusalText(refusal).reason;
   const others = (vms: readonly VmId[]) =>
     `${formatQuantity(vms.length, `${restarts.length > 0 ? 'other ' : ''}virtual machine`)} (${listed(vms.map(nameOf), 3)})`;
-  // A power loss is no cure, even if it makes the cluster try again.
+  // A power loss is no cure, even if it makes the cluster try again. It starts no migration, but may change a target.
   const harmed = machines.flatMap((one): MachineOutlook[] => {
-    if (one.outcome !== 'recovers' && one.outcome !== 'sooner') return [one];
+    if (!['recovers', 'sooner', 'moves'].includes(one.outcome)) return [one];
     return one.losesMemory ? [{ vm: one.vm, outcome: 'restarts', to: one.to, downtime: null }] : [];
   });
+  const isHarmless = restarts.length + harmed.length === 0;
   return [
+    ...(isHarmless ? [`No available virtual machine goes down with ${host.name}.`] : []),
     ...ownSentences(restarts, host, nameOf),
     ...waitText(restarts, host),
-    ...(quorum ? [quorumOutlookText(quorum, nameOf)] : []),
+    ...(quorum ? [quorumOutlookText(quorum, nameOf, true)] : []),
     ...(offline && quorum?.outcome !== 'lost' ? [offlineText(offline.map(nameOf))] : []),
     ...(failsFailoverOf ? [`The failover of ${nameOf(failsFailoverOf)}, which is in progress, fails.`] : []),
     ...machineSentences(harmed, others).map(({ text }) => text),

@@ -31,6 +31,8 @@ export type LunRow = {
   /** The owner of its cluster group, or else the host that has reserved it. A failed disk moves without its reservation. */
   owner: HostId | null;
   ownerName: string;
+  /** Its owner is not running. The cluster shows the state that it knew last until it has moved the disk. */
+  isOwnerDown?: boolean;
   /** `All nodes`: a volume that all nodes mount and none owns. */
   state: ResourceState | 'All nodes' | 'ESX hosts' | 'Not clustered';
   sizeMB: number;
@@ -119,19 +121,22 @@ export const lunAccess = (lun: Lun, tables: Tables): Access => {
     return {
       access: frozen.removed
         ? `Disconnected from ${host?.name}: no path was restored in time`
-        : `I/O from ${host?.name} is paused: no working path`,
+        : lun.kind === 'csv'
+          ? `I/O is paused: ${host?.name} has no working path`
+          : `I/O from ${host?.name} is paused: no working path`,
       accessSince: frozen.removed ? frozen.until : frozen.since,
     };
   if (lun.maintenance === 'on')
     return { access: 'In maintenance mode', accessSince: lun.access.at(0)?.since ?? null };
   const shared = sharedAccess(lun, tables);
-  if (shared) return shared;
+  const failure = array && arrayFailure(array);
+  // Disconnected nodes would point to their paths instead of the array.
+  if (shared && !(failure && lun.access.some(({ how }) => how === 'lost'))) return shared;
   const says = (access: string, because: FaultKind): Access => ({
     access,
     accessSince: faultSince(because, lun, tables),
   });
   if (lun.lost) return says('Not presented to any host', 'lunLost');
-  const failure = array && arrayFailure(array);
   if (failure) return says(`${array.name} ${failure}`, arrayFault(array));
   if (lun.broken) return { access: 'The disk has failed', accessSince: null };
   if (lun.stolen) return says('A host outside the cluster took the reservation', 'reservationStolen');
@@ -151,7 +156,7 @@ const UNUSED = 'Unused';
 const purposeOf = (lun: Lun, guests: string | undefined): string => {
   if (guests !== undefined) return `Guest cluster ${guests}, over iSCSI`;
   if (lun.witness) return 'Witness disk';
-  if (lun.vms.length > 0) return lun.replicas ? 'Virtual machines and other copies' : 'Virtual machines';
+  if (lun.vms.length > 0) return lun.replicas ? 'Virtual machines and Replica copies' : 'Virtual machines';
   // After a failover, the other copy is a former primary and no replica.
   if (lun.replicas) return 'Other copies (Hyper-V Replica)';
   return lun.incoming.length > 0 ? 'Target of a move' : UNUSED;
@@ -195,6 +200,7 @@ const made = (lun: Lun, { tables, disks, guests }: Parts): LunRow => {
     cluster: lun.cluster,
     owner: host ?? null,
     ownerName: owner?.name ?? '',
+    ...(owner && owner.power.kind !== 'on' && { isOwnerDown: true }),
     state:
       disk?.state ??
       (lun.kind === 'plain' ? 'Not clustered' : lun.kind === 'vmfs' ? 'ESX hosts' : 'All nodes'),
@@ -234,7 +240,7 @@ const partsOf = (tables: Tables): Parts => {
 /** The data of a host that the rows of its LUNs show. Its other data change all the time and must not cause updates. */
 const hostText = (host: Host): string => {
   const { up, of } = storagePaths(host);
-  return `${up} ${of} ${host.pathStallUntil} ${host.site}`;
+  return `${up} ${of} ${host.pathStallUntil} ${host.site} ${host.power.kind}`;
 };
 
 type Cache = Parts & {

@@ -12,7 +12,7 @@ import { shownState } from '../../store/node-state.ts';
 import { UPDATE_STAGES } from '../../domain/hosts/update-stages.ts';
 import { updateStageOf } from '../../store/updating.ts';
 import { nodeVotes } from '../../store/voters.ts';
-import { formatQuantity } from '../../format/format.ts';
+import { formatMB, formatQuantity } from '../../format/format.ts';
 import type { Status } from '../../ui/status-badge.tsx';
 import { TONES, type PartState } from './part-state.ts';
 import { part } from './part.ts';
@@ -150,6 +150,12 @@ const voteOf = (node: Node | undefined, state: DatacenterState): string | null =
 
 const gigabytes = (megabytes: number): number => Math.round(megabytes / 102.4) / 10;
 
+/** Never rounded up, so that a virtual machine of that size fits. */
+export const freeMemoryText = (megabytes: number): string => {
+  const step = megabytes < 1_024 ? 1 : megabytes < 10_240 ? 102.4 : 1_024;
+  return formatMB(Math.max(0, Math.floor(megabytes / step + 1e-9) * step));
+};
+
 export const hostRowOf = (host: Host, state: DatacenterState): HostRow => {
   const { tables, at: now } = state;
   const node = host.node === null ? undefined : tables.nodes.get(host.node);
@@ -180,7 +186,7 @@ export const hostRowOf = (host: Host, state: DatacenterState): HostRow => {
         ? { fraction: used / host.ramMB, tone: 'load' }
         : { fraction: progress, tone: 'busy' },
     memory,
-    free: `${Math.max(0, Math.floor((host.ramMB - used) / 1_024))} GB free`,
+    free: freeMemoryText(host.ramMB - host.pressureMB - used),
     links,
     label: label.filter(Boolean).join(', '),
   };

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { MINUTE } from '../../domain/units.ts';
 import { voters } from '../../store/voters.ts';
 import { openDatacenter } from '../testing/datacenter.ts';
-import { hostRowOf } from './host-rows.ts';
+import { freeMemoryText, hostRowOf } from './host-rows.ts';
 
 it.each(['three-nodes', 'cloud-witness', 'reference'] as const)(
   'given %s, when one host after the other loses power, then the label of each host has the vote of its dot',
@@ -20,3 +20,13 @@ it.each(['three-nodes', 'cloud-witness', 'reference'] as const)(
     }
   },
 );
+
+it.each([
+  [-5, '0 MB'],
+  [552, '552 MB'],
+  [4_064, '3.9 GB'],
+  [4_096, '4 GB'],
+  [31.9 * 1_024, '31 GB'],
+])('given %d MB of free memory, then the picture says %s', (megabytes, text) => {
+  expect(freeMemoryText(megabytes).replace(/\s/, ' ')).toBe(text);
+});

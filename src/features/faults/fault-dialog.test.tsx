@@ -41,7 +41,7 @@ describe('killing a node', () => {
     expect(screen.queryByText(/restart|quorum/)).toBeNull();
     const told = await beside('NODE2').findByText(/2 virtual machines lose all data in memory/);
     expect(told.textContent).toContain('CLUSTER1 keeps quorum: 3 nodes left, 4 of 5 votes, 3 needed.');
-    expect(beside('NODE2').getByText('VM02 and VM06')).toBeTruthy();
+    expect(beside('NODE2').getByText('On NODE2: VM02 and VM06')).toBeTruthy();
     expect(beside('NODE1').getByText(/^Calculating/)).toBeTruthy();
   });
 

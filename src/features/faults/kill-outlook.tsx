@@ -5,6 +5,7 @@ import type { Restart } from '../../domain/forecast.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { powerLossText } from '../../explain/forecast-text.ts';
 import { useHostLoss } from '../../explain/host-loss.ts';
+import { formatDuration } from '../../format/format.ts';
 import { useForecastBasis } from '../../store/forecast-basis.ts';
 import { useNameOf } from '../../store/hooks.tsx';
 import type { HostRow } from '../../store/host-rows.ts';
@@ -31,6 +32,7 @@ export function KillOutlook({ host, hasBar }: { host: HostRow; hasBar: boolean }
       </p>
       {restarts.length > 0 && (
         <p className="ui-muted">
+          On {host.name}:{' '}
           {listed(
             restarts.map(({ vm }) => nameOf(vm)),
             MOST_NAMES,
@@ -64,13 +66,16 @@ function Slowest({ host, restarts, hasBar, loss }: SlowestProps) {
   const back = restarts.filter(({ downtime }) => downtime !== null);
   if (back.length === 0) return null;
   const { vm, downtime, phases } = back.reduce((a, b) => (b.downtime!.ms > a.downtime!.ms ? b : a));
-  const isLongest = back.length > 1 && back.length === restarts.length;
+  const isLongest = back.length > 1;
+  // Only the form with the bar has room to explain a range.
+  const isRough = !hasBar && loss.hasRange(downtime!);
   return (
     <>
       <Outlook>
-        {isLongest && `Of the virtual machines on ${host}, `}
-        {nameOf(vm)} will be unavailable {isLongest && 'the longest, '}for{' '}
-        <strong>{loss.downtimeText(downtime!)}</strong>.
+        {isLongest &&
+          `Of the virtual machines on ${host}${back.length < restarts.length ? ' that are sure to come back' : ''}, `}
+        {nameOf(vm)} will be unavailable {isLongest && 'the longest, '}for {isRough && 'about '}
+        <strong>{isRough ? formatDuration(downtime!.ms) : loss.downtimeText(downtime!)}</strong>.
       </Outlook>
       {hasBar && <PhaseBar label={`Restart of ${nameOf(vm)}`} phases={phases} />}
       {hasBar && downtime!.leastMs < downtime!.mostMs && loss.hasRange(downtime!) && (

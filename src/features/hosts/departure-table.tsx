@@ -3,9 +3,11 @@ import { useDepartures, type Departure } from '../../client/queries.ts';
 import type { NameOf } from '../../domain/outages/fact-text.ts';
 import { spanText, type Span } from '../../domain/forecast.ts';
 import type { DepartureChoice } from '../../domain/hosts/maintenance.ts';
+import { isServing } from '../../domain/machines/vm-status.ts';
+import { SECOND } from '../../domain/units.ts';
 import type { HostRow } from '../../store/host-rows.ts';
 import { leavingFrom } from '../../store/leaving.ts';
-import { useDatacenter, useNameOf } from '../../store/hooks.tsx';
+import { useDatacenter, useEntity, useNameOf } from '../../store/hooks.tsx';
 import { EmptyState } from '../../ui/empty-state.tsx';
 import { formatDuration } from '../../format/format.ts';
 import { Outlook } from '../../ui/outlook.tsx';
@@ -28,10 +30,11 @@ export const useEmptying = (host: HostRow, choice: DepartureChoice) => {
   };
 };
 
-const isStaying = ({ how, afterMs }: Departure): boolean => how !== 'save' && afterMs === null;
+const isUnmoved = ({ how, why, afterMs }: Departure): boolean =>
+  how !== 'save' && (afterMs === null || why !== null);
 
 const forecastOf = (items: readonly Departure[]): Span | undefined => {
-  if (items.length === 0 || items.some(isStaying)) return undefined;
+  if (items.length === 0 || items.some(isUnmoved)) return undefined;
   const last = items.reduce((one, other) => ((other.afterMs ?? 0) > (one.afterMs ?? 0) ? other : one));
   if (last.afterMs === null) return undefined;
   const { leastMs = last.afterMs, mostMs = last.afterMs } = last.afterRange ?? {};
@@ -55,20 +58,10 @@ export function DepartureTable({ host, emptying, afterwards, otherwise }: Depart
   if (!items) return <EmptyState title="Calculating the forecast…" />;
   const columns: TableColumn<Departure>[] = [
     { title: 'Virtual machine', cell: ({ vm }) => nameOf(vm) },
-    {
-      title: 'What happens',
-      cell: ({ how, to, why, afterMs }) => {
-        const isStill = to === null && afterMs === null;
-        if (why !== null)
-          return <StatusBadge status="warning" text={`${isStill ? 'Stays' : 'Fails'}: ${why}`} />;
-        if (how === 'save') return 'State is saved';
-        const way = how === 'live' ? 'Live migration' : 'Quick migration';
-        return to === null ? 'Moves with another migration, not with this job' : `${way} to ${nameOf(to)}`;
-      },
-    },
+    { title: 'What happens', cell: (item) => <Course {...item} /> },
     { title: 'Rating', cell: ({ stars }) => stars !== undefined && <Stars count={stars} /> },
     { title: 'Duration', numeric: true, cell: ({ ms }) => (ms === null ? '' : formatDuration(ms)) },
-    { title: 'Downtime', numeric: true, cell: awayText },
+    { title: 'Downtime', numeric: true, cell: (item) => <Downtime {...item} /> },
   ];
   return (
     <div className="hosts-stack" role="status">
@@ -83,17 +76,17 @@ export function DepartureTable({ host, emptying, afterwards, otherwise }: Depart
             <Outlook>
               {host.name} will {afterwards} after <strong>{spanText(forecast, formatDuration)}</strong>.
             </Outlook>
-            <PhaseBar label="Course of the job" phases={turnsOf(items, nameOf)} />
             {forecast.leastMs < forecast.mostMs && (
               <p className="ui-muted">Nine times out of ten, the actual time is within this range.</p>
             )}
+            <PhaseBar label="Course of the job" phases={turnsOf(items, nameOf)} />
           </div>
         )
       )}
       {isNeededForQuorum && host.cluster !== null && (
         <StatusBadge
           status="warning"
-          text={`${nameOf(host.cluster)} needs ${host.name} for quorum now, and would stop without it.`}
+          text={`${nameOf(host.cluster)} needs ${host.name} for quorum now. This job is no risk to quorum, but do not shut the node down.`}
         />
       )}
       {doubtsOf(items, nameOf).map((doubt) => (
@@ -121,19 +114,41 @@ const doubtsOf = (items: readonly Departure[], nameOf: NameOf): string[] => [
   ),
 ];
 
-/** Migrations take turns. The saves follow at the same time, so they are one phase. */
+function Course({ how, to, why, afterMs, gapMs }: Departure) {
+  const nameOf = useNameOf();
+  const migration = to && `${how === 'live' ? 'Live' : 'Quick'} migration to ${nameOf(to)}`;
+  if (why === null && how === 'save') return 'State is saved';
+  if (why === null) return migration ?? 'Skipped: another operation moves it elsewhere or saves it';
+  const text =
+    gapMs === null
+      ? `${to !== null ? 'Fails' : afterMs === null ? 'Stays' : 'Skipped'}: ${why}`
+      : `${migration} instead of the chosen node. The job reports that as not moved.`;
+  return <StatusBadge status="warning" text={text} />;
+}
+
+function Downtime({ vm, how, why, gapMs }: Departure) {
+  const record = useEntity('vms', vm);
+  if (how === 'save') return why === null ? 'Until it is started again' : '';
+  if (gapMs === null) return '';
+  return record && !isServing(record) ? 'Already unavailable' : formatDuration(gapMs);
+}
+
+/** A shorter wait between two migrations gets no phase. */
+const NOTICED_WAIT_MS = 2 * SECOND;
+
+/** Migrations take turns, and may overlap or wait. The saves follow at the same time, so they are one phase. */
 const turnsOf = (items: readonly Departure[], nameOf: NameOf): Phase[] => {
   const inOrder = items.toSorted((a, b) => (a.afterMs ?? 0) - (b.afterMs ?? 0));
   return inOrder
     .filter(({ how }, i) => how !== 'save' || inOrder[i + 1]?.how !== 'save')
-    .map(({ vm, how, afterMs }, i, turns) => ({
-      label: how === 'save' ? 'Save memory' : nameOf(vm),
-      ms: (afterMs ?? 0) - (turns[i - 1]?.afterMs ?? 0),
-    }));
-};
-
-const awayText = ({ how, why, gapMs }: Departure): string => {
-  if (why !== null) return '';
-  if (how === 'save') return 'Until it is started again';
-  return gapMs === null ? '' : formatDuration(gapMs);
+    .flatMap(({ vm, how, afterMs, ms: ownMs }, i, turns): Phase[] => {
+      const ms = (afterMs ?? 0) - (turns[i - 1]?.afterMs ?? 0);
+      if (how === 'save') return [{ label: 'Save memory', ms }];
+      if (ownMs === null) return [{ label: 'Waiting', ms }];
+      const waitMs = ms - ownMs < NOTICED_WAIT_MS ? 0 : ms - ownMs;
+      return [
+        { label: 'Waiting', ms: waitMs },
+        { label: nameOf(vm), ms: ms - waitMs, length: formatDuration(ownMs) },
+      ];
+    });
 };

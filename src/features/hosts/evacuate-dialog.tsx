@@ -49,7 +49,7 @@ export function EvacuateDialog({ host, onClose }: { host: HostRow; onClose: () =
   const record = useEntity('hosts', host.id);
   const pause = useEntity('nodes', record?.node)?.paused ? 'is already paused' : 'will be paused';
   const moves = record?.vms.length
-    ? `Its running virtual machines move to other nodes ${how}, and each is unavailable only during its own move.`
+    ? `Its running virtual machines move to other nodes ${how}.`
     : 'No virtual machine is running on it.';
   const start = async () => {
     if (await order('evacuateNode', { host: host.id, forecast: emptying.forecast })) onClose();
@@ -62,7 +62,7 @@ export function EvacuateDialog({ host, onClose }: { host: HostRow; onClose: () =
       open
       wide
       onClose={onClose}
-      description={`${host.name} ${pause}, so that nothing new moves to it. ${moves}${drains ? ' Its shared volumes and other roles leave last.' : ''}`}
+      description={`${host.name} ${pause}, so nothing new moves to it. ${moves}${drains ? ' Its shared volumes and other roles leave last.' : ''}`}
       buttons={
         <>
           <Button onClick={onClose}>Cancel</Button>
@@ -93,8 +93,9 @@ export function EvacuateDialog({ host, onClose }: { host: HostRow; onClose: () =
       )}
       {idle && <p>{idle}</p>}
       <p className="ui-muted">
-        The node stays paused, even after a restart, until you resume it. You can then bring its virtual
-        machines back; only groups that allow failback return automatically.
+        The node stays paused, even after a restart, until you resume it.
+        {Boolean(record?.vms.length) &&
+          ' You can then bring its virtual machines back; only groups that allow failback return automatically.'}
       </p>
       <PowerWhenEmpty id={host.id} />
       <ViewScript orders={() => [{ name: 'evacuateNode', args: { host: host.id } }]} />

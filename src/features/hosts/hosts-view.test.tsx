@@ -365,6 +365,34 @@ describe('actions', () => {
     expect(screen.getByText('The evacuation does not move VM01, which is not running.')).toBeTruthy();
   });
 
+  it('given a machine that users cannot reach, then an evacuation promises no short downtime', async () => {
+    const { look, host, engine, runUntil } = opened({ nodes: 2, vmsPerNode: 1, jitter: false });
+    accepted(engine, 'injectFault', { fault: { kind: 'appCrash', vm: 'vm:1' } });
+    runUntil(1_000);
+    look({ selected: host('NODE1') });
+    fireEvent.click(action('Evacuate node…'));
+    expect(await screen.findByRole('row', { name: /^VM01 Quick .* Already unavailable$/ })).toBeTruthy();
+  });
+
+  it('given a node that is being evicted, then an evacuation skips its machines, and none fails', async () => {
+    const { look, host, engine, runUntil } = opened({ nodes: 3, vmsPerNode: 3, jitter: false });
+    look({ selected: host('NODE1') });
+    fireEvent.click(action('Evacuate node…'));
+    accepted(engine, 'evictNode', { host: host('NODE1') });
+    runUntil(1_000);
+    await screen.findAllByText(/^Skipped: /);
+    expect(screen.queryByText(/^Fails: /)).toBeNull();
+  });
+
+  it('given a migration in progress on the target, then the wait for it is a phase of its own', async () => {
+    const { look, host, engine, runUntil } = opened({ nodes: 3, vmsPerNode: 1, os: '2008R2', jitter: false });
+    accepted(engine, 'liveMigrate', { vm: 'vm:1', to: host('NODE3') });
+    runUntil(1_000);
+    look({ selected: host('NODE2') });
+    fireEvent.click(action('Evacuate node…'));
+    expect(await screen.findByRole('img', { name: /^Course of the job: Waiting .*, VM02 / })).toBeTruthy();
+  });
+
   it('given a paused node without machines, then the dialog of an evacuation says both', async () => {
     const { look, host, engine, runUntil } = opened({ nodes: 2, vmsPerNode: 0 });
     accepted(engine, 'pauseNode', { host: host('NODE2') });

@@ -165,7 +165,10 @@ export const nodeRowsOf = (state: DatacenterState, places: Places, hasDisks = tr
         }),
         tiles: tiles.slice(0, tiles.findLastIndex(({ kind }) => kind !== 'free') + 1),
         disks: hasDisks ? places.disks[i].map((slot) => diskOf(slot, places, state)) : [],
-        removedAt: removedAt !== null && removedAt >= outSince(host, tables) ? removedAt : null,
+        removedAt:
+          host.power.kind !== 'booting' && removedAt !== null && removedAt >= outSince(host, tables)
+            ? removedAt
+            : null,
         platform:
           host.esx &&
           `${ESX_NAMES[host.esx.version]}${host.esx.credentials || host.power.kind !== 'on' ? '' : ', no credentials'}`,

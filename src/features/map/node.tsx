@@ -73,7 +73,7 @@ export const Node = memo(({ row, layout, children }: NodeProps) => {
   const machines = { row, layout, height: height - heightOf(notes, layout) };
   const room = { w: body.w, h: small ? 0 : freeHeight(machines, selected) };
   const isTarget = offer !== null && drag === null && offer.targets.includes(id) && room.h >= LEAST.room;
-  const isFree = !isTarget && isFine && room.h >= LEAST.room && measure(row.free) + 4 <= body.w;
+  const isFree = !isTarget && isFine && room.h >= LEAST.room && measure(`${row.free} free`) + 4 <= body.w;
   const drop = drag?.targets.includes(id) ? (drag.over === id ? 'map-drop-here' : 'map-drop-possible') : null;
   return (
     <div
@@ -95,7 +95,7 @@ export const Node = memo(({ row, layout, children }: NodeProps) => {
       <div className="map-node-body" data-id={id}>
         <Machines {...machines} />
         {isTarget && <MoveHere carried={offer} to={id} host={name} room={room} />}
-        {isFree && <p className="map-room">{row.free}</p>}
+        {isFree && <p className="map-room">{row.free} free</p>}
         <div className="map-notes">
           {look.word === NO_POWER && room.h >= SIGN_HEIGHT && (
             <Icon name="power" size={36} className="map-sign" />

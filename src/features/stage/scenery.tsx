@@ -32,13 +32,16 @@ const boardAt = (board: Board, { scene, at, figures }: Position): Board => {
 export function Scenery({ position, selected, onPick }: SceneryProps) {
   const outage = useDerived(currentOutage);
   const now = useDatacenter(({ at }) => at);
+  const lastFaultAt = useDatacenter(
+    ({ facts }) => facts.findLast(({ kind }) => kind === 'faultInjected')?.at ?? 0,
+  );
   if (position?.scene.board) return <StageBoard board={boardAt(position.scene.board, position)} />;
   if (position?.scene.timeLine && position.at >= position.scene.to)
     return <TimeLineChart line={position.scene.timeLine} />;
-  // In a story, the news is whatever followed from its latest action.
+  // In a story, the news is whatever followed from its latest action. Moves before the latest fault would read as its result.
   const newsSince = position
     ? (position.scenario.orders.findLast(({ at }) => at <= now)?.at ?? 0)
-    : (outage?.since ?? Math.max(0, now - MOVES_ARE_NEWS_MS));
+    : Math.max(lastFaultAt, outage?.since ?? now - MOVES_ARE_NEWS_MS);
   return (
     <Picture
       view={{ camera: position?.scene.camera ?? EVERYTHING, selected, newsSince, isLive: position === null }}

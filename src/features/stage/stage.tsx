@@ -43,7 +43,7 @@ const storyCaption = ({ scene, at, figures }: Position): { sentence: string; fig
 
 /** Names a period and no outage, because the amount includes all downtime in it. */
 const periodLabel = ({ from, to, isGrowing }: PeriodCost, isOpen: boolean, clock: ClockText): string =>
-  isGrowing || isOpen ? `cost since ${clock(from)}` : `cost from ${clock(from)} to ${clock(to)}`;
+  isGrowing || isOpen ? `total cost since ${clock(from)}` : `cost from ${clock(from)} to ${clock(to)}`;
 
 /** Without a story, the cost appears beside the other figures once there is an outage. */
 const useCaptionWithCost = (position: Position | null) => {

@@ -1,9 +1,12 @@
 /** The sentence and the figures for a datacenter that follows no story. */
 import { useServiceTroubles } from '../../client/services.ts';
 import { useHeadline, useIncident } from '../../explain/headline-band.tsx';
+import type { Headline } from '../../explain/headline.ts';
 import { endedHeadline } from '../../explain/outage-headline.ts';
 import { currentOutage } from '../../explain/outage.ts';
 import { servicesHeadline } from '../../explain/services-headline.ts';
+import type { Trouble } from '../../explain/trouble.ts';
+import { troubles } from '../../explain/troubles.ts';
 import type { Incident } from '../../domain/outages/incidents.ts';
 import { MINUTE } from '../../domain/units.ts';
 import { useClockText, type ClockText } from '../../store/clock.ts';
@@ -26,6 +29,19 @@ const labelOf = ({ planned, to, unavailable }: Incident, count: VmCount, clock: 
   return isOfSome ? `${kind} of ${formatQuantity(unavailable.length, 'machine')}` : kind;
 };
 
+const AT_REST: readonly Headline['tone'][] = ['calm', 'info', 'warning'];
+
+/** Beside a sentence about anything else, the length and cost of an incident that has ended would read as its result. */
+const isLastNews = (
+  { from, to, planned }: Incident,
+  { tone }: Headline,
+  problems: readonly Trouble[],
+  { vms, serving }: VmCount,
+): boolean =>
+  serving === vms &&
+  (AT_REST.includes(tone) || (planned && tone === 'good')) &&
+  problems.every(({ since }) => typeof since !== 'number' || (since >= from && since <= to!));
+
 const countFigure = ({ vms, serving, frozen }: VmCount): ShownFigure => {
   const all = `of ${formatCount(vms)}`;
   if (frozen > 0 && serving + frozen === vms)
@@ -44,23 +60,27 @@ export const useCaption = (isOpen: boolean): { sentence: string; detail: string;
   const clock = useClockText();
   const isVoting = useClusterHealth().some(({ deciding }) => deciding !== null);
   const count = availableIn(state);
+  const problems = useDerived(troubles);
+  const isResult =
+    outage?.overAt &&
+    outage.hit.length > 0 &&
+    state.at - outage.overAt < RESULT_MS &&
+    AT_REST.includes(headline.tone);
+  const isShown =
+    incident && (incident.to === null || isResult || isLastNews(incident, headline, problems, count));
   const figures = [
-    ...(incident
+    ...(isShown
       ? [{ label: labelOf(incident, count, clock), value: incident.text, isBad: incident.to === null }]
       : []),
     countFigure(count),
   ];
-  if (outage?.state === 'deciding')
+  // Of several causes, the cluster may know some, and never learn of others.
+  if (outage?.state === 'deciding' && outage.causes.length <= 1)
     return {
       ...headline,
       figures,
       sentence: `${outage.cause} The cluster ${isVoting ? 'is voting' : 'does not know yet'}.`,
     };
-  const isResult =
-    outage?.overAt &&
-    outage.hit.length > 0 &&
-    state.at - outage.overAt < RESULT_MS &&
-    ['calm', 'info', 'warning'].includes(headline.tone);
   if (isResult) return { ...endedHeadline(outage, state), figures };
   if (!isOpen || headline.tone !== 'calm' || troubled.length === 0) return { ...headline, figures };
   return { ...servicesHeadline(troubled, headline), figures };

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { MINUTE } from '../../domain/units.ts';
-import { createEngine } from '../../engine/engine.ts';
+import { createEngine, type Engine } from '../../engine/engine.ts';
 import { hostNamed, inject } from '../../engine/testing/run.ts';
 import { consoleOf } from '../../explain/testing/datacenter.ts';
 import { lunRowsIn } from '../../store/lun-rows.ts';
 import { productDatacenter } from '../../testing/product-datacenters.ts';
-import { accessText, freeText } from './lun-columns.tsx';
+import { accessText, freeText, LUN_COLUMNS } from './lun-columns.tsx';
 
 it('given an owner in another site than the array, then it has no path, and the list says why', () => {
   const engine = createEngine(productDatacenter('four-in-two-sites'));
@@ -36,4 +36,35 @@ it('given a failed witness disk, then its paths still work, and the list says th
   engine.runUntil(10 * MINUTE);
   const row = lunRowsIn(consoleOf(engine).state()).find(({ witness }) => witness)!;
   expect([row.paths, accessText(row)]).toEqual([2, 'The disk has failed']);
+});
+
+const cellsOf = (engine: Engine, id: string): string[] =>
+  lunRowsIn(consoleOf(engine).state()).map((row) => LUN_COLUMNS.find((one) => one.id === id)!.text!(row));
+
+it('given volumes that are detached from their pool, then none is shown as Online', () => {
+  const engine = createEngine(productDatacenter('hyperconverged'));
+  for (const name of ['HVNODE02', 'HVNODE03', 'HVNODE04'])
+    inject(engine, { kind: 'driveFailure', host: hostNamed(engine, name) });
+  engine.runUntil(10_000);
+  expect(cellsOf(engine, 'state')).toEqual(['No access', 'No access']);
+});
+
+it('given an owner without power that the cluster has not missed yet, then its paths are not blamed', () => {
+  const engine = createEngine(productDatacenter('reference'));
+  const host = hostNamed(engine, 'HVNODE02');
+  inject(engine, { kind: 'nodePowerLoss', host });
+  const rows = lunRowsIn(consoleOf(engine).state());
+  const i = rows.findIndex(({ owner }) => owner === host);
+  expect([cellsOf(engine, 'state')[i], cellsOf(engine, 'paths')[i], accessText(rows[i])]).toEqual([
+    'No access',
+    '',
+    'HVNODE02 is not responding',
+  ]);
+});
+
+it('given a failed controller, then the list does not call access OK', () => {
+  const engine = createEngine(productDatacenter('reference'));
+  inject(engine, { kind: 'controllerFailover', array: 'array:1', controller: 'A' });
+  engine.runUntil(10 * MINUTE);
+  expect(accessText(lunRowsIn(consoleOf(engine).state())[0])).toBe('Works without controller A');
 });

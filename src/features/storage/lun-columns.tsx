@@ -29,8 +29,14 @@ const usedText = ({ sizeMB, freeMB, isUnreadable }: LunRow): string =>
 export const freeText = ({ freeMB, isUnreadable }: LunRow): string =>
   isUnreadable ? 'Unknown' : formatMB(freeMB);
 
+/** The cluster still has the disk as Online, but no host can use it. */
+export const isOnlineInVain = ({ state, kind, isUnreadable, isOwnerDown }: LunRow): boolean =>
+  state === 'Online' && Boolean(isUnreadable || (isOwnerDown && kind === 'plain'));
+
 /** A disk stays Online while its I/O is paused or its space runs out, so the state alone would look fine. */
-const stateBadge = ({ state, access, isDegraded }: LunRow) => {
+const stateBadge = (row: LunRow) => {
+  const { state, access, isDegraded } = row;
+  if (isOnlineInVain(row)) return { status: 'error', text: 'No access' } as const;
   if (isDegraded && state === 'Online') return { status: 'warning', text: 'Degraded' } as const;
   const { status, text } = DISK_STATES[state];
   return {
@@ -45,18 +51,23 @@ export const accessText = (row: LunRow): string => {
   // The nodes report the same of a shared volume that is offline as of one whose owner is silent.
   if (access !== '' && row.kind === 'csv' && state === 'Offline') return `The disk is not online. ${access}`;
   if (access !== '') return access;
+  if (row.isOwnerDown) return `${row.ownerName} is not responding`;
   if (row.isApart) return `${row.ownerName} has no path to ${row.arrayName}, which is in another site`;
   if (owner !== null && paths === 0 && !resiliency) return 'The owner has no working path';
-  if (state === 'Not clustered') return owner === null && !isOfGuests ? 'Not in use' : 'OK';
-  return DISK_STATES[state].status === 'ok' ? 'OK' : 'The disk is not online';
+  const fine = row.failedController ? `Works without controller ${row.failedController}` : 'OK';
+  if (state === 'Not clustered') return owner === null && !isOfGuests ? 'Not in use' : fine;
+  return DISK_STATES[state].status === 'ok' ? fine : 'The disk is not online';
 };
 
 /** The one virtual machine by name, several by their number. */
 const contentText = ({ vms, vmNames, use, isOfGuests, hasReplicas }: LunRow): string => {
   if (vms.length === 0) return isOfGuests ? 'Guest cluster' : use;
   const machines = vms.length === 1 ? vmNames : `${vms.length} virtual machines`;
-  return hasReplicas ? `${machines} and other copies` : machines;
+  return hasReplicas ? `${machines} and Replica copies` : machines;
 };
+
+const hasPaths = ({ owner, resiliency, isOwnerDown }: LunRow): boolean =>
+  owner !== null && !resiliency && !isOwnerDown;
 
 export const LUN_COLUMNS: readonly GridColumn<LunRow>[] = [
   { id: 'name', title: 'LUN', width: 110, narrow: 110, names: true, word: 'lun', value: ({ name }) => name },
@@ -68,7 +79,7 @@ export const LUN_COLUMNS: readonly GridColumn<LunRow>[] = [
     grow: 0,
     hint: 'State of the disk resource in the cluster',
     value: ({ state }) => state,
-    text: ({ state }) => DISK_STATES[state].text,
+    text: (row) => stateBadge(row).text,
     render: (row) => <StatusBadge {...stateBadge(row)} />,
   },
   {
@@ -126,9 +137,8 @@ export const LUN_COLUMNS: readonly GridColumn<LunRow>[] = [
     optional: 4,
     numeric: true,
     hint: 'Working paths from the owner to the LUN, through any controller',
-    value: ({ owner, paths, resiliency }) => (owner === null || resiliency ? null : paths),
-    text: ({ owner, paths, ofPaths, resiliency }) =>
-      owner === null || resiliency ? '' : `${paths} of ${ofPaths}`,
+    value: (row) => (hasPaths(row) ? row.paths : null),
+    text: (row) => (hasPaths(row) ? `${row.paths} of ${row.ofPaths}` : ''),
   },
   {
     id: 'arrayName',

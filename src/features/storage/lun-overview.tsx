@@ -12,8 +12,9 @@ import { LinkButton } from '../../ui/link-button.tsx';
 import { PropertyColumns, PropertyList } from '../../ui/property-list.tsx';
 import { StatusBadge } from '../../ui/status-badge.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
-import { accessText, DISK_STATES, freeText, usedBar } from './lun-columns.tsx';
+import { accessText, DISK_STATES, freeText, isOnlineInVain, usedBar } from './lun-columns.tsx';
 import { Usage } from './usage.tsx';
+import { isOffline } from '../../domain/pools/pool.ts';
 import { LAYOUTS } from '../../domain/pools/layouts.ts';
 
 type LunOverviewProps = Pick<ViewProps, 'goTo'> & { row: LunRow };
@@ -93,8 +94,8 @@ function Ownership({ row, goTo }: LunOverviewProps) {
                 Held by <LinkButton onClick={() => goTo('hosts', holder)}>{row.ownerName}</LinkButton>
                 {lun?.kind === 'csv' ? (
                   <>
-                    , the <Explained word="coordinator">coordinator</Explained>; other nodes can also write to
-                    the volume
+                    , the <Explained word="coordinator">coordinator</Explained>
+                    {row.access === '' && !row.isUnreadable && '; other nodes can also write to the volume'}
                   </>
                 ) : (
                   '; other hosts cannot write to the disk'
@@ -119,8 +120,10 @@ function Ownership({ row, goTo }: LunOverviewProps) {
 /** The nodes of a guest cluster connect to their disk themselves. */
 const unpresentedText = ({ isOfGuests }: LunRow): string => (isOfGuests ? 'The guests' : 'No host');
 
-const pathsText = ({ kind, owner, paths, ofPaths, resiliency, failedController }: LunRow): string => {
+const pathsText = (row: LunRow): string => {
+  const { kind, owner, paths, ofPaths, resiliency, failedController } = row;
   if (resiliency) return 'The networks of the cluster';
+  if (row.isOwnerDown) return 'Unknown while the owner is not responding';
   if (paths > 0 && failedController)
     return `${paths} of ${ofPaths} reach the array, but controller ${failedController} has failed`;
   if (owner !== null) return `${paths} of ${ofPaths} working`;
@@ -130,7 +133,7 @@ const pathsText = ({ kind, owner, paths, ofPaths, resiliency, failedController }
 };
 
 const mountedOn = (lun: Lun | undefined): HostId[] => {
-  if (!lun) return [];
+  if (!lun || isOffline(lun)) return [];
   if (lun.kind !== 'plain') return lun.access.flatMap(({ host, how }) => (how === 'lost' ? [] : [host]));
   return lun.mountedOn === null || lun.frozen?.removed ? [] : [lun.mountedOn];
 };
@@ -154,12 +157,13 @@ const NO_DISK: Record<LunRow['kind'], string> = {
   vmfs: 'None: a VMFS datastore has no disk resource',
 };
 
+const IN_VAIN = { status: 'error', text: 'No access; the cluster still reports Online' } as const;
+
 /** The disk resource of the LUN in the cluster. */
 function ClusterDisk({ row }: { row: LunRow }) {
   const disk = useDisk(row.id);
   const group = useEntity('groups', disk?.group);
   const nameOf = useNameOf();
-  const clock = useClockText();
   if (!disk)
     return <PropertyList title="Cluster disk" properties={[{ name: 'State', value: NO_DISK[row.kind] }]} />;
   const word = group?.kind === 'storage' ? 'availableStorage' : 'group';
@@ -168,8 +172,10 @@ function ClusterDisk({ row }: { row: LunRow }) {
       title="Cluster disk"
       properties={[
         { name: 'Resource', word: 'resource', value: disk.name },
-        { name: 'State', value: <StatusBadge {...DISK_STATES[disk.state]} /> },
-        { name: 'Since', value: clock(disk.since) },
+        {
+          name: 'State',
+          value: <StatusBadge {...(isOnlineInVain(row) ? IN_VAIN : DISK_STATES[disk.state])} />,
+        },
         // Windows does not show the group of a shared volume.
         ...(row.kind === 'csv' ? [] : [{ name: 'Group', word, value: group?.name ?? '' } as const]),
         { name: 'Owner node', word: 'ownerNode', value: group?.owner ? nameOf(group.owner) : 'None' },

@@ -130,7 +130,6 @@ describe('the details of a LUN', () => {
     expect(valueOf('Reservation')).toMatch(/^Held by NODE2/);
     expect(valueOf('Mounted on')).toBe('NODE2');
     expect(valueOf('State')).toBe('Online');
-    expect(valueOf('Since')).toBe('08:00:00');
     look({ selected: lun('LUN02'), tab: 'vms' });
     expect(details().getByText(/^Only VM02 uses/)).toBeTruthy();
     fireEvent.click(details().getByRole('button', { name: 'VM02' }));

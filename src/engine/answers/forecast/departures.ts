@@ -101,8 +101,11 @@ export function* departures(world: World, host: HostId, choice: DepartureChoice)
     // After a failed migration, the cluster may restore it on another node than the one that was chosen.
     const hasFailed = moved?.phase.kind === 'failed';
     const to = hasFailed ? after.vms[vm].lastHost : (moved?.to ?? null);
-    if (hasFailed && (ends[0] === null || to === host))
-      return { ...STAYS, vm, how, to: to === host ? null : to, why: whyNot(after, moved, null) };
+    if (hasFailed && (ends[0] === null || to === host)) {
+      const isElsewhere = to !== host && moved.live === null && vmHost(after.vms[vm].phase) === to;
+      const times = isElsewhere && { ms: gapOf(moved), gapMs: gapOf(moved) };
+      return { ...STAYS, vm, how, to: to === host ? null : to, why: whyNot(after, moved, null), ...times };
+    }
     if (ends[0] === null) {
       const why =
         reasons.get(vm) ??

@@ -1,13 +1,12 @@
 /** A host on the stage: its state in a few words, its vote, and its memory with the machines in it. */
-import { hostRowOf, type HostRow } from '../../../explain/picture/host-rows.ts';
+import { freeMemoryText, hostRowOf, type HostRow } from '../../../explain/picture/host-rows.ts';
 import { TONES, type PartState } from '../../../explain/picture/part-state.ts';
 import { copiesByHost, replicaNotes } from '../../../explain/picture/replicas.ts';
 import { shortName } from '../../../explain/picture/short-names.ts';
 import { lookUp } from '../../../explain/picture/topology.ts';
 import type { Host } from '../../../domain/records/hardware.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
-import { HOUR } from '../../../domain/units.ts';
-import { usedMemory } from '../../../store/host-memory.ts';
+import { HOUR, MINUTE } from '../../../domain/units.ts';
 import { storagePaths } from '../../../store/storage-paths.ts';
 import type { Voter } from '../../../store/voters.ts';
 import { formatMB, formatQuantity } from '../../../format/format.ts';
@@ -35,14 +34,14 @@ export type Server = Cell &
     hasVote: boolean | null;
   };
 
-/** Long enough for the turn of every host in a cluster. */
-const RESTART_IS_NEWS_MS = 2 * HOUR;
+/** In a story, long enough for the turn of every host in a cluster. */
+const RESTART_IS_NEWS_MS = { story: 2 * HOUR, live: 10 * MINUTE };
 
 /** After a later fault, it would read as a result of that. */
-const wasRestarted = ({ id, power }: Host, { state: { facts, at } }: PlacedPanel): boolean =>
+const wasRestarted = ({ id, power }: Host, { state: { facts, at }, view }: PlacedPanel): boolean =>
   power.kind === 'on' &&
   power.since > 0 &&
-  at - power.since < RESTART_IS_NEWS_MS &&
+  at - power.since < RESTART_IS_NEWS_MS[view.isLive ? 'live' : 'story'] &&
   !facts.some((it) => it.kind === 'faultInjected' && it.at > power.since) &&
   facts.findLast(({ kind, ids }) => ids.host === id && (kind === 'hostStarted' || kind === 'hostBooted'))
     ?.kind === 'hostStarted';
@@ -59,9 +58,11 @@ const replicaTexts = (vms: readonly Vm[] = []): string[] => {
   const [one, several] = vms.every(({ replica }) => replica!.mode === 'Primary')
     ? ['Replica', 'Replicas']
     : ['Copy', 'Copies'];
+  const running = vms.filter(({ replica }) => replica!.trouble === 'twoCopies').length;
+  const brief = running > 0 ? `Duplicates: ${running}` : `${vms.length === 1 ? one : several}: ${vms.length}`;
   return replicaNotes(vms)
     .slice(0, 1)
-    .flatMap(({ short }) => [short, `${vms.length === 1 ? one : several}: ${vms.length}`]);
+    .flatMap(({ short }) => [short, brief]);
 };
 
 const standingOf = (host: Host, { look, links, heartbeats }: HostRow, panel: PlacedPanel): Standing => {
@@ -84,19 +85,20 @@ const standingOf = (host: Host, { look, links, heartbeats }: HostRow, panel: Pla
   const [warning] = links.warnings;
   if (state === 'fine' && warning && !isApart)
     return { state: 'atRisk', tone: TONES.atRisk, words: [warning, ...briefWarning(host), 'At risk'] };
-  if ((state === 'fine' || state === 'planned') && wasRestarted(host, panel))
+  // Beside work in progress, an earlier restart would read as a step of it.
+  if ((state === 'fine' || (state === 'planned' && tone !== 'busy')) && wasRestarted(host, panel))
     return {
       state,
       tone: 'good',
       words: [...(state === 'fine' ? [] : [`Restarted, ${word.toLowerCase()}`]), 'Restarted'],
     };
-  if (state === 'planned') return { state, tone, words: [`${word}, as planned`, word] };
+  if (state === 'planned') return { state, tone, words: [word] };
   return { state, tone, words: state === 'fine' ? [] : [word, word.replace(/(?<!^No) .*/, '')] };
 };
 
 const misfitsOf = (panel: PlacedPanel, cell: Cell): Server => {
   const { ramMB, freeMB } = panel.machines.find(({ misfit }) => misfit)!.misfit!;
-  const free = `${formatMB(Math.max(0, freeMB))} free`;
+  const free = `${freeMemoryText(freeMB)} free`;
   const words = [`Needs ${formatMB(ramMB)}, at most ${free}`, `At most ${free}`, free];
   const name = 'No room';
   return {
@@ -115,7 +117,7 @@ const misfitsOf = (panel: PlacedPanel, cell: Cell): Server => {
 
 export const serversOf = (panel: PlacedPanel, voters: readonly Voter[]): Server[] => {
   const { state, plan, parts, votes } = panel;
-  const { tables, at } = state;
+  const { tables } = state;
   const names = panel.hosts.map((id) => tables.hosts.get(id)!.name);
   const isNarrow = plan.cells.some(
     ({ id, tank }) => textWidth(lookUp(tables.hosts, id)?.name ?? '') > tank.w - 0.4,
@@ -125,7 +127,6 @@ export const serversOf = (panel: PlacedPanel, voters: readonly Voter[]): Server[
     const host = lookUp(tables.hosts, cell.id);
     if (!host) return misfitsOf(panel, cell);
     const row = hostRowOf(host, state);
-    const freeMB = Math.max(0, host.ramMB - host.pressureMB - usedMemory(host, tables, at));
     const voter = votes && voters.find(({ id }) => id === host.node);
     return {
       ...cell,
@@ -134,10 +135,7 @@ export const serversOf = (panel: PlacedPanel, voters: readonly Voter[]): Server[
       name: isNarrow ? shortName(host.name, names) : host.name,
       row,
       replicas: replicaTexts(copies.get(host.id)),
-      free:
-        host.power.kind === 'on'
-          ? formatMB(freeMB < 1_024 ? freeMB : Math.floor(freeMB / 1_024) * 1_024)
-          : '',
+      free: host.power.kind === 'on' ? row.free : '',
       hasVote: voter
         ? voter.votes || (voter.current && parts.sides.some(({ hosts }) => hosts.includes(host.id)))
         : null,

@@ -66,6 +66,10 @@ export type Why = {
   causes: Fact[];
   /** From the loss of service on: what was done for this VM, in order; also the chain that leads to its start. */
   recovery: Fact[];
+  /** Events outside these chains that a reader needs, such as the quorum that the other side kept. */
+  related?: Fact[];
+  /** Events in these chains that only concern other virtual machines. */
+  unrelated?: FactId[];
   /** Whether facts were dropped from the bounded history between those shown. */
   truncated: boolean;
 };

@@ -20,7 +20,7 @@ export const quorumFacts = {
   arbitrationStarted: {
     area: 'quorum',
     level: 'warning',
-    text: '{cluster} is arbitrating for the {witness}: {votes} of {total|vote|votes} without it, {need} needed',
+    text: 'a node of {cluster} is arbitrating for the {witness}: its side has {votes} of {total|vote|votes} without it, {need} needed',
   },
   //
   arbitrationWon: {

@@ -86,7 +86,7 @@ export const resiliencyFacts = {
   vmPausedWithoutStorage: {
     area: 'vm',
     level: 'critical',
-    text: '{vm} was paused for up to {minutes} min: {host} cannot reach {lun}',
+    text: '{vm} was paused: {host} cannot reach {lun} (the time limit for this pause is {minutes} min)',
   },
   // R-1361
   vmStorageTimedOut: {

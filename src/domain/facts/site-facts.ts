@@ -9,9 +9,9 @@ export const siteFacts = {
     text: '{site} was added, with a domain controller and a link to {firstSite} of {mbits} Mbit/s over {km} km',
   },
   // R-1141
-  siteLost: { area: 'power', level: 'critical', text: '{site} lost its power and its lines' },
+  siteLost: { area: 'power', level: 'critical', text: '{site} lost its power and its network links' },
   // R-1141
-  siteReturned: { area: 'power', level: 'info', text: '{site} has power and lines again' },
+  siteReturned: { area: 'power', level: 'info', text: '{site} has power and network links again' },
   // R-1142
   siteLinkLost: { area: 'network', level: 'error', text: 'the link {siteLink} was cut' },
   // R-1142

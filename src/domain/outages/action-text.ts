@@ -8,15 +8,25 @@ const NOUNS = [
   ['shutDownHost', 'shutdown'],
   ['evictNode', 'eviction'],
   ['evacuateNode', 'evacuation'],
+  ['startMaintenanceMode', 'maintenance'],
   ['updateCluster', 'update'],
   ['quickMigrate', 'quick migration'],
   ['liveMigrate', 'live migration'],
+  ['shutDownVm', 'shutdown'],
+  ['saveVm', 'saving'],
+  ['backUpVm', 'backup'],
+  ['failOverSite', 'failover'],
 ] as const;
 
-/** A clause for an `ordered` event. It claims only the beginning, because the job can fail. */
-export const actionText = (order: Fact, nameOf: NameOf): string => {
-  const noun = NOUNS.find(([kind]) => jobLabel(kind) === order.data!.command)?.[1];
-  return noun
-    ? `the ${noun} of ${order.data!.subject} began`
-    : `the action "${factText(order, nameOf)}" was started`;
+const nounOf = ({ data }: Fact): string | undefined => {
+  const noun = NOUNS.find(([kind]) => jobLabel(kind) === data!.command)?.[1];
+  return noun && `the ${noun} of ${data!.subject}`;
 };
+
+/** A noun for an `ordered` event. */
+export const actionName = (order: Fact, nameOf: NameOf): string =>
+  nounOf(order) ?? `the action "${factText(order, nameOf)}"`;
+
+/** A clause for an `ordered` event. It claims only the beginning, because the job can fail. */
+export const actionText = (order: Fact, nameOf: NameOf): string =>
+  `${actionName(order, nameOf)} ${nounOf(order) ? 'began' : 'was requested'}`;

@@ -1,5 +1,5 @@
 /** The cause of an outage in words, for Why?, the list of outages and the report. */
-import { actionText } from './action-text.ts';
+import { actionName, actionText } from './action-text.ts';
 import { causeOf, chainOf, type Cause } from './causes.ts';
 import { capitalized, clauses, sentences } from '../diagnosis/wording.ts';
 import { factSentence, factText, type NameOf } from './fact-text.ts';
@@ -79,9 +79,20 @@ export type CauseText = {
   sequel: string;
 };
 
+const decisionIn = (chain: readonly Fact[]): Fact =>
+  chain.findLast(({ kind }) => DECIDES_TO_MOVE.has(kind)) ?? chain[0];
+
+/** Like `causeOf`, but also for an action without the events that followed from it. */
+const causeOrAction = (facts: readonly Fact[], nameOf: NameOf): Cause => {
+  const cause = causeOf(facts, nameOf)!;
+  if (cause.event !== 'ordered') return cause;
+  const text = actionText(facts[0], nameOf);
+  return { ...cause, text, sentence: capitalized(text) };
+};
+
 /** Its `clause` can be the label of an action, for parentheses. `inSentence` never is. */
 export const plannedCause = (chain: readonly Fact[], nameOf: NameOf): CauseText & { inSentence: string } => {
-  const fact = chain.findLast(({ kind }) => DECIDES_TO_MOVE.has(kind)) ?? chain[0];
+  const fact = decisionIn(chain);
   const fault = faultOf(fact) && causeOf(chain, nameOf);
   const clause = fault ? fault.text : factText(fact, nameOf);
   if (fact.kind !== 'ordered')
@@ -108,17 +119,21 @@ export const outageCause = (
 ): CauseText | undefined => {
   const [root] = chain;
   if (!root) return undefined;
-  if (planned) return plannedCause(chain, nameOf);
+  if (planned) {
+    const [cause, fact] = [plannedCause(chain, nameOf), decisionIn(chain)];
+    // The downtime can come long after the action began.
+    return fact.kind === 'ordered' ? { ...cause, sentence: capitalized(actionName(fact, nameOf)) } : cause;
+  }
   const faults = circumstances.filter(faultOf);
   const actions = circumstances
     .filter(({ kind }) => kind === 'ordered')
     .map((order) => circumstances.filter(({ id }) => chainOf(circumstances, id)[0] === order));
   // A fault can take longer to have its effect than a later one.
   const earlier = setbacks.filter(({ id }) => id < root.id);
-  const later = setbacks.slice(earlier.length).map((fact) => causeOf([fact], nameOf)!);
+  const later = setbacks.slice(earlier.length).map((fact) => causeOrAction([fact], nameOf));
   const afterward = later.length > 0 ? `Later, ${clauses(clausesOf(later))}.` : '';
   const causes = [chain, ...[...faults, ...earlier].map((fact) => [fact]), ...actions]
-    .map((facts) => causeOf(facts, nameOf)!)
+    .map((facts) => causeOrAction(facts, nameOf))
     .sort((a, b) => a.id - b.id);
   const clause = clauses(clausesOf(causes));
   const isApart = [root, ...faults].some(separatesNodes);
@@ -128,9 +143,13 @@ export const outageCause = (
   const sentence = causes[0].sentence.charAt(0) + clause.slice(1);
   if (!lost || causes.some(({ event }) => event === 'quorumLost'))
     return { clause, sentence, sequel: afterward };
-  const isResult = own !== undefined || (root.ids.host !== undefined && lost.at - root.at < DECISION_MS);
+  // A side that lost quorum can have left the cluster running on the other one, until that lost it too.
+  const isOwn = own !== undefined && lost.at - own.at < DECISION_MS;
+  const isResult =
+    !setbacks.some(({ id }) => root.id < id && id < lost.id) &&
+    (isOwn || (root.ids.host !== undefined && lost.at - root.at < DECISION_MS));
   const lead = isResult ? 'The cluster then' : afterward ? 'The cluster also' : 'Later, the cluster also';
-  const isSplit = isApart && own !== undefined;
+  const isSplit = isApart && isOwn;
   // That they survive without quorum is unconfirmed (R-1354): one report saw them pause, and another one restart.
   const doubt =
     isSplit && memory === undefined ? ' A real cluster may restart its virtual machines then.' : '';

@@ -29,7 +29,7 @@ export type ExplainedOutage = Outage & {
    * stop of its cluster with the loss of quorum behind it and the loss of a witness that it still lacked.
    */
   circumstances: Fact[];
-  /** The other faults that hit the virtual machine while it was unavailable. */
+  /** The other faults and actions that hit the virtual machine, or cost its cluster quorum, while it was unavailable. */
   setbacks?: Fact[];
   /** If it began as planned and became a failure: the chain of the event with which it began. */
   origin?: Fact[];

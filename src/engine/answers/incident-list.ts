@@ -1,7 +1,7 @@
 /** Incidents with their causes in words: all that are listed, and the one that views tell, with its services and cost. */
 import { formatQuantity } from '../../format/format.ts';
 import { waitIn, type ListedIncident, type ToldIncident } from '../../domain/outages/incidents.ts';
-import { outageCause } from '../../domain/outages/outage-cause.ts';
+import { outageCause, plannedCause } from '../../domain/outages/outage-cause.ts';
 import type { Stretch } from '../../domain/services/service.ts';
 import { isUnavailable } from '../../domain/services/stretches.ts';
 import { mapInSlices, type Sliced } from '../../domain/slices.ts';
@@ -52,9 +52,11 @@ const listing = (world: World) => {
     const inOrder = [...firsts, ...others, ...actions].sort(
       (a, b) => (a.chain[0]?.id ?? 0) - (b.chain[0]?.id ?? 0),
     );
-    const told = (yield* mapInSlices(
-      inOrder,
-      (it) => outageCause(it.chain, { ...it, setbacks: [] }, nameOf) ?? [],
+    // Among failures, an action needs a whole sentence.
+    const told = (yield* mapInSlices(inOrder, (it) =>
+      it.planned && !outages[0].planned
+        ? plannedCause(it.chain, nameOf)
+        : (outageCause(it.chain, { ...it, setbacks: [] }, nameOf) ?? []),
     )).flat();
     const all = [...new Set(told.map(({ sentence }) => sentence))];
     // A later cause can name an earlier one among its circumstances. An action has none.
@@ -63,10 +65,7 @@ const listing = (world: World) => {
     const causes = all.filter((_, i) => kept[i]);
     const more = causes.length - CAUSES_NAMED;
     const quorum = told.findLast(({ sequel }) => sequel !== '')?.sequel.replace(/\.$/, '');
-    const began = outages.reduce((first, { from }) => Math.min(first, from), Infinity);
-    const hasTurned = outages.every(({ from, failedAt = from }) => from > began || failedAt > from);
     return [
-      ...(hasTurned && causes.length > 0 ? ['Planned downtime became a failure'] : []),
       ...causes.slice(0, CAUSES_NAMED),
       ...(more > 0 ? [`Not listed: ${formatQuantity(more, 'later cause')}`] : []),
       ...(quorum ? [causes.length > 1 ? 'The cluster also lost quorum' : quorum] : []),

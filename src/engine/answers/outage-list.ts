@@ -13,7 +13,8 @@ import type { World } from '../kernel/world.ts';
 import type { AnyOutage } from '../business/incidents.ts';
 import { nameIn } from '../checks/names.ts';
 import { circumstancesIn } from './outage-circumstances.ts';
-import { originsIn } from './outage-origin.ts';
+import { originsIn, plannedChain } from './outage-origin.ts';
+import { relevanceOf } from './outage-relevance.ts';
 import { setbacksIn } from './outage-setbacks.ts';
 
 const isThere = (world: World, id: VmId): boolean => Object.hasOwn(world.vms, id);
@@ -28,13 +29,15 @@ const outagesOf = (world: World, vm: VmId | undefined): AnyOutage[] => {
 
 /** Returns a function that finds the events that explain an outage. Its chain is remembered as long as the outage is. */
 export const explanationIn = (world: World) => {
-  const [circumstancesOf, setbacksOf] = [circumstancesIn(world), setbacksIn(world)];
+  const [circumstancesOf, setbacksOf, originOf] = [circumstancesIn(world), setbacksIn(world), originsIn(world)];
   return (outage: AnyOutage) => {
     const { because, reasons, planned, memory } = outage;
-    const chain =
+    const stored =
       reasons?.flatMap((id) => factOf(world.history, id) ?? []) ?? chainOf(world.history, because);
+    const whole = planned && stored[0]?.kind !== 'ordered' ? plannedChain(world, because) : [];
+    const chain = whole.length > 0 ? whole : stored;
     const circumstances = circumstancesOf(outage, chain);
-    const setbacks = setbacksOf(outage, [...chain, ...circumstances]);
+    const setbacks = setbacksOf(outage, [...chain, ...originOf(outage)], circumstances);
     return { chain, planned, ...(memory && { memory }), circumstances, setbacks };
   };
 };
@@ -107,12 +110,12 @@ export const why = (world: World, { vm: id, from }: QueryArgs<'why'>): Why | nul
   if (outage === null)
     return from === undefined ? { vm: id, outage, causes: [], recovery: [], truncated: false } : null;
   const { history } = world;
-  const chain = chainOf(history, outage.because);
+  const chain = outage.planned ? plannedChain(world, outage.because) : chainOf(history, outage.because);
   const listed = world.outages.past.find((one) => one.vm === id && one.from === outage.from);
   // Of an old one, only what names its cause may be left.
   const reasons = listed?.reasons.flatMap((fact) => factOf(history, fact) ?? []) ?? [];
   const causes = chain.length > 0 ? chain : reasons;
-  const seen = new Set(causes.map((fact) => fact.id));
+  const seen = new Set([...causes, ...chainOf(history, outage.because)].map((fact) => fact.id));
   const back = chainOf(history, outage.endedBy ?? world.vms[id].lastFact).filter(
     (fact) => !seen.has(fact.id),
   );
@@ -130,13 +133,14 @@ export const why = (world: World, { vm: id, from }: QueryArgs<'why'>): Why | nul
   const { from: began, to, planned, because, endedBy, memory } = outage;
   const plain = { from: began, to, planned, because, endedBy, ...(memory && { memory }) };
   const circumstances = circumstancesIn(world)({ ...outage, vm: id }, causes);
-  const setbacks = setbacksIn(world)({ ...outage, vm: id }, [...causes, ...circumstances]);
   const origin = originsIn(world)({ ...outage, vm: id });
+  const setbacks = setbacksIn(world)({ ...outage, vm: id }, [...causes, ...origin], circumstances);
   const explained = {
     ...plain,
     circumstances,
     ...(setbacks.length > 0 && { setbacks }),
     ...(origin.length > 0 && { origin }),
   };
-  return { vm: id, outage: explained, causes, recovery, truncated };
+  const events = { causes, planned: planned ? causes : origin, back, repairs, own, during };
+  return { vm: id, outage: explained, causes, recovery, ...relevanceOf(world, id, events), truncated };
 };

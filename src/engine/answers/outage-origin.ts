@@ -1,5 +1,7 @@
 /** What began a planned downtime that became a failure. The outage itself keeps only the cause of that failure. */
 import { FACTS, type Fact } from '../../domain/facts.ts';
+import type { FactId } from '../../domain/ids.ts';
+import { DECIDES_TO_MOVE } from '../../domain/records/outages.ts';
 import type { AnyOutage } from '../business/incidents.ts';
 import { allFacts, chainOf, factOf } from '../kernel/history.ts';
 import type { World } from '../kernel/world.ts';
@@ -11,6 +13,23 @@ const isOfMachine = ({ kind, ids }: Fact): boolean =>
   ids.vm !== undefined && !['order', 'job'].includes(FACTS[kind].area);
 
 /**
+ * Returns the chain of the event with which a virtual machine was stopped or moved on purpose. A job that had to wait for a
+ * regroup goes on with the causes of that regroup, so its own action takes their place.
+ */
+export const plannedChain = ({ history, jobs }: World, id: FactId): Fact[] => {
+  const chain = chainOf(history, id);
+  const waited = chain.findLastIndex(({ kind }) => kind === 'regroupStarted' || FACTS[kind].area === 'quorum');
+  if (waited < 0 || chain[0].kind === 'ordered' || chain.some(({ kind }) => DECIDES_TO_MOVE.has(kind))) return chain;
+  const { at, ids } = chain.at(-1)!;
+  const job = Object.values(jobs).findLast(
+    ({ vm, host, because, endedAt }) =>
+      (vm === null ? host === ids.host : vm === ids.vm) && because < id && (endedAt ?? at) >= at,
+  );
+  const action = job ? chainOf(history, job.because) : [];
+  return action.length === 0 || chain.includes(action.at(-1)!) ? chain : [...action, ...chain.slice(waited + 1).filter(isOfMachine)];
+};
+
+/**
  * Returns a function that finds the chain of the event with which the virtual machine went down. It is empty if that is
  * forgotten, or if the failure has the same root.
  */
@@ -20,7 +39,7 @@ export const originsIn = (world: World) => {
   return (outage: AnyOutage): Fact[] => {
     if (!hasTurned(world, outage)) return [];
     byVm ??= Map.groupBy(allFacts(history).filter(isOfMachine), ({ ids }) => ids.vm);
-    const chain = chainOf(history, byVm.get(outage.vm)?.findLast(({ at }) => at === outage.from)?.id ?? 0);
+    const chain = plannedChain(world, byVm.get(outage.vm)?.findLast(({ at }) => at === outage.from)?.id ?? 0);
     return chain[0] === chainOf(history, outage.because)[0] ? [] : chain;
   };
 };

@@ -1,11 +1,13 @@
-/** The other faults that hit a virtual machine while it was unavailable. They can cost its memory, and most of the time. */
+/** The other faults and actions that hit a virtual machine while it was unavailable. They can cost its memory, and most of the time. */
+import { jobLabel } from '../../domain/actions.ts';
 import type { Fact, FactName } from '../../domain/facts.ts';
 import type { LunId, VmId } from '../../domain/ids.ts';
-import { faultOf } from '../../domain/outages/outage-cause.ts';
+import { FAULTS_OF_VOTES, faultOf } from '../../domain/outages/outage-cause.ts';
 import type { Outage } from '../../domain/records/virtual-machines.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { allFacts, chainOf } from '../kernel/history.ts';
 import type { World } from '../kernel/world.ts';
+import { plannedChain } from './outage-origin.ts';
 
 /** Each of these would have begun an outage. */
 const BLOWS: ReadonlySet<FactName> = new Set([
@@ -19,6 +21,27 @@ const BLOWS: ReadonlySet<FactName> = new Set([
   'guestHung',
   'applicationCrashed',
 ]);
+
+/** The same, as the result of an action. */
+const STOPS: ReadonlySet<FactName> = new Set(['vmSaving', 'vmShuttingDown', 'vmTurnedOff', 'vmPaused']);
+
+const HARMFUL_ACTIONS: ReadonlySet<unknown> = new Set(
+  (
+    [
+      'restartHost',
+      'shutDownHost',
+      'evictNode',
+      'stopClusterService',
+      'startMaintenanceMode',
+      'saveVm',
+      'shutDownVm',
+      'turnOffVm',
+      'pauseVm',
+    ] as const
+  ).map(jobLabel),
+);
+
+const isHarmfulAction = ({ kind, data }: Fact): boolean => kind === 'ordered' && HARMFUL_ACTIONS.has(data!.command);
 
 /** Before a failover to its replica, it was on the LUNs of what is now the other copy. */
 const lunsAt = ({ vms }: World, vm: VmId, at: SimMs): readonly LunId[] => {
@@ -38,28 +61,61 @@ const readHistory = ({ history }: World) => {
   const facts = allFacts(history);
   return {
     blows: Map.groupBy(
-      facts.filter(({ kind }) => BLOWS.has(kind)),
+      facts.filter(({ kind }) => BLOWS.has(kind) || STOPS.has(kind)),
       ({ ids }) => ids.vm,
     ),
+    takeovers: Map.groupBy(
+      facts.filter(({ kind }) => kind === 'groupTakenOver'),
+      ({ ids }) => ids.group,
+    ),
+    members: facts.filter(({ kind }) => ['nodeRemoved', 'serviceLeft', 'nodeJoined', 'clusterFormed'].includes(kind)),
     losses: facts.filter((fact) => ['lunLost', 'arrayDown', 'sitePowerLoss'].includes(faultOf(fact) ?? '')),
   };
 };
 
-/** Returns a function that finds the events that injected them, in order, without those that are `named` already. */
+/** Returns what took each node out of the cluster that was missing when it lost quorum. */
+const behindMissingNodes = ({ history, nodes }: World, members: readonly Fact[], lost: Fact): Fact[] => {
+  const { cluster } = lost.ids;
+  const before = members.filter(
+    ({ id, ids }) => id < lost.id && (ids.cluster ?? nodes[ids.node!]?.cluster) === cluster,
+  );
+  const since = before.slice(before.findLastIndex(({ kind }) => kind === 'clusterFormed') + 1);
+  return [...new Map(since.map((fact) => [fact.ids.node, fact])).values()]
+    .filter(({ kind }) => kind !== 'nodeJoined')
+    .map(({ id }) => chainOf(history, id)[0]);
+};
+
+/** Returns a function that finds the events that injected or ordered them, in order, without those in its `chain` and `circumstances`. */
 export const setbacksIn = (world: World) => {
   let known: ReturnType<typeof readHistory> | undefined;
-  return ({ vm, because, endedBy, planned }: Outage & { vm: VmId }, named: readonly Fact[]): Fact[] => {
+  return ({ vm, because, endedBy, planned }: Outage & { vm: VmId }, chain: readonly Fact[], circumstances: readonly Fact[]): Fact[] => {
     if (planned) return [];
-    const { blows, losses } = (known ??= readHistory(world));
+    const named = [...chain, ...circumstances];
+    const { blows, losses, takeovers, members } = (known ??= readHistory(world));
     const isDuring = ({ id }: Fact) => because < id && id < (endedBy ?? Infinity);
+    const rootOf = ({ id }: Fact) => chainOf(world.history, id)[0];
+    const own = (blows.get(vm) ?? []).filter(isDuring);
+    const stops = circumstances.filter(({ kind }) => kind === 'quorumLost');
+    // A node that was lost earlier is no cause of an outage that had nothing to do with nodes.
+    const isOfNodes = chain.length > 0 && FAULTS_OF_VOTES[faultOf(chain[0])!] === 'node';
+    const group = world.vms[vm]?.group;
     const faults = [
-      ...(blows.get(vm) ?? []).filter(isDuring).map(({ id }) => chainOf(world.history, id)[0]),
-      ...named
-        .filter((it) => it.kind === 'quorumLost')
-        .map(({ id }) => chainOf(world.history, id)[0])
-        .filter(isDuring),
+      ...own.filter(({ kind }) => BLOWS.has(kind)).map(rootOf),
+      ...own
+        .filter(({ kind }) => STOPS.has(kind))
+        .map(({ id }) => plannedChain(world, id)[0])
+        .filter(isHarmfulAction),
+      // It was not running yet on the node that had taken it over, so it has no event of its own.
+      ...((group && takeovers.get(group)) ?? []).filter(isDuring).flatMap((takeover) => {
+        const root = rootOf(takeover);
+        return isDuring(root) && takeover.data?.from === ` from ${root.data?.subject}` ? root : [];
+      }),
+      ...stops.map(rootOf).filter(isDuring),
+      ...stops
+        .flatMap((lost) => behindMissingNodes(world, members, lost))
+        .filter((root) => isOfNodes || isDuring(root)),
       ...losses.filter((fact) => isDuring(fact) && takesGround(world, fact, vm, fact.at)),
-    ].filter((fact) => faultOf(fact) && !named.includes(fact));
+    ].filter((fact) => (faultOf(fact) ?? isHarmfulAction(fact)) && !named.includes(fact));
     return [...new Set(faults)].sort((a, b) => a.id - b.id);
   };
 };

@@ -1,7 +1,7 @@
 import { EventLink, EventShape } from '../../explain/event-parts.tsx';
 import { useGoToTime } from '../../client/timeline.ts';
 import { eventNumbers, type Fact } from '../../domain/facts.ts';
-import type { SimMs } from '../../domain/units.ts';
+import { SECOND, type SimMs } from '../../domain/units.ts';
 import { useClockText } from '../../store/clock.ts';
 import { WHY_HEALTHY_NODES_STOP } from '../../store/cluster-word.ts';
 import { formatDuration } from '../../format/format.ts';
@@ -16,7 +16,10 @@ type CauseChainProps = {
   goTo?: ViewProps['goTo'];
 };
 
-/** One thing after another, each made by the one above it, with the time between. */
+/** The clock shows whole seconds, and the time between two rows must agree with it. */
+const onClock = (at: SimMs): SimMs => at - (at % SECOND);
+
+/** Events in their order, with the time between them. */
 export function CauseChain({ title, facts, after, goTo }: CauseChainProps) {
   const clock = useClockText();
   const goToTime = useGoToTime();
@@ -26,7 +29,7 @@ export function CauseChain({ title, facts, after, goTo }: CauseChainProps) {
       <ol className="why-chain">
         {facts.map((fact, index) => {
           const events = eventNumbers(fact);
-          const gap = fact.at - (index === 0 ? (after ?? fact.at) : facts[index - 1].at);
+          const gap = onClock(fact.at) - onClock(index === 0 ? (after ?? fact.at) : facts[index - 1].at);
           return (
             <li key={fact.id}>
               <time className="ui-quiet">

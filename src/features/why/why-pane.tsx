@@ -22,6 +22,7 @@ import { CauseChain } from './cause-chain.tsx';
 import { OtherOutages } from './other-outages.tsx';
 import { OutageBar } from './outage-bar.tsx';
 import { WhatUsersNoticed } from './what-users-noticed.tsx';
+import { whyStory } from './why-story.ts';
 import { whySummary } from './why-summary.ts';
 import './why.css';
 
@@ -88,14 +89,7 @@ function Causes({ vm: id, from, goTo, proofs }: WhyPaneProps) {
   const host = causes.find(({ kind }) => kind === 'hostPowerLost' || kind === 'hostStopError')?.ids.host;
   const told = { outage, causes, recovery };
   const endsDeleted = recovery.some(({ kind }) => kind === 'vmDeleted');
-  // A stop of the cluster explains the wait, although the way back does not lead to it.
-  const known = new Set([...causes, ...recovery].map((fact) => fact.id));
-  const stop = outage.circumstances.filter(
-    (it) =>
-      (it.kind === 'quorumLost' || it.kind === 'clusterDown') && it.id > outage.because && !known.has(it.id),
-  );
-  // The way back can begin with an older event, such as the stop of a service that restarts.
-  const next = [...stop, ...recovery].filter(({ at }) => at >= outage.from).toSorted((a, b) => a.id - b.id);
+  const { down, next } = whyStory({ ...data, outage });
   const changes = vm ? changesToTry(told, vm, tables) : [];
   return (
     <div className="why">
@@ -127,9 +121,9 @@ function Causes({ vm: id, from, goTo, proofs }: WhyPaneProps) {
         </section>
       )}
       <div className="why-columns">
-        <CauseChain goTo={goTo} title="What took it down" facts={causes} />
+        <CauseChain goTo={goTo} title="What took it down" facts={down} />
         {next.length > 0 && (
-          <CauseChain title="What happened next" facts={next} after={outage.from} goTo={goTo} />
+          <CauseChain title="What happened next" facts={next} after={down.at(-1)?.at} goTo={goTo} />
         )}
       </div>
       <Advice texts={adviceFor(told, { vm, tables, facts })} />

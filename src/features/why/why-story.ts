@@ -1,0 +1,28 @@
+/** The events that Why? lists for an outage, in order: until the virtual machine failed or stopped, and from then on. */
+import type { Fact } from '../../domain/facts.ts';
+import type { ExplainedOutage } from '../../domain/records/outages.ts';
+import type { Why } from '../../protocol/queries.ts';
+
+type Told = Pick<Why, 'causes' | 'recovery' | 'related' | 'unrelated'> & { outage: ExplainedOutage };
+
+/** The change of owner only repeats the takeover before it. */
+const isRepeated = ({ kind, ids }: Fact, before?: Fact): boolean =>
+  kind === 'groupOwnerChanged' &&
+  before?.kind === 'groupTakenOver' &&
+  before.ids.group === ids.group &&
+  before.ids.node === ids.node;
+
+export const whyStory = ({ outage, causes, recovery, related = [], unrelated = [] }: Told) => {
+  const { from, because, circumstances, setbacks = [], origin = [] } = outage;
+  // The way back can begin with an older event, such as the stop of a service that restarts.
+  const back = recovery.filter(({ at }) => at >= from);
+  const all = [...origin, ...causes, ...circumstances, ...setbacks, ...related, ...back];
+  const rows = [...new Map(all.map((fact) => [fact.id, fact])).values()]
+    .filter(({ id }) => !unrelated.includes(id))
+    .sort((a, b) => a.id - b.id)
+    .filter((fact, i, sorted) => !isRepeated(fact, sorted[i - 1]));
+  // The way back can also begin in the instant of the failure, such as with a missed heartbeat.
+  const begun = new Set(back.filter(({ at }) => at === causes.at(-1)?.at).map(({ id }) => id));
+  const isNext = ({ id }: Fact) => id > because || begun.has(id);
+  return { down: rows.filter((fact) => !isNext(fact)), next: rows.filter(isNext) };
+};

@@ -37,14 +37,18 @@ export const whySchema = z
         setbacks: z
           .array(factSchema)
           .optional()
-          .meta({ description: 'The other faults and actions that hit the virtual machine, or cost its cluster quorum, while it was unavailable' }),
+          .meta({
+            description:
+              'The other faults and actions that hit the virtual machine, or cost its cluster quorum, while it was unavailable',
+          }),
       })
       .nullable()
       .meta({ description: 'The current outage, or else the last one' }),
     causes: z.array(factSchema).meta({ description: 'From the first cause to the loss of service' }),
     recovery: z.array(factSchema).meta({ description: 'How the virtual machine became available again' }),
     related: z.array(factSchema).optional().meta({
-      description: 'Events outside these chains that explain them, such as the quorum that the other side kept',
+      description:
+        'Events outside these chains that explain them, such as the quorum that the other side kept',
     }),
     unrelated: z
       .array(factSchema.shape.id)

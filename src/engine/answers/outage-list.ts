@@ -29,7 +29,11 @@ const outagesOf = (world: World, vm: VmId | undefined): AnyOutage[] => {
 
 /** Returns a function that finds the events that explain an outage. Its chain is remembered as long as the outage is. */
 export const explanationIn = (world: World) => {
-  const [circumstancesOf, setbacksOf, originOf] = [circumstancesIn(world), setbacksIn(world), originsIn(world)];
+  const [circumstancesOf, setbacksOf, originOf] = [
+    circumstancesIn(world),
+    setbacksIn(world),
+    originsIn(world),
+  ];
   return (outage: AnyOutage) => {
     const { because, reasons, planned, memory } = outage;
     const stored =

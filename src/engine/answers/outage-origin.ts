@@ -18,15 +18,20 @@ const isOfMachine = ({ kind, ids }: Fact): boolean =>
  */
 export const plannedChain = ({ history, jobs }: World, id: FactId): Fact[] => {
   const chain = chainOf(history, id);
-  const waited = chain.findLastIndex(({ kind }) => kind === 'regroupStarted' || FACTS[kind].area === 'quorum');
-  if (waited < 0 || chain[0].kind === 'ordered' || chain.some(({ kind }) => DECIDES_TO_MOVE.has(kind))) return chain;
+  const waited = chain.findLastIndex(
+    ({ kind }) => kind === 'regroupStarted' || FACTS[kind].area === 'quorum',
+  );
+  if (waited < 0 || chain[0].kind === 'ordered' || chain.some(({ kind }) => DECIDES_TO_MOVE.has(kind)))
+    return chain;
   const { at, ids } = chain.at(-1)!;
   const job = Object.values(jobs).findLast(
     ({ vm, host, because, endedAt }) =>
       (vm === null ? host === ids.host : vm === ids.vm) && because < id && (endedAt ?? at) >= at,
   );
   const action = job ? chainOf(history, job.because) : [];
-  return action.length === 0 || chain.includes(action.at(-1)!) ? chain : [...action, ...chain.slice(waited + 1).filter(isOfMachine)];
+  return action.length === 0 || chain.includes(action.at(-1)!)
+    ? chain
+    : [...action, ...chain.slice(waited + 1).filter(isOfMachine)];
 };
 
 /**

@@ -41,7 +41,8 @@ const HARMFUL_ACTIONS: ReadonlySet<unknown> = new Set(
   ).map(jobLabel),
 );
 
-const isHarmfulAction = ({ kind, data }: Fact): boolean => kind === 'ordered' && HARMFUL_ACTIONS.has(data!.command);
+const isHarmfulAction = ({ kind, data }: Fact): boolean =>
+  kind === 'ordered' && HARMFUL_ACTIONS.has(data!.command);
 
 /** Before a failover to its replica, it was on the LUNs of what is now the other copy. */
 const lunsAt = ({ vms }: World, vm: VmId, at: SimMs): readonly LunId[] => {
@@ -68,7 +69,9 @@ const readHistory = ({ history }: World) => {
       facts.filter(({ kind }) => kind === 'groupTakenOver'),
       ({ ids }) => ids.group,
     ),
-    members: facts.filter(({ kind }) => ['nodeRemoved', 'serviceLeft', 'nodeJoined', 'clusterFormed'].includes(kind)),
+    members: facts.filter(({ kind }) =>
+      ['nodeRemoved', 'serviceLeft', 'nodeJoined', 'clusterFormed'].includes(kind),
+    ),
     losses: facts.filter((fact) => ['lunLost', 'arrayDown', 'sitePowerLoss'].includes(faultOf(fact) ?? '')),
   };
 };
@@ -88,7 +91,11 @@ const behindMissingNodes = ({ history, nodes }: World, members: readonly Fact[],
 /** Returns a function that finds the events that injected or ordered them, in order, without those in its `chain` and `circumstances`. */
 export const setbacksIn = (world: World) => {
   let known: ReturnType<typeof readHistory> | undefined;
-  return ({ vm, because, endedBy, planned }: Outage & { vm: VmId }, chain: readonly Fact[], circumstances: readonly Fact[]): Fact[] => {
+  return (
+    { vm, because, endedBy, planned }: Outage & { vm: VmId },
+    chain: readonly Fact[],
+    circumstances: readonly Fact[],
+  ): Fact[] => {
     if (planned) return [];
     const named = [...chain, ...circumstances];
     const { blows, losses, takeovers, members } = (known ??= readHistory(world));
@@ -97,7 +104,8 @@ export const setbacksIn = (world: World) => {
     const own = (blows.get(vm) ?? []).filter(isDuring);
     const stops = circumstances.filter(({ kind }) => kind === 'quorumLost');
     // A node that was lost earlier is no cause of an outage that had nothing to do with nodes.
-    const isOfNodes = chain.length > 0 && FAULTS_OF_VOTES[faultOf(chain[0])!] === 'node';
+    const isOfNodes =
+ chain.some((fact) => stops.includes(fact) || FAULTS_OF_VOTES[faultOf(fact)!] === 'node');
     const group = world.vms[vm]?.group;
     const faults = [
       ...own.filter(({ kind }) => BLOWS.has(kind)).map(rootOf),

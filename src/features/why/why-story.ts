@@ -1,9 +1,10 @@
 /** The events that Why? lists for an outage, in order: until the virtual machine failed or stopped, and from then on. */
 import type { Fact } from '../../domain/facts.ts';
+import type { FactId } from '../../domain/ids.ts';
 import type { ExplainedOutage } from '../../domain/records/outages.ts';
-import type { Why } from '../../protocol/queries.ts';
 
-type Told = Pick<Why, 'causes' | 'recovery' | 'related' | 'unrelated'> & { outage: ExplainedOutage };
+type Told = {
+ outage: ExplainedOutage; causes: readonly Fact[]; recovery: readonly Fact[]; related?: readonly Fact[]; unrelated?: readonly FactId[] };
 
 /** The change of owner only repeats the takeover before it. */
 const isRepeated = ({ kind, ids }: Fact, before?: Fact): boolean =>

@@ -161,7 +161,8 @@ describe('the cause and the advice', () => {
           { fault: 'guestHang', vm: 'VM-EX01' },
           ...['HVNODE02', 'HVNODE03', 'HVNODE04'].map(kill),
         ).filter(({ vm }) => vm.name === 'VM-EX01'),
-      cause: /^VM-EX01 stopped responding\. Later, HVNODE02, HVNODE03 and HVNODE04 lost power\. The cluster also lost quorum: /,
+      cause:
+        /^VM-EX01 stopped responding\. Later, HVNODE02, HVNODE03 and HVNODE04 lost power\. The cluster also lost quorum: /,
       says: /Monitor the application/,
       never: /at the same time/,
     },

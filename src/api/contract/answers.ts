@@ -34,13 +34,10 @@ export const whySchema = z
           description:
             'Events beside the chain of causes: other faults that took away a spare connection or a missing vote, other faults and actions that took copies in a pool, and the stop of the cluster',
         }),
-        setbacks: z
-          .array(factSchema)
-          .optional()
-          .meta({
-            description:
-              'The other faults and actions that hit the virtual machine, or cost its cluster quorum, while it was unavailable',
-          }),
+        setbacks: z.array(factSchema).optional().meta({
+          description:
+            'The other faults and actions that hit the virtual machine, or cost its cluster quorum, while it was unavailable',
+        }),
       })
       .nullable()
       .meta({ description: 'The current outage, or else the last one' }),

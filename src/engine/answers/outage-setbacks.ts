@@ -104,8 +104,9 @@ export const setbacksIn = (world: World) => {
     const own = (blows.get(vm) ?? []).filter(isDuring);
     const stops = circumstances.filter(({ kind }) => kind === 'quorumLost');
     // A node that was lost earlier is no cause of an outage that had nothing to do with nodes.
-    const isOfNodes =
- chain.some((fact) => stops.includes(fact) || FAULTS_OF_VOTES[faultOf(fact)!] === 'node');
+    const isOfNodes = chain.some(
+      (fact) => stops.includes(fact) || FAULTS_OF_VOTES[faultOf(fact)!] === 'node',
+    );
     const group = world.vms[vm]?.group;
     const faults = [
       ...own.filter(({ kind }) => BLOWS.has(kind)).map(rootOf),

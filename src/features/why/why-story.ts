@@ -4,7 +4,12 @@ import type { FactId } from '../../domain/ids.ts';
 import type { ExplainedOutage } from '../../domain/records/outages.ts';
 
 type Told = {
- outage: ExplainedOutage; causes: readonly Fact[]; recovery: readonly Fact[]; related?: readonly Fact[]; unrelated?: readonly FactId[] };
+  outage: ExplainedOutage;
+  causes: readonly Fact[];
+  recovery: readonly Fact[];
+  related?: readonly Fact[];
+  unrelated?: readonly FactId[];
+};
 
 /** The change of owner only repeats the takeover before it. */
 const isRepeated = ({ kind, ids }: Fact, before?: Fact): boolean =>

@@ -22,7 +22,9 @@ export const whyStory = ({ outage, causes, recovery, related = [], unrelated = [
   const { from, because, circumstances, setbacks = [], origin = [] } = outage;
   // The way back can begin with an older event, such as the stop of a service that restarts.
   const back = recovery.filter(({ at }) => at >= from);
-  const all = [...origin, ...causes, ...circumstances, ...setbacks, ...related, ...back];
+  // A cluster that stopped with the virtual machine is no cause of its own.
+  const beside = circumstances.filter(({ id, kind }) => kind !== 'clusterDown' || id > because);
+  const all = [...origin, ...causes, ...beside, ...setbacks, ...related, ...back];
   const rows = [...new Map(all.map((fact) => [fact.id, fact])).values()]
     .filter(({ id }) => !unrelated.includes(id))
     .sort((a, b) => a.id - b.id)

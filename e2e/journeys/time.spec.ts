@@ -81,7 +81,7 @@ test('given a failover under way, when windows are opened, reloaded and closed, 
       await expect.poll(() => one.seconds()).toBe(at + 15);
       await expect(one.healthyHosts).toHaveCount(3);
     }
-    await expect(page.getByText(/restarting on other nodes/).first()).toBeVisible();
+    await expect(page.getByText(/restarting on (an)?other node/).first()).toBeVisible();
     expect(await second.hash()).toBe(await lab.hash());
     await lab.show('Virtual Machines');
     await expect.poll(() => rowsOf(second)).toEqual(await rowsOf(lab));

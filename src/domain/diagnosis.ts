@@ -225,7 +225,7 @@ export type Blocker =
         | 'paused';
     }
   /** It has failed on `host`, which cannot start it. Another node could. */
-  | { kind: 'wrongOwner'; host: HostId }
+  | { kind: 'wrongOwner'; host: HostId; lacksMemory: boolean }
   /** An administrator wanted it so. */
   | { kind: 'stopped'; state: 'off' | 'saved' | 'paused' | 'being created' }
   /** It moves because `leader`, which is on the same LUN, is being migrated. */

@@ -76,7 +76,7 @@ const reasonsText = (all: readonly Reason[]): { text: string; told: readonly Rea
     ]),
   );
   if (text.length <= DETAIL || others.length === 0) return { text, told: all, more: '' };
-  const more = `Not shown: ${formatQuantity(others.length, 'more reason')}.`;
+  const more = `There ${verbsFor(others.length, {}).is} ${formatQuantity(others.length, 'more reason')}.`;
   return { text: sentences(first.reason, first.next), told: [first], more };
 };
 
@@ -126,7 +126,8 @@ const restartingText = (vms: readonly Vm[], hasTrigger: boolean, state: Datacent
 
 /** Without a trigger, the first line begins with a repair that did not suffice, or with the cluster that is down. */
 const leadOf = (outage: Outage | null, state: DatacenterState): Statement | null => {
-  const repaired = outage && isStuck(state.diagnosis) ? repairedText(outage.causes, state.tables) : null;
+  const isOfAll = isStuck(state.diagnosis) && downIn(state).every((vm) => vm.outage?.planned === false);
+  const repaired = outage && isOfAll ? repairedText(outage.causes, state) : null;
   return repaired ?? stoppedText(state);
 };
 
@@ -137,17 +138,25 @@ const stoppedText = (state: DatacenterState): Statement | null => {
     : { who: listed(stopped), what: `${verbsFor(stopped.length, {}).is} down` };
 };
 
-/** While something is in the way. A count is always that of all unavailable virtual machines that have run. */
+/** While something is in the way. A plain count is always that of all unavailable virtual machines that have run. */
 export const blockedLines = (outage: Outage | null, state: DatacenterState): Lines => {
   const down = downIn(state);
   const missing = missingIn(state);
   const planned = missing - down.length;
   const isNamed = down.length === 1 || (down.length === 2 && planned > 0);
-  const who = isNamed ? listed(down.map(({ name }) => name)) : `${formatCount(missing)} virtual machines`;
-  const result =
-    down.length === 0 ? stoppedText(state) : { who, what: `${verbsFor(down.length, {}).is} unavailable` };
   const triggers = outage ? triggersOf(outage, state) : [];
   const hasTrigger = triggers.length > 0;
+  // A cause must not seem to have stopped those that were stopped on purpose.
+  const isPart = !isNamed && hasTrigger && planned > 0;
+  const count = formatCount(isPart ? down.length : missing);
+  const who = isNamed ? listed(down.map(({ name }) => name)) : `${count} virtual machines`;
+  const result =
+    down.length === 0
+      ? stoppedText(state)
+      : {
+          who: isPart ? `${count} affected virtual machines` : who,
+          what: `${verbsFor(down.length, {}).is} unavailable`,
+        };
   const cause = hasTrigger ? causesStatement(triggers) : leadOf(outage, state);
   const [lead, effect] = [cause, result].map(sentenceOf);
   const shown = new Set(shownIn(state.diagnosis).flatMap((it) => it.vms));
@@ -186,7 +195,7 @@ export const blockedLines = (outage: Outage | null, state: DatacenterState): Lin
     needsNodes && !isDoomed && alsoAbsent(triggers, state),
     more,
     frozenText(state, told),
-    plannedText(down, !isNamed, state),
+    plannedText(down, !isNamed && !isPart, state),
   );
   return { sentence: fits ? both : effect, detail, reasons: told };
 };

@@ -34,6 +34,10 @@ export const downIn = (state: DatacenterState): Vm[] => {
   );
 };
 
+/** How many failed and were stopped on purpose before they were back. Their downtime stays part of the failure. */
+export const stoppedAfterFailureIn = (state: DatacenterState): number =>
+  failedVms(state).filter(({ id }) => blockedIn(state, id)?.blocker.kind === 'stopped').length;
+
 /** The stopped clusters that explain an outage. Of several clusters, one that has none of its virtual machines does not. */
 export const stoppedIn = (state: DatacenterState) => {
   const stopped = state.diagnosis.clusters.filter(isStopped);

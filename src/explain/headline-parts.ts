@@ -39,7 +39,9 @@ export const together = (cause: Statement | null, effect: Statement | null): str
     ? `${cause.who} ${cause.what} and ${effect.what}.`
     : sentences(sentenceOf(cause), sentenceOf(effect));
 
-export const briefly = ({ name, text, gist = text }: Trouble): string => `${name} ${gist}.`;
+/** After another problem, stopped virtual machines would read as its result. */
+export const briefly = ({ name, text, gist = text, claim }: Trouble): string =>
+  `${name} ${gist}${claim?.blocker.kind === 'stopped' && claim.blocker.state !== 'being created' ? ' on purpose' : ''}.`;
 
 const OUT_OF_REACH = 'hosts cannot reach their disks.';
 

@@ -133,14 +133,21 @@ const newsAmong = (problems: readonly Trouble[], { diagnosis }: DatacenterState)
       .filter(({ kind, repairs }) => kind === 'pool' || kind === 'nameFailed' || repairs.length > 0)
       .map(idOf),
   );
-  return problems.filter(({ id }) => !effects.has(id)).toSorted((a, b) => (b.since ?? -1) - (a.since ?? -1));
+  return problems
+    .filter(({ id, isDormant }) => !effects.has(id) && !isDormant)
+    .toSorted((a, b) => (b.since ?? -1) - (a.since ?? -1));
 };
 
-/** The newest of the worst problems, unless most virtual machines were stopped: nothing else is worth the first line then. */
-const leadOf = (problems: readonly Trouble[], state: DatacenterState): Trouble | undefined =>
-  problems.find(({ claim }) => claim && 2 * claim.vms.length > Math.max(2, availableIn(state).vms)) ??
-  newsAmong(problems, state).find(({ severity }) => severity === problems[0].severity) ??
-  problems.at(0);
+/** The newest of the worst problems, unless most virtual machines were stopped, or several after everything else. */
+const leadOf = (problems: readonly Trouble[], state: DatacenterState): Trouble | undefined => {
+  const news = newsAmong(problems, state);
+  const worst = news.find(({ severity }) => severity === problems[0].severity) ?? problems.at(0);
+  const outweighs = ({ claim, since }: Trouble) =>
+    claim &&
+    (2 * claim.vms.length > Math.max(2, availableIn(state).vms) ||
+      (claim.vms.length > 2 && since! > (worst!.since ?? Infinity)));
+  return problems.find(outweighs) ?? worst;
+};
 
 /** The leading problem, with all hosts that have the same one. The second line has its detail, and names what is newer or may be its cause. */
 const ofProblems = (
@@ -157,7 +164,7 @@ const ofProblems = (
   const also = news
     .filter((one) => !alike.includes(one) && (isEffect || one.claim || (one.since ?? 0) > (since ?? 0)))
     .slice(0, 2);
-  const others = problems.filter((one) => !alike.includes(one) && !also.includes(one));
+  const other = problems.find((one) => !alike.includes(one) && !also.includes(one) && !one.isDormant);
   return {
     tone: problems[0].severity === 'note' ? 'info' : 'warning',
     sentence: `${listed(names)} ${names.length === 1 ? gist : ofSeveral}.`,
@@ -165,9 +172,7 @@ const ofProblems = (
       why && `${why[0].toUpperCase()}${why.slice(1)}.`,
       names.length === 1 && reason,
       ...also.map(briefly),
-      others.length > 1
-        ? `There are ${formatCount(others.length)} more problems.`
-        : others.map(briefly).join(''),
+      other && briefly(other),
       rest,
     ),
   };
@@ -185,10 +190,7 @@ const recapped = (
 
 const usersText = (state: DatacenterState, outage: Outage | null, problems: readonly Trouble[]): string => {
   const told = recapped(state, outage, problems);
-  if (told) return sentences(recap(told, state), restoredText(told, state));
-  return problems[0]?.severity === 'serious' && missingIn(state) <= 0
-    ? 'No virtual machine is down at the moment.'
-    : availability(state);
+  return told ? sentences(recap(told, state), restoredText(told, state)) : availability(state);
 };
 
 /** What is left of the VMware cluster of a host that is not running; null for any other problem. */

@@ -69,7 +69,11 @@ export const networkEffects: Effects<NetworkFaults> = {
         ...withDetail('is down', 'users cannot reach virtual machines through it'),
       };
     if (purpose === 'storage')
-      return { severity: 'serious', name, ...withDetail('is down', 'hosts cannot reach storage through it') };
+      return {
+        severity: 'serious',
+        name,
+        ...withDetail('is down', 'the storage paths over this network are lost'),
+      };
     return { severity: 'warning', name, ...withDetail('is down', 'no host has a link to it') };
   },
   partition: ({ host }, around) => cutOff([host], around),

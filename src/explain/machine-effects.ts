@@ -57,10 +57,12 @@ export const hyperVEffects: Effects<HyperVFaults> = {
 };
 
 /** Hosts ask only the servers of the datacenter, not every virtual machine that runs such an application. */
-const withoutOther = ({ servers }: Tables, server: ServerId, role: ServerRole): string =>
-  [...servers.values()].some(({ id, roles }) => id !== server && roles.includes(role))
-    ? 'if the hosts reach no other one,'
-    : 'the hosts are set to use no other one, so';
+const withoutOther = ({ servers }: Tables, server: ServerId, role: ServerRole): string => {
+  const other = `no other ${role === 'dns' ? 'DNS server' : 'domain controller'}`;
+  return [...servers.values()].some(({ id, roles }) => id !== server && roles.includes(role))
+    ? `if the hosts reach ${other},`
+    : `the hosts use ${other}, so`;
+};
 
 export const directoryEffects: Effects<DirectoryFaults> = {
   duplicateIP: () => ({ severity: 'warning', text: 'has an IP address that another computer uses' }),
@@ -72,7 +74,7 @@ export const directoryEffects: Effects<DirectoryFaults> = {
       ...(waiting
         ? withDetail(
             text,
-            `${withoutOther(tables, server, 'directory')} the nodes of ${waiting.name} cannot join it after a restart`,
+            `${withoutOther(tables, server, 'directory')} a node that restarts cannot rejoin ${waiting.name}`,
           )
         : { text }),
     };

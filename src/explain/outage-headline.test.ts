@@ -69,6 +69,6 @@ it('given a failed witness, when a node loses its storage later, then that is no
   lab.after(5 * MINUTE);
   const { warnings } = answer(lab.engine, 'diagnosis', {});
   const witness = JSON.stringify(warnings.find(({ kind }) => kind === 'witnessFailed'));
-  expect(witness).toContain('Since then, HVNODE04 lost all storage paths.');
+  expect(witness).toContain('Later, HVNODE04 lost all storage paths.');
   expect(witness).not.toContain('Cause');
 });

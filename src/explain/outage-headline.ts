@@ -1,9 +1,6 @@
 /** An outage in two lines: what failed and who is affected, then what is in the way now, or how long it takes. */
 import { sentences } from '../domain/diagnosis/wording.ts';
-import type { VmId } from '../domain/ids.ts';
-import { MINUTE } from '../domain/units.ts';
 import { formatCount, formatDuration } from '../format/format.ts';
-import { sumOf } from '../format/numbers.ts';
 import type { AskedForm } from '../store/asked-form.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';
 import { nameOfIn } from '../store/name-of.ts';
@@ -12,27 +9,18 @@ import { causesStatement } from './causes-text.ts';
 import { downIn, reasonsIn, stopWarning } from './down.ts';
 import { LINE, sentenceOf, together, type Lines, type Statement, frozenText } from './headline-parts.ts';
 import { settingOf, waitedText } from './isolation-wait.ts';
-import type { Outage } from './outage.ts';
+import { OF_STORAGE, type Outage } from './outage.ts';
 import { restartLines } from './restart-lines.ts';
 import { replicaLines, restoredText, restoreLines } from './restoring.ts';
+import { repairedText } from './trigger.ts';
 
 /** Returns how an outage ended. */
-export const recap = ({ hit, overAt, since, waitedMs, causes }: Outage, state: DatacenterState): string => {
+export const recap = ({ hit, waitedMs }: Outage, state: DatacenterState): string => {
   const who =
     hit.length === 1
       ? `${nameOfIn(state.tables)(hit[0])} is`
       : `${formatCount(hit.length)} virtual machines are`;
-  const waited = formatDuration(waitedMs);
-  // Guests that were started together are ready within a minute of each other.
-  const waitedAsLong = (id: VmId) =>
-    sumOf(state.tables.vms.get(id)?.pastOutages ?? [], ({ from, to }) => (from < since ? 0 : to! - from)) >
-    waitedMs - MINUTE;
-  const isForAll =
-    hit.length === 1 ||
-    (causes.length <= 1 &&
-      waited === formatDuration((overAt ?? state.at) - since) &&
-      hit.every(waitedAsLong));
-  return `${who} available again after ${isForAll ? '' : 'up to '}${waited}.`;
+  return `${who} available again after ${hit.length === 1 ? '' : 'up to '}${formatDuration(waitedMs)}.`;
 };
 
 /** `isOfAll`: the subject of the effect is a plain count of all that are down. */
@@ -55,7 +43,8 @@ export const endedHeadline = (outage: Outage, state: DatacenterState): Lines & {
   detail: sentences(
     outage.cause,
     outage.quorum,
-    restoredText(outage, state) || (outage.memoryLost && 'All data in memory was lost.'),
+    restoredText(outage, state) ||
+      (outage.memoryLost && `The ${outage.hit.length === 1 ? 'guest' : 'guests'} lost all data in memory.`),
     waitedText(outage, state),
   ),
 });
@@ -73,8 +62,12 @@ export const outageHeadline = (outage: Outage | null, state: DatacenterState): L
   const sentence = sentenceOf(effect);
   // What stopped a cluster may be long over, or only one of several faults.
   if (outage.wasStopped && effect) return { sentence, detail };
-  const { cause, causes } = outage;
-  const both = together(causesStatement(causes), effect);
+  const { causes } = outage;
+  // Virtual machines restart because their storage is back, however long ago it failed.
+  const repaired =
+    effect && causes.every(({ fault }) => OF_STORAGE.has(fault)) && repairedText(causes, state);
+  const cause = repaired ? sentenceOf(repaired) : outage.cause;
+  const both = together(repaired || causesStatement(causes), effect);
   if (both.length <= LINE) return { sentence: both, detail };
   if (effect && cause.length > LINE)
     return { sentence, detail: sentences(cause, progress(outage, state, true).outlook) };

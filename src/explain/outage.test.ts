@@ -100,7 +100,7 @@ describe('the headline', () => {
     for (let i = 0; i < 60 && lab.outage()?.overAt === null; i += 1) lab.after(5_000);
     expect(lab.headline()).toMatchObject({
       tone: 'good',
-      detail: expect.stringContaining('memory was lost'),
+      detail: expect.stringContaining('The guests lost all data in memory'),
     });
     lab.after(10_000);
     expect(lab.headline()).toMatchObject({ tone: 'warning', sentence: 'HVNODE02 has no power.' });
@@ -120,7 +120,7 @@ describe('the headline', () => {
     healAll(lab);
     lab.after(4 * MINUTE);
     killAll(lab, 'HVNODE02');
-    expect(told(lab)).toMatch(/^HVNODE02 has no power\. No virtual machine is down/);
+    expect(told(lab)).toMatch(/^HVNODE02 has no power\. All 16 virtual machines are available/);
   });
 
   it('given a quick migration, then it is told from its start to its end', () => {

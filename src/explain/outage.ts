@@ -105,7 +105,7 @@ const quorumText = ({ kind, ids }: Fact, state: DatacenterState): string => {
 };
 
 /** If a node was lost beside these, its vote would read as their result. */
-const OF_STORAGE: ReadonlySet<Cause['fault']> = new Set(['arrayDown', 'lunLost']);
+export const OF_STORAGE: ReadonlySet<Cause['fault']> = new Set(['arrayDown', 'lunLost']);
 
 const outageOf = (state: DatacenterState): Outage | null => {
   const { tables, facts } = state;
@@ -143,6 +143,7 @@ const outageOf = (state: DatacenterState): Outage | null => {
     quorum: isDeciding
       ? heartbeatsText(nameOfIn(tables)(lostNode), watchersOf(lostNode, tables), {})
       : decision &&
+          !(host !== null && tables.hosts.get(host)?.esx) &&
           (host !== null ||
             decision.kind !== 'quorumKept' ||
             causes.some(({ fault }) => !OF_STORAGE.has(fault)))

@@ -13,7 +13,7 @@ const SHAPE = { nodes: 2, vmsPerNode: 2, ramMB: 4_096, hostRamMB: 16_384 };
 it('given too little memory for the loss of a node, then the worst case is a problem, as long as all nodes are up', () => {
   const { engine, store, runUntil } = openConsole(SHAPE);
   expect(warnings(store)).toEqual([
-    'CLUSTER1 is over-committed: if NODE1 is lost, there is not enough memory for all virtual machines',
+    'CLUSTER1 is over-committed: if, for example, NODE1 is lost, there is not enough memory for all virtual machines',
   ]);
   kill(engine, 'NODE2');
   runUntil(600_000);

@@ -11,7 +11,9 @@ import { wordsOf } from './words.ts';
 const ofMemory = ({ overCommitted, tables }: DatacenterState): Trouble[] =>
   overCommitted.map(({ cluster: on, lost }) => {
     const when =
-      lost.length === 0 ? 'even with all nodes' : `if ${listed(lost)} ${lost.length > 1 ? 'are' : 'is'} lost`;
+      lost.length === 0
+        ? 'even with all nodes'
+        : `if, for example, ${listed(lost)} ${lost.length > 1 ? 'are' : 'is'} lost`;
     // Which of them stay down depends on the order of their starts, which this estimate does not know.
     const said = withDetail(
       'is over-committed',

@@ -9,16 +9,12 @@ import { alsoAbsent, frozenText, plannedText } from './headline-parts.ts';
 import type { Outage } from './outage.ts';
 import { recoveryOf } from './recovery.ts';
 
-/** Whether it restarts on another node than the one that failed. */
-const isElsewhere = (
-  { group, phase, esx, lastHost }: Vm,
-  { host }: Outage,
-  { tables }: DatacenterState,
-): boolean => {
-  if (esx) return host !== null && lastHost !== host;
+/** The host on which it restarts, if that is known. */
+const targetOf = ({ group, phase, esx, lastHost }: Vm, { tables }: DatacenterState) => {
+  if (esx) return lastHost;
   const { work, owner } = (group && tables.groups.get(group)) ?? {};
   const node = work?.kind === 'changingOwner' ? work.to : owner;
-  return host !== null && Boolean(node) && (vmHost(phase) ?? tables.nodes.get(node!)?.host) !== host;
+  return node && (vmHost(phase) ?? tables.nodes.get(node)?.host);
 };
 
 export const keepsMemory = ({ phase }: Vm): boolean => ['saving', 'saved', 'restoring'].includes(phase.kind);
@@ -51,7 +47,8 @@ const outlookOf = (
     return `${all} ${is} ${doing}${isKept && down.every(keepsMemory) ? ', which does not cure a fault inside a guest' : ''}.`;
   }
   const leftMs = Math.max(...down.map((vm) => recoveryOf(vm, state, state.at)?.leftMs ?? Infinity));
-  if (leftMs < Infinity) return `${all} will be available again in about ${leftText(leftMs)}.`;
+  if (leftMs < Infinity)
+    return `${all} will be available again ${down.length === 1 ? 'in' : 'within'} about ${leftText(leftMs)}.`;
   return areShuttingDown(down) ? 'The shutdown has not finished yet.' : '';
 };
 
@@ -68,16 +65,15 @@ export const restartLines = (
   state: DatacenterState,
   isApart: boolean,
 ) => {
-  const { causes, back, wasStopped, hit } = outage;
+  const { causes, back, wasStopped, hit, host } = outage;
+  const targets = down.map((vm) => targetOf(vm, state));
   const isFailover =
     back === 0 &&
     !wasStopped &&
     causes.every(({ ids }) => ids.vm === undefined) &&
-    down.every((vm) => isElsewhere(vm, outage, state));
-  const takers = [...state.tables.nodes.values()].filter(
-    ({ phase, paused }) => phase.kind === 'active' && !paused,
-  );
-  const isAlone = down.length === 1 || takers.length === 1 || state.tables.nodes.size === 2;
+    host !== null &&
+    targets.every((it) => it && it !== host);
+  const isAlone = new Set(targets).size === 1;
   const node = down.some(({ esx }) => esx) ? 'host' : 'node';
   const where = !isFailover ? '' : isAlone ? ` on another ${node}` : ` on other ${node}s`;
   // The guest kept running.

@@ -1,7 +1,26 @@
 /** Faults in effect on sites and their links. */
 import type { SiteFaults } from '../domain/faults/site-faults.ts';
-import type { Effects } from './trouble.ts';
+import type { DatacenterState } from '../store/datacenter-store.ts';
+import type { Effects, Trouble } from './trouble.ts';
 import { withDetail } from '../domain/diagnosis/predicate.ts';
+
+/** A copy that cannot be used at all is a warning of the diagnosis. */
+export const replicationTroubles = ({ tables: { arrays }, diagnosis, veiled }: DatacenterState): Trouble[] =>
+  [...arrays.values()].flatMap(({ id, name, replication }) =>
+    !replication?.interrupted ||
+    veiled ||
+    diagnosis.warnings.some((it) => it.kind === 'noCopy' && it.array === id)
+      ? []
+      : {
+          id: `replication ${id}`,
+          on: id,
+          name,
+          text: `cannot replicate to ${arrays.get(replication.to)!.name}`,
+          severity: 'warning',
+          since: null,
+          remedy: null,
+        },
+  );
 
 export const siteEffects: Effects<SiteFaults> = {
   siteLoss: ({ site }, { tables }) => {

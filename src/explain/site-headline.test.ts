@@ -46,7 +46,7 @@ it('given a link that is cut during a planned failover, then that is the news, a
   lab.after(20 * MINUTE);
   expect(lab.headline().detail).toContain('The failover to Site B was not completed.');
   expect(lab.troubles().find(({ id }) => id.startsWith('job:'))?.reason).toMatch(
-    /^At that time, it reported "The failover of Site A to Site B stopped/,
+    /^Its error was "The failover of Site A to Site B stopped/,
   );
 });
 

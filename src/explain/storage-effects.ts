@@ -46,7 +46,7 @@ export const storageEffects: Effects<StorageFaults & CloudFaults & PoolFaults> =
           severity: 'warning',
           ...(tables.arrays.get(array)?.down
             ? { text: `has lost controller ${controller}` }
-            : withDetail(`has lost controller ${controller}`, 'all LUNs depend on the other one')),
+            : withDetail(`has lost controller ${controller}`, 'its LUNs depend on the remaining controller')),
         },
   diskFailure: ({ array }, { tables }) =>
     tables.arrays.get(array)?.dataLost

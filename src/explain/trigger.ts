@@ -32,11 +32,16 @@ const isRepaired = ({ id, fault }: Cause, { faults }: Tables): boolean =>
   ![...faults.values()].some(({ because }) => because === id);
 
 /** What to say instead of the causes if all of their faults have been repaired, and one verb says so; otherwise null. */
-export const repairedText = (causes: readonly Cause[], tables: Tables): Statement | null => {
+export const repairedText = (
+  causes: readonly Cause[],
+  { tables, facts }: DatacenterState,
+): Statement | null => {
   // The same may have happened again since.
   const isBack = ({ fault: { kind } }: ActiveFault) => causes.some(({ fault }) => fault === kind);
   if (causes.length === 0 || !causes.every((cause) => isRepaired(cause, tables))) return null;
   if ([...tables.faults.values()].some(isBack)) return null;
+  // After a later fault, the repair is no news.
+  if (facts.some(({ kind, id }) => kind === 'faultInjected' && id > causes.at(-1)!.id)) return null;
   const verbs = causes.every(({ fault }) => fault === causes[0].fault) ? BACK[causes[0].fault!] : undefined;
   if (!verbs) return null;
   const names = [...new Set(causes.map(({ subject }) => subject))].sort(compareTexts);
@@ -84,8 +89,8 @@ const leadsTo = ({ fault, ids }: Cause, { vms, blocker }: Blocked): boolean => {
     case 'otherSubnet':
       return fault !== null;
     case 'idle':
-      // One that has failed was kept from starting by something that came later.
-      return blocker.why !== 'failed';
+      // One that has failed was kept from starting by something that came later, and so was one that planned work stopped.
+      return !['failed', 'hostStopped', 'volumeMaintenance'].includes(blocker.why);
     default:
       return (
         blocker.kind === 'deciding' ||

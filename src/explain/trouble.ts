@@ -37,6 +37,8 @@ export type Trouble = Predicate & {
   /** Virtual machines that are on their way back. */
   isRecovering?: true;
   isOfReplica?: true;
+  /** A fault of something that is off. It changes nothing until that runs again. */
+  isDormant?: true;
   remedy: Remedy | null;
 };
 

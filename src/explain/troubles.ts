@@ -15,7 +15,7 @@ import { jobTroubles } from './job-troubles.ts';
 import { directoryEffects, hyperVEffects } from './machine-effects.ts';
 import { machineTroubles } from './machine-troubles.ts';
 import { reserveTroubles } from './reserve-troubles.ts';
-import { siteEffects } from './site-effects.ts';
+import { replicationTroubles, siteEffects } from './site-effects.ts';
 import { memoryTroubles, spaceTroubles } from './space-troubles.ts';
 import { storageEffects } from './storage-effects.ts';
 import type { Around, Effect, Effects, Trouble } from './trouble.ts';
@@ -38,13 +38,31 @@ const namedBy = (fault: Fault): AnyId[] =>
       : [value as unknown].flat().filter((one) => typeof one === 'string' && one.includes(':')),
   ) as AnyId[];
 
+const OF_RUNNING_HOSTS: ReadonlySet<Fault['kind']> = new Set([
+  'hostStorageLoss',
+  'storagePathLoss',
+  'lunPathLoss',
+  'partition',
+  'nicFailure',
+  'virtualNetworkMissing',
+  'vmmsStop',
+]);
+
+const isDormant = (fault: Fault, { tables }: Around): boolean =>
+  fault.kind === 'controllerFailover'
+    ? Boolean(tables.arrays.get(fault.array)?.down)
+    : OF_RUNNING_HOSTS.has(fault.kind) &&
+      'host' in fault &&
+      tables.hosts.get(fault.host)?.power.kind === 'off';
+
 const ofFault = ({ id, fault, since }: ActiveFault, around: Around): Trouble | null => {
   // The table is typed by kind, which the compiler can't follow through a union.
   const effectOf = EFFECTS[fault.kind] as ((one: Fault, within: Around) => Effect | null) | null;
   const effect = effectOf?.(fault, around);
   if (!effect) return null;
   const { on = namedBy(fault)[0], name = around.nameOf(on) } = effect;
-  return { ...effect, id, since, on, name, remedy: { name: 'healFault', args: { fault: id } } };
+  const dormant = isDormant(fault, around) && ({ severity: 'note', isDormant: true } as const);
+  return { ...effect, ...dormant, id, since, on, name, remedy: { name: 'healFault', args: { fault: id } } };
 };
 
 const troublesOf = (state: DatacenterState): Trouble[] => {
@@ -63,6 +81,7 @@ const troublesOf = (state: DatacenterState): Trouble[] => {
     ...clusterTroubles(state),
     ...ofFaults.values(),
     ...warningTroubles(state),
+    ...replicationTroubles(state),
     ...spaceTroubles(state, explained),
     ...memoryTroubles(state),
     ...machineTroubles(state, explained),

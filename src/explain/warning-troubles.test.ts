@@ -35,7 +35,7 @@ it('given a witness that stays failed after its fault, then the headline says so
   accepted(engine, 'healFault', { fault });
   expect(headline()).toMatchObject({
     sentence: 'The witness disk of HVCLUSTER01 has failed.',
-    detail: expect.stringMatching(/^The cluster tries the witness again in/),
+    detail: expect.stringMatching(/^The fault is over, .* The cluster tries the witness again in/),
   });
   expect(troubles()).toMatchObject([{ remedy: { name: 'bringWitnessOnline' } }]);
 });

@@ -42,7 +42,10 @@ export const warningTroubles = (state: DatacenterState): Trouble[] =>
         since: warning.since,
         ...(reason && { reason }),
         ...(warning.kind === 'replica' && { isOfReplica: true as const }),
-        // The row of the fault has the repair, which comes first.
-        remedy: warning.repairs.length === 0 ? remedyOf(warning) : null,
+        // The row of the fault has the repair, which comes first. Resuming a node would end its evacuation.
+        remedy:
+          warning.repairs.length === 0 && !(warning.kind === 'paused' && warning.now === 'draining')
+            ? remedyOf(warning)
+            : null,
       };
     });

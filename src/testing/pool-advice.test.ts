@@ -79,7 +79,7 @@ it('given a server without power and a failed drive in another, then the last co
     'Volume1 is degraded: copies on NODE4 are missing.',
     'Pool1 is repairing the data of NODE2.',
     'Volume1 is down to the last copy of some data: one more failure can stop all I/O.',
-    'NODE2 has 1 drive out of use. Cause: NODE2 lost a drive.',
+    'NODE2 has 1 drive out of use.',
   ]);
   expect(plan.stages.map(({ text }) => text)).toEqual([
     'Restore power to NODE4',

@@ -276,7 +276,7 @@ const ofBlocker = (blocker: Exclude<Blocker, { kind: 'obstacle' }>, context: Con
       };
     case 'wrongOwner':
       return {
-        reason: `${subject} ${v.is} in the Failed state on ${nameOf(blocker.host)}, which ${one.cannot} start ${v.them}.`,
+        reason: `${subject} ${v.is} in the Failed state on ${nameOf(blocker.host)}, which ${blocker.lacksMemory ? `${one.has} too little free memory for` : `${one.cannot} start`} ${v.them}.`,
         next: `Move ${v.them} to another node.`,
       };
     case 'idle':
@@ -352,7 +352,10 @@ export const explainStall = (
   const who = isPart || vms.length === 1 ? machinesText(vms, words) : 'the virtual machines';
   const they = vms.length === 1 ? 'goes' : 'go';
   if (pauses)
-    return { reason, next: `Unless storage is back soon, ${who} will be paused without losing memory.` };
+    return {
+      reason,
+      next: `Unless storage is back soon, ${who} will become Paused-Critical without losing memory.`,
+    };
   const next =
     left > 0
       ? `Unless storage is back within ${leftText(left)}, the disks are disconnected and ${who} ${they} down.`

@@ -75,7 +75,7 @@ const ofFinding = (it: Exclude<Finding, { kind: 'pool' }>, words: Words): Said =
     case 'shuttingDown':
       return ['note', 'is shutting down'];
     case 'restarting':
-      return ['note', 'is restarting'];
+      return ['note', 'is going down for a restart'];
     case 'booting':
       return it.after === null
         ? ['warning', { text: 'is starting', ofSeveral: 'are starting' }]
@@ -108,14 +108,22 @@ const ofFinding = (it: Exclude<Finding, { kind: 'pool' }>, words: Words): Said =
       if (it.obstacle) return ['serious', 'cannot join its cluster'];
       return ['warning', it.isClusterUp ? 'is joining its cluster' : 'is waiting for its cluster to start'];
     case 'paused':
+      if (it.now)
+        return [
+          'note',
+          it.now === 'away' ? 'will still be paused when it is back' : 'is paused and being evacuated',
+        ];
       return ['note', withDetail('is paused', 'no virtual machine can move to it')];
     case 'drainFailed':
       return [
         'warning',
-        withDetail('is paused, but was not emptied', `the node still has ${namesOf(it.vms, words)}`),
+        withDetail(
+          'is paused, but was not emptied',
+          `the evacuation failed, and the node still has ${namesOf(it.vms, words)}`,
+        ),
       ];
     case 'maintenance':
-      return ['note', it.isStarting ? 'is being evacuated for maintenance mode' : 'is in maintenance mode'];
+      return ['note', it.isStarting ? 'is entering maintenance mode' : 'is in maintenance mode'];
     case 'updating':
       return ['note', UPDATE_STAGES[it.stage].text];
     case 'storagePaths':
@@ -194,6 +202,8 @@ const OBVIOUS: Partial<Record<Finding['kind'], FaultKind[]>> = {
   array: ['arrayDown', 'controllerFailover', 'secondDiskFailure'],
   storagePaths: ['storagePathLoss', 'hostStorageLoss'],
   poolFull: ['poolFill'],
+  drivesOut: ['driveFailure'],
+  noLink: ['nicFailure'],
   lunAccess: ['lunLost'],
   witnessFailed: ['witnessDiskFail', 'witnessShareDown'],
 };
@@ -208,19 +218,35 @@ const obstacleText = (warning: Warning, words: Words): string | null => {
   return capitalized(`${absentText([{ host, why }], words)}.`);
 };
 
+const OF_WITNESS: ReadonlySet<Cause['fault']> = new Set([
+  'arrayDown',
+  'lunLost',
+  'secondDiskFailure',
+  'witnessDiskFail',
+  'witnessShareDown',
+]);
+
 /** What led to it and what is in its way, as sentences; empty if its line says it all. */
 export const warningReason = (warning: Warning, words: Words): string => {
   if (warning.kind === 'cutOff' && warning.isForced) return '';
-  const all = warning.causes.map((fact) => causeOf([fact], words.nameOf)!);
+  // What keeps a node from its peers is only one of the reasons why a cluster does not start.
+  const facts = warning.kind === 'joining' && !warning.isClusterUp ? [] : warning.causes;
+  const all = facts.map((fact) => causeOf([fact], words.nameOf)!);
   // A later fault is in the way of the repair, but has not caused the warning.
-  const later = all.filter(({ at }) => at > (warning.since ?? Infinity));
-  const causes = all.filter((it) => !later.includes(it));
+  const later = all.filter(({ at }) => warning.kind !== 'noPower' && at > (warning.since ?? Infinity));
+  const earlier = all.filter((it) => !later.includes(it));
+  // A witness that is gone for all nodes did not fail because one of them had lost its way there.
+  const isGone = warning.kind === 'witnessFailed' && earlier.some(({ fault }) => OF_WITNESS.has(fault));
+  const causes = earlier.filter(({ fault }) => !isGone || OF_WITNESS.has(fault));
   const told = (some: readonly Cause[]) => clauses([...new Set(some.map(({ text }) => text))]);
   return sentences(
     obstacleText(warning, words),
     'lacksDirectory' in warning && warning.lacksDirectory && 'No domain controller responds.',
     causes.some(({ fault }) => !OBVIOUS[warning.kind]?.includes(fault!)) && `Cause: ${told(causes)}.`,
-    later.length > 0 && `Since then, ${told(later)}.`,
+    later.length > 0 && `Later, ${told(later)}.`,
+    warning.isRepaired &&
+      (warning.kind === 'witnessFailed' || warning.kind === 'nameFailed') &&
+      'The fault is over, but the resource is not online yet.',
     'retryAt' in warning &&
       typeof warning.retryAt === 'number' &&
       `The cluster tries the ${'luns' in warning ? 'volume' : 'witness'} again in ${formatDuration(warning.retryAt - words.now)}.`,

@@ -50,7 +50,8 @@ export type Finding =
   | (HostState & { host: HostId })
   | PoolFinding
   | ReplicaFinding
-  | { kind: 'paused'; host: HostId }
+  /** `away`: it is no working member anyway. `draining`: its evacuation is running. */
+  | { kind: 'paused'; host: HostId; now?: 'away' | 'draining' }
   /** The node is paused, and `vms` did not leave it. */
   | { kind: 'drainFailed'; host: HostId; vms: VmId[] }
   | { kind: 'maintenance'; host: HostId; isStarting: boolean }
@@ -116,6 +117,8 @@ export type Warning = Finding & {
   isIntended: boolean;
   /** The events of the faults that led to it, whether they have ended or not. */
   causes: Fact[];
+  /** All of those faults have ended. */
+  isRepaired?: true;
   /** The faults that must be repaired first. */
   repairs: { id: FaultId; fault: Fault }[];
   /** The action that ends it after the repairs, if one is needed and would be accepted now. */

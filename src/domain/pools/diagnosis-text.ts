@@ -50,7 +50,7 @@ export const explainPool = (it: PoolObstacle, words: Words): Explanation => {
       away.length > 0 && `drives of ${namesOf(away, words)} ${verbsFor(2, words).is} out of use`,
       evicted.length > 0 &&
         `${namesOf(evicted, words)} ${verbsFor(evicted.length, { isPast: true }).is} evicted`,
-      behind.length > 0 && `the data on ${namesOf(behind, words)} ${is} not repaired yet`,
+      behind.length > 0 && `the data on ${namesOf(behind, words)} ${is} incomplete`,
     ].filter((it) => it !== false),
   );
   return {
@@ -66,8 +66,11 @@ export const explainPool = (it: PoolObstacle, words: Words): Explanation => {
   };
 };
 
-/** The severity and the text of the warning, and the name that it begins with. */
-export const poolLine = (it: Extract<PoolFinding, { kind: 'pool' }>, words: Words) => {
+/** The severity and the text of the warning, and the name that it begins with. `isIntended`: all drives that it lacks are in maintenance. */
+export const poolLine = (
+  it: Extract<PoolFinding, { kind: 'pool' }> & { isIntended?: boolean },
+  words: Words,
+) => {
   const [pool, hosts, volumes] = [[it.array], it.hosts, it.volumes].map((ids) => namesOf(ids, words));
   const [h, v] = [it.hosts.length, it.volumes.length].map((count) => verbsFor(count, {}).is);
   const { until } = it;
@@ -85,7 +88,13 @@ export const poolLine = (it: Extract<PoolFinding, { kind: 'pool' }>, words: Word
       pool,
       withDetail(`cannot repair the data of ${hosts}`, 'no server that may hold the copies has free space'),
     ],
-    degraded: [volumes, withDetail(`${v} degraded`, `copies on ${hosts} are missing`)],
+    degraded: [
+      volumes,
+      withDetail(
+        `${v} degraded`,
+        it.isIntended ? `the drives of ${hosts} are in maintenance` : `copies on ${hosts} are missing`,
+      ),
+    ],
     stale: [hosts, withAdvice(`${h} back, but with stale data`)],
     rebuilding: [pool, withAdvice(`is repairing the data of ${hosts}`)],
     lastCopy: [

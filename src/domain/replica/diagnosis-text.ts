@@ -30,7 +30,7 @@ const LINES: Record<ReplicaTrouble, [state: string, detail: string]> = {
   firstCopy: ['not usable yet', 'the first copy is being made'],
   resynchronizing: ['behind', 'a resynchronization is in progress'],
   old: ['behind', 'the last copy is more than an hour old'],
-  missed: ['unhealthy', 'more than a fifth of the logs were late, and some may still be missing'],
+  missed: ['unhealthy', 'more than a fifth of the replication cycles were late or missed'],
 };
 
 export const replicaName = (vms: readonly VmId[], words: Pick<Words, 'nameOf'>): string =>

@@ -142,7 +142,7 @@ export const FAULT_CASES: Record<FaultKind, FaultCase> = {
     machine: 'Stopped',
     next: 'Turn the array on',
   }),
-  controllerFailover: harmless('{array} has lost controller A: all LUNs depend on the other one'),
+  controllerFailover: harmless('{array} has lost controller A: its LUNs depend on the remaining controller'),
   diskFailure: harmless('{array} is slower than usual while it rebuilds a failed disk'),
   secondDiskFailure: nodeLost('{array} lost a second disk', 'RAID-6', {
     problem: '{array} has lost its LUNs: two disks failed',

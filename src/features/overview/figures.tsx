@@ -1,7 +1,7 @@
 /** Four figures, each always in the same place, so that a presenter can point at them. */
 import type { ReactNode } from 'react';
 import { useServiceTroubles } from '../../client/services.ts';
-import { downIn } from '../../explain/down.ts';
+import { downIn, stoppedAfterFailureIn } from '../../explain/down.ts';
 import { useIncident } from '../../explain/headline-band.tsx';
 import { weakestOf } from '../../explain/headline.ts';
 import { briefPausesIn } from '../../store/disk-waits.ts';
@@ -71,20 +71,23 @@ const offCount = stableValue((state) => neverStartedIn(state).length);
 const missingCount = stableValue(missingIn);
 const waitingCount = stableValue(briefPausesIn);
 const downCount = stableValue((state) => downIn(state).length);
+const leftCount = stableValue(stoppedAfterFailureIn);
 
 function Available() {
   const { vms, serving, frozen } = useDerived(vmCount);
   const failed = useDerived(downCount);
+  const left = useDerived(leftCount);
   const coming = useDerived(comingCount);
   const off = useDerived(offCount);
   const waiting = useDerived(waitingCount);
   const { troubled = [] } = useServiceTroubles(useDatacenter((state) => state)) ?? {};
   const services = troubled.filter(({ state }) => state === 'Unavailable').length;
-  const planned = useDerived(missingCount) - failed - coming;
+  const planned = useDerived(missingCount) - failed - left - coming;
   const missing = [
     failed > 0 && `${formatCount(failed)} down`,
+    left > 0 && `${formatCount(left)} stopped after a failure`,
     frozen > 0 && `${formatCount(frozen)} frozen`,
-    waiting > 0 && `${formatCount(waiting)} available with I/O paused`,
+    waiting > 0 && `I/O paused on ${formatCount(waiting)} of the ${formatCount(serving)}`,
     planned > 0 && `${formatCount(planned)} in planned downtime`,
     coming > 0 && `${formatCount(coming)} being created`,
     off > 0 && `${formatCount(off)} ${off === vms && serving === 0 ? '' : 'more '}not started`,
@@ -116,31 +119,30 @@ function Waiting({ goTo }: Pick<ViewProps, 'goTo'>) {
   });
   const clock = useClockText();
   const frozen = useDerived(frozenOnly);
-  const areOthersDown = useDerived(missingCount) > 0;
   if (frozen > 0)
     return (
       <Figure
-        name="Users are waiting for"
+        name="Disk I/O is frozen for"
         value={formatCount(frozen)}
-        unit={frozen === 1 ? 'frozen machine' : 'frozen machines'}
+        unit={frozen === 1 ? 'machine' : 'machines'}
         tone="error"
       />
     );
-  if (incident === null) return <Figure name="Users waited" value="0 s" tone="zero" />;
+  if (incident === null) return <Figure name="Machine downtime" value="0 s" tone="zero" />;
   const { text, wait, to, planned, longest } = incident;
   if (to === null)
     return (
-      <Figure name="Users have waited" value={text} tone={planned ? 'busy' : 'error'}>
+      <Figure name="Machine downtime" value={text} tone={planned ? 'busy' : 'error'}>
         {isMigration
           ? 'for a quick migration'
           : planned
-            ? 'in planned downtime'
-            : `since ${clock(wait.since!)}`}
+            ? 'so far, planned'
+            : `in the outage since ${clock(wait.since!)}`}
       </Figure>
     );
   return (
-    <Figure name="Users waited" value={text}>
-      {`${planned ? 'as planned' : areOthersDown ? 'in the last failure' : 'for machines'}, until ${clock(to)}. `}
+    <Figure name="Longest downtime" value={text}>
+      {`in ${planned ? 'planned work' : 'the outage'} until ${clock(to)}. `}
       {vm && (
         <LinkButton
           label={`Why was ${vm.name} down?`}

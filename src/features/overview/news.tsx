@@ -118,7 +118,12 @@ export function News(props: NewsProps) {
       {(showsPlan || waits || remedy) && (
         <Section title="What to do">
           {waits && (
-            <p>Nothing yet: the recovery is under way.{remedy && ' When it is over, repair the cause.'}</p>
+            <p>
+              {problems.some(({ claim }) => claim?.remedy === 'startVm')
+                ? 'The recovery is under way, but leaves out machines that were stopped on purpose.'
+                : 'Nothing yet: the recovery is under way.'}
+              {remedy?.remedy?.name === 'healFault' && ' When it is over, repair the cause.'}
+            </p>
           )}
           {remedy && (
             <Part name="The repair" look="line" loading={null}>

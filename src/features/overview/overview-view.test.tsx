@@ -77,7 +77,12 @@ describe('before anything happened', () => {
     runUntil(3_900);
     expect(document.activeElement?.textContent).toBe('NODE2 lost power. 2 virtual machines are unavailable.');
     await waitFor(() =>
-      expect(figures()).toEqual(['6 of 8 2 down', '3 s since 08:00:00', expect.any(String), '1 more node']),
+      expect(figures()).toEqual([
+        '6 of 8 2 down',
+        '3 s in the outage since 08:00:00',
+        expect.any(String),
+        '1 more node',
+      ]),
     );
   });
 
@@ -166,7 +171,7 @@ describe('a failover', () => {
     runUntil(20_000);
     expect(isShown('Try next')).toBe(false);
     runUntil(600_000);
-    expect(sentence()).toMatch(/^2 virtual machines are available again after 1 min 43 s/);
+    expect(sentence()).toMatch(/^2 virtual machines are available again after up to 1 min 43 s/);
     expect(region('Try next').getAllByRole('button')).toHaveLength(3);
     fireEvent.click(region('Try next').getByRole('button', { name: /^Repeat this failure on 2025/ }));
     const fault = { kind: 'nodePowerLoss', host: hostNamed(engine, 'NODE2') };
@@ -206,8 +211,8 @@ describe('a failover', () => {
     runUntil(600_000);
     accepted(engine, 'injectFault', { fault: { kind: 'arrayDown', array: 'array:1' } });
     show();
-    expect(screen.getAllByRole('term')[1].textContent).toBe('Users are waiting for');
-    expect(figures().slice(1, 3)).toEqual(['8 frozen machines', '– not counted while frozen']);
+    expect(screen.getAllByRole('term')[1].textContent).toBe('Disk I/O is frozen for');
+    expect(figures().slice(1, 3)).toEqual(['8 machines', '– not counted while frozen']);
   });
 
   it('given the failover under way, then it tells in a sentence how far it is, and ends', async () => {
@@ -218,14 +223,14 @@ describe('a failover', () => {
     // The guests have booted after 72.5 s, and their applications need 30 s.
     expect(
       region('What is happening').getByText(
-        /^They .* in about 1 min 23 s. CLUSTER1 kept quorum and now has 4 of 5 votes/,
+        /^They .* within about 1 min 23 s. CLUSTER1 kept quorum and now has 4 of 5 votes/,
       ),
     ).toBeTruthy();
     await lookCloser('Where the time goes');
     expect(region('Where the time goes').getAllByText('1 min 23 s left')).toHaveLength(2);
     runUntil(600_000);
     expect(
-      region('What is happening').getByText(/^2 virtual machines are available again after 1 min 43 s/),
+      region('What is happening').getByText(/^2 virtual machines are available again after up to 1 min 43 s/),
     ).toBeTruthy();
   });
 

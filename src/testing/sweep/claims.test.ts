@@ -11,6 +11,12 @@ import { sweep } from './sweep.ts';
 const order = ({ engine }: Opened, name: CommandName, args: object) =>
   expect(engine.order(name, args as never)).toMatchObject({ ok: true });
 
+const rowsOf = (lab: Opened): string =>
+  lab
+    .troubles()
+    .map(({ name, text, reason = '' }) => `${name} ${text} ${reason}`)
+    .join('\n');
+
 const untrueIn = ({ engine }: Opened) => [...untrueClaims(engine), ...untrueHeadlinePromises(engine)];
 
 describe('what the Overview claims', () => {
@@ -111,6 +117,63 @@ describe('what the Overview claims', () => {
       vms: ['vm:1'],
       unavailable: [],
     });
+  });
+
+  it('given machines that die while maintenance mode saves them, then they did not simply stop', () => {
+    const lab = openDatacenter('fuel-company');
+    order(lab, 'startMaintenanceMode', { host: 'host:2', machines: 'save' });
+    lab.after(10 * SECOND);
+    expect(rowsOf(lab)).toContain('HVNODE02 is entering maintenance mode');
+    lab.inject({ kind: 'clusterServiceKill', host: 'host:2' });
+    lab.after(2 * MINUTE);
+    expect(lab.headline().detail).toContain('failed while being saved');
+  });
+
+  it('given a node that is being evacuated, when it loses power, then neither its pause nor its job is the trouble', () => {
+    const lab = openDatacenter('fuel-company');
+    order(lab, 'evacuateNode', { host: 'host:1' });
+    lab.after(45 * SECOND);
+    expect(lab.troubles()).toMatchObject([{ text: 'is paused and being evacuated', remedy: null }]);
+    lab.inject({ kind: 'nodePowerLoss', host: 'host:1' });
+    lab.after(20 * MINUTE);
+    lab.inject({ kind: 'hostStorageLoss', host: 'host:1' });
+    expect(lab.headline().sentence).toBe('HVNODE01 has no power.');
+    expect(rowsOf(lab)).toContain('HVNODE01 will still be paused when it is back');
+    expect(rowsOf(lab)).not.toContain('The job');
+  });
+
+  it('given a node without storage, when the array fails and returns, then the witness blames only the array', () => {
+    const lab = openDatacenter('three-nodes');
+    lab.inject({ kind: 'hostStorageLoss', host: 'host:3' });
+    lab.after(20 * MINUTE);
+    lab.inject({ kind: 'arrayDown', array: 'array:1' });
+    lab.after(HOUR);
+    expect(rowsOf(lab)).toContain('has failed Cause: FLASH01 went down.');
+    order(lab, 'healFault', { fault: Object.keys(lab.engine.world.faults)[1] });
+    lab.after(SECOND);
+    expect(lab.headline().sentence).not.toContain('went down');
+  });
+
+  it('given a witness disk that was replaced, then only its resource is still to come online', () => {
+    const lab = openDatacenter('reference');
+    lab.inject({ kind: 'witnessDiskFail', cluster: 'cluster:1' });
+    lab.after(7 * MINUTE);
+    expect(rowsOf(lab)).not.toContain('The fault is over');
+    order(lab, 'healFault', { fault: Object.keys(lab.engine.world.faults)[0] });
+    expect(rowsOf(lab)).toContain('The fault is over, but the resource is not online yet.');
+  });
+
+  it('given saved machines, when a host and the array of the copies fail, then each keeps its own effect', () => {
+    const lab = openDatacenter('four-in-two-sites');
+    order(lab, 'saveVm', { vm: 'vm:1' });
+    lab.after(10 * MINUTE);
+    lab.inject({ kind: 'arrayDown', array: 'array:2' });
+    lab.after(MINUTE);
+    expect(lab.headline().detail).toContain('is saved on purpose.');
+    expect(rowsOf(lab)).toContain('FLASH-A cannot replicate to FLASH-B');
+    lab.inject({ kind: 'nodePowerLoss', host: 'host:2' });
+    lab.after(MINUTE);
+    expect(lab.headline().sentence).toMatch(/^HV-A2 lost power\. \d affected virtual machines are/);
   });
 
   it.each(Array.from({ length: sampleSize(10, 500) }, (_, i) => `claims-${i}`))(

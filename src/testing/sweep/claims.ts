@@ -164,9 +164,12 @@ const ofRegroup = ({ headline: { detail } }: Overview, { components }: World): s
     ? [`quorum is not being checked: ${detail}`]
     : [];
 
-const ofJobs = ({ rows }: Overview, { jobs, now }: World): string[] => {
+const ofJobs = ({ rows }: Overview, { jobs, hosts, now }: World): string[] => {
   const last = Object.values(jobs).at(-1);
   const isTold = rows.some(({ on }) => on === last?.id || on === last?.host);
+  // A node that is empty by now needs no evacuation.
+  if (last?.kind === 'evacuateNode' && !hosts[last.host!]?.vms.length)
+    return rows.some(({ on }) => on === last.id) ? [`a settled job is told: ${last.kind}`] : [];
   return last?.state === 'failed' && now - last.endedAt! < HOUR && !isTold
     ? [`a failed job is not told: ${last.kind}`]
     : [];

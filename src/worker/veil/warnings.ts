@@ -59,5 +59,7 @@ export const veiledWarnings = (warnings: readonly Warning[]): Warning[] =>
     // The table is typed by kind, which the compiler cannot follow through a union.
     const mask = MASKS[warning.kind] as Mask<Finding['kind']>;
     const seen = mask === 'hidden' ? null : mask === 'shown' ? {} : mask(warning);
-    return seen === null ? [] : [{ ...warning, ...seen, causes: [], repairs: [] } as Warning];
+    return seen === null
+      ? []
+      : [{ ...warning, ...seen, causes: [], repairs: [], isRepaired: undefined } as Warning];
   });

@@ -45,6 +45,14 @@ export const failedWhileStopping = (world: ReadWorld, vm: Machine): boolean => {
   return asked !== undefined && STOPS[asked.kind]! && asked.startedAt >= vm.outage!.from;
 };
 
+/** Whether it lost its memory in a downtime that began as planned, and nobody has stopped it since. */
+export const diedInPlannedWork = (world: ReadWorld, { id, phase, outage }: Machine): boolean => {
+  const { failedAt, stoppedAt } = world.outages.turns?.[id] ?? {};
+  return (
+    phase.kind === 'off' && outage?.memory === 'lost' && failedAt !== undefined && stoppedAt === undefined
+  );
+};
+
 /**
  * For a virtual machine that is off or saved. One that stopped for maintenance, or with a host that was shut down, is meant to
  * stay so only until its host is back in service.

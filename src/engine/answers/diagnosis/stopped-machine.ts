@@ -10,7 +10,13 @@ import { roleBlocker } from './roles.ts';
 import { esxBlocker } from './esx.ts';
 import { homesOf } from '../../manage/vmware/hosts.ts';
 import { absentHost, hostAbsence, memberAbsence } from '../../checks/absence.ts';
-import { failedWhileStopping, isStoppedOnPurpose, maintainedVolume, wasShutDownInside } from './intent.ts';
+import {
+  diedInPlannedWork,
+  failedWhileStopping,
+  isStoppedOnPurpose,
+  maintainedVolume,
+  wasShutDownInside,
+} from './intent.ts';
 import { obstacleOn, obstructedOn } from '../../checks/obstacles.ts';
 import { failoverBlocker, isLeftOff, siteBlocker } from '../../manage/sites/blockers.ts';
 import { ofClosedVolume, ofIsolation, willStartWithHost } from './waiting.ts';
@@ -89,10 +95,12 @@ const ofRest = (world: ReadWorld, vm: Machine, group: Group): Blocker | null => 
   if (!wanted && failedWhileStopping(world, vm)) return { kind: 'idle', why: 'failedWhileStopping' };
   if (!wanted && wasShutDownInside(world, vm)) return { kind: 'idle', why: 'shutDownInside' };
   if (!wanted && maintainedVolume(world, vm)) return { kind: 'idle', why: 'volumeMaintenance' };
-  if (!wanted) return { kind: 'idle', why: isBySetting ? 'noAutoStart' : 'hostStopped' };
+  if (!wanted && isBySetting) return { kind: 'idle', why: 'noAutoStart' };
+  if (!wanted)
+    return { kind: 'idle', why: diedInPlannedWork(world, vm) ? 'failedWhileStopping' : 'hostStopped' };
   if (isBusy(world, group)) return null;
-  if (owner !== null && obstacleOn(world, vm, owner.host) !== null)
-    return { kind: 'wrongOwner', host: owner.host };
+  const obstacle = owner && obstacleOn(world, vm, owner.host);
+  if (obstacle) return { kind: 'wrongOwner', host: owner.host, lacksMemory: obstacle.kind === 'memory' };
   return { kind: 'idle', why: 'failed' };
 };
 

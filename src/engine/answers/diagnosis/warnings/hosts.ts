@@ -107,11 +107,18 @@ const notDrained = (world: ReadWorld, { host, pausedSince }: NodeAsRead): VmId[]
   return world.hosts[host].vms.filter((vm) => world.vms[vm].group !== null);
 };
 
-const ofPause = (world: ReadWorld, node: NodeAsRead): Warning => {
+const ofPause = (world: ReadWorld, node: NodeAsRead, state: HostState | undefined): Warning => {
   const { host, pausedSince: since } = node;
   const vms = notDrained(world, node);
+  const isAway = state && state.kind !== 'shuttingDown' && state.kind !== 'restarting';
+  const isDraining = allOf(world.jobs).some(
+    (it) => it.kind === 'evacuateNode' && it.host === host && it.state === 'running',
+  );
+  const now = isAway ? ('away' as const) : isDraining && ('draining' as const);
   const finding =
-    vms.length > 0 ? ({ kind: 'drainFailed', host, vms } as const) : ({ kind: 'paused', host } as const);
+    vms.length > 0
+      ? ({ kind: 'drainFailed', host, vms } as const)
+      : ({ kind: 'paused', host, ...(now && { now }) } as const);
   return warningOf(world, finding, {
     since,
     isIntended: true,
@@ -134,7 +141,7 @@ export const hostWarnings = (world: ReadWorld, id: HostId): Warning[] => {
   if (stage)
     return [warningOf(world, { kind: 'updating', host: id, stage }, { since: null, isIntended: true })];
   const found = ofPower(world, host) ?? (node && ofNode(world, node));
-  const pause = node?.paused ? ofPause(world, node) : null;
+  const pause = node?.paused ? ofPause(world, node, found?.[0]) : null;
   return [
     found && warningOf(world, { ...found[0], host: id }, found[1]),
     // Maintenance mode pauses the node itself.

@@ -50,11 +50,15 @@ export const warningOf = (world: ReadWorld, finding: Finding, around: Circumstan
         ? [because]
         : [];
   const events = beginnings.flatMap((id) => chainOf(world.history, id).slice(0, 1));
+  const causes = events.filter(({ kind }) => kind === 'faultInjected');
+  const isRepaired =
+    causes.length > 0 && allOf(world.faults).every((it) => causes.every(({ id }) => id !== it.because));
   return {
     ...finding,
     since: around.since ?? faults.at(-1)?.since ?? null,
     isIntended,
-    causes: events.filter(({ kind }) => kind === 'faultInjected'),
+    causes,
+    ...(isRepaired && faults.length === 0 && { isRepaired }),
     repairs: faults.map(({ id, fault }) => ({ id, fault: copy(fault as Fault) })),
     action: action && accepts(world, action.name, action.args) ? action : null,
   };

@@ -39,10 +39,10 @@ const firstFrom = (outages: readonly AnyOutage[]): SimMs =>
 
 const waitOf = ({ now }: World, { from, to }: AnyOutage): SimMs => (to ?? now) - from;
 
-/** Of equal ones, the first machine: the order of the list changes when an outage ends. */
+/** Of equal ones, the latest, and then the first machine: the order of the list changes when an outage ends. */
 const longestOf = (world: World, outages: readonly AnyOutage[]): AnyOutage =>
   outages.reduce((a, b) =>
-    (waitOf(world, b) - waitOf(world, a) || numberOf(a.vm) - numberOf(b.vm)) > 0 ? b : a,
+    (waitOf(world, b) - waitOf(world, a) || b.from - a.from || numberOf(a.vm) - numberOf(b.vm)) > 0 ? b : a,
   );
 
 const longestSum = (outages: readonly AnyOutage[]): SimMs => {

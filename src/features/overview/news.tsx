@@ -46,7 +46,9 @@ const situation = stableValue((state: DatacenterState) => {
   const isSimple = !isStuck(state.diagnosis) && state.planned.length === 0;
   const { isComingBack, hasJob, holdsPlan } = underWayIn(state);
   return {
-    offersRemedy: isSimple && !hasJob,
+    // Only the plan knows whether a repair comes before the failover.
+    offersRemedy:
+      isSimple && !hasJob && !state.diagnosis.machines.some(({ blocker }) => blocker.kind === 'unmonitored'),
     hasSteps: state.planned.length > 0 || (hasPlan(state) && !holdsPlan),
     isDown: downIn(state).length > 0,
     waits: isSimple && isComingBack,
@@ -121,7 +123,7 @@ export function News(props: NewsProps) {
             <p>
               {problems.some(({ claim }) => claim?.remedy === 'startVm')
                 ? 'The recovery is under way, but leaves out machines that were stopped on purpose.'
-                : 'Nothing yet: the recovery is under way.'}
+                : `${showsPlan ? 'The' : 'Nothing yet: the'} recovery is under way.`}
               {remedy?.remedy?.name === 'healFault' && ' When it is over, repair the cause.'}
             </p>
           )}

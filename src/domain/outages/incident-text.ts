@@ -21,7 +21,7 @@ const extentOf = ({ vms, unavailable, to }: ToldIncident): string => {
 };
 
 /** Of the machines that are still down. It says nothing of users, whose service may only have lost redundancy. */
-export const stillDownText = (subject: string, count: number, ms: SimMs): string =>
+const stillDownText = (subject: string, count: number, ms: SimMs): string =>
   `${subject} ${count === 1 ? 'has been unavailable for' : 'have been unavailable for up to'} ${formatElapsed(ms)}.`;
 
 /** While some machines are still down, the wait is theirs alone: those that are back may have taken longer. */

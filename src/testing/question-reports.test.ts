@@ -74,7 +74,7 @@ describe.each(QUESTIONS)('$title', (question) => {
 
 it('given a period that begins with the second failure, then the report names the first', () => {
   expect(reportOn(asked('how-many-hosts'), { from: 3 * MINUTE, to: 4 * MINUTE }).events.slice(0, 2)).toEqual([
-    expect.stringMatching(/^08:00:01 NODE2 lost power, and this had not been repaired/),
+    '08:00:01 NODE2 lost power',
     '08:03:00 NODE4 lost power',
   ]);
 });

@@ -27,6 +27,7 @@ export type SharedReason = { names: string[]; text: string };
 
 /** Only the part of an outage that is inside the period counts. */
 export type MachineDowntime = {
+  vm: VmId;
   name: string;
   firstDownAt: SimMs;
   /** It was already down when the period began. */
@@ -58,9 +59,11 @@ export type Report = Pick<Scenario, 'name' | 'startsAt' | 'seed' | 'timing' | 'c
   /** The most important events, in order, and the number of those that were left out. */
   moments: Moment[];
   moreMoments: number;
+  /** There may have been faults, repairs or actions after the period. Comes from the datacenter itself. */
+  hasSequel?: boolean;
   /** The longest downtime first. */
   machines: MachineDowntime[];
-  /** The machines whose I/O was paused since the incident began. `still` of them are frozen at the end. */
+  /** The machines whose I/O was paused since the incident began, or together with one of these. `still` of them are frozen at the end. */
   frozen?:
     | { names: string[]; first: { at: SimMs; names: string[] }; longestMs: SimMs; still: number }
     | undefined;
@@ -94,8 +97,8 @@ export type TotalSaving = Pair<Measured> & {
   staying: Staying;
   /** How many virtual machines are in the sums. */
   summed: number;
-  /** How many virtual machines lose their memory only with the change. */
-  memoryLosses: number;
+  /** How many virtual machines lose their memory only with the change: of `staying.saved`, and of the others. */
+  memoryLosses: { saved: number; others: number };
   /** The change already alters downtime before the period, so the two figures cannot be compared. */
   differsBefore?: boolean;
 };

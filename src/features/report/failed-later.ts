@@ -1,12 +1,10 @@
 /** A period ends with its last outage, but a job that was running then can still fail, and other faults can follow. */
 import { jobLabel } from '../../domain/actions.ts';
-import { causeOf } from '../../domain/outages/causes.ts';
+import { FACTS } from '../../domain/facts.ts';
 import type { Moment, Period } from '../../domain/outages/report.ts';
 import type { DatacenterState, Tables } from '../../store/datacenter-store.ts';
-import { nameOfIn } from '../../store/name-of.ts';
 
 const MOST_JOBS = 2;
-const MOST_FAULTS = 3;
 
 export const failedLater = ({ to }: Period, { jobs }: Pick<Tables, 'jobs'>): Moment[] =>
   [...jobs.values()]
@@ -17,12 +15,6 @@ export const failedLater = ({ to }: Period, { jobs }: Pick<Tables, 'jobs'>): Mom
       text: `After the period, the job "${jobLabel(kind)}" failed`,
     }));
 
-/** Those that are still in effect. Without them, a reader would take the end of the period for the present. */
-export const laterFaults = (
-  { to }: Period,
-  { tables, facts }: Pick<DatacenterState, 'tables' | 'facts'>,
-): Moment[] =>
-  [...tables.faults.values()]
-    .flatMap(({ because }) => facts.find(({ id, at }) => id === because && at > to) ?? [])
-    .slice(0, MOST_FAULTS)
-    .map((fact) => ({ at: fact.at, text: `After the period, ${causeOf([fact], nameOfIn(tables))!.text}` }));
+/** Unless it is told so, a reader takes the end of the period for the present. Old events are dropped. */
+export const hasSequel = ({ to }: Period, facts: DatacenterState['facts']): boolean =>
+  facts.some(({ kind, at }, i) => at > to && (i === 0 || FACTS[kind].area === 'order'));

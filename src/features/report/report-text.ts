@@ -33,20 +33,30 @@ const MOST_CHANGES = 3;
 const NEGLIGIBLE = { percent: 10, msEach: 30 * SECOND };
 const MOST_CLUSTERS = 2;
 const MOST_REASONS = 6;
+const MOST_WARNINGS = 10;
+const MOST_CAUSES = 3;
 const LONGEST_REPEATED = 80;
 
-const happened = ({ moments, moreMoments }: Report, clock: ClockText): Omit<Section, 'title'> =>
-  moments.length === 0
-    ? { note: 'No faults or actions.' }
-    : {
-        table: { columns: ['Time', 'Event'], rows: moments.map(({ at, text }) => [clock(at), text]) },
-        note: moreMoments > 0 ? `Not listed: ${formatQuantity(moreMoments, 'more event')}.` : undefined,
-      };
+const happened = ({ moments, moreMoments, hasSequel }: Report, clock: ClockText): Omit<Section, 'title'> => ({
+  ...(moments.length > 0 && {
+    table: { columns: ['Time', 'Event'], rows: moments.map(({ at, text }) => [clock(at), text]) },
+  }),
+  note:
+    sentences(
+      moments.length === 0 && 'No faults or actions.',
+      moreMoments > 0 && `Not listed: ${formatQuantity(moreMoments, 'more event')}.`,
+      hasSequel && 'Faults, repairs and actions after the period are not listed.',
+    ) || undefined,
+});
 
-const causeText = ({ causes: [longest], lastCause, outages }: MachineDowntime): string => {
-  if (outages === 1) return longest;
-  const first = `${formatCount(outages)} outages in all. The longest: ${longest}`;
-  return lastCause === longest ? first : `${first.replace(/\.$/, '')}. The last: ${lastCause}`;
+const causeText = ({ causes, lastCause, outages }: MachineDowntime): string => {
+  if (outages === 1) return causes[0];
+  const told = [...new Set([...causes.slice(0, MOST_CAUSES), lastCause])];
+  return sentences(
+    `${formatCount(outages)} outages${causes.length > 1 ? ', the longest first' : ' with the same cause'}.`,
+    ...told.map((cause) => cause.replace(/\.?$/, '.')),
+    causes.length > told.length && `Not listed: ${formatQuantity(causes.length - told.length, 'more cause')}.`,
+  );
 };
 
 /** Rows with the same long cause refer to the first of them. */
@@ -77,19 +87,21 @@ const downtime = ({ machines }: Report, clock: ClockText, causes = causeCells(ma
 const stayedDown = ({ reasons }: Report): Omit<Section, 'title'> => ({
   items: reasons.slice(0, MOST_REASONS).map(({ text }) => text),
   note: sentences(
-    'These are the main reasons at some time in the period. Where several things blocked a machine at the same time, only one of them may be named.',
+    'These are the main reasons of each machine, not in the order of time. Shorter waits, and other obstacles at the same time, may be left out.',
     reasons.length > MOST_REASONS &&
       `Not listed: ${formatQuantity(reasons.length - MOST_REASONS, 'more reason')}. The CSV file has one for each machine.`,
   ),
 });
 
-const atRisk = ({ warnings, period }: Report, clock: ClockText): Section => ({
+const atRisk = ({ warnings, period, hasSequel }: Report, clock: ClockText): Section => ({
   title: `Warnings at ${clock(period.to)}, the end of the period`,
-  items: warnings.slice(0, MOST_REASONS),
+  items: warnings.slice(0, MOST_WARNINGS),
   note:
-    warnings.length > MOST_REASONS
-      ? `Not listed: ${formatQuantity(warnings.length - MOST_REASONS, 'more warning')}.`
-      : undefined,
+    sentences(
+      warnings.length > MOST_WARNINGS &&
+        `Not listed: ${formatQuantity(warnings.length - MOST_WARNINGS, 'more warning')}.`,
+      hasSequel && 'This is the state at that time. For the present state, see the Overview.',
+    ) || undefined,
 });
 
 const saves = ({ left, right }: Pair<Measured>, machines: number): boolean =>
@@ -105,14 +117,23 @@ const helps = (saving: TotalSaving): boolean => {
   return saved.length + lost.length > 0 ? saved.length > lost.length : savesTime(saving);
 };
 
-const figuresText = ({ left, right, differsBefore, staying: { saved, either } }: TotalSaving): string => {
+const figuresText = ({ left, right, differsBefore, summed, staying: { saved, either } }: TotalSaving): string => {
   if (saved.length > 0)
     return `instead of staying down, ${otherwiseText(saved, formatQuantity(saved.length, 'virtual machine is', 'virtual machines are'))}.`;
-  const over = either > 0 ? 'the virtual machines that come back' : 'all virtual machines';
   // The sums would have only a part of these outages.
-  if (differsBefore || left.isStillDown || right.isStillDown) return 'less downtime.';
-  return `less downtime (${right.downtimeMs === 0 ? 'none' : formatDuration(right.downtimeMs)} instead of ${formatDuration(left.downtimeMs)}, summed over ${over}).`;
+  if (left.isStillDown || right.isStillDown) return 'less downtime, if nothing is repaired after the period.';
+  if (differsBefore) return 'less downtime.';
+  const over = either > 0 ? 'the virtual machines that come back' : summed > 1 && 'all virtual machines';
+  return `less downtime (${right.downtimeMs === 0 ? 'none' : formatDuration(right.downtimeMs)} instead of ${formatDuration(left.downtimeMs)}${over ? `, summed over ${over}` : ''}).`;
 };
+
+const memoryText = ({ memoryLosses: { saved, others }, staying }: TotalSaving): string =>
+  sentences(
+    saved > 0 &&
+      `${saved < staying.saved.length ? `For ${formatCount(saved)} of them, that` : 'That'} takes a restart, which loses what was in memory.`,
+    others > 0 &&
+      `But ${formatQuantity(others, `${staying.saved.length > 0 ? 'other ' : ''}virtual machine`)} that kept ${others === 1 ? 'its' : 'their'} memory would restart and lose it.`,
+  );
 
 /** Those that stay down with and without the change are no argument against it. */
 const stillDownText = ({ lost: { length } }: Staying): string | false =>
@@ -129,11 +150,10 @@ const phraseOf = ({ change }: TotalSaving, clusters: Report['clusters']): string
 const savingText = (saving: TotalSaving, { clusters, machines }: Report): string =>
   sentences(
     `${phraseOf(saving, clusters)}: ${figuresText(saving)}`,
+    memoryText(saving),
     saving.staying.saved.length > machines.filter(({ lastBackAt }) => lastBackAt === null).length &&
       'This counts outages that would begin after the period.',
     stillDownText(saving.staying),
-    saving.memoryLosses > 0 &&
-      `But ${formatQuantity(saving.memoryLosses, 'virtual machine')} would restart and lose what was in memory.`,
     saving.change.kind === 'serverCore' && 'The change includes the guests that support Server Core.',
     saving.refused > 0 &&
       `${formatQuantity(saving.refused, 'action')} ${was(saving.refused)} refused with this change.`,
@@ -150,23 +170,17 @@ const HELPED = 'What would have helped';
 /** A change is not said to be useless while machines stay down with it, because their outage is not over. */
 const helped = (savings: readonly TotalSaving[], report: Report): Section[] => {
   const [useful, mixed] = [savings.filter(helps), savings.filter(isMixed)];
-  const items = (useful.length > 0 ? useful : mixed)
-    .slice(0, MOST_CHANGES)
-    .map((it) => (useful.length > 0 ? savingText : mixedText)(it, report));
-  const useless = savings.filter(
-    ({ change, staying }) => staying.either === 0 && mixed.every((it) => it.change.kind !== change.kind),
-  );
+  const shown = (useful.length > 0 ? useful : mixed).slice(0, MOST_CHANGES);
+  const items = shown.map((it) => (useful.length > 0 ? savingText : mixedText)(it, report));
+  const useless = savings.flatMap(({ change, staying }) => (staying.either === 0 ? changeObject(change) : []));
   if (items.length + useless.length === 0) return [];
-  const tested = `Tested, but saved little or no downtime: ${useless.map(({ change }) => changeObject(change)).join('; ')}.`;
+  const none = `No change that was tested would have saved much downtime. Tested: ${useless.join('; ')}.`;
   const note = sentences(
-    items.length > 0 && useless.length > 0 && tested,
-    'Each change was made before the history began, and all faults and actions were repeated.',
-    mixed.some(({ staying: { saved, lost, either } }) => saved.length + lost.length + either > 0) &&
+    'To test a change, the history was replayed with it from the start, with the same faults on the same parts and the same actions.',
+    shown.some(({ staying: { saved, lost } }) => saved.length + lost.length > 0) &&
       'A virtual machine counts as staying down if, without new actions, it is not back 10 minutes after the period.',
   );
-  return [
-    { title: HELPED, items: items.length > 0 ? items : [`${tested} Other changes were not tested.`], note },
-  ];
+  return [{ title: HELPED, items: items.length > 0 ? items : [none], note }];
 };
 
 const clusterText = ({ name, nodes, os, quorumModel, heartbeat }: Report['clusters'][number]): string =>

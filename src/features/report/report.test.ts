@@ -1,15 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import type { Change } from '../../domain/runs/changes.ts';
+import type { Fact } from '../../domain/facts.ts';
 import type { MachineDowntime, Report } from '../../domain/outages/report.ts';
 import type { Job } from '../../domain/records/management.ts';
 import { PRODUCT_DATACENTERS } from '../../testing/product-datacenters.ts';
-import { failedLater } from './failed-later.ts';
+import { failedLater, hasSequel } from './failed-later.ts';
 import { readPeriod } from './periods.ts';
 import { csvOf, markdownOf } from './report-files.ts';
 import { NO_LINK, reportText } from './report-text.ts';
 
 const startsAt = '2008-11-03T23:59:00';
 const sql: MachineDowntime = {
+  vm: 'vm:1',
   name: 'SQL01',
   firstDownAt: 1_000,
   lastBackAt: 91_250,
@@ -21,7 +23,7 @@ const sql: MachineDowntime = {
   lastCause: 'NODE2 lost power',
   reason: 'It was starting.',
 };
-const web = { ...sql, name: 'WEB01', lastBackAt: null, outages: 2, downtimeMs: 30_000, plannedMs: 10_000 };
+const web: MachineDowntime = { ...sql, vm: 'vm:2', name: 'WEB01', lastBackAt: null, outages: 2, downtimeMs: 30_000, plannedMs: 10_000 };
 const report: Report = {
   name: 'Lab',
   startsAt,
@@ -46,7 +48,7 @@ const saving = (change: Change, downtimeMs: number) => ({
   staying: { saved: [], lost: [], either: 0 },
   refused: 0,
   summed: 2,
-  memoryLosses: 0,
+  memoryLosses: { saved: 0, others: 0 },
   left: over(120_000),
   right: over(downtimeMs),
   continued: { left: over(120_000), right: over(downtimeMs) },
@@ -61,7 +63,7 @@ describe('the files of a report', () => {
     );
     expect(text).toContain('| SQL01 | 23:59:01 | Nov 4, 00:00:31 | 1 min 30 s | Lost | NODE2 lost power |');
     expect(text).toContain(
-      '- With Server Core: less downtime (1 min 40 s instead of 2 min, summed over all virtual machines). The change includes the guests that support Server Core.\n\nTested, but saved little or no downtime: a second storage path.',
+      '- With Server Core: less downtime (1 min 40 s instead of 2 min, summed over all virtual machines). The change includes the guests that support Server Core.\n\nTo test a change,',
     );
     expect(text).toContain('Warnings at Nov 4, 00:01:00, the end of the period\n\n- NODE2 has no power.');
     expect(text).toContain(NO_LINK['too-large']);
@@ -79,10 +81,10 @@ describe('the files of a report', () => {
     );
   });
 
-  it('given a machine of another incident, then the summary counts all that were unavailable', () => {
+  it('given a machine of another incident, then the summary names it apart', () => {
     const incident: Report['incident'] = { planned: false, vms: ['vm:1'], unavailable: [], waitMs: 90_000 };
     expect(reportText({ ...report, incident }, []).summary).toBe(
-      '1 of 4 virtual machines was unavailable for 1 min 30 s in this incident, and 1 more in the same period: 2 in all. 1 of the 2 was still down at the end.',
+      '1 of 4 virtual machines was unavailable for 1 min 30 s in this incident. In the same period, WEB01 was also unavailable.',
     );
   });
 
@@ -96,7 +98,7 @@ describe('the files of a report', () => {
       { ...one, differsBefore: true },
       { ...one, left: { ...one.left, isStillDown: true } },
     ];
-    expect(markdownOf(reportText(report, savings), '')).toMatch(/: less downtime\. .*\n.*: less downtime\. /);
+    expect(markdownOf(reportText(report, savings), '')).toMatch(/: less downtime\. .*\n.*: less downtime, if nothing is repaired after the period\. /);
   });
 
   it.each([
@@ -114,7 +116,7 @@ describe('the files of a report', () => {
   it('given only changes that save next to nothing, then the report judges only those', () => {
     const text = markdownOf(reportText(report, [saving({ kind: 'serverCore' }, 110_000)]), '');
     expect(text).toContain(
-      '- Tested, but saved little or no downtime: Server Core. Other changes were not tested.',
+      '- No change that was tested would have saved much downtime. Tested: Server Core.',
     );
   });
 
@@ -123,22 +125,22 @@ describe('the files of a report', () => {
     expect(markdownOf(reportText(report, [one]), '')).not.toContain('What would have helped');
   });
 
-  it('given machines of two incidents that are still down, then the summary says how many are of this one', () => {
+  it('given machines of two incidents that are still down, then the summary tells the planned one apart', () => {
     const incident: Report['incident'] = {
       planned: false,
       vms: ['vm:2'],
       unavailable: ['vm:2'],
       waitMs: 30_000,
     };
-    expect(reportText({ ...report, machines: [web, web], incident }, []).summary).toContain(
-      'Both were still down at the end. Of these, 1 belongs to this incident and had been unavailable for 30 s.',
+    expect(reportText({ ...report, machines: [web, { ...sql, lastBackAt: null, plannedMs: sql.downtimeMs }], incident }, []).summary).toBe(
+      '1 of 4 virtual machines was unavailable in this incident. It was still down at the end, and had been unavailable for 30 s. In the same period, SQL01 had planned downtime.',
     );
   });
 
   it('given a machine that went down before the period and later again, then its row has both causes', () => {
-    const machines = [{ ...web, wasDown: true as const, lastCause: 'NODE1 lost power' }];
+    const machines = [{ ...web, wasDown: true as const, causes: ['NODE2 lost power', 'NODE1 lost power'], lastCause: 'NODE1 lost power' }];
     expect(markdownOf(reportText({ ...report, machines }, []), '')).toContain(
-      '| 30 s in this period | Lost | 2 outages in all. The longest: NODE2 lost power. The last: NODE1 lost power |',
+      '| 30 s in this period | Lost | 2 outages, the longest first. NODE2 lost power. NODE1 lost power. |',
     );
   });
 
@@ -174,6 +176,24 @@ describe('the files of a report', () => {
     expect(failedLater(report.period, { jobs })).toEqual([
       { at: 200_000, text: 'After the period, the job "Update cluster" failed' },
     ]);
+  });
+
+  it('given a repair after the period, then the report says that it ends before the present', () => {
+    const facts = [1_000, 130_000].map((at) => ({ kind: 'faultHealed', at }) as Fact);
+    const isTold = (known: Fact[]) =>
+      markdownOf(reportText({ ...report, hasSequel: hasSequel(report.period, known) }, []), '').includes(
+        'after the period are not listed',
+      );
+    expect([isTold(facts), isTold(facts.slice(0, 1))]).toEqual([true, false]);
+  });
+
+  it.each([
+    [{ saved: 1, others: 0 }, 'of downtime. That takes a restart, which loses what was in memory. The'],
+    [{ saved: 0, others: 2 }, 'of downtime. But 2 other virtual machines that kept their memory would restart'],
+  ])('given the losses of memory %j, then it is clear whose they are', (memoryLosses, text) => {
+    const staying = { saved: [1_000], lost: [], either: 0 };
+    const one = { ...saving({ kind: 'serverCore' }, 0), staying, memoryLosses };
+    expect(markdownOf(reportText(report, [one]), '')).toContain(text);
   });
 
   it('given outages, then CSV has their exact seconds', () => {

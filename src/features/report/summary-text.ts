@@ -1,6 +1,7 @@
 /** The first sentences of a report. */
 import { sentences } from '../../domain/diagnosis/wording.ts';
 import type { MachineDowntime, Report } from '../../domain/outages/report.ts';
+import { listed } from '../../domain/text/listed.ts';
 import { SECOND } from '../../domain/units.ts';
 import { formatCount, formatDuration, formatElapsed, formatQuantity } from '../../format/format.ts';
 
@@ -20,15 +21,12 @@ const totalOf = (machine: MachineDowntime): string =>
   downtimeOf(machine) + (machine.outages > 1 ? ` in ${formatQuantity(machine.outages, 'outage')}` : '');
 
 /** Without an incident, all outages of the period count. */
-const leadOf = ({ machines, vms, incident }: Report): string => {
+const leadOf = ({ machines, vms, incident }: Report, hasOthers: boolean): string => {
   const count = incident?.vms.length ?? machines.length;
   const who = `${formatCount(count)} of ${formatQuantity(vms, 'virtual machine')} ${was(count)} unavailable`;
   if (!incident) return `${who} ${forUpTo(count, totalOf(machines[0]))}.`;
   const length = incident.unavailable.length > 0 ? '' : ` ${forUpTo(count, formatDuration(incident.waitMs))}`;
-  const others = machines.length - count;
-  return others <= 0
-    ? `${who}${length}.`
-    : `${who}${length} in this incident, and ${formatCount(others)} more in the same period: ${formatCount(machines.length)} in all.`;
+  return `${who}${length}${hasOthers ? ' in this incident' : ''}.`;
 };
 
 const whoIsDown = (down: number, all: number): string => {
@@ -37,8 +35,10 @@ const whoIsDown = (down: number, all: number): string => {
 };
 
 /** The wait is for those of the incident that are still down, so a longer downtime is told beside it. */
-const stillDownText = ({ machines, incident }: Report, down: number): string => {
-  const lead = `${whoIsDown(down, machines.length)} ${was(down)} still down at the end`;
+const stillDownText = (machines: readonly MachineDowntime[], { incident }: Report): string | false => {
+  const down = machines.filter(({ lastBackAt }) => lastBackAt === null).length;
+  if (down === 0) return false;
+  const lead = `${whoIsDown(down, incident?.vms.length ?? machines.length)} ${was(down)} still down at the end`;
   const own = incident?.unavailable.length;
   if (!own) return `${lead}.`;
   const wait = `had been unavailable ${forUpTo(own, formatElapsed(incident.waitMs))}.`;
@@ -52,24 +52,38 @@ const stillDownText = ({ machines, incident }: Report, down: number): string => 
   );
 };
 
+const isPlanned = (it: MachineDowntime): boolean =>
+  it.plannedMs === it.downtimeMs && it.plannedMs > 0 && !it.hadTrouble;
+
+/** The machines that do not belong to the incident. */
+const othersText = (others: readonly MachineDowntime[]): string => {
+  const [planned, rest] = [others.filter(isPlanned), others.filter((it) => !isPlanned(it))].map((some) =>
+    some.map(({ name }) => name),
+  );
+  const parts = [
+    rest.length > 0 && `${listed(rest)} ${was(rest.length)} also unavailable`,
+    planned.length > 0 && `${listed(planned)} had planned downtime`,
+  ];
+  return `In the same period, ${parts.filter(Boolean).join('; ')}.`;
+};
+
 const outagesText = (report: Report): string => {
-  const { machines, services } = report;
+  const { machines, services, incident } = report;
   if (machines.length === 0)
     return `No virtual machine had an outage in this period${services?.total ? ', but services were affected' : ''}.`;
-  const down = machines.filter(({ lastBackAt }) => lastBackAt === null).length;
-  const isPlanned = machines.every(
-    (it) => it.plannedMs === it.downtimeMs && it.plannedMs > 0 && !it.hadTrouble,
-  );
+  const own = machines.filter(({ vm }) => incident?.vms.includes(vm) ?? true);
+  const others = machines.filter((it) => !own.includes(it));
   return sentences(
-    leadOf(report),
-    down > 0 && stillDownText(report, down),
-    isPlanned && 'All downtime was planned.',
+    leadOf(report, others.length > 0),
+    stillDownText(own, report),
+    others.length > 0 && othersText(others),
+    machines.every(isPlanned) && 'All downtime was planned.',
   );
 };
 
-const frozenText = ({ names: { length }, longestMs, still }: NonNullable<Report['frozen']>): string =>
+const frozenText = ({ names, longestMs, still }: NonNullable<Report['frozen']>): string =>
   sentences(
-    `${formatQuantity(length, 'virtual machine')} ${was(length)} frozen ${forUpTo(length, lengthText(longestMs, still > 0))}, waiting for storage, which does not count as downtime.`,
+    `While still running, ${listed(names)} had ${names.length === 1 ? 'its' : 'their'} disk I/O frozen ${forUpTo(names.length, lengthText(longestMs, still > 0))}, which does not count as downtime.`,
     still > 0 && `${formatCount(still)} ${was(still)} still frozen at the end.`,
   );
 

@@ -7,7 +7,7 @@ import { SECOND } from '../../domain/units.ts';
 import type { Replacement } from '../../format/renamer.ts';
 import { useStore } from '../../store/hooks.tsx';
 import { useWhatIf, type StartWhatIf } from '../../store/use-what-if.ts';
-import { failedLater, laterFaults } from './failed-later.ts';
+import { failedLater, hasSequel } from './failed-later.ts';
 import { changesFor } from './report-changes.ts';
 
 export type NeutralLink = { link: string | NoLink; names: Replacement[]; warning: string | undefined };
@@ -48,10 +48,10 @@ export const useReport = (
     const history = await fetchHistory(transporter, branch, period.to);
     const names = Object.fromEntries(Array.from(tables.vms.values(), ({ id, name }) => [id, name]));
     const replayed = await whatIf.ask('report', { history, period, names }, onProgress);
-    const later = [...laterFaults(period, { tables, facts }), ...failedLater(period, tables)];
     const report = {
       ...replayed,
-      moments: [...replayed.moments, ...later.toSorted((a, b) => a.at - b.at)],
+      moments: [...replayed.moments, ...failedLater(period, tables).toSorted((a, b) => a.at - b.at)],
+      hasSequel: hasSequel(period, facts),
       cost,
       services,
       incident,

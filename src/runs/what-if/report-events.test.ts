@@ -207,7 +207,41 @@ it('given an array that stays off for more than 30 minutes, then the report says
     0,
     31 * MINUTE,
   );
-  expect(moments.at(-1)!.text).toMatch(/^The wait for storage ran out, and .* and 9 more were turned off$/);
+  expect(moments.slice(-2).map(({ text }) => text)).toEqual([
+    expect.stringMatching(/ and 9 more were paused for lack of storage/),
+    expect.stringMatching(/^The time limit of the pause ran out, and .* and 9 more were turned off/),
+  ]);
+});
+
+it('given a node that loses power while its array is off, then its machines were frozen too', () => {
+  const actions = [
+    fault(0, { kind: 'arrayDown', array: 'array:1' }),
+    fault(10 * SECOND, { kind: 'nodePowerLoss', host: 'host:3' }),
+  ];
+  expect(reportOf(threeNodes(), actions, 10 * SECOND, 2 * MINUTE).frozen!.first.names).toHaveLength(12);
+});
+
+it('given a node that is cut off and a lost witness disk, then no warning repeats a fault or promises a return', () => {
+  const actions = [
+    fault(0, { kind: 'partition', host: 'host:3' }),
+    fault(MINUTE, { kind: 'witnessDiskFail', cluster: 'cluster:1' }),
+  ];
+  expect(reportOf(threeNodes(), actions, 0, 10 * MINUTE).warnings).toEqual([
+    'Not repaired: HVNODE03 was cut off from the other nodes.',
+    'Not repaired: HVCLUSTER01 lost its witness disk.',
+    'HVNODE03 cannot join its cluster.',
+  ]);
+});
+
+it('given a node that boots when the period begins, then the boot is not dated to the loss of power', () => {
+  const actions: JournalEntry[] = [
+    fault(0, { kind: 'nodePowerLoss', host: 'host:3' }),
+    { at: 20 * MINUTE, name: 'healFault', args: { fault: 'fault:1' } },
+  ];
+  const from = 20 * MINUTE + SECOND;
+  expect(reportOf(threeNodes(), actions, from, from + SECOND).moments).toEqual([
+    { at: from, text: 'HVNODE03 was starting when the period began' },
+  ]);
 });
 
 const savingOf = (actions: JournalEntry[], from: number, kind: ChangeKind) => {
@@ -218,7 +252,7 @@ const savingOf = (actions: JournalEntry[], from: number, kind: ChangeKind) => {
 
 it('given a period that begins during an outage that a change shortens, then its figures are marked', () => {
   const actions = [fault(0, { kind: 'nodePowerLoss', host: 'host:2' })];
-  expect(savingOf(actions, 0, 'shorterIsolation')).toMatchObject({ differsBefore: false, memoryLosses: 0 });
+  expect(savingOf(actions, 0, 'shorterIsolation')).toMatchObject({ differsBefore: false, memoryLosses: { saved: 0, others: 0 } });
   expect(savingOf(actions, 3 * MINUTE, 'shorterIsolation').differsBefore).toBe(true);
 });
 
@@ -227,7 +261,7 @@ it('given four machines that wait for their node, then a shorter wait costs thei
     fault(0, { kind: 'partition', host: 'host:2' }),
     { at: 2 * MINUTE, name: 'healFault', args: { fault: 'fault:1' } },
   ];
-  expect(savingOf(actions, 0, 'shorterIsolation').memoryLosses).toBe(4);
+  expect(savingOf(actions, 0, 'shorterIsolation').memoryLosses).toEqual({ saved: 0, others: 4 });
 });
 
 it('given the repair of an old fault that caused no outage, then the report has that fault too', () => {

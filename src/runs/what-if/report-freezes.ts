@@ -32,13 +32,14 @@ export class Freezes {
     for (const vm of frozen) if (!this.#since.has(vm)) this.#since.set(vm, now);
   }
 
-  /** The freezes that lasted beyond an instant, each with its whole length. */
+  /** The freezes that lasted beyond an instant, and those that they overlap, each with its whole length. */
   after(start: SimMs): Report['frozen'] {
     const open = Array.from(this.#since, ([vm, from]) => ({ vm, from, to: this.#world.now }));
     const all = [...this.#ended, ...open].filter(({ from, to }) => to > Math.max(from, start));
     if (all.length === 0) return undefined;
     const namesOf = (some: typeof all) => [...new Set(some.map(({ vm }) => vm))].map(nameIn(this.#world));
     const at = all.reduce((first, { from }) => Math.min(first, from), Infinity);
+    if (at < start) return this.after(at);
     return {
       names: namesOf(all),
       first: { at, names: namesOf(all.filter(({ from }) => from === at)) },

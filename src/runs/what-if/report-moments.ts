@@ -6,9 +6,9 @@ import { causeOf } from '../../domain/outages/causes.ts';
 import { factSentence, factText, type NameOf } from '../../domain/outages/fact-text.ts';
 import { FACTS, type Fact, type FactName } from '../../domain/facts.ts';
 import type { FaultKind } from '../../domain/faults.ts';
-import type { FactId, VmId } from '../../domain/ids.ts';
+import type { FactId } from '../../domain/ids.ts';
 import type { MachineDowntime, Moment, Report } from '../../domain/outages/report.ts';
-import { listed } from '../../domain/text/listed.ts';
+import { counted, listed } from '../../domain/text/listed.ts';
 import { SECOND, type SimMs } from '../../domain/units.ts';
 import { chainOf, factOf } from '../../engine/kernel/history.ts';
 import type { World } from '../../engine/kernel/world.ts';
@@ -18,12 +18,18 @@ import type { VmOutage } from './replay.ts';
 /** More would not leave room for 16 virtual machines on the page. */
 const MOST_EVENTS = 8;
 const MOST_EARLIER = 3;
+const LONGEST_PAUSE_MS = 2 * SECOND;
+
+const wasOf = (count: number): string => (count === 1 ? 'was' : 'were');
 
 const RANKS: Partial<Record<FactName, number>> = {
   quorumLost: 1,
   siteFailedOver: 0,
   siteFailoverFailed: 0,
   copyMadeWritable: 0,
+  poolQuorumLost: 1,
+  poolQuorumBack: 1,
+  replicaFailedOver: 3,
   backupRestored: 1,
   checkpointRestored: 1,
   twoTruthsBegan: 0,
@@ -128,6 +134,8 @@ const textOf = (fact: Fact, world: World, unpowered?: string): string => {
   if (fact.kind === 'clusterDown') return `${nameOf(fact.ids.cluster!)} stopped`;
   // Its votes are those of an instant, before the witness is taken over and the votes are adjusted.
   if (fact.kind === 'quorumKept') return `${fact.data!.side} kept quorum`;
+  // The rest of its text is in the present tense.
+  if (fact.kind === 'quorumLost') return factSentence(fact, nameOf).split(';')[0];
   if (fact.kind === 'faultHealed') return repairText(fact, nameOf, unpowered);
   return fact.kind === 'jobFailed' ? failureText(fact, world) : factSentence(fact, nameOf);
 };
@@ -137,41 +145,47 @@ const freezeOf = (frozen: Report['frozen']): Moment[] =>
     ? [{ at: frozen.first.at, text: `Storage stopped responding to ${listed(frozen.first.names)}` }]
     : [];
 
-/** What explains lost memory or a late start, and is neither a fault nor an action. */
+/** What explains a pause, lost memory or a late start, and is neither a fault nor an action. */
 const SETBACKS: Partial<Record<FactName, (who: string, was: string) => string>> = {
-  vmStorageTimedOut: (who, was) => `The wait for storage ran out, and ${who} ${was} turned off`,
+  vmPausedWithoutStorage: (who, was) => `${who} ${was} paused for lack of storage`,
+  vmStorageTimedOut: (who, was) => `The time limit of the pause ran out, and ${who} ${was} turned off`,
   vmStartFailed: (who) => `An attempt to start ${who} failed for lack of memory`,
 };
 
 export const isSetback = ({ kind }: Fact): boolean => kind in SETBACKS;
 
-/** Only the first time of each kind. */
+/** One row for each kind, which names all machines. */
 const setbacksOf = (facts: readonly Fact[], nameOf: NameOf): Moment[] =>
   Array.from(
     Map.groupBy(facts, ({ kind }) => kind),
     ([kind, alike]) => {
-      const { at } = alike[0];
-      const names = new Set(alike.flatMap((it) => (it.at < at + SECOND ? nameOf(it.ids.vm!) : [])));
-      return { at, text: SETBACKS[kind]!(listed([...names]), names.size === 1 ? 'was' : 'were') };
+      const firsts = Array.from(Map.groupBy(alike, ({ ids }) => ids.vm).values(), ([first]) => first);
+      const [{ at }] = firsts;
+      const who = listed(firsts.map(({ ids }) => nameOf(ids.vm!)));
+      const text = SETBACKS[kind]!(who, wasOf(firsts.length));
+      return { at, text: firsts.at(-1)!.at < at + SECOND ? text : `${text} (the first at this time)` };
     },
   );
 
-type Machine = MachineDowntime & { vm: VmId };
+/** The pause of a live migration is no event of its own. */
+const onlyPaused = ({ plannedMs, downtimeMs, outages }: MachineDowntime): boolean =>
+  plannedMs === downtimeMs && downtimeMs <= outages * LONGEST_PAUSE_MS;
 
-/** A machine that is down at the end can have been back in between. */
-const returnsOf = (machines: readonly Machine[], outages: readonly VmOutage[]): Moment[] => {
+/** Of many, only the last are named. A machine that is down at the end can have been back in between. */
+const returnsOf = (machines: readonly MachineDowntime[], outages: readonly VmOutage[]): Moment[] => {
   const back = machines
-    .flatMap(({ name, lastBackAt: at, deleted }) => (at === null || deleted ? [] : { name, at }))
+    .filter((machine) => !machine.deleted && !onlyPaused(machine))
+    .flatMap(({ name, lastBackAt: at }) => (at === null ? [] : { name, at }))
     .toSorted((a, b) => a.at - b.at);
   if (back.length < 3) return back.map(({ name, at }) => ({ at, text: `${name} was available again` }));
   const { at } = back.at(-1)!;
+  const last = back.flatMap((it) => (it.at === at ? it.name : []));
   const begun = outages.filter(({ from }) => from <= at);
   const hit = new Set(begun.map(({ vm }) => vm));
   const away = new Set(begun.flatMap(({ vm, to, deleted }) => (to === null || to > at || deleted ? vm : [])));
-  const names = machines.flatMap(({ vm, name }) => (hit.has(vm) && !away.has(vm) ? name : []));
-  const who =
-    names.length === machines.length ? `all ${names.length} affected virtual machines` : listed(names);
-  return [{ at, text: `By this time, ${who} were available again` }];
+  const others = hit.size - away.size - last.length;
+  const text = `${listed(last)} ${wasOf(last.length)} available again`;
+  return [{ at, text: others > 0 ? `${text}; ${counted(others, 'other')} ${wasOf(others)} already back` : text }];
 };
 
 /**
@@ -183,7 +197,7 @@ export type Earlier = { at: SimMs; fact: FactId; what: Fact | string };
 const earlierText = ({ what }: Earlier, world: World): string =>
   typeof what === 'string'
     ? `${what} when the period began`
-    : `${textOf(what, world)}, and this had not been repaired when the period began`;
+    : textOf(what, world);
 
 /** Returns the faults that are in effect, the latest first, and the nodes that are down without one. */
 export const earlierIn = (world: World): Earlier[] => {
@@ -194,10 +208,11 @@ export const earlierIn = (world: World): Earlier[] => {
     const cause = causeOf(chainOf(world.history, phase.because), nameIn(world));
     const fact = cause?.id ?? 0;
     if (faults.some(({ id }) => id === fact)) return [];
-    const state = world.hosts[host].power.kind === 'booting' ? 'restarting' : 'down';
+    // Beside the time of its cause, a boot would seem to have lasted since then.
+    if (world.hosts[host].power.kind === 'booting') return { at: world.now, fact, what: `${name} was starting` };
     // The time of this phase is not when the node went down: a boot begins it again.
     return cause?.subject === name
-      ? { at: cause.at, fact, what: `${cause.sentence}, and the node was still ${state}` }
+      ? { at: cause.at, fact, what: `${cause.sentence}, and the node was still down` }
       : { at: world.now, fact, what: `${name} was already down` };
   });
   return [...ofFaults.filter(({ at }) => at < world.now).toReversed(), ...ofNodes];
@@ -209,7 +224,7 @@ type Sources = {
   earlier: readonly Earlier[];
   unpowered: Unpowered;
   setbacks: readonly Fact[];
-  machines: readonly Machine[];
+  machines: readonly MachineDowntime[];
   outages: readonly VmOutage[];
   frozen: Report['frozen'];
 };

@@ -1,6 +1,7 @@
 /** What is still wrong at the end of a report. The console shows stopped clusters and faults beside its warnings. */
-import { toldWarnings } from '../../domain/diagnosis/told-warnings.ts';
+import { warningLine, warningText, worstFirst } from '../../domain/diagnosis/warning-text.ts';
 import type { Warning } from '../../domain/diagnosis/warnings.ts';
+import { capitalized, type Words } from '../../domain/diagnosis/wording.ts';
 import type { FaultKind } from '../../domain/faults.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
 import type { ActiveFault } from '../../domain/records/management.ts';
@@ -13,38 +14,51 @@ import type { World } from '../../engine/kernel/world.ts';
 /** Warnings that only describe what a fault did to each host. */
 const PER_HOST: ReadonlySet<Warning['kind']> = new Set(['noPower', 'noLink', 'drivesOut']);
 
-/** Faults that their warning tells better. */
-const TOLD_BY: Partial<Record<FaultKind, Warning['kind']>> = {
-  nodePowerLoss: 'noPower',
-  arrayDown: 'array',
-  hostStorageLoss: 'storagePaths',
+/** Whether a warning says no more than the line of a fault that causes it. */
+const repeats = (warning: Warning, kind: FaultKind): boolean => {
+  switch (warning.kind) {
+    case 'array':
+      return warning.why === 'off' || warning.why === 'oneController';
+    case 'storagePaths':
+      return kind === (warning.up === 0 ? 'hostStorageLoss' : 'storagePathLoss');
+    case 'witnessFailed':
+      return kind === 'witnessDiskFail' || kind === 'witnessShareDown';
+    case 'lunAccess':
+      return warning.luns.length === 1 && (kind === 'witnessDiskFail' || (kind === 'lunLost' && warning.how === 'lost'));
+    default:
+      return PER_HOST.has(warning.kind);
+  }
 };
 
-/** The fault has its own line, which also tells that a node is cut off. */
-const withoutCauses = (warning: Warning): Warning =>
-  'obstacle' in warning && warning.obstacle === 'cutOff' && warning.causes.length > 0
-    ? { ...warning, obstacle: null, causes: [] }
-    : { ...warning, causes: [] };
+/** While a fault is in the way, its own line tells that a node is cut off, and another attempt is of no use. */
+const textOf = (warning: Warning, words: Words): string => {
+  const isCutOff = 'obstacle' in warning && warning.obstacle === 'cutOff';
+  if (warning.repairs.length === 0 || !(isCutOff || 'retryAt' in warning))
+    return warningText({ ...warning, causes: [] }, words);
+  const { name, text } = warningLine(warning, words);
+  return `${capitalized(name)} ${text}.`;
+};
 
 /**
  * Stopped clusters and faults come first, because a report cuts the list. Each fault is told once, and not as the cause
  * of a warning, which can have several.
  */
 export const warningsAtEnd = (world: World): string[] => {
-  const faults = Object.values(world.faults);
-  const tells = ({ kind, causes }: Warning, { fault, because }: ActiveFault) =>
-    TOLD_BY[fault.kind] === kind && causes.some(({ id }) => id === because);
-  const repeats = ({ kind, causes }: Warning) =>
-    PER_HOST.has(kind) && faults.some(({ because }) => causes.some(({ id }) => id === because));
-  const warnings = warningsIn(world).filter((it) => faults.some((fault) => tells(it, fault)) || !repeats(it));
+  const [faults, words] = [Object.values(world.faults), wordsIn(world)];
+  const isTold = (warning: Warning) => (it: ActiveFault) =>
+    warning.causes.some(({ id }) => id === it.because) && repeats(warning, it.fault.kind);
+  const alike = Map.groupBy(
+    faults.flatMap(({ because }) => factOf(world.history, because) ?? []),
+    (fact) => causeOf([fact], nameIn(world))!.text,
+  );
   return [
     ...Object.values(world.clusters).flatMap(({ name, component }) =>
       component === null ? `${name} is not running.` : [],
     ),
-    ...faults
-      .filter((fault) => !warnings.some((it) => tells(it, fault)))
-      .flatMap(({ because }) => factOf(world.history, because) ?? [])
-      .map((fact) => `Not repaired: ${causeOf([fact], nameIn(world))!.text}.`),
-    ...toldWarnings(warnings.map(withoutCauses), wordsIn(world)).map(({ text }) => text),
+    ...Array.from(alike, ([text, { length }]) => `Not repaired: ${text}${length > 1 ? ` (${length} times)` : ''}.`),
+    ...warningsIn(world)
+      .filter((warning) => !faults.some(isTold(warning)))
+      .toSorted((a, b) => worstFirst(warningLine(a, words), warningLine(b, words)))
+      .map((warning) => textOf(warning, words)),
   ];
 };

@@ -34,7 +34,7 @@ it('given a period that begins after a node was lost, then the cause is named an
   expect(finished(report(caseOf('node-dies').history, { from: 2 * SECOND, to: 10 * MINUTE }))).toMatchObject({
     beganAt: 0,
     isFaithful: true,
-    warnings: ['NODE2 has no power.'],
+    warnings: ['Not repaired: NODE2 lost power.'],
     machines: [{ downtimeMs: 100_500, plannedMs: 0, lostMemory: true, causes: ['NODE2 lost power'] }],
     moments: [
       { at: 0, text: 'NODE2 lost power' },
@@ -55,7 +55,7 @@ it('given a node that is cut off and reconnected, then each side has its result,
   expect(finished(report(history, { from: 0, to: 10 * MINUTE })).moments.map(({ text }) => text)).toEqual(
     expect.arrayContaining([
       'NODE1 kept quorum',
-      'NODE2 lost quorum: 1 of 3 votes, 2 needed; the cluster service is stopping',
+      'NODE2 lost quorum: 1 of 3 votes, 2 needed',
       'The connection of NODE2 to the other hosts was restored',
     ]),
   );

@@ -55,7 +55,8 @@ function* runWithEvents(plan: Plan, { from, to }: Period, today: VmNames): Work<
     }
     const facts = factsSince(world.history, first);
     names.follow(facts);
-    if (world.now >= from - LONGEST_LEAD_MS) freezes.follow(facts);
+    // A freeze can be older than the cause.
+    if (world.now >= from - 3 * LONGEST_LEAD_MS) freezes.follow(facts);
     notable.push(...facts.filter(isNotable));
     setbacks.push(...facts.filter((fact) => isSetback(fact) && fact.at >= from));
     // Several repairs can share an instant, and only its end counts.
@@ -82,14 +83,14 @@ const machinesOf = ({ world, reasons, setbacks }: Watched, outages: readonly Cou
   // A fault that came first did not spoil a plan, even if it took effect later.
   const isSpoiled = (outage: Counted) =>
     hasTurned(world, outage) && chainOf(world.history, outage.because)[0].at >= outage.from;
-  const failedToStart = new Set(setbacks.map(({ ids }) => ids.vm));
+  const hadSetback = new Set(setbacks.map(({ ids }) => ids.vm));
   const causeText = (outage: Counted) =>
     (isSpoiled(outage) ? 'Planned downtime became a failure. ' : '') +
     (causeOf(outage) || 'The cause is no longer stored');
   const wholeMs = ({ from, to }: Counted) => (to ?? period.to) - from;
   const byVm = new Map<VmId, Counted[]>(outages.map(({ vm }) => [vm, []]));
   for (const outage of outages) byVm.get(outage.vm)!.push(outage);
-  return Array.from(byVm, ([vm, own]): MachineDowntime & { vm: VmId } => {
+  return Array.from(byVm, ([vm, own]): MachineDowntime => {
     const inOrder = own.toSorted((a, b) => a.from - b.from);
     const isStopping = Object.hasOwn(world.vms, vm) && world.vms[vm].phase.kind === 'stopping';
     return {
@@ -104,7 +105,7 @@ const machinesOf = ({ world, reasons, setbacks }: Watched, outages: readonly Cou
       plannedMs: sumOf(own.filter(({ planned }) => planned)),
       lostMemory: own.some(({ memory }) => memory === 'lost'),
       ...((isStopping || own.some(({ memory }) => memory === 'shutDown')) && { wasShutDown: true }),
-      ...((reasons.hadTrouble(vm) || failedToStart.has(vm)) && { hadTrouble: true }),
+      ...((reasons.hadTrouble(vm) || hadSetback.has(vm)) && { hadTrouble: true }),
       causes: [...new Set(own.toSorted((a, b) => wholeMs(b) - wholeMs(a)).map(causeText))],
       lastCause: causeText(inOrder.at(-1)!),
       reason: reasons.textOf(vm),
@@ -250,6 +251,8 @@ export function* savings(
     const saving = both(ofBack, shown);
     for (const { left, right } of outside.map((period) => both(ofBack, period)))
       saving.right.downtimeMs += Math.max(0, right.downtimeMs - left.downtimeMs);
+    const losing = machines.filter(({ left, right }) => losesMemory(right) && !losesMemory(left));
+    const saved = stayingOf(losing.map((machine) => both(machine, whole))).saved.length;
     found.push({
       change,
       ...saving,
@@ -257,7 +260,7 @@ export function* savings(
       staying: stayingOf(machines.map((machine) => both(machine, whole))),
       differsBefore: machines.some((machine) => savedMs(both(machine, { from: 0, until: from })) !== 0),
       summed: back.filter((machine) => measure(machine.left, whole).downtimeMs > 0).length,
-      memoryLosses: machines.filter(({ left, right }) => losesMemory(right) && !losesMemory(left)).length,
+      memoryLosses: { saved, others: losing.length - saved },
       refused: changed.refused.length,
     });
   }

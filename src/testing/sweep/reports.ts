@@ -71,11 +71,11 @@ const differs = (kind: string, told: unknown, expected: unknown): string[] => {
   return is === should ? [] : [`${kind}: the report has ${is} instead of ${should}`];
 };
 
-/** Of "all 7 affected …" or "A, B and 5 more". */
+/** Of "A, B and 5 more". */
 const countIn = (who: string): number =>
   who
     .split(/, | and /)
-    .reduce((sum, part) => sum + Number(/^(?:all )?(\d+) (?:more|affected)/.exec(part)?.[1] ?? 1), 0);
+    .reduce((sum, part) => sum + Number(/^(\d+) more/.exec(part)?.[1] ?? 1), 0);
 
 const downIn = (summary: string): number => {
   const who = /(It|Both|\d+)(?: of the \d+)? w\w+ still down/.exec(summary)?.[1] ?? '0';
@@ -98,10 +98,10 @@ const ofMachines = ({ told, history, facts, nameOf }: Case): string[] => {
   const summary = summaryOf(told);
   return [
     ...told.moments.flatMap(({ at, text }) => {
-      const who = /^By this time, (.*) were available again$/.exec(text)?.[1];
+      const [, who, others] = /^(.*) w\w+ available again; (\d+) other/.exec(text) ?? [];
       // The events have no end of an outage for a machine that was deleted.
       if (!who || told.machines.some(({ deleted }) => deleted)) return [];
-      return differs('machines that are back', countIn(who), backAt(at).length);
+      return differs('machines that are back', countIn(who) + Number(others), backAt(at).length);
     }),
     ...rows.flatMap(({ name, gaps, hasBooted }) => {
       const row = told.machines.find((it) => it.name === name);
@@ -137,7 +137,9 @@ const ofPresent = ({ told, history, nameOf }: Case): string[] =>
   );
 
 const ofFreezes = ({ told: { frozen, period, beganAt }, freezes, nameOf }: Case): string[] => {
-  const all = freezes.filter(({ from, to }) => to > Math.max(from, Math.min(beganAt, period.from)));
+  // No freeze that the first of them overlaps is left out.
+  const start = Math.min(beganAt, period.from, frozen?.first.at ?? Infinity);
+  const all = freezes.filter(({ from, to }) => to > Math.max(from, start));
   return differs(
     'frozen machines',
     [frozen?.names.toSorted() ?? [], frozen?.longestMs ?? 0],
@@ -232,8 +234,9 @@ const ofClaims = ({ told: { moments }, facts, dark, world }: Case): string[] => 
   );
 };
 
-/** A fault that is in effect, or a cluster that has stopped, is never without a warning. */
+/** A fault that is in effect, or a cluster that has stopped, is never without a warning. No line is there twice. */
 const ofWarnings = ({ told: { warnings }, world }: Case): string[] => [
+  ...differs('warning in the report', warnings, [...new Set(warnings)]),
   ...(warnings.length === 0 &&
   Object.values(world.faults).some(({ because }) => factOf(world.history, because))
     ? ['warning in the report: a fault is in effect']

@@ -221,7 +221,7 @@ const goOn = (ctx: Ctx, host: HostId): void => {
   if (stays().length === 0 && saveRest(ctx, rest)) return lookLater(ctx, host);
   const drains = job.kind === 'evacuateNode' && canDrain(ctx.world, host);
   if (drains && awaitsRest(ctx, host, job)) return lookLater(ctx, host, SECOND);
-  const names = drains ? giveUpRoles(ctx, host, ctx.cause) : stays().map(({ vm }) => ctx.world.vms[vm].name);
+  const names = drains ? giveUpRoles(ctx, host, ctx.cause) : namesOfStaying(ctx.world, stays());
   if (names.length > 0)
     return giveUp(
       ctx,
@@ -230,6 +230,12 @@ const goOn = (ctx: Ctx, host: HostId): void => {
       `${listed(names, Infinity)} could not be moved${cureAmong(ctx.world, stays())}`,
     );
   isEmpty(ctx, host, job);
+};
+
+/** After a failed migration, the cluster can have started a virtual machine on a third node. That one did not stay. */
+const namesOfStaying = (world: ReadWorld, failed: readonly Part[]): string[] => {
+  const here = failed.filter(({ vm, host }) => (vmHost(world.vms[vm].phase) ?? host) === host);
+  return (here.length > 0 ? here : failed).map(({ vm }) => world.vms[vm].name);
 };
 
 /** The failure of the job names the cure for the first virtual machine that stays because it cannot move live. */

@@ -55,7 +55,8 @@ const causeText = ({ causes, lastCause, outages }: MachineDowntime): string => {
   return sentences(
     `${formatCount(outages)} outages${causes.length > 1 ? ', the longest first' : ' with the same cause'}.`,
     ...told.map((cause) => cause.replace(/\.?$/, '.')),
-    causes.length > told.length && `Not listed: ${formatQuantity(causes.length - told.length, 'more cause')}.`,
+    causes.length > told.length &&
+      `Not listed: ${formatQuantity(causes.length - told.length, 'more cause')}.`,
   );
 };
 
@@ -117,7 +118,13 @@ const helps = (saving: TotalSaving): boolean => {
   return saved.length + lost.length > 0 ? saved.length > lost.length : savesTime(saving);
 };
 
-const figuresText = ({ left, right, differsBefore, summed, staying: { saved, either } }: TotalSaving): string => {
+const figuresText = ({
+  left,
+  right,
+  differsBefore,
+  summed,
+  staying: { saved, either },
+}: TotalSaving): string => {
   if (saved.length > 0)
     return `instead of staying down, ${otherwiseText(saved, formatQuantity(saved.length, 'virtual machine is', 'virtual machines are'))}.`;
   // The sums would have only a part of these outages.
@@ -172,7 +179,9 @@ const helped = (savings: readonly TotalSaving[], report: Report): Section[] => {
   const [useful, mixed] = [savings.filter(helps), savings.filter(isMixed)];
   const shown = (useful.length > 0 ? useful : mixed).slice(0, MOST_CHANGES);
   const items = shown.map((it) => (useful.length > 0 ? savingText : mixedText)(it, report));
-  const useless = savings.flatMap(({ change, staying }) => (staying.either === 0 ? changeObject(change) : []));
+  const useless = savings.flatMap(({ change, staying }) =>
+    staying.either === 0 ? changeObject(change) : [],
+  );
   if (items.length + useless.length === 0) return [];
   const none = `No change that was tested would have saved much downtime. Tested: ${useless.join('; ')}.`;
   const note = sentences(

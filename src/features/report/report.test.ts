@@ -23,7 +23,15 @@ const sql: MachineDowntime = {
   lastCause: 'NODE2 lost power',
   reason: 'It was starting.',
 };
-const web: MachineDowntime = { ...sql, vm: 'vm:2', name: 'WEB01', lastBackAt: null, outages: 2, downtimeMs: 30_000, plannedMs: 10_000 };
+const web: MachineDowntime = {
+  ...sql,
+  vm: 'vm:2',
+  name: 'WEB01',
+  lastBackAt: null,
+  outages: 2,
+  downtimeMs: 30_000,
+  plannedMs: 10_000,
+};
 const report: Report = {
   name: 'Lab',
   startsAt,
@@ -98,7 +106,9 @@ describe('the files of a report', () => {
       { ...one, differsBefore: true },
       { ...one, left: { ...one.left, isStillDown: true } },
     ];
-    expect(markdownOf(reportText(report, savings), '')).toMatch(/: less downtime\. .*\n.*: less downtime, if nothing is repaired after the period\. /);
+    expect(markdownOf(reportText(report, savings), '')).toMatch(
+      /: less downtime\. .*\n.*: less downtime, if nothing is repaired after the period\. /,
+    );
   });
 
   it.each([
@@ -132,13 +142,25 @@ describe('the files of a report', () => {
       unavailable: ['vm:2'],
       waitMs: 30_000,
     };
-    expect(reportText({ ...report, machines: [web, { ...sql, lastBackAt: null, plannedMs: sql.downtimeMs }], incident }, []).summary).toBe(
+    expect(
+      reportText(
+        { ...report, machines: [web, { ...sql, lastBackAt: null, plannedMs: sql.downtimeMs }], incident },
+        [],
+      ).summary,
+    ).toBe(
       '1 of 4 virtual machines was unavailable in this incident. It was still down at the end, and had been unavailable for 30 s. In the same period, SQL01 had planned downtime.',
     );
   });
 
   it('given a machine that went down before the period and later again, then its row has both causes', () => {
-    const machines = [{ ...web, wasDown: true as const, causes: ['NODE2 lost power', 'NODE1 lost power'], lastCause: 'NODE1 lost power' }];
+    const machines = [
+      {
+        ...web,
+        wasDown: true as const,
+        causes: ['NODE2 lost power', 'NODE1 lost power'],
+        lastCause: 'NODE1 lost power',
+      },
+    ];
     expect(markdownOf(reportText({ ...report, machines }, []), '')).toContain(
       '| 30 s in this period | Lost | 2 outages, the longest first. NODE2 lost power. NODE1 lost power. |',
     );
@@ -189,7 +211,10 @@ describe('the files of a report', () => {
 
   it.each([
     [{ saved: 1, others: 0 }, 'of downtime. That takes a restart, which loses what was in memory. The'],
-    [{ saved: 0, others: 2 }, 'of downtime. But 2 other virtual machines that kept their memory would restart'],
+    [
+      { saved: 0, others: 2 },
+      'of downtime. But 2 other virtual machines that kept their memory would restart',
+    ],
   ])('given the losses of memory %j, then it is clear whose they are', (memoryLosses, text) => {
     const staying = { saved: [1_000], lost: [], either: 0 };
     const one = { ...saving({ kind: 'serverCore' }, 0), staying, memoryLosses };

@@ -252,7 +252,10 @@ const savingOf = (actions: JournalEntry[], from: number, kind: ChangeKind) => {
 
 it('given a period that begins during an outage that a change shortens, then its figures are marked', () => {
   const actions = [fault(0, { kind: 'nodePowerLoss', host: 'host:2' })];
-  expect(savingOf(actions, 0, 'shorterIsolation')).toMatchObject({ differsBefore: false, memoryLosses: { saved: 0, others: 0 } });
+  expect(savingOf(actions, 0, 'shorterIsolation')).toMatchObject({
+    differsBefore: false,
+    memoryLosses: { saved: 0, others: 0 },
+  });
   expect(savingOf(actions, 3 * MINUTE, 'shorterIsolation').differsBefore).toBe(true);
 });
 

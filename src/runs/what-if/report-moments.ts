@@ -185,7 +185,9 @@ const returnsOf = (machines: readonly MachineDowntime[], outages: readonly VmOut
   const away = new Set(begun.flatMap(({ vm, to, deleted }) => (to === null || to > at || deleted ? vm : [])));
   const others = hit.size - away.size - last.length;
   const text = `${listed(last)} ${wasOf(last.length)} available again`;
-  return [{ at, text: others > 0 ? `${text}; ${counted(others, 'other')} ${wasOf(others)} already back` : text }];
+  return [
+    { at, text: others > 0 ? `${text}; ${counted(others, 'other')} ${wasOf(others)} already back` : text },
+  ];
 };
 
 /**
@@ -195,9 +197,7 @@ const returnsOf = (machines: readonly MachineDowntime[], outages: readonly VmOut
 export type Earlier = { at: SimMs; fact: FactId; what: Fact | string };
 
 const earlierText = ({ what }: Earlier, world: World): string =>
-  typeof what === 'string'
-    ? `${what} when the period began`
-    : textOf(what, world);
+  typeof what === 'string' ? `${what} when the period began` : textOf(what, world);
 
 /** Returns the faults that are in effect, the latest first, and the nodes that are down without one. */
 export const earlierIn = (world: World): Earlier[] => {
@@ -209,7 +209,8 @@ export const earlierIn = (world: World): Earlier[] => {
     const fact = cause?.id ?? 0;
     if (faults.some(({ id }) => id === fact)) return [];
     // Beside the time of its cause, a boot would seem to have lasted since then.
-    if (world.hosts[host].power.kind === 'booting') return { at: world.now, fact, what: `${name} was starting` };
+    if (world.hosts[host].power.kind === 'booting')
+      return { at: world.now, fact, what: `${name} was starting` };
     // The time of this phase is not when the node went down: a boot begins it again.
     return cause?.subject === name
       ? { at: cause.at, fact, what: `${cause.sentence}, and the node was still down` }

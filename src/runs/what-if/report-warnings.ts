@@ -24,7 +24,10 @@ const repeats = (warning: Warning, kind: FaultKind): boolean => {
     case 'witnessFailed':
       return kind === 'witnessDiskFail' || kind === 'witnessShareDown';
     case 'lunAccess':
-      return warning.luns.length === 1 && (kind === 'witnessDiskFail' || (kind === 'lunLost' && warning.how === 'lost'));
+      return (
+        warning.luns.length === 1 &&
+        (kind === 'witnessDiskFail' || (kind === 'lunLost' && warning.how === 'lost'))
+      );
     default:
       return PER_HOST.has(warning.kind);
   }
@@ -55,7 +58,10 @@ export const warningsAtEnd = (world: World): string[] => {
     ...Object.values(world.clusters).flatMap(({ name, component }) =>
       component === null ? `${name} is not running.` : [],
     ),
-    ...Array.from(alike, ([text, { length }]) => `Not repaired: ${text}${length > 1 ? ` (${length} times)` : ''}.`),
+    ...Array.from(
+      alike,
+      ([text, { length }]) => `Not repaired: ${text}${length > 1 ? ` (${length} times)` : ''}.`,
+    ),
     ...warningsIn(world)
       .filter((warning) => !faults.some(isTold(warning)))
       .toSorted((a, b) => worstFirst(warningLine(a, words), warningLine(b, words)))

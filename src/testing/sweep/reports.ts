@@ -73,9 +73,7 @@ const differs = (kind: string, told: unknown, expected: unknown): string[] => {
 
 /** Of "A, B and 5 more". */
 const countIn = (who: string): number =>
-  who
-    .split(/, | and /)
-    .reduce((sum, part) => sum + Number(/^(\d+) more/.exec(part)?.[1] ?? 1), 0);
+  who.split(/, | and /).reduce((sum, part) => sum + Number(/^(\d+) more/.exec(part)?.[1] ?? 1), 0);
 
 const downIn = (summary: string): number => {
   const who = /(It|Both|\d+)(?: of the \d+)? w\w+ still down/.exec(summary)?.[1] ?? '0';

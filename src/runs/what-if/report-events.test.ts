@@ -276,3 +276,19 @@ it('given the repair of an old fault that caused no outage, then the report has 
   const { moments } = reportOf(threeNodes(), actions, 10 * MINUTE + 40 * SECOND, 11 * MINUTE);
   expect(moments[0]).toEqual({ at: 0, text: 'HVNODE01 lost all storage paths' });
 });
+
+it('given a failed migration that ends on a third node, then the evacuation names only the machines that stayed', () => {
+  const actions: JournalEntry[] = [
+    { at: 0, name: 'evacuateNode', args: { host: 'host:3' } },
+    { at: 10 * SECOND, name: 'evacuateNode', args: { host: 'host:1' } },
+  ];
+  const { moments, warnings } = reportOf(productDatacenter('fuel-company'), actions, 0, 7 * MINUTE);
+  const stayed = /^HVNODE03 is paused.* still has (.*)\.$/m.exec(warnings.join('\n'))![1];
+  expect(moments.map(({ text }) => text)).toEqual(
+    expect.arrayContaining([
+      'An attempt to start VM-PRT01 failed for lack of memory',
+      `HVNODE03 was not evacuated: ${stayed} could not be moved`,
+    ]),
+  );
+  expect(stayed).not.toContain('VM-PRT01');
+});

@@ -54,7 +54,7 @@ export const warningsAtEnd = (world: World): string[] => {
     faults.flatMap(({ because }) => factOf(world.history, because) ?? []),
     (fact) => causeOf([fact], nameIn(world))!.text,
   );
-  return [
+  const lines = [
     ...Object.values(world.clusters).flatMap(({ name, component }) =>
       component === null ? `${name} is not running.` : [],
     ),
@@ -67,4 +67,5 @@ export const warningsAtEnd = (world: World): string[] => {
       .toSorted((a, b) => worstFirst(warningLine(a, words), warningLine(b, words)))
       .map((warning) => textOf(warning, words)),
   ];
+  return [...new Set(lines)];
 };

@@ -16,7 +16,7 @@ test('given an outage, then its cost is the same everywhere, and the figures beh
   await test.step('Overview, report and stage show one amount', async () => {
     await lab.runFile(withOrders(sample('reference'), powerLoss('HVNODE02')), 46_000);
     const figure = page.locator('.overview-figures > div', { hasText: 'Downtime cost' });
-    await expect(figure).toContainText('more each hour');
+    await expect(figure).toContainText(/since .*; now .* an hour/);
     await lab.advance(300_000);
     await expect(figure).toContainText('including recovery');
     const amount = await figure.locator('b').innerText();

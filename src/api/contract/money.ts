@@ -85,6 +85,10 @@ export const periodCostSchema = shows<PeriodCost>()({
     z.boolean(),
     'false if outages or slowness of the period are no longer known, so that the amount may be too low',
   ),
+  hasOthers: about(
+    z.boolean().optional(),
+    'Only without `from`: the amount includes downtime that is no part of the current incident',
+  ),
 });
 
 const design = shows<DesignCost>()({

@@ -116,6 +116,7 @@ const status = z
     sessions: about(z.int(), 'Its users at this time of day'),
     down: about(z.array(member), 'Those of its machines that are down'),
     unavailableMs: z.int(),
+    degradedMs: z.int(),
     partialMs: about(z.int(), 'How long it was slow, or down for some of its users'),
     cost: about(z.number(), 'What its outages have cost'),
     isComplete: about(

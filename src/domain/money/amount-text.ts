@@ -17,4 +17,4 @@ export const roughText = (amount: number, currency: string): string =>
   amountText(Number(amount.toPrecision(3)), currency);
 
 /** Why users can wait without a cost: the machines belong to no service, or to one without users or with a spare. */
-export const NOT_PRICED = 'no priced service was unavailable';
+export const NOT_PRICED = 'no service with a cost was unavailable';

@@ -15,4 +15,6 @@ export type PeriodCost = Cost & {
   isGrowing: boolean;
   /** false: outages or slowness of a part of the period are no longer known, so the amount may be too low. */
   isComplete: boolean;
+  /** Only for the current incident: the amount includes downtime that is no part of it. */
+  hasOthers?: boolean;
 };

@@ -39,7 +39,8 @@ export type ServiceStatus = Omit<Service, 'from' | 'until'> & {
   /** Those of its machines that are down. */
   down: MemberId[];
   unavailableMs: SimMs;
-  /** How long it was slow, or down for some of its users. */
+  degradedMs: SimMs;
+  /** The part of that time in which it was slow, or down for some of its users. */
   partialMs: SimMs;
   /** What its outages have cost, and what an hour without it and its dependents would cost at this time of day. */
   cost: number;

@@ -50,7 +50,7 @@ const WITHOUT_SERVICE: Record<ClientKind, string> = {
 const NAME_FAILS_MS = NAME_WAITS_MS.reduce((sum, ms) => sum + ms);
 const WITHOUT_ROLE = {
   directory: 'New logons to the network fail.',
-  dns: `Cached names keep working, and others fail after ${formatDuration(NAME_FAILS_MS)}.`,
+  dns: `Names that are not cached fail after ${formatDuration(NAME_FAILS_MS)}.`,
 };
 
 const weakenedText = ({ role, uses }: Service, { through: [other] }: Stretch): string => {
@@ -69,7 +69,8 @@ export const isPause = ({ client }: Service, { cause, to }: Stretch, now: SimMs)
 /** The stretch that users notice most: the first with the greatest loss. A mere pause counts for less than any other loss, and least when it is over. */
 export const mostNoticed = (service: Service, stretches: readonly Stretch[], now: SimMs): Stretch => {
   const weightOf = (it: Stretch) => {
-    if (it.lost === 0) return 0;
+    // Doing without another service is more than a loss of redundancy, and less than any loss of this one.
+    if (it.lost === 0) return it.through.length > 0 && !isPause(service, it, now) ? Number.EPSILON : 0;
     if (!isPause(service, it, now)) return 2 + it.lost;
     return Number(it.to > now) + it.lost;
   };
@@ -103,5 +104,11 @@ export const sessionsText = (lost: number, sessions: number): string =>
 const SERVER_WORDS = { directory: 'domain controller', dns: 'DNS server' };
 
 /** Names the role, because the other role of the same server may have failed. */
-export const respondingText = (servers: readonly string[], role: keyof typeof SERVER_WORDS): string =>
-  `${listed(servers)} still ${servers.length === 1 ? `responds as a ${SERVER_WORDS[role]}` : `respond as ${SERVER_WORDS[role]}s`} outside the clusters.`;
+export const respondingText = (
+  servers: readonly string[],
+  role: keyof typeof SERVER_WORDS,
+  isOver: boolean,
+): string => {
+  const [noun, keeps] = servers.length === 1 ? ['', 'keeps'] : ['s', 'keep'];
+  return `The physical ${SERVER_WORDS[role]}${noun} ${listed(servers)} ${isOver ? 'kept' : keeps} running.`;
+};

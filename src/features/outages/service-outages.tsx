@@ -3,7 +3,7 @@ import { useMemo } from 'react';
 import { useServiceOutages } from '../../client/services.ts';
 import type { ServiceOutage } from '../../domain/services/status.ts';
 import { capitalized, ServiceBadge } from '../../explain/service-state.tsx';
-import { formatCount, formatDuration } from '../../format/format.ts';
+import { formatCount, formatDuration, formatElapsed } from '../../format/format.ts';
 import type { ClockText } from '../../store/clock.ts';
 import { useDateTimeText } from '../../store/date-clock.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
@@ -57,7 +57,8 @@ const columnsOf = (clock: ClockText, open: (row: ServiceOutage) => void): GridCo
     grow: 0,
     numeric: true,
     value: msOf,
-    text: (row) => formatDuration(msOf(row)),
+    text: (row) =>
+      (row.to === null && row.stateAfter === row.state ? formatElapsed : formatDuration)(msOf(row)),
   },
   {
     id: 'sessions',

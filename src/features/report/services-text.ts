@@ -14,7 +14,7 @@ export const servicesSection = (
 ): Section => ({
   title: 'What users noticed',
   table: {
-    columns: ['Service', 'Affected from', 'Time in each state', 'Cause', 'Effect'],
+    columns: ['Service', 'Counted from', 'Time in each state', 'Cause', 'Effect'],
     rows: items
       .slice(0, MOST_ROWS)
       .map((it) => [it.name, clock(it.from), lengthText(it), capitalized(it.cause), it.notice]),

@@ -3,7 +3,7 @@ import { amountText } from '../../domain/money/amount-text.ts';
 import { hasOwnCost } from '../../domain/services/counted-under.ts';
 import { SERVICE_STATES } from '../../domain/services/service.ts';
 import { capitalized } from '../../explain/service-state.tsx';
-import { formatCount, formatDuration } from '../../format/format.ts';
+import { formatCount, formatDuration, formatElapsed } from '../../format/format.ts';
 import type { GridColumn } from '../../ui/grid/grid-types.ts';
 import { StatusBadge } from '../../ui/status-badge.tsx';
 import { badgeOf, hasOnlyIndirectUsers, isUnpriced, type ShownService } from './shown-service.ts';
@@ -14,7 +14,11 @@ const causeOf = ({ trouble, isFrozen, isPaused }: ShownService): string => {
   if (!trouble) return isPaused ? 'Disk I/O is paused' : '';
   return `${capitalized(trouble.cause || 'hidden')}${isPaused ? '; disk I/O is paused' : ''}`;
 };
-const timeText = (ms: number): string => (ms === 0 ? 'None' : formatDuration(ms));
+/** A time that is still running is cut to whole seconds, as everywhere. */
+const timeText = (ms: number, lasts: boolean): string => {
+  if (lasts) return formatElapsed(ms);
+  return ms === 0 ? 'None' : formatDuration(ms);
+};
 
 export const serviceColumns = (currency: string): readonly GridColumn<ShownService>[] => [
   { id: 'name', title: 'Service', width: 130, narrow: 130, grow: 0, names: true, value: ({ name }) => name },
@@ -70,17 +74,17 @@ export const serviceColumns = (currency: string): readonly GridColumn<ShownServi
     optional: 1,
     hint: 'How long it has been Unavailable in total',
     value: ({ unavailableMs }) => unavailableMs,
-    text: ({ unavailableMs }) => timeText(unavailableMs),
+    text: ({ unavailableMs, state }) => timeText(unavailableMs, state === 'Unavailable'),
     ...figure,
   },
   {
     id: 'partial',
-    title: 'Partly Down or Slow',
-    width: 152,
+    title: 'Time Degraded',
+    width: 124,
     optional: 3,
-    hint: 'How long it has been down for some of its users, or slow, in total',
-    value: ({ partialMs }) => partialMs,
-    text: ({ partialMs }) => timeText(partialMs),
+    hint: 'How long it has been Degraded in total, even if users noticed nothing',
+    value: ({ degradedMs }) => degradedMs,
+    text: ({ degradedMs, state }) => timeText(degradedMs, state === 'Degraded'),
     ...figure,
   },
   {

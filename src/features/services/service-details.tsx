@@ -40,14 +40,14 @@ const inLine = (items: readonly ReactNode[]): ReactNode =>
       ));
 
 /** A guest cluster is shown with its active node, and a server outside nowhere. */
-function Machine({ id, isDown, goTo }: { id: MemberId; isDown: boolean } & Pick<ViewProps, 'goTo'>) {
+function Machine({ id, down, goTo }: { id: MemberId; down: string | false } & Pick<ViewProps, 'goTo'>) {
   const name = useNameOf()(id);
   const vm = machineOf(useStore().getState().tables, id);
   const isFrozen = useDatacenter((state) => vm !== undefined && isFrozenIn(state, vm));
   return (
     <>
       {vm ? <LinkButton onClick={() => goTo('virtual-machines', vm)}>{name}</LinkButton> : name}
-      {isDown ? ' (unavailable)' : isFrozen && ' (frozen)'}
+      {down ? ` (${down})` : isFrozen && ' (frozen)'}
     </>
   );
 }
@@ -77,7 +77,7 @@ const costsOf = (service: ServiceStatus, all: readonly ServiceStatus[], currency
       value:
         countedUnder.length > 0
           ? `counted under ${listed(countedUnder)}`
-          : `${total}${stopsOthers ? ' for this service alone' : ''}${isComplete ? '' : ' (not all earlier trouble can still be calculated)'}`,
+          : `${total}${stopsOthers ? ' for this service alone' : ''}${isComplete ? '' : ' (older slowness or outages are no longer known)'}`,
     },
   ];
 };
@@ -87,6 +87,8 @@ function Overview({ service, all, currency, onSelect, goTo }: DetailsProps) {
   const clock = useDateTimeText();
   const link = (other: string) => <LinkButton onClick={() => onSelect(other)}>{other}</LinkButton>;
   const isDown = new Set(down);
+  // A role can stop while its machine runs.
+  const downWords = service.role ? 'not providing it' : 'unavailable';
   const shown = [...down, ...machines.filter((id) => !isDown.has(id))].slice(0, MOST_MACHINES);
   const more =
     machines.length > shown.length ? [`and ${formatCount(machines.length - shown.length)} more`] : [];
@@ -124,7 +126,9 @@ function Overview({ service, all, currency, onSelect, goTo }: DetailsProps) {
             {
               name: 'Runs on',
               value: inLine([
-                ...shown.map((id) => <Machine key={id} id={id} isDown={isDown.has(id)} goTo={goTo} />),
+                ...shown.map((id) => (
+                  <Machine key={id} id={id} down={isDown.has(id) && downWords} goTo={goTo} />
+                )),
                 ...more,
               ]),
             },

@@ -111,8 +111,8 @@ export function ServicesView(props: ViewProps) {
         main={
           <div className="services-page">
             <p className="services-note ui-muted">
-              Totals cover all outages since the start. Services share users and sales, so several that are
-              down together cost less than the sum of each alone.
+              Totals cover all outages since the start, and are rounded. Services share users and sales, so
+              several that are down together cost less than the sum of each alone.
             </p>
             <div className="services" style={{ '--services': Math.max(items.length, 5) } as CSSProperties}>
               {customers && <CustomerSlider customers={customers} readOnly={readOnly} />}

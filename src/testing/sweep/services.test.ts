@@ -78,9 +78,10 @@ describe('the outage of a service', () => {
     ];
     expect(told(played(...down), 'Directory')).toMatchObject({
       cause: 'VM-DC02 and VM-DC01 are down as planned',
-      notice: 'Redundancy is reduced. DC1 still responds as a domain controller outside the clusters.',
+      notice: 'Redundancy is reduced. The physical domain controller DC1 keeps running.',
     });
     const back = played(...down, ['resumeVm', 'VM-DC01', 0], ['resumeVm', 'VM-DC02', MINUTE]);
+    expect(told(back, 'Directory').notice).toContain('DC1 kept running.');
     expect(told(back, 'Directory').cause).toBe(
       'VM-DC02 was down as planned, and later also VM-DC01 was down as planned',
     );
@@ -289,6 +290,54 @@ it('given one of several terminal servers paused for a minute, then the service 
   engine.runUntil(MINUTE);
   expect(statusOf(engine, 'Terminal Services')).toMatchObject({ unavailableMs: 0, partialMs: MINUTE });
 });
+
+it('given one of three web servers paused for a minute, then the view and the report have the same time Degraded', () => {
+  const engine = played(['pauseVm', 'VM-WEB01', MINUTE]);
+  expect(statusOf(engine, 'Web shop')).toMatchObject({ degradedMs: MINUTE, partialMs: 0 });
+  expect(told(engine, 'Web shop').length).toBe('Degraded for 1 min so far');
+});
+
+it('given a service that was unavailable and is still degraded, then its effect is not told as the present one', () => {
+  const engine = played(
+    ['pauseVm', 'VM-APP01', 0],
+    ['pauseVm', 'VM-APP02', MINUTE],
+    ['resumeVm', 'VM-APP02', MINUTE],
+  );
+  expect(told(engine, 'Order processing').notice).toMatch(/^While it was unavailable: Transactions/);
+});
+
+it('given a web server down and then the pictures, then the effect is more than reduced redundancy', () => {
+  const engine = createEngine(productDatacenter('fuel-company'));
+  accepted(engine, 'pauseVm', { vm: vmNamed(engine, 'VM-WEB02') });
+  engine.runUntil(MINUTE);
+  accepted(engine, 'pauseVm', { vm: vmNamed(engine, 'VM-STATIC01') });
+  accepted(engine, 'resumeVm', { vm: vmNamed(engine, 'VM-WEB02') });
+  engine.runUntil(2 * MINUTE);
+  expect(told(engine, 'Web shop').notice).toBe('Users have to do without Shop pictures.');
+});
+
+it.each([
+  ['replica', 'FS01', { kind: 'dcDown', server: 'server:1' }],
+  ['fuel-company', 'VM-FS01', 'LUN-SHOPDATA'],
+] as const)(
+  'given a fault in %s that nobody repairs, then it is no recovery from a later pause of %s',
+  (id, name, what) => {
+    const engine = createEngine(productDatacenter(id));
+    const lunOf = (lun: string) => Object.values(engine.world.luns).find((it) => it.name === lun)!.id;
+    engine.runUntil(MINUTE);
+    accepted(engine, 'injectFault', {
+      fault: typeof what === 'string' ? { kind: 'lunLost', lun: lunOf(what) } : what,
+    });
+    engine.runUntil(10 * MINUTE);
+    accepted(engine, 'pauseVm', { vm: vmNamed(engine, name) });
+    engine.runUntil(11 * MINUTE);
+    accepted(engine, 'resumeVm', { vm: vmNamed(engine, name) });
+    engine.runUntil(60 * MINUTE);
+    const cost = answer(engine, 'cost', {});
+    expect(cost).toMatchObject({ from: 10 * MINUTE, to: 11 * MINUTE, isGrowing: false, hasOthers: true });
+    expect(cost.perHour).toBeGreaterThan(0);
+  },
+);
 
 it('given running machines without their network, then no cause calls them down', () => {
   const engine = referenceAt();

@@ -136,7 +136,7 @@ const ofOutage = (trace: Trace, told: ServiceOutage): string[] => {
         told.to !== null ||
         !within.every(({ cause, recovering }) => cause === first && cause.kind === 'down' && !recovering) ||
         !/^\S+ was (unavailable|down as planned)$/.test(told.cause),
-      'server that responds': !told.notice.includes(' still respond') || told.unavailableMs === 0,
+      'server that responds': !told.notice.includes('The physical ') || told.unavailableMs === 0,
       'sessions of a service': ofSessions(trace, told),
       'pause of a service':
         losing.length === 0 ||
@@ -239,10 +239,17 @@ const ofCost = (engine: Engine, { now, services, stretches }: Trace): string[] =
   // Any other word would also deny that a service was degraded.
   const denied = NOT_PRICED.endsWith('was unavailable') ? priced : ofPriced;
   const reconnecting = priced.filter((it) => it.recovering && to !== null && it.from <= to && it.to > to);
+  const isRecovery = ({ cause, recovering, ...it }: Stretch) =>
+    it.from < cost.to &&
+    it.to >= cost.to &&
+    (recovering ||
+      cause.kind === 'slow' ||
+      (cause.kind === 'down' && cause.member.startsWith('guestCluster:') && cause.since >= from));
   const isReturn = engine.world.outages.past.some((it) => it.to === to);
   return untrue(
     {
       'end of a cost': !isReturn || reconnecting.every((it) => Math.min(it.to, now) <= cost.to),
+      'recovery in a cost': cost.recoveryMs === 0 || stretches.some(isRecovery),
       'cost of 0': cost.total > 0 || !denied.some((it) => Math.max(it.from, from) < Math.min(it.to, cost.to)),
     },
     `${cost.total} from ${from} to ${cost.to} ms`,

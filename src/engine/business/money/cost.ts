@@ -1,5 +1,5 @@
 /** The cost of downtime in a datacenter. Console, stage, stories and reports all get their amounts here. */
-import { shownIncident } from '../../../domain/outages/incidents.ts';
+import { shownIncident, type Incident } from '../../../domain/outages/incidents.ts';
 import { costOf, rateAt, type Cost } from '../../../domain/money/cost.ts';
 import type { PeriodCost } from '../../../domain/money/period-cost.ts';
 import type { Period } from '../../../domain/outages/report.ts';
@@ -59,12 +59,20 @@ const cutTo = (losses: readonly CausedLoss[], { from, to }: Period) => ({
   losses: losses.map((loss) => ({ ...loss, from: Math.max(loss.from, from), to: Math.min(loss.to, to) })),
 });
 
-/** Until when losses that no virtual machine causes follow each other without a gap. */
-const aftermathEnd = (losses: readonly CausedLoss[], from: SimMs): SimMs =>
+/** The application of a guest cluster that stopped in a period, and needs no more than its start to be back. */
+const isRestarting = ({ guestClusters, outages, now }: World, { by, since }: CausedLoss, period: Period) => {
+  if (!by?.startsWith('guestCluster:') || since < period.from || since >= period.to) return false;
+  const end = outages.others?.find(({ of, from }) => of === by && from === since)?.to;
+  const isHeld = end === undefined && Boolean(guestClusters[by]?.diskTrouble);
+  return !isHeld && (end ?? now) <= period.to + USUAL_AFTERMATH_MS;
+};
+
+/** Until when services recover from a period without a gap. What waits for a repair is not recovering. */
+const aftermathEnd = (world: World, losses: readonly CausedLoss[], period: Period): SimMs =>
   losses
-    .filter(({ isAftermath }) => isAftermath)
+    .filter((loss) => loss.recovering || loss.isSlow || isRestarting(world, loss, period))
     .sort((a, b) => a.from - b.from)
-    .reduce((reached, loss) => (loss.from <= reached ? Math.max(reached, loss.to) : reached), from);
+    .reduce((reached, loss) => (loss.from <= reached ? Math.max(reached, loss.to) : reached), period.to);
 
 /**
  * If a period ends with the return of a virtual machine, it lasts until services are back too. Once the next outage has
@@ -83,10 +91,10 @@ function* withAftermath(world: World, services: Services, { from, to }: Period):
   // A large datacenter samples only the end of a long period, so the outage itself is asked for apart from the day after it.
   const soon = Math.min(latest, to + USUAL_AFTERMATH_MS);
   const first = yield* lossesOver(world, services, { from, to: soon });
-  const goesOn = soon < latest && aftermathEnd(own(first), to) >= soon;
+  const goesOn = soon < latest && aftermathEnd(world, own(first), { from, to }) >= soon;
   const rest = goesOn ? yield* lossesOver(world, services, { from: soon, to: latest }) : null;
   const losses = [...own(first), ...(rest ? own(rest) : [])];
-  const end = aftermathEnd(losses, to);
+  const end = aftermathEnd(world, losses, { from, to });
   const isComplete = first.knownFrom <= from && (rest === null || rest.knownFrom <= soon);
   return { ...cutTo(losses, { from, to: end }), isComplete, recoveryMs: end - to };
 }
@@ -103,10 +111,22 @@ function* otherTrouble(world: World, services: Services, from: SimMs): Sliced<Co
   return { ...cutTo(later, last), isComplete: knownFrom === 0 || last.from > knownFrom };
 }
 
+/** Whether something is down that is no part of an incident. Slowness cannot be assigned, so it counts as a part. */
+const isForeign = ({ by, since, isSlow, isAftermath, recovering }: CausedLoss, { from, vms }: Incident) => {
+  if (isSlow) return false;
+  if (since < from) return true;
+  if (by?.startsWith('guestCluster:')) return false;
+  return (isAftermath && !recovering) || !vms.some((vm) => vm === by);
+};
+
 /** The incident that all views tell. Before the first one, other trouble takes its place. */
-const incidentIn = (world: World, services: Services, present: readonly CausedLoss[]): Sliced<Counted> => {
+const incidentIn = (
+  world: World,
+  services: Services,
+  incident: Incident | null,
+  present: readonly CausedLoss[],
+): Sliced<Counted> => {
   const { now } = world;
-  const incident = shownIncident(incidentsIn(world));
   if (incident) return withAftermath(world, services, { from: incident.from, to: incident.to ?? now });
   const oldest = present.reduce((first, { since }) => Math.min(first, since), now);
   return otherTrouble(world, services, Math.max(0, Math.min(oldest, now - LONGEST_AFTERMATH_MS) - 1));
@@ -116,6 +136,7 @@ export function* periodCost(world: World, asked: { from?: SimMs; to?: SimMs }): 
   const { now, datacenter } = world;
   const [money, services] = [moneyIn(world), servicesIn(world)];
   const present = yield* lossesNow(world, services);
+  const incident = asked.from === undefined ? shownIncident(incidentsIn(world)) : null;
   yield;
   const {
     from,
@@ -124,12 +145,14 @@ export function* periodCost(world: World, asked: { from?: SimMs; to?: SimMs }): 
     isComplete,
     recoveryMs = 0,
   } = yield* asked.from === undefined
-    ? incidentIn(world, services, present)
+    ? incidentIn(world, services, incident, present)
     : withAftermath(world, services, { from: Math.min(asked.from, now), to: Math.min(asked.to ?? now, now) });
   yield;
   const perHour = rateAt(present, money, datacenter.startsAt, now);
+  const foreign = incident ? losses.filter((loss) => isForeign(loss, incident)) : [];
   return {
     ...costOf(losses, money, datacenter.startsAt),
+    ...(costOf(foreign, money, datacenter.startsAt).total >= 0.5 && { hasOthers: true }),
     from,
     to,
     recoveryMs,

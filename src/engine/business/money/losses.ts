@@ -17,6 +17,7 @@ export type CausedLoss = Loss & {
   since: SimMs;
   isAftermath: boolean;
   recovering?: boolean;
+  isSlow?: boolean;
 };
 
 /** The listed outages of virtual machines, and those in progress. */
@@ -47,8 +48,10 @@ export const ofServices = (
   return costly.map((stretch) => {
     const { service, from, to, cause, recovering } = stretch;
     const by = 'member' in cause ? cause.member : null;
-    const isAftermath = recovering || cause.kind !== 'down' || !cause.member.startsWith('vm:');
-    return { ...stakeOf(stretch), name: service, from, to, by, since: cause.since, isAftermath, recovering };
+    const isAftermath =
+      recovering || cause.kind !== 'down' || !!cause.role || !cause.member.startsWith('vm:');
+    const how = { isAftermath, recovering, isSlow: cause.kind === 'slow' };
+    return { ...stakeOf(stretch), name: service, from, to, by, since: cause.since, ...how };
   });
 };
 

@@ -56,6 +56,7 @@ function* statuses(world: World): Sliced<ServiceQueries['services']['answer']> {
   const items = yield* mapInSlices(services, (service): ServiceStatus => {
     const { from: _, until: __, ...settings } = service;
     const own = stretches.filter((it) => it.service === service.name);
+    const degraded = own.filter((it) => !isUnavailable(it));
     return {
       ...settings,
       ...stateOf(world, service, own, evidence),
@@ -65,9 +66,10 @@ function* statuses(world: World): Sliced<ServiceQueries['services']['answer']> {
       sessions: sessionsAt(service, datacenter.startsAt, now),
       down: service.machines.filter((id) => evidence.downsOf(id, service).some(({ to }) => to > now)),
       unavailableMs: lengthOf(world, own.filter(isUnavailable)),
+      degradedMs: lengthOf(world, degraded),
       partialMs: lengthOf(
         world,
-        own.filter((it) => !isUnavailable(it) && it.lost > 0),
+        degraded.filter(({ lost }) => lost > 0),
       ),
       cost: costs.get(service.name) ?? 0,
       isComplete: knownFrom === 0,

@@ -81,12 +81,15 @@ const noticeOf = (
   const isPart =
     noticed.cause.kind === 'slow' ? told.length > 1 : told.some(({ lost }) => lost < noticed.lost);
   const effect = effectText(service, noticed, now, isPart);
-  if (!isPause(service, noticed, now) && isUnlikePart(world, service, noticed))
-    return { notice: PART_MISSING, sessionsLost };
+  const isBrief = isPause(service, noticed, now);
+  if (!isBrief && isUnlikePart(world, service, noticed)) return { notice: PART_MISSING, sessionsLost };
+  const last = told.at(-1)!;
+  // Beside "degraded so far", the effect would read as that of the present.
+  const hasEased = !isBrief && isUnavailable(noticed) && last.to > now && !isUnavailable(last);
   return {
     notice: sentences(
-      effect,
-      responding.length > 0 && respondingText(responding, service.role!),
+      hasEased ? `While it was unavailable: ${effect}` : effect,
+      responding.length > 0 && respondingText(responding, service.role!, last.to <= now),
       sessionsLost > 0 && sessionsText(sessionsLost, sessions),
     ),
     sessionsLost,

@@ -111,11 +111,11 @@ function* otherTrouble(world: World, services: Services, from: SimMs): Sliced<Co
   return { ...cutTo(later, last), isComplete: knownFrom === 0 || last.from > knownFrom };
 }
 
-/** Whether something is down that is no part of an incident. Slowness cannot be assigned, so it counts as a part. */
+/** Whether something is down that is no part of an incident. Slowness, guest clusters and servers that fail with it count as parts. */
 const isForeign = ({ by, since, isSlow, isAftermath, recovering }: CausedLoss, { from, vms }: Incident) => {
   if (isSlow) return false;
   if (since < from) return true;
-  if (by?.startsWith('guestCluster:')) return false;
+  if (by?.startsWith('guestCluster:') || (by?.startsWith('server:') && since === from)) return false;
   return (isAftermath && !recovering) || !vms.some((vm) => vm === by);
 };
 

@@ -22,9 +22,11 @@ export function EventShape({ fact }: { fact: Fact }) {
   return status === 'ok' ? <span /> : <StatusShape status={status} title={text} />;
 }
 
+type EventLinkProps = { fact: Fact; goTo?: ViewProps['goTo']; textOf?: typeof factSentence };
+
 /** The sentence of an event, which leads to the object that it is about. */
-export function EventLink({ fact, goTo }: { fact: Fact; goTo?: ViewProps['goTo'] }) {
-  const text = factSentence(fact, useNameOf());
+export function EventLink({ fact, goTo, textOf = factSentence }: EventLinkProps) {
+  const text = textOf(fact, useNameOf());
   const target = targetOf(fact, useStore().getState().tables);
   if (!goTo || !target) return <span className="event-link">{text}</span>;
   return (

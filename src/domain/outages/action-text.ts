@@ -13,7 +13,6 @@ const NOUNS = [
   ['quickMigrate', 'quick migration'],
   ['liveMigrate', 'live migration'],
   ['shutDownVm', 'shutdown'],
-  ['saveVm', 'saving'],
   ['backUpVm', 'backup'],
   ['failOverSite', 'failover'],
 ] as const;

@@ -106,6 +106,18 @@ export const plannedCause = (chain: readonly Fact[], nameOf: NameOf): CauseText 
   return { clause, inSentence, sentence: capitalized(inSentence), sequel: '' };
 };
 
+/** Its storage was gone already, so the loss of another node changed only when the virtual machine was paused. */
+const isIncidental = (chain: readonly Fact[], circumstances: readonly Fact[]): boolean => {
+  const [root, last] = [chain[0], chain.at(-1)!];
+  return (
+    last.kind === 'vmPausedWithoutStorage' &&
+    ['nodePowerLoss', 'blueScreen', 'clusterServiceKill'].includes(faultOf(root) ?? '') &&
+    root.ids.host !== last.ids.host &&
+    ![...chain, ...circumstances].some(({ kind }) => kind === 'quorumLost' || kind === 'clusterDown') &&
+    circumstances.some((it) => it.id < root.id && ['arrayDown', 'lunLost'].includes(faultOf(it) ?? ''))
+  );
+};
+
 /** Returns undefined if no event of the chain is known any more. */
 export const outageCause = (
   chain: readonly Fact[],
@@ -132,7 +144,8 @@ export const outageCause = (
   const earlier = setbacks.filter(({ id }) => id < root.id);
   const later = setbacks.slice(earlier.length).map((fact) => causeOrAction([fact], nameOf));
   const afterward = later.length > 0 ? `Later, ${clauses(clausesOf(later))}.` : '';
-  const causes = [chain, ...[...faults, ...earlier].map((fact) => [fact]), ...actions]
+  const first = isIncidental(chain, circumstances) ? [] : [chain];
+  const causes = [...first, ...[...faults, ...earlier].map((fact) => [fact]), ...actions]
     .map((facts) => causeOrAction(facts, nameOf))
     .sort((a, b) => a.id - b.id);
   const clause = clauses(clausesOf(causes));

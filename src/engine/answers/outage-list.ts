@@ -145,6 +145,7 @@ export const why = (world: World, { vm: id, from }: QueryArgs<'why'>): Why | nul
     ...(setbacks.length > 0 && { setbacks }),
     ...(origin.length > 0 && { origin }),
   };
-  const events = { causes, planned: planned ? causes : origin, back, repairs, own, during };
+  const named = [...causes, ...circumstances, ...setbacks];
+  const events = { causes, named, planned: planned ? causes : origin, back, repairs, own, during };
   return { vm: id, outage: explained, causes, recovery, ...relevanceOf(world, id, events), truncated };
 };

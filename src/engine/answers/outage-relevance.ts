@@ -4,6 +4,7 @@
  */
 import { FACTS, type Fact, type FactName } from '../../domain/facts.ts';
 import type { FactId, VmId } from '../../domain/ids.ts';
+import { faultOf } from '../../domain/outages/outage-cause.ts';
 import { chainOf, factsSince } from '../kernel/history.ts';
 import type { World } from '../kernel/world.ts';
 
@@ -46,23 +47,44 @@ const isOfOtherLun = ({ vms, clusters, resources }: World, vm: VmId, { kind, ids
   !vms[vm].luns.includes(lun) &&
   !Object.values(clusters).some(({ witness }) => witness !== null && resources[witness].lun === lun);
 
-type Events = Record<'causes' | 'planned' | 'back' | 'repairs' | 'own' | 'during', readonly Fact[]>;
+const repairsFault = (repair: Fact, fault: Fact): boolean =>
+  repair.id > fault.id &&
+  repair.data?.kind === faultOf(fault) &&
+  repair.data?.subject === fault.data?.subject;
 
-/** `planned` is the chain with which planned downtime began. That of a failure is never shortened. */
+/** What takes a volume of a pool offline. The virtual machines on it learn only that they cannot reach it. */
+const POOL_LOSSES: ReadonlySet<FactName> = new Set([
+  'poolQuorumLost',
+  'poolVolumeDetached',
+  'poolVolumeLost',
+]);
+
+type Events = Record<'causes' | 'named' | 'planned' | 'back' | 'repairs' | 'own' | 'during', readonly Fact[]>;
+
+/**
+ * `planned` is the chain with which planned downtime began. That of a failure is never shortened. `named` holds the
+ * faults that the cause names.
+ */
 export const relevanceOf = (
   world: World,
   vm: VmId,
-  { causes, planned, back, repairs, own, during }: Events,
+  { causes, named, planned, back, repairs, own, during }: Events,
 ): { related: Fact[]; unrelated: FactId[] } => {
   if (!Object.hasOwn(world.vms, vm)) return { related: [], unrelated: [] };
-  const { group } = world.vms[vm];
+  const { group, luns } = world.vms[vm];
   const passed = ofOthers(world, vm, back);
   const kinds = new Set(passed.map(({ kind }) => kind));
   const host = own.findLast(({ ids }) => ids.host)?.ids.host;
-  const kept = back.filter(({ kind }) => kind === 'quorumKept');
+  const elsewhere = keptElsewhere(world, causes);
+  const kept = [...causes, ...elsewhere, ...back].filter(({ kind }) => kind === 'quorumKept');
   const failedMove = own.find(({ kind }) => kind === 'migrationFailed');
-  const isRelated = ({ id, kind, ids }: Fact): boolean => {
+  const isRelated = (fact: Fact): boolean => {
+    const { id, kind, ids } = fact;
     if (BOOTS.has(kind)) return ids.host === host;
+    if (kind === 'faultHealed') return named.some((it) => repairsFault(fact, it));
+    if (kind === 'groupTakenOver') return ids.group === group;
+    if (POOL_LOSSES.has(kind))
+      return luns.some((lun) => (ids.lun ? ids.lun === lun : ids.array === world.luns[lun].array));
     if (kind === 'nodePaused') return failedMove !== undefined && id < failedMove.id;
     // The votes with which quorum was kept leave out a witness whose owner was lost.
     if (kind === 'witnessClaimed' || kind === 'witnessReady')
@@ -71,7 +93,7 @@ export const relevanceOf = (
   };
   const idle = repairs.filter((fact) => isOfOtherLun(world, vm, fact) && !back.includes(fact));
   return {
-    related: [...keptElsewhere(world, causes), ...during.filter(isRelated)],
+    related: [...elsewhere, ...during.filter(isRelated)],
     unrelated: [...ofOthers(world, vm, planned), ...passed, ...idle].map(({ id }) => id),
   };
 };

@@ -8,6 +8,7 @@ import type { SimMs } from '../../domain/units.ts';
 import { allFacts, chainOf } from '../kernel/history.ts';
 import type { World } from '../kernel/world.ts';
 import { plannedChain } from './outage-origin.ts';
+import { volumeLosses } from './pool-circumstances.ts';
 
 /** Each of these would have begun an outage. */
 const BLOWS: ReadonlySet<FactName> = new Set([
@@ -24,6 +25,25 @@ const BLOWS: ReadonlySet<FactName> = new Set([
 
 /** The same, as the result of an action. */
 const STOPS: ReadonlySet<FactName> = new Set(['vmSaving', 'vmShuttingDown', 'vmTurnedOff', 'vmPaused']);
+
+/** After these, a group has failed or is at rest, until one of `STARTS`. It loses nothing with its node then. */
+const RESTS: ReadonlySet<FactName> = new Set([
+  'resourceFailed',
+  'groupFailed',
+  'groupStranded',
+  'groupStaysOffline',
+  'groupNotStarted',
+  'groupOffline',
+]);
+
+const STARTS: ReadonlySet<FactName> = new Set([
+  'groupTakenOver',
+  'groupGoingOnline',
+  'groupFailingOver',
+  'groupOnline',
+  'resourceRestarting',
+  'resourceRetried',
+]);
 
 const HARMFUL_ACTIONS: ReadonlySet<unknown> = new Set(
   (
@@ -58,17 +78,18 @@ export const takesGround = (world: World, fact: Fact, vm: VmId, at: SimMs): bool
   return faultOf(fact) === 'sitePowerLoss' || own.some((id) => luns[id].array === fact.ids.array);
 };
 
-const readHistory = ({ history }: World) => {
-  const facts = allFacts(history);
+const readHistory = (world: World) => {
+  const facts = allFacts(world.history);
   return {
     blows: Map.groupBy(
       facts.filter(({ kind }) => BLOWS.has(kind) || STOPS.has(kind)),
       ({ ids }) => ids.vm,
     ),
-    takeovers: Map.groupBy(
-      facts.filter(({ kind }) => kind === 'groupTakenOver'),
+    ofGroups: Map.groupBy(
+      facts.filter(({ kind }) => STARTS.has(kind) || RESTS.has(kind)),
       ({ ids }) => ids.group,
     ),
+    volumes: volumeLosses(world, facts),
     members: facts.filter(({ kind }) =>
       ['nodeRemoved', 'serviceLeft', 'nodeJoined', 'clusterFormed'].includes(kind),
     ),
@@ -98,7 +119,7 @@ export const setbacksIn = (world: World) => {
   ): Fact[] => {
     if (planned) return [];
     const named = [...chain, ...circumstances];
-    const { blows, losses, takeovers, members } = (known ??= readHistory(world));
+    const { blows, losses, ofGroups, members, volumes } = (known ??= readHistory(world));
     const isDuring = ({ id }: Fact) => because < id && id < (endedBy ?? Infinity);
     const rootOf = ({ id }: Fact) => chainOf(world.history, id)[0];
     const own = (blows.get(vm) ?? []).filter(isDuring);
@@ -108,18 +129,35 @@ export const setbacksIn = (world: World) => {
       (fact) => stops.includes(fact) || FAULTS_OF_VOTES[faultOf(fact)!] === 'node',
     );
     const group = world.vms[vm]?.group;
+    const ofGroup = (group && ofGroups.get(group)) ?? [];
+    const wasAtRest = (root: Fact) => {
+      const last = ofGroup.findLast(({ id }) => id < root.id);
+      return last !== undefined && isDuring(last) && RESTS.has(last.kind);
+    };
+    // One that had no network already loses nothing when an action moves it to another host without one.
+    const hadNoLink = chain.some(({ id, kind }) => id === because && kind === 'vmWithoutLink');
+    const isAsBefore = (fact: Fact) => hadNoLink && fact.kind === 'vmWithoutLink' && !faultOf(rootOf(fact));
     const faults = [
-      ...own.filter(({ kind }) => BLOWS.has(kind)).map(rootOf),
+      ...own.filter((fact) => BLOWS.has(fact.kind) && !isAsBefore(fact)).map(rootOf),
       ...own
         .filter(({ kind }) => STOPS.has(kind))
         .map(({ id }) => plannedChain(world, id)[0])
         .filter(isHarmfulAction),
       // It was not running yet on the node that had taken it over, so it has no event of its own.
-      ...((group && takeovers.get(group)) ?? []).filter(isDuring).flatMap((takeover) => {
-        const root = rootOf(takeover);
-        return isDuring(root) && takeover.data?.from === ` from ${root.data?.subject}` ? root : [];
-      }),
-      ...stops.map(rootOf).filter(isDuring),
+      ...ofGroup
+        .filter((fact) => fact.kind === 'groupTakenOver' && isDuring(fact))
+        .flatMap((takeover) => {
+          const root = rootOf(takeover);
+          const wasOwner = takeover.data?.from === ` from ${root.data?.subject}`;
+          return isDuring(root) && wasOwner && !wasAtRest(root) ? root : [];
+        }),
+      ...circumstances
+        .filter(({ kind }) => kind === 'quorumLost' || kind === 'clusterDown')
+        .map(rootOf)
+        .filter(isDuring),
+      ...volumes
+        .filter(({ loss }) => isDuring(loss) && lunsAt(world, vm, loss.at).includes(loss.ids.lun!))
+        .flatMap(({ roots }) => roots.filter(isDuring)),
       ...stops
         .flatMap((lost) => behindMissingNodes(world, members, lost))
         .filter((root) => isOfNodes || isDuring(root)),

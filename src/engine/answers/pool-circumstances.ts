@@ -40,6 +40,27 @@ const originOf = ({ history }: World, { id }: Fact): Fact[] => {
     : [];
 };
 
+const beginningsOf = (facts: readonly Fact[], { id, data }: Fact): Fact[] =>
+  String(data?.lacks ?? '')
+    .split(',')
+    .map((pair) => pair.split(' '))
+    .flatMap(
+      ([host, how]) =>
+        facts.findLast((it) => it.id < id && it.ids.host === host && BEGINNINGS[how]?.includes(it.kind)) ??
+        [],
+    );
+
+/** Returns each event with which a volume went offline, and the first events of what had taken its copies. */
+export const volumeLosses = (world: World, all: readonly Fact[]): { loss: Fact; roots: Fact[] }[] => {
+  const facts = all.filter(({ kind }) => KINDS.has(kind));
+  return facts
+    .filter(({ kind }) => kind === 'poolVolumeDetached' || kind === 'poolVolumeLost')
+    .map((loss) => ({
+      loss,
+      roots: beginningsOf(facts, loss).flatMap((fact) => originOf(world, fact).slice(0, 1)),
+    }));
+};
+
 /** Returns a function that finds these events for an outage, without those of `root`, the beginning of its own chain. */
 export const poolCircumstancesIn = (world: World) => {
   let known: Fact[] | undefined;
@@ -49,16 +70,6 @@ export const poolCircumstancesIn = (world: World) => {
       : [];
     if (luns.length === 0 || OF_ALL_SERVERS.has(faultOf(root))) return [];
     const facts = (known ??= allFacts(world.history).filter(({ kind }) => KINDS.has(kind)));
-    const beginningsOf = ({ id, data }: Fact): Fact[] =>
-      String(data?.lacks ?? '')
-        .split(',')
-        .map((pair) => pair.split(' '))
-        .flatMap(
-          ([host, how]) =>
-            facts.findLast(
-              (it) => it.id < id && it.ids.host === host && BEGINNINGS[how]?.includes(it.kind),
-            ) ?? [],
-        );
     // A virtual machine on the last server that was lost is down before its volume is.
     const isResult = ({ id, at }: Fact) =>
       at < (to ?? Infinity) && chainOf(world.history, id)[0].id === root.id;
@@ -68,7 +79,7 @@ export const poolCircumstancesIn = (world: World) => {
       return before?.data ? before : (own.find((it) => it.id > because && it.data && isResult(it)) ?? []);
     });
     return states
-      .flatMap(beginningsOf)
+      .flatMap((state) => beginningsOf(facts, state))
       .map((fact) => originOf(world, fact))
       .flatMap((origin) => (origin[0]?.id === root.id ? [] : origin));
   };

@@ -7,6 +7,7 @@ import { WHY_HEALTHY_NODES_STOP } from '../../store/cluster-word.ts';
 import { formatDuration } from '../../format/format.ts';
 import { LinkButton } from '../../ui/link-button.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
+import { rowText } from './row-text.ts';
 
 type CauseChainProps = {
   title: string;
@@ -37,7 +38,7 @@ export function CauseChain({ title, facts, after, goTo }: CauseChainProps) {
               </time>
               <EventShape fact={fact} />
               <div>
-                <EventLink fact={fact} goTo={goTo} />
+                <EventLink fact={fact} goTo={goTo} textOf={rowText} />
                 {events && <span className="ui-quiet"> (event {events})</span>}
                 {fact.kind === 'quorumLost' && <p className="ui-muted">{WHY_HEALTHY_NODES_STOP}</p>}
               </div>

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import type { Fault } from '../../domain/faults.ts';
-import { factSentence } from '../../domain/outages/fact-text.ts';
 import { MINUTE, SECOND } from '../../domain/units.ts';
 import { answer } from '../../engine/answers/queries.ts';
 import { nameIn } from '../../engine/checks/names.ts';
 import { accepted, hostNamed, vmNamed } from '../../engine/testing/run.ts';
 import { openDatacenter } from '../../explain/testing/datacenter.ts';
+import { rowText } from './row-text.ts';
 import { whyStory } from './why-story.ts';
 
 type OfHost = 'nodePowerLoss' | 'partition' | 'blueScreen';
@@ -37,7 +37,7 @@ const opened = (name: Parameters<typeof openDatacenter>[0]) => {
       const why = answer(engine, 'why', { vm: vmNamed(engine, vm) })!;
       const { down, next } = whyStory({ ...why, outage: why.outage! });
       const [before, then] = [down, next].map((facts) =>
-        facts.map((fact) => factSentence(fact, nameIn(engine.world))).join('\n'),
+        facts.map((fact) => rowText(fact, nameIn(engine.world))).join('\n'),
       );
       return { down: before, next: then };
     },
@@ -112,7 +112,9 @@ it('given a machine that is saved while it boots, then its cause names that', ()
   hit('nodePowerLoss', 'HVNODE03', 100 * SECOND);
   accepted(engine, 'saveVm', { vm: vmNamed(engine, 'VM-SP01') });
   after(MINUTE);
-  expect(causes('VM-SP01')).toEqual(['HVNODE03 lost power. Later, the saving of VM-SP01 began.']);
+  expect(causes('VM-SP01')).toEqual([
+    'HVNODE03 lost power. Later, the action "Save virtual machine state: VM-SP01" was requested.',
+  ]);
 });
 
 it('given a failover to a node that is lost before the machine starts, then its cause names both', () => {
@@ -120,4 +122,79 @@ it('given a failover to a node that is lost before the machine starts, then its 
   hit('blueScreen', 'HVNODE02', 10 * SECOND);
   hit('nodePowerLoss', 'HVNODE01', 5 * MINUTE);
   expect(causes('VM-TS03')).toEqual(['HVNODE02 crashed with a stop error. Later, HVNODE01 lost power.']);
+});
+
+it('given an array that is repaired long before the next attempt, then the story has the repair', () => {
+  const { fault, repair, story } = opened('four-in-two-sites');
+  fault({ kind: 'arrayDown', array: 'array:1' }, 20 * MINUTE);
+  repair(60 * MINUTE);
+  expect(story('VM-EX01').next).toMatch(/no other node to try.*"Array down" ended on FLASH-A.*online again/s);
+});
+
+it('given a cut-off owner of the witness, then the story has the vote that the others gain afterward', () => {
+  const { hit, repair, story } = opened('hyperconverged');
+  hit('nodePowerLoss', 'HVNODE01', 100 * SECOND);
+  repair(7 * MINUTE);
+  hit('partition', 'HVNODE02', 100 * SECOND);
+  const { down, next } = story('VM-DC01');
+  expect(`${down}\n${next}`).toMatch(/kept quorum: 3 of 5 votes.*witness came online/s);
+});
+
+it('given a pool that loses quorum while a machine is down, then its cause and story have that', () => {
+  const { hit, act, causes, story } = opened('hyperconverged');
+  hit('nodePowerLoss', 'HVNODE02', 45 * SECOND);
+  act('evictNode', 'HVNODE04', 100 * SECOND);
+  hit('blueScreen', 'HVNODE03', 20 * MINUTE);
+  expect(causes('VM-WEB02')).toEqual([
+    'HVNODE02 lost power. Later, the eviction of HVNODE04 began, and HVNODE03 crashed with a stop error.',
+  ]);
+  const { next } = story('VM-WEB02');
+  expect(next).toMatch(/Pool1 lost its quorum.*HVNODE01 took over VM-WEB02.*Pool1 regained its quorum/s);
+  expect(next).not.toContain('Volume Volume');
+});
+
+it('given an array that is down, when a node is lost, then that is a cause only for its own machines', () => {
+  const { fault, hit, causes } = opened('three-nodes');
+  fault({ kind: 'arrayDown', array: 'array:1' }, 10 * SECOND);
+  hit('nodePowerLoss', 'HVNODE03', 100 * SECOND);
+  for (const vm of ['VM-DC01', 'VM-DC02']) expect(causes(vm)).toEqual(['FLASH01 went down']);
+  expect(causes('VM-SQL01')).toEqual(['FLASH01 went down, and HVNODE03 lost power']);
+});
+
+it('given machines that have failed without their array, when their node crashes, then that is no cause', () => {
+  const { fault, hit, causes } = opened('three-nodes');
+  fault({ kind: 'arrayDown', array: 'array:1' }, 47 * MINUTE);
+  hit('blueScreen', 'HVNODE02', 10 * MINUTE);
+  for (const vm of ['VM-DC01', 'VM-DC02', 'VM-SQL01']) expect(causes(vm)).toEqual(['FLASH01 went down']);
+});
+
+it('given machines without a network, when a shutdown moves them, then that is no cause', () => {
+  const { engine, fault, act, causes } = opened('three-nodes');
+  const network = Object.values(engine.world.networks).find(({ name }) => name === 'VM traffic')!.id;
+  fault({ kind: 'networkDown', network }, MINUTE);
+  act('shutDownHost', 'HVNODE02', 7 * MINUTE);
+  expect(causes('VM-DC02')).toEqual(['The VM traffic network went down']);
+});
+
+it('given a lost site, when the loss of the other one stops the cluster, then the cause names both', () => {
+  const { fault, causes } = opened('two-sites');
+  fault({ kind: 'siteLoss', site: 'site:1' }, 45 * SECOND);
+  fault({ kind: 'siteLoss', site: 'site:2' }, MINUTE);
+  expect(causes('VM-EX01')[0]).toMatch(/Site A.*Site B/);
+});
+
+it('given a power cut, then no node takes a machine over from itself', () => {
+  const { fault, repair, story } = opened('three-nodes');
+  fault({ kind: 'sitePowerLoss' }, MINUTE);
+  repair(20 * MINUTE);
+  const { down, next } = story('VM-EX01');
+  expect(down).toContain('A fault was injected: Site power loss');
+  expect(next).toContain('VM-EX01 is coming online on HVNODE01');
+  expect(next).not.toMatch(/took over|on the datacenter/);
+});
+
+it('given a hung guest that the cluster turns off, then the hang does not seem to end by itself', () => {
+  const { engine, fault, story } = opened('r2-shared-volumes');
+  fault({ kind: 'guestHang', vm: vmNamed(engine, 'R2-SQL01') }, 7 * MINUTE);
+  expect(story('R2-SQL01').next).toMatch(/turning the virtual machine off\nR2-SQL01 failed/);
 });

@@ -18,6 +18,14 @@ const isRepeated = ({ kind, ids }: Fact, before?: Fact): boolean =>
   before.ids.group === ids.group &&
   before.ids.node === ids.node;
 
+/** A node that starts its own group again takes it from nobody, and the next row names the node. */
+const staysWithOwner = ({ kind, data }: Fact): boolean =>
+  kind === 'groupTakenOver' && String(data?.from).startsWith(',');
+
+/** A hang ends when the guest is turned off, which would read as its recovery. */
+const endsByItself = ({ kind, cause }: Fact, rows: readonly Fact[]): boolean =>
+  kind === 'faultHealed' && rows.some((it) => it.id === cause && it.kind === 'guestSilent');
+
 export const whyStory = ({ outage, causes, recovery, related = [], unrelated = [] }: Told) => {
   const { from, because, circumstances, setbacks = [], origin = [] } = outage;
   // The way back can begin with an older event, such as the stop of a service that restarts.
@@ -28,7 +36,10 @@ export const whyStory = ({ outage, causes, recovery, related = [], unrelated = [
   const rows = [...new Map(all.map((fact) => [fact.id, fact])).values()]
     .filter(({ id }) => !unrelated.includes(id))
     .sort((a, b) => a.id - b.id)
-    .filter((fact, i, sorted) => !isRepeated(fact, sorted[i - 1]));
+    .filter(
+      (fact, i, sorted) =>
+        !isRepeated(fact, sorted[i - 1]) && !staysWithOwner(fact) && !endsByItself(fact, sorted),
+    );
   // The way back can also begin in the instant of the failure, such as with a missed heartbeat.
   const begun = new Set(back.filter(({ at }) => at === causes.at(-1)?.at).map(({ id }) => id));
   const isNext = ({ id }: Fact) => id > because || begun.has(id);

@@ -1,21 +1,28 @@
 /** The sentence of a row in Why?. It is that of the event, unless that one misleads in the story of one virtual machine. */
 import type { Fact } from '../../domain/facts.ts';
 import { factSentence, type NameOf } from '../../domain/outages/fact-text.ts';
+import { lunOfVolume } from '../../domain/storage/lun-sharing.ts';
+
+const MIGRATIONS: Partial<Record<Fact['kind'], string>> = {
+  migrationCompleted: 'Quick migration',
+  liveMigrationCompleted: 'Live migration',
+  vmotionCompleted: 'VMotion',
+};
 
 export const rowText = (fact: Fact, nameOf: NameOf): string => {
-  // The group of a shared volume is named "Volume" and the name of its LUN.
-  const text = factSentence(fact, (id) => nameOf(id).replace(/^Volume (?=Volume)/, ''));
-  switch (fact.kind) {
-    case 'faultInjected':
-    case 'faultHealed':
-      return text.replace(' on the datacenter', '');
-    case 'arbitrationWon':
-      return `The arbitrating node won the ${fact.data?.witness ?? 'witness'} and its vote`;
-    // Other nodes can be Up: they were tried already, or may not run it.
-    case 'groupFailed':
-      return text.replace('no other node is available', 'the cluster has no other node to try');
-    // The rows show the time between them by the clock, which can differ by a second.
-    default:
-      return text.replace(/ completed after [\d.]+ s$/, ' completed');
-  }
+  const { kind, ids, data } = fact;
+  // Without its length: the rows show the time between them by the clock, which can differ by a second.
+  if (MIGRATIONS[kind]) return `${MIGRATIONS[kind]} of ${nameOf(ids.vm!)} to ${nameOf(ids.host!)} completed`;
+  if (kind === 'arbitrationWon')
+    return `The arbitrating node won the ${data?.witness ?? 'witness'} and its vote`;
+  if (data?.kind === 'sitePowerLoss' && kind === 'faultInjected')
+    return `A fault was injected: ${data.fault}`;
+  if (data?.kind === 'sitePowerLoss' && kind === 'faultHealed') return `The fault "${data.fault}" ended`;
+  // Other nodes can be Up: they were tried already, or may not run it.
+  const told =
+    kind === 'groupFailed' && data?.reason === 'no other node is available'
+      ? { ...fact, data: { ...data, reason: 'the cluster has no other node to try' } }
+      : fact;
+  // The group of a shared volume goes by the name of its LUN, as in the rows around it.
+  return factSentence(told, (id) => (id === ids.group ? lunOfVolume(nameOf(id)) : null) ?? nameOf(id));
 };

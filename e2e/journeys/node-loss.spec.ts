@@ -84,9 +84,8 @@ test('given four nodes and a witness, when they are killed one by one, then VMs 
     await expect(plan).toContainText('will be back');
     await lab.advance(minutes * 60_000);
     await expect(lab.available).toContainText(/16\s*of\s16/);
-    await expect(plan).toContainText(
-      'No virtual machine is waiting for a repair. Protection will be restored',
-    );
+    await expect(plan).toContainText('Protection will be restored');
+    await expect(plan).not.toContainText('will be back');
   });
 
   await test.step('the dialog and the remedy restore power', async () => {

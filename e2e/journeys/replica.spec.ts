@@ -61,7 +61,7 @@ test('given a replicated virtual machine, when its site is lost, then it fails o
     await lab.advance(2 * MINUTE);
     await lab.show('Overview');
     const plan = page.getByRole('region', { name: 'Recovery plan' });
-    await expect(plan).toContainText(/A failover to Hyper-V Replica .* of\swork/);
+    await expect(plan).toContainText(/A failover to the replicas? .* of\swork/);
     const failOver = async () => {
       await plan.getByRole('button', { name: 'Fail over to the replicas' }).click();
       await expect(page.getByRole('button', { name: /^A\d, .*Former primar/ })).toHaveCount(3);

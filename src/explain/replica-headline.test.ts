@@ -96,7 +96,7 @@ it('given a drain that only migrates live, when a host of the other cluster is l
   after(1);
   const { back, outlook } = answer(engine, 'recoveryPlan', {});
   expect(back).not.toHaveLength(0);
-  expect(outlook).toMatch(/^No virtual machine is waiting for a repair/);
+  expect(outlook).not.toMatch(/interrupted|will be back/);
 });
 
 it.each(['site:1', 'site:2'] as const)(

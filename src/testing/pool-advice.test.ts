@@ -40,7 +40,7 @@ it('given a repair of an hour, then the plan waits for it', () => {
 it('given a pool without quorum and a long repair, then the plan does not deny what it mends', () => {
   const { plan } = after(drive(1), power(2), power(3));
   expect(plan.lost).toEqual([]);
-  expect(plan.outlook).not.toContain('will end with');
+  expect(plan.outlook).not.toContain('will remain:');
 });
 
 it('given a server that stays off, then the plan still waits for the stale data of another', () => {

@@ -285,7 +285,7 @@ const leftAloneText = (plan: WholePlan, words: Words): string => {
     isTold &&
       `The plan does not repair the other ${leftAlone.length === 1 ? 'fault' : `${leftAlone.length} faults`}.`,
     keptDown.length > 0 &&
-      `The plan has no step for ${machinesText(keptDown, words)}, which ${verbsFor(keptDown.length, { isPast: true }).is} stopped on purpose.`,
+      `The plan has no step for ${machinesText(keptDown, words)}, which ${verbsFor(keptDown.length, { isPast: true }).is} taken down on purpose.`,
   );
 };
 
@@ -311,18 +311,20 @@ const MOST_LEFT = 2;
 
 /** At the end of the plan, these can be at another stage, or on another node, than now. */
 const PASSING: Partial<Record<Warning['kind'], string>> = {
-  updating: 'will be getting its updates',
   restarting: 'will be restarting',
   shuttingDown: 'will be shutting down',
 };
 
 const leftText = (lead: string, left: readonly Warning[], words: Words): string => {
-  const told = left
-    .map((warning) => ({ ...warningLine(warning, words), later: PASSING[warning.kind] }))
+  const all = left
+    .map((warning) => ({ ...warningLine(warning, words), kind: warning.kind }))
     .toSorted(worstFirst)
-    .slice(0, MOST_LEFT)
-    .map(({ name, text, gist = text, later = gist }) => `${name} ${later}`);
-  const more = left.length - told.length;
+    .map(({ kind, name, text, gist = text }) =>
+      kind === 'updating' ? 'the updates continue' : `${name} ${PASSING[kind] ?? gist}`,
+    );
+  const distinct = [...new Set(all)];
+  const told = distinct.slice(0, MOST_LEFT);
+  const more = distinct.length - told.length;
   if (more > 0) told.push(`${more} more`);
   return left.length === 0 ? '' : `${lead}: ${clauses(told)}.`;
 };
@@ -343,7 +345,8 @@ const chosenAmong = (intended: readonly Warning[], steps: readonly AnyStep[]): r
   return own.length > 0 ? own : chosen;
 };
 
-const protectionText = ({ at, backAt, steps, leftAlone, protection }: WholePlan, words: Words): string => {
+const protectionText = (plan: WholePlan, words: Words): string => {
+  const { at, backAt, steps, awaited, leftAlone, protection } = plan;
   const { mended, mendedAt, left, disturbed, isNearThreshold, endsWithReplicas } = protection;
   const hasSteps = steps.length + protection.steps.length > 0;
   const { true: intended = [], false: stuck = [] } = Object.groupBy(
@@ -354,10 +357,14 @@ const protectionText = ({ at, backAt, steps, leftAlone, protection }: WholePlan,
   const lasting = stuck.filter((it) => !witnesses.includes(it));
   const restores =
     mended.some(({ isIntended }) => !isIntended) || (protection.steps.length > 0 && stuck.length === 0);
+  const endsAll = restores && left.length + leftAlone.length === 0;
   return sentences(
-    restores &&
-      left.length + leftAlone.length === 0 &&
+    protection.waits && 'The later steps wait so as not to disturb the recovery.',
+    endsAll && isNearThreshold && 'Afterward, at least one role will be at or near its failover threshold.',
+    endsAll &&
       !isNearThreshold &&
+      // Nothing is protected before it is back.
+      (mendedAt > at || awaited.length === 0) &&
       `Protection will be restored${hasSteps ? '' : ' automatically'} ${mendedAt === at ? 'at once' : `within ${aboutText(Math.max(mendedAt, backAt) - at)}`}${endsWithReplicas ? ', when the health of all replicas is Normal' : ''}.`,
     disturbed.length > 0 &&
       `Along the way, ${machinesText(disturbed, words)} will be unavailable for a while.`,
@@ -365,12 +372,8 @@ const protectionText = ({ at, backAt, steps, leftAlone, protection }: WholePlan,
       (it) =>
         `Afterward, ${warningLine(it, words).name} will remain offline until you bring it online or the cluster tries it again.`,
     ),
-    leftText(
-      `The plan will end with ${lasting.length === 1 ? 'this problem' : 'these problems'}`,
-      lasting,
-      words,
-    ),
-    hasSteps && leftText('The plan does not change this', chosenAmong(intended, steps), words),
+    leftText(`${lasting.length === 1 ? 'One problem' : 'Some problems'} will remain`, lasting, words),
+    hasSteps && leftText('Unchanged by the plan', chosenAmong(intended, steps), words),
   );
 };
 
@@ -378,7 +381,7 @@ export const siteWayText = (way: SiteWay, at: SimMs, words: Words): string =>
   `A ${way.forced ? 'forced' : 'planned'} site failover to ${words.nameOf(way.to)} ${way.isQuicker ? 'is quicker than the plan' : 'needs no repair'}: it would bring back ${machinesText(way.back, words)} within ${aboutText(way.backAt - at)}, and ${workLostClause(way.workLostMs, 'would be')}.`;
 
 export const replicaWayText = (way: ReplicaWay, at: SimMs, words: Words): string =>
-  `A failover to Hyper-V Replica ${way.isQuicker ? 'is quicker than the plan' : 'needs no repair'}: it would bring back ${machinesText(way.back, words)} within ${aboutText(way.backAt - at)}, and lose ${way.back.length > 1 && way.workLostMs > 0 ? 'up to ' : ''}${workText(way.workLostMs)}.${way.turnOff.length > 0 ? ' It first turns off what is paused, which loses all data in memory.' : ''}`;
+  `A failover to the replica${way.back.length === 1 ? '' : 's'} ${way.isQuicker ? 'is quicker than the plan' : 'needs no repair'}: it would bring back ${machinesText(way.back, words)} within ${aboutText(way.backAt - at)}, and lose ${way.back.length > 1 && way.workLostMs > 0 ? 'up to ' : ''}${workText(way.workLostMs)}.${way.turnOff.length > 0 ? ' It first turns off what is paused, which loses all data in memory.' : ''}`;
 
 export const inTestText = (vms: readonly VmId[], words: Words): string =>
   vms.length === 0
@@ -394,11 +397,12 @@ export const outlookText = (plan: WholePlan, words: Words): string => {
   const staying =
     spared.length > 0 &&
     `The plan keeps ${machinesText(spared, words, plan.back.length > 0)} from going down.`;
+  const isIdle = plan.keptDown.length + plan.steps.length + plan.protection.steps.length === 0;
   const ofMachines =
     sentences(
       enoughText(plan, words),
       ...(plan.awaited.length > 0 ? [back, staying, lost] : [lost, back, staying]),
     ) ||
-    (plan.keptDown.length === 0 && 'No virtual machine is waiting for a repair.');
+    (isIdle && 'No virtual machine is waiting for a repair.');
   return sentences(ofMachines, protectionText(plan, words), leftAloneText(plan, words));
 };

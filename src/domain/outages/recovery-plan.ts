@@ -91,6 +91,8 @@ export type Protection = {
   disturbed: VmId[];
   /** Its steps also bring virtual machines back sooner, or keep them up. */
   quickens: boolean;
+  /** Its steps would get in the way of the recovery, so they wait for its end. */
+  waits: boolean;
 };
 
 export type WholePlan = RecoveryPlan & { protection: Protection };

@@ -47,6 +47,19 @@ const waitingAt = (history: History, orders: readonly ScenarioOrder[], at: SimMs
   return downIn(engine).filter((vm) => down.includes(vm));
 };
 
+/** When each of those that are down at the start has been back once, apart from those that stay down. */
+const firstBackAt = (history: History, orders: readonly ScenarioOrder[], by: SimMs, staying: VmId[]) => {
+  const engine = replayed(history);
+  const rest = [...orders];
+  let awaited = downIn(engine).filter((vm) => !staying.includes(vm));
+  while (awaited.length > 0 && engine.world.now < by) {
+    engine.runUntil(Math.min(by, engine.nextAt() ?? by, rest[0]?.at ?? by));
+    while (rest[0]?.at <= engine.world.now) giveOrder(engine, rest.shift()!);
+    awaited = awaited.filter((vm) => !isServing(engine.world.vms[vm]));
+  }
+  return engine.world.now;
+};
+
 /** The virtual machines that are available after everything was healed, and each was started from time to time. */
 const upAfterHealing = (history: History, leftAlone: readonly VmId[]): VmId[] => {
   const engine = replayed(history);
@@ -93,7 +106,12 @@ export const checkPlan = (history: History): { wrong: string[]; kinds: string[] 
   const unnamed = downIn(history.engine).filter((vm) => ![...plan.back, ...lost, ...leftAlone].includes(vm));
   const needless = orders.filter((order) => {
     const others = orders.filter((other) => other !== order);
-    return counted(carriedOut(history, others, plan.backAt).down).length <= counted(down).length;
+    const without = carriedOut(history, others, plan.backAt).down;
+    return (
+      counted(without).length <= counted(down).length &&
+      firstBackAt(history, others, plan.backAt, [...without, ...leftAlone]) <=
+        firstBackAt(history, orders, plan.backAt, [...down, ...leftAlone]) + MINUTE
+    );
   });
   const promised = Object.keys(world.vms).length - leftAlone.length - counted(down).length;
   const possible = upAfterHealing(history, leftAlone).length;

@@ -288,13 +288,23 @@ const ofPlan = (running: Engine, { diagnosis, plan, orders, warnings }: Told): s
     engine.runUntil(at);
     take();
   }
+  if (plan.outlook.includes('failover threshold')) {
+    const later = fork(engine);
+    const isNear = ({ groups, clusters }: World) =>
+      Object.values(groups).some(({ cluster, failoverTimes, failoverThreshold, failoverPeriodMs }) => {
+        const used = failoverTimes.filter((at) => at + failoverPeriodMs > plan.mendedAt).length;
+        return used > 0 && (failoverThreshold ?? 0) - used < clusters[cluster].nodes.length - 1;
+      });
+    later.runUntil(world.now + 60 * MINUTE);
+    if (!isNear(world) && !isNear(later.world)) wrong.push('no role is near its threshold');
+  }
   const isShort = allFacts(world.history).some(
     ({ kind, ids }) => kind === 'nodeEvicted' && world.hosts[ids.host!]?.node === null,
   );
   if (isShort && plan.outlook.includes('Protection will be restored')) wrong.push('restored without a node');
   if (
     orders.some((it) => it.do === 'healFault' && it.fault === 'witnessDiskFail') &&
-    /will end with .*: the witness disk/.test(plan.outlook) &&
+    /will remain: the witness disk/.test(plan.outlook) &&
     diagnose(world).warnings.some((it) => it.kind === 'witnessFailed' && it.repairs.length === 0)
   )
     wrong.push('replaces a witness that is to stay failed');
@@ -308,14 +318,14 @@ const ofPlan = (running: Engine, { diagnosis, plan, orders, warnings }: Told): s
   // A repair can uncover a choice: a host that has power again stays off, because it was shut down before.
   const areGone = () =>
     diagnose(world).warnings.every((it) => it.isIntended || left.every(({ id }) => id !== idOf(it)));
-  const isChoice = plan.outlook.includes('does not change this') && areGone();
+  const isChoice = plan.outlook.includes('Unchanged by the plan') && areGone();
   // A plan without steps may be silent on what ends without help, as the repairs of a pool do during a long update.
   const endAlone = () => {
     for (const until = world.now + 120 * MINUTE; !areGone() && world.now < until;)
       engine.runUntil(world.now + MINUTE);
     return areGone();
   };
-  if (/will end with.*(stale data|is repairing the data)/.test(plan.outlook)) {
+  if (/will remain:.*(stale data|is repairing the data)/.test(plan.outlook)) {
     const later = fork(engine);
     later.runUntil(world.now + 240 * MINUTE);
     const isRepair = (it: Warning) => it.kind === 'pool' && (it.why === 'stale' || it.why === 'rebuilding');
@@ -326,7 +336,7 @@ const ofPlan = (running: Engine, { diagnosis, plan, orders, warnings }: Told): s
     ...undone.map(({ name }) => `undoes a choice: ${name}`),
     ...(left.length > 0 &&
     !isChoice &&
-    !/will remain|will end with/.test(plan.outlook) &&
+    !plan.outlook.includes('will remain') &&
     !(plan.stages.length === 0 && endAlone())
       ? ['leaves a warning without saying so']
       : []),

@@ -45,12 +45,27 @@ const isOfOutage = ({ claim, on, remedy }: Trouble, outage: Outage | null, state
 const situation = stableValue((state: DatacenterState) => {
   const isSimple = !isStuck(state.diagnosis) && state.planned.length === 0;
   const { isComingBack, hasJob, holdsPlan } = underWayIn(state);
+  const isDown = downIn(state).length > 0;
+  // A witness, a cluster name or a replica may need a step of its own after the repair.
+  const needsMore =
+    !isDown &&
+    !state.veiled &&
+    state.tables.faults.size > 0 &&
+    state.diagnosis.warnings.some((it) =>
+      it.kind === 'replica'
+        ? !it.isIntended
+        : (it.kind === 'witnessFailed' || it.kind === 'nameFailed') && it.repairs.length > 0,
+    );
   return {
     // Only the plan knows whether a repair comes before the failover.
     offersRemedy:
-      isSimple && !hasJob && !state.diagnosis.machines.some(({ blocker }) => blocker.kind === 'unmonitored'),
-    hasSteps: state.planned.length > 0 || (hasPlan(state) && !holdsPlan),
-    isDown: downIn(state).length > 0,
+      isSimple &&
+      !hasJob &&
+      !needsMore &&
+      !state.diagnosis.machines.some(({ blocker }) => blocker.kind === 'unmonitored'),
+    hasSteps: state.planned.length > 0 || ((hasPlan(state) || needsMore) && !holdsPlan),
+    isDown,
+    hasJob,
     waits: isSimple && isComingBack,
     faults: state.tables.faults.size,
     hasHistory: state.incidents.failure !== null || state.tables.jobs.size + state.tables.faults.size > 0,
@@ -62,9 +77,8 @@ export const useNews = () => {
   const troubled = useServiceTroubles(useDatacenter((state) => state))?.troubled ?? [];
   const now = useDerived(situation);
   const remedies = problems.filter(({ remedy }) => remedy !== null);
-  // A plan of one step would only repeat the remedy. A replica may need a step of its own after the repair.
-  const needsMore = !now.isDown && problems.some(({ isOfReplica, remedy }) => isOfReplica && remedy === null);
-  const only = now.offersRemedy && remedies.length === 1 && !needsMore ? remedies[0] : null;
+  // A plan of one step would only repeat the remedy.
+  const only = now.offersRemedy && remedies.length === 1 ? remedies[0] : null;
   const outage = useDerived(currentOutage);
   const isUnrelated = useDatacenter(
     (state) => now.isDown && only !== null && !isOfOutage(only, outage, state),
@@ -86,8 +100,19 @@ export type NewsProps = Pick<ViewProps, 'goTo' | 'onTab'> &
 
 export function News(props: NewsProps) {
   const { goTo, onTab, onFaults, onResume } = props;
-  const { problems, troubled, isWrong, only, showsPlan, isDown, waits, faults, isResult, hasHistory } =
-    useNews();
+  const {
+    problems,
+    troubled,
+    isWrong,
+    only,
+    showsPlan,
+    isDown,
+    waits,
+    hasJob,
+    faults,
+    isResult,
+    hasHistory,
+  } = useNews();
   const lacksVotes = useDatacenter(({ diagnosis }) =>
     diagnosis.clusters.some(
       ({ stop, sides }) => (stop?.lacks === 'votes' || stop?.lacks === 'network') && sides.length > 0,
@@ -121,10 +146,10 @@ export function News(props: NewsProps) {
         <Section title="What to do">
           {waits && (
             <p>
-              {problems.some(({ claim }) => claim?.remedy === 'startVm')
-                ? 'The recovery is under way, but leaves out machines that were stopped on purpose.'
-                : `${showsPlan ? 'The' : 'Nothing yet: the'} recovery is under way.`}
-              {remedy?.remedy?.name === 'healFault' && ' When it is over, repair the cause.'}
+              The {hasJob ? 'site failover' : 'restart'} is under way
+              {problems.some(({ claim }) => claim?.remedy === 'startVm') &&
+                ', but leaves out machines that were taken down on purpose'}
+              .{remedy?.remedy?.name === 'healFault' && ' The cause still needs a repair.'}
             </p>
           )}
           {remedy && (

@@ -119,6 +119,13 @@ describe('before anything happened', () => {
     await waitFor(() => expect(figures().at(-1)).toBe('– not known during updates'));
   });
 
+  it('given a node that is booting, then the number of nodes says that it counts on that node', async () => {
+    const { engine, runUntil } = opened();
+    accepted(engine, 'injectFault', { fault: { kind: 'blueScreen', host: hostNamed(engine, 'NODE2') } });
+    runUntil(60_000);
+    await waitFor(() => expect(figures().at(-1)).toContain('counting on the return of NODE2'));
+  });
+
   it('given a window that may only watch, then a node can’t be killed from here', () => {
     const { store } = opened();
     act(() => applyStatus(store, { kind: 'read-only', reason: 'Another window has it.' }));
@@ -133,9 +140,11 @@ describe('a failover', () => {
     killNode('NODE2');
     runUntil(3_000);
     expect(problems()).toEqual(['NODE2 has no power']);
-    expect(region('What to do').queryByText(/^Nothing yet/)).toBeNull();
+    expect(region('What to do').queryByText(/under way/)).toBeNull();
     runUntil(20_000);
-    expect(region('What to do').getByText(/^Nothing yet.* When it is over, repair the cause/)).toBeTruthy();
+    expect(
+      region('What to do').getByText('The restart is under way. The cause still needs a repair.'),
+    ).toBeTruthy();
   });
 
   it.each(['wide', 'narrow'])(
@@ -153,7 +162,7 @@ describe('a failover', () => {
         name: /: NODE1$/,
       });
       expect(document.querySelectorAll('[aria-label$=": NODE1"]')).toHaveLength(1);
-      expect(region('What to do').queryByText(/repair the cause/)).toBeNull();
+      expect(region('What to do').queryByText(/needs a repair/)).toBeNull();
     },
   );
 
@@ -283,6 +292,13 @@ describe('a failover', () => {
 });
 
 describe('the witness', () => {
+  it('given a failed witness disk as the only fault, then the plan has the step after its repair', async () => {
+    const { engine, runUntil } = opened();
+    accepted(engine, 'injectFault', { fault: { kind: 'witnessDiskFail', cluster: 'cluster:1' } });
+    runUntil(420_000);
+    expect(await screen.findByText(/^Bring the witness of .* online$/)).toBeTruthy();
+  });
+
   it('given a lost witness owner, then the disk has not failed', () => {
     const { killNode, runUntil } = opened();
     killNode('NODE1');

@@ -86,6 +86,8 @@ function Proposal() {
     );
   if (!plan) return <p className="ui-muted">{TRYING}</p>;
   const { mayRiskData, label } = carryOutOffer(plan);
+  // The promise of an earlier instant may be false now. A running clock would make the line flicker.
+  const outlook = isCurrent || isRunning ? plan.outlook : TRYING;
   const carryOut = () => {
     focusSentence();
     if (!isPending) mutate({ body: { mayRiskData } });
@@ -99,8 +101,7 @@ function Proposal() {
           ))}
         </Steps>
       )}
-      {/* The promise of an earlier instant may be false now. A running clock would make the line flicker. */}
-      <p>{isCurrent || isRunning ? plan.outlook : TRYING}</p>
+      {outlook !== '' && <p>{outlook}</p>}
       <div className="overview-ways">
         {plan.stages.length > 0 && (
           <Button

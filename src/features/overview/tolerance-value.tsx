@@ -2,7 +2,7 @@
 import { useLive } from '../../client/live.ts';
 import type { Tolerance } from '../../domain/clusters/tolerance.ts';
 import { namesOf } from '../../domain/diagnosis/wording.ts';
-import type { Vm } from '../../domain/records/virtual-machines.ts';
+import type { HostId } from '../../domain/ids.ts';
 import { downIn } from '../../explain/down.ts';
 import { formatQuantity } from '../../format/format.ts';
 import type { ClusterHealth } from '../../store/cluster-health.ts';
@@ -13,17 +13,24 @@ import { Explained } from '../../ui/explained.tsx';
 
 type Props = { cluster: ClusterHealth };
 
-function Note({ cluster, nodes, limit, needed, neededByVms }: Props & Tolerance) {
+/** `returning`: nodes that are on their way back, as they are in every play. `isDown`: some of its machines are. */
+type NoteProps = Props & Tolerance & { returning: HostId[]; isDown: boolean };
+
+function Note({ cluster, nodes, limit, needed, neededByVms, returning, isDown }: NoteProps) {
   const nameOf = useNameOf();
   const quorum = <Explained word={clusterWord(cluster)}>quorum</Explained>;
+  if (nodes !== 0 && returning.length > 0)
+    return `counting on the return of ${namesOf(returning, { nameOf })}`;
   if (limit === null) return 'or more';
   if (nodes !== 0) return limit.keepsQuorum && 'if more fail, machines may stay down';
   if (limit.hosts.length === 0) return <>it is about to lose {quorum}</>;
   // While the sides compete, a node may be needed only for its vote, although the other side would keep quorum.
   if (cluster.isSplit && limit.keepsQuorum && !needed) return null;
+  // Which nodes the machines need depends on where they start.
+  if (isDown && limit.keepsQuorum && !needed) return 'if one fails, machines may stay down';
   const hosts = needed ?? neededByVms ?? limit.hosts;
   const names =
-    hosts.length > 1 && hosts.length >= cluster.members ? 'every running node' : namesOf(hosts, { nameOf });
+    hosts.length > 2 && hosts.length >= cluster.members ? 'every active node' : namesOf(hosts, { nameOf });
   return limit.keepsQuorum && !needed ? (
     `${neededByVms ? 'its machines need' : formatQuantity(limit.down, 'machine needs', 'machines need')} ${names}`
   ) : (
@@ -45,16 +52,22 @@ function SpareNodes({ cluster }: Props) {
   // A drill hides what a play would show, and a large cluster is not played. Their votes can still be counted.
   const played = state.veiled ? null : data?.nodes;
   if (played === undefined) return <b>–</b>;
-  // Only a lack of votes is certain while the outcome depends on where machines start.
-  const lacksVotes = played === 0 && (data!.needed !== undefined || !data!.limit!.keepsQuorum);
-  const isOwn = ({ lastHost }: Vm) => state.tables.hosts.get(lastHost)?.cluster === cluster.id;
-  const isDown = played === 0 ? downIn(state).some(isOwn) : data?.isMoot;
+  const isOwn = (host: HostId) => state.tables.hosts.get(host)?.cluster === cluster.id;
+  const returning = state.diagnosis.warnings.flatMap((it) =>
+    (it.kind === 'booting' || it.kind === 'restarting') && isOwn(it.host) ? it.host : [],
+  );
   // A play includes the restarts that the update has yet to make, so its result does not fit the votes of the moment.
   const isUpdating = played !== null && state.tables.clusters.get(cluster.id)?.updateRun;
-  if (!state.veiled && (isUpdating || (isDown && !lacksVotes)))
+  const isDown = downIn(state).some(({ lastHost }) => isOwn(lastHost));
+  // A 0 holds whatever else is down or undecided.
+  const doubt =
+    (isUpdating && 'during updates') ||
+    (played && cluster.isSplit && 'while the cluster is split') ||
+    (played !== 0 && data?.isMoot && (isDown ? 'while machines are down' : 'at the moment'));
+  if (!state.veiled && doubt)
     return (
       <>
-        <b>–</b> <small>not known {isUpdating ? 'during updates' : 'at the moment'}</small>
+        <b>–</b> <small>not known {doubt}</small>
       </>
     );
   const count = played ?? Math.max(0, cluster.survives - silent);
@@ -67,7 +80,11 @@ function SpareNodes({ cluster }: Props) {
       </b>{' '}
       {`${hasLost ? 'more ' : ''}${unit}${count === 1 ? '' : 's'}`}{' '}
       <small style={{ visibility: isOutdated ? 'hidden' : undefined }}>
-        {played === null ? 'counting votes only' : <Note cluster={cluster} {...data!} />}
+        {played === null ? (
+          'counting votes only'
+        ) : (
+          <Note cluster={cluster} returning={returning} isDown={isDown} {...data!} />
+        )}
       </small>
     </>
   );

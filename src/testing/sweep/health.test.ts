@@ -137,8 +137,17 @@ describe('the nodes that a cluster of two can lose', () => {
     accepted(lab.engine, 'turnOffVm', { vm: 'vm:1' });
     lab.after(10 * MINUTE);
     expect(toleranceIn(lab)?.isMoot).toBeUndefined();
-    lab.inject({ kind: 'guestHang', vm: 'vm:2' });
+    lab.inject({ kind: 'lunLost', lun: lab.engine.world.vms['vm:2'].luns[0] });
     expect(toleranceIn(lab)?.isMoot).toBe(true);
+  });
+
+  it('given machines that run, but that users cannot reach, then they count like any others', () => {
+    const lab = openDatacenter('two-node');
+    for (const { id: vm } of Object.values(lab.engine.world.vms)) lab.inject({ kind: 'appCrash', vm });
+    expect(toleranceIn(lab)?.nodes).toBe(1);
+    expect(toleranceIn(lab)?.isMoot).toBeUndefined();
+    accepted(lab.engine, 'pauseNode', { host: 'host:2' });
+    expect(toleranceIn(lab)).toMatchObject({ nodes: 0, limit: { hosts: ['host:1'], down: 2 } });
   });
 
   it('given machines that wait for a planned site failover, then the figure is moot', () => {

@@ -151,19 +151,23 @@ export const untrueTolerance = (running: Engine, dice: Dice): string[] => {
       return {
         stops: facts.some(({ kind, ids }) => kind === 'clusterDown' && ids.cluster === id),
         up: Object.values(vms).flatMap((vm) => (isServing(vm) ? vm.id : [])),
+        on: Object.values(vms).flatMap((vm) => (vm.phase.kind === 'running' ? vm.id : [])),
       };
     };
     // One that is still being moved into the cluster is not highly available yet, and one that is being moved out still needs its node.
     const roles = Object.values(world.vms).filter(
       ({ group }) => group !== null && world.groups[group].cluster === id,
     );
-    const wanted = without([]).up.filter((vm) => roles.some((role) => role.id === vm));
+    const idle = without([]);
+    const wanted = roles.map((vm) => vm.id).filter((vm) => idle.up.includes(vm) || idle.on.includes(vm));
     const stuck = diagnose(after(fork(engine), HOUR - 1).world).machines.flatMap((it) =>
       isTrouble(it) ? it.vms : [],
     );
     const harmOf = (hosts: readonly HostId[]) => {
-      const { stops, up } = without(hosts);
-      return stops ? 'quorum' : wanted.filter((vm) => !up.includes(vm)).length;
+      const { stops, up, on } = without(hosts);
+      // One that runs without being available only has to run again.
+      const isBack = (vm: VmId) => up.includes(vm) || (!idle.up.includes(vm) && on.includes(vm));
+      return stops ? 'quorum' : wanted.filter((vm) => !isBack(vm)).length;
     };
     const hosts = members
       .map((node) => world.nodes[node].host)
@@ -183,7 +187,7 @@ export const untrueTolerance = (running: Engine, dice: Dice): string[] => {
               : `machines need it, too: ${host}`,
           )
         : []),
-      ...(nodes > 0 && !isMoot && roles.some((vm) => stuck.includes(vm.id))
+      ...(nodes > 0 && !isMoot && roles.some((vm) => stuck.includes(vm.id) && !wanted.includes(vm.id))
         ? [`spare nodes while machines stay down: ${nodes}`]
         : []),
       ...promised.flatMap((lost) =>

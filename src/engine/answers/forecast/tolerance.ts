@@ -30,6 +30,9 @@ function* setsOf(hosts: readonly HostId[], size: number): Generator<HostId[]> {
 const countSets = (among: number, size: number): number =>
   size === 0 ? 1 : (countSets(among - 1, size - 1) * among) / size;
 
+/** `unserved`: those of `vms` that run without being available, as with a stopped application. For them, running is enough. */
+type Trial = { cluster: ClusterId; vms: readonly VmId[]; unserved: ReadonlySet<VmId>; work: number };
+
 type Ending = { after: World; keepsQuorum: boolean; up: VmId[]; work: number };
 
 const losing = (cluster: ClusterId, hosts: readonly HostId[], work: number): Action<unknown> => ({
@@ -49,7 +52,7 @@ const hasStopped = (before: World, after: World, cluster: ClusterId): boolean =>
 /** `up`: those of `vms` that are available in the end. Returns null if that takes more than `work`. */
 function* withoutHosts(
   world: World,
-  { cluster, vms, work }: { cluster: ClusterId; vms: readonly VmId[]; work: number },
+  { cluster, vms, unserved, work }: Trial,
   hosts: readonly HostId[],
 ): Sliced<Ending | null> {
   const { world: after } = (yield* playUsually(world, losing(cluster, hosts, work)))!;
@@ -58,7 +61,9 @@ function* withoutHosts(
   return {
     after,
     keepsQuorum: !hasStopped(world, after, cluster),
-    up: readEach(after.vms, left).flatMap((vm) => (isServing(vm) ? vm.id : [])),
+    up: readEach(after.vms, left).flatMap((vm) =>
+      isServing(vm) || (unserved.has(vm.id) && vm.phase.kind === 'running') ? vm.id : [],
+    ),
     work: after.nextSeq - world.nextSeq + COPY_WORK,
   };
 }
@@ -77,17 +82,13 @@ function* neededAmong(world: World, cluster: ClusterId, hosts: readonly HostId[]
 }
 
 /** The hosts without any one of which some of `vms` stay down, as far as `work` lasts. */
-function* neededByVmsAmong(
-  world: World,
-  { cluster, vms, work }: { cluster: ClusterId; vms: readonly VmId[]; work: number },
-  hosts: readonly HostId[],
-): Sliced<HostId[]> {
+function* neededByVmsAmong(world: World, trial: Trial, hosts: readonly HostId[]): Sliced<HostId[]> {
   const needed: HostId[] = [];
-  let left = work;
+  let left = trial.work;
   for (const host of hosts) {
-    const ending = yield* withoutHosts(world, { cluster, vms, work: left }, [host]);
+    const ending = yield* withoutHosts(world, { ...trial, work: left }, [host]);
     if (ending === null) break;
-    if (ending.up.length < vms.length) needed.push(host);
+    if (ending.up.length < trial.vms.length) needed.push(host);
     left -= ending.work;
     if (left < ending.work) break;
   }
@@ -95,7 +96,10 @@ function* neededByVmsAmong(
 }
 
 const staysDown = (after: World, id: VmId): boolean =>
-  id in after.vms && !isServing(after.vms[id]) && blockerOf(after, after.vms[id]).kind !== 'stopped';
+  id in after.vms &&
+  !isServing(after.vms[id]) &&
+  after.vms[id].phase.kind !== 'running' &&
+  blockerOf(after, after.vms[id]).kind !== 'stopped';
 
 const awaitsSite = (world: World, id: VmId): boolean =>
   Object.values(world.sites).some(
@@ -110,12 +114,14 @@ function* search(
   running: readonly HostId[],
   idle: Ending,
 ): Sliced<Tolerance> {
+  const unserved = new Set(idle.up.filter((vm) => !isServing(idle.after.vms[vm])));
+  const trial = { cluster, vms: idle.up, unserved };
   let work = MOST_WORK - idle.work;
   for (let size = 1; size <= running.length; size += 1) {
     const untried = { nodes: size === 1 ? null : size - 1, limit: null };
     let left = countSets(running.length, size);
     for (const hosts of setsOf(running, size)) {
-      const ending = yield* withoutHosts(world, { cluster, vms: idle.up, work }, hosts);
+      const ending = yield* withoutHosts(world, { ...trial, work }, hosts);
       if (ending === null) return untried;
       const { keepsQuorum, up } = ending;
       const down = idle.up.length - up.length;
@@ -125,7 +131,7 @@ function* search(
         if (needed.length > 0) return { ...found, needed };
         if (size > 1 || !keepsQuorum) return found;
         const rest = running.slice(running.indexOf(hosts[0]) + 1);
-        const others = yield* neededByVmsAmong(world, { cluster, vms: idle.up, work }, rest);
+        const others = yield* neededByVmsAmong(world, { ...trial, work }, rest);
         return others.length === 0 ? found : { ...found, neededByVms: [...hosts, ...others] };
       }
       [work, left] = [work - ending.work, left - 1];
@@ -142,7 +148,11 @@ export function* toleranceOf(world: World, cluster: ClusterId): Sliced<Tolerance
   if (sumOf(all, ({ vms }) => vms.length) > MOST_MACHINES) return UNKNOWN;
   const roles = groups.flatMap((group) => vmsOf(world, group));
   // What stays down anyway is not the fault of a loss.
-  const idle = yield* withoutHosts(world, { cluster, vms: roles, work: MOST_WORK }, []);
+  const idle = yield* withoutHosts(
+    world,
+    { cluster, vms: roles, unserved: new Set(roles), work: MOST_WORK },
+    [],
+  );
   if (idle === null) return UNKNOWN;
   if (!idle.keepsQuorum) return { nodes: 0, limit: { hosts: [], keepsQuorum: false, down: 0 } };
   // The loss of the fullest hosts is the most likely to end the search.

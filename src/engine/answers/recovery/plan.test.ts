@@ -70,7 +70,9 @@ describe('the recovery plan', () => {
     const lab = openDatacenter('fuel-company');
     inject(lab.engine, { kind: 'arrayDown', array: 'array:1' });
     lab.after(10 * MINUTE);
-    expect(planOf(lab).outlook).toMatch(/^All 28 virtual machines will be back within [^.]*\.$/);
+    expect(planOf(lab).outlook).toMatch(
+      /^All 28 virtual machines will be back within [^.]*\. Afterward, at least one role will be at or near its failover threshold\.$/,
+    );
   });
 
   it('given a machine that was shut down, then every plan names it, and does not say that none is waiting', () => {
@@ -78,11 +80,61 @@ describe('the recovery plan', () => {
     accepted(lab.engine, 'shutDownVm', { vm: vmNamed(lab.engine, 'VM-SQL01') });
     lab.after(5 * MINUTE);
     kill(lab.engine, 'HVNODE02');
-    const named = 'The plan has no step for VM-SQL01, which was stopped on purpose.';
+    const named = 'The plan has no step for VM-SQL01, which was taken down on purpose.';
     expect(planOf(lab).outlook).toContain(named);
     lab.after(10 * MINUTE);
     expect(planOf(lab).outlook).toContain(named);
     expect(planOf(lab).outlook).not.toContain('No virtual machine');
+  });
+
+  it('given a machine that is shutting down while its site is about to lose quorum, then it is not started', () => {
+    const lab = openDatacenter('two-sites');
+    killInTurn(lab, 'HV-A2');
+    inject(lab.engine, { kind: 'siteLinkLoss', siteLink: 'siteLink:1' });
+    lab.after(10 * SECOND);
+    const vm = vmNamed(lab.engine, 'VM-DC01');
+    accepted(lab.engine, 'shutDownVm', { vm });
+    lab.after(10 * SECOND);
+    const { texts, keptDown } = planOf(lab);
+    expect(keptDown).toEqual([vm]);
+    expect(texts).not.toContain('Start VM-DC01');
+  });
+
+  it('given an evacuation beside a stopped application, then the evacuation goes on', () => {
+    const lab = openDatacenter('two-sites');
+    inject(lab.engine, { kind: 'appCrash', vm: vmNamed(lab.engine, 'VM-SP01') });
+    accepted(lab.engine, 'evacuateNode', { host: hostNamed(lab.engine, 'HV-A1') });
+    lab.after(10 * SECOND);
+    expect(planOf(lab).texts).toEqual(['Start the application on VM-SP01']);
+  });
+
+  it('given a failed machine that a rolling update would start minutes later, then the plan starts it', () => {
+    const lab = openDatacenter('four-in-two-sites');
+    accepted(lab.engine, 'updateCluster', { cluster: 'cluster:1', updates: 'next', afterward: 'spread' });
+    lab.after(20 * MINUTE);
+    const [lun] = lab.engine.world.vms[vmNamed(lab.engine, 'VM-FS01')].luns;
+    inject(lab.engine, { kind: 'lunLost', lun });
+    lab.after(200 * SECOND);
+    expect(planOf(lab).texts).toEqual(['Present LUN-FS01 to the hosts again', 'Start VM-FS01']);
+  });
+
+  it('given repairs that cost the failover a little time, then they do not wait for it', () => {
+    const lab = openDatacenter('hyperconverged');
+    kill(lab.engine, 'HVNODE02');
+    lab.after(45 * SECOND);
+    accepted(lab.engine, 'evictNode', { host: hostNamed(lab.engine, 'HVNODE04') });
+    lab.after(100 * SECOND);
+    expect(planOf(lab).stages[0]).toMatchObject({ text: 'Restore power to HVNODE02', isReady: true });
+  });
+
+  it('given a node that needs the failed domain controller to rejoin, then that is repaired first', () => {
+    const lab = openDatacenter('two-node');
+    inject(lab.engine, { kind: 'dcDown', server: 'server:1' });
+    killInTurn(lab, 'NODE1');
+    expect(planOf(lab).protection.slice(0, 2)).toEqual([
+      'Start the directory service on DC1',
+      'Restore power to NODE1',
+    ]);
   });
 
   it('given a drain that failed, then only the pause is told as left unchanged', () => {
@@ -92,7 +144,7 @@ describe('the recovery plan', () => {
     lab.after(MINUTE);
     inject(lab.engine, { kind: 'patchDrift', host: hostNamed(lab.engine, 'NODE1') });
     expect(planOf(lab).outlook).toMatch(
-      /does not change this: NODE\d is paused\W+(and )?NODE\d is paused\.$/,
+      /Unchanged by the plan: NODE\d is paused\W+(and )?NODE\d is paused\.$/,
     );
   });
 

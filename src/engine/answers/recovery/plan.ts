@@ -16,6 +16,7 @@ import {
   type PlanStep,
   type RecoveryPlan,
 } from '../../../domain/outages/recovery-plan.ts';
+import type { JobKind } from '../../../domain/records/management.ts';
 import { same } from '../../../domain/same.ts';
 import { MINUTE, type SimMs } from '../../../domain/units.ts';
 import { isServing } from '../../../domain/machines/vm-status.ts';
@@ -34,7 +35,7 @@ import { CALM_MS, Rehearsal, type Outcome } from './rehearsal.ts';
 /** The queue entries that all plays of a plan may work through. */
 const MOST_WORK = 250_000;
 /** A repair is not worth asking for if it saves less time than this, or than a quarter of the recovery. */
-const SLACK_MS = 2 * MINUTE;
+export const SLACK_MS = 2 * MINUTE;
 /** Nobody needs a step for what would happen anyway within this time. */
 export const MOMENT_MS = MINUTE;
 /** What a cluster also tries automatically. */
@@ -44,10 +45,14 @@ const AUTOMATIC: ReadonlySet<PlanAction['name']> = new Set([
   'moveGroup',
   'startClusterService',
 ]);
+const EMPTYING: ReadonlySet<JobKind> = new Set(['evacuateNode', 'startMaintenanceMode']);
+const STOPPING: ReadonlySet<JobKind> = new Set(['shutDownVm', 'turnOffVm', 'saveVm']);
 /** Up to this many repairs are only left out in turn. */
 const FEW_REPAIRS = 3;
 /** Up to this many steps are each left out in turn. */
 const FEW_STEPS = 12;
+
+const runningJobs = ({ jobs }: World) => Object.values(jobs).filter(({ endedAt }) => endedAt === null);
 
 class Planner {
   readonly #world: World;
@@ -58,6 +63,11 @@ class Planner {
   constructor(world: World, leftAlone: ReadonlySet<VmId>) {
     this.#world = world;
     this.#leftAlone = leftAlone;
+  }
+
+  /** A job such as a rolling update interrupts others later. Those that are down now must not wait for that. */
+  keepsWaiting(tried: Outcome, than: Outcome): boolean {
+    return tried.firstBackAt > than.firstBackAt + MOMENT_MS && runningJobs(this.#world).length > 0;
   }
 
   /** The queue entries of all plays so far. */
@@ -104,8 +114,8 @@ const FEWER_KINDS: readonly ((repair: PlanAction) => boolean)[] = [
 ];
 
 /** Repairs everything, unless fewer kinds of repair bring back more. */
-function* withoutRisk(planner: Planner, world: World): Sliced<Attempt | null> {
-  let means: Means = { repairs: repairsIn(world), mayRiskData: false };
+function* bestOf(planner: Planner, repairs: Means['repairs']): Sliced<Attempt | null> {
+  let means: Means = { repairs, mayRiskData: false };
   const outcome = yield* planner.improvise(means);
   if (outcome === null) return null;
   let best = { means, outcome };
@@ -116,6 +126,17 @@ function* withoutRisk(planner: Planner, world: World): Sliced<Attempt | null> {
     if (other && other.down.size < best.outcome.down.size) best = { means, outcome: other };
   }
   return best;
+}
+
+/** To resume a node ends its evacuation. That is done only if it brings back more, and not to save the pauses of the moves. */
+function* withoutRisk(planner: Planner, world: World): Sliced<Attempt | null> {
+  const all = repairsIn(world);
+  const emptied = runningJobs(world).flatMap(({ kind, host }) => (EMPTYING.has(kind) ? host : []));
+  const gentle = all.filter((it) => it.name !== 'resumeNode' || !emptied.includes(it.args.host));
+  const first = yield* bestOf(planner, gentle);
+  if (first === null || first.outcome.down.size === 0 || gentle.length === all.length) return first;
+  const other = yield* bestOf(planner, all);
+  return other && other.outcome.down.size < first.outcome.down.size ? other : first;
 }
 
 /** Returns the best that can be done, with steps that risk data only if they bring back more. */
@@ -193,7 +214,8 @@ function* withFewSteps(planner: Planner, outcome: Outcome): Sliced<Outcome> {
       steps.filter((step) => !left.includes(step)),
       at,
     );
-    if (isAsGood(tried, outcome, at)) return yield* withFewSteps(planner, tried);
+    if (isAsGood(tried, outcome, at) && !planner.keepsWaiting(tried, outcome))
+      return yield* withFewSteps(planner, tried);
   }
   return outcome;
 }
@@ -205,7 +227,7 @@ function* withoutAutomatic(planner: Planner, first: Outcome): Sliced<Outcome> {
   for (const step of first.steps.filter(({ name }) => AUTOMATIC.has(name))) {
     const others = outcome.steps.filter((it) => !same(it, step));
     const tried = yield* planner.followAgain(others, first.at + MOMENT_MS);
-    if (isAsGood(tried, first, first.at + MOMENT_MS)) outcome = tried;
+    if (isAsGood(tried, first, first.at + MOMENT_MS) && !planner.keepsWaiting(tried, first)) outcome = tried;
   }
   return outcome === first ? first : yield* withFewSteps(planner, outcome);
 }
@@ -223,14 +245,15 @@ const stoppedIn = (world: World): VmId[] =>
     blocker.kind === 'stopped' ? vms : [],
   );
 
-/** A job that is running may be about to stop more, such as a save or maintenance mode. */
+/** A job that is running may be about to stop more, such as a save or maintenance mode. One that a failure will cut short counts, too. */
 function* stoppedOnPurpose(world: World): Sliced<VmId[]> {
-  const isWorking = Object.values(world.jobs).some(({ endedAt }) => endedAt === null);
-  const later = isWorking ? yield* new Planner(world, new Set()).follow([], world.now) : null;
+  const jobs = runningJobs(world);
+  const stopping = jobs.flatMap(({ kind, vm }) => (STOPPING.has(kind) && vm) || []);
+  const later = jobs.length > 0 ? yield* new Planner(world, new Set()).follow([], world.now) : null;
   yield;
   const stopped = stoppedIn(world);
   yield;
-  return inOrder(new Set([...stopped, ...(later ? stoppedIn(later.world) : [])]));
+  return inOrder(new Set([...stopped, ...stopping, ...(later ? stoppedIn(later.world) : [])]));
 }
 
 export function* planRecovery(world: World): Sliced<RecoveryPlan> {

@@ -5,8 +5,10 @@
 import { nearThresholdUntil } from '../../../domain/clusters/failover-threshold.ts';
 import { leftDownIn } from '../../../domain/diagnosis/plan-text.ts';
 import { idOf, needsHelp, topicsOf, type Warning } from '../../../domain/diagnosis/warnings.ts';
+import type { Fault } from '../../../domain/faults.ts';
 import type { FaultId, VmId } from '../../../domain/ids.ts';
 import type { AnyStep, PlanAction, RecoveryPlan, WholePlan } from '../../../domain/outages/recovery-plan.ts';
+import { isServing } from '../../../domain/machines/vm-status.ts';
 import { same } from '../../../domain/same.ts';
 import { DAY, SECOND, type SimMs } from '../../../domain/units.ts';
 import type { Sliced } from '../../../domain/slices.ts';
@@ -21,7 +23,7 @@ import { followChanges, inOrder, suspectsIn, type Suspects } from '../diagnosis/
 import { warningOf } from '../diagnosis/warnings/warning.ts';
 import { warningsAmong, warningsIn } from '../diagnosis/warnings/warnings.ts';
 import { givesWayToBackup } from './from-backup.ts';
-import { MOMENT_MS } from './plan.ts';
+import { MOMENT_MS, SLACK_MS } from './plan.ts';
 import { isOfSite, nextLook } from './plays.ts';
 import { CALM_MS, PATIENCE_MS, Rehearsal } from './rehearsal.ts';
 
@@ -31,6 +33,13 @@ const MOST_WORK = 50_000;
 const MOST_TRIES = 2;
 /** So many actions are each left out in turn. */
 const MOST_DOUBTS = 4;
+
+/** A node needs a domain controller to join, so one that can be repaired now comes before the nodes. */
+const comesFirst = ({ faults, servers, vms }: World, fault: Fault): boolean => {
+  if (fault.kind !== 'dcDown' || Object.values(faults).some((it) => isOfSite(it.fault))) return false;
+  const { vm } = servers[fault.server];
+  return vm === null || isServing(vms[vm]);
+};
 
 /** An administrator who follows the plan, and from `from` on also attends to warnings. No action is tried for `hopeless` topics. */
 class Protector {
@@ -43,7 +52,7 @@ class Protector {
   readonly poolEndedAt = new Map<string, SimMs>();
   /** As of the last look. */
   warnings: Warning[] = [];
-  readonly #plan: RecoveryPlan;
+  readonly plan: RecoveryPlan;
   readonly #suspects: Suspects;
   readonly from: SimMs;
   readonly hopeless: ReadonlySet<string>;
@@ -58,7 +67,7 @@ class Protector {
       followChanges(suspects, this.play.world, changed),
     );
     this.#suspects = suspects;
-    this.#plan = plan;
+    this.plan = plan;
     this.from = from;
     this.hopeless = hopeless;
   }
@@ -67,7 +76,7 @@ class Protector {
   *run(): Sliced<boolean> {
     const { play } = this;
     const { world } = play;
-    const rest = [...this.#plan.steps];
+    const rest = [...this.plan.steps];
     do {
       while (rest[0]?.at <= world.now) {
         if (!play.take(rest.shift()!)) return false;
@@ -75,11 +84,15 @@ class Protector {
       }
       this.#look();
       if (world.now >= this.from)
-        while (this.warnings.some((warning) => this.#help(warning)) || this.#repairQuiet())
+        while (
+          this.#repairQuiet((fault) => comesFirst(world, fault)) ||
+          this.warnings.some((warning) => this.#help(warning)) ||
+          this.#repairQuiet(() => true)
+        )
           yield this.#look();
       const ahead = [rest[0]?.at, this.from].filter((at) => at > world.now);
       // The last look can show that the play was over before it.
-      play.runUntil(Math.max(world.now, Math.min(nextLook(play, this.#plan.at), this.#endsAt, ...ahead)));
+      play.runUntil(Math.max(world.now, Math.min(nextLook(play, this.plan.at), this.#endsAt, ...ahead)));
       if (play.work > MOST_WORK) return false;
       yield;
     } while (world.now < this.#endsAt);
@@ -88,7 +101,7 @@ class Protector {
   }
 
   get #actedAt(): SimMs {
-    const { steps, backAt } = this.#plan;
+    const { steps, backAt } = this.plan;
     return Math.max(backAt, this.from, steps.at(-1)?.at ?? 0, this.added.at(-1)?.step.at ?? 0);
   }
 
@@ -99,7 +112,7 @@ class Protector {
       acted,
     );
     const isOpen = this.warnings.some(({ isIntended, kind }) => !isIntended || kind === 'restarting');
-    const isDown = this.play.down.size > leftDownIn(this.#plan).length;
+    const isDown = this.play.down.size > leftDownIn(this.plan).length;
     return Math.min(acted + PATIENCE_MS, isOpen || isDown ? Infinity : ended + CALM_MS);
   }
 
@@ -145,20 +158,21 @@ class Protector {
           flowOf(it) !== 'nothing' || it.stage === 'comparing' ? Math.max(last, it.lookAt ?? 0) : last,
         0,
       );
-    return Math.min(next, this.#plan.at + DAY);
+    return Math.min(next, this.plan.at + DAY);
   }
 
   /**
    * Repairs a fault that no warning names, such as a failed domain controller.
    * Those of virtual machines are left to the plan, and an array rebuilds a disk automatically.
    */
-  #repairQuiet(): boolean {
+  #repairQuiet(isDue: (fault: Fault) => boolean): boolean {
     const { play } = this;
     return Object.values(play.world.faults).some(({ id, fault }) => {
       if (
+        !isDue(fault) ||
         'vm' in fault ||
         fault.kind === 'diskFailure' ||
-        !this.#plan.leftAlone.some((it) => same(it, fault))
+        !this.plan.leftAlone.some((it) => same(it, fault))
       )
         return false;
       const step = {
@@ -187,10 +201,10 @@ class Protector {
     const tries = this.added.filter((it) => isAlike(it.step));
     if (tries.length >= MOST_TRIES || tries.at(-1)?.step.at === at) return false;
     // The plan has its own time for this step.
-    if (this.#plan.steps.some((it) => it.at > at && isAlike(it))) return false;
+    if (this.plan.steps.some((it) => it.at > at && isAlike(it))) return false;
     const isTaken =
       step.name === 'bringWitnessOnline'
-        ? at === this.#plan.at && play.takeFirst(step)
+        ? at === this.plan.at && play.takeFirst(step)
         : !givesWayToBackup(play.world, step) && play.take(step);
     if (isTaken) this.added.push({ step, topics });
     return isTaken;
@@ -289,16 +303,23 @@ const quickened = (plan: RecoveryPlan, { added, play }: Protector): Partial<Reco
   };
 };
 
-export function* withProtection(world: World, plan: RecoveryPlan): Sliced<WholePlan> {
+/**
+ * Repairs are made at once, even if that costs the virtual machines a little time. Only if they get in the way of the recovery,
+ * for example by making a start needless, do they wait for its end.
+ */
+function* soonest(world: World, plan: RecoveryPlan): Sliced<Protector | null> {
+  const eager = yield* protectFrom(world, plan, plan.at);
+  if (eager) return eager;
+  const patient = yield* protectFrom(world, { ...plan, backAt: plan.backAt + SLACK_MS }, plan.at);
+  return patient ?? (yield* protectFrom(world, plan, plan.backAt + SECOND));
+}
+
+export function* withProtection(world: World, first: RecoveryPlan): Sliced<WholePlan> {
   const warnings = warningsIn(world);
   const hasWork =
-    plan.steps.length + plan.leftAlone.length > 0 || warnings.some(({ isIntended }) => !isIntended);
-  // Repairs can get in the way of a recovery, for example by making a start needless. Then they wait for its end.
-  const eager =
-    plan.isTried && hasWork
-      ? ((yield* protectFrom(world, plan, plan.at)) ??
-        (yield* protectFrom(world, plan, plan.backAt + SECOND)))
-      : null;
+    first.steps.length + first.leftAlone.length > 0 || warnings.some(({ isIntended }) => !isIntended);
+  const eager = first.isTried && hasWork ? yield* soonest(world, first) : null;
+  const plan = eager?.plan ?? first;
   if (eager === null) {
     const protection = {
       steps: [],
@@ -309,6 +330,7 @@ export function* withProtection(world: World, plan: RecoveryPlan): Sliced<WholeP
       endsWithReplicas: false,
       disturbed: [],
       quickens: false,
+      waits: false,
     };
     return { ...plan, protection };
   }
@@ -328,7 +350,8 @@ export function* withProtection(world: World, plan: RecoveryPlan): Sliced<WholeP
       ...resultOf(protector, warnings, plan.at),
       steps,
       disturbed: inOrder(new Set(disturbed)),
-      quickens: better !== null,
+      quickens: better !== null && better.backAt! <= first.backAt,
+      waits: protector.from > plan.at && steps.length > 0,
     },
   };
 }

@@ -24,12 +24,14 @@ const UNNOTICED_MS = 5 * SECOND;
 
 /**
  * From `at` on, only the virtual machines in `down` are unavailable. `hit` were unavailable before that, and `noticed` went
- * down for longer than a live migration. `servedAt` is `at` without such short pauses.
+ * down for longer than a live migration. `servedAt` is `at` without such short pauses. By `firstBackAt`, those that were
+ * unavailable at the start have each been back once.
  */
 export type Outcome = {
   steps: PlanStep[];
   at: SimMs;
   servedAt: SimMs;
+  firstBackAt: SimMs;
   down: Set<VmId>;
   hit: Set<VmId>;
   noticed: Set<VmId>;
@@ -142,7 +144,10 @@ export class Rehearsal {
     const end = Math.max(this.world.now, at + CALM_MS);
     const noticed = new Set(this.interruptions().map(({ vm }) => vm));
     const best = bestPeriod(at, down, this.#changes, end);
-    return { ...best, servedAt: this.servedAt(best.at), noticed, steps: this.#steps, world: this.world };
+    const awaited = new Set(down.filter((vm) => !best.down.has(vm)));
+    const firstBackAt = this.#changes.filter(({ vm }) => awaited.delete(vm)).at(-1)?.at ?? at;
+    const servedAt = this.servedAt(best.at);
+    return { ...best, servedAt, firstBackAt, noticed, steps: this.#steps, world: this.world };
   }
 
   /** The end of the last outage up to `by` that was more than the pause of a live migration. */

@@ -33,9 +33,7 @@ describe('the warnings of the diagnosis', () => {
       problems: [],
       warnings: ['HVNODE02 has no power. Restore power to HVNODE02.'],
       steps: ['Restore power to HVNODE02'],
-      outlook: expect.stringMatching(
-        /^No virtual machine is waiting for a repair\. Protection will be restored within \d min\.$/,
-      ),
+      outlook: expect.stringMatching(/^Protection will be restored within \d min\.$/),
     });
   });
 
@@ -47,7 +45,7 @@ describe('the warnings of the diagnosis', () => {
     accepted(lab.engine, 'evictNode', { host: hostNamed(lab.engine, 'HVNODE01') });
     lab.after(MINUTE);
     const { outlook } = toldOf(lab);
-    expect(outlook).toMatch(/does not change this: HVNODE01 was evicted\./);
+    expect(outlook).toMatch(/Unchanged by the plan: HVNODE01 was evicted\./);
     expect(outlook).not.toContain('Protection');
   });
 
@@ -137,7 +135,7 @@ describe('the warnings of the diagnosis', () => {
     lab.after(5 * MINUTE);
     expect(toldOf(lab)).toMatchObject({
       steps: ['Restore power to HVNODE02'],
-      outlook: expect.stringMatching(/^(?!.*Protection).* does not change this: HVNODE02 is paused\.$/),
+      outlook: expect.stringMatching(/^(?!.*Protection).*Unchanged by the plan: HVNODE02 is paused\.$/),
     });
   });
 

@@ -123,6 +123,8 @@ export type MachineOutlook = {
   downtime: Span | null;
   /** The action costs it its memory, although the outcome does not say so. */
   losesMemory?: true | undefined;
+  /** Only if it `staysDown`: for so long it is first paused without storage, and keeps its memory. */
+  pausedMs?: SimMs | undefined;
 };
 
 export const POOL_OUTCOMES = [
@@ -158,6 +160,8 @@ export type ActionForecast = {
   machines: MachineOutlook[];
   /** The volumes of a pool that go offline, at least for a while; left out if none does. */
   offline?: LunId[] | undefined;
+  /** Only if a power loss lowers it and no volume goes offline: how many more servers the host's pool can then lose. */
+  poolSpare?: number | undefined;
   /** The site whose failover is in progress, and fails only with the action. */
   failsFailoverOf?: SiteId | undefined;
   /** Only for `POOL_FORECASTS`. */

@@ -55,6 +55,8 @@ export type Restart = {
   why?: StayReason | undefined;
   /** Only with `why`, which is not about them: the nodes that could run it, but may not. */
   barred?: Barred[] | undefined;
+  /** Only with `why`, which is not about them either: nodes run in another site than that of its storage. */
+  otherSite?: true | undefined;
   /** Only if it is `uncertain`: whatever chance does, one or more of the host's uncertain machines stay down. */
   someStayDown?: true | undefined;
   /** Only if it restarts after the cluster has waited for its host, or VMware HA for a heartbeat: for how long. */

@@ -27,9 +27,9 @@ const leftText = (count: VoteCount, nameOf: NameOf, isOfLoss: boolean): string =
   return isOfLoss && votes === total && total > 1 ? left : `${left}, ${countText(count)}`;
 };
 
-const lastStrawText = ({ voter, total, nodes }: VoteCount, nameOf: NameOf): string => {
+const lastStrawText = ({ voter, total }: VoteCount, nameOf: NameOf): string => {
   if (voter) return nameOf(voter);
-  return total === 1 && nodes > 1 ? 'the node with that vote' : 'one more node';
+  return total === 1 ? 'the node with that vote' : 'one more node';
 };
 
 const foundersText = ({ hosts, witness }: Founders, nameOf: NameOf): string =>
@@ -40,7 +40,7 @@ export const lossText = (count: number): string => `${count === 1 ? 'loses' : 'l
 
 /** For volumes of a storage pool, by their names. */
 export const offlineText = (volumes: readonly string[]): string =>
-  `${listed(volumes)} ${volumes.length === 1 ? 'goes' : 'go'} offline, because the storage pool cannot do without this server now. The virtual machines there are paused at first, and go down unless the storage is back in time.`;
+  `${listed(volumes)} ${volumes.length === 1 ? 'goes' : 'go'} offline, because the storage pool cannot do without this server now.`;
 
 /** `isOfLoss`: the action is the power loss of a node. */
 export const quorumOutlookText = (outlook: QuorumOutlook, nameOf: NameOf, isOfLoss = false) => {
@@ -52,25 +52,25 @@ export const quorumOutlookText = (outlook: QuorumOutlook, nameOf: NameOf, isOfLo
   const after = backAfter && `after ${spanText(backAfter, formatDuration)}`;
   switch (outcome) {
     case 'kept': {
-      const risk = count!.spare > 0 ? '' : ` The cluster stops if ${lastStrawText(count!, nameOf)} fails.`;
+      const risk =
+        count!.spare > 0 || count!.nodes === 1
+          ? ''
+          : ` The cluster stops if ${lastStrawText(count!, nameOf)} fails.`;
       return `${name} keeps quorum${arbitrates ? ' after arbitration for the witness' : ''}: ${leftText(count!, nameOf, isOfLoss)}.${uncounted}${risk}`;
     }
     case 'lost': {
       // Without the votes that are left: the cluster does not count a witness that cannot save it, and the views do.
-      // Nodes that would be enough have no vote.
-      const left =
-        count && count.nodes < count.need ? `, and has ${formatQuantity(count.nodes, 'node')} left` : '';
       const lack =
         count?.total === 1
           ? 'loses the only vote that counts'
-          : `needs ${count?.need} of ${count?.total} votes${left}`;
+          : `needs ${count?.need} of ${count?.total} votes, and cannot get that many`;
       const stops = count
         ? `${name} loses quorum and stops: it ${lack}`
         : `${name} stops because no active node is left`;
       return `${stops}.${uncounted}\nThe cluster ${after ? `starts again ${after}${backWith ? foundersText(backWith, nameOf) : ''}` : 'stays down'}.`;
     }
     case 'starts':
-      return `${name} is down now, and starts ${after ?? 'again'}.`;
+      return `${name} is down now, and will start ${after ?? 'again'}.`;
     case 'staysDown':
       return `${name} is down now, and stays down.`;
     case 'forced':
@@ -123,8 +123,8 @@ const WORDS: Record<MachineOutcome, Words> = {
     short: 'Stays down',
   },
   keptDown: {
-    one: 'that is down now stays down; otherwise it would start within an hour',
-    several: 'that are down now stay down; otherwise they would start within an hour',
+    one: 'is already down, and this keeps it from starting',
+    several: 'are already down, and this keeps them from starting',
     short: 'Stays down',
   },
   unavailable: {
@@ -138,8 +138,8 @@ const WORDS: Record<MachineOutcome, Words> = {
     short: 'Uncertain',
   },
   unknown: {
-    one: 'may be affected; that cannot be predicted',
-    several: 'may be affected; that cannot be predicted',
+    one: 'has an outcome that cannot be predicted',
+    several: 'have an outcome that cannot be predicted',
     short: 'Cannot be predicted',
   },
   restarts: { one: `${lossText(1)} and restarts`, several: `${lossText(2)} and restart`, short: 'Restarts' },
@@ -160,8 +160,8 @@ const WORDS: Record<MachineOutcome, Words> = {
   },
   moves: { one: 'moves to another node', several: 'move to other nodes', short: 'Moves' },
   delayed: {
-    one: 'that is unavailable now takes longer to come back',
-    several: 'that are unavailable now take longer to come back',
+    one: 'is already unavailable, and takes longer to come back',
+    several: 'are already unavailable, and take longer to come back',
     short: 'Comes back later',
   },
   sooner: {
@@ -195,19 +195,34 @@ const memoryText = (machines: readonly MachineOutlook[]): string => {
     : ` ${length < machines.length ? `${length} of them` : all} first ${lossText(length)}.`;
 };
 
-/** One sentence for each outcome, the worst first, with the virtual machines that it is about. */
+/** Begins the words of `staysDown`, for machines that all wait for their storage before. */
+const pauseText = (machines: readonly MachineOutlook[]): string => {
+  const longestMs = Math.max(...machines.map(({ pausedMs = 0 }) => pausedMs));
+  if (longestMs === 0) return '';
+  const [are, they] = machines.length === 1 ? ['is', 'it'] : ['are', 'they'];
+  return `${are} paused for lack of storage. After up to ${formatDuration(longestMs)} without it, ${they} `;
+};
+
+/**
+ * One sentence for each outcome, the worst first, with the virtual machines that it is about. `isBesideOthers`: the text
+ * tells of further machines.
+ */
 export const machineSentences = (
   machines: readonly MachineOutlook[],
   subject = ({ length }: readonly VmId[]) => machinesText(length),
+  isBesideOthers = false,
 ) =>
   MACHINE_OUTCOMES.flatMap((outcome) => {
-    const some = machines.filter((one) => one.outcome === outcome);
+    const all = machines.filter((one) => one.outcome === outcome);
+    return [...Map.groupBy(all, ({ pausedMs }) => pausedMs === undefined).values()];
+  }).map((some) => {
+    const [{ outcome }] = some;
     const vms = some.map(({ vm }) => vm);
-    if (vms.length === 0) return [];
     const { one, several } = WORDS[outcome];
-    const text = `${subject(vms)} ${vms.length === 1 ? one : several}.${memoryText(some)}`;
+    const text = `${subject(vms)} ${pauseText(some)}${vms.length === 1 ? one : several}.${memoryText(some)}`;
     // Beside a cluster that stops, a move would otherwise read as if it were as short as usual.
-    return { outcome, vms, text: some.length < machines.length ? text + downtimeText(some) : text };
+    const hasOwnTime = isBesideOthers || some.length < machines.length;
+    return { vms, text: hasOwnTime ? text + downtimeText(some) : text };
   });
 
 /** "Moves to HVNODE03". */

@@ -23,15 +23,14 @@ const two = (shape: Partial<Shape> = {}) => createEngine(datacenter({ nodes: 2, 
 it('given the owner of the witness in a cluster of two, then its machines restart after arbitration', () => {
   expect(textOf(two(), 'NODE1')).toBe(
     '2 virtual machines lose all data in memory and restart on another node. ' +
-      'CLUSTER1 keeps quorum after arbitration for the witness: 1 node left, 2 of 3 votes, 2 needed. ' +
-      'The cluster stops if one more node fails.',
+      'CLUSTER1 keeps quorum after arbitration for the witness: 1 node left, 2 of 3 votes, 2 needed.',
   );
 });
 
 it('given no witness, then the cluster stops, and the machines of both nodes stay down', () => {
   expect(textOf(two({ quorumModel: 'NM' }), 'NODE1')).toBe(
-    '2 virtual machines lose all data in memory and stay down. ' +
-      'CLUSTER1 loses quorum and stops: it needs 2 of 2 votes, and has 1 node left. The cluster stays down. ' +
+    'CLUSTER1 loses quorum and stops: it needs 2 of 2 votes, and cannot get that many. The cluster stays down. ' +
+      '2 virtual machines lose all data in memory and stay down. ' +
       '2 other virtual machines (VM02 and VM04) lose all data in memory and stay down.',
   );
 });
@@ -50,7 +49,7 @@ it('given that the only other node is booting, then the machines restart when th
   engine.runUntil(10 * MINUTE);
   accepted(engine, 'healEverything', {});
   expect(textOf(engine, 'NODE1')).toMatch(
-    /^4 virtual machines .* and restart on another node\. .* The cluster starts again after/,
+    /The cluster starts again after .* 4 virtual machines .* and restart on another node\./,
   );
 });
 
@@ -89,7 +88,9 @@ it('given a booting host, then its own machines that come back later are not cal
   engine.runUntil(10 * MINUTE);
   accepted(engine, 'healEverything', {});
   engine.runUntil(11 * MINUTE);
-  expect(textOf(engine, 'HV-A1')).toMatch(/\d virtual machines \(.*\) that are unavailable now take longer/);
+  expect(textOf(engine, 'HV-A1')).toMatch(
+    /\d virtual machines \(.*\) are already unavailable, and take longer/,
+  );
 });
 
 it('given another node that is about to restart, then the count says that it is left out', () => {
@@ -112,7 +113,7 @@ it('given a site failover, then it is said to fail only with the last node of it
 
 it('given a node without machines that run, then only quorum is told', () => {
   expect(textOf(two({ vm: () => ({ state: 'off' }) }), 'NODE2')).toMatch(
-    /^No available virtual machine goes down with NODE2\. CLUSTER1 keeps quorum: 1 node left/,
+    /^No running virtual machine goes down with NODE2\. CLUSTER1 keeps quorum: 1 node left/,
   );
 });
 
@@ -135,7 +136,7 @@ it('given machines that wait for a retry, then a power loss is not told as their
   engine.runUntil(15 * MINUTE);
   accepted(engine, 'healFault', { fault: 'fault:1' });
   engine.runUntil(40 * MINUTE);
-  expect(textOf(engine, 'HVNODE03')).not.toContain('unavailable now');
+  expect(textOf(engine, 'HVNODE03')).not.toContain('unavailable');
   const host = hostNamed(engine, 'HVNODE03');
   const { told } = comparedForecast(withoutChance(engine), { action: 'shutDownHost', host });
   expect(machineSentences(told.machines).map(({ text }) => text)).toEqual([
@@ -152,7 +153,7 @@ it('given machines that would boot without a link to their users, then they are 
   engine.runUntil(20 * MINUTE);
   accepted(engine, 'restartHost', { host });
   engine.runUntil(21 * MINUTE);
-  expect(textOf(engine, 'HVNODE01')).toContain('(VM-DC01 and VM-DC02) that are down now stay down;');
+  expect(textOf(engine, 'HVNODE01')).toContain('(VM-DC01 and VM-DC02) are already down, and this keeps them');
 });
 
 it('given a paused machine on another node, when the cluster stops, then the loss of its memory is told', () => {
@@ -207,7 +208,9 @@ it('given too little memory for all, when chance decides who gets it, then some 
   engine.runUntil(20 * MINUTE);
   const host = Object.values(engine.world.hosts).toSorted((a, b) => b.vms.length - a.vms.length)[0];
   const told = answer(engine, 'actionForecast', { action: 'nodePowerLoss', host: host.id });
-  expect(powerLossText(told, host, nameIn(engine.world))).toContain('cannot all restart');
+  expect(powerLossText(told, host, nameIn(engine.world))).toMatch(
+    /cannot (all|both) restart: at least one stays down/,
+  );
 });
 
 it('given that the node that is left has no vote, then it is not counted against the votes', () => {
@@ -217,4 +220,46 @@ it('given that the node that is left has no vote, then it is not counted against
     () => 'C',
   );
   expect(text).toMatch(/^C loses quorum and stops: it loses the only vote that counts\./);
+});
+
+it('given a failed witness that returns when its group moves, then no further loss is said to stop the cluster', () => {
+  const engine = createEngine(productDatacenter('three-nodes'));
+  inject(engine, { kind: 'arrayDown', array: 'array:1' });
+  engine.runUntil(55_000);
+  accepted(engine, 'healFault', { fault: 'fault:1' });
+  engine.runUntil(255_000);
+  const texts = ['HVNODE01', 'HVNODE02', 'HVNODE03'].map((name) => textOf(engine, name));
+  // R-1320: two nodes have three votes with the witness, and one without it.
+  for (const text of texts) expect(text).toMatch(/2 nodes left(\.$|, and \w+ has the only vote)/);
+  expect(texts.filter((text) => text.endsWith('2 nodes left.'))).toHaveLength(1);
+});
+
+it('given the last node of a site, then the reason is about that site, and names the site failover', () => {
+  const engine = createEngine(productDatacenter('four-in-two-sites'));
+  kill(engine, 'HV-A1');
+  engine.runUntil(10 * MINUTE);
+  expect(textOf(engine, 'HV-A2')).toMatch(
+    /no other node in this site can [^.]+; another site takes over only in a site failover\./,
+  );
+});
+
+it('given a three-way mirror, then the first loss leaves less redundancy, and the second one none', () => {
+  const engine = createEngine(productDatacenter('hyperconverged'));
+  expect(textOf(engine, 'HVNODE01')).toContain('The storage pool is left with less redundancy.');
+  kill(engine, 'HVNODE04');
+  engine.runUntil(10 * MINUTE);
+  expect(textOf(engine, 'HVNODE01')).toContain('The storage pool can then lose no further server.');
+});
+
+it('given volumes that go offline, then only the machines of other nodes are said to be paused first', () => {
+  const engine = createEngine(productDatacenter('hyperconverged'));
+  for (const name of ['HVNODE04', 'HVNODE03']) {
+    kill(engine, name);
+    engine.runUntil(engine.world.now + 10 * MINUTE);
+  }
+  const text = textOf(engine, 'HVNODE01');
+  expect(text).toMatch(
+    /other virtual machines \([^)]+\) are paused for lack of storage\. After up to 30 min without it, they lose all data/,
+  );
+  expect(text.match(/paused/g)).toHaveLength(1);
 });

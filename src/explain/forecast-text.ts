@@ -34,13 +34,13 @@ const barredText = (some: readonly Barred[], nameOf: NameOf): string => {
 
 /** Completes "… stays down" with a comma and the reason, if there is one. */
 export const becauseText = (
-  { why, barred = [] }: Pick<Restart, 'why' | 'barred'>,
+  { why, barred = [], otherSite }: Pick<Restart, 'why' | 'barred' | 'otherSite'>,
   count: number,
   host: LostHost,
   nameOf: NameOf,
 ): string => {
   const [them, their, theyAre] = count === 1 ? ['it', 'its', 'it is'] : ['them', 'their', 'they are'];
-  const none = `no other ${nodeWord(host)}`;
+  const none = `no other ${nodeWord(host)}${otherSite ? ' in this site' : ''}`;
   const reasons: Record<StayReason, string> = {
     unprotected: host.esx ? `VMware HA does not protect ${them}` : `${theyAre} not highly available`,
     clusterDown: `${host.cluster ? nameOf(host.cluster) : 'the cluster'} is left without quorum`,
@@ -52,7 +52,8 @@ export const becauseText = (
     obstacle: `${none} can start ${them}`,
   };
   const bars = [...Map.groupBy(barred, (one) => one.why).values()].map((some) => barredText(some, nameOf));
-  return why ? `, because ${bars.join('')}${bars.length > 0 ? 'and ' : ''}${reasons[why]}` : '';
+  const beyond = otherSite ? '; another site takes over only in a site failover' : '';
+  return why ? `, because ${bars.join('')}${bars.length > 0 ? 'and ' : ''}${reasons[why]}${beyond}` : '';
 };
 
 const OUTCOMES: readonly Restart['outcome'][] = [
@@ -76,13 +77,13 @@ const fateText = (some: readonly Restart[], host: LostHost, nameOf: NameOf): str
       return `${restart} where users ${some.every(({ to }) => to) ? 'cannot' : 'may not be able to'} reach ${isOne ? 'it' : 'them'}`;
     case 'uncertain':
       return !isOne && some[0].someStayDown
-        ? 'cannot all restart: which of them stay down depends on the timing and on where the others restart'
+        ? `cannot ${some.length === 2 ? 'both' : 'all'} restart: at least one stays down, and the timing decides which`
         : 'may stay down, depending on the timing and on where the others restart';
     case 'unknown':
       return `${isOne ? 'is' : 'are'} unavailable for a time that cannot be predicted`;
     case 'staysDown': {
       const because = becauseText(some[0], some.length, host, nameOf) || ' for at least an hour';
-      // The sentence about quorum follows.
+      // The sentence about quorum says why.
       return `${isOne ? 'stays' : 'stay'} down${why === 'clusterDown' ? '' : because}`;
     }
   }
@@ -92,7 +93,9 @@ const ownSentences = (restarts: readonly Restart[], host: LostHost, nameOf: Name
   if (restarts.length === 0) return [];
   const sorted = OUTCOMES.flatMap((outcome) => restarts.filter((one) => one.outcome === outcome));
   const groups = [
-    ...Map.groupBy(sorted, ({ outcome, why, barred }) => JSON.stringify([outcome, why, barred])).values(),
+    ...Map.groupBy(sorted, (one) =>
+      JSON.stringify([one.outcome, one.why, one.barred, one.otherSite]),
+    ).values(),
   ];
   const all = machinesText(restarts.length);
   if (groups.length === 1)
@@ -103,9 +106,8 @@ const ownSentences = (restarts: readonly Restart[], host: LostHost, nameOf: Name
     `${all} ${lossText(restarts.length)}.`,
     ...groups.map((some) => {
       const names = some.map(({ vm }) => nameOf(vm));
-      const when =
-        some[0].outcome === 'staysDown' && some[0].why === 'memory' && mayOthersRestart ? ' in the end' : '';
-      return `${listed(names, 3)} ${fateText(some, host, nameOf)}${when}.`;
+      const isLeftOver = some[0].outcome === 'staysDown' && some[0].why === 'memory' && mayOthersRestart;
+      return `${isLeftOver ? 'After the restarts, ' : ''}${listed(names, 3)} ${fateText(some, host, nameOf)}.`;
     }),
   ];
 };
@@ -121,9 +123,17 @@ const waitText = (restarts: readonly Restart[], { name, esx }: LostHost): string
   return [`First, the cluster waits ${isSame ? '' : 'up to '}${text} for ${name} to come back.`];
 };
 
+const weakerPoolText = (spare: number): string =>
+  spare > 0
+    ? 'The storage pool is left with less redundancy.'
+    : 'The storage pool can then lose no further server.';
+
+const DURING_UPDATE =
+  'The effect on the update and on the virtual machines of other nodes cannot be predicted.';
+
 /** One paragraph about the machines of the host, quorum, volumes and other machines. */
 export const powerLossText = (forecast: ActionForecast, host: LostHost, nameOf: NameOf): string => {
-  const { refusal, restarts = [], quorum, offline, machines, failsFailoverOf } = forecast;
+  const { refusal, restarts = [], quorum, offline, machines, failsFailoverOf, poolSpare } = forecast;
   if (refusal) return refusalText(refusal).reason;
   const others = (vms: readonly VmId[]) =>
     `${formatQuantity(vms.length, `${restarts.length > 0 ? 'other ' : ''}virtual machine`)} (${listed(vms.map(nameOf), 3)})`;
@@ -133,13 +143,22 @@ export const powerLossText = (forecast: ActionForecast, host: LostHost, nameOf: 
     return one.losesMemory ? [{ vm: one.vm, outcome: 'restarts', to: one.to, downtime: null }] : [];
   });
   const isHarmless = restarts.length + harmed.length === 0;
+  const ofQuorum = quorum ? [quorumOutlookText(quorum, nameOf, true)] : [];
+  // A stop explains all that follows. What a further loss would do comes last, so that nothing reads as its result.
+  const stops = quorum?.outcome === 'lost';
+  const ofOthers =
+    quorum?.blurredBy === 'update' && harmed.length > 0
+      ? [DURING_UPDATE]
+      : machineSentences(harmed, others, true).map(({ text }) => text);
   return [
-    ...(isHarmless ? [`No available virtual machine goes down with ${host.name}.`] : []),
+    ...(stops ? ofQuorum : []),
+    ...(isHarmless ? [`No running virtual machine goes down with ${host.name}.`] : []),
     ...ownSentences(restarts, host, nameOf),
     ...waitText(restarts, host),
-    ...(quorum ? [quorumOutlookText(quorum, nameOf, true)] : []),
-    ...(offline && quorum?.outcome !== 'lost' ? [offlineText(offline.map(nameOf))] : []),
+    ...(offline && !stops ? [offlineText(offline.map(nameOf))] : []),
+    ...(poolSpare === undefined || stops ? [] : [weakerPoolText(poolSpare)]),
     ...(failsFailoverOf ? [`The failover of ${nameOf(failsFailoverOf)}, which is in progress, fails.`] : []),
-    ...machineSentences(harmed, others).map(({ text }) => text),
+    ...ofOthers,
+    ...(stops ? [] : ofQuorum),
   ].join(' ');
 };

@@ -185,7 +185,12 @@ const made = (lun: Lun, { tables, disks, guests }: Parts): LunRow => {
   const array = tables.arrays.get(lun.array);
   const out = array?.controllersOut;
   const isCutOff = lun.lost || lun.broken || isOffline(lun) || (array && arrayFailure(array));
-  const isUnreadable = isCutOff || disk?.state === 'Offline' || disk?.state === 'Failed';
+  const isOwnerDown = owner !== undefined && owner.power.kind !== 'on';
+  const isUnreadable =
+    isCutOff ||
+    (isOwnerDown && lun.kind === 'plain') ||
+    disk?.state === 'Offline' ||
+    disk?.state === 'Failed';
   return {
     id: lun.id,
     name: lun.name,
@@ -200,7 +205,7 @@ const made = (lun: Lun, { tables, disks, guests }: Parts): LunRow => {
     cluster: lun.cluster,
     owner: host ?? null,
     ownerName: owner?.name ?? '',
-    ...(owner && owner.power.kind !== 'on' && { isOwnerDown: true }),
+    ...(isOwnerDown && { isOwnerDown }),
     state:
       disk?.state ??
       (lun.kind === 'plain' ? 'Not clustered' : lun.kind === 'vmfs' ? 'ESX hosts' : 'All nodes'),
@@ -208,7 +213,7 @@ const made = (lun: Lun, { tables, disks, guests }: Parts): LunRow => {
     space: lun.space,
     freeMB: lun.sizeMB - lun.usedMB,
     ...(isUnreadable && { isUnreadable: true }),
-    ...lunAccess(lun, tables),
+    ...lunAccess(isUnreadable ? { ...lun, space: 'enough' } : lun, tables),
     paths: lunPaths(lun, owner, array),
     ofPaths: storagePaths(owner).of,
     ...(owner && array && isApart(owner, array) && { isApart: true }),

@@ -155,6 +155,11 @@ const machineOutlook = z.object({
     .literal(true)
     .optional()
     .meta({ description: 'The action costs it its memory, although the outcome does not say so' }),
+  pausedMs: simMs
+    .optional()
+    .meta({
+      description: 'With staysDown: for so long it is first paused without storage, and keeps its memory',
+    }),
 });
 
 const poolOutlook = z.object({
@@ -182,6 +187,10 @@ export const actionForecastSchema = z
       .array(machineOutlook)
       .meta({ description: 'The virtual machines for which the action makes a difference within an hour' }),
     offline: z.array(lunId).optional().meta({ description: 'The volumes of a storage pool that go offline' }),
+    poolSpare: z.int().optional().meta({
+      description:
+        'Servers that the storage pool can still lose; only if nodePowerLoss lowers that number and no volume goes offline',
+    }),
     pool: poolOutlook.optional().meta({ description: 'Only for addDrive and the faults of a storage pool' }),
     restarts: z.array(restartSchema).optional().meta({
       description:

@@ -73,6 +73,9 @@ export const restartSchema = z
         description:
           'The nodes that could run a virtual machine that stays down, but are not a possible owner, are in quarantine, are not an active member, are in maintenance mode, or are paused. Left out if there is none',
       }),
+    otherSite: z.literal(true).optional().meta({
+      description: 'The reason is only about the site of its storage; nodes are running in another site',
+    }),
     someStayDown: z.literal(true).optional().meta({
       description: 'If uncertain: one or more of the uncertain virtual machines stay down in any case',
     }),

@@ -41,14 +41,18 @@ export const linksOf = (host: Host, tables: Tables): Links => {
   const { up, of } = storagePaths(host);
   const warnings = [
     host.cuts.length > 0 && cutText(host, tables),
+    of > 0 && up === 0 && 'No path to storage',
     unlinked.length > 0 && `No link to ${listed(unlinked)}`,
     !!spare && `Switched to ${nameOf(spare)}`,
     host.jitters.length > 0 && 'Losing heartbeats',
-    up < of && (up === 0 ? 'No path to storage' : `${formatQuantity(of - up, 'storage path')} lost`),
+    up > 0 && up < of && `${formatQuantity(of - up, 'storage path')} lost`,
     isRedirected(host, tables) && 'Redirected I/O',
   ];
   const crashed = host.power.kind === 'booting' && host.power.after === 'stopError';
-  const own = [...(crashed ? ['Crashed with a stop error'] : []), ...marksOn(host.id, { tables })];
+  const own = [
+    ...(crashed ? [host.esx ? 'Crashed' : 'Crashed with a stop error'] : []),
+    ...marksOn(host.id, { tables }),
+  ];
   return {
     warnings: [...(host.power.kind === 'on' ? warnings.filter((warning) => warning !== false) : []), ...own],
   };

@@ -44,7 +44,7 @@ it('given the form to restart a host, when nodes fail meanwhile, then the foreca
 
   lose('NODE3');
   await forecast.findByText(
-    /^CLUSTER1 loses quorum and stops: it needs 3 of 5 votes, and has 1 node left\. The cluster starts again after \d+ min/,
+    /^CLUSTER1 loses quorum and stops: it needs 3 of 5 votes, and cannot get that many\. The cluster starts again after \d+ min/,
   );
   expect(forecast.getByRole('img', { name: 'The cluster stops' })).toBeTruthy();
   expect(forecast.getByText(/^2 virtual machines lose all data in memory and restart\./)).toBeTruthy();
@@ -57,7 +57,7 @@ it('given the form for quorum, when another model is chosen, then the forecast i
   const { forecast } = opened('changeQuorum', { cluster: 'cluster:1' }, ['NODE2', 'NODE3']);
   await choose('Model', 'NM');
   await forecast.findByText(
-    /loses quorum and stops: it needs 3 of 4 votes, and has 2 nodes left\. The cluster stays down/,
+    /loses quorum and stops: it needs 3 of 4 votes, and cannot get that many\. The cluster stays down/,
   );
   expect(forecast.getByText('8 virtual machines lose all data in memory and stay down.')).toBeTruthy();
   await choose('Model', 'DO');

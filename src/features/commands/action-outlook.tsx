@@ -69,8 +69,8 @@ function Consequences({
         </p>
       )}
       {machines.length === 0 && <p>No virtual machine is affected.</p>}
-      {machineSentences(machines).map(({ outcome, text, vms }) => (
-        <div key={outcome}>
+      {machineSentences(machines).map(({ text, vms }) => (
+        <div key={vms[0]}>
           <p>{text}</p>
           <p className="ui-muted">{listed(vms.map(nameOf), MOST_NAMES)}</p>
         </div>

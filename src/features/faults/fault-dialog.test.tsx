@@ -41,7 +41,7 @@ describe('killing a node', () => {
     expect(screen.queryByText(/restart|quorum/)).toBeNull();
     const told = await beside('NODE2').findByText(/2 virtual machines lose all data in memory/);
     expect(told.textContent).toContain('CLUSTER1 keeps quorum: 3 nodes left, 4 of 5 votes, 3 needed.');
-    expect(beside('NODE2').getByText('On NODE2: VM02 and VM06')).toBeTruthy();
+    expect(beside('NODE2').getByText('In the memory of NODE2: VM02 and VM06')).toBeTruthy();
     expect(beside('NODE1').getByText(/^Calculating/)).toBeTruthy();
   });
 
@@ -51,7 +51,7 @@ describe('killing a node', () => {
     await screen.findByText(/3 nodes left/);
     kill(engine, 'NODE3');
     show();
-    expect(screen.queryByText(/nodes left|will be unavailable/)).toBeNull();
+    expect(screen.queryByText(/nodes left|the last one back/)).toBeNull();
     await screen.findByText(/2 nodes left/);
   });
 
@@ -91,7 +91,7 @@ describe('killing a node', () => {
     }
     show();
     render(<FaultDialog host={hostNamed(engine, 'NODE2')} open onClose={onClose} />);
-    await screen.findByText(/CLUSTER1 loses quorum and stops: it needs .+, and has 1 node left/);
+    await screen.findByText(/CLUSTER1 loses quorum and stops: it needs .+, and cannot get that many/);
     expect(screen.queryByRole('img', { name: /^Restart of/ })).toBeNull();
     expect(screen.getByRole('img', { name: 'The cluster stops' })).toBeTruthy();
   });

@@ -32,7 +32,7 @@ export function KillOutlook({ host, hasBar }: { host: HostRow; hasBar: boolean }
       </p>
       {restarts.length > 0 && (
         <p className="ui-muted">
-          On {host.name}:{' '}
+          In the memory of {host.name}:{' '}
           {listed(
             restarts.map(({ vm }) => nameOf(vm)),
             MOST_NAMES,
@@ -60,7 +60,7 @@ type SlowestProps = {
   loss: ReturnType<typeof useHostLoss>;
 };
 
-/** The downtime of the virtual machine of the host that restarts last. Those of other hosts can take longer. */
+/** When the virtual machine of the host that restarts last is back; it may be unavailable already. Those of other hosts can take longer. */
 function Slowest({ host, restarts, hasBar, loss }: SlowestProps) {
   const nameOf = useNameOf();
   const back = restarts.filter(({ downtime }) => downtime !== null);
@@ -68,13 +68,14 @@ function Slowest({ host, restarts, hasBar, loss }: SlowestProps) {
   const { vm, downtime, phases } = back.reduce((a, b) => (b.downtime!.ms > a.downtime!.ms ? b : a));
   const isLongest = back.length > 1;
   // Only the form with the bar has room to explain a range.
-  const isRough = !hasBar && loss.hasRange(downtime!);
+  const isRough = !hasBar || !loss.hasRange(downtime!);
   return (
     <>
       <Outlook>
         {isLongest &&
-          `Of the virtual machines on ${host}${back.length < restarts.length ? ' that are sure to come back' : ''}, `}
-        {nameOf(vm)} will be unavailable {isLongest && 'the longest, '}for {isRough && 'about '}
+          `Of the virtual machines on ${host}${back.length < restarts.length ? ' whose return can be predicted' : ''}, `}
+        {nameOf(vm)} will be {isLongest ? 'the last one back, in' : 'available again in'}{' '}
+        {isRough && 'about '}
         <strong>{isRough ? formatDuration(downtime!.ms) : loss.downtimeText(downtime!)}</strong>.
       </Outlook>
       {hasBar && <PhaseBar label={`Restart of ${nameOf(vm)}`} phases={phases} />}

@@ -86,19 +86,22 @@ export function DepartureTable({ host, emptying, afterwards, otherwise }: Depart
       {isNeededForQuorum && host.cluster !== null && (
         <StatusBadge
           status="warning"
-          text={`${nameOf(host.cluster)} needs ${host.name} for quorum now. This job is no risk to quorum, but do not shut the node down.`}
+          text={`${nameOf(host.cluster)} needs ${host.name} for quorum now. This job leaves the node in the cluster, but do not shut it down.`}
         />
       )}
       {doubtsOf(items, nameOf).map((doubt) => (
         <StatusBadge key={doubt} status="warning" text={doubt} />
       ))}
-      <PlainTable
-        title={`Virtual machines running on ${host.name}`}
-        rows={items}
-        columns={columns}
-        rowId={({ vm }) => vm}
-        emptyText="No virtual machines have to be moved or saved."
-      />
+      {items.length === 0 ? (
+        <p className="ui-muted">No virtual machines have to be moved or saved.</p>
+      ) : (
+        <PlainTable
+          title={`Virtual machines running on ${host.name}`}
+          rows={items}
+          columns={columns}
+          rowId={({ vm }) => vm}
+        />
+      )}
     </div>
   );
 }

@@ -49,7 +49,7 @@ export function EvacuateDialog({ host, onClose }: { host: HostRow; onClose: () =
   const record = useEntity('hosts', host.id);
   const pause = useEntity('nodes', record?.node)?.paused ? 'is already paused' : 'will be paused';
   const moves = record?.vms.length
-    ? `Its running virtual machines move to other nodes ${how}.`
+    ? `The job tries to move its running virtual machines to other nodes ${how}.`
     : 'No virtual machine is running on it.';
   const start = async () => {
     if (await order('evacuateNode', { host: host.id, forecast: emptying.forecast })) onClose();
@@ -62,7 +62,7 @@ export function EvacuateDialog({ host, onClose }: { host: HostRow; onClose: () =
       open
       wide
       onClose={onClose}
-      description={`${host.name} ${pause}, so nothing new moves to it. ${moves}${drains ? ' Its shared volumes and other roles leave last.' : ''}`}
+      description={`${host.name} ${pause}, so it takes over no virtual machines, not even if another node fails. ${moves}${drains ? ' Its shared volumes and other roles leave last.' : ''}`}
       buttons={
         <>
           <Button onClick={onClose}>Cancel</Button>

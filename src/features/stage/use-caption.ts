@@ -26,7 +26,7 @@ const labelOf = ({ planned, to, unavailable }: Incident, count: VmCount, clock: 
   const kind = planned ? 'planned downtime' : 'outage';
   if (to !== null) return `${kind} until ${clock(to)}`;
   const isOfSome = unavailable.length > 0 && unavailable.length < count.vms - count.serving - count.frozen;
-  return isOfSome ? `${kind} of ${formatQuantity(unavailable.length, 'machine')}` : kind;
+  return isOfSome ? `${kind}, now ${formatQuantity(unavailable.length, 'machine')}` : kind;
 };
 
 const AT_REST: readonly Headline['tone'][] = ['calm', 'info', 'warning'];
@@ -50,6 +50,10 @@ const countFigure = ({ vms, serving, frozen }: VmCount): ShownFigure => {
   return { label, value: formatCount(serving), isBad: serving < vms };
 };
 
+/** The detail stands far below its headline. If it begins by referring to that, the headline is repeated before it. */
+export const footText = ({ sentence, detail }: Pick<Headline, 'sentence' | 'detail'>): string =>
+  /^(?:(?:It|Its|They|Their)\b|[^.,:]* (?:it|them)\.)/.test(detail) ? `${sentence} ${detail}` : detail;
+
 /** `isOpen`: it shows the open datacenter, whose services can be asked for. */
 export const useCaption = (isOpen: boolean): { sentence: string; detail: string; figures: ShownFigure[] } => {
   const state = useDatacenter((all) => all);
@@ -65,7 +69,8 @@ export const useCaption = (isOpen: boolean): { sentence: string; detail: string;
     outage?.overAt &&
     outage.hit.length > 0 &&
     state.at - outage.overAt < RESULT_MS &&
-    AT_REST.includes(headline.tone);
+    AT_REST.includes(headline.tone) &&
+    (headline.tone !== 'warning' || count.serving === count.vms);
   const isShown =
     incident && (incident.to === null || isResult || isLastNews(incident, headline, problems, count));
   const figures = [

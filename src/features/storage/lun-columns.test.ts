@@ -60,6 +60,7 @@ it('given an owner without power that the cluster has not missed yet, then its p
     '',
     'HVNODE02 is not responding',
   ]);
+  expect(freeText(rows[i])).toBe('Unknown');
 });
 
 it('given a failed controller, then the list does not call access OK', () => {
@@ -67,4 +68,5 @@ it('given a failed controller, then the list does not call access OK', () => {
   inject(engine, { kind: 'controllerFailover', array: 'array:1', controller: 'A' });
   engine.runUntil(10 * MINUTE);
   expect(accessText(lunRowsIn(consoleOf(engine).state())[0])).toBe('Works without controller A');
+  expect(cellsOf(engine, 'paths')[0]).toBe('');
 });

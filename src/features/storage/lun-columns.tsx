@@ -30,8 +30,8 @@ export const freeText = ({ freeMB, isUnreadable }: LunRow): string =>
   isUnreadable ? 'Unknown' : formatMB(freeMB);
 
 /** The cluster still has the disk as Online, but no host can use it. */
-export const isOnlineInVain = ({ state, kind, isUnreadable, isOwnerDown }: LunRow): boolean =>
-  state === 'Online' && Boolean(isUnreadable || (isOwnerDown && kind === 'plain'));
+export const isOnlineInVain = ({ state, isUnreadable }: LunRow): boolean =>
+  state === 'Online' && Boolean(isUnreadable);
 
 /** A disk stays Online while its I/O is paused or its space runs out, so the state alone would look fine. */
 const stateBadge = (row: LunRow) => {
@@ -66,8 +66,9 @@ const contentText = ({ vms, vmNames, use, isOfGuests, hasReplicas }: LunRow): st
   return hasReplicas ? `${machines} and Replica copies` : machines;
 };
 
-const hasPaths = ({ owner, resiliency, isOwnerDown }: LunRow): boolean =>
-  owner !== null && !resiliency && !isOwnerDown;
+/** Beside a failed controller, a full count would promise redundancy. */
+const hasPaths = ({ owner, resiliency, isOwnerDown, failedController, paths, ofPaths }: LunRow): boolean =>
+  owner !== null && !resiliency && !isOwnerDown && !(failedController && paths === ofPaths);
 
 export const LUN_COLUMNS: readonly GridColumn<LunRow>[] = [
   { id: 'name', title: 'LUN', width: 110, narrow: 110, names: true, word: 'lun', value: ({ name }) => name },

@@ -87,7 +87,7 @@ function Ownership({ row, goTo }: LunOverviewProps) {
               ) : (
                 'None'
               )
-            ) : holder !== row.owner ? (
+            ) : holder !== row.owner || (row.state === 'Failed' && row.paths === 0 && !row.resiliency) ? (
               `Left over from ${nameOf(holder)}`
             ) : (
               <>
@@ -122,14 +122,15 @@ const unpresentedText = ({ isOfGuests }: LunRow): string => (isOfGuests ? 'The g
 
 const pathsText = (row: LunRow): string => {
   const { kind, owner, paths, ofPaths, resiliency, failedController } = row;
-  if (resiliency) return 'The networks of the cluster';
+  if (resiliency) return 'Over the cluster networks';
   if (row.isOwnerDown) return 'Unknown while the owner is not responding';
   if (paths > 0 && failedController)
     return `${paths} of ${ofPaths} reach the array, but controller ${failedController} has failed`;
-  if (owner !== null) return `${paths} of ${ofPaths} working`;
+  if (owner !== null) return `${paths} of ${ofPaths} working${kind === 'csv' ? ` on ${row.ownerName}` : ''}`;
+  if (row.isOfGuests) return 'The guests use their own paths';
   if (kind === 'smb') return 'Each node connects to the file server';
   if (kind === 'vmfs') return 'Each ESX host uses its own paths';
-  return kind === 'cluster-file-system' ? 'Each node uses its own paths' : 'None: the LUN has no owner';
+  return kind === 'cluster-file-system' ? 'Each node uses its own paths' : 'None in use';
 };
 
 const mountedOn = (lun: Lun | undefined): HostId[] => {

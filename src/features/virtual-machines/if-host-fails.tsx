@@ -37,7 +37,11 @@ export function IfHostFails({ vm, host, goTo }: IfHostFailsProps) {
   );
 }
 
-function StaysDown({ vm, host, ...stay }: Omit<IfHostFailsProps, 'goTo'> & Pick<Restart, 'why' | 'barred'>) {
+function StaysDown({
+  vm,
+  host,
+  ...stay
+}: Omit<IfHostFailsProps, 'goTo'> & Pick<Restart, 'why' | 'barred' | 'otherSite'>) {
   const nameOf = useNameOf();
   const because = becauseText(stay, 1, useEntity('hosts', host)!, nameOf);
   return <StatusBadge status="warning" text={`${vm.name} goes down and stays down${because}.`} />;
@@ -51,8 +55,9 @@ function Fate({ vm, host, goTo }: IfHostFailsProps) {
   if (restarts === null || restart?.outcome === 'unknown')
     return <p>{vm.name} loses what is in memory. Its downtime cannot be predicted.</p>;
   if (!restart) return <p className="ui-muted">Calculating the downtime…</p>;
-  const { outcome, to, downtime, why, barred } = restart;
-  if (outcome === 'staysDown') return <StaysDown vm={vm} host={host} why={why} barred={barred} />;
+  const { outcome, to, downtime, why, barred, otherSite } = restart;
+  if (outcome === 'staysDown')
+    return <StaysDown vm={vm} host={host} why={why} barred={barred} otherSite={otherSite} />;
   if (outcome === 'uncertain')
     return (
       <p>

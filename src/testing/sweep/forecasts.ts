@@ -19,7 +19,7 @@ import type { Restart } from '../../domain/forecast.ts';
 import type { ClusterId, HostId, VmId } from '../../domain/ids.ts';
 import { isActive, isServing, vmHost } from '../../domain/machines/vm-status.ts';
 import { same } from '../../domain/same.ts';
-import { DAY } from '../../domain/units.ts';
+import { DAY, MINUTE } from '../../domain/units.ts';
 import { hasHa } from '../../domain/vmware/esx.ts';
 import { HORIZON_MS } from '../../engine/answers/forecast/play.ts';
 import { answer } from '../../engine/answers/queries.ts';
@@ -49,12 +49,15 @@ export const take = (engine: Engine, { action, ...args }: PlannedAction) =>
 
 /** `back`: when and where it was first available. */
 type Course = { downMs: number; back: { ms: number; to: HostId } | null };
-/** `lowest`: for each cluster, its votes at the last instant with the fewest members, before a failed witness returns. */
+/**
+ * `lowest`: for each cluster, its votes at the last instant with the fewest members, before a failed witness returns,
+ * unless it does so in the first minute with so few.
+ */
 type Observed = {
   world: World;
   facts: readonly Fact[];
   courses: Map<VmId, Course>;
-  lowest: Map<ClusterId, { members: number; votes: number }>;
+  lowest: Map<ClusterId, { members: number; votes: number; since: number }>;
 };
 
 /** Runs to the horizon, and follows each machine from instant to instant, not by its outages. */
@@ -75,10 +78,14 @@ const observe = (before: World, engine: Engine): Observed => {
         (phase) => phase.kind === 'active' && phase.component === component,
       ).length;
       const fewest = lowest.get(id)?.members ?? Infinity;
+      const since = members < fewest ? world.now : lowest.get(id)!.since;
       const hasReturned =
-        witness !== null && failed.has(witness) && world.resources[witness].state === 'Online';
+        witness !== null &&
+        failed.has(witness) &&
+        world.resources[witness].state === 'Online' &&
+        world.now > since + MINUTE;
       if (component !== null && (members < fewest || (members === fewest && !hasReturned)))
-        lowest.set(id, { members, votes: votesIn(world, id) });
+        lowest.set(id, { members, votes: votesIn(world, id), since });
     }
     const next = Math.min(engine.nextAt() ?? until, until);
     for (const [id, course] of courses) {

@@ -13,6 +13,7 @@ import type { Group } from '../../../domain/records/groups.ts';
 import type { Host } from '../../../domain/records/hardware.ts';
 import type { Refusal } from '../../../domain/refusals.ts';
 import type { Sliced } from '../../../domain/slices.ts';
+import { MINUTE, type SimMs } from '../../../domain/units.ts';
 import type { CommandName } from '../../../protocol/commands.ts';
 import { poolOfHost, poolsIn, type PoolArray } from '../../hardware/pools.ts';
 import { firstAt } from '../../kernel/queue.ts';
@@ -56,7 +57,18 @@ const clusterOf = (world: World, planned: PlannedAction): ClusterId | null => {
   return Object.hasOwn(world.clusters, planned.cluster) ? planned.cluster : null;
 };
 
-type Noted = { whileAway: VoteCount | null; spare: number; isDown: boolean; founders: Founders | null };
+/** A failed witness that is back so soon after a node has gone counts: its group has moved, and brought it online. */
+const WITNESS_FOLLOWS_MS = MINUTE;
+
+/** `awaySince`: when the nodes became as few as in `whileAway`. `leastSpare`: of the pool of a host that loses power. */
+type Noted = {
+  whileAway: VoteCount | null;
+  awaySince: SimMs;
+  spare: number;
+  leastSpare: number;
+  isDown: boolean;
+  founders: Founders | null;
+};
 
 const endingOf = (world: World, after: World): Ending => ({
   after,
@@ -85,6 +97,7 @@ function* withRestarts(world: World, host: HostId, all: MachineOutlook[], { fact
 export function* forecastAction(world: World, planned: PlannedAction): Sliced<ActionForecast> {
   const found = poolOf(world, planned);
   const cluster = found?.pool.cluster ?? clusterOf(world, planned);
+  const served = planned.action === 'nodePowerLoss' ? poolOfHost(world, planned.host) : undefined;
   const course = { clusters: [cluster], limits: LIMITS, isOver: () => false };
   let refusal: Refusal | null = null;
   const withAction: Action<Noted> = {
@@ -95,6 +108,8 @@ export function* forecastAction(world: World, planned: PlannedAction): Sliced<Ac
       return reply.ok
         ? {
             whileAway: null,
+            awaySince: world.now,
+            leastSpare: Infinity,
             spare: found ? engine.world.arrays[found.id].pool!.spare : 0,
             isDown: false,
             founders: null,
@@ -103,6 +118,7 @@ export function* forecastAction(world: World, planned: PlannedAction): Sliced<Ac
     },
     watch: (copy, seen) => {
       if (cluster === null) return;
+      if (served) seen.leastSpare = Math.min(seen.leastSpare, copy.arrays[served.id].pool!.spare);
       if (seen.isDown) seen.founders = foundersOf(world, copy, cluster);
       seen.isDown = copy.clusters[cluster].component === null;
       // A node that restarts, another one that is booting now, or a witness that is tried again brings its vote back,
@@ -110,7 +126,8 @@ export function* forecastAction(world: World, planned: PlannedAction): Sliced<Ac
       const count = TAKES_NODE.has(planned.action) ? countOf(copy, cluster) : null;
       if (!count || count.nodes > (seen.whileAway?.nodes ?? Infinity)) return;
       const isWitnessBack = isWitnessOnline(copy, cluster) && !isWitnessOnline(world, cluster);
-      if (count.nodes !== seen.whileAway?.nodes || !isWitnessBack) seen.whileAway = count;
+      if (count.nodes !== seen.whileAway?.nodes) seen.awaySince = copy.now;
+      if (!isWitnessBack || copy.now <= seen.awaySince + WITNESS_FOLLOWS_MS) seen.whileAway = count;
     },
   };
   const played = yield* plays(world, withAction);
@@ -131,6 +148,8 @@ export function* forecastAction(world: World, planned: PlannedAction): Sliced<Ac
   const machines = machineOutlooks(world, endings, without).map((one): MachineOutlook =>
     isBlurred ? { vm: one.vm, outcome: 'unknown', to: null, downtime: null } : one,
   );
+  const poolSpare = endings[0].leastSpare;
+  const weakensPool = served && !isBlurred && offline.length === 0 && poolSpare < served.pool.spare;
   return {
     refusal: null,
     quorum:
@@ -141,6 +160,7 @@ export function* forecastAction(world: World, planned: PlannedAction): Sliced<Ac
       ? yield* withRestarts(world, planned.host, machines, endings[0])
       : { machines }),
     ...(offline.length > 0 && { offline }),
+    ...(weakensPool && { poolSpare }),
     ...(failsFailoverOf && { failsFailoverOf }),
     ...(found && { pool: poolOutlook(world, found.id, endings[0], endings[0].spare) }),
   };

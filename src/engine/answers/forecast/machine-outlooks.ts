@@ -9,6 +9,7 @@ import type { HostId, VmId } from '../../../domain/ids.ts';
 import type { PastOutage } from '../../../domain/records/outages.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
 import { isActive, isServing, vmHost } from '../../../domain/machines/vm-status.ts';
+import { MINUTE } from '../../../domain/units.ts';
 import { numberOf, type World } from '../../kernel/world.ts';
 import { spanOf, type Ending } from './play.ts';
 
@@ -92,6 +93,13 @@ const comparedTo = (idle: Seen, outlook: MachineOutlook, usual: Seen): MachineOu
   return shiftMs > 0 ? 'delayed' : 'sooner';
 };
 
+/** The time limit of the pause for lack of storage, if it ran out at `diedAt`. */
+const pausedMsOf = (pauses: readonly Fact[] = [], diedAt: number): number | undefined => {
+  const pause = pauses.findLast(({ at }) => at <= diedAt);
+  const limitMs = Number(pause?.data!.minutes) * MINUTE;
+  return pause && Math.abs(diedAt - pause.at - limitMs) < MINUTE ? limitMs : undefined;
+};
+
 /** `endings`: the usual one first. `without`: the usual ending if the action is not taken. */
 export const machineOutlooks = (
   world: World,
@@ -103,6 +111,10 @@ export const machineOutlooks = (
   // Whatever happens to a machine is an event about it, so the thousands of others need not be read.
   const named = new Set(
     [...endings, without].flatMap(({ facts }) => facts.flatMap(({ ids }) => ids.vm ?? [])),
+  );
+  const pauses = Map.groupBy(
+    endings[0].facts.filter(({ kind }) => kind === 'vmPausedWithoutStorage'),
+    ({ ids }) => ids.vm,
   );
   // A virtual machine that is being created is deleted if that fails.
   const worlds = [world, without.after, ...endings.map(({ after }) => after)];
@@ -124,6 +136,7 @@ export const machineOutlooks = (
       if (outcome === null) return [];
       const isUntold = dies && outcome !== 'staysDown' && outcome !== 'restarts';
       const losesMemory = isUntold && all.every(({ diedAt }) => diedAt < Infinity);
-      return { ...outlook, outcome, ...(losesMemory && { losesMemory }) };
+      const pausedMs = outcome === 'staysDown' && pausedMsOf(pauses.get(vm), all[0].diedAt);
+      return { ...outlook, outcome, ...(losesMemory && { losesMemory }), ...(pausedMs && { pausedMs }) };
     });
 };

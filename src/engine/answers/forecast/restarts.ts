@@ -8,6 +8,7 @@ import type { Outage, Vm } from '../../../domain/records/virtual-machines.ts';
 import type { SimMs } from '../../../domain/units.ts';
 import { isActive, isServing, vmHost } from '../../../domain/machines/vm-status.ts';
 import { same } from '../../../domain/same.ts';
+import { isApart } from '../../../domain/sites/reach.ts';
 import type { Sliced } from '../../../domain/slices.ts';
 import { memberAbsence } from '../../checks/absence.ts';
 import { obstacleOn } from '../../checks/obstacles.ts';
@@ -81,13 +82,21 @@ const barredFor = (world: World, vm: Vm, group: GroupId): Barred[] =>
 
 const OF_HOSTS: readonly StayReason[] = ['noHost', 'memory', 'storage', 'obstacle'];
 
-type Stay = Pick<Restart, 'why' | 'barred'>;
+const hasOtherSite = (world: World, vm: Vm, group: GroupId): boolean =>
+  world.clusters[world.groups[group].cluster].nodes.some((node) => {
+    const host = world.hosts[world.nodes[node].host];
+    return host.power.kind === 'on' && isApart(host, world.arrays[world.luns[vm.luns[0]].array]);
+  });
+
+type Stay = Pick<Restart, 'why' | 'barred' | 'otherSite'>;
 
 const stayOf = (world: World, vm: Vm): Stay => {
   const why = reasonOf(blockerOf(world, vm));
   if (!why) return {};
-  const barred = vm.group !== null && OF_HOSTS.includes(why) ? barredFor(world, vm, vm.group) : [];
-  return { why, ...(barred.length > 0 && { barred }) };
+  if (vm.group === null || !OF_HOSTS.includes(why)) return { why };
+  const barred = barredFor(world, vm, vm.group);
+  const otherSite = hasOtherSite(world, vm, vm.group);
+  return { why, ...(barred.length > 0 && { barred }), ...(otherSite && { otherSite }) };
 };
 
 /** A virtual machine at the end of one play, with the events of that play. */
@@ -128,7 +137,14 @@ const restartOf = (world: World, id: VmId, ends: readonly End[]): Restart => {
     if (down === 0 && cutOff.length > 0) {
       const to = cutOff[0].vm.lastHost;
       const isCertain = ends.every(({ vm }) => vm.lastHost === to);
-      return { ...NO_RESTART, vm: id, outcome: 'unreachable', to: isCertain ? to : null };
+      const waitMs = waitOf(world, cutOff[0]);
+      return {
+        ...NO_RESTART,
+        vm: id,
+        outcome: 'unreachable',
+        to: isCertain ? to : null,
+        ...(waitMs && { waitMs }),
+      };
     }
     const outcome = down === 0 ? 'unknown' : down === ends.length ? 'staysDown' : 'uncertain';
     const isAlike = ends.every(({ stay }) => same(stay, ends[0].stay));

@@ -1,6 +1,7 @@
 /** The picture as data: a function of the datacenter at one instant, the camera and the size, and of nothing before. */
 import { downIn } from '../../../explain/down.ts';
 import type { Outage } from '../../../explain/outage.ts';
+import { linksOf } from '../../../explain/picture/links.ts';
 import type { DatacenterState } from '../../../store/datacenter-store.ts';
 import type { ClusterVoters } from '../../../store/voters.ts';
 import { conversionIn } from './conversions.ts';
@@ -81,13 +82,22 @@ const draw = (
   };
 };
 
-/** Follows the last failure, unless all machines that are down are somewhere else. */
+/** The hosts of the machines that are down, or else the hosts with which something is wrong. */
+const troubledIn = (state: DatacenterState) => {
+  const down = downIn(state).map(({ lastHost }) => lastHost);
+  if (down.length > 0) return down;
+  return [...state.tables.hosts.values()].flatMap((host) =>
+    host.power.kind !== 'on' || linksOf(host, state.tables).warnings.length > 0 ? host.id : [],
+  );
+};
+
+/** Follows the last failure, unless all that is wrong now is somewhere else. */
 const framesOf = (state: DatacenterState, outage: Outage | null, { camera, selected }: View) => {
   const around = (...ids: string[]) => framing(state.tables, camera, [selected ?? '', ...ids]);
   const frames = around(outage?.host ?? '', outage?.hit[0] ?? '');
   const shown = new Set(frames.flatMap(({ hosts }) => hosts));
-  const down = shown.size === state.tables.hosts.size ? [] : downIn(state);
-  return down.length === 0 || down.some(({ lastHost }) => shown.has(lastHost)) ? frames : around(down[0].id);
+  const troubled = shown.size === state.tables.hosts.size ? [] : troubledIn(state);
+  return troubled.length === 0 || troubled.some((id) => shown.has(id)) ? frames : around(troubled[0]);
 };
 
 export const drawingOf = (

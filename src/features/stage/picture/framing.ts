@@ -77,7 +77,7 @@ export const framing = (
   const [own, outside] = [panel.hosts.length - hosts.length, tables.hosts.size - panel.hosts.length];
   const hidden = [
     own > 0 && `${formatCount(own)} of its hosts`,
-    outside > 0 && `${formatQuantity(outside, 'host')} outside it`,
+    outside > 0 && formatQuantity(outside, 'other host'),
   ];
   return [{ ...panel, hosts, label: `${panel.label} (not shown: ${hidden.filter(Boolean).join(', ')})` }];
 };

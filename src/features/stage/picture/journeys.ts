@@ -22,7 +22,7 @@ const TEXTS: Record<Way, Partial<Record<Journey['step'], string[]>>> = {
     done: ['Moved through the disk', 'Moved'],
   },
   live: {
-    across: ['Live: memory over the network', 'Live copy'],
+    across: ['Live migration over the network', 'Live copy'],
     done: ['Moved live, over the network', 'Moved live'],
   },
   restart: { across: ['Restarting elsewhere', 'Restarting'], done: ['Restarted elsewhere', 'Restarted'] },

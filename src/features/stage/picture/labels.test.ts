@@ -60,7 +60,7 @@ it('given a cluster whose nodes are booting, then it is starting, as in the Over
 
 it('given hosts that have no room on the stage, then the label counts them', () => {
   const [{ label, hosts }] = panelsOf(createEngine(productDatacenter('vmware-beside-hyper-v')));
-  expect(label).toContain(`(not shown: ${5 - hosts.length} hosts outside it)`);
+  expect(label).toContain(`(not shown: ${5 - hosts.length} other hosts)`);
 });
 
 it('given machines that are down only on hosts that have no room on the stage, then those hosts are shown', () => {
@@ -80,4 +80,13 @@ it('given a guest cluster without power, then its label says what is down', () =
       .chips.map(({ text }) => text)
       .join(),
   ).toMatch(/Guest cluster .*down/);
+});
+
+it('given a fault without downtime on a host that has no room on the stage, then that host is shown', () => {
+  const engine = createEngine(productDatacenter('vmware-beside-hyper-v'));
+  const shown = panelsOf(engine)[0].hosts;
+  const { id: host } = Object.values(engine.world.hosts).find(({ id }) => !shown.includes(id))!;
+  inject(engine, { kind: 'storagePathLoss', host, path: 'active' });
+  engine.runUntil(5 * MINUTE);
+  expect(panelsOf(engine)[0].hosts).toContain(host);
 });

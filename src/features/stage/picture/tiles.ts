@@ -83,7 +83,8 @@ export const tilesOf = (panel: PlacedPanel, { id, tank, ramMB }: Cell): { tiles:
         { ...common, rect, role: homeOf(machine) === id ? 'here' : 'arriving', level: levelOf(machine, id) },
       ];
     const old = left.get(machine.vm.id);
-    return old && lastMoveOf(panel, machine)?.from === id
+    // Of a machine that has failed, only the group may have moved.
+    return old && machine.tone !== 'error' && lastMoveOf(panel, machine)?.from === id
       ? [{ ...common, rect: old, role: 'left', level: null }]
       : [];
   });

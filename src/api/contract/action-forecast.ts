@@ -155,11 +155,9 @@ const machineOutlook = z.object({
     .literal(true)
     .optional()
     .meta({ description: 'The action costs it its memory, although the outcome does not say so' }),
-  pausedMs: simMs
-    .optional()
-    .meta({
-      description: 'With staysDown: for so long it is first paused without storage, and keeps its memory',
-    }),
+  pausedMs: simMs.optional().meta({
+    description: 'With staysDown: for so long it is first paused without storage, and keeps its memory',
+  }),
 });
 
 const poolOutlook = z.object({

@@ -49,7 +49,7 @@ it('given the form to restart a host, when nodes fail meanwhile, then the foreca
   expect(forecast.getByRole('img', { name: 'The cluster stops' })).toBeTruthy();
   expect(forecast.getByText(/^2 virtual machines lose all data in memory and restart\./)).toBeTruthy();
   expect(
-    forecast.getByText(/^6 virtual machines move to other nodes\. Downtime: up to \d+ min/),
+    forecast.getByText(/^6 virtual machines move to other nodes\. Their downtime: up to \d+ min/),
   ).toBeTruthy();
 });
 

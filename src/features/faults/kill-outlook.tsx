@@ -67,13 +67,14 @@ function Slowest({ host, restarts, hasBar, loss }: SlowestProps) {
   if (back.length === 0) return null;
   const { vm, downtime, phases } = back.reduce((a, b) => (b.downtime!.ms > a.downtime!.ms ? b : a));
   const isLongest = back.length > 1;
+  const isKnown = restarts.every(({ outcome }) => outcome === 'restarts' || outcome === 'staysDown');
+  const which = isKnown ? ' that restart' : ' whose return can be predicted';
   // Only the form with the bar has room to explain a range.
   const isRough = !hasBar || !loss.hasRange(downtime!);
   return (
     <>
       <Outlook>
-        {isLongest &&
-          `Of the virtual machines on ${host}${back.length < restarts.length ? ' whose return can be predicted' : ''}, `}
+        {isLongest && `Of the virtual machines on ${host}${back.length < restarts.length ? which : ''}, `}
         {nameOf(vm)} will be {isLongest ? 'the last one back, in' : 'available again in'}{' '}
         {isRough && 'about '}
         <strong>{isRough ? formatDuration(downtime!.ms) : loss.downtimeText(downtime!)}</strong>.

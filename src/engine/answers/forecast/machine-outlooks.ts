@@ -9,7 +9,6 @@ import type { HostId, VmId } from '../../../domain/ids.ts';
 import type { PastOutage } from '../../../domain/records/outages.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
 import { isActive, isServing, vmHost } from '../../../domain/machines/vm-status.ts';
-import { MINUTE } from '../../../domain/units.ts';
 import { numberOf, type World } from '../../kernel/world.ts';
 import { spanOf, type Ending } from './play.ts';
 
@@ -93,11 +92,14 @@ const comparedTo = (idle: Seen, outlook: MachineOutlook, usual: Seen): MachineOu
   return shiftMs > 0 ? 'delayed' : 'sooner';
 };
 
-/** The time limit of the pause for lack of storage, if it ran out at `diedAt`. */
-const pausedMsOf = (pauses: readonly Fact[] = [], diedAt: number): number | undefined => {
-  const pause = pauses.findLast(({ at }) => at <= diedAt);
-  const limitMs = Number(pause?.data!.minutes) * MINUTE;
-  return pause && Math.abs(diedAt - pause.at - limitMs) < MINUTE ? limitMs : undefined;
+/** For each machine that is paused for lack of storage after the action, and times out: how long that pause lasts. */
+const pausesIn = ({ facts }: Ending): Map<VmId, number> => {
+  const [began, lasted] = [new Map<VmId, number>(), new Map<VmId, number>()];
+  for (const { kind, ids, at } of facts) {
+    if (kind === 'vmPausedWithoutStorage') began.set(ids.vm!, at);
+    if (kind === 'vmStorageTimedOut' && began.has(ids.vm!)) lasted.set(ids.vm!, at - began.get(ids.vm!)!);
+  }
+  return lasted;
 };
 
 /** `endings`: the usual one first. `without`: the usual ending if the action is not taken. */
@@ -112,10 +114,7 @@ export const machineOutlooks = (
   const named = new Set(
     [...endings, without].flatMap(({ facts }) => facts.flatMap(({ ids }) => ids.vm ?? [])),
   );
-  const pauses = Map.groupBy(
-    endings[0].facts.filter(({ kind }) => kind === 'vmPausedWithoutStorage'),
-    ({ ids }) => ids.vm,
-  );
+  const pauses = pausesIn(endings[0]);
   // A virtual machine that is being created is deleted if that fails.
   const worlds = [world, without.after, ...endings.map(({ after }) => after)];
   return [...named]
@@ -136,7 +135,7 @@ export const machineOutlooks = (
       if (outcome === null) return [];
       const isUntold = dies && outcome !== 'staysDown' && outcome !== 'restarts';
       const losesMemory = isUntold && all.every(({ diedAt }) => diedAt < Infinity);
-      const pausedMs = outcome === 'staysDown' && pausedMsOf(pauses.get(vm), all[0].diedAt);
+      const pausedMs = outcome === 'staysDown' && pauses.get(vm);
       return { ...outlook, outcome, ...(losesMemory && { losesMemory }), ...(pausedMs && { pausedMs }) };
     });
 };

@@ -10,7 +10,7 @@ import { Scenery } from './scenery.tsx';
 import { Services } from './services.tsx';
 import { LiveFoot, StoryFoot } from './stage-foot.tsx';
 import type { Position } from './talk.ts';
-import { footText, useCaption, type ShownFigure } from './use-caption.ts';
+import { useCaption, type ShownFigure } from './use-caption.ts';
 import { useCard } from './use-card.tsx';
 import type { Commands } from './use-commands.ts';
 import { useHeld } from './use-held.ts';
@@ -111,7 +111,7 @@ export function Stage({ show, commands, children }: StageProps) {
           {children}
         </StoryFoot>
       ) : (
-        <LiveFoot detail={footText(live)} show={show}>
+        <LiveFoot detail={live.detail} show={show}>
           {children}
         </LiveFoot>
       )}

@@ -9,7 +9,7 @@ import { consoleOf } from '../../explain/testing/datacenter.ts';
 import { LIVE } from '../../protocol/frames.ts';
 import { DatacenterProvider } from '../../store/hooks.tsx';
 import { productDatacenter } from '../../testing/product-datacenters.ts';
-import { footText, useCaption } from './use-caption.ts';
+import { useCaption } from './use-caption.ts';
 
 const client = { transporter: () => Promise.reject(new Error('not part of this test')), view: LIVE, run: 1 };
 
@@ -47,10 +47,10 @@ it('given an application that crashed before a node fails, then the cluster is n
   expect(captionOf(engine).sentence).not.toContain('does not know yet');
 });
 
-it.each([
-  ['No host has a link to it.', 'LAN is down. No host has a link to it.'],
-  ['It has no power.', 'LAN is down. It has no power.'],
-  ['A is off, so no host can reach it.', 'A is off, so no host can reach it.'],
-])('given the detail "%s", then the foot leaves no pronoun without its noun', (detail, text) => {
-  expect(footText({ sentence: 'LAN is down.', detail })).toBe(text);
+it('given a warning, then its detail begins with its subject', () => {
+  const engine = createEngine(productDatacenter('three-nodes'));
+  const network = Object.values(engine.world.networks).find(({ name }) => name === 'LAN')!.id;
+  inject(engine, { kind: 'networkDown', network });
+  engine.runUntil(10 * MINUTE);
+  expect(captionOf(engine).detail).toMatch(/^The LAN network is down\. No host has a link to it\./);
 });

@@ -50,10 +50,6 @@ const countFigure = ({ vms, serving, frozen }: VmCount): ShownFigure => {
   return { label, value: formatCount(serving), isBad: serving < vms };
 };
 
-/** The detail stands far below its headline. If it begins by referring to that, the headline is repeated before it. */
-export const footText = ({ sentence, detail }: Pick<Headline, 'sentence' | 'detail'>): string =>
-  /^(?:(?:It|Its|They|Their)\b|[^.,:]* (?:it|them)\.)/.test(detail) ? `${sentence} ${detail}` : detail;
-
 /** `isOpen`: it shows the open datacenter, whose services can be asked for. */
 export const useCaption = (isOpen: boolean): { sentence: string; detail: string; figures: ShownFigure[] } => {
   const state = useDatacenter((all) => all);
@@ -87,6 +83,9 @@ export const useCaption = (isOpen: boolean): { sentence: string; detail: string;
       sentence: `${outage.cause} The cluster ${isVoting ? 'is voting' : 'does not know yet'}.`,
     };
   if (isResult) return { ...endedHeadline(outage, state), figures };
+  // The detail of a warning goes on about its subject, often as "it", but stands far below it.
+  if (headline.tone === 'warning' && headline.detail !== '')
+    return { ...headline, figures, detail: `${headline.sentence} ${headline.detail}` };
   if (!isOpen || headline.tone !== 'calm' || troubled.length === 0) return { ...headline, figures };
   return { ...servicesHeadline(troubled, headline), figures };
 };

@@ -83,8 +83,8 @@ export const useCaption = (isOpen: boolean): { sentence: string; detail: string;
       sentence: `${outage.cause} The cluster ${isVoting ? 'is voting' : 'does not know yet'}.`,
     };
   if (isResult) return { ...endedHeadline(outage, state), figures };
-  // The detail of a warning goes on about its subject, often as "it", but stands far below it.
-  if (headline.tone === 'warning' && headline.detail !== '')
+  // The detail of a warning or a note goes on about its subject, often as "it", but stands far below it.
+  if ((headline.tone === 'warning' || headline.tone === 'info') && headline.detail !== '')
     return { ...headline, figures, detail: `${headline.sentence} ${headline.detail}` };
   if (!isOpen || headline.tone !== 'calm' || troubled.length === 0) return { ...headline, figures };
   return { ...servicesHeadline(troubled, headline), figures };

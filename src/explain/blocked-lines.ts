@@ -13,6 +13,7 @@ import {
 import type { FaultKind } from '../domain/faults.ts';
 import { listed } from '../domain/text/listed.ts';
 import type { Vm } from '../domain/records/virtual-machines.ts';
+import { can } from '../domain/versions.ts';
 import { formatCount, formatQuantity } from '../format/format.ts';
 import { blockedIn } from '../store/blocked.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';
@@ -30,6 +31,7 @@ import {
   type Reason,
 } from './down.ts';
 import {
+  DETAIL,
   LINE,
   together,
   type Lines,
@@ -42,9 +44,6 @@ import {
 import type { Outage } from './outage.ts';
 import { causesAt, lastBlows, repairedText, triggersOf } from './trigger.ts';
 import { wordsOf } from './words.ts';
-
-/** The letters that fit into the two lines below the first. */
-const DETAIL = 230;
 
 /** The steps for these name their object. Other steps say "it" or "them", which refers to the reason before. */
 const SHARED_STEPS: ReadonlySet<Blocker['kind']> = new Set([
@@ -76,7 +75,7 @@ const reasonsText = (all: readonly Reason[]): { text: string; told: readonly Rea
     ]),
   );
   if (text.length <= DETAIL || others.length === 0) return { text, told: all, more: '' };
-  const more = `There ${verbsFor(others.length, {}).is} ${formatQuantity(others.length, 'more reason')}.`;
+  const more = `The outage has ${formatQuantity(others.length, 'more cause')}.`;
   return { text: sentences(first.reason, first.next), told: [first], more };
 };
 
@@ -124,6 +123,28 @@ const restartingText = (vms: readonly Vm[], hasTrigger: boolean, state: Datacent
   return `${subject} ${v.is} restarting because ${(isOwn && own) || text}.`;
 };
 
+/** Where virtual machines wait for their array in memory, those that do not are news. */
+const memoryLostText = (down: readonly Vm[], state: DatacenterState): string => {
+  const lost = down.filter(({ id, phase, outage, group }) => {
+    const blocker = blockedIn(state, id)?.blocker;
+    const cluster = group && state.tables.clusters.get(state.tables.groups.get(group)!.cluster);
+    const isOfArray = blocker?.kind === 'obstacle' && blocker.obstacle.kind === 'array';
+    return (
+      isOfArray &&
+      phase.kind === 'off' &&
+      outage?.memory === 'lost' &&
+      cluster &&
+      can(cluster.os, 'isolation')
+    );
+  });
+  if (lost.length === 0) return '';
+  const who = machinesText(
+    lost.map(({ id }) => id),
+    wordsOf(state),
+  );
+  return `${who} ${verbsFor(lost.length, {}).has} lost all data in memory.`;
+};
+
 /** Without a trigger, the first line begins with a repair that did not suffice, or with the cluster that is down. */
 const leadOf = (outage: Outage | null, state: DatacenterState): Statement | null => {
   const isOfAll = isStuck(state.diagnosis) && downIn(state).every((vm) => vm.outage?.planned === false);
@@ -153,10 +174,7 @@ export const blockedLines = (outage: Outage | null, state: DatacenterState): Lin
   const result =
     down.length === 0
       ? stoppedText(state)
-      : {
-          who: isPart ? `${count} affected virtual machines` : who,
-          what: `${verbsFor(down.length, {}).is} unavailable`,
-        };
+      : { who, what: `${isPart ? 'have become' : verbsFor(down.length, {}).is} unavailable` };
   const cause = hasTrigger ? causesStatement(triggers) : leadOf(outage, state);
   const [lead, effect] = [cause, result].map(sentenceOf);
   const shown = new Set(shownIn(state.diagnosis).flatMap((it) => it.vms));
@@ -190,6 +208,7 @@ export const blockedLines = (outage: Outage | null, state: DatacenterState): Lin
       absent.length === 1 &&
       capitalized(`${absentText(absent, wordsOf(state))}.`),
     isDoomed ? sentences(warning, reasons) : reasons,
+    memoryLostText(down, state),
     !isDoomed && told.every(({ next }) => next !== warning) && warning,
     restarting.length > 0 && warning === '' && restartingText(restarting, hasTrigger, state),
     needsNodes && !isDoomed && alsoAbsent(triggers, state),

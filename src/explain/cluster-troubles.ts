@@ -19,7 +19,7 @@ export const clusterTroubles = (state: DatacenterState): Trouble[] =>
         since: downSince ?? 0,
         on: id,
         name,
-        text: 'is stopped',
+        text: 'is down',
         reason,
         remedy: null,
       },

@@ -17,6 +17,7 @@ import type { Vm } from '../domain/records/virtual-machines.ts';
 import { same } from '../domain/same.ts';
 import { formatCount, formatQuantity } from '../format/format.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';
+import { briefPausesIn } from '../store/disk-waits.ts';
 import { missingIn, neverStartedIn } from '../store/never-started.ts';
 import { downIn, type Reason } from './down.ts';
 import type { Trouble } from './trouble.ts';
@@ -24,6 +25,9 @@ import { wordsOf } from './words.ts';
 
 /** The letters that fit into the first line of a window of 1280 px. */
 export const LINE = 74;
+
+/** The letters that fit into the two lines below the first. */
+export const DETAIL = 230;
 
 /** `reasons`: those that the lines give, with what they claim. */
 export type Lines = { sentence: string; detail: string; reasons?: readonly Reason[] };
@@ -42,6 +46,12 @@ export const together = (cause: Statement | null, effect: Statement | null): str
 /** After another problem, stopped virtual machines would read as its result. */
 export const briefly = ({ name, text, gist = text, claim }: Trouble): string =>
   `${name} ${gist}${claim?.blocker.kind === 'stopped' && claim.blocker.state !== 'being created' ? ' on purpose' : ''}.`;
+
+/** Those that count as available although their I/O waits. */
+export const briefPauseText = (state: DatacenterState): string => {
+  const count = briefPausesIn(state);
+  return count > 0 ? `Disk I/O is paused on ${formatQuantity(count, 'running machine')}.` : '';
+};
 
 const OUT_OF_REACH = 'hosts cannot reach their disks.';
 

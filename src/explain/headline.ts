@@ -3,6 +3,7 @@ import { explainMachines } from '../domain/diagnosis/machine-text.ts';
 import { idOf } from '../domain/diagnosis/warnings.ts';
 import { sentences } from '../domain/diagnosis/wording.ts';
 import { inSameEsxCluster } from '../domain/vmware/esx.ts';
+import { isNeverStarted, isServing } from '../domain/machines/vm-status.ts';
 import type { HostId } from '../domain/ids.ts';
 import { listed } from '../domain/text/listed.ts';
 import type { Migration } from '../domain/records/virtual-machines.ts';
@@ -12,11 +13,12 @@ import type { AskedForm } from '../store/asked-form.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';
 import { nameOfIn } from '../store/name-of.ts';
 import { availableIn, missingIn, neverStartedIn } from '../store/never-started.ts';
+import { recordsWhere } from '../store/records-where.ts';
 import { formatCount, formatDuration, formatQuantity } from '../format/format.ts';
 import { sumOf } from '../format/numbers.ts';
 import { downIn, reasonsIn } from './down.ts';
 import { withTwoClusters } from './forced-headline.ts';
-import { briefly, stallOf, type Lines } from './headline-parts.ts';
+import { briefly, briefPauseText, DETAIL, stallOf, type Lines } from './headline-parts.ts';
 import { settingOf, waitedText } from './isolation-wait.ts';
 import { endedHeadline, outageHeadline, recap } from './outage-headline.ts';
 import { movedHeadline, movingHeadline } from './moving.ts';
@@ -116,7 +118,7 @@ const ofEnded = (last: Migration, { tables }: DatacenterState): Headline => {
   };
 };
 
-const availability = (state: DatacenterState): string => {
+const countText = (state: DatacenterState): string => {
   const { vms, serving } = availableIn(state);
   if (vms === 0) return 'There are no virtual machines.';
   if (serving > 1 && serving === vms && neverStartedIn(state).length > 0)
@@ -125,6 +127,8 @@ const availability = (state: DatacenterState): string => {
     ? `All ${formatCount(vms)} virtual machines are available.`
     : `${formatCount(serving)} of ${formatQuantity(vms, 'virtual machine')} ${serving === 1 || vms === 1 ? 'is' : 'are'} available.`;
 };
+
+const availability = (state: DatacenterState): string => sentences(countText(state), briefPauseText(state));
 
 /** Problems in the order of their news value: the newest first, and what follows from a fault not at all. */
 const newsAmong = (problems: readonly Trouble[], { diagnosis }: DatacenterState): Trouble[] => {
@@ -149,28 +153,34 @@ const leadOf = (problems: readonly Trouble[], state: DatacenterState): Trouble |
   return problems.find(outweighs) ?? worst;
 };
 
-/** The leading problem, with all hosts that have the same one. The second line has its detail, and names what is newer or may be its cause. */
+const alikeOf = (lead: Trouble, problems: readonly Trouble[]): Trouble[] =>
+  lead.ofSeveral ? problems.filter((one) => one.ofSeveral === lead.ofSeveral) : [lead];
+
+/** The leading problem, with all hosts that have the same one. The second line has its detail, and names what is newer or may be its cause. `result`: what it led to. */
 const ofProblems = (
   lead: Trouble,
   problems: readonly Trouble[],
   rest: string,
   state: DatacenterState,
+  result = '',
 ): Headline => {
   const { text, gist = text, detail: why, ofSeveral, reason, since, claim } = lead;
-  const alike = ofSeveral ? problems.filter((one) => one.ofSeveral === ofSeveral) : [lead];
+  const alike = alikeOf(lead, problems);
   const names = alike.map(({ name }) => name).sort(compareTexts);
   const news = newsAmong(problems, state);
   const isEffect = claim || !news.includes(lead);
   const also = news
     .filter((one) => !alike.includes(one) && (isEffect || one.claim || (one.since ?? 0) > (since ?? 0)))
     .slice(0, 2);
-  const other = problems.find((one) => !alike.includes(one) && !also.includes(one) && !one.isDormant);
+  const others = problems.filter((one) => !alike.includes(one) && !also.includes(one) && !one.isDormant);
+  const other = others.find(({ isGrave }) => isGrave) ?? others.at(0);
   return {
     tone: problems[0].severity === 'note' ? 'info' : 'warning',
     sentence: `${listed(names)} ${names.length === 1 ? gist : ofSeveral}.`,
     detail: sentences(
-      why && `${why[0].toUpperCase()}${why.slice(1)}.`,
+      names.length === 1 && why && `${why[0].toUpperCase()}${why.slice(1)}.`,
       names.length === 1 && reason,
+      result,
       ...also.map(briefly),
       other && briefly(other),
       rest,
@@ -188,10 +198,19 @@ const recapped = (
   return outage?.hit.length && isLatest && !state.incidents.planned && missingIn(state) <= 0 ? outage : null;
 };
 
-const usersText = (state: DatacenterState, outage: Outage | null, problems: readonly Trouble[]): string => {
-  const told = recapped(state, outage, problems);
-  return told ? sentences(recap(told, state), restoredText(told, state)) : availability(state);
+/** The events of the faults that a problem is, or goes back to. */
+const originsOf = ({ id, remedy }: Trouble, { tables, diagnosis }: DatacenterState): number[] =>
+  remedy?.name === 'healFault'
+    ? [tables.faults.get(remedy.args.fault)!.because]
+    : (diagnosis.warnings.find((it) => idOf(it) === id)?.causes.map((fact) => fact.id) ?? []);
+
+/** Whether these problems are all that caused an outage. */
+const haveCaused = (some: readonly Trouble[], { causes }: Outage, state: DatacenterState): boolean => {
+  const origins = some.flatMap((it) => originsOf(it, state));
+  return causes.every(({ id }) => origins.includes(id));
 };
+
+const missingVms = recordsWhere('vms', (vm) => !isServing(vm) && !isNeverStarted(vm));
 
 /** What is left of the VMware cluster of a host that is not running; null for any other problem. */
 const esxText = ({ tables }: DatacenterState, worst: Trouble | undefined): string | null => {
@@ -209,22 +228,30 @@ const esxText = ({ tables }: DatacenterState, worst: Trouble | undefined): strin
 const atRest = (state: DatacenterState, outage: Outage | null, problems: readonly Trouble[]): Headline => {
   const weakest = weakestOf(clusterHealthIn(state));
   const missing = missingIn(state);
-  const users = usersText(state, outage, problems);
+  const lead = leadOf(problems, state);
+  const ended = recapped(state, outage, problems);
+  const users = ended ? sentences(recap(ended, state), restoredText(ended, state)) : availability(state);
+  // The end of an outage follows its cause, or it would read as the result of another problem.
+  const isResult = ended && lead && haveCaused(alikeOf(lead, problems), ended, state);
   const quorum = weakest ? `${weakest.sentence}.` : '';
   const isAtRisk = weakest !== undefined && ((weakest.poolSpare ?? weakest.survives) === 0 || weakest.forced);
-  const lead = leadOf(problems, state);
   const ofEsx = esxText(state, lead);
   // Spare votes and servers are left out: memory may give way first, which the figure of spare nodes knows.
-  const detail = sentences(users, ofEsx, (isAtRisk || (ofEsx === null && !weakest?.isMargin)) && quorum);
+  const detail = sentences(
+    !isResult && sentences(lead && ended?.cause, users),
+    ended && briefPauseText(state),
+    ofEsx,
+    (isAtRisk || (ofEsx === null && !weakest?.isMargin)) && quorum,
+  );
   const told = lead && {
-    ...ofProblems(lead, problems, detail, state),
+    ...ofProblems(lead, problems, detail, state, isResult ? users : ''),
     ...(isAtRisk && { tone: 'warning' as const }),
   };
   // Stopped and failed machines are listed as problems, so the others are on their way.
-  if (missing > sumOf(problems, ({ claim }) => claim?.vms.length ?? 0))
+  if (missing > sumOf(problems, ({ claim }) => claim?.vms.length ?? 0) && !(told && weakest?.isSplit))
     return {
       tone: isAtRisk || told?.tone === 'warning' ? 'warning' : 'busy',
-      sentence: `${formatQuantity(missing, 'virtual machine is', 'virtual machines are')} in planned downtime.`,
+      sentence: `${missingVms(state).length === 1 ? `${missingVms(state)[0].name} is` : formatQuantity(missing, 'virtual machine is', 'virtual machines are')} in planned downtime.`,
       detail: told ? sentences(told.sentence, told.detail) : detail,
     };
   if (told) return told;
@@ -240,8 +267,9 @@ const atRest = (state: DatacenterState, outage: Outage | null, problems: readonl
   return { tone: 'calm', sentence: 'All is well.', detail };
 };
 
+/** The wait explains only an outage that had no other cause. */
 const withWait = (headline: Headline, outage: Outage | null, state: DatacenterState): Headline =>
-  outage?.isolation
+  outage?.isolation && outage.causes.length <= 1
     ? {
         ...headline,
         detail: sentences(headline.detail, waitedText(outage, state)),
@@ -254,7 +282,26 @@ const withUsers = (headline: Headline, outage: Outage | null, state: DatacenterS
   const { vms, serving } = availableIn(state);
   if (vms === 0 || serving < vms || reasonsIn(state).length === 0) return headline;
   const lost = outage && restoredText(outage, state);
-  return { ...headline, detail: sentences(availability(state), lost, headline.detail) };
+  return { ...headline, detail: sentences(countText(state), lost, headline.detail) };
+};
+
+/** The lines of an outage are about its virtual machines. They add the gravest other problem that they have not named. */
+const withOther = (
+  headline: Headline,
+  outage: Outage | null,
+  problems: readonly Trouble[],
+  state: DatacenterState,
+): Headline => {
+  const said = `${headline.sentence} ${headline.detail}`.toLowerCase();
+  const isUntold = (one: Trouble) =>
+    one.severity === 'serious' &&
+    one.remedy?.name === 'healFault' &&
+    [one.name, nameOfIn(state.tables)(one.on)].every((name) => !said.includes(name.toLowerCase())) &&
+    !outage?.causes.some(({ id }) => originsOf(one, state).includes(id));
+  const other = problems.find(({ isGrave }) => isGrave) ?? problems.findLast(isUntold);
+  const detail = sentences(headline.detail, other && `Also, ${briefly(other).replace(/^The /, 'the ')}`);
+  // It would read as the cause that the line has left out.
+  return detail.length > DETAIL || said.includes(' more cause') ? headline : { ...headline, detail };
 };
 
 const usualHeadline = (
@@ -264,7 +311,12 @@ const usualHeadline = (
 ): Headline => {
   const open = outage?.overAt === null ? outage : null;
   if ((open && (open.state !== 'recovering' || downIn(state).length > 0)) || reasonsIn(state).length > 0)
-    return withUsers({ tone: 'error', ...outageHeadline(open, state) }, outage, state);
+    return withOther(
+      withUsers({ tone: 'error', ...outageHeadline(open, state) }, outage, state),
+      open,
+      problems,
+      state,
+    );
   const stall = stallOf(state);
   if (stall) return { tone: 'error', sentence: stall.effect, detail: sentences(stall.reason, stall.next) };
   const migrations = [...state.tables.migrations.values()];
@@ -274,11 +326,12 @@ const usualHeadline = (
     ({ severity, remedy }) => severity === 'serious' || remedy?.name === 'healFault',
   );
   const lead = leadOf(unplanned, state);
+  const grave = problems.filter(({ isGrave }) => isGrave);
   const update = updateLines(state, !lead);
   if (update) {
     const now = running.length > 0 ? ofMigrations(running, state).sentence : availability(state);
     return lead
-      ? ofProblems(lead, unplanned, sentences(update.sentence, now), state)
+      ? ofProblems(lead, [...unplanned, ...grave], sentences(update.sentence, now), state)
       : { tone: 'busy', sentence: update.sentence, detail: sentences(update.doing, now) };
   }
   const moving = running.length > 0 ? ofMigrations(running, state) : movingHeadline(state);

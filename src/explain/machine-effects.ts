@@ -57,12 +57,10 @@ export const hyperVEffects: Effects<HyperVFaults> = {
 };
 
 /** Hosts ask only the servers of the datacenter, not every virtual machine that runs such an application. */
-const withoutOther = ({ servers }: Tables, server: ServerId, role: ServerRole): string => {
-  const other = `no other ${role === 'dns' ? 'DNS server' : 'domain controller'}`;
-  return [...servers.values()].some(({ id, roles }) => id !== server && roles.includes(role))
-    ? `if the hosts reach ${other},`
-    : `the hosts use ${other}, so`;
-};
+const withResult = (text: string, result: string, { servers }: Tables, server: ServerId, role: ServerRole) =>
+  [...servers.values()].some(({ id, roles }) => id !== server && roles.includes(role))
+    ? { text }
+    : withDetail(text, `the hosts are set to use only this one, so ${result}`);
 
 export const directoryEffects: Effects<DirectoryFaults> = {
   duplicateIP: () => ({ severity: 'warning', text: 'has an IP address that another computer uses' }),
@@ -72,18 +70,18 @@ export const directoryEffects: Effects<DirectoryFaults> = {
     return {
       severity: 'warning',
       ...(waiting
-        ? withDetail(
-            text,
-            `${withoutOther(tables, server, 'directory')} a node that restarts cannot rejoin ${waiting.name}`,
-          )
+        ? withResult(text, `a node that restarts cannot rejoin ${waiting.name}`, tables, server, 'directory')
         : { text }),
     };
   },
   dnsDown: ({ server }, { tables }) => ({
     severity: 'warning',
-    ...withDetail(
+    ...withResult(
       'no longer works as a DNS server',
-      `${withoutOther(tables, server, 'dns')} clusters cannot register their names`,
+      'clusters cannot register their names',
+      tables,
+      server,
+      'dns',
     ),
   }),
   computerObjectDeleted: () => ({

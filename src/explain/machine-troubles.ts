@@ -42,6 +42,7 @@ const ofLasting = (claim: Told, state: DatacenterState): Trouble => {
   const hasSeveral = state.diagnosis.clusters.filter(isStopped).length > 1;
   const where = blocker.kind === 'clusterStopped' && hasSeveral ? ` in ${words.nameOf(blocker.cluster)}` : '';
   const { reason, next } = explainMachines(claim, state.diagnosis, { ...words, named: name });
+  const why = isRunning ? reason.replace(/^Users cannot reach (it|them) because /, '') : reason;
   // Only this tells them from others on the same host.
   const startsAlone = blocker.kind === 'notClustered' && blocker.startsWithHost;
   return {
@@ -52,7 +53,7 @@ const ofLasting = (claim: Told, state: DatacenterState): Trouble => {
     since: sinceOf(vms),
     text: isRunning ? `${is} running, but users cannot reach ${it}` : `${is} unavailable${where}`,
     // The row of a stopped cluster has its reason.
-    ...(blocker.kind !== 'clusterStopped' && { reason: sentences(reason, startsAlone && next) }),
+    ...(blocker.kind !== 'clusterStopped' && { reason: sentences(why, startsAlone && next) }),
     claim,
     remedy: remedyOf(claim, ids),
   };
@@ -96,7 +97,10 @@ const ofStopped = (blocked: Blocked, state: DatacenterState): Trouble[] => {
       since: earliest(vms.map(({ phase }) => phase.since)),
       text: `${vms.length === 1 ? 'is' : 'are'} ${blocked.blocker.state}`,
       ...(vms.length === 1 && blocked.blocker.state === 'off' && { ofSeveral: 'are off' }),
-      remedy: remedyOf(blocked, ids),
+      // Starting them would undo the maintenance.
+      remedy: vms.some(({ lastHost }) => state.tables.hosts.get(lastHost)?.maintenance)
+        ? null
+        : remedyOf(blocked, ids),
       claim: { ...blocked, vms: ids },
     },
   ];

@@ -5,9 +5,17 @@ import type { AskedForm } from '../store/asked-form.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';
 import { nameOfIn } from '../store/name-of.ts';
 import { blockedLines } from './blocked-lines.ts';
-import { causesStatement } from './causes-text.ts';
+import { causesSentence, causesStatement } from './causes-text.ts';
 import { downIn, reasonsIn, stopWarning } from './down.ts';
-import { LINE, sentenceOf, together, type Lines, type Statement, frozenText } from './headline-parts.ts';
+import {
+  briefPauseText,
+  LINE,
+  sentenceOf,
+  together,
+  type Lines,
+  type Statement,
+  frozenText,
+} from './headline-parts.ts';
 import { settingOf, waitedText } from './isolation-wait.ts';
 import { OF_STORAGE, type Outage } from './outage.ts';
 import { restartLines } from './restart-lines.ts';
@@ -32,8 +40,8 @@ const progress = (outage: Outage, state: DatacenterState, isApart = false): Prog
   const warning = stopWarning(state);
   return {
     effect:
-      outage.hit.length === 0 && warning === '' ? { who: '', what: 'No virtual machine was affected' } : null,
-    outlook: sentences(outage.quorum, warning, frozenText(state)),
+      outage.hit.length === 0 && warning === '' ? { who: '', what: 'No virtual machine went down' } : null,
+    outlook: sentences(outage.quorum, warning, frozenText(state) || briefPauseText(state)),
   };
 };
 
@@ -44,7 +52,8 @@ export const endedHeadline = (outage: Outage, state: DatacenterState): Lines & {
     outage.cause,
     outage.quorum,
     restoredText(outage, state) ||
-      (outage.memoryLost && `The ${outage.hit.length === 1 ? 'guest' : 'guests'} lost all data in memory.`),
+      (outage.memoryLost &&
+        `The ${outage.hit.length === 1 ? 'guest' : `${formatCount(outage.hit.length)} guests`} lost all data in memory.`),
     waitedText(outage, state),
   ),
 });
@@ -62,7 +71,10 @@ export const outageHeadline = (outage: Outage | null, state: DatacenterState): L
   const sentence = sentenceOf(effect);
   // What stopped a cluster may be long over, or only one of several faults.
   if (outage.wasStopped && effect) return { sentence, detail };
-  const { causes } = outage;
+  const { causes, allCauses } = outage;
+  // "3 of 12" would lay all of them at the door of what took down the last three.
+  if (allCauses && downIn(state).length > 1)
+    return { sentence, detail: sentences(causesSentence(allCauses), progress(outage, state, true).outlook) };
   // Virtual machines restart because their storage is back, however long ago it failed.
   const repaired =
     effect && causes.every(({ fault }) => OF_STORAGE.has(fault)) && repairedText(causes, state);

@@ -71,7 +71,7 @@ describe('the headline', () => {
     expect(outage.hit).toHaveLength(16);
     expect(lab.nextStep(outage.hit[0]!)).toContain('so that no virtual machine runs on two nodes at once');
     expect(told(lab)).toContain('16 virtual machines are unavailable');
-    expect(lines(lab)[0]).toBe('HVCLUSTER01 is stopped');
+    expect(lines(lab)[0]).toBe('HVCLUSTER01 is down');
     expect(lab.troubles()[0].reason).toMatch(/only 2 of 5 votes, and 3 are needed/);
   });
 
@@ -100,7 +100,7 @@ describe('the headline', () => {
     for (let i = 0; i < 60 && lab.outage()?.overAt === null; i += 1) lab.after(5_000);
     expect(lab.headline()).toMatchObject({
       tone: 'good',
-      detail: expect.stringContaining('The guests lost all data in memory'),
+      detail: expect.stringContaining(' guests lost all data in memory'),
     });
     lab.after(10_000);
     expect(lab.headline()).toMatchObject({ tone: 'warning', sentence: 'HVNODE02 has no power.' });

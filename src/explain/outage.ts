@@ -33,6 +33,8 @@ export type Outage = {
   cause: string;
   quorum: string;
   causes: Cause[];
+  /** The causes of all that went down, if those that are back had others than those that are not. */
+  allCauses?: Cause[];
   /** A cluster lost quorum on the way. */
   wasStopped: boolean;
   /** The virtual machines went down, as opposed to users only losing the way to them. */
@@ -127,6 +129,7 @@ const outageOf = (state: DatacenterState): Outage | null => {
         )
       : because;
   const causes = causesAt(loss && (isDeciding || open.length === 0) ? [...blows, loss.id] : blows, state);
+  const all = open.length > 0 && open.length < hit.length ? causesAt([...because, ...blows], state) : [];
   const host = causes.find(({ ids }) => ids.host)?.ids.host ?? null;
   const isStopped = clusterHealthIn(state).some(({ up }) => !up);
   const isOver = open.length === 0 && !isDeciding && !isStopped;
@@ -150,6 +153,7 @@ const outageOf = (state: DatacenterState): Outage | null => {
         ? quorumText(decision, state)
         : '',
     causes,
+    ...(all.some(({ id }) => causes.every((it) => it.id !== id)) && { allCauses: all }),
     wasStopped: hasStartedAgain(facts, begins),
     memoryLost: news?.memoryLost ?? true,
     ...(news?.isolation && { isolation: { ...news.isolation, vm: news.longest.vm } }),

@@ -34,8 +34,8 @@ const ofThresholds = (state: DatacenterState): Trouble[] => {
   if (short.length === 0) return [];
   const [{ cluster: on, name, failoverTimes }] = short;
   const said = withDetail(
-    `${short.length > 1 ? 'are' : 'is'} at or near the failover threshold`,
-    `until ${wordsOf(state).clock(Math.max(...short.map(untilOf)))}, the cluster may not try every node after a failure`,
+    `${short.length > 1 ? 'have' : 'has'} few failovers left`,
+    `until ${wordsOf(state).clock(Math.max(...short.map(untilOf)))}, the failover threshold might keep ${short.length > 1 ? 'them' : 'it'} down after a failure`,
   );
   const who = short.length > 1 ? `${formatCount(short.length)} roles` : name;
   return [

@@ -1,4 +1,6 @@
 /** Faults in effect on sites and their links. */
+import { linkPhrase } from '../domain/clusters/network-phrase.ts';
+import { capitalized } from '../domain/diagnosis/wording.ts';
 import type { SiteFaults } from '../domain/faults/site-faults.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';
 import type { Effects, Trouble } from './trouble.ts';
@@ -34,7 +36,7 @@ export const siteEffects: Effects<SiteFaults> = {
   },
   siteLinkLoss: ({ siteLink }, { tables, nameOf }) => ({
     severity: 'serious',
-    name: `The link ${nameOf(siteLink)}`,
+    name: capitalized(linkPhrase(nameOf(siteLink))),
     ...withDetail(
       'is cut',
       `${tables.siteLinks.get(siteLink)!.between.map(nameOf).join(' and ')} cannot reach each other`,

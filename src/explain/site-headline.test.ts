@@ -42,7 +42,7 @@ it('given a link that is cut during a planned failover, then that is the news, a
   lab.after(2 * MINUTE);
   lab.inject({ kind: 'siteLinkLoss', siteLink: 'siteLink:1' });
   lab.after(2 * MINUTE);
-  expect(lab.headline().sentence).toBe('The link WAN is cut.');
+  expect(lab.headline().sentence).toBe('The WAN link is cut.');
   lab.after(20 * MINUTE);
   expect(lab.headline().detail).toContain('The failover to Site B was not completed.');
   expect(lab.troubles().find(({ id }) => id.startsWith('job:'))?.reason).toMatch(

@@ -17,7 +17,7 @@ const pathsText = ({ tables }: Around, host: HostId): Effect => {
     return { severity: 'warning', text: 'has a failed storage path' };
   const { up, of } = storagePaths(tables.hosts.get(host));
   return up === 0
-    ? { severity: 'serious', text: 'cannot reach any storage' }
+    ? { severity: 'serious', text: 'has no working storage path' }
     : { severity: 'warning', text: `has lost ${of - up} of ${formatQuantity(of, 'storage path')}` };
 };
 
@@ -35,7 +35,7 @@ export const spaceEffect = ({ sizeMB, usedMB, vms }: Lun, tables: Tables): Effec
 
 export const storageEffects: Effects<StorageFaults & CloudFaults & PoolFaults> = {
   storagePathLoss: ({ host }, around) => pathsText(around, host),
-  hostStorageLoss: () => ({ severity: 'serious', text: 'cannot reach any storage' }),
+  hostStorageLoss: () => ({ severity: 'serious', text: 'has no working storage path' }),
   lunPathLoss: ({ lun }, { nameOf }) => ({ severity: 'warning', text: `cannot reach ${nameOf(lun)}` }),
   lunLost: () => ({ severity: 'serious', text: 'cannot be reached from any host' }),
   arrayDown: () => ({ severity: 'serious', ...withDetail('is off', 'no host can reach its LUNs') }),
@@ -76,7 +76,12 @@ export const storageEffects: Effects<StorageFaults & CloudFaults & PoolFaults> =
     const lun = tables.luns.get(id);
     if (!lun) return null;
     // Nobody can read the free space of a disk that is gone.
-    return lun.broken || lun.lost ? null : spaceEffect(lun, tables);
+    if (lun.broken || lun.lost || tables.arrays.get(lun.array)?.down) return null;
+    // A name such as Witness or Spare does not say what it is.
+    return {
+      ...spaceEffect(lun, tables),
+      ...(!/lun|volume|csv/i.test(lun.name) && { name: `The LUN ${lun.name}` }),
+    };
   },
   dirtyVolume: null,
   witnessDiskFail: () => ({ severity: 'warning', text: 'has a failed witness disk' }),

@@ -4,7 +4,7 @@ import { reserveTroubles } from './reserve-troubles.ts';
 import { openDatacenter } from './testing/datacenter.ts';
 
 it.each([
-  ['DO', [expect.stringMatching(/^Cluster Group is at or near the failover threshold: until 14:00:0\d, /)]],
+  ['DO', [expect.stringMatching(/^Cluster Group has few failovers left: until 14:00:0\d, /)]],
   ['NDM', []],
 ])(
   'given quorum %s, when Cluster Group has had its one failover in six hours, then only Disk Only has a note',

@@ -37,6 +37,8 @@ export type Trouble = Predicate & {
   /** Virtual machines that are on their way back. */
   isRecovering?: true;
   isOfReplica?: true;
+  /** A warning that comes before all others, and that no headline leaves out. */
+  isGrave?: true;
   /** A fault of something that is off. It changes nothing until that runs again. */
   isDormant?: true;
   remedy: Remedy | null;

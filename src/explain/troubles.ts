@@ -48,12 +48,14 @@ const OF_RUNNING_HOSTS: ReadonlySet<Fault['kind']> = new Set([
   'vmmsStop',
 ]);
 
-const isDormant = (fault: Fault, { tables }: Around): boolean =>
-  fault.kind === 'controllerFailover'
-    ? Boolean(tables.arrays.get(fault.array)?.down)
-    : OF_RUNNING_HOSTS.has(fault.kind) &&
-      'host' in fault &&
-      tables.hosts.get(fault.host)?.power.kind === 'off';
+const isDormant = (fault: Fault, { tables }: Around): boolean => {
+  if (fault.kind === 'controllerFailover') return Boolean(tables.arrays.get(fault.array)?.down);
+  if (fault.kind === 'siteLinkLoss')
+    return tables.siteLinks.get(fault.siteLink)!.between.some((site) => tables.sites.get(site)?.down);
+  return (
+    OF_RUNNING_HOSTS.has(fault.kind) && 'host' in fault && tables.hosts.get(fault.host)?.power.kind === 'off'
+  );
+};
 
 const ofFault = ({ id, fault, since }: ActiveFault, around: Around): Trouble | null => {
   // The table is typed by kind, which the compiler can't follow through a union.
@@ -87,7 +89,7 @@ const troublesOf = (state: DatacenterState): Trouble[] => {
     ...machineTroubles(state, explained),
     ...jobTroubles(state),
     ...reserveTroubles(state),
-  ].toSorted(worstFirst);
+  ].toSorted((a, b) => worstFirst(a, b) || Number(b.isGrave ?? 0) - Number(a.isGrave ?? 0));
 };
 
 export const troubles = stableRows(troublesOf);

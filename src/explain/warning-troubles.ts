@@ -14,6 +14,9 @@ const repeatsFault = (warning: Warning): boolean => {
   if (warning.kind === 'witnessFailed')
     return repairs.some(({ fault }) => 'cluster' in fault || ('lun' in fault && !('host' in fault)));
   if (warning.kind === 'lunAccess') return warning.how !== 'redirected' && warning.how !== 'disconnected';
+  // The row of a link names no node.
+  const isOut = warning.kind === 'cutOff' || 'obstacle' in warning;
+  if (isOut && repairs.every(({ fault }) => fault.kind === 'siteLinkLoss')) return false;
   if (warning.kind === 'cutOff') return !warning.isForced;
   if ('obstacle' in warning)
     return warning.obstacle !== 'noDirectory' && warning.obstacle !== 'noWitnessDisk';
@@ -41,6 +44,7 @@ export const warningTroubles = (state: DatacenterState): Trouble[] =>
         on: objectOf(warning),
         since: warning.since,
         ...(reason && { reason }),
+        ...(warning.kind === 'pool' && warning.why === 'lastCopy' && { isGrave: true as const }),
         ...(warning.kind === 'replica' && { isOfReplica: true as const }),
         // The row of the fault has the repair, which comes first. Resuming a node would end its evacuation.
         remedy:

@@ -70,7 +70,7 @@ const troubleOf = (
 /** For a cluster whose pool gives way before its votes do. */
 const poolSentence = ({ name }: Cluster, { spare }: Pool): string =>
   spare === 0
-    ? `The storage of ${name} may not survive the next server failure`
+    ? `The storage of ${name} has no server to spare`
     : `The storage of ${name} can lose ${plural(spare, 'more server')}`;
 
 /** The votes of a stopped cluster are those of its strongest side. */

@@ -68,7 +68,9 @@ const checkViews = async (file: Scenario, look: Look, where: string): Promise<bo
     .text.replace(/[^\S\n]/g, ' ')
     .split('\n');
 
-  expect(figures, `in ${where}`).toContain(`${isOver ? 'Longest downtime' : 'Machine downtime'}${wait} `);
+  expect(figures.replace('Earlier', 'Longest'), `in ${where}`).toContain(
+    `${isOver ? 'Longest downtime' : 'Machine downtime'}${wait} `,
+  );
   expect(figures, `in ${where}`).toContain(`Downtime cost${amount} `);
   const ended =
     incident.to === null ? '' : ` until ${momentText(file.startsAt, incident.to, look.world.now)}`;

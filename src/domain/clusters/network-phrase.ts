@@ -15,3 +15,6 @@ export function networksPhrase(names: readonly string[]): string {
     ? listed(names.map(networkPhrase))
     : `the ${listed(names)} networks`;
 }
+
+/** A link between sites: "the WAN link". */
+export const linkPhrase = (name: string): string => `the ${name}${/\blink\b/i.test(name) ? '' : ' link'}`;

@@ -4,7 +4,7 @@ import { workText } from '../replication/text.ts';
 import { lowered, machinesText, sentences, verbsFor, type Words } from './wording.ts';
 
 /** `repair`: the next step that brings the LUN itself back. */
-export const backupNext = ({ vms, backups }: Blocked, repair: string, words: Words): string => {
+export const backupNext = ({ vms, backups, blocker }: Blocked, repair: string, words: Words): string => {
   if (backups === undefined) return repair;
   const saved = new Set(backups.vms);
   const without = vms.filter((vm) => !saved.has(vm) && !backups.partial.includes(vm));
@@ -13,7 +13,9 @@ export const backupNext = ({ vms, backups }: Blocked, repair: string, words: Wor
     `A backup cannot bring back ${machinesText(backups.partial, words)}, because backups leave out pass-through disks.`;
   const none =
     without.length > 0 && `${machinesText(without, words)} ${verbsFor(without.length, words).has} no backup.`;
-  if (saved.size === 0) return sentences(repair, none, partial);
+  // A LUN that is only not presented has all of its data.
+  const isIntact = blocker.kind === 'obstacle' && blocker.obstacle.kind === 'lun';
+  if (saved.size === 0) return sentences(repair, !isIntact && none, partial);
   const loses = `${saved.size > 1 && backups.mostLostMs > 0 ? 'up to ' : ''}${workText(backups.mostLostMs)}`;
   return sentences(
     `Restore ${machinesText(backups.vms, words)} from backup, which loses ${loses}, or ${lowered(repair)}`,

@@ -9,7 +9,7 @@ import {
 } from '../diagnosis.ts';
 import type { Fault } from '../faults.ts';
 import { listed } from '../text/listed.ts';
-import { networkPhrase, networksPhrase } from '../clusters/network-phrase.ts';
+import { linkPhrase, networkPhrase, networksPhrase } from '../clusters/network-phrase.ts';
 import { witnessName } from '../clusters/quorum.ts';
 import { explainArray } from './obstacle-text.ts';
 import {
@@ -41,7 +41,7 @@ const cutText = (fault: Fault, words: Words): string => {
     case 'routeLoss':
       return `${nameOf(fault.host)} and ${nameOf(fault.other)} ${two.has} no route on ${networkPhrase(nameOf(fault.network))}`;
     case 'siteLinkLoss':
-      return `the link ${nameOf(fault.siteLink)} ${one.is} cut`;
+      return `${linkPhrase(nameOf(fault.siteLink))} ${one.is} cut`;
     default:
       return `the trunk between the switches ${one.is} cut`;
   }

@@ -236,7 +236,7 @@ const ofBlocker = (blocker: Exclude<Blocker, { kind: 'obstacle' }>, context: Con
       return {
         ...inParts(
           `${subject} ${v.is} running, but ${v.it === 'it' ? 'the application' : 'the applications'} inside ${v.has} stopped.`,
-          'A host cluster does not notice that.',
+          'By default, a host cluster does not notice that.',
         ),
         next: `Start the ${v.it === 'it' ? 'application' : 'applications'} again.`,
       };
@@ -328,14 +328,17 @@ export const explainMachines = (blocked: Told, diagnosis: Diagnosis, words: Word
   if (words.isPast) return { ...told, next: '' };
   if (blocker.kind !== 'idle')
     return { ...told, next: sentences(backupNext(blocked, told.next, words), replicaNext(blocked, words)) };
-  if (retryAt === null) return { ...told, next: remedy === null ? '' : `${told.next}.` };
-  const at = words.clock(retryAt);
+  // An update may start them earlier, by moving them.
+  if (retryAt === null || diagnosis.warnings.some(({ kind }) => kind === 'updating'))
+    return { ...told, next: remedy === null ? '' : `${told.next}.` };
+  // Of several, it is the time of the last.
+  const at = `${vms.length > 1 ? 'by' : 'at'} ${words.clock(retryAt)}`;
   return {
     ...told,
     next:
       remedy === null
-        ? `The cluster will try again at ${at}.`
-        : `${told.next}, or wait until the cluster tries again at ${at}.`,
+        ? `The cluster will try again ${at}.`
+        : `${told.next}, or wait until the cluster tries again ${at}.`,
   };
 };
 

@@ -28,9 +28,16 @@ export const explainIsolation = (
   // Without quorum, nothing will fail over.
   if (clusters.some(({ isAboutToStop }) => isAboutToStop)) return { reason, next: '' };
   const end = offAt ? `${v.it} will be turned off` : 'the failover begins';
+  const isRestarting = clusters.some(({ absent }) =>
+    absent.some((it) => it.host === host && it.why === 'serviceRestarting'),
+  );
+  const unless =
+    isRestarting && alike.length === 0
+      ? 'its cluster service restarts and rejoins first'
+      : isPaused && 'contact returns';
   return {
     reason,
-    next: isPaused ? `Unless contact returns, ${end} in ${left}.` : `The failover begins in ${left}.`,
+    next: unless ? `Unless ${unless}, ${end} in ${left}.` : `The failover begins in ${left}.`,
   };
 };
 

@@ -113,14 +113,20 @@ const ofFinding = (it: Exclude<Finding, { kind: 'pool' }>, words: Words): Said =
           'note',
           it.now === 'away' ? 'will still be paused when it is back' : 'is paused and being evacuated',
         ];
-      return ['note', withDetail('is paused', 'no virtual machine can move to it')];
+      return [
+        'note',
+        { ...withDetail('is paused', 'no virtual machine can move to it'), ofSeveral: 'are paused' },
+      ];
     case 'drainFailed':
       return [
         'warning',
-        withDetail(
-          'is paused, but was not emptied',
-          `the evacuation failed, and the node still has ${namesOf(it.vms, words)}`,
-        ),
+        {
+          ...withDetail(
+            'is paused, but was not emptied',
+            `the evacuation failed, and the node still has ${namesOf(it.vms, words)}`,
+          ),
+          ofSeveral: 'are paused, but were not emptied',
+        },
       ];
     case 'maintenance':
       return ['note', it.isStarting ? 'is entering maintenance mode' : 'is in maintenance mode'];
@@ -128,7 +134,7 @@ const ofFinding = (it: Exclude<Finding, { kind: 'pool' }>, words: Words): Said =
       return ['note', UPDATE_STAGES[it.stage].text];
     case 'storagePaths':
       return it.up === 0
-        ? ['serious', 'cannot reach any storage']
+        ? ['serious', 'has no working storage path']
         : ['warning', `has lost ${it.of - it.up} of ${formatQuantity(it.of, 'storage path')}`];
     case 'noLink':
       return [
@@ -208,12 +214,15 @@ const OBVIOUS: Partial<Record<Finding['kind'], FaultKind[]>> = {
   witnessFailed: ['witnessDiskFail', 'witnessShareDown'],
 };
 
+/** A virtual machine can be a domain controller without serving the hosts. */
+const NO_DIRECTORY = 'No domain controller that the hosts are set to use responds.';
+
 /** Returns what keeps a node out, unless its line and the cause say that. */
 const obstacleText = (warning: Warning, words: Words): string | null => {
   if (!('obstacle' in warning) || warning.obstacle === null) return null;
   const { kind, host, obstacle: why, causes } = warning;
   if (why === 'cutOff' && causes.length > 0) return null;
-  if (kind === 'joining' && why === 'noDirectory') return 'No domain controller responds.';
+  if (kind === 'joining' && why === 'noDirectory') return NO_DIRECTORY;
   if (kind === 'joining' && why === 'noWitnessDisk') return 'The node has no path to the witness disk.';
   return capitalized(`${absentText([{ host, why }], words)}.`);
 };
@@ -241,12 +250,12 @@ export const warningReason = (warning: Warning, words: Words): string => {
   const told = (some: readonly Cause[]) => clauses([...new Set(some.map(({ text }) => text))]);
   return sentences(
     obstacleText(warning, words),
-    'lacksDirectory' in warning && warning.lacksDirectory && 'No domain controller responds.',
+    'lacksDirectory' in warning && warning.lacksDirectory && NO_DIRECTORY,
     causes.some(({ fault }) => !OBVIOUS[warning.kind]?.includes(fault!)) && `Cause: ${told(causes)}.`,
     later.length > 0 && `Later, ${told(later)}.`,
     warning.isRepaired &&
       (warning.kind === 'witnessFailed' || warning.kind === 'nameFailed') &&
-      'The fault is over, but the resource is not online yet.',
+      `The fault is over, but the ${warning.kind === 'nameFailed' ? 'name' : 'witness'} has not come back online.`,
     'retryAt' in warning &&
       typeof warning.retryAt === 'number' &&
       `The cluster tries the ${'luns' in warning ? 'volume' : 'witness'} again in ${formatDuration(warning.retryAt - words.now)}.`,

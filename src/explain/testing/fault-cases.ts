@@ -123,7 +123,7 @@ export const FAULT_CASES: Record<FaultKind, FaultCase> = {
   ),
   storagePathLoss: harmless('{host} has lost 1 of 2 storage paths', 'Needs Attention'),
   hostStorageLoss: nodeLost('{host} lost all storage paths', 'shared by all paths', {
-    problem: '{host} cannot reach any storage',
+    problem: '{host} has no working storage path',
     in: SHARED,
   }),
   lunPathLoss: nodeLost('{host} lost access to {lun}', 'Present each LUN to all nodes', {

@@ -87,7 +87,7 @@ function Available() {
     failed > 0 && `${formatCount(failed)} down`,
     left > 0 && `${formatCount(left)} stopped after a failure`,
     frozen > 0 && `${formatCount(frozen)} frozen`,
-    waiting > 0 && `I/O paused on ${formatCount(waiting)} of the ${formatCount(serving)}`,
+    waiting > 0 && `I/O paused on ${formatQuantity(waiting, 'running machine')}`,
     planned > 0 && `${formatCount(planned)} in planned downtime`,
     coming > 0 && `${formatCount(coming)} being created`,
     off > 0 && `${formatCount(off)} ${off === vms && serving === 0 ? '' : 'more '}not started`,
@@ -110,6 +110,15 @@ const frozenOnly = stableValue((state) =>
   state.incidents.failure?.to === null ? 0 : availableIn(state).frozen,
 );
 
+const isUneven = stableValue((state) => new Set(downIn(state).map(({ outage }) => outage?.from)).size > 1);
+
+/** Those that are down on purpose may have been so for longer than any machine of the last incident. */
+const hasStopped = stableValue(
+  (state) =>
+    missingIn(state) > comingCount(state) &&
+    state.diagnosis.machines.some(({ blocker }) => blocker.kind === 'stopped'),
+);
+
 function Waiting({ goTo }: Pick<ViewProps, 'goTo'>) {
   const incident = useIncident();
   const vm = useDatacenter(({ tables }) => incident && tables.vms.get(incident.longest.vm));
@@ -119,10 +128,12 @@ function Waiting({ goTo }: Pick<ViewProps, 'goTo'>) {
   });
   const clock = useClockText();
   const frozen = useDerived(frozenOnly);
+  const isLongest = useDerived(isUneven);
+  const isEarlier = useDerived(hasStopped);
   if (frozen > 0)
     return (
       <Figure
-        name="Disk I/O is frozen for"
+        name="Disk I/O is frozen on"
         value={formatCount(frozen)}
         unit={frozen === 1 ? 'machine' : 'machines'}
         tone="error"
@@ -137,12 +148,12 @@ function Waiting({ goTo }: Pick<ViewProps, 'goTo'>) {
           ? 'for a quick migration'
           : planned
             ? 'so far, planned'
-            : `in the outage since ${clock(wait.since!)}`}
+            : `${isLongest ? 'at most, ' : ''}in the outage since ${clock(wait.since!)}`}
       </Figure>
     );
   return (
-    <Figure name="Longest downtime" value={text}>
-      {`in ${planned ? 'planned work' : 'the outage'} until ${clock(to)}. `}
+    <Figure name={isEarlier ? 'Earlier downtime' : 'Longest downtime'} value={text}>
+      {`${planned ? 'planned, and lasted until' : 'in the outage until'} ${clock(to)}. `}
       {vm && (
         <LinkButton
           label={`Why was ${vm.name} down?`}

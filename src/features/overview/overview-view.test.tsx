@@ -220,7 +220,7 @@ describe('a failover', () => {
     runUntil(600_000);
     accepted(engine, 'injectFault', { fault: { kind: 'arrayDown', array: 'array:1' } });
     show();
-    expect(screen.getAllByRole('term')[1].textContent).toBe('Disk I/O is frozen for');
+    expect(screen.getAllByRole('term')[1].textContent).toBe('Disk I/O is frozen on');
     expect(figures().slice(1, 3)).toEqual(['8 machines', '– not counted while frozen']);
   });
 

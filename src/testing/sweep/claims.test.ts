@@ -160,7 +160,7 @@ describe('what the Overview claims', () => {
     lab.after(7 * MINUTE);
     expect(rowsOf(lab)).not.toContain('The fault is over');
     order(lab, 'healFault', { fault: Object.keys(lab.engine.world.faults)[0] });
-    expect(rowsOf(lab)).toContain('The fault is over, but the resource is not online yet.');
+    expect(rowsOf(lab)).toContain('The fault is over, but the witness has not come back online.');
   });
 
   it('given saved machines, when a host and the array of the copies fail, then each keeps its own effect', () => {
@@ -173,7 +173,7 @@ describe('what the Overview claims', () => {
     expect(rowsOf(lab)).toContain('FLASH-A cannot replicate to FLASH-B');
     lab.inject({ kind: 'nodePowerLoss', host: 'host:2' });
     lab.after(MINUTE);
-    expect(lab.headline().sentence).toMatch(/^HV-A2 lost power\. \d affected virtual machines are/);
+    expect(lab.headline().sentence).toMatch(/^HV-A2 lost power\. \d virtual machines have become/);
   });
 
   it.each(Array.from({ length: sampleSize(10, 500) }, (_, i) => `claims-${i}`))(

@@ -199,7 +199,7 @@ it('given an update, when a node loses its storage paths, then the headline lead
   expect(lab.headline().sentence).toContain('is being updated as planned');
   lab.inject({ kind: 'hostStorageLoss', host: 'host:1' });
   lab.after(20 * MINUTE);
-  expect(lab.headline().sentence).toBe('R2NODE01 cannot reach any storage.');
+  expect(lab.headline().sentence).toBe('R2NODE01 has no working storage path.');
   expect(lab.headline().detail).toContain('R2CLUSTER01 is being updated: node');
 });
 

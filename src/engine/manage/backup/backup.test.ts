@@ -113,11 +113,11 @@ it.each([
 );
 
 describe('given a LUN that is gone', () => {
-  it('when there is no backup, then the diagnosis says so', () => {
+  it('when there is no backup, then the diagnosis only says to present it again', () => {
     const engine = open();
     loseLun(engine);
     engine.runUntil(10 * MINUTE);
-    expect(nextStep(engine)).toMatch(/ Present .* again\. VM01 has no backup\.$/);
+    expect(nextStep(engine)).toMatch(/ Present .* again\.$/);
   });
 
   it('when there is one, then the diagnosis names it, and the restore tells work lost and downtime', () => {

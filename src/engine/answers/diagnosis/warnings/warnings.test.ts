@@ -177,7 +177,7 @@ describe('the warnings of the diagnosis', () => {
     expect(toldOf(lab)).toMatchObject({
       problems: [],
       warnings: [
-        expect.stringContaining(`${name} cannot reach any storage.`),
+        expect.stringContaining(`${name} has no working storage path.`),
         expect.stringContaining(`can be reached from ${name} only over the network`),
       ],
       steps: [`Reconnect the storage paths of ${name}`],

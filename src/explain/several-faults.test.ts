@@ -1,0 +1,65 @@
+import { expect, it } from 'vitest';
+import { MINUTE, SECOND } from '../domain/units.ts';
+import { openDatacenter } from './testing/datacenter.ts';
+
+it('given a host that switches its storage path, then the paused I/O of its machines is told while it lasts', () => {
+  const lab = openDatacenter('two-nodes');
+  lab.inject({ kind: 'storagePathLoss', host: 'host:2' });
+  lab.after(5 * SECOND);
+  const { length } = lab.engine.world.hosts['host:2'].vms;
+  expect(lab.headline().detail).toContain(`Disk I/O is paused on ${length} running machines.`);
+  lab.after(2 * MINUTE);
+  expect(lab.headline().detail).not.toContain('paused');
+});
+
+it('given the loss of a node beside paused I/O, then the headline does not say that no machine was affected', () => {
+  const lab = openDatacenter('cloud-witness');
+  const { world } = lab.engine;
+  const host = Object.values(world.luns).find(({ kind }) => kind === 'csv')!.mountedOn!;
+  for (const vm of world.hosts[host].vms) lab.engine.order('turnOffVm', { vm });
+  lab.after(MINUTE);
+  lab.inject({ kind: 'nodePowerLoss', host });
+  lab.after(5 * SECOND);
+  expect(lab.headline().sentence).toMatch(/lost power\. No virtual machine went down\.$/);
+  expect(lab.headline().detail).toContain('Disk I/O is paused on ');
+});
+
+it('given an outage of the array after that of a node, then the last machines to restart do not blame the node for all', () => {
+  const lab = openDatacenter('cloud-witness');
+  const healAll = () => {
+    for (const { id } of Object.values(lab.engine.world.faults)) lab.engine.order('healFault', { fault: id });
+  };
+  lab.inject({ kind: 'nodePowerLoss', host: 'host:2' });
+  lab.after(45 * SECOND);
+  healAll();
+  lab.inject({ kind: 'arrayDown', array: 'array:1' });
+  lab.after(7 * MINUTE);
+  expect(lab.headline().detail).toContain('4 virtual machines have lost all data in memory.');
+  healAll();
+  lab.after(30 * SECOND);
+  expect(lab.headline().sentence).toMatch(/^\d of 12 /);
+  expect(lab.headline().detail).toMatch(/^HVNODE02 lost power, and FLASH01 went down\./);
+});
+
+it('given an outage that has ended and another problem, then its end follows its own cause', () => {
+  const lab = openDatacenter('cloud-witness');
+  lab.inject({ kind: 'storagePathLoss', host: 'host:1' });
+  lab.after(MINUTE);
+  lab.inject({ kind: 'blueScreen', host: 'host:2' });
+  lab.after(15 * MINUTE);
+  expect(lab.headline().detail).toContain(
+    'HVNODE02 crashed with a stop error. 4 virtual machines are available again',
+  );
+});
+
+it('given data that is down to its last copy, then that is the first warning, and a lesser outage does not hide it', () => {
+  const lab = openDatacenter('hyperconverged');
+  for (const host of ['host:1', 'host:4'] as const) {
+    lab.inject({ kind: 'nodePowerLoss', host });
+    lab.after(7 * MINUTE);
+  }
+  lab.inject({ kind: 'appCrash', vm: 'vm:1' });
+  lab.after(MINUTE);
+  expect(lab.troubles().find(({ severity }) => severity === 'warning')?.text).toContain('last copy');
+  expect(lab.headline().detail).toMatch(/ Also, .* down to the last copy of some data\.$/);
+});

@@ -299,9 +299,8 @@ const withOther = (
     [one.name, nameOfIn(state.tables)(one.on)].every((name) => !said.includes(name.toLowerCase())) &&
     !outage?.causes.some(({ id }) => originsOf(one, state).includes(id));
   const other = problems.find(({ isGrave }) => isGrave) ?? problems.findLast(isUntold);
-  const detail = sentences(headline.detail, other && `Also, ${briefly(other).replace(/^The /, 'the ')}`);
-  // It would read as the cause that the line has left out.
-  return detail.length > DETAIL || said.includes(' more cause') ? headline : { ...headline, detail };
+  const detail = sentences(headline.detail, other && `Another problem: ${briefly(other)}`);
+  return detail.length > DETAIL ? headline : { ...headline, detail };
 };
 
 const usualHeadline = (

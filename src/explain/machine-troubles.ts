@@ -41,8 +41,8 @@ const ofLasting = (claim: Told, state: DatacenterState): Trouble => {
   const { blocker } = claim;
   const hasSeveral = state.diagnosis.clusters.filter(isStopped).length > 1;
   const where = blocker.kind === 'clusterStopped' && hasSeveral ? ` in ${words.nameOf(blocker.cluster)}` : '';
-  const { reason, next } = explainMachines(claim, state.diagnosis, { ...words, named: name });
-  const why = isRunning ? reason.replace(/^Users cannot reach (it|them) because /, '') : reason;
+  const { reason, next, cause } = explainMachines(claim, state.diagnosis, { ...words, named: name });
+  const why = (isRunning && cause) || reason;
   // Only this tells them from others on the same host.
   const startsAlone = blocker.kind === 'notClustered' && blocker.startsWithHost;
   return {

@@ -3,7 +3,7 @@ import { MINUTE, SECOND } from '../domain/units.ts';
 import { openDatacenter } from './testing/datacenter.ts';
 
 it('given a host that switches its storage path, then the paused I/O of its machines is told while it lasts', () => {
-  const lab = openDatacenter('two-nodes');
+  const lab = openDatacenter('two-node');
   lab.inject({ kind: 'storagePathLoss', host: 'host:2' });
   lab.after(5 * SECOND);
   const { length } = lab.engine.world.hosts['host:2'].vms;
@@ -16,7 +16,7 @@ it('given the loss of a node beside paused I/O, then the headline does not say t
   const lab = openDatacenter('cloud-witness');
   const { world } = lab.engine;
   const host = Object.values(world.luns).find(({ kind }) => kind === 'csv')!.mountedOn!;
-  for (const vm of world.hosts[host].vms) lab.engine.order('turnOffVm', { vm });
+  for (const vm of world.hosts[host].vms.slice()) lab.engine.order('turnOffVm', { vm });
   lab.after(MINUTE);
   lab.inject({ kind: 'nodePowerLoss', host });
   lab.after(5 * SECOND);
@@ -37,7 +37,7 @@ it('given an outage of the array after that of a node, then the last machines to
   expect(lab.headline().detail).toContain('4 virtual machines have lost all data in memory.');
   healAll();
   lab.after(30 * SECOND);
-  expect(lab.headline().sentence).toMatch(/^\d of 12 /);
+  expect(lab.headline().sentence).toMatch(/^\d of 8 /);
   expect(lab.headline().detail).toMatch(/^HVNODE02 lost power, and FLASH01 went down\./);
 });
 
@@ -61,5 +61,5 @@ it('given data that is down to its last copy, then that is the first warning, an
   lab.inject({ kind: 'appCrash', vm: 'vm:1' });
   lab.after(MINUTE);
   expect(lab.troubles().find(({ severity }) => severity === 'warning')?.text).toContain('last copy');
-  expect(lab.headline().detail).toMatch(/ Also, .* down to the last copy of some data\.$/);
+  expect(lab.headline().detail).toMatch(/ Another problem: .* down to the last copy of some data\.$/);
 });

@@ -199,6 +199,10 @@ const ofBlocker = (blocker: Exclude<Blocker, { kind: 'obstacle' }>, context: Con
   const { who, subject, object, v, one, nameOf, now, clusters, alike } = context;
   const hostsHave = (host: HostId) =>
     `${namesOf([host, ...alike], context)} ${verbsFor(1 + alike.length, context).has}`;
+  const unreached = (cause: string) => ({
+    reason: `Users ${v.cannot} reach ${object} because ${cause}`,
+    cause,
+  });
   switch (blocker.kind) {
     case 'clusterStopped':
       return explainCluster(
@@ -254,12 +258,12 @@ const ofBlocker = (blocker: Exclude<Blocker, { kind: 'obstacle' }>, context: Con
       };
     case 'noVirtualNetwork':
       return {
-        reason: `Users ${v.cannot} reach ${object} because ${hostsHave(blocker.host)} no virtual network.`,
+        ...unreached(`${hostsHave(blocker.host)} no virtual network.`),
         next: `Create the virtual network ${alike.length === 0 ? '' : 'on each of them '}again.`,
       };
     case 'noLink':
       return {
-        reason: `Users ${v.cannot} reach ${object} because ${hostsHave(blocker.host)} no link to ${networkPhrase(nameOf(blocker.network))}.`,
+        ...unreached(`${hostsHave(blocker.host)} no link to ${networkPhrase(nameOf(blocker.network))}.`),
         next: `Replace the network ${alike.length === 0 ? 'adapter' : 'adapters'}.`,
       };
     case 'networkDown':

@@ -22,6 +22,8 @@ export type Explanation = {
   next: string;
   /** The sentences of a reason that may share some of them with another one. */
   parts?: readonly string[];
+  /** The reason without its effect, for a place that has told the effect. */
+  cause?: string;
 };
 
 /** The verbs of these texts, for one and for several, in the present and in the past. */

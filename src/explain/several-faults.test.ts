@@ -3,7 +3,7 @@ import { MINUTE, SECOND } from '../domain/units.ts';
 import { openDatacenter } from './testing/datacenter.ts';
 
 it('given a host that switches its storage path, then the paused I/O of its machines is told while it lasts', () => {
-  const lab = openDatacenter('two-node');
+  const lab = openDatacenter('vmware-beside-hyper-v');
   lab.inject({ kind: 'storagePathLoss', host: 'host:2' });
   lab.after(5 * SECOND);
   const { length } = lab.engine.world.hosts['host:2'].vms;
@@ -13,7 +13,7 @@ it('given a host that switches its storage path, then the paused I/O of its mach
 });
 
 it('given the loss of a node beside paused I/O, then the headline does not say that no machine was affected', () => {
-  const lab = openDatacenter('cloud-witness');
+  const lab = openDatacenter('three-nodes');
   const { world } = lab.engine;
   const host = Object.values(world.luns).find(({ kind }) => kind === 'csv')!.mountedOn!;
   for (const vm of world.hosts[host].vms.slice()) lab.engine.order('turnOffVm', { vm });

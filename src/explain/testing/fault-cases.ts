@@ -76,7 +76,7 @@ export const FAULT_CASES: Record<FaultKind, FaultCase> = {
     machine: 'Stopped',
     next: 'Fail over to the copies in Site B',
   }),
-  siteLinkLoss: harmless('The link {siteLink} is cut'),
+  siteLinkLoss: harmless('The {siteLink} link is cut'),
   sitePowerLoss: nodeLost('The whole datacenter lost power', 'second site', {
     problem: 'The datacenter has no power',
     host: 'Not Responding',

@@ -115,8 +115,10 @@ const isUneven = stableValue((state) => new Set(downIn(state).map(({ outage }) =
 /** Those that are down on purpose may have been so for longer than any machine of the last incident. */
 const hasStopped = stableValue(
   (state) =>
-    missingIn(state) > comingCount(state) &&
-    state.diagnosis.machines.some(({ blocker }) => blocker.kind === 'stopped'),
+    missingIn(state) > 0 &&
+    state.diagnosis.machines.some(
+      ({ blocker }) => blocker.kind === 'stopped' && blocker.state !== 'being created',
+    ),
 );
 
 function Waiting({ goTo }: Pick<ViewProps, 'goTo'>) {

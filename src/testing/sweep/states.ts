@@ -157,15 +157,18 @@ const VM_DIFFERENCES: readonly Difference[] = [
   },
   {
     reason:
-      'Only the picture shows I/O that waits for a new coordinator of its volume, or for a disk to be mounted again.',
+      'Only the picture shows I/O that waits for a new coordinator of its volume, for another path (R-603), or for a disk to be mounted again.',
     views: ['tile'],
     shows: 'frozen',
     of: ['available'],
     when: ({ vm: { luns, lastHost }, world }) =>
       luns.some((id) => {
-        const { access, frozen, kind } = world.luns[id];
+        const { access, frozen, kind, mountedOn } = world.luns[id];
         const waits = access.some(({ host, how }) => host === lastHost && how === 'waiting');
-        return waits || (kind === 'plain' && frozen !== null);
+        const isDirect = access.some(({ host, how }) => host === lastHost && how === 'direct');
+        const through = isDirect ? lastHost : mountedOn;
+        const switches = through !== null && world.hosts[through].pathStallUntil !== null;
+        return waits || switches || (kind === 'plain' && frozen !== null);
       }),
   },
 ];

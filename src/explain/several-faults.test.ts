@@ -3,8 +3,8 @@ import { MINUTE, SECOND } from '../domain/units.ts';
 import { openDatacenter } from './testing/datacenter.ts';
 
 it('given a host that switches its storage path, then the paused I/O of its machines is told while it lasts', () => {
-  const lab = openDatacenter('vmware-beside-hyper-v');
-  lab.inject({ kind: 'storagePathLoss', host: 'host:2' });
+  const lab = openDatacenter('three-nodes');
+  lab.inject({ kind: 'storagePathLoss', host: 'host:2', path: 'active' });
   lab.after(5 * SECOND);
   const { length } = lab.engine.world.hosts['host:2'].vms;
   expect(lab.headline().detail).toContain(`Disk I/O is paused on ${length} running machines.`);
@@ -43,7 +43,7 @@ it('given an outage of the array after that of a node, then the last machines to
 
 it('given an outage that has ended and another problem, then its end follows its own cause', () => {
   const lab = openDatacenter('cloud-witness');
-  lab.inject({ kind: 'storagePathLoss', host: 'host:1' });
+  lab.inject({ kind: 'storagePathLoss', host: 'host:1', path: 'active' });
   lab.after(MINUTE);
   lab.inject({ kind: 'blueScreen', host: 'host:2' });
   lab.after(15 * MINUTE);

@@ -5,7 +5,7 @@ import { openDatacenter } from './testing/datacenter.ts';
 it('given a host that switches its storage path, then the paused I/O of its machines is told while it lasts', () => {
   const lab = openDatacenter('three-nodes');
   lab.inject({ kind: 'storagePathLoss', host: 'host:2', path: 'active' });
-  lab.after(5 * SECOND);
+  lab.after(1);
   const { length } = lab.engine.world.hosts['host:2'].vms;
   expect(lab.headline().detail).toContain(`Disk I/O is paused on ${length} running machines.`);
   lab.after(2 * MINUTE);

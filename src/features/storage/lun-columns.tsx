@@ -56,7 +56,7 @@ export const accessText = (row: LunRow): string => {
   if (owner !== null && paths === 0 && !resiliency) return 'The owner has no working path';
   const fine = row.failedController ? `Works without controller ${row.failedController}` : 'OK';
   if (state === 'Not clustered') return owner === null && !isOfGuests ? 'Not in use' : fine;
-  if (state === 'Offline Pending' || state === 'Online Pending')
+  if (state === 'OfflinePending' || state === 'OnlinePending')
     return 'The cluster is moving the disk, or changing its state';
   return DISK_STATES[state].status === 'ok' ? fine : 'The disk is not online';
 };

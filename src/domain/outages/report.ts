@@ -97,7 +97,7 @@ export type TotalSaving = Pair<Measured> & {
   staying: Staying;
   /** How many virtual machines are in the sums. */
   summed: number;
-  /** How many virtual machines lose their memory only with the change: of `staying.saved`, and of the others. */
+  /** How many virtual machines lose their memory only with the change: of `staying.saved`, and of the others in the report. */
   memoryLosses: { saved: number; others: number };
   /** The change already alters downtime before the period, so the two figures cannot be compared. */
   differsBefore?: boolean;

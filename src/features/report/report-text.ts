@@ -183,7 +183,7 @@ const helped = (savings: readonly TotalSaving[], report: Report): Section[] => {
     staying.either === 0 ? changeObject(change) : [],
   );
   if (items.length + useless.length === 0) return [];
-  const none = `No change that was tested would have saved much downtime. Tested: ${useless.join('; ')}.`;
+  const none = `No single change that was tested would have saved much downtime. Tested: ${useless.join('; ')}.`;
   const note = sentences(
     'To test a change, the history was replayed with it from the start, with the same faults on the same parts and the same actions.',
     shown.some(({ staying: { saved, lost } }) => saved.length + lost.length > 0) &&

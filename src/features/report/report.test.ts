@@ -96,6 +96,19 @@ describe('the files of a report', () => {
     );
   });
 
+  it('given planned downtime with and without trouble, then the summary does not set them apart', () => {
+    const incident: Report['incident'] = { planned: false, vms: ['vm:1'], unavailable: [], waitMs: 90_000 };
+    const planned = { ...web, plannedMs: web.downtimeMs };
+    const machines: MachineDowntime[] = [
+      sql,
+      planned,
+      { ...planned, vm: 'vm:3', name: 'SP01', hadTrouble: true },
+    ];
+    expect(reportText({ ...report, machines, incident }, []).summary).toContain(
+      'In the same period, WEB01 and SP01 were also unavailable.',
+    );
+  });
+
   it('given downtime that is a sum, then the summary says so', () => {
     expect(reportText({ ...report, machines: [web] }, []).summary).toContain('for 30 s in 2 outages.');
   });
@@ -126,7 +139,7 @@ describe('the files of a report', () => {
   it('given only changes that save next to nothing, then the report judges only those', () => {
     const text = markdownOf(reportText(report, [saving({ kind: 'serverCore' }, 110_000)]), '');
     expect(text).toContain(
-      '- No change that was tested would have saved much downtime. Tested: Server Core.',
+      '- No single change that was tested would have saved much downtime. Tested: Server Core.',
     );
   });
 

@@ -55,16 +55,11 @@ const stillDownText = (machines: readonly MachineDowntime[], { incident }: Repor
 const isPlanned = (it: MachineDowntime): boolean =>
   it.plannedMs === it.downtimeMs && it.plannedMs > 0 && !it.hadTrouble;
 
-/** The machines that do not belong to the incident. */
-const othersText = (others: readonly MachineDowntime[]): string => {
-  const [planned, rest] = [others.filter(isPlanned), others.filter((it) => !isPlanned(it))].map((some) =>
-    some.map(({ name }) => name),
-  );
-  const parts = [
-    rest.length > 0 && `${listed(rest)} ${was(rest.length)} also unavailable`,
-    planned.length > 0 && `${listed(planned)} had planned downtime`,
-  ];
-  return `In the same period, ${parts.filter(Boolean).join('; ')}.`;
+/** The machines that do not belong to the incident. To call only some downtime planned implies that the rest was not. */
+const othersText = (others: readonly MachineDowntime[], own: readonly MachineDowntime[]): string => {
+  const isApart = others.every(isPlanned) && own.every((it) => it.plannedMs < it.downtimeMs);
+  const what = isApart ? 'had planned downtime' : `${was(others.length)} also unavailable`;
+  return `In the same period, ${listed(others.map(({ name }) => name))} ${what}.`;
 };
 
 const outagesText = (report: Report): string => {
@@ -76,7 +71,7 @@ const outagesText = (report: Report): string => {
   return sentences(
     leadOf(report, others.length > 0),
     stillDownText(own, report),
-    others.length > 0 && othersText(others),
+    others.length > 0 && othersText(others, own),
     machines.every(isPlanned) && 'All downtime was planned.',
   );
 };

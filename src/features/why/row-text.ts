@@ -11,6 +11,8 @@ const MIGRATIONS: Partial<Record<Fact['kind'], string>> = {
 
 export const rowText = (fact: Fact, nameOf: NameOf): string => {
   const { kind, ids, data } = fact;
+  // The group of a shared volume goes by the name of its LUN, as in the rows around it.
+  const named: NameOf = (id) => (id === ids.group ? lunOfVolume(nameOf(id)) : null) ?? nameOf(id);
   // Without its length: the rows show the time between them by the clock, which can differ by a second.
   if (MIGRATIONS[kind]) return `${MIGRATIONS[kind]} of ${nameOf(ids.vm!)} to ${nameOf(ids.host!)} completed`;
   if (kind === 'arbitrationWon')
@@ -18,11 +20,12 @@ export const rowText = (fact: Fact, nameOf: NameOf): string => {
   if (data?.kind === 'sitePowerLoss' && kind === 'faultInjected')
     return `A fault was injected: ${data.fault}`;
   if (data?.kind === 'sitePowerLoss' && kind === 'faultHealed') return `The fault "${data.fault}" ended`;
+  // A possible owner can be Up, and only lack a writable copy of the disks.
+  if (kind === 'groupStranded') return `${named(ids.group!)} stays Offline: no node can take it at this time`;
   // Other nodes can be Up: they were tried already, or may not run it.
   const told =
     kind === 'groupFailed' && data?.reason === 'no other node is available'
       ? { ...fact, data: { ...data, reason: 'the cluster has no other node to try' } }
       : fact;
-  // The group of a shared volume goes by the name of its LUN, as in the rows around it.
-  return factSentence(told, (id) => (id === ids.group ? lunOfVolume(nameOf(id)) : null) ?? nameOf(id));
+  return factSentence(told, named);
 };

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import type { Fact } from '../../domain/facts.ts';
 import type { Fault } from '../../domain/faults.ts';
 import { MINUTE, SECOND } from '../../domain/units.ts';
 import { answer } from '../../engine/answers/queries.ts';
@@ -197,4 +198,9 @@ it('given a hung guest that the cluster turns off, then the hang does not seem t
   const { engine, fault, story } = opened('r2-shared-volumes');
   fault({ kind: 'guestHang', vm: vmNamed(engine, 'R2-SQL01') }, 7 * MINUTE);
   expect(story('R2-SQL01').next).toMatch(/turning the virtual machine off\nR2-SQL01 failed/);
+});
+
+it('given a role that no node can take, then its row does not blame the possible owners', () => {
+  const fact: Fact = { id: 1, at: 0, cause: 0, kind: 'groupStranded', ids: { group: 'group:1' } };
+  expect(rowText(fact, () => 'EX01')).toBe('EX01 stays Offline: no node can take it at this time');
 });

@@ -208,7 +208,7 @@ it('given an array that stays off for more than 30 minutes, then the report says
     31 * MINUTE,
   );
   expect(moments.slice(-2).map(({ text }) => text)).toEqual([
-    expect.stringMatching(/ and 9 more were paused for lack of storage/),
+    expect.stringMatching(/ and 9 more were paused without their storage/),
     expect.stringMatching(/^The time limit of the pause ran out, and .* and 9 more were turned off/),
   ]);
 });
@@ -244,6 +244,21 @@ it('given a node that boots when the period begins, then the boot is not dated t
   ]);
 });
 
+it('given more events than rows, then no node is listed as removed without its return', () => {
+  const actions = [0, 1, 2].map((i) => fault(i * 20 * MINUTE, { kind: 'blueScreen', host: 'host:3' }));
+  const countsUntil = (to: number) => {
+    const { moments } = reportOf(
+      threeNodes(),
+      actions.filter(({ at }) => at < to),
+      0,
+      to,
+    );
+    return ['was removed', 'joined'].map((word) => moments.filter(({ text }) => text.includes(word)).length);
+  };
+  expect(countsUntil(19 * MINUTE)).toEqual([1, 1]);
+  expect(countsUntil(59 * MINUTE)).toEqual([0, 0]);
+});
+
 const savingOf = (actions: JournalEntry[], from: number, kind: ChangeKind) => {
   const [scenario, to] = [threeNodes(), 15 * MINUTE];
   const change = { kind, name: scenario.clusters[0].name };
@@ -265,6 +280,8 @@ it('given four machines that wait for their node, then a shorter wait costs thei
     { at: 2 * MINUTE, name: 'healFault', args: { fault: 'fault:1' } },
   ];
   expect(savingOf(actions, 0, 'shorterIsolation').memoryLosses).toEqual({ saved: 0, others: 4 });
+  // With the change, they are still restarting when this period begins. Without it, they are back.
+  expect(savingOf(actions, 4 * MINUTE, 'shorterIsolation').memoryLosses.others).toBe(0);
 });
 
 it('given the repair of an old fault that caused no outage, then the report has that fault too', () => {

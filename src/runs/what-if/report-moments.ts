@@ -147,7 +147,8 @@ const freezeOf = (frozen: Report['frozen']): Moment[] =>
 
 /** What explains a pause, lost memory or a late start, and is neither a fault nor an action. */
 const SETBACKS: Partial<Record<FactName, (who: string, was: string) => string>> = {
-  vmPausedWithoutStorage: (who, was) => `${who} ${was} paused for lack of storage`,
+  vmPausedWithoutStorage: (who, was) =>
+    `${who} ${was} paused without ${was === 'was' ? 'its' : 'their'} storage`,
   vmStorageTimedOut: (who, was) => `The time limit of the pause ran out, and ${who} ${was} turned off`,
   vmStartFailed: (who) => `An attempt to start ${who} failed for lack of memory`,
 };
@@ -208,8 +209,8 @@ export const earlierIn = (world: World): Earlier[] => {
     const cause = causeOf(chainOf(world.history, phase.because), nameIn(world));
     const fact = cause?.id ?? 0;
     if (faults.some(({ id }) => id === fact)) return [];
-    // Beside the time of its cause, a boot would seem to have lasted since then.
-    if (world.hosts[host].power.kind === 'booting')
+    // Beside the time of its cause, a boot would seem to have lasted since then. After a stop error, it has.
+    if (world.hosts[host].power.kind === 'booting' && cause?.fault !== 'blueScreen')
       return { at: world.now, fact, what: `${name} was starting` };
     // The time of this phase is not when the node went down: a boot begins it again.
     return cause?.subject === name
@@ -241,8 +242,12 @@ export const momentsOf = (
   const standing = before
     .slice(0, MOST_EARLIER)
     .map((one) => ({ at: one.at, text: earlierText(one, world) }));
+  const room = MOST_EVENTS - standing.length;
+  // With only some of these, a node would seem to have stayed in its cluster, or out of it.
+  const isMembership = (fact: Fact) => rankOf(fact) === RANKS.nodeJoined && !roots.includes(fact);
   const chosen = facts
-    .slice(0, MOST_EVENTS - standing.length)
+    .filter((fact) => facts.length <= room || !isMembership(fact))
+    .slice(0, room)
     .toSorted((a, b) => a.id - b.id)
     .map((fact) => ({
       at: fact.at,

@@ -252,7 +252,9 @@ export function* savings(
     for (const { left, right } of outside.map((period) => both(ofBack, period)))
       saving.right.downtimeMs += Math.max(0, right.downtimeMs - left.downtimeMs);
     const losing = machines.filter(({ left, right }) => losesMemory(right) && !losesMemory(left));
-    const saved = stayingOf(losing.map((machine) => both(machine, whole))).saved.length;
+    const savedOf = (some: typeof machines) => stayingOf(some.map((it) => both(it, whole))).saved.length;
+    // A machine that the report does not list loses its memory in another incident, or by the chance of its placement.
+    const listed = losing.filter(({ left }) => measure(left, shown).downtimeMs > 0);
     found.push({
       change,
       ...saving,
@@ -260,7 +262,7 @@ export function* savings(
       staying: stayingOf(machines.map((machine) => both(machine, whole))),
       differsBefore: machines.some((machine) => savedMs(both(machine, { from: 0, until: from })) !== 0),
       summed: back.filter((machine) => measure(machine.left, whole).downtimeMs > 0).length,
-      memoryLosses: { saved, others: losing.length - saved },
+      memoryLosses: { saved: savedOf(losing), others: listed.length - savedOf(listed) },
       refused: changed.refused.length,
     });
   }

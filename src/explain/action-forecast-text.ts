@@ -63,7 +63,7 @@ export const quorumOutlookText = (outlook: QuorumOutlook, nameOf: NameOf, isOfLo
       const lack =
         count?.total === 1
           ? 'loses the only vote that counts'
-          : `needs ${count?.need} of ${count?.total} votes, and cannot get that many`;
+          : `needs ${count?.need} of ${count?.total} votes${after ? '' : ', and cannot get that many'}`;
       const stops = count
         ? `${name} loses quorum and stops: it ${lack}`
         : `${name} stops because no active node is left`;
@@ -123,8 +123,8 @@ const WORDS: Record<MachineOutcome, Words> = {
     short: 'Stays down',
   },
   keptDown: {
-    one: 'is already down, and this keeps it from starting',
-    several: 'are already down, and this keeps them from starting',
+    one: 'that would otherwise start stays down',
+    several: 'that would otherwise start stay down',
     short: 'Stays down',
   },
   unavailable: {

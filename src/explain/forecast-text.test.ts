@@ -108,6 +108,7 @@ it('given a site failover, then it is said to fail only with the last node of it
   accepted(engine, 'failOverSite', { site: 'site:1', to: null, forced: false, updateDns: true });
   engine.runUntil(2 * MINUTE);
   expect(textOf(engine, 'HV-B1')).toContain('The failover of Site A, which is in progress, fails.');
+  expect(textOf(engine, 'HV-B1')).not.toContain('would otherwise start');
   expect(textOf(engine, 'HV-A2')).not.toContain('The failover');
 });
 
@@ -153,7 +154,7 @@ it('given machines that would boot without a link to their users, then they are 
   engine.runUntil(20 * MINUTE);
   accepted(engine, 'restartHost', { host });
   engine.runUntil(21 * MINUTE);
-  expect(textOf(engine, 'HVNODE01')).toContain('(VM-DC01 and VM-DC02) are already down, and this keeps them');
+  expect(textOf(engine, 'HVNODE01')).toContain('(VM-DC01 and VM-DC02) that would otherwise start stay down.');
 });
 
 it('given a paused machine on another node, when the cluster stops, then the loss of its memory is told', () => {
@@ -208,9 +209,7 @@ it('given too little memory for all, when chance decides who gets it, then some 
   engine.runUntil(20 * MINUTE);
   const host = Object.values(engine.world.hosts).toSorted((a, b) => b.vms.length - a.vms.length)[0];
   const told = answer(engine, 'actionForecast', { action: 'nodePowerLoss', host: host.id });
-  expect(powerLossText(told, host, nameIn(engine.world))).toMatch(
-    /cannot (all|both) restart: at least one stays down/,
-  );
+  expect(powerLossText(told, host, nameIn(engine.world))).toMatch(/cannot (all|both) restart\./);
 });
 
 it('given that the node that is left has no vote, then it is not counted against the votes', () => {

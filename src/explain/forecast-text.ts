@@ -77,7 +77,7 @@ const fateText = (some: readonly Restart[], host: LostHost, nameOf: NameOf): str
       return `${restart} where users ${some.every(({ to }) => to) ? 'cannot' : 'may not be able to'} reach ${isOne ? 'it' : 'them'}`;
     case 'uncertain':
       return !isOne && some[0].someStayDown
-        ? `cannot ${some.length === 2 ? 'both' : 'all'} restart: at least one stays down, and the timing decides which`
+        ? `cannot ${some.length === 2 ? 'both' : 'all'} restart`
         : 'may stay down, depending on the timing and on where the others restart';
     case 'unknown':
       return `${isOne ? 'is' : 'are'} unavailable for a time that cannot be predicted`;
@@ -146,10 +146,12 @@ export const powerLossText = (forecast: ActionForecast, host: LostHost, nameOf: 
   const ofQuorum = quorum ? [quorumOutlookText(quorum, nameOf, true)] : [];
   // A stop explains all that follows. What a further loss would do comes last, so that nothing reads as its result.
   const stops = quorum?.outcome === 'lost';
+  // A failover that fails leaves more machines down than the ones that it would have started.
+  const told = harmed.filter(({ outcome }) => !failsFailoverOf || outcome !== 'keptDown');
   const ofOthers =
     quorum?.blurredBy === 'update' && harmed.length > 0
       ? [DURING_UPDATE]
-      : machineSentences(harmed, others, true).map(({ text }) => text);
+      : machineSentences(told, others, true).map(({ text }) => text);
   return [
     ...(stops ? ofQuorum : []),
     ...(isHarmless ? [`No running virtual machine goes down with ${host.name}.`] : []),

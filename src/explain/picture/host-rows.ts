@@ -61,7 +61,7 @@ const lookOf = (state: PartState, text: string, word?: string): HostLook => ({
 const maintenanceLook = ({ maintenance }: Host): HostLook | null =>
   maintenance &&
   (maintenance.starting
-    ? { ...lookOf('planned', 'Evacuating'), tone: 'busy' }
+    ? { ...lookOf('planned', 'Starting maintenance', 'Maintenance'), tone: 'busy' }
     : { ...lookOf('planned', 'In Maintenance Mode', 'Maintenance'), tone: 'paused' });
 
 export const NO_POWER = 'No power';

@@ -44,7 +44,7 @@ it('given the form to restart a host, when nodes fail meanwhile, then the foreca
 
   lose('NODE3');
   await forecast.findByText(
-    /^CLUSTER1 loses quorum and stops: it needs 3 of 5 votes, and cannot get that many\. The cluster starts again after \d+ min/,
+    /^CLUSTER1 loses quorum and stops: it needs 3 of 5 votes\. The cluster starts again after \d+ min/,
   );
   expect(forecast.getByRole('img', { name: 'The cluster stops' })).toBeTruthy();
   expect(forecast.getByText(/^2 virtual machines lose all data in memory and restart\./)).toBeTruthy();

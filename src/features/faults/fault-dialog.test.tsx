@@ -91,7 +91,7 @@ describe('killing a node', () => {
     }
     show();
     render(<FaultDialog host={hostNamed(engine, 'NODE2')} open onClose={onClose} />);
-    await screen.findByText(/CLUSTER1 loses quorum and stops: it needs .+, and cannot get that many/);
+    await screen.findByText(/CLUSTER1 loses quorum and stops: it needs \d of \d votes/);
     expect(screen.queryByRole('img', { name: /^Restart of/ })).toBeNull();
     expect(screen.getByRole('img', { name: 'The cluster stops' })).toBeTruthy();
   });

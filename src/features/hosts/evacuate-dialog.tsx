@@ -35,7 +35,8 @@ export function EvacuateDialog({ host, onClose }: { host: HostRow; onClose: () =
   const readOnly = useReadOnly();
   const refused = useVerdict(offerText('evacuateNode', host.id))?.reason;
   const emptying = useEmptying(host, 'move');
-  const drains = can(useEntity('clusters', host.cluster)?.os, 'drain');
+  const cluster = useEntity('clusters', host.cluster);
+  const drains = can(cluster?.os, 'drain');
   const staying = useDatacenter(({ tables }) => {
     const vms = (tables.hosts.get(host.id)?.vms ?? []).flatMap((id) => tables.vms.get(id) ?? []);
     const names = vms.filter(({ group }) => group === null).map(({ name }) => name);
@@ -48,6 +49,8 @@ export function EvacuateDialog({ host, onClose }: { host: HostRow; onClose: () =
   const how = drains ? 'live, those of the highest priority first' : 'one at a time';
   const record = useEntity('hosts', host.id);
   const pause = useEntity('nodes', record?.node)?.paused ? 'is already paused' : 'will be paused';
+  // An update resumes nodes by itself (R-381, R-383).
+  const staysPaused = !cluster?.updateRun;
   const moves = record?.vms.length
     ? `The job tries to move its running virtual machines to other nodes ${how}.`
     : 'No virtual machine is running on it.';
@@ -62,7 +65,7 @@ export function EvacuateDialog({ host, onClose }: { host: HostRow; onClose: () =
       open
       wide
       onClose={onClose}
-      description={`${host.name} ${pause}, so it takes over no virtual machines, not even if another node fails. ${moves}${drains ? ' Its shared volumes and other roles leave last.' : ''}`}
+      description={`${host.name} ${pause}${staysPaused ? ', so it takes over no virtual machines' : ''}. ${moves}${drains ? ' Its shared volumes and other roles leave last.' : ''}`}
       buttons={
         <>
           <Button onClick={onClose}>Cancel</Button>
@@ -92,11 +95,13 @@ export function EvacuateDialog({ host, onClose }: { host: HostRow; onClose: () =
         />
       )}
       {idle && <p>{idle}</p>}
-      <p className="ui-muted">
-        The node stays paused, even after a restart, until you resume it.
-        {Boolean(record?.vms.length) &&
-          ' You can then bring its virtual machines back; only groups that allow failback return automatically.'}
-      </p>
+      {staysPaused && (
+        <p className="ui-muted">
+          The node stays paused, even after a restart, until you resume it.
+          {Boolean(record?.vms.length) &&
+            ' You can then bring its virtual machines back; only groups that allow failback return automatically.'}
+        </p>
+      )}
       <PowerWhenEmpty id={host.id} />
       <ViewScript orders={() => [{ name: 'evacuateNode', args: { host: host.id } }]} />
     </Dialog>

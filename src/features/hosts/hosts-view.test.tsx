@@ -404,6 +404,16 @@ describe('actions', () => {
     ).toBeTruthy();
   });
 
+  it('given an update, which resumes nodes by itself, then no lasting pause is promised', async () => {
+    const { look, host, engine, runUntil } = opened({ nodes: 2, vmsPerNode: 1 });
+    accepted(engine, 'updateCluster', { cluster: 'cluster:1', updates: 'next', afterward: 'spread' });
+    runUntil(240_000);
+    look({ selected: host('NODE1') });
+    fireEvent.click(action('Evacuate node…'));
+    expect(await screen.findByText(/^NODE1 is already paused\. /)).toBeTruthy();
+    expect(screen.queryByText(/until you resume it/)).toBeNull();
+  });
+
   it('given a node of 2008, then it is evacuated on the second click, and paused', async () => {
     const { look, host, runUntil } = opened({ nodes: 3, vmsPerNode: 1, jitter: false });
     look({ selected: host('NODE2') });

@@ -8,7 +8,7 @@ import { wayOut } from './floor-plan.ts';
 import { middleOf, textWidth, type Point } from './geometry.ts';
 import type { Machine } from './machines.ts';
 import type { Label, Wire } from './marks.ts';
-import { cellOf, lastMoveOf, movesOfMachine, type PlacedPanel } from './panel.ts';
+import { cellOf, diedInPlace, lastMoveOf, movesOfMachine, type PlacedPanel } from './panel.ts';
 import type { Disk } from './storage.ts';
 
 type Way = Transfer['way'] | 'restart';
@@ -32,7 +32,7 @@ const journeyOf = (machine: Machine, panel: PlacedPanel): Journey | null => {
   if (machine.transfer) return machine.transfer;
   const pending = movesOfMachine(panel, machine).find(({ done }) => done === null);
   const move = (machine.vm.outage && pending) ?? lastMoveOf(panel, machine);
-  if (!move || machine.misfit) return null;
+  if (!move || machine.misfit || (move.done && diedInPlace(panel, machine))) return null;
   const { outage, pastOutages } = machine.vm;
   const { planned, memory } = outage ?? pastOutages[0];
   const begun = panel.state.facts.findLast(({ id }) => id === move.begun)?.kind;

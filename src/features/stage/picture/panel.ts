@@ -90,4 +90,10 @@ export const lastMoveOf = (panel: Panel, machine: Machine): Move | undefined => 
   return move?.to === machine.host && first?.from !== move.to ? { ...move, from: first!.from } : undefined;
 };
 
+/** It went down on the host that has it now, so only its group has been elsewhere. */
+export const diedInPlace = ({ state }: Panel, { vm, host }: Machine): boolean => {
+  const death = state.facts.findLast(({ kind, ids }) => kind === 'vmDied' && ids.vm === vm.id);
+  return death?.ids.host === host && death.at >= ((vm.outage ?? vm.pastOutages.at(0))?.from ?? Infinity);
+};
+
 export const cellOf = ({ plan }: PlacedPanel, id: string | null) => plan.cells.find((cell) => cell.id === id);

@@ -7,7 +7,7 @@ import type { Rect } from './geometry.ts';
 import type { Machine } from './machines.ts';
 import { placesIn, type Change } from './memory-places.ts';
 import { withNames } from './named-tiles.ts';
-import { lastMoveOf, movesOfMachine, NO_ROOM, type PlacedPanel } from './panel.ts';
+import { diedInPlace, lastMoveOf, movesOfMachine, NO_ROOM, type PlacedPanel } from './panel.ts';
 
 export type Tile = {
   machine: Machine;
@@ -84,7 +84,10 @@ export const tilesOf = (panel: PlacedPanel, { id, tank, ramMB }: Cell): { tiles:
       ];
     const old = left.get(machine.vm.id);
     // Of a machine that has failed, only the group may have moved.
-    return old && machine.tone !== 'error' && lastMoveOf(panel, machine)?.from === id
+    return old &&
+      machine.tone !== 'error' &&
+      lastMoveOf(panel, machine)?.from === id &&
+      !diedInPlace(panel, machine)
       ? [{ ...common, rect: old, role: 'left', level: null }]
       : [];
   });

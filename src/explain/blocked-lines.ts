@@ -14,7 +14,7 @@ import type { FaultKind } from '../domain/faults.ts';
 import { listed } from '../domain/text/listed.ts';
 import type { Vm } from '../domain/records/virtual-machines.ts';
 import { can } from '../domain/versions.ts';
-import { formatCount, formatQuantity } from '../format/format.ts';
+import { formatCount } from '../format/format.ts';
 import { blockedIn } from '../store/blocked.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';
 import { missingIn } from '../store/never-started.ts';
@@ -31,7 +31,6 @@ import {
   type Reason,
 } from './down.ts';
 import {
-  DETAIL,
   LINE,
   together,
   type Lines,
@@ -44,6 +43,9 @@ import {
 import type { Outage } from './outage.ts';
 import { causesAt, lastBlows, repairedText, triggersOf } from './trigger.ts';
 import { wordsOf } from './words.ts';
+
+/** The letters that fit into the two lines below the first. */
+const DETAIL = 230;
 
 /** The steps for these name their object. Other steps say "it" or "them", which refers to the reason before. */
 const SHARED_STEPS: ReadonlySet<Blocker['kind']> = new Set([
@@ -63,8 +65,8 @@ const sharesStep = ({ told }: Reason): boolean => {
   return told.blocker.offAt === undefined;
 };
 
-/** The first reason in full, and the others if they fit. `more` counts those that do not. */
-const reasonsText = (all: readonly Reason[]): { text: string; told: readonly Reason[]; more: string } => {
+/** The first reason in full, and the others if they fit. */
+const reasonsText = (all: readonly Reason[]): { text: string; told: readonly Reason[] } => {
   const [first, ...others] = all;
   // A sentence or a step that several reasons share follows the last of them.
   const last = new Map(all.flatMap((it) => [...partsOf(it), it.next].map((part) => [part, it])));
@@ -74,9 +76,8 @@ const reasonsText = (all: readonly Reason[]): { text: string; told: readonly Rea
       (!sharesStep(it) || last.get(it.next) === it) && it.next,
     ]),
   );
-  if (text.length <= DETAIL || others.length === 0) return { text, told: all, more: '' };
-  const more = `The outage has ${formatQuantity(others.length, 'more cause')}.`;
-  return { text: sentences(first.reason, first.next), told: [first], more };
+  if (text.length <= DETAIL || others.length === 0) return { text, told: all };
+  return { text: sentences(first.reason, first.next), told: [first] };
 };
 
 /** These only keep users from reaching virtual machines, so they are not why one restarts. */
@@ -192,11 +193,7 @@ export const blockedLines = (outage: Outage | null, state: DatacenterState): Lin
   const fits = both.length <= LINE;
   // The reason of a stopped cluster names its nodes anyway.
   const between = !fits && !isDoomed && !state.diagnosis.clusters.some(isStopped) && lead;
-  const {
-    text: reasons,
-    told,
-    more,
-  } = reasonsText(
+  const { text: reasons, told } = reasonsText(
     isDoomed
       ? reasonsIn(state).map((it) => ({ ...it, next: '' }))
       : reasonsIn(state, between ? undefined : who),
@@ -212,7 +209,6 @@ export const blockedLines = (outage: Outage | null, state: DatacenterState): Lin
     !isDoomed && told.every(({ next }) => next !== warning) && warning,
     restarting.length > 0 && warning === '' && restartingText(restarting, hasTrigger, state),
     needsNodes && !isDoomed && alsoAbsent(triggers, state),
-    more,
     frozenText(state, told),
     plannedText(down, !isNamed && !isPart, state),
   );

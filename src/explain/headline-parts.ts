@@ -26,9 +26,6 @@ import { wordsOf } from './words.ts';
 /** The letters that fit into the first line of a window of 1280 px. */
 export const LINE = 74;
 
-/** The letters that fit into the two lines below the first. */
-export const DETAIL = 230;
-
 /** `reasons`: those that the lines give, with what they claim. */
 export type Lines = { sentence: string; detail: string; reasons?: readonly Reason[] };
 

@@ -18,7 +18,7 @@ import { formatCount, formatDuration, formatQuantity } from '../format/format.ts
 import { sumOf } from '../format/numbers.ts';
 import { downIn, reasonsIn } from './down.ts';
 import { withTwoClusters } from './forced-headline.ts';
-import { briefly, briefPauseText, DETAIL, stallOf, type Lines } from './headline-parts.ts';
+import { briefly, briefPauseText, stallOf, type Lines } from './headline-parts.ts';
 import { settingOf, waitedText } from './isolation-wait.ts';
 import { endedHeadline, outageHeadline, recap } from './outage-headline.ts';
 import { movedHeadline, movingHeadline } from './moving.ts';
@@ -169,11 +169,15 @@ const ofProblems = (
   const names = alike.map(({ name }) => name).sort(compareTexts);
   const news = newsAmong(problems, state);
   const isEffect = claim || !news.includes(lead);
+  // In brief, other replicas would read as some of those of the first line.
+  const isApart = (one: Trouble) => !alike.includes(one) && !(lead.isOfReplica && one.isOfReplica);
   const also = news
-    .filter((one) => !alike.includes(one) && (isEffect || one.claim || (one.since ?? 0) > (since ?? 0)))
+    .filter((one) => isApart(one) && (isEffect || one.claim || (one.since ?? 0) > (since ?? 0)))
     .slice(0, 2);
-  const others = problems.filter((one) => !alike.includes(one) && !also.includes(one) && !one.isDormant);
+  const others = problems.filter((one) => isApart(one) && !also.includes(one) && !one.isDormant);
   const other = others.find(({ isGrave }) => isGrave) ?? others.at(0);
+  // Naming one of several with the same problem would clear the rest.
+  const isAlone = others.every((one) => one === other || one.text !== other!.text);
   return {
     tone: problems[0].severity === 'note' ? 'info' : 'warning',
     sentence: `${listed(names)} ${names.length === 1 ? gist : ofSeveral}.`,
@@ -182,20 +186,10 @@ const ofProblems = (
       names.length === 1 && reason,
       result,
       ...also.map(briefly),
-      other && briefly(other),
+      other && (isAlone || other.isGrave) && briefly(other),
       rest,
     ),
   };
-};
-
-/** The outage whose result is still told. After a later problem, it would read as the result of that. */
-const recapped = (
-  state: DatacenterState,
-  outage: Outage | null,
-  problems: readonly Trouble[],
-): Outage | null => {
-  const isLatest = problems.every(({ since }) => (since ?? 0) <= (outage?.overAt ?? 0));
-  return outage?.hit.length && isLatest && !state.incidents.planned && missingIn(state) <= 0 ? outage : null;
 };
 
 /** The events of the faults that a problem is, or goes back to. */
@@ -208,6 +202,18 @@ const originsOf = ({ id, remedy }: Trouble, { tables, diagnosis }: DatacenterSta
 const haveCaused = (some: readonly Trouble[], { causes }: Outage, state: DatacenterState): boolean => {
   const origins = some.flatMap((it) => originsOf(it, state));
   return causes.every(({ id }) => origins.includes(id));
+};
+
+/** The outage whose result is still told. After a later problem, or one that has not caused it, it would read as the result of that. */
+const recapped = (
+  state: DatacenterState,
+  outage: Outage | null,
+  problems: readonly Trouble[],
+): Outage | null => {
+  if (!outage?.hit.length || state.incidents.planned || missingIn(state) > 0) return null;
+  const lead = leadOf(problems, state);
+  const isLatest = problems.every(({ since }) => (since ?? 0) <= (outage.overAt ?? 0));
+  return isLatest && (!lead || haveCaused(alikeOf(lead, problems), outage, state)) ? outage : null;
 };
 
 const missingVms = recordsWhere('vms', (vm) => !isServing(vm) && !isNeverStarted(vm));
@@ -231,14 +237,13 @@ const atRest = (state: DatacenterState, outage: Outage | null, problems: readonl
   const lead = leadOf(problems, state);
   const ended = recapped(state, outage, problems);
   const users = ended ? sentences(recap(ended, state), restoredText(ended, state)) : availability(state);
-  // The end of an outage follows its cause, or it would read as the result of another problem.
-  const isResult = ended && lead && haveCaused(alikeOf(lead, problems), ended, state);
+  const isResult = ended && lead;
   const quorum = weakest ? `${weakest.sentence}.` : '';
   const isAtRisk = weakest !== undefined && ((weakest.poolSpare ?? weakest.survives) === 0 || weakest.forced);
   const ofEsx = esxText(state, lead);
   // Spare votes and servers are left out: memory may give way first, which the figure of spare nodes knows.
   const detail = sentences(
-    !isResult && sentences(lead && ended?.cause, users),
+    !isResult && users,
     ended && briefPauseText(state),
     ofEsx,
     (isAtRisk || (ofEsx === null && !weakest?.isMargin)) && quorum,
@@ -247,8 +252,9 @@ const atRest = (state: DatacenterState, outage: Outage | null, problems: readonl
     ...ofProblems(lead, problems, detail, state, isResult ? users : ''),
     ...(isAtRisk && { tone: 'warning' as const }),
   };
+  const isSplitNews = told && weakest?.isSplit && availableIn(state).serving > 0;
   // Stopped and failed machines are listed as problems, so the others are on their way.
-  if (missing > sumOf(problems, ({ claim }) => claim?.vms.length ?? 0) && !(told && weakest?.isSplit))
+  if (missing > sumOf(problems, ({ claim }) => claim?.vms.length ?? 0) && !isSplitNews)
     return {
       tone: isAtRisk || told?.tone === 'warning' ? 'warning' : 'busy',
       sentence: `${missingVms(state).length === 1 ? `${missingVms(state)[0].name} is` : formatQuantity(missing, 'virtual machine is', 'virtual machines are')} in planned downtime.`,
@@ -285,24 +291,6 @@ const withUsers = (headline: Headline, outage: Outage | null, state: DatacenterS
   return { ...headline, detail: sentences(countText(state), lost, headline.detail) };
 };
 
-/** The lines of an outage are about its virtual machines. They add the gravest other problem that they have not named. */
-const withOther = (
-  headline: Headline,
-  outage: Outage | null,
-  problems: readonly Trouble[],
-  state: DatacenterState,
-): Headline => {
-  const said = `${headline.sentence} ${headline.detail}`.toLowerCase();
-  const isUntold = (one: Trouble) =>
-    one.severity === 'serious' &&
-    one.remedy?.name === 'healFault' &&
-    [one.name, nameOfIn(state.tables)(one.on)].every((name) => !said.includes(name.toLowerCase())) &&
-    !outage?.causes.some(({ id }) => originsOf(one, state).includes(id));
-  const other = problems.find(({ isGrave }) => isGrave) ?? problems.findLast(isUntold);
-  const detail = sentences(headline.detail, other && `Another problem: ${briefly(other)}`);
-  return detail.length > DETAIL ? headline : { ...headline, detail };
-};
-
 const usualHeadline = (
   state: DatacenterState,
   outage: Outage | null,
@@ -310,12 +298,7 @@ const usualHeadline = (
 ): Headline => {
   const open = outage?.overAt === null ? outage : null;
   if ((open && (open.state !== 'recovering' || downIn(state).length > 0)) || reasonsIn(state).length > 0)
-    return withOther(
-      withUsers({ tone: 'error', ...outageHeadline(open, state) }, outage, state),
-      open,
-      problems,
-      state,
-    );
+    return withUsers({ tone: 'error', ...outageHeadline(open, state) }, outage, state);
   const stall = stallOf(state);
   if (stall) return { tone: 'error', sentence: stall.effect, detail: sentences(stall.reason, stall.next) };
   const migrations = [...state.tables.migrations.values()];

@@ -14,9 +14,8 @@ it('given machines that were back long before the others, then the wait is only 
   lab.inject({ kind: 'lunLost', lun: named(world, 'luns', 'Volume1')!.id });
   lab.after(21 * MINUTE + 20 * SECOND);
   lab.engine.order('healFault', { fault: Object.values(world.faults).at(-1)!.id });
-  lab.after(10 * MINUTE);
-  const { sentence, detail } = lab.headline();
-  expect(`${sentence} ${detail}`).toMatch(/8 virtual machines are available again after up to 2\d min/);
+  for (let i = 0; i < 120 && lab.headline().tone !== 'good'; i++) lab.after(5 * SECOND);
+  expect(lab.headline().sentence).toMatch(/8 virtual machines are available again after up to 2\d min/);
 });
 
 it('given a cluster without its only vote and without its array, then the advice is not the array alone', () => {

@@ -41,18 +41,16 @@ it('given an outage of the array after that of a node, then the last machines to
   expect(lab.headline().detail).toMatch(/^HVNODE02 lost power, and FLASH01 went down\./);
 });
 
-it('given an outage that has ended and another problem, then its end follows its own cause', () => {
+it('given an outage that has ended and another problem, then it is not told as the result of that', () => {
   const lab = openDatacenter('cloud-witness');
   lab.inject({ kind: 'storagePathLoss', host: 'host:1', path: 'active' });
   lab.after(MINUTE);
   lab.inject({ kind: 'blueScreen', host: 'host:2' });
   lab.after(15 * MINUTE);
-  expect(lab.headline().detail).toContain(
-    'HVNODE02 crashed with a stop error. 4 virtual machines are available again',
-  );
+  expect(lab.headline().detail).toBe('All 8 virtual machines are available.');
 });
 
-it('given data that is down to its last copy, then that is the first warning, and a lesser outage does not hide it', () => {
+it('given data that is down to its last copy, then that is the first warning', () => {
   const lab = openDatacenter('hyperconverged');
   for (const host of ['host:1', 'host:4'] as const) {
     lab.inject({ kind: 'nodePowerLoss', host });
@@ -61,5 +59,28 @@ it('given data that is down to its last copy, then that is the first warning, an
   lab.inject({ kind: 'appCrash', vm: 'vm:1' });
   lab.after(MINUTE);
   expect(lab.troubles().find(({ severity }) => severity === 'warning')?.text).toContain('last copy');
-  expect(lab.headline().detail).toMatch(/ Another problem: .* down to the last copy of some data\.$/);
+});
+
+it('given the loss of a node beside one without storage, then the loss is the cause, and the paths matter only after the decision', () => {
+  const lab = openDatacenter('cloud-witness');
+  lab.inject({ kind: 'hostStorageLoss', host: 'host:1' });
+  lab.after(20 * MINUTE);
+  lab.inject({ kind: 'nodePowerLoss', host: 'host:2' });
+  lab.after(5 * SECOND);
+  expect(lab.headline().sentence).toMatch(/^HVNODE02 lost power\./);
+  expect(lab.headline().detail).not.toContain('Restore a storage path');
+  lab.after(10 * MINUTE);
+  expect(lab.headline().sentence).toMatch(/^HVNODE02 lost power\./);
+  expect(lab.headline().detail).toContain('HVNODE01 has no working path');
+});
+
+it('given a lost LUN on an array that goes down, then turning the array on is not told as the cure', () => {
+  const lab = openDatacenter('cloud-witness');
+  const { id } = Object.values(lab.engine.world.luns).find(({ name }) => name === 'Volume2')!;
+  lab.inject({ kind: 'lunLost', lun: id });
+  lab.after(3 * MINUTE);
+  lab.inject({ kind: 'arrayDown', array: 'array:1' });
+  lab.after(10 * SECOND);
+  expect(lab.headline().detail).toContain('no host can reach Volume2');
+  expect(lab.headline().detail).not.toContain('Turn the array on');
 });

@@ -59,6 +59,6 @@ it('given machines that two faults took down at different times, then their wait
   lab.inject({ kind: 'nodePowerLoss', host });
   lab.after(6 * MINUTE);
   lab.engine.order('resetVm', { vm: 'vm:1' });
-  lab.after(5 * MINUTE);
-  expect(lab.headline().detail).toContain('available again after up to');
+  for (let i = 0; i < 60 && lab.headline().tone !== 'good'; i++) lab.after(MINUTE / 12);
+  expect(lab.headline().sentence).toContain('available again after up to');
 });

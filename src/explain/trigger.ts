@@ -69,6 +69,8 @@ const leadsTo = ({ fault, ids }: Cause, { vms, blocker }: Blocked): boolean => {
       const { obstacle } = blocker;
       if (obstacle.kind === 'pool')
         return [...obstacle.away, ...obstacle.behind].some((it) => it === ids.host);
+      // The loss of one host has left them to others, which have no path.
+      if (obstacle.kind === 'noPath') return fault === 'nodePowerLoss' && !blocker.hosts.includes(ids.host!);
       if (obstacle.kind !== 'array') return ON_START.has(obstacle.kind);
       if (obstacle.why === 'noReservations') return ids.array === undefined;
       return fault === (obstacle.why === 'off' ? 'arrayDown' : 'secondDiskFailure');

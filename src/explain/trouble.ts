@@ -37,7 +37,7 @@ export type Trouble = Predicate & {
   /** Virtual machines that are on their way back. */
   isRecovering?: true;
   isOfReplica?: true;
-  /** A warning that comes before all others, and that no headline leaves out. */
+  /** A warning that comes before all others. */
   isGrave?: true;
   /** A fault of something that is off. It changes nothing until that runs again. */
   isDormant?: true;

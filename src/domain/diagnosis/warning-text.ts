@@ -238,6 +238,8 @@ const OF_WITNESS: ReadonlySet<Cause['fault']> = new Set([
 /** What led to it and what is in its way, as sentences; empty if its line says it all. */
 export const warningReason = (warning: Warning, words: Words): string => {
   if (warning.kind === 'cutOff' && warning.isForced) return '';
+  // A full volume is in the way of other replicas too, but it is not why they are in their state.
+  if (warning.kind === 'replica' && warning.why !== 'interrupted') return '';
   // What keeps a node from its peers is only one of the reasons why a cluster does not start.
   const facts = warning.kind === 'joining' && !warning.isClusterUp ? [] : warning.causes;
   const all = facts.map((fact) => causeOf([fact], words.nameOf)!);

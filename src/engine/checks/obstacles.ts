@@ -151,7 +151,9 @@ export const obstacleBehind = (world: ReadWorld, vm: Machine, blocker: Blocker):
   if (!isTrouble({ blocker }) || blocker.kind === 'clusterStopped' || blocker.kind === 'deciding')
     return undefined;
   const own = blocker.kind === 'obstacle' ? blocker.obstacle.kind : null;
-  const lost = own === 'array' ? undefined : vm.luns.find((lun) => world.luns[lun].lost);
+  const isDataLost =
+    blocker.kind === 'obstacle' && blocker.obstacle.kind === 'array' && blocker.obstacle.why === 'dataLost';
+  const lost = isDataLost ? undefined : vm.luns.find((lun) => world.luns[lun].lost);
   if (lost !== undefined && own !== 'lun') return { kind: 'lun', lun: lost, why: 'lost' };
   const isOff = vmHost(vm.phase) === null;
   return isOff && own !== 'configuration' && isCorrupt(world, 'vmConfigCorrupt', vm.id)

@@ -110,8 +110,6 @@ const frozenOnly = stableValue((state) =>
   state.incidents.failure?.to === null ? 0 : availableIn(state).frozen,
 );
 
-const isUneven = stableValue((state) => new Set(downIn(state).map(({ outage }) => outage?.from)).size > 1);
-
 /** Those that are down on purpose may have been so for longer than any machine of the last incident. */
 const hasStopped = stableValue(
   (state) =>
@@ -130,7 +128,6 @@ function Waiting({ goTo }: Pick<ViewProps, 'goTo'>) {
   });
   const clock = useClockText();
   const frozen = useDerived(frozenOnly);
-  const isLongest = useDerived(isUneven);
   const isEarlier = useDerived(hasStopped);
   if (frozen > 0)
     return (
@@ -150,12 +147,12 @@ function Waiting({ goTo }: Pick<ViewProps, 'goTo'>) {
           ? 'for a quick migration'
           : planned
             ? 'so far, planned'
-            : `${isLongest ? 'at most, ' : ''}in the outage since ${clock(wait.since!)}`}
+            : `in the outage since ${clock(wait.since!)}`}
       </Figure>
     );
   return (
     <Figure name={isEarlier ? 'Earlier downtime' : 'Longest downtime'} value={text}>
-      {`${planned ? 'planned, and lasted until' : 'in the outage until'} ${clock(to)}. `}
+      {`in ${planned ? 'planned work' : 'the outage'} until ${clock(to)}. `}
       {vm && (
         <LinkButton
           label={`Why was ${vm.name} down?`}

@@ -119,6 +119,8 @@ export function News(props: NewsProps) {
     ),
   );
   const remedy = isDown ? only : null;
+  // Over rows of other problems, the count would pass those off as the faults.
+  const isCounted = faults > 0 && problems.filter((it) => it.remedy?.name === 'healFault').length === faults;
   if (!isWrong && !showsPlan && !waits && !hasHistory) return null;
   return (
     <div className="overview-news">
@@ -130,7 +132,7 @@ export function News(props: NewsProps) {
       {isWrong && (
         <Section
           title="What is wrong"
-          link={faults > 0 && { label: formatQuantity(faults, 'active fault'), run: onFaults }}
+          link={isCounted && { label: formatQuantity(faults, 'active fault'), run: onFaults }}
         >
           <Part name="The list of problems" look="line" loading={null}>
             <ProblemList problems={problems} hasRemedies={remedy === null} goTo={goTo} onResume={onResume} />

@@ -114,8 +114,14 @@ const ofClustered = (world: ReadWorld, vm: Machine, group: Group): Blocker | nul
       ? (siteBlocker(world, group.id) ?? noOwner(world, group))
       : obstructedOn(world, vm, hosts);
   const obstacle = lasting?.kind === 'obstacle' ? lasting.obstacle.kind : (lasting?.kind ?? null);
+  // The paths of other nodes do not matter until the cluster has given up the one that it ran on.
+  const isUntried =
+    obstacle === 'noPath' &&
+    group.owner !== null &&
+    hostAbsence(world, world.nodes[group.owner].host) !== null;
   return (
     roleBlocker(world, vm, obstacle) ??
+    (isUntried ? ofDecision(world, group) : null) ??
     lasting ??
     ofIsolation(world, vm) ??
     ofDecision(world, group) ??

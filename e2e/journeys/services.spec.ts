@@ -48,7 +48,7 @@ test('given the reference datacenter, when its database fails over, then the ser
     );
     await page.getByRole('combobox', { name: 'Type' }).selectOption('Outages of services');
     await expect(page.getByRole('row', { name: /^Intranet/ }).first()).toContainText(
-      'VM-SQL01 was unavailable',
+      'VM-SQL01 became unavailable',
     );
   });
 });

@@ -28,11 +28,11 @@ tour('services: at rest, in a failover, and their dialog', async ({ page, lab, l
   await dialog.getByRole('button', { name: 'Cancel' }).click();
   await lab.advance(600_000);
   await lab.openTab('Outages');
-  await lab.details.getByText('VM-SQL01 was unavailable').waitFor();
+  await lab.details.getByText('VM-SQL01 became unavailable').waitFor();
   await look('services-outages');
   await lab.show('Outages');
   await page.getByRole('combobox', { name: 'Type' }).selectOption('Outages of services');
-  await page.getByText('VM-SQL01 was unavailable').first().waitFor();
+  await page.getByText('VM-SQL01 became unavailable').first().waitFor();
   await look('outages-of-services');
 });
 

@@ -18,7 +18,7 @@ export const subjectsText = (causes: readonly MemberDown[], nameOf: NameOf): str
   listed(causes.toSorted((a, b) => Number(!!a.role) - Number(!!b.role)).map((it) => subjectOf(it, nameOf)));
 
 /** An outage does not tell whether its machine is off, paused, hung, or running out of the reach of its users. */
-export const downText = (causes: readonly MemberDown[], nameOf: NameOf, isOver: boolean): string => {
+const downText = (causes: readonly MemberDown[], nameOf: NameOf, isOver: boolean): string => {
   const [is, are] = isOver ? ['was', 'were'] : ['is', 'are'];
   const state = causes.every(({ planned }) => planned) ? 'down as planned' : 'unavailable';
   return `${subjectsText(causes, nameOf)} ${causes.length > 1 ? are : is} ${state}`;

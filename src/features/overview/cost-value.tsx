@@ -12,7 +12,7 @@ const noteOf = (cost: PeriodCost, isOpen: boolean, clock: ClockText): string => 
   const { currency, perHour, isGrowing, from, to, recoveryMs, hasOthers } = cost;
   const lasts = isOpen || isGrowing;
   const span = lasts ? `since ${clock(from)}` : `from ${clock(from)} to ${clock(to)}`;
-  const period = `${!lasts && perHour > 0 ? 'only ' : ''}${span}${hasOthers ? ', including other outages' : ''}`;
+  const period = `${!lasts && perHour > 0 && !hasOthers ? 'only ' : ''}${span}${hasOthers ? ', including other outages' : ''}`;
   if (perHour > 0) return `${period}; now ${amountText(perHour, currency)} an hour`;
   return recoveryMs > 0 && !hasOthers ? `${period}, including recovery` : period;
 };

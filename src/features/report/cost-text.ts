@@ -14,11 +14,11 @@ const PARTS = [
 export const costText = (cost: PeriodCost): string => {
   const parts = PARTS.filter(([part]) => cost[part] >= 0.5).map(([, words]) => words);
   const amount = countedText(cost.total, cost.currency, cost.isComplete);
+  const time = formatDuration(cost.recoveryMs);
   const [verb, after] = cost.isGrowing
-    ? ['has cost', 'since the period ended']
-    : ['cost', 'after the period, until the services had recovered from it'];
-  const recovery =
-    cost.recoveryMs >= SECOND ? ` That includes the ${formatDuration(cost.recoveryMs)} ${after}.` : '';
+    ? ['has cost', `the ${time} since the period ended`]
+    : ['cost', `${time} of recovery after the period`];
+  const recovery = cost.recoveryMs >= SECOND ? ` That includes ${after}.` : '';
   return `Service downtime, whatever its cause, ${verb} ${amount}${parts.length > 0 ? ` in ${listed(parts)}` : ''}.${recovery}`;
 };
 

@@ -231,7 +231,7 @@ export const reportText = (report: Report, savings: readonly TotalSaving[] | nul
     ),
     sections: [
       { title: 'What happened', ...happened(report, clock) },
-      ...(report.services?.total ? [servicesSection(report.services, clock)] : []),
+      ...(report.services?.total ? [servicesSection(report.services, report.period.to, clock)] : []),
       ...(machines.length > 0 ? ofOutages : []),
       ...(report.warnings.length > 0 ? [atRisk(report, clock)] : []),
       { title: 'What was assumed', items: assumed(report) },

@@ -69,8 +69,8 @@ export const serviceColumns = (currency: string): readonly GridColumn<ShownServi
   },
   {
     id: 'downtime',
-    title: 'Total Downtime',
-    width: 124,
+    title: 'Time Unavailable',
+    width: 136,
     optional: 1,
     hint: 'How long it has been Unavailable in total',
     value: ({ unavailableMs }) => unavailableMs,

@@ -77,7 +77,7 @@ const costsOf = (service: ServiceStatus, all: readonly ServiceStatus[], currency
       value:
         countedUnder.length > 0
           ? `counted under ${listed(countedUnder)}`
-          : `${total}${stopsOthers ? ' for this service alone' : ''}${isComplete ? '' : ' (older slowness or outages are no longer known)'}`,
+          : `${total}${stopsOthers ? ' for this service alone' : ''}`,
     },
   ];
 };

@@ -6,6 +6,7 @@ import { createEngine, type Engine } from '../../engine/engine.ts';
 import { diceOf } from '../../engine/testing/dice.ts';
 import { accepted, kill, vmNamed } from '../../engine/testing/run.ts';
 import { consoleOf, openDatacenter } from '../../explain/testing/datacenter.ts';
+import { servicesSection } from '../../features/report/services-text.ts';
 import { shownServices } from '../../features/services/shown-service.ts';
 import { frozenServices } from '../../store/frozen-services.ts';
 import { productDatacenter } from '../product-datacenters.ts';
@@ -36,14 +37,15 @@ describe('the outage of a service', () => {
     const engine = played(['turnOffVm', 'VM-WEB01', MINUTE], ['pauseVm', 'VM-SQL02', 30 * SECOND]);
     expect(told(engine, 'Web shop')).toMatchObject({
       length: 'Unavailable for 30 s so far, degraded for 1 min',
-      cause: 'VM-WEB01 is down as planned, and now VM-SQL02 is down as planned',
-      notice: 'Pages fail to load. Sessions lost: 21 of 62.',
+      cause: 'VM-SQL02 and VM-WEB01 became unavailable',
+      notice: 'Pages fail to load.',
+      sessionsLost: 21,
     });
   });
 
   it('given both machines of a service off, then the cause is not one of them', () => {
     const engine = played(['turnOffVm', 'VM-APP01', 0], ['turnOffVm', 'VM-APP02', MINUTE]);
-    expect(told(engine, 'Order processing').cause).toBe('VM-APP01 and VM-APP02 are down as planned');
+    expect(told(engine, 'Order processing').cause).toBe('VM-APP01 and VM-APP02 became unavailable');
   });
 
   it('given web servers that are out of reach for 20 minutes, then their sessions have expired', () => {
@@ -67,7 +69,7 @@ describe('the outage of a service', () => {
       MINUTE,
     ]);
     expect(told(engine, 'Web shop').cause).toBe(
-      'VM-SQL02 was down as planned; VM-WEB01, VM-WEB02 and VM-WEB03 were down as planned',
+      'VM-SQL02, VM-WEB01, VM-WEB02 and VM-WEB03 became unavailable',
     );
   });
 
@@ -77,14 +79,12 @@ describe('the outage of a service', () => {
       ['pauseVm', 'VM-DC01', MINUTE],
     ];
     expect(told(played(...down), 'Directory')).toMatchObject({
-      cause: 'VM-DC02 and VM-DC01 are down as planned',
+      cause: 'VM-DC01 and VM-DC02 became unavailable',
       notice: 'Redundancy is reduced. The physical domain controller DC1 keeps running.',
     });
     const back = played(...down, ['resumeVm', 'VM-DC01', 0], ['resumeVm', 'VM-DC02', MINUTE]);
     expect(told(back, 'Directory').notice).toContain('DC1 kept running.');
-    expect(told(back, 'Directory').cause).toBe(
-      'VM-DC02 was down as planned, and later also VM-DC01 was down as planned',
-    );
+    expect(told(back, 'Directory').cause).toBe('VM-DC01 and VM-DC02 became unavailable');
   });
 
   it.each(['Order database', 'Order processing', 'Intranet'])(
@@ -238,9 +238,7 @@ it('given a database that is back later than the servers that need it, then thei
     ['resumeVm', 'VM-SP01', MINUTE],
     ['resumeVm', 'VM-SQL01', 2 * MINUTE],
   );
-  expect(told(engine, 'Intranet').cause).toBe(
-    'VM-SP01 was down as planned; VM-SQL01 was down as planned, and the service had to reconnect to Order database',
-  );
+  expect(told(engine, 'Intranet').cause).toBe('VM-SQL01 and VM-SP01 became unavailable');
 });
 
 it('given machines that a restart of their host leaves off, then they are down as planned only until it is back', () => {
@@ -248,30 +246,34 @@ it('given machines that a restart of their host leaves off, then they are down a
   const after = (ms: number) => engine.runUntil(engine.world.now + ms);
   accepted(engine, 'restartHost', { host: hostIn(engine, 'ESX02') });
   after(MINUTE);
-  expect(told(engine, 'Printing').cause).toBe('ESX-PRINT is down as planned');
+  expect(statusOf(engine, 'Printing').trouble!.cause).toBe('ESX-PRINT is down as planned');
   after(20 * MINUTE);
-  expect(told(engine, 'Printing')).toMatchObject({ cause: 'ESX-PRINT is unavailable', planned: false });
+  expect(statusOf(engine, 'Printing').trouble).toMatchObject({
+    cause: 'ESX-PRINT is unavailable',
+    planned: false,
+  });
 });
 
-it('given a web server that restarts while its database is paused, then the row names it beside its lost sessions', () => {
+it('given a web server that restarts while its database is paused, then the row names it', () => {
   const engine = played(
     ['pauseVm', 'VM-SQL02', 0],
     ['turnOffVm', 'VM-WEB01', SECOND],
     ['startVm', 'VM-WEB01', 5 * MINUTE],
   );
-  expect(told(engine, 'Web shop').cause).toBe('VM-SQL02 is down as planned; VM-WEB01 was down as planned');
+  expect(told(engine, 'Web shop').cause).toBe('VM-SQL02 and VM-WEB01 became unavailable');
 });
 
-it.each([
-  [MINUTE, 'VM-DC01 is down as planned, and for a time VM-DC02 was down as planned'],
-  [0, 'VM-DC01 and VM-DC02 were down as planned (VM-DC01 still is)'],
-])('given two machines that stop %d ms apart, when one is back, then the row tells which', (ms, cause) => {
-  const engine = played(
-    ['pauseVm', 'VM-DC01', ms],
-    ['pauseVm', 'VM-DC02', MINUTE],
-    ['resumeVm', 'VM-DC02', MINUTE],
+it('given a database that stops while the server that needs it is down, then the row names both', () => {
+  const engine = played(['pauseVm', 'VM-SP01', SECOND], ['pauseVm', 'VM-SQL01', MINUTE]);
+  expect(told(engine, 'Intranet').cause).toBe('VM-SQL01 and VM-SP01 became unavailable');
+});
+
+it('given a service that stays Degraded while others recover, then a report counts only its period', () => {
+  const engine = played(['pauseVm', 'VM-DC01', 10 * MINUTE]);
+  const found = answer(engine, 'serviceOutages', { service: 'Directory', to: 3 * MINUTE });
+  expect(servicesSection(found, 2 * MINUTE, String).table!.rows[0][2]).toBe(
+    'Degraded for 2 min (also degraded afterward)',
   );
-  expect(told(engine, 'Directory').cause).toBe(cause);
 });
 
 const statusOf = (engine: Engine, service: string) =>

@@ -3,12 +3,11 @@
  * history. agreement.test.ts compares those states with an observer.
  */
 import type { VmId } from '../../domain/ids.ts';
-import type { ListedOutage, OtherOutage } from '../../domain/records/outages.ts';
+import type { ListedOutage } from '../../domain/records/outages.ts';
 import { NOT_PRICED } from '../../domain/money/amount-text.ts';
 import { lengthText } from '../../domain/services/length-text.ts';
 import type { Service, Stretch } from '../../domain/services/service.ts';
 import type { ServiceOutage } from '../../domain/services/status.ts';
-import { PART_MISSING } from '../../domain/services/words.ts';
 import { MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
 import { answer } from '../../engine/answers/queries.ts';
 import { servicesIn } from '../../engine/business/services/defined.ts';
@@ -29,7 +28,6 @@ type Trace = {
   stretches: Stretch[];
   outages: ListedOutage[];
   firstAvailable: Partial<Record<string, SimMs>>;
-  others: readonly OtherOutage[];
 };
 
 /** No request fails in a pause of up to 9 s (docs/services.md). */
@@ -53,23 +51,23 @@ const ofSessions = ({ now, services, outages }: Trace, told: ServiceOutage): boo
   const share = new Set(restarted.map(({ vm }) => vm)).size / machines.length;
   const [, lost, all] = /lost: (\d+) of (\d+)/.exec(told.notice.replaceAll(',', '')) ?? [];
   if (all !== undefined)
-    return Number(lost) === told.sessionsLost && Number(lost) >= share * Number(all) - 0.5;
+    return (
+      told.state === 'Unavailable' &&
+      Number(lost) === told.sessionsLost &&
+      Number(lost) >= share * Number(all) - 0.5
+    );
   // At night, the part of a few users can be less than one session.
-  return client === 'none' || role !== undefined || share * users < 20 || told.notice === PART_MISSING;
+  return client === 'none' || role !== undefined || share * users < 20 || told.sessionsLost > 0;
 };
 
-/** A share of users comes with the machines that make it up, and what follows "and then" did not fail with the first. */
+/** A share of users comes with the machines that make it up, and all of its own that were down are named. */
 const ofNames = (
-  { now, services, outages, firstAvailable, others }: Trace,
+  { now, services, outages, firstAvailable }: Trace,
   told: ServiceOutage,
 ): Record<string, boolean> => {
   const { machines } = services.find(({ name }) => name === told.name)!;
   const during = outages.filter((it) => it.from < (told.to ?? now + 1) && (it.to ?? Infinity) > told.from);
   const namedIn = (text = '') => during.filter(({ name }) => text.split(/,? /).includes(name));
-  const [first, later] = told.cause
-    .split('; ')[0]
-    .split(/, and (?:then|now|later also|for a time) /)
-    .map((text) => namedIn(text));
   const own = new Set(namedIn(told.cause).flatMap(({ vm }) => (machines.includes(vm) ? vm : [])));
   // Only virtual machines have outages to count by.
   const isCountable = services.every((it) => !it.split || it.machines.every((id) => id.startsWith('vm:')));
@@ -77,11 +75,6 @@ const ofNames = (
   const percent = Number(/(\d+) % of its users/.exec(told.notice)?.[1] ?? 0);
   const unnamed = sumOf([...told.cause.matchAll(/and (\d+) more/g)], ([, count]) => Number(count));
   const inOperation = machines.filter((id) => (firstAvailable[id] ?? 0) <= told.from).length;
-  // The role of a server can stop before its machine does.
-  const roles = others.filter(
-    ({ of, to }) => first.some(({ vm }) => vm === of) && (to ?? Infinity) > told.from,
-  );
-  const begin = Math.min(...[...first, ...roles].map(({ from }) => from));
   return {
     'share of users': !isOwn || percent <= Math.ceil((100 * (own.size + unnamed)) / inOperation),
     'own machines of a service':
@@ -93,9 +86,6 @@ const ofNames = (
           from >= (told.to ?? now) ||
           told.cause.includes(name),
       ),
-    'order of causes':
-      first.length === 0 ||
-      (later ?? []).every(({ vm }) => during.some((it) => it.vm === vm && it.from > begin)),
   };
 };
 
@@ -125,17 +115,12 @@ const ofOutage = (trace: Trace, told: ServiceOutage): string[] => {
       'first cause of a service': first?.kind !== 'down' || first.member === told.member,
       ...ofNames(trace, told),
       'all causes of a service':
-        told.to === null ||
         / and \d+ more/.test(told.cause) ||
         within.every(({ state, cause }) => {
           const down =
             state === 'Unavailable' && cause.kind === 'down' && outages.find(({ vm }) => vm === cause.member);
           return !down || told.cause.includes(down.name);
         }),
-      'tense of a cause':
-        told.to !== null ||
-        !within.every(({ cause, recovering }) => cause === first && cause.kind === 'down' && !recovering) ||
-        !/^\S+ was (unavailable|down as planned)$/.test(told.cause),
       'server that responds': !told.notice.includes('The physical ') || told.unavailableMs === 0,
       'sessions of a service': ofSessions(trace, told),
       'pause of a service':
@@ -345,8 +330,8 @@ export const untrueServices = (engine: Engine, dice: Dice): string[] => {
   const { world } = engine;
   const { outages } = answer(engine, 'outages', {});
   const { stretches } = atOnce(expectedStretches(world, 0, world.now + 1));
-  const { firstAvailable = {}, others = [] } = world.outages;
-  const trace = { now: world.now, services: servicesIn(world), stretches, outages, firstAvailable, others };
+  const { firstAvailable = {} } = world.outages;
+  const trace = { now: world.now, services: servicesIn(world), stretches, outages, firstAvailable };
   const some = new Set(outages.slice(0, MOST_OUTAGES).map(() => dice.pick(outages)));
   const periods = [{}, ...Array.from(some, ({ from, to }) => ({ from, to: to ?? world.now }))];
   return [

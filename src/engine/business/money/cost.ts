@@ -115,7 +115,7 @@ function* otherTrouble(world: World, services: Services, from: SimMs): Sliced<Co
 const isForeign = ({ by, since, isSlow, isAftermath, recovering }: CausedLoss, { from, vms }: Incident) => {
   if (isSlow) return false;
   if (since < from) return true;
-  if (by?.startsWith('guestCluster:') || (by?.startsWith('server:') && since === from)) return false;
+  if (by?.startsWith('guestCluster:') || by?.startsWith('server:')) return false;
   return (isAftermath && !recovering) || !vms.some((vm) => vm === by);
 };
 

@@ -84,13 +84,16 @@ const noticeOf = (
   const isBrief = isPause(service, noticed, now);
   if (!isBrief && isUnlikePart(world, service, noticed)) return { notice: PART_MISSING, sessionsLost };
   const last = told.at(-1)!;
+  // A part of the sessions is told only if it is that of the one machine, because no effect explains any other part.
+  const isCounted =
+    noticed.lost === 1 && (sessionsLost === sessions || (members === 1 && noticed.through.length === 0));
   // Beside "degraded so far", the effect would read as that of the present.
   const hasEased = !isBrief && isUnavailable(noticed) && last.to > now && !isUnavailable(last);
   return {
     notice: sentences(
       hasEased ? `While it was unavailable: ${effect}` : effect,
       responding.length > 0 && respondingText(responding, service.role!, last.to <= now),
-      sessionsLost > 0 && sessionsText(sessionsLost, sessions),
+      isCounted && sessionsLost > 0 && sessionsText(sessionsLost, sessions),
     ),
     sessionsLost,
   };
@@ -138,7 +141,7 @@ export const lengthOf = ({ now }: World, stretches: readonly Stretch[]): SimMs =
   stretches.reduce((sum, { from, to }) => sum + Math.min(to, now) - from, 0);
 
 /** The part of a run that lies in a period. What users notice follows from the uncut stretches. */
-const outageOf = (world: World, whole: Run, period: Span): ServiceOutage => {
+const outageOf = (world: World, whole: Run, period: Span, stopping: readonly Stretch[]): ServiceOutage => {
   const stretches = whole.stretches.filter((it) => overlaps(it, period));
   const cut = stretches.map((it) => ({
     ...it,
@@ -150,11 +153,12 @@ const outageOf = (world: World, whole: Run, period: Span): ServiceOutage => {
   const stateAt = (at: SimMs) =>
     whole.stretches.find((it) => it.from <= at && at < it.to)?.state ?? 'Available';
   const noticed = mostNoticed(run.service, stretches, world.now);
+  const needed = stopping.filter((it) => overlaps(it, { from, to }));
   const unavailableMs = lengthOf(world, cut.filter(isUnavailable));
   return {
     name: run.service.name,
     state: stretches.some(isUnavailable) ? 'Unavailable' : 'Degraded',
-    cause: causesText(run, noticed, world.now, nameIn(world)),
+    cause: causesText({ ...run, needed }, world.now, nameIn(world)),
     member: memberOf(stretches[0]),
     planned: stretches.every(isPlanned),
     ...noticeOf(world, run, noticed, { told: stretches, from }),
@@ -183,9 +187,20 @@ function* outagesAround(
   const until = endOf(world, to + LOOK_AHEAD_MS);
   const { stretches, evidence } = yield* expectedStretches(world, Math.max(0, from - 1), until, { services });
   const runs = yield* mapInSlices(services, (service) => runsIn(service, stretches, evidence));
+  const unavailable = stretches.filter(isUnavailable);
+  const stopping = new Map(
+    services.map((service) => [
+      service,
+      unavailable.filter((it) =>
+        service.needs.some((need) => need.service === it.service && need.holdsMs === 0),
+      ),
+    ]),
+  );
   const outages = yield* mapInSlices(runs.flat(), (run) => {
     const part = partOf(run);
-    return overlaps(part, spanOf(run.stretches)) ? [outageOf(world, run, part)] : [];
+    return overlaps(part, spanOf(run.stretches))
+      ? [outageOf(world, run, part, stopping.get(run.service)!)]
+      : [];
   });
   return outages.flat().sort((a, b) => b.unavailableMs - a.unavailableMs || b.degradedMs - a.degradedMs);
 }

@@ -4,7 +4,7 @@ import { isTrouble, type Blocked } from '../diagnosis.ts';
 import type { Fault, FaultKind } from '../faults.ts';
 import type { AnyId, VmId } from '../ids.ts';
 import { lunOfVolume } from '../storage/lun-sharing.ts';
-import { networkPhrase } from '../clusters/network-phrase.ts';
+import { linkPhrase, networkPhrase } from '../clusters/network-phrase.ts';
 import type {
   AnyStep,
   RecoveryPlan,
@@ -28,7 +28,7 @@ const REPAIRS: Record<FaultKind, string | null> = {
   nodePowerLoss: 'Restore power to {host}',
   sitePowerLoss: 'Restore power to the datacenter',
   siteLoss: 'Restore {site}',
-  siteLinkLoss: 'Repair the link {siteLink}',
+  siteLinkLoss: 'Repair {siteLink}',
   blueScreen: null,
   clusterServiceKill: null,
   clusterServiceHang: null,
@@ -91,6 +91,7 @@ export const repairText = (fault: Fault, words: Names): string =>
     const value = (fault as Record<string, unknown>)[field] as AnyId | AnyId[];
     if (field === 'controller') return String(value);
     const names = namesOf([value].flat(), words);
+    if (field === 'siteLink') return linkPhrase(names);
     return field === 'network' ? networkPhrase(names) : names;
   });
 
@@ -319,9 +320,7 @@ const leftText = (lead: string, left: readonly Warning[], words: Words): string 
   const all = left
     .map((warning) => ({ ...warningLine(warning, words), kind: warning.kind }))
     .toSorted(worstFirst)
-    .map(({ kind, name, text, gist = text }) =>
-      kind === 'updating' ? 'the updates continue' : `${name} ${PASSING[kind] ?? gist}`,
-    );
+    .map(({ kind, name, text, gist = text }) => `${name} ${PASSING[kind] ?? gist}`);
   const distinct = [...new Set(all)];
   const told = distinct.slice(0, MOST_LEFT);
   const more = distinct.length - told.length;
@@ -333,7 +332,7 @@ const leftText = (lead: string, left: readonly Warning[], words: Words): string 
 const awaitsAttempt = (it: Warning): boolean =>
   it.kind === 'witnessFailed' && it.repairs.length === 0 && !it.lacksDirectory && it.action !== null;
 
-/** Of what remains on purpose, this leaves out what merely follows from it, and a host that the plan has resumed. */
+/** Of what remains on purpose, this leaves out what merely follows from it, work that goes on by itself, and a host that the plan has resumed. */
 const chosenAmong = (intended: readonly Warning[], steps: readonly AnyStep[]): readonly Warning[] => {
   const isResumed = (it: Warning) =>
     'host' in it && steps.some((step) => step.name === 'resumeNode' && step.args.host === it.host);
@@ -342,11 +341,11 @@ const chosenAmong = (intended: readonly Warning[], steps: readonly AnyStep[]): r
   const own = chosen
     .filter(({ kind }) => kind !== 'pool')
     .map((it): Warning => (it.kind === 'drainFailed' ? { ...it, kind: 'paused' } : it));
-  return own.length > 0 ? own : chosen;
+  return (own.length > 0 ? own : chosen).filter(({ kind }) => kind !== 'updating');
 };
 
 const protectionText = (plan: WholePlan, words: Words): string => {
-  const { at, backAt, steps, awaited, leftAlone, protection } = plan;
+  const { at, backAt, steps, awaited, leftAlone, keptDown, protection } = plan;
   const { mended, mendedAt, left, disturbed, isNearThreshold, endsWithReplicas } = protection;
   const hasSteps = steps.length + protection.steps.length > 0;
   const { true: intended = [], false: stuck = [] } = Object.groupBy(
@@ -357,14 +356,13 @@ const protectionText = (plan: WholePlan, words: Words): string => {
   const lasting = stuck.filter((it) => !witnesses.includes(it));
   const restores =
     mended.some(({ isIntended }) => !isIntended) || (protection.steps.length > 0 && stuck.length === 0);
-  const endsAll = restores && left.length + leftAlone.length === 0;
+  const endsAll = restores && left.length + leftAlone.length + keptDown.length === 0;
   return sentences(
     protection.waits && 'The later steps wait so as not to disturb the recovery.',
-    endsAll && isNearThreshold && 'Afterward, at least one role will be at or near its failover threshold.',
     endsAll &&
       !isNearThreshold &&
-      // Nothing is protected before it is back.
-      (mendedAt > at || awaited.length === 0) &&
+      // Nothing is protected before it is back, or before its replica has caught up.
+      (mendedAt > at || (awaited.length === 0 && mended.every(({ kind }) => kind !== 'replica'))) &&
       `Protection will be restored${hasSteps ? '' : ' automatically'} ${mendedAt === at ? 'at once' : `within ${aboutText(Math.max(mendedAt, backAt) - at)}`}${endsWithReplicas ? ', when the health of all replicas is Normal' : ''}.`,
     disturbed.length > 0 &&
       `Along the way, ${machinesText(disturbed, words)} will be unavailable for a while.`,

@@ -65,8 +65,7 @@ const situation = stableValue((state: DatacenterState) => {
       !state.diagnosis.machines.some(({ blocker }) => blocker.kind === 'unmonitored'),
     hasSteps: state.planned.length > 0 || ((hasPlan(state) || needsMore) && !holdsPlan),
     isDown,
-    hasJob,
-    waits: isSimple && isComingBack,
+    waits: isSimple && isComingBack && !hasJob,
     faults: state.tables.faults.size,
     hasHistory: state.incidents.failure !== null || state.tables.jobs.size + state.tables.faults.size > 0,
   };
@@ -83,12 +82,16 @@ export const useNews = () => {
   const isUnrelated = useDatacenter(
     (state) => now.isDown && only !== null && !isOfOutage(only, outage, state),
   );
+  const showsPlan = now.hasSteps && only === null;
+  const isLeftToRows = remedies.length > 0 && !showsPlan && (only === null || isUnrelated);
   return {
     ...now,
+    // Beside a remedy that only its row offers, the restart alone would read as all there is to do.
+    waits: now.waits && !isLeftToRows,
     problems,
     troubled,
     only: isUnrelated ? null : only,
-    showsPlan: now.hasSteps && only === null,
+    showsPlan,
     isResult: useDerived(firstResult),
     isWrong: problems.length + troubled.length + now.faults > 0,
   };
@@ -100,19 +103,8 @@ export type NewsProps = Pick<ViewProps, 'goTo' | 'onTab'> &
 
 export function News(props: NewsProps) {
   const { goTo, onTab, onFaults, onResume } = props;
-  const {
-    problems,
-    troubled,
-    isWrong,
-    only,
-    showsPlan,
-    isDown,
-    waits,
-    hasJob,
-    faults,
-    isResult,
-    hasHistory,
-  } = useNews();
+  const { problems, troubled, isWrong, only, showsPlan, isDown, waits, faults, isResult, hasHistory } =
+    useNews();
   const lacksVotes = useDatacenter(({ diagnosis }) =>
     diagnosis.clusters.some(
       ({ stop, sides }) => (stop?.lacks === 'votes' || stop?.lacks === 'network') && sides.length > 0,
@@ -148,7 +140,7 @@ export function News(props: NewsProps) {
         <Section title="What to do">
           {waits && (
             <p>
-              The {hasJob ? 'site failover' : 'restart'} is under way
+              The restart is under way
               {problems.some(({ claim }) => claim?.remedy === 'startVm') &&
                 ', but leaves out machines that were taken down on purpose'}
               .{remedy?.remedy?.name === 'healFault' && ' The cause still needs a repair.'}

@@ -119,11 +119,13 @@ describe('before anything happened', () => {
     await waitFor(() => expect(figures().at(-1)).toBe('– not known during updates'));
   });
 
-  it('given a node that is booting, then the number of nodes says that it counts on that node', async () => {
+  it('given a node that is booting, then the number of nodes is not said to depend on it', async () => {
     const { engine, runUntil } = opened();
     accepted(engine, 'injectFault', { fault: { kind: 'blueScreen', host: hostNamed(engine, 'NODE2') } });
     runUntil(60_000);
-    await waitFor(() => expect(figures().at(-1)).toContain('counting on the return of NODE2'));
+    await waitFor(() =>
+      expect(figures().at(-1)).toMatch(/^\d more nodes? ?(if more fail, machines may stay down)?$/),
+    );
   });
 
   it('given a window that may only watch, then a node can’t be killed from here', () => {
@@ -162,7 +164,7 @@ describe('a failover', () => {
         name: /: NODE1$/,
       });
       expect(document.querySelectorAll('[aria-label$=": NODE1"]')).toHaveLength(1);
-      expect(region('What to do').queryByText(/needs a repair/)).toBeNull();
+      expect(screen.queryByText(/needs a repair|restart is under way/)).toBeNull();
     },
   );
 

@@ -3,6 +3,7 @@ import { useLive } from '../../client/live.ts';
 import type { Tolerance } from '../../domain/clusters/tolerance.ts';
 import { namesOf } from '../../domain/diagnosis/wording.ts';
 import type { HostId } from '../../domain/ids.ts';
+import { isServing } from '../../domain/machines/vm-status.ts';
 import { downIn } from '../../explain/down.ts';
 import { formatQuantity } from '../../format/format.ts';
 import type { ClusterHealth } from '../../store/cluster-health.ts';
@@ -13,14 +14,12 @@ import { Explained } from '../../ui/explained.tsx';
 
 type Props = { cluster: ClusterHealth };
 
-/** `returning`: nodes that are on their way back, as they are in every play. `isDown`: some of its machines are. */
-type NoteProps = Props & Tolerance & { returning: HostId[]; isDown: boolean };
+/** `isDown`: some of its machines are. */
+type NoteProps = Props & Tolerance & { isDown: boolean };
 
-function Note({ cluster, nodes, limit, needed, neededByVms, returning, isDown }: NoteProps) {
+function Note({ cluster, nodes, limit, needed, neededByVms, isDown }: NoteProps) {
   const nameOf = useNameOf();
   const quorum = <Explained word={clusterWord(cluster)}>quorum</Explained>;
-  if (nodes !== 0 && returning.length > 0)
-    return `counting on the return of ${namesOf(returning, { nameOf })}`;
   if (limit === null) return 'or more';
   if (nodes !== 0) return limit.keepsQuorum && 'if more fail, machines may stay down';
   if (limit.hosts.length === 0) return <>it is about to lose {quorum}</>;
@@ -53,17 +52,18 @@ function SpareNodes({ cluster }: Props) {
   const played = state.veiled ? null : data?.nodes;
   if (played === undefined) return <b>–</b>;
   const isOwn = (host: HostId) => state.tables.hosts.get(host)?.cluster === cluster.id;
-  const returning = state.diagnosis.warnings.flatMap((it) =>
-    (it.kind === 'booting' || it.kind === 'restarting') && isOwn(it.host) ? it.host : [],
-  );
   // A play includes the restarts that the update has yet to make, so its result does not fit the votes of the moment.
   const isUpdating = played !== null && state.tables.clusters.get(cluster.id)?.updateRun;
   const isDown = downIn(state).some(({ lastHost }) => isOwn(lastHost));
+  const isAllDown =
+    isDown &&
+    played !== null &&
+    ![...state.tables.vms.values()].some((vm) => isOwn(vm.lastHost) && isServing(vm));
   // A 0 holds whatever else is down or undecided.
   const doubt =
     (isUpdating && 'during updates') ||
     (played && cluster.isSplit && 'while the cluster is split') ||
-    (played !== 0 && data?.isMoot && (isDown ? 'while machines are down' : 'at the moment'));
+    (played !== 0 && (data?.isMoot || isAllDown) && (isDown ? 'while machines are down' : 'at the moment'));
   if (!state.veiled && doubt)
     return (
       <>
@@ -80,11 +80,7 @@ function SpareNodes({ cluster }: Props) {
       </b>{' '}
       {`${hasLost ? 'more ' : ''}${unit}${count === 1 ? '' : 's'}`}{' '}
       <small style={{ visibility: isOutdated ? 'hidden' : undefined }}>
-        {played === null ? (
-          'counting votes only'
-        ) : (
-          <Note cluster={cluster} returning={returning} isDown={isDown} {...data!} />
-        )}
+        {played === null ? 'counting votes only' : <Note cluster={cluster} isDown={isDown} {...data!} />}
       </small>
     </>
   );

@@ -1,5 +1,5 @@
 /** The two ways to play a recovery: an administrator who reacts to the diagnosis, and a list of steps with fixed times. */
-import type { Fault } from '../../../domain/faults.ts';
+import type { Fault, FaultKind } from '../../../domain/faults.ts';
 import type { GroupId, VmId } from '../../../domain/ids.ts';
 import type { PlanAction, PlanStep } from '../../../domain/outages/recovery-plan.ts';
 import { SECOND, type SimMs } from '../../../domain/units.ts';
@@ -32,11 +32,27 @@ const runOn = (play: Rehearsal, from: SimMs, limits: Limits, due?: SimMs | null)
 
 export const isOfSite = ({ kind }: Fault): boolean => kind === 'sitePowerLoss' || kind === 'siteLoss';
 
+const OF_FILES: ReadonlySet<FaultKind> = new Set(['lunFill', 'vmConfigCorrupt', 'savedStateCorrupt']);
+const OF_ACCESS: ReadonlySet<FaultKind> = new Set([
+  'arrayDown',
+  'secondDiskFailure',
+  'lunLost',
+  'lunPathLoss',
+  'hostStorageLoss',
+]);
+
+/** Files can only be deleted or restored on a volume that can be reached. */
+export const mayNeed = (fault: Fault, other: Fault): boolean =>
+  OF_FILES.has(fault.kind) && (OF_ACCESS.has(other.kind) || isOfSite(other));
+
 /** Nobody repairs a service on a host that has no power, or a host in a site that has none. */
 const urgencyOf = (world: Rehearsal['world'], action: PlanAction): number => {
   if (action.name !== 'healFault') return 0;
   const { fault } = world.faults[action.args.fault];
-  return isOfSite(fault) ? 2 : Number(fault.kind === 'nodePowerLoss');
+  if (isOfSite(fault)) return 2;
+  return Number(
+    fault.kind === 'nodePowerLoss' || Object.values(world.faults).some((it) => mayNeed(it.fault, fault)),
+  );
 };
 
 /** Nobody can work inside a guest that is saved or paused. */

@@ -36,12 +36,15 @@ import { distinctNameIn, nameIn } from '../../checks/names.ts';
 import { vmsOf } from '../../cluster/resource.ts';
 import { heldByTests, replicaWayIn, siteWayIn } from './other-site.ts';
 import { planRecovery } from './plan.ts';
+import { mayNeed } from './plays.ts';
 import { withProtection } from './protection.ts';
 import { Rehearsal } from './rehearsal.ts';
 
 /** A start or a new attempt would be accepted while a fault is still in the way, but it would only fail. */
-const isReady = (world: World, step: AnyStep): boolean => {
+const isReady = (world: World, step: AnyStep, steps: readonly AnyStep[]): boolean => {
   if (step.at > world.now || !accepts(world, step.name, step.args)) return false;
+  const { fault } = step;
+  if (fault) return !steps.slice(0, steps.indexOf(step)).some((it) => it.fault && mayNeed(fault, it.fault));
   if (
     step.name === 'bringWitnessOnline' ||
     step.name === 'startClusterService' ||
@@ -69,14 +72,18 @@ export const namesFor = (world: World, steps: readonly AnyStep[]): NameOf => {
   return (id) => (isNew(id) ? nameIn(play.world) : nameOf)(id);
 };
 
-/** A frozen virtual machine is awaited like one that is down. One that never ran, or that a step starts, is not left stopped. */
+/**
+ * A frozen virtual machine is awaited like one that is down, and so is one in planned downtime beside those that failed.
+ * One that never ran, or that a step starts, is not left stopped.
+ */
 const asUsersSee = (world: World, plan: WholePlan, steps: readonly AnyStep[]): WholePlan => {
   const frozen = new Set(diagnose(world).stalled.flatMap(({ vms }) => vms));
   const isAwaited = (vm: VmId) => frozen.has(vm) && !plan.unnoticed.includes(vm);
   const helped = new Set(steps.flatMap(({ args }) => ('vm' in args ? args.vm : [])));
+  const down = plan.awaited.length > 0 ? plan.back.filter((vm) => !isServing(world.vms[vm])) : [];
   return {
     ...plan,
-    awaited: [...new Set([...plan.awaited, ...plan.interrupted.filter(isAwaited)])],
+    awaited: [...new Set([...plan.awaited, ...down, ...plan.interrupted.filter(isAwaited)])],
     interrupted: plan.interrupted.filter((vm) => !isAwaited(vm)),
     keptDown: plan.keptDown.filter((id) => {
       const vm = world.vms[id];
@@ -96,7 +103,7 @@ export function* toldPlan(world: World): Sliced<ToldPlan> {
   const words = { ...wordsIn(world), nameOf: namesFor(world, steps) };
   const stages = stagesOf(steps, words).map((stage) => ({
     ...stage,
-    isReady: stage.steps.every((step) => isReady(world, step)),
+    isReady: stage.steps.every((step) => isReady(world, step, steps)),
     isForProtection: protection.steps.includes(stage.steps[0]),
   }));
   const failover = siteWay && { ...siteWay, text: siteWayText(siteWay, at, words) };

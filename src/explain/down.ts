@@ -73,8 +73,10 @@ export const shownIn = ({ machines }: Diagnosis): Blocked[] =>
 const keyOf = (blocked: Blocked, state: DatacenterState): string => {
   const { blocker, behind, remedy } = blocked;
   const text = () => {
+    const timeless = blocker.kind === 'obstacle' &&
+      blocker.offAt && { blocker: { ...blocker, offAt: state.at } };
     const { reason, next } = explainMachines(
-      { ...blocked, vms: ['vm:1', 'vm:2', 'vm:3'] },
+      { ...blocked, ...timeless, vms: ['vm:1', 'vm:2', 'vm:3'] },
       state.diagnosis,
       wordsOf(state),
     );

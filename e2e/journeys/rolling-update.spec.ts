@@ -37,11 +37,13 @@ test('given a cluster, when it is updated, then the forecast comes true and all 
       page.getByText('HVCLUSTER01 is being updated as planned: node 1 of 4.').first(),
     ).toBeVisible();
     await expect(page.getByRole('button', { name: /^HVNODE01, Restarting/ })).toBeVisible();
+    await expect(page.getByText('not known during updates')).toBeVisible();
   });
 
   await test.step('in the end the update is installed, and all is well', async () => {
     await lab.advance(90 * 60_000);
     await expect(page.getByText('All is well.').first()).toBeVisible();
+    await expect(page.getByText('not known during updates')).toBeHidden();
     await showUpdates();
     await expect(oldest).toContainText('Installed');
     await lab.show('Jobs');

@@ -25,5 +25,5 @@ export const waitedText = (outage: Outage, state: DatacenterState): string => {
     setting.command === 'configureGroup'
       ? `for ${nameOf(setting.on)} (${MACHINE_SETTINGS.resiliencyPeriodSeconds.property})`
       : `(${CLUSTER_SETTINGS.resiliencyPeriodSeconds.property})`;
-  return `The cluster waited ${formatDuration(isolation.ms)} for ${nameOf(isolation.host)} to return. A lower resiliency period ${which} shortens that wait.`;
+  return `During the outage, the cluster waited ${formatDuration(isolation.ms)} for ${nameOf(isolation.host)} to return. A lower resiliency period ${which} shortens that wait.`;
 };

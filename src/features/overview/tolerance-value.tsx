@@ -2,12 +2,13 @@
 import { useLive } from '../../client/live.ts';
 import type { Tolerance } from '../../domain/clusters/tolerance.ts';
 import { namesOf } from '../../domain/diagnosis/wording.ts';
-import type { HostId } from '../../domain/ids.ts';
 import { isServing } from '../../domain/machines/vm-status.ts';
+import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { downIn } from '../../explain/down.ts';
 import { formatQuantity } from '../../format/format.ts';
 import type { ClusterHealth } from '../../store/cluster-health.ts';
 import { clusterWord } from '../../store/cluster-word.ts';
+import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { useDatacenter, useNameOf } from '../../store/hooks.tsx';
 import { useVoters } from '../../store/voters.ts';
 import { Explained } from '../../ui/explained.tsx';
@@ -21,7 +22,8 @@ function Note({ cluster, nodes, limit, needed, neededByVms, isDown }: NoteProps)
   const nameOf = useNameOf();
   const quorum = <Explained word={clusterWord(cluster)}>quorum</Explained>;
   if (limit === null) return 'or more';
-  if (nodes !== 0) return limit.keepsQuorum && 'if more fail, machines may stay down';
+  if (nodes !== 0 && limit.keepsQuorum) return 'if more fail, machines may stay down';
+  if (nodes !== 0) return cluster.members < cluster.nodes && <>limited by {quorum}</>;
   if (limit.hosts.length === 0) return <>it is about to lose {quorum}</>;
   // While the sides compete, a node may be needed only for its vote, although the other side would keep quorum.
   if (cluster.isSplit && limit.keepsQuorum && !needed) return null;
@@ -39,6 +41,9 @@ function Note({ cluster, nodes, limit, needed, neededByVms, isDown }: NoteProps)
   );
 }
 
+const isIn = ({ id }: ClusterHealth, { lastHost }: Vm, { tables }: DatacenterState): boolean =>
+  tables.hosts.get(lastHost)?.cluster === id;
+
 function SpareNodes({ cluster }: Props) {
   const state = useDatacenter((all) => all);
   const { data, isOutdated } = useLive('tolerance', state, {
@@ -48,17 +53,18 @@ function SpareNodes({ cluster }: Props) {
   });
   // The cluster counts a dead node until it has missed its heartbeats.
   const silent = useVoters(cluster.id).filter((voter) => voter.state === 'No heartbeat').length;
+  // Tables change in place, so the React Compiler would keep what is read from them outside a selector.
+  const hasUpdate = useDatacenter(({ tables }) => Boolean(tables.clusters.get(cluster.id)?.updateRun));
+  const isDown = useDatacenter((all) => downIn(all).some((vm) => isIn(cluster, vm, all)));
+  const hasServing = useDatacenter(
+    (all) => !isDown || [...all.tables.vms.values()].some((vm) => isIn(cluster, vm, all) && isServing(vm)),
+  );
   // A drill hides what a play would show, and a large cluster is not played. Their votes can still be counted.
   const played = state.veiled ? null : data?.nodes;
   if (played === undefined) return <b>–</b>;
-  const isOwn = (host: HostId) => state.tables.hosts.get(host)?.cluster === cluster.id;
   // A play includes the restarts that the update has yet to make, so its result does not fit the votes of the moment.
-  const isUpdating = played !== null && state.tables.clusters.get(cluster.id)?.updateRun;
-  const isDown = downIn(state).some(({ lastHost }) => isOwn(lastHost));
-  const isAllDown =
-    isDown &&
-    played !== null &&
-    ![...state.tables.vms.values()].some((vm) => isOwn(vm.lastHost) && isServing(vm));
+  const isUpdating = played !== null && hasUpdate;
+  const isAllDown = isDown && played !== null && !hasServing;
   // A 0 holds whatever else is down or undecided.
   const doubt =
     (isUpdating && 'during updates') ||

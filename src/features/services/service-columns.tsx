@@ -35,7 +35,7 @@ export const serviceColumns = (currency: string): readonly GridColumn<ShownServi
   {
     id: 'cause',
     title: 'Present Cause',
-    width: 156,
+    width: 140,
     value: causeOf,
     render: (service) => (
       <span className="services-cause" title={causeOf(service)} data-may-cut>

@@ -336,12 +336,13 @@ const awaitsAttempt = (it: Warning): boolean =>
 const chosenAmong = (intended: readonly Warning[], steps: readonly AnyStep[]): readonly Warning[] => {
   const isResumed = (it: Warning) =>
     'host' in it && steps.some((step) => step.name === 'resumeNode' && step.args.host === it.host);
-  const chosen = intended.filter((it) => !isResumed(it) && (it.kind !== 'replica' || it.why !== 'firstCopy'));
+  const goesOn = (it: Warning) => it.kind === 'updating' || (it.kind === 'replica' && it.why === 'firstCopy');
+  const chosen = intended.filter((it) => !isResumed(it) && !goesOn(it));
   // Only the pause was chosen, not that the drain failed.
   const own = chosen
     .filter(({ kind }) => kind !== 'pool')
     .map((it): Warning => (it.kind === 'drainFailed' ? { ...it, kind: 'paused' } : it));
-  return (own.length > 0 ? own : chosen).filter(({ kind }) => kind !== 'updating');
+  return own.length > 0 ? own : chosen;
 };
 
 const protectionText = (plan: WholePlan, words: Words): string => {

@@ -123,9 +123,7 @@ describe('before anything happened', () => {
     const { engine, runUntil } = opened();
     accepted(engine, 'injectFault', { fault: { kind: 'blueScreen', host: hostNamed(engine, 'NODE2') } });
     runUntil(60_000);
-    await waitFor(() =>
-      expect(figures().at(-1)).toMatch(/^\d more nodes? ?(if more fail, machines may stay down)?$/),
-    );
+    await waitFor(() => expect(figures().at(-1)).toMatch(/^\d more nodes? limited by quorum$/));
   });
 
   it('given a window that may only watch, then a node can’t be killed from here', () => {

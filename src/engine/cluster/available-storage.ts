@@ -3,8 +3,7 @@ import type { CauseId, ClusterId, GroupId, NodeId, ResourceId } from '../../doma
 import { release, unmount } from '../hardware/lun.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
 import { newGroup } from '../records/groups.ts';
-import { retryNow } from './failure.ts';
-import { beginOnline } from './group.ts';
+import { onlineByRequest } from './failure.ts';
 import { setState } from './resource.ts';
 
 export const storageGroup = (world: ReadWorld, cluster: ClusterId): GroupId | null =>
@@ -60,9 +59,5 @@ export const toAvailableStorage = (ctx: Ctx, id: ResourceId, cause: CauseId): vo
   regroup(ctx, id, group);
   if (stays) return;
   takeDown(ctx, id, told);
-  if (stranded) return;
-  const { resources } = ctx.world.groups[group];
-  if (resources.some((other) => ctx.world.resources[other].state === 'Failed'))
-    retryNow(ctx, group, told, 'admin');
-  else beginOnline(ctx, group, 'admin', told);
+  if (!stranded) onlineByRequest(ctx, group, told);
 };

@@ -246,6 +246,13 @@ export const retryNow = (
   beginOnline(ctx, id, reason, cause);
 };
 
+/** Brings a group Online where it is, on request. What has failed is tried again, since coming Online forgets its next try. */
+export const onlineByRequest = (ctx: Ctx, id: GroupId, cause: CauseId): void => {
+  if (placedIn(ctx.world, ctx.world.groups[id]).some(({ state }) => state === 'Failed'))
+    retryNow(ctx, id, cause, 'admin');
+  else beginOnline(ctx, id, 'admin', cause);
+};
+
 /** After a quorum decision: failures and ownership steps that waited for it, and starts that were asked meanwhile. */
 export const resumeHeld = (ctx: Ctx, id: GroupId, cause: CauseId): void => {
   const group = ctx.world.groups[id];

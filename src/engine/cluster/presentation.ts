@@ -12,7 +12,8 @@ import { erase } from '../kernel/erase.ts';
 import { newGroup, newResource } from '../records/groups.ts';
 import { openStorage, storageGroup } from './available-storage.ts';
 import { writeDatabase } from './database.ts';
-import { beginOnline, keeperOf, noteLeaving } from './group.ts';
+import { onlineByRequest } from './failure.ts';
+import { keeperOf, noteLeaving } from './group.ts';
 import { diskOf, isActiveNode, setState } from './resource.ts';
 import { allWhere } from '../kernel/small-tables.ts';
 
@@ -90,7 +91,7 @@ export const addDiskTo = (ctx: Ctx, to: GroupId, lun: LunId, cause: CauseId): Re
   if (work.kind !== 'none') ctx.after(0, 'cluster.advance', { group: to }, { class: 6, cause });
   if (work.kind !== 'none' || stranded || !isActiveNode(world, owner)) return id;
   if (!takesAtOnce(world, owner, lun)) {
-    beginOnline(ctx, to, 'admin', cause);
+    onlineByRequest(ctx, to, cause);
     return id;
   }
   const { host } = world.nodes[owner];

@@ -3,7 +3,8 @@ import type { CauseId, GroupId, NodeId, ResourceId } from '../../../domain/ids.t
 import type { SiteFailover } from '../../../domain/sites/failover.ts';
 import { isActive } from '../../../domain/machines/vm-status.ts';
 import { firstFit, isEligible, nodeList } from '../../cluster/failover-policy.ts';
-import { beginOffline, beginOnline, changeOwner, isFrozen, strand } from '../../cluster/group.ts';
+import { onlineByRequest } from '../../cluster/failure.ts';
+import { beginOffline, changeOwner, isFrozen, strand } from '../../cluster/group.ts';
 import { overtake } from '../../cluster/overtaken.ts';
 import { isActiveNode, placedIn, vmsOf } from '../../cluster/resource.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
@@ -80,7 +81,7 @@ export const letGo = (
   const owner = world.groups[id].owner!;
   const node = to ?? (isEligible(world, id, owner) ? owner : firstFit(world, id, nodeList(world, id)));
   if (node === owner) {
-    if (own.length > 0) beginOnline(ctx, id, 'admin', cause);
+    if (own.length > 0) onlineByRequest(ctx, id, cause);
     else ctx.edit('groups', id).stranded = false;
   } else if (!isOffline(world, id)) beginOffline(ctx, id, node, node === null ? 'return' : 'move', cause);
   else if (node === null) strand(ctx, id, 'placement', cause);

@@ -3,6 +3,7 @@
  * for everything that is down, so that little is left that may be.
  */
 import type { FaultId } from '../../domain/ids.ts';
+import { reachesWitness } from '../cluster/witness-reach.ts';
 import { displaced } from '../hardware/controllers.ts';
 import { poolsIn } from '../hardware/pools.ts';
 import type { Fact } from '../../domain/facts.ts';
@@ -59,6 +60,21 @@ const awaitRepairs = (run: Watched): boolean => {
   return due <= world.now || run.reach(due);
 };
 
+/**
+ * A witness disk in another site than the Cluster Group comes back only by a failover, and the group may have had as many as
+ * its period allows (R-72). The time for a recovery counts from the end of that period.
+ */
+const awaitFailoverPeriod = (run: Watched): boolean => {
+  const { world } = run.engine;
+  const ends = Object.values(world.clusters).flatMap(({ id, coreGroup, witnessFailure }) => {
+    const { owner, failoverTimes, failoverPeriodMs } = world.groups[coreGroup]!;
+    const isApart = witnessFailure !== null && owner !== null && !reachesWitness(world, id, owner);
+    return isApart ? failoverTimes.map((at) => at + failoverPeriodMs + RECOVERY_MS) : [];
+  });
+  const due = Math.max(...ends);
+  return due <= world.now || run.reach(due);
+};
+
 /** Longer than a shutdown, a change and a start, or a migration, take. */
 const TIP_MS = 15 * MINUTE;
 
@@ -68,7 +84,7 @@ const TIP_MS = 15 * MINUTE;
  */
 const recoversBy = (run: Watched, due: SimMs): boolean => {
   const { world } = run.engine;
-  if (!run.reach(due) || !awaitRepairs(run)) return false;
+  if (!run.reach(due) || !awaitRepairs(run) || !awaitFailoverPeriod(run)) return false;
   const at = world.now;
   const hasBegunTip = () =>
     Object.values(world.jobs).some(

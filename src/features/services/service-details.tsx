@@ -13,7 +13,7 @@ import { formatCount, formatDuration } from '../../format/format.ts';
 import { isFrozenIn } from '../../store/blocked.ts';
 import { useDateTimeText } from '../../store/date-clock.ts';
 import { machineOf } from '../../store/frozen-services.ts';
-import { useDatacenter, useNameOf, useStore } from '../../store/hooks.tsx';
+import { useDatacenter, useNameOf } from '../../store/hooks.tsx';
 import { LinkButton } from '../../ui/link-button.tsx';
 import { PlainTable } from '../../ui/plain-table.tsx';
 import { PropertyColumns, PropertyList } from '../../ui/property-list.tsx';
@@ -42,7 +42,7 @@ const inLine = (items: readonly ReactNode[]): ReactNode =>
 /** A guest cluster is shown with its active node, and a server outside nowhere. */
 function Machine({ id, down, goTo }: { id: MemberId; down: string | false } & Pick<ViewProps, 'goTo'>) {
   const name = useNameOf()(id);
-  const vm = machineOf(useStore().getState().tables, id);
+  const vm = useDatacenter(({ tables }) => machineOf(tables, id));
   const isFrozen = useDatacenter((state) => vm !== undefined && isFrozenIn(state, vm));
   return (
     <>

@@ -4,8 +4,9 @@ import { useOrder } from '../../client/order.tsx';
 import { useServices } from '../../client/services.ts';
 import type { ServiceStatus } from '../../domain/services/status.ts';
 import { briefPausesIn } from '../../store/disk-waits.ts';
-import { useDatacenter, useStore } from '../../store/hooks.tsx';
-import { useReadOnly } from '../../store/rows.ts';
+import { useDatacenter } from '../../store/hooks.tsx';
+import { useDerived, useReadOnly } from '../../store/rows.ts';
+import { stableValue } from '../../store/stable-rows.ts';
 import type { Action } from '../../ui/action.ts';
 import { EmptyState } from '../../ui/empty-state.tsx';
 import { PersistentGrid } from '../../ui/grid/persistent-grid.tsx';
@@ -32,12 +33,9 @@ export function ServicesView(props: ViewProps) {
   const { selected, onSelect, query, onQuery, goTo } = props;
   const { data, error, refetch } = useServices(useDatacenter((state) => state));
   const { items: statuses = NONE, currency = '' } = data ?? {};
-  const diagnosis = useDatacenter((state) => state.diagnosis);
-  const { tables } = useStore().getState();
   const pauses = useDatacenter(briefPausesIn);
-  const items = useMemo(
-    () => shownServices(statuses, { diagnosis, tables }, pauses > 0),
-    [statuses, diagnosis, tables, pauses],
+  const items = useDerived(
+    useMemo(() => stableValue((state) => shownServices(statuses, state, pauses > 0)), [statuses, pauses]),
   );
   const columns = useMemo(() => serviceColumns(currency), [currency]);
   const memory = useGridMemory('services', columns);

@@ -58,7 +58,7 @@ export function CreateClusterDialog({ onClose }: { onClose: () => void }) {
   );
   // Faults and power change the result; nothing else that happens often does.
   const faults = useDatacenter(({ versions }) => versions.faults);
-  const power = nodes.map((id) => tables.hosts.get(id)?.power.kind).join();
+  const power = useDatacenter((state) => nodes.map((id) => state.tables.hosts.get(id)?.power.kind).join());
   const { data, error, isPlaceholderData } = useClusterProposal(nodes, `${faults} ${power}`);
   const proposal = nodes.length > 0 && !error ? data : undefined;
   const os = tables.hosts.get(nodes[0])?.os ?? undefined;

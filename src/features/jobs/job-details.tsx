@@ -9,7 +9,7 @@ import { nextStep } from '../../explain/next-step.ts';
 import { useClockText } from '../../store/clock.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
 import type { JobRow } from '../../store/job-rows.ts';
-import { useAll, useDatacenter, useStore, useEntity, useNameOf } from '../../store/hooks.tsx';
+import { useAll, useDatacenter, useEntity, useNameOf } from '../../store/hooks.tsx';
 import { formatDuration } from '../../format/format.ts';
 import { useVerdict } from '../../ui/checked.ts';
 import { LinkButton } from '../../ui/link-button.tsx';
@@ -53,12 +53,15 @@ function JobScript({ id }: { id: JobId }) {
 
 /** Whether it makes sense to restart the job now, and with which target. */
 const useRestartAdvice = (job: JobRow): string => {
-  const restart = restartOf(job, useStore().getState().tables);
-  const asks = restart.kind === 'impossible' ? undefined : restart.asks;
+  const kind = useDatacenter(({ tables }) => restartOf(job, tables).kind);
+  const asks = useDatacenter(({ tables }) => {
+    const restart = restartOf(job, tables);
+    return restart.kind === 'impossible' ? undefined : restart.asks;
+  });
   const verdict = useVerdict(asks);
   const why = verdict && whyElsewhere(verdict);
   if (why) return `${why} Restart the job with another target.`;
-  const isPossible = asks ? verdict && !verdict.reason : restart.kind === 'form';
+  const isPossible = asks ? verdict && !verdict.reason : kind === 'form';
   return isPossible ? 'You can then restart the job.' : '';
 };
 

@@ -22,7 +22,10 @@ export const useStore = (): DatacenterStore => {
   return store;
 };
 
-/** The selector must return something that keeps its identity while nothing changes. */
+/**
+ * The selector must return something that keeps its identity while nothing changes. Read tables inside it: they change in
+ * place, so the React Compiler keeps whatever a component calculates from `tables` or from one of its Maps.
+ */
 export const useDatacenter = <T,>(selector: (state: DatacenterState) => T): T =>
   useZustand(useStore(), selector);
 

@@ -1,7 +1,12 @@
-/** Which groups have too few failovers left to try every node. The loss of a node uses none. */
+/** How often a group may fail over in its period, and which groups have too few failovers left to try every node. The loss of a node uses none. */
 import type { Cluster } from '../records/failover-cluster.ts';
 import type { Group } from '../records/groups.ts';
 import type { SimMs } from '../units.ts';
+
+export const mostFailovers = (
+  { failoverThreshold }: Pick<Group, 'failoverThreshold'>,
+  { nodes }: { nodes: readonly unknown[] },
+): number => failoverThreshold ?? nodes.length - 1;
 
 /**
  * When it has enough again; 0 if it never lacked any. Cluster Group counts only with Disk Only quorum, where the cluster

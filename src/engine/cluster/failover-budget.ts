@@ -1,27 +1,23 @@
 /** How often a group may fail over within its period, and what is told when it may not any more. */
+import { mostFailovers } from '../../domain/clusters/failover-threshold.ts';
 import type { CauseId, FactId, GroupId, NodeId, ResourceId } from '../../domain/ids.ts';
 import { MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
-import type { Ctx, ReadWorld } from '../kernel/context.ts';
+import type { Ctx } from '../kernel/context.ts';
 import { beginOffline } from './group.ts';
-
-const mostFailovers = (world: ReadWorld, id: GroupId): number => {
-  const { failoverThreshold, cluster } = world.groups[id];
-  return failoverThreshold ?? world.clusters[cluster].nodes.length - 1;
-};
 
 /** Only moves that a failed resource caused are counted. */
 export const budgetIsSpent = (ctx: Ctx, id: GroupId): boolean => {
   const group = ctx.edit('groups', id);
   group.failoverTimes = group.failoverTimes.filter((at) => at > ctx.world.now - group.failoverPeriodMs);
-  return group.failoverTimes.length >= mostFailovers(ctx.world, id);
+  return group.failoverTimes.length >= mostFailovers(group, ctx.world.clusters[group.cluster]);
 };
 
 const latest = <T>(all: readonly T[], most: number): T[] => all.slice(Math.max(0, all.length - most));
 
 /** Of a budget that was made smaller no more is spent than all of it. */
 export const keepToBudget = (ctx: Ctx, id: GroupId): void => {
-  const most = mostFailovers(ctx.world, id);
-  const { failoverTimes } = ctx.world.groups[id];
+  const { failoverTimes, cluster } = ctx.world.groups[id];
+  const most = mostFailovers(ctx.world.groups[id], ctx.world.clusters[cluster]);
   if (failoverTimes.length > most) ctx.edit('groups', id).failoverTimes = latest(failoverTimes, most);
 };
 

@@ -1,4 +1,5 @@
 /** What the cluster does with it when something fails: the settings of its group and of its resource. */
+import { mostFailovers } from '../../domain/clusters/failover-threshold.ts';
 import { POLICIES_2008, policiesOf } from '../../domain/clusters/policies.ts';
 import type { NodeId } from '../../domain/ids.ts';
 import type { Group, Resource } from '../../domain/records/groups.ts';
@@ -15,7 +16,7 @@ export function VmFailover({ vm }: { vm: Vm }) {
   const resource = useEntity('resources', vm.resource);
   if (!group || !cluster || !resource) return null;
   const named = (nodes: readonly NodeId[], none: string) => nodes.map(nameOf).join(', ') || none;
-  const most = group.failoverThreshold ?? cluster.nodes.length - 1;
+  const most = mostFailovers(group, cluster);
   return (
     <PropertyList
       title="Failover"

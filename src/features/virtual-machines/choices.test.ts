@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { HostId } from '../../domain/ids.ts';
-import { choicesOf, fits, obstacleTo, ordered, type Target } from './choices.ts';
+import { choicesOf, obstacleTo, ordered, type Target } from './choices.ts';
 
 const A: HostId = 'host:1';
 const B: HostId = 'host:2';
@@ -48,10 +48,6 @@ describe('targets of several machines', () => {
     });
   });
 
-  it('given several that can go, then the longest gap counts, each alone on the links', () => {
-    expect(choices[1]).toMatchObject({ host: B, longestMs: 10_000, refused: [] });
-  });
-
   it('given one that shares a LUN with another, then both move on one order, and memory is needed for both', () => {
     const along = [{ vm: 'vm:2' as const, awayMs: 9_000 }];
     const back = [{ vm: 'vm:1' as const, awayMs: 8_000 }];
@@ -77,7 +73,7 @@ describe('targets of several machines', () => {
   });
 });
 
-it('given an answer for a live migration, then it is told apart: the whole time, and the pause of it', () => {
+it('given an answer for a live migration, then its own times count', () => {
   const predicted = { saveMs: 20_000, ownerMs: 1_000, restoreMs: 1_000 };
   const [live] = choicesOf(
     vms.slice(0, 1),
@@ -86,15 +82,7 @@ it('given an answer for a live migration, then it is told apart: the whole time,
     vms,
     'live',
   );
-  expect(live).toMatchObject({ able: [{ vm: 'vm:1' }], longestMs: 21_000, gapMs: 1_000, along: [] });
-});
-
-describe('the memory of a choice', () => {
-  it('given more machines than memory, then that is told', () => {
-    const [choice] = choicesOf(vms, [[can(A, 1)], [can(A, 1)]], () => 6_200);
-    expect(fits(choice!)).toBe(false);
-    expect(fits({ ...choice!, freeMB: 6_240 })).toBe(true);
-  });
+  expect(live).toMatchObject({ able: [{ vm: 'vm:1', predicted }], along: [] });
 });
 
 it.each<[string, Target[], string | null]>([

@@ -4,7 +4,7 @@ import { vmMemoryMB } from '../../domain/hosts/memory.ts';
 import type { HostRating } from '../../domain/load/placement.ts';
 import type { Migration, Vm } from '../../domain/records/virtual-machines.ts';
 import { refusalText, type Refusal } from '../../domain/refusals.ts';
-import { gapMs, wholeMs, type Kind } from './phases.ts';
+import type { Kind } from './phases.ts';
 
 type Predicted = Migration['predicted'];
 /** What the API says about one node and one machine. */
@@ -43,10 +43,6 @@ export type Choice = {
   doubts: string[];
   /** Takes part in a live migration that has to end first. */
   busy: HostId | null;
-  /** Of the machines that can go there, each alone on the links; live ones one after another. 0 when none can. */
-  longestMs: number;
-  /** For how long of it nothing answers. */
-  gapMs: number;
   /** Null: the host does not answer, though its cluster has not removed it yet. */
   freeMB: number | null;
   /** Memory that those machines need there. */
@@ -118,14 +114,9 @@ const choiceOf = (
         if (!vms.some(({ id }) => id === other.vm)) along.set(other.vm, other);
     } else refused.push({ vm: vm.id, why: whyNot(target) });
   });
-  const longest = (ms: typeof gapMs): number =>
-    Math.max(0, ...able.map(({ predicted }) => ms(predicted, kind)));
   const neededMB = all
     .filter(({ id }) => moves.has(id) || along.has(id))
     .reduce((sum, { ramMB }) => sum + vmMemoryMB(ramMB), 0);
-  const inTurn = able.reduce((sum, { predicted }) => sum + wholeMs(predicted, kind), 0);
-  const longestMs = kind === 'live' ? inTurn : longest(wholeMs);
-  const figures = { longestMs, gapMs: longest(gapMs), freeMB, neededMB };
   return {
     host,
     able,
@@ -136,7 +127,8 @@ const choiceOf = (
     unfit,
     doubts: [...doubts],
     busy,
-    ...figures,
+    freeMB,
+    neededMB,
   };
 };
 
@@ -157,9 +149,6 @@ export const ordered = ({ able }: Choice): VmId[] =>
   able
     .filter(({ vm }, i) => !able.slice(0, i).some(({ along }) => along.some((other) => other.vm === vm)))
     .map(({ vm }) => vm);
-
-/** Compares the two figures that the dialog shows. What follows from too little memory, the forecast says. */
-export const fits = ({ neededMB, freeMB }: Choice): boolean => freeMB !== null && neededMB <= freeMB;
 
 export const takesAny = ({ able }: Choice): boolean => able.length > 0;
 

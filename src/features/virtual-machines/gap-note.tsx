@@ -5,10 +5,9 @@ import { HIDDEN } from '../../domain/hidden.ts';
 import type { VmId } from '../../domain/ids.ts';
 import { amountText } from '../../domain/money/amount-text.ts';
 import { useDatacenter, useNameOf } from '../../store/hooks.tsx';
-import { formatMB } from '../../format/format.ts';
 import { Outlook } from '../../ui/outlook.tsx';
 import { PhaseBar, type Phase } from '../../ui/phase-bar.tsx';
-import { fits, type Choice } from './choices.ts';
+import type { Choice } from './choices.ts';
 import { longest, seconds, type Kind } from './phases.ts';
 
 type GapNoteProps = {
@@ -164,11 +163,13 @@ function Warnings({ choice, several }: WarningsProps) {
           {nameOf(choice.host)} is not responding, although the cluster still shows it as Up.
         </p>
       )}
-      {choice.freeMB !== null && !fits(choice) && (
-        <p className="vm-warning">
-          {nameOf(choice.host)} has {formatMB(choice.freeMB)} of free memory, but {formatMB(choice.neededMB)}{' '}
-          is needed.
-        </p>
+      {choice.rating?.reasons.map(
+        ({ kind, text }) =>
+          kind === 'memory' && (
+            <p key={kind} className="vm-warning">
+              {text}
+            </p>
+          ),
       )}
     </>
   );

@@ -212,7 +212,10 @@ describe('migrating one machine', () => {
 
   it('given a node without the memory, then it warns', async () => {
     await opened(['VM01'], { nodes: 4, hostRamMB: 6_144, ramMB: 3_072 });
-    expect(dialog().getByText(/NODE2 has .* of free memory, but 3 GB is needed/)).toBeTruthy();
+    // 6,144 MB, less 2,048 for the parent partition, 3,120 for its own machine and a reserve of 256.
+    expect(dialog().getAllByText('NODE2 has 720 MB of memory available; VM01 needs 3,120 MB.')).not.toEqual(
+      [],
+    );
   });
 
   it('given a window that may only watch, then it says so and nothing can be done', async () => {

@@ -53,10 +53,6 @@ export type Kind = 'quick' | 'live';
 const totalMs = ({ saveMs, ownerMs, restoreMs }: Migration['predicted']): number =>
   saveMs + ownerMs + restoreMs;
 
-/** A live one is over when it runs on at the target; what is done there afterwards nobody notices. */
-export const wholeMs = (predicted: Migration['predicted'], kind: Kind): number =>
-  kind === 'live' ? predicted.saveMs + predicted.ownerMs : totalMs(predicted);
-
 /** How long nothing answers. */
 export const gapMs = (predicted: Migration['predicted'], kind: Kind): number =>
   kind === 'live' ? predicted.ownerMs : totalMs(predicted);

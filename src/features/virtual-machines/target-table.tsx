@@ -5,7 +5,7 @@ import { useNameOf } from '../../store/hooks.tsx';
 import { formatMB } from '../../format/format.ts';
 import { Stars } from '../../ui/stars.tsx';
 import { StatusBadge } from '../../ui/status-badge.tsx';
-import { fits, refusedText, type Choice } from './choices.ts';
+import { refusedText, type Choice } from './choices.ts';
 import { seconds, type Kind } from './phases.ts';
 import { isSpread, type PlanId, type Plans } from './plans.ts';
 
@@ -107,10 +107,9 @@ function SpreadLine({ group, parts, checked, onChoose, onKeyDown }: SpreadLinePr
       <td className="ui-muted">Best for each</td>
       <td className="ui-numeric">{able}</td>
       <td className="ui-numeric">{formatMB(neededMB)}</td>
-      <td className="ui-numeric">
-        {parts.every(fits) ? 'enough' : <StatusBadge status="warning" text="not enough" />}
+      <td colSpan={2} className="ui-muted">
+        The list below shows the nodes.
       </td>
-      <td className="ui-muted">The list below shows the nodes.</td>
     </tr>
   );
 }
@@ -132,8 +131,7 @@ function TargetLine(props: TargetLineProps) {
   const id = useId();
   const failure = forecast?.machines[0]?.why;
   const rivals = choice.rivals.map(nameOf).join(' and ');
-  // Too little memory shows in its own column.
-  const zero = choice.rating?.reasons.find(({ kind: why }) => why !== 'memory' || fits(choice))?.text;
+  const zero = choice.rating?.reasons.at(0)?.text;
   const note = failure ? `Will fail: ${failure}` : (zero ?? (rivals && `Keep apart from ${rivals}`));
   const possible = choice.able.length > 0;
   return (
@@ -172,14 +170,7 @@ type FiguresProps = Pick<TargetLineProps, 'kind' | 'choice' | 'several' | 'forec
 
 function Figures({ id, kind, choice, several, forecast }: FiguresProps) {
   const { able, refused, freeMB, neededMB } = choice;
-  const free =
-    freeMB === null ? (
-      <StatusBadge status="warning" text="does not respond" />
-    ) : fits(choice) ? (
-      formatMB(freeMB)
-    ) : (
-      <StatusBadge status="warning" text={`only ${formatMB(freeMB)}`} />
-    );
+  const free = freeMB === null ? <StatusBadge status="warning" text="does not respond" /> : formatMB(freeMB);
   if (several)
     return (
       <>

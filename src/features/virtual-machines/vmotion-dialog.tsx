@@ -89,7 +89,9 @@ export function VmotionDialog({ vms, to: first, onClose }: VmotionDialogProps) {
         <Outlook>
           VMotion will take about <strong>{formatDuration(forecast.all.ms)}</strong>.{' '}
           {arriving.length > 1 ? 'Each virtual machine' : nameOf(arriving[0].vm)} pauses for{' '}
-          {formatDuration(arriving[0].downtime!.ms)} at the end, and no session is lost.
+          {arriving.length > 1 && 'up to '}
+          {formatDuration(Math.max(...arriving.map(({ downtime }) => downtime!.ms)))} at the end, and no
+          session is lost.
         </Outlook>
       )}
       {moves.length > 0 && <ViewScript orders={() => moves.map((args) => ({ name: 'vmotion', args }))} />}

@@ -476,7 +476,7 @@ describe('actions', () => {
   });
 
   it('given machines are to be migrated, when the node is evicted meanwhile, then they are not saved instead without a choice', async () => {
-    const { look, host, engine, runUntil } = opened({ nodes: 4, vmsPerNode: 1, os: '2008R2' });
+    const { look, host, engine, runUntil, problems } = opened({ nodes: 4, vmsPerNode: 1, os: '2008R2' });
     look({ selected: host('NODE2') });
     fireEvent.click(action('Start maintenance mode…'));
     const dialog = within(await screen.findByRole('dialog', { name: 'Start maintenance mode on NODE2' }));
@@ -487,10 +487,10 @@ describe('actions', () => {
     accepted(engine, 'evictNode', { host: host('NODE2') });
     runUntil(60_000);
     expect(way(/^Live migrate/).checked).toBe(true);
-    expect(dialog.getByRole('alert').textContent).toMatch(
-      /^NODE2 is no longer a node of a cluster with 2008 R2 or later/,
-    );
     start();
+    await waitFor(() =>
+      expect(problems).toMatchObject([{ message: expect.stringMatching(/NODE2 is not a node/) }]),
+    );
     expect(engine.world.hosts[host('NODE2')].maintenance).toBeNull();
     fireEvent.click(way(/^Save/));
     start();

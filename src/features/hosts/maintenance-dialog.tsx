@@ -38,10 +38,6 @@ function Maintenance({ host, onClose, onEvacuate }: MaintenanceProps & { onEvacu
   const canMigrate = can(os, 'liveMigration');
   const [chosen, choose] = useChoice<MaintenanceChoice>(canMigrate ? 'migrate' : 'save');
   const machines = chosen ?? 'save';
-  const noMigration =
-    machines === 'migrate' && !canMigrate
-      ? `${host.name} is no longer a node of a cluster with 2008 R2 or later, so live migration is not available. Choose to save the virtual machines.`
-      : undefined;
   const emptying = useEmptying(host, machines);
   const { forecast } = emptying;
   const start = async () => {
@@ -64,7 +60,7 @@ function Maintenance({ host, onClose, onEvacuate }: MaintenanceProps & { onEvacu
               Evacuate instead…
             </Button>
           )}
-          <ConfirmButton disabled={readOnly ?? refused ?? noMigration} onClick={() => void start()}>
+          <ConfirmButton disabled={readOnly ?? refused} onClick={() => void start()}>
             Start maintenance mode on {host.name}
           </ConfirmButton>
         </>

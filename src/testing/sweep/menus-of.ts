@@ -1,4 +1,5 @@
 /** The menus and cards of an object, made by the console's own code, with doors that only note what an entry starts. */
+import { PLAIN_REPLICA_ACTIONS } from '../../domain/replica/actions.ts';
 import type { HostId } from '../../domain/ids.ts';
 import { cardActions } from '../../explain/picture/card-actions.ts';
 import { cardOf } from '../../explain/picture/card.ts';
@@ -33,13 +34,16 @@ const doorsOf = (note: (started: Started) => void) => {
     onEvacuate: opens('evacuateNode'),
     onMaintain: opens('startMaintenanceMode'),
     onDialog: (dialog: object) => {
-      const { kind, lun, vms, to } = dialog as {
+      const { kind, lun, vms, to, replica } = dialog as {
         kind?: string;
         lun: { id: string };
         vms?: string[];
         to?: HostId;
+        replica?: string;
       };
       if (kind === 'delete') note({ name: 'deleteLun', on: lun.id });
+      const step = PLAIN_REPLICA_ACTIONS.find((name) => name === replica);
+      if (step) note({ name: step, on: vms![0] });
       if (to) note({ name: 'quickMigrate', args: { vm: vms![0], to } });
     },
     onHeal: nowhere,

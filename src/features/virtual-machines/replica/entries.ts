@@ -3,6 +3,7 @@ import type { Order } from '../../../client/order.tsx';
 import type { VmId } from '../../../domain/ids.ts';
 import { offerText } from '../../../domain/offers.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
+import { PLAIN_REPLICA_ACTIONS } from '../../../domain/replica/actions.ts';
 import { outgrownDisks } from '../../../domain/replica/disks.ts';
 import {
   isUntold,
@@ -110,8 +111,12 @@ const entryOf = (row: Row, vms: VmId[], of: number, { order, onDialog, readOnly 
     icon: row.icon,
     disabled: readOnly ?? (vms.length > MOST_FAILED_OVER ? TOO_MANY : undefined),
   };
-  if ('opens' in row)
-    return { ...entry, id: row.opens, label: `${label}…`, run: () => onDialog({ vms, replica: row.opens }) };
+  if ('opens' in row) {
+    // A dialog with values shows the refusal of the engine itself.
+    const plain = PLAIN_REPLICA_ACTIONS.find((name) => name === row.opens);
+    const run = () => onDialog({ vms, replica: row.opens });
+    return { ...entry, id: row.opens, label: `${label}…`, asks: plain && offerText(plain, vms), run };
+  }
   const run = () => {
     for (const vm of vms) void order(row.sends, { vm });
   };

@@ -1,5 +1,5 @@
 /** A LUN in the picture: owner, state, and the vote if it is the witness disk. */
-import { countingModel } from '../../domain/clusters/votes.ts';
+import { countAmong } from '../../domain/clusters/votes.ts';
 import type { ArrayId, ClusterId, HostId, LunId } from '../../domain/ids.ts';
 import type { Cluster } from '../../domain/records/failover-cluster.ts';
 import type { Resource, ResourceState } from '../../domain/records/groups.ts';
@@ -14,7 +14,7 @@ import { isOffline } from '../../domain/pools/pool.ts';
 export type LunRow = Part & {
   id: LunId;
   array: ArrayId;
-  /** The vote of the witness disk; null for all other disks. */
+  /** The vote of the witness disk; null for all other disks, and while its cluster is stopped. */
   vote: 0 | 1 | null;
   tone: Status;
   label: string;
@@ -65,11 +65,14 @@ export const isContested = (cluster: Cluster | null | undefined, tables: Tables)
   return tables.components.get(cluster.component)?.phase.kind === 'arbitrating';
 };
 
+/** In a stopped cluster, the witness counts if the nodes can win it, which only the diagnosis knows. */
 const voteOf = (lun: Lun, disk: Resource | undefined, tables: Tables): 0 | 1 | null => {
-  if (!lun.witness) return null;
-  const cluster = lun.cluster && tables.clusters.get(lun.cluster);
-  return cluster?.component && countingModel(cluster) !== 'NM' && disk?.state === 'Online' ? 1 : 0;
+  const cluster = lun.witness && lun.cluster ? tables.clusters.get(lun.cluster) : undefined;
+  if (!cluster?.component) return null;
+  return countAmong(cluster, [], disk?.state === 'Online').witnessVotes ? 1 : 0;
 };
+
+export const voteText = (vote: LunRow['vote']): string => (vote === null ? '' : `, ${vote || 'no'} vote`);
 
 /** Whether something is wrong with this LUN itself, as opposed to its array or its owner. */
 export const hasOwnTrouble = (lun: Lun): boolean =>
@@ -126,7 +129,7 @@ export const lunRowOf = (lun: Lun, disk: Resource | undefined, tables: Tables): 
   const trouble = troubleOf(lun, tables);
   const label = [
     `${lun.name}, ${look.text}${owner !== '' ? ` on ${owner}` : disk ? ', no owner' : ''}`,
-    vote === null ? '' : vote === 1 ? 'witness disk, 1 vote' : 'witness disk, no vote',
+    lun.witness ? `witness disk${voteText(vote)}` : '',
     used === '' ? '' : `used by ${used}`,
     trouble,
   ];

@@ -36,6 +36,7 @@ export type DiskRow = Omit<LunRow, 'kind'> & {
   vms: VmId[];
   saved: number;
   isShared: boolean;
+  isWitness: boolean;
   /** Texts for a disk with room to spare, the longest first. */
   captions: string[];
 };
@@ -129,6 +130,7 @@ export const diskOf = (slot: Slot<LunId>, places: Places, state: DatacenterState
     ...row,
     ...(isMoving && { tone: 'busy', state: 'moving' }),
     kind: 'disk',
+    isWitness: lun.witness,
     isShared: lun.kind !== 'plain',
     captions: captionsOf(lun, row, vms),
     vms: lun.vms,

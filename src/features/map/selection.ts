@@ -8,7 +8,7 @@ import { memoryOn } from '../../store/host-memory.ts';
 import { formatDuration, formatMB } from '../../format/format.ts';
 import type { Status } from '../../ui/status-badge.tsx';
 import { hostLook } from '../../explain/picture/host-rows.ts';
-import { disksOf, lunPartOf, ownerOf } from '../../explain/picture/luns.ts';
+import { disksOf, lunPartOf, ownerOf, voteText } from '../../explain/picture/luns.ts';
 import { migrationRows, type MigrationRow } from './migrations.ts';
 import { whereIs } from '../../explain/picture/moves.ts';
 import { tileLook } from '../../explain/picture/tile-look.ts';
@@ -68,12 +68,7 @@ const hostSelection = (host: Host, state: DatacenterState): Selection => {
 const lunSelection = (lun: Lun, tables: Tables): Selection => {
   const { tone, word: text, vote } = lunPartOf(lun, { tables });
   const owner = ownerOf(lun, disksOf(tables, lun.cluster).get(lun.id), tables);
-  const use =
-    vote === null
-      ? named(tables.vms, lun.vms)
-      : vote === 1
-        ? 'Witness disk, 1 vote'
-        : 'Witness disk, no vote';
+  const use = lun.witness ? `Witness disk${voteText(vote)}` : named(tables.vms, lun.vms);
   return {
     name: lun.name,
     tone,

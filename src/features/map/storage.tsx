@@ -148,15 +148,15 @@ function Unowned({ scene, layout }: InScene) {
       isDrawn(disk.id, scene) &&
       scene.parts.arrays.some(({ id }) => id === disk.array),
   );
-  const others = disks.filter(({ vote }) => vote === null);
+  const others = disks.filter(({ isWitness }) => !isWitness);
   return (
     <>
       <span className="map-unowned">{others.length > 0 && headingOf(others, scene)}</span>
-      {[...others, ...disks.filter(({ vote }) => vote !== null)].map((disk) => (
+      {[...others, ...disks.filter(({ isWitness }) => isWitness)].map((disk) => (
         <Disk
           key={disk.id}
           row={disk}
-          width={others.length > 2 && disk.vote === null ? layout.measure(disk.name) + 24 : 280}
+          width={others.length > 2 && !disk.isWitness ? layout.measure(disk.name) + 24 : 280}
           layout={layout}
         />
       ))}

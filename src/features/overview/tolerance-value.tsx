@@ -8,9 +8,8 @@ import { downIn } from '../../explain/down.ts';
 import { formatQuantity } from '../../format/format.ts';
 import type { ClusterHealth } from '../../store/cluster-health.ts';
 import { clusterWord } from '../../store/cluster-word.ts';
-import type { DatacenterState } from '../../store/datacenter-store.ts';
+import type { DatacenterState, Tables } from '../../store/datacenter-store.ts';
 import { useDatacenter, useNameOf } from '../../store/hooks.tsx';
-import { useVoters } from '../../store/voters.ts';
 import { Explained } from '../../ui/explained.tsx';
 
 type Props = { cluster: ClusterHealth };
@@ -44,6 +43,12 @@ function Note({ cluster, nodes, limit, needed, neededByVms, isDown }: NoteProps)
 const isIn = ({ id }: ClusterHealth, { lastHost }: Vm, { tables }: DatacenterState): boolean =>
   tables.hosts.get(lastHost)?.cluster === id;
 
+const hasSilentMember = ({ id }: ClusterHealth, { clusters, components, nodes }: Tables): boolean => {
+  const component = clusters.get(id)?.component;
+  const members = (component && components.get(component)?.members) ?? [];
+  return members.some((node) => nodes.get(node)?.phase.kind !== 'active');
+};
+
 function SpareNodes({ cluster }: Props) {
   const state = useDatacenter((all) => all);
   const { data, isOutdated } = useLive('tolerance', state, {
@@ -52,7 +57,7 @@ function SpareNodes({ cluster }: Props) {
     hasAged: () => false,
   });
   // The cluster counts a dead node until it has missed its heartbeats.
-  const silent = useVoters(cluster.id).filter((voter) => voter.state === 'No heartbeat').length;
+  const hasSilent = useDatacenter(({ tables }) => hasSilentMember(cluster, tables));
   // Tables change in place, so the React Compiler would keep what is read from them outside a selector.
   const hasUpdate = useDatacenter(({ tables }) => Boolean(tables.clusters.get(cluster.id)?.updateRun));
   const isDown = useDatacenter((all) => downIn(all).some((vm) => isIn(cluster, vm, all)));
@@ -70,14 +75,15 @@ function SpareNodes({ cluster }: Props) {
     (isUpdating && 'during updates') ||
     (played && cluster.isSplit && 'while the cluster is split') ||
     (played !== 0 && (data?.isMoot || isAllDown) && (isDown ? 'while machines are down' : 'at the moment'));
-  if (!state.veiled && doubt)
+  const isUncounted = played === null && hasSilent;
+  if (isUncounted || (!state.veiled && doubt))
     return (
       <>
-        <b>–</b> <small>not known {doubt}</small>
+        <b>–</b> <small>not known {isUncounted ? 'at the moment' : doubt}</small>
       </>
     );
-  const count = played ?? Math.max(0, cluster.survives - silent);
-  const hasLost = cluster.members - silent < cluster.nodes;
+  const count = played ?? cluster.survives;
+  const hasLost = hasSilent || cluster.members < cluster.nodes;
   const unit = played === null && cluster.model !== 'DO' ? 'vote' : 'node';
   return (
     <>

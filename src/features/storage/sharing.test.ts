@@ -38,7 +38,7 @@ describe('what a layout means for a failover', () => {
   });
 
   it('given the witness or an unused LUN, then it says whom a failure touches', () => {
-    expect(sharingOf({ ...lun, vms: [], witness: true }).text).toMatch(/gives the cluster one more vote/);
+    expect(sharingOf({ ...lun, vms: [], witness: true }).text).toMatch(/is the witness disk\. If the node/);
     expect(sharingOf({ ...lun, vms: [], witness: true, isOnlyVote: true }).text).toMatch(
       /runs only while this disk is online/,
     );

@@ -31,7 +31,7 @@ export const sharingOf = ({ name, kind, witness, isOnlyVote, vms, others }: LunU
   if (witness)
     return {
       risky: false,
-      text: `${name} is the witness disk, ${isOnlyVote ? 'and the cluster runs only while this disk is online' : 'which gives the cluster one more vote'}. If the node that owns the disk is lost, another node takes it over. No virtual machine uses this disk.`,
+      text: `${name} is the witness disk${isOnlyVote ? ', and the cluster runs only while this disk is online' : ''}. If the node that owns the disk is lost, another node takes it over. No virtual machine uses this disk.`,
     };
   if (vms.length === 0) return { risky: false, text: `No virtual machine uses ${name}.` };
   const hosts = kind === 'vmfs' ? 'ESX hosts' : 'nodes';

@@ -28,6 +28,8 @@ export type Action = {
   asks?: string;
   /** What else the answer changes, such as a count in the label. */
   answered?: (verdict: Verdict) => Partial<Action>;
+  /** Takes its place if it is refused, or all of its entries are, and this one is not. */
+  otherwise?: Action;
   danger?: boolean;
   /** What explains the label, in the actions pane. */
   word?: ExplainedWord;

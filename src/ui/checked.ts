@@ -36,19 +36,24 @@ export function useVerdict(asks: string | undefined): Verdict | undefined {
 }
 
 export const asksOf = (actions: readonly Action[]): string[] =>
-  actions.flatMap(({ disabled, asks, items = [] }) =>
-    disabled === undefined ? [...(asks ? [asks] : []), ...asksOf(items)] : [],
+  actions.flatMap(({ disabled, asks, items = [], otherwise = [] }) =>
+    disabled === undefined ? [...(asks ? [asks] : []), ...asksOf(items.concat(otherwise))] : [],
   );
+
+const canRun = ({ disabled, items }: Action): boolean =>
+  disabled === undefined && (items?.some(canRun) ?? true);
 
 /** The result asks nothing more, so that its submenus open with their answers. */
 export const withVerdicts = (actions: readonly Action[], verdicts: Verdicts): Action[] =>
-  actions.map(({ asks, answered, ...action }) => {
+  actions.map(({ asks, answered, otherwise, ...action }) => {
     const verdict = action.disabled === undefined ? verdicts.get(asks ?? '') : undefined;
-    return {
+    const own = {
       ...action,
       items: action.items && withVerdicts(action.items, verdicts),
       ...(verdict && { disabled: verdict.reason, ...answered?.(verdict) }),
     };
+    const other = otherwise && !canRun(own) && withVerdicts([otherwise], verdicts).find(canRun);
+    return other ? { ...other, id: own.id } : own;
   });
 
 export function useChecked(actions: readonly Action[]): Action[] {

@@ -124,7 +124,11 @@ const entryAction = (entry: CardEntry, { choices }: Card, tools: CardTools): Omi
     case 'failOverReplicas':
       return { icon: 'migrate', disabled, run: () => tools.onCommand('failOverSite', entry.site) };
     case 'migrate':
-      return choices.kind === 'vm' ? migrateAction(entry.way, choices, tools) : {};
+      if (choices.kind !== 'vm') return {};
+      return {
+        ...migrateAction(entry.way, choices, tools),
+        otherwise: entry.otherwise && migrateAction(entry.otherwise, choices, tools),
+      };
   }
 };
 

@@ -24,7 +24,7 @@ export type CardEntry = { label: string } & (
   | { kind: 'heal'; fault: FaultId }
   | { kind: 'startVm' | 'resumeVm'; vm: VmId }
   | { kind: 'startHost' | 'resumeNode' | 'evacuateNode'; host: HostId }
-  | { kind: 'migrate'; way: Way }
+  | { kind: 'migrate'; way: Way; otherwise: Way | undefined }
   | { kind: 'failOverSite' | 'failOverReplicas'; site: SiteId }
 );
 
@@ -35,20 +35,16 @@ export type Card = { choices: Exclude<Choices, { kind: 'none' }>; about: string;
 const MOST = 3;
 
 /**
- * The kind of migration that a card names: live for a running machine with its own group, as the manager of R2 does it. VMware
- * has no other way. The label must not wait for the engine, which says whether it is possible now.
+ * The kinds of migration that a card and a drag try, in this order. The first is named until the engine has answered, so it
+ * is one that the version has. VMware has no quick migration.
  */
-export const wayOf = (id: VmId, { vms, groups, clusters, resources }: Tables): Way => {
-  const { esx, phase, group: own, liveMigration = true } = vms.get(id)!;
-  const group = own && groups.get(own);
-  if (!group) return esx ? 'liveMigrate' : 'quickMigrate';
-  const isAlone = group.resources.every((one) => (resources.get(one)?.vm ?? id) === id);
-  const isLive =
-    liveMigration &&
-    isAlone &&
-    phase.kind !== 'paused' &&
-    can(clusters.get(group.cluster)?.os, 'liveMigration');
-  return isLive ? 'liveMigrate' : 'quickMigrate';
+export const waysOf = (id: VmId, { vms, groups, clusters }: Tables): [Way, ...Way[]] => {
+  const { esx, group } = vms.get(id)!;
+  if (esx) return ['liveMigrate'];
+  const cluster = group && groups.get(group)?.cluster;
+  return cluster && can(clusters.get(cluster)?.os, 'liveMigration')
+    ? ['liveMigrate', 'quickMigrate']
+    : ['quickMigrate'];
 };
 
 const commonFaults = (choices: Card['choices'], tables: Tables): Fault[] => {
@@ -112,8 +108,8 @@ const usualOf = (choices: Card['choices'], tables: Tables): CardEntry[] => {
   if (choices.kind === 'vm') {
     const kind = WAITS_FOR[tables.vms.get(choices.id)!.phase.kind];
     if (kind) return [{ kind, label: VM_ORDERS[kind].label, vm: choices.id }];
-    const way = wayOf(choices.id, tables);
-    return [{ kind: 'migrate', label: WAYS[way], way }];
+    const [way, otherwise] = waysOf(choices.id, tables);
+    return [{ kind: 'migrate', label: WAYS[way], way, otherwise }];
   }
   if (choices.kind !== 'host') return [];
   const { id: host, power, node } = choices;

@@ -1,12 +1,15 @@
 import { describe, expect, it, vi } from 'vitest';
 import type { Order } from '../../client/order.tsx';
 import { accepted, hostNamed, kill, vmNamed } from '../../engine/testing/run.ts';
+import { cardActions } from '../../explain/picture/card-actions.ts';
+import { cardOf } from '../../explain/picture/card.ts';
 import { choicesOf } from '../../explain/picture/choices.ts';
 import { answered, verdictOf } from '../../explain/testing/answered.ts';
 import { openDatacenter } from '../../explain/testing/datacenter.ts';
 import { actionsOf, type Tools } from './actions.ts';
-import { carriedOf, narrowed } from './carried.ts';
+import { carriedOf } from './carried.ts';
 import { pictured } from './testing/pictured.ts';
+import { narrowed } from './use-drag.ts';
 
 const opened = (readOnly?: string, os: '2008' | '2008R2' | '2025' = '2008', nodes = 4) => {
   const lab = pictured({ nodes, vmsPerNode: 1, os });
@@ -26,7 +29,7 @@ const opened = (readOnly?: string, os: '2008' | '2008R2' | '2025' = '2008', node
   const actions = (id: string) => answered(lab.engine, actionsOf(choicesOf(lab.state().tables, id), tools));
   const carried = (id: string) => {
     const all = carriedOf(lab.state().tables, id);
-    return all && narrowed(all, verdictOf(lab.engine, all.asks!));
+    return all && narrowed(all, new Map(all.ways.map(({ asks }) => [asks, verdictOf(lab.engine, asks)])));
   };
   const named = (id: string, label: string) => actions(id).find((action) => action.label === label)!;
   return { ...lab, order, tools, actions, named, carried };
@@ -129,6 +132,18 @@ describe('what can be done with a virtual machine', () => {
     const r2 = opened(undefined, '2008R2');
     expect(r2.named(vm, 'Live migrate to').items).toHaveLength(4);
     expect(r2.carried(vm)?.order).toBe('liveMigrate');
+  });
+
+  it('given a node in a subnet of its own, which rules out live migration, then a card and a drag use quick migration', () => {
+    const lab = opened(undefined, '2008R2');
+    const vm = vmNamed(lab.engine, 'VM01');
+    const first = () => answered(lab.engine, cardActions(cardOf(lab.state().tables, vm)!, lab.tools))[0];
+    expect(first().label).toBe('Live migrate to');
+    for (const nic of lab.engine.world.hosts['host:1'].nics) nic.subnet = '10.99.0.0/24';
+    expect(first().label).toBe('Quick migrate to');
+    first().items![1].run?.();
+    expect(lab.order).toHaveBeenCalledWith('quickMigrate', { vm, to: 'host:2' });
+    expect(lab.carried(vm)).toMatchObject({ order: 'quickMigrate', targets: ['host:2', 'host:3', 'host:4'] });
   });
 
   it('given a cluster without quorum, then nothing that it would refuse is offered, and the reason is told', () => {

@@ -4,7 +4,13 @@ import { useDrag, type Carried } from './use-drag.ts';
 
 afterEach(() => void vi.useRealTimers());
 
-const CARRIED: Carried = { vm: 'vm:1', name: 'WEB', order: 'quickMigrate', targets: [] };
+const CARRIED: Carried = {
+  vm: 'vm:1',
+  name: 'WEB',
+  order: 'quickMigrate',
+  targets: [],
+  ways: [{ order: 'quickMigrate', asks: 'quickMigrate vm:1 host:2' }],
+};
 const FINGER = { pointerType: 'touch', isPrimary: true, button: 0, clientX: 100, clientY: 100 };
 
 function Tile() {

@@ -1,7 +1,7 @@
 /** A VM's tile dragged onto a host. The same is done by keyboard with the context menu. */
 import { useEffect, useEffectEvent, useRef, useState, type MouseEvent, type PointerEvent } from 'react';
 import type { HostId, VmId } from '../../domain/ids.ts';
-import { useVerdict } from '../../ui/checked.ts';
+import { useVerdicts, type Verdicts } from '../../ui/checked.ts';
 import { scrollAtEdge } from '../../ui/edge-scroll.ts';
 import { boxOf, contains, distance, type Point } from './geometry.ts';
 import { thingOf } from './thing.tsx';
@@ -16,8 +16,8 @@ export type Carried = {
   name: string;
   order: 'liveMigrate' | 'quickMigrate';
   targets: readonly HostId[];
-  /** Asks which of the targets would be accepted. */
-  asks?: string;
+  /** The kinds of migration to try in turn, each with the question which of the targets it would be accepted for. */
+  ways: readonly { order: Carried['order']; asks: string }[];
 };
 export type Drag = Carried & { over: HostId | null; start: Point; byFinger: boolean };
 
@@ -79,20 +79,37 @@ const usePress = () => {
   return pressed;
 };
 
+/** Takes the first way for which the engine accepts targets, and leaves only those. Null: there is none; undefined: no answer yet. */
+export const narrowed = (carried: Carried, verdicts: Verdicts): Carried | null | undefined => {
+  for (const { order, asks } of carried.ways) {
+    const targets = verdicts.get(asks)?.targets as HostId[] | undefined;
+    if (targets?.length !== 0) return targets && { ...carried, order, targets };
+  }
+  return null;
+};
+
+export const useAccepted = (carried: Carried | null) => {
+  const verdicts = useVerdicts(carried?.ways.map(({ asks }) => asks) ?? []);
+  return carried && narrowed(carried, verdicts);
+};
+
 /** Until the engine has answered, every target takes it. If none does, nothing is carried. */
-const withTargets = (lifted: Drag | null, accepted: readonly string[] | undefined): Drag | null => {
+const withTargets = (lifted: Drag | null, accepted: Carried | null | undefined): Drag | null => {
   if (lifted === null || accepted === undefined) return lifted;
-  const targets = lifted.targets.filter((host) => accepted.includes(host));
-  const over = targets.find((host) => host === lifted.over) ?? null;
-  return targets.length === 0 ? null : { ...lifted, targets, over };
+  return (
+    accepted && {
+      ...lifted,
+      ...accepted,
+      over: accepted.targets.find((host) => host === lifted.over) ?? null,
+    }
+  );
 };
 
 export const useDrag = ({ carriedOf, onDrop }: DragInput) => {
   const pressedRef = usePress();
   const endsWithClick = useRef(false);
   const [lifted, setDrag] = useState<Drag | null>(null);
-  const accepted = useVerdict(lifted?.asks)?.targets;
-  const drag = withTargets(lifted, accepted);
+  const drag = withTargets(lifted, useAccepted(lifted));
   const end = () => {
     pressedRef.current = null;
     setDrag(null);

@@ -15,7 +15,6 @@ import { useDatacenter, useStore } from '../../store/hooks.tsx';
 import { useDerived, useReadOnly } from '../../store/rows.ts';
 import { stableValue } from '../../store/stable-rows.ts';
 import type { Action } from '../../ui/action.ts';
-import { useVerdict } from '../../ui/checked.ts';
 import { laterValue } from '../../ui/later.tsx';
 import { useContextMenu } from '../../ui/menu.tsx';
 import { Part } from '../../ui/part.tsx';
@@ -26,6 +25,7 @@ import type { Point } from './geometry.ts';
 import { MapPane } from './map-pane.tsx';
 import { SelectedDetails } from './later-parts.tsx';
 import { mapViewActions } from './view-actions.ts';
+import { useAccepted } from './use-drag.ts';
 
 export type LiveMapProps = Pick<ViewProps, 'selected' | 'onSelect'> &
   Omit<Tools, 'order' | 'inject' | 'readOnly' | 'veiled'> & { onDetails: () => void };
@@ -35,6 +35,7 @@ const [useChoosing, ChoosingMissing] = laterValue(() => import('./choosing.ts'))
 const followedBy = (action: Action, after: () => void): Action => ({
   ...action,
   items: action.items?.map((item) => followedBy(item, after)),
+  otherwise: action.otherwise && followedBy(action.otherwise, after),
   run: () => {
     action.run?.();
     after();
@@ -61,8 +62,7 @@ export function useLiveMap({ selected, onSelect, onDetails, ...doors }: LiveMapP
     ),
   );
   // "Move here" appears with the answer, because its room may be clicked for other reasons.
-  const verdict = useVerdict(movable?.asks);
-  const offer = movable && verdict ? choosing!.narrowed(movable, verdict) : null;
+  const offer = useAccepted(movable) ?? null;
   // A card keeps the entries with which it opened. Otherwise one could change its meaning just before the click.
   const [card, setCard] = useState<(OpenCard & { entries: Entries }) | null>(null);
   const [early, setEarly] = useState<{ id: string; at: Point | null } | null>(null);

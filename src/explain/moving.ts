@@ -1,5 +1,6 @@
 /** Virtual machines that move with their files, in the headline. */
 import { leftText } from '../domain/diagnosis/wording.ts';
+import { timeLeftMs } from '../domain/machines/countdown.ts';
 import { factSentence } from '../domain/outages/fact-text.ts';
 import type { FactName } from '../domain/facts.ts';
 import type { Vm } from '../domain/records/virtual-machines.ts';
@@ -7,16 +8,15 @@ import { formatCount } from '../format/format.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';
 import { nameOfIn } from '../store/name-of.ts';
 import { recordsWhere } from '../store/records-where.ts';
-import { transferLeftMs } from './transfer-left.ts';
 
 const movingIn = recordsWhere('vms', ({ move }) => move !== null);
 
-const stageText = (vm: Vm, { tables, at }: DatacenterState): string => {
+const stageText = (vm: Vm, { tables, countdowns, at }: DatacenterState): string => {
   const { stage, lun, converts } = vm.move!;
   if (stage === 'queued') return 'Waiting for other storage migrations.';
   if (converts && stage === 'restoring') return 'Starting it on Hyper-V.';
   if (stage !== 'transferring') return stage === 'saving' ? 'Saving its memory.' : 'Restoring its memory.';
-  const leftMs = transferLeftMs(vm, tables, at);
+  const leftMs = timeLeftMs(countdowns.copy[vm.id], at);
   const work =
     lun === null ? 'Moving its storage over the SAN' : `Copying its files to ${nameOfIn(tables)(lun)}`;
   return leftMs === null ? `${work}: waiting for storage.` : `${work}: about ${leftText(leftMs)} left.`;

@@ -1,12 +1,12 @@
 /** Where the time of an outage goes: its steps with their lengths, as `PhaseBar` shows them. */
+import { stepsLeftMs } from '../domain/machines/countdown.ts';
 import { phasesOf, stepsOf, type Step } from '../domain/outages/outage-steps.ts';
 import type { Outage, Vm } from '../domain/records/virtual-machines.ts';
 import { SECOND, type SimMs } from '../domain/units.ts';
 import { formatDuration } from '../format/format.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';
 import type { Phase } from '../ui/phase-bar.tsx';
-import { recoveryOf } from './recovery.ts';
-import { applicationMs, migrationLeftMs, type Mirror } from './time-left.ts';
+import { recoveryOf, type Mirror } from './recovery.ts';
 
 /** Returns the steps that are to come and the expected end, as far as they can be known. */
 const expected = (vm: Vm, state: Mirror, now: SimMs): { steps: Step[]; end: SimMs } => {
@@ -14,9 +14,9 @@ const expected = (vm: Vm, state: Mirror, now: SimMs): { steps: Step[]; end: SimM
   if (!recovery || recovery.leftMs === null) return { steps: [], end: now };
   const end = now + recovery.leftMs;
   if (recovery.word === 'Booting')
-    return { steps: [{ label: 'App', at: end - applicationMs(vm, state) }], end };
+    return { steps: [{ label: 'App', at: end - state.countdowns.start[vm.id]!.laterMs[0] }], end };
   const migration = vm.migration && state.tables.migrations.get(vm.migration);
-  const parts = migration && !migration.live ? migrationLeftMs(vm, migration, state, now) : null;
+  const parts = migration && !migration.live ? stepsLeftMs(state.countdowns.migration[vm.id], now) : null;
   if (!parts) return { steps: [], end };
   const steps = [
     { label: 'Disk', at: now + parts[0] },

@@ -1,6 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { VmId } from '../domain/ids.ts';
+import { timeLeftMs } from '../domain/machines/countdown.ts';
 import { accepted, hostNamed, kill, vmNamed } from '../engine/testing/run.ts';
+import type { Frame } from '../protocol/frames.ts';
+import { fullContent } from '../runs/play/frames.ts';
+import { veiledFrame } from '../worker/veil/frames.ts';
 import { eachNth } from '../testing/sample-size.ts';
 import { recoveryOf, type Recovery } from './recovery.ts';
 import { DATACENTERS, openDatacenter, type Opened } from './testing/datacenter.ts';
@@ -101,6 +105,22 @@ describe('the bar from down to available', () => {
     lab.after(1_000);
     const state = lab.state();
     expect(recoveryOf(state.tables.vms.get(vm)!, state, state.at)).toMatchObject({ leftMs: null });
+  });
+
+  it('given a migration whose target hangs, then there is no figure, except in a drill, where its end would betray the fault', () => {
+    const lab = openDatacenter('reference');
+    const [from, to] = Object.values(lab.engine.world.hosts);
+    const [vm] = from.vms;
+    accepted(lab.engine, 'quickMigrate', { vm, to: to.id });
+    lab.after(3_000);
+    const frame = () => ({ ...fullContent(lab.engine.world), full: true }) as Frame;
+    const inDrill = () => veiledFrame(frame(), { records: new Map() }).countdowns;
+    const before = inDrill();
+    expect(timeLeftMs(before!.migration[vm], 3_000)).toBeGreaterThan(0);
+    expect(lab.inject({ kind: 'clusterServiceHang', host: to.id })).not.toBeNull();
+    const state = lab.state();
+    expect(recoveryOf(state.tables.vms.get(vm)!, state, state.at)).toMatchObject({ leftMs: null });
+    expect(inDrill()).toEqual(before);
   });
 
   it('given a virtual machine that an administrator saves, then it has no bar', () => {

@@ -5,11 +5,13 @@
 import { waitIn, type Incident } from '../domain/outages/incidents.ts';
 import type { Migration, Vm } from '../domain/records/virtual-machines.ts';
 import type { SimMs } from '../domain/units.ts';
-import { isServing } from '../domain/machines/vm-status.ts';
+import { timeLeftMs } from '../domain/machines/countdown.ts';
+import { arrivingOn, isServing } from '../domain/machines/vm-status.ts';
+import type { DatacenterState } from '../store/datacenter-store.ts';
 import { activityOf, type Activity } from '../store/vm-activity.ts';
 import { formatDuration, formatElapsed } from '../format/format.ts';
-import { transferLeftMs } from './transfer-left.ts';
-import { isArriving, migrationLeftMs, startupLeftMs, type Mirror } from './time-left.ts';
+
+export type Mirror = Pick<DatacenterState, 'tables' | 'at' | 'countdowns'>;
 
 export type Recovery = {
   /** `Down`: nothing is bringing the virtual machine back at the moment. */
@@ -66,22 +68,30 @@ const isMoving = ({ group }: Vm, { tables }: Mirror): boolean => {
   return !['admin', 'restart', 'retry', 'idleMove'].includes(work.reason);
 };
 
+const isArriving = ({ group: id }: Vm, { tables }: Mirror): boolean => {
+  const group = id && tables.groups.get(id);
+  const node = group && arrivingOn(group);
+  return Boolean(node && tables.nodes.get(node)?.phase.kind === 'active');
+};
+
 const ofMove = (vm: Vm, activity: Activity, state: Mirror, now: SimMs): Recovery | null => {
   const migration = vm.migration && state.tables.migrations.get(vm.migration);
   if (!migration && !isMoving(vm, state)) return null;
   const step = migration?.live ? liveStep(activity, migration) : moveStep(vm, activity, now);
-  if (step === null) return null;
-  const parts = migration && migrationLeftMs(vm, migration, state, now);
-  return { ...step, leftMs: parts?.reduce((sum, ms) => sum + ms) ?? null };
+  return step && { ...step, leftMs: timeLeftMs(state.countdowns.migration[vm.id], now) };
 };
 
 /** The transfer of a move with the files takes nearly all of the time, and so most of the bar. */
-const ofTransfer = (vm: Vm, activity: Activity, { tables }: Mirror, now: SimMs): Recovery => {
+const ofTransfer = (vm: Vm, activity: Activity, { countdowns }: Mirror, now: SimMs): Recovery => {
   const part = 'fraction' in activity ? activity.fraction : 0;
   const { stage } = vm.move!;
   if (stage === 'saving') return { word: 'Saving', fraction: between(0, 0.1, part), leftMs: null };
   if (stage === 'restoring') return { word: 'Restoring', fraction: between(0.9, END, part), leftMs: null };
-  return { word: 'Moving', fraction: between(0.1, 0.9, part), leftMs: transferLeftMs(vm, tables, now) };
+  return {
+    word: 'Moving',
+    fraction: between(0.1, 0.9, part),
+    leftMs: timeLeftMs(countdowns.copy[vm.id], now),
+  };
 };
 
 /** Returns null for a virtual machine that is available and stays where it is, or that an administrator stops. */
@@ -102,10 +112,10 @@ export const recoveryOf = (vm: Vm, state: Mirror, now: SimMs): Recovery | null =
     return {
       word: kind === 'applicationStarting' ? 'Starting app' : 'Booting',
       fraction: afterTakeover(activity.fraction),
-      leftMs: startupLeftMs(vm, state, now),
+      leftMs: timeLeftMs(state.countdowns.start[vm.id], now),
     };
   if (!failure) return null;
-  const isComing = vm.phase.kind === 'off' && isArriving(vm, state.tables);
+  const isComing = vm.phase.kind === 'off' && isArriving(vm, state);
   // A shared volume stays where it is.
   const hasDiskToMove = isMoving(vm, state) && state.tables.luns.get(vm.luns[0])?.kind === 'plain';
   return {

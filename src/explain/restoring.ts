@@ -2,17 +2,15 @@
 import { leftText, sentences } from '../domain/diagnosis/wording.ts';
 import type { Vm } from '../domain/records/virtual-machines.ts';
 import { workText } from '../domain/replication/text.ts';
-import { flowDone } from '../domain/machines/vm-status.ts';
+import { timeLeftMs } from '../domain/machines/countdown.ts';
 import { formatCount, formatQuantity } from '../format/format.ts';
 import { blockedIn } from '../store/blocked.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';
 import type { Lines } from './headline-parts.ts';
 import type { Outage } from './outage.ts';
 
-const copyLeftMs = ({ backupWork }: Vm, { tables, at }: DatacenterState): number => {
-  const flow = backupWork?.flow ? tables.flows.get(backupWork.flow) : undefined;
-  return flow ? (flow.total - flowDone(flow, at)) / flow.rate : 0;
-};
+const copyLeftMs = ({ id, backupWork }: Vm, { countdowns, at }: DatacenterState): number =>
+  backupWork?.flow ? (timeLeftMs(countdowns.copy[id], at) ?? Infinity) : 0;
 
 /** Null unless the files of one of them are being copied from its backup, which takes longer than any restart. */
 export const restoreLines = (down: readonly Vm[], state: DatacenterState) => {

@@ -3,6 +3,7 @@ import type { OverCommitted } from '../domain/clusters/reserve.ts';
 import type { Diagnosis } from '../domain/diagnosis.ts';
 import type { Fact } from '../domain/facts.ts';
 import type { ShownExercise } from '../domain/learn/exercise.ts';
+import type { Countdowns } from '../domain/machines/countdown.ts';
 import type { EntityOf, IdOf, Kind } from '../domain/records.ts';
 import type { Incidents } from '../domain/outages/incidents.ts';
 import type { PlanStep } from '../domain/outages/recovery-plan.ts';
@@ -95,6 +96,8 @@ export type Frame = Partial<Viewpoint> & {
   incidents?: Incidents;
   /** If left out: as before, or none in a full frame. */
   overCommitted?: OverCommitted[];
+  /** If left out: as before, or none in a full frame. */
+  countdowns?: Countdowns;
   /** The steps of a recovery plan that are still to come. If left out: as before, or none in a full frame. */
   planned?: PlanStep[];
   /** The lesson or drill as it is in the present. If left out: as before, or none in a full frame. */

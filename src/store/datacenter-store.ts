@@ -7,6 +7,7 @@ import { HEALTHY, type Diagnosis } from '../domain/diagnosis.ts';
 import { NO_INCIDENTS, type Incidents } from '../domain/outages/incidents.ts';
 import type { Fact } from '../domain/facts.ts';
 import type { ShownExercise } from '../domain/learn/exercise.ts';
+import { NO_COUNTDOWNS, type Countdowns } from '../domain/machines/countdown.ts';
 import type { EntityOf, IdOf, Kind } from '../domain/records.ts';
 import { KINDS } from '../domain/records.ts';
 import type { PlanStep } from '../domain/outages/recovery-plan.ts';
@@ -35,6 +36,7 @@ export type DatacenterState = Viewpoint & {
   diagnosis: Diagnosis;
   incidents: Incidents;
   overCommitted: OverCommitted[];
+  countdowns: Countdowns;
   /** The steps of a recovery plan that are still to come. */
   planned: readonly PlanStep[];
   /** The lesson or drill that is open, as it is in the present. */
@@ -75,6 +77,7 @@ export const createDatacenterStore = (): DatacenterStore =>
     diagnosis: HEALTHY,
     incidents: NO_INCIDENTS,
     overCommitted: [],
+    countdowns: NO_COUNTDOWNS,
     planned: [],
     exercise: null,
     facts: [],
@@ -172,6 +175,7 @@ const after = (state: DatacenterState, frame: Frame): DatacenterState | null => 
     diagnosis: latest(state.diagnosis, frame.diagnosis ?? (frame.full ? HEALTHY : undefined)),
     incidents: latest(state.incidents, frame.incidents ?? (frame.full ? NO_INCIDENTS : undefined)),
     overCommitted: latest(state.overCommitted, frame.overCommitted ?? (frame.full ? [] : undefined)),
+    countdowns: frame.countdowns ?? (frame.full ? NO_COUNTDOWNS : state.countdowns),
     planned: latest(state.planned, frame.planned ?? (frame.full ? [] : undefined)),
     exercise: latest(state.exercise, frame.full ? (frame.exercise ?? null) : frame.exercise),
     facts: applyFacts(state.facts, frame),

@@ -1,9 +1,14 @@
 /** What a VM is doing right now, with how far it has come: from the records and simulated time alone. */
-import type { FlowId } from '../domain/ids.ts';
 import type { Flow, GuestPhase, Migration, Vm } from '../domain/records/virtual-machines.ts';
 import type { SimMs } from '../domain/units.ts';
 import { startupFraction } from '../domain/machines/startup.ts';
-import { flowDone, flowFraction, hasColdBootMark } from '../domain/machines/vm-status.ts';
+import {
+  flowDone,
+  flowFraction,
+  flowIdOf,
+  hasColdBootMark,
+  workOnFiles,
+} from '../domain/machines/vm-status.ts';
 import type { Tables } from './datacenter-store.ts';
 
 export type Activity =
@@ -60,24 +65,6 @@ const guestActivity = (vm: Vm, guest: GuestPhase, flow: Flow | undefined, now: S
     return { kind: 'shuttingDown', fraction: part(guest.since, guest.until, now) };
   if (guest.kind === 'hung' || guest.kind === 'applicationFailed') return { kind: guest.kind };
   return { kind: 'none' };
-};
-
-/** Its host works on its files, and it does nothing else: it is off, or serves while a checkpoint or a disk is written. */
-const workOnFiles = ({ phase, fileWork }: Pick<Vm, 'phase' | 'fileWork'>) => {
-  if (fileWork === null) return null;
-  const { kind, flow } = fileWork;
-  const serves = phase.kind === 'running' && phase.guest.kind === 'ready';
-  return phase.kind === 'off' || serves ? { kind, flow } : null;
-};
-
-/** The flow that paces a phase, if one does. */
-export const flowIdOf = (vm: Pick<Vm, 'phase' | 'fileWork' | 'move' | 'backupWork'>): FlowId | null => {
-  if (vm.backupWork?.stage === 'writing') return vm.backupWork.flow;
-  if (vm.move?.flow) return vm.move.flow;
-  const { phase } = vm;
-  const own = 'flow' in phase ? phase.flow : null;
-  const guest = 'guest' in phase && phase.guest.kind === 'booting' ? phase.guest.flow : null;
-  return own ?? (phase.kind === 'running' ? guest : null) ?? workOnFiles(vm)?.flow ?? null;
 };
 
 /** A round that copies again what has changed begins with little left. */

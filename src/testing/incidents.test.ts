@@ -16,7 +16,7 @@ import { waitText } from '../explain/recovery.ts';
 import { consoleOf, openDatacenter, type Opened } from '../explain/testing/datacenter.ts';
 import { firstChoice, periodOf } from '../features/report/periods.ts';
 import type { CommandName } from '../protocol/commands.ts';
-import { followIncidents } from '../runs/play/frames.ts';
+import { followAnswers } from '../runs/play/frames.ts';
 import { PRODUCT_DATACENTERS, productDatacenter } from './product-datacenters.ts';
 import { sampleSize } from './sample-size.ts';
 
@@ -279,7 +279,7 @@ const checkHistory = (seed: string): number => {
   const engine = createEngine({ ...scenario, orders: [] });
   const opened = consoleOf(engine);
   const { spans, runUntil } = watchFailures(engine);
-  const follow = followIncidents();
+  const follow = followAnswers();
   let sent: Incidents = incidentsIn(engine.world);
   const ended = new Map<string, object>();
   let hasStopped = false;
@@ -294,7 +294,8 @@ const checkHistory = (seed: string): number => {
     const order = ORDERS[name](engine, dice);
     if (order) engine.order(order.name, order.args as never);
     runUntil(engine.world.now + 1 + dice.below(dice.pick([10 * SECOND, 3 * MINUTE, 20 * MINUTE])), () => {
-      sent = follow(engine.world, engine.takeChanges().facts).incidents ?? sent;
+      const { changed, facts } = engine.takeChanges();
+      sent = follow(engine.world, changed, facts).incidents ?? sent;
       hasStopped ||= Object.values(engine.world.outages.turns ?? {}).some(
         (turns) => turns?.stoppedAt !== undefined,
       );

@@ -6,7 +6,7 @@ import { SECOND } from '../domain/units.ts';
 import { pending } from '../engine/kernel/queue.ts';
 import type { Engine } from '../engine/wiring/core.ts';
 import type { Changed, DatacenterInfo, Frame, Removed, Transport, Viewpoint } from '../protocol/frames.ts';
-import { followIncidents, followReserves, fullContent, removedNames } from '../runs/play/frames.ts';
+import { followAnswers, fullContent, removedNames } from '../runs/play/frames.ts';
 import { branchInfo, currentOf, type Tree } from '../runs/timeline/tree.ts';
 import type { Clock, EngineParts } from './environment.ts';
 import { createPatcher } from './patches.ts';
@@ -70,8 +70,7 @@ export const createFrameFeed = ({ parts, clock, windows, source, failed }: Optio
   let waiting = false;
   let patch = createPatcher();
   let diagnose = parts.createDiagnoser();
-  let newIncidents = followIncidents();
-  let newReserves = followReserves();
+  let newAnswers = followAnswers();
   let sent: Pick<Required<Frame>, 'diagnosis' | 'planned' | 'exercise'> = {
     diagnosis: HEALTHY,
     planned: [],
@@ -101,8 +100,7 @@ export const createFrameFeed = ({ parts, clock, windows, source, failed }: Optio
     const diagnosis = diagnose(engine.world, changed);
     const news = {
       ...(diagnosis !== sent.diagnosis && { diagnosis }),
-      ...newIncidents(engine.world, facts),
-      ...newReserves(engine.world, changed),
+      ...newAnswers(engine.world, changed, facts),
       ...(!same(planned, sent.planned) && { planned }),
       ...(!same(exercise, sent.exercise) && { exercise }),
     };
@@ -188,8 +186,7 @@ export const createFrameFeed = ({ parts, clock, windows, source, failed }: Optio
       posted = null;
       patch = createPatcher();
       diagnose = parts.createDiagnoser();
-      newIncidents = followIncidents();
-      newReserves = followReserves();
+      newAnswers = followAnswers();
       for (const window of windows.awake()) window.needsFull = true;
     },
   };

@@ -1,4 +1,5 @@
-import type { HostId } from '../ids.ts';
+import type { FlowId, HostId, NodeId } from '../ids.ts';
+import type { Group } from '../records/groups.ts';
 import type { FileWork, Flow, Vm, VmPhase } from '../records/virtual-machines.ts';
 import type { SimMs } from '../units.ts';
 
@@ -86,6 +87,28 @@ export const flowDone = (flow: Pick<Flow, 'done' | 'rate' | 'since' | 'total'>, 
 
 export const flowFraction = (flow: Pick<Flow, 'done' | 'rate' | 'since' | 'total'>, now: SimMs): number =>
   flow.total > 0 ? flowDone(flow, now) / flow.total : 1;
+
+/** Its host works on its files, and it does nothing else: it is off, or serves while a checkpoint or a disk is written. */
+export const workOnFiles = ({ phase, fileWork }: Pick<Vm, 'phase' | 'fileWork'>) => {
+  if (fileWork === null) return null;
+  const { kind, flow } = fileWork;
+  const serves = phase.kind === 'running' && phase.guest.kind === 'ready';
+  return phase.kind === 'off' || serves ? { kind, flow } : null;
+};
+
+/** The flow that paces a phase, if one does. */
+export const flowIdOf = (vm: Pick<Vm, 'phase' | 'fileWork' | 'move' | 'backupWork'>): FlowId | null => {
+  if (vm.backupWork?.stage === 'writing') return vm.backupWork.flow;
+  if (vm.move?.flow) return vm.move.flow;
+  const { phase } = vm;
+  const own = 'flow' in phase ? phase.flow : null;
+  const guest = 'guest' in phase && phase.guest.kind === 'booting' ? phase.guest.flow : null;
+  return own ?? (phase.kind === 'running' ? guest : null) ?? workOnFiles(vm)?.flow ?? null;
+};
+
+/** The node on which the cluster is bringing a group online, if it is. */
+export const arrivingOn = ({ work, owner }: Pick<Group, 'work' | 'owner'>): NodeId | null =>
+  work.kind === 'changingOwner' ? work.to : work.kind === 'comingOnline' ? owner : null;
 
 const COLD_BOOT_MARK_MS = 600_000;
 

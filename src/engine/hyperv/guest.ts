@@ -109,7 +109,7 @@ export const guestBooted: Rule = (ctx, ids) => {
   startApplication(ctx, vm.id, readyMs(ctx.world, vm.app), told);
 };
 
-const readyMs = (world: ReadWorld, app: AppKey): SimMs => {
+export const readyMs = (world: ReadWorld, app: AppKey): SimMs => {
   const { applicationReady: ready } = timingOf(world);
   return ready === 'byApplication' ? APPS[app].readyMs : ready;
 };

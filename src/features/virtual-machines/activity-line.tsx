@@ -1,7 +1,8 @@
 import type { ReactNode } from 'react';
+import { flowIdOf } from '../../domain/machines/vm-status.ts';
 import type { Flow, Migration, Vm } from '../../domain/records/virtual-machines.ts';
 import { useAnimationTime, useEntity } from '../../store/hooks.tsx';
-import { activityOf, activityProgress, flowIdOf, type Activity } from '../../store/vm-activity.ts';
+import { activityOf, activityProgress, type Activity } from '../../store/vm-activity.ts';
 import { ProgressBar } from '../../ui/progress-bar.tsx';
 import { StatusBadge } from '../../ui/status-badge.tsx';
 

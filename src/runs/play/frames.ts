@@ -1,7 +1,7 @@
 /** The frames that show an engine: in the console, on one side of a comparison, and on the stage. */
 import type { Fact } from '../../domain/facts.ts';
-import type { Incidents } from '../../domain/outages/incidents.ts';
 import { same } from '../../domain/same.ts';
+import { countdownsIn } from '../../engine/answers/countdowns/countdowns.ts';
 import { incidentsIn } from '../../engine/business/incidents.ts';
 import { everything } from '../../engine/wiring/core.ts';
 import { factsSince, hasEvicted } from '../../engine/kernel/history.ts';
@@ -26,40 +26,43 @@ export const removedNames = (world: World, removed?: Removed): Pick<Frame, 'name
   return ids.length === 0 ? {} : { names: ids.map((id) => [id, world.removed[id].name]) };
 };
 
+type Answers = Pick<Frame, 'incidents' | 'overCommitted' | 'countdowns'>;
+
+/** Returns what the engine says of an instant in every full frame, besides its diagnosis. */
+export const answersIn = (world: World): Answers => ({
+  incidents: incidentsIn(world),
+  overCommitted: overCommittedIn(world),
+  countdowns: countdownsIn(world),
+});
+
 /** Returns the records and events of a full frame. They are the engine's own, not copies. */
 export const fullContent = (
   world: World,
-): Pick<
-  Frame,
-  'changed' | 'removed' | 'facts' | 'evicted' | 'names' | 'customers' | 'incidents' | 'overCommitted'
-> => ({
+): Pick<Frame, 'changed' | 'removed' | 'facts' | 'evicted' | 'names' | 'customers'> & Answers => ({
   changed: everything(world),
   removed: {},
   facts: factsSince(world.history, world.nextFact - FACTS_KEPT),
   ...(hasEvicted(world) && { evicted: evictedIn(world) }),
   ...removedNames(world),
-  incidents: incidentsIn(world),
-  overCommitted: overCommittedIn(world),
+  ...answersIn(world),
   ...(world.customers && { customers: world.customers }),
 });
 
-/** Returns a function that gives the incidents for the next frame, unless they are as it gave them last. */
-export const followIncidents = () => {
-  let sent: Incidents | undefined;
-  return (world: World, facts: readonly Fact[]): Pick<Frame, 'incidents'> => {
-    // No outage begins, ends or changes without an event.
-    const incidents = facts.length > 0 ? incidentsIn(world) : sent;
-    return same(incidents, sent) ? {} : { incidents: (sent = incidents) };
-  };
-};
-
-/** Returns a function that gives the over-committed clusters for the next frame, unless they are as it gave them last. */
-export const followReserves = () => {
-  let sent: Frame['overCommitted'];
-  return (world: World, { hosts, nodes, clusters, jobs }: Changed): Pick<Frame, 'overCommitted'> => {
-    // The memory of a virtual machine is changed by a job, without a change of its host.
-    const now = [hosts, nodes, clusters, jobs].some((list) => list?.length) ? overCommittedIn(world) : sent;
-    return same(now, sent) ? {} : { overCommitted: (sent = now) };
+/** Returns a function that gives the engine's answers for the next frame, each unless it is as it was given last. */
+export const followAnswers = () => {
+  const sent: Answers = {};
+  const renew = <Name extends keyof Answers>(name: Name, answer: Answers[Name]): Answers =>
+    same(answer, sent[name]) ? {} : { [name]: (sent[name] = answer) };
+  return (world: World, changed: Changed, facts: readonly Fact[]): Answers => {
+    const { hosts, nodes, clusters, jobs } = changed;
+    const hasAny = (lists: (readonly unknown[] | undefined)[]) => lists.some((list) => list?.length);
+    return {
+      // No outage begins, ends or changes without an event.
+      ...(facts.length > 0 && renew('incidents', incidentsIn(world))),
+      // The memory of a virtual machine is changed by a job, without a change of its host.
+      ...(hasAny([hosts, nodes, clusters, jobs]) && renew('overCommitted', overCommittedIn(world))),
+      ...(hasAny(Object.values(changed)) && renew('countdowns', countdownsIn(world))),
+    };
   };
 };
 

@@ -3,7 +3,7 @@ import type { Engine } from '../../engine/wiring/core.ts';
 import { createDiagnoser } from '../../engine/answers/diagnosis/diagnose.ts';
 import type { Transport } from '../../protocol/frames.ts';
 import type { SideFrame } from '../../protocol/what-if.ts';
-import { followIncidents, followReserves, fullContent, removedNames, replayedInfo } from '../play/frames.ts';
+import { followAnswers, fullContent, removedNames, replayedInfo } from '../play/frames.ts';
 
 /**
  * Makes the frames of one side of a comparison. After a jump, only records that differ are sent: all of them stall the page
@@ -12,8 +12,7 @@ import { followIncidents, followReserves, fullContent, removedNames, replayedInf
 export const createFrames = () => {
   const diagnose = createDiagnoser();
   const sent = new Map<string, string>();
-  let newIncidents = followIncidents();
-  let newReserves = followReserves();
+  let newAnswers = followAnswers();
   let seq = 0;
 
   const isNew = (record: { id: string }): boolean => {
@@ -34,14 +33,12 @@ export const createFrames = () => {
       return {
         ...head,
         ...changes,
-        ...newIncidents(world, changes.facts),
-        ...newReserves(world, changes.changed),
+        ...newAnswers(world, changes.changed, changes.facts),
         ...removedNames(world, changes.removed),
         datacenter: null,
       };
     }
-    newIncidents = followIncidents();
-    newReserves = followReserves();
+    newAnswers = followAnswers();
     const ids = Object.fromEntries(KINDS.map((kind) => [kind, Object.keys(world[kind])]));
     const present = new Set(Object.values(ids).flat());
     for (const id of sent.keys()) if (!present.has(id)) sent.delete(id);

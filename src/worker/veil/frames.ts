@@ -6,6 +6,8 @@ import {
   type ClusterDiagnosis,
   type Diagnosis,
 } from '../../domain/diagnosis.ts';
+import type { VmId } from '../../domain/ids.ts';
+import type { Countdown, Countdowns } from '../../domain/machines/countdown.ts';
 import { KINDS, type EntityOf, type Kind } from '../../domain/records.ts';
 import { same } from '../../domain/same.ts';
 import type { Frame } from '../../protocol/frames.ts';
@@ -72,6 +74,13 @@ const symptomsOf = ({ clusters, machines, warnings }: Diagnosis): Diagnosis => {
   };
 };
 
+/** The console cannot know that a cluster service hangs, so it goes on counting. */
+const withoutHangs = (countdowns: Countdowns): Countdowns => {
+  const entries = Object.entries(countdowns.migration) as [VmId, Countdown][];
+  const migration = Object.fromEntries(entries.map(([vm, { isHeld: _hidden, ...shown }]) => [vm, shown]));
+  return { ...countdowns, migration };
+};
+
 type Field<F extends keyof Frame> = 'shown' | 'records' | ((value: NonNullable<Frame[F]>) => Frame[F]);
 
 const FIELDS: { [F in keyof Required<Frame>]: Field<F> } = {
@@ -83,6 +92,7 @@ const FIELDS: { [F in keyof Required<Frame>]: Field<F> } = {
   incidents: ({ failure, planned }) => ({ failure: failure && { ...failure, because: [] }, planned }),
   planned: () => [],
   overCommitted: 'shown',
+  countdowns: withoutHangs,
   veiled: 'shown',
   exercise: 'shown',
   branch: 'shown',

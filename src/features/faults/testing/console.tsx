@@ -8,8 +8,6 @@ import { ClientProvider, createQueryClient } from '../../../client/client.tsx';
 import { OrderProvider } from '../../../client/order.tsx';
 import type { ApiProblem } from '../../../client/problem.ts';
 import type { Scenario } from '../../../domain/scenario.ts';
-import { overCommittedIn } from '../../../engine/checks/memory-reserve.ts';
-import { incidentsIn } from '../../../engine/business/incidents.ts';
 import { diagnose, forFrames } from '../../../engine/answers/diagnosis/diagnose.ts';
 import { createEngine, everything } from '../../../engine/engine.ts';
 import { allFacts } from '../../../engine/kernel/history.ts';
@@ -19,6 +17,7 @@ import { datacenter, type Shape } from '../../../engine/testing/datacenters.ts';
 import type { Link } from '../../../link/link.ts';
 import type { Frame, Transport } from '../../../protocol/frames.ts';
 import { LIVE } from '../../../protocol/frames.ts';
+import { answersIn } from '../../../runs/play/frames.ts';
 import type { Saved } from '../../../protocol/saved.ts';
 import { applyFrame, applyStatus, createDatacenterStore } from '../../../store/datacenter-store.ts';
 import { DatacenterProvider } from '../../../store/hooks.tsx';
@@ -36,14 +35,11 @@ export const openConsole = (given: Shape | Scenario) => {
     const { now: at } = engine.world;
     const none = { changed: {}, removed: {}, facts: [], datacenter: null };
     const diagnosis = forFrames(diagnose(engine.world));
-    const incidents = incidentsIn(engine.world);
-    const overCommitted = overCommittedIn(engine.world);
     return {
       ...LIVE,
       ...none,
       diagnosis,
-      incidents,
-      overCommitted,
+      ...answersIn(engine.world),
       seq,
       full: false,
       at,

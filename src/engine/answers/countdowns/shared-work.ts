@@ -1,8 +1,16 @@
-/** Predicts when tasks end that share one link, as the engine shares it: max-min fair. */
-import type { SimMs } from '../domain/units.ts';
+/** Predicts when tasks end that share one link, max-min fair like all flows. */
+import { flowDone } from '../../../domain/machines/vm-status.ts';
+import type { Flow } from '../../../domain/records/virtual-machines.ts';
+import type { SimMs } from '../../../domain/units.ts';
 
 /** `cap`: the most work that the task can do alone in a millisecond. */
 export type Task = { from: SimMs; work: number; cap: number };
+
+export const restOf = (flow: Flow, now: SimMs): Task => ({
+  from: now,
+  work: flow.total - flowDone(flow, now),
+  cap: flow.cap,
+});
 
 /** Returns the end of each task, in the order of the tasks. */
 export const endsOf = (tasks: readonly Task[], capacity: number): SimMs[] => {

@@ -1,0 +1,68 @@
+/** When migrations that are under way will end. */
+import type { FlowId } from '../../../domain/ids.ts';
+import type { Countdown } from '../../../domain/machines/countdown.ts';
+import { flowIdOf } from '../../../domain/machines/vm-status.ts';
+import type { Flow, Migration, Vm } from '../../../domain/records/virtual-machines.ts';
+import type { SimMs } from '../../../domain/units.ts';
+import { timingOf } from '../../kernel/timing.ts';
+import type { World } from '../../kernel/world.ts';
+import { isHeldUp } from './held-up.ts';
+import { endsOf, restOf } from './shared-work.ts';
+
+/** The transfers of one host share its storage link, and each gets faster when another one ends. */
+const transferEnds = (world: World, { host, kind }: Flow): [FlowId, SimMs][] => {
+  const all = world.hosts[host].vms
+    .flatMap((id) => flowIdOf(world.vms[id]) ?? [])
+    .flatMap((id) => world.flows[id] ?? [])
+    .filter((flow) => flow.kind === kind && !flow.stalled);
+  const capacity = all.reduce((sum, { rate }) => sum + rate, 0);
+  const tasks = all.map((flow) => restOf(flow, world.now));
+  return endsOf(tasks, capacity).map((end, i) => [all[i].id, end]);
+};
+
+/** The time of a live migration is foretold for links that it has to itself. */
+const sharesLinks = (world: World, { id, from, to, live }: Migration): boolean =>
+  live !== null &&
+  [from, to].some((host) => {
+    if (!Object.hasOwn(world.hosts, host)) return false;
+    const { vms, shells } = world.hosts[host];
+    return [...vms, ...shells].some((vm) => {
+      const other = world.vms[vm].migration;
+      return other && other !== id && world.migrations[other].live;
+    });
+  });
+
+/** The cluster service of either node has to take the next step. */
+const hasHungEnd = (world: World, { from, to }: Migration): boolean =>
+  [from, to].some((host) => {
+    const node = world.hosts[host]?.node;
+    return Boolean(node && world.nodes[node].hungUntil);
+  });
+
+/** Returns a function that gives the countdown of a migrating virtual machine at this instant, or null. */
+export const migrationCountdowns = (world: World) => {
+  const ends = new Map<FlowId, SimMs>();
+  const endOf = (flow: Flow): SimMs => {
+    if (!ends.has(flow.id)) for (const [id, end] of transferEnds(world, flow)) ends.set(id, end);
+    return (ends.get(flow.id) ?? Infinity) + (flow.kind === 'restore' ? timingOf(world).restoreResume : 0);
+  };
+  const stepsOf = ({ phase }: Vm, migration: Migration, flow: Flow | null): Countdown => {
+    if (phase.kind === 'restoring' && phase.read) return { until: phase.until ?? world.now, laterMs: [] };
+    const { startedAt, savedAt, restoringAt, predicted, drawn, live } = migration;
+    const [presentMs, ...laterMs] = [
+      predicted.saveMs * drawn.save,
+      predicted.ownerMs * drawn.owner,
+      live ? 0 : predicted.restoreMs * drawn.restore,
+    ].slice(restoringAt !== null ? 2 : savedAt !== null ? 1 : 0);
+    const until = flow && !live ? endOf(flow) : (restoringAt ?? savedAt ?? startedAt) + presentMs;
+    return { until, laterMs, overdueAt: until + presentMs / 2 };
+  };
+  return (vm: Vm): Countdown | null => {
+    const migration = vm.migration && world.migrations[vm.migration];
+    if (!migration) return null;
+    const id = flowIdOf(vm);
+    const flow = id && world.flows[id];
+    if (flow?.stalled || isHeldUp(world, vm) || sharesLinks(world, migration)) return null;
+    return { ...stepsOf(vm, migration, flow), ...(hasHungEnd(world, migration) && { isHeld: true }) };
+  };
+};

@@ -1,0 +1,95 @@
+/** When virtual machines that are starting will be available. */
+import type { ArrayId, VmId } from '../../../domain/ids.ts';
+import type { Countdown } from '../../../domain/machines/countdown.ts';
+import { GUESTS } from '../../../domain/machines/guests.ts';
+import { bootIoRate, bootWork } from '../../../domain/machines/startup.ts';
+import { arrivingOn, flowIdOf, vmHost } from '../../../domain/machines/vm-status.ts';
+import type { Vm } from '../../../domain/records/virtual-machines.ts';
+import { arrayRates } from '../../../domain/storage/array-rates.ts';
+import type { SimMs } from '../../../domain/units.ts';
+import { readyMs } from '../../hyperv/guest.ts';
+import { timingOf } from '../../kernel/timing.ts';
+import type { World } from '../../kernel/world.ts';
+import { isHeldUp } from './held-up.ts';
+import { endsOf, restOf, type Task } from './shared-work.ts';
+
+/** The cost of a prediction grows with the square of the guests that boot from one array. */
+const MOST_BOOTS = 150;
+/** The usual time from the takeover of a disk until its guest boots. */
+const TAKEOVER_MS = 6_000;
+
+const flowOf = (world: World, vm: Vm) => {
+  const id = flowIdOf(vm);
+  return id === null ? undefined : world.flows[id];
+};
+
+/** The work that is left for the processors; null for a guest that is not booting or about to. */
+const processorTask = (world: World, vm: Vm): Task | null => {
+  const whole = (from: SimMs): Task => ({ from, work: bootWork(vm, 'cpu'), cap: vm.vcpus });
+  if (vm.phase.kind === 'starting') return whole(vm.phase.until);
+  if (vm.phase.kind === 'off') {
+    const node = vm.group && arrivingOn(world.groups[vm.group]);
+    return node && world.nodes[node]?.phase.kind === 'active' ? whole(world.now + TAKEOVER_MS) : null;
+  }
+  const flow = flowOf(world, vm);
+  if (flow?.kind === 'bootCpu') return restOf(flow, world.now);
+  return flow?.kind === 'bootDisk' && !flow.stalled ? { ...whole(world.now), work: 0 } : null;
+};
+
+/** Guests share the processors of their host, then the disks of their array, which can double the time of a boot. */
+const predictBoots = (world: World, id: ArrayId): Map<VmId, SimMs> => {
+  const array = world.arrays[id];
+  const boots = array.luns.flatMap((lun) =>
+    world.luns[lun].vms.flatMap((one) => {
+      const vm = world.vms[one];
+      const task = vm.luns[0] === lun && processorTask(world, vm);
+      return task ? [{ vm, task, host: vmHost(vm.phase) }] : [];
+    }),
+  );
+  if (boots.length > MOST_BOOTS) return new Map();
+  const reads = [...new Set(boots.map(({ host }) => host))].flatMap((host) => {
+    const here = boots.filter((boot) => boot.host === host);
+    const ends = endsOf(
+      here.map(({ task }) => task),
+      host ? world.hosts[host].logicalCpus : Infinity,
+    );
+    return here.map(({ vm }, i) => {
+      const flow = flowOf(world, vm);
+      const work = flow?.kind === 'bootDisk' ? restOf(flow, world.now).work : bootWork(vm, 'disk');
+      return { vm: vm.id, from: ends[i], work, cap: bootIoRate(vm) };
+    });
+  });
+  return new Map(endsOf(reads, arrayRates(array).iops).map((end, i) => [reads[i].vm, end]));
+};
+
+/** Its group is going offline, or a site failover leaves the site of its disks: it is shut down as soon as it has booted. */
+const isToStop = (world: World, { group, luns }: Vm): boolean =>
+  (group !== null && world.groups[group].work.kind === 'goingOffline') ||
+  luns.some((id) => {
+    const { site } = world.arrays[world.luns[id].array];
+    return site !== null && world.sites[site].failover?.endedAt === null;
+  });
+
+/** Returns a function that gives the countdown of a starting virtual machine at this instant, or null. */
+export const startCountdowns = (world: World) => {
+  const { boot } = timingOf(world);
+  const predictions = new Map<ArrayId, Map<VmId, SimMs>>();
+  const sharedBootEnd = ({ id, luns }: Vm): SimMs | undefined => {
+    const { array } = world.luns[luns[0]];
+    if (!predictions.has(array)) predictions.set(array, predictBoots(world, array));
+    return predictions.get(array)!.get(id);
+  };
+  return (vm: Vm): Countdown | null => {
+    const step = vm.phase.kind === 'running' ? vm.phase.guest : vm.phase;
+    if (step.kind !== 'starting' && step.kind !== 'booting' && step.kind !== 'applicationStarting')
+      return null;
+    if (isToStop(world, vm) || isHeldUp(world, vm)) return null;
+    const until = step.until ?? world.now;
+    if (step.kind === 'applicationStarting') return { until, laterMs: [] };
+    const booted =
+      boot === 'contended'
+        ? sharedBootEnd(vm)
+        : until + (step.kind === 'starting' ? boot[GUESTS[vm.guest].install] : 0);
+    return booted === undefined ? null : { until: booted, laterMs: [readyMs(world, vm.app)] };
+  };
+};

@@ -86,6 +86,8 @@ const OTHERWISE: Partial<Record<OrderForm['operation'], Suits>> = {
   moveVm: () => () => true,
   restoreVm: () => () => true,
   presentLun: () => () => true,
+  enableReplication: () => () => true,
+  cloneVm: () => () => true,
   failOverApplication: (tables, beside) => (id) => tables.vms.get(id as VmId)?.guestCluster === beside,
 };
 

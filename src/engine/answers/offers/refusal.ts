@@ -6,6 +6,7 @@ import type { Refusal } from '../../../domain/refusals.ts';
 import type { Args, CommandName } from '../../../protocol/commands.ts';
 import type { CommandRule } from '../../checks/order.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
+import { invariant } from '../../kernel/invariant.ts';
 import { commandRules } from '../../wiring/commands.ts';
 
 /** One for all calls: recording a stack would take longer than the checks. */
@@ -27,11 +28,23 @@ const CHANGES: Omit<Ctx, 'world' | 'cause'> = {
   draw: accept,
 };
 
+/** These write a part of the datacenter that has no table, or build a record, before they use their context. Asking would carry them out. */
+export const CANNOT_BE_ASKED: readonly CommandName[] = [
+  'addHost',
+  'addService',
+  'changeService',
+  'removeService',
+  'changeCustomers',
+  'configureMoney',
+  'configurePlacement',
+];
+
 export const refusalOf = <N extends CommandName>(
   world: ReadWorld,
   name: N,
   args: Args<N>,
 ): Refusal | null => {
+  invariant(!CANNOT_BE_ASKED.includes(name), 'asking whether an action is accepted changes nothing');
   try {
     const reply = (commandRules[name] as CommandRule<N>)({ world, cause: 0, ...CHANGES }, args);
     return reply.ok ? null : reply;

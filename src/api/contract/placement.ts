@@ -170,6 +170,10 @@ const memoryReserveSchema = z.object({
     z.object({ nodes: z.array(z.string()), vms: z.array(z.string()) }).nullable(),
     'The worst loss of one node more, and the virtual machines for which the estimate finds no room then',
   ),
+  isOverCommitted: about(
+    z.boolean(),
+    'It cannot lose as many of the nodes that are Up as it keeps in reserve',
+  ),
 }) satisfies z.ZodType<MemoryReserve>;
 
 export const placementOperations = {

@@ -34,8 +34,14 @@ export type Reserve = {
   breaks: { nodes: string[]; vms: string[] } | null;
 };
 
-/** `up`: the names of the nodes that are Up. `freeMB`: what is free on those that are not paused. */
-export type MemoryReserve = Reserve & { up: string[]; freeMB: number };
+export type MemoryReserve = Reserve & {
+  /** The names of the nodes that are Up. */
+  up: string[];
+  /** What is free on those that are not paused. */
+  freeMB: number;
+  /** It cannot lose as many of those nodes as it keeps in reserve. */
+  isOverCommitted: boolean;
+};
 
 /** `lost`: the names of the nodes without which memory is short; none if it is short already. */
 export type OverCommitted = { cluster: ClusterId; lost: string[] };

@@ -47,8 +47,15 @@ export const clusterLoad = (world: ReadWorld, id: ClusterId): ClusterLoad => ({
 export const memoryReserve = (world: ReadWorld, id: ClusterId, paused?: HostId): MemoryReserve => {
   const load = clusterLoad(world, id);
   const nodes = load.nodes.map((node) => (node.host === paused ? { ...node, receives: false } : node));
+  const wanted = world.clusters[id].reserveNodes;
+  // The reserve must hold within each site. A larger loss may be that of a whole site, which fails over to the other.
+  const near = reserveOf({ ...load, nodes: withinSites(world, nodes) }, Math.min(wanted, MOST_LOST));
+  const { survives, breaks } = near.breaks ? near : reserveOf({ ...load, nodes });
   return {
-    ...reserveOf({ ...load, nodes }),
+    survives,
+    breaks,
+    // Without a break, larger losses were not tried, unless no node would be left.
+    isOverCommitted: breaks ? breaks.nodes.length <= wanted : wanted > 0 && wanted >= nodes.length,
     up: nodes.map(({ name }) => name),
     freeMB: nodes.reduce((sum, { receives, freeMB }) => sum + (receives ? freeMB : 0), 0),
   };

@@ -16,7 +16,7 @@ export function ClusterReserve({ id }: { id: ClusterId }) {
   const slots = useSlots(id, fresh);
   if (!reserve) return null;
   const state = reserveState(reserve, wanted);
-  const over = state === 'Over-committed';
+  const over = reserve.isOverCommitted;
   const badge = (
     <StatusBadge
       status={over ? 'warning' : 'ok'}

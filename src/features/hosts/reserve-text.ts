@@ -25,10 +25,9 @@ export const reserveText = ({ survives, breaks, up: names }: MemoryReserve): str
 };
 
 /** `wanted`: the cluster reserve. */
-export const reserveState = ({ survives, breaks, up }: MemoryReserve, wanted: number): string => {
-  if (breaks?.nodes.length === 0) return 'Over-committed';
-  if (survives >= wanted) return 'OK';
-  return breaks === null && wanted < up.length ? `OK for at least ${nodes(survives)}` : 'Over-committed';
+export const reserveState = ({ survives, isOverCommitted }: MemoryReserve, wanted: number): string => {
+  if (isOverCommitted) return 'Over-committed';
+  return survives >= wanted ? 'OK' : `OK for at least ${nodes(survives)}`;
 };
 
 export const slotsText = (

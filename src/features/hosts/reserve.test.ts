@@ -24,7 +24,12 @@ const node = (number: number, freeGB: number, vms: LoadVm[], receives = true): L
 
 const cluster = (...nodes: LoadNode[]): ClusterLoad => ({ id: 'cluster:1', nodes, stopped: [] });
 const textOf = (load: ClusterLoad): string =>
-  reserveText({ ...reserveOf(load), up: load.nodes.map(({ name }) => name), freeMB: 0 });
+  reserveText({
+    ...reserveOf(load),
+    up: load.nodes.map(({ name }) => name),
+    freeMB: 0,
+    isOverCommitted: false,
+  });
 
 describe('how many node failures the memory carries', () => {
   it('given room for the VMs of any one node but not of two, then it survives one and names who breaks', () => {

@@ -75,26 +75,15 @@ const stop: OnHost = (around, { host }) => {
   return [{ shell: 'prompt', on: nameIn(around.tables.hosts, host), lines }];
 };
 
+type GroupMove = { vms: Vm[]; to: HostId | null; isLive: boolean };
+
 /**
  * The cluster moves a group by the offline action of its virtual machines. An evacuation always keeps their memory, so
  * VMM migrates those that the cluster would not save and restore.
  */
-const leaving = (
-  around: Around,
-  cluster: ClusterId,
-  vms: readonly Vm[],
-  to: HostId | null,
-): readonly Part[] => {
+const leaving = (around: Around, cluster: ClusterId, { vms, to, isLive }: GroupMove): readonly Part[] => {
   const { tables } = around;
   const isRunning = vms.every(({ phase }) => phase.kind === 'running');
-  const isAlone = [...tables.vms.values()].every(
-    ({ id, group }) => group !== vms[0].group || id === vms[0].id,
-  );
-  const isLive =
-    isRunning &&
-    isAlone &&
-    vms[0].liveMigration !== false &&
-    can(tables.clusters.get(cluster)?.os, 'liveMigration');
   if (to !== null && !isLive && !(isRunning && vms.every(({ offlineAction }) => offlineAction === 'save')))
     return partsOf(MACHINE_SCRIPTS.quickMigrate(around, { vm: vms[0].id, to })).map((part) => ({
       ...part,
@@ -116,16 +105,16 @@ const evacuate: OnHost = (around, { host }) => {
   if (cluster === null) return noNode(around, host);
   if (can(around.tables.clusters.get(cluster)?.os, 'drain'))
     return onNode('/pause', 'Suspend-ClusterNode -Drain -Wait')(around, { host });
-  const moves = new Map<GroupId, { vms: Vm[]; to: HostId | null }>();
-  for (const { vm: id, to, stays } of around.destinations ?? []) {
+  const moves = new Map<GroupId, GroupMove>();
+  for (const { vm: id, to, stays, isLive } of around.destinations ?? []) {
     const vm = around.tables.vms.get(id);
     if (!vm?.group || stays) continue;
-    if (!moves.has(vm.group)) moves.set(vm.group, { vms: [], to });
+    if (!moves.has(vm.group)) moves.set(vm.group, { vms: [], to, isLive });
     moves.get(vm.group)!.vms.push(vm);
   }
   return [
     ...partsOf(onNode('/pause', 'Suspend-ClusterNode')(around, { host })),
-    ...[...moves.values()].flatMap(({ vms, to }) => leaving(around, cluster, vms, to)),
+    ...[...moves.values()].flatMap((move) => leaving(around, cluster, move)),
   ];
 };
 

@@ -28,19 +28,15 @@ const changeDriveLetter: Writer<'changeDriveLetter'> = ({ tables }, { lun: id, l
 const failOverApplication: Writer<'failOverApplication'> = ({ tables }, { guestCluster, to }) => {
   const cluster = tables.guestClusters.get(guestCluster);
   if (!cluster) return { none: 'This guest cluster no longer exists.' };
-  const { name, kind, members, application } = cluster;
+  const { name, kind } = cluster;
   const target = to === null ? null : nameIn(tables.vms, to);
   if (kind === 'file-server' || kind === 'sql-server-fci') {
     const where = target === null ? '' : `:${atPrompt(target)}`;
     const line = `cluster /cluster:${atPrompt(name)} group ${atPrompt(name)} /moveto${where}`;
     return [{ shell: 'prompt', on: null, lines: [line] }];
   }
-  const now = 'on' in application ? application.on : cluster.lastActive;
-  const at = members.findIndex(({ vm }) => vm === now);
-  const next = [...members.slice(at + 1), ...members.slice(0, at)].find(({ state }) => state === 'up');
-  const node = target ?? (next ? nameIn(tables.vms, next.vm) : null);
-  if (node === null) return { none: `No other node of ${name} is up.` };
-  const what = `-Identity ${quoted(name)} -TargetMachine ${quoted(node)} -MoveComment 'Planned move'`;
+  if (target === null) return { none: 'The Exchange cmdlet needs a target. For a script, choose a node.' };
+  const what = `-Identity ${quoted(name)} -TargetMachine ${quoted(target)} -MoveComment 'Planned move'`;
   return [{ shell: 'exchange', on: null, lines: [`Move-ClusteredMailboxServer ${what}`] }];
 };
 

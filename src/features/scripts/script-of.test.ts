@@ -273,15 +273,15 @@ describe('what the cluster does', () => {
   it('given a node that is emptied, then each machine goes where the datacenter would send it', () => {
     const order: ScriptOrder = { name: 'evacuateNode', args: { host: 'host:1' } };
     const destinations: Destination[] = [
-      { vm: 'vm:1', to: 'host:3', stays: false },
-      { vm: 'vm:2', to: null, stays: true },
+      { vm: 'vm:1', to: 'host:3', stays: false, isLive: false },
+      { vm: 'vm:2', to: null, stays: true, isLive: false },
     ];
     expect(written('2008', order, destinations)).toEqual([
       'prompt',
       'cluster /cluster:CLUSTER1 node NODE1 /pause',
       'cluster /cluster:CLUSTER1 group VM01 /moveto:NODE3 /wait:3600',
     ]);
-    expect(written('2008R2', order, destinations).at(-1)).toBe(
+    expect(written('2008R2', order, [{ ...destinations[0], isLive: true }]).at(-1)).toBe(
       `Move-ClusterVirtualMachineRole -Name 'VM01' -Node 'NODE3' ${AT}`,
     );
   });

@@ -90,7 +90,12 @@ function Evacuation({ orders, host }: { orders: readonly ScriptOrder[]; host: Ho
   const { data, error } = useDepartures(host, 'move', useDatacenter(leavingFrom(host)));
   if (error) return <p>The script needs the target node of each virtual machine. {error.detail}</p>;
   if (!data) return <p>Loading the target node of each virtual machine…</p>;
-  const destinations = data.items.map(({ vm, to, why }) => ({ vm, to, stays: why !== null }));
+  const destinations = data.items.map(({ vm, to, why, how }) => ({
+    vm,
+    to,
+    stays: why !== null,
+    isLive: how === 'live',
+  }));
   return <Lines orders={orders} destinations={destinations} />;
 }
 

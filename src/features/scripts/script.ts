@@ -26,7 +26,7 @@ export const partsOf = (script: readonly Part[] | NoScript): readonly Part[] =>
 export const gone = (what: string): NoScript => ({ none: `This ${what} no longer exists.` });
 
 /** Where a virtual machine moves in an evacuation, as chosen by the datacenter. */
-export type Destination = { vm: VmId; to: HostId | null; stays: boolean };
+export type Destination = { vm: VmId; to: HostId | null; stays: boolean; isLive: boolean };
 
 export type Around = {
   tables: Tables;

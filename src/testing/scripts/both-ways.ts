@@ -28,7 +28,13 @@ const textOf = (engine: Engine, order: ScriptOrder): string | null => {
       : null;
   const around = {
     tables: tablesOf(engine.world),
-    destinations: departures?.items.map(({ vm, to, why }) => ({ vm, to, stays: why !== null })) ?? null,
+    destinations:
+      departures?.items.map(({ vm, to, why, how }) => ({
+        vm,
+        to,
+        stays: why !== null,
+        isLive: how === 'live',
+      })) ?? null,
     update: order.name === 'updateCluster' ? answer(engine, 'updateForecast', order.args) : null,
   };
   const script = scriptOf(around, [order]);

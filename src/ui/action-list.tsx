@@ -67,11 +67,12 @@ function Entries({ actions, emptyText }: { actions: readonly Action[]; emptyText
   );
 }
 
-/** One action as a button. If it has entries of its own, the button opens them as a menu. */
-export function ActionButton({ action }: { action: Action }) {
+/** One action as a button. If it has entries of its own, the button opens them as a menu. That closes when its `meaning` changes. */
+export function ActionButton({ action, meaning }: { action: Action; meaning?: string }) {
   const { label, items, disabled } = action;
   const reasonId = useId();
-  const [menuAt, setMenuAt] = useState<MenuPoint | null>(null);
+  const [menu, setMenu] = useState<{ at: MenuPoint; meaning: string | undefined } | null>(null);
+  if (menu && menu.meaning !== meaning) setMenu(null);
   const icon = action.checked ? 'check' : action.icon;
   return (
     <>
@@ -84,13 +85,13 @@ export function ActionButton({ action }: { action: Action }) {
         aria-pressed={action.checked}
         aria-keyshortcuts={action.shortcut}
         aria-haspopup={items && 'menu'}
-        aria-expanded={items && menuAt !== null}
+        aria-expanded={items && menu !== null}
         title={disabled}
         data-reason={disabled}
         onClick={({ currentTarget }) => {
           // The focus shows the reason, and Safari gives none to a button that is tapped.
           if (disabled !== undefined) currentTarget.focus();
-          else if (items) setMenuAt(menuPointOf(currentTarget));
+          else if (items) setMenu({ at: menuPointOf(currentTarget), meaning });
           else runAction(action);
         }}
       >
@@ -105,7 +106,9 @@ export function ActionButton({ action }: { action: Action }) {
           </span>
         )}
       </button>
-      {items && <ContextMenu label={label} actions={items} at={menuAt} onClose={() => setMenuAt(null)} />}
+      {items && (
+        <ContextMenu label={label} actions={items} at={menu && menu.at} onClose={() => setMenu(null)} />
+      )}
     </>
   );
 }

@@ -94,7 +94,7 @@ export function Card({ card, actions, onClose }: CardProps) {
         <b>{card.name}</b> {card.about}
       </p>
       {checked.map((action) => (
-        <ActionButton key={action.id} action={action} />
+        <ActionButton key={action.id} action={action} meaning={action.label} />
       ))}
     </div>
   );

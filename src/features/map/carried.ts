@@ -4,7 +4,7 @@ import { idsIn, offerText } from '../../domain/offers.ts';
 import { waysOf } from '../../explain/picture/card.ts';
 import { choicesOf } from '../../explain/picture/choices.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
-import type { Carried } from './use-drag.ts';
+import { narrowed, type Carried } from './use-drag.ts';
 
 /** A virtual machine with all other hosts that it could be carried to, and what to ask the engine about them. */
 export const carriedOf = (tables: Tables, id: string): Carried | null => {
@@ -15,6 +15,13 @@ export const carriedOf = (tables: Tables, id: string): Carried | null => {
   if (targets.length === 0) return null;
   const ways = waysOf(choices.id, tables).map((order) => ({ order, asks: offerText(order, id, targets) }));
   return { vm: choices.id, name: choices.name, order: ways[0].order, targets, ways };
+};
+
+/** A quick flick drops a tile before the engine has said which kind of migration it takes. */
+export const orderFor = async (client: Client, carried: Carried): Promise<Carried['order']> => {
+  const asks = carried.ways.map((way) => way.asks);
+  const verdicts = asks.length > 1 && (await askVerdicts(client, asks).catch(() => undefined));
+  return ((verdicts && narrowed(carried, verdicts)) || carried).order;
 };
 
 export const firstMovable = async (client: Client, vms: readonly string[]): Promise<string | undefined> => {

@@ -4,4 +4,4 @@ export { Card } from '../../explain/picture/card-view.tsx';
 export { cardOf } from '../../explain/picture/card.ts';
 export { choicesOf } from '../../explain/picture/choices.ts';
 export { actionsOf } from './actions.ts';
-export { carriedOf, firstMovable } from './carried.ts';
+export { carriedOf, firstMovable, orderFor } from './carried.ts';

@@ -81,9 +81,9 @@ const usePress = () => {
 
 /** Takes the first way for which the engine accepts targets, and leaves only those. Null: there is none; undefined: no answer yet. */
 export const narrowed = (carried: Carried, verdicts: Verdicts): Carried | null | undefined => {
-  for (const { order, asks } of carried.ways) {
-    const targets = verdicts.get(asks)?.targets as HostId[] | undefined;
-    if (targets?.length !== 0) return targets && { ...carried, order, targets };
+  for (const way of carried.ways) {
+    const targets = verdicts.get(way.asks)?.targets as HostId[] | undefined;
+    if (targets?.length !== 0) return targets && { ...carried, order: way.order, targets, ways: [way] };
   }
   return null;
 };

@@ -63,7 +63,7 @@ export function useLiveMap({ selected, onSelect, onDetails, ...doors }: LiveMapP
   );
   // "Move here" appears with the answer, because its room may be clicked for other reasons.
   const offer = useAccepted(movable) ?? null;
-  // A card keeps the entries with which it opened. Otherwise one could change its meaning just before the click.
+  // A card keeps the entries with which it opened, but for the kind of a migration. Otherwise one could change just before the click.
   const [card, setCard] = useState<(OpenCard & { entries: Entries }) | null>(null);
   const [early, setEarly] = useState<{ id: string; at: Point | null } | null>(null);
   const openCard = (id: string, at: Point | null) => {
@@ -99,8 +99,8 @@ export function useLiveMap({ selected, onSelect, onDetails, ...doors }: LiveMapP
           menu.open(at, own.length > 0 ? own : mapViewActions.getState().actions);
         }}
         carriedOf={(id) => (readOnly === undefined ? carriedOf(id) : null)}
-        onDrop={({ vm, order: way }, to) => {
-          void order(way, { vm, to });
+        onDrop={(carried, to) => {
+          void choosing!.orderFor(client, carried).then((way) => order(way, { vm: carried.vm, to }));
           done();
         }}
       />

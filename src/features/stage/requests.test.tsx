@@ -81,6 +81,18 @@ describe('a request from the audience', () => {
     await waitFor(() => expect(engine.world.vms[vmNamed(engine, 'VM01')].migration).not.toBeNull());
   });
 
+  it('given a machine that cannot migrate live, then its card offers a quick migration in its place, and closes with it', async () => {
+    const { engine } = opened({ nodes: 4, vmsPerNode: 1, os: '2008R2' });
+    const vm = engine.world.vms[vmNamed(engine, 'VM01')];
+    for (const nic of engine.world.hosts[vm.lastHost].nics) nic.subnet = '10.99.0.0/24';
+    pick(/^VM01/);
+    await screen.findByRole('button', { name: 'Quick migrate to' });
+    choose('Quick migrate to');
+    choose('NODE3');
+    await waitFor(() => expect(Object.values(engine.world.migrations)).toMatchObject([{ live: null }]));
+    expect(screen.queryByRole('toolbar', { name: /^Card of/ })).toBeNull();
+  });
+
   it('given an arrow key, then the focus is in the picture, and Esc closes a card and not the stage', () => {
     opened();
     press('ArrowRight');

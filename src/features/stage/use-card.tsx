@@ -9,6 +9,7 @@ import { lookUp } from '../../explain/picture/topology.ts';
 import { useDatacenter, useStore } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
 import type { Action } from '../../ui/action.ts';
+import { useChecked } from '../../ui/checked.ts';
 import { FailoverCard } from './failover-card.tsx';
 import { EVERYTHING, framing } from './picture/framing.ts';
 import type { Picked } from './picture/target-buttons.tsx';
@@ -16,7 +17,7 @@ import type { Command } from './use-commands.ts';
 import type { Show } from './use-show.ts';
 
 /**
- * A card keeps the entries with which it opened. `faults`: those that were in effect when it opened.
+ * A card keeps the entries with which it opened, but for the kind of a migration. `faults`: those that were in effect when it opened.
  * `site`: the one whose failover it asks about.
  */
 type Opened = OpenCard & { picked: Picked; actions: readonly Action[]; faults: string; site?: SiteId };
@@ -39,6 +40,8 @@ export const useCard = ({ talk, selected, select, setRefusal }: Show, power: Com
   const readOnly = useReadOnly();
   const faults = useDatacenter(({ tables }) => [...tables.faults.keys()].join());
   const [opened, setOpened] = useState<Opened | null>(null);
+  // The answers come first, because they can replace an entry with a submenu by another.
+  const checked = useChecked(opened?.actions ?? []);
   // Its entries would be about a datacenter that is no longer shown.
   if (opened && (opened.faults !== faults || (talk && opened.picked.id !== selected))) setOpened(null);
 
@@ -75,10 +78,13 @@ export const useCard = ({ talk, selected, select, setRefusal }: Show, power: Com
   if (!opened) return { pick, card: null };
   if (opened.site) return { pick, card: <FailoverCard card={opened} site={opened.site} onClose={close} /> };
 
+  // Those of a checked entry ask nothing more, and would keep the answers of this moment.
+  const uncheckedItems = ({ label }: Action) =>
+    opened.actions.flatMap((one) => [one, one.otherwise]).find((one) => one?.label === label)!.items!;
   const inPlace = ({ items, ...action }: Action): Action => ({
     ...action,
     run: () => {
-      if (items) return setOpened({ ...opened, about: action.label, actions: items });
+      if (items) return setOpened({ ...opened, about: action.label, actions: uncheckedItems(action) });
       close();
       action.run?.();
     },
@@ -94,6 +100,6 @@ export const useCard = ({ talk, selected, select, setRefusal }: Show, power: Com
       run: () => pick({ ...opened.picked, id }),
     }));
   const inStory: Action[] = power ? [{ id: 'power', icon: 'power', label: power.label, run: power.run }] : [];
-  const actions = [...(talk ? inStory : opened.actions).map(inPlace), ...others];
+  const actions = [...(talk ? inStory : checked).map(inPlace), ...others];
   return { pick, card: actions.length > 0 && <Card card={opened} actions={actions} onClose={close} /> };
 };

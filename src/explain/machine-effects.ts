@@ -48,7 +48,7 @@ export const hyperVEffects: Effects<HyperVFaults> = {
   guestHang: ({ vm }, { tables }) => ({
     severity: 'serious',
     ...(isWatched(tables.vms.get(vm))
-      ? withDetail('does not respond', 'the cluster restarts it after a minute without a heartbeat')
+      ? withDetail('does not respond', 'the cluster notices that after a minute without a heartbeat')
       : { text: `does not respond${tables.vms.get(vm)?.group ? ', and the cluster does not notice' : ''}` }),
   }),
   guestShutdown: null,

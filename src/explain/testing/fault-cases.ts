@@ -220,7 +220,7 @@ export const FAULT_CASES: Record<FaultKind, FaultCase> = {
     // Its cluster expects heartbeats.
     in: {
       'r2-shared-volumes': {
-        problem: '{vm} does not respond: the cluster restarts it after a minute without a heartbeat',
+        problem: '{vm} does not respond: the cluster notices that after a minute without a heartbeat',
         advice: 'after a minute without a heartbeat',
         next: null,
       },

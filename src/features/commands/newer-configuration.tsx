@@ -20,8 +20,8 @@ export function NewerConfiguration({ host }: { host: string }) {
   return (
     <p className="orders-note">
       This node was down when the cluster configuration was changed. If you force quorum on this node, these
-      changes are lost. Newer configuration on: {names}. If one of these nodes can start, force quorum there
-      instead.
+      changes can be lost. Newer configuration on: {names}. If one of these nodes can start, force quorum
+      there instead.
     </p>
   );
 }

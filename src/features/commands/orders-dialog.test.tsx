@@ -128,11 +128,11 @@ describe('an order', () => {
         return hostNamed(engine, 'NODE2');
       },
     });
-    expect(screen.getByText(/these changes are lost/).textContent).toMatch(
+    expect(screen.getByText(/these changes can be lost/).textContent).toMatch(
       /Newer configuration on: NODE1, NODE3 and NODE4\./,
     );
     pick('Host', 'NODE3');
-    expect(screen.queryByText(/these changes are lost/)).toBeNull();
+    expect(screen.queryByText(/these changes can be lost/)).toBeNull();
   });
 
   it('given it is opened on a command and a machine, then it is about the resource of that machine', () => {

@@ -60,12 +60,10 @@ const columnsFor = (goTo: ViewProps['goTo'], memory: TableColumn<VmRow>[]): Tabl
   { title: 'Application', cell: ({ app }) => app },
 ];
 
-const emptyText = ({ status, node }: HostRow): string => {
-  if (node === 'Up' && status === 'OK') return 'None. You can migrate virtual machines to this host.';
-  return node !== null && status === 'Not Responding'
+const emptyText = ({ status, node }: HostRow): string =>
+  node !== null && status === 'Not Responding'
     ? 'None. After a failure, the cluster moves virtual machines to other nodes.'
     : 'None.';
-};
 
 /** Virtual machines that are running on the host, and those that are off and would start there. */
 export function HostVms({ host, goTo }: Pick<ViewProps, 'goTo'> & { host: HostRow }) {

@@ -147,7 +147,7 @@ const askForAll = (run: Watched, give: Give): boolean => {
   );
 };
 
-/** Goes on from the present of a run that is well so far: 75 minutes from the last thing that had to be started. */
+/** Goes on from the present of a run that is well so far: `RECOVERY_MS` from the last thing that had to be started. */
 export const afterHealing = (run: Watched, give: Give): boolean => {
   const { world } = run.engine;
   if (!healAll(run, give) || !awaitUpdates(run)) return false;

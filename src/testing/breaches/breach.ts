@@ -59,7 +59,7 @@ export const after =
 
 export const aMinute = after(MINUTE);
 
-/** Heals every fault, starts what has to be started, and looks after 75 minutes. */
+/** Heals every fault, starts what has to be started, and looks after 90 minutes. */
 export const healed: Play = (run, tools) =>
   void tools.afterHealing(run, ({ name, args }) =>
     run.order(name, (engine) => engine.order(name, args as never)),

@@ -16,7 +16,7 @@ const stageText = (vm: Vm, { tables, countdowns, at }: DatacenterState): string 
   if (stage === 'queued') return 'Waiting for other storage migrations.';
   if (converts && stage === 'restoring') return 'Starting it on Hyper-V.';
   if (stage !== 'transferring') return stage === 'saving' ? 'Saving its memory.' : 'Restoring its memory.';
-  const leftMs = timeLeftMs(countdowns.copy[vm.id], at);
+  const leftMs = timeLeftMs(countdowns.move[vm.id], at);
   const work =
     lun === null ? 'Moving its storage over the SAN' : `Copying its files to ${nameOfIn(tables)(lun)}`;
   return leftMs === null ? `${work}: waiting for storage.` : `${work}: about ${leftText(leftMs)} left.`;

@@ -90,7 +90,7 @@ const ofTransfer = (vm: Vm, activity: Activity, { countdowns }: Mirror, now: Sim
   return {
     word: 'Moving',
     fraction: between(0.1, 0.9, part),
-    leftMs: timeLeftMs(countdowns.copy[vm.id], now),
+    leftMs: timeLeftMs(countdowns.move[vm.id], now),
   };
 };
 

@@ -10,7 +10,7 @@ import type { Lines } from './headline-parts.ts';
 import type { Outage } from './outage.ts';
 
 const copyLeftMs = ({ id, backupWork }: Vm, { countdowns, at }: DatacenterState): number =>
-  backupWork?.flow ? (timeLeftMs(countdowns.copy[id], at) ?? Infinity) : 0;
+  backupWork?.flow ? (timeLeftMs(countdowns.backup[id], at) ?? Infinity) : 0;
 
 /** Null unless the files of one of them are being copied from its backup, which takes longer than any restart. */
 export const restoreLines = (down: readonly Vm[], state: DatacenterState) => {

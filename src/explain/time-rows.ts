@@ -1,5 +1,6 @@
 /** The rows of "Where the time goes": the virtual machines of the present failover or migrations, or else of the last. */
 import type { VmId } from '../domain/ids.ts';
+import { stepsLeftMs } from '../domain/machines/countdown.ts';
 import type { Migration, Outage as VmOutage, Vm } from '../domain/records/virtual-machines.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';
 import { formatDuration } from '../format/format.ts';
@@ -44,7 +45,7 @@ const ofOutage = (vm: Vm, outage: VmOutage | null | undefined, state: Datacenter
   outage ? [rowOf(vm, outage, outagePhases(vm, outage, state), state)] : [];
 
 const ofMigration = (migration: Migration, state: DatacenterState): TimeRow[] => {
-  const { startedAt, savedAt, endedAt, predicted, live } = migration;
+  const { startedAt, savedAt, endedAt, live } = migration;
   const vm = state.tables.vms.get(migration.vm);
   if (!vm) return [];
   if (!live)
@@ -53,10 +54,14 @@ const ofMigration = (migration: Migration, state: DatacenterState): TimeRow[] =>
       [vm.outage, ...vm.pastOutages].find((one) => one && one.from <= (savedAt ?? state.at)),
       state,
     );
-  const pausedAt = savedAt ?? Math.max(state.at, startedAt + predicted.saveMs);
+  const left = endedAt === null ? stepsLeftMs(state.countdowns.migration[vm.id], state.at) : null;
+  const [copyLeftMs = 0, pauseLeftMs = 0] = savedAt === null ? (left ?? []) : [0, left?.[0]];
+  const until = endedAt ?? state.at;
+  const pausedAt = savedAt ?? until;
+  const pauseMs = until - pausedAt + pauseLeftMs;
   const phases: Phase[] = [
-    { label: 'Copy memory while running', ms: pausedAt - startedAt, tone: 'busy' },
-    { label: 'Pause', ms: endedAt === null ? predicted.ownerMs : endedAt - pausedAt, tone: 'busy' },
+    { label: 'Copy memory while running', ms: pausedAt - startedAt + copyLeftMs, tone: 'busy' },
+    ...(pauseMs > 0 ? [{ label: 'Pause', ms: pauseMs, tone: 'busy' } as const] : []),
   ];
   return [rowOf(vm, { from: startedAt, to: endedAt }, phases, state)];
 };

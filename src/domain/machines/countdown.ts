@@ -20,11 +20,13 @@ export type Countdowns = {
   /** Until a starting virtual machine is available: the boot, then the application. */
   start: CountdownTable;
   migration: CountdownTable;
-  /** Until its files are copied, in a move or from a backup. */
-  copy: CountdownTable;
+  /** Until its files are transferred. */
+  move: CountdownTable;
+  /** Until its files are copied to its backup, or from it. */
+  backup: CountdownTable;
 };
 
-export const NO_COUNTDOWNS: Countdowns = { start: {}, migration: {}, copy: {} };
+export const NO_COUNTDOWNS: Countdowns = { start: {}, migration: {}, move: {}, backup: {} };
 
 /** Returns what is left of the present step and of each later one; null where that cannot be told. */
 export const stepsLeftMs = (countdown: Countdown | undefined, now: SimMs): number[] | null =>

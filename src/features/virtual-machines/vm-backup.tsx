@@ -3,12 +3,13 @@ import type { BackupWork, Restore } from '../../domain/backup/backup.ts';
 import { leftText } from '../../domain/diagnosis/wording.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { workText } from '../../domain/replication/text.ts';
-import { flowDone, flowFraction } from '../../domain/machines/vm-status.ts';
+import { timeLeftMs } from '../../domain/machines/countdown.ts';
+import { flowFraction } from '../../domain/machines/vm-status.ts';
 import { passThroughLuns } from '../../domain/machines/virtual-disks.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { formatDuration } from '../../format/format.ts';
 import { useClockText } from '../../store/clock.ts';
-import { useEntity, useNameOf, useNow } from '../../store/hooks.tsx';
+import { useDatacenter, useEntity, useNameOf, useNow } from '../../store/hooks.tsx';
 import { ProgressBar } from '../../ui/progress-bar.tsx';
 import { PropertyList } from '../../ui/property-list.tsx';
 import { StatusBadge } from '../../ui/status-badge.tsx';
@@ -21,13 +22,14 @@ const STAGES: Record<BackupWork['stage'], string> = {
   starting: 'Starting after the restore',
 };
 
-function Progress({ work }: { work: BackupWork }) {
+function Progress({ vm, work }: { vm: Vm; work: BackupWork }) {
   const [flow, now] = [useEntity('flows', work.flow), useNow()];
+  const leftMs = timeLeftMs(
+    useDatacenter(({ countdowns }) => countdowns.backup[vm.id]),
+    now,
+  );
   if (!flow) return STAGES[work.stage];
-  const left =
-    flow.rate > 0
-      ? `${leftText((flow.total - flowDone(flow, now)) / flow.rate)} left`
-      : 'waiting for storage';
+  const left = leftMs === null ? 'waiting for storage' : `${leftText(leftMs)} left`;
   return (
     <ProgressBar
       label={STAGES[work.stage]}
@@ -57,7 +59,7 @@ export function VmBackup({ vm }: { vm: Vm }) {
               },
             ]
           : []),
-        ...(backupWork ? [{ name: 'In progress', value: <Progress work={backupWork} /> }] : []),
+        ...(backupWork ? [{ name: 'In progress', value: <Progress vm={vm} work={backupWork} /> }] : []),
         ...(lastRestore
           ? [{ name: 'Last restore', value: `${clock(lastRestore.at)}: ${restoreText(lastRestore)}` }]
           : []),

@@ -2,6 +2,7 @@
  * The countdowns that frames carry. They are estimated from the records, and not played like a forecast, because every
  * change of a record needs new ones.
  */
+import type { FlowId } from '../../../domain/ids.ts';
 import type { Countdown, Countdowns, CountdownTable } from '../../../domain/machines/countdown.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
 import { allOf } from '../../kernel/small-tables.ts';
@@ -9,24 +10,33 @@ import type { World } from '../../kernel/world.ts';
 import { migrationCountdowns } from './migration.ts';
 import { startCountdowns } from './start.ts';
 
-/** The copy of a move with the files, or of a restore from a backup, at its present rate. */
-const copyCountdown = (world: World, { move, backupWork }: Vm): Countdown | null => {
-  const id = backupWork?.stage === 'writing' ? backupWork.flow : move?.flow;
+/** A copy goes on at its present rate. */
+const copyCountdown = (world: World, id: FlowId | null | undefined): Countdown | null => {
   const flow = id && world.flows[id];
   return flow ? { until: flow.since + (flow.total - flow.done) / flow.rate, laterMs: [] } : null;
 };
 
-const tableOf = (world: World, countdownOf: (vm: Vm) => Countdown | null): CountdownTable => {
+const tableOf = (vms: readonly Vm[], countdownOf: (vm: Vm) => Countdown | null): CountdownTable => {
   const table: CountdownTable = {};
-  for (const vm of allOf(world.vms)) {
+  for (const vm of vms) {
     const countdown = countdownOf(vm);
     if (countdown && Number.isFinite(countdown.until)) table[vm.id] = countdown;
   }
   return table;
 };
 
-export const countdownsIn = (world: World): Countdowns => ({
-  start: tableOf(world, startCountdowns(world)),
-  migration: tableOf(world, migrationCountdowns(world)),
-  copy: tableOf(world, (vm) => copyCountdown(world, vm)),
-});
+/** Of thousands of virtual machines, hardly any is ever at work. */
+const isAtWork = ({ phase, migration, move, backupWork }: Vm): boolean =>
+  phase.kind === 'starting' ||
+  (phase.kind === 'running' && phase.guest.kind !== 'ready') ||
+  Boolean(migration ?? move ?? backupWork);
+
+export const countdownsIn = (world: World): Countdowns => {
+  const vms = allOf(world.vms).filter(isAtWork);
+  return {
+    start: tableOf(vms, startCountdowns(world)),
+    migration: tableOf(vms, migrationCountdowns(world)),
+    move: tableOf(vms, ({ move }) => copyCountdown(world, move?.flow)),
+    backup: tableOf(vms, ({ backupWork }) => copyCountdown(world, backupWork?.flow)),
+  };
+};

@@ -28,13 +28,16 @@ const sidesIn = ({ split, stop, sides }: ClusterDiagnosis): Side[] =>
   split ?? (stop !== null && sides.length > 1 ? sides : []);
 
 /** Returns no sides while all running nodes can reach each other. */
-export const sidesOf = ({ id }: Cluster, state: DatacenterState): SidePart[] => {
+export const sidesOf = ({ id, component, forced }: Cluster, state: DatacenterState): SidePart[] => {
   const diagnosis = clusterDiagnosisIn(state, id);
   if (!diagnosis) return [];
   const { total, need, stop } = diagnosis;
+  const byForce =
+    (forced !== null && forced === component && state.tables.components.get(forced)?.members) || [];
   return sidesIn(diagnosis).map(({ nodes, votes, hasWitness }, i) => {
     const word = `${votes} of ${formatQuantity(total, 'vote')}`;
-    const condition = votes >= need && stop === null ? fine(word) : halted(word);
+    const isForced = byForce.some((node) => nodes.includes(node));
+    const condition = isForced ? atRisk(word) : votes >= need && stop === null ? fine(word) : halted(word);
     return {
       ...partOf(partId(id, `side-${i + 1}`), 'side', `Side ${i + 1}`, condition),
       isForward: true,

@@ -113,7 +113,8 @@ const tallyOf = ({ side }: Room, { rooms, votes, view }: PlacedPanel): string[] 
   if (isAboutHeartbeats(view) && votes?.up && others.length === 1 && others[0].label !== '')
     return [`No heartbeat from ${others[0].label}`, 'No heartbeat'];
   const count = `${side.votes} of ${formatQuantity(side.total, 'vote')}`;
-  const result = side.state === 'fine' ? 'majority' : side.votes < side.need ? 'no majority' : 'stopped';
+  const stopped = side.votes < side.need ? 'no majority' : 'stopped';
+  const result = side.state === 'fine' ? 'majority' : side.state === 'atRisk' ? 'forced' : stopped;
   return [`${count}: ${result}`, count, `${side.votes} of ${side.total}`];
 };
 

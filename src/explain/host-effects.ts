@@ -1,6 +1,6 @@
 /** Faults in effect on nodes and networks. */
 import { capitalized } from '../domain/diagnosis/wording.ts';
-import type { NetworkFaults } from '../domain/faults/network-faults.ts';
+import { trunkSides, type NetworkFaults } from '../domain/faults/network-faults.ts';
 import type { NodeFaults } from '../domain/faults/node-faults.ts';
 import type { HostId, NetworkId } from '../domain/ids.ts';
 import { listed } from '../domain/text/listed.ts';
@@ -82,9 +82,8 @@ export const networkEffects: Effects<NetworkFaults> = {
     const { nodes, clusters } = around.tables;
     const node = around.tables.hosts.get(host)?.node ?? null;
     const ofCluster = [...clusters.values()].find((cluster) => node !== null && cluster.nodes.includes(node));
-    const behind = ofCluster?.nodes
-      .slice(ofCluster.nodes.indexOf(node!))
-      .flatMap((id) => nodes.get(id)?.host ?? []);
+    const behind =
+      ofCluster && trunkSides(ofCluster.nodes, node!)[1].flatMap((id) => nodes.get(id)?.host ?? []);
     return cutOff(behind ?? [host], around);
   },
   pairLoss: ({ other }, { nameOf }) => ({

@@ -92,3 +92,9 @@ export const NETWORK_FAULTS: CatalogueOf<NetworkFaults> = {
     },
   },
 };
+
+/** The nodes of a cluster hang on two switches in their order, and `first` is the first one behind the trunk between them. */
+export const trunkSides = <T>(nodes: readonly T[], first: T): [before: T[], behind: T[]] => {
+  const at = nodes.indexOf(first);
+  return [nodes.slice(0, at), nodes.slice(at)];
+};

@@ -1,6 +1,7 @@
 /** R-12, F-09, F-12, R-31: links, switches, and what is swallowed between hosts whose links stay up. */
 import type { AdapterKey } from '../../domain/hosts/adapters.ts';
 import type { FaultOf } from '../../domain/faults.ts';
+import { trunkSides } from '../../domain/faults/network-faults.ts';
 import type { CauseId, HostId } from '../../domain/ids.ts';
 import type { Refusal, RefusalCode } from '../../domain/refusals.ts';
 import { cut, isPlugged, mend, setAdapters, setSwitch, teamOf, type Between } from '../hardware/network.ts';
@@ -136,11 +137,9 @@ export const split: FaultRule<'split'> = {
 
 /** The nodes before and from this one on, by number. */
 const sides = (world: ReadWorld, host: HostId): [before: HostId[], behind: HostId[]] => {
-  const { node, cluster } = world.hosts[host];
-  const { nodes } = world.clusters[cluster!];
+  const { nodes } = world.clusters[world.hosts[host].cluster!];
   const hosts = nodes.map((id) => world.nodes[id].host);
-  const at = nodes.indexOf(node!);
-  return [hosts.slice(0, at), hosts.slice(at)];
+  return trunkSides(hosts, host);
 };
 
 const acrossTheTrunk = (before: readonly HostId[]): Between[] =>

@@ -18,7 +18,7 @@ const progressText = (vm: Vm, { tables, at }: DatacenterState): string => {
   if (work?.kind === 'changingOwner') return `${tables.nodes.get(work.to)?.name} is taking over ${vm.name}.`;
   return work?.kind === 'comingOnline' && owner
     ? `The cluster is trying to restart ${vm.name} on ${tables.nodes.get(owner)?.name}.`
-    : `The cluster is about to restart ${vm.name}.`;
+    : `${vm.name} is not available yet.`;
 };
 
 /** What there is room for here, but not in the headline. */

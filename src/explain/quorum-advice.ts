@@ -26,12 +26,8 @@ export const isBlackout = (faults: readonly Fact[]): boolean => {
   return times.length > 1 && Math.max(...times) - Math.min(...times) < TOGETHER_MS;
 };
 
-const ofWitness = ({ votes, total, need }: Count, isSplit: boolean): string[] =>
-  need - votes === 1
-    ? [
-        `The witness would have ${isSplit && 2 * votes === total - 1 ? 'broken the tie' : 'supplied the missing vote'}, but it was not available. Repair a failed witness right away, even while the cluster keeps running without it.`,
-      ]
-    : [];
+const REPAIR_WITNESS =
+  'The witness was not available. Repair a failed witness right away, even while the cluster keeps running without it.';
 
 /** The event counts no witness, so with one, a missing vote is not a missing node. */
 const ofNodes = ({ votes, total }: Count, faults: readonly Fact[], hasWitness: boolean): string[] => {
@@ -60,7 +56,7 @@ const ofDynamic = (
   const wasWitnessLast = lastFault !== undefined && FAULTS_OF_VOTES[faultOf(lastFault)!] === 'witness';
   const isTie = count.need - count.votes === 1 && (count.total === 1 || nodes.length === count.total + 1);
   return [
-    ...(isWitnessOut ? ofWitness(count, false) : []),
+    ...(isWitnessOut ? [REPAIR_WITNESS] : []),
     ...(wasWitnessLast && count.total === 3 && count.votes === 1 ? [LAST_NODE] : []),
     ...(votes!.nodesWithoutVote.length > 0 ? [NO_WEIGHT] : quorumModel === 'NM' && isTie ? [NO_WITNESS] : []),
     ...(!isSplit && !isWitnessOut && count.total > 1 ? [AT_ONCE] : []),
@@ -84,7 +80,7 @@ export const quorumAdvice = (lost: Fact, faults: readonly Fact[], { cluster }: D
   const lacksWitness =
     model === 'NM' && cluster!.nodes.length === count.total && count.total === 2 * count.votes;
   return [
-    ...(isWitnessOut ? ofWitness(count, isSplit) : []),
+    ...(isWitnessOut ? [REPAIR_WITNESS] : []),
     ...(lacksWitness ? [ADD_WITNESS] : []),
     ...(isSplit ? [] : ofNodes(count, faults, model !== 'NM' || isWitnessOut)),
   ];

@@ -107,7 +107,7 @@ describe('the cause and the advice', () => {
         ),
       cause:
         /^HVCLUSTER01 lost its witness disk, and the trunk between the switches was cut\. The cluster then lost quorum: no side had the 3 votes that it needed\.$/,
-      says: /The witness would have broken the tie/,
+      says: /The witness was not available\. Repair a failed witness/,
       never: /node that is down|dynamic quorum/,
     },
     {

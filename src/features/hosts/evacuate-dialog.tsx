@@ -46,7 +46,7 @@ export function EvacuateDialog({ host, onClose }: { host: HostRow; onClose: () =
   // A drain moves them with the other roles.
   const idle = useDatacenter(({ tables }) => (drains ? null : idleText(host.id, tables)));
   const title = `${drains ? 'Drain' : 'Evacuate'} ${host.name}`;
-  const how = drains ? 'live, those of the highest priority first' : 'one at a time';
+  const how = drains ? 'in the order of their priority' : 'one at a time';
   const record = useEntity('hosts', host.id);
   const pause = useEntity('nodes', record?.node)?.paused ? 'is already paused' : 'will be paused';
   // An update resumes nodes by itself (R-381, R-383).

@@ -8,7 +8,6 @@ import { HIDDEN } from '../../domain/hidden.ts';
 import type { HostId } from '../../domain/ids.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { isActive } from '../../domain/machines/vm-status.ts';
-import { hasHa } from '../../domain/vmware/esx.ts';
 import { useDatacenter, useEntity, useNameOf } from '../../store/hooks.tsx';
 import { LinkButton } from '../../ui/link-button.tsx';
 import { StatusBadge } from '../../ui/status-badge.tsx';
@@ -19,15 +18,12 @@ type IfHostFailsProps = { vm: Vm; host: HostId } & Pick<ViewProps, 'goTo'>;
 export function IfHostFails({ vm, host, goTo }: IfHostFailsProps) {
   const nameOf = useNameOf();
   const veiled = useDatacenter((state) => state.veiled);
-  const isProtected = useDatacenter(({ tables }) => vm.group !== null || hasHa(vm, tables.hosts.get(host)));
   if (!isActive(vm.phase) && vm.outage?.planned === false) return <NextStep vm={vm} />;
   return (
     <div className="vm-answer vm-fate">
       <h3>If {nameOf(host)} fails</h3>
       {!isActive(vm.phase) ? (
         <p className="ui-muted">{vm.name} is not running, so it has no memory to lose.</p>
-      ) : !isProtected ? (
-        <StaysDown vm={vm} host={host} why="unprotected" />
       ) : veiled ? (
         <p className="ui-muted">{HIDDEN.forecast}</p>
       ) : (

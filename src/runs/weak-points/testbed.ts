@@ -125,12 +125,19 @@ export class Testbed {
   /** Leaves out what is down from the start, and outages that come without the failure too, as when a LUN fills up. */
   #gapsOf(branch: Branch, failsAt: SimMs): Gap[] {
     const gaps = branch.gapsAfter(failsAt).filter(({ of }) => this.#wasAvailable(of));
+    const lastStart = gaps.reduce((latest, { from }) => Math.max(latest, from), 0);
+    if (gaps.every(this.#isCausedAsOf(lastStart))) return gaps;
+    // What looks like the same outage may be a migration that ends, while this one stays.
+    return gaps.filter(this.#isCausedAsOf(branch.world.now));
+  }
+
+  /** Returns a test for outages that the datacenter without the failure does not have, played up to an instant. */
+  #isCausedAsOf(at: SimMs): (gap: Gap) => boolean {
     const untouched = this.#untouched;
-    untouched.runUntil(gaps.reduce((latest, { from }) => Math.max(latest, from), untouched.world.now));
+    untouched.runUntil(Math.max(at, untouched.world.now));
     const anyway = Map.groupBy(untouched.gapsAfter(this.world.now), ({ of }) => of);
-    return gaps.filter(
-      ({ of, from }) => !anyway.get(of)?.some((it) => it.from <= from && from < (it.to ?? Infinity)),
-    );
+    return ({ of, from, to }) =>
+      !anyway.get(of)?.some((it) => it.from <= from && (to === null ? at : from) < (it.to ?? Infinity));
   }
 
   #play(one: Case): Cell {

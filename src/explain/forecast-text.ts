@@ -22,7 +22,7 @@ const nodeWord = ({ esx }: LostHost): string => (esx ? 'host' : 'node');
 const BAR_TEXTS: Record<Barred['why'], [one: string, several: string]> = {
   notOwner: ['is not a possible owner', 'are not possible owners'],
   quarantined: ['is in quarantine', 'are in quarantine'],
-  noMember: ['is not an active member of the cluster', 'are not active members of the cluster'],
+  noMember: ['is then not an active member of the cluster', 'are then not active members of the cluster'],
   maintenance: ['is in maintenance mode', 'are in maintenance mode'],
   paused: ['is paused', 'are paused'],
 };

@@ -1,5 +1,5 @@
 /** The memory that a cluster has for a failover, by the estimate in `domain/clusters/reserve.ts`. */
-import type { ClusterId, HostId, VmId } from '../../domain/ids.ts';
+import type { ClusterId, HostId, NodeId, VmId } from '../../domain/ids.ts';
 import { vmMemoryMB } from '../../domain/hosts/memory.ts';
 import {
   MOST_LOST,
@@ -24,9 +24,16 @@ const loadOf = (world: ReadWorld, id: VmId): LoadVm[] => {
   return [{ id, name, mb: vmMemoryMB(ramMB), may: may === null ? null : [...may] }];
 };
 
+/** It runs by force beside the nodes that have quorum, and gets none of their groups (F-40). */
+export const standsBeside = (world: ReadWorld, id: ClusterId, node: NodeId): boolean => {
+  const { forced, component } = world.clusters[id];
+  return forced !== null && forced !== component && world.components[forced].members.includes(node);
+};
+
 export const clusterLoad = (world: ReadWorld, id: ClusterId): ClusterLoad => ({
   id,
   nodes: world.clusters[id].nodes
+    .filter((node) => !standsBeside(world, id, node))
     .map((node) => world.nodes[node])
     .filter(({ phase, host }) => phase.kind === 'active' && world.hosts[host].power.kind === 'on')
     .map(({ id: node, host, name, paused }) => ({

@@ -182,7 +182,10 @@ export const arbitrationEnds: Rule = (ctx, ids) => {
  */
 const loseItsVote = (ctx: Ctx, winner: ComponentId, cause: CauseId): void => {
   const { cluster } = ctx.world.components[winner];
+  const { forced, component } = ctx.world.clusters[cluster];
   for (const { id, phase } of componentsOf(ctx.world, cluster)) {
+    // Forced nodes beside the cluster never had that vote, and count none.
+    if (id === forced && id !== component) continue;
     const count = counted(ctx.world, cluster, livingMembers(ctx.world, id), false);
     if (id !== winner && phase.kind === 'stable' && count.votes < count.need)
       quorumLost(ctx, id, count, cause);

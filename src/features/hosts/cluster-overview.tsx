@@ -91,9 +91,10 @@ const quorumOf = (health: ClusterHealth, witness: ReactNode): Property[] => [
   },
 ];
 
-const survivalText = ({ up, survives, model, dynamic }: ClusterHealth): string => {
+const survivalText = ({ up, forced, survives, model, dynamic }: ClusterHealth): string => {
   const what = model === 'DO' ? 'node' : 'vote';
   if (!up) return 'None: the cluster is down';
+  if (forced) return 'Votes do not count while quorum is forced';
   if (survives === 0) return `None: the cluster goes down if it loses one more ${what}`;
   if (dynamic) return `Can lose ${formatQuantity(survives, what)} at a time`;
   return `Can lose ${formatQuantity(survives, `more ${what}`)}`;

@@ -37,7 +37,10 @@ export function ClusterReserve({ id }: { id: ClusterId }) {
           value: `${formatMB(reserve.freeMB)} on nodes that are Up and not paused`,
         },
         { name: 'Node failures', value: reserveText(reserve) },
-        { name: 'According to VMM', value: slots ? slotsText(slots, wanted) : '' },
+        // VMM counts only the nodes that are Up, and the virtual machines on them.
+        ...(reserve.up.length > 0
+          ? [{ name: 'According to VMM', value: slots ? slotsText(slots, wanted) : '' }]
+          : []),
       ]}
     />
   );

@@ -78,7 +78,7 @@ const seenIn = (world: World, id: ClusterId, { after, facts, isComplete, whileAw
   if (down) return { outcome: 'lost', count: countAtStop(facts, down), backMs };
   // The sides of a partition still compete for the witness, so the winner may be one that is shown without quorum.
   const isContested = componentsOf(world, id).length > 1 && own.some(({ kind }) => kind === 'arbitrationWon');
-  if (isContested || isSplit(world, id))
+  if (isContested || isSplit(world, id) || isSplit(after, id))
     return { outcome: 'unknown', count: null, backMs: null, blurredBy: 'split' };
   if (!isComplete) return { outcome: 'unknown', count: null, backMs: null };
   if (component === null) return { outcome: 'staysDown', count: null, backMs };

@@ -12,6 +12,7 @@ import {
 import { passedCheck } from '../../../domain/clusters/overcommit.ts';
 import { can } from '../../../domain/versions.ts';
 import { vmHost } from '../../../domain/machines/vm-status.ts';
+import { standsBeside } from '../../checks/memory-reserve.ts';
 import { isActiveNode, vmsOf } from '../../cluster/resource.ts';
 import { freeMemoryMB } from '../../hardware/free-memory.ts';
 import { dynamicMemoryOn } from '../../hyperv/memory.ts';
@@ -30,7 +31,7 @@ const demandsOn = (world: ReadWorld, host: HostId): Map<VmId, number> =>
 export const slotNodesOf = (world: ReadWorld, id: ClusterId): SlotNode[] => {
   const { nodes, groups, os } = world.clusters[id];
   const active = nodes
-    .filter((node) => isActiveNode(world, node))
+    .filter((node) => isActiveNode(world, node) && !standsBeside(world, id, node))
     .map((node) => {
       const { host, name, paused } = world.nodes[node];
       const availableMB = freeMemoryMB({ world }, host) - reservesOf(world, host).memoryMB;

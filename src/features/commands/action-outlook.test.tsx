@@ -104,3 +104,10 @@ it.each([
 ])('given the form of %s, then the forecast tells the space that is left', async (name, text) => {
   expect(await openedOnPool(name).forecast.findByText(text)).toBeTruthy();
 });
+
+it('given an action without a forecast that the engine would refuse, then its form says so before the click', async () => {
+  const console = openConsole({ nodes: 4, vmsPerNode: 2 });
+  const form = orderForms().find(({ id }) => id === 'startVm')!;
+  console.render(<OrderFormPart id="it" form={form} chosen={new Map([['vm', 'vm:1']])} onDone={() => {}} />);
+  await screen.findByText(/^This is not possible now\. VM01 is Running/);
+});

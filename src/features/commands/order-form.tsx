@@ -12,6 +12,7 @@ import { BackupOutlook } from './backup-outlook.tsx';
 import { Field, ProblemText } from './field.tsx';
 import { NewerConfiguration } from './newer-configuration.tsx';
 import { FORM, type ReadOrder } from './read-form.ts';
+import { RefusalNote } from './refusal-note.tsx';
 import { RequestPreview } from './request-preview.tsx';
 import { keyOf, type FormValues } from './start-values.ts';
 import { forecastQuery, hasForecast } from './forecast-query.ts';
@@ -93,6 +94,9 @@ export function OrderFormPart({ id, form, onLabel, ...props }: OrderFormProps) {
       ))}
       {hasForecast(form) && Object.keys(problems).length === 0 && (
         <ActionOutlook query={forecastQuery(form, read())} />
+      )}
+      {!hasForecast(form) && Object.keys(problems).length === 0 && (
+        <RefusalNote form={form} values={values} />
       )}
       <BackupOutlook form={form} vm={values['params.vm']} />
       <RequestPreview form={form} read={read} />

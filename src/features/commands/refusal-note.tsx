@@ -1,0 +1,19 @@
+import type { OrderForm } from '../../client/order-forms.ts';
+import { ACTION_NAMES, actionOf, plainActions } from '../../domain/actions.ts';
+import { offerText } from '../../domain/offers.ts';
+import { useVerdict } from '../../ui/checked.ts';
+import type { FormValues } from './start-values.ts';
+
+const asksOf = ({ operation }: OrderForm, values: FormValues): string | undefined => {
+  const name = ACTION_NAMES.find((one) => one === operation);
+  const kind = name && actionOf(name).on;
+  const action = kind && plainActions(kind).find((one) => one === name);
+  const id = values[`params.${kind}`];
+  return action && id ? offerText(action, id) : undefined;
+};
+
+/** Says before the click why an action that takes nothing but its object would be refused. */
+export function RefusalNote({ form, values }: { form: OrderForm; values: FormValues }) {
+  const reason = useVerdict(asksOf(form, values))?.refusal?.reason;
+  return reason && <p className="orders-note">This is not possible now. {reason}</p>;
+}

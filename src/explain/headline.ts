@@ -82,7 +82,14 @@ const ofMigrations = (running: readonly Migration[], state: DatacenterState): He
             ),
     };
   }
-  const leftMs = recoveryOf(state.tables.vms.get(vm)!, state, state.at)?.leftMs ?? null;
+  const machine = state.tables.vms.get(vm)!;
+  if (machine.phase.kind === 'restoring' && machine.phase.on !== to)
+    return {
+      tone: 'busy',
+      sentence: `${nameOf(vm)} is being restored on ${nameOf(machine.phase.on)}.`,
+      detail: `Its migration to ${nameOf(to)} did not succeed.`,
+    };
+  const leftMs = recoveryOf(machine, state, state.at)?.leftMs ?? null;
   const end = leftMs === null ? '' : ` ${live ? 'Finished' : 'Running again'} in about ${leftText(leftMs)}.`;
   return {
     tone: 'busy',

@@ -123,6 +123,21 @@ describe('the bar from down to available', () => {
     expect(inDrill()).toEqual(before);
   });
 
+  it('given a target without the memory, then the migration has no figure, and the headline says where it is restored', () => {
+    const lab = openDatacenter('reference');
+    const [from, to] = Object.values(lab.engine.world.hosts);
+    const [vm] = from.vms;
+    to.pressureMB = to.ramMB;
+    accepted(lab.engine, 'quickMigrate', { vm, to: to.id });
+    const said = new Set<string>();
+    for (lab.after(1_000); lab.engine.world.vms[vm].migration !== null; lab.after(1_000)) {
+      const state = lab.state();
+      expect(recoveryOf(state.tables.vms.get(vm)!, state, state.at)?.leftMs ?? null).toBeNull();
+      said.add(lab.headline().sentence);
+    }
+    expect([...said].at(-1)).toBe(`${lab.engine.world.vms[vm].name} is being restored on ${from.name}.`);
+  });
+
   it('given a virtual machine that an administrator saves, then it has no bar', () => {
     const lab = openDatacenter('two-node');
     accepted(lab.engine, 'saveVm', { vm: vmNamed(lab.engine, 'SQL01') });

@@ -1,9 +1,11 @@
 /** When migrations that are under way will end. */
+import { keptMB, vmMemoryMB } from '../../../domain/hosts/memory.ts';
 import type { FlowId } from '../../../domain/ids.ts';
 import type { Countdown } from '../../../domain/machines/countdown.ts';
-import { flowIdOf } from '../../../domain/machines/vm-status.ts';
+import { flowIdOf, vmHost } from '../../../domain/machines/vm-status.ts';
 import type { Flow, Migration, Vm } from '../../../domain/records/virtual-machines.ts';
 import type { SimMs } from '../../../domain/units.ts';
+import { freeMemoryMB } from '../../hardware/free-memory.ts';
 import { timingOf } from '../../kernel/timing.ts';
 import type { World } from '../../kernel/world.ts';
 import { isHeldUp } from './held-up.ts';
@@ -39,6 +41,14 @@ const hasHungEnd = (world: World, { from, to }: Migration): boolean =>
     return Boolean(node && world.nodes[node].hungUntil);
   });
 
+/** Its target has no memory for it, or has already passed it on. Where it ends up then, and when, only a play can tell. */
+const isTurnedAway = (world: World, vm: Vm, { to, phase }: Migration): boolean => {
+  const on = vmHost(vm.phase);
+  if (!Object.hasOwn(world.hosts, to)) return true;
+  if (on === to || world.hosts[to].shells.includes(vm.id)) return false;
+  return (phase.kind === 'restoring' && on !== null) || freeMemoryMB({ world }, to) < vmMemoryMB(keptMB(vm));
+};
+
 /** Returns a function that gives the countdown of a migrating virtual machine at this instant, or null. */
 export const migrationCountdowns = (world: World) => {
   const ends = new Map<FlowId, SimMs>();
@@ -59,7 +69,7 @@ export const migrationCountdowns = (world: World) => {
   };
   return (vm: Vm): Countdown | null => {
     const migration = vm.migration && world.migrations[vm.migration];
-    if (!migration) return null;
+    if (!migration || isTurnedAway(world, vm, migration)) return null;
     const id = flowIdOf(vm);
     const flow = id && world.flows[id];
     if (flow?.stalled || isHeldUp(world, vm) || sharesLinks(world, migration)) return null;

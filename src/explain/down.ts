@@ -28,7 +28,10 @@ export const awaitsFailover = (state: DatacenterState, id: VmId): boolean =>
 /** Those that failed and were not stopped on purpose since, and those that are stuck in a downtime that began as planned. */
 export const downIn = (state: DatacenterState): Vm[] => {
   const stuck = state.diagnosis.machines.filter(isTrouble).flatMap(({ vms }) => vms);
-  const failed = failedVms(state).filter(({ id }) => !blockedIn(state, id) || awaitsFailover(state, id));
+  const failed = failedVms(state).filter(({ id }) => {
+    const blocked = blockedIn(state, id);
+    return !blocked || (!isTrouble(blocked) && blocked.blocker.kind !== 'stopped');
+  });
   return [...failed, ...stuck.flatMap((id) => state.tables.vms.get(id) ?? [])].sort(
     (a, b) => numberOf(a.id) - numberOf(b.id),
   );

@@ -189,6 +189,8 @@ const ofMoments = ({ told: { moments, moreMoments, period }, facts, repairs, wor
   const isInjected = ({ at }: Fact) => textsAt(at).some((text) => !text.endsWith('when the period began'));
   const faults = facts.filter((fact) => fact.kind === 'faultInjected');
   const isAlone = (fault: Fact) => facts.every((it) => it.at !== fault.at || it.cause !== 0 || it === fault);
+  // Of two drives that failed in one host, the repair of the first is not that of the second.
+  const lasts = ({ id }: Fact) => Object.values(world.faults).some(({ because }) => because === id);
   const repairOf = ({ id, data }: Fact) =>
     facts.find(
       (it) =>
@@ -199,7 +201,7 @@ const ofMoments = ({ told: { moments, moreMoments, period }, facts, repairs, wor
     );
   return [
     ...faults
-      .filter((fault) => moreMoments === 0 && isInjected(fault) && isAlone(fault))
+      .filter((fault) => moreMoments === 0 && isInjected(fault) && isAlone(fault) && !lasts(fault))
       .flatMap((fault) => repairOf(fault) ?? [])
       .filter(({ at, cause }) => cause === 0 && textsAt(at).length === 0)
       .map(({ at }) => `event in the report: the repair at ${at} ms of a listed fault is missing`),

@@ -109,5 +109,5 @@ it('given an action without a forecast that the engine would refuse, then its fo
   const console = openConsole({ nodes: 4, vmsPerNode: 2 });
   const form = orderForms().find(({ id }) => id === 'startVm')!;
   console.render(<OrderFormPart id="it" form={form} chosen={new Map([['vm', 'vm:1']])} onDone={() => {}} />);
-  await screen.findByText(/^This is not possible now\. VM01 is Running/);
+  expect((await screen.findByText(/^This is not possible now/)).textContent).toContain('VM01 is Running');
 });

@@ -28,13 +28,12 @@ export const explainIsolation = (
   // Without quorum, nothing will fail over.
   if (clusters.some(({ isAboutToStop }) => isAboutToStop)) return { reason, next: '' };
   const end = offAt ? `${v.it} will be turned off` : 'the failover begins';
-  const isRestarting = clusters.some(({ absent }) =>
-    absent.some((it) => it.host === host && it.why === 'serviceRestarting'),
-  );
-  const unless =
-    isRestarting && alike.length === 0
-      ? 'its cluster service restarts and rejoins first'
-      : isPaused && 'contact returns';
+  const returning = clusters
+    .flatMap(({ absent }) => absent)
+    .find((it) => [host, ...alike].includes(it.host) && ['serviceRestarting', 'booting'].includes(it.why));
+  const restarter =
+    alike.length > 0 ? 'a node' : returning?.why === 'booting' ? 'that node' : 'its cluster service';
+  const unless = returning ? `${restarter} restarts and rejoins first` : isPaused && 'contact returns';
   return {
     reason,
     next: unless ? `Unless ${unless}, ${end} in ${left}.` : `The failover begins in ${left}.`,

@@ -9,7 +9,7 @@ export type Countdown = {
   laterMs: number[];
   /** From this instant on, the step is so late that its end cannot be told. */
   overdueAt?: SimMs;
-  /** It holds only if a cluster service that hangs goes on. A drill hides this. */
+  /** A fault puts it in doubt, so it is not shown. A drill hides this. */
   isHeld?: true;
 };
 

@@ -74,8 +74,8 @@ const symptomsOf = ({ clusters, machines, warnings }: Diagnosis): Diagnosis => {
   };
 };
 
-/** The console cannot know that a cluster service hangs, so it goes on counting. */
-const withoutHangs = (countdowns: Countdowns): Countdowns => {
+/** A countdown that stopped would betray a fault, so it goes on. */
+const withoutFaults = (countdowns: Countdowns): Countdowns => {
   const entries = Object.entries(countdowns.migration) as [VmId, Countdown][];
   const migration = Object.fromEntries(entries.map(([vm, { isHeld: _hidden, ...shown }]) => [vm, shown]));
   return { ...countdowns, migration };
@@ -92,7 +92,7 @@ const FIELDS: { [F in keyof Required<Frame>]: Field<F> } = {
   incidents: ({ failure, planned }) => ({ failure: failure && { ...failure, because: [] }, planned }),
   planned: () => [],
   overCommitted: 'shown',
-  countdowns: withoutHangs,
+  countdowns: withoutFaults,
   veiled: 'shown',
   exercise: 'shown',
   branch: 'shown',

@@ -1,11 +1,13 @@
 /** When migrations that are under way will end. */
+import { faultValues } from '../../../domain/faults.ts';
 import { keptMB, vmMemoryMB } from '../../../domain/hosts/memory.ts';
-import type { FlowId } from '../../../domain/ids.ts';
+import type { FlowId, HostId } from '../../../domain/ids.ts';
 import type { Countdown } from '../../../domain/machines/countdown.ts';
 import { flowIdOf, vmHost } from '../../../domain/machines/vm-status.ts';
 import type { Flow, Migration, Vm } from '../../../domain/records/virtual-machines.ts';
 import type { SimMs } from '../../../domain/units.ts';
 import { freeMemoryMB } from '../../hardware/free-memory.ts';
+import { allOf } from '../../kernel/small-tables.ts';
 import { timingOf } from '../../kernel/timing.ts';
 import type { World } from '../../kernel/world.ts';
 import { isHeldUp } from './held-up.ts';
@@ -34,12 +36,40 @@ const sharesLinks = (world: World, { id, from, to, live }: Migration): boolean =
     });
   });
 
-/** The cluster service of either node has to take the next step. */
-const hasHungEnd = (world: World, { from, to }: Migration): boolean =>
-  [from, to].some((host) => {
-    const node = world.hosts[host]?.node;
-    return Boolean(node && world.nodes[node].hungUntil);
-  });
+const nodeOn = (world: World, host: HostId) => {
+  const node = world.hosts[host]?.node;
+  return node ? world.nodes[node] : undefined;
+};
+
+/** A node that hangs, a fault that began meanwhile, or one of either host or of the virtual machine, can delay it or make it fail. */
+const isAtRisk = (world: World, { vm, from, to, startedAt }: Migration): boolean =>
+  [from, to].some((host) => nodeOn(world, host)?.hungUntil) ||
+  allOf(world.faults).some(
+    ({ fault, since }) =>
+      since >= startedAt ||
+      faultValues(fault).some(([, , value]) =>
+        [value].flat().some((id) => id === vm || id === from || id === to),
+      ),
+  );
+
+/**
+ * Either node has no running cluster service, the target takes no group any more, or the virtual machines of a third node are
+ * on their way and may take its memory. VMware has no nodes.
+ */
+const isDisturbed = (world: World, { phase }: Vm, { from, to, startedAt }: Migration): boolean => {
+  const [source, target] = [from, to].map((host) => nodeOn(world, host));
+  const isGoingDown = world.hosts[to]?.goingDown !== null;
+  if (world.hosts[to]?.esx) return isGoingDown;
+  if (target?.phase.kind !== 'active') return true;
+  if (vmHost(phase) === to) return false;
+  if (isGoingDown || target.paused || source?.phase.kind !== 'active') return true;
+  return world.clusters[target.cluster].nodes
+    .map((id) => world.nodes[id])
+    .some(
+      (it) =>
+        it !== source && (it.leaving !== null || (it.phase.kind === 'stopped' && it.phase.since > startedAt)),
+    );
+};
 
 /** Its target has no memory for it, or has already passed it on. Where it ends up then, and when, only a play can tell. */
 const isTurnedAway = (world: World, vm: Vm, { to, phase }: Migration): boolean => {
@@ -69,10 +99,10 @@ export const migrationCountdowns = (world: World) => {
   };
   return (vm: Vm): Countdown | null => {
     const migration = vm.migration && world.migrations[vm.migration];
-    if (!migration || isTurnedAway(world, vm, migration)) return null;
+    if (!migration || isDisturbed(world, vm, migration) || isTurnedAway(world, vm, migration)) return null;
     const id = flowIdOf(vm);
     const flow = id && world.flows[id];
     if (flow?.stalled || isHeldUp(world, vm) || sharesLinks(world, migration)) return null;
-    return { ...stepsOf(vm, migration, flow), ...(hasHungEnd(world, migration) && { isHeld: true }) };
+    return { ...stepsOf(vm, migration, flow), ...(isAtRisk(world, migration) && { isHeld: true }) };
   };
 };

@@ -14,8 +14,16 @@ type Told = Report['longest'][number];
 
 const SHORTAGES: ReadonlySet<FactName> = new Set(['vmStartFailed', 'groupStranded', 'clusterDown']);
 
+/** The period ended while at most half of the nodes were still deciding about quorum. */
+const isUndecided = ({ outage, reasons }: Told, { clusters }: Tables): boolean => {
+  const blocker = reasons.at(0)?.blocker;
+  if (outage.to !== null || blocker?.kind !== 'deciding') return false;
+  return 2 * blocker.nodes <= (clusters.get(blocker.cluster)?.nodes.length ?? 0);
+};
+
 /** Where neither room nor votes were short, another node only spreads the machines differently, and helps by chance. */
-const wasShort = (told: Told): boolean =>
+const wasShort = (told: Told, tables: Tables): boolean =>
+  isUndecided(told, tables) ||
   [...told.causes, ...told.outage.circumstances, ...told.recovery].some(({ kind }) => SHORTAGES.has(kind));
 
 /** The changes that Why? tries, those against reasons first. Those that concern a single virtual machine come last. */
@@ -28,7 +36,7 @@ export const changesFor = ({ longest, incident }: Report, tables: Tables): Chang
     ...present.flatMap(({ vm, reasons }) => changesAgainst(reasons, tables.vms.get(vm)!, tables)),
     ...present.flatMap((told) =>
       changesToTry(told, tables.vms.get(told.vm)!, tables).filter(
-        ({ kind }) => kind !== 'oneMoreNode' || wasShort(told),
+        ({ kind }) => kind !== 'oneMoreNode' || wasShort(told, tables),
       ),
     ),
   ];

@@ -1,5 +1,4 @@
 /** When migrations that are under way will end. */
-import { faultValues } from '../../../domain/faults.ts';
 import { keptMB, vmMemoryMB } from '../../../domain/hosts/memory.ts';
 import type { FlowId, HostId } from '../../../domain/ids.ts';
 import type { Countdown } from '../../../domain/machines/countdown.ts';
@@ -47,9 +46,9 @@ const isAtRisk = (world: World, { vm, from, to, startedAt }: Migration): boolean
   allOf(world.faults).some(
     ({ fault, since }) =>
       since >= startedAt ||
-      faultValues(fault).some(([, , value]) =>
-        [value].flat().some((id) => id === vm || id === from || id === to),
-      ),
+      Object.values(fault)
+        .flat()
+        .some((id) => id === vm || id === from || id === to),
   );
 
 /**

@@ -107,9 +107,8 @@ function SpreadLine({ group, parts, checked, onChoose, onKeyDown }: SpreadLinePr
       <td className="ui-muted">Best for each</td>
       <td className="ui-numeric">{able}</td>
       <td className="ui-numeric">{formatMB(neededMB)}</td>
-      <td colSpan={2} className="ui-muted">
-        The list below shows the nodes.
-      </td>
+      <td className="ui-numeric">–</td>
+      <td className="ui-muted">The list below shows the nodes.</td>
     </tr>
   );
 }

@@ -3,6 +3,7 @@ import type { Blocker } from '../../../domain/diagnosis.ts';
 import type { ClusterId, HostId, LunId } from '../../../domain/ids.ts';
 import type { SimMs } from '../../../domain/units.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
+import { allOf } from '../../kernel/small-tables.ts';
 import { pathObstacle, storageObstacle } from '../../checks/obstacles.ts';
 import { memberAbsence } from '../../checks/absence.ts';
 import { accessOf, isShared } from '../../hardware/shared-volume.ts';
@@ -50,8 +51,11 @@ const awaits = (world: ReadWorld, host: HostId, id: LunId): boolean => {
   if (site !== null && world.sites[site].failover?.endedAt === null) return false;
   const hasPath = pathObstacle(world, host, id) === null;
   if (isShared(lun) && lun.cluster !== null) return hasPath && missesOnly(world, lun.cluster, host);
-  // The repair that gives the host its power also starts the arrays of its site.
-  const isDarkToo = site === world.hosts[host].site && isSiteDark(world, site);
+  // The repair that gives the host its power also starts the arrays of its site, unless one has failed by itself.
+  const hasFailed = allOf(world.faults).some(
+    ({ fault }) => fault.kind === 'arrayDown' && fault.array === lun.array,
+  );
+  const isDarkToo = !hasFailed && site === world.hosts[host].site && isSiteDark(world, site);
   return hasPath || (isDarkToo && !lun.lost && serves({ ...world.arrays[lun.array], down: false }));
 };
 

@@ -73,7 +73,7 @@ const gapsIn = (facts: readonly Fact[], state: State) => {
     if (kind === 'replicaFailoverChanged' && data!.what === 'canceled') state.executes = false;
     for (const [effect, kinds] of EFFECTS) if (kinds.includes(kind)) Object.assign(state, effect);
     if (wasUp && !isUp(state)) gaps.push({ from: at, to: null, by: [kind] });
-    const ends = kind === 'vmDeleted' || isUp(state);
+    const ends = kind === 'vmDeleted' || kind === 'vmStored' || isUp(state);
     if (!wasUp && ends && gaps.length > 0)
       Object.assign(gaps.at(-1)!, { to: at, by: [gaps.at(-1)!.by[0], kind] });
   }

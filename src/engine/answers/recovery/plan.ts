@@ -46,7 +46,8 @@ const AUTOMATIC: ReadonlySet<PlanAction['name']> = new Set([
   'startClusterService',
 ]);
 const EMPTYING: ReadonlySet<JobKind> = new Set(['evacuateNode', 'startMaintenanceMode']);
-const STOPPING: ReadonlySet<JobKind> = new Set(['shutDownVm', 'turnOffVm', 'saveVm']);
+/** A virtual machine that is stored in the library even leaves the datacenter during a play. */
+const STOPPING: ReadonlySet<JobKind> = new Set(['shutDownVm', 'turnOffVm', 'saveVm', 'storeVm']);
 /** Up to this many repairs are only left out in turn. */
 const FEW_REPAIRS = 3;
 /** Up to this many steps are each left out in turn. */

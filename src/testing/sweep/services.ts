@@ -143,13 +143,15 @@ const ofWhy = (engine: Engine, trace: Trace, { vm, from, to, planned }: ListedOu
     machines.includes(id) && vms[id]?.guestCluster === null && since <= from && until === undefined;
   const isCovered = ({ name }: Service) =>
     items.some((it) => it.name === name && it.from === from && (it.to ?? Infinity) >= (to ?? Infinity));
+  // A site failover notes a failure only when it gives up (R-1683), which may be after the instant that had both.
+  const wasPlannedFirst = (turns?.failedAt ?? from) > from && causes.at(-1)?.at !== from;
   return [
     ...untrue(
       {
         'times in Why': summary.includes(to === null ? `since ${from} (` : `from ${from} to ${to} (`),
         'plan in Why':
           causes.length === 0 ||
-          (summary.includes('began as planned') === (turns?.failedAt ?? from) > from &&
+          (summary.includes('began as planned') === wasPlannedFirst &&
             /This downtime \w+ planned/.test(summary) === planned),
         'services in Why': trace.services.filter((it) => isMember(vm, it)).every(isCovered),
       },

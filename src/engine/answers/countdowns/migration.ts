@@ -23,11 +23,10 @@ const transferEnds = (world: World, { host, kind }: Flow): [FlowId, SimMs][] => 
   return endsOf(tasks, capacity).map((end, i) => [all[i].id, end]);
 };
 
-/** The time of a live migration is foretold for links that it has to itself. */
+/** The time of a live migration is predicted for links that it has to itself. */
 const sharesLinks = (world: World, { id, from, to, live }: Migration): boolean =>
   live !== null &&
   [from, to].some((host) => {
-    if (!Object.hasOwn(world.hosts, host)) return false;
     const { vms, shells } = world.hosts[host];
     return [...vms, ...shells].some((vm) => {
       const other = world.vms[vm].migration;
@@ -36,11 +35,11 @@ const sharesLinks = (world: World, { id, from, to, live }: Migration): boolean =
   });
 
 const nodeOn = (world: World, host: HostId) => {
-  const node = world.hosts[host]?.node;
+  const { node } = world.hosts[host];
   return node ? world.nodes[node] : undefined;
 };
 
-/** A node that hangs, a fault that began meanwhile, or one of either host or of the virtual machine, can delay it or make it fail. */
+/** Whether a fault may delay it or make it fail: a hung node, a fault since its start, or one of its hosts or its virtual machine. */
 const isAtRisk = (world: World, { vm, from, to, startedAt }: Migration): boolean =>
   [from, to].some((host) => nodeOn(world, host)?.hungUntil) ||
   allOf(world.faults).some(
@@ -57,8 +56,8 @@ const isAtRisk = (world: World, { vm, from, to, startedAt }: Migration): boolean
  */
 const isDisturbed = (world: World, { phase }: Vm, { from, to, startedAt }: Migration): boolean => {
   const [source, target] = [from, to].map((host) => nodeOn(world, host));
-  const isGoingDown = world.hosts[to]?.goingDown !== null;
-  if (world.hosts[to]?.esx) return isGoingDown;
+  const isGoingDown = world.hosts[to].goingDown !== null;
+  if (world.hosts[to].esx) return isGoingDown;
   if (target?.phase.kind !== 'active') return true;
   if (vmHost(phase) === to) return false;
   if (isGoingDown || target.paused || source?.phase.kind !== 'active') return true;
@@ -73,7 +72,6 @@ const isDisturbed = (world: World, { phase }: Vm, { from, to, startedAt }: Migra
 /** Its target has no memory for it, or has already passed it on. Where it ends up then, and when, only a play can tell. */
 const isTurnedAway = (world: World, vm: Vm, { to, phase }: Migration): boolean => {
   const on = vmHost(vm.phase);
-  if (!Object.hasOwn(world.hosts, to)) return true;
   if (on === to || world.hosts[to].shells.includes(vm.id)) return false;
   return (phase.kind === 'restoring' && on !== null) || freeMemoryMB({ world }, to) < vmMemoryMB(keptMB(vm));
 };
@@ -98,7 +96,8 @@ export const migrationCountdowns = (world: World) => {
   };
   return (vm: Vm): Countdown | null => {
     const migration = vm.migration && world.migrations[vm.migration];
-    if (!migration || isDisturbed(world, vm, migration) || isTurnedAway(world, vm, migration)) return null;
+    if (!migration || !(migration.from in world.hosts && migration.to in world.hosts)) return null;
+    if (isDisturbed(world, vm, migration) || isTurnedAway(world, vm, migration)) return null;
     const id = flowIdOf(vm);
     const flow = id && world.flows[id];
     if (flow?.stalled || isHeldUp(world, vm) || sharesLinks(world, migration)) return null;

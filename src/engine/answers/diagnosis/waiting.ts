@@ -97,10 +97,12 @@ export const ofLostStorage = (world: ReadWorld, vm: Machine, host: HostId, offAt
   }
   const obstacle = storageObstacle(world, vm, host);
   const group = vm.group && world.groups[vm.group];
-  // A failback or a drain turns off a machine that cannot be saved, so nobody can tell how long it keeps its memory.
+  // A failback, a drain or a restart turns off a machine that cannot be saved, so nobody can tell how long it keeps its memory.
   const mayFailBack = group?.autoFailback && (group.preferredOwners[0] ?? group.owner) !== group.owner;
   const keepsMemory = obstacle?.kind !== 'pool' || obstacle.why !== 'dataLost';
-  const mayLeave = mayFailBack || vm.queued || world.hosts[host].goingDown !== null;
+  const { goingDown, evacuation } = world.hosts[host];
+  const isUpdated = cluster !== null && world.clusters[cluster].updateRun !== null;
+  const mayLeave = mayFailBack || vm.queued || goingDown !== null || evacuation !== null || isUpdated;
   const pause = mayLeave ? { isPaused: true as const } : { offAt };
   return (
     ofClosedVolume(world, vm) ??

@@ -1,7 +1,8 @@
 /** When the cluster finds that a Virtual Machine Configuration has failed: at an attempt, or at its thorough check. */
 import type { CauseId, ResourceId } from '../../domain/ids.ts';
+import { waitsForStorage } from '../../domain/machines/vm-status.ts';
 import type { Ctx, Rule } from '../kernel/context.ts';
-import { configurationFault } from './configuration.ts';
+import { configurationFault, isConfigurationUnwell } from './configuration.ts';
 import { resourceHasFailed } from './failure.ts';
 import { untilIsAlive } from './health.ts';
 import { isActiveNode } from './resource.ts';
@@ -33,6 +34,9 @@ export const configurationAlive: Rule = (ctx, ids) => {
   const { owner } = ctx.world.groups[ids.group!];
   const resource = ctx.world.resources[id];
   if (resource.state !== 'Online' || !isActiveNode(ctx.world, owner)) return;
+  const { id: vm, phase, lastHost } = ctx.world.vms[resource.vm!];
+  // A lost volume alone fails no machine that waits for it (R-1360).
+  if (waitsForStorage(phase) && !isConfigurationUnwell(ctx.world, vm, lastHost)) return;
   const fault = configurationFault(ctx.world, resource);
   if (fault !== null) resourceHasFailed(ctx, id, fault, ctx.cause);
 };

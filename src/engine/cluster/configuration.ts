@@ -16,6 +16,10 @@ export const isCorrupt = (
 const ownerHost = (world: ReadWorld, { group }: ReadWorld['resources'][string]): HostId =>
   world.nodes[world.groups[group].owner!].host;
 
+/** Whether the thorough check will fail it even if its volume comes back. */
+export const isConfigurationUnwell = (world: ReadWorld, vm: VmId, host: HostId): boolean =>
+  world.hosts[host].vmms === 'stopped' || isCorrupt(world, 'vmConfigCorrupt', vm);
+
 /** Why event 1069 says that it failed on the host of its owner; null while it is well. */
 export const configurationFault = (
   world: ReadWorld,

@@ -11,7 +11,7 @@ import { isAboutToStop } from '../../checks/about-to-stop.ts';
 import { setsAmong } from '../../checks/sides.ts';
 import { serves } from '../../hardware/lun-access.ts';
 import { isSiteDark } from '../../hardware/site-power.ts';
-import { isCorrupt } from '../../cluster/configuration.ts';
+import { isConfigurationUnwell, isCorrupt } from '../../cluster/configuration.ts';
 import { startFailure } from '../../hyperv/start-checks.ts';
 import { isSetToStart } from '../../hyperv/start-with-host.ts';
 
@@ -103,7 +103,8 @@ export const ofLostStorage = (world: ReadWorld, vm: Machine, host: HostId, offAt
   const { goingDown, evacuation } = world.hosts[host];
   const isUpdated = cluster !== null && world.clusters[cluster].updateRun !== null;
   const mayLeave = mayFailBack || vm.queued || goingDown !== null || evacuation !== null || isUpdated;
-  const pause = mayLeave ? { isPaused: true as const } : { offAt };
+  const mayFail = group && isConfigurationUnwell(world, vm.id, host);
+  const pause = mayLeave || mayFail ? { isPaused: true as const } : { offAt };
   return (
     ofClosedVolume(world, vm) ??
     (obstacle && { kind: 'obstacle', obstacle, hosts: [host], others: 0, ...(keepsMemory && pause) })

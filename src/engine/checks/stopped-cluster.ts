@@ -103,9 +103,22 @@ const suffice = (world: ReadWorld, id: ClusterId, nodes: readonly NodeId[]): Sid
   );
 };
 
-/** Of sides that are cut off from each other, the one that is ready first wins the witness. */
+/**
+ * Of sides that are cut off from each other, the one that is ready first wins the witness. A node that reaches both takes
+ * the side of those that are ready, so the sides are drawn anew for each time at which a node comes.
+ */
 const firstFormedAt = (world: ReadWorld, id: ClusterId, nodes: readonly NodeId[], side: Side): SimMs => {
-  const others = setsAmong(world, nodes).sets.flatMap((set) => suffice(world, id, set) ?? []);
+  const isWhole = setsAmong(world, nodes).sets[0].length === nodes.length;
+  const times = isWhole ? [] : nodes.map((node) => readyAt(world, node));
+  const others = [...new Set(times)]
+    .flatMap(
+      (at) =>
+        setsAmong(
+          world,
+          nodes.filter((node) => readyAt(world, node) <= at),
+        ).sets,
+    )
+    .flatMap((set) => suffice(world, id, set) ?? []);
   return Math.min(...[side, ...others].map((one) => formedAt(world, id, one)));
 };
 

@@ -23,8 +23,10 @@ const standsFor = (it: Warning): [type: string, ids: readonly string[]][] => {
 
 export const untoldHealthFaults = ({ world }: Engine): string[] => {
   const array = Object.values(world.arrays).find(({ pool }) => pool);
-  // Without its cluster, there is no Health Service to ask.
-  if (!array?.pool || world.clusters[array.pool.cluster].component === null) return [];
+  if (!array?.pool) return [];
+  // Until its cluster has quorum, there is no Health Service to ask.
+  const { component } = world.clusters[array.pool.cluster];
+  if (component === null || world.components[component].phase.kind === 'arbitrating') return [];
   const { name, pool, luns } = array;
   const nameOf = nameIn(world) as (id: string) => string;
   // Only read, so the cast merely drops `readonly`.

@@ -161,7 +161,7 @@ const ofWhy = (engine: Engine, trace: Trace, { vm, from, to, planned }: ListedOu
   ];
 };
 
-/** The cause names each fault that cost the guest its memory, and a loss of all power needs no drive. */
+/** The cause names each fault that cost the guest its memory, and a loss of all power needs no drive to begin an outage. */
 const ofCause = ({ world }: Engine, { vm, from, to, planned, cause }: ListedOutage): string[] => {
   const faults = allFacts(world.history)
     .filter(({ kind, ids, at }) => kind === 'vmDied' && ids.vm === vm && from < at && at < (to ?? Infinity))
@@ -181,7 +181,7 @@ const ofCause = ({ world }: Engine, { vm, from, to, planned, cause }: ListedOuta
       'later cause': planned || names.every((name) => cause.includes(name)),
       'cause of a lost quorum':
         last?.data?.kind !== 'nodePowerLoss' || cause.includes(nameIn(world)(last.ids.host!)),
-      'cause of a power cut': !/drive, and the whole datacenter lost power/.test(cause),
+      'cause of a power cut': !/drive, and the whole datacenter lost power/.test(cause.split('Later, ')[0]),
     },
     `${vm} from ${from} ms: ${cause}`,
   );

@@ -149,6 +149,11 @@ const newsAmong = (problems: readonly Trouble[], { diagnosis }: DatacenterState)
     .toSorted((a, b) => (b.since ?? -1) - (a.since ?? -1));
 };
 
+const isNothingAvailable = (state: DatacenterState): boolean => {
+  const { vms, serving } = availableIn(state);
+  return vms > 2 && serving === 0;
+};
+
 /** The newest of the worst problems, unless most virtual machines were stopped, or several after everything else. */
 const leadOf = (problems: readonly Trouble[], state: DatacenterState): Trouble | undefined => {
   const news = newsAmong(problems, state);
@@ -157,7 +162,8 @@ const leadOf = (problems: readonly Trouble[], state: DatacenterState): Trouble |
     claim &&
     (2 * claim.vms.length > Math.max(2, availableIn(state).vms) ||
       (claim.vms.length > 2 && since! > (worst!.since ?? Infinity)));
-  return problems.find(outweighs) ?? worst;
+  const stopped = isNothingAvailable(state) ? problems.find(({ claim }) => claim) : undefined;
+  return problems.find(outweighs) ?? stopped ?? worst;
 };
 
 const alikeOf = (lead: Trouble, problems: readonly Trouble[]): Trouble[] =>
@@ -317,7 +323,7 @@ const usualHeadline = (
   const lead = leadOf(unplanned, state);
   const grave = problems.filter(({ isGrave }) => isGrave);
   const update = updateLines(state, !lead);
-  if (update) {
+  if (update && !(lead && isNothingAvailable(state))) {
     const now = running.length > 0 ? ofMigrations(running, state).sentence : availability(state);
     return lead
       ? ofProblems(lead, [...unplanned, ...grave], sentences(update.sentence, now), state)

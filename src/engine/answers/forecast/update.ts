@@ -44,7 +44,12 @@ const LIMITS = { ms: 2 * DAY, work: 50_000 };
 
 const MOVES: readonly FactName[] = ['migrationStarted', 'liveMigrationStarted', 'groupMoving'];
 
-const movesIn = (world: World, facts: readonly Fact[], run: Run): UpdateMove[] => {
+type Begun = Pick<Run, 'because' | 'level' | 'nodes' | 'turn' | 'stage'>;
+
+/** Cluster-Aware Updating ends in its first instant if it must skip all nodes that need an update. */
+const ENDED_AT_ONCE: Begun = { because: -1, level: 0, nodes: [], turn: 0, stage: 'returning' };
+
+const movesIn = (world: World, facts: readonly Fact[], run: Begun): UpdateMove[] => {
   let during: HostId | null = run.stage === 'returning' ? null : run.nodes[run.turn].host;
   const failbacks = new Set(facts.flatMap(({ kind, id }) => (kind === 'nodeFailsBack' ? id : [])));
   return facts.flatMap(({ kind, ids, cause }) => {
@@ -62,7 +67,7 @@ const movesIn = (world: World, facts: readonly Fact[], run: Run): UpdateMove[] =
 };
 
 /** A turn ends when its node is resumed or, without a restart, has its updates. */
-const turnsIn = (world: World, facts: readonly Fact[], run: Run): UpdateForecast['nodes'] => {
+const turnsIn = (world: World, facts: readonly Fact[], run: Begun): UpdateForecast['nodes'] => {
   const ends = run.nodes.map(
     ({ host, restarts }) =>
       facts.find(
@@ -118,7 +123,7 @@ export function* forecastUpdate(
   const isKnown = Object.hasOwn(world.clusters, cluster);
   const outages = new Map<string, { vm: VmId; ms: number }>();
   let refusal: Refusal | null = null;
-  const played = yield* playUsually<Run>(world, {
+  const played = yield* playUsually<Begun>(world, {
     clusters: isKnown ? [cluster] : [],
     limits: LIMITS,
     start: (engine) => {
@@ -127,7 +132,7 @@ export function* forecastUpdate(
         if (!reply.ok) refusal = reply;
         if (!reply.ok) return null;
       }
-      return { ...engine.world.clusters[cluster].updateRun! };
+      return { ...(engine.world.clusters[cluster].updateRun ?? ENDED_AT_ONCE) };
     },
     watch: (copy) => noteOutages(copy, world.now, outages),
     isOver: (copy) => copy.clusters[cluster].updateRun === null,

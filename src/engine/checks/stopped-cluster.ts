@@ -168,13 +168,13 @@ const shortageOf = (world: ReadWorld, id: ClusterId, coming: readonly NodeId[]) 
   } satisfies Partial<Stop>;
 };
 
-/** When the cluster will form if quarantined nodes, which come back automatically (R-1358), are all that it lacks. */
+/** When the cluster will form with its quarantined nodes, which come back automatically (R-1358). Null if it has none, or lacks more. */
 const afterQuarantine = (world: ReadWorld, id: ClusterId, coming: readonly NodeId[]): SimMs | null => {
   const nodes = world.clusters[id].nodes.filter(
     (node) => coming.includes(node) || (absenceOf(world, node) === 'quarantined' && !isUnfit(world, node)),
   );
   const side = nodes.length > coming.length && suffice(world, id, nodes);
-  return side ? formedAt(world, id, side) : null;
+  return side ? firstFormedAt(world, id, nodes, side) : null;
 };
 
 const stopOf = (world: ReadWorld, id: ClusterId, coming: readonly NodeId[]): Stop => {
@@ -204,9 +204,12 @@ const stopOf = (world: ReadWorld, id: ClusterId, coming: readonly NodeId[]): Sto
     const startsAt = controllers === null ? afterQuarantine(world, id, coming) : null;
     return { ...nothing, ...shortageOf(world, id, coming), startsAt };
   }
-  return controllers === null
-    ? { ...nothing, lacks: 'time', startsAt: firstFormedAt(world, id, coming, side) }
-    : { ...nothing, lacks: 'directory' };
+  if (controllers !== null) return { ...nothing, lacks: 'directory' };
+  const startsAt = Math.min(
+    firstFormedAt(world, id, coming, side),
+    afterQuarantine(world, id, coming) ?? Infinity,
+  );
+  return { ...nothing, lacks: 'time', startsAt };
 };
 
 export const diagnoseStopped = (world: ReadWorld, id: ClusterId): Stopped => {

@@ -234,7 +234,7 @@ function* withoutAutomatic(planner: Planner, first: Outcome): Sliced<Outcome> {
 }
 
 /** Why nothing brings these back: what still blocks them after every repair. */
-const lostIn = ({ world, down }: Outcome): Diagnosis => {
+const lostIn = (world: World, down: Outcome['down']): Diagnosis => {
   const vms = [...down].filter((vm) => !isServing(world.vms[vm]));
   if (vms.length === 0) return HEALTHY;
   const clusters = troubledClusters(world).filter((id) => world.clusters[id].component === null);
@@ -303,7 +303,12 @@ export function* planRecovery(world: World): Sliced<RecoveryPlan> {
     ),
     ...(isFailingOver
       ? { undecided: inOrder(down) }
-      : { lost: lostIn([...down].every((vm) => best.outcome.down.has(vm)) ? best.outcome : outcome) }),
+      : {
+          lost: lostIn(
+            [...down].every((vm) => best.outcome.down.has(vm)) ? best.outcome.world : outcome.world,
+            down,
+          ),
+        }),
     leftAlone: Object.values(outcome.world.faults).map(({ fault }): Fault => copy(fault)),
   };
 }

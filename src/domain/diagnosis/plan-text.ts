@@ -371,7 +371,9 @@ const protectionText = (plan: WholePlan, words: Words): string => {
       (it) =>
         `Afterward, ${warningLine(it, words).name} will remain offline until you bring it online or the cluster tries it again.`,
     ),
-    leftText(`${lasting.length === 1 ? 'One problem' : 'Some problems'} will remain`, lasting, words),
+    protection.isPlayed
+      ? leftText(`${lasting.length === 1 ? 'One problem' : 'Some problems'} will remain`, lasting, words)
+      : lasting.length > 0 && 'The plan has no steps for the warnings, and cannot tell which will remain.',
     hasSteps && leftText('Unchanged by the plan', chosenAmong(intended, steps), words),
   );
 };

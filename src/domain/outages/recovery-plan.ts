@@ -82,6 +82,8 @@ export type Protection = {
   /** The warnings that have ended by `mendedAt`, with a step or without, and those that remain or arise. */
   mended: Warning[];
   left: Warning[];
+  /** If not, `left` are the warnings of now, and some may end without help. */
+  isPlayed: boolean;
   mendedAt: SimMs;
   /** Some roles are at or near their failover threshold after `mendedAt`. */
   isNearThreshold: boolean;

@@ -291,7 +291,9 @@ const resultOf = (protector: Protector, first: readonly Warning[], at: SimMs) =>
 const quickened = (plan: RecoveryPlan, { added, play }: Protector): Partial<RecoveryPlan> | null => {
   const { at: backAt, servedAt, hit, down } = play.outcome();
   const isHit = (vm: VmId) => hit.has(vm);
-  if (added.length === 0 || backAt > plan.backAt || down.size !== leftDownIn(plan).length) return null;
+  const lost = leftDownIn(plan);
+  const losesSame = down.size === lost.length && lost.every((vm) => down.has(vm));
+  if (added.length === 0 || backAt > plan.backAt || !losesSame) return null;
   if (backAt === plan.backAt && plan.back.every(isHit)) return null;
   return {
     backAt,
@@ -325,6 +327,7 @@ export function* withProtection(world: World, first: RecoveryPlan): Sliced<Whole
       steps: [],
       mended: [],
       left: warnings,
+      isPlayed: false,
       mendedAt: plan.at,
       isNearThreshold: false,
       endsWithReplicas: false,
@@ -348,6 +351,7 @@ export function* withProtection(world: World, first: RecoveryPlan): Sliced<Whole
     leftAlone: plan.leftAlone.filter((fault) => !steps.some((step) => same(step.fault, fault))),
     protection: {
       ...resultOf(protector, warnings, plan.at),
+      isPlayed: true,
       steps,
       disturbed: inOrder(new Set(disturbed)),
       quickens: better !== null && better.backAt! <= first.backAt,

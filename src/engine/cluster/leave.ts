@@ -87,6 +87,9 @@ export const leaveGoesOn: Rule = (ctx, ids) => {
   const id = ids.node!;
   const leaving = ctx.world.nodes[id]?.leaving ?? null;
   if (leaving === null) return;
+  // It is cut off and has yet to find out, so it can move nothing.
+  if (ownedBy(ctx.world, id).some((group) => ctx.world.groups[group].unmonitored))
+    return ctx.after(timingOf(ctx.world).joinPoll, 'cluster.leaveGoesOn', { node: id }, { class: 6 });
   const waits = ownedBy(ctx.world, id).filter((group) => isStillNeeded(ctx.world, id, group));
   for (const group of ownedBy(ctx.world, id))
     if (!waits.includes(group)) sendAway(ctx, group, leaving.because);

@@ -88,7 +88,15 @@ export const outagesInFacts = (file: Scenario, trace: readonly Fact[]) => {
     const own = trace.filter(({ ids }) => ids.vm === id);
     // A VirtualCenter server brings virtual machines that are already running.
     const isBrought = phase === undefined && !own.some(({ kind }) => kind === 'vmCreating');
-    const start = { executes: isBrought || phase?.kind === 'running', isReady: true, isConnected: connected };
+    // One that is brought onto a host without a link has never been available.
+    const isCutOff =
+      own[0].kind === 'vmWithoutLink' &&
+      trace.some(({ id: fact, kind }) => fact === own[0].cause && kind === 'virtualCenterAdded');
+    const start = {
+      executes: isBrought || phase?.kind === 'running',
+      isReady: true,
+      isConnected: connected && !isCutOff,
+    };
     return { id, outages: gapsIn(own, start) };
   });
 };

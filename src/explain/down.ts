@@ -94,6 +94,7 @@ const keyOf = (blocked: Blocked, state: DatacenterState): string => {
     return JSON.stringify(blocker.obstacle);
   if (blocker.kind === 'unmonitored') return `${blocker.until} ${blocker.isPaused} ${blocker.offAt}`;
   if (blocker.kind === 'noLink') return blocker.network;
+  if (blocker.kind === 'idle') return JSON.stringify([blocker, remedy]);
   if (blocker.kind === 'deciding' || blocker.kind === 'clusterStopped') return blocker.kind + blocker.cluster;
   return blocker.kind === 'guestHung' && blocker.resetAt !== null ? blocker.kind : text();
 };
@@ -142,6 +143,10 @@ const together = (all: readonly Blocked[]): Told => {
     all.flatMap(({ blocker: it }) => ('host' in it && typeof it.host === 'string' ? it.host : [])),
   );
   if (blocker.kind === 'obstacle') return { ...first, vms, ...ofObstacle(all, blocker) };
+  if (blocker.kind === 'idle') {
+    const times = all.flatMap(({ retryAt }) => retryAt ?? []);
+    return { ...first, vms, retryAt: times.length < all.length ? null : Math.max(...times) };
+  }
   // The loss of several nodes is one decision.
   if (blocker.kind === 'deciding')
     return { ...first, vms, blocker: hosts.size > 1 ? { ...blocker, host: null } : blocker };

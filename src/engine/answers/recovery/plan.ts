@@ -233,8 +233,12 @@ function* withoutAutomatic(planner: Planner, first: Outcome): Sliced<Outcome> {
   return outcome === first ? first : yield* withFewSteps(planner, outcome);
 }
 
-/** Why nothing brings these back: what still blocks them after every repair. */
-const lostIn = (world: World, down: Outcome['down']): Diagnosis => {
+/** Why nothing brings these back: what still blocks them after every repair, or after the plan if those bring one back for a while. */
+const lostIn = (outcome: Outcome, best: Outcome): Diagnosis => {
+  const { down } = outcome;
+  const { world } = [...down].every((vm) => best.down.has(vm) && !isServing(best.world.vms[vm]))
+    ? best
+    : outcome;
   const vms = [...down].filter((vm) => !isServing(world.vms[vm]));
   if (vms.length === 0) return HEALTHY;
   const clusters = troubledClusters(world).filter((id) => world.clusters[id].component === null);
@@ -301,14 +305,7 @@ export function* planRecovery(world: World): Sliced<RecoveryPlan> {
     spared: inOrder(new Set([...(untouched?.hit ?? []), ...(untouched?.down ?? [])])).filter(
       (vm) => !hit.has(vm) && !down.has(vm),
     ),
-    ...(isFailingOver
-      ? { undecided: inOrder(down) }
-      : {
-          lost: lostIn(
-            [...down].every((vm) => best.outcome.down.has(vm)) ? best.outcome.world : outcome.world,
-            down,
-          ),
-        }),
+    ...(isFailingOver ? { undecided: inOrder(down) } : { lost: lostIn(outcome, best.outcome) }),
     leftAlone: Object.values(outcome.world.faults).map(({ fault }): Fault => copy(fault)),
   };
 }

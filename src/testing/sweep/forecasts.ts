@@ -57,7 +57,7 @@ type Observed = {
   world: World;
   facts: readonly Fact[];
   courses: Map<VmId, Course>;
-  lowest: Map<ClusterId, { members: number; votes: number; since: number }>;
+  lowest: Map<ClusterId, { members: number; votes: number; since: number; isForced: boolean }>;
 };
 
 /** Runs to the horizon, and follows each machine from instant to instant, not by its outages. */
@@ -72,7 +72,7 @@ const observe = (before: World, engine: Engine): Observed => {
     Object.values(before.resources).flatMap(({ id, state }) => (state === 'Online' ? [] : id)),
   );
   while (world.now < until) {
-    for (const { id, nodes, component, witness } of Object.values(world.clusters)) {
+    for (const { id, nodes, component, forced, witness } of Object.values(world.clusters)) {
       const phases = nodes.map((node) => world.nodes[node].phase);
       const members = phases.filter(
         (phase) => phase.kind === 'active' && phase.component === component,
@@ -85,7 +85,7 @@ const observe = (before: World, engine: Engine): Observed => {
         world.resources[witness].state === 'Online' &&
         world.now > since + MINUTE;
       if (component !== null && (members < fewest || (members === fewest && !hasReturned)))
-        lowest.set(id, { members, votes: votesIn(world, id), since });
+        lowest.set(id, { members, votes: votesIn(world, id), since, isForced: component === forced });
     }
     const next = Math.min(engine.nextAt() ?? until, until);
     for (const [id, course] of courses) {
@@ -206,8 +206,9 @@ const ofQuorum = (
     'evictNode',
   ].includes(action);
   // Too few are those of a side that lost, or was forced. The cluster went on with others.
-  const fewest = takesNode ? lowest.get(cluster)?.votes : undefined;
-  const votes = fewest !== undefined && fewest >= (count?.need ?? 0) ? fewest : votesIn(world, cluster);
+  const fewest = takesNode ? lowest.get(cluster) : undefined;
+  const isEnough = fewest && !fewest.isForced && fewest.votes >= (count?.need ?? 0);
+  const votes = isEnough ? fewest.votes : votesIn(world, cluster);
   return [
     ...differs('the cluster', { stops: outcome === 'lost', runs: !isDown }, { stops, runs }),
     ...(isCounted

@@ -12,6 +12,7 @@ import { setsAmong } from '../../checks/sides.ts';
 import { serves } from '../../hardware/lun-access.ts';
 import { isSiteDark } from '../../hardware/site-power.ts';
 import { isConfigurationUnwell, isCorrupt } from '../../cluster/configuration.ts';
+import { networksWithoutSharing } from '../../cluster/file-sharing.ts';
 import { startFailure } from '../../hyperv/start-checks.ts';
 import { isSetToStart } from '../../hyperv/start-with-host.ts';
 
@@ -50,7 +51,8 @@ const awaits = (world: ReadWorld, host: HostId, id: LunId): boolean => {
   const { site } = world.arrays[lun.array];
   if (site !== null && world.sites[site].failover?.endedAt === null) return false;
   const hasPath = pathObstacle(world, host, id) === null;
-  if (isShared(lun) && lun.cluster !== null) return hasPath && missesOnly(world, lun.cluster, host);
+  if (isShared(lun) && lun.cluster !== null)
+    return hasPath && networksWithoutSharing(world).length === 0 && missesOnly(world, lun.cluster, host);
   // The repair that gives the host its power also starts the arrays of its site, unless one has failed by itself.
   const hasFailed = allOf(world.faults).some(
     ({ fault }) => fault.kind === 'arrayDown' && fault.array === lun.array,

@@ -16,7 +16,7 @@ export const isCorrupt = (
 const ownerHost = (world: ReadWorld, { group }: ReadWorld['resources'][string]): HostId =>
   world.nodes[world.groups[group].owner!].host;
 
-/** Whether the thorough check will fail it even if its volume comes back. */
+/** Whether the host cannot use the configuration even with its volume. */
 export const isConfigurationUnwell = (world: ReadWorld, vm: VmId, host: HostId): boolean =>
   world.hosts[host].vmms === 'stopped' || isCorrupt(world, 'vmConfigCorrupt', vm);
 

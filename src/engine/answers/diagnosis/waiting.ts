@@ -1,6 +1,7 @@
 /** Virtual machines that wait for an isolated node, or stand still until their storage is back. */
 import type { Blocker } from '../../../domain/diagnosis.ts';
 import type { ClusterId, HostId, LunId } from '../../../domain/ids.ts';
+import { isLocked } from '../../../domain/replica/replica.ts';
 import type { SimMs } from '../../../domain/units.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { allOf } from '../../kernel/small-tables.ts';
@@ -11,7 +12,7 @@ import { isAboutToStop } from '../../checks/about-to-stop.ts';
 import { setsAmong } from '../../checks/sides.ts';
 import { serves } from '../../hardware/lun-access.ts';
 import { isSiteDark } from '../../hardware/site-power.ts';
-import { isConfigurationUnwell, isCorrupt } from '../../cluster/configuration.ts';
+import { isConfigurationUnwell } from '../../cluster/configuration.ts';
 import { networksWithoutSharing } from '../../cluster/file-sharing.ts';
 import { startFailure } from '../../hyperv/start-checks.ts';
 import { isSetToStart } from '../../hyperv/start-with-host.ts';
@@ -66,7 +67,7 @@ export const willStartWithHost = (world: ReadWorld, vm: Machine): boolean => {
   const { lastHost: host, luns, phase } = vm;
   if (!luns.every((lun) => awaits(world, host, lun))) return false;
   if (phase.kind === 'paused') return true;
-  const isSound = !isCorrupt(world, 'vmConfigCorrupt', vm.id);
+  const isSound = !isConfigurationUnwell(world, vm.id, host) && !isLocked(vm.replica);
   return isSetToStart(vm) && isSound && startFailure(world, vm, world.hosts[host]) === null;
 };
 

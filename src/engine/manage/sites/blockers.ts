@@ -2,7 +2,9 @@
 import type { Blocker } from '../../../domain/diagnosis.ts';
 import type { GroupId, LunId, SiteId } from '../../../domain/ids.ts';
 import { isAboutToStop } from '../../checks/about-to-stop.ts';
+import { sidesAmong } from '../../checks/sides.ts';
 import { livingMembers } from '../../cluster/component.ts';
+import { votesOf } from '../../cluster/quorum.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { allOf } from '../../kernel/small-tables.ts';
 import { isLost, sitesReach } from '../../hardware/sites.ts';
@@ -38,7 +40,9 @@ export const siteBlocker = (world: ReadWorld, group: GroupId): Blocker | null =>
   const isAutomatic =
     !stranded &&
     luns.every((lun) => willTakeOver(world, cluster, world.luns[lun].array)) &&
-    !isAboutToStop(world, world.clusters[cluster]);
+    !isAboutToStop(world, world.clusters[cluster]) &&
+    // The witness may be online, and still be too slow to be won.
+    sidesAmong(world, cluster, members).some(({ votes }) => votes >= votesOf(world, cluster, [], false).need);
   const why = isLost(world, site) ? 'lost' : 'cutOff';
   return { kind: 'site', site, why, copyIn, ...(isAutomatic && { isAutomatic }) };
 };

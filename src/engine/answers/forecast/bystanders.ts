@@ -23,10 +23,16 @@ const replicating = (world: World): Set<ClusterId | null>[] =>
         replica ? [new Set([world.hosts[lastHost].cluster, replica.cluster])] : [],
       );
 
-/** These, and all that directly or through others share an array or a replica with them. */
+/** The two ends of each move with files that is in progress. */
+const moving = ({ vms, hosts }: World): Set<ClusterId | null>[] =>
+  Object.values(vms).flatMap(({ move }) =>
+    move ? [new Set([move.from, move.to].map((host) => hosts[host]?.cluster ?? null))] : [],
+  );
+
+/** These, and all that directly or through others share an array, a replica or a move with them. */
 const together = (world: World, clusters: readonly (ClusterId | null)[]): Set<ClusterId | null> => {
   const found = new Set(clusters);
-  const links = [...sharing(world), ...replicating(world)];
+  const links = [...sharing(world), ...replicating(world), ...moving(world)];
   for (let before = -1; before < found.size;) {
     before = found.size;
     for (const some of links)
@@ -46,7 +52,7 @@ const clusterOf = (world: World, { cluster, group, vm, host, node }: Ids): Clust
   return on === null ? null : (world.hosts[on]?.cluster ?? null);
 };
 
-/** What is pending for these clusters, and for all that share storage or replicas with them; null: for every cluster. */
+/** What is pending for these clusters, and for all that share storage, replicas or moves with them; null: for every cluster. */
 export const concerning = (
   world: World,
   clusters: readonly (ClusterId | null)[],

@@ -65,9 +65,11 @@ const ofDecision = ({ cluster: id, step, host, nodes }: Of<'deciding'>, context:
   const { is } = verbsFor(isPair ? 1 : 2, { isPast });
   const remaining = `The remaining ${isPair ? 'node' : 'nodes'} of ${name}`;
   const isOneOfSeveral = isPair && (cluster?.absent.length ?? 0) > 1;
+  // A side that is cut off does not hear that the witness was removed.
+  const witness = cluster?.model === 'NM' ? 'former witness' : witnessName(cluster?.model ?? 'NDM');
   const reason =
     step === 'arbitration'
-      ? `${remaining} ${is} arbitrating for the ${witnessName(cluster?.model ?? 'NDM')}.`
+      ? `${remaining} ${is} arbitrating for the ${witness}.`
       : host !== null && !isOneOfSeveral
         ? heartbeatsText(nameOf(host), nodes, { isPast })
         : step === 'regroup'

@@ -43,7 +43,8 @@ const textsOf = ({ headline, problems, explanations, tiles, notes, plan, ofApi }
   ...new Set([problems, explanations, tiles, notes, plan, ofApi].flat()),
 ];
 
-const COUNT = /(\d+) of (\d+) votes?(?: available)?(?:, (?:and )?(\d+) (?:is |are )?needed)?/g;
+/** "2 of 2 votes needed" counts no votes that are there. */
+const COUNT = /(\d+) of (\d+) votes?\b(?! needed)(?: available)?(?:, (?:and )?(\d+) (?:is |are )?needed)?/g;
 const BLAME = /no quorum|only \d+ of|is down: \d|not a majority/i;
 
 const ofTexts = (said: Said, { world }: Engine): string[] => {

@@ -1,5 +1,6 @@
 /** Virtual machines that wait for an isolated node, or stand still until their storage is back. */
 import type { Blocker } from '../../../domain/diagnosis.ts';
+import { takesPower } from '../../../domain/faults/power.ts';
 import type { ClusterId, HostId, LunId } from '../../../domain/ids.ts';
 import { isLocked } from '../../../domain/replica/replica.ts';
 import type { SimMs } from '../../../domain/units.ts';
@@ -13,7 +14,6 @@ import { setsAmong } from '../../checks/sides.ts';
 import { serves } from '../../hardware/lun-access.ts';
 import { isSiteDark } from '../../hardware/site-power.ts';
 import { isConfigurationUnwell } from '../../cluster/configuration.ts';
-import { networksWithoutSharing } from '../../cluster/file-sharing.ts';
 import { startFailure } from '../../hyperv/start-checks.ts';
 import { isSetToStart } from '../../hyperv/start-with-host.ts';
 
@@ -34,12 +34,17 @@ export const ofIsolation = (world: ReadWorld, { group, phase }: Machine): Blocke
   };
 };
 
-/** Whether a cluster runs on, and misses only this host. With more in motion, nobody can tell whether its volumes will open. */
+/** Whether a cluster runs on, and misses only this host. With another fault or more in motion, nobody can tell whether its volumes will open. */
 const missesOnly = (world: ReadWorld, id: ClusterId, host: HostId): boolean => {
   const cluster = world.clusters[id];
   if (world.hosts[host].cluster !== id || cluster.component === null) return false;
   const others = cluster.nodes.filter((node) => world.nodes[node].host !== host);
+  const isOwn = ({ fault }: ReadWorld['faults'][string]) =>
+    'vm' in fault ||
+    ('host' in fault && fault.host === host) ||
+    takesPower(fault, host, world.hosts[host].site);
   return (
+    allOf(world.faults).every(isOwn) &&
     others.every((node) => memberAbsence(world, node) === null) &&
     setsAmong(world, others).sets[0]?.length === others.length &&
     !isAboutToStop(world, cluster)
@@ -52,8 +57,7 @@ const awaits = (world: ReadWorld, host: HostId, id: LunId): boolean => {
   const { site } = world.arrays[lun.array];
   if (site !== null && world.sites[site].failover?.endedAt === null) return false;
   const hasPath = pathObstacle(world, host, id) === null;
-  if (isShared(lun) && lun.cluster !== null)
-    return hasPath && networksWithoutSharing(world).length === 0 && missesOnly(world, lun.cluster, host);
+  if (isShared(lun) && lun.cluster !== null) return hasPath && missesOnly(world, lun.cluster, host);
   // The repair that gives the host its power also starts the arrays of its site, unless one has failed by itself.
   const hasFailed = allOf(world.faults).some(
     ({ fault }) => fault.kind === 'arrayDown' && fault.array === lun.array,

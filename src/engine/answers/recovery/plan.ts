@@ -89,6 +89,14 @@ class Planner {
     return this.#play(by, (play, limits) => follow(play, steps, limits));
   }
 
+  /** Follows the steps of an outcome, and reacts to the diagnosis from its end on. */
+  goOnFrom({ steps, at }: Outcome): Sliced<Outcome | null> {
+    return this.#play(Infinity, function* (play, limits) {
+      yield* follow(play, steps, { ...limits, until: at });
+      yield* improvise(play, { repairs: [], mayRiskData: false }, limits);
+    });
+  }
+
   /** Plays until it is known what is back at `by`. Returns null if the work is used up. */
   *#play(by: SimMs, act: (play: Rehearsal, limits: Limits) => Sliced<void>): Sliced<Outcome | null> {
     if (this.#workLeft <= 0) return null;
@@ -233,6 +241,15 @@ function* withoutAutomatic(planner: Planner, first: Outcome): Sliced<Outcome> {
   return outcome === first ? first : yield* withFewSteps(planner, outcome);
 }
 
+/** A start can take the place of another machine if it comes early, and do no harm once that one is back. */
+function* withLateStarts(planner: Planner, outcome: Outcome): Sliced<Outcome> {
+  const { world, down } = outcome;
+  const vms = [...down].filter((vm) => !isServing(world.vms[vm]));
+  if (!blockedAmong(world, vms).some(({ blocker }) => blocker.kind === 'idle')) return outcome;
+  const later = yield* planner.goOnFrom(outcome);
+  return later && later.down.size < down.size ? yield* withFewSteps(planner, later) : outcome;
+}
+
 /** Why nothing brings these back: what still blocks them after every repair, or after the plan if those bring one back for a while. */
 const lostIn = (outcome: Outcome, best: Outcome): Diagnosis => {
   const { down } = outcome;
@@ -287,7 +304,7 @@ export function* planRecovery(world: World): Sliced<RecoveryPlan> {
   const best = yield* utmost(planner, world);
   if (best === null) return { ...nothing, isTried: false };
   const short = yield* withFewSteps(planner, yield* withFewRepairs(planner, at, best));
-  const outcome = yield* withoutAutomatic(planner, short);
+  const outcome = yield* withLateStarts(planner, yield* withoutAutomatic(planner, short));
   const { steps, down, hit } = outcome;
   const untouched = steps.length === 0 ? null : yield* planner.follow([], at);
   const back = inOrder(hit).filter((vm) => !down.has(vm));

@@ -90,6 +90,21 @@ export const ofClosedVolume = (world: ReadWorld, vm: Machine): Blocker | null =>
   return why && { kind: 'notClustered', host: { host, why }, startsWithHost };
 };
 
+/**
+ * A failback, a drain or a restart turns off a paused machine, because it cannot be saved. So does a failure of its node or
+ * configuration. With any of these ahead, nobody can tell how long it keeps its memory.
+ */
+const isLeftInPeace = (world: ReadWorld, vm: Machine, host: HostId): boolean => {
+  const { goingDown, evacuation, node, cluster } = world.hosts[host];
+  if (vm.queued || goingDown !== null || evacuation !== null) return false;
+  if (node === null || cluster === null) return true;
+  if (memberAbsence(world, node) !== null || world.clusters[cluster].updateRun !== null) return false;
+  if (vm.group === null) return true;
+  const { autoFailback, preferredOwners, owner } = world.groups[vm.group];
+  const mayFailBack = autoFailback && (preferredOwners[0] ?? owner) !== owner;
+  return !mayFailBack && !isConfigurationUnwell(world, vm.id, host);
+};
+
 /** Returns null in the seconds in which its volume is coming online. */
 export const ofLostStorage = (world: ReadWorld, vm: Machine, host: HostId, offAt: SimMs): Blocker | null => {
   const cluster = world.hosts[host].cluster;
@@ -103,15 +118,8 @@ export const ofLostStorage = (world: ReadWorld, vm: Machine, host: HostId, offAt
     );
   }
   const obstacle = storageObstacle(world, vm, host);
-  const group = vm.group && world.groups[vm.group];
-  // A failback, a drain or a restart turns off a machine that cannot be saved, so nobody can tell how long it keeps its memory.
-  const mayFailBack = group?.autoFailback && (group.preferredOwners[0] ?? group.owner) !== group.owner;
   const keepsMemory = obstacle?.kind !== 'pool' || obstacle.why !== 'dataLost';
-  const { goingDown, evacuation } = world.hosts[host];
-  const isUpdated = cluster !== null && world.clusters[cluster].updateRun !== null;
-  const mayLeave = mayFailBack || vm.queued || goingDown !== null || evacuation !== null || isUpdated;
-  const mayFail = group && isConfigurationUnwell(world, vm.id, host);
-  const pause = mayLeave || mayFail ? { isPaused: true as const } : { offAt };
+  const pause = isLeftInPeace(world, vm, host) ? { offAt } : { isPaused: true as const };
   return (
     ofClosedVolume(world, vm) ??
     (obstacle && { kind: 'obstacle', obstacle, hosts: [host], others: 0, ...(keepsMemory && pause) })

@@ -338,7 +338,7 @@ const usualHeadline = (
     return { tone: 'good', ...endedHeadline(outage, state) };
   const ended = missingIn(state) <= 0 && migrations.findLast(({ endedAt }) => isNews(endedAt));
   if (ended) return ofEnded(ended, state);
-  const isCalm = problems.every(({ severity }) => severity !== 'serious');
+  const isCalm = problems.every(({ severity }) => severity !== 'serious') && !isNothingAvailable(state);
   return (
     (isCalm && movedHeadline(state)) ||
     withWait(atRest(state, outage, problems), recapped(state, outage, problems), state)

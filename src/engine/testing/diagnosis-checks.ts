@@ -68,14 +68,17 @@ const ofMachines = (engine: Engine): string[] => {
     rested.runUntil(rested.world.now + HOUR);
   if (Object.values(rested.world.faults).some(({ fault }) => fault.kind === 'heartbeatJitter')) return [];
   const after = later(rested, 10 * MINUTE);
-  return diagnose(rested.world).machines.flatMap(({ vms, blocker }) =>
+  return diagnose(rested.world).machines.flatMap(({ vms, blocker, retryAt }) =>
     vms.flatMap((id) => {
       const { name, lastFact } = after.vms[id];
       // The console names the end of this wait, after which the machine fails and may restart on another node.
       // So may the machine that has parked it.
       const waiting = blocker.kind === 'parked' ? Object.values(rested.world.vms) : [rested.world.vms[id]];
       const isLasting = LASTING.has(blocker.kind) && !waiting.some(({ phase }) => waitsForStorage(phase));
-      if (isLasting && isServing(after.vms[id])) return [`${name} is back despite ${blocker.kind}`];
+      // It also names the next try of a failed volume.
+      const isTried = blocker.kind === 'obstacle' && (retryAt ?? Infinity) <= after.now;
+      if (isLasting && !isTried && isServing(after.vms[id]))
+        return [`${name} is back despite ${blocker.kind}`];
       const isStill = !isServing(after.vms[id]) && lastFact === rested.world.vms[id].lastFact;
       const isPassing = ['underWay', 'deciding', 'unnoticed', 'startOrder', 'haRestart'].includes(
         blocker.kind,

@@ -197,15 +197,21 @@ function* withFewRepairs(planner: Planner, from: SimMs, best: Attempt): Sliced<O
 
 /**
  * Returns the steps that may be unnecessary. Of many starts, those are not whose virtual machines stay down without any of
- * them: one play instead of one for each.
+ * them: one play instead of one for each. A member of a set may still come with the start of a role that needs it.
  */
-function* doubtfulSteps(planner: Planner, { steps, at }: Outcome): Sliced<readonly PlanStep[]> {
+function* doubtfulSteps(planner: Planner, { steps, at, world }: Outcome): Sliced<readonly PlanStep[]> {
   if (steps.length <= FEW_STEPS) return steps;
   const without = yield* planner.follow(
     steps.filter(({ name }) => name !== 'startVm'),
     at,
   );
-  return steps.filter((step) => step.name !== 'startVm' || without?.down.has(step.args.vm) === false);
+  const isInSet = (vm: VmId) => {
+    const group = world.vms[vm]?.group;
+    return Boolean(group && world.groups[group].role?.inSet);
+  };
+  return steps.filter(
+    (step) => step.name !== 'startVm' || without?.down.has(step.args.vm) === false || isInSet(step.args.vm),
+  );
 }
 
 /** Leaves out steps, without moving the others, until the result would be worse or later without any one of them. */

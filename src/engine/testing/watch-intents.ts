@@ -38,6 +38,9 @@ export const watchIntents = (world: World): Intents => {
   const isWanted = (resource: ResourceId): boolean =>
     world.resources[resource]!.wanted ||
     Object.values(world.sites).some(({ failover }) => failover?.held.includes(resource));
+  /** What a site failover has left off starts on the way back. */
+  const isLeftOff = (vm: unknown): boolean =>
+    Object.values(world.sites).some(({ failover }) => failover?.leftOff.some((id) => id === vm));
   /** A group that never stopped comes Online in the same instant (R-1354); any other is taken over first. */
   const clusterForms = (cluster: unknown, facts: readonly Fact[]) => {
     const kept = new Set(facts.flatMap(({ kind, ids }) => (kind === 'groupGoingOnline' ? ids.group! : [])));
@@ -68,11 +71,8 @@ export const watchIntents = (world: World): Intents => {
       const ids = [...concerned(args).map(({ id }) => String(id)), ...group];
       // One that runs is turned off for it; what has failed is tried again all the same.
       const resource = world.vms[String(args.vm)]?.resource;
-      // What a site failover has left off starts on the way back.
-      const isLeftOff = Object.values(world.sites).some(({ failover }) =>
-        failover?.leftOff.some((id) => id === args.vm),
-      );
-      const turnedOff = name === 'restoreCheckpoint' && !(resource && isWanted(resource)) && !isLeftOff;
+      const turnedOff =
+        name === 'restoreCheckpoint' && !(resource && isWanted(resource)) && !isLeftOff(args.vm);
       if (STOPS.has(name) || turnedOff)
         for (const id of ids) {
           stopped.add(id);
@@ -108,7 +108,8 @@ export const watchIntents = (world: World): Intents => {
         if (kind === 'vmMadeHighlyAvailable') {
           waiting.delete(ids.vm!);
           const resource = world.vms[ids.vm!]?.resource;
-          stopped[resource && world.resources[resource]!.wanted ? 'delete' : 'add'](ids.vm!);
+          if (resource && world.resources[resource]!.wanted) stopped.delete(ids.vm!);
+          else if (!isLeftOff(ids.vm)) stopped.add(ids.vm!);
         }
         // After a failover, or when it is canceled, prepared or fails (R-1812), the role says whether this copy is to run.
         if (FAILOVER_STEPS.has(kind) || (kind === 'replicaFailed' && data?.what === 'failover')) {

@@ -83,13 +83,11 @@ const partnersBefore = (world: Rehearsal['world'], vm: VmId) => {
   return partnersOf(world, world.groups[group]).filter(({ id }) => choicesOf(id) < choicesOf(group));
 };
 
-/** Whether a partner that must start first is on its way, or about to be. */
 const waitsForPartner = (world: Rehearsal['world'], vm: VmId): boolean =>
-  partnersBefore(world, vm).some(({ id, work }) => {
-    const others = vmsOf(world, id).map((other) => world.vms[other]);
-    if (others.some(({ phase }) => isActive(phase))) return false;
-    return work.kind !== 'none' || others.some((other) => blockerOf(world, other).kind === 'underWay');
-  });
+  partnersBefore(world, vm).some(
+    ({ id, work }) =>
+      work.kind !== 'none' && !vmsOf(world, id).some((other) => isActive(world.vms[other].phase)),
+  );
 
 /** A partner that must start first may need an administrator, too, so it gets its turn before the one that waits for it. */
 const inTurn = ({ world, down }: Rehearsal): Set<VmId> =>

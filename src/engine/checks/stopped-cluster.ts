@@ -110,14 +110,9 @@ const suffice = (world: ReadWorld, id: ClusterId, nodes: readonly NodeId[]): Sid
 const firstFormedAt = (world: ReadWorld, id: ClusterId, nodes: readonly NodeId[], side: Side): SimMs => {
   const isWhole = setsAmong(world, nodes).sets[0].length === nodes.length;
   const times = isWhole ? [] : nodes.map((node) => readyAt(world, node));
+  const readyBy = (at: SimMs) => nodes.filter((node) => readyAt(world, node) <= at);
   const others = [...new Set(times)]
-    .flatMap(
-      (at) =>
-        setsAmong(
-          world,
-          nodes.filter((node) => readyAt(world, node) <= at),
-        ).sets,
-    )
+    .flatMap((at) => setsAmong(world, readyBy(at)).sets)
     .flatMap((set) => suffice(world, id, set) ?? []);
   return Math.min(...[side, ...others].map((one) => formedAt(world, id, one)));
 };

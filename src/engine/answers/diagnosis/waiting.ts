@@ -34,7 +34,7 @@ export const ofIsolation = (world: ReadWorld, { group, phase }: Machine): Blocke
   };
 };
 
-/** Whether a cluster runs on, and misses only this host. With another fault or more in motion, nobody can tell whether its volumes will open. */
+/** Whether a cluster runs on, and misses only this host. With another fault or absent node, nobody can tell whether its volumes will open. */
 const missesOnly = (world: ReadWorld, id: ClusterId, host: HostId): boolean => {
   const cluster = world.clusters[id];
   if (world.hosts[host].cluster !== id || cluster.component === null) return false;

@@ -1,7 +1,8 @@
 /** Virtual machines that wait for an isolated node, or stand still until their storage is back. */
 import type { Blocker } from '../../../domain/diagnosis.ts';
+import type { Fault } from '../../../domain/faults.ts';
 import { takesPower } from '../../../domain/faults/power.ts';
-import type { ClusterId, HostId, LunId } from '../../../domain/ids.ts';
+import type { ClusterId, HostId, LunId, NodeId } from '../../../domain/ids.ts';
 import { isLocked } from '../../../domain/replica/replica.ts';
 import type { SimMs } from '../../../domain/units.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
@@ -34,21 +35,25 @@ export const ofIsolation = (world: ReadWorld, { group, phase }: Machine): Blocke
   };
 };
 
+const hasOnly = (world: ReadWorld, isKnown: (fault: Fault) => boolean): boolean =>
+  allOf(world.faults).every(({ fault }) => isKnown(fault));
+
+/** Whether these nodes are working members that reach each other, and their cluster keeps its quorum. */
+const runsOnWith = (world: ReadWorld, id: ClusterId, nodes: readonly NodeId[]): boolean =>
+  nodes.every((node) => memberAbsence(world, node) === null) &&
+  setsAmong(world, nodes).sets[0]?.length === nodes.length &&
+  !isAboutToStop(world, world.clusters[id]);
+
 /** Whether a cluster runs on, and misses only this host. With another fault or absent node, nobody can tell whether its volumes will open. */
 const missesOnly = (world: ReadWorld, id: ClusterId, host: HostId): boolean => {
-  const cluster = world.clusters[id];
-  if (world.hosts[host].cluster !== id || cluster.component === null) return false;
-  const others = cluster.nodes.filter((node) => world.nodes[node].host !== host);
-  const isOwn = ({ fault }: ReadWorld['faults'][string]) =>
+  const { component, nodes } = world.clusters[id];
+  if (world.hosts[host].cluster !== id || component === null) return false;
+  const others = nodes.filter((node) => world.nodes[node].host !== host);
+  const isOwn = (fault: Fault) =>
     'vm' in fault ||
     ('host' in fault && fault.host === host) ||
     takesPower(fault, host, world.hosts[host].site);
-  return (
-    allOf(world.faults).every(isOwn) &&
-    others.every((node) => memberAbsence(world, node) === null) &&
-    setsAmong(world, others).sets[0]?.length === others.length &&
-    !isAboutToStop(world, cluster)
-  );
+  return hasOnly(world, isOwn) && runsOnWith(world, id, others);
 };
 
 /** Whether a host will find a LUN when it is back. */
@@ -90,19 +95,41 @@ export const ofClosedVolume = (world: ReadWorld, vm: Machine): Blocker | null =>
   return why && { kind: 'notClustered', host: { host, why }, startsWithHost };
 };
 
+/** The faults whose repair gives storage back, and does nothing else to a host that is running. */
+const OF_ACCESS: ReadonlySet<Fault['kind']> = new Set([
+  'storagePathLoss',
+  'hostStorageLoss',
+  'lunPathLoss',
+  'lunLost',
+  'arrayDown',
+  'controllerFailover',
+  'driveFailure',
+  'drivePulled',
+  'cacheDriveFailure',
+  'nodePowerLoss',
+  'nicFailure',
+  'networkDown',
+  'fileSharingOff',
+]);
+
 /**
- * A failback, a drain or a restart turns off a paused machine, because it cannot be saved. So does a failure of its node or
- * configuration. With any of these ahead, nobody can tell how long it keeps its memory.
+ * Whether a paused machine waits for its storage and for nothing else. Only then can anybody tell how long it keeps its
+ * memory: it cannot be saved, so a failback, a drain or a restart turns it off, and so does a failure of a resource or node.
  */
 const isLeftInPeace = (world: ReadWorld, vm: Machine, host: HostId): boolean => {
   const { goingDown, evacuation, node, cluster } = world.hosts[host];
   if (vm.queued || goingDown !== null || evacuation !== null) return false;
+  if (vm.luns.some((lun) => world.luns[lun].kind === 'plain')) return false;
+  if (!hasOnly(world, ({ kind }) => OF_ACCESS.has(kind))) return false;
   if (node === null || cluster === null) return true;
-  if (memberAbsence(world, node) !== null || world.clusters[cluster].updateRun !== null) return false;
+  const { component, updateRun } = world.clusters[cluster];
+  const { members, phase } = world.components[component!];
+  const isSettled = phase.kind !== 'regrouping' && phase.kind !== 'arbitrating' && updateRun === null;
+  if (!isSettled || !members.includes(node) || !runsOnWith(world, cluster, members)) return false;
   if (vm.group === null) return true;
-  const { autoFailback, preferredOwners, owner } = world.groups[vm.group];
+  const { autoFailback, preferredOwners, owner, work } = world.groups[vm.group];
   const mayFailBack = autoFailback && (preferredOwners[0] ?? owner) !== owner;
-  return !mayFailBack && !isConfigurationUnwell(world, vm.id, host);
+  return !mayFailBack && work.kind === 'none' && !isConfigurationUnwell(world, vm.id, host);
 };
 
 /** Returns null in the seconds in which its volume is coming online. */

@@ -149,7 +149,7 @@ const plan = z
     backAt: time('When all virtual machines in `back` are available again'),
     spared: described(z.array(vmId), 'The virtual machines that would go down without the plan'),
     keptDown: described(z.array(vmId), 'The virtual machines that were stopped on purpose, and stay so'),
-    lost: described(z.array(vmId), 'The virtual machines that no repair brings back'),
+    lost: described(z.array(vmId), 'The virtual machines that the plan finds no way to bring back'),
     mended: described(z.array(z.string()), 'The ids of the warnings of the diagnosis that end with the plan'),
     mendedAt: time('When all warnings in `mended` have ended'),
     disturbed: described(

@@ -18,7 +18,7 @@ import { workLostClause } from '../sites/outcome-text.ts';
 import type { SimMs } from '../units.ts';
 import { explainMachines } from './machine-text.ts';
 import { warningLine, worstFirst } from './warning-text.ts';
-import type { Warning, WarningAction } from './warnings.ts';
+import { topicsOf, type Warning, type WarningAction } from './warnings.ts';
 import { aboutText, clauses, machinesText, namesOf, sentences, verbsFor, type Words } from './wording.ts';
 import { replicaName } from '../replica/diagnosis-text.ts';
 import { workText } from '../replication/text.ts';
@@ -241,6 +241,22 @@ export const lostIn = ({ lost }: Pick<RecoveryPlan, 'lost'>): VmId[] =>
 /** The virtual machines that should run, and that the plan does not bring back. */
 export const leftDownIn = (plan: RecoveryPlan): VmId[] => [...lostIn(plan), ...plan.undecided];
 
+/** These depend on where and when virtual machines are started, and the plan tries only some of the orders. */
+const OF_PLACEMENT: ReadonlySet<string> = new Set([
+  'parked',
+  'startOrder',
+  'wrongOwner',
+  'otherSubnet',
+  'memory',
+  'tooMany',
+]);
+
+/** Those of the lost virtual machines that another placement might bring back. */
+export const unplacedIn = ({ lost }: Pick<RecoveryPlan, 'lost'>): VmId[] =>
+  lost.machines.flatMap(({ vms, blocker }) =>
+    OF_PLACEMENT.has((blocker.kind === 'obstacle' ? blocker.obstacle : blocker).kind) ? vms : [],
+  );
+
 const backText = (plan: WholePlan, words: Words): string => {
   const { awaited, steps, at, servedAt, protection } = plan;
   const unnoticed = new Set(plan.unnoticed);
@@ -297,13 +313,16 @@ const lostText = (plan: RecoveryPlan, words: Words): string => {
   const isOwnerless = ({ blocker }: Blocked) => blocker.kind === 'noOwner' && blocker.owners.length === 0;
   const ownerless = lost.machines.filter(isOwnerless).flatMap(({ vms }) => vms);
   const others = lost.machines.filter((blocked) => !isOwnerless(blocked));
-  const vms = others.flatMap((blocked) => blocked.vms);
+  const unplaced = new Set(unplacedIn(plan));
+  const vms = others.flatMap((blocked) => blocked.vms).filter((vm) => !unplaced.has(vm));
   const reasons = others.filter(isTrouble).map((blocked) => explainMachines(blocked, lost, words).reason);
   const v = verbsFor(ownerless.length, {});
   return sentences(
     ownerless.length > 0 &&
       `${machinesText(ownerless, words)} ${v.stays} down until you give ${v.them} a possible owner.`,
     vms.length > 0 && `No repair brings back ${machinesText(vms, words)}.`,
+    unplaced.size > 0 &&
+      `The plan finds no place for ${machinesText([...unplaced], words)}, but does not try every placement.`,
     ...[...new Set(reasons)].slice(0, 2),
   );
 };
@@ -347,7 +366,7 @@ const chosenAmong = (intended: readonly Warning[], steps: readonly AnyStep[]): r
 
 const protectionText = (plan: WholePlan, words: Words): string => {
   const { at, backAt, steps, awaited, leftAlone, keptDown, protection } = plan;
-  const { mended, mendedAt, left, disturbed, isNearThreshold, endsWithReplicas } = protection;
+  const { mended, mendedAt, left, unended, disturbed, isNearThreshold, endsWithReplicas } = protection;
   const hasSteps = steps.length + protection.steps.length > 0;
   const { true: intended = [], false: stuck = [] } = Object.groupBy(
     left,
@@ -357,6 +376,10 @@ const protectionText = (plan: WholePlan, words: Words): string => {
   const lasting = stuck.filter((it) => !witnesses.includes(it));
   const restores =
     mended.some(({ isIntended }) => !isIntended) || (protection.steps.length > 0 && stuck.length === 0);
+  const chosen = hasSteps ? chosenAmong(intended, steps) : [];
+  const told = new Set([...witnesses, ...chosen].flatMap(topicsOf));
+  const isOpen =
+    lasting.length === 0 && unended.some((it) => topicsOf(it).every((topic) => !told.has(topic)));
   const endsAll = restores && left.length + leftAlone.length + keptDown.length === 0;
   return sentences(
     protection.waits && 'The later steps wait so as not to disturb the recovery.',
@@ -374,7 +397,8 @@ const protectionText = (plan: WholePlan, words: Words): string => {
     protection.isPlayed
       ? leftText(`${lasting.length === 1 ? 'One problem' : 'Some problems'} will remain`, lasting, words)
       : lasting.length > 0 && 'The plan has no steps for the warnings, and cannot tell which will remain.',
-    hasSteps && leftText('Unchanged by the plan', chosenAmong(intended, steps), words),
+    isOpen && 'The plan cannot tell when the last warning will end.',
+    leftText('Unchanged by the plan', chosen, words),
   );
 };
 

@@ -65,7 +65,7 @@ export type RecoveryPlan = {
   spared: VmId[];
   /** The virtual machines that were stopped on purpose, or are being stopped, and that it leaves so. */
   keptDown: VmId[];
-  /** The virtual machines that no repair or action brings back, and what then blocks them. */
+  /** The virtual machines that none of the tried repairs and actions brings back, and what then blocks them. */
   lost: Diagnosis;
   /**
    * In place of `lost` while a site failover is running. Each step can decide whether that job completes or gives up, and the
@@ -82,6 +82,8 @@ export type Protection = {
   /** The warnings that have ended by `mendedAt`, with a step or without, and those that remain or arise. */
   mended: Warning[];
   left: Warning[];
+  /** The warnings of now that nobody chose, and that have not ended by then. Some may have turned into work that goes on. */
+  unended: Warning[];
   /** If not, `left` are the warnings of now, and some may end without help. */
   isPlayed: boolean;
   mendedAt: SimMs;

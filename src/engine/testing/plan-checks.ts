@@ -1,5 +1,5 @@
 /** Checks the steps that bring virtual machines back, in runs of their own and as a datacenter file has them. */
-import { leftDownIn } from '../../domain/diagnosis/plan-text.ts';
+import { leftDownIn, unplacedIn } from '../../domain/diagnosis/plan-text.ts';
 import type { VmId } from '../../domain/ids.ts';
 import { risksData } from '../../domain/outages/recovery-plan.ts';
 import type { ScenarioOrder } from '../../domain/scenario.ts';
@@ -87,8 +87,11 @@ const stoppedByHand = ({ journal }: History, { world }: Engine): VmId[] =>
     return isStop && hasStopped && isOnly ? [id] : [];
   });
 
-/** Returns what is wrong with the plan for a history, and the kinds of step that it has. */
-export const checkPlan = (history: History): { wrong: string[]; kinds: string[] } => {
+/**
+ * Returns what is wrong with the plan for a history, and the kinds of step that it has. `missed`: how many more virtual
+ * machines run after healing and starting. That is untrue only of those for which the plan says that nothing helps.
+ */
+export const checkPlan = (history: History): { wrong: string[]; missed: number; kinds: string[] } => {
   const { world } = history.engine;
   const plan = atOnce(planRecovery(world));
   const nameOf = namesFor(world, plan.steps);
@@ -124,6 +127,7 @@ export const checkPlan = (history: History): { wrong: string[]; kinds: string[] 
   const startsAnyway = (vm: VmId) =>
     isController(vm) || isInSet(vm) || (world.vms[vm].group === null && world.vms[vm].startsWithHost);
   const started = stopped.filter((vm) => !down.has(vm) && !startsAnyway(vm));
+  const missed = plan.undecided.length > 0 ? 0 : Math.max(0, possible - promised);
   const isRisky = plan.steps.some(risksData);
   const checks = {
     [`refused: ${JSON.stringify(refused)}`]: refused.length === 0,
@@ -132,12 +136,13 @@ export const checkPlan = (history: History): { wrong: string[]; kinds: string[] 
     [`neither back nor lost: ${names(unnamed)}`]: unnamed.length === 0,
     [`needless: ${JSON.stringify(needless)}`]: needless.length === 0,
     [`brings up ${promised}, but healing and starting brings up ${possible}`]:
-      promised >= possible || plan.undecided.length > 0,
+      missed <= unplacedIn(plan).length,
     'risks data, although healing and starting is as good': !isRisky || promised > possible,
     [`starts what was stopped on purpose: ${names(started)}`]: started.length === 0,
   };
   return {
     wrong: Object.keys(checks).filter((what) => !checks[what]),
+    missed,
     kinds: [...orders.map((order) => order.do), ...(lost.length > 0 ? ['lost'] : [])],
   };
 };

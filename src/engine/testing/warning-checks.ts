@@ -1,5 +1,5 @@
 /** Compares the warnings of a diagnosis with a plain reading of the records, before and after the plan is carried out. */
-import { idOf, topicsOf, type Warning } from '../../domain/diagnosis/warnings.ts';
+import { idOf, type Warning } from '../../domain/diagnosis/warnings.ts';
 import { isServing } from '../../domain/machines/vm-status.ts';
 import type { Cluster } from '../../domain/records/failover-cluster.ts';
 import type { Host, Lun } from '../../domain/records/hardware.ts';
@@ -309,19 +309,6 @@ const ofPlan = (running: Engine, { diagnosis, plan, orders, warnings }: Told): s
   const areGone = () =>
     diagnose(world).warnings.every((it) => it.isIntended || left.every(({ id }) => id !== idOf(it)));
   const isChoice = plan.outlook.includes('Unchanged by the plan') && areGone();
-  // It can also let work go on that an administrator began, and that needs no step: an update, or the first copy of a replica.
-  const goesOn = (it: Warning) =>
-    it.kind === 'updating' || (it.kind === 'replica' && it.why === 'firstCopy' && it.action === null);
-  const areAtWork = () => {
-    const going = diagnose(world).warnings.filter(goesOn).flatMap(topicsOf);
-    return left.every(({ id }) => going.includes(id));
-  };
-  // A plan without steps may be silent on what ends without help, as the repairs of a pool do during a long update.
-  const endAlone = () => {
-    for (const until = world.now + 120 * MINUTE; !areGone() && world.now < until;)
-      engine.runUntil(world.now + MINUTE);
-    return areGone();
-  };
   if (/will remain:.*(stale data|is repairing the data)/.test(plan.outlook)) {
     const later = fork(engine);
     later.runUntil(world.now + 240 * MINUTE);
@@ -331,11 +318,7 @@ const ofPlan = (running: Engine, { diagnosis, plan, orders, warnings }: Told): s
   return [
     ...wrong,
     ...undone.map(({ name }) => `undoes a choice: ${name}`),
-    ...(left.length > 0 &&
-    !isChoice &&
-    !areAtWork() &&
-    !plan.outlook.includes('will remain') &&
-    !(plan.stages.length === 0 && endAlone())
+    ...(left.length > 0 && !isChoice && !/will remain|cannot tell when/.test(plan.outlook)
       ? ['leaves a warning without saying so']
       : []),
   ];

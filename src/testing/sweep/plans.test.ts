@@ -2,12 +2,15 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { toldDiagnosis } from '../../engine/answers/recovery/told.ts';
+import { checkPlan } from '../../engine/testing/plan-checks.ts';
 import type { CaseFile } from '../case-file.ts';
 import { historyOf } from './shrunk.ts';
 
+const historyFor = (name: string) =>
+  historyOf(JSON.parse(readFileSync(new URL(`./found/${name}.json`, import.meta.url), 'utf8')) as CaseFile)!;
+
 const planFor = (name: string) => {
-  const file = JSON.parse(readFileSync(new URL(`./found/${name}.json`, import.meta.url), 'utf8')) as CaseFile;
-  const { stages, lost, outlook } = toldDiagnosis(historyOf(file)!.engine.world).plan;
+  const { stages, lost, outlook } = toldDiagnosis(historyFor(name).engine.world).plan;
   return { steps: stages.map(({ text }) => text), lost, outlook };
 };
 
@@ -28,5 +31,30 @@ describe('the recovery plan', () => {
 
   it('given an update that will cost a virtual machine anyway, then it cannot tell which warnings remain', () => {
     expect(planFor('an-update-will-detach-a-volume').outlook).toContain('cannot tell which will remain.');
+  });
+
+  it.each([
+    'a-hard-partner-is-about-to-start',
+    'a-node-that-is-back-first-has-another-subnet',
+    'a-plan-during-a-site-failover',
+    'a-plan-that-moves-a-machine-against-a-hard-rule',
+    'a-started-controller-takes-the-last-place',
+    'an-early-start-takes-the-place-of-a-rival',
+    'plan-while-maintenance-saves',
+    'two-hard-partners-and-one-has-one-owner',
+  ])('given %s, then it brings back as many as healing and starting does', (name) => {
+    expect(checkPlan(historyFor(name)).missed).toBe(0);
+  });
+
+  it('given a virtual machine that only another placement brings back, then it does not say that no repair helps', () => {
+    const { outlook } = planFor('partners-start-where-the-third-cannot');
+    expect(outlook).toContain('The plan finds no place for VM08, but does not try every placement.');
+    expect(outlook).not.toContain('No repair');
+  });
+
+  it('given a warning that turns into a long first copy, then it cannot tell when that ends', () => {
+    expect(planFor('a-reversed-copy-outlasts-the-plan').outlook).toContain(
+      'cannot tell when the last warning',
+    );
   });
 });

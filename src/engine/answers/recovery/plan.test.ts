@@ -305,7 +305,7 @@ describe('the recovery plan', () => {
   it('given an affinity rule that is hard for only one of two groups, then the other is started after it', () => {
     const history = randomHistory('plan-543', PRODUCT_DATACENTERS);
     expect(toldDiagnosis(history.engine.world).orders.at(-1)).toMatchObject({ do: 'startVm', vm: 'VM04' });
-    expect(checkPlan(history).wrong).toEqual([]);
+    expect(checkPlan(history)).toMatchObject({ wrong: [], missed: 0 });
   });
 
   it('given two such groups that both need a manual start, then the hard one goes first although it is smaller', () => {
@@ -350,7 +350,9 @@ describe('the recovery plan', () => {
     const wrong = Array.from({ length: sampleSize(50, 2_000) }, (_, i) => `plan-${i}`).flatMap((seed) => {
       const checked = checkPlan(randomHistory(seed, PRODUCT_DATACENTERS));
       for (const kind of checked.kinds) kinds.add(kind);
-      return checked.wrong.map((what) => `${seed}: ${what}`);
+      return [...checked.wrong, ...(checked.missed > 0 ? ['misses a placement'] : [])].map(
+        (what) => `${seed}: ${what}`,
+      );
     });
     expect(wrong).toEqual([]);
     expect([...kinds]).toEqual(expect.arrayContaining(['healFault', 'startVm']));

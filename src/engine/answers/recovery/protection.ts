@@ -275,6 +275,7 @@ const resultOf = (protector: Protector, first: readonly Warning[], at: SimMs) =>
   const { groups, clusters } = play.world;
   return {
     mended,
+    unended: first.filter((it) => !it.isIntended && !mended.includes(it)),
     left: [...last, ...recurring, ...evictionsIn(play.world, last)],
     mendedAt,
     endsWithReplicas:
@@ -327,6 +328,7 @@ export function* withProtection(world: World, first: RecoveryPlan): Sliced<Whole
       steps: [],
       mended: [],
       left: warnings,
+      unended: [],
       isPlayed: false,
       mendedAt: plan.at,
       isNearThreshold: false,

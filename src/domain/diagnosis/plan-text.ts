@@ -351,6 +351,10 @@ const leftText = (lead: string, left: readonly Warning[], words: Words): string 
 const awaitsAttempt = (it: Warning): boolean =>
   it.kind === 'witnessFailed' && it.repairs.length === 0 && !it.lacksDirectory && it.action !== null;
 
+/** It ends without help once its server is there, which may be after the end of the play. */
+const isRepair = (it: Warning): boolean =>
+  it.kind === 'pool' && (it.why === 'stale' || it.why === 'rebuilding');
+
 /** Of what remains on purpose, this leaves out what merely follows from it, work that goes on by itself, and a host that the plan has resumed. */
 const chosenAmong = (intended: readonly Warning[], steps: readonly AnyStep[]): readonly Warning[] => {
   const isResumed = (it: Warning) =>
@@ -361,7 +365,7 @@ const chosenAmong = (intended: readonly Warning[], steps: readonly AnyStep[]): r
   const own = chosen
     .filter(({ kind }) => kind !== 'pool')
     .map((it): Warning => (it.kind === 'drainFailed' ? { ...it, kind: 'paused' } : it));
-  return own.length > 0 ? own : chosen;
+  return own.length > 0 || intended.some(({ kind }) => kind === 'updating') ? own : chosen;
 };
 
 const protectionText = (plan: WholePlan, words: Words): string => {
@@ -373,13 +377,13 @@ const protectionText = (plan: WholePlan, words: Words): string => {
     ({ isIntended }) => `${isIntended}`,
   );
   const witnesses = hasSteps ? stuck.filter(awaitsAttempt) : [];
-  const lasting = stuck.filter((it) => !witnesses.includes(it));
+  const lasting = stuck.filter((it) => !witnesses.includes(it) && !isRepair(it));
   const restores =
     mended.some(({ isIntended }) => !isIntended) || (protection.steps.length > 0 && stuck.length === 0);
   const chosen = hasSteps ? chosenAmong(intended, steps) : [];
   const told = new Set([...witnesses, ...chosen].flatMap(topicsOf));
-  const isOpen =
-    lasting.length === 0 && unended.some((it) => topicsOf(it).every((topic) => !told.has(topic)));
+  const isUntold = (it: Warning) => topicsOf(it).every((topic) => !told.has(topic));
+  const isOpen = lasting.length === 0 && (stuck.some(isRepair) || unended.some(isUntold));
   const endsAll = restores && left.length + leftAlone.length + keptDown.length === 0;
   return sentences(
     protection.waits && 'The later steps wait so as not to disturb the recovery.',

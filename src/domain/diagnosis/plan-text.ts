@@ -381,10 +381,10 @@ const protectionText = (plan: WholePlan, words: Words): string => {
   const restores =
     mended.some(({ isIntended }) => !isIntended) || (protection.steps.length > 0 && stuck.length === 0);
   const chosen = hasSteps ? chosenAmong(intended, steps) : [];
-  const told = new Set([...witnesses, ...chosen].flatMap(topicsOf));
+  const told = new Set([...witnesses, ...lasting, ...chosen].flatMap(topicsOf));
   const isUntold = (it: Warning) => topicsOf(it).every((topic) => !told.has(topic));
-  const isOpen = lasting.length === 0 && (stuck.some(isRepair) || unended.some(isUntold));
-  const endsAll = restores && left.length + leftAlone.length + keptDown.length === 0;
+  const isOpen = stuck.some(isRepair) || unended.some(isUntold);
+  const endsAll = restores && left.length + unended.length + leftAlone.length + keptDown.length === 0;
   return sentences(
     protection.waits && 'The later steps wait so as not to disturb the recovery.',
     endsAll &&
@@ -401,7 +401,9 @@ const protectionText = (plan: WholePlan, words: Words): string => {
     protection.isPlayed
       ? leftText(`${lasting.length === 1 ? 'One problem' : 'Some problems'} will remain`, lasting, words)
       : lasting.length > 0 && 'The plan has no steps for the warnings, and cannot tell which will remain.',
-    isOpen && 'The plan cannot tell when the last warning will end.',
+    isOpen &&
+      protection.isPlayed &&
+      `The plan cannot tell whether all ${lasting.length > 0 ? 'other ' : ''}warnings will end.`,
     leftText('Unchanged by the plan', chosen, words),
   );
 };

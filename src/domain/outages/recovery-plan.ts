@@ -82,7 +82,7 @@ export type Protection = {
   /** The warnings that have ended by `mendedAt`, with a step or without, and those that remain or arise. */
   mended: Warning[];
   left: Warning[];
-  /** The warnings of now that nobody chose, and that have not ended by then. Some may have turned into work that goes on. */
+  /** The warnings of now that nobody chose, and that have not ended by then. Some come and go, or have turned into work that goes on. */
   unended: Warning[];
   /** If not, `left` are the warnings of now, and some may end without help. */
   isPlayed: boolean;

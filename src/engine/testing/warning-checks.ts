@@ -318,7 +318,7 @@ const ofPlan = (running: Engine, { diagnosis, plan, orders, warnings }: Told): s
   return [
     ...wrong,
     ...undone.map(({ name }) => `undoes a choice: ${name}`),
-    ...(left.length > 0 && !isChoice && !/will remain|cannot tell when/.test(plan.outlook)
+    ...(left.length > 0 && !isChoice && !/will remain|cannot tell whether all/.test(plan.outlook)
       ? ['leaves a warning without saying so']
       : []),
   ];

@@ -52,9 +52,9 @@ describe('the recovery plan', () => {
     expect(outlook).not.toContain('No repair');
   });
 
-  it('given a warning that turns into a long first copy, then it cannot tell when that ends', () => {
+  it('given a warning that turns into a long first copy, then it cannot tell whether that ends', () => {
     expect(planFor('a-reversed-copy-outlasts-the-plan').outlook).toContain(
-      'cannot tell when the last warning',
+      'cannot tell whether all warnings',
     );
   });
 });

@@ -264,11 +264,6 @@ const resultOf = (protector: Protector, first: readonly Warning[], at: SimMs) =>
   const { endedAt, poolEndedAt, play, warnings: last } = protector;
   const isCalm = (endAt: SimMs) => endAt + CALM_MS <= play.world.now;
   const mended = first.filter((it) => topicsOf(it).every((topic) => isCalm(endedAt.get(topic) ?? at)));
-  // One that comes and goes may be missing at the last look.
-  const known = new Set(last.flatMap(topicsOf));
-  const recurring = first.filter(
-    (it) => !mended.includes(it) && !topicsOf(it).some((topic) => known.has(topic)),
-  );
   const mendedAt = [...endedAt.values(), ...poolEndedAt.values()]
     .filter(isCalm)
     .reduce((a, b) => Math.max(a, b), at);
@@ -276,7 +271,7 @@ const resultOf = (protector: Protector, first: readonly Warning[], at: SimMs) =>
   return {
     mended,
     unended: first.filter((it) => !it.isIntended && !mended.includes(it)),
-    left: [...last, ...recurring, ...evictionsIn(play.world, last)],
+    left: [...last, ...evictionsIn(play.world, last)],
     mendedAt,
     endsWithReplicas:
       first.some(({ kind }) => kind === 'replica') &&

@@ -126,6 +126,8 @@ export type Departures = {
   failure: string | null;
   /** The cluster would lose quorum if the host left it now. */
   isNeededForQuorum: boolean;
+  /** Its node stays paused until an administrator resumes it. False if that is not certain. */
+  staysPaused: boolean;
 };
 
 export type MigrationWay = 'quick' | 'live';

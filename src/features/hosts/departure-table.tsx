@@ -26,6 +26,7 @@ export const useEmptying = (host: HostRow, choice: DepartureChoice) => {
     error,
     failure,
     isNeededForQuorum: data?.isNeededForQuorum === true,
+    staysPaused: data?.staysPaused === true,
     forecast: data && failure === null ? forecastOf(data.items) : undefined,
   };
 };

@@ -49,8 +49,7 @@ export function EvacuateDialog({ host, onClose }: { host: HostRow; onClose: () =
   const how = drains ? 'in the order of their priority' : 'one at a time';
   const record = useEntity('hosts', host.id);
   const pause = useEntity('nodes', record?.node)?.paused ? 'is already paused' : 'will be paused';
-  // An update resumes nodes by itself (R-381, R-383).
-  const staysPaused = !cluster?.updateRun;
+  const { staysPaused } = emptying;
   const moves = record?.vms.length
     ? `The job tries to move its running virtual machines to other nodes ${how}.`
     : 'No virtual machine is running on it.';
@@ -65,7 +64,7 @@ export function EvacuateDialog({ host, onClose }: { host: HostRow; onClose: () =
       open
       wide
       onClose={onClose}
-      description={`${host.name} ${pause}${staysPaused ? ', so it takes over no virtual machines' : ''}. ${moves}${drains ? ' Its shared volumes and other roles leave last.' : ''}`}
+      description={`${host.name} ${pause}. ${moves}${drains ? ' Its shared volumes and other roles leave last.' : ''}`}
       buttons={
         <>
           <Button onClick={onClose}>Cancel</Button>
@@ -91,13 +90,13 @@ export function EvacuateDialog({ host, onClose }: { host: HostRow; onClose: () =
           host={host}
           emptying={emptying}
           afterwards={`run no ${staying ? 'highly available ' : ''}virtual machines`}
-          otherwise="will stay paused"
+          otherwise={staysPaused ? 'will stay paused' : 'may not be empty afterward'}
         />
       )}
       {idle && <p>{idle}</p>}
       {staysPaused && (
         <p className="ui-muted">
-          The node stays paused, even after a restart, until you resume it.
+          The node stays paused, even after a restart, and takes over no virtual machines until you resume it.
           {Boolean(record?.vms.length) &&
             ' You can then bring its virtual machines back; only groups that allow failback return automatically.'}
         </p>

@@ -400,8 +400,9 @@ describe('actions', () => {
     look({ selected: host('NODE2') });
     fireEvent.click(action('Evacuate node…'));
     expect(
-      await screen.findByText(/^NODE2 is already paused, .* No virtual machine is running on it\.$/),
+      await screen.findByText(/^NODE2 is already paused\. No virtual machine is running on it\.$/),
     ).toBeTruthy();
+    expect(await screen.findByText(/until you resume it/)).toBeTruthy();
   });
 
   it('given an update, which resumes nodes by itself, then no lasting pause is promised', async () => {
@@ -411,6 +412,7 @@ describe('actions', () => {
     look({ selected: host('NODE1') });
     fireEvent.click(action('Evacuate node…'));
     expect(await screen.findByText(/^NODE1 is already paused\. /)).toBeTruthy();
+    await waitFor(() => expect(screen.queryByText('Calculating the forecast…')).toBeNull());
     expect(screen.queryByText(/until you resume it/)).toBeNull();
   });
 

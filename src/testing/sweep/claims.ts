@@ -10,6 +10,7 @@ import { shownIncident } from '../../domain/outages/incidents.ts';
 import type { Host } from '../../domain/records/hardware.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { HOUR, SECOND, type SimMs } from '../../domain/units.ts';
+import { answer } from '../../engine/answers/queries.ts';
 import { fork, type Engine } from '../../engine/engine.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import type { Dice } from '../../engine/testing/dice.ts';
@@ -258,7 +259,7 @@ export const untrueHeadlinePromises = (engine: Engine): string[] =>
       return broken.length > 0 ? `a promise is broken: for ${broken.join(', ')}: ${said.text}` : [];
     });
 
-/** The dialog tells a refusal, or else that the node stays paused, however the job ends. */
+/** The dialog tells a refusal, and whether the node stays paused. */
 export const untrueDrain = (given: Engine, dice: Dice): string[] => {
   const engine = withoutChance(given);
   const { world } = engine;
@@ -266,10 +267,11 @@ export const untrueDrain = (given: Engine, dice: Dice): string[] => {
   if (nodes.length === 0) return [];
   const { id, host } = dice.pick(nodes);
   const isRefused = verdictOf(engine, offerText('evacuateNode', host)).reason !== undefined;
+  const { staysPaused } = answer(engine, 'departures', { host, machines: 'move' })!;
   const reply = engine.order('evacuateNode', { host });
   if (isRefused || !reply.ok) return differs('drain dialog: the refusal', isRefused, !reply.ok);
   const job = () => world.jobs[reply.value.job];
   for (const until = world.now + 4 * HOUR; job().endedAt === null && (engine.nextAt() ?? Infinity) <= until;)
     engine.runUntil(engine.nextAt()!);
-  return differs('drain dialog: the pause', true, world.nodes[id]?.paused ?? true);
+  return staysPaused ? differs('drain dialog: the pause', true, world.nodes[id]?.paused) : [];
 };

@@ -18,6 +18,7 @@ import { leavingOf } from '../../manage/hosts/evacuation.ts';
 import { starsInTurn } from '../../manage/placement/ratings.ts';
 import { gapOf, lastMigration, migrationsSince, whyNot } from './migrations.ts';
 import { plays, spanOf } from './play.ts';
+import { isSplit } from './quorum-outlook.ts';
 
 type Started = { host: HostId; job: JobId; from: number; machines: readonly Leaving[] };
 
@@ -58,6 +59,13 @@ const takesMachines = (world: World, host: HostId): boolean => {
   return isActiveNode(world, node) && !world.nodes[node].paused;
 };
 
+/** An update resumes nodes by itself. When two memberships meet, the configuration of one is lost. */
+const keepsPause = (world: World, after: World, host: HostId): boolean => {
+  const { node, cluster } = after.hosts[host];
+  if (node === null || !after.nodes[node].paused) return false;
+  return world.clusters[cluster!].updateRun === null && !isSplit(world, cluster!);
+};
+
 /** The job can also fail over what is not listed, such as a shared volume that no other node may own. */
 const failureOf = (world: World, job: JobId): string | null => {
   const { error } = world.jobs[job];
@@ -87,6 +95,7 @@ export function* departures(world: World, host: HostId, choice: DepartureChoice)
       items: machines.map(({ vm, how }) => ({ ...STAYS, vm, how, why: refused })),
       failure: null,
       isNeededForQuorum,
+      staysPaused: false,
     };
   const [{ world: after, started }] = played;
   const reasons = new Map(
@@ -131,7 +140,8 @@ export function* departures(world: World, host: HostId, choice: DepartureChoice)
       ...ending,
     };
   });
-  return { items, failure: failureOf(after, started.job), isNeededForQuorum };
+  const staysPaused = played.every((one) => keepsPause(world, one.world, host));
+  return { items, failure: failureOf(after, started.job), isNeededForQuorum, staysPaused };
 }
 
 const STOPS = 'the virtual machine stops running before its turn';

@@ -60,7 +60,7 @@ type Watched = Ending & { whileAway: VoteCount | null; founders: Founders | null
 type Seen = Pick<QuorumOutlook, 'outcome' | 'count' | 'blurredBy'> & { backMs: number | null };
 
 /** Whether a forced membership runs, or is about to, beside another one. No single count is true of both. */
-const isSplit = ({ clusters, nodes }: World, id: ClusterId): boolean => {
+export const isSplit = ({ clusters, nodes }: World, id: ClusterId): boolean => {
   const { component, forced, nodes: own } = clusters[id];
   const isForming = own.some((node) => {
     const { phase } = nodes[node];

@@ -171,8 +171,11 @@ export type Blocker =
       /** When this step ends, if that is known. */
       until: SimMs | null;
     }
-  /** Its node is Isolated, and it fails over at `until`. `isPaused`: it still has its memory, until `offAt` if that is sooner. */
-  | { kind: 'unmonitored'; host: HostId; until: SimMs; isPaused: boolean; offAt?: SimMs }
+  /**
+   * Its node is Isolated, and it fails over at `until`. `isPaused`: it still has its memory, until `offAt` if that is sooner.
+   * `isUnsure`: something else may come first, such as the loss of quorum.
+   */
+  | { kind: 'unmonitored'; host: HostId; until: SimMs; isPaused: boolean; offAt?: SimMs; isUnsure?: true }
   /** It is off, and the next health check will find that out. */
   | { kind: 'unnoticed' }
   | { kind: 'serviceHung'; host: HostId; until: SimMs }

@@ -92,7 +92,7 @@ const keyOf = (blocked: Blocked, state: DatacenterState): string => {
     (EVERYWHERE.has(blocker.obstacle.kind) || blocker.obstacle.kind === 'noPath')
   )
     return JSON.stringify(blocker.obstacle);
-  if (blocker.kind === 'unmonitored') return `${blocker.until} ${blocker.isPaused} ${blocker.offAt}`;
+  if (blocker.kind === 'unmonitored') return JSON.stringify({ ...blocker, host: null });
   if (blocker.kind === 'noLink') return blocker.network;
   if (blocker.kind === 'idle') return JSON.stringify([blocker, remedy]);
   if (blocker.kind === 'deciding' || blocker.kind === 'clusterStopped') return blocker.kind + blocker.cluster;

@@ -170,11 +170,9 @@ const reads = {
         isNeededForQuorum: z
           .boolean()
           .meta({ description: 'The cluster would lose quorum if the host left it now' }),
-        staysPaused: z
-          .boolean()
-          .meta({
-            description: 'The node would stay paused until it is resumed; false if that is not certain',
-          }),
+        staysPaused: z.boolean().meta({
+          description: 'The node would stay paused until it is resumed; false if that is not certain',
+        }),
       }),
     },
   }),

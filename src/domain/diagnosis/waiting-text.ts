@@ -18,7 +18,7 @@ import {
 /** `alike`: further lost hosts. Their state is not named, because each may be Isolated or Quarantined. */
 export const explainIsolation = (
   vms: readonly VmId[],
-  { host, until, isPaused, offAt }: Extract<Blocker, { kind: 'unmonitored' }>,
+  { host, until, isPaused, offAt, isUnsure }: Extract<Blocker, { kind: 'unmonitored' }>,
   { alike, clusters, ...words }: Words & Pick<Diagnosis, 'clusters'> & { alike: readonly HostId[] },
 ): Explanation => {
   const v = verbsFor(vms.length, words);
@@ -27,6 +27,7 @@ export const explainIsolation = (
   const reason = `${who}: the cluster ${verbsFor(1, words).is} waiting for ${namesOf([host, ...alike], words)} to come back.`;
   // Without quorum, nothing will fail over.
   if (clusters.some(({ isAboutToStop }) => isAboutToStop)) return { reason, next: '' };
+  if (isUnsure && !offAt) return { reason, next: `The wait ends within ${left}.` };
   const end = offAt ? `${v.it} will be turned off` : 'the failover begins';
   const returning = clusters
     .flatMap(({ absent }) => absent)

@@ -241,6 +241,13 @@ const brokenFor = (engine: Engine, { text, claim: { vms, paused = vms, blocker }
       const { unmonitored, cluster } = copy.world.groups[group!];
       return !unmonitored && copy.world.clusters[cluster].component !== null;
     });
+  if (blocker.kind === 'unmonitored' && text.includes('wait ends'))
+    return neverUntil(
+      copy,
+      blocker.until + SECOND,
+      vms,
+      ({ group }) => !copy.world.groups[group!].unmonitored,
+    );
   if (blocker.kind === 'guestHung' && text.includes('will be restarted'))
     return neverUntil(
       copy,
@@ -253,7 +260,7 @@ const brokenFor = (engine: Engine, { text, claim: { vms, paused = vms, blocker }
 
 export const untrueHeadlinePromises = (engine: Engine): string[] =>
   overviewOf(engine)
-    .said.filter(({ text }) => / will | begins /.test(text))
+    .said.filter(({ text }) => / will | begins | ends /.test(text))
     .flatMap((said) => {
       const broken = brokenFor(engine, said);
       return broken.length > 0 ? `a promise is broken: for ${broken.join(', ')}: ${said.text}` : [];

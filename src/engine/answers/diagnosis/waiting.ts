@@ -2,7 +2,7 @@
 import type { Blocker } from '../../../domain/diagnosis.ts';
 import type { Fault } from '../../../domain/faults.ts';
 import { takesPower } from '../../../domain/faults/power.ts';
-import type { ClusterId, HostId, LunId, NodeId } from '../../../domain/ids.ts';
+import type { ClusterId, HostId, LunId } from '../../../domain/ids.ts';
 import { isLocked } from '../../../domain/replica/replica.ts';
 import type { SimMs } from '../../../domain/units.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
@@ -10,13 +10,12 @@ import { allOf } from '../../kernel/small-tables.ts';
 import { pathObstacle, storageObstacle } from '../../checks/obstacles.ts';
 import { memberAbsence } from '../../checks/absence.ts';
 import { accessOf, isShared } from '../../hardware/shared-volume.ts';
-import { isAboutToStop } from '../../checks/about-to-stop.ts';
-import { setsAmong } from '../../checks/sides.ts';
 import { serves } from '../../hardware/lun-access.ts';
 import { isSiteDark } from '../../hardware/site-power.ts';
 import { isConfigurationUnwell } from '../../cluster/configuration.ts';
 import { startFailure } from '../../hyperv/start-checks.ts';
 import { isSetToStart } from '../../hyperv/start-with-host.ts';
+import { hasOnly, runsOnWith } from './doubts.ts';
 
 type Machine = ReadWorld['vms'][string];
 
@@ -34,15 +33,6 @@ export const ofIsolation = (world: ReadWorld, { group, phase }: Machine): Blocke
     ...(offAt < until && { offAt }),
   };
 };
-
-const hasOnly = (world: ReadWorld, isKnown: (fault: Fault) => boolean): boolean =>
-  allOf(world.faults).every(({ fault }) => isKnown(fault));
-
-/** Whether these nodes are working members that reach each other, and their cluster keeps its quorum. */
-const runsOnWith = (world: ReadWorld, id: ClusterId, nodes: readonly NodeId[]): boolean =>
-  nodes.every((node) => memberAbsence(world, node) === null) &&
-  setsAmong(world, nodes).sets[0]?.length === nodes.length &&
-  !isAboutToStop(world, world.clusters[id]);
 
 /** Whether a cluster runs on, and misses only this host. With another fault or absent node, nobody can tell whether its volumes will open. */
 const missesOnly = (world: ReadWorld, id: ClusterId, host: HostId): boolean => {
@@ -95,37 +85,14 @@ export const ofClosedVolume = (world: ReadWorld, vm: Machine): Blocker | null =>
   return why && { kind: 'notClustered', host: { host, why }, startsWithHost };
 };
 
-/** The faults whose repair gives storage back, and does nothing else to a host that is running. */
-const OF_ACCESS: ReadonlySet<Fault['kind']> = new Set([
-  'storagePathLoss',
-  'hostStorageLoss',
-  'lunPathLoss',
-  'lunLost',
-  'arrayDown',
-  'controllerFailover',
-  'driveFailure',
-  'drivePulled',
-  'cacheDriveFailure',
-  'nodePowerLoss',
-  'nicFailure',
-  'networkDown',
-  'fileSharingOff',
-]);
-
 /**
- * Whether a paused machine waits for its storage and for nothing else. Only then can anybody tell how long it keeps its
- * memory: it cannot be saved, so a failback, a drain or a restart turns it off, and so does a failure of a resource or node.
+ * Whether nothing is ahead for a paused machine itself. It cannot be saved, so a failback, a drain or a restart turns it off,
+ * and so does the failure of a resource. `doubts.ts` looks at its cluster.
  */
 const isLeftInPeace = (world: ReadWorld, vm: Machine, host: HostId): boolean => {
-  const { goingDown, evacuation, node, cluster } = world.hosts[host];
+  const { goingDown, evacuation } = world.hosts[host];
   if (vm.queued || goingDown !== null || evacuation !== null) return false;
   if (vm.luns.some((lun) => world.luns[lun].kind === 'plain')) return false;
-  if (!hasOnly(world, ({ kind }) => OF_ACCESS.has(kind))) return false;
-  if (node === null || cluster === null) return true;
-  const { component, updateRun } = world.clusters[cluster];
-  const { members, phase } = world.components[component!];
-  const isSettled = phase.kind !== 'regrouping' && phase.kind !== 'arbitrating' && updateRun === null;
-  if (!isSettled || !members.includes(node) || !runsOnWith(world, cluster, members)) return false;
   if (vm.group === null) return true;
   const { autoFailback, preferredOwners, owner, work } = world.groups[vm.group];
   const mayFailBack = autoFailback && (preferredOwners[0] ?? owner) !== owner;

@@ -1,4 +1,5 @@
 /** Plays a copy of the datacenter, and notes which virtual machines are available when. */
+import { sameFault } from '../../../domain/faults.ts';
 import type { VmId } from '../../../domain/ids.ts';
 import type { FirstStep, PlanAction, PlanStep } from '../../../domain/outages/recovery-plan.ts';
 import { MINUTE, SECOND, type SimMs } from '../../../domain/units.ts';
@@ -9,6 +10,7 @@ import { engineOn, type Engine } from '../../wiring/core.ts';
 import { unavailableIn } from '../diagnosis/diagnose.ts';
 import { copy } from '../../kernel/copy.ts';
 import { lazyCopy } from '../../kernel/lazy-copy.ts';
+import { allOf } from '../../kernel/small-tables.ts';
 import type { World } from '../../kernel/world.ts';
 import { wiring } from '../../wiring/wiring.ts';
 import { movesEndAt } from './more-space.ts';
@@ -101,7 +103,10 @@ export class Rehearsal {
   /** Starts an action now, and returns whether it was accepted. */
   take(action: PlanAction): boolean {
     const { world } = this;
-    const fault = action.name === 'healFault' ? world.faults[action.args.fault]?.fault : undefined;
+    const active = action.name === 'healFault' ? world.faults[action.args.fault] : undefined;
+    const fault = active?.fault;
+    // Of two faults that read the same, such as two drives of a host, a step and a datacenter file mean the older one.
+    if (fault && allOf(world.faults).find((it) => sameFault(it.fault, fault))!.id !== active.id) return false;
     if (!this.#engine.order(action.name, action.args).ok) return false;
     this.#steps.push({ ...action, at: world.now, ...(fault && { fault: copy(fault) }) });
     this.#progressAt = world.now;

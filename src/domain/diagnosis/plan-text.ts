@@ -246,6 +246,8 @@ const OF_PLACEMENT: ReadonlySet<string> = new Set([
   'parked',
   'startOrder',
   'wrongOwner',
+  'idle',
+  'underWay',
   'otherSubnet',
   'memory',
   'tooMany',
@@ -322,7 +324,7 @@ const lostText = (plan: RecoveryPlan, words: Words): string => {
       `${machinesText(ownerless, words)} ${v.stays} down until you give ${v.them} a possible owner.`,
     vms.length > 0 && `No repair brings back ${machinesText(vms, words)}.`,
     unplaced.size > 0 &&
-      `The plan finds no place for ${machinesText([...unplaced], words)}, but does not try every placement.`,
+      `The plan does not bring back ${machinesText([...unplaced], words)}; other starts or moves might.`,
     ...[...new Set(reasons)].slice(0, 2),
   );
 };

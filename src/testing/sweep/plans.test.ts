@@ -48,7 +48,7 @@ describe('the recovery plan', () => {
 
   it('given a virtual machine that only another placement brings back, then it does not say that no repair helps', () => {
     const { outlook } = planFor('partners-start-where-the-third-cannot');
-    expect(outlook).toContain('The plan finds no place for VM08, but does not try every placement.');
+    expect(outlook).toContain('The plan does not bring back VM08; other starts or moves might.');
     expect(outlook).not.toContain('No repair');
   });
 

@@ -82,28 +82,40 @@ const ofRecovering = (state: DatacenterState, explained: ReadonlySet<AnyId>): Tr
   return [{ ...row, id: 'unavailable', on: down[0].id, name, since: sinceOf(down), text: 'are unavailable' }];
 };
 
-/** What an administrator has stopped stays so until an administrator starts it. */
-const ofStopped = (blocked: Blocked, state: DatacenterState): Trouble[] => {
-  if (blocked.blocker.kind !== 'stopped') return [];
-  const vms = blocked.vms.map((id) => state.tables.vms.get(id)!).filter((vm) => !isNeverStarted(vm));
-  const ids = vms.map(({ id }) => id);
-  if (vms.length === 0) return [];
-  return [
-    {
-      id: `stopped ${vms[0].id}`,
-      on: vms[0].id,
+/**
+ * What an administrator has stopped stays so until an administrator starts it. All in one state are one row, whose remedy is
+ * for those that would accept it.
+ */
+const ofStopped = (state: DatacenterState): Trouble[] => {
+  const { vms: all, hosts } = state.tables;
+  const each = state.diagnosis.machines.flatMap((blocked) => {
+    const { blocker } = blocked;
+    if (blocker.kind !== 'stopped') return [];
+    return blocked.vms.map((id) => ({ vm: all.get(id)!, blocked, is: blocker.state }));
+  });
+  const started = each.filter(({ vm }) => !isNeverStarted(vm));
+  return [...Map.groupBy(started, ({ is }) => is)].map(([is, alike]): Trouble => {
+    const ids = alike.map(({ vm }) => vm.id);
+    // Starting one on a host in maintenance mode would undo the maintenance.
+    const ready = alike.filter(({ vm, blocked }) => blocked.remedy && !hosts.get(vm.lastHost)?.maintenance);
+    return {
+      id: `stopped ${ids[0]}`,
+      on: ids[0],
       name: machinesText(ids, wordsOf(state)),
       severity: 'note',
-      since: earliest(vms.map(({ phase }) => phase.since)),
-      text: `${vms.length === 1 ? 'is' : 'are'} ${blocked.blocker.state}`,
-      ...(vms.length === 1 && blocked.blocker.state === 'off' && { ofSeveral: 'are off' }),
-      // Starting them would undo the maintenance.
-      remedy: vms.some(({ lastHost }) => state.tables.hosts.get(lastHost)?.maintenance)
-        ? null
-        : remedyOf(blocked, ids),
-      claim: { ...blocked, vms: ids },
-    },
-  ];
+      since: earliest(alike.map(({ vm }) => vm.phase.since)),
+      text: `${ids.length === 1 ? 'is' : 'are'} ${is}`,
+      ...(ids.length === 1 && is === 'off' && { ofSeveral: 'are off' }),
+      remedy:
+        ready.length === 0
+          ? null
+          : remedyOf(
+              ready[0].blocked,
+              ready.map(({ vm }) => vm.id),
+            ),
+      claim: { ...alike[0].blocked, vms: ids },
+    };
+  });
 };
 
 export const machineTroubles = (state: DatacenterState, explained: ReadonlySet<AnyId>): Trouble[] => {
@@ -115,6 +127,6 @@ export const machineTroubles = (state: DatacenterState, explained: ReadonlySet<A
   return [
     ...claimsOf(lasting, state).map((claim) => ofLasting(claim, state)),
     ...ofRecovering(state, explained),
-    ...machines.flatMap((blocked) => ofStopped(blocked, state)),
+    ...ofStopped(state),
   ];
 };

@@ -1,6 +1,6 @@
 /** How a storage pool fares after an action. Repairs that outlast the play are calculated by the pool itself. */
 import type { PoolOutlook } from '../../../domain/action-forecast.ts';
-import type { ArrayId, LunId } from '../../../domain/ids.ts';
+import type { ArrayId, ClusterId, LunId } from '../../../domain/ids.ts';
 import { freeMB } from '../../../domain/pools/layouts.ts';
 import type { SimMs } from '../../../domain/units.ts';
 import { volumesIn } from '../../hardware/pools.ts';
@@ -14,9 +14,15 @@ const healthyAt = (array: ArrayId, { after, facts }: Ending): SimMs | null => {
   return facts.findLast(({ kind, ids }) => kind === 'poolVolumeHealthy' && ids.array === array)?.at ?? null;
 };
 
+/** A server that loses heartbeats may drop out at any time, and each time sets the repairs back. */
+const mayDropOut = ({ faults, hosts }: World, cluster: ClusterId): boolean =>
+  Object.values(faults).some(
+    ({ fault }) => fault.kind === 'heartbeatJitter' && hosts[fault.host].cluster === cluster,
+  );
+
 const outcomeOf = (array: ArrayId, ending: Ending): PoolOutlook['outcome'] => {
-  const { gaps } = ending.after.arrays[array].pool!;
-  if (!ending.isComplete) return 'unknown';
+  const { gaps, cluster } = ending.after.arrays[array].pool!;
+  if (!ending.isComplete || mayDropOut(ending.after, cluster)) return 'unknown';
   if (healthyAt(array, ending) !== null) return 'repaired';
   if (gaps.length === 0) return 'healthy';
   return gaps.some(({ state }) => state === 'suspended') ? 'needsSpace' : 'waits';

@@ -310,7 +310,7 @@ const leftAloneText = (plan: WholePlan, words: Words): string => {
 
 const lostText = (plan: RecoveryPlan, words: Words): string => {
   const { lost, undecided } = plan;
-  if (undecided.length > 0)
+  if (plan.isFailingOver && undecided.length > 0)
     return `Whether ${machinesText(undecided, words)} can come back depends on the site failover that is running.`;
   const isOwnerless = ({ blocker }: Blocked) => blocker.kind === 'noOwner' && blocker.owners.length === 0;
   const ownerless = lost.machines.filter(isOwnerless).flatMap(({ vms }) => vms);
@@ -326,6 +326,8 @@ const lostText = (plan: RecoveryPlan, words: Words): string => {
     unplaced.size > 0 &&
       `The plan does not bring back ${machinesText([...unplaced], words)}; other starts or moves might.`,
     ...[...new Set(reasons)].slice(0, 2),
+    undecided.length > 0 &&
+      `The plan cannot tell whether ${machinesText(undecided, words)} will stay available.`,
   );
 };
 

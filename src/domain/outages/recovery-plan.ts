@@ -67,11 +67,13 @@ export type RecoveryPlan = {
   keptDown: VmId[];
   /** The virtual machines that none of the tried repairs and actions brings back, and what then blocks them. */
   lost: Diagnosis;
-  /**
-   * In place of `lost` while a site failover is running. Each step can decide whether that job completes or gives up, and the
-   * plan does not try all of these courses, so it cannot say that nothing would help.
-   */
+  /** The virtual machines that come and go in its trial, or return only at the end of it. */
   undecided: VmId[];
+  /**
+   * While a site failover is running, all that the plan leaves down are `undecided`. Each step can decide whether that job
+   * completes or gives up, and the plan does not try all of these courses, so it cannot say that nothing would help.
+   */
+  isFailingOver: boolean;
   /** The faults that are still active afterward. */
   leftAlone: Fault[];
 };

@@ -127,7 +127,7 @@ export const checkPlan = (history: History): { wrong: string[]; missed: number; 
   const startsAnyway = (vm: VmId) =>
     isController(vm) || isInSet(vm) || (world.vms[vm].group === null && world.vms[vm].startsWithHost);
   const started = stopped.filter((vm) => !down.has(vm) && !startsAnyway(vm));
-  const missed = plan.undecided.length > 0 ? 0 : Math.max(0, possible - promised);
+  const missed = plan.isFailingOver ? 0 : Math.max(0, possible - promised);
   const isRisky = plan.steps.some(risksData);
   const checks = {
     [`refused: ${JSON.stringify(refused)}`]: refused.length === 0,
@@ -136,7 +136,7 @@ export const checkPlan = (history: History): { wrong: string[]; missed: number; 
     [`neither back nor lost: ${names(unnamed)}`]: unnamed.length === 0,
     [`needless: ${JSON.stringify(needless)}`]: needless.length === 0,
     [`brings up ${promised}, but healing and starting brings up ${possible}`]:
-      missed <= unplacedIn(plan).length,
+      missed <= unplacedIn(plan).length + plan.undecided.length,
     'risks data, although healing and starting is as good': !isRisky || promised > possible,
     [`starts what was stopped on purpose: ${names(started)}`]: started.length === 0,
   };

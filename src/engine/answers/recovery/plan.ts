@@ -304,6 +304,7 @@ export function* planRecovery(world: World): Sliced<RecoveryPlan> {
     keptDown,
     lost: HEALTHY,
     undecided: [],
+    isFailingOver: false,
     leftAlone: [],
   };
   const planner = new Planner(world, new Set(keptDown));
@@ -315,6 +316,8 @@ export function* planRecovery(world: World): Sliced<RecoveryPlan> {
   const untouched = steps.length === 0 ? null : yield* planner.follow([], at);
   const back = inOrder(hit).filter((vm) => !down.has(vm));
   const isFailingOver = Object.values(world.sites).some(({ failover }) => failover?.endedAt === null);
+  const lost = isFailingOver ? HEALTHY : lostIn(outcome, best.outcome);
+  const explained = new Set(lost.machines.flatMap(({ vms }) => vms));
   const stuck = new Set(machines.filter(isTrouble).flatMap(({ vms }) => vms));
   return {
     ...nothing,
@@ -328,7 +331,9 @@ export function* planRecovery(world: World): Sliced<RecoveryPlan> {
     spared: inOrder(new Set([...(untouched?.hit ?? []), ...(untouched?.down ?? [])])).filter(
       (vm) => !hit.has(vm) && !down.has(vm),
     ),
-    ...(isFailingOver ? { undecided: inOrder(down) } : { lost: lostIn(outcome, best.outcome) }),
+    lost,
+    undecided: inOrder(down).filter((vm) => !explained.has(vm)),
+    isFailingOver,
     leftAlone: Object.values(outcome.world.faults).map(({ fault }): Fault => copy(fault)),
   };
 }

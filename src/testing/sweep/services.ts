@@ -5,6 +5,7 @@
 import type { VmId } from '../../domain/ids.ts';
 import type { ListedOutage } from '../../domain/records/outages.ts';
 import { NOT_PRICED } from '../../domain/money/amount-text.ts';
+import { causesOf } from '../../domain/services/causes-text.ts';
 import { lengthText } from '../../domain/services/length-text.ts';
 import type { Service, Stretch } from '../../domain/services/service.ts';
 import type { ServiceOutage } from '../../domain/services/status.ts';
@@ -274,7 +275,8 @@ const ofBothViews = (engine: Engine, { stretches, outages }: Trace): string[] =>
   answer(engine, 'services', {}).items.flatMap(({ name, since, trouble, machines }) => {
     const isAtOnce =
       stretches.every(
-        ({ service, cause }) => service !== name || cause.kind !== 'down' || cause.since === since,
+        (it) =>
+          it.service !== name || causesOf(it).every((one) => one.kind !== 'down' || one.since === since),
       ) && outages.every(({ vm, from }) => !machines.includes(vm) || from === since);
     if (!trouble || since === null || !isAtOnce) return [];
     const [told] = answer(engine, 'serviceOutages', { service: name, from: since }).items;

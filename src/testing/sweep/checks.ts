@@ -13,7 +13,7 @@ import { checkWarnings } from '../../engine/testing/warning-checks.ts';
 import { contradictions, saidAbout } from '../../explain/testing/said.ts';
 import { untrueClaims, untrueDrain, untrueHeadlinePromises } from './claims.ts';
 import { untrueCountdown } from './countdowns.ts';
-import { untrueActionForecast, untruePowerLoss } from './forecasts.ts';
+import { untrueActionForecast, untruePowerLoss, untrueWithChance } from './forecasts.ts';
 import { untrueAllIsWell, untrueAvailability, untrueTolerance } from './health.ts';
 import {
   untrueDepartures,
@@ -68,6 +68,7 @@ export const CHECKS: Record<string, Check> = {
   stage: { when: 'end', untrue: untrueStage },
   powerLoss: { when: 'end', untrue: untruePowerLoss },
   actionForecast: { when: 'end', untrue: untrueActionForecast },
+  'forecast with chance': { when: 'end', untrue: untrueWithChance },
   migrationForecast: { when: 'end', untrue: untrueMigrationForecast },
   departures: { when: 'end', untrue: untrueDepartures },
   drain: { when: 'end', untrue: untrueDrain },

@@ -380,3 +380,12 @@ export const untrueActionForecast = (engine: Engine, dice: Dice): string[] => {
   const planned = (isOnPool ? anyPoolChange : anyPlannedAction)(engine, dice);
   return planned ? comparedForecast(withoutChance(engine), planned).untrue : [];
 };
+
+/** The plays with chance take other courses. They, too, have to end without an error. They cost as much as 17 others. */
+export const untrueWithChance = (engine: Engine, dice: Dice): string[] => {
+  const planned = dice.below(8) === 0 ? anyPlannedAction(engine, dice) : null;
+  if (planned === null) return [];
+  const reply = take(fork(engine), planned);
+  const { refusal } = answer(engine, 'actionForecast', planned);
+  return differs('forecast with chance: the refusal', refusal, reply.ok ? null : reply);
+};

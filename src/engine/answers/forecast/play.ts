@@ -10,6 +10,7 @@ import type { Sliced } from '../../../domain/slices.ts';
 import { engineOn, type Engine } from '../../wiring/core.ts';
 import type { Chance } from '../../kernel/kernel.ts';
 import { lazyCopy } from '../../kernel/lazy-copy.ts';
+import { keyed } from '../../kernel/random.ts';
 import type { World } from '../../kernel/world.ts';
 import { later } from '../../wiring/later.ts';
 import { wiring } from '../../wiring/wiring.ts';
@@ -69,7 +70,13 @@ export function* playOnce<T>(
 
 export const hasChance = ({ timing }: World): boolean => timing.jitter && timing.profile === 'calibrated';
 
-const usual: Chance = () => 0.5;
+/** Each heartbeat is a draw of its own. If all of them were alike, none would be lost, or a run of losses would never end. */
+const withHeartbeats =
+  (play: string, chance: Chance): Chance =>
+  (seed, concern, entity, ordinal) =>
+    concern === 'heartbeat' ? keyed(play, concern, entity, ordinal) : chance(seed, concern, entity, ordinal);
+
+const usual = withHeartbeats('usual', () => 0.5);
 
 /** Plays an action once, with every draw at its middle. */
 export const playUsually = <T>(world: World, action: Action<T>): Sliced<Played<T> | null> =>
@@ -91,13 +98,13 @@ const isOdd = (bits: number): boolean => {
  * with as many random draws it would be wrong by a fifth.
  */
 const balanced = (places: Map<string, number>, runs: number, run: number): Chance => {
-  return (_, concern, entity, ordinal) => {
+  return withHeartbeats(`play ${run}`, (_, concern, entity, ordinal) => {
     const draw = `${concern}|${entity}|${ordinal}`;
     const place = places.get(draw) ?? places.size;
     places.set(draw, place);
     const column = (place % (runs - 1)) + 1;
     return isOdd(column & run) ? HIGH : LOW;
-  };
+  });
 };
 
 /** Plays an action: as it usually goes first, then as chance may have it. Null: it is refused. */

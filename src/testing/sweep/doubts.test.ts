@@ -1,0 +1,54 @@
+/** A statement that is left out passes the sweep too, so these cases of it also have what is said instead. */
+import { readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { answer } from '../../engine/answers/queries.ts';
+import { consoleOf, openDatacenter } from '../../explain/testing/datacenter.ts';
+import type { CaseFile } from '../case-file.ts';
+import { historyOf } from './shrunk.ts';
+
+const engineFor = (name: string, until?: string) => {
+  const file = JSON.parse(readFileSync(new URL(`./found/${name}.json`, import.meta.url), 'utf8')) as CaseFile;
+  return historyOf({ ...file, ...(until && { until }) })!.engine;
+};
+
+it('given an isolation while another node restarts, then the end of the wait is told, and no failover', () => {
+  const { detail } = consoleOf(engineFor('quorum-is-lost-during-an-isolation')).headline();
+  expect(detail).toMatch(/The wait ends within 3\smin 53\ss\./);
+  expect(detail).not.toContain('failover begins');
+});
+
+it('given a paused machine that also has a LUN of its own, then it is not promised to continue', () => {
+  const { detail } = consoleOf(engineFor('a-paused-machine-also-has-a-plain-lun')).headline();
+  expect(detail).toContain('VM01 is Paused-Critical.');
+  expect(detail).not.toContain('without a restart');
+});
+
+it('given two memberships that are about to meet, then a drained node is not said to stay paused', () => {
+  const engine = engineFor('a-drain-beside-a-forced-membership');
+  expect(answer(engine, 'departures', { host: 'host:1', machines: 'move' })!.staysPaused).toBe(false);
+});
+
+it('given a server that loses heartbeats, then the repairs of its pool are not predicted', () => {
+  const engine = engineFor('a-pool-with-a-server-that-keeps-dropping-out');
+  const { pool } = answer(engine, 'actionForecast', { action: 'poolFill', array: 'array:1' });
+  expect(pool).toMatchObject({ outcome: 'unknown', healthyAfter: null });
+});
+
+it('given saved machines of which only some can start, then they are one row', () => {
+  const rows = consoleOf(engineFor('saved-machines-of-which-some-can-start', '100.076s')).troubles();
+  expect(rows.filter(({ text }) => text === 'are saved').map(({ name }) => name)).toEqual([
+    '6 virtual machines',
+  ]);
+});
+
+it.each([20, 40, 95])(
+  'given %i percent of heartbeats lost, then a forecast with chance comes to an end',
+  (percent) => {
+    const lab = openDatacenter('cloud-witness');
+    const { networks, timing } = lab.engine.world;
+    expect(timing).toMatchObject({ jitter: true, profile: 'calibrated' });
+    lab.inject({ kind: 'heartbeatJitter', host: 'host:2', network: Object.values(networks)[0].id, percent });
+    const { quorum } = answer(lab.engine, 'actionForecast', { action: 'nodePowerLoss', host: 'host:2' });
+    expect(quorum).toMatchObject({ outcome: 'kept' });
+  },
+);

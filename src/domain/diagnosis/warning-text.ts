@@ -174,7 +174,7 @@ const ofFinding = (it: Exclude<Finding, { kind: 'pool' }>, words: Words): Said =
         'warning',
         withDetail(
           `is on ${words.nameOf(it.owner)}, away from the virtual machines`,
-          `if the link between the sites is cut, ${words.nameOf(it.site)} loses quorum`,
+          `if the link between the sites is cut, ${words.nameOf(it.site)} ${it.isUnsure ? 'may lose' : 'loses'} quorum`,
         ),
       ];
     case 'nameFailed':

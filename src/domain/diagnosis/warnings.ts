@@ -77,7 +77,8 @@ export type Finding =
       lacksDirectory: boolean;
     }
   /** `owner` holds the witness, but the disks are in `site`, which needs its vote if the link is cut. */
-  | { kind: 'witnessAway'; cluster: ClusterId; owner: HostId; site: SiteId }
+  /** `isUnsure`: the site has the file share, and may get its vote in time. */
+  | { kind: 'witnessAway'; cluster: ClusterId; owner: HostId; site: SiteId; isUnsure?: true }
   | { kind: 'nameFailed'; cluster: ClusterId; lacksDirectory: boolean }
   | { kind: 'nameOffline'; cluster: ClusterId };
 

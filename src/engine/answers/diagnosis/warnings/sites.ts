@@ -1,7 +1,7 @@
 /** What leaves two sites with less protection although no fault is active: an unusable copy, and a witness on the wrong side. */
 import type { Warning } from '../../../../domain/diagnosis/warnings.ts';
 import type { Fault } from '../../../../domain/faults.ts';
-import type { NodeId, SiteId } from '../../../../domain/ids.ts';
+import type { NodeId } from '../../../../domain/ids.ts';
 import { isApart } from '../../../../domain/sites/reach.ts';
 import { votesOf } from '../../../cluster/quorum.ts';
 import { witnessHolder, witnessVotes } from '../../../cluster/witness.ts';
@@ -36,16 +36,9 @@ export const copyWarnings = (world: ReadWorld, source: Source): Warning[] => {
   return [warningOf(world, { kind: 'noCopy', array, to, isSuspended, until }, { since, isInTheWay, action })];
 };
 
-/** Without the link, the nodes of a site can open a file share there only with a domain controller on their side. */
-const hasController = (world: ReadWorld, site: SiteId): boolean =>
-  allOf(world.servers).some(({ roles, vm, site: own }) => {
-    const at = vm === null ? own : (world.hosts[world.vms[vm].lastHost]?.site ?? null);
-    return roles.includes('directory') && (at ?? site) === site;
-  });
-
 /**
- * When the link is cut, a witness outside of both sites stays with its owner, so the site that has the disks would stop. So it
- * would if it has the file share, but cannot open it.
+ * When the link is cut, a witness outside of both sites stays with its owner, so the site that has the disks would stop. A file
+ * share in that site fails on its owner, and saves the site only if a node there opens it before the votes are counted (R-45).
  */
 const ofWitness = (world: ReadWorld, it: ReadWorld['clusters'][string]): Warning[] => {
   const { id: cluster, component, coreGroup: group } = it;
@@ -59,7 +52,7 @@ const ofWitness = (world: ReadWorld, it: ReadWorld['clusters'][string]): Warning
   const site = used[0].site!;
   const shareSite = shareSiteOf(world, cluster);
   const isInside = shareSite !== null && it.nodes.some((node) => hostOf(node).site === shareSite);
-  if (isInside && (shareSite !== site || hasController(world, site))) return [];
+  if (isInside && shareSite !== site) return [];
   const near = world.components[component!].members.filter((node) => hostOf(node).site === site);
   const isEnough = (hasWitness: boolean) => {
     const { votes, need } = votesOf(world, cluster, near, hasWitness);
@@ -68,7 +61,13 @@ const ofWitness = (world: ReadWorld, it: ReadWorld['clusters'][string]): Warning
   if (isEnough(false) || !isEnough(true) || world.nodes[holder].phase.kind !== 'active') return [];
   const to = near.find((node) => !world.nodes[node].paused);
   const action = to && ({ name: 'moveGroup', args: { group, to: hostOf(to).id } } as const);
-  const finding = { kind: 'witnessAway', cluster, owner: hostOf(holder).id, site } as const;
+  const finding = {
+    kind: 'witnessAway',
+    cluster,
+    owner: hostOf(holder).id,
+    site,
+    ...(isInside && { isUnsure: isInside }),
+  } as const;
   return [warningOf(world, finding, { since: null, action: action ?? null })];
 };
 

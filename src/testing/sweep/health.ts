@@ -53,14 +53,14 @@ const after = (engine: Engine, ms: number): Engine => {
 };
 
 /** The administrator does only one thing: fail over a site that is lost. */
-const survives = (engine: Engine, { faults }: Case): boolean => {
+const survives = (engine: Engine, { faults }: Case, roles: readonly VmId[]): boolean => {
   const copy = fork(engine);
   for (const fault of faults) giveOrder(copy, { at: copy.world.now, do: 'injectFault', ...fault });
   after(copy, 10 * MINUTE);
   for (const { id: site, down } of Object.values(copy.world.sites))
     if (down) copy.order('failOverSite', { site, to: null, forced: true, updateDns: true });
   const up = rolesUp(after(copy, 2 * HOUR).world);
-  const down = rolesUp(engine.world).filter((vm) => !up.includes(vm));
+  const down = rolesUp(engine.world).filter((vm) => roles.includes(vm) && !up.includes(vm));
   // A disk that grows can fill its LUN in that time, with or without the failure.
   const upAnyway = down.length === 0 ? [] : rolesUp(after(fork(engine), 2 * HOUR + 10 * MINUTE).world);
   return !down.some((vm) => upAnyway.includes(vm));
@@ -117,15 +117,17 @@ export const untrueAllIsWell = (running: Engine, dice: Dice, { scenario, journal
   // Until its servers respond, the datacenter is not as it was designed.
   after(start, Math.max(0, ...Object.values(start.world.servers).map(({ reachableAt }) => reachableAt)));
   if (breaksHardRule(start.world)) return [];
+  // The start proves nothing of a role that was stopped then: its settings may keep it from restarting.
+  const roles = rolesUp(start.world);
   const atStart = kindsOf(start);
   const kinds = kindsOf(engine);
-  const wasSurvived = (kind: string) => atStart.get(kind)?.every((it) => survives(start, it));
+  const wasSurvived = (kind: string) => atStart.get(kind)?.every((it) => survives(start, it, roles));
   // Where the design has no room for the machines of every host, it is chance which host can lose its only path.
   const lacksRoom = ({ hosts }: Case) =>
-    kinds.get('host')!.some((it) => it.hosts[0] === hosts[0] && !survives(engine, it)) &&
+    kinds.get('host')!.some((it) => it.hosts[0] === hosts[0] && !survives(engine, it, roles)) &&
     !wasSurvived('host');
   return [...kinds].flatMap(([kind, cases]) => {
-    const fatal = wasSurvived(kind) && cases.find((it) => !survives(engine, it) && !lacksRoom(it));
+    const fatal = wasSurvived(kind) && cases.find((it) => !survives(engine, it, roles) && !lacksRoom(it));
     return fatal ? `all is well, but a failure is no longer survived: ${fatal.subject}` : [];
   });
 };

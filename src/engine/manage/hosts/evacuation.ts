@@ -23,7 +23,7 @@ import { passes, placeByFreeMemory, placeVm } from '../placement/targets.ts';
 import { followMaintenance } from './maintenance-pause.ts';
 import { whyStays } from '../../checks/reasons.ts';
 import { isRunning, vmChecks } from '../../checks/vm-checks.ts';
-import { stopAsAsked } from '../machines/stop.ts';
+import { dropRestarts, stopAsAsked } from '../machines/stop.ts';
 import { drainRest, giveUpRoles } from '../roles/drain-rest.ts';
 import { hasQuickMoveType } from '../../../domain/roles/settings.ts';
 import { isLiveCapable } from '../../checks/live-checks.ts';
@@ -169,6 +169,7 @@ const saveRest = (ctx: Ctx, parts: readonly Part[]): boolean => {
     if (refusal === null) {
       run(ctx, part);
       const told = ctx.tell('vmSavedForMaintenance', { vm, host });
+      dropRestarts(ctx, vm);
       stopAsAsked(ctx, vm, told, startSave);
     } else if (passes(refusal))
       wait(ctx, part, 'another operation on the virtual machine did not finish in time');

@@ -43,8 +43,11 @@ const ofLasting = (claim: Told, state: DatacenterState): Trouble => {
   const where = blocker.kind === 'clusterStopped' && hasSeveral ? ` in ${words.nameOf(blocker.cluster)}` : '';
   const { reason, next, cause } = explainMachines(claim, state.diagnosis, { ...words, named: name });
   const why = (isRunning && cause) || reason;
-  // Only this tells them from others on the same host.
-  const startsAlone = blocker.kind === 'notClustered' && blocker.startsWithHost;
+  // Only this tells them from others that wait for the same hosts.
+  const startsAlone =
+    blocker.kind === 'noEsxHost'
+      ? blocker.isAwaited
+      : blocker.kind === 'notClustered' && blocker.startsWithHost;
   return {
     id: `blocked ${ids[0]}`,
     on: ids[0],

@@ -86,7 +86,9 @@ const stepProgressOf = (job: Job, { tables, at }: DatacenterState): number | nul
 
 const progressOf = ({ steps, state }: Job, stepProgress: number | null): number => {
   if (state === 'completed') return 1;
-  const over = steps.filter((step) => step.state === 'completed').length;
+  const over = steps.filter(
+    (step) => step.state === 'completed' || (state === 'running' && step.state === 'canceled'),
+  ).length;
   return (over + (stepProgress ?? 0)) / steps.length;
 };
 

@@ -32,7 +32,7 @@ const OF_NODE: Partial<Record<RefusalCode, string>> = {
   'target-breaks-affinity': 'ruled out by a role that it must be kept apart from',
   'processor-unfit': 'missing processor features that the virtual machine uses',
   'network-not-there': 'missing the virtual network',
-  'no-common-subnet': 'on another subnet',
+  'no-common-subnet': 'not reachable on the same subnet',
 };
 
 /** A node that is cut off is Down for its cluster, but its host is not. */

@@ -18,7 +18,7 @@ const STATES: Record<JobStep['state'], { status: Status; text: string; ofSave?: 
   running: { status: 'busy', text: 'Migrating', ofSave: 'Saving' },
   completed: { status: 'good', text: 'Moved', ofSave: 'Saved' },
   failed: { status: 'warning', text: 'Stays' },
-  canceled: { status: 'idle', text: 'Canceled' },
+  canceled: { status: 'idle', text: 'Skipped' },
 };
 
 /** A live migration has downtime only from its pause on. */
@@ -46,7 +46,7 @@ function Progress({ host, job, machines }: { host: HostRow; job: Job; machines: 
     const { status, text, ofSave = text } = STATES[job.steps[i].state];
     return { vm, status, text: how === 'save' ? ofSave : text, move: moves.findLast((one) => one.vm === vm) };
   });
-  const done = rows.filter(({ status }) => status === 'good').length;
+  const done = machines.filter((_, i) => ['completed', 'canceled'].includes(job.steps[i].state)).length;
   const leftMs = job.startedAt + (job.forecast?.ms ?? 0) - now;
   return (
     <>

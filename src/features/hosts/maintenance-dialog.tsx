@@ -80,7 +80,7 @@ function Maintenance({ host, onClose, onEvacuate }: MaintenanceProps & { onEvacu
       {host.node !== null && (
         <p className="ui-muted">
           {can(os, 'maintenancePauses')
-            ? `The node is then paused: ${host.name} keeps its vote, and nothing fails over to it.`
+            ? pauseText(host.name, emptying.staysPaused)
             : `Maintenance mode does not affect the cluster: ${host.name} keeps its vote, and services can still fail over to it. To prevent that, also pause the node.`}
         </p>
       )}
@@ -88,6 +88,11 @@ function Maintenance({ host, onClose, onEvacuate }: MaintenanceProps & { onEvacu
     </Dialog>
   );
 }
+
+const pauseText = (host: string, staysPaused: boolean): string =>
+  staysPaused
+    ? `The node is then paused, and nothing fails over to ${host}.`
+    : `The node is paused only if it is Up when maintenance mode starts. Unless it stays paused, roles can fail over to ${host}.`;
 
 const CHOICES: Record<MaintenanceChoice, string> = {
   migrate: 'Live migrate highly available virtual machines to other nodes, and save the others',

@@ -24,6 +24,8 @@ const STEP_STATES: Record<JobStep['state'], Line['badge']> = {
   ...JOB_STATES,
 };
 
+const SKIPPED: Line['badge'] = { status: 'idle', text: 'Skipped' };
+
 /** The forecast for each step of a migration. Of a live one, copying comes after two steps that are not foretold alone. */
 const forecasts = (migration: Migration | undefined): (number | null)[] => {
   if (!migration) return [];
@@ -46,7 +48,7 @@ const linesOf = (job: JobRow, forecast: readonly (number | null)[]): Line[] => [
   ...job.steps.map((step, i) => ({
     number: `1.${i + 1}`,
     name: step.name,
-    badge: STEP_STATES[step.state],
+    badge: step.state === 'canceled' && job.state !== 'canceled' ? SKIPPED : STEP_STATES[step.state],
     since: step.since,
     until: step.endedAt,
     progress: step.state === 'running' ? job.stepProgress : null,

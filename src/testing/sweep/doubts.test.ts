@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { answer } from '../../engine/answers/queries.ts';
+import { accepted } from '../../engine/testing/run.ts';
 import { consoleOf, openDatacenter } from '../../explain/testing/datacenter.ts';
 import type { CaseFile } from '../case-file.ts';
 import { historyOf } from './shrunk.ts';
@@ -52,3 +53,19 @@ it.each([20, 40, 95])(
     expect(quorum).toMatchObject({ outcome: 'kept' });
   },
 );
+
+it('given an isolated node, when maintenance mode starts, then no pause is promised, and no step claims a save', () => {
+  const lab = openDatacenter('three-nodes');
+  const { engine } = lab;
+  const action = { host: 'host:1', machines: 'save' } as const;
+  expect(answer(engine, 'departures', action)!.staysPaused).toBe(true);
+  lab.inject({ kind: 'partition', host: 'host:1' });
+  engine.runUntil(40_000);
+  expect(answer(engine, 'departures', action)!.staysPaused).toBe(false);
+  const { job } = accepted(engine, 'startMaintenanceMode', action);
+  engine.runUntil(900_000);
+  expect(engine.world.jobs[job].steps.map(({ state }) => state)).toEqual([
+    ...Array<string>(4).fill('canceled'),
+    'completed',
+  ]);
+});

@@ -7,6 +7,7 @@ import type { Refusal } from '../../domain/refusals.ts';
 import { DAY, HOUR, type SimMs } from '../../domain/units.ts';
 import { answer } from '../../engine/answers/queries.ts';
 import { fork, type Engine } from '../../engine/engine.ts';
+import { factsSince } from '../../engine/kernel/history.ts';
 import type { Dice } from '../../engine/testing/dice.ts';
 import { ORDERS } from '../../engine/testing/random-orders.ts';
 import type { Args, CommandName } from '../../protocol/commands.ts';
@@ -61,14 +62,19 @@ export const untrueMigrationForecast = (given: Engine, dice: Dice): string[] => 
 
 export const untrueDepartures = (given: Engine, dice: Dice): string[] => {
   const engine = withoutChance(given);
-  const { now, hosts, migrations } = engine.world;
+  const { now, hosts, migrations, nextFact } = engine.world;
   const busy = Object.values(hosts).filter(({ vms }) => vms.length > 0);
   if (busy.length === 0) return [];
   const [{ id: host, name }, machines] = [
     dice.pick(busy),
     dice.pick(['move', ...MAINTENANCE_CHOICES] as const),
   ];
-  const { items: told, failure, isNeededForQuorum } = answer(engine, 'departures', { host, machines })!;
+  const {
+    items: told,
+    failure,
+    isNeededForQuorum,
+    staysPaused,
+  } = answer(engine, 'departures', { host, machines })!;
   if (isNeededForQuorum && fork(engine).order('stopClusterService', { host, keepQuorum: true }).ok)
     return [`forecast of departures: quorum is said to need ${name}, but its service may be stopped`];
   const known = new Set(Object.keys(migrations));
@@ -77,16 +83,32 @@ export const untrueDepartures = (given: Engine, dice: Dice): string[] => {
       ? engine.order('evacuateNode', { host })
       : engine.order('startMaintenanceMode', { host, machines });
   if (reply.ok) finish(engine, [reply.value.job], 4 * HOUR);
+  const { node } = hosts[host];
+  if (staysPaused && !(node !== null && engine.world.nodes[node].paused))
+    return [`forecast of departures: ${name} (${machines}) is said to stay paused, but is not`];
   const hasFailed = reply.ok && engine.world.jobs[reply.value.job].state === 'failed';
   if (hasFailed !== (failure !== null))
     return [
       `forecast of departures: the job that empties ${name} (${machines}): ${failure ?? 'no failure'} is untrue`,
     ];
-  return told.flatMap(({ vm, to, why, afterMs, how, ms }) => {
+  const saved = factsSince(engine.world.history, nextFact).flatMap(({ kind, ids }) =>
+    kind === 'vmSaved' ? ids.vm! : [],
+  );
+  return told.flatMap(({ vm, to, why, afterMs, how, ms }, i) => {
     const what = `forecast of departures: as ${name} is emptied (${machines}), ${vm}`;
     const { phase, lastHost } = engine.world.vms[vm];
     const last = migrationsOf(engine, vm, known).findLast(({ from }) => from === host);
     const hasArrived = last?.phase.kind === 'completed';
+    const step = reply.ok ? engine.world.jobs[reply.value.job].steps[i] : undefined;
+    const hasMoved = Object.values(engine.world.migrations).some(
+      (one) => one.vm === vm && one.from === host && one.phase.kind === 'completed' && one.endedAt! >= now,
+    );
+    if (step?.state === 'completed' && !(how === 'save' ? saved.includes(vm) : hasMoved))
+      return [`step of a job: "${step.name}" is completed, but did not happen`];
+    if (step?.state === 'canceled' && why === null && (how === 'save' || hasArrived))
+      return [`step of a job: "${step.name}" is skipped, but was foretold to happen`];
+    if (how === 'save' && why !== null && afterMs !== null)
+      return differs(`${what}: its step`, 'canceled', step?.state);
     if (why !== null && last?.phase.kind === 'failed')
       return differs(`${what}: its host`, to ?? host, lastHost);
     if (why !== null) return differs(`${what}: its arrival`, false, hasArrived);

@@ -38,7 +38,8 @@ const leftAfter = (world: World, started: Started, i: number, now: number): numb
   const step = world.jobs[started.job].steps[i];
   const moved = moveOf(world, started, started.machines[i].vm);
   // A failback can take away what the job could not move.
-  if (step.state !== 'completed' && moved?.phase.kind !== 'completed') return null;
+  if (step.state !== 'completed' && step.state !== 'canceled' && moved?.phase.kind !== 'completed')
+    return null;
   return (moved?.endedAt ?? step.endedAt!) - now;
 };
 
@@ -123,9 +124,11 @@ export function* departures(world: World, host: HostId, choice: DepartureChoice)
     }
     const { ms: afterMs, leastMs, mostMs } = spanOf(ends.filter((ms) => ms !== null));
     const ending = { afterMs, afterRange: { leastMs, mostMs } };
-    if (!moved && hasStopped(world, after, host, vm)) return { ...STAYS, vm, how, why: STOPS, ...ending };
-    if (!moved && how !== 'save') return { ...STAYS, vm, how, why: null, ...ending };
     const step = after.jobs[started.job].steps[i];
+    if (how === 'save' ? step.state === 'canceled' : !moved) {
+      const why = hasStopped(world, after, host, vm) ? STOPS : how === 'save' ? TAKEN : null;
+      return { ...STAYS, vm, how, why, ...ending };
+    }
     const doubt = to && processorDoubt(world, vm, to);
     return {
       vm,
@@ -145,4 +148,5 @@ export function* departures(world: World, host: HostId, choice: DepartureChoice)
 }
 
 const STOPS = 'the virtual machine stops running before its turn';
+const TAKEN = 'the virtual machine leaves the host in another way';
 const TOO_LONG = 'its migration takes too long to predict';

@@ -100,7 +100,7 @@ const run = (ctx: Ctx, { step }: Part): void => {
   step.since = ctx.world.now;
 };
 
-const end = (ctx: Ctx, { step }: Part, state: 'completed' | 'failed'): void => {
+const end = (ctx: Ctx, { step }: Part, state: 'completed' | 'failed' | 'canceled'): void => {
   step.since ??= ctx.world.now;
   step.state = state;
   step.endedAt = ctx.world.now;
@@ -210,8 +210,9 @@ const goOn = (ctx: Ctx, host: HostId): void => {
     return giveUp(ctx, host, job, 'the node was resumed');
   const parts = partsOf(host, machines, job);
   for (const part of parts)
-    if (isOpen(part) && hasLeft(ctx.world, part)) end(ctx, part, 'completed');
-    else if (part.step.state === 'completed' && isOn(ctx.world, part.vm, host)) reopen(part);
+    if (isOpen(part) && hasLeft(ctx.world, part))
+      end(ctx, part, isDone(ctx.world, part, job) ? 'completed' : 'canceled');
+    else if (!isOpen(part) && part.step.state !== 'failed' && isOn(ctx.world, part.vm, host)) reopen(part);
   const [moved, rest] = [
     parts.filter(({ how }) => how !== 'save'),
     parts.filter(({ how }) => how === 'save'),
@@ -266,6 +267,15 @@ const isPaused = (world: ReadWorld, host: HostId): boolean => {
 /** A quick migration takes it off the host before it is anywhere else. */
 const hasLeft = (world: ReadWorld, { vm, host }: Part): boolean =>
   !isOn(world, vm, host) && world.vms[vm].migration === null;
+
+/** One that has left in another way than its step says, as by a failover, is skipped. */
+const isDone = (world: ReadWorld, { vm, host, how }: Part, { startedAt }: Job): boolean =>
+  how === 'save'
+    ? world.vms[vm].phase.kind === 'saved'
+    : Object.values(world.migrations).some(
+        (one) =>
+          one.vm === vm && one.from === host && one.phase.kind === 'completed' && one.endedAt! >= startedAt,
+      );
 
 const isEmpty = (ctx: Ctx, host: HostId, job: Job): void => {
   const last = job.steps.at(-1)!;

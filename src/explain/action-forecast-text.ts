@@ -154,8 +154,8 @@ const WORDS: Record<MachineOutcome, Words> = {
     short: 'Is saved',
   },
   returns: {
-    one: 'stops, then runs again on the same host',
-    several: 'stop, then run again on the same host',
+    one: 'is interrupted, then runs again on the same host',
+    several: 'are interrupted, then run again on the same host',
     short: 'Runs again',
   },
   moves: { one: 'moves to another node', several: 'move to other nodes', short: 'Moves' },
@@ -184,7 +184,7 @@ const downtimeText = (machines: readonly MachineOutlook[]): string => {
     downtime && WITH_DOWNTIME.includes(outcome) ? downtime.ms : [],
   );
   if (times.length === 0) return '';
-  return ` ${machines.length > 1 ? 'Their' : 'Its'} downtime: ${times.length > 1 ? 'up to' : 'about'} ${formatDuration(Math.max(...times))}.`;
+  return ` ${machines.length > 1 ? 'Their' : 'Its'} downtime: ${times.length > 1 ? 'up to ' : ''}about ${formatDuration(Math.max(...times))}.`;
 };
 
 const memoryText = (machines: readonly MachineOutlook[]): string => {

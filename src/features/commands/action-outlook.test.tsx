@@ -37,7 +37,9 @@ it('given the form to restart a host, when nodes fail meanwhile, then the foreca
   await forecast.findByText('CLUSTER1 keeps quorum: 3 nodes left, 4 of 5 votes, 3 needed.');
   expect(forecast.getByText('2 virtual machines move to other nodes.')).toBeTruthy();
   expect(forecast.getByText('VM04 and VM08')).toBeTruthy();
-  expect(forecast.getByText(/will be unavailable the longest/).textContent).toMatch(/for 1 min \d+ s\.$/);
+  expect(forecast.getByText(/will be unavailable the longest/).textContent).toMatch(
+    /for about 1 min \d+ s\.$/,
+  );
 
   lose('NODE2');
   await forecast.findByText(/3 of 5 votes, 3 needed\. The cluster stops if one more node fails\.$/);
@@ -49,7 +51,7 @@ it('given the form to restart a host, when nodes fail meanwhile, then the foreca
   expect(forecast.getByRole('img', { name: 'The cluster stops' })).toBeTruthy();
   expect(forecast.getByText(/^2 virtual machines lose all data in memory and restart\./)).toBeTruthy();
   expect(
-    forecast.getByText(/^6 virtual machines move to other nodes\. Their downtime: up to \d+ min/),
+    forecast.getByText(/^6 virtual machines move to other nodes\. Their downtime: up to about \d+ min/),
   ).toBeTruthy();
 });
 

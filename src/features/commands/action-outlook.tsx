@@ -17,6 +17,7 @@ import {
   poolOutlookText,
   quorumOutlookText,
 } from '../../explain/action-forecast-text.ts';
+import { downIn } from '../../explain/down.ts';
 import { formatDuration } from '../../format/format.ts';
 import { HIDDEN } from '../../domain/hidden.ts';
 import { useForecastBasis } from '../../store/forecast-basis.ts';
@@ -68,7 +69,7 @@ function Consequences({
           <strong>{offlineText(offline.map(nameOf))}</strong>
         </p>
       )}
-      {machines.length === 0 && <p>No virtual machine is affected.</p>}
+      {machines.length === 0 && <Unaffected />}
       {machineSentences(machines).map(({ text, vms }) => (
         <div key={vms[0]}>
           <p>{text}</p>
@@ -78,6 +79,15 @@ function Consequences({
       <LongestDowntime machines={machines} />
       {machines.length > 0 && <EachMachine machines={machines} />}
     </>
+  );
+}
+
+/** The forecast compares with doing nothing. For those that are down, a repair may help less after the action. */
+function Unaffected() {
+  return useDatacenter((state) => downIn(state).length > 0) ? (
+    <p>If nothing is repaired, this changes nothing for any virtual machine. With a repair, it may.</p>
+  ) : (
+    <p>No virtual machine is affected.</p>
   );
 }
 
@@ -132,7 +142,7 @@ function LongestDowntime({ machines }: MachinesProps) {
       <Outlook>
         {nameOf(vm)} will be unavailable{' '}
         {back.length > 1 && back.length === machines.length && 'the longest, '}
-        for <strong>{spanText(downtime, formatDuration)}</strong>.
+        for about <strong>{spanText(downtime, formatDuration)}</strong>.
       </Outlook>
       {downtime.leastMs < downtime.mostMs && (
         <p className="ui-muted">Nine times out of ten, the actual time is within this range.</p>

@@ -117,17 +117,23 @@ const firstFormedAt = (world: ReadWorld, id: ClusterId, nodes: readonly NodeId[]
   return Math.min(...[side, ...others].map((one) => formedAt(world, id, one)));
 };
 
+/** The side needs the vote of a file share, and reaches no domain controller that would open it. */
+const awaitsShare = (world: ReadWorld, id: ClusterId, { nodes }: Side): boolean => {
+  const { votes, need } = votesOf(world, id, nodes, false);
+  return votes < need && isLockedOut(world, id, nodes);
+};
+
 /** Returns the least number of absent nodes that is enough; null if that depends on which of them come back. */
 const nodesShort = (world: ReadWorld, id: ClusterId, coming: readonly NodeId[]): number | null => {
   const all = world.clusters[id].nodes;
   const gone = all.filter((node) => !coming.includes(node));
   if (votersAmong(world.clusters[id], gone) < gone.length) return null;
-  const isEnough = (some: readonly NodeId[]) =>
-    suffice(
-      world,
-      id,
-      all.filter((node) => coming.includes(node) || some.includes(node)),
-    ) !== undefined;
+  const isEnough = (some: readonly NodeId[]) => {
+    const nodes = all.filter((node) => coming.includes(node) || some.includes(node));
+    const side = suffice(world, id, nodes);
+    // That no domain controller responds at all is told separately.
+    return side !== undefined && !(answers(world, 'directory') && awaitsShare(world, id, side));
+  };
   const count = gone.findIndex((_, i) => isEnough(gone.slice(0, i + 1))) + 1;
   // Each of them takes its turn at being the first.
   const from = (i: number, length: number) => [...gone, ...gone].slice(i, i + length);
@@ -169,16 +175,15 @@ const afterQuarantine = (world: ReadWorld, id: ClusterId, coming: readonly NodeI
     (node) => coming.includes(node) || (absenceOf(world, node) === 'quarantined' && !isUnfit(world, node)),
   );
   const side = nodes.length > coming.length && suffice(world, id, nodes);
-  return side ? firstFormedAt(world, id, nodes, side) : null;
+  // They may reach the witness share, but no domain controller that opens it.
+  const at = side ? firstFormedAt(world, id, nodes, side) : Infinity;
+  return at === Infinity ? null : at;
 };
 
 const stopOf = (world: ReadWorld, id: ClusterId, coming: readonly NodeId[]): Stop => {
   const side = suffice(world, id, coming);
   // A later version misses a domain controller only for the vote of a file share witness.
-  const alone = side && votesOf(world, id, side.nodes, false);
-  const needsShare = alone
-    ? alone.votes < alone.need && isLockedOut(world, id, side.nodes)
-    : world.clusters[id].quorumModel === 'NFSM';
+  const needsShare = side ? awaitsShare(world, id, side) : world.clusters[id].quorumModel === 'NFSM';
   const isMissed = needsDirectory(world, id) || needsShare;
   const controllers = isMissed ? silentControllers(world, id, side && world.nodes[side.nodes[0]].host) : null;
   const nothing = {

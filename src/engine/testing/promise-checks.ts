@@ -33,6 +33,7 @@ const ofClusters = (engine: Engine): string[] =>
     .clusters.filter(isStopped)
     .flatMap(({ cluster, stop: { startsAt } }) => {
       if (startsAt === null) return [];
+      if (startsAt === Infinity) return [`start of a cluster: ${cluster} is to start, but at no time`];
       const ms = startsAt - engine.world.now + MINUTE;
       const at = firstAt(fork(engine), ms, ({ clusters }) => clusters[cluster].component !== null);
       const mayBeSooner = isFailingOver(engine) || !answers(engine.world, 'directory');

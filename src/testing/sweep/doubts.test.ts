@@ -1,6 +1,7 @@
 /** A statement that is left out passes the sweep too, so these cases of it also have what is said instead. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { diagnose } from '../../engine/answers/diagnosis/diagnose.ts';
 import { answer } from '../../engine/answers/queries.ts';
 import { accepted } from '../../engine/testing/run.ts';
 import { consoleOf, openDatacenter } from '../../explain/testing/datacenter.ts';
@@ -68,4 +69,9 @@ it('given an isolated node, when maintenance mode starts, then no pause is promi
     ...Array<string>(4).fill('canceled'),
     'completed',
   ]);
+});
+
+it('given a quarantined node that reaches no domain controller, then it is not said to start the cluster', () => {
+  const [{ stop }] = diagnose(engineFor('a-quarantined-node-is-locked-out-of-the-share').world).clusters;
+  expect(stop).toMatchObject({ startsAt: null, nodesShort: null });
 });

@@ -23,16 +23,16 @@ const transferEnds = (world: World, { host, kind }: Flow): [FlowId, SimMs][] => 
   return endsOf(tasks, capacity).map((end, i) => [all[i].id, end]);
 };
 
-/** The time of a live migration is predicted for links that it has to itself. */
-const sharesLinks = (world: World, { id, from, to, live }: Migration): boolean =>
+/** The time of a live migration is predicted for links that it has to itself, from its start to its end. */
+const sharesLinks = (world: World, { id, from, to, live, startedAt }: Migration): boolean =>
   live !== null &&
-  [from, to].some((host) => {
-    const { vms, shells } = world.hosts[host];
-    return [...vms, ...shells].some((vm) => {
-      const other = world.vms[vm].migration;
-      return other && other !== id && world.migrations[other].live;
-    });
-  });
+  Object.values(world.migrations).some(
+    (other) =>
+      other.live !== null &&
+      other.id !== id &&
+      (other.endedAt ?? Infinity) > startedAt &&
+      [other.from, other.to].some((host) => host === from || host === to),
+  );
 
 const nodeOn = (world: World, host: HostId) => {
   const { node } = world.hosts[host];

@@ -2,7 +2,7 @@
 import { isStopped, type Blocker } from '../../domain/diagnosis.ts';
 import type { ClusterId } from '../../domain/ids.ts';
 import { HOUR, MINUTE } from '../../domain/units.ts';
-import { isServing, waitsForStorage } from '../../domain/machines/vm-status.ts';
+import { isServing, isUnderCreation, waitsForStorage } from '../../domain/machines/vm-status.ts';
 import { diagnose } from '../answers/diagnosis/diagnose.ts';
 import { fork, type Engine } from '../engine.ts';
 import type { World } from '../kernel/world.ts';
@@ -59,13 +59,10 @@ const ofMachines = (engine: Engine): string[] => {
   // An update restarts hosts for hours, and each of them starts what is set to start with it.
   while (Object.values(rested.world.clusters).some(({ updateRun }) => updateRun !== null))
     rested.runUntil(rested.world.now + 25 * MINUTE);
-  // Copying the files of a virtual machine can take hours without an event.
-  for (
-    let hours = 0;
-    hours < 48 && Object.values(rested.world.vms).some(({ move }) => move !== null);
-    hours += 1
-  )
-    rested.runUntil(rested.world.now + HOUR);
+  // Copying the files of a virtual machine that is moved or created can take hours without an event.
+  const isCopying = () =>
+    Object.values(rested.world.vms).some((vm) => vm.move !== null || isUnderCreation(vm));
+  for (let hours = 0; hours < 48 && isCopying(); hours += 1) rested.runUntil(rested.world.now + HOUR);
   if (Object.values(rested.world.faults).some(({ fault }) => fault.kind === 'heartbeatJitter')) return [];
   const after = later(rested, 10 * MINUTE);
   return diagnose(rested.world).machines.flatMap(({ vms, blocker, retryAt }) =>

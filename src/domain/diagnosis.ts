@@ -178,7 +178,8 @@ export type Blocker =
   | { kind: 'unmonitored'; host: HostId; until: SimMs; isPaused: boolean; offAt?: SimMs; isUnsure?: true }
   /** It is off, and the next health check will find that out. */
   | { kind: 'unnoticed' }
-  | { kind: 'serviceHung'; host: HostId; until: SimMs }
+  /** `hostStaysOn`: only the service is terminated at `until` (R-1452). */
+  | { kind: 'serviceHung'; host: HostId; until: SimMs; hostStaysOn: boolean }
   /** `owners` are its possible owners, none of which can take it. */
   | { kind: 'noOwner'; owners: Absent[] }
   /** Its disks are in `site`, where no node can run it. `copyIn` has a copy that a failover would make writable;

@@ -220,7 +220,7 @@ const ofBlocker = (blocker: Exclude<Blocker, { kind: 'obstacle' }>, context: Con
     case 'serviceHung':
       return {
         reason: `The cluster service on ${nameOf(blocker.host)} ${one.is} not responding, so it ${one.cannot} start ${who}.`,
-        next: `The node will be restarted in ${leftText(blocker.until - now)}.`,
+        next: `The ${blocker.hostStaysOn ? 'service will be terminated' : 'node will be restarted'} in ${leftText(blocker.until - now)}.`,
       };
     case 'noOwner':
       return ofOwners(blocker, context);

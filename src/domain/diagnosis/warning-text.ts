@@ -81,7 +81,10 @@ const ofFinding = (it: Exclude<Finding, { kind: 'pool' }>, words: Words): Said =
         ? ['warning', { text: 'is starting', ofSeveral: 'are starting' }]
         : ['warning', `is restarting after a ${it.after === 'esxCrash' ? 'crash' : 'stop error'}`];
     case 'serviceHung':
-      return ['serious', `has a hung cluster service and will restart in ${left(it)}`];
+      return [
+        'serious',
+        `has a hung cluster service${it.hostStaysOn ? ', which will be terminated' : ' and will restart'} in ${left(it)}`,
+      ];
     case 'quarantined':
       return [
         'serious',

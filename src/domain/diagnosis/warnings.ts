@@ -29,7 +29,8 @@ export type HostState =
   /** `isForced`: it runs with forced quorum, beside the nodes that have quorum. */
   | { kind: 'cutOff'; isForced: boolean }
   | { kind: 'booting'; after: 'stopError' | 'esxCrash' | null }
-  | { kind: 'serviceHung' | 'quarantined' | 'isolated'; until: SimMs }
+  | { kind: 'serviceHung'; until: SimMs; hostStaysOn: boolean }
+  | { kind: 'quarantined' | 'isolated'; until: SimMs }
   | { kind: 'serviceRestarting'; until: SimMs; obstacle: JoinObstacle | null }
   | { kind: 'joining'; isClusterUp: boolean; obstacle: JoinObstacle | null };
 

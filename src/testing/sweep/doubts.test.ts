@@ -1,11 +1,14 @@
 /** A statement that is left out passes the sweep too, so these cases of it also have what is said instead. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { OS_KEYS } from '../../domain/cluster-os.ts';
 import { diagnose } from '../../engine/answers/diagnosis/diagnose.ts';
 import { answer } from '../../engine/answers/queries.ts';
+import { createEngine } from '../../engine/engine.ts';
 import { accepted } from '../../engine/testing/run.ts';
 import { consoleOf, openDatacenter } from '../../explain/testing/datacenter.ts';
 import type { CaseFile } from '../case-file.ts';
+import { smallSamples } from '../product-datacenters.ts';
 import { historyOf } from './shrunk.ts';
 
 const engineFor = (name: string, until?: string) => {
@@ -74,4 +77,15 @@ it('given an isolated node, when maintenance mode starts, then no pause is promi
 it('given a quarantined node that reaches no domain controller, then it is not said to start the cluster', () => {
   const [{ stop }] = diagnose(engineFor('a-quarantined-node-is-locked-out-of-the-share').world).clusters;
   expect(stop).toMatchObject({ startsAt: null, nodesShort: null });
+});
+
+it.each(OS_KEYS)('given a hung service on %s, then its host is said to restart only if it does', (os) => {
+  const sample = smallSamples().find(({ name }) => name === 'Two nodes on a shared SAS array')!;
+  const engine = createEngine({ ...sample, clusters: sample.clusters.map((one) => ({ ...one, os })) });
+  accepted(engine, 'injectFault', { fault: { kind: 'clusterServiceHang', host: 'host:1' } });
+  const { text } = consoleOf(engine)
+    .troubles()
+    .find(({ on }) => on === 'host:1')!;
+  engine.runUntil(engine.world.nodes['node:1'].hungUntil!);
+  expect(text.includes('will restart')).toBe(engine.world.hosts['host:1'].power.kind !== 'on');
 });

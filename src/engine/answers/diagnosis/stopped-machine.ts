@@ -2,6 +2,7 @@
 import type { Absent, Blocker } from '../../../domain/diagnosis.ts';
 import type { HostId } from '../../../domain/ids.ts';
 import { isUnderCreation } from '../../../domain/machines/vm-status.ts';
+import { can } from '../../../domain/versions.ts';
 import { livingMembers } from '../../cluster/component.ts';
 import { isEligible, isPossibleOwner } from '../../cluster/failover-policy.ts';
 import { isPending, resourcesOf } from '../../cluster/resource.ts';
@@ -88,7 +89,12 @@ const ofRest = (world: ReadWorld, vm: Machine, group: Group): Blocker | null => 
   const { state, wanted } = world.resources[vm.resource!];
   const owner = group.owner === null ? null : world.nodes[group.owner];
   if (owner !== null && owner.hungUntil !== null)
-    return { kind: 'serviceHung', host: owner.host, until: owner.hungUntil };
+    return {
+      kind: 'serviceHung',
+      host: owner.host,
+      until: owner.hungUntil,
+      hostStaysOn: can(world.clusters[owner.cluster].os, 'hangEndsService'),
+    };
   if (state === 'Online') return { kind: 'unnoticed' };
   const isBySetting =
     vm.outage?.planned === false && !(group.autoStart && group.persistent && group.role?.priority !== 'none');

@@ -5,6 +5,7 @@ import { takesPower } from '../../../../domain/faults/power.ts';
 import type { HostId, VmId } from '../../../../domain/ids.ts';
 import type { Cluster, Node } from '../../../../domain/records/failover-cluster.ts';
 import type { Host } from '../../../../domain/records/hardware.ts';
+import { can } from '../../../../domain/versions.ts';
 import { hostAbsence, memberAbsence } from '../../../checks/absence.ts';
 import { shownState } from '../../../cluster/component.ts';
 import { isUnfit } from '../../../cluster/start-failure.ts';
@@ -50,7 +51,10 @@ const keepsOut = (world: ReadWorld, node: NodeAsRead, obstacle: JoinObstacle | n
 const ofNode = (world: ReadWorld, node: NodeAsRead): Found | null => {
   const { id, host, phase, hungUntil, quarantine, isolation } = node;
   const { since } = phase;
-  if (hungUntil !== null) return [{ kind: 'serviceHung', until: hungUntil }, { since: null }];
+  if (hungUntil !== null) {
+    const hostStaysOn = can(world.clusters[node.cluster].os, 'hangEndsService');
+    return [{ kind: 'serviceHung', until: hungUntil, hostStaysOn }, { since: null }];
+  }
   const state = shownState(world, id);
   // Its cluster shows a node whose service has ended as Up until it is missed.
   if (phase.kind === 'active' && (state === 'Up' || state === 'Paused')) return null;

@@ -128,7 +128,7 @@ export const virtualMachineRefusals = {
   'disk-not-mounted': {
     title: 'The disk is unavailable',
     reason: '{lun} is not mounted on {host}, so {vm} cannot start.',
-    next: 'Reconnect the storage path of {host}, or present the LUN to it again.',
+    next: 'Check that the storage is running, that {host} has a path to it, and that the LUN is presented.',
   },
   'guest-not-ready': {
     title: 'The guest is not ready',

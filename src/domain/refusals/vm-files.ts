@@ -82,7 +82,7 @@ export const vmFileRefusals = {
   'files-not-reached': {
     title: 'The files cannot be reached',
     reason: '{host} cannot reach {lun}, which holds files of {vm}.',
-    next: 'Reconnect the storage paths of {host}, or present the {LUN} to it again.',
+    next: 'Check that the storage is running, that {host} has a path to it, and that the {LUN} is presented.',
   },
   'files-busy': {
     title: 'The files are in use',

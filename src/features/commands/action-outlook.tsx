@@ -7,6 +7,7 @@ import type {
   QuorumOutlook,
 } from '../../domain/action-forecast.ts';
 import { spanText } from '../../domain/forecast.ts';
+import { isServing } from '../../domain/machines/vm-status.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { refusalText } from '../../domain/refusals.ts';
 import {
@@ -21,7 +22,7 @@ import { downIn } from '../../explain/down.ts';
 import { formatDuration } from '../../format/format.ts';
 import { HIDDEN } from '../../domain/hidden.ts';
 import { useForecastBasis } from '../../store/forecast-basis.ts';
-import { useDatacenter, useNameOf } from '../../store/hooks.tsx';
+import { useDatacenter, useEntity, useNameOf } from '../../store/hooks.tsx';
 import { Outlook } from '../../ui/outlook.tsx';
 import { PlainTable } from '../../ui/plain-table.tsx';
 import { StatusShape } from '../../ui/status-badge.tsx';
@@ -135,14 +136,17 @@ type MachinesProps = { machines: readonly MachineOutlook[] };
 function LongestDowntime({ machines }: MachinesProps) {
   const nameOf = useNameOf();
   const back = machines.flatMap(({ vm, downtime }) => (downtime ? { vm, downtime } : []));
-  if (back.length === 0) return null;
-  const { vm, downtime } = back.reduce((a, b) => (b.downtime.ms > a.downtime.ms ? b : a));
+  const longest = back.toSorted((a, b) => b.downtime.ms - a.downtime.ms).at(0);
+  const record = useEntity('vms', longest?.vm);
+  if (longest === undefined) return null;
+  const { vm, downtime } = longest;
   return (
     <div>
       <Outlook>
         {nameOf(vm)} will be unavailable{' '}
         {back.length > 1 && back.length === machines.length && 'the longest, '}
-        for about <strong>{spanText(downtime, formatDuration)}</strong>.
+        for about <strong>{spanText(downtime, formatDuration)}</strong>
+        {record && !isServing(record) && ' from now'}.
       </Outlook>
       {downtime.leastMs < downtime.mostMs && (
         <p className="ui-muted">Nine times out of ten, the actual time is within this range.</p>

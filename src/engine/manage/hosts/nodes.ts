@@ -97,8 +97,12 @@ export const stopClusterService: CommandRule<'stopClusterService'> = (ctx, { hos
 export const serviceIsStopped = (world: ReadWorld, host: HostId): Check => {
   const { phase, leaving, id, name } = nodeOf(world, host);
   if (phase.kind === 'stopped') return null;
+  const state = shownState(world, id);
   return leaving === null
-    ? refuse('service-running', 'host', { host: name, state: shownState(world, id) })
+    ? refuse('service-running', 'host', {
+        host: name,
+        state: state === 'Down' ? 'Down only for the rest of the cluster' : state,
+      })
     : refuse('service-stopping', 'host', { host: name });
 };
 

@@ -8,7 +8,7 @@ import { hostAbsence } from '../../checks/absence.ts';
 import { STOPS } from '../../checks/stops.ts';
 
 type Machine = ReadWorld['vms'][string];
-type Asked = Pick<Job, 'kind' | 'startedAt' | 'because'>;
+type Asked = Pick<Job, 'id' | 'kind' | 'startedAt' | 'because'>;
 
 /** By the list of all jobs, which is replaced when one is added or removed. */
 const latestJobs = new WeakMap<object, Map<string, Asked>>();
@@ -45,6 +45,13 @@ export const failedWhileStopping = (world: ReadWorld, vm: Machine): boolean => {
   return asked !== undefined && STOPS[asked.kind]! && asked.startedAt >= vm.outage!.from;
 };
 
+/** It has run again after this job, so something else has started it, such as a failover to its replica. */
+const diedAfter = (world: ReadWorld, { phase }: Machine, { id }: Asked): boolean =>
+  phase.kind === 'off' &&
+  world.jobs[id].state === 'completed' &&
+  world.jobs[id].endedAt! < phase.since &&
+  factOf(world.history, phase.because)?.kind === 'vmDied';
+
 /** Whether it lost its memory in a downtime that began as planned, and nobody has stopped it since. */
 export const diedInPlannedWork = (world: ReadWorld, { id, phase, outage }: Machine): boolean => {
   const { failedAt, stoppedAt } = world.outages.turns?.[id] ?? {};
@@ -62,7 +69,8 @@ export const isStoppedOnPurpose = (world: ReadWorld, vm: Machine): boolean => {
   if (vm.esx?.restart || (resource !== null && world.resources[resource].wanted)) return false;
   if (failedWhileStopping(world, vm)) return false;
   const asked = lastAsked(world, vm);
-  if (asked !== undefined && asked.startedAt >= (outage?.from ?? 0)) return STOPS[asked.kind]!;
+  if (asked !== undefined && asked.startedAt >= (outage?.from ?? 0))
+    return STOPS[asked.kind]! && !diedAfter(world, vm, asked);
   if (outage === null) return true;
   if (!outage.planned) return false;
   const volume = maintainedVolume(world, vm);

@@ -40,11 +40,13 @@ const silentControllers = (world: ReadWorld, id: ClusterId, to?: HostId): Silent
 
 /** When the cluster service of a node will try to start. */
 const startAt = (world: ReadWorld, id: NodeId): SimMs => {
-  const { phase, host } = world.nodes[id];
+  const { phase, host, quarantine } = world.nodes[id];
   const { power, install, goingDown } = world.hosts[host];
   if (power.kind === 'booting') return power.until;
   if (power.kind === 'off' || goingDown !== null) return world.now + timingOf(world).hostBoot[install];
-  return (phase.kind === 'stopped' ? phase.restartAt : null) ?? world.now;
+  if (phase.kind !== 'stopped' || phase.restartAt === null) return world.now;
+  // The end of a quarantine starts it at once.
+  return Math.min(phase.restartAt, quarantine?.until ?? Infinity);
 };
 
 /** A service that is yet to start does not help if its node is still quarantined by then (R-1356). */

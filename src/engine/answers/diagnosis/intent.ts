@@ -46,10 +46,11 @@ export const failedWhileStopping = (world: ReadWorld, vm: Machine): boolean => {
 };
 
 /** It has run again after this job, so something else has started it, such as a failover to its replica. */
-const diedAfter = (world: ReadWorld, { phase }: Machine, { id }: Asked): boolean =>
+const diedAfter = (world: ReadWorld, { phase }: Machine, { id, because }: Asked): boolean =>
   phase.kind === 'off' &&
   world.jobs[id].state === 'completed' &&
-  world.jobs[id].endedAt! < phase.since &&
+  world.jobs[id].endedAt! <= phase.since &&
+  phase.because > because &&
   factOf(world.history, phase.because)?.kind === 'vmDied';
 
 /** Whether it lost its memory in a downtime that began as planned, and nobody has stopped it since. */

@@ -71,7 +71,7 @@ export type Stop = {
   nodesShort: number | null;
   /** Only if some nodes have no current vote: the nodes that have one. */
   voters?: HostId[];
-  /** When it is expected to run again, if it lacks only time, or waits only for the end of a quarantine. */
+  /** When it is expected to run again, if it lacks only time, or waits only for the end of a quarantine. Null if that cannot be told. */
   startsAt: SimMs | null;
 };
 

@@ -228,10 +228,12 @@ const ofTime = (cluster: Stopped, words: Words): Explanation => {
       : booting.length === 1
         ? `${name} ${v.is} waiting for ${namesOf(booting, words)} to finish booting.`
         : `${name} ${v.is} waiting until enough of its nodes ${verbsFor(2, words).has} booted.`;
-  return {
-    reason,
-    next: `The cluster will start automatically in about ${leftText(cluster.stop.startsAt! - words.now)}.`,
-  };
+  const { startsAt } = cluster.stop;
+  const when =
+    startsAt === null
+      ? 'at a time that cannot be predicted yet'
+      : `in about ${leftText(startsAt - words.now)}`;
+  return { reason, next: `The cluster will start automatically ${when}.` };
 };
 
 const ofPower = ({ cluster }: Stopped, words: Words): Explanation => {

@@ -38,11 +38,12 @@ const silentControllers = (world: ReadWorld, id: ClusterId, to?: HostId): Silent
           why: to && !reachesServer(world, to, server) ? 'down' : silenceOf(world, id, server),
         }));
 
-/** When the cluster service of a node will try to start. */
+/** When the cluster service of a node will try to start. Infinity if its host first waits for its guests to stop. */
 const startAt = (world: ReadWorld, id: NodeId): SimMs => {
   const { phase, host, quarantine } = world.nodes[id];
-  const { power, install, goingDown } = world.hosts[host];
+  const { power, install, goingDown, vms } = world.hosts[host];
   if (power.kind === 'booting') return power.until;
+  if (goingDown !== null && vms.length > 0) return Infinity;
   if (power.kind === 'off' || goingDown !== null) return world.now + timingOf(world).hostBoot[install];
   if (phase.kind !== 'stopped' || phase.restartAt === null) return world.now;
   // The end of a quarantine starts it at once.
@@ -89,7 +90,7 @@ const formedAt = (world: ReadWorld, id: ClusterId, { nodes, hasWitness }: Side):
   const times = ready.map((node, i) => {
     const sofar = ready.slice(0, i + 1);
     const { votes, need } = votesOf(world, id, sofar, false);
-    if (votes >= need) return readyAt(world, node);
+    if (votes >= need || readyAt(world, node) === Infinity) return readyAt(world, node);
     const isOpen = !isLockedOut(world, id, sofar) && witnessObstacle(world, id, sofar) === null;
     const wins = hasWitness && votes + 1 >= need && isOpen;
     return wins ? witnessWonAt(world, id, readyAt(world, node)) : Infinity;
@@ -211,7 +212,7 @@ const stopOf = (world: ReadWorld, id: ClusterId, coming: readonly NodeId[]): Sto
     firstFormedAt(world, id, coming, side),
     afterQuarantine(world, id, coming) ?? Infinity,
   );
-  return { ...nothing, lacks: 'time', startsAt };
+  return { ...nothing, lacks: 'time', startsAt: startsAt === Infinity ? null : startsAt };
 };
 
 export const diagnoseStopped = (world: ReadWorld, id: ClusterId): Stopped => {

@@ -44,7 +44,7 @@ const ofClusters = (engine: Engine): string[] =>
   diagnose(engine.world)
     .clusters.filter(isStopped)
     .flatMap(({ cluster, stop: { lacks, startsAt, controllers } }) => {
-      if (startsAt !== null) return [];
+      if (startsAt !== null || lacks === 'time') return [];
       const mayStart = controllers?.some(({ why }) => why === 'starting' || why === 'down');
       return !mayStart && formsSoon(engine, cluster) ? [`${cluster} starts although it lacks ${lacks}`] : [];
     });

@@ -3,7 +3,7 @@ import { isStopped, type Blocker } from '../../domain/diagnosis.ts';
 import { takesPower } from '../../domain/faults/power.ts';
 import type { HostId, VmId } from '../../domain/ids.ts';
 import { isActive } from '../../domain/machines/vm-status.ts';
-import { MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
+import { HOUR, MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
 import { diagnose } from '../answers/diagnosis/diagnose.ts';
 import { hostAbsence, memberAbsence } from '../checks/absence.ts';
 import { fork, type Engine } from '../engine.ts';
@@ -31,11 +31,15 @@ export const isFailingOver = ({ world }: Engine): boolean =>
 const ofClusters = (engine: Engine): string[] =>
   diagnose(engine.world)
     .clusters.filter(isStopped)
-    .flatMap(({ cluster, stop: { startsAt } }) => {
-      if (startsAt === null) return [];
+    .flatMap(({ cluster, stop: { startsAt, lacks } }) => {
+      const runs = ({ clusters }: World) => clusters[cluster].component !== null;
+      if (startsAt === null)
+        return lacks === 'time' && firstAt(fork(engine), HOUR, runs) === null
+          ? [`start of a cluster: ${cluster} is to start at some time, and does not`]
+          : [];
       if (startsAt === Infinity) return [`start of a cluster: ${cluster} is to start, but at no time`];
       const ms = startsAt - engine.world.now + MINUTE;
-      const at = firstAt(fork(engine), ms, ({ clusters }) => clusters[cluster].component !== null);
+      const at = firstAt(fork(engine), ms, runs);
       const mayBeSooner = isFailingOver(engine) || !answers(engine.world, 'directory');
       return at !== null && (at >= startsAt - 15 * SECOND || mayBeSooner)
         ? []

@@ -75,7 +75,9 @@ const withHost = (given: Engine, host: HostId, vms: readonly VmId[]): string[] =
   const haveStarted = (world: World) => {
     for (const vm of waiting) {
       const { phase } = world.vms[vm];
-      if (isActive(phase) && phase.kind !== 'paused') waiting.delete(vm);
+      // One that was off has started even if a full LUN has paused it since.
+      const isStillPaused = phase.kind === 'paused' && given.world.vms[vm].phase.kind === 'paused';
+      if (isActive(phase) && !isStillPaused) waiting.delete(vm);
     }
     return waiting.size === 0;
   };

@@ -13,6 +13,7 @@ import { accessOf, isShared } from '../../hardware/shared-volume.ts';
 import { serves } from '../../hardware/lun-access.ts';
 import { isSiteDark } from '../../hardware/site-power.ts';
 import { isConfigurationUnwell } from '../../cluster/configuration.ts';
+import { diskOf } from '../../cluster/resource.ts';
 import { startFailure } from '../../hyperv/start-checks.ts';
 import { isSetToStart } from '../../hyperv/start-with-host.ts';
 import { hasOnly, runsOnWith } from './doubts.ts';
@@ -52,7 +53,11 @@ const awaits = (world: ReadWorld, host: HostId, id: LunId): boolean => {
   const { site } = world.arrays[lun.array];
   if (site !== null && world.sites[site].failover?.endedAt === null) return false;
   const hasPath = pathObstacle(world, host, id) === null;
-  if (isShared(lun) && lun.cluster !== null) return hasPath && missesOnly(world, lun.cluster, host);
+  if (isShared(lun) && lun.cluster !== null) {
+    const disk = diskOf(world, id);
+    const isClosed = lun.maintenance !== null || (disk !== null && !world.resources[disk].wanted);
+    return hasPath && !isClosed && missesOnly(world, lun.cluster, host);
+  }
   // The repair that gives the host its power also starts the arrays of its site, unless one has failed by itself.
   const hasFailed = allOf(world.faults).some(
     ({ fault }) => fault.kind === 'arrayDown' && fault.array === lun.array,

@@ -10,6 +10,7 @@ import { isLockedOut, witnessLun } from '../cluster/witness-reach.ts';
 import { arbitrationMs, witnessStallMs } from '../cluster/witness.ts';
 import { answers, needsDirectory, reachesServer } from '../hardware/directory.ts';
 import { isSiteDark } from '../hardware/site-power.ts';
+import { hostOfShare } from '../hardware/witness-share.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { pending } from '../kernel/queue.ts';
 import { timingOf } from '../kernel/timing.ts';
@@ -183,6 +184,12 @@ const afterQuarantine = (world: ReadWorld, id: ClusterId, coming: readonly NodeI
   return at === Infinity ? null : at;
 };
 
+/** The witness share is on a host that is booting, so its vote may come before those of the nodes. */
+const isShareComing = (world: ReadWorld, id: ClusterId): boolean => {
+  const { share, quorumModel } = world.clusters[id];
+  return quorumModel === 'NFSM' && share !== null && hostOfShare(world, share.name)?.power.kind === 'booting';
+};
+
 const stopOf = (world: ReadWorld, id: ClusterId, coming: readonly NodeId[]): Stop => {
   const side = suffice(world, id, coming);
   // A later version misses a domain controller only for the vote of a file share witness.
@@ -212,7 +219,11 @@ const stopOf = (world: ReadWorld, id: ClusterId, coming: readonly NodeId[]): Sto
     firstFormedAt(world, id, coming, side),
     afterQuarantine(world, id, coming) ?? Infinity,
   );
-  return { ...nothing, lacks: 'time', startsAt: startsAt === Infinity ? null : startsAt };
+  return {
+    ...nothing,
+    lacks: 'time',
+    startsAt: startsAt === Infinity || isShareComing(world, id) ? null : startsAt,
+  };
 };
 
 export const diagnoseStopped = (world: ReadWorld, id: ClusterId): Stopped => {

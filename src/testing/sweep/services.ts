@@ -250,7 +250,8 @@ const ofOvertaken = (engine: Engine, { outages }: Trace): string[] => {
   const incidents = answer(engine, 'incidents', {});
   const services = answer(engine, 'services', {}).items;
   return outages.flatMap(({ vm, name, from, to, ms, planned }) => {
-    const own = incidents.find((it) => it.vms.includes(vm) && it.outagesFrom.includes(from));
+    // Another incident can have this machine and, from another one, this instant.
+    const own = incidents.filter((it) => it.vms.includes(vm) && it.outagesFrom.includes(from));
     const { group, resource } = to === null ? vms[vm] : { group: null, resource: null };
     const cluster = group === null ? undefined : clusters[groups[group].cluster];
     const isStopped = cluster?.component === null;
@@ -260,7 +261,8 @@ const ofOvertaken = (engine: Engine, { outages }: Trace): string[] => {
       chain.some(({ kind }) => kind === 'faultInjected' || kind === 'quorumLost') && chain.at(-1)!.at > from;
     return untrue(
       {
-        'length of an incident': !own || (own.from <= from && (own.to === null || own.waitMs >= ms)),
+        'length of an incident':
+          own.length === 0 || own.some((it) => it.from <= from && (it.to === null || it.waitMs >= ms)),
         'plan of a stranded machine': !(planned && isByFault),
         'plan of a service':
           !isStranded || !services.some((it) => it.trouble?.cause === `${name} is down as planned`),

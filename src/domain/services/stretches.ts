@@ -105,10 +105,11 @@ const neededTroubles = ({ holdsMs, recoversMs }: Need, needed: readonly Stretch[
     .map(passedOn),
 ];
 
-/** The greater loss counts; then what is still down; then what began first; then the shorter way. */
+/** The greater loss counts; then what is still down, before what recovers or is slow; then what began first; then the shorter way. */
 const byWeight = (a: Trouble, b: Trouble): number =>
   b.lost - a.lost ||
   Number(a.recovering) - Number(b.recovering) ||
+  Number(a.cause.kind === 'slow') - Number(b.cause.kind === 'slow') ||
   a.cause.since - b.cause.since ||
   a.through.length - b.through.length;
 
@@ -139,22 +140,25 @@ export function* stretchesFrom(
   evidence: Evidence,
 ): Sliced<Map<string, Stretch[]>> {
   const found = new Map<string, Stretch[]>();
-  const of = (name: string) => found.get(name) ?? [];
+  // Slowness is not passed on, and must not hide from others a part that is down.
+  const passed = new Map<string, Stretch[]>();
+  const of = (name: string) => passed.get(name) ?? [];
   for (const service of inOrder(services)) {
-    const slows = evidence.slowsOf?.(service) ?? [];
     const troubles = [
       ...ownTroubles(service, evidence),
       ...service.needs.flatMap((need) => neededTroubles(need, of(need.service))),
       ...service.uses.flatMap((name) => of(name).filter(isUnavailable).map(weakened)),
-      ...slows.map(({ share, ...slow }): Trouble => ({
-        ...slow,
-        state: 'Degraded',
-        lost: share * LOST_WHEN_SLOW,
-        ...OWN,
-      })),
     ];
+    const slows = (evidence.slowsOf?.(service) ?? []).map(({ share, ...slow }): Trouble => ({
+      ...slow,
+      state: 'Degraded',
+      lost: share * LOST_WHEN_SLOW,
+      ...OWN,
+    }));
     yield;
-    found.set(service.name, worstOf(service, troubles));
+    const stretches = worstOf(service, troubles);
+    passed.set(service.name, stretches);
+    found.set(service.name, slows.length === 0 ? stretches : worstOf(service, [...troubles, ...slows]));
     yield;
   }
   return found;

@@ -10,6 +10,7 @@ import { hardConflict } from '../../engine/cluster/affinity.ts';
 import { createEngine, fork, type Engine } from '../../engine/engine.ts';
 import { reaches } from '../../engine/hardware/lun-access.ts';
 import { factsSince } from '../../engine/kernel/history.ts';
+import { guestSubnetsOn } from '../../engine/hardware/network.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import type { Dice } from '../../engine/testing/dice.ts';
 import type { History } from '../../engine/testing/random-history.ts';
@@ -103,6 +104,14 @@ const breaksHardRule = (world: World): boolean =>
     ({ id, owner }) => owner !== null && hardConflict(world, id, owner) !== null,
   );
 
+/** Within one site, the cluster takes no account of subnets, so the place of a machine decides where it is cut off next. */
+const mixesSubnets = (world: World): boolean => {
+  const nodes = Object.values(world.hosts).filter(({ cluster }) => cluster !== null);
+  return [...Map.groupBy(nodes, ({ cluster, site }) => `${cluster} ${site}`).values()].some(
+    (hosts) => new Set(hosts.map((host) => guestSubnetsOn(world, host).join())).size > 1,
+  );
+};
+
 const isWell = (engine: Engine): boolean => consoleOf(engine).headline().sentence === 'All is well.';
 
 /** Few histories end well, so the others are followed by the repair of all faults. */
@@ -116,7 +125,7 @@ export const untrueAllIsWell = (running: Engine, dice: Dice, { scenario, journal
   const start = createEngine(scenario);
   // Until its servers respond, the datacenter is not as it was designed.
   after(start, Math.max(0, ...Object.values(start.world.servers).map(({ reachableAt }) => reachableAt)));
-  if (breaksHardRule(start.world)) return [];
+  if (breaksHardRule(start.world) || mixesSubnets(start.world)) return [];
   // The start proves nothing of a role that was stopped then: its settings may keep it from restarting.
   const roles = rolesUp(start.world);
   const atStart = kindsOf(start);

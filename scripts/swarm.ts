@@ -30,6 +30,8 @@ const { values } = parseArgs({
     sweeps: { type: 'string', default: '0' },
     /** Without `--sweeps`: sweeps new histories for so many minutes of real time. */
     'sweep-minutes': { type: 'string', default: '0' },
+    /** The sweep runs only the checks with these names. */
+    check: { type: 'string', multiple: true },
     /** One run repeats exactly this seed; several number it. */
     seed: { type: 'string', default: String(Date.now()) },
     minutes: { type: 'string', default: '30' },
@@ -38,7 +40,10 @@ const { values } = parseArgs({
   },
 });
 
-const wholeNumber = (name: Exclude<keyof typeof values, 'seed' | 'no-heal'>, least: number): number => {
+const wholeNumber = (
+  name: Exclude<keyof typeof values, 'seed' | 'no-heal' | 'check'>,
+  least: number,
+): number => {
   const n = Number(values[name]);
   if (Number.isInteger(n) && n >= least) return n;
   console.error(`--${name} is ${values[name]}: enter a whole number from ${least}`);
@@ -53,6 +58,17 @@ const sweeps = wholeNumber('sweeps', 0);
 const sweepMs = sweeps === 0 ? wholeNumber('sweep-minutes', 0) * 60_000 : 0;
 const untilMs = wholeNumber('minutes', 1) * 60_000;
 const heal = !values['no-heal'];
+
+const checks = values.check;
+if (checks) {
+  await import('./load-views.ts');
+  const names = Object.keys((await import('../src/testing/sweep/checks.ts')).CHECKS);
+  const unknown = checks.find((name) => !names.includes(name));
+  if (unknown !== undefined) {
+    console.error(`--check is ${unknown}: enter one of ${names.join(', ')}`);
+    process.exit(2);
+  }
+}
 
 /** From so many on it is a failure when something that can happen has not. */
 const ENOUGH = 10_000;
@@ -77,6 +93,7 @@ const shares = (count: number, size: Size): Share[] => {
     size,
     untilMs,
     heal,
+    checks,
   }));
 };
 
@@ -84,7 +101,7 @@ function* withTimedSweeps(todo: readonly Share[]): Generator<Share> {
   yield* todo;
   const until = performance.now() + sweepMs;
   for (let from = 0; performance.now() < until; from += SEEDS_A_SHARE.sweep)
-    yield { seeds: seedsOf(SEEDS_A_SHARE.sweep, 'sweep', from), size: 'sweep' };
+    yield { seeds: seedsOf(SEEDS_A_SHARE.sweep, 'sweep', from), size: 'sweep', checks };
 }
 
 /** Failures are printed as they are found, because a swarm can take long. */

@@ -6,8 +6,8 @@ import { addTally, newTally, type Tally } from '../engine/testing/tally.ts';
 import { shrinkRun, type CounterExample } from './shrink.ts';
 
 type Runs = { seeds: readonly string[]; size: Size; untilMs: SimMs; heal: boolean };
-/** Short histories, in which the sweep checks what the console claims. */
-type Sweeps = { seeds: readonly string[]; size: 'sweep' };
+/** Short histories, in which the sweep checks what the console claims. Without `checks`, it runs all of them. */
+type Sweeps = { seeds: readonly string[]; size: 'sweep'; checks?: readonly string[] | undefined };
 export type Share = Runs | Sweeps;
 
 export type Failure = { seed: string; wrong: string[]; orders: number; shrunk: CounterExample | null };

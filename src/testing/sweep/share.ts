@@ -1,5 +1,6 @@
 /** The sweep's share of a swarm. */
 import { newResult, SHRUNK, type ShareResult } from '../swarm-share.ts';
+import { CHECKS } from './checks.ts';
 import { sweptHistory } from './histories.ts';
 import { replicaHistory } from './replica-histories.ts';
 import { shrinkHistory } from './shrunk.ts';
@@ -10,11 +11,15 @@ import { diceOf } from '../../engine/testing/dice.ts';
 const hasReplicas = (seed: string): boolean =>
   seed.includes('replica') || (!seed.startsWith('sample-') && diceOf(`${seed}/replicas`).below(20) === 0);
 
-export const sweepShare = (seeds: readonly string[]): ShareResult => {
+export const sweepShare = (
+  seeds: readonly string[],
+  names: readonly string[] = Object.keys(CHECKS),
+): ShareResult => {
+  const checks = Object.fromEntries(Object.entries(CHECKS).filter(([name]) => names.includes(name)));
   const total = { ...newResult(), sweeps: seeds.length };
   for (const seed of seeds) {
     const history = hasReplicas(seed) ? replicaHistory(seed) : sweptHistory(seed);
-    const wrong = sweep(history);
+    const wrong = sweep(history, checks);
     if (wrong.length === 0) continue;
     const shrunk = total.failures.length < SHRUNK ? shrinkHistory(history, wrong[0]) : null;
     total.failures.push({ seed, wrong, orders: history.journal.length, shrunk });

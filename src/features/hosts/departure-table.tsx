@@ -143,11 +143,12 @@ const NOTICED_WAIT_MS = 2 * SECOND;
 /** Migrations take turns, and may overlap or wait. The saves follow at the same time, so they are one phase. */
 const turnsOf = (items: readonly Departure[], nameOf: NameOf): Phase[] => {
   const inOrder = items.toSorted((a, b) => (a.afterMs ?? 0) - (b.afterMs ?? 0));
+  const isAnySaved = items.some(({ how, why }) => how === 'save' && why === null);
   return inOrder
     .filter(({ how }, i) => how !== 'save' || inOrder[i + 1]?.how !== 'save')
     .flatMap(({ vm, how, afterMs, ms: ownMs }, i, turns): Phase[] => {
       const ms = (afterMs ?? 0) - (turns[i - 1]?.afterMs ?? 0);
-      if (how === 'save') return [{ label: 'Save memory', ms }];
+      if (how === 'save') return [{ label: isAnySaved ? 'Save memory' : 'Waiting', ms }];
       if (ownMs === null) return [{ label: 'Waiting', ms }];
       const waitMs = ms - ownMs < NOTICED_WAIT_MS ? 0 : ms - ownMs;
       return [

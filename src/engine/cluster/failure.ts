@@ -126,7 +126,12 @@ export const retryResource: Rule = (ctx, ids) => {
   const { owner, work, retryAt } = ctx.world.groups[group!];
   if (!isActiveNode(ctx.world, owner)) return;
   const retryMs = retryPeriodOf(ctx.world, ctx.world.resources[id!]);
-  if (ctx.world.nodes[owner].paused) return retryLater(ctx, id!, retryMs, ctx.cause);
+  if (ctx.world.nodes[owner].paused) {
+    // Its policy may have been changed since: one that lets the group fail over does not wait for the node.
+    const mayLeave = policiesOf(ctx.world.resources[id!]).restartAction === 2 && work.kind === 'none';
+    retryLater(ctx, id!, mayLeave ? null : retryMs, ctx.cause);
+    return mayLeave ? armRetry(ctx, group!, 0, ctx.cause) : undefined;
+  }
   const told = ctx.tell('resourceRetried', { resource: id, group, node: owner });
   setState(ctx, id!, 'Offline', told);
   ctx.edit('resources', id!).restartTimes = [];

@@ -74,7 +74,11 @@ const ofMachines = (engine: Engine): string[] => {
       const isLasting = LASTING.has(blocker.kind) && !waiting.some(({ phase }) => waitsForStorage(phase));
       // It also names the next try of a failed volume.
       const isTried = blocker.kind === 'obstacle' && (retryAt ?? Infinity) <= after.now;
-      if (isLasting && !isTried && isServing(after.vms[id]))
+      // Stopped on purpose before its host booted, it has its start action ahead until its volume opens (R-1404).
+      const { group, startsWithHost, phase, lastHost } = rested.world.vms[id];
+      const isDue =
+        group === null && startsWithHost && phase.since < rested.world.hosts[lastHost].power.since;
+      if (isLasting && !isTried && !(isDue && blocker.kind === 'stopped') && isServing(after.vms[id]))
         return [`${name} is back despite ${blocker.kind}`];
       const isStill = !isServing(after.vms[id]) && lastFact === rested.world.vms[id].lastFact;
       const isPassing = ['underWay', 'deciding', 'unnoticed', 'startOrder', 'haRestart'].includes(

@@ -1,6 +1,6 @@
 /** Compares a diagnosis with what happens when the datacenter is left alone. */
 import { isStopped, type Blocker } from '../../domain/diagnosis.ts';
-import type { ClusterId } from '../../domain/ids.ts';
+import type { ClusterId, VmId } from '../../domain/ids.ts';
 import { HOUR, MINUTE } from '../../domain/units.ts';
 import { isServing, isUnderCreation, waitsForStorage } from '../../domain/machines/vm-status.ts';
 import { diagnose } from '../answers/diagnosis/diagnose.ts';
@@ -49,6 +49,11 @@ const ofClusters = (engine: Engine): string[] =>
       return !mayStart && formsSoon(engine, cluster) ? [`${cluster} starts although it lacks ${lacks}`] : [];
     });
 
+const PASSING = new Set(['underWay', 'deciding', 'unnoticed', 'startOrder', 'haRestart']);
+
+const isPassing = (world: World, vm: VmId): boolean =>
+  diagnose(world).machines.some(({ vms, blocker }) => vms.includes(vm) && PASSING.has(blocker.kind));
+
 /** Checked once the datacenter has come to rest: what is blocked stays down, and nothing is under way for ever. */
 const ofMachines = (engine: Engine): string[] => {
   const rested = fork(engine);
@@ -81,10 +86,9 @@ const ofMachines = (engine: Engine): string[] => {
       if (isLasting && !isTried && !(isDue && blocker.kind === 'stopped') && isServing(after.vms[id]))
         return [`${name} is back despite ${blocker.kind}`];
       const isStill = !isServing(after.vms[id]) && lastFact === rested.world.vms[id].lastFact;
-      const isPassing = ['underWay', 'deciding', 'unnoticed', 'startOrder', 'haRestart'].includes(
-        blocker.kind,
-      );
-      return isPassing && isStill ? [`${name} is ${blocker.kind} for ever`] : [];
+      return isStill && isPassing(rested.world, id) && isPassing(after, id)
+        ? [`${name} is ${blocker.kind} for ever`]
+        : [];
     }),
   );
 };

@@ -10,7 +10,7 @@ import { isLockedOut, witnessLun } from '../cluster/witness-reach.ts';
 import { arbitrationMs, witnessStallMs } from '../cluster/witness.ts';
 import { answers, needsDirectory, reachesServer } from '../hardware/directory.ts';
 import { isSiteDark } from '../hardware/site-power.ts';
-import { hostOfShare } from '../hardware/witness-share.ts';
+import { hasShareFailed, hostOfShare } from '../hardware/witness-share.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { pending } from '../kernel/queue.ts';
 import { timingOf } from '../kernel/timing.ts';
@@ -190,6 +190,14 @@ const isShareComing = (world: ReadWorld, id: ClusterId): boolean => {
   return quorumModel === 'NFSM' && share !== null && hostOfShare(world, share.name)?.power.kind === 'booting';
 };
 
+/** The datacenter as it will be when that host has booted: the vote of its share is as sure as those of booting nodes. */
+const withComingShare = (world: ReadWorld, id: ClusterId): ReadWorld => {
+  if (!isShareComing(world, id) || hasShareFailed(world, id)) return world;
+  const cluster = world.clusters[id];
+  const share = { ...cluster.share!, up: true };
+  return { ...world, clusters: { ...world.clusters, [id]: { ...cluster, share } } };
+};
+
 const stopOf = (world: ReadWorld, id: ClusterId, coming: readonly NodeId[]): Stop => {
   const side = suffice(world, id, coming);
   // A later version misses a domain controller only for the vote of a file share witness.
@@ -211,7 +219,8 @@ const stopOf = (world: ReadWorld, id: ClusterId, coming: readonly NodeId[]): Sto
       return { ...nothing, lacks: 'time', controllers: null, startsAt: phase.until };
   }
   if (side === undefined) {
-    const startsAt = controllers === null ? afterQuarantine(world, id, coming) : null;
+    const startsAt =
+      controllers === null && !isShareComing(world, id) ? afterQuarantine(world, id, coming) : null;
     return { ...nothing, ...shortageOf(world, id, coming), startsAt };
   }
   if (controllers !== null) return { ...nothing, lacks: 'directory' };
@@ -243,7 +252,7 @@ export const diagnoseStopped = (world: ReadWorld, id: ClusterId): Stopped => {
     absent: [...whys].flatMap(([node, why]): Absent[] =>
       why ? [absentHost(world, world.nodes[node].host, why)] : [],
     ),
-    stop: stopOf(world, id, coming),
+    stop: stopOf(withComingShare(world, id), id, coming),
     isAboutToStop: false,
     canRetryWitness: false,
   };

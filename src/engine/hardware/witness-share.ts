@@ -16,12 +16,14 @@ export const hostOfShare = (world: ReadWorld, path: string) =>
 export const isOnDarkHost = (world: ReadWorld, path: string): boolean =>
   (hostOfShare(world, path)?.power.kind ?? 'on') !== 'on';
 
-const responds = (world: ReadWorld, id: ClusterId, path: string): boolean =>
-  !Object.values(world.faults).some(
+/** Whether a fault keeps the share down, whatever its host does. */
+export const hasShareFailed = (world: ReadWorld, id: ClusterId): boolean =>
+  Object.values(world.faults).some(
     ({ fault }) => fault.kind === 'witnessShareDown' && fault.cluster === id,
-  ) &&
-  !isLost(world, shareSiteOf(world, id)) &&
-  !isOnDarkHost(world, path);
+  ) || isLost(world, shareSiteOf(world, id));
+
+const responds = (world: ReadWorld, id: ClusterId, path: string): boolean =>
+  !hasShareFailed(world, id) && !isOnDarkHost(world, path);
 
 /** The hosts whose management network must work so that this one reaches the share: itself, and the one that serves it. */
 export const endsOfShare = (world: ReadWorld, cluster: ClusterId, host: HostId) => {

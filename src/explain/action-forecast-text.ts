@@ -184,7 +184,7 @@ const downtimeText = (machines: readonly MachineOutlook[]): string => {
     downtime && WITH_DOWNTIME.includes(outcome) ? downtime.ms : [],
   );
   if (times.length === 0) return '';
-  return ` ${machines.length > 1 ? 'Their' : 'Its'} downtime: ${times.length > 1 ? 'up to ' : ''}about ${formatDuration(Math.max(...times))}.`;
+  return ` ${machines.length > 1 ? 'Their' : 'Its'} ${times.length > 1 ? 'longest ' : ''}downtime: about ${formatDuration(Math.max(...times))}.`;
 };
 
 const memoryText = (machines: readonly MachineOutlook[]): string => {

@@ -51,7 +51,7 @@ it('given the form to restart a host, when nodes fail meanwhile, then the foreca
   expect(forecast.getByRole('img', { name: 'The cluster stops' })).toBeTruthy();
   expect(forecast.getByText(/^2 virtual machines lose all data in memory and restart\./)).toBeTruthy();
   expect(
-    forecast.getByText(/^6 virtual machines move to other nodes\. Their downtime: up to about \d+ min/),
+    forecast.getByText(/^6 virtual machines move to other nodes\. Their longest downtime: about \d+ min/),
   ).toBeTruthy();
 });
 

@@ -154,7 +154,7 @@ const scriptOrders = (form: OrderForm, read: ReadOrder): ScriptOrder[] | null =>
 /** Warnings for commands that cannot be undone or may do more harm than expected. */
 const WARNINGS: Partial<Record<OrderForm['operation'], string>> = {
   forceQuorum:
-    'This node starts the cluster even without a majority. If other nodes are still running the cluster, both sides will start the same virtual machines, and the changes of one side will be lost. Make sure that every other node is down, and start them only after this node is up.',
+    'This node starts the cluster even without a majority. If other nodes are still running the cluster, both sides may start the same virtual machines, and the changes of one side will be lost. Make sure that every other node is down, and start them only after this node is up.',
   evictNode:
     'The node leaves the cluster permanently. Its services and applications move to other nodes, and its vote no longer counts toward quorum. For maintenance, pause the node instead.',
 };

@@ -43,6 +43,19 @@ const ENDS: ReadonlySet<FactName> = new Set<FactName>([
 const goesForItsWitness = (world: World, { kind, cluster }: World['groups'][string]): boolean =>
   kind === 'core' && world.clusters[cluster]!.witnessFailure !== null;
 
+/** A site failover gives a group back by asking for it, which can be minutes after its own action. */
+const isGivenBack = (world: World, { kind }: Fact, group: GroupId): boolean => {
+  const { work } = world.groups[group]!;
+  return (
+    kind === 'groupGoingOnline' &&
+    work.kind === 'comingOnline' &&
+    work.reason === 'admin' &&
+    Object.values(world.sites).some(({ failover }) =>
+      failover?.vms.some((vm) => world.vms[vm]?.group === group),
+    )
+  );
+};
+
 /** What is ordered of a virtual machine is ordered of its group. */
 const groupOf = (world: World, { group, vm }: Fact['ids']): GroupId | undefined => {
   const resource = vm === undefined ? null : (world.vms[vm]?.resource ?? null);
@@ -71,7 +84,8 @@ export const watchGroups = (): Watches => {
       const { node } = ids;
       const group = groupOf(world, ids);
       if (group === undefined || !Object.hasOwn(world.groups, group)) return [];
-      if (ENDS.has(kind) || goesForItsWitness(world, world.groups[group]!)) tried.delete(group);
+      if (ENDS.has(kind) || isGivenBack(world, fact, group) || goesForItsWitness(world, world.groups[group]!))
+        tried.delete(group);
       const before = tried.get(group);
       if (kind === 'groupOwnerChanged' && before?.has(node!)) return goesBack(world, fact, before);
       if (kind !== 'groupFailingOver') return [];

@@ -9,6 +9,7 @@ import { carryOutOffer, failoverArgs, replicaFailoverOrders, TRYING } from '../.
 import { underWayIn } from '../../explain/under-way.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { nameOfIn } from '../../store/name-of.ts';
+import { missingIn } from '../../store/never-started.ts';
 import { formatQuantity } from '../../format/format.ts';
 import { hasReplicasIn } from '../../store/vm-rows.ts';
 
@@ -40,7 +41,9 @@ export const nextStepText = ({ planned, tables, at }: DatacenterState): string |
 export const whyNoPlan = (state: DatacenterState): string | null => {
   if (state.planned.length > 0) return nextStepText(state);
   if (underWayIn(state).holdsPlan) return 'A site failover is running.';
-  const isIntact = state.tables.faults.size + state.diagnosis.machines.length === 0 && !hasPlan(state);
+  // Only a plan can tell whether machines that are still restarting will all find room.
+  const isIntact =
+    state.tables.faults.size + state.diagnosis.machines.length + missingIn(state) === 0 && !hasPlan(state);
   return isIntact ? 'Nothing is waiting for a repair.' : null;
 };
 

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { HostId } from '../../domain/ids.ts';
 import { isServing } from '../../domain/machines/vm-status.ts';
 import { HOUR, MINUTE, SECOND } from '../../domain/units.ts';
 import { answer } from '../../engine/answers/queries.ts';
@@ -58,6 +59,24 @@ it('given replicas whose primaries are paused without their array, when the stag
   lab.inject({ kind: 'arrayDown', array: 'array:1' });
   presenter.wait(5 * MINUTE);
   presenter.choose('Fail over');
+  presenter.wait(10 * MINUTE);
+  expect(downIn(presenter)).toEqual([]);
+});
+
+it('given machines that restart on too few nodes, when the plan is carried out before any has failed, then all come back', () => {
+  const lab = consoleOf(createEngine(productDatacenter('fuel-company')));
+  const presenter = new Presenter(lab.engine);
+  const cutBriefly = (hosts: HostId[]) => {
+    for (const host of hosts) lab.inject({ kind: 'nodePowerLoss', host });
+    presenter.wait(5 * SECOND);
+    presenter.choose('Repair everything');
+  };
+  cutBriefly(['host:1', 'host:3']);
+  presenter.wait(3 * MINUTE);
+  cutBriefly(['host:2', 'host:4']);
+  presenter.wait(170 * SECOND);
+  expect(lab.state().diagnosis.machines).toEqual([]);
+  expect(presenter.choose(CARRY_OUT)?.stages).toHaveLength(1);
   presenter.wait(10 * MINUTE);
   expect(downIn(presenter)).toEqual([]);
 });

@@ -198,6 +198,17 @@ const withComingShare = (world: ReadWorld, id: ClusterId): ReadWorld => {
   return { ...world, clusters: { ...world.clusters, [id]: { ...cluster, share } } };
 };
 
+/** Returns null if a vote whose time is not known could start the cluster sooner: a share, or a node that waits for its guests. */
+const ifSure = (world: ReadWorld, id: ClusterId, at: SimMs | null): SimMs | null => {
+  if (at === null || at === Infinity || isShareComing(world, id)) return null;
+  const mayBeSooner = world.clusters[id].nodes.some((node) => {
+    const { install, goingDown } = world.hosts[world.nodes[node].host];
+    const earliest = world.now + timingOf(world).hostBoot[install];
+    return goingDown?.restart === true && startAt(world, node) === Infinity && earliest < at;
+  });
+  return mayBeSooner ? null : at;
+};
+
 const stopOf = (world: ReadWorld, id: ClusterId, coming: readonly NodeId[]): Stop => {
   const side = suffice(world, id, coming);
   // A later version misses a domain controller only for the vote of a file share witness.
@@ -219,8 +230,7 @@ const stopOf = (world: ReadWorld, id: ClusterId, coming: readonly NodeId[]): Sto
       return { ...nothing, lacks: 'time', controllers: null, startsAt: phase.until };
   }
   if (side === undefined) {
-    const startsAt =
-      controllers === null && !isShareComing(world, id) ? afterQuarantine(world, id, coming) : null;
+    const startsAt = controllers === null ? ifSure(world, id, afterQuarantine(world, id, coming)) : null;
     return { ...nothing, ...shortageOf(world, id, coming), startsAt };
   }
   if (controllers !== null) return { ...nothing, lacks: 'directory' };
@@ -228,11 +238,7 @@ const stopOf = (world: ReadWorld, id: ClusterId, coming: readonly NodeId[]): Sto
     firstFormedAt(world, id, coming, side),
     afterQuarantine(world, id, coming) ?? Infinity,
   );
-  return {
-    ...nothing,
-    lacks: 'time',
-    startsAt: startsAt === Infinity || isShareComing(world, id) ? null : startsAt,
-  };
+  return { ...nothing, lacks: 'time', startsAt: ifSure(world, id, startsAt) };
 };
 
 export const diagnoseStopped = (world: ReadWorld, id: ClusterId): Stopped => {

@@ -50,8 +50,10 @@ const isGivenBack = (world: World, { kind }: Fact, group: GroupId): boolean => {
     kind === 'groupGoingOnline' &&
     work.kind === 'comingOnline' &&
     work.reason === 'admin' &&
-    Object.values(world.sites).some(({ failover }) =>
-      failover?.vms.some((vm) => world.vms[vm]?.group === group),
+    Object.values(world.sites).some(
+      ({ failover }) =>
+        (failover?.endedAt ?? world.now) === world.now &&
+        failover?.vms.some((vm) => world.vms[vm]?.group === group),
     )
   );
 };

@@ -281,9 +281,6 @@ const atRest = (state: DatacenterState, outage: Outage | null, problems: readonl
       sentence: 'No outage is reported.',
       detail: `${detail} A drill hides its faults.`,
     };
-  const leaving = [...state.tables.nodes.values()].find((node) => node.leaving !== null);
-  if (leaving)
-    return { tone: 'busy', sentence: `The cluster service on ${leaving.name} is stopping.`, detail };
   const late = [...state.tables.servers.values()].find(({ reachableAt }) => reachableAt > state.at);
   if (late) return { tone: 'warning', sentence: `${late.name} is not responding yet.`, detail };
   return { tone: 'calm', sentence: 'All is well.', detail };

@@ -100,6 +100,8 @@ const ofFinding = (it: Exclude<Finding, { kind: 'pool' }>, words: Words): Said =
       ];
     case 'serviceRestarting':
       return ['serious', withDetail('has no running cluster service', `the service restarts in ${left(it)}`)];
+    case 'serviceStopping':
+      return ['note', 'is stopping its cluster service'];
     case 'serviceStopped':
       return ['serious', withDetail('is Down', 'its cluster service is stopped')];
     case 'cutOff':

@@ -25,7 +25,8 @@ export type JoinObstacle = Extract<Absent['why'], 'cutOff' | 'otherOs' | 'noDire
 
 /** A host has at most one of these at a time. `off` stands for `noPower` and `shutDown` while a drill is unfinished. */
 export type HostState =
-  | { kind: 'noPower' | 'shutDown' | 'off' | 'shuttingDown' | 'restarting' | 'serviceStopped' }
+  | { kind: 'noPower' | 'shutDown' | 'off' | 'shuttingDown' | 'restarting' }
+  | { kind: 'serviceStopping' | 'serviceStopped' }
   /** `isForced`: it runs with forced quorum, beside the nodes that have quorum. */
   | { kind: 'cutOff'; isForced: boolean }
   | { kind: 'booting'; after: 'stopError' | 'esxCrash' | null }

@@ -56,7 +56,7 @@ const stateOf = (world: World, host: Host): string | null => {
   const isMember = component !== null && world.components[component].members.includes(node.id);
   if (node.hungUntil !== null) return 'out';
   if (node.quarantine) return 'quarantined';
-  if (isMember && node.phase.kind === 'active') return null;
+  if (isMember && node.phase.kind === 'active') return node.leaving && 'out';
   return node.isolation ? 'isolated' : 'out';
 };
 
@@ -171,6 +171,7 @@ const WHAT: Record<
   restarting: 'down',
   booting: 'down',
   serviceHung: 'out',
+  serviceStopping: 'out',
   serviceStopped: 'out',
   serviceRestarting: 'out',
   joining: 'out',

@@ -22,6 +22,7 @@ const MASKS: { [K in Finding['kind']]: Mask<K> } = {
   restarting: 'shown',
   booting: 'shown',
   serviceHung: 'hidden',
+  serviceStopping: 'shown',
   serviceStopped: 'shown',
   serviceRestarting: () => ({ obstacle: null }),
   joining: () => ({ obstacle: null }),

@@ -31,8 +31,8 @@ const TESTS: { [K in Table]: Test<K> } = {
     maintenance !== null ||
     pathsLost > 0 ||
     nics.some(({ link }) => link === 'down'),
-  nodes: ({ phase, paused, hungUntil, quarantine, isolation }) =>
-    phase.kind !== 'active' || paused || hungUntil !== null || Boolean(quarantine ?? isolation),
+  nodes: ({ phase, paused, hungUntil, quarantine, isolation, leaving }) =>
+    phase.kind !== 'active' || paused || hungUntil !== null || Boolean(quarantine ?? isolation ?? leaving),
   clusters: ({ updateRun }) => updateRun !== null,
   resources: ({ state, type }) => state !== 'Online' && (type === 'Network Name' || type === 'IP Address'),
   arrays: (array) => isImpaired(array) || isWeakened(array) || lacksCopy(array),

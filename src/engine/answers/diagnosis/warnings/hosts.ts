@@ -49,7 +49,7 @@ const keepsOut = (world: ReadWorld, node: NodeAsRead, obstacle: JoinObstacle | n
 };
 
 const ofNode = (world: ReadWorld, node: NodeAsRead): Found | null => {
-  const { id, host, phase, hungUntil, quarantine, isolation } = node;
+  const { id, host, phase, hungUntil, quarantine, isolation, leaving } = node;
   const { since } = phase;
   if (hungUntil !== null) {
     const hostStaysOn = can(world.clusters[node.cluster].os, 'hangEndsService');
@@ -57,7 +57,8 @@ const ofNode = (world: ReadWorld, node: NodeAsRead): Found | null => {
   }
   const state = shownState(world, id);
   // Its cluster shows a node whose service has ended as Up until it is missed.
-  if (phase.kind === 'active' && (state === 'Up' || state === 'Paused')) return null;
+  if (phase.kind === 'active' && (state === 'Up' || state === 'Paused'))
+    return leaving && [{ kind: 'serviceStopping' }, { since: leaving.since, isIntended: true }];
   const action = { name: 'startClusterService', args: { host } } as const;
   const obstacle = joinObstacle(world, node);
   const isInTheWay = keepsOut(world, node, obstacle);
@@ -114,7 +115,7 @@ const notDrained = (world: ReadWorld, { host, pausedSince }: NodeAsRead): VmId[]
 const ofPause = (world: ReadWorld, node: NodeAsRead, state: HostState | undefined): Warning => {
   const { host, pausedSince: since } = node;
   const vms = notDrained(world, node);
-  const isAway = state && state.kind !== 'shuttingDown' && state.kind !== 'restarting';
+  const isAway = state && !['shuttingDown', 'restarting', 'serviceStopping'].includes(state.kind);
   const isDraining = allOf(world.jobs).some(
     (it) => it.kind === 'evacuateNode' && it.host === host && it.state === 'running',
   );

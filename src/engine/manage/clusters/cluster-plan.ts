@@ -100,10 +100,7 @@ const isWitnessDisk = (world: ReadWorld, nodes: Nodes, id: LunId): Check => {
 
 const witnessDisks = (world: ReadWorld, nodes: Nodes): LunId[] =>
   Object.values(world.luns)
-    .filter(
-      ({ id, vms, cluster }) =>
-        vms.length === 0 && cluster === null && isWitnessDisk(world, nodes, id) === null,
-    )
+    .filter(({ id, cluster }) => cluster === null && isWitnessDisk(world, nodes, id) === null)
     .sort((a, b) => a.sizeMB - b.sizeMB)
     .map(({ id }) => id);
 

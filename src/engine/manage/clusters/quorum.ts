@@ -19,7 +19,7 @@ import { goesOn, isNode, isOn, serviceIsStopped } from '../hosts/nodes.ts';
 import { accept, firstOf, knownHost, refuse, type Check, type CommandRule } from '../../checks/order.ts';
 import { versionHas } from '../../checks/version-has.ts';
 import { checkVoteSettings, keepsVotes, voteChangeOf } from './vote-settings.ts';
-import { readAll } from '../../kernel/small-tables.ts';
+import { userOfLun } from '../../checks/lun-checks.ts';
 
 export const WITNESS_LEAST_MB = 512;
 
@@ -65,14 +65,10 @@ export const fits = ({ model, lun, share }: QuorumChoice): Check => {
 
 /** Who uses it, other than this cluster's witness or its Available Storage. */
 export const userOf = (world: ReadWorld, id: ClusterId | null, lunId: LunId): string | null => {
-  const { cluster, vms, reservedBy, mountedUnder } = world.luns[lunId];
-  if (vms.length > 0) return world.vms[vms[0]].name;
-  const guests = Object.values(world.guestClusters).find(({ lun }) => lun === lunId);
-  if (guests !== undefined) return guests.name;
-  // No mount point may lead from or to a witness.
-  if (mountedUnder !== null) return world.luns[mountedUnder].name;
-  const folder = readAll(world.luns).find((it) => it.mountedUnder === lunId);
-  if (folder !== undefined) return folder.name;
+  const { cluster, witness, reservedBy } = world.luns[lunId];
+  // No mount point may lead from or to a witness, so a witness has no other user.
+  const user = witness ? null : userOfLun(world, lunId);
+  if (user !== null) return user;
   if (cluster !== null) return cluster === id ? null : world.clusters[cluster].name;
   return reservedBy === null ? null : world.hosts[reservedBy].name;
 };

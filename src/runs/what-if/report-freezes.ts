@@ -4,25 +4,31 @@ import type { VmId } from '../../domain/ids.ts';
 import type { Report } from '../../domain/outages/report.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { frozenIn } from '../../engine/answers/diagnosis/diagnose.ts';
+import { isHeld } from '../../engine/answers/diagnosis/machines.ts';
 import { nameIn } from '../../engine/checks/names.ts';
-import { allOf } from '../../engine/kernel/small-tables.ts';
+import { allOf, readAll } from '../../engine/kernel/small-tables.ts';
 import type { World } from '../../engine/kernel/world.ts';
 
 export class Freezes {
   readonly #world: World;
   readonly #since = new Map<VmId, SimMs>();
   readonly #ended: { vm: VmId; from: SimMs; to: SimMs }[] = [];
+  /** Whether a LUN was held at the last look. True before the first. */
+  #isAnyHeld = true;
 
   constructor(world: World) {
     this.#world = world;
   }
 
-  /** Call it with the events of each instant. A freeze begins with an event of a disk, with a fault while a volume moves, or when a machine resumes during the takeover of a controller. */
+  /** Call it with the events of each instant. I/O is held from an event of a disk, a fault or the takeover of a controller. From then on, any event may freeze a machine. */
   follow(facts: readonly Fact[]): void {
     const mayChange =
-      this.#since.size > 0 || allOf(this.#world.arrays).some(({ stallUntil }) => stallUntil !== null);
+      this.#isAnyHeld ||
+      this.#since.size > 0 ||
+      allOf(this.#world.arrays).some(({ stallUntil }) => stallUntil !== null);
     if (!facts.some(({ kind }) => mayChange || ['disk', 'order'].includes(FACTS[kind].area))) return;
     const { now } = this.#world;
+    this.#isAnyHeld = readAll(this.#world.luns).some(isHeld);
     const frozen = frozenIn(this.#world);
     for (const [vm, from] of this.#since) {
       if (frozen.has(vm)) continue;

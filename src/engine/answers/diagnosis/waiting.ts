@@ -14,6 +14,7 @@ import { serves } from '../../hardware/lun-access.ts';
 import { isSiteDark } from '../../hardware/site-power.ts';
 import { isConfigurationUnwell } from '../../cluster/configuration.ts';
 import { diskOf } from '../../cluster/resource.ts';
+import { volumeRetryAt } from '../../cluster/volume-retry.ts';
 import { startFailure } from '../../hyperv/start-checks.ts';
 import { isSetToStart } from '../../hyperv/start-with-host.ts';
 import { hasOnly, runsOnWith } from './doubts.ts';
@@ -55,7 +56,11 @@ const awaits = (world: ReadWorld, host: HostId, id: LunId): boolean => {
   const hasPath = pathObstacle(world, host, id) === null;
   if (isShared(lun) && lun.cluster !== null) {
     const disk = diskOf(world, id);
-    const isClosed = lun.maintenance !== null || (disk !== null && !world.resources[disk].wanted);
+    // The return of a host does not bring the next try of a failed volume forward (R-1660).
+    const isClosed =
+      lun.maintenance !== null ||
+      (disk !== null && !world.resources[disk].wanted) ||
+      volumeRetryAt(world, id) !== null;
     return hasPath && !isClosed && missesOnly(world, lun.cluster, host);
   }
   // The repair that gives the host its power also starts the arrays of its site, unless one has failed by itself.

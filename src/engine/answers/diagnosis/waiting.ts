@@ -48,21 +48,24 @@ const missesOnly = (world: ReadWorld, id: ClusterId, host: HostId): boolean => {
   return hasOnly(world, isOwn) && runsOnWith(world, id, others);
 };
 
+/** Whether a shared volume may need more than the return of a host: an action, its next try (R-1660), or an owner that is not Paused. */
+const staysClosed = (world: ReadWorld, host: HostId, id: LunId): boolean => {
+  const [disk, { node }] = [diskOf(world, id), world.hosts[host]];
+  if (world.luns[id].maintenance !== null || volumeRetryAt(world, id) !== null) return true;
+  if (disk === null) return false;
+  const { wanted, state, group } = world.resources[disk];
+  const isOpenElsewhere = state === 'Online' && world.groups[group].owner !== node;
+  return !wanted || (node !== null && world.nodes[node].paused && !isOpenElsewhere);
+};
+
 /** Whether a host will find a LUN when it is back. */
 const awaits = (world: ReadWorld, host: HostId, id: LunId): boolean => {
   const lun = world.luns[id];
   const { site } = world.arrays[lun.array];
   if (site !== null && world.sites[site].failover?.endedAt === null) return false;
   const hasPath = pathObstacle(world, host, id) === null;
-  if (isShared(lun) && lun.cluster !== null) {
-    const disk = diskOf(world, id);
-    // The return of a host does not bring the next try of a failed volume forward (R-1660).
-    const isClosed =
-      lun.maintenance !== null ||
-      (disk !== null && !world.resources[disk].wanted) ||
-      volumeRetryAt(world, id) !== null;
-    return hasPath && !isClosed && missesOnly(world, lun.cluster, host);
-  }
+  if (isShared(lun) && lun.cluster !== null)
+    return hasPath && !staysClosed(world, host, id) && missesOnly(world, lun.cluster, host);
   // The repair that gives the host its power also starts the arrays of its site, unless one has failed by itself.
   const hasFailed = allOf(world.faults).some(
     ({ fault }) => fault.kind === 'arrayDown' && fault.array === lun.array,

@@ -69,7 +69,7 @@ export type Reason = {
 
 /**
  * `down`: a highly available virtual machine or the application of a guest cluster stays down. `unprotected`: only virtual
- * machines that are not highly available do. `unknown`: the case could not be played, see `remark`.
+ * machines that are not highly available do. `unknown`: the case could not be played to an end, see `remark`.
  */
 export type Verdict = 'unaffected' | 'recovers' | 'unprotected' | 'down' | 'unknown';
 

@@ -70,12 +70,9 @@ const timersEndAt = ({ queue }: World): SimMs =>
 /**
  * Plays on until every timer that was running after the last change of availability has expired without another change. A
  * retry that fails sets a new timer, so an empty queue cannot be waited for. `gaps` returns the outages that count.
+ * Returns the last change, or null if there is no end: the state at any one instant would then be chance.
  */
-export const settle = (
-  branch: Branch,
-  failsAt: SimMs,
-  gaps: () => Gap[],
-): { settledAt: SimMs; isSettled: boolean } => {
+export const settle = (branch: Branch, failsAt: SimMs, gaps: () => Gap[]): SimMs | null => {
   const { world } = branch;
   const { nextSeq } = world;
   let settledAt = failsAt;
@@ -87,10 +84,9 @@ export const settle = (
     if (world.now >= settledAt + TRIED_MS)
       endsAt ??= Math.max(settledAt + CALM_MS, timersEndAt(world) + QUIET_MS);
     if (endsAt !== null && world.now >= endsAt) {
-      if (!branch.changedMachines().some(isStarting)) return { settledAt, isSettled: true };
+      if (!branch.changedMachines().some(isStarting)) return settledAt;
       endsAt = world.now + QUIET_MS;
     }
-    if (world.now - failsAt > LONGEST_MS || world.nextSeq - nextSeq > mostWork(world))
-      return { settledAt, isSettled: false };
+    if (world.now - failsAt > LONGEST_MS || world.nextSeq - nextSeq > mostWork(world)) return null;
   }
 };

@@ -148,7 +148,12 @@ export class Testbed {
     const failsAt = world.now;
     for (const fault of faultsIn(this.world, one)) branch.take({ at: failsAt, do: 'injectFault', ...fault });
     const failover = replicated.length > 0 && failOverIn(branch, replicated);
-    const { settledAt, isSettled } = settle(branch, failsAt, () => this.#gapsOf(branch, failsAt));
+    const settledAt = settle(branch, failsAt, () => this.#gapsOf(branch, failsAt));
+    if (settledAt === null)
+      return notPlayed(
+        this.world.now,
+        `The datacenter had not come to rest ${formatDuration(world.now - failsAt)} after the failure, so the play has no result.`,
+      );
     const hit = [...Map.groupBy(this.#gapsOf(branch, failsAt), ({ of }) => of)]
       .map(([id, gaps]) => ({ id, downtimeMs: downtimeOf(gaps, failsAt) }))
       .sort((a, b) => numberOf(a.id) - numberOf(b.id));
@@ -173,7 +178,6 @@ export class Testbed {
       one.kind === 'path' && down.length === 0
         ? evidenceOfPart(evidence, one).filter(({ count = 0 }) => count < 2)
         : [];
-    const restless = `The datacenter has not come to rest after ${formatDuration(world.now - failsAt)}; this is its state then.`;
     return {
       verdict: verdictOf(outcome),
       orders,
@@ -183,7 +187,7 @@ export class Testbed {
       endsAt: world.now,
       ...outcome,
       ...(failover && { failover }),
-      remark: !isSettled ? restless : lastPath.length > 0 ? `${someText(lastPath)} ${REDIRECTED}` : remark,
+      remark: lastPath.length > 0 ? `${someText(lastPath)} ${REDIRECTED}` : remark,
       caveats: caveatsOf(assumptions, one, affectedClusters(this.world, one), outcome),
     };
   }

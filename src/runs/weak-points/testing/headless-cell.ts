@@ -51,9 +51,9 @@ export const headlessCells = (file: Scenario, startsAt: number, lastAt: number) 
   const start = run(file, startsAt).engine.world;
   const available = Object.values(start.vms).filter(isServing);
   const anyway = gapsIn(file, lastAt + LONGER_MS);
-  return ({ orders, failsAt, endsAt, remark }: Cell): ReturnType<typeof claimsOf> => {
+  return ({ orders, failsAt, endsAt }: Cell): ReturnType<typeof claimsOf> => {
     const played = { ...file, orders: [...file.orders, ...orders] };
-    const gaps = gapsIn(played, endsAt + (remark?.includes('come to rest') ? 0 : LONGER_MS));
+    const gaps = gapsIn(played, endsAt + LONGER_MS);
     const downtimes = available.flatMap(({ name }) => {
       const comesAnyway = (at: number) =>
         anyway.get(name)?.some(({ from, to }) => from <= at && at < (to ?? Infinity));

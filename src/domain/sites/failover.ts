@@ -21,7 +21,7 @@ export type FailoverOutcome = {
   failure: string | null;
   /** The virtual machines that are to run again. */
   vms: VmId[];
-  /** Of those, the ones that no node could start, and the ones that were started but are not available. */
+  /** The ones that no node could start, even if an administrator has stopped them since, and the ones that were started but are not available. */
   leftOff: VmId[];
   unreached: VmId[];
   /** From the last write that the copies have to the last write in the former site; null: no copy was made writable. */

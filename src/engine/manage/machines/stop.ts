@@ -4,6 +4,7 @@ import { isStray, setState } from '../../cluster/resource.ts';
 import { setWanted } from '../../cluster/wanted.ts';
 import type { Ctx } from '../../kernel/context.ts';
 import { allOf } from '../../kernel/small-tables.ts';
+import { isLeftOff } from '../sites/blockers.ts';
 
 /** The Virtual Machine resource stays Offline from now on. */
 export const unwant = (ctx: Ctx, vm: VmId, cause: CauseId): void => {
@@ -22,12 +23,14 @@ export const stopAsAsked = (ctx: Ctx, vm: VmId, cause: CauseId, act: Act): void 
   act(ctx, vm, cause);
 };
 
-/** An administrator stops it: a backup or a site failover that has stopped it before must not start it again. */
+/** An administrator stops it: a backup or a site failover that has stopped it or left it off must not start it again. */
 export const dropRestarts = (ctx: Ctx, id: VmId): void => {
   const { resource, backupWork } = ctx.world.vms[id];
   if (backupWork?.resumes) ctx.edit('vms', id).backupWork!.resumes = false;
+  const awaitsWayBack = isLeftOff(ctx.world, ctx.world.vms[id]);
   for (const site of allOf(ctx.world.sites)) {
-    if (resource === null || !site.failover?.held.includes(resource)) continue;
+    if (resource === null || site.failover === null) continue;
+    if (!awaitsWayBack && !site.failover.held.includes(resource)) continue;
     const failover = ctx.edit('sites', site.id).failover!;
     failover.held = failover.held.filter((other) => other !== resource);
     failover.vms = failover.vms.filter((other) => other !== id);

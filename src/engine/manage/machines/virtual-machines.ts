@@ -87,6 +87,7 @@ const waitsToStart = (world: ReadWorld, vm: VmId): boolean => {
 };
 
 const keepOff: Act = (ctx, vm, cause) => {
+  dropRestarts(ctx, vm);
   unwant(ctx, vm, cause);
   ctx.tell('vmStaysOff', { vm }, { cause });
 };

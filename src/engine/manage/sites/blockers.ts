@@ -67,10 +67,12 @@ export const failoverBlocker = (world: ReadWorld, { group, resource }: Machine):
   return null;
 };
 
-/** It has been down ever since a failover found no node for it. */
+/** It has been down ever since a failover found no node for it, and no administrator has stopped it, which takes it out of `vms`. */
 export const isLeftOff = (world: ReadWorld, { id, outage }: Machine): boolean =>
   outage !== null &&
   allOf(world.sites).some(
     ({ failover }) =>
-      failover?.leftOff.includes(id) === true && outage.from <= (failover.endedAt ?? world.now),
+      failover?.leftOff.includes(id) === true &&
+      failover.vms.includes(id) &&
+      outage.from <= (failover.endedAt ?? world.now),
   );

@@ -14,9 +14,7 @@ export const checkReplicas = ({ hosts, clusters, arrays, vms }: DatacenterFile, 
   const luns = new Map(arrays.flatMap((it) => it.luns).map((it) => [it.name, it]));
   const checkLun = (lun: string, end: End, path: Path): void => {
     if (!known(lun, luns, 'LUN', path, tell)) return;
-    if (clusters.some(({ witness }) => witness === lun))
-      tell(path, `${lun} is a witness disk, which cannot hold replicas.`, 'Name another LUN.');
-    else if (vms.some((vm) => vm.luns.includes(lun) && endOf(vm.on) !== end))
+    if (vms.some((vm) => vm.luns.includes(lun) && endOf(vm.on) !== end))
       tell(path, `${lun} has virtual machines that are not on ${end.name}.`, 'Name another LUN.');
     else if ('nodes' in end !== (luns.get(lun)!.kind === 'csv'))
       tell(

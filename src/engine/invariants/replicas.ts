@@ -32,11 +32,7 @@ const statementsOf = (world: World, vm: Replicated, nextLook: number): Record<st
   };
 };
 
-const ofLun = (
-  world: World,
-  { id, name, replicas = [], vms, usedMB, witness }: World['luns'][string],
-): string[] => {
-  if (witness) return [`I-42 the witness disk ${name} has a replica`];
+const ofLun = (world: World, { id, name, replicas = [], vms, usedMB }: World['luns'][string]): string[] => {
   const copies = replicas.map((vm) => world.vms[vm]?.replica?.machine);
   if (!copies.every((machine) => machine?.luns.includes(id)))
     return [`I-42 ${name} has a replica that is elsewhere`];

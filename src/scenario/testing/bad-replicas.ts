@@ -94,12 +94,6 @@ const ROWS: Parameters<typeof bad>[] = [
     'LUN1 has virtual machines that are not on ALONE. Name another LUN.',
   ],
   [
-    'a replica on a witness disk',
-    [['vms[0].replica.lun', 'Witness']],
-    'vms[0].replica.lun',
-    'Witness is a witness disk, which cannot hold replicas. Name another LUN.',
-  ],
-  [
     'a replica on a host that accepts none',
     [['hosts[2].replicaServer', undefined]],
     'vms[0].replica.to',

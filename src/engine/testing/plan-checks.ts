@@ -79,12 +79,17 @@ const upAfterHealing = (history: History, leftAlone: readonly VmId[]): VmId[] =>
 
 /** The virtual machines whose last action in the history stopped them, and that are stopped in this engine. */
 const stoppedByHand = ({ journal }: History, { world }: Engine): VmId[] =>
-  Object.values(world.vms).flatMap(({ id, phase, outage }) => {
+  Object.values(world.vms).flatMap(({ id, phase, outage, resource }) => {
     const last = journal.findLast(({ args }) => 'vm' in args && args.vm === id);
     const isStop = last !== undefined && ['saveVm', 'turnOffVm', 'shutDownVm'].includes(last.name);
     const hasStopped = (phase.kind === 'off' || phase.kind === 'saved') && outage?.planned === true;
     const isOnly = journal.every(({ name }) => name !== 'onlineGroup' && name !== 'forceQuorum');
-    return isStop && hasStopped && isOnly ? [id] : [];
+    // A forced site failover forces quorum too, and an older cluster database may not have the stop.
+    const isForgotten =
+      resource !== null &&
+      world.resources[resource].wanted &&
+      Object.values(world.sites).some(({ failover }) => failover?.forced);
+    return isStop && hasStopped && isOnly && !isForgotten ? [id] : [];
   });
 
 /**

@@ -74,7 +74,7 @@ export const shownIn = ({ machines }: Diagnosis): Blocked[] =>
 
 /** Blockers that differ only in their host or their time have the same key, and so have those that read the same. */
 const keyOf = (blocked: Blocked, state: DatacenterState): string => {
-  const { blocker, behind, remedy } = blocked;
+  const { blocker, behind } = blocked;
   const text = () => {
     const timeless = blocker.kind === 'obstacle' &&
       blocker.offAt && { blocker: { ...blocker, offAt: state.at } };
@@ -83,7 +83,7 @@ const keyOf = (blocked: Blocked, state: DatacenterState): string => {
       state.diagnosis,
       wordsOf(state),
     );
-    return reason + next + remedy;
+    return reason + next;
   };
   if (behind) return text();
   if (blocker.kind === 'noVirtualNetwork') return blocker.kind;
@@ -94,7 +94,7 @@ const keyOf = (blocked: Blocked, state: DatacenterState): string => {
     return JSON.stringify(blocker.obstacle);
   if (blocker.kind === 'unmonitored') return JSON.stringify({ ...blocker, host: null });
   if (blocker.kind === 'noLink') return blocker.network;
-  if (blocker.kind === 'idle') return JSON.stringify([blocker, remedy]);
+  if (blocker.kind === 'idle') return JSON.stringify(blocker);
   if (blocker.kind === 'deciding' || blocker.kind === 'clusterStopped') return blocker.kind + blocker.cluster;
   return blocker.kind === 'guestHung' && blocker.resetAt !== null ? blocker.kind : text();
 };
@@ -127,8 +127,10 @@ const ofObstacle = (
 
 const together = (all: readonly Blocked[]): Told => {
   const replicas = all.flatMap((it) => it.replicas ?? []);
-  const first = {
+  const ready = all.filter(({ remedy }) => remedy !== null);
+  const first: Told = {
     ...all[0],
+    ...(ready.length > 0 && ready.length < all.length && { remedy: null, ready: together(ready) }),
     ...(replicas.length > 0 && {
       replicas: {
         vms: replicas.flatMap((it) => it.vms),

@@ -58,7 +58,7 @@ const ofLasting = (claim: Told, state: DatacenterState): Trouble => {
     // The row of a stopped cluster has its reason.
     ...(blocker.kind !== 'clusterStopped' && { reason: sentences(why, startsAlone && next) }),
     claim,
-    remedy: remedyOf(claim, ids),
+    remedy: remedyOf(claim.ready ?? claim, claim.ready?.vms ?? ids),
   };
 };
 

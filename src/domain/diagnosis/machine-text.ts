@@ -32,8 +32,9 @@ type Of<Kind> = Extract<Blocker, { kind: Kind }>;
 /**
  * What a reason claims: its subjects and their blocker. `alike`: further hosts with the same blocker, which one sentence
  * names together. `paused`: those to which the `offAt` of an obstacle applies, if not to all.
+ * `ready`: those that would accept a remedy, if not all would.
  */
-export type Told = Blocked & { alike?: HostId[]; paused?: VmId[] };
+export type Told = Blocked & { alike?: HostId[]; paused?: VmId[]; ready?: Blocked };
 
 /** `who` are the virtual machines, and `v` their verbs. `short` names them again in a next step. */
 const contextOf = ({ vms, alike = [] }: Told, { clusters }: Diagnosis, words: Words) => ({

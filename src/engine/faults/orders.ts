@@ -12,7 +12,7 @@ import {
   type TargetKind,
 } from '../../domain/faults.ts';
 import { faultSubject } from '../../domain/outages/fact-text.ts';
-import type { FactId, FaultId, Ids } from '../../domain/ids.ts';
+import type { CauseId, FactId, FaultId, Ids } from '../../domain/ids.ts';
 import type { Refusal, RefusalCode } from '../../domain/refusals.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
 import { newFault } from '../records/management.ts';
@@ -104,7 +104,7 @@ const isPossible = (world: ReadWorld, fault: Fault): Refusal | null => {
 export const checkFault = (world: ReadWorld, fault: Fault): Refusal | null =>
   unknownTarget(world, fault) ?? badAmount(fault) ?? alreadyActive(world, fault) ?? isPossible(world, fault);
 
-const tellOf = (ctx: Ctx, kind: 'faultInjected' | 'faultHealed', fault: Fault): FactId => {
+const tellOf = (ctx: Ctx, kind: 'faultInjected' | 'faultHealed', fault: Fault, cause?: CauseId): FactId => {
   // Of two things of one kind the first stands for the fault.
   const ids = Object.fromEntries(
     targetsOf(fault)
@@ -114,6 +114,7 @@ const tellOf = (ctx: Ctx, kind: 'faultInjected' | 'faultHealed', fault: Fault): 
   const { label } = FAULT_CATALOGUE[fault.kind];
   return ctx.tell(kind, ids, {
     data: { fault: label, subject: subjectOf(ctx.world, fault), kind: fault.kind },
+    cause,
   });
 };
 
@@ -129,10 +130,11 @@ export const happen = (ctx: Ctx, fault: Fault): FaultId | null => {
   return id;
 };
 
-export const heal = (ctx: Ctx, id: FaultId): void => {
+/** `because`: what ends the fault, if nobody repairs it. */
+export const heal = (ctx: Ctx, id: FaultId, because?: CauseId): void => {
   const { since } = ctx.world.faults[id];
   const fault = ctx.world.faults[id].fault as Fault;
-  const cause = tellOf(ctx, 'faultHealed', fault);
+  const cause = tellOf(ctx, 'faultHealed', fault, because);
   ctx.remove('faults', id);
   ruleOf(fault).heal(ctx, fault, cause, since);
 };

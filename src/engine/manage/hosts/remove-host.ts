@@ -1,7 +1,7 @@
 /** The action that removes a host. */
 import { jobLabel } from '../../../domain/actions.ts';
 import type { Fault } from '../../../domain/faults.ts';
-import type { HostId } from '../../../domain/ids.ts';
+import type { CauseId, HostId } from '../../../domain/ids.ts';
 import { listed } from '../../../domain/text/listed.ts';
 import type { Reply } from '../../../protocol/commands.ts';
 import { heal } from '../../faults/orders.ts';
@@ -49,9 +49,9 @@ const isBetweenHosts = (fault: DeepReadonly<Fault>, host: HostId): boolean =>
     ? fault.hosts.includes(host)
     : 'other' in fault && [fault.host, fault.other].includes(host);
 
-const forgetInNetworks = (ctx: Ctx, id: HostId): void => {
+const forgetInNetworks = (ctx: Ctx, id: HostId, cause: CauseId): void => {
   for (const { id: active, fault } of Object.values(ctx.world.faults))
-    if (isBetweenHosts(fault, id)) heal(ctx, active);
+    if (isBetweenHosts(fault, id)) heal(ctx, active, cause);
   for (const { id: host, cuts } of Object.values(ctx.world.hosts))
     if (cuts.some(({ other }) => other === id))
       ctx.edit('hosts', host).cuts = cuts.filter(({ other }) => other !== id);
@@ -91,7 +91,7 @@ export const removeHost: CommandRule<'removeHost'> = (ctx, { host }) => {
   const refusal = knownHost(ctx.world, host, 'host') ?? isDispensable(ctx.world, host);
   if (refusal) return refusal as Reply<'removeHost'>;
   const { cause, job } = accept(ctx, 'removeHost', { host });
-  forgetInNetworks(ctx, host);
+  forgetInNetworks(ctx, host, cause);
   forgetInStorage(ctx, host);
   releaseDatastores(ctx, host);
   forgetInClusters(ctx, host);

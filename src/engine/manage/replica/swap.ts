@@ -90,7 +90,7 @@ const letGo = (ctx: Ctx, id: VmId, cause: CauseId): void => {
   for (const lun of world.vms[id].luns) settleGrowth(ctx, lun);
   // Each copy has its own configuration file.
   for (const { id: active, fault } of allOf(world.faults))
-    if (fault.kind === 'vmConfigCorrupt' && fault.vm === id) heal(ctx, active);
+    if (fault.kind === 'vmConfigCorrupt' && fault.vm === id) heal(ctx, active, cause);
 };
 
 const leave = (ctx: Ctx, id: VmId, cause: CauseId): void => {

@@ -159,7 +159,7 @@ const nextTurn = (it: Updating): void => {
   const failed = (run.cau?.failed ?? []).flatMap((host) => ctx.world.hosts[host]?.name ?? []);
   if (failed.length > 0) return stop(it, { why: `${listed(failed)} could not be updated` }, false);
   for (const { id, fault } of allOf(ctx.world.faults))
-    if (fault.kind === 'patchDrift' && run.ahead.includes(fault.host)) heal(ctx, id);
+    if (fault.kind === 'patchDrift' && run.ahead.includes(fault.host)) heal(ctx, id, run.because);
   endStep(it, ctx.tell('clusterUpdated', { cluster }, { cause: run.because }));
   if (returnsAny(run)) enter(it, 'returning');
   else endRun(it);

@@ -21,6 +21,7 @@ import { hasItsTurn } from './live.ts';
 import { isWaiting, linksOf, whyBroken, type Machine } from './route.ts';
 import { checkSan, filesMB, isSharedVolume, ownerAt, storedMB } from './storage.ts';
 import { checkMoveTarget } from './target.ts';
+import { settleGrowth } from '../../hyperv/disk-growth.ts';
 import { assignedMB } from '../../hyperv/memory.ts';
 
 /** Our assumption for unmasking the LUNs, a rescan on the target, and mounting them. */
@@ -103,6 +104,8 @@ export const storageStillFits = (world: ReadWorld, vm: Machine, move: Placed): C
 /** Nothing is taken from the source unless the target can have it. A cluster that is deciding something is waited for. */
 const finishTransfer = (ctx: Ctx, vm: Machine, move: VmMove): void => {
   const { world } = ctx;
+  // What its disks have written during the copy must fit, too.
+  if (move.live) for (const lun of vm.luns) settleGrowth(ctx, lun);
   const refusal =
     sourceLetsGo(world, vm, move.job) ??
     checkMoveTarget(world, vm, move.to, move.clustered) ??

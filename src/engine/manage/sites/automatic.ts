@@ -3,7 +3,7 @@ import type { ArrayId, ClusterId, GroupId, SiteId } from '../../../domain/ids.ts
 import { SECOND } from '../../../domain/units.ts';
 import { can } from '../../../domain/versions.ts';
 import { awaitWindow } from '../../cluster/failback-window.ts';
-import { targetAfterNodeLoss } from '../../cluster/failover-policy.ts';
+import { firstFit, nodeList, targetAfterNodeLoss } from '../../cluster/failover-policy.ts';
 import { changeOwner } from '../../cluster/group.ts';
 import { lunsOfGroup } from '../../cluster/site-storage.ts';
 import { isLost } from '../../hardware/sites.ts';
@@ -83,7 +83,10 @@ const takesOver: Rule = (ctx, ids) => {
   const { told } = makeWritable(ctx, source, ctx.tell('siteTakesOver', about));
   followReplication(ctx, told);
   for (const id of groups) {
-    const to = world.groups[id].stranded ? targetAfterNodeLoss(ctx, id) : null;
+    // The order after a loss leaves out the owner. A stranded group has one in name only, and no other node may be left.
+    const to = world.groups[id].stranded
+      ? (targetAfterNodeLoss(ctx, id) ?? firstFit(world, id, nodeList(world, id)))
+      : null;
     if (to === null) awaitWindow(ctx, world.groups[id], told);
     else {
       ctx.edit('groups', id).stranded = false;

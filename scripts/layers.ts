@@ -127,8 +127,10 @@ const layers: Record<string, Layer> = {
   ui: { folders: [], packages: [...components, 'papaparse', 'zustand'] },
   manual: { folders: ['ui'], packages: [] },
   explain: { folders: ['store', 'ui', 'domain'], packages: ['react'] },
+  widgets: { folders: ['explain', 'store', 'ui', 'domain'], packages: ['react'] },
   features: {
     folders: [
+      'widgets',
       'explain',
       'store',
       'client',

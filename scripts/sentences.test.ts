@@ -31,7 +31,7 @@ const EXCEPTIONS: Record<string, [why: string, ...searches: string[]]> = {
   'engine/manage/validation/draft.ts': ['a capital letter, unless a name comes first', '/^the new cluster/'],
   'engine/manage/validation/imported.ts': ['a stored mark with its id', '`${mark} ${id}`'],
   'explain/picture/moves.ts': ['stored events have the words in their data', '/^ from /'],
-  'explain/service-state.tsx': ['a capital letter, unless a name comes first', '/^(the|no) /'],
+  'widgets/service-state.tsx': ['a capital letter, unless a name comes first', '/^(the|no) /'],
   'features/learn/lesson/task.tsx': ['the text is that of a lesson file', "' (Ctrl+K)'"],
   'features/new-datacenter/preview.tsx': ['typography: the unit stands once', "' GB'"],
   'features/scripts/in-cluster.ts': ['the syntax of cmd.exe', "'rem '"],

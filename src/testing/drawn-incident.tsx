@@ -3,7 +3,7 @@ import { QueryClientProvider } from '@tanstack/react-query';
 import { cleanup, render, screen, waitFor } from '@testing-library/react';
 import type { Transporter } from '../client/call.ts';
 import { ClientProvider, createQueryClient } from '../client/client.tsx';
-import { HeadlineBand } from '../explain/headline-band.tsx';
+import { HeadlineBand } from '../widgets/headline-band.tsx';
 import { IncidentLine } from '../features/outages/incident-line.tsx';
 import { Figures } from '../features/overview/figures.tsx';
 import { reportText } from '../features/report/report-text.ts';

@@ -4,7 +4,7 @@ import { changePhrase } from '../domain/runs/changes.ts';
 import type { Period } from '../domain/outages/report.ts';
 import { MINUTE, SECOND } from '../domain/units.ts';
 import { buildWorld } from '../engine/build.ts';
-import { changesAgainst } from '../explain/changes-to-try.ts';
+import { changesAgainst } from '../explain/advice/changes-to-try.ts';
 import { questionFile, QUESTIONS, type Question } from '../features/questions/questions.ts';
 import { changesFor } from '../features/report/report-changes.ts';
 import { reportText } from '../features/report/report-text.ts';

@@ -5,8 +5,8 @@ import { firstRow, pageOf, rowLabelOf } from '../domain/weak-points/page/page.ts
 import { rowsOf } from '../domain/weak-points/page/rows.ts';
 import { createEngine } from '../engine/engine.ts';
 import type { History } from '../engine/testing/random-history.ts';
-import { drawingsOf } from '../explain/plan-picture/drawing.ts';
-import { membersOf } from '../explain/risk-tiles/members.ts';
+import { drawingsOf } from '../widgets/plan-picture/drawing.ts';
+import { membersOf } from '../widgets/risk-tiles/members.ts';
 import { consoleOf } from '../explain/testing/datacenter.ts';
 import { savedOf } from '../runs/weak-points/job.ts';
 import { analyze } from '../runs/weak-points/testing/analyze.ts';

@@ -1,6 +1,6 @@
 /** The color, words and bar for the state of a virtual machine. */
 import { isUnknown } from '../../domain/console-status.ts';
-import { leftText, recoveryOf } from '../recovery.ts';
+import { leftText, recoveryOf } from '../outages/recovery.ts';
 import { blockerLabel } from '../../domain/diagnosis/labels.ts';
 import type { AppKey } from '../../domain/machines/guests.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';

@@ -11,11 +11,11 @@ import { parseScenario } from '../../scenario/parse.ts';
 import { applyFrame, createDatacenterStore } from '../../store/datacenter-store.ts';
 import { hostRows } from '../../store/host-rows.ts';
 import { vmRows } from '../../store/vm-rows.ts';
-import { adviceFor } from '../advice.ts';
-import { headlineOf } from '../headline.ts';
-import { nextStep } from '../next-step.ts';
-import { currentOutage } from '../outage.ts';
-import { troubles } from '../troubles.ts';
+import { adviceFor } from '../advice/advice.ts';
+import { headlineOf } from '../headline/headline.ts';
+import { nextStep } from '../advice/next-step.ts';
+import { currentOutage } from '../outages/outage.ts';
+import { troubles } from '../problems/troubles.ts';
 import { fullContent } from '../../runs/play/frames.ts';
 
 export const DATACENTERS = ['reference', 'two-node', 'r2-shared-volumes'] as const;

@@ -8,7 +8,7 @@ import { clusterHealthIn } from '../../store/cluster-health.ts';
 import { allVmsIn } from '../../store/vm-rows.ts';
 import { voters } from '../../store/voters.ts';
 import { tileLook } from '../picture/tile-look.ts';
-import { actionsOf } from '../remedy.ts';
+import { actionsOf } from '../problems/remedy.ts';
 import { consoleOf, type Opened } from './datacenter.ts';
 
 const saidIn = (lab: Opened) => {

@@ -17,8 +17,8 @@ import {
   poolHarmText,
   poolOutlookText,
   quorumOutlookText,
-} from '../../explain/action-forecast-text.ts';
-import { downIn } from '../../explain/down.ts';
+} from '../../explain/forecasts/action-forecast-text.ts';
+import { downIn } from '../../explain/outages/down.ts';
 import { formatDuration } from '../../format/format.ts';
 import { HIDDEN } from '../../domain/hidden.ts';
 import { useForecastBasis } from '../../store/forecast-basis.ts';

@@ -1,5 +1,5 @@
 /** For Why?: what each change would have saved of an outage. Every figure comes from running the history again. */
-import { changesAgainst, distinct } from '../../explain/changes-to-try.ts';
+import { changesAgainst, distinct } from '../../explain/advice/changes-to-try.ts';
 import { useClient } from '../../client/client.tsx';
 import { fetchHistory } from '../../client/history.ts';
 import { changePhrase, CHANGES, type Change } from '../../domain/runs/changes.ts';

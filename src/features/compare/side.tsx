@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { useHeadline, useIncident } from '../../explain/headline-band.tsx';
+import { useHeadline, useIncident } from '../../widgets/headline-band.tsx';
 import { availableIn } from '../../store/never-started.ts';
 import { useDerived } from '../../store/rows.ts';
 import { stableValue } from '../../store/stable-rows.ts';

@@ -2,9 +2,9 @@
 import { useState, type ReactNode } from 'react';
 import type { Money } from '../../domain/money/money.ts';
 import { costHeadline, type Comparison } from '../../domain/money/side-by-side.ts';
-import { BreakEvenChart } from '../../explain/break-even-chart.tsx';
-import { Folds, type Fold } from '../../explain/plan-page/folds.tsx';
-import { PlanHeadline, PlanPage } from '../../explain/plan-page/plan-page.tsx';
+import { BreakEvenChart } from '../../widgets/break-even-chart.tsx';
+import { Folds, type Fold } from '../../widgets/plan-page/folds.tsx';
+import { PlanHeadline, PlanPage } from '../../widgets/plan-page/plan-page.tsx';
 import { useReadOnly } from '../../store/rows.ts';
 import type { Action } from '../../ui/action.ts';
 import { Button } from '../../ui/button.tsx';

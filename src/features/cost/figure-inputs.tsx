@@ -7,7 +7,7 @@ import type { FigureName, Money } from '../../domain/money/money.ts';
 import { originOf } from '../../domain/money/origins.ts';
 import type { PlanText } from '../../domain/money/plan-text.ts';
 import type { CostPlan } from '../../domain/money/plan.ts';
-import { AmountField } from '../../explain/amount-field.tsx';
+import { AmountField } from '../../widgets/amount-field.tsx';
 import { useReadOnly } from '../../store/rows.ts';
 import { fieldText, readField, unitOf } from './figure-field.ts';
 

@@ -7,7 +7,7 @@ import { FIGURE_GROUPS, FIGURES, figuresOf } from '../../domain/money/figures.ts
 import type { EnteredMoney, Money, VmAmount } from '../../domain/money/money.ts';
 import { originOf } from '../../domain/money/origins.ts';
 import type { Typed } from '../../domain/money/typed-amount.ts';
-import { AmountField, focusProblem } from '../../explain/amount-field.tsx';
+import { AmountField, focusProblem } from '../../widgets/amount-field.tsx';
 import { useAll, useDatacenter } from '../../store/hooks.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';

@@ -1,5 +1,5 @@
 /** The columns of every list of events. */
-import { levelOf } from '../../explain/event-parts.tsx';
+import { levelOf } from '../../widgets/event-parts.tsx';
 import type { Target } from '../../explain/event-target.ts';
 import { factSentence, traceTime, type NameOf } from '../../domain/outages/fact-text.ts';
 import { eventNumbers, eventsOf, type Fact } from '../../domain/facts.ts';

@@ -1,4 +1,4 @@
-import { levelOf } from '../../explain/event-parts.tsx';
+import { levelOf } from '../../widgets/event-parts.tsx';
 import type { Target } from '../../explain/event-target.ts';
 import { useGoToTime } from '../../client/timeline.ts';
 import { factSentence } from '../../domain/outages/fact-text.ts';

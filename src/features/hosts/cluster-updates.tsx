@@ -4,7 +4,7 @@ import { useClusterUpdates, useUpdateForecast } from '../../client/updates.ts';
 import type { ClusterId } from '../../domain/ids.ts';
 import { HOUR, MINUTE } from '../../domain/units.ts';
 import { USUAL_UPDATE, type ClusterUpdates as Offer, type UpdateRun } from '../../domain/hosts/updates.ts';
-import { leftText } from '../../explain/recovery.ts';
+import { leftText } from '../../explain/outages/recovery.ts';
 import { formatQuantity } from '../../format/format.ts';
 import { dateText } from '../../store/clock.ts';
 import { useAll, useDatacenter, useEntity, useNameOf, useNow } from '../../store/hooks.tsx';

@@ -1,5 +1,5 @@
 /** A host that is being emptied: how far the job is, and what became of each virtual machine. */
-import { elapsedText, leftText } from '../../explain/recovery.ts';
+import { elapsedText, leftText } from '../../explain/outages/recovery.ts';
 import { useOrder } from '../../client/order.tsx';
 import type { Leaving } from '../../domain/records/hardware.ts';
 import type { Job, JobStep } from '../../domain/records/management.ts';

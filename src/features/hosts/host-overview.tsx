@@ -9,7 +9,7 @@ import { useClockText, type ClockText } from '../../store/clock.ts';
 
 import { useEntity, useNameOf, useNow } from '../../store/hooks.tsx';
 import type { MeasuredHost } from '../../store/measured-hosts.ts';
-import { elapsedText } from '../../explain/recovery.ts';
+import { elapsedText } from '../../explain/outages/recovery.ts';
 import { formatDuration, formatMB } from '../../format/format.ts';
 import { PlainTable, type TableColumn } from '../../ui/plain-table.tsx';
 import { PropertyList, type Property } from '../../ui/property-list.tsx';

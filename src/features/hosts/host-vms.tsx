@@ -1,5 +1,5 @@
 import { useCallback } from 'react';
-import { VmStatusCell } from '../../explain/vm-status-cell.tsx';
+import { VmStatusCell } from '../../widgets/vm-status-cell.tsx';
 import type { HostMemory } from '../../store/host-memory.ts';
 import type { HostRow } from '../../store/host-rows.ts';
 import { useVmRows } from '../../store/rows.ts';

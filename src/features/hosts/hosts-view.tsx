@@ -21,7 +21,7 @@ import { TreeMenu } from '../../ui/tree-menu.tsx';
 import { useOneSelected } from '../../ui/use-one-selected.ts';
 import { ViewLayout } from '../../ui/view-layout.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
-import { useCpuColumn, useCpuOrder } from '../../explain/cpu-column.tsx';
+import { useCpuColumn, useCpuOrder } from '../../widgets/cpu-column.tsx';
 import { HIDDEN_AT_FIRST, hostColumns } from './host-columns.tsx';
 import type { HostSlots } from './slots.ts';
 import { useClusterSection } from './use-cluster-section.ts';

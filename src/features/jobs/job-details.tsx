@@ -5,7 +5,7 @@ import { spanText } from '../../domain/forecast.ts';
 import type { HostId, JobId } from '../../domain/ids.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { isServing } from '../../domain/machines/vm-status.ts';
-import { nextStep } from '../../explain/next-step.ts';
+import { nextStep } from '../../explain/advice/next-step.ts';
 import { useClockText } from '../../store/clock.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
 import type { JobRow } from '../../store/job-rows.ts';

@@ -1,7 +1,7 @@
 /** The lines above a row of nodes: each switch with its cables. */
 import { memo } from 'react';
 import type { HostId } from '../../domain/ids.ts';
-import { StateShape } from '../../explain/picture/glyphs.tsx';
+import { StateShape } from '../../widgets/picture/glyphs.tsx';
 import { TONES } from '../../explain/picture/part-state.ts';
 import type { Parts } from '../../explain/picture/parts.ts';
 import type { Cable } from '../../explain/picture/switches.ts';

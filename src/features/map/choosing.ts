@@ -1,6 +1,6 @@
 /** What the picture needs once somebody points at it. The first picture does not wait for it. */
 export { cardActions } from '../../explain/picture/card-actions.ts';
-export { Card } from '../../explain/picture/card-view.tsx';
+export { Card } from '../../widgets/picture/card-view.tsx';
 export { cardOf } from '../../explain/picture/card.ts';
 export { choicesOf } from '../../explain/picture/choices.ts';
 export { actionsOf } from './actions.ts';

@@ -1,5 +1,5 @@
 /** The current quorum decision of a cluster, as text. */
-import { elapsedText } from '../../explain/recovery.ts';
+import { elapsedText } from '../../explain/outages/recovery.ts';
 import type { ClusterId } from '../../domain/ids.ts';
 import { witnessName } from '../../domain/clusters/quorum.ts';
 import type { Cluster, Component, RegroupStage } from '../../domain/records/failover-cluster.ts';

@@ -8,7 +8,7 @@ import { useClusterHealth } from '../../store/rows.ts';
 import { useVoters } from '../../store/voters.ts';
 import { Icon } from '../../ui/icons.tsx';
 import { useMore } from './later-parts.tsx';
-import { Shape } from '../../explain/picture/shape.tsx';
+import { Shape } from '../../widgets/picture/shape.tsx';
 import { MOST_VOTES } from './scene.ts';
 import { classes, PointingContext, Thing } from './thing.tsx';
 

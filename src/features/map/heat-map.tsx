@@ -14,7 +14,7 @@ import { Chip } from './chip.tsx';
 import { FrameHead } from './frame-head.tsx';
 import { hostLook } from '../../explain/picture/host-rows.ts';
 import { widest, type Pane } from './layout.ts';
-import { Shape } from '../../explain/picture/shape.tsx';
+import { Shape } from '../../widgets/picture/shape.tsx';
 import { Thing, variables } from './thing.tsx';
 import type { Frame } from '../../explain/picture/topology.ts';
 import './heat-map.css';

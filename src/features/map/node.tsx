@@ -10,9 +10,9 @@ import { MoveHere } from './later-parts.tsx';
 import type { Layout } from './layout.ts';
 import { freeHeight, Squares, Tiles } from './machines.tsx';
 import type { NodeRow } from './node-rows.ts';
-import { StateShape } from '../../explain/picture/glyphs.tsx';
+import { StateShape } from '../../widgets/picture/glyphs.tsx';
 import { partAttributes } from '../../explain/picture/part-state.ts';
-import { Shape } from '../../explain/picture/shape.tsx';
+import { Shape } from '../../widgets/picture/shape.tsx';
 import { classes, PointingContext, Thing } from './thing.tsx';
 
 type Note = { tone: Status; text: string };

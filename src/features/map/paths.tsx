@@ -1,5 +1,5 @@
 /** The paths from a node down to its storage. */
-import { StateShape } from '../../explain/picture/glyphs.tsx';
+import { StateShape } from '../../widgets/picture/glyphs.tsx';
 import { TONES } from '../../explain/picture/part-state.ts';
 import type { Paths } from '../../explain/picture/storage-parts.ts';
 import { classes, Thing } from './thing.tsx';

@@ -2,9 +2,9 @@
 import type { HostId } from '../../domain/ids.ts';
 import type { PoolServer } from '../../domain/pools/pool.ts';
 import { copiesOf, worstVolume, type Copy } from '../../explain/picture/copies.ts';
-import { Glyph, StateShape } from '../../explain/picture/glyphs.tsx';
+import { Glyph, StateShape } from '../../widgets/picture/glyphs.tsx';
 import { TONES } from '../../explain/picture/part-state.ts';
-import { Shape } from '../../explain/picture/shape.tsx';
+import { Shape } from '../../widgets/picture/shape.tsx';
 import type { Paths } from '../../explain/picture/storage-parts.ts';
 import { LAYOUTS } from '../../domain/pools/layouts.ts';
 import { useAll, useEntity } from '../../store/hooks.tsx';

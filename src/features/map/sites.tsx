@@ -1,6 +1,6 @@
 /** Each site as a frame around its nodes and its storage, with the link and the replication between two of them. */
 import { Fragment, useMemo, type ReactNode } from 'react';
-import { StateShape } from '../../explain/picture/glyphs.tsx';
+import { StateShape } from '../../widgets/picture/glyphs.tsx';
 import { partAttributes, TONES, type Part } from '../../explain/picture/part-state.ts';
 import { flowsBetween, type Flow } from '../../explain/picture/replica-flows.ts';
 import type { ArrayPart } from '../../explain/picture/storage-parts.ts';

@@ -1,8 +1,8 @@
 /** Shared storage below a row of nodes, with each disk below its owner. */
 import { Fragment, useContext, useMemo, type ReactNode } from 'react';
-import { Glyph } from '../../explain/picture/glyphs.tsx';
+import { Glyph } from '../../widgets/picture/glyphs.tsx';
 import { TONES, type Part } from '../../explain/picture/part-state.ts';
-import { Shape } from '../../explain/picture/shape.tsx';
+import { Shape } from '../../widgets/picture/shape.tsx';
 import type { ArrayPart } from '../../explain/picture/storage-parts.ts';
 import { useDerived } from '../../store/rows.ts';
 import { stableRows } from '../../store/stable-rows.ts';

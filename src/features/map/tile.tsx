@@ -3,9 +3,9 @@ import { Bar } from '../../ui/bar.tsx';
 import type { Size } from './geometry.ts';
 import { BESIDE, LINES, type Layout } from './layout.ts';
 import type { TileRow } from './node-rows.ts';
-import { AppGlyph } from '../../explain/picture/app-glyph.tsx';
-import { Shape } from '../../explain/picture/shape.tsx';
-import { Glyph, StateShape } from '../../explain/picture/glyphs.tsx';
+import { AppGlyph } from '../../widgets/picture/app-glyph.tsx';
+import { Shape } from '../../widgets/picture/shape.tsx';
+import { Glyph, StateShape } from '../../widgets/picture/glyphs.tsx';
 import { classes, Thing, variables } from './thing.tsx';
 import { COLD_BOOT } from '../../explain/picture/tile-look.ts';
 

@@ -6,8 +6,8 @@
 import { useMemo, useState } from 'react';
 import { useClient } from '../../client/client.tsx';
 import { useOrder } from '../../client/order.tsx';
-import { useInject } from '../../explain/first-failover.ts';
-import type { OpenCard } from '../../explain/picture/card-view.tsx';
+import { useInject } from '../../explain/film/first-failover.ts';
+import type { OpenCard } from '../../widgets/picture/card-view.tsx';
 import type { Card as Entries } from '../../explain/picture/card.ts';
 import { recordOf } from '../../explain/picture/part-state.ts';
 import { topologyOf } from '../../explain/picture/topology.ts';

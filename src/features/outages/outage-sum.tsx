@@ -1,4 +1,4 @@
-import { elapsedText } from '../../explain/recovery.ts';
+import { elapsedText } from '../../explain/outages/recovery.ts';
 import type { Downtime, ListedOutage } from '../../domain/records/outages.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { formatCount, formatDuration, formatQuantity } from '../../format/format.ts';

@@ -2,7 +2,7 @@
 import { useMemo } from 'react';
 import { useServiceOutages } from '../../client/services.ts';
 import type { ServiceOutage } from '../../domain/services/status.ts';
-import { capitalized, ServiceBadge } from '../../explain/service-state.tsx';
+import { capitalized, ServiceBadge } from '../../widgets/service-state.tsx';
 import { formatCount, formatDuration, formatElapsed } from '../../format/format.ts';
 import type { ClockText } from '../../store/clock.ts';
 import { useDateTimeText } from '../../store/date-clock.ts';

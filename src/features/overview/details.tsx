@@ -1,6 +1,6 @@
 /** The details below the picture, which are closed until a tab is asked for. In one column they are a sheet. */
 import type { ReactNode } from 'react';
-import { WhereTimeGoes } from '../../explain/where-time-goes.tsx';
+import { WhereTimeGoes } from '../../widgets/where-time-goes.tsx';
 import { Sheet } from '../../ui/sheet.tsx';
 import { Tabs, type Tab } from '../../ui/tabs.tsx';
 import { ToolButton } from '../../ui/tool-button.tsx';

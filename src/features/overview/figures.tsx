@@ -1,9 +1,9 @@
 /** Four figures, each always in the same place, so that a presenter can point at them. */
 import type { ReactNode } from 'react';
 import { useServiceTroubles } from '../../client/services.ts';
-import { downIn, stoppedAfterFailureIn } from '../../explain/down.ts';
-import { useIncident } from '../../explain/headline-band.tsx';
-import { weakestOf } from '../../explain/headline.ts';
+import { downIn, stoppedAfterFailureIn } from '../../explain/outages/down.ts';
+import { useIncident } from '../../widgets/headline-band.tsx';
+import { weakestOf } from '../../explain/headline/headline.ts';
 import { briefPausesIn } from '../../store/disk-waits.ts';
 import { useClockText } from '../../store/clock.ts';
 import type { ClusterHealth } from '../../store/cluster-health.ts';

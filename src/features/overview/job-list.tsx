@@ -1,4 +1,4 @@
-import { elapsedText } from '../../explain/recovery.ts';
+import { elapsedText } from '../../explain/outages/recovery.ts';
 import { useClockText } from '../../store/clock.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { useJobRows, type JobRow } from '../../store/job-rows.ts';

@@ -1,9 +1,9 @@
 /** The pane beside the picture: what to try next, what is wrong, what to do, and the ways to the details. */
 import { useServiceTroubles } from '../../client/services.ts';
-import { downIn, hasPlan, isStuck } from '../../explain/down.ts';
-import { currentOutage, type Outage } from '../../explain/outage.ts';
-import type { Trouble } from '../../explain/trouble.ts';
-import { underWayIn } from '../../explain/under-way.ts';
+import { downIn, hasPlan, isStuck } from '../../explain/outages/down.ts';
+import { currentOutage, type Outage } from '../../explain/outages/outage.ts';
+import type { Trouble } from '../../explain/problems/trouble.ts';
+import { underWayIn } from '../../explain/advice/under-way.ts';
 import { formatQuantity } from '../../format/format.ts';
 import { WHY_HEALTHY_NODES_STOP } from '../../store/cluster-word.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';

@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import { actionsOf } from '../../explain/remedy.ts';
-import type { Remedy, Trouble } from '../../explain/trouble.ts';
+import { actionsOf } from '../../explain/problems/remedy.ts';
+import type { Remedy, Trouble } from '../../explain/problems/trouble.ts';
 import type { Severity } from '../../domain/diagnosis/warning-text.ts';
 import type { HostId } from '../../domain/ids.ts';
 import { orderInTurn } from '../../client/in-turn.ts';

@@ -1,5 +1,5 @@
-import type { Trouble } from '../../explain/trouble.ts';
-import { troubles } from '../../explain/troubles.ts';
+import type { Trouble } from '../../explain/problems/trouble.ts';
+import { troubles } from '../../explain/problems/troubles.ts';
 import { useDerived } from '../../store/rows.ts';
 
 /** What the Overview lists as wrong. The picture shows the virtual machines that are on their way back. */

@@ -1,4 +1,4 @@
-import { EventLink, EventShape } from '../../explain/event-parts.tsx';
+import { EventLink, EventShape } from '../../widgets/event-parts.tsx';
 import { useGoToTime } from '../../client/timeline.ts';
 import { eventsOf, FACTS, type Fact, type FactName } from '../../domain/facts.ts';
 import { useClockText } from '../../store/clock.ts';

@@ -13,7 +13,7 @@ import {
   failoverArgs,
   replicaFailoverOrders,
   TRYING,
-} from '../../explain/plan-offer.ts';
+} from '../../explain/problems/plan-offer.ts';
 import { useDatacenter, useNameOf, useNow } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
 import { Button } from '../../ui/button.tsx';

@@ -1,5 +1,5 @@
 /** What the button of a problem says, and where its name leads. */
-import type { Remedy, Trouble } from '../../explain/trouble.ts';
+import type { Remedy, Trouble } from '../../explain/problems/trouble.ts';
 import { FAULT_CATALOGUE } from '../../domain/faults.ts';
 import { formatCount } from '../../format/format.ts';
 import type { Tables } from '../../store/datacenter-store.ts';

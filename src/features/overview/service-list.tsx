@@ -3,7 +3,7 @@ import { useLive } from '../../client/live.ts';
 import type { useServiceTroubles } from '../../client/services.ts';
 import { isUnavailable } from '../../domain/services/stretches.ts';
 import { counted, listed } from '../../domain/text/listed.ts';
-import { statusOfService } from '../../explain/service-state.tsx';
+import { statusOfService } from '../../widgets/service-state.tsx';
 import { frozenServices } from '../../store/frozen-services.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { LinkButton } from '../../ui/link-button.tsx';

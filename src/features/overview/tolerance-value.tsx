@@ -4,7 +4,7 @@ import type { Tolerance } from '../../domain/clusters/tolerance.ts';
 import { namesOf } from '../../domain/diagnosis/wording.ts';
 import { isServing } from '../../domain/machines/vm-status.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
-import { downIn } from '../../explain/down.ts';
+import { downIn } from '../../explain/outages/down.ts';
 import { formatQuantity } from '../../format/format.ts';
 import type { ClusterHealth } from '../../store/cluster-health.ts';
 import { clusterWord } from '../../store/cluster-word.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { SECOND } from '../../domain/units.ts';
-import { headlineOf } from '../../explain/headline.ts';
-import { currentOutage } from '../../explain/outage.ts';
-import { troubles } from '../../explain/troubles.ts';
+import { headlineOf } from '../../explain/headline/headline.ts';
+import { currentOutage } from '../../explain/outages/outage.ts';
+import { troubles } from '../../explain/problems/troubles.ts';
 import { reelOf } from '../../runs/story/reel.ts';
 import { withStore } from '../../store/reel-store.ts';
 import { scenarioIn } from '../../testing/case-file.ts';

@@ -1,5 +1,5 @@
 /** Chooses the changes that a report tests. */
-import { changesAgainst, changesToTry, distinct } from '../../explain/changes-to-try.ts';
+import { changesAgainst, changesToTry, distinct } from '../../explain/advice/changes-to-try.ts';
 import { CHANGES, type Change } from '../../domain/runs/changes.ts';
 import type { FactName } from '../../domain/facts.ts';
 import type { Report } from '../../domain/outages/report.ts';

@@ -2,7 +2,7 @@
 import type { ServiceOutage } from '../../domain/services/status.ts';
 import { lengthText } from '../../domain/services/length-text.ts';
 import type { SimMs } from '../../domain/units.ts';
-import { capitalized } from '../../explain/service-state.tsx';
+import { capitalized } from '../../widgets/service-state.tsx';
 import { formatQuantity } from '../../format/format.ts';
 import type { ClockText } from '../../store/clock.ts';
 import type { Section } from './report-text.ts';

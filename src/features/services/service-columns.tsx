@@ -2,7 +2,7 @@
 import { amountText } from '../../domain/money/amount-text.ts';
 import { hasOwnCost } from '../../domain/services/counted-under.ts';
 import { SERVICE_STATES } from '../../domain/services/service.ts';
-import { capitalized } from '../../explain/service-state.tsx';
+import { capitalized } from '../../widgets/service-state.tsx';
 import { formatCount, formatDuration, formatElapsed } from '../../format/format.ts';
 import type { GridColumn } from '../../ui/grid/grid-types.ts';
 import { StatusBadge } from '../../ui/status-badge.tsx';

@@ -8,7 +8,7 @@ import type { MemberId, Need } from '../../domain/services/service.ts';
 import { serviceSentence, type ServiceStatus } from '../../domain/services/status.ts';
 import { lengthText } from '../../domain/services/length-text.ts';
 import { HOUR } from '../../domain/units.ts';
-import { capitalized } from '../../explain/service-state.tsx';
+import { capitalized } from '../../widgets/service-state.tsx';
 import { formatCount, formatDuration } from '../../format/format.ts';
 import { isFrozenIn } from '../../store/blocked.ts';
 import { useDateTimeText } from '../../store/date-clock.ts';

@@ -5,7 +5,7 @@ import type { ApiProblem } from '../../client/problem.ts';
 import { same } from '../../domain/same.ts';
 import { CLIENT_WORDS, CURVE_WORDS } from '../../domain/services/setting-words.ts';
 import type { ServiceStatus } from '../../domain/services/status.ts';
-import { focusProblem } from '../../explain/amount-field.tsx';
+import { focusProblem } from '../../widgets/amount-field.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { FormProblem, FormRow } from '../../ui/form-row.tsx';

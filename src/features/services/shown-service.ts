@@ -2,7 +2,7 @@
 import { hasOwnCost } from '../../domain/services/counted-under.ts';
 import type { ServiceState } from '../../domain/services/service.ts';
 import type { ServiceStatus } from '../../domain/services/status.ts';
-import { statusOfService } from '../../explain/service-state.tsx';
+import { statusOfService } from '../../widgets/service-state.tsx';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { waitsForDisk } from '../../store/disk-waits.ts';
 import { frozenServices, servicesHeldBy } from '../../store/frozen-services.ts';

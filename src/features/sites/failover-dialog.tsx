@@ -6,7 +6,12 @@ import { ViewScript } from '../../client/view-script.tsx';
 import type { SiteId, VmId } from '../../domain/ids.ts';
 import { isServing } from '../../domain/machines/vm-status.ts';
 import { MOST_FAILED_OVER } from '../../domain/replica/replica.ts';
-import { failoverLabel, failoverOutlook, NO_FORECAST, whyRefused } from '../../explain/failover-forecast.ts';
+import {
+  failoverLabel,
+  failoverOutlook,
+  NO_FORECAST,
+  whyRefused,
+} from '../../explain/forecasts/failover-forecast.ts';
 import { replicatedIn } from '../../explain/picture/replica-flows.ts';
 import { useDatacenter, useStore } from '../../store/hooks.tsx';
 import { nameOfIn } from '../../store/name-of.ts';

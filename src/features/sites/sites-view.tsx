@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import type { CommandName } from '../../client/order.tsx';
 import type { ArrayId } from '../../domain/ids.ts';
 import type { SiteLink } from '../../domain/records/sites.ts';
-import { HeadlineBand } from '../../explain/headline-band.tsx';
+import { HeadlineBand } from '../../widgets/headline-band.tsx';
 import { formatCount } from '../../format/format.ts';
 import { useAll, useDatacenter } from '../../store/hooks.tsx';
 import { EmptyState } from '../../ui/empty-state.tsx';

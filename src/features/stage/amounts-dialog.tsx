@@ -4,7 +4,7 @@ import { CURRENCY_PATTERN, CURRENCY_WORDS, VM_AMOUNT } from '../../domain/money/
 import { readAmount, typedText, type Typed } from '../../domain/money/typed-amount.ts';
 import type { PlayedStory, StoryAmounts } from '../../domain/runs/story.ts';
 import { MINUTE } from '../../domain/units.ts';
-import { AmountField, focusProblem } from '../../explain/amount-field.tsx';
+import { AmountField, focusProblem } from '../../widgets/amount-field.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { amountGroups } from './amount-groups.ts';

@@ -2,8 +2,8 @@
 import { useFailoverForecast } from '../../client/failover-forecast.ts';
 import { useOrder } from '../../client/order.tsx';
 import type { SiteId } from '../../domain/ids.ts';
-import { failoverLabel, failoverOutlook, NO_FORECAST } from '../../explain/failover-forecast.ts';
-import { Card, type OpenCard } from '../../explain/picture/card-view.tsx';
+import { failoverLabel, failoverOutlook, NO_FORECAST } from '../../explain/forecasts/failover-forecast.ts';
+import { Card, type OpenCard } from '../../widgets/picture/card-view.tsx';
 import { useDatacenter, useNameOf, useStore } from '../../store/hooks.tsx';
 import type { Action } from '../../ui/action.ts';
 

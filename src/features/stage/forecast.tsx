@@ -4,7 +4,7 @@ import { useActionForecast } from '../../client/action-forecast.ts';
 import { SETTLE_MS } from '../../client/paced-forecast.ts';
 import type { ActionForecast } from '../../domain/action-forecast.ts';
 import { HIDDEN } from '../../domain/hidden.ts';
-import { powerLossText } from '../../explain/forecast-text.ts';
+import { powerLossText } from '../../explain/forecasts/forecast-text.ts';
 import { useForecastBasis, useVotesVersion } from '../../store/forecast-basis.ts';
 import { useDatacenter, useNameOf } from '../../store/hooks.tsx';
 import type { HostRow } from '../../store/host-rows.ts';

@@ -1,5 +1,5 @@
 /** The middle of the stage: the datacenter, or the comparison that a story shows in its place. */
-import { currentOutage } from '../../explain/outage.ts';
+import { currentOutage } from '../../explain/outages/outage.ts';
 import type { Board } from '../../domain/runs/story.ts';
 import { MINUTE } from '../../domain/units.ts';
 import { useDatacenter } from '../../store/hooks.tsx';

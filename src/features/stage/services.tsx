@@ -1,7 +1,7 @@
 /** The services that are not available, in one line below the picture. */
 import { useServiceTroubles } from '../../client/services.ts';
 import { listed } from '../../domain/text/listed.ts';
-import { statusOfService } from '../../explain/service-state.tsx';
+import { statusOfService } from '../../widgets/service-state.tsx';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { StatusShape } from '../../ui/status-badge.tsx';
 import type { Position } from './talk.ts';

@@ -1,6 +1,6 @@
 /** The bottom of the stage: where the talk is, and how fast time runs. */
 import type { ReactNode } from 'react';
-import { isStuck } from '../../explain/down.ts';
+import { isStuck } from '../../explain/outages/down.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { Bar } from '../../ui/bar.tsx';
 import { formatCount } from '../../format/format.ts';

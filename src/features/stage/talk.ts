@@ -1,6 +1,6 @@
 /** Where a presenter is in a story, and what the keys do there. It has no clock: `tick` is given the time that has passed. */
 import { createStore } from 'zustand/vanilla';
-import { filmSpeed } from '../../explain/film-speed.ts';
+import { filmSpeed } from '../../explain/film/film-speed.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { PlayedStory, Scene, WhatIf } from '../../domain/runs/story.ts';
 import { SECOND, type SimMs } from '../../domain/units.ts';

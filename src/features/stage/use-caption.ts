@@ -1,12 +1,12 @@
 /** The sentence and the figures for a datacenter that follows no story. */
 import { useServiceTroubles } from '../../client/services.ts';
-import { useHeadline, useIncident } from '../../explain/headline-band.tsx';
-import type { Headline } from '../../explain/headline.ts';
-import { endedHeadline } from '../../explain/outage-headline.ts';
-import { currentOutage } from '../../explain/outage.ts';
-import { servicesHeadline } from '../../explain/services-headline.ts';
-import type { Trouble } from '../../explain/trouble.ts';
-import { troubles } from '../../explain/troubles.ts';
+import { useHeadline, useIncident } from '../../widgets/headline-band.tsx';
+import type { Headline } from '../../explain/headline/headline.ts';
+import { endedHeadline } from '../../explain/headline/outage-headline.ts';
+import { currentOutage } from '../../explain/outages/outage.ts';
+import { servicesHeadline } from '../../explain/headline/services-headline.ts';
+import type { Trouble } from '../../explain/problems/trouble.ts';
+import { troubles } from '../../explain/problems/troubles.ts';
 import type { Incident } from '../../domain/outages/incidents.ts';
 import { MINUTE } from '../../domain/units.ts';
 import { useClockText, type ClockText } from '../../store/clock.ts';

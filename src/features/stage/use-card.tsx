@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { useOrder, type Order } from '../../client/order.tsx';
 import type { SiteId } from '../../domain/ids.ts';
 import { cardActions, type CardTools } from '../../explain/picture/card-actions.ts';
-import { Card, type OpenCard } from '../../explain/picture/card-view.tsx';
+import { Card, type OpenCard } from '../../widgets/picture/card-view.tsx';
 import { cardOf } from '../../explain/picture/card.ts';
 import { lookUp } from '../../explain/picture/topology.ts';
 import { useDatacenter, useStore } from '../../store/hooks.tsx';

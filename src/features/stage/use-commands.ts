@@ -1,7 +1,7 @@
 /** What a presenter can do, once for keys, buttons and the menu. A command that makes no sense now is missing. */
 import { useStore as useZustand } from 'zustand';
-import { isStuck } from '../../explain/down.ts';
-import { currentOutage } from '../../explain/outage.ts';
+import { isStuck } from '../../explain/outages/down.ts';
+import { currentOutage } from '../../explain/outages/outage.ts';
 import { lookUp } from '../../explain/picture/topology.ts';
 import { call } from '../../client/call.ts';
 import { useClient } from '../../client/client.tsx';

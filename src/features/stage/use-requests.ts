@@ -5,7 +5,7 @@ import { usePlanOrder, useRecoveryPlan } from '../../client/recovery.ts';
 import type { Fault } from '../../domain/faults.ts';
 import { faultOfferText } from '../../domain/offers.ts';
 import { whyNoFaults } from '../../explain/picture/card-actions.ts';
-import { circumstances } from '../../explain/plan-offer.ts';
+import { circumstances } from '../../explain/problems/plan-offer.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';

@@ -4,7 +4,7 @@ import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { useStore } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
 import { useSpeedOrder } from '../../client/speed.ts';
-import { useFilm } from '../../explain/use-film.ts';
+import { useFilm } from '../../explain/film/use-film.ts';
 import { useStory, type Library } from './use-story.ts';
 import { useNotices } from '../../ui/notices.tsx';
 import { useFullScreen, useSecondWindow } from './windows.ts';

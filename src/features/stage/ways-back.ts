@@ -4,9 +4,14 @@ import { stagesOf } from '../../domain/diagnosis/plan-text.ts';
 import { leftText, sentences } from '../../domain/diagnosis/wording.ts';
 import type { ToldPlan } from '../../domain/outages/recovery-plan.ts';
 import { wholeSeconds } from '../../domain/sites/outcome-text.ts';
-import { hasPlan } from '../../explain/down.ts';
-import { carryOutOffer, failoverArgs, replicaFailoverOrders, TRYING } from '../../explain/plan-offer.ts';
-import { underWayIn } from '../../explain/under-way.ts';
+import { hasPlan } from '../../explain/outages/down.ts';
+import {
+  carryOutOffer,
+  failoverArgs,
+  replicaFailoverOrders,
+  TRYING,
+} from '../../explain/problems/plan-offer.ts';
+import { underWayIn } from '../../explain/advice/under-way.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { nameOfIn } from '../../store/name-of.ts';
 import { missingIn } from '../../store/never-started.ts';

@@ -10,7 +10,7 @@ import { bestHost } from '../../domain/load/placement.ts';
 import { refusalText, type Refusal } from '../../domain/refusals.ts';
 import { reasonAndNext } from '../../domain/refusals/refusal-info.ts';
 import type { MoveForecast } from '../../domain/machines/vm-move.ts';
-import { HostChooser } from '../../explain/placement/host-chooser.tsx';
+import { HostChooser } from '../../widgets/placement/host-chooser.tsx';
 import { formatDuration, formatMB } from '../../format/format.ts';
 import { useDatacenter, useEntity, useNameOf, useStore } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';

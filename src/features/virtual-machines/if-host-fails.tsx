@@ -1,7 +1,7 @@
 /** What would become of a virtual machine if its host lost power now. */
-import { becauseText } from '../../explain/forecast-text.ts';
-import { useHostLoss } from '../../explain/host-loss.ts';
-import { nextStep } from '../../explain/next-step.ts';
+import { becauseText } from '../../explain/forecasts/forecast-text.ts';
+import { useHostLoss } from '../../explain/forecasts/host-loss.ts';
+import { nextStep } from '../../explain/advice/next-step.ts';
 import { useRestarts } from '../../client/restarts.ts';
 import type { Restart } from '../../domain/forecast.ts';
 import { HIDDEN } from '../../domain/hidden.ts';

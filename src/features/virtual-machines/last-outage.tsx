@@ -1,7 +1,7 @@
 /** Where the time of the present or the last outage went, and what caused it. */
 import { useMemo } from 'react';
-import { outagePhases } from '../../explain/outage-phases.ts';
-import { elapsedText } from '../../explain/recovery.ts';
+import { outagePhases } from '../../explain/outages/outage-phases.ts';
+import { elapsedText } from '../../explain/outages/recovery.ts';
 import { causeOf, chainOf } from '../../domain/outages/causes.ts';
 import type { Outage, Vm } from '../../domain/records/virtual-machines.ts';
 import { useClockText } from '../../store/clock.ts';

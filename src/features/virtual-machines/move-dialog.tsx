@@ -6,7 +6,7 @@ import { useRatings } from '../../client/placement.ts';
 import { ViewScript } from '../../client/view-script.tsx';
 import type { HostId, VmId } from '../../domain/ids.ts';
 import { isBlocked } from '../../domain/load/placement.ts';
-import { HostChooser } from '../../explain/placement/host-chooser.tsx';
+import { HostChooser } from '../../widgets/placement/host-chooser.tsx';
 import { useDatacenter, useEntity, useNameOf, useStore } from '../../store/hooks.tsx';
 import { keeperIn } from '../../store/keeper.ts';
 import { useReadOnly } from '../../store/rows.ts';

@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import { useRatings } from '../../client/placement.ts';
 import type { HostId, VmId } from '../../domain/ids.ts';
-import { useRatedOrder } from '../../explain/placement/host-chooser.tsx';
+import { useRatedOrder } from '../../widgets/placement/host-chooser.tsx';
 import type { Action } from '../../ui/action.ts';
 import { Stars } from '../../ui/stars.tsx';
 

@@ -3,7 +3,7 @@ import { useDeferredValue, useState, type ComponentProps } from 'react';
 
 import type { CommandName } from '../../client/order.tsx';
 import type { VmId } from '../../domain/ids.ts';
-import { useCpuColumn, useCpuOrder } from '../../explain/cpu-column.tsx';
+import { useCpuColumn, useCpuOrder } from '../../widgets/cpu-column.tsx';
 import { useClockText } from '../../store/clock.ts';
 import { useDatacenter, useNameOf } from '../../store/hooks.tsx';
 import { useDerived, useReadOnly } from '../../store/rows.ts';

@@ -1,5 +1,5 @@
 /** The columns of the grid, in the words of VMM 2008. A window of 1280 pixels has room for the first seven but Memory. */
-import { VmStatusCell } from '../../explain/vm-status-cell.tsx';
+import { VmStatusCell } from '../../widgets/vm-status-cell.tsx';
 import { statusText } from '../../explain/vm-status-look.ts';
 import type { ClockText } from '../../store/clock.ts';
 import type { VmRow } from '../../store/vm-rows.ts';

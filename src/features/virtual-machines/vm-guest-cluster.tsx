@@ -4,7 +4,7 @@ import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { useClockText } from '../../store/clock.ts';
 import { applicationText, memberText, votesText } from '../../store/guest-cluster-text.ts';
 import { useDatacenter, useEntity, useNameOf, useNow } from '../../store/hooks.tsx';
-import { elapsedText } from '../../explain/recovery.ts';
+import { elapsedText } from '../../explain/outages/recovery.ts';
 import { formatDuration, formatQuantity } from '../../format/format.ts';
 import { PropertyList } from '../../ui/property-list.tsx';
 

@@ -1,4 +1,4 @@
-import { VmStatusCell } from '../../explain/vm-status-cell.tsx';
+import { VmStatusCell } from '../../widgets/vm-status-cell.tsx';
 import { appLabel, GUESTS } from '../../domain/machines/guests.ts';
 import { integrationText } from '../../domain/machines/integration.ts';
 import { OFFLINE_ACTIONS } from '../../domain/clusters/group-settings.ts';
@@ -11,7 +11,7 @@ import { useDatacenter, useEntity, useNameOf, useNow } from '../../store/hooks.t
 import { vmRowIn, type VmRow } from '../../store/vm-rows.ts';
 import { explained } from '../../ui/explained.tsx';
 import { LinkButton } from '../../ui/link-button.tsx';
-import { elapsedText } from '../../explain/recovery.ts';
+import { elapsedText } from '../../explain/outages/recovery.ts';
 import { formatDuration, formatMB } from '../../format/format.ts';
 import { PropertyColumns, PropertyList } from '../../ui/property-list.tsx';
 import { StatusBadge } from '../../ui/status-badge.tsx';

@@ -6,7 +6,7 @@ import { useMigrationForecasts } from '../../client/queries.ts';
 import { ViewScript } from '../../client/view-script.tsx';
 import type { HostId, VmId } from '../../domain/ids.ts';
 import { bestHost } from '../../domain/load/placement.ts';
-import { HostChooser } from '../../explain/placement/host-chooser.tsx';
+import { HostChooser } from '../../widgets/placement/host-chooser.tsx';
 import { formatDuration, formatQuantity } from '../../format/format.ts';
 import { useDatacenter, useNameOf } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';

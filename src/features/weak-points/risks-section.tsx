@@ -2,7 +2,7 @@
 import { useEffect } from 'react';
 import type { FindWeakPoints, Trial } from '../../domain/weak-points/analysis.ts';
 import type { AskPrices } from '../../domain/weak-points/prices.ts';
-import { RisksSummary } from '../../explain/risk-tiles/risks-summary.tsx';
+import { RisksSummary } from '../../widgets/risk-tiles/risks-summary.tsx';
 import { useDatacenter } from '../../store/hooks.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
 import { AllFailures, Analyzed, CheckedAndAssumed, Pairs, ValidationLinks } from './details.tsx';

@@ -9,7 +9,7 @@ import type { Fact } from '../../domain/facts.ts';
 import { FIGURES_COMMAND, figuresOfRisks } from '../../domain/money/figures.ts';
 import type { OwnMoney } from '../../domain/money/money.ts';
 import type { Analysis, FindWeakPoints, WeakPointsJob } from '../../domain/weak-points/analysis.ts';
-import { drawingsOf, type Drawing } from '../../explain/plan-picture/drawing.ts';
+import { drawingsOf, type Drawing } from '../../widgets/plan-picture/drawing.ts';
 import { sumOf } from '../../format/numbers.ts';
 import type { DatacenterState, DatacenterStore } from '../../store/datacenter-store.ts';
 import { useDatacenter, useStore } from '../../store/hooks.tsx';

@@ -2,7 +2,7 @@
 import { useCallback, useState, type ReactNode } from 'react';
 import type { Case, Cell, Remedy, WeakPointsJob } from '../../domain/weak-points/analysis.ts';
 import { fixWords } from '../../domain/weak-points/page/fix-text.ts';
-import { membersOf } from '../../explain/risk-tiles/members.ts';
+import { membersOf } from '../../widgets/risk-tiles/members.ts';
 import type { Applying } from './applying.tsx';
 import { Price } from './prices.tsx';
 import type { Run } from './use-analysis.ts';

@@ -1,4 +1,4 @@
-import { EventLink, EventShape } from '../../explain/event-parts.tsx';
+import { EventLink, EventShape } from '../../widgets/event-parts.tsx';
 import { useGoToTime } from '../../client/timeline.ts';
 import { eventNumbers, type Fact } from '../../domain/facts.ts';
 import { SECOND, type SimMs } from '../../domain/units.ts';

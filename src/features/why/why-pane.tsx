@@ -1,9 +1,9 @@
 /** Why a VM is or was down: the chain of causes in plain words, how it came back, and what to learn from it. */
 import type { ReactNode } from 'react';
-import { adviceFor } from '../../explain/advice.ts';
-import { changesToTry, examinedOutage } from '../../explain/changes-to-try.ts';
-import { isStuck } from '../../explain/down.ts';
-import { nextStep } from '../../explain/next-step.ts';
+import { adviceFor } from '../../explain/advice/advice.ts';
+import { changesToTry, examinedOutage } from '../../explain/advice/changes-to-try.ts';
+import { isStuck } from '../../explain/outages/down.ts';
+import { nextStep } from '../../explain/advice/next-step.ts';
 import { useWhy } from '../../client/queries.ts';
 import type { Change } from '../../domain/runs/changes.ts';
 import type { ExaminedOutage } from '../../domain/runs/comparison.ts';

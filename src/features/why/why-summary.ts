@@ -1,5 +1,5 @@
 /** An outage in one or two sentences. */
-import { elapsedText } from '../../explain/recovery.ts';
+import { elapsedText } from '../../explain/outages/recovery.ts';
 import type { NameOf } from '../../domain/outages/fact-text.ts';
 import type { Fact } from '../../domain/facts.ts';
 import { outageCause, plannedCause } from '../../domain/outages/outage-cause.ts';

@@ -14,7 +14,7 @@ import { answer } from '../../engine/answers/queries.ts';
 import { fork, type Engine } from '../../engine/engine.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import type { Dice } from '../../engine/testing/dice.ts';
-import { downIn } from '../../explain/down.ts';
+import { downIn } from '../../explain/outages/down.ts';
 import { verdictOf } from '../../explain/testing/answered.ts';
 import { consoleOf } from '../../explain/testing/datacenter.ts';
 import { differs, withoutChance } from './forecasts.ts';

@@ -5,7 +5,7 @@ import { SECOND } from '../../domain/units.ts';
 import { fork, type Engine } from '../../engine/engine.ts';
 import { factsSince } from '../../engine/kernel/history.ts';
 import type { Dice } from '../../engine/testing/dice.ts';
-import { recoveryOf } from '../../explain/recovery.ts';
+import { recoveryOf } from '../../explain/outages/recovery.ts';
 import { consoleOf } from '../../explain/testing/datacenter.ts';
 
 /** A countdown says "about", and chance varies each step that is still to come. */

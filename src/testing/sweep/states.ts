@@ -15,7 +15,7 @@ import { reaches } from '../../engine/hardware/lun-access.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { diceOf } from '../../engine/testing/dice.ts';
 import type { History } from '../../engine/testing/random-history.ts';
-import { downIn } from '../../explain/down.ts';
+import { downIn } from '../../explain/outages/down.ts';
 import { hostLook } from '../../explain/picture/host-rows.ts';
 import { marksOn } from '../../explain/picture/marks.ts';
 import { whereIs } from '../../explain/picture/moves.ts';

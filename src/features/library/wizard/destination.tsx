@@ -1,6 +1,6 @@
 /** The parts that the dialogs for a new virtual machine share: the host, the LUN, and the forecast. */
 import type { DeploymentPlan, LunChoice } from '../../../domain/machines/deployment.ts';
-import { HostChooser } from '../../../explain/placement/host-chooser.tsx';
+import { HostChooser } from '../../../widgets/placement/host-chooser.tsx';
 import { formatDuration, formatMB } from '../../../format/format.ts';
 import { useNameOf } from '../../../store/hooks.tsx';
 import { Outlook } from '../../../ui/outlook.tsx';

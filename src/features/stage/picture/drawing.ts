@@ -1,6 +1,6 @@
 /** The picture as data: a function of the datacenter at one instant, the camera and the size, and of nothing before. */
-import { downIn } from '../../../explain/down.ts';
-import type { Outage } from '../../../explain/outage.ts';
+import { downIn } from '../../../explain/outages/down.ts';
+import type { Outage } from '../../../explain/outages/outage.ts';
 import { linksOf } from '../../../explain/picture/links.ts';
 import type { DatacenterState } from '../../../store/datacenter-store.ts';
 import type { ClusterVoters } from '../../../store/voters.ts';

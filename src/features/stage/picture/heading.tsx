@@ -1,5 +1,5 @@
 /** The line above a panel, with its votes and its users, and the rooms with theirs. */
-import { StateShape } from '../../../explain/picture/glyphs.tsx';
+import { StateShape } from '../../../widgets/picture/glyphs.tsx';
 import { partAttributes, TONES } from '../../../explain/picture/part-state.ts';
 import { formatQuantity } from '../../../format/format.ts';
 import { clamp } from '../../../format/numbers.ts';

@@ -1,7 +1,7 @@
 /** The datacenter for the back row. */
 import { Fragment, useRef } from 'react';
-import { outagePhases } from '../../../explain/outage-phases.ts';
-import { currentOutage } from '../../../explain/outage.ts';
+import { outagePhases } from '../../../explain/outages/outage-phases.ts';
+import { currentOutage } from '../../../explain/outages/outage.ts';
 import { useDatacenter } from '../../../store/hooks.tsx';
 import { useDerived } from '../../../store/rows.ts';
 import { voters } from '../../../store/voters.ts';

@@ -1,5 +1,5 @@
 /** A host: its name, its state, and its memory as a tank that the machines fill from the bottom. */
-import { StateShape } from '../../../explain/picture/glyphs.tsx';
+import { StateShape } from '../../../widgets/picture/glyphs.tsx';
 import { partAttributes } from '../../../explain/picture/part-state.ts';
 import { Bar } from '../../../ui/bar.tsx';
 import { Icon } from '../../../ui/icons.tsx';

@@ -1,5 +1,5 @@
 /** An array with its controllers and its disks. */
-import { Glyph, StateShape } from '../../../explain/picture/glyphs.tsx';
+import { Glyph, StateShape } from '../../../widgets/picture/glyphs.tsx';
 import { partAttributes, TONES } from '../../../explain/picture/part-state.ts';
 import { sum } from '../../../format/numbers.ts';
 import { fitting, placed, SHAPE, textWidth, type Point } from './geometry.ts';

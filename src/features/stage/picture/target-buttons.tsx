@@ -2,7 +2,7 @@
  * Transparent buttons above the picture. They are one list, so that a machine keeps the focus on its way to another host.
  */
 import { useState, type KeyboardEvent } from 'react';
-import type { OpenCard } from '../../../explain/picture/card-view.tsx';
+import type { OpenCard } from '../../../widgets/picture/card-view.tsx';
 import { nextButton } from '../../../explain/picture/spatial.ts';
 import { placed } from './geometry.ts';
 import type { View } from './panel.ts';

@@ -1,6 +1,6 @@
 /** A virtual machine, as large as its memory. It shows as much as it has room for, and the color and label say the rest. */
 import { partAttributes } from '../../../explain/picture/part-state.ts';
-import { Shape } from '../../../explain/picture/shape.tsx';
+import { Shape } from '../../../widgets/picture/shape.tsx';
 import { formatMB } from '../../../format/format.ts';
 import { Icon } from '../../../ui/icons.tsx';
 import { fitting, inUnits, placed, SHAPE, textWidth, type Point } from './geometry.ts';

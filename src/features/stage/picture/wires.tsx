@@ -1,4 +1,4 @@
-import { Glyph, StateShape } from '../../../explain/picture/glyphs.tsx';
+import { Glyph, StateShape } from '../../../widgets/picture/glyphs.tsx';
 import { partAttributes } from '../../../explain/picture/part-state.ts';
 import { placed, type Point, type Size } from './geometry.ts';
 import { hasStateShape, type Chip, type Wire } from './marks.ts';

@@ -5,7 +5,7 @@ import { HIDDEN } from '../../../domain/hidden.ts';
 import type { VmId } from '../../../domain/ids.ts';
 import { forecastText, outlookRemarks } from '../../../domain/replica/forecast-text.ts';
 import type { ReplicaFailoverChoice, ReplicaOutlook } from '../../../domain/replica/replica.ts';
-import { replicaFailoverOrders } from '../../../explain/plan-offer.ts';
+import { replicaFailoverOrders } from '../../../explain/problems/plan-offer.ts';
 import { formatDuration } from '../../../format/format.ts';
 import { useClockText } from '../../../store/clock.ts';
 import { useForecastBasis } from '../../../store/forecast-basis.ts';

@@ -1,6 +1,6 @@
 /** Random comparisons and proofs, each with what headless runs say that it must be. */
 import { isDeepStrictEqual } from 'node:util';
-import { changesToTry, examinedOutage } from '../../../explain/changes-to-try.ts';
+import { changesToTry, examinedOutage } from '../../../explain/advice/changes-to-try.ts';
 import {
   COMPARED_KINDS,
   CHANGES,

@@ -1,0 +1,67 @@
+/** What a datacenter already has around a virtual machine. Advice asks here before it recommends something. */
+import { LATER_FABRICS, pathsOf } from '../../domain/storage/fabrics.ts';
+import { policiesOf, type ResourcePolicies } from '../../domain/clusters/policies.ts';
+import type { Cluster } from '../../domain/records/failover-cluster.ts';
+import type { Host, Network } from '../../domain/records/hardware.ts';
+import type { Vm } from '../../domain/records/virtual-machines.ts';
+import { canGrow } from '../../domain/machines/virtual-disks.ts';
+import type { Tables } from '../../store/datacenter-store.ts';
+
+/** `host` is the one on which the outage began, and `cluster` that of the virtual machine or else of this host. */
+export type Design = { vm: Vm; host: Host; cluster: Cluster | undefined; tables: Tables };
+
+export const designAround = (vm: Vm, host: Host, tables: Tables): Design => {
+  const cluster = vm.group ? tables.groups.get(vm.group)?.cluster : host.cluster;
+  return { vm, host, cluster: cluster ? tables.clusters.get(cluster) : undefined, tables };
+};
+
+export const hostsOf = ({ cluster, tables }: Design): Host[] =>
+  cluster?.nodes.map((node) => tables.hosts.get(tables.nodes.get(node)!.host)!) ?? [];
+
+/** The hosts that may own the virtual machine. */
+export const ownersOf = (design: Design): Host[] => {
+  const { vm, tables } = design;
+  const resources = (vm.group && tables.groups.get(vm.group)?.resources) || [];
+  return hostsOf(design).filter(({ node }) =>
+    resources.every((id) => tables.resources.get(id)!.possibleOwners?.includes(node!) ?? true),
+  );
+};
+
+export const clusterNetworksOf = ({ host, tables }: Design): Network[] =>
+  [...tables.networks.values()].filter(
+    ({ id, role }) => role > 0 && host.nics.some((nic) => nic.network === id),
+  );
+
+export const hasSecondPath = ({ host }: Design): boolean => host.fabric === 'pool' || pathsOf(host).of > 1;
+
+export const hasGuestTeam = ({ host }: Design): boolean =>
+  host.nics.filter(({ purpose }) => purpose === 'guest').length > 1;
+
+export const hasFastestStorage = ({ host }: Design): boolean =>
+  ['iscsi-10g', 'fc-8g', 'sas-3g', ...LATER_FABRICS].includes(host.fabric);
+
+const neighborsOf = ({ vm, tables }: Design): Vm[] =>
+  vm.luns.flatMap((lun) => tables.luns.get(lun)!.vms).map((id) => tables.vms.get(id)!);
+
+export const sharesLun = (design: Design): boolean =>
+  neighborsOf(design).some(({ id }) => id !== design.vm.id);
+
+/** On a shared volume, each virtual machine has its own group and moves alone. */
+export const sharesGroup = (design: Design): boolean =>
+  design.vm.group !== null &&
+  neighborsOf(design).some(({ id, group }) => id !== design.vm.id && group === design.vm.group);
+
+export const hasGrowingDisks = (design: Design): boolean =>
+  neighborsOf(design).some(({ disks }) => disks.some(({ type }) => canGrow(type)));
+
+export const hasSameProcessors = (design: Design): boolean =>
+  new Set(hostsOf(design).map(({ cpu, cpuLacks }) => `${cpu.vendor} ${cpu.family} ${cpuLacks}`)).size <= 1;
+
+export const hasOutsideController = ({ tables }: Design): boolean =>
+  [...tables.servers.values()].some(({ roles, vm }) => {
+    const isClustered = vm !== null && tables.vms.get(vm)!.group !== null;
+    return roles.includes('directory') && !isClustered;
+  });
+
+export const policiesIn = ({ vm, tables }: Pick<Design, 'vm' | 'tables'>): ResourcePolicies =>
+  policiesOf({ policies: (vm.resource && tables.resources.get(vm.resource)?.policies) ?? null });

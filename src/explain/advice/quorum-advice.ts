@@ -1,0 +1,87 @@
+/** General advice on an outage in which the cluster stopped. It speaks of votes only if votes were the reason. */
+import type { Fact } from '../../domain/facts.ts';
+import { FAULTS_OF_VOTES, faultOf, separatesNodes } from '../../domain/outages/outage-cause.ts';
+import { isDynamic } from '../../domain/clusters/votes.ts';
+import type { Design } from './design.ts';
+
+/** Nodes that fail within this time leave the cluster in one regroup, and nobody could have acted in between. */
+const TOGETHER_MS = 10_000;
+
+const DISK_ONLY =
+  'With Disk Only, the cluster stops when it loses its witness disk, however many nodes are up.';
+const ADD_WITNESS =
+  'With an even number of nodes, a witness adds a vote without raising the number of votes needed. Use Node and Disk Majority, or Node and File Share Majority.';
+const ONE_AFTER_ANOTHER = [
+  'A node that is down still counts in the total of votes, so bring it back before the next one fails.',
+  'Since Windows Server 2012, dynamic quorum adjusts the number of votes after each loss, so a cluster can lose nodes one after another and stay up.',
+];
+export const SEPARATE_POWER =
+  'Several nodes lost power at the same time. Connect the nodes to separate circuits, each with an uninterruptible power supply.';
+
+type Count = Record<'votes' | 'total' | 'need', number>;
+
+/** Whether the nodes that lost power are several, and lost it together. */
+export const isBlackout = (faults: readonly Fact[]): boolean => {
+  const times = faults.filter((fact) => faultOf(fact) === 'nodePowerLoss').map(({ at }) => at);
+  return times.length > 1 && Math.max(...times) - Math.min(...times) < TOGETHER_MS;
+};
+
+const REPAIR_WITNESS =
+  'The witness was not available. Repair a failed witness right away, even while the cluster keeps running without it.';
+
+/** The event counts no witness, so with one, a missing vote is not a missing node. */
+const ofNodes = ({ votes, total }: Count, faults: readonly Fact[], hasWitness: boolean): string[] => {
+  if (isBlackout(faults)) return [SEPARATE_POWER];
+  return total - votes - Number(hasWitness) < 2 ? [] : ONE_AFTER_ANOTHER;
+};
+
+const NO_WITNESS =
+  'Without a witness, dynamic quorum takes the vote from one of an even number of nodes, so the outcome depends on which nodes are lost. Add a witness.';
+const AT_ONCE =
+  'Dynamic quorum adapts the votes only after a loss that leaves a majority, so it does not help if most votes are lost at once.';
+const LAST_NODE =
+  'With a witness, the total never falls below three votes, so the last node needs the witness. Bring a second node back soon.';
+const NO_WEIGHT =
+  'Nodes without an assigned vote never keep a cluster running. Force quorum to start it on them.';
+
+const ofDynamic = (
+  count: Count,
+  faults: readonly Fact[],
+  cluster: NonNullable<Design['cluster']>,
+): string[] => {
+  const { quorumModel, nodes, votes } = cluster;
+  const isSplit = faults.some(separatesNodes);
+  const isWitnessOut = faults.some((fact) => FAULTS_OF_VOTES[faultOf(fact)!] === 'witness');
+  const lastFault = faults.toSorted((a, b) => a.at - b.at).at(-1);
+  const wasWitnessLast = lastFault !== undefined && FAULTS_OF_VOTES[faultOf(lastFault)!] === 'witness';
+  const isTie = count.need - count.votes === 1 && (count.total === 1 || nodes.length === count.total + 1);
+  return [
+    ...(isWitnessOut ? [REPAIR_WITNESS] : []),
+    ...(wasWitnessLast && count.total === 3 && count.votes === 1 ? [LAST_NODE] : []),
+    ...(votes!.nodesWithoutVote.length > 0 ? [NO_WEIGHT] : quorumModel === 'NM' && isTie ? [NO_WITNESS] : []),
+    ...(!isSplit && !isWitnessOut && count.total > 1 ? [AT_ONCE] : []),
+    ...(isBlackout(faults) && count.total > 1 ? [SEPARATE_POWER] : []),
+  ];
+};
+
+/** `lost` is the loss of quorum that stopped the cluster, and `faults` are those that led to it. */
+export const quorumAdvice = (lost: Fact, faults: readonly Fact[], { cluster }: Design): string[] => {
+  const count = lost.data as Count;
+  const model = cluster?.quorumModel;
+  if (cluster && isDynamic(cluster)) return ofDynamic(count, faults, cluster);
+  if (count.total === 1 && (model === 'DO' || !cluster?.votes))
+    return [
+      model === 'DO'
+        ? `${DISK_ONLY} Use a quorum configuration in which the nodes also have votes.`
+        : DISK_ONLY,
+    ];
+  const isSplit = faults.some(separatesNodes);
+  const isWitnessOut = faults.some((fact) => FAULTS_OF_VOTES[faultOf(fact)!] === 'witness');
+  const lacksWitness =
+    model === 'NM' && cluster!.nodes.length === count.total && count.total === 2 * count.votes;
+  return [
+    ...(isWitnessOut ? [REPAIR_WITNESS] : []),
+    ...(lacksWitness ? [ADD_WITNESS] : []),
+    ...(isSplit ? [] : ofNodes(count, faults, model !== 'NM' || isWitnessOut)),
+  ];
+};

@@ -1,0 +1,34 @@
+/** What is already being done about an outage. Advice must not work against it. */
+import type { Vm } from '../../domain/records/virtual-machines.ts';
+import type { DatacenterState } from '../../store/datacenter-store.ts';
+import { downIn, isStuck } from '../outages/down.ts';
+import { recoveryOf } from '../outages/recovery.ts';
+import { keepsMemory } from '../headline/restart-lines.ts';
+
+/**
+ * `isComingBack`: all that are down return without help. `hasJob`: an administrator chose a restore or a site failover, so
+ * repairing the cause is not the way out. `holdsPlan`: a plan could undo the site failover, or would add nothing to it.
+ */
+export const underWayIn = (state: DatacenterState) => {
+  const { sites, jobs, faults } = state.tables;
+  const down = downIn(state);
+  const failover = [...sites.values()].find(
+    (site) => site.failover && jobs.get(site.failover.job)?.state === 'running',
+  )?.failover;
+  // Until a machine has a new host, it is not known whether it will get one. A move cures nothing inside a guest.
+  const isStarting = (vm: Vm) =>
+    !vm.backupWork &&
+    !vm.migration &&
+    !vm.move &&
+    !keepsMemory(vm) &&
+    (recoveryOf(vm, state, state.at)?.word ?? 'Down') !== 'Down';
+  return {
+    isComingBack:
+      down.length > 0 &&
+      (failover
+        ? [...faults.values()].every(({ since }) => since <= failover.startedAt)
+        : down.every(isStarting)),
+    hasJob: Boolean(failover) || down.some((vm) => vm.backupWork),
+    holdsPlan: failover ? failover.workLostMs === null || !isStuck(state.diagnosis) : false,
+  };
+};

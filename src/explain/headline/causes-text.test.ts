@@ -1,0 +1,30 @@
+import { expect, it } from 'vitest';
+import type { Fact } from '../../domain/facts.ts';
+import type { FaultKind } from '../../domain/faults.ts';
+import { causeOf } from '../../domain/outages/causes.ts';
+import { outageCause } from '../../domain/outages/outage-cause.ts';
+import { causesSentence } from './causes-text.ts';
+
+const nameOf = (id: string) => id.replace(':', '').toUpperCase();
+
+const injected = (kind: FaultKind, n: number): Fact => ({
+  id: n,
+  at: 0,
+  cause: 0,
+  kind: 'faultInjected',
+  ids: { cluster: `cluster:${n}`, host: `host:${n}` },
+  data: { kind },
+});
+
+it.each<[FaultKind, string]>([
+  ['witnessShareDown', 'CLUSTER1 and CLUSTER2 lost their file share witnesses'],
+  ['duplicateIP', 'CLUSTER1 and CLUSTER2 lost their IP addresses to other computers'],
+  ['virtualNetworkMissing', 'HOST1 and HOST2 lost their virtual networks'],
+  ['partition', 'HOST1 and HOST2 were cut off from the other nodes'],
+])('given %s twice, then the headline and Why? have the same plural', (kind, expected) => {
+  const facts = [injected(kind, 1), injected(kind, 2)];
+  expect(causesSentence(facts.map((fact) => causeOf([fact], nameOf)!))).toBe(`${expected}.`);
+  expect(outageCause([facts[0]], { planned: false, circumstances: [facts[1]] }, nameOf)?.sentence).toBe(
+    expected,
+  );
+});

@@ -1,0 +1,24 @@
+import { expect, it } from 'vitest';
+import { accepted } from '../../engine/testing/run.ts';
+import { openDatacenter } from '../testing/datacenter.ts';
+
+it('given quorum forced beside a running cluster, then the headline tells of two clusters, also after they met', () => {
+  const lab = openDatacenter('cloud-witness');
+  const [{ name }] = Object.values(lab.engine.world.clusters);
+  const host = Object.values(lab.engine.world.nodes).at(-1)!;
+  lab.inject({ kind: 'partition', host: host.host });
+  lab.after(8 * 60_000);
+  accepted(lab.engine, 'forceQuorum', { host: host.host });
+  lab.after(120_000);
+  expect(lab.headline()).toMatchObject({
+    sentence: `${name} is running as two clusters.`,
+    detail: expect.stringContaining(`Quorum was forced on ${host.name},`),
+  });
+  accepted(lab.engine, 'healFault', { fault: 'fault:1' });
+  for (const ms of [10_000, 110_000, 600_000]) {
+    lab.after(ms);
+    expect(JSON.stringify(lab.headline())).toContain(`${name} ran as two clusters.`);
+  }
+  lab.after(30 * 60_000);
+  expect(JSON.stringify(lab.headline())).not.toContain('two clusters');
+});

@@ -1,0 +1,140 @@
+/** What all headlines of an outage share: their length, and the sentences about other virtual machines and nodes. */
+import type { Cause } from '../../domain/outages/causes.ts';
+import type { Absent, Obstructed } from '../../domain/diagnosis.ts';
+import { explainStall } from '../../domain/diagnosis/machine-text.ts';
+import { explainObstacle, obstacleClause } from '../../domain/diagnosis/obstacle-text.ts';
+import {
+  absentText,
+  capitalized,
+  machinesText,
+  partsOf,
+  sentences,
+  verbsFor,
+  type Explanation,
+} from '../../domain/diagnosis/wording.ts';
+import { takesPower } from '../../domain/faults/power.ts';
+import type { Vm } from '../../domain/records/virtual-machines.ts';
+import { same } from '../../domain/same.ts';
+import { formatCount, formatQuantity } from '../../format/format.ts';
+import type { DatacenterState } from '../../store/datacenter-store.ts';
+import { briefPausesIn } from '../../store/disk-waits.ts';
+import { missingIn, neverStartedIn } from '../../store/never-started.ts';
+import { downIn, type Reason } from '../outages/down.ts';
+import type { Trouble } from '../problems/trouble.ts';
+import { wordsOf } from '../words.ts';
+
+/** The letters that fit into the first line of a window of 1280 px. */
+export const LINE = 74;
+
+/** `reasons`: those that the lines give, with what they claim. */
+export type Lines = { sentence: string; detail: string; reasons?: readonly Reason[] };
+
+/** A sentence in two halves, without its period. `who` is empty if no other sentence can share it. */
+export type Statement = { who: string; what: string };
+
+export const sentenceOf = (it: Statement | null): string => (it ? `${sentences(it.who, it.what)}.` : '');
+
+/** "VM-EX01 stopped responding and is unavailable", instead of naming it twice. */
+export const together = (cause: Statement | null, effect: Statement | null): string =>
+  cause?.who && cause.who === effect?.who
+    ? `${cause.who} ${cause.what} and ${effect.what}.`
+    : sentences(sentenceOf(cause), sentenceOf(effect));
+
+/** After another problem, stopped virtual machines would read as its result. */
+export const briefly = ({ name, text, gist = text, claim }: Trouble): string =>
+  `${name} ${gist}${claim?.blocker.kind === 'stopped' && claim.blocker.state !== 'being created' ? ' on purpose' : ''}.`;
+
+/** Those that count as available although their I/O waits. */
+export const briefPauseText = (state: DatacenterState): string => {
+  const count = briefPausesIn(state);
+  return count > 0 ? `Disk I/O is paused on ${formatQuantity(count, 'running machine')}.` : '';
+};
+
+const OUT_OF_REACH = 'hosts cannot reach their disks.';
+
+/** What paused I/O means for the virtual machines that still run; null without any. */
+export const stallOf = (state: DatacenterState): (Explanation & { effect: string }) | null => {
+  const { stalled } = state.diagnosis;
+  if (stalled.length === 0) return null;
+  const words = wordsOf(state);
+  const vms = stalled.flatMap((stall) => stall.vms);
+  const [first] = stalled.toSorted(
+    (a, b) => Number(a.mayRedirect) - Number(b.mayRedirect) || a.until - b.until,
+  );
+  const alike = stalled.flatMap((it) =>
+    it.mayRedirect === first.mayRedirect && it.pauses === first.pauses ? it.vms : [],
+  );
+  return {
+    effect: `The I/O of ${machinesText(vms, words)} is frozen.`,
+    reason:
+      stalled.length > 2
+        ? `Their ${OUT_OF_REACH}`
+        : sentences(...new Set(stalled.map((stall) => explainStall(stall, words).reason))),
+    next: explainStall({ ...first, vms: alike }, words, alike.length < vms.length).next,
+  };
+};
+
+/** The virtual machines that are unavailable, but not among those that the headline is about. */
+export const plannedText = (down: readonly Vm[], isCounted: boolean, state: DatacenterState): string => {
+  const missing = missingIn(state);
+  const planned = missing - down.length;
+  if (planned <= 0) return '';
+  const who =
+    down.length === 0
+      ? formatQuantity(planned, 'virtual machine')
+      : isCounted
+        ? `Of the ${formatCount(missing)} unavailable virtual machines, ${formatCount(planned)}`
+        : formatQuantity(planned, 'other virtual machine');
+  const states = state.diagnosis.machines.flatMap(({ vms: ids, blocker }) =>
+    blocker.kind === 'stopped' ? ids.map(() => blocker.state) : [],
+  );
+  const created = states.filter((it) => it === 'being created').length;
+  const why =
+    states.length - neverStartedIn(state).length === planned ? 'down on purpose' : 'in planned downtime';
+  const what = created === planned ? 'being created' : created > 0 ? `${why} or being created` : why;
+  return `${who} ${verbsFor(planned, {}).is} ${what}.`;
+};
+
+const IN_ORDER: ReadonlySet<Absent['why']> = new Set(['paused', 'joining', 'leaving']);
+
+/** The nodes that are out, although no cause says so. */
+export const alsoAbsent = (causes: readonly Cause[], state: DatacenterState): string => {
+  const isTold = ({ host, why }: Absent) =>
+    causes.some(({ ids, fault }) =>
+      why === 'noPower'
+        ? fault !== null && takesPower({ ...ids, kind: fault }, host, state.tables.hosts.get(host)?.site)
+        : (ids.host ?? host) === host,
+    );
+  const absent = state.diagnosis.clusters
+    .flatMap((cluster) => cluster.absent)
+    .filter((it) => !IN_ORDER.has(it.why) && !isTold(it));
+  return absent.length === 0
+    ? ''
+    : capitalized(`${causes.length > 0 ? 'Also, ' : ''}${absentText(absent, wordsOf(state))}.`);
+};
+
+/** Whether a reason has named what is in the way. Some reasons are about certain hosts. */
+const isNamedBy = ({ obstacles, told }: Reason, { obstacle, hosts }: Obstructed): boolean => {
+  const isOfHosts =
+    obstacle.kind === 'fileSharing' || (obstacle.kind === 'noPath' && obstacle.networks.length === 0);
+  return (
+    obstacles.some((it) => same(it, obstacle)) &&
+    (!isOfHosts || (told?.blocker.kind === 'obstacle' && same(told.blocker.hosts, hosts)))
+  );
+};
+
+/** Virtual machines whose I/O is paused while others are down. `said`: the reasons that were given already. */
+export const frozenText = (state: DatacenterState, said: readonly Reason[] = []): string => {
+  const stall = stallOf(state);
+  if (stall === null) return '';
+  const [{ stalled }, words] = [state.diagnosis, wordsOf(state)];
+  const all = stalled.flatMap(({ vms }) => vms);
+  const effect = `The I/O of ${machinesText(all, words, downIn(state).length > 0)} is frozen`;
+  const [{ vms, blocker }] = stalled;
+  const isFew = stalled.length <= 2;
+  if (isFew && said.some((reason) => isNamedBy(reason, blocker))) return sentences(`${effect}.`, stall.next);
+  const hasOneReason =
+    isFew && new Set(stalled.flatMap((it) => partsOf(explainObstacle(it.vms, it.blocker, words)))).size === 1;
+  const why = hasOneReason ? obstacleClause(vms, blocker, words, true) : `their ${OUT_OF_REACH}`;
+  return sentences(`${effect} because ${why}`, stall.next);
+};

@@ -1,0 +1,86 @@
+import { expect, it } from 'vitest';
+import { accepted, kill } from '../../engine/testing/run.ts';
+import { openDatacenter, type Opened } from '../testing/datacenter.ts';
+
+const MINUTE = 60_000;
+
+/** Two nodes of 2022, of which the second is about to lose power. */
+const begin = () => {
+  const lab = openDatacenter('cloud-witness');
+  const { name, vms } = lab.engine.world.hosts['host:2'];
+  return { lab, name, vms: [...vms] };
+};
+const setPeriod = (lab: Opened, resiliencyPeriodSeconds: number) => {
+  accepted(lab.engine, 'configureHeartbeat', { cluster: 'cluster:1', resiliencyPeriodSeconds });
+  lab.after(5_000);
+};
+const result = (lab: Opened) => {
+  do lab.after(5_000);
+  while (lab.outage()!.overAt === null);
+  return lab.headline();
+};
+
+it('given a dead host, then the headline tells the wait while it lasts, in the result, and after a new period was set', () => {
+  const { lab, name } = begin();
+  kill(lab.engine, name);
+  lab.after(MINUTE);
+  expect(lab.headline().detail).toMatch(/waiting for \S+ to come back\. The failover begins in 3\smin/);
+  const told = {
+    detail: expect.stringMatching(
+      `waited 4\\smin for ${name} to return\\. .*\\(ResiliencyDefaultPeriod\\) shortens that wait\\.$`,
+    ) as string,
+    setting: { command: 'configureHeartbeat', on: 'cluster:1' },
+  };
+  expect(result(lab)).toMatchObject({ tone: 'good', ...told });
+  setPeriod(lab, 10);
+  lab.after(MINUTE);
+  expect(lab.headline()).toMatchObject(told);
+});
+
+it.each([
+  [30, /waited 30\ss for/],
+  [0, /^(?!.*waited)/],
+])('given a period of %i s, then the result tells that wait, or none', (seconds, text) => {
+  const { lab, name } = begin();
+  setPeriod(lab, seconds);
+  kill(lab.engine, name);
+  expect(result(lab).detail).toMatch(text);
+});
+
+it('given a virtual machine with a longer period of its own, then the result names that one', () => {
+  const { lab, name, vms } = begin();
+  const vm = lab.engine.world.vms[vms[0]];
+  accepted(lab.engine, 'configureGroup', { group: vm.group!, resiliencyPeriodSeconds: 600 });
+  lab.after(5_000);
+  kill(lab.engine, name);
+  const { detail, setting } = result(lab);
+  expect(detail).toMatch(new RegExp(`waited 10\\smin .* for ${vm.name} \\(ResiliencyPeriod\\)`));
+  expect(setting).toEqual({ command: 'configureGroup', on: vm.id });
+});
+
+it('given a host that returns within the period, then the result blames no wait', () => {
+  const { lab, name } = begin();
+  setPeriod(lab, 3_600);
+  kill(lab.engine, name);
+  lab.after(MINUTE);
+  accepted(lab.engine, 'healEverything', {});
+  expect(result(lab).detail).not.toMatch(/waited/);
+});
+
+it('given a cluster without quorum for longer than the period, then the result blames no wait', () => {
+  const { lab, name } = begin();
+  kill(lab.engine, name);
+  kill(lab.engine, lab.engine.world.hosts['host:1'].name);
+  lab.after(10 * MINUTE);
+  accepted(lab.engine, 'healEverything', {});
+  expect(result(lab).detail).not.toMatch(/waited/);
+});
+
+it('given a host that boots after a stop error, then its failover is announced only unless it rejoins first', () => {
+  const lab = openDatacenter('three-nodes');
+  lab.inject({ kind: 'blueScreen', host: 'host:2' });
+  lab.after(40_000);
+  expect(lab.headline().detail).toMatch(
+    /Unless that node restarts and rejoins first, the failover begins in /,
+  );
+});

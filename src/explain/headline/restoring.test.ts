@@ -1,0 +1,33 @@
+/** What the console says while a virtual machine is restored from its backup, and afterward (R-1124). */
+import { readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { timeText } from '../../domain/text/clock-text.ts';
+import { MINUTE } from '../../domain/units.ts';
+import { nextStep } from '../advice/next-step.ts';
+import { openDatacenter } from '../testing/datacenter.ts';
+import { underWayIn } from '../advice/under-way.ts';
+
+const CASE = new URL('../../../scenarios/a-lost-lun-is-restored/case.json', import.meta.url);
+const file = JSON.parse(readFileSync(CASE, 'utf8')) as object;
+
+it('given a lost LUN, when its virtual machine is restored, then the headline tells the copy, and then the loss', () => {
+  const lab = openDatacenter('two-node', { guestClusters: [], ...file, orders: [], expect: [] });
+  lab.inject({ kind: 'lunLost', lun: 'lun:1' });
+  lab.after(10 * MINUTE);
+  lab.engine.order('restoreVm', { vm: 'vm:1', lun: null, newLunMB: null });
+  lab.after(MINUTE);
+  const vm = lab.state().tables.vms.get('vm:1')!;
+  expect(timeText('2008-11-03T08:00:00', vm.lastBackup!.at)).toBe('22:00:00');
+  // 2,400 of its 9,976 MB have arrived.
+  expect(nextStep(vm, lab.state())).toBe('Restoring from backup 24 %, 40 MB/s.');
+  expect(`${lab.headline().sentence} ${lab.headline().detail}`).toMatch(
+    /SQL01 is being restored from backup\. Copying takes about 3 min/,
+  );
+  expect(underWayIn(lab.state())).toMatchObject({ isComingBack: false, hasJob: true });
+  lab.after(4 * MINUTE + 50_000);
+  expect(`${lab.headline().sentence} ${lab.headline().detail}`).toMatch(
+    /available again after 14 min .*The restore lost 10 h 1 min of work/,
+  );
+  lab.after(5 * MINUTE);
+  expect(lab.headline().detail).toContain('The restore lost 10 h 1 min of work');
+});

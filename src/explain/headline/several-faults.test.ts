@@ -1,0 +1,86 @@
+import { expect, it } from 'vitest';
+import { MINUTE, SECOND } from '../../domain/units.ts';
+import { openDatacenter } from '../testing/datacenter.ts';
+
+it('given a host that switches its storage path, then the paused I/O of its machines is told while it lasts', () => {
+  const lab = openDatacenter('three-nodes');
+  lab.inject({ kind: 'storagePathLoss', host: 'host:2', path: 'active' });
+  lab.after(1);
+  const { length } = lab.engine.world.hosts['host:2'].vms;
+  expect(lab.headline().detail).toContain(`Disk I/O is paused on ${length} running machines.`);
+  lab.after(2 * MINUTE);
+  expect(lab.headline().detail).not.toContain('paused');
+});
+
+it('given the loss of a node beside paused I/O, then the headline does not say that no machine was affected', () => {
+  const lab = openDatacenter('three-nodes');
+  const { world } = lab.engine;
+  const host = Object.values(world.luns).find(({ kind }) => kind === 'csv')!.mountedOn!;
+  for (const vm of world.hosts[host].vms.slice()) lab.engine.order('turnOffVm', { vm });
+  lab.after(MINUTE);
+  lab.inject({ kind: 'nodePowerLoss', host });
+  lab.after(5 * SECOND);
+  expect(lab.headline().sentence).toMatch(/lost power\. No virtual machine went down\.$/);
+  expect(lab.headline().detail).toContain('Disk I/O is paused on ');
+});
+
+it('given an outage of the array after that of a node, then the last machines to restart do not blame the node for all', () => {
+  const lab = openDatacenter('cloud-witness');
+  const healAll = () => {
+    for (const { id } of Object.values(lab.engine.world.faults)) lab.engine.order('healFault', { fault: id });
+  };
+  lab.inject({ kind: 'nodePowerLoss', host: 'host:2' });
+  lab.after(45 * SECOND);
+  healAll();
+  lab.inject({ kind: 'arrayDown', array: 'array:1' });
+  lab.after(7 * MINUTE);
+  expect(lab.headline().detail).toContain('4 virtual machines have lost all data in memory.');
+  healAll();
+  lab.after(30 * SECOND);
+  expect(lab.headline().sentence).toMatch(/^\d of 8 /);
+  expect(lab.headline().detail).toMatch(/^HVNODE02 lost power, and FLASH01 went down\./);
+});
+
+it('given an outage that has ended and another problem, then it is not told as the result of that', () => {
+  const lab = openDatacenter('cloud-witness');
+  lab.inject({ kind: 'storagePathLoss', host: 'host:1', path: 'active' });
+  lab.after(MINUTE);
+  lab.inject({ kind: 'blueScreen', host: 'host:2' });
+  lab.after(15 * MINUTE);
+  expect(lab.headline().detail).toBe('All 8 virtual machines are available.');
+});
+
+it('given data that is down to its last copy, then that is the first warning', () => {
+  const lab = openDatacenter('hyperconverged');
+  for (const host of ['host:1', 'host:4'] as const) {
+    lab.inject({ kind: 'nodePowerLoss', host });
+    lab.after(7 * MINUTE);
+  }
+  lab.inject({ kind: 'appCrash', vm: 'vm:1' });
+  lab.after(MINUTE);
+  expect(lab.troubles().find(({ severity }) => severity === 'warning')?.text).toContain('last copy');
+});
+
+it('given the loss of a node beside one without storage, then the loss is the cause, and the paths matter only after the decision', () => {
+  const lab = openDatacenter('cloud-witness');
+  lab.inject({ kind: 'hostStorageLoss', host: 'host:1' });
+  lab.after(20 * MINUTE);
+  lab.inject({ kind: 'nodePowerLoss', host: 'host:2' });
+  lab.after(5 * SECOND);
+  expect(lab.headline().sentence).toMatch(/^HVNODE02 lost power\./);
+  expect(lab.headline().detail).not.toContain('Restore a storage path');
+  lab.after(10 * MINUTE);
+  expect(lab.headline().sentence).toMatch(/^HVNODE02 lost power\./);
+  expect(lab.headline().detail).toContain('HVNODE01 has no working path');
+});
+
+it('given a lost LUN on an array that goes down, then turning the array on is not told as the cure', () => {
+  const lab = openDatacenter('cloud-witness');
+  const { id } = Object.values(lab.engine.world.luns).find(({ name }) => name === 'Volume2')!;
+  lab.inject({ kind: 'lunLost', lun: id });
+  lab.after(3 * MINUTE);
+  lab.inject({ kind: 'arrayDown', array: 'array:1' });
+  lab.after(10 * SECOND);
+  expect(lab.headline().detail).toContain('no host can reach Volume2');
+  expect(lab.headline().detail).not.toContain('Turn the array on');
+});

@@ -1,0 +1,64 @@
+import { expect, it } from 'vitest';
+import { MINUTE } from '../../domain/units.ts';
+import { openDatacenter } from '../testing/datacenter.ts';
+import { underWayIn } from '../advice/under-way.ts';
+
+const FORCED = { site: 'site:1', to: null, forced: true, updateDns: true } as const;
+const ASKS = /Fail over to the copies/;
+
+it('given a cluster that outlives a site, then the headline never asks for the failover that the cluster will do', () => {
+  const lab = openDatacenter('four-in-two-sites');
+  lab.inject({ kind: 'siteLoss', site: 'site:1' });
+  const details: string[] = [];
+  do {
+    lab.after(10_000);
+    details.push(lab.headline().detail);
+  } while (lab.outage()!.overAt === null && details.length < 90);
+  expect(lab.outage()!.overAt).not.toBeNull();
+  expect(details.filter((detail) => ASKS.test(detail))).toEqual([]);
+  expect(details[5]).toMatch(/The cluster will fail over to the copies in Site B automatically\./);
+});
+
+it('given a forced failover, then no repair is advised while it runs, and its end has no second figure of the wait', () => {
+  const lab = openDatacenter('two-sites');
+  lab.inject({ kind: 'siteLoss', site: 'site:1' });
+  lab.after(10 * MINUTE);
+  lab.engine.order('failOverSite', FORCED);
+  lab.after(2 * MINUTE);
+  expect(underWayIn(lab.state())).toEqual({ isComingBack: true, hasJob: true, holdsPlan: true });
+  const reasons = () => lab.troubles().map(({ reason }) => reason);
+  expect(reasons()).toContain('Restoring it now can stop the failover.');
+  lab.after(20 * MINUTE);
+  expect(reasons()).not.toContain('Restoring it now can stop the failover.');
+  expect(lab.headline()).toMatchObject({
+    sentence: 'Site B has taken over from Site A.',
+    detail: 'No data on disk was lost.',
+  });
+});
+
+it('given a link that is cut during a planned failover, then that is the news, and the reason of the failed job is dated', () => {
+  const lab = openDatacenter('two-sites');
+  lab.engine.order('failOverSite', { ...FORCED, forced: false });
+  lab.after(2 * MINUTE);
+  lab.inject({ kind: 'siteLinkLoss', siteLink: 'siteLink:1' });
+  lab.after(2 * MINUTE);
+  expect(lab.headline().sentence).toBe('The WAN link is cut.');
+  lab.after(20 * MINUTE);
+  expect(lab.headline().detail).toContain('The failover to Site B was not completed.');
+  expect(lab.troubles().find(({ id }) => id.startsWith('job:'))?.reason).toMatch(
+    /^Its error was "The failover of Site A to Site B stopped/,
+  );
+});
+
+it('given machines that two faults took down at different times, then their wait is an upper bound', () => {
+  const lab = openDatacenter('reference');
+  lab.inject({ kind: 'guestHang', vm: 'vm:1' });
+  lab.after(MINUTE);
+  const { phase } = lab.state().tables.vms.get('vm:1')!;
+  const host = phase.kind === 'running' && phase.on === 'host:2' ? 'host:3' : 'host:2';
+  lab.inject({ kind: 'nodePowerLoss', host });
+  lab.after(6 * MINUTE);
+  lab.engine.order('resetVm', { vm: 'vm:1' });
+  for (let i = 0; i < 60 && lab.headline().tone !== 'good'; i++) lab.after(MINUTE / 12);
+  expect(lab.headline().sentence).toContain('available again after up to');
+});

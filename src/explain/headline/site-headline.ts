@@ -1,0 +1,79 @@
+/** The headline during a site failover, and after it. */
+import { sentences } from '../../domain/diagnosis/wording.ts';
+import { outcomeText, workLostText } from '../../domain/sites/outcome-text.ts';
+import { MINUTE, SECOND } from '../../domain/units.ts';
+import type { DatacenterState } from '../../store/datacenter-store.ts';
+import { reasonsIn } from '../outages/down.ts';
+import type { Headline } from './headline.ts';
+import { briefly } from './headline-parts.ts';
+import type { Trouble } from '../problems/trouble.ts';
+import { wordsOf } from '../words.ts';
+
+const OUTCOME_SHOWN_MS = 30 * MINUTE;
+const GOOD_NEWS_MS = 10 * SECOND;
+
+/** `usual`: the headline without sites. It stays while something keeps virtual machines down that no failover is about to end. */
+export const withFailover = (
+  usual: Headline,
+  state: DatacenterState,
+  problems: readonly Trouble[],
+): Headline => {
+  const { sites, jobs, faults, hosts } = state.tables;
+  const [site] = [...sites.values()]
+    .filter(({ failover }) => failover !== null)
+    .sort((a, b) => b.failover!.startedAt - a.failover!.startedAt);
+  if (!site?.failover) return usual;
+  const { failover } = site;
+  const { endedAt, forced, workLostMs, twoTruths, failure } = failover;
+  const words = wordsOf(state);
+  const to = words.nameOf(failover.to);
+  const isStuck = reasonsIn(state).length > 0 || state.diagnosis.stalled.length > 0;
+  if (endedAt === null) {
+    const steps = jobs.get(failover.job)?.steps ?? [];
+    const at = steps.findIndex((step) => step.state === 'running');
+    if (at < 0) return usual;
+    const detail = sentences(
+      `Step ${at + 1} of ${steps.length}: ${steps[at].name}.`,
+      workLostMs !== null && workLostText(workLostMs),
+    );
+    if (isStuck)
+      return { ...usual, detail: sentences(usual.detail, `The failover to ${to} is running.`, detail) };
+    const newer = problems.find(
+      ({ remedy, since }) => remedy?.name === 'healFault' && (since ?? 0) > failover.startedAt,
+    );
+    return {
+      tone: forced || newer ? 'error' : 'busy',
+      sentence: newer ? briefly(newer) : `${site.name} is failing over to ${to}.`,
+      detail: sentences(newer && `The failover to ${to} has not ended.`, detail),
+    };
+  }
+  const needsDns =
+    failover.unreached.length > 0 &&
+    state.diagnosis.machines.some(({ blocker }) => blocker.kind === 'otherSubnet');
+  // How long users waited is a figure of its own, and the row of a failed job has its reason.
+  const outcome = sentences(
+    failure !== null && `The failover to ${to} was not completed.`,
+    outcomeText({ ...failover, availableAt: null, failure: null }, words),
+    needsDns && `Update addresses and DNS in ${to}.`,
+  );
+  if (twoTruths?.until === null && !isStuck)
+    return {
+      tone: 'error',
+      sentence: `${site.name} and ${to} run the same virtual machines.`,
+      detail: outcome,
+    };
+  const toldAt = Math.max(endedAt, failover.availableAt ?? 0, twoTruths?.until ?? 0);
+  const isLatest =
+    [...faults.values()].every(({ since }) => since <= toldAt) &&
+    [...jobs.values()].every(({ startedAt }) => startedAt <= toldAt);
+  const sentence = `${to} has taken over from ${site.name}.`;
+  // A cluster can fail back automatically.
+  const isThere = [...hosts.values()].some((it) => it.site === failover.to && it.vms.length > 0);
+  const hasTakenOver = isThere && workLostMs !== null && failure === null;
+  // Never "All is well": the other site may have fewer nodes and votes, or no domain controller.
+  if (!isLatest || state.at - toldAt > OUTCOME_SHOWN_MS)
+    return usual.tone === 'calm' && hasTakenOver ? { ...usual, sentence } : usual;
+  if (usual.tone === 'error' || !hasTakenOver) return { ...usual, detail: sentences(usual.detail, outcome) };
+  const tone = state.at - toldAt < GOOD_NEWS_MS ? 'good' : usual.tone === 'warning' ? 'warning' : 'info';
+  return { tone, sentence, detail: outcome };
+};

@@ -1,0 +1,190 @@
+/**
+ * What began an outage, and when a headline may name it. What keeps it going is the diagnosis, and is told apart from
+ * this. A headline names causes only if each of them leads to each present reason. `agreement.test.ts` checks the texts
+ * on random histories.
+ */
+import { causeOf, reworded, chainOf, type Cause } from '../../domain/outages/causes.ts';
+import { type Absent, type Blocked, type Obstacle, type Stopped } from '../../domain/diagnosis.ts';
+import type { Fact, FactName } from '../../domain/facts.ts';
+import { FAULT_CATALOGUE, type FaultKind } from '../../domain/faults.ts';
+import type { FactId } from '../../domain/ids.ts';
+import { listed } from '../../domain/text/listed.ts';
+import type { ActiveFault } from '../../domain/records/management.ts';
+import type { Vm } from '../../domain/records/virtual-machines.ts';
+import type { SimMs } from '../../domain/units.ts';
+import type { DatacenterState, Tables } from '../../store/datacenter-store.ts';
+import { nameOfIn } from '../../store/name-of.ts';
+import { compareTexts } from '../../ui/natural-order.ts';
+import { downIn, isStuck, shownIn, stoppedIn } from '../outages/down.ts';
+import type { Statement } from './headline-parts.ts';
+
+const BACK: Partial<Record<FaultKind, [one: string, several: string]>> = {
+  nodePowerLoss: ['has power again', 'have power again'],
+  sitePowerLoss: ['The datacenter has power again', ''],
+  arrayDown: ['is back', 'are back'],
+  siteLoss: ['is back', 'are back'],
+  lunLost: ['is back', 'are back'],
+};
+
+const isRepaired = ({ id, fault }: Cause, { faults }: Tables): boolean =>
+  fault !== null &&
+  FAULT_CATALOGUE[fault].heal !== null &&
+  ![...faults.values()].some(({ because }) => because === id);
+
+/** What to say instead of the causes if all of their faults have been repaired, and one verb says so; otherwise null. */
+export const repairedText = (
+  causes: readonly Cause[],
+  { tables, facts }: DatacenterState,
+): Statement | null => {
+  // The same may have happened again since.
+  const isBack = ({ fault: { kind } }: ActiveFault) => causes.some(({ fault }) => fault === kind);
+  if (causes.length === 0 || !causes.every((cause) => isRepaired(cause, tables))) return null;
+  if ([...tables.faults.values()].some(isBack)) return null;
+  // After a later fault, the repair is no news.
+  if (facts.some(({ kind, id }) => kind === 'faultInjected' && id > causes.at(-1)!.id)) return null;
+  const verbs = causes.every(({ fault }) => fault === causes[0].fault) ? BACK[causes[0].fault!] : undefined;
+  if (!verbs) return null;
+  const names = [...new Set(causes.map(({ subject }) => subject))].sort(compareTexts);
+  return { who: listed(names), what: verbs[Number(names.length > 1)] };
+};
+
+type Began = { since: SimMs; causes: readonly Cause[] };
+
+/** These obstacles keep a virtual machine down only once something else has stopped it. */
+const ON_START: ReadonlySet<Obstacle['kind']> = new Set([
+  'memory',
+  'tooMany',
+  'processors',
+  'iso',
+  'savedState',
+]);
+
+/** Whether a blocker follows from a cause. Other blockers are faults themselves, and their reason names them. */
+const leadsTo = ({ fault, ids }: Cause, { vms, blocker }: Blocked): boolean => {
+  if (ids.vm !== undefined && vms.some((vm) => vm !== ids.vm)) return false;
+  const isAbsentBy = ({ host, why }: Absent) =>
+    fault === 'sitePowerLoss' || (host === ids.host && (why === 'noPower') === (fault === 'nodePowerLoss'));
+  switch (blocker.kind) {
+    case 'obstacle': {
+      const { obstacle } = blocker;
+      if (obstacle.kind === 'pool')
+        return [...obstacle.away, ...obstacle.behind].some((it) => it === ids.host);
+      // The loss of one host has left them to others, which have no path.
+      if (obstacle.kind === 'noPath') return fault === 'nodePowerLoss' && !blocker.hosts.includes(ids.host!);
+      if (obstacle.kind !== 'array') return ON_START.has(obstacle.kind);
+      if (obstacle.why === 'noReservations') return ids.array === undefined;
+      return fault === (obstacle.why === 'off' ? 'arrayDown' : 'secondDiskFailure');
+    }
+    case 'noOwner':
+      return blocker.owners.some(isAbsentBy);
+    case 'noEsxHost':
+      return blocker.hosts.some(isAbsentBy);
+    case 'site':
+      return blocker.why === 'lost' ? blocker.site === ids.site : fault === 'siteLinkLoss';
+    case 'notClustered':
+      return isAbsentBy(blocker.host);
+    case 'guestHung':
+      return fault === 'guestHang';
+    case 'unnoticed':
+      return ids.vm !== undefined;
+    case 'parked':
+    case 'otherSubnet':
+      return fault !== null;
+    case 'idle':
+      // One that has failed was kept from starting by something that came later, and so was one that planned work stopped.
+      return !['failed', 'hostStopped', 'volumeMaintenance'].includes(blocker.why);
+    default:
+      return (
+        blocker.kind === 'deciding' ||
+        (blocker.kind === 'unmonitored' &&
+          ids.vm === undefined &&
+          (ids.host ?? blocker.host) === blocker.host) ||
+        (blocker.kind === 'haRestart' && (ids.host ?? blocker.host) === blocker.host)
+      );
+  }
+};
+
+/** A stopped cluster has a trigger if losses of nodes explain all that it lacks. */
+const ofStopped = ({ stop, absent }: Stopped, outage: Began, state: DatacenterState): Cause[] => {
+  if (stop.witness !== null || stop.array !== null || stop.cuts.length > 0) return [];
+  const losses = absent.flatMap(({ host, why }) => {
+    const loss = state.facts.findLast(({ kind, ids }) => LOSSES.has(kind) && ids.host === host);
+    return loss && (why === 'noPower' || (isBackSoon(why) && loss.at >= outage.since)) ? loss.id : [];
+  });
+  const causes = losses.length === absent.length ? causesAt(losses, state) : [];
+  // A host that had lost power before its whole site did has added nothing.
+  const isCovered = ({ fault, ids: { host } }: Cause) =>
+    fault === 'nodePowerLoss' &&
+    causes.some((it) => it.fault === 'siteLoss' && it.ids.site === state.tables.hosts.get(host!)?.site);
+  return causes.filter((cause) => !isCovered(cause));
+};
+
+const isBackSoon = (why: Absent['why']): boolean => why === 'booting' || why === 'serviceRestarting';
+
+/** A crash needs no repair. It is over once its node is a member again. */
+const hasRejoined = ({ fault, ids }: Cause, { diagnosis }: DatacenterState): boolean =>
+  (fault === 'blueScreen' || fault === 'clusterServiceKill' || fault === 'clusterServiceHang') &&
+  diagnosis.clusters.every(
+    ({ stop, absent }) => stop === null && absent.every(({ host }) => host !== ids.host),
+  );
+
+/** Whether a later fault is what stops the cluster. */
+const isOvertaken = (causes: readonly Cause[], { diagnosis, tables }: DatacenterState): boolean =>
+  diagnosis.clusters.some(({ isAboutToStop }) => isAboutToStop) &&
+  [...tables.faults.values()].some(({ because }) => causes.every(({ id }) => id < because));
+
+/**
+ * Returns the causes that a headline may put in front of the present reasons: all of them if each leads to each reason, and
+ * otherwise none, since a reader would blame them for virtual machines that they have nothing to do with.
+ */
+export const triggersOf = (outage: Began, state: DatacenterState): readonly Cause[] => {
+  const stopped = stoppedIn(state);
+  const { causes } = outage;
+  const found =
+    stopped.length > 0
+      ? stopped.flatMap((cluster) => ofStopped(cluster, outage, state))
+      : downIn(state).every((vm) => vm.outage?.planned === false) &&
+          shownIn(state.diagnosis).every((blocked) => causes.every((cause) => leadsTo(cause, blocked)))
+        ? causes
+        : [];
+  const isOver = (cause: Cause) => isRepaired(cause, state.tables) || hasRejoined(cause, state);
+  return (isStuck(state.diagnosis) && found.some(isOver)) || isOvertaken(found, state) ? [] : found;
+};
+
+/** How a host is lost at once, whether or not something ran there. */
+export const LOSSES: ReadonlySet<FactName> = new Set(['hostPowerLost', 'hostStopError', 'serviceKilled']);
+
+const STOPS: ReadonlySet<FactName> = new Set([
+  'vmDied',
+  'vmWorkerCrashed',
+  'vmVolumeLost',
+  'vmPausedWithoutStorage',
+  'vmReset',
+  'guestStopError',
+  'vmShutDownInside',
+]);
+
+/** Returns the facts that the present outages of these virtual machines go back to. Of two blows, the later one counts. */
+export const lastBlows = (vms: readonly Vm[], facts: readonly Fact[]): FactId[] => {
+  const stops = new Map(facts.filter(({ kind }) => STOPS.has(kind)).map(({ ids, id }) => [ids.vm, id]));
+  return vms.flatMap(({ id, outage }) => (outage ? Math.max(outage.because, stops.get(id) ?? 0) : []));
+};
+
+/** Returns what led to these facts, each cause once and in their order. */
+export const causesAt = (ids: readonly FactId[], { facts, tables }: DatacenterState): Cause[] => {
+  const found = new Map<FactId, Cause>();
+  for (const id of new Set(ids)) {
+    const cause = causeOf(chainOf(facts, id), nameOfIn(tables));
+    if (cause) found.set(cause.id, asOutage(cause, tables));
+  }
+  return [...found.values()].toSorted((a, b) => a.id - b.id);
+};
+
+/** The loss of a storage path takes virtual machines down if it was the last one. */
+const asOutage = (cause: Cause, { faults }: Tables): Cause => {
+  const lost = [...faults.values()].filter(
+    ({ fault }) => fault.kind === 'storagePathLoss' && fault.host === cause.ids.host,
+  );
+  if (cause.fault !== 'storagePathLoss' || lost.length < 2) return cause;
+  return reworded(cause, 'lost its last storage path', 'lost their last storage paths');
+};

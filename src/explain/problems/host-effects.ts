@@ -1,0 +1,102 @@
+/** Faults in effect on nodes and networks. */
+import { capitalized } from '../../domain/diagnosis/wording.ts';
+import { trunkSides, type NetworkFaults } from '../../domain/faults/network-faults.ts';
+import type { NodeFaults } from '../../domain/faults/node-faults.ts';
+import type { HostId, NetworkId } from '../../domain/ids.ts';
+import { listed } from '../../domain/text/listed.ts';
+import { networkPhrase } from '../../domain/clusters/network-phrase.ts';
+import type { Around, Effect, Effects } from './trouble.ts';
+import { NO_POWER, withDetail } from '../../domain/diagnosis/predicate.ts';
+import { spareOf } from '../picture/links.ts';
+
+export const nodeEffects: Effects<NodeFaults> = {
+  nodePowerLoss: () => ({ severity: 'serious', ...NO_POWER }),
+  sitePowerLoss: (_, { tables }) => ({
+    severity: 'serious',
+    on: [...tables.hosts.keys()][0],
+    name: 'The datacenter',
+    ...NO_POWER,
+  }),
+  blueScreen: null,
+  clusterServiceKill: null,
+  clusterServiceHang: null,
+  mixedVersionJoin: () => ({
+    severity: 'warning',
+    text: 'has a different version of Windows Server than the other nodes and cannot join their cluster',
+  }),
+  patchDrift: () => ({ severity: 'warning', text: 'has updates that the other nodes do not have' }),
+};
+
+/** Ports to guests carry users, those to storage their disks; the others carry what hosts tell each other. */
+const adapterText = ({ tables, nameOf }: Around, host: HostId, network: NetworkId): Effect => {
+  const name = networkPhrase(nameOf(network));
+  const { nics = [], vms = [], power } = tables.hosts.get(host) ?? {};
+  const ports = nics.filter((nic) => nic.network === network);
+  const isInUse = power?.kind === 'on' && !tables.networks.get(network)?.down;
+  if (ports.some(({ link }) => link === 'up'))
+    return {
+      severity: 'warning',
+      text: `has lost an adapter on ${name}${isInUse ? ', but another one still works' : ''}`,
+    };
+  return vms.length > 0 && !spareOf({ nics }, network) && ports.some(({ purpose }) => purpose === 'guest')
+    ? {
+        severity: 'serious',
+        ...withDetail(`has no link to ${name}`, 'users cannot reach its virtual machines'),
+      }
+    : { severity: 'warning', text: `has no link to ${name}` };
+};
+
+const cutOff = (hosts: readonly HostId[], { nameOf, tables }: Around): Effect => ({
+  severity: 'serious',
+  name: listed(hosts.map(nameOf)),
+  text: `${hosts.length === 1 ? 'is' : 'are'} cut off from the other ${hosts.some((id) => tables.hosts.get(id)?.esx) ? 'hosts' : 'nodes'}`,
+});
+
+export const networkEffects: Effects<NetworkFaults> = {
+  nicFailure: ({ host, network }, around) => adapterText(around, host, network),
+  networkDown: ({ network }, { tables, nameOf }) => {
+    const purpose = tables.networks.get(network)?.purpose;
+    const name = capitalized(networkPhrase(nameOf(network)));
+    const spares = [...tables.hosts.values()]
+      .filter(({ nics }) => nics.some((nic) => nic.network === network))
+      .map((host) => spareOf(host, network));
+    if (spares[0] && spares.every((it) => it === spares[0]))
+      return { severity: 'warning', name, text: `is down, and ${nameOf(spares[0])} carries its traffic` };
+    if (purpose === 'guest')
+      return {
+        severity: 'serious',
+        name,
+        ...withDetail('is down', 'users cannot reach virtual machines through it'),
+      };
+    if (purpose === 'storage')
+      return {
+        severity: 'serious',
+        name,
+        ...withDetail('is down', 'the storage paths over this network are lost'),
+      };
+    return { severity: 'warning', name, ...withDetail('is down', 'no host has a link to it') };
+  },
+  partition: ({ host }, around) => cutOff([host], around),
+  split: ({ hosts }, around) => cutOff(hosts, around),
+  trunkLoss: ({ host }, around) => {
+    const { nodes, clusters } = around.tables;
+    const node = around.tables.hosts.get(host)?.node ?? null;
+    const ofCluster = [...clusters.values()].find((cluster) => node !== null && cluster.nodes.includes(node));
+    const behind =
+      ofCluster && trunkSides(ofCluster.nodes, node!)[1].flatMap((id) => nodes.get(id)?.host ?? []);
+    return cutOff(behind ?? [host], around);
+  },
+  pairLoss: ({ other }, { nameOf }) => ({
+    severity: 'serious',
+    text: `and ${nameOf(other)} cannot reach each other`,
+  }),
+  routeLoss: ({ other, network }, { nameOf }) => ({
+    severity: 'warning',
+    text: `and ${nameOf(other)} cannot reach each other on ${networkPhrase(nameOf(network))}`,
+  }),
+  fileSharingOff: () => ({ severity: 'warning', text: 'has file and printer sharing turned off' }),
+  heartbeatJitter: ({ network, percent }, { nameOf }) => ({
+    severity: 'warning',
+    text: `is losing ${percent} % of its heartbeats on ${networkPhrase(nameOf(network))}`,
+  }),
+};

@@ -1,0 +1,135 @@
+/** Virtual machines that users cannot reach, and those that an administrator has stopped: a row for each reason. */
+import { isStopped, type Blocked } from '../../domain/diagnosis.ts';
+import { explainMachines, type Told } from '../../domain/diagnosis/machine-text.ts';
+import { machinesText, sentences } from '../../domain/diagnosis/wording.ts';
+import type { AnyId, VmId } from '../../domain/ids.ts';
+import type { Vm } from '../../domain/records/virtual-machines.ts';
+import { formatQuantity } from '../../format/format.ts';
+import { blockedIn } from '../../store/blocked.ts';
+import type { DatacenterState } from '../../store/datacenter-store.ts';
+import { isNeverStarted } from '../../domain/machines/vm-status.ts';
+import { claimsOf, downIn, isLasting } from '../outages/down.ts';
+import type { Remedy, Trouble } from './trouble.ts';
+import { wordsOf } from '../words.ts';
+
+/** One by one they would push everything else out of sight. */
+const MOST = 4;
+
+const earliest = (times: readonly number[]): number => times.reduce((a, b) => Math.min(a, b));
+
+const sinceOf = (vms: readonly Vm[]): number =>
+  earliest(vms.map(({ outage, phase }) => outage?.from ?? phase.since));
+
+const remedyOf = ({ remedy }: Blocked, vms: VmId[]): Remedy | null => remedy && { name: remedy, vms };
+
+/** Whether the row of a fault of the virtual machine itself says the same. */
+const isOwnFault = ({ blocker }: Blocked): boolean =>
+  blocker.kind === 'obstacle'
+    ? blocker.obstacle.kind === 'configuration' ||
+      (blocker.obstacle.kind === 'savedState' && blocker.obstacle.why === 'corrupt')
+    : blocker.kind === 'guestHung' || blocker.kind === 'applicationStopped';
+
+const ofLasting = (claim: Told, state: DatacenterState): Trouble => {
+  const ids = claim.vms;
+  const vms = ids.map((id) => state.tables.vms.get(id)!);
+  const isRunning = vms.every(
+    ({ phase, connected }) => phase.kind === 'running' && phase.guest.kind !== 'hung' && !connected,
+  );
+  const [is, it] = ids.length === 1 ? ['is', 'it'] : ['are', 'them'];
+  const words = wordsOf(state);
+  const name = machinesText(ids, words);
+  const { blocker } = claim;
+  const hasSeveral = state.diagnosis.clusters.filter(isStopped).length > 1;
+  const where = blocker.kind === 'clusterStopped' && hasSeveral ? ` in ${words.nameOf(blocker.cluster)}` : '';
+  const { reason, next, cause } = explainMachines(claim, state.diagnosis, { ...words, named: name });
+  const why = (isRunning && cause) || reason;
+  // Only this tells them from others that wait for the same hosts.
+  const startsAlone =
+    blocker.kind === 'noEsxHost'
+      ? blocker.isAwaited
+      : blocker.kind === 'notClustered' && blocker.startsWithHost;
+  return {
+    id: `blocked ${ids[0]}`,
+    on: ids[0],
+    name,
+    severity: 'serious',
+    since: sinceOf(vms),
+    text: isRunning ? `${is} running, but users cannot reach ${it}` : `${is} unavailable${where}`,
+    // The row of a stopped cluster has its reason.
+    ...(blocker.kind !== 'clusterStopped' && { reason: sentences(why, startsAlone && next) }),
+    claim,
+    remedy: remedyOf(claim.ready ?? claim, claim.ready?.vms ?? ids),
+  };
+};
+
+/** The virtual machines that are failing over or restarting. */
+const recoveringIn = (state: DatacenterState): Vm[] =>
+  downIn(state).filter(({ id }) => {
+    const blocked = blockedIn(state, id);
+    return blocked === undefined || !isLasting(blocked);
+  });
+
+const ofRecovering = (state: DatacenterState, explained: ReadonlySet<AnyId>): Trouble[] => {
+  const down = recoveringIn(state).filter(({ id }) => !explained.has(id));
+  const row = { severity: 'serious', isRecovering: true, remedy: null } as const;
+  if (down.length <= MOST)
+    return down.map((vm) => ({
+      ...row,
+      id: vm.id,
+      on: vm.id,
+      name: vm.name,
+      since: sinceOf([vm]),
+      text: 'is unavailable',
+    }));
+  const name = formatQuantity(down.length, 'virtual machine');
+  return [{ ...row, id: 'unavailable', on: down[0].id, name, since: sinceOf(down), text: 'are unavailable' }];
+};
+
+/**
+ * What an administrator has stopped stays so until an administrator starts it. All in one state are one row, whose remedy is
+ * for those that would accept it.
+ */
+const ofStopped = (state: DatacenterState): Trouble[] => {
+  const { vms: all, hosts } = state.tables;
+  const each = state.diagnosis.machines.flatMap((blocked) => {
+    const { blocker } = blocked;
+    if (blocker.kind !== 'stopped') return [];
+    return blocked.vms.map((id) => ({ vm: all.get(id)!, blocked, is: blocker.state }));
+  });
+  const started = each.filter(({ vm }) => !isNeverStarted(vm));
+  return [...Map.groupBy(started, ({ is }) => is)].map(([is, alike]): Trouble => {
+    const ids = alike.map(({ vm }) => vm.id);
+    // Starting one on a host in maintenance mode would undo the maintenance.
+    const ready = alike.filter(({ vm, blocked }) => blocked.remedy && !hosts.get(vm.lastHost)?.maintenance);
+    return {
+      id: `stopped ${ids[0]}`,
+      on: ids[0],
+      name: machinesText(ids, wordsOf(state)),
+      severity: 'note',
+      since: earliest(alike.map(({ vm }) => vm.phase.since)),
+      text: `${ids.length === 1 ? 'is' : 'are'} ${is}`,
+      ...(ids.length === 1 && is === 'off' && { ofSeveral: 'are off' }),
+      remedy:
+        ready.length === 0
+          ? null
+          : remedyOf(
+              ready[0].blocked,
+              ready.map(({ vm }) => vm.id),
+            ),
+      claim: { ...alike[0].blocked, vms: ids },
+    };
+  });
+};
+
+export const machineTroubles = (state: DatacenterState, explained: ReadonlySet<AnyId>): Trouble[] => {
+  const { machines } = state.diagnosis;
+  const lasting = machines.filter(isLasting).flatMap((blocked) => {
+    const vms = blocked.vms.filter((id) => !(isOwnFault(blocked) && explained.has(id)));
+    return vms.length > 0 ? { ...blocked, vms } : [];
+  });
+  return [
+    ...claimsOf(lasting, state).map((claim) => ofLasting(claim, state)),
+    ...ofRecovering(state, explained),
+    ...ofStopped(state),
+  ];
+};

@@ -1,0 +1,33 @@
+/** The actions behind the button of a problem. */
+import type { VmId } from '../../domain/ids.ts';
+import { setsNeededBy } from '../../domain/roles/sets.ts';
+import { roleOf } from '../../domain/roles/settings.ts';
+import type { Tables } from '../../store/datacenter-store.ts';
+import type { Remedy } from './trouble.ts';
+
+export type RemedyAction =
+  | Extract<Remedy, { args: unknown }>
+  | { name: Extract<Remedy, { vms: unknown }>['name']; args: { vm: VmId } };
+
+/** Starting a group also starts the sets that it needs, which would then refuse their own start. So those go first. */
+const neededFirst = (ids: readonly VmId[], { vms, groups }: Tables): VmId[] => {
+  const inSets = [...groups.values()].filter(({ role }) => role?.inSet).map(roleOf);
+  const countOf = (vm: VmId) => {
+    const id = vms.get(vm)?.group;
+    const group = id && groups.get(id);
+    return group?.role?.needsSets ? setsNeededBy(roleOf(group), inSets).size : 0;
+  };
+  const counts = new Map(ids.map((vm) => [vm, countOf(vm)]));
+  return ids.toSorted((a, b) => counts.get(a)! - counts.get(b)!);
+};
+
+/** Virtual machines that share a LUN are started as their group: while one of them starts, it refuses the next. */
+export const actionsOf = (remedy: Remedy, tables: Tables): RemedyAction[] => {
+  if ('args' in remedy) return [remedy];
+  const { name } = remedy;
+  const groupOf = (vm: VmId) => (name === 'startVm' && tables.vms.get(vm)?.group) || null;
+  const vms = name === 'startVm' ? neededFirst(remedy.vms, tables) : remedy.vms;
+  return [...Map.groupBy(vms, (vm) => groupOf(vm) ?? vm).values()].map(([vm, ...others]) =>
+    others.length === 0 ? { name, args: { vm } } : { name: 'onlineGroup', args: { group: groupOf(vm)! } },
+  );
+};

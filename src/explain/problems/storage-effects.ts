@@ -1,0 +1,92 @@
+/** Faults in effect on storage. */
+import type { CloudFaults } from '../../domain/faults/cloud-faults.ts';
+import type { StorageFaults } from '../../domain/faults/storage-faults.ts';
+import type { HostId, VmId } from '../../domain/ids.ts';
+import type { Lun } from '../../domain/records/hardware.ts';
+import type { Tables } from '../../store/datacenter-store.ts';
+import { witnessName } from '../../domain/clusters/quorum.ts';
+import { storagePaths } from '../../store/storage-paths.ts';
+import { formatDuration, formatMB, formatQuantity } from '../../format/format.ts';
+import type { Around, Effect, Effects } from './trouble.ts';
+import type { PoolFaults } from '../../domain/faults/pool-faults.ts';
+import { withDetail } from '../../domain/diagnosis/predicate.ts';
+
+const pathsText = ({ tables }: Around, host: HostId): Effect => {
+  // A host that is not running has no paths to count.
+  if (tables.hosts.get(host)?.power.kind !== 'on')
+    return { severity: 'warning', text: 'has a failed storage path' };
+  const { up, of } = storagePaths(tables.hosts.get(host));
+  return up === 0
+    ? { severity: 'serious', text: 'has no working storage path' }
+    : { severity: 'warning', text: `has lost ${of - up} of ${formatQuantity(of, 'storage path')}` };
+};
+
+/** Windows Server 2008 R2 pauses only machines with a disk that can grow there. */
+export const spaceEffect = ({ sizeMB, usedMB, vms }: Lun, tables: Tables): Effect => {
+  const text = `has ${formatMB(sizeMB - usedMB)} of free space left`;
+  const isPaused = (id: VmId): boolean => {
+    const phase = tables.vms.get(id)?.phase;
+    return phase?.kind === 'paused' && phase.outOfSpace;
+  };
+  return vms.some(isPaused)
+    ? { severity: 'serious', ...withDetail(text, 'virtual machines on it are paused') }
+    : { severity: 'warning', text };
+};
+
+export const storageEffects: Effects<StorageFaults & CloudFaults & PoolFaults> = {
+  storagePathLoss: ({ host }, around) => pathsText(around, host),
+  hostStorageLoss: () => ({ severity: 'serious', text: 'has no working storage path' }),
+  lunPathLoss: ({ lun }, { nameOf }) => ({ severity: 'warning', text: `cannot reach ${nameOf(lun)}` }),
+  lunLost: () => ({ severity: 'serious', text: 'cannot be reached from any host' }),
+  arrayDown: () => ({ severity: 'serious', ...withDetail('is off', 'no host can reach its LUNs') }),
+  controllerFailover: ({ array, controller }, { tables }) =>
+    tables.arrays.get(array)?.controllersOut.length === tables.arrays.get(array)?.controllers
+      ? { severity: 'serious', ...withDetail('has no working controller', 'no host can reach its LUNs') }
+      : {
+          severity: 'warning',
+          ...(tables.arrays.get(array)?.down
+            ? { text: `has lost controller ${controller}` }
+            : withDetail(`has lost controller ${controller}`, 'its LUNs depend on the remaining controller')),
+        },
+  diskFailure: ({ array }, { tables }) =>
+    tables.arrays.get(array)?.dataLost
+      ? null
+      : { severity: 'warning', text: 'is slower than usual while it rebuilds a failed disk' },
+  secondDiskFailure: ({ array }, { tables }) =>
+    tables.arrays.get(array)?.dataLost
+      ? { severity: 'serious', ...withDetail('has lost its LUNs', 'two disks failed') }
+      : { severity: 'warning', text: 'has lost a second disk, but no data' },
+  driveFailure: ({ host }, { tables }) => {
+    const { length } = [...tables.faults.values()].filter(
+      ({ fault }) => fault.kind === 'driveFailure' && fault.host === host,
+    );
+    return { severity: 'warning', text: length > 1 ? `has ${length} failed drives` : 'has a failed drive' };
+  },
+  drivePulled: () => ({ severity: 'warning', text: 'is missing a drive' }),
+  cacheDriveFailure: () => ({ severity: 'warning', text: 'has a failed cache drive' }),
+  poolFill: () => ({ severity: 'warning', ...withDetail('is full', 'a failed drive cannot be repaired') }),
+  cloudKeyChanged: () => ({ severity: 'warning', text: 'has an outdated key for its cloud witness' }),
+  witnessShareDown: () => ({ severity: 'warning', text: 'cannot reach its file share witness' }),
+  witnessSlow: ({ cluster, answerMs }, { tables }) => ({
+    severity: 'warning',
+    text: `has a ${witnessName(tables.clusters.get(cluster)?.quorumModel ?? 'NDM')} that takes ${formatDuration(answerMs)} to respond`,
+  }),
+  reservationStolen: null,
+  lunFill: ({ lun: id }, { tables }) => {
+    const lun = tables.luns.get(id);
+    if (!lun) return null;
+    // Nobody can read the free space of a disk that is gone.
+    if (lun.broken || lun.lost || tables.arrays.get(lun.array)?.down) return null;
+    // A name such as Witness or Spare does not say what it is.
+    return {
+      ...spaceEffect(lun, tables),
+      ...(!/lun|volume|csv/i.test(lun.name) && { name: `The LUN ${lun.name}` }),
+    };
+  },
+  dirtyVolume: null,
+  witnessDiskFail: () => ({ severity: 'warning', text: 'has a failed witness disk' }),
+  prUnsupported: () => ({
+    severity: 'warning',
+    ...withDetail('does not support persistent reservations', 'its disks cannot move to another node'),
+  }),
+};

@@ -1,0 +1,58 @@
+/** What is wrong, or not as usual, at this moment. */
+import type { Told } from '../../domain/diagnosis/machine-text.ts';
+import type { Predicate } from '../../domain/diagnosis/predicate.ts';
+import type { Severity } from '../../domain/diagnosis/warning-text.ts';
+import type { WarningAction } from '../../domain/diagnosis/warnings.ts';
+import type { NameOf } from '../../domain/outages/fact-text.ts';
+import type { FaultKind, FaultOf } from '../../domain/faults.ts';
+import type { AnyId, FaultId, VmId } from '../../domain/ids.ts';
+import type { SimMs } from '../../domain/units.ts';
+import type { Tables } from '../../store/datacenter-store.ts';
+
+/** The steps for replicas that give up no data, so that one button takes them for all. */
+export const FOR_ALL_REPLICAS = [
+  'resyncVmReplication',
+  'resumeVmReplication',
+  'startInitialReplication',
+] as const;
+
+/** The command that ends it. */
+export type Remedy =
+  | { name: 'healFault'; args: { fault: FaultId } }
+  | { name: 'startVm' | 'resumeVm' | 'resetVm' | (typeof FOR_ALL_REPLICAS)[number]; vms: VmId[] }
+  | WarningAction;
+
+export type Trouble = Predicate & {
+  id: string;
+  severity: Severity;
+  /** null: nobody knows. */
+  since: SimMs | null;
+  /** What it is about, and its name. */
+  on: AnyId;
+  name: string;
+  /** What is in the way now, as sentences from the diagnosis. */
+  reason?: string;
+  /** What a row of virtual machines is made from. */
+  claim?: Told;
+  /** Virtual machines that are on their way back. */
+  isRecovering?: true;
+  isOfReplica?: true;
+  /** A warning that comes before all others. */
+  isGrave?: true;
+  /** A fault of something that is off. It changes nothing until that runs again. */
+  isDormant?: true;
+  remedy: Remedy | null;
+};
+
+export type Around = { tables: Tables; nameOf: NameOf; now: SimMs };
+
+/** What a fault in effect does. `on` and `name`: left out for the first thing that the fault names. */
+export type Effect = Predicate & { severity: Severity; on?: AnyId; name?: string; reason?: string };
+
+/**
+ * For each fault of the catalogue the effect that lasts until it is healed. null as an answer: there is nothing to see of
+ * it at the moment. null in the table: it is over at once, and what follows from it has troubles of its own.
+ */
+export type Effects<Faults> = {
+  [K in keyof Faults & FaultKind]: ((fault: FaultOf<K>, around: Around) => Effect | null) | null;
+};

@@ -78,7 +78,7 @@ const SELDOM_FIRST =
   /^assets\/(assessment|broken-pages|broken-part|compare|continue-dialog|cost|migrate-dialog|parse|present|replication-part|script-view|shell|sites-view|weak-points|why-pane)-/;
 
 /** Many parts export something, and each small file of the door would be an entry in their lists. */
-const DOOR = /src[\\/]ui[\\/]door[\\/](let-out|use-let-out|copy-out)/;
+const DOOR = /src[\\/]ui[\\/]export[\\/](let-out|use-let-out|copy-out)/;
 
 const overview = chunkGroups(fileURLToPath(new URL('.', import.meta.url)), {
   overview: 'src/app/overview.tsx',

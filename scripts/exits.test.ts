@@ -11,9 +11,9 @@ it('given the sources of the window, then nothing downloads, copies or prints ex
 });
 
 it.each([
-  "import { download } from '../../ui/door/download.ts';",
-  "import { CopyButton } from '../../ui/door/copy-button.tsx';",
-  "await import('../../ui/door/deliver.ts');",
+  "import { download } from '../../ui/export/download.ts';",
+  "import { CopyButton } from '../../ui/export/copy-button.tsx';",
+  "await import('../../ui/export/deliver.ts');",
   'navigator.clipboard.writeText(text);',
   "navigator['share']({ text });",
   "event.clipboardData.setData('text/plain', text);",

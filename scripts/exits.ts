@@ -1,8 +1,8 @@
-/** Finds the places where data can leave the page without passing the door, `letOut` in `src/ui/door`. */
+/** Finds the places where data can leave the page without passing the door, `letOut` in `src/ui/export`. */
 import { posix } from 'node:path';
 import { parseSync, Visitor } from 'vite';
 
-const DOOR = 'src/ui/door/';
+const DOOR = 'src/ui/export/';
 
 /** What the door offers to the rest of the app. Its other files send without asking. */
 const OFFERED = /\/(let-out|use-let-out|copy-out|door-dialog|parcel|open-source)\.tsx?$/;
@@ -16,8 +16,8 @@ const WITHOUT_DATACENTER: Partial<Record<string, string>> = {
 
 /** Files that use one of the names below for something else. */
 const HARMLESS: Partial<Record<string, string[]>> = {
-  'src/ui/dragging.ts': ['setData'],
-  'src/ui/repeat-input.ts': ['execCommand', 'setData'],
+  'src/ui/input/dragging.ts': ['setData'],
+  'src/ui/input/repeat-input.ts': ['execCommand', 'setData'],
 };
 
 const MEMBERS = /^(clipboard|createObjectURL|download|execCommand|setData|showSaveFilePicker|sendBeacon)$/;
@@ -25,7 +25,7 @@ const OF_WINDOW = /^(print|share|showSaveFilePicker)$/;
 const WINDOWS = /^(window|globalThis|self|navigator)$/;
 /** Few files have any of these, and the others need not be parsed. */
 const SUSPECT =
-  /door\/|clipboard|ObjectURL|download|execCommand|setData|FilePicker|Beacon|\bprint\b|\bshare\b/;
+  /export\/|clipboard|ObjectURL|download|execCommand|setData|FilePicker|Beacon|\bprint\b|\bshare\b/;
 
 /** Returns a line for each exit in a source file. `file` is its path from the root of the project. */
 export const exitsIn = (file: string, code: string): string[] => {

@@ -6,9 +6,9 @@ import { readPlace } from './app/routing.ts';
 import { shortcutOf } from './app/shortcuts.ts';
 import { mayShowStill, replaceStill } from './app/still.ts';
 import { loadView } from './app/view.tsx';
-import { holdParts } from './ui/later.tsx';
+import { holdParts } from './ui/loading/later.tsx';
 import { startTheme } from './ui/theme.ts';
-import { startWaitingInput } from './ui/waiting-input.ts';
+import { startWaitingInput } from './ui/input/waiting-input.ts';
 import './ui/base.css';
 import './app/still.css';
 

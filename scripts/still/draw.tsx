@@ -12,7 +12,7 @@ import { loadView } from '../../src/app/view.tsx';
 import { connectLink } from '../../src/link/link.ts';
 import { createPage } from '../../src/link/testing/fake-page.ts';
 import { applyFrames, applyStatus, createDatacenterStore } from '../../src/store/datacenter-store.ts';
-import { holdParts } from '../../src/ui/later.tsx';
+import { holdParts } from '../../src/ui/loading/later.tsx';
 import { createHost } from '../../src/worker/host.ts';
 import { partsLater } from '../../src/worker/parts-later.ts';
 import { createHandClock } from '../../src/worker/testing/hand-clock.ts';

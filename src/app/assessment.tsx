@@ -1,8 +1,8 @@
 /** The page Assessment, with its worker and the way to open the datacenter that it proposes. */
 import { AssessmentView } from '../features/assessment/assessment-view.tsx';
 import { askAssessment } from '../import/assessment/ask.ts';
-import { loadLater } from '../ui/later.tsx';
-import type { ViewProps } from '../ui/view-props.ts';
+import { loadLater } from '../ui/loading/later.tsx';
+import type { ViewProps } from '../ui/layout/view-props.ts';
 import { chooseFile } from './datacenters/choose-file.ts';
 import type { FilesLater } from './datacenters/files-later.ts';
 import { hasKnownForm, readAsInventory } from './datacenters/inventories.ts';

@@ -2,11 +2,11 @@
 import { useLostReview } from '../features/import/lost-review.ts';
 import { useAskedForm } from '../store/asked-form.ts';
 import { useDatacenter } from '../store/hooks.tsx';
-import { useCutInput } from '../ui/cut-input.ts';
-import { useCutText } from '../ui/cut-text.ts';
-import { later } from '../ui/later.tsx';
-import { Part } from '../ui/part.tsx';
-import { useWholeFigures } from '../ui/whole-figures.ts';
+import { useCutInput } from '../ui/input/cut-input.ts';
+import { useCutText } from '../ui/text/cut-text.ts';
+import { later } from '../ui/loading/later.tsx';
+import { Part } from '../ui/loading/part.tsx';
+import { useWholeFigures } from '../ui/text/whole-figures.ts';
 import type { Opened } from './dialogs.tsx';
 import type { FilesLater } from './datacenters/files-later.ts';
 import type { Place } from './routing.ts';
@@ -21,7 +21,7 @@ const Answer = later(async () => (await import('./answer.tsx')).Answer);
 const ConsoleFilm = later(async () => (await import('../features/time/console-film.tsx')).ConsoleFilm);
 const Explanations = later(async () => (await import('./explanations.tsx')).Explanations);
 const Stopped = later(async () => (await import('./stopped.tsx')).Stopped);
-const FocusTip = later(async () => (await import('../ui/focus-tip.tsx')).FocusTip);
+const FocusTip = later(async () => (await import('../ui/text/focus-tip.tsx')).FocusTip);
 
 type BackgroundProps = {
   place: Place;

@@ -1,10 +1,10 @@
 /** What is shown in place of the whole window: when the console broke, and when there is no datacenter to show. */
 import { useState } from 'react';
 import type { Crash } from '../protocol/messages.ts';
-import { Button } from '../ui/button.tsx';
-import { CopyReport } from '../ui/copy-report.tsx';
-import { ReloadButton } from '../ui/reload-button.tsx';
-import { errorText } from '../ui/report.ts';
+import { Button } from '../ui/controls/button.tsx';
+import { CopyReport } from '../ui/loading/copy-report.tsx';
+import { ReloadButton } from '../ui/loading/reload-button.tsx';
+import { errorText } from '../ui/loading/report.ts';
 import type { FilesLater } from './datacenters/files-later.ts';
 import { StepsToReproduce } from './steps-to-reproduce.tsx';
 

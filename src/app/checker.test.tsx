@@ -4,7 +4,7 @@ import { afterEach, expect, it, vi } from 'vitest';
 import { accepted } from '../engine/testing/run.ts';
 import { openConsole } from '../features/faults/testing/console.tsx';
 import { LIVE } from '../protocol/frames.ts';
-import { ActionList } from '../ui/action-list.tsx';
+import { ActionList } from '../ui/menus/action-list.tsx';
 import { EngineChecker } from './checker.ts';
 
 afterEach(cleanup);

@@ -2,7 +2,7 @@
 import type { Client } from '../client/client.tsx';
 import { askVerdicts } from '../client/verdicts.ts';
 import type { DatacenterState, DatacenterStore } from '../store/datacenter-store.ts';
-import type { Checker, Verdicts } from '../ui/checked.ts';
+import type { Checker, Verdicts } from '../ui/menus/checked.ts';
 
 /** While the clock runs, records change with every frame. A slow answer is renewed after `REST` times its duration. */
 const AGAIN_MS = 400;

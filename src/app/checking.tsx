@@ -2,7 +2,7 @@
 import { useMemo, type ReactNode } from 'react';
 import { useClient } from '../client/client.tsx';
 import { useStore } from '../store/hooks.tsx';
-import { CheckerContext, type Checker, type Verdicts } from '../ui/checked.ts';
+import { CheckerContext, type Checker, type Verdicts } from '../ui/menus/checked.ts';
 import type { Checked } from './checker.ts';
 
 const NONE: Verdicts = new Map();

@@ -3,7 +3,7 @@ import { timeText } from '../domain/text/clock-text.ts';
 import { dateText } from '../store/clock.ts';
 import { useDatacenter, useNow } from '../store/hooks.tsx';
 import { formatDuration } from '../format/format.ts';
-import { ToolButton } from '../ui/tool-button.tsx';
+import { ToolButton } from '../ui/controls/tool-button.tsx';
 import { useClockActions } from './use-clock-actions.ts';
 import './clock-bar.css';
 

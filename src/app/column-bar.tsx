@@ -1,16 +1,16 @@
 /** Takes the place of the side panes in one column: the views as a menu, the tree and the actions as sheets. */
 import { use, useRef, useState } from 'react';
-import { Button } from '../ui/button.tsx';
-import { ActionsSheetContext, useIsColumn } from '../ui/column.ts';
-import { later } from '../ui/later.tsx';
-import { MenuButton } from '../ui/menu.tsx';
-import { DialogPart } from '../ui/part.tsx';
-import { placeOf } from '../ui/place-of.ts';
-import { Tree } from '../ui/tree.tsx';
+import { Button } from '../ui/controls/button.tsx';
+import { ActionsSheetContext, useIsColumn } from '../ui/layout/column.ts';
+import { later } from '../ui/loading/later.tsx';
+import { MenuButton } from '../ui/menus/menu.tsx';
+import { DialogPart } from '../ui/loading/part.tsx';
+import { placeOf } from '../ui/layout/place-of.ts';
+import { Tree } from '../ui/controls/tree.tsx';
 import { EVERYTHING, useTree } from './navigation.tsx';
 import { VIEWS, type Place } from './routing.ts';
 
-const Sheet = later(async () => (await import('../ui/sheet.tsx')).Sheet);
+const Sheet = later(async () => (await import('../ui/layout/sheet.tsx')).Sheet);
 
 type ColumnBarProps = { place: Place; go: (next: Partial<Place>) => void };
 

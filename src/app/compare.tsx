@@ -3,8 +3,8 @@ import { CompareDialog, type CompareDialogProps } from '../features/compare/comp
 import { Proofs, type ProofsProps } from '../features/compare/proofs.tsx';
 import { TrialDialog } from '../features/compare/trial-dialog.tsx';
 import { SmallMap } from '../features/map/small-map.tsx';
-import { loadLater } from '../ui/later.tsx';
-import { Part } from '../ui/part.tsx';
+import { loadLater } from '../ui/loading/later.tsx';
+import { Part } from '../ui/loading/part.tsx';
 import { startWhatIf } from '../runs/what-if/start.ts';
 import { trialOf } from './practices/trials.ts';
 

@@ -5,9 +5,9 @@ import { ClientProvider } from '../client/client.tsx';
 import { OrderProvider } from '../client/order.tsx';
 import { ApiProblem } from '../client/problem.ts';
 import { useDatacenter, useStore } from '../store/hooks.tsx';
-import { later } from '../ui/later.tsx';
-import { useNotices } from '../ui/notices.tsx';
-import { DialogPart } from '../ui/part.tsx';
+import { later } from '../ui/loading/later.tsx';
+import { useNotices } from '../ui/layout/notices.tsx';
+import { DialogPart } from '../ui/loading/part.tsx';
 import { Checking } from './checking.tsx';
 
 export const ContinueDialog = later(

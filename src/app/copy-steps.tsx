@@ -1,4 +1,4 @@
-import { CopyOut } from '../ui/door/copy-out.tsx';
+import { CopyOut } from '../ui/export/copy-out.tsx';
 
 export const neutralSteps = async (text: string) =>
   (await import('../runs/files/file-worker.ts')).askFiles({ type: 'steps', text });

@@ -5,8 +5,8 @@ import type { CostSource } from '../features/cost/use-cost-plan.ts';
 import { YearsAhead } from '../features/years/years-ahead.tsx';
 import { planCost } from '../runs/cost/start.ts';
 import { playYears } from '../runs/years/start.ts';
-import { loadLater } from '../ui/later.tsx';
-import type { ViewProps } from '../ui/view-props.ts';
+import { loadLater } from '../ui/loading/later.tsx';
+import type { ViewProps } from '../ui/layout/view-props.ts';
 import type { FilesLater } from './datacenters/files-later.ts';
 
 // Without its server, the page cannot start a worker, and plays the failures itself.

@@ -7,9 +7,9 @@ import type { CompareRequest } from '../domain/runs/comparison.ts';
 import type { HostId, JobId, VmId } from '../domain/ids.ts';
 import type { ForecastRequest } from '../features/commands/steps.ts';
 import type { ReportSection } from '../features/report/sections.ts';
-import type { Action } from '../ui/action.ts';
-import type { ViewProps } from '../ui/view-props.ts';
-import { later } from '../ui/later.tsx';
+import type { Action } from '../ui/menus/action.ts';
+import type { ViewProps } from '../ui/layout/view-props.ts';
+import { later } from '../ui/loading/later.tsx';
 import { ContinueDialog } from './connected.tsx';
 import type { Incoming } from './datacenters/datacenter-files.ts';
 import type { FilesLater } from './datacenters/files-later.ts';
@@ -17,7 +17,7 @@ import { FaultDialog, ForecastDialog, MigrateDialog } from './forecast-dialog.ts
 import { usePlace } from './routing.ts';
 import { HiddenDialog, whyHidden } from './hidden-dialog.tsx';
 import { useDatacenter } from '../store/hooks.tsx';
-import { DialogPart } from '../ui/part.tsx';
+import { DialogPart } from '../ui/loading/part.tsx';
 
 const FaultsPanel = later(async () => (await import('../features/faults/faults-panel.tsx')).FaultsPanel);
 const RestartDialog = later(

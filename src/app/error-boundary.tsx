@@ -1,10 +1,10 @@
 /** The last resort: an error outside of every part leaves no window, but the datacenter keeps running in its worker. */
 import type { ReactNode } from 'react';
 import type { DatacenterStore } from '../store/datacenter-store.ts';
-import { Boundary } from '../ui/boundary.tsx';
-import { later } from '../ui/later.tsx';
-import { WithPlain } from '../ui/part.tsx';
-import { CircumstancesProvider } from '../ui/report.ts';
+import { Boundary } from '../ui/loading/boundary.tsx';
+import { later } from '../ui/loading/later.tsx';
+import { WithPlain } from '../ui/loading/part.tsx';
+import { CircumstancesProvider } from '../ui/loading/report.ts';
 import './broken.css';
 
 const BrokenConsole = later(async () => (await import('./broken-pages.tsx')).BrokenConsole);

@@ -4,8 +4,8 @@ import { globSync, readFileSync } from 'node:fs';
 import { afterEach, describe, expect, it } from 'vitest';
 import { WORDS, type Word } from '../domain/words.ts';
 import { clusterWord } from '../store/cluster-word.ts';
-import { Dialog } from '../ui/dialog.tsx';
-import { Explained } from '../ui/explained.tsx';
+import { Dialog } from '../ui/layout/dialog.tsx';
+import { Explained } from '../ui/text/explained.tsx';
 import { Explanations } from './explanations.tsx';
 
 afterEach(cleanup);

@@ -1,8 +1,8 @@
 /** Brings the words of the domain to the component that explains them. */
 import { WORDS, type Word } from '../domain/words.ts';
-import { Explanations as AnyExplanations } from '../ui/explanations.tsx';
+import { Explanations as AnyExplanations } from '../ui/text/explanations.tsx';
 
-declare module '../ui/explained.tsx' {
+declare module '../ui/text/explained.tsx' {
   interface ExplainedWords extends Record<Word, true> {}
 }
 

@@ -2,7 +2,7 @@
 import type { ClusterId, HostId, SiteId, VmId } from '../domain/ids.ts';
 import type { ForecastRequest } from '../features/commands/steps.ts';
 import { useHostRows } from '../store/rows.ts';
-import { later } from '../ui/later.tsx';
+import { later } from '../ui/loading/later.tsx';
 import { usePlace } from './routing.ts';
 
 export const FaultDialog = later(

@@ -1,9 +1,9 @@
 /** Shows a message instead of the console while the datacenter starts, and after an error that leaves no state to show. */
 import type { ReactNode } from 'react';
 import { useDatacenter } from '../store/hooks.tsx';
-import { later } from '../ui/later.tsx';
-import { Part } from '../ui/part.tsx';
-import { HoldInput } from '../ui/waiting-input.ts';
+import { later } from '../ui/loading/later.tsx';
+import { Part } from '../ui/loading/part.tsx';
+import { HoldInput } from '../ui/input/waiting-input.ts';
 import type { FilesLater } from './datacenters/files-later.ts';
 import './broken.css';
 

@@ -1,8 +1,8 @@
 import { useReproduction, useSavedActions } from '../client/queries.ts';
 import { HIDDEN } from '../domain/hidden.ts';
-import { Button } from '../ui/button.tsx';
-import { Dialog } from '../ui/dialog.tsx';
-import { PropertyList } from '../ui/property-list.tsx';
+import { Button } from '../ui/controls/button.tsx';
+import { Dialog } from '../ui/layout/dialog.tsx';
+import { PropertyList } from '../ui/controls/property-list.tsx';
 import { CopySteps } from './copy-steps.tsx';
 import { SHORTCUTS } from './shortcut-list.ts';
 import './help-dialog.css';

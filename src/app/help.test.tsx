@@ -8,7 +8,7 @@ import type { Item } from '../domain/learn/item.ts';
 import { kill } from '../engine/testing/run.ts';
 import { helpFor } from '../features/commands/search/help.ts';
 import { openConsole } from '../features/faults/testing/console.tsx';
-import { NoticesProvider } from '../ui/notices.tsx';
+import { NoticesProvider } from '../ui/layout/notices.tsx';
 import { Dialogs, type Opened } from './dialogs.tsx';
 import { ITEMS } from './learn/catalog.ts';
 

@@ -1,7 +1,7 @@
 /** Stands in for a dialog that would give away the faults of an unfinished drill. */
 import { HIDDEN } from '../domain/hidden.ts';
-import { Button } from '../ui/button.tsx';
-import { Dialog } from '../ui/dialog.tsx';
+import { Button } from '../ui/controls/button.tsx';
+import { Dialog } from '../ui/layout/dialog.tsx';
 import type { Opened } from './dialogs.tsx';
 
 const NO_FAULTS = 'During a drill, its faults are hidden, and you cannot add or heal any.';

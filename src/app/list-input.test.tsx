@@ -3,7 +3,7 @@ import { act, cleanup, screen, waitFor } from '@testing-library/react';
 import { Profiler } from 'react';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import { openConsole } from '../features/faults/testing/console.tsx';
-import { NoticesProvider } from '../ui/notices.tsx';
+import { NoticesProvider } from '../ui/layout/notices.tsx';
 import { Window } from './window.tsx';
 
 afterEach(cleanup);

@@ -3,9 +3,9 @@ import { globSync, readFileSync } from 'node:fs';
 import { cleanup } from '@testing-library/react';
 import { afterEach, expect, it } from 'vitest';
 import { openConsole } from '../features/faults/testing/console.tsx';
-import { ViewLayout } from '../ui/view-layout.tsx';
-import type { Action } from '../ui/action.ts';
-import { PaneEntriesContext } from '../ui/column.ts';
+import { ViewLayout } from '../ui/layout/view-layout.tsx';
+import type { Action } from '../ui/menus/action.ts';
+import { PaneEntriesContext } from '../ui/layout/column.ts';
 import { tabsOf } from './routing.ts';
 import { useMenus } from './use-menus.ts';
 

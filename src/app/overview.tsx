@@ -2,9 +2,9 @@
 import { DetailsLine } from '../features/map/later-parts.tsx';
 import { useLiveMap, type LiveMapProps } from '../features/map/use-live-map.tsx';
 import { OverviewView, type OverviewDoors } from '../features/overview/overview-view.tsx';
-import { later } from '../ui/later.tsx';
-import { Part } from '../ui/part.tsx';
-import type { ViewProps } from '../ui/view-props.ts';
+import { later } from '../ui/loading/later.tsx';
+import { Part } from '../ui/loading/part.tsx';
+import type { ViewProps } from '../ui/layout/view-props.ts';
 
 const OverviewCharts = later(
   async () => (await import('../features/performance/overview-charts.tsx')).OverviewCharts,

@@ -10,7 +10,7 @@ import type { PresentationProps } from '../features/stage/use-show.ts';
 import type { Library } from '../features/stage/use-story.ts';
 import { DOES_IT_PAY, STORIES } from '../runs/story/catalog.ts';
 import { useStore } from '../store/hooks.tsx';
-import { later, loadLater } from '../ui/later.tsx';
+import { later, loadLater } from '../ui/loading/later.tsx';
 import type { FilesLater } from './datacenters/files-later.ts';
 import type { Opened } from './dialogs.tsx';
 import { isFromLearn } from './learn/story-address.ts';

@@ -4,8 +4,8 @@ import type { CompareRequest } from '../domain/runs/comparison.ts';
 import { ReportDialog, type DrawSection } from '../features/report/report-dialog.tsx';
 import type { ReportSection } from '../features/report/sections.ts';
 import { startWhatIf } from '../runs/what-if/start.ts';
-import { later } from '../ui/later.tsx';
-import type { ViewProps } from '../ui/view-props.ts';
+import { later } from '../ui/loading/later.tsx';
+import type { ViewProps } from '../ui/layout/view-props.ts';
 import type { FilesLater } from './datacenters/files-later.ts';
 
 const Risks = later(async () => (await import('./weak-points.tsx')).RisksInReport);

@@ -1,7 +1,7 @@
 /** The address after the hash: which view, what is selected, which tab, what is looked for. */
 import { useEffect, useState } from 'react';
-import type { IconName } from '../ui/icons.tsx';
-import { LONGEST_FILTER, type ViewName } from '../ui/view-props.ts';
+import type { IconName } from '../ui/controls/icons.tsx';
+import { LONGEST_FILTER, type ViewName } from '../ui/layout/view-props.ts';
 
 export const VIEWS: readonly { name: ViewName; title: string; key: string; icon: IconName }[] = [
   { name: 'overview', title: 'Overview', key: '1', icon: 'overview' },
@@ -115,7 +115,7 @@ const hashNow = (): string => `/${location.hash.replace(/^#?\/?/, '')}`;
 
 /**
  * The address is a state, because React draws the change of an external store before the next paint, even if a list has asked
- * for that to wait (`ui/use-shown-first.ts`).
+ * for that to wait (`ui/input/use-shown-first.ts`).
  */
 export const usePlace = () => {
   // Another object with each event: the stage changes its part of the address without one, so the same text can be news.

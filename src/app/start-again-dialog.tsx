@@ -1,8 +1,8 @@
 import { useStartAgain } from '../client/commands.ts';
 import { useDatacenter } from '../store/hooks.tsx';
-import { Button } from '../ui/button.tsx';
-import { Dialog } from '../ui/dialog.tsx';
-import { useNotify } from '../ui/notices.tsx';
+import { Button } from '../ui/controls/button.tsx';
+import { Dialog } from '../ui/layout/dialog.tsx';
+import { useNotify } from '../ui/layout/notices.tsx';
 
 const DELETED = 'All changes, all branches and the entire history will be permanently deleted.';
 const KEPT = 'The history up to the internal error is kept in My datacenters, with all branches.';

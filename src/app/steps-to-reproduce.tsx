@@ -2,8 +2,8 @@ import { useEffect, useState } from 'react';
 import { hasRealNames } from '../domain/real-names.ts';
 import type { Crash } from '../protocol/messages.ts';
 import { stepsOf } from '../protocol/saved.ts';
-import { Button } from '../ui/button.tsx';
-import { useLetOut } from '../ui/door/use-let-out.ts';
+import { Button } from '../ui/controls/button.tsx';
+import { useLetOut } from '../ui/export/use-let-out.ts';
 import { CopySteps, neutralSteps } from './copy-steps.tsx';
 
 const asFile = (text: string) => ({ title: 'Steps to reproduce', file: new Blob([text]) });

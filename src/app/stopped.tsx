@@ -2,8 +2,8 @@
 import { counted } from '../domain/text/listed.ts';
 import type { BeforeError, Crash } from '../protocol/messages.ts';
 import { useClockText } from '../store/clock.ts';
-import { Button } from '../ui/button.tsx';
-import { StatusBadge } from '../ui/status-badge.tsx';
+import { Button } from '../ui/controls/button.tsx';
+import { StatusBadge } from '../ui/controls/status-badge.tsx';
 import type { Opened } from './dialogs.tsx';
 import { StepsToReproduce } from './steps-to-reproduce.tsx';
 import { useHistoryActions } from './use-history-actions.ts';

@@ -4,8 +4,8 @@ import type { Frame } from '../protocol/frames.ts';
 import { LIVE } from '../protocol/frames.ts';
 import { applyFrame, createDatacenterStore, type DatacenterStore } from '../store/datacenter-store.ts';
 import { DatacenterProvider } from '../store/hooks.tsx';
-import { NoticeBar } from '../ui/notice-lines.tsx';
-import { NoticesProvider } from '../ui/notices.tsx';
+import { NoticeBar } from '../ui/layout/notice-lines.tsx';
+import { NoticesProvider } from '../ui/layout/notices.tsx';
 import { useTimeAway } from './time-away.ts';
 
 const MINUTE = 60_000;

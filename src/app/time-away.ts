@@ -3,7 +3,7 @@ import { useEffect } from 'react';
 import type { DatacenterState } from '../store/datacenter-store.ts';
 import { useStore } from '../store/hooks.tsx';
 import { formatDuration } from '../format/format.ts';
-import { useNotify } from '../ui/notices.tsx';
+import { useNotify } from '../ui/layout/notices.tsx';
 
 /** Shorter interruptions are not reported. */
 const WORTH_TELLING_MS = 10_000;

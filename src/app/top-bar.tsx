@@ -1,11 +1,11 @@
 import { useDatacenter } from '../store/hooks.tsx';
-import { Button } from '../ui/button.tsx';
-import { useIsColumn } from '../ui/column.ts';
-import { Icon } from '../ui/icons.tsx';
-import { later } from '../ui/later.tsx';
-import type { BarMenu } from '../ui/menu-parts.tsx';
-import { MenuBar, MenuButton } from '../ui/menu.tsx';
-import { Part } from '../ui/part.tsx';
+import { Button } from '../ui/controls/button.tsx';
+import { useIsColumn } from '../ui/layout/column.ts';
+import { Icon } from '../ui/controls/icons.tsx';
+import { later } from '../ui/loading/later.tsx';
+import type { BarMenu } from '../ui/menus/menu-parts.tsx';
+import { MenuBar, MenuButton } from '../ui/menus/menu.tsx';
+import { Part } from '../ui/loading/part.tsx';
 import { VersionSwitch } from './version-switch.tsx';
 import './top-bar.css';
 

@@ -2,11 +2,11 @@
 import type { Order } from '../client/order.tsx';
 import type { HostGroupId, HostId, VmId } from '../domain/ids.ts';
 import type { DatacenterStore } from '../store/datacenter-store.ts';
-import { menuPointOf } from '../ui/menu.tsx';
-import type { useNotify } from '../ui/notices.tsx';
-import { placeOf } from '../ui/place-of.ts';
-import { askForTreeMenu } from '../ui/tree-menu.tsx';
-import type { TreeItem } from '../ui/tree.tsx';
+import { menuPointOf } from '../ui/menus/menu.tsx';
+import type { useNotify } from '../ui/layout/notices.tsx';
+import { placeOf } from '../ui/layout/place-of.ts';
+import { askForTreeMenu } from '../ui/menus/tree-menu.tsx';
+import type { TreeItem } from '../ui/controls/tree.tsx';
 import type { Place } from './routing.ts';
 
 type Tools = {

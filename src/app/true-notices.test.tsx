@@ -5,9 +5,9 @@ import { everything } from '../engine/engine.ts';
 import { accepted, inject } from '../engine/testing/run.ts';
 import { openConsole } from '../features/faults/testing/console.tsx';
 import type { Frame } from '../protocol/frames.ts';
-import { Dialog } from '../ui/dialog.tsx';
-import { NoticeBar } from '../ui/notice-lines.tsx';
-import { NoticesProvider, useNotify, type Notice } from '../ui/notices.tsx';
+import { Dialog } from '../ui/layout/dialog.tsx';
+import { NoticeBar } from '../ui/layout/notice-lines.tsx';
+import { NoticesProvider, useNotify, type Notice } from '../ui/layout/notices.tsx';
 import type { Place } from './routing.ts';
 import { useTrueNotices } from './true-notices.ts';
 

@@ -9,7 +9,7 @@ import { formatDuration } from '../format/format.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';
 import { useStore } from '../store/hooks.tsx';
 import { jobRows } from '../store/job-rows.ts';
-import { useNotices, type Notice, type ShownNotice } from '../ui/notices.tsx';
+import { useNotices, type Notice, type ShownNotice } from '../ui/layout/notices.tsx';
 import type { Place } from './routing.ts';
 
 const scopeOf = ({ datacenter, epoch, veiled, exercise }: DatacenterState): string =>

@@ -7,8 +7,8 @@ import { openConsole } from '../features/faults/testing/console.tsx';
 import { JobsView } from '../features/jobs/jobs-view.tsx';
 import { OutagesView } from '../features/outages/outages-view.tsx';
 import { StorageView } from '../features/storage/storage-view.tsx';
-import { NoticeBar } from '../ui/notice-lines.tsx';
-import { NoticesProvider } from '../ui/notices.tsx';
+import { NoticeBar } from '../ui/layout/notice-lines.tsx';
+import { NoticesProvider } from '../ui/layout/notices.tsx';
 import { usePlace } from './routing.ts';
 import { useUnknownPlace } from './use-unknown-place.ts';
 

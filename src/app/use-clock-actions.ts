@@ -4,7 +4,7 @@ import { SPEEDS, type Speed } from '../protocol/frames.ts';
 import { film } from '../store/film.ts';
 import { useDatacenter } from '../store/hooks.tsx';
 import { useReadOnly } from '../store/rows.ts';
-import type { Action } from '../ui/action.ts';
+import type { Action } from '../ui/menus/action.ts';
 import { useStep } from './use-step.ts';
 
 const speedText = (speed: Speed): string => (speed === 'max' ? 'Maximum' : `${speed}×`);

@@ -3,8 +3,8 @@ import { useReplacement } from '../client/commands.ts';
 import { useBranchOrder, useGoToTime, useSwitchBranch } from '../client/timeline.ts';
 import { useDatacenter, useStore } from '../store/hooks.tsx';
 import { useNotOwner } from '../store/rows.ts';
-import type { Action } from '../ui/action.ts';
-import { useNotify } from '../ui/notices.tsx';
+import type { Action } from '../ui/menus/action.ts';
+import { useNotify } from '../ui/layout/notices.tsx';
 import { lastChange } from './datacenters/files-later.ts';
 
 /** The ways back in time, for the bottom bar, the search and the keyboard. */

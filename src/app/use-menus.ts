@@ -3,8 +3,8 @@ import { useStore } from 'zustand';
 import { mapViewActions } from '../features/map/view-actions.ts';
 import { toggleDrawer } from '../store/drawer.ts';
 import { useNotOwner } from '../store/rows.ts';
-import type { Action } from '../ui/action.ts';
-import type { BarMenu } from '../ui/menu-parts.tsx';
+import type { Action } from '../ui/menus/action.ts';
+import type { BarMenu } from '../ui/menus/menu-parts.tsx';
 import { getTheme, setTheme, themes, themeTitles } from '../ui/theme.ts';
 import type { Opened } from './dialogs.tsx';
 

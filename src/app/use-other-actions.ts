@@ -1,6 +1,6 @@
 import { useNotOwner } from '../store/rows.ts';
-import type { Action } from '../ui/action.ts';
-import type { ViewProps } from '../ui/view-props.ts';
+import type { Action } from '../ui/menus/action.ts';
+import type { ViewProps } from '../ui/layout/view-props.ts';
 import type { Opened } from './dialogs.tsx';
 import { VIEWS } from './routing.ts';
 import { useClockActions } from './use-clock-actions.ts';

@@ -1,7 +1,7 @@
 /** Opens what is pasted onto the window like a file that is dropped onto it. */
 import { useEffect, useEffectEvent } from 'react';
-import { isDialogOpen } from '../ui/is-dialog-open.ts';
-import { pastedIn } from '../ui/pasted.ts';
+import { isDialogOpen } from '../ui/layout/is-dialog-open.ts';
+import { pastedIn } from '../ui/input/pasted.ts';
 import type { Opened } from './dialogs.tsx';
 import type { Place } from './routing.ts';
 

@@ -3,8 +3,8 @@ import { afterEach, expect, it } from 'vitest';
 import { useReplacement } from '../client/commands.ts';
 import { everything } from '../engine/engine.ts';
 import { openConsole } from '../features/faults/testing/console.tsx';
-import { NoticeBar } from '../ui/notice-lines.tsx';
-import { NoticesProvider } from '../ui/notices.tsx';
+import { NoticeBar } from '../ui/layout/notice-lines.tsx';
+import { NoticesProvider } from '../ui/layout/notices.tsx';
 import type { Place } from './routing.ts';
 import { useReplaced } from './use-replaced.ts';
 

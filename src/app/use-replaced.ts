@@ -5,8 +5,8 @@ import { isOwnRun } from '../client/commands.ts';
 import type { NameOf } from '../domain/outages/fact-text.ts';
 import type { AnyId } from '../domain/ids.ts';
 import { namesOf, useNameOf, useStore } from '../store/hooks.tsx';
-import { isDialogOpen } from '../ui/is-dialog-open.ts';
-import { useNotify } from '../ui/notices.tsx';
+import { isDialogOpen } from '../ui/layout/is-dialog-open.ts';
+import { useNotify } from '../ui/layout/notices.tsx';
 import type { Place } from './routing.ts';
 
 const NOTICE = {

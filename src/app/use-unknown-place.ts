@@ -3,7 +3,7 @@ import { useEffect, useEffectEvent } from 'react';
 import type { Tables } from '../store/datacenter-store.ts';
 import { useStore } from '../store/hooks.tsx';
 import { tableOf, wasRemoved } from '../store/name-of.ts';
-import { useNotify } from '../ui/notices.tsx';
+import { useNotify } from '../ui/layout/notices.tsx';
 import { isUnknownView, usePlace, type Place } from './routing.ts';
 
 /** A part of the picture, such as a cable, has the id of its record and a suffix after a period. */

@@ -2,7 +2,7 @@ import { act, fireEvent, screen } from '@testing-library/react';
 import { afterEach, expect, it, vi } from 'vitest';
 import { VersionsContext } from '../client/versions-context.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';
-import { NoticeBar } from '../ui/notice-lines.tsx';
+import { NoticeBar } from '../ui/layout/notice-lines.tsx';
 import { openMarkedConsole } from './datacenters/testing/marked-console.tsx';
 import { VersionSwitch } from './version-switch.tsx';
 

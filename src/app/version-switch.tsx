@@ -14,7 +14,7 @@ import { savesData } from '../link/saves-data.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';
 import { useDatacenter } from '../store/hooks.tsx';
 import { useNotOwner } from '../store/rows.ts';
-import { useNotify } from '../ui/notices.tsx';
+import { useNotify } from '../ui/layout/notices.tsx';
 import './version-switch.css';
 
 /** After the first picture, and after the parts that are loaded ahead have begun. */

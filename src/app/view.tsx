@@ -4,10 +4,10 @@ import type { CompareRequest } from '../domain/runs/comparison.ts';
 import type { ArrayId, ClusterId, HostId, VmId } from '../domain/ids.ts';
 import type { ReportSection } from '../features/report/sections.ts';
 import { useDatacenter } from '../store/hooks.tsx';
-import type { ViewName, ViewProps } from '../ui/view-props.ts';
-import { later } from '../ui/later.tsx';
-import { DialogPart, Part } from '../ui/part.tsx';
-import { ViewTabsContext } from '../ui/view-tabs.tsx';
+import type { ViewName, ViewProps } from '../ui/layout/view-props.ts';
+import { later } from '../ui/loading/later.tsx';
+import { DialogPart, Part } from '../ui/loading/part.tsx';
+import { ViewTabsContext } from '../ui/layout/view-tabs.tsx';
 import type { FilesLater } from './datacenters/files-later.ts';
 import { tabsOf, VIEWS } from './routing.ts';
 

@@ -6,7 +6,7 @@ import { WatchedMap } from '../features/map/watched-map.tsx';
 import type { Watched } from '../features/weak-points/use-watching.tsx';
 import { startWatching } from '../runs/weak-points/watch/start.ts';
 import { useDatacenter } from '../store/hooks.tsx';
-import { Part } from '../ui/part.tsx';
+import { Part } from '../ui/loading/part.tsx';
 
 export function WatchedFailure({ remedy, fix, ...watched }: Watched) {
   const original = useDatacenter(({ tables }) => tables);

@@ -6,9 +6,9 @@ import type { Watched } from '../features/weak-points/use-watching.tsx';
 import { WeakPointsView } from '../features/weak-points/weak-points-view.tsx';
 import { askPrices } from '../runs/weak-points/price/ask.ts';
 import { findWeakPoints } from '../runs/weak-points/start.ts';
-import { later, loadLater } from '../ui/later.tsx';
-import { DialogPart } from '../ui/part.tsx';
-import type { ViewProps } from '../ui/view-props.ts';
+import { later, loadLater } from '../ui/loading/later.tsx';
+import { DialogPart } from '../ui/loading/part.tsx';
+import type { ViewProps } from '../ui/layout/view-props.ts';
 import type { FilesLater } from './datacenters/files-later.ts';
 
 // Without its server, the page cannot start a worker, and plays the failures itself.

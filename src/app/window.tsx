@@ -8,16 +8,21 @@ import { useOrder } from '../client/order.tsx';
 import type { ReportSection } from '../features/report/sections.ts';
 import { useDrawer } from '../store/drawer.ts';
 import { useDatacenter, useStore } from '../store/hooks.tsx';
-import type { Action } from '../ui/action.ts';
-import { ActionsSheetContext, CrowdedContext, PaneEntriesContext, useHasSheets } from '../ui/column.ts';
-import { useNotify } from '../ui/notices.tsx';
-import { Panes } from '../ui/panes.tsx';
-import type { ViewProps } from '../ui/view-props.ts';
-import { useFolded } from '../ui/use-media.ts';
+import type { Action } from '../ui/menus/action.ts';
+import {
+  ActionsSheetContext,
+  CrowdedContext,
+  PaneEntriesContext,
+  useHasSheets,
+} from '../ui/layout/column.ts';
+import { useNotify } from '../ui/layout/notices.tsx';
+import { Panes } from '../ui/layout/panes.tsx';
+import type { ViewProps } from '../ui/layout/view-props.ts';
+import { useFolded } from '../ui/layout/use-media.ts';
 import { savesData } from '../link/saves-data.ts';
-import { later, useTheRestLater } from '../ui/later.tsx';
-import { AboutProvider, DialogPart, Part } from '../ui/part.tsx';
-import { HoldInput } from '../ui/waiting-input.ts';
+import { later, useTheRestLater } from '../ui/loading/later.tsx';
+import { AboutProvider, DialogPart, Part } from '../ui/loading/part.tsx';
+import { HoldInput } from '../ui/input/waiting-input.ts';
 import { ColumnBar } from './column-bar.tsx';
 import type { FilesLater } from './datacenters/files-later.ts';
 import { useDroppedFile, useOpenedLink } from './datacenters/incoming.ts';

@@ -4,8 +4,8 @@ import type { Fact } from '../domain/facts.ts';
 import type { AnyId } from '../domain/ids.ts';
 import type { EntityOf, IdOf, Kind } from '../domain/records.ts';
 import type { Tables } from '../store/datacenter-store.ts';
-import { placeOf } from '../ui/place-of.ts';
-import type { ViewName } from '../ui/view-props.ts';
+import { placeOf } from '../ui/layout/place-of.ts';
+import type { ViewName } from '../ui/layout/view-props.ts';
 
 export type Target = { id: AnyId; view: ViewName; selected: string | null };
 

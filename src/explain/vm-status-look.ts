@@ -2,7 +2,7 @@
 import type { DatacenterState } from '../store/datacenter-store.ts';
 import { vmCondition, type VmCondition } from '../store/vm-condition.ts';
 import type { VmRow } from '../store/vm-rows.ts';
-import type { Status } from '../ui/status-badge.tsx';
+import type { Status } from '../ui/controls/status-badge.tsx';
 import { recoveryOf } from './outages/recovery.ts';
 
 type StatusLook = { status: Status; text: string; fraction?: number };

@@ -1,7 +1,7 @@
 /** The link from a dialog to its page of the manual. */
 import { cleanup, render, screen, waitFor } from '@testing-library/react';
 import { afterEach, expect, it } from 'vitest';
-import { Dialog } from './dialog.tsx';
+import { Dialog } from './layout/dialog.tsx';
 
 afterEach(cleanup);
 

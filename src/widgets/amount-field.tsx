@@ -1,6 +1,6 @@
 /** A field for a number that is typed as people write it, with its unit and its problem. */
 import { useId, type ComponentProps, type ReactNode } from 'react';
-import { FormProblem } from '../ui/form-row.tsx';
+import { FormProblem } from '../ui/controls/form-row.tsx';
 import './amount-field.css';
 
 type AmountFieldProps = Pick<

@@ -9,7 +9,7 @@ import { useDatacenter, useStore } from '../store/hooks.tsx';
 import { BarCell } from '../ui/grid/grid-bar-cell.tsx';
 import type { GridColumn } from '../ui/grid/grid-types.ts';
 import type { GridMemory } from '../ui/grid/use-grid-memory.ts';
-import { laterValue } from '../ui/later.tsx';
+import { laterValue } from '../ui/loading/later.tsx';
 
 type Row = { id: VmId | HostId };
 

@@ -2,8 +2,8 @@
 import { factSentence } from '../domain/outages/fact-text.ts';
 import { FACTS, type Fact, type Level } from '../domain/facts.ts';
 import { useNameOf, useStore } from '../store/hooks.tsx';
-import { StatusShape, type Status } from '../ui/status-badge.tsx';
-import type { ViewProps } from '../ui/view-props.ts';
+import { StatusShape, type Status } from '../ui/controls/status-badge.tsx';
+import type { ViewProps } from '../ui/layout/view-props.ts';
 import { targetOf } from '../explain/event-target.ts';
 import './event-parts.css';
 

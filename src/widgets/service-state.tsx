@@ -1,6 +1,6 @@
 /** The state of a service, as every view shows it. */
 import type { ServiceState } from '../domain/services/service.ts';
-import { StatusBadge, type Status } from '../ui/status-badge.tsx';
+import { StatusBadge, type Status } from '../ui/controls/status-badge.tsx';
 
 /** Planned downtime has the color of work in progress. */
 export const statusOfService = (state: ServiceState, planned = false): Status => {

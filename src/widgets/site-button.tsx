@@ -1,6 +1,6 @@
 /** The way from the headline to the sites, while virtual machines wait for a site that is lost or cut off. */
 import { useDatacenter } from '../store/hooks.tsx';
-import { Button } from '../ui/button.tsx';
+import { Button } from '../ui/controls/button.tsx';
 
 export function SiteButton() {
   const isOffered = useDatacenter(

@@ -2,8 +2,8 @@
 import { useDatacenter } from '../store/hooks.tsx';
 import { vmCondition } from '../store/vm-condition.ts';
 import type { VmRow } from '../store/vm-rows.ts';
-import { Bar } from '../ui/bar.tsx';
-import { StatusBadge } from '../ui/status-badge.tsx';
+import { Bar } from '../ui/controls/bar.tsx';
+import { StatusBadge } from '../ui/controls/status-badge.tsx';
 import { restingStatus, isResting, statusLook } from '../explain/vm-status-look.ts';
 
 export function VmStatusCell({ row }: { row: VmRow }) {

@@ -1,7 +1,7 @@
 import { useDatacenter } from '../store/hooks.tsx';
 import { useDerived } from '../store/rows.ts';
 import { formatCount } from '../format/format.ts';
-import { PhaseBar } from '../ui/phase-bar.tsx';
+import { PhaseBar } from '../ui/controls/phase-bar.tsx';
 import { currentOutage } from '../explain/outages/outage.ts';
 import { timeRows } from '../explain/outages/time-rows.ts';
 import './where-time-goes.css';

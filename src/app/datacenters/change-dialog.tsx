@@ -1,6 +1,6 @@
 import { Suspense, use, useState, type ComponentProps } from 'react';
 import { NewDatacenterDialog } from '../../features/new-datacenter/new-datacenter-dialog.tsx';
-import { HoldInput } from '../../ui/waiting-input.ts';
+import { HoldInput } from '../../ui/input/waiting-input.ts';
 import type { FilesLater } from './files-later.ts';
 
 type Props = Omit<ComponentProps<typeof NewDatacenterDialog>, 'file'> & { files: FilesLater };

@@ -1,4 +1,4 @@
-import { acceptOf } from '../../ui/file-kinds.ts';
+import { acceptOf } from '../../ui/input/file-kinds.ts';
 
 /** What the dialog of the browser offers. */
 const KINDS = '.failover-lab,.json,application/json';

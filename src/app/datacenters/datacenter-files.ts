@@ -1,7 +1,7 @@
 /** Opens and saves datacenters: files, links, and those that are kept in this browser. */
-import { letOut, type Outcome } from '../../ui/door/let-out.ts';
-import type { NameTable } from '../../ui/door/open-source.ts';
-import type { Parcel } from '../../ui/door/parcel.ts';
+import { letOut, type Outcome } from '../../ui/export/let-out.ts';
+import type { NameTable } from '../../ui/export/open-source.ts';
+import type { Parcel } from '../../ui/export/parcel.ts';
 import { createExercises, type Exercises } from '../learn/exercises.ts';
 import type { AppliedChanges } from './applied-changes.ts';
 import { fastForward } from './fast-forward.ts';

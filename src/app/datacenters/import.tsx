@@ -8,8 +8,8 @@ import type { Question } from '../../import/assessment/question.ts';
 import type { ImportAnswer } from '../../import/inventory/answer.ts';
 import { askImport } from '../../import/inventory/ask.ts';
 import type { InventorySource } from '../../import/inventory/inventory.ts';
-import { loadLater } from '../../ui/later.tsx';
-import type { ViewProps } from '../../ui/view-props.ts';
+import { loadLater } from '../../ui/loading/later.tsx';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { chooseFile } from './choose-file.ts';
 import type { FilesLater } from './files-later.ts';
 

@@ -2,10 +2,10 @@
 import { use, useCallback, useMemo } from 'react';
 import { useOpening } from '../../client/opening.ts';
 import { momentText } from '../../store/clock.ts';
-import { Button } from '../../ui/button.tsx';
-import { Dialog } from '../../ui/dialog.tsx';
-import { later } from '../../ui/later.tsx';
-import type { ViewProps } from '../../ui/view-props.ts';
+import { Button } from '../../ui/controls/button.tsx';
+import { Dialog } from '../../ui/layout/dialog.tsx';
+import { later } from '../../ui/loading/later.tsx';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { formatQuantity } from '../../format/format.ts';
 import type { DatacenterFiles, Found, Incoming } from './datacenter-files.ts';
 import type { FilesLater } from './files-later.ts';

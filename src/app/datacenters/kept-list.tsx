@@ -1,7 +1,7 @@
 /** Lists the datacenters that this browser keeps, and marks the one that is open. */
 import { useEffect, useState } from 'react';
 import { useReplacement } from '../../client/commands.ts';
-import { Button } from '../../ui/button.tsx';
+import { Button } from '../../ui/controls/button.tsx';
 import type { Listed, MyDatacenters } from './my-datacenters.ts';
 
 type Props = { mine: MyDatacenters; onOpened: () => void };

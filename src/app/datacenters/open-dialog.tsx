@@ -1,9 +1,9 @@
 /** File, Open: one of my datacenters, a sample, or a file. */
 import { use, useState } from 'react';
 import { useOpening } from '../../client/opening.ts';
-import { Button } from '../../ui/button.tsx';
-import { Dialog } from '../../ui/dialog.tsx';
-import { LinkButton } from '../../ui/link-button.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { Dialog } from '../../ui/layout/dialog.tsx';
+import { LinkButton } from '../../ui/controls/link-button.tsx';
 import type { Opened } from '../dialogs.tsx';
 import { chooseFile } from './choose-file.ts';
 import { fetchSample, FIRST_SAMPLES } from './datacenters.ts';

@@ -2,8 +2,8 @@
 import { useEffect, useState } from 'react';
 import { formatQuantity } from '../../format/format.ts';
 import type { ScenarioProblem } from '../../scenario/problems.ts';
-import { Button } from '../../ui/button.tsx';
-import { Dialog } from '../../ui/dialog.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { Dialog } from '../../ui/layout/dialog.tsx';
 import type { Incoming } from './datacenter-files.ts';
 import './datacenters.css';
 

@@ -2,8 +2,8 @@
 import { use, useId, useState } from 'react';
 import type { NoLink } from '../../domain/outages/report.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
-import { DoorDialog } from '../../ui/door/door-dialog.tsx';
-import type { Parcel } from '../../ui/door/parcel.ts';
+import { DoorDialog } from '../../ui/export/door-dialog.tsx';
+import type { Parcel } from '../../ui/export/parcel.ts';
 import type { DatacenterFiles } from './datacenter-files.ts';
 import type { FilesLater } from './files-later.ts';
 

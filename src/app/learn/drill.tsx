@@ -7,7 +7,7 @@ import { nightNumber } from '../../domain/learn/drill.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { DrillPanel } from '../../features/learn/drill/drill-panel.tsx';
 import { useDatacenter } from '../../store/hooks.tsx';
-import type { ViewName } from '../../ui/view-props.ts';
+import type { ViewName } from '../../ui/layout/view-props.ts';
 import { keepTurn } from './items.ts';
 import type { SideProps } from './side.tsx';
 import { SaveResult } from './trainer/save-result.tsx';

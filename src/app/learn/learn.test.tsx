@@ -10,7 +10,7 @@ import {
   setProgress,
 } from '../../features/learn/progress-store.ts';
 import { TopicsDialog } from '../../features/learn/topics/topics-dialog.tsx';
-import { readHistory, remember } from '../../ui/input-history.ts';
+import { readHistory, remember } from '../../ui/input/input-history.ts';
 import { ITEMS } from './catalog.ts';
 
 const KEY = 'failover-lab progress /';

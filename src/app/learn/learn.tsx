@@ -2,7 +2,7 @@
 import { use } from 'react';
 import { TopicsDialog } from '../../features/learn/topics/topics-dialog.tsx';
 import { useDatacenter } from '../../store/hooks.tsx';
-import type { ViewProps } from '../../ui/view-props.ts';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { chooseFile } from '../datacenters/choose-file.ts';
 import type { FilesLater } from '../datacenters/files-later.ts';
 import type { Opened } from '../dialogs.tsx';

@@ -2,7 +2,7 @@
 import { use, useEffect, useState } from 'react';
 import { OnCallDialog, type NightChoice } from '../../features/learn/on-call/on-call-dialog.tsx';
 import type { DrawnNight } from '../../runs/drill/on-call/night.ts';
-import { FormProblem } from '../../ui/form-row.tsx';
+import { FormProblem } from '../../ui/controls/form-row.tsx';
 import { DATACENTERS } from '../datacenters/datacenters.ts';
 import type { FilesLater } from '../datacenters/files-later.ts';
 import type { Exercises } from './exercises.ts';

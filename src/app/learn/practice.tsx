@@ -8,7 +8,7 @@ import { PracticePanel } from '../../features/learn/practice/practice-panel.tsx'
 import { timeOfStep } from '../../runs/practice/case-file.ts';
 import { drawCase } from '../../runs/practice/draw-case.ts';
 import { useDatacenter, useStore } from '../../store/hooks.tsx';
-import { useNotify } from '../../ui/notices.tsx';
+import { useNotify } from '../../ui/layout/notices.tsx';
 import { valueOf } from '../datacenters/my-datacenters.ts';
 import { nextTurn } from './items.ts';
 import { caseToBegin } from './practice-case.ts';

@@ -28,7 +28,7 @@ import { restoredText } from './restoring.ts';
 import { withFailover } from './site-headline.ts';
 import type { Trouble } from '../problems/trouble.ts';
 import { updateLines } from './update-headline.ts';
-import { compareTexts } from '../../ui/natural-order.ts';
+import { compareTexts } from '../../ui/text/natural-order.ts';
 import { wordsOf } from '../words.ts';
 
 export type Headline = Lines & {

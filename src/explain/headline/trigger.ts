@@ -14,7 +14,7 @@ import type { Vm } from '../../domain/records/virtual-machines.ts';
 import type { SimMs } from '../../domain/units.ts';
 import type { DatacenterState, Tables } from '../../store/datacenter-store.ts';
 import { nameOfIn } from '../../store/name-of.ts';
-import { compareTexts } from '../../ui/natural-order.ts';
+import { compareTexts } from '../../ui/text/natural-order.ts';
 import { downIn, isStuck, shownIn, stoppedIn } from '../outages/down.ts';
 import type { Statement } from './headline-parts.ts';
 

@@ -5,7 +5,7 @@ import type { Outage, Vm } from '../../domain/records/virtual-machines.ts';
 import { SECOND, type SimMs } from '../../domain/units.ts';
 import { formatDuration } from '../../format/format.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
-import type { Phase } from '../../ui/phase-bar.tsx';
+import type { Phase } from '../../ui/controls/phase-bar.tsx';
 import { recoveryOf, type Mirror } from './recovery.ts';
 
 /** Returns the steps that are to come and the expected end, as far as they can be known. */

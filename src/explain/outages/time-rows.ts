@@ -4,7 +4,7 @@ import { stepsLeftMs } from '../../domain/machines/countdown.ts';
 import type { Migration, Outage as VmOutage, Vm } from '../../domain/records/virtual-machines.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { formatDuration } from '../../format/format.ts';
-import type { Phase } from '../../ui/phase-bar.tsx';
+import type { Phase } from '../../ui/controls/phase-bar.tsx';
 import { outagePhases } from './outage-phases.ts';
 import type { Outage } from './outage.ts';
 import { elapsedText, leftText, recoveryOf } from './recovery.ts';

@@ -2,7 +2,7 @@
 import type { Fault } from '../../domain/faults.ts';
 import type { FaultId, HostId, SiteId, VmId } from '../../domain/ids.ts';
 import { faultOfferText, offerText } from '../../domain/offers.ts';
-import type { Action } from '../../ui/action.ts';
+import type { Action } from '../../ui/menus/action.ts';
 import { WAYS, type Card, type CardEntry, type Way } from './card.ts';
 import type { Choices } from './choices.ts';
 

@@ -4,7 +4,7 @@ import { isAway } from '../../domain/pools/copies.ts';
 import { LAYOUTS } from '../../domain/pools/layouts.ts';
 import type { Pool } from '../../domain/pools/pool.ts';
 import type { Lun } from '../../domain/records/hardware.ts';
-import type { Status } from '../../ui/status-badge.tsx';
+import type { Status } from '../../ui/controls/status-badge.tsx';
 
 export type Copy = { part: string; tone: Status; word: string };
 

@@ -13,7 +13,7 @@ import { UPDATE_STAGES } from '../../domain/hosts/update-stages.ts';
 import { updateStageOf } from '../../store/updating.ts';
 import { nodeVotes } from '../../store/voters.ts';
 import { formatMB, formatQuantity } from '../../format/format.ts';
-import type { Status } from '../../ui/status-badge.tsx';
+import type { Status } from '../../ui/controls/status-badge.tsx';
 import { TONES, type PartState } from './part-state.ts';
 import { part } from './part.ts';
 import { heartbeatsOf, type Heartbeats } from './heartbeats.ts';

@@ -6,7 +6,7 @@ import type { Resource, ResourceState } from '../../domain/records/groups.ts';
 import type { Lun } from '../../domain/records/hardware.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
 import { lunAccess } from '../../store/lun-rows.ts';
-import type { Status } from '../../ui/status-badge.tsx';
+import type { Status } from '../../ui/controls/status-badge.tsx';
 import { arrayFailure } from '../../store/array-health.ts';
 import type { Part, PartState } from './part-state.ts';
 import { isOffline } from '../../domain/pools/pool.ts';

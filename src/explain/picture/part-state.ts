@@ -1,5 +1,5 @@
 /** The one vocabulary in which the Map and the stage draw everything that can fail. */
-import type { Status } from '../../ui/status-badge.tsx';
+import type { Status } from '../../ui/controls/status-badge.tsx';
 
 /**
  * `failed`: broken or dead. `halted`: intact, but stopped for lack of something else, such as quorum. `planned`: out of

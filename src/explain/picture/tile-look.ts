@@ -11,7 +11,7 @@ import { waitsForDisk } from '../../store/disk-waits.ts';
 import { activityOf, activityText, coldBootText, type Activity } from '../../store/vm-activity.ts';
 import { vmCondition } from '../../store/vm-condition.ts';
 import { formatMB } from '../../format/format.ts';
-import type { Status } from '../../ui/status-badge.tsx';
+import type { Status } from '../../ui/controls/status-badge.tsx';
 import { marksOn } from './marks.ts';
 import { whereIs } from './moves.ts';
 import type { PartState } from './part-state.ts';

@@ -3,8 +3,8 @@ import { offerIn, shownVerdict } from '../../api/contract/verdicts.ts';
 import { inWords } from '../../client/verdicts.ts';
 import { answer } from '../../engine/answers/queries.ts';
 import type { Engine } from '../../engine/engine.ts';
-import type { Action, Verdict } from '../../ui/action.ts';
-import { asksOf, withVerdicts } from '../../ui/checked.ts';
+import type { Action, Verdict } from '../../ui/menus/action.ts';
+import { asksOf, withVerdicts } from '../../ui/menus/checked.ts';
 
 export const verdictOf = (engine: Engine, asks: string): Verdict => {
   const offer = offerIn(asks);

@@ -1,9 +1,9 @@
 /** The ways in which a table arrives besides the file picker: dropped, pasted onto the view, or pasted into a dialog. */
 import { useEffectEvent, useLayoutEffect, useState } from 'react';
-import { Button } from '../../ui/button.tsx';
-import { Dialog } from '../../ui/dialog.tsx';
-import { isDialogOpen } from '../../ui/is-dialog-open.ts';
-import { pastedIn } from '../../ui/pasted.ts';
+import { Button } from '../../ui/controls/button.tsx';
+import { Dialog } from '../../ui/layout/dialog.tsx';
+import { isDialogOpen } from '../../ui/layout/is-dialog-open.ts';
+import { pastedIn } from '../../ui/input/pasted.ts';
 import type { Divert } from './use-assessment.ts';
 
 export type TakeTable = (title: string, source: Blob) => void;

@@ -7,10 +7,10 @@ import { headlineOf, workingOf } from '../../domain/assessment/words.ts';
 import { offersFor } from '../../domain/new-datacenter/offers.ts';
 import { SERVERS } from '../../domain/new-datacenter/values.ts';
 import { formatCount, formatPercent, formatQuantity } from '../../format/format.ts';
-import { Bar } from '../../ui/bar.tsx';
-import { Button } from '../../ui/button.tsx';
-import { FormProblem } from '../../ui/form-row.tsx';
-import { PlainTable, type TableColumn } from '../../ui/plain-table.tsx';
+import { Bar } from '../../ui/controls/bar.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { FormProblem } from '../../ui/controls/form-row.tsx';
+import { PlainTable, type TableColumn } from '../../ui/controls/plain-table.tsx';
 import { Choice } from './choice.tsx';
 
 export type Opener = { openFile: OpenOther<Blob>; onOpened: () => void };

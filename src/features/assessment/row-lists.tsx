@@ -4,8 +4,8 @@ import { formatCount, formatQuantity } from '../../format/format.ts';
 import type { Findings, Some } from '../../import/assessment/question.ts';
 import type { OtherRow } from '../../import/tables/rows.ts';
 import { problemText } from '../../import/tables/sheet.ts';
-import { Button } from '../../ui/button.tsx';
-import { FormProblem } from '../../ui/form-row.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { FormProblem } from '../../ui/controls/form-row.tsx';
 
 function Lines<T>({ label, of, text }: { label: string; of: Some<T>; text: (entry: T) => string }) {
   const more = of.count - of.first.length;

@@ -2,13 +2,13 @@
 import type { AssessedServer } from '../../domain/assessment/assessment.ts';
 import { formatMB, formatPercent } from '../../format/format.ts';
 import type { GridColumn } from '../../ui/grid/grid-types.ts';
-import type { Source } from '../../ui/door/open-source.ts';
+import type { Source } from '../../ui/export/open-source.ts';
 import { ColumnsButton, PersistentGrid } from '../../ui/grid/persistent-grid.tsx';
 import { useGridMemory } from '../../ui/grid/use-grid-memory.ts';
-import { SearchBox } from '../../ui/search-box.tsx';
-import { StatusBadge } from '../../ui/status-badge.tsx';
-import { useOneSelected } from '../../ui/use-one-selected.ts';
-import type { ViewProps } from '../../ui/view-props.ts';
+import { SearchBox } from '../../ui/controls/search-box.tsx';
+import { StatusBadge } from '../../ui/controls/status-badge.tsx';
+import { useOneSelected } from '../../ui/input/use-one-selected.ts';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
 
 const VERDICTS = {
   no: { text: 'No', status: 'info', order: 0 },

@@ -23,9 +23,9 @@ import { formatDuration } from '../../format/format.ts';
 import { HIDDEN } from '../../domain/hidden.ts';
 import { useForecastBasis } from '../../store/forecast-basis.ts';
 import { useDatacenter, useEntity, useNameOf } from '../../store/hooks.tsx';
-import { Outlook } from '../../ui/outlook.tsx';
-import { PlainTable } from '../../ui/plain-table.tsx';
-import { StatusShape } from '../../ui/status-badge.tsx';
+import { Outlook } from '../../ui/controls/outlook.tsx';
+import { PlainTable } from '../../ui/controls/plain-table.tsx';
+import { StatusShape } from '../../ui/controls/status-badge.tsx';
 
 const MOST_NAMES = 8;
 

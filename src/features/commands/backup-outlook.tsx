@@ -5,7 +5,7 @@ import type { BackupOutlook as Told } from '../../domain/backup/backup.ts';
 import { HIDDEN } from '../../domain/hidden.ts';
 import type { VmId } from '../../domain/ids.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
-import { Outlook } from '../../ui/outlook.tsx';
+import { Outlook } from '../../ui/controls/outlook.tsx';
 
 const PARTS: Partial<Record<OrderForm['operation'], keyof Told>> = {
   backUpVm: 'backup',

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { orderForms } from '../../client/order-forms.ts';
 import { HOST_LIMITS } from '../../domain/hosts/new-host.ts';
-import { gigabytesAsMB, NOT_GIGABYTES } from '../../ui/form-row.tsx';
+import { gigabytesAsMB, NOT_GIGABYTES } from '../../ui/controls/form-row.tsx';
 import { hintOf } from './hint.ts';
 import { readForm } from './read-form.ts';
 import { initialValues, keyOf, usualText, type FormValue } from './start-values.ts';

@@ -1,6 +1,6 @@
 /** What explains a command or a fault whose title a newcomer may not know. */
 import type { OrderForm } from '../../client/order-forms.ts';
-import type { ExplainedWord } from '../../ui/explained.tsx';
+import type { ExplainedWord } from '../../ui/text/explained.tsx';
 
 type Named = OrderForm['operation'] | NonNullable<OrderForm['fault']>;
 

@@ -6,8 +6,8 @@ import type { CommandName } from '../../client/order.tsx';
 import { FAULT_KINDS } from '../../domain/faults.ts';
 import { accepted, hostNamed, kill, vmNamed } from '../../engine/testing/run.ts';
 import { applyStatus } from '../../store/datacenter-store.ts';
-import { NoticeBar } from '../../ui/notice-lines.tsx';
-import { NoticesProvider } from '../../ui/notices.tsx';
+import { NoticeBar } from '../../ui/layout/notice-lines.tsx';
+import { NoticesProvider } from '../../ui/layout/notices.tsx';
 import { openConsole } from '../faults/testing/console.tsx';
 import { OrdersDialog } from './orders-dialog.tsx';
 

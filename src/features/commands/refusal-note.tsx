@@ -1,7 +1,7 @@
 import type { OrderForm } from '../../client/order-forms.ts';
 import { ACTION_NAMES, actionOf, plainActions } from '../../domain/actions.ts';
 import { offerText } from '../../domain/offers.ts';
-import { useVerdict } from '../../ui/checked.ts';
+import { useVerdict } from '../../ui/menus/checked.ts';
 import type { FormValues } from './start-values.ts';
 
 const asksOf = ({ operation }: OrderForm, values: FormValues): string | undefined => {

@@ -2,7 +2,7 @@
 import { useAsked } from '../../client/queries.ts';
 import type { JobId } from '../../domain/ids.ts';
 import { useEntity } from '../../store/hooks.tsx';
-import { HoldInput } from '../../ui/waiting-input.ts';
+import { HoldInput } from '../../ui/input/waiting-input.ts';
 import { OrdersDialog, type OrdersDialogProps } from './orders-dialog.tsx';
 
 export function RestartDialog({ job: id, ...props }: Omit<OrdersDialogProps, 'help'> & { job: JobId }) {

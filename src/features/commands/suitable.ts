@@ -10,7 +10,7 @@ import { idsIn, offerText, type OfferedAction } from '../../domain/offers.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
 import { tableOf } from '../../store/name-of.ts';
-import type { Verdicts } from '../../ui/checked.ts';
+import type { Verdicts } from '../../ui/menus/checked.ts';
 import { keyOf, NONE, type FormValue, type FormValues } from './start-values.ts';
 
 type Thing = { id: string; cluster?: string | null; group?: string | null };

@@ -1,7 +1,7 @@
 /** The notice after an accepted request: its job, its fault, or that it is done. */
 import { FAULT_CATALOGUE } from '../../domain/faults.ts';
 import type { OrderForm } from '../../client/order-forms.ts';
-import type { Notice } from '../../ui/notices.tsx';
+import type { Notice } from '../../ui/layout/notices.tsx';
 
 const answerOf = (answer: unknown): Record<string, unknown> =>
   typeof answer === 'object' && answer !== null ? (answer as Record<string, unknown>) : {};

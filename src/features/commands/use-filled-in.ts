@@ -6,8 +6,8 @@ import { callOptions, type OrderForm, type OrderParts } from '../../client/order
 import type { Present } from '../../client/present.ts';
 import type { ApiProblem } from '../../client/problem.ts';
 import { useStore } from '../../store/hooks.tsx';
-import type { Notice } from '../../ui/notices.tsx';
-import { useVerdicts } from '../../ui/checked.ts';
+import type { Notice } from '../../ui/layout/notices.tsx';
+import { useVerdicts } from '../../ui/menus/checked.ts';
 import { actionText } from './action-text.ts';
 import {
   differences,

@@ -27,7 +27,7 @@ const useNames = (form: OrderForm, values: FormValues): readonly string[] => {
   return JSON.parse(text) as string[];
 };
 
-/** Keeps the name that was proposed first for a virtual machine, even if other names are added later (`ui/use-choice.ts`). */
+/** Keeps the name that was proposed first for a virtual machine, even if other names are added later (`ui/input/use-choice.ts`). */
 const useProposedName = (form: OrderForm, values: FormValues): FormValues => {
   const field = knownField(form);
   const key = field ? keyOf(field) : '';

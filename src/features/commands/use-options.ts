@@ -5,7 +5,7 @@ import type { AnyId } from '../../domain/ids.ts';
 import type { DatacenterStore, Tables } from '../../store/datacenter-store.ts';
 import { nameOfIn, tableOf } from '../../store/name-of.ts';
 import { useDerived } from '../../store/rows.ts';
-import { compareTexts } from '../../ui/natural-order.ts';
+import { compareTexts } from '../../ui/text/natural-order.ts';
 
 export type Option = { id: string; label: string };
 

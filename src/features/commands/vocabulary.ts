@@ -7,7 +7,7 @@ import type { OrderForm } from '../../client/order-forms.ts';
 import type { CommandName } from '../../client/order.tsx';
 import type { FaultKind } from '../../domain/faults.ts';
 import { PROVISIONING_WORDS } from './provisioning-vocabulary.ts';
-import type { IconName } from '../../ui/icons.tsx';
+import type { IconName } from '../../ui/controls/icons.tsx';
 import { INFRASTRUCTURE_WORDS } from './infrastructure-words.ts';
 import { LIFECYCLE_WORDS } from './lifecycle-vocabulary.ts';
 import { DATA_PROTECTION_WORDS } from './data-protection-vocabulary.ts';

@@ -4,9 +4,9 @@ import { SIDES, type Comparison, type Pair } from '../../domain/runs/comparison.
 import type { Player } from '../../store/comparison-player.ts';
 import { DatacenterProvider } from '../../store/hooks.tsx';
 import type { useWhatIf } from '../../store/use-what-if.ts';
-import { Button } from '../../ui/button.tsx';
-import { EmptyState } from '../../ui/empty-state.tsx';
-import { ProgressBar } from '../../ui/progress-bar.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { EmptyState } from '../../ui/controls/empty-state.tsx';
+import { ProgressBar } from '../../ui/controls/progress-bar.tsx';
 import { Differences } from './differences.tsx';
 import { SharedClock } from './shared-clock.tsx';
 import { Side, SIDE_NAMES } from './side.tsx';

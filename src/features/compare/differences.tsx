@@ -3,11 +3,11 @@ import { useState } from 'react';
 import type { Comparison, Difference, Measured, Outcome, Pair } from '../../domain/runs/comparison.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { useClockText } from '../../store/clock.ts';
-import { Button } from '../../ui/button.tsx';
+import { Button } from '../../ui/controls/button.tsx';
 import { formatCount } from '../../format/format.ts';
-import { LinkButton } from '../../ui/link-button.tsx';
-import { PlainTable, type TableColumn } from '../../ui/plain-table.tsx';
-import { StatusBadge } from '../../ui/status-badge.tsx';
+import { LinkButton } from '../../ui/controls/link-button.tsx';
+import { PlainTable, type TableColumn } from '../../ui/controls/plain-table.tsx';
+import { StatusBadge } from '../../ui/controls/status-badge.tsx';
 import { differenceOf, memoryText, outcomeDowntime, stateText } from './result-text.ts';
 
 function Both({ left, right }: { left: string; right: string }) {

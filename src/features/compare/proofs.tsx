@@ -7,9 +7,9 @@ import type { CompareRequest, ExaminedOutage, Proof } from '../../domain/runs/co
 import { FACTS } from '../../domain/facts.ts';
 import { useDatacenter, useStore } from '../../store/hooks.tsx';
 import { useWhatIf, type StartWhatIf } from '../../store/use-what-if.ts';
-import { LinkButton } from '../../ui/link-button.tsx';
-import { ProgressBar } from '../../ui/progress-bar.tsx';
-import { StatusBadge } from '../../ui/status-badge.tsx';
+import { LinkButton } from '../../ui/controls/link-button.tsx';
+import { ProgressBar } from '../../ui/controls/progress-bar.tsx';
+import { StatusBadge } from '../../ui/controls/status-badge.tsx';
 import { savingText, verdictOf } from './result-text.ts';
 import './proofs.css';
 

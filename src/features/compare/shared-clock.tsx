@@ -4,8 +4,8 @@ import { useStore } from 'zustand';
 import { SECOND, type SimMs } from '../../domain/units.ts';
 import { useClockText } from '../../store/clock.ts';
 import { PLAYER_SPEEDS, type Player } from '../../store/comparison-player.ts';
-import { Bar } from '../../ui/bar.tsx';
-import { Button } from '../../ui/button.tsx';
+import { Bar } from '../../ui/controls/bar.tsx';
+import { Button } from '../../ui/controls/button.tsx';
 
 const DIRECTIONS: Partial<Record<string, number>> = {
   ArrowLeft: -1,

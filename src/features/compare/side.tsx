@@ -4,7 +4,7 @@ import { availableIn } from '../../store/never-started.ts';
 import { useDerived } from '../../store/rows.ts';
 import { stableValue } from '../../store/stable-rows.ts';
 import { availableText } from '../../store/vm-rows.ts';
-import { StatusBadge } from '../../ui/status-badge.tsx';
+import { StatusBadge } from '../../ui/controls/status-badge.tsx';
 import { useFailoverInView } from './use-failover-in-view.ts';
 
 export const SIDE_NAMES = { left: 'Left', right: 'Right' };

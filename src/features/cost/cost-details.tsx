@@ -4,7 +4,7 @@ import type { PlanText } from '../../domain/money/plan-text.ts';
 import type { CostPlan, DesignCosts } from '../../domain/money/plan.ts';
 import { sinceEarlierText } from '../../domain/money/side-by-side.ts';
 import { trialText } from '../../domain/weak-points/weak-point-text.ts';
-import { StatusShape } from '../../ui/status-badge.tsx';
+import { StatusShape } from '../../ui/controls/status-badge.tsx';
 import { DesignTable } from './cost-tables.tsx';
 import { useImportedCosts, useLastChange } from './use-datacenter-file.ts';
 

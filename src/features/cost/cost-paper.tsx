@@ -11,7 +11,7 @@ import type { CostPlan } from '../../domain/money/plan.ts';
 import { RATE_NAMES, RATES } from '../../domain/money/rates.ts';
 import { costHeadline, titleOf } from '../../domain/money/side-by-side.ts';
 import { figureText, typedText } from '../../domain/money/typed-amount.ts';
-import type { ViewProps } from '../../ui/view-props.ts';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { BreakEvenScale } from './break-even-scale.tsx';
 import { AllCosts, Assumptions, ImportedCosts, LastChange } from './cost-details.tsx';
 import { LicenseTable } from './cost-tables.tsx';

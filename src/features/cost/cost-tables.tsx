@@ -4,7 +4,7 @@ import { minutesText, termText } from '../../domain/money/plan-text.ts';
 import type { CostPlan, DesignCost, DesignCosts } from '../../domain/money/plan.ts';
 import { EARLIER_TITLE, longOutageLabel, titleOf } from '../../domain/money/side-by-side.ts';
 import { formatPercent } from '../../format/format.ts';
-import '../../ui/plain-table.css';
+import '../../ui/controls/plain-table.css';
 
 type Row = [id: string, label: string, cell: (design: DesignCost) => string];
 

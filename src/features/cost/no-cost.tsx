@@ -1,8 +1,8 @@
 /** What stands in the place of the comparison while there is none. */
 import { progressText } from '../../domain/money/plan-text.ts';
-import { EmptyState } from '../../ui/empty-state.tsx';
-import { ProgressBar } from '../../ui/progress-bar.tsx';
-import type { ViewProps } from '../../ui/view-props.ts';
+import { EmptyState } from '../../ui/controls/empty-state.tsx';
+import { ProgressBar } from '../../ui/controls/progress-bar.tsx';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
 import type { CostRun } from './use-cost-plan.ts';
 
 export function CostProgress({ run: { isBusy, progress } }: { run: CostRun }) {

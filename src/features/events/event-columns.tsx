@@ -4,9 +4,9 @@ import type { Target } from '../../explain/event-target.ts';
 import { factSentence, traceTime, type NameOf } from '../../domain/outages/fact-text.ts';
 import { eventNumbers, eventsOf, type Fact } from '../../domain/facts.ts';
 import type { ClockText } from '../../store/clock.ts';
-import { LinkButton } from '../../ui/link-button.tsx';
+import { LinkButton } from '../../ui/controls/link-button.tsx';
 import type { GridColumn } from '../../ui/grid/grid-types.ts';
-import { StatusBadge } from '../../ui/status-badge.tsx';
+import { StatusBadge } from '../../ui/controls/status-badge.tsx';
 
 type ColumnParts = {
   nameOf: NameOf;

@@ -5,8 +5,8 @@ import { factSentence } from '../../domain/outages/fact-text.ts';
 import { eventsOf, type Fact } from '../../domain/facts.ts';
 import { useDateTimeText } from '../../store/date-clock.ts';
 import { useNameOf } from '../../store/hooks.tsx';
-import { LinkButton } from '../../ui/link-button.tsx';
-import { StatusBadge } from '../../ui/status-badge.tsx';
+import { LinkButton } from '../../ui/controls/link-button.tsx';
+import { StatusBadge } from '../../ui/controls/status-badge.tsx';
 
 type EventDetailsProps = { fact: Fact; target: Target | null; onOpen: () => void };
 

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { useDatacenter, useNameOf } from '../../store/hooks.tsx';
-import type { ViewProps } from '../../ui/view-props.ts';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
 import type { AnyId } from '../../domain/ids.ts';
 import { concerns, idsAbout } from '../../explain/event-target.ts';
 import { EventList } from './event-list.tsx';

@@ -1,4 +1,4 @@
-import { LONGEST_FILTER } from '../../ui/view-props.ts';
+import { LONGEST_FILTER } from '../../ui/layout/view-props.ts';
 import { CHOICES, type EventFilters } from './event-filters.ts';
 
 type FilterFieldsProps = { filters: EventFilters; onChange: (change: Partial<EventFilters>) => void };

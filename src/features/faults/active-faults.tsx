@@ -3,9 +3,9 @@ import { faultSubject } from '../../domain/outages/fact-text.ts';
 import { FAULT_CATALOGUE } from '../../domain/faults.ts';
 import { useClockText } from '../../store/clock.ts';
 import { useAll, useNameOf } from '../../store/hooks.tsx';
-import { Button } from '../../ui/button.tsx';
+import { Button } from '../../ui/controls/button.tsx';
 import { formatQuantity } from '../../format/format.ts';
-import { Icon } from '../../ui/icons.tsx';
+import { Icon } from '../../ui/controls/icons.tsx';
 import './active-faults.css';
 
 /** The faults in effect, each with its cure. Nothing at all while there are none. */

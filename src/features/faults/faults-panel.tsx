@@ -3,9 +3,9 @@ import { useState } from 'react';
 import { useOrder } from '../../client/order.tsx';
 import { useAll } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
-import { Button } from '../../ui/button.tsx';
-import { Dialog } from '../../ui/dialog.tsx';
-import { EmptyState } from '../../ui/empty-state.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { Dialog } from '../../ui/layout/dialog.tsx';
+import { EmptyState } from '../../ui/controls/empty-state.tsx';
 import { formatQuantity } from '../../format/format.ts';
 import { ActiveFaults } from './active-faults.tsx';
 

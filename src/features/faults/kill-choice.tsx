@@ -2,7 +2,7 @@ import { useEffect, useId, useRef, useState } from 'react';
 import { HIDDEN } from '../../domain/hidden.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import type { HostRow } from '../../store/host-rows.ts';
-import { Button } from '../../ui/button.tsx';
+import { Button } from '../../ui/controls/button.tsx';
 import { Calculating, KillOutlook } from './kill-outlook.tsx';
 
 export const isOff = ({ power }: HostRow): boolean => power === 'off';

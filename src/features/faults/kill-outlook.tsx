@@ -9,9 +9,9 @@ import { formatDuration } from '../../format/format.ts';
 import { useForecastBasis } from '../../store/forecast-basis.ts';
 import { useNameOf } from '../../store/hooks.tsx';
 import type { HostRow } from '../../store/host-rows.ts';
-import { Outlook } from '../../ui/outlook.tsx';
-import { PhaseBar } from '../../ui/phase-bar.tsx';
-import { StatusShape } from '../../ui/status-badge.tsx';
+import { Outlook } from '../../ui/controls/outlook.tsx';
+import { PhaseBar } from '../../ui/controls/phase-bar.tsx';
+import { StatusShape } from '../../ui/controls/status-badge.tsx';
 
 const MOST_NAMES = 6;
 

@@ -3,11 +3,11 @@ import { useState } from 'react';
 import { lessonOf } from '../../domain/learn/word-lessons.ts';
 import { VSPHERE_LESSON } from '../../domain/vmware/counterparts.ts';
 import { WORDS, type Word } from '../../domain/words.ts';
-import { Button } from '../../ui/button.tsx';
-import { Dialog } from '../../ui/dialog.tsx';
-import { EmptyState } from '../../ui/empty-state.tsx';
-import { LinkButton } from '../../ui/link-button.tsx';
-import { SearchBox } from '../../ui/search-box.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { Dialog } from '../../ui/layout/dialog.tsx';
+import { EmptyState } from '../../ui/controls/empty-state.tsx';
+import { LinkButton } from '../../ui/controls/link-button.tsx';
+import { SearchBox } from '../../ui/controls/search-box.tsx';
 import { counterpartsFor, eventsFor, wordsFor } from './glossary.ts';
 import './glossary.css';
 

@@ -11,7 +11,7 @@ import { logoName } from '../../domain/hosts/logo.ts';
 import { can } from '../../domain/versions.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
 import { useAll, useStore } from '../../store/hooks.tsx';
-import { FormProblem, FormRow, GigabytesInput, NOT_GIGABYTES } from '../../ui/form-row.tsx';
+import { FormProblem, FormRow, GigabytesInput, NOT_GIGABYTES } from '../../ui/controls/form-row.tsx';
 import { draftLike, optionsOf, unreadable, type HostDraft } from './host-draft.ts';
 import { SetupDialog } from './setup-dialog.tsx';
 import { ChoiceRow, entriesOf, TextRow } from './setup-fields.tsx';

@@ -8,12 +8,12 @@ import { clusterWord, WHY_HEALTHY_NODES_STOP } from '../../store/cluster-word.ts
 import { availableText } from '../../store/vm-rows.ts';
 import { useCountedClusters } from '../../store/counted-clusters.ts';
 import { useAll, useEntity, useNameOf } from '../../store/hooks.tsx';
-import { Explained } from '../../ui/explained.tsx';
+import { Explained } from '../../ui/text/explained.tsx';
 import { ClusterRoleSettings } from './cluster-role-settings.tsx';
 import { formatQuantity } from '../../format/format.ts';
-import { PropertyList, type Property } from '../../ui/property-list.tsx';
-import { StatusBadge, type Status } from '../../ui/status-badge.tsx';
-import type { ViewProps } from '../../ui/view-props.ts';
+import { PropertyList, type Property } from '../../ui/controls/property-list.tsx';
+import { StatusBadge, type Status } from '../../ui/controls/status-badge.tsx';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { ClusterReserve } from './cluster-reserve.tsx';
 import { beatText, crossesSubnets } from './heartbeat-text.ts';
 import { RESERVE_MEANING } from './reserve-text.ts';

@@ -2,9 +2,9 @@ import { useMemoryReserve, useSlots } from '../../client/placement.ts';
 import type { ClusterId } from '../../domain/ids.ts';
 import { formatMB, formatQuantity } from '../../format/format.ts';
 import { useEntity } from '../../store/hooks.tsx';
-import { explained } from '../../ui/explained.tsx';
-import { PropertyList } from '../../ui/property-list.tsx';
-import { StatusBadge } from '../../ui/status-badge.tsx';
+import { explained } from '../../ui/text/explained.tsx';
+import { PropertyList } from '../../ui/controls/property-list.tsx';
+import { StatusBadge } from '../../ui/controls/status-badge.tsx';
 import { reserveState, reserveText, slotsText } from './reserve-text.ts';
 import { useMemoryChanges } from './use-memory-changes.ts';
 

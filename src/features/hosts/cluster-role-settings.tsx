@@ -4,7 +4,7 @@ import { CLUSTER_ROLE_NEEDS, clusterRolesOf, type ClusterRoles } from '../../dom
 import { CLUSTER_ROLE_TITLES, clusterRoleTexts } from '../../domain/roles/words.ts';
 import { can } from '../../domain/versions.ts';
 import { useEntity } from '../../store/hooks.tsx';
-import { PropertyList } from '../../ui/property-list.tsx';
+import { PropertyList } from '../../ui/controls/property-list.tsx';
 
 export function ClusterRoleSettings({ id }: { id: ClusterId }) {
   const cluster = useEntity('clusters', id);

@@ -5,16 +5,16 @@ import type { ClusterId } from '../../domain/ids.ts';
 import { offerText } from '../../domain/offers.ts';
 import { useDerived, useReadOnly } from '../../store/rows.ts';
 import { stableRows } from '../../store/stable-rows.ts';
-import type { Action } from '../../ui/action.ts';
-import { useChecked } from '../../ui/checked.ts';
+import type { Action } from '../../ui/menus/action.ts';
+import { useChecked } from '../../ui/menus/checked.ts';
 import type { GridColumn } from '../../ui/grid/grid-types.ts';
 import { PersistentGrid } from '../../ui/grid/persistent-grid.tsx';
 import { useGridMemory } from '../../ui/grid/use-grid-memory.ts';
-import { LinkButton } from '../../ui/link-button.tsx';
-import { PlainTable, type TableColumn } from '../../ui/plain-table.tsx';
-import { StatusBadge } from '../../ui/status-badge.tsx';
-import { ToolButton } from '../../ui/tool-button.tsx';
-import { useOneSelected } from '../../ui/use-one-selected.ts';
+import { LinkButton } from '../../ui/controls/link-button.tsx';
+import { PlainTable, type TableColumn } from '../../ui/controls/plain-table.tsx';
+import { StatusBadge } from '../../ui/controls/status-badge.tsx';
+import { ToolButton } from '../../ui/controls/tool-button.tsx';
+import { useOneSelected } from '../../ui/input/use-one-selected.ts';
 import {
   GROUP_TYPES,
   resourceRows,

@@ -10,13 +10,13 @@ import { dateText } from '../../store/clock.ts';
 import { useAll, useDatacenter, useEntity, useNameOf, useNow } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
 import { UPDATE_STAGES } from '../../domain/hosts/update-stages.ts';
-import { Bar } from '../../ui/bar.tsx';
-import { Button } from '../../ui/button.tsx';
-import { EmptyState } from '../../ui/empty-state.tsx';
-import { LinkButton } from '../../ui/link-button.tsx';
-import { PlainTable } from '../../ui/plain-table.tsx';
-import { StatusBadge } from '../../ui/status-badge.tsx';
-import type { ViewProps } from '../../ui/view-props.ts';
+import { Bar } from '../../ui/controls/bar.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { EmptyState } from '../../ui/controls/empty-state.tsx';
+import { LinkButton } from '../../ui/controls/link-button.tsx';
+import { PlainTable } from '../../ui/controls/plain-table.tsx';
+import { StatusBadge } from '../../ui/controls/status-badge.tsx';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
 import './hosts.css';
 
 /** After years of simulated time, the table keeps to the newest updates. */

@@ -8,13 +8,13 @@ import { SECOND } from '../../domain/units.ts';
 import type { HostRow } from '../../store/host-rows.ts';
 import { leavingFrom } from '../../store/leaving.ts';
 import { useDatacenter, useEntity, useNameOf } from '../../store/hooks.tsx';
-import { EmptyState } from '../../ui/empty-state.tsx';
+import { EmptyState } from '../../ui/controls/empty-state.tsx';
 import { formatDuration } from '../../format/format.ts';
-import { Outlook } from '../../ui/outlook.tsx';
-import { PhaseBar, type Phase } from '../../ui/phase-bar.tsx';
-import { PlainTable, type TableColumn } from '../../ui/plain-table.tsx';
-import { Stars } from '../../ui/stars.tsx';
-import { StatusBadge } from '../../ui/status-badge.tsx';
+import { Outlook } from '../../ui/controls/outlook.tsx';
+import { PhaseBar, type Phase } from '../../ui/controls/phase-bar.tsx';
+import { PlainTable, type TableColumn } from '../../ui/controls/plain-table.tsx';
+import { Stars } from '../../ui/controls/stars.tsx';
+import { StatusBadge } from '../../ui/controls/status-badge.tsx';
 import './hosts.css';
 
 /** What becomes of each machine, and how long the host takes to be empty; undefined: not known, or not all can leave. */

@@ -2,7 +2,7 @@
 import type { ClusterProposal } from '../../domain/clusters/cluster-proposal.ts';
 import { byResult, type ValidationResult, type ValidationTest } from '../../domain/validation.ts';
 import { countsText, scopeText, summaryText } from '../../domain/validation/report-text.ts';
-import { StatusBadge, type Status } from '../../ui/status-badge.tsx';
+import { StatusBadge, type Status } from '../../ui/controls/status-badge.tsx';
 
 const LOOKS: Record<ValidationResult, Status> = {
   Failed: 'error',

@@ -1,8 +1,8 @@
 /** Details of an ESX host, in place of those of a cluster node. */
 import { ESX_NAMES, type EsxHost } from '../../domain/vmware/esx.ts';
 import { isValidated } from '../../domain/vmware/support.ts';
-import { PropertyList } from '../../ui/property-list.tsx';
-import { StatusBadge } from '../../ui/status-badge.tsx';
+import { PropertyList } from '../../ui/controls/property-list.tsx';
+import { StatusBadge } from '../../ui/controls/status-badge.tsx';
 
 const haText = ({ ha, isolated }: EsxHost) => {
   if (!ha) return 'Off: no other host takes over its virtual machines';

@@ -10,11 +10,11 @@ import { can } from '../../domain/versions.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { useDatacenter, useEntity } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
-import { Button } from '../../ui/button.tsx';
-import { useVerdict } from '../../ui/checked.ts';
-import { ConfirmButton } from '../../ui/confirm-button.tsx';
-import { Dialog } from '../../ui/dialog.tsx';
-import { StatusBadge } from '../../ui/status-badge.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { useVerdict } from '../../ui/menus/checked.ts';
+import { ConfirmButton } from '../../ui/controls/confirm-button.tsx';
+import { Dialog } from '../../ui/layout/dialog.tsx';
+import { StatusBadge } from '../../ui/controls/status-badge.tsx';
 import { DepartureTable, useEmptying } from './departure-table.tsx';
 import { PowerWhenEmpty } from './power.tsx';
 

@@ -7,11 +7,11 @@ import type { Migration } from '../../domain/records/virtual-machines.ts';
 import type { HostRow } from '../../store/host-rows.ts';
 import { useAll, useEntity, useNameOf, useNow } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
-import { Bar } from '../../ui/bar.tsx';
-import { Button } from '../../ui/button.tsx';
+import { Bar } from '../../ui/controls/bar.tsx';
+import { Button } from '../../ui/controls/button.tsx';
 import { formatDuration } from '../../format/format.ts';
-import { PlainTable } from '../../ui/plain-table.tsx';
-import { StatusBadge, type Status } from '../../ui/status-badge.tsx';
+import { PlainTable } from '../../ui/controls/plain-table.tsx';
+import { StatusBadge, type Status } from '../../ui/controls/status-badge.tsx';
 
 const STATES: Record<JobStep['state'], { status: Status; text: string; ofSave?: string }> = {
   waiting: { status: 'idle', text: 'Waiting' },

@@ -11,8 +11,8 @@ import { whyNoFaults } from '../../explain/picture/card-actions.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import type { HostRow } from '../../store/host-rows.ts';
 import { movedAway } from '../../store/moved-away.ts';
-import type { Action } from '../../ui/action.ts';
-import type { ViewProps } from '../../ui/view-props.ts';
+import type { Action } from '../../ui/menus/action.ts';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
 
 export type Doors = Pick<ViewProps, 'goTo'> & {
   onPause: (host: HostId) => void;

@@ -3,11 +3,11 @@ import type { NodeState } from '../../domain/records/failover-cluster.ts';
 import type { HostStatus } from '../../domain/console-status.ts';
 import { useEntity } from '../../store/hooks.tsx';
 import type { MeasuredHost } from '../../store/measured-hosts.ts';
-import { Bar } from '../../ui/bar.tsx';
+import { Bar } from '../../ui/controls/bar.tsx';
 import { formatMB } from '../../format/format.ts';
 import { BarCell } from '../../ui/grid/grid-bar-cell.tsx';
 import type { GridColumn } from '../../ui/grid/grid-types.ts';
-import { StatusBadge, type Status } from '../../ui/status-badge.tsx';
+import { StatusBadge, type Status } from '../../ui/controls/status-badge.tsx';
 
 export const HOST_STATUSES: Record<HostStatus, Status> = {
   OK: 'running',

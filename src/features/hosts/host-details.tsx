@@ -1,6 +1,6 @@
 import type { MeasuredHost } from '../../store/measured-hosts.ts';
-import { Tabs } from '../../ui/tabs.tsx';
-import type { ViewProps } from '../../ui/view-props.ts';
+import { Tabs } from '../../ui/controls/tabs.tsx';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { HostOverview } from './host-overview.tsx';
 import { HostStorage } from './host-storage.tsx';
 import { HostVms } from './host-vms.tsx';

@@ -3,7 +3,7 @@ import type { ClusterOs } from '../../domain/cluster-os.ts';
 import type { HostId, NetworkId } from '../../domain/ids.ts';
 import type { HostOptions } from '../../domain/hosts/infrastructure.ts';
 import type { Host } from '../../domain/records/hardware.ts';
-import { gigabytesAsMB } from '../../ui/form-row.tsx';
+import { gigabytesAsMB } from '../../ui/controls/form-row.tsx';
 
 export type HostDraft = Pick<Host, 'model' | 'fabric' | 'edition' | 'install' | 'logo'> & {
   like: HostId;

@@ -5,9 +5,9 @@ import type { HostGroup } from '../../domain/records/hardware.ts';
 import { formatCount, formatMB } from '../../format/format.ts';
 import { useAll } from '../../store/hooks.tsx';
 import type { HostRow } from '../../store/host-rows.ts';
-import { PropertyList } from '../../ui/property-list.tsx';
-import { Tabs } from '../../ui/tabs.tsx';
-import type { ViewProps } from '../../ui/view-props.ts';
+import { PropertyList } from '../../ui/controls/property-list.tsx';
+import { Tabs } from '../../ui/controls/tabs.tsx';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
 import type { HostSlots } from './slots.ts';
 
 type HostGroupDetailsProps = Pick<ViewProps, 'tab' | 'onTab'> & {

@@ -5,8 +5,8 @@ import { useClockText } from '../../store/clock.ts';
 import type { HostRow } from '../../store/host-rows.ts';
 import { useEntity } from '../../store/hooks.tsx';
 import { useRecordsWhere } from '../../store/records-where.ts';
-import { PropertyList } from '../../ui/property-list.tsx';
-import { StatusBadge } from '../../ui/status-badge.tsx';
+import { PropertyList } from '../../ui/controls/property-list.tsx';
+import { StatusBadge } from '../../ui/controls/status-badge.tsx';
 import { NODE_STATES } from './host-columns.tsx';
 import { nodeVoteProperties } from './vote-properties.ts';
 

@@ -3,9 +3,9 @@ import type { HostRow } from '../../store/host-rows.ts';
 import { useEntity } from '../../store/hooks.tsx';
 import { useLunRows, type LunRow } from '../../store/lun-rows.ts';
 import { formatMB } from '../../format/format.ts';
-import { LinkButton } from '../../ui/link-button.tsx';
-import { PlainTable, type TableColumn } from '../../ui/plain-table.tsx';
-import type { ViewProps } from '../../ui/view-props.ts';
+import { LinkButton } from '../../ui/controls/link-button.tsx';
+import { PlainTable, type TableColumn } from '../../ui/controls/plain-table.tsx';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
 
 const columnsFor = (
   host: HostId,

@@ -6,10 +6,10 @@ import { useVmRows } from '../../store/rows.ts';
 import { useHostMemory } from '../../store/use-memory.ts';
 import type { VmRow } from '../../store/vm-rows.ts';
 import { formatMB } from '../../format/format.ts';
-import { LinkButton } from '../../ui/link-button.tsx';
-import { PlainTable, type TableColumn } from '../../ui/plain-table.tsx';
-import { StatusBadge } from '../../ui/status-badge.tsx';
-import type { ViewProps } from '../../ui/view-props.ts';
+import { LinkButton } from '../../ui/controls/link-button.tsx';
+import { PlainTable, type TableColumn } from '../../ui/controls/plain-table.tsx';
+import { StatusBadge } from '../../ui/controls/status-badge.tsx';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { EvacuationProgress } from './evacuation-progress.tsx';
 
 const MEMORY: TableColumn<VmRow> = {

@@ -7,7 +7,7 @@ import { applyStatus } from '../../store/datacenter-store.ts';
 import { hostRows } from '../../store/host-rows.ts';
 import { writeStored } from '../../ui/stored.ts';
 import { entryIn, menuFaults, reasonAt } from '../../ui/testing/menus.ts';
-import type { ViewProps } from '../../ui/view-props.ts';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { openConsole } from '../faults/testing/console.tsx';
 import { hostActions } from './host-actions.ts';
 import { HostsView } from './hosts-view.tsx';

@@ -1,4 +1,4 @@
-import { Bar } from '../../ui/bar.tsx';
+import { Bar } from '../../ui/controls/bar.tsx';
 
 /** How much of a resource is in use: the figure, with its bar below. */
 export function LoadBar({ fraction, text }: { fraction: number; text: string }) {

@@ -8,12 +8,12 @@ import { offerText } from '../../domain/offers.ts';
 import type { HostRow } from '../../store/host-rows.ts';
 import { useEntity } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
-import { Button } from '../../ui/button.tsx';
-import { useVerdict } from '../../ui/checked.ts';
-import { ConfirmButton } from '../../ui/confirm-button.tsx';
-import { Dialog } from '../../ui/dialog.tsx';
-import { StatusBadge } from '../../ui/status-badge.tsx';
-import { useChoice } from '../../ui/use-choice.ts';
+import { Button } from '../../ui/controls/button.tsx';
+import { useVerdict } from '../../ui/menus/checked.ts';
+import { ConfirmButton } from '../../ui/controls/confirm-button.tsx';
+import { Dialog } from '../../ui/layout/dialog.tsx';
+import { StatusBadge } from '../../ui/controls/status-badge.tsx';
+import { useChoice } from '../../ui/input/use-choice.ts';
 import { DepartureTable, useEmptying } from './departure-table.tsx';
 import { EvacuateDialog } from './evacuate-dialog.tsx';
 

@@ -7,7 +7,7 @@ import type { Host } from '../../domain/records/hardware.ts';
 import { useDraws, type DrawRow } from '../../store/host-draw.ts';
 import { useAll, useEntity } from '../../store/hooks.tsx';
 import { formatCount, formatPercent } from '../../format/format.ts';
-import { PropertyList } from '../../ui/property-list.tsx';
+import { PropertyList } from '../../ui/controls/property-list.tsx';
 import { LoadBar } from './load-bar.tsx';
 
 const watts = (draws: readonly DrawRow[]): string =>

@@ -8,7 +8,7 @@ import {
   type ResourceState,
 } from '../../domain/records/groups.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
-import type { Status } from '../../ui/status-badge.tsx';
+import type { Status } from '../../ui/controls/status-badge.tsx';
 
 export type ServiceRow = { id: GroupId; name: string; kind: Group['kind']; state: GroupState; owner: string };
 

@@ -2,9 +2,9 @@
 import { useEffect, useId, useRef, type ComponentProps, type ReactNode } from 'react';
 import { ViewScript, type ScriptOrder } from '../../client/view-script.tsx';
 import { useReadOnly } from '../../store/rows.ts';
-import { Button } from '../../ui/button.tsx';
-import { Dialog } from '../../ui/dialog.tsx';
-import { FormProblem } from '../../ui/form-row.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { Dialog } from '../../ui/layout/dialog.tsx';
+import { FormProblem } from '../../ui/controls/form-row.tsx';
 import './setup.css';
 
 type SetupDialogProps = Pick<ComponentProps<typeof Dialog>, 'title' | 'description' | 'word' | 'onClose'> & {

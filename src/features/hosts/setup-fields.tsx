@@ -1,5 +1,5 @@
 /** Fields that the dialogs for a new host and a new cluster share. */
-import { FormRow } from '../../ui/form-row.tsx';
+import { FormRow } from '../../ui/controls/form-row.tsx';
 
 type ChoiceRowProps<T extends string> = {
   label: string;

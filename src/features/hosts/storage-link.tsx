@@ -5,7 +5,7 @@ import type { Host } from '../../domain/records/hardware.ts';
 import type { Flow } from '../../domain/records/virtual-machines.ts';
 import { useAll } from '../../store/hooks.tsx';
 import { formatRate } from '../../format/format.ts';
-import { PropertyList } from '../../ui/property-list.tsx';
+import { PropertyList } from '../../ui/controls/property-list.tsx';
 
 /** The rate of all transfers of a kind in MB/s. The rates of flows are per millisecond. */
 const rateOf = (flows: readonly Flow[], host: Host, kind: Flow['kind']): number =>

@@ -19,14 +19,14 @@ import { formatDuration, formatQuantity } from '../../format/format.ts';
 import { HIDDEN } from '../../domain/hidden.ts';
 import { useEntity, useNameOf, useStore } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
-import { Button } from '../../ui/button.tsx';
-import { ConfirmButton } from '../../ui/confirm-button.tsx';
-import { Dialog } from '../../ui/dialog.tsx';
-import { EmptyState } from '../../ui/empty-state.tsx';
-import { Outlook } from '../../ui/outlook.tsx';
-import { PhaseBar } from '../../ui/phase-bar.tsx';
-import { PlainTable } from '../../ui/plain-table.tsx';
-import { StatusBadge } from '../../ui/status-badge.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { ConfirmButton } from '../../ui/controls/confirm-button.tsx';
+import { Dialog } from '../../ui/layout/dialog.tsx';
+import { EmptyState } from '../../ui/controls/empty-state.tsx';
+import { Outlook } from '../../ui/controls/outlook.tsx';
+import { PhaseBar } from '../../ui/controls/phase-bar.tsx';
+import { PlainTable } from '../../ui/controls/plain-table.tsx';
+import { StatusBadge } from '../../ui/controls/status-badge.tsx';
 import './hosts.css';
 
 /** `earlier`: the settings of the job that is restarted. */

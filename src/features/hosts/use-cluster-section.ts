@@ -5,8 +5,8 @@ import { offerText, type OfferedAction } from '../../domain/offers.ts';
 import { useAll } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
 import { can } from '../../domain/versions.ts';
-import type { Action } from '../../ui/action.ts';
-import type { ViewProps } from '../../ui/view-props.ts';
+import type { Action } from '../../ui/menus/action.ts';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
 
 type Section = { title: string; actions: Action[] };
 

@@ -4,7 +4,7 @@ import { ROOT_GROUP } from '../../domain/hosts/host-groups.ts';
 import { offerText } from '../../domain/offers.ts';
 import type { HostGroup } from '../../domain/records/hardware.ts';
 import { useHostRows, useReadOnly } from '../../store/rows.ts';
-import type { Action } from '../../ui/action.ts';
+import type { Action } from '../../ui/menus/action.ts';
 
 /** `host`: the selected one, which a new host is like. */
 export const useGroupSection = (

@@ -1,8 +1,8 @@
 import { useOrder } from '../../client/order.tsx';
 import { useAll, useStore } from '../../store/hooks.tsx';
 import { useHostRows, useReadOnly } from '../../store/rows.ts';
-import type { Action } from '../../ui/action.ts';
-import { laterValue } from '../../ui/later.tsx';
+import type { Action } from '../../ui/menus/action.ts';
+import { laterValue } from '../../ui/loading/later.tsx';
 import type { Doors } from './host-actions.ts';
 
 /** The grid does not wait for the entries. */

@@ -2,7 +2,7 @@
 import { useCommand } from '../../client/commands.ts';
 import { fieldText } from '../../client/field-text.ts';
 import type { ScriptOrder } from '../../client/view-script.tsx';
-import { useNotify } from '../../ui/notices.tsx';
+import { useNotify } from '../../ui/layout/notices.tsx';
 
 /** `fields`: those that the dialog shows. `title` begins the notice that says which job was started. */
 export const useSubmit = <Field extends string>(

@@ -3,7 +3,7 @@ import type { NameOf } from '../../domain/outages/fact-text.ts';
 import type { NodeId } from '../../domain/ids.ts';
 import type { Cluster } from '../../domain/records/failover-cluster.ts';
 import { hasAssignedVote, isDynamic, votersAmong } from '../../domain/clusters/votes.ts';
-import type { Property } from '../../ui/property-list.tsx';
+import type { Property } from '../../ui/controls/property-list.tsx';
 
 export const clusterVoteProperties = (cluster: Cluster | undefined, nameOf: NameOf): Property[] => {
   if (!cluster?.votes) return [];

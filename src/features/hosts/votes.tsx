@@ -1,8 +1,8 @@
 import type { ClusterHealth } from '../../store/cluster-health.ts';
 import { useEntity } from '../../store/hooks.tsx';
 import { useVoters, type Voter } from '../../store/voters.ts';
-import { PlainTable, type TableColumn } from '../../ui/plain-table.tsx';
-import { StatusBadge, type Status } from '../../ui/status-badge.tsx';
+import { PlainTable, type TableColumn } from '../../ui/controls/plain-table.tsx';
+import { StatusBadge, type Status } from '../../ui/controls/status-badge.tsx';
 
 const statusOf = ({ isPresent, state }: Voter): Status => {
   if (state === 'No heartbeat') return 'warning';

@@ -1,7 +1,7 @@
 import type { ClusterHealth } from '../../store/cluster-health.ts';
 import { useEntity, useNameOf } from '../../store/hooks.tsx';
-import { LinkButton } from '../../ui/link-button.tsx';
-import type { ViewProps } from '../../ui/view-props.ts';
+import { LinkButton } from '../../ui/controls/link-button.tsx';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
 
 /** The witness, its owner, and whether its vote counts. */
 export function Witness({ health, goTo }: Pick<ViewProps, 'goTo'> & { health: ClusterHealth }) {

@@ -1,7 +1,7 @@
 /** A table with measured load fits both the import and the assessment, so the import offers the other way. */
 import { useEffect, useState } from 'react';
 import type { InventorySource } from '../../import/inventory/inventory.ts';
-import { LinkButton } from '../../ui/link-button.tsx';
+import { LinkButton } from '../../ui/controls/link-button.tsx';
 
 export type AssessmentWay = {
   fits: (source: InventorySource, signal: AbortSignal) => Promise<boolean>;

@@ -1,9 +1,9 @@
 /** Offers the script that collects the inventory of a Hyper-V cluster: to read, to copy and to download. */
 import { useEffect, useRef, useState } from 'react';
-import { Button } from '../../ui/button.tsx';
-import { CopyButton } from '../../ui/door/copy-button.tsx';
-import { download } from '../../ui/door/download.ts';
-import { FormProblem } from '../../ui/form-row.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { CopyButton } from '../../ui/export/copy-button.tsx';
+import { download } from '../../ui/export/download.ts';
+import { FormProblem } from '../../ui/controls/form-row.tsx';
 
 const NAME = 'Get-FailoverLabInventory';
 

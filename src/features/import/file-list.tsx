@@ -5,8 +5,8 @@ import type { InventoryFile, InventorySource } from '../../import/inventory/inve
 import { fileProblems, fileText } from '../../import/inventory/review-text.ts';
 import type { Choices, Fields } from '../../import/tables/fields.ts';
 import type { Reading } from '../../import/tables/records.ts';
-import { FormProblem } from '../../ui/form-row.tsx';
-import { LinkButton } from '../../ui/link-button.tsx';
+import { FormProblem } from '../../ui/controls/form-row.tsx';
+import { LinkButton } from '../../ui/controls/link-button.tsx';
 import type { Importing } from './use-import.ts';
 
 export type ColumnsPart = ComponentType<{

@@ -2,7 +2,7 @@
 import { formatQuantity } from '../../format/format.ts';
 import { findingsByKind, isRoutine } from '../../import/inventory/review-text.ts';
 import type { Finding } from '../../import/inventory/review.ts';
-import { StatusShape } from '../../ui/status-badge.tsx';
+import { StatusShape } from '../../ui/controls/status-badge.tsx';
 
 const LISTED = 100;
 

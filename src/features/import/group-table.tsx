@@ -2,7 +2,7 @@
 import { formatCount, formatPercent } from '../../format/format.ts';
 import { usedShare } from '../../import/inventory/review-text.ts';
 import type { GroupRow, Size } from '../../import/inventory/review.ts';
-import { PlainTable, type TableColumn } from '../../ui/plain-table.tsx';
+import { PlainTable, type TableColumn } from '../../ui/controls/plain-table.tsx';
 
 type GroupTableProps = {
   groups: readonly GroupRow[];

@@ -1,6 +1,6 @@
 /** A reload ends a review, because its files have real names and are never stored. The next page says so. */
 import { useEffect, useEffectEvent } from 'react';
-import { useNotify } from '../../ui/notices.tsx';
+import { useNotify } from '../../ui/layout/notices.tsx';
 
 const KEY = 'failover-lab.review-was-open';
 

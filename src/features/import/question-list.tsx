@@ -7,8 +7,8 @@ import type {
   OptionQuestion,
   Question,
 } from '../../import/inventory/review.ts';
-import { FormRow } from '../../ui/form-row.tsx';
-import { LinkButton } from '../../ui/link-button.tsx';
+import { FormRow } from '../../ui/controls/form-row.tsx';
+import { LinkButton } from '../../ui/controls/link-button.tsx';
 
 type Answers = ImportChoices['answers'];
 type RowProps<Q extends Question> = {

@@ -1,8 +1,8 @@
 /** The ways to give an inventory, and the forms that are read. */
 import { useId, useState } from 'react';
 import { INVENTORY_LIMITS_TEXT } from '../../import/inventory/forms/limits.ts';
-import { Button } from '../../ui/button.tsx';
-import { PASTED_TEXT } from '../../ui/pasted.ts';
+import { Button } from '../../ui/controls/button.tsx';
+import { PASTED_TEXT } from '../../ui/input/pasted.ts';
 import { Collector } from './collector.tsx';
 
 const FORMS = [

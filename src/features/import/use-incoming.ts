@@ -1,6 +1,6 @@
 /** Files and text that are dropped or pasted while the import is open. */
 import { useEffectEvent, useLayoutEffect } from 'react';
-import { pastedIn } from '../../ui/pasted.ts';
+import { pastedIn } from '../../ui/input/pasted.ts';
 
 /** Without `takesDrops`, the window takes a dropped file, and also recognizes a datacenter or a drill. */
 export const useIncoming = (add: (...files: File[]) => void, takesDrops: boolean): void => {

@@ -3,7 +3,7 @@ import { useCallback } from 'react';
 import type { JobRow } from '../../store/job-rows.ts';
 import { HIDDEN } from '../../domain/hidden.ts';
 import { useDatacenter, useNameOf } from '../../store/hooks.tsx';
-import { laterValue } from '../../ui/later.tsx';
+import { laterValue } from '../../ui/loading/later.tsx';
 
 export type ErrorText = (error: JobRow['error']) => string | null;
 

@@ -3,8 +3,8 @@ import type { CommandName, Order } from '../../client/order.tsx';
 import { offerText } from '../../domain/offers.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
 import type { JobRow } from '../../store/job-rows.ts';
-import type { Action } from '../../ui/action.ts';
-import type { ViewProps } from '../../ui/view-props.ts';
+import type { Action } from '../../ui/menus/action.ts';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { restartOf, whyElsewhere, type Restart } from './restart.ts';
 
 const NO_VM = 'This job does not belong to a single virtual machine.';

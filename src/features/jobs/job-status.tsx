@@ -1,7 +1,7 @@
 import type { JobRow } from '../../store/job-rows.ts';
 import { formatPercent } from '../../format/format.ts';
-import { Bar } from '../../ui/bar.tsx';
-import { StatusBadge, type Status } from '../../ui/status-badge.tsx';
+import { Bar } from '../../ui/controls/bar.tsx';
+import { StatusBadge, type Status } from '../../ui/controls/status-badge.tsx';
 
 export const JOB_STATES: Record<JobRow['state'], { status: Status; text: string }> = {
   running: { status: 'busy', text: 'Running' },

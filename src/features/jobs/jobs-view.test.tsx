@@ -4,7 +4,7 @@ import type { CommandName } from '../../client/order.tsx';
 import type { Shape } from '../../engine/testing/datacenters.ts';
 import { accepted, hostNamed, kill, vmNamed } from '../../engine/testing/run.ts';
 import { writeStored } from '../../ui/stored.ts';
-import type { ViewProps } from '../../ui/view-props.ts';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { openConsole } from '../faults/testing/console.tsx';
 import { JobsView } from './jobs-view.tsx';
 

@@ -6,7 +6,7 @@ import { offerText, type OfferedAction } from '../../domain/offers.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
 import type { JobRow } from '../../store/job-rows.ts';
 import { VM_ORDER_NAMES } from '../../store/vm-orders.ts';
-import type { Verdict } from '../../ui/action.ts';
+import type { Verdict } from '../../ui/menus/action.ts';
 
 export type Restart =
   | {

@@ -3,8 +3,8 @@ import type { Migration } from '../../domain/records/virtual-machines.ts';
 import type { JobRow } from '../../store/job-rows.ts';
 import { useEntity } from '../../store/hooks.tsx';
 import { formatDuration } from '../../format/format.ts';
-import { PlainTable, type TableColumn } from '../../ui/plain-table.tsx';
-import type { Status } from '../../ui/status-badge.tsx';
+import { PlainTable, type TableColumn } from '../../ui/controls/plain-table.tsx';
+import type { Status } from '../../ui/controls/status-badge.tsx';
 import { JOB_STATES, JobStatus } from './job-status.tsx';
 import { TimeSpent } from './time-spent.tsx';
 

@@ -2,8 +2,8 @@ import { useOrder } from '../../client/order.tsx';
 import type { JobRow } from '../../store/job-rows.ts';
 import { useStore } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
-import type { Action } from '../../ui/action.ts';
-import { laterValue } from '../../ui/later.tsx';
+import type { Action } from '../../ui/menus/action.ts';
+import { laterValue } from '../../ui/loading/later.tsx';
 import type { Doors } from './job-actions.ts';
 
 /** The grid does not wait for the entries. */

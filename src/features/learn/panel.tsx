@@ -1,8 +1,8 @@
 import { use, useId, useLayoutEffect, useState, type ReactNode } from 'react';
-import { CrowdedContext } from '../../ui/column.ts';
-import { Icon } from '../../ui/icons.tsx';
-import { ToolButton } from '../../ui/tool-button.tsx';
-import { useMedia } from '../../ui/use-media.ts';
+import { CrowdedContext } from '../../ui/layout/column.ts';
+import { Icon } from '../../ui/controls/icons.tsx';
+import { ToolButton } from '../../ui/controls/tool-button.tsx';
+import { useMedia } from '../../ui/layout/use-media.ts';
 import './panel.css';
 
 type LearnPanelProps = {

@@ -4,7 +4,7 @@ import type { JobId, LibraryItemId, VmId } from '../../domain/ids.ts';
 import { cleanName } from '../../domain/names.ts';
 import type { DeployJob } from '../../domain/machines/provisioning.ts';
 import { useStore } from '../../store/hooks.tsx';
-import { useNotify } from '../../ui/notices.tsx';
+import { useNotify } from '../../ui/layout/notices.tsx';
 import { CopyDialog } from './wizard/copy-dialog.tsx';
 import { NewVmWizard } from './wizard/new-vm-wizard.tsx';
 import type { Earlier } from './wizard/use-deployment.ts';

@@ -7,10 +7,10 @@ import { can } from '../../domain/versions.ts';
 import { LIBRARY_KINDS } from '../../domain/machines/library.ts';
 import type { LibraryItem } from '../../domain/records/library.ts';
 import { formatMB } from '../../format/format.ts';
-import { PlainTable, type TableColumn } from '../../ui/plain-table.tsx';
-import { PropertyColumns, PropertyList } from '../../ui/property-list.tsx';
-import { Tabs } from '../../ui/tabs.tsx';
-import type { ViewProps } from '../../ui/view-props.ts';
+import { PlainTable, type TableColumn } from '../../ui/controls/plain-table.tsx';
+import { PropertyColumns, PropertyList } from '../../ui/controls/property-list.tsx';
+import { Tabs } from '../../ui/controls/tabs.tsx';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { diskText, hardwareText } from './item-text.ts';
 import { useNewestVersion } from './newest-host.ts';
 

@@ -2,7 +2,7 @@
 import type { CommandName } from '../../client/order.tsx';
 import { offerText } from '../../domain/offers.ts';
 import type { LibraryItem } from '../../domain/records/library.ts';
-import type { Action } from '../../ui/action.ts';
+import type { Action } from '../../ui/menus/action.ts';
 
 export type Doors = {
   onCommand: (name: CommandName, on: string | null) => void;

@@ -9,9 +9,9 @@ import type { Choices } from '../../explain/picture/choices.ts';
 import type { PartChoices } from '../../explain/picture/part-faults.ts';
 import { TO_REPLICAS } from '../../explain/picture/replica-flows.ts';
 import { VM_ORDERS, type VmOrder } from '../../store/vm-orders.ts';
-import type { Action } from '../../ui/action.ts';
-import { placeOf } from '../../ui/place-of.ts';
-import type { ViewProps } from '../../ui/view-props.ts';
+import type { Action } from '../../ui/menus/action.ts';
+import { placeOf } from '../../ui/layout/place-of.ts';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
 
 export type Tools = Omit<CardTools, 'order' | 'onCommand'> & {
   order: Order;

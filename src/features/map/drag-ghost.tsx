@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
-import { Icon } from '../../ui/icons.tsx';
+import { Icon } from '../../ui/controls/icons.tsx';
 import { DropDowntime } from './drop-downtime.tsx';
 import type { Point } from './geometry.ts';
 import type { Drag } from './use-drag.ts';

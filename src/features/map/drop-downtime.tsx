@@ -3,7 +3,7 @@ import { useMigrationForecasts, type Plan } from '../../client/queries.ts';
 import type { HostId } from '../../domain/ids.ts';
 import { formatDuration, formatQuantity } from '../../format/format.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
-import { Icon } from '../../ui/icons.tsx';
+import { Icon } from '../../ui/controls/icons.tsx';
 import type { Carried } from './use-drag.ts';
 
 type MoveProps = { carried: Carried; to: HostId };

@@ -6,7 +6,7 @@ import type { ClusterHealth } from '../../store/cluster-health.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { useClusterHealth } from '../../store/rows.ts';
 import { useVoters } from '../../store/voters.ts';
-import { Icon } from '../../ui/icons.tsx';
+import { Icon } from '../../ui/controls/icons.tsx';
 import { useMore } from './later-parts.tsx';
 import { Shape } from '../../widgets/picture/shape.tsx';
 import { MOST_VOTES } from './scene.ts';

@@ -1,7 +1,7 @@
 /** What the picture shows only after something has happened, or only in other designs than the first. The first picture does not wait for it. */
 import type { ComponentType } from 'react';
-import { later, laterValue } from '../../ui/later.tsx';
-import { Part } from '../../ui/part.tsx';
+import { later, laterValue } from '../../ui/loading/later.tsx';
+import { Part } from '../../ui/loading/part.tsx';
 
 const laterLine = <P extends object>(name: string, load: () => Promise<ComponentType<P>>) => {
   const Line = later(load);

@@ -2,8 +2,8 @@
 import { useState } from 'react';
 import { formatQuantity } from '../../format/format.ts';
 import { useStore } from '../../store/hooks.tsx';
-import { MenuButton } from '../../ui/menu.tsx';
-import { ToolButton } from '../../ui/tool-button.tsx';
+import { MenuButton } from '../../ui/menus/menu.tsx';
+import { ToolButton } from '../../ui/controls/tool-button.tsx';
 import { DetailsLine, HeatMap } from './later-parts.tsx';
 import { FrameHead } from './frame-head.tsx';
 import { layersWithRoom } from './layout.ts';

@@ -1,9 +1,9 @@
 /** A host: its head is the button, with its virtual machines and its notes below. */
 import { memo, useContext, type ReactNode } from 'react';
 import { useClockText, type ClockText } from '../../store/clock.ts';
-import { Bar } from '../../ui/bar.tsx';
-import { Icon } from '../../ui/icons.tsx';
-import type { Status } from '../../ui/status-badge.tsx';
+import { Bar } from '../../ui/controls/bar.tsx';
+import { Icon } from '../../ui/controls/icons.tsx';
+import type { Status } from '../../ui/controls/status-badge.tsx';
 import type { Heartbeats } from '../../explain/picture/heartbeats.ts';
 import { NO_POWER } from '../../explain/picture/host-rows.ts';
 import { MoveHere } from './later-parts.tsx';

@@ -1,6 +1,6 @@
 /** The outline of a virtual machine that has left or is about to arrive. */
 import { shortName } from '../../explain/picture/short-names.ts';
-import { Icon } from '../../ui/icons.tsx';
+import { Icon } from '../../ui/controls/icons.tsx';
 import { BESIDE } from './layout.ts';
 import type { OutlineRow } from './node-rows.ts';
 import { classes, variables } from './thing.tsx';

@@ -3,7 +3,7 @@ import { useEffect, useMemo } from 'react';
 import type { Transfer } from '../../explain/picture/transfers.ts';
 import { useDerived } from '../../store/rows.ts';
 import { stableRows } from '../../store/stable-rows.ts';
-import { Part } from '../../ui/part.tsx';
+import { Part } from '../../ui/loading/part.tsx';
 import { Bands } from './band.tsx';
 import { Chip } from './chip.tsx';
 import { FrameHead } from './frame-head.tsx';

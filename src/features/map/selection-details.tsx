@@ -3,7 +3,7 @@ import { useMemo, type ReactNode } from 'react';
 import { TONES, type Part } from '../../explain/picture/part-state.ts';
 import { useDerived } from '../../store/rows.ts';
 import { stableValue } from '../../store/stable-rows.ts';
-import { LinkButton } from '../../ui/link-button.tsx';
+import { LinkButton } from '../../ui/controls/link-button.tsx';
 import { partsIn } from './scene.ts';
 import { selectionOf } from './selection.ts';
 import { usePlaces } from './use-places.ts';

@@ -6,7 +6,7 @@ import { arrayHealth } from '../../store/array-health.ts';
 import type { DatacenterState, Tables } from '../../store/datacenter-store.ts';
 import { memoryOn } from '../../store/host-memory.ts';
 import { formatDuration, formatMB } from '../../format/format.ts';
-import type { Status } from '../../ui/status-badge.tsx';
+import type { Status } from '../../ui/controls/status-badge.tsx';
 import { hostLook } from '../../explain/picture/host-rows.ts';
 import { disksOf, lunPartOf, ownerOf, voteText } from '../../explain/picture/luns.ts';
 import { migrationRows, type MigrationRow } from './migrations.ts';

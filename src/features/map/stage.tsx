@@ -1,6 +1,6 @@
 /** Makes a picture respond to pointer and keyboard: selection, cards, menus, opening and dragging. */
 import { useRef, type KeyboardEvent, type MouseEvent, type ReactNode } from 'react';
-import { menuPointOf, type MenuPoint } from '../../ui/menu.tsx';
+import { menuPointOf, type MenuPoint } from '../../ui/menus/menu.tsx';
 import { DragGhost } from './later-parts.tsx';
 import type { Point } from './geometry.ts';
 import { PointingContext, thingOf } from './thing.tsx';

@@ -1,5 +1,5 @@
 /** A virtual machine as a tile. */
-import { Bar } from '../../ui/bar.tsx';
+import { Bar } from '../../ui/controls/bar.tsx';
 import type { Size } from './geometry.ts';
 import { BESIDE, LINES, type Layout } from './layout.ts';
 import type { TileRow } from './node-rows.ts';

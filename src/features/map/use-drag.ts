@@ -1,8 +1,8 @@
 /** A VM's tile dragged onto a host. The same is done by keyboard with the context menu. */
 import { useEffect, useEffectEvent, useRef, useState, type MouseEvent, type PointerEvent } from 'react';
 import type { HostId, VmId } from '../../domain/ids.ts';
-import { useVerdicts, type Verdicts } from '../../ui/checked.ts';
-import { scrollAtEdge } from '../../ui/edge-scroll.ts';
+import { useVerdicts, type Verdicts } from '../../ui/menus/checked.ts';
+import { scrollAtEdge } from '../../ui/input/edge-scroll.ts';
 import { boxOf, contains, distance, type Point } from './geometry.ts';
 import { thingOf } from './thing.tsx';
 

@@ -2,7 +2,7 @@
  * The parts of the Map that can be shown or hidden. Until the user chooses, each is shown where there is room for it. What
  * fails is drawn in any case.
  */
-import type { Action } from '../../ui/action.ts';
+import type { Action } from '../../ui/menus/action.ts';
 import { useStored } from '../../ui/stored.ts';
 import { NO_LAYERS, type PartLayers } from './scene.ts';
 

@@ -1,7 +1,7 @@
 /** Layers and Full screen, for menus outside the picture. The picture of the Overview puts them here while it is shown. */
 import { useEffect, useEffectEvent } from 'react';
 import { createStore } from 'zustand';
-import type { Action } from '../../ui/action.ts';
+import type { Action } from '../../ui/menus/action.ts';
 
 const disabled = 'Open the Overview first.';
 

@@ -2,7 +2,7 @@
 import { useEffect, useRef, useState, type ChangeEvent, type FocusEvent } from 'react';
 import type { PlacedProblem, ReadText } from '../../domain/new-datacenter/reading.ts';
 import { formatQuantity } from '../../format/format.ts';
-import { LinkButton } from '../../ui/link-button.tsx';
+import { LinkButton } from '../../ui/controls/link-button.tsx';
 
 type EditorProps = { text: string; read: ReadText | null; onEdit: (text: string) => void };
 

@@ -5,7 +5,7 @@ import { offersFor } from '../../domain/new-datacenter/offers.ts';
 import type { PlacedProblem } from '../../domain/new-datacenter/reading.ts';
 import type { FormValues, OwnValues } from '../../domain/new-datacenter/values.ts';
 import { formatMB } from '../../format/format.ts';
-import { PlainTable, type TableColumn } from '../../ui/plain-table.tsx';
+import { PlainTable, type TableColumn } from '../../ui/controls/plain-table.tsx';
 
 type Props = {
   values: FormValues;

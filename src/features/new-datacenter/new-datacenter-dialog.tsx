@@ -2,9 +2,9 @@
 import { useState } from 'react';
 import { useOpening, type OpenOther } from '../../client/opening.ts';
 import { listed } from '../../domain/text/listed.ts';
-import { Button } from '../../ui/button.tsx';
-import { Dialog } from '../../ui/dialog.tsx';
-import { Tabs } from '../../ui/tabs.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { Dialog } from '../../ui/layout/dialog.tsx';
+import { Tabs } from '../../ui/controls/tabs.tsx';
 import { DatacenterForm } from './datacenter-form.tsx';
 import { FileEditor } from './file-editor.tsx';
 import { MachineTable } from './machine-table.tsx';

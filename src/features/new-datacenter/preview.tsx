@@ -6,7 +6,7 @@ import { forecastOf, type Forecast, type HostForecast } from '../../domain/new-d
 import { poolCanLose } from '../../domain/new-datacenter/pool.ts';
 import { hasReplicaSite, siteCount, type FormValues } from '../../domain/new-datacenter/values.ts';
 import { formatMB, formatQuantity } from '../../format/format.ts';
-import { StatusBadge } from '../../ui/status-badge.tsx';
+import { StatusBadge } from '../../ui/controls/status-badge.tsx';
 import { replicaHostGB } from '../../domain/new-datacenter/file.ts';
 
 const votesText = ({ canLose, quorum: { total, need } }: Forecast): string => {

@@ -4,8 +4,8 @@ import type { ListedOutage } from '../../domain/records/outages.ts';
 import type { ClockText } from '../../store/clock.ts';
 import { formatDuration } from '../../format/format.ts';
 import type { GridColumn } from '../../ui/grid/grid-types.ts';
-import { LinkButton } from '../../ui/link-button.tsx';
-import { StatusBadge, type Status } from '../../ui/status-badge.tsx';
+import { LinkButton } from '../../ui/controls/link-button.tsx';
+import { StatusBadge, type Status } from '../../ui/controls/status-badge.tsx';
 import { DowntimeCell } from './downtime-cell.tsx';
 
 const MEMORY: Record<ListedOutage['memory'], string> = {

@@ -2,7 +2,7 @@ import { cleanup, fireEvent, screen, within } from '@testing-library/react';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { accepted, hostNamed, kill, vmNamed } from '../../engine/testing/run.ts';
 import { writeStored } from '../../ui/stored.ts';
-import type { ViewProps } from '../../ui/view-props.ts';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { openConsole } from '../faults/testing/console.tsx';
 import { OutagesView } from './outages-view.tsx';
 

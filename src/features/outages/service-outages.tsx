@@ -10,8 +10,8 @@ import { useDatacenter } from '../../store/hooks.tsx';
 import type { GridColumn } from '../../ui/grid/grid-types.ts';
 import { PersistentGrid } from '../../ui/grid/persistent-grid.tsx';
 import { useGridMemory } from '../../ui/grid/use-grid-memory.ts';
-import { LinkButton } from '../../ui/link-button.tsx';
-import type { ViewProps } from '../../ui/view-props.ts';
+import { LinkButton } from '../../ui/controls/link-button.tsx';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { IncidentLine } from './incident-line.tsx';
 
 const rowId = ({ name, from }: ServiceOutage): string => `${name}@${from}`;

@@ -5,7 +5,7 @@ import type { PeriodCost } from '../../domain/money/period-cost.ts';
 import { shownIncident } from '../../domain/outages/incidents.ts';
 import { useClockText, type ClockText } from '../../store/clock.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
-import { LinkButton } from '../../ui/link-button.tsx';
+import { LinkButton } from '../../ui/controls/link-button.tsx';
 
 /** The amount is that of all downtime in a period, which begins again with each incident, so the note always names it. */
 const noteOf = (cost: PeriodCost, isOpen: boolean, clock: ClockText): string => {

@@ -1,10 +1,10 @@
 /** The details below the picture, which are closed until a tab is asked for. In one column they are a sheet. */
 import type { ReactNode } from 'react';
 import { WhereTimeGoes } from '../../widgets/where-time-goes.tsx';
-import { Sheet } from '../../ui/sheet.tsx';
-import { Tabs, type Tab } from '../../ui/tabs.tsx';
-import { ToolButton } from '../../ui/tool-button.tsx';
-import type { ViewProps } from '../../ui/view-props.ts';
+import { Sheet } from '../../ui/layout/sheet.tsx';
+import { Tabs, type Tab } from '../../ui/controls/tabs.tsx';
+import { ToolButton } from '../../ui/controls/tool-button.tsx';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { JobList } from './job-list.tsx';
 import { RecentEvents } from './recent-events.tsx';
 import { Section } from './section.tsx';

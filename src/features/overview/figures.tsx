@@ -12,10 +12,10 @@ import { availableIn, missingIn, neverStartedIn } from '../../store/never-starte
 import { useClusterHealth, useDerived } from '../../store/rows.ts';
 import { stableValue } from '../../store/stable-rows.ts';
 import { formatCount, formatQuantity } from '../../format/format.ts';
-import { later } from '../../ui/later.tsx';
-import { LinkButton } from '../../ui/link-button.tsx';
-import { Part } from '../../ui/part.tsx';
-import type { ViewProps } from '../../ui/view-props.ts';
+import { later } from '../../ui/loading/later.tsx';
+import { LinkButton } from '../../ui/controls/link-button.tsx';
+import { Part } from '../../ui/loading/part.tsx';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
 
 const CostValue = later(async () => (await import('./cost-value.tsx')).CostValue);
 const ToleranceValue = later(async () => (await import('./tolerance-value.tsx')).ToleranceValue);

@@ -1,14 +1,14 @@
 /** Where there is no pane beside the picture, buttons below it: the likeliest step, and the way to all that the pane has. */
 import { useState } from 'react';
 import { useDerived, useReadOnly } from '../../store/rows.ts';
-import { Button } from '../../ui/button.tsx';
-import { useIsColumn } from '../../ui/column.ts';
-import { later } from '../../ui/later.tsx';
-import { DialogPart, Part } from '../../ui/part.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { useIsColumn } from '../../ui/layout/column.ts';
+import { later } from '../../ui/loading/later.tsx';
+import { DialogPart, Part } from '../../ui/loading/part.tsx';
 import { News, RemedyButton, useNews, type NewsProps } from './news.tsx';
 import { FirstButton, firstVictim } from './overview-band.tsx';
 
-const Sheet = later(async () => (await import('../../ui/sheet.tsx')).Sheet);
+const Sheet = later(async () => (await import('../../ui/layout/sheet.tsx')).Sheet);
 
 export function Foot(props: NewsProps) {
   const { isWrong, showsPlan, isResult, only, hasHistory } = useNews();

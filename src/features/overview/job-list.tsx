@@ -3,9 +3,9 @@ import { useClockText } from '../../store/clock.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { useJobRows, type JobRow } from '../../store/job-rows.ts';
 import { formatSpent } from '../../format/format.ts';
-import { LinkButton } from '../../ui/link-button.tsx';
-import { StatusShape, type Status } from '../../ui/status-badge.tsx';
-import type { ViewProps } from '../../ui/view-props.ts';
+import { LinkButton } from '../../ui/controls/link-button.tsx';
+import { StatusShape, type Status } from '../../ui/controls/status-badge.tsx';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { Section } from './section.tsx';
 
 const MOST = 4;

@@ -6,8 +6,8 @@ import type { CompareRequest } from '../../domain/runs/comparison.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
-import { Icon, type IconName } from '../../ui/icons.tsx';
-import { useNotify } from '../../ui/notices.tsx';
+import { Icon, type IconName } from '../../ui/controls/icons.tsx';
+import { useNotify } from '../../ui/layout/notices.tsx';
 import { focusSentence } from './overview-band.tsx';
 import { Section } from './section.tsx';
 

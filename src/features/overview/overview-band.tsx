@@ -14,8 +14,8 @@ import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { useDerived, useReadOnly } from '../../store/rows.ts';
 import { stableValue } from '../../store/stable-rows.ts';
-import { Button } from '../../ui/button.tsx';
-import { useIsColumn, useIsTouch } from '../../ui/column.ts';
+import { Button } from '../../ui/controls/button.tsx';
+import { useIsColumn, useIsTouch } from '../../ui/layout/column.ts';
 import { useProblems } from './problems.ts';
 
 /** The node for a first failover. The first node owns the witness, whose takeover would be a second story. */

@@ -11,7 +11,7 @@ import { diceOf } from '../../engine/testing/dice.ts';
 import { withReplicas } from '../../engine/testing/random-replicas.ts';
 import { accepted, hostNamed, kill, vmNamed } from '../../engine/testing/run.ts';
 import { applyStatus } from '../../store/datacenter-store.ts';
-import type { ViewProps } from '../../ui/view-props.ts';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { openConsole } from '../faults/testing/console.tsx';
 import { OverviewView } from './overview-view.tsx';
 

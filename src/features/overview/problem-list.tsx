@@ -8,10 +8,10 @@ import { useOrder } from '../../client/order.tsx';
 import { useClockText } from '../../store/clock.ts';
 import { useDatacenter, useStore } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
-import { Button } from '../../ui/button.tsx';
-import { LinkButton } from '../../ui/link-button.tsx';
-import { StatusShape, type Status } from '../../ui/status-badge.tsx';
-import type { ViewProps } from '../../ui/view-props.ts';
+import { Button } from '../../ui/controls/button.tsx';
+import { LinkButton } from '../../ui/controls/link-button.tsx';
+import { StatusShape, type Status } from '../../ui/controls/status-badge.tsx';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { focusSentence } from './overview-band.tsx';
 import { placeOfProblem, remedyLabel } from './remedies.ts';
 

@@ -5,8 +5,8 @@ import { useClockText } from '../../store/clock.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { stableValue } from '../../store/stable-rows.ts';
 import { useDerived } from '../../store/rows.ts';
-import { LinkButton } from '../../ui/link-button.tsx';
-import type { ViewProps } from '../../ui/view-props.ts';
+import { LinkButton } from '../../ui/controls/link-button.tsx';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { Section } from './section.tsx';
 
 const MOST = 10;

@@ -16,9 +16,9 @@ import {
 } from '../../explain/problems/plan-offer.ts';
 import { useDatacenter, useNameOf, useNow } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
-import { Button } from '../../ui/button.tsx';
-import { LinkButton } from '../../ui/link-button.tsx';
-import { StatusShape } from '../../ui/status-badge.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { LinkButton } from '../../ui/controls/link-button.tsx';
+import { StatusShape } from '../../ui/controls/status-badge.tsx';
 import { focusSentence } from './overview-band.tsx';
 import './recovery-plan.css';
 

@@ -3,8 +3,8 @@ import type { Remedy, Trouble } from '../../explain/problems/trouble.ts';
 import { FAULT_CATALOGUE } from '../../domain/faults.ts';
 import { formatCount } from '../../format/format.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
-import { placeOf } from '../../ui/place-of.ts';
-import type { ViewProps } from '../../ui/view-props.ts';
+import { placeOf } from '../../ui/layout/place-of.ts';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
 
 const LABELS: Record<Exclude<Remedy['name'], 'healFault'>, string> = {
   startVm: 'Start',

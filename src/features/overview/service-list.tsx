@@ -6,9 +6,9 @@ import { counted, listed } from '../../domain/text/listed.ts';
 import { statusOfService } from '../../widgets/service-state.tsx';
 import { frozenServices } from '../../store/frozen-services.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
-import { LinkButton } from '../../ui/link-button.tsx';
-import { StatusShape } from '../../ui/status-badge.tsx';
-import type { ViewProps } from '../../ui/view-props.ts';
+import { LinkButton } from '../../ui/controls/link-button.tsx';
+import { StatusShape } from '../../ui/controls/status-badge.tsx';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
 
 export type Troubled = NonNullable<ReturnType<typeof useServiceTroubles>>['troubled'];
 

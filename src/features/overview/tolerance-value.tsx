@@ -10,7 +10,7 @@ import type { ClusterHealth } from '../../store/cluster-health.ts';
 import { clusterWord } from '../../store/cluster-word.ts';
 import type { DatacenterState, Tables } from '../../store/datacenter-store.ts';
 import { useDatacenter, useNameOf } from '../../store/hooks.tsx';
-import { Explained } from '../../ui/explained.tsx';
+import { Explained } from '../../ui/text/explained.tsx';
 
 type Props = { cluster: ClusterHealth };
 

@@ -4,7 +4,7 @@ import type { ReplicationReport } from '../../domain/replication/replication.ts'
 import type { SimMs } from '../../domain/units.ts';
 import { formatMB } from '../../format/format.ts';
 import { useClockText } from '../../store/clock.ts';
-import { PlainTable } from '../../ui/plain-table.tsx';
+import { PlainTable } from '../../ui/controls/plain-table.tsx';
 import { ChartFrame } from './chart-card.tsx';
 import type { ChartRow } from './chart-rows.ts';
 import type { ChartSpec } from './chart-specs.ts';

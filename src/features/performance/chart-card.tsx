@@ -1,7 +1,7 @@
 import { useId, useState, type ReactNode } from 'react';
 import type { Series } from './measured.ts';
 import { MINUTE, type SimMs } from '../../domain/units.ts';
-import { ToolButton } from '../../ui/tool-button.tsx';
+import { ToolButton } from '../../ui/controls/tool-button.tsx';
 import { chartRows, tableRows } from './chart-rows.ts';
 import { LIMIT, type ChartSpec } from './chart-specs.ts';
 import { ChartTable } from './chart-table.tsx';

@@ -1,6 +1,6 @@
 import { useGoToTime } from '../../client/timeline.ts';
 import type { SimMs } from '../../domain/units.ts';
-import { LinkButton } from '../../ui/link-button.tsx';
+import { LinkButton } from '../../ui/controls/link-button.tsx';
 import { useClockText, type ClockText } from '../../store/clock.ts';
 import type { ChartRow } from './chart-rows.ts';
 import type { ChartSpec } from './chart-specs.ts';

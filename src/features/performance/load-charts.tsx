@@ -9,10 +9,10 @@ import {
   type Period,
 } from '../../domain/load/history.ts';
 import { useDatacenter, useNameOf } from '../../store/hooks.tsx';
-import { EmptyState } from '../../ui/empty-state.tsx';
-import { Part } from '../../ui/part.tsx';
+import { EmptyState } from '../../ui/controls/empty-state.tsx';
+import { Part } from '../../ui/loading/part.tsx';
 import { useStored } from '../../ui/stored.ts';
-import { ToolButton } from '../../ui/tool-button.tsx';
+import { ToolButton } from '../../ui/controls/tool-button.tsx';
 import { ChartFrame } from './chart-card.tsx';
 import type { ChartSpec } from './chart-specs.ts';
 import { ChartTable } from './chart-table.tsx';

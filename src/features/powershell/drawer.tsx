@@ -3,8 +3,8 @@ import { useEffect, useEffectEvent, useLayoutEffect, useRef, useState, type Keyb
 import { useStore } from 'zustand';
 import { drawer, toggleDrawer, useDrawer } from '../../store/drawer.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
-import { useIsTouch } from '../../ui/column.ts';
-import { ToolButton } from '../../ui/tool-button.tsx';
+import { useIsTouch } from '../../ui/layout/column.ts';
+import { ToolButton } from '../../ui/controls/tool-button.tsx';
 import { Files } from './files.tsx';
 import { InputLine } from './input-line.tsx';
 import { line, typedLine } from './line-editor.ts';

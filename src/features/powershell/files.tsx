@@ -1,6 +1,6 @@
 /** Offers the files that commands have written for download. */
 import { useStore } from 'zustand';
-import { Button } from '../../ui/button.tsx';
+import { Button } from '../../ui/controls/button.tsx';
 import type { Prompt } from './prompt.ts';
 import { nameOf } from './save-file.ts';
 

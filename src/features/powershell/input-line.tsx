@@ -1,8 +1,8 @@
 /** The field in which commands are typed. */
 import { useId, useLayoutEffect, useRef, type KeyboardEvent, type RefObject } from 'react';
 import { useStore } from 'zustand';
-import { Button } from '../../ui/button.tsx';
-import { useIsTouch } from '../../ui/column.ts';
+import { Button } from '../../ui/controls/button.tsx';
+import { useIsTouch } from '../../ui/layout/column.ts';
 import { choose, line, recall, typedLine, type Line } from './line-editor.ts';
 import { promptOf, type Prompt } from './prompt.ts';
 

@@ -1,7 +1,7 @@
 /** The line that is being typed, with its place in the history and among the choices of Tab. */
 import { createStore } from 'zustand';
 import type { Completion } from '../../shell/help/completed.ts';
-import { readHistory } from '../../ui/input-history.ts';
+import { readHistory } from '../../ui/input/input-history.ts';
 
 /** `typed` is the text before the first Tab. */
 type Cycle = Completion & { typed: string; at: number };

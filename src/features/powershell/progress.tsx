@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { useTransport } from '../../client/commands.ts';
 import { useGoToTime } from '../../client/timeline.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
-import { Button } from '../../ui/button.tsx';
+import { Button } from '../../ui/controls/button.tsx';
 import type { Prompt } from './prompt.ts';
 
 export function Progress({ prompt, onResumed }: { prompt: Prompt; onResumed: () => void }) {

@@ -9,7 +9,7 @@ import { serveShell } from '../../shell/worker/serve.ts';
 import { applyFrame, createDatacenterStore } from '../../store/datacenter-store.ts';
 import { toFile } from '../../scenario/to-file.ts';
 import { productDatacenter } from '../../testing/product-datacenters.ts';
-import { readHistory } from '../../ui/input-history.ts';
+import { readHistory } from '../../ui/input/input-history.ts';
 import { forwardThrough } from './forward.ts';
 import { gesturesOf } from './gesture.ts';
 import { Prompt, type StartShell } from './prompt.ts';

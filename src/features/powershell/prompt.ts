@@ -3,7 +3,7 @@ import { createStore } from 'zustand';
 import { NO_COMPLETION, type Completion } from '../../shell/help/completed.ts';
 import type { File, FromShell, ToShell } from '../../shell/worker/messages.ts';
 import { drawer } from '../../store/drawer.ts';
-import { remember } from '../../ui/input-history.ts';
+import { remember } from '../../ui/input/input-history.ts';
 import type { Forward } from './forward.ts';
 import type { BeginGesture, Gesture } from './gesture.ts';
 import { NOT_SAVED, saveFile } from './save-file.ts';

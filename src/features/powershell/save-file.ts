@@ -1,6 +1,6 @@
-import { letOut } from '../../ui/door/let-out.ts';
-import { openSource } from '../../ui/door/open-source.ts';
-import { textParcel } from '../../ui/door/parcel.ts';
+import { letOut } from '../../ui/export/let-out.ts';
+import { openSource } from '../../ui/export/open-source.ts';
+import { textParcel } from '../../ui/export/parcel.ts';
 import { outputRenamer } from './rename-output.ts';
 
 import type { File } from '../../shell/worker/messages.ts';

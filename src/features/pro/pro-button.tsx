@@ -1,8 +1,8 @@
 import { useState } from 'react';
 import { isOpen } from '../../domain/load/pro.ts';
 import { formatQuantity } from '../../format/format.ts';
-import { Button } from '../../ui/button.tsx';
-import { useIsColumn } from '../../ui/column.ts';
+import { Button } from '../../ui/controls/button.tsx';
+import { useIsColumn } from '../../ui/layout/column.ts';
 import { ProDialog } from './pro-dialog.tsx';
 import { useTips } from './use-tips.ts';
 

@@ -12,10 +12,10 @@ import {
 import { formatQuantity } from '../../format/format.ts';
 import { useEntity } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
-import { Button } from '../../ui/button.tsx';
-import { Dialog } from '../../ui/dialog.tsx';
-import { EmptyState } from '../../ui/empty-state.tsx';
-import { StatusBadge, type Status } from '../../ui/status-badge.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { Dialog } from '../../ui/layout/dialog.tsx';
+import { EmptyState } from '../../ui/controls/empty-state.tsx';
+import { StatusBadge, type Status } from '../../ui/controls/status-badge.tsx';
 import './pro.css';
 
 const MOST_SHOWN = 30;

@@ -2,9 +2,9 @@
 import { CHANGES } from '../../domain/runs/changes.ts';
 import type { CompareRequest } from '../../domain/runs/comparison.ts';
 import { MINUTE } from '../../domain/units.ts';
-import { Button } from '../../ui/button.tsx';
-import { useIsColumn } from '../../ui/column.ts';
-import { ToolButton } from '../../ui/tool-button.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { useIsColumn } from '../../ui/layout/column.ts';
+import { ToolButton } from '../../ui/controls/tool-button.tsx';
 import type { Question } from './questions.ts';
 import './questions.css';
 

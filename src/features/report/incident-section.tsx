@@ -1,8 +1,8 @@
 /** The section Incident of the Report: a period, and one page about it. */
 import { useState } from 'react';
 import { useDatacenter } from '../../store/hooks.tsx';
-import { EmptyState } from '../../ui/empty-state.tsx';
-import { ProgressBar } from '../../ui/progress-bar.tsx';
+import { EmptyState } from '../../ui/controls/empty-state.tsx';
+import { ProgressBar } from '../../ui/controls/progress-bar.tsx';
 import { PeriodFields } from './period-fields.tsx';
 import { reportText } from './report-text.ts';
 import { Sheet } from './sheet.tsx';

@@ -2,12 +2,12 @@
 import { useCallback, useState, type ReactNode } from 'react';
 import { HIDDEN } from '../../domain/hidden.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
-import { Button } from '../../ui/button.tsx';
-import { Dialog } from '../../ui/dialog.tsx';
-import { CopyOut } from '../../ui/door/copy-out.tsx';
-import { useLetOut } from '../../ui/door/use-let-out.ts';
-import { EmptyState } from '../../ui/empty-state.tsx';
-import { Part } from '../../ui/part.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { Dialog } from '../../ui/layout/dialog.tsx';
+import { CopyOut } from '../../ui/export/copy-out.tsx';
+import { useLetOut } from '../../ui/export/use-let-out.ts';
+import { EmptyState } from '../../ui/controls/empty-state.tsx';
+import { Part } from '../../ui/loading/part.tsx';
 import { FirstPage } from './first-page.tsx';
 import { IncidentSection, useIncidentSection } from './incident-section.tsx';
 import { csvParcel, markdownParcel, neutralReplayLink, printParcel } from './report-parcels.ts';

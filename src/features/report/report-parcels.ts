@@ -2,7 +2,7 @@
 import type { NoLink } from '../../domain/outages/report.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { renamedTexts, type Rename } from '../../format/renamer.ts';
-import { textParcel, type Goods, type NeutralGoods, type Parcel } from '../../ui/door/parcel.ts';
+import { textParcel, type Goods, type NeutralGoods, type Parcel } from '../../ui/export/parcel.ts';
 import { csvOf, markdownOf } from './report-files.ts';
 import { LINK_LABEL, NO_LINK, type ReportText } from './report-text.ts';
 import type { ReportDraft, ReportTools } from './use-report.ts';

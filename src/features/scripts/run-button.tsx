@@ -1,7 +1,7 @@
 import { use } from 'react';
 import { drawer } from '../../store/drawer.ts';
-import { Button } from '../../ui/button.tsx';
-import { CloseDialogContext } from '../../ui/dialog.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { CloseDialogContext } from '../../ui/layout/dialog.tsx';
 import type { Part } from './script.ts';
 import { toPrompt } from './to-prompt.ts';
 

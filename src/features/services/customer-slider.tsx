@@ -6,9 +6,9 @@ import { MOST_CUSTOMERS, type Customers } from '../../domain/customers/customers
 import { roughly, type Strain } from '../../domain/customers/outlook.ts';
 import { formatCount, formatPercent } from '../../format/format.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
-import { Bar } from '../../ui/bar.tsx';
-import { Icon } from '../../ui/icons.tsx';
-import { useSettled } from '../../ui/use-settled.ts';
+import { Bar } from '../../ui/controls/bar.tsx';
+import { Icon } from '../../ui/controls/icons.tsx';
+import { useSettled } from '../../ui/input/use-settled.ts';
 import './customer-slider.css';
 
 const TITLES: Record<Strain['kind'], string> = {

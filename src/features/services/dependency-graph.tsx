@@ -1,7 +1,7 @@
 /** The services as boxes, with a line from each to what it needs or uses. */
 import { useMemo, type CSSProperties, type KeyboardEvent } from 'react';
 import { useKept } from '../../store/hooks.tsx';
-import { StatusShape } from '../../ui/status-badge.tsx';
+import { StatusShape } from '../../ui/controls/status-badge.tsx';
 import { layoutOf, type Layout, type Line } from './layout.ts';
 import { badgeOf, type ShownService } from './shown-service.ts';
 

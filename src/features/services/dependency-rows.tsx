@@ -1,6 +1,6 @@
 /** Edits what a service needs and uses. */
-import type { RowControl } from '../../ui/form-row.tsx';
-import { ToolButton } from '../../ui/tool-button.tsx';
+import type { RowControl } from '../../ui/controls/form-row.tsx';
+import { ToolButton } from '../../ui/controls/tool-button.tsx';
 import { newDependency, type Dependency } from './draft.ts';
 
 type DependencyRowsProps = {

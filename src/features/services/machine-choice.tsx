@@ -3,7 +3,7 @@ import { useState } from 'react';
 import type { MemberId } from '../../domain/services/service.ts';
 import { formatCount } from '../../format/format.ts';
 import { useAll } from '../../store/hooks.tsx';
-import type { RowControl } from '../../ui/form-row.tsx';
+import type { RowControl } from '../../ui/controls/form-row.tsx';
 
 type MachineChoiceProps = {
   control: RowControl;

@@ -5,7 +5,7 @@ import { SERVICE_STATES } from '../../domain/services/service.ts';
 import { capitalized } from '../../widgets/service-state.tsx';
 import { formatCount, formatDuration, formatElapsed } from '../../format/format.ts';
 import type { GridColumn } from '../../ui/grid/grid-types.ts';
-import { StatusBadge } from '../../ui/status-badge.tsx';
+import { StatusBadge } from '../../ui/controls/status-badge.tsx';
 import { badgeOf, hasOnlyIndirectUsers, isUnpriced, type ShownService } from './shown-service.ts';
 
 const figure = { grow: 0, numeric: true, unsearchable: true } as const;

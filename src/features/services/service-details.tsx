@@ -14,11 +14,11 @@ import { isFrozenIn } from '../../store/blocked.ts';
 import { useDateTimeText } from '../../store/date-clock.ts';
 import { machineOf } from '../../store/frozen-services.ts';
 import { useDatacenter, useNameOf } from '../../store/hooks.tsx';
-import { LinkButton } from '../../ui/link-button.tsx';
-import { PlainTable } from '../../ui/plain-table.tsx';
-import { PropertyColumns, PropertyList } from '../../ui/property-list.tsx';
-import { Tabs } from '../../ui/tabs.tsx';
-import type { ViewProps } from '../../ui/view-props.ts';
+import { LinkButton } from '../../ui/controls/link-button.tsx';
+import { PlainTable } from '../../ui/controls/plain-table.tsx';
+import { PropertyColumns, PropertyList } from '../../ui/controls/property-list.tsx';
+import { Tabs } from '../../ui/controls/tabs.tsx';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { hasOnlyIndirectUsers, isUnpriced, type ShownService } from './shown-service.ts';
 
 type DetailsProps = Pick<ViewProps, 'tab' | 'onTab' | 'onSelect' | 'goTo'> & {

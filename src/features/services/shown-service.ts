@@ -6,7 +6,7 @@ import { statusOfService } from '../../widgets/service-state.tsx';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { waitsForDisk } from '../../store/disk-waits.ts';
 import { frozenServices, servicesHeldBy } from '../../store/frozen-services.ts';
-import type { Status } from '../../ui/status-badge.tsx';
+import type { Status } from '../../ui/controls/status-badge.tsx';
 
 /** `isPaused`: its disk I/O waits, although its machines count as available. */
 export type ShownService = ServiceStatus & { isFrozen: boolean; isPaused: boolean };

@@ -16,10 +16,10 @@ import { replicatedIn } from '../../explain/picture/replica-flows.ts';
 import { useDatacenter, useStore } from '../../store/hooks.tsx';
 import { nameOfIn } from '../../store/name-of.ts';
 import { useReadOnly } from '../../store/rows.ts';
-import { Button } from '../../ui/button.tsx';
-import { ConfirmButton } from '../../ui/confirm-button.tsx';
-import { Dialog } from '../../ui/dialog.tsx';
-import { Outlook } from '../../ui/outlook.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { ConfirmButton } from '../../ui/controls/confirm-button.tsx';
+import { Dialog } from '../../ui/layout/dialog.tsx';
+import { Outlook } from '../../ui/controls/outlook.tsx';
 import './sites.css';
 
 const KINDS = [

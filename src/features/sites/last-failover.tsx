@@ -5,7 +5,7 @@ import { outcomeText, recoveryMs, wholeSeconds } from '../../domain/sites/outcom
 import type { JobStep } from '../../domain/records/management.ts';
 import { wordsOf } from '../../explain/words.ts';
 import { useDatacenter, useEntity } from '../../store/hooks.tsx';
-import { StatusBadge, type Status } from '../../ui/status-badge.tsx';
+import { StatusBadge, type Status } from '../../ui/controls/status-badge.tsx';
 
 const SHAPES: Record<JobStep['state'], Status> = {
   waiting: 'idle',

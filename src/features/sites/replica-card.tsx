@@ -4,7 +4,7 @@ import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { TONES } from '../../explain/picture/part-state.ts';
 import { formatCount } from '../../format/format.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
-import { StatusBadge } from '../../ui/status-badge.tsx';
+import { StatusBadge } from '../../ui/controls/status-badge.tsx';
 import type { SiteRow } from './site-rows.ts';
 
 /** Each one is a question to the engine. The worst come first. */

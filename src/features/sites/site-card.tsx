@@ -1,6 +1,6 @@
 /** One site with all that stands in it. */
 import { formatQuantity } from '../../format/format.ts';
-import { StatusBadge } from '../../ui/status-badge.tsx';
+import { StatusBadge } from '../../ui/controls/status-badge.tsx';
 import type { SiteRow } from './site-rows.ts';
 
 const machinesText = ({ running, available, doubled, hosts, copies }: SiteRow): string => {

@@ -14,7 +14,7 @@ import { arrayHealth } from '../../store/array-health.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { hostRowsIn, type HostRow } from '../../store/host-rows.ts';
 import { vmCondition } from '../../store/vm-condition.ts';
-import type { Status } from '../../ui/status-badge.tsx';
+import type { Status } from '../../ui/controls/status-badge.tsx';
 
 export type SitePart = { id: string; name: string; status: Status; text: string };
 

@@ -6,8 +6,8 @@ import { faultOfferText, offerText, type OfferedAction } from '../../domain/offe
 import { TO_REPLICAS } from '../../explain/picture/replica-flows.ts';
 import { useAll } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
-import type { ActionListProps } from '../../ui/action-list.tsx';
-import type { Action } from '../../ui/action.ts';
+import type { ActionListProps } from '../../ui/menus/action-list.tsx';
+import type { Action } from '../../ui/menus/action.ts';
 import type { SiteRow } from './site-rows.ts';
 
 export const useSiteSections = (

@@ -5,8 +5,8 @@ import { readAmount, typedText, type Typed } from '../../domain/money/typed-amou
 import type { PlayedStory, StoryAmounts } from '../../domain/runs/story.ts';
 import { MINUTE } from '../../domain/units.ts';
 import { AmountField, focusProblem } from '../../widgets/amount-field.tsx';
-import { Button } from '../../ui/button.tsx';
-import { Dialog } from '../../ui/dialog.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { Dialog } from '../../ui/layout/dialog.tsx';
 import { amountGroups } from './amount-groups.ts';
 import './amounts-dialog.css';
 

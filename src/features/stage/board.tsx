@@ -1,6 +1,6 @@
 /** Figures in place of the datacenter. All bars of a board have one scale. */
 import type { Board, BoardCell } from '../../domain/runs/story.ts';
-import { Bar } from '../../ui/bar.tsx';
+import { Bar } from '../../ui/controls/bar.tsx';
 import './board.css';
 
 /** The least part of a bar that can be seen. */

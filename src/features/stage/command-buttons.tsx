@@ -1,4 +1,4 @@
-import { Button } from '../../ui/button.tsx';
+import { Button } from '../../ui/controls/button.tsx';
 import type { Command } from './use-commands.ts';
 
 type ButtonsProps = { commands: readonly (Command | false | undefined)[]; hasIcons?: boolean };

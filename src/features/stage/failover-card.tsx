@@ -5,7 +5,7 @@ import type { SiteId } from '../../domain/ids.ts';
 import { failoverLabel, failoverOutlook, NO_FORECAST } from '../../explain/forecasts/failover-forecast.ts';
 import { Card, type OpenCard } from '../../widgets/picture/card-view.tsx';
 import { useDatacenter, useNameOf, useStore } from '../../store/hooks.tsx';
-import type { Action } from '../../ui/action.ts';
+import type { Action } from '../../ui/menus/action.ts';
 
 type Props = { card: OpenCard; site: SiteId; onClose: () => void };
 

@@ -5,7 +5,7 @@
 import { useEffect, useLayoutEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { DatacenterProvider } from '../../store/hooks.tsx';
-import { DialogPart } from '../../ui/part.tsx';
+import { DialogPart } from '../../ui/loading/part.tsx';
 import { AmountsDialog } from './amounts-dialog.tsx';
 import { Desk, DeskBar } from './desk.tsx';
 import { menuOf } from './menu.ts';

@@ -4,7 +4,7 @@ import { FAULT_CATALOGUE } from '../../domain/faults.ts';
 import { MINUTE } from '../../domain/units.ts';
 import { vmNamed } from '../../engine/testing/run.ts';
 import { productDatacenter } from '../../testing/product-datacenters.ts';
-import { NoticesProvider, useNotify } from '../../ui/notices.tsx';
+import { NoticesProvider, useNotify } from '../../ui/layout/notices.tsx';
 import { openConsole } from '../faults/testing/console.tsx';
 import { Presentation } from './presentation.tsx';
 import type { Library } from './use-story.ts';

@@ -3,7 +3,7 @@ import { useServiceTroubles } from '../../client/services.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { statusOfService } from '../../widgets/service-state.tsx';
 import { useDatacenter } from '../../store/hooks.tsx';
-import { StatusShape } from '../../ui/status-badge.tsx';
+import { StatusShape } from '../../ui/controls/status-badge.tsx';
 import type { Position } from './talk.ts';
 
 const MOST_NAMED = 4;

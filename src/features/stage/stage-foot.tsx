@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import { isStuck } from '../../explain/outages/down.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
-import { Bar } from '../../ui/bar.tsx';
+import { Bar } from '../../ui/controls/bar.tsx';
 import { formatCount } from '../../format/format.ts';
 import type { Position, Talk } from './talk.ts';
 import type { Show } from './use-show.ts';

@@ -1,4 +1,4 @@
-import { Button } from '../../ui/button.tsx';
+import { Button } from '../../ui/controls/button.tsx';
 import { entryAt, type Section } from './menu.ts';
 import type { Show } from './use-show.ts';
 import './stage-menu.css';

@@ -12,7 +12,7 @@ import { takesPower } from '../../domain/faults/power.ts';
 import { SECOND } from '../../domain/units.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { useDerived } from '../../store/rows.ts';
-import type { IconName } from '../../ui/icons.tsx';
+import type { IconName } from '../../ui/controls/icons.tsx';
 import type { Position, Talk } from './talk.ts';
 import type { Show } from './use-show.ts';
 import { CARRY_OUT, whyNoPlan } from './ways-back.ts';

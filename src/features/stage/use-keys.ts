@@ -1,6 +1,6 @@
 /** The keys of the stage. A clicker has four buttons: next, back, black, and one that sends F5 and Esc in turn. */
 import { useEffect, useEffectEvent } from 'react';
-import { isDialogOpen } from '../../ui/is-dialog-open.ts';
+import { isDialogOpen } from '../../ui/layout/is-dialog-open.ts';
 import { entryAt, questionsOf, type Section } from './menu.ts';
 import type { Commands } from './use-commands.ts';
 import type { Show } from './use-show.ts';

@@ -9,7 +9,7 @@ import { circumstances } from '../../explain/problems/plan-offer.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
-import { useVerdicts } from '../../ui/checked.ts';
+import { useVerdicts } from '../../ui/menus/checked.ts';
 import type { Entry, Requests } from './menu.ts';
 import { requestsOf } from './requests.ts';
 import type { Show } from './use-show.ts';

@@ -6,7 +6,7 @@ import { useReadOnly } from '../../store/rows.ts';
 import { useSpeedOrder } from '../../client/speed.ts';
 import { useFilm } from '../../explain/film/use-film.ts';
 import { useStory, type Library } from './use-story.ts';
-import { useNotices } from '../../ui/notices.tsx';
+import { useNotices } from '../../ui/layout/notices.tsx';
 import { useFullScreen, useSecondWindow } from './windows.ts';
 
 export type PresentationProps = {

@@ -1,6 +1,6 @@
 /** What the stage asks of the browser: a second window, full screen, and files. */
 import { useEffect, useState } from 'react';
-import { acceptOf } from '../../ui/file-kinds.ts';
+import { acceptOf } from '../../ui/input/file-kinds.ts';
 
 /**
  * Copied rule by rule, which needs no server and is allowed by the content policy. A shorthand with a variable is lost if

@@ -3,8 +3,8 @@ import type { ArrayId } from '../../domain/ids.ts';
 import { offerText } from '../../domain/offers.ts';
 import type { StorageArray } from '../../domain/records/hardware.ts';
 import type { LunRow } from '../../store/lun-rows.ts';
-import type { Action } from '../../ui/action.ts';
-import type { ViewProps } from '../../ui/view-props.ts';
+import type { Action } from '../../ui/menus/action.ts';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { POOL_ACTION_LABELS, type PoolAction } from '../../domain/pools/actions.ts';
 
 /** What a dialog is about. `within` is what is selected in the tree. */

@@ -3,7 +3,7 @@ import type { LunRow } from '../../store/lun-rows.ts';
 import { formatMB } from '../../format/format.ts';
 import { BarCell } from '../../ui/grid/grid-bar-cell.tsx';
 import type { GridColumn } from '../../ui/grid/grid-types.ts';
-import { StatusBadge, type Status } from '../../ui/status-badge.tsx';
+import { StatusBadge, type Status } from '../../ui/controls/status-badge.tsx';
 
 export const DISK_STATES: Record<LunRow['state'], { status: Status; text: string }> = {
   Online: { status: 'ok', text: 'Online' },

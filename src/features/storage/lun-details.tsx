@@ -1,6 +1,6 @@
 import type { LunRow } from '../../store/lun-rows.ts';
-import { Tabs } from '../../ui/tabs.tsx';
-import type { ViewProps } from '../../ui/view-props.ts';
+import { Tabs } from '../../ui/controls/tabs.tsx';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { ArrayOverview } from './array-details.tsx';
 import { LunOverview } from './lun-overview.tsx';
 import { LunVms } from './lun-vms.tsx';

@@ -3,10 +3,10 @@ import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { useCommand } from '../../client/commands.ts';
 import { ViewScript, type ScriptOrder } from '../../client/view-script.tsx';
 import { useReadOnly } from '../../store/rows.ts';
-import { Button } from '../../ui/button.tsx';
-import { ConfirmButton } from '../../ui/confirm-button.tsx';
-import { Dialog } from '../../ui/dialog.tsx';
-import { FormProblem } from '../../ui/form-row.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { ConfirmButton } from '../../ui/controls/confirm-button.tsx';
+import { Dialog } from '../../ui/layout/dialog.tsx';
+import { FormProblem } from '../../ui/controls/form-row.tsx';
 
 type Problem = { field: string | null; text: string };
 

@@ -7,10 +7,10 @@ import type { LunRow } from '../../store/lun-rows.ts';
 import { useVmRows } from '../../store/rows.ts';
 import type { VmRow } from '../../store/vm-rows.ts';
 import { formatMB } from '../../format/format.ts';
-import { LinkButton } from '../../ui/link-button.tsx';
-import { PlainTable, type TableColumn } from '../../ui/plain-table.tsx';
-import { StatusBadge } from '../../ui/status-badge.tsx';
-import type { ViewProps } from '../../ui/view-props.ts';
+import { LinkButton } from '../../ui/controls/link-button.tsx';
+import { PlainTable, type TableColumn } from '../../ui/controls/plain-table.tsx';
+import { StatusBadge } from '../../ui/controls/status-badge.tsx';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { sharingOf } from './sharing.ts';
 
 type LunVmsProps = Pick<ViewProps, 'goTo'> & { row: LunRow };

@@ -13,7 +13,7 @@ import { LUN_SIZES } from '../../domain/storage/storage-actions.ts';
 import { formatMB } from '../../format/format.ts';
 import { unallocatedIn } from '../../store/array-room.ts';
 import { useDatacenter, useEntity } from '../../store/hooks.tsx';
-import { FormRow, gigabytesAsMB, GigabytesInput, NOT_GIGABYTES } from '../../ui/form-row.tsx';
+import { FormRow, gigabytesAsMB, GigabytesInput, NOT_GIGABYTES } from '../../ui/controls/form-row.tsx';
 import { LunForm } from './lun-form.tsx';
 
 export function NewVolume({ array, pool, onClose }: { array: ArrayId; pool: Pool; onClose: () => void }) {

@@ -3,7 +3,7 @@ import type { ClusterId, HostId } from '../../domain/ids.ts';
 import type { VolumeKind } from '../../domain/records/hardware.ts';
 import { can } from '../../domain/versions.ts';
 import { useAll } from '../../store/hooks.tsx';
-import { FormRow } from '../../ui/form-row.tsx';
+import { FormRow } from '../../ui/controls/form-row.tsx';
 import type { ProblemAt } from './lun-form.tsx';
 
 export type Owner = { cluster: ClusterId | null; host: HostId | null; kind: VolumeKind };

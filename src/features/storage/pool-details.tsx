@@ -9,9 +9,9 @@ import { formatCount, formatDuration, formatMB, formatQuantity, formatRate } fro
 import { sumOf } from '../../format/numbers.ts';
 import { arrayHealth } from '../../store/array-health.ts';
 import { useAll, useDatacenter, useEntity, useNameOf } from '../../store/hooks.tsx';
-import { PlainTable } from '../../ui/plain-table.tsx';
-import { PropertyColumns, PropertyList } from '../../ui/property-list.tsx';
-import { StatusBadge } from '../../ui/status-badge.tsx';
+import { PlainTable } from '../../ui/controls/plain-table.tsx';
+import { PropertyColumns, PropertyList } from '../../ui/controls/property-list.tsx';
+import { StatusBadge } from '../../ui/controls/status-badge.tsx';
 import { Usage } from './usage.tsx';
 import { jobsOf, serverHealth, volumeHealth } from '../../domain/pools/states.ts';
 

@@ -1,5 +1,5 @@
 import type { ComponentProps } from 'react';
-import { Bar } from '../../ui/bar.tsx';
+import { Bar } from '../../ui/controls/bar.tsx';
 
 /** A bar with its figure, in a list of properties. */
 export function Usage({ text, ...bar }: ComponentProps<typeof Bar> & { text: string }) {

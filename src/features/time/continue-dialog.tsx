@@ -5,8 +5,8 @@ import { useBranchOrder } from '../../client/timeline.ts';
 import { freeBranchName } from '../../domain/runs/timeline.ts';
 import { useClockText } from '../../store/clock.ts';
 import { useDatacenter, useNow, useStore } from '../../store/hooks.tsx';
-import { Button } from '../../ui/button.tsx';
-import { Dialog } from '../../ui/dialog.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { Dialog } from '../../ui/layout/dialog.tsx';
 import { NameForm } from './name-form.tsx';
 import { NoBranchDialog } from './no-branch-dialog.tsx';
 

@@ -4,8 +4,8 @@ import { useGoToTime } from '../../client/timeline.ts';
 import type { ShownDrill } from '../../domain/learn/exercise.ts';
 import { useClockText } from '../../store/clock.ts';
 import { useStore } from '../../store/hooks.tsx';
-import { Button } from '../../ui/button.tsx';
-import { Dialog } from '../../ui/dialog.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { Dialog } from '../../ui/layout/dialog.tsx';
 
 /** Takes the place of Continue from here in a drill. After the debrief, it offers another try from the time shown. */
 export function NoBranchDialog({ drill, onClose }: { drill: ShownDrill; onClose: () => void }) {

@@ -1,10 +1,10 @@
 /** The whole history of the datacenter at the bottom of the window. Its parts take their places in the grid of the bar. */
 import { useSwitchBranch } from '../../client/timeline.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
-import type { Action } from '../../ui/action.ts';
-import { Button } from '../../ui/button.tsx';
-import { MenuButton } from '../../ui/menu.tsx';
-import { ToolButton } from '../../ui/tool-button.tsx';
+import type { Action } from '../../ui/menus/action.ts';
+import { Button } from '../../ui/controls/button.tsx';
+import { MenuButton } from '../../ui/menus/menu.tsx';
+import { ToolButton } from '../../ui/controls/tool-button.tsx';
 import { resultText } from './lanes.ts';
 import { Slider, ZOOM_STEP } from './slider.tsx';
 import { useStrip, type Strip } from './use-strip.ts';

@@ -1,7 +1,7 @@
 /** Finds the view that shows the object of a finding. */
 import type { AnyId, ClusterId } from '../../domain/ids.ts';
-import { placeOf } from '../../ui/place-of.ts';
-import type { ViewName } from '../../ui/view-props.ts';
+import { placeOf } from '../../ui/layout/place-of.ts';
+import type { ViewName } from '../../ui/layout/view-props.ts';
 
 type Place = { view: ViewName; selected: AnyId; tab?: string };
 

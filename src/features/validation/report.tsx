@@ -5,10 +5,10 @@ import { countsText, sectionsOf, summaryText } from '../../domain/validation/rep
 import type { ValidationSection } from '../../domain/validation/report-text.ts';
 import { dateText, useTimeText } from '../../store/clock.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
-import { Explained } from '../../ui/explained.tsx';
-import { LinkButton } from '../../ui/link-button.tsx';
-import { PlainTable, type TableColumn } from '../../ui/plain-table.tsx';
-import type { ViewProps } from '../../ui/view-props.ts';
+import { Explained } from '../../ui/text/explained.tsx';
+import { LinkButton } from '../../ui/controls/link-button.tsx';
+import { PlainTable, type TableColumn } from '../../ui/controls/plain-table.tsx';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { Result, STATUSES } from './result.tsx';
 import { Tests, type Showing } from './tests.tsx';
 

@@ -1,5 +1,5 @@
 import type { ValidationFinding, ValidationResult } from '../../domain/validation.ts';
-import { StatusBadge, type Status } from '../../ui/status-badge.tsx';
+import { StatusBadge, type Status } from '../../ui/controls/status-badge.tsx';
 
 export const STATUSES: Record<ValidationResult | ValidationFinding['level'], Status> = {
   Failed: 'error',

@@ -4,10 +4,10 @@ import type { ValidationFinding, ValidationTest } from '../../domain/validation.
 import { showingOf, type ShownPractice } from '../../domain/validation/best-practices.ts';
 import { alike, scopeText, shownResult } from '../../domain/validation/report-text.ts';
 import { useEntity, useNameOf } from '../../store/hooks.tsx';
-import { Button } from '../../ui/button.tsx';
-import { LinkButton } from '../../ui/link-button.tsx';
-import { StatusShape } from '../../ui/status-badge.tsx';
-import type { ViewProps } from '../../ui/view-props.ts';
+import { Button } from '../../ui/controls/button.tsx';
+import { LinkButton } from '../../ui/controls/link-button.tsx';
+import { StatusShape } from '../../ui/controls/status-badge.tsx';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { placeInCluster } from './places.ts';
 import { Result, STATUSES } from './result.tsx';
 

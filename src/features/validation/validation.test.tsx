@@ -2,7 +2,7 @@ import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/re
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import type { Fault } from '../../domain/faults.ts';
 import { accepted, inject } from '../../engine/testing/run.ts';
-import type { ViewProps } from '../../ui/view-props.ts';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { openConsole } from '../faults/testing/console.tsx';
 import { ValidationSection, ValidationTab } from './validation.tsx';
 

@@ -3,8 +3,8 @@ import { flowIdOf } from '../../domain/machines/vm-status.ts';
 import type { Flow, Migration, Vm } from '../../domain/records/virtual-machines.ts';
 import { useAnimationTime, useEntity } from '../../store/hooks.tsx';
 import { activityOf, activityProgress, type Activity } from '../../store/vm-activity.ts';
-import { ProgressBar } from '../../ui/progress-bar.tsx';
-import { StatusBadge } from '../../ui/status-badge.tsx';
+import { ProgressBar } from '../../ui/controls/progress-bar.tsx';
+import { StatusBadge } from '../../ui/controls/status-badge.tsx';
 
 const LABELS: Record<Activity['kind'], string> = {
   none: '',

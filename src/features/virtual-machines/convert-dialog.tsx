@@ -14,12 +14,12 @@ import { HostChooser } from '../../widgets/placement/host-chooser.tsx';
 import { formatDuration, formatMB } from '../../format/format.ts';
 import { useDatacenter, useEntity, useNameOf, useStore } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
-import { Button } from '../../ui/button.tsx';
-import { ConfirmButton } from '../../ui/confirm-button.tsx';
-import { Dialog } from '../../ui/dialog.tsx';
-import { FormProblem } from '../../ui/form-row.tsx';
-import { Outlook } from '../../ui/outlook.tsx';
-import { useChoice } from '../../ui/use-choice.ts';
+import { Button } from '../../ui/controls/button.tsx';
+import { ConfirmButton } from '../../ui/controls/confirm-button.tsx';
+import { Dialog } from '../../ui/layout/dialog.tsx';
+import { FormProblem } from '../../ui/controls/form-row.tsx';
+import { Outlook } from '../../ui/controls/outlook.tsx';
+import { useChoice } from '../../ui/input/use-choice.ts';
 import './convert-dialog.css';
 
 /** Hyper-V hosts are rated as for a new virtual machine with the same hardware. */

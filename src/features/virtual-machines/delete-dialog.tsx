@@ -9,11 +9,11 @@ import type { Deletion } from '../../domain/machines/vm-settings.ts';
 import { formatMB, formatQuantity } from '../../format/format.ts';
 import { useNameOf } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
-import { Button } from '../../ui/button.tsx';
-import { ConfirmButton } from '../../ui/confirm-button.tsx';
-import { Dialog } from '../../ui/dialog.tsx';
-import { Outlook } from '../../ui/outlook.tsx';
-import { PlainTable } from '../../ui/plain-table.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { ConfirmButton } from '../../ui/controls/confirm-button.tsx';
+import { Dialog } from '../../ui/layout/dialog.tsx';
+import { Outlook } from '../../ui/controls/outlook.tsx';
+import { PlainTable } from '../../ui/controls/plain-table.tsx';
 
 type DeleteDialogProps = { vms: readonly VmId[]; onClose: () => void; onDeleted?: () => void };
 

@@ -5,8 +5,8 @@ import { HIDDEN } from '../../domain/hidden.ts';
 import type { VmId } from '../../domain/ids.ts';
 import { amountText } from '../../domain/money/amount-text.ts';
 import { useDatacenter, useNameOf } from '../../store/hooks.tsx';
-import { Outlook } from '../../ui/outlook.tsx';
-import { PhaseBar, type Phase } from '../../ui/phase-bar.tsx';
+import { Outlook } from '../../ui/controls/outlook.tsx';
+import { PhaseBar, type Phase } from '../../ui/controls/phase-bar.tsx';
 import type { Choice } from './choices.ts';
 import { longest, seconds, type Kind } from './phases.ts';
 

@@ -9,9 +9,9 @@ import type { HostId } from '../../domain/ids.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { isActive } from '../../domain/machines/vm-status.ts';
 import { useDatacenter, useEntity, useNameOf } from '../../store/hooks.tsx';
-import { LinkButton } from '../../ui/link-button.tsx';
-import { StatusBadge } from '../../ui/status-badge.tsx';
-import type { ViewProps } from '../../ui/view-props.ts';
+import { LinkButton } from '../../ui/controls/link-button.tsx';
+import { StatusBadge } from '../../ui/controls/status-badge.tsx';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
 
 type IfHostFailsProps = { vm: Vm; host: HostId } & Pick<ViewProps, 'goTo'>;
 

@@ -7,9 +7,9 @@ import { isVmotion } from '../../domain/vmware/esx.ts';
 import { useClockText } from '../../store/clock.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { useDatacenter, useEntity, useNameOf, useNow } from '../../store/hooks.tsx';
-import { Bar } from '../../ui/bar.tsx';
-import { Explained } from '../../ui/explained.tsx';
-import { StatusBadge, type Status } from '../../ui/status-badge.tsx';
+import { Bar } from '../../ui/controls/bar.tsx';
+import { Explained } from '../../ui/text/explained.tsx';
+import { StatusBadge, type Status } from '../../ui/controls/status-badge.tsx';
 import { gapMs, phasesOf, seconds, type Phase } from './phases.ts';
 
 const newestOf =

@@ -10,8 +10,8 @@ import { nameOfIn } from '../../store/name-of.ts';
 import { useDerived } from '../../store/rows.ts';
 import { stableValue } from '../../store/stable-rows.ts';
 import { formatDuration } from '../../format/format.ts';
-import { LinkButton } from '../../ui/link-button.tsx';
-import { PhaseBar } from '../../ui/phase-bar.tsx';
+import { LinkButton } from '../../ui/controls/link-button.tsx';
+import { PhaseBar } from '../../ui/controls/phase-bar.tsx';
 
 type LastOutageProps = { vm: Vm; onWhy: () => void };
 

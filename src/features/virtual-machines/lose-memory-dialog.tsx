@@ -3,12 +3,12 @@ import { useOrder } from '../../client/order.tsx';
 import { ViewScript } from '../../client/view-script.tsx';
 import { useDatacenter, useNameOf } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
-import { Bar } from '../../ui/bar.tsx';
-import { Button } from '../../ui/button.tsx';
-import { ConfirmButton } from '../../ui/confirm-button.tsx';
-import { Dialog } from '../../ui/dialog.tsx';
+import { Bar } from '../../ui/controls/bar.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { ConfirmButton } from '../../ui/controls/confirm-button.tsx';
+import { Dialog } from '../../ui/layout/dialog.tsx';
 import { formatCount, formatQuantity } from '../../format/format.ts';
-import { Outlook } from '../../ui/outlook.tsx';
+import { Outlook } from '../../ui/controls/outlook.tsx';
 import type { MemoryLoss } from './selection-actions.ts';
 
 const WORDS: Record<MemoryLoss['order'], { verb: string; cost: string }> = {

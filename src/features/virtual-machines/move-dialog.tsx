@@ -10,12 +10,12 @@ import { HostChooser } from '../../widgets/placement/host-chooser.tsx';
 import { useDatacenter, useEntity, useNameOf, useStore } from '../../store/hooks.tsx';
 import { keeperIn } from '../../store/keeper.ts';
 import { useReadOnly } from '../../store/rows.ts';
-import { Button } from '../../ui/button.tsx';
-import { ConfirmButton } from '../../ui/confirm-button.tsx';
-import { Dialog } from '../../ui/dialog.tsx';
-import { EmptyState } from '../../ui/empty-state.tsx';
-import { FormProblem } from '../../ui/form-row.tsx';
-import { useChoice } from '../../ui/use-choice.ts';
+import { Button } from '../../ui/controls/button.tsx';
+import { ConfirmButton } from '../../ui/controls/confirm-button.tsx';
+import { Dialog } from '../../ui/layout/dialog.tsx';
+import { EmptyState } from '../../ui/controls/empty-state.tsx';
+import { FormProblem } from '../../ui/controls/form-row.tsx';
+import { useChoice } from '../../ui/input/use-choice.ts';
 import { MoveOutlook } from './move-outlook.tsx';
 import { choiceOf, MoveStorage, problemAt, proposedIn, type Offered, type Storage } from './move-storage.tsx';
 

@@ -4,8 +4,8 @@ import type { HostId, VmId } from '../../domain/ids.ts';
 import type { MoveForecast } from '../../domain/machines/vm-move.ts';
 import { formatDuration } from '../../format/format.ts';
 import { useEntity, useNameOf } from '../../store/hooks.tsx';
-import { FormProblem } from '../../ui/form-row.tsx';
-import { Outlook } from '../../ui/outlook.tsx';
+import { FormProblem } from '../../ui/controls/form-row.tsx';
+import { Outlook } from '../../ui/controls/outlook.tsx';
 
 export function MoveOutlook({ vm, to, forecast }: { vm: VmId; to: HostId | null; forecast: MoveForecast }) {
   const { refusal, failure, duration, resumes, clustered, transfer } = forecast;

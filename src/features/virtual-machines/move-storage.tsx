@@ -6,7 +6,7 @@ import type { MoveChoice, MoveForecast } from '../../domain/machines/vm-move.ts'
 import { formatMB } from '../../format/format.ts';
 import { useNameOf } from '../../store/hooks.tsx';
 import { reasonAndNext } from '../../domain/refusals/refusal-info.ts';
-import { FormRow, gigabytesAsMB, GigabytesInput, NOT_GIGABYTES } from '../../ui/form-row.tsx';
+import { FormRow, gigabytesAsMB, GigabytesInput, NOT_GIGABYTES } from '../../ui/controls/form-row.tsx';
 
 /** `size` is the text in the field for a new LUN. */
 export type Storage = { where: 'san' | 'new' | LunId; size: string };

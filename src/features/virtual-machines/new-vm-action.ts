@@ -1,5 +1,5 @@
 import type { CommandName } from '../../client/order.tsx';
-import type { Action } from '../../ui/action.ts';
+import type { Action } from '../../ui/menus/action.ts';
 
 export const newVmAction = (
   onCommand: (name: CommandName, on: null) => void,

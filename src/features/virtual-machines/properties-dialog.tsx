@@ -7,13 +7,13 @@ import type { VmId } from '../../domain/ids.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { useEntity } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
-import type { Action } from '../../ui/action.ts';
-import { Button } from '../../ui/button.tsx';
-import { Dialog } from '../../ui/dialog.tsx';
-import { FormProblem } from '../../ui/form-row.tsx';
-import { MenuButton } from '../../ui/menu.tsx';
-import { Tabs } from '../../ui/tabs.tsx';
-import type { ViewProps } from '../../ui/view-props.ts';
+import type { Action } from '../../ui/menus/action.ts';
+import { Button } from '../../ui/controls/button.tsx';
+import { Dialog } from '../../ui/layout/dialog.tsx';
+import { FormProblem } from '../../ui/controls/form-row.tsx';
+import { MenuButton } from '../../ui/menus/menu.tsx';
+import { Tabs } from '../../ui/controls/tabs.tsx';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
 import {
   changesOf,
   problemOf,

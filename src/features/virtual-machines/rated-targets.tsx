@@ -3,8 +3,8 @@ import type { ReactNode } from 'react';
 import { useRatings } from '../../client/placement.ts';
 import type { HostId, VmId } from '../../domain/ids.ts';
 import { useRatedOrder } from '../../widgets/placement/host-chooser.tsx';
-import type { Action } from '../../ui/action.ts';
-import { Stars } from '../../ui/stars.tsx';
+import type { Action } from '../../ui/menus/action.ts';
+import { Stars } from '../../ui/controls/stars.tsx';
 
 /** The dialog has the other nodes of a larger cluster. */
 const MOST_TARGETS = 8;

@@ -4,7 +4,7 @@ import { accepted, hostNamed, kill, vmNamed } from '../../engine/testing/run.ts'
 import { answered } from '../../explain/testing/answered.ts';
 import { LIVE } from '../../protocol/frames.ts';
 import { VM_ORDER_NAMES, VM_ORDERS } from '../../store/vm-orders.ts';
-import { runAction } from '../../ui/action.ts';
+import { runAction } from '../../ui/menus/action.ts';
 import { allEntries, menuFaults } from '../../ui/testing/menus.ts';
 import { openConsole } from '../faults/testing/console.tsx';
 import { selectionActions } from './selection-actions.ts';

@@ -1,6 +1,6 @@
 /** What explains a status that a newcomer may take for something else. */
 import type { VmStatus } from '../../domain/machines/vm-status.ts';
-import type { ExplainedWord } from '../../ui/explained.tsx';
+import type { ExplainedWord } from '../../ui/text/explained.tsx';
 
 export const STATUS_WORDS: Partial<Record<VmStatus, ExplainedWord>> = {
   'Saved State': 'savedState',

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { asksOf, withVerdicts } from '../../ui/checked.ts';
+import { asksOf, withVerdicts } from '../../ui/menus/checked.ts';
 import { entryOf } from './vm-actions.ts';
 
 const migration = (count: number, of: number, order: 'quickMigrate' | 'liveMigrate' = 'quickMigrate') => {

@@ -1,7 +1,7 @@
 /** The entry of an action for a selection: to how many it applies, or why to none. */
 import { offerText } from '../../domain/offers.ts';
 import { VM_ORDERS, type VmOrder } from '../../store/vm-orders.ts';
-import type { Action } from '../../ui/action.ts';
+import type { Action } from '../../ui/menus/action.ts';
 
 /** More than a node could hold, and each of them is asked about on its own. */
 const MOST_MIGRATED = 100;

@@ -10,9 +10,9 @@ import { listed } from '../../domain/text/listed.ts';
 import { formatDuration } from '../../format/format.ts';
 import { useClockText } from '../../store/clock.ts';
 import { useDatacenter, useEntity, useNameOf, useNow } from '../../store/hooks.tsx';
-import { ProgressBar } from '../../ui/progress-bar.tsx';
-import { PropertyList } from '../../ui/property-list.tsx';
-import { StatusBadge } from '../../ui/status-badge.tsx';
+import { ProgressBar } from '../../ui/controls/progress-bar.tsx';
+import { PropertyList } from '../../ui/controls/property-list.tsx';
+import { StatusBadge } from '../../ui/controls/status-badge.tsx';
 
 const STAGES: Record<BackupWork['stage'], string> = {
   saving: 'Saving its state',

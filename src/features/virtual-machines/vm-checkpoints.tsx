@@ -2,9 +2,9 @@ import { checkpointMB, fileMB } from '../../domain/storage/file-sizes.ts';
 import type { Checkpoint, Vm } from '../../domain/records/virtual-machines.ts';
 import { useClockText } from '../../store/clock.ts';
 import { useDatacenter, useNow } from '../../store/hooks.tsx';
-import { explained } from '../../ui/explained.tsx';
+import { explained } from '../../ui/text/explained.tsx';
 import { formatMB } from '../../format/format.ts';
-import { PlainTable } from '../../ui/plain-table.tsx';
+import { PlainTable } from '../../ui/controls/plain-table.tsx';
 import { can } from '../../domain/versions.ts';
 import { versionOf } from '../../store/vm-version.ts';
 

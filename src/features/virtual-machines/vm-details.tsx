@@ -3,14 +3,14 @@ import type { ReactNode } from 'react';
 import type { VmId } from '../../domain/ids.ts';
 import { useDatacenter, useEntity } from '../../store/hooks.tsx';
 import { nameOfIn, wasRemoved } from '../../store/name-of.ts';
-import { EmptyState } from '../../ui/empty-state.tsx';
-import { Tabs } from '../../ui/tabs.tsx';
-import type { ViewProps } from '../../ui/view-props.ts';
+import { EmptyState } from '../../ui/controls/empty-state.tsx';
+import { Tabs } from '../../ui/controls/tabs.tsx';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { VmIntegration } from './vm-integration.tsx';
 import { VmJobs } from './vm-jobs.tsx';
 import { VmOverview } from './vm-overview.tsx';
 import { VmStorage } from './vm-storage.tsx';
-import { later } from '../../ui/later.tsx';
+import { later } from '../../ui/loading/later.tsx';
 import type { TabDoors } from './replica/replica-tab.tsx';
 
 const ReplicaTab = later(async () => (await import('./replica/replica-tab.tsx')).ReplicaTab);

@@ -5,7 +5,7 @@ import { DeleteDialog } from './delete-dialog.tsx';
 import { LoseMemoryDialog } from './lose-memory-dialog.tsx';
 import { MigrateDialog } from './migrate-dialog.tsx';
 import { PropertiesDialog, type PropertiesDoors } from './properties-dialog.tsx';
-import { later } from '../../ui/later.tsx';
+import { later } from '../../ui/loading/later.tsx';
 
 const ReplicaDialog = later(async () => (await import('./replica/replica-dialog.tsx')).ReplicaDialog);
 

@@ -4,7 +4,7 @@ import type { Vm, VmDisk } from '../../domain/records/virtual-machines.ts';
 import { canGrow, DISK_TYPES } from '../../domain/machines/virtual-disks.ts';
 import { useDatacenter, useNameOf, useNow } from '../../store/hooks.tsx';
 import { formatMB } from '../../format/format.ts';
-import { PlainTable } from '../../ui/plain-table.tsx';
+import { PlainTable } from '../../ui/controls/plain-table.tsx';
 
 const WORK = { convert: 'Converting', expand: 'Expanding' } as const;
 

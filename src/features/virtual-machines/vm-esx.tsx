@@ -2,7 +2,7 @@
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { ESX_NAMES, hasHa } from '../../domain/vmware/esx.ts';
 import { useEntity } from '../../store/hooks.tsx';
-import { PropertyList } from '../../ui/property-list.tsx';
+import { PropertyList } from '../../ui/controls/property-list.tsx';
 
 export function VmEsx({ vm }: { vm: Vm }) {
   const host = useEntity('hosts', vm.lastHost);

@@ -6,7 +6,7 @@ import type { Group, Resource } from '../../domain/records/groups.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { useEntity, useNameOf } from '../../store/hooks.tsx';
 import { formatDuration } from '../../format/format.ts';
-import { PropertyList } from '../../ui/property-list.tsx';
+import { PropertyList } from '../../ui/controls/property-list.tsx';
 import { roleProperties } from './role-properties.ts';
 
 export function VmFailover({ vm }: { vm: Vm }) {

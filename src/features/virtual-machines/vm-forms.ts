@@ -2,8 +2,8 @@
 import type { CommandName } from '../../client/order.tsx';
 import { offerText, type OfferedAction } from '../../domain/offers.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
-import type { Action } from '../../ui/action.ts';
-import type { IconName } from '../../ui/icons.tsx';
+import type { Action } from '../../ui/menus/action.ts';
+import type { IconName } from '../../ui/controls/icons.tsx';
 
 export type OpenForm = (name: CommandName, on: string) => void;
 

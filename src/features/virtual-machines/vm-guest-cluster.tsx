@@ -6,7 +6,7 @@ import { applicationText, memberText, votesText } from '../../store/guest-cluste
 import { useDatacenter, useEntity, useNameOf, useNow } from '../../store/hooks.tsx';
 import { elapsedText } from '../../explain/outages/recovery.ts';
 import { formatDuration, formatQuantity } from '../../format/format.ts';
-import { PropertyList } from '../../ui/property-list.tsx';
+import { PropertyList } from '../../ui/controls/property-list.tsx';
 
 /** The failover cluster that its guest is a node of; the host cluster knows nothing of it. */
 export function VmGuestCluster({ vm }: { vm: Vm }) {

@@ -3,10 +3,10 @@ import { useCommand } from '../../client/commands.ts';
 import { componentsOf, EARLY_LINUX, type ComponentState } from '../../domain/machines/integration.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { useReadOnly } from '../../store/rows.ts';
-import { ConfirmButton } from '../../ui/confirm-button.tsx';
-import { FormProblem } from '../../ui/form-row.tsx';
-import { PlainTable } from '../../ui/plain-table.tsx';
-import { StatusBadge, type Status } from '../../ui/status-badge.tsx';
+import { ConfirmButton } from '../../ui/controls/confirm-button.tsx';
+import { FormProblem } from '../../ui/controls/form-row.tsx';
+import { PlainTable } from '../../ui/controls/plain-table.tsx';
+import { StatusBadge, type Status } from '../../ui/controls/status-badge.tsx';
 
 const STATUSES: Record<ComponentState, Status> = {
   Installed: 'ok',

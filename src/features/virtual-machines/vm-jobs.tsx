@@ -3,11 +3,11 @@ import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { useClockText } from '../../store/clock.ts';
 import { useNow } from '../../store/hooks.tsx';
 import { useJobRows, type JobRow } from '../../store/job-rows.ts';
-import { LinkButton } from '../../ui/link-button.tsx';
-import { EmptyState } from '../../ui/empty-state.tsx';
+import { LinkButton } from '../../ui/controls/link-button.tsx';
+import { EmptyState } from '../../ui/controls/empty-state.tsx';
 import { formatSpent } from '../../format/format.ts';
-import { StatusBadge, type Status } from '../../ui/status-badge.tsx';
-import type { ViewProps } from '../../ui/view-props.ts';
+import { StatusBadge, type Status } from '../../ui/controls/status-badge.tsx';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { seconds } from './phases.ts';
 
 const STATES: Record<JobStep['state'], { status: Status; text: string }> = {

@@ -8,8 +8,8 @@ import { vmHost } from '../../domain/machines/vm-status.ts';
 import { useEntity } from '../../store/hooks.tsx';
 import { useHostMemory } from '../../store/use-memory.ts';
 import { formatMB } from '../../format/format.ts';
-import { PropertyList } from '../../ui/property-list.tsx';
-import { StatusBadge } from '../../ui/status-badge.tsx';
+import { PropertyList } from '../../ui/controls/property-list.tsx';
+import { StatusBadge } from '../../ui/controls/status-badge.tsx';
 
 const MEANS: Record<MemoryStatus, string> = {
   OK: 'The guest has the memory that it needs, including its buffer',

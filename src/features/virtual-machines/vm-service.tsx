@@ -4,10 +4,10 @@ import { useClockText, type ClockText } from '../../store/clock.ts';
 import { useDatacenter, useNow } from '../../store/hooks.tsx';
 import { vmCondition, type VmCondition } from '../../store/vm-condition.ts';
 import { formatDuration, formatPercent, formatQuantity } from '../../format/format.ts';
-import { LinkButton } from '../../ui/link-button.tsx';
-import { PropertyList, type Property } from '../../ui/property-list.tsx';
-import { StatusBadge, type Status } from '../../ui/status-badge.tsx';
-import type { ViewProps } from '../../ui/view-props.ts';
+import { LinkButton } from '../../ui/controls/link-button.tsx';
+import { PropertyList, type Property } from '../../ui/controls/property-list.tsx';
+import { StatusBadge, type Status } from '../../ui/controls/status-badge.tsx';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { availability } from './availability.ts';
 
 const FROZEN: Property = {

@@ -1,10 +1,10 @@
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { useLunRows } from '../../store/lun-rows.ts';
-import { LinkButton } from '../../ui/link-button.tsx';
+import { LinkButton } from '../../ui/controls/link-button.tsx';
 import { formatMB } from '../../format/format.ts';
-import { PlainTable } from '../../ui/plain-table.tsx';
-import { StatusBadge } from '../../ui/status-badge.tsx';
-import type { ViewProps } from '../../ui/view-props.ts';
+import { PlainTable } from '../../ui/controls/plain-table.tsx';
+import { StatusBadge } from '../../ui/controls/status-badge.tsx';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { VmCheckpoints } from './vm-checkpoints.tsx';
 import { VmDisks } from './vm-disks.tsx';
 

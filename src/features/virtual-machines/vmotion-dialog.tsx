@@ -10,12 +10,12 @@ import { HostChooser } from '../../widgets/placement/host-chooser.tsx';
 import { formatDuration, formatQuantity } from '../../format/format.ts';
 import { useDatacenter, useNameOf } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
-import { Button } from '../../ui/button.tsx';
-import { ConfirmButton } from '../../ui/confirm-button.tsx';
-import { Dialog } from '../../ui/dialog.tsx';
-import { FormProblem } from '../../ui/form-row.tsx';
-import { Outlook } from '../../ui/outlook.tsx';
-import { useChoice } from '../../ui/use-choice.ts';
+import { Button } from '../../ui/controls/button.tsx';
+import { ConfirmButton } from '../../ui/controls/confirm-button.tsx';
+import { Dialog } from '../../ui/layout/dialog.tsx';
+import { FormProblem } from '../../ui/controls/form-row.tsx';
+import { Outlook } from '../../ui/controls/outlook.tsx';
+import { useChoice } from '../../ui/input/use-choice.ts';
 
 type VmotionDialogProps = { vms: readonly VmId[]; to?: HostId | undefined; onClose: () => void };
 

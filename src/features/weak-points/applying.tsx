@@ -5,8 +5,8 @@ import { isTried, type Survey, type Trial } from '../../domain/weak-points/analy
 import { appliedLists } from '../../domain/weak-points/applied.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
-import { Button } from '../../ui/button.tsx';
-import { useNotify } from '../../ui/notices.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { useNotify } from '../../ui/layout/notices.tsx';
 
 export type Changes = {
   apply: (trial: Trial) => Promise<unknown>;

@@ -4,7 +4,7 @@ import type { Card, CardFix } from '../../domain/weak-points/page/card.ts';
 import { spelled } from '../../domain/weak-points/page/words.ts';
 import { downtimeText } from '../../domain/weak-points/text.ts';
 import { formatCount } from '../../format/format.ts';
-import { Button } from '../../ui/button.tsx';
+import { Button } from '../../ui/controls/button.tsx';
 import { Script, type Applying } from './applying.tsx';
 import { Answers } from './imported.tsx';
 import { Price } from './prices.tsx';

@@ -1,7 +1,7 @@
 import type { AssumptionTopic } from '../../domain/assumptions.ts';
 import type { Cell } from '../../domain/weak-points/analysis.ts';
 import { caveatsText } from '../../domain/weak-points/caveats.ts';
-import { Icon } from '../../ui/icons.tsx';
+import { Icon } from '../../ui/controls/icons.tsx';
 
 /** Those of several verdicts, each once. */
 export const caveatsIn = (cells: readonly (Cell | null)[]): AssumptionTopic[] => [

@@ -3,7 +3,7 @@ import { useId, type KeyboardEvent } from 'react';
 import type { RowLabel } from '../../domain/weak-points/page/page.ts';
 import type { Row } from '../../domain/weak-points/page/rows.ts';
 import { clamp } from '../../format/numbers.ts';
-import { Icon } from '../../ui/icons.tsx';
+import { Icon } from '../../ui/controls/icons.tsx';
 
 type ClusterRowsProps = {
   rows: readonly Row[];

@@ -8,8 +8,8 @@ import { clusterSummaries, supportLines, verdictsSummary } from '../../domain/we
 import { progressOf } from '../../domain/weak-points/text.ts';
 import { useClockText } from '../../store/clock.ts';
 import { useAll, useDatacenter } from '../../store/hooks.tsx';
-import { LinkButton } from '../../ui/link-button.tsx';
-import type { ViewProps } from '../../ui/view-props.ts';
+import { LinkButton } from '../../ui/controls/link-button.tsx';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { Applied, type Applying } from './applying.tsx';
 import { DoubleFailures } from './double-failures.tsx';
 import { OtherWeaknesses, Questions, Verdicts } from './imported.tsx';

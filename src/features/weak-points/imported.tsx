@@ -6,7 +6,7 @@ import { questionsOf, type OpenQuestion } from '../../domain/weak-points/questio
 import { scriptOf } from '../../domain/weak-points/script.ts';
 import type { ClusterSummary, VerdictLine } from '../../domain/weak-points/summary.ts';
 import { mendOf, otherWeaknesses } from '../../domain/weak-points/weak-point-text.ts';
-import { StatusShape } from '../../ui/status-badge.tsx';
+import { StatusShape } from '../../ui/controls/status-badge.tsx';
 import { ApplyButton, Script, type Applying } from './applying.tsx';
 import { Price } from './prices.tsx';
 

@@ -1,6 +1,6 @@
 import { HIDDEN } from '../../domain/hidden.ts';
-import { EmptyState } from '../../ui/empty-state.tsx';
-import type { ViewProps } from '../../ui/view-props.ts';
+import { EmptyState } from '../../ui/controls/empty-state.tsx';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
 import type { Run } from './use-analysis.ts';
 
 export function NoResult({

@@ -4,7 +4,7 @@ import type { FindWeakPoints, Trial } from '../../domain/weak-points/analysis.ts
 import type { AskPrices } from '../../domain/weak-points/prices.ts';
 import { RisksSummary } from '../../widgets/risk-tiles/risks-summary.tsx';
 import { useDatacenter } from '../../store/hooks.tsx';
-import type { ViewProps } from '../../ui/view-props.ts';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { AllFailures, Analyzed, CheckedAndAssumed, Pairs, ValidationLinks } from './details.tsx';
 import { NoResult } from './no-result.tsx';
 import { Price, PricesContext, usePrices } from './prices.tsx';

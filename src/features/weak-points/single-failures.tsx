@@ -17,8 +17,8 @@ import {
   whyText,
 } from '../../domain/weak-points/text.ts';
 import { formatCount } from '../../format/format.ts';
-import { Icon } from '../../ui/icons.tsx';
-import { LinkButton } from '../../ui/link-button.tsx';
+import { Icon } from '../../ui/controls/icons.tsx';
+import { LinkButton } from '../../ui/controls/link-button.tsx';
 import { Caveats, caveatsIn } from './caveats.tsx';
 import { NOT_YET, VerdictBadge } from './verdict.tsx';
 import type { Watch } from './weak-point-list.tsx';

@@ -1,7 +1,7 @@
 import { progressOf } from '../../domain/weak-points/text.ts';
-import { Button } from '../../ui/button.tsx';
-import { ProgressBar } from '../../ui/progress-bar.tsx';
-import { StatusBadge } from '../../ui/status-badge.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { ProgressBar } from '../../ui/controls/progress-bar.tsx';
+import { StatusBadge } from '../../ui/controls/status-badge.tsx';
 import type { Run } from './use-analysis.ts';
 
 /** The progress of an analysis, or that its result is outdated. */

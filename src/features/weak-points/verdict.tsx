@@ -1,6 +1,6 @@
 import type { Cell, Verdict } from '../../domain/weak-points/analysis.ts';
 import { verdictLabel } from '../../domain/weak-points/text.ts';
-import { StatusBadge, type Status } from '../../ui/status-badge.tsx';
+import { StatusBadge, type Status } from '../../ui/controls/status-badge.tsx';
 
 /** `sign` stands for the verdict where a cell has no room for words. */
 export const LOOKS: Record<Verdict, { status: Status; sign: string }> = {

@@ -10,8 +10,8 @@ import {
   weakPointEffect,
   weakPointTitle,
 } from '../../domain/weak-points/weak-point-text.ts';
-import { Button } from '../../ui/button.tsx';
-import { StatusShape } from '../../ui/status-badge.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { StatusShape } from '../../ui/controls/status-badge.tsx';
 import { ApplyButton, Script, type Applying } from './applying.tsx';
 import { Caveats } from './caveats.tsx';
 import { Price } from './prices.tsx';

@@ -5,8 +5,8 @@ import { SECOND, type SimMs } from '../../domain/units.ts';
 import { useClockText } from '../../store/clock.ts';
 import { WHY_HEALTHY_NODES_STOP } from '../../store/cluster-word.ts';
 import { formatDuration } from '../../format/format.ts';
-import { LinkButton } from '../../ui/link-button.tsx';
-import type { ViewProps } from '../../ui/view-props.ts';
+import { LinkButton } from '../../ui/controls/link-button.tsx';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { rowText } from './row-text.ts';
 
 type CauseChainProps = {

@@ -4,8 +4,8 @@ import type { VmId } from '../../domain/ids.ts';
 import { useClockText } from '../../store/clock.ts';
 import { useEntity } from '../../store/hooks.tsx';
 import { formatDuration } from '../../format/format.ts';
-import { LinkButton } from '../../ui/link-button.tsx';
-import type { ViewProps } from '../../ui/view-props.ts';
+import { LinkButton } from '../../ui/controls/link-button.tsx';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
 
 /** They stand above the causes, which must stay in sight; the whole list is one click away. */
 const MOST = 3;

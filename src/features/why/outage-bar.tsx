@@ -2,7 +2,7 @@ import type { Told } from '../../explain/advice/advice.ts';
 import { outagePhases } from '../../explain/outages/outage-phases.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
-import { PhaseBar } from '../../ui/phase-bar.tsx';
+import { PhaseBar } from '../../ui/controls/phase-bar.tsx';
 
 /** An outage as a length. The events of an old one are no longer mirrored, but come with its explanation. */
 export function OutageBar({ vm, outage, causes, recovery }: Told & { vm: Vm }) {

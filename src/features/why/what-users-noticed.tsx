@@ -4,8 +4,8 @@ import type { VmId } from '../../domain/ids.ts';
 import type { Outage } from '../../domain/records/virtual-machines.ts';
 import { lengthText } from '../../domain/services/length-text.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
-import { LinkButton } from '../../ui/link-button.tsx';
-import type { ViewProps } from '../../ui/view-props.ts';
+import { LinkButton } from '../../ui/controls/link-button.tsx';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
 
 type NoticedProps = { vm: VmId; outage: Outage; goTo: ViewProps['goTo'] | undefined };
 

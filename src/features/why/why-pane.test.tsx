@@ -2,7 +2,7 @@ import { cleanup, screen, within } from '@testing-library/react';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import type { Shape } from '../../engine/testing/datacenters.ts';
 import { accepted, hostNamed, kill, vmNamed } from '../../engine/testing/run.ts';
-import type { ViewProps } from '../../ui/view-props.ts';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { openConsole } from '../faults/testing/console.tsx';
 import { WhyPane } from './why-pane.tsx';
 

@@ -6,10 +6,10 @@ import { serviceCells, summaryText } from '../../domain/years/outlook-text.ts';
 import { formatCount } from '../../format/format.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
-import { Button } from '../../ui/button.tsx';
-import { ProgressBar } from '../../ui/progress-bar.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { ProgressBar } from '../../ui/controls/progress-bar.tsx';
 import { useYears } from './use-years.ts';
-import '../../ui/plain-table.css';
+import '../../ui/controls/plain-table.css';
 import './years.css';
 
 const YEARS = `${formatCount(USUAL_YEARS)} years`;

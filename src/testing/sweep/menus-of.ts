@@ -15,7 +15,7 @@ import { selectionActions } from '../../features/virtual-machines/selection-acti
 import type { CommandName } from '../../protocol/commands.ts';
 import { jobRows } from '../../store/job-rows.ts';
 import { lunRows } from '../../store/lun-rows.ts';
-import type { Action } from '../../ui/action.ts';
+import type { Action } from '../../ui/menus/action.ts';
 
 /** An entry sends an action, or opens a dialog for one on an object. */
 export type Started = { name: CommandName; args: object } | { name: CommandName; on: string | null };

@@ -9,7 +9,7 @@ import type { Dice } from '../../engine/testing/dice.ts';
 import { ORDERS } from '../../engine/testing/random-orders.ts';
 import { answered, verdictOf } from '../../explain/testing/answered.ts';
 import { consoleOf } from '../../explain/testing/datacenter.ts';
-import type { Action } from '../../ui/action.ts';
+import type { Action } from '../../ui/menus/action.ts';
 import { menusOf, type Started } from './menus-of.ts';
 
 type Given = { name: ActionName; args: object };

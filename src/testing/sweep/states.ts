@@ -32,7 +32,7 @@ import { lunRows } from '../../store/lun-rows.ts';
 import type { VmCondition } from '../../store/vm-condition.ts';
 import { vmRows, type VmRow } from '../../store/vm-rows.ts';
 import { voters } from '../../store/voters.ts';
-import type { Status } from '../../ui/status-badge.tsx';
+import type { Status } from '../../ui/controls/status-badge.tsx';
 import { untrueInReport } from './reports.ts';
 
 const withId = <T extends { id: string }>(all: readonly T[], id: string) => all.find((one) => one.id === id);

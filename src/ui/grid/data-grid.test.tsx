@@ -1,11 +1,11 @@
 import { act, cleanup, fireEvent, render, screen, within } from '@testing-library/react';
 import { useState } from 'react';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import type { Action } from '../action.ts';
-import { ActionList } from '../action-list.tsx';
+import type { Action } from '../menus/action.ts';
+import { ActionList } from '../menus/action-list.tsx';
 import { DataGrid } from './data-grid.tsx';
 import type { DataGridProps, GridColumn, GridSizing } from './grid-types.ts';
-import { useContextMenu } from '../menu.tsx';
+import { useContextMenu } from '../menus/menu.tsx';
 
 type Vm = { id: string; name: string; ram: number; host: string };
 

@@ -8,7 +8,7 @@ import {
   type KeyboardEvent,
   type MouseEvent,
 } from 'react';
-import { startDragging } from '../dragging.ts';
+import { startDragging } from '../input/dragging.ts';
 import { useListExport } from './export-button.tsx';
 import { widthsBefore } from './grid-columns.ts';
 import { GridEmpty } from './grid-empty.tsx';
@@ -17,17 +17,17 @@ import { entryElementId, GridLine } from './grid-row.tsx';
 import { entryIndexAt, locate, nameOf, nextSort, pointBelow } from './grid-places.ts';
 import { modeOf, select, type SelectMode } from './grid-selection.ts';
 import { type DataGridProps, type GridColumn, type GridSizing, type GridSort } from './grid-types.ts';
-import type { MenuPoint } from '../menu.tsx';
-import { useControllable } from '../use-controllable.ts';
+import type { MenuPoint } from '../menus/menu.tsx';
+import { useControllable } from '../controls/use-controllable.ts';
 import { handleGridKey } from './use-grid-keys.ts';
 import { useGridColumns } from './use-grid-columns.ts';
 import { useArrivals, useCount, useFirstSelected, useReveal } from './use-grid-effects.ts';
 import { useGridModel } from './use-grid-model.ts';
 import { useGridWindow } from './use-grid-window.ts';
 import { useLineKeys } from './use-line-keys.ts';
-import { useHeldOrder } from '../use-held-order.ts';
-import { useShownFirst } from '../use-shown-first.ts';
-import { useTypeahead } from '../typeahead.ts';
+import { useHeldOrder } from '../input/use-held-order.ts';
+import { useShownFirst } from '../input/use-shown-first.ts';
+import { useTypeahead } from '../input/typeahead.ts';
 import './data-grid.css';
 
 type Cursor = { id: string; index: number };

@@ -1,7 +1,7 @@
 /** Copying and saving a list. The code that does it is loaded when it is first needed. */
 import type { RefObject } from 'react';
-import { MenuButton } from '../menu.tsx';
-import { useNotify } from '../notices.tsx';
+import { MenuButton } from '../menus/menu.tsx';
+import { useNotify } from '../layout/notices.tsx';
 import type { GridList } from './grid-types.ts';
 
 const load = () => import('./grid-export.ts');

@@ -1,5 +1,5 @@
 import type { ComponentProps } from 'react';
-import { Bar } from '../bar.tsx';
+import { Bar } from '../controls/bar.tsx';
 
 /** A figure with its bar. The figures of a column have one width, so that the bars can be compared. */
 export function BarCell({ text, ...bar }: ComponentProps<typeof Bar> & { text: string }) {

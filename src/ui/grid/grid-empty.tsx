@@ -1,4 +1,4 @@
-import { EmptyState } from '../empty-state.tsx';
+import { EmptyState } from '../controls/empty-state.tsx';
 import type { DataGridProps } from './grid-types.ts';
 
 /** Stands in place of the rows: there are none, or none that match the filter. */

@@ -1,8 +1,8 @@
 /** Copies a list, or saves it as a CSV file. */
 import { formatQuantity } from '../../format/format.ts';
-import { letOut } from '../door/let-out.ts';
-import { textParcel, type Parcel } from '../door/parcel.ts';
-import type { Notice } from '../notices.tsx';
+import { letOut } from '../export/let-out.ts';
+import { textParcel, type Parcel } from '../export/parcel.ts';
+import type { Notice } from '../layout/notices.tsx';
 import { clipboardTextOf, csvOf, tableOf } from './grid-table.ts';
 import type { GridList } from './grid-types.ts';
 

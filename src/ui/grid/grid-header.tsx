@@ -1,6 +1,6 @@
 import type { PointerEvent } from 'react';
 import { clampWidth, type GridColumn, type GridSizing, type GridSort } from './grid-types.ts';
-import { Icon } from '../icons.tsx';
+import { Icon } from '../controls/icons.tsx';
 
 type HeaderProps<Row> = {
   gridId: string;

@@ -1,5 +1,5 @@
 /** The lines of a grid: its rows filtered, sorted and grouped. */
-import { inOrder, placeIn, type HeldOrder } from '../use-held-order.ts';
+import { inOrder, placeIn, type HeldOrder } from '../input/use-held-order.ts';
 import { createSorter, type SortKey } from './grid-sort.ts';
 import { columnText, type GridColumn, type GridEntry, type GridSort, type GridValue } from './grid-types.ts';
 

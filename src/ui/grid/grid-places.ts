@@ -1,4 +1,4 @@
-import type { MenuPoint } from '../menu.tsx';
+import type { MenuPoint } from '../menus/menu.tsx';
 import { columnText, type GridColumn, type GridEntry, type GridSort } from './grid-types.ts';
 
 /** Where the current line is now: by its id, or at its old place when it went away. */

@@ -1,6 +1,6 @@
 import { memo } from 'react';
 import { columnText, type GridColumn, type GridEntry } from './grid-types.ts';
-import { Icon } from '../icons.tsx';
+import { Icon } from '../controls/icons.tsx';
 
 export function entryElementId(gridId: string, entryId: string): string {
   return `${gridId}-${entryId.replace(/\s/g, '_')}`;

@@ -1,5 +1,5 @@
 /** Keeps rows filtered and sorted while a few of thousands change. */
-import { compareKeys, orderKey, type OrderKey } from '../natural-order.ts';
+import { compareKeys, orderKey, type OrderKey } from '../text/natural-order.ts';
 import type { GridValue } from './grid-types.ts';
 
 export type SortKey<Row> = { value: (row: Row) => GridValue; descending: boolean };

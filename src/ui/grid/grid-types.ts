@@ -1,7 +1,7 @@
 import type { ReactNode, Ref } from 'react';
-import type { Source } from '../door/open-source.ts';
-import type { ExplainedWord } from '../explained.tsx';
-import type { MenuPoint } from '../menu.tsx';
+import type { Source } from '../export/open-source.ts';
+import type { ExplainedWord } from '../text/explained.tsx';
+import type { MenuPoint } from '../menus/menu.tsx';
 
 export type GridValue = string | number | boolean | null | undefined;
 

@@ -1,9 +1,9 @@
 import { useState } from 'react';
-import type { Action } from '../action.ts';
+import type { Action } from '../menus/action.ts';
 import { DataGrid } from './data-grid.tsx';
 import { ExportButton } from './export-button.tsx';
 import type { DataGridProps } from './grid-types.ts';
-import { ContextMenu, MenuButton, type MenuPoint } from '../menu.tsx';
+import { ContextMenu, MenuButton, type MenuPoint } from '../menus/menu.tsx';
 import type { GridMemory } from './use-grid-memory.ts';
 
 type Remembered =

@@ -1,6 +1,6 @@
 import { useMemo, useRef, useState, type RefObject } from 'react';
-import type { Action } from '../action.ts';
-import { useIsColumn } from '../column.ts';
+import type { Action } from '../menus/action.ts';
+import { useIsColumn } from '../layout/column.ts';
 import type { GridColumn, GridList, GridSizing, GridSort } from './grid-types.ts';
 import { useStored } from '../stored.ts';
 

@@ -1,6 +1,6 @@
 /** For tests: the entries of the Actions pane and of menus, with those of their submenus. */
 import { fireEvent, screen, within } from '@testing-library/react';
-import type { Action } from '../action.ts';
+import type { Action } from '../menus/action.ts';
 
 /** Opens a submenu of the Actions pane, and returns one of its entries. */
 export const entryIn = (submenu: string, name: string | RegExp): HTMLElement => {

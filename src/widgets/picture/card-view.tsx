@@ -4,9 +4,9 @@
  */
 import { useEffect, useEffectEvent, useLayoutEffect, useRef, type KeyboardEvent } from 'react';
 import { clamp } from '../../format/numbers.ts';
-import { ActionButton } from '../../ui/action-list.tsx';
-import type { Action } from '../../ui/action.ts';
-import { useChecked } from '../../ui/checked.ts';
+import { ActionButton } from '../../ui/menus/action-list.tsx';
+import type { Action } from '../../ui/menus/action.ts';
+import { useChecked } from '../../ui/menus/checked.ts';
 import './card-view.css';
 
 /** `at`: the pointer, where the object is too large to stand beside. */

@@ -1,7 +1,7 @@
 /** The shapes of parts and of their states, drawn like the icons: on a grid of 16, in `currentColor`. */
 import type { ReactNode } from 'react';
-import { iconShapes } from '../../ui/icon-shapes.tsx';
-import { Icon, type IconName } from '../../ui/icons.tsx';
+import { iconShapes } from '../../ui/controls/icon-shapes.tsx';
+import { Icon, type IconName } from '../../ui/controls/icons.tsx';
 import type { PartKind, PartState } from '../../explain/picture/part-state.ts';
 
 const soft = { fill: 'currentColor', fillOpacity: 0.18 };

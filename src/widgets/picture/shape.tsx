@@ -1,5 +1,5 @@
-import { Icon, type IconName } from '../../ui/icons.tsx';
-import type { Status } from '../../ui/status-badge.tsx';
+import { Icon, type IconName } from '../../ui/controls/icons.tsx';
+import type { Status } from '../../ui/controls/status-badge.tsx';
 
 /** Moving things have an arrow instead of the turning ring: a picture full of rings would not be calm. */
 const SHAPES: Partial<Record<Status, IconName>> = {

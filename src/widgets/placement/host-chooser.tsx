@@ -4,8 +4,8 @@ import type { HostId } from '../../domain/ids.ts';
 import { isBlocked, type Goal, type HostRating, type Ratings } from '../../domain/load/placement.ts';
 import { formatMB } from '../../format/format.ts';
 import { useEntity, useNameOf } from '../../store/hooks.tsx';
-import { EmptyState } from '../../ui/empty-state.tsx';
-import { Stars } from '../../ui/stars.tsx';
+import { EmptyState } from '../../ui/controls/empty-state.tsx';
+import { Stars } from '../../ui/controls/stars.tsx';
 import { GoalChoice, keepApartText, RatingExplanation } from './rating-explanation.tsx';
 import './placement.css';
 

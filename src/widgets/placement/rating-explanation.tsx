@@ -4,8 +4,8 @@ import { GOAL_NAMES, GOALS, RATED_RESOURCES } from '../../domain/load/placement.
 import type { Goal, HostRating, PlacementSettings, RatedResource } from '../../domain/load/placement.ts';
 import { formatPercent } from '../../format/format.ts';
 import { useNameOf } from '../../store/hooks.tsx';
-import { Bar } from '../../ui/bar.tsx';
-import { StatusBadge } from '../../ui/status-badge.tsx';
+import { Bar } from '../../ui/controls/bar.tsx';
+import { StatusBadge } from '../../ui/controls/status-badge.tsx';
 import './placement.css';
 
 const LABELS: Record<RatedResource, string> = {

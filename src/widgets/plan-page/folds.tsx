@@ -1,7 +1,7 @@
 /** The details of a page of Plan: a row of buttons at its foot, each of which opens over the page. */
 import { useId, useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
-import { Icon } from '../../ui/icons.tsx';
-import { Part } from '../../ui/part.tsx';
+import { Icon } from '../../ui/controls/icons.tsx';
+import { Part } from '../../ui/loading/part.tsx';
 import './plan-page.css';
 
 /** `content` is drawn only while its fold is open. */

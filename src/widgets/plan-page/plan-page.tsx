@@ -1,16 +1,16 @@
 /** The frame of Risks and Cost. It has no Actions pane: the Report is a button, and all else is under More. */
 import { use, useEffect, useRef, type ReactNode } from 'react';
-import type { Action } from '../../ui/action.ts';
-import { Button } from '../../ui/button.tsx';
-import { ActionsSheetContext } from '../../ui/column.ts';
-import { later } from '../../ui/later.tsx';
-import { MenuButton } from '../../ui/menu.tsx';
-import { DialogPart, Part } from '../../ui/part.tsx';
-import { usePaneEntries } from '../../ui/view-layout.tsx';
-import { ViewTabs, ViewTabsContext } from '../../ui/view-tabs.tsx';
+import type { Action } from '../../ui/menus/action.ts';
+import { Button } from '../../ui/controls/button.tsx';
+import { ActionsSheetContext } from '../../ui/layout/column.ts';
+import { later } from '../../ui/loading/later.tsx';
+import { MenuButton } from '../../ui/menus/menu.tsx';
+import { DialogPart, Part } from '../../ui/loading/part.tsx';
+import { usePaneEntries } from '../../ui/layout/view-layout.tsx';
+import { ViewTabs, ViewTabsContext } from '../../ui/layout/view-tabs.tsx';
 import './plan-page.css';
 
-const ActionsSheet = later(async () => (await import('../../ui/actions-sheet.tsx')).ActionsSheet);
+const ActionsSheet = later(async () => (await import('../../ui/menus/actions-sheet.tsx')).ActionsSheet);
 
 type PlanPageProps = {
   title: 'Risks' | 'Cost';

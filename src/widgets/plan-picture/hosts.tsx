@@ -2,9 +2,9 @@
 import { staysDown, type Downed } from '../../domain/weak-points/analysis.ts';
 import { asOpening } from '../../domain/weak-points/page/words.ts';
 import { formatCount, formatDuration, formatQuantity } from '../../format/format.ts';
-import { Bar } from '../../ui/bar.tsx';
-import { Icon } from '../../ui/icons.tsx';
-import { StatusShape } from '../../ui/status-badge.tsx';
+import { Bar } from '../../ui/controls/bar.tsx';
+import { Icon } from '../../ui/controls/icons.tsx';
+import { StatusShape } from '../../ui/controls/status-badge.tsx';
 import type { DrawnHost } from './drawing.ts';
 import { Added, markAttributes, marksOn, Piece, useMarked } from './piece.tsx';
 

@@ -1,7 +1,7 @@
 /** A part of Plan's picture with its marks. It is a button only where the picture can be chosen from. */
 import { createContext, useContext, type CSSProperties, type ReactNode } from 'react';
 import type { Broken, Downed } from '../../domain/weak-points/analysis.ts';
-import { Icon } from '../../ui/icons.tsx';
+import { Icon } from '../../ui/controls/icons.tsx';
 import type { Addition } from './additions.ts';
 import type { Drawing } from './drawing.ts';
 import { isAbout, type Mark, type PlanPart } from './marks.ts';

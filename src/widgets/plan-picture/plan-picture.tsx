@@ -5,7 +5,7 @@
 import { Fragment, useLayoutEffect, useRef, type KeyboardEvent } from 'react';
 import { formatQuantity } from '../../format/format.ts';
 import { clamp, sumOf } from '../../format/numbers.ts';
-import { Icon } from '../../ui/icons.tsx';
+import { Icon } from '../../ui/controls/icons.tsx';
 import { nextButton } from '../../explain/picture/spatial.ts';
 import { additionsOf } from './additions.ts';
 import { hasOutside, type Drawing } from './drawing.ts';

@@ -1,6 +1,6 @@
 /** One tile for each kind of failure, from plain data. Without `onChoose` they are for paper. */
 import type { Tile, TileId } from '../../domain/weak-points/page/tiles.ts';
-import { Icon } from '../../ui/icons.tsx';
+import { Icon } from '../../ui/controls/icons.tsx';
 import './risk-tiles.css';
 
 type RiskTilesProps = {

@@ -5,7 +5,7 @@ import { hasRealNames } from '../../../domain/real-names.ts';
 import { ResultForm } from '../../../features/learn/trainer/result-form.tsx';
 import { askTrainer } from '../../../runs/trainer/ask.ts';
 import { useDatacenter } from '../../../store/hooks.tsx';
-import { letOut } from '../../../ui/door/let-out.ts';
+import { letOut } from '../../../ui/export/let-out.ts';
 import type { FilesLater } from '../../datacenters/files-later.ts';
 import { valueOf } from '../../datacenters/my-datacenters.ts';
 import { jsonBlob, keptDrills } from './kept-drills.ts';

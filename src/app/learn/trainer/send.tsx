@@ -7,9 +7,9 @@ import { writeBytes } from '../../../runs/files/file-bytes.ts';
 import { DRILL_START } from '../../../runs/files/link-start.ts';
 import { linkText, MOST_LETTERS } from '../../../runs/files/link-text.ts';
 import { askTrainer } from '../../../runs/trainer/ask.ts';
-import { Button } from '../../../ui/button.tsx';
-import { CopyOut } from '../../../ui/door/copy-out.tsx';
-import { useLetOut } from '../../../ui/door/use-let-out.ts';
+import { Button } from '../../../ui/controls/button.tsx';
+import { CopyOut } from '../../../ui/export/copy-out.tsx';
+import { useLetOut } from '../../../ui/export/use-let-out.ts';
 import { jsonBlob } from './kept-drills.ts';
 import '../../../features/learn/trainer/trainer.css';
 

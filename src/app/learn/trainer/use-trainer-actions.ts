@@ -1,7 +1,7 @@
 import { useReplacement } from '../../../client/commands.ts';
 import { NEW_DRAFT } from '../../../domain/learn/draft.ts';
 import { openDraft, useDraft } from '../../../features/learn/trainer/draft-store.ts';
-import type { Action } from '../../../ui/action.ts';
+import type { Action } from '../../../ui/menus/action.ts';
 import { chooseFile } from '../../datacenters/choose-file.ts';
 import type { Opened } from '../../dialogs.tsx';
 import type { Exercises } from '../exercises.ts';

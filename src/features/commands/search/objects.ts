@@ -9,7 +9,7 @@ import type { Vm } from '../../../domain/records/virtual-machines.ts';
 import type { Tables } from '../../../store/datacenter-store.ts';
 import { tableOf } from '../../../store/name-of.ts';
 import type { Job } from '../../../domain/records/management.ts';
-import type { IconName } from '../../../ui/icons.tsx';
+import type { IconName } from '../../../ui/controls/icons.tsx';
 import { slipsOf } from './matching.ts';
 
 /** Of objects that fit equally well, the kind that stands first here comes first. */

@@ -1,7 +1,7 @@
 /** The search box and its results: arrow keys move, Enter chooses. */
 import { useEffect, useId, useRef, type KeyboardEvent } from 'react';
-import { EmptyState } from '../../../ui/empty-state.tsx';
-import { Icon } from '../../../ui/icons.tsx';
+import { EmptyState } from '../../../ui/controls/empty-state.tsx';
+import { Icon } from '../../../ui/controls/icons.tsx';
 import type { Result } from './entries.ts';
 import './search.css';
 

@@ -1,7 +1,7 @@
 import type { AnyId, GroupId, GuestClusterId, NetworkId, ResourceId, ServerId } from '../../../domain/ids.ts';
 import type { Tables } from '../../../store/datacenter-store.ts';
-import { placeOf } from '../../../ui/place-of.ts';
-import type { ViewProps } from '../../../ui/view-props.ts';
+import { placeOf } from '../../../ui/layout/place-of.ts';
+import type { ViewProps } from '../../../ui/layout/view-props.ts';
 
 /** The object in whose details one without its own row is shown. */
 const parentOf = (tables: Tables, id: AnyId): AnyId | null | undefined => {

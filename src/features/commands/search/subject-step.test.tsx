@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { cleanup, fireEvent, screen } from '@testing-library/react';
 import { afterEach, expect, it } from 'vitest';
 import { parseScenario } from '../../../scenario/parse.ts';
-import { NoticesProvider } from '../../../ui/notices.tsx';
+import { NoticesProvider } from '../../../ui/layout/notices.tsx';
 import { openConsole } from '../../faults/testing/console.tsx';
 import { OrdersDialog } from '../orders-dialog.tsx';
 

@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import type { OrderForm } from '../../../client/order-forms.ts';
 import { useStore } from '../../../store/hooks.tsx';
-import { useVerdicts } from '../../../ui/checked.ts';
+import { useVerdicts } from '../../../ui/menus/checked.ts';
 import { kindsOf } from '../grouping.ts';
 import { asksFor, suitableFor } from '../suitable.ts';
 import { splitWords } from './matching.ts';

@@ -10,7 +10,7 @@ import type { OrderForm } from '../../../client/order-forms.ts';
 import { ScriptProvider, type ScriptProps } from '../../../client/view-script.tsx';
 import type { ClusterOs } from '../../../domain/cluster-os.ts';
 import { accepted, kill } from '../../../engine/testing/run.ts';
-import type { Notice } from '../../../ui/notices.tsx';
+import type { Notice } from '../../../ui/layout/notices.tsx';
 import { openConsole } from '../../faults/testing/console.tsx';
 import { OrderButtons, OrderFormPart } from '../order-form.tsx';
 import { amountText } from '../read-form.ts';

@@ -6,7 +6,7 @@ import { ESX_NAMES } from '../../../domain/vmware/esx.ts';
 import { formatQuantity } from '../../../format/format.ts';
 import { useClockText } from '../../../store/clock.ts';
 import { useDatacenter } from '../../../store/hooks.tsx';
-import { useIsTouch } from '../../../ui/column.ts';
+import { useIsTouch } from '../../../ui/layout/column.ts';
 import { Marked, Prose } from '../prose.tsx';
 import { PageTop, Section } from './section.tsx';
 

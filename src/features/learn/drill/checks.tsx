@@ -1,5 +1,5 @@
 import type { LiveCheck } from '../../../domain/learn/attempt.ts';
-import { StatusShape, type Status } from '../../../ui/status-badge.tsx';
+import { StatusShape, type Status } from '../../../ui/controls/status-badge.tsx';
 import { Marked } from '../prose.tsx';
 import { Section } from './section.tsx';
 

@@ -1,8 +1,8 @@
 import type { ShownDrill } from '../../../domain/learn/exercise.ts';
 import { formatQuantity } from '../../../format/format.ts';
-import { Button } from '../../../ui/button.tsx';
-import { Dialog } from '../../../ui/dialog.tsx';
-import { StatusBadge } from '../../../ui/status-badge.tsx';
+import { Button } from '../../../ui/controls/button.tsx';
+import { Dialog } from '../../../ui/layout/dialog.tsx';
+import { StatusBadge } from '../../../ui/controls/status-badge.tsx';
 
 const TEXTS = {
   finish: {

@@ -6,8 +6,8 @@ import type { Debrief as Judged, ShownDrill } from '../../../domain/learn/exerci
 import type { SimMs } from '../../../domain/units.ts';
 import { formatCount, formatDuration } from '../../../format/format.ts';
 import { useClockText } from '../../../store/clock.ts';
-import { Button } from '../../../ui/button.tsx';
-import { StatusBadge, StatusShape } from '../../../ui/status-badge.tsx';
+import { Button } from '../../../ui/controls/button.tsx';
+import { StatusBadge, StatusShape } from '../../../ui/controls/status-badge.tsx';
 import { useProgress } from '../progress-store.ts';
 import { Marked, Prose } from '../prose.tsx';
 import { Figure, PageTop, Section } from './section.tsx';

@@ -1,8 +1,8 @@
 import { useEffect, useRef } from 'react';
 import { useExerciseOrder } from '../../../client/exercise.ts';
 import { HINT_PRICE } from '../../../domain/learn/drill.ts';
-import { Button } from '../../../ui/button.tsx';
-import { Icon } from '../../../ui/icons.tsx';
+import { Button } from '../../../ui/controls/button.tsx';
+import { Icon } from '../../../ui/controls/icons.tsx';
 import { Prose } from '../prose.tsx';
 import { Section } from './section.tsx';
 

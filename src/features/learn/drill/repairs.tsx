@@ -4,8 +4,8 @@ import type { ShownDrill, ShownRepair } from '../../../domain/learn/exercise.ts'
 import { requestFor } from '../../../domain/learn/repairs.ts';
 import type { SimMs } from '../../../domain/units.ts';
 import { formatDuration } from '../../../format/format.ts';
-import { Button } from '../../../ui/button.tsx';
-import { StatusBadge } from '../../../ui/status-badge.tsx';
+import { Button } from '../../../ui/controls/button.tsx';
+import { StatusBadge } from '../../../ui/controls/status-badge.tsx';
 import { Marked } from '../prose.tsx';
 import { Request } from './request.tsx';
 import { Section } from './section.tsx';

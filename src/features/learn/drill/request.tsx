@@ -3,7 +3,7 @@ import type { RepairObject } from '../../../domain/learn/repairs.ts';
 import type { SimMs } from '../../../domain/units.ts';
 import { formatDuration } from '../../../format/format.ts';
 import { useAll } from '../../../store/hooks.tsx';
-import { Button } from '../../../ui/button.tsx';
+import { Button } from '../../../ui/controls/button.tsx';
 
 /** `of`: the kinds of objects that it can name. */
 export type Offer<Id> = { id: Id; text: string; takes: SimMs; of: readonly RepairObject[] };

@@ -1,8 +1,8 @@
 /** The pages of the panel while the clock can run: the learner's attempt, and the solution. */
 import { useExerciseOrder } from '../../../client/exercise.ts';
 import type { ShownDrill } from '../../../domain/learn/exercise.ts';
-import { Button } from '../../../ui/button.tsx';
-import { StatusBadge } from '../../../ui/status-badge.tsx';
+import { Button } from '../../../ui/controls/button.tsx';
+import { StatusBadge } from '../../../ui/controls/status-badge.tsx';
 import { Marked, Prose } from '../prose.tsx';
 import { Checks } from './checks.tsx';
 import { Evidence, Seat } from './evidence.tsx';

@@ -4,7 +4,7 @@ import { useTransport } from '../../../client/commands.ts';
 import { FULL_SCORE } from '../../../domain/learn/drill.ts';
 import type { ShownDrill } from '../../../domain/learn/exercise.ts';
 import { useDatacenter } from '../../../store/hooks.tsx';
-import { LinkButton } from '../../../ui/link-button.tsx';
+import { LinkButton } from '../../../ui/controls/link-button.tsx';
 import { Figure } from './section.tsx';
 import { countdownText, useLeftUntil } from './time-left.ts';
 

@@ -1,5 +1,5 @@
 import { useEffect, useId, useRef, type ReactNode } from 'react';
-import { isDialogOpen } from '../../../ui/is-dialog-open.ts';
+import { isDialogOpen } from '../../../ui/layout/is-dialog-open.ts';
 
 /** `anchor` names it for the links of the scoreboard. */
 type SectionProps = { title: string; anchor?: string; children: ReactNode };

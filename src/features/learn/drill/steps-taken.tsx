@@ -2,7 +2,7 @@
 import { STEP_OUTCOMES, stepText, type TakenStep } from '../../../domain/learn/attempt.ts';
 import type { SimMs } from '../../../domain/units.ts';
 import { useClockText } from '../../../store/clock.ts';
-import { LinkButton } from '../../../ui/link-button.tsx';
+import { LinkButton } from '../../../ui/controls/link-button.tsx';
 import { Marked } from '../prose.tsx';
 import { Section } from './section.tsx';
 

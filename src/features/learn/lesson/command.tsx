@@ -2,8 +2,8 @@
 import { useEffect, useRef, useState } from 'react';
 import { usesCommand } from '../../../domain/learn/lesson.ts';
 import { drawer } from '../../../store/drawer.ts';
-import { Button } from '../../../ui/button.tsx';
-import { CopyOut } from '../../../ui/door/copy-out.tsx';
+import { Button } from '../../../ui/controls/button.tsx';
+import { CopyOut } from '../../../ui/export/copy-out.tsx';
 
 export const offer = (text: string, { runs }: { runs: boolean }): void =>
   drawer.setState({ isOpen: true, offered: { text, runs } });

@@ -2,7 +2,7 @@
 import { EVIDENCE_TAKES, inquiryText } from '../../../domain/learn/evidence.ts';
 import type { LessonStep } from '../../../domain/learn/lesson.ts';
 import { formatDuration } from '../../../format/format.ts';
-import { Button } from '../../../ui/button.tsx';
+import { Button } from '../../../ui/controls/button.tsx';
 
 type InquiriesProps = NonNullable<LessonStep['inquiries']> & {
   /** By the position of the request. */

@@ -1,7 +1,7 @@
 /** The two questions of a lesson: the guess at its start, and the check at its end. */
 import { useState } from 'react';
 import { RIGHT_ANSWER, type Lesson } from '../../../domain/learn/lesson.ts';
-import { StatusBadge } from '../../../ui/status-badge.tsx';
+import { StatusBadge } from '../../../ui/controls/status-badge.tsx';
 import { revealed, Stage } from './stage.tsx';
 
 type ThinkProps = { think: Lesson['think']; onGuess: (answer: number) => void };

@@ -2,7 +2,7 @@
 import { useState, type ReactNode } from 'react';
 import type { Lesson, PlayedHalf, StepResult } from '../../../domain/learn/lesson.ts';
 import { formatDuration } from '../../../format/format.ts';
-import { Button } from '../../../ui/button.tsx';
+import { Button } from '../../../ui/controls/button.tsx';
 import { Prose } from '../prose.tsx';
 import { revealed } from './stage.tsx';
 

@@ -1,5 +1,5 @@
 import { useEffect, useRef, type ReactNode } from 'react';
-import { isDialogOpen } from '../../../ui/is-dialog-open.ts';
+import { isDialogOpen } from '../../../ui/layout/is-dialog-open.ts';
 
 /** Where the focus is when the learner is not at work in the console: in the panel, back in the top bar, or lost. */
 const isIdle = (focused: Element | null) =>

@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import { useIsTouch } from '../../../ui/column.ts';
+import { useIsTouch } from '../../../ui/layout/column.ts';
 import { Prose } from '../prose.tsx';
 
 /** The lesson has selected the object of its task, so the menu keys act on that while the focus is in the panel. */

@@ -1,9 +1,9 @@
 /** On call: choose a datacenter and a night, then begin it or send it to a class. */
 import { useId, useState, type ReactNode } from 'react';
 import { useOpening, type OpenOther } from '../../../client/opening.ts';
-import { Button } from '../../../ui/button.tsx';
-import { Dialog } from '../../../ui/dialog.tsx';
-import { FormProblem, FormRow } from '../../../ui/form-row.tsx';
+import { Button } from '../../../ui/controls/button.tsx';
+import { Dialog } from '../../../ui/layout/dialog.tsx';
+import { FormProblem, FormRow } from '../../../ui/controls/form-row.tsx';
 import { readStored, writeStored } from '../../../ui/stored.ts';
 import './on-call.css';
 

@@ -8,8 +8,8 @@ import {
   type PlayedCase,
 } from '../../../domain/learn/practice.ts';
 import type { SimMs } from '../../../domain/units.ts';
-import { Button } from '../../../ui/button.tsx';
-import { StatusBadge } from '../../../ui/status-badge.tsx';
+import { Button } from '../../../ui/controls/button.tsx';
+import { StatusBadge } from '../../../ui/controls/status-badge.tsx';
 import { revealed, Stage } from '../lesson/stage.tsx';
 import { LearnPanel } from '../panel.tsx';
 import { answerText, clusterText, ruleText, stepText } from './case-text.ts';

@@ -8,9 +8,9 @@ import {
   type Progress,
   type ReadProgress,
 } from '../../../domain/learn/progress.ts';
-import type { Action } from '../../../ui/action.ts';
-import { download } from '../../../ui/door/download.ts';
-import { clearHistory, readHistory } from '../../../ui/input-history.ts';
+import type { Action } from '../../../ui/menus/action.ts';
+import { download } from '../../../ui/export/download.ts';
+import { clearHistory, readHistory } from '../../../ui/input/input-history.ts';
 import { setProgress } from '../progress-store.ts';
 
 /** A real file has about one kilobyte. */

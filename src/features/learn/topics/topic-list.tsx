@@ -1,7 +1,7 @@
 /** Chooses a topic: from a list beside it, or in one column from a field above it. */
 import type { KeyboardEvent, ReactNode } from 'react';
-import { useIsColumn } from '../../../ui/column.ts';
-import { StatusShape } from '../../../ui/status-badge.tsx';
+import { useIsColumn } from '../../../ui/layout/column.ts';
+import { StatusShape } from '../../../ui/controls/status-badge.tsx';
 
 export type Choice = {
   id: string;

@@ -4,10 +4,10 @@ import { FULL_SCORE } from '../../../domain/learn/drill.ts';
 import { keyOf, type Item } from '../../../domain/learn/item.ts';
 import { bestScore, type Progress } from '../../../domain/learn/progress.ts';
 import type { ItemKind, Topic } from '../../../domain/learn/topics.ts';
-import { Button } from '../../../ui/button.tsx';
-import { Icon, type IconName } from '../../../ui/icons.tsx';
-import { LinkButton } from '../../../ui/link-button.tsx';
-import { StatusBadge } from '../../../ui/status-badge.tsx';
+import { Button } from '../../../ui/controls/button.tsx';
+import { Icon, type IconName } from '../../../ui/controls/icons.tsx';
+import { LinkButton } from '../../../ui/controls/link-button.tsx';
+import { StatusBadge } from '../../../ui/controls/status-badge.tsx';
 import { ANSWERS, type Picture } from './answers.ts';
 import { isDone, partsOf, type Part } from './path.ts';
 

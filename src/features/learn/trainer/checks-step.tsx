@@ -2,7 +2,7 @@ import { checkText, figureText, type Figure, type ProposedCheck } from '../../..
 import { pointsOf } from '../../../domain/learn/draft-points.ts';
 import { FULL_SCORE, PASSING_SCORE } from '../../../domain/learn/drill.ts';
 import { SECOND } from '../../../domain/units.ts';
-import { Button } from '../../../ui/button.tsx';
+import { Button } from '../../../ui/controls/button.tsx';
 import { changeDraft } from './draft-store.ts';
 import { changedAt, NumberField, Tick } from './fields.tsx';
 import { StepPanel } from './step-panel.tsx';

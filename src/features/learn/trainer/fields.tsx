@@ -1,6 +1,6 @@
 /** The fields of the editor, with their labels above them, because the panel is narrow. */
 import { useId, useState, type ReactNode } from 'react';
-import { FormProblem } from '../../../ui/form-row.tsx';
+import { FormProblem } from '../../../ui/controls/form-row.tsx';
 
 /** Returns the list with changes to the item at one place. */
 export const changedAt = <T,>(list: readonly T[], place: number, changes: Partial<T>): T[] =>

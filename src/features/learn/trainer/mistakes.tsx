@@ -2,7 +2,7 @@
 import type { Verdict } from '../../../domain/learn/attempt.ts';
 import type { DraftMistake } from '../../../domain/learn/draft.ts';
 import { formatQuantity } from '../../../format/format.ts';
-import { Button } from '../../../ui/button.tsx';
+import { Button } from '../../../ui/controls/button.tsx';
 import { changeDraft } from './draft-store.ts';
 import { changedAt, TextField, Tick } from './fields.tsx';
 

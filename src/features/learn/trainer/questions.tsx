@@ -3,8 +3,8 @@ import { useId, useRef } from 'react';
 import { nextId, type Draft, type DraftQuestion } from '../../../domain/learn/draft.ts';
 import { pointsOf } from '../../../domain/learn/draft-points.ts';
 import { FULL_SCORE } from '../../../domain/learn/drill.ts';
-import { Button } from '../../../ui/button.tsx';
-import { LinkButton } from '../../../ui/link-button.tsx';
+import { Button } from '../../../ui/controls/button.tsx';
+import { LinkButton } from '../../../ui/controls/link-button.tsx';
 import { changeDraft } from './draft-store.ts';
 import { changedAt, NumberField, TextField, Tick } from './fields.tsx';
 

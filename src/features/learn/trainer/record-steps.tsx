@@ -5,8 +5,8 @@ import { nextId, type Draft, type Takeover } from '../../../domain/learn/draft.t
 import { withEarlierRepairs } from '../../../domain/learn/draft-moves.ts';
 import { useTimeText } from '../../../store/clock.ts';
 import { useDatacenter } from '../../../store/hooks.tsx';
-import { Button } from '../../../ui/button.tsx';
-import { FormProblem } from '../../../ui/form-row.tsx';
+import { Button } from '../../../ui/controls/button.tsx';
+import { FormProblem } from '../../../ui/controls/form-row.tsx';
 import { changeDraft } from './draft-store.ts';
 import { OWN_QUERY } from './own-query.ts';
 import { StepPanel } from './step-panel.tsx';

@@ -2,7 +2,7 @@ import type { ResultCheck, ResultRow } from '../../../domain/learn/result.ts';
 import { listed } from '../../../domain/text/listed.ts';
 import { SECOND } from '../../../domain/units.ts';
 import type { GridColumn } from '../../../ui/grid/grid-types.ts';
-import { StatusBadge, type Status } from '../../../ui/status-badge.tsx';
+import { StatusBadge, type Status } from '../../../ui/controls/status-badge.tsx';
 import { localTime } from './local-time.ts';
 
 const OUTCOMES: Record<ResultCheck['outcome'], { status: Status; text: string }> = {

@@ -1,8 +1,8 @@
 /** One result below the table: its check, and what the learner did. */
 import { useOpening, type OpenOther } from '../../../client/opening.ts';
 import type { Result, ResultRow } from '../../../domain/learn/result.ts';
-import { Button } from '../../../ui/button.tsx';
-import { FormProblem } from '../../../ui/form-row.tsx';
+import { Button } from '../../../ui/controls/button.tsx';
+import { FormProblem } from '../../../ui/controls/form-row.tsx';
 import { localTime } from './local-time.ts';
 import { remarkOf } from './result-columns.tsx';
 

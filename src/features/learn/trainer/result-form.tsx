@@ -2,8 +2,8 @@ import { useMutation } from '@tanstack/react-query';
 import { useState } from 'react';
 import { LONGEST_NAME } from '../../../domain/learn/result.ts';
 import { cleanLine, isReadable } from '../../../domain/names.ts';
-import { Button } from '../../../ui/button.tsx';
-import { FormProblem } from '../../../ui/form-row.tsx';
+import { Button } from '../../../ui/controls/button.tsx';
+import { FormProblem } from '../../../ui/controls/form-row.tsx';
 import { TextField } from './fields.tsx';
 import './trainer.css';
 

@@ -2,9 +2,9 @@
 import { useMutation } from '@tanstack/react-query';
 import { useLayoutEffect, useRef, useState, type ReactNode } from 'react';
 import { DRAFT_STEPS, type DraftStep } from '../../../domain/learn/draft.ts';
-import { Button } from '../../../ui/button.tsx';
-import { FormProblem } from '../../../ui/form-row.tsx';
-import { LinkButton } from '../../../ui/link-button.tsx';
+import { Button } from '../../../ui/controls/button.tsx';
+import { FormProblem } from '../../../ui/controls/form-row.tsx';
+import { LinkButton } from '../../../ui/controls/link-button.tsx';
 import { LearnPanel } from '../panel.tsx';
 import { changeDraft, closeDraft, discardDraft, useDraft } from './draft-store.ts';
 import './trainer.css';

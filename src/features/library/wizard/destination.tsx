@@ -3,8 +3,8 @@ import type { DeploymentPlan, LunChoice } from '../../../domain/machines/deploym
 import { HostChooser } from '../../../widgets/placement/host-chooser.tsx';
 import { formatDuration, formatMB } from '../../../format/format.ts';
 import { useNameOf } from '../../../store/hooks.tsx';
-import { Outlook } from '../../../ui/outlook.tsx';
-import { PhaseBar } from '../../../ui/phase-bar.tsx';
+import { Outlook } from '../../../ui/controls/outlook.tsx';
+import { PhaseBar } from '../../../ui/controls/phase-bar.tsx';
 import { CheckField, Problem, problemAt, SelectField } from './fields.tsx';
 import type { Deployment } from './use-deployment.ts';
 import { NewLunField, SystemDiskField } from './volume-fields.tsx';

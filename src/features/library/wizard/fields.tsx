@@ -1,5 +1,5 @@
 /** Labeled controls, each with its hint and with the problem that concerns it. */
-import { FormProblem, FormRow, type RowControl } from '../../../ui/form-row.tsx';
+import { FormProblem, FormRow, type RowControl } from '../../../ui/controls/form-row.tsx';
 import type { FieldProblem } from './use-deployment.ts';
 
 type About = { label: string; hint?: string; problem?: string };

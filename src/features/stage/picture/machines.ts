@@ -13,7 +13,7 @@ import { blockedIn } from '../../../store/blocked.ts';
 import type { DatacenterState } from '../../../store/datacenter-store.ts';
 import { roleText } from '../../../store/guest-role.ts';
 import { vmCondition, type VmCondition } from '../../../store/vm-condition.ts';
-import type { Status } from '../../../ui/status-badge.tsx';
+import type { Status } from '../../../ui/controls/status-badge.tsx';
 
 type Look = { state: PartState; tone: Status; word: string };
 

@@ -1,6 +1,6 @@
 /** The lines between things, and the labels that stand on them. */
 import { TONES, type Part } from '../../../explain/picture/part-state.ts';
-import type { Status } from '../../../ui/status-badge.tsx';
+import type { Status } from '../../../ui/controls/status-badge.tsx';
 import { sum } from '../../../format/numbers.ts';
 import { keptApart, SHAPE, textWidth, type Point, type Rect } from './geometry.ts';
 

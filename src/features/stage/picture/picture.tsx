@@ -5,7 +5,7 @@ import { currentOutage } from '../../../explain/outages/outage.ts';
 import { useDatacenter } from '../../../store/hooks.tsx';
 import { useDerived } from '../../../store/rows.ts';
 import { voters } from '../../../store/voters.ts';
-import { PhaseBar } from '../../../ui/phase-bar.tsx';
+import { PhaseBar } from '../../../ui/controls/phase-bar.tsx';
 import { drawingOf, type DrawnPanel } from './drawing.ts';
 import { placed } from './geometry.ts';
 import { Heading, machinesPerPerson, Walls } from './heading.tsx';

@@ -1,8 +1,8 @@
 /** A host: its name, its state, and its memory as a tank that the machines fill from the bottom. */
 import { StateShape } from '../../../widgets/picture/glyphs.tsx';
 import { partAttributes } from '../../../explain/picture/part-state.ts';
-import { Bar } from '../../../ui/bar.tsx';
-import { Icon } from '../../../ui/icons.tsx';
+import { Bar } from '../../../ui/controls/bar.tsx';
+import { Icon } from '../../../ui/controls/icons.tsx';
 import { fitting, inUnits, placed, SHAPE, textWidth, type Rect } from './geometry.ts';
 import type { Server } from './servers.ts';
 import { Vote } from './shapes.tsx';

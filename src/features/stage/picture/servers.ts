@@ -10,7 +10,7 @@ import { HOUR, MINUTE } from '../../../domain/units.ts';
 import { storagePaths } from '../../../store/storage-paths.ts';
 import type { Voter } from '../../../store/voters.ts';
 import { formatMB, formatQuantity } from '../../../format/format.ts';
-import type { Status } from '../../../ui/status-badge.tsx';
+import type { Status } from '../../../ui/controls/status-badge.tsx';
 import type { Cell } from './floor-plan.ts';
 import { textWidth } from './geometry.ts';
 import type { PlacedPanel } from './panel.ts';

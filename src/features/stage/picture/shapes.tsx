@@ -1,5 +1,5 @@
 /** The small shapes that only the stage has: users and votes. */
-import { Icon } from '../../../ui/icons.tsx';
+import { Icon } from '../../../ui/controls/icons.tsx';
 
 /** A person at a laptop, or beside an hourglass. */
 export function User({ is }: { is: 'working' | 'waiting' }) {

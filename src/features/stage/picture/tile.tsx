@@ -2,7 +2,7 @@
 import { partAttributes } from '../../../explain/picture/part-state.ts';
 import { Shape } from '../../../widgets/picture/shape.tsx';
 import { formatMB } from '../../../format/format.ts';
-import { Icon } from '../../../ui/icons.tsx';
+import { Icon } from '../../../ui/controls/icons.tsx';
 import { fitting, inUnits, placed, SHAPE, textWidth, type Point } from './geometry.ts';
 import { User } from './shapes.tsx';
 import { HEIGHT, PADDING } from './named-tiles.ts';

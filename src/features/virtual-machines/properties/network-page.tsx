@@ -1,8 +1,8 @@
 /** Network adapters and their MAC addresses. */
 import { MOST_ADAPTERS } from '../../../domain/machines/mac-addresses.ts';
 import type { AdapterSettings, MacType } from '../../../domain/machines/vm-devices.ts';
-import { Button } from '../../../ui/button.tsx';
-import { FormRow } from '../../../ui/form-row.tsx';
+import { Button } from '../../../ui/controls/button.tsx';
+import { FormRow } from '../../../ui/controls/form-row.tsx';
 import type { Page } from './draft.ts';
 import { ChoiceRow, choicesOf, FlagRow } from './rows.tsx';
 

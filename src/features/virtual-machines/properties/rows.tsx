@@ -1,6 +1,6 @@
 /** The kinds of row in the Properties dialog. A row with a `lock` cannot be changed now, and says why. */
 import { useState } from 'react';
-import { FormRow } from '../../../ui/form-row.tsx';
+import { FormRow } from '../../../ui/controls/form-row.tsx';
 
 type RowProps<T> = {
   label: string;

@@ -6,9 +6,9 @@ import { FREQUENCIES, MOST_RECOVERY_POINTS, USUAL_REPLICA } from '../../../domai
 import { formatDuration } from '../../../format/format.ts';
 import { useForecastBasis } from '../../../store/forecast-basis.ts';
 import { useDatacenter, useNameOf, useStore } from '../../../store/hooks.tsx';
-import { FormRow } from '../../../ui/form-row.tsx';
-import { StatusShape } from '../../../ui/status-badge.tsx';
-import { useChoice } from '../../../ui/use-choice.ts';
+import { FormRow } from '../../../ui/controls/form-row.tsx';
+import { StatusShape } from '../../../ui/controls/status-badge.tsx';
+import { useChoice } from '../../../ui/input/use-choice.ts';
 import { Frame, useSubject, type Machines, type ReplicaOrder } from './frame.tsx';
 import { preparationOf, sourcesOf, targetsOf } from './preparation.ts';
 

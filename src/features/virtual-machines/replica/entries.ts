@@ -11,8 +11,8 @@ import {
   type Replica,
   type ReplicaFailoverChoice,
 } from '../../../domain/replica/replica.ts';
-import type { Action } from '../../../ui/action.ts';
-import type { IconName } from '../../../ui/icons.tsx';
+import type { Action } from '../../../ui/menus/action.ts';
+import type { IconName } from '../../../ui/controls/icons.tsx';
 import type { OpenForm } from '../vm-forms.ts';
 
 /** They give something up, or cannot be taken back in Hyper-V, so a dialog says what they do. */

@@ -6,9 +6,9 @@ import type { VmId } from '../../../domain/ids.ts';
 import { formatQuantity } from '../../../format/format.ts';
 import { useNameOf } from '../../../store/hooks.tsx';
 import { useReadOnly } from '../../../store/rows.ts';
-import { Button } from '../../../ui/button.tsx';
-import { ConfirmButton } from '../../../ui/confirm-button.tsx';
-import { Dialog } from '../../../ui/dialog.tsx';
+import { Button } from '../../../ui/controls/button.tsx';
+import { ConfirmButton } from '../../../ui/controls/confirm-button.tsx';
+import { Dialog } from '../../../ui/layout/dialog.tsx';
 import type { ReplicaJob } from '../../../domain/replica/actions.ts';
 
 export type Machines = { vms: readonly VmId[]; onClose: () => void };

@@ -1,5 +1,5 @@
 import type { ReplicaHealth } from '../../../domain/replica/replica.ts';
-import { StatusBadge } from '../../../ui/status-badge.tsx';
+import { StatusBadge } from '../../../ui/controls/status-badge.tsx';
 
 const TONES = { Normal: 'ok', Warning: 'warning', Critical: 'error' } as const;
 

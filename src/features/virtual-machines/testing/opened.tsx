@@ -5,7 +5,7 @@ import { vi } from 'vitest';
 import type { VmId } from '../../../domain/ids.ts';
 import type { Shape } from '../../../engine/testing/datacenters.ts';
 import { hostNamed, vmNamed } from '../../../engine/testing/run.ts';
-import type { ViewProps } from '../../../ui/view-props.ts';
+import type { ViewProps } from '../../../ui/layout/view-props.ts';
 import { openConsole } from '../../faults/testing/console.tsx';
 import { VirtualMachinesView } from '../virtual-machines-view.tsx';
 

@@ -1,0 +1,48 @@
+import { formatDuration } from '../../format/format.ts';
+import './phase-bar.css';
+
+/** `length` is shown instead of the rounded `ms`. */
+export type Phase = { label: string; ms: number; length?: string; tone?: 'error' | 'busy' };
+
+type PhaseBarProps = {
+  label: string;
+  phases: readonly Phase[];
+  /** How far it has come. Left out for what is over, and for a forecast. */
+  elapsedMs?: number;
+  /** The time that the full width stands for, so that several bars can be compared. */
+  scaleMs?: number;
+};
+
+const lengthOf = ({ ms, length }: Phase): string => length ?? formatDuration(ms);
+const textOf = (phase: Phase): string => `${phase.label} ${lengthOf(phase)}`;
+const share = (part: number, whole: number): string => `${Math.min(100, (100 * part) / (whole || 1))}%`;
+const sum = (phases: readonly Phase[]): number => phases.reduce((total, { ms }) => total + ms, 0);
+
+/** Time as a length, phase by phase. A phase shows as much of its name and duration as fits. */
+export function PhaseBar({ label, phases, elapsedMs = Infinity, scaleMs }: PhaseBarProps) {
+  const shown = phases.filter(({ ms }) => ms > 0);
+  const totalMs = sum(shown);
+  const widthMs = Math.max(totalMs, scaleMs ?? 0);
+  return (
+    <div className="ui-phases" role="img" aria-label={`${label}: ${shown.map(textOf).join(', ')}`}>
+      {shown.map((phase, index) => {
+        const fromMs = sum(shown.slice(0, index));
+        return (
+          <span
+            key={index}
+            className={`ui-phase ui-phase-${fromMs > elapsedMs ? 'ahead' : (phase.tone ?? 'busy')}`}
+            style={{ width: share(phase.ms, widthMs) }}
+            title={textOf(phase)}
+          >
+            <span className="ui-if-room">
+              <span>{phase.label}</span> <span>{lengthOf(phase)}</span>
+            </span>
+          </span>
+        );
+      })}
+      {elapsedMs < totalMs && (
+        <span className="ui-phases-elapsed" style={{ width: share(elapsedMs, widthMs) }} />
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,39 @@
+import { useId } from 'react';
+import { runAction, type Action } from '../menus/action.ts';
+import { Icon } from './icons.tsx';
+import './tool-button.css';
+
+type ToolButtonProps = { action: Action; iconOnly?: boolean };
+
+/** A flat button, for a pane's title or the clock. */
+export function ToolButton({ action, iconOnly }: ToolButtonProps) {
+  const reasonId = useId();
+  const disabled = action.disabled !== undefined;
+  return (
+    <button
+      type="button"
+      className={action.danger ? 'ui-tool-button ui-danger' : 'ui-tool-button'}
+      aria-disabled={disabled}
+      aria-describedby={disabled ? reasonId : undefined}
+      aria-pressed={action.checked}
+      aria-keyshortcuts={action.shortcut}
+      aria-label={iconOnly ? action.label : undefined}
+      title={action.disabled ?? hint(action, iconOnly)}
+      data-reason={action.disabled}
+      onClick={() => runAction(action)}
+    >
+      {action.icon && <Icon name={action.icon} />}
+      {!iconOnly && <span>{action.label}</span>}
+      {disabled && (
+        <span id={reasonId} className="ui-visually-hidden" aria-hidden="true">
+          {action.disabled}
+        </span>
+      )}
+    </button>
+  );
+}
+
+function hint(action: Action, iconOnly: boolean | undefined): string | undefined {
+  if (action.shortcut) return `${action.label} (${action.shortcut})`;
+  return iconOnly ? action.label : undefined;
+}

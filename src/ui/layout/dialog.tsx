@@ -1,0 +1,107 @@
+import { Dialog as BaseDialog } from '@base-ui/react/dialog';
+import { createContext, useState, type FormEventHandler, type ReactNode } from 'react';
+import type { ExplainedWord } from '../text/explained.tsx';
+import { manualPageOf, type ManualTopic } from '../manual-pages.ts';
+import { DialogNotices } from './notice-lines.tsx';
+import { InDialogContext } from './popup-layer.ts';
+import { DiscardQuestion, useUnsavedInput } from '../input/unsaved-input.tsx';
+import './dialog.css';
+
+/** Closes the dialog around a part, without asking about what was entered. Outside of dialogs it does nothing. */
+export const CloseDialogContext = createContext(() => {});
+
+type DialogProps = {
+  title: string;
+  open: boolean;
+  onClose: () => void;
+  /** One sentence under the title. */
+  description?: ReactNode;
+  children?: ReactNode;
+  /** Buttons, the main one last. */
+  buttons?: ReactNode;
+  wide?: boolean;
+  /** What the dialog is about: F1 explains it, wherever the focus is. */
+  word?: ExplainedWord;
+  /** Finds the dialog's page of the manual, where its title does not. */
+  topic?: ManualTopic;
+  /** The user has changed something that is not in a text field on screen, and closing would lose it. */
+  hasDraft?: boolean;
+};
+
+/**
+ * Modal: focus stays inside, and returns to where it came from. Escape and a click beside the dialog close it, but ask
+ * first if something was entered.
+ */
+export function Dialog({ open, ...props }: DialogProps) {
+  return open && <OpenDialog {...props} />;
+}
+
+function OpenDialog({ onClose, hasDraft = false, ...content }: Omit<DialogProps, 'open'>) {
+  const { isUnsaved, isAsking, setAsking, onChange } = useUnsavedInput(hasDraft);
+  // Escape also answers the question, with the answer that loses nothing.
+  const dismiss = (byKey: boolean) => (isUnsaved() ? setAsking(!(isAsking && byKey)) : onClose());
+  const question = isAsking && <DiscardQuestion onKeep={() => setAsking(false)} onDiscard={onClose} />;
+  return (
+    <BaseDialog.Root open onOpenChange={(next, { reason }) => !next && dismiss(reason === 'escape-key')}>
+      <BaseDialog.Portal>
+        <BaseDialog.Backdrop className="ui-backdrop" />
+        <InDialogContext value>
+          <CloseDialogContext value={onClose}>
+            <Content {...content} question={question} onChange={onChange} />
+          </CloseDialogContext>
+        </InDialogContext>
+      </BaseDialog.Portal>
+    </BaseDialog.Root>
+  );
+}
+
+type ContentProps = Omit<DialogProps, 'open' | 'onClose' | 'hasDraft'> & {
+  /** Shown in place of the buttons, which keep their state meanwhile. */
+  question: ReactNode;
+  onChange: FormEventHandler;
+};
+
+function Content(props: ContentProps) {
+  const { title, description, children, buttons, wide, word, topic, question, onChange } = props;
+  const page = manualPageOf(topic ?? title);
+  // The link must not get the first focus, even in a dialog that has no other control yet.
+  const [hadFocus, setHadFocus] = useState(false);
+  // Before anything inside takes the focus: what does so by itself would be taken for where it came from.
+  const [opener] = useState(() => document.activeElement);
+  const isThere = () => opener instanceof HTMLElement && opener !== document.body && opener.isConnected;
+  return (
+    <BaseDialog.Popup
+      className={wide ? 'ui-dialog ui-wide' : 'ui-dialog'}
+      finalFocus={() => (isThere() ? (opener as HTMLElement) : true)}
+      onChange={onChange}
+      onFocus={() => setHadFocus(true)}
+    >
+      <BaseDialog.Title className="ui-dialog-title">
+        <span data-word={word}>{title}</span>
+      </BaseDialog.Title>
+      <div className="ui-dialog-body">
+        {description !== undefined && (
+          <BaseDialog.Description className="ui-dialog-text">{description}</BaseDialog.Description>
+        )}
+        {children}
+      </div>
+      {buttons !== undefined && (
+        <div className="ui-dialog-buttons" style={question ? { display: 'none' } : undefined}>
+          {buttons}
+        </div>
+      )}
+      {question}
+      <DialogNotices />
+      {page && (
+        <a
+          className="ui-manual"
+          href={`manual/${page}`}
+          target="_blank"
+          aria-label="Manual"
+          title="Manual"
+          tabIndex={hadFocus ? 0 : -1}
+        />
+      )}
+    </BaseDialog.Popup>
+  );
+}

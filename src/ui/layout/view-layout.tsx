@@ -1,0 +1,212 @@
+import { use, useEffect, useEffectEvent, useState, type MouseEvent, type ReactNode } from 'react';
+import type { ActionListProps } from '../menus/action-list.tsx';
+import { ActionsPane } from '../menus/actions-pane.tsx';
+import {
+  ActionsSheetContext,
+  CrowdedContext,
+  PaneEntriesContext,
+  useHasSheets,
+  useIsColumn,
+  useIsTouch,
+} from './column.ts';
+import { EmptyState } from '../controls/empty-state.tsx';
+import { formatCount } from '../../format/format.ts';
+import { later } from '../loading/later.tsx';
+import { Panes } from './panes.tsx';
+import { DialogPart, Part } from '../loading/part.tsx';
+import { ToolButton } from '../controls/tool-button.tsx';
+import { useFolded, useMedia } from './use-media.ts';
+import { ViewTabs, ViewTabsContext } from './view-tabs.tsx';
+import './view-layout.css';
+
+const ActionsSheet = later(async () => (await import('../menus/actions-sheet.tsx')).ActionsSheet);
+
+type ViewLayoutProps = {
+  title: string;
+  /** Beside the title: how many rows there are. */
+  count?: number | string;
+  /** At the end of the title bar: a filter, buttons. */
+  tools?: ReactNode;
+  /** Takes the place of the title bar. */
+  band?: ReactNode;
+  main: ReactNode;
+  /** Below: details of the selection, null while nothing is selected. Left out in a view without details. */
+  details?: ReactNode;
+  /** How many rows the list keeps room for. The details get the rest. */
+  rows?: number;
+  /** When this becomes true, the details expand, unless the window is high enough for a long text. */
+  longDetails?: boolean;
+  sections: readonly ActionListProps[];
+  /** Stands above the actions. Where their pane is not in sight, `foot` stands below the view instead. */
+  news?: ReactNode;
+  foot?: ReactNode;
+  /** For a view that needs the width: its actions start folded unless the window is large. */
+  foldActions?: boolean;
+};
+
+/** Whether a click is on a row of a list, an item of a tree or an object of a picture, and not on a link or button inside it. */
+const isOnObject = ({ target, defaultPrevented }: MouseEvent): boolean =>
+  !defaultPrevented &&
+  (target as Element)
+    .closest('a, button, [aria-selected], [data-id]')
+    ?.matches('[role=row], [role=treeitem], [role=toolbar] [data-id]') === true;
+
+/**
+ * The frame of every view: results, details of the selection below, actions at the right. In one column the details start
+ * closed. Where the names of the actions are not in sight, a tap on an object opens them as a sheet.
+ */
+export function ViewLayout(props: ViewLayoutProps) {
+  const { title, count, tools, band, main, details, rows, longDetails, sections, foldActions } = props;
+  const [isCrowded] = use(CrowdedContext);
+  const [isFolded, toggle] = useFolded(
+    foldActions ? `actions-${title}` : 'actions',
+    (foldActions ? 1600 : 1100) + (isCrowded ? 400 : 0),
+  );
+  const isColumn = useIsColumn();
+  const hasSheets = useHasSheets();
+  const opensSheet = (useIsTouch() && isFolded) || hasSheets;
+  const tabs = use(ViewTabsContext);
+  const sheet = use(ActionsSheetContext);
+  const [isEnlarged, setEnlarged] = useEnlarged(longDetails);
+  const [isShut, setShut] = useState(false);
+  const isLow = useMedia('(max-height: 559px)') || isColumn;
+  const isClosed = (isLow || isShut) && !isEnlarged;
+  usePaneEntries(details === undefined ? null : !isClosed, hasSheets ? null : !isFolded, (pane) => {
+    if (pane === 'actions') return toggle();
+    setShut(!isClosed);
+    setEnlarged(isClosed && isLow);
+  });
+  const closeSheet = () => sheet.setOpen(false);
+  return (
+    <Panes
+      id="actions"
+      side="right"
+      size="var(--pane-actions)"
+      fixedSize={isFolded ? 'var(--pane-folded)' : undefined}
+      pane={
+        hasSheets ? null : (
+          <ActionsPane sections={sections} news={props.news} isFolded={isFolded} onToggle={toggle} />
+        )
+      }
+    >
+      <WithDetails {...{ details, rows, isClosed, isEnlarged, setEnlarged }}>
+        <section className="ui-view-main" aria-label={title}>
+          <header className={band ? 'ui-visually-hidden' : 'ui-view-title'}>
+            <h2 className={hasSheets || tabs ? 'ui-visually-hidden' : undefined}>{title}</h2>
+            {tabs && !hasSheets && <ViewTabs tabs={tabs} current={title} />}
+            <span className="ui-view-count">{typeof count === 'number' ? formatCount(count) : count}</span>
+            {tools}
+            {!band && (
+              <a
+                className="ui-manual"
+                href={`manual/?view=${title}`}
+                target="_blank"
+                aria-label="Manual"
+                title="Manual"
+              />
+            )}
+          </header>
+          {band && (
+            <Part name="The headline" look="line" loading={null}>
+              {band}
+            </Part>
+          )}
+          <div
+            className="ui-view-body"
+            role="presentation"
+            onClick={(event) => opensSheet && isOnObject(event) && sheet.setOpen(true)}
+          >
+            <Part name={`The ${title} pane`}>{main}</Part>
+          </div>
+          {(isFolded || hasSheets) && props.foot}
+        </section>
+      </WithDetails>
+      {opensSheet && sheet.isOpen && (
+        <DialogPart title="Actions" onClose={closeSheet}>
+          <ActionsSheet
+            sections={sections}
+            onDetails={details ? () => setEnlarged(isColumn || isEnlarged) : undefined}
+            onClose={closeSheet}
+          />
+        </DialogPart>
+      )}
+    </Panes>
+  );
+}
+
+/** Puts Details and Actions into the View menu. null stands for a pane that the view does not have. */
+export function usePaneEntries(
+  hasDetails: boolean | null,
+  hasActions: boolean | null,
+  onToggle: (pane: 'details' | 'actions') => void,
+) {
+  'use no memo'; // It calculates nothing, and everybody waits for its code.
+  const give = use(PaneEntriesContext);
+  const toggle = useEffectEvent(onToggle);
+  useEffect(() => {
+    const entry = (pane: 'details' | 'actions', label: string, checked: boolean | null) => ({
+      id: `${pane}-pane`,
+      label,
+      checked: checked ?? false,
+      disabled: checked === null ? 'This view does not have this pane.' : undefined,
+      run: () => toggle(pane),
+    });
+    give([entry('details', 'Details', hasDetails), entry('actions', 'Actions', hasActions)]);
+  }, [give, hasDetails, hasActions]);
+}
+
+/** Whether the details are expanded. They expand by themselves for a long text that would not fit. */
+function useEnlarged(longDetails = false) {
+  const isColumn = useIsColumn();
+  const [isEnlarged, setEnlarged] = useState(false);
+  const [wasLong, setWasLong] = useState(false);
+  const isLow = useMedia('(max-height: 899px)');
+  if (wasLong !== longDetails) {
+    setWasLong(longDetails);
+    if (longDetails && (isLow || isColumn)) setEnlarged(true);
+  }
+  return [isEnlarged, setEnlarged] as const;
+}
+
+type WithDetailsProps = Pick<ViewLayoutProps, 'details' | 'rows'> & {
+  isClosed: boolean;
+  isEnlarged: boolean;
+  setEnlarged: (isEnlarged: boolean) => void;
+  children: ReactNode;
+};
+
+/** The pane is there from the start: if it came with the first selection, the row just clicked would move away. */
+function WithDetails({ details, rows = 16, isClosed, isEnlarged, setEnlarged, children }: WithDetailsProps) {
+  const label = isEnlarged ? 'Collapse the details' : 'Expand the details';
+  const pane = (
+    <section className="ui-view-details" aria-label="Details">
+      {isClosed ? (
+        <h2 className="ui-details-closed">Details</h2>
+      ) : (
+        <Part name="The details pane">
+          {details ?? <EmptyState title="Nothing selected">Select a row to see its details.</EmptyState>}
+        </Part>
+      )}
+      <ToolButton
+        iconOnly
+        action={{
+          id: 'enlarge',
+          label,
+          icon: isEnlarged ? 'fold' : 'unfold',
+          run: () => setEnlarged(!isEnlarged),
+        }}
+      />
+    </section>
+  );
+  return (
+    <Panes
+      id="details"
+      side="bottom"
+      size={`clamp(146px, 100% - var(--bar-top) - ${rows + 1} * var(--row-height) - 4px, 62%)`}
+      fixedSize={isEnlarged ? '75%' : isClosed ? 'var(--bar-time)' : undefined}
+      pane={details === undefined ? null : pane}
+    >
+      {children}
+    </Panes>
+  );
+}

@@ -1,0 +1,21 @@
+/** Views that share an entry of the view bar have a tab for each of them in place of their title. */
+import { createContext } from 'react';
+import '../controls/tabs.css';
+
+export type ViewTab = { title: string; href: string };
+
+export const ViewTabsContext = createContext<readonly ViewTab[] | null>(null);
+
+/** They are links, because each view has its own address. */
+export function ViewTabs({ tabs, current }: { tabs: readonly ViewTab[]; current: string }) {
+  'use no memo'; // It is drawn only when the view changes, and everybody waits for its code.
+  return (
+    <nav className="ui-view-tabs" aria-label="Related views">
+      {tabs.map(({ title, href }) => (
+        <a key={href} href={href} className="ui-tab" aria-current={title === current ? 'page' : undefined}>
+          {title}
+        </a>
+      ))}
+    </nav>
+  );
+}

@@ -1,0 +1,90 @@
+/** What stands in for a part that broke or could not be loaded: what is missing, and what can be done. */
+import { useId, useLayoutEffect, useRef, type ReactNode } from 'react';
+import type { Broken } from './boundary.tsx';
+import { Button } from '../controls/button.tsx';
+import { CopyReport } from './copy-report.tsx';
+import { NotLoaded } from './later.tsx';
+import { ReloadButton } from './reload-button.tsx';
+import { errorText } from './report.ts';
+import { StatusBadge } from '../controls/status-badge.tsx';
+import { missingTitle, NO_SERVER, type Why } from './use-missing.ts';
+import './broken-part.css';
+import '../layout/dialog.css';
+
+export type BrokenPartProps = {
+  /** What is missing, as a sentence begins with it: `The status bar`. */
+  name: string;
+  /** `line`: where there is room for one line only; `dialog`: in a dialog of its own, of which the name is the title. */
+  look: 'pane' | 'line' | 'dialog';
+  /** Closes the dialog. */
+  onClose?: () => void;
+  broken: Broken;
+  why: Why;
+  onTryAgain: () => void;
+};
+
+const WHY: Record<Why, string> = {
+  unknown: 'Checking the connection to the web server for this console…',
+  'no-server': NO_SERVER,
+  replaced:
+    'The web server for this console is responding, but it no longer has this part of the console. The console was probably updated. Reload the page to use the new version. Your datacenter will not be lost.',
+};
+
+const CRASHED =
+  'An internal error stopped this part of the console. Everything else keeps working, and the datacenter is still running.';
+
+export function BrokenPart({ look, onClose, ...props }: BrokenPartProps) {
+  if (look !== 'dialog') return <Message {...props} look={look} />;
+  return (
+    <BrowserDialog title={props.name} onClose={onClose}>
+      <Message {...props} name="This dialog" look="pane" />
+    </BrowserDialog>
+  );
+}
+
+type MessageProps = Omit<BrokenPartProps, 'look' | 'onClose'> & { look: 'pane' | 'line' };
+
+function Message({ name, look, broken: { error, tries }, why, onTryAgain }: MessageProps) {
+  const isMissing = error instanceof NotLoaded;
+  const title = missingTitle(name, error);
+  const text = isMissing ? WHY[why] : `${tries > 0 ? 'This part failed again. ' : ''}${CRASHED}`;
+  return (
+    <div className={`ui-broken ui-broken-${look}`} role="alert">
+      <p className="ui-broken-title" title={look === 'line' ? text : undefined}>
+        <StatusBadge status="error" text={title} />
+      </p>
+      {look === 'pane' && <p>{text}</p>}
+      {look === 'pane' && !isMissing && <code>{errorText(error).message}</code>}
+      <div className="ui-broken-buttons">
+        <Button onClick={onTryAgain}>Try again</Button>
+        {isMissing && why === 'replaced' && <ReloadButton />}
+        <CopyReport error={error} />
+      </div>
+    </div>
+  );
+}
+
+type BrowserDialogProps = { title: string; onClose: (() => void) | undefined; children: ReactNode };
+
+/** The element of the browser: the dialogs of the console are a chunk that may be what is missing. */
+function BrowserDialog({ title, onClose, children }: BrowserDialogProps) {
+  const id = useId();
+  const dialog = useRef<HTMLDialogElement>(null);
+  useLayoutEffect(() => {
+    const element = dialog.current;
+    element?.showModal();
+    // Gives the focus back to where it came from.
+    return () => element?.close();
+  }, []);
+  return (
+    <dialog ref={dialog} className="ui-dialog" aria-labelledby={id} onCancel={onClose}>
+      <h2 id={id} className="ui-dialog-title">
+        {title}
+      </h2>
+      {children}
+      <div className="ui-dialog-buttons">
+        <Button onClick={onClose}>Close</Button>
+      </div>
+    </dialog>
+  );
+}

@@ -1,0 +1,114 @@
+import { Suspense, useId, useState, type ReactNode } from 'react';
+import { runAction, type Action } from './action.ts';
+import { useChecked } from './checked.ts';
+import { Icon } from '../controls/icons.tsx';
+import { ContextMenu, menuPointOf, type MenuPoint } from './menu.tsx';
+import './action-list.css';
+
+export type ActionListProps = {
+  title: string;
+  /** null while they are loading. */
+  actions: readonly Action[] | null;
+  /** Stands in for actions that are loading. */
+  missing?: ReactNode;
+  /** Shown when there is nothing to do here. */
+  emptyText?: string;
+  /** It is the only block, and needs no title. */
+  isBare?: boolean;
+};
+
+/** A collapsible block of the actions pane: the entries of the context menu, always in sight. */
+export function ActionList({
+  title,
+  actions,
+  missing,
+  emptyText = 'Nothing selected.',
+  isBare,
+}: ActionListProps) {
+  const [open, setOpen] = useState(true);
+  const id = useId();
+  if (isBare && actions)
+    return (
+      <div className="ui-action-list">
+        <Entries actions={actions} emptyText={emptyText} />
+      </div>
+    );
+  return (
+    <section className="ui-action-list" aria-labelledby={id}>
+      <h3>
+        <button
+          type="button"
+          id={id}
+          className="ui-action-title"
+          aria-expanded={open}
+          onClick={() => setOpen(!open)}
+        >
+          <span>{title}</span>
+          <Icon name={open ? 'chevron-down' : 'chevron-right'} size={12} />
+        </button>
+      </h3>
+      {open &&
+        (actions ? <Entries actions={actions} emptyText={emptyText} /> : <Suspense>{missing}</Suspense>)}
+    </section>
+  );
+}
+
+function Entries({ actions, emptyText }: { actions: readonly Action[]; emptyText: string }) {
+  const checked = useChecked(actions);
+  if (actions.length === 0) return <p className="ui-action-empty">{emptyText}</p>;
+  return (
+    <ul>
+      {checked.map((action, index) => (
+        <li key={action.id} className={action.separatorBefore && index > 0 ? 'ui-separated' : undefined}>
+          <ActionButton action={action} />
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+/** One action as a button. If it has entries of its own, the button opens them as a menu. That closes when its `meaning` changes. */
+export function ActionButton({ action, meaning }: { action: Action; meaning?: string }) {
+  const { label, items, disabled } = action;
+  const reasonId = useId();
+  const [menu, setMenu] = useState<{ at: MenuPoint; meaning: string | undefined } | null>(null);
+  if (menu && menu.meaning !== meaning) setMenu(null);
+  const icon = action.checked ? 'check' : action.icon;
+  return (
+    <>
+      <button
+        type="button"
+        className={action.danger ? 'ui-action ui-danger' : 'ui-action'}
+        // Not `disabled`: that would take the entry out of the tab order together with its reason.
+        aria-disabled={disabled !== undefined}
+        aria-describedby={disabled === undefined ? undefined : reasonId}
+        aria-pressed={action.checked}
+        aria-keyshortcuts={action.shortcut}
+        aria-haspopup={items && 'menu'}
+        aria-expanded={items && menu !== null}
+        title={disabled}
+        data-reason={disabled}
+        onClick={({ currentTarget }) => {
+          // The focus shows the reason, and Safari gives none to a button that is tapped.
+          if (disabled !== undefined) currentTarget.focus();
+          else if (items) setMenu({ at: menuPointOf(currentTarget), meaning });
+          else runAction(action);
+        }}
+      >
+        <span className="ui-menu-icon">{icon && <Icon name={icon} />}</span>
+        <span className="ui-menu-label" data-word={action.word}>
+          {label}
+        </span>
+        {items && <Icon name="chevron-right" size={12} />}
+        {disabled !== undefined && (
+          <span id={reasonId} hidden>
+            {disabled}
+          </span>
+        )}
+      </button>
+      {items && (
+        <ContextMenu label={label} actions={items} at={menu && menu.at} onClose={() => setMenu(null)} />
+      )}
+    </>
+  );
+}

@@ -1,0 +1,63 @@
+/** In one column, the Actions pane is a sheet that rises from the bottom of the window. */
+import { useState } from 'react';
+import { ActionList, type ActionListProps } from './action-list.tsx';
+import type { Action } from './action.ts';
+import { Button } from '../controls/button.tsx';
+import { Sheet } from '../layout/sheet.tsx';
+
+type ActionsSheetProps = {
+  sections: readonly ActionListProps[];
+  /** Given while something with details is selected. */
+  onDetails?: () => void;
+  onClose: () => void;
+};
+
+/** Returns the submenu at the end of a path of ids. It is looked up at each frame, so that its entries stay current. */
+const submenuAt = (actions: readonly Action[], [id, ...rest]: readonly string[]): Action | undefined => {
+  const found = actions.find((action) => action.id === id && action.items);
+  return rest.length === 0 ? found : submenuAt(found?.items ?? [], rest);
+};
+
+/** A submenu takes the place of the list, since there is no room beside it. Any other action closes the sheet. */
+export function ActionsSheet({ sections, onDetails, onClose }: ActionsSheetProps) {
+  const [path, setPath] = useState<readonly string[]>([]);
+  const submenu = submenuAt(
+    sections.flatMap(({ actions }) => actions ?? []),
+    path,
+  );
+  const closing = (run?: () => void) => () => {
+    onClose();
+    run?.();
+  };
+  const entryOf = ({ items, note, answered, ...action }: Action): Action => ({
+    ...action,
+    answered: (verdict) => {
+      const { label, run } = entryOf({ items, note, ...action, ...answered?.(verdict) });
+      return { ...answered?.(verdict), label, run };
+    },
+    label: [items ? `${action.label}…` : action.label, typeof note === 'string' && note]
+      .filter(Boolean)
+      .join(' '),
+    run: items ? () => setPath(submenu ? [...path, action.id] : [action.id]) : closing(action.run),
+  });
+  // The selection is the last section of the pane. Here it comes first, because it was just tapped.
+  const shown = submenu ? [{ title: submenu.label, actions: submenu.items! }] : sections.toReversed();
+  return (
+    <Sheet
+      title="Actions"
+      onClose={onClose}
+      button={
+        submenu ? (
+          <Button onClick={() => setPath(path.slice(0, -1))}>Back</Button>
+        ) : (
+          onDetails && <Button onClick={closing(onDetails)}>Show details</Button>
+        )
+      }
+    >
+      {shown.map((section) => (
+        <ActionList key={section.title} {...section} actions={section.actions?.map(entryOf) ?? null} />
+      ))}
+      {shown.length === 0 && <p className="ui-action-empty">This view has no actions.</p>}
+    </Sheet>
+  );
+}

@@ -102,7 +102,10 @@ export default defineConfig({
         'src/runs/weak-points/serve.ts',
         'src/runs/weak-points/applied/answer.ts',
       ],
-      chunks: { simulation: 'src/worker/simulation.worker.ts', desk: 'src/engine/desk.ts' },
+      chunks: {
+        simulation: 'src/worker/simulation.worker.ts',
+        'actions-and-queries': 'src/engine/actions-and-queries.ts',
+      },
       plugins: [fetchAgainAfterFailure()],
     }),
     fetchAgainAfterFailure(),

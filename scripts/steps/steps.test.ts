@@ -4,8 +4,8 @@ import { choiceFor } from './changed.ts';
 
 describe('test:quick', () => {
   it('given a change of the engine, then its own tests and those of its structure run, and not all that import it', () => {
-    const { linted, imported, tested } = choiceFor(['src/engine/cluster/quorum.ts']);
-    expect({ linted, imported }).toEqual({ linted: ['src/engine/cluster/quorum.ts'], imported: [] });
+    const { linted, imported, tested } = choiceFor(['src/engine/cluster/quorum/quorum.ts']);
+    expect({ linted, imported }).toEqual({ linted: ['src/engine/cluster/quorum/quorum.ts'], imported: [] });
     expect(tested).toEqual(
       expect.arrayContaining([
         'src/engine/',

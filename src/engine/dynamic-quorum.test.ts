@@ -7,7 +7,7 @@ import type { QuorumModel } from '../domain/records/failover-cluster.ts';
 import { MINUTE } from '../domain/units.ts';
 import type { NamedVotes } from '../domain/clusters/votes.ts';
 import { sampleSize } from '../testing/sample-size.ts';
-import { votesOf } from './cluster/quorum.ts';
+import { votesOf } from './cluster/quorum/quorum.ts';
 import { createEngine, type Engine } from './engine.ts';
 import { datacenter } from './testing/datacenters.ts';
 import { diceOf } from './testing/dice.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { createEngine, type Engine } from './engine.ts';
-import { storageGroup } from './cluster/available-storage.ts';
-import { votesOf } from './cluster/quorum.ts';
-import { witnessVotes } from './cluster/witness.ts';
+import { storageGroup } from './cluster/storage/available-storage.ts';
+import { votesOf } from './cluster/quorum/quorum.ts';
+import { witnessVotes } from './cluster/quorum/witness.ts';
 import type { ReadWorld } from './kernel/context.ts';
 import { datacenter, type Shape } from './testing/datacenters.ts';
 import { accepted, inject, kill } from './testing/run.ts';

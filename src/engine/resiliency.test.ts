@@ -5,7 +5,7 @@ import type { Fault } from '../domain/faults.ts';
 import type { ScenarioCluster, ScenarioVm } from '../domain/scenario.ts';
 import { HOUR, MINUTE, SECOND } from '../domain/units.ts';
 import { vmStatus } from '../domain/machines/vm-status.ts';
-import { shownState } from './cluster/component.ts';
+import { shownState } from './cluster/membership/component.ts';
 import { diagnose } from './answers/diagnosis/diagnose.ts';
 import { createEngine, type Engine } from './engine.ts';
 import { networkPath } from './hardware/links.ts';

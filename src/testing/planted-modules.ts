@@ -1,14 +1,14 @@
 /** Functions of the engine broken on purpose, each by a small slip that somebody could make. */
 import type * as quorumDomain from '../domain/clusters/quorum.ts';
-import type * as policy from '../engine/cluster/failover-policy.ts';
-import type * as budget from '../engine/cluster/failover-budget.ts';
-import type * as group from '../engine/cluster/group.ts';
-import type * as looksAlive from '../engine/cluster/looks-alive.ts';
-import type * as quorum from '../engine/cluster/quorum.ts';
-import type * as recount from '../engine/cluster/recount.ts';
-import type * as routes from '../engine/cluster/routes.ts';
-import type * as takeover from '../engine/cluster/takeover.ts';
-import type * as witness from '../engine/cluster/witness.ts';
+import type * as policy from '../engine/cluster/groups/failover-policy.ts';
+import type * as budget from '../engine/cluster/groups/failover-budget.ts';
+import type * as group from '../engine/cluster/groups/group.ts';
+import type * as looksAlive from '../engine/cluster/resources/looks-alive.ts';
+import type * as quorum from '../engine/cluster/quorum/quorum.ts';
+import type * as recount from '../engine/cluster/quorum/recount.ts';
+import type * as routes from '../engine/cluster/membership/routes.ts';
+import type * as takeover from '../engine/cluster/groups/takeover.ts';
+import type * as witness from '../engine/cluster/quorum/witness.ts';
 import type * as lun from '../engine/hardware/lun.ts';
 import type * as savedState from '../engine/hyperv/saved-state.ts';
 import type * as random from '../engine/kernel/random.ts';
@@ -71,7 +71,7 @@ export const PLANTED_MODULES: readonly PlantedModule[] = [
   [
     'cluster',
     'the list of owners begins at its top after a failure',
-    'engine/cluster/failover-policy.ts',
+    'engine/cluster/groups/failover-policy.ts',
     slip<typeof policy>(({ nodeList, firstFit }) => ({
       targetAfterFailure: (world, id, from) =>
         firstFit(
@@ -86,7 +86,7 @@ export const PLANTED_MODULES: readonly PlantedModule[] = [
   [
     'cluster',
     'a node that failed the group already is tried again',
-    'engine/cluster/failover-policy.ts',
+    'engine/cluster/groups/failover-policy.ts',
     slip<typeof policy>(({ nodeList, firstFit, candidatesAfter }) => ({
       targetAfterFailure: (world, id, from) =>
         firstFit(world, id, candidatesAfter(nodeList(world, id), from)),
@@ -96,7 +96,7 @@ export const PLANTED_MODULES: readonly PlantedModule[] = [
   [
     'cluster',
     'the threshold of failovers is one too high',
-    'engine/cluster/failover-budget.ts',
+    'engine/cluster/groups/failover-budget.ts',
     slip<typeof budget>(({ budgetIsSpent }) => ({
       budgetIsSpent: (ctx, id) => {
         const set = ctx.edit('groups', id);
@@ -112,7 +112,7 @@ export const PLANTED_MODULES: readonly PlantedModule[] = [
   [
     'cluster',
     'the vote of the witness is counted twice',
-    'engine/cluster/quorum.ts',
+    'engine/cluster/quorum/quorum.ts',
     slip<typeof quorum>(({ votesOf }) => ({
       votesOf: (world, id, members, online) => {
         const count = votesOf(world, id, members, online);
@@ -136,7 +136,7 @@ export const PLANTED_MODULES: readonly PlantedModule[] = [
   [
     'cluster',
     'of two equal sets of nodes the one with the highest numbers stays',
-    'engine/cluster/routes.ts',
+    'engine/cluster/membership/routes.ts',
     slip<typeof routes>(({ fullyConnected }) => ({
       fullyConnected: (nodes, talk, favourite) =>
         fullyConnected(nodes.toReversed(), talk, favourite).toReversed(),
@@ -146,7 +146,7 @@ export const PLANTED_MODULES: readonly PlantedModule[] = [
   [
     'cluster',
     'a heartbeat too many may be missed',
-    'engine/cluster/routes.ts',
+    'engine/cluster/membership/routes.ts',
     slip<typeof routes>(({ routesOf }) => ({
       routesOf: (world, a, b) =>
         routesOf(world, a, b).map((route) => ({ ...route, threshold: route.threshold + 1 })),
@@ -156,7 +156,7 @@ export const PLANTED_MODULES: readonly PlantedModule[] = [
   [
     'cluster',
     'whoever reaches the witness believes that it defends it',
-    'engine/cluster/witness.ts',
+    'engine/cluster/quorum/witness.ts',
     slip<typeof witness>(({ witnessSeenBy }) => ({
       witnessSeenBy: (world, id, members) => {
         const view = witnessSeenBy(world, id, members);
@@ -168,28 +168,28 @@ export const PLANTED_MODULES: readonly PlantedModule[] = [
   [
     'cluster',
     'votes are not counted anew when the witness is lost or a node leaves',
-    'engine/cluster/recount.ts',
+    'engine/cluster/quorum/recount.ts',
     slip<typeof recount>(() => ({ recount: nothing })),
     /I-09/,
   ],
   [
     'cluster',
     'what ran on a lost node is taken over as it was',
-    'engine/cluster/takeover.ts',
+    'engine/cluster/groups/takeover.ts',
     slip<typeof takeover>(() => ({ clearGroup: nothing })),
     /I-|L-|trace/,
   ],
   [
     'cluster',
     'a group that found no node is not looked at when there is one',
-    'engine/cluster/group.ts',
+    'engine/cluster/groups/group.ts',
     slip<typeof group>(() => ({ placeStranded: nothing })),
     /L-01/,
   ],
   [
     'cluster',
     'the look at the very instant at which a disk came Online counts as the next one',
-    'engine/cluster/looks-alive.ts',
+    'engine/cluster/resources/looks-alive.ts',
     slip<typeof looksAlive>(() => ({
       nextLook: (onlineAt, now) => onlineAt + Math.ceil((now - onlineAt) / 5_000) * 5_000 + 5_000,
     })),

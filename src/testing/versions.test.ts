@@ -6,7 +6,7 @@ import { fileOf } from '../domain/new-datacenter/file.ts';
 import { changed, FIRST_VALUES, ROLE_KEYS, roleIn } from '../domain/new-datacenter/values.ts';
 import { HOUR, MINUTE, SECOND } from '../domain/units.ts';
 import { isServing } from '../domain/machines/vm-status.ts';
-import { fullyConnected } from '../engine/cluster/routes.ts';
+import { fullyConnected } from '../engine/cluster/membership/routes.ts';
 import { createEngine, type Engine } from '../engine/engine.ts';
 import { accepted, factsOf, firstAt, inject, kill } from '../engine/testing/run.ts';
 import { validate } from '../engine/manage/validation/report.ts';

@@ -5,19 +5,19 @@
 import { HEALTHY } from '../domain/diagnosis.ts';
 import { buildInSlices, buildWorld } from '../engine/build.ts';
 import { engineOn } from '../engine/wiring/core.ts';
-import type * as Desk from '../engine/desk.ts';
+import type * as ActionsAndQueries from '../engine/actions-and-queries.ts';
 import type { Diagnoser } from '../engine/answers/diagnosis/diagnose.ts';
 import { storedForm } from '../engine/stored/form.ts';
 import { wiring } from '../engine/wiring/wiring.ts';
 import type { EngineParts } from './environment.ts';
 import { usesReplica } from '../domain/replica/replica.ts';
 
-let desk: typeof Desk | null = null;
+let loaded: typeof ActionsAndQueries | null = null;
 let loading: Promise<void> | null = null;
 
 const load = async (): Promise<void> => {
   try {
-    desk = await import('../engine/desk.ts');
+    loaded = await import('../engine/actions-and-queries.ts');
   } catch (cause) {
     // The next one who asks tries again.
     loading = null;
@@ -31,9 +31,9 @@ const ready: EngineParts['ready'] = async (scenario, withReplicas) => {
   if (withReplicas || (scenario && usesReplica(scenario))) await import('../engine/replica-rules.ts');
 };
 
-const there = (): typeof Desk => {
-  if (desk === null) throw new Error('The engine was called before it was ready.');
-  return desk;
+const there = (): typeof ActionsAndQueries => {
+  if (loaded === null) throw new Error('The engine was called before it was ready.');
+  return loaded;
 };
 
 const orders = () => there().later;
@@ -58,7 +58,7 @@ export const partsLater: EngineParts = {
     let diagnoser: Diagnoser | undefined;
     // Before the first action, a datacenter that began healthy has nothing to diagnose.
     return (world, changed) =>
-      desk === null ? HEALTHY : (diagnoser ??= desk.createDiagnoser())(world, changed);
+      loaded === null ? HEALTHY : (diagnoser ??= loaded.createDiagnoser())(world, changed);
   },
-  checkInvariants: (world) => desk?.checkInvariants(world) ?? [],
+  checkInvariants: (world) => loaded?.checkInvariants(world) ?? [],
 };

@@ -3,7 +3,7 @@ import type { HostId, VmId } from '../../domain/ids.ts';
 import { packed } from '../../domain/packed.ts';
 import { atOnce, type Sliced } from '../../domain/slices.ts';
 import type { Answer, MigrationTarget, QueryArgs, WorldQueryName } from '../../protocol/queries.ts';
-import { rivals } from '../cluster/failover-policy.ts';
+import { rivals } from '../cluster/groups/failover-policy.ts';
 import { infrastructureQueries } from '../wiring/infrastructure.ts';
 import { busyWith, checkLive, processorsFit } from '../checks/live-checks.ts';
 import { processorDoubt } from '../checks/processor-doubt.ts';

@@ -7,7 +7,7 @@ import type { ScenarioCluster, ScenarioHost } from '../../domain/scenario.ts';
 import type { Cluster } from '../../domain/records/failover-cluster.ts';
 import { can, VERSIONS } from '../../domain/versions.ts';
 import { sharePath } from '../../domain/clusters/witness-share.ts';
-import { adoptShutdownTimeout } from '../cluster/shutdown-timeout.ts';
+import { adoptShutdownTimeout } from '../cluster/membership/shutdown-timeout.ts';
 import { addNetworkLinks } from '../hardware/links.ts';
 import type { World } from '../kernel/world.ts';
 import { newCluster, newComponent, newNode } from '../records/clusters.ts';

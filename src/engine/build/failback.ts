@@ -1,6 +1,6 @@
 /** Groups that are not on their best preferred owner at the start wait for their window. */
 import { timeOfDay, untilNextOpening } from '../../domain/clusters/failback.ts';
-import { betterOwners } from '../cluster/failback-window.ts';
+import { betterOwners } from '../cluster/groups/failback-window.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { push } from '../kernel/queue.ts';
 import { numberOf, type World } from '../kernel/world.ts';

@@ -2,7 +2,7 @@
 import type { ClusterId, NodeId } from '../../domain/ids.ts';
 import { can } from '../../domain/versions.ts';
 import type { NamedVotes } from '../../domain/clusters/votes.ts';
-import { dueWeights } from '../cluster/weights.ts';
+import { dueWeights } from '../cluster/quorum/weights.ts';
 import type { World } from '../kernel/world.ts';
 import { newCluster } from '../records/clusters.ts';
 

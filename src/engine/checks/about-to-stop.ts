@@ -7,8 +7,8 @@ import {
   votersAmong,
   votersOf,
 } from '../../domain/clusters/votes.ts';
-import { hasConnectivity } from '../cluster/routes.ts';
-import { witnessBarrier, witnessLun } from '../cluster/witness-reach.ts';
+import { hasConnectivity } from '../cluster/membership/routes.ts';
+import { witnessBarrier, witnessLun } from '../cluster/quorum/witness-reach.ts';
 import { canReserve } from '../hardware/lun.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { sidesAmong } from './sides.ts';

@@ -2,10 +2,10 @@
 import type { Absent } from '../../domain/diagnosis.ts';
 import { takesPower } from '../../domain/faults/power.ts';
 import type { HostId, NodeId } from '../../domain/ids.ts';
-import { livingMembers } from '../cluster/component.ts';
-import { reaches } from '../cluster/routes.ts';
-import { isUnfit } from '../cluster/start-failure.ts';
-import { lacksDisk } from '../cluster/witness-reach.ts';
+import { livingMembers } from '../cluster/membership/component.ts';
+import { reaches } from '../cluster/membership/routes.ts';
+import { isUnfit } from '../cluster/membership/start-failure.ts';
+import { lacksDisk } from '../cluster/quorum/witness-reach.ts';
 import { answers, needsDirectory } from '../hardware/directory.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { allOf } from '../kernel/small-tables.ts';

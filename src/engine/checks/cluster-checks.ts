@@ -3,13 +3,13 @@ import { refusalOfStopped } from '../../domain/diagnosis/refusal.ts';
 import type { ClusterId, GroupId, HostId, JobId } from '../../domain/ids.ts';
 import { unsettledAs } from '../../domain/records/groups.ts';
 import { FILE_WORK, isActive, vmStatus } from '../../domain/machines/vm-status.ts';
-import { hardConflict } from '../cluster/affinity.ts';
-import { shownState } from '../cluster/component.ts';
-import { isPossibleOwner } from '../cluster/failover-policy.ts';
-import { isActiveNode, isPending, resourcesOf, vmsOf } from '../cluster/resource.ts';
+import { hardConflict } from '../cluster/groups/affinity.ts';
+import { shownState } from '../cluster/membership/component.ts';
+import { isPossibleOwner } from '../cluster/groups/failover-policy.ts';
+import { isActiveNode, isPending, resourcesOf, vmsOf } from '../cluster/resources/resource.ts';
 import { diagnoseStopped } from './stopped-cluster.ts';
 import type { ReadWorld } from '../kernel/context.ts';
-import { lunElsewhere } from '../cluster/site-storage.ts';
+import { lunElsewhere } from '../cluster/storage/site-storage.ts';
 import { storageReached } from './storage-checks.ts';
 import { firstOf, refuse, type Check } from './order.ts';
 

@@ -1,10 +1,10 @@
 /** Whether a cluster keeps quorum when the service of a node is stopped (R-1682). */
 import { countAmong } from '../../domain/clusters/votes.ts';
 import type { NodeId } from '../../domain/ids.ts';
-import { livingMembers } from '../cluster/component.ts';
-import { weigh, witnessState } from '../cluster/weights.ts';
-import { whyNotOn } from '../cluster/witness-reach.ts';
-import { witnessVotes } from '../cluster/witness.ts';
+import { livingMembers } from '../cluster/membership/component.ts';
+import { weigh, witnessState } from '../cluster/quorum/weights.ts';
+import { whyNotOn } from '../cluster/quorum/witness-reach.ts';
+import { witnessVotes } from '../cluster/quorum/witness.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { refuse, type Check } from './order.ts';
 

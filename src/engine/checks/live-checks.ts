@@ -1,8 +1,8 @@
 /** What has to hold before a virtual machine is migrated live. */
 import type { HostId, VmId } from '../../domain/ids.ts';
 import { can } from '../../domain/versions.ts';
-import { networkBetween, subnetsOn } from '../cluster/routes.ts';
-import { vmsOf } from '../cluster/resource.ts';
+import { networkBetween, subnetsOn } from '../cluster/membership/routes.ts';
+import { vmsOf } from '../cluster/resources/resource.ts';
 import { versionOn } from '../hardware/version.ts';
 import { offersWhatItUses } from '../hyperv/processors.ts';
 import type { ReadWorld } from '../kernel/context.ts';

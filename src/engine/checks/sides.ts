@@ -2,11 +2,11 @@
 import type { Side, WitnessObstacle } from '../../domain/diagnosis.ts';
 import type { Fault } from '../../domain/faults.ts';
 import type { ClusterId, HostId, NodeId } from '../../domain/ids.ts';
-import { isStale } from '../cluster/database.ts';
-import { votesOf } from '../cluster/quorum.ts';
-import { connectedParts, fullyConnected, hasConnectivity, hasRoute } from '../cluster/routes.ts';
-import { witnessBarrier, witnessLun } from '../cluster/witness-reach.ts';
-import { isTooSlow } from '../cluster/witness.ts';
+import { isStale } from '../cluster/quorum/database.ts';
+import { votesOf } from '../cluster/quorum/quorum.ts';
+import { connectedParts, fullyConnected, hasConnectivity, hasRoute } from '../cluster/membership/routes.ts';
+import { witnessBarrier, witnessLun } from '../cluster/quorum/witness-reach.ts';
+import { isTooSlow } from '../cluster/quorum/witness.ts';
 import { isCutBetween } from '../hardware/network.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { copy } from '../kernel/copy.ts';

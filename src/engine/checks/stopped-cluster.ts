@@ -3,11 +3,11 @@ import type { Absent, Side, SilentController, Stop, Stopped } from '../../domain
 import type { ClusterId, HostId, NodeId } from '../../domain/ids.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { countingModel, votersAmong, votersOf } from '../../domain/clusters/votes.ts';
-import { votesOf } from '../cluster/quorum.ts';
-import { hasConnectivity } from '../cluster/routes.ts';
-import { isUnfit } from '../cluster/start-failure.ts';
-import { isLockedOut, witnessLun } from '../cluster/witness-reach.ts';
-import { arbitrationMs, witnessStallMs } from '../cluster/witness.ts';
+import { votesOf } from '../cluster/quorum/quorum.ts';
+import { hasConnectivity } from '../cluster/membership/routes.ts';
+import { isUnfit } from '../cluster/membership/start-failure.ts';
+import { isLockedOut, witnessLun } from '../cluster/quorum/witness-reach.ts';
+import { arbitrationMs, witnessStallMs } from '../cluster/quorum/witness.ts';
 import { answers, needsDirectory, reachesServer } from '../hardware/directory.ts';
 import { isSiteDark } from '../hardware/site-power.ts';
 import { hasShareFailed, hostOfShare } from '../hardware/witness-share.ts';

@@ -1,7 +1,7 @@
 /** The actions with which an administrator starts or stops a virtual machine. */
 import type { GroupId, VmId } from '../../domain/ids.ts';
 import type { JobKind } from '../../domain/records/management.ts';
-import { vmsOf } from '../cluster/resource.ts';
+import { vmsOf } from '../cluster/resources/resource.ts';
 import type { Ctx } from '../kernel/context.ts';
 import { noteTurn } from '../kernel/outages.ts';
 import type { World } from '../kernel/world.ts';

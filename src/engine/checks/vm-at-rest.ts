@@ -1,7 +1,7 @@
 /** What must hold before the cluster resources of a virtual machine can be added or removed. */
 import { jobLabel } from '../../domain/actions.ts';
 import type { JobId, VmId } from '../../domain/ids.ts';
-import { isCorrupt } from '../cluster/configuration.ts';
+import { isCorrupt } from '../cluster/resources/configuration.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { allOf } from '../kernel/small-tables.ts';
 import { isDecided, isSettled, ownerAnswers } from './cluster-checks.ts';

@@ -1,8 +1,8 @@
 /** The path of a new LUN: the next drive letter, or a mount point on a disk of a highly available virtual machine. */
 import { LETTERS, MOST_LETTERS, type PathChoice } from '../../domain/storage/drive-letters.ts';
 import type { GroupId, LunId } from '../../domain/ids.ts';
-import { lunsOfOwner, type LunOwner } from '../cluster/presentation.ts';
-import { diskOf } from '../cluster/resource.ts';
+import { lunsOfOwner, type LunOwner } from '../cluster/storage/presentation.ts';
+import { diskOf } from '../cluster/resources/resource.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { knownLun } from './lun-checks.ts';
 import { refuse, type Check } from './order.ts';

@@ -1,7 +1,7 @@
 /** What can be wrong with a host that runs: its virtual network, its memory, its processors, its management service. */
 import type { HostId } from '../../domain/ids.ts';
 import { update } from '../hardware/host.ts';
-import { checkConfiguration } from '../cluster/configuration-health.ts';
+import { checkConfiguration } from '../cluster/resources/configuration-health.ts';
 import { replug } from '../hyperv/virtual-machine.ts';
 import type { Ctx } from '../kernel/context.ts';
 import { isOn } from './checks.ts';

@@ -5,7 +5,7 @@ import { trunkSides } from '../../domain/faults/network-faults.ts';
 import type { CauseId, HostId } from '../../domain/ids.ts';
 import type { Refusal, RefusalCode } from '../../domain/refusals.ts';
 import { cut, isPlugged, mend, setAdapters, setSwitch, teamOf, type Between } from '../hardware/network.ts';
-import { endJitter, startJitter } from '../cluster/jitter.ts';
+import { endJitter, startJitter } from '../cluster/membership/jitter.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
 import { isNode } from './checks.ts';
 import type { FaultRule } from './fault-rule.ts';

@@ -1,6 +1,6 @@
 import type { Refusal } from '../../domain/refusals.ts';
 import type { VmId } from '../../domain/ids.ts';
-import { endHang, hangAtNextLook } from '../cluster/deadlock.ts';
+import { endHang, hangAtNextLook } from '../cluster/resources/deadlock.ts';
 import { noticeLater } from '../hyperv/health.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import type { FaultRule } from './fault-rule.ts';

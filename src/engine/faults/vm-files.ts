@@ -1,7 +1,7 @@
 /** Files of a virtual machine that can't be read: its configuration, and the memory that was saved. */
 import type { VmId } from '../../domain/ids.ts';
 import { vmStatus } from '../../domain/machines/vm-status.ts';
-import { checkConfiguration } from '../cluster/configuration-health.ts';
+import { checkConfiguration } from '../cluster/resources/configuration-health.ts';
 import type { Ctx } from '../kernel/context.ts';
 import type { FaultRule } from './fault-rule.ts';
 

@@ -2,7 +2,7 @@ import { MODEL_NAMES } from '../../domain/clusters/quorum.ts';
 import type { ClusterId, LunId } from '../../domain/ids.ts';
 import type { Refusal } from '../../domain/refusals.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
-import { witnessLun } from '../cluster/witness-reach.ts';
+import { witnessLun } from '../cluster/quorum/witness-reach.ts';
 import { lunChanged } from '../hardware/storage-changes.ts';
 import { followShare } from '../hardware/witness-share.ts';
 import type { FaultRule } from './fault-rule.ts';

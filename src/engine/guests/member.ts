@@ -11,7 +11,7 @@ import type { GuestPhase } from '../../domain/records/virtual-machines.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { can, VERSIONS } from '../../domain/versions.ts';
 import { answers } from '../hardware/directory.ts';
-import { silenceFrom } from '../cluster/silence.ts';
+import { silenceFrom } from '../cluster/membership/silence.ts';
 import { isServed } from '../hardware/lun-access.ts';
 import type { DeepReadonly, ReadWorld } from '../kernel/context.ts';
 

@@ -5,9 +5,9 @@
 import type { CauseId, GroupId, LunId, ResourceId, VmId } from '../../domain/ids.ts';
 import type { Given } from '../../domain/records/given.ts';
 import type { Resource } from '../../domain/records/groups.ts';
-import { writeDatabase } from '../cluster/database.ts';
-import { relaxThresholds } from '../cluster/first-machine.ts';
-import { presentLun } from '../cluster/presentation.ts';
+import { writeDatabase } from '../cluster/quorum/database.ts';
+import { relaxThresholds } from '../cluster/groups/first-machine.ts';
+import { presentLun } from '../cluster/storage/presentation.ts';
 import type { Ctx } from '../kernel/context.ts';
 import { newGroup, newResource } from '../records/groups.ts';
 import { companionsOf, lunsOwnedBy } from './own-luns.ts';

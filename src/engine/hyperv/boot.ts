@@ -1,9 +1,9 @@
 /** Starting a VM: memory is checked, the worker process powers it on, the guest boots. */
 import type { CauseId, HostId, VmId } from '../../domain/ids.ts';
 import type { FileWork } from '../../domain/records/virtual-machines.ts';
-import { resourceHasFailed } from '../cluster/failure.ts';
-import { resourceIsOnline } from '../cluster/online.ts';
-import { setState } from '../cluster/resource.ts';
+import { resourceHasFailed } from '../cluster/resources/failure.ts';
+import { resourceIsOnline } from '../cluster/resources/online.ts';
+import { setState } from '../cluster/resources/resource.ts';
 import { isBlocked } from '../../domain/machines/vm-status.ts';
 import { SECOND } from '../../domain/units.ts';
 import { can } from '../../domain/versions.ts';

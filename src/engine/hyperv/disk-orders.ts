@@ -6,7 +6,7 @@ import { diskNamed } from '../../domain/machines/disk-places.ts';
 import type { CauseId, LunId, VmId } from '../../domain/ids.ts';
 import type { VmDisk } from '../../domain/records/virtual-machines.ts';
 import { canGrow, convertedMB, expansionMB, type OwnDiskType } from '../../domain/machines/virtual-disks.ts';
-import { diskOf } from '../cluster/resource.ts';
+import { diskOf } from '../cluster/resources/resource.ts';
 import type { Ctx } from '../kernel/context.ts';
 import { timingOf } from '../kernel/timing.ts';
 import { newDisk } from '../records/virtual-machines.ts';

@@ -1,14 +1,14 @@
 /** What the cluster sees of a virtual machine when it looks: whether its process is there, and nothing of its guest (F-25). */
 import type { FactName } from '../../domain/facts.ts';
 import type { CauseId, VmId } from '../../domain/ids.ts';
-import { resourceHasFailed } from '../cluster/failure.ts';
-import { untilLooksAlive } from '../cluster/health.ts';
-import { isActiveNode } from '../cluster/resource.ts';
+import { resourceHasFailed } from '../cluster/resources/failure.ts';
+import { untilLooksAlive } from '../cluster/resources/health.ts';
+import { isActiveNode } from '../cluster/resources/resource.ts';
 import type { Ctx, Rule } from '../kernel/context.ts';
 import { triggeringFact } from '../kernel/triggering-fact.ts';
 import { can } from '../../domain/versions.ts';
-import { resourceIsOffline } from '../cluster/group.ts';
-import { setWanted } from '../cluster/wanted.ts';
+import { resourceIsOffline } from '../cluster/groups/group.ts';
+import { setWanted } from '../cluster/resources/wanted.ts';
 
 /** It went off by itself: its resource counts as Online until the next LooksAlive. */
 export const noticeLater = (ctx: Ctx, id: VmId, cause: CauseId, seen = ctx.world.now): void => {

@@ -1,6 +1,6 @@
 /** Shutting a host down: the cluster service leaves, what isn't clustered stops by its offline action, then the power goes. */
 import type { CauseId, HostId, VmId } from '../../domain/ids.ts';
-import { beginLeave } from '../cluster/leave.ts';
+import { beginLeave } from '../cluster/membership/leave.ts';
 import { turnOffHost } from '../hardware/host.ts';
 import type { Ctx, Rule } from '../kernel/context.ts';
 import { noteRunning, shutDownAsSet, turnOff, turnOffInstead } from './power.ts';

@@ -1,9 +1,9 @@
 /** What goes wrong in a virtual machine itself: its process, and its guest. The cluster of 2008 looks at the first only (F-27). */
 import type { CauseId, HostId, LunId, VmId } from '../../domain/ids.ts';
 import { waitsForStorage } from '../../domain/machines/vm-status.ts';
-import { resourceHasFailed } from '../cluster/failure.ts';
-import { resourceIsOffline } from '../cluster/group.ts';
-import { isActiveNode } from '../cluster/resource.ts';
+import { resourceHasFailed } from '../cluster/resources/failure.ts';
+import { resourceIsOffline } from '../cluster/groups/group.ts';
+import { isActiveNode } from '../cluster/resources/resource.ts';
 import type { Ctx, Rule } from '../kernel/context.ts';
 import { reportFailedStart } from './boot.ts';
 import { freezeGuest, shutDownInside, shutdownMs, startBoot, unbooted } from './guest.ts';

@@ -5,8 +5,8 @@
  */
 import type { HostId, VmId } from '../../domain/ids.ts';
 import type { Migration } from '../../domain/records/virtual-machines.ts';
-import { ownershipMs } from '../cluster/group.ts';
-import { resourcesOf, vmsOf } from '../cluster/resource.ts';
+import { ownershipMs } from '../cluster/groups/group.ts';
+import { resourcesOf, vmsOf } from '../cluster/resources/resource.ts';
 import { pathRate, streamRate } from '../hardware/links.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { timingOf } from '../kernel/timing.ts';

@@ -3,10 +3,10 @@
  * shut down, and memory that can't be written or read because its LUN does not answer.
  */
 import type { CauseId, VmId } from '../../domain/ids.ts';
-import { durationText } from '../cluster/failover-budget.ts';
-import { resourceHasFailed } from '../cluster/failure.ts';
-import { resourceIsOffline, setWork } from '../cluster/group.ts';
-import { isStray } from '../cluster/resource.ts';
+import { durationText } from '../cluster/groups/failover-budget.ts';
+import { resourceHasFailed } from '../cluster/resources/failure.ts';
+import { resourceIsOffline, setWork } from '../cluster/groups/group.ts';
+import { isStray } from '../cluster/resources/resource.ts';
 import type { Ctx, ReadWorld, Rule } from '../kernel/context.ts';
 import { loseMemory } from './power.ts';
 import { abandonRestore } from './saved-state.ts';

@@ -1,8 +1,8 @@
 /** Quick migration: save, change owner, restore. The steps are the group's and the VM's own; this record follows them. */
 import type { CauseId, HostId, JobId, MigrationId, VmId } from '../../domain/ids.ts';
 import type { Migration, Vm } from '../../domain/records/virtual-machines.ts';
-import { beginOffline } from '../cluster/group.ts';
-import { vmsOf } from '../cluster/resource.ts';
+import { beginOffline } from '../cluster/groups/group.ts';
+import { vmsOf } from '../cluster/resources/resource.ts';
 import type { Ctx, Rule } from '../kernel/context.ts';
 import { noteEnded } from '../kernel/ended.ts';
 import { triggeringFact } from '../kernel/triggering-fact.ts';

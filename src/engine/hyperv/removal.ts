@@ -1,10 +1,10 @@
 /** Takes a virtual machine out of its cluster, and out of the datacenter. */
 import type { CauseId, LunId, ResourceId, VmId } from '../../domain/ids.ts';
-import { writeDatabase } from '../cluster/database.ts';
-import { awaitWindow } from '../cluster/failback-window.ts';
-import { noteLeaving } from '../cluster/group.ts';
-import { detachLun } from '../cluster/presentation.ts';
-import { resourcesOf, vmsOf } from '../cluster/resource.ts';
+import { writeDatabase } from '../cluster/quorum/database.ts';
+import { awaitWindow } from '../cluster/groups/failback-window.ts';
+import { noteLeaving } from '../cluster/groups/group.ts';
+import { detachLun } from '../cluster/storage/presentation.ts';
+import { resourcesOf, vmsOf } from '../cluster/resources/resource.ts';
 import { endFaults } from '../hardware/ended-faults.ts';
 import type { Ctx } from '../kernel/context.ts';
 import { erase } from '../kernel/erase.ts';

@@ -1,7 +1,7 @@
 /** What a host needs in order to start or restore a virtual machine whose files it can open. */
 import { keptMB, vmMemoryMB } from '../../domain/hosts/memory.ts';
 import { lacksIso } from '../../domain/machines/vm-devices.ts';
-import { isCorrupt } from '../cluster/configuration.ts';
+import { isCorrupt } from '../cluster/resources/configuration.ts';
 import { freeSpaceMB } from '../hardware/lun-space.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { freeMemoryMB } from '../hardware/free-memory.ts';

@@ -4,11 +4,18 @@ import { type Component } from '../../domain/records/failover-cluster.ts';
 import { groupState } from '../../domain/records/groups.ts';
 import { policiesOf } from '../../domain/clusters/policies.ts';
 import { isActive } from '../../domain/machines/vm-status.ts';
-import { betterOwners } from '../cluster/failback-window.ts';
-import { livingMembers } from '../cluster/component.ts';
-import { isActiveNode, isPending, isStray, isWitness, placedIn, vmsOf } from '../cluster/resource.ts';
-import { votesOf } from '../cluster/quorum.ts';
-import { witnessHolder } from '../cluster/witness.ts';
+import { betterOwners } from '../cluster/groups/failback-window.ts';
+import { livingMembers } from '../cluster/membership/component.ts';
+import {
+  isActiveNode,
+  isPending,
+  isStray,
+  isWitness,
+  placedIn,
+  vmsOf,
+} from '../cluster/resources/resource.ts';
+import { votesOf } from '../cluster/quorum/quorum.ts';
+import { witnessHolder } from '../cluster/quorum/witness.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import type { World } from '../kernel/world.ts';
 import type { Check } from './check.ts';

@@ -3,7 +3,7 @@
  * for everything that is down, so that little is left that may be.
  */
 import type { FaultId } from '../../domain/ids.ts';
-import { reachesWitness } from '../cluster/witness-reach.ts';
+import { reachesWitness } from '../cluster/quorum/witness-reach.ts';
 import { displaced } from '../hardware/controllers.ts';
 import { poolsIn } from '../hardware/pools.ts';
 import type { Fact } from '../../domain/facts.ts';

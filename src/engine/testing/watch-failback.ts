@@ -2,7 +2,7 @@
 import type { Fact } from '../../domain/facts.ts';
 import type { NodeId } from '../../domain/ids.ts';
 import { groupState } from '../../domain/records/groups.ts';
-import { isEligible } from '../cluster/failover-policy.ts';
+import { isEligible } from '../cluster/groups/failover-policy.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import type { World } from '../kernel/world.ts';
 import type { Watches } from './trace-watch.ts';

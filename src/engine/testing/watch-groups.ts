@@ -2,7 +2,7 @@
 import type { Fact, FactName } from '../../domain/facts.ts';
 import type { GroupId, NodeId } from '../../domain/ids.ts';
 import { groupState, type GroupState, type ResourceState } from '../../domain/records/groups.ts';
-import { isEligible } from '../cluster/failover-policy.ts';
+import { isEligible } from '../cluster/groups/failover-policy.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import type { World } from '../kernel/world.ts';
 import type { Watches } from './trace-watch.ts';

@@ -1,7 +1,7 @@
 /** Where groups go: I-13, never to a Paused node; I-32, apart from what they shall not meet while there is a choice. */
 import type { FactName } from '../../domain/facts.ts';
 import type { GroupId, NodeId } from '../../domain/ids.ts';
-import { isEligible } from '../cluster/failover-policy.ts';
+import { isEligible } from '../cluster/groups/failover-policy.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import type { World } from '../kernel/world.ts';
 import type { Watch, Watches } from './trace-watch.ts';

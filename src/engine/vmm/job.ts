@@ -3,7 +3,7 @@ import { jobLabel } from '../../domain/actions.ts';
 import type { FactName } from '../../domain/facts.ts';
 import type { CauseId, HostId, Ids, JobId, VmId } from '../../domain/ids.ts';
 import type { Job, JobKind } from '../../domain/records/management.ts';
-import { vmsOf } from '../cluster/resource.ts';
+import { vmsOf } from '../cluster/resources/resource.ts';
 import type { Ctx, ReadWorld, Rule } from '../kernel/context.ts';
 import { noteEnded } from '../kernel/ended.ts';
 import { triggeringFact } from '../kernel/triggering-fact.ts';

@@ -1,9 +1,9 @@
 /** What the worker loads after the first view: the rules of actions, and the rules that only an action sets off. */
 import { resiliencyRules } from './resiliency-rules.ts';
-import { nodeIsAdded } from '../cluster/add-node.ts';
-import { forcedForms } from '../cluster/force.ts';
-import { deadlockFound, lookHangs } from '../cluster/deadlock.ts';
-import { evictNode } from '../cluster/evict.ts';
+import { nodeIsAdded } from '../cluster/membership/add-node.ts';
+import { forcedForms } from '../cluster/quorum/force.ts';
+import { deadlockFound, lookHangs } from '../cluster/resources/deadlock.ts';
+import { evictNode } from '../cluster/membership/evict.ts';
 import {
   liveBreaks,
   liveCopied,

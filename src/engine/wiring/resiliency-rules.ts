@@ -1,7 +1,7 @@
 /** The rules by which a cluster of 2012 R2 or later rides out a fault. Only a fault or an action sets them off. */
-import { balanceSoon, balanceVolumes, coordinatorLook } from '../cluster/coordinators.ts';
-import { nodeWasLost, quarantineEnds } from '../cluster/flapping.ts';
-import { isolatedReturns, isolationEnds } from '../cluster/isolation-end.ts';
+import { balanceSoon, balanceVolumes, coordinatorLook } from '../cluster/storage/coordinators.ts';
+import { nodeWasLost, quarantineEnds } from '../cluster/membership/flapping.ts';
+import { isolatedReturns, isolationEnds } from '../cluster/membership/isolation-end.ts';
 import { storageTimesOut } from '../hyperv/inside.ts';
 import { saveFails, storageReturns } from '../hyperv/storage-return.ts';
 import { quarantinedJoins, quarantineDrains } from '../manage/hosts/quarantine-drain.ts';

@@ -1,23 +1,23 @@
 /** The one place to read who hears what, who answers what is asked, and which rule bears which name. */
-import { arbitrationEnds, decideQuorum, forcedCarriesOn } from '../cluster/decision.ts';
-import { forcedMeets } from '../cluster/meeting.ts';
-import { recalculateVotes } from '../cluster/dynamic-quorum.ts';
-import { addressAlive, addressFails, watchAddress } from '../cluster/address-health.ts';
-import { diskGone, diskNotAlive, diskNotFound } from '../cluster/disk-health.ts';
-import { configurationAlive, configurationFails } from '../cluster/configuration-health.ts';
-import { restartResource, retryGroup, retryResource } from '../cluster/failure.ts';
-import { failbackLook, failbackOpens } from '../cluster/failback.ts';
-import { advanceGroup, ownerChanges, resourceOffline } from '../cluster/group.ts';
-import { hangNoticed, serviceHangs } from '../cluster/hang.ts';
-import { connectivityGone, nodeUnheard, routesChange } from '../cluster/connectivity.ts';
-import { networksChange, troubleEnds, troubleLasts } from '../cluster/network-troubles.ts';
-import { nodeDies, peerDown, regroupStageEnds, serviceDies } from '../cluster/membership.ts';
-import { heartbeatLost } from '../cluster/silence.ts';
-import { jitterBegins, jitterPauses } from '../cluster/jitter.ts';
-import { leaveGoesOn } from '../cluster/leave.ts';
-import { refreshName, watchNames } from '../cluster/name-registration.ts';
-import { checkBreaks, preempt, resourceOnline } from '../cluster/online.ts';
-import { volumeGivenUp, volumesFollow } from '../cluster/shared-volumes.ts';
+import { arbitrationEnds, decideQuorum, forcedCarriesOn } from '../cluster/quorum/decision.ts';
+import { forcedMeets } from '../cluster/membership/meeting.ts';
+import { recalculateVotes } from '../cluster/quorum/dynamic-quorum.ts';
+import { addressAlive, addressFails, watchAddress } from '../cluster/resources/address-health.ts';
+import { diskGone, diskNotAlive, diskNotFound } from '../cluster/storage/disk-health.ts';
+import { configurationAlive, configurationFails } from '../cluster/resources/configuration-health.ts';
+import { restartResource, retryGroup, retryResource } from '../cluster/resources/failure.ts';
+import { failbackLook, failbackOpens } from '../cluster/groups/failback.ts';
+import { advanceGroup, ownerChanges, resourceOffline } from '../cluster/groups/group.ts';
+import { hangNoticed, serviceHangs } from '../cluster/membership/hang.ts';
+import { connectivityGone, nodeUnheard, routesChange } from '../cluster/membership/connectivity.ts';
+import { networksChange, troubleEnds, troubleLasts } from '../cluster/membership/network-troubles.ts';
+import { nodeDies, peerDown, regroupStageEnds, serviceDies } from '../cluster/membership/membership.ts';
+import { heartbeatLost } from '../cluster/membership/silence.ts';
+import { jitterBegins, jitterPauses } from '../cluster/membership/jitter.ts';
+import { leaveGoesOn } from '../cluster/membership/leave.ts';
+import { refreshName, watchNames } from '../cluster/resources/name-registration.ts';
+import { checkBreaks, preempt, resourceOnline } from '../cluster/resources/online.ts';
+import { volumeGivenUp, volumesFollow } from '../cluster/storage/shared-volumes.ts';
 import {
   formWaitEnds,
   formed,
@@ -27,7 +27,7 @@ import {
   shareBack,
   staysStopped,
   tryForm,
-} from '../cluster/service.ts';
+} from '../cluster/membership/service.ts';
 import {
   countAgain,
   diskOnlyDies,
@@ -40,7 +40,7 @@ import {
   witnessFollows,
   witnessGoesOn,
   witnessTried,
-} from '../cluster/witness-failure.ts';
+} from '../cluster/quorum/witness-failure.ts';
 import { bootEnds, dumpWritten, restartGoesOn } from '../hardware/host.ts';
 import { removeLun } from '../hardware/lun.ts';
 import { rebuildEnds } from '../hardware/array-disks.ts';

@@ -3,7 +3,7 @@ import type { Condition } from '../../domain/runs/condition.ts';
 import { countAmong } from '../../domain/clusters/votes.ts';
 import { groupState } from '../../domain/records/groups.ts';
 import { isActive, isServing, statusOfVm, vmHost, wasColdBooted } from '../../domain/machines/vm-status.ts';
-import { shownState } from '../../engine/cluster/component.ts';
+import { shownState } from '../../engine/cluster/membership/component.ts';
 import { guestVotes } from '../../engine/guests/member.ts';
 import { memoryState } from '../../engine/hyperv/memory.ts';
 import type { World } from '../../engine/kernel/world.ts';

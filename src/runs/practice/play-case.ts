@@ -3,8 +3,8 @@ import type { FactName } from '../../domain/facts.ts';
 import type { Case, PlayedCase } from '../../domain/learn/practice.ts';
 import { factText } from '../../domain/outages/fact-text.ts';
 import { nameIn } from '../../engine/checks/names.ts';
-import { votesOf } from '../../engine/cluster/quorum.ts';
-import { witnessHolder } from '../../engine/cluster/witness.ts';
+import { votesOf } from '../../engine/cluster/quorum/quorum.ts';
+import { witnessHolder } from '../../engine/cluster/quorum/witness.ts';
 import { runOf } from '../lesson/run.ts';
 import { scenarioOfCase, timeOfStep } from './case-file.ts';
 

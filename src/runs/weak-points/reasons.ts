@@ -10,7 +10,7 @@ import { hasHa } from '../../domain/vmware/esx.ts';
 import type { Reason } from '../../domain/weak-points/analysis.ts';
 import { troubledClusters } from '../../engine/answers/diagnosis/clusters.ts';
 import { diagnoseAmong } from '../../engine/answers/diagnosis/diagnose.ts';
-import { lunElsewhere } from '../../engine/cluster/site-storage.ts';
+import { lunElsewhere } from '../../engine/cluster/storage/site-storage.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { nameIn } from '../../engine/checks/names.ts';
 

@@ -12,7 +12,7 @@ export const GROUP_BREACHES: readonly Breach[] = [
   breach(
     'I-04',
     'what a lost node had is taken over by nobody',
-    ['cluster/group.ts', 'changeOwner'],
+    ['cluster/groups/group.ts', 'changeOwner'],
     idle,
     first(lose(1), aMinute),
     { quorumModel: 'NM' },
@@ -20,7 +20,7 @@ export const GROUP_BREACHES: readonly Breach[] = [
   breach(
     'I-06',
     'what depends on a failed resource stays Online',
-    ['cluster/resource.ts', 'dependentsOf'],
+    ['cluster/resources/resource.ts', 'dependentsOf'],
     always([]),
     first(inject({ kind: 'vmmsStop', host: 'host:1' }), aMinute),
   ),
@@ -34,7 +34,7 @@ export const GROUP_BREACHES: readonly Breach[] = [
   breach(
     'I-13',
     'Pause is told, and forgotten',
-    ['cluster/pause.ts', 'pauseNode'],
+    ['cluster/membership/pause.ts', 'pauseNode'],
     (real) => (ctx, node, cause) => {
       const told = real(ctx, node, cause);
       (ctx as Ctx).edit('nodes', node as NodeId).paused = false;
@@ -49,7 +49,7 @@ export const GROUP_BREACHES: readonly Breach[] = [
   breach(
     'I-14',
     'possible owners are not asked for where a group is already',
-    ['cluster/failover-policy.ts', 'allMayRunOn'],
+    ['cluster/groups/failover-policy.ts', 'allMayRunOn'],
     always(true),
     first(
       inject({ kind: 'lunLost', lun: 'lun:2' }),
@@ -65,7 +65,7 @@ export const GROUP_BREACHES: readonly Breach[] = [
   breach(
     'I-15',
     'restarts of before are not counted',
-    ['cluster/failure.ts', 'resourceHasFailed'],
+    ['cluster/resources/failure.ts', 'resourceHasFailed'],
     (real) => (ctx, id, reason, cause) => {
       const resource = (ctx as Ctx).edit('resources', id as ResourceId);
       const before = resource.restartTimes;
@@ -78,7 +78,7 @@ export const GROUP_BREACHES: readonly Breach[] = [
   breach(
     'I-16',
     'failovers are not counted',
-    ['cluster/failover-budget.ts', 'budgetIsSpent'],
+    ['cluster/groups/failover-budget.ts', 'budgetIsSpent'],
     always(false),
     first(crash, crash),
     { vm: () => ({ failoverThreshold: 0 }) },
@@ -86,7 +86,7 @@ export const GROUP_BREACHES: readonly Breach[] = [
   breach(
     'I-17',
     'a node that failed the group already is tried again',
-    ['cluster/failover-policy.ts', 'targetAfterFailure'],
+    ['cluster/groups/failover-policy.ts', 'targetAfterFailure'],
     (real) => (world, id, from) => {
       const { groups } = world as ReadWorld;
       const forgotten = { ...groups[id as GroupId], tried: [] };
@@ -98,7 +98,7 @@ export const GROUP_BREACHES: readonly Breach[] = [
   breach(
     'I-31',
     'a window is always open',
-    ['cluster/failback-window.ts', 'windowIsOpen'],
+    ['cluster/groups/failback-window.ts', 'windowIsOpen'],
     always(true),
     first(lose(1), aMinute, healed),
     { vm: () => ({ preferredOwners: ['NODE1'], autoFailback: true, failbackWindow: { start: 2, end: 3 } }) },
@@ -106,7 +106,7 @@ export const GROUP_BREACHES: readonly Breach[] = [
   breach(
     'I-32',
     'what shall be apart is forgotten when a node is lost',
-    ['cluster/failover-policy.ts', 'targetAfterNodeLoss'],
+    ['cluster/groups/failover-policy.ts', 'targetAfterNodeLoss'],
     (real) => (ctx, id) => {
       const group = (ctx as Ctx).edit('groups', id as GroupId);
       const { antiAffinity } = group;
@@ -121,7 +121,7 @@ export const GROUP_BREACHES: readonly Breach[] = [
   breach(
     'L-01',
     'a group that found no node is not looked at when there is one',
-    ['cluster/group.ts', 'placeStranded'],
+    ['cluster/groups/group.ts', 'placeStranded'],
     idle,
     first(lose(1), aMinute, healed),
     { vm: () => ({ possibleOwners: ['NODE1'], on: 'NODE1' }) },
@@ -129,21 +129,21 @@ export const GROUP_BREACHES: readonly Breach[] = [
   breach(
     'L-03',
     'a disk that has come Online tells nobody',
-    ['cluster/online.ts', 'resourceOnline'],
+    ['cluster/resources/online.ts', 'resourceOnline'],
     idle,
     first(lose(1), aMinute),
   ),
   breach(
     'L-06',
     'the next try of a group that was given up is forgotten',
-    ['cluster/failure.ts', 'retryGroup'],
+    ['cluster/resources/failure.ts', 'retryGroup'],
     idle,
     first(spoil, after(HOUR + 5 * MINUTE)),
   ),
   breach(
     'L-07',
     'nobody looks when a node is back',
-    ['cluster/failback.ts', 'nodeIsAvailable'],
+    ['cluster/groups/failback.ts', 'nodeIsAvailable'],
     idle,
     first(lose(1), aMinute, healed),
     { vm: () => ({ preferredOwners: ['NODE1'], autoFailback: true }) },

@@ -10,14 +10,14 @@ export const MEMBER_BREACHES: readonly Breach[] = [
   breach(
     'I-05',
     'nobody counts the heartbeats of a node that died',
-    ['cluster/silence.ts', 'refreshSilences'],
+    ['cluster/membership/silence.ts', 'refreshSilences'],
     idle,
     lose(1),
   ),
   breach(
     'I-05',
     'a service is started again on a host that was shut down meanwhile',
-    ['cluster/service.ts', 'staysStopped'],
+    ['cluster/membership/service.ts', 'staysStopped'],
     idle,
     first(
       inject({ kind: 'clusterServiceKill', host: 'host:1' }),
@@ -36,7 +36,7 @@ export const MEMBER_BREACHES: readonly Breach[] = [
   breach(
     'I-10',
     'whoever lost quorum goes on',
-    ['cluster/stop.ts', 'quorumLost'],
+    ['cluster/membership/stop.ts', 'quorumLost'],
     () => (ctx, id) => {
       const component = (ctx as Ctx).edit('components', id as ComponentId);
       component.phase = { kind: 'stable' };
@@ -48,7 +48,7 @@ export const MEMBER_BREACHES: readonly Breach[] = [
   breach(
     'I-11',
     'votes are counted over who is up',
-    ['cluster/quorum.ts', 'votesOf'],
+    ['cluster/quorum/quorum.ts', 'votesOf'],
     (real) => (world, cluster, members, witness) => {
       const up = (members as unknown[]).length;
       return { ...(real(world, cluster, members, witness) as object), need: Math.floor(up / 2) + 1 };
@@ -59,7 +59,7 @@ export const MEMBER_BREACHES: readonly Breach[] = [
   breach(
     'I-12',
     'the witness votes for whoever had it',
-    ['cluster/witness.ts', 'claimWitness'],
+    ['cluster/quorum/witness.ts', 'claimWitness'],
     idle,
     first(lose(1), aMinute),
     { nodes: 5 },
@@ -67,7 +67,7 @@ export const MEMBER_BREACHES: readonly Breach[] = [
   breach(
     'I-22',
     'a node remembers anything as the cause of its end',
-    ['cluster/stop.ts', 'terminate'],
+    ['cluster/membership/stop.ts', 'terminate'],
     (real) => (ctx, node, cause) => {
       real(ctx, node, cause);
       const { phase } = (ctx as Ctx).edit('nodes', node as NodeId);
@@ -88,7 +88,7 @@ export const MEMBER_BREACHES: readonly Breach[] = [
   breach(
     'I-34',
     'a group still prefers a node that was evicted',
-    ['cluster/evict.ts', 'evictNode'],
+    ['cluster/membership/evict.ts', 'evictNode'],
     (real) => (ctx, ids) => {
       real(ctx, ids);
       (ctx as Ctx).edit('groups', 'group:3').preferredOwners.push((ids as { node: 'node:3' }).node);
@@ -99,7 +99,7 @@ export const MEMBER_BREACHES: readonly Breach[] = [
   breach(
     'I-35',
     'a storage network carries heartbeats',
-    ['cluster/routes.ts', 'hears'],
+    ['cluster/membership/routes.ts', 'hears'],
     () => (world, a, b) =>
       [a, b].every((node) => (world as ReadWorld).nodes[node as NodeId].phase.kind === 'active'),
     inject({ kind: 'partition', host: 'host:1' }),
@@ -107,7 +107,7 @@ export const MEMBER_BREACHES: readonly Breach[] = [
   breach(
     'I-24',
     'peers miss a node that has told them that it leaves',
-    ['cluster/leave.ts', 'leaveGoesOn'],
+    ['cluster/membership/leave.ts', 'leaveGoesOn'],
     (real) => (ctx, ids) => {
       const it = ctx as Ctx;
       const { node } = ids as { node: NodeId };
@@ -123,7 +123,7 @@ export const MEMBER_BREACHES: readonly Breach[] = [
   breach(
     'I-30',
     'who is forced takes the disks of those who have quorum',
-    ['cluster/meeting.ts', 'watchForced'],
+    ['cluster/membership/meeting.ts', 'watchForced'],
     () => (ctx, id) => {
       const cluster = (ctx as Ctx).edit('clusters', id as ClusterId);
       if (cluster.forced === null) return;
@@ -141,21 +141,21 @@ export const MEMBER_BREACHES: readonly Breach[] = [
   breach(
     'L-02',
     'a node that has found its cluster does not join it',
-    ['cluster/service.ts', 'joinEnds'],
+    ['cluster/membership/service.ts', 'joinEnds'],
     idle,
     first(lose(1), aMinute, healed),
   ),
   breach(
     'L-04',
     'a regroup waits for ever',
-    ['cluster/membership.ts', 'regroupStageEnds'],
+    ['cluster/membership/membership.ts', 'regroupStageEnds'],
     idle,
     first(lose(1), aMinute),
   ),
   breach(
     'L-05',
     'a challenger waits for ever',
-    ['cluster/decision.ts', 'arbitrationEnds'],
+    ['cluster/quorum/decision.ts', 'arbitrationEnds'],
     idle,
     first(lose(1), aMinute),
     { nodes: 2 },
@@ -163,14 +163,14 @@ export const MEMBER_BREACHES: readonly Breach[] = [
   breach(
     'L-08',
     'nobody forms a cluster',
-    ['cluster/service.ts', 'tryForm'],
+    ['cluster/membership/service.ts', 'tryForm'],
     idle,
     first(lose(1, 2, 3), aMinute, healed),
   ),
   breach(
     'L-09',
     'a witness that failed is never tried again',
-    ['cluster/witness-failure.ts', 'retryWitness'],
+    ['cluster/quorum/witness-failure.ts', 'retryWitness'],
     idle,
     first(inject({ kind: 'witnessDiskFail', cluster: 'cluster:1' }), after(90 * MINUTE)),
   ),

@@ -147,7 +147,7 @@ export const STORAGE_BREACHES: readonly Breach[] = [
   breach(
     'I-36',
     'nobody asks the witness share for the newest database',
-    ['cluster/database.ts', 'isStale'],
+    ['cluster/quorum/database.ts', 'isStale'],
     always(false),
     first(
       order('shutDownHost', { host: 'host:2' }),

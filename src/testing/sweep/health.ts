@@ -6,7 +6,7 @@ import { HOUR, MINUTE } from '../../domain/units.ts';
 import type { Case } from '../../domain/weak-points/analysis.ts';
 import { diagnose } from '../../engine/answers/diagnosis/diagnose.ts';
 import { answer } from '../../engine/answers/queries.ts';
-import { hardConflict } from '../../engine/cluster/affinity.ts';
+import { hardConflict } from '../../engine/cluster/groups/affinity.ts';
 import { createEngine, fork, type Engine } from '../../engine/engine.ts';
 import { reaches } from '../../engine/hardware/lun-access.ts';
 import { factsSince } from '../../engine/kernel/history.ts';

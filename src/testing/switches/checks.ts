@@ -120,7 +120,7 @@ export const CHECKED_OFF: readonly Checked[] = [
       'R-1683',
       'planned downtime stays planned',
       'src/testing/sweep/services.test.ts',
-      ['cluster/overtaken.ts', 'overtake'],
+      ['cluster/groups/overtaken.ts', 'overtake'],
       idle,
     ),
     check: (lab) =>
@@ -136,7 +136,7 @@ export const CHECKED_OFF: readonly Checked[] = [
       'R-207',
       'nobody writes the database',
       'src/engine/database.test.ts',
-      ['cluster/database.ts', 'writeDatabase'],
+      ['cluster/quorum/database.ts', 'writeDatabase'],
       idle,
     ),
     check: (lab) => {
@@ -153,7 +153,7 @@ export const CHECKED_OFF: readonly Checked[] = [
       'I-34',
       'an evicted node stays in the lists',
       'src/engine/random-runs.test.ts',
-      ['cluster/evict.ts', 'evictNode'],
+      ['cluster/membership/evict.ts', 'evictNode'],
       idle,
     ),
     check: (lab) => Object.keys(evicted(lab).world.nodes).length,
@@ -250,7 +250,7 @@ export const CHECKED_OFF: readonly Checked[] = [
       'R-408',
       'everybody looks every five seconds',
       'src/engine/policies.test.ts',
-      ['cluster/health.ts', 'untilLooksAlive'],
+      ['cluster/resources/health.ts', 'untilLooksAlive'],
       always(60_000),
     ),
     check: (lab) =>

@@ -11,12 +11,12 @@ const toldOf = (ctx: unknown, id: unknown, kind: string): number =>
 
 export const FAILURE_SWITCHES: readonly SwitchedOff[] = [
   off('R-04', 'every draw comes out alike', 'random-owners', ['kernel/random.ts', 'keyed'], always(0)),
-  off('R-79', 'nobody takes over', 'node-dies', ['cluster/takeover.ts', 'takeOver'], idle),
+  off('R-79', 'nobody takes over', 'node-dies', ['cluster/groups/takeover.ts', 'takeOver'], idle),
   off(
     'R-79',
     'one group is taken over, and no other beside it',
     'random-owners',
-    ['cluster/group.ts', 'changeOwner'],
+    ['cluster/groups/group.ts', 'changeOwner'],
     (real) => {
       let busy = false;
       return (...args) => {
@@ -29,28 +29,28 @@ export const FAILURE_SWITCHES: readonly SwitchedOff[] = [
     'R-70',
     'nobody tries a second time',
     'two-tries-on-each-node',
-    ['cluster/failure.ts', 'restartResource'],
+    ['cluster/resources/failure.ts', 'restartResource'],
     idle,
   ),
   off(
     'R-71',
     'every move counts',
     'only-failures-are-counted',
-    ['cluster/failover-budget.ts', 'budgetIsSpent'],
+    ['cluster/groups/failover-budget.ts', 'budgetIsSpent'],
     () => (ctx, id) => toldOf(ctx, id, 'groupOwnerChanged') > 0,
   ),
   off(
     'R-72',
     'a failover counts for ever',
     'one-failover-in-six-hours',
-    ['cluster/failover-budget.ts', 'budgetIsSpent'],
+    ['cluster/groups/failover-budget.ts', 'budgetIsSpent'],
     () => (ctx, id) => toldOf(ctx, id, 'groupFailingOver') > 0,
   ),
   off(
     'R-73',
     'what was tried once is never tried again',
     'back-where-it-failed-before',
-    ['cluster/failover-policy.ts', 'targetAfterFailure'],
+    ['cluster/groups/failover-policy.ts', 'targetAfterFailure'],
     (real) => {
       const tried = new Set<unknown>();
       return (world, id, from) => {
@@ -64,21 +64,21 @@ export const FAILURE_SWITCHES: readonly SwitchedOff[] = [
     'R-74',
     'a Failed group is not tried again',
     'failed-until-the-hour',
-    ['cluster/failure.ts', 'retryGroup'],
+    ['cluster/resources/failure.ts', 'retryGroup'],
     idle,
   ),
   off(
     'R-74',
     'a try that its owner cannot give costs nothing',
     'a-try-that-a-paused-node-cannot-give',
-    ['cluster/failover-budget.ts', 'budgetIsSpent'],
+    ['cluster/groups/failover-budget.ts', 'budgetIsSpent'],
     always(false),
   ),
   off(
     'R-409',
     'what is left Failed stays so',
     'left-failed-by-policy',
-    ['cluster/failure.ts', 'retryResource'],
+    ['cluster/resources/failure.ts', 'retryResource'],
     idle,
   ),
   off(
@@ -92,7 +92,7 @@ export const FAILURE_SWITCHES: readonly SwitchedOff[] = [
     'R-76',
     'a machine that can not start is not missed',
     'a-group-online-in-part',
-    ['cluster/failure.ts', 'resourceHasFailed'],
+    ['cluster/resources/failure.ts', 'resourceHasFailed'],
     idle,
   ),
   off(
@@ -106,14 +106,14 @@ export const FAILURE_SWITCHES: readonly SwitchedOff[] = [
     'R-78',
     'a stranded group is forgotten',
     'one-waits-for-its-node',
-    ['cluster/group.ts', 'placeStranded'],
+    ['cluster/groups/group.ts', 'placeStranded'],
     idle,
   ),
   off(
     'R-85',
     'a Paused node restarts what fails',
     'a-failure-on-a-paused-node',
-    ['cluster/failure.ts', 'resourceHasFailed'],
+    ['cluster/resources/failure.ts', 'resourceHasFailed'],
     (real) => (ctx, id, reason, cause) => {
       const { world } = ctx as { world: ReadWorld };
       const { owner } = world.groups[world.resources[id as ResourceId].group];
@@ -127,7 +127,7 @@ export const FAILURE_SWITCHES: readonly SwitchedOff[] = [
     'R-87',
     'nobody is kept apart',
     'anti-affinity',
-    ['cluster/failover-policy.ts', 'targetAfterNodeLoss'],
+    ['cluster/groups/failover-policy.ts', 'targetAfterNodeLoss'],
     (real) => (ctx, id) => {
       const group = (ctx as Ctx).edit('groups', id as GroupId);
       const { antiAffinity } = group;

@@ -57,7 +57,7 @@ export const GUEST_SWITCHES: readonly SwitchedOff[] = [
     'R-526',
     'nodes of one guest cluster meet',
     'guests-kept-apart',
-    ['cluster/failover-policy.ts', 'targetAfterNodeLoss'],
+    ['cluster/groups/failover-policy.ts', 'targetAfterNodeLoss'],
     always('node:2'),
   ),
   off(

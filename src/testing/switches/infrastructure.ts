@@ -9,7 +9,7 @@ export const INFRASTRUCTURE_SWITCHES: readonly SwitchedOff[] = [
     'R-360',
     'a failed interface is counted by the old heartbeat settings',
     'heartbeats-are-tuned',
-    ['cluster/network-troubles.ts', 'recountTroubles'],
+    ['cluster/membership/network-troubles.ts', 'recountTroubles'],
     always(undefined),
   ),
   off(

@@ -20,7 +20,7 @@ export const LUN_SWITCHES: readonly SwitchedOff[] = [
     'R-642',
     'no host gets the LUN',
     'a-new-shared-volume',
-    ['cluster/presentation.ts', 'presentLun'],
+    ['cluster/storage/presentation.ts', 'presentLun'],
     idle,
   ),
   off(

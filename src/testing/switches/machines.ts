@@ -58,7 +58,7 @@ export const MACHINE_SWITCHES: readonly SwitchedOff[] = [
     'R-314',
     'the cluster moves no group to a host in maintenance mode',
     'maintenance-mode',
-    ['cluster/failover-policy.ts', 'isEligible'],
+    ['cluster/groups/failover-policy.ts', 'isEligible'],
     (real) => (world, group, node) => {
       const { hosts, nodes } = world as ReadWorld;
       return hosts[nodes[node as NodeId].host].maintenance === null && real(world, group, node);
@@ -176,7 +176,7 @@ export const MACHINE_SWITCHES: readonly SwitchedOff[] = [
     'R-632',
     'a machine depends on no LUN beside its own',
     'disks-are-added-while-it-is-off',
-    ['cluster/resource.ts', 'diskOf'],
+    ['cluster/resources/resource.ts', 'diskOf'],
     always(null),
   ),
   off(
@@ -219,7 +219,7 @@ export const MACHINE_SWITCHES: readonly SwitchedOff[] = [
     'R-710',
     'the group of a migration stays where it is',
     'quick-migration',
-    ['cluster/group.ts', 'ownerChanges'],
+    ['cluster/groups/group.ts', 'ownerChanges'],
     idle,
   ),
   off(
@@ -341,7 +341,7 @@ export const MACHINE_SWITCHES: readonly SwitchedOff[] = [
     'F-34',
     'every configuration can be read',
     'configuration-file-corrupt',
-    ['cluster/configuration.ts', 'configurationFault'],
+    ['cluster/resources/configuration.ts', 'configurationFault'],
     always(null),
   ),
   off(
@@ -362,7 +362,7 @@ export const MACHINE_SWITCHES: readonly SwitchedOff[] = [
     'F-29',
     'configurations are not looked at',
     'management-service-stopped',
-    ['cluster/configuration-health.ts', 'configurationAlive'],
+    ['cluster/resources/configuration-health.ts', 'configurationAlive'],
     idle,
   ),
   off(
@@ -395,7 +395,7 @@ export const MACHINE_SWITCHES: readonly SwitchedOff[] = [
     'R-82',
     'every saved state can be read',
     'saved-state-corrupt',
-    ['cluster/configuration.ts', 'isCorrupt'],
+    ['cluster/resources/configuration.ts', 'isCorrupt'],
     always(false),
   ),
 ];

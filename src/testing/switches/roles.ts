@@ -73,14 +73,14 @@ export const ROLE_SWITCHES: readonly SwitchedOff[] = [
     'R-1391',
     'every rule is soft',
     'anti-affinity-is-enforced',
-    ['cluster/affinity.ts', 'hardConflict'],
+    ['cluster/groups/affinity.ts', 'hardConflict'],
     always(null),
   ),
   off(
     'R-1392',
     'no partner follows',
     'affinity-rules-keep-roles-together-and-apart',
-    ['cluster/affinity.ts', 'partnersOf'],
+    ['cluster/groups/affinity.ts', 'partnersOf'],
     always([]),
   ),
   off(

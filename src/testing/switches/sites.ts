@@ -13,7 +13,7 @@ export const SITE_SWITCHES: readonly SwitchedOff[] = [
     'R-1140',
     'a group fails over to a site without its disks',
     'a-node-fails-in-one-of-two-sites',
-    ['cluster/site-storage.ts', 'lunElsewhere'],
+    ['cluster/storage/site-storage.ts', 'lunElsewhere'],
     always(null),
   ),
   off(
@@ -55,7 +55,7 @@ export const SITE_SWITCHES: readonly SwitchedOff[] = [
     'R-1146',
     'a forced failover does not force quorum',
     'a-lost-site-is-failed-over',
-    ['cluster/force.ts', 'forceStart'],
+    ['cluster/quorum/force.ts', 'forceStart'],
     always(undefined),
   ),
   off(

@@ -41,14 +41,14 @@ export const STORAGE_SWITCHES: readonly SwitchedOff[] = [
     'F-18',
     'what no node can mount is not tried again',
     'lun-lost-for-all',
-    ['cluster/failure.ts', 'restartResource'],
+    ['cluster/resources/failure.ts', 'restartResource'],
     idle,
   ),
   off(
     'F-19',
     'disks are not looked at',
     'the-array-is-down',
-    ['cluster/disk-health.ts', 'diskNotAlive'],
+    ['cluster/storage/disk-health.ts', 'diskNotAlive'],
     idle,
   ),
   off(
@@ -90,7 +90,7 @@ export const STORAGE_SWITCHES: readonly SwitchedOff[] = [
     'F-21',
     'nobody notices a reservation that is gone',
     'reservation-stolen',
-    ['cluster/disk-health.ts', 'diskGone'],
+    ['cluster/storage/disk-health.ts', 'diskGone'],
     idle,
   ),
   off(
@@ -104,7 +104,7 @@ export const STORAGE_SWITCHES: readonly SwitchedOff[] = [
     'R-611',
     'only one machine of a group is asked',
     'machines-that-share-a-lun',
-    ['cluster/resource.ts', 'vmsOf'],
+    ['cluster/resources/resource.ts', 'vmsOf'],
     (real) =>
       (...args) =>
         (real(...args) as unknown[]).slice(0, 1),
@@ -113,28 +113,28 @@ export const STORAGE_SWITCHES: readonly SwitchedOff[] = [
     'F-24',
     'a volume is mounted in its usual time',
     'a-dirty-volume',
-    ['cluster/online.ts', 'resourceIsOnline'],
+    ['cluster/resources/online.ts', 'resourceIsOnline'],
     idle,
   ),
   off(
     'R-702',
     'a shared volume without paths is kept',
     'a-node-loses-the-shared-volume',
-    ['cluster/shared-volumes.ts', 'volumeGivenUp'],
+    ['cluster/storage/shared-volumes.ts', 'volumeGivenUp'],
     idle,
   ),
   off(
     'R-703',
     'a shared volume without paths is kept',
     'the-shared-volume-is-lost-for-all',
-    ['cluster/shared-volumes.ts', 'volumeGivenUp'],
+    ['cluster/storage/shared-volumes.ts', 'volumeGivenUp'],
     idle,
   ),
   off(
     'R-704',
     'nobody has the locks of its files',
     'locks-instead-of-a-fence',
-    ['cluster/shared-volumes.ts', 'takeLocks'],
+    ['cluster/storage/shared-volumes.ts', 'takeLocks'],
     idle,
   ),
   off(
@@ -148,7 +148,7 @@ export const STORAGE_SWITCHES: readonly SwitchedOff[] = [
     'R-705',
     'nobody mounts a shared volume',
     'the-coordinator-changes',
-    ['cluster/shared-volumes.ts', 'volumesFollow'],
+    ['cluster/storage/shared-volumes.ts', 'volumesFollow'],
     idle,
   ),
   off(
@@ -162,7 +162,7 @@ export const STORAGE_SWITCHES: readonly SwitchedOff[] = [
     'R-707',
     'nobody notices that the coordinator is gone',
     'the-coordinator-dies',
-    ['cluster/shared-volumes.ts', 'volumesFollow'],
+    ['cluster/storage/shared-volumes.ts', 'volumesFollow'],
     idle,
   ),
   off(
@@ -176,7 +176,7 @@ export const STORAGE_SWITCHES: readonly SwitchedOff[] = [
     'R-708',
     'nobody looks at the disk of the volume',
     'a-volume-lost-for-all',
-    ['cluster/disk-health.ts', 'diskNotAlive'],
+    ['cluster/storage/disk-health.ts', 'diskNotAlive'],
     idle,
   ),
   off(
@@ -197,7 +197,7 @@ export const STORAGE_SWITCHES: readonly SwitchedOff[] = [
     'R-84',
     'a disk that is not found is not missed',
     'target-reaches-no-disk',
-    ['cluster/disk-health.ts', 'diskNotFound'],
+    ['cluster/storage/disk-health.ts', 'diskNotFound'],
     idle,
   ),
   off(
@@ -225,21 +225,21 @@ export const STORAGE_SWITCHES: readonly SwitchedOff[] = [
     'R-83',
     'a group that does not fit stays where it is',
     'one-does-not-fit-all-move-on',
-    ['cluster/failover-policy.ts', 'targetAfterFailure'],
+    ['cluster/groups/failover-policy.ts', 'targetAfterFailure'],
     always(null),
   ),
   off(
     'R-612',
     'one of a shared group fails unheard',
     'one-of-a-shared-group-fails',
-    ['cluster/failure.ts', 'resourceHasFailed'],
+    ['cluster/resources/failure.ts', 'resourceHasFailed'],
     idle,
   ),
   off(
     'R-417',
     'failures that waited for quorum are forgotten',
     'two-disks-fail-one-after-the-other',
-    ['cluster/failure.ts', 'resumeHeld'],
+    ['cluster/resources/failure.ts', 'resumeHeld'],
     idle,
   ),
   off(
@@ -267,7 +267,7 @@ export const STORAGE_SWITCHES: readonly SwitchedOff[] = [
     'F-17',
     'nobody looks at the disk',
     'paths-of-one-node-lost',
-    ['cluster/disk-health.ts', 'diskNotAlive'],
+    ['cluster/storage/disk-health.ts', 'diskNotAlive'],
     idle,
   ),
   off(
@@ -283,7 +283,7 @@ export const STORAGE_SWITCHES: readonly SwitchedOff[] = [
     'R-605',
     'nobody looks at the disks',
     'a-host-without-storage',
-    ['cluster/disk-health.ts', 'diskNotAlive'],
+    ['cluster/storage/disk-health.ts', 'diskNotAlive'],
     idle,
   ),
 ];

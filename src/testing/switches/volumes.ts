@@ -6,14 +6,14 @@ export const VOLUME_SWITCHES: readonly SwitchedOff[] = [
     'R-702',
     'a node never gives up a shared volume',
     'a-node-loses-the-shared-volume',
-    ['cluster/shared-volumes.ts', 'volumeGivenUp'],
+    ['cluster/storage/shared-volumes.ts', 'volumeGivenUp'],
     idle,
   ),
   off(
     'R-704',
     'the locks of a node that is cut off stay with it',
     'locks-instead-of-a-fence',
-    ['cluster/shared-volumes.ts', 'takeLocks'],
+    ['cluster/storage/shared-volumes.ts', 'takeLocks'],
     idle,
   ),
   off(
@@ -27,14 +27,14 @@ export const VOLUME_SWITCHES: readonly SwitchedOff[] = [
     'R-706',
     'there is no network to the coordinator',
     'a-node-redirects-its-io',
-    ['cluster/routes.ts', 'networkBetween'],
+    ['cluster/membership/routes.ts', 'networkBetween'],
     always(undefined),
   ),
   off(
     'R-707',
     'nobody follows the coordinator',
     'the-coordinator-dies',
-    ['cluster/shared-volumes.ts', 'volumesFollow'],
+    ['cluster/storage/shared-volumes.ts', 'volumesFollow'],
     idle,
   ),
   off(
@@ -48,7 +48,7 @@ export const VOLUME_SWITCHES: readonly SwitchedOff[] = [
     'R-716',
     'shared volumes need no file sharing',
     'file-sharing-is-off',
-    ['cluster/file-sharing.ts', 'unsharedNetwork'],
+    ['cluster/storage/file-sharing.ts', 'unsharedNetwork'],
     always(null),
   ),
   off(
@@ -83,7 +83,7 @@ export const VOLUME_SWITCHES: readonly SwitchedOff[] = [
     'R-709',
     'nobody hears that a volume is back',
     'a-volume-lost-for-all',
-    ['cluster/shared-volumes.ts', 'volumesFollow'],
+    ['cluster/storage/shared-volumes.ts', 'volumesFollow'],
     idle,
   ),
   off(

@@ -2,7 +2,7 @@
 import { always, idle, off, type SwitchedOff } from './off.ts';
 
 const VOTES = '../domain/clusters/votes.ts';
-const DYNAMIC = 'cluster/dynamic-quorum.ts';
+const DYNAMIC = 'cluster/quorum/dynamic-quorum.ts';
 
 export const VOTE_SWITCHES: readonly SwitchedOff[] = [
   off(
@@ -16,14 +16,14 @@ export const VOTE_SWITCHES: readonly SwitchedOff[] = [
     'R-1321',
     'votes stay as they are',
     'four-nodes-fail-one-by-one',
-    ['cluster/weights.ts', 'reweighSoon'],
+    ['cluster/quorum/weights.ts', 'reweighSoon'],
     idle,
   ),
   off(
     'R-1322',
     'votes change while a member is silent',
     'the-witness-fails-while-a-node-is-silent',
-    ['cluster/component.ts', 'componentsOf'],
+    ['cluster/membership/component.ts', 'componentsOf'],
     always([]),
   ),
   off(
@@ -51,14 +51,14 @@ export const VOTE_SWITCHES: readonly SwitchedOff[] = [
     'R-1326',
     'nodes without a vote wait silently',
     'the-last-node-must-start-first',
-    ['cluster/outvoted.ts', 'tellOutvoted'],
+    ['cluster/quorum/outvoted.ts', 'tellOutvoted'],
     idle,
   ),
   off(
     'R-1327',
     'the key is never checked',
     'the-key-of-the-cloud-witness-is-changed',
-    ['cluster/witness-reach.ts', 'reachesWitness'],
+    ['cluster/quorum/witness-reach.ts', 'reachesWitness'],
     always(true),
   ),
   off(
@@ -72,14 +72,14 @@ export const VOTE_SWITCHES: readonly SwitchedOff[] = [
     'R-1328',
     'a failed witness is not tried again',
     'the-witness-share-loses-its-vote',
-    ['cluster/witness-failure.ts', 'retryWitness'],
+    ['cluster/quorum/witness-failure.ts', 'retryWitness'],
     idle,
   ),
   off(
     'R-1329',
     'the two parts never meet',
     'the-forced-site-stays-up',
-    ['cluster/meeting.ts', 'watchForced'],
+    ['cluster/membership/meeting.ts', 'watchForced'],
     idle,
   ),
   off(
@@ -101,14 +101,14 @@ export const VOTE_SWITCHES: readonly SwitchedOff[] = [
     'R-1332',
     'no site is preferred',
     'groups-stay-in-the-preferred-site',
-    ['cluster/site-storage.ts', 'inPreferredSite'],
+    ['cluster/storage/site-storage.ts', 'inPreferredSite'],
     () => (_, __, nodes) => nodes,
   ),
   off(
     'R-1333',
     'only the lost link counts',
     'one-public-link-fails-the-address-on-both-nodes',
-    ['cluster/paired-interfaces.ts', 'failsInPair'],
+    ['cluster/membership/paired-interfaces.ts', 'failsInPair'],
     always(false),
   ),
 ];

@@ -1,9 +1,9 @@
 /** The clusters that are stopped or incomplete. */
 import type { Absent, ClusterDiagnosis } from '../../../domain/diagnosis.ts';
 import type { ClusterId } from '../../../domain/ids.ts';
-import { votesOf } from '../../cluster/quorum.ts';
-import { witnessLun } from '../../cluster/witness-reach.ts';
-import { witnessVotes } from '../../cluster/witness.ts';
+import { votesOf } from '../../cluster/quorum/quorum.ts';
+import { witnessLun } from '../../cluster/quorum/witness-reach.ts';
+import { witnessVotes } from '../../cluster/quorum/witness.ts';
 import { isServed } from '../../hardware/lun-access.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { allOf } from '../../kernel/small-tables.ts';

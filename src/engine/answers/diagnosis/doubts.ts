@@ -8,7 +8,7 @@ import type { ClusterId, HostId, NodeId } from '../../../domain/ids.ts';
 import { isAboutToStop } from '../../checks/about-to-stop.ts';
 import { memberAbsence } from '../../checks/absence.ts';
 import { setsAmong } from '../../checks/sides.ts';
-import { livingMembers } from '../../cluster/component.ts';
+import { livingMembers } from '../../cluster/membership/component.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { allOf } from '../../kernel/small-tables.ts';
 

@@ -1,7 +1,7 @@
 /** What priorities, sets and affinity have to do with a virtual machine that is off or saved. */
 import type { Blocker } from '../../../domain/diagnosis.ts';
-import { hardConflict } from '../../cluster/affinity.ts';
-import { nodeList } from '../../cluster/failover-policy.ts';
+import { hardConflict } from '../../cluster/groups/affinity.ts';
+import { nodeList } from '../../cluster/groups/failover-policy.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { can } from '../../../domain/versions.ts';
 import { homeAmong } from '../../manage/roles/parked.ts';

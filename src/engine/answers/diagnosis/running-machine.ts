@@ -2,7 +2,7 @@
 import type { Blocker } from '../../../domain/diagnosis.ts';
 import type { HostId } from '../../../domain/ids.ts';
 import { adapterObstacle } from '../../../domain/machines/vm-devices.ts';
-import { vmsOf } from '../../cluster/resource.ts';
+import { vmsOf } from '../../cluster/resources/resource.ts';
 import { isStalled } from '../../hardware/lun-access.ts';
 import { freeSpaceMB } from '../../hardware/lun-space.ts';
 import { guestSubnetsOn, hasSubnetOf, reachesGuest } from '../../hardware/network.ts';

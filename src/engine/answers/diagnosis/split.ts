@@ -1,8 +1,8 @@
 /** The sides into which the nodes of a running cluster have fallen, before and after the cluster notices. */
 import type { Side } from '../../../domain/diagnosis.ts';
 import type { ClusterId } from '../../../domain/ids.ts';
-import { hasConnectivity } from '../../cluster/routes.ts';
-import { witnessHolder, witnessVotes } from '../../cluster/witness.ts';
+import { hasConnectivity } from '../../cluster/membership/routes.ts';
+import { witnessHolder, witnessVotes } from '../../cluster/quorum/witness.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { serviceAbsence } from '../../checks/absence.ts';
 import { setsAmong, sideOf } from '../../checks/sides.ts';

@@ -11,7 +11,7 @@ import type { Engine } from '../../wiring/core.ts';
 import { keepsQuorumWithout } from '../../checks/keeps-quorum.ts';
 import { nameIn } from '../../checks/names.ts';
 import { processorDoubt } from '../../checks/processor-doubt.ts';
-import { isActiveNode } from '../../cluster/resource.ts';
+import { isActiveNode } from '../../cluster/resources/resource.ts';
 import { factOf, factsSince } from '../../kernel/history.ts';
 import type { World } from '../../kernel/world.ts';
 import { leavingOf } from '../../manage/hosts/evacuation.ts';

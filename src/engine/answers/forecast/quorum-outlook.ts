@@ -5,9 +5,9 @@ import type { ClusterId, HostId } from '../../../domain/ids.ts';
 import { survivesMore } from '../../../domain/clusters/quorum.ts';
 import { votersOf } from '../../../domain/clusters/votes.ts';
 import { same } from '../../../domain/same.ts';
-import { componentsOf, livingMembers } from '../../cluster/component.ts';
-import { votesOf } from '../../cluster/quorum.ts';
-import { witnessVotes } from '../../cluster/witness.ts';
+import { componentsOf, livingMembers } from '../../cluster/membership/component.ts';
+import { votesOf } from '../../cluster/quorum/quorum.ts';
+import { witnessVotes } from '../../cluster/quorum/witness.ts';
 import type { World } from '../../kernel/world.ts';
 import { spanOf, type Ending } from './play.ts';
 

@@ -12,7 +12,7 @@ import { isApart } from '../../../domain/sites/reach.ts';
 import type { Sliced } from '../../../domain/slices.ts';
 import { memberAbsence } from '../../checks/absence.ts';
 import { obstacleOn } from '../../checks/obstacles.ts';
-import { isPossibleOwner } from '../../cluster/failover-policy.ts';
+import { isPossibleOwner } from '../../cluster/groups/failover-policy.ts';
 import { reaches } from '../../hardware/lun-access.ts';
 import { startFailure } from '../../hyperv/start-checks.ts';
 import { factsSince } from '../../kernel/history.ts';

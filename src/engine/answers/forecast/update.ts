@@ -10,7 +10,7 @@ import type {
   UpdateSettings,
 } from '../../../domain/hosts/updates.ts';
 import type { Sliced } from '../../../domain/slices.ts';
-import { vmsOf } from '../../cluster/resource.ts';
+import { vmsOf } from '../../cluster/resources/resource.ts';
 import { playUsually } from './play.ts';
 import { factsSince } from '../../kernel/history.ts';
 import { numberOf, type World } from '../../kernel/world.ts';

@@ -5,9 +5,9 @@ import type { PlanAction, PlanStep } from '../../../domain/outages/recovery-plan
 import { SECOND, type SimMs } from '../../../domain/units.ts';
 import { isActive } from '../../../domain/machines/vm-status.ts';
 import type { Sliced } from '../../../domain/slices.ts';
-import { partnersOf } from '../../cluster/affinity.ts';
-import { isPossibleOwner } from '../../cluster/failover-policy.ts';
-import { vmsOf } from '../../cluster/resource.ts';
+import { partnersOf } from '../../cluster/groups/affinity.ts';
+import { isPossibleOwner } from '../../cluster/groups/failover-policy.ts';
+import { vmsOf } from '../../cluster/resources/resource.ts';
 import { blockerOf } from '../diagnosis/machines.ts';
 import { actionFor, largestFirst, lastResortsIn } from './moves.ts';
 import type { Rehearsal } from './rehearsal.ts';

@@ -33,7 +33,7 @@ import { warningsIn } from '../diagnosis/warnings/warnings.ts';
 import { wordsIn } from '../diagnosis/words.ts';
 import type { World } from '../../kernel/world.ts';
 import { distinctNameIn, nameIn } from '../../checks/names.ts';
-import { vmsOf } from '../../cluster/resource.ts';
+import { vmsOf } from '../../cluster/resources/resource.ts';
 import { heldByTests, replicaWayIn, siteWayIn } from './other-site.ts';
 import { planRecovery } from './plan.ts';
 import { mayNeed } from './plays.ts';

@@ -5,7 +5,7 @@ import type { CauseId, LunId, VmId } from '../../../domain/ids.ts';
 import { passThroughLuns } from '../../../domain/machines/virtual-disks.ts';
 import { workText } from '../../../domain/replication/text.ts';
 import { isActive, isServing, vmStatus } from '../../../domain/machines/vm-status.ts';
-import { unpresentLun } from '../../cluster/presentation.ts';
+import { unpresentLun } from '../../cluster/storage/presentation.ts';
 import { joinCluster } from '../../hyperv/availability.ts';
 import { lunsOwnedBy } from '../../hyperv/own-luns.ts';
 import { discardState } from '../../hyperv/power.ts';

@@ -12,12 +12,12 @@ import type { HeartbeatSettings } from '../../../domain/hosts/infrastructure.ts'
 import type { NetworkRole } from '../../../domain/records/hardware.ts';
 import { can, VERSIONS, versionWith } from '../../../domain/versions.ts';
 import type { Reply } from '../../../protocol/commands.ts';
-import { clientNetwork } from '../../cluster/address.ts';
-import { clustersOn } from '../../cluster/connectivity.ts';
-import { writeDatabase } from '../../cluster/database.ts';
-import { redrawJitters } from '../../cluster/jitter.ts';
-import { recountTroubles } from '../../cluster/network-troubles.ts';
-import { hasConnectivity, hasRoute, isUnwired } from '../../cluster/routes.ts';
+import { clientNetwork } from '../../cluster/resources/address.ts';
+import { clustersOn } from '../../cluster/membership/connectivity.ts';
+import { writeDatabase } from '../../cluster/quorum/database.ts';
+import { redrawJitters } from '../../cluster/membership/jitter.ts';
+import { recountTroubles } from '../../cluster/membership/network-troubles.ts';
+import { hasConnectivity, hasRoute, isUnwired } from '../../cluster/membership/routes.ts';
 import { isPlugged } from '../../hardware/network.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import { completeStep } from '../../vmm/job.ts';

@@ -8,7 +8,7 @@ import { VERSIONS } from '../../../domain/versions.ts';
 import { sharePath } from '../../../domain/clusters/witness-share.ts';
 import type { Args } from '../../../protocol/commands.ts';
 import type { Answer, QueryArgs } from '../../../protocol/queries.ts';
-import { hasRoute, isUnwired } from '../../cluster/routes.ts';
+import { hasRoute, isUnwired } from '../../cluster/membership/routes.ts';
 import { arraysByRoom, freeLunName, type NewLun } from '../../hardware/new-lun.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { validateDraft } from '../validation/draft.ts';

@@ -4,9 +4,9 @@ import { FAULT_CATALOGUE } from '../../../domain/faults.ts';
 import { can } from '../../../domain/versions.ts';
 import type { Reply } from '../../../protocol/commands.ts';
 import { clusterIsUp, isDecided } from '../../checks/cluster-checks.ts';
-import { livingMembers } from '../../cluster/component.ts';
-import { deafTo, isTrunkCut } from '../../cluster/add-node.ts';
-import { beginLeave } from '../../cluster/leave.ts';
+import { livingMembers } from '../../cluster/membership/component.ts';
+import { deafTo, isTrunkCut } from '../../cluster/membership/add-node.ts';
+import { beginLeave } from '../../cluster/membership/leave.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { accept, firstOf, knownHost, refuse, type Check, type CommandRule } from '../../checks/order.ts';
 

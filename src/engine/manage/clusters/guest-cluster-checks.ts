@@ -10,7 +10,7 @@ import { LUN_SIZES } from '../../../domain/storage/storage-actions.ts';
 import type { Args } from '../../../protocol/commands.ts';
 import { checkNewLun, knownLun, userOfLun } from '../../checks/lun-checks.ts';
 import { firstOf, refuse, type Check } from '../../checks/order.ts';
-import { ownerName, ownerOfLun } from '../../cluster/presentation.ts';
+import { ownerName, ownerOfLun } from '../../cluster/storage/presentation.ts';
 import { reachesDisk } from '../../guests/member.ts';
 import { answers } from '../../hardware/directory.ts';
 import { arraysByRoom, freeLunName, type NewLun } from '../../hardware/new-lun.ts';

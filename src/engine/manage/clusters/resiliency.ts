@@ -14,7 +14,7 @@ import {
   type GroupResiliency,
   type Some,
 } from '../../../domain/clusters/resiliency.ts';
-import { writeDatabase } from '../../cluster/database.ts';
+import { writeDatabase } from '../../cluster/quorum/database.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import type { Before } from '../../kernel/world.ts';
 import { firstOf, refuse, type Check } from '../../checks/order.ts';

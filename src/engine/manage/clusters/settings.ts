@@ -5,7 +5,7 @@ import { memorySettingsOf } from '../../../domain/machines/memory-settings.ts';
 import type { GroupId, HostId, NodeId, VmId } from '../../../domain/ids.ts';
 import { policiesOf } from '../../../domain/clusters/policies.ts';
 import type { Answer, QueryArgs } from '../../../protocol/queries.ts';
-import { quorumOf } from '../../cluster/change-quorum.ts';
+import { quorumOf } from '../../cluster/quorum/change-quorum.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { voteSettingsOf } from './vote-settings.ts';
 import { presentRole } from '../roles/settings.ts';

@@ -8,9 +8,9 @@ import {
   VOTE_SETTINGS,
   type GivenVotes,
 } from '../../../domain/clusters/votes.ts';
-import { afterChange, type QuorumChoice, type VoteChange } from '../../cluster/change-quorum.ts';
-import { livingMembers } from '../../cluster/component.ts';
-import { witnessVotes } from '../../cluster/witness.ts';
+import { afterChange, type QuorumChoice, type VoteChange } from '../../cluster/quorum/change-quorum.ts';
+import { livingMembers } from '../../cluster/membership/component.ts';
+import { witnessVotes } from '../../cluster/quorum/witness.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { firstOf, knownHost, refuse, type Check } from '../../checks/order.ts';
 import { versionHas } from '../../checks/version-has.ts';

@@ -11,7 +11,7 @@ import type { Job, JobStep } from '../../../domain/records/management.ts';
 import { MINUTE, SECOND } from '../../../domain/units.ts';
 import { can } from '../../../domain/versions.ts';
 import { vmHost } from '../../../domain/machines/vm-status.ts';
-import { isActiveNode, vmsOf } from '../../cluster/resource.ts';
+import { isActiveNode, vmsOf } from '../../cluster/resources/resource.ts';
 import { beginLive } from '../../hyperv/live-migration.ts';
 import { beginMigration } from '../../hyperv/quick-migration.ts';
 import { startSave } from '../../hyperv/saved-state.ts';

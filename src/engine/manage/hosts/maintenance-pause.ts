@@ -1,8 +1,8 @@
 /** From 2012 R2, the manager pauses the node of a host for as long as that is in maintenance mode (R-1454). */
 import type { CauseId, HostId } from '../../../domain/ids.ts';
 import { can } from '../../../domain/versions.ts';
-import { shownState } from '../../cluster/component.ts';
-import { pauseNode, resumeNode } from '../../cluster/pause.ts';
+import { shownState } from '../../cluster/membership/component.ts';
+import { pauseNode, resumeNode } from '../../cluster/membership/pause.ts';
 import type { Ctx } from '../../kernel/context.ts';
 import { endDrain } from '../roles/drain.ts';
 

@@ -5,9 +5,9 @@
 import type { HostId } from '../../../domain/ids.ts';
 import { can } from '../../../domain/versions.ts';
 import type { Reply } from '../../../protocol/commands.ts';
-import { shownState } from '../../cluster/component.ts';
-import { pauseNode } from '../../cluster/pause.ts';
-import { isActiveNode } from '../../cluster/resource.ts';
+import { shownState } from '../../cluster/membership/component.ts';
+import { pauseNode } from '../../cluster/membership/pause.ts';
+import { isActiveNode } from '../../cluster/resources/resource.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { follow } from '../../vmm/job.ts';
 import { beginEvacuation } from './evacuation.ts';

@@ -1,13 +1,13 @@
 /** Orders to hosts and to their cluster service. */
-import { endQuarantine } from '../../cluster/quarantine.ts';
+import { endQuarantine } from '../../cluster/membership/quarantine.ts';
 import type { HostId } from '../../../domain/ids.ts';
 import type { Reply } from '../../../protocol/commands.ts';
 import { FAULT_CATALOGUE } from '../../../domain/faults.ts';
 import { takesPower } from '../../../domain/faults/power.ts';
-import { shownState } from '../../cluster/component.ts';
-import { beginLeave } from '../../cluster/leave.ts';
-import { pauseNode, resumeNode } from '../../cluster/pause.ts';
-import { startService } from '../../cluster/service.ts';
+import { shownState } from '../../cluster/membership/component.ts';
+import { beginLeave } from '../../cluster/membership/leave.ts';
+import { pauseNode, resumeNode } from '../../cluster/membership/pause.ts';
+import { startService } from '../../cluster/membership/service.ts';
 import { turnOnHost } from '../../hardware/host.ts';
 import { beginShutdown } from '../../hyperv/host-shutdown.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';

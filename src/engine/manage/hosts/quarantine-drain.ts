@@ -1,9 +1,9 @@
 /** A quarantined node that still runs virtual machines joins, migrates them live one by one, and leaves (R-1357). */
 import type { HostId, NodeId, VmId } from '../../../domain/ids.ts';
 import { SECOND } from '../../../domain/units.ts';
-import { bestTarget } from '../../cluster/failover-policy.ts';
-import { beginLeave } from '../../cluster/leave.ts';
-import { isActiveNode } from '../../cluster/resource.ts';
+import { bestTarget } from '../../cluster/groups/failover-policy.ts';
+import { beginLeave } from '../../cluster/membership/leave.ts';
+import { isActiveNode } from '../../cluster/resources/resource.ts';
 import { beginLive } from '../../hyperv/live-migration.ts';
 import type { Ctx, ReadWorld, Rule } from '../../kernel/context.ts';
 import { numberOf } from '../../kernel/world.ts';

@@ -2,8 +2,8 @@
 import type { VmId } from '../../../domain/ids.ts';
 import { isActive, vmStatus } from '../../../domain/machines/vm-status.ts';
 import type { Reply } from '../../../protocol/commands.ts';
-import { shownState } from '../../cluster/component.ts';
-import { isActiveNode } from '../../cluster/resource.ts';
+import { shownState } from '../../cluster/membership/component.ts';
+import { isActiveNode } from '../../cluster/resources/resource.ts';
 import { reaches } from '../../hardware/lun-access.ts';
 import { becomeStandalone, joinCluster } from '../../hyperv/availability.ts';
 import { companionsOf, lunsNeededBy } from '../../hyperv/own-luns.ts';

@@ -9,8 +9,8 @@ import { adapterObstacle, type VmAdapter } from '../../../domain/machines/vm-dev
 import { START_ACTIONS, type VmProperties } from '../../../domain/machines/vm-settings.ts';
 import { vmHost } from '../../../domain/machines/vm-status.ts';
 import type { Reply } from '../../../protocol/commands.ts';
-import { writeDatabase } from '../../cluster/database.ts';
-import { asItIs } from '../../cluster/unheard.ts';
+import { writeDatabase } from '../../cluster/quorum/database.ts';
+import { asItIs } from '../../cluster/quorum/unheard.ts';
 import { adaptersFrom, nextDynamicMac } from '../../hyperv/adapters.ts';
 import { replug } from '../../hyperv/virtual-machine.ts';
 import { keeperOf, versionOf } from '../../hyperv/vm-files.ts';

@@ -1,7 +1,7 @@
 /** Stopping a virtual machine by order. */
 import type { CauseId, VmId } from '../../../domain/ids.ts';
-import { isStray, setState } from '../../cluster/resource.ts';
-import { setWanted } from '../../cluster/wanted.ts';
+import { isStray, setState } from '../../cluster/resources/resource.ts';
+import { setWanted } from '../../cluster/resources/wanted.ts';
 import type { Ctx } from '../../kernel/context.ts';
 import { allOf } from '../../kernel/small-tables.ts';
 import { isLeftOff } from '../sites/blockers.ts';

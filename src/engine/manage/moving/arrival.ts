@@ -3,7 +3,7 @@ import type { CauseId, ClusterId, LunId, VmId } from '../../../domain/ids.ts';
 import { integrationOf } from '../../../domain/machines/integration.ts';
 import { listed } from '../../../domain/text/listed.ts';
 import type { VmMove } from '../../../domain/machines/vm-move.ts';
-import { addDiskTo, availableStorage, presentLun } from '../../cluster/presentation.ts';
+import { addDiskTo, availableStorage, presentLun } from '../../cluster/storage/presentation.ts';
 import { joinCluster } from '../../hyperv/availability.ts';
 import { settleGrowth } from '../../hyperv/disk-growth.ts';
 import { lunsOwnedBy } from '../../hyperv/own-luns.ts';

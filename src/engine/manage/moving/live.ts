@@ -3,7 +3,7 @@ import type { CauseId, HostId, VmId } from '../../../domain/ids.ts';
 import { clusterRolesOf } from '../../../domain/roles/settings.ts';
 import { can, newestOf } from '../../../domain/versions.ts';
 import { isActive } from '../../../domain/machines/vm-status.ts';
-import { resourcesOf, setState } from '../../cluster/resource.ts';
+import { resourcesOf, setState } from '../../cluster/resources/resource.ts';
 import { versionOn } from '../../hardware/version.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import { numberOf } from '../../kernel/world.ts';

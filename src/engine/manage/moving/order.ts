@@ -1,7 +1,7 @@
 /** The action that moves a virtual machine with its files. */
 import type { CauseId, JobId, LunId, VmId } from '../../../domain/ids.ts';
 import { isActive } from '../../../domain/machines/vm-status.ts';
-import { ownerOfLun, presentLun } from '../../cluster/presentation.ts';
+import { ownerOfLun, presentLun } from '../../cluster/storage/presentation.ts';
 import { addLun } from '../../hardware/new-lun.ts';
 import { settleGrowth } from '../../hyperv/disk-growth.ts';
 import { startSave } from '../../hyperv/saved-state.ts';

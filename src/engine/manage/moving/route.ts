@@ -2,7 +2,7 @@
 import type { HostId, NetworkId } from '../../../domain/ids.ts';
 import { isActive } from '../../../domain/machines/vm-status.ts';
 import type { VmMove } from '../../../domain/machines/vm-move.ts';
-import { isUnwired } from '../../cluster/routes.ts';
+import { isUnwired } from '../../cluster/membership/routes.ts';
 import { networkPath, transferPath } from '../../hardware/links.ts';
 import { isStalled, isSwitching, reaches } from '../../hardware/lun-access.ts';
 import { carries, isCutBetween } from '../../hardware/network.ts';

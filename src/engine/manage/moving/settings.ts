@@ -1,7 +1,7 @@
 /** The failover settings that a virtual machine takes along into its new group. */
 import type { CauseId, VmId } from '../../../domain/ids.ts';
 import type { Group, Resource } from '../../../domain/records/groups.ts';
-import { awaitWindow } from '../../cluster/failback-window.ts';
+import { awaitWindow } from '../../cluster/groups/failback-window.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import { copy } from '../../kernel/copy.ts';
 import type { World } from '../../kernel/world.ts';

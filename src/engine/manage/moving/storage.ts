@@ -1,6 +1,6 @@
 /** Which storage a virtual machine can have at the target of a move. */
 import type { HostId, LunId } from '../../../domain/ids.ts';
-import { lunsOfOwner, ownerName, ownerOfLun, type LunOwner } from '../../cluster/presentation.ts';
+import { lunsOfOwner, ownerName, ownerOfLun, type LunOwner } from '../../cluster/storage/presentation.ts';
 import { freeSpaceMB, grownMB, PAUSE_BELOW_MB } from '../../hardware/lun-space.ts';
 import { assignedMB, stateFileMB } from '../../hyperv/memory.ts';
 import { fileLunsOf, storedOnMB } from '../../hyperv/own-luns.ts';

@@ -6,7 +6,7 @@ import type { HostRating, PlannedVm, RatingRequest, Ratings } from '../../../dom
 import { addLoad, NO_LOAD, type Load } from '../../../domain/load/utilisation.ts';
 import { atOnce, mapInSlices, type Sliced } from '../../../domain/slices.ts';
 import { processorDoubt } from '../../checks/processor-doubt.ts';
-import { rivals } from '../../cluster/failover-policy.ts';
+import { rivals } from '../../cluster/groups/failover-policy.ts';
 import { stateFileMB } from '../../hyperv/memory.ts';
 import { travellers } from '../../hyperv/migration-forecast.ts';
 import type { ReadWorld } from '../../kernel/context.ts';

@@ -13,7 +13,7 @@ import { passedCheck } from '../../../domain/clusters/overcommit.ts';
 import { can } from '../../../domain/versions.ts';
 import { vmHost } from '../../../domain/machines/vm-status.ts';
 import { standsBeside } from '../../checks/memory-reserve.ts';
-import { isActiveNode, vmsOf } from '../../cluster/resource.ts';
+import { isActiveNode, vmsOf } from '../../cluster/resources/resource.ts';
 import { freeMemoryMB } from '../../hardware/free-memory.ts';
 import { dynamicMemoryOn } from '../../hyperv/memory.ts';
 import type { ReadWorld } from '../../kernel/context.ts';

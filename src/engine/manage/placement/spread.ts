@@ -2,7 +2,7 @@
 import type { Move } from '../../../domain/forecast.ts';
 import type { GroupId, HostId, NodeId, VmId } from '../../../domain/ids.ts';
 import { addLoad, NO_LOAD, type Load } from '../../../domain/load/utilisation.ts';
-import { rivals } from '../../cluster/failover-policy.ts';
+import { rivals } from '../../cluster/groups/failover-policy.ts';
 import { travellers } from '../../hyperv/migration-forecast.ts';
 import { checkLive, processorsFit } from '../../checks/live-checks.ts';
 import { whyUnfit } from './targets.ts';

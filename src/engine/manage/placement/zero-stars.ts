@@ -9,7 +9,7 @@ import type { Load } from '../../../domain/load/utilisation.ts';
 import { can } from '../../../domain/versions.ts';
 import { lacksIso } from '../../../domain/machines/vm-devices.ts';
 import { formatCount, formatMB, formatQuantity } from '../../../format/format.ts';
-import { isActiveNode } from '../../cluster/resource.ts';
+import { isActiveNode } from '../../cluster/resources/resource.ts';
 import { hasSubnetOf } from '../../hardware/network.ts';
 import { freeMemoryMB } from '../../hardware/free-memory.ts';
 import { runningLimit } from '../../hyperv/virtual-machine.ts';

@@ -5,7 +5,7 @@ import type { Deployment, Storing } from '../../../domain/records/library.ts';
 import { can } from '../../../domain/versions.ts';
 import type { Reply } from '../../../protocol/commands.ts';
 import { machineOf } from '../../build/machine.ts';
-import { presentLun } from '../../cluster/presentation.ts';
+import { presentLun } from '../../cluster/storage/presentation.ts';
 import { addLun } from '../../hardware/new-lun.ts';
 import { changeFiles, keeperOf } from '../../hyperv/vm-files.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';

@@ -1,9 +1,9 @@
 /** How the job that creates a virtual machine goes on after its files are copied, or fails. */
 import type { CauseId, HostId, VmId } from '../../../domain/ids.ts';
 import type { Deployment } from '../../../domain/records/library.ts';
-import { retryNow } from '../../cluster/failure.ts';
-import { isActiveNode } from '../../cluster/resource.ts';
-import { setWanted } from '../../cluster/wanted.ts';
+import { retryNow } from '../../cluster/resources/failure.ts';
+import { isActiveNode } from '../../cluster/resources/resource.ts';
+import { setWanted } from '../../cluster/resources/wanted.ts';
 import { processorLink } from '../../hardware/links.ts';
 import { isStalled, reaches } from '../../hardware/lun-access.ts';
 import { joinCluster } from '../../hyperv/availability.ts';

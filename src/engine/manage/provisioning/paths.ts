@@ -5,8 +5,8 @@
 import type { Destination, NewLunChoice } from '../../../domain/machines/deployment.ts';
 import type { PathChoice } from '../../../domain/storage/drive-letters.ts';
 import type { LunId, VmId } from '../../../domain/ids.ts';
-import type { LunOwner } from '../../cluster/presentation.ts';
-import { diskOf, isActiveNode } from '../../cluster/resource.ts';
+import type { LunOwner } from '../../cluster/storage/presentation.ts';
+import { diskOf, isActiveNode } from '../../cluster/resources/resource.ts';
 import { reaches } from '../../hardware/lun-access.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import { isSettled } from '../../checks/cluster-checks.ts';

@@ -7,7 +7,7 @@ import { nameKey } from '../../../domain/names.ts';
 import type { Refusal } from '../../../domain/refusals.ts';
 import { atOnce, type Sliced } from '../../../domain/slices.ts';
 import { limitedRefusal } from '../../../domain/vmware/limits.ts';
-import { isActiveNode } from '../../cluster/resource.ts';
+import { isActiveNode } from '../../cluster/resources/resource.ts';
 import { versionOn } from '../../hardware/version.ts';
 import { freeMemoryMB } from '../../hardware/free-memory.ts';
 import { hasProcessorsFor } from '../../hyperv/processors.ts';

@@ -2,8 +2,8 @@
 import type { CauseId, VmId } from '../../../domain/ids.ts';
 import type { Given } from '../../../domain/records/given.ts';
 import type { LibraryItem } from '../../../domain/records/library.ts';
-import { isFrozen } from '../../cluster/group.ts';
-import { isPending, resourcesOf } from '../../cluster/resource.ts';
+import { isFrozen } from '../../cluster/groups/group.ts';
+import { isPending, resourcesOf } from '../../cluster/resources/resource.ts';
 import { lunsGoingWith } from '../../hyperv/own-luns.ts';
 import { removeVm } from '../../hyperv/removal.ts';
 import type { Ctx, ReadWorld, Rule } from '../../kernel/context.ts';

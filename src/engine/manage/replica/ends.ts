@@ -3,7 +3,7 @@ import { hasManagementLink, managementPorts } from '../../../domain/hosts/adapte
 import type { ClusterId, HostId, LunId } from '../../../domain/ids.ts';
 import { outgrownDisks, replicatedDisks } from '../../../domain/replica/disks.ts';
 import type { Replica, ReplicaObstacle, ReplicaServer } from '../../../domain/replica/replica.ts';
-import { isActiveNode } from '../../cluster/resource.ts';
+import { isActiveNode } from '../../cluster/resources/resource.ts';
 import { isServed } from '../../hardware/lun-access.ts';
 import { isCutBetween } from '../../hardware/network.ts';
 import { keeperOf, lunOutOfReach } from '../../hyperv/vm-files.ts';

@@ -9,7 +9,7 @@ import type { Replica } from '../../../domain/replica/replica.ts';
 import { changesAt, standingOf } from '../../../domain/replica/standing.ts';
 import { same } from '../../../domain/same.ts';
 import { SECOND, type SimMs } from '../../../domain/units.ts';
-import { vmsOf } from '../../cluster/resource.ts';
+import { vmsOf } from '../../cluster/resources/resource.ts';
 import { recordIn } from '../../hardware/esx-object.ts';
 import type { Ctx, ReadWorld, Rule } from '../../kernel/context.ts';
 import { pending } from '../../kernel/queue.ts';

@@ -3,7 +3,7 @@ import { namingFields, type ActionName } from '../../../domain/actions.ts';
 import { isLocked } from '../../../domain/replica/replica.ts';
 import { listed } from '../../../domain/text/listed.ts';
 import { refuse, type Check, type CommandRule, type CommandRules } from '../../checks/order.ts';
-import { vmsOf } from '../../cluster/resource.ts';
+import { vmsOf } from '../../cluster/resources/resource.ts';
 import { recordIn } from '../../hardware/esx-object.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { readAll } from '../../kernel/small-tables.ts';

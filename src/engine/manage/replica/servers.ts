@@ -15,10 +15,10 @@ import {
   type CommandRule,
 } from '../../checks/order.ts';
 import { versionHas } from '../../checks/version-has.ts';
-import { writeDatabase } from '../../cluster/database.ts';
-import { beginOnline, keeperOf } from '../../cluster/group.ts';
-import { lunsOfOwner } from '../../cluster/presentation.ts';
-import { isActiveNode } from '../../cluster/resource.ts';
+import { writeDatabase } from '../../cluster/quorum/database.ts';
+import { beginOnline, keeperOf } from '../../cluster/groups/group.ts';
+import { lunsOfOwner } from '../../cluster/storage/presentation.ts';
+import { isActiveNode } from '../../cluster/resources/resource.ts';
 import { freeSpaceMB } from '../../hardware/lun-space.ts';
 import { versionOn } from '../../hardware/version.ts';
 import type { ReadWorld } from '../../kernel/context.ts';

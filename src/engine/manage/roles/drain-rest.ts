@@ -4,11 +4,11 @@
  */
 import type { CauseId, GroupId, HostId, NodeId } from '../../../domain/ids.ts';
 import { isActive } from '../../../domain/machines/vm-status.ts';
-import { canCoordinate, nextCoordinator } from '../../cluster/coordinators.ts';
-import { bestTarget, coreTarget, isEligible } from '../../cluster/failover-policy.ts';
-import { isFrozen } from '../../cluster/group.ts';
-import { beginMove } from '../../cluster/move.ts';
-import { isActiveNode, resourcesOf, vmsOf } from '../../cluster/resource.ts';
+import { canCoordinate, nextCoordinator } from '../../cluster/storage/coordinators.ts';
+import { bestTarget, coreTarget, isEligible } from '../../cluster/groups/failover-policy.ts';
+import { isFrozen } from '../../cluster/groups/group.ts';
+import { beginMove } from '../../cluster/groups/move.ts';
+import { isActiveNode, resourcesOf, vmsOf } from '../../cluster/resources/resource.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import { hasQuickMoveType } from '../../../domain/roles/settings.ts';
 

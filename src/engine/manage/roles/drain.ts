@@ -2,7 +2,7 @@
 import type { CauseId, HostId, JobId, VmId } from '../../../domain/ids.ts';
 import { clusterRolesOf, priorityOf, hasQuickMoveType } from '../../../domain/roles/settings.ts';
 import { can } from '../../../domain/versions.ts';
-import { vmsOf } from '../../cluster/resource.ts';
+import { vmsOf } from '../../cluster/resources/resource.ts';
 import type { Ctx, ReadWorld, Rule } from '../../kernel/context.ts';
 import { enqueue } from './queue.ts';
 import { failBackRest } from './drain-rest.ts';

@@ -1,8 +1,8 @@
 /** From 2012 R2, a running virtual machine fails back by live migration. */
 import { checkLive } from '../../checks/live-checks.ts';
-import { failBack } from '../../cluster/failback.ts';
-import { beginMove } from '../../cluster/move.ts';
-import { vmsOf } from '../../cluster/resource.ts';
+import { failBack } from '../../cluster/groups/failback.ts';
+import { beginMove } from '../../cluster/groups/move.ts';
+import { vmsOf } from '../../cluster/resources/resource.ts';
 import type { Rule } from '../../kernel/context.ts';
 import { passes } from '../placement/targets.ts';
 import { isFreeToMove } from './drain.ts';

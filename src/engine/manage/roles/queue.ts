@@ -3,8 +3,8 @@ import type { CauseId, ClusterId, HostId, JobId, VmId } from '../../../domain/id
 import type { QueuedMove } from '../../../domain/roles/records.ts';
 import { MINUTE, SECOND } from '../../../domain/units.ts';
 import { vmHost } from '../../../domain/machines/vm-status.ts';
-import { awaitWindow } from '../../cluster/failback-window.ts';
-import { noteLeaving } from '../../cluster/group.ts';
+import { awaitWindow } from '../../cluster/groups/failback-window.ts';
+import { noteLeaving } from '../../cluster/groups/group.ts';
 import { beginLive } from '../../hyperv/live-migration.ts';
 import type { Ctx, ReadWorld, Rule } from '../../kernel/context.ts';
 import { allOf } from '../../kernel/small-tables.ts';

@@ -1,7 +1,7 @@
 /** The rules of roles, by name. */
 import { can } from '../../../domain/versions.ts';
-import { headedFor, keepsTogether, partnersOf, satisfies } from '../../cluster/affinity.ts';
-import { vmsOf } from '../../cluster/resource.ts';
+import { headedFor, keepsTogether, partnersOf, satisfies } from '../../cluster/groups/affinity.ts';
+import { vmsOf } from '../../cluster/resources/resource.ts';
 import type { Rule } from '../../kernel/context.ts';
 import { allOf } from '../../kernel/small-tables.ts';
 import { balanceLater, balanceRules } from './balance.ts';

@@ -16,7 +16,7 @@ import {
 import { CLUSTER_ROLE_TITLES, clusterRoleTexts, ROLE_TITLES } from '../../../domain/roles/words.ts';
 import { can, type Capability } from '../../../domain/versions.ts';
 import type { Reply } from '../../../protocol/commands.ts';
-import { writeDatabase } from '../../cluster/database.ts';
+import { writeDatabase } from '../../cluster/quorum/database.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { copy } from '../../kernel/copy.ts';
 import { clusterIsUp } from '../../checks/cluster-checks.ts';

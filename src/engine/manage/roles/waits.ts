@@ -5,10 +5,10 @@ import { needsItself } from '../../../domain/roles/sets.ts';
 import { clusterRolesOf, priorityOf, roleOf } from '../../../domain/roles/settings.ts';
 import { PRIORITY_NAMES } from '../../../domain/roles/words.ts';
 import { SECOND } from '../../../domain/units.ts';
-import { headedFor } from '../../cluster/affinity.ts';
-import { livingMembers } from '../../cluster/component.ts';
-import { isPossibleOwner } from '../../cluster/failover-policy.ts';
-import { isActiveNode, resourcesOf } from '../../cluster/resource.ts';
+import { headedFor } from '../../cluster/groups/affinity.ts';
+import { livingMembers } from '../../cluster/membership/component.ts';
+import { isPossibleOwner } from '../../cluster/groups/failover-policy.ts';
+import { isActiveNode, resourcesOf } from '../../cluster/resources/resource.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { isFrozen } from '../../kernel/origin.ts';
 

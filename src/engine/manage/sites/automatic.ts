@@ -2,10 +2,10 @@
 import type { ArrayId, ClusterId, GroupId, SiteId } from '../../../domain/ids.ts';
 import { SECOND } from '../../../domain/units.ts';
 import { can } from '../../../domain/versions.ts';
-import { awaitWindow } from '../../cluster/failback-window.ts';
-import { firstFit, nodeList, targetAfterNodeLoss } from '../../cluster/failover-policy.ts';
-import { changeOwner } from '../../cluster/group.ts';
-import { lunsOfGroup } from '../../cluster/site-storage.ts';
+import { awaitWindow } from '../../cluster/groups/failback-window.ts';
+import { firstFit, nodeList, targetAfterNodeLoss } from '../../cluster/groups/failover-policy.ts';
+import { changeOwner } from '../../cluster/groups/group.ts';
+import { lunsOfGroup } from '../../cluster/storage/site-storage.ts';
 import { isLost } from '../../hardware/sites.ts';
 import type { ReadWorld, Rule } from '../../kernel/context.ts';
 import { pending } from '../../kernel/queue.ts';

@@ -3,12 +3,12 @@ import type { Blocker } from '../../../domain/diagnosis.ts';
 import type { GroupId, LunId, SiteId } from '../../../domain/ids.ts';
 import { isAboutToStop } from '../../checks/about-to-stop.ts';
 import { sidesAmong } from '../../checks/sides.ts';
-import { livingMembers } from '../../cluster/component.ts';
-import { votesOf } from '../../cluster/quorum.ts';
+import { livingMembers } from '../../cluster/membership/component.ts';
+import { votesOf } from '../../cluster/quorum/quorum.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { allOf } from '../../kernel/small-tables.ts';
 import { isLost, sitesReach } from '../../hardware/sites.ts';
-import { lunsOfGroup } from '../../cluster/site-storage.ts';
+import { lunsOfGroup } from '../../cluster/storage/site-storage.ts';
 import { willTakeOver } from './automatic.ts';
 import { takingOver } from './due.ts';
 

@@ -2,11 +2,11 @@
 import type { CauseId, GroupId, NodeId, ResourceId } from '../../../domain/ids.ts';
 import type { SiteFailover } from '../../../domain/sites/failover.ts';
 import { isActive } from '../../../domain/machines/vm-status.ts';
-import { firstFit, isEligible, nodeList } from '../../cluster/failover-policy.ts';
-import { onlineByRequest } from '../../cluster/failure.ts';
-import { beginOffline, changeOwner, isFrozen, strand } from '../../cluster/group.ts';
-import { overtake } from '../../cluster/overtaken.ts';
-import { isActiveNode, placedIn, vmsOf } from '../../cluster/resource.ts';
+import { firstFit, isEligible, nodeList } from '../../cluster/groups/failover-policy.ts';
+import { onlineByRequest } from '../../cluster/resources/failure.ts';
+import { beginOffline, changeOwner, isFrozen, strand } from '../../cluster/groups/group.ts';
+import { overtake } from '../../cluster/groups/overtaken.ts';
+import { isActiveNode, placedIn, vmsOf } from '../../cluster/resources/resource.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import { isSettled } from '../../checks/cluster-checks.ts';
 

@@ -2,7 +2,7 @@
 import type { CauseId, GroupId, JobId, SiteId } from '../../../domain/ids.ts';
 import { TIERS, type FailoverStep } from '../../../domain/sites/failover.ts';
 import type { Reply } from '../../../protocol/commands.ts';
-import { vmsOf } from '../../cluster/resource.ts';
+import { vmsOf } from '../../cluster/resources/resource.ts';
 import { isLeftOff } from './blockers.ts';
 import { hasSubnetOf } from '../../hardware/network.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';

@@ -1,9 +1,9 @@
 /** What a failover from one site to another concerns. */
 import type { ArrayId, ClusterId, GroupId, LunId, NodeId, SiteId } from '../../../domain/ids.ts';
-import { isActiveNode } from '../../cluster/resource.ts';
+import { isActiveNode } from '../../cluster/resources/resource.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { replicatedLuns, replicationOf, sourcesIn } from '../../hardware/array-pair.ts';
-import { lunsOfGroup } from '../../cluster/site-storage.ts';
+import { lunsOfGroup } from '../../cluster/storage/site-storage.ts';
 
 export const copySiteOf = (world: ReadWorld, source: ArrayId): SiteId =>
   world.arrays[replicationOf(world, source).to].site!;

@@ -9,8 +9,8 @@ import {
   presentLun as present,
   unpresentLun,
   type LunOwner,
-} from '../../cluster/presentation.ts';
-import { diskOf } from '../../cluster/resource.ts';
+} from '../../cluster/storage/presentation.ts';
+import { diskOf } from '../../cluster/resources/resource.ts';
 import { addLun } from '../../hardware/new-lun.ts';
 import { settleGrowth } from '../../hyperv/disk-growth.ts';
 import { removeLun } from '../../hyperv/removal.ts';

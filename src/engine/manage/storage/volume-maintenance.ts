@@ -2,7 +2,7 @@
 import type { CauseId, GroupId, JobId, LunId } from '../../../domain/ids.ts';
 import { SECOND } from '../../../domain/units.ts';
 import { FILE_WORK, isActive } from '../../../domain/machines/vm-status.ts';
-import { diskOf } from '../../cluster/resource.ts';
+import { diskOf } from '../../cluster/resources/resource.ts';
 import type { Ctx, ReadWorld, Rule } from '../../kernel/context.ts';
 import { completeStep, endJob } from '../../vmm/job.ts';
 import { clusterIsUp, groupChecks } from '../../checks/cluster-checks.ts';

@@ -3,9 +3,9 @@ import type { CauseId, GroupId, HostId, JobId, NodeId, VmId } from '../../../dom
 import { vmMemoryMB } from '../../../domain/hosts/memory.ts';
 import { can } from '../../../domain/versions.ts';
 import { isActive, isServing } from '../../../domain/machines/vm-status.ts';
-import { rivals } from '../../cluster/failover-policy.ts';
-import { beginMove } from '../../cluster/move.ts';
-import { setState, vmsOf } from '../../cluster/resource.ts';
+import { rivals } from '../../cluster/groups/failover-policy.ts';
+import { beginMove } from '../../cluster/groups/move.ts';
+import { setState, vmsOf } from '../../cluster/resources/resource.ts';
 import { moveApplication } from '../../guests/application.ts';
 import { isHeard, nextNode } from '../../guests/member.ts';
 import { settle } from '../../guests/membership.ts';

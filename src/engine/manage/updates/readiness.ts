@@ -2,10 +2,10 @@
 import type { CauseId, ClusterId, HostId } from '../../../domain/ids.ts';
 import { survivesMore } from '../../../domain/clusters/quorum.ts';
 import { hasAssignedVote, isDynamic } from '../../../domain/clusters/votes.ts';
-import { livingMembers, shownState } from '../../cluster/component.ts';
-import { votesOf } from '../../cluster/quorum.ts';
-import { isActiveNode } from '../../cluster/resource.ts';
-import { witnessVotes } from '../../cluster/witness.ts';
+import { livingMembers, shownState } from '../../cluster/membership/component.ts';
+import { votesOf } from '../../cluster/quorum/quorum.ts';
+import { isActiveNode } from '../../cluster/resources/resource.ts';
+import { witnessVotes } from '../../cluster/quorum/witness.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { listed } from '../../../domain/text/listed.ts';
 import { can } from '../../../domain/versions.ts';

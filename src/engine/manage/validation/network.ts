@@ -1,8 +1,8 @@
 /** The category Network: adapters, addresses and communication between the nodes. */
-import { addressObstacle } from '../../cluster/address.ts';
+import { addressObstacle } from '../../cluster/resources/address.ts';
 import { addressWorks, seenByWindows } from '../../../domain/hosts/adapters.ts';
 import { can } from '../../../domain/versions.ts';
-import { isUnwired, networkBetween } from '../../cluster/routes.ts';
+import { isUnwired, networkBetween } from '../../cluster/membership/routes.ts';
 import { carries, guestSubnetsOn, hasLink, isPlugged } from '../../hardware/network.ts';
 import { haveCommonSubnet } from '../../checks/live-checks.ts';
 import { listOf } from './inventory.ts';

@@ -2,7 +2,7 @@
 import { OS_NAMES } from '../../../domain/cluster-os.ts';
 import { counted } from '../../../domain/text/listed.ts';
 import { MODEL_NAMES, suits } from '../../../domain/clusters/quorum.ts';
-import { betterModel, nodeWithShare } from '../../cluster/advice.ts';
+import { betterModel, nodeWithShare } from '../../cluster/quorum/advice.ts';
 import { failed, seen, warning, type Look } from './site.ts';
 
 export const quorum: Look = ({ world, cluster }) => {

@@ -1,7 +1,7 @@
 /** Best practices for disks and the virtual machines on them. */
 import { MOST_LETTERS } from '../../../domain/storage/drive-letters.ts';
 import type { DiskType } from '../../../domain/machines/virtual-disks.ts';
-import { networksWithoutSharing } from '../../cluster/file-sharing.ts';
+import { networksWithoutSharing } from '../../cluster/storage/file-sharing.ts';
 import { chainOf } from '../../hardware/lun-access.ts';
 import { clustered, type Disk } from './disks.ts';
 import { vmsOf } from './machines.ts';

@@ -1,6 +1,6 @@
 /** The category System Configuration: whether nodes match each other and run the services that a cluster needs. */
 import { OS_KEYS, OS_NAMES, type ClusterOs } from '../../../domain/cluster-os.ts';
-import { nameObstacle } from '../../cluster/address.ts';
+import { nameObstacle } from '../../cluster/resources/address.ts';
 import { answers } from '../../hardware/directory.ts';
 import {
   failed,

@@ -7,9 +7,9 @@ import type { Cluster, Node } from '../../../../domain/records/failover-cluster.
 import type { Host } from '../../../../domain/records/hardware.ts';
 import { can } from '../../../../domain/versions.ts';
 import { hostAbsence, memberAbsence } from '../../../checks/absence.ts';
-import { shownState } from '../../../cluster/component.ts';
-import { isUnfit } from '../../../cluster/start-failure.ts';
-import { witnessLun } from '../../../cluster/witness-reach.ts';
+import { shownState } from '../../../cluster/membership/component.ts';
+import { isUnfit } from '../../../cluster/membership/start-failure.ts';
+import { witnessLun } from '../../../cluster/quorum/witness-reach.ts';
 import type { ReadWorld } from '../../../kernel/context.ts';
 import { allOf } from '../../../kernel/small-tables.ts';
 import { cutsOff, keepsFromDirectory, keepsFromLun } from './in-the-way.ts';

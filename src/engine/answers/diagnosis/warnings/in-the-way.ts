@@ -5,8 +5,8 @@ import { hasManagementLink, managementPorts } from '../../../../domain/hosts/ada
 import type { ArrayId, HostId, LunId, NetworkId, NodeId, SiteId } from '../../../../domain/ids.ts';
 import { same } from '../../../../domain/same.ts';
 import { cutsAmong } from '../../../checks/sides.ts';
-import { unsharedNetwork } from '../../../cluster/file-sharing.ts';
-import { reaches } from '../../../cluster/routes.ts';
+import { unsharedNetwork } from '../../../cluster/storage/file-sharing.ts';
+import { reaches } from '../../../cluster/membership/routes.ts';
 import { answers } from '../../../hardware/directory.ts';
 import { pathsOf } from '../../../../domain/storage/fabrics.ts';
 import type { ReadWorld } from '../../../kernel/context.ts';

@@ -1,0 +1,16 @@
+/** What the first virtual machine of a cluster changes in its settings. */
+import type { ClusterId } from '../../../domain/ids.ts';
+import { VERSIONS } from '../../../domain/versions.ts';
+import type { Ctx } from '../../kernel/context.ts';
+
+/** 2012 R2 raises the thresholds that still have their defaults (R-1300). Call it before the group is added. */
+export const relaxThresholds = (ctx: Ctx, id: ClusterId): void => {
+  const { os, groups } = ctx.world.clusters[id];
+  const { thresholds: usual, thresholdsWithVms: raised } = VERSIONS[os];
+  if (raised === null || groups.some((group) => ctx.world.groups[group].kind === 'vm')) return;
+  const cluster = ctx.edit('clusters', id);
+  if (cluster.heartbeat.threshold === usual.sameSubnet)
+    cluster.heartbeat = { ...cluster.heartbeat, threshold: raised.sameSubnet };
+  if (cluster.crossSubnet.threshold === usual.crossSubnet)
+    cluster.crossSubnet = { ...cluster.crossSubnet, threshold: raised.crossSubnet };
+};

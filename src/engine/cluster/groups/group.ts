@@ -1,0 +1,413 @@
+/**
+ * Moving and starting groups: resources go offline dependents first, ownership changes, and they come online
+ * dependencies first. `advance` looks at a group's work and does whatever can be done now; every completion calls it
+ * again. What a VM's own online and offline take is asked of the floor above.
+ */
+import type { CauseId, ClusterId, GroupId, NodeId, ResourceId } from '../../../domain/ids.ts';
+import type { Group, GroupWork, MoveReason } from '../../../domain/records/groups.ts';
+import type { Ctx, ReadWorld, Rule } from '../../kernel/context.ts';
+import { timingOf } from '../../kernel/timing.ts';
+import { release, unmount } from '../../hardware/lun.ts';
+import { livingMembers } from '../membership/component.ts';
+import { awaitWindow } from './failback-window.ts';
+import { allMayRunOn, coreTarget, firstFit, nodeList, startsAfter } from './failover-policy.ts';
+import { startOnline } from '../resources/online.ts';
+import { overtake } from './overtaken.ts';
+import { receiver, untried } from './receiver.ts';
+import {
+  isActiveNode,
+  isPending,
+  isStray,
+  paced,
+  placedIn,
+  resourcesOf,
+  setState,
+} from '../resources/resource.ts';
+
+const stateOf = (world: ReadWorld, id: ResourceId) => world.resources[id].state;
+
+/** A regroup or an arbitration runs: operations under way go on, but nothing starts and no owner changes (rule R-33). The same holds while a group is unmonitored. */
+export const isFrozen = (world: ReadWorld, group: GroupId): boolean => {
+  if (world.groups[group].unmonitored) return true;
+  const { component } = world.clusters[world.groups[group].cluster];
+  return component !== null && world.components[component].phase.kind !== 'stable';
+};
+
+export const setWork = (ctx: Ctx, id: GroupId, work: GroupWork): Group => {
+  const group = ctx.edit('groups', id);
+  group.work = work;
+  group.timer = null;
+  // Whatever is done with it now, it waits for no retry any more.
+  group.retryAt = null;
+  if (work.kind !== 'none') group.stranded = false;
+  return group;
+};
+
+/** Does what the group's work allows at this instant. */
+export const advance = (ctx: Ctx, id: GroupId): void => {
+  const group = ctx.world.groups[id];
+  const { work, retryAt } = group;
+  if (work.kind === 'goingOffline') takeOffline(ctx, group, work);
+  if (work.kind === 'comingOnline') bringOnline(ctx, group);
+  if (work.kind !== 'none') return;
+  lookForFailback(ctx, group);
+  if (retryAt !== null) startRest(ctx, group);
+};
+
+// ------------------------------------------------------------------------------------------------ going offline
+
+/** Starts a planned or failure-caused move, or takes the group offline where it is (`to` null). */
+export const beginOffline = (
+  ctx: Ctx,
+  id: GroupId,
+  to: NodeId | null,
+  reason: MoveReason | 'admin',
+  cause: CauseId,
+): void => {
+  const told = ctx.tell(
+    'groupGoingOffline',
+    { group: id, node: ctx.world.groups[id].owner ?? undefined },
+    { cause },
+  );
+  setWork(ctx, id, { kind: 'goingOffline', to, reason }).because = told;
+  if (!isFrozen(ctx.world, id)) ctx.after(0, 'cluster.advance', { group: id }, { class: 6, cause: told });
+};
+
+type AsRead = ReadWorld['groups'][string];
+type ResourceAsRead = ReadWorld['resources'][string];
+
+const takeOffline = (
+  ctx: Ctx,
+  group: AsRead,
+  { to, reason }: Extract<GroupWork, { kind: 'goingOffline' }>,
+): void => {
+  const { id } = group;
+  const resources = placedIn(ctx.world, group);
+  for (let moved = true; moved;) {
+    moved = false;
+    for (const resource of resources) {
+      if (resource.state === 'Offline' || resource.state === 'OfflinePending') continue;
+      if (isNeeded(resources, resource)) continue;
+      moved = startOffline(ctx, group, resource) || moved;
+    }
+  }
+  for (const { state } of resources) if (state !== 'Offline') return;
+  if (to === null && (reason === 'return' || reason === 'leave')) return strand(ctx, id, reason, ctx.cause);
+  if (to === null || reason === 'admin') {
+    cameToRest(ctx, id, group.because);
+  } else {
+    changeOwner(ctx, id, to, reason, ctx.cause);
+  }
+};
+
+/** Something that depends on it is not Offline yet. */
+const isNeeded = (resources: readonly ResourceAsRead[], resource: ResourceAsRead): boolean => {
+  for (const other of resources)
+    if (other.state !== 'Offline' && other !== resource && other.dependsOn.includes(resource.id)) return true;
+  return false;
+};
+
+/** Begins to take one resource offline; true when it is Offline at once. */
+const startOffline = (ctx: Ctx, of: AsRead, { id, type, state, vm, hungUntil }: ResourceAsRead): boolean => {
+  const group = of.id;
+  const t = timingOf(ctx.world);
+  if (type === 'Virtual Machine') {
+    if (state === 'Failed') {
+      setState(ctx, id, 'Offline', ctx.cause);
+      return true;
+    }
+    setState(ctx, id, 'OfflinePending', ctx.cause, hungUntil).hungUntil = hungUntil;
+    // A look at it does not come back, and the request waits behind it until their monitor is ended (F-30).
+    if (hungUntil === null) ctx.ask('vmOffline', { resource: id, vm: vm!, group });
+    return false;
+  }
+  if (state !== 'Online') {
+    setState(ctx, id, 'Offline', ctx.cause);
+    return true;
+  }
+  const fixed =
+    type === 'Physical Disk'
+      ? t.diskOffline
+      : type === 'Virtual Machine Configuration'
+        ? t.configurationOffline
+        : t.otherOffline;
+  const ms = paced(of, fixed);
+  setState(ctx, id, 'OfflinePending', ctx.cause, ctx.world.now + ms);
+  ctx.after(
+    ms,
+    'cluster.resourceOffline',
+    { resource: id, group },
+    { class: 5, owner: { kind: 'resources', id } },
+  );
+  return false;
+};
+
+/** Rule: a disk, configuration or name has gone offline. */
+export const resourceOffline: Rule = (ctx, ids) => {
+  const resource = ctx.world.resources[ids.resource!];
+  const node = ctx.world.groups[resource.group].owner ?? undefined;
+  let cause = ctx.cause;
+  if (resource.lun !== null) {
+    cause = ctx.tell('diskOffline', {
+      lun: resource.lun,
+      host: ctx.world.luns[resource.lun].mountedOn ?? undefined,
+      group: resource.group,
+    });
+    unmount(ctx, resource.lun);
+    release(ctx, resource.lun);
+  } else if (resource.vm !== null) {
+    const managed = node === undefined || ctx.world.hosts[ctx.world.nodes[node].host].vmms === 'running';
+    const says = managed ? 'configurationOffline' : 'configurationForcedOff';
+    cause = ctx.tell(says, { vm: resource.vm, node, group: resource.group });
+  }
+  resourceIsOffline(ctx, resource.id, cause);
+};
+
+/** Reported by whoever took it offline. */
+export const resourceIsOffline = (ctx: Ctx, id: ResourceId, because: CauseId): void => {
+  if (isStray(ctx.world, id)) return;
+  const { group } = setState(ctx, id, 'Offline', because);
+  ctx.after(0, 'cluster.advance', { group }, { class: 6, cause: because });
+};
+
+// ------------------------------------------------------------------------------------------------ changing owner
+
+/** How long the database update of an ownership change takes: more with further LUNs and nodes. */
+export const ownershipMs = (world: ReadWorld, group: AsRead): number => {
+  const t = timingOf(world);
+  let luns = 0;
+  for (const { lun } of resourcesOf(world, group)) if (lun !== null) luns += 1;
+  return (
+    t.ownership +
+    t.perExtraLun * Math.max(0, luns - 1) +
+    t.perExtraNode * Math.max(0, world.clusters[group.cluster].nodes.length - 2)
+  );
+};
+
+export const changeOwner = (ctx: Ctx, id: GroupId, to: NodeId, reason: MoveReason, cause: CauseId): void => {
+  const group = ctx.world.groups[id];
+  const ms = paced(group, ownershipMs(ctx.world, group));
+  setWork(ctx, id, { kind: 'changingOwner', to, since: ctx.world.now, until: ctx.world.now + ms, reason });
+  ctx.after(
+    ms,
+    'cluster.ownerChanges',
+    { group: id, node: to },
+    { class: 6, owner: { kind: 'groups', id }, cause },
+  );
+};
+
+/** Rule: the ownership step ends, unless quorum is being decided; then it waits for the decision. */
+export const ownerChanges: Rule = (ctx, ids) => {
+  const id = ids.group!;
+  const group = ctx.world.groups[id];
+  if (group.work.kind !== 'changingOwner' || isFrozen(ctx.world, id)) return;
+  const { reason } = group.work;
+  const from = group.owner;
+  const to = receiver(ctx.world, id, group.work.to, reason);
+  if (to === null) return strand(ctx, id, reason, ctx.cause);
+  const edited = ctx.edit('groups', id);
+  edited.owner = to;
+  edited.lastOwner = to;
+  for (const { id: resource, restartTimes } of resourcesOf(ctx.world, group))
+    if (restartTimes.length > 0) ctx.edit('resources', resource).restartTimes = [];
+  const told = ctx.tell('groupOwnerChanged', { group: id, node: to });
+  edited.because = told;
+  if (group.kind === 'core')
+    ctx.after(0, 'cluster.witnessFollows', { group: id, node: to }, { class: 5, cause: told });
+  if (from !== null) noteLeaving(ctx, from);
+  awaitWindow(ctx, group, told);
+  const idle = placedIn(ctx.world, group).every(({ wanted }) => !wanted);
+  if (reason === 'idleMove' || idle) return cameToRest(ctx, id, told);
+  if (!startsAfter(group, reason)) return leaveOffline(ctx, id, told);
+  beginOnline(ctx, id, reason, told);
+};
+
+/** Offline before a move or a request, and Offline after it. */
+const cameToRest = (ctx: Ctx, id: GroupId, cause: CauseId): void => {
+  settleGroup(ctx, id);
+  ctx.edit('groups', id).because = ctx.tell('groupOffline', { group: id }, { cause });
+};
+
+/** A leaving node waits for its groups: one of them has come to rest, or is gone. */
+export const noteLeaving = (ctx: Ctx, node: NodeId | null): void => {
+  if (node !== null && ctx.world.nodes[node].leaving !== null)
+    ctx.after(0, 'cluster.leaveGoesOn', { node }, { class: 6 });
+};
+
+const keepOffline = (ctx: Ctx, group: AsRead): void => {
+  for (const resource of placedIn(ctx.world, group)) ctx.edit('resources', resource.id).wanted = false;
+};
+
+/** It has an owner, and stays Offline until somebody starts it (R-405). */
+export const leaveOffline = (ctx: Ctx, id: GroupId, cause: CauseId): void => {
+  settleGroup(ctx, id);
+  const group = ctx.edit('groups', id);
+  keepOffline(ctx, group);
+  group.because = ctx.tell('groupNotStarted', { group: id, node: group.owner ?? undefined }, { cause });
+};
+
+/** In whose name a group is Offline: the lowest member that is Up, else a Paused one, else one that leaves or hangs. */
+export const keeperOf = (
+  world: ReadWorld,
+  cluster: ClusterId,
+  chosen: NodeId | null = null,
+): NodeId | null => {
+  const { component } = world.clusters[cluster];
+  if (component === null) return null;
+  return coreTarget(world, cluster, null, chosen) ?? livingMembers(world, component)[0] ?? null;
+};
+
+/**
+ * No node may have it: Offline, in the name of the lowest member, until one becomes eligible (rule R-78). The episode is
+ * over with it, so a node that was merely tried before may have it at once. What stopped it decides now whether it may
+ * start by itself there (R-402): a node that left in order is no failover.
+ */
+export const strand = (ctx: Ctx, id: GroupId, reason: MoveReason, cause: CauseId): void => {
+  const starts = startsAfter(ctx.world.groups[id], reason);
+  settleGroup(ctx, id);
+  const group = ctx.edit('groups', id);
+  const to = firstFit(ctx.world, id, nodeList(ctx.world, id));
+  if (to !== null) return changeOwner(ctx, id, to, starts ? 'placement' : reason, cause);
+  if (!starts) keepOffline(ctx, group);
+  group.owner = keeperOf(ctx.world, group.cluster);
+  group.stranded = true;
+  group.because = ctx.tell('groupStranded', { group: id }, { cause });
+  overtake(ctx, id, group.because);
+};
+
+// ------------------------------------------------------------------------------------------------ coming online
+
+/** Nothing is under way any more: the episode is over (rule R-73). */
+export const settleGroup = (ctx: Ctx, id: GroupId): void => {
+  const group = setWork(ctx, id, { kind: 'none' });
+  if (group.tried.length > 0) group.tried = [];
+  group.cameFrom = null;
+  group.pace = 1;
+  noteLeaving(ctx, group.owner);
+  lookForFailback(ctx, group);
+};
+
+/** It may go back now, if it was busy when it could have (R-415); like a request, when all else has settled. */
+const lookForFailback = (ctx: Ctx, group: AsRead): void => {
+  awaitWindow(ctx, group, ctx.cause);
+  if (group.failbackDue) ctx.after(0, 'cluster.failbackLook', { group: group.id }, { class: 8 });
+};
+
+/** Event 1200: the online sequence begins; it waits for a quorum decision under way (rule R-33). */
+export const beginOnline = (
+  ctx: Ctx,
+  id: GroupId,
+  reason: Extract<GroupWork, { kind: 'comingOnline' }>['reason'],
+  cause: CauseId,
+): void => {
+  const { owner } = setWork(ctx, id, { kind: 'comingOnline', reason });
+  // A dead owner that nobody misses yet begins nothing.
+  if (!isActiveNode(ctx.world, owner)) return;
+  const told = ctx.tell('groupGoingOnline', { group: id, node: owner }, { cause });
+  if (!isFrozen(ctx.world, id)) ctx.after(0, 'cluster.advance', { group: id }, { class: 6, cause: told });
+};
+
+/** It is to come Online, and depends on nothing that is not. */
+const isStartable = (
+  resources: readonly ResourceAsRead[],
+  { wanted, state, dependsOn }: ResourceAsRead,
+): boolean => {
+  if (!wanted || state !== 'Offline') return false;
+  for (const other of resources) if (other.state !== 'Online' && dependsOn.includes(other.id)) return false;
+  return true;
+};
+
+/** The group as a whole was given up; what does not depend on the failed resource comes back all the same. */
+const startRest = (ctx: Ctx, group: AsRead): void => {
+  const { owner } = group;
+  if (!isActiveNode(ctx.world, owner) || ctx.world.nodes[owner].paused) return;
+  const resources = placedIn(ctx.world, group);
+  for (const resource of resources) if (isStartable(resources, resource)) startOnline(ctx, group, resource);
+};
+
+const bringOnline = (ctx: Ctx, group: AsRead): void => {
+  const { id } = group;
+  if (!isActiveNode(ctx.world, group.owner)) return;
+  const resources = placedIn(ctx.world, group);
+  let mayStart = group.kind === 'core';
+  for (const resource of resources) {
+    if (!isStartable(resources, resource)) continue;
+    // Paused meanwhile (I-13), or no possible owner any more (I-14).
+    mayStart ||= !ctx.world.nodes[group.owner].paused && allMayRunOn(resources, group.owner);
+    if (!mayStart) return leaveNode(ctx, id);
+    startOnline(ctx, group, resource);
+  }
+  let left = 0;
+  for (const resource of resources) {
+    if (!resource.wanted || resource.state === 'Online') continue;
+    if (!isLeft(resource) || group.heldFailure !== null) return;
+    left += 1;
+  }
+  const witness = group.kind === 'core' ? witnessWaits(ctx.world, group.cluster) : null;
+  if (left > 0 || witness === 'left') return endIncomplete(ctx, id);
+  settleGroup(ctx, id);
+  if (witness === null) tellOnline(ctx, id);
+};
+
+const AS_A_WHOLE = { data: { but: '' } };
+const IN_PART = { data: { but: ', except for resources that an administrator took offline' } };
+
+/** Event 1201. What was stopped in order stays so wherever the group goes. */
+const tellOnline = (ctx: Ctx, id: GroupId): void => {
+  const group = ctx.world.groups[id];
+  const whole = resourcesOf(ctx.world, group).every(({ state }) => state === 'Online');
+  const how = whole ? AS_A_WHOLE : IN_PART;
+  ctx.edit('groups', id).because = ctx.tell('groupOnline', { group: id, node: group.owner! }, how);
+};
+
+/** Its operations pass over the witness, but the Cluster Group is not Online without it (R-76). */
+const witnessWaits = (world: ReadWorld, cluster: ClusterId): 'tried' | 'left' | null => {
+  const { witness, witnessFailure } = world.clusters[cluster];
+  if (witness === null || stateOf(world, witness) === 'Online') return null;
+  return witnessFailure !== null && witnessFailure.retryAt !== null ? 'left' : 'tried';
+};
+
+/** The witness was all that the Cluster Group waited for. */
+export const witnessCompletes = (ctx: Ctx, id: GroupId): void => {
+  const group = ctx.world.groups[id];
+  const complete = placedIn(ctx.world, group).every(({ state }) => state === 'Online');
+  if (complete && group.work.kind === 'none' && isActiveNode(ctx.world, group.owner)) tellOnline(ctx, id);
+};
+
+/** Its policy leaves it Failed, or it depends on what is left so: nothing is under way for it. */
+const isLeft = ({ state, timer, retryAt }: ReadWorld['resources'][string]): boolean =>
+  state === 'Offline' || (state === 'Failed' && (timer === null || retryAt !== null));
+
+/** All that can be Online is (rule R-76). The episode goes on: nowhere it is tried twice (rule R-73). */
+const endIncomplete = (ctx: Ctx, id: GroupId): void => {
+  const group = setWork(ctx, id, { kind: 'none' });
+  group.cameFrom = null;
+  group.pace = 1;
+  group.because = ctx.tell('groupIncomplete', { group: id, node: group.owner! });
+  noteLeaving(ctx, group.owner);
+  lookForFailback(ctx, group);
+};
+
+/** A node that may not start it: the group goes on to another one, or back Offline. */
+const leaveNode = (ctx: Ctx, id: GroupId): void => {
+  const group = ctx.world.groups[id];
+  if (placedIn(ctx.world, group).some(({ state }) => isPending(state))) return;
+  const to = firstFit(ctx.world, id, untried(ctx.world, id, group.owner));
+  const clean = resourcesOf(ctx.world, group).every(({ state }) => state === 'Offline');
+  if (to === null && clean) return strand(ctx, id, 'return', ctx.cause);
+  beginOffline(ctx, id, to, 'return', ctx.cause);
+};
+
+/** Rule: look again at a group's work. */
+export const advanceGroup: Rule = (ctx, ids) => advance(ctx, ids.group!);
+
+/** Places what no node could take before (rule R-78); called when a node has become eligible. */
+export const placeStranded = (ctx: Ctx, cluster: ReadWorld['clusters'][string], cause: CauseId): void => {
+  for (const id of cluster.groups) {
+    if (!ctx.world.groups[id].stranded) continue;
+    const to = firstFit(ctx.world, id, nodeList(ctx.world, id));
+    if (to === null) continue;
+    ctx.edit('groups', id).stranded = false;
+    changeOwner(ctx, id, to, 'placement', cause);
+  }
+};

@@ -1,0 +1,132 @@
+/** Groups whose owner is gone: after a node loss with quorum kept, and when a cluster forms. */
+import type { CauseId, ClusterId, GroupId, NodeId } from '../../../domain/ids.ts';
+import { priorityOf } from '../../../domain/roles/settings.ts';
+import type { Ctx, ReadWorld } from '../../kernel/context.ts';
+import { isEligible, targetAfterNodeLoss } from './failover-policy.ts';
+import { changeOwner, keeperOf, leaveOffline, settleGroup, strand } from './group.ts';
+import { stopWaitingFor, waitsForOwner } from '../membership/isolation.ts';
+import { endQuarantine } from '../membership/quarantine.ts';
+import { placedIn, setState } from '../resources/resource.ts';
+import { occupy, roomIn, type Room } from './room.ts';
+import { comesHome } from './stray.ts';
+
+/** Cluster Group first, Available Storage second, then by priority and by group number (R-79, R-1681). */
+const inOrder = (world: ReadWorld, cluster: ClusterId): GroupId[] => {
+  const rank = { core: 0, storage: 1, csv: 2, vm: 3, broker: 3 };
+  return world.clusters[cluster].groups
+    .map((id) => world.groups[id])
+    .sort((a, b) => rank[a.kind] - rank[b.kind] || priorityOf(b) - priorityOf(a))
+    .map(({ id }) => id);
+};
+
+/** What another membership decided about these nodes is void: they are the cluster now. */
+const welcome = (
+  ctx: Ctx,
+  cluster: ClusterId,
+  members: readonly NodeId[],
+  reason: 'nodeLoss' | 'clusterStart',
+  cause: CauseId,
+): void => {
+  for (const node of ctx.world.clusters[cluster].nodes) {
+    const { isolation, quarantine } = ctx.world.nodes[node];
+    const isMember = members.includes(node);
+    if (isMember && (reason === 'clusterStart' || quarantine?.drained === undefined))
+      endQuarantine(ctx, node, 'the cluster runs on this node', cause);
+    if (isolation && reason === 'clusterStart') ctx.edit('nodes', node).isolation = null;
+    else if (isolation && isMember) ctx.after(0, 'cluster.isolatedReturns', { node }, { class: 3, cause });
+  }
+};
+
+/**
+ * Takes over every group whose owner is no member, or all when a cluster forms; the order decides placement only, the
+ * takeovers run in parallel. Returns the node that has, or gets, the Cluster Group.
+ */
+export const takeOver = (
+  ctx: Ctx,
+  cluster: ClusterId,
+  reason: 'nodeLoss' | 'clusterStart',
+  cause: CauseId,
+): NodeId | null => {
+  const { component, coreGroup } = ctx.world.clusters[cluster];
+  const { members } = ctx.world.components[component!];
+  welcome(ctx, cluster, members, reason, cause);
+  const room = roomIn(ctx.world, cluster);
+  for (const id of inOrder(ctx.world, cluster)) {
+    const { owner, stranded, work } = ctx.world.groups[id];
+    // A node that forms has just started its service: what a forced cluster left in its name is not Online there (F-40).
+    if (reason === 'nodeLoss' && owner !== null && (members.includes(owner) || waitsForOwner(ctx, id, cause)))
+      continue;
+    // Its owner fell during the ownership change: the node it was on its way to may still take it.
+    if (owner === null && work.kind === 'changingOwner' && members.includes(work.to)) continue;
+    if (stranded) ctx.edit('groups', id).stranded = false;
+    takeOne(ctx, id, reason, cause, { room });
+  }
+  const { owner, work } = ctx.world.groups[coreGroup];
+  // Where it was on its way to a node that is no member any more, its owner is asked for another one.
+  return work.kind === 'changingOwner' && members.includes(work.to) ? work.to : owner;
+};
+
+/** Completes "NODE1 took over SQL01"; when a cluster forms, it is often the node that owned the group before. */
+const fromWhom = (world: ReadWorld, before: NodeId | null, to: NodeId): string => {
+  if (before === null) return '';
+  return before === to ? ', which it had owned before' : ` from ${world.nodes[before].name}`;
+};
+
+/** `home`: its isolated owner, which is back. `room` is shared by the groups of one takeover, and kept up to date. */
+export const takeOne = (
+  ctx: Ctx,
+  id: GroupId,
+  reason: 'nodeLoss' | 'clusterStart',
+  cause: CauseId,
+  {
+    home,
+    room = roomIn(ctx.world, ctx.world.groups[id].cluster),
+  }: { home?: NodeId; room?: Room | null } = {},
+): void => {
+  stopWaitingFor(ctx, id, cause);
+  if (comesHome(ctx, id, cause)) return;
+  clearGroup(ctx, id, cause);
+  const group = ctx.edit('groups', id);
+  if (group.owner !== null) group.lastOwner = group.owner;
+  group.owner = null;
+  const starts = reason === 'nodeLoss' || (group.persistent && group.role?.priority !== 'none');
+  const stays = home !== undefined && isEligible(ctx.world, id, home);
+  const to =
+    (stays ? home : choose(ctx, id, reason, room)) ?? (starts ? null : keeperOf(ctx.world, group.cluster));
+  if (to === null) return strand(ctx, id, reason, cause);
+  const data = { from: fromWhom(ctx.world, group.lastOwner, to) };
+  const told = ctx.tell('groupTakenOver', { group: id, node: to }, { data, cause });
+  group.because = told;
+  if (!starts) {
+    group.owner = to;
+    group.lastOwner = to;
+    return leaveOffline(ctx, id, told);
+  }
+  if (room !== null) occupy(ctx.world, room, id, to);
+  changeOwner(ctx, id, to, reason, told);
+};
+
+/** By the selection rules; the Cluster Group goes only to a node that answers, and best to one that reaches the witness. */
+const choose = (
+  ctx: Ctx,
+  id: GroupId,
+  reason: 'nodeLoss' | 'clusterStart',
+  room: Room | null,
+): NodeId | null => {
+  const { kind, cluster, lastOwner } = ctx.world.groups[id];
+  const returns = reason === 'clusterStart' && lastOwner !== null && isEligible(ctx.world, id, lastOwner);
+  const to = returns ? lastOwner : targetAfterNodeLoss(ctx, id, room);
+  return kind === 'core' ? keeperOf(ctx.world, cluster, to) : to;
+};
+
+/** Whatever ran on the lost owner is over: resources Offline, nothing pending, a new episode. */
+export const clearGroup = (ctx: Ctx, id: GroupId, cause: CauseId): void => {
+  for (const resource of placedIn(ctx.world, ctx.world.groups[id])) {
+    if (resource.state !== 'Offline') setState(ctx, resource.id, 'Offline', cause);
+    if (resource.restartTimes.length > 0) ctx.edit('resources', resource.id).restartTimes = [];
+  }
+  settleGroup(ctx, id);
+  const group = ctx.edit('groups', id);
+  group.heldFailure = null;
+  group.retryAt = null;
+};

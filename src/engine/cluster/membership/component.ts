@@ -1,0 +1,45 @@
+/** Memberships. A cluster has one, none while it is down, and several for a while when it is partitioned. */
+import type { ClusterId, ComponentId, NodeId } from '../../../domain/ids.ts';
+import type { Ctx, DeepReadonly, ReadWorld } from '../../kernel/context.ts';
+import { newComponent } from '../../records/clusters.ts';
+import { nodeState, type Component, type NodeState } from '../../../domain/records/failover-cluster.ts';
+
+export const componentsOf = (world: ReadWorld, cluster: ClusterId): DeepReadonly<Component>[] => {
+  const found: DeepReadonly<Component>[] = [];
+  for (const id in world.components)
+    if (world.components[id].cluster === cluster) found.push(world.components[id]);
+  return found;
+};
+
+/** As the cluster has it: a member that died is Up until the others have removed it (rule R-106). */
+export const shownState = (world: ReadWorld, id: NodeId): NodeState => {
+  const { component } = world.clusters[world.nodes[id].cluster];
+  return nodeState(world.nodes[id], component === null ? [] : world.components[component].members);
+};
+
+/** Nobody has quorum: the cluster is down, or runs by force (R-60). */
+export const lacksQuorum = (world: ReadWorld, cluster: ClusterId): boolean => {
+  const { component, forced } = world.clusters[cluster];
+  return component === null || component === forced;
+};
+
+/** A membership that begins; its nodes are active from now on. */
+export const beginComponent = (ctx: Ctx, cluster: ClusterId, members: NodeId[]): ComponentId => {
+  const id: ComponentId = `component:${ctx.newNumber('component')}`;
+  ctx.add('components', newComponent({ id, cluster, members }));
+  for (const node of members)
+    ctx.edit('nodes', node).phase = { kind: 'active', since: ctx.world.now, component: id };
+  return id;
+};
+
+/** Members whose cluster service acts for this membership. */
+export const livingMembers = (world: ReadWorld, id: ComponentId): NodeId[] => {
+  const { members, lost } = world.components[id];
+  return members.filter((node) => isOf(world, node, id) && !lost.includes(node));
+};
+
+/** Is the cluster service of this node part of the membership, left out or not? */
+export const isOf = (world: ReadWorld, node: NodeId, id: ComponentId): boolean => {
+  const { phase } = world.nodes[node];
+  return phase.kind === 'active' && phase.component === id;
+};

@@ -1,0 +1,93 @@
+/** Evicting a node: its groups go first, then it is no part of the configuration any more. */
+import { abandon } from './isolation-end.ts';
+import type { CauseId, ClusterId, NodeId } from '../../../domain/ids.ts';
+import type { Ctx, Rule } from '../../kernel/context.ts';
+import { adviseQuorum } from '../quorum/advice.ts';
+import { componentsOf } from './component.ts';
+import { writeDatabase } from '../quorum/database.ts';
+import { keepToBudget } from '../groups/failover-budget.ts';
+import { votesOf } from '../quorum/quorum.ts';
+import { lookAround } from './service.ts';
+import { adoptShutdownTimeout } from './shutdown-timeout.ts';
+import { setWeights } from '../quorum/weights.ts';
+import { DEFAULT_OS } from '../../../domain/cluster-os.ts';
+
+/** If no other node has an assigned vote, all get theirs back: a cluster without votes could never run. */
+const forgetVote = (ctx: Ctx, id: ClusterId, gone: NodeId): void => {
+  const { votes, nodes, component } = ctx.edit('clusters', id);
+  if (votes === undefined) return;
+  const without = votes.nodesWithoutVote.filter((node) => node !== gone);
+  votes.nodesWithoutVote = without.length < nodes.length ? without : [];
+  if (votes.lowerPriorityNode === gone) votes.lowerPriorityNode = null;
+  if (component !== null) return setWeights(ctx, id);
+  const voters = votes.voters.filter((node) => node !== gone);
+  votes.voters = voters.length > 0 ? voters : nodes.filter((node) => !votes.nodesWithoutVote.includes(node));
+};
+
+/** Out of what groups and resources remember of it. */
+const forgetOwner = (ctx: Ctx, cluster: ClusterId, gone: NodeId): void => {
+  const without = (nodes: readonly NodeId[]) => nodes.filter((node) => node !== gone);
+  for (const id of ctx.world.clusters[cluster].groups) {
+    const { preferredOwners, tried, lastOwner, cameFrom, resources } = ctx.world.groups[id];
+    if ([...preferredOwners, ...tried, lastOwner, cameFrom].includes(gone)) {
+      const group = ctx.edit('groups', id);
+      group.preferredOwners = without(preferredOwners);
+      group.tried = without(tried);
+      if (lastOwner === gone) group.lastOwner = group.owner;
+      if (cameFrom === gone) group.cameFrom = null;
+    }
+    for (const resource of resources) {
+      const { possibleOwners } = ctx.world.resources[resource];
+      if (possibleOwners?.includes(gone))
+        ctx.edit('resources', resource).possibleOwners = without(possibleOwners);
+    }
+  }
+};
+
+/** Votes are fixed by the configuration, so the total changes in this instant (I-11); event 1011. */
+const removeNode = (ctx: Ctx, id: NodeId, cause: CauseId): void => {
+  const { host: hostId, cluster: clusterId } = ctx.world.nodes[id];
+  abandon(ctx, id, cause);
+  forgetOwner(ctx, clusterId, id);
+  const cluster = ctx.edit('clusters', clusterId);
+  cluster.nodes = cluster.nodes.filter((node) => node !== id);
+  // With a node less a group may fail over once less in its period.
+  for (const group of cluster.groups) keepToBudget(ctx, group);
+  cluster.networkTroubles = cluster.networkTroubles.filter(({ node }) => node !== id);
+  if (cluster.witnessFailure !== null)
+    cluster.witnessFailure.tried = cluster.witnessFailure.tried.filter((node) => node !== id);
+  cluster.epoch += 1;
+  // Those who are cut off go on by themselves, and have the new configuration when they are back.
+  for (const { id: component, members, lost } of componentsOf(ctx.world, clusterId)) {
+    if (!members.includes(id) && !lost.includes(id)) continue;
+    const edited = ctx.edit('components', component);
+    edited.members = members.filter((node) => node !== id);
+    edited.lost = lost.filter((node) => node !== id);
+    for (const silence of edited.silences) silence.by = silence.by.filter((node) => node !== id);
+    edited.silences = edited.silences.filter(({ node, by }) => node !== id && by.length > 0);
+  }
+  const host = ctx.edit('hosts', hostId);
+  host.node = null;
+  host.cluster = null;
+  // It keeps the version of its cluster. A single host that names none runs the default one.
+  if (cluster.os !== DEFAULT_OS) host.os ??= cluster.os;
+  adoptShutdownTimeout(host, null);
+  ctx.remove('nodes', id);
+  forgetVote(ctx, clusterId, id);
+  const { total, need } = votesOf(ctx.world, clusterId, [], false);
+  const told = ctx.tell(
+    'nodeEvicted',
+    { host: hostId, cluster: clusterId },
+    // Older events name the node by its id, which only this one links to the host from now on.
+    { data: { total, need, node: id }, cause },
+  );
+  adviseQuorum(ctx, clusterId, told);
+  writeDatabase(ctx, clusterId, told);
+  ctx.after(0, 'cluster.countAgain', { cluster: clusterId }, { class: 3, cause: told });
+  lookAround(ctx, clusterId, told);
+};
+
+/** Rule: whoever heard that it has left has dealt with it; now it is forgotten. */
+export const evictNode: Rule = (ctx, ids) => {
+  if (ctx.world.nodes[ids.node!]?.phase.kind === 'stopped') removeNode(ctx, ids.node!, ctx.cause);
+};

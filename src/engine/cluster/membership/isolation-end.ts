@@ -1,0 +1,53 @@
+/** An isolated node comes back in time and keeps its virtual machines, or its period ends and they fail over. */
+import type { CauseId, GroupId, NodeId } from '../../../domain/ids.ts';
+import type { Ctx, ReadWorld, Rule } from '../../kernel/context.ts';
+import { stopWaitingFor } from './isolation.ts';
+import { turnAway } from './quarantine.ts';
+import { leaveForming } from './service.ts';
+import { takeOne } from '../groups/takeover.ts';
+
+const waitingFor = (world: ReadWorld, node: NodeId): GroupId[] =>
+  world.clusters[world.nodes[node].cluster].groups.filter(
+    (id) => world.groups[id].unmonitored?.node === node,
+  );
+
+const giveUp = (ctx: Ctx, id: GroupId, cause: CauseId): void => {
+  const { component } = ctx.world.clusters[ctx.world.groups[id].cluster];
+  if (component === null) stopWaitingFor(ctx, id, cause);
+  else takeOne(ctx, id, 'nodeLoss', cause);
+};
+
+const endIsolation = (ctx: Ctx, node: NodeId, why: string, cause: CauseId): void => {
+  if (!ctx.world.nodes[node].isolation) return;
+  ctx.edit('nodes', node).isolation = null;
+  ctx.tell('nodeLeftIsolation', { node }, { data: { why }, cause });
+};
+
+/** Rule: the resiliency period of a group is over (R-1352). With that of its last group, the node is Down. */
+export const isolationEnds: Rule = (ctx, ids) => {
+  const { unmonitored, cluster } = ctx.world.groups[ids.group!] ?? {};
+  if (unmonitored?.until !== ctx.world.now) return;
+  const { node } = unmonitored;
+  const told = ctx.tell('isolationEnded', { group: ids.group, node });
+  giveUp(ctx, ids.group!, told);
+  if (ctx.world.groups[ids.group!].work.kind === 'changingOwner')
+    ctx.tell('groupMonitoredElsewhere', { group: ids.group, node }, { cause: told });
+  const { isolation, phase } = ctx.world.nodes[node];
+  if (isolation?.until !== ctx.world.now) return;
+  endIsolation(ctx, node, 'its resiliency period ended', told);
+  if (phase.kind === 'joining' && turnAway(ctx, node, told)) leaveForming(ctx, cluster, told);
+};
+
+/** Rule: an isolated node is a member again. What kept running there goes on, and the rest starts there (R-1353). */
+export const isolatedReturns: Rule = (ctx, ids) => {
+  const node = ids.node!;
+  if (ctx.world.nodes[node]?.phase.kind !== 'active') return;
+  endIsolation(ctx, node, 'the node rejoined the cluster', ctx.cause);
+  for (const group of waitingFor(ctx.world, node))
+    takeOne(ctx, group, 'nodeLoss', ctx.tell('groupMonitored', { group, node }), { home: node });
+};
+
+/** Nobody waits for a node that is evicted. */
+export const abandon = (ctx: Ctx, node: NodeId, cause: CauseId): void => {
+  for (const id of waitingFor(ctx.world, node)) giveUp(ctx, id, cause);
+};

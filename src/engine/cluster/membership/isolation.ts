@@ -1,0 +1,89 @@
+/**
+ * From 2016, a node that is lost keeps its virtual machines for a while, in case it comes back (R-1350). Its groups keep
+ * their owner and their states, and nothing is done with them. `isolation-end.ts` has the two ways out.
+ */
+import type { CauseId, ClusterId, GroupId, NodeId } from '../../../domain/ids.ts';
+import { clusterResiliency, isolationMs } from '../../../domain/clusters/resiliency.ts';
+import { SECOND } from '../../../domain/units.ts';
+import { vmHost } from '../../../domain/machines/vm-status.ts';
+import type { Ctx, ReadWorld } from '../../kernel/context.ts';
+import { resourcesOf, vmsOf } from '../resources/resource.ts';
+
+type Group = ReadWorld['groups'][string];
+
+/** What is starting, stopping or moving fails over at once. */
+const mayWait = (world: ReadWorld, group: Group, hasCrashed: boolean): boolean => {
+  const cluster = world.clusters[group.cluster];
+  return (
+    isolationMs(cluster, group) > 0 &&
+    (hasCrashed || clusterResiliency(cluster).resiliencyLevel === 2) &&
+    group.work.kind === 'none' &&
+    resourcesOf(world, group).some(({ type, state }) => type === 'Virtual Machine' && state === 'Online')
+  );
+};
+
+/** Whether a virtual machine on the host of a node stays there although the node is no member. */
+export const hasUnmonitored = (world: ReadWorld, node: NodeId): boolean =>
+  world.hosts[world.nodes[node].host].vms.some((vm) => {
+    const { group } = world.vms[vm];
+    return group !== null && world.groups[group].unmonitored?.node === node;
+  });
+
+/** The cluster service of a node ends on a host that stays on: its virtual machines do not end with it (R-1351). */
+export const keepMachines = (ctx: Ctx, node: NodeId, hasCrashed: boolean): void => {
+  const { world } = ctx;
+  for (const vm of world.hosts[world.nodes[node].host].vms) {
+    const id = world.vms[vm].group;
+    if (id !== null && world.groups[id].owner === node && mayWait(world, world.groups[id], hasCrashed))
+      ctx.edit('groups', id).unmonitored ??= { node, until: null };
+  }
+};
+
+/** Begins the resiliency period. The node is isolated with the first of its groups. */
+const beginPeriod = (ctx: Ctx, id: GroupId, node: NodeId, cause: CauseId): void => {
+  const { cluster } = ctx.world.groups[id];
+  const ms = isolationMs(ctx.world.clusters[cluster], ctx.world.groups[id]);
+  const until = ctx.world.now + ms;
+  const isolated = ctx.edit('nodes', node);
+  const because =
+    isolated.isolation?.because ??
+    ctx.tell(
+      'machinesUnmonitored',
+      { node },
+      { cause: ctx.tell('nodeIsolated', { node, cluster }, { cause }) },
+    );
+  isolated.isolation = { until: Math.max(until, isolated.isolation?.until ?? 0), because };
+  const data = { seconds: ms / SECOND };
+  const told = ctx.tell('groupUnmonitored', { group: id, node }, { data, cause: because });
+  ctx.edit('groups', id).unmonitored = { node, until };
+  ctx.after(ms, 'cluster.isolationEnds', { group: id }, { class: 3, cause: told });
+};
+
+/** Returns whether a group whose owner was lost waits for it. The members cannot tell a dead host from a silent one. */
+export const waitsForOwner = (ctx: Ctx, id: GroupId, cause: CauseId): boolean => {
+  const group = ctx.world.groups[id];
+  const { owner, unmonitored } = group;
+  if (owner === null || !(unmonitored || mayWait(ctx.world, group, false))) return false;
+  if ((unmonitored?.until ?? null) === null) beginPeriod(ctx, id, owner, cause);
+  return true;
+};
+
+/** Nobody has quorum: each host keeps its virtual machines for their period (R-1354). */
+export const isolateAll = (ctx: Ctx, cluster: ClusterId, cause: CauseId): void => {
+  for (const id of ctx.world.clusters[cluster].groups) {
+    const { unmonitored } = ctx.world.groups[id];
+    if (unmonitored?.until === null) beginPeriod(ctx, id, unmonitored.node, cause);
+  }
+};
+
+/** What still runs on a node that has not come back is turned off in the instant in which its group is given up. */
+export const stopWaitingFor = (ctx: Ctx, id: GroupId, cause: CauseId): void => {
+  const { unmonitored, cluster } = ctx.world.groups[id];
+  if (!unmonitored) return;
+  ctx.edit('groups', id).unmonitored = null;
+  const { host, phase } = ctx.world.nodes[unmonitored.node];
+  if (phase.kind === 'active' && phase.component === ctx.world.clusters[cluster].component) return;
+  for (const vm of vmsOf(ctx.world, id))
+    if (vmHost(ctx.world.vms[vm].phase) === host) ctx.ask('vmTerminate', { vm, group: id }, cause);
+  ctx.ask('volumeAccess', { host }, cause);
+};

@@ -1,0 +1,44 @@
+/** When a membership that runs by force hears one that has quorum, one gives way: the forced one until 2008 R2 (R-62, R-1329). */
+import type { CauseId, ClusterId } from '../../../domain/ids.ts';
+import type { SimMs } from '../../../domain/units.ts';
+import { can } from '../../../domain/versions.ts';
+import type { Ctx, ReadWorld, Rule } from '../../kernel/context.ts';
+import { livingMembers } from './component.ts';
+import { readDatabase } from '../quorum/database.ts';
+import { hears, routesOf } from './routes.ts';
+import { endComponent, terminate } from './stop.ts';
+
+/** When the next heartbeat gets through between them: sent at every multiple of the delay, which is another one between subnets. */
+const nextBeat = (world: ReadWorld, id: ClusterId): SimMs | null => {
+  const { forced, component } = world.clusters[id];
+  if (forced === null || component === null || forced === component) return null;
+  const others = livingMembers(world, component);
+  const beats = livingMembers(world, forced)
+    .flatMap((a) => others.filter((b) => hears(world, a, b)).flatMap((b) => routesOf(world, a, b)))
+    .filter(({ lostAt }) => lostAt === null)
+    .map(({ delayMs }) => Math.ceil(world.now / delayMs) * delayMs);
+  return beats.length === 0 ? null : Math.min(...beats);
+};
+
+export const watchForced = (ctx: Ctx, id: ClusterId, cause: CauseId): void => {
+  const at = nextBeat(ctx.world, id);
+  if (at !== null) ctx.after(at - ctx.world.now, 'cluster.forcedMeets', { cluster: id }, { class: 1, cause });
+};
+
+/** Rule: the nodes that give way stop with event 1073 or 5396, and join the others once their service is started again (rule R-20). */
+export const forcedMeets: Rule = (ctx, ids) => {
+  const id = ids.cluster!;
+  if (nextBeat(ctx.world, id) !== ctx.world.now) return;
+  const { forced, component, os } = ctx.world.clusters[id];
+  const forcedWins = can(os, 'forcedPartWins');
+  const yielding = (forcedWins ? component : forced)!;
+  let { cause } = ctx;
+  for (const node of livingMembers(ctx.world, yielding)) {
+    cause = ctx.tell(forcedWins ? 'yieldsToForced' : 'forcedStops', { node, cluster: id });
+    terminate(ctx, node, cause);
+  }
+  endComponent(ctx, yielding, cause);
+  if (!forcedWins) return;
+  if (ctx.world.clusters[id].component === forced) readDatabase(ctx, id, forced!, false, cause);
+  else watchForced(ctx, id, cause);
+};

@@ -1,0 +1,169 @@
+/** Interfaces and networks that are not well. Nothing moves because of them: they are found, logged and shown. */
+import { crossSiteOf } from '../../../domain/clusters/cluster-networks.ts';
+import type { CauseId, ClusterId, NetworkId, NodeId } from '../../../domain/ids.ts';
+import type { NetworkTrouble } from '../../../domain/records/failover-cluster.ts';
+import type { SimMs } from '../../../domain/units.ts';
+import { hasLink, isCutBetween, isPlugged } from '../../hardware/network.ts';
+import type { Ctx, ReadWorld, Rule } from '../../kernel/context.ts';
+import { hears, subnetsOn } from './routes.ts';
+import { silenceFrom } from './silence.ts';
+
+type Trouble = Pick<NetworkTrouble, 'network' | 'node' | 'state'>;
+
+const same = (a: Trouble, b: Trouble): boolean =>
+  a.network === b.network && a.node === b.node && a.state === b.state;
+
+/** Nodes whose cluster service looks after an interface on the network. */
+const nodesOn = (world: ReadWorld, cluster: ClusterId, network: NetworkId): NodeId[] =>
+  world.clusters[cluster].nodes.filter(
+    (id) => world.nodes[id].phase.kind === 'active' && isPlugged(world, world.nodes[id].host, network),
+  );
+
+/** Links are up and nothing gets through on this network; another route still joins the two. */
+const isSilent = (world: ReadWorld, a: NodeId, b: NodeId, network: NetworkId): boolean =>
+  isCutBetween(world, world.nodes[a].host, world.nodes[b].host, network) && hears(world, a, b);
+
+const troublesOn = (world: ReadWorld, cluster: ClusterId, network: NetworkId): Trouble[] => {
+  const nodes = nodesOn(world, cluster, network);
+  const linked = nodes.filter((id) => hasLink(world, world.nodes[id].host, network));
+  if (nodes.length > 1 && linked.length === 0) return [{ network, node: null, state: 'down' }];
+  const failed = nodes.filter((id) => !linked.includes(id));
+  const missed = (a: NodeId) => linked.filter((b) => a !== b && isSilent(world, a, b, network));
+  const apart = linked.filter((a) => missed(a).length > 0);
+  return [
+    ...failed.map((node): Trouble => ({ network, node, state: 'failed' })),
+    ...apart
+      .filter((a) => missed(a).length === linked.length - 1)
+      .map((node): Trouble => ({ network, node, state: 'unreachable' })),
+    ...(apart.length > 0 ? [{ network, node: null, state: 'partitioned' } as const] : []),
+  ];
+};
+
+/** All that is wrong now, reported or not. Networks that the cluster may not use are none of its business. */
+const troublesOf = (world: ReadWorld, cluster: ClusterId): Trouble[] =>
+  world.clusters[cluster].networks
+    .filter((network) => world.networks[network].role !== 0)
+    .flatMap((network) => troublesOn(world, cluster, network));
+
+/**
+ * What is found once stays: an interface without a link while nobody else has one either, a network that is down while
+ * only one node is left to look at it, and what is swallowed between two nodes after they have lost each other because of it.
+ */
+const stays = (world: ReadWorld, cluster: ClusterId, { state, node, network }: Trouble): boolean => {
+  const looks = nodesOn(world, cluster, network);
+  if (state === 'down')
+    return looks.length > 0 && !looks.some((id) => hasLink(world, world.nodes[id].host, network));
+  if (node !== null && world.nodes[node].phase.kind !== 'active') return false;
+  if (state === 'failed') return !hasLink(world, world.nodes[node!].host, network);
+  const hosts = world.clusters[cluster].nodes.map((id) => world.nodes[id].host);
+  const from = node === null ? hosts : [world.nodes[node].host];
+  return from.some((a) => hosts.some((b) => a !== b && isCutBetween(world, a, b, network)));
+};
+
+/** Gone because it works again, and not because its node is no member any more. */
+const isWell = (world: ReadWorld, cluster: ClusterId, { node, network }: Trouble): boolean =>
+  nodesOn(world, cluster, network).some(
+    (id) => (node === null || id === node) && hasLink(world, world.nodes[id].host, network),
+  );
+
+const isThere = (world: ReadWorld, cluster: ClusterId): ((it: Trouble) => boolean) => {
+  const present = troublesOf(world, cluster);
+  return (it) => present.some((other) => same(it, other)) || stays(world, cluster, it);
+};
+
+/** The heartbeat that tells of it: that between subnets where all who could hear each other are on different ones. */
+const beatOf = (world: ReadWorld, cluster: ClusterId, { network, node }: Trouble) => {
+  const { heartbeat, crossSubnet, nodes } = world.clusters[cluster];
+  const subnets = (id: NodeId) => subnetsOn(world, world.nodes[id].host, network);
+  const pairs = (node === null ? nodes : [node]).flatMap((a) =>
+    nodes.filter((b) => a !== b && subnets(b).length > 0).map((b) => [subnets(a), subnets(b)] as const),
+  );
+  const siteOf = (id: NodeId) => world.hosts[world.nodes[id].host].site;
+  const isAloneInSite = (a: NodeId) => nodes.every((b) => a === b || siteOf(a) !== siteOf(b));
+  const crossSite = crossSiteOf(world.clusters[cluster]);
+  if (crossSite && pairs.length > 0 && (node === null ? nodes : [node]).every(isAloneInSite))
+    return crossSite;
+  const apart = pairs.every(([mine, theirs]) => !mine.some((one) => theirs.includes(one)));
+  return pairs.length > 0 && apart ? crossSubnet : heartbeat;
+};
+
+const silenceOf = (world: ReadWorld, cluster: ClusterId, trouble: Trouble, at: SimMs) => {
+  const { delayMs, threshold } = beatOf(world, cluster, trouble);
+  return silenceFrom(at, delayMs, threshold);
+};
+
+/** Takes note of what is new, and of what is over. */
+export const refreshTroubles = (ctx: Ctx, id: ClusterId): void => {
+  const { networkTroubles } = ctx.world.clusters[id];
+  const present = troublesOf(ctx.world, id);
+  const known = networkTroubles.filter(isThere(ctx.world, id));
+  const isDown = (network: NetworkId) =>
+    known.some((other) => other.network === network && other.state === 'down');
+  const fresh = present.filter(
+    (it) => !networkTroubles.some((other) => same(it, other)) && !isDown(it.network),
+  );
+  const over = networkTroubles.filter((it) => !known.includes(it));
+  if (fresh.length === 0 && over.length === 0) return;
+  const { now } = ctx.world;
+  const ending = over.filter((it) => it.reported && isWell(ctx.world, id, it));
+  const cluster = ctx.edit('clusters', id);
+  cluster.networkTroubles = [
+    ...[...known, ...ending].map((it) => ({ ...it })),
+    ...fresh.map((it) => ({ ...it, since: now, reported: false })),
+  ];
+  const lasting = new Set(fresh.map((it) => silenceOf(ctx.world, id, it, now).downAt));
+  for (const at of lasting) ctx.after(at - now, 'cluster.troubleLasts', { cluster: id }, { class: 1 });
+  const heard = new Set(ending.map((it) => silenceOf(ctx.world, id, it, now).firstLostAt));
+  for (const at of heard) ctx.after(at - now, 'cluster.troubleEnds', { cluster: id }, { class: 1 });
+};
+
+/** The heartbeat settings were changed: what was not reported yet, or not yet heard again, counts anew from now. */
+export const recountTroubles = (ctx: Ctx, id: ClusterId, cause: CauseId): void => {
+  const { now } = ctx.world;
+  for (const trouble of ctx.edit('clusters', id).networkTroubles) {
+    const { firstLostAt, downAt } = silenceOf(ctx.world, id, trouble, now);
+    const [at, rule] = trouble.reported
+      ? [firstLostAt, 'cluster.troubleEnds']
+      : [downAt, 'cluster.troubleLasts'];
+    if (!trouble.reported) trouble.since = now;
+    ctx.after(at - now, rule, { cluster: id }, { class: 1, cause });
+  }
+};
+
+const REPORTS = {
+  failed: 'interfaceFailed',
+  unreachable: 'interfaceUnreachable',
+  partitioned: 'networkPartitioned',
+  down: 'networkUnavailable',
+} as const;
+
+const about = (cluster: ClusterId, { network, node }: Trouble) =>
+  node === null ? { cluster, network } : { cluster, network, node };
+
+/** Rule: heartbeats were missed for as long as the threshold says (rule R-12). */
+export const troubleLasts: Rule = (ctx, ids) => {
+  const cluster = ctx.edit('clusters', ids.cluster!);
+  const there = isThere(ctx.world, cluster.id);
+  // A node that has left meanwhile reports nothing.
+  cluster.networkTroubles = cluster.networkTroubles.filter((it) => it.reported || there(it));
+  for (const trouble of cluster.networkTroubles) {
+    const { downAt } = silenceOf(ctx.world, cluster.id, trouble, trouble.since);
+    if (trouble.reported || downAt !== ctx.world.now) continue;
+    trouble.reported = true;
+    ctx.tell(REPORTS[trouble.state], about(cluster.id, trouble));
+  }
+};
+
+/** Rule: the first good heartbeat is here, unless the trouble is back before it. */
+export const troubleEnds: Rule = (ctx, ids) => {
+  const cluster = ctx.edit('clusters', ids.cluster!);
+  const there = isThere(ctx.world, cluster.id);
+  const beats = (it: Trouble) =>
+    silenceOf(ctx.world, cluster.id, it, ctx.world.now).firstLostAt === ctx.world.now;
+  const over = cluster.networkTroubles.filter((it) => it.reported && !there(it) && beats(it));
+  cluster.networkTroubles = cluster.networkTroubles.filter((it) => !over.includes(it));
+  for (const it of over) ctx.tell(it.node === null ? 'networkUp' : 'interfaceUp', about(cluster.id, it));
+};
+
+/** Rule: another node looks after its interfaces from now on. */
+export const networksChange: Rule = (ctx, ids) => refreshTroubles(ctx, ids.cluster!);

@@ -1,0 +1,23 @@
+/** What a quarantine does to the cluster service of a node. `flapping.ts` begins and ends one. */
+import type { CauseId, NodeId } from '../../../domain/ids.ts';
+import type { Ctx } from '../../kernel/context.ts';
+
+/** Stops the service of a quarantined node, unless it has virtual machines to hand over; returns whether it did. */
+export const turnAway = (ctx: Ctx, id: NodeId, cause: CauseId): boolean => {
+  const { quarantine, isolation, cluster } = ctx.world.nodes[id];
+  if (!quarantine || isolation) return false;
+  const because = ctx.tell('joinQuarantined', { node: id, cluster }, { cause });
+  const node = ctx.edit('nodes', id);
+  node.phase = { kind: 'stopped', since: ctx.world.now, because, restartAt: null };
+  node.timer = null;
+  return true;
+};
+
+/** Its earlier losses are forgotten with it. Returns the event, or `cause` if the node was not quarantined. */
+export const endQuarantine = (ctx: Ctx, id: NodeId, why: string, cause: CauseId): CauseId => {
+  if (!ctx.world.nodes[id].quarantine) return cause;
+  const node = ctx.edit('nodes', id);
+  node.quarantine = null;
+  node.lostAt = [];
+  return ctx.tell('quarantineEnded', { node: id }, { data: { why }, cause });
+};

@@ -1,0 +1,69 @@
+/**
+ * Versions of the cluster's database (R-206). Written by what an administrator configures: quorum, Pause and Resume, and
+ * whether a group is to be Online. Who owns a group now is not kept in it.
+ */
+import type { CauseId, ClusterId, ComponentId, NodeId } from '../../../domain/ids.ts';
+import { isLockedWitness, witnessKind } from '../../../domain/clusters/quorum.ts';
+import type { Ctx, ReadWorld } from '../../kernel/context.ts';
+import type { Change } from '../../kernel/world.ts';
+import { livingMembers } from '../membership/component.ts';
+import { noteUnheard, takeBack } from './unheard.ts';
+import { witnessHolder, witnessVotes } from './witness.ts';
+import { reachesWitness } from './witness-reach.ts';
+
+/**
+ * Every member has the change at once, and the witness its copy or tag; where it can not, event 1557. A `change` that can
+ * be undone is lost if the cluster goes on with a node that has not heard of it.
+ */
+export const writeDatabase = (
+  ctx: Ctx,
+  id: ClusterId,
+  cause: CauseId,
+  change: Omit<Change, 'epoch'> | null = null,
+): void => {
+  const { component, witness } = ctx.world.clusters[id];
+  if (component === null) return;
+  const cluster = ctx.edit('clusters', id);
+  cluster.dbEpoch += 1;
+  for (const node of livingMembers(ctx.world, component)) ctx.edit('nodes', node).dbEpoch = cluster.dbEpoch;
+  noteUnheard(ctx, id, change && { ...change, epoch: cluster.dbEpoch });
+  if (witness === null || ctx.world.resources[witness].state === 'OnlinePending') return;
+  const holder = witnessHolder(ctx.world, id);
+  const written = witnessVotes(ctx.world, id) && holder !== null && reachesWitness(ctx.world, id, holder);
+  if (written) cluster.witnessEpoch = cluster.dbEpoch;
+  else ctx.tell('witnessNotUpdated', { cluster: id }, { cause });
+};
+
+const newestOf = (world: ReadWorld, nodes: readonly NodeId[]): number =>
+  Math.max(...nodes.map((node) => world.nodes[node].dbEpoch));
+
+/** The tag on the share tells of a newer database than any of these nodes has (event 1561). */
+export const isStale = (world: ReadWorld, id: ClusterId, nodes: readonly NodeId[]): boolean => {
+  const { quorumModel, witnessEpoch } = world.clusters[id];
+  return isLockedWitness(quorumModel) && witnessEpoch > newestOf(world, nodes);
+};
+
+/**
+ * The newest database of the members becomes that of the cluster, or the copy on the witness disk whose vote was counted.
+ * What others have changed without them is lost; the database of whoever was forced counts in any case (R-208).
+ */
+export const readDatabase = (
+  ctx: Ctx,
+  id: ClusterId,
+  component: ComponentId,
+  counted: boolean,
+  cause: CauseId,
+): void => {
+  const { members } = ctx.world.components[component];
+  const cluster = ctx.edit('clusters', id);
+  const own = newestOf(ctx.world, members);
+  const copy = counted && witnessKind(cluster.quorumModel) === 'disk' ? cluster.witnessEpoch : 0;
+  if (copy > own) ctx.tell('databaseRead', { cluster: id, node: members[0] }, { cause });
+  const read = Math.max(own, copy);
+  const newest = Math.max(newestOf(ctx.world, cluster.nodes), cluster.witnessEpoch);
+  const back = takeBack(ctx, id, members[0], read, cause);
+  // A number that nobody has yet, so that no other database is taken for this one.
+  cluster.dbEpoch = back !== null || cluster.forced === component ? newest + 1 : read;
+  for (const node of members) ctx.edit('nodes', node).dbEpoch = cluster.dbEpoch;
+  noteUnheard(ctx, id, back && { ...back, epoch: cluster.dbEpoch });
+};

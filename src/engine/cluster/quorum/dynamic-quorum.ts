@@ -1,0 +1,80 @@
+/** The recalculation of votes after a loss, a join, a clean stop or a change of the witness (R-1321, R-1322). */
+import type { CauseId, ClusterId, ComponentId } from '../../../domain/ids.ts';
+import { listed } from '../../../domain/text/listed.ts';
+import { hasAssignedVote, type Weights } from '../../../domain/clusters/votes.ts';
+import type { Ctx, ReadWorld, Rule } from '../../kernel/context.ts';
+import { timingOf } from '../../kernel/timing.ts';
+import { componentsOf } from '../membership/component.ts';
+import { votesOf } from './quorum.ts';
+import { leaveForming } from '../membership/service.ts';
+import { dueWeights } from './weights.ts';
+import { allOf } from '../../kernel/small-tables.ts';
+
+/** More voters than this are counted instead of named. */
+const MOST_NAMED = 3;
+
+const holdersText = (world: ReadWorld, id: ClusterId, { voters, witnessVotes }: Weights): string => {
+  const nodes =
+    voters.length > MOST_NAMED ? [`${voters.length} nodes`] : voters.map((node) => world.nodes[node].name);
+  const cluster = world.clusters[id];
+  const without = world.components[cluster.component!].members
+    .filter((node) => hasAssignedVote(cluster, node) && !voters.includes(node))
+    .map((node) => world.nodes[node].name);
+  const holders = listed(witnessVotes ? [...nodes, 'the witness'] : nodes);
+  return without.length === 0 ? holders : `${holders}; ${listed(without)} has no vote, to keep the total odd`;
+};
+
+/** Returns the votes that are due, if they differ from the present ones. */
+const changedWeights = (world: ReadWorld, id: ClusterId): Weights | null => {
+  const cluster = world.clusters[id];
+  const { component, votes } = cluster;
+  if (component === null || votes === undefined) return null;
+  const due = dueWeights(world, cluster);
+  return due.witnessVotes === votes.witnessVotes && due.voters.join() === votes.voters.join() ? null : due;
+};
+
+/** Recalculates in this very step, as a node does before it leaves. Returns the event, or else `cause`. */
+export const reweigh = (ctx: Ctx, id: ClusterId, cause: CauseId): CauseId => {
+  const due = changedWeights(ctx.world, id);
+  if (due === null) return cause;
+  Object.assign(ctx.edit('clusters', id).votes!, due);
+  const { total, need } = votesOf(ctx.world, id, [], false);
+  const holders = holdersText(ctx.world, id, due);
+  return ctx.tell('votesChanged', { cluster: id }, { data: { total, need, holders }, cause });
+};
+
+/** A node that is forced while the cluster is down counts all nodes from its first event on. Returns whether that is new. */
+export const reweighForced = (ctx: Ctx, id: ClusterId, forced: ComponentId): boolean => {
+  ctx.edit('clusters', id).component = forced;
+  return reweigh(ctx, id, ctx.cause) !== ctx.cause;
+};
+
+/** New votes are a change of the cluster database, which waits for a member that is silent and for an open decision. */
+const canReweigh = (world: ReadWorld, id: ClusterId): boolean => {
+  const { component, forced } = world.clusters[id];
+  return componentsOf(world, id).every(({ id: one, phase, silences }) =>
+    one === component ? phase.kind === 'stable' && silences.length === 0 : one === forced,
+  );
+};
+
+/** Each fault is settled before the next one of its instant is injected, and no votes may change between them. */
+const hasFaultNow = ({ faults, now }: ReadWorld): boolean => allOf(faults).some(({ since }) => since === now);
+
+/** Rule: something has changed that the votes may have to follow. */
+export const recalculateVotes: Rule = (ctx, ids) => {
+  const cluster = ids.cluster!;
+  const { world } = ctx;
+  if (changedWeights(world, cluster) === null) return;
+  if (hasFaultNow(world)) return ctx.after(1, 'cluster.recalculateVotes', ids, { class: 4 });
+  if (canReweigh(world, cluster)) {
+    const cause = reweigh(ctx, cluster, ctx.cause);
+    if (world.clusters[cluster].forced === null) return;
+    // Nodes that are forming beside a forced one counted by the old votes.
+    leaveForming(ctx, cluster, cause);
+    return ctx.after(0, 'cluster.countAgain', { cluster }, { class: 3, cause });
+  }
+  if ((world.clusters[cluster].votes!.lookAt ?? 0) > world.now) return;
+  const { joinPoll } = timingOf(world);
+  ctx.edit('clusters', cluster).votes!.lookAt = world.now + joinPoll;
+  ctx.after(joinPoll, 'cluster.recalculateVotes', { cluster }, { class: 4 });
+};

@@ -1,0 +1,73 @@
+/** Which nodes have a vote now, and whether the witness has one (R-1320 to R-1325). */
+import type { CauseId, ClusterId, NodeId } from '../../../domain/ids.ts';
+import type { WitnessView } from '../../../domain/clusters/quorum.ts';
+import { hasAssignedVote, oddVotes, type Weights } from '../../../domain/clusters/votes.ts';
+import type { Ctx, ReadWorld } from '../../kernel/context.ts';
+
+type Cluster = ReadWorld['clusters'][string];
+type WitnessState = WitnessView['state'];
+
+/** The product picks at random where this takes the highest node number. */
+const losesTie = (world: ReadWorld, { votes }: Cluster, up: readonly NodeId[]): NodeId => {
+  const { lowerPriorityNode, preferredSite } = votes!;
+  const isOutside = (node: NodeId) => world.hosts[world.nodes[node].host].site !== preferredSite;
+  return up.find((node) => node === lowerPriorityNode) ?? up.findLast(isOutside) ?? up.at(-1)!;
+};
+
+/** Returns the votes that a cluster with these members is due. Without a witness, `witness` is `failed`. */
+export const weigh = (
+  world: ReadWorld,
+  cluster: Cluster,
+  members: readonly NodeId[],
+  witness: WitnessState,
+): Weights => {
+  const { quorumModel, nodes } = cluster;
+  const votes = cluster.votes!;
+  if (quorumModel === 'DO') return { voters: [...nodes], witnessVotes: true };
+  const assigned = nodes.filter((node) => hasAssignedVote(cluster, node));
+  if (!votes.dynamicQuorum) return { voters: assigned, witnessVotes: quorumModel !== 'NM' };
+  const up = assigned.filter((node) => members.includes(node));
+  const gone = assigned.filter((node) => votes.voters.includes(node) && !members.includes(node));
+  // No member can take a vote, so the votes stay where they were.
+  if (up.length === 0)
+    return {
+      voters: gone.length > 0 ? gone : assigned,
+      witnessVotes: votes.witnessVotes && quorumModel !== 'NM',
+    };
+  if (up.length === 1 && witness === 'online' && gone.length > 0)
+    return { voters: assigned.filter((node) => node === up[0] || node === gone[0]), witnessVotes: true };
+  const { voters, witnessVotes } = oddVotes(up.length, witness !== 'failed');
+  const loser = voters < up.length ? losesTie(world, cluster, up) : null;
+  return { voters: up.filter((node) => node !== loser), witnessVotes };
+};
+
+/** A witness that is being claimed keeps its vote; one that is being restarted after a failure has none. */
+export const witnessState = (world: ReadWorld, { witness, witnessFailure }: Cluster): WitnessState => {
+  if (witness === null || witnessFailure !== null) return 'failed';
+  return world.resources[witness].state === 'Online' ? 'online' : 'claiming';
+};
+
+/** For a running cluster. One that runs by force counts all of its nodes, so that a majority of them ends that state. */
+export const dueWeights = (
+  world: ReadWorld,
+  cluster: Cluster,
+  witness: WitnessState = witnessState(world, cluster),
+): Weights => {
+  const { component, forced, nodes, quorumModel } = cluster;
+  return component === forced
+    ? weigh(world, cluster, nodes, quorumModel === 'NM' ? 'failed' : 'claiming')
+    : weigh(world, cluster, world.components[component!].members, witness);
+};
+
+/** Part of a change of the configuration, whose own event has the new count. */
+export const setWeights = (ctx: Ctx, id: ClusterId): void => {
+  const cluster = ctx.world.clusters[id];
+  if (cluster.votes === undefined) return;
+  Object.assign(ctx.edit('clusters', id).votes!, dueWeights(ctx.world, cluster));
+};
+
+/** After every decision of this instant, which still counts by the votes from before. */
+export const reweighSoon = (ctx: Ctx, cluster: ClusterId, cause: CauseId): void => {
+  if (ctx.world.clusters[cluster].votes !== undefined)
+    ctx.after(0, 'cluster.recalculateVotes', { cluster }, { class: 4, cause });
+};

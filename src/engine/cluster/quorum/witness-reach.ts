@@ -1,0 +1,85 @@
+/** Whether a node can use the witness. The rules and the diagnosis both ask here. */
+import { witnessKind } from '../../../domain/clusters/quorum.ts';
+import type { WitnessObstacle } from '../../../domain/diagnosis.ts';
+import type { ClusterId, HostId, NodeId } from '../../../domain/ids.ts';
+import { answers } from '../../hardware/directory.ts';
+import { canReserve } from '../../hardware/lun.ts';
+import { hasPathTo, reaches } from '../../hardware/lun-access.ts';
+import { hasWayToShare } from '../../hardware/witness-share.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+
+export const NOT_RESERVED = 'the storage array does not support persistent reservations';
+export const SHARE_CLOSED = 'no domain controller responded, so the file server refuses access';
+
+export const witnessLun = (world: ReadWorld, cluster: ClusterId) => {
+  const { witness } = world.clusters[cluster];
+  const lun = witness === null ? null : world.resources[witness].lun;
+  return lun === null ? null : world.luns[lun];
+};
+
+/** With Disk Only whoever joins must reach the disk (rule R-15), unless the cluster runs by force. */
+export const lacksDisk = (world: ReadWorld, cluster: ClusterId, host: HostId): boolean => {
+  const { quorumModel, forced } = world.clusters[cluster];
+  return quorumModel === 'DO' && forced === null && !reaches(world, host, witnessLun(world, cluster)!);
+};
+
+/** The lock on a share outlasts its owner (R-42), but the open connection ends with the owner's cluster service. */
+const hasShareOpen = (world: ReadWorld, cluster: ClusterId, host: HostId): boolean => {
+  const { share, witness } = world.clusters[cluster];
+  const { kind } = world.nodes[world.hosts[host].node!].phase;
+  const isHeld = share!.lockedBy === host && world.resources[witness!].state === 'Online';
+  return isHeld && (kind === 'active' || kind === 'forming');
+};
+
+/** What keeps a host from the witness, once its cluster service runs; null if nothing does. */
+export const witnessBarrier = (
+  world: ReadWorld,
+  cluster: ClusterId,
+  host: HostId,
+): Extract<WitnessObstacle, 'shareDown' | 'wrongKey' | 'unreachable'> | 'noDirectory' | null => {
+  const { quorumModel, share } = world.clusters[cluster];
+  const lun = witnessLun(world, cluster);
+  if (lun !== null) return hasPathTo(world, host, lun) ? null : 'unreachable';
+  const isCloud = witnessKind(quorumModel) === 'cloud';
+  if (share?.up !== true) return isCloud ? 'wrongKey' : 'shareDown';
+  if (!hasWayToShare(world, cluster, host)) return 'unreachable';
+  // Azure asks for its key. A file server asks a domain controller about every new connection (R-96).
+  return isCloud || hasShareOpen(world, cluster, host) || answers(world, 'directory', host)
+    ? null
+    : 'noDirectory';
+};
+
+/** Could the cluster service of this node read and write the witness now? */
+export const reachesWitness = (world: ReadWorld, cluster: ClusterId, node: NodeId): boolean => {
+  const { host, phase, hungUntil } = world.nodes[node];
+  if (world.clusters[cluster].witness === null || phase.kind === 'stopped' || hungUntil !== null)
+    return false;
+  return world.hosts[host].power.kind === 'on' && witnessBarrier(world, cluster, host) === null;
+};
+
+/** Whether these nodes would have the witness if only a domain controller responded. */
+export const isLockedOut = (world: ReadWorld, cluster: ClusterId, nodes: readonly NodeId[]): boolean => {
+  if (world.clusters[cluster].witness === null) return false;
+  const barriers = nodes.map((node) => witnessBarrier(world, cluster, world.nodes[node].host));
+  return barriers.includes('noDirectory') && !barriers.includes(null);
+};
+
+/** Why the witness fails on a node that does not reach it, as its event says. */
+export const unreachedText = (world: ReadWorld, id: ClusterId, node: NodeId | null): string => {
+  const kind = witnessKind(world.clusters[id].quorumModel) ?? 'disk';
+  if (kind === 'disk') return 'its LUN can no longer be reached';
+  const barrier = node && witnessBarrier(world, id, world.nodes[node].host);
+  if (barrier === 'noDirectory') return SHARE_CLOSED;
+  if (barrier === 'unreachable')
+    return `no network leads to ${kind === 'cloud' ? 'Azure' : 'its file share'}`;
+  return kind === 'cloud'
+    ? 'Azure does not accept the key of its storage account'
+    : 'its file share is not responding';
+};
+
+/** What keeps a node from having the witness, if anything. */
+export const whyNotOn = (world: ReadWorld, id: ClusterId, node: NodeId): string | null => {
+  const lun = witnessLun(world, id);
+  if (!reachesWitness(world, id, node)) return unreachedText(world, id, node);
+  return lun === null || canReserve(world, lun, world.nodes[node].host) ? null : NOT_RESERVED;
+};

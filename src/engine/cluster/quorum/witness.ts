@@ -1,0 +1,171 @@
+/** The witness: one vote, held by a reservation of its disk, or a lock on its share, that outlives the holder. */
+import {
+  isLockedWitness,
+  witnessName as nameOfWitness,
+  type WitnessView,
+} from '../../../domain/clusters/quorum.ts';
+import { isDynamic } from '../../../domain/clusters/votes.ts';
+import type { CauseId, ClusterId, HostId, NodeId } from '../../../domain/ids.ts';
+import type { SimMs } from '../../../domain/units.ts';
+import { VERSIONS } from '../../../domain/versions.ts';
+import type { Ctx, ReadWorld } from '../../kernel/context.ts';
+import { timingOf } from '../../kernel/timing.ts';
+import { mount, release, reserve, unmount } from '../../hardware/lun.ts';
+import { witnessCompletes } from '../groups/group.ts';
+import { setState } from '../resources/resource.ts';
+import { reweighSoon } from './weights.ts';
+import { isLockedOut, NOT_RESERVED, reachesWitness, SHARE_CLOSED, witnessLun } from './witness-reach.ts';
+
+/** As facts name it, such as "witness disk". */
+export const witnessName = (world: ReadWorld, cluster: ClusterId): string =>
+  nameOfWitness(world.clusters[cluster].quorumModel);
+
+/** The state that quorum looks at (rule R-45): only a failure takes the vote away, not the loss of its owner. */
+const witnessIs = (world: ReadWorld, cluster: ClusterId): WitnessView['state'] => {
+  const { witness } = world.clusters[cluster];
+  if (witness === null) return 'failed';
+  const { state } = world.resources[witness];
+  return state === 'Online' ? 'online' : state === 'Failed' ? 'failed' : 'claiming';
+};
+
+export const witnessVotes = (world: ReadWorld, cluster: ClusterId): boolean =>
+  witnessIs(world, cluster) === 'online';
+
+/** The node whose reservation is on the witness disk, or whose lock is on the share, dead or alive. */
+export const witnessHolder = (world: ReadWorld, cluster: ClusterId): NodeId | null => {
+  const { quorumModel, share } = world.clusters[cluster];
+  const held = isLockedWitness(quorumModel) ? share?.lockedBy : witnessLun(world, cluster)?.reservedBy;
+  const host: HostId | null = held ?? null;
+  return host === null ? null : world.hosts[host].node;
+};
+
+/** The witness as these members see it. */
+export const witnessSeenBy = (
+  world: ReadWorld,
+  cluster: ClusterId,
+  members: readonly NodeId[],
+): WitnessView => {
+  const holder = witnessHolder(world, cluster);
+  return {
+    state: witnessIs(world, cluster),
+    defended: holder !== null && members.includes(holder) && reachesWitness(world, cluster, holder),
+    reachable: members.some((node) => reachesWitness(world, cluster, node)),
+  };
+};
+
+/** The first of these nodes that reaches it. */
+export const witnessReachedBy = (
+  world: ReadWorld,
+  cluster: ClusterId,
+  nodes: readonly NodeId[],
+): NodeId | null => nodes.find((node) => reachesWitness(world, cluster, node)) ?? null;
+
+/** How much longer its disk answers nobody, as the other controller of its array takes over (F-20). */
+export const witnessStallMs = (world: ReadWorld, cluster: ClusterId): SimMs => {
+  const lun = witnessLun(world, cluster);
+  if (lun === null) return 0;
+  const { controllersOut, stallUntil } = world.arrays[lun.array];
+  return controllersOut.includes(lun.controller) ? (stallUntil ?? world.now) - world.now : 0;
+};
+
+/** How long it may take. */
+export const arbitrationMostMs = (world: ReadWorld, cluster: ClusterId): SimMs =>
+  VERSIONS[world.clusters[cluster].os].arbitrationMostMs;
+
+/** How long an arbitration for it takes that begins `at`; one that would take too long fails when it may last no longer (R-42). */
+export const arbitrationMs = (world: ReadWorld, cluster: ClusterId, at = world.now): number => {
+  const ms = timingOf(world).arbitration + Math.max(0, witnessStallMs(world, cluster) - (at - world.now));
+  return Math.min(Math.max(ms, world.clusters[cluster].witnessAnswerMs), arbitrationMostMs(world, cluster));
+};
+
+/** Whether the witness responds later than an arbitration may last. */
+export const isTooSlow = (world: ReadWorld, cluster: ClusterId): boolean =>
+  world.clusters[cluster].witnessAnswerMs > arbitrationMostMs(world, cluster);
+
+/** Why these nodes can not have the witness; null where they can. */
+export const whyNotWon = (world: ReadWorld, cluster: ClusterId, nodes: readonly NodeId[]): string | null => {
+  if (witnessReachedBy(world, cluster, nodes) === null)
+    return isLockedOut(world, cluster, nodes)
+      ? SHARE_CLOSED
+      : 'none of the remaining nodes can reach the witness';
+  const lun = witnessLun(world, cluster);
+  if (lun !== null && !world.arrays[lun.array].persistentReservations) return NOT_RESERVED;
+  return witnessStallMs(world, cluster) > 0 || isTooSlow(world, cluster)
+    ? 'the witness did not respond in time'
+    : null;
+};
+
+/** Takes the reservation or the lock, from a dead holder too. */
+const hold = (ctx: Ctx, cluster: ClusterId, host: HostId): void => {
+  const lun = witnessLun(ctx.world, cluster);
+  if (lun !== null) {
+    reserve(ctx, lun.id, host);
+    mount(ctx, lun.id, host);
+  } else {
+    ctx.edit('clusters', cluster).share!.lockedBy = host;
+  }
+};
+
+/** A witness that failed is held by nobody. */
+export const letGoOfWitness = (ctx: Ctx, cluster: ClusterId): void => {
+  const lun = witnessLun(ctx.world, cluster);
+  if (lun !== null) {
+    unmount(ctx, lun.id);
+    release(ctx, lun.id);
+  } else if (ctx.world.clusters[cluster].share !== null) {
+    ctx.edit('clusters', cluster).share!.lockedBy = null;
+  }
+};
+
+/** It goes with the Cluster Group, and its vote stays throughout (R-47). */
+export const handOverWitness = (ctx: Ctx, cluster: ClusterId, to: NodeId): void => {
+  if (witnessVotes(ctx.world, cluster)) hold(ctx, cluster, ctx.world.nodes[to].host);
+};
+
+/** Held, Online: from this instant it votes. */
+export const witnessOnline = (
+  ctx: Ctx,
+  cluster: ClusterId,
+  node: NodeId,
+  cause: CauseId,
+  first = false,
+): void => {
+  const { coreGroup: group, ...it } = ctx.world.clusters[cluster];
+  const witness = it.witness!;
+  hold(ctx, cluster, ctx.world.nodes[node].host);
+  const told = ctx.tell(
+    // Under dynamic quorum, the recalculation says whether it has a vote.
+    isDynamic(it) ? 'witnessReady' : 'witnessClaimed',
+    { node, cluster, group, resource: witness, lun: ctx.world.resources[witness].lun ?? undefined },
+    { data: { witness: witnessName(ctx.world, cluster), again: first ? '' : ' again' }, cause },
+  );
+  const wasOnline = ctx.world.resources[witness].state === 'Online';
+  setState(ctx, witness, 'Online', told);
+  ctx.edit('clusters', cluster).witnessEpoch = it.dbEpoch;
+  if (it.forced !== null) ctx.after(0, 'cluster.countAgain', { cluster }, { class: 3, cause: told });
+  endFailure(ctx, cluster);
+  if (!wasOnline) witnessCompletes(ctx, group);
+  reweighSoon(ctx, cluster, told);
+};
+
+/** Nothing is wrong with it any more, or nobody is left to care. */
+export const endFailure = (ctx: Ctx, id: ClusterId): void => {
+  if (ctx.world.clusters[id].witnessFailure === null) return;
+  const cluster = ctx.edit('clusters', id);
+  if (cluster.witnessFailure!.stopsAt !== null) cluster.timer = null;
+  cluster.witnessFailure = null;
+};
+
+/** Enough nodes voted without it: the new owner claims it in the background, and it gives no vote until then (rule R-47). */
+export const claimWitness = (ctx: Ctx, cluster: ClusterId, node: NodeId, cause: CauseId): void => {
+  const witness = ctx.world.clusters[cluster].witness!;
+  const ms = arbitrationMs(ctx.world, cluster);
+  endFailure(ctx, cluster);
+  setState(ctx, witness, 'OnlinePending', cause, ctx.world.now + ms);
+  ctx.after(
+    ms,
+    'cluster.witnessClaimed',
+    { resource: witness, node, cluster },
+    { class: 3, owner: { kind: 'resources', id: witness }, cause },
+  );
+};

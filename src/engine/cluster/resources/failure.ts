@@ -1,0 +1,282 @@
+/** What the cluster does when a resource fails: restart in place, then fail the group over, then wait an hour (R-406). */
+import type { CauseId, GroupId, ResourceId } from '../../../domain/ids.ts';
+import { policiesOf } from '../../../domain/clusters/policies.ts';
+import { SECOND, type SimMs } from '../../../domain/units.ts';
+import type { Ctx, ReadWorld, Rule } from '../../kernel/context.ts';
+import { budgetIsSpent, failOverTo, nextTry, tellGivenUp } from '../groups/failover-budget.ts';
+import { targetAfterFailure } from '../groups/failover-policy.ts';
+import { advance, beginOnline, isFrozen, noteLeaving, setWork } from '../groups/group.ts';
+import { dependentsOf, isActiveNode, placedIn, setState } from './resource.ts';
+import { retryPeriodOf } from '../storage/volume-retry.ts';
+import { letGoOf } from '../../hardware/lun.ts';
+
+/** A failed resource takes what depends on it offline at once, without saving or shutting anything down (R-601). */
+const terminateDependents = (ctx: Ctx, id: ResourceId, cause: CauseId): void => {
+  for (const other of dependentsOf(ctx.world, id)) {
+    terminateDependents(ctx, other, cause);
+    const { state, vm, type, group, lun } = ctx.world.resources[other];
+    if (state === 'Offline' || state === 'Failed') continue;
+    setState(ctx, other, 'Offline', cause);
+    if (lun !== null) letGoOf(ctx, lun);
+    if (type === 'Virtual Machine') ctx.ask('vmTerminate', { vm: vm!, resource: other, group }, cause);
+  }
+};
+
+/** Reported by whoever tried to bring it online, or saw it fail. `reason` completes the sentence of event 1069. */
+export const resourceHasFailed = (ctx: Ctx, id: ResourceId, reason: string, cause: CauseId): void => {
+  const { group, vm } = ctx.world.resources[id];
+  const told = ctx.tell(
+    'resourceFailed',
+    { resource: id, group, node: ctx.world.groups[group].owner ?? undefined, vm: vm ?? undefined },
+    { data: { reason }, cause },
+  );
+  setState(ctx, id, 'Failed', told);
+  terminateDependents(ctx, id, told);
+  decideSoon(ctx, id, told);
+};
+
+/** At once, or when quorum has been decided (rule R-33); nothing is done by a service that hangs (F-05). */
+const decideSoon = (ctx: Ctx, id: ResourceId, cause: CauseId): void => {
+  const { group } = ctx.world.resources[id];
+  if (isFrozen(ctx.world, group) || !isActiveNode(ctx.world, ctx.world.groups[group].owner))
+    ctx.edit('groups', group).heldFailure ??= id;
+  else handleFailure(ctx, id, cause);
+};
+
+/** Whatever fails of it meanwhile is Offline, as it was to be here: it is on its way already, or nobody wants it. */
+export const leavesAnyway = ({ work }: ReadWorld['groups'][string]): boolean =>
+  work.kind === 'goingOffline' && ['resourceFailure', 'return', 'leave', 'admin'].includes(work.reason);
+
+const handleFailure = (ctx: Ctx, id: ResourceId, cause: CauseId): void => {
+  const group = ctx.world.groups[ctx.world.resources[id].group];
+  const policies = policiesOf(ctx.world.resources[id]);
+  const retryMs = retryPeriodOf(ctx.world, ctx.world.resources[id]);
+  if (policies.restartAction === 0) return leaveFailed(ctx, id, null, cause);
+  if (leavesAnyway(group)) return ctx.after(0, 'cluster.advance', { group: group.id }, { class: 6, cause });
+  const tried = group.tried.includes(group.owner!);
+  // It came back to a node that had it already, for want of another: that one restarts nothing.
+  if (tried && group.work.kind === 'comingOnline') return failOver(ctx, group.id, retryMs, cause);
+  const resource = ctx.edit('resources', id);
+  resource.restartTimes = resource.restartTimes.filter((at) => at > ctx.world.now - policies.restartPeriodMs);
+  // A paused node restarts nothing (rule R-85).
+  const may = resource.restartTimes.length < policies.restartThreshold;
+  if (may && !ctx.world.nodes[group.owner!].paused) return restart(ctx, id, policies.restartDelayMs, cause);
+  if (policies.restartAction === 1) return leaveFailed(ctx, id, retryMs, cause);
+  if (tried) return waitForGroup(ctx, id, retryMs, cause);
+  failOver(ctx, group.id, retryMs, cause);
+};
+
+const restart = (ctx: Ctx, id: ResourceId, ms: SimMs, cause: CauseId): void => {
+  const resource = ctx.edit('resources', id);
+  const { owner, work, retryAt } = ctx.world.groups[resource.group];
+  resource.restartTimes = [...resource.restartTimes, ctx.world.now];
+  // A planned move ends with it. Beside one that waits for its next try, which coming Online would forget, it is started by itself.
+  if (work.kind === 'goingOffline' || (work.kind === 'none' && retryAt === null))
+    setWork(ctx, resource.group, { kind: 'comingOnline', reason: 'restart' }).cameFrom = null;
+  ctx.after(
+    ms,
+    'cluster.restartResource',
+    { resource: id, group: resource.group, node: owner! },
+    { class: 5, owner: { kind: 'resources', id }, cause },
+  );
+};
+
+/** It stays Failed and the rest of its group as it is (rule R-75); `ms`: until it is tried again. */
+const leaveFailed = (ctx: Ctx, id: ResourceId, ms: SimMs | null, cause: CauseId): void => {
+  const { group, vm } = ctx.world.resources[id];
+  const told = ctx.tell(
+    'resourceLeftFailed',
+    { resource: id, group, node: ctx.world.groups[group].owner ?? undefined, vm: vm ?? undefined },
+    { data: { next: nextTry(ms) }, cause },
+  );
+  retryLater(ctx, id, ms, told);
+  ctx.after(0, 'cluster.advance', { group }, { class: 6, cause: told });
+  noteLeaving(ctx, ctx.world.groups[group].owner);
+};
+
+/** Its group was given up before, and waits for its next try. */
+const waitForGroup = (ctx: Ctx, id: ResourceId, ms: SimMs | null, cause: CauseId): void => {
+  const { group, vm } = ctx.world.resources[id];
+  const { owner, name, retryAt } = ctx.world.groups[group];
+  const until =
+    ms === null && retryAt === null ? 'an administrator brings it online' : `the cluster tries ${name} again`;
+  const told = ctx.tell(
+    'resourceStaysFailed',
+    { resource: id, group, node: owner!, vm: vm ?? undefined },
+    { data: { until }, cause },
+  );
+  armRetry(ctx, group, ms, told);
+};
+
+/** null: its policy says by now that it is not tried again. */
+const retryLater = (ctx: Ctx, id: ResourceId, ms: SimMs | null, cause: CauseId): void => {
+  ctx.edit('resources', id).retryAt = ms === null ? null : ctx.world.now + ms;
+  if (ms === null) return;
+  ctx.after(
+    ms,
+    'cluster.retryResource',
+    { resource: id, group: ctx.world.resources[id].group },
+    { class: 5, owner: { kind: 'resources', id }, cause },
+  );
+};
+
+/** Rule: a resource that was left Failed is tried again; on a paused node nothing is (rule R-85). */
+export const retryResource: Rule = (ctx, ids) => {
+  const { resource: id, group } = ids;
+  const { owner, work, retryAt } = ctx.world.groups[group!];
+  if (!isActiveNode(ctx.world, owner)) return;
+  const retryMs = retryPeriodOf(ctx.world, ctx.world.resources[id!]);
+  if (ctx.world.nodes[owner].paused) {
+    // Its policy may have been changed since: one that lets the group fail over does not wait for the node.
+    const mayLeave = policiesOf(ctx.world.resources[id!]).restartAction === 2 && work.kind === 'none';
+    retryLater(ctx, id!, mayLeave ? null : retryMs, ctx.cause);
+    return mayLeave ? armRetry(ctx, group!, 0, ctx.cause) : undefined;
+  }
+  const told = ctx.tell('resourceRetried', { resource: id, group, node: owner });
+  setState(ctx, id!, 'Offline', told);
+  ctx.edit('resources', id!).restartTimes = [];
+  // The rest of the group waits for its own next try, which coming Online would forget: the first try counts.
+  if (retryAt !== null) return retryNow(ctx, group!, told, 'retry');
+  ctx.edit('groups', group!).tried = [];
+  if (work.kind === 'none') beginOnline(ctx, group!, 'retry', told);
+  else ctx.after(0, 'cluster.advance', { group }, { class: 6, cause: told });
+};
+
+/** Rule: the restart in place. On a node that was paused since the failure there is none (rule R-85): R-406 decides anew. */
+export const restartResource: Rule = (ctx, ids) => {
+  const { kind } = ctx.world.groups[ids.group!];
+  const { paused } = ctx.world.nodes[ids.node!];
+  if (!isActiveNode(ctx.world, ids.node!) || (kind !== 'core' && paused))
+    return decideSoon(ctx, ids.resource!, ctx.cause);
+  const told = ctx.tell('resourceRestarting', {
+    resource: ids.resource,
+    node: ids.node,
+    group: ids.group,
+    vm: ctx.world.resources[ids.resource!].vm ?? undefined,
+  });
+  setState(ctx, ids.resource!, 'Offline', told);
+  ctx.after(0, 'cluster.advance', { group: ids.group }, { class: 6, cause: told });
+};
+
+/** Moves the group on, unless nobody is left or the budget of its failover period is spent. */
+const failOver = (ctx: Ctx, id: GroupId, retryMs: SimMs | null, cause: CauseId): void => {
+  const group = ctx.edit('groups', id);
+  const from = group.owner!;
+  const isFirst = group.cameFrom !== null && group.tried.length === 0;
+  const why = isFirst ? ctx.tell('moveNotCompleted', { group: id, node: from }, { cause }) : cause;
+  // Where every node was tried already, one has to hold it all the same.
+  if (!group.tried.includes(from)) group.tried = [...group.tried, from];
+  const spent = budgetIsSpent(ctx, id);
+  const target = targetAfterFailure(ctx.world, id, from);
+  if (target === null) return giveUp(ctx, id, 'no other node is available', retryMs, why);
+  if (spent) return giveUp(ctx, id, 'its failover threshold was reached', retryMs, why);
+  failOverTo(ctx, id, target, why);
+};
+
+const giveUp = (ctx: Ctx, id: GroupId, reason: string, retryMs: SimMs | null, cause: CauseId): void => {
+  const { owner } = ctx.world.groups[id];
+  const told = tellGivenUp(ctx, id, reason, retryMs, cause);
+  setWork(ctx, id, { kind: 'none' });
+  noteLeaving(ctx, owner);
+  const group = ctx.edit('groups', id);
+  group.cameFrom = null;
+  group.pace = 1;
+  group.because = told;
+  armRetry(ctx, id, retryMs, told);
+};
+
+/** The first try counts, of several resources that wait for one. */
+export const armRetry = (ctx: Ctx, id: GroupId, ms: SimMs | null, cause: CauseId): void => {
+  const { retryAt } = ctx.world.groups[id];
+  if (ms === null || (retryAt !== null && retryAt <= ctx.world.now + ms)) return;
+  ctx.edit('groups', id).retryAt = ctx.world.now + ms;
+  ctx.after(ms, 'cluster.retryGroup', { group: id }, { class: 6, owner: { kind: 'groups', id }, cause });
+};
+
+/** Rule: the time has passed; a new episode on the present owner (rule R-74). */
+export const retryGroup: Rule = (ctx, ids) => {
+  const id = ids.group!;
+  const { owner, kind } = ctx.world.groups[id];
+  if (!isActiveNode(ctx.world, owner)) return;
+  const cannotTry = kind !== 'core' && ctx.world.nodes[owner].paused;
+  if (cannotTry && isFrozen(ctx.world, id)) return tryAgainIn(ctx, id, SECOND, ctx.cause);
+  const told = ctx.tell('groupRetried', { group: id, node: owner });
+  if (cannotTry) return retryElsewhere(ctx, id, told);
+  retryNow(ctx, id, told, 'retry');
+};
+
+const tryAgainIn = (ctx: Ctx, id: GroupId, ms: SimMs, cause: CauseId): void => {
+  ctx.edit('groups', id).retryAt = null;
+  armRetry(ctx, id, ms, cause);
+};
+
+/** A paused node starts nothing (rule R-85): the group fails over at once, as far as its budget goes. */
+const retryElsewhere = (ctx: Ctx, id: GroupId, cause: CauseId): void => {
+  const group = ctx.edit('groups', id);
+  group.tried = [];
+  group.retryAt = null;
+  const periods = placedIn(ctx.world, group)
+    .filter(({ state }) => state === 'Failed')
+    .flatMap((resource) => retryPeriodOf(ctx.world, resource) ?? []);
+  failOver(ctx, id, periods.length > 0 ? Math.min(...periods) : null, cause);
+};
+
+/** Tries a Failed group again where it is: by the timer, or because an administrator asked, perhaps for some of it. */
+export const retryNow = (
+  ctx: Ctx,
+  id: GroupId,
+  cause: CauseId,
+  reason: 'retry' | 'admin',
+  some?: readonly ResourceId[],
+): void => {
+  const group = ctx.edit('groups', id);
+  let others = false;
+  for (const resource of placedIn(ctx.world, group)) {
+    const never = reason === 'retry' && policiesOf(resource).restartAction === 0;
+    if (resource.state !== 'Failed' || never) continue;
+    if (some?.includes(resource.id) === false) {
+      others = true;
+      continue;
+    }
+    setState(ctx, resource.id, 'Offline', cause);
+    ctx.edit('resources', resource.id).restartTimes = [];
+  }
+  // They keep their next try, which coming Online would forget.
+  if (others && group.retryAt !== null) {
+    if (!isFrozen(ctx.world, id)) ctx.after(0, 'cluster.advance', { group: id }, { class: 6, cause });
+    return;
+  }
+  group.tried = [];
+  group.retryAt = null;
+  beginOnline(ctx, id, reason, cause);
+};
+
+/** Brings a group Online where it is, on request. What has failed is tried again, since coming Online forgets its next try. */
+export const onlineByRequest = (ctx: Ctx, id: GroupId, cause: CauseId): void => {
+  if (placedIn(ctx.world, ctx.world.groups[id]).some(({ state }) => state === 'Failed'))
+    retryNow(ctx, id, cause, 'admin');
+  else beginOnline(ctx, id, 'admin', cause);
+};
+
+/** After a quorum decision: failures and ownership steps that waited for it, and starts that were asked meanwhile. */
+export const resumeHeld = (ctx: Ctx, id: GroupId, cause: CauseId): void => {
+  const group = ctx.world.groups[id];
+  const { heldFailure, owner, work, timer } = group;
+  if (heldFailure !== null) {
+    if (!isActiveNode(ctx.world, owner)) return;
+    ctx.edit('groups', id).heldFailure = null;
+    // Several may have failed meanwhile; one that waits for its restart already is not handled twice.
+    const { since } = ctx.world.resources[heldFailure];
+    for (const { id: resource, state, timer: waits, since: failed } of placedIn(ctx.world, group))
+      if (state === 'Failed' && waits === null && failed >= since) handleFailure(ctx, resource, cause);
+    return;
+  }
+  if (work.kind === 'changingOwner' && timer === null)
+    ctx.after(
+      0,
+      'cluster.ownerChanges',
+      { group: id, node: work.to },
+      { class: 6, owner: { kind: 'groups', id }, cause },
+    );
+  else advance(ctx, id);
+};

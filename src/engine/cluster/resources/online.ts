@@ -1,0 +1,223 @@
+/** Bringing single resources online: disks reserve, wait and mount; configurations register; names and addresses appear. */
+import { holdMs } from '../../../domain/storage/fabrics.ts';
+import type { CauseId, GroupId, HostId, Ids, LunId, ResourceId } from '../../../domain/ids.ts';
+import { SECOND } from '../../../domain/units.ts';
+import type { Ctx, ReadWorld, Rule } from '../../kernel/context.ts';
+import { timingOf } from '../../kernel/timing.ts';
+import { canReserve, mount, reserve, unmount } from '../../hardware/lun.ts';
+import { isSwitching, reaches } from '../../hardware/lun-access.ts';
+import { isStray, paced, setState } from './resource.ts';
+import { obstacleOf, refuseOnline } from './address.ts';
+import { takeLocks } from '../storage/shared-volumes.ts';
+import { registerName } from './name-registration.ts';
+import { configurationFault, refuseConfiguration } from './configuration.ts';
+
+type GroupAsRead = ReadWorld['groups'][string];
+type ResourceAsRead = ReadWorld['resources'][string];
+type LunAsRead = ReadWorld['luns'][string];
+
+const ownerHost = (ctx: Ctx, group: GroupId): HostId => ctx.world.nodes[ctx.world.groups[group].owner!].host;
+const hostOf = (ctx: Ctx, id: ResourceId): HostId => ownerHost(ctx, ctx.world.resources[id].group);
+
+/** Starts to bring a resource online on its group's owner; its dependencies are Online. */
+export const startOnline = (ctx: Ctx, of: GroupAsRead, resource: ResourceAsRead): void => {
+  const { id, type, group, vm } = resource;
+  const t = timingOf(ctx.world);
+  if (type === 'Virtual Machine') {
+    setState(ctx, id, 'OnlinePending', ctx.cause);
+    ctx.ask('vmOnline', { resource: id, vm: vm!, group });
+    return;
+  }
+  if (type === 'Physical Disk') return startDisk(ctx, of, resource);
+  const { host } = ctx.world.nodes[of.owner!];
+  if (type === 'Virtual Machine Configuration' && configurationFault(ctx.world, resource, host) !== null)
+    return refuseConfiguration(ctx, id);
+  const obstacle = obstacleOf(ctx.world, resource);
+  if (obstacle !== null) return refuseOnline(ctx, id, obstacle);
+  if (vm !== null) takeLocks(ctx, vm, of.owner!, ctx.cause);
+  const ms = paced(of, type === 'Virtual Machine Configuration' ? t.configurationOnline : t.otherOnline);
+  setState(ctx, id, 'OnlinePending', ctx.cause, ctx.world.now + ms);
+  ctx.after(
+    ms,
+    'cluster.resourceOnline',
+    { resource: id, group },
+    { class: 5, owner: { kind: 'resources', id } },
+  );
+};
+
+/** Without a reservation nothing keeps other nodes from writing: the attempt fails like that of a disk not found. */
+const notReserved = (ctx: Ctx, id: ResourceId, ms: number): void => {
+  const { lun, group } = ctx.world.resources[id];
+  const told = ctx.tell('diskNotReserved', { lun: lun!, host: hostOf(ctx, id), group });
+  failsAfter(ctx, id, ms, told);
+};
+
+/** The owner has no path to the LUN: the attempt takes its moment and fails (event 1034). */
+const notFound = (ctx: Ctx, id: ResourceId, ms: number): void => {
+  const { lun, group } = ctx.world.resources[id];
+  const told = ctx.tell('diskNotFound', { lun: lun!, host: hostOf(ctx, id), group });
+  failsAfter(ctx, id, ms, told);
+};
+
+const failsAfter = (ctx: Ctx, id: ResourceId, ms: number, told: CauseId): void => {
+  setState(ctx, id, 'OnlinePending', told, ctx.world.now + ms);
+  ctx.after(
+    ms,
+    'cluster.diskNotFound',
+    { resource: id, group: ctx.world.resources[id].group },
+    { class: 5, owner: { kind: 'resources', id }, cause: told },
+  );
+};
+
+/** A volume that was left dirty is checked before it is mounted, whoever mounts it (event 1066). */
+const dirtyMs = (ctx: Ctx, group: GroupId, { id, checkMs: ms }: LunAsRead): number => {
+  if (ms > 0) ctx.tell('diskChecked', { lun: id, group }, { data: { seconds: Math.round(ms / 1000) } });
+  return ms;
+};
+
+const startDisk = (ctx: Ctx, of: GroupAsRead, resource: ResourceAsRead): void => {
+  const t = timingOf(ctx.world);
+  const { id, group } = resource;
+  const lun = ctx.world.luns[resource.lun!];
+  const { host } = ctx.world.nodes[of.owner!];
+  if (!reaches(ctx.world, host, lun)) return notFound(ctx, id, t.failedOnline);
+  if (!canReserve(ctx.world, lun, host)) return notReserved(ctx, id, t.failedOnline);
+  const { work } = of;
+  const unplanned =
+    work.kind === 'comingOnline' && ['nodeLoss', 'clusterStart', 'placement'].includes(work.reason);
+  if (unplanned) mayBeDirty(ctx, lun.id);
+  const checkMs = dirtyMs(ctx, group, ctx.world.luns[lun.id]);
+  const until = unplanned
+    ? takeoverMount(ctx, host, checkMs)
+    : ctx.world.now + paced(of, t.diskOnline) + checkMs;
+  setState(ctx, id, 'OnlinePending', ctx.cause, until);
+  const wait = Math.min(t.preempt, until - ctx.world.now);
+  ctx.after(wait, 'cluster.preempt', { resource: id, group }, { class: 4, owner: { kind: 'resources', id } });
+};
+
+/** When an unplanned takeover has the volume mounted: a host mounts a few at a time, and a dirty one is checked first. */
+const takeoverMount = (ctx: Ctx, id: HostId, checkMs: number): number => {
+  const t = timingOf(ctx.world);
+  if (t.takeoverMount === null) return ctx.world.now + t.diskOnline + checkMs;
+  const host = ctx.edit('hosts', id);
+  let slot = 0;
+  for (let i = 0; i < t.takeoverMount.slots; i += 1)
+    if ((host.mountSlots[i] ?? 0) < (host.mountSlots[slot] ?? 0)) slot = i;
+  const until = Math.max(ctx.world.now, host.mountSlots[slot] ?? 0) + t.takeoverMount.ms + checkMs;
+  host.mountSlots[slot] = until;
+  return until;
+};
+
+/** A host that crashed leaves some of its volumes dirty. */
+const mayBeDirty = (ctx: Ctx, id: LunId): void => {
+  const { probability, least, most } = timingOf(ctx.world).chkdsk;
+  if (probability === 0 || !ctx.world.timing.jitter || ctx.world.luns[id].checkMs > 0) return;
+  if (ctx.draw('chkdsk', id) >= probability) return;
+  ctx.edit('luns', id).checkMs = least + Math.floor(ctx.draw('chkdskLength', id) * (most - least));
+};
+
+/** A node that is cut off may still run what it had: it loses its disk in this instant (rule R-49, event 1038). */
+const fence = (ctx: Ctx, lun: LunId, host: HostId, cause: CauseId): void => {
+  const { mountedOn } = ctx.world.luns[lun];
+  if (mountedOn === null || mountedOn === host) return;
+  ctx.tell('diskFenced', { lun, host: mountedOn }, { cause });
+  unmount(ctx, lun);
+};
+
+/** A disk answers nobody while its I/O stands still: it is asked again every second, and all the rest is as much later. */
+const askAgain = (ctx: Ctx, ids: Ids, rule: string): void => {
+  const id = ids.resource!;
+  ctx.edit('resources', id).until! += SECOND;
+  ctx.after(SECOND, rule, ids, { class: 4, owner: { kind: 'resources', id } });
+};
+
+/** It is mounted when its time has come; a check reads its volume until then, so every second somebody looks how it goes. */
+const mountInTime = (ctx: Ctx, { id, group, until, lun }: ResourceAsRead, cause: CauseId): void => {
+  const left = Math.max(0, until! - ctx.world.now);
+  ctx.after(
+    ctx.world.luns[lun!].checkMs > 0 ? Math.min(left, SECOND) : left,
+    'cluster.resourceOnline',
+    { resource: id, group },
+    { class: 5, owner: { kind: 'resources', id }, cause },
+  );
+};
+
+/** Requests of a check are held like any others: it goes on if a path is back before the host gives the LUN up. */
+const holdCheck = (
+  ctx: Ctx,
+  { id, group }: ResourceAsRead,
+  host: HostId,
+  lun: LunAsRead,
+  reached: boolean,
+): void => {
+  if (reached === (lun.timer === null)) return;
+  if (reached) ctx.edit('luns', lun.id).timer = null;
+  else
+    ctx.after(
+      holdMs(ctx.world.hosts[host]),
+      'cluster.checkBreaks',
+      { resource: id, group, lun: lun.id, host },
+      { class: 5, owner: { kind: 'luns', id: lun.id } },
+    );
+};
+
+/** Rule: no path came back in time to the disk whose file system is checked. */
+export const checkBreaks: Rule = (ctx, ids) => {
+  const { id, state } = ctx.world.resources[ids.resource!];
+  if (state !== 'OnlinePending' || hostOf(ctx, id) !== ids.host) return;
+  if (!reaches(ctx.world, ids.host, ctx.world.luns[ids.lun!])) notFound(ctx, id, 0);
+};
+
+/** Rule: the new owner takes the reservation; from here on nobody else writes (rule R-49). */
+export const preempt: Rule = (ctx, ids) => {
+  const resource = ctx.world.resources[ids.resource!];
+  const lun = ctx.world.luns[resource.lun!];
+  const host = ownerHost(ctx, resource.group);
+  if (!reaches(ctx.world, host, lun)) return notFound(ctx, resource.id, 0);
+  if (isSwitching(ctx.world, host, lun)) return askAgain(ctx, ids, 'cluster.preempt');
+  if (!canReserve(ctx.world, lun, host)) return notReserved(ctx, resource.id, 0);
+  const told = ctx.tell('diskReserved', { lun: resource.lun!, host, group: resource.group });
+  fence(ctx, resource.lun!, host, told);
+  reserve(ctx, resource.lun!, host);
+  mountInTime(ctx, resource, told);
+};
+
+/** Rule: a disk, configuration, address or name has come online. */
+export const resourceOnline: Rule = (ctx, ids) => {
+  const resource = ctx.world.resources[ids.resource!];
+  const { group } = resource;
+  const node = ctx.world.groups[group].owner!;
+  const { host } = ctx.world.nodes[node];
+  let told: CauseId;
+  if (
+    resource.type === 'Virtual Machine Configuration' &&
+    configurationFault(ctx.world, resource, host) !== null
+  )
+    return refuseConfiguration(ctx, resource.id);
+  const obstacle = obstacleOf(ctx.world, resource);
+  if (obstacle !== null) return refuseOnline(ctx, resource.id, obstacle, 0);
+  if (resource.lun !== null) {
+    const lun = ctx.world.luns[resource.lun];
+    const reached = reaches(ctx.world, host, lun);
+    if (lun.checkMs > 0) holdCheck(ctx, resource, host, lun, reached);
+    else if (!reached) return notFound(ctx, resource.id, 0);
+    if (!reached || isSwitching(ctx.world, host, lun)) return askAgain(ctx, ids, 'cluster.resourceOnline');
+    if (lun.checkMs > 0 && resource.until! > ctx.world.now) return mountInTime(ctx, resource, ctx.cause);
+    told = ctx.tell('diskOnline', { lun: lun.id, host, group });
+    mount(ctx, lun.id, host);
+    if (lun.checkMs > 0) ctx.edit('luns', lun.id).checkMs = 0;
+  } else if (resource.vm !== null) {
+    told = ctx.tell('configurationOnline', { vm: resource.vm, node, group });
+  } else {
+    told = ctx.tell('addressOnline', { resource: resource.id, node, group });
+  }
+  resourceIsOnline(ctx, resource.id, told);
+  if (resource.type === 'Network Name') registerName(ctx, resource.id, told);
+};
+
+/** Reported by whoever brought it online. */
+export const resourceIsOnline = (ctx: Ctx, id: ResourceId, because: CauseId): void => {
+  if (isStray(ctx.world, id)) return;
+  const { group } = setState(ctx, id, 'Online', because);
+  ctx.after(0, 'cluster.advance', { group }, { class: 6, cause: because });
+};

@@ -1,0 +1,99 @@
+/** From 2012 R2, the cluster looks after the coordinators of its shared volumes (R-1362, R-1366, R-1368, R-1660). */
+import type { ClusterId, LunId, NodeId } from '../../../domain/ids.ts';
+import { SECOND } from '../../../domain/units.ts';
+import { can } from '../../../domain/versions.ts';
+import { reaches } from '../../hardware/lun-access.ts';
+import { canReserve } from '../../hardware/lun.ts';
+import type { ReadWorld, Rule } from '../../kernel/context.ts';
+import { isEligible } from '../groups/failover-policy.ts';
+import { retryNow } from '../resources/failure.ts';
+import { changeOwner, isFrozen } from '../groups/group.ts';
+import { beginMove } from '../groups/move.ts';
+import { diskOf, isActiveNode, resourcesOf } from '../resources/resource.ts';
+import { clearGroup } from '../groups/takeover.ts';
+import { hasTimedRetry } from './volume-retry.ts';
+
+type Group = ReadWorld['groups'][string];
+
+/** Within the minute in which the owners are to be even again, and after the takeovers that a lost node sets off. */
+const BALANCE_AFTER_MS = 30 * SECOND;
+
+const volumesOf = (world: ReadWorld, id: ClusterId): Group[] =>
+  world.clusters[id].groups.map((it) => world.groups[it]).filter(({ kind }) => kind === 'csv');
+
+const lunOf = (world: ReadWorld, group: Group): LunId => resourcesOf(world, group)[0].lun!;
+
+const holderOf = ({ work, owner }: Group): NodeId | null => ('to' in work ? work.to : null) ?? owner;
+
+const countOn = (volumes: readonly Group[], node: NodeId | null): number =>
+  volumes.filter((it) => holderOf(it) === node).length;
+
+export const canCoordinate = (world: ReadWorld, group: Group, node: NodeId): boolean => {
+  const lun = world.luns[lunOf(world, group)];
+  const { host } = world.nodes[node];
+  const isAble = reaches(world, host, lun) && canReserve(world, lun, host);
+  return isAble && isActiveNode(world, node) && isEligible(world, group.id, node);
+};
+
+/** Of the nodes that could mount the volume, the one that coordinates the fewest. */
+const leastBusy = (world: ReadWorld, group: Group, volumes: readonly Group[]): NodeId | undefined =>
+  world.clusters[group.cluster].nodes
+    .filter((node) => canCoordinate(world, group, node))
+    .sort((a, b) => countOn(volumes, a) - countOn(volumes, b))
+    .at(0);
+
+/** The node that would take a shared volume over from its coordinator. */
+export const nextCoordinator = (world: ReadWorld, group: Group): NodeId | undefined =>
+  leastBusy(world, group, volumesOf(world, group.cluster));
+
+const isAtRest = (world: ReadWorld, { id, work, owner, heldFailure }: Group): boolean =>
+  work.kind === 'none' && heldFailure === null && isActiveNode(world, owner) && !isFrozen(world, id);
+
+/** Rule: a coordinator has no path and hands over, or a volume that has failed can be reached again. */
+export const coordinatorLook: Rule = (ctx, ids) => {
+  const { world } = ctx;
+  const id = Object.hasOwn(world.luns, ids.lun!) ? diskOf(world, ids.lun!) : null;
+  if (id === null) return;
+  const { state, group: of, timer } = world.resources[id];
+  const group = world.groups[of];
+  if (group.kind !== 'csv') return;
+  if (isFrozen(world, of)) return ctx.after(SECOND, 'cluster.coordinatorLook', ids, { class: 6 });
+  const to = nextCoordinator(world, group);
+  if (to === undefined || !isAtRest(world, group)) return;
+  const { host } = world.nodes[group.owner!];
+  if (state === 'Online' && !reaches(world, host, world.luns[ids.lun!]))
+    return beginMove(ctx, of, to, 'move', ctx.tell('coordinatorLostPaths', { lun: ids.lun, host }));
+  if (state !== 'Failed' || timer !== null || !can(world.clusters[group.cluster].os, 'storageResiliency'))
+    return;
+  if (hasTimedRetry(world, group) && group.retryAt !== world.now) {
+    // Ahead of the try itself, which would begin on the owner even if only another node reaches the disk.
+    if (group.retryAt !== null)
+      ctx.after(group.retryAt - world.now, 'cluster.coordinatorLook', ids, { class: 5 });
+    return;
+  }
+  const cause = ctx.tell('volumeReachable', { lun: ids.lun, host: world.nodes[to].host });
+  const told = ctx.tell('groupRetried', { group: of, node: to }, { cause });
+  if (to === group.owner) return retryNow(ctx, of, told, 'retry');
+  clearGroup(ctx, of, told);
+  changeOwner(ctx, of, to, 'placement', told);
+};
+
+/** Rule: the members have changed. */
+export const balanceSoon: Rule = (ctx, ids) => {
+  const cluster = ids.cluster ?? ctx.world.nodes[ids.node!]?.cluster;
+  if (cluster) ctx.after(BALANCE_AFTER_MS, 'cluster.balanceVolumes', { cluster }, { class: 8 });
+};
+
+/** Rule: volumes move from the busiest nodes until no node has two more than another one that could take them. */
+export const balanceVolumes: Rule = (ctx, ids) => {
+  const { world } = ctx;
+  const volumes = volumesOf(world, ids.cluster!);
+  const left = volumes.filter((it) => isAtRest(world, it) && resourcesOf(world, it)[0].state === 'Online');
+  while (left.length > 0) {
+    const group = left.sort((a, b) => countOn(volumes, a.owner) - countOn(volumes, b.owner)).pop()!;
+    const to = leastBusy(world, group, volumes);
+    if (to === undefined || countOn(volumes, group.owner) - countOn(volumes, to) < 2) continue;
+    const told = ctx.tell('volumeBalanced', { lun: lunOf(world, group), host: world.nodes[to].host });
+    beginMove(ctx, group.id, to, 'move', told);
+  }
+};

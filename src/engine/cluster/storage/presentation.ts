@@ -1,0 +1,158 @@
+/**
+ * Who a LUN is presented to (R-642): a cluster, a single host, or no host. Presenting includes what an administrator does
+ * next on the hosts: rescan, format, and add the disk to the cluster. All of it takes no simulated time.
+ */
+import type { CauseId, ClusterId, GroupId, HostId, LunId, NodeId, ResourceId } from '../../../domain/ids.ts';
+import { volumeName } from '../../../domain/storage/lun-sharing.ts';
+import type { VolumeKind } from '../../../domain/records/hardware.ts';
+import { reaches } from '../../hardware/lun-access.ts';
+import { letGoOf, mount, mountOwn, reserve } from '../../hardware/lun.ts';
+import type { Ctx, ReadWorld } from '../../kernel/context.ts';
+import { erase } from '../../kernel/erase.ts';
+import { newGroup, newResource } from '../../records/groups.ts';
+import { openStorage, storageGroup } from './available-storage.ts';
+import { writeDatabase } from '../quorum/database.ts';
+import { onlineByRequest } from '../resources/failure.ts';
+import { keeperOf, noteLeaving } from '../groups/group.ts';
+import { diskOf, isActiveNode, setState } from '../resources/resource.ts';
+import { allWhere } from '../../kernel/small-tables.ts';
+
+/** A single host, or a cluster with the kind of volume that the LUN becomes there. `on`: the node whose virtual machine gets it. */
+export type LunOwner = { cluster: ClusterId; kind?: VolumeKind; on?: HostId } | { host: HostId };
+
+export const ownerOfLun = (world: ReadWorld, id: LunId): LunOwner | null => {
+  const { cluster, kind, reservedBy } = world.luns[id];
+  if (cluster !== null && kind !== 'vmfs') return kind === 'smb' ? { cluster } : { cluster, kind };
+  return reservedBy === null ? null : { host: reservedBy };
+};
+
+export const ownerName = (world: ReadWorld, owner: LunOwner): string =>
+  'host' in owner ? world.hosts[owner.host].name : world.clusters[owner.cluster].name;
+
+/** The LUNs of a cluster or of a single host. */
+export const lunsOfOwner = (world: ReadWorld, owner: LunOwner) =>
+  allWhere(world.luns, ({ cluster, reservedBy }) =>
+    'host' in owner ? cluster === null && reservedBy === owner.host : cluster === owner.cluster,
+  );
+
+/** Takes the disk resource of a LUN out of its group. The group of a Cluster Shared Volume goes with it. */
+const removeDisk = (ctx: Ctx, lun: LunId, cause: CauseId): void => {
+  const id = diskOf(ctx.world, lun);
+  if (id === null) return;
+  const group = ctx.edit('groups', ctx.world.resources[id].group);
+  group.resources = group.resources.filter((other) => other !== id);
+  erase(ctx, 'resources', id, { cause });
+  if (group.kind === 'csv') {
+    const cluster = ctx.edit('clusters', group.cluster);
+    cluster.groups = cluster.groups.filter((other) => other !== group.id);
+    noteLeaving(ctx, group.owner);
+    return erase(ctx, 'groups', group.id, { cause });
+  }
+  if (group.heldFailure === id) group.heldFailure = null;
+  if (group.work.kind !== 'none') return ctx.after(0, 'cluster.advance', { group: group.id }, { class: 6 });
+  if (group.resources.some((other) => ctx.world.resources[other].state === 'Failed')) return;
+  group.retryAt = null;
+  group.timer = null;
+};
+
+/** Takes a LUN from its cluster or host without an event. No resource may depend on its disk any more. */
+export const detachLun = (ctx: Ctx, id: LunId, cause = ctx.cause): void => {
+  removeDisk(ctx, id, cause);
+  const lun = ctx.edit('luns', id);
+  if (lun.cluster !== null && lun.kind !== 'plain') {
+    const cluster = ctx.edit('clusters', lun.cluster);
+    cluster.volumes = cluster.volumes.filter((other) => other !== id);
+  }
+  lun.kind = 'plain';
+  lun.access = [];
+  lun.backedUp = false;
+  lun.cluster = null;
+  letGoOf(ctx, id);
+};
+
+/** Whether a node can have a disk Online at this instant. */
+const takesAtOnce = (world: ReadWorld, node: NodeId, lun: LunId): boolean =>
+  !world.nodes[node].paused && reaches(world, world.nodes[node].host, world.luns[lun]);
+
+/**
+ * Makes a LUN a disk of a group, wherever it was before. The disk is Online at once if the group is at rest on a node that
+ * can have it. Otherwise it is Offline, and comes online with the rest of the group.
+ */
+export const addDiskTo = (ctx: Ctx, to: GroupId, lun: LunId, cause: CauseId): ResourceId => {
+  const { world } = ctx;
+  if (world.groups[to].kind !== 'csv') detachLun(ctx, lun, cause);
+  const id: ResourceId = `resource:${ctx.newNumber('resource')}`;
+  const name = `Disk ${world.luns[lun].name}`;
+  ctx.add('resources', newResource({ id, group: to, type: 'Physical Disk', name, lun, since: world.now }));
+  const group = ctx.edit('groups', to);
+  group.resources = [...group.resources, id];
+  ctx.edit('luns', lun).cluster = group.cluster;
+  const { owner, work, stranded } = group;
+  if (work.kind !== 'none') ctx.after(0, 'cluster.advance', { group: to }, { class: 6, cause });
+  if (work.kind !== 'none' || stranded || !isActiveNode(world, owner)) return id;
+  if (!takesAtOnce(world, owner, lun)) {
+    onlineByRequest(ctx, to, cause);
+    return id;
+  }
+  const { host } = world.nodes[owner];
+  const told = ctx.tell('diskOnline', { lun, host, group: to }, { cause });
+  reserve(ctx, lun, host);
+  mount(ctx, lun, host);
+  setState(ctx, id, 'Online', told);
+  return id;
+};
+
+/** The group Available Storage of a running cluster, which is created with its first disk. */
+export const availableStorage = (ctx: Ctx, cluster: ClusterId): GroupId =>
+  storageGroup(ctx.world, cluster) ?? openStorage(ctx, cluster, keeperOf(ctx.world, cluster));
+
+const share = (ctx: Ctx, lun: LunId, cluster: ClusterId, kind: VolumeKind, cause: CauseId): void => {
+  Object.assign(ctx.edit('luns', lun), { kind, cluster });
+  ctx.edit('clusters', cluster).volumes.push(lun);
+  if (kind === 'csv') {
+    const id: GroupId = `group:${ctx.newNumber('group')}`;
+    const name = volumeName(ctx.world.luns[lun].name);
+    ctx.add('groups', newGroup({ id, cluster, kind, name, owner: keeperOf(ctx.world, cluster) }));
+    ctx.edit('clusters', cluster).groups.push(id);
+    addDiskTo(ctx, id, lun, cause);
+  }
+  ctx.ask('volumeAccess', { lun }, cause);
+};
+
+/** A drive letter that another disk of the new owner has is given up: the volume is then reached by its GUID path. */
+const yieldLetter = (ctx: Ctx, id: LunId, to: LunOwner): void => {
+  const { letter } = ctx.world.luns[id];
+  if (letter !== null && lunsOfOwner(ctx.world, to).some((other) => other.letter === letter))
+    ctx.edit('luns', id).letter = null;
+};
+
+/** Takes a LUN that nothing uses from its cluster or host. */
+export const unpresentLun = (ctx: Ctx, id: LunId, cause: CauseId): void => {
+  const from = ownerOfLun(ctx.world, id);
+  if (from === null) return;
+  detachLun(ctx, id, cause);
+  const told = ctx.tell('lunUnpresented', { lun: id }, { data: { from: ownerName(ctx.world, from) }, cause });
+  if ('cluster' in from) writeDatabase(ctx, from.cluster, told);
+};
+
+/**
+ * Presents a LUN to a host, which mounts it, or to a cluster. There it becomes a shared volume, or a disk of `group`, by
+ * default of Available Storage. Returns the event.
+ */
+export const presentLun = (ctx: Ctx, id: LunId, to: LunOwner, cause: CauseId, group?: GroupId): CauseId => {
+  const { world } = ctx;
+  unpresentLun(ctx, id, cause);
+  yieldLetter(ctx, id, to);
+  const told = ctx.tell('lunPresented', { lun: id }, { data: { to: ownerName(world, to) }, cause });
+  if ('host' in to) {
+    ctx.edit('luns', id).kind = 'plain';
+    reserve(ctx, id, to.host);
+    mountOwn(ctx, id, told);
+    return told;
+  }
+  const { cluster, kind = 'plain' } = to;
+  if (kind !== 'plain') share(ctx, id, cluster, kind, told);
+  else addDiskTo(ctx, group ?? availableStorage(ctx, cluster), id, told);
+  writeDatabase(ctx, cluster, told);
+  return told;
+};

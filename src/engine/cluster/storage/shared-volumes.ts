@@ -1,0 +1,280 @@
+/**
+ * Volumes that every node of a cluster has mounted (R-701). Under a cluster file system no node owns it, and each finds
+ * out for itself that it lost its path. A Cluster Shared Volume of R2 has a coordinator, which owns its disk (R-705): a
+ * node without a path goes through it over the network, and without a coordinator everybody waits for the next one.
+ */
+import { holdMs } from '../../../domain/storage/fabrics.ts';
+import type { CauseId, HostId, Ids, LunId, NetworkId, NodeId, VmId } from '../../../domain/ids.ts';
+import type { VolumeAccess } from '../../../domain/records/hardware.ts';
+import { MINUTE } from '../../../domain/units.ts';
+import { can } from '../../../domain/versions.ts';
+import { vmHost, waitsForStorage } from '../../../domain/machines/vm-status.ts';
+import { reaches } from '../../hardware/lun-access.ts';
+import { accessOf, isShared, setAccess } from '../../hardware/shared-volume.ts';
+import type { Ctx, ReadWorld, Rule } from '../../kernel/context.ts';
+import { unsharedNetwork } from './file-sharing.ts';
+import { hasUnmonitored } from '../membership/isolation.ts';
+import { allOf } from '../../kernel/small-tables.ts';
+import { diskOf, isActiveNode, isPending } from '../resources/resource.ts';
+import { networkBetween } from '../membership/routes.ts';
+import { isLostTooLong } from './volume-retry.ts';
+import { isApart } from '../../../domain/sites/reach.ts';
+
+/** The shared volumes that a fact is about: one of them, or all of a cluster. */
+const volumesOf = (world: ReadWorld, { lun, group, cluster, node, host, network }: Ids): readonly LunId[] => {
+  if (lun !== undefined) return [lun];
+  if (group !== undefined) {
+    const { kind, resources } = world.groups[group];
+    return kind === 'csv' ? resources.map((id) => world.resources[id].lun!) : [];
+  }
+  const id = cluster ?? (node && world.nodes[node].cluster) ?? (host && world.hosts[host].cluster);
+  if (id) return world.clusters[id].volumes;
+  if (host !== undefined && world.hosts[host].esx !== null) return datastores(world);
+  if (network === undefined) return [];
+  return [...Object.values(world.clusters).flatMap(({ volumes }) => volumes), ...datastores(world)];
+};
+
+/** ESX hosts use a VMFS datastore as nodes use a cluster file system, for as long as they run (R-920). */
+const datastores = (world: ReadWorld): LunId[] =>
+  allOf(world.luns).flatMap(({ id, kind }) => (kind === 'vmfs' ? id : []));
+
+const hasOwnMachine = (world: ReadWorld, lun: LunId, host: HostId): boolean =>
+  world.luns[lun].vms.some((vm) => world.vms[vm].group === null && world.vms[vm].lastHost === host);
+
+const isOwnedWhere = (world: ReadWorld, id: LunId, isThere: (host: HostId) => boolean): boolean => {
+  const disk = world.arrays[world.luns[id].array].site === null ? null : diskOf(world, id);
+  const owner = disk && world.groups[world.resources[disk].group].owner;
+  return owner !== null && isThere(world.nodes[owner].host);
+};
+
+/**
+ * A node has a volume open as long as its cluster service runs; a file share needs none. One in another site than a Cluster
+ * Shared Volume runs nothing from it (R-1140), so its redirected access is left out. After a site failover, nobody opens
+ * the volume until its owner has followed. A node that has it open keeps it so, whoever owns it in the other site: it loses
+ * the volume like any without a coordinator, unless its side is cut off and has the disk mounted.
+ */
+const isOpenOn = (world: ReadWorld, id: LunId, node: NodeId): boolean => {
+  const { kind, array, mountedOn } = world.luns[id];
+  const { host, phase } = world.nodes[node];
+  const isFar = (it: HostId) => isApart(world.hosts[it], world.arrays[array]);
+  const isMountedNear = mountedOn !== null && !isFar(mountedOn);
+  const awaitsOwner = () => accessOf(world.luns[id], host) === null && isOwnedWhere(world, id, isFar);
+  if (kind === 'csv' && (isFar(host) || (!isMountedNear && awaitsOwner()))) return false;
+  if (phase.kind === 'active') return true;
+  const isOn = kind === 'smb' && world.hosts[host].power.kind === 'on';
+  return isOn && (hasUnmonitored(world, node) || hasOwnMachine(world, id, host));
+};
+
+/** The hosts that may have a volume open, and whether they do. */
+const usersOf = (world: ReadWorld, id: LunId): [host: HostId, isOpen: boolean][] => {
+  const { cluster, virtualCenter } = world.luns[id];
+  if (cluster !== null)
+    return world.clusters[cluster].nodes.map((it) => [world.nodes[it].host, isOpenOn(world, id, it)]);
+  const hosts = allOf(world.hosts).filter(({ esx }) => esx?.virtualCenter === virtualCenter);
+  return hosts.map((host) => [host.id, host.power.kind === 'on']);
+};
+
+/** Rule: a node, a path, a network or a coordinator came or went. */
+export const volumesFollow: Rule = (ctx, ids) => {
+  for (const lun of volumesOf(ctx.world, ids)) refresh(ctx, lun, ctx.cause);
+};
+
+const refresh = (ctx: Ctx, id: LunId, cause: CauseId): void => {
+  const { kind, access } = ctx.world.luns[id];
+  const awaited = (one: Readonly<VolumeAccess>) => one.how === 'waiting' && one.until === null;
+  const before = access.some(awaited);
+  const pausing = kind === 'csv' && coordinatorOf(ctx.world, id) === 'awaited' && access.length > 0;
+  const because = pausing && !before ? tellPause(ctx, id, cause) : cause;
+  const isTooLate = isLostTooLong(ctx.world, ctx.world.luns[id]);
+  for (const user of usersOf(ctx.world, id)) follow(ctx, id, user, because);
+  const lost = access.some(({ how }) => how === 'lost');
+  if (lost && !isTooLate && ctx.world.luns[id].access.every(({ how }) => how !== 'lost'))
+    retryOn(ctx, id, cause);
+  const host = ctx.world.luns[id].mountedOn;
+  if (before && host !== null) ctx.tell('volumeGoesOn', { lun: id, host }, { cause });
+  if (kind === 'csv' && needsCoordinator(ctx.world, id))
+    ctx.after(COORDINATOR_LOOK_MS, 'cluster.coordinatorLook', { lun: id }, { class: 6, cause });
+};
+
+/** With the steps of a move, a coordinator without paths has handed over after 5 s. */
+const COORDINATOR_LOOK_MS = 500;
+
+const hasBlockRedirection = (world: ReadWorld, id: LunId): boolean =>
+  can(world.clusters[world.luns[id].cluster!].os, 'blockRedirection');
+
+/** Some node reaches the disk, but no coordinator does (R-1362, R-1368). */
+const needsCoordinator = (world: ReadWorld, id: LunId): boolean => {
+  const lun = world.luns[id];
+  if (!lun.access.some(({ host }) => reaches(world, host, lun)) || !hasBlockRedirection(world, id))
+    return false;
+  return lun.mountedOn === null ? coordinatorOf(world, id) === null : !reaches(world, lun.mountedOn, lun);
+};
+
+/** What failed for want of its files is tried again as soon as all nodes reach them, as if it depended on the disk (R-709). */
+const retryOn = (ctx: Ctx, id: LunId, cause: CauseId): void => {
+  for (const vm of ctx.world.luns[id].vms) {
+    const { group } = ctx.world.vms[vm];
+    if (group === null) continue;
+    const { retryAt, resources } = ctx.world.groups[group];
+    if (retryAt !== null) ctx.after(0, 'cluster.retryGroup', { group }, { class: 6, cause });
+    // Its policy leaves it Failed where it is, and the group beside it.
+    else
+      for (const resource of resources)
+        if (ctx.world.resources[resource].retryAt !== null)
+          ctx.after(0, 'cluster.retryResource', { resource, group }, { class: 5, cause });
+  }
+};
+
+/** Event 5120 or 5157, unless somebody asked for another coordinator. */
+const tellPause = (ctx: Ctx, id: LunId, cause: CauseId): CauseId => {
+  const { work } = ctx.world.groups[ctx.world.resources[diskOf(ctx.world, id)!].group];
+  const asked = 'reason' in work && (work.reason === 'move' || work.reason === 'leave');
+  if (asked) return ctx.tell('volumeChangesHands', { lun: id }, { cause });
+  const isLater = can(ctx.world.clusters[ctx.world.luns[id].cluster!].os, 'expectedPauses');
+  return ctx.tell('volumePaused', { lun: id }, { ...(isLater && { data: { later: 1 } }), cause });
+};
+
+/** The node with its disk Online; `awaited`: another one is about to take it. null: nobody is. */
+const coordinatorOf = (world: ReadWorld, id: LunId): HostId | 'awaited' | null => {
+  const { mountedOn } = world.luns[id];
+  if (mountedOn !== null) return mountedOn;
+  const disk = world.resources[diskOf(world, id)!];
+  const { work, owner, heldFailure } = world.groups[disk.group];
+  const moves = work.kind !== 'none' || isPending(disk.state) || disk.timer !== null || heldFailure !== null;
+  // Its owner may be gone, and the others find out in a few seconds.
+  return moves || (disk.state === 'Online' && !isActiveNode(world, owner)) ? 'awaited' : null;
+};
+
+type Way = { how: 'direct' | 'redirected' | 'awaited' | 'none' | 'lost'; network: NetworkId | null };
+const way = (how: Way['how'], network: NetworkId | null = null): Way => ({ how, network });
+
+/** How a node gets at the files at this instant. */
+const wayOf = (world: ReadWorld, id: LunId, host: HostId): Way => {
+  const lun = world.luns[id];
+  const direct = reaches(world, host, lun);
+  if (lun.kind !== 'csv') return way(direct ? 'direct' : 'none');
+  const coordinator = coordinatorOf(world, id);
+  if (coordinator === null) return way('lost');
+  if (coordinator === 'awaited') return way('awaited');
+  if (unsharedNetwork(world, host, id) !== null) return way('none');
+  // Only the coordinator knows which blocks a snapshot must keep, so a backup redirects the others (R-1122).
+  const through =
+    lun.backedUp && coordinator !== host && reaches(world, coordinator, lun)
+      ? networkBetween(world, host, coordinator)
+      : undefined;
+  if (through !== undefined) return way('redirected', through);
+  if (direct) return way('direct');
+  if (coordinator === host || !reaches(world, coordinator, lun)) return way('none');
+  const network = networkBetween(world, host, coordinator);
+  return network === undefined ? way('none') : way('redirected', network);
+};
+
+const follow = (ctx: Ctx, id: LunId, [host, isOpen]: [HostId, boolean], cause: CauseId): void => {
+  const before = accessOf(ctx.world.luns[id], host);
+  if (!isOpen) {
+    if (before === null) return;
+    setAccess(ctx, id, host, null);
+    tellOwnMachines(ctx, id, host, cause);
+    // What it did with files there ends with it.
+    return ctx.ask('filesFollow', { lun: id }, cause);
+  }
+  // The volume is closed on purpose, so no error is logged (R-717).
+  if (ctx.world.luns[id].maintenance === 'on') {
+    if (before?.how !== 'lost') close(ctx, id, host, cause);
+    return;
+  }
+  const { how, network } = wayOf(ctx.world, id, host);
+  if (how === 'none') {
+    if (before === null) giveUp(ctx, id, host, cause);
+    else if (before.how !== 'lost' && !isHeld(before)) hold(ctx, id, host, cause);
+    return;
+  }
+  if (how === 'lost') {
+    if (before?.how !== 'lost') giveUp(ctx, id, host, cause);
+    return;
+  }
+  const next = how === 'awaited' ? 'waiting' : how;
+  if (before?.how === next && before.network === network && !isHeld(before)) return;
+  const because = tellWay(ctx, id, host, how, before, cause);
+  setAccess(ctx, id, host, { host, how: next, since: ctx.world.now, until: null, network, because });
+  if (before?.how !== next) tellOwnMachines(ctx, id, host, because);
+  if (ctx.world.hosts[host].vms.some((vm) => waitsForStorage(ctx.world.vms[vm].phase)))
+    ctx.ask('volumeOpens', { host }, because);
+};
+
+/** No cluster looks after the virtual machines that have no role (R-1404). */
+const tellOwnMachines = (ctx: Ctx, lun: LunId, host: HostId, cause: CauseId): void => {
+  if (ctx.world.luns[lun].cluster !== null && hasOwnMachine(ctx.world, lun, host))
+    ctx.after(0, 'hyperv.ownMachinesFollow', { lun, host }, { class: 8, cause });
+};
+
+const isHeld = ({ how, until }: Readonly<VolumeAccess>): boolean => how === 'waiting' && until !== null;
+
+const tellWay = (
+  ctx: Ctx,
+  id: LunId,
+  host: HostId,
+  how: 'direct' | 'redirected' | 'awaited',
+  before: Readonly<VolumeAccess> | null,
+  cause: CauseId,
+): CauseId => {
+  if (how === 'redirected') {
+    const coordinator = ctx.world.hosts[ctx.world.luns[id].mountedOn!].name;
+    const says =
+      reaches(ctx.world, host, ctx.world.luns[id]) && ctx.world.luns[id].backedUp
+        ? 'volumeRedirectedForBackup'
+        : hasBlockRedirection(ctx.world, id)
+          ? 'volumeBlocksRedirected'
+          : 'volumeRedirected';
+    return ctx.tell(says, { lun: id, host }, { data: { coordinator }, cause });
+  }
+  const known = before !== null && (before.how !== 'waiting' || isHeld(before));
+  return how === 'direct' && known ? ctx.tell('volumeBack', { lun: id, host }, { cause }) : cause;
+};
+
+/**
+ * No way at all: what runs there from it waits, as it would for a disk of its own; for a Cluster Shared Volume a minute
+ * longer, in which its disk finds another coordinator.
+ */
+const hold = (ctx: Ctx, id: LunId, host: HostId, cause: CauseId): void => {
+  const ms = holdMs(ctx.world.hosts[host]) + (ctx.world.luns[id].kind === 'csv' ? MINUTE : 0);
+  const data = { seconds: Math.round(ms / 1000) };
+  const unshared = unsharedNetwork(ctx.world, host, id);
+  const because =
+    unshared === null
+      ? ctx.tell('volumeWaits', { lun: id, host }, { data, cause })
+      : ctx.tell('volumeWithoutSharing', { lun: id, host, network: unshared }, { data, cause });
+  const { now } = ctx.world;
+  setAccess(ctx, id, host, { host, how: 'waiting', since: now, until: now + ms, network: null, because });
+  ctx.after(ms, 'cluster.volumeGivenUp', { lun: id, host }, { class: 0, cause: because });
+};
+
+/** Rule: no way came back in time. */
+export const volumeGivenUp: Rule = (ctx, ids) => {
+  const access = accessOf(ctx.world.luns[ids.lun!], ids.host!);
+  if (access !== null && isHeld(access) && access.until === ctx.world.now)
+    giveUp(ctx, ids.lun!, ids.host!, ctx.cause);
+};
+
+const giveUp = (ctx: Ctx, id: LunId, host: HostId, cause: CauseId): void => {
+  const says = ctx.world.luns[id].kind === 'csv' ? 'volumeNotAccessible' : 'volumeLost';
+  close(ctx, id, host, ctx.tell(says, { lun: id, host }, { cause }));
+};
+
+const close = (ctx: Ctx, id: LunId, host: HostId, because: CauseId): void => {
+  const since = ctx.world.now;
+  setAccess(ctx, id, host, { host, how: 'lost', since, until: null, network: null, because });
+};
+
+/**
+ * A virtual machine may still run on a node that is cut off. No reservation keeps that node out, so the files do: a
+ * virtual hard disk is locked by who has it open, and the members take the locks of a node that they removed. From
+ * that instant it can't write, and is off.
+ */
+export const takeLocks = (ctx: Ctx, vm: VmId, node: NodeId, cause: CauseId): void => {
+  const { phase, luns } = ctx.world.vms[vm];
+  const runs = vmHost(phase);
+  if (runs === null || runs === ctx.world.nodes[node].host) return;
+  if (luns.some((lun) => isShared(ctx.world.luns[lun])))
+    ctx.tell('fileLocksTaken', { vm, host: runs, node }, { cause });
+};

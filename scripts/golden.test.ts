@@ -45,7 +45,7 @@ describe('the cases under scenarios/', () => {
     const shown = new Set<unknown>([
       ...played.flatMap(({ told }) => told),
       ...played.flatMap(({ scenario }) => scenario.orders.flatMap((order) => Object.values(order))),
-      // `src/engine/checkpoints.test.ts` and `src/engine/manage/pro/pro.test.ts` expect these.
+      // `src/engine/manage/machines/checkpoints.test.ts` and `src/engine/manage/pro/pro.test.ts` expect these.
       'checkpointFailed',
       'tipNotImplemented',
       // Only stored histories have it.

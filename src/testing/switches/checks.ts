@@ -84,7 +84,7 @@ const halves = (real: (...args: unknown[]) => unknown) => (heap: unknown, due: u
 const backwards = (real: (...args: unknown[]) => unknown) => (heap: unknown, due: unknown, place: unknown) =>
   real(heap, { ...(due as { class: number }), class: 9 - (due as { class: number }).class }, place);
 
-const REPLAY = 'src/engine/replay.test.ts';
+const REPLAY = 'src/engine/kernel/replay.test.ts';
 
 export const CHECKED_OFF: readonly Checked[] = [
   ...VALIDATION_CHECKS,
@@ -135,7 +135,7 @@ export const CHECKED_OFF: readonly Checked[] = [
     ...off(
       'R-207',
       'nobody writes the database',
-      'src/engine/database.test.ts',
+      'src/engine/cluster/quorum/database.test.ts',
       ['cluster/quorum/database.ts', 'writeDatabase'],
       idle,
     ),
@@ -152,7 +152,7 @@ export const CHECKED_OFF: readonly Checked[] = [
     ...off(
       'I-34',
       'an evicted node stays in the lists',
-      'src/engine/random-runs.test.ts',
+      'src/engine/testing/random-runs.test.ts',
       ['cluster/membership/evict.ts', 'evictNode'],
       idle,
     ),
@@ -163,7 +163,7 @@ export const CHECKED_OFF: readonly Checked[] = [
     ...off(
       'R-505',
       'a host runs whatever has room',
-      'src/engine/limits.test.ts',
+      'src/engine/hyperv/limits.test.ts',
       ['../domain/limits.ts', 'mostRunning'],
       always(1_000),
     ),
@@ -238,7 +238,7 @@ export const CHECKED_OFF: readonly Checked[] = [
     ...off(
       'I-21',
       'nobody looks at a machine that failed',
-      'src/engine/guest-faults.test.ts',
+      'src/engine/faults/guest-faults.test.ts',
       ['hyperv/health.ts', 'looksAlive'],
       idle,
     ),
@@ -249,7 +249,7 @@ export const CHECKED_OFF: readonly Checked[] = [
     ...off(
       'R-408',
       'everybody looks every five seconds',
-      'src/engine/policies.test.ts',
+      'src/engine/cluster/groups/policies.test.ts',
       ['cluster/resources/health.ts', 'untilLooksAlive'],
       always(60_000),
     ),
@@ -279,7 +279,7 @@ export const CHECKED_OFF: readonly Checked[] = [
     ...off(
       'R-312',
       'leaving a host is told to take no time',
-      'src/engine/evacuation.test.ts',
+      'src/engine/manage/hosts/evacuation.test.ts',
       ['answers/forecast/play.ts', 'spanOf'],
       always({ ms: 0, leastMs: 0, mostMs: 0 }),
     ),

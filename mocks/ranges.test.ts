@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { OPERATIONS } from '../src/api/contract/operations.ts';
 import { z } from '../src/api/contract/schema.ts';
 import { GUESTS } from '../src/domain/machines/guests.ts';
-import { datacenterFile } from '../src/scenario/file-schema.ts';
+import { datacenterFile } from '../src/scenario/schema/file-schema.ts';
 import { readPart } from './validation.ts';
 
 type Numbered = readonly [place: string, schema: z.ZodNumber];

@@ -1,7 +1,7 @@
 /** What is published from the source, by the path at which it is committed. */
 import { readFileSync } from 'node:fs';
 import { z } from 'zod';
-import { datacenterFile } from '../../src/scenario/file-schema.ts';
+import { datacenterFile } from '../../src/scenario/schema/file-schema.ts';
 import { drillFile } from '../../src/runs/drill/schema.ts';
 import { storyFile } from '../../src/runs/story/schema.ts';
 import { openApiDocument } from './openapi.ts';

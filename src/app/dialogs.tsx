@@ -40,7 +40,7 @@ const NewDatacenterDialog = later(
 );
 const ChangeDialog = later(async () => (await import('./datacenters/change-dialog.tsx')).ChangeDialog);
 /** Reads a file while it is edited. Its reader is larger than the dialog. */
-const readText = async (text: string) => (await import('../scenario/form-file.ts')).readFormText(text);
+const readText = async (text: string) => (await import('../scenario/forms/form-file.ts')).readFormText(text);
 const openFileOf =
   (files: FilesLater): OpenOther<Blob> =>
   async (...file) =>

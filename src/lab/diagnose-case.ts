@@ -8,7 +8,7 @@ import { nameIn } from '../engine/checks/names.ts';
 import type { World } from '../engine/kernel/world.ts';
 import { toldDiagnosis } from '../engine/answers/recovery/told.ts';
 import type { Line } from '../runs/conditions/run-case.ts';
-import { formatDuration } from '../scenario/duration.ts';
+import { formatDuration } from '../scenario/schema/duration.ts';
 
 /** Returns the outlook of the plan, and last the problems with its steps. As text, the steps come first. */
 export const diagnosisOf = (world: World, format: 'text' | 'ndjson'): Line[] => {

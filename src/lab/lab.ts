@@ -7,7 +7,7 @@ import type { Scenario } from '../domain/scenario.ts';
 import { counted } from '../domain/text/listed.ts';
 import { MINUTE, type SimMs } from '../domain/units.ts';
 import type { Saved } from '../protocol/saved.ts';
-import { parseDuration } from '../scenario/duration.ts';
+import { parseDuration } from '../scenario/schema/duration.ts';
 import { datacenterAsMeant, parseNewScenario, type Parsed } from '../scenario/parse.ts';
 import { readArguments, USAGE, type RunArguments } from './arguments.ts';
 import { diagnosisOf } from './diagnose-case.ts';

@@ -1,8 +1,8 @@
 /** What a large file costs: counts are checked before anything else, and checks look at each thing a few times at most. */
 import { describe, expect, it } from 'vitest';
 import { benchFile } from '../../bench/datacenter.ts';
-import { checkFile } from './check.ts';
-import { datacenterFile, type DatacenterFile } from './file-schema.ts';
+import { checkFile } from './checks/check.ts';
+import { datacenterFile, type DatacenterFile } from './schema/file-schema.ts';
 import { LIMITS } from './limits.ts';
 import { parseScenario } from './parse.ts';
 import { fileWith } from './testing/small-file.ts';

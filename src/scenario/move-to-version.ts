@@ -5,7 +5,7 @@ import type { Scenario, ScenarioCluster } from '../domain/scenario.ts';
 import { VERSIONS } from '../domain/versions.ts';
 import { parseScenario } from './parse.ts';
 import { toFile } from './to-file.ts';
-import { usualMonitoring, usualThresholds } from './version-defaults.ts';
+import { usualMonitoring, usualThresholds } from './schema/version-defaults.ts';
 
 /** Settings that have the default of the old version get that of the new one; the others stay. */
 export const moveToVersion = (cluster: ScenarioCluster, { hosts, vms }: Scenario, os: ClusterOs): void => {

@@ -5,7 +5,7 @@
 import { layoutOf, REPAIR_MBS, usualResiliency, driveMB, LAYOUTS } from '../domain/pools/layouts.ts';
 import type { Media } from '../domain/pools/pool.ts';
 import type { Scenario, ScenarioArray } from '../domain/scenario.ts';
-import type { DatacenterFile, WrittenFile } from './file-schema.ts';
+import type { DatacenterFile, WrittenFile } from './schema/file-schema.ts';
 import type { Path } from './problems.ts';
 
 type WrittenPool = NonNullable<WrittenFile['pools']>[number];

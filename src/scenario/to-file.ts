@@ -2,8 +2,8 @@
 import type { ResourcePolicies } from '../domain/clusters/policies.ts';
 import type { Scenario, ScenarioExpectation, ScenarioOrder } from '../domain/scenario.ts';
 import type { SimMs } from '../domain/units.ts';
-import { formatDuration } from './duration.ts';
-import { usualMonitoring, usualThresholds } from './version-defaults.ts';
+import { formatDuration } from './schema/duration.ts';
+import { usualMonitoring, usualThresholds } from './schema/version-defaults.ts';
 import { storageIn } from './pools.ts';
 
 type Plain = Record<string, unknown>;

@@ -5,7 +5,7 @@ import type { Scenario, ScenarioHost, ScenarioOrder } from '../domain/scenario.t
 import { MINUTE } from '../domain/units.ts';
 import { createEngine, type Engine } from '../engine/engine.ts';
 import type { JournalEntry } from '../protocol/commands.ts';
-import { formatDuration } from '../scenario/duration.ts';
+import { formatDuration } from '../scenario/schema/duration.ts';
 import { parseScenario } from '../scenario/parse.ts';
 import { storageIn } from '../scenario/pools.ts';
 import { distinctNameIn } from '../engine/checks/names.ts';

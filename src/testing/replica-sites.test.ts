@@ -5,7 +5,7 @@ import { fileOf } from '../domain/new-datacenter/file.ts';
 import { changed, FIRST_VALUES, type FormValues } from '../domain/new-datacenter/values.ts';
 import { createEngine } from '../engine/engine.ts';
 import { checkInvariants } from '../engine/invariants.ts';
-import { valuesIn } from '../scenario/form-file.ts';
+import { valuesIn } from '../scenario/forms/form-file.ts';
 import { parseScenario } from '../scenario/parse.ts';
 import { DESIGNS } from '../engine/testing/random-replicas.ts';
 

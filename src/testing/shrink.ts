@@ -8,7 +8,7 @@ import type { Wiring } from '../engine/kernel/kernel.ts';
 import { randomRun, RUN_MS, type RunOptions } from '../engine/testing/random-run.ts';
 import { randomScenario } from '../engine/testing/random-scenario.ts';
 import type { JournalEntry } from '../protocol/commands.ts';
-import { formatDuration, parseDuration } from '../scenario/duration.ts';
+import { formatDuration, parseDuration } from '../scenario/schema/duration.ts';
 import { fileOf, writtenOrder, named, type CaseFile } from './case-file.ts';
 import { playCase, type Play } from './play-case.ts';
 import { optionalSettings, thingsIn, withoutSettings, withoutThing } from './simpler-files.ts';

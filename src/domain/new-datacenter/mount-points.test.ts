@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { valuesIn } from '../../scenario/form-file.ts';
+import { valuesIn } from '../../scenario/forms/form-file.ts';
 import { parseScenario } from '../../scenario/parse.ts';
 import { fileOf } from './file.ts';
 import { FIRST_VALUES, type FormValues } from './values.ts';

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { afterEach, describe, expect, it } from 'vitest';
 import { fileOf } from '../../domain/new-datacenter/file.ts';
 import { changed, FIRST_VALUES } from '../../domain/new-datacenter/values.ts';
-import { readFormText } from '../../scenario/form-file.ts';
+import { readFormText } from '../../scenario/forms/form-file.ts';
 import { parseScenario } from '../../scenario/parse.ts';
 import { toFile } from '../../scenario/to-file.ts';
 import { openConsole } from '../faults/testing/console.tsx';

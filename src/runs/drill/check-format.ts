@@ -1,6 +1,6 @@
 /** Checks the fields that the first format of drills lacks. */
 import { DRILL_FORMAT, FIRST_DRILL_FORMAT } from '../../domain/learn/drill.ts';
-import { known } from '../../scenario/check-names.ts';
+import { known } from '../../scenario/checks/check-names.ts';
 import type { Path } from '../../scenario/problems.ts';
 import type { Context } from './check-parts.ts';
 

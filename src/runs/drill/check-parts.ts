@@ -8,13 +8,13 @@ import {
 } from '../../domain/learn/drill.ts';
 import { openRepairIn } from '../../domain/learn/repairs.ts';
 import type { Inquiry } from '../../domain/learn/evidence.ts';
-import { checkCondition } from '../../scenario/check-conditions.ts';
-import { known } from '../../scenario/check-names.ts';
-import { checkOrder, inTime } from '../../scenario/check-orders.ts';
-import type { Tell } from '../../scenario/check.ts';
-import type { Names } from '../../scenario/created-names.ts';
-import { formatDuration } from '../../scenario/duration.ts';
-import { ORDERS } from '../../scenario/order-schema.ts';
+import { checkCondition } from '../../scenario/checks/check-conditions.ts';
+import { known } from '../../scenario/checks/check-names.ts';
+import { checkOrder, inTime } from '../../scenario/checks/check-orders.ts';
+import type { Tell } from '../../scenario/checks/check.ts';
+import type { Names } from '../../scenario/checks/created-names.ts';
+import { formatDuration } from '../../scenario/schema/duration.ts';
+import { ORDERS } from '../../scenario/schema/order-schema.ts';
 import type { Path } from '../../scenario/problems.ts';
 import type { ReadFile } from './schema.ts';
 

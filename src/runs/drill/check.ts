@@ -3,11 +3,11 @@ import { FAULT_CATALOGUE } from '../../domain/faults.ts';
 import { FULL_SCORE } from '../../domain/learn/drill.ts';
 import { shown } from '../../domain/text/shown.ts';
 import { DAY } from '../../domain/units.ts';
-import { known, unique } from '../../scenario/check-names.ts';
-import { checkOrder, inTime } from '../../scenario/check-orders.ts';
-import { indexOf, type Tell } from '../../scenario/check.ts';
-import { namesIn } from '../../scenario/created-names.ts';
-import { formatDuration } from '../../scenario/duration.ts';
+import { known, unique } from '../../scenario/checks/check-names.ts';
+import { checkOrder, inTime } from '../../scenario/checks/check-orders.ts';
+import { indexOf, type Tell } from '../../scenario/checks/check.ts';
+import { namesIn } from '../../scenario/checks/created-names.ts';
+import { formatDuration } from '../../scenario/schema/duration.ts';
 import { fieldOf, type Path, type ScenarioProblem } from '../../scenario/problems.ts';
 import {
   checkAnswers,

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Drill, Mistake } from '../../domain/learn/drill.ts';
 import { DRILLS } from '../../domain/learn/drills.ts';
 import { diceOf } from '../../engine/testing/dice.ts';
-import { formatDuration } from '../../scenario/duration.ts';
+import { formatDuration } from '../../scenario/schema/duration.ts';
 import { changed } from '../../scenario/testing/small-file.ts';
 import { eachNth, sampleSize } from '../../testing/sample-size.ts';
 import { playMoves, playSolution } from './play.ts';

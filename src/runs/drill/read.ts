@@ -9,7 +9,7 @@ import {
   type Question,
 } from '../../domain/learn/drill.ts';
 import { FNV_START, fold, mix } from '../../domain/text/text-hash.ts';
-import { asMeant } from '../../scenario/as-meant.ts';
+import { asMeant } from '../../scenario/schema/as-meant.ts';
 import { kindProblem } from '../../scenario/file-kind.ts';
 import { MOST_PROBLEMS } from '../../scenario/limits.ts';
 import { parseNewScenario, toCondition, toOrder } from '../../scenario/parse.ts';

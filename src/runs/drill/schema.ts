@@ -3,11 +3,11 @@ import { z } from 'zod';
 import { DRILL_FORMAT, DRILL_FORMATS, FULL_SCORE } from '../../domain/learn/drill.ts';
 import { EVIDENCE_KINDS } from '../../domain/learn/evidence.ts';
 import { REPAIR_OBJECTS } from '../../domain/learn/repairs.ts';
-import { slidingAmount, slidingTime } from '../../scenario/comparison.ts';
-import { condition, expectation } from '../../scenario/condition-schema.ts';
-import { duration, list, oneOf, text, whole } from '../../scenario/fields.ts';
-import { datacenterFile } from '../../scenario/file-schema.ts';
-import { order, randomFault } from '../../scenario/order-schema.ts';
+import { slidingAmount, slidingTime } from '../../scenario/schema/comparison.ts';
+import { condition, expectation } from '../../scenario/schema/condition-schema.ts';
+import { duration, list, oneOf, text, whole } from '../../scenario/schema/fields.ts';
+import { datacenterFile } from '../../scenario/schema/file-schema.ts';
+import { order, randomFault } from '../../scenario/schema/order-schema.ts';
 
 const MOST_ANSWERS = 12;
 const MOST_VARIANTS = 12;

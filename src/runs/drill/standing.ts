@@ -3,7 +3,7 @@ import type { Condition } from '../../domain/runs/condition.ts';
 import type { Criterion } from '../../domain/learn/drill.ts';
 import type { SimMs } from '../../domain/units.ts';
 import type { World } from '../../engine/kernel/world.ts';
-import { shareBelow } from '../../scenario/comparison.ts';
+import { shareBelow } from '../../scenario/schema/comparison.ts';
 import type { Tally } from '../conditions/tally.ts';
 import { findingsOf, shareOf, type Finding } from '../conditions/unmet.ts';
 

@@ -1,10 +1,10 @@
 /** Finds the mistakes of a story that show without playing it. */
 import { shown } from '../../domain/text/shown.ts';
-import { checkCondition } from '../../scenario/check-conditions.ts';
-import { known } from '../../scenario/check-names.ts';
-import { checkOrder } from '../../scenario/check-orders.ts';
-import type { Index, Tell } from '../../scenario/check.ts';
-import { namesIn, type Names } from '../../scenario/created-names.ts';
+import { checkCondition } from '../../scenario/checks/check-conditions.ts';
+import { known } from '../../scenario/checks/check-names.ts';
+import { checkOrder } from '../../scenario/checks/check-orders.ts';
+import type { Index, Tell } from '../../scenario/checks/check.ts';
+import { namesIn, type Names } from '../../scenario/checks/created-names.ts';
 import { fieldOf, type Path, type ScenarioProblem } from '../../scenario/problems.ts';
 import { FIGURE_NAMES, figuresIn, FINDING, readFigure, textsOf } from './figures.ts';
 import type { StoryFile, WrittenScene } from './schema.ts';

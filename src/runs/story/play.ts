@@ -4,7 +4,7 @@ import type { Scenario } from '../../domain/scenario.ts';
 import type { Beat, StoryAmounts, PlayedStory, Scene, WhatIf } from '../../domain/runs/story.ts';
 import { SECOND } from '../../domain/units.ts';
 import { clamp } from '../../format/numbers.ts';
-import type { Tell } from '../../scenario/check.ts';
+import type { Tell } from '../../scenario/checks/check.ts';
 import { toCondition } from '../../scenario/parse.ts';
 import { fieldOf, type Path, type ScenarioProblem } from '../../scenario/problems.ts';
 import { amountsOf, withAmounts } from './amounts.ts';

@@ -1,9 +1,9 @@
 /** Reads a story in two steps, because the story names the datacenter file that it needs. */
 import type { Scenario } from '../../domain/scenario.ts';
-import { asMeant } from '../../scenario/as-meant.ts';
-import { indexOf } from '../../scenario/check.ts';
+import { asMeant } from '../../scenario/schema/as-meant.ts';
+import { indexOf } from '../../scenario/checks/check.ts';
 import { kindProblem, STORY_FORMAT } from '../../scenario/file-kind.ts';
-import { datacenterFile } from '../../scenario/file-schema.ts';
+import { datacenterFile } from '../../scenario/schema/file-schema.ts';
 import { MOST_PROBLEMS } from '../../scenario/limits.ts';
 import { datacenterAsMeant, parseNewScenario, type Parsed } from '../../scenario/parse.ts';
 import { needed, problemsOf, type ScenarioProblem } from '../../scenario/problems.ts';

@@ -2,7 +2,7 @@
 import type { Camera, Figure, Scene } from '../../domain/runs/story.ts';
 import { listedAmounts, moneyIn } from '../../engine/business/money/figures.ts';
 import { sumOf } from '../../format/numbers.ts';
-import type { Tell } from '../../scenario/check.ts';
+import type { Tell } from '../../scenario/checks/check.ts';
 import { assumedText } from './amounts.ts';
 import { BOARDS_OF_PLAN, compared } from './boards.ts';
 import { filled, planOfPart } from './figures.ts';

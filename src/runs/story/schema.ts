@@ -2,11 +2,11 @@
 import { z } from 'zod';
 import { DESIGN_KEYS } from '../../domain/money/designs.ts';
 import { BOARD_NAMES, DETAILS } from '../../domain/runs/story.ts';
-import { condition, expectation } from '../../scenario/condition-schema.ts';
-import { duration, list, name, oneOf, text, whole } from '../../scenario/fields.ts';
+import { condition, expectation } from '../../scenario/schema/condition-schema.ts';
+import { duration, list, name, oneOf, text, whole } from '../../scenario/schema/fields.ts';
 import { STORY_FORMAT } from '../../scenario/file-kind.ts';
-import { amountsPerHour } from '../../scenario/money-schema.ts';
-import { order } from '../../scenario/order-schema.ts';
+import { amountsPerHour } from '../../scenario/schema/money-schema.ts';
+import { order } from '../../scenario/schema/order-schema.ts';
 
 const words = (most: number, description: string) =>
   text(most)

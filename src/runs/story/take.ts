@@ -7,7 +7,7 @@ import type { StoryAmounts } from '../../domain/runs/story.ts';
 import { DAY, SECOND, type SimMs } from '../../domain/units.ts';
 import { createEngine, fork, type Engine } from '../../engine/engine.ts';
 import { giveOrder } from '../../engine/wiring/by-name.ts';
-import type { Tell } from '../../scenario/check.ts';
+import type { Tell } from '../../scenario/checks/check.ts';
 import { toCondition, toOrder } from '../../scenario/parse.ts';
 import type { Path } from '../../scenario/problems.ts';
 import { createPlayer, type Step } from '../play/player.ts';

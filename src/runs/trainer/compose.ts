@@ -6,7 +6,7 @@ import { lengthOf, timedMoves } from '../../domain/learn/draft-moves.ts';
 import { pointsOf } from '../../domain/learn/draft-points.ts';
 import { SECOND_DRILL_FORMAT } from '../../domain/learn/drill.ts';
 import { cleanLine } from '../../domain/names.ts';
-import { formatDuration } from '../../scenario/duration.ts';
+import { formatDuration } from '../../scenario/schema/duration.ts';
 import { orderIn, toFile } from '../../scenario/to-file.ts';
 
 /** Beyond its figure, a limit on downtime or steps loses its points gradually, and all of them at twice the figure. */

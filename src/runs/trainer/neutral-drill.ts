@@ -5,7 +5,7 @@ import { openRepairIn, requestFor } from '../../domain/learn/repairs.ts';
 import type { Result } from '../../domain/learn/result.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { renamer, type Rename, type Replacement } from '../../format/renamer.ts';
-import { formatDuration } from '../../scenario/duration.ts';
+import { formatDuration } from '../../scenario/schema/duration.ts';
 import { parseScenario } from '../../scenario/parse.ts';
 import { expectationIn, orderIn, toFile, withTimes } from '../../scenario/to-file.ts';
 import { DOWNTIME_OF, IN_BRACES, MACHINES_ON } from '../drill/figure-names.ts';

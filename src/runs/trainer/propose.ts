@@ -4,7 +4,7 @@ import type { Figure, ProposedCheck, RecordedDraft, RecordedMove, Sign } from '.
 import { MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
 import { isServing } from '../../domain/machines/vm-status.ts';
 import { formatDuration } from '../../format/format.ts';
-import { formatDuration as written } from '../../scenario/duration.ts';
+import { formatDuration as written } from '../../scenario/schema/duration.ts';
 import { sumsOf } from '../conditions/tally.ts';
 import { totalOf } from '../drill/figures.ts';
 import type { Run } from '../drill/run.ts';

@@ -1,4 +1,4 @@
-import { ORDERS } from '../order-schema.ts';
+import { ORDERS } from '../schema/order-schema.ts';
 import { FAULT_KINDS } from '../../domain/faults.ts';
 import { FACTS } from '../../domain/facts.ts';
 import { REFUSALS } from '../../domain/refusals.ts';

@@ -1,6 +1,6 @@
 /** Turns a history with an untrue statement into a short datacenter file, and sweeps such a file. */
 import { createEngine } from '../../engine/engine.ts';
-import { formatDuration } from '../../scenario/duration.ts';
+import { formatDuration } from '../../scenario/schema/duration.ts';
 import type { History } from '../../engine/testing/random-history.ts';
 import { giveOrder } from '../../engine/wiring/by-name.ts';
 import type { JournalEntry } from '../../protocol/commands.ts';

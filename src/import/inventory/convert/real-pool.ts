@@ -17,7 +17,7 @@ import type { PoolHardware, Resiliency } from '../../../domain/pools/pool.ts';
 import { can } from '../../../domain/versions.ts';
 import { sumOf } from '../../../format/numbers.ts';
 import { LIMITS } from '../../../scenario/limits.ts';
-import { pool as poolSchema } from '../../../scenario/pool-schema.ts';
+import { pool as poolSchema } from '../../../scenario/schema/pool-schema.ts';
 import type { InventoryHost } from '../inventory.ts';
 import type { Context } from './machines.ts';
 import type { Part } from './parts.ts';

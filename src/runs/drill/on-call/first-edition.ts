@@ -6,7 +6,7 @@ import { stagesOf } from '../../../domain/diagnosis/plan-text.ts';
 import { FIRST_DRILL_FORMAT } from '../../../domain/learn/drill.ts';
 import type { World } from '../../../engine/kernel/world.ts';
 import { nameIn } from '../../../engine/checks/names.ts';
-import { formatDuration } from '../../../scenario/duration.ts';
+import { formatDuration } from '../../../scenario/schema/duration.ts';
 import { MOST_REPAIRS, written, type Edition, type Repair } from './night-file.ts';
 import { repairMsOf, signOf, type NightFault } from './troubles.ts';
 

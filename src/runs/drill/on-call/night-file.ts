@@ -11,7 +11,7 @@ import type { Scenario } from '../../../domain/scenario.ts';
 import { MINUTE, SECOND, type SimMs } from '../../../domain/units.ts';
 import type { World } from '../../../engine/kernel/world.ts';
 import { nameIn } from '../../../engine/checks/names.ts';
-import { formatDuration } from '../../../scenario/duration.ts';
+import { formatDuration } from '../../../scenario/schema/duration.ts';
 import { toFile } from '../../../scenario/to-file.ts';
 import { namedOrder } from '../named-order.ts';
 import type { DrillFile } from '../schema.ts';

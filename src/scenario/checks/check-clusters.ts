@@ -1,0 +1,101 @@
+import { OS_NAMES } from '../../domain/cluster-os.ts';
+import { MODEL_NAMES, witnessKind } from '../../domain/clusters/quorum.ts';
+import { checkHeartbeats } from './check-heartbeats.ts';
+import { known, unique } from './check-names.ts';
+import { checkStart, checkVotes } from './check-votes.ts';
+import type { Index, Tell } from './check.ts';
+import type { DatacenterFile } from '../schema/file-schema.ts';
+
+type Cluster = DatacenterFile['clusters'][number];
+
+const checkWitness = (cluster: Cluster, i: number, index: Index, tell: Tell): void => {
+  const path = ['clusters', i, 'witness'];
+  const { quorumModel, witness, share } = cluster;
+  const onDisk = witnessKind(quorumModel) === 'disk';
+  if (onDisk && witness === null)
+    tell(
+      path,
+      `${MODEL_NAMES[quorumModel]} needs a witness disk.`,
+      'Enter the name of a LUN of 512 MB or more, or choose NM.',
+    );
+  if (!onDisk && witness !== null)
+    tell(
+      path,
+      `${MODEL_NAMES[quorumModel]} does not use a witness disk.`,
+      'Remove this field, or choose NDM.',
+    );
+  if (quorumModel === 'NFSM' && share === null)
+    tell(
+      ['clusters', i, 'share'],
+      'Node and File Share Majority needs a file share witness.',
+      'Enter the path of a share on a server outside of the cluster, such as \\\\FS1\\Witness, or choose NM.',
+    );
+  if (witness === null || !known(witness, index.luns, 'LUN', path, tell)) return;
+  if (index.witnesses.get(witness) !== cluster.name)
+    tell(
+      path,
+      `${witness} is already the witness of ${index.witnesses.get(witness)}.`,
+      'Use a different witness disk for each cluster.',
+    );
+  if ((index.luns.get(witness)?.sizeMB ?? 0) < 512)
+    tell(path, `${witness} is smaller than 512 MB.`, 'Make the witness LUN 512 MB or larger.');
+};
+
+/** At the start, all nodes must be able to communicate, so each pair needs a common network that the cluster can use. */
+const checkRoutes = (cluster: Cluster, i: number, index: Index, tell: Tell): void => {
+  const plugged = (node: string): string[] =>
+    (index.hosts.get(node)?.nics ?? []).flatMap(({ network }) => (network === null ? [] : [network]));
+  const enabled = (network: string): boolean => index.networks.get(network)?.role !== 0;
+  cluster.nodes.forEach((node, n) => {
+    const mine = plugged(node);
+    const apart = cluster.nodes.slice(0, n).find((other) => {
+      const theirs = plugged(other);
+      // A file does not have to define the network adapters of a host.
+      if (mine.length === 0 || theirs.length === 0) return false;
+      return !mine.some((network) => enabled(network) && theirs.includes(network));
+    });
+    if (apart !== undefined)
+      tell(
+        ['clusters', i, 'nodes', n],
+        `${node} and ${apart} have no common network that the cluster can use, so they cannot exchange heartbeats.`,
+        'Connect both hosts to the same network, with role 1 or 3.',
+      );
+  });
+};
+
+export const checkClusters = (file: DatacenterFile, index: Index, tell: Tell): void => {
+  unique(
+    file.clusters.map(({ name }, i) => ({ name, path: ['clusters', i, 'name'] })),
+    'cluster',
+    tell,
+  );
+  const taken = new Map<string, string>();
+  file.clusters.forEach((cluster, i) => {
+    let complete = true;
+    cluster.nodes.forEach((node, n) => {
+      const path = ['clusters', i, 'nodes', n];
+      complete = known(node, index.hosts, 'host', path, tell) && complete;
+      const other = taken.get(node);
+      if (other !== undefined)
+        tell(
+          path,
+          `${node} is already a node of ${other}.`,
+          'Remove this entry. List each host only once and in one cluster.',
+        );
+      taken.set(node, cluster.name);
+      const os = index.hosts.get(node)?.os;
+      if (os !== undefined && os !== cluster.os)
+        tell(
+          path,
+          `${node} runs ${OS_NAMES[os]}, but ${cluster.name} runs ${OS_NAMES[cluster.os]}.`,
+          `Remove "os" from ${node}, or give the cluster the same version.`,
+        );
+    });
+    checkHeartbeats(cluster, i, tell);
+    checkWitness(cluster, i, index, tell);
+    checkVotes(cluster, i, index, tell);
+    if (!complete) return;
+    checkStart(cluster, i, index, tell);
+    checkRoutes(cluster, i, index, tell);
+  });
+};

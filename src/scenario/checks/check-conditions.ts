@@ -1,0 +1,165 @@
+/** Checks that a condition has one subject, only the fields of that subject, and names that are defined. */
+import { SERVICE_STATES } from '../../domain/services/service.ts';
+import { known } from './check-names.ts';
+import { inTime, knownGroup, onlyFields } from './check-orders.ts';
+import type { Tell } from './check.ts';
+import type { Names } from './created-names.ts';
+import type { DatacenterFile } from '../schema/file-schema.ts';
+import { ORDERS } from '../schema/order-schema.ts';
+import type { Path } from '../problems.ts';
+
+type Expectation = DatacenterFile['expect'][number];
+
+const SUBJECTS = [
+  'vm',
+  'host',
+  'cluster',
+  'group',
+  'guestCluster',
+  'service',
+  'fact',
+  'refused',
+  'all',
+  'steps',
+  'used',
+] as const;
+type Subject = (typeof SUBJECTS)[number];
+
+const FIELDS: Record<Subject, readonly (keyof Expectation)[]> = {
+  vm: [
+    'state',
+    'on',
+    'guest',
+    'outage',
+    'coldBoot',
+    'assignedMB',
+    'memoryStatus',
+    'replication',
+    'replicaHealth',
+    'recoveryPoints',
+    'workAtRisk',
+    'workLost',
+    'runningCopies',
+    'available',
+    'downtime',
+    'longest',
+    'lostMemory',
+    'offlineAction',
+    'apartFrom',
+    'togetherWith',
+    'exists',
+  ],
+  host: ['power', 'node', 'parked', 'watts', 'machines', 'restarted', 'exists'],
+  cluster: ['up', 'votes', 'result', 'test', 'spareVotes', 'nodes', 'exists'],
+  group: ['state', 'owner'],
+  guestCluster: ['application', 'active', 'votes', 'outage', 'longest'],
+  service: ['state', 'downtime', 'longest', 'exists'],
+  fact: ['count'],
+  refused: ['order', 'times'],
+  all: ['unavailable', 'hostsOn', 'downtime', 'longest', 'lostMemory'],
+  steps: ['count'],
+  used: ['times'],
+};
+
+const NAMES: Record<Subject, string> = {
+  vm: 'virtual machine',
+  host: 'host',
+  cluster: 'cluster',
+  group: 'group',
+  guestCluster: 'guest cluster',
+  service: 'service',
+  fact: 'fact',
+  refused: 'refusal',
+  all: 'whole datacenter',
+  steps: 'number of steps',
+  used: 'used action',
+};
+
+const given = (expectation: Expectation): (keyof Expectation)[] =>
+  (Object.keys(expectation) as (keyof Expectation)[]).filter((key) => expectation[key] !== undefined);
+
+/** The subject of an expectation, or null if it has none or several. */
+const subjectOf = (expectation: Expectation): Subject | null => {
+  const subjects = SUBJECTS.filter((subject) => expectation[subject] !== undefined);
+  return subjects.length === 1 ? subjects[0] : null;
+};
+
+const checkService = ({ service, state }: Expectation, path: Path, names: Names, tell: Tell): void => {
+  const isOfService = SERVICE_STATES.some((it) => it === state);
+  if (service !== undefined) known(service, names.of('service'), 'service', [...path, 'service'], tell);
+  if (state === undefined || isOfService === (service !== undefined)) return;
+  if (isOfService)
+    tell([...path, 'state'], `Only a service can be ${state}.`, 'Use "service", or choose another state.');
+  else
+    tell(
+      [...path, 'state'],
+      `${state} is no state of a service.`,
+      `Use one of: ${SERVICE_STATES.join(', ')}.`,
+    );
+};
+
+const checkSubject = (e: Expectation, path: Path, names: Names, tell: Tell): void => {
+  for (const field of ['vm', 'active', 'apartFrom', 'togetherWith'] as const) {
+    const vm = e[field];
+    if (typeof vm === 'string') known(vm, names.of('vm'), 'virtual machine', [...path, field], tell);
+  }
+  if (e.host !== undefined) known(e.host, names.of('host'), 'host', [...path, 'host'], tell);
+  if (e.cluster !== undefined) known(e.cluster, names.of('cluster'), 'cluster', [...path, 'cluster'], tell);
+  if (e.group !== undefined) knownGroup(e.group, names, [...path, 'group'], tell);
+  if (e.guestCluster !== undefined)
+    known(e.guestCluster, names.of('guestCluster'), 'guest cluster', [...path, 'guestCluster'], tell);
+  checkService(e, path, names, tell);
+  if (typeof e.on === 'string') known(e.on, names.of('host'), 'host', [...path, 'on'], tell);
+  if (typeof e.owner === 'string') known(e.owner, names.of('host'), 'host', [...path, 'owner'], tell);
+  if (e.test !== undefined && e.result === undefined)
+    tell(
+      [...path, 'test'],
+      'The expected result of this test is missing.',
+      'Add "result", such as "Warning".',
+    );
+};
+
+const checkRefusal = (e: Expectation, path: Path, file: DatacenterFile, tell: Tell): void => {
+  if (e.refused === undefined) return;
+  const isAction = ORDERS.some((name) => name === e.refused);
+  const [own, other] = isAction ? (['times', 'order'] as const) : (['order', 'times'] as const);
+  if (e[other] !== undefined)
+    tell(
+      [...path, other],
+      `This field cannot be used with the ${isAction ? 'name of an action' : 'reason of a refusal'}.`,
+      `Use "${own}".`,
+    );
+  else if (!isAction && (e.order === undefined || e.order >= file.orders.length))
+    tell(
+      [...path, 'order'],
+      'The value must be the position of an action in "orders".',
+      file.orders.length === 0
+        ? 'Add the action that should be refused to "orders".'
+        : `Count from 0. The position of the last action is ${file.orders.length - 1}.`,
+    );
+};
+
+export const checkCondition = (expectation: Expectation, path: Path, names: Names, tell: Tell): void => {
+  const subject = subjectOf(expectation);
+  if (subject === null) {
+    tell(path, 'An expectation must have exactly one subject.', `Use one of: ${SUBJECTS.join(', ')}.`);
+    return;
+  }
+  for (const field of given(expectation))
+    if (field !== 'at' && field !== 'when' && field !== subject && !FIELDS[subject].includes(field))
+      tell(
+        [...path, field],
+        `An expectation about a ${NAMES[subject]} has no field "${field}".`,
+        onlyFields(FIELDS[subject], `for a ${NAMES[subject]}`),
+      );
+  checkSubject(expectation, path, names, tell);
+};
+
+export const checkExpectations = (file: DatacenterFile, names: Names, tell: Tell): void => {
+  file.expect.forEach((expectation, i) => {
+    const path = ['expect', i];
+    inTime(expectation.at ?? file.until, file.until, path, tell);
+    checkCondition(expectation, path, names, tell);
+    checkRefusal(expectation, path, file, tell);
+  });
+};

@@ -1,0 +1,62 @@
+import { nameKey } from '../../domain/names.ts';
+import type { Tell } from './check.ts';
+import type { Path } from '../problems.ts';
+
+/** Reports the second and every further use of a name. */
+export const unique = (names: readonly { name: string; path: Path }[], what: string, tell: Tell): void => {
+  const seen = new Map<string, string>();
+  for (const { name, path } of names) {
+    const key = nameKey(name);
+    const other = seen.get(key);
+    if (other !== undefined)
+      tell(
+        path,
+        other === name
+          ? `Another ${what} already has the name ${name}.`
+          : `Another ${what} already has the name ${other}, and Windows treats both as the same name.`,
+        'Choose a different name.',
+      );
+    seen.set(key, other ?? name);
+  }
+};
+
+const MOST_NAMED = 5;
+
+type Summary = { some: string; byKey: ReadonlyMap<string, string> };
+/** Cached for each table of names, because a file can have thousands of unknown names. */
+const summaries = new WeakMap<ReadonlyMap<string, unknown>, Summary>();
+
+const summaryOf = (things: ReadonlyMap<string, unknown>): Summary => {
+  const known = summaries.get(things);
+  if (known !== undefined) return known;
+  const names = [...things.keys()];
+  const some = names.slice(0, MOST_NAMED).join(', ');
+  const summary = {
+    some: `${some}${names.length > MOST_NAMED ? ' …' : ''}`,
+    byKey: new Map(names.map((name) => [nameKey(name), name])),
+  };
+  summaries.set(things, summary);
+  return summary;
+};
+
+const nextStep = (name: string, things: ReadonlyMap<string, unknown>, what: string): string => {
+  if (things.size === 0) return `Add this ${what} to the file.`;
+  const { some, byKey } = summaryOf(things);
+  const same = byKey.get(nameKey(name));
+  return same === undefined
+    ? `Use a name that the file defines: ${some}.`
+    : `Write ${same}, exactly as it is defined.`;
+};
+
+/** Reports a name that is not defined in the file, and returns whether it is. */
+export const known = (
+  name: string,
+  things: ReadonlyMap<string, unknown>,
+  what: string,
+  path: Path,
+  tell: Tell,
+): boolean => {
+  if (things.has(name)) return true;
+  tell(path, `There is no ${what} with the name ${name}.`, nextStep(name, things, what));
+  return false;
+};

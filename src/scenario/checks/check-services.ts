@@ -1,0 +1,63 @@
+/** Checks the services of a file, and finds the names that conditions and actions may use for services. */
+import { circleThrough, dependenciesOf } from '../../domain/services/order.ts';
+import { ROLE_SERVICES } from '../../domain/services/roles.ts';
+import { known, unique } from './check-names.ts';
+import type { Index, Tell } from './check.ts';
+import type { DatacenterFile } from '../schema/file-schema.ts';
+import type { Path } from '../problems.ts';
+
+type Service = NonNullable<DatacenterFile['services']>[number];
+
+const NOUNS = { vms: 'virtual machine', guestClusters: 'guest cluster', servers: 'server' } as const;
+const LISTS = Object.keys(NOUNS) as (keyof typeof NOUNS)[];
+
+/** Which of the services from roles exist is known only when the datacenter runs. */
+export const serviceNames = ({ services }: Pick<DatacenterFile, 'services'>): Map<string, unknown> =>
+  new Map((services?.map(({ name }) => name) ?? ROLE_SERVICES).map((name) => [name, true]));
+
+const checkMachines = (service: Service, path: Path, index: Index, tell: Tell): void => {
+  if (LISTS.every((list) => service[list].length === 0))
+    tell(
+      [...path, 'vms'],
+      `${service.name} has no machine to run on.`,
+      'Add "vms", "guestClusters" or "servers".',
+    );
+  for (const list of LISTS)
+    service[list].forEach((name, n) => known(name, index[list], NOUNS[list], [...path, list, n], tell));
+};
+
+const dependencyPath = ({ needs }: Service, path: Path, n: number): Path =>
+  n < needs.length ? [...path, 'needs', n, 'service'] : [...path, 'uses', n - needs.length];
+
+export const checkServices = (file: DatacenterFile, index: Index, tell: Tell): void => {
+  const { services = [] } = file;
+  const names = serviceNames(file);
+  unique(
+    services.map(({ name }, i) => ({ name, path: ['services', i, 'name'] })),
+    'service',
+    tell,
+  );
+  const inCircle = new Set<string>();
+  services.forEach((service, i) => {
+    const path = ['services', i];
+    const dependencies = dependenciesOf(service);
+    checkMachines(service, path, index, tell);
+    dependencies.forEach((name, n) => {
+      const at = dependencyPath(service, path, n);
+      if (known(name, names, 'service', at, tell) && dependencies.indexOf(name) < n)
+        tell(
+          at,
+          `${name} is listed twice among the dependencies.`,
+          'List each service once, as needed or as used.',
+        );
+    });
+    const circle = inCircle.has(service.name) ? null : circleThrough(service.name, services);
+    if (circle === null) return;
+    for (const name of circle) inCircle.add(name);
+    tell(
+      dependencyPath(service, path, dependencies.indexOf(circle[1])),
+      `These services depend on each other in a circle: ${circle.join(' → ')}.`,
+      'Remove one of these dependencies.',
+    );
+  });
+};

@@ -1,0 +1,144 @@
+/** Checks what a schema cannot express: unique and defined names, enough capacity, and a possible initial state. */
+import { rootFinder } from '../../domain/storage/drive-letters.ts';
+import { newestOf } from '../../domain/versions.ts';
+import { laterLibrary, USUAL_LIBRARY } from '../../domain/machines/library.ts';
+import { volumeName } from '../../domain/storage/lun-sharing.ts';
+import type { DatacenterFile } from '../schema/file-schema.ts';
+import { checkClusters } from './check-clusters.ts';
+import { checkDevices } from './check-devices.ts';
+import { checkEsx, groupsOfEsx } from './check-esx.ts';
+import { checkExpectations } from './check-conditions.ts';
+import { checkOrders, checkRandomFaults } from './check-orders.ts';
+import { checkArrays, checkHosts, checkNetworks } from './check-hardware.ts';
+import { checkGuestClusters } from './check-guest-clusters.ts';
+import { checkHostGroups } from './check-host-groups.ts';
+import { checkReplication } from './check-replication.ts';
+import { checkResiliency } from './check-resiliency.ts';
+import { checkRoles } from './check-roles.ts';
+import { checkServers } from './check-servers.ts';
+import { checkServices, serviceNames } from './check-services.ts';
+import { checkSites } from './check-sites.ts';
+import { checkLibrary } from './check-library.ts';
+import { checkLimits } from './check-limits.ts';
+import { known } from './check-names.ts';
+import { checkVms } from './check-vms.ts';
+import { checkVolumes } from './check-volumes.ts';
+import { namesIn } from './created-names.ts';
+import { fieldOf, type Path, type ScenarioProblem } from '../problems.ts';
+import { checkPools } from './check-pools.ts';
+import { writtenPath } from '../pools.ts';
+import { checkReplicas } from './check-replicas.ts';
+
+export type Tell = (path: Path, reason: string, next: string) => void;
+
+/** All objects by name, so that resolving a reference is fast. If two have the same name, the first one counts. */
+export type Index = {
+  networks: Map<string, DatacenterFile['networks'][number]>;
+  hosts: Map<string, DatacenterFile['hosts'][number]>;
+  hostGroups: Map<string, { name: string }>;
+  sites: Map<string, { name: string }>;
+  siteLinks: Map<string, { name: string }>;
+  arrays: Map<string, DatacenterFile['arrays'][number]>;
+  luns: Map<string, DatacenterFile['arrays'][number]['luns'][number]>;
+  clusters: Map<string, DatacenterFile['clusters'][number]>;
+  vms: Map<string, DatacenterFile['vms'][number]>;
+  guestClusters: Map<string, DatacenterFile['guestClusters'][number]>;
+  servers: Map<string, DatacenterFile['servers'][number]>;
+  services: Map<string, unknown>;
+  library: Map<string, { name: string }>;
+  clusterOf: Map<string, string>;
+  witnesses: Map<string, string>;
+  /** The groups of Cluster Shared Volumes. */
+  volumes: Set<string>;
+  /** The first two virtual machines on each LUN, which is enough to know whether another one uses it. */
+  users: Map<string, readonly string[]>;
+  /** The disk at the top of the mount points of a LUN. */
+  rootOf: (lun: string) => string;
+};
+
+const byName = <T extends { name: string }>(things: readonly T[]): Map<string, T> => {
+  const found = new Map<string, T>();
+  for (const thing of things) if (!found.has(thing.name)) found.set(thing.name, thing);
+  return found;
+};
+
+const usersOf = (vms: DatacenterFile['vms']): Index['users'] => {
+  const users = new Map<string, string[]>();
+  for (const { name, luns } of vms)
+    for (const lun of luns) {
+      const before = users.get(lun) ?? [];
+      if (before.length < 2 && !before.includes(name)) users.set(lun, [...before, name]);
+    }
+  return users;
+};
+
+const volumesOf = (luns: Index['luns']): Set<string> =>
+  new Set([...luns.values()].flatMap(({ name, kind }) => (kind === 'csv' ? [volumeName(name)] : [])));
+
+export const indexOf = (file: DatacenterFile): Index => {
+  const luns = byName(file.arrays.flatMap((array) => array.luns));
+  const newest = newestOf([...file.clusters, ...file.hosts]);
+  return {
+    networks: byName(file.networks),
+    hosts: byName(file.hosts),
+    hostGroups: byName([...groupsOfEsx(file), ...(file.hostGroups ?? [])]),
+    sites: byName(file.sites ?? []),
+    siteLinks: byName(file.siteLinks ?? []),
+    arrays: byName(file.arrays),
+    luns,
+    clusters: byName(file.clusters),
+    vms: byName(file.vms),
+    guestClusters: byName(file.guestClusters),
+    servers: byName(file.servers),
+    services: serviceNames(file),
+    library: byName([...(file.library ?? []), ...USUAL_LIBRARY, ...laterLibrary(newest)]),
+    clusterOf: new Map(
+      file.clusters.toReversed().flatMap(({ name, nodes }) => nodes.map((node) => [node, name] as const)),
+    ),
+    witnesses: new Map(
+      file.clusters
+        .toReversed()
+        .flatMap(({ name, witness }) => (witness === null ? [] : [[witness, name] as const])),
+    ),
+    volumes: volumesOf(luns),
+    users: usersOf(file.vms),
+    rootOf: rootFinder((lun) => luns.get(lun)?.mountedUnder),
+  };
+};
+
+export const checkFile = (file: DatacenterFile): ScenarioProblem[] => {
+  const problems: ScenarioProblem[] = [];
+  const tell: Tell = (path, reason, next) =>
+    problems.push({ field: fieldOf(writtenPath(file, path)), reason, next });
+  const index = indexOf(file);
+  checkNetworks(file, tell);
+  checkHosts(file, index, tell);
+  checkArrays(file, tell);
+  checkPools(file, index, tell);
+  checkClusters(file, index, tell);
+  checkEsx(file, index, tell);
+  checkHostGroups(file, index, tell);
+  checkSites(file, index, tell);
+  checkVolumes(file, index, tell);
+  checkLimits(file, index, tell);
+  checkVms(file, index, tell);
+  checkResiliency(file, index, tell);
+  checkDevices(file, index, tell);
+  checkRoles(file, index, tell);
+  checkGuestClusters(file, index, tell);
+  checkServers(file, index, tell);
+  checkServices(file, index, tell);
+  checkReplication(file, index, tell);
+  checkReplicas(file, tell);
+  checkLibrary(file, tell);
+  file.assumptions?.forEach(({ cluster }, i) => {
+    if (cluster !== undefined) known(cluster, index.clusters, 'cluster', ['assumptions', i, 'cluster'], tell);
+  });
+  const names = namesIn(index, file.orders);
+  checkOrders(file, names, tell);
+  for (const vm of Object.keys(file.money?.perHour ?? {}))
+    known(vm, names.of('vm'), 'virtual machine', ['money', 'perHour'], tell);
+  checkRandomFaults(file, names, tell);
+  checkExpectations(file, names, tell);
+  return problems;
+};

@@ -1,0 +1,86 @@
+/** Names that a file does not define, but that its actions give to the objects that they create or rename. */
+import { actionOf, type ActionName, type ObjectKind } from '../../domain/actions.ts';
+import { namesInSite } from '../../domain/sites/new-site.ts';
+import { volumeName } from '../../domain/storage/lun-sharing.ts';
+import type { NewVirtualCenter } from '../../domain/vmware/actions.ts';
+import { namesInInventory } from '../../domain/vmware/inventory.ts';
+import type { Index } from './check.ts';
+import { LunNames } from './default-luns.ts';
+import { testName } from '../../domain/replica/actions.ts';
+
+/** The action that first gives a name. Actions at the same time run in the order of the file. */
+export class Creation {
+  readonly at: number;
+  readonly place: number;
+
+  constructor(at: number, place: number) {
+    this.at = at;
+    this.place = place;
+  }
+}
+
+type Order = { at: number; do: ActionName };
+
+/** All that actions and expectations may name. The value of a name is its `Creation`, unless the file defines it. */
+export type Names = {
+  of: (kind: string) => ReadonlyMap<string, unknown>;
+  /** The groups of Cluster Shared Volumes. */
+  volumes: { has: (group: string) => boolean };
+};
+
+/** The objects that a file defines, by the prefix of their ids. */
+const definedIn = (index: Index): Record<string, ReadonlyMap<string, unknown>> => ({
+  host: index.hosts,
+  hostGroup: index.hostGroups,
+  site: index.sites,
+  siteLink: index.siteLinks,
+  network: index.networks,
+  array: index.arrays,
+  libraryItem: index.library,
+  vm: index.vms,
+  cluster: index.clusters,
+  service: index.services,
+  server: index.servers,
+  guestCluster: index.guestClusters,
+  group: new Map(
+    [...index.clusters.values()].flatMap((it) => (it.replicaBroker ? [[it.replicaBroker, it]] : [])),
+  ),
+});
+
+type Given = [ObjectKind | 'service' | 'siteLink', string];
+
+const namedBy = (order: Order): Given[] =>
+  order.do === 'addVirtualCenter'
+    ? namesInInventory(order as Order & NewVirtualCenter)
+    : Object.entries(actionOf(order.do).creates ?? {}).flatMap(([field, kind]) => {
+        const name: unknown = Reflect.get(order, field);
+        return typeof name === 'string' ? [[kind, name]] : [];
+      });
+
+const givenBy = (order: Order, index: Index): Given[] => [
+  ...namedBy(order),
+  ...(order.do === 'startTestFailover'
+    ? [['vm', testName(String(Reflect.get(order, 'vm')))] satisfies Given]
+    : []),
+  ...(order.do === 'addSite' ? namesInSite(String(Reflect.get(order, 'name')), index.arrays.size) : []),
+];
+
+export const namesIn = (index: Index, orders: readonly Order[]): Names => {
+  const defined = definedIn(index);
+  const luns = new LunNames(index.luns, orders);
+  const all = new Map<string, Map<string, unknown>>([['lun', luns]]);
+  const of = (kind: string) => all.get(kind) ?? all.set(kind, new Map(defined[kind])).get(kind)!;
+  const volumes = new Set(index.volumes);
+  for (const [place, order] of [...orders.entries()].toSorted(([, a], [, b]) => a.at - b.at))
+    for (const [kind, name] of givenBy(order, index)) {
+      if (!of(kind).has(name)) of(kind).set(name, new Creation(order.at, place));
+      if (kind === 'lun') volumes.add(volumeName(name));
+    }
+  for (const order of orders)
+    if (order.do === 'presentLun' && Reflect.get(order, 'kind') === 'csv')
+      volumes.add(volumeName(String(Reflect.get(order, 'lun'))));
+  const prefix = volumeName('');
+  const mayBeGiven = (group: string) =>
+    group.startsWith(prefix) && luns.mayBeGiven(group.slice(prefix.length));
+  return { of, volumes: { has: (group) => volumes.has(group) || mayBeGiven(group) } };
+};

@@ -1,0 +1,42 @@
+/**
+ * The names of LUNs that actions create without naming them. Which name is free is known only when the action runs, so
+ * the file may use any that the action could give. One that it did not give is refused at that time.
+ */
+import type { ActionName } from '../../domain/actions.ts';
+
+const OF_NEW_VM = /^LUN-./;
+
+const GIVEN_BY: Partial<Record<ActionName, RegExp>> = {
+  createLun: /^LUN\d{2,}$/,
+  moveVm: /^LUN ./,
+  restoreVm: /^LUN ./,
+  createVm: OF_NEW_VM,
+  cloneVm: OF_NEW_VM,
+  deployVm: OF_NEW_VM,
+  createCluster: /. Witness(-\d+)?$/,
+};
+
+type Order = { do: ActionName };
+
+const isNamed = (order: Order): boolean =>
+  order.do === 'createLun' && Reflect.get(order, 'name') !== undefined;
+
+/** The LUNs that a file may name. Only those whose names it writes are listed. */
+export class LunNames extends Map<string, unknown> {
+  readonly #patterns: readonly RegExp[];
+
+  constructor(defined: ReadonlyMap<string, unknown>, orders: readonly Order[]) {
+    super(defined);
+    this.#patterns = [
+      ...new Set(orders.flatMap((order) => (isNamed(order) ? [] : (GIVEN_BY[order.do] ?? [])))),
+    ];
+  }
+
+  mayBeGiven(name: string): boolean {
+    return this.#patterns.some((pattern) => pattern.test(name));
+  }
+
+  override has(name: string): boolean {
+    return super.has(name) || this.mayBeGiven(name);
+  }
+}

@@ -1,0 +1,90 @@
+import { describe, expect, it } from 'vitest';
+import { fileOf } from '../../domain/new-datacenter/file.ts';
+import { forecastOf } from '../../domain/new-datacenter/forecast.ts';
+import { capacityText, poolCanLose, usualPool } from '../../domain/new-datacenter/pool.ts';
+import { changed, FIRST_VALUES, type FormValues } from '../../domain/new-datacenter/values.ts';
+import { RESILIENCIES, whyNotOffered } from '../../domain/pools/layouts.ts';
+import { valuesIn } from './form-file.ts';
+import { parseScenario } from '../parse.ts';
+
+const after = (...changes: Partial<FormValues>[]): FormValues =>
+  changes.reduce<FormValues>((values, change) => changed(values, change), FIRST_VALUES);
+
+const POOL = [{ os: '2025' }, { pool: usualPool(3) }] as const;
+
+const DESIGNS = [2, 3, 4, 16].flatMap((hosts) =>
+  RESILIENCIES.filter((it) => whyNotOffered(it, { servers: hosts, drives: 24, os: '2025' }) === null).map(
+    (it) => [hosts, it] as const,
+  ),
+);
+
+describe('a new datacenter with Storage Spaces Direct', () => {
+  it.each(DESIGNS)(
+    'given %i hosts and %s, then the file is valid, and the form can show it again',
+    (hosts, resiliency) => {
+      const pool = { media: 'hardDisks', drives: 24, driveGB: 15_360, resiliency } as const;
+      const values = after(...POOL, { hosts }, { pool });
+      const read = parseScenario(fileOf(values));
+      if (!read.ok) throw new Error(JSON.stringify(read.problems));
+      expect(valuesIn(read.scenario)).toEqual({ values });
+      expect(read.scenario.arrays.map((it) => it.pool?.spare)).toEqual([poolCanLose(hosts, pool)]);
+    },
+  );
+
+  it('given two drives, then nesting gives way to a mirror, hard disks get four, and each file is valid', () => {
+    const designs = (['flash', 'hardDisks'] as const).map((media) =>
+      after(
+        ...POOL,
+        { hosts: 2 },
+        { pool: { media, drives: 2, driveGB: 3_840, resiliency: 'nestedMirror' } },
+      ),
+    );
+    expect(designs.map(({ pool }) => [pool!.drives, pool!.resiliency])).toEqual([
+      [2, 'twoWayMirror'],
+      [4, 'nestedMirror'],
+    ]);
+    for (const values of designs) {
+      const read = parseScenario(fileOf(values));
+      expect(read.ok && valuesIn(read.scenario)).toEqual({ values });
+    }
+  });
+
+  it('given a witness disk and 20 hosts, when the pool is chosen, then it has a cloud witness and 16 hosts', () => {
+    expect(after(POOL[0], { hosts: 20 }, POOL[1])).toMatchObject({ quorum: 'NCM', hosts: 16 });
+  });
+
+  it('given other numbers of hosts, then the usual resiliency follows, and another stays while it can', () => {
+    const parity = { pool: { ...usualPool(4), resiliency: 'dualParity' } } as const;
+    expect(
+      [
+        after(...POOL, { hosts: 2 }),
+        after(...POOL, { hosts: 2 }, { hosts: 5 }),
+        after(...POOL, { hosts: 4 }, parity, { hosts: 5 }),
+        after(...POOL, { hosts: 4 }, parity, { hosts: 3 }),
+      ].map(({ pool }) => pool?.resiliency),
+    ).toEqual(['twoWayMirror', 'threeWayMirror', 'dualParity', 'threeWayMirror']);
+  });
+
+  it.each<Partial<FormValues>>([{ os: '2012R2' }, { os: '2008' }, { secondSite: 'synchronous' }])(
+    'given %o, then an array is back',
+    (change) => {
+      const values = after(...POOL, change);
+      expect([values.pool, parseScenario(fileOf(values)).ok]).toEqual([undefined, true]);
+    },
+  );
+
+  it('given four servers with four drives of 2 TB, then 8 TB as sold are usable in a three-way mirror', () => {
+    expect(capacityText(4, { ...usualPool(4), driveGB: 2_000 })).toMatch(
+      /^7\.3.TB usable, .* 32 TB, which Windows shows as 29\.1.TB\./,
+    );
+  });
+
+  it('given more disks than the pool holds, then the preview warns', () => {
+    const values = after(
+      ...POOL,
+      { pool: { ...usualPool(3), driveGB: 960 } },
+      { machines: { ...FIRST_VALUES.machines, exchange: 9 } },
+    );
+    expect(forecastOf(values).warnings).toContainEqual(expect.stringContaining('do not fit into the pool'));
+  });
+});

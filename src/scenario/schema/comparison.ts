@@ -1,0 +1,85 @@
+/**
+ * Numbers and times in conditions: exact, at least (`>=2`), at most (`<=60s`), or both (`>=1m <=2m`).
+ * A drill also has sliding limits (`60s..2m`), which are met in part between their values.
+ */
+import { z } from 'zod';
+import type { Amount } from '../../domain/runs/condition.ts';
+import { DURATION_PATTERN, parseDuration } from './duration.ts';
+import { whole } from './fields.ts';
+
+const valueOf = (written: string): number => parseDuration(written) ?? Number(written);
+
+/** From `none` on, no part of a sliding limit is met. */
+const rangeOf = (wanted: Amount): { least: number; most: number; none?: number } => {
+  const [full, none] = String(wanted).split('..');
+  if (none !== undefined) return { least: -Infinity, most: valueOf(full), none: valueOf(none) };
+  const range = { least: -Infinity, most: Infinity };
+  for (const part of full.split(' ')) {
+    const value = valueOf(part.replace(/^[<>]=/, ''));
+    if (!part.startsWith('<=')) range.least = value;
+    if (!part.startsWith('>=')) range.most = value;
+  }
+  return range;
+};
+
+const isWithin = (found: number, wanted: Amount): boolean => {
+  const { least, most } = rangeOf(wanted);
+  return found >= least && found <= most;
+};
+
+/** How much of the upper limit is met, from 0 to 1. */
+export const shareBelow = (found: number, wanted: Amount): number => {
+  const { most, none = most } = rangeOf(wanted);
+  if (found <= most) return 1;
+  return found >= none ? 0 : (none - found) / (none - most);
+};
+
+/** How much of both limits is met, from 0 to 1. */
+export const shareWithin = (found: number, wanted: Amount): number =>
+  found < rangeOf(wanted).least ? 0 : shareBelow(found, wanted);
+
+const compared = (value: string): string => `^([<>]=${value}|>=${value} <=${value})$`;
+
+const comparison = (pattern: string, error: string) =>
+  z
+    .string({ error })
+    .max(90, { error, abort: true })
+    .regex(new RegExp(pattern), { error, abort: true })
+    .refine((wanted) => isWithin(rangeOf(wanted).least, wanted), {
+      error: 'the lower limit must not be above the upper limit',
+    });
+
+const NUMBER_WORDS = 'a whole number, or a comparison such as ">=2", "<=3" or ">=2 <=3", is needed';
+
+export const amount = (most: number, unit?: string) =>
+  z.union([whole(0, most, unit), comparison(compared(String.raw`\d{1,9}`), NUMBER_WORDS)], {
+    error: NUMBER_WORDS,
+  });
+
+export const timeAmount = comparison(
+  `${DURATION_PATTERN}|${compared(DURATION_PATTERN.slice(1, -1))}`,
+  'a time such as "90s", or a comparison such as "<=2m" or ">=1m <=2m", is needed',
+);
+
+/** Adds sliding limits to the values of a field. `value` is the pattern of one value. */
+const orSliding = <T extends z.ZodType>(plain: T, value: string, examples: string) => {
+  const error = `${examples} is needed, with the lower value first`;
+  const sliding = z
+    .string({ error })
+    .max(90, { error, abort: true })
+    .regex(new RegExp(String.raw`^${value}\.\.${value}$`), { error, abort: true })
+    .refine((wanted) => rangeOf(wanted).most < rangeOf(wanted).none!, { error });
+  return z.union([plain, sliding], { error });
+};
+
+export const slidingAmount = orSliding(
+  amount(1_000_000),
+  String.raw`\d{1,9}`,
+  'a whole number, a comparison such as "<=3", or a sliding limit such as "3..8"',
+);
+
+export const slidingTime = orSliding(
+  timeAmount,
+  DURATION_PATTERN.slice(1, -1),
+  'a time, a comparison such as "<=2m", or a sliding limit such as "60s..2m"',
+);

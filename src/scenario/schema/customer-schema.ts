@@ -1,0 +1,27 @@
+/** Schemas of the customers of a datacenter file, and of the action that changes their number. */
+import { z } from 'zod';
+import { MOST_CUSTOMERS, usualCurves } from '../../domain/customers/customers.ts';
+import { CURVE_KEYS } from '../../domain/load/curves.ts';
+import { duration, list, oneOf, whole } from './fields.ts';
+
+const count = whole(0, MOST_CUSTOMERS).meta({ description: 'The number of customers' });
+const plannedFor = whole(1, MOST_CUSTOMERS).meta({
+  description: 'The number of customers with which the virtual machines have their stated load',
+});
+
+export const customers = z
+  .strictObject({
+    count,
+    plannedFor,
+    curves: list(oneOf(CURVE_KEYS), CURVE_KEYS.length, 1)
+      .default(usualCurves)
+      .meta({ description: 'The load of virtual machines on these curves grows with the customers' }),
+  })
+  .meta({ description: 'The customers of the company; default: the load does not depend on them' });
+
+export const customersOrder = z.strictObject({
+  at: duration.meta({ description: 'Simulated time since the start' }),
+  do: z.literal('changeCustomers'),
+  count,
+  plannedFor: plannedFor.optional(),
+});

@@ -1,0 +1,39 @@
+/** Schema of the library items of a datacenter file. */
+import { z } from 'zod';
+import { APPS, GUESTS, type AppKey, type GuestKey } from '../../domain/machines/guests.ts';
+import { LIBRARY_KINDS, USUAL_DISK_MB } from '../../domain/machines/library.ts';
+import { LARGEST } from '../../domain/versions.ts';
+import { LARGEST_DISK_MB, OWN_DISK_TYPES } from '../../domain/machines/virtual-disks.ts';
+import { name, oneOf, text, whole } from './fields.ts';
+import { ramMB } from './memory.ts';
+
+export const guest = oneOf(Object.keys(GUESTS) as [GuestKey, ...GuestKey[]]);
+export const app = oneOf(Object.keys(APPS) as [AppKey, ...AppKey[]]);
+export const diskSize = whole(1, LARGEST_DISK_MB, 'MB');
+
+const about = { name, description: text(200).default('') };
+export const hardware = {
+  ramMB,
+  vcpus: whole(1, LARGEST.vmCpus).default(1),
+  highlyAvailable: z.boolean().default(true),
+};
+export const system = { guest, app: app.default('none') };
+const disk = {
+  diskType: oneOf(OWN_DISK_TYPES).default('dynamic'),
+  diskMB: diskSize.default(USUAL_DISK_MB).meta({ description: 'Size that the guest sees, MiB' }),
+  fileMB: diskSize.optional().meta({
+    description: 'Size of the file of a dynamic disk; default: a fresh installation of the guest',
+  }),
+};
+
+export const libraryItem = z.discriminatedUnion(
+  'kind',
+  [
+    z.strictObject({ kind: z.literal(['template', 'storedVm']), ...about, ...hardware, ...system, ...disk }),
+    z.strictObject({ kind: z.literal('hardwareProfile'), ...about, ...hardware }),
+    z.strictObject({ kind: z.literal('guestProfile'), ...about, ...system }),
+    z.strictObject({ kind: z.literal('disk'), ...about, ...system, ...disk }),
+    z.strictObject({ kind: z.literal('iso'), ...about, fileMB: diskSize.default(700) }),
+  ],
+  { error: `it must be one of: ${Object.keys(LIBRARY_KINDS).join(', ')}` },
+);

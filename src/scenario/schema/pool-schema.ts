@@ -1,0 +1,33 @@
+/** Schema of a pool of Storage Spaces Direct. */
+import { z } from 'zod';
+import { POOL_DRIVES, RESILIENCIES } from '../../domain/pools/layouts.ts';
+import { LUN_SIZES } from '../../domain/storage/storage-actions.ts';
+import { list, measure, name, oneOf, whole } from './fields.ts';
+import { LIMITS } from '../limits.ts';
+
+export const resiliency = oneOf(RESILIENCIES).optional().meta({
+  description:
+    'For a volume of a pool; default: twoWayMirror with 2 servers, otherwise threeWayMirror. Parity needs 4 servers; the nested kinds need exactly 2, and 2019',
+});
+
+const volume = z.strictObject({ name, sizeMB: whole(LUN_SIZES.least, LUN_SIZES.most, 'MB'), resiliency });
+
+export const pool = z.strictObject({
+  name,
+  cluster: name.meta({ description: 'Its nodes bring the drives; needs 2016, and 2 to 16 nodes' }),
+  media: oneOf(['flash', 'hardDisks']).default('flash').meta({ description: 'The kind of capacity drives' }),
+  drives: whole(POOL_DRIVES.least, POOL_DRIVES.most).meta({
+    description: 'Capacity drives in each server; at least 4 with a cache or a nested volume',
+  }),
+  driveGB: whole(100, 100_000, 'GB').meta({ description: 'Size of a capacity drive, in GB of 10^9 bytes' }),
+  cacheDrives: whole(0, 16).default(0).meta({
+    description: 'Cache drives in each server: none, or at least 2. Hard disks need them',
+  }),
+  repairMBs: measure(1, 100_000, 'MB/s').optional().meta({
+    description:
+      'Rate of all repairs together; default: 500 with flash and 120 with hard disks, which are estimates',
+  }),
+  volumes: list(volume, LIMITS.poolVolumes).meta({
+    description: 'Each is a Cluster Shared Volume, which virtual machines name in "luns"',
+  }),
+});

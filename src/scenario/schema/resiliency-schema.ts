@@ -1,0 +1,53 @@
+/** The settings for isolation, quarantine and lost storage in a datacenter file, and their check. */
+import { z } from 'zod';
+import { OS_NAMES } from '../../domain/cluster-os.ts';
+import {
+  CLUSTER_SETTINGS,
+  described,
+  MACHINE_SETTINGS,
+  RESILIENCY_RANGES as RANGES,
+} from '../../domain/clusters/resiliency-settings.ts';
+import { CLUSTER_RESILIENCY, GROUP_RESILIENCY } from '../../domain/clusters/resiliency.ts';
+import { versionWith } from '../../domain/versions.ts';
+import { oneOf, whole } from './fields.ts';
+
+const ofCluster = (field: keyof typeof CLUSTER_SETTINGS) => ({
+  description: `${described(CLUSTER_SETTINGS[field])}; default: ${CLUSTER_RESILIENCY[field]}`,
+});
+const ofMachine = (field: keyof typeof MACHINE_SETTINGS) => ({
+  description: `${described(MACHINE_SETTINGS[field])}; default: ${GROUP_RESILIENCY[field]}`,
+});
+
+export const clusterResiliencyFields = {
+  resiliencyLevel: z
+    .literal([1, 2], { error: 'it must be 1 or 2' })
+    .optional()
+    .meta(ofCluster('resiliencyLevel')),
+  resiliencyPeriodSeconds: whole(...RANGES.resiliencyPeriodSeconds)
+    .optional()
+    .meta(ofCluster('resiliencyPeriodSeconds')),
+  quarantineThreshold: whole(...RANGES.quarantineThreshold)
+    .optional()
+    .meta(ofCluster('quarantineThreshold')),
+  quarantineSeconds: whole(...RANGES.quarantineSeconds)
+    .optional()
+    .meta(ofCluster('quarantineSeconds')),
+};
+
+export const groupResiliencyFields = {
+  resiliencyPeriodSeconds: whole(...RANGES.resiliencyPeriodSeconds)
+    .nullable()
+    .optional()
+    .meta(ofMachine('resiliencyPeriodSeconds')),
+  criticalErrorAction: oneOf(['pause', 'none']).optional().meta(ofMachine('criticalErrorAction')),
+  criticalErrorMinutes: whole(...RANGES.criticalErrorMinutes)
+    .optional()
+    .meta(ofMachine('criticalErrorMinutes')),
+};
+
+const SINCE = versionWith('isolation');
+
+export const NEEDS_RESILIENCY = [
+  `This setting needs a cluster with ${OS_NAMES[SINCE]} or later.`,
+  `Remove this field, or change the "os" of the cluster to "${SINCE}" or later.`,
+] as const;

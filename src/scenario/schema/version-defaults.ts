@@ -1,0 +1,23 @@
+/**
+ * Settings whose default depends on the version. The reader fills them in and the writer leaves them out again, so that
+ * changing "os" alone also moves a saved file to another version.
+ */
+import { DEFAULT_OS, type ClusterOs } from '../../domain/cluster-os.ts';
+import { can, defaultThresholds } from '../../domain/versions.ts';
+
+type Cluster = { os?: ClusterOs | undefined; nodes: readonly string[] };
+type Vm = { on: string; highlyAvailable?: boolean | undefined };
+
+export const usualThresholds = ({ os = DEFAULT_OS, nodes }: Cluster, vms: readonly Vm[]) =>
+  defaultThresholds(
+    os,
+    vms.some(({ on, highlyAvailable = true }) => highlyAvailable && nodes.includes(on)),
+  );
+
+/** Returns a function that tells whether the heartbeat of a guest is monitored by default (R-1304). */
+export const usualMonitoring = (clusters: readonly Cluster[]): ((vm: Vm) => boolean) => {
+  const hosts = new Set(
+    clusters.flatMap(({ os, nodes }) => (can(os, 'guestHeartbeatByDefault') ? nodes : [])),
+  );
+  return ({ on, highlyAvailable = true }) => highlyAvailable && hosts.has(on);
+};

@@ -81,7 +81,7 @@ const SELDOM_FIRST =
 const DOOR = /src[\\/]ui[\\/]export[\\/](let-out|use-let-out|copy-out)/;
 
 const overview = chunkGroups(fileURLToPath(new URL('.', import.meta.url)), {
-  overview: 'src/app/overview.tsx',
+  overview: 'src/app/views/overview.tsx',
 });
 
 export default defineConfig({

@@ -3,7 +3,7 @@
  * Run `npm run released:store` first: one of its saved files is what `resume` is given.
  */
 import { readdirSync, readFileSync } from 'node:fs';
-import { readPlace, VIEWS } from '../src/app/routing.ts';
+import { readPlace, VIEWS } from '../src/app/routing/routing.ts';
 import { scenarioOf } from '../src/domain/learn/drill.ts';
 import { progressText } from '../src/domain/learn/progress.ts';
 import { QUESTIONS } from '../src/features/questions/questions.ts';

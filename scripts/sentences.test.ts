@@ -5,7 +5,7 @@ import { proseSearchesIn } from './sentences.ts';
 /** The searches that remain in each file, and why. Remove an entry with its search. */
 const EXCEPTIONS: Record<string, [why: string, ...searches: string[]]> = {
   'app/datacenters/version-name.ts': ['the name is typed by the user', String.raw`/ on 20\d\d( R2)?$/`],
-  'app/help-dialog.tsx': [
+  'app/dialogs/help-dialog.tsx': [
     'typography: keys are set apart from the words between them',
     '/(, | … | or the | or )/',
   ],

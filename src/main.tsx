@@ -1,16 +1,16 @@
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { App } from './app/app.tsx';
-import { boot } from './app/boot.ts';
-import { readPlace } from './app/routing.ts';
-import { shortcutOf } from './app/shortcuts.ts';
-import { mayShowStill, replaceStill } from './app/still.ts';
-import { loadView } from './app/view.tsx';
+import { boot } from './app/startup/boot.ts';
+import { readPlace } from './app/routing/routing.ts';
+import { shortcutOf } from './app/window/shortcuts.ts';
+import { mayShowStill, replaceStill } from './app/startup/still.ts';
+import { loadView } from './app/routing/view.tsx';
 import { holdParts } from './ui/loading/later.tsx';
 import { startTheme } from './ui/theme.ts';
 import { startWaitingInput } from './ui/input/waiting-input.ts';
 import './ui/base.css';
-import './app/still.css';
+import './app/startup/still.css';
 
 const root = document.getElementById('root')!;
 const firstPicture = replaceStill(root);

@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { readPlace } from '../../src/app/routing.ts';
+import { readPlace } from '../../src/app/routing/routing.ts';
 import { EARLIER_DRILLS } from '../../src/domain/learn/earlier-drills.ts';
 import { readProgress } from '../../src/domain/learn/progress.ts';
 import { QUESTIONS } from '../../src/features/questions/questions.ts';

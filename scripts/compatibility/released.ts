@@ -1,7 +1,7 @@
 /** Copies of what was released. Every later version must work with them; `keep-release.ts` writes them. */
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { gunzipSync, gzipSync } from 'node:zlib';
-import type { Place } from '../../src/app/routing.ts';
+import type { Place } from '../../src/app/routing/routing.ts';
 import { RELEASED } from '../../src/worker/testing/released.ts';
 import type { ApiDocument } from './api-breaks.ts';
 import type { CommandLines } from './command-lines.ts';

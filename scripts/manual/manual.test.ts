@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { VIEWS } from '../../src/app/routing.ts';
+import { VIEWS } from '../../src/app/routing/routing.ts';
 import { orderForms } from '../../src/client/order-forms.ts';
 import { find, wordsOf, type Passage } from '../../src/manual/find.ts';
 import { MANUAL_PAGES, manualPageOf } from '../../src/ui/manual-pages.ts';

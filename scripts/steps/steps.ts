@@ -51,7 +51,7 @@ export const vitest = (...args: string[]): string[] => [tool('vitest', 'vitest.m
 const SWEEPS = [
   'src/app/exports.test.tsx',
   'src/app/list-input.test.tsx',
-  'src/app/search.test.tsx',
+  'src/app/dialogs/search.test.tsx',
   'src/features/commands/every-form.test.tsx',
   'src/features/stage/sentences.test.tsx',
   'src/testing/drawn-faults.test.tsx',

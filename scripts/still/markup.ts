@@ -1,5 +1,5 @@
 /** Turns what the console has drawn into markup that needs no script, and that the content policy allows. */
-import { CONTROLS, nameOfControl } from '../../src/app/still.ts';
+import { CONTROLS, nameOfControl } from '../../src/app/startup/still.ts';
 
 /** What the keyboard and screen readers find in the still: the sentence and its button. */
 const SPOKEN = '.headline, .ui-primary';

@@ -56,7 +56,7 @@ async function drawStill(root: string, plugins: Plugin[]): Promise<Still> {
 }
 
 async function guardOf(root: string): Promise<string> {
-  const file = join(root, 'src/app/still-guard.ts');
+  const file = join(root, 'src/app/startup/still-guard.ts');
   const { code } = await transformWithOxc(readFileSync(file, 'utf8'), file);
   // A block keeps its names out of the window's.
   return (await minify(GUARD, `{${code.replace(/^export \{\};?$/m, '')}}`)).code;

@@ -6,13 +6,13 @@ import { VersionsContext } from '../client/versions-context.ts';
 import { ScriptProvider, type ScriptProps } from '../client/view-script.tsx';
 import { DatacenterProvider } from '../store/hooks.tsx';
 import { NoticesProvider } from '../ui/layout/notices.tsx';
-import type { Lab } from './boot.ts';
+import type { Lab } from './startup/boot.ts';
 import { later, loadLater } from '../ui/loading/later.tsx';
 import { Part } from '../ui/loading/part.tsx';
 import { Connected } from './connected.tsx';
-import { ErrorBoundary } from './error-boundary.tsx';
-import { Gate } from './gate.tsx';
-import { Window } from './window.tsx';
+import { ErrorBoundary } from './errors/error-boundary.tsx';
+import { Gate } from './startup/gate.tsx';
+import { Window } from './window/window.tsx';
 
 const Script = later(async () => (await import('../features/scripts/script-view.tsx')).Script);
 const scriptLater = (props: ScriptProps) => (

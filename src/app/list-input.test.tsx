@@ -4,7 +4,7 @@ import { Profiler } from 'react';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import { openConsole } from '../features/faults/testing/console.tsx';
 import { NoticesProvider } from '../ui/layout/notices.tsx';
-import { Window } from './window.tsx';
+import { Window } from './window/window.tsx';
 
 afterEach(cleanup);
 

@@ -6,8 +6,8 @@ import { openConsole } from '../features/faults/testing/console.tsx';
 import { ViewLayout } from '../ui/layout/view-layout.tsx';
 import type { Action } from '../ui/menus/action.ts';
 import { PaneEntriesContext } from '../ui/layout/column.ts';
-import { tabsOf } from './routing.ts';
-import { useMenus } from './use-menus.ts';
+import { tabsOf } from './routing/routing.ts';
+import { useMenus } from './window/use-menus.ts';
 
 afterEach(cleanup);
 

@@ -1,6 +1,6 @@
 /** The stories of the app have no money of their own: their amounts and verdicts are those of the console. */
 import { expect, it } from 'vitest';
-import { loadStory, openDatacenter } from '../app/story-files.ts';
+import { loadStory, openDatacenter } from '../app/dialogs/story-files.ts';
 import { call } from '../client/call.ts';
 import { roughText } from '../domain/money/amount-text.ts';
 import type { OwnMoney } from '../domain/money/money.ts';

@@ -4,7 +4,7 @@ import { useOpening } from '../../client/opening.ts';
 import { Button } from '../../ui/controls/button.tsx';
 import { Dialog } from '../../ui/layout/dialog.tsx';
 import { LinkButton } from '../../ui/controls/link-button.tsx';
-import type { Opened } from '../dialogs.tsx';
+import type { Opened } from '../dialogs/dialogs.tsx';
 import { chooseFile } from './choose-file.ts';
 import { fetchSample, FIRST_SAMPLES } from './datacenters.ts';
 import type { FilesLater } from './files-later.ts';

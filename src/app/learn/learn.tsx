@@ -5,7 +5,7 @@ import { useDatacenter } from '../../store/hooks.tsx';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { chooseFile } from '../datacenters/choose-file.ts';
 import type { FilesLater } from '../datacenters/files-later.ts';
-import type { Opened } from '../dialogs.tsx';
+import type { Opened } from '../dialogs/dialogs.tsx';
 import { ITEMS } from './catalog.ts';
 import { beginItem, unfinishedTitle } from './items.ts';
 import { watchStory } from './story-address.ts';

@@ -8,7 +8,7 @@ import { LessonPanel } from '../../features/learn/lesson/lesson-panel.tsx';
 import { LearnPanel } from '../../features/learn/panel.tsx';
 import { drawer } from '../../store/drawer.ts';
 import { useDatacenter, useStore } from '../../store/hooks.tsx';
-import { readPlace } from '../routing.ts';
+import { readPlace } from '../routing/routing.ts';
 import { createGuide } from './guide.ts';
 import type { SideProps } from './side.tsx';
 

@@ -3,8 +3,8 @@ import { expect, it } from 'vitest';
 import type { OpenLesson } from '../../domain/learn/exercise.ts';
 import { openConsole } from '../../features/faults/testing/console.tsx';
 import type { DatacenterFiles } from '../datacenters/datacenter-files.ts';
-import type { Place } from '../routing.ts';
-import { TopBar } from '../top-bar.tsx';
+import type { Place } from '../routing/routing.ts';
+import { TopBar } from '../window/top-bar.tsx';
 import { Side } from './side.tsx';
 
 const nothing = () => {};

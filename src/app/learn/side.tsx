@@ -7,8 +7,8 @@ import { useDatacenter } from '../../store/hooks.tsx';
 import { later } from '../../ui/loading/later.tsx';
 import { useNotify } from '../../ui/layout/notices.tsx';
 import type { FilesLater } from '../datacenters/files-later.ts';
-import type { Opened } from '../dialogs.tsx';
-import type { Place } from '../routing.ts';
+import type { Opened } from '../dialogs/dialogs.tsx';
+import type { Place } from '../routing/routing.ts';
 
 const EditorSide = later(async () => (await import('./trainer/editor.tsx')).EditorSide);
 const LessonSide = later(async () => (await import('./lesson.tsx')).LessonSide);

@@ -1,5 +1,5 @@
 /** Learn opens a story by its address, with a mark that leads back to Learn at its end, also after a reload. */
-import { readPlace, writePlace } from '../routing.ts';
+import { readPlace, writePlace } from '../routing/routing.ts';
 
 const FROM_LEARN = '&from=learn';
 

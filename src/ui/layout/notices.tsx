@@ -1,4 +1,4 @@
-/** What the window tells the user after something that they did. `app/true-notices.ts` ends what is no longer true. */
+/** What the window tells the user after something that they did. `app/window/true-notices.ts` ends what is no longer true. */
 import { createContext, useContext, useState, type ReactNode } from 'react';
 import { createStore } from 'zustand/vanilla';
 

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import './explained.css';
 
 /**
- * The words that can be explained, by name. `app/explanations.tsx` declares them, so that the compiler knows them here
+ * The words that can be explained, by name. `app/window/explanations.tsx` declares them, so that the compiler knows them here
  * although this folder has no word of the domain.
  */
 export interface ExplainedWords {}

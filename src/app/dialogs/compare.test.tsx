@@ -1,0 +1,100 @@
+/** Why? and Compare over the real engine. Without workers, comparisons run in the page. */
+import { cleanup, fireEvent, screen, within } from '@testing-library/react';
+import { afterEach, describe, expect, it, vi } from 'vitest';
+import { ClientProvider } from '../../client/client.tsx';
+import type { ScenarioOrder } from '../../domain/scenario.ts';
+import { giveOrder } from '../../engine/wiring/by-name.ts';
+import { datacenter, type Shape } from '../../engine/testing/datacenters.ts';
+import { CompareDialog } from '../../features/compare/compare-dialog.tsx';
+import { openConsole } from '../../features/faults/testing/console.tsx';
+import { WhyPane } from '../../features/why/why-pane.tsx';
+import { LIVE } from '../../protocol/frames.ts';
+import { toFile } from '../../scenario/to-file.ts';
+import { startWhatIf } from '../../runs/what-if/start.ts';
+import { historyOf } from '../../runs/what-if/testing/histories.ts';
+import { ProvedAdvice } from './compare.tsx';
+
+afterEach(cleanup);
+
+const kill = (host: string) => ({ at: 0, do: 'injectFault', fault: 'nodePowerLoss', host }) as const;
+
+/** Five minutes after the first action. */
+const show = (shape: Shape, orders: ScenarioOrder[], view: React.ReactNode) => {
+  const lab = openConsole(shape);
+  for (const order of orders) {
+    lab.runUntil(order.at);
+    giveOrder(lab.engine, order);
+  }
+  lab.runUntil(300_000);
+  const { scenario, ...past } = historyOf(datacenter(shape), orders, 300_000);
+  const transporter: typeof lab.transporter = async (path, init) =>
+    path.includes('/datacenter/saved')
+      ? Response.json({ datacenter: toFile(scenario), ...past })
+      : lab.transporter(path, init);
+  lab.render(<ClientProvider client={{ transporter, view: LIVE, run: 1 }}>{view}</ClientProvider>);
+};
+
+const proved = async (shape: Shape, orders: ScenarioOrder[]) => {
+  const why = (
+    <WhyPane
+      vm="vm:1"
+      proofs={(examined, changes) => (
+        <ProvedAdvice examined={examined} changes={changes} onCompare={vi.fn<() => void>()} />
+      )}
+    />
+  );
+  show(shape, orders, why);
+  const advice = within(await screen.findByRole('region', { name: 'What would have helped' }));
+  return (await advice.findAllByRole('listitem')).map(({ textContent }) => textContent);
+};
+
+describe('what would have helped', () => {
+  it('given quorum that is still lost, then a witness prevents the outage, which has no duration', async () => {
+    const lines = await proved({ nodes: 2, vmsPerNode: 1, quorumModel: 'NM' }, [kill('NODE2')]);
+    expect(lines).toContainEqual(
+      expect.stringMatching(
+        /^Prevents it.*a witness for CLUSTER1: the virtual machine does not stay down; it is never down\./,
+      ),
+    );
+  });
+
+  it('given a node that is cut off from all networks, then one more network saves nothing', async () => {
+    const lines = await proved({ nodes: 4, vmsPerNode: 1 }, [{ ...kill('NODE1'), fault: 'partition' }]);
+    expect(lines).toContainEqual(expect.stringMatching(/^Saves nothing.*one more cluster network/));
+  });
+
+  it('given a node that lost power, then a planned evacuation saves downtime and one more node does not', async () => {
+    expect(await proved({ nodes: 4, vmsPerNode: 1 }, [kill('NODE1')])).toEqual([
+      expect.stringMatching(/^Saves \d.*planned evacuation/),
+      expect.stringMatching(/^Saves \d.*Server Core/),
+      expect.stringMatching(/^Saves nothing.*one more node/),
+    ]);
+  });
+
+  it('given a quick migration, then live migration saves the most and comes first', async () => {
+    const [first] = await proved({ nodes: 2, vmsPerNode: 1 }, [
+      { at: 0, do: 'quickMigrate', vm: 'VM01', to: 'NODE2' },
+    ]);
+    expect(first).toMatch(/^Saves \d.*With live migration/);
+  });
+});
+
+describe('Compare', () => {
+  it('given a change that costs quorum, then the refused action is listed; given one that does not apply, why', async () => {
+    const request = { change: { kind: 'noWitness', name: 'CLUSTER1' } } as const;
+    const dialog = (
+      <CompareDialog request={request} start={startWhatIf} map={null} onClose={vi.fn<() => void>()} />
+    );
+    show({ nodes: 2, vmsPerNode: 1 }, [kill('NODE2'), { at: 200_000, do: 'saveVm', vm: 'VM01' }], dialog);
+    const refused = await screen.findByRole('table', { name: 'Actions refused on the right: 1' });
+    expect(refused.textContent).toMatch(/08:03:20.*VM01.*no quorum/);
+    expect(screen.getByRole('status').textContent).toMatch(
+      /1 more virtual machine is still down at the end; otherwise it is back after .*1 action of the history was refused/,
+    );
+
+    fireEvent.change(screen.getByLabelText('Compare with'), { target: { value: 'separateLun' } });
+    expect(screen.queryByRole('table')).toBeNull();
+    expect(screen.getByRole('progressbar')).toBeTruthy();
+    await screen.findByText('VM01 does not share a LUN with another virtual machine.');
+  });
+});

@@ -1,0 +1,31 @@
+/** Compare, Show me of a best practice, and the proofs of Why?, with their worker and the Map. */
+import { CompareDialog, type CompareDialogProps } from '../../features/compare/compare-dialog.tsx';
+import { Proofs, type ProofsProps } from '../../features/compare/proofs.tsx';
+import { TrialDialog } from '../../features/compare/trial-dialog.tsx';
+import { SmallMap } from '../../features/map/small-map.tsx';
+import { loadLater } from '../../ui/loading/later.tsx';
+import { Part } from '../../ui/loading/part.tsx';
+import { startWhatIf } from '../../runs/what-if/start.ts';
+import { trialOf } from '../practices/trials.ts';
+
+// Without its server, the page cannot start a worker, and runs comparisons itself.
+loadLater(() => import('../../runs/what-if/serve.ts'));
+loadLater(() => import('../../runs/files/saved-file.ts'));
+
+const map = (
+  <Part name="The Map">
+    <SmallMap />
+  </Part>
+);
+
+export function Compare({ request, onClose }: Omit<CompareDialogProps, 'start' | 'map'>) {
+  const { practice } = request;
+  const shared = { start: startWhatIf, map, onClose };
+  return practice === undefined ? (
+    <CompareDialog request={request} {...shared} />
+  ) : (
+    <TrialDialog practice={practice} trial={trialOf(practice)} {...shared} />
+  );
+}
+
+export const ProvedAdvice = (props: Omit<ProofsProps, 'start'>) => <Proofs {...props} start={startWhatIf} />;

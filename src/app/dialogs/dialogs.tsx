@@ -1,0 +1,237 @@
+/** The dialogs that open from anywhere in the window, one at a time. Each is a chunk of its own. */
+import { useEffect, useState } from 'react';
+import manualPages from 'virtual:manual-titles';
+import type { CommandName } from '../../api/contract/commands.ts';
+import type { OpenOther } from '../../client/opening.ts';
+import type { CompareRequest } from '../../domain/runs/comparison.ts';
+import type { HostId, JobId, VmId } from '../../domain/ids.ts';
+import type { ForecastRequest } from '../../features/commands/steps.ts';
+import type { ReportSection } from '../../features/report/sections.ts';
+import type { Action } from '../../ui/menus/action.ts';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
+import { later } from '../../ui/loading/later.tsx';
+import { ContinueDialog } from '../connected.tsx';
+import type { Incoming } from '../datacenters/datacenter-files.ts';
+import type { FilesLater } from '../datacenters/files-later.ts';
+import { FaultDialog, ForecastDialog, MigrateDialog } from './forecast-dialog.tsx';
+import { usePlace } from '../routing/routing.ts';
+import { HiddenDialog, whyHidden } from './hidden-dialog.tsx';
+import { useDatacenter } from '../../store/hooks.tsx';
+import { DialogPart } from '../../ui/loading/part.tsx';
+
+const FaultsPanel = later(async () => (await import('../../features/faults/faults-panel.tsx')).FaultsPanel);
+const RestartDialog = later(
+  async () => (await import('../../features/commands/restart-dialog.tsx')).RestartDialog,
+);
+const OrdersDialog = later(async () => (await import('./orders-dialog.tsx')).OrdersDialog);
+const Compare = later(async () => (await import('./compare.tsx')).Compare);
+const BranchesDialog = later(
+  async () => (await import('../../features/time/branches-dialog.tsx')).BranchesDialog,
+);
+const HelpDialog = later(async () => (await import('./help-dialog.tsx')).HelpDialog);
+const GlossaryDialog = later(
+  async () => (await import('../../features/glossary/glossary-dialog.tsx')).GlossaryDialog,
+);
+const StartAgainDialog = later(async () => (await import('./start-again-dialog.tsx')).StartAgainDialog);
+const OpenDialog = later(async () => (await import('../datacenters/open-dialog.tsx')).OpenDialog);
+
+const NewDatacenterDialog = later(
+  async () => (await import('../../features/new-datacenter/new-datacenter-dialog.tsx')).NewDatacenterDialog,
+);
+const ChangeDialog = later(async () => (await import('../datacenters/change-dialog.tsx')).ChangeDialog);
+/** Reads a file while it is edited. Its reader is larger than the dialog. */
+const readText = async (text: string) =>
+  (await import('../../scenario/forms/form-file.ts')).readFormText(text);
+const openFileOf =
+  (files: FilesLater): OpenOther<Blob> =>
+  async (...file) =>
+    (await files()).openFile(...file);
+const Import = later(async () => (await import('../datacenters/import.tsx')).Import);
+const Report = later(async () => (await import('./report.tsx')).Report);
+const OnCall = later(async () => (await import('../learn/on-call.tsx')).OnCall);
+const Results = later(async () => (await import('../learn/trainer/results.tsx')).Results);
+const Learn = later(async () => (await import('../learn/learn.tsx')).Learn);
+const ShareDialog = later(async () => (await import('../datacenters/share-dialog.tsx')).ShareDialog);
+const IncomingDialog = later(async () => (await import('../datacenters/incoming-dialog.tsx')).IncomingDialog);
+
+export type Opened =
+  /** `host`: the one that is to lose its power; null: the dialog asks which. */
+  | { kind: 'kill'; host: HostId | null }
+  /** `on`: the thing that the list was opened on; `command`: whose form is shown at once, on a job to restart it. */
+  | { kind: 'orders'; what: 'faults' | 'everything'; on: string | null; command?: CommandName }
+  | { kind: 'migrate'; vms: readonly VmId[]; to?: HostId }
+  | { kind: 'faults' }
+  /** These two only say why they are not possible during a drill. */
+  | { kind: 'present' }
+  | { kind: 'save' }
+  | ({ kind: 'compare' } & CompareRequest)
+  | { kind: 'help'; about: 'keys' | 'about' }
+  | { kind: 'glossary'; asked?: string }
+  | { kind: 'continue' }
+  | { kind: 'branches' }
+  | { kind: 'start-again' }
+  | { kind: 'open' }
+  | { kind: 'new' }
+  /** The form with the answers of the datacenter that is open. */
+  | { kind: 'change' }
+  | { kind: 'import'; given?: File[] }
+  | { kind: 'share' }
+  | { kind: 'report'; at?: number; section?: ReportSection }
+  /** `asked`: the key of an item that begins at once. */
+  | { kind: 'learn'; asked?: string }
+  | { kind: 'on-call' }
+  | { kind: 'results' }
+  /** A datacenter, a drill or a result that came in a file or in a link. `others` came with that file. */
+  | { kind: 'read'; from: Incoming; others?: File[] };
+
+const TITLES: Record<Opened['kind'], string> = {
+  kill: 'Kill a node',
+  orders: 'Commands and faults',
+  faults: 'Active faults',
+  present: 'Present',
+  save: 'Save',
+  migrate: 'Migrate virtual machines',
+  compare: 'Compare',
+  help: 'Help',
+  glossary: 'Glossary',
+  continue: 'Continue from here',
+  branches: 'Branches',
+  'start-again': 'Start over',
+  open: 'Open',
+  new: 'New datacenter',
+  change: 'Change datacenter',
+  import: 'Import',
+  share: 'Share',
+  report: 'Report',
+  learn: 'Learn',
+  'on-call': 'On call',
+  results: 'Results',
+  read: 'Open datacenter',
+};
+
+type DialogsProps = {
+  opened: Opened;
+  onOpen: (next: Opened | null) => void;
+  apiMode: () => string;
+  files: FilesLater;
+  goTo: ViewProps['goTo'];
+  onPresent: () => void;
+  /** The menus of the window, whose entries the search finds. */
+  actions: readonly Action[];
+};
+
+/** A dialog returns the focus to its opener, which is gone if that was another dialog, such as the search. */
+const useFocusReturned = () => {
+  const [opener] = useState(() => document.activeElement);
+  useEffect(
+    () => () => {
+      if (document.activeElement === document.body && opener instanceof HTMLElement) opener.focus();
+    },
+    [opener],
+  );
+};
+
+export function Dialogs({ opened, ...props }: DialogsProps) {
+  useFocusReturned();
+  return (
+    <DialogPart key={opened.kind} title={TITLES[opened.kind]} onClose={() => props.onOpen(null)}>
+      <Chosen {...props} opened={opened} />
+    </DialogPart>
+  );
+}
+
+function Chosen({ opened, onOpen, apiMode, files, goTo, onPresent, actions }: DialogsProps) {
+  const onClose = () => onOpen(null);
+  const { go } = usePlace();
+  const help = {
+    manualPages,
+    onWord: (asked: string) => onOpen({ kind: 'glossary', asked }),
+    onLearn: (asked?: string) => onOpen({ kind: 'learn', asked }),
+    onEvents: (query: string) => {
+      onClose();
+      go({ view: 'events', selected: null, tab: null, within: null, query });
+    },
+  };
+  const forecast = (request: ForecastRequest) => <ForecastDialog {...request} onClose={onClose} />;
+  const why = useDatacenter(({ veiled }) => veiled && whyHidden(opened));
+  if (why) return <HiddenDialog title={TITLES[opened.kind]} why={why} onClose={onClose} />;
+  switch (opened.kind) {
+    case 'present':
+    case 'save':
+      return null;
+    case 'kill':
+      return <FaultDialog host={opened.host} open onClose={onClose} />;
+    case 'migrate':
+      return <MigrateDialog vms={opened.vms} to={opened.to} onClose={onClose} />;
+    case 'orders': {
+      const props = { ...opened, goTo, actions, forecast, onClose };
+      return opened.on?.startsWith('job:') && opened.command && opened.command !== 'cancelJob' ? (
+        <RestartDialog {...props} job={opened.on as JobId} />
+      ) : (
+        <OrdersDialog key={opened.what} {...props} help={help} onOpen={onOpen} onPresent={onPresent} />
+      );
+    }
+    case 'faults':
+      return (
+        <FaultsPanel
+          onInject={() => onOpen({ kind: 'orders', what: 'faults', on: null })}
+          onClose={onClose}
+        />
+      );
+    case 'compare':
+      return <Compare request={opened} onClose={onClose} />;
+    case 'help':
+      return <HelpDialog open={opened.about} apiMode={apiMode} onClose={onClose} />;
+    case 'glossary':
+      return (
+        <GlossaryDialog
+          asked={opened.asked}
+          onLesson={help.onLearn}
+          onEvents={help.onEvents}
+          onClose={onClose}
+        />
+      );
+    case 'continue':
+      return <ContinueDialog onClose={onClose} />;
+    case 'branches':
+      return (
+        <BranchesDialog
+          onCompare={(branch) => onOpen({ kind: 'compare', branch })}
+          onContinue={() => onOpen({ kind: 'continue' })}
+          onClose={onClose}
+        />
+      );
+    case 'start-again':
+      return <StartAgainDialog onClose={onClose} />;
+    case 'open':
+      return <OpenDialog files={files} onOpen={onOpen} />;
+    case 'new':
+      return <NewDatacenterDialog readText={readText} openFile={openFileOf(files)} onClose={onClose} />;
+    case 'change':
+      return (
+        <ChangeDialog files={files} readText={readText} openFile={openFileOf(files)} onClose={onClose} />
+      );
+    case 'import':
+      return <Import files={files} given={opened.given} goTo={goTo} onClose={onClose} />;
+    case 'share':
+      return <ShareDialog files={files} onClose={onClose} />;
+    case 'report':
+      return (
+        <Report
+          {...opened}
+          files={files}
+          goTo={goTo}
+          onCompare={(request) => onOpen({ kind: 'compare', ...request })}
+          onClose={onClose}
+        />
+      );
+    case 'on-call':
+      return <OnCall files={files} onClose={onClose} />;
+    case 'learn':
+      return <Learn key={opened.asked} asked={opened.asked} files={files} goTo={goTo} onOpen={onOpen} />;
+    case 'results':
+      return <Results files={files} onClose={onClose} />;
+    case 'read':
+      return <IncomingDialog files={files} {...opened} goTo={goTo} onClose={onClose} />;
+  }
+}

@@ -1,0 +1,101 @@
+/** Opens the dialog with the forecast for an action that was chosen in the search. */
+import type { ClusterId, HostId, SiteId, VmId } from '../../domain/ids.ts';
+import type { ForecastRequest } from '../../features/commands/steps.ts';
+import { useHostRows } from '../../store/rows.ts';
+import { later } from '../../ui/loading/later.tsx';
+import { usePlace } from '../routing/routing.ts';
+
+export const FaultDialog = later(
+  async () => (await import('../../features/faults/fault-dialog.tsx')).FaultDialog,
+);
+export const MigrateDialog = later(
+  async () => (await import('../../features/virtual-machines/migrate-dialog.tsx')).MigrateDialog,
+);
+const DeployDialog = later(
+  async () => (await import('../../features/library/deploy-dialog.tsx')).DeployDialog,
+);
+const HOST_DIALOGS = {
+  evacuateNode: later(async () => (await import('../../features/hosts/evacuate-dialog.tsx')).EvacuateDialog),
+  startMaintenanceMode: later(
+    async () => (await import('../../features/hosts/maintenance-dialog.tsx')).MaintenanceDialog,
+  ),
+  pauseNode: later(async () => (await import('../../features/hosts/pause-dialog.tsx')).PauseDialog),
+};
+const UpdateDialog = later(async () => (await import('../../features/hosts/update-dialog.tsx')).UpdateDialog);
+const DeleteDialog = later(
+  async () => (await import('../../features/virtual-machines/delete-dialog.tsx')).DeleteDialog,
+);
+const ConvertDialog = later(
+  async () => (await import('../../features/virtual-machines/convert-dialog.tsx')).ConvertDialog,
+);
+const AddHostDialog = later(
+  async () => (await import('../../features/hosts/add-host-dialog.tsx')).AddHostDialog,
+);
+const CreateClusterDialog = later(
+  async () => (await import('../../features/hosts/create-cluster-dialog.tsx')).CreateClusterDialog,
+);
+const WAYS = { migrate: null, quickMigrate: 'quick', liveMigrate: 'live', vmotion: 'live' } as const;
+const FailoverDialog = later(
+  async () => (await import('../../features/sites/failover-dialog.tsx')).FailoverDialog,
+);
+const ReplicaDialog = later(
+  async () => (await import('../../features/virtual-machines/replica/replica-dialog.tsx')).ReplicaDialog,
+);
+
+export function ForecastDialog({
+  action,
+  subject,
+  to,
+  earlier,
+  onClose,
+}: ForecastRequest & { onClose: () => void }) {
+  const host = useHostRows().find(({ id }) => id === subject);
+  const { go } = usePlace();
+  const show = (selected: VmId) =>
+    go({ view: 'virtual-machines', selected, tab: null, within: null, query: '' });
+  switch (action) {
+    case 'migrate':
+    case 'quickMigrate':
+    case 'vmotion':
+    case 'liveMigrate':
+      return (
+        <MigrateDialog
+          vms={[subject as VmId]}
+          way={WAYS[action]}
+          to={to as HostId | undefined}
+          onClose={onClose}
+        />
+      );
+    case 'createVm':
+    case 'cloneVm':
+    case 'deployVm':
+      return (
+        <DeployDialog action={action} subject={subject} earlier={earlier} onShow={show} onClose={onClose} />
+      );
+    case 'convertVm':
+      return <ConvertDialog vm={subject as VmId} onClose={onClose} />;
+    case 'deleteVm':
+      return <DeleteDialog vms={[subject as VmId]} onClose={onClose} />;
+    case 'injectFault:nodePowerLoss':
+      return <FaultDialog host={subject as HostId} open onClose={onClose} />;
+    case 'addHost':
+      return <AddHostDialog on={subject} onClose={onClose} />;
+    case 'createCluster':
+      return <CreateClusterDialog onClose={onClose} />;
+    case 'failOverSite':
+      return (
+        <FailoverDialog
+          site={subject as SiteId}
+          to={(to || null) as SiteId | null}
+          toReplicas={(choice) => <ReplicaDialog {...choice} onClose={onClose} />}
+          onClose={onClose}
+        />
+      );
+    case 'updateCluster':
+      return <UpdateDialog cluster={subject as ClusterId} earlier={earlier} onClose={onClose} />;
+    default: {
+      const HostDialog = HOST_DIALOGS[action];
+      return host && <HostDialog host={host} onClose={onClose} />;
+    }
+  }
+}

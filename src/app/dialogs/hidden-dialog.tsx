@@ -1,0 +1,39 @@
+/** Stands in for a dialog that would give away the faults of an unfinished drill. */
+import { HIDDEN } from '../../domain/hidden.ts';
+import { Button } from '../../ui/controls/button.tsx';
+import { Dialog } from '../../ui/layout/dialog.tsx';
+import type { Opened } from './dialogs.tsx';
+
+const NO_FAULTS = 'During a drill, its faults are hidden, and you cannot add or heal any.';
+const REPAIRS = 'To have something repaired, order a repair in the panel of the drill.';
+
+const REASONS: Partial<Record<Opened['kind'], string>> = {
+  kill: NO_FAULTS,
+  faults: `${NO_FAULTS} ${REPAIRS}`,
+  compare: HIDDEN.history,
+  share: HIDDEN.history,
+  save: HIDDEN.history,
+  change: HIDDEN.history,
+  present: 'The stage explains causes, so it is hidden until the drill is finished.',
+};
+
+/** Returns undefined for a dialog that a drill leaves as it is. */
+export const whyHidden = (opened: Opened): string | undefined => {
+  if (opened.kind === 'report')
+    return opened.section === 'validation' || opened.section === 'cost' ? undefined : HIDDEN.history;
+  return opened.kind === 'orders' && opened.what === 'faults' ? NO_FAULTS : REASONS[opened.kind];
+};
+
+export function HiddenDialog({ title, why, onClose }: { title: string; why: string; onClose: () => void }) {
+  return (
+    <Dialog
+      title={title}
+      open
+      onClose={onClose}
+      description={why}
+      buttons={<Button onClick={onClose}>Close</Button>}
+    >
+      <p className="ui-muted">This is available again after you choose Finish.</p>
+    </Dialog>
+  );
+}

@@ -1,0 +1,89 @@
+/** The presentation, with the stories that it can show. */
+import { useEffect, useEffectEvent, useState } from 'react';
+import { create } from 'zustand';
+import { useClient } from '../../client/client.tsx';
+import { TOPICS } from '../../domain/learn/topics.ts';
+import type { Scenario } from '../../domain/scenario.ts';
+import { recordWatched } from '../../features/learn/progress-store.ts';
+import { Presentation } from '../../features/stage/presentation.tsx';
+import type { PresentationProps } from '../../features/stage/use-show.ts';
+import type { Library } from '../../features/stage/use-story.ts';
+import { DOES_IT_PAY, STORIES } from '../../runs/story/catalog.ts';
+import { useStore } from '../../store/hooks.tsx';
+import { later, loadLater } from '../../ui/loading/later.tsx';
+import type { FilesLater } from '../datacenters/files-later.ts';
+import type { Opened } from './dialogs.tsx';
+import { isFromLearn } from '../learn/story-address.ts';
+
+/** It brings the engine, which the stage does not need for the open datacenter. */
+const storyFiles = () => import('./story-files.ts');
+loadLater(storyFiles);
+
+const FiguresDialog = later(
+  async () => (await import('../../features/cost/figures-dialog.tsx')).FiguresDialog,
+);
+
+/** Not a state of the component, because a story outlasts the stage that opened it. */
+const useProgress = create<string | null>(() => null);
+
+const useOpen = (): Library['open'] => {
+  const { transporter } = useClient();
+  return async (source) => {
+    const { loadStory, openDatacenter } = await storyFiles();
+    return loadStory(source, openDatacenter(transporter, useProgress.setState));
+  };
+};
+
+const NOT_KEPT = {
+  ok: false,
+  message:
+    'This browser cannot store the open datacenter, so it was not replaced. Choose Play freely instead.',
+} as const;
+
+const stories = TOPICS.flatMap(({ title: topic, story = [] }) =>
+  story.map((id) => ({ ...[...STORIES, DOES_IT_PAY].find((one) => one.id === id)!, topic })),
+);
+
+const onWatched = (id: string) => recordWatched('story', id);
+
+type PresentProps = Omit<PresentationProps, 'library'> & {
+  files: FilesLater;
+  onOpen: (dialog: Opened) => void;
+};
+
+export function Present({ files, onOpen, ...props }: PresentProps) {
+  const [leadsToLearn] = useState(isFromLearn);
+  const [open, progress] = [useOpen(), useProgress()];
+  const store = useStore();
+  // The stage would cover the banner of an internal error. A story plays its own datacenter, and continues.
+  const onStopped = useEffectEvent(() => void (/[?&]story=/.test(location.hash) || props.onClose()));
+  useEffect(
+    () =>
+      store.subscribe(({ status }, before) => {
+        if (status.kind === 'crashed' && before.status.kind !== 'crashed') onStopped();
+      }),
+    [store],
+  );
+  const toLearn = () => {
+    props.onClose();
+    onOpen({ kind: 'learn' });
+  };
+  const toConsole = async (scenario: Scenario) => {
+    const opened = await (await files()).openAtEnd(scenario).catch(() => NOT_KEPT);
+    if (!opened.ok) throw new Error(opened.message);
+  };
+  return (
+    <Presentation
+      {...props}
+      library={{
+        stories,
+        open,
+        progress,
+        FiguresDialog,
+        toConsole,
+        onWatched,
+        onEnd: leadsToLearn ? toLearn : undefined,
+      }}
+    />
+  );
+}

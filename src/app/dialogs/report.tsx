@@ -1,0 +1,41 @@
+/** The Report, with its worker, its links, and the sections of other features, each of which loads when it is chosen. */
+import { use } from 'react';
+import type { CompareRequest } from '../../domain/runs/comparison.ts';
+import { ReportDialog, type DrawSection } from '../../features/report/report-dialog.tsx';
+import type { ReportSection } from '../../features/report/sections.ts';
+import { startWhatIf } from '../../runs/what-if/start.ts';
+import { later } from '../../ui/loading/later.tsx';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
+import type { FilesLater } from '../datacenters/files-later.ts';
+
+const Risks = later(async () => (await import('../views/weak-points.tsx')).RisksInReport);
+const RisksSummary = later(async () => (await import('../views/weak-points.tsx')).RisksInSummary);
+const Validation = later(
+  async () => (await import('../../features/validation/validation.tsx')).ValidationSection,
+);
+const Cost = later(async () => (await import('../views/cost.tsx')).CostInReport);
+const CostSummary = later(async () => (await import('../views/cost.tsx')).CostOnFirstPage);
+
+type ReportProps = Pick<ViewProps, 'goTo'> & {
+  files: FilesLater;
+  at?: number;
+  section?: ReportSection;
+  onCompare: (request: CompareRequest) => void;
+  onClose: () => void;
+};
+
+export function Report({ files, goTo, onCompare, ...props }: ReportProps) {
+  const { link, withoutNames } = use(files());
+  const leaveFor: typeof goTo = (...place) => {
+    props.onClose();
+    goTo(...place);
+  };
+  const draw: DrawSection = (id, onReady) => {
+    if (id === 'risks') return <Risks goTo={leaveFor} onReady={onReady} />;
+    if (id === 'cost') return <Cost files={files} goTo={leaveFor} onReady={onReady} />;
+    return <Validation goTo={leaveFor} onReady={onReady} onShow={(practice) => onCompare({ practice })} />;
+  };
+  const summaries = { risks: <RisksSummary />, cost: <CostSummary files={files} /> };
+  const tools = { start: startWhatIf, linkTo: link, neutralLinkTo: withoutNames };
+  return <ReportDialog {...props} tools={tools} draw={draw} summaries={summaries} />;
+}

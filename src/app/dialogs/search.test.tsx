@@ -1,0 +1,200 @@
+/** The search with the real menus of the window, and the dialogs to which it leads. */
+import { readFileSync } from 'node:fs';
+import { cleanup, fireEvent, screen, waitFor } from '@testing-library/react';
+import { useState } from 'react';
+import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
+import { orderForms } from '../../client/order-forms.ts';
+import type { VmId } from '../../domain/ids.ts';
+import { createEngine } from '../../engine/engine.ts';
+import { accepted, kill, vmNamed } from '../../engine/testing/run.ts';
+import { allEntries, type Entry } from '../../features/commands/search/entries.ts';
+import { ALL_KINDS, findObjects } from '../../features/commands/search/objects.ts';
+import { MOST_RESULTS, search } from '../../features/commands/search/search.ts';
+import { WINDOW_SYNONYMS } from '../../features/commands/search/window-synonyms.ts';
+import { QUERIES } from '../../features/commands/testing/queries.ts';
+import { phraseOf } from '../../features/commands/vocabulary.ts';
+import { openConsole } from '../../features/faults/testing/console.tsx';
+import { tablesOf } from '../../features/scripts/testing/tables-of.ts';
+import { parseScenarioText } from '../../scenario/parse.ts';
+import type { Tables } from '../../store/datacenter-store.ts';
+import { eachNth } from '../../testing/sample-size.ts';
+import type { Action } from '../../ui/menus/action.ts';
+import { NoticesProvider } from '../../ui/layout/notices.tsx';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
+import { Dialogs, type Opened } from './dialogs.tsx';
+import { useMenus } from '../window/use-menus.ts';
+import { useOtherActions } from '../window/use-other-actions.ts';
+
+afterEach(cleanup);
+
+const onPresent = () => {};
+
+type WindowProps = Pick<ViewProps, 'goTo'> & { onActions: (actions: Action[]) => void };
+
+function SearchWindow({ goTo, onActions }: WindowProps) {
+  const [opened, onOpen] = useState<Opened | null>({ kind: 'orders', what: 'everything', on: null });
+  const menus = useMenus({ onOpen, onSave: () => {}, panes: [] });
+  const actions = menus.map(({ id, label, actions: items }) => ({ id, label, items }));
+  onActions([...actions, ...useOtherActions({ goTo, onOpen, onPresent })]);
+  const files = () => Promise.reject(new Error('not part of these tests'));
+  return (
+    opened && <Dialogs {...{ opened, onOpen, goTo, onPresent, actions, files }} apiMode={() => 'page'} />
+  );
+}
+
+const opened = () => {
+  const lab = openConsole({ nodes: 3, vmsPerNode: 1, guests: {} });
+  const goTo = vi.fn<ViewProps['goTo']>();
+  const onActions = vi.fn<WindowProps['onActions']>();
+  lab.render(
+    <NoticesProvider>
+      <SearchWindow goTo={goTo} onActions={onActions} />
+    </NoticesProvider>,
+  );
+  return { ...lab, goTo, actions: onActions.mock.calls[0][0] };
+};
+
+const reference = (): Tables => {
+  const read = parseScenarioText(readFileSync('public/datacenters/reference.json', 'utf8'));
+  if (!read.ok) throw new Error(read.problems[0].reason);
+  const engine = createEngine(read.scenario);
+  accepted(engine, 'saveVm', { vm: vmNamed(engine, 'VM-DC01') });
+  kill(engine, 'HVNODE04');
+  return tablesOf(engine.world);
+};
+
+describe('the first result', () => {
+  const tables = reference();
+  let entries: Entry[];
+  beforeAll(() => {
+    const { actions, store } = opened();
+    entries = allEntries(tables, orderForms(), actions);
+    // The kinds that the reference datacenter does not have.
+    const { sites, siteLinks } = openConsole({ nodes: 2, vmsPerNode: 1, hasCopy: true }).store.getState()
+      .tables;
+    Object.assign(tables, { sites, siteLinks });
+    tables.guestClusters = store.getState().tables.guestClusters;
+    tables.servers.set('server:9', {
+      id: 'server:9',
+      name: 'ROOT9',
+      roles: ['dns'],
+      vm: null,
+      site: null,
+      reachableAt: 0,
+      stopped: [],
+    });
+  });
+  const titles = (query: string, among = tables) =>
+    search({ tables: among, entries, showsObjects: true }, query).map(({ title }) => title);
+
+  describe.each(Object.entries(QUERIES))('for %s', (_, queries) => {
+    it.each(Object.entries(queries))('given "%s", then it is "%s"', (query, title) => {
+      expect(titles(query)[0]).toBe(title);
+    });
+  });
+
+  it('given the name of any command, fault or menu entry, then it is that action', () => {
+    const names = eachNth(5, [...orderForms(), ...entries]).map(({ title }) => title.replace('…', ''));
+    expect(names.map((name) => titles(name)[0].replace('…', ''))).toEqual(names);
+  });
+
+  it.each(ALL_KINDS)('given the name of any %s, then it is that object', (kind) => {
+    const names = findObjects(tables, { text: '', kinds: [kind], most: 200, withSlips: false }).map(
+      ({ name }) => name,
+    );
+    expect(names).not.toEqual([]);
+    expect(names.map((name) => titles(name)[0])).toEqual(names);
+  });
+
+  it('given "move", then nothing is found for ending in it', () => {
+    expect(titles('move')).not.toContain('Remove checkpoint');
+  });
+
+  it('given the number of a host that does not exist, then no other host is offered in its place', () => {
+    expect(titles('kill hvnode07')).toEqual([]);
+  });
+
+  it('given an object alone, then its actions follow it', () => {
+    expect(titles('hvnode02')).toEqual(expect.arrayContaining(['Evacuate HVNODE02', 'Kill HVNODE02']));
+  });
+
+  it('given 25,000 virtual machines, then the last one is found, and the list stays short', () => {
+    const [model] = tables.vms.values();
+    const ids = Array.from({ length: 25_000 }, (_, i): VmId => `vm:${i + 1}`);
+    const large = {
+      ...tables,
+      vms: new Map(ids.map((id, i) => [id, { ...model, id, name: `VM-WEB${i + 1}` }])),
+    };
+    expect(titles('move web25000', large)[0]).toBe('Migrate VM-WEB25000');
+    expect(titles('web', large)).toHaveLength(MOST_RESULTS);
+  });
+
+  it('given the vocabulary, then it names only fields and menu entries that exist', () => {
+    const unknown = orderForms().flatMap((form) => {
+      const phrase = phraseOf(form, (name) =>
+        form.fields.some(({ path }) => path.at(-1) === name) ? 'X' : '?',
+      );
+      return phrase?.includes('?') ? phrase : [];
+    });
+    expect(unknown).toEqual([]);
+    expect(
+      Object.keys(WINDOW_SYNONYMS).filter((id) => !entries.some((entry) => entry.id === `window-${id}`)),
+    ).toEqual([]);
+  });
+});
+
+describe('Enter', () => {
+  const enter = async (value: string) => {
+    const box = await screen.findByRole('combobox', { name: /^Search/ });
+    fireEvent.change(box, { target: { value } });
+    fireEvent.keyDown(box, { key: 'Enter' });
+  };
+
+  it.each([
+    ['vm02', ['virtual-machines', 'vm:2']],
+    ['node3', ['hosts', 'host:3']],
+    ['md3000i', ['storage', 'array:1']],
+    ['private', ['hosts', 'cluster:1', 'networks']],
+    ['cluster group', ['hosts', 'cluster:1']],
+    ['map', ['overview']],
+  ])('given "%s", then the dialog closes and the view shows it', async (query, place) => {
+    const { goTo } = opened();
+    await enter(query);
+    await waitFor(() => expect(goTo.mock.calls).toEqual([place]));
+    expect(screen.queryByRole('dialog')).toBeNull();
+  });
+
+  it.each([
+    [['move vm01 to node3'], /igrate .*to NODE3/],
+    [['move', 'vm01'], /igrate .*to NODE/],
+    [['drain node2'], /^Evacuate/],
+    [['patch', 'node2'], /^Evacuate/],
+    [['patch node2'], /^Evacuate/],
+    [['unplug node2'], /^Kill NODE2/],
+  ])('given %j, then the dialog with the forecast opens instead of a form', async (queries, name) => {
+    opened();
+    for (const query of queries) await enter(query);
+    expect(await screen.findByRole('button', { name })).toBeTruthy();
+    expect(screen.queryByRole('form')).toBeNull();
+  });
+
+  it('given an action and its object, then nothing happens until the button that names both is pressed', async () => {
+    const { engine } = opened();
+    await enter('reboot node2');
+    const button = screen.getByRole('button', { name: 'Restart NODE2' });
+    expect(document.activeElement).toBe(button);
+    expect(engine.world.jobs).toEqual({});
+    fireEvent.click(button);
+    await waitFor(() =>
+      expect(engine.world.jobs['job:1']).toMatchObject({ kind: 'restartHost', host: 'host:2' }),
+    );
+  });
+
+  it('given "Inject a fault", then the list of faults takes the place of the search', async () => {
+    opened();
+    await enter('inject a fault');
+    expect(
+      (await screen.findByRole<HTMLInputElement>('combobox', { name: 'Search for a fault' })).value,
+    ).toBe('');
+  });
+});

@@ -1,0 +1,53 @@
+/** What is shown in place of the whole window: when the console broke, and when there is no datacenter to show. */
+import { useState } from 'react';
+import type { Crash } from '../../protocol/messages.ts';
+import { Button } from '../../ui/controls/button.tsx';
+import { CopyReport } from '../../ui/loading/copy-report.tsx';
+import { ReloadButton } from '../../ui/loading/reload-button.tsx';
+import { errorText } from '../../ui/loading/report.ts';
+import type { FilesLater } from '../datacenters/files-later.ts';
+import { StepsToReproduce } from './steps-to-reproduce.tsx';
+
+export function BrokenConsole({ error }: { error: unknown }) {
+  return (
+    <main className="app-broken">
+      <div role="alert">
+        <h1>The console stopped working</h1>
+        <p>The datacenter is still running and nothing was lost. Reload the page to get the console back.</p>
+        <pre>{errorText(error).message}</pre>
+        <div className="app-broken-buttons">
+          <ReloadButton look="primary" />
+          <CopyReport error={error} />
+        </div>
+      </div>
+    </main>
+  );
+}
+
+/** The worker is gone, or cannot build the datacenter. An error in a running one leaves the console: see `stopped.tsx`. */
+export function Crashed({ crash, files }: { crash: Crash; files: FilesLater }) {
+  const [problem, setProblem] = useState<string | null>(null);
+  const openFirst = async () => {
+    const [{ mine }, first] = await Promise.all([files(), import('virtual:first-datacenter')]);
+    const opened = await mine.open({ scenario: first.default, past: null }, true);
+    if (!opened.ok) throw new Error(opened.message);
+  };
+  return (
+    <main className="app-broken">
+      <div role="alert">
+        <h1>The simulation stopped because of an internal error</h1>
+        <p>It was not caused by anything you did.</p>
+        <pre>{problem ?? crash.message}</pre>
+        <div className="app-broken-buttons">
+          <ReloadButton look="primary" />
+          {crash.reproduction && (
+            <Button onClick={() => void openFirst().catch(({ message }: Error) => setProblem(message))}>
+              Keep in My datacenters and open a sample
+            </Button>
+          )}
+        </div>
+        <StepsToReproduce crash={crash} />
+      </div>
+    </main>
+  );
+}

@@ -1,0 +1,38 @@
+/** The last resort: an error outside of every part leaves no window, but the datacenter keeps running in its worker. */
+import type { ReactNode } from 'react';
+import type { DatacenterStore } from '../../store/datacenter-store.ts';
+import { Boundary } from '../../ui/loading/boundary.tsx';
+import { later } from '../../ui/loading/later.tsx';
+import { WithPlain } from '../../ui/loading/part.tsx';
+import { CircumstancesProvider } from '../../ui/loading/report.ts';
+import './broken.css';
+
+const BrokenConsole = later(async () => (await import('./broken-pages.tsx')).BrokenConsole);
+
+const PLAIN = (
+  <main className="app-broken" role="alert">
+    <h1>The console stopped working</h1>
+    <p>The datacenter is still running and nothing was lost. Reload the page to get the console back.</p>
+  </main>
+);
+
+export function ErrorBoundary({ store, children }: { store: DatacenterStore; children: ReactNode }) {
+  const circumstances = () => {
+    const { datacenter, at } = store.getState();
+    return { datacenter, at };
+  };
+  return (
+    <CircumstancesProvider value={circumstances}>
+      <Boundary
+        about=""
+        instead={({ error }) => (
+          <WithPlain plain={PLAIN}>
+            <BrokenConsole error={error} />
+          </WithPlain>
+        )}
+      >
+        {children}
+      </Boundary>
+    </CircumstancesProvider>
+  );
+}

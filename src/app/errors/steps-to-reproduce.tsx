@@ -1,0 +1,49 @@
+import { useEffect, useState } from 'react';
+import { hasRealNames } from '../../domain/real-names.ts';
+import type { Crash } from '../../protocol/messages.ts';
+import { stepsOf } from '../../protocol/saved.ts';
+import { Button } from '../../ui/controls/button.tsx';
+import { useLetOut } from '../../ui/export/use-let-out.ts';
+import { CopySteps, neutralSteps } from './copy-steps.tsx';
+
+const asFile = (text: string) => ({ title: 'Steps to reproduce', file: new Blob([text]) });
+
+/** What leads to an internal error, in the form of a saved datacenter: it opens anywhere, also without a browser. */
+export function StepsToReproduce({ crash: { reproduction, at } }: { crash: Crash }) {
+  const [text, setText] = useState<string | null>(null);
+  const letOut = useLetOut();
+  useEffect(() => {
+    if (!reproduction) return;
+    void import('../../runs/files/saved-file.ts').then(
+      ({ savedFile }) => setText(JSON.stringify(savedFile(reproduction.scenario, stepsOf(reproduction, at)))),
+      // What writes files is missing, too: the parts of it are better than nothing.
+      () => setText(JSON.stringify(reproduction)),
+    );
+  }, [reproduction, at]);
+  if (!reproduction) return null;
+  const isReal = hasRealNames(reproduction.scenario);
+  const save = (steps: string) =>
+    letOut({
+      kind: 'stepsFile',
+      isReal,
+      real: () => asFile(steps),
+      neutral: async () => {
+        const neutral = await neutralSteps(steps);
+        return { ...asFile(neutral.text), names: neutral.names };
+      },
+    });
+  return (
+    <>
+      <p>
+        The steps to reproduce are a datacenter file with all actions of this branch. File, Open plays them up
+        to the error.
+      </p>
+      <div className="app-broken-buttons">
+        <Button disabled={text === null} onClick={() => save(text!)}>
+          Save steps to reproduce
+        </Button>
+        <CopySteps text={text} isReal={isReal} />
+      </div>
+    </>
+  );
+}

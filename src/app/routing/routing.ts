@@ -1,0 +1,131 @@
+/** The address after the hash: which view, what is selected, which tab, what is looked for. */
+import { useEffect, useState } from 'react';
+import type { IconName } from '../../ui/controls/icons.tsx';
+import { LONGEST_FILTER, type ViewName } from '../../ui/layout/view-props.ts';
+
+export const VIEWS: readonly { name: ViewName; title: string; key: string; icon: IconName }[] = [
+  { name: 'overview', title: 'Overview', key: '1', icon: 'overview' },
+  { name: 'hosts', title: 'Hosts', key: '2', icon: 'host' },
+  { name: 'sites', title: 'Sites', key: 'T', icon: 'network' },
+  { name: 'virtual-machines', title: 'Virtual Machines', key: '3', icon: 'vm' },
+  { name: 'storage', title: 'Storage', key: '4', icon: 'array' },
+  { name: 'services', title: 'Services', key: 'S', icon: 'user' },
+  { name: 'library', title: 'Library', key: '0', icon: 'library' },
+  { name: 'jobs', title: 'Jobs', key: '6', icon: 'jobs' },
+  { name: 'weak-points', title: 'Risks', key: 'W', icon: 'chart' },
+  { name: 'cost', title: 'Cost', key: 'C', icon: 'chart' },
+  { name: 'assessment', title: 'Assessment', key: 'A', icon: 'columns' },
+  { name: 'events', title: 'Events', key: '8', icon: 'book' },
+  { name: 'outages', title: 'Outages', key: '9', icon: 'clock' },
+];
+
+/** Views that share one entry of the view bar. The entry opens the first. */
+const SHARED: readonly { title: string; views: readonly ViewName[] }[] = [
+  { title: 'Hosts', views: ['hosts', 'sites'] },
+  { title: 'Jobs and Events', views: ['jobs', 'events', 'outages'] },
+  { title: 'Plan', views: ['weak-points', 'cost'] },
+];
+
+const sharedBy = (view: ViewName) => SHARED.find(({ views }) => views.includes(view));
+
+/** The assessment is a page of File, Import, and has no entry. */
+export const BAR = VIEWS.map((view) => ({ ...view, views: [view.name], ...sharedBy(view.name) })).filter(
+  ({ name, views }) => name === views[0] && name !== 'assessment',
+);
+
+const TABS = new Map(
+  SHARED.map((entry) => [
+    entry,
+    VIEWS.filter(({ name }) => entry.views.includes(name)).map(({ name, title }) => ({
+      title,
+      href: `#/${name}`,
+    })),
+  ]),
+);
+
+export const tabsOf = (view: ViewName) => TABS.get(sharedBy(view)!) ?? null;
+
+export type Place = {
+  view: ViewName;
+  selected: string | null;
+  tab: string | null;
+  query: string;
+  within: string | null;
+};
+
+const nameIn = (hash: string): string =>
+  hash
+    .split('?', 1)[0]
+    .replaceAll(/^\/|\/$/g, '')
+    .toLowerCase();
+/** The Map and Validation were views of their own, and links to them are still around. */
+const FORMER_VIEWS = new Map<string, ViewName>([
+  ['map', 'overview'],
+  ['validation', 'hosts'],
+]);
+const viewNamed = (wanted: string): ViewName | undefined =>
+  FORMER_VIEWS.get(wanted) ?? VIEWS.find(({ name }) => name === wanted)?.name;
+
+/** Links to a datacenter or a question have the form `name=value`, and name no view. */
+export const isUnknownView = (hash: string): boolean =>
+  /^[^=]+$/.test(nameIn(hash)) && !viewNamed(nameIn(hash));
+
+/** Whatever stands in the address: an unknown view is the overview, overlong values are cut. */
+export const readPlace = (hash: string): Place => {
+  const [, search = ''] = hash.split('?', 2);
+  const values = new URLSearchParams(search);
+  const value = (key: string): string | null => values.get(key)?.slice(0, LONGEST_FILTER) || null;
+  const name = nameIn(hash);
+  return {
+    view: viewNamed(name) ?? 'overview',
+    selected: value('selected'),
+    // `#/validation` stands for that tab of a cluster in Hosts.
+    tab: name === 'validation' && value('tab') !== 'findings' ? name : value('tab'),
+    query: value('q') ?? '',
+    within: value('in'),
+  };
+};
+
+export const writePlace = ({ view, selected, tab, query, within }: Place): string => {
+  const values = new URLSearchParams();
+  if (within !== null) values.set('in', within);
+  if (selected !== null) values.set('selected', selected);
+  if (tab !== null) values.set('tab', tab);
+  if (query !== '') values.set('q', query);
+  const search = values.toString().replaceAll('%3A', ':');
+  return `/${view}${search === '' ? '' : `?${search}`}`;
+};
+
+const navigate = (to: string, replace: boolean): void => {
+  history[replace ? 'replaceState' : 'pushState'](null, '', `#${to}`);
+  dispatchEvent(new HashChangeEvent('hashchange'));
+};
+
+/**
+ * Another view is a step that Back undoes; a selection or a letter in the search box is not. It is one function for all
+ * addresses, so that the menus and panes that hold it are not drawn again with each selection.
+ */
+const go = (next: Partial<Place>): void => {
+  const place = readPlace(location.hash.slice(1));
+  const to = { ...place, ...next };
+  navigate(writePlace(to), to.view === place.view);
+};
+
+const hashNow = (): string => `/${location.hash.replace(/^#?\/?/, '')}`;
+
+/**
+ * The address is a state, because React draws the change of an external store before the next paint, even if a list has asked
+ * for that to wait (`ui/input/use-shown-first.ts`).
+ */
+export const usePlace = () => {
+  // Another object with each event: the stage changes its part of the address without one, so the same text can be news.
+  const [{ hash }, setAddress] = useState(() => ({ hash: hashNow() }));
+  useEffect(() => {
+    const follow = () => setAddress({ hash: hashNow() });
+    // The effects of children come first, and may have gone elsewhere.
+    follow();
+    addEventListener('hashchange', follow);
+    return () => removeEventListener('hashchange', follow);
+  }, []);
+  return { place: readPlace(hash), hash, go };
+};

@@ -1,0 +1,42 @@
+/** Reacts when another datacenter replaces the one that this window shows. */
+import { useQueryClient } from '@tanstack/react-query';
+import { useEffect, useEffectEvent } from 'react';
+import { isOwnRun } from '../../client/commands.ts';
+import type { NameOf } from '../../domain/outages/fact-text.ts';
+import type { AnyId } from '../../domain/ids.ts';
+import { namesOf, useNameOf, useStore } from '../../store/hooks.tsx';
+import { isDialogOpen } from '../../ui/layout/is-dialog-open.ts';
+import { useNotify } from '../../ui/layout/notices.tsx';
+import type { Place } from './routing.ts';
+
+const NOTICE = {
+  kind: 'info',
+  title: 'The datacenter was replaced',
+  text: 'Another window restarted this datacenter or opened another one. The open dialog was closed, and its action was not started.',
+} as const;
+
+/**
+ * Objects of another datacenter have the same ids, so a selection would mean something else. The window closes its dialogs;
+ * this hook tells the user why, and clears the selection if the object with this id has another name now, or is one
+ * of those that are only numbered: a job, an event or an outage.
+ */
+export const useReplaced = (place: Place, go: (next: Partial<Place>) => void): void => {
+  const store = useStore();
+  const queries = useQueryClient();
+  const notify = useNotify();
+  const namesBy = (nameOf: NameOf) =>
+    [place.selected, place.within].map((id) => id && nameOf(id as AnyId)).join();
+  const drawn = namesBy(useNameOf());
+  const onReplaced = useEffectEvent(() => {
+    if (isDialogOpen() && !isOwnRun(queries, store.getState().datacenter?.run)) notify(NOTICE);
+    if (namesBy(namesOf(store)) !== drawn) go({ selected: null, tab: null, within: null });
+    else if (['jobs', 'events', 'outages'].includes(place.view)) go({ selected: null });
+  });
+  useEffect(
+    () =>
+      store.subscribe((now, before) => {
+        if (before.datacenter !== null && now.datacenter?.run !== before.datacenter.run) onReplaced();
+      }),
+    [store],
+  );
+};

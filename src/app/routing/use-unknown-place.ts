@@ -1,0 +1,51 @@
+/** Says so when the address names a view or an object that does not exist. Views with details say it there. */
+import { useEffect, useEffectEvent } from 'react';
+import type { Tables } from '../../store/datacenter-store.ts';
+import { useStore } from '../../store/hooks.tsx';
+import { tableOf, wasRemoved } from '../../store/name-of.ts';
+import { useNotify } from '../../ui/layout/notices.tsx';
+import { isUnknownView, usePlace, type Place } from './routing.ts';
+
+/** A part of the picture, such as a cable, has the id of its record and a suffix after a period. */
+const isMissing = (tables: Tables, id: string | null): boolean => {
+  if (id === null) return false;
+  const kind = tableOf(id.split(':', 1)[0]);
+  return typeof kind !== 'string' || !(tables[kind] as ReadonlyMap<string, unknown>).has(id.split('.', 1)[0]);
+};
+
+/** Events and outages can still be limited to an object that was deleted. */
+const hasHistory = (tables: Tables, view: Place['view'], id: string | null): boolean =>
+  (view === 'events' || view === 'outages') && id !== null && wasRemoved(tables, id);
+
+/** The parts of the address to clear, because the view would show something else for them without a word. */
+const unknownIn = (tables: Tables, { view, selected, within }: Place): Partial<Place> => ({
+  ...(view !== 'hosts' && isMissing(tables, within) && !hasHistory(tables, view, within) && { within: null }),
+  ...(view === 'overview' && isMissing(tables, selected) && { selected: null }),
+});
+
+const NO_VIEW = {
+  kind: 'error',
+  title: 'No view found',
+  text: 'The address names a view that does not exist. The Overview is shown instead.',
+} as const;
+const NO_OBJECT = {
+  kind: 'error',
+  title: 'No object found',
+  text: 'The address names an object that is not in this datacenter. The view is shown without it.',
+} as const;
+
+export const useUnknownPlace = (place: Place, go: (next: Partial<Place>) => void): void => {
+  const store = useStore();
+  const notify = useNotify();
+  const { hash } = usePlace();
+  const check = useEffectEvent((address: string) => {
+    // Learn is a dialog, which replaces this address when it opens.
+    if (address.startsWith('/learn')) return;
+    const unknown = unknownIn(store.getState().tables, place);
+    if (isUnknownView(address)) notify(NO_VIEW);
+    else if (Object.keys(unknown).length > 0) notify(NO_OBJECT);
+    else return;
+    go(unknown);
+  });
+  useEffect(() => check(hash), [hash]);
+};

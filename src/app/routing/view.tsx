@@ -1,0 +1,177 @@
+/** One view at a time. Each is a chunk of its own, so that a visit waits only for the view that it opens. */
+import type { CommandName } from '../../api/contract/commands.ts';
+import type { CompareRequest } from '../../domain/runs/comparison.ts';
+import type { ArrayId, ClusterId, HostId, VmId } from '../../domain/ids.ts';
+import type { ReportSection } from '../../features/report/sections.ts';
+import { useDatacenter } from '../../store/hooks.tsx';
+import type { ViewName, ViewProps } from '../../ui/layout/view-props.ts';
+import { later } from '../../ui/loading/later.tsx';
+import { DialogPart, Part } from '../../ui/loading/part.tsx';
+import { ViewTabsContext } from '../../ui/layout/view-tabs.tsx';
+import type { FilesLater } from '../datacenters/files-later.ts';
+import { tabsOf, VIEWS } from './routing.ts';
+
+const OverviewView = later(async () => (await import('../views/overview.tsx')).Overview);
+const HostsView = later(async () => (await import('../../features/hosts/hosts-view.tsx')).HostsView);
+const VirtualMachinesView = later(
+  async () => (await import('../../features/virtual-machines/virtual-machines-view.tsx')).VirtualMachinesView,
+);
+const MigrateDialog = later(
+  async () => (await import('../../features/virtual-machines/migrate-dialog.tsx')).MigrateDialog,
+);
+const SitesView = later(async () => (await import('../../features/sites/sites-view.tsx')).SitesView);
+const StorageView = later(async () => (await import('../../features/storage/storage-view.tsx')).StorageView);
+const LibraryView = later(async () => (await import('../../features/library/library-view.tsx')).LibraryView);
+const JobsView = later(async () => (await import('../../features/jobs/jobs-view.tsx')).JobsView);
+const ValidationTab = later(
+  async () => (await import('../../features/validation/validation.tsx')).ValidationTab,
+);
+const WeakPoints = later(async () => (await import('../views/weak-points.tsx')).WeakPoints);
+const CostView = later(async () => (await import('../views/cost.tsx')).Cost);
+const AssessmentView = later(async () => (await import('../views/assessment.tsx')).Assessment);
+const ServicesView = later(
+  async () => (await import('../../features/services/services-view.tsx')).ServicesView,
+);
+const EventsView = later(async () => (await import('../../features/events/events-view.tsx')).EventsView);
+const OutagesView = later(async () => (await import('../../features/outages/outages-view.tsx')).OutagesView);
+const EventsOf = later(async () => (await import('../../features/events/events-of.tsx')).EventsOf);
+const WhyPane = later(async () => (await import('../../features/why/why-pane.tsx')).WhyPane);
+const ProvedAdvice = later(async () => (await import('../dialogs/compare.tsx')).ProvedAdvice);
+const EntityCharts = later(
+  async () => (await import('../../features/performance/entity-charts.tsx')).EntityCharts,
+);
+const ReplicationPart = later(
+  async () => (await import('../../features/performance/replication-part.tsx')).ReplicationPart,
+);
+
+const VIEW_PARTS = {
+  overview: OverviewView,
+  hosts: HostsView,
+  sites: SitesView,
+  'virtual-machines': VirtualMachinesView,
+  storage: StorageView,
+  library: LibraryView,
+  jobs: JobsView,
+  services: ServicesView,
+  'weak-points': WeakPoints,
+  cost: CostView,
+  assessment: AssessmentView,
+  events: EventsView,
+  outages: OutagesView,
+} satisfies Record<ViewName, unknown>;
+
+/** While the datacenter starts there is time for it. Whoever draws it is told when it does not come. */
+export const loadView = (name: ViewName): Promise<unknown> => VIEW_PARTS[name].load().catch(() => {});
+
+/** What views open or order that is no view's own. */
+type Doors = {
+  onKill: (host: HostId | null) => void;
+  onHeal: (host: HostId) => void;
+  /** Resumes a node, then offers to bring back the virtual machines that left it. */
+  onResume: (host: HostId) => void;
+  /** Opens the faults that hit a thing, or all of them. */
+  onInject: (on: string | null) => void;
+  /** Opens the form of a command, filled in as far as the thing tells. */
+  onCommand: (name: CommandName, on: string | null) => void;
+  onFaults: () => void;
+  onImport: (...files: File[]) => void;
+  onReport: (at: number) => void;
+  /** Opens the Report with this section. */
+  onPrint: (section: ReportSection) => void;
+  onCompare: (request: CompareRequest) => void;
+};
+
+type ViewSwitchProps = { name: ViewName; props: ViewProps; doors: Doors; files: FilesLater };
+
+const performance = (of: string) => (
+  <Part name="The charts">
+    <EntityCharts of={of} />
+  </Part>
+);
+
+const replication = (array: ArrayId) => (
+  <Part name="The replication">
+    <ReplicationPart array={array} />
+  </Part>
+);
+
+const migrate = (vms: readonly VmId[], to: HostId, onClose: () => void) => (
+  <DialogPart title="Migrate virtual machines" onClose={onClose}>
+    <MigrateDialog vms={vms} to={to} onClose={onClose} />
+  </DialogPart>
+);
+
+export function View(props: ViewSwitchProps) {
+  const hasTabs = useDatacenter(({ tables }) => props.name !== 'hosts' || tables.sites.size > 0);
+  return (
+    <Part name={`The ${VIEWS.find(({ name }) => name === props.name)!.title} view`}>
+      <ViewTabsContext value={hasTabs ? tabsOf(props.name) : null}>
+        <Chosen {...props} />
+      </ViewTabsContext>
+    </Part>
+  );
+}
+
+function Chosen({ name, props, doors, files }: ViewSwitchProps) {
+  const { onInject, onCommand } = doors;
+  const why = (vm: VmId, from?: number) => (
+    <Part name="The explanation">
+      <WhyPane
+        vm={vm}
+        from={from}
+        goTo={props.goTo}
+        proofs={(examined, changes) => (
+          <Part name="The advice" look="line">
+            <ProvedAdvice examined={examined} changes={changes} onCompare={doors.onCompare} />
+          </Part>
+        )}
+      />
+    </Part>
+  );
+  const events = (about: string) => (
+    <Part name="The list of events">
+      <EventsOf about={about} goTo={props.goTo} />
+    </Part>
+  );
+  const validation = (cluster: ClusterId) => (
+    <ValidationTab
+      {...props}
+      cluster={cluster}
+      onShow={(practice) => doors.onCompare({ practice })}
+      onReport={() => doors.onPrint('validation')}
+    />
+  );
+  const slots = { performance, events };
+  switch (name) {
+    case 'overview':
+      return <OverviewView {...props} {...doors} />;
+    case 'hosts':
+      return <HostsView {...props} {...doors} slots={{ ...slots, migrate, validation }} />;
+    case 'virtual-machines':
+      return (
+        <VirtualMachinesView {...props} onInject={onInject} onCommand={onCommand} slots={{ ...slots, why }} />
+      );
+    case 'sites':
+      return <SitesView onCommand={onCommand} replication={replication} />;
+    case 'storage':
+      return (
+        <StorageView {...props} slots={{ ...slots, replication }} onInject={onInject} onCommand={onCommand} />
+      );
+    case 'library':
+      return <LibraryView {...props} onCommand={onCommand} />;
+    case 'jobs':
+      return <JobsView {...props} onCommand={onCommand} />;
+    case 'services':
+      return <ServicesView {...props} />;
+    case 'weak-points':
+      return <WeakPoints {...props} {...doors} files={files} />;
+    case 'cost':
+      return <CostView goTo={props.goTo} files={files} onReport={() => doors.onPrint('cost')} />;
+    case 'assessment':
+      return <AssessmentView {...props} files={files} onImport={doors.onImport} />;
+    case 'events':
+      return <EventsView {...props} onKill={doors.onKill} />;
+    case 'outages':
+      return <OutagesView {...props} onReport={doors.onReport} onKill={doors.onKill} why={why} />;
+  }
+}

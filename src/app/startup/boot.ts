@@ -1,0 +1,62 @@
+/** Puts the parts together: worker link, mirror, API. Nothing is drawn here. */
+import type { Api } from '../../../mocks/browser.ts';
+import type { Transporter } from '../../client/call.ts';
+import { connectLink } from '../../link/link.ts';
+import {
+  applyFrames,
+  applyStatus,
+  createDatacenterStore,
+  type DatacenterStore,
+} from '../../store/datacenter-store.ts';
+import { paced } from '../../store/pace.ts';
+import { filesLater, type FilesLater } from '../datacenters/files-later.ts';
+
+export type Lab = { store: DatacenterStore; api: Api; files: FilesLater };
+
+/** The picture needs no API: it is loaded once the first one is drawn, and again with the next request if that fails. */
+const lazily = (ready: Promise<void>, start: () => Promise<Api>): { api: Api; load: () => void } => {
+  let started: Promise<Api> | null = null;
+  let there: Api | null = null;
+  const load = () =>
+    (started ??= ready.then(start).then(
+      (api) => (there = api),
+      (error: unknown) => {
+        // Whoever asks next tries again: a chunk may only have been late.
+        started = null;
+        throw error;
+      },
+    ));
+  const send: Transporter = async (path, init) => (await load()).fetch(path, init);
+  send.ready = ready;
+  return {
+    api: {
+      fetch: send,
+      mode: () => there?.mode() ?? 'page',
+    },
+    load: () => void load().catch(() => {}),
+  };
+};
+
+export const boot = (firstPicture: Promise<void>): Lab => {
+  const base = new URL('.', document.baseURI);
+  const store = createDatacenterStore();
+  // Read and checked while the app was built. It is fetched while the worker starts; whoever has a datacenter needs none.
+  const first = import('virtual:first-datacenter');
+  first.catch(() => {});
+  const pace = paced({
+    // A gap asks for a full frame; the link does that by itself when its sequence breaks.
+    show: (frames) => void applyFrames(store, frames),
+    vms: () => store.getState().tables.vms.size,
+  });
+  const link = connectLink({ openFirst: async () => (await first).default, acted: pace.hurry });
+  const files = filesLater(link, store, base);
+  const { api, load } = lazily(firstPicture, async () =>
+    (await import('./start-api.ts')).startApi(link, { base, files, store }),
+  );
+  link.onStatus((status) => applyStatus(store, status));
+  link.onFrame(pace.take);
+  load();
+  // Any query makes the worker load the rest of the engine, without which it checks nothing.
+  void firstPicture.then(() => link.ask('summary', {}));
+  return { store, api, files };
+};

@@ -1,0 +1,37 @@
+/** Shows a message instead of the console while the datacenter starts, and after an error that leaves no state to show. */
+import type { ReactNode } from 'react';
+import { useDatacenter } from '../../store/hooks.tsx';
+import { later } from '../../ui/loading/later.tsx';
+import { Part } from '../../ui/loading/part.tsx';
+import { HoldInput } from '../../ui/input/waiting-input.ts';
+import type { FilesLater } from '../datacenters/files-later.ts';
+import '../errors/broken.css';
+
+const Crashed = later(async () => (await import('../errors/broken-pages.tsx')).Crashed);
+
+export function Gate({ files, children }: { files: FilesLater; children: ReactNode }) {
+  const status = useDatacenter((state) => state.status);
+  const there = useDatacenter((state) => state.datacenter !== null);
+  if (status.kind === 'crashed' && !status.before)
+    return (
+      <Part name="The reason why the simulation stopped">
+        <Crashed crash={status} files={files} />
+      </Part>
+    );
+  if (status.kind === 'read-only' && !there)
+    return (
+      <main className="app-broken">
+        <h1>The datacenter is running in another window</h1>
+        <p>{status.reason}</p>
+      </main>
+    );
+  if (!there)
+    return (
+      <main className="app-broken" aria-busy="true">
+        <h1>Failover Lab</h1>
+        <p role="status">Starting the datacenter…</p>
+        <HoldInput kind="dialog" />
+      </main>
+    );
+  return children;
+}

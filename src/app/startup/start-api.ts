@@ -1,0 +1,44 @@
+/** The management API as the console has it. */
+import { startApi as startHandlers, type Api } from '../../../mocks/browser.ts';
+import type { Link } from '../../link/link.ts';
+import type { DatacenterStore } from '../../store/datacenter-store.ts';
+import type { FilesLater } from '../datacenters/files-later.ts';
+import { persistAfterFirstAction } from './persistent-storage.ts';
+
+const NOT_KEPT = {
+  ok: false,
+  error: 'storage-failed',
+  message: 'The history that stopped could not be kept in My datacenters, so it was not deleted.',
+  next: 'Save it to a file, then open another datacenter.',
+} as const;
+
+type Around = { base: URL; files: FilesLater; store: DatacenterStore };
+
+export const startApi = async (link: Link, { base, files, store }: Around): Promise<Api> => {
+  const startAgain: Link['startAgain'] = async () => {
+    if (store.getState().status.kind !== 'crashed') return link.startAgain();
+    return files()
+      .then(({ mine }) => mine.startAgainAndKeep())
+      .catch(() => NOT_KEPT);
+  };
+  const api = await startHandlers({
+    link: { ...link, startAgain },
+    base,
+    readScenario: async (file) =>
+      (await import('../../runs/files/file-worker.ts')).askFiles({ type: 'check', file }),
+    openOther: async (scenario, seed, past = null) => {
+      const opened = await files()
+        .then(({ mine }) => mine.open({ scenario, seed, past }, true))
+        .catch(() => null);
+      // A program cannot be asked, so the other datacenter opens even if this one could not be kept.
+      return opened && (opened.ok || opened.error !== 'storage-failed')
+        ? opened
+        : link.open(scenario, seed, past);
+    },
+    savedFile: async (...saved) => (await import('../../runs/files/saved-file.ts')).savedFile(...saved),
+    planCost: async (state) => (await import('../../runs/cost/start.ts')).costOfStored(state),
+    openApi: async () =>
+      (await fetch(new URL('openapi.json', base))).json() as Promise<Record<string, unknown>>,
+  });
+  return { ...api, fetch: persistAfterFirstAction(api.fetch, navigator.storage) };
+};

@@ -1,0 +1,32 @@
+/** The Overview, with the picture of the datacenter and its charts. */
+import { DetailsLine } from '../../features/map/later-parts.tsx';
+import { useLiveMap, type LiveMapProps } from '../../features/map/use-live-map.tsx';
+import { OverviewView, type OverviewDoors } from '../../features/overview/overview-view.tsx';
+import { later } from '../../ui/loading/later.tsx';
+import { Part } from '../../ui/loading/part.tsx';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
+
+const OverviewCharts = later(
+  async () => (await import('../../features/performance/overview-charts.tsx')).OverviewCharts,
+);
+
+export function Overview(props: ViewProps & OverviewDoors & Omit<LiveMapProps, 'onDetails'>) {
+  const { picture, selection, offerMove } = useLiveMap({
+    ...props,
+    onDetails: () => props.onTab('selection'),
+  });
+  return (
+    <OverviewView
+      {...props}
+      picture={picture}
+      selection={selection}
+      onMove={() => void offerMove()}
+      migration={<DetailsLine selected={null} />}
+      charts={
+        <Part name="The charts">
+          <OverviewCharts />
+        </Part>
+      }
+    />
+  );
+}

@@ -1,0 +1,64 @@
+/** Risks as a view and as a section of the Report, with its workers, and the Map and Compare for what it finds. */
+import type { CompareRequest } from '../../domain/runs/comparison.ts';
+import type { Changes } from '../../features/weak-points/applying.tsx';
+import { RisksOnFirstPage, RisksSection } from '../../features/weak-points/risks-section.tsx';
+import type { Watched } from '../../features/weak-points/use-watching.tsx';
+import { WeakPointsView } from '../../features/weak-points/weak-points-view.tsx';
+import { askPrices } from '../../runs/weak-points/price/ask.ts';
+import { findWeakPoints } from '../../runs/weak-points/start.ts';
+import { later, loadLater } from '../../ui/loading/later.tsx';
+import { DialogPart } from '../../ui/loading/part.tsx';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
+import type { FilesLater } from '../datacenters/files-later.ts';
+
+// Without its server, the page cannot start a worker, and plays the failures itself.
+loadLater(() => import('../../runs/weak-points/serve.ts'));
+loadLater(() => import('../../runs/weak-points/watch/serve.ts'));
+loadLater(() => import('../../runs/weak-points/applied/answer.ts'));
+loadLater(() => import('../../runs/weak-points/price/answer.ts'));
+
+const WatchedFailure = later(async () => (await import('./watched-failure.tsx')).WatchedFailure);
+
+const Validation = later(
+  async () => (await import('../../features/validation/validation.tsx')).ValidationSection,
+);
+
+const dialog = (watched: Watched) => (
+  <DialogPart title="The failure" onClose={watched.onClose}>
+    <WatchedFailure {...watched} />
+  </DialogPart>
+);
+
+type WeakPointsProps = Pick<ViewProps, 'goTo'> & {
+  files: FilesLater;
+  onPrint: (section: 'risks') => void;
+  onImport: () => void;
+  onCompare: (request: CompareRequest) => void;
+};
+
+export function WeakPoints({ files, goTo, onPrint, onImport, onCompare }: WeakPointsProps) {
+  const opened = async () => (await files()).changes();
+  const changes: Changes = {
+    apply: async (trial) => (await opened()).apply(trial),
+    takeBack: async () => (await opened()).takeBack(),
+    canTakeBack: async () => (await opened()).canTakeBack(),
+  };
+  return (
+    <WeakPointsView
+      goTo={goTo}
+      find={findWeakPoints}
+      askPrices={askPrices}
+      dialog={dialog}
+      changes={changes}
+      validation={<Validation goTo={goTo} onShow={(practice) => onCompare({ practice })} isShort />}
+      onReport={() => onPrint('risks')}
+      onImport={() => onImport()}
+    />
+  );
+}
+
+export const RisksInReport = (props: Pick<ViewProps, 'goTo'> & { onReady: (isReady: boolean) => void }) => (
+  <RisksSection {...props} find={findWeakPoints} askPrices={askPrices} dialog={dialog} />
+);
+
+export const RisksInSummary = () => <RisksOnFirstPage find={findWeakPoints} askPrices={askPrices} />;

@@ -1,0 +1,35 @@
+/** Shows a question and its answer for as long as its datacenter is open and unchanged. At its result, it counts as watched. */
+import { useEffect, useState } from 'react';
+import { recordWatched } from '../../features/learn/progress-store.ts';
+import { QuestionBand } from '../../features/questions/question-band.tsx';
+import { questionNamed } from '../../features/questions/questions.ts';
+import { useDatacenter } from '../../store/hooks.tsx';
+import type { Opened } from '../dialogs/dialogs.tsx';
+import type { FilesLater } from '../datacenters/files-later.ts';
+
+export function Answer({ files, onOpen }: { files: FilesLater; onOpen: (dialog: Opened) => void }) {
+  const run = useDatacenter(({ datacenter }) => datacenter?.run);
+  const question = questionNamed(useDatacenter(({ datacenter }) => datacenter?.name));
+  const [checkedIn, setChecked] = useState<number | null>(null);
+  const [hiddenIn, hideIn] = useState<typeof run | null>(null);
+  useEffect(() => {
+    if (!question || run === undefined) return;
+    // An answer that cannot be checked is not shown.
+    void files()
+      .then(async ({ isBundled }) => (await isBundled()) && setChecked(run))
+      .catch(() => {});
+  }, [files, question, run]);
+  const isOver = useDatacenter(({ at }) => question !== undefined && at >= question.resultAt);
+  useEffect(() => {
+    if (question && isOver && checkedIn === run) recordWatched('question', question.id);
+  }, [question, isOver, checkedIn, run]);
+  if (!question || checkedIn !== run || hiddenIn === run) return null;
+  return (
+    <QuestionBand
+      question={question}
+      onCompare={(request) => onOpen({ kind: 'compare', ...request })}
+      onMore={() => onOpen({ kind: 'learn' })}
+      onHide={() => hideIn(run)}
+    />
+  );
+}

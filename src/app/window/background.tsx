@@ -1,0 +1,67 @@
+/** What the window does without being asked. Nobody waits for it. */
+import { useLostReview } from '../../features/import/lost-review.ts';
+import { useAskedForm } from '../../store/asked-form.ts';
+import { useDatacenter } from '../../store/hooks.tsx';
+import { useCutInput } from '../../ui/input/cut-input.ts';
+import { useCutText } from '../../ui/text/cut-text.ts';
+import { later } from '../../ui/loading/later.tsx';
+import { Part } from '../../ui/loading/part.tsx';
+import { useWholeFigures } from '../../ui/text/whole-figures.ts';
+import type { Opened } from '../dialogs/dialogs.tsx';
+import type { FilesLater } from '../datacenters/files-later.ts';
+import type { Place } from '../routing/routing.ts';
+import { useTimeAway } from './time-away.ts';
+import { useTrueNotices } from './true-notices.ts';
+import { useJumped } from '../routing/use-jumped.ts';
+import { usePasted } from './use-pasted.ts';
+import { useReplaced } from '../routing/use-replaced.ts';
+import { useUnknownPlace } from '../routing/use-unknown-place.ts';
+
+const Answer = later(async () => (await import('./answer.tsx')).Answer);
+const ConsoleFilm = later(async () => (await import('../../features/time/console-film.tsx')).ConsoleFilm);
+const Explanations = later(async () => (await import('./explanations.tsx')).Explanations);
+const Stopped = later(async () => (await import('../errors/stopped.tsx')).Stopped);
+const FocusTip = later(async () => (await import('../../ui/text/focus-tip.tsx')).FocusTip);
+
+type BackgroundProps = {
+  place: Place;
+  go: (next: Partial<Place>) => void;
+  files: FilesLater;
+  onOpen: (dialog: Opened) => void;
+  onSave: () => void;
+};
+
+export function Background({ place, go, files, onOpen, onSave }: BackgroundProps) {
+  // First, so that it does not end the notice that says that the datacenter was replaced.
+  useTrueNotices(go);
+  useReplaced(place, go);
+  useJumped(place, go);
+  useUnknownPlace(place, go);
+  usePasted(place, onOpen);
+  useAskedForm(({ command, on }) => onOpen({ kind: 'orders', what: 'everything', command, on }));
+  useTimeAway();
+  useCutText();
+  useCutInput();
+  useLostReview(() => onOpen({ kind: 'import' }));
+  useWholeFigures();
+  const status = useDatacenter((state) => state.status);
+  return (
+    <>
+      {status.kind === 'crashed' && status.before && (
+        <Part name="The reason why the simulation stopped" look="line" loading={null}>
+          <Stopped crash={status} before={status.before} onSave={onSave} onOpen={onOpen} />
+        </Part>
+      )}
+      <Part name="The answer" look="line" loading={null}>
+        <Answer files={files} onOpen={onOpen} />
+      </Part>
+      <Part name="Film speed" look="line" loading={null}>
+        <ConsoleFilm />
+      </Part>
+      <Part name="The glossary" look="line" loading={null}>
+        <Explanations />
+        <FocusTip />
+      </Part>
+    </>
+  );
+}

@@ -1,0 +1,83 @@
+/** Takes the place of the side panes in one column: the views as a menu, the tree and the actions as sheets. */
+import { use, useRef, useState } from 'react';
+import { Button } from '../../ui/controls/button.tsx';
+import { ActionsSheetContext, useIsColumn } from '../../ui/layout/column.ts';
+import { later } from '../../ui/loading/later.tsx';
+import { MenuButton } from '../../ui/menus/menu.tsx';
+import { DialogPart } from '../../ui/loading/part.tsx';
+import { placeOf } from '../../ui/layout/place-of.ts';
+import { Tree } from '../../ui/controls/tree.tsx';
+import { EVERYTHING, useTree } from './navigation.tsx';
+import { VIEWS, type Place } from '../routing/routing.ts';
+
+const Sheet = later(async () => (await import('../../ui/layout/sheet.tsx')).Sheet);
+
+type ColumnBarProps = { place: Place; go: (next: Partial<Place>) => void };
+
+const NOTHING_CHOSEN = { selected: null, tab: null, query: '', within: null };
+
+export function ColumnBar({ place, go }: ColumnBarProps) {
+  const actions = use(ActionsSheetContext);
+  const [isTreeOpen, setTreeOpen] = useState(false);
+  const current = VIEWS.find(({ name }) => name === place.view)!;
+  const isColumn = useIsColumn();
+  const tree = { id: 'tree', label: 'Tree…', separatorBefore: true, run: () => setTreeOpen(true) };
+  const views = VIEWS.filter(({ name }) => name !== 'assessment').map(({ name: view, title, icon }) => ({
+    id: view,
+    label: title,
+    icon,
+    run: () => go({ ...NOTHING_CHOSEN, view }),
+  }));
+  const closeTree = (isObjectChosen: boolean) => {
+    setTreeOpen(false);
+    actions.setOpen(isObjectChosen);
+  };
+  return (
+    <>
+      <MenuButton label={`View: ${current.title}`} actions={isColumn ? [...views, tree] : views}>
+        <strong>{current.title}</strong>
+      </MenuButton>
+      {!isColumn && (
+        <>
+          <Button aria-haspopup="dialog" onClick={() => setTreeOpen(true)}>
+            Tree
+          </Button>
+          <Button aria-haspopup="dialog" onClick={() => actions.setOpen(true)}>
+            Actions
+          </Button>
+        </>
+      )}
+      {isTreeOpen && (
+        <DialogPart title="Hosts and storage" onClose={() => closeTree(false)}>
+          <TreeSheet place={place} go={go} onClose={closeTree} />
+        </DialogPart>
+      )}
+    </>
+  );
+}
+
+/** The place that has the actions of an object. The Overview has those of all objects. */
+const placeFor = (id: string, { view }: Place): Partial<Place> => {
+  if (id === EVERYTHING) return NOTHING_CHOSEN;
+  if (view === 'overview') return { selected: id };
+  return { ...NOTHING_CHOSEN, view: placeOf(id)[0], within: id };
+};
+
+/** Arrow keys move through the tree. A tap or Enter leads on to the actions of the object. */
+function TreeSheet({ place, go, onClose }: ColumnBarProps & { onClose: (isObjectChosen: boolean) => void }) {
+  const selected = (place.view === 'overview' ? place.selected : place.within) ?? EVERYTHING;
+  // A click selects and chooses in one event, before the new place is drawn.
+  const latest = useRef(selected);
+  const select = (id: string) => {
+    latest.current = id;
+    go(placeFor(id, place));
+  };
+  const choose = () => onClose(latest.current !== EVERYTHING);
+  return (
+    <Sheet title="Hosts and storage" onClose={() => onClose(false)}>
+      <div role="presentation" onClick={choose} onKeyDown={({ key }) => key === 'Enter' && choose()}>
+        <Tree label="Hosts and storage" items={useTree()} selected={selected} onSelect={select} />
+      </div>
+    </Sheet>
+  );
+}

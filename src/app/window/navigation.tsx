@@ -1,0 +1,184 @@
+/** The tree of what there is, and the bar of views below it. */
+import { useMemo } from 'react';
+import { useOrder } from '../../client/order.tsx';
+import { ROOT_GROUP } from '../../domain/hosts/host-groups.ts';
+import type { HostGroupId, HostId, VmId } from '../../domain/ids.ts';
+import { arrayHealth } from '../../store/array-health.ts';
+import { useAll, useKept, useStore } from '../../store/hooks.tsx';
+import { hostRowsIn, type HostRow } from '../../store/host-rows.ts';
+import { useClusterHealth, useDerived } from '../../store/rows.ts';
+import { stableRows } from '../../store/stable-rows.ts';
+import { Icon } from '../../ui/controls/icons.tsx';
+import { loadLater } from '../../ui/loading/later.tsx';
+import { useNotify } from '../../ui/layout/notices.tsx';
+import { placeOf } from '../../ui/layout/place-of.ts';
+import type { Status } from '../../ui/controls/status-badge.tsx';
+import { ToolButton } from '../../ui/controls/tool-button.tsx';
+import { Tree, type TreeItem } from '../../ui/controls/tree.tsx';
+import type { ViewName } from '../../ui/layout/view-props.ts';
+import { clusterStatus } from './cluster-notes.ts';
+import { BAR, type Place } from '../routing/routing.ts';
+
+export const EVERYTHING = 'all';
+const SHAPES: Record<HostRow['status'], Status> = {
+  OK: 'ok',
+  'OK (Limited)': 'ok',
+  'Needs Attention': 'warning',
+  'Not Responding': 'error',
+  'In Maintenance Mode': 'idle',
+  Updating: 'busy',
+};
+
+type HostItem = TreeItem & Pick<HostRow, 'id' | 'cluster' | 'hostGroup'>;
+const known = new WeakMap<HostRow, HostItem>();
+
+const itemOf = (host: HostRow): HostItem => {
+  let item = known.get(host);
+  if (!item) {
+    const note = [host.status, host.node].filter(Boolean).join(', ');
+    const status = host.node === 'Paused' ? 'paused' : SHAPES[host.status];
+    const { id, name: label, cluster, hostGroup } = host;
+    known.set(host, (item = { id, label, icon: 'host', note, status, cluster, hostGroup }));
+  }
+  return item;
+};
+
+/** What the tree says of hosts: nothing of the machines on them, which come and go. */
+const hostItems = stableRows((state) => hostRowsIn(state).map(itemOf));
+
+export const useTree = (): readonly TreeItem[] => {
+  const hosts = useDerived(hostItems);
+  const clusters = useKept(
+    useClusterHealth().map((cluster) => ({
+      id: cluster.id,
+      label: cluster.name,
+      icon: 'cluster' as const,
+      note: cluster.sentence,
+      status: clusterStatus(cluster),
+    })),
+  );
+  const arrays = useKept(
+    useAll('arrays').map((array) => {
+      const { id, name: label, model } = array;
+      const { status, says } = arrayHealth(array);
+      return { id, label, icon: 'array' as const, note: `${model}, ${says}`, status };
+    }),
+  );
+  const groups = useAll('hostGroups');
+  return useMemo(() => {
+    const hostsOf = Map.groupBy(hosts, ({ cluster, hostGroup }) => cluster ?? hostGroup);
+    // A cluster is in the host group of its nodes.
+    const clustersOf = Map.groupBy(clusters, ({ id }) => hostsOf.get(id)?.[0].hostGroup);
+    const groupsOf = Map.groupBy(groups, ({ parent }) => parent);
+    const folder = (id: HostGroupId | null, label: string): TreeItem => ({
+      id: id ?? EVERYTHING,
+      label,
+      icon: 'folder',
+      children: [
+        ...(groupsOf.get(id) ?? []).map((group) => folder(group.id, group.name)),
+        ...(clustersOf.get(id) ?? []).map((cluster) => ({ ...cluster, children: hostsOf.get(cluster.id) })),
+        ...(hostsOf.get(id) ?? []),
+      ],
+    });
+    return [folder(null, ROOT_GROUP), ...arrays];
+  }, [hosts, clusters, groups, arrays]);
+};
+
+/** A choice in the tree narrows the view; from a view that it says nothing about it leads to one that it does. */
+const viewFor = (id: string, view: ViewName): ViewName => {
+  if (id.startsWith('array:')) return 'storage';
+  return [
+    'overview',
+    'sites',
+    'jobs',
+    'library',
+    'storage',
+    'weak-points',
+    'cost',
+    'assessment',
+    'services',
+  ].includes(view)
+    ? 'hosts'
+    : view;
+};
+
+type TreeProps = {
+  place: Place;
+  go: (next: Partial<Place>) => void;
+  /** Without a host, the dialog proposes one. */
+  onMigrate: (vms: readonly VmId[], to?: HostId) => void;
+};
+
+const treeInput = () => import('./tree-input.ts');
+loadLater(treeInput);
+
+function HostTree({ place, go, onMigrate }: TreeProps) {
+  const items = useTree();
+  const tools = { notify: useNotify(), order: useOrder(), store: useStore(), go, onMigrate };
+  // The Overview shows everything, so the tree selects there instead of narrowing.
+  const isOverview = place.view === 'overview';
+  const select = (id: string) => {
+    if (isOverview) go({ selected: id === EVERYTHING ? null : id });
+    else if (id === EVERYTHING) go({ within: null });
+    else go({ within: id, view: viewFor(id, place.view), selected: null, tab: null });
+  };
+  const open = (id: string) =>
+    go({
+      view: placeOf(id)[0],
+      within: id,
+      selected: id.startsWith('hostGroup:') ? null : id,
+      tab: null,
+      query: '',
+    });
+  return (
+    <div className="app-tree">
+      <Tree
+        label="Hosts and storage"
+        items={items}
+        selected={(isOverview ? place.selected : place.within) ?? EVERYTHING}
+        onSelect={select}
+        onOpen={open}
+        onMenu={(item, line) => void treeInput().then((it) => it.openMenu(item, line, tools))}
+        onDrop={(rows, on) => void treeInput().then((it) => it.drop(rows, on, tools))}
+      />
+    </div>
+  );
+}
+
+type NavigationProps = TreeProps & {
+  isFolded: boolean;
+  /** Given where the window is so narrow that the pane can be folded. */
+  onToggle?: () => void;
+};
+
+export function Navigation({ isFolded, onToggle, ...tree }: NavigationProps) {
+  const { view } = tree.place;
+  const label = isFolded ? 'Expand the navigation pane' : 'Collapse the navigation pane';
+  return (
+    <div className={isFolded ? 'app-navigation ui-folded' : 'app-navigation'}>
+      {onToggle && (
+        <ToolButton
+          iconOnly
+          action={{ id: 'fold', label, icon: isFolded ? 'fold' : 'unfold', run: onToggle }}
+        />
+      )}
+      {!isFolded && <HostTree {...tree} />}
+      <ul className="app-views" aria-label="Views">
+        {BAR.map(({ name, title, key, icon, views }) => (
+          <li key={name}>
+            <a
+              href={`#/${name}`}
+              title={isFolded ? title : undefined}
+              aria-current={views.includes(view) ? 'page' : undefined}
+              aria-keyshortcuts={`Alt+${key}`}
+              className={views.includes(view) ? 'app-view-link ui-selected' : 'app-view-link'}
+            >
+              <Icon name={icon} className="ui-muted" />
+              <span className={isFolded ? 'ui-visually-hidden' : undefined}>{title}</span>
+            </a>
+          </li>
+        ))}
+      </ul>
+    </div>
+  );
+}

@@ -1,0 +1,153 @@
+import { use, useState } from 'react';
+import { isTrouble } from '../../domain/diagnosis.ts';
+import { toggleDrawer, useDrawer } from '../../store/drawer.ts';
+import { useAll, useDatacenter } from '../../store/hooks.tsx';
+import { useClusterHealth, useDerived } from '../../store/rows.ts';
+import { stableValue } from '../../store/stable-rows.ts';
+import { availableIn } from '../../store/never-started.ts';
+import { availableText } from '../../store/vm-rows.ts';
+import { formatQuantity } from '../../format/format.ts';
+import { ActionsSheetContext, useIsColumn } from '../../ui/layout/column.ts';
+import { Icon } from '../../ui/controls/icons.tsx';
+import { later } from '../../ui/loading/later.tsx';
+import { LinkButton } from '../../ui/controls/link-button.tsx';
+import { Part } from '../../ui/loading/part.tsx';
+import { StatusBadge, type Status } from '../../ui/controls/status-badge.tsx';
+import { ClockBar } from './clock-bar.tsx';
+import { clusterNotes } from './cluster-notes.ts';
+import type { Opened } from '../dialogs/dialogs.tsx';
+import { useHistoryActions } from './use-history-actions.ts';
+import '../../ui/text/explained.css';
+import './status-bar.css';
+
+const StatusLines = later(async () => (await import('./status-lines.tsx')).StatusLines);
+const TimeStrip = later(async () => (await import('../../features/time/time-strip.tsx')).TimeStrip);
+
+const machinesNote = stableValue((state): { status: Status; text: string } => {
+  const count = availableIn(state);
+  const text = availableText(count, ' virtual machines');
+  // A downtime that began as planned can be stuck, too.
+  if (count.failed + count.frozen > 0 || state.diagnosis.machines.some(isTrouble))
+    return { status: 'error', text };
+  // A virtual machine that was stopped on purpose needs no color.
+  return { status: count.serving < count.vms && count.migrating > 0 ? 'busy' : 'ok', text };
+});
+
+const isStrip = (target: EventTarget, state = ''): boolean =>
+  (target as Element).matches(`[role=slider]${state}`);
+
+type StatusBarProps = {
+  onOpen: (dialog: Opened) => void;
+  /** False in the Overview, which says the same. */
+  hasSummary: boolean;
+};
+
+/**
+ * The bottom of the window: the clock with its controls, the time strip, and a summary of the datacenter. The pointer or the
+ * keyboard on the strip opens the bar, and it stays open until they leave the bar.
+ */
+export function StatusBar({ onOpen, hasSummary }: StatusBarProps) {
+  const { undo } = useHistoryActions();
+  const [isPointedAt, setPointedAt] = useState(false);
+  const [isFocused, setFocused] = useState(false);
+  const isPast = useDatacenter(({ past }) => past !== null);
+  const isOpen = isPast || isPointedAt || isFocused;
+  return (
+    <footer className="app-bottom" aria-label="Status">
+      <Part name="The notices" look="line" loading={null}>
+        <StatusLines />
+      </Part>
+      <div
+        className={isOpen ? 'app-bar app-bar-open' : 'app-bar'}
+        role="presentation"
+        data-floating={(isOpen && !isPast) || undefined}
+        onPointerMove={({ target }) => isStrip(target) && setPointedAt(true)}
+        onPointerLeave={() => {
+          setPointedAt(false);
+          setFocused(false);
+        }}
+        onKeyDown={({ target, key }) => isStrip(target) && setFocused(key !== 'Escape')}
+        onFocus={({ target }) => isStrip(target, ':focus-visible') && setFocused(true)}
+        onBlur={({ currentTarget, relatedTarget }) =>
+          !currentTarget.contains(relatedTarget) && setFocused(false)
+        }
+      >
+        <Part name="The clock" look="line">
+          <ClockBar />
+        </Part>
+        <Part name="The time strip" look="line" loading={null}>
+          <TimeStrip
+            isOpen={isOpen}
+            undo={undo}
+            onContinue={() => onOpen({ kind: 'continue' })}
+            onCompare={(branch) => onOpen({ kind: 'compare', branch })}
+            onBranches={() => onOpen({ kind: 'branches' })}
+          />
+        </Part>
+        <Part name="The status bar" look="line">
+          {hasSummary && <Summary onFaults={() => onOpen({ kind: 'faults' })} />}
+          <LastButtons onLearn={() => onOpen({ kind: 'learn' })} />
+        </Part>
+      </div>
+    </footer>
+  );
+}
+
+/** PowerShell. One column has that in the View menu, and here what the top bar and the side pane have no room for. */
+function LastButtons({ onLearn }: { onLearn: () => void }) {
+  const { isOpen } = useDrawer();
+  const sheet = use(ActionsSheetContext);
+  return (
+    <div className="app-last">
+      {useIsColumn() ? (
+        <>
+          <button type="button" className="ui-tool-button" data-learn onClick={onLearn}>
+            Learn
+          </button>
+          <button
+            type="button"
+            className="ui-tool-button"
+            aria-haspopup="dialog"
+            onClick={() => sheet.setOpen(true)}
+          >
+            Actions
+          </button>
+        </>
+      ) : (
+        <button
+          type="button"
+          className="ui-tool-button"
+          aria-expanded={isOpen}
+          title="PowerShell (Alt+P)"
+          onClick={toggleDrawer}
+        >
+          <Icon name="script" />
+          PowerShell
+        </button>
+      )}
+    </div>
+  );
+}
+
+function Summary({ onFaults }: { onFaults: () => void }) {
+  const faults = useAll('faults').length;
+  const veiled = useDatacenter((state) => state.veiled);
+  const clusters = useClusterHealth();
+  return (
+    <div className="app-summary">
+      <div className="app-clusters ui-if-room">
+        {clusterNotes(clusters).map(({ id, status, text }) => (
+          <span key={id} data-word="quorum">
+            <StatusBadge status={status} text={text} />
+          </span>
+        ))}
+      </div>
+      {(veiled || faults > 0) && (
+        <LinkButton onClick={onFaults}>
+          {veiled ? 'Faults are hidden' : formatQuantity(faults, 'active fault')}
+        </LinkButton>
+      )}
+      <StatusBadge {...useDerived(machinesNote)} />
+    </div>
+  );
+}

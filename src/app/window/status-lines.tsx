@@ -1,0 +1,65 @@
+/** The lines above the status bar: the connection, the past, and notices. */
+import { useState } from 'react';
+import { useDatacenter } from '../../store/hooks.tsx';
+import { LinkButton } from '../../ui/controls/link-button.tsx';
+import { NoticeBar } from '../../ui/layout/notice-lines.tsx';
+import { StatusBadge } from '../../ui/controls/status-badge.tsx';
+
+export function StatusLines() {
+  return (
+    <>
+      <ConnectionNotice />
+      <div role="status">
+        <PastNotice />
+      </div>
+      <NoticeBar />
+    </>
+  );
+}
+
+const MAY_DIFFER =
+  'An earlier version wrote this part of the history, or some of it was lost. It is replayed from what was stored, and may differ from what happened.';
+
+/** Says what the blue frame shows, for screen readers, and warns everybody of a replay that may differ. */
+function PastNotice() {
+  const mayDiffer = useDatacenter(({ past }) => past?.mayDiffer);
+  const name = useDatacenter(({ branch, branches }) => branches.find(({ id }) => id === branch)?.name);
+  // Until the window has shown anything else, the present of the only branch is no news.
+  const isElsewhere = useDatacenter(({ past, branches }) => past !== null || branches.length > 1);
+  const [isNews, setNews] = useState(false);
+  if (isElsewhere && !isNews) setNews(true);
+  return (
+    <>
+      <p className="ui-visually-hidden">
+        {isNews &&
+          name &&
+          `Showing the ${mayDiffer === undefined ? 'present' : 'past'} of the branch ${name}`}
+      </p>
+      {mayDiffer && (
+        <p className="app-notice">
+          <StatusBadge status="warning" text={MAY_DIFFER} />
+        </p>
+      )}
+    </>
+  );
+}
+
+/** Has a line of its own, since it must be read to its end. */
+function ConnectionNotice() {
+  const text = useDatacenter(({ status }) => {
+    if (status.kind === 'read-only') return `Read-only: ${status.reason}`;
+    if (status.kind === 'connecting') return 'Connecting to the simulation';
+    return status.kind === 'live' ? status.notice : null;
+  });
+  const isLive = useDatacenter(({ status }) => status.kind === 'live');
+  const [hidden, hide] = useState<string | null>(null);
+  return (
+    text !== null &&
+    text !== hidden && (
+      <p className="app-notice">
+        <StatusBadge status="warning" text={text} />
+        {isLive && <LinkButton onClick={() => hide(text)}>Hide this message</LinkButton>}
+      </p>
+    )
+  );
+}

@@ -1,0 +1,56 @@
+/** Tells a returning user that simulated time stopped while no window was visible. Otherwise, the clock would look wrong. */
+import { useEffect } from 'react';
+import type { DatacenterState } from '../../store/datacenter-store.ts';
+import { useStore } from '../../store/hooks.tsx';
+import { formatDuration } from '../../format/format.ts';
+import { useNotify } from '../../ui/layout/notices.tsx';
+
+/** Shorter interruptions are not reported. */
+const WORTH_TELLING_MS = 10_000;
+
+type Left = { wall: number; at: number };
+
+const leave = ({ transport, at }: DatacenterState): Left | null =>
+  transport.mode === 'playing' ? { wall: Date.now(), at } : null;
+
+/** How long time was stopped; null if another window kept it running or it was only for a moment. */
+const stoodStill = (left: Left, { at }: DatacenterState): number | null => {
+  const away = Date.now() - left.wall;
+  return away >= WORTH_TELLING_MS && at - left.at < away / 2 ? away : null;
+};
+
+export const useTimeAway = (): void => {
+  const store = useStore();
+  const notify = useNotify();
+  useEffect(() => {
+    let left: Left | null = null;
+    let stop = () => {};
+    const tell = (from: Left) => {
+      const ms = stoodStill(from, store.getState());
+      if (ms === null) return;
+      const text = `Simulated time is paused while no window of the datacenter is visible. It was paused for ${formatDuration(ms)}.`;
+      notify({ kind: 'info', title: 'Time was paused', text });
+    };
+    const look = () => {
+      stop();
+      if (document.visibilityState === 'hidden') {
+        left = leave(store.getState());
+        return;
+      }
+      const from = left;
+      left = null;
+      if (from === null) return;
+      // The next frame contains the current time.
+      stop = store.subscribe((state, before) => {
+        if (state.frames === before.frames) return;
+        stop();
+        tell(from);
+      });
+    };
+    document.addEventListener('visibilitychange', look);
+    return () => {
+      stop();
+      document.removeEventListener('visibilitychange', look);
+    };
+  }, [store, notify]);
+};

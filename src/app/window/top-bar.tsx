@@ -1,0 +1,78 @@
+import { useDatacenter } from '../../store/hooks.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { useIsColumn } from '../../ui/layout/column.ts';
+import { Icon } from '../../ui/controls/icons.tsx';
+import { later } from '../../ui/loading/later.tsx';
+import type { BarMenu } from '../../ui/menus/menu-parts.tsx';
+import { MenuBar, MenuButton } from '../../ui/menus/menu.tsx';
+import { Part } from '../../ui/loading/part.tsx';
+import { VersionSwitch } from './version-switch.tsx';
+import './top-bar.css';
+
+const ProButton = later(async () => (await import('../../features/pro/pro-button.tsx')).ProButton);
+
+type TopBarProps = {
+  menus: readonly BarMenu[];
+  onSearch: () => void;
+  onLearn: () => void;
+  present: { checked: boolean; run: () => void };
+};
+
+/** The product, the menus, the open datacenter, PRO tips, Search, Learn and Present. In one column, one menu has most of them. */
+export function TopBar({ menus, onSearch, onLearn, present }: TopBarProps) {
+  const name = useDatacenter((state) => state.datacenter?.name ?? '');
+  const isColumn = useIsColumn();
+  return (
+    <>
+      {isColumn ? (
+        <MenuButton
+          label="Main menu"
+          icon="menu"
+          iconOnly
+          actions={[
+            ...menus.map(({ id, label, actions }) => ({ id, label, items: actions })),
+            { id: 'search', label: 'Search…', icon: 'search', separatorBefore: true, run: onSearch },
+            { id: 'present', label: 'Present', icon: 'screen', run: present.run },
+          ]}
+        />
+      ) : (
+        <>
+          <strong className="app-product">Failover Lab</strong>
+          <span className="app-kind">Simulation</span>
+          <MenuBar menus={menus} />
+        </>
+      )}
+      <div className="app-datacenter">
+        <h1 className={isColumn ? 'ui-visually-hidden' : 'app-name'} data-may-cut>
+          {name}
+        </h1>
+        <Part name="The version" look="line" loading={null}>
+          <VersionSwitch />
+        </Part>
+      </div>
+      <Part name="The PRO tips" look="line" loading={null}>
+        <ProButton />
+      </Part>
+      {!isColumn && (
+        <>
+          <button type="button" className="app-search" aria-keyshortcuts="Control+K" onClick={onSearch}>
+            <Icon name="search" />
+            Search
+            <kbd aria-hidden="true">Ctrl+K</kbd>
+          </button>
+          <Button icon="book" data-learn onClick={onLearn}>
+            Learn
+          </Button>
+          <Button
+            icon="screen"
+            look={present.checked ? 'primary' : 'plain'}
+            aria-pressed={present.checked}
+            onClick={present.run}
+          >
+            Present
+          </Button>
+        </>
+      )}
+    </>
+  );
+}

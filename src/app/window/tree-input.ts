@@ -1,0 +1,50 @@
+/** What a right-click and a drop do in the tree. The first view does without it. */
+import type { Order } from '../../client/order.tsx';
+import type { HostGroupId, HostId, VmId } from '../../domain/ids.ts';
+import type { DatacenterStore } from '../../store/datacenter-store.ts';
+import { menuPointOf } from '../../ui/menus/menu.tsx';
+import type { useNotify } from '../../ui/layout/notices.tsx';
+import { placeOf } from '../../ui/layout/place-of.ts';
+import { askForTreeMenu } from '../../ui/menus/tree-menu.tsx';
+import type { TreeItem } from '../../ui/controls/tree.tsx';
+import type { Place } from '../routing/routing.ts';
+
+type Tools = {
+  notify: ReturnType<typeof useNotify>;
+  order: Order;
+  store: DatacenterStore;
+  go: (next: Partial<Place>) => void;
+  onMigrate: (vms: readonly VmId[], to?: HostId) => void;
+};
+
+const isHost = (id: string): id is HostId => id.startsWith('host:');
+const isHostGroup = (id: string): id is HostGroupId => id.startsWith('hostGroup:');
+const isVm = (id: string): id is VmId => id.startsWith('vm:');
+/** All Hosts is the only item that is no record. */
+const isRoot = (id: string): boolean => !id.includes(':');
+
+/** Shows the list of the object, because that view has its actions and their dialogs. */
+export const openMenu = ({ id, label }: TreeItem, line: Element, { go }: Tools): void => {
+  const [view, selected] = placeOf(id);
+  go({ view, selected, within: isRoot(id) ? null : id, tab: null, query: '' });
+  askForTreeMenu(label, menuPointOf(line));
+};
+
+/** A node takes its whole cluster along. */
+const regroup = (host: HostId, to: HostGroupId | null, { store, order }: Tools): void => {
+  const cluster = store.getState().tables.hosts.get(host)?.cluster;
+  void (cluster ? order('moveCluster', { cluster, to }) : order('moveHost', { host, to }));
+};
+
+export const drop = (rows: readonly string[], on: string, tools: Tools): void => {
+  if (isHost(rows[0]) && (isHostGroup(on) || isRoot(on)))
+    return regroup(rows[0], isHostGroup(on) ? on : null, tools);
+  if (!rows.every(isVm)) return;
+  if (!on.startsWith('array:')) return tools.onMigrate(rows, isHost(on) ? on : undefined);
+  tools.notify({
+    kind: 'info',
+    title: 'Nothing was moved',
+    text: 'To migrate a virtual machine, drop it onto a host.',
+    action: { label: 'Choose a host…', run: () => tools.onMigrate(rows) },
+  });
+};

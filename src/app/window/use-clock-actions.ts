@@ -1,0 +1,50 @@
+import { useStore } from 'zustand';
+import { useTransport } from '../../client/commands.ts';
+import { SPEEDS, type Speed } from '../../protocol/frames.ts';
+import { film } from '../../store/film.ts';
+import { useDatacenter } from '../../store/hooks.tsx';
+import { useReadOnly } from '../../store/rows.ts';
+import type { Action } from '../../ui/menus/action.ts';
+import { useStep } from './use-step.ts';
+
+const speedText = (speed: Speed): string => (speed === 'max' ? 'Maximum' : `${speed}×`);
+
+/** The controls of the clock, for the bottom bar and the menu. The id of a speed is its value. */
+export const useClockActions = () => {
+  const playing = useDatacenter(({ transport }) => transport.mode === 'playing');
+  const chosen = useDatacenter(({ transport }) => transport.speed);
+  const isFilm = useStore(film, ({ mode }) => mode !== 'off');
+  const disabled = useReadOnly();
+  const { mutate } = useTransport();
+  const step = useStep();
+  const speeds = [...SPEEDS, 'film' as const].map((speed) => ({
+    id: String(speed),
+    label: speed === 'film' ? 'Film' : speedText(speed),
+    checked: speed === (isFilm ? 'film' : chosen),
+    oneOf: true,
+    run: () => {
+      if (speed === 'film') return film.setState({ mode: 'on' });
+      film.setState({ mode: 'off', isChosen: true, after: speed });
+      mutate({ kind: 'speed', speed });
+    },
+  }));
+  return {
+    play: {
+      id: 'play',
+      label: playing ? 'Pause' : 'Play',
+      icon: playing ? 'pause' : 'play',
+      shortcut: 'Ctrl+Space',
+      disabled,
+      run: () => mutate({ kind: playing ? 'pause' : 'play' }),
+    },
+    step: {
+      id: 'step',
+      label: 'Step to the next event',
+      icon: 'step',
+      shortcut: 'Ctrl+.',
+      disabled,
+      run: step,
+    },
+    speed: { id: 'speed', label: 'Speed', icon: 'clock', disabled, items: speeds },
+  } satisfies Record<string, Action>;
+};

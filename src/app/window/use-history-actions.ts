@@ -1,0 +1,59 @@
+import { useClient } from '../../client/client.tsx';
+import { useReplacement } from '../../client/commands.ts';
+import { useBranchOrder, useGoToTime, useSwitchBranch } from '../../client/timeline.ts';
+import { useDatacenter, useStore } from '../../store/hooks.tsx';
+import { useNotOwner } from '../../store/rows.ts';
+import type { Action } from '../../ui/menus/action.ts';
+import { useNotify } from '../../ui/layout/notices.tsx';
+import { lastChange } from '../datacenters/files-later.ts';
+
+/** The ways back in time, for the bottom bar, the search and the keyboard. */
+export const useHistoryActions = () => {
+  const isPast = useDatacenter(({ past }) => past !== null);
+  const readOnly = useNotOwner();
+  const goToTime = useGoToTime();
+  const switchTo = useSwitchBranch();
+  const notify = useNotify();
+  const store = useStore();
+  const { report } = useClient();
+  const { mutateAsync } = useBranchOrder('undo');
+  const { mutateAsync: undoChange } = useReplacement<void, unknown>(() => lastChange.undo());
+  const undo = async () => {
+    const { epoch, status } = store.getState();
+    // An action that an internal error left out came later than any change of the design.
+    if (!(status.kind === 'crashed' && status.before?.lost) && (await undoChange())) return;
+    const { text, keptAs } = await mutateAsync({});
+    const action = { label: `Switch to ${keptAs.name}`, run: () => switchTo(keptAs.id) };
+    // The jump ends all notices, and its frame can arrive after this answer.
+    const tell = () => {
+      if (store.getState().epoch === epoch) return;
+      stop();
+      notify({ kind: 'info', title: 'The last action was undone', text, action, about: 'now' });
+    };
+    const stop = store.subscribe(tell);
+    tell();
+  };
+  return {
+    undo: {
+      id: 'undo',
+      label: 'Undo the last action',
+      shortcut: 'Ctrl+Z',
+      disabled: readOnly,
+      run: () => void undo().catch(report),
+    },
+    back: {
+      id: 'go-back',
+      label: 'Go back in time',
+      icon: 'rewind',
+      shortcut: 'Ctrl+,',
+      run: () => void goToTime('previous'),
+    },
+    now: {
+      id: 'now',
+      label: 'Back to now',
+      shortcut: 'Esc',
+      disabled: isPast ? undefined : 'The window already shows the present.',
+      run: () => void goToTime('live'),
+    },
+  } satisfies Record<string, Action>;
+};

@@ -1,0 +1,18 @@
+/** Opens what is pasted onto the window like a file that is dropped onto it. */
+import { useEffect, useEffectEvent } from 'react';
+import { isDialogOpen } from '../../ui/layout/is-dialog-open.ts';
+import { pastedIn } from '../../ui/input/pasted.ts';
+import type { Opened } from '../dialogs/dialogs.tsx';
+import type { Place } from '../routing/routing.ts';
+
+export const usePasted = ({ view }: Place, onOpen: (dialog: Opened) => void): void => {
+  const onPaste = useEffectEvent((event: ClipboardEvent) => {
+    // The assessment takes tables itself.
+    const [bytes, ...others] = isDialogOpen() || view === 'assessment' ? [] : pastedIn(event);
+    if (bytes) onOpen({ kind: 'read', from: { type: 'read', bytes }, others });
+  });
+  useEffect(() => {
+    addEventListener('paste', onPaste);
+    return () => removeEventListener('paste', onPaste);
+  }, []);
+};

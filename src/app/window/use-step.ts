@@ -1,0 +1,24 @@
+/** "Step to the next event", for the button and its shortcut. */
+import { useTransport } from '../../client/commands.ts';
+import { useNotify } from '../../ui/layout/notices.tsx';
+
+/** Without an event that is due the clock stays where it is, which would look like a button that does not work. */
+export const useStep = (): (() => void) => {
+  const transport = useTransport();
+  const notify = useNotify();
+  return () =>
+    transport.mutate(
+      { kind: 'step' },
+      {
+        onSuccess: ({ nothingDue }) => {
+          if (nothingDue)
+            notify({
+              kind: 'info',
+              title: 'No event is due',
+              text: 'Nothing more will happen until you start an action or inject a fault.',
+              about: 'now',
+            });
+        },
+      },
+    );
+};

@@ -1,0 +1,108 @@
+/** The version of the open datacenter, with the same datacenter on other versions one click away. */
+import { useEffect, useRef, useState } from 'react';
+import { useOpenOnVersion, useVersionOffers } from '../../client/other-versions.ts';
+import {
+  fullName,
+  OFFERED,
+  sharedVersion,
+  shortName,
+  VERSION_ORDER,
+  type Offer,
+  type Version,
+} from '../../domain/other-versions.ts';
+import { savesData } from '../../link/saves-data.ts';
+import type { DatacenterState } from '../../store/datacenter-store.ts';
+import { useDatacenter } from '../../store/hooks.tsx';
+import { useNotOwner } from '../../store/rows.ts';
+import { useNotify } from '../../ui/layout/notices.tsx';
+import './version-switch.css';
+
+/** After the first picture, and after the parts that are loaded ahead have begun. */
+const IDLE_MS = 2_000;
+
+const versionIn = ({ tables: { clusters, hosts } }: DatacenterState): Version | null =>
+  sharedVersion([
+    ...clusters.values(),
+    ...[...hosts.values()].filter(({ esx, cluster }) => !esx && !cluster),
+  ]);
+
+const tipOf = ({ version, isKept }: Offer): string =>
+  isKept
+    ? `Return to this datacenter on ${fullName(version)}, where you left it`
+    : `Open this datacenter on ${fullName(version)}, as it started. The open one is kept with its history.`;
+
+export function VersionSwitch() {
+  const open = useDatacenter(versionIn);
+  const isLabel = useDatacenter(({ exercise }) => exercise !== null);
+  if (open === null) return null;
+  return (
+    <div className="app-version" role="group" aria-label="Version of Windows Server">
+      <span>
+        <span className="app-version-more">Windows </span>Server
+      </span>
+      {isLabel ? shortName(open) : <Choices open={open} />}
+    </div>
+  );
+}
+
+function Choices({ open }: { open: Version }) {
+  const [isWanted, setWanted] = useState(false);
+  const want = () => setWanted(true);
+  useEffect(() => {
+    const timer = savesData() ? undefined : setTimeout(() => setWanted(true), IDLE_MS);
+    return () => clearTimeout(timer);
+  }, []);
+  const offers: Offer[] = useVersionOffers(isWanted) ?? OFFERED.map((version) => ({ version }));
+  const readOnly = useNotOwner();
+  const notify = useNotify();
+  const openOn = useOpenOnVersion(notify);
+  // The button that was pressed becomes the label of the open version, which takes over its focus.
+  const label = useRef<HTMLElement>(null);
+  const chosen = useRef<Version>(null);
+  useEffect(() => {
+    if (chosen.current === open) label.current?.focus();
+    chosen.current = null;
+  }, [open]);
+  const button = (offer: Offer) => {
+    const { version } = offer;
+    if (version === open)
+      return (
+        <b
+          key={version}
+          ref={label}
+          tabIndex={-1}
+          aria-current
+          title={`This datacenter runs ${fullName(version)}`}
+        >
+          {shortName(version)}
+        </b>
+      );
+    const reason = readOnly ?? offer.reason;
+    // A finger has no tip, so a tap on a gray version tells the reason, too.
+    const choose = () => {
+      if (reason)
+        return notify({ kind: 'info', title: `Not available on ${fullName(version)}`, text: reason });
+      chosen.current = version;
+      void openOn({ version });
+    };
+    return (
+      <button
+        key={version}
+        type="button"
+        aria-disabled={reason !== undefined || undefined}
+        data-reason={reason}
+        title={reason ?? tipOf(offer)}
+        onClick={choose}
+      >
+        {shortName(version)}
+      </button>
+    );
+  };
+  return (
+    <span className="app-versions" onPointerEnter={want} onFocus={want}>
+      {VERSION_ORDER.flatMap((version) =>
+        version === open ? { version } : (offers.find((offer) => offer.version === version) ?? []),
+      ).map(button)}
+    </span>
+  );
+}

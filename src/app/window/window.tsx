@@ -1,0 +1,255 @@
+/** The console's window: title bar, views, navigation, status bar. */
+import { useMemo, useState, type FocusEvent } from 'react';
+import { takesPower } from '../../domain/faults/power.ts';
+import type { CommandName } from '../../api/contract/commands.ts';
+import type { CompareRequest } from '../../domain/runs/comparison.ts';
+import type { HostId } from '../../domain/ids.ts';
+import { useOrder } from '../../client/order.tsx';
+import type { ReportSection } from '../../features/report/sections.ts';
+import { useDrawer } from '../../store/drawer.ts';
+import { useDatacenter, useStore } from '../../store/hooks.tsx';
+import type { Action } from '../../ui/menus/action.ts';
+import {
+  ActionsSheetContext,
+  CrowdedContext,
+  PaneEntriesContext,
+  useHasSheets,
+} from '../../ui/layout/column.ts';
+import { useNotify } from '../../ui/layout/notices.tsx';
+import { Panes } from '../../ui/layout/panes.tsx';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
+import { useFolded } from '../../ui/layout/use-media.ts';
+import { savesData } from '../../link/saves-data.ts';
+import { later, useTheRestLater } from '../../ui/loading/later.tsx';
+import { AboutProvider, DialogPart, Part } from '../../ui/loading/part.tsx';
+import { HoldInput } from '../../ui/input/waiting-input.ts';
+import { ColumnBar } from './column-bar.tsx';
+import type { FilesLater } from '../datacenters/files-later.ts';
+import { useDroppedFile, useOpenedLink } from '../datacenters/incoming.ts';
+import type { Opened } from '../dialogs/dialogs.tsx';
+import { Navigation } from './navigation.tsx';
+import { readPlace, usePlace, writePlace } from '../routing/routing.ts';
+import { StatusBar } from './status-bar.tsx';
+import { useShortcuts } from './shortcuts.ts';
+import { TopBar } from './top-bar.tsx';
+import { useMenus } from './use-menus.ts';
+import { View } from '../routing/view.tsx';
+import './window.css';
+
+const Dialogs = later(async () => (await import('../dialogs/dialogs.tsx')).Dialogs);
+const Background = later(async () => (await import('./background.tsx')).Background);
+const Present = later(async () => (await import('../dialogs/present.tsx')).Present);
+const Side = later(async () => (await import('../learn/side.tsx')).Side);
+const Drawer = later(async () => (await import('../../features/powershell/drawer.tsx')).Drawer);
+const Announcer = later(async () => (await import('./announcer.tsx')).Announcer);
+
+const EVERYTHING: Extract<Opened, { kind: 'orders' }> = { kind: 'orders', what: 'everything', on: null };
+
+/** Tells the styles that a list has the keys. With `:has()`, the browser would search the whole window at every frame. */
+const markListFocus = ({ type, target, currentTarget }: FocusEvent) =>
+  currentTarget.toggleAttribute(
+    'data-list-focused',
+    type === 'focus' && target.matches('.ui-grid, .ui-tree, .ui-tree *'),
+  );
+
+export function Window({ apiMode, files }: { apiMode: () => string; files: FilesLater }) {
+  const { place, go } = usePlace();
+  const order = useOrder();
+  const store = useStore();
+  const notify = useNotify();
+  const run = useDatacenter((state) => state.datacenter?.run);
+  const [opened, setOpened] = useState<{ run: typeof run; dialog: Opened | null }>({ run, dialog: null });
+  const open = (dialog: Opened | null) => setOpened({ run, dialog });
+  // The dialog closes when another datacenter replaces the one on which it was opened.
+  const dialog = opened.run === run ? opened.dialog : null;
+  const inject = (on: string | null) => open({ kind: 'orders', what: 'faults', on });
+  const showFaults = () => open({ kind: 'faults' });
+  const read = (bytes: File, ...others: File[]) =>
+    open({ kind: 'read', from: { type: 'read', bytes }, others });
+  useTheRestLater(!savesData());
+  // Not in a later part: the first click would replace the link in the address before that part had read it.
+  useOpenedLink(open);
+  useDroppedFile(read);
+  useShortcuts({
+    goTo: (view) => go({ view, selected: null, tab: null, query: '' }),
+    validate: () => go(readPlace('/validation')),
+    help: () => open({ kind: 'help', about: 'keys' }),
+    commands: () => open(EVERYTHING),
+    inject: () => inject(null),
+  });
+
+  const save = () =>
+    void files()
+      .then((its) => its.save())
+      .catch((error: Error) =>
+        notify({ kind: 'error', title: 'The datacenter could not be saved', text: error.message }),
+      );
+
+  const heal = (host: HostId) => {
+    const fault = [...store.getState().tables.faults.values()].find((active) =>
+      takesPower(active.fault, host, store.getState().tables.hosts.get(host)?.site),
+    );
+    if (fault) void order('healFault', { fault: fault.id });
+  };
+  const resume = async (host: HostId) => {
+    if (!(await order('resumeNode', { host }))) return;
+    // Without its chunk, the offer is left out: the node is resumed all the same.
+    const away = await import('../../store/moved-away.ts').catch(() => null);
+    const vms = away?.movedAway(host, store.getState()) ?? [];
+    if (vms.length > 0) open({ kind: 'migrate', vms, to: host });
+  };
+  const props: ViewProps = {
+    selected: place.selected,
+    onSelect: (selected) => go({ selected }),
+    tab: place.tab,
+    onTab: (tab) => go({ tab }),
+    query: place.query,
+    onQuery: (query) => go({ query }),
+    within: place.within,
+    goTo: (view, selected = null, tab = null, within = null) =>
+      go({ view, selected, tab, query: '', within }),
+  };
+
+  const doors = {
+    onKill: (host: HostId | null) => open({ kind: 'kill', host }),
+    onHeal: heal,
+    onResume: (host: HostId) => void resume(host),
+    onInject: inject,
+    onCommand: (command: CommandName, on: string | null) => open({ ...EVERYTHING, on, command }),
+    onFaults: showFaults,
+    onImport: (...given: File[]) => open({ kind: 'import', given }),
+    onReport: (at: number) => open({ kind: 'report', at }),
+    onPrint: (section: ReportSection) => open({ kind: 'report', section }),
+    onCompare: (request: CompareRequest) => open({ kind: 'compare', ...request }),
+  };
+  const [isPresenting, setPresenting] = useState(false);
+  const isInStory = /[?&]story=/.test(location.hash);
+  if (isInStory && !isPresenting) setPresenting(true);
+  const present = {
+    checked: isPresenting,
+    run: () => {
+      if (isPresenting) go({});
+      else if (store.getState().veiled) return open({ kind: 'present' });
+      setPresenting(!isPresenting);
+    },
+  };
+  const [panes, setPanes] = useState<readonly Action[]>([]);
+  const onSave = () => (store.getState().veiled ? open({ kind: 'save' }) : save());
+  const menus = useMenus({ panes, onOpen: open, onSave });
+  const crowded = useState(false);
+  const [isFolded, toggle, isNarrow] = useFolded('navigation', crowded[0] ? 1200 : 900);
+  const hasSheets = useHasSheets();
+  const [isOpen, setOpen] = useState(false);
+  const actionsSheet = useMemo(() => ({ isOpen, setOpen }), [isOpen]);
+  const isPaused = useDatacenter(({ transport }) => transport.mode !== 'playing');
+  const isPast = useDatacenter(({ past }) => past !== null);
+  const navigation = (
+    <Part name="The navigation pane">
+      <Navigation
+        place={place}
+        go={go}
+        isFolded={isFolded}
+        onToggle={isNarrow ? toggle : undefined}
+        onMigrate={(vms, to) => open({ kind: 'migrate', vms, to })}
+      />
+    </Part>
+  );
+  const drawer = useDrawer().isOpen ? (
+    <Part name="PowerShell" loading={<HoldInput kind="dialog" />}>
+      <Drawer />
+    </Part>
+  ) : null;
+  return (
+    <AboutProvider value={writePlace(place)}>
+      <ActionsSheetContext value={actionsSheet}>
+        <div
+          className="app-window"
+          data-view={place.view}
+          data-paused={isPaused || undefined}
+          data-past={isPast || undefined}
+          onFocusCapture={markListFocus}
+          onBlurCapture={markListFocus}
+        >
+          <header className="app-top">
+            <Part name="The menu bar" look="line">
+              <TopBar
+                menus={menus}
+                present={present}
+                onSearch={() => open(EVERYTHING)}
+                onLearn={() => open({ kind: 'learn' })}
+              />
+            </Part>
+            {hasSheets && (
+              <nav className="app-column-bar" aria-label="Navigation">
+                <Part name="The view menu" look="line" loading={null}>
+                  <ColumnBar place={place} go={go} />
+                </Part>
+              </nav>
+            )}
+          </header>
+          <CrowdedContext value={crowded}>
+            <Panes
+              id="PowerShell"
+              side="bottom"
+              landmark={{ role: 'region', 'aria-label': 'PowerShell' }}
+              size={hasSheets ? '55%' : '36%'}
+              pane={drawer}
+            >
+              <div className="app-body">
+                <Panes
+                  id="navigation"
+                  side="left"
+                  landmark={{ role: 'navigation', 'aria-label': 'Navigation' }}
+                  size="var(--pane-navigation)"
+                  fixedSize={isFolded ? 'var(--pane-folded)' : undefined}
+                  pane={hasSheets ? null : navigation}
+                >
+                  <main className="app-view">
+                    <PaneEntriesContext value={setPanes}>
+                      <View key={run} name={place.view} props={props} doors={doors} files={files} />
+                    </PaneEntriesContext>
+                  </main>
+                </Panes>
+                <Part name="The panel of Learn" look="line" loading={null}>
+                  <Side place={place} go={go} files={files} onOpen={open} />
+                </Part>
+              </div>
+            </Panes>
+          </CrowdedContext>
+          <div>
+            <Part name="Background tasks" look="line" loading={null}>
+              <Background place={place} go={go} files={files} onOpen={open} onSave={onSave} />
+            </Part>
+            {isPresenting && (
+              <DialogPart title="The stage" onClose={present.run}>
+                <Present
+                  files={files}
+                  selected={place.selected ?? place.within}
+                  onOpen={open}
+                  onClose={present.run}
+                />
+              </DialogPart>
+            )}
+            <StatusBar onOpen={open} hasSummary={place.view !== 'overview'} />
+            <Part name="Announcements for screen readers" look="line" loading={null}>
+              <Announcer />
+            </Part>
+          </div>
+        </div>
+      </ActionsSheetContext>
+      {dialog !== null && (
+        <DialogPart title="The dialog" onClose={() => open(null)}>
+          <Dialogs
+            opened={dialog}
+            onOpen={open}
+            apiMode={apiMode}
+            files={files}
+            goTo={props.goTo}
+            onPresent={present.run}
+            actions={menus.map(({ id, label, actions }) => ({ id, label, items: actions }))}
+          />
+        </DialogPart>
+      )}
+    </AboutProvider>
+  );
+}

@@ -11,7 +11,7 @@ import { parseScenario } from '../scenario/parse.ts';
 import { PRODUCT_DATACENTERS } from '../testing/product-datacenters.ts';
 import { sampleSize } from '../testing/sample-size.ts';
 import { consoleOf } from './testing/datacenter.ts';
-import { contradictions, saidAbout } from './testing/said.ts';
+import { contradictions, saidAbout } from '../testing/sweep/checks/sentences.ts';
 
 describe('random histories', () => {
   it('given a random instant, then votes and counts agree, no text has an id, and no button is refused', () => {

@@ -12,7 +12,7 @@ import { diceOf } from '../engine/testing/dice.ts';
 import { randomRun } from '../engine/testing/random-run.ts';
 import { giveOrder } from '../engine/wiring/by-name.ts';
 import { sampleSize } from './sample-size.ts';
-import { untoldHealthFaults } from './sweep/pools.ts';
+import { untoldHealthFaults } from './sweep/checks/pools.ts';
 import { accepted, inject } from '../engine/testing/run.ts';
 import { savedAtStart } from '../runs/weak-points/job.ts';
 import { openForCases } from '../runs/weak-points/open.ts';

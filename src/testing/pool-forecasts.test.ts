@@ -11,7 +11,7 @@ import { diceOf, type Dice } from '../engine/testing/dice.ts';
 import { inject } from '../engine/testing/run.ts';
 import { mibOf, poolScenario } from './pool-files.ts';
 import { sampleSize } from './sample-size.ts';
-import { anyPoolChange, comparedForecast, take } from './sweep/forecasts.ts';
+import { anyPoolChange, comparedForecast, take } from './sweep/checks/forecasts.ts';
 
 const forecast = (engine: Engine, planned: PlannedAction) => answer(engine, 'actionForecast', planned);
 

@@ -12,7 +12,7 @@ import { allFacts } from '../engine/kernel/history.ts';
 import { diceOf, type Dice } from '../engine/testing/dice.ts';
 import { ORDERS } from '../engine/testing/random-orders.ts';
 import { randomRun } from '../engine/testing/random-run.ts';
-import { saidAbout } from '../explain/testing/said.ts';
+import { saidAbout } from './sweep/checks/sentences.ts';
 import { sampleSize } from './sample-size.ts';
 
 const OF_ARRAYS = /\bLUNs?\b|\bpaths?\b|reservation|reserved Volume|\barrays?\b/i;

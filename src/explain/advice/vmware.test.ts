@@ -7,7 +7,7 @@ import { eventNumbers } from '../../domain/facts.ts';
 import { answer } from '../../engine/answers/queries.ts';
 import { nameIn } from '../../engine/checks/names.ts';
 import { createEngine } from '../../engine/engine.ts';
-import { checkDiagnosis } from '../../engine/testing/diagnosis-checks.ts';
+import { checkDiagnosis } from '../../testing/sweep/checks/diagnosis.ts';
 import { diceOf } from '../../engine/testing/dice.ts';
 import { ORDERS } from '../../engine/testing/random-orders.ts';
 import { accepted, hostNamed, inject, kill, vmNamed } from '../../engine/testing/run.ts';
@@ -15,7 +15,7 @@ import { parseScenario } from '../../scenario/parse.ts';
 import { sampleSize } from '../../testing/sample-size.ts';
 import { powerLossText } from '../forecasts/forecast-text.ts';
 import { consoleOf } from '../testing/datacenter.ts';
-import { saidAbout } from '../testing/said.ts';
+import { saidAbout } from '../../testing/sweep/checks/sentences.ts';
 
 const read = parseScenario(JSON.parse(readFileSync('public/datacenters/vmware-beside-hyper-v.json', 'utf8')));
 if (!read.ok) throw new Error(read.problems[0].reason);

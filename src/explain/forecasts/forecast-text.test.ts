@@ -7,7 +7,7 @@ import { createEngine, type Engine } from '../../engine/engine.ts';
 import { datacenter, type Shape } from '../../engine/testing/datacenters.ts';
 import { accepted, hostNamed, inject, kill } from '../../engine/testing/run.ts';
 import { productDatacenter } from '../../testing/product-datacenters.ts';
-import { comparedForecast, withoutChance } from '../../testing/sweep/forecasts.ts';
+import { comparedForecast, withoutChance } from '../../testing/sweep/checks/forecasts.ts';
 import { machineSentences, quorumOutlookText } from './action-forecast-text.ts';
 import { powerLossText } from './forecast-text.ts';
 

@@ -4,31 +4,31 @@
  */
 import type { Engine } from '../../engine/engine.ts';
 import { checkInvariants } from '../../engine/invariants.ts';
-import { checkDiagnosis } from '../../engine/testing/diagnosis-checks.ts';
+import { checkDiagnosis } from './checks/diagnosis.ts';
 import type { Dice } from '../../engine/testing/dice.ts';
-import { checkPlan } from '../../engine/testing/plan-checks.ts';
-import { checkPromises } from '../../engine/testing/promise-checks.ts';
+import { checkPlan } from './checks/plans.ts';
+import { checkPromises } from './checks/promises.ts';
 import type { History } from '../../engine/testing/random-history.ts';
-import { checkWarnings } from '../../engine/testing/warning-checks.ts';
-import { contradictions, saidAbout } from '../../explain/testing/said.ts';
-import { untrueClaims, untrueDrain, untrueHeadlinePromises } from './claims.ts';
-import { untrueCountdown } from './countdowns.ts';
-import { untrueActionForecast, untruePowerLoss, untrueWithChance } from './forecasts.ts';
-import { untrueAllIsWell, untrueAvailability, untrueTolerance } from './health.ts';
+import { checkWarnings } from './checks/warnings.ts';
+import { contradictions, saidAbout } from './checks/sentences.ts';
+import { untrueClaims, untrueDrain, untrueHeadlinePromises } from './checks/claims.ts';
+import { untrueCountdown } from './checks/countdowns.ts';
+import { untrueActionForecast, untruePowerLoss, untrueWithChance } from './checks/forecasts.ts';
+import { untrueAllIsWell, untrueAvailability, untrueTolerance } from './checks/health.ts';
 import {
   untrueDepartures,
   untrueMigrationForecast,
   untrueMoveForecast,
   untrueSiteFailoverForecast,
   untrueUpdateForecast,
-} from './job-forecasts.ts';
-import { menus, menusAfterEvent, ofForms } from './menus.ts';
-import { untoldHealthFaults } from './pools.ts';
-import { priceOfSome, tilesOfSome } from './risks.ts';
-import { untrueReplicaForecast } from './replica-forecast.ts';
-import { untrueServices } from './services.ts';
-import { untrueStage } from './stage.ts';
-import { untrueReport, untrueStates } from './states.ts';
+} from './checks/job-forecasts.ts';
+import { menus, menusAfterEvent, ofForms } from './checks/menus.ts';
+import { untoldHealthFaults } from './checks/pools.ts';
+import { priceOfSome, tilesOfSome } from './checks/risks.ts';
+import { untrueReplicaForecast } from './checks/replica-forecast.ts';
+import { untrueServices } from './checks/services.ts';
+import { untrueStage } from './checks/stage.ts';
+import { untrueReport, untrueStates } from './checks/states.ts';
 
 export type Check = {
   /**

@@ -119,7 +119,7 @@ export const CHECKED_OFF: readonly Checked[] = [
     ...off(
       'R-1683',
       'planned downtime stays planned',
-      'src/testing/sweep/services.test.ts',
+      'src/testing/sweep/checks/services.test.ts',
       ['cluster/groups/overtaken.ts', 'overtake'],
       idle,
     ),

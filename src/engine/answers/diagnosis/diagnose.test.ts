@@ -6,7 +6,7 @@ import { PRODUCT_DATACENTERS } from '../../../testing/product-datacenters.ts';
 import { sampleSize } from '../../../testing/sample-size.ts';
 import { createEngine } from '../../engine.ts';
 import { stateHash } from '../../kernel/hash.ts';
-import { checkDiagnosis } from '../../testing/diagnosis-checks.ts';
+import { checkDiagnosis } from '../../../testing/sweep/checks/diagnosis.ts';
 import { randomHistory } from '../../testing/random-history.ts';
 import { accepted, hostNamed, kill, vmNamed } from '../../testing/run.ts';
 import { createDiagnoser, diagnose, forFrames } from './diagnose.ts';

@@ -8,7 +8,11 @@ import {
 import { isServing } from '../../../domain/machines/vm-status.ts';
 import { productDatacenter } from '../../../testing/product-datacenters.ts';
 import { sampleSize } from '../../../testing/sample-size.ts';
-import { anyPlannedAction, comparedForecast, withoutChance } from '../../../testing/sweep/forecasts.ts';
+import {
+  anyPlannedAction,
+  comparedForecast,
+  withoutChance,
+} from '../../../testing/sweep/checks/forecasts.ts';
 import { createEngine, fork, type Engine } from '../../engine.ts';
 import { stateHash } from '../../kernel/hash.ts';
 import { answer } from '../queries.ts';

@@ -5,7 +5,7 @@ import { PRODUCT_DATACENTERS } from '../../../testing/product-datacenters.ts';
 import { sampleSize } from '../../../testing/sample-size.ts';
 import { stateHash } from '../../kernel/hash.ts';
 import { forget } from '../../kernel/small-tables.ts';
-import { checkPlan } from '../../testing/plan-checks.ts';
+import { checkPlan } from '../../../testing/sweep/checks/plans.ts';
 import { randomHistory } from '../../testing/random-history.ts';
 import { accepted, hostNamed, inject, kill, vmNamed } from '../../testing/run.ts';
 import { Rehearsal } from './rehearsal.ts';

@@ -10,7 +10,7 @@ import { checkInvariants } from '../../invariants.ts';
 import type { World } from '../../kernel/world.ts';
 import { datacenter } from '../../testing/datacenters.ts';
 import { diceOf, type Dice } from '../../testing/dice.ts';
-import { checkPromises } from '../../testing/promise-checks.ts';
+import { checkPromises } from '../../../testing/sweep/checks/promises.ts';
 
 const [CLUSTER, PUBLIC] = ['cluster:1', 'network:1'] as const;
 /** Its owner checks the witness every 5 s. */

@@ -4,7 +4,7 @@ import { openDatacenter, type Opened } from '../../../../explain/testing/datacen
 import { PRODUCT_DATACENTERS, productDatacenter } from '../../../../testing/product-datacenters.ts';
 import { sampleSize } from '../../../../testing/sample-size.ts';
 import { accepted, hostNamed, inject, kill } from '../../../testing/run.ts';
-import { checkWarnings, historyWithSequel } from '../../../testing/warning-checks.ts';
+import { checkWarnings, historyWithSequel } from '../../../../testing/sweep/checks/warnings.ts';
 import { toldDiagnosis } from '../../recovery/told.ts';
 
 /** Also checks the warnings against the records, and carries out the plan on a copy. */

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { shownIncident, waitIn } from '../../domain/outages/incidents.ts';
-import { HOUR, MINUTE, SECOND } from '../../domain/units.ts';
-import { openDatacenter, type Opened } from '../../explain/testing/datacenter.ts';
-import type { CommandName } from '../../protocol/commands.ts';
-import { sampleSize } from '../sample-size.ts';
+import { shownIncident, waitIn } from '../../../domain/outages/incidents.ts';
+import { HOUR, MINUTE, SECOND } from '../../../domain/units.ts';
+import { openDatacenter, type Opened } from '../../../explain/testing/datacenter.ts';
+import type { CommandName } from '../../../protocol/commands.ts';
+import { sampleSize } from '../../sample-size.ts';
 import { untrueClaims, untrueDrain, untrueHeadlinePromises } from './claims.ts';
-import { sweptHistory } from './histories.ts';
-import { sweep } from './sweep.ts';
+import { sweptHistory } from '../histories.ts';
+import { sweep } from '../sweep.ts';
 
 const order = ({ engine }: Opened, name: CommandName, args: object) =>
   expect(engine.order(name, args as never)).toMatchObject({ ok: true });

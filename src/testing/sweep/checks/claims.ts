@@ -2,21 +2,21 @@
  * The headline and the rows of What is wrong carry what they claim: their virtual machines and the blocker. The words of
  * each are compared with the records of these subjects, and each promise is played on a copy.
  */
-import type { Told } from '../../domain/diagnosis/machine-text.ts';
-import type { VmId } from '../../domain/ids.ts';
-import { isNeverStarted, isServing } from '../../domain/machines/vm-status.ts';
-import { offerText } from '../../domain/offers.ts';
-import { shownIncident } from '../../domain/outages/incidents.ts';
-import type { Host } from '../../domain/records/hardware.ts';
-import type { Vm } from '../../domain/records/virtual-machines.ts';
-import { HOUR, SECOND, type SimMs } from '../../domain/units.ts';
-import { answer } from '../../engine/answers/queries.ts';
-import { fork, type Engine } from '../../engine/engine.ts';
-import type { World } from '../../engine/kernel/world.ts';
-import type { Dice } from '../../engine/testing/dice.ts';
-import { downIn } from '../../explain/outages/down.ts';
-import { verdictOf } from '../../explain/testing/answered.ts';
-import { consoleOf } from '../../explain/testing/datacenter.ts';
+import type { Told } from '../../../domain/diagnosis/machine-text.ts';
+import type { VmId } from '../../../domain/ids.ts';
+import { isNeverStarted, isServing } from '../../../domain/machines/vm-status.ts';
+import { offerText } from '../../../domain/offers.ts';
+import { shownIncident } from '../../../domain/outages/incidents.ts';
+import type { Host } from '../../../domain/records/hardware.ts';
+import type { Vm } from '../../../domain/records/virtual-machines.ts';
+import { HOUR, SECOND, type SimMs } from '../../../domain/units.ts';
+import { answer } from '../../../engine/answers/queries.ts';
+import { fork, type Engine } from '../../../engine/engine.ts';
+import type { World } from '../../../engine/kernel/world.ts';
+import type { Dice } from '../../../engine/testing/dice.ts';
+import { downIn } from '../../../explain/outages/down.ts';
+import { verdictOf } from '../../../explain/testing/answered.ts';
+import { consoleOf } from '../../../explain/testing/datacenter.ts';
 import { differs, withoutChance } from './forecasts.ts';
 
 /** `counted`: the virtual machines of the sentence above it, to which "They" and "The virtual machines" refer. */

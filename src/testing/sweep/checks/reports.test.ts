@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import type { Fault } from '../../domain/faults.ts';
-import { MINUTE } from '../../domain/units.ts';
-import { createEngine } from '../../engine/engine.ts';
-import { diceOf } from '../../engine/testing/dice.ts';
-import type { JournalEntry } from '../../protocol/commands.ts';
-import { smallSamples } from '../product-datacenters.ts';
+import type { Fault } from '../../../domain/faults.ts';
+import { MINUTE } from '../../../domain/units.ts';
+import { createEngine } from '../../../engine/engine.ts';
+import { diceOf } from '../../../engine/testing/dice.ts';
+import type { JournalEntry } from '../../../protocol/commands.ts';
+import { smallSamples } from '../../product-datacenters.ts';
 import { untrueInReport } from './reports.ts';
 
 const inject = (fault: Fault) => ({ name: 'injectFault', args: { fault } }) as const;

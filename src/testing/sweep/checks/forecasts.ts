@@ -12,26 +12,26 @@ import {
   type PlannedAction,
   type PoolOutlook,
   type QuorumOutlook,
-} from '../../domain/action-forecast.ts';
-import type { Fact } from '../../domain/facts.ts';
-import { FAULT_CATALOGUE, type Fault } from '../../domain/faults.ts';
-import type { Restart } from '../../domain/forecast.ts';
-import type { ClusterId, HostId, VmId } from '../../domain/ids.ts';
-import { isActive, isServing, vmHost } from '../../domain/machines/vm-status.ts';
-import { same } from '../../domain/same.ts';
-import { DAY, MINUTE } from '../../domain/units.ts';
-import { hasHa } from '../../domain/vmware/esx.ts';
-import { HORIZON_MS } from '../../engine/answers/forecast/play.ts';
-import { answer } from '../../engine/answers/queries.ts';
-import { fork, restoreEngine, type Engine } from '../../engine/engine.ts';
-import { poolsIn } from '../../engine/hardware/pools.ts';
-import { reaches } from '../../engine/hardware/lun-access.ts';
-import { startFailure } from '../../engine/hyperv/start-checks.ts';
-import { factsSince } from '../../engine/kernel/history.ts';
-import type { World } from '../../engine/kernel/world.ts';
-import type { Dice } from '../../engine/testing/dice.ts';
-import { ORDERS } from '../../engine/testing/random-orders.ts';
-import type { CommandName } from '../../protocol/commands.ts';
+} from '../../../domain/action-forecast.ts';
+import type { Fact } from '../../../domain/facts.ts';
+import { FAULT_CATALOGUE, type Fault } from '../../../domain/faults.ts';
+import type { Restart } from '../../../domain/forecast.ts';
+import type { ClusterId, HostId, VmId } from '../../../domain/ids.ts';
+import { isActive, isServing, vmHost } from '../../../domain/machines/vm-status.ts';
+import { same } from '../../../domain/same.ts';
+import { DAY, MINUTE } from '../../../domain/units.ts';
+import { hasHa } from '../../../domain/vmware/esx.ts';
+import { HORIZON_MS } from '../../../engine/answers/forecast/play.ts';
+import { answer } from '../../../engine/answers/queries.ts';
+import { fork, restoreEngine, type Engine } from '../../../engine/engine.ts';
+import { poolsIn } from '../../../engine/hardware/pools.ts';
+import { reaches } from '../../../engine/hardware/lun-access.ts';
+import { startFailure } from '../../../engine/hyperv/start-checks.ts';
+import { factsSince } from '../../../engine/kernel/history.ts';
+import type { World } from '../../../engine/kernel/world.ts';
+import type { Dice } from '../../../engine/testing/dice.ts';
+import { ORDERS } from '../../../engine/testing/random-orders.ts';
+import type { CommandName } from '../../../protocol/commands.ts';
 
 export const withoutChance = (engine: Engine): Engine =>
   restoreEngine({ ...engine.snapshot(), timing: { ...engine.world.timing, jitter: false } });

@@ -2,30 +2,30 @@
  * The figure of each tile of Risks is what Watch it fail plays, and the price of a fix is the difference that Cost shows
  * once it is applied. Both need a whole analysis, so each takes a share of the histories.
  */
-import { isServing } from '../../domain/machines/vm-status.ts';
-import { MINUTE, SECOND } from '../../domain/units.ts';
-import type { Cell, WeakPointsJob } from '../../domain/weak-points/analysis.ts';
-import { pageOf } from '../../domain/weak-points/page/page.ts';
-import { rowsOf } from '../../domain/weak-points/page/rows.ts';
-import type { Tile } from '../../domain/weak-points/page/tiles.ts';
-import { trialsIn } from '../../domain/weak-points/prices.ts';
-import { downtimeText } from '../../domain/weak-points/text.ts';
-import { createEngine, type Engine } from '../../engine/engine.ts';
-import type { World } from '../../engine/kernel/world.ts';
-import type { Dice } from '../../engine/testing/dice.ts';
-import type { History } from '../../engine/testing/random-history.ts';
-import { drawingsOf } from '../../widgets/plan-picture/drawing.ts';
-import { membersOf } from '../../widgets/risk-tiles/members.ts';
-import { consoleOf } from '../../explain/testing/datacenter.ts';
-import { planIn } from '../../runs/cost/plan.ts';
-import { applied } from '../../runs/weak-points/applied/answer.ts';
-import { savedOf } from '../../runs/weak-points/job.ts';
-import { openForCases } from '../../runs/weak-points/open.ts';
-import { pricesOf } from '../../runs/weak-points/price/answer.ts';
-import { analyze } from '../../runs/weak-points/testing/analyze.ts';
-import { rehearse } from '../../runs/weak-points/watch/serve.ts';
-import type { Run } from '../../runs/what-if/replay.ts';
-import { finished } from '../../runs/what-if/testing/histories.ts';
+import { isServing } from '../../../domain/machines/vm-status.ts';
+import { MINUTE, SECOND } from '../../../domain/units.ts';
+import type { Cell, WeakPointsJob } from '../../../domain/weak-points/analysis.ts';
+import { pageOf } from '../../../domain/weak-points/page/page.ts';
+import { rowsOf } from '../../../domain/weak-points/page/rows.ts';
+import type { Tile } from '../../../domain/weak-points/page/tiles.ts';
+import { trialsIn } from '../../../domain/weak-points/prices.ts';
+import { downtimeText } from '../../../domain/weak-points/text.ts';
+import { createEngine, type Engine } from '../../../engine/engine.ts';
+import type { World } from '../../../engine/kernel/world.ts';
+import type { Dice } from '../../../engine/testing/dice.ts';
+import type { History } from '../../../engine/testing/random-history.ts';
+import { drawingsOf } from '../../../widgets/plan-picture/drawing.ts';
+import { membersOf } from '../../../widgets/risk-tiles/members.ts';
+import { consoleOf } from '../../../explain/testing/datacenter.ts';
+import { planIn } from '../../../runs/cost/plan.ts';
+import { applied } from '../../../runs/weak-points/applied/answer.ts';
+import { savedOf } from '../../../runs/weak-points/job.ts';
+import { openForCases } from '../../../runs/weak-points/open.ts';
+import { pricesOf } from '../../../runs/weak-points/price/answer.ts';
+import { analyze } from '../../../runs/weak-points/testing/analyze.ts';
+import { rehearse } from '../../../runs/weak-points/watch/serve.ts';
+import type { Run } from '../../../runs/what-if/replay.ts';
+import { finished } from '../../../runs/what-if/testing/histories.ts';
 
 /** Larger datacenters have hundreds of pairs. */
 const MOST_HOSTS = 5;

@@ -1,16 +1,16 @@
 /** Checks the steps that bring virtual machines back, in runs of their own and as a datacenter file has them. */
-import { leftDownIn, unplacedIn } from '../../domain/diagnosis/plan-text.ts';
-import type { VmId } from '../../domain/ids.ts';
-import { risksData } from '../../domain/outages/recovery-plan.ts';
-import type { ScenarioOrder } from '../../domain/scenario.ts';
-import { MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
-import { isServing } from '../../domain/machines/vm-status.ts';
-import { atOnce } from '../../domain/slices.ts';
-import type { Engine } from '../engine.ts';
-import { giveOrder } from '../wiring/by-name.ts';
-import { planRecovery } from '../answers/recovery/plan.ts';
-import { namesFor, orderOf } from '../answers/recovery/told.ts';
-import { replayed, type History } from './random-history.ts';
+import { leftDownIn, unplacedIn } from '../../../domain/diagnosis/plan-text.ts';
+import type { VmId } from '../../../domain/ids.ts';
+import { risksData } from '../../../domain/outages/recovery-plan.ts';
+import type { ScenarioOrder } from '../../../domain/scenario.ts';
+import { MINUTE, SECOND, type SimMs } from '../../../domain/units.ts';
+import { isServing } from '../../../domain/machines/vm-status.ts';
+import { atOnce } from '../../../domain/slices.ts';
+import type { Engine } from '../../../engine/engine.ts';
+import { giveOrder } from '../../../engine/wiring/by-name.ts';
+import { planRecovery } from '../../../engine/answers/recovery/plan.ts';
+import { namesFor, orderOf } from '../../../engine/answers/recovery/told.ts';
+import { replayed, type History } from '../../../engine/testing/random-history.ts';
 
 /** So long a virtual machine has to stay available. */
 const STAYS_MS = 6 * MINUTE;

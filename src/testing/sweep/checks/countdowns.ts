@@ -1,12 +1,12 @@
 /** The time that a start or a migration is said to have left agrees with playing on. */
-import { FACTS, type Fact } from '../../domain/facts.ts';
-import { isServing } from '../../domain/machines/vm-status.ts';
-import { SECOND } from '../../domain/units.ts';
-import { fork, type Engine } from '../../engine/engine.ts';
-import { factsSince } from '../../engine/kernel/history.ts';
-import type { Dice } from '../../engine/testing/dice.ts';
-import { recoveryOf } from '../../explain/outages/recovery.ts';
-import { consoleOf } from '../../explain/testing/datacenter.ts';
+import { FACTS, type Fact } from '../../../domain/facts.ts';
+import { isServing } from '../../../domain/machines/vm-status.ts';
+import { SECOND } from '../../../domain/units.ts';
+import { fork, type Engine } from '../../../engine/engine.ts';
+import { factsSince } from '../../../engine/kernel/history.ts';
+import type { Dice } from '../../../engine/testing/dice.ts';
+import { recoveryOf } from '../../../explain/outages/recovery.ts';
+import { consoleOf } from '../../../explain/testing/datacenter.ts';
 
 /** A countdown says "about", and chance varies each step that is still to come. */
 const toleranceMs = (leftMs: number): number => Math.max(15 * SECOND, leftMs / 3);

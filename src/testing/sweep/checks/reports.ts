@@ -1,22 +1,22 @@
 /** Compares the names, states, counts and durations of a report with a run of its own, which is watched at every instant. */
-import type { Fact } from '../../domain/facts.ts';
-import type { VmId } from '../../domain/ids.ts';
-import { isServing } from '../../domain/machines/vm-status.ts';
-import type { Period, Report } from '../../domain/outages/report.ts';
-import type { SimMs } from '../../domain/units.ts';
-import { frozenIn } from '../../engine/answers/diagnosis/diagnose.ts';
-import { nameIn } from '../../engine/checks/names.ts';
-import { createEngine, type Engine } from '../../engine/engine.ts';
-import { factOf, factsSince } from '../../engine/kernel/history.ts';
-import { shownSum } from '../../engine/kernel/shown-sum.ts';
-import type { World } from '../../engine/kernel/world.ts';
-import type { Dice } from '../../engine/testing/dice.ts';
-import type { History } from '../../engine/testing/random-history.ts';
-import { summaryOf } from '../../features/report/summary-text.ts';
-import { clamp } from '../../format/numbers.ts';
-import { report } from '../../runs/what-if/report.ts';
-import { finished } from '../../runs/what-if/testing/histories.ts';
-import { outagesInFacts } from '../../runs/what-if/testing/trace-downtime.ts';
+import type { Fact } from '../../../domain/facts.ts';
+import type { VmId } from '../../../domain/ids.ts';
+import { isServing } from '../../../domain/machines/vm-status.ts';
+import type { Period, Report } from '../../../domain/outages/report.ts';
+import type { SimMs } from '../../../domain/units.ts';
+import { frozenIn } from '../../../engine/answers/diagnosis/diagnose.ts';
+import { nameIn } from '../../../engine/checks/names.ts';
+import { createEngine, type Engine } from '../../../engine/engine.ts';
+import { factOf, factsSince } from '../../../engine/kernel/history.ts';
+import { shownSum } from '../../../engine/kernel/shown-sum.ts';
+import type { World } from '../../../engine/kernel/world.ts';
+import type { Dice } from '../../../engine/testing/dice.ts';
+import type { History } from '../../../engine/testing/random-history.ts';
+import { summaryOf } from '../../../features/report/summary-text.ts';
+import { clamp } from '../../../format/numbers.ts';
+import { report } from '../../../runs/what-if/report.ts';
+import { finished } from '../../../runs/what-if/testing/histories.ts';
+import { outagesInFacts } from '../../../runs/what-if/testing/trace-downtime.ts';
 
 type Vm = World['vms'][VmId];
 

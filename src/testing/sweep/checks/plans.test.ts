@@ -1,13 +1,13 @@
 /** A plan that claims nothing passes the sweep too, so these cases of it also have their right answers. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { toldDiagnosis } from '../../engine/answers/recovery/told.ts';
-import { checkPlan } from '../../engine/testing/plan-checks.ts';
-import type { CaseFile } from '../case-file.ts';
-import { historyOf } from './shrunk.ts';
+import { toldDiagnosis } from '../../../engine/answers/recovery/told.ts';
+import { checkPlan } from './plans.ts';
+import type { CaseFile } from '../../case-file.ts';
+import { historyOf } from '../shrunk.ts';
 
 const historyFor = (name: string) =>
-  historyOf(JSON.parse(readFileSync(new URL(`./found/${name}.json`, import.meta.url), 'utf8')) as CaseFile)!;
+  historyOf(JSON.parse(readFileSync(new URL(`../found/${name}.json`, import.meta.url), 'utf8')) as CaseFile)!;
 
 const planFor = (name: string) => {
   const { stages, lost, outlook } = toldDiagnosis(historyFor(name).engine.world).plan;

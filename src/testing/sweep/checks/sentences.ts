@@ -1,15 +1,15 @@
 /** For tests: everything that the console says about a datacenter at one instant, and where that contradicts the engine. */
-import { votesIn } from '../../domain/diagnosis.ts';
-import { isNeverStarted, isServing } from '../../domain/machines/vm-status.ts';
-import { diagnose } from '../../engine/answers/diagnosis/diagnose.ts';
-import { fork, type Engine } from '../../engine/engine.ts';
-import { toldDiagnosis } from '../../engine/answers/recovery/told.ts';
-import { clusterHealthIn } from '../../store/cluster-health.ts';
-import { allVmsIn } from '../../store/vm-rows.ts';
-import { voters } from '../../store/voters.ts';
-import { tileLook } from '../picture/tile-look.ts';
-import { actionsOf } from '../problems/remedy.ts';
-import { consoleOf, type Opened } from './datacenter.ts';
+import { votesIn } from '../../../domain/diagnosis.ts';
+import { isNeverStarted, isServing } from '../../../domain/machines/vm-status.ts';
+import { diagnose } from '../../../engine/answers/diagnosis/diagnose.ts';
+import { fork, type Engine } from '../../../engine/engine.ts';
+import { toldDiagnosis } from '../../../engine/answers/recovery/told.ts';
+import { clusterHealthIn } from '../../../store/cluster-health.ts';
+import { allVmsIn } from '../../../store/vm-rows.ts';
+import { voters } from '../../../store/voters.ts';
+import { tileLook } from '../../../explain/picture/tile-look.ts';
+import { actionsOf } from '../../../explain/problems/remedy.ts';
+import { consoleOf, type Opened } from '../../../explain/testing/datacenter.ts';
 
 const saidIn = (lab: Opened) => {
   const { engine } = lab;

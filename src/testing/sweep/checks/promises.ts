@@ -1,14 +1,14 @@
 /** Plays on a copy whatever the diagnosis says will happen automatically. */
-import { isStopped, type Blocker } from '../../domain/diagnosis.ts';
-import { takesPower } from '../../domain/faults/power.ts';
-import type { HostId, VmId } from '../../domain/ids.ts';
-import { isActive } from '../../domain/machines/vm-status.ts';
-import { HOUR, MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
-import { diagnose } from '../answers/diagnosis/diagnose.ts';
-import { hostAbsence, memberAbsence } from '../checks/absence.ts';
-import { fork, type Engine } from '../engine.ts';
-import { answers } from '../hardware/directory.ts';
-import type { World } from '../kernel/world.ts';
+import { isStopped, type Blocker } from '../../../domain/diagnosis.ts';
+import { takesPower } from '../../../domain/faults/power.ts';
+import type { HostId, VmId } from '../../../domain/ids.ts';
+import { isActive } from '../../../domain/machines/vm-status.ts';
+import { HOUR, MINUTE, SECOND, type SimMs } from '../../../domain/units.ts';
+import { diagnose } from '../../../engine/answers/diagnosis/diagnose.ts';
+import { hostAbsence, memberAbsence } from '../../../engine/checks/absence.ts';
+import { fork, type Engine } from '../../../engine/engine.ts';
+import { answers } from '../../../engine/hardware/directory.ts';
+import type { World } from '../../../engine/kernel/world.ts';
 
 /** Runs the engine on, and returns the first instant within `ms` at which something holds. */
 const firstAt = (engine: Engine, ms: SimMs, holds: (world: World) => boolean): SimMs | null => {

@@ -1,9 +1,9 @@
 /** The sweep takes these checks for few histories, so here they get some for certain. */
 import { expect, it } from 'vitest';
-import { diceOf } from '../../engine/testing/dice.ts';
-import { randomHistory } from '../../engine/testing/random-history.ts';
-import { sampleSize } from '../sample-size.ts';
-import { replicaHistory } from './replica-histories.ts';
+import { diceOf } from '../../../engine/testing/dice.ts';
+import { randomHistory } from '../../../engine/testing/random-history.ts';
+import { sampleSize } from '../../sample-size.ts';
+import { replicaHistory } from '../replica-histories.ts';
 import { asImported, untruePrice, untrueTiles } from './risks.ts';
 
 const seeds = (count: number) => Array.from({ length: count }, (_, number) => `risks/${number}`);

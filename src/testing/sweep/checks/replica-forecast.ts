@@ -1,11 +1,11 @@
 /** The forecast of a failover to replicas agrees with starting it on a full copy of the datacenter, both without chance. */
-import type { VmId } from '../../domain/ids.ts';
-import { isServing, waitsForStorage } from '../../domain/machines/vm-status.ts';
-import { FAILOVER_KINDS, type ReplicaFailoverChoice } from '../../domain/replica/replica.ts';
-import { MINUTE } from '../../domain/units.ts';
-import { answer } from '../../engine/answers/queries.ts';
-import type { Engine } from '../../engine/engine.ts';
-import type { Dice } from '../../engine/testing/dice.ts';
+import type { VmId } from '../../../domain/ids.ts';
+import { isServing, waitsForStorage } from '../../../domain/machines/vm-status.ts';
+import { FAILOVER_KINDS, type ReplicaFailoverChoice } from '../../../domain/replica/replica.ts';
+import { MINUTE } from '../../../domain/units.ts';
+import { answer } from '../../../engine/answers/queries.ts';
+import type { Engine } from '../../../engine/engine.ts';
+import type { Dice } from '../../../engine/testing/dice.ts';
 import { differs, withoutChance } from './forecasts.ts';
 
 /** Returns whether it was accepted. */

@@ -1,24 +1,24 @@
 /** What the Overview says of health and of spare nodes agrees with really breaking things, on full copies. */
-import { isTrouble } from '../../domain/diagnosis.ts';
-import type { HostId, VmId } from '../../domain/ids.ts';
-import { isServing } from '../../domain/machines/vm-status.ts';
-import { HOUR, MINUTE } from '../../domain/units.ts';
-import type { Case } from '../../domain/weak-points/analysis.ts';
-import { diagnose } from '../../engine/answers/diagnosis/diagnose.ts';
-import { answer } from '../../engine/answers/queries.ts';
-import { hardConflict } from '../../engine/cluster/groups/affinity.ts';
-import { createEngine, fork, type Engine } from '../../engine/engine.ts';
-import { reaches } from '../../engine/hardware/lun-access.ts';
-import { factsSince } from '../../engine/kernel/history.ts';
-import { guestSubnetsOn } from '../../engine/hardware/network.ts';
-import type { World } from '../../engine/kernel/world.ts';
-import type { Dice } from '../../engine/testing/dice.ts';
-import type { History } from '../../engine/testing/random-history.ts';
-import { giveOrder } from '../../engine/wiring/by-name.ts';
-import { consoleOf } from '../../explain/testing/datacenter.ts';
-import type { CommandName } from '../../protocol/commands.ts';
-import { singleCases } from '../../runs/weak-points/single-cases.ts';
-import { policiesOf } from '../../domain/clusters/policies.ts';
+import { isTrouble } from '../../../domain/diagnosis.ts';
+import type { HostId, VmId } from '../../../domain/ids.ts';
+import { isServing } from '../../../domain/machines/vm-status.ts';
+import { HOUR, MINUTE } from '../../../domain/units.ts';
+import type { Case } from '../../../domain/weak-points/analysis.ts';
+import { diagnose } from '../../../engine/answers/diagnosis/diagnose.ts';
+import { answer } from '../../../engine/answers/queries.ts';
+import { hardConflict } from '../../../engine/cluster/groups/affinity.ts';
+import { createEngine, fork, type Engine } from '../../../engine/engine.ts';
+import { reaches } from '../../../engine/hardware/lun-access.ts';
+import { factsSince } from '../../../engine/kernel/history.ts';
+import { guestSubnetsOn } from '../../../engine/hardware/network.ts';
+import type { World } from '../../../engine/kernel/world.ts';
+import type { Dice } from '../../../engine/testing/dice.ts';
+import type { History } from '../../../engine/testing/random-history.ts';
+import { giveOrder } from '../../../engine/wiring/by-name.ts';
+import { consoleOf } from '../../../explain/testing/datacenter.ts';
+import type { CommandName } from '../../../protocol/commands.ts';
+import { singleCases } from '../../../runs/weak-points/single-cases.ts';
+import { policiesOf } from '../../../domain/clusters/policies.ts';
 import { differs, withoutChance } from './forecasts.ts';
 
 const hasWay = (world: World, host: HostId, lun: World['luns'][string]): boolean => {

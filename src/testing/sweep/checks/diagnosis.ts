@@ -1,13 +1,13 @@
 /** Compares a diagnosis with what happens when the datacenter is left alone. */
-import { isStopped, type Blocker } from '../../domain/diagnosis.ts';
-import type { ClusterId, VmId } from '../../domain/ids.ts';
-import { HOUR, MINUTE } from '../../domain/units.ts';
-import { isServing, isUnderCreation, waitsForStorage } from '../../domain/machines/vm-status.ts';
-import { diagnose } from '../answers/diagnosis/diagnose.ts';
-import { fork, type Engine } from '../engine.ts';
-import type { World } from '../kernel/world.ts';
-import { balancesRegularly } from '../manage/roles/build.ts';
-import { checkPromises, isFailingOver } from './promise-checks.ts';
+import { isStopped, type Blocker } from '../../../domain/diagnosis.ts';
+import type { ClusterId, VmId } from '../../../domain/ids.ts';
+import { HOUR, MINUTE } from '../../../domain/units.ts';
+import { isServing, isUnderCreation, waitsForStorage } from '../../../domain/machines/vm-status.ts';
+import { diagnose } from '../../../engine/answers/diagnosis/diagnose.ts';
+import { fork, type Engine } from '../../../engine/engine.ts';
+import type { World } from '../../../engine/kernel/world.ts';
+import { balancesRegularly } from '../../../engine/manage/roles/build.ts';
+import { checkPromises, isFailingOver } from './promises.ts';
 
 /** Blockers that only a repair or an action removes, as long as nothing else in the datacenter changes. */
 const LASTING: ReadonlySet<Blocker['kind']> = new Set([

@@ -2,25 +2,25 @@
  * What the report and Why? say of services, against the outages of machines and the states of services over the whole
  * history. agreement.test.ts compares those states with an observer.
  */
-import type { VmId } from '../../domain/ids.ts';
-import type { ListedOutage } from '../../domain/records/outages.ts';
-import { NOT_PRICED } from '../../domain/money/amount-text.ts';
-import { causesOf } from '../../domain/services/causes-text.ts';
-import { lengthText } from '../../domain/services/length-text.ts';
-import type { Service, Stretch } from '../../domain/services/service.ts';
-import type { ServiceOutage } from '../../domain/services/status.ts';
-import { MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
-import { answer } from '../../engine/answers/queries.ts';
-import { servicesIn } from '../../engine/business/services/defined.ts';
-import { moneyIn } from '../../engine/business/money/figures.ts';
-import { expectedStretches } from '../../engine/business/services/states.ts';
-import { atOnce } from '../../domain/slices.ts';
-import type { Engine } from '../../engine/engine.ts';
-import { nameIn } from '../../engine/checks/names.ts';
-import { allFacts, chainOf } from '../../engine/kernel/history.ts';
-import type { Dice } from '../../engine/testing/dice.ts';
-import { whySummary } from '../../features/why/why-summary.ts';
-import { sumOf } from '../../format/numbers.ts';
+import type { VmId } from '../../../domain/ids.ts';
+import type { ListedOutage } from '../../../domain/records/outages.ts';
+import { NOT_PRICED } from '../../../domain/money/amount-text.ts';
+import { causesOf } from '../../../domain/services/causes-text.ts';
+import { lengthText } from '../../../domain/services/length-text.ts';
+import type { Service, Stretch } from '../../../domain/services/service.ts';
+import type { ServiceOutage } from '../../../domain/services/status.ts';
+import { MINUTE, SECOND, type SimMs } from '../../../domain/units.ts';
+import { answer } from '../../../engine/answers/queries.ts';
+import { servicesIn } from '../../../engine/business/services/defined.ts';
+import { moneyIn } from '../../../engine/business/money/figures.ts';
+import { expectedStretches } from '../../../engine/business/services/states.ts';
+import { atOnce } from '../../../domain/slices.ts';
+import type { Engine } from '../../../engine/engine.ts';
+import { nameIn } from '../../../engine/checks/names.ts';
+import { allFacts, chainOf } from '../../../engine/kernel/history.ts';
+import type { Dice } from '../../../engine/testing/dice.ts';
+import { whySummary } from '../../../features/why/why-summary.ts';
+import { sumOf } from '../../../format/numbers.ts';
 
 /** `firstAvailable`: for the machines that were not in operation from the start. */
 type Trace = {

@@ -1,16 +1,16 @@
 /** The forecasts of jobs agree with running them on a full copy of the datacenter, both without chance. */
-import type { Move } from '../../domain/forecast.ts';
-import { MAINTENANCE_CHOICES } from '../../domain/hosts/maintenance.ts';
-import type { JobId, VmId } from '../../domain/ids.ts';
-import { isActive } from '../../domain/machines/vm-status.ts';
-import type { Refusal } from '../../domain/refusals.ts';
-import { DAY, HOUR, type SimMs } from '../../domain/units.ts';
-import { answer } from '../../engine/answers/queries.ts';
-import { fork, type Engine } from '../../engine/engine.ts';
-import { factsSince } from '../../engine/kernel/history.ts';
-import type { Dice } from '../../engine/testing/dice.ts';
-import { ORDERS } from '../../engine/testing/random-orders.ts';
-import type { Args, CommandName } from '../../protocol/commands.ts';
+import type { Move } from '../../../domain/forecast.ts';
+import { MAINTENANCE_CHOICES } from '../../../domain/hosts/maintenance.ts';
+import type { JobId, VmId } from '../../../domain/ids.ts';
+import { isActive } from '../../../domain/machines/vm-status.ts';
+import type { Refusal } from '../../../domain/refusals.ts';
+import { DAY, HOUR, type SimMs } from '../../../domain/units.ts';
+import { answer } from '../../../engine/answers/queries.ts';
+import { fork, type Engine } from '../../../engine/engine.ts';
+import { factsSince } from '../../../engine/kernel/history.ts';
+import type { Dice } from '../../../engine/testing/dice.ts';
+import { ORDERS } from '../../../engine/testing/random-orders.ts';
+import type { Args, CommandName } from '../../../protocol/commands.ts';
 import { differs, withoutChance } from './forecasts.ts';
 
 /** The jobs whose order is drawn at random, and whose forecast takes the same arguments. */

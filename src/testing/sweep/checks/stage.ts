@@ -2,24 +2,24 @@
  * Whatever an audience has had broken, the menu of the stage brings back every virtual machine that an administrator at the
  * console could. The requests and the ways back are the stage's own; the administrator knows nothing of the plan.
  */
-import type { Order } from '../../client/order.tsx';
-import type { VmId } from '../../domain/ids.ts';
-import { isServing } from '../../domain/machines/vm-status.ts';
-import type { ToldPlan } from '../../domain/outages/recovery-plan.ts';
-import { MINUTE, SECOND } from '../../domain/units.ts';
-import { answer } from '../../engine/answers/queries.ts';
-import { createEngine, fork, type Engine } from '../../engine/engine.ts';
-import type { Dice } from '../../engine/testing/dice.ts';
-import type { History } from '../../engine/testing/random-history.ts';
-import { answered } from '../../explain/testing/answered.ts';
-import { consoleOf } from '../../explain/testing/datacenter.ts';
-import { requestsOf } from '../../features/stage/requests.ts';
-import { CARRY_OUT, waysBackOf, type Means } from '../../features/stage/ways-back.ts';
-import type { CommandName } from '../../protocol/commands.ts';
-import { withPlan } from '../../worker/planned.ts';
-import { smallSamples } from '../product-datacenters.ts';
+import type { Order } from '../../../client/order.tsx';
+import type { VmId } from '../../../domain/ids.ts';
+import { isServing } from '../../../domain/machines/vm-status.ts';
+import type { ToldPlan } from '../../../domain/outages/recovery-plan.ts';
+import { MINUTE, SECOND } from '../../../domain/units.ts';
+import { answer } from '../../../engine/answers/queries.ts';
+import { createEngine, fork, type Engine } from '../../../engine/engine.ts';
+import type { Dice } from '../../../engine/testing/dice.ts';
+import type { History } from '../../../engine/testing/random-history.ts';
+import { answered } from '../../../explain/testing/answered.ts';
+import { consoleOf } from '../../../explain/testing/datacenter.ts';
+import { requestsOf } from '../../../features/stage/requests.ts';
+import { CARRY_OUT, waysBackOf, type Means } from '../../../features/stage/ways-back.ts';
+import type { CommandName } from '../../../protocol/commands.ts';
+import { withPlan } from '../../../worker/planned.ts';
+import { smallSamples } from '../../product-datacenters.ts';
 import { menusOf } from './menus-of.ts';
-import { usesReplica } from '../../domain/replica/replica.ts';
+import { usesReplica } from '../../../domain/replica/replica.ts';
 
 const WAITS = [0, 5 * SECOND, 40 * SECOND, 3 * MINUTE, 12 * MINUTE];
 /** The stage gets as long as the console took, and this much more. The cluster's own retry after an hour must not count. */

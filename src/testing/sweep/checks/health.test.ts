@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest';
-import type { Fault } from '../../domain/faults.ts';
-import { isServing } from '../../domain/machines/vm-status.ts';
-import { HOUR, MINUTE, SECOND } from '../../domain/units.ts';
-import { answer } from '../../engine/answers/queries.ts';
-import { diceOf } from '../../engine/testing/dice.ts';
-import { accepted } from '../../engine/testing/run.ts';
-import { lunRowsIn } from '../../store/lun-rows.ts';
-import { openDatacenter, type Opened } from '../../explain/testing/datacenter.ts';
-import { lunPartOf } from '../../explain/picture/luns.ts';
-import { clusterHealthIn } from '../../store/cluster-health.ts';
-import { sampleSize } from '../sample-size.ts';
-import type { Check } from './checks.ts';
+import type { Fault } from '../../../domain/faults.ts';
+import { isServing } from '../../../domain/machines/vm-status.ts';
+import { HOUR, MINUTE, SECOND } from '../../../domain/units.ts';
+import { answer } from '../../../engine/answers/queries.ts';
+import { diceOf } from '../../../engine/testing/dice.ts';
+import { accepted } from '../../../engine/testing/run.ts';
+import { lunRowsIn } from '../../../store/lun-rows.ts';
+import { openDatacenter, type Opened } from '../../../explain/testing/datacenter.ts';
+import { lunPartOf } from '../../../explain/picture/luns.ts';
+import { clusterHealthIn } from '../../../store/cluster-health.ts';
+import { sampleSize } from '../../sample-size.ts';
+import type { Check } from '../checks.ts';
 import { untrueAllIsWell, untrueAvailability, untrueTolerance } from './health.ts';
-import { sweptHistory } from './histories.ts';
-import { sweep } from './sweep.ts';
+import { sweptHistory } from '../histories.ts';
+import { sweep } from '../sweep.ts';
 
 const CHECKS: Record<string, Check> = {
   availability: { when: 'event', untrue: untrueAvailability },

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import type { Fault } from '../../domain/faults.ts';
-import { MINUTE } from '../../domain/units.ts';
-import { answer } from '../../engine/answers/queries.ts';
-import { createEngine, type Engine } from '../../engine/engine.ts';
-import { diceOf } from '../../engine/testing/dice.ts';
-import { accepted, vmNamed } from '../../engine/testing/run.ts';
-import { productDatacenter } from '../product-datacenters.ts';
+import type { Fault } from '../../../domain/faults.ts';
+import { MINUTE } from '../../../domain/units.ts';
+import { answer } from '../../../engine/answers/queries.ts';
+import { createEngine, type Engine } from '../../../engine/engine.ts';
+import { diceOf } from '../../../engine/testing/dice.ts';
+import { accepted, vmNamed } from '../../../engine/testing/run.ts';
+import { productDatacenter } from '../../product-datacenters.ts';
 import { untrueServices } from './services.ts';
 
 const wait = (engine: Engine) => {

@@ -1,21 +1,21 @@
 /** Compares the warnings of a diagnosis with a plain reading of the records, before and after the plan is carried out. */
-import { idOf, type Warning } from '../../domain/diagnosis/warnings.ts';
-import { isServing } from '../../domain/machines/vm-status.ts';
-import type { Cluster } from '../../domain/records/failover-cluster.ts';
-import type { Host, Lun } from '../../domain/records/hardware.ts';
-import type { Scenario } from '../../domain/scenario.ts';
-import { pathsOf } from '../../domain/storage/fabrics.ts';
-import { MINUTE } from '../../domain/units.ts';
-import { diagnose } from '../answers/diagnosis/diagnose.ts';
-import { toldDiagnosis } from '../answers/recovery/told.ts';
-import { fork, type Engine } from '../engine.ts';
-import { stateHash } from '../kernel/hash.ts';
-import { allFacts } from '../kernel/history.ts';
-import type { World } from '../kernel/world.ts';
-import { copyOf } from '../manage/replication/copy.ts';
-import { giveOrder } from '../wiring/by-name.ts';
-import { diceOf } from './dice.ts';
-import { randomHistory } from './random-history.ts';
+import { idOf, type Warning } from '../../../domain/diagnosis/warnings.ts';
+import { isServing } from '../../../domain/machines/vm-status.ts';
+import type { Cluster } from '../../../domain/records/failover-cluster.ts';
+import type { Host, Lun } from '../../../domain/records/hardware.ts';
+import type { Scenario } from '../../../domain/scenario.ts';
+import { pathsOf } from '../../../domain/storage/fabrics.ts';
+import { MINUTE } from '../../../domain/units.ts';
+import { diagnose } from '../../../engine/answers/diagnosis/diagnose.ts';
+import { toldDiagnosis } from '../../../engine/answers/recovery/told.ts';
+import { fork, type Engine } from '../../../engine/engine.ts';
+import { stateHash } from '../../../engine/kernel/hash.ts';
+import { allFacts } from '../../../engine/kernel/history.ts';
+import type { World } from '../../../engine/kernel/world.ts';
+import { copyOf } from '../../../engine/manage/replication/copy.ts';
+import { giveOrder } from '../../../engine/wiring/by-name.ts';
+import { diceOf } from '../../../engine/testing/dice.ts';
+import { randomHistory } from '../../../engine/testing/random-history.ts';
 
 /**
  * A random history, often with a sequel. Few histories alone leave something behind after their faults have ended, lose a node

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import type { HostId } from '../../domain/ids.ts';
-import { isServing } from '../../domain/machines/vm-status.ts';
-import { HOUR, MINUTE, SECOND } from '../../domain/units.ts';
-import { answer } from '../../engine/answers/queries.ts';
-import { createEngine, fork } from '../../engine/engine.ts';
-import { diceOf } from '../../engine/testing/dice.ts';
-import { consoleOf, openDatacenter } from '../../explain/testing/datacenter.ts';
-import { CARRY_OUT, waysBackOf } from '../../features/stage/ways-back.ts';
-import { productDatacenter, smallSamples } from '../product-datacenters.ts';
-import { sampleSize } from '../sample-size.ts';
+import type { HostId } from '../../../domain/ids.ts';
+import { isServing } from '../../../domain/machines/vm-status.ts';
+import { HOUR, MINUTE, SECOND } from '../../../domain/units.ts';
+import { answer } from '../../../engine/answers/queries.ts';
+import { createEngine, fork } from '../../../engine/engine.ts';
+import { diceOf } from '../../../engine/testing/dice.ts';
+import { consoleOf, openDatacenter } from '../../../explain/testing/datacenter.ts';
+import { CARRY_OUT, waysBackOf } from '../../../features/stage/ways-back.ts';
+import { productDatacenter, smallSamples } from '../../product-datacenters.ts';
+import { sampleSize } from '../../sample-size.ts';
 import { Presenter, untrueTalk, untrueWayBack } from './stage.ts';
 
 const seeds = (count: number) => Array.from({ length: count }, (_, i) => `talk-${i}`);

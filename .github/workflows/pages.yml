@@ -26,7 +26,7 @@ jobs:
       - run: npm ci
       - run: npm run build
       # An artifact is served as it is. Publishing from a branch would run Jekyll, which drops assets/_*.js.
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: dist
 
@@ -42,4 +42,4 @@ jobs:
       url: ${{ steps.pages.outputs.page_url }}
     steps:
       - id: pages
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5

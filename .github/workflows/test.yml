@@ -16,7 +16,7 @@ concurrency:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v5
         with:
@@ -26,3 +26,4 @@ jobs:
           node-version: 24
           cache: npm
       - run: npm test
+      - run: npm run test:more

@@ -101,7 +101,7 @@ it('given the pages of the manual, then the index of their folder or of the manu
 
 it('given a page with paths that were moved, then those are found, and other code is left alone', () => {
   const text = [
-    '`engine/wiring/core.ts`, `scenario/check-*.ts`, `src/runs/`, `lab/testing/switches/` and `gone.ts`',
+    '`engine/wiring/core.ts`, `scenario/checks/check-*.ts`, `src/runs/`, `lab/testing/switches/` and `gone.ts`',
     '`GET /branches/{id}`, `failover-lab/1`, `dist/index.html`, `Host.cuts`',
     '```\nnpm run lab -- run scenarios/gone/case.json mine/story.json\n```',
   ].join('\n');

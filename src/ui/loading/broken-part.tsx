@@ -7,7 +7,7 @@ import { NotLoaded } from './later.tsx';
 import { ReloadButton } from './reload-button.tsx';
 import { errorText } from './report.ts';
 import { StatusBadge } from '../controls/status-badge.tsx';
-import { missingTitle, NO_SERVER, type Why } from './use-missing.ts';
+import { missingTitle, NO_SERVER, type Why, REPLACED } from './use-missing.ts';
 import './broken-part.css';
 import '../layout/dialog.css';
 
@@ -26,8 +26,7 @@ export type BrokenPartProps = {
 const WHY: Record<Why, string> = {
   unknown: 'Checking the connection to the web server for this console…',
   'no-server': NO_SERVER,
-  replaced:
-    'The web server for this console is responding, but it no longer has this part of the console. The console was probably updated. Reload the page to use the new version. Your datacenter will not be lost.',
+  replaced: REPLACED,
 };
 
 const CRASHED =

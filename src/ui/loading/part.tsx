@@ -8,7 +8,8 @@ import type { BrokenPartProps } from './broken-part.tsx';
 import { Button } from '../controls/button.tsx';
 import { EmptyState } from '../controls/empty-state.tsx';
 import { later } from './later.tsx';
-import { missingTitle, NO_SERVER, useMissing } from './use-missing.ts';
+import { ReloadButton } from './reload-button.tsx';
+import { missingTitle, NO_SERVER, useMissing, REPLACED } from './use-missing.ts';
 import { dropWaitingInput, HoldInput } from '../input/waiting-input.ts';
 
 const BrokenPart = later(async () => (await import('./broken-part.tsx')).BrokenPart);
@@ -69,6 +70,8 @@ export function DialogPart({ title, about = '', open = true, onClose, children }
   );
 }
 
+const showModal = (dialog: HTMLDialogElement | null) => dialog?.showModal();
+
 function InsteadOfPart(props: Missing & { broken: Broken }) {
   'use no memo'; // It is drawn seldom, and everybody waits for its code.
   const { why, tryNow } = useMissing(props.broken);
@@ -76,15 +79,29 @@ function InsteadOfPart(props: Missing & { broken: Broken }) {
     if (props.look === 'dialog') dropWaitingInput();
   }, [props.look]);
   const title = missingTitle(props.name, props.broken.error);
+  const reload = why === 'replaced' && <ReloadButton />;
   const plain = {
     pane: (
       <EmptyState title={title}>
         {why === 'no-server' && <p>{NO_SERVER}</p>}
-        <Button onClick={tryNow}>Try again</Button>
+        {reload && <p>{REPLACED}</p>}
+        {reload || <Button onClick={tryNow}>Try again</Button>}
       </EmptyState>
     ),
-    line: <span role="alert">{title}</span>,
-    dialog: null,
+    line: (
+      <span role="alert">
+        {title} {reload}
+      </span>
+    ),
+    dialog: reload && (
+      <dialog ref={showModal} onCancel={props.onClose} aria-label={props.name}>
+        <EmptyState title={title}>
+          <p>{REPLACED}</p>
+          {reload}
+          <Button onClick={props.onClose}>Close</Button>
+        </EmptyState>
+      </dialog>
+    ),
   };
   return (
     <WithPlain plain={plain[props.look]}>

@@ -15,6 +15,9 @@ export const missingTitle = (name: string, error: unknown): string =>
 export const NO_SERVER =
   'The web server for this console is not responding. The console tries again every few seconds. Everything that is already loaded keeps working.';
 
+export const REPLACED =
+  'The web server for this console is responding, but it no longer has this part of the console. The console was probably updated. Reload the page to use the new version. Your datacenter will not be lost.';
+
 /** Loads a missing part again every few seconds, and at once when a person asks for it, until it can be drawn. */
 export const useMissing = ({ error, onTryAgain }: Broken): { why: Why; tryNow: () => void } => {
   'use no memo'; // It is used seldom, and everybody waits for its code.

@@ -182,6 +182,14 @@ const ofFinding = (it: Exclude<Finding, { kind: 'pool' }>, words: Words): Said =
           `if the link between the sites is cut, ${words.nameOf(it.site)} ${it.isUnsure ? 'may lose' : 'loses'} quorum`,
         ),
       ];
+    case 'witnessHasReplicas':
+      return [
+        'warning',
+        withDetail(
+          `holds the ${it.replicas.length === 1 ? 'replica' : 'replicas'} of ${namesOf(it.replicas, words)}`,
+          'remove the replication, and enable it again on another LUN',
+        ),
+      ];
     case 'nameFailed':
       return [
         'warning',
@@ -195,6 +203,7 @@ const ofFinding = (it: Exclude<Finding, { kind: 'pool' }>, words: Words): Said =
 const nameOf = (it: Finding, words: Words): string => {
   if (it.kind === 'replica') return replicaSubject(it, words);
   if (it.kind === 'witnessFailed') return `the ${witnessName(it.model)} of ${words.nameOf(it.cluster)}`;
+  if (it.kind === 'witnessHasReplicas') return `the witness disk of ${words.nameOf(it.cluster)}`;
   if (it.kind === 'witnessAway') return `the Cluster Group of ${words.nameOf(it.cluster)}`;
   if ('cluster' in it) return `the cluster name ${words.nameOf(it.cluster)}`;
   if ('luns' in it) return namesOf(it.luns, words);

@@ -81,6 +81,8 @@ export type Finding =
   /** `owner` holds the witness, but the disks are in `site`, which needs its vote if the link is cut. */
   /** `isUnsure`: the site has the file share, and may get its vote in time. */
   | { kind: 'witnessAway'; cluster: ClusterId; owner: HostId; site: SiteId; isUnsure?: true }
+  /** Only a datacenter file can put them there. */
+  | { kind: 'witnessHasReplicas'; cluster: ClusterId; replicas: VmId[] }
   | { kind: 'nameFailed'; cluster: ClusterId; lacksDirectory: boolean }
   | { kind: 'nameOffline'; cluster: ClusterId };
 
@@ -148,6 +150,7 @@ const OWN_TOPICS: Partial<Record<Finding['kind'], string>> = {
   poolFull: 'space',
   witnessFailed: 'witness',
   witnessAway: 'owner',
+  witnessHasReplicas: 'replicas',
   noCopy: 'copy',
 };
 

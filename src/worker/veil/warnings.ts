@@ -42,6 +42,7 @@ const MASKS: { [K in Finding['kind']]: Mask<K> } = {
   nameFailed: () => ({ lacksDirectory: false }),
   // It is what a play of the loss of the link would show.
   witnessAway: 'hidden',
+  witnessHasReplicas: 'shown',
   nameOffline: 'shown',
   // While its volumes are online, the health of a pool is for the learner to look up. Windows never says when a repair will end.
   pool: ({ why }) => (why === 'noQuorum' || why === 'detached' ? { until: null } : null),

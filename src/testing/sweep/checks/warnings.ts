@@ -149,6 +149,9 @@ const readRecords = (world: World): string[] =>
       (it) => (isDark(it) || it.controllersOut.length > 0) && `${it.id} array`,
     ),
     ...Object.values(world.arrays).flatMap((it) => [...ofPool(world, it), ofCopy(world, it)]),
+    ...Object.values(world.luns).map(
+      ({ witness, replicas = [], cluster }) => witness && replicas.length > 0 && `${cluster} replicas`,
+    ),
     ...Object.values(world.luns).flatMap((lun) => ofLun(world, lun)),
     ...Object.values(world.vms).map(({ id, replica }) =>
       typeof replica?.former?.runsSince === 'number'
@@ -188,6 +191,7 @@ const WHAT: Record<
   evicted: 'evicted',
   witnessFailed: 'witness',
   witnessAway: 'owner',
+  witnessHasReplicas: 'replicas',
   nameFailed: 'name',
   nameOffline: 'name',
 };

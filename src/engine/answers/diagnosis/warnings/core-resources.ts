@@ -106,3 +106,11 @@ export const coreWarnings = (world: ReadWorld, id: ClusterId): Warning[] => {
   const cluster = world.clusters[id];
   return cluster.component === null ? [] : [...ofWitness(world, cluster), ...ofName(world, cluster)];
 };
+
+/** No action puts a replica on a witness disk, but a file that does must still open. */
+export const replicasOnWitness = (world: ReadWorld, cluster: ClusterId): Warning[] => {
+  const replicas = [...(witnessLun(world, cluster)?.replicas ?? [])];
+  return replicas.length === 0
+    ? []
+    : [warningOf(world, { kind: 'witnessHasReplicas', cluster, replicas }, { since: null })];
+};

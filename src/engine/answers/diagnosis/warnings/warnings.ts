@@ -5,7 +5,7 @@ import type { ReadWorld } from '../../../kernel/context.ts';
 import { allOf } from '../../../kernel/small-tables.ts';
 import { troubledClusters } from '../clusters.ts';
 import { inOrder, suspectsIn, type Suspects } from '../suspects.ts';
-import { coreWarnings } from './core-resources.ts';
+import { coreWarnings, replicasOnWitness } from './core-resources.ts';
 import { hostWarnings } from './hosts.ts';
 import { copyWarnings, siteWitnessWarnings } from './sites.ts';
 import { arrayWarning, isImpaired, lunWarnings, pathWarnings } from './paths.ts';
@@ -39,6 +39,7 @@ export const warningsAmong = (
     ...pathWarnings(world, hosts),
     ...lunWarnings(world, inOrder(suspects.luns)),
     ...(world.nextId.replica ? replicaWarnings(world, inOrder(suspects.vms)) : []),
+    ...(world.nextId.replica ? allOf(world.clusters) : []).flatMap(({ id }) => replicasOnWitness(world, id)),
   ];
 };
 

@@ -1,6 +1,7 @@
 /** Bad requests: each is answered in words that name the field, the reason and the next step, and changes nothing. */
 import { describe, expect, it } from 'vitest';
 import { PROBLEM_MEDIA_TYPE, problemSchema } from '../src/api/contract/problem.ts';
+import { sampled } from '../src/testing/sample-size.ts';
 import { openLab, type ApiLab } from './testing/api-lab.ts';
 import { BAD_PATHS } from './testing/bad-addresses.ts';
 import { BAD_BODIES } from './testing/bad-bodies.ts';
@@ -29,7 +30,7 @@ describe.each([
   ['datacenters to be opened', BAD_DATACENTERS],
   ['what the datacenter refuses', REFUSED_ORDERS],
 ])('%s', (_, cases) => {
-  it.each(cases)(
+  it.each(sampled(cases))(
     'given $given, when $request is sent, then field, reason and next step are told and nothing changes',
     async (bad) => {
       const lab = await openLab();

@@ -6,7 +6,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { choiceFor } from './steps/changed.ts';
-import { FORMAT, lint, TYPES, vitest } from './steps/steps.ts';
+import { ENGINE_TYPES, FORMAT, lint, TYPES, vitest } from './steps/steps.ts';
 import { takeSteps } from './steps/take.ts';
 import { root } from './toolchain.mjs';
 
@@ -27,14 +27,21 @@ const { linted, imported, tested } = choiceFor([
 ]);
 
 const traces = { name: 'traces', budget: 25, args: ['scripts/golden.ts'] };
-const ofFolders = { name: 'tests of changed folders', budget: 60, args: vitest('run', ...tested) };
+const ofFolders = {
+  name: 'tests of changed folders',
+  budget: 60,
+  args: vitest('run', '--mode=sample', ...tested),
+};
 const ofImporters = {
   name: 'tests that import a change',
   budget: 60,
-  args: vitest('related', '--run', '--passWithNoTests', ...imported),
+  args: vitest('related', '--run', '--mode=sample', '--passWithNoTests', ...imported),
 };
 
 await takeSteps({
-  together: [TYPES, [FORMAT, ...(linted.length > 0 ? [lint(linted)] : []), traces]],
+  together: [
+    [TYPES, ENGINE_TYPES],
+    [FORMAT, ...(linted.length > 0 ? [lint(linted)] : []), traces],
+  ],
   afterward: [...(tested.length > 0 ? [ofFolders] : []), ...(imported.length > 0 ? [ofImporters] : [])],
 });

@@ -12,6 +12,8 @@ import {
   readdirSync,
   statSync,
   writeFileSync,
+  closeSync,
+  openSync,
 } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -44,17 +46,19 @@ function labEnvironment(extra = {}) {
 
 /**
  * Runs a command to its end and gives its exit code. Nothing is read from the terminal, and what
- * outlives its time is ended together with everything it started.
+ * outlives its time is ended together with everything it started. With `log`, its output goes into that file.
  */
-export function run(command, args, { minutes = 20, env = labEnvironment(), shell = false } = {}) {
+export function run(command, args, { minutes = 20, env = labEnvironment(), shell = false, log = '' } = {}) {
   return new Promise((resolve) => {
+    const output = log ? openSync(log, 'w') : 'inherit';
     const child = spawn(command, args, {
       cwd: root,
       env,
       shell,
-      stdio: ['ignore', 'inherit', 'inherit'],
+      stdio: ['ignore', output, output],
       detached: !windows,
     });
+    if (log) closeSync(output);
     const end = (signal) => {
       try {
         if (windows) child.kill(signal);
@@ -126,6 +130,7 @@ const sources = [
   'scripts/still',
   'scripts/stubs',
   'scripts/chunk-groups.ts',
+  'scripts/first-datacenter.ts',
   'scripts/list-files.ts',
   'scripts/worker-build.ts',
   'index.html',

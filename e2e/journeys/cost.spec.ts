@@ -7,7 +7,7 @@ import { expectWithinLimits } from '../plan.ts';
 import { expectFirstPage, openReport, pagesIn, readyReport } from '../report.ts';
 import { Stage } from '../stage.ts';
 
-test('given an outage, then its cost is the same everywhere, and the figures behind it are kept @main', async ({
+test('given an outage, then its cost is the same everywhere, and the figures behind it are kept', async ({
   page,
 }) => {
   const lab = await Lab.open(page);

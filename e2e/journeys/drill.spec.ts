@@ -4,7 +4,7 @@ import { Lab } from '../console.ts';
 import { finishDrill, openDrill } from '../drills.ts';
 import { chooseTopic, learnOf } from '../learn.ts';
 
-test('given a drill, when it is solved with a hint and a reload, then nothing is lost and it scores 90 @main', async ({
+test('given a drill, when it is solved with a hint and a reload, then nothing is lost and it scores 90', async ({
   page,
 }) => {
   const lab = await Lab.open(page, '#/virtual-machines');

@@ -2,7 +2,7 @@
 import { expect, test } from '@playwright/test';
 import { Lab } from '../console.ts';
 
-test('given a first visit, when its one button is pressed and all is looked at, then a failover is told, no other origin is asked and the policy is never broken @main', async ({
+test('given a first visit, when its one button is pressed and all is looked at, then a failover is told, no other origin is asked and the policy is never broken', async ({
   page,
   baseURL,
 }) => {

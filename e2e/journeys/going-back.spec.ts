@@ -2,7 +2,7 @@ import { expect, test } from '@playwright/test';
 import { Lab } from '../console.ts';
 import { powerLoss, sample, withOrders } from '../datacenters.ts';
 
-test('given a failover, when it is followed again by keyboard and continued otherwise, then both histories last @main', async ({
+test('given a failover, when it is followed again by keyboard and continued otherwise, then both histories last', async ({
   page,
 }) => {
   const lab = await Lab.open(page);

@@ -4,7 +4,7 @@ import { Lab } from '../console.ts';
 import { MEASURED, send, VINFO } from '../inventories.ts';
 import { analyzed, openFold } from '../plan.ts';
 
-test('given an inventory, then it is reviewed, opens calmly, and one of its hosts can fail @main', async ({
+test('given an inventory, then it is reviewed, opens calmly, and one of its hosts can fail', async ({
   page,
 }) => {
   const lab = await Lab.open(page);

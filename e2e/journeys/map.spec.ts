@@ -72,7 +72,7 @@ const SHAPES_BEFORE = [
   ['reference', 122],
 ] as const;
 
-test('given a calm Map, then it stays quiet, and a cable is cut and repaired where it is drawn @main', async ({
+test('given a calm Map, then it stays quiet, and a cable is cut and repaired where it is drawn', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1280, height: 720 });

@@ -11,7 +11,7 @@ const openForm = async (page: Page) => {
   return dialog;
 };
 
-test('given a new user, when three hosts for 40 machines are opened and a host is killed, then its machines come back @main', async ({
+test('given a new user, when three hosts for 40 machines are opened and a host is killed, then its machines come back', async ({
   page,
 }) => {
   const lab = await Lab.open(page, '#/virtual-machines');

@@ -3,7 +3,7 @@ import { expect, test } from '@playwright/test';
 import { Lab } from '../console.ts';
 import { settled } from '../layout.ts';
 
-test('given the drawer, when commands are typed and a script is run, then they act on the datacenter and can be stopped @main', async ({
+test('given the drawer, when commands are typed and a script is run, then they act on the datacenter and can be stopped', async ({
   page,
 }) => {
   const lab = await Lab.open(page, '#/virtual-machines');

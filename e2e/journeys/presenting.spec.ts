@@ -4,7 +4,7 @@ import { sample } from '../datacenters.ts';
 import { settled } from '../layout.ts';
 import { Stage } from '../stage.ts';
 
-test('given a clicker, then it plays a story, answers a question, leaves the open datacenter as it was, and brings back what it breaks there @main', async ({
+test('given a clicker, then it plays a story, answers a question, leaves the open datacenter as it was, and brings back what it breaks there', async ({
   page,
 }) => {
   const lab = await Lab.open(page);

@@ -39,7 +39,7 @@ const confirmOpening = async ({ page }: Lab) => {
   await dialog.waitFor({ state: 'hidden' });
 };
 
-test('given a datacenter in which something was done, when it is saved, sent as a link and kept, then each copy has its state @main', async ({
+test('given a datacenter in which something was done, when it is saved, sent as a link and kept, then each copy has its state', async ({
   page,
   browser,
   context,

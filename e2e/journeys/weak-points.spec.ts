@@ -8,7 +8,7 @@ import { sample } from '../datacenters.ts';
 import { send, WEAK } from '../inventories.ts';
 import { analyzed, expectWithinLimits, openFold } from '../plan.ts';
 
-test('given an imported datacenter, when its weak points are watched and it is sent, then it stays as it was @main', async ({
+test('given an imported datacenter, when its weak points are watched and it is sent, then it stays as it was', async ({
   page,
 }) => {
   const lab = await Lab.open(page);

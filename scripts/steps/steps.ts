@@ -1,5 +1,5 @@
 /** The steps that `npm test`, `test:more` and `test:quick` are made of. */
-import { readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '../toolchain.mjs';
 import type { Count, Step } from './take.ts';
@@ -12,10 +12,13 @@ const readReport = (suite: string) =>
     stats: Record<string, number>;
   };
 
-export const TYPES: Step[] = [
-  { name: 'types', budget: 55, args: [tsc, '-p', 'tsconfig.json'] },
-  { name: 'types of the engine alone', budget: 5, args: [tsc, '-p', 'tsconfig.engine.json'] },
-];
+export const TYPES: Step = { name: 'types', budget: 55, args: [tsc, '-p', 'tsconfig.json'] };
+
+export const ENGINE_TYPES: Step = {
+  name: 'types of the engine alone',
+  budget: 5,
+  args: [tsc, '-p', 'tsconfig.engine.json'],
+};
 
 /** Without files, lints all. */
 export const lint = (files: readonly string[] = []): Step => ({
@@ -30,6 +33,9 @@ export const lint = (files: readonly string[] = []): Step => ({
     ...files,
   ],
 });
+
+/** The lint needs all types anyway, so it also reports their errors. */
+export const TYPES_AND_LINT: Step = { ...lint(['--type-check']), name: 'types and lint', budget: 60 };
 
 export const FORMAT: Step = { name: 'format', budget: 5, args: [tool('oxfmt', 'bin', 'oxfmt'), '--check'] };
 
@@ -67,27 +73,26 @@ const SWEEPS = [
 const unitTests = (name: string, budget: number, suite: string, files: readonly string[]): Step => ({
   name,
   budget,
-  args: vitest(
-    'run',
-    '--reporter=default',
-    '--reporter=json',
-    `--outputFile.json=${reportOf(suite)}`,
-    ...files,
-  ),
+  args: vitest('run', '--reporter=dot', '--reporter=json', `--outputFile.json=${reportOf(suite)}`, ...files),
   count: (): Count => {
     const { numPassedTests, numFailedTests, numPendingTests, numTodoTests } = readReport(suite);
     return { passed: numPassedTests, failed: numFailedTests, skipped: numPendingTests + numTodoTests };
   },
 });
 
-export const UNIT_TESTS = unitTests(
-  'unit and property tests',
-  200,
-  'unit',
-  SWEEPS.map((file) => `--exclude=${file}`),
-);
+export const UNIT_TESTS = unitTests('unit and property tests', 200, 'unit', [
+  '--mode=sample',
+  ...SWEEPS.map((file) => `--exclude=${file}`),
+]);
 
-export const SWEEP_TESTS = unitTests('sweeps', 120, 'sweeps', SWEEPS);
+/** The test files of which `npm test` runs only a sample. */
+const sampledFiles = (): string[] =>
+  globSync('{src,mocks,scripts,bench}/**/*.test.{ts,tsx}', { cwd: root }).filter((file) =>
+    /\b(sampled|IS_SAMPLE)\b/.test(readFileSync(join(root, file), 'utf8')),
+  );
+
+export const sweepTests = (): Step =>
+  unitTests('sweeps and whole tables', 600, 'sweeps', [...SWEEPS, ...sampledFiles()]);
 
 export const swarm = (runs: number, full: number, budget: number): Step => ({
   name: 'swarm',

@@ -1,5 +1,5 @@
-/** Takes the steps of a test run, and ends it with the time of each step and one line of numbers. */
-import { mkdirSync, rmSync } from 'node:fs';
+/** Takes the steps of a test run, and prints a line for each, the output of those that fail, and the totals. */
+import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { labNode, root, run } from '../toolchain.mjs';
 
@@ -19,6 +19,9 @@ export type Step = {
 
 type Taken = Count & Pick<Step, 'name' | 'budget'> & { seconds: number };
 
+/** Also has the output of each step. */
+const REPORTS = join(root, 'test-results');
+
 const readReport = (name: string, count: () => Count): Count => {
   try {
     const result = count();
@@ -32,14 +35,15 @@ const readReport = (name: string, count: () => Count): Count => {
 };
 
 const take = async ({ name, budget, args, count, minutes }: Step): Promise<Taken> => {
-  console.log(`\n--- ${name}`);
+  console.log(`${name} ...`);
+  const log = join(REPORTS, `${name.replaceAll(' ', '-')}.log`);
   const started = Date.now();
-  const code: unknown = await run(labNode(), args, { minutes });
+  const code: unknown = await run(labNode(), args, { minutes, log });
   const result = count ? readReport(name, count) : { passed: code === 0 ? 1 : 0, failed: 0, skipped: 0 };
   // A suite can fail without a failed test: a file that does not load, a server that does not start.
   if (code !== 0 && result.failed === 0) result.failed = 1;
   const seconds = (Date.now() - started) / 1000;
-  console.log(`--- ${name}: ${result.failed === 0 ? 'ok' : 'FAILED'} (${seconds.toFixed(1)} s)`);
+  if (result.failed > 0) console.log(`\n--- ${name}: FAILED\n${readFileSync(log, 'utf8')}`);
   return { ...result, name, budget, seconds };
 };
 
@@ -71,9 +75,8 @@ type Plan = {
 
 /** Takes every step, also after one has failed, and sets the exit code. */
 export const takeSteps = async ({ together, afterward }: Plan): Promise<void> => {
-  const reports = join(root, 'test-results');
-  rmSync(reports, { recursive: true, force: true });
-  mkdirSync(reports, { recursive: true });
+  rmSync(REPORTS, { recursive: true, force: true });
+  mkdirSync(REPORTS, { recursive: true });
   const first = await Promise.all(together.map(takeInTurn));
   const results = [...first.flat(), ...(await takeInTurn(afterward))];
   printSummary(results);

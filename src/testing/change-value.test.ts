@@ -11,6 +11,7 @@ import { revised } from '../runs/weak-points/fixes.ts';
 import { applyChange } from '../runs/what-if/changes/apply.ts';
 import { poolScenario } from './pool-files.ts';
 import { productDatacenter } from './product-datacenters.ts';
+import { sampled } from './sample-size.ts';
 
 const PLAYED = ['serverStops', 'switchFails'];
 const money = Object.fromEntries(
@@ -90,7 +91,7 @@ const differenceOf = (before: Scenario, after: Scenario) => ({
   savedLoss: shown(before).downtime - shown(after).downtime,
 });
 
-it.each(CHANGE_KINDS)(
+it.each(sampled(CHANGE_KINDS))(
   'given the change %s, then its price and savings are the differences that Cost shows',
   (kind) => {
     const { before, after } = caseOf(kind);

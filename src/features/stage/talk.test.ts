@@ -3,6 +3,7 @@ import type { PlayedStory } from '../../domain/runs/story.ts';
 import { STORIES } from '../../runs/story/catalog.ts';
 import { played as playedAnew } from '../../runs/story/testing/files.ts';
 import { reelOf } from '../../runs/story/reel.ts';
+import { sampled } from '../../testing/sample-size.ts';
 import { amountGroups } from './amount-groups.ts';
 import { drawingOf, WIDE } from './picture/drawing.ts';
 import { Talk } from './talk.ts';
@@ -39,7 +40,7 @@ const watch = (talk: Talk) => {
 };
 
 describe('a talk', () => {
-  it.each(STORIES)(
+  it.each(sampled(STORIES))(
     'given $title, then each sentence stands for 3 s and no picture for 6 s, each beat ends with its figures, and Back shows it again',
     ({ id }) => {
       const talk = new Talk(played(id), reelOf);

@@ -2,8 +2,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { CaseFile } from '../case-file.ts';
 import { smallSamples } from '../product-datacenters.ts';
-import { sampleSize } from '../sample-size.ts';
-import type { Check } from './checks.ts';
+import { IS_SAMPLE, sampled, sampleSize } from '../sample-size.ts';
+import { CHECKS, type Check } from './checks.ts';
 import { replicaHistory } from './replica-histories.ts';
 import { sweptDatacenter, sweptHistory } from './histories.ts';
 import { historyOf, shrinkHistory } from './shrunk.ts';
@@ -13,23 +13,29 @@ const seeds = (count: number) => Array.from({ length: count }, (_, i) => `sample
 
 const FOUND = new URL('./found/', import.meta.url);
 
+/** The check that the description of a case names. An error can come from any of them. */
+const finderOf = ({ description }: CaseFile): Record<string, Check> => {
+  const name = String(description).split(': ')[1];
+  return name in CHECKS ? { [name]: CHECKS[name] } : CHECKS;
+};
+
 describe('the sweep', () => {
-  it.each(readdirSync(FOUND))(
+  it.each(sampled(readdirSync(FOUND), 2))(
     'given %s, which it once found, then all that the console claims is true',
     (name) => {
       const file = JSON.parse(readFileSync(new URL(name, FOUND), 'utf8')) as CaseFile;
-      expect(sweep(historyOf(file)!)).toEqual([]);
+      expect(sweep(historyOf(file)!, IS_SAMPLE ? finderOf(file) : CHECKS)).toEqual([]);
     },
   );
 
-  it.each(seeds(sampleSize(20, 500)))(
+  it.each(sampled(seeds(sampleSize(20, 500))))(
     'given the history %s, then all that the console claims is true',
     (seed) => {
       expect(sweep(sweptHistory(seed))).toEqual([]);
     },
   );
 
-  it.each(Array.from({ length: sampleSize(2, 60) }, (_, i) => `sample-replica-${i}`))(
+  it.each(sampled(Array.from({ length: sampleSize(2, 60) }, (_, i) => `sample-replica-${i}`)))(
     'given the history %s with replicas, then all that the console claims is true',
     (seed) => {
       expect(sweep(replicaHistory(seed))).toEqual([]);

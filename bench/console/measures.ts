@@ -8,6 +8,7 @@ import { told } from '../row.ts';
 import { clicks } from './clicks.ts';
 import { inView, mainThreadMs, put, type Measure } from './page.ts';
 import { pictures } from './pictures.ts';
+import { waits } from './waits.ts';
 
 const IDLE_SECONDS = 15;
 
@@ -46,4 +47,4 @@ const first: Measure =
   (browser) =>
     withServer(dist, (url) => firstPictureRows(browser, url));
 
-export const PAGE_MEASURES: Record<string, Measure> = { first, idle, failover, pictures, clicks };
+export const PAGE_MEASURES: Record<string, Measure> = { first, waits, idle, failover, pictures, clicks };

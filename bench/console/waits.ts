@@ -1,0 +1,92 @@
+/** What a visitor waits for in the first datacenter. Wall time: compare two builds only in turns. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Browser, Locator, Page } from '@playwright/test';
+import { withPage, withServer } from '../chromium.ts';
+import { told, type Row } from '../row.ts';
+import type { Measure } from './page.ts';
+
+/** An element, and a pattern for its text. */
+type Sight = readonly [selector: string, pattern: string];
+
+declare global {
+  var seenAt: Promise<number>;
+  var pressedAt: number | undefined;
+}
+
+/** Those of the live window, not of the still. A figure that is not known yet is a dash. */
+const FIGURES: Sight = ['#root .overview-figures', '^[^–]+$'];
+const KILL: Sight = ['[role=dialog], [role=alertdialog]', 'the last one back'];
+const FATE: Sight = ['.vm-fate', 'available again'];
+/** The line for screen readers, which has the verdict once all failures and fixes are played. */
+const VERDICT: Sight = ['main p.ui-visually-hidden[role=status]', String.raw`\w`];
+
+/** How long a visitor reads before the next click, and how long the pointer rests on a control before it. */
+const [READS_MS, AIMS_MS] = [2_000, 100];
+
+/** Runs in the page: notes the next press, and the first frame with the sight. */
+const watchFor = ([selector, pattern]: Sight): void => {
+  addEventListener('pointerdown', () => (globalThis.pressedAt = performance.now()), {
+    capture: true,
+    once: true,
+  });
+  globalThis.seenAt = new Promise((seen) => {
+    const look = () => {
+      if (new RegExp(pattern).test(document.querySelector(selector)?.textContent ?? ''))
+        seen(performance.now());
+      else requestAnimationFrame(look);
+    };
+    look();
+  });
+};
+
+const waitedMs = (page: Page): Promise<number> =>
+  page.evaluate(async () => (await globalThis.seenAt) - (globalThis.pressedAt ?? 0));
+
+const afterClick = async (control: Locator, sight: Sight): Promise<number> => {
+  const page = control.page();
+  await sleep(READS_MS);
+  await control.hover();
+  await sleep(AIMS_MS);
+  await page.evaluate(watchFor, sight);
+  await page.mouse.down();
+  await page.mouse.up();
+  return waitedMs(page);
+};
+
+/** In a new profile, so that no wait gains from the code that another one has run. */
+const visit = (browser: Browser, url: string, measure: (page: Page) => Promise<number>) =>
+  withPage(browser, async (page) => {
+    await page.addInitScript(watchFor, FIGURES);
+    await page.goto(url, { waitUntil: 'commit' });
+    const figures = await waitedMs(page);
+    await page.waitForFunction(() => performance.getEntriesByName('all parts requested').length > 0);
+    return { figures, ms: await measure(page) };
+  });
+
+const viewNamed = (page: Page, name: string): Locator =>
+  page.getByRole('navigation', { name: 'Navigation' }).locator('a, button').filter({ hasText: name }).last();
+
+const WAITS: Record<string, (page: Page) => Promise<number>> = {
+  'the forecast of Kill': async (page) => {
+    await page.evaluate(() => (location.hash = '#/hosts?selected=host:2'));
+    return afterClick(page.getByRole('button', { name: 'Kill (power loss)…' }), KILL);
+  },
+  'If its host fails, on opening Virtual Machines': (page) =>
+    afterClick(viewNamed(page, 'Virtual Machines'), FATE),
+  'the verdict of Risks': (page) => afterClick(viewNamed(page, 'Plan'), VERDICT),
+};
+
+export const waits: Measure =
+  async ({ dist }) =>
+  (browser) =>
+    withServer(dist, async (url) => {
+      const rows: Row[] = [];
+      let figures = 0;
+      for (const [what, measure] of Object.entries(WAITS)) {
+        const seen = await visit(browser, url, measure);
+        rows.push(told(what, seen.ms, 'ms', 'from the click, the first time in a visit'));
+        // The last counts: the server compresses each file on its first request.
+        ({ figures } = seen);
+      }
+      return [told('from the address to all four figures', figures, 'ms', 'a new profile'), ...rows];
+    });

@@ -36,23 +36,65 @@ type Pool<Question, Answer, Job, Watch, Result> = {
   serving: () => Promise<(question: Question) => Answer>;
 };
 
-/** Uses all processors of a browser, or the page itself if no worker can be started, as when the server is gone. */
-export const onAllProcessors =
-  <Question, Answer, Job, Watch, Result>({
-    shareOut,
-    newWorker,
-    serving,
-  }: Pool<Question, Answer, Job, Watch, Result>) =>
-  (job: Job, watch: Watch): Promise<Result> => {
+/** A worker needs about a second of processor time to load the engine. A short job is over sooner without further ones. */
+const ALONE_MS = 1_000;
+
+/** Starts the worker only if it is still needed after a while. */
+const afterAWhile =
+  <Question, Answer>(start: StartWorker<Question, Answer>): StartWorker<Question, Answer> =>
+  (receive) => {
+    const waiting: Question[] = [];
+    let worker: ReturnType<typeof start> | undefined;
+    const timer = setTimeout(() => {
+      worker = start(receive);
+      for (const question of waiting.splice(0)) worker.send(question);
+    }, ALONE_MS);
+    return {
+      send: (question) => (worker ? worker.send(question) : void waiting.push(question)),
+      close: () => (worker ? worker.close() : clearTimeout(timer)),
+    };
+  };
+
+const inAWorker =
+  <Question, Answer>(newWorker: () => Worker): StartWorker<Question, Answer> =>
+  (receive) => {
+    const worker = newWorker();
+    worker.onmessage = ({ data }: MessageEvent<Answer>) => receive(data);
+    worker.onerror = () => receive({ error: NO_WORKER });
+    return { send: (question) => worker.postMessage(question), close: () => worker.terminate() };
+  };
+
+/** The first worker is one that has already loaded its code. */
+const beginningWith = <Question, Answer>(loaded: Worker, others: StartWorker<Question, Answer>) => {
+  const first = [inAWorker<Question, Answer>(() => loaded)];
+  const start: typeof others = (receive) => (first.pop() ?? afterAWhile(others))(receive);
+  return start;
+};
+
+/**
+ * Uses all processors of a browser, or the page itself if no worker can be started, as when the server is gone. `prepare`
+ * lets one worker load its code ahead of the next job.
+ */
+export const onAllProcessors = <Question, Answer, Job, Watch, Result>({
+  shareOut,
+  newWorker,
+  serving,
+}: Pool<Question, Answer, Job, Watch, Result>) => {
+  let spare: Worker | undefined;
+  const prepare = () => {
+    if (spare || typeof Worker === 'undefined') return;
+    spare = newWorker();
+    spare.onerror = () => void (spare = undefined);
+  };
+  const run = (job: Job, watch: Watch): Promise<Result> => {
     const inThePage = () => shareOut(inThisThread(serving), 1)(job, watch);
     if (typeof Worker === 'undefined') return inThePage();
-    const inAWorker: StartWorker<Question, Answer> = (receive) => {
-      const worker = newWorker();
-      worker.onmessage = ({ data }: MessageEvent<Answer>) => receive(data);
-      worker.onerror = () => receive({ error: NO_WORKER });
-      return { send: (question) => worker.postMessage(question), close: () => worker.terminate() };
-    };
-    return shareOut(inAWorker, navigator.hardwareConcurrency || 1)(job, watch).catch((error: Error) =>
+    const anew = inAWorker<Question, Answer>(newWorker);
+    const start = spare ? beginningWith(spare, anew) : anew;
+    spare = undefined;
+    return shareOut(start, navigator.hardwareConcurrency || 1)(job, watch).catch((error: Error) =>
       error.message === NO_WORKER ? inThePage() : Promise.reject(error),
     );
   };
+  return Object.assign(run, { prepare });
+};

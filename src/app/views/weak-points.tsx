@@ -16,6 +16,7 @@ loadLater(() => import('../../runs/weak-points/serve.ts'));
 loadLater(() => import('../../runs/weak-points/watch/serve.ts'));
 loadLater(() => import('../../runs/weak-points/applied/answer.ts'));
 loadLater(() => import('../../runs/weak-points/price/answer.ts'));
+loadLater(async () => findWeakPoints.prepare());
 
 const WatchedFailure = later(async () => (await import('./watched-failure.tsx')).WatchedFailure);
 

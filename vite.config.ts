@@ -1,15 +1,14 @@
 import './src/lab/node-20.ts';
 import react from '@vitejs/plugin-react';
 import { msw } from 'msw/vite';
-import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { defineConfig, type Plugin } from 'vite';
 import { chunkGroups } from './scripts/chunk-groups.ts';
+import { firstDatacenter } from './scripts/first-datacenter.ts';
 import { listFiles } from './scripts/list-files.ts';
 import { manual } from './scripts/manual/plugin.ts';
 import { still } from './scripts/still/plugin.ts';
 import { workerBuild } from './scripts/worker-build.ts';
-import { parseScenarioText } from './src/scenario/parse.ts';
 
 /**
  * index.html carries the strict policy that the built app lives under. The development server
@@ -20,24 +19,6 @@ function relaxPolicyInDevelopment(): Plugin {
     name: 'relax-policy-in-development',
     apply: 'serve',
     transformIndexHtml: (html) => html.replace(/\s*<meta\s+http-equiv="Content-Security-Policy"[^>]*>/, ''),
-  };
-}
-
-/** The datacenter that a first visit opens, read and checked by the app's own reader while the app is built. */
-function firstDatacenter(): Plugin {
-  const name = 'virtual:first-datacenter';
-  const file = fileURLToPath(new URL('./public/datacenters/reference.json', import.meta.url));
-  return {
-    name: 'first-datacenter',
-    resolveId: (id) => (id === name ? `\0${name}` : undefined),
-    load(id) {
-      if (id !== `\0${name}`) return undefined;
-      this.addWatchFile(file);
-      const read = parseScenarioText(readFileSync(file, 'utf8'));
-      if (!read.ok)
-        throw new Error(read.problems.map(({ field, reason }) => `${field} ${reason}`).join('\n'));
-      return `export default ${JSON.stringify(read.scenario)};`;
-    },
   };
 }
 

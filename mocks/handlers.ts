@@ -214,8 +214,8 @@ const reads = {
     const list = listOfHost(host, found.value?.items ?? null);
     return 'body' in list ? { body: { ...found.value!, ...list.body } } : list;
   },
-  restartForecast: async ({ link, params: { host }, view }) => {
-    const found = await link.ask('restartForecast', { host }, view);
+  restartForecast: async ({ link, params: { host }, query, view }) => {
+    const found = await link.ask('restartForecast', { host, mayBeRough: query.precision === 'rough' }, view);
     return found.ok ? listOfHost(host, found.value) : linkProblem(found, view);
   },
   siteFailoverForecast: async ({ link, params: { site }, query, view }) => {
@@ -230,8 +230,9 @@ const reads = {
     const { refusal } = found.value;
     return refusal?.because === 'unknown-site' ? refused(refusal) : { body: found.value };
   },
-  actionForecast: async ({ link, query, view }) => {
-    const found = await link.ask('actionForecast', plannedAction(query), view);
+  actionForecast: async ({ link, query: { precision, ...query }, view }) => {
+    const args = { ...plannedAction(query), mayBeRough: precision === 'rough' };
+    const found = await link.ask('actionForecast', args, view);
     if (!found.ok) return linkProblem(found, view);
     const { refusal } = found.value;
     return refusal?.because.startsWith('unknown-') ? refused(refusal) : { body: found.value };

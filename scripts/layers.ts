@@ -122,7 +122,7 @@ const layers: Record<string, Layer> = {
     folders: ['link', 'api', 'protocol', 'domain'],
     packages: ['msw', 'zod', 'node:'],
   },
-  client: { folders: ['api', 'domain'], packages: ['react', '@tanstack/react-query', 'zod'] },
+  client: { folders: ['api', 'store', 'domain'], packages: ['react', '@tanstack/react-query', 'zod'] },
   store: { folders: ['protocol', 'domain'], packages: ['react', 'zustand'] },
   ui: { folders: [], packages: [...components, 'papaparse', 'zustand'] },
   manual: { folders: ['ui'], packages: [] },

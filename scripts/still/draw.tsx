@@ -1,11 +1,13 @@
 /** The thread that draws the still: the real console on the real worker's first frame, for several screens. */
+import { withAnswers } from '../../src/app/startup/first-answers.ts';
+import { createQueryClient } from '../../src/client/client.tsx';
 import { asked, setRoom, setScreen, type Screen } from './screen.ts';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parentPort, workerData } from 'node:worker_threads';
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
-import scenario from 'virtual:first-datacenter';
+import * as first from 'virtual:first-datacenter';
 import { App } from '../../src/app/app.tsx';
 import type { Lab } from '../../src/app/startup/boot.ts';
 import { loadView } from '../../src/app/routing/view.tsx';
@@ -43,8 +45,9 @@ async function firstLab(): Promise<Lab> {
   const clock = createHandClock();
   const journal = createMemoryDisk().journal();
   const host = createHost({ parts: partsLater, clock, journal, locks: null, writerLock: '', build: '' });
-  const link = connectLink({ openFirst: async () => scenario }, createPage(clock, host).page);
-  const store = createDatacenterStore();
+  const [store, queries] = [createDatacenterStore(), createQueryClient()];
+  const openFirst = async () => withAnswers(first, store, queries);
+  const link = connectLink({ openFirst }, createPage(clock, host).page);
   link.onFrame((frame) => applyFrames(store, [frame]));
   await new Promise<void>((live) =>
     link.onStatus((status) => {
@@ -53,7 +56,7 @@ async function firstLab(): Promise<Lab> {
       if (status.kind === 'live') live();
     }),
   );
-  return { store, api: { fetch: never, mode: () => 'page' }, files: never };
+  return { store, queries, api: { fetch: never, mode: () => 'page' }, files: never };
 }
 
 /** The sizes of the smallest text, with the media query in which each applies. */

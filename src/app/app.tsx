@@ -1,7 +1,5 @@
 /** Everything around the window: stores, client, notices, and what is shown when something broke. */
 import { QueryClientProvider } from '@tanstack/react-query';
-import { useState } from 'react';
-import { createQueryClient } from '../client/client.tsx';
 import { VersionsContext } from '../client/versions-context.ts';
 import { ScriptProvider, type ScriptProps } from '../client/view-script.tsx';
 import { DatacenterProvider } from '../store/hooks.tsx';
@@ -27,11 +25,10 @@ loadLater(() => import('../scenario/parse.ts'));
 
 export function App({ lab }: { lab: Lab }) {
   'use no memo'; // It is drawn once, and everybody waits for its code.
-  const [queries] = useState(createQueryClient);
   return (
     <ErrorBoundary store={lab.store}>
       <DatacenterProvider store={lab.store}>
-        <QueryClientProvider client={queries}>
+        <QueryClientProvider client={lab.queries}>
           <NoticesProvider>
             <Connected api={lab.api}>
               <ScriptProvider value={scriptLater}>

@@ -1,11 +1,12 @@
 /** Entries ask the engine while they are shown. */
-import { cleanup, screen, waitFor } from '@testing-library/react';
+import { cleanup, screen, waitFor, act } from '@testing-library/react';
 import { afterEach, expect, it, vi } from 'vitest';
+import { ClientProvider } from '../client/client.tsx';
 import { accepted } from '../engine/testing/run.ts';
 import { openConsole } from '../features/faults/testing/console.tsx';
 import { LIVE } from '../protocol/frames.ts';
 import { ActionList } from '../ui/menus/action-list.tsx';
-import { EngineChecker } from './checker.ts';
+import { Checking } from './checking.tsx';
 
 afterEach(cleanup);
 
@@ -20,30 +21,40 @@ it('given an entry, then it is enabled until the answer is there, and follows th
   await waitFor(() => expect(entry.getAttribute('aria-disabled')).toBe('false'));
 });
 
+const START = { id: 'start', label: 'Start', asks: 'startVm vm:1' };
+const RESUME = { id: 'resume', label: 'Resume', asks: 'resumeNode host:1' };
+
+const disabled = () => document.querySelectorAll('[aria-disabled=true]').length;
+
 const watched = (answers = true) => {
   const lab = openConsole({ nodes: 2, vmsPerNode: 1 });
   const transporter = vi.fn<typeof lab.transporter>((...request) =>
     answers ? lab.transporter(...request) : Promise.reject(new Error('no answer')),
   );
-  const checker = new EngineChecker({ transporter, view: LIVE, store: lab.store, scope: '' });
-  return { ...lab, transporter, checker };
+  const lists = (areShown: boolean) => (
+    <ClientProvider client={{ transporter, view: LIVE, run: 1 }}>
+      <Checking>
+        {areShown && <ActionList title="One" actions={[START]} />}
+        {areShown && <ActionList title="Two" actions={[START, RESUME]} />}
+      </Checking>
+    </ClientProvider>
+  );
+  const { rerender } = lab.render(lists(true));
+  return { transporter, show: (areShown: boolean) => rerender(lists(areShown)) };
 };
 
 it('given two lists, then one request asks for both, and no answer outlasts them', async () => {
-  const { checker, transporter } = watched();
-  const stops = [['startVm vm:1'], ['startVm vm:1', 'pauseNode host:1']].map((asks) =>
-    checker.watch(asks, () => {}),
-  );
-  await expect.poll(() => checker.verdicts().size).toBe(2);
+  const { transporter, show } = watched();
+  await waitFor(() => expect(disabled()).toBe(3));
   expect(transporter).toHaveBeenCalledTimes(1);
-  for (const stop of stops) stop();
-  await expect.poll(() => checker.verdicts().size).toBe(0);
+  await act(async () => show(false));
+  show(true);
+  expect(disabled()).toBe(0);
+  await waitFor(() => expect(disabled()).toBe(3));
 });
 
 it('given a request that fails, then no entry is disabled', async () => {
-  const { checker, transporter } = watched(false);
-  const stop = checker.watch(['startVm vm:1'], () => {});
+  const { transporter } = watched(false);
   await expect.poll(() => transporter.mock.settledResults.at(0)?.type).toBe('rejected');
-  expect(checker.verdicts().size).toBe(0);
-  stop();
+  expect(disabled()).toBe(0);
 });

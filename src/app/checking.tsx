@@ -1,37 +1,34 @@
-/** Lets every menu, card and form below it ask whether its actions would be accepted. */
-import { useMemo, type ReactNode } from 'react';
-import { useClient } from '../client/client.tsx';
-import { useStore } from '../store/hooks.tsx';
-import { CheckerContext, type Checker, type Verdicts } from '../ui/menus/checked.ts';
-import type { Checked } from './checker.ts';
+/** Lets every menu, card and form below it ask whether its actions would be accepted. One request asks for all of them. */
+import { useLayoutEffect, useState, useSyncExternalStore, type ReactNode } from 'react';
+import { useClient, type Client } from '../client/client.tsx';
+import { useCurrent } from '../client/use-current.ts';
+import { CheckerContext } from '../ui/menus/checked.ts';
+import { SharedChecker } from './checker.ts';
 
-const NONE: Verdicts = new Map();
+/** The first view has no entry that asks, so the code comes later. */
+const load = async (client: Client, asks: readonly string[]) => [
+  ...(await (await import('../client/verdicts.ts')).askVerdicts(client, asks)),
+];
 
-/** The first view has no entry that asks. If the code cannot be loaded, all entries stay enabled. */
-const checkerOf = (of: Checked): Checker => {
-  const load = async () => new (await import('./checker.ts')).EngineChecker(of);
-  let loading: Promise<Checker> | undefined;
-  let loaded: Checker | undefined;
-  return {
-    watch: (asks, onChange) => {
-      if (loaded) return loaded.watch(asks, onChange);
-      const watching = (loading ??= load()).then(
-        (checker) => (loaded = checker).watch(asks, onChange),
-        () => void (loading = undefined),
-      );
-      return () => void watching.then((stop) => stop?.());
-    },
-    verdicts: () => loaded?.verdicts() ?? NONE,
-  };
-};
+function Asking({ checker, round }: { checker: SharedChecker; round: number }) {
+  const client = useClient();
+  const { data } = useCurrent({
+    key: ['verdicts', round],
+    load: () => load(client, checker.takeAsks()),
+    subject: 'entries',
+  });
+  // Without an answer the entries are enabled, and choosing one shows what is wrong.
+  useLayoutEffect(() => checker.tell(new Map(data)), [checker, data]);
+  return null;
+}
 
 export function Checking({ children }: { children: ReactNode }) {
-  const { transporter, view, scope } = useClient();
-  const { branch, asOf } = view;
-  const store = useStore();
-  const checker = useMemo(
-    () => checkerOf({ transporter, view: { branch, asOf }, store, scope }),
-    [transporter, branch, asOf, store, scope],
+  const [checker] = useState(() => new SharedChecker());
+  const round = useSyncExternalStore(checker.onRound, checker.round);
+  return (
+    <CheckerContext value={checker}>
+      {round !== null && <Asking checker={checker} round={round} />}
+      {children}
+    </CheckerContext>
   );
-  return <CheckerContext value={checker}>{children}</CheckerContext>;
 }

@@ -3,7 +3,7 @@ import { createContext, useContext, type ReactNode } from 'react';
 import { QueryClient } from '@tanstack/react-query';
 import type { View } from '../api/contract/query.ts';
 import type { Transporter } from './call.ts';
-import { ApiProblem } from './problem.ts';
+import { isRefusal, type ApiProblem } from './problem.ts';
 
 export type Client = {
   transporter: Transporter;
@@ -22,14 +22,14 @@ export const ClientProvider = ({ client, children }: { client: Client; children:
   <ClientContext value={client}>{children}</ClientContext>
 );
 
+export const scopeOf = ({ run, epoch }: Pick<Client, 'run' | 'epoch'>): string => `${run} ${epoch}`;
+
 /** `scope` changes with the datacenter and with every jump in time. An answer is shown only in the scope that asked for it. */
 export const useClient = (): Client & { scope: string } => {
   const client = useContext(ClientContext);
   if (!client) throw new Error('no ClientProvider above this component');
-  return { ...client, scope: `${client.run} ${client.epoch}` };
+  return { ...client, scope: scopeOf(client) };
 };
-
-const isAnswer = (error: unknown) => error instanceof ApiProblem && error.status > 0;
 
 /**
  * Creates the client for queries. It works offline, because the simulation runs on this computer, and it does not
@@ -40,10 +40,10 @@ export const createQueryClient = (): QueryClient =>
     defaultOptions: {
       queries: {
         networkMode: 'always',
-        retry: (count, error) => !isAnswer(error) && count < 2,
+        retry: (count, error) => !isRefusal(error) && count < 2,
         refetchOnWindowFocus: false,
         staleTime: 0,
-        // Keys change with the simulation, up to ten times a second, and old ones are not asked for again.
+        // Keys change with every jump in time, and old ones are not asked for again.
         gcTime: 5_000,
       },
       mutations: { networkMode: 'always', retry: false },

@@ -8,7 +8,7 @@ import type { CommandArgs, CommandName } from '../api/contract/commands.ts';
 import type { Transporter } from './call.ts';
 import { ClientProvider, createQueryClient } from './client.tsx';
 import { useCommand } from './commands.ts';
-import { useReproduction } from './queries.ts';
+import { useReproduction } from './dated.ts';
 import { PROVISIONING_COMMANDS } from './testing/provisioning-commands.ts';
 
 const COMMANDS: { [N in CommandName]: [args: CommandArgs[N], request: string] } = {

@@ -6,7 +6,6 @@ import type { VmId } from '../domain/ids.ts';
 import type { ListedOutage } from '../domain/records/outages.ts';
 import type { SimMs } from '../domain/units.ts';
 import { call, type CallOptions, type Transporter } from './call.ts';
-import { useClient } from './client.tsx';
 import { useLongList } from './long-list.ts';
 
 const PAGE = 1_000;
@@ -14,43 +13,35 @@ const PAGE = 1_000;
 /** The filters of `GET /events`. Those that are left out do not restrict the list. */
 export type EventsWanted = Omit<NonNullable<CallOptions<'events'>['query']>, 'limit' | 'before' | 'after'>;
 
-/** Returns all matching events. `newest` is the number of the newest event; when it changes, new events are loaded. */
-export const useAllEvents = (wanted: EventsWanted, newest: number) => {
-  const { transporter, view } = useClient();
-  return useLongList<Fact, AnswerOf<'events'>>(JSON.stringify(wanted), newest, {
-    ask: (known, next, signal) =>
-      call(transporter, 'events', {
+/** Returns all matching events. */
+export const useAllEvents = (wanted: EventsWanted) =>
+  useLongList<Fact, AnswerOf<'events'>>(JSON.stringify(wanted), {
+    askPage: (known, next, ask) =>
+      ask('events', {
         query: { ...wanted, limit: PAGE, after: known[0]?.id, before: next ?? undefined },
-        view,
-        signal,
       }),
     idOf: ({ id }) => id,
   });
-};
 
 const latestEnd = (known: readonly ListedOutage[]): number | undefined =>
   known.length === 0 ? undefined : known.reduce((latest, { to }) => Math.max(latest, to ?? 0), 0);
 
 /** Of one virtual machine or of all. */
-export const useAllOutages = (vm: VmId | null, newest: number) => {
-  const { transporter, view } = useClient();
-  return useLongList<ListedOutage, AnswerOf<'outages'>>(vm ?? '', newest, {
-    ask: (known, next, signal) =>
-      call(transporter, 'outages', {
+export const useAllOutages = (vm: VmId | null) =>
+  useLongList<ListedOutage, AnswerOf<'outages'>>(vm ?? '', {
+    askPage: (known, next, ask) =>
+      ask('outages', {
         query: {
           vm: vm ?? undefined,
           limit: PAGE,
           since: latestEnd(known),
           after: next === null ? undefined : String(next),
         },
-        view,
-        signal,
       }),
     idOf: ({ id }) => id,
     // One that lasts is part of each answer, with its end once it has one.
     isFinal: ({ to }) => to !== null,
   });
-};
 
 /** The datacenter file and the actions of a branch, until its end or an earlier time. */
 export const fetchHistory = async (

@@ -1,27 +1,23 @@
 /** Loads the load of a virtual machine, a host or a LUN over a period. */
-import { useQuery } from '@tanstack/react-query';
 import type { HostId, LunId, VmId } from '../domain/ids.ts';
 import type { LoadHistory, LoadSubject, Period } from '../domain/load/history.ts';
-import { call } from './call.ts';
-import { useClient } from './client.tsx';
-import type { ApiProblem } from './problem.ts';
+import { useCurrent, type Ask } from './use-current.ts';
 
-/** Loaded again when `fresh` changes. Until then the last answer stays, with the period that it is for. */
-export const useLoadHistory = (of: LoadSubject, period: Period, fresh: number) => {
-  const { transporter, view, scope } = useClient();
-  return useQuery<LoadHistory & { period: Period }, ApiProblem>({
-    queryKey: [scope, 'load', of, period, fresh],
-    queryFn: async ({ signal }) => {
-      const options = { query: { period }, view, signal };
-      const history = of.startsWith('vm:')
-        ? call(transporter, 'vmLoad', { ...options, params: { vm: of as VmId } })
-        : of.startsWith('host:')
-          ? call(transporter, 'hostLoad', { ...options, params: { host: of as HostId } })
-          : call(transporter, 'lunLoad', { ...options, params: { lun: of as LunId } });
-      return { ...(await history), period };
-    },
-    placeholderData: (previous, query) =>
-      query?.queryKey[0] === scope && query.queryKey[2] === of ? previous : undefined,
-    structuralSharing: false,
-  });
+const load = (ask: Ask, of: LoadSubject, period: Period): Promise<LoadHistory> => {
+  const query = { period };
+  if (of.startsWith('vm:')) return ask('vmLoad', { query, params: { vm: of as VmId } });
+  if (of.startsWith('host:')) return ask('hostLoad', { query, params: { host: of as HostId } });
+  return ask('lunLoad', { query, params: { lun: of as LunId } });
 };
+
+/** After a change of the period, the last answer stays until the new one is there, with the period that it is for. */
+export const useLoadHistories = (subjects: readonly LoadSubject[], period: Period) =>
+  useCurrent({
+    key: ['load', subjects, period],
+    load: (ask) =>
+      Promise.all(
+        subjects.map(async (of) => ({ of, history: { ...(await load(ask, of, period)), period } })),
+      ),
+    isCostly: true,
+    subject: subjects[0],
+  });

@@ -1,17 +1,15 @@
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { createLongList } from './long-list.ts';
+import type { Ask } from './use-current.ts';
 
 type Row = { id: number; isOpen?: boolean; text?: string };
-
-beforeEach(() => void vi.useFakeTimers());
-afterEach(() => void vi.useRealTimers());
 
 /** A list over rows that are elsewhere, newest first, two to a page. */
 const listOver = (rows: Row[]) => {
   const asked: string[] = [];
   const source = { rows, isBroken: false };
   const list = createLongList<Row, { items: Row[]; next: number | null }>({
-    ask: async (known, next) => {
+    askPage: async (known, next) => {
       if (source.isBroken) throw new Error('no answer');
       const after = known[0]?.id ?? 0;
       asked.push(`${after} ${next}`);
@@ -23,10 +21,7 @@ const listOver = (rows: Row[]) => {
     idOf: ({ id }) => id,
     isFinal: ({ isOpen }) => !isOpen,
   });
-  const refresh = async () => {
-    void list.refresh();
-    await vi.runAllTimersAsync();
-  };
+  const refresh = () => list.load(vi.fn<Ask>() as Ask);
   return { list, asked, source, refresh };
 };
 
@@ -36,7 +31,7 @@ describe('a list that comes in pages', () => {
   it('given three pages, when it is loaded, then all rows are there, newest first', async () => {
     const { list, refresh, asked } = listOver(rowsOf(5, 4, 3, 2, 1));
     await refresh();
-    expect(list.get()).toMatchObject({ rows: rowsOf(5, 4, 3, 2, 1), isLoading: false, problem: null });
+    expect(list.get()).toMatchObject({ rows: rowsOf(5, 4, 3, 2, 1), isLoading: false });
     expect(asked).toEqual(['0 null', '0 4', '0 2']);
   });
 
@@ -63,10 +58,10 @@ describe('a list that comes in pages', () => {
     const { list, refresh, source } = listOver(rowsOf(1));
     await refresh();
     source.isBroken = true;
-    await refresh();
-    expect(list.get()).toMatchObject({ rows: rowsOf(1), problem: { title: 'No response' } });
+    await expect(refresh()).rejects.toThrow('no answer');
+    expect(list.get()).toMatchObject({ rows: rowsOf(1) });
     Object.assign(source, { isBroken: false, rows: rowsOf(2, 1) });
     await refresh();
-    expect(list.get()).toMatchObject({ rows: rowsOf(2, 1), problem: null });
+    expect(list.get()).toMatchObject({ rows: rowsOf(2, 1) });
   });
 });

@@ -2,9 +2,10 @@
  * Loads lists that are too long for one response: first the newest page, then the older ones, and later only new rows.
  * The views Events and Outages need it, because a window mirrors only the latest events, and no past outages.
  */
-import { useEffect, useState, useSyncExternalStore } from 'react';
+import { useId, useState, useSyncExternalStore } from 'react';
+import { useDatacenter } from '../store/hooks.tsx';
 import { useClient } from './client.tsx';
-import { ApiProblem, noAnswer } from './problem.ts';
+import { useCurrent, type Ask } from './use-current.ts';
 
 type Cursor = string | number;
 type Page<T> = { items: readonly T[]; next: Cursor | null };
@@ -13,11 +14,11 @@ type Page<T> = { items: readonly T[]; next: Cursor | null };
 export type AskPage<T, P extends Page<T>> = (
   known: readonly T[],
   next: Cursor | null,
-  signal: AbortSignal,
+  ask: Ask,
 ) => Promise<P>;
 
 type Options<T, P extends Page<T>> = {
-  ask: AskPage<T, P>;
+  askPage: AskPage<T, P>;
   idOf: (row: T) => Cursor;
   /** Whether a row can no longer change. Rows that can are part of each response. */
   isFinal?: (row: T) => boolean;
@@ -30,40 +31,37 @@ export type LongList<T, P> = {
   page: P | null;
   /** Whether older rows are still being loaded. */
   isLoading: boolean;
-  problem: ApiProblem | null;
 };
 
 /** The maximum number of rows that a window keeps. */
 const MOST_ROWS = 150_000;
 /** Minimum time between two updates of the view, because rendering each page would take longer than loading it. */
 const SHOW_EVERY_MS = 300;
-/** Minimum pause between two requests, so that the simulation and the window stay responsive. */
-const LEAST_REST_MS = 500;
 
-const pause = (ms: number) => new Promise((goOn) => setTimeout(goOn, ms));
-
-export const createLongList = <T, P extends Page<T>>({ ask, idOf, isFinal = () => true }: Options<T, P>) => {
+export const createLongList = <T, P extends Page<T>>({
+  askPage,
+  idOf,
+  isFinal = () => true,
+}: Options<T, P>) => {
   const listeners = new Set<() => void>();
-  let stop = new AbortController();
-  let state: LongList<T, P> = { rows: [], page: null, isLoading: true, problem: null };
+  let state: LongList<T, P> = { rows: [], page: null, isLoading: true };
   /** All rows after the last complete load. */
   let known: readonly T[] = [];
-  let isBusy = false;
-  let isWanted = false;
 
   const show = (next: Partial<LongList<T, P>>) => {
     state = { ...state, ...next };
     for (const listener of listeners) listener();
   };
 
-  const load = async (signal: AbortSignal) => {
+  /** Loads the rows that are new, and returns the first page. */
+  const load = async (ask: Ask) => {
     const settled = known.filter(isFinal);
     const fresh: T[] = [];
     let shownAt = Number.NEGATIVE_INFINITY;
     let first: P | null = null;
     let next: Cursor | null = null;
     do {
-      const page: P = await ask(settled, next, signal);
+      const page: P = await askPage(settled, next, ask);
       first ??= page;
       fresh.push(...page.items);
       ({ next } = page);
@@ -75,28 +73,8 @@ export const createLongList = <T, P extends Page<T>>({ ask, idOf, isFinal = () =
     const ids = new Set(fresh.map(idOf));
     const others = fresh.length === 0 ? settled : settled.filter((row) => !ids.has(idOf(row)));
     if (fresh.length > 0 || others.length !== known.length) known = [...fresh, ...others].slice(0, MOST_ROWS);
-    show({ rows: known, page: first, isLoading: false, problem: null });
-  };
-
-  /** Loads new rows. If it is called while it is loading, it loads once more afterwards. */
-  const refresh = async (): Promise<void> => {
-    if (stop.signal.aborted) stop = new AbortController();
-    isWanted = true;
-    if (isBusy) return;
-    isBusy = true;
-    while (isWanted && !stop.signal.aborted) {
-      isWanted = false;
-      const began = performance.now();
-      const { signal } = stop;
-      try {
-        await load(signal);
-      } catch (error) {
-        if (!signal.aborted)
-          show({ isLoading: false, problem: error instanceof ApiProblem ? error : noAnswer() });
-      }
-      await pause(Math.max(LEAST_REST_MS, performance.now() - began));
-    }
-    isBusy = false;
+    show({ rows: known, page: first, isLoading: false });
+    return first;
   };
 
   return {
@@ -105,26 +83,26 @@ export const createLongList = <T, P extends Page<T>>({ ask, idOf, isFinal = () =
       listeners.add(listener);
       return () => void listeners.delete(listener);
     },
-    refresh,
-    stop: () => stop.abort(),
+    load,
   };
 };
 
 /**
- * Returns the list that `key` identifies, and loads new rows whenever `fresh` changes. When the key changes, the
+ * Returns the list that `name` identifies, and loads new rows when the datacenter changes. When the name changes, the
  * previous rows stay visible until the first response, but not after a jump in time.
  */
-export const useLongList = <T, P extends Page<T>>(key: string, fresh: number, options: Options<T, P>) => {
+export const useLongList = <T, P extends Page<T>>(name: string, options: Options<T, P>) => {
   const { scope } = useClient();
+  // Rows that are final are not loaded again, but have names in them, and a drill hides some.
+  const key = useDatacenter(({ names, veiled }) => `${name} ${names} ${veiled}`);
   const [held, hold] = useState(() => ({ key, scope, list: createLongList(options) }));
   // The options are functions of what the key says: another key needs another list, and only that does.
   if (held.key !== key || held.scope !== scope) hold({ key, scope, list: createLongList(options) });
   const { list } = held;
   const state = useSyncExternalStore(list.subscribe, list.get);
+  const { error: problem, retry } = useCurrent({ key: ['list', useId(), key], load: list.load });
   const [shown, show] = useState({ scope, state });
-  const hasAnswer = state.page !== null || state.problem !== null;
+  const hasAnswer = state.page !== null || problem !== null;
   if ((hasAnswer && shown.state !== state) || shown.scope !== held.scope) show({ scope: held.scope, state });
-  useEffect(() => void list.refresh(), [list, fresh]);
-  useEffect(() => () => list.stop(), [list]);
-  return { ...(hasAnswer ? state : { ...shown.state, isLoading: true }), retry: () => void list.refresh() };
+  return { ...(hasAnswer ? state : shown.state), isLoading: !problem && state.isLoading, problem, retry };
 };

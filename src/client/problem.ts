@@ -38,3 +38,7 @@ export const noAnswer = (): ApiProblem =>
 /** Whether a request was refused because Undo had taken back its gesture, which the user need not be told again. */
 export const isUndone = (error: unknown): boolean =>
   (error as ApiProblem).type === '/problems/gesture-undone';
+
+/** Whether the API has answered, so that the same request would fail again. */
+export const isRefusal = (error: unknown): error is ApiProblem =>
+  error instanceof ApiProblem && error.status > 0;

@@ -59,6 +59,8 @@ export type Restart = {
   otherSite?: true | undefined;
   /** Only if it is `uncertain`: whatever chance does, one or more of the host's uncertain machines stay down. */
   someStayDown?: true | undefined;
+  /** It comes from fewer plays than the full forecast. */
+  isRough?: true | undefined;
   /** Only if it restarts after the cluster has waited for its host, or VMware HA for a heartbeat: for how long. */
   waitMs?: SimMs | undefined;
 };
@@ -74,3 +76,6 @@ export const moveOf = (text: string): Move => {
   const [vm, to] = text.split('>');
   return { vm: vm as VmId, to: to as HostId };
 };
+
+/** `mayBeRough`: a power loss may be played 19 times instead of up to 120, for a quick first answer. */
+export type Precision = { mayBeRough?: boolean | undefined };

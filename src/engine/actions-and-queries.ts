@@ -1,6 +1,7 @@
 /** What the engine needs only when somebody asks or orders, or wants to know whether all is sound. */
 export { later } from './wiring/later.ts';
 export { createDiagnoser } from './answers/diagnosis/diagnose.ts';
+export { impactIn } from './answers/impact.ts';
 export { checkInvariants } from './invariants.ts';
 export { optimizeWorld } from './kernel/optimize-world.ts';
 export { giveOrder, refusedText } from './wiring/by-name.ts';

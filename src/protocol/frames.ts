@@ -4,6 +4,7 @@ import type { Diagnosis } from '../domain/diagnosis.ts';
 import type { Fact } from '../domain/facts.ts';
 import type { ShownExercise } from '../domain/learn/exercise.ts';
 import type { Countdowns } from '../domain/machines/countdown.ts';
+import type { PeriodCost } from '../domain/money/period-cost.ts';
 import type { EntityOf, IdOf, Kind } from '../domain/records.ts';
 import type { Incidents } from '../domain/outages/incidents.ts';
 import type { PlanStep } from '../domain/outages/recovery-plan.ts';
@@ -11,6 +12,7 @@ import type { NodeAndHost } from '../domain/outages/removed.ts';
 import type { TimingProfileName } from '../domain/scenario.ts';
 import type { BranchInfo } from '../domain/runs/timeline.ts';
 import type { Leg } from '../domain/runs/leg.ts';
+import type { ServiceTroubles } from '../domain/services/status.ts';
 import type { SimMs } from '../domain/units.ts';
 
 /** What a query is about. `current` is the branch that runs, `shown` the instant that the asking window shows. */
@@ -69,6 +71,9 @@ export type Changed = { [K in Kind]?: EntityOf<K>[] };
 export type Patched = { [K in Kind]?: (Partial<EntityOf<K>> & { id: IdOf<K> })[] };
 export type Removed = { [K in Kind]?: IdOf<K>[] };
 
+/** The answers to the queries `serviceTroubles` and `cost`. They stand beside the records, so they must be of their instant. */
+export type Impact = { services: ServiceTroubles; cost: PeriodCost };
+
 /** How many events a window mirrors. A new window gets as many, so that all windows derive the same from them. */
 export const FACTS_KEPT = 2_000;
 
@@ -98,6 +103,8 @@ export type Frame = Partial<Viewpoint> & {
   overCommitted?: OverCommitted[];
   /** If left out: as before, or none in a full frame. */
   countdowns?: Countdowns;
+  /** null: it takes too long to calculate for each frame. If left out: as before, or null in a full frame. */
+  impact?: Impact | null;
   /** The steps of a recovery plan that are still to come. If left out: as before, or none in a full frame. */
   planned?: PlanStep[];
   /** The lesson or drill as it is in the present. If left out: as before, or none in a full frame. */

@@ -5,7 +5,13 @@ import type { ToldWarning } from '../domain/diagnosis/told-warnings.ts';
 import type { Problem } from '../domain/diagnosis/problems.ts';
 import type { ActionForecast, PlannedAction } from '../domain/action-forecast.ts';
 import type { Fact, Level, WindowsEvent } from '../domain/facts.ts';
-import type { MigrationParts, Move, Restart, Span } from '../domain/forecast.ts';
+import {
+  type MigrationParts,
+  type Move,
+  type Restart,
+  type Span,
+  type Precision,
+} from '../domain/forecast.ts';
 import type { GroupSettings } from '../domain/clusters/group-settings.ts';
 import type { ClusterId, FactId, GroupId, HostId, JobId, LunId, ResourceId, VmId } from '../domain/ids.ts';
 import type { MemoryState } from '../domain/machines/dynamic-memory.ts';
@@ -192,7 +198,7 @@ type BasicQueries = {
   series: { args: { keys: MeasuredKey[]; fromMs: SimMs; toMs: SimMs }; answer: Series[] };
   departures: { args: { host: HostId; machines: DepartureChoice }; answer: Departures | null };
   /** If the host lost power now; null: there is no such host. */
-  restartForecast: { args: { host: HostId }; answer: Restart[] | null };
+  restartForecast: { args: { host: HostId } & Precision; answer: Restart[] | null };
   /** Null: there is no such cluster. */
   tolerance: { args: { cluster: ClusterId }; answer: Tolerance | null };
   /** What is down and why, and the way back. `orders` are the steps of the plan as a datacenter file has them. */
@@ -216,7 +222,7 @@ type BasicQueries = {
   };
   recoveryPlan: { args: Record<string, never>; answer: ToldPlan };
   /** If the action were started now. */
-  actionForecast: { args: PlannedAction; answer: ActionForecast };
+  actionForecast: { args: PlannedAction & Precision; answer: ActionForecast };
   moveForecast: StorageQueries['moveForecast'];
   replication: DataProtectionQueries['replication'];
   replicationSettings: DataProtectionQueries['replicationSettings'];

@@ -13,13 +13,14 @@ import { KINDS } from '../domain/records.ts';
 import type { PlanStep } from '../domain/outages/recovery-plan.ts';
 import type { BranchInfo } from '../domain/runs/timeline.ts';
 import type { SimMs } from '../domain/units.ts';
-import type { DatacenterInfo, Frame, Transport, Viewpoint } from '../protocol/frames.ts';
+import type { DatacenterInfo, Frame, Impact, Transport, Viewpoint } from '../protocol/frames.ts';
 import { FACTS_KEPT } from '../protocol/frames.ts';
 import type { LinkStatus } from '../protocol/messages.ts';
 import { same } from '../domain/same.ts';
 import { noteRemoved } from './name-of.ts';
+import { Table } from './table.ts';
 
-export type Tables = { [K in Kind]: Map<IdOf<K>, EntityOf<K>> };
+export type Tables = { readonly [K in Kind]: ReadonlyMap<IdOf<K>, EntityOf<K>> };
 
 export type ChangedIds = { readonly [K in Kind]?: readonly IdOf<K>[] };
 
@@ -37,6 +38,8 @@ export type DatacenterState = Viewpoint & {
   incidents: Incidents;
   overCommitted: OverCommitted[];
   countdowns: Countdowns;
+  /** null: frames do not carry it, so views ask for it. */
+  impact: Impact | null;
   /** The steps of a recovery plan that are still to come. */
   planned: readonly PlanStep[];
   /** The lesson or drill that is open, as it is in the present. */
@@ -45,14 +48,16 @@ export type DatacenterState = Viewpoint & {
   veiled: boolean;
   /** Newest last. */
   facts: readonly Fact[];
-  /** Changed in place: thousands of keys are never copied. An entity that didn't change keeps its identity. */
+  /** These, each table and each record keep their identity until they change. */
   tables: Tables;
-  /** Grows with every change of a table; the same object while no table changes. */
+  /** Grows with every change of a table, for caches that compare plain data. */
   versions: Record<Kind, number>;
   /** What the last frame changed or removed, so that whoever followed until then needn't look at all; null: anything. */
   changed: ChangedIds | null;
   /** Grows when a name appears, changes or goes. */
   names: number;
+  /** Grows with every change but that of the clock. An answer from an earlier revision is old. */
+  revision: number;
   /** Frames applied so far, and the last one's number. */
   frames: number;
   seq: number | null;
@@ -78,15 +83,17 @@ export const createDatacenterStore = (): DatacenterStore =>
     incidents: NO_INCIDENTS,
     overCommitted: [],
     countdowns: NO_COUNTDOWNS,
+    impact: null,
     planned: [],
     exercise: null,
     facts: [],
     veiled: false,
-    // One Map per kind; `fromEntries` forgets which.
-    tables: perKind(() => new Map()) as Tables,
+    // One table per kind; `fromEntries` forgets which.
+    tables: perKind(() => new Table()) as unknown as Tables,
     versions: perKind(() => 0) as Record<Kind, number>,
     changed: null,
     names: 0,
+    revision: 0,
     frames: 0,
     seq: null,
   }));
@@ -96,8 +103,12 @@ type Difference = { ids: string[]; names: boolean };
 const nameIn = (entity: object | undefined): unknown =>
   entity && 'name' in entity ? entity.name : undefined;
 
+const recordsIn = <K extends Kind>(tables: Tables, kind: K) =>
+  Table.recordsOf<IdOf<K>, EntityOf<K>>(tables[kind]);
+
 /** Applies one kind's part of a frame, and tells what is different afterwards. */
-const applyKind = <K extends Kind>(table: Map<IdOf<K>, EntityOf<K>>, frame: Frame, kind: K): Difference => {
+const applyKind = <K extends Kind>(tables: Tables, frame: Frame, kind: K): Difference => {
+  const table = recordsIn(tables, kind);
   // Indexing a mapped type with a generic key loses the pair of id and entity.
   const changed = (frame.changed[kind] ?? []) as (EntityOf<K> & { id: IdOf<K> })[];
   const removed = (frame.removed[kind] ?? []) as IdOf<K>[];
@@ -150,14 +161,16 @@ const after = (state: DatacenterState, frame: Frame): DatacenterState | null => 
 
   const another = frame.full && frame.datacenter?.run !== state.datacenter?.run;
   // Another datacenter reuses the ids: its things are new ones, even where they look the same.
-  if (another) for (const kind of KINDS) state.tables[kind].clear();
-  let versions = state.versions;
+  if (another) for (const kind of KINDS) recordsIn(state.tables, kind).clear();
+  let { tables, versions } = state;
   let names = another || (!frame.full && frame.names !== undefined);
   const ids: Partial<Record<Kind, readonly string[]>> = {};
   for (const kind of KINDS) {
-    const different = applyKind(state.tables[kind], frame, kind);
-    // The object stays the same while all that it says does: a quiet frame makes nothing anew.
-    if (different.ids.length > 0 || another) versions = { ...versions, [kind]: versions[kind] + 1 };
+    const different = applyKind(tables, frame, kind);
+    if (different.ids.length > 0 || another) {
+      tables = { ...tables, [kind]: new Table(recordsIn(tables, kind)) };
+      versions = { ...versions, [kind]: versions[kind] + 1 };
+    }
     ids[kind] = different.ids;
     names ||= different.names;
   }
@@ -176,16 +189,34 @@ const after = (state: DatacenterState, frame: Frame): DatacenterState | null => 
     incidents: latest(state.incidents, frame.incidents ?? (frame.full ? NO_INCIDENTS : undefined)),
     overCommitted: latest(state.overCommitted, frame.overCommitted ?? (frame.full ? [] : undefined)),
     countdowns: frame.countdowns ?? (frame.full ? NO_COUNTDOWNS : state.countdowns),
+    impact: latest(state.impact, frame.full ? (frame.impact ?? null) : frame.impact),
     planned: latest(state.planned, frame.planned ?? (frame.full ? [] : undefined)),
     exercise: latest(state.exercise, frame.full ? (frame.exercise ?? null) : frame.exercise),
     facts: applyFacts(state.facts, frame),
     veiled: frame.veiled === true,
+    tables,
     versions,
     changed: frame.full ? null : (ids as ChangedIds),
     names: state.names + (names ? 1 : 0),
     seq: frame.seq,
   };
 };
+
+/** The parts that change with the clock alone. A new part counts as a change unless it is listed here. */
+const OF_CLOCK: ReadonlySet<string> = new Set<keyof DatacenterState>([
+  'at',
+  'past',
+  'transport',
+  'impact',
+  'changed',
+  'seq',
+]);
+
+const revisionAfter = (before: DatacenterState, now: DatacenterState): number =>
+  before.revision +
+  Number(
+    Object.entries(now).some(([part, value]) => !OF_CLOCK.has(part) && value !== Reflect.get(before, part)),
+  );
 
 /** What either of them changed; whoever was told of neither looks at it once. */
 const both = (a: ChangedIds | null, b: ChangedIds | null): ChangedIds | null =>
@@ -194,7 +225,7 @@ const both = (a: ChangedIds | null, b: ChangedIds | null): ChangedIds | null =>
   (Object.fromEntries(KINDS.map((kind) => [kind, [...(a[kind] ?? []), ...(b[kind] ?? [])]])) as ChangedIds);
 
 /**
- * Takes frames over, in place, and tells of all of them at once. `gap`: one is missing before one of them, which was not
+ * Takes frames over, and tells of all of them at once. `gap`: one is missing before one of them, which was not
  * taken over, nor was any that follows; a full one is needed.
  */
 export const applyFrames = (
@@ -213,7 +244,14 @@ export const applyFrames = (
     changed = changed === undefined ? next.changed : both(changed, next.changed);
     state = next;
   }
-  if (changed !== undefined) store.setState({ ...state, receivedAt, changed, frames: before.frames + 1 });
+  if (changed !== undefined)
+    store.setState({
+      ...state,
+      receivedAt,
+      changed,
+      revision: revisionAfter(before, state),
+      frames: before.frames + 1,
+    });
   return gap ? 'gap' : 'applied';
 };
 

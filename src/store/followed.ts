@@ -1,8 +1,12 @@
-/** Values that are kept up frame by frame, so that a frame costs what it changed and not what exists. */
+/**
+ * Values that are kept up frame by frame, so that a frame costs what it changed and not what exists. Each lists its inputs by
+ * hand, so use it only where the benchmark `pictures` needs it. `src/testing/screens` finds an input that is missing.
+ */
 import type { EntityOf, IdOf, Kind } from '../domain/records.ts';
 import type { ChangedIds, DatacenterState, Tables } from './datacenter-store.ts';
 import { same } from '../domain/same.ts';
 import { asPart } from './stable-rows.ts';
+import { storeKeyOf } from './table.ts';
 
 export type Derive<T> = (state: DatacenterState) => T;
 
@@ -15,15 +19,14 @@ export const followed = <T>(
   anew: (state: DatacenterState, before: T | undefined) => T,
   follow: (state: DatacenterState, before: T, changed: ChangedIds) => T | null,
 ): Derive<T> => {
-  // By the tables, which live as long as their store.
-  const caches = new WeakMap<Tables, { frames: number; value: T }>();
+  const caches = new WeakMap<object, { frames: number; value: T }>();
   return asPart((state) => {
     const { tables, frames, changed } = state;
-    const before = caches.get(tables);
+    const before = caches.get(storeKeyOf(tables));
     if (before?.frames === frames) return before.value;
     const isNext = changed !== null && before?.frames === frames - 1;
     const value = (isNext ? follow(state, before.value, changed) : null) ?? anew(state, before?.value);
-    caches.set(tables, { frames, value });
+    caches.set(storeKeyOf(tables), { frames, value });
     return value;
   });
 };

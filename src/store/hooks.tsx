@@ -9,6 +9,7 @@ import type { DatacenterState, DatacenterStore } from './datacenter-store.ts';
 import { nameOfIn } from './name-of.ts';
 import { same } from '../domain/same.ts';
 import { createAnimationClock } from './sim-now.ts';
+import { guarded } from './while-rendering.ts';
 
 const StoreContext = createContext<DatacenterStore | null>(null);
 
@@ -16,18 +17,28 @@ export const DatacenterProvider = ({ store, children }: { store: DatacenterStore
   <StoreContext value={store}>{children}</StoreContext>
 );
 
-export const useStore = (): DatacenterStore => {
+/** For hooks that read the store during rendering, and therefore subscribe to it. */
+export const useStoreToSubscribe = (): DatacenterStore => {
   const store = useContext(StoreContext);
   if (!store) throw new Error('no DatacenterProvider above this component');
   return store;
 };
 
-/**
- * The selector must return something that keeps its identity while nothing changes. Read tables inside it: they change in
- * place, so the React Compiler keeps whatever a component calculates from `tables` or from one of its Maps.
- */
+/** For event handlers and effects. In development and in tests, reading it during rendering throws. */
+export const useStore = (): DatacenterStore => {
+  const store = useStoreToSubscribe();
+  return process.env.NODE_ENV === 'production' ? store : guarded(store);
+};
+
+/** The state when the component was first drawn, for the first values of a form. Its tables move on. */
+export const useOpeningState = (): DatacenterState => {
+  const [state] = useState(useStoreToSubscribe().getState);
+  return state;
+};
+
+/** The selector must return something that keeps its identity while nothing changes. */
 export const useDatacenter = <T,>(selector: (state: DatacenterState) => T): T =>
-  useZustand(useStore(), selector);
+  useZustand(useStoreToSubscribe(), selector);
 
 /** Draws again only when this entity changes. */
 export const useEntity = <K extends Kind>(kind: K, id: IdOf<K> | null | undefined): EntityOf<K> | undefined =>
@@ -36,20 +47,13 @@ export const useEntity = <K extends Kind>(kind: K, id: IdOf<K> | null | undefine
     id ? (state.tables[kind] as ReadonlyMap<IdOf<K>, EntityOf<K>>).get(id) : undefined,
   );
 
-type Rows = { version: number; rows: readonly EntityOf<Kind>[] };
-const rowsOf = new WeakMap<DatacenterStore, Map<Kind, Rows>>();
+const rowsOf = new WeakMap<object, readonly unknown[]>();
 
 /** All of a kind in the order in which they came to be. The same array until the table changes. */
 export const allOf = <K extends Kind>(store: DatacenterStore, kind: K): readonly EntityOf<K>[] => {
-  const { versions, tables } = store.getState();
-  const cache = rowsOf.get(store) ?? new Map<Kind, Rows>();
-  rowsOf.set(store, cache);
-  let found = cache.get(kind);
-  if (found?.version !== versions[kind]) {
-    found = { version: versions[kind], rows: [...tables[kind].values()] };
-    cache.set(kind, found);
-  }
-  return found.rows as readonly EntityOf<K>[];
+  const table = store.getState().tables[kind];
+  if (!rowsOf.has(table)) rowsOf.set(table, [...table.values()]);
+  return rowsOf.get(table) as readonly EntityOf<K>[];
 };
 
 const nameOfs = new WeakMap<DatacenterStore, { names: number; nameOf: NameOf }>();
@@ -65,7 +69,7 @@ export const namesOf = (store: DatacenterStore): NameOf => {
 };
 
 export const useAll = <K extends Kind>(kind: K): readonly EntityOf<K>[] => {
-  const store = useStore();
+  const store = useStoreToSubscribe();
   return useSyncExternalStore(store.subscribe, () => allOf(store, kind));
 };
 
@@ -82,7 +86,7 @@ export const useNow = (): SimMs => useDatacenter((state) => state.at);
 
 /** Another function when a name appears, changes or goes, and only then: what was memoised with it is drawn again. */
 export const useNameOf = (): NameOf => {
-  const store = useStore();
+  const store = useStoreToSubscribe();
   return useSyncExternalStore(store.subscribe, () => namesOf(store));
 };
 
@@ -103,7 +107,7 @@ export const usePrefersReducedMotion = (): boolean =>
  * less motion wanted) exactly the last frame's instant.
  */
 export const useAnimationTime = (): SimMs => {
-  const store = useStore();
+  const store = useStoreToSubscribe();
   const at = useNow();
   const playing = useDatacenter((state) => state.transport.mode === 'playing');
   const reduced = usePrefersReducedMotion();

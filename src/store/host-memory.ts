@@ -12,7 +12,7 @@ type Machines = Pick<Tables, 'vms'>;
 const machinesOf = (ids: readonly VmId[], { vms }: Machines): Vm[] => ids.flatMap((id) => vms.get(id) ?? []);
 
 /** Kept for the parent partition and for each machine, whatever others need; one that is on its way here counts. */
-export const keptMemory = (host: Host, tables: Machines): number =>
+const keptMemory = (host: Host, tables: Machines): number =>
   machinesOf([...host.vms, ...host.shells], tables).reduce(
     (sum, vm) => sum + vmMemoryMB(keptMB(vm)),
     parentMB(host),

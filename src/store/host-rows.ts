@@ -80,24 +80,6 @@ const made = (host: Host, around: Around): HostRow => {
   };
 };
 
-const known = new WeakMap<Host, { row: HostRow; isHit: boolean }>();
-
-/** A host that changes is another object: until then its row is made once, unless something around it changes. */
-const rowOf = (host: Host, around: Around): HostRow => {
-  const before = known.get(host);
-  const row = before?.row;
-  const holds =
-    row?.node === around.node &&
-    row.jobStatus === around.jobStatus &&
-    (row.status === 'Updating') === around.isUpdating &&
-    row.clusterName === around.clusterName &&
-    before?.isHit === around.isHit;
-  if (row && holds) return row;
-  const next = made(host, around);
-  known.set(host, { row: next, isHit: around.isHit });
-  return next;
-};
-
 /** The state of the newest job of each host that has one. */
 const jobStates = ({ jobs }: Tables): Partial<Record<HostId, string>> => {
   const newest: Partial<Record<HostId, string>> = {};
@@ -123,7 +105,7 @@ export const hostRowsIn = followedRows('hosts', {
     const { tables } = state;
     const { jobs, hit } = lookUps(state);
     const node = host.node === null ? undefined : tables.nodes.get(host.node);
-    return rowOf(host, {
+    return made(host, {
       node: node ? shownState(node, tables) : null,
       jobStatus: host.newCluster === null ? (jobs[host.id] ?? '') : 'Running',
       clusterName:

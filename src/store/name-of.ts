@@ -4,6 +4,7 @@ import type { Kind } from '../domain/records.ts';
 import { evictionOf, removedName } from '../domain/outages/removed.ts';
 import type { Frame } from '../protocol/frames.ts';
 import type { Tables } from './datacenter-store.ts';
+import { storeKeyOf } from './table.ts';
 
 /** Where an id's prefix is looked up. */
 const TABLE_OF: Record<string, Kind | undefined> = {
@@ -34,17 +35,18 @@ export const tableOf = (prefix: string): Kind | undefined => TABLE_OF[prefix];
 
 /** What events still name: the host of each evicted node, and the name of each other object that was removed. */
 type Gone = { evicted: Map<string, HostId>; names: Map<string, string> };
-const goneOf = new WeakMap<Tables, Gone>();
+const goneOf = new WeakMap<object, Gone>();
 
 export const noteRemoved = (tables: Tables, { full, evicted, names = [], facts }: Frame): void => {
-  if (full) return void goneOf.set(tables, { evicted: new Map(evicted), names: new Map(names) });
-  const gone = goneOf.get(tables);
+  if (full) return void goneOf.set(storeKeyOf(tables), { evicted: new Map(evicted), names: new Map(names) });
+  const gone = goneOf.get(storeKeyOf(tables));
   for (const [node, host] of facts.flatMap(evictionOf)) gone?.evicted.set(node, host);
   for (const [id, name] of names) gone?.names.set(id, name);
 };
 
 /** Whether the object was part of the datacenter, and has been deleted. */
-export const wasRemoved = (tables: Tables, id: string): boolean => goneOf.get(tables)?.names.has(id) ?? false;
+export const wasRemoved = (tables: Tables, id: string): boolean =>
+  goneOf.get(storeKeyOf(tables))?.names.has(id) ?? false;
 
 /** Names as an administrator gave them; the id itself for what has no name. */
 export const nameOfIn =
@@ -54,7 +56,7 @@ export const nameOfIn =
     // The prefix chose the table, which the types can't follow.
     const entity = kind && (tables[kind] as ReadonlyMap<string, { name?: unknown }>).get(id);
     if (typeof entity?.name === 'string') return entity.name;
-    const gone = goneOf.get(tables);
+    const gone = goneOf.get(storeKeyOf(tables));
     const host = gone?.evicted.get(id);
     return host ? nameOfIn(tables)(host) : (gone?.names.get(id) ?? removedName(id));
   };

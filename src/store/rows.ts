@@ -2,14 +2,14 @@
 import { useMemo, useSyncExternalStore } from 'react';
 import { clusterHealth, type ClusterHealth } from './cluster-health.ts';
 import type { DatacenterStore } from './datacenter-store.ts';
-import { useDatacenter, useStore } from './hooks.tsx';
+import { useDatacenter, useStoreToSubscribe } from './hooks.tsx';
 import { hostRows, type HostRow } from './host-rows.ts';
 import { rowsWhere } from './rows-where.ts';
 import { vmRows, type VmRow } from './vm-rows.ts';
 
 /** The function must answer with what it answered before while nothing is different. */
 export const useDerived = <T>(derive: (store: DatacenterStore) => T): T => {
-  const store = useStore();
+  const store = useStoreToSubscribe();
   return useSyncExternalStore(store.subscribe, () => derive(store));
 };
 

@@ -11,11 +11,8 @@ type Row = { id: string };
 type Read = Map<Part, unknown>;
 type Part = keyof DatacenterState | ((state: DatacenterState) => unknown);
 
-const partOf = (state: DatacenterState, part: Part): unknown => {
-  if (typeof part === 'function') return part(state);
-  // Tables are changed in place: their versions tell.
-  return part === 'tables' ? state.versions : state[part];
-};
+const partOf = (state: DatacenterState, part: Part): unknown =>
+  typeof part === 'function' ? part(state) : state[part];
 
 const watches = new WeakMap<DatacenterState, { plain: DatacenterState; read: Read }>();
 

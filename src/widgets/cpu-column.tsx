@@ -5,7 +5,7 @@
 import { useEffect, useMemo, useState } from 'react';
 import type { HostId, VmId } from '../domain/ids.ts';
 import { MINUTE } from '../domain/units.ts';
-import { useDatacenter, useStore } from '../store/hooks.tsx';
+import { useDatacenter, useStoreToSubscribe } from '../store/hooks.tsx';
 import { BarCell } from '../ui/grid/grid-bar-cell.tsx';
 import type { GridColumn } from '../ui/grid/grid-types.ts';
 import type { GridMemory } from '../ui/grid/use-grid-memory.ts';
@@ -34,7 +34,7 @@ function CpuCell({ id }: Row) {
 }
 
 export const useCpuColumn = (): GridColumn<Row> => {
-  const store = useStore();
+  const store = useStoreToSubscribe();
   const averages = useAverages();
   return useMemo(
     () => ({
@@ -58,7 +58,7 @@ const minuteOf = ({ at }: { at: number }): number => Math.floor(at / MINUTE);
 
 /** A grid sorts all rows again when its columns are another array. While it is sorted by CPU Average, they become one. */
 export const useCpuOrder = <R,>(memory: GridMemory<R>): GridMemory<R> => {
-  const store = useStore();
+  const store = useStoreToSubscribe();
   const { columns, sort } = memory;
   const [renewed, renew] = useState({ of: columns, columns });
   const isSorted = sort?.column === 'cpu';
@@ -67,7 +67,7 @@ export const useCpuOrder = <R,>(memory: GridMemory<R>): GridMemory<R> => {
     let seen = store.getState();
     const timer = setInterval(() => {
       const state = store.getState();
-      if (state.versions === seen.versions && minuteOf(state) === minuteOf(seen)) return;
+      if (state.tables === seen.tables && minuteOf(state) === minuteOf(seen)) return;
       seen = state;
       renew({ of: columns, columns: [...columns] });
     }, SORT_AGAIN_MS);

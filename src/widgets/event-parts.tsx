@@ -1,7 +1,8 @@
 /** The parts of an event that look the same in every list. */
 import { factSentence } from '../domain/outages/fact-text.ts';
 import { FACTS, type Fact, type Level } from '../domain/facts.ts';
-import { useNameOf, useStore } from '../store/hooks.tsx';
+import { useNameOf } from '../store/hooks.tsx';
+import { useTables } from '../store/use-tables.ts';
 import { StatusShape, type Status } from '../ui/controls/status-badge.tsx';
 import type { ViewProps } from '../ui/layout/view-props.ts';
 import { targetOf } from '../explain/event-target.ts';
@@ -27,7 +28,7 @@ type EventLinkProps = { fact: Fact; goTo?: ViewProps['goTo']; textOf?: typeof fa
 /** The sentence of an event, which leads to the object that it is about. */
 export function EventLink({ fact, goTo, textOf = factSentence }: EventLinkProps) {
   const text = textOf(fact, useNameOf());
-  const target = targetOf(fact, useStore().getState().tables);
+  const target = targetOf(fact, useTables());
   if (!goTo || !target) return <span className="event-link">{text}</span>;
   return (
     <button type="button" className="event-link" onClick={() => goTo(target.view, target.selected)}>

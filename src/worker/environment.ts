@@ -6,6 +6,7 @@ import type { Sliced } from '../domain/slices.ts';
 import type { Engine } from '../engine/wiring/core.ts';
 import type { Diagnoser } from '../engine/answers/diagnosis/diagnose.ts';
 import type { World } from '../engine/kernel/world.ts';
+import type { Impact } from '../protocol/frames.ts';
 import type { FromWorker, ToWorker } from '../protocol/messages.ts';
 import type { Answer, QueryArgs, WorldQueryName } from '../protocol/queries.ts';
 
@@ -48,6 +49,7 @@ export type EngineParts = {
   giveOrder: (engine: Pick<Engine, 'world' | 'order'>, order: ScenarioOrder) => { ok: true } | Refusal;
   refusedText: (at: SimMs, order: ScenarioOrder, refusal: Refusal) => string;
   createDiagnoser: () => Diagnoser;
+  impactIn: (world: World) => Impact | null;
   checkInvariants: (world: World) => string[];
   stateHash: (world: World) => Sliced<string>;
 };

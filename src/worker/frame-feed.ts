@@ -5,7 +5,15 @@ import { same } from '../domain/same.ts';
 import { SECOND } from '../domain/units.ts';
 import { pending } from '../engine/kernel/queue.ts';
 import type { Engine } from '../engine/wiring/core.ts';
-import type { Changed, DatacenterInfo, Frame, Removed, Transport, Viewpoint } from '../protocol/frames.ts';
+import type {
+  Changed,
+  DatacenterInfo,
+  Frame,
+  Impact,
+  Removed,
+  Transport,
+  Viewpoint,
+} from '../protocol/frames.ts';
 import { followAnswers, fullContent, removedNames } from '../runs/play/frames.ts';
 import { branchInfo, currentOf, type Tree } from '../runs/timeline/tree.ts';
 import type { Clock, EngineParts } from './environment.ts';
@@ -55,7 +63,7 @@ const isInProgress = ({ world }: Engine): boolean =>
 const secondOf = (at: number) => Math.floor(at / SECOND);
 
 type Options = {
-  parts: Pick<EngineParts, 'createDiagnoser'>;
+  parts: Pick<EngineParts, 'createDiagnoser' | 'impactIn'>;
   clock: Clock;
   windows: Pick<Windows, 'awake'>;
   source: () => FrameSource | null;
@@ -75,6 +83,15 @@ export const createFrameFeed = ({ parts, clock, windows, source, failed }: Optio
     diagnosis: HEALTHY,
     planned: [],
     exercise: null,
+  };
+
+  let impact: Impact | null = null;
+
+  /** At full speed, a frame spans days, whose load the cost would have to sample. */
+  const newImpact = ({ engine, transport }: FrameSource): Pick<Frame, 'impact'> => {
+    const isRacing = transport.mode === 'playing' && transport.speed === 'max';
+    const next = isRacing ? null : parts.impactIn(engine.world);
+    return same(next, impact) ? {} : { impact: (impact = next) };
   };
 
   const isSettled = () => clock.now() - changedAt >= SETTLING_MS;
@@ -110,6 +127,9 @@ export const createFrameFeed = ({ parts, clock, windows, source, failed }: Optio
     if (hasNews || posted?.transport.mode !== transport.mode || posted.transport.speed !== transport.speed)
       changedAt = clock.now();
     else if (!isClockDue(from, posted, isUrgent)) return null;
+    // Between events, money changes with the seconds of the clock.
+    const isImpactDue =
+      hasNews || transport.mode === 'paused' || !posted || secondOf(at) !== secondOf(posted.at);
     posted = { at, now: past?.now, transport };
     seq += 1;
     return {
@@ -125,6 +145,7 @@ export const createFrameFeed = ({ parts, clock, windows, source, failed }: Optio
       ...removedNames(engine.world, removed),
       facts,
       ...news,
+      ...(isImpactDue && newImpact(from)),
       ...(engine.world.customers && { customers: engine.world.customers }),
       datacenter: null,
     };
@@ -140,6 +161,7 @@ export const createFrameFeed = ({ parts, clock, windows, source, failed }: Optio
     transport,
     ...fullContent(engine.world),
     ...sent,
+    impact,
     datacenter: info,
     branches: tree.branches.map(branchInfo),
   });

@@ -60,5 +60,6 @@ export const partsLater: EngineParts = {
     return (world, changed) =>
       loaded === null ? HEALTHY : (diagnoser ??= loaded.createDiagnoser())(world, changed);
   },
+  impactIn: (world) => loaded?.impactIn(world) ?? null,
   checkInvariants: (world) => loaded?.checkInvariants(world) ?? [],
 };

@@ -11,7 +11,7 @@ import {
 import { VOTE_SETTING_KEYS } from '../../domain/clusters/votes.ts';
 import { refusalSchema } from './answers.ts';
 import { quorumModel } from './failover-cluster.ts';
-import { restartSchema, spanSchema } from './forecast.ts';
+import { restartSchema, spanSchema, precision } from './forecast.ts';
 import { arrayId, clusterId, groupId, hostId, lunId, simMs, siteId, vmId } from './ids.ts';
 import { witnessShare } from './names.ts';
 import { z } from './schema.ts';
@@ -64,15 +64,24 @@ const fieldsOf = (action: Parameters['action']): { required: Field[]; optional: 
   return { required: [action === 'offlineGroup' ? 'group' : 'host'], optional: [] };
 };
 
-export const actionForecastQuery = parameters.superRefine(({ action, ...given }, issues) => {
-  const { required, optional } = fieldsOf(action);
-  const refuse = (field: string, message: string) =>
-    issues.addIssue({ code: 'custom', path: [field], message });
-  for (const field of required) if (given[field] === undefined) refuse(field, `given for ${action}`);
-  for (const field of Object.keys(given) as Field[])
-    if (![...required, ...optional, ...(action === 'changeQuorum' ? VOTE_SETTING_KEYS : [])].includes(field))
-      refuse(field, `left out for ${action}`);
-});
+export const actionForecastQuery = parameters
+  .extend({ precision })
+  .superRefine(({ action, ...given }, issues) => {
+    const { required, optional } = fieldsOf(action);
+    const refuse = (field: string, message: string) =>
+      issues.addIssue({ code: 'custom', path: [field], message });
+    for (const field of required) if (given[field] === undefined) refuse(field, `given for ${action}`);
+    for (const field of Object.keys(given) as (Field | 'precision')[])
+      if (
+        ![
+          'precision',
+          ...required,
+          ...optional,
+          ...(action === 'changeQuorum' ? VOTE_SETTING_KEYS : []),
+        ].includes(field)
+      )
+        refuse(field, `left out for ${action}`);
+  });
 
 const votesIn = ({ dynamicQuorum, nodesWithoutVote, lowerPriorityNode, preferredSite }: Parameters) => ({
   ...(dynamicQuorum && { dynamicQuorum: dynamicQuorum === 'true' }),

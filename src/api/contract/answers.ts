@@ -145,7 +145,6 @@ export const migrationTargetSchema = z
       }),
   })
   .meta({ id: 'MigrationTarget' });
-export type MigrationTarget = z.infer<typeof migrationTargetSchema>;
 
 const resultSchema = z.enum(VALIDATION_RESULTS);
 export const validationSchema = z

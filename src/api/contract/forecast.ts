@@ -76,6 +76,10 @@ export const restartSchema = z
     otherSite: z.literal(true).optional().meta({
       description: 'The reason is only about the site of its storage; nodes are running in another site',
     }),
+    isRough: z
+      .literal(true)
+      .optional()
+      .meta({ description: 'It comes from fewer plays than the full forecast' }),
     someStayDown: z.literal(true).optional().meta({
       description: 'If uncertain: one or more of the uncertain virtual machines stay down in any case',
     }),
@@ -124,3 +128,7 @@ export const shownForecast = z
     description:
       'The forecast that was shown before the action was started. It is stored with the job and shown again with the result',
   }) satisfies z.ZodType<Forecast | undefined>;
+
+export const precision = z.enum(['full', 'rough']).optional().meta({
+  description: 'With rough, a power loss may be played 19 times instead of up to 120. The default is full',
+});

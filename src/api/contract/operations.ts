@@ -23,7 +23,7 @@ import { commandOperations } from './command-operations.ts';
 import { DEPARTURE_CHOICES } from '../../domain/hosts/maintenance.ts';
 import type { CollectionKind } from './collections.ts';
 import { COLLECTIONS, pageOf } from './collections.ts';
-import { migrationForecastQuery, migrationForecastSchema, restartSchema } from './forecast.ts';
+import { migrationForecastQuery, migrationForecastSchema, restartSchema, precision } from './forecast.ts';
 import { clusterId, hostId, vmId } from './ids.ts';
 import { clusterMembers } from './cluster-members.ts';
 import { clusterProposal } from './cluster-proposal.ts';
@@ -182,6 +182,7 @@ const reads = {
     tag: 'Hosts',
     summary: 'What would happen to each running virtual machine if its host lost power now',
     params: z.strictObject({ host: hostId }),
+    query: z.strictObject({ precision }),
     answer: {
       status: 200,
       schema: z.object({ items: z.array(restartSchema), total: z.int(), next: z.null() }),

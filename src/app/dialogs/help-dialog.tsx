@@ -1,4 +1,4 @@
-import { useReproduction, useSavedActions } from '../../client/queries.ts';
+import { useReproduction, useSavedActions } from '../../client/dated.ts';
 import { HIDDEN } from '../../domain/hidden.ts';
 import { Button } from '../../ui/controls/button.tsx';
 import { Dialog } from '../../ui/layout/dialog.tsx';

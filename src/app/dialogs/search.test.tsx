@@ -17,6 +17,7 @@ import { openConsole } from '../../features/faults/testing/console.tsx';
 import { tablesOf } from '../../features/scripts/testing/tables-of.ts';
 import { parseScenarioText } from '../../scenario/parse.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
+import { Table } from '../../store/table.ts';
 import { eachNth } from '../../testing/sample-size.ts';
 import type { Action } from '../../ui/menus/action.ts';
 import { NoticesProvider } from '../../ui/layout/notices.tsx';
@@ -72,9 +73,8 @@ describe('the first result', () => {
     // The kinds that the reference datacenter does not have.
     const { sites, siteLinks } = openConsole({ nodes: 2, vmsPerNode: 1, hasCopy: true }).store.getState()
       .tables;
-    Object.assign(tables, { sites, siteLinks });
-    tables.guestClusters = store.getState().tables.guestClusters;
-    tables.servers.set('server:9', {
+    Object.assign(tables, { sites, siteLinks, guestClusters: store.getState().tables.guestClusters });
+    Table.recordsOf(tables.servers).set('server:9', {
       id: 'server:9',
       name: 'ROOT9',
       roles: ['dns'],

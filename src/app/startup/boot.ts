@@ -1,6 +1,8 @@
 /** Puts the parts together: worker link, mirror, API. Nothing is drawn here. */
+import type { QueryClient } from '@tanstack/react-query';
 import type { Api } from '../../../mocks/browser.ts';
 import type { Transporter } from '../../client/call.ts';
+import { createQueryClient } from '../../client/client.tsx';
 import { connectLink } from '../../link/link.ts';
 import {
   applyFrames,
@@ -10,8 +12,9 @@ import {
 } from '../../store/datacenter-store.ts';
 import { paced } from '../../store/pace.ts';
 import { filesLater, type FilesLater } from '../datacenters/files-later.ts';
+import { withAnswers } from './first-answers.ts';
 
-export type Lab = { store: DatacenterStore; api: Api; files: FilesLater };
+export type Lab = { store: DatacenterStore; queries: QueryClient; api: Api; files: FilesLater };
 
 /** The picture needs no API: it is loaded once the first one is drawn, and again with the next request if that fails. */
 const lazily = (ready: Promise<void>, start: () => Promise<Api>): { api: Api; load: () => void } => {
@@ -48,7 +51,11 @@ export const boot = (firstPicture: Promise<void>): Lab => {
     show: (frames) => void applyFrames(store, frames),
     vms: () => store.getState().tables.vms.size,
   });
-  const link = connectLink({ openFirst: async () => (await first).default, acted: pace.hurry });
+  const queries = createQueryClient();
+  const link = connectLink({
+    openFirst: async () => withAnswers(await first, store, queries),
+    acted: pace.hurry,
+  });
   const files = filesLater(link, store, base);
   const { api, load } = lazily(firstPicture, async () =>
     (await import('./start-api.ts')).startApi(link, { base, files, store }),
@@ -58,5 +65,5 @@ export const boot = (firstPicture: Promise<void>): Lab => {
   load();
   // Any query makes the worker load the rest of the engine, without which it checks nothing.
   void firstPicture.then(() => link.ask('summary', {}));
-  return { store, api, files };
+  return { store, queries, api, files };
 };

@@ -1,7 +1,10 @@
 declare module 'virtual:first-datacenter' {
+  import type { KnownAnswer } from '../../client/use-current.ts';
   import type { Scenario } from '../../domain/scenario.ts';
   const scenario: Scenario;
   export default scenario;
+  /** The figures of its Overview at its first instant. */
+  export const answers: KnownAnswer[];
 }
 
 declare module 'virtual:manual-titles' {

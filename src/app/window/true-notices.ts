@@ -20,7 +20,7 @@ const lastEvent = ({ facts }: DatacenterState): number | undefined => facts.at(-
 /** What a change of the datacenter makes of a notice that is not about a job. */
 const afterChange = (notice: ShownNotice, now: DatacenterState, before: DatacenterState) => {
   const { about, kind, fades } = notice;
-  // Tables change in place, so only the frame tells a fault that has ended from one that has yet to arrive.
+  // Earlier tables show the new records, too, so only the frame tells a fault that has ended from one that has yet to arrive.
   const fault = about as FaultId;
   if (now.changed?.faults?.includes(fault) && !now.tables.faults.has(fault)) return null;
   if (about !== 'now') return notice;

@@ -121,7 +121,7 @@ const slow = {
   siteFailoverForecast: forecastFailover,
   moveForecast: forecastMove,
   deploymentForecast: forecastDeployment,
-  restartForecast: (world, { host }) => forecastRestarts(world, host),
+  restartForecast: (world, { host, mayBeRough }) => forecastRestarts(world, host, mayBeRough),
   tolerance: (world, { cluster }) => toleranceOf(world, cluster),
   updateForecast: forecastUpdate,
   ...serviceAnswers,

@@ -1,23 +1,8 @@
 /** What the Overview and the stage share when they offer the recovery plan. */
 import type { ReplicaWay, SiteWay, ToldPlan } from '../../domain/outages/recovery-plan.ts';
 import type { SiteArgs } from '../../domain/sites/actions.ts';
-import type { DatacenterState } from '../../store/datacenter-store.ts';
 
 export const TRYING = 'Trying repairs on a copy of the datacenter…';
-
-const numbers = new WeakMap<object, number>();
-let count = 0;
-
-/** What a plan depends on, as a text that changes with it. While the clock is paused, that includes the instant. */
-export const circumstances = ({ diagnosis, versions, tables, transport, at }: DatacenterState): string => {
-  if (!numbers.has(diagnosis)) numbers.set(diagnosis, (count += 1));
-  return [
-    numbers.get(diagnosis),
-    versions.faults,
-    tables.nodes.size,
-    transport.mode === 'paused' && at,
-  ].join();
-};
 
 /** The label names the risk that the request confirms. Without a plan to show, it confirms none. */
 export const carryOutOffer = (plan?: ToldPlan) => {

@@ -1,5 +1,5 @@
 /** What the action of a form would take down, shown before the click. */
-import { useActionForecast, type ForecastQuery } from '../../client/action-forecast.ts';
+import { useActionForecast, type ForecastQuery } from '../../client/forecasts.ts';
 import type {
   ActionForecast,
   MachineOutlook,
@@ -21,7 +21,6 @@ import {
 import { downIn } from '../../explain/outages/down.ts';
 import { formatDuration } from '../../format/format.ts';
 import { HIDDEN } from '../../domain/hidden.ts';
-import { useForecastBasis } from '../../store/forecast-basis.ts';
 import { useDatacenter, useEntity, useNameOf } from '../../store/hooks.tsx';
 import { Outlook } from '../../ui/controls/outlook.tsx';
 import { PlainTable } from '../../ui/controls/plain-table.tsx';
@@ -44,7 +43,7 @@ export function ActionOutlook({ query }: { query: ForecastQuery | null }) {
 }
 
 function Loaded({ query }: { query: ForecastQuery }) {
-  const forecast = useActionForecast(query, useForecastBasis());
+  const forecast = useActionForecast(query);
   if (forecast === undefined) return <p className="ui-muted">Calculating the forecast…</p>;
   if (forecast === null) return <p className="ui-muted">The forecast could not be loaded.</p>;
   if (forecast.refusal)

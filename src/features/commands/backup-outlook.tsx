@@ -1,6 +1,6 @@
 /** What a backup or a restore would mean, shown before the click. */
-import { useBackupOutlook } from '../../client/data-protection.ts';
 import type { OrderForm } from '../../client/order-forms.ts';
+import { useAnswer } from '../../client/use-current.ts';
 import type { BackupOutlook as Told } from '../../domain/backup/backup.ts';
 import { HIDDEN } from '../../domain/hidden.ts';
 import type { VmId } from '../../domain/ids.ts';
@@ -29,10 +29,7 @@ export function BackupOutlook({ form, vm }: { form: OrderForm; vm: unknown }) {
 }
 
 function Loaded({ vm, part }: { vm: VmId; part: keyof Told }) {
-  const fresh = useDatacenter(
-    ({ tables, versions }) => `${tables.vms.get(vm)?.lastFact} ${versions.luns} ${versions.jobs}`,
-  );
-  const { data, error } = useBackupOutlook(vm, fresh);
+  const { data, error } = useAnswer('backupOutlook', { params: { vm } });
   if (data) return <Outlook>{data[part]}</Outlook>;
   return (
     <p className="ui-muted">{error ? 'The forecast could not be loaded.' : 'Calculating the forecast…'}</p>

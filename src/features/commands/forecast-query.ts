@@ -1,5 +1,5 @@
 /** The question about the forecast for what a form would send. */
-import type { ForecastQuery } from '../../client/action-forecast.ts';
+import type { ForecastQuery } from '../../client/forecasts.ts';
 import type { OrderForm } from '../../client/order-forms.ts';
 import { FORECAST_ACTIONS, POOL_FORECASTS } from '../../domain/action-forecast.ts';
 import { VOTE_SETTINGS } from '../../domain/clusters/votes.ts';

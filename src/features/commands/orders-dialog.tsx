@@ -3,7 +3,7 @@ import { useId, useState, type ReactNode } from 'react';
 import type { CommandName } from '../../client/order.tsx';
 import { orderForms } from '../../client/order-forms.ts';
 import type { AnyId } from '../../domain/ids.ts';
-import { useStore } from '../../store/hooks.tsx';
+import { useOpeningState } from '../../store/hooks.tsx';
 import type { Action } from '../../ui/menus/action.ts';
 import { Button } from '../../ui/controls/button.tsx';
 import { Dialog } from '../../ui/layout/dialog.tsx';
@@ -46,7 +46,7 @@ const isAboutFaults = ({ target }: Result): boolean =>
   'form' in target && ['injectFault', 'healFault', 'healEverything'].includes(target.form.operation);
 
 const useSteps = ({ what, on, command, again, actions, help, goTo, onClose }: OrdersDialogProps) => {
-  const { tables, veiled } = useStore().getState();
+  const { tables, veiled } = useOpeningState();
   const faultsOnly = what === 'faults';
   const [forms] = useState(orderForms);
   // Both are taken when the dialog opens, so that nothing changes while the user is choosing.

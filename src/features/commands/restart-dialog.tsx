@@ -1,12 +1,12 @@
 /** Restarts a job: reads the action that started it from the history, and opens its dialog with the same settings. */
-import { useAsked } from '../../client/queries.ts';
+import { useDated } from '../../client/dated.ts';
 import type { JobId } from '../../domain/ids.ts';
 import { useEntity } from '../../store/hooks.tsx';
 import { HoldInput } from '../../ui/input/waiting-input.ts';
 import { OrdersDialog, type OrdersDialogProps } from './orders-dialog.tsx';
 
 export function RestartDialog({ job: id, ...props }: Omit<OrdersDialogProps, 'help'> & { job: JobId }) {
-  const { data, isPending } = useAsked('jobAction', { params: { job: id } });
+  const { data, isPending } = useDated('jobAction', { params: { job: id } });
   const job = useEntity('jobs', id);
   if (isPending) return <HoldInput kind="dialog" />;
   // A job that the datacenter started, such as a step of a PRO tip, has no action. Its form opens on its object.

@@ -5,7 +5,7 @@ import type { FormField } from '../../client/form-fields.ts';
 import { callOptions, type OrderForm, type OrderParts } from '../../client/order-forms.ts';
 import type { Present } from '../../client/present.ts';
 import type { ApiProblem } from '../../client/problem.ts';
-import { useStore } from '../../store/hooks.tsx';
+import { useTables } from '../../store/use-tables.ts';
 import type { Notice } from '../../ui/layout/notices.tsx';
 import { useVerdicts } from '../../ui/menus/checked.ts';
 import { actionText } from './action-text.ts';
@@ -52,7 +52,7 @@ type Given = FormStart & { prefilled?: FormValues; onDone: (told: Notice, anothe
 
 export const useFilledIn = (given: Given) => {
   const { form: bare, onDone } = given;
-  const store = useStore();
+  const tables = useTables();
   const order = useAnyOrder();
   /** Only the values that the user has changed: all others follow the current settings. */
   const [edits, setEdits] = useState<FormValues>(given.prefilled ?? {});
@@ -99,10 +99,7 @@ export const useFilledIn = (given: Given) => {
       { name: form.operation, ...callOptions(parts), ...(settings?.tag && { ifMatch: settings.tag }) },
       {
         onSuccess: (answer) =>
-          onDone(
-            toldOf(form, namesIn(store.getState().tables, Object.values(values).flat()).join(', '), answer),
-            another,
-          ),
+          onDone(toldOf(form, namesIn(tables, Object.values(values).flat()).join(', '), answer), another),
         onError: (problem) => {
           if (problem.status === 412 && settings) setOutdated(settings);
           refuse(problem.status === 412 ? {} : atItsField(form, problem));
@@ -121,9 +118,7 @@ export const useFilledIn = (given: Given) => {
     give(all.parts, another);
   };
 
-  const verdicts = useVerdicts(
-    fields.flatMap((field) => asksFor(store.getState().tables, form, field, values) ?? []),
-  );
+  const verdicts = useVerdicts(fields.flatMap((field) => asksFor(tables, form, field, values) ?? []));
   const told = { ...problems, ...lost };
   if (outdated && settings) told[FORM] = changedMeanwhile(form, outdated, settings);
   if (error) told[FORM] = { title: error.title, reason: error.detail, next: error.next };
@@ -132,8 +127,8 @@ export const useFilledIn = (given: Given) => {
     values,
     problems: told as FormProblems,
     refusals,
-    label: Object.keys(lost).length > 0 ? form.title : actionText(store.getState().tables, form, values),
-    amongFor: (field: FormField) => suitableFor(store.getState().tables, form, field, { values, verdicts }),
+    label: Object.keys(lost).length > 0 ? form.title : actionText(tables, form, values),
+    amongFor: (field: FormField) => suitableFor(tables, form, field, { values, verdicts }),
     change,
     submit,
     read,

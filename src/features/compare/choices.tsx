@@ -10,7 +10,7 @@ import {
 import { HOUR, MINUTE, type SimMs } from '../../domain/units.ts';
 import { useClockText } from '../../store/clock.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
-import { useStore } from '../../store/hooks.tsx';
+import { useTables } from '../../store/use-tables.ts';
 
 type Branch = { id: string; name: string };
 
@@ -90,7 +90,7 @@ type ChoicesProps = {
 };
 
 export function Choices({ choice, branches, until, onChange }: ChoicesProps) {
-  const { tables } = useStore().getState();
+  const tables = useTables();
   const clock = useClockText();
   const { left, right, extraMs } = choice;
   const change = typeof right === 'string' ? undefined : right;

@@ -4,7 +4,7 @@ import { changePhrase, CHANGES } from '../../domain/runs/changes.ts';
 import type { CompareRequest } from '../../domain/runs/comparison.ts';
 import { useClockText } from '../../store/clock.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
-import { useStore } from '../../store/hooks.tsx';
+import { useOpeningState } from '../../store/hooks.tsx';
 import type { StartWhatIf } from '../../store/use-what-if.ts';
 import { Button } from '../../ui/controls/button.tsx';
 import { Dialog } from '../../ui/layout/dialog.tsx';
@@ -37,10 +37,10 @@ const firstChoice = (request: CompareRequest, { branch, branches, tables }: Data
 };
 
 export function CompareDialog({ request, start, map, onClose }: CompareDialogProps) {
-  const store = useStore();
   const clock = useClockText();
-  const [{ branches }] = useState(store.getState);
-  const [choice, choose] = useState(() => firstChoice(request, store.getState()));
+  const opening = useOpeningState();
+  const { branches } = opening;
+  const [choice, choose] = useState(() => firstChoice(request, opening));
   const state = useComparison(start, choice, request);
 
   const { left, right } = choice;

@@ -1,6 +1,6 @@
 /** Cost in the Report: its part of the page that is signed, and its details. They need no console to be read. */
 import { useEffect } from 'react';
-import { useSavedActions } from '../../client/queries.ts';
+import { useSavedActions } from '../../client/dated.ts';
 import { inCurrency } from '../../domain/money/amount-text.ts';
 import { FIGURES, figuresOf, isOfPrices, ratesOf, usualOf, type Figure } from '../../domain/money/figures.ts';
 import { workingHourText } from '../../domain/money/hour-text.ts';

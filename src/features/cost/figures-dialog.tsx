@@ -1,19 +1,18 @@
 /** Every figure from which amounts are calculated, each with its source and year, or marked as our own assumption. */
 import { useId, useState } from 'react';
+import { useDated } from '../../client/dated.ts';
 import { orderInTurn } from '../../client/in-turn.ts';
-import { useEnteredMoney, useMoney } from '../../client/money.ts';
 import { useOrder } from '../../client/order.tsx';
 import { FIGURE_GROUPS, FIGURES, figuresOf } from '../../domain/money/figures.ts';
 import type { EnteredMoney, Money, VmAmount } from '../../domain/money/money.ts';
 import { originOf } from '../../domain/money/origins.ts';
 import type { Typed } from '../../domain/money/typed-amount.ts';
 import { AmountField, focusProblem } from '../../widgets/amount-field.tsx';
-import { useAll, useDatacenter } from '../../store/hooks.tsx';
+import { useAll } from '../../store/hooks.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import { Dialog } from '../../ui/layout/dialog.tsx';
 import { unitOf } from './figure-field.ts';
 import { readDraft, type Draft, type Field } from './figures-draft.ts';
-import { freshness } from './freshness.ts';
 import './cost.css';
 
 /** `onUsed` takes the place of `onClose` once figures were changed. */
@@ -148,11 +147,9 @@ function FiguresForm({ money, basis, amounts, onClose, onUsed = onClose }: FormP
 
 /** It shows the figures as they were when it opened, and never an answer that is left from earlier. */
 export function FiguresDialog(props: FiguresDialogProps) {
-  const [fresh] = useState(useDatacenter(freshness));
-  const [money, entered] = [useMoney(fresh), useEnteredMoney(fresh)];
+  const [money, entered] = [useDated('money'), useDated('enteredMoney')];
   const error = money.error ?? entered.error;
-  if (money.data && entered.data && !money.isPlaceholderData && !entered.isPlaceholderData)
-    return <FiguresForm {...props} {...entered.data} money={money.data} />;
+  if (money.data && entered.data) return <FiguresForm {...props} {...entered.data} money={money.data} />;
   return (
     error && (
       <Dialog

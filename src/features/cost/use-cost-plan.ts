@@ -3,26 +3,33 @@ import { useState } from 'react';
 import { call } from '../../client/call.ts';
 import { useClient } from '../../client/client.tsx';
 import { askCost, type LoadEarlier } from '../../client/cost-plan.ts';
-import { useMoney } from '../../client/money.ts';
+import { useAnswer } from '../../client/use-current.ts';
 import type { FirstPrices, PlanAnswer, PlanCost, PlanProgress } from '../../domain/money/planning.ts';
 import type { Comparison } from '../../domain/money/side-by-side.ts';
+import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
-import { freshness } from './freshness.ts';
 
 export type CostSource = { planCost: PlanCost; loadEarlier?: LoadEarlier };
 
 type Told = { scope: string; asked: string; first?: FirstPrices; progress?: PlanProgress };
 
-const useAnswer = ({ planCost, loadEarlier }: CostSource, fresh: string) => {
+/**
+ * Changes with every action, also one from another window, and whenever an object is added or removed. A comparison takes
+ * seconds, and is about the repaired datacenter, so other changes do not start it again.
+ */
+const designOf = ({ facts, names }: DatacenterState): string =>
+  `${facts.findLast(({ kind }) => kind === 'ordered')?.id} ${names}`;
+
+const useComparison = ({ planCost, loadEarlier }: CostSource, design: string) => {
   const { transporter, view, scope } = useClient();
   const isVeiled = useDatacenter(({ veiled }) => veiled);
   const [told, setTold] = useState<Told | null>(null);
-  const asked = `${scope} ${fresh}`;
+  const asked = `${scope} ${design}`;
   const onPrices = (first: FirstPrices) => setTold({ scope, asked, first });
   const onProgress = (next: PlanProgress) =>
     setTold((last) => (last?.asked === asked ? { ...last, progress: { ...last.progress, ...next } } : last));
   const costs = useQuery<PlanAnswer | null>({
-    queryKey: [scope, 'costPlan', fresh],
+    queryKey: [scope, 'costPlan', design],
     // A drill keeps its datacenter from the page.
     queryFn: ({ signal }) =>
       isVeiled
@@ -42,8 +49,8 @@ const useAnswer = ({ planCost, loadEarlier }: CostSource, fresh: string) => {
  * answer stays until the new one or its first estimate is there.
  */
 export const useCostPlan = (source: CostSource) => {
-  const fresh = useDatacenter(freshness);
-  const [figures, { costs, told }] = [useMoney(fresh), useAnswer(source, fresh)];
+  const design = useDatacenter(designOf);
+  const [figures, { costs, told }] = [useAnswer('money'), useComparison(source, design)];
   const estimate = told?.progress?.estimate;
   const plan = estimate ?? costs.data?.plan;
   const earlier = estimate ? undefined : costs.data?.earlier;
@@ -56,10 +63,13 @@ export const useCostPlan = (source: CostSource) => {
     costed: plan ? { plan, earlier } : undefined,
     isEmpty: plan === null,
     error: figures.error ?? costs.error,
-    retry: () => void Promise.all([figures.refetch(), costs.refetch()]),
+    retry: () => {
+      figures.retry();
+      void costs.refetch();
+    },
     progress: told?.progress,
     isBusy: costs.isFetching,
-    isCurrent: !costs.isFetching && !figures.isFetching,
+    isCurrent: !costs.isFetching && !figures.isOutdated && Boolean(figures.data ?? figures.error),
   };
 };
 

@@ -1,5 +1,5 @@
 /** What Cost needs of the datacenter's file: whether it was imported, and the change that was applied last. */
-import { useSavedActions } from '../../client/queries.ts';
+import { useSavedActions } from '../../client/dated.ts';
 import { importedCostsText, type CostedFile } from '../../domain/imported-costs.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 

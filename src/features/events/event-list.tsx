@@ -3,7 +3,8 @@ import { useMemo, useRef, useState } from 'react';
 import { useGoToTime } from '../../client/timeline.ts';
 import type { Fact } from '../../domain/facts.ts';
 import { useClockText } from '../../store/clock.ts';
-import { useNameOf, useStore } from '../../store/hooks.tsx';
+import { useNameOf } from '../../store/hooks.tsx';
+import { useTables } from '../../store/use-tables.ts';
 import { DataGrid } from '../../ui/grid/data-grid.tsx';
 import { ExportButton } from '../../ui/grid/export-button.tsx';
 import type { GridList } from '../../ui/grid/grid-types.ts';
@@ -28,7 +29,7 @@ type EventListProps = {
 const rowId = (fact: Fact): string => String(fact.id);
 
 export function EventList({ label, about, facts, more, goTo }: EventListProps) {
-  const store = useStore();
+  const tables = useTables();
   const nameOf = useNameOf();
   const clock = useClockText();
   const list = useRef<GridList<Fact>>(null);
@@ -36,7 +37,7 @@ export function EventList({ label, about, facts, more, goTo }: EventListProps) {
   const [least, setLeast] = useState<LeastLevel>('info');
   const rows = useMemo(() => facts.filter((fact) => passes(fact, least)).toReversed(), [facts, least]);
   const goToTime = useGoToTime();
-  const target = (fact: Fact) => targetOf(fact, store.getState().tables);
+  const target = (fact: Fact) => targetOf(fact, tables);
   const open = (fact: Fact) => {
     const found = target(fact);
     if (found) goTo?.(found.view, found.selected);

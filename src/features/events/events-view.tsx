@@ -6,6 +6,7 @@ import type { Fact } from '../../domain/facts.ts';
 import type { AnyId } from '../../domain/ids.ts';
 import { useDateTimeText } from '../../store/date-clock.ts';
 import { useDatacenter, useNameOf, useStore } from '../../store/hooks.tsx';
+import { useTables } from '../../store/use-tables.ts';
 import type { Action } from '../../ui/menus/action.ts';
 import { Button } from '../../ui/controls/button.tsx';
 import { EmptyState } from '../../ui/controls/empty-state.tsx';
@@ -43,17 +44,17 @@ type EventsViewProps = ViewProps & { onKill: (host: null) => void };
 
 export function EventsView({ selected, onSelect, query, onQuery, within, goTo, onKill }: EventsViewProps) {
   const store = useStore();
+  const tables = useTables();
   const nameOf = useNameOf();
   const clock = useDateTimeText();
   const [filters, setFilters] = useState<EventFilters & { chosenAt: number }>({ ...NO_FILTERS, chosenAt: 0 });
   const name = useSettled(filters.name);
   const text = useSettled(query);
   const veiled = useDatacenter((state) => state.veiled);
-  const newest = useDatacenter((state) => state.facts.at(-1)?.id ?? 0);
   const wanted = wantedEvents({ ...filters, name }, { text, within, chosenAt: filters.chosenAt });
-  const { rows, isLoading, problem, retry } = useAllEvents(wanted, newest);
+  const { rows, isLoading, problem, retry } = useAllEvents(wanted);
   const goToTime = useGoToTime();
-  const target = (fact: Fact) => targetOf(fact, store.getState().tables);
+  const target = (fact: Fact) => targetOf(fact, tables);
   const open = (fact: Fact) => {
     const found = target(fact);
     if (found) goTo(found.view, found.selected);

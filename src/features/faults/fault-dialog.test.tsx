@@ -45,13 +45,13 @@ describe('killing a node', () => {
     expect(beside('NODE1').getByText(/^Calculating/)).toBeTruthy();
   });
 
-  it('given a forecast, when another node fails, then the forecast is withdrawn at once', async () => {
+  it('given a forecast, when another node fails, then the forecast stays until the new one is there', async () => {
     const { render, engine, show, onClose } = opened();
     render(<FaultDialog host="host:2" open onClose={onClose} />);
     await screen.findByText(/3 nodes left/);
     kill(engine, 'NODE3');
     show();
-    expect(screen.queryByText(/nodes left|the last one back/)).toBeNull();
+    expect(screen.queryByText(/^Calculating/)).toBeNull();
     await screen.findByText(/2 nodes left/);
   });
 

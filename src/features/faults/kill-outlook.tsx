@@ -1,12 +1,11 @@
 /** What the power loss of one host would do. All of it comes from one answer of the engine. */
-import { useActionForecast } from '../../client/action-forecast.ts';
+import { usePowerLossForecast } from '../../client/forecasts.ts';
 import type { QuorumOutlook } from '../../domain/action-forecast.ts';
 import type { Restart } from '../../domain/forecast.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { powerLossText } from '../../explain/forecasts/forecast-text.ts';
 import { useHostLoss } from '../../explain/forecasts/host-loss.ts';
 import { formatDuration } from '../../format/format.ts';
-import { useForecastBasis } from '../../store/forecast-basis.ts';
 import { useNameOf } from '../../store/hooks.tsx';
 import type { HostRow } from '../../store/host-rows.ts';
 import { Outlook } from '../../ui/controls/outlook.tsx';
@@ -20,7 +19,7 @@ export const Calculating = () => <p className="ui-muted">Calculating the forecas
 export function KillOutlook({ host, hasBar }: { host: HostRow; hasBar: boolean }) {
   const nameOf = useNameOf();
   const loss = useHostLoss(host.id);
-  const forecast = useActionForecast({ action: 'nodePowerLoss', host: host.id }, useForecastBasis());
+  const forecast = usePowerLossForecast(host.id);
   if (forecast === undefined) return <Calculating />;
   if (forecast === null) return <p className="ui-muted">The forecast could not be loaded.</p>;
   const { quorum, restarts = [] } = forecast;
@@ -65,7 +64,12 @@ function Slowest({ host, restarts, hasBar, loss }: SlowestProps) {
   const nameOf = useNameOf();
   const back = restarts.filter(({ downtime }) => downtime !== null);
   if (back.length === 0) return null;
-  const { vm, downtime, phases } = back.reduce((a, b) => (b.downtime!.ms > a.downtime!.ms ? b : a));
+  const {
+    vm,
+    downtime,
+    phases,
+    isRough: isFirst,
+  } = back.reduce((a, b) => (b.downtime!.ms > a.downtime!.ms ? b : a));
   const isLongest = back.length > 1;
   const isKnown = restarts.every(({ outcome }) => outcome === 'restarts' || outcome === 'staysDown');
   const which = isKnown ? ' that restart' : ' whose return can be predicted';
@@ -77,7 +81,10 @@ function Slowest({ host, restarts, hasBar, loss }: SlowestProps) {
         {isLongest && `Of the virtual machines on ${host}${back.length < restarts.length ? which : ''}, `}
         {nameOf(vm)} will be {isLongest ? 'the last one back, in' : 'available again in'}{' '}
         {isRough && 'about '}
-        <strong>{isRough ? formatDuration(downtime!.ms) : loss.downtimeText(downtime!)}</strong>.
+        <strong aria-busy={isFirst}>
+          {isRough ? formatDuration(downtime!.ms) : loss.downtimeText(downtime!)}
+        </strong>
+        .
       </Outlook>
       {hasBar && <PhaseBar label={`Restart of ${nameOf(vm)}`} phases={phases} />}
       {hasBar && downtime!.leastMs < downtime!.mostMs && loss.hasRange(downtime!) && (

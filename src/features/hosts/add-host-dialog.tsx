@@ -10,7 +10,8 @@ import { editionIn } from '../../domain/limits.ts';
 import { logoName } from '../../domain/hosts/logo.ts';
 import { can } from '../../domain/versions.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
-import { useAll, useStore } from '../../store/hooks.tsx';
+import { useAll } from '../../store/hooks.tsx';
+import { useTables } from '../../store/use-tables.ts';
 import { FormProblem, FormRow, GigabytesInput, NOT_GIGABYTES } from '../../ui/controls/form-row.tsx';
 import { draftLike, optionsOf, unreadable, type HostDraft } from './host-draft.ts';
 import { SetupDialog } from './setup-dialog.tsx';
@@ -36,7 +37,7 @@ const startOf = ({ hosts, clusters }: Tables, like: HostId): HostDraft => {
 };
 
 export function AddHostDialog({ on, onClose }: AddHostDialogProps) {
-  const { tables } = useStore().getState();
+  const tables = useTables();
   const [hosts, groups] = [useAll('hosts'), useAll('hostGroups')];
   const [start, setStart] = useState(() => startOf(tables, on as HostId));
   const [draft, setDraft] = useState(start);

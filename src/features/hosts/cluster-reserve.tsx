@@ -1,4 +1,4 @@
-import { useMemoryReserve, useSlots } from '../../client/placement.ts';
+import { useCurrent } from '../../client/use-current.ts';
 import type { ClusterId } from '../../domain/ids.ts';
 import { formatMB, formatQuantity } from '../../format/format.ts';
 import { useEntity } from '../../store/hooks.tsx';
@@ -6,15 +6,17 @@ import { explained } from '../../ui/text/explained.tsx';
 import { PropertyList } from '../../ui/controls/property-list.tsx';
 import { StatusBadge } from '../../ui/controls/status-badge.tsx';
 import { reserveState, reserveText, slotsText } from './reserve-text.ts';
-import { useMemoryChanges } from './use-memory-changes.ts';
 
 /** Shows whether the remaining nodes have enough memory for the virtual machines of lost nodes: exactly, and as VMM counts. */
 export function ClusterReserve({ id }: { id: ClusterId }) {
   const wanted = useEntity('clusters', id)?.reserveNodes ?? 0;
-  const fresh = useMemoryChanges();
-  const reserve = useMemoryReserve(id, fresh);
-  const slots = useSlots(id, fresh);
-  if (!reserve) return null;
+  const params = { cluster: id };
+  const { data } = useCurrent({
+    key: ['reserveAndSlots', id],
+    load: (ask) => Promise.all([ask('memoryReserve', { params }), ask('clusterSlots', { params })]),
+  });
+  if (!data) return null;
+  const [reserve, slots] = data;
   const state = reserveState(reserve, wanted);
   const over = reserve.isOverCommitted;
   const badge = (
@@ -38,9 +40,7 @@ export function ClusterReserve({ id }: { id: ClusterId }) {
         },
         { name: 'Node failures', value: reserveText(reserve) },
         // VMM counts only the nodes that are Up, and the virtual machines on them.
-        ...(reserve.up.length > 0
-          ? [{ name: 'According to VMM', value: slots ? slotsText(slots, wanted) : '' }]
-          : []),
+        ...(reserve.up.length > 0 ? [{ name: 'According to VMM', value: slotsText(slots, wanted) }] : []),
       ]}
     />
   );

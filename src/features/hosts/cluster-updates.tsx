@@ -1,8 +1,9 @@
 /** The tab Updates of a cluster: the update in progress, what each node lacks, and what WSUS offers. */
+import { useUpdateForecast } from '../../client/forecasts.ts';
 import { useOrder, type CommandName } from '../../client/order.tsx';
-import { useClusterUpdates, useUpdateForecast } from '../../client/updates.ts';
+import { useAnswer } from '../../client/use-current.ts';
 import type { ClusterId } from '../../domain/ids.ts';
-import { HOUR, MINUTE } from '../../domain/units.ts';
+import { MINUTE } from '../../domain/units.ts';
 import { USUAL_UPDATE, type ClusterUpdates as Offer, type UpdateRun } from '../../domain/hosts/updates.ts';
 import { leftText } from '../../explain/outages/recovery.ts';
 import { formatQuantity } from '../../format/format.ts';
@@ -28,13 +29,8 @@ export function ClusterUpdates({ id, goTo, onCommand }: Props) {
   const nameOf = useNameOf();
   const readOnly = useReadOnly();
   const cluster = useEntity('clusters', id);
-  const levels = useAll('hosts').flatMap((host) =>
-    host.cluster === id ? `${host.id} ${host.updateLevel} ${host.otherUpdates}` : [],
-  );
-  // Updates are published on the hour.
-  const hour = useDatacenter(({ at }) => Math.floor(at / HOUR));
   const startsAt = useDatacenter(({ datacenter }) => datacenter!.startsAt);
-  const { data, error } = useClusterUpdates(id, [hour, cluster?.approvedLevel, ...levels].join());
+  const { data, error } = useAnswer('clusterUpdates', { params: { cluster: id } });
   if (error) return <EmptyState title="The updates could not be loaded">{error.detail}</EmptyState>;
   if (!cluster || !data) return <EmptyState title="Loading the updates…" />;
   const run = cluster.updateRun;
@@ -104,7 +100,7 @@ function Progress({ id, run, goTo }: Pick<Props, 'id' | 'goTo'> & { run: UpdateR
   const readOnly = useReadOnly();
   const now = useNow();
   const job = useEntity('jobs', run.job);
-  const told = useUpdateForecast({ cluster: id, ...USUAL_UPDATE }, () => [run.job, run.turn, run.stage]);
+  const told = useUpdateForecast({ cluster: id, ...USUAL_UPDATE });
   const step = job?.steps.find(({ state }) => state === 'running');
   const leftMs = (told?.endsAt ?? 0) - now;
   const spentMs = now - (job?.startedAt ?? now);

@@ -1,8 +1,8 @@
 /** Create Cluster: hosts that are in no cluster, their validation, their networks and the witness. */
+import { useAnswer } from '../../client/use-current.ts';
 import { powerWord } from '../../domain/console-status.ts';
 import { useState } from 'react';
 import { nameMistake } from '../../client/field-text.ts';
-import { useClusterProposal } from '../../client/cluster-proposal.ts';
 import { NETWORK_ROLES } from '../../domain/clusters/cluster-networks.ts';
 import type { HostId } from '../../domain/ids.ts';
 import { nameAfter } from '../../domain/hosts/new-host.ts';
@@ -10,7 +10,8 @@ import type { Host } from '../../domain/records/hardware.ts';
 import { newestOf, VERSIONS } from '../../domain/versions.ts';
 import { formatMB } from '../../format/format.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
-import { useAll, useDatacenter, useStore } from '../../store/hooks.tsx';
+import { useAll } from '../../store/hooks.tsx';
+import { useTables } from '../../store/use-tables.ts';
 import { FormProblem } from '../../ui/controls/form-row.tsx';
 import { PropertyList } from '../../ui/controls/property-list.tsx';
 import { DraftValidation } from './draft-validation.tsx';
@@ -41,7 +42,7 @@ const firstNodes = (bare: readonly Host[]): HostId[] => {
 };
 
 export function CreateClusterDialog({ onClose }: { onClose: () => void }) {
-  const { tables } = useStore().getState();
+  const tables = useTables();
   const hosts = useAll('hosts');
   const [name, setName] = useState(() => firstName(tables));
   const [nodes, setNodes] = useState(() =>
@@ -56,16 +57,20 @@ export function CreateClusterDialog({ onClose }: { onClose: () => void }) {
     `Create cluster: ${name}`,
     onClose,
   );
-  // Faults and power change the result; nothing else that happens often does.
-  const faults = useDatacenter(({ versions }) => versions.faults);
-  const power = useDatacenter((state) => nodes.map((id) => state.tables.hosts.get(id)?.power.kind).join());
-  const { data, error, isPlaceholderData } = useClusterProposal(nodes, `${faults} ${power}`);
-  const proposal = nodes.length > 0 && !error ? data : undefined;
+  const {
+    data: proposal,
+    error,
+    isOutdated,
+  } = useAnswer('clusterProposal', {
+    query: { node: nodes },
+    enabled: nodes.length > 0,
+    subject: 'new cluster',
+  });
   const os = tables.hosts.get(nodes[0])?.os ?? undefined;
   const witness = chosen ?? (proposal ? recommendedWitness(proposal) : null);
   // Until the recommendation for these nodes is known, the datacenter chooses the same by itself.
   const quorum =
-    witness === null || (chosen === null && isPlaceholderData)
+    witness === null || (chosen === null && isOutdated)
       ? { model: null, lun: null, share: null }
       : quorumFor(witness, path);
   const order =

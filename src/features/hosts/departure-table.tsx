@@ -1,13 +1,13 @@
 /** What becomes of each machine of a host that is emptied: as the datacenter itself would do it. */
-import { useDepartures, type Departure } from '../../client/queries.ts';
+import type { Departure } from '../../client/forecasts.ts';
+import { useAnswer } from '../../client/use-current.ts';
 import type { NameOf } from '../../domain/outages/fact-text.ts';
 import { spanText, type Span } from '../../domain/forecast.ts';
 import type { DepartureChoice } from '../../domain/hosts/maintenance.ts';
 import { isServing } from '../../domain/machines/vm-status.ts';
 import { SECOND } from '../../domain/units.ts';
 import type { HostRow } from '../../store/host-rows.ts';
-import { leavingFrom } from '../../store/leaving.ts';
-import { useDatacenter, useEntity, useNameOf } from '../../store/hooks.tsx';
+import { useEntity, useNameOf } from '../../store/hooks.tsx';
 import { EmptyState } from '../../ui/controls/empty-state.tsx';
 import { formatDuration } from '../../format/format.ts';
 import { Outlook } from '../../ui/controls/outlook.tsx';
@@ -19,7 +19,11 @@ import './hosts.css';
 
 /** What becomes of each machine, and how long the host takes to be empty; undefined: not known, or not all can leave. */
 export const useEmptying = (host: HostRow, choice: DepartureChoice) => {
-  const { data, error } = useDepartures(host.id, choice, useDatacenter(leavingFrom(host.id)));
+  const { data, error } = useAnswer('departures', {
+    params: { host: host.id },
+    query: { machines: choice },
+    subject: host.id,
+  });
   const failure = data?.failure ?? null;
   return {
     items: data?.items,

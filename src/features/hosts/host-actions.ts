@@ -28,8 +28,7 @@ export type Doors = Pick<ViewProps, 'goTo'> & {
 type Context = {
   clusters: readonly Cluster[];
   faults: readonly ActiveFault[];
-  /** The datacenter at this moment: an action may run long after its entry was made. */
-  state: () => DatacenterState;
+  state: Pick<DatacenterState, 'tables' | 'facts' | 'veiled'>;
   order: Order;
   doors: Doors;
   readOnly: string | undefined;
@@ -68,7 +67,7 @@ const nothingAway = ({ name, esx }: HostRow, away: number): string | undefined =
 export const hostActions = (host: HostRow, context: Context): Action[] => {
   const { clusters, faults, state, order, doors, readOnly } = context;
   const { goTo, onPause, onBringBack, onEvacuate, onMaintain, onKill, onHeal, onInject, onCommand } = doors;
-  const away = () => movedAway(host.id, state());
+  const away = () => movedAway(host.id, state);
   /** Whoever resumes a node wants its machines there again, and nothing else would say that they stay away. */
   const backInUse = async (name: 'resumeNode' | 'stopMaintenanceMode') => {
     const vms = away();
@@ -85,10 +84,10 @@ export const hostActions = (host: HostRow, context: Context): Action[] => {
   const form = (name: EntryName, action: OfferedAction) => entry(name, action, () => onCommand(action, id));
   const settings = (name: EntryName, command: CommandName) => entry(name, null, () => onCommand(command, id));
   const gone = away();
-  const isCut = faults.some(({ fault }) => takesPower(fault, id, state().tables.hosts.get(id)?.site));
+  const isCut = faults.some(({ fault }) => takesPower(fault, id, state.tables.hosts.get(id)?.site));
   const os = clusters.find((cluster) => cluster.id === host.cluster)?.os;
   const isDrained =
-    can(os, 'drain') && [...state().tables.groups.values()].some(({ drainedFrom }) => drainedFrom === id);
+    can(os, 'drain') && [...state.tables.groups.values()].some(({ drainedFrom }) => drainedFrom === id);
   const resume = (label: string, failback: boolean): Action => ({
     ...entry('resume', 'resumeNode', () => order('resumeNode', { host: id, failback })),
     id: failback ? 'failBack' : 'resume',
@@ -136,7 +135,7 @@ export const hostActions = (host: HostRow, context: Context): Action[] => {
       label: 'More actions',
       icon: 'host',
       items: [
-        state().tables.hosts.get(id)?.formerCluster === undefined ? form('evict', 'evictNode') : clear,
+        state.tables.hosts.get(id)?.formerCluster === undefined ? form('evict', 'evictNode') : clear,
         form('force', 'forceQuorum'),
         form('adapter', 'addHostAdapter'),
         settings('reserves', 'configureHostReserves'),
@@ -147,13 +146,13 @@ export const hostActions = (host: HostRow, context: Context): Action[] => {
     },
     {
       ...entry('kill', null, () => onKill(id)),
-      disabled: whyNoFaults({ readOnly, veiled: state().veiled }),
+      disabled: whyNoFaults({ readOnly, veiled: state.veiled }),
       asks: faultOfferText({ kind: 'nodePowerLoss', host: id }),
     },
     {
       ...entry('heal', null, () => onHeal(id)),
       disabled: readOnly ?? (isCut ? undefined : `The power of ${host.name} has not been cut.`),
-      ...(state().veiled && { disabled: 'During a drill, order a repair in its panel.' }),
+      ...(state.veiled && { disabled: 'During a drill, order a repair in its panel.' }),
     },
     {
       id: 'inject',

@@ -178,7 +178,7 @@ describe('actions', () => {
     const context = {
       clusters: [...tables.clusters.values()],
       faults: [],
-      state: () => store.getState(),
+      state: store.getState(),
       order: door,
       doors,
       readOnly: undefined,

@@ -1,5 +1,5 @@
 import { useOrder } from '../../client/order.tsx';
-import { useMemoryReserve } from '../../client/placement.ts';
+import { useCurrent } from '../../client/use-current.ts';
 import { ViewScript } from '../../client/view-script.tsx';
 import type { ClusterId, HostId } from '../../domain/ids.ts';
 import { offerText } from '../../domain/offers.ts';
@@ -13,7 +13,6 @@ import { Dialog } from '../../ui/layout/dialog.tsx';
 import { formatMB } from '../../format/format.ts';
 import { Outlook } from '../../ui/controls/outlook.tsx';
 import { reserveText } from './reserve-text.ts';
-import { useMemoryChanges } from './use-memory-changes.ts';
 import './hosts.css';
 
 /** Explains what pausing a node means and how it changes the memory reserve, before the user confirms. */
@@ -52,10 +51,17 @@ export function PauseDialog({ host, onClose }: { host: HostRow; onClose: () => v
 }
 
 function ReserveAfter({ cluster, host }: { cluster: ClusterId; host: HostId }) {
-  const fresh = useMemoryChanges();
-  const before = useMemoryReserve(cluster, fresh)?.freeMB;
-  const reserve = useMemoryReserve(cluster, fresh, host);
-  if (before === undefined || !reserve) return <div className="hosts-reserve-after" aria-busy />;
+  const params = { cluster };
+  const { data } = useCurrent({
+    key: ['reserveAfterPause', cluster, host],
+    load: (ask) =>
+      Promise.all([
+        ask('memoryReserve', { params }),
+        ask('memoryReserve', { params, query: { paused: host } }),
+      ]),
+  });
+  if (!data) return <div className="hosts-reserve-after" aria-busy />;
+  const [{ freeMB: before }, reserve] = data;
   const after = reserve.freeMB;
   return (
     <div className="hosts-forecast hosts-reserve-after">

@@ -1,6 +1,6 @@
 import { useId, useState } from 'react';
+import { useUpdateForecast } from '../../client/forecasts.ts';
 import { useOrder } from '../../client/order.tsx';
-import { useUpdateForecast } from '../../client/updates.ts';
 import { ViewScript } from '../../client/view-script.tsx';
 import type { ClusterId } from '../../domain/ids.ts';
 import { listed } from '../../domain/text/listed.ts';
@@ -17,7 +17,7 @@ import {
 import { can } from '../../domain/versions.ts';
 import { formatDuration, formatQuantity } from '../../format/format.ts';
 import { HIDDEN } from '../../domain/hidden.ts';
-import { useEntity, useNameOf, useStore } from '../../store/hooks.tsx';
+import { useEntity, useNameOf, useDatacenter } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
 import { Button } from '../../ui/controls/button.tsx';
 import { ConfirmButton } from '../../ui/controls/confirm-button.tsx';
@@ -36,13 +36,13 @@ type UpdateDialogProps = { cluster: ClusterId; earlier?: Partial<UpdateArgs>; on
 export function UpdateDialog({ cluster, earlier, onClose }: UpdateDialogProps) {
   const order = useOrder();
   const readOnly = useReadOnly();
-  const store = useStore();
+  const isVeiled = useDatacenter(({ veiled }) => veiled);
   const name = useNameOf()(cluster);
   const isAware = can(useEntity('clusters', cluster)?.os, 'clusterAwareUpdating');
   const [updates, setUpdates] = useState(earlier?.updates ?? USUAL_UPDATE.updates);
   const [afterward, setAfterward] = useState(earlier?.afterward ?? USUAL_UPDATE.afterward);
   const args = { cluster, updates, afterward };
-  const told = useUpdateForecast(args, () => Object.values(store.getState().versions));
+  const told = useUpdateForecast(args);
   const refused = told?.refusal ? reasonAndNext(refusalText(told.refusal)) : undefined;
   const start = async () => {
     const ms = told?.stops === null ? told.ms : null;
@@ -82,7 +82,7 @@ export function UpdateDialog({ cluster, earlier, onClose }: UpdateDialogProps) {
       </div>
       {told === undefined && <EmptyState title="Calculating the forecast…" />}
       {told === null && (
-        <EmptyState title={store.getState().veiled ? HIDDEN.forecast : 'The forecast could not be loaded'} />
+        <EmptyState title={isVeiled ? HIDDEN.forecast : 'The forecast could not be loaded'} />
       )}
       {told?.refusal === null && <Forecast name={name} told={told} />}
       <ViewScript orders={() => [{ name: 'updateCluster', args }]} />

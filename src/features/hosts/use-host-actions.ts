@@ -1,6 +1,7 @@
 import { useOrder } from '../../client/order.tsx';
-import { useAll, useStore } from '../../store/hooks.tsx';
+import { useAll, useDatacenter } from '../../store/hooks.tsx';
 import { useHostRows, useReadOnly } from '../../store/rows.ts';
+import { useTables } from '../../store/use-tables.ts';
 import type { Action } from '../../ui/menus/action.ts';
 import { laterValue } from '../../ui/loading/later.tsx';
 import type { Doors } from './host-actions.ts';
@@ -17,11 +18,13 @@ export const useHostActions = (doors: Doors): ((id: string) => Action[] | null) 
   const clusters = useAll('clusters');
   const readOnly = useReadOnly();
   const order = useOrder();
-  const store = useStore();
+  const tables = useTables();
+  const facts = useDatacenter((state) => state.facts);
+  const veiled = useDatacenter((state) => state.veiled);
   return (id) => {
     const host = rows.find((row) => row.id === id);
     if (!host) return [];
-    const context = { clusters, faults, state: () => store.getState(), order, doors, readOnly };
+    const context = { clusters, faults, state: { tables, facts, veiled }, order, doors, readOnly };
     return entries && entries.hostActions(host, context);
   };
 };

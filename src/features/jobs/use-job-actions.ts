@@ -1,7 +1,7 @@
 import { useOrder } from '../../client/order.tsx';
 import type { JobRow } from '../../store/job-rows.ts';
-import { useStore } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
+import { useTables } from '../../store/use-tables.ts';
 import type { Action } from '../../ui/menus/action.ts';
 import { laterValue } from '../../ui/loading/later.tsx';
 import type { Doors } from './job-actions.ts';
@@ -13,11 +13,11 @@ export { JobActionsMissing };
 /** Returns the actions of a job, or null while they are loading. */
 export const useJobActions = (doors: Doors): ((job: JobRow | undefined) => Action[] | null) => {
   const entries = useEntries();
-  const store = useStore();
+  const tables = useTables();
   const order = useOrder();
   const readOnly = useReadOnly();
   return (job) => {
     if (!job) return [];
-    return entries && entries.jobActions(job, { tables: store.getState().tables, order, doors, readOnly });
+    return entries && entries.jobActions(job, { tables, order, doors, readOnly });
   };
 };

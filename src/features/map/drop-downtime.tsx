@@ -1,5 +1,5 @@
 /** What a migration to a host would cost, said before the drop or the click. */
-import { useMigrationForecasts, type Plan } from '../../client/queries.ts';
+import { useMigrationForecasts, type Plan } from '../../client/forecasts.ts';
 import type { HostId } from '../../domain/ids.ts';
 import { formatDuration, formatQuantity } from '../../format/format.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
@@ -11,11 +11,8 @@ type MoveProps = { carried: Carried; to: HostId };
 /** Returns null until the forecast is there. */
 const useDowntime = ({ carried: { vm, order }, to }: MoveProps) => {
   const plan: Plan = { way: order === 'liveMigrate' ? 'live' : 'quick', moves: [{ vm, to }] };
-  const fresh = useDatacenter(({ versions }) =>
-    [versions.faults, versions.nodes, versions.migrations].join(),
-  );
   const isVeiled = useDatacenter(({ veiled }) => veiled);
-  const forecast = useMigrationForecasts(isVeiled ? [] : [plan], fresh)(plan);
+  const forecast = useMigrationForecasts(isVeiled ? [] : [plan])(plan);
   if (!forecast) return null;
   const [{ downtime, why }, ...along] = forecast.machines;
   const length = downtime && formatDuration(downtime.ms);

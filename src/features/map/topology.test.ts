@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { Table } from '../../store/table.ts';
 import { pictured } from './testing/pictured.ts';
 import { topologyOf } from '../../explain/picture/topology.ts';
 
@@ -6,7 +7,7 @@ import { topologyOf } from '../../explain/picture/topology.ts';
 const withHosts = (alone: number) => {
   const { tables } = pictured({ nodes: 3, vmsPerNode: 1 }).state();
   for (let i = 4; i < 4 + alone; i += 1)
-    tables.hosts.set(`host:${i}`, {
+    Table.recordsOf(tables.hosts).set(`host:${i}`, {
       ...tables.hosts.get('host:1')!,
       id: `host:${i}`,
       cluster: null,

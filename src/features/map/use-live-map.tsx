@@ -7,6 +7,7 @@ import { useMemo, useState } from 'react';
 import { useClient } from '../../client/client.tsx';
 import { useOrder } from '../../client/order.tsx';
 import { useInject } from '../../explain/film/first-failover.ts';
+import { useTables } from '../../store/use-tables.ts';
 import type { OpenCard } from '../../widgets/picture/card-view.tsx';
 import type { Card as Entries } from '../../explain/picture/card.ts';
 import { recordOf } from '../../explain/picture/part-state.ts';
@@ -44,6 +45,7 @@ const followedBy = (action: Action, after: () => void): Action => ({
 
 export function useLiveMap({ selected, onSelect, onDetails, ...doors }: LiveMapProps) {
   const store = useStore();
+  const tables = useTables();
   const choosing = useChoosing();
   const order = useOrder();
   const client = useClient();
@@ -68,14 +70,15 @@ export function useLiveMap({ selected, onSelect, onDetails, ...doors }: LiveMapP
   const [early, setEarly] = useState<{ id: string; at: Point | null } | null>(null);
   const openCard = (id: string, at: Point | null) => {
     if (!choosing) return setEarly({ id, at });
-    const entries = choosing.cardOf(store.getState().tables, id);
+    const entries = choosing.cardOf(tables, id);
     setCard(entries && { id, at, name: entries.choices.name, about: entries.about, entries });
   };
   if (early && choosing) {
     setEarly(null);
     openCard(early.id, early.at);
   }
-  const carriedOf = (id: string) => choosing?.carriedOf(store.getState().tables, id) ?? null;
+  const current = card && choosing?.cardOf(tables, card.id);
+  const carriedOf = (id: string) => choosing?.carriedOf(tables, id) ?? null;
   /** The selection makes way for what happens next, unless it keeps one cluster of many in sight. */
   const done = () => {
     setCard(null);
@@ -111,7 +114,7 @@ export function useLiveMap({ selected, onSelect, onDetails, ...doors }: LiveMapP
       )}
       {choosing && card?.id === selected && (
         <choosing.Card
-          card={card}
+          card={current ? { ...card, name: current.choices.name, about: current.about } : card}
           actions={[
             ...choosing.cardActions(card.entries, tools).map((action) => followedBy(action, done)),
             followedBy(details, () => setCard(null)),

@@ -1,16 +1,15 @@
 /** The whole Map of the store above it. Objects can be selected, but have no actions. */
 import { useState } from 'react';
 import { topologyOf } from '../../explain/picture/topology.ts';
-import { useStore } from '../../store/hooks.tsx';
+import { useOpeningState } from '../../store/hooks.tsx';
 import { MapPane } from './map-pane.tsx';
 
 const nothing = () => null;
 
 /** `cluster` is the name of the one that is shown first if there are too many hosts for one picture. */
 export function WatchedMap({ cluster }: { cluster: string | null }) {
-  const store = useStore();
+  const { tables } = useOpeningState();
   const [selected, select] = useState<string | null>(() => {
-    const { tables } = store.getState();
     const id = [...tables.clusters.values()].find(({ name }) => name === cluster)?.id ?? null;
     return topologyOf(tables, id).zoomed ? id : null;
   });

@@ -5,8 +5,9 @@ import { useGoToTime } from '../../client/timeline.ts';
 import type { VmId } from '../../domain/ids.ts';
 import type { Downtime, ListedOutage } from '../../domain/records/outages.ts';
 import { useDateTimeText } from '../../store/date-clock.ts';
-import { useDatacenter, useStore } from '../../store/hooks.tsx';
+import { useDatacenter } from '../../store/hooks.tsx';
 import { useScope } from '../../store/use-scope.ts';
+import { useTables } from '../../store/use-tables.ts';
 import type { Action } from '../../ui/menus/action.ts';
 import { Button } from '../../ui/controls/button.tsx';
 import { EmptyState } from '../../ui/controls/empty-state.tsx';
@@ -52,8 +53,7 @@ const sumOf = (rows: readonly ListedOutage[]): Downtime => {
 /** The rows of what is chosen in the tree, or of the one machine that a link named. */
 const useOutages = (within: string | null) => {
   const vm = within?.startsWith('vm:') ? (within as VmId) : null;
-  const newest = useDatacenter((state) => state.facts.at(-1)?.id ?? 0);
-  const { rows: all, page, ...list } = useAllOutages(vm, newest);
+  const { rows: all, page, ...list } = useAllOutages(vm);
   const { rows: machines, where } = useScope(within);
   const isWhole = within === null || vm !== null;
   const sorted = useMemo(() => all.toSorted(newestFirst), [all]);
@@ -77,7 +77,7 @@ export function OutagesView(props: OutagesViewProps) {
   const isVeiled = useDatacenter(({ veiled }) => veiled);
   const isOfServices = type === 'services';
   const outage = isOfServices ? undefined : rows.find(({ id }) => id === selected);
-  const { vms } = useStore().getState().tables;
+  const { vms } = useTables();
   const ifDeleted = (row: ListedOutage) => (vms.has(row.vm) ? undefined : `${row.name} was deleted.`);
   const actionsOf = (row: ListedOutage | undefined): Action[] =>
     row === undefined

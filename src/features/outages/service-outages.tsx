@@ -1,12 +1,11 @@
 /** The outages of services, including those of guest clusters and those that only followed from another service. */
 import { useMemo } from 'react';
-import { useServiceOutages } from '../../client/services.ts';
+import { useAnswer } from '../../client/use-current.ts';
 import type { ServiceOutage } from '../../domain/services/status.ts';
 import { capitalized, ServiceBadge } from '../../widgets/service-state.tsx';
 import { formatCount, formatDuration, formatElapsed } from '../../format/format.ts';
 import type { ClockText } from '../../store/clock.ts';
 import { useDateTimeText } from '../../store/date-clock.ts';
-import { useDatacenter } from '../../store/hooks.tsx';
 import type { GridColumn } from '../../ui/grid/grid-types.ts';
 import { PersistentGrid } from '../../ui/grid/persistent-grid.tsx';
 import { useGridMemory } from '../../ui/grid/use-grid-memory.ts';
@@ -83,10 +82,7 @@ const columnsOf = (clock: ClockText, open: (row: ServiceOutage) => void): GridCo
 ];
 
 export function ServiceOutages({ query, onQuery, goTo }: Pick<ViewProps, 'query' | 'onQuery' | 'goTo'>) {
-  const found = useServiceOutages(
-    useDatacenter((state) => state),
-    {},
-  );
+  const found = useAnswer('serviceOutages').data;
   const rows = useMemo(() => found?.items.toSorted((a, b) => b.from - a.from) ?? [], [found]);
   const open = ({ name }: ServiceOutage) => goTo('services', name, 'outages');
   const memory = useGridMemory('service-outages', columnsOf(useDateTimeText(), open));

@@ -1,5 +1,5 @@
 /** The value of the cost figure, which the engine counts while an outage lasts. */
-import { useLiveCost } from '../../client/money.ts';
+import { useIncidentCost } from '../../client/impact.ts';
 import { amountText } from '../../domain/money/amount-text.ts';
 import type { PeriodCost } from '../../domain/money/period-cost.ts';
 import { shownIncident } from '../../domain/outages/incidents.ts';
@@ -18,7 +18,7 @@ const noteOf = (cost: PeriodCost, isOpen: boolean, clock: ClockText): string => 
 };
 
 export function CostValue({ onOpen }: { onOpen: () => void }) {
-  const { data: cost, isOutdated } = useLiveCost(useDatacenter((state) => state));
+  const { cost, isOutdated } = useIncidentCost();
   const clock = useClockText();
   const incident = useDatacenter(({ incidents }) => shownIncident(incidents));
   const hasLoss = cost !== undefined && cost.total + cost.perHour > 0;
@@ -31,7 +31,7 @@ export function CostValue({ onOpen }: { onOpen: () => void }) {
       >
         {cost ? amountText(cost.total, cost.currency) : '–'}
       </b>{' '}
-      <small style={{ visibility: isOutdated ? 'hidden' : undefined }}>
+      <small>
         {cost && (hasLoss || (incident && cost.isComplete)) && (
           <LinkButton onClick={onOpen}>{noteOf(cost, incident?.to === null, clock)}</LinkButton>
         )}

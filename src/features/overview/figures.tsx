@@ -1,6 +1,6 @@
 /** Four figures, each always in the same place, so that a presenter can point at them. */
 import type { ReactNode } from 'react';
-import { useServiceTroubles } from '../../client/services.ts';
+import { useServiceTroubles } from '../../client/impact.ts';
 import { downIn, stoppedAfterFailureIn } from '../../explain/outages/down.ts';
 import { useIncident } from '../../widgets/headline-band.tsx';
 import { weakestOf } from '../../explain/headline/headline.ts';
@@ -12,13 +12,11 @@ import { availableIn, missingIn, neverStartedIn } from '../../store/never-starte
 import { useClusterHealth, useDerived } from '../../store/rows.ts';
 import { stableValue } from '../../store/stable-rows.ts';
 import { formatCount, formatQuantity } from '../../format/format.ts';
-import { later } from '../../ui/loading/later.tsx';
 import { LinkButton } from '../../ui/controls/link-button.tsx';
 import { Part } from '../../ui/loading/part.tsx';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
-
-const CostValue = later(async () => (await import('./cost-value.tsx')).CostValue);
-const ToleranceValue = later(async () => (await import('./tolerance-value.tsx')).ToleranceValue);
+import { CostValue } from './cost-value.tsx';
+import { ToleranceValue } from './tolerance-value.tsx';
 
 const hasEsx = stableValue(({ tables }) => [...tables.hosts.values()].some(({ esx }) => Boolean(esx)));
 
@@ -80,7 +78,7 @@ function Available() {
   const coming = useDerived(comingCount);
   const off = useDerived(offCount);
   const waiting = useDerived(waitingCount);
-  const { troubled = [] } = useServiceTroubles(useDatacenter((state) => state)) ?? {};
+  const { troubled = [] } = useServiceTroubles() ?? {};
   const services = troubled.filter(({ state }) => state === 'Unavailable').length;
   const planned = useDerived(missingCount) - failed - left - coming;
   const missing = [
@@ -177,7 +175,7 @@ function Cost({ goTo }: Pick<ViewProps, 'goTo'>) {
     <div>
       <dt>Downtime cost</dt>
       <dd>
-        <Part name="The cost" look="line" loading={<b>–</b>}>
+        <Part name="The cost" look="line">
           <CostValue onOpen={() => goTo('cost')} />
         </Part>
       </dd>
@@ -190,7 +188,7 @@ function Tolerance({ cluster, name }: { cluster: ClusterHealth; name: string }) 
     <div>
       <dt>{`${name} ${!cluster.up ? 'is' : cluster.forced ? 'quorum is' : 'can lose'}`}</dt>
       <dd>
-        <Part name="The figure" look="line" loading={<b>–</b>}>
+        <Part name="The figure" look="line">
           <ToleranceValue key={cluster.id} cluster={cluster} />
         </Part>
       </dd>

@@ -1,5 +1,5 @@
 /** The pane beside the picture: what to try next, what is wrong, what to do, and the ways to the details. */
-import { useServiceTroubles } from '../../client/services.ts';
+import { useServiceTroubles } from '../../client/impact.ts';
 import { downIn, hasPlan, isStuck } from '../../explain/outages/down.ts';
 import { currentOutage, type Outage } from '../../explain/outages/outage.ts';
 import type { Trouble } from '../../explain/problems/trouble.ts';
@@ -73,7 +73,7 @@ const situation = stableValue((state: DatacenterState) => {
 
 export const useNews = () => {
   const problems = useProblems();
-  const troubled = useServiceTroubles(useDatacenter((state) => state))?.troubled ?? [];
+  const troubled = useServiceTroubles()?.troubled ?? [];
   const now = useDerived(situation);
   const remedies = problems.filter(({ remedy }) => remedy !== null);
   // A plan of one step would only repeat the remedy.

@@ -1,7 +1,7 @@
 /** The headline. In an untouched datacenter, a failover is one click away. */
 import { useState } from 'react';
+import { useServiceTroubles } from '../../client/impact.ts';
 import { useOrder } from '../../client/order.tsx';
-import { useServiceTroubles } from '../../client/services.ts';
 import { isFirstResult, isUntouched, useInject } from '../../explain/film/first-failover.ts';
 import { Band, useHeadline } from '../../widgets/headline-band.tsx';
 import type { Headline } from '../../explain/headline/headline.ts';
@@ -50,7 +50,7 @@ const welcome = (isTouch: boolean): Headline => ({
 /** Services can be slow, or still recovering, while nothing is wrong with any host or virtual machine. */
 const useHeadlineWithServices = (): Headline => {
   const headline = useHeadline();
-  const troubled = useServiceTroubles(useDatacenter((state) => state))?.troubled ?? [];
+  const troubled = useServiceTroubles()?.troubled ?? [];
   return headline.tone === 'calm' && troubled.length > 0 ? servicesHeadline(troubled, headline) : headline;
 };
 

@@ -9,7 +9,6 @@ import { aboutText, leftText } from '../../domain/diagnosis/wording.ts';
 import type { PlanStep, Stage, ToldPlan } from '../../domain/outages/recovery-plan.ts';
 import {
   carryOutOffer,
-  circumstances,
   failoverArgs,
   replicaFailoverOrders,
   TRYING,
@@ -74,8 +73,7 @@ function InProgress({ steps }: { steps: readonly PlanStep[] }) {
 }
 
 function Proposal() {
-  const isRunning = useDatacenter(({ transport }) => transport.mode === 'playing');
-  const { plan, error, isCurrent, retry } = useRecoveryPlan(useDatacenter(circumstances), isRunning);
+  const { data: plan, error, isOutdated, retry } = useRecoveryPlan();
   const readOnly = useReadOnly();
   const { mutate, isPending } = usePlanOrder('carryOutPlan');
   if (error)
@@ -86,18 +84,17 @@ function Proposal() {
     );
   if (!plan) return <p className="ui-muted">{TRYING}</p>;
   const { mayRiskData, label } = carryOutOffer(plan);
-  // The promise of an earlier instant may be false now. A running clock would make the line flicker.
-  const outlook = isCurrent || isRunning ? plan.outlook : TRYING;
+  const { outlook } = plan;
   const carryOut = () => {
     focusSentence();
     if (!isPending) mutate({ body: { mayRiskData } });
   };
   return (
-    <div aria-busy={!isCurrent}>
+    <div aria-busy={isOutdated}>
       {plan.stages.length > 0 && (
         <Steps>
           {plan.stages.map((stage, i) => (
-            <StageLine key={`${i} ${stage.text}`} stage={stage} plan={plan} isCurrent={isCurrent} />
+            <StageLine key={`${i} ${stage.text}`} stage={stage} plan={plan} isOutdated={isOutdated} />
           ))}
         </Steps>
       )}
@@ -113,14 +110,20 @@ function Proposal() {
             {label}
           </Button>
         )}
-        {(isCurrent || isRunning) && <FailOvers plan={plan} />}
+        <FailOvers plan={plan} isOutdated={isOutdated} />
       </div>
     </div>
   );
 }
 
 /** The outlook above it says what work is lost. */
-function FailOvers({ plan: { failover: site, replicaFailover: replicas } }: { plan: ToldPlan }) {
+function FailOvers({
+  plan: { failover: site, replicaFailover: replicas },
+  isOutdated,
+}: {
+  plan: ToldPlan;
+  isOutdated: boolean;
+}) {
   const order = useOrder();
   const atOnce = useOrderAtOnce();
   const nameOf = useNameOf();
@@ -128,7 +131,7 @@ function FailOvers({ plan: { failover: site, replicaFailover: replicas } }: { pl
   const button = (workLostMs: number, label: string, start: () => unknown) => (
     <Button
       look={workLostMs > 0 ? 'danger' : undefined}
-      disabled={readOnly !== undefined}
+      disabled={readOnly !== undefined || isOutdated}
       title={readOnly}
       onClick={() => {
         focusSentence();
@@ -154,9 +157,9 @@ function FailOvers({ plan: { failover: site, replicaFailover: replicas } }: { pl
   );
 }
 
-type StageLineProps = { stage: Stage; plan: ToldPlan; isCurrent: boolean };
+type StageLineProps = { stage: Stage; plan: ToldPlan; isOutdated: boolean };
 
-function StageLine({ stage: { text, risk, isReady, steps }, plan, isCurrent }: StageLineProps) {
+function StageLine({ stage: { text, risk, isReady, steps }, plan, isOutdated }: StageLineProps) {
   const order = useOrder();
   const readOnly = useReadOnly();
   const take = async () => {
@@ -181,7 +184,7 @@ function StageLine({ stage: { text, risk, isReady, steps }, plan, isCurrent }: S
       )}
       {isReady && plan.stages.length > 1 && (
         <Button
-          disabled={readOnly !== undefined || !isCurrent}
+          disabled={readOnly !== undefined || isOutdated}
           aria-label={`Only this step: ${text}`}
           onClick={() => void take()}
         >

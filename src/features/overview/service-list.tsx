@@ -1,6 +1,6 @@
 /** What users notice. While every service is available, there is nothing to show. */
-import { useLive } from '../../client/live.ts';
-import type { useServiceTroubles } from '../../client/services.ts';
+import type { useServiceTroubles } from '../../client/impact.ts';
+import { useAnswer } from '../../client/use-current.ts';
 import { isUnavailable } from '../../domain/services/stretches.ts';
 import { counted, listed } from '../../domain/text/listed.ts';
 import { statusOfService } from '../../widgets/service-state.tsx';
@@ -15,10 +15,7 @@ export type Troubled = NonNullable<ReturnType<typeof useServiceTroubles>>['troub
 /** A frozen service is listed as that, whatever its state. */
 const useWithFrozen = (troubled: Troubled) => {
   const state = useDatacenter((all) => all);
-  const { data } = useLive('services', state, {
-    enabled: state.diagnosis.stalled.length > 0,
-    hasAged: () => false,
-  });
+  const { data } = useAnswer('services', { enabled: state.diagnosis.stalled.length > 0 });
   const frozen = frozenServices(data?.items ?? [], state);
   for (const { name } of troubled.filter(isUnavailable)) frozen.delete(name);
   return [

@@ -1,5 +1,5 @@
 /** How many nodes a cluster can lose, which the engine finds by playing their loss; or that it is down or forced. */
-import { useLive } from '../../client/live.ts';
+import { useAnswer } from '../../client/use-current.ts';
 import type { Tolerance } from '../../domain/clusters/tolerance.ts';
 import { namesOf } from '../../domain/diagnosis/wording.ts';
 import { isServing } from '../../domain/machines/vm-status.ts';
@@ -50,22 +50,20 @@ const hasSilentMember = ({ id }: ClusterHealth, { clusters, components, nodes }:
 };
 
 function SpareNodes({ cluster }: Props) {
-  const state = useDatacenter((all) => all);
-  const { data, isOutdated } = useLive('tolerance', state, {
+  const isVeiled = useDatacenter(({ veiled }) => veiled);
+  const { data, isOutdated } = useAnswer('tolerance', {
     params: { cluster: cluster.id },
-    enabled: !state.veiled,
-    hasAged: () => false,
+    enabled: !isVeiled,
   });
   // The cluster counts a dead node until it has missed its heartbeats.
   const hasSilent = useDatacenter(({ tables }) => hasSilentMember(cluster, tables));
-  // Tables change in place, so the React Compiler would keep what is read from them outside a selector.
   const hasUpdate = useDatacenter(({ tables }) => Boolean(tables.clusters.get(cluster.id)?.updateRun));
   const isDown = useDatacenter((all) => downIn(all).some((vm) => isIn(cluster, vm, all)));
   const hasServing = useDatacenter(
     (all) => !isDown || [...all.tables.vms.values()].some((vm) => isIn(cluster, vm, all) && isServing(vm)),
   );
   // A drill hides what a play would show, and a large cluster is not played. Their votes can still be counted.
-  const played = state.veiled ? null : data?.nodes;
+  const played = isVeiled ? null : data?.nodes;
   if (played === undefined) return <b>–</b>;
   // A play includes the restarts that the update has yet to make, so its result does not fit the votes of the moment.
   const isUpdating = played !== null && hasUpdate;
@@ -76,7 +74,7 @@ function SpareNodes({ cluster }: Props) {
     (played && cluster.isSplit && 'while the cluster is split') ||
     (played !== 0 && (data?.isMoot || isAllDown) && (isDown ? 'while machines are down' : 'at the moment'));
   const isUncounted = played === null && hasSilent;
-  if (isUncounted || (!state.veiled && doubt))
+  if (isUncounted || (!isVeiled && doubt))
     return (
       <>
         <b>–</b> <small>not known {isUncounted ? 'at the moment' : doubt}</small>
@@ -91,7 +89,7 @@ function SpareNodes({ cluster }: Props) {
         {count}
       </b>{' '}
       {`${hasLost ? 'more ' : ''}${unit}${count === 1 ? '' : 's'}`}{' '}
-      <small style={{ visibility: isOutdated ? 'hidden' : undefined }}>
+      <small>
         {played === null ? 'counting votes only' : <Note cluster={cluster} isDown={isDown} {...data!} />}
       </small>
     </>

@@ -1,13 +1,7 @@
 /** The load of a virtual machine, a host or a LUN, from the last hour to the last year. */
 import type { ReactNode } from 'react';
-import { useLoadHistory } from '../../client/load.ts';
-import {
-  PERIOD_NAMES,
-  PERIODS,
-  type LoadHistory,
-  type LoadSubject,
-  type Period,
-} from '../../domain/load/history.ts';
+import { useLoadHistories } from '../../client/load.ts';
+import { PERIOD_NAMES, type LoadHistory, type LoadSubject, type Period } from '../../domain/load/history.ts';
 import { useDatacenter, useNameOf } from '../../store/hooks.tsx';
 import { EmptyState } from '../../ui/controls/empty-state.tsx';
 import { Part } from '../../ui/loading/part.tsx';
@@ -19,7 +13,6 @@ import { ChartTable } from './chart-table.tsx';
 import { averageOf, loadSpecs, pointText, staysText } from './load-specs.ts';
 import { SeriesChart } from './series-chart.tsx';
 import { Swatch } from './swatch.tsx';
-import { useSampledNow } from './use-sampled-now.ts';
 import { valueText } from './value-text.ts';
 import './performance.css';
 
@@ -32,9 +25,6 @@ const LABELS: Record<Period, string> = {
 };
 const isPeriod = (value: unknown): value is Period => PERIOD_NAMES.some((name) => name === value);
 
-/** A chart is calculated again when this part of one of its points has passed. */
-const RENEWALS_PER_POINT = 60;
-
 type LoadChartsProps = {
   of: LoadSubject;
   /** Is drawn into the same charts, so that both have one scale. */
@@ -46,11 +36,9 @@ type LoadChartsProps = {
 
 export function LoadCharts({ of, other, tools, lastHour }: LoadChartsProps) {
   const [period, setPeriod] = useStored<Period>('failover-lab.load-period', 'hour', isPeriod);
-  const fresh = Math.ceil((useSampledNow() * RENEWALS_PER_POINT) / PERIODS[period].stepMs);
-  const { data, error } = useLoadHistory(of, period, fresh);
-  const theirs = useLoadHistory(other ?? of, period, fresh).data;
-  const beside =
-    other && theirs && theirs.period === data?.period ? { of: other, history: theirs } : undefined;
+  const { data: all, error } = useLoadHistories(other ? [of, other] : [of], period);
+  const data = all?.[0].history;
+  const beside = all?.slice(1).find((one) => one.of === other);
   return (
     <div className="performance-load">
       <div className="performance-tools">

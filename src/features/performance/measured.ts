@@ -1,5 +1,5 @@
-import type { useSeries } from '../../client/queries.ts';
+import type { AnswerOf } from '../../client/use-current.ts';
 
 /** What the API answers about a measured quantity: a step function, `values[i]` holds from `at[i]` on. */
-export type Series = NonNullable<ReturnType<typeof useSeries>['data']>['items'][number];
+export type Series = AnswerOf<'performance'>['items'][number];
 export type SeriesKey = Series['key'];

@@ -1,17 +1,16 @@
 /** The replication that an array takes part in: what a failover would lose, its settings, and its backlog. */
-import { useReplication } from '../../client/data-protection.ts';
+import { useAnswer } from '../../client/use-current.ts';
 import type { ArrayId } from '../../domain/ids.ts';
 import type { ReplicationReport } from '../../domain/replication/replication.ts';
 import { KIND_LABELS } from '../../domain/replication/text.ts';
 import { MINUTE, type SimMs } from '../../domain/units.ts';
 import { formatCount, formatDuration, formatMB, formatRate } from '../../format/format.ts';
 import { useClockText } from '../../store/clock.ts';
-import { useDatacenter, useNameOf } from '../../store/hooks.tsx';
+import { useNameOf } from '../../store/hooks.tsx';
 import { EmptyState } from '../../ui/controls/empty-state.tsx';
 import { PropertyList } from '../../ui/controls/property-list.tsx';
 import { StatusBadge, StatusShape, type Status } from '../../ui/controls/status-badge.tsx';
 import { BacklogChart } from './backlog-chart.tsx';
-import { useSampledNow } from './use-sampled-now.ts';
 import './performance.css';
 import './replication.css';
 
@@ -27,9 +26,8 @@ const lossText = (ms: SimMs | null): string =>
   ms === null ? 'No usable copy' : ms === 0 ? 'None' : formatDuration(ms);
 
 export function ReplicationPart({ array }: { array: ArrayId }) {
-  const changed = useDatacenter(({ versions }) => `${versions.arrays} ${versions.siteLinks}`);
-  const { data, error } = useReplication(array, `${useSampledNow()} ${changed}`);
-  if (data?.source !== array && data?.target !== array)
+  const { data, error } = useAnswer('replication', { params: { array }, isCostly: true });
+  if (!data)
     return (
       <EmptyState title={error ? 'The replication could not be loaded' : 'Calculating the backlog…'}>
         {error?.detail}

@@ -4,13 +4,13 @@ import { call } from '../../client/call.ts';
 import { useClient } from '../../client/client.tsx';
 import { shownIncident } from '../../domain/outages/incidents.ts';
 import type { SimMs } from '../../domain/units.ts';
-import { useStore } from '../../store/hooks.tsx';
+import { useOpeningState } from '../../store/hooks.tsx';
 import { enteredOf, firstChoice, periodOf, readPeriod, type Choice } from './periods.ts';
 
 /** The chosen period, or null while there is none. The history ends where it was when the dialog was opened. */
 export const usePeriod = (wanted: SimMs | undefined) => {
   const { transporter } = useClient();
-  const [{ datacenter, branch, at, past, incidents: told }] = useState(useStore().getState);
+  const { datacenter, branch, at, past, incidents: told } = useOpeningState();
   const clock = { startsAt: datacenter!.startsAt, now: past?.now ?? at };
   // If the list cannot be loaded, times can still be entered.
   const { data: incidents = [], isPending } = useQuery({

@@ -1,13 +1,11 @@
 /** "View Script", as in the wizards of VMM: the commands that do the same as the action in the dialog. */
 import { useEffect, useId, useLayoutEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import { createPortal } from 'react-dom';
-import { useDepartures } from '../../client/queries.ts';
-import { useUpdateForecast } from '../../client/updates.ts';
+import { useUpdateForecast } from '../../client/forecasts.ts';
+import { useAnswer } from '../../client/use-current.ts';
 import type { ScriptOrder, ScriptProps } from '../../client/view-script.tsx';
 import type { HostId } from '../../domain/ids.ts';
 import type { UpdateArgs } from '../../domain/hosts/updates.ts';
-import { useDatacenter, useStore } from '../../store/hooks.tsx';
-import { leavingFrom } from '../../store/leaving.ts';
 import { useDerived } from '../../store/rows.ts';
 import { stableValue } from '../../store/stable-rows.ts';
 import { Button } from '../../ui/controls/button.tsx';
@@ -79,15 +77,14 @@ function Written({ orders }: { orders: readonly ScriptOrder[] | null }) {
 }
 
 function Update({ orders, args }: { orders: readonly ScriptOrder[]; args: UpdateArgs }) {
-  const store = useStore();
-  const update = useUpdateForecast(args, () => Object.values(store.getState().versions));
+  const update = useUpdateForecast(args);
   if (update === undefined) return <p>Loading the target node of each virtual machine…</p>;
   return <Lines orders={orders} destinations={null} update={update} />;
 }
 
 /** The datacenter decides where each virtual machine moves. */
 function Evacuation({ orders, host }: { orders: readonly ScriptOrder[]; host: HostId }) {
-  const { data, error } = useDepartures(host, 'move', useDatacenter(leavingFrom(host)));
+  const { data, error } = useAnswer('departures', { params: { host }, query: { machines: 'move' } });
   if (error) return <p>The script needs the target node of each virtual machine. {error.detail}</p>;
   if (!data) return <p>Loading the target node of each virtual machine…</p>;
   const destinations = data.items.map(({ vm, to, why, how }) => ({
@@ -102,7 +99,7 @@ function Evacuation({ orders, host }: { orders: readonly ScriptOrder[]; host: Ho
 type LinesProps = Omit<Around, 'tables'> & { orders: readonly ScriptOrder[] };
 
 function Lines({ orders, destinations, update }: LinesProps) {
-  // The tables are changed in place: the script is created again after each change, and rendered only if it differs.
+  // The script is created again after each change, and rendered only if it differs.
   const script = useDerived(
     useMemo(
       () => stableValue(({ tables }) => scriptOf({ tables, destinations, update }, orders)),

@@ -1,11 +1,10 @@
 /** The number of customers as a slider, and what gives way first. The forecast follows the slider while it is dragged. */
 import { useEffect, useEffectEvent, useId, useRef, useState } from 'react';
-import { useGrowth } from '../../client/customers.ts';
 import { useOrder } from '../../client/order.tsx';
+import { useAnswer } from '../../client/use-current.ts';
 import { MOST_CUSTOMERS, type Customers } from '../../domain/customers/customers.ts';
 import { roughly, type Strain } from '../../domain/customers/outlook.ts';
 import { formatCount, formatPercent } from '../../format/format.ts';
-import { useDatacenter } from '../../store/hooks.tsx';
 import { Bar } from '../../ui/controls/bar.tsx';
 import { Icon } from '../../ui/controls/icons.tsx';
 import { useSettled } from '../../ui/input/use-settled.ts';
@@ -63,8 +62,10 @@ export function CustomerSlider({
   const slider = useRef<HTMLInputElement>(null);
   const [draft, setDraft] = useState<number | null>(null);
   const count = draft ?? customers.count;
-  const fresh = useDatacenter(({ facts }) => String(facts.at(-1)?.id));
-  const { data, error } = useGrowth(Number(useSettled(String(count), 60)), useSettled(fresh));
+  const { data, error } = useAnswer('growth', {
+    query: { count: useSettled(String(count), 60) },
+    subject: 'customers',
+  });
   const send = useEffectEvent(async (wanted: number) => {
     if (wanted !== customers.count) await order('changeCustomers', { count: wanted });
     setDraft((now) => (now === wanted ? null : now));

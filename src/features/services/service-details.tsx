@@ -1,6 +1,6 @@
 /** The details of a service: its state in words, what it is made of, and its outages. */
 import { Fragment, type ReactNode } from 'react';
-import { useServiceOutages } from '../../client/services.ts';
+import { useAnswer } from '../../client/use-current.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { amountText, countedText } from '../../domain/money/amount-text.ts';
 import { dependenciesOf } from '../../domain/services/order.ts';
@@ -174,10 +174,7 @@ function Overview({ service, all, currency, onSelect, goTo }: DetailsProps) {
 }
 
 function Outages({ name }: { name: string }) {
-  const found = useServiceOutages(
-    useDatacenter((state) => state),
-    { service: name },
-  );
+  const found = useAnswer('serviceOutages', { query: { service: name } }).data;
   const clock = useDateTimeText();
   return (
     <PlainTable

@@ -1,7 +1,7 @@
 /** What users get from the datacenter: each service with its state, and how they depend on each other. */
 import { useMemo, useState, type CSSProperties } from 'react';
 import { useOrder } from '../../client/order.tsx';
-import { useServices } from '../../client/services.ts';
+import { useAnswer } from '../../client/use-current.ts';
 import type { ServiceStatus } from '../../domain/services/status.ts';
 import { briefPausesIn } from '../../store/disk-waits.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
@@ -31,7 +31,7 @@ const rowId = ({ name }: ServiceStatus): string => name;
 
 export function ServicesView(props: ViewProps) {
   const { selected, onSelect, query, onQuery, goTo } = props;
-  const { data, error, refetch } = useServices(useDatacenter((state) => state));
+  const { data, error, retry } = useAnswer('services');
   const { items: statuses = NONE, currency = '' } = data ?? {};
   const pauses = useDatacenter(briefPausesIn);
   const items = useDerived(
@@ -81,7 +81,7 @@ export function ServicesView(props: ViewProps) {
     <EmptyState
       icon="warning"
       title="The services could not be read"
-      action={{ label: 'Try again', run: () => void refetch() }}
+      action={{ label: 'Try again', run: retry }}
     >
       {error.detail} {error.next}
     </EmptyState>

@@ -1,6 +1,6 @@
 /** Fail over site: planned or forced, with the work that will be lost and the time until users work again. */
 import { useId, useState, type ReactNode } from 'react';
-import { useFailoverForecast } from '../../client/failover-forecast.ts';
+import { useFailoverForecast } from '../../client/forecasts.ts';
 import { useOrder } from '../../client/order.tsx';
 import { ViewScript } from '../../client/view-script.tsx';
 import type { SiteId, VmId } from '../../domain/ids.ts';
@@ -13,9 +13,10 @@ import {
   whyRefused,
 } from '../../explain/forecasts/failover-forecast.ts';
 import { replicatedIn } from '../../explain/picture/replica-flows.ts';
-import { useDatacenter, useStore } from '../../store/hooks.tsx';
+import { useDatacenter, useOpeningState } from '../../store/hooks.tsx';
 import { nameOfIn } from '../../store/name-of.ts';
 import { useReadOnly } from '../../store/rows.ts';
+import { useTables } from '../../store/use-tables.ts';
 import { Button } from '../../ui/controls/button.tsx';
 import { ConfirmButton } from '../../ui/controls/confirm-button.tsx';
 import { Dialog } from '../../ui/layout/dialog.tsx';
@@ -36,8 +37,8 @@ export function FailoverDialog({
   toReplicas,
   ...props
 }: Props & { toReplicas: (choice: ToReplicas) => ReactNode }) {
-  const store = useStore();
-  const [vms] = useState(() => replicatedIn(store.getState().tables, props.site));
+  const { tables } = useOpeningState();
+  const [vms] = useState(() => replicatedIn(tables, props.site));
   if (vms.length === 0) return <ArrayFailover {...props} />;
   return toReplicas({
     vms: vms.slice(0, MOST_FAILED_OVER).map(({ id }) => id),
@@ -48,9 +49,7 @@ export function FailoverDialog({
 function ArrayFailover({ site, to, onClose }: Props) {
   const order = useOrder();
   const readOnly = useReadOnly();
-  const store = useStore();
-  const { tables } = store.getState();
-  const faults = useDatacenter(({ versions }) => versions.faults);
+  const tables = useTables();
   const isVeiled = useDatacenter(({ veiled }) => veiled);
   const nameOf = nameOfIn(tables);
   const [forced, setForced] = useState(() =>
@@ -58,7 +57,7 @@ function ArrayFailover({ site, to, onClose }: Props) {
   );
   const [updateDns, setUpdateDns] = useState(true);
   const args = { site, to, forced, updateDns };
-  const forecast = useFailoverForecast(args, faults, store.getState);
+  const forecast = useFailoverForecast(args);
   const group = useId();
   const start = async () => {
     if (await order('failOverSite', args)) onClose();

@@ -1,5 +1,5 @@
 /** Hyper-V Replica from one site to another: the health of each virtual machine, and what a failover would lose. */
-import { useReplica } from '../../client/data-protection.ts';
+import { useAnswer } from '../../client/use-current.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { TONES } from '../../explain/picture/part-state.ts';
 import { formatCount } from '../../format/format.ts';
@@ -9,8 +9,6 @@ import type { SiteRow } from './site-rows.ts';
 
 /** Each one is a question to the engine. The worst come first. */
 const MOST_LISTED = 8;
-/** While the clock runs, they are asked again this often in real time. */
-const RENEW_MS = 5_000;
 
 export function ReplicaCard({ from, flow }: { from: string; flow: SiteRow['flows'][number] }) {
   const { to, sends, state, word, vms } = flow;
@@ -37,11 +35,8 @@ export function ReplicaCard({ from, flow }: { from: string; flow: SiteRow['flows
 
 function Replicated({ vm }: { vm: Vm }) {
   const isVeiled = useDatacenter(({ veiled }) => veiled);
-  const fresh = useDatacenter(({ transport: { mode }, at }) =>
-    mode === 'paused' ? at : Math.floor(Date.now() / RENEW_MS),
-  );
-  const { health, because } = vm.replica!;
-  const { data: report } = useReplica(vm.id, `${fresh} ${because} ${isVeiled}`);
+  const { health } = vm.replica!;
+  const { data: report } = useAnswer('replica', { params: { vm: vm.id } });
   return (
     <div>
       <dt>{vm.name}</dt>

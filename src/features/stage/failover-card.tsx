@@ -1,10 +1,10 @@
 /** The second step of a site's card: what its failover would lose, and the button for it. The stage has no dialogs. */
-import { useFailoverForecast } from '../../client/failover-forecast.ts';
+import { useFailoverForecast } from '../../client/forecasts.ts';
 import { useOrder } from '../../client/order.tsx';
 import type { SiteId } from '../../domain/ids.ts';
 import { failoverLabel, failoverOutlook, NO_FORECAST } from '../../explain/forecasts/failover-forecast.ts';
 import { Card, type OpenCard } from '../../widgets/picture/card-view.tsx';
-import { useDatacenter, useNameOf, useStore } from '../../store/hooks.tsx';
+import { useDatacenter, useNameOf } from '../../store/hooks.tsx';
 import type { Action } from '../../ui/menus/action.ts';
 
 type Props = { card: OpenCard; site: SiteId; onClose: () => void };
@@ -28,12 +28,10 @@ const useActionFor = ({ card, site, onClose }: Props) => {
 /** The engine accepts only one kind: the planned one while the site can hand over, and otherwise the forced one. */
 function Foretold(props: Props) {
   const { card, site, onClose } = props;
-  const store = useStore();
   const nameOf = useNameOf();
   const actionFor = useActionFor(props);
-  const faults = useDatacenter(({ versions }) => versions.faults);
-  const planned = useFailoverForecast(argsOf(site, false), faults, store.getState);
-  const forced = useFailoverForecast(argsOf(site, true), faults, store.getState);
+  const planned = useFailoverForecast(argsOf(site, false));
+  const forced = useFailoverForecast(argsOf(site, true));
   const isForced = planned?.refusal?.because === 'site-not-ready';
   const forecast = isForced ? forced : planned;
   const about = failoverOutlook(forecast, nameOf);

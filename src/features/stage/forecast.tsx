@@ -1,11 +1,10 @@
 /** What happens if the selected host fails, for the presenter. A story answers from its own datacenter. */
 import { useEffect, useState } from 'react';
-import { useActionForecast } from '../../client/action-forecast.ts';
-import { SETTLE_MS } from '../../client/paced-forecast.ts';
+import { usePowerLossForecast } from '../../client/forecasts.ts';
+import { SETTLE_MS } from '../../client/keep-current.ts';
 import type { ActionForecast } from '../../domain/action-forecast.ts';
 import { HIDDEN } from '../../domain/hidden.ts';
 import { powerLossText } from '../../explain/forecasts/forecast-text.ts';
-import { useForecastBasis, useVotesVersion } from '../../store/forecast-basis.ts';
 import { useDatacenter, useNameOf } from '../../store/hooks.tsx';
 import type { HostRow } from '../../store/host-rows.ts';
 import { useHostRows } from '../../store/rows.ts';
@@ -36,14 +35,13 @@ export function Forecast({ show: { selected, position } }: { show: Pick<Show, 's
 }
 
 function OfConsole({ host }: { host: HostRow }) {
-  const forecast = useActionForecast({ action: 'nodePowerLoss', host: host.id }, useForecastBasis());
+  const forecast = usePowerLossForecast(host.id);
   return <Sentence host={host} forecast={forecast} />;
 }
 
 function OfStory({ host, position: { reel, at, isPlaying } }: { host: HostRow; position: Position }) {
   const { id } = host;
-  // Whenever something happens in a story, its frame is a full one, which changes every version.
-  const question = [id, useVotesVersion(), isPlaying || at].join();
+  const question = [id, useDatacenter(({ revision }) => revision), isPlaying || at].join();
   const [known, setKnown] = useState<{ reel: unknown; question: string; forecast: ActionForecast }>();
   useEffect(() => {
     const work = reel.powerLoss(id);

@@ -1,8 +1,7 @@
 /** The services that are not available, in one line below the picture. */
-import { useServiceTroubles } from '../../client/services.ts';
+import { useServiceTroubles } from '../../client/impact.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { statusOfService } from '../../widgets/service-state.tsx';
-import { useDatacenter } from '../../store/hooks.tsx';
 import { StatusShape } from '../../ui/controls/status-badge.tsx';
 import type { Position } from './talk.ts';
 
@@ -10,10 +9,7 @@ const MOST_NAMED = 4;
 const MOST_NAMED_UPRIGHT = 2;
 
 export function Services({ position, hasMoney }: { position: Position | null; hasMoney: boolean }) {
-  const open = useServiceTroubles(
-    useDatacenter((state) => state),
-    position === null,
-  );
+  const open = useServiceTroubles(position === null);
   // A story is about machines unless it prices or defines services, and designs side by side have none in common.
   const isBesideThePoint =
     position !== null &&

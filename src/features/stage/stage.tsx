@@ -1,8 +1,8 @@
 /** What the audience sees: one sentence, a few figures, the picture. */
 import { Fragment, type ReactNode } from 'react';
+import { useIncidentCost } from '../../client/impact.ts';
 import { countedText } from '../../domain/money/amount-text.ts';
 import type { PeriodCost } from '../../domain/money/period-cost.ts';
-import { useIncidentCost } from '../../client/money.ts';
 import { useClockText, type ClockText } from '../../store/clock.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { Figures } from './figures.tsx';
@@ -49,10 +49,7 @@ const periodLabel = ({ from, to, isGrowing }: PeriodCost, isOpen: boolean, clock
 const useCaptionWithCost = (position: Position | null) => {
   const caption = useCaption(position === null);
   const clock = useClockText();
-  const open = useIncidentCost(
-    useDatacenter((state) => state),
-    position === null,
-  );
+  const { cost: open } = useIncidentCost(position === null);
   const cost = position
     ? position.figures.find(({ of }) => of === 'cost')
     : open && {

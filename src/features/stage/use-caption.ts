@@ -1,5 +1,5 @@
 /** The sentence and the figures for a datacenter that follows no story. */
-import { useServiceTroubles } from '../../client/services.ts';
+import { useServiceTroubles } from '../../client/impact.ts';
 import { useHeadline, useIncident } from '../../widgets/headline-band.tsx';
 import type { Headline } from '../../explain/headline/headline.ts';
 import { endedHeadline } from '../../explain/headline/outage-headline.ts';
@@ -54,7 +54,7 @@ const countFigure = ({ vms, serving, frozen }: VmCount): ShownFigure => {
 export const useCaption = (isOpen: boolean): { sentence: string; detail: string; figures: ShownFigure[] } => {
   const state = useDatacenter((all) => all);
   const headline = useHeadline();
-  const troubled = useServiceTroubles(state, isOpen)?.troubled ?? [];
+  const troubled = useServiceTroubles(isOpen)?.troubled ?? [];
   const outage = useDerived(currentOutage);
   const incident = useIncident();
   const clock = useClockText();

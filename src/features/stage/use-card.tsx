@@ -36,6 +36,7 @@ const toolsOf = (
 /** A story can only have the power of a host cut or restored, which is what `power` does. */
 export const useCard = ({ talk, selected, select, setRefusal }: Show, power: Command | false) => {
   const store = useStore();
+  const networks = useDatacenter(({ tables }) => tables.networks);
   const order = useOrder();
   const readOnly = useReadOnly();
   const faults = useDatacenter(({ tables }) => [...tables.faults.keys()].join());
@@ -90,7 +91,6 @@ export const useCard = ({ talk, selected, select, setRefusal }: Show, power: Com
     },
   });
   // One switch in the picture stands for all that are fine.
-  const { networks } = store.getState().tables;
   const others = [...networks.values()]
     .filter(({ id }) => lookUp(networks, opened.picked.id) && id !== opened.picked.id)
     .map(({ id, name }): Action => ({

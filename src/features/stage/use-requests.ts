@@ -5,7 +5,6 @@ import { usePlanOrder, useRecoveryPlan } from '../../client/recovery.ts';
 import type { Fault } from '../../domain/faults.ts';
 import { faultOfferText } from '../../domain/offers.ts';
 import { whyNoFaults } from '../../explain/picture/card-actions.ts';
-import { circumstances } from '../../explain/problems/plan-offer.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
@@ -15,13 +14,11 @@ import { requestsOf } from './requests.ts';
 import type { Show } from './use-show.ts';
 import { waysBackOf, whyNoPlan, type Known, type Offer } from './ways-back.ts';
 
-/** The plan is made only while the menu is open. One that was made for other circumstances is not shown at a standstill. */
+/** The plan is made only while the menu is open. An outdated one is not offered. */
 const usePlan = (state: DatacenterState | null): Known => {
-  const isRunning = state?.transport.mode === 'playing';
-  const fresh = state && whyNoPlan(state) === null ? circumstances(state) : null;
-  const { plan, error, isCurrent } = useRecoveryPlan(fresh, isRunning);
+  const { data: plan, error, isOutdated } = useRecoveryPlan(state !== null && whyNoPlan(state) === null);
   if (error) return `The plan could not be made. ${error.detail}`;
-  return isCurrent || isRunning ? plan : undefined;
+  return isOutdated ? undefined : plan;
 };
 
 /** There are none in a story, in a drill, and in a window that cannot change the datacenter. */

@@ -1,7 +1,7 @@
 /** Everything about a presentation that the stage and the presenter's desk share. */
 import { useEffect, useState, useSyncExternalStore } from 'react';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
-import { useStore } from '../../store/hooks.tsx';
+import { useStoreToSubscribe } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
 import { useSpeedOrder } from '../../client/speed.ts';
 import { useFilm } from '../../explain/film/use-film.ts';
@@ -59,7 +59,7 @@ export const useShow = ({ library, selected: inConsole, onClose }: PresentationP
   /** The id of the menu entry that a clicker would choose; null for the first one. */
   const [cursor, setCursor] = useState<string | null>(null);
   const [problem, setProblem] = useState<string | null>(null);
-  const live = useStore();
+  const live = useStoreToSubscribe();
 
   const { onWatched } = library;
   const watched = talk && position?.beat === talk.story.beats.length - 1 ? story.id : null;

@@ -7,7 +7,7 @@ import { pathHint, pathKey, pathOf, usePathOptions } from '../../explain/path-ch
 import { formatMB } from '../../format/format.ts';
 import { unallocatedIn } from '../../store/array-room.ts';
 import { useAll, useDatacenter, useNameOf, useEntity } from '../../store/hooks.tsx';
-import type { LunRow } from '../../store/lun-rows.ts';
+import { type LunRow, useLunRows } from '../../store/lun-rows.ts';
 import { FormRow, gigabytesAsMB, GigabytesInput, NOT_GIGABYTES } from '../../ui/controls/form-row.tsx';
 import { Outlook } from '../../ui/controls/outlook.tsx';
 import type { LunDialogOf } from './lun-actions.ts';
@@ -23,10 +23,11 @@ const NO_SIZE = { field: 'sizeMB', text: NOT_GIGABYTES };
 
 export function LunDialog({ of, onClose }: Closing & { of: LunDialogOf }) {
   const pool = useEntity('arrays', of.kind === 'create' ? of.array : null)?.pool;
+  const current = useLunRows().find(({ id }) => 'lun' in of && id === of.lun.id);
   if (of.kind === 'create' && pool) return <NewVolume array={of.array} pool={pool} onClose={onClose} />;
   if (of.kind === 'create') return <NewLun array={of.array} within={of.within} onClose={onClose} />;
   const Form = { extend: ExtendLun, present: PresentLun, delete: DeleteLun }[of.kind];
-  return <Form lun={of.lun} onClose={onClose} />;
+  return <Form lun={current ?? of.lun} onClose={onClose} />;
 }
 
 const useRoom = (array: ArrayId, lun?: LunId): string =>

@@ -1,7 +1,7 @@
 /** Plays the console at Film speed while that is chosen, and for the first failover until the services are back. */
 import { useEffect } from 'react';
 import { useStore as useValue } from 'zustand';
-import { useServiceTroubles } from '../../client/services.ts';
+import { useServiceTroubles } from '../../client/impact.ts';
 import { useSpeedOrder } from '../../client/speed.ts';
 import { downIn, isStuck } from '../../explain/outages/down.ts';
 import { currentOutage } from '../../explain/outages/outage.ts';
@@ -43,7 +43,7 @@ export function ConsoleFilm() {
 function UntilOver() {
   const state = useDatacenter((all) => all);
   const isBack = typeof useDerived(currentOutage)?.overAt === 'number';
-  const services = useServiceTroubles(state);
+  const services = useServiceTroubles();
   const isOver =
     isStuck(state.diagnosis) || (isBack && services?.troubled.every((one) => one.state !== 'Unavailable'));
   useEffect(() => void (isOver && end()), [isOver]);

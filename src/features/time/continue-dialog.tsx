@@ -1,10 +1,10 @@
 /** Makes a branch at the instant that the window shows. */
-import { useEffect, useState } from 'react';
+import { useEffect } from 'react';
 import { useTransport } from '../../client/commands.ts';
 import { useBranchOrder } from '../../client/timeline.ts';
 import { freeBranchName } from '../../domain/runs/timeline.ts';
 import { useClockText } from '../../store/clock.ts';
-import { useDatacenter, useNow, useStore } from '../../store/hooks.tsx';
+import { useDatacenter, useNow, useOpeningState } from '../../store/hooks.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import { Dialog } from '../../ui/layout/dialog.tsx';
 import { NameForm } from './name-form.tsx';
@@ -23,8 +23,7 @@ export function ContinueDialog(props: ContinueDialogProps) {
 }
 
 function NewBranchDialog({ isForAction, onClose }: ContinueDialogProps) {
-  const store = useStore();
-  const [{ branch, branches, past, transport }] = useState(store.getState);
+  const { branch, branches, past, transport } = useOpeningState();
   const time = useClockText()(useNow());
   const create = useBranchOrder('createBranch');
   const { mutate: orderClock } = useTransport();

@@ -1,16 +1,14 @@
-import { useState } from 'react';
 import { useExerciseOrder } from '../../client/exercise.ts';
 import { useGoToTime } from '../../client/timeline.ts';
 import type { ShownDrill } from '../../domain/learn/exercise.ts';
 import { useClockText } from '../../store/clock.ts';
-import { useStore } from '../../store/hooks.tsx';
+import { useOpeningState } from '../../store/hooks.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import { Dialog } from '../../ui/layout/dialog.tsx';
 
 /** Takes the place of Continue from here in a drill. After the debrief, it offers another try from the time shown. */
 export function NoBranchDialog({ drill, onClose }: { drill: ShownDrill; onClose: () => void }) {
-  const store = useStore();
-  const [{ at, past }] = useState(store.getState);
+  const { at, past } = useOpeningState();
   const goToTime = useGoToTime();
   const order = useExerciseOrder();
   const from = Math.max(at, drill.takeoverMs);

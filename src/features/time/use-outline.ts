@@ -4,7 +4,7 @@ import { call } from '../../client/call.ts';
 import { useClient } from '../../client/client.tsx';
 import type { Outline } from '../../domain/runs/timeline.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
-import { useDatacenter, useStore } from '../../store/hooks.tsx';
+import { useDatacenter, useStore, useOpeningState } from '../../store/hooks.tsx';
 import type { Zoom } from './scale.ts';
 
 /** An outline costs the worker more in a larger datacenter: 25,000 virtual machines get one in five seconds. */
@@ -22,13 +22,13 @@ const periodToAsk = (zoom: Zoom, now: number) => {
   return { from, to: from + zoom.span };
 };
 
-/** Returns the outline of the period. It is loaded again at most twice a second, and not at all while nothing happens. */
+/** Returns the outline of the period. It follows the history, not the instant that is shown: at most twice a second while the clock runs. */
 export const useOutline = (zoom: Zoom): Outline | undefined => {
   const { transporter, run } = useClient();
   const store = useStore();
   const branch = useDatacenter((state) => state.branch);
   const branches = useDatacenter((state) => state.branches);
-  const [news, setNews] = useState(() => newsOf(store.getState()));
+  const [news, setNews] = useState(newsOf(useOpeningState()));
   const { data, isFetching } = useQuery({
     queryKey: [run, 'outline', branch, branches, zoom, news],
     queryFn: () => call(transporter, 'outline', { query: periodToAsk(zoom, presentOf(store.getState())) }),
@@ -37,6 +37,8 @@ export const useOutline = (zoom: Zoom): Outline | undefined => {
     staleTime: 'static',
     gcTime: 0,
   });
+  const whilePaused = useDatacenter((state) => (state.transport.mode === 'paused' ? newsOf(state) : news));
+  if (whilePaused !== news && !isFetching) setNews(whilePaused);
   useEffect(() => {
     if (isFetching) return;
     const timer = setInterval(() => setNews(newsOf(store.getState())), restMs(store.getState()));

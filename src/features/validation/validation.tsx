@@ -1,6 +1,6 @@
 /** "Validate This Cluster": the report of the validation wizard, with best practices added. */
 import { useEffect, useState } from 'react';
-import { useValidation } from '../../client/queries.ts';
+import { useValidation } from '../../client/dated.ts';
 import type { ClusterId } from '../../domain/ids.ts';
 import { useAll, useNameOf } from '../../store/hooks.tsx';
 import { EmptyState } from '../../ui/controls/empty-state.tsx';
@@ -15,8 +15,7 @@ type Links = Pick<ViewProps, 'goTo'> & Showing;
 
 const useValidated = (id: ClusterId) => {
   const { data, error, refetch } = useValidation(id);
-  // While the report of another cluster is loading, `data` still holds the previous report.
-  return { name: useNameOf()(id), report: data?.cluster === id ? data : undefined, error, refetch };
+  return { name: useNameOf()(id), report: data, error, refetch };
 };
 
 type ValidatedProps = Links & { validated: ReturnType<typeof useValidated>; short: boolean };

@@ -1,6 +1,6 @@
 /** Convert to Hyper-V: the target by its stars, and the time that the copy takes. */
 import { useState } from 'react';
-import { useMoveForecast } from '../../client/move-forecast.ts';
+import { useMoveForecast } from '../../client/forecasts.ts';
 import { useOrder } from '../../client/order.tsx';
 import { useRatings } from '../../client/placement.ts';
 import { ViewScript } from '../../client/view-script.tsx';
@@ -12,7 +12,7 @@ import { reasonAndNext } from '../../domain/refusals/refusal-info.ts';
 import type { MoveForecast } from '../../domain/machines/vm-move.ts';
 import { HostChooser } from '../../widgets/placement/host-chooser.tsx';
 import { formatDuration, formatMB } from '../../format/format.ts';
-import { useDatacenter, useEntity, useNameOf, useStore } from '../../store/hooks.tsx';
+import { useDatacenter, useEntity, useNameOf } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
 import { Button } from '../../ui/controls/button.tsx';
 import { ConfirmButton } from '../../ui/controls/confirm-button.tsx';
@@ -37,7 +37,6 @@ const useTargets = (id: VmId) => {
 };
 
 export function ConvertDialog({ vm, onClose }: { vm: VmId; onClose: () => void }) {
-  const store = useStore();
   const nameOf = useNameOf();
   const order = useOrder();
   const readOnly = useReadOnly();
@@ -45,7 +44,7 @@ export function ConvertDialog({ vm, onClose }: { vm: VmId; onClose: () => void }
   const [sending, setSending] = useState(false);
   const { placement, to, setTo } = useTargets(vm);
   const choice = { vm, to, transfer: 'network', lun: null, newLunMB: null } as const;
-  const answer = useMoveForecast(choice, () => [store.getState().versions]);
+  const answer = useMoveForecast(choice);
   const forecast = to && answer;
   const args = { vm, to, lun: null, start };
   const obstacle = (): string | undefined => {

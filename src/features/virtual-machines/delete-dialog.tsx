@@ -1,7 +1,7 @@
 /** Asks before virtual machines are deleted, and names all that goes with them. */
 import { useState } from 'react';
-import { useDeletion } from '../../client/lifecycle.ts';
 import { useOrder } from '../../client/order.tsx';
+import { useAnswer } from '../../client/use-current.ts';
 import { ViewScript } from '../../client/view-script.tsx';
 import type { VmId } from '../../domain/ids.ts';
 import { listed } from '../../domain/text/listed.ts';
@@ -23,7 +23,7 @@ export function DeleteDialog({ vms, onClose, onDeleted }: DeleteDialogProps) {
   const order = useOrder();
   const nameOf = useNameOf();
   const readOnly = useReadOnly();
-  const { data, error } = useDeletion(vms);
+  const { data, error } = useAnswer('deletion', { query: { vms: vms.join(',') } });
   const [keepLuns, setKeepLuns] = useState(false);
   const going = data?.vms.map(({ vm }) => vm) ?? [];
   const named = (ids: readonly VmId[]) =>

@@ -1,5 +1,5 @@
-import { useCostForecast } from '../../client/money.ts';
-import type { MigrationForecast } from '../../client/queries.ts';
+import type { MigrationForecast } from '../../client/forecasts.ts';
+import { useAnswer } from '../../client/use-current.ts';
 import { spanText, type MigrationParts } from '../../domain/forecast.ts';
 import { HIDDEN } from '../../domain/hidden.ts';
 import type { VmId } from '../../domain/ids.ts';
@@ -33,7 +33,7 @@ export function GapNote({ parts, kind, forecast }: GapNoteProps) {
 }
 
 function Cost({ vm, ms }: { vm: VmId; ms: number }) {
-  const cost = useCostForecast(vm, ms);
+  const cost = useAnswer('costForecast', { params: { vm }, query: { ms: Math.round(ms) }, subject: vm }).data;
   return cost && cost.total >= 1 ? ` That costs about ${amountText(cost.total, cost.currency)}.` : null;
 }
 

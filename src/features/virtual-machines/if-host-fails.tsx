@@ -1,8 +1,8 @@
 /** What would become of a virtual machine if its host lost power now. */
+import { useRestarts } from '../../client/forecasts.ts';
 import { becauseText } from '../../explain/forecasts/forecast-text.ts';
 import { useHostLoss } from '../../explain/forecasts/host-loss.ts';
 import { nextStep } from '../../explain/advice/next-step.ts';
-import { useRestarts } from '../../client/restarts.ts';
 import type { Restart } from '../../domain/forecast.ts';
 import { HIDDEN } from '../../domain/hidden.ts';
 import type { HostId } from '../../domain/ids.ts';
@@ -46,7 +46,7 @@ function StaysDown({
 function Fate({ vm, host, goTo }: IfHostFailsProps) {
   const nameOf = useNameOf();
   const loss = useHostLoss(host);
-  const restarts = useRestarts(host, loss);
+  const restarts = useRestarts(host);
   const restart = restarts?.find((one) => one.vm === vm.id);
   if (restarts === null || restart?.outcome === 'unknown')
     return <p>{vm.name} loses what is in memory. Its downtime cannot be predicted.</p>;
@@ -62,7 +62,7 @@ function Fate({ vm, host, goTo }: IfHostFailsProps) {
       </p>
     );
   return (
-    <p>
+    <p aria-busy={restart.isRough}>
       {vm.name} loses what is in memory and restarts on{' '}
       {to ? (
         <LinkButton onClick={() => goTo('hosts', to)}>{nameOf(to)}</LinkButton>

@@ -26,6 +26,7 @@ const opened = async (
   const vms = names.map((name) => vmNamed(engine, name));
   console.render(<MigrateDialog vms={vms} to={to ? hostNamed(engine, to) : undefined} onClose={onClose} />);
   await screen.findByRole('table', { name: 'Target' });
+  await console.answered();
   return { ...console, onClose, host: (name: string) => hostNamed(engine, name), vms };
 };
 

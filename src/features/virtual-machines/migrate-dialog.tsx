@@ -1,5 +1,6 @@
 /** Migration, live or quick: where to, how long it takes, and the gap that users notice, before anything is done. */
 import { useState, type ReactNode } from 'react';
+import { type Plan, useMigrationForecasts, type MigrationForecast } from '../../client/forecasts.ts';
 import { useOrder } from '../../client/order.tsx';
 import { ViewScript } from '../../client/view-script.tsx';
 import type { Forecast, Move } from '../../domain/forecast.ts';
@@ -14,7 +15,6 @@ import { Dialog } from '../../ui/layout/dialog.tsx';
 import { EmptyState } from '../../ui/controls/empty-state.tsx';
 import { formatQuantity } from '../../format/format.ts';
 import { useChoice } from '../../ui/input/use-choice.ts';
-import { useMigrationForecasts, type MigrationForecast } from '../../client/queries.ts';
 import { obstacleTo, type Choice } from './choices.ts';
 import { GapNote } from './gap-note.tsx';
 import { PerMachine } from './per-machine.tsx';
@@ -48,7 +48,7 @@ export function MigrateDialog({ scope, ...props }: MigrateDialogProps & { scope?
 }
 
 function NodeDialog({ vms, way = null, to, scopes, onClose }: MigrateDialogProps & { scopes: ReactNode }) {
-  const { ways, fresh, placement, error } = useChoices(vms);
+  const { ways, placement, error } = useChoices(vms);
   const noLive = ways && whyNotLive(ways);
   const [chosenKind, setKind] = useChoice<Kind>(way ?? (ways && (noLive === null ? 'live' : 'quick')));
   const kind = chosenKind ?? 'live';
@@ -72,10 +72,10 @@ function NodeDialog({ vms, way = null, to, scopes, onClose }: MigrateDialogProps
   const planBy = (by: Kind) => ({ way: by, moves: movesBy(by, ways, kind, moves) });
   const planTo = (host: HostId) => ({ way: kind, moves: [{ vm: vms[0], to: host }] });
   const nodes = several || !plans ? [] : plans.nodes.filter(({ able }) => able.length > 0);
-  const forecastOf = useMigrationForecasts(
-    [planBy('quick'), planBy('live'), ...nodes.map(({ host }) => planTo(host))],
-    fresh,
-  );
+  // Apart from those of the nodes, which take longer, and do not change with the choice.
+  const ofChoice = useMigrationForecasts([planBy('quick'), planBy('live')]);
+  const ofNodes = useMigrationForecasts(nodes.map(({ host }) => planTo(host)));
+  const forecastOf = (plan: Plan) => ofChoice(plan) ?? ofNodes(plan);
   const forecast = forecastOf(planBy(kind));
   const disabled =
     readOnly === undefined ? (obstacle ?? (sending ? 'Starting…' : undefined)) : 'This window is read-only.';

@@ -1,13 +1,13 @@
 /** The Migrate dialog for a move with the files: to another LUN, a single host or another cluster. */
 import { useState, type ReactNode } from 'react';
-import { useMoveForecast } from '../../client/move-forecast.ts';
+import { useMoveForecast } from '../../client/forecasts.ts';
 import { useOrder } from '../../client/order.tsx';
 import { useRatings } from '../../client/placement.ts';
 import { ViewScript } from '../../client/view-script.tsx';
 import type { HostId, VmId } from '../../domain/ids.ts';
 import { isBlocked } from '../../domain/load/placement.ts';
 import { HostChooser } from '../../widgets/placement/host-chooser.tsx';
-import { useDatacenter, useEntity, useNameOf, useStore } from '../../store/hooks.tsx';
+import { useDatacenter, useEntity, useNameOf } from '../../store/hooks.tsx';
 import { keeperIn } from '../../store/keeper.ts';
 import { useReadOnly } from '../../store/rows.ts';
 import { Button } from '../../ui/controls/button.tsx';
@@ -38,11 +38,10 @@ const useTarget = (id: VmId, isAsked: boolean) => {
  * while the next one is loaded.
  */
 const useStorage = (vm: VmId, to: HostId | null) => {
-  const store = useStore();
   const [held, hold] = useState<{ to: HostId | null; storage: Storage; offered: Offered } | null>(null);
   const known = held?.to === to ? held : null;
   const choice = choiceOf(vm, to, known?.storage);
-  const forecast = useMoveForecast(choice, () => [store.getState().versions]);
+  const forecast = useMoveForecast(choice);
   if (forecast && forecast !== known?.offered)
     hold({ to, storage: known?.storage ?? proposedIn(forecast), offered: forecast });
   return { known, choice, forecast, onChange: (storage: Storage) => known && hold({ ...known, storage }) };

@@ -1,4 +1,4 @@
-import type { MigrationForecast } from '../../client/queries.ts';
+import type { MigrationForecast } from '../../client/forecasts.ts';
 import { spanText } from '../../domain/forecast.ts';
 import { useNameOf } from '../../store/hooks.tsx';
 import type { Choice } from './choices.ts';

@@ -1,5 +1,5 @@
 /** The parts of a migration: what was foretold, and what each took. */
-import type { MigrationForecast } from '../../client/queries.ts';
+import type { MigrationForecast } from '../../client/forecasts.ts';
 import type { Span } from '../../domain/forecast.ts';
 import type { Migration } from '../../domain/records/virtual-machines.ts';
 import { formatDuration } from '../../format/format.ts';

@@ -1,7 +1,7 @@
 /** What a double click on a virtual machine opens, as in VMM: all its properties, which one action changes together. */
 import { useEffect, useId, useRef, useState, type FormEvent, type ReactNode } from 'react';
 import { useCommand } from '../../client/commands.ts';
-import { useVmProperties } from '../../client/lifecycle.ts';
+import { useAnswer } from '../../client/use-current.ts';
 import { ViewScript } from '../../client/view-script.tsx';
 import type { VmId } from '../../domain/ids.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
@@ -51,7 +51,8 @@ function Properties({ vm, goTo, onCommand, onClose }: PropertiesDoors & { vm: Vm
   const formId = useId();
   const form = useRef<HTMLFormElement>(null);
   const readOnly = useReadOnly();
-  const { properties, options } = useVmProperties(vm.id, `${vm.lastFact} ${vm.checkpoints.length}`);
+  const properties = useAnswer('vmProperties', { params: { vm: vm.id } });
+  const options = useAnswer('vmOptions', { params: { vm: vm.id } });
   const { mutate, isPending } = useCommand();
   const [draft, setDraft] = useState<Draft>({});
   const [problem, setProblem] = useState<Problem | null>(null);

@@ -1,7 +1,7 @@
 /** Switches the Migrate dialog between a migration inside the cluster and a move with the files. */
 import { useState, type ReactNode } from 'react';
 import type { VmId } from '../../domain/ids.ts';
-import { useStore } from '../../store/hooks.tsx';
+import { useOpeningState } from '../../store/hooks.tsx';
 import { MoveDialog } from './move-dialog.tsx';
 import { MoveScope, type Scope } from './move-scope.tsx';
 
@@ -16,10 +16,8 @@ type ScopedMigrationProps = {
 
 export function ScopedMigration({ vms, scope: first, onClose, children }: ScopedMigrationProps) {
   const [vm] = vms;
-  const store = useStore();
-  const [usual] = useState<Scope>(
-    () => first ?? (store.getState().tables.vms.get(vm)?.group ? 'node' : 'host'),
-  );
+  const { tables } = useOpeningState();
+  const [usual] = useState<Scope>(() => first ?? (tables.vms.get(vm)?.group ? 'node' : 'host'));
   const [chosen, choose] = useState<Scope | null>(null);
   if (vms.length > 1) return children(null);
   const scope = chosen ?? usual;

@@ -23,7 +23,7 @@ const opened = () => {
   const elsewhere = { goTo: door, onTab: door, onDialog: door, onInject: door, onCommand: door };
   const actionsOf = (ids: string[], isMenu = true) =>
     selectionActions(new Set(ids), {
-      tables,
+      tables: tables(),
       order: door,
       client: { transporter: console.transporter, view: LIVE },
       elsewhere,

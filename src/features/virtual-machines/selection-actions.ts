@@ -38,14 +38,11 @@ export type Elsewhere = Pick<ViewProps, 'goTo' | 'onTab'> & {
 };
 
 type Context = {
-  /** The tables at this moment: an action may run long after its entry was made. */
-  tables: () => Tables;
+  tables: Tables;
   order: Order;
   client: Pick<Client, 'transporter' | 'view'>;
   elsewhere: Elsewhere;
   readOnly: string | undefined;
-  /** The first selected machine, so that entries are made again when it changes. */
-  selected?: Vm | undefined;
   /** In a context menu, Migrate lists the nodes. */
   isMenu: boolean;
 };
@@ -126,7 +123,7 @@ const repairsOf = (vm: Vm, { order, readOnly }: Context): Action[] => {
 /** Hyper-V Replica is listed beside the backup, from the version that has it. */
 const protectionMenu = (backup: Action[], vms: readonly VmId[], context: Context): Action => {
   const { order, readOnly, elsewhere } = context;
-  const tables = context.tables();
+  const { tables } = context;
   const host = tables.hosts.get(tables.vms.get(vms[0])!.lastHost);
   const os = host?.cluster ? tables.clusters.get(host.cluster)?.os : host?.os;
   const menu = {
@@ -147,9 +144,9 @@ const protectionMenu = (backup: Action[], vms: readonly VmId[], context: Context
 export const selectionActions = (ids: ReadonlySet<string>, context: Context): Action[] => {
   const { readOnly, elsewhere, isMenu } = context;
   const { goTo, onTab, onInject, onCommand, onDialog } = elsewhere;
-  const tables = context.tables();
+  const { tables } = context;
   const [first] = ids;
-  const vm = context.selected?.id === first ? context.selected : tables.vms.get(first as VmId);
+  const vm = tables.vms.get(first as VmId);
   if (!vm) return [];
   const vms = [...ids] as VmId[];
   const selection = { ids: textOf(ids), of: ids.size };

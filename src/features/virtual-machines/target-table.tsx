@@ -1,5 +1,5 @@
 import { useEffect, useId, useRef, type KeyboardEvent } from 'react';
-import type { MigrationForecast } from '../../client/queries.ts';
+import type { MigrationForecast } from '../../client/forecasts.ts';
 import type { HostId } from '../../domain/ids.ts';
 import { useNameOf } from '../../store/hooks.tsx';
 import { formatMB } from '../../format/format.ts';

@@ -1,8 +1,7 @@
 import { useClient } from '../../client/client.tsx';
 import { useOrder } from '../../client/order.tsx';
-import type { VmId } from '../../domain/ids.ts';
-import { useDatacenter, useStore } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
+import { useTables } from '../../store/use-tables.ts';
 import type { Action } from '../../ui/menus/action.ts';
 import { laterValue } from '../../ui/loading/later.tsx';
 import type { Elsewhere } from './selection-actions.ts';
@@ -14,17 +13,13 @@ export { VmActionsMissing };
 /** The actions of the selection, and the same ones for whatever a context menu is opened on. null while they are loading. */
 export const useVmActions = (selection: ReadonlySet<string>, elsewhere: Elsewhere) => {
   const entries = useEntries();
-  const store = useStore();
   const order = useOrder();
   const client = useClient();
   const readOnly = useReadOnly();
-  const tables = () => store.getState().tables;
-  // Which entries there are depends on it, such as on its checkpoints.
-  const selected = useDatacenter((state) => state.tables.vms.get(selection.values().next().value as VmId));
+  const tables = useTables();
 
   const build = (ids: ReadonlySet<string>, isMenu: boolean): Action[] | null =>
-    entries &&
-    entries.selectionActions(ids, { tables, order, client, elsewhere, readOnly, isMenu, selected });
+    entries && entries.selectionActions(ids, { tables, order, client, elsewhere, readOnly, isMenu });
 
   return {
     actions: selection.size === 0 ? [] : build(selection, false),

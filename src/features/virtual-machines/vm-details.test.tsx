@@ -130,14 +130,14 @@ describe('details', () => {
     },
   );
 
-  it('given a forecast, then it is not shown for another host or another instant', async () => {
+  it('given a forecast, then it is not shown for another host, and stays through a pause', async () => {
     const { show } = opened();
     await details().findByText(/is available again in/);
     click('VM02');
     expect(details().queryByText(/is available again in/)).toBeNull();
     await details().findByText(/is available again in/);
     show({ transport: { mode: 'paused', speed: 1, reached: 0 } });
-    expect(details().queryByText(/is available again in/)).toBeNull();
+    expect(details().queryByText(/is available again in/)).not.toBeNull();
     await details().findByText(/is available again in [^(]+$/);
   });
 

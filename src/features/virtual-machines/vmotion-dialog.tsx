@@ -1,8 +1,8 @@
 /** The Migrate dialog for virtual machines of ESX. It lists Hyper-V hosts too, with zero stars and the reason. */
 import { useState } from 'react';
+import { useMigrationForecasts } from '../../client/forecasts.ts';
 import { useOrder } from '../../client/order.tsx';
 import { useRatings } from '../../client/placement.ts';
-import { useMigrationForecasts } from '../../client/queries.ts';
 import { ViewScript } from '../../client/view-script.tsx';
 import type { HostId, VmId } from '../../domain/ids.ts';
 import { bestHost } from '../../domain/load/placement.ts';
@@ -25,14 +25,11 @@ export function VmotionDialog({ vms, to: first, onClose }: VmotionDialogProps) {
   const readOnly = useReadOnly();
   const [sending, setSending] = useState(false);
   const tables = useDatacenter((state) => state.tables);
-  const fresh = useDatacenter(({ versions }) =>
-    [versions.hosts, versions.migrations, versions.faults].join(),
-  );
-  const placement = useRatings({ vms, among: 'datacenter' }, fresh);
+  const placement = useRatings({ vms, among: 'datacenter' });
   const [to, setTo] = useChoice<HostId>(first ?? bestHost(placement.ratings?.items));
   const moves = to ? vms.filter((vm) => tables.vms.get(vm)?.lastHost !== to).map((vm) => ({ vm, to })) : [];
   const plan = { way: 'live', moves } as const;
-  const forecast = useMigrationForecasts([plan], fresh)(plan);
+  const forecast = useMigrationForecasts([plan])(plan);
   const arriving = forecast?.machines.filter(({ why }) => why === null) ?? [];
   const who = vms.length === 1 ? nameOf(vms[0]) : formatQuantity(vms.length, 'virtual machine');
   const obstacle = (): string | undefined => {

@@ -1,6 +1,6 @@
 /** Live or quick: what each would mean for its users, and why live is out of reach where it is. */
 import { useId } from 'react';
-import type { MigrationForecast } from '../../client/queries.ts';
+import type { MigrationForecast } from '../../client/forecasts.ts';
 import { spanText } from '../../domain/forecast.ts';
 import { takesAny } from './choices.ts';
 import { longest, seconds, type Kind } from './phases.ts';

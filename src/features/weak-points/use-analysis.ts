@@ -4,7 +4,7 @@ import { useStore as useValueOf } from 'zustand';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { call } from '../../client/call.ts';
 import { useClient } from '../../client/client.tsx';
-import { useEnteredMoney } from '../../client/money.ts';
+import { useAnswer } from '../../client/use-current.ts';
 import type { Fact } from '../../domain/facts.ts';
 import { FIGURES_COMMAND, figuresOfRisks } from '../../domain/money/figures.ts';
 import type { OwnMoney } from '../../domain/money/money.ts';
@@ -121,7 +121,7 @@ export const useAnalysis = (find: FindWeakPoints) => {
   const run = !isVeiled && last?.datacenter === datacenter ? last : null;
   const found = foundIn(run?.result?.analysis);
   const state = useDatacenter((now) => stateOf(now, found));
-  const entered = useEnteredMoney(useDatacenter(({ facts }) => facts.findLast(isOfFigures)?.id ?? 0)).data;
+  const entered = useAnswer('enteredMoney').data;
   // By the state that was sent, because the window may have been a few frames behind it.
   const sent = run?.result?.job.saved.state as { facts?: Fact[]; money?: OwnMoney } | undefined;
 

@@ -1,8 +1,7 @@
 /** The other outages of a virtual machine: a planned one since must not hide the failure before it. */
-import { useLatestOutages } from '../../client/queries.ts';
+import { useAnswer } from '../../client/use-current.ts';
 import type { VmId } from '../../domain/ids.ts';
 import { useClockText } from '../../store/clock.ts';
-import { useEntity } from '../../store/hooks.tsx';
 import { formatDuration } from '../../format/format.ts';
 import { LinkButton } from '../../ui/controls/link-button.tsx';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
@@ -18,10 +17,9 @@ type OtherOutagesProps = {
 };
 
 export function OtherOutages({ vm, shown, goTo }: OtherOutagesProps) {
-  const lastFact = useEntity('vms', vm)?.lastFact ?? 0;
-  const { data } = useLatestOutages(vm, lastFact, MOST + 1);
+  const { data } = useAnswer('outages', { query: { vm, limit: MOST + 1 } });
   const clock = useClockText();
-  const others = data?.items.filter((one) => one.vm === vm && one.from !== shown).slice(0, MOST) ?? [];
+  const others = data?.items.filter((one) => one.from !== shown).slice(0, MOST) ?? [];
   if (others.length === 0) return null;
   return (
     <section aria-label="Other outages">

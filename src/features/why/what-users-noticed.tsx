@@ -1,19 +1,18 @@
 /** What an outage of a virtual machine did to services, including those that only depend on it. */
-import { useServiceOutages } from '../../client/services.ts';
+import { useAnswer } from '../../client/use-current.ts';
 import type { VmId } from '../../domain/ids.ts';
 import type { Outage } from '../../domain/records/virtual-machines.ts';
 import { lengthText } from '../../domain/services/length-text.ts';
-import { useDatacenter } from '../../store/hooks.tsx';
 import { LinkButton } from '../../ui/controls/link-button.tsx';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
 
 type NoticedProps = { vm: VmId; outage: Outage; goTo: ViewProps['goTo'] | undefined };
 
 export function WhatUsersNoticed({ vm, outage: { from, to }, goTo }: NoticedProps) {
-  const found = useServiceOutages(
-    useDatacenter((state) => state),
-    { vm, from, to: to ?? undefined },
-  );
+  const found = useAnswer('serviceOutages', {
+    query: { vm, from, to: to ?? undefined },
+    subject: `${vm} ${from}`,
+  }).data;
   if (!found?.total) return null;
   return (
     <section aria-label="What users noticed">

@@ -1,10 +1,10 @@
 /** Why a VM is or was down: the chain of causes in plain words, how it came back, and what to learn from it. */
 import type { ReactNode } from 'react';
+import { useAnswer } from '../../client/use-current.ts';
 import { adviceFor } from '../../explain/advice/advice.ts';
 import { changesToTry, examinedOutage } from '../../explain/advice/changes-to-try.ts';
 import { isStuck } from '../../explain/outages/down.ts';
 import { nextStep } from '../../explain/advice/next-step.ts';
-import { useWhy } from '../../client/queries.ts';
 import type { Change } from '../../domain/runs/changes.ts';
 import type { ExaminedOutage } from '../../domain/runs/comparison.ts';
 import { HIDDEN } from '../../domain/hidden.ts';
@@ -12,7 +12,8 @@ import type { VmId } from '../../domain/ids.ts';
 import type { Outage } from '../../domain/records/virtual-machines.ts';
 import { isFrozenIn } from '../../store/blocked.ts';
 import { useClockText } from '../../store/clock.ts';
-import { useDatacenter, useEntity, useNameOf, useNow, useStore } from '../../store/hooks.tsx';
+import { useDatacenter, useEntity, useNameOf, useNow } from '../../store/hooks.tsx';
+import { useTables } from '../../store/use-tables.ts';
 import { Button } from '../../ui/controls/button.tsx';
 import { EmptyState } from '../../ui/controls/empty-state.tsx';
 import { LinkButton } from '../../ui/controls/link-button.tsx';
@@ -55,21 +56,19 @@ export function WhyPane(props: WhyPaneProps) {
 
 function Causes({ vm: id, from, goTo, proofs }: WhyPaneProps) {
   const vm = useEntity('vms', id);
-  const { data, error, refetch } = useWhy(id, vm?.lastFact ?? 0, from);
+  const { data, error, retry } = useAnswer('why', { params: { vm: id }, query: { from } });
   const nameOf = useNameOf();
   const clock = useClockText();
   const now = useNow();
-  const { tables, facts } = useStore().getState();
+  const tables = useTables();
+  const facts = useDatacenter((state) => state.facts);
   const waiting = useDatacenter((state) => nextStep(vm, state));
   const hasPlan = useDatacenter(({ diagnosis }) => isStuck(diagnosis));
   const isFrozen = useDatacenter((state) => isFrozenIn(state, id));
 
   if (error)
     return (
-      <EmptyState
-        title="The causes could not be read"
-        action={{ label: 'Try again', run: () => void refetch() }}
-      >
+      <EmptyState title="The causes could not be read" action={{ label: 'Try again', run: retry }}>
         {error.detail} {error.next}
       </EmptyState>
     );

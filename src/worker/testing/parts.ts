@@ -1,4 +1,5 @@
 import { createDiagnoser } from '../../engine/answers/diagnosis/diagnose.ts';
+import { impactIn } from '../../engine/answers/impact.ts';
 import { buildInSlices } from '../../engine/build.ts';
 import { createEngine, reopenEngine, restoreEngine } from '../../engine/engine.ts';
 import { checkInvariants } from '../../engine/invariants.ts';
@@ -24,6 +25,7 @@ export const parts: EngineParts = {
   giveOrder,
   refusedText,
   createDiagnoser,
+  impactIn,
   checkInvariants,
   stateHash: hashInSlices,
 };

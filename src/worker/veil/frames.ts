@@ -13,6 +13,7 @@ import { same } from '../../domain/same.ts';
 import type { Frame } from '../../protocol/frames.ts';
 import { veiledEvents } from './events.ts';
 import { isShownWhole, veiledRecords } from './records.ts';
+import { SERVICE_ANSWERS } from './services.ts';
 import { veiledWarnings } from './warnings.ts';
 
 export type Known = {
@@ -93,6 +94,7 @@ const FIELDS: { [F in keyof Required<Frame>]: Field<F> } = {
   planned: () => [],
   overCommitted: 'shown',
   countdowns: withoutFaults,
+  impact: ({ services, cost }) => ({ services: SERVICE_ANSWERS.serviceTroubles(services), cost }),
   veiled: 'shown',
   exercise: 'shown',
   branch: 'shown',
@@ -113,7 +115,7 @@ export const veiledFrame = (frame: Frame, known: Known): Frame => {
   const fields = Object.entries(frame).flatMap(([name, value]) => {
     const field = FIELDS[name as keyof Frame] as Field<'at'>;
     if (field === 'records' || value === undefined) return [];
-    return [[name, field === 'shown' ? value : field(value as never)]];
+    return [[name, field === 'shown' || value === null ? value : field(value as never)]];
   });
   const { diagnosis, ...rest } = Object.fromEntries(fields) as Frame;
   const isNew = diagnosis !== undefined && (frame.full || !same(diagnosis, known.diagnosis));

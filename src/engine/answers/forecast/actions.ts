@@ -8,6 +8,7 @@ import {
   type VoteCount,
 } from '../../../domain/action-forecast.ts';
 import { FAULT_CATALOGUE, type Fault } from '../../../domain/faults.ts';
+import type { Precision } from '../../../domain/forecast.ts';
 import type { ClusterId, HostId, LunId, SiteId } from '../../../domain/ids.ts';
 import type { Group } from '../../../domain/records/groups.ts';
 import type { Host } from '../../../domain/records/hardware.ts';
@@ -87,14 +88,22 @@ const failedFailover = (world: World, endings: readonly Ending[], without: Endin
   })?.id;
 
 /** The host's own machines need many more plays than the rest, because chance decides in jumps where they restart. */
-function* withRestarts(world: World, host: HostId, all: MachineOutlook[], { facts }: Ending) {
+function* withRestarts(
+  world: World,
+  { host, mayBeRough }: { host: HostId } & Precision,
+  all: MachineOutlook[],
+  { facts }: Ending,
+) {
   const died = new Set(facts.flatMap(({ kind, ids }) => (kind === 'vmDied' ? ids.vm! : [])));
-  const restarts = (yield* forecastRestarts(world, host))!.filter(({ vm }) => died.has(vm));
+  const restarts = (yield* forecastRestarts(world, host, mayBeRough))!.filter(({ vm }) => died.has(vm));
   const own = new Set(restarts.map(({ vm }) => vm));
   return { machines: all.filter(({ vm }) => !own.has(vm)), restarts };
 }
 
-export function* forecastAction(world: World, planned: PlannedAction): Sliced<ActionForecast> {
+export function* forecastAction(
+  world: World,
+  { mayBeRough, ...planned }: PlannedAction & Precision,
+): Sliced<ActionForecast> {
   const found = poolOf(world, planned);
   const cluster = found?.pool.cluster ?? clusterOf(world, planned);
   const served = planned.action === 'nodePowerLoss' ? poolOfHost(world, planned.host) : undefined;
@@ -157,7 +166,7 @@ export function* forecastAction(world: World, planned: PlannedAction): Sliced<Ac
         ? { cluster, outcome: 'unknown', count: null, backAfter: null, blurredBy: 'update' }
         : seen,
     ...(planned.action === 'nodePowerLoss'
-      ? yield* withRestarts(world, planned.host, machines, endings[0])
+      ? yield* withRestarts(world, { host: planned.host, mayBeRough }, machines, endings[0])
       : { machines }),
     ...(offline.length > 0 && { offline }),
     ...(weakensPool && { poolSpare }),

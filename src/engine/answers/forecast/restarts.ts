@@ -168,17 +168,18 @@ const restartOf = (world: World, id: VmId, ends: readonly End[]): Restart => {
 const isSettled = (vm: Vm): boolean =>
   isActive(vm.phase) ? isServing(vm) : vm.group === null && !vm.esx?.restart;
 
-export function* forecastRestarts(world: World, host: HostId): Sliced<Restart[] | null> {
+export function* forecastRestarts(world: World, host: HostId, mayBeRough = false): Sliced<Restart[] | null> {
   if (!Object.hasOwn(world.hosts, host)) return null;
   const { cluster, vms } = world.hosts[host];
   const hit = vms.filter((vm) => isActive(world.vms[vm].phase));
   // Plays that end alike share their reasons. To diagnose each one costs a tenth more among 8,000 machines.
   const reasons = new Map<string, Stay[]>();
-  const played = yield* samples(
+  const { outcomes: played, isRough } = yield* samples(
     world,
     {
       clusters: [cluster],
       limits: LIMITS,
+      mayBeRough,
       start: (engine) => engine.order('injectFault', { fault: { kind: 'nodePowerLoss', host } }).ok || null,
       isOver: (copy) => hit.every((vm) => !(vm in copy.vms) || isSettled(copy.vms[vm])),
     },
@@ -204,5 +205,9 @@ export function* forecastRestarts(world: World, host: HostId): Sliced<Restart[] 
   });
   const isOpen = (i: number) => restarts[i].outcome === 'uncertain';
   const someStayDown = played.every((all) => all.some((end, i) => isOpen(i) && !isActive(end!.vm.phase)));
-  return restarts.map((one, i) => (someStayDown && isOpen(i) ? { ...one, someStayDown } : one));
+  return restarts.map((one, i) => ({
+    ...one,
+    ...(someStayDown && isOpen(i) && { someStayDown }),
+    ...(isRough && { isRough }),
+  }));
 }

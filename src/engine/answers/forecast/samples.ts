@@ -4,6 +4,7 @@
  */
 import type { Span } from '../../../domain/forecast.ts';
 import type { Sliced } from '../../../domain/slices.ts';
+import { clamp } from '../../../format/numbers.ts';
 import type { Chance } from '../../kernel/kernel.ts';
 import { keyed } from '../../kernel/random.ts';
 import type { World } from '../../kernel/world.ts';
@@ -33,19 +34,28 @@ const stratified = (runs: number): Chance[] => {
   });
 };
 
-/** Plays an action many times, or once without chance, and reads each outcome. Empty: it is refused or too much work. */
-export function* samples<T, R>(world: World, action: Action<T>, read: (after: World) => R): Sliced<R[]> {
+/** `isRough`: it was played fewer times than it would have been without `mayBeRough`. */
+type Samples<R> = { outcomes: R[]; isRough?: boolean };
+
+/** Plays an action many times, or once without chance, and reads each outcome. None: it is refused or too much work. */
+export function* samples<T, R>(
+  world: World,
+  action: Action<T> & { mayBeRough?: boolean },
+  read: (after: World) => R,
+): Sliced<Samples<R>> {
   const isConcerned = concerning(world, action.clusters);
   const first = yield* playOnce(world, action, isConcerned);
-  if (first === null) return [];
+  if (first === null) return { outcomes: [] };
   const work = first.world.nextSeq - world.nextSeq;
-  if (work > MOST_WORK) return [];
-  if (!hasChance(world)) return [read(first.world)];
+  if (work > MOST_WORK) return { outcomes: [] };
+  if (!hasChance(world)) return { outcomes: [read(first.world)] };
   const affordable = Math.floor((2 * MOST_WORK) / (work + (world.nextId.vm ?? 0) / VMS_PER_ENTRY));
+  const runs = clamp(affordable, FEWEST_RUNS, MOST_RUNS);
+  const isRough = action.mayBeRough && runs > 2 * FEWEST_RUNS;
   const outcomes: R[] = [];
-  for (const chance of stratified(Math.max(FEWEST_RUNS, Math.min(MOST_RUNS, affordable))))
+  for (const chance of stratified(isRough ? FEWEST_RUNS : runs))
     outcomes.push(read((yield* playOnce(world, action, isConcerned, chance))!.world));
-  return outcomes;
+  return { outcomes, isRough };
 }
 
 /** The median, and the range around it that comes closest to 90 % of all outcomes. Equal outcomes cannot be split. */

@@ -1,6 +1,7 @@
 /** The first step of the dialog: all actions by group, or the best matches for what is typed. */
 import type { AnyId } from '../../../domain/ids.ts';
-import { useNameOf, useStore } from '../../../store/hooks.tsx';
+import { useNameOf, useOpeningState } from '../../../store/hooks.tsx';
+import { useTables } from '../../../store/use-tables.ts';
 import { kindsOf, rankIn } from '../grouping.ts';
 import type { Entry, Result } from './entries.ts';
 import { FoundWords } from './found-words.tsx';
@@ -44,7 +45,7 @@ const withHelp = (best: readonly Result[], { results, isAsked }: Help): ResultGr
 export function SearchStep(props: SearchStepProps) {
   const { entries: all, faultsOnly, related, help, state, onState, onChoose } = props;
   // Not subscribed: results that changed with the simulation could change just before Enter is pressed.
-  const { tables, facts } = useStore().getState();
+  const { tables, facts } = useOpeningState();
   const nameOf = useNameOf();
   const { query, onlyRelated } = state;
   const on = [...related.values()].at(0);
@@ -87,7 +88,7 @@ export function SearchStep(props: SearchStepProps) {
 
 /** Shows that an action and an object can be typed together, with a host of this datacenter. */
 export function SearchExample({ faultsOnly }: { faultsOnly: boolean }) {
-  const host = useStore().getState().tables.hosts.values().next().value;
+  const host = useTables().hosts.values().next().value;
   return (
     host && (
       <p className="search-example">

@@ -1,7 +1,7 @@
 /** Asks for the object of an action, because its forecast cannot be made without one. */
 import { useState } from 'react';
 import type { OrderForm } from '../../../client/order-forms.ts';
-import { useStore } from '../../../store/hooks.tsx';
+import { useTables } from '../../../store/use-tables.ts';
 import { useVerdicts } from '../../../ui/menus/checked.ts';
 import { kindsOf } from '../grouping.ts';
 import { asksFor, suitableFor } from '../suitable.ts';
@@ -11,7 +11,7 @@ import { ResultList, START } from './result-list.tsx';
 import { MOST_RESULTS, objectResult } from './search.ts';
 
 export function SubjectStep({ form, onChoose }: { form: OrderForm; onChoose: (id: string) => void }) {
-  const { tables } = useStore().getState();
+  const tables = useTables();
   const [cursor, setCursor] = useState(START);
   const kind = ALL_KINDS.find((it) => it === kindsOf(form)[0]) ?? 'host';
   const noun = OBJECT_KINDS[kind].label.toLowerCase();

@@ -1,7 +1,8 @@
 /** A console for tests of features: the real engine, the real API over it, and the mirror fed by its frames. */
 import { QueryClientProvider } from '@tanstack/react-query';
-import { act, render } from '@testing-library/react';
+import { act, render, waitFor } from '@testing-library/react';
 import type { ReactNode } from 'react';
+import { expect } from 'vitest';
 import { answerRequest, API_ROOT } from '../../../../mocks/answer.ts';
 import { Checking } from '../../../app/checking.tsx';
 import { ClientProvider, createQueryClient } from '../../../client/client.tsx';
@@ -113,6 +114,8 @@ export const openConsole = (given: Shape | Scenario) => {
     /** What was refused. */
     problems,
     show,
+    /** Resolves when the answers to all open requests are drawn. */
+    answered: () => waitFor(() => expect(queries.isFetching()).toBe(0)),
     runUntil: (at: number) => {
       engine.runUntil(at);
       show();

@@ -5,7 +5,7 @@ import { ViewScript } from '../../../client/view-script.tsx';
 import type { JobId, LibraryItemId, VmId } from '../../../domain/ids.ts';
 import type { PlannedVm } from '../../../domain/load/placement.ts';
 import type { Tables } from '../../../store/datacenter-store.ts';
-import { useNameOf, useStore } from '../../../store/hooks.tsx';
+import { useNameOf, useOpeningState } from '../../../store/hooks.tsx';
 import { Button } from '../../../ui/controls/button.tsx';
 import { ConfirmButton } from '../../../ui/controls/confirm-button.tsx';
 import { Dialog } from '../../../ui/layout/dialog.tsx';
@@ -46,9 +46,9 @@ type CopyDialogProps = {
 };
 
 export function CopyDialog({ original, earlier, onDone, onClose }: CopyDialogProps) {
-  const store = useStore();
+  const { tables } = useOpeningState();
   const nameOf = useNameOf();
-  const [first] = useState(() => startOf(store.getState().tables, original));
+  const [first] = useState(() => startOf(tables, original));
   const [name, setName] = useState(earlier?.name ?? first?.name ?? '');
   const [highlyAvailable, setHighlyAvailable] = useState(
     earlier?.highlyAvailable ?? first?.planned.highlyAvailable ?? false,

@@ -4,7 +4,8 @@ import { STORAGE_FIELDS } from '../../../domain/machines/deployment.ts';
 import { ViewScript } from '../../../client/view-script.tsx';
 import { GUESTS } from '../../../domain/machines/guests.ts';
 import type { JobId, LibraryItemId } from '../../../domain/ids.ts';
-import { useEntity, useNameOf, useStore } from '../../../store/hooks.tsx';
+import { useEntity, useNameOf } from '../../../store/hooks.tsx';
+import { useTables } from '../../../store/use-tables.ts';
 import { Button } from '../../../ui/controls/button.tsx';
 import { ConfirmButton } from '../../../ui/controls/confirm-button.tsx';
 import { Dialog } from '../../../ui/layout/dialog.tsx';
@@ -36,7 +37,7 @@ type WizardProps = {
 };
 
 export function NewVmWizard({ item, earlier, onDone, onClose }: WizardProps) {
-  const { tables } = useStore().getState();
+  const tables = useTables();
   const [first] = useState(() => {
     const usual = firstDraft(tables, item === null ? undefined : tables.library.get(item));
     return earlier ? withEarlier(usual, earlier, tables) : usual;

@@ -1,12 +1,10 @@
 /** What the dialogs that end with a new virtual machine share: its host, its LUN, the forecast, and sending the action. */
 import { useState } from 'react';
-import { call } from '../../../client/call.ts';
-import { useClient } from '../../../client/client.tsx';
 import { useCommand } from '../../../client/commands.ts';
 import { fieldText, nameMistake } from '../../../client/field-text.ts';
-import { usePacedForecast } from '../../../client/paced-forecast.ts';
 import { useRatings } from '../../../client/placement.ts';
 import type { ApiProblem } from '../../../client/problem.ts';
+import { useAnswer } from '../../../client/use-current.ts';
 import type { ScriptOrder } from '../../../client/view-script.tsx';
 import type {
   CloneVm,
@@ -20,7 +18,7 @@ import type { HostId, JobId, LunId } from '../../../domain/ids.ts';
 import { bestHost, type PlannedVm } from '../../../domain/load/placement.ts';
 import { refusalText } from '../../../domain/refusals.ts';
 import type { Tables } from '../../../store/datacenter-store.ts';
-import { useStore } from '../../../store/hooks.tsx';
+import { useOpeningState } from '../../../store/hooks.tsx';
 import { useReadOnly } from '../../../store/rows.ts';
 
 type Chosen = 'host' | 'lun' | 'newLun' | 'start';
@@ -49,22 +47,14 @@ const told = ({ refusal, ...others }: DeploymentForecast): Foretold => {
 };
 
 /** A value that the API does not accept is a problem of its field, like one that the datacenter refuses. */
-const useForecast = (action: Wanted['name'], args: object) => {
-  const { transporter, view } = useClient();
-  const store = useStore();
+const useForetold = (action: Wanted['name'], args: object): Foretold | null | undefined => {
   const given = Object.entries(args).flatMap(([field, value]) =>
     value === null ? [] : [[field, String(value)]],
   );
   const query = { action, ...(Object.fromEntries(given) as Record<string, string>) };
-  return usePacedForecast<Foretold>({
-    key: ['deploymentForecast', query],
-    records: () => Object.values(store.getState().versions),
-    load: (signal) =>
-      call(transporter, 'deploymentForecast', { query, view, signal }).then(told, (error: ApiProblem) => {
-        if (!error.field) throw error;
-        return { plan: null, luns: [], problem: problemOf(error) };
-      }),
-  });
+  const { data, error } = useAnswer('deploymentForecast', { query, isCostly: true });
+  if (error) return error.field ? { plan: null, luns: [], problem: problemOf(error) } : null;
+  return data && told(data);
 };
 
 /** The best host is proposed once for each kind of virtual machine, and does not change while the user reads. */
@@ -97,10 +87,10 @@ export const useDeployment = (
   onDone: (job: JobId) => void,
   earlier: Earlier = {},
 ) => {
-  const store = useStore();
+  const { tables } = useOpeningState();
   const { newLunKind, driveLetter, mountedUnder } = earlier;
   const { placement, host, pick } = useHost(planned, earlier.host ?? null);
-  const [pickedLun, pickLun] = useState(() => earlierLun(store.getState().tables, earlier));
+  const [pickedLun, pickLun] = useState(() => earlierLun(tables, earlier));
   const [start, setStart] = useState(earlier.start ?? wanted.name !== 'cloneVm');
   const [newLunChoice, chooseNewLun] = useState<NewLunChoice>({
     ...(newLunKind && { newLunKind }),
@@ -112,7 +102,7 @@ export const useDeployment = (
   const passThrough = isBlank ? pickedDisk : null;
   const storage = { ...lunFields(pickedLun), ...newLunChoice, ...(passThrough && { passThrough }) };
   const asked = { ...wanted.args, host, ...storage, start };
-  const forecast = useForecast(wanted.name, asked);
+  const forecast = useForetold(wanted.name, asked);
   const lun = pickedLun ?? forecast?.plan?.lun;
   // The arguments belong to the name, which the compiler cannot follow through the spread.
   const order = { name: wanted.name, args: { ...asked, ...lunFields(lun) } } as Extract<

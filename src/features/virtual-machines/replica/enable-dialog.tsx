@@ -1,11 +1,11 @@
 /** Enable replication: where the replicas go and how often, after whatever the two ends still lack. */
 import { useState } from 'react';
-import { useReplicaSetup } from '../../../client/data-protection.ts';
+import { useForecast } from '../../../client/use-current.ts';
 import { refusalRemarks } from '../../../domain/replica/forecast-text.ts';
 import { FREQUENCIES, MOST_RECOVERY_POINTS, USUAL_REPLICA } from '../../../domain/replica/replica.ts';
 import { formatDuration } from '../../../format/format.ts';
-import { useForecastBasis } from '../../../store/forecast-basis.ts';
-import { useDatacenter, useNameOf, useStore } from '../../../store/hooks.tsx';
+import { useNameOf } from '../../../store/hooks.tsx';
+import { useTables } from '../../../store/use-tables.ts';
 import { FormRow } from '../../../ui/controls/form-row.tsx';
 import { StatusShape } from '../../../ui/controls/status-badge.tsx';
 import { useChoice } from '../../../ui/input/use-choice.ts';
@@ -43,8 +43,7 @@ const NO_TARGET =
 
 export function EnableDialog({ vms: all, onClose }: Machines) {
   const nameOf = useNameOf();
-  useDatacenter(({ versions }) => [versions.vms, versions.hosts, versions.clusters].join());
-  const { tables } = useStore().getState();
+  const tables = useTables();
   // After a refusal halfway, the button continues with the others.
   const left = all.filter((vm) => !tables.vms.get(vm)?.replica);
   const vms = left.length > 0 ? left : all;
@@ -56,7 +55,12 @@ export function EnableDialog({ vms: all, onClose }: Machines) {
   const [connected, setConnected] = useState(true);
   const target = targets.find(({ id }) => id === chosen);
   // In a drill, nothing can be tried ahead, and the actions are refused as they come.
-  const setup = useReplicaSetup(vms, target?.host, useForecastBasis());
+  const tried = useForecast('replicaSetup', {
+    params: { vm: vms[0] },
+    query: { to: target?.host, with: vms.slice(1).join() || undefined },
+    enabled: target !== undefined,
+  });
+  const setup = target ? tried : { machines: [] };
   const able = setup?.machines.flatMap(({ vm, refusal }) => (refusal ? [] : vm)) ?? vms;
   const first = target && able.length > 0 ? preparationOf([target, ...sourcesOf(tables, able)]) : [];
   const unfit =

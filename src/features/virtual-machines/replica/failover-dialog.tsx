@@ -1,6 +1,6 @@
 /** A test, planned or unplanned failover to replicas, with the downtime and the work that it would lose. */
 import { useState } from 'react';
-import { useReplicaForecast } from '../../../client/data-protection.ts';
+import { useAnswer, useForecast } from '../../../client/use-current.ts';
 import { HIDDEN } from '../../../domain/hidden.ts';
 import type { VmId } from '../../../domain/ids.ts';
 import { forecastText, outlookRemarks } from '../../../domain/replica/forecast-text.ts';
@@ -8,7 +8,6 @@ import type { ReplicaFailoverChoice, ReplicaOutlook } from '../../../domain/repl
 import { replicaFailoverOrders } from '../../../explain/problems/plan-offer.ts';
 import { formatDuration } from '../../../format/format.ts';
 import { useClockText } from '../../../store/clock.ts';
-import { useForecastBasis } from '../../../store/forecast-basis.ts';
 import { useDatacenter, useNameOf } from '../../../store/hooks.tsx';
 import { FormRow } from '../../../ui/controls/form-row.tsx';
 import { Outlook } from '../../../ui/controls/outlook.tsx';
@@ -16,7 +15,6 @@ import { PlainTable } from '../../../ui/controls/plain-table.tsx';
 import { StatusShape } from '../../../ui/controls/status-badge.tsx';
 import type { Failover } from './entries.ts';
 import { Frame, useSubject, type Machines, type ReplicaOrder } from './frame.tsx';
-import { useReport } from './use-report.ts';
 import './replica.css';
 
 type Kind = ReplicaFailoverChoice['kind'];
@@ -53,7 +51,11 @@ type PointsProps = { vms: readonly VmId[]; hourly: number; point: number; onChan
 
 /** The times are those of the first virtual machine. Others may have points that it lacks. */
 function Points({ vms, hourly, point, onChange }: PointsProps) {
-  const [nameOf, clock, points] = [useNameOf(), useClockText(), useReport(vms[0])?.points];
+  const [nameOf, clock, points] = [
+    useNameOf(),
+    useClockText(),
+    useAnswer('replica', { params: { vm: vms[0] } }).data?.points,
+  ];
   const count = Math.max(point + 1, points && vms.length === 1 ? points.length : hourly + 1);
   const labelOf = (i: number) => {
     const name = i === 0 ? 'Latest' : `Hourly point ${i}`;
@@ -83,7 +85,10 @@ export function ReplicaFailoverDialog({ failover, vms, onClose }: Machines & { f
   const hourly = useDatacenter(({ tables }) =>
     Math.max(...vms.map((vm) => tables.vms.get(vm)?.replica?.recoveryPoints ?? 0)),
   );
-  const forecast = useReplicaForecast({ vms, kind, point, turnOff: 'paused' }, useForecastBasis());
+  const forecast = useForecast('replicaForecast', {
+    params: { vm: vms[0] },
+    query: { kind, point, turnOff: 'paused', with: vms.slice(1).join() || undefined },
+  });
   const able = forecast?.machines.flatMap(({ vm, refusal }) => (refusal ? [] : vm)) ?? vms;
   const turnOff = forecast?.machines.flatMap(({ vm, turnsOff }) => (turnsOff ? vm : [])) ?? [];
   const { title, verb, does } = WORDS[failover];

@@ -1,5 +1,6 @@
 /** The replication of a virtual machine: its health, what a failover would lose, and the steps that fit its state. */
 import { useOrder } from '../../../client/order.tsx';
+import { useAnswer } from '../../../client/use-current.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
 import type { Replica, ReplicaReport } from '../../../domain/replica/replica.ts';
 import { workText } from '../../../domain/replication/text.ts';
@@ -12,7 +13,6 @@ import { PropertyColumns, PropertyList } from '../../../ui/controls/property-lis
 import { ToolButton } from '../../../ui/controls/tool-button.tsx';
 import { replicaEntries, type ReplicaDoors } from './entries.ts';
 import { HealthBadge } from './health.tsx';
-import { useReport } from './use-report.ts';
 import './replica.css';
 
 export type TabDoors = Pick<ReplicaDoors, 'onDialog' | 'onCommand'>;
@@ -21,7 +21,7 @@ export function ReplicaTab({ vm, replica, doors }: { vm: Vm; replica: Replica; d
   const nameOf = useNameOf();
   const entries = useChecked(replicaEntries([vm], { ...doors, order: useOrder(), readOnly: useReadOnly() }));
   const { health, state, mode, cluster, host, frequencySeconds, connected, failoverAddress } = replica;
-  const report = useReport(vm.id);
+  const report = useAnswer('replica', { params: { vm: vm.id } }).data;
   const shown = report?.mode === mode ? report : undefined;
   return (
     <>

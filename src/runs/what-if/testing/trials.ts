@@ -67,7 +67,7 @@ export const comparisonTrial = (series: string, number: number): Trial =>
   });
 
 const tablesOf = (world: World) =>
-  Object.fromEntries(KINDS.map((kind) => [kind, new Map(Object.entries(world[kind]))])) as Tables;
+  Object.fromEntries(KINDS.map((kind) => [kind, new Map(Object.entries(world[kind]))])) as unknown as Tables;
 
 /** Everything that Why? proves about one random outage. */
 export const incidentTrials = (series: string, number: number): Trial[] =>

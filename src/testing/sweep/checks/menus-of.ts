@@ -73,9 +73,9 @@ export const menusOf = (
   const ofHosts = {
     clusters: [...tables.clusters.values()],
     faults: [...tables.faults.values()],
-    state: lab.state,
+    state: lab.state(),
   };
-  const ofVms = { tables: () => tables, client: undefined as never, elsewhere: doors, isMenu: true };
+  const ofVms = { tables, client: undefined as never, elsewhere: doors, isMenu: true };
   return {
     Overview: actionsOf(choicesOf(tables, id), doors),
     card: card ? cardActions(card, doors) : [],

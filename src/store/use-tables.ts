@@ -1,0 +1,39 @@
+/** The tables for a component that calculates from them while it is drawn. */
+import { useMemo } from 'react';
+import { KINDS, type Kind } from '../domain/records.ts';
+import type { DatacenterState, Tables } from './datacenter-store.ts';
+import { useDatacenter } from './hooks.tsx';
+import { storeKeyOf, Table } from './table.ts';
+
+const partOf = (table: ReadonlyMap<string, unknown>, id: string | undefined): unknown =>
+  id === undefined ? table : table.get(id);
+
+/** Notes what is read, so that no component has to list it. */
+const watch = (tables: Tables) => {
+  const reads = new Map<Kind, Map<string | undefined, unknown>>();
+  const viewOf = (kind: Kind) =>
+    new Table(Table.recordsOf<string, unknown>(tables[kind]), (id) => {
+      const read = reads.get(kind) ?? reads.set(kind, new Map()).get(kind)!;
+      if (!read.has(id)) read.set(id, partOf(tables[kind], id));
+    });
+  const isSameIn = (now: Tables) =>
+    storeKeyOf(now) === storeKeyOf(tables) &&
+    [...reads].every(
+      ([kind, read]) =>
+        now[kind] === tables[kind] || [...read].every(([id, then]) => partOf(now[kind], id) === then),
+    );
+  // One view for each kind; `fromEntries` forgets which.
+  const views = Object.fromEntries(KINDS.map((kind) => [kind, viewOf(kind)])) as unknown as Tables;
+  return { views, isSameIn };
+};
+
+const createSelector = () => {
+  let watched: ReturnType<typeof watch> | undefined;
+  return ({ tables }: DatacenterState): Tables => {
+    if (!watched?.isSameIn(tables)) watched = watch(tables);
+    return watched.views;
+  };
+};
+
+/** Returns other tables, and draws again, when a record or a list that was read from them has changed. */
+export const useTables = (): Tables => useDatacenter(useMemo(() => createSelector(), []));

@@ -9,7 +9,7 @@ import app from './vite.config.ts';
 const LOADED_BY_NODE = [
   /\/src\/(format|threads|domain|protocol|engine)\/.*(?<!\.test)\.ts$/,
   /\/src\/(scenario|api|runs|import|worker)\/(?!(.*\/)?testing\/).*(?<!\.test)\.ts$/,
-  /\/src\/testing\/(?!scripts\/|sweep\/).*(?<!\.test)\.ts$/,
+  /\/src\/testing\/(?!scripts\/|sweep\/|screens\/).*(?<!\.test)\.ts$/,
 ];
 
 const everywhere = {

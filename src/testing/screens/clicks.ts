@@ -1,0 +1,60 @@
+/** Finds the tabs and dialogs of a view as a user would, so that a new one is checked without an entry here. */
+import { fireEvent } from '@testing-library/react';
+import type { OpenWindow } from './window.tsx';
+
+/** The labels of the tabs, buttons and menu entries that lead from a view to one of its screens. */
+export type Clicks = readonly string[];
+
+export const allIn = (root: ParentNode, selector: string) => [
+  ...root.querySelectorAll<HTMLElement>(selector),
+];
+
+export const openDialog = () => allIn(document, '[role=dialog], [role=alertdialog]').at(-1);
+
+const labelOf = (control: HTMLElement): string =>
+  (control.querySelector('.ui-menu-label') ?? control).textContent.replaceAll(/\s/g, ' ');
+
+/** Those of the topmost menu or dialog, or else of the view. */
+const controls = (): HTMLElement[] => {
+  const menu = allIn(document, '[role=menu]').at(-1);
+  const dialog = openDialog();
+  const found = dialog
+    ? allIn(dialog, '[role=tab], .ui-action, button[aria-expanded]')
+    : menu
+      ? allIn(menu, '[role=menuitem]')
+      : allIn(document, 'main [role=tab], main button, main option');
+  return found.filter((control) => control.getAttribute('aria-disabled') !== 'true');
+};
+
+/** Returns false if one of the controls is not offered. */
+export const follow = async (window: OpenWindow, clicks: Clicks): Promise<boolean> => {
+  for (const label of clicks) {
+    const control = controls().find((one) => labelOf(one) === label);
+    if (!control) return false;
+    if (control instanceof HTMLOptionElement)
+      fireEvent.change(control.closest('select')!, { target: { value: control.value } });
+    else fireEvent.click(control);
+    await window.settle();
+  }
+  return true;
+};
+
+export const closeAll = async (window: OpenWindow): Promise<void> => {
+  for (const popup of allIn(document, '[role=menu], [role=dialog], [role=alertdialog]').toReversed()) {
+    fireEvent.keyDown(popup, { key: 'Escape' });
+    await window.settle();
+  }
+};
+
+/** The labels of the controls that lead to another screen without changing the datacenter. */
+export const waysOn = (): string[] =>
+  controls()
+    .filter(
+      (control) =>
+        control.matches(
+          '[role=tab][aria-selected=false], [aria-haspopup=menu]:is(.ui-action, [role=menuitem])',
+        ) ||
+        labelOf(control).endsWith('…') ||
+        labelOf(control) === 'View Script',
+    )
+    .map(labelOf);

@@ -1,0 +1,107 @@
+/** The figures that views and dialogs draw are those of the engine's answers, at several instants of random histories. */
+import { afterAll, expect, it } from 'vitest';
+import { HOUR, MINUTE, SECOND } from '../../domain/units.ts';
+import { answer } from '../../engine/answers/queries.ts';
+import { productDatacenter } from '../product-datacenters.ts';
+import { IS_SAMPLE, sampled } from '../sample-size.ts';
+import { closeAll, follow } from './clicks.ts';
+import { DATACENTER_SCREENS } from './figures/datacenter.ts';
+import { HOST_SCREENS } from './figures/hosts.ts';
+import { MACHINE_SCREENS } from './figures/machines.ts';
+import type { Given } from './figures/statement.ts';
+import { beginHistory, SEED, type History } from './history.ts';
+import { readText } from './reading.ts';
+import { openWindow, setUpPage } from './window.tsx';
+
+setUpPage();
+
+const SCREENS = Object.entries({ ...DATACENTER_SCREENS, ...HOST_SCREENS, ...MACHINE_SCREENS });
+const SAMPLES = ['reference', 'three-nodes', 'two-sites', 'replica', 'two-node'];
+
+/** How often each kind of statement was compared. */
+const judged = new Map(SCREENS.map(([screen]) => [screen, 0]));
+const count = (kind: string, more: number) => judged.set(kind, (judged.get(kind) ?? 0) + more);
+
+const givenBy = ({ twin, dice }: History): Given => {
+  const { world } = twin;
+  const vms = Object.values(world.vms);
+  const hit = vms.filter(({ pastOutages }) => pastOutages.length > 0);
+  const host =
+    dice.pick(Object.values(world.hosts).filter(({ cluster, power }) => cluster && power.kind === 'on')) ??
+    world.hosts['host:1'];
+  return {
+    world,
+    ask: (name, args) => answer(twin, name, args) as never,
+    name: (id) => ({ ...world.hosts, ...world.vms, ...world.luns })[id].name,
+    clock: (at) => new Date(Date.parse(`${world.datacenter.startsAt}Z`) + at).toISOString().slice(11, 19),
+    host: host.id,
+    vm: dice.pick(hit.length > 0 ? hit : vms).id,
+    cluster: host.cluster ?? 'cluster:1',
+  };
+};
+
+/** A figure must not be the beginning or the end of a longer one. */
+const patternOf = (said: string): RegExp => {
+  const parts = said
+    .replaceAll(/\s+/g, ' ')
+    .split('*')
+    .map((part) => part.replaceAll(/[$()+.?[\\\]^{|}]/g, String.raw`\$&`));
+  return new RegExp(
+    `${/^\d+ /.test(said) ? String.raw`(?<!\d)` : ''}${parts.join('.*')}${/\d$/.test(said) ? String.raw`(?!,?\d)` : ''}`,
+  );
+};
+
+const compareAll = async (history: History) => {
+  const given = givenBy(history);
+  const window = await openWindow(history.worker, '#/library');
+  for (const [screen, { address, clicks = [], says }] of SCREENS) {
+    await window.go(address(given));
+    if (await follow(window, clicks)) {
+      const text = readText();
+      count(screen, 1);
+      for (const [kind, said] of Object.entries(says(given))) {
+        const all = [said].flat().filter((one): one is string => Boolean(one));
+        count(`${screen}: ${kind}`, all.length);
+        const missing = all.filter((one) => !patternOf(one).test(text));
+        expect
+          .soft(missing, `${screen}: ${kind}, after\n${history.steps.join('\n')}\nin ${text}`)
+          .toEqual([]);
+      }
+    }
+    await closeAll(window);
+  }
+  window.close();
+};
+
+it.each(sampled(SAMPLES))(
+  `given %s and the seed ${SEED}, then each figure is that of the engine`,
+  async (sample) => {
+    const history = await beginHistory(productDatacenter(sample), sample);
+    const { twin, give, giveAny, wait } = history;
+    const isBooting = () =>
+      Object.values(twin.world.vms).some(({ outage, phase }) => outage && phase.kind === 'running');
+    await give('turnOffVm', { vm: Object.keys(twin.world.vms).at(-1) });
+    // A synchronous copy has no backlog to show.
+    await history.tryTo('configureReplication', { array: 'array:1', kind: 'scheduled', intervalMinutes: 15 });
+    await wait(2 * HOUR + 100 * SECOND);
+    if (!IS_SAMPLE) await compareAll(history);
+    await give('injectFault', { fault: { kind: 'nodePowerLoss', host: 'host:2' } });
+    for (let turns = 0; turns < 40 && !isBooting(); turns += 1) await wait(10 * SECOND);
+    await wait(15 * SECOND);
+    await compareAll(history);
+    expect(judged.get('Overview: last start')).toBeGreaterThan(0);
+    if (IS_SAMPLE) return;
+    await wait(10 * MINUTE);
+    for (const step of [giveAny, wait, giveAny, wait]) await step();
+    await compareAll(history);
+    await history.tryTo('injectFault', { fault: { kind: 'nodePowerLoss', host: 'host:1' } });
+    await wait(10 * MINUTE);
+    await compareAll(history);
+  },
+);
+
+// A sample reaches only some.
+afterAll(() => {
+  const never = [...judged].flatMap(([kind, times]) => (times === 0 ? kind : []));
+  if (!IS_SAMPLE && never.length > 0) throw new Error(`Never judged: ${never.join('; ')}`);
+});

@@ -1,0 +1,131 @@
+/** The figures of the Overview, and of the views of services, outages and storage. */
+import { aboutText, leftText } from '../../../domain/diagnosis/wording.ts';
+import { amountText } from '../../../domain/money/amount-text.ts';
+import { formatCount, formatDuration, formatMB } from '../../../format/format.ts';
+import { sumOf } from '../../../format/numbers.ts';
+import { answersIn } from '../../../runs/play/frames.ts';
+import { readText } from '../reading.ts';
+import type { Given, Screen } from './statement.ts';
+
+/** When the last of the machines that are down will be back, if all of them are starting. */
+const lastStartMs = ({ world }: Given): number | null => {
+  const { start } = answersIn(world).countdowns!;
+  const down = Object.values(world.vms).filter(({ outage }) => outage?.planned === false);
+  const ends = down
+    .flatMap(({ id }) => start[id] ?? [])
+    .map(({ until, laterMs }) => until + sumOf(laterMs, (ms) => ms));
+  return ends.length > 1 && ends.length === down.length ? Math.max(...ends) - world.now : null;
+};
+
+const costliest = ({ ask }: Given) =>
+  ask('services', {})
+    .items.toSorted((a, b) => b.cost - a.cost)
+    .at(0);
+
+/** More rows may be out of sight. */
+const IN_SIGHT = 12;
+
+export const DATACENTER_SCREENS: Record<string, Screen> = {
+  Overview: {
+    address: () => '#/overview',
+    says: (given) => {
+      const { ask, world, cluster, clock } = given;
+      const text = readText();
+      const { total, perHour, currency, from, to, isGrowing } = ask('cost', {});
+      const isCounted = !text.includes('not counted while frozen');
+      const leftMs = lastStartMs(given);
+      const plan = text.includes('Carry out the plan') ? ask('recoveryPlan', {}) : null;
+      const isAlone = Object.keys(world.clusters).length === 1;
+      return {
+        cost: isCounted && `Downtime cost|${amountText(total, currency)}`,
+        rate: isCounted && perHour > 0 && `; now ${amountText(perHour, currency)} an hour`,
+        period:
+          isCounted &&
+          total > 0 &&
+          (isGrowing || to < world.now) &&
+          (isGrowing ? `since ${clock(from)}` : `from ${clock(from)} to ${clock(to)}`),
+        tolerance:
+          isAlone &&
+          /can lose\|\d+ (more )?node/.test(text) &&
+          `can lose|${ask('tolerance', { cluster })!.nodes} `,
+        'last start':
+          leftMs !== null && text.includes('again within') && `again within about ${leftText(leftMs)}.`,
+        outlook: plan?.outlook,
+        steps: plan?.stages.map(({ text: step, isReady, steps: [{ at }] }) =>
+          isReady || at === plan.at ? step : `${step}*after about ${aboutText(at - plan.at)}`,
+        ),
+      };
+    },
+  },
+  Services: {
+    address: (given) => `#/services?selected=${costliest(given)?.name}`,
+    says: (given) => {
+      const { items, currency } = given.ask('services', {});
+      const money = (amount: number) => amountText(amount, currency);
+      const time = (ms: number) => (ms === 0 ? 'None' : formatDuration(ms));
+      const own = costliest(given);
+      const priced = items.slice(0, IN_SIGHT).filter(({ cost, sessions }) => cost > 0 && sessions > 0);
+      return {
+        costs: priced.map(
+          (it) => `${it.name}|*|${formatCount(it.sessions)}|${money(it.cost)}|*|${money(it.stakePerHour)}|`,
+        ),
+        times: priced.map(
+          (it) =>
+            it.state === 'Available' && `${it.name}|*|${time(it.unavailableMs)}|${time(it.degradedMs)}|`,
+        ),
+        details: own &&
+          own.cost > 0 &&
+          own.sessions > 0 && [
+            `Users|${formatCount(own.sessions)} now, ${formatCount(own.users)} at the peak`,
+            `An hour down|${money(own.stakePerHour)} at this time`,
+            `Total cost|${money(own.cost)}`,
+          ],
+      };
+    },
+  },
+  Outages: {
+    address: () => '#/outages',
+    says: ({ ask, clock }) => {
+      const { outages, downtime } = ask('outages', {});
+      const newest = outages.toSorted((a, b) => b.from - a.from).slice(0, IN_SIGHT);
+      return {
+        count: downtime.outages > 1 && `${downtime.outages} outages`,
+        rows: newest.map(
+          ({ name, from, to, ms, planned, cause }) =>
+            to !== null &&
+            `${name}|*${clock(from)}|${formatDuration(ms)}|${planned ? 'Planned' : 'Unplanned'}|*${clock(to)}|${cause}|`,
+        ),
+      };
+    },
+  },
+  'Outages of services': {
+    address: () => '#/outages',
+    clicks: ['Outages of services'],
+    says: ({ ask, clock }) => ({
+      rows: ask('serviceOutages', {})
+        .items.toSorted((a, b) => b.from - a.from)
+        .slice(0, IN_SIGHT)
+        .map(
+          (it) =>
+            it.to !== null &&
+            `${it.name}|*${clock(it.from)}|${it.state}|${formatDuration(it.unavailableMs || it.degradedMs)}|${it.sessionsLost}|`,
+        ),
+    }),
+  },
+  'Replication of an array': {
+    address: () => '#/storage?selected=array:1',
+    clicks: ['Replication'],
+    says: ({ ask, clock }) => {
+      const report = ask('replication', { array: 'array:1' });
+      if (!report) return {};
+      const { summary, backlogMB, currentTo, workLostMs, worstLossMs } = report;
+      return {
+        summary,
+        backlog: backlogMB > 0 && `Backlog|${formatMB(backlogMB)}`,
+        'current to': currentTo !== null && `Current to|${clock(currentTo)}|`,
+        loss: workLostMs && `Work lost now|${formatDuration(workLostMs)}|`,
+        'worst loss': worstLossMs && `At worst, next 24 h|${formatDuration(worstLossMs)}|`,
+      };
+    },
+  },
+};

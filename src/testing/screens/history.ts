@@ -1,0 +1,66 @@
+/** Another window that changes the datacenter at random, so that the window under test learns of it only from frames. */
+import { act } from '@testing-library/react';
+import { openTab } from '../../app/datacenters/testing/browser.ts';
+import type { Scenario } from '../../domain/scenario.ts';
+import { MINUTE, SECOND } from '../../domain/units.ts';
+import { createEngine } from '../../engine/engine.ts';
+import { diceOf } from '../../engine/testing/dice.ts';
+import { ORDER_NAMES, ORDERS } from '../../engine/testing/random-orders.ts';
+import type { CommandName } from '../../protocol/commands.ts';
+import { createLab } from '../../worker/testing/lab.ts';
+
+/** Half of the actions are among these, which change what most screens say. */
+const TELLING: readonly CommandName[] = [
+  'injectFault',
+  'injectFault',
+  'healFault',
+  'configureVm',
+  'configureMemory',
+  'createVm',
+  'quickMigrate',
+  'shutDownVm',
+  'pauseNode',
+];
+
+const WAITS = [5 * SECOND, 30 * SECOND, 3 * MINUTE, 20 * MINUTE];
+
+/** `SEED=anything` plays other histories. */
+export const SEED = process.env.SEED ?? 'screens';
+
+export const beginHistory = async (sample: Scenario, purpose: string) => {
+  const scenario = { ...sample, orders: [], randomFaults: [] };
+  const worker = await createLab();
+  const { link, until, advance, store } = await openTab(worker);
+  await until(link.open(scenario, null));
+  await until(link.transport({ kind: 'pause' }));
+  await advance(SECOND);
+  // Its twin finds the actions that will be accepted.
+  const twin = createEngine(scenario);
+  twin.runUntil(store.getState().at);
+  const dice = diceOf(`${SEED}/${purpose}`);
+  const steps: string[] = [];
+  const tryTo = async (name: CommandName, args: object): Promise<boolean> => {
+    if (!twin.order(name, args as never).ok) return false;
+    steps.push(`${name} ${JSON.stringify(args)}`);
+    await act(() => until(link.send(name, args as never)));
+    return true;
+  };
+  const give = async (name: CommandName, args: object) => {
+    if (!(await tryTo(name, args))) throw new Error(`${name} was refused.`);
+  };
+  const giveAny = async () => {
+    for (let tries = 0; tries < 50; tries += 1) {
+      const order = ORDERS[dice.pick(dice.roll() < 0.5 ? TELLING : ORDER_NAMES)](twin, dice);
+      if (order && (await tryTo(order.name, order.args))) return;
+    }
+  };
+  const wait = async (ms = 1 + dice.below(dice.pick(WAITS))) => {
+    steps.push(`wait ${ms} ms`);
+    twin.runUntil(twin.world.now + ms);
+    await act(() => advance(ms));
+  };
+  const idOf = (vm: string) => Object.values(twin.world.vms).find(({ name }) => name === vm)!.id;
+  return { worker, twin, dice, steps, idOf, tryTo, give, giveAny, wait };
+};
+
+export type History = Awaited<ReturnType<typeof beginHistory>>;

@@ -1,0 +1,73 @@
+/** What a screen says, as lines that can be compared. */
+import { fireEvent } from '@testing-library/react';
+import { allIn, openDialog } from './clicks.ts';
+import type { OpenWindow } from './window.tsx';
+
+const TOLD_BY = ['aria-label', 'title', 'aria-disabled', 'disabled', 'aria-valuenow', 'aria-busy', 'width'];
+
+const NOT_COMPARED = [
+  // They tell what has happened since the window was opened.
+  '.ui-notices, [aria-live].ui-visually-hidden',
+  // It follows the focus.
+  '.ui-focus-tip',
+  // They are looked up after a while, and are about the datacenter as it started.
+  '.app-versions',
+].join();
+
+const linesOf = (node: Node): string[] => {
+  if (!(node instanceof Element)) return [node.textContent ?? ''];
+  if (node.matches(NOT_COMPARED)) return [];
+  const own = TOLD_BY.flatMap((name) =>
+    node.hasAttribute(name) ? `${name}=${node.getAttribute(name)}` : [],
+  );
+  return [...own, ...[...node.childNodes].flatMap(linesOf)];
+};
+
+export const readScreen = (): string[] =>
+  linesOf(document.body)
+    .map((line) => line.replaceAll(/\s+/g, ' ').trim())
+    .filter(Boolean);
+
+const textOf = (node: Node): string => {
+  if (!(node instanceof Element)) return (node.textContent ?? '').replaceAll(/\s+/g, ' ');
+  if (node.matches('svg, [hidden]')) return '';
+  const text = [...node.childNodes].map(textOf).join('');
+  if (node.matches('td, th, dt, dd, [role=gridcell]')) return `${text.trim()}|`;
+  return node.matches('tr, [role=row], p') ? `\n${text}\n` : text;
+};
+
+/** The words of the open dialog, or else of the view. Each row and paragraph is a line, and `|` ends a cell. */
+export const readText = (): string => textOf(openDialog() ?? document.querySelector('main')!);
+
+/** What was decided when a screen opened, and stays so by design: its object, the kind of a failover, the entries of a card. */
+export const readKind = (): string =>
+  [
+    location.hash,
+    openDialog()?.textContent.startsWith('Planned failover'),
+    allIn(document, '[aria-label^="Card of"] .ui-menu-label').map((entry) => entry.textContent),
+  ].join();
+
+const fields = () =>
+  allIn(openDialog() ?? document.createElement('div'), 'input, select') as HTMLInputElement[];
+
+const isTicked = ({ type }: HTMLInputElement) => type === 'radio' || type === 'checkbox';
+
+export const readChoices = () => fields().map((field) => (isTicked(field) ? field.checked : field.value));
+
+/**
+ * A dialog keeps what it has proposed (principle 9), so the new one gets the choices of the old one. Returns false if it no
+ * longer offers them.
+ */
+export const choose = async (
+  window: OpenWindow,
+  choices: ReturnType<typeof readChoices>,
+): Promise<boolean> => {
+  for (const [place, value] of choices.entries()) {
+    const field = fields().at(place);
+    if (!field || readChoices()[place] === value || (field.type === 'radio' && !value)) continue;
+    if (isTicked(field)) fireEvent.click(field);
+    else fireEvent.change(field, { target: { value } });
+    await window.settle();
+  }
+  return readChoices().length !== choices.length || readChoices().join() === choices.join();
+};

@@ -1,0 +1,78 @@
+/** Compares a screen that stayed open through a history with one that was just opened, as after a reload. */
+import { expect } from 'vitest';
+import { productDatacenter } from '../product-datacenters.ts';
+import { sampled } from '../sample-size.ts';
+import { follow, waysOn, type Clicks } from './clicks.ts';
+import { beginHistory, type History } from './history.ts';
+import { choose, readChoices, readKind, readScreen } from './reading.ts';
+import { openWindow } from './window.tsx';
+
+type Steps = readonly (() => Promise<unknown>)[];
+
+export type Visit = {
+  sample: string;
+  address: string;
+  clicks?: Clicks;
+  /** What happens before the screen is opened. */
+  before?: (history: History) => Steps;
+  /** The screens are compared after each stretch. */
+  stretches?: (history: History) => Steps[];
+};
+
+/** The first ends with an action and the second with time alone, because either could hide that the other was missed. */
+const atRandom = ({ giveAny, wait }: History): Steps[] => [[giveAny, wait, giveAny, giveAny], [wait]];
+
+/** Returns the number of comparisons, and the ways to further screens. One that can no longer be opened is not compared. */
+export const compareWithReopened = async ({
+  sample,
+  address,
+  clicks = [],
+  before,
+  stretches = atRandom,
+}: Visit) => {
+  const name = [sample, address, ...clicks].join(' > ');
+  const history = await beginHistory(productDatacenter(sample), name);
+  for (const step of before?.(history) ?? []) await step();
+  let window = await openWindow(history.worker, address);
+  const isOpen = await follow(window, clicks);
+  const ways = waysOn();
+  let compared = 0;
+  for (const stretch of isOpen ? stretches(history) : []) {
+    for (const step of stretch) {
+      await step();
+      await window.settle();
+    }
+    const [stayed, choices, hash, kind] = [readScreen(), readChoices(), location.hash, readKind()];
+    window.close();
+    window = await openWindow(history.worker, hash);
+    const isSame = (await follow(window, clicks)) && readKind() === kind;
+    if (!isSame || !(await choose(window, choices))) break;
+    expect.soft(stayed, `${name}, after\n${history.steps.join('\n')}\n`).toEqual(readScreen());
+    compared += 1;
+  }
+  window.close();
+  return { compared, ways };
+};
+
+/** These say when they were made, and stay as they are until the user asks again. */
+const DATED = /^(Validat|Report|Compare)/;
+
+/** Compares a view, and each tab, menu and dialog that it leads to, unless `seen` has it. Returns how many were compared. */
+export const compareAllOf = async (visit: Visit, seen: Set<string>) => {
+  const screens: Clicks[] = [[]];
+  let judged = 0;
+  for (const clicks of screens) {
+    const { compared, ways } = await compareWithReopened({ ...visit, clicks });
+    judged += Math.sign(compared);
+    for (const way of sampled(
+      ways.filter((label) => !DATED.test(label)),
+      20,
+    )) {
+      // A dialog is the same from everywhere, but a tab belongs to its object.
+      const key = way.endsWith('…') ? way : `${visit.address} ${way}`;
+      if (!seen.has(key)) screens.push([...clicks, way]);
+      seen.add(key);
+    }
+  }
+  return { judged, skipped: screens.length - judged };
+};

@@ -1,0 +1,74 @@
+/** The whole console on the real worker and API, without a browser. Each window has its own store and its own answers. */
+import { act, render } from '@testing-library/react';
+import { beforeAll, beforeEach, vi } from 'vitest';
+import { answerRequest, API_ROOT } from '../../../mocks/answer.ts';
+import { App } from '../../app/app.tsx';
+import { filesLater } from '../../app/datacenters/files-later.ts';
+import { openTab, type Worker } from '../../app/datacenters/testing/browser.ts';
+import { createQueryClient } from '../../client/client.tsx';
+import { savedFile } from '../../runs/files/saved-file.ts';
+import { stubDatabases } from '../../runs/files/testing/databases.ts';
+
+const BASE = new URL('http://lab.test/');
+const unused = () => Promise.reject(new Error('not part of these tests'));
+
+/** An answer can lead to another question, and each takes a turn of the timers. */
+const QUIET_TURNS = 4;
+
+/** Gives lists, pictures and charts room to be drawn, and each test an empty browser. */
+export const setUpPage = () => {
+  beforeAll(() => {
+    const { prototype } = HTMLElement;
+    vi.spyOn(prototype, 'clientWidth', 'get').mockReturnValue(1_400);
+    vi.spyOn(prototype, 'clientHeight', 'get').mockReturnValue(480);
+    vi.spyOn(prototype, 'getBoundingClientRect').mockReturnValue(new DOMRect(0, 0, 400, 200));
+  });
+  beforeEach(() => {
+    stubDatabases();
+    localStorage.clear();
+  });
+};
+
+export const openWindow = async (worker: Worker, address: string) => {
+  const { link, store, until } = await openTab(worker);
+  worker.clock.turn(100);
+  const surroundings = {
+    link,
+    base: BASE,
+    readScenario: unused,
+    openOther: unused,
+    planCost: unused,
+    openApi: unused,
+    savedFile: async (...saved: Parameters<typeof savedFile>) => savedFile(...saved),
+  };
+  const fetch = (path: string, init?: RequestInit) =>
+    until(answerRequest(new Request(`${BASE.href}${API_ROOT}${path}`, init), surroundings));
+  const queries = createQueryClient();
+  history.replaceState(null, '', address);
+  const lab = {
+    store,
+    queries,
+    api: { fetch, mode: () => 'page' as const },
+    files: filesLater(link, store, BASE),
+  };
+  const { unmount } = render(<App lab={lab} />);
+  const isBusy = () =>
+    queries.isFetching() > 0 || document.querySelector('[aria-label^="Running the history"]');
+  /** Resolves when the last frame is drawn and no request is open. */
+  const settle = async () => {
+    for (let quiet = 0; quiet < QUIET_TURNS; quiet = isBusy() ? 0 : quiet + 1)
+      await act(async () => {
+        worker.clock.turn(100);
+        await new Promise((goOn) => setTimeout(goOn));
+      });
+  };
+  await settle();
+  const go = (to: string) => {
+    history.replaceState(null, '', to);
+    act(() => void dispatchEvent(new HashChangeEvent('hashchange')));
+    return settle();
+  };
+  return { settle, go, close: unmount };
+};
+
+export type OpenWindow = Awaited<ReturnType<typeof openWindow>>;

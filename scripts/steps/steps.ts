@@ -80,7 +80,7 @@ const unitTests = (name: string, budget: number, suite: string, files: readonly 
   },
 });
 
-export const UNIT_TESTS = unitTests('unit and property tests', 200, 'unit', [
+export const UNIT_TESTS = unitTests('unit and property tests', 300, 'unit', [
   '--mode=sample',
   ...SWEEPS.map((file) => `--exclude=${file}`),
 ]);

@@ -20,7 +20,7 @@ const finderOf = ({ description }: CaseFile): Record<string, Check> => {
 };
 
 describe('the sweep', () => {
-  it.each(sampled(readdirSync(FOUND), 2))(
+  it.each(readdirSync(FOUND))(
     'given %s, which it once found, then all that the console claims is true',
     (name) => {
       const file = JSON.parse(readFileSync(new URL(name, FOUND), 'utf8')) as CaseFile;
@@ -28,7 +28,7 @@ describe('the sweep', () => {
     },
   );
 
-  it.each(sampled(seeds(sampleSize(20, 500))))(
+  it.each(sampled(seeds(sampleSize(20, 500)), 10))(
     'given the history %s, then all that the console claims is true',
     (seed) => {
       expect(sweep(sweptHistory(seed))).toEqual([]);

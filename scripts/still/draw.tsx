@@ -1,6 +1,7 @@
 /** The thread that draws the still: the real console on the real worker's first frame, for several screens. */
 import { withAnswers } from '../../src/app/startup/first-answers.ts';
 import { createQueryClient } from '../../src/client/client.tsx';
+import '../../src/lab/node-20.ts';
 import { asked, setRoom, setScreen, type Screen } from './screen.ts';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

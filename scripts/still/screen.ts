@@ -48,6 +48,7 @@ const globals = {
   window: Object.assign(window, { matchMedia }),
   document: window.document,
   location: window.location,
+  navigator: window.navigator,
   localStorage: window.localStorage,
   addEventListener: window.addEventListener.bind(window),
   removeEventListener: window.removeEventListener.bind(window),

@@ -130,6 +130,7 @@ const sources = [
   'scripts/still',
   'scripts/stubs',
   'scripts/chunk-groups.ts',
+  'scripts/first-answers.ts',
   'scripts/first-datacenter.ts',
   'scripts/list-files.ts',
   'scripts/worker-build.ts',

@@ -1,0 +1,14 @@
+/** The answers that the Overview needs for its figures, at the first instant of a datacenter. */
+import type { KnownAnswer } from '../src/client/use-current.ts';
+import type { Scenario } from '../src/domain/scenario.ts';
+import { answer } from '../src/engine/answers/queries.ts';
+import { createEngine } from '../src/engine/engine.ts';
+
+export const answersOf = (scenario: Scenario): KnownAnswer[] => {
+  const engine = createEngine(scenario);
+  const params = { cluster: Object.values(engine.world.clusters)[0].id };
+  return [
+    { name: 'cost', options: {}, answer: answer(engine, 'cost', {}) },
+    { name: 'tolerance', options: { params }, answer: answer(engine, 'tolerance', params)! },
+  ];
+};

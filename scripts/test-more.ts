@@ -12,5 +12,5 @@ await takeSteps({
       { name: 'installed package', budget: 30, args: ['scripts/check-package.ts'] },
     ],
   ],
-  afterward: [sweepTests(), swarm(600, 10, 45), journeys('other', 600)],
+  afterward: [sweepTests(), swarm(600, 10, 45), journeys('other', 900)],
 });

@@ -6,8 +6,11 @@ import { openFold } from '../plan.ts';
 test('given the page Cost, when years are simulated and canceled, then the figures so far stay until the datacenter changes', async ({
   page,
 }) => {
-  const lab = await Lab.open(page, '#/cost');
+  const lab = await Lab.open(page, '#/virtual-machines');
   await lab.pause();
+  // The action that later outdates the result is not the first one.
+  await lab.pauseVm('VM-LNX01');
+  await page.evaluate(() => (location.hash = '#/cost'));
   const hash = await lab.hash();
   const years = await openFold(page, 'Years ahead');
   const workers = () => page.workers().filter((worker) => worker.url().includes('years'));

@@ -91,8 +91,10 @@ const sampledFiles = (): string[] =>
     /\b(sampled|IS_SAMPLE)\b/.test(readFileSync(join(root, file), 'utf8')),
   );
 
-export const sweepTests = (): Step =>
-  unitTests('sweeps and whole tables', 600, 'sweeps', [...SWEEPS, ...sampledFiles()]);
+export const sweepTests = (): Step => ({
+  ...unitTests('sweeps and whole tables', 900, 'sweeps', [...SWEEPS, ...sampledFiles()]),
+  minutes: 45,
+});
 
 export const swarm = (runs: number, full: number, budget: number): Step => ({
   name: 'swarm',

@@ -46,15 +46,35 @@ export const closeAll = async (window: OpenWindow): Promise<void> => {
   }
 };
 
+const TAB = '[role=tab][aria-selected=false]';
+const SUBMENU_OR_SWITCH =
+  '[aria-haspopup=menu]:is(.ui-action, [role=menuitem]), [role=tabpanel] [role=group] [aria-pressed=false]';
+
 /** The labels of the controls that lead to another screen without changing the datacenter. */
-export const waysOn = (): string[] =>
+export const waysOn = (which: 'tabs' | 'all' = 'all'): string[] =>
   controls()
     .filter(
       (control) =>
-        control.matches(
-          '[role=tab][aria-selected=false], [aria-haspopup=menu]:is(.ui-action, [role=menuitem])',
-        ) ||
-        labelOf(control).endsWith('…') ||
-        labelOf(control) === 'View Script',
+        control.matches(TAB) ||
+        (which === 'all' &&
+          (control.matches(SUBMENU_OR_SWITCH) || /…$|^View Script$|^Properties$/.test(labelOf(control)))),
     )
-    .map(labelOf);
+    .map(labelOf)
+    // These play the history again in workers of their own.
+    .filter((label) => !/^(Report|Compare)/.test(label));
+
+/** Visits a view, and each screen that a visit finds a way to, unless `seen` has it. */
+export const crawl = async (
+  view: string,
+  seen: Set<string>,
+  visit: (clicks: Clicks) => Promise<string[]>,
+): Promise<void> => {
+  const screens: Clicks[] = [[]];
+  for (const clicks of screens)
+    for (const way of await visit(clicks)) {
+      // A dialog is the same from everywhere, but a tab belongs to its object. Each view opens on its Overview.
+      const key = way.endsWith('…') || clicks.at(-1) === 'Performance' ? way : `${view} ${way}`;
+      if (!seen.has(key) && way !== 'Overview') screens.push([...clicks, way]);
+      seen.add(key);
+    }
+};

@@ -39,6 +39,44 @@ const textOf = (node: Node): string => {
 /** The words of the open dialog, or else of the view. Each row and paragraph is a line, and `|` ends a cell. */
 export const readText = (): string => textOf(openDialog() ?? document.querySelector('main')!);
 
+/** What an element shows besides its words: the length of a bar, the meaning of a shape, and that it cannot be used. */
+const marksOf = (element: Element): string[] =>
+  [
+    /^[\d.]+%$/.test(element.getAttribute('width') ?? '') &&
+      `${Math.round(Number.parseFloat(element.getAttribute('width')!))} %`,
+    element.matches('[role=img]') && element.getAttribute('aria-label'),
+    /\b(?:ui|overview)-(?:status-|bar-)?(error|warning|busy)\b/.exec(
+      element.getAttribute('class') ?? '',
+    )?.[1],
+    element.matches(':disabled, [aria-disabled=true]') && 'disabled',
+    element.matches('input:checked') && 'chosen',
+    element.matches('select, input:not([type=radio], [type=checkbox])') &&
+      (element as HTMLInputElement).value,
+  ].flatMap((mark) => (mark ? `[${mark}] ` : []));
+
+const transcriptOf = (node: Node): string => {
+  if (!(node instanceof Element)) return node.textContent ?? '';
+  if (node.matches(NOT_COMPARED)) return '';
+  const text = [...marksOf(node), ...[...node.childNodes].map(transcriptOf)].join('');
+  const line = text.replaceAll('\n', ' ');
+  if (node.matches('td, th, dt, [role=gridcell]')) return `${line} | `;
+  if (node.matches('dd')) return `${line}\n`;
+  if (node.matches('tr, [role=row], li, p, figure, [data-id]')) return `\n${line}\n`;
+  return node.matches('div, section, h2, h3') ? `\n${text}\n` : ` ${text} `;
+};
+
+/** The open dialog, or else the window, as lines for a person to read. */
+export const readTranscript = (): string[] =>
+  transcriptOf(openDialog() ?? document.body)
+    .split('\n')
+    .map((line) =>
+      line
+        .replaceAll(/\s+/g, ' ')
+        .replaceAll(/ (?=[.,;:])/g, '')
+        .trim(),
+    )
+    .filter(Boolean);
+
 /** What was decided when a screen opened, and stays so by design: its object, the kind of a failover, the entries of a card. */
 export const readKind = (): string =>
   [

@@ -2,7 +2,7 @@
 import { expect } from 'vitest';
 import { productDatacenter } from '../product-datacenters.ts';
 import { sampled } from '../sample-size.ts';
-import { follow, waysOn, type Clicks } from './clicks.ts';
+import { crawl, follow, waysOn, type Clicks } from './clicks.ts';
 import { beginHistory, type History } from './history.ts';
 import { choose, readChoices, readKind, readScreen } from './reading.ts';
 import { openWindow } from './window.tsx';
@@ -54,25 +54,17 @@ export const compareWithReopened = async ({
   return { compared, ways };
 };
 
-/** These say when they were made, and stay as they are until the user asks again. */
-const DATED = /^(Validat|Report|Compare)/;
-
 /** Compares a view, and each tab, menu and dialog that it leads to, unless `seen` has it. Returns how many were compared. */
 export const compareAllOf = async (visit: Visit, seen: Set<string>) => {
-  const screens: Clicks[] = [[]];
-  let judged = 0;
-  for (const clicks of screens) {
+  const counts = { judged: 0, skipped: 0 };
+  await crawl(visit.address, seen, async (clicks) => {
     const { compared, ways } = await compareWithReopened({ ...visit, clicks });
-    judged += Math.sign(compared);
-    for (const way of sampled(
-      ways.filter((label) => !DATED.test(label)),
+    counts[compared > 0 ? 'judged' : 'skipped'] += 1;
+    // A validation report says when it was made, and stays as it is.
+    return sampled(
+      ways.filter((label) => !label.startsWith('Validat')),
       20,
-    )) {
-      // A dialog is the same from everywhere, but a tab belongs to its object.
-      const key = way.endsWith('…') ? way : `${visit.address} ${way}`;
-      if (!seen.has(key)) screens.push([...clicks, way]);
-      seen.add(key);
-    }
-  }
-  return { judged, skipped: screens.length - judged };
+    );
+  });
+  return counts;
 };

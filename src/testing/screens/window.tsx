@@ -1,5 +1,5 @@
 /** The whole console on the real worker and API, without a browser. Each window has its own store and its own answers. */
-import { act, render } from '@testing-library/react';
+import { act, cleanup, render } from '@testing-library/react';
 import { beforeAll, beforeEach, vi } from 'vitest';
 import { answerRequest, API_ROOT } from '../../../mocks/answer.ts';
 import { App } from '../../app/app.tsx';
@@ -51,7 +51,7 @@ export const openWindow = async (worker: Worker, address: string) => {
     api: { fetch, mode: () => 'page' as const },
     files: filesLater(link, store, BASE),
   };
-  const { unmount } = render(<App lab={lab} />);
+  render(<App lab={lab} />);
   const isBusy = () =>
     queries.isFetching() > 0 || document.querySelector('[aria-label^="Running the history"]');
   /** Resolves when the last frame is drawn and no request is open. */
@@ -68,7 +68,13 @@ export const openWindow = async (worker: Worker, address: string) => {
     act(() => void dispatchEvent(new HashChangeEvent('hashchange')));
     return settle();
   };
-  return { settle, go, close: unmount };
+  const close = () => {
+    cleanup();
+    queries.clear();
+    // The spies keep each element that was measured, and so its whole page.
+    vi.clearAllMocks();
+  };
+  return { settle, go, close };
 };
 
 export type OpenWindow = Awaited<ReturnType<typeof openWindow>>;

@@ -1,0 +1,132 @@
+/**
+ * What every view, tab and dialog says in a few fixed histories, kept in `transcripts/` like the traces of the engine. They
+ * show that a figure has changed, not that it is right: accept a difference with `-u` only after reading it.
+ */
+import { expect, it } from 'vitest';
+import { USUAL_UPDATE } from '../../domain/hosts/updates.ts';
+import { HOUR, MINUTE, SECOND } from '../../domain/units.ts';
+import type { CommandName } from '../../protocol/commands.ts';
+import { productDatacenter } from '../product-datacenters.ts';
+import { sampled } from '../sample-size.ts';
+import { crawl, follow, waysOn } from './clicks.ts';
+import { beginHistory } from './history.ts';
+import { readTranscript } from './reading.ts';
+import { openWindow, setUpPage } from './window.tsx';
+
+setUpPage();
+
+/** An action, or a wait. */
+type Step = [CommandName, object] | number;
+
+/** `hasDialogs`: the dialogs are opened, too, and not only the tabs. */
+type Situation = { sample: string; steps: Step[]; views: string[]; hasDialogs?: true };
+
+const kill = (host: string): Step => ['injectFault', { fault: { kind: 'nodePowerLoss', host } }];
+
+const vm = (number: number) => `virtual-machines?selected=vm:${number}`;
+const host = (number: number) => `hosts?selected=host:${number}`;
+const [CLUSTER, ARRAY, LUN] = [
+  'hosts?selected=cluster:1',
+  'storage?selected=array:1',
+  'storage?selected=lun:2',
+];
+const HISTORY = ['overview?tab=events', 'services', 'jobs', 'outages'];
+
+const SITUATIONS: Record<string, Situation> = {
+  'without-quorum': {
+    sample: 'two-node',
+    steps: [HOUR, kill('host:1'), 5 * MINUTE, kill('host:2'), 7 * MINUTE],
+    views: ['overview', 'outages', 'events'],
+  },
+  'after-a-failover': {
+    sample: 'reference',
+    steps: [
+      2 * HOUR,
+      kill('host:1'),
+      6 * MINUTE,
+      ['healEverything', {}],
+      10 * MINUTE,
+      ['quickMigrate', { vm: 'vm:1', to: 'host:1' }],
+      3 * MINUTE,
+      ['createCheckpoint', { vm: 'vm:1', checkpoint: 'Before the update', description: '' }],
+      ['turnOffVm', { vm: 'vm:16' }],
+      20 * MINUTE,
+    ],
+    views: [...HISTORY, host(2), CLUSTER, 'hosts?selected=hostGroup:1', vm(1), vm(16), LUN, ARRAY, 'library'],
+    hasDialogs: true,
+  },
+  'during-a-failover-and-an-evacuation': {
+    sample: 'reference',
+    steps: [
+      HOUR,
+      kill('host:1'),
+      40 * SECOND,
+      ['startMaintenanceMode', { host: 'host:3', machines: 'move' }],
+      8 * SECOND,
+    ],
+    views: [...HISTORY, host(1), host(3), CLUSTER, vm(1), vm(9), LUN],
+  },
+  'during-an-update': {
+    sample: 'three-nodes',
+    steps: [HOUR, ['updateCluster', { cluster: 'cluster:1', ...USUAL_UPDATE }], 25 * MINUTE],
+    views: ['overview', 'jobs', host(3), CLUSTER, vm(1), vm(2), LUN],
+  },
+  'a-pool-without-a-server': {
+    sample: 'hyperconverged',
+    steps: [HOUR, kill('host:2'), 12 * MINUTE],
+    views: ['overview', LUN, ARRAY],
+    hasDialogs: true,
+  },
+  'replicas-without-their-link': {
+    sample: 'replica',
+    steps: [
+      3 * HOUR,
+      ['injectFault', { fault: { kind: 'siteLinkLoss', siteLink: 'siteLink:1' } }],
+      40 * MINUTE,
+    ],
+    views: ['overview', 'sites', vm(2)],
+    hasDialogs: true,
+  },
+  'after-a-site-failover': {
+    sample: 'two-sites',
+    steps: [HOUR, ['failOverSite', { site: 'site:1', to: null, forced: false, updateDns: true }], HOUR],
+    views: ['overview', 'sites', ARRAY],
+    hasDialogs: true,
+  },
+  'services-of-a-company': {
+    sample: 'software-company',
+    steps: [2 * HOUR, kill('host:1'), MINUTE],
+    views: [
+      'overview',
+      ...productDatacenter('software-company').services!.map(({ name }) => `services?selected=${name}`),
+    ],
+  },
+  'vmware-after-a-failure': {
+    sample: 'vmware-beside-hyper-v',
+    steps: [HOUR, kill('host:3'), 10 * MINUTE, ['healEverything', {}], 10 * MINUTE],
+    views: ['overview', vm(5), host(4)],
+  },
+};
+
+it.each(sampled(Object.entries(SITUATIONS), 20))(
+  'given the history %s, then its screens read as before',
+  async (name, situation) => {
+    const { worker, give, wait } = await beginHistory(productDatacenter(situation.sample), name);
+    for (const step of situation.steps) await (typeof step === 'number' ? wait(step) : give(...step));
+    const seen = new Set<string>();
+    // Each line is kept where it first appears, so that a list is not repeated for each of its tabs.
+    const lines = new Set<string>();
+    for (const view of situation.views)
+      await crawl(view, seen, async (clicks) => {
+        localStorage.clear();
+        const window = await openWindow(worker, `#/${view}`);
+        await follow(window, clicks);
+        for (const line of [`\n# ${[view, ...clicks].join(' > ')}`, ...readTranscript()]) lines.add(line);
+        const ways = waysOn(situation.hasDialogs ? 'all' : 'tabs');
+        window.close();
+        return ways;
+      });
+    await expect(`${[...lines].join('\n').trim()}\n`).toMatchFileSnapshot(`transcripts/${name}.txt`);
+  },
+  15 * MINUTE,
+);

@@ -111,7 +111,16 @@ function Overview({ service, all, currency, onSelect, goTo }: DetailsProps) {
           properties={[
             ...(service.isFrozen
               ? []
-              : [{ name: state, value: since === null ? 'since the start' : `since ${clock(since)}` }]),
+              : [
+                  {
+                    name: state,
+                    value: service.hasJustChanged
+                      ? ''
+                      : since === null
+                        ? 'since the start'
+                        : `since ${clock(since)}`,
+                  },
+                ]),
             {
               name: 'Users',
               value: hasOnlyIndirectUsers(service)

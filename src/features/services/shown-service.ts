@@ -1,23 +1,35 @@
 /** A service as this view shows it. */
 import { hasOwnCost } from '../../domain/services/counted-under.ts';
 import type { ServiceState } from '../../domain/services/service.ts';
-import type { ServiceStatus } from '../../domain/services/status.ts';
+import type { ServiceStatus, ServiceTroubles } from '../../domain/services/status.ts';
 import { statusOfService } from '../../widgets/service-state.tsx';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { waitsForDisk } from '../../store/disk-waits.ts';
 import { frozenServices, servicesHeldBy } from '../../store/frozen-services.ts';
 import type { Status } from '../../ui/controls/status-badge.tsx';
 
+/** `hasJustChanged`: its `since` is still that of the state before. */
+type PresentService = ServiceStatus & { hasJustChanged?: boolean };
+
+/** The list is an answer, which follows the frames a moment later. State and cause must not, or they would contradict the status bar. */
+export const asOfFrame = (service: ServiceStatus, { troubled }: ServiceTroubles): PresentService => {
+  const trouble = troubled.find(({ name }) => name === service.name) ?? null;
+  const state = trouble?.state ?? 'Available';
+  if (state === service.state && trouble?.cause === service.trouble?.cause) return service;
+  return { ...service, state, trouble, down: [], hasJustChanged: state !== service.state };
+};
+
 /** `isPaused`: its disk I/O waits, although its machines count as available. */
-export type ShownService = ServiceStatus & { isFrozen: boolean; isPaused: boolean };
+export type ShownService = PresentService & { isFrozen: boolean; isPaused: boolean };
 
 /** `hasPauses`: some virtual machine counts as available although its I/O waits. */
 export const shownServices = (
-  services: readonly ServiceStatus[],
-  state: Pick<DatacenterState, 'diagnosis' | 'tables'>,
+  listed: readonly ServiceStatus[],
+  state: Pick<DatacenterState, 'diagnosis' | 'tables' | 'impact'>,
   hasPauses: boolean,
 ): ShownService[] => {
-  const { tables } = state;
+  const { tables, impact } = state;
+  const services = impact ? listed.map((it) => asOfFrame(it, impact.services)) : listed;
   const frozen = frozenServices(services, state);
   const paused = servicesHeldBy(hasPauses ? services : [], tables, (id) => {
     const vm = tables.vms.get(id);

@@ -27,18 +27,19 @@ type PowerLoss<T> = {
  * A power loss is played up to 120 times, so a rough forecast comes first. It is shown only if all machines restart: few
  * plays must not decide whether one stays down for certain.
  */
-const useRoughFirst = <T>({ key, load, restartsIn }: PowerLoss<T>): T | null | undefined => {
-  const { data, error } = useCurrent<T>({
+const useRoughFirst = <T>({ key, load, restartsIn }: PowerLoss<T>) => {
+  const { data, error, isOutdated } = useCurrent<T>({
     key,
     isCostly: true,
     load: async (ask, preview) => {
       const first = await load(ask, preview && 'rough');
-      if (!restartsIn(first).some(({ isRough }) => isRough)) return first;
+      if (!restartsIn(first).some((one) => one.isRough)) return first;
       if (restartsIn(first).every(({ outcome }) => outcome === 'restarts')) preview?.(first);
       return load(ask);
     },
   });
-  return error ? null : data;
+  const isRough = data !== undefined && restartsIn(data).some((one) => one.isRough);
+  return { forecast: error ? null : data, isBeingReplaced: isOutdated || isRough };
 };
 
 export const usePowerLossForecast = (host: HostId) =>

@@ -39,7 +39,7 @@ it.each([
 );
 
 function Restarts({ onDrawn }: Telling) {
-  const restarts = useRestarts('host:2');
+  const restarts = useRestarts('host:2').forecast;
   useEffect(() => {
     onDrawn(restarts);
   }, [onDrawn, restarts]);

@@ -19,13 +19,13 @@ export const Calculating = () => <p className="ui-muted">Calculating the forecas
 export function KillOutlook({ host, hasBar }: { host: HostRow; hasBar: boolean }) {
   const nameOf = useNameOf();
   const loss = useHostLoss(host.id);
-  const forecast = usePowerLossForecast(host.id);
+  const { forecast, isBeingReplaced } = usePowerLossForecast(host.id);
   if (forecast === undefined) return <Calculating />;
   if (forecast === null) return <p className="ui-muted">The forecast could not be loaded.</p>;
   const { quorum, restarts = [] } = forecast;
   return (
     <>
-      <p>
+      <p aria-busy={isBeingReplaced}>
         {quorum && <QuorumShape {...quorum} />}
         {powerLossText(forecast, host, nameOf)}
       </p>
@@ -38,7 +38,13 @@ export function KillOutlook({ host, hasBar }: { host: HostRow; hasBar: boolean }
           )}
         </p>
       )}
-      <Slowest host={host.name} restarts={restarts} hasBar={hasBar} loss={loss} />
+      <Slowest
+        host={host.name}
+        restarts={restarts}
+        hasBar={hasBar}
+        loss={loss}
+        isBeingReplaced={isBeingReplaced}
+      />
     </>
   );
 }
@@ -56,20 +62,16 @@ type SlowestProps = {
   host: string;
   restarts: readonly Restart[];
   hasBar: boolean;
+  isBeingReplaced: boolean;
   loss: ReturnType<typeof useHostLoss>;
 };
 
 /** When the virtual machine of the host that restarts last is back; it may be unavailable already. Those of other hosts can take longer. */
-function Slowest({ host, restarts, hasBar, loss }: SlowestProps) {
+function Slowest({ host, restarts, hasBar, loss, isBeingReplaced }: SlowestProps) {
   const nameOf = useNameOf();
   const back = restarts.filter(({ downtime }) => downtime !== null);
   if (back.length === 0) return null;
-  const {
-    vm,
-    downtime,
-    phases,
-    isRough: isFirst,
-  } = back.reduce((a, b) => (b.downtime!.ms > a.downtime!.ms ? b : a));
+  const { vm, downtime, phases } = back.reduce((a, b) => (b.downtime!.ms > a.downtime!.ms ? b : a));
   const isLongest = back.length > 1;
   const isKnown = restarts.every(({ outcome }) => outcome === 'restarts' || outcome === 'staysDown');
   const which = isKnown ? ' that restart' : ' whose return can be predicted';
@@ -81,7 +83,7 @@ function Slowest({ host, restarts, hasBar, loss }: SlowestProps) {
         {isLongest && `Of the virtual machines on ${host}${back.length < restarts.length ? which : ''}, `}
         {nameOf(vm)} will be {isLongest ? 'the last one back, in' : 'available again in'}{' '}
         {isRough && 'about '}
-        <strong aria-busy={isFirst}>
+        <strong aria-busy={isBeingReplaced}>
           {isRough ? formatDuration(downtime!.ms) : loss.downtimeText(downtime!)}
         </strong>
         .

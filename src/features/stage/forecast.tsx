@@ -35,7 +35,7 @@ export function Forecast({ show: { selected, position } }: { show: Pick<Show, 's
 }
 
 function OfConsole({ host }: { host: HostRow }) {
-  const forecast = usePowerLossForecast(host.id);
+  const { forecast } = usePowerLossForecast(host.id);
   return <Sentence host={host} forecast={forecast} />;
 }
 

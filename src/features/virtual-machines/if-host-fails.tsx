@@ -46,7 +46,7 @@ function StaysDown({
 function Fate({ vm, host, goTo }: IfHostFailsProps) {
   const nameOf = useNameOf();
   const loss = useHostLoss(host);
-  const restarts = useRestarts(host);
+  const { forecast: restarts, isBeingReplaced } = useRestarts(host);
   const restart = restarts?.find((one) => one.vm === vm.id);
   if (restarts === null || restart?.outcome === 'unknown')
     return <p>{vm.name} loses what is in memory. Its downtime cannot be predicted.</p>;
@@ -62,7 +62,7 @@ function Fate({ vm, host, goTo }: IfHostFailsProps) {
       </p>
     );
   return (
-    <p aria-busy={restart.isRough}>
+    <p aria-busy={isBeingReplaced}>
       {vm.name} loses what is in memory and restarts on{' '}
       {to ? (
         <LinkButton onClick={() => goTo('hosts', to)}>{nameOf(to)}</LinkButton>

@@ -19,7 +19,7 @@ const controls = (): HTMLElement[] => {
   const menu = allIn(document, '[role=menu]').at(-1);
   const dialog = openDialog();
   const found = dialog
-    ? allIn(dialog, '[role=tab], .ui-action, button[aria-expanded]')
+    ? allIn(dialog, '[role=tab], .ui-action, button[aria-expanded], option, label:has(> [type=radio])')
     : menu
       ? allIn(menu, '[role=menuitem]')
       : allIn(document, 'main [role=tab], main button, main option');
@@ -46,7 +46,7 @@ export const closeAll = async (window: OpenWindow): Promise<void> => {
   }
 };
 
-const TAB = '[role=tab][aria-selected=false]';
+const TAB = '[role=tab][aria-selected=false], [class*=planning-fold] button[aria-expanded=false]';
 const SUBMENU_OR_SWITCH =
   '[aria-haspopup=menu]:is(.ui-action, [role=menuitem]), [role=tabpanel] [role=group] [aria-pressed=false]';
 
@@ -62,6 +62,13 @@ export const waysOn = (which: 'tabs' | 'all' = 'all'): string[] =>
     .map(labelOf)
     // These play the history again in workers of their own.
     .filter((label) => !/^(Report|Compare)/.test(label));
+
+/** For the first list of a dialog, and for its first radio buttons, one value that is not chosen. */
+export const otherChoices = (): string[] =>
+  [
+    controls().find((one) => one instanceof HTMLOptionElement && !one.selected && one.value !== ''),
+    controls().find((one) => one.querySelector<HTMLInputElement>('[type=radio]')?.checked === false),
+  ].flatMap((one) => (one ? labelOf(one) : []));
 
 /** Visits a view, and each screen that a visit finds a way to, unless `seen` has it. */
 export const crawl = async (

@@ -8,7 +8,7 @@ import { HOUR, MINUTE, SECOND } from '../../domain/units.ts';
 import type { CommandName } from '../../protocol/commands.ts';
 import { productDatacenter } from '../product-datacenters.ts';
 import { sampled } from '../sample-size.ts';
-import { crawl, follow, waysOn } from './clicks.ts';
+import { crawl, follow, openDialog, otherChoices, waysOn } from './clicks.ts';
 import { beginHistory } from './history.ts';
 import { readTranscript } from './reading.ts';
 import { openWindow, setUpPage } from './window.tsx';
@@ -18,8 +18,8 @@ setUpPage();
 /** An action, or a wait. */
 type Step = [CommandName, object] | number;
 
-/** `hasDialogs`: the dialogs are opened, too, and not only the tabs. */
-type Situation = { sample: string; steps: Step[]; views: string[]; hasDialogs?: true };
+/** `hasDialogs`: the dialogs are opened, too, and not only the tabs. `whileOpen` follows when a view is already open. */
+type Situation = { sample: string; steps: Step[]; views: string[]; hasDialogs?: true; whileOpen?: Step[] };
 
 const kill = (host: string): Step => ['injectFault', { fault: { kind: 'nodePowerLoss', host } }];
 
@@ -77,6 +77,13 @@ const SITUATIONS: Record<string, Situation> = {
     views: ['overview', LUN, ARRAY],
     hasDialogs: true,
   },
+  'a-pool-that-repairs': {
+    sample: 'hyperconverged',
+    steps: [HOUR, kill('host:2'), HOUR, ['healEverything', {}], 7 * MINUTE],
+    whileOpen: [20 * SECOND],
+    views: ['overview', LUN, ARRAY],
+  },
+  'the-plan-of-two-nodes': { sample: 'two-node', steps: [], views: ['cost', 'weak-points'] },
   'replicas-without-their-link': {
     sample: 'replica',
     steps: [
@@ -111,18 +118,26 @@ const SITUATIONS: Record<string, Situation> = {
 it.each(sampled(Object.entries(SITUATIONS), 20))(
   'given the history %s, then its screens read as before',
   async (name, situation) => {
-    const { worker, give, wait } = await beginHistory(productDatacenter(situation.sample), name);
-    for (const step of situation.steps) await (typeof step === 'number' ? wait(step) : give(...step));
     const seen = new Set<string>();
     // Each line is kept where it first appears, so that a list is not repeated for each of its tabs.
     const lines = new Set<string>();
     for (const view of situation.views)
       await crawl(view, seen, async (clicks) => {
+        const { worker, give, wait } = await beginHistory(productDatacenter(situation.sample), name);
+        const play = async (steps: Step[]) => {
+          for (const step of steps) await (typeof step === 'number' ? wait(step) : give(...step));
+        };
+        await play(situation.steps);
         localStorage.clear();
         const window = await openWindow(worker, `#/${view}`);
         await follow(window, clicks);
+        const ways = situation.hasDialogs
+          ? [...waysOn(), ...(clicks.at(-1)?.endsWith('…') ? otherChoices() : [])]
+          : waysOn('tabs');
+        // An answer for an earlier choice must show here, before a change renews it.
+        if (!openDialog()) await play(situation.whileOpen ?? [3 * SECOND]);
+        await window.settle();
         for (const line of [`\n# ${[view, ...clicks].join(' > ')}`, ...readTranscript()]) lines.add(line);
-        const ways = waysOn(situation.hasDialogs ? 'all' : 'tabs');
         window.close();
         return ways;
       });

@@ -15,6 +15,10 @@ const unused = () => Promise.reject(new Error('not part of these tests'));
 /** An answer can lead to another question, and each takes a turn of the timers. */
 const QUIET_TURNS = 4;
 
+/** The signs of work that is no request. */
+const AT_WORK =
+  '[aria-label^="Running the history"], [aria-label="Progress of the analysis"], .risks-price[aria-busy=true]';
+
 /** Gives lists, pictures and charts room to be drawn, and each test an empty browser. */
 export const setUpPage = () => {
   beforeAll(() => {
@@ -52,8 +56,7 @@ export const openWindow = async (worker: Worker, address: string) => {
     files: filesLater(link, store, BASE),
   };
   render(<App lab={lab} />);
-  const isBusy = () =>
-    queries.isFetching() > 0 || document.querySelector('[aria-label^="Running the history"]');
+  const isBusy = () => queries.isFetching() > 0 || document.querySelector(AT_WORK);
   /** Resolves when the last frame is drawn and no request is open. */
   const settle = async () => {
     for (let quiet = 0; quiet < QUIET_TURNS; quiet = isBusy() ? 0 : quiet + 1)

@@ -73,7 +73,14 @@ const SWEEPS = [
 const unitTests = (name: string, budget: number, suite: string, files: readonly string[]): Step => ({
   name,
   budget,
-  args: vitest('run', '--reporter=dot', '--reporter=json', `--outputFile.json=${reportOf(suite)}`, ...files),
+  args: vitest(
+    'run',
+    '--reporter=dot',
+    '--silent=passed-only',
+    '--reporter=json',
+    `--outputFile.json=${reportOf(suite)}`,
+    ...files,
+  ),
   count: (): Count => {
     const { numPassedTests, numFailedTests, numPendingTests, numTodoTests } = readReport(suite);
     return { passed: numPassedTests, failed: numFailedTests, skipped: numPendingTests + numTodoTests };

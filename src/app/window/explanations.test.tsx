@@ -1,6 +1,6 @@
 /** Every word with an explanation, where it stands and what opens. */
 import { act, cleanup, fireEvent, render, screen } from '@testing-library/react';
-import { globSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { afterEach, describe, expect, it } from 'vitest';
 import { WORDS, type Word } from '../../domain/words.ts';
 import { clusterWord } from '../../store/cluster-word.ts';

@@ -100,6 +100,38 @@ const SITUATIONS: Record<string, Situation> = {
     views: ['overview', 'sites', ARRAY],
     hasDialogs: true,
   },
+  'after-the-loss-of-a-site': {
+    sample: 'two-sites',
+    steps: [
+      ['configureReplication', { array: 'array:1', kind: 'scheduled', intervalMinutes: 15 }],
+      70 * MINUTE,
+      ['injectFault', { fault: { kind: 'siteLoss', site: 'site:1' } }],
+      25 * MINUTE,
+      ['failOverSite', { site: 'site:1', to: null, forced: true, updateDns: true }],
+      HOUR,
+    ],
+    views: ['overview', 'sites', 'outages', 'outages > Outages of services', 'services', 'jobs', ARRAY],
+  },
+  'two-failures-in-a-row': {
+    sample: 'reference',
+    steps: [
+      HOUR,
+      kill('host:1'),
+      40 * SECOND,
+      kill('host:2'),
+      10 * MINUTE,
+      ['healEverything', {}],
+      10 * MINUTE,
+      kill('host:3'),
+      10 * MINUTE,
+    ],
+    views: ['overview', 'outages', 'outages > Outages of services', 'services?selected=Web shop'],
+  },
+  'dynamic-memory-and-a-backup': {
+    sample: 'r2-shared-volumes',
+    steps: [HOUR, ['backUpVm', { vm: 'vm:6' }], 2 * HOUR, ['backUpVm', { vm: 'vm:1' }], MINUTE],
+    views: ['overview', vm(6), vm(1), host(1), LUN],
+  },
   'services-of-a-company': {
     sample: 'software-company',
     steps: [2 * HOUR, kill('host:1'), MINUTE],
@@ -129,8 +161,9 @@ it.each(sampled(Object.entries(SITUATIONS), 20))(
         };
         await play(situation.steps);
         localStorage.clear();
-        const window = await openWindow(worker, `#/${view}`);
-        await follow(window, clicks);
+        const [address, ...first] = view.split(' > ');
+        const window = await openWindow(worker, `#/${address}`);
+        await follow(window, [...first, ...clicks]);
         const ways = situation.hasDialogs
           ? [...waysOn(), ...(clicks.at(-1)?.endsWith('…') ? otherChoices() : [])]
           : waysOn('tabs');

@@ -63,6 +63,15 @@ describe('the list of all outages', () => {
     expect(screen.getByText(/^2 outages, which add up to .* of downtime, .* of it planned$/)).toBeTruthy();
   });
 
+  it('given the only cluster, then its sums are those of the whole datacenter', async () => {
+    const { look } = eventful();
+    const whole = look();
+    const { textContent } = await screen.findByText(/of it planned$/);
+    whole.unmount();
+    look({ within: 'cluster:1' });
+    expect((await screen.findByText(/^2 outages/)).textContent).toBe(textContent);
+  });
+
   it('given a type, then only outages of that are left', async () => {
     eventful().look();
     await rows();

@@ -1,0 +1,21 @@
+import { fireEvent, screen } from '@testing-library/react';
+import { expect, it } from 'vitest';
+import { answer } from '../../engine/answers/queries.ts';
+import { productDatacenter } from '../../testing/product-datacenters.ts';
+import { openConsole } from '../faults/testing/console.tsx';
+import { CustomerSlider } from './customer-slider.tsx';
+
+it('given a drag, then the forecast is for the dragged number, and the datacenter keeps its own', async () => {
+  const { engine, render } = openConsole(productDatacenter('software-company'));
+  const customers = { ...engine.world.customers! };
+  const dragged = 4 * customers.plannedFor;
+  const [before, during] = [customers.count, dragged].map(
+    (count) => answer(engine, 'growth', { count })!.sentence,
+  );
+  expect(during).not.toBe(before);
+  render(<CustomerSlider customers={customers} readOnly={undefined} />);
+  await screen.findByText(before);
+  fireEvent.input(screen.getByRole('slider'), { target: { value: dragged } });
+  await screen.findByText(during);
+  expect(engine.world.customers).toEqual(customers);
+});

@@ -189,7 +189,7 @@ export const CHECKED_OFF: readonly Checked[] = [
       'R-616',
       'an array has a port for every host',
       'src/scenario/testing/bad-hardware.ts',
-      ['../scenario/check-hardware.ts', 'checkArrays'],
+      ['../scenario/checks/check-hardware.ts', 'checkArrays'],
       idle,
     ),
     check: (lab) => {
@@ -216,7 +216,7 @@ export const CHECKED_OFF: readonly Checked[] = [
       'R-506',
       'every edition is clustered',
       'src/scenario/testing/bad-limits.ts',
-      ['../scenario/check-limits.ts', 'checkLimits'],
+      ['../scenario/checks/check-limits.ts', 'checkLimits'],
       idle,
     ),
     check: (lab) => {

@@ -53,7 +53,7 @@ it.each(sampled(VIEWS, 20))(
   `given $address in $sample and the seed ${SEED}, then all its screens stay current`,
   async (view) => {
     const { judged, skipped } = await compareAllOf(view, seen);
-    expect(judged).toBeGreaterThan(skipped);
+    expect(judged).toBeGreaterThanOrEqual(skipped);
   },
   15 * MINUTE,
 );

@@ -8,6 +8,7 @@ import { openTab, type Worker } from '../../app/datacenters/testing/browser.ts';
 import { createQueryClient } from '../../client/client.tsx';
 import { savedFile } from '../../runs/files/saved-file.ts';
 import { stubDatabases } from '../../runs/files/testing/databases.ts';
+import { writeStored } from '../../ui/stored.ts';
 
 const BASE = new URL('http://lab.test/');
 const unused = () => Promise.reject(new Error('not part of these tests'));
@@ -29,6 +30,8 @@ export const setUpPage = () => {
   });
   beforeEach(() => {
     stubDatabases();
+    // The page also remembers it without storage, and the tests click through the periods.
+    writeStored('failover-lab.load-period', null);
     localStorage.clear();
   });
 };

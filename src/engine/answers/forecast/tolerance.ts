@@ -146,6 +146,11 @@ export function* toleranceOf(world: World, cluster: ClusterId): Sliced<Tolerance
   const { nodes, groups } = world.clusters[cluster];
   const all = nodes.map((node) => world.hosts[world.nodes[node].host]);
   if (sumOf(all, ({ vms }) => vms.length) > MOST_MACHINES) return UNKNOWN;
+  // The loss of the fullest hosts is the most likely to end the search. These records are valid only until the first play.
+  const running = all
+    .filter(({ power }) => power.kind !== 'off')
+    .toSorted((a, b) => b.vms.length - a.vms.length)
+    .map(({ id }) => id);
   const roles = groups.flatMap((group) => vmsOf(world, group));
   // What stays down anyway is not the fault of a loss.
   const idle = yield* withoutHosts(
@@ -155,11 +160,6 @@ export function* toleranceOf(world: World, cluster: ClusterId): Sliced<Tolerance
   );
   if (idle === null) return UNKNOWN;
   if (!idle.keepsQuorum) return { nodes: 0, limit: { hosts: [], keepsQuorum: false, down: 0 } };
-  // The loss of the fullest hosts is the most likely to end the search.
-  const running = all
-    .filter(({ power }) => power.kind !== 'off')
-    .toSorted((a, b) => b.vms.length - a.vms.length)
-    .map(({ id }) => id);
   const found = yield* search(world, cluster, running, idle);
   // Until a partition is decided, a play may be survived only by the side that is losing it.
   if (found.nodes !== 0 && componentsOf(world, cluster).length > 1) return UNKNOWN;

@@ -42,6 +42,8 @@ const questionsAbout = (world: World): { [N in WorldQueryName]: QueryArgs<N> } =
   outages: {},
   incidents: {},
   currentIncident: {},
+  recentDowntime: { of: 'services', least: 1 },
+  recentFailures: { of: host },
   why: { vm: 'vm:1' },
   series: { keys: ['memory|hosts', 'save|hosts', 'restore|hosts'], fromMs: 0, toMs: world.now },
   diagnosis: {},

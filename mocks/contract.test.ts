@@ -294,6 +294,8 @@ const GOOD: { [N in Exclude<OperationName, Listed>]: Asked } = {
   events: { path: '/events?level=warning&limit=10' },
   incidents: { path: '/incidents' },
   currentIncident: { path: '/incidents/current' },
+  recentDowntime: { path: '/recent/downtime?of=services' },
+  recentFailures: { path: '/recent/failures?of=host:1' },
   outages: { path: '/outages?vm=vm:1&sort=-ms' },
   why: { path: '/virtual-machines/vm:1/why' },
   migrationTargets: { path: '/virtual-machines/vm:2/migration-targets' },

@@ -20,6 +20,7 @@ import { packedList } from './packed-list.ts';
 import { changed, linkProblem, problem, refused, reversedPeriod, type Problem } from './problem.ts';
 import { lifecycle } from './lifecycle.ts';
 import { load } from './load.ts';
+import { recent } from './recent.ts';
 import { services } from './services.ts';
 import { customers } from './customers.ts';
 import { money } from './money.ts';
@@ -163,6 +164,7 @@ const reads = {
     const found = await link.ask('incidents', {}, view);
     return found.ok ? { body: { items: found.value } } : linkProblem(found, view);
   },
+  ...recent,
   currentIncident: async ({ link, view }) => {
     const found = await link.ask('currentIncident', {}, view);
     return found.ok ? { body: { incident: found.value } } : linkProblem(found, view);

@@ -1,4 +1,5 @@
 import type { Tolerance } from '../domain/clusters/tolerance.ts';
+import type { LoadSubject } from '../domain/load/history.ts';
 import type { Offer, Verdict } from '../domain/offers.ts';
 import type { Diagnosis } from '../domain/diagnosis.ts';
 import type { ToldWarning } from '../domain/diagnosis/told-warnings.ts';
@@ -16,6 +17,7 @@ import type { GroupSettings } from '../domain/clusters/group-settings.ts';
 import type { ClusterId, FactId, GroupId, HostId, JobId, LunId, ResourceId, VmId } from '../domain/ids.ts';
 import type { MemoryState } from '../domain/machines/dynamic-memory.ts';
 import type { DepartureChoice } from '../domain/hosts/maintenance.ts';
+import type { RecentDowntime, RecentFailures } from '../domain/outages/recent.ts';
 import type { PackedItem } from '../domain/packed.ts';
 import type { ResourcePolicies } from '../domain/clusters/policies.ts';
 import type { HostDraw } from '../domain/hosts/power.ts';
@@ -190,6 +192,10 @@ type BasicQueries = {
     /** `downtime` adds up all that there ever were. */
     answer: { outages: ListedOutage[]; downtime: Downtime };
   };
+  /** Of those that have at least so many spans on the time axis. */
+  recentDowntime: { args: { of: 'machines' | 'services'; least: number }; answer: RecentDowntime[] };
+  /** Around one object, or in the whole datacenter; null: there is no such object. */
+  recentFailures: { args: { of?: LoadSubject }; answer: RecentFailures | null };
   /** The newest first. */
   incidents: { args: Record<string, never>; answer: ListedIncident[] };
   currentIncident: { args: Record<string, never>; answer: ToldIncident | null };

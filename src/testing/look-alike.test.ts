@@ -46,6 +46,8 @@ const ALIKE: { id: string; harmless: string[]; tells: Omit<Inquiry, 'at'> }[] = 
 const QUERIES: Partial<Record<string, string>> = {
   verdicts: ALL_OFFERS,
   deletion: 'vms=vm:2',
+  vmLoad: 'points=changes',
+  recentFailures: 'of=vm:2',
   clusterProposal: 'node=host:1',
   costForecast: 'ms=60000',
   performance: 'key=vms|running',

@@ -37,6 +37,10 @@ const common = {
   method: 'GET',
   query: z.strictObject({
     period: z.enum(PERIOD_NAMES).default('hour').meta({ description: 'How far back from now' }),
+    points: z.enum(['even', 'changes']).optional().meta({
+      description:
+        'With `changes`, a point of the last hour also begins where a virtual machine starts or stops',
+    }),
   }),
   answer: { status: 200, schema },
 } as const;

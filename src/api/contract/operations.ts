@@ -3,6 +3,7 @@
  * and the OpenAPI document is generated from it.
  */
 import { actionForecastQuery, actionForecastSchema } from './action-forecast.ts';
+import { recentOperations } from './recent.ts';
 import { verdicts } from './verdicts.ts';
 import { siteFailoverForecast } from './site-forecast.ts';
 import {
@@ -96,6 +97,7 @@ const reads = {
     summary: 'The last 1,000 incidents, newest first: outages that belong together',
     answer: { status: 200, schema: z.object({ items: z.array(incidentSchema) }) },
   }),
+  ...recentOperations,
   currentIncident: operation({
     method: 'GET',
     path: '/incidents/current',

@@ -17,7 +17,7 @@ import { originsIn } from './outage-origin.ts';
 const INCIDENTS_LISTED = 1_000;
 const CAUSES_NAMED = 4;
 
-const rootOf = (
+export const rootOf = (
   history: World['history'],
   { reasons, because }: Pick<AnyOutage, 'reasons' | 'because'>,
 ): number => reasons?.[0] ?? chainOf(history, because)[0]?.id ?? 0;

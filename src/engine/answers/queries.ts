@@ -40,6 +40,7 @@ import { outages, why } from './outage-list.ts';
 import { checkedRatings, placementAnswers } from '../manage/placement/settings.ts';
 import { roleSettings } from '../manage/roles/settings.ts';
 import { forecastDeployment } from './forecast/deployment.ts';
+import { recentDowntime, recentFailures } from './recent.ts';
 import { diagnosisInSlices, toldPlan } from './recovery/told.ts';
 import { clusterUpdates, forecastUpdate } from './forecast/update.ts';
 import { tipsInSlices } from '../manage/pro/tips.ts';
@@ -112,6 +113,8 @@ const slow = {
   facts: events,
   outages,
   incidents,
+  recentDowntime,
+  recentFailures,
   currentIncident,
   diagnosis: diagnosisInSlices,
   recoveryPlan: toldPlan,

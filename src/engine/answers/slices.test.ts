@@ -34,6 +34,8 @@ const questionsAbout = ({ vms, hosts, clusters }: World, dice: Dice): Asked[] =>
     ['outages', {}],
     ['incidents', {}],
     ['currentIncident', {}],
+    ['recentDowntime', { of: 'services', least: 1 }],
+    ['recentFailures', { of: host }],
     ['diagnosis', {}],
     ['departures', { host, machines: 'move' }],
     ['actionForecast', { action: 'restartHost', host }],

@@ -22,7 +22,7 @@ export type AnyOutage = Outage &
   Pick<PastOutage, 'vm'> &
   Partial<Pick<PastOutage, 'reasons' | 'deleted'>>;
 
-const openOutages = (world: World): AnyOutage[] =>
+export const openOutages = (world: World): AnyOutage[] =>
   allOf(world.vms).flatMap(({ id, outage }) =>
     outage ? { ...outage, ...world.outages.turns?.[id], vm: id } : [],
   );

@@ -11,6 +11,7 @@ import {
 import type { SimMs } from '../../domain/units.ts';
 import { loadDuring, NO_LOAD, PARENT_LOAD, type Load, type Moment } from '../../domain/load/utilisation.ts';
 import { mapInSlices, type Sliced } from '../../domain/slices.ts';
+import type { QueryArgs } from '../../protocol/queries.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { knownFrom, spellsOn, surgeAt, surgeChanges, type Spell } from './past.ts';
 import { momentsIn } from './present.ts';
@@ -32,6 +33,25 @@ const slicesOf = (world: ReadWorld, period: Period): Slice[] => {
   });
 };
 
+/** More would not be seen in a chart. */
+const MOST_CHANGES = 200;
+
+/** Divides slices where spells begin or end. The average of a whole minute would give load to a machine that is off. */
+const dividedAt = (spells: readonly Spell[], slices: readonly Slice[]): Slice[] => {
+  const changes = [...new Set(spells.flatMap(({ from, to }) => [from, to]))]
+    .filter(Number.isFinite)
+    .sort((a, b) => a - b)
+    .slice(-MOST_CHANGES);
+  return slices.flatMap(({ from, to, moment }) =>
+    [from, ...changes.filter((at) => at > from && at < to)].map((at, i, all) => ({
+      from: at,
+      to: all[i + 1] ?? to,
+      moment,
+      sum: { ...NO_LOAD },
+    })),
+  );
+};
+
 /** A slice that is covered only in part gets that part, so an outage of seconds shows in the average of a day. */
 const add = (
   slices: readonly Slice[],
@@ -40,7 +60,10 @@ const add = (
   weight: number,
   loadAt: (moment: Moment) => Load,
 ) => {
-  const first = Math.max(0, Math.floor((from - slices[0].from) / (slices[0].to - slices[0].from)));
+  const first = Math.max(
+    0,
+    slices.findLastIndex((slice) => slice.from <= from),
+  );
   for (let i = first; i < slices.length && slices[i].from < to; i += 1) {
     const slice = slices[i];
     const { sum, moment } = slice;
@@ -117,7 +140,7 @@ const subjectOf = (world: ReadWorld, of: LoadSubject): Subject | null => {
 
 export function* loadHistory(
   world: ReadWorld,
-  { of, period }: { of: LoadSubject; period: Period },
+  { of, period, atChanges }: QueryArgs<'loadHistory'>,
 ): Sliced<LoadHistory | null> {
   const subject = subjectOf(world, of);
   if (subject === null) return null;
@@ -126,12 +149,14 @@ export function* loadHistory(
   const spells = (yield* mapInSlices(hosts, (host) =>
     spellsOn(world, host, since, (vm) => (vm === null || Object.hasOwn(world.vms, vm)) && shareOf(vm) > 0),
   )).flat();
-  const slices = slicesOf(world, period);
+  const even = slicesOf(world, period);
+  const slices = atChanges && period === 'hour' ? dividedAt(spells, even) : even;
   for (const spell of spells) {
     yield;
     addSpell(world, slices, spell, shareOf(spell.vm));
   }
-  const { points: length, samples } = PERIODS[period];
+  const { samples } = PERIODS[period];
+  const length = Math.ceil(slices.length / samples);
   const points = Array.from({ length }, (_, i) => slices.slice(i * samples, (i + 1) * samples));
   const averages = (part: keyof Load, scale = 1, most = Infinity): number[] =>
     points.map((some) => {

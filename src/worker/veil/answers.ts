@@ -53,6 +53,8 @@ const ANSWERS: { [N in QueryName]: Rule<N> } = {
   outages: (all) => ({ ...all, outages: all.outages.map(veiledOutage) }),
   incidents: (all) => all.map((one) => ({ ...one, cause: HIDDEN.short })),
   currentIncident: (one) => one && { ...one, cause: '' },
+  recentDowntime: 'shown',
+  recentFailures: (all) => all && { ...all, failures: [] },
   ...SERVICE_ANSWERS,
   outline: (all) => ({ ...all, marks: all.marks.filter(({ kind }) => kind !== 'fault') }),
   migrationTargets: (targets) =>

@@ -100,7 +100,7 @@ const noticeOf = (
 };
 
 const memberOf = ({ cause }: Stretch) => ('member' in cause ? cause.member : null);
-const isPlanned = (stretch: Stretch): boolean =>
+export const isPlanned = (stretch: Stretch): boolean =>
   causesOf(stretch).every((it) => it.kind === 'down' && it.planned);
 
 /** The present state of a service, from a run that lasts. */

@@ -1,0 +1,137 @@
+/** The downtime and the failures on the time axis of strips and charts. */
+import type { Fact } from '../../domain/facts.ts';
+import { isPeer } from '../../domain/hosts/peers.ts';
+import type { LoadSubject } from '../../domain/load/history.ts';
+import { causeOf } from '../../domain/outages/causes.ts';
+import {
+  axisAt,
+  downSpanOf,
+  isOnAxis,
+  joinedSpans,
+  type DownSpan,
+  type RecentDowntime,
+  type RecentFailures,
+} from '../../domain/outages/recent.ts';
+import type { Host, Lun } from '../../domain/records/hardware.ts';
+import type { Stretch } from '../../domain/services/service.ts';
+import { isUnavailable } from '../../domain/services/stretches.ts';
+import { mapInSlices, type Sliced } from '../../domain/slices.ts';
+import type { QueryArgs } from '../../protocol/queries.ts';
+import { openOutages, type AnyOutage } from '../business/incidents.ts';
+import { isPlanned } from '../business/services/outages.ts';
+import { expectedStretches } from '../business/services/states.ts';
+import { nameIn } from '../checks/names.ts';
+import { allFacts } from '../kernel/history.ts';
+import { allOf } from '../kernel/small-tables.ts';
+import type { World } from '../kernel/world.ts';
+import { rootOf } from './incident-list.ts';
+import { explanationIn } from './outage-list.ts';
+
+const outagesOnAxis = (world: World): AnyOutage[] => {
+  const axis = axisAt(world.now);
+  return [...world.outages.past.filter((one) => isOnAxis(one, axis)), ...openOutages(world)];
+};
+
+const kindOf = (stretch: Stretch): DownSpan['kind'] => {
+  if (!isUnavailable(stretch)) return 'degraded';
+  return isPlanned(stretch) ? 'planned' : 'failure';
+};
+
+function* ofServices(world: World): Sliced<RecentDowntime[]> {
+  const { now } = world;
+  // From the start, so that a span that reaches into the axis has its whole length.
+  const { stretches } = yield* expectedStretches(world, 0, now + 1);
+  return Array.from(
+    Map.groupBy(stretches, ({ service }) => service),
+    ([of, own]) => ({
+      of,
+      spans: joinedSpans(
+        own.map((it) => ({ from: it.from, to: it.to > now ? null : it.to, kind: kindOf(it) })),
+      ).filter((span) => isOnAxis(span, axisAt(now))),
+    }),
+  );
+}
+
+const ofMachines = (world: World): RecentDowntime[] =>
+  Array.from(
+    Map.groupBy(outagesOnAxis(world), ({ vm }) => vm),
+    ([of, own]) => ({ of, spans: own.map(downSpanOf) }),
+  );
+
+export function* recentDowntime(
+  world: World,
+  { of, least }: QueryArgs<'recentDowntime'>,
+): Sliced<RecentDowntime[]> {
+  const all = of === 'services' ? yield* ofServices(world) : ofMachines(world);
+  return all.filter(({ spans }) => spans.length >= least);
+}
+
+const aroundHost = (world: World, host: Host): (string | null)[] => {
+  const hosts = new Set(allOf(world.hosts).flatMap((other) => (isPeer(host, other) ? other.id : [])));
+  const vms = allOf(world.vms).filter(({ lastHost }) => hosts.has(lastHost));
+  const storage = vms.flatMap(({ luns }) => luns).flatMap((lun) => [lun, world.luns[lun].array]);
+  return [
+    host.cluster,
+    ...[world.sites, world.siteLinks, world.servers].flatMap((table) => Object.keys(table)),
+    ...hosts,
+    ...host.nics.map(({ network }) => network),
+    ...vms.map(({ id }) => id),
+    ...storage,
+  ];
+};
+
+const aroundLun = ({ clusters, nodes }: World, { id, array, vms, cluster }: Lun): string[] => [
+  id,
+  array,
+  ...vms,
+  ...(cluster ? [cluster, ...clusters[cluster].nodes.map((node) => nodes[node].host)] : []),
+];
+
+/** The objects whose faults and outages can show in the charts of a subject; null if there is no such subject. */
+const objectsAround = (world: World, of: LoadSubject): (string | null)[] | null => {
+  if (Object.hasOwn(world.vms, of)) return [of];
+  if (Object.hasOwn(world.hosts, of)) return aroundHost(world, world.hosts[of]);
+  return Object.hasOwn(world.luns, of) ? aroundLun(world, world.luns[of]) : null;
+};
+
+const MOST_FAILURES = 20;
+
+export function* recentFailures(
+  world: World,
+  { of }: QueryArgs<'recentFailures'>,
+): Sliced<RecentFailures | null> {
+  const around = of && objectsAround(world, of);
+  if (around === null) return null;
+  const objects = around && new Set(around);
+  const matters = (id: string) => objects?.has(id) ?? true;
+  yield;
+  const outages = outagesOnAxis(world).filter(({ vm }) => matters(vm));
+  const byRoot = Map.groupBy(
+    outages.filter(({ planned }) => !planned),
+    (one) => rootOf(world.history, one),
+  );
+  const explain = explanationIn(world);
+  const explained = yield* mapInSlices(
+    [...byRoot.values()].sort((a, b) => a.length - b.length).slice(-MOST_FAILURES),
+    ([first]) => explain(first),
+  );
+  const involved = new Set(
+    explained.flatMap((it) => [...it.circumstances, ...it.setbacks]).map(({ id }) => id),
+  );
+  const { from } = axisAt(world.now);
+  const isNear = ({ id, ids }: Fact) =>
+    !objects || involved.has(id) || (ids.host ? [ids.host] : Object.values(ids)).some(matters);
+  const others = allFacts(world.history).filter(
+    (fact) => fact.kind === 'faultInjected' && fact.at >= from && !byRoot.has(fact.id) && isNear(fact),
+  );
+  const failures = [...others.map((fact) => [fact]), ...explained.map(({ chain }) => chain)]
+    .slice(-MOST_FAILURES)
+    .flatMap((chain) => causeOf(chain, nameIn(world)) ?? [])
+    .sort((a, b) => a.id - b.id)
+    .map(({ id, at, sentence }) => ({
+      at,
+      cause: sentence.replace(/\.$/, ''),
+      outages: byRoot.get(id)?.length ?? 0,
+    }));
+  return { failures, downtime: joinedSpans(outages.map(downSpanOf)) };
+}

@@ -5,6 +5,7 @@ import { manualPageOf, type ManualTopic } from '../manual-pages.ts';
 import { DialogNotices } from './notice-lines.tsx';
 import { InDialogContext } from './popup-layer.ts';
 import { DiscardQuestion, useUnsavedInput } from '../input/unsaved-input.tsx';
+import { useDialogFocus } from './use-dialog-focus.ts';
 import './dialog.css';
 
 /** Closes the dialog around a part, without asking about what was entered. Outside of dialogs it does nothing. */
@@ -66,13 +67,12 @@ function Content(props: ContentProps) {
   const page = manualPageOf(topic ?? title);
   // The link must not get the first focus, even in a dialog that has no other control yet.
   const [hadFocus, setHadFocus] = useState(false);
-  // Before anything inside takes the focus: what does so by itself would be taken for where it came from.
-  const [opener] = useState(() => document.activeElement);
-  const isThere = () => opener instanceof HTMLElement && opener !== document.body && opener.isConnected;
+  const { popup, finalFocus } = useDialogFocus();
   return (
     <BaseDialog.Popup
       className={wide ? 'ui-dialog ui-wide' : 'ui-dialog'}
-      finalFocus={() => (isThere() ? (opener as HTMLElement) : true)}
+      ref={popup}
+      finalFocus={finalFocus}
       onChange={onChange}
       onFocus={() => setHadFocus(true)}
     >

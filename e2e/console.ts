@@ -130,13 +130,12 @@ export class Lab {
       return this.page.getByRole('heading', { level: 2, name: view }).waitFor();
     }
     const link = (bar: string, name: string) =>
-      this.page.getByRole('navigation', { name: bar }).getByRole('link', { name, exact: true });
-    const [entry, [first]] = Object.entries(SHARED).find(([, views]) => views.includes(view)) ?? [
-      view,
-      [view],
-    ];
+      this.page
+        .getByRole('navigation', { name: bar })
+        .getByRole('link', { name: new RegExp(`^${name}( [\\d,+]+)?$`) });
+    const [entry] = Object.entries(SHARED).find(([, views]) => views.includes(view)) ?? [view];
     await link('Navigation', entry).click();
-    if (view !== first) await link('Related views', view).click();
+    if (view !== entry && view !== 'Risks') await link('Related views', view).click();
     await this.page.getByRole('heading', { level: 2, name: view, exact: true }).waitFor();
   }
 
@@ -218,8 +217,19 @@ export class Lab {
     return (await this.row(view, name).getByRole('gridcell').nth(at).innerText()).trim();
   }
 
+  /** Ticks a column of the open list, unless it is shown. */
+  async showColumn(name: string): Promise<void> {
+    const { page } = this;
+    await page.getByRole('button', { name: 'Columns' }).click();
+    await page.getByRole('menuitem', { name: 'More columns' }).press('ArrowRight');
+    const entry = page.getByRole('menuitemcheckbox', { name, exact: true });
+    if (!(await entry.isChecked())) await entry.click();
+    await page.mouse.click(40, 20);
+    await page.getByRole('menu').first().waitFor({ state: 'hidden' });
+  }
+
   async select(view: keyof typeof GRIDS, name: string): Promise<void> {
-    await this.row(view, name).click();
+    await this.row(view, name).getByRole('gridcell').first().click();
   }
 
   get actions(): Locator {
@@ -234,6 +244,12 @@ export class Lab {
   async actIn(submenu: string | RegExp, entry: string | RegExp): Promise<void> {
     await this.act(submenu);
     await this.page.getByRole('menu').getByRole('menuitem', { name: entry }).click();
+  }
+
+  /** The button New above a list, and the entry of its menu if it has one. */
+  async create(entry?: string): Promise<void> {
+    await this.page.locator('.ui-view-title').getByRole('button', { name: /^New/ }).click();
+    if (entry) await this.page.getByRole('menuitem', { name: entry }).click();
   }
 
   get details(): Locator {
@@ -276,7 +292,7 @@ export class Lab {
   async pauseVm(vm: string): Promise<void> {
     await this.show('Virtual Machines');
     await this.select('Virtual Machines', vm);
-    await this.act('Pause');
+    await this.actIn(/^Power/, 'Pause');
     await this.row('Virtual Machines', vm).getByRole('gridcell', { name: 'Paused', exact: true }).waitFor();
   }
 

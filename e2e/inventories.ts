@@ -1,5 +1,7 @@
 /** Small inventories, and the way to drop or paste a table. */
 import type { Page } from '@playwright/test';
+import type { Lab } from './console.ts';
+import { analyzed } from './plan.ts';
 
 export const send = (page: Page, type: 'drop' | 'paste', text: string) =>
   page.evaluate(
@@ -47,4 +49,17 @@ export const WEAK = {
     'esx2,san1,vmhba2,active,vmhba3,dead',
     'esx3,san1,vmhba2,dead,vmhba3,dead',
   ],
+};
+
+/** Imports `WEAK`, and waits for its verdict. */
+export const importWeak = async (lab: Lab): Promise<void> => {
+  const { page } = lab;
+  await lab.find('Import');
+  await page.getByText('No export at hand?').waitFor();
+  for (const [name, rows] of Object.entries(WEAK)) {
+    await send(page, 'drop', rows.join('\n'));
+    await page.getByText(`RVTools ${name}`).waitFor();
+  }
+  await page.getByRole('button', { name: 'Import and find weak points' }).click();
+  await analyzed(page);
 };

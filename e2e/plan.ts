@@ -4,27 +4,30 @@ import { settled } from './layout.ts';
 
 const LIMITS = { words: 175, controls: 16 };
 
-/** Runs in the page, so that it must not use anything from outside. The picture is one control, and the tab of the open page none. */
-const countIn = (main: Element) => {
+/**
+ * Runs in the page, so that it must not use anything from outside. A picture or a list is one control, the words of a list do
+ * not count, and the tab of the open page is no control.
+ */
+export const countIn = (main: Element) => {
   const isShown = (one: Element): boolean =>
     one.checkVisibility({ checkVisibilityCSS: true }) && one.closest('.ui-visually-hidden') === null;
-  const hidden = [...main.querySelectorAll<HTMLElement>('.ui-visually-hidden')];
+  const hidden = [...main.querySelectorAll<HTMLElement>('.ui-visually-hidden, .ui-grid')];
   for (const one of hidden) one.style.display = 'none';
   // A no-break space inside a figure parts words, too. A sign alone, such as a plus, is none.
   const words = (main as HTMLElement).innerText.split(/\s+/).filter((word) => /[\p{L}\d]/u.test(word));
   for (const one of hidden) one.style.display = '';
   const all = main.querySelectorAll<HTMLElement>(
-    'button, a[href], input, select, textarea, summary, [role=button], [role=slider], [role=listbox]',
+    'button, a[href], input, select, textarea, summary, [role=button], [role=slider], [role=listbox], [role=grid]',
   );
   const controls = new Set(
     [...all]
       .filter((one) => isShown(one) && one.ariaCurrent !== 'page')
-      .map((one) => one.closest<HTMLElement>('.plan-picture') ?? one),
+      .map((one) => one.closest<HTMLElement>('.plan-picture, .wiring') ?? one),
   );
   const scrolling = [main, ...main.querySelectorAll('*')].filter((one) => {
     const { overflowX, overflowY } = getComputedStyle(one);
     const isLarger = one.scrollHeight > one.clientHeight + 1 || one.scrollWidth > one.clientWidth + 1;
-    return isShown(one) && isLarger && /auto|scroll/.test(overflowX + overflowY);
+    return isShown(one) && !one.matches('.ui-grid') && isLarger && /auto|scroll/.test(overflowX + overflowY);
   });
   return {
     words,

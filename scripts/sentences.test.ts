@@ -34,6 +34,10 @@ const EXCEPTIONS: Record<string, [why: string, ...searches: string[]]> = {
   'widgets/service-state.tsx': ['a capital letter, unless a name comes first', '/^(the|no) /'],
   'features/learn/lesson/task.tsx': ['the text is that of a lesson file', "' (Ctrl+K)'"],
   'features/new-datacenter/preview.tsx': ['typography: the unit stands once', "' GB'"],
+  'features/overview/announced-headline.tsx': [
+    'only decides whether a sentence is spoken again',
+    String.raw`/(?:[\d.,]+ (?:ms|s|min|h|d|%)(?![a-z]) ?)+/g`,
+  ],
   'features/scripts/in-cluster.ts': ['the syntax of cmd.exe', "'rem '"],
   'features/stage/picture/servers.ts': ['cut to one word where room is short', '/(?<!^No) .*/'],
   'features/stage/stage.tsx': ['typography: lines break between sentences', String.raw`/(?<=^[^.]*\.) /`],

@@ -4,7 +4,7 @@ import { powerLoss, sample, withOrders } from '../../e2e/datacenters.ts';
 import { SECOND } from '../../src/domain/units.ts';
 import { withServer } from '../chromium.ts';
 import { firstPictureRows } from '../first-picture.ts';
-import { told } from '../row.ts';
+import { told, type Row } from '../row.ts';
 import { clicks } from './clicks.ts';
 import { inView, mainThreadMs, put, type Measure } from './page.ts';
 import { pictures } from './pictures.ts';
@@ -12,17 +12,32 @@ import { waits } from './waits.ts';
 
 const IDLE_SECONDS = 15;
 
-const idle: Measure =
+const idleIn =
+  (view: string, hash: string): Measure =>
   async ({ dist }) =>
   (browser) =>
-    inView(browser, dist, '#/overview', async (page) => {
+    inView(browser, dist, hash, async (page) => {
       // Past the first minute of the datacenter, and until what follows the first picture is loaded.
       await put(page, 'transport', { kind: 'advance', ms: 120 * SECOND });
       await put(page, 'transport', { kind: 'play' });
       await sleep(5 * SECOND);
       const ms = await mainThreadMs(page, () => sleep(IDLE_SECONDS * SECOND));
-      return [told('idle Overview, each second', ms / IDLE_SECONDS, 'ms', `${IDLE_SECONDS} s at 1x`)];
+      return [told(`idle ${view}, each second`, ms / IDLE_SECONDS, 'ms', `${IDLE_SECONDS} s at 1x`)];
     });
+
+const idle = idleIn('Overview', '#/overview');
+
+const DASHBOARDS = [
+  idleIn('Hosts', '#/hosts'),
+  idleIn('Virtual Machines', '#/virtual-machines'),
+  idleIn('Storage', '#/storage'),
+];
+
+const dashboards: Measure = async (checkout) => async (browser) => {
+  const rows: Row[] = [];
+  for (const measure of DASHBOARDS) rows.push(...(await (await measure(checkout))(browser)));
+  return rows;
+};
 
 /** At 5×: from just before the failure until the first virtual machines are available again. */
 const FAILOVER_SECONDS = 15;
@@ -47,4 +62,12 @@ const first: Measure =
   (browser) =>
     withServer(dist, (url) => firstPictureRows(browser, url));
 
-export const PAGE_MEASURES: Record<string, Measure> = { first, waits, idle, failover, pictures, clicks };
+export const PAGE_MEASURES: Record<string, Measure> = {
+  first,
+  waits,
+  idle,
+  dashboards,
+  failover,
+  pictures,
+  clicks,
+};

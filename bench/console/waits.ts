@@ -16,7 +16,7 @@ declare global {
 /** Those of the live window, not of the still. A figure that is not known yet is a dash. */
 const FIGURES: Sight = ['#root .overview-figures', '^[^–]+$'];
 const KILL: Sight = ['[role=dialog], [role=alertdialog]', 'the last one back'];
-const FATE: Sight = ['.vm-fate', 'available again'];
+const FATE: Sight = ['.vm-wide, .vm-fate', 'available again'];
 /** The line for screen readers, which has the verdict once all failures and fixes are played. */
 const VERDICT: Sight = ['main p.ui-visually-hidden[role=status]', String.raw`\w`];
 

@@ -5,6 +5,7 @@ import type { FactName } from '../../src/domain/facts.ts';
 import { reelOf } from '../../src/runs/story/reel.ts';
 import { scenarioIn } from '../../src/testing/case-file.ts';
 import { Lab } from '../console.ts';
+import { showDashboard, SITUATIONS } from '../dashboard.ts';
 import { powerLoss, sample, withOrders } from '../datacenters.ts';
 import { instantsOnMap } from '../map-film.ts';
 import { analyzed } from '../plan.ts';
@@ -73,4 +74,11 @@ test('the picture of Plan', async ({ page }) => {
   await analyzed(page);
   await expect(page.locator('.risks-card .risks-price')).toContainText('Costs');
   await page.screenshot({ path: 'docs/plan.png', animations: 'disabled' });
+});
+
+test('the picture of Hosts', async ({ page }) => {
+  const lab = await Lab.visit(page);
+  await lab.runFile(SITUATIONS.migration.file(), 590_000);
+  await showDashboard(lab, 'hosts', SITUATIONS.migration);
+  await page.screenshot({ path: 'docs/hosts.png', animations: 'disabled' });
 });

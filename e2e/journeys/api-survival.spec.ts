@@ -16,7 +16,7 @@ const notices = (page: Page) => page.getByRole('region', { name: 'Notices' }).ge
 /** Something that only a working API can do, and its undoing: both are seen. */
 const pauseAndResume = async (lab: Lab, vm: string) => {
   await lab.select('Virtual Machines', vm);
-  await lab.act('Pause');
+  await lab.actIn(/^Power/, 'Pause');
   await expect.poll(() => lab.cell('Virtual Machines', vm, 'Status')).toBe('Paused');
   await lab.act('Resume');
   await expect.poll(() => lab.cell('Virtual Machines', vm, 'Status')).toBe('Running');
@@ -66,7 +66,7 @@ test('given a service worker that comes and goes, when orders are given, then al
     for (let i = 0; i < 2; i += 1) {
       await lab.select('Virtual Machines', 'VM-WEB01');
       await browser.send('ServiceWorker.stopAllWorkers');
-      await lab.act('Pause');
+      await lab.actIn(/^Power/, 'Pause');
       await expect.poll(() => lab.cell('Virtual Machines', 'VM-WEB01', 'Status')).toBe('Paused');
       await browser.send('ServiceWorker.stopAllWorkers');
       await lab.act('Resume');

@@ -49,7 +49,7 @@ test('given a Linux guest, when its properties change and it is deleted, then ea
   await test.step('it leaves the cluster, and joins it again', async () => {
     await lab.show(VIEW);
     await lab.select(VIEW, 'VM-WIKI');
-    await lab.ordered(() => lab.act('Turn off'));
+    await lab.ordered(() => lab.actIn(/^Power/, 'Turn off'));
     await lab.advance(10_000);
     for (const entry of [/^Remove high availability/, /^Make highly available/]) {
       await lab.actIn('Settings', entry);

@@ -18,6 +18,7 @@ test('given a machine with Dynamic Memory, when its buffer is made larger, then 
   expect(before.assignedMB).toBe(Math.ceil(before.demandMB * 1.2));
 
   await lab.select('Virtual Machines', 'R2-WEB01');
+  await lab.openTab('Properties');
   const block = lab.details.locator('section, div', {
     has: page.getByRole('heading', { name: 'Dynamic Memory' }),
   });

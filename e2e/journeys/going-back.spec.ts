@@ -42,7 +42,7 @@ test('given a failover, when it is followed again by keyboard and continued othe
   const before = await lab.read<{ hash: string }>('/datacenter/reproduction?asOf=3000');
 
   await lab.show('Hosts');
-  await lab.act(/^Kill a node/);
+  await lab.actIn('All Hosts', 'Kill a node');
   const kill = page.getByRole('button', { name: 'Kill HVNODE04' });
   const name = page.getByRole('textbox', { name: 'Name of the new branch' });
   await kill.press('Enter');

@@ -23,6 +23,7 @@ test('given two database servers, when they are made a guest cluster, then the a
     await create('VM-SQL02');
     await dialog.waitFor({ state: 'hidden' });
     await lab.advance(60_000);
+    await lab.openTab('Properties');
     await expect(lab.details).toContainText('active on VM-SQL01');
   });
 
@@ -32,6 +33,7 @@ test('given two database servers, when they are made a guest cluster, then the a
     await page.reload();
     await lab.show('Virtual Machines');
     await lab.select('Virtual Machines', 'VM-SQL02');
+    await lab.openTab('Properties');
     await expect(lab.details).toContainText('active on VM-SQL02');
     await expect(lab.details).toContainText('SQLCLUSTER Data, over iSCSI');
   });

@@ -70,7 +70,7 @@ test('given only a keyboard, when views, panes, time and a context menu are used
     await expect(lab.row('Virtual Machines', 'VM-SQL01')).toHaveAttribute('aria-selected', 'true');
     await page.keyboard.press('Shift+F10');
     await menuOpened(page);
-    await pressTo(page, 'ArrowDown', ({ text }) => text.startsWith('Migrate'));
+    await pressTo(page, 'ArrowDown', ({ text }) => text.trim() === 'Migrate');
     await page.keyboard.press('ArrowRight');
     await expect.poll(async () => (await focus(page)).text).toMatch(/^HVNODE/);
     await page.keyboard.press('Enter');

@@ -40,7 +40,7 @@ test('given a cluster of 2008 and one of R2, when a VM is to be live-migrated, t
 
     await lab.advance(5_000);
     const row = lab.row('Virtual Machines', 'R2-TS01');
-    await expect(row.getByText(/Copying \d+ %, \d+ MB\/s/)).toBeVisible();
+    await expect(lab.details.getByText(/Copying \d+\s%, \d+\sMB\/s/)).toBeVisible();
     await expect(row).toContainText('Migrating');
     await expect(row).toContainText('R2NODE01');
     await lab.show('Overview');
@@ -59,6 +59,7 @@ test('given a cluster of 2008 and one of R2, when a VM is to be live-migrated, t
     expect(((items[0].endedAt - items[0].savedAt) / 1_000).toFixed(1)).toBe(pause);
 
     await lab.select('Virtual Machines', 'R2-TS01');
+    await lab.openTab('Properties');
     const table = lab.details.getByRole('table', { name: 'Live migration' });
     await expect(table.getByRole('row', { name: /^Pause/ })).toContainText(`${pause} s`);
     await lab.openTab('Why');

@@ -21,7 +21,7 @@ test('given nodes of 2008 and of R2, when they are emptied for maintenance, then
     await dialog.getByRole('button', { name: 'Start maintenance mode' }).click();
     await dialog.waitFor({ state: 'hidden' });
     await lab.advance(1_200_000);
-    await expect.poll(() => lab.cell('Hosts', 'HVNODE01', 'Host Status')).toBe('In Maintenance Mode');
+    await expect.poll(() => lab.cell('Hosts', 'HVNODE01', 'Status')).toBe('In Maintenance Mode');
     await lab.show('Overview');
     await expect(page.getByRole('button', { name: /^HVNODE01, In Maintenance Mode/ })).toBeVisible();
     await expect(page.getByText('is in maintenance mode').first()).toBeVisible();
@@ -31,7 +31,7 @@ test('given nodes of 2008 and of R2, when they are emptied for maintenance, then
     await menuOpened(page);
     await pressTo(page, 'ArrowDown', ({ text }) => text === 'Stop maintenance mode');
     await page.keyboard.press('Enter');
-    await expect.poll(() => lab.cell('Hosts', 'HVNODE01', 'Host Status')).toBe('OK');
+    await expect.poll(() => lab.cell('Hosts', 'HVNODE01', 'Status')).toBe('OK');
   });
 
   await test.step('2008 evacuates and pauses a node, in a job that is canceled and restarted', async () => {
@@ -49,8 +49,8 @@ test('given nodes of 2008 and of R2, when they are emptied for maintenance, then
     await expect(lab.row('Jobs', 'Evacuate node').first()).toContainText('Running');
     await lab.show('Hosts');
     await lab.advance(1_200_000);
-    await expect.poll(() => lab.cell('Hosts', 'HVNODE02', 'VMs')).toBe('0');
-    expect(await lab.cell('Hosts', 'HVNODE02', 'Node State')).toBe('Paused');
+    await expect(lab.row('Hosts', 'HVNODE02')).toContainText('30 GB free');
+    expect(await lab.cell('Hosts', 'HVNODE02', 'Status')).toBe('Node Paused');
   });
 
   await test.step('R2 moves its machines live to where the dialog said', async () => {
@@ -66,7 +66,7 @@ test('given nodes of 2008 and of R2, when they are emptied for maintenance, then
     await dialog.getByRole('button', { name: 'Start maintenance mode' }).click();
     await dialog.waitFor({ state: 'hidden' });
     await lab.advance(1_200_000);
-    await expect.poll(() => lab.cell('Hosts', 'R2NODE01', 'Host Status')).toBe('In Maintenance Mode');
+    await expect.poll(() => lab.cell('Hosts', 'R2NODE01', 'Status')).toBe('In Maintenance Mode');
     await lab.show('Virtual Machines');
     for (const line of leaving) {
       const [, vm, to] = /^(\S+)\s+Live migration to (\S+)/.exec(line)!;

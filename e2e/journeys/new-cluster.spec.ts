@@ -11,11 +11,11 @@ test('given two added hosts, when they are validated and made a cluster, then it
   const inTree = (name: RegExp) => page.getByRole('treeitem', { name });
 
   await test.step('a host group gets two hosts like a node; a name that is taken is refused at its field', async () => {
-    await lab.act('New host group…');
+    await lab.create('New host group…');
     await dialog.getByRole('textbox', { name: 'Name' }).fill('Branch');
     await page.keyboard.press('Enter');
     await inTree(/^Branch/).click();
-    await lab.act('Add host…');
+    await lab.create('Add host…');
     const name = dialog.getByRole('textbox', { name: 'Name' });
     await name.fill('hvnode01');
     await name.press('Enter');
@@ -26,13 +26,13 @@ test('given two added hosts, when they are validated and made a cluster, then it
     await dialog.waitFor({ state: 'hidden' });
     // The next name is proposed from the hosts that the window shows.
     await lab.row('Hosts', 'BRANCH01').waitFor();
-    await lab.act('Add host…');
+    await lab.create('Add host…');
     await dialog.getByRole('button', { name: 'Add BRANCH02' }).click();
     await expect(lab.row('Hosts', 'BRANCH02')).toBeVisible();
   });
 
   await test.step('validation comes first, and two nodes get a witness disk', async () => {
-    await lab.act('Create cluster…');
+    await lab.create('Create cluster…');
     await expect(dialog.getByRole('region', { name: 'Validation' })).toContainText('suitable for clustering');
     await expect(dialog.getByRole('combobox', { name: 'Witness' })).toHaveAccessibleDescription(
       /^Node and Disk Majority: 2 of 3/,
@@ -51,7 +51,7 @@ test('given two added hosts, when they are validated and made a cluster, then it
     await dialog.getByRole('button', { name: 'Kill BRANCH01' }).click();
     await dialog.waitFor({ state: 'hidden' });
     await lab.advance(30_000);
-    await expect.poll(() => lab.cell('Hosts', 'BRANCH01', 'Node State')).toBe('Down');
+    await expect.poll(() => lab.cell('Hosts', 'BRANCH01', 'Status')).toBe('Not Responding');
     await page.reload();
     await lab.show('Overview');
     await expect(page.getByRole('button', { name: /^BRANCH02, Up/ })).toBeVisible();

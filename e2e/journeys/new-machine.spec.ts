@@ -16,7 +16,7 @@ test('given a template, when a highly available machine is made from it, then it
     const click = (target: Locator) => target.click().then(() => (clicks += 1));
     const next = dialog.getByRole('button', { name: 'Next' });
     await click(page.getByRole('link', { name: 'Virtual Machines' }));
-    await click(lab.actions.getByRole('button', { name: 'New virtual machine' }));
+    await click(page.getByRole('button', { name: 'New virtual machine' }));
     await dialog.getByRole('textbox', { name: 'Name' }).fill('VM-SQL01');
     await expect(dialog.getByRole('alert').first()).toHaveText(/already a virtual machine named VM-SQL01/);
     await dialog.getByRole('textbox', { name: 'Name' }).fill('VM-SHOP01');
@@ -39,7 +39,7 @@ test('given a template, when a highly available machine is made from it, then it
   await test.step('it is created, and fails over', async () => {
     await page.getByRole('searchbox').fill('SHOP');
     await lab.advance(30_000);
-    await expect(row('VM-SHOP01')).toContainText(/Copying \d+ %/);
+    await expect(lab.details).toContainText(/Copying \d+\s%/);
     await lab.advance(360_000);
     await expect(row('VM-SHOP01')).toContainText(new RegExp(`Running.*${host}`));
     await lab.killNode(host);

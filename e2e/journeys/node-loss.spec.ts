@@ -13,7 +13,7 @@ test('given four nodes and a witness, when they are killed one by one, then VMs 
   const plan = page.getByRole('region', { name: 'Recovery plan' });
   const dialog = page.getByRole('dialog', { name: /Kill node/ });
   const expectSurvived = async (votes: string, sentence: string) => {
-    await expect(page.getByText(/available again after/)).toBeVisible();
+    await expect(page.getByRole('main').getByText(/available again after/)).toBeVisible();
     await expect(cluster.getByText(votes)).toBeVisible();
     await expect(page.getByRole('treeitem', { name: sentence })).toBeVisible();
     await expect(lab.available).toContainText(/16\s*of\s16/);
@@ -23,7 +23,8 @@ test('given four nodes and a witness, when they are killed one by one, then VMs 
     await lab.killNode('HVNODE02');
     await lab.advance(300_000);
     for (const vm of ON_NODE_2) {
-      await expect(lab.row('Virtual Machines', vm).getByText('cold boot, memory lost')).toBeVisible();
+      await lab.select('Virtual Machines', vm);
+      await expect(lab.details).toContainText(new RegExp(`^${vm}.*Cold boot, memory lost`));
       expect(await lab.cell('Virtual Machines', vm, 'Host')).toMatch(/^HVNODE0[134]$/);
       expect(await lab.cell('Virtual Machines', vm, 'Status')).toBe('Running');
     }
@@ -42,7 +43,7 @@ test('given four nodes and a witness, when they are killed one by one, then VMs 
 
   await test.step('the dialog says what the second loss will do', async () => {
     await lab.show('Hosts');
-    await lab.act(/^Kill a node/);
+    await lab.actIn('All Hosts', 'Kill a node');
     await expect(dialog.getByRole('button', { name: 'Kill HVNODE02' })).toBeDisabled();
     await expect(dialog.getByText(/it\sneeds\s3\sof\s5\svotes|keeps quorum/).first()).toBeVisible();
     await dialog.getByRole('button', { name: 'Kill HVNODE01' }).click();
@@ -90,7 +91,7 @@ test('given four nodes and a witness, when they are killed one by one, then VMs 
 
   await test.step('the dialog and the remedy restore power', async () => {
     await lab.show('Hosts');
-    await lab.act(/^Kill a node/);
+    await lab.actIn('All Hosts', 'Kill a node');
     await lab.ordered(() => dialog.getByRole('button', { name: 'Restore power: HVNODE03' }).click());
     await dialog.getByRole('button', { name: 'Close' }).click();
     await lab.show('Overview');

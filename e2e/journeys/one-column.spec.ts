@@ -36,7 +36,8 @@ test.describe(() => {
 
     await showView(page, 'Virtual Machines');
     await page.getByRole('gridcell', { name: 'VM-SQL01', exact: true }).tap();
-    await page.getByRole('dialog', { name: 'Actions' }).getByRole('button', { name: 'Pause' }).tap();
+    for (const name of ['Power', 'Pause'])
+      await page.getByRole('dialog', { name: 'Actions' }).getByRole('button', { name }).tap();
     await expect(lab.row('Virtual Machines', 'VM-SQL01')).toContainText('Paused');
 
     for (const { id, title, answer } of QUESTIONS) {

@@ -13,7 +13,7 @@ test('given a surge of load, then the list and the chart show it, and the stars 
   await lab.runFile(withOrders(sample('reference'), surge), 600_000);
 
   await test.step('the busiest virtual machine comes first', async () => {
-    await lab.grid(VIEW).getByRole('columnheader', { name: 'CPU Average' }).click();
+    await lab.grid(VIEW).getByRole('columnheader', { name: 'CPU' }).click();
     await expect(lab.grid(VIEW).getByRole('row').nth(1)).toContainText(/VM-EX01.*100 %/);
     await lab.select(VIEW, 'VM-EX01');
     await lab.openTab('Performance');

@@ -13,6 +13,7 @@ test('given a node of R2, when it has been evacuated, then it parks its processo
   await lab.runFile(sample('r2-shared-volumes'), 1_000);
   await lab.show('Hosts');
   await lab.select('Hosts', 'R2NODE01');
+  await lab.openTab('Properties');
   const draws = property(page, 'Power consumption');
   await expect(draws).toHaveText(/^\d+ W$/);
   const busy = Number.parseInt(await draws.innerText(), 10);
@@ -22,7 +23,7 @@ test('given a node of R2, when it has been evacuated, then it parks its processo
   await dialog.getByRole('button', { name: 'Evacuate R2NODE01' }).click();
   await dialog.waitFor({ state: 'hidden' });
   await lab.advance(600_000);
-  await expect.poll(() => lab.cell('Hosts', 'R2NODE01', 'VMs')).toBe('0');
+  await expect(lab.row('Hosts', 'R2NODE01').locator('[data-id]')).toHaveCount(0);
   await expect(property(page, 'Parked')).toHaveText('14 of 16');
   const idle = Number.parseInt(await draws.innerText(), 10);
   expect(idle).toBeLessThan(busy);

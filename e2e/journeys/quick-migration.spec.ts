@@ -56,6 +56,7 @@ test('given two virtual machines, when each is quick-migrated, then its phases t
       nodes: 4,
       drawn: migrations[0].drawn,
     });
+    await lab.openTab('Properties');
     const told = await phases(lab);
     expect(Math.abs(told.saving - expected.saving)).toBeLessThan(1);
     expect(Math.abs(told.owner - expected.owner)).toBeLessThan(1);
@@ -81,6 +82,7 @@ test('given moves that share a link and a node that is paused, when machines are
     await lab.quickMigrate('VM-SQL01', 'HVNODE03');
     await lab.quickMigrate('VM-DC02', 'HVNODE03');
     await lab.advance(3_000);
+    await lab.showColumn('Activity');
     const rate = async (vm: string) =>
       Number(
         /Saving \d+ %, (\d+) MB\/s/.exec(await lab.row('Virtual Machines', vm).innerText())?.[1] ??
@@ -114,7 +116,7 @@ test('given moves that share a link and a node that is paused, when machines are
       .getByRole('dialog', { name: /^Pause/ })
       .getByRole('button', { name: 'Pause HVNODE04' })
       .click();
-    await expect.poll(() => lab.cell('Hosts', 'HVNODE04', 'Node State')).toContain('Paused');
+    await expect.poll(() => lab.cell('Hosts', 'HVNODE04', 'Status')).toContain('Paused');
     await lab.show('Virtual Machines');
     await lab.row('Virtual Machines', 'VM-SQL01').dragTo(page.getByRole('treeitem', { name: /^HVNODE04/ }));
     const button = page

@@ -9,7 +9,7 @@ test('given a cluster, when it is updated, then the forecast comes true and all 
   await lab.pause();
   const showUpdates = async () => {
     await lab.show('Hosts');
-    await lab.act('Show cluster details');
+    await lab.actIn(/CLUSTER/, 'Show cluster details');
     await lab.openTab('Updates');
   };
   const oldest = page.getByRole('table', { name: 'Updates in WSUS' }).getByRole('row').last();
@@ -31,7 +31,7 @@ test('given a cluster, when it is updated, then the forecast comes true and all 
     await lab.advance(15 * 60_000);
     await expect(page.getByText('Restart HVNODE01', { exact: true })).toBeVisible();
     await expect(page.getByText(/^about .* left$/)).toBeVisible();
-    expect(await lab.cell('Hosts', 'HVNODE01', 'Host Status')).toBe('Updating');
+    expect(await lab.cell('Hosts', 'HVNODE01', 'Status')).toBe('Updating');
     await lab.show('Overview');
     await expect(
       page.getByText('HVCLUSTER01 is being updated as planned: node 1 of 4.').first(),

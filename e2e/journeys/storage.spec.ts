@@ -13,7 +13,7 @@ test('given a cluster and a single host, when LUNs are made and a machine moves,
 
   await test.step('a new LUN is refused at its field, then created and extended', async () => {
     await lab.show('Storage');
-    await lab.act(/^New LUN/);
+    await lab.create();
     await dialog.getByLabel('Name').fill('Larger');
     await dialog.getByLabel('Size').fill('9000');
     await page.keyboard.press('Enter');
@@ -23,6 +23,7 @@ test('given a cluster and a single host, when LUNs are made and a machine moves,
     await dialog.getByLabel('Size').fill('20');
     await press('Create Larger');
     await lab.select('Storage', 'Larger');
+    await lab.openTab('Properties');
     await expect(lab.details).toContainText('Available Storage');
     await lab.act(/^Extend/);
     await dialog.getByLabel('New size').fill('200');
@@ -41,12 +42,13 @@ test('given a cluster and a single host, when LUNs are made and a machine moves,
     await dialog.waitFor({ state: 'hidden' });
     await expect(lab.actions.getByRole('button', { name: /^Migrate/ })).toBeFocused();
     await lab.advance(120_000);
-    await expect(lab.row('Virtual Machines', 'VM-WEB01')).toContainText(/Copying \d+ %/);
+    await expect(lab.details).toContainText(/Copying \d+\s%/);
     await lab.advance(1_800_000);
     await lab.show('Storage');
-    await expect(lab.row('Storage', 'Larger')).toContainText('VM-WEB01');
+    await lab.select('Storage', 'Larger');
+    await expect(lab.details).toContainText('VM-WEB01');
     await lab.select('Storage', 'LUN-WEB01');
-    await lab.act(/^Delete/);
+    await lab.actIn('More actions', /^Delete/);
     await press('Delete LUN-WEB01');
     // Behind a dialog, no row is found at all.
     await dialog.waitFor({ state: 'hidden' });

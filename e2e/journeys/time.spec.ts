@@ -9,7 +9,7 @@ const momentOf = async ({ clock }: Lab) =>
 /** The text of the virtual machines. Their load comes after the rows. */
 const rowsOf = async (lab: Lab) => {
   await expect(lab.row('Virtual Machines', 'VM-EX01')).toContainText(/\d\s%/);
-  return lab.grid('Virtual Machines').getByRole('row').allInnerTexts();
+  return lab.grid('Virtual Machines').locator('[role=row][aria-selected]').allInnerTexts();
 };
 
 test('given a failover, when the clock is stepped, paused, sped up and started over, then it does so and says so', async ({
@@ -81,7 +81,12 @@ test('given a failover under way, when windows are opened, reloaded and closed, 
       await expect.poll(() => one.seconds()).toBe(at + 15);
       await expect(one.healthyHosts).toHaveCount(3);
     }
-    await expect(page.getByText(/restarting on (an)?other node/).first()).toBeVisible();
+    await expect(
+      page
+        .getByRole('main')
+        .getByText(/restarting on (an)?other node/)
+        .first(),
+    ).toBeVisible();
     expect(await second.hash()).toBe(await lab.hash());
     await lab.show('Virtual Machines');
     await expect.poll(() => rowsOf(second)).toEqual(await rowsOf(lab));

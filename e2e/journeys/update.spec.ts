@@ -25,6 +25,18 @@ const named = (things: unknown[]) =>
 
 const capital = (word: string) => word[0].toUpperCase() + word.slice(1);
 
+const FILE_WORK: Partial<Record<string, string>> = {
+  create: 'Adding disk',
+  convert: 'Converting',
+  checkpoint: 'Checkpoint',
+};
+
+/** What takes the place of Running or Stopped in the list. */
+const activityOf = ({ phase, fileWork, connected }: Vm): string | undefined => {
+  if (phase.kind === 'running' && phase.guest.kind === 'applicationFailed') return 'App down';
+  return phase.kind === 'running' && !connected ? 'No link' : FILE_WORK[fileWork?.kind ?? ''];
+};
+
 /** What the released version showed, in the words of the console. A machine that cannot start shows no progress. */
 const expectedOf = ({ shown: { lists } }: Released, { machines }: Diagnosis) => {
   const stuck = machines.filter(isTrouble).flatMap(({ vms }) => vms);
@@ -36,7 +48,7 @@ const expectedOf = ({ shown: { lists } }: Released, { machines }: Diagnosis) => 
     machines: (lists['/virtual-machines'] as Vm[])
       .map((vm) => {
         const isOnItsWay = changingOwner.some(({ id }) => id === vm.group) && !stuck.includes(vm.id);
-        const own = isOnItsWay ? 'Moving disk' : vmStatus(vm.phase);
+        const own = isOnItsWay ? 'Moving disk' : (activityOf(vm) ?? vmStatus(vm.phase));
         const status = vm.migration === null ? own : 'Migrating';
         return `${vm.name}, ${status}, ${ownerOf(vm)}`;
       })
@@ -72,13 +84,14 @@ const expectShown = async (lab: Lab, { faults, machines, jobs }: ReturnType<type
   await expect.poll(labels).toEqual(faults);
   await dialog.getByRole('button', { name: 'Close', exact: true }).click();
   await lab.show('Virtual Machines');
+  await lab.showColumn('Owner Node');
   await expect.poll(() => read(lab, 'Virtual Machines', ['Name', 'Status', 'Owner Node'])).toEqual(machines);
   await lab.show('Jobs');
   await expect.poll(() => read(lab, 'Jobs', ['Number', 'Status'])).toEqual(jobs);
 };
 
 for (const name of ['a-node-is-evacuated', 'live-migrations-and-redirected-io', 'many-faults-at-once'])
-  test(`given ${name} as the released version stored it, when the console is opened, then all of it is there and goes on${name === 'many-faults-at-once' ? '' : ''}`, async ({
+  test(`given ${name} as the released version stored it, when the console is opened, then all of it is there and goes on`, async ({
     page,
   }) => {
     const released = readFixture(name);

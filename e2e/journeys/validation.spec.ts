@@ -68,7 +68,7 @@ test('given a cluster, when it is validated, then the report is read by keyboard
     await page.getByRole('dialog').getByRole('button', { name: 'Heal everything' }).click();
     await page.keyboard.press('Escape');
     await expect(lab.statusBar).not.toContainText('active fault');
-    await lab.act('Validate This Cluster');
+    await lab.actIn('HVCLUSTER01', 'Validate This Cluster');
     await expect(verdict).toContainText('The configuration is suitable for clustering.');
   });
 });

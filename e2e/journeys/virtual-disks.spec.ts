@@ -33,8 +33,8 @@ test('given a machine of 2008 R2 that runs, when a disk is added, then it is wri
 
   await lab.advance(5_000);
   await expect(disk('Data')).toContainText('Creating');
-  await expect(lab.row('Virtual Machines', 'R2-SQL01')).toContainText(/Creating a disk \d+ %/);
-  await expect(lab.row('Virtual Machines', 'R2-SQL01')).toContainText('Running');
+  await expect(lab.row('Virtual Machines', 'R2-SQL01')).toContainText('Adding disk');
+  await expect(lab.available).toContainText('12 of 12');
   await lab.advance(1_800_000);
   await expect(disk('Data')).not.toContainText('Creating');
   await expect(disk('Data')).toContainText('SCSI 0:0');

@@ -32,7 +32,6 @@ test('given only a keyboard, when words are asked about, then each is explained 
   await page.keyboard.press('Home');
   await page.keyboard.press('ArrowUp');
   await page.keyboard.press('ArrowRight');
-  await page.keyboard.press('ArrowRight');
   await page.keyboard.press('F1');
   await expect(explanation(page)).toContainText('A host that is a member of a cluster.');
   await expect(lab.grid('Hosts').locator('[aria-sort]')).toHaveCount(0);
@@ -77,7 +76,7 @@ test('given a small window, when the words nearest to its edges are clicked, the
     await lab.show(view);
     if (view !== 'Overview' && view !== 'Validation') {
       await lab.grid(view).getByRole('row').nth(1).click();
-      await lab.details.getByRole('tab').first().waitFor();
+      await lab.openTab('Properties');
     }
     await page.locator('.ui-explained').last().waitFor();
     for (const word of await outermost(page.locator('.ui-explained'))) {

@@ -45,7 +45,7 @@ tour('changing machines: a new MAC address, and Delete', async ({ page, lab, loo
   await lab.act('Settings');
   await look('new-mac-settings');
   await page.keyboard.press('Escape');
-  await lab.act('Turn off');
+  await lab.actIn(/^Power/, 'Turn off');
   await lab.advance(10_000);
   await lab.actIn('More actions', /^Delete/);
   await page.getByText(/will be deleted permanently/).waitFor();

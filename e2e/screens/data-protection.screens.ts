@@ -64,6 +64,7 @@ tour('data protection: backup and restore', async ({ page, lab, look }) => {
   await lab.advance(HOUR);
   await lab.show('Virtual Machines');
   await lab.select('Virtual Machines', 'VM-WEB01');
+  await lab.openTab('Properties');
   await lab.details.getByText(/lost 10\sh.* of work; unavailable for/).scrollIntoViewIfNeeded();
   await look('restore-done');
 });

@@ -12,7 +12,7 @@ tour('hosts: list and details', async ({ page, lab, look }) => {
   await look('hosts-evacuating');
   await lab.openTab('Storage');
   await look('hosts-storage');
-  await lab.act('Show cluster details');
+  await lab.actIn(/CLUSTER/, 'Show cluster details');
   await look('cluster');
   await lab.openTab('Networks');
   await look('cluster-networks');
@@ -25,7 +25,7 @@ tour('hosts: list and details', async ({ page, lab, look }) => {
 
 tour('hosts: dialogs', async ({ page, lab, look }) => {
   const lookAtDialog = async (action: string, name: string) => {
-    await lab.act(action);
+    await (action === 'Kill a node' ? lab.actIn('All Hosts', action) : lab.act(action));
     await page.getByRole('dialog').locator('.ui-outlook').first().waitFor();
     await look(name);
     await page.getByRole('button', { name: /^(Cancel|Close)$/ }).click();
@@ -37,7 +37,7 @@ tour('hosts: dialogs', async ({ page, lab, look }) => {
   await lookAtDialog('Evacuate node…', 'evacuate-node');
   await lookAtDialog('Start maintenance mode…', 'maintenance-save');
   await lookAtDialog('Kill (power loss)…', 'kill-node');
-  await lookAtDialog('Kill a node…', 'kill-any-node');
+  await lookAtDialog('Kill a node', 'kill-any-node');
   await lab.runFile(sample('r2-shared-volumes'), 20_000);
   await lab.select('Hosts', 'R2NODE01');
   await lookAtDialog('Start maintenance mode…', 'maintenance-live');
@@ -62,11 +62,11 @@ tour('hosts: setting up', async ({ page, lab, look }) => {
   await look('cluster-services');
   await page.getByRole('treeitem', { name: 'Branch', exact: true }).click();
   await look('host-group');
-  await lab.act('Add host…');
+  await lab.create('Add host…');
   await page.getByRole('textbox', { name: 'Name' }).waitFor();
   await look('add-host');
   await page.getByRole('button', { name: 'Cancel' }).click();
-  await lab.act('Create cluster…');
+  await lab.create('Create cluster…');
   await page.getByRole('checkbox', { name: /despite failed tests/ }).waitFor();
   await look('create-cluster');
 });

@@ -1,6 +1,6 @@
 import { test } from '@playwright/test';
-import { MEASURED, send, VINFO, WEAK } from '../inventories.ts';
-import { analyzed, openFold } from '../plan.ts';
+import { importWeak, MEASURED, send, VINFO } from '../inventories.ts';
+import { openFold } from '../plan.ts';
 import { tour, type Tour } from './tour.ts';
 import { PHONE } from './windows.ts';
 
@@ -23,14 +23,7 @@ const walk =
 const verdict =
   (prefix: string) =>
   async ({ page, lab, look }: Tour) => {
-    await lab.find('Import');
-    await page.getByText('No export at hand?').waitFor();
-    for (const [name, rows] of Object.entries(WEAK)) {
-      await send(page, 'drop', rows.join('\n'));
-      await page.getByText(`RVTools ${name}`).waitFor();
-    }
-    await page.getByRole('button', { name: 'Import and find weak points' }).click();
-    await analyzed(page);
+    await importWeak(lab);
     await look(`${prefix}-verdict`);
     await openFold(page, 'Checked and assumed');
     await look(`${prefix}-verdict-questions`);

@@ -11,12 +11,12 @@ tour('moves: the dialogs of a LUN', async ({ page, lab, look }) => {
   await lab.show('Storage');
   await lab.select('Storage', 'Spare');
   for (const action of ['Extend', 'Present', 'Delete']) {
-    await lab.act(new RegExp(`^${action}`));
+    await (action === 'Extend' ? lab.act(action) : lab.actIn('More actions', action));
     await page.getByRole('dialog').waitFor();
     await look(`lun-${action.toLowerCase()}`);
     await page.getByRole('button', { name: 'Cancel' }).click();
   }
-  await lab.act(/^New LUN/);
+  await lab.create();
   await page.getByLabel('Use as').selectOption('csv');
   await page.getByRole('textbox', { name: 'Size' }).fill('9000');
   await page.keyboard.press('Enter');
@@ -53,16 +53,14 @@ test.describe(() => {
 
   tour('moves: on a phone', async ({ page, lab, look }) => {
     await lab.runFile(sample('one-server-and-a-cluster'), 1_000);
-    const open = async (view: 'Storage' | 'Virtual Machines', row: string, action: RegExp) => {
-      await page.goto(`./#/${view.toLowerCase().replace(' ', '-')}`);
-      await lab.row(view, row).tap({ position: { x: 4, y: 10 } });
-      await page.getByRole('button', { name: action }).tap();
-    };
-    await open('Virtual Machines', 'OLD-WEB', /^Migrate/);
+    await page.goto('./#/virtual-machines');
+    await lab.row('Virtual Machines', 'OLD-WEB').tap({ position: { x: 4, y: 10 } });
+    await page.getByRole('button', { name: /^Migrate/ }).tap();
     await page.getByText(/will be unavailable for/).waitFor();
     await look('phone-move');
     await page.getByRole('button', { name: 'Cancel' }).tap();
-    await open('Storage', 'LUN-OLD-DC', /^New LUN/);
+    await page.goto('./#/storage');
+    await page.getByRole('button', { name: /^New LUN/ }).tap();
     await page.getByLabel('Present to').waitFor();
     await look('phone-new-lun');
   });

@@ -54,6 +54,7 @@ tour('phone: hosts and clusters', async ({ page, lab, look }) => {
     ['Create cluster…', 'phone-create-cluster'],
   ]) {
     await lab.row('Hosts', 'BRANCH01').tap({ position: { x: 4, y: 10 } });
+    await page.getByRole('button', { name: 'All Hosts' }).tap();
     await page.getByRole('button', { name: action }).tap();
     await page.getByRole('combobox', { name: /^(Like|Witness)$/ }).waitFor();
     await look(name);

@@ -33,8 +33,8 @@ tour('placement: load, stars and slots', async ({ page, lab, look }) => {
   await page.getByRole('img', { name: /stars/ }).first().waitFor();
   await look('evacuate-rating');
   await page.getByRole('button', { name: 'Cancel' }).click();
-  await lab.act('Show cluster details');
-  await lab.openTab('Overview');
+  await lab.actIn(/CLUSTER/, 'Show cluster details');
+  await lab.openTab('Properties');
   await lab.details.getByText(/free slots/).scrollIntoViewIfNeeded();
   await look('cluster-slots');
 });

@@ -13,7 +13,7 @@ tour('roles: the queue and its settings', async ({ page, lab, look }) => {
   await look('migrations-queued');
   await lab.show('Hosts');
   await lab.select('Hosts', 'NODE1');
-  await lab.act('More cluster settings');
+  await lab.actIn(/CLUSTER/, 'More cluster settings');
   await page.getByRole('menuitem', { name: 'Migration and balancing…' }).click();
   await page.getByLabel('Simultaneous live migrations').waitFor();
   await look('migration-settings');

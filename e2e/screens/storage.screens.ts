@@ -4,6 +4,7 @@ import { tour } from './tour.ts';
 tour('storage: LUNs and arrays', async ({ page, lab, look }) => {
   await lab.pause();
   await lab.show('Storage');
+  await lab.openTab('Properties');
   await lab.details.getByRole('heading', { name: 'Ownership' }).waitFor();
   await look('storage');
   const lost = { at: '1s', do: 'injectFault', fault: 'lunLost', lun: 'LUN-WEB01' };

@@ -67,11 +67,8 @@ tour('time: from a chart, an event and Why?', async ({ page, lab, look }) => {
   await goesTo(/08:02:/);
   await lab.show('Hosts');
   await lab.openTab('Performance');
-  await page
-    .locator('.performance-plot')
-    .first()
-    .click({ position: { x: 60, y: 10 } });
-  await goesTo(/08:01:/, 'time-from-chart');
+  await page.getByRole('slider', { name: /^Memory of virtual machines/ }).click();
+  await goesTo(/08:02:/, 'time-from-chart');
   await lab.show('Outages');
   await page.locator('.why-chain time button').first().click();
   await goesTo(/08:01:00/, 'time-from-why');

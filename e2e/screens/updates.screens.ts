@@ -7,7 +7,7 @@ const update = { at: '1s', do: 'updateCluster', cluster: 'HVCLUSTER01' };
 tour('updates: a rolling update', async ({ page, lab, look }) => {
   const showUpdates = async () => {
     await lab.show('Hosts');
-    await lab.act('Show cluster details');
+    await lab.actIn(/CLUSTER/, 'Show cluster details');
     await lab.openTab('Updates');
     await page.getByRole('table', { name: 'Updates in WSUS' }).waitFor();
   };

@@ -36,7 +36,7 @@ tour('validation: practices in the console', async ({ page, lab, look }) => {
   await lab.pause();
   await lab.show('Storage');
   await lab.select('Storage', 'LUN-DC01');
-  await lab.act(/^New LUN/);
+  await lab.create();
   await dialog.getByLabel('Path').selectOption({ index: 2 });
   await look('lun-mount-point');
   await dialog.getByRole('button', { name: 'Create LUN' }).click();
@@ -55,7 +55,7 @@ tour('validation: practices in the console', async ({ page, lab, look }) => {
   await lab.runFile(sample('r2-shared-volumes'), 1_000);
   await lab.show('Storage');
   await lab.select('Storage', 'Volume1');
-  await lab.act('Turn on maintenance…');
+  await lab.actIn('More actions', 'Turn on maintenance…');
   await look('volume-maintenance-dialog');
   await dialog.getByRole('button', { name: 'Turn on maintenance for Volume1' }).click();
   await lab.advance(300_000);
@@ -64,7 +64,7 @@ tour('validation: practices in the console', async ({ page, lab, look }) => {
   await look('volume-maintenance-overview');
   await lab.show('Virtual Machines');
   await lab.select('Virtual Machines', 'R2-LNX01');
-  await lab.openTab('Integration');
+  await lab.openTab('Properties');
   await look('vm-integration');
 });
 

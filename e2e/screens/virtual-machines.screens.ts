@@ -46,7 +46,7 @@ tour('machines: details and menus', async ({ page, lab, look }) => {
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Close', exact: true }).click();
   await page.getByRole('button', { name: 'Expand the details' }).click();
-  for (const tab of ['Overview', 'Storage', 'Jobs']) {
+  for (const tab of ['Properties', 'Storage', 'Jobs']) {
     await lab.openTab(tab);
     await look(`machines-tab-${tab.toLowerCase()}`);
   }
@@ -78,6 +78,6 @@ tour('machines: dialogs', async ({ page, lab, look }) => {
     .click({ modifiers: ['Shift'] });
   await lab.act(/^Migrate/);
   await lookAndClose('migrate-several', /The bar shows/);
-  await lab.act(/^Turn off/);
+  await lab.actIn(/^Power/, /^Turn off/);
   await lookAndClose('turn-off-several', /lose their memory/);
 });

@@ -18,7 +18,8 @@ tour('window: menus', async ({ page, lab, look }) => {
     await page.mouse.click(40, 20);
     await expect(page.getByRole('menu')).toHaveCount(0);
   }
-  await lab.select('Virtual Machines', 'VM-SQL01');
+  await lab.quickMigrate('VM-SQL01', 'HVNODE03');
+  await page.keyboard.press('Tab');
   await lab.actions.getByRole('button', { disabled: true }).first().focus();
   await page.getByRole('tooltip').waitFor();
   await look('window-reason');

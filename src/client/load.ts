@@ -3,8 +3,11 @@ import type { HostId, LunId, VmId } from '../domain/ids.ts';
 import type { LoadHistory, LoadSubject, Period } from '../domain/load/history.ts';
 import { useCurrent, type Ask } from './use-current.ts';
 
-const load = (ask: Ask, of: LoadSubject, period: Period): Promise<LoadHistory> => {
-  const query = { period };
+export const askLoad = (
+  ask: Ask,
+  of: LoadSubject,
+  query: { period: Period; points?: 'changes' },
+): Promise<LoadHistory> => {
   if (of.startsWith('vm:')) return ask('vmLoad', { query, params: { vm: of as VmId } });
   if (of.startsWith('host:')) return ask('hostLoad', { query, params: { host: of as HostId } });
   return ask('lunLoad', { query, params: { lun: of as LunId } });
@@ -16,7 +19,7 @@ export const useLoadHistories = (subjects: readonly LoadSubject[], period: Perio
     key: ['load', subjects, period],
     load: (ask) =>
       Promise.all(
-        subjects.map(async (of) => ({ of, history: { ...(await load(ask, of, period)), period } })),
+        subjects.map(async (of) => ({ of, history: { ...(await askLoad(ask, of, { period })), period } })),
       ),
     isCostly: true,
     subject: subjects[0],

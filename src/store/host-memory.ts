@@ -50,3 +50,7 @@ export const usedMemory = (host: Host, tables: Machines, at: SimMs): number => {
       sum += vmMemoryMB(assignedMB) - vmMemoryMB(keptMB(tables.vms.get(id)!));
   return sum;
 };
+
+/** What neither machines nor the parent partition use now, MiB. */
+export const availableMemory = (host: Host, tables: Machines, at: SimMs): number =>
+  host.power.kind === 'on' ? Math.max(0, host.ramMB - host.pressureMB - usedMemory(host, tables, at)) : 0;

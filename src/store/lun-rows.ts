@@ -45,6 +45,8 @@ export type LunRow = {
   /** The problem with access to the LUN or with its space; empty if there is none. */
   access: string;
   accessSince: SimMs | null;
+  /** The same in a word or two, if it leaves the disk Online. */
+  accessWord?: string;
   ofPaths: number;
   /** Its owner is in another site than its array, and storage networks do not span sites. */
   isApart?: boolean;
@@ -60,8 +62,8 @@ export type LunRow = {
   isInMaintenance: boolean;
 };
 
-/** Working paths to this LUN: those of its owner, or none if the LUN is gone, hidden from the owner or in another site. */
-const lunPaths = (lun: Lun, owner: Host | undefined, array: StorageArray | undefined): number => {
+/** Working paths to this LUN: those of a host, or none if the LUN is gone, hidden from that host or in another site. */
+export const lunPaths = (lun: Lun, owner: Host | undefined, array: StorageArray | undefined): number => {
   if (!owner || !array || lun.lost || arrayFailure(array)) return 0;
   return isApart(owner, array) || lun.unreachableFrom.includes(owner.id) ? 0 : storagePaths(owner).up;
 };
@@ -151,6 +153,15 @@ export const lunAccess = (lun: Lun, tables: Tables): Access => {
     : { access: '', accessSince: null };
 };
 
+const accessWordOf = ({ frozen, access, space, vms }: Lun, isSwitching: boolean): string | undefined => {
+  const has = (wanted: VolumeAccess['how']) => access.some(({ how }) => how === wanted);
+  if (frozen?.removed || has('lost')) return 'Disconnected';
+  if (frozen || isSwitching || has('waiting')) return 'I/O paused';
+  if (has('redirected')) return 'Redirected';
+  if (space === 'critical') return 'Full';
+  return space === 'low' && vms.length > 0 ? 'Low space' : undefined;
+};
+
 const UNUSED = 'Unused';
 
 const purposeOf = (lun: Lun, guests: string | undefined): string => {
@@ -214,6 +225,13 @@ const made = (lun: Lun, { tables, disks, guests }: Parts): LunRow => {
     freeMB: lun.sizeMB - lun.usedMB,
     ...(isUnreadable && { isUnreadable: true }),
     ...lunAccess(isUnreadable ? { ...lun, space: 'enough' } : lun, tables),
+    accessWord:
+      lun.maintenance === 'on'
+        ? 'Maintenance'
+        : accessWordOf(
+            lun,
+            out?.includes(lun.controller) === true || typeof owner?.pathStallUntil === 'number',
+          ),
     paths: lunPaths(lun, owner, array),
     ofPaths: storagePaths(owner).of,
     ...(owner && array && isApart(owner, array) && { isApart: true }),

@@ -1,6 +1,6 @@
 /** The Hosts grid's rows: hosts with their virtual machines, disks and memory in use. */
 import type { DatacenterState } from './datacenter-store.ts';
-import { usedMemory } from './host-memory.ts';
+import { availableMemory } from './host-memory.ts';
 import { hostRowsIn, type HostRow } from './host-rows.ts';
 import { useDerived } from './rows.ts';
 import { stableRows } from './stable-rows.ts';
@@ -9,8 +9,8 @@ export type MeasuredHost = HostRow & { vms: number; disks: number; usedMB: numbe
 
 const measure = (row: HostRow, { tables, at }: DatacenterState): MeasuredHost => {
   const host = tables.hosts.get(row.id)!;
-  const usedMB = host.power.kind === 'on' ? usedMemory(host, tables, at) : 0;
-  const availableMB = usedMB === 0 ? 0 : row.ramMB - usedMB;
+  const availableMB = availableMemory(host, tables, at);
+  const usedMB = host.power.kind === 'on' ? row.ramMB - availableMB : 0;
   return { ...row, vms: host.vms.length, disks: host.mounted.length, usedMB, availableMB };
 };
 

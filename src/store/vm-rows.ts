@@ -1,6 +1,6 @@
 /** The Virtual Machines grid's rows. */
 import { isLeftBehind, shownVmStatus, type ShownVmStatus } from '../domain/console-status.ts';
-import { appLabel, GUESTS } from '../domain/machines/guests.ts';
+import { appLabel, GUESTS, type AppKey } from '../domain/machines/guests.ts';
 import type { ClusterId, HostId, JobId, LunId, VmId } from '../domain/ids.ts';
 import type { NameOf } from '../domain/outages/fact-text.ts';
 import type { GuestCluster } from '../domain/clusters/guest-clusters.ts';
@@ -43,6 +43,7 @@ export type VmRow = {
   vcpus: number;
   guest: string;
   app: string;
+  appKey: AppKey;
   luns: LunId[];
   lunNames: string;
   /** The health of its Hyper-V Replica, if it has one. */
@@ -141,6 +142,7 @@ const made = (given: Given, parts: Parts): Kept => {
     vcpus: vm.vcpus,
     guest: GUESTS[vm.guest].label,
     app: guests ? `${appLabel(vm)}, ${roleText(guests, vm.id)}` : appLabel(vm),
+    appKey: vm.app,
     luns: vm.luns,
     lunNames: vm.luns.map(nameOf).join(', '),
     ...(vm.replica && { replica: vm.replica.health }),
@@ -195,7 +197,6 @@ type Cache = {
   newest: Map<VmId, Job>;
   /** Kept up with the rows, so that nobody counts thousands again because of a few. */
   counts: Map<ClusterId | null, VmCount>;
-  largestMB: number;
 };
 
 const givenFor = (vm: Vm, newest: ReadonlyMap<VmId, Job>, { tables, names }: DatacenterState): Given => ({
@@ -233,11 +234,10 @@ const allAnew = (state: DatacenterState, before: Cache | undefined): Cache => {
     rows.push(one.row);
   }
   const isSame = rows.length === before?.rows.length && rows.every((row, i) => row === before.rows[i]);
-  const largestMB = rows.reduce((most, { ramMB }) => Math.max(most, ramMB), 0);
+
   return {
     at,
     names,
-    largestMB,
     rows: isSame ? before.rows : rows,
     kept,
     places,
@@ -292,8 +292,8 @@ const afterFrame = (state: DatacenterState, before: Cache, changed: ChangedIds):
   for (const id of [...others, ...[...moving].filter((one) => !others.has(one))]) {
     const was = kept.get(id);
     const vm = others.has(id) ? tables.vms.get(id) : was?.given.vm;
-    // One is gone and another one came, or another virtual machine may be the largest now.
-    if (vm === undefined || vm.ramMB !== was?.row.ramMB) return null;
+    // One is gone and another one came.
+    if (vm === undefined || was === undefined) return null;
     const one = keptFor(others.has(id) ? givenFor(vm, newest, state) : was.given, was, parts);
     kept.set(id, one);
     if (one.moves) moving.add(id);
@@ -316,9 +316,6 @@ export const hasReplicasIn = ({ tables }: Pick<DatacenterState, 'tables'>): bool
   for (const { replica } of tables.vms.values()) if (replica) return true;
   return false;
 };
-
-/** The memory of the largest virtual machine. */
-export const largestVmMB = (state: DatacenterState): number => upToDate(state).largestMB;
 
 /** May be changed in place with the next frame. A drill hides which machines are frozen, so they count as serving there. */
 export const vmCountsIn = (state: DatacenterState): VmCounts => {

@@ -6,7 +6,6 @@ export const MANUAL_PAGES = {
   'classroom.html#collect-results': ['Results'],
   'comparing.html': ['Compare'],
   'console.html#actions': [
-    'Virtual Machines',
     'Migrate virtual machine',
     'Quick migrate virtual machine',
     'Live migrate virtual machine',
@@ -69,7 +68,9 @@ export const MANUAL_PAGES = {
     'Eject ISO image',
     'Repair network connection',
   ],
-  'managing/hosts-and-clusters.html': ['Hosts'],
+  'dashboard.html#hosts': ['Hosts'],
+  'dashboard.html#storage': ['Storage'],
+  'dashboard.html#virtual-machines': ['Virtual Machines'],
   'managing/hosts-and-clusters.html#adding-and-removing-a-host': ['Add host', 'Remove host'],
   'managing/hosts-and-clusters.html#creating-a-cluster': ['Create cluster'],
   'managing/hosts-and-clusters.html#host-groups': [
@@ -97,7 +98,7 @@ export const MANUAL_PAGES = {
     'Back up virtual machine',
     'Restore from backup',
   ],
-  'managing/storage.html': ['Storage', 'Create LUN', 'Extend LUN', 'Present LUN', 'Delete LUN'],
+  'managing/storage.html': ['Create LUN', 'Extend LUN', 'Present LUN', 'Delete LUN'],
   'managing/storage.html#moving-a-virtual-machine': ['Move virtual machine'],
   'managing/updates-and-tips.html#pro-tips': [
     'PRO tips',

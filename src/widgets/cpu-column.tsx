@@ -6,7 +6,6 @@ import { useEffect, useMemo, useState } from 'react';
 import type { HostId, VmId } from '../domain/ids.ts';
 import { MINUTE } from '../domain/units.ts';
 import { useDatacenter, useStoreToSubscribe } from '../store/hooks.tsx';
-import { BarCell } from '../ui/grid/grid-bar-cell.tsx';
 import type { GridColumn } from '../ui/grid/grid-types.ts';
 import type { GridMemory } from '../ui/grid/use-grid-memory.ts';
 import { laterValue } from '../ui/loading/later.tsx';
@@ -23,13 +22,10 @@ const HIGH_PERCENT = 90;
 function CpuCell({ id }: Row) {
   const averages = useAverages();
   const percent = useDatacenter((state) => averages?.cpuPercent(state, id) ?? null);
-  if (percent === null) return null;
-  return (
-    <BarCell
-      fraction={percent / 100}
-      text={textOf(percent)}
-      tone={percent > HIGH_PERCENT ? 'warning' : 'load'}
-    />
+  return percent !== null && percent > HIGH_PERCENT ? (
+    <b className="ui-status ui-status-warning">{textOf(percent)}</b>
+  ) : (
+    textOf(percent)
   );
 }
 
@@ -40,9 +36,10 @@ export const useCpuColumn = (): GridColumn<Row> => {
     () => ({
       id: 'cpu',
       title: 'CPU Average',
-      width: 104,
+      short: 'CPU',
+      width: 58,
+      grow: 0,
       numeric: true,
-      bar: true,
       unsearchable: true,
       hint: 'Utilization of its processors in the present simulated minute',
       value: ({ id }) => averages?.cpuPercent(store.getState(), id),
@@ -56,12 +53,12 @@ export const useCpuColumn = (): GridColumn<Row> => {
 const SORT_AGAIN_MS = 2_000;
 const minuteOf = ({ at }: { at: number }): number => Math.floor(at / MINUTE);
 
-/** A grid sorts all rows again when its columns are another array. While it is sorted by CPU Average, they become one. */
+/** A grid sorts all rows again when its columns are another array. While it is sorted by CPU Average or Downtime, they become one. */
 export const useCpuOrder = <R,>(memory: GridMemory<R>): GridMemory<R> => {
   const store = useStoreToSubscribe();
   const { columns, sort } = memory;
   const [renewed, renew] = useState({ of: columns, columns });
-  const isSorted = sort?.column === 'cpu';
+  const isSorted = sort?.column === 'cpu' || sort?.column === 'downtime';
   useEffect(() => {
     if (!isSorted) return;
     let seen = store.getState();

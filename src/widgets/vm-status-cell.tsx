@@ -1,4 +1,5 @@
 /** The status of a virtual machine in a list. */
+import { tileLook } from '../explain/picture/tile-look.ts';
 import { useDatacenter } from '../store/hooks.tsx';
 import { vmCondition } from '../store/vm-condition.ts';
 import type { VmRow } from '../store/vm-rows.ts';
@@ -12,7 +13,7 @@ export function VmStatusCell({ row }: { row: VmRow }) {
     return vm ? vmCondition(vm, state) : 'stopped';
   });
   // Only the few rows that are changing follow the clock.
-  return isResting(row, condition) ? (
+  return isResting(row, condition) && !(condition === 'failed' && row.status === 'Running') ? (
     <StatusBadge {...restingStatus(row, condition)} />
   ) : (
     <Changing row={row} />
@@ -20,13 +21,16 @@ export function VmStatusCell({ row }: { row: VmRow }) {
 }
 
 function Changing({ row }: { row: VmRow }) {
-  const { status, text, fraction } = statusLook(
-    row,
-    useDatacenter((all) => all),
-  );
+  const state = useDatacenter((all) => all);
+  const { status, text, fraction } = statusLook(row, state);
+  const vm = state.tables.vms.get(row.id);
+  // VMM says Running of a guest that hangs, and Stopped while its disks are merged. The picture has words for these.
+  const isVague =
+    (text === 'Running' && status === 'error') ||
+    (fraction !== undefined && (text === 'Running' || text === 'Stopped'));
   return (
     <>
-      <StatusBadge status={status} text={text} />
+      <StatusBadge status={status} text={vm && isVague ? tileLook(vm, state).word : text} />
       {fraction !== undefined && <Bar tone="busy" fraction={fraction} />}
     </>
   );

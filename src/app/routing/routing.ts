@@ -37,6 +37,7 @@ const TABS = new Map(
   SHARED.map((entry) => [
     entry,
     VIEWS.filter(({ name }) => entry.views.includes(name)).map(({ name, title }) => ({
+      name,
       title,
       href: `#/${name}`,
     })),

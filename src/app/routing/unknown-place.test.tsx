@@ -18,7 +18,7 @@ const nothing = () => {};
 const DOORS = { onKill: nothing, onInject: nothing, onCommand: nothing, onReport: nothing, why: () => null };
 const PROPS = {
   ...DOORS,
-  slots: { performance: () => null, replication: () => null, events: () => null },
+  slots: { charts: () => null, performance: () => null, replication: () => null, events: () => null },
   tab: null,
   query: '',
   within: null,

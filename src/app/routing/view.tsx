@@ -1,5 +1,6 @@
 /** One view at a time. Each is a chunk of its own, so that a visit waits only for the view that it opens. */
 import type { CommandName } from '../../api/contract/commands.ts';
+import type { LoadSubject } from '../../domain/load/history.ts';
 import type { CompareRequest } from '../../domain/runs/comparison.ts';
 import type { ArrayId, ClusterId, HostId, VmId } from '../../domain/ids.ts';
 import type { ReportSection } from '../../features/report/sections.ts';
@@ -7,12 +8,12 @@ import { useDatacenter } from '../../store/hooks.tsx';
 import type { ViewName, ViewProps } from '../../ui/layout/view-props.ts';
 import { later } from '../../ui/loading/later.tsx';
 import { DialogPart, Part } from '../../ui/loading/part.tsx';
-import { ViewTabsContext } from '../../ui/layout/view-tabs.tsx';
+import { ViewTabsContext, type ViewTab } from '../../ui/layout/view-tabs.tsx';
 import type { FilesLater } from '../datacenters/files-later.ts';
 import { tabsOf, VIEWS } from './routing.ts';
 
 const OverviewView = later(async () => (await import('../views/overview.tsx')).Overview);
-const HostsView = later(async () => (await import('../../features/hosts/hosts-view.tsx')).HostsView);
+const HostsView = later(async () => (await import('../views/hosts.tsx')).Hosts);
 const VirtualMachinesView = later(
   async () => (await import('../../features/virtual-machines/virtual-machines-view.tsx')).VirtualMachinesView,
 );
@@ -40,6 +41,10 @@ const ProvedAdvice = later(async () => (await import('../dialogs/compare.tsx')).
 const EntityCharts = later(
   async () => (await import('../../features/performance/entity-charts.tsx')).EntityCharts,
 );
+const SummaryCharts = later(
+  async () => (await import('../../features/performance/summary-charts.tsx')).SummaryCharts,
+);
+const HistoryCount = later(async () => (await import('../views/history-count.tsx')).HistoryCount);
 const ReplicationPart = later(
   async () => (await import('../../features/performance/replication-part.tsx')).ReplicationPart,
 );
@@ -89,6 +94,12 @@ const performance = (of: string) => (
   </Part>
 );
 
+const charts = (of: LoadSubject) => (
+  <Part name="The charts" loading={<div />}>
+    <SummaryCharts of={of} />
+  </Part>
+);
+
 const replication = (array: ArrayId) => (
   <Part name="The replication">
     <ReplicationPart array={array} />
@@ -101,11 +112,21 @@ const migrate = (vms: readonly VmId[], to: HostId, onClose: () => void) => (
   </DialogPart>
 );
 
+const countedTabsOf = (view: ViewName): ViewTab[] | null =>
+  tabsOf(view)?.map(({ name, ...tab }) => ({
+    ...tab,
+    count: (name === 'jobs' || name === 'events' || name === 'outages') && (
+      <Part name="The count" look="line" loading={null}>
+        <HistoryCount of={name} />
+      </Part>
+    ),
+  })) ?? null;
+
 export function View(props: ViewSwitchProps) {
   const hasTabs = useDatacenter(({ tables }) => props.name !== 'hosts' || tables.sites.size > 0);
   return (
     <Part name={`The ${VIEWS.find(({ name }) => name === props.name)!.title} view`}>
-      <ViewTabsContext value={hasTabs ? tabsOf(props.name) : null}>
+      <ViewTabsContext value={hasTabs ? countedTabsOf(props.name) : null}>
         <Chosen {...props} />
       </ViewTabsContext>
     </Part>
@@ -141,7 +162,7 @@ function Chosen({ name, props, doors, files }: ViewSwitchProps) {
       onReport={() => doors.onPrint('validation')}
     />
   );
-  const slots = { performance, events };
+  const slots = { charts, performance, events };
   switch (name) {
     case 'overview':
       return <OverviewView {...props} {...doors} />;

@@ -4,7 +4,7 @@ import { useOrder } from '../../client/order.tsx';
 import { ROOT_GROUP } from '../../domain/hosts/host-groups.ts';
 import type { HostGroupId, HostId, VmId } from '../../domain/ids.ts';
 import { arrayHealth } from '../../store/array-health.ts';
-import { useAll, useKept, useStore } from '../../store/hooks.tsx';
+import { useAll, useDatacenter, useKept, useStore } from '../../store/hooks.tsx';
 import { hostRowsIn, type HostRow } from '../../store/host-rows.ts';
 import { useClusterHealth, useDerived } from '../../store/rows.ts';
 import { stableRows } from '../../store/stable-rows.ts';
@@ -153,6 +153,7 @@ type NavigationProps = TreeProps & {
 
 export function Navigation({ isFolded, onToggle, ...tree }: NavigationProps) {
   const { view } = tree.place;
+  const hasJobs = useDatacenter(({ tables }) => tables.jobs.size > 0);
   const label = isFolded ? 'Expand the navigation pane' : 'Collapse the navigation pane';
   return (
     <div className={isFolded ? 'app-navigation ui-folded' : 'app-navigation'}>
@@ -167,7 +168,7 @@ export function Navigation({ isFolded, onToggle, ...tree }: NavigationProps) {
         {BAR.map(({ name, title, key, icon, views }) => (
           <li key={name}>
             <a
-              href={`#/${name}`}
+              href={`#/${name === 'jobs' && !hasJobs ? 'events' : name}`}
               title={isFolded ? title : undefined}
               aria-current={views.includes(view) ? 'page' : undefined}
               aria-keyshortcuts={`Alt+${key}`}

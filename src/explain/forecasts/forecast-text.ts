@@ -29,8 +29,12 @@ const BAR_TEXTS: Record<Barred['why'], [one: string, several: string]> = {
 
 const barredText = (some: readonly Barred[], nameOf: NameOf): string => {
   const names = some.map(({ host }) => nameOf(host));
-  return `${listed(names, 3)} ${BAR_TEXTS[some[0].why][some.length === 1 ? 0 : 1]}, `;
+  return `${listed(names, 3)} ${BAR_TEXTS[some[0].why][some.length === 1 ? 0 : 1]}`;
 };
+
+/** One clause for each reason why nodes that could run a virtual machine may not. */
+export const barredClauses = (barred: readonly Barred[], nameOf: NameOf): string[] =>
+  [...Map.groupBy(barred, ({ why }) => why).values()].map((some) => barredText(some, nameOf));
 
 /** Completes "… stays down" with a comma and the reason, if there is one. */
 export const becauseText = (
@@ -51,7 +55,7 @@ export const becauseText = (
     storage: `${none} can use ${their} storage`,
     obstacle: `${none} can start ${them}`,
   };
-  const bars = [...Map.groupBy(barred, (one) => one.why).values()].map((some) => barredText(some, nameOf));
+  const bars = barredClauses(barred, nameOf).map((clause) => `${clause}, `);
   const beyond = otherSite ? '; another site takes over only in a site failover' : '';
   return why ? `, because ${bars.join('')}${bars.length > 0 ? 'and ' : ''}${reasons[why]}${beyond}` : '';
 };

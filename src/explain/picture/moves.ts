@@ -31,7 +31,11 @@ export const whereIs = (vm: Vm, tables: Tables): HostId =>
   vmHost(vm.phase) ?? ownerOf(tables, vm.group) ?? vm.lastHost;
 
 /** The host that a group leaves, if the event names it. Some events have only its name, as part of their text. */
-const sourceIn = ({ kind, ids, data }: Fact, tables: Tables, hosts: readonly HostId[]): HostId | null => {
+const sourceIn = (
+  { kind, ids, data }: Fact,
+  tables: Tables,
+  hosts: ReadonlyMap<string | undefined, HostId>,
+): HostId | null => {
   if (kind === 'groupGoingOffline') return hostOf(tables, ids.node);
   if (kind === 'vmDied') return ids.host ?? null;
   if (
@@ -42,7 +46,7 @@ const sourceIn = ({ kind, ids, data }: Fact, tables: Tables, hosts: readonly Hos
   )
     return null;
   const name = String(data?.from).replace(/^ from /, '');
-  return hosts.find((id) => tables.hosts.get(id)?.name === name) ?? null;
+  return hosts.get(name) ?? null;
 };
 
 /** What changes its host: a group, or a virtual machine on ESX, which is in none. */
@@ -71,6 +75,7 @@ export const movesOf = (
 ): Map<Mover, Move[]> => {
   const moves = new Map<Mover, Move[]>();
   const sources = new Map<Mover, Pick<Move, 'from' | 'begun'>>();
+  const byName = new Map(hosts.map((id) => [tables.hosts.get(id)?.name, id]));
   const turns = new Map<string, number>();
   const add = (group: Mover, move: Move) => moves.set(group, [...(moves.get(group) ?? []), move]);
 
@@ -78,7 +83,7 @@ export const movesOf = (
     const vm = fact.ids.vm && tables.vms.get(fact.ids.vm);
     const group = fact.ids.group ?? (vm && moverOf(vm));
     if (!group) continue;
-    const from = sourceIn(fact, tables, hosts);
+    const from = sourceIn(fact, tables, byName);
     if (from !== null) sources.set(group, { from, begun: fact.id });
     const to = arrivalIn(fact, tables);
     if (to === null || !hosts.includes(to)) continue;
@@ -96,4 +101,12 @@ export const movesOf = (
     if (to !== null && to !== source.from) add(group, { ...source, to, done: null });
   }
   return moves;
+};
+
+const finished = new WeakMap<readonly Fact[], Map<Mover, Move[]>>();
+
+/** The moves of one group that are done, between any hosts. They follow from the events, which all rows of a list share. */
+export const doneMoves = (mover: Mover | null, state: Pick<DatacenterState, 'tables' | 'facts'>): Move[] => {
+  if (!finished.has(state.facts)) finished.set(state.facts, movesOf(state, [...state.tables.hosts.keys()]));
+  return ((mover && finished.get(state.facts)!.get(mover)) ?? []).filter(({ done }) => done !== null);
 };

@@ -37,6 +37,7 @@ const texts = () =>
     .getAllByRole('row')
     .slice(1)
     .map((row) => row.textContent ?? '');
+const count = () => Number(screen.getByRole('grid', { name: 'Events' }).getAttribute('aria-rowcount')) - 1;
 const choose = (filter: string, value: string) =>
   fireEvent.change(screen.getByRole('combobox', { name: filter }), { target: { value } });
 
@@ -44,7 +45,7 @@ describe('the list of all events', () => {
   it('given a failover, then all of its events are there, the newest first, with their date', async () => {
     const { look, engine } = opened();
     look();
-    await screen.findByText(`${engine.world.nextFact - 1} events`);
+    await expect.poll(count).toBe(engine.world.nextFact - 1);
     expect(texts()[0]).toMatch(/^Information\d{4}-\d\d-\d\d 08:01:42\.\d{3}.*VM02/);
   });
 
@@ -56,7 +57,7 @@ describe('the list of all events', () => {
   ])('given the filter %s set to %s, then only such events are left', async (filter, value, like) => {
     const { look, engine } = opened();
     look();
-    await screen.findByText(`${engine.world.nextFact - 1} events`);
+    await expect.poll(count).toBe(engine.world.nextFact - 1);
     choose(filter, value);
     await waitFor(() => expect(texts().length).toBeLessThan(engine.world.nextFact - 1));
     await waitFor(() => expect(texts().every((text) => like.test(text))).toBe(true));
@@ -65,7 +66,7 @@ describe('the list of all events', () => {
   it('given a name, a text and a machine, then events have all of them', async () => {
     const { look, engine } = opened();
     look({ within: vmNamed(engine, 'VM02'), query: 'went down' });
-    expect(await screen.findByText('1 event')).toBeTruthy();
+    expect(await screen.findByText('1 event found')).toBeTruthy();
     fireEvent.change(screen.getByRole('searchbox', { name: 'Object name' }), {
       target: { value: 'VM03' },
     });
@@ -82,7 +83,7 @@ describe('the list of all events', () => {
   it('given an event, when it is opened, then what it is about opens', async () => {
     const { look, engine, goTo } = opened();
     look({ query: 'went down' });
-    await screen.findByText('1 event');
+    await screen.findByText('1 event found');
     fireEvent.doubleClick(screen.getByRole('gridcell', { name: /went down/ }));
     expect(goTo).toHaveBeenCalledWith('virtual-machines', vmNamed(engine, 'VM02'));
   });

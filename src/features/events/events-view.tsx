@@ -105,7 +105,9 @@ export function EventsView({ selected, onSelect, query, onQuery, within, goTo, o
   return (
     <ViewLayout
       title="Events"
-      count={`${formatQuantity(rows.length, 'event')}${isLoading ? ', loading older ones…' : ''}`}
+      count={
+        isLoading ? 'Loading…' : isFiltered ? `${formatQuantity(rows.length, 'event')} found` : undefined
+      }
       tools={
         <>
           <SearchBox value={query} onChange={onQuery} />

@@ -29,7 +29,7 @@ export function ClusterDetails(props: ClusterDetailsProps & { cluster: ClusterHe
       tabs={[
         {
           id: 'overview',
-          title: 'Overview',
+          title: 'Properties',
           content: () => <ClusterOverview health={cluster} goTo={goTo} />,
         },
         {

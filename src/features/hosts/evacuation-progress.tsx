@@ -28,13 +28,26 @@ const downtimeText = ({ live, savedAt, startedAt, endedAt }: Migration, now: num
   return endedAt === null ? elapsedText(now - from) : formatDuration(endedAt - from);
 };
 
-export function EvacuationProgress({ host }: { host: HostRow }) {
+/** `most`: lists only so many virtual machines, around those that are leaving now. */
+export function EvacuationProgress({ host, most = Infinity }: { host: HostRow; most?: number }) {
   const evacuation = useEntity('hosts', host.id)?.evacuation;
   const job = useEntity('jobs', evacuation?.job);
-  return evacuation && job ? <Progress host={host} job={job} machines={evacuation.machines} /> : null;
+  return evacuation && job ? (
+    <Progress most={most} host={host} job={job} machines={evacuation.machines} />
+  ) : null;
 }
 
-function Progress({ host, job, machines }: { host: HostRow; job: Job; machines: readonly Leaving[] }) {
+function Progress({
+  host,
+  job,
+  machines,
+  most,
+}: {
+  most: number;
+  host: HostRow;
+  job: Job;
+  machines: readonly Leaving[];
+}) {
   const now = useNow();
   const nameOf = useNameOf();
   const order = useOrder();
@@ -47,6 +60,7 @@ function Progress({ host, job, machines }: { host: HostRow; job: Job; machines: 
     return { vm, status, text: how === 'save' ? ofSave : text, move: moves.findLast((one) => one.vm === vm) };
   });
   const done = machines.filter((_, i) => ['completed', 'canceled'].includes(job.steps[i].state)).length;
+  const first = Math.max(0, Math.min(done - 1, rows.length - most));
   const leftMs = job.startedAt + (job.forecast?.ms ?? 0) - now;
   return (
     <>
@@ -62,8 +76,8 @@ function Progress({ host, job, machines }: { host: HostRow; job: Job; machines: 
         )}
       </div>
       <PlainTable
-        title={`Leaving ${host.name}`}
-        rows={rows}
+        title={`Leaving ${host.name}${rows.length > most ? `: ${first + 1} to ${first + most} of ${rows.length}` : ''}`}
+        rows={rows.slice(first, first + most)}
         rowId={({ vm }) => vm}
         columns={[
           { title: 'Virtual machine', cell: ({ vm }) => nameOf(vm) },

@@ -54,7 +54,7 @@ const ENTRIES = {
   remove: { label: 'Remove host…', icon: 'remove' },
   credentials: { label: 'Enter credentials…', icon: 'settings' },
   kill: { label: 'Kill (power loss)…', icon: 'bolt', danger: true, separatorBefore: true },
-  heal: { label: 'Restore power', icon: 'heal' },
+  heal: { label: 'Restore power', icon: 'heal', separatorBefore: true },
 } satisfies Record<string, Omit<Action, 'id'>>;
 type EntryName = keyof typeof ENTRIES;
 
@@ -119,15 +119,24 @@ export const hostActions = (host: HostRow, context: Context): Action[] => {
     form('restart', 'restartHost'),
     form('plan', 'changePowerPlan'),
   ];
+  const evacuate = { ...entry('evacuate', 'evacuateNode', () => onEvacuate(id)), label: drainLabel(os) };
+  const bringBack = {
+    ...entry('bringBack', null, () => onBringBack(id, away())),
+    disabled: readOnly ?? nothingAway(host, gone.length),
+    asks: offerText('quickMigrate', gone, id),
+  };
+  const isAwaiting = gone.length > 0 && host.power === 'on' && !host.evacuating && !host.esx;
+  const isEmpty = state.tables.hosts.get(id)?.vms.length === 0;
+  const moves: Action[] = !isAwaiting ? [evacuate] : isEmpty ? [bringBack] : [evacuate, bringBack];
+  const kill = {
+    ...entry('kill', null, () => onKill(id)),
+    disabled: whyNoFaults({ readOnly, veiled: state.veiled }),
+    asks: faultOfferText({ kind: 'nodePowerLoss', host: id }),
+  };
   return [
+    ...moves,
     // An entry that turns into its opposite keeps its id, so that its button keeps the focus.
     host.esx ? form('credentials', 'enterCredentials') : { ...pause, id: 'pause' },
-    { ...entry('evacuate', 'evacuateNode', () => onEvacuate(id)), label: drainLabel(os) },
-    {
-      ...entry('bringBack', null, () => onBringBack(id, away())),
-      disabled: readOnly ?? nothingAway(host, gone.length),
-      asks: offerText('quickMigrate', gone, id),
-    },
     { ...maintain, id: 'maintain' },
     { id: 'power', label: 'Power', icon: 'power', items: power },
     {
@@ -135,6 +144,13 @@ export const hostActions = (host: HostRow, context: Context): Action[] => {
       label: 'More actions',
       icon: 'host',
       items: [
+        {
+          id: 'vms',
+          label: 'Show virtual machines',
+          icon: 'vm',
+          run: () => goTo('virtual-machines', null, null, id),
+        },
+        ...[evacuate, bringBack].filter((move) => !moves.includes(move)),
         state.tables.hosts.get(id)?.formerCluster === undefined ? form('evict', 'evictNode') : clear,
         form('force', 'forceQuorum'),
         form('adapter', 'addHostAdapter'),
@@ -144,16 +160,7 @@ export const hostActions = (host: HostRow, context: Context): Action[] => {
         form('remove', 'removeHost'),
       ],
     },
-    {
-      ...entry('kill', null, () => onKill(id)),
-      disabled: whyNoFaults({ readOnly, veiled: state.veiled }),
-      asks: faultOfferText({ kind: 'nodePowerLoss', host: id }),
-    },
-    {
-      ...entry('heal', null, () => onHeal(id)),
-      disabled: readOnly ?? (isCut ? undefined : `The power of ${host.name} has not been cut.`),
-      ...(state.veiled && { disabled: 'During a drill, order a repair in its panel.' }),
-    },
+    isCut ? { ...entry('heal', null, () => onHeal(id)), id: 'kill' } : kill,
     {
       id: 'inject',
       label: 'Inject a fault…',
@@ -162,13 +169,13 @@ export const hostActions = (host: HostRow, context: Context): Action[] => {
       disabled: readOnly,
       run: () => onInject(id),
     },
+
     {
-      id: 'vms',
-      label: 'Show virtual machines',
-      icon: 'vm',
+      id: 'map',
+      label: 'Show in Overview',
+      icon: 'map',
       separatorBefore: true,
-      run: () => goTo('virtual-machines', null, null, id),
+      run: () => goTo('overview', id),
     },
-    { id: 'map', label: 'Show in Overview', icon: 'map', run: () => goTo('overview', id) },
   ];
 };

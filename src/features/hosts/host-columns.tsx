@@ -8,6 +8,7 @@ import { formatMB } from '../../format/format.ts';
 import { BarCell } from '../../ui/grid/grid-bar-cell.tsx';
 import type { GridColumn } from '../../ui/grid/grid-types.ts';
 import { StatusBadge, type Status } from '../../ui/controls/status-badge.tsx';
+import { MEMORY_COLUMN } from './memory-column.tsx';
 
 export const HOST_STATUSES: Record<HostStatus, Status> = {
   OK: 'running',
@@ -38,26 +39,32 @@ function Evacuating({ id }: Pick<MeasuredHost, 'id'>) {
   );
 }
 
+/** The state of its node is shown where it says more than the status of the host. */
+const badgeOf = (status: HostStatus, node: NodeState | null): { status: Status; text: string } => {
+  const isVague = status === 'OK' || status === 'Needs Attention';
+  return node === 'Isolated' || node === 'Quarantined' || (isVague && node !== null && node !== 'Up')
+    ? { status: status === 'Not Responding' ? 'error' : NODE_STATES[node], text: `Node ${node}` }
+    : { status: HOST_STATUSES[status], text: status };
+};
+
 export const HIDDEN_AT_FIRST: readonly string[] = ['model', 'paths', 'disks'];
 
 export const hostColumns = (cpu: GridColumn<MeasuredHost>): GridColumn<MeasuredHost>[] => [
-  { id: 'name', title: 'Name', width: 105, narrow: 105, names: true, value: ({ name }) => name },
+  { id: 'name', title: 'Name', width: 90, narrow: 105, grow: 0, names: true, value: ({ name }) => name },
   {
     id: 'status',
     title: 'Host Status',
-    width: 170,
-    narrow: 150,
-    grow: 2,
+    short: 'Status',
+    word: 'node',
+    width: 160,
+    narrow: 170,
     value: ({ status }) => status,
-    render: ({ id, status, evacuating }) =>
-      evacuating && status === 'OK' ? (
-        <Evacuating id={id} />
-      ) : (
-        <StatusBadge status={HOST_STATUSES[status]} text={status} />
-      ),
+    render: ({ id, status, node, evacuating }) =>
+      evacuating && status === 'OK' ? <Evacuating id={id} /> : <StatusBadge {...badgeOf(status, node)} />,
   },
   {
     id: 'node',
+    onRequest: true,
     title: 'Node State',
     width: 94,
     narrow: 90,
@@ -65,31 +72,32 @@ export const hostColumns = (cpu: GridColumn<MeasuredHost>): GridColumn<MeasuredH
     value: ({ node }) => node,
     render: ({ node }) => (node === null ? '' : <StatusBadge status={NODE_STATES[node]} text={node} />),
   },
-  { id: 'jobStatus', title: 'Job Status', width: 92, optional: 4, value: ({ jobStatus }) => jobStatus },
+  { id: 'jobStatus', title: 'Job Status', width: 92, onRequest: true, value: ({ jobStatus }) => jobStatus },
   {
     id: 'clusterName',
     title: 'Host Cluster',
     width: 105,
-    optional: 3,
+    onRequest: true,
     names: true,
     word: 'failoverCluster',
     value: ({ clusterName }) => clusterName,
   },
   {
     id: 'vms',
+    onRequest: true,
     title: 'VMs',
     width: 58,
     numeric: true,
     hint: 'Virtual machines that are running on the host',
     value: ({ vms }) => vms,
   },
-  { ...cpu, optional: 1.5 },
+  { ...cpu, optional: 1 },
   {
     id: 'usedMB',
     title: 'Used Memory',
     width: 130,
     grow: 3,
-    optional: 1,
+    onRequest: true,
     bar: true,
     numeric: true,
     value: ({ usedMB }) => usedMB,
@@ -100,7 +108,7 @@ export const hostColumns = (cpu: GridColumn<MeasuredHost>): GridColumn<MeasuredH
     id: 'availableMB',
     title: 'Available Memory',
     width: 130,
-    optional: 2,
+    onRequest: true,
     numeric: true,
     value: ({ availableMB }) => availableMB,
     text: ({ availableMB }) => formatMB(availableMB),
@@ -109,7 +117,7 @@ export const hostColumns = (cpu: GridColumn<MeasuredHost>): GridColumn<MeasuredH
     id: 'ramMB',
     title: 'Total Memory',
     width: 108,
-    optional: 5,
+    onRequest: true,
     numeric: true,
     value: ({ ramMB }) => ramMB,
     text: ({ ramMB }) => formatMB(ramMB),
@@ -118,12 +126,12 @@ export const hostColumns = (cpu: GridColumn<MeasuredHost>): GridColumn<MeasuredH
     id: 'logicalCpus',
     title: 'Processors',
     width: 96,
-    optional: 6,
+    onRequest: true,
     numeric: true,
     hint: 'Logical processors',
     value: ({ logicalCpus }) => logicalCpus,
   },
-  { id: 'install', title: 'Installation', width: 130, optional: 7, value: ({ install }) => install },
+  { id: 'install', title: 'Installation', width: 130, onRequest: true, value: ({ install }) => install },
   { id: 'model', title: 'Model', width: 130, value: ({ model }) => model },
   {
     id: 'paths',
@@ -142,4 +150,5 @@ export const hostColumns = (cpu: GridColumn<MeasuredHost>): GridColumn<MeasuredH
     hint: 'Volumes that are mounted on the host',
     value: ({ disks }) => disks,
   },
+  MEMORY_COLUMN,
 ];

@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react';
 import type { MeasuredHost } from '../../store/measured-hosts.ts';
 import { Tabs } from '../../ui/controls/tabs.tsx';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
@@ -6,9 +7,13 @@ import { HostStorage } from './host-storage.tsx';
 import { HostVms } from './host-vms.tsx';
 import type { HostSlots } from './slots.ts';
 
-type HostDetailsProps = Pick<ViewProps, 'tab' | 'onTab' | 'goTo'> & { host: MeasuredHost; slots: HostSlots };
+type HostDetailsProps = Pick<ViewProps, 'tab' | 'onTab' | 'goTo'> & {
+  host: MeasuredHost;
+  slots: HostSlots;
+  summary: ReactNode;
+};
 
-export function HostDetails({ host, slots, tab, onTab, goTo }: HostDetailsProps) {
+export function HostDetails({ host, slots, summary, tab, onTab, goTo }: HostDetailsProps) {
   return (
     <Tabs
       label={`Details of ${host.name}`}
@@ -16,7 +21,8 @@ export function HostDetails({ host, slots, tab, onTab, goTo }: HostDetailsProps)
       value={tab}
       onChange={onTab}
       tabs={[
-        { id: 'overview', title: 'Overview', content: () => <HostOverview row={host} /> },
+        { id: 'summary', title: 'Summary', content: () => summary },
+        { id: 'overview', title: 'Properties', content: () => <HostOverview row={host} /> },
         {
           id: 'vms',
           title: 'Virtual Machines',

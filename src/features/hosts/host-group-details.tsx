@@ -37,7 +37,7 @@ export function HostGroupDetails({ group, hosts, tab, onTab, slots }: HostGroupD
       tabs={[
         {
           id: 'overview',
-          title: 'Overview',
+          title: 'Properties',
           content: () => <PropertyList title="Host group" properties={properties} />,
         },
         { id: 'events', title: 'Events', content: () => slots.events(group.id) },

@@ -30,6 +30,7 @@ const opened = (shape: Shape = { nodes: 4, vmsPerNode: 2 }) => {
     onCommand: vi.fn<(name: string, on: string | null) => void>(),
   };
   const slots = {
+    charts: () => null,
     performance: (of: string) => <p>charts of {of}</p>,
     events: (about: string) => <p>events of {about}</p>,
     migrate: (vms: readonly string[], to: string) => (
@@ -45,7 +46,7 @@ const opened = (shape: Shape = { nodes: 4, vmsPerNode: 2 }) => {
         {...doors}
         slots={{ ...slots, validation: (cluster) => <p>Validation of {cluster}</p> }}
         selected={selected ?? null}
-        tab={tab ?? null}
+        tab={tab ?? 'overview'}
         query={query ?? ''}
         within={chosen ?? null}
       />,
@@ -73,7 +74,14 @@ const pane = () => within(screen.getByRole('complementary', { name: 'Actions' })
 const details = () => within(screen.getByRole('region', { name: 'Details' }));
 const action = (label: string) =>
   pane().queryByRole('button', { name: label }) ??
-  entryIn(/^(Evict|Force)/.test(label) ? 'More actions' : 'Power', label);
+  entryIn(
+    /^(Evict|Force)/.test(label)
+      ? 'More actions'
+      : /^(Validate|Configure|Add node)/.test(label)
+        ? 'CLUSTER1'
+        : 'Power',
+    label,
+  );
 const reasonOf = (label: string) => reasonAt(action(label));
 const valueOf = (name: string) =>
   details().getByText(name, { selector: 'dt, dt *' }).closest('dt')?.nextElementSibling?.textContent;
@@ -89,17 +97,18 @@ describe('the grid', () => {
     look({ within: 'cluster:1' });
     expect(titles()).toEqual([
       'Name',
-      'Host Status',
+      'Status',
       'Node State',
       'Job Status',
       'Host Cluster',
       'VMs',
-      'CPU Average',
+      'CPU',
       'Used Memory',
       'Available Memory',
       'Total Memory',
       'Processors',
       'Installation',
+      expect.stringMatching(/^Memory/),
     ]);
     expect(cells('NODE1')).toEqual([
       'NODE1',
@@ -114,6 +123,7 @@ describe('the grid', () => {
       '32 GB',
       '16',
       'Full installation',
+      expect.stringContaining('25.9 GB free'),
     ]);
   });
 
@@ -125,15 +135,15 @@ describe('the grid', () => {
     runUntil(20_000);
     look({ within: 'cluster:1' });
     expect(cells('NODE2').slice(1, 3)).toEqual(['Not Responding', 'Down']);
-    expect(cells('NODE3').slice(1, 4)).toEqual(['OK', 'Paused', 'Completed']);
+    expect(cells('NODE3').slice(1, 4)).toEqual(['Node Paused', 'Paused', 'Completed']);
   });
 
-  it('given a cluster whose quorum is lost, then its powered hosts need attention', () => {
+  it('given a cluster whose quorum is lost, then the status of its powered hosts is that of their nodes', () => {
     const { look, killNode, runUntil } = opened({ nodes: 2, vmsPerNode: 1, quorumModel: 'NM' });
     killNode('NODE2');
     runUntil(10_000);
     look({ within: 'cluster:1' });
-    expect(cells('NODE1').slice(1, 3)).toEqual(['Needs Attention', 'Down']);
+    expect(cells('NODE1').slice(1, 3)).toEqual(['Node Down', 'Down']);
   });
 
   it('given a choice in the tree, then the rows are those of that cluster or that host', () => {
@@ -191,11 +201,11 @@ describe('actions', () => {
           ).toEqual([]);
   });
 
-  it('given a node that is Up, then it can be paused and killed; restore says why not', () => {
+  it('given a node that is Up, then it can be paused and killed, and has no power to restore', () => {
     const { look, host, onKill } = opened();
     look({ selected: host('NODE1') });
     expect(reasonOf('Pause node…')).toBeNull();
-    expect(reasonOf('Restore power')).toBe('The power of NODE1 has not been cut.');
+    expect(pane().queryByText('Restore power')).toBeNull();
     fireEvent.click(action('Kill (power loss)…'));
     expect(onKill).toHaveBeenCalledWith(host('NODE1'));
   });
@@ -208,7 +218,7 @@ describe('actions', () => {
     await expect
       .poll(() => reasonOf('Pause node…'))
       .toMatch(/^NODE2 is Down\. Only a node that is Up can be paused\./);
-    expect(reasonOf('Kill (power loss)…')).toMatch(/^This fault is already active on NODE2/);
+    expect(pane().queryByText('Kill (power loss)…')).toBeNull();
     fireEvent.click(action('Restore power'));
     expect(onHeal).toHaveBeenCalledWith(host('NODE2'));
   });
@@ -239,7 +249,7 @@ describe('actions', () => {
     const { look, store, host } = opened();
     act(() => applyStatus(store, { kind: 'read-only', reason: 'Another window has it.' }));
     look({ selected: host('NODE1') });
-    for (const label of ['Pause node…', 'Start host', 'Kill (power loss)…', 'Restore power'])
+    for (const label of ['Pause node…', 'Start host', 'Kill (power loss)…'])
       expect(reasonOf(label)).toBe('Another window has it.');
     expect(reasonOf('Show in Overview')).toBeNull();
   });
@@ -433,7 +443,7 @@ describe('actions', () => {
     runUntil(5_000);
     expect(table('Leaving NODE2')).toEqual([['VM02', 'NODE1', 'Migrating', '5 s']]);
     runUntil(180_000);
-    expect(cells('NODE2').slice(1, 6)).toEqual(['OK', 'Paused', 'Completed', 'CLUSTER1', '0']);
+    expect(cells('NODE2').slice(1, 6)).toEqual(['Node Paused', 'Paused', 'Completed', 'CLUSTER1', '0']);
     await expect.poll(() => reasonOf('Bring machines back…')).toMatch(/^NODE2 is Paused.*[Rr]esume/);
     fireEvent.click(action('Resume node'));
     expect(await screen.findByText(`vm:2 back to ${host('NODE2')}`)).toBeTruthy();

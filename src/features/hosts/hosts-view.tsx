@@ -1,5 +1,5 @@
 /** The Hosts view: the grid of hosts, with details of a host or a cluster. */
-import { useEffect, useRef, useState } from 'react';
+import { Fragment, useEffect, useRef, useState, type ComponentType, type ReactNode } from 'react';
 
 import type { CommandName } from '../../client/order.tsx';
 import { withSubgroups } from '../../domain/hosts/host-groups.ts';
@@ -12,6 +12,7 @@ import { useClusterHealth, useReadOnly } from '../../store/rows.ts';
 import type { ActionListProps } from '../../ui/menus/action-list.tsx';
 import { EmptyState } from '../../ui/controls/empty-state.tsx';
 import { later } from '../../ui/loading/later.tsx';
+import type { Action } from '../../ui/menus/action.ts';
 import { MenuButton } from '../../ui/menus/menu.tsx';
 import { DialogPart } from '../../ui/loading/part.tsx';
 import { ColumnsButton, GroupButton, PersistentGrid } from '../../ui/grid/persistent-grid.tsx';
@@ -23,6 +24,7 @@ import { ViewLayout } from '../../ui/layout/view-layout.tsx';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { useCpuColumn, useCpuOrder } from '../../widgets/cpu-column.tsx';
 import { HIDDEN_AT_FIRST, hostColumns } from './host-columns.tsx';
+import { FEW_HOSTS } from './memory-column.tsx';
 import type { HostSlots } from './slots.ts';
 import { useClusterSection } from './use-cluster-section.ts';
 import { useGroupSection } from './use-group-section.ts';
@@ -30,6 +32,7 @@ import { HostActionsMissing, useHostActions } from './use-host-actions.ts';
 import './hosts.css';
 
 const HostDetails = later(async () => (await import('./host-details.tsx')).HostDetails);
+const HostSummary = later(async () => (await import('./host-summary.tsx')).HostSummary);
 const ClusterDetails = later(async () => (await import('./cluster-details.tsx')).ClusterDetails);
 const MaintenanceDialog = later(async () => (await import('./maintenance-dialog.tsx')).MaintenanceDialog);
 const EvacuateDialog = later(async () => (await import('./evacuate-dialog.tsx')).EvacuateDialog);
@@ -38,6 +41,8 @@ const PauseDialog = later(async () => (await import('./pause-dialog.tsx')).Pause
 
 type HostsViewProps = ViewProps & {
   slots: HostSlots;
+  /** Lets the blocks in the list travel, and be dragged to another host. */
+  Moving?: ComponentType<{ children: ReactNode }>;
   /** Opens the Kill dialog. Without a host, the dialog asks which one. */
   onKill: (host: HostId | null) => void;
   onHeal: (host: HostId) => void;
@@ -47,6 +52,8 @@ type HostsViewProps = ViewProps & {
 
 /** A longer list scrolls, and leaves room for the details. */
 const MOST_ROWS = 12;
+/** 50 px at the usual size of type. */
+const HIGH_ROW = 50 / 26;
 
 const rowId = (row: HostRow): string => row.id;
 
@@ -64,9 +71,9 @@ const useLeaveRemoved = (id: string | null, exists: boolean, leave: () => void):
 
 export function HostsView(props: HostsViewProps) {
   const { selected, onSelect, query, onQuery, within, goTo } = props;
-  const { onKill, onHeal, onInject, onCommand, slots } = props;
+  const { onKill, onHeal, onInject, onCommand, slots, Moving = Fragment } = props;
   const all = useMeasuredHosts();
-  const readOnly = useReadOnly();
+
   const memory = useCpuOrder(
     useGridMemory('hosts', hostColumns(useCpuColumn()), { hidden: HIDDEN_AT_FIRST }),
   );
@@ -104,35 +111,36 @@ export function HostsView(props: HostsViewProps) {
   const toPause = all.find(({ id }) => id === pausing);
   const toEvacuate = all.find(({ id }) => id === evacuating);
   const toMaintain = all.find(({ id }) => id === maintaining);
+  const actions = host ? actionsOf(host.id) : [];
+  const ofCluster = clusterSection(host?.cluster ?? selected ?? within);
+  const killAny: Action = {
+    id: 'kill-any',
+    label: 'Kill a node…',
+    icon: 'bolt',
+    danger: true,
+    separatorBefore: true,
+    disabled: useReadOnly(),
+    run: () => onKill(null),
+  };
   const sections: ActionListProps[] = [
+    ...(host ? [{ title: host.name, actions, missing: <HostActionsMissing /> }] : []),
+    ...ofCluster.map((section): ActionListProps => ({ ...section, asSubmenu: host && 'cluster' })),
     {
-      title: host?.name ?? 'Host',
-      actions: host ? actionsOf(host.id) : [],
-      missing: <HostActionsMissing />,
-      emptyText: 'Select a host to see the available actions.',
-    },
-    ...clusterSection(host?.cluster ?? selected ?? within),
-    groupSection,
-    {
-      title: 'Datacenter',
-      actions: [
-        {
-          id: 'kill-any',
-          label: 'Kill a node…',
-          icon: 'bolt',
-          danger: true,
-          disabled: readOnly,
-          run: () => onKill(null),
-        },
-      ],
+      ...groupSection,
+      actions: [...groupSection.actions, killAny],
+      asSubmenu: host || ofCluster.length > 0 ? 'folder' : undefined,
     },
   ];
+  const summary = host && <HostSummary row={host} slots={slots} actions={actions} />;
+  const rowLines = all.length > FEW_HOSTS ? 1 : HIGH_ROW;
   return (
     <>
       <ViewLayout
         title="Hosts"
         count={shown === rows.length ? shown : `${shown} of ${rows.length}`}
-        rows={Math.min(all.length, MOST_ROWS)}
+        rows={rowLines * Math.min(all.length, MOST_ROWS)}
+        detailRows={14.4}
+        summary={summary}
         tools={
           <>
             <MenuButton label="New" icon="add" actions={groupSection.creating} />
@@ -142,35 +150,38 @@ export function HostsView(props: HostsViewProps) {
           </>
         }
         main={
-          <PersistentGrid
-            label="Hosts"
-            memory={memory}
-            rows={rows}
-            getRowId={rowId}
-            {...selection}
-            filterText={query}
-            actionsOf={([id]) => actionsOf(id)}
-            noun="host"
-            onClearFilter={() => onQuery('')}
-            onCountChange={setShown}
-            // A cluster or host group that is chosen in the tree shows its own details.
-            selectFirst={!within?.startsWith('cluster:') && !group && !isValidation}
-            draggable={groups.length > 0}
-            onActivate={({ id }) => goTo('virtual-machines', null, null, id)}
-            emptyText={
-              group ? (
-                <EmptyGroup name={group.name} onAdd={() => onCommand('addHost', group.id)} />
-              ) : (
-                <NotFound goTo={goTo} />
-              )
-            }
-          />
+          <Moving>
+            <PersistentGrid
+              rowLines={rowLines}
+              label="Hosts"
+              memory={memory}
+              rows={rows}
+              getRowId={rowId}
+              {...selection}
+              filterText={query}
+              actionsOf={([id]) => actionsOf(id)}
+              noun="host"
+              onClearFilter={() => onQuery('')}
+              onCountChange={setShown}
+              // A cluster or host group that is chosen in the tree shows its own details.
+              selectFirst={!within?.startsWith('cluster:') && !group && !isValidation}
+              draggable={groups.length > 0}
+              onActivate={({ id }) => goTo('virtual-machines', null, null, id)}
+              emptyText={
+                group ? (
+                  <EmptyGroup name={group.name} onAdd={() => onCommand('addHost', group.id)} />
+                ) : (
+                  <NotFound goTo={goTo} />
+                )
+              }
+            />
+          </Moving>
         }
         details={
           group && selected === null ? (
             <HostGroupDetails {...props} group={group} hosts={rows} />
           ) : (
-            <Details {...props} host={host} />
+            <Details {...props} summary={summary} host={host} />
           )
         }
         longDetails={isValidation}
@@ -198,7 +209,12 @@ export function HostsView(props: HostsViewProps) {
 }
 
 /** Details of the selected host, or else of the cluster that is selected in the tree. */
-function Details({ host, selected, within, ...props }: HostsViewProps & { host: MeasuredHost | undefined }) {
+function Details({
+  host,
+  selected,
+  within,
+  ...props
+}: HostsViewProps & { host: MeasuredHost | undefined; summary: ReactNode }) {
   const clusters = useClusterHealth();
   const cluster = clusters.find(({ id }) => id === (selected ?? within));
   if (host) return <HostDetails {...props} host={host} />;

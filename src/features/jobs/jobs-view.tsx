@@ -1,6 +1,7 @@
 /** All jobs, with their progress and result. */
 import { useMemo, useState } from 'react';
 import type { CommandName } from '../../client/order.tsx';
+import { formatQuantity } from '../../format/format.ts';
 import { useClockText } from '../../store/clock.ts';
 import { useJobRows, type JobRow } from '../../store/job-rows.ts';
 import { EmptyState } from '../../ui/controls/empty-state.tsx';
@@ -52,7 +53,7 @@ export function JobsView({ selected, onSelect, query, onQuery, goTo, onCommand }
   return (
     <ViewLayout
       title="Jobs"
-      count={count}
+      count={query && `${formatQuantity(count ?? 0, 'job')} found`}
       rows={isTall ? 16 : 10}
       tools={
         <>

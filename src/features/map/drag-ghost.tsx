@@ -4,6 +4,7 @@ import { Icon } from '../../ui/controls/icons.tsx';
 import { DropDowntime } from './drop-downtime.tsx';
 import type { Point } from './geometry.ts';
 import type { Drag } from './use-drag.ts';
+import './drag-ghost.css';
 
 const WIDEST_PX = 360;
 const ABOVE_FINGER_PX = 36;

@@ -8,3 +8,4 @@ export { Sides } from './sides.tsx';
 export { Apart, Sites } from './sites.tsx';
 export { Ties } from './ties.tsx';
 export { Travel } from './travel.tsx';
+export { travelersIn } from './trips.ts';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { accepted, firstAt, inject, kill } from '../../engine/testing/run.ts';
 import { diskOf } from './node-rows.ts';
 import { pictured } from './testing/pictured.ts';
-import { tripsOf, wayLeft } from './trips.ts';
+import { travelersIn, tripsOf, wayLeft } from './trips.ts';
 
 type Lab = ReturnType<typeof pictured>;
 
@@ -61,12 +61,12 @@ describe('a failover, in a window that opens at any instant', () => {
     kill(lab.engine, 'NODE2');
     lab.after(30_000);
     const at = firstAt(lab.engine, 'groupOwnerChanged');
-    const [first, second] = tripsOf(lab.places(), 1);
+    const [first, second] = tripsOf(travelersIn(lab.places()), 1);
     expect(first).toEqual({ id: 'vm:2', from: 'host:2', since: at, until: at + 600 });
     expect(second.since).toBe(at + 60);
     expect([at - 1, at + 600].map((now) => wayLeft(first, now))).toEqual([1, 0]);
-    expect(tripsOf(lab.places(), 5)[0].until).toBe(at + 3_000);
-    expect(tripsOf(lab.places(), 20)).toEqual([]);
+    expect(tripsOf(travelersIn(lab.places()), 5)[0].until).toBe(at + 3_000);
+    expect(tripsOf(travelersIn(lab.places()), 20)).toEqual([]);
   });
 });
 

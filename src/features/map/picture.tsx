@@ -97,7 +97,7 @@ function Frame({ scene, layout }: { scene: Scene; layout: Layout }) {
           </div>
         )}
         {scene.sites.length > 0 ? more && <more.Sites {...bands} /> : <Bands {...bands} />}
-        {more && <more.Travel places={places} />}
+        {more && <more.Travel travelers={more.travelersIn(places)} />}
       </div>
     </div>
   );

@@ -2,13 +2,12 @@
 import { useLayoutEffect, useRef } from 'react';
 import { useAnimationTime, useDatacenter, useNow, usePrefersReducedMotion } from '../../store/hooks.tsx';
 import { boxOf, type Point } from './geometry.ts';
-import type { Places } from './places.ts';
-import { tripsOf, wayLeft, type Trip } from './trips.ts';
+import { tripsOf, wayLeft, type Traveler, type Trip } from './trips.ts';
 
 /** Goes into the element of a frame, and moves the objects in that element. */
-export function Travel({ places }: { places: Places }) {
+export function Travel({ travelers }: { travelers: readonly Traveler[] }) {
   const trips = tripsOf(
-    places,
+    travelers,
     useDatacenter(({ transport }) => transport.speed),
   );
   const at = useNow();
@@ -47,7 +46,7 @@ function Traveling({ trips }: { trips: readonly Trip[] }) {
   const now = useAnimationTime();
   // Measuring lays the page out, so it is done for each frame of the simulation, not for each refresh of the screen.
   useLayoutEffect(() => {
-    const frame = anchor.current?.closest('.map-frame');
+    const frame = anchor.current?.closest('.map-frame, .map-list');
     const measured = frame ? trips.flatMap((trip) => routesOf(frame, trip)) : [];
     routes.current = measured;
     return () => {

@@ -1,6 +1,7 @@
 /** When tiles and disks travel to their new node, in simulated time. */
 import type { HostId } from '../../domain/ids.ts';
 import type { SimMs } from '../../domain/units.ts';
+import type { Move } from '../../explain/picture/moves.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { part } from '../../explain/picture/part.ts';
 import type { Places } from './places.ts';
@@ -14,11 +15,19 @@ const APART_MS = 60;
 const MOST_TURNS = 10;
 const FASTEST = 10;
 
+export type Traveler = { id: string; move: Move | null | undefined };
+
+export const travelersIn = ({ vms, disks }: Places): Traveler[] =>
+  [...vms.flat(), ...disks.flat()].filter(({ state }) => state === 'here');
+
 /** Returns the last trip of each object; none at a speed at which the next change would overtake it. */
-export const tripsOf = ({ vms, disks }: Places, speed: DatacenterState['transport']['speed']): Trip[] => {
+export const tripsOf = (
+  travelers: readonly Traveler[],
+  speed: DatacenterState['transport']['speed'],
+): Trip[] => {
   if (speed === 'max' || speed > FASTEST) return [];
-  return [...vms.flat(), ...disks.flat()].flatMap(({ id, state, move }) => {
-    if (state !== 'here' || !move?.done) return [];
+  return travelers.flatMap(({ id, move }) => {
+    if (!move?.done) return [];
     const since = move.done.at + Math.min(move.done.turn, MOST_TURNS) * APART_MS * speed;
     return [{ id, from: move.from, since, until: since + TRAVEL_MS * speed }];
   });

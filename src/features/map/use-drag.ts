@@ -132,7 +132,11 @@ export const useDrag = ({ carriedOf, onDrop }: DragInput) => {
   };
   const scroll = () => {
     const press = pressedRef.current;
-    if (press && scrollAtEdge(press.stage, press.start.y, press.at.y)) aim(press);
+    if (
+      press &&
+      scrollAtEdge(press.stage.querySelector('[role=grid]') ?? press.stage, press.start.y, press.at.y)
+    )
+      aim(press);
   };
   useWhileDragging(lifted !== null, scroll, end);
 

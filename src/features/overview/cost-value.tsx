@@ -6,6 +6,7 @@ import { shownIncident } from '../../domain/outages/incidents.ts';
 import { useClockText, type ClockText } from '../../store/clock.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { LinkButton } from '../../ui/controls/link-button.tsx';
+import { PendingFigure } from './calculating.tsx';
 
 /** The amount is that of all downtime in a period, which begins again with each incident, so the note always names it. */
 const noteOf = (cost: PeriodCost, isOpen: boolean, clock: ClockText): string => {
@@ -21,18 +22,19 @@ export function CostValue({ onOpen }: { onOpen: () => void }) {
   const { cost, isOutdated } = useIncidentCost();
   const clock = useClockText();
   const incident = useDatacenter(({ incidents }) => shownIncident(incidents));
-  const hasLoss = cost !== undefined && cost.total + cost.perHour > 0;
+  if (!cost) return <PendingFigure />;
+  const hasLoss = cost.total + cost.perHour > 0;
   return (
     <>
-      {cost?.isComplete === false && 'at least '}
+      {!cost.isComplete && 'at least '}
       <b
         aria-busy={isOutdated}
-        className={cost?.isGrowing ? 'overview-error' : hasLoss ? undefined : 'overview-zero'}
+        className={cost.isGrowing ? 'overview-error' : hasLoss ? undefined : 'overview-zero'}
       >
-        {cost ? amountText(cost.total, cost.currency) : '–'}
+        {amountText(cost.total, cost.currency)}
       </b>{' '}
       <small>
-        {cost && (hasLoss || (incident && cost.isComplete)) && (
+        {(hasLoss || (incident && cost.isComplete)) && (
           <LinkButton onClick={onOpen}>{noteOf(cost, incident?.to === null, clock)}</LinkButton>
         )}
       </small>

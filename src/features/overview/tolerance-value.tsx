@@ -11,6 +11,7 @@ import { clusterWord } from '../../store/cluster-word.ts';
 import type { DatacenterState, Tables } from '../../store/datacenter-store.ts';
 import { useDatacenter, useNameOf } from '../../store/hooks.tsx';
 import { Explained } from '../../ui/text/explained.tsx';
+import { PendingFigure } from './calculating.tsx';
 
 type Props = { cluster: ClusterHealth };
 
@@ -64,7 +65,7 @@ function SpareNodes({ cluster }: Props) {
   );
   // A drill hides what a play would show, and a large cluster is not played. Their votes can still be counted.
   const played = isVeiled ? null : data?.nodes;
-  if (played === undefined) return <b>–</b>;
+  if (played === undefined) return <PendingFigure />;
   // A play includes the restarts that the update has yet to make, so its result does not fit the votes of the moment.
   const isUpdating = played !== null && hasUpdate;
   const isAllDown = isDown && played !== null && !hasServing;

@@ -1,14 +1,14 @@
 /** The backlog of a replication over the last day, and over the next one if nothing changes. */
-import { Area, AreaChart, ReferenceLine, ResponsiveContainer, Tooltip, XAxis, YAxis } from 'recharts';
+import { Area, AreaChart, ReferenceLine, ResponsiveContainer, XAxis, YAxis } from 'recharts';
 import type { ReplicationReport } from '../../domain/replication/replication.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { formatMB } from '../../format/format.ts';
 import { useClockText } from '../../store/clock.ts';
 import { PlainTable } from '../../ui/controls/plain-table.tsx';
 import { ChartFrame } from './chart-card.tsx';
+import { ChartCursor } from './chart-cursor.tsx';
 import type { ChartRow } from './chart-rows.ts';
 import type { ChartSpec } from './chart-specs.ts';
-import { ChartTip } from './chart-tip.tsx';
 import { Swatch } from './swatch.tsx';
 
 const SPEC: ChartSpec = {
@@ -37,39 +37,43 @@ export function BacklogChart({ report: { chart, at: now } }: { report: Replicati
     <ChartFrame
       title={SPEC.title}
       chart={
-        <div className="performance-chart" aria-hidden="true">
-          <span>{formatMB(highest)}</span>
+        <div className="performance-chart">
+          <span aria-hidden="true">{formatMB(highest)}</span>
           <div className="performance-plot">
-            <ResponsiveContainer initialDimension={FIRST_SIZE}>
-              <AreaChart
-                data={rows}
-                margin={{ top: 1, right: 0, bottom: 1, left: 0 }}
-                accessibilityLayer={false}
-              >
-                <XAxis hide dataKey="at" type="number" domain={[from, to]} />
-                <YAxis hide domain={[0, Math.max(1, highest)]} />
-                <Tooltip
-                  content={<ChartTip spec={SPEC} timeText={time} />}
-                  cursor={{ stroke: 'var(--border-control)' }}
-                  isAnimationActive={false}
-                />
-                <Area
-                  {...area}
-                  dataKey={({ at, values }: ChartRow) => (at <= now ? values[0] : null)}
-                  fill="var(--track)"
-                  fillOpacity={1}
-                />
-                <Area
-                  {...area}
-                  dataKey={({ at, values }: ChartRow) => (at >= now ? values[0] : null)}
-                  fill="none"
-                  strokeDasharray={EXPECTED.dash}
-                />
-                <ReferenceLine x={now} stroke="var(--border-control)" />
-              </AreaChart>
-            </ResponsiveContainer>
+            <div className="performance-lines" aria-hidden="true">
+              <ResponsiveContainer initialDimension={FIRST_SIZE}>
+                <AreaChart
+                  data={rows}
+                  margin={{ top: 1, right: 0, bottom: 1, left: 0 }}
+                  accessibilityLayer={false}
+                >
+                  <XAxis hide dataKey="at" type="number" domain={[from, to]} />
+                  <YAxis hide domain={[0, Math.max(1, highest)]} />
+
+                  <Area
+                    {...area}
+                    dataKey={({ at, values }: ChartRow) => (at <= now ? values[0] : null)}
+                    fill="var(--track)"
+                    fillOpacity={1}
+                  />
+                  <Area
+                    {...area}
+                    dataKey={({ at, values }: ChartRow) => (at >= now ? values[0] : null)}
+                    fill="none"
+                    strokeDasharray={EXPECTED.dash}
+                  />
+                  <ReferenceLine x={now} stroke="var(--border-control)" />
+                </AreaChart>
+              </ResponsiveContainer>
+            </div>
+            <ChartCursor
+              spec={SPEC}
+              rows={rows}
+              axis={{ from, to }}
+              timeText={(at) => time((rows.findLast((row) => row.at <= at) ?? rows[0]).at)}
+            />
           </div>
-          <p>
+          <p aria-hidden="true">
             <span>{time(from)}</span>
             <span>{time(to)}</span>
           </p>

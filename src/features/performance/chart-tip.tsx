@@ -1,26 +1,18 @@
-import { useClockText, type ClockText } from '../../store/clock.ts';
 import type { ChartRow } from './chart-rows.ts';
 import type { ChartSpec } from './chart-specs.ts';
 import { Swatch } from './swatch.tsx';
 import { valueText } from './value-text.ts';
 
-type ChartTipProps = {
-  spec: ChartSpec;
-  timeText?: ClockText;
-  /** Given by the chart: whether the pointer is over it, and the row below the pointer. */
-  active?: boolean;
-  payload?: readonly { payload?: unknown }[];
-};
+type ChartTipProps = { spec: ChartSpec; row: ChartRow; time: string; percent: number };
 
-/** What held at the instant under the pointer. */
-export function ChartTip({ spec, timeText, active, payload }: ChartTipProps) {
-  const clock = useClockText();
-  // The chart hands back the row that it was given, as anything.
-  const row = payload?.[0]?.payload as ChartRow | undefined;
-  if (!active || !row) return null;
+/** What held at the instant under the pointer. It stands on the side of that instant that has more room. */
+export function ChartTip({ spec, row, time, percent }: ChartTipProps) {
   return (
-    <div className="performance-tip">
-      <strong>{(timeText ?? clock)(row.at)}</strong>
+    <div
+      className="performance-tip"
+      style={percent > 50 ? { right: `${100 - percent}%` } : { left: `${percent}%` }}
+    >
+      <strong>{time}</strong>
       <ul>
         {spec.lines.map((line, i) => (
           <li key={line.name}>

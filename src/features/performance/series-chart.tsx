@@ -1,21 +1,14 @@
 /** One chart: simulated time across, values with units up, no movement of its own. */
-import type { MouseEvent } from 'react';
-import {
-  Area,
-  AreaChart,
-  ReferenceArea,
-  ReferenceLine,
-  ResponsiveContainer,
-  Tooltip,
-  XAxis,
-  YAxis,
-} from 'recharts';
+import type { ReactNode } from 'react';
+import { Area, AreaChart, ReferenceArea, ReferenceLine, ResponsiveContainer, XAxis, YAxis } from 'recharts';
 import { useGoToTime } from '../../client/timeline.ts';
 import { MINUTE, type SimMs } from '../../domain/units.ts';
+import { formatCount } from '../../format/format.ts';
+import { clamp } from '../../format/numbers.ts';
 import { useTimeText, type ClockText } from '../../store/clock.ts';
+import { ChartCursor } from './chart-cursor.tsx';
 import type { ChartRow } from './chart-rows.ts';
 import { LIMIT, type ChartSpec } from './chart-specs.ts';
-import { ChartTip } from './chart-tip.tsx';
 import { roundedUp, valueText } from './value-text.ts';
 
 /** Before the pane has told its size. */
@@ -28,6 +21,8 @@ type SeriesChartProps = {
   to: SimMs;
   /** For a chart that can reach back before the start: its labels, and the end of its pale part. */
   long?: { timeText: ClockText; knownFrom: SimMs };
+  /** For a chart of a Summary: what lies over it, and the labels of its time axis. A click there does not go back in time. */
+  summary?: { marks: ReactNode; ticks: ReactNode };
 };
 
 const highest = (spec: ChartSpec, rows: readonly ChartRow[]): number =>
@@ -40,72 +35,90 @@ const highest = (spec: ChartSpec, rows: readonly ChartRow[]): number =>
     spec.limit?.value ?? 0,
   );
 
-const topOf = ({ unit }: ChartSpec, most: number): number => {
-  if (unit === '%') return 100;
-  return unit === 'MB' || unit === 'VMs' ? Math.max(1, most) : roundedUp(most);
+/** `isClose`: the scale follows the values, and leaves room for the names of failures. */
+const topOf = ({ unit }: ChartSpec, most: number, isClose: boolean): number => {
+  if (unit === '%') return isClose ? clamp(roundedUp(1.3 * most), 10, 100) : 100;
+  return unit === 'MB' || unit === 'VMs' ? Math.max(1, most) : roundedUp(isClose ? 1.2 * most : most);
 };
 
 /** The scale has its top and the two ends of time as its only labels, so that it fits into a low pane. */
-export function SeriesChart({ spec, rows, from, to, long }: SeriesChartProps) {
+export function SeriesChart({ spec, rows, from, to, long, summary }: SeriesChartProps) {
   const clock = useTimeText();
   const goToTime = useGoToTime();
-  const top = topOf(spec, highest(spec, rows));
+  const top = topOf(spec, highest(spec, rows), summary !== undefined);
   const time = long?.timeText ?? ((at: SimMs) => clock(at).slice(0, to - from < 4 * MINUTE ? 8 : 5));
   const isStack = spec.look === 'stack';
   // At the very start there is one instant, and an area needs two.
   const data = rows.length > 1 ? [...rows] : [rows[0], { ...rows[0], at: from + 1 }];
-  // The nearest point, which the tip shows. The chart itself knows it only after a movement, so not after a tap.
-  const goToPoint = ({ currentTarget, clientX }: MouseEvent) => {
-    const { left, width } = currentTarget.getBoundingClientRect();
-    const away = ({ at }: ChartRow) => Math.abs(from + ((to - from) * (clientX - left)) / width - at);
-    const { at } = rows.reduce((a, b) => (away(b) < away(a) ? b : a));
-    if (at >= 0) void goToTime(at);
-  };
+
   return (
-    <div className="performance-chart" aria-hidden="true">
-      <span>{valueText(spec.unit, top)}</span>
-      <div className="performance-plot" role="presentation" onClick={goToPoint}>
-        <ResponsiveContainer initialDimension={FIRST_SIZE}>
-          <AreaChart data={data} margin={{ top: 1, right: 0, bottom: 1, left: 0 }} accessibilityLayer={false}>
-            <XAxis hide dataKey="at" type="number" domain={[from, Math.max(to, from + 1)]} />
-            <YAxis hide domain={[0, top]} />
-            <Tooltip
-              content={<ChartTip spec={spec} timeText={long?.timeText} />}
-              cursor={{ stroke: 'var(--border-control)' }}
-              isAnimationActive={false}
-              wrapperStyle={{ zIndex: 1 }}
-            />
-            <ReferenceLine
-              y={top}
-              ifOverflow="visible"
-              stroke={spec.limit ? LIMIT.colour : 'var(--border-soft)'}
-              strokeDasharray={spec.limit && LIMIT.dash}
-            />
-            {spec.lines.map((line, i) => (
-              <Area
-                key={line.name}
-                dataKey={(row: ChartRow) => row.values[i]}
-                type="stepAfter"
-                stackId={isStack ? 'all' : undefined}
-                // In a stack, the line of a layer would lie over its neighbors wherever the layer is 0.
-                stroke={!isStack ? line.colour : i === 0 ? 'var(--fill-load)' : 'none'}
-                strokeWidth={1.5}
-                strokeDasharray={line.dash}
-                fill={isStack ? line.colour : 'var(--track)'}
-                fillOpacity={isStack || i === 0 ? 1 : 0.6}
-                activeDot={false}
-                isAnimationActive={false}
+    <div className="performance-chart">
+      <span aria-hidden="true">
+        {summary && spec.unit !== '%' && spec.unit !== 'MB' ? formatCount(top) : valueText(spec.unit, top)}
+      </span>
+      <div className="performance-plot">
+        <div className="performance-lines" aria-hidden="true">
+          <ResponsiveContainer initialDimension={FIRST_SIZE}>
+            <AreaChart
+              data={data}
+              margin={{ top: 1, right: 0, bottom: 1, left: 0 }}
+              accessibilityLayer={false}
+            >
+              <XAxis hide dataKey="at" type="number" domain={[from, Math.max(to, from + 1)]} />
+              <YAxis hide domain={[0, top]} />
+
+              <ReferenceLine
+                y={top}
+                ifOverflow="visible"
+                stroke={spec.limit ? LIMIT.colour : 'var(--border-soft)'}
+                strokeDasharray={spec.limit && LIMIT.dash}
               />
-            ))}
-            {long && long.knownFrom > from && (
-              <ReferenceArea x1={from} x2={long.knownFrom} fill="var(--bg)" fillOpacity={0.3} zIndex={300} />
-            )}
-          </AreaChart>
-        </ResponsiveContainer>
+              {spec.lines.map((line, i) => (
+                <Area
+                  key={line.name}
+                  dataKey={(row: ChartRow) => row.values[i]}
+                  type="stepAfter"
+                  stackId={isStack ? 'all' : undefined}
+                  // In a stack, the line of a layer would lie over its neighbors wherever the layer is 0.
+                  stroke={!isStack ? line.colour : i === 0 ? 'var(--fill-load)' : 'none'}
+                  strokeWidth={1.5}
+                  strokeDasharray={line.dash}
+                  fill={isStack ? line.colour : 'var(--track)'}
+                  fillOpacity={isStack || i === 0 ? 1 : 0.6}
+                  activeDot={false}
+                  isAnimationActive={false}
+                />
+              ))}
+              {long && long.knownFrom > from && (
+                <ReferenceArea
+                  x1={from}
+                  x2={long.knownFrom}
+                  fill="var(--bg)"
+                  fillOpacity={0.3}
+                  zIndex={300}
+                />
+              )}
+            </AreaChart>
+          </ResponsiveContainer>
+        </div>
+        {summary?.marks}
+        <ChartCursor
+          spec={spec}
+          rows={rows}
+          axis={{ from, to }}
+          timeText={long?.timeText ?? clock}
+          onPick={summary ? undefined : (at) => void goToTime(at)}
+        />
       </div>
-      <p>
-        <span>{time(from)}</span>
-        <span>{time(to)}</span>
+      <p aria-hidden="true">
+        {summary ? (
+          summary.ticks
+        ) : (
+          <>
+            <span>{time(from)}</span>
+            <span>{time(to)}</span>
+          </>
+        )}
       </p>
     </div>
   );

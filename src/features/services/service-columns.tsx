@@ -1,7 +1,11 @@
 /** The columns of the Services grid. */
 import { amountText } from '../../domain/money/amount-text.ts';
+import type { DownSpan } from '../../domain/outages/recent.ts';
 import { hasOwnCost } from '../../domain/services/counted-under.ts';
 import { SERVICE_STATES } from '../../domain/services/service.ts';
+import { listed } from '../../domain/text/listed.ts';
+import { STRIP_COLUMN } from '../../widgets/dashboard/outage-columns.tsx';
+import { LiveStrip } from '../../widgets/dashboard/strip.tsx';
 import { capitalized } from '../../widgets/service-state.tsx';
 import { formatCount, formatDuration, formatElapsed } from '../../format/format.ts';
 import type { GridColumn } from '../../ui/grid/grid-types.ts';
@@ -20,7 +24,37 @@ const timeText = (ms: number, lasts: boolean): string => {
   return ms === 0 ? 'None' : formatDuration(ms);
 };
 
-export const serviceColumns = (currency: string): readonly GridColumn<ShownService>[] => [
+const costText = (service: ShownService, currency: string): string => {
+  const { cost, countedUnder, isComplete } = service;
+  if (!hasOwnCost(service)) return countedUnder.length > 0 ? 'In others' : 'No price';
+  if (!isComplete && cost === 0) return 'None known';
+  return `${isComplete ? '' : '≥ '}${amountText(cost, currency)}`;
+};
+
+function CountedIn({ services }: { services: readonly string[] }) {
+  const text = `Counted in ${listed(services, 3)}`;
+  return (
+    <span role="img" aria-label={text} title={text}>
+      –
+    </span>
+  );
+}
+
+type Shown = {
+  currency: string;
+  hasCauses: boolean;
+  downtime: ReadonlyMap<string, readonly DownSpan[]>;
+  onOpen: (service: string) => void;
+};
+
+export const hasCause = (service: ShownService): boolean => causeOf(service) !== '';
+
+export const serviceColumns = ({
+  currency,
+  hasCauses,
+  downtime,
+  onOpen,
+}: Shown): readonly GridColumn<ShownService>[] => [
   { id: 'name', title: 'Service', width: 130, narrow: 130, grow: 0, names: true, value: ({ name }) => name },
   {
     id: 'state',
@@ -35,6 +69,8 @@ export const serviceColumns = (currency: string): readonly GridColumn<ShownServi
   {
     id: 'cause',
     title: 'Present Cause',
+    onRequest: !hasCauses,
+    grow: 20,
     width: 140,
     value: causeOf,
     render: (service) => (
@@ -44,7 +80,14 @@ export const serviceColumns = (currency: string): readonly GridColumn<ShownServi
     ),
   },
   {
+    ...STRIP_COLUMN,
+    width: 100,
+    hint: `${STRIP_COLUMN.hint} Amber is Degraded.`,
+    render: ({ name }) => <LiveStrip spans={downtime.get(name) ?? []} onOpen={() => onOpen(name)} />,
+  },
+  {
     id: 'users',
+    optional: 1.5,
     title: 'Users',
     width: 72,
     hint: 'At this time of day',
@@ -55,22 +98,24 @@ export const serviceColumns = (currency: string): readonly GridColumn<ShownServi
   {
     id: 'cost',
     title: 'Total Cost',
-    width: 92,
+    width: 84,
     narrow: 84,
     hint: 'What its outages have cost since the start. A service such as a database counts in those that need it. With ≥, older trouble is no longer known.',
     value: ({ cost }) => cost,
-    text: (service) => {
-      const { cost, countedUnder, isComplete } = service;
-      if (!hasOwnCost(service)) return countedUnder.length > 0 ? 'In others' : 'No price';
-      if (!isComplete && cost === 0) return 'None known';
-      return `${isComplete ? '' : '≥ '}${amountText(cost, currency)}`;
-    },
+    text: (service) => costText(service, currency),
+    render: (service) =>
+      !hasOwnCost(service) && service.countedUnder.length > 0 ? (
+        <CountedIn services={service.countedUnder} />
+      ) : (
+        costText(service, currency)
+      ),
     ...figure,
   },
   {
     id: 'downtime',
     title: 'Time Unavailable',
-    width: 136,
+    short: 'Total Downtime',
+    width: 108,
     optional: 1,
     hint: 'How long it has been Unavailable in total',
     value: ({ unavailableMs }) => unavailableMs,

@@ -1,6 +1,7 @@
 /** What users get from the datacenter: each service with its state, and how they depend on each other. */
 import { useMemo, useState, type CSSProperties } from 'react';
 import { useOrder } from '../../client/order.tsx';
+import { useServiceDowntime } from '../../client/recent.ts';
 import { useAnswer } from '../../client/use-current.ts';
 import type { ServiceStatus } from '../../domain/services/status.ts';
 import { briefPausesIn } from '../../store/disk-waits.ts';
@@ -20,7 +21,7 @@ import { ViewLayout } from '../../ui/layout/view-layout.tsx';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { CustomerSlider } from './customer-slider.tsx';
 import { DependencyGraph } from './dependency-graph.tsx';
-import { serviceColumns } from './service-columns.tsx';
+import { hasCause, serviceColumns } from './service-columns.tsx';
 import { ServiceDetails } from './service-details.tsx';
 import { ServiceDialog } from './service-dialog.tsx';
 import { shownServices } from './shown-service.ts';
@@ -37,7 +38,13 @@ export function ServicesView(props: ViewProps) {
   const items = useDerived(
     useMemo(() => stableValue((state) => shownServices(statuses, state, pauses > 0)), [statuses, pauses]),
   );
-  const columns = useMemo(() => serviceColumns(currency), [currency]);
+  const downtime = useServiceDowntime();
+  const hasCauses = items.some(hasCause);
+  const columns = useMemo(
+    () =>
+      serviceColumns({ currency, hasCauses, downtime, onOpen: (name) => goTo('services', name, 'outages') }),
+    [currency, hasCauses, downtime, goTo],
+  );
   const memory = useGridMemory('services', columns);
   const selection = useOneSelected(selected, onSelect);
   const isColumn = useIsColumn();
@@ -108,10 +115,6 @@ export function ServicesView(props: ViewProps) {
         }
         main={
           <div className="services-page">
-            <p className="services-note ui-muted">
-              Totals cover all outages since the start, and are rounded. Services share users and sales, so
-              several that are down together cost less than the sum of each alone.
-            </p>
             <div className="services" style={{ '--services': Math.max(items.length, 5) } as CSSProperties}>
               {customers && <CustomerSlider customers={customers} readOnly={readOnly} />}
               <div className="services-grid">

@@ -8,6 +8,8 @@ import { PropertyColumns, PropertyList } from '../../ui/controls/property-list.t
 import { StatusBadge } from '../../ui/controls/status-badge.tsx';
 import { Tabs } from '../../ui/controls/tabs.tsx';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
+import { SummaryFrame } from '../../widgets/dashboard/summary.tsx';
+import { PoolCopies } from './pool-copies.tsx';
 import type { StorageSlots } from './slots.ts';
 import { throughputOf } from './throughput.ts';
 import { Usage } from './usage.tsx';
@@ -27,7 +29,20 @@ export function ArrayDetails(props: ArrayDetailsProps & { array: StorageArray })
       value={tab}
       onChange={onTab}
       tabs={[
-        { id: 'overview', title: 'Overview', content: () => <ArrayOverview id={array.id} /> },
+        ...(array.pool
+          ? [
+              {
+                id: 'summary',
+                title: 'Summary',
+                content: () => (
+                  <SummaryFrame abnormal={[]}>
+                    <PoolCopies array={array.id} />
+                  </SummaryFrame>
+                ),
+              },
+            ]
+          : []),
+        { id: 'overview', title: 'Properties', content: () => <ArrayOverview id={array.id} /> },
         ...(isReplicated
           ? [{ id: 'replication', title: 'Replication', content: () => slots.replication(array.id) }]
           : []),

@@ -62,8 +62,9 @@ export const lunActions = (lun: LunRow | undefined, doors: Doors): Action[] => {
   if (!lun) return [];
   const { goTo, onInject, onCommand, readOnly } = doors;
   const { owner } = lun;
-  return [
-    ...changes(lun, doors),
+  const [extend, ...others] = changes(lun, doors);
+  const more: Action[] = [
+    ...others,
     {
       id: 'letter',
       label: 'Change drive letter…',
@@ -73,7 +74,7 @@ export const lunActions = (lun: LunRow | undefined, doors: Doors): Action[] => {
       run: () => onCommand('changeDriveLetter', lun.id),
     },
     ...maintenance(lun, doors),
-    { id: 'inject', label: 'Inject a fault…', icon: 'bolt', disabled: readOnly, run: () => onInject(lun.id) },
+
     {
       id: 'owner',
       label: owner === null ? 'Show owner' : `Show ${lun.ownerName}`,
@@ -83,7 +84,26 @@ export const lunActions = (lun: LunRow | undefined, doors: Doors): Action[] => {
       run: () => owner !== null && goTo('hosts', owner),
     },
     ...showVms(lun, doors),
-    { id: 'map', label: 'Show in Overview', icon: 'map', run: () => goTo('overview', lun.id) },
+  ];
+  return [
+    extend,
+    { id: 'more', label: 'More actions', icon: 'settings', items: more },
+    {
+      id: 'inject',
+      label: 'Inject a fault…',
+      icon: 'bolt',
+      danger: true,
+      separatorBefore: true,
+      disabled: readOnly,
+      run: () => onInject(lun.id),
+    },
+    {
+      id: 'map',
+      label: 'Show in Overview',
+      icon: 'map',
+      separatorBefore: true,
+      run: () => goTo('overview', lun.id),
+    },
   ];
 };
 

@@ -1,9 +1,10 @@
 /** The columns of the Storage grid. */
 import type { LunRow } from '../../store/lun-rows.ts';
 import { formatMB } from '../../format/format.ts';
-import { BarCell } from '../../ui/grid/grid-bar-cell.tsx';
+import { Bar } from '../../ui/controls/bar.tsx';
 import type { GridColumn } from '../../ui/grid/grid-types.ts';
 import { StatusBadge, type Status } from '../../ui/controls/status-badge.tsx';
+import { MachinesStrip, STRIP_COLUMN } from '../../widgets/dashboard/outage-columns.tsx';
 
 export const DISK_STATES: Record<LunRow['state'], { status: Status; text: string }> = {
   Online: { status: 'ok', text: 'Online' },
@@ -34,7 +35,7 @@ export const isOnlineInVain = ({ state, isUnreadable }: LunRow): boolean =>
   state === 'Online' && Boolean(isUnreadable);
 
 /** A disk stays Online while its I/O is paused or its space runs out, so the state alone would look fine. */
-const stateBadge = (row: LunRow) => {
+export const stateBadge = (row: LunRow) => {
   const { state, access, isDegraded } = row;
   if (isOnlineInVain(row)) return { status: 'error', text: 'No access' } as const;
   if (isDegraded && state === 'Online') return { status: 'warning', text: 'Degraded' } as const;
@@ -62,7 +63,7 @@ export const accessText = (row: LunRow): string => {
 };
 
 /** The one virtual machine by name, several by their number. */
-const contentText = ({ vms, vmNames, use, isOfGuests, hasReplicas }: LunRow): string => {
+export const contentText = ({ vms, vmNames, use, isOfGuests, hasReplicas }: LunRow): string => {
   if (vms.length === 0) return isOfGuests ? 'Guest cluster' : use;
   const machines = vms.length === 1 ? vmNames : `${vms.length} virtual machines`;
   return hasReplicas ? `${machines} and Replica copies` : machines;
@@ -83,7 +84,14 @@ export const LUN_COLUMNS: readonly GridColumn<LunRow>[] = [
     hint: 'State of the disk resource in the cluster',
     value: ({ state }) => state,
     text: (row) => stateBadge(row).text,
-    render: (row) => <StatusBadge {...stateBadge(row)} />,
+    render: (row) => (
+      <span className="storage-state" title={row.access || undefined}>
+        <StatusBadge
+          {...stateBadge(row)}
+          {...(row.state === 'Online' && !row.isUnreadable && row.accessWord && { text: row.accessWord })}
+        />
+      </span>
+    ),
   },
   {
     id: 'ownerName',
@@ -96,21 +104,23 @@ export const LUN_COLUMNS: readonly GridColumn<LunRow>[] = [
   },
   {
     id: 'vmNames',
+    onRequest: true,
     title: 'Used By',
     width: 148,
     value: ({ vmNames, use }) => vmNames || use,
     render: (row) => <span className="storage-cell">{contentText(row)}</span>,
   },
-  { id: 'use', title: 'Use', width: 130, names: true, optional: 7, value: ({ use }) => use },
+  { id: 'use', title: 'Use', width: 130, names: true, onRequest: true, value: ({ use }) => use },
   {
     id: 'usedMB',
     title: 'Used',
-    width: 130,
+    width: 72,
+    optional: 2,
     numeric: true,
     bar: true,
     value: ({ sizeMB, freeMB, isUnreadable }) => (isUnreadable ? null : sizeMB - freeMB),
     text: usedText,
-    render: (row) => <BarCell {...usedBar(row)} text={usedText(row)} />,
+    render: (row) => !row.isUnreadable && <Bar {...usedBar(row)} label={`${usedText(row)} used`} />,
   },
   {
     id: 'sizeMB',
@@ -148,16 +158,16 @@ export const LUN_COLUMNS: readonly GridColumn<LunRow>[] = [
     title: 'Array',
     width: 90,
     names: true,
-    optional: 5,
+    onRequest: true,
     value: ({ arrayName }) => arrayName,
   },
-  { id: 'mount', title: 'Mount', width: 190, optional: 6, value: ({ mount }) => mount },
+  { id: 'mount', title: 'Mount', width: 190, onRequest: true, value: ({ mount }) => mount },
   {
     id: 'access',
     title: 'Access',
     width: 120,
     grow: 4,
-    optional: 2,
+    onRequest: true,
     hint: 'Problems with access to the LUN or with its free space',
     value: accessText,
     render: (row) => (
@@ -166,4 +176,5 @@ export const LUN_COLUMNS: readonly GridColumn<LunRow>[] = [
       </span>
     ),
   },
+  { ...STRIP_COLUMN, title: 'VM outages', render: ({ vms }) => <MachinesStrip vms={vms} /> },
 ];

@@ -3,6 +3,7 @@ import { Tabs } from '../../ui/controls/tabs.tsx';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { ArrayOverview } from './array-details.tsx';
 import { LunOverview } from './lun-overview.tsx';
+import { LunSummary } from './lun-summary.tsx';
 import { LunVms } from './lun-vms.tsx';
 import type { StorageSlots } from './slots.ts';
 
@@ -16,7 +17,8 @@ export function LunDetails({ lun, slots, tab, onTab, goTo }: LunDetailsProps) {
       value={tab}
       onChange={onTab}
       tabs={[
-        { id: 'overview', title: 'Overview', content: () => <LunOverview row={lun} goTo={goTo} /> },
+        { id: 'summary', title: 'Summary', content: () => <LunSummary row={lun} slots={slots} /> },
+        { id: 'overview', title: 'Properties', content: () => <LunOverview row={lun} goTo={goTo} /> },
         { id: 'vms', title: 'Virtual Machines', content: () => <LunVms row={lun} goTo={goTo} /> },
         {
           id: 'array',

@@ -120,7 +120,7 @@ function Ownership({ row, goTo }: LunOverviewProps) {
 /** The nodes of a guest cluster connect to their disk themselves. */
 const unpresentedText = ({ isOfGuests }: LunRow): string => (isOfGuests ? 'The guests' : 'No host');
 
-const pathsText = (row: LunRow): string => {
+export const pathsText = (row: LunRow): string => {
   const { kind, owner, paths, ofPaths, resiliency, failedController } = row;
   if (resiliency) return 'Over the cluster networks';
   if (row.isOwnerDown) return 'Unknown while the owner is not responding';
@@ -145,7 +145,7 @@ function Access({ row }: { row: LunRow }) {
   return row.accessSince === null ? accessText(row) : `${row.access}, since ${clock(row.accessSince)}`;
 }
 
-const useDisk = (lun: LunId): Resource | undefined => {
+export const useDisk = (lun: LunId): Resource | undefined => {
   const isDisk = useCallback((one: Resource) => one.type === 'Physical Disk' && one.lun === lun, [lun]);
   return useRecordsWhere('resources', isDisk)[0];
 };

@@ -1,10 +1,11 @@
-import { cleanup, fireEvent, screen, within, waitFor } from '@testing-library/react';
+import { cleanup, fireEvent, screen, within } from '@testing-library/react';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { LunId } from '../../domain/ids.ts';
 import type { Shape } from '../../engine/testing/datacenters.ts';
 import { accepted, hostNamed, kill, vmNamed } from '../../engine/testing/run.ts';
 import { writeStored } from '../../ui/stored.ts';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
+import { entryIn, reasonAt } from '../../ui/testing/menus.ts';
 import { openConsole } from '../faults/testing/console.tsx';
 import { StorageView } from './storage-view.tsx';
 
@@ -31,11 +32,12 @@ const opened = (shape: Shape = { nodes: 2, vmsPerNode: 2 }) => {
         onQuery={vi.fn<ViewProps['onQuery']>()}
         slots={{
           replication: () => null,
+          charts: () => null,
           performance: (of) => <p>charts of {of}</p>,
           events: (about) => <p>events of {about}</p>,
         }}
         selected={selected ?? null}
-        tab={tab ?? null}
+        tab={tab ?? 'overview'}
         query=""
         within={chosen ?? null}
       />,
@@ -74,18 +76,12 @@ describe('the grid', () => {
       'Array',
       'Mount',
       'Access',
+      expect.stringMatching(/^VM outages/),
     ]);
-    expect(cells('LUN02').slice(1, 7)).toEqual([
-      'Online',
-      'NODE2',
-      'VM02',
-      'Virtual machines',
-      expect.stringMatching(/ GB$/),
-      '100 GB',
-    ]);
-    expect(cells('LUN02').slice(8)).toEqual(['1 of 1', 'MD3000i', 'GUID path', 'OK']);
+    expect(cells('LUN02').slice(1, 7)).toEqual(['Online', 'NODE2', 'VM02', 'Virtual machines', '', '100 GB']);
+    expect(cells('LUN02').slice(8, -1)).toEqual(['1 of 1', 'MD3000i', 'GUID path', 'OK']);
     expect(cells('Witness').slice(1, 4)).toEqual(['Online', 'NODE1', 'Witness disk']);
-    expect(cells('Witness').at(-2)).toBe('W:');
+    expect(cells('Witness').at(-3)).toBe('W:');
   });
 
   it('given a choice in the tree, then only the LUNs of that array or owner are there', () => {
@@ -144,14 +140,14 @@ describe('the details of a LUN', () => {
   it('given a LUN, then its drive letter can be changed from here', () => {
     const { look, lun, onCommand } = opened();
     look({ selected: lun('LUN01') });
-    fireEvent.click(screen.getByRole('button', { name: 'Change drive letter…' }));
+    fireEvent.click(entryIn('More actions', 'Change drive letter…'));
     expect(onCommand).toHaveBeenCalledWith('changeDriveLetter', lun('LUN01'));
   });
 
   it('given VMs that share a LUN, then it says that they go together', () => {
     const { look, lun } = opened({ nodes: 2, vmsPerNode: 1, vm: () => ({ luns: ['LUN01'], on: 'NODE1' }) });
     look({ selected: lun('LUN01'), tab: 'vms' });
-    expect(pane().getByText('Show 2 virtual machines')).toBeTruthy();
+    expect(entryIn('More actions', 'Show 2 virtual machines')).toBeTruthy();
     const sharing = within(details().getByRole('region', { name: 'Sharing' }));
     expect(sharing.getByText('Shared')).toBeTruthy();
     expect(sharing.getByText(/^2 virtual machines share/)).toBeTruthy();
@@ -195,24 +191,17 @@ describe('actions', () => {
   it('given a LUN, then they lead to its owner and VMs, and the context menu has the same', async () => {
     const { look, lun, goTo, onInject, engine } = opened();
     look({ selected: lun('LUN02') });
-    await waitFor(() => expect(pane().getByRole('button', { name: 'Delete…' }).title).not.toBe(''));
+
     const listed = within(screen.getByRole('region', { name: 'LUN02' }))
       .getAllByRole('button')
       .slice(1)
       .map((button) => button.textContent);
-    expect(listed).toEqual([
-      'Extend…',
-      expect.stringMatching(/^Present….*LUN02.*VM02/),
-      expect.stringMatching(/^Delete….*LUN02.*VM02/),
-      expect.stringMatching(/^Change drive letter….*VM02/),
-      'Inject a fault…',
-      'Show NODE2',
-      'Show VM02',
-      'Show in Overview',
-    ]);
+    expect(listed).toEqual(['Extend…', 'More actions', 'Inject a fault…', 'Show in Overview']);
     fireEvent.contextMenu(screen.getByRole('gridcell', { name: 'LUN02' }));
     expect(screen.getAllByRole('menuitem').map((entry) => entry.textContent)).toEqual(listed);
-    fireEvent.click(pane().getByText('Show NODE2'));
+    for (const label of ['Present…', 'Delete…', 'Change drive letter…'])
+      await expect.poll(() => reasonAt(entryIn('More actions', label))).toMatch(/VM02/);
+    fireEvent.click(entryIn('More actions', 'Show NODE2'));
     expect(goTo).toHaveBeenCalledWith('hosts', hostNamed(engine, 'NODE2'));
     fireEvent.click(pane().getByText('Inject a fault…'));
     expect(onInject).toHaveBeenCalledWith(lun('LUN02'));
@@ -225,9 +214,7 @@ describe('actions', () => {
     runUntil(10_000);
     look({ selected: lun('LUN01') });
     expect(valueOf('Reservation')).toBe('None');
-    expect(pane().getByRole('button', { name: 'Show owner' }).getAttribute('title')).toBe(
-      'LUN01 has no owner.',
-    );
+    expect(reasonAt(entryIn('More actions', 'Show owner'))).toBe('LUN01 has no owner.');
   });
 
   it('given a lost LUN, then its details do not say that it is presented to its cluster', () => {

@@ -1,9 +1,13 @@
 /** The Storage view: the grid of LUNs, with details of a LUN or an array. */
 import { useState } from 'react';
 import type { CommandName } from '../../client/order.tsx';
+import { useOlderOutages, useRecentFailures } from '../../client/recent.ts';
+import type { VmSpan } from '../../explain/dashboard/strips.ts';
+import { clamp } from '../../format/numbers.ts';
 import { useAll } from '../../store/hooks.tsx';
 import { useLunRows, type LunRow } from '../../store/lun-rows.ts';
 import { useReadOnly } from '../../store/rows.ts';
+import { ToolButton } from '../../ui/controls/tool-button.tsx';
 import type { ActionListProps } from '../../ui/menus/action-list.tsx';
 import { EmptyState } from '../../ui/controls/empty-state.tsx';
 import { later } from '../../ui/loading/later.tsx';
@@ -11,11 +15,12 @@ import { ColumnsButton, GroupButton, PersistentGrid } from '../../ui/grid/persis
 import { SearchBox } from '../../ui/controls/search-box.tsx';
 import { useGridMemory } from '../../ui/grid/use-grid-memory.ts';
 import { NotInDatacenter } from '../../ui/controls/not-in-datacenter.tsx';
-import { useMedia } from '../../ui/layout/use-media.ts';
 import { TreeMenu } from '../../ui/menus/tree-menu.tsx';
 import { useOneSelected } from '../../ui/input/use-one-selected.ts';
 import { ViewLayout } from '../../ui/layout/view-layout.tsx';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
+import { StripContext } from '../../widgets/dashboard/outage-columns.tsx';
+import { Capacity } from './capacity.tsx';
 import { arrayActions, lunActions, poolActions, type LunDialogOf } from './lun-actions.ts';
 import { LUN_COLUMNS } from './lun-columns.tsx';
 import type { StorageSlots } from './slots.ts';
@@ -23,6 +28,7 @@ import './storage.css';
 
 // The grid is there before anybody asks for details.
 const LunDetails = later(async () => (await import('./lun-details.tsx')).LunDetails);
+const LunSummary = later(async () => (await import('./lun-summary.tsx')).LunSummary);
 const ArrayDetails = later(async () => (await import('./array-details.tsx')).ArrayDetails);
 const LunDialog = later(async () => (await import('./lun-dialog.tsx')).LunDialog);
 
@@ -31,6 +37,9 @@ type StorageViewProps = ViewProps & {
   onInject: (on: string | null) => void;
   onCommand: (name: CommandName, on: string | null) => void;
 };
+
+/** The height of the capacity bar with its caption. */
+const CAPACITY_ROWS = 2.6;
 
 const rowId = (row: LunRow): string => row.id;
 
@@ -47,7 +56,7 @@ export function StorageView(props: StorageViewProps) {
   const lun = all.find(({ id }) => id === selected);
   const arrays = useAll('arrays');
   const array = arrays.find(({ id }) => id === (lun?.array ?? selected ?? within));
-  const isTall = useMedia('(min-height: 900px)');
+
   const [count, setCount] = useState<number>();
   const onVms = (id: string) => (id === selected ? props.onTab('vms') : goTo('storage', id, 'vms', within));
   const [dialog, onDialog] = useState<LunDialogOf | null>(null);
@@ -62,54 +71,57 @@ export function StorageView(props: StorageViewProps) {
   const arrayDetails = array ? <ArrayDetails {...props} array={array} /> : null;
   const notFound =
     selected === null ? null : <NotInDatacenter noun="LUN" onShowAll={() => goTo('storage')} />;
+  const ofArray = acted ? (acted.pool ? poolActions : arrayActions)(acted, doors) : [];
   const sections: ActionListProps[] = [
-    {
-      title: lun?.name ?? 'LUN',
-      actions: lunActions(lun, doors),
-      emptyText: 'Select a LUN to see the available actions.',
-    },
-    ...(acted
-      ? [{ title: acted.name, actions: (acted.pool ? poolActions : arrayActions)(acted, doors) }]
-      : []),
+    ...(lun ? [{ title: lun.name, actions: lunActions(lun, doors) }] : []),
+    ...(acted ? [{ title: acted.name, actions: ofArray, asSubmenu: lun && ('array' as const) }] : []),
   ];
+  const older = useOlderOutages();
+  const recent = useRecentFailures();
+  const onOpen = ({ vm, from }: VmSpan) => goTo('virtual-machines', vm, `why-${from}`);
   return (
-    <>
-      {' '}
+    <StripContext value={{ older, recent, onOpen }}>
       <ViewLayout
         title="Storage"
         count={count}
-        rows={Math.min(isTall ? 20 : 13, Math.max(8, all.length))}
+        rows={CAPACITY_ROWS + clamp(all.length, 6, 18)}
+        detailRows={10.6}
+        summary={lun && <LunSummary row={lun} slots={props.slots} />}
         tools={
           <>
+            {acted && <ToolButton action={ofArray[0]} short="New" />}
             <SearchBox value={query} onChange={onQuery} />
             <GroupButton memory={memory} />
             <ColumnsButton memory={memory} />
           </>
         }
         main={
-          <PersistentGrid
-            label="Storage"
-            memory={memory}
-            rows={all.filter((row) => isWithin(row, within))}
-            getRowId={rowId}
-            {...selection}
-            filterText={query}
-            actionsOf={([id]) => actionsOf(id)}
-            // An array that is chosen in the tree shows its own details.
-            selectFirst={!within?.startsWith('array:')}
-            noun="LUN"
-            onClearFilter={() => onQuery('')}
-            onCountChange={setCount}
-            onActivate={({ id }) => onVms(id)}
-            emptyText={<NoLuns isNarrowed={all.length > 0} goTo={goTo} />}
-          />
+          <div className="storage-page">
+            {acted && <Capacity array={acted} selected={selected} onSelect={onSelect} />}
+            <PersistentGrid
+              label="Storage"
+              memory={memory}
+              rows={all.filter((row) => isWithin(row, within))}
+              getRowId={rowId}
+              {...selection}
+              filterText={query}
+              actionsOf={([id]) => actionsOf(id)}
+              // An array that is chosen in the tree shows its own details.
+              selectFirst={!within?.startsWith('array:')}
+              noun="LUN"
+              onClearFilter={() => onQuery('')}
+              onCountChange={setCount}
+              onActivate={({ id }) => onVms(id)}
+              emptyText={<NoLuns isNarrowed={all.length > 0} goTo={goTo} />}
+            />
+          </div>
         }
         details={lun ? <LunDetails {...props} lun={lun} /> : (arrayDetails ?? notFound)}
         sections={sections}
       />
       <TreeMenu sections={sections} />
       {dialog && <LunDialog of={dialog} onClose={() => onDialog(null)} />}
-    </>
+    </StripContext>
   );
 }
 

@@ -3,6 +3,7 @@ import type { Client } from '../../client/client.tsx';
 import type { Order } from '../../client/order.tsx';
 import { askVerdicts } from '../../client/verdicts.ts';
 import type { HostId, VmId } from '../../domain/ids.ts';
+import { isActive } from '../../domain/machines/vm-status.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { adapterObstacle } from '../../domain/machines/vm-devices.ts';
 import { MOST_DELETED } from '../../domain/machines/vm-settings.ts';
@@ -140,7 +141,7 @@ const protectionMenu = (backup: Action[], vms: readonly VmId[], context: Context
   return { ...menu, label: 'Backup and replication', items };
 };
 
-/** Twelve entries, which keep their places in every state. */
+/** Start or Resume stands first while it applies. The other entries keep their order. */
 export const selectionActions = (ids: ReadonlySet<string>, context: Context): Action[] => {
   const { readOnly, elsewhere, isMenu } = context;
   const { goTo, onTab, onInject, onCommand, onDialog } = elsewhere;
@@ -163,8 +164,33 @@ export const selectionActions = (ids: ReadonlySet<string>, context: Context): Ac
   const [pause, resume, quick, live] = (['pauseVm', 'resumeVm', 'quickMigrate', 'liveMigrate'] as const).map(
     (name) => entry(name),
   );
-  // Not by the answer, which would change the entry under the pointer.
-  const [usual, opposite] = vm.phase.kind === 'paused' ? [resume, pause] : [pause, resume];
+  // Not by the answer, which would move the entries under the pointer.
+  const isIdle =
+    vm.job === null &&
+    vm.migration === null &&
+    !(vm.resource && tables.resources.get(vm.resource)?.state === 'OnlinePending');
+  const wake =
+    vm.phase.kind === 'paused' ? [resume] : !isActive(vm.phase) && isIdle ? [entry('startVm')] : [];
+  const power = [
+    ...(['startVm', 'shutDownVm', 'turnOffVm', 'saveVm'] as const).map((name) => entry(name)),
+    pause,
+    resume,
+    { ...entry('resetVm'), separatorBefore: true },
+    entry('discardSavedState'),
+  ];
+  const why: Action[] =
+    vm.outage || vm.pastOutages.length > 0
+      ? [
+          {
+            id: 'why',
+            label: `Why ${vm.outage ? 'is' : 'was'} it down?`,
+            icon: 'why',
+            separatorBefore: true,
+            disabled: several,
+            run: () => onTab('why'),
+          },
+        ]
+      : [];
   const withFiles = (scope: 'lun' | 'host'): Action => ({
     id: `move-to-${scope}`,
     label: scope === 'lun' ? 'Move to another LUN…' : 'Move to a single host or another cluster…',
@@ -214,18 +240,14 @@ export const selectionActions = (ids: ReadonlySet<string>, context: Context): Ac
     run: () => onDialog({ vms, deletes: true }),
   };
   const more = [
-    opposite,
-    entry('resetVm'),
-    entry('discardSavedState'),
     ...(isOfEsx ? [convert] : [...(isMenu ? [] : [live]), withFiles('lun'), withFiles('host')]),
     guestCluster,
     protectionMenu(backup, vms, context),
   ];
   return [
-    ...(['startVm', 'shutDownVm', 'turnOffVm', 'saveVm'] as const).map((name) => entry(name)),
-    // One id for both, so that the button keeps the focus.
-    { ...usual, id: 'pause-or-resume' },
-    { ...migrate, separatorBefore: true },
+    ...wake,
+    migrate,
+    { id: 'power', label: 'Power', icon: 'power', items: power },
     checkpoints,
     {
       id: 'settings',
@@ -248,21 +270,16 @@ export const selectionActions = (ids: ReadonlySet<string>, context: Context): Ac
       label: 'Inject a fault…',
       icon: 'bolt',
       danger: true,
+      separatorBefore: true,
       disabled: readOnly ?? several,
       run: () => onInject(first),
     },
-    {
-      id: 'why',
-      label: 'Why was it down?',
-      icon: 'why',
-      separatorBefore: true,
-      disabled: several,
-      run: () => onTab('why'),
-    },
+    ...why,
     {
       id: 'map',
       label: 'Show in Overview',
       icon: 'map',
+      separatorBefore: why.length === 0,
       disabled: several,
       run: () => goTo('overview', first),
     },

@@ -15,7 +15,7 @@ describe('the grid', () => {
       'Name',
       'Status',
       'Host',
-      'CPU Average',
+      'CPU',
       'Memory',
       'Application',
       'Activity',
@@ -25,6 +25,8 @@ describe('the grid', () => {
       'Owner Node',
       'Processors',
       'LUN',
+      expect.stringMatching(/^Outages/),
+      'Downtime',
     ]);
     expect(names()).toEqual(['VM01', 'VM02', 'VM03', 'VM04']);
     expect(line('VM02').textContent).toBe(
@@ -118,11 +120,10 @@ describe('actions', () => {
     opened();
     click('VM01');
     expect(pane().getByRole('button', { name: 'VM01' })).toBeTruthy();
-    await waitFor(() =>
-      expect(disabled()).toEqual([
-        expect.stringMatching(/^StartVM01 is Running\. Only a stopped virtual machine can be started/),
-      ]),
-    );
+    await expect
+      .poll(() => reasonAt(entryIn('Power', 'Start')))
+      .toMatch(/^VM01 is Running\. Only a stopped virtual machine can be started/);
+    expect(disabled()).toEqual([]);
     expect(reasonAt(entryIn('More actions', 'Live migrate…'))).toMatch(/Live migration requires 2008 R2/);
     expect(reasonAt(entryIn('Settings', 'Add virtual hard disk…'))).toMatch(
       /^VM01 is running\. On Windows Server 2008, /,
@@ -145,43 +146,43 @@ describe('actions', () => {
     show();
     click('VM01');
     await waitFor(() =>
-      expect(entry('Start').getAttribute('title')).toMatch(
+      expect(reasonAt(entryIn('Power', 'Start'))).toMatch(
         /^VM01 is Paused\. .* If VM01 is paused, resume it/,
       ),
     );
     expect(entry('Resume').getAttribute('aria-disabled')).toBe('false');
-    expect(entry('Shut down').getAttribute('title')).toMatch(/^VM01 is Paused\. This requires a running/);
+    expect(reasonAt(entryIn('Power', 'Shut down'))).toMatch(/^VM01 is Paused\. This requires a running/);
   });
 
   it('given a guest without integration components, then it can’t be shut down from outside', async () => {
     opened({ vm: () => ({ integrationServices: false }) });
     click('VM01');
     await waitFor(() =>
-      expect(entry('Shut down').getAttribute('title')).toMatch(/has no integration components/),
+      expect(reasonAt(entryIn('Power', 'Shut down'))).toMatch(/has no integration components/),
     );
-    expect(entry('Turn off').getAttribute('aria-disabled')).toBe('false');
+    expect(reasonAt(entryIn('Power', 'Turn off'))).toBeNull();
   });
 
   it('given a window that may only watch, then every order says why it can’t be given', () => {
     const { store } = opened();
     act(() => applyStatus(store, { kind: 'read-only', reason: 'Another window has it.' }));
     click('VM01');
-    expect(disabled()).toHaveLength(9);
-    expect(entry('Shut down').getAttribute('title')).toBe('Another window has it.');
+    expect(disabled()).toHaveLength(3);
+    expect(reasonAt(entryIn('Power', 'Shut down'))).toBe('Another window has it.');
     expect(entry('Show in Overview').getAttribute('aria-disabled')).toBe('false');
   });
 
   it('given a context menu, then it has the entries of the pane, reasons and all', async () => {
     opened();
     click('VM01');
-    await waitFor(() => expect(disabled()).toHaveLength(1));
+    await waitFor(() => entry('Power'));
     const inPane = within(pane().getByRole('region', { name: 'VM01' }))
       .getAllByRole('button')
       .slice(1)
       .map((button) => button.textContent);
     fireEvent.contextMenu(line('VM01').firstElementChild!);
     expect(screen.getAllByRole('menuitem').map((item) => item.textContent)).toEqual(
-      inPane.with(5, 'Migrate'),
+      inPane.with(0, 'Migrate'),
     );
   });
 
@@ -196,7 +197,7 @@ describe('actions', () => {
   it('given an order, then the datacenter carries it out', async () => {
     const { engine, vm } = opened();
     click('VM01');
-    fireEvent.click(entry('Pause'));
+    fireEvent.click(entryIn('Power', 'Pause'));
     await waitFor(() => expect(engine.world.vms[vm('VM01')].phase.kind).toBe('paused'));
     await waitFor(() => expect(cell('VM01', 'Status')).toBe('Paused'));
   });
@@ -206,14 +207,17 @@ describe('actions', () => {
     click('VM01');
     // The frame that tells this window has not come yet.
     accepted(engine, 'turnOffVm', { vm: vm('VM01') });
-    fireEvent.click(entry('Shut down'));
+    fireEvent.click(entryIn('Power', 'Shut down'));
     await waitFor(() => expect(problems.map(({ title }) => title)).toEqual(['Not running']));
   });
 
-  it('given the question why, then the tab with its causes opens', () => {
-    const { vm } = opened();
+  it('given a machine, then only after an outage it offers the tab with its causes', () => {
+    const { vm, engine, show } = opened();
     click('VM01');
-    fireEvent.click(entry('Why was it down?'));
+    expect(pane().queryByText(/^Why/)).toBeNull();
+    accepted(engine, 'turnOffVm', { vm: vm('VM01') });
+    show();
+    fireEvent.click(entry('Why is it down?'));
     expect(details().getByText(`causes of ${vm('VM01')}`)).toBeTruthy();
   });
 });
@@ -233,8 +237,8 @@ describe('several selected', () => {
   ])('given %s, then it asks first, naming how many lose their memory', async (label, kind, button) => {
     const { engine } = three();
     const jobs = () => Object.values(engine.world.jobs).map((job) => job.kind);
-    await pane().findByRole('button', { name: 'Turn off 2 of 3' });
-    fireEvent.click(kind === 'resetVm' ? entryIn('More actions', label) : entry(label));
+    await pane().findByRole('button', { name: 'Migrate 2 of 3…' });
+    fireEvent.click(entryIn('Power', label));
     const dialog = within(await screen.findByRole('dialog', { name: button }));
     expect(dialog.getByText('VM01, VM03')).toBeTruthy();
     expect(jobs()).toEqual([]);
@@ -245,18 +249,18 @@ describe('several selected', () => {
   it('given one that is off, then an entry says to how many it applies', async () => {
     three();
     expect(pane().getByRole('button', { name: '3 virtual machines' })).toBeTruthy();
-    await waitFor(() => expect(entry('Start 1 of 3')).toBeTruthy());
-    expect(entry('Shut down 2 of 3')).toBeTruthy();
-    expect(entry('Migrate 2 of 3…')).toBeTruthy();
-    expect(reasonAt(entryIn('More actions', 'Resume'))).toMatch(
+    await waitFor(() => expect(entry('Migrate 2 of 3…')).toBeTruthy());
+    expect(entryIn('Power', 'Shut down 2 of 3')).toBeTruthy();
+    expect(entryIn('Power', 'Start 1 of 3')).toBeTruthy();
+    expect(reasonAt(entryIn('Power', 'Resume'))).toMatch(
       /^Not possible for any of the 3 selected virtual machines\. VM01 is Running/,
     );
-    expect(entry('Why was it down?').getAttribute('title')).toBe('Select only one virtual machine.');
+    expect(entry('Show in Overview').getAttribute('title')).toBe('Select only one virtual machine.');
   });
 
   it('given an order before its entry has a count, then it goes to those that it applies to, and nothing is refused', async () => {
     const { engine, problems, vm } = three();
-    fireEvent.click(entry('Pause'));
+    fireEvent.click(entryIn('Power', 'Pause'));
     await waitFor(() => expect(entry('Resume 2 of 3')).toBeTruthy());
     expect(engine.world.vms[vm('VM03')].phase.kind).toBe('paused');
     expect(engine.world.vms[vm('VM02')].phase.kind).toBe('off');

@@ -2,13 +2,16 @@
 import { useDeferredValue, useState, type ComponentProps } from 'react';
 
 import type { CommandName } from '../../client/order.tsx';
+import { useOlderOutages, useRecentFailures } from '../../client/recent.ts';
 import type { VmId } from '../../domain/ids.ts';
+import type { VmSpan } from '../../explain/dashboard/strips.ts';
+import { useIsColumn } from '../../ui/layout/column.ts';
 import { useCpuColumn, useCpuOrder } from '../../widgets/cpu-column.tsx';
 import { useClockText } from '../../store/clock.ts';
 import { useDatacenter, useNameOf } from '../../store/hooks.tsx';
 import { useDerived, useReadOnly } from '../../store/rows.ts';
 import { useScopeOf, type Scope } from '../../store/use-scope.ts';
-import { hasReplicasIn, largestVmMB, type VmRow } from '../../store/vm-rows.ts';
+import { hasReplicasIn, type VmRow } from '../../store/vm-rows.ts';
 import { EmptyState } from '../../ui/controls/empty-state.tsx';
 import { formatCount, formatQuantity } from '../../format/format.ts';
 import { later } from '../../ui/loading/later.tsx';
@@ -19,16 +22,18 @@ import { ToolButton } from '../../ui/controls/tool-button.tsx';
 import { useGridMemory } from '../../ui/grid/use-grid-memory.ts';
 import { ViewLayout } from '../../ui/layout/view-layout.tsx';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
+import { StripContext } from '../../widgets/dashboard/outage-columns.tsx';
 import { newVmAction } from './new-vm-action.ts';
 import type { VmDialogOf } from './selection-actions.ts';
 import { useSelection } from './use-selection.ts';
 import { useVmActions, VmActionsMissing } from './use-vm-actions.ts';
-import { vmColumns } from './vm-columns.tsx';
+import { useDowntimeColumn, vmColumns } from './vm-columns.tsx';
 import type { DetailSlots } from './vm-details.tsx';
 import type { TabDoors } from './replica/replica-tab.tsx';
 import './virtual-machines.css';
 
 const VmDetails = later(async () => (await import('./vm-details.tsx')).VmDetails);
+const VmSummary = later(async () => (await import('./vm-summary.tsx')).VmSummary);
 const VmDialog = later(async () => (await import('./vm-dialog.tsx')).VmDialog);
 
 const rowId = (row: VmRow): string => row.id;
@@ -55,11 +60,13 @@ export function VirtualMachinesView(props: VirtualMachinesProps) {
   };
   const hasRoles = useDatacenter(({ tables }) => tables.guestClusters.size > 0);
   const hasReplicas = useDatacenter(hasReplicasIn);
+  const older = useOlderOutages();
+  const recent = useRecentFailures();
+  const onOpen = ({ vm, from }: VmSpan) => goTo('virtual-machines', vm, `why-${from}`, within);
   const columns = vmColumns(
     useClockText(),
-    useDatacenter(largestVmMB),
-    { hasRoles, hasReplicas },
-    useCpuColumn(),
+    { hasRoles, hasReplicas, isColumn: useIsColumn() },
+    { cpu: useCpuColumn(), downtime: useDowntimeColumn(older) },
   );
   const memory = useCpuOrder(useGridMemory('virtual-machines', columns));
   const { actions, actionsOf } = useVmActions(selection, {
@@ -73,13 +80,16 @@ export function VirtualMachinesView(props: VirtualMachinesProps) {
   const create = newVmAction(onCommand, useReadOnly());
 
   return (
-    <>
+    <StripContext value={{ older, recent, onOpen }}>
       <ViewLayout
         title="Virtual Machines"
         rows={room}
+        detailRows={10.15}
+        summary={selection.size === 1 && <VmSummary id={selected as VmId} slots={slots} goTo={goTo} />}
         count={countText(shown, count, where)}
         tools={
           <>
+            <ToolButton action={create} short="New" />
             <SearchBox value={query} onChange={onQuery} />
             <ToolButton
               action={{
@@ -140,7 +150,6 @@ export function VirtualMachinesView(props: VirtualMachinesProps) {
         }
         longDetails={tab?.startsWith('why')}
         sections={[
-          { title: 'Create', actions: [create] },
           {
             title: useSelectionTitle(selection),
             actions,
@@ -161,7 +170,7 @@ export function VirtualMachinesView(props: VirtualMachinesProps) {
           />
         </DialogPart>
       )}
-    </>
+    </StripContext>
   );
 }
 

@@ -1,14 +1,52 @@
-/** The columns of the grid, in the words of VMM 2008. A window of 1280 pixels has room for the first seven but Memory. */
+/** The columns of the grid, in the words of VMM 2008.  */
+import { useMemo } from 'react';
+import type { VmId } from '../../domain/ids.ts';
+import { downMs, downText, vmSpans, type OlderOutages } from '../../explain/dashboard/strips.ts';
+import { useStoreToSubscribe } from '../../store/hooks.tsx';
+import { DowntimeText, MachinesStrip, STRIP_COLUMN } from '../../widgets/dashboard/outage-columns.tsx';
+import { AppGlyph } from '../../widgets/picture/app-glyph.tsx';
 import { VmStatusCell } from '../../widgets/vm-status-cell.tsx';
 import { statusText } from '../../explain/vm-status-look.ts';
 import type { ClockText } from '../../store/clock.ts';
 import type { VmRow } from '../../store/vm-rows.ts';
 import { formatMB } from '../../format/format.ts';
-import { BarCell } from '../../ui/grid/grid-bar-cell.tsx';
 import type { GridColumn } from '../../ui/grid/grid-types.ts';
 import { HealthBadge } from './replica/health.tsx';
 
 const memoryText = (vm: VmRow): string => `${vm.dynamicMemory ? '≥ ' : ''}${formatMB(vm.ramMB)}`;
+
+/** A phone has no room for the column Downtime. */
+function Outages({ id, hasFigure }: { id: VmId; hasFigure: boolean }) {
+  return (
+    <>
+      <MachinesStrip vms={[id]} />
+      {hasFigure && (
+        <span className="strip-figure">
+          <DowntimeText vm={id} />
+        </span>
+      )}
+    </>
+  );
+}
+
+export const useDowntimeColumn = (older: OlderOutages): GridColumn<VmRow> => {
+  const store = useStoreToSubscribe();
+  return useMemo(() => {
+    const spansOf = ({ id }: VmRow) => vmSpans(id, store.getState(), older);
+    return {
+      id: 'downtime',
+      title: 'Downtime',
+      width: 90,
+      grow: 0,
+      numeric: true,
+      unsearchable: true,
+      hint: 'The sum of the outages in the strip, planned ones included',
+      value: (row) => downMs(spansOf(row), store.getState().at) || null,
+      text: (row) => downText(spansOf(row), store.getState().at),
+      render: ({ id }) => <DowntimeText vm={id} />,
+    };
+  }, [store, older]);
+};
 
 const REPLICATION: GridColumn<VmRow> = {
   id: 'replication',
@@ -19,20 +57,33 @@ const REPLICATION: GridColumn<VmRow> = {
   hint: 'The health of its Hyper-V Replica',
 };
 
-/** `largestMB`: the memory that a full bar stands for. `hasRoles`: some applications are followed by "active" or "passive". */
+/**  `hasRoles`: some applications are followed by "active" or "passive". */
 export const vmColumns = (
   clock: ClockText,
-  largestMB: number,
-  { hasRoles, hasReplicas }: { hasRoles: boolean; hasReplicas: boolean },
-  cpu: GridColumn<VmRow>,
+
+  { hasRoles, hasReplicas, isColumn }: Record<'hasRoles' | 'hasReplicas' | 'isColumn', boolean>,
+  { cpu, downtime }: Record<'cpu' | 'downtime', GridColumn<VmRow>>,
 ): GridColumn<VmRow>[] => [
-  { id: 'name', title: 'Name', width: 92, narrow: 92, names: true, value: (vm) => vm.name },
+  {
+    id: 'name',
+    title: 'Name',
+    width: 92,
+    narrow: 92,
+    names: true,
+    hasIcon: !isColumn,
+    value: (vm) => vm.name,
+    render: (vm) => (
+      <>
+        {!isColumn && <AppGlyph app={vm.appKey} />}
+        <span className="vm-activity">{vm.name}</span>
+      </>
+    ),
+  },
   {
     id: 'status',
     title: 'Status',
-    width: 168,
+    width: 164,
     narrow: 138,
-    grow: 3,
     value: (vm) => statusText(vm.status),
     render: (vm) => <VmStatusCell row={vm} />,
   },
@@ -42,23 +93,22 @@ export const vmColumns = (
   {
     id: 'memory',
     title: 'Memory',
-    width: 108,
-    grow: 3,
+    width: 76,
+    grow: 0,
     optional: 3,
     numeric: true,
-    bar: true,
     value: (vm) => vm.ramMB,
     text: memoryText,
-    render: (vm) => <BarCell fraction={vm.ramMB / largestMB} text={memoryText(vm)} />,
-    hint: 'A full bar is the largest virtual machine. With Dynamic Memory (≥), this is the startup RAM.',
+
+    hint: 'With Dynamic Memory (≥), this is the startup RAM.',
   },
-  { id: 'app', title: 'Application', width: hasRoles ? 212 : 178, optional: 2, value: (vm) => vm.app },
+  { id: 'app', title: 'Application', width: hasRoles ? 212 : 178, onRequest: true, value: (vm) => vm.app },
   {
     id: 'activity',
     title: 'Activity',
     width: 184,
     grow: 3,
-    optional: 1,
+    onRequest: true,
     value: (vm) => vm.activity || vm.mark || null,
     render: (vm) => (
       <span className="vm-activity" data-may-cut>
@@ -67,12 +117,12 @@ export const vmColumns = (
     ),
     hint: 'Current activity with its progress and speed, or a recent loss of memory',
   },
-  { id: 'guest', title: 'Operating System', width: 228, optional: 4, value: (vm) => vm.guest },
+  { id: 'guest', title: 'Operating System', width: 228, onRequest: true, value: (vm) => vm.guest },
   {
     id: 'job',
     title: 'Job Status',
     width: 92,
-    optional: 5,
+    onRequest: true,
     value: (vm) => vm.jobStatus,
     hint: 'The current step of the running job, or the result of the last job',
   },
@@ -80,7 +130,7 @@ export const vmColumns = (
     id: 'down',
     title: 'Down Since',
     width: 140,
-    optional: 6,
+    onRequest: true,
     value: (vm) => vm.downSince,
     text: (vm) => (vm.downSince === null ? '' : clock(vm.downSince)),
     word: 'downtime',
@@ -89,11 +139,28 @@ export const vmColumns = (
     id: 'owner',
     title: 'Owner Node',
     width: 100,
-    optional: 7,
+    onRequest: true,
     names: true,
     value: (vm) => vm.ownerName || null,
     word: 'ownerNode',
   },
-  { id: 'processors', title: 'Processors', width: 96, optional: 8, numeric: true, value: (vm) => vm.vcpus },
-  { id: 'luns', title: 'LUN', width: 110, optional: 9, names: true, word: 'lun', value: (vm) => vm.lunNames },
+  {
+    id: 'processors',
+    title: 'Processors',
+    width: 96,
+    onRequest: true,
+    numeric: true,
+    value: (vm) => vm.vcpus,
+  },
+  {
+    id: 'luns',
+    title: 'LUN',
+    width: 110,
+    onRequest: true,
+    names: true,
+    word: 'lun',
+    value: (vm) => vm.lunNames,
+  },
+  { ...STRIP_COLUMN, render: ({ id }) => <Outages id={id} hasFigure={isColumn} /> },
+  downtime,
 ];

@@ -1,22 +1,25 @@
 /** All about one virtual machine, in tabs. */
 import type { ReactNode } from 'react';
 import type { VmId } from '../../domain/ids.ts';
+import type { LoadSubject } from '../../domain/load/history.ts';
 import { useDatacenter, useEntity } from '../../store/hooks.tsx';
 import { nameOfIn, wasRemoved } from '../../store/name-of.ts';
 import { EmptyState } from '../../ui/controls/empty-state.tsx';
 import { Tabs } from '../../ui/controls/tabs.tsx';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
-import { VmIntegration } from './vm-integration.tsx';
 import { VmJobs } from './vm-jobs.tsx';
 import { VmOverview } from './vm-overview.tsx';
 import { VmStorage } from './vm-storage.tsx';
 import { later } from '../../ui/loading/later.tsx';
 import type { TabDoors } from './replica/replica-tab.tsx';
+import { VmSummary } from './vm-summary.tsx';
 
 const ReplicaTab = later(async () => (await import('./replica/replica-tab.tsx')).ReplicaTab);
 
 /** What other features show about a machine. */
 export type DetailSlots = {
+  /** Those of the Summary. */
+  charts: (of: LoadSubject) => ReactNode;
   performance: (of: string) => ReactNode;
   events: (about: string) => ReactNode;
   /** Of the outage that began at an instant, or else of the last one. */
@@ -60,12 +63,18 @@ export function VmDetails({ id, of, tab, onTab, goTo, slots, doors }: VmDetailsP
     <Tabs
       label={`Details of ${vm.name}`}
       subject={of < 2 ? vm.name : `${vm.name} (1 of ${of})`}
-      value={from === undefined ? tab : 'why'}
+      // Addresses can name Integration, which is a part of Properties.
+      value={from !== undefined ? 'why' : tab === 'integration' ? 'overview' : tab}
       onChange={onTab}
       tabs={[
         {
+          id: 'summary',
+          title: 'Summary',
+          content: () => <VmSummary id={id} slots={slots} goTo={goTo} onWhy={() => onTab('why')} />,
+        },
+        {
           id: 'overview',
-          title: 'Overview',
+          title: 'Properties',
           content: () => <VmOverview vm={vm} onTab={onTab} goTo={goTo} />,
         },
         { id: 'storage', title: 'Storage', content: () => <VmStorage vm={vm} goTo={goTo} /> },
@@ -78,9 +87,7 @@ export function VmDetails({ id, of, tab, onTab, goTo, slots, doors }: VmDetailsP
               },
             ]
           : []),
-        ...(vm.esx
-          ? []
-          : [{ id: 'integration', title: 'Integration', content: () => <VmIntegration vm={vm} /> }]),
+
         { id: 'why', title: 'Why', content: () => slots.why(id, from === undefined ? from : Number(from)) },
         { id: 'performance', title: 'Performance', content: () => slots.performance(id) },
         { id: 'events', title: 'Events', content: () => slots.events(id) },

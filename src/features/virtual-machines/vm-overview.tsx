@@ -26,6 +26,7 @@ import { VmBackup } from './vm-backup.tsx';
 import { VmEsx } from './vm-esx.tsx';
 import { VmFailover } from './vm-failover.tsx';
 import { VmGuestCluster } from './vm-guest-cluster.tsx';
+import { VmIntegration } from './vm-integration.tsx';
 import { VmMemory } from './vm-memory.tsx';
 import { VmService } from './vm-service.tsx';
 import { can } from '../../domain/versions.ts';
@@ -57,6 +58,7 @@ export function VmOverview({ vm, goTo, onTab }: VmOverviewProps & Pick<ViewProps
         <VmState vm={vm} row={row} goTo={goTo} />
         <VmSettings vm={vm} goTo={goTo} />
       </PropertyColumns>
+      {!vm.esx && <VmIntegration vm={vm} />}
     </div>
   );
 }

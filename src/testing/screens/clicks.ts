@@ -12,7 +12,10 @@ export const allIn = (root: ParentNode, selector: string) => [
 export const openDialog = () => allIn(document, '[role=dialog], [role=alertdialog]').at(-1);
 
 const labelOf = (control: HTMLElement): string =>
-  (control.querySelector('.ui-menu-label') ?? control).textContent.replaceAll(/\s/g, ' ');
+  (control.matches('.ui-tool-button[title$="…"]')
+    ? control.title
+    : (control.querySelector('.ui-menu-label') ?? control).textContent
+  ).replaceAll(/\s/g, ' ');
 
 /** Those of the topmost menu or dialog, or else of the view. */
 const controls = (): HTMLElement[] => {
@@ -46,7 +49,8 @@ export const closeAll = async (window: OpenWindow): Promise<void> => {
   }
 };
 
-const TAB = '[role=tab][aria-selected=false], [class*=planning-fold] button[aria-expanded=false]';
+const TAB =
+  '[role=tab][aria-selected=false]:not(:first-child), [class*=planning-fold] button[aria-expanded=false]';
 const SUBMENU_OR_SWITCH =
   '[aria-haspopup=menu]:is(.ui-action, [role=menuitem]), [role=tabpanel] [role=group] [aria-pressed=false]';
 
@@ -57,7 +61,9 @@ export const waysOn = (which: 'tabs' | 'all' = 'all'): string[] =>
       (control) =>
         control.matches(TAB) ||
         (which === 'all' &&
-          (control.matches(SUBMENU_OR_SWITCH) || /…$|^View Script$|^Properties$/.test(labelOf(control)))),
+          (control.matches(SUBMENU_OR_SWITCH) ||
+            /…$|^View Script$/.test(labelOf(control)) ||
+            (control.matches('[role=menuitem]') && labelOf(control) === 'Properties'))),
     )
     .map(labelOf)
     // These play the history again in workers of their own.
@@ -79,9 +85,9 @@ export const crawl = async (
   const screens: Clicks[] = [[]];
   for (const clicks of screens)
     for (const way of await visit(clicks)) {
-      // A dialog is the same from everywhere, but a tab belongs to its object. Each view opens on its Overview.
+      // A dialog is the same from everywhere, but a tab belongs to its object.
       const key = way.endsWith('…') || clicks.at(-1) === 'Performance' ? way : `${view} ${way}`;
-      if (!seen.has(key) && way !== 'Overview') screens.push([...clicks, way]);
+      if (!seen.has(key)) screens.push([...clicks, way]);
       seen.add(key);
     }
 };

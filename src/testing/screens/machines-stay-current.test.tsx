@@ -30,6 +30,33 @@ const VIEWS: Visit[] = [
   { sample: 'two-node', address: '#/outages', before: failedOver },
 ];
 
+/** A second failure, more outages than a record keeps, a rename and a repair. */
+const eventful: Visit['stretches'] = ({ give, wait }) => [
+  [
+    () => give('injectFault', { fault: { kind: 'nodePowerLoss', host: 'host:2' } }),
+    () => wait(5 * MINUTE),
+    ...Array.from({ length: 10 }, (_, turn) => async () => {
+      await give(turn % 2 === 0 ? 'pauseVm' : 'resumeVm', { vm: 'vm:4' });
+      await wait(MINUTE);
+    }),
+    () => give('configureVm', { vm: 'vm:4', name: 'RENAMED' }),
+    () => give('healEverything', {}),
+    () => wait(MINUTE),
+  ],
+];
+
+const AFTER_MANY_CHANGES = [
+  'hosts?in=host:4',
+  'hosts?selected=host:2',
+  'virtual-machines?selected=vm:4',
+  'virtual-machines?in=host:3',
+  'storage?selected=lun:5',
+  'storage?in=host:4',
+  'outages?in=host:4',
+  'events?in=vm:4',
+  'services',
+];
+
 const CASES: Record<string, Visit> = {
   'Outages, when a machine with a past outage is renamed': {
     sample: 'two-node',
@@ -61,3 +88,11 @@ it.each(sampled(VIEWS, 20))(
 it.each(Object.entries(CASES))('given %s, then the screen follows', async (_, visit) => {
   expect((await compareWithReopened(visit)).compared).toBe(1);
 });
+
+it.each(sampled(AFTER_MANY_CHANGES, 20))(
+  'given %s through an eventful history, then the screen follows',
+  async (address) => {
+    const visit = { sample: 'reference', address: `#/${address}`, before: failedOver, stretches: eventful };
+    expect((await compareWithReopened(visit)).compared).toBe(1);
+  },
+);

@@ -3,7 +3,17 @@ import { fireEvent } from '@testing-library/react';
 import { allIn, openDialog } from './clicks.ts';
 import type { OpenWindow } from './window.tsx';
 
-const TOLD_BY = ['aria-label', 'title', 'aria-disabled', 'disabled', 'aria-valuenow', 'aria-busy', 'width'];
+const TOLD_BY = [
+  'aria-label',
+  'title',
+  'aria-disabled',
+  'disabled',
+  'aria-valuenow',
+  'aria-valuetext',
+  'data-tone',
+  'aria-busy',
+  'width',
+];
 
 const NOT_COMPARED = [
   // They tell what has happened since the window was opened.
@@ -44,6 +54,22 @@ const marksOf = (element: Element): string[] =>
   [
     /^[\d.]+%$/.test(element.getAttribute('width') ?? '') &&
       `${Math.round(Number.parseFloat(element.getAttribute('width')!))} %`,
+    element.matches('[role=slider]') && element.getAttribute('aria-valuetext'),
+    element.matches('.block, .strip > i, .performance-marks > i, .ui-phase') &&
+      element
+        .getAttribute('style')
+        ?.match(/[\d.]+(?=%)/g)
+        ?.map((share) => Math.round(Number(share)))
+        .join(' '),
+    element.matches('.wiring-gap') &&
+      [...element.children]
+        .map(
+          (path) =>
+            `${path.getAttribute('class')} ${path.getAttribute('d')!.replaceAll(/^M0 |\.\d+|C.*(?= )/g, '')}`,
+        )
+        .join(', '),
+    element.matches('[data-tone]:not([data-tone=plain], [data-tone=ok])') &&
+      element.getAttribute('data-tone'),
     element.matches('[role=img]') && element.getAttribute('aria-label'),
     /\b(?:ui|overview)-(?:status-|bar-)?(error|warning|busy)\b/.exec(
       element.getAttribute('class') ?? '',
@@ -66,8 +92,8 @@ const transcriptOf = (node: Node): string => {
 };
 
 /** The open dialog, or else the window, as lines for a person to read. */
-export const readTranscript = (): string[] =>
-  transcriptOf(openDialog() ?? document.body)
+export const readTranscript = (root: Element = openDialog() ?? document.body): string[] =>
+  transcriptOf(root)
     .split('\n')
     .map((line) =>
       line

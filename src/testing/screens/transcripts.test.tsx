@@ -19,7 +19,14 @@ setUpPage();
 type Step = [CommandName, object] | number;
 
 /** `hasDialogs`: the dialogs are opened, too, and not only the tabs. `whileOpen` follows when a view is already open. */
-type Situation = { sample: string; steps: Step[]; views: string[]; hasDialogs?: true; whileOpen?: Step[] };
+type Situation = {
+  sample: string;
+  steps: Step[];
+  views: string[];
+  hasDialogs?: true;
+  hasTabs?: false;
+  whileOpen?: Step[];
+};
 
 const kill = (host: string): Step => ['injectFault', { fault: { kind: 'nodePowerLoss', host } }];
 
@@ -132,6 +139,52 @@ const SITUATIONS: Record<string, Situation> = {
     steps: [HOUR, ['backUpVm', { vm: 'vm:6' }], 2 * HOUR, ['backUpVm', { vm: 'vm:1' }], MINUTE],
     views: ['overview', vm(6), vm(1), host(1), LUN],
   },
+  'lost-paths-and-a-live-migration': {
+    sample: 'r2-shared-volumes',
+    steps: [
+      MINUTE,
+      ['injectFault', { fault: { kind: 'hostStorageLoss', host: 'host:2' } }],
+      ['injectFault', { fault: { kind: 'controllerFailover', array: 'array:1', controller: 'A' } }],
+      ['injectFault', { fault: { kind: 'appCrash', vm: 'vm:3' } }],
+      2 * MINUTE,
+      ['liveMigrate', { vm: 'vm:1', to: 'host:3' }],
+    ],
+    views: [host(2), vm(1), vm(3), LUN],
+  },
+  'a-live-evacuation-and-two-checkpoints': {
+    sample: 'r2-shared-volumes',
+    steps: [
+      ['turnOffVm', { vm: 'vm:1' }],
+      MINUTE,
+      ...['First', 'Second'].flatMap((checkpoint): Step[] => [
+        ['createCheckpoint', { vm: 'vm:1', checkpoint, description: '' }],
+        MINUTE,
+      ]),
+      ['evacuateNode', { host: 'host:3' }],
+      MINUTE,
+    ],
+    hasTabs: false,
+    views: [host(3), `${vm(1)} > More actions > Delete…`],
+  },
+  'narrowed-lists': {
+    sample: 'reference',
+    steps: [MINUTE, kill('host:2'), 5 * MINUTE, ['pauseVm', { vm: 'vm:1' }]],
+    whileOpen: [kill('host:3'), 40 * SECOND],
+    hasTabs: false,
+    views: [
+      ...['hosts', 'virtual-machines', 'storage', 'events', 'outages'].flatMap((view) => [
+        `${view}?in=host:4`,
+        `${view}?q=02`,
+      ]),
+      'virtual-machines > Not running',
+      'jobs?q=pause',
+      'services?q=web',
+      host(2),
+      host(3),
+      vm(4),
+      'storage?selected=lun:5',
+    ],
+  },
   'services-of-a-company': {
     sample: 'software-company',
     steps: [2 * HOUR, kill('host:1'), MINUTE],
@@ -172,7 +225,7 @@ it.each(sampled(Object.entries(SITUATIONS), 20))(
         await window.settle();
         for (const line of [`\n# ${[view, ...clicks].join(' > ')}`, ...readTranscript()]) lines.add(line);
         window.close();
-        return ways;
+        return situation.hasTabs === false ? [] : ways;
       });
     await expect(`${[...lines].join('\n').trim()}\n`).toMatchFileSnapshot(`transcripts/${name}.txt`);
   },

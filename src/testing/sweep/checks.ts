@@ -4,6 +4,7 @@
  */
 import type { Engine } from '../../engine/engine.ts';
 import { checkInvariants } from '../../engine/invariants.ts';
+import { untrueDashboard } from './checks/dashboard.ts';
 import { checkDiagnosis } from './checks/diagnosis.ts';
 import type { Dice } from '../../engine/testing/dice.ts';
 import { checkPlan } from './checks/plans.ts';
@@ -46,6 +47,7 @@ export type Check = {
 export const CHECKS: Record<string, Check> = {
   invariants: { when: 'event', untrue: ({ world }) => checkInvariants(world) },
   states: { when: 'event', untrue: untrueStates },
+  dashboard: { when: 'action', untrue: untrueDashboard },
   report: { when: 'end', untrue: (_engine, _dice, history) => untrueReport(history) },
   'menus after an event': { when: 'event', untrue: menusAfterEvent },
   menus: { when: 'action', untrue: menus },

@@ -11,6 +11,8 @@ type PhaseBarProps = {
   elapsedMs?: number;
   /** The time that the full width stands for, so that several bars can be compared. */
   scaleMs?: number;
+  /** It is the main picture of a pane. A short phase is then as wide as its words, while all of them fit. */
+  isLarge?: boolean;
 };
 
 const lengthOf = ({ ms, length }: Phase): string => length ?? formatDuration(ms);
@@ -19,28 +21,37 @@ const share = (part: number, whole: number): string => `${Math.min(100, (100 * p
 const sum = (phases: readonly Phase[]): number => phases.reduce((total, { ms }) => total + ms, 0);
 
 /** Time as a length, phase by phase. A phase shows as much of its name and duration as fits. */
-export function PhaseBar({ label, phases, elapsedMs = Infinity, scaleMs }: PhaseBarProps) {
+export function PhaseBar({ label, phases, elapsedMs = Infinity, scaleMs, isLarge }: PhaseBarProps) {
   const shown = phases.filter(({ ms }) => ms > 0);
   const totalMs = sum(shown);
   const widthMs = Math.max(totalMs, scaleMs ?? 0);
   return (
-    <div className="ui-phases" role="img" aria-label={`${label}: ${shown.map(textOf).join(', ')}`}>
+    <div
+      className={isLarge ? 'ui-phases ui-phases-large' : 'ui-phases'}
+      role="img"
+      aria-label={`${label}: ${shown.map(textOf).join(', ')}`}
+    >
       {shown.map((phase, index) => {
         const fromMs = sum(shown.slice(0, index));
+        const isRunning = fromMs <= elapsedMs && elapsedMs < fromMs + phase.ms;
         return (
           <span
             key={index}
             className={`ui-phase ui-phase-${fromMs > elapsedMs ? 'ahead' : (phase.tone ?? 'busy')}`}
-            style={{ width: share(phase.ms, widthMs) }}
+            style={{ width: share(phase.ms, widthMs), flexGrow: isLarge ? phase.ms : undefined }}
             title={textOf(phase)}
+            data-running={(isLarge && isRunning) || undefined}
           >
             <span className="ui-if-room">
               <span>{phase.label}</span> <span>{lengthOf(phase)}</span>
             </span>
+            {isLarge && isRunning && (
+              <span className="ui-phases-elapsed" style={{ width: share(elapsedMs - fromMs, phase.ms) }} />
+            )}
           </span>
         );
       })}
-      {elapsedMs < totalMs && (
+      {!isLarge && elapsedMs < totalMs && (
         <span className="ui-phases-elapsed" style={{ width: share(elapsedMs, widthMs) }} />
       )}
     </div>

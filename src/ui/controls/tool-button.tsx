@@ -3,10 +3,11 @@ import { runAction, type Action } from '../menus/action.ts';
 import { Icon } from './icons.tsx';
 import './tool-button.css';
 
-type ToolButtonProps = { action: Action; iconOnly?: boolean };
+/** `short` is drawn in place of the label, which begins with it. */
+type ToolButtonProps = { action: Action; short?: string; iconOnly?: boolean };
 
 /** A flat button, for a pane's title or the clock. */
-export function ToolButton({ action, iconOnly }: ToolButtonProps) {
+export function ToolButton({ action, iconOnly, short }: ToolButtonProps) {
   const reasonId = useId();
   const disabled = action.disabled !== undefined;
   return (
@@ -17,13 +18,13 @@ export function ToolButton({ action, iconOnly }: ToolButtonProps) {
       aria-describedby={disabled ? reasonId : undefined}
       aria-pressed={action.checked}
       aria-keyshortcuts={action.shortcut}
-      aria-label={iconOnly ? action.label : undefined}
-      title={action.disabled ?? hint(action, iconOnly)}
+      aria-label={iconOnly || short ? action.label : undefined}
+      title={action.disabled ?? hint(action, iconOnly || Boolean(short))}
       data-reason={action.disabled}
       onClick={() => runAction(action)}
     >
       {action.icon && <Icon name={action.icon} />}
-      {!iconOnly && <span>{action.label}</span>}
+      {!iconOnly && <span>{short ?? action.label}</span>}
       {disabled && (
         <span id={reasonId} className="ui-visually-hidden" aria-hidden="true">
           {action.disabled}

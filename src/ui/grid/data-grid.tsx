@@ -65,7 +65,11 @@ export function DataGrid<Row extends object>(props: DataGridProps<Row>) {
     heldOrder: held.order,
   });
   const current = headerColumn === null ? locate(entries, cursor) : -1;
-  const grid = useGridWindow(frame, entries.length, current);
+  const hasSecondLine = props.columns.some(
+    ({ id, width }) => width === 0 && !props.hiddenColumns?.includes(id),
+  );
+  const rowLines = hasSecondLine ? 2 : (props.rowLines ?? 1);
+  const grid = useGridWindow(frame, { count: entries.length, current, rowLines });
   const { columns, widths } = useGridColumns(props, sizing, grid);
   const drawn = grid.indexes.map((index) => entries[index].id);
   const keys = useLineKeys(drawn, asked);
@@ -204,7 +208,12 @@ export function DataGrid<Row extends object>(props: DataGridProps<Row>) {
       aria-activedescendant={activeId}
       tabIndex={0}
       className="ui-grid"
-      style={{ '--grid-columns': `${Object.values(widths).join('px ')}px` } as CSSProperties}
+      style={
+        {
+          '--grid-columns': `${Object.values(widths).filter(Boolean).join('px ')}px`,
+          '--row-lines': rowLines,
+        } as CSSProperties
+      }
       onKeyDown={onKeyDown}
       onClick={onClick}
       onDoubleClick={onDoubleClick}
@@ -226,7 +235,11 @@ export function DataGrid<Row extends object>(props: DataGridProps<Row>) {
       <div
         role="rowgroup"
         className="ui-grid-body"
-        style={entries.length > 0 ? { height: `calc(${entries.length} * var(--row-height))` } : undefined}
+        style={
+          entries.length > 0
+            ? { height: `calc(${entries.length * rowLines} * var(--row-height))` }
+            : undefined
+        }
       >
         {grid.indexes.map((index, at) => (
           <GridLine

@@ -8,6 +8,7 @@ const MOST_LETTERS = 15;
 const LETTER = 9.2;
 /** Left and right together, of a cell and also of a row. */
 const PADDING = 16;
+const ICON = 20;
 /** Thousands of names are as long as the first ones. */
 const SAMPLE = 128;
 
@@ -21,9 +22,10 @@ type Room<Row> = {
 };
 
 const leastWidth = <Row>(column: GridColumn<Row>, { rows, scale, sizing }: Room<Row>): number => {
+  if (column.width === 0) return 0;
   const names = column.names ? rows.slice(0, SAMPLE) : [];
   const letters = Math.max(0, ...names.map((row) => String(column.value(row) ?? '').length));
-  const ofNames = Math.min(letters, MOST_LETTERS) * LETTER + PADDING;
+  const ofNames = Math.min(letters, MOST_LETTERS) * LETTER + PADDING + (column.hasIcon ? ICON : 0);
   return sizing[column.id] ?? Math.ceil(Math.max(column.width ?? DEFAULT_WIDTH, ofNames) * scale);
 };
 

@@ -37,8 +37,9 @@ export function GridHeader<Row>(props: HeaderProps<Row>) {
             onClick={() => onSort(column)}
           >
             <span className="ui-grid-title" data-word={column.word}>
-              {column.title}
+              {column.short ?? column.title}
             </span>
+            {column.legend}
             {sort?.column === column.id && (
               <Icon name={sort.descending ? 'sort-down' : 'sort-up'} size={12} />
             )}
@@ -96,5 +97,5 @@ function ariaSort(sort: GridSort | null, column: string) {
 }
 
 function headerClass<Row>(column: GridColumn<Row>, active: boolean): string {
-  return `ui-grid-header${column.numeric && !column.bar ? ' ui-numeric' : ''}${active ? ' ui-active' : ''}`;
+  return `ui-grid-header${column.numeric && !column.bar ? ' ui-numeric' : ''}${column.picture ? ' ui-grid-picture' : ''}${active ? ' ui-active' : ''}`;
 }

@@ -33,7 +33,9 @@ export const tableOf = <Row extends object>(
   const passes = filterBy(filterText, rowTextOf(all));
   const arrangement = { columns: all, getRowId, passes, sort, groupBy };
   const entries = createGridModel({ ...arrangement, collapsed: new Set(), heldOrder: null })(list.rows);
-  const columns = all.filter(({ id }) => id === groupBy || !hiddenColumns.includes(id));
+  const columns = all.filter(
+    ({ id, picture }) => !picture && (id === groupBy || !hiddenColumns.includes(id)),
+  );
   const lines = entries.flatMap((entry) =>
     entry.kind === 'row' && (only?.has(entry.id) ?? true)
       ? [columns.map((column) => cellOf(column, entry.row, rename))]

@@ -8,6 +8,14 @@ export type GridValue = string | number | boolean | null | undefined;
 export type GridColumn<Row> = {
   id: string;
   title: string;
+  /** Stands in the header in place of `title`, which menus and exported lists keep. */
+  short?: string;
+  /** Follows the title in the header: a legend, or the labels of an axis. */
+  legend?: ReactNode;
+  /** Its cells are drawings. It is not exported or grouped by, and on a phone it has a second line to itself. */
+  picture?: true;
+  /** It is shown only after the user has ticked it, or while it sorts the list. It is exported all the same. */
+  onRequest?: boolean;
   /** What is sorted and grouped by. Null and undefined come last. */
   value: (row: Row) => GridValue;
   /** What is looked for and written where `render` is left out; from `value` if left out too. */
@@ -23,6 +31,8 @@ export type GridColumn<Row> = {
   optional?: number;
   /** It has names that people gave: while `width` is too narrow for the longest of them, the column is wider. */
   names?: true;
+  /** An icon stands in front of each name. */
+  hasIcon?: boolean;
   minWidth?: number;
   /** Right-aligned with figures of one width; sorts descending first. */
   numeric?: boolean;
@@ -63,6 +73,8 @@ export type DataGridProps<Row> = {
   singleSelect?: boolean;
   /** The first row is selected when nothing else is, or when a new filter hides the selection. */
   selectFirst?: boolean;
+  /** The height of a row, in lines of the usual height. */
+  rowLines?: number;
   /** Rows can be dragged, and carry their ids. */
   draggable?: boolean;
   /** Enter or double click. */

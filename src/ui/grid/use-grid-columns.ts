@@ -9,7 +9,10 @@ export function useGridColumns<Row>(
   { width, scale }: { width: number; scale: number },
 ) {
   const { columns: all, rows, hiddenColumns, pinnedColumns: pinned = [] } = props;
-  const wanted = all.filter(({ id }) => !hiddenColumns?.includes(id));
+  const isAskedFor = (id: string) => width === 0 || pinned.includes(id) || props.sort?.column === id;
+  const wanted = all.filter(
+    ({ id, onRequest }) => !hiddenColumns?.includes(id) && (!onRequest || isAskedFor(id)),
+  );
   const widths = fitColumns(wanted, { rows, width, scale, sizing, pinned });
   const ids = Object.keys(widths).join();
   const columns = useMemo(() => all.filter(({ id }) => ids.split(',').includes(id)), [all, ids]);

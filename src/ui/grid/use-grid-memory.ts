@@ -80,17 +80,26 @@ export function useGridMemory<Row>(
         run: () => keep(untouched),
       },
     ],
-    groupActions: shortened([{ id: null, title: 'No groups' }, ...columns.slice(1)].map(groupAction)),
+    groupActions: shortened(
+      [{ id: null, title: 'No groups' }, ...columns.slice(1).filter(({ picture }) => !picture)].map(
+        groupAction,
+      ),
+    ),
   };
 }
 
-/** The columns for a narrow window: the few that matter most stay, and the others leave from the right while they lack room. */
+/**
+ * The columns for a narrow window: the few that matter most stay, and the others leave from the right while they lack room.
+ * A picture needs no width, because it stands below them.
+ */
 const narrowed = <Row>(columns: readonly GridColumn<Row>[]): GridColumn<Row>[] => {
   const isChosen = columns.some(({ narrow }) => narrow !== undefined);
   return columns.map((column, index) =>
-    (isChosen ? column.narrow !== undefined : index < 2)
-      ? { ...column, width: column.narrow ?? column.width, optional: undefined }
-      : { ...column, optional: index + 1 },
+    column.picture
+      ? { ...column, width: 0, grow: 0, optional: undefined }
+      : (isChosen ? column.narrow !== undefined : index < 2)
+        ? { ...column, width: column.narrow ?? column.width, optional: undefined }
+        : { ...column, optional: index + 1 },
   );
 };
 

@@ -36,11 +36,15 @@ const linesAround = (top: number, room: number, count: number): number[] => {
 };
 
 /**
- * Which lines are in sight, and how to bring one into sight. The current line is always drawn: focus points at it. Header
- * and lines all have one height, so drawing needs no measurement, which would make the browser lay out the page at once.
+ * Which lines are in sight, and how to bring one into sight. The current line is always drawn: focus points at it. All
+ * lines have one height, so drawing needs no measurement, which would make the browser lay out the page at once.
  */
-export function useGridWindow(frame: RefObject<HTMLDivElement | null>, count: number, current: number) {
-  const { width, height, rowHeight } = useMeasures(frame);
+export function useGridWindow(
+  frame: RefObject<HTMLDivElement | null>,
+  { count, current, rowLines }: Record<'count' | 'current' | 'rowLines', number>,
+) {
+  const { width, height, rowHeight: headerHeight } = useMeasures(frame);
+  const rowHeight = headerHeight * rowLines;
   const [top, setTop] = useState(0);
   useLayoutEffect(() => {
     const element = frame.current!;
@@ -56,7 +60,7 @@ export function useGridWindow(frame: RefObject<HTMLDivElement | null>, count: nu
   const reveal = (index: number): number => {
     const element = frame.current;
     if (!element?.clientHeight) return top;
-    const [least, most] = [(index + 2) * rowHeight - element.clientHeight, index * rowHeight];
+    const [least, most] = [headerHeight + (index + 1) * rowHeight - element.clientHeight, index * rowHeight];
     const wanted = Math.min(most, Math.max(least, element.scrollTop));
     if (wanted !== element.scrollTop) element.scrollTo({ top: wanted });
     return Math.floor(wanted / rowHeight);
@@ -75,7 +79,7 @@ export function useGridWindow(frame: RefObject<HTMLDivElement | null>, count: nu
     isMeasured: width !== null,
     width: width ?? 0,
     /** Type grows in step with the rows. */
-    scale: rowHeight / BASE_ROW_HEIGHT,
+    scale: headerHeight / BASE_ROW_HEIGHT,
     pageSize: () => Math.max(1, Math.floor(fitting) - 2),
     /** The lines are drawn with the selection, not once more after the scroll event. */
     scrollTo: (index: number) => setTop(reveal(index)),

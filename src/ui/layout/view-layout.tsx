@@ -34,6 +34,10 @@ type ViewLayoutProps = {
   details?: ReactNode;
   /** How many rows the list keeps room for. The details get the rest. */
   rows?: number;
+  /** The height that the details need, in rows. In a low window the list gives way. */
+  detailRows?: number;
+  /** In one column, a tap on a row shows this above its actions. */
+  summary?: ReactNode;
   /** When this becomes true, the details expand, unless the window is high enough for a long text. */
   longDetails?: boolean;
   sections: readonly ActionListProps[];
@@ -76,7 +80,16 @@ export function ViewLayout(props: ViewLayoutProps) {
     setShut(!isClosed);
     setEnlarged(isClosed && isLow);
   });
-  const closeSheet = () => sheet.setOpen(false);
+  // The button Actions opens the same sheet without the summary.
+  const [isTapped, setTapped] = useState(false);
+  const showSheet = (isOpen: boolean) => {
+    setTapped(isOpen);
+    sheet.setOpen(isOpen);
+  };
+  // Behind the last tab, it would read as the count of that tab.
+  const isCountInTab = tabs !== null && !hasSheets && typeof count === 'number';
+  const counted = typeof count === 'number' ? formatCount(count) : count;
+  const closeSheet = () => showSheet(false);
   return (
     <Panes
       id="actions"
@@ -89,12 +102,18 @@ export function ViewLayout(props: ViewLayoutProps) {
         )
       }
     >
-      <WithDetails {...{ details, rows, isClosed, isEnlarged, setEnlarged }}>
+      <WithDetails detailRows={props.detailRows} {...{ details, rows, isClosed, isEnlarged, setEnlarged }}>
         <section className="ui-view-main" aria-label={title}>
           <header className={band ? 'ui-visually-hidden' : 'ui-view-title'}>
             <h2 className={hasSheets || tabs ? 'ui-visually-hidden' : undefined}>{title}</h2>
-            {tabs && !hasSheets && <ViewTabs tabs={tabs} current={title} />}
-            <span className="ui-view-count">{typeof count === 'number' ? formatCount(count) : count}</span>
+            {tabs && !hasSheets && (
+              <ViewTabs
+                tabs={tabs}
+                current={title}
+                count={isCountInTab && <span className="ui-quiet"> {counted}</span>}
+              />
+            )}
+            <span className="ui-view-count">{!isCountInTab && counted}</span>
             {tools}
             {!band && (
               <a
@@ -114,7 +133,7 @@ export function ViewLayout(props: ViewLayoutProps) {
           <div
             className="ui-view-body"
             role="presentation"
-            onClick={(event) => opensSheet && isOnObject(event) && sheet.setOpen(true)}
+            onClick={(event) => opensSheet && isOnObject(event) && showSheet(true)}
           >
             <Part name={`The ${title} pane`}>{main}</Part>
           </div>
@@ -124,6 +143,7 @@ export function ViewLayout(props: ViewLayoutProps) {
       {opensSheet && sheet.isOpen && (
         <DialogPart title="Actions" onClose={closeSheet}>
           <ActionsSheet
+            summary={isColumn && isTapped && props.summary}
             sections={sections}
             onDetails={details ? () => setEnlarged(isColumn || isEnlarged) : undefined}
             onClose={closeSheet}
@@ -168,7 +188,7 @@ function useEnlarged(longDetails = false) {
   return [isEnlarged, setEnlarged] as const;
 }
 
-type WithDetailsProps = Pick<ViewLayoutProps, 'details' | 'rows'> & {
+type WithDetailsProps = Pick<ViewLayoutProps, 'details' | 'rows' | 'detailRows'> & {
   isClosed: boolean;
   isEnlarged: boolean;
   setEnlarged: (isEnlarged: boolean) => void;
@@ -176,8 +196,17 @@ type WithDetailsProps = Pick<ViewLayoutProps, 'details' | 'rows'> & {
 };
 
 /** The pane is there from the start: if it came with the first selection, the row just clicked would move away. */
-function WithDetails({ details, rows = 16, isClosed, isEnlarged, setEnlarged, children }: WithDetailsProps) {
+function WithDetails({
+  details,
+  rows = 16,
+  detailRows,
+  isClosed,
+  isEnlarged,
+  setEnlarged,
+  children,
+}: WithDetailsProps) {
   const label = isEnlarged ? 'Collapse the details' : 'Expand the details';
+  const least = detailRows ? `min(${detailRows} * var(--row-height), 62%)` : '146px';
   const pane = (
     <section className="ui-view-details" aria-label="Details">
       {isClosed ? (
@@ -202,7 +231,7 @@ function WithDetails({ details, rows = 16, isClosed, isEnlarged, setEnlarged, ch
     <Panes
       id="details"
       side="bottom"
-      size={`clamp(146px, 100% - var(--bar-top) - ${rows + 1} * var(--row-height) - 4px, 62%)`}
+      size={`clamp(${least}, 100% - var(--bar-top) - ${rows + 1} * var(--row-height) - 4px, 62%)`}
       fixedSize={isEnlarged ? '75%' : isClosed ? 'var(--bar-time)' : undefined}
       pane={details === undefined ? null : pane}
     >

@@ -1,19 +1,28 @@
 /** Views that share an entry of the view bar have a tab for each of them in place of their title. */
-import { createContext } from 'react';
+import { createContext, type ReactNode } from 'react';
 import '../controls/tabs.css';
 
-export type ViewTab = { title: string; href: string };
+export type ViewTab = { title: string; href: string; count?: ReactNode };
 
 export const ViewTabsContext = createContext<readonly ViewTab[] | null>(null);
 
 /** They are links, because each view has its own address. */
-export function ViewTabs({ tabs, current }: { tabs: readonly ViewTab[]; current: string }) {
+export function ViewTabs({
+  tabs,
+  current,
+  count: own,
+}: {
+  tabs: readonly ViewTab[];
+  current: string;
+  count?: ReactNode;
+}) {
   'use no memo'; // It is drawn only when the view changes, and everybody waits for its code.
   return (
     <nav className="ui-view-tabs" aria-label="Related views">
-      {tabs.map(({ title, href }) => (
+      {tabs.map(({ title, href, count }) => (
         <a key={href} href={href} className="ui-tab" aria-current={title === current ? 'page' : undefined}>
           {title}
+          {(title === current && own) || count}
         </a>
       ))}
     </nav>

@@ -1,7 +1,7 @@
 import { Suspense, useId, useState, type ReactNode } from 'react';
 import { runAction, type Action } from './action.ts';
 import { useChecked } from './checked.ts';
-import { Icon } from '../controls/icons.tsx';
+import { Icon, type IconName } from '../controls/icons.tsx';
 import { ContextMenu, menuPointOf, type MenuPoint } from './menu.tsx';
 import './action-list.css';
 
@@ -15,6 +15,19 @@ export type ActionListProps = {
   emptyText?: string;
   /** It is the only block, and needs no title. */
   isBare?: boolean;
+  /** It is about what contains the selection, and takes one entry with this icon. */
+  asSubmenu?: IconName;
+};
+
+/** Returns the blocks to draw. The sections that are submenus share the last one. */
+export const blocksOf = (sections: readonly ActionListProps[]): ActionListProps[] => {
+  const actions = sections.flatMap(({ title, actions: items, asSubmenu: icon }) =>
+    icon && items ? { id: `${icon} ${title}`, label: title, icon, items } : [],
+  );
+  return [
+    ...sections.filter(({ asSubmenu }) => !asSubmenu),
+    ...(actions.length > 0 ? [{ title: '', actions, isBare: true }] : []),
+  ];
 };
 
 /** A collapsible block of the actions pane: the entries of the context menu, always in sight. */
@@ -53,13 +66,23 @@ export function ActionList({
   );
 }
 
+/** An entry that leaves once it has done its work, such as Start, passes the focus on to a neighbor. */
+const keepingFocus = (entry: HTMLLIElement) => () => {
+  if (entry.contains(document.activeElement))
+    (entry.nextElementSibling ?? entry.previousElementSibling)?.querySelector('button')?.focus();
+};
+
 function Entries({ actions, emptyText }: { actions: readonly Action[]; emptyText: string }) {
   const checked = useChecked(actions);
   if (actions.length === 0) return <p className="ui-action-empty">{emptyText}</p>;
   return (
     <ul>
       {checked.map((action, index) => (
-        <li key={action.id} className={action.separatorBefore && index > 0 ? 'ui-separated' : undefined}>
+        <li
+          key={action.id}
+          ref={keepingFocus}
+          className={action.separatorBefore && index > 0 ? 'ui-separated' : undefined}
+        >
           <ActionButton action={action} />
         </li>
       ))}

@@ -1,5 +1,5 @@
 import { useState, type ReactNode } from 'react';
-import { ActionList, type ActionListProps } from './action-list.tsx';
+import { ActionList, blocksOf, type ActionListProps } from './action-list.tsx';
 import { Icon } from '../controls/icons.tsx';
 import { Part } from '../loading/part.tsx';
 
@@ -36,7 +36,7 @@ export function ActionsPane({ sections, news, isFolded, onToggle }: ActionsPaneP
       {!isFolded && (
         <div className="ui-actions-body">
           <Part name="The actions pane">
-            {sections.map((section) => (
+            {blocksOf(sections).map((section) => (
               <ActionList key={section.title} {...section} />
             ))}
           </Part>

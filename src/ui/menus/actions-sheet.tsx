@@ -1,12 +1,15 @@
 /** In one column, the Actions pane is a sheet that rises from the bottom of the window. */
-import { useState } from 'react';
-import { ActionList, type ActionListProps } from './action-list.tsx';
+import { useState, type ReactNode } from 'react';
+import { Part } from '../loading/part.tsx';
+import { ActionList, blocksOf, type ActionListProps } from './action-list.tsx';
 import type { Action } from './action.ts';
 import { Button } from '../controls/button.tsx';
 import { Sheet } from '../layout/sheet.tsx';
 
 type ActionsSheetProps = {
   sections: readonly ActionListProps[];
+  /** Of the object of the first section. */
+  summary?: ReactNode;
   /** Given while something with details is selected. */
   onDetails?: () => void;
   onClose: () => void;
@@ -19,10 +22,11 @@ const submenuAt = (actions: readonly Action[], [id, ...rest]: readonly string[])
 };
 
 /** A submenu takes the place of the list, since there is no room beside it. Any other action closes the sheet. */
-export function ActionsSheet({ sections, onDetails, onClose }: ActionsSheetProps) {
+export function ActionsSheet({ sections, summary, onDetails, onClose }: ActionsSheetProps) {
+  const blocks = blocksOf(sections);
   const [path, setPath] = useState<readonly string[]>([]);
   const submenu = submenuAt(
-    sections.flatMap(({ actions }) => actions ?? []),
+    blocks.flatMap(({ actions }) => actions ?? []),
     path,
   );
   const closing = (run?: () => void) => () => {
@@ -40,11 +44,12 @@ export function ActionsSheet({ sections, onDetails, onClose }: ActionsSheetProps
       .join(' '),
     run: items ? () => setPath(submenu ? [...path, action.id] : [action.id]) : closing(action.run),
   });
-  // The selection is the last section of the pane. Here it comes first, because it was just tapped.
-  const shown = submenu ? [{ title: submenu.label, actions: submenu.items! }] : sections.toReversed();
+  // On the Overview, the selection is the last section. Here it comes first, because it was just tapped.
+  const inOrder = summary || sections.some(({ asSubmenu }) => asSubmenu) ? blocks : blocks.toReversed();
+  const shown = submenu ? [{ title: submenu.label, actions: submenu.items! }] : inOrder;
   return (
     <Sheet
-      title="Actions"
+      title={summary ? `${sections[0].title}: Summary and Actions` : 'Actions'}
       onClose={onClose}
       button={
         submenu ? (
@@ -54,6 +59,13 @@ export function ActionsSheet({ sections, onDetails, onClose }: ActionsSheetProps
         )
       }
     >
+      {summary && !submenu && (
+        // It takes the first focus, or the sheet would open scrolled down to its actions.
+        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
+        <div className="ui-sheet-summary" tabIndex={0} role="group" aria-label="Summary">
+          <Part name="The summary">{summary}</Part>
+        </div>
+      )}
       {shown.map((section) => (
         <ActionList key={section.title} {...section} actions={section.actions?.map(entryOf) ?? null} />
       ))}

@@ -5,7 +5,8 @@ import type { Action } from '../menus/action.ts';
 /** Opens a submenu of the Actions pane, and returns one of its entries. */
 export const entryIn = (submenu: string, name: string | RegExp): HTMLElement => {
   const pane = within(screen.getByRole('complementary', { name: 'Actions', hidden: true }));
-  fireEvent.click(pane.getByRole('button', { name: submenu, hidden: true }));
+  if (!screen.queryByRole('menu', { name: submenu }))
+    fireEvent.click(pane.getByRole('button', { name: submenu, hidden: true }));
   return within(screen.getByRole('menu', { name: submenu })).getByRole('menuitem', { name });
 };
 

@@ -10,6 +10,7 @@ import { openConsole } from '../../faults/testing/console.tsx';
 import { VirtualMachinesView } from '../virtual-machines-view.tsx';
 
 const slots = {
+  charts: () => null,
   performance: (of: string) => <p>charts of {of}</p>,
   events: (about: string) => <p>events of {about}</p>,
   why: (vm: VmId) => <p>causes of {vm}</p>,
@@ -25,7 +26,7 @@ export const opened = (shape: Partial<Shape> = {}, given: Given = {}) => {
   /** The window's address, in short. */
   function Address() {
     const [selected, onSelect] = useState(given.selected ?? null);
-    const [tab, onTab] = useState<string | null>(given.tab ?? null);
+    const [tab, onTab] = useState<string | null>(given.tab ?? 'overview');
     const [query, onQuery] = useState('');
     const props = { selected, onSelect, tab, onTab, query, onQuery, goTo, within: given.within ?? null };
     return <VirtualMachinesView {...props} slots={slots} onInject={onInject} onCommand={onCommand} />;

@@ -2,6 +2,7 @@
 import type { ActionForecast } from '../../../domain/action-forecast.ts';
 import { USUAL_UPDATE } from '../../../domain/hosts/updates.ts';
 import { isServing } from '../../../domain/machines/vm-status.ts';
+import { freeMemoryMB } from '../../../engine/hardware/free-memory.ts';
 import { formatDuration, formatMB, formatQuantity } from '../../../format/format.ts';
 import { range, slowest, type Given, type Screen } from './statement.ts';
 
@@ -21,11 +22,26 @@ const ofQuorum = ({ quorum }: ActionForecast) => ({
 export const HOST_SCREENS: Record<string, Screen> = {
   Hosts: {
     address: ofHost,
-    says: ({ world }) => ({
-      rows: Object.values(world.hosts).map(
-        ({ name, vms, power }) => power.kind === 'on' && `${name}|*|${vms.length}|`,
-      ),
-    }),
+    says: ({ world, ask, host, name }) => {
+      const { restarts = [], quorum } = ask('actionForecast', { action: 'nodePowerLoss', host });
+      const isSmooth =
+        restarts.length > 1 &&
+        restarts.every(({ outcome }) => outcome === 'restarts') &&
+        quorum?.outcome === 'kept';
+      const last = slowest(restarts);
+      const hasForecast = world.hosts[host].power.kind === 'on' && !world.hosts[host].evacuation;
+      return {
+        rows: Object.values(world.hosts).map(
+          ({ id, power, vms, shells }) =>
+            power.kind === 'on' &&
+            [...vms, ...shells].every((vm) => !world.vms[vm].dynamicMemory) &&
+            `${name(id)}|*${formatMB(Math.max(0, freeMemoryMB({ world }, id)))} free|`,
+        ),
+        verdict: hasForecast && isSmooth && `All ${restarts.length} restart`,
+        slowest: hasForecast && isSmooth && last && `${name(last.vm)}${formatDuration(last.downtime.ms)}`,
+        stop: hasForecast && quorum?.outcome === 'lost' && 'The cluster would stop',
+      };
+    },
   },
   Kill: {
     address: ofHost,

@@ -1,7 +1,9 @@
 /** The figures of a virtual machine, and of the dialogs that act on it. */
 import { isServing, vmHost } from '../../../domain/machines/vm-status.ts';
 import { amountText } from '../../../domain/money/amount-text.ts';
+import { HOUR } from '../../../domain/units.ts';
 import { formatDuration, formatMB, formatQuantity } from '../../../format/format.ts';
+import { sumOf } from '../../../format/numbers.ts';
 import { allIn } from '../clicks.ts';
 import { range, type Given, type Screen } from './statement.ts';
 
@@ -28,8 +30,22 @@ const replicaFailover = (kind: 'planned' | 'test', label: string): Screen => ({
 });
 
 export const MACHINE_SCREENS: Record<string, Screen> = {
+  'Virtual Machines': {
+    address,
+    says: ({ ask, vm, name, world }) => {
+      const { outages } = ask('outages', { vm, since: world.now - HOUR + 1 });
+      const isOver =
+        outages.length > 0 && outages.every(({ to }) => to !== null) && world.vms[vm].migration === null;
+      return {
+        downtime: isOver && `${name(vm)}|*|${formatDuration(sumOf(outages, ({ ms }) => ms))}|`,
+        'last outage': isOver && `${formatDuration(outages[0].ms)} down`,
+        cause: isOver && !outages[0].planned && outages[0].cause,
+      };
+    },
+  },
   'If its host fails': {
     address,
+    clicks: ['Properties'],
     says: ({ ask, vm, name, world }) => {
       const { phase } = world.vms[vm];
       if (!isServing(world.vms[vm])) return {};

@@ -1,0 +1,22 @@
+/** The count in a tab of Jobs and Events. */
+import { useAnswer } from '../../client/use-current.ts';
+import { formatCount } from '../../format/format.ts';
+import { FACTS_KEPT } from '../../protocol/frames.ts';
+import { useDatacenter } from '../../store/hooks.tsx';
+
+const FAR_FUTURE_MS = 1e14;
+
+export function HistoryCount({ of }: { of: 'jobs' | 'events' | 'outages' }) {
+  const mirrored = useDatacenter(({ tables, facts }) => (of === 'jobs' ? tables.jobs.size : facts.length));
+  // The total does not depend on which outages are listed.
+  const { data } = useAnswer('outages', {
+    query: { limit: 1, since: FAR_FUTURE_MS },
+    enabled: of === 'outages',
+  });
+  const count = of === 'outages' ? data?.downtime.outages : mirrored;
+  return (
+    count !== undefined && (
+      <span className="ui-quiet">{` ${formatCount(count)}${of === 'events' && count === FACTS_KEPT ? '+' : ''}`}</span>
+    )
+  );
+}

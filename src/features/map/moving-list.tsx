@@ -1,0 +1,60 @@
+/** Gives the blocks in a list of hosts what the tiles of the picture have: they travel, and can be dragged to another host. */
+import { useEffect, useRef, type MouseEvent, type ReactNode } from 'react';
+import { useClient } from '../../client/client.tsx';
+import { useOrder } from '../../client/order.tsx';
+import { doneMoves, moverOf } from '../../explain/picture/moves.ts';
+import { useStore } from '../../store/hooks.tsx';
+import { useDerived, useReadOnly } from '../../store/rows.ts';
+import { stableValue } from '../../store/stable-rows.ts';
+import { carriedOf, orderFor } from './carried.ts';
+import { DragGhost } from './later-parts.tsx';
+import { thingOf } from './thing.tsx';
+import { Travel } from './travel.tsx';
+import type { Traveler } from './trips.ts';
+import { useDrag } from './use-drag.ts';
+import './moving-list.css';
+
+/** With more, most trips would end out of sight. */
+const MOST_HOSTS = 16;
+
+const travelers = stableValue((state): Traveler[] =>
+  state.tables.hosts.size > MOST_HOSTS
+    ? []
+    : [...state.tables.vms.values()].flatMap((vm) => {
+        const move = doneMoves(moverOf(vm), state).at(-1);
+        return move ? { id: vm.id, move } : [];
+      }),
+);
+
+function Trips() {
+  return <Travel travelers={useDerived(travelers)} />;
+}
+
+/** The list marks each host with `data-host`, and each virtual machine with `data-id`. */
+export function MovingList({ children }: { children: ReactNode }) {
+  const store = useStore();
+  const client = useClient();
+  const order = useOrder();
+  const readOnly = useReadOnly();
+  const list = useRef<HTMLDivElement>(null);
+  const { drag, ...pointer } = useDrag({
+    carriedOf: (id) => (readOnly === undefined ? carriedOf(store.getState().tables, id) : null),
+    onDrop: (carried, to) => void orderFor(client, carried).then((way) => order(way, { vm: carried.vm, to })),
+  });
+  useEffect(() => {
+    for (const row of list.current!.querySelectorAll<HTMLElement>('[data-host]')) {
+      row.toggleAttribute('data-takes', drag?.targets.some((id) => id === row.dataset.host) ?? false);
+      row.toggleAttribute('data-aimed', drag?.over === row.dataset.host);
+    }
+  }, [drag]);
+  /** The browser would drag the whole row, which moves a host to another host group. */
+  const keepRow = (event: MouseEvent) =>
+    thingOf(event.target)?.element.closest('[draggable=true]') && event.preventDefault();
+  return (
+    <div ref={list} role="presentation" className="map-list" {...pointer} onMouseDown={keepRow}>
+      {children}
+      <Trips />
+      {drag && <DragGhost drag={drag} />}
+    </div>
+  );
+}

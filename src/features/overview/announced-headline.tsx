@@ -1,0 +1,51 @@
+/** The headline for screen readers, in every view, whenever it has news. */
+import { useEffect, useState } from 'react';
+import { sentences } from '../../domain/diagnosis/wording.ts';
+import { headlineOf } from '../../explain/headline/headline.ts';
+import { currentOutage } from '../../explain/outages/outage.ts';
+import { troubles } from '../../explain/problems/troubles.ts';
+import type { DatacenterStore } from '../../store/datacenter-store.ts';
+import { useStoreToSubscribe } from '../../store/hooks.tsx';
+
+/** A sentence takes about this long to speak. */
+const PAUSE_MS = 2_000;
+
+/** The headline reads all virtual machines. Among more than these, it is announced only for failures, and less often. */
+const MANY_MACHINES = 2_000;
+
+/** A countdown is no news. */
+const DURATIONS = /(?:[\d.,]+ (?:ms|s|min|h|d|%)(?![a-z]) ?)+/g;
+
+const textIn = (store: DatacenterStore): string => {
+  const { sentence, detail } = headlineOf(store.getState(), currentOutage(store), troubles(store));
+  return sentences(sentence, detail);
+};
+
+export function AnnouncedHeadline() {
+  const store = useStoreToSubscribe();
+  const [said, say] = useState('');
+  useEffect(() => {
+    let known = textIn(store).replaceAll(DURATIONS, '');
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const look = () => {
+      timer = undefined;
+      const text = textIn(store);
+      const news = text.replaceAll(DURATIONS, '');
+      if (news !== known) say(text);
+      known = news;
+    };
+    const stop = store.subscribe((now, before) => {
+      const load = Math.max(1, now.tables.vms.size / MANY_MACHINES);
+      const hasNews =
+        load > 1
+          ? now.incidents.failure !== before.incidents.failure || now.tables.faults !== before.tables.faults
+          : now.revision !== before.revision;
+      if (hasNews) timer ??= setTimeout(look, load * PAUSE_MS);
+    });
+    return () => {
+      stop();
+      clearTimeout(timer);
+    };
+  }, [store]);
+  return said && <p key={said}>{said}</p>;
+}

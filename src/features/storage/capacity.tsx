@@ -1,0 +1,40 @@
+/** Above the list: the array or pool of the selection, with one block for each LUN. */
+import type { StorageArray } from '../../domain/records/hardware.ts';
+import { sharedPrefix } from '../../explain/dashboard/blocks.ts';
+import { capacityBlocks } from '../../explain/dashboard/capacity.ts';
+import { formatMB } from '../../format/format.ts';
+import { arrayHealth } from '../../store/array-health.ts';
+import { useKept } from '../../store/hooks.tsx';
+import { useTables } from '../../store/use-tables.ts';
+import { StatusBadge } from '../../ui/controls/status-badge.tsx';
+import { useIsColumn } from '../../ui/layout/column.ts';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
+import { Blocks } from '../../widgets/dashboard/blocks.tsx';
+import { PictureCaption } from '../../widgets/dashboard/summary.tsx';
+import './storage-summary.css';
+
+export function Capacity({
+  array,
+  selected,
+  onSelect,
+}: { array: StorageArray } & Pick<ViewProps, 'selected' | 'onSelect'>) {
+  const { blocks, sizeMB, spareMB, about } = useKept(capacityBlocks(array, selected, useTables()));
+  const { status, says } = arrayHealth(array);
+  const isColumn = useIsColumn();
+  return (
+    <div className="storage-capacity">
+      <PictureCaption title={array.name} note={about}>
+        {status !== 'ok' && <StatusBadge status={status} text={says} />}
+      </PictureCaption>
+      <Blocks
+        label={`Capacity of ${array.name}`}
+        blocks={blocks}
+        sizeMB={sizeMB}
+        prefix={sharedPrefix(blocks.map(({ name }) => name))}
+        figure={`${formatMB(spareMB)} unallocated`}
+        isFigureBeside={isColumn || spareMB < 0.25 * sizeMB}
+        onChoose={(id) => id.startsWith('lun:') && onSelect(id)}
+      />
+    </div>
+  );
+}

@@ -1,0 +1,55 @@
+/** Variants of a drill that are meant to look alike draw the same blocks, strips, paths and charts. */
+import { expect, it } from 'vitest';
+import { openTab } from '../../app/datacenters/testing/browser.ts';
+import type { Drill } from '../../domain/learn/drill.ts';
+import { newSitting } from '../../domain/learn/sitting.ts';
+import { MINUTE } from '../../domain/units.ts';
+import { bundledDrill } from '../../runs/drill/testing/drills.ts';
+import { sampled } from '../sample-size.ts';
+import { readTranscript } from './reading.ts';
+import { openWindow, setUpPage } from './window.tsx';
+import { createLab } from '../../worker/testing/lab.ts';
+
+setUpPage();
+
+const ADDRESSES = [
+  'hosts?selected=host:1',
+  'hosts?selected=host:2',
+  'virtual-machines?selected=vm:2',
+  'storage?selected=lun:2',
+];
+
+const drawnIn = async (drill: Drill, variant: number): Promise<string> => {
+  const worker = await createLab();
+  const { link, until, advance } = await openTab(worker);
+  const { scenario, exercise } = newSitting(
+    { ...drill, variants: drill.variants.with(0, drill.variants[variant]) },
+    'id',
+    0,
+  );
+  await until(link.open(scenario, null, null, { exercise }));
+  await until(link.timeline('exercise', { kind: 'start' }));
+  await until(link.transport({ kind: 'pause' }));
+  await advance(5 * MINUTE);
+  const window = await openWindow(worker, '#/library');
+  const lines: string[] = [];
+  for (const address of ADDRESSES) {
+    await window.go(`#/${address}`);
+    lines.push(...readTranscript(document.querySelector('main')!));
+  }
+  window.close();
+  return lines.join('\n');
+};
+
+it.each(sampled(['sql-is-unreachable', 'site-a-is-silent', 'the-other-room-is-silent']))(
+  'given the first two variants of %s, then the three views are the same, and name no cause',
+  async (id) => {
+    const drill = bundledDrill(id);
+    const first = await drawnIn(drill, 0);
+    expect(await drawnIn(drill, 1)).toBe(first);
+    expect(first).toMatch(/Memory of machines[^]*Down since[^]*Paths/);
+    expect(first).not.toMatch(
+      /No power|lost power|was lost|crashed|Hung|Expected downtime|available again in/,
+    );
+  },
+);

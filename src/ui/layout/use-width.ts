@@ -1,0 +1,14 @@
+import { useCallback, useState } from 'react';
+
+/** Returns the width of an element, and the ref for it. `assumed` holds until the browser reports it, so no layout is forced. */
+export const useWidth = (assumed: number) => {
+  const [width, setWidth] = useState(assumed);
+  const ref = useCallback((element: HTMLElement) => {
+    const observer = new ResizeObserver(
+      ([entry]) => entry?.contentRect.width > 0 && setWidth(entry.contentRect.width),
+    );
+    observer.observe(element);
+    return () => observer.disconnect();
+  }, []);
+  return [width, ref] as const;
+};

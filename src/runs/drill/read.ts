@@ -32,11 +32,16 @@ export const isDrill = (file: unknown): boolean =>
   isRecord(file) &&
   ('checks' in file || (typeof file.format === 'string' && file.format.startsWith('failover-lab-drill/')));
 
-/** Bundled drills in which only the words of the feedback have changed keep their identity, so that saved results still count. */
+/** Bundled drills in which only the words have changed keep their identity, so that saved results still count. */
 const REWORDED: Partial<Record<string, string>> = {
   b461e3b40c27e9b8: '85871a0476685164',
   '66bd696ead1aabc4': 'b1afed7551c19699',
   '42f1f925d734c40f': 'acd1c22b68f1a4a6',
+  '7eb71ac4b5b5bf6b': 'e216c1ca378f7351',
+  '2fdec848dc1c85ce': '153e212605b36658',
+  b4b9d1b220098603: 'c10f43693df8cea8',
+  '2ef07f26116a127a': 'ce427984ac50292a',
+  '4734ea53736ac276': '93fd81081c4c2e65',
 };
 
 /** The layout of a file and the order of its fields make no difference. */

@@ -23,7 +23,7 @@ export const whatAClusterIs: Lesson = {
       seenAt: { view: 'hosts' },
       watch: 'Look at the list of hosts.',
       result:
-        'A *host* is a server that runs virtual machines. A host that belongs to a cluster is a *node*. HVCLUSTER01 has two nodes, and both are Up.',
+        'A *host* is a server that runs virtual machines. A host that belongs to a cluster is a *node*. HVCLUSTER01 has two nodes, and both are OK.',
     },
     {
       task: `Shut down HVNODE02.

@@ -122,7 +122,7 @@ export const twoOfEverything: Lesson = {
       events: [['storagePathSwitched', 'HVNODE02']],
       seenAt: { view: 'hosts', object: 'HVNODE02', tab: 'overview' },
       watch:
-        'Watch *Storage link* in the details of HVNODE02. Its virtual machines are waiting for their disks.',
+        'Watch *Storage link* in the tab *Properties* of HVNODE02. Its virtual machines are waiting for their disks.',
       result:
         'The disks of HVNODE02 waited for {took}, and continue over the other cable. No virtual machine was restarted.',
     },
@@ -158,7 +158,7 @@ export const howManyNodesMayFail: Lesson = {
   },
   steps: [
     {
-      task: 'Nothing has failed yet. Let the cluster be tested: choose *Hosts*, and then *Validate This Cluster* under *Actions*.',
+      task: 'Nothing has failed yet. Let the cluster be tested: open *Hosts*. Under *Actions*, choose *HVCLUSTER01*, and then *Validate This Cluster*.',
       onlyHere:
         'The test *Room for the loss of a node* is our own: Windows gives no such warning. On a real cluster, compare the memory of the largest machine (*Get-VM*) with the free memory of each other node.',
       startsAt: { view: 'overview' },

@@ -53,7 +53,8 @@ const AFTER_MANY_CHANGES = [
   'storage?selected=lun:5',
   'storage?in=host:4',
   'outages?in=host:4',
-  'events?in=vm:4',
+  // Few enough for one page: a list that is opened scrolls to its selection.
+  'events?in=vm:4&q=paused',
   'services',
 ];
 

@@ -103,11 +103,15 @@ export const readTranscript = (root: Element = openDialog() ?? document.body): s
     )
     .filter(Boolean);
 
-/** What was decided when a screen opened, and stays so by design: its object, the kind of a failover, the entries of a card. */
+/**
+ * What was decided when a screen opened, and stays so by design: its object, the kind of a failover, the entries of a card,
+ * and the settings from which a form counts its changes (`client/present.ts`).
+ */
 export const readKind = (): string =>
   [
     location.hash,
     openDialog()?.textContent.startsWith('Planned failover'),
+    openDialog()?.textContent.includes('complete the form or change a setting'),
     allIn(document, '[aria-label^="Card of"] .ui-menu-label').map((entry) => entry.textContent),
   ].join();
 

@@ -46,7 +46,7 @@ export const compareWithReopened = async ({
     window.close();
     window = await openWindow(history.worker, hash);
     const isSame = (await follow(window, clicks)) && readKind() === kind;
-    if (!isSame || !(await choose(window, choices))) break;
+    if (!isSame || !(await choose(window, choices)) || readKind() !== kind) break;
     expect.soft(stayed, `${name}, after\n${history.steps.join('\n')}\n`).toEqual(readScreen());
     compared += 1;
   }

@@ -2,6 +2,7 @@
 import type { BrowserContext, Locator, Page } from '@playwright/test';
 import { FIRST_SAMPLES } from '../src/app/datacenters/datacenters.ts';
 import { timeText } from '../src/domain/text/clock-text.ts';
+import { menuOpened } from './keys.ts';
 
 export type ViewTitle =
   | 'Overview'
@@ -221,6 +222,7 @@ export class Lab {
   async showColumn(name: string): Promise<void> {
     const { page } = this;
     await page.getByRole('button', { name: 'Columns' }).click();
+    await menuOpened(page);
     await page.getByRole('menuitem', { name: 'More columns' }).press('ArrowRight');
     const entry = page.getByRole('menuitemcheckbox', { name, exact: true });
     if (!(await entry.isChecked())) await entry.click();

@@ -56,7 +56,7 @@ test('given physical servers, then they become a datacenter, and customers add t
     await expect(growth).toContainText('With 2,400, the busiest hour needs');
     await growth.getByRole('slider').press('End');
     await expect(growth).toContainText('With 28,800, the busiest hour needs');
-    await expect(page.getByRole('row', { name: /Scheduling site/ })).toContainText('Degraded');
+    await expect(page.getByRole('row', { name: /^Scheduling site/ })).toContainText('Degraded');
     await page.reload();
     await expect(growth.getByRole('slider')).toHaveValue('28800');
   });

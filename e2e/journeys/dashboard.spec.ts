@@ -111,13 +111,17 @@ test('given only a keyboard, then each dialog of a context menu takes the focus 
   ];
   const open = async (path: string[]) => {
     await grid.press('Shift+F10');
-    for (const [depth, name] of path.entries())
-      await page.getByRole('menu').nth(depth).getByRole('menuitem', { name }).first().press('Enter');
+    for (const [depth, name] of path.entries()) {
+      // A menu takes the focus a frame after it is drawn.
+      const focused = page.getByRole('menu').nth(depth).and(page.locator(':focus-within'));
+      await focused.getByRole('menuitem', { name }).first().press('Enter');
+    }
   };
   const visit = async (path: string[]): Promise<number> => {
     await open(path);
     await expect(page.getByRole('menu')).toHaveCount(path.length + 1);
     const labels = (which: string) => menu.locator(`[role=menuitem]${which} .ui-menu-label`).allInnerTexts();
+    await menu.and(page.locator(':focus-within')).waitFor();
     const [submenus, entries] = [await labels('[aria-haspopup]'), await labels(':not([aria-disabled=true])')];
     for (let left = path.length; left >= 0; left -= 1) {
       await menu.press('Escape');

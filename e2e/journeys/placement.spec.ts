@@ -2,6 +2,7 @@
 import { expect, test } from '@playwright/test';
 import { Lab } from '../console.ts';
 import { sample, withOrders } from '../datacenters.ts';
+import { menuOpened } from '../keys.ts';
 
 const VIEW = 'Virtual Machines';
 
@@ -22,6 +23,7 @@ test('given a surge of load, then the list and the chart show it, and the stars 
 
   await test.step('the menu rates the nodes, and the dialog explains the rating', async () => {
     await lab.row(VIEW, 'VM-EX01').click({ button: 'right' });
+    await menuOpened(page);
     await page.getByRole('menuitem', { name: 'Migrate', exact: true }).press('ArrowRight');
     // HVNODE02 has the most free memory.
     await expect(page.getByRole('menuitem', { name: /of 5 stars/ }).first()).toHaveText('HVNODE02');

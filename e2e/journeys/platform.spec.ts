@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { findChromium } from '../../scripts/toolchain.mjs';
 import { Lab } from '../console.ts';
+import { menuOpened } from '../keys.ts';
 
 test.describe('where site data is blocked', () => {
   const blocked = test.extend<{ context: BrowserContext }>({
@@ -44,6 +45,7 @@ test.describe('where site data is blocked', () => {
       await lab.pause();
       await lab.pauseVm('VM-WEB01');
       await page.getByRole('menuitem', { name: 'View' }).click();
+      await menuOpened(page);
       await page.getByRole('menuitem', { name: 'Theme' }).press('ArrowRight');
       await page.getByRole('menuitemradio', { name: 'Dark' }).click();
       await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');

@@ -5,7 +5,7 @@ import { expect, test } from '@playwright/test';
 import { axeFindings } from '../axe.ts';
 import { Lab } from '../console.ts';
 import { sample } from '../datacenters.ts';
-import { send, WEAK } from '../inventories.ts';
+import { importWeak } from '../inventories.ts';
 import { analyzed, expectWithinLimits, openFold } from '../plan.ts';
 
 test('given an imported datacenter, when its weak points are watched and it is sent, then it stays as it was', async ({
@@ -164,13 +164,7 @@ test('given each kind of design, then Risks stays within its limits, and a fix i
 
   await test.step('an import', async () => {
     await lab.show('Overview');
-    await lab.find('Import');
-    await page.getByText('No export at hand?').waitFor();
-    for (const [name, rows] of Object.entries(WEAK)) {
-      await send(page, 'drop', rows.join('\n'));
-      await page.getByText(`RVTools ${name}`).waitFor();
-    }
-    await page.getByRole('button', { name: 'Import and find weak points' }).click();
+    await importWeak(lab);
     await page.getByRole('heading', { name: /Prod/, level: 3 }).waitFor();
     await expectReadable('an import');
     await page.getByRole('listbox', { name: 'Clusters' }).press('ArrowDown');

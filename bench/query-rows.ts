@@ -68,6 +68,7 @@ const questionsAbout = (world: World): { [N in WorldQueryName]: QueryArgs<N> } =
   replication: { array },
   replicationSettings: { array },
   backupOutlook: { vm },
+  guest: { vm },
   replica: { vm },
   replicaSettings: { vm },
   replicaSetup: { vms: [vm], to: 'host:1' },

@@ -1,4 +1,4 @@
-/** Handles the questions about replication and backup. */
+/** Handles the questions about the data of virtual machines: in their guests, replicas and backups. */
 import type { Handlers } from './handling.ts';
 import { linkProblem, refused } from './problem.ts';
 import type { Refusal } from '../src/domain/refusals.ts';
@@ -17,6 +17,10 @@ export const dataProtection = {
     const found = await link.ask('backupOutlook', { vm }, view);
     if (!found.ok) return linkProblem(found, view);
     return 'ok' in found.value ? refused(found.value) : { body: found.value };
+  },
+  guest: async ({ link, params: { vm }, view }) => {
+    const found = await link.ask('guest', { vm }, view);
+    return found.ok ? told(found.value) : linkProblem(found, view);
   },
   replica: async ({ link, params: { vm }, view }) => {
     const found = await link.ask('replica', { vm }, view);

@@ -4,6 +4,7 @@ import { expect, test } from '@playwright/test';
 import type { FactName } from '../../src/domain/facts.ts';
 import { reelOf } from '../../src/runs/story/reel.ts';
 import { scenarioIn } from '../../src/testing/case-file.ts';
+import { connectInRun, typeOrders } from '../connect.ts';
 import { Lab } from '../console.ts';
 import { showDashboard, SITUATIONS } from '../dashboard.ts';
 import { powerLoss, sample, withOrders } from '../datacenters.ts';
@@ -81,4 +82,29 @@ test('the picture of Hosts', async ({ page }) => {
   await lab.runFile(SITUATIONS.migration.file(), 590_000);
   await showDashboard(lab, 'hosts', SITUATIONS.migration);
   await page.screenshot({ path: 'docs/hosts.png', animations: 'disabled' });
+});
+
+test('the animation of Connect', async ({ page }) => {
+  const lab = await Lab.visit(page);
+  await page.evaluate(() => document.styleSheets[0].insertRule('.app-pace { visibility: hidden }'));
+  const stills: Still[] = [];
+  const shoot = async (shownMs: number) =>
+    void stills.push({ png: await page.screenshot({ animations: 'disabled' }), shownMs });
+  await connectInRun(lab);
+  await shoot(1_000);
+  await typeOrders(lab, () => shoot(1_500));
+  for (const [frames, stepMs, shownMs] of [
+    [13, 4_000, 300],
+    [1, 8_000, 3_000],
+    [1, 62_000, 1_000],
+    [18, 5_000, 300],
+    [1, 20_000, 5_000],
+  ])
+    for (let i = 0; i < frames; i += 1) {
+      await lab.advance(stepMs);
+      await shoot(shownMs);
+    }
+  const gif = gifOf(stills);
+  expect(gif.length).toBeLessThan(MOST_BYTES);
+  writeFileSync(new URL('../../docs/connect.gif', import.meta.url), gif);
 });

@@ -73,6 +73,9 @@ export const DATA_PROTECTION_REQUESTS = {
   configureReplication: { path: '/arrays/array:1/replication-settings', body: { kind: 'scheduled' }, before },
   resyncReplication: { path: '/arrays/array:1/resynchronize', body: {}, before },
   backUpVm: { path: '/virtual-machines/vm:1/back-up', body: {}, before },
+  guest: { path: `${VM}/guest` },
+  writeNote: { path: `${VM}/note`, body: { note: 'Order 41' }, before },
+  saveNote: { path: `${VM}/save-note`, body: {}, before },
   backupOutlook: { path: '/virtual-machines/vm:2/backup-outlook' },
   restoreVm: { path: '/virtual-machines/vm:1/restore-backup', body: {}, before: lost },
 };

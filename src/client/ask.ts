@@ -1,11 +1,12 @@
 /** Writes a request by the contract, and reads its response. */
 import type { Operation } from '../api/contract/operation.ts';
-import { OPERATIONS, type AnswerOf, type OperationName } from '../api/contract/operations.ts';
+import { OPERATIONS, type AnswerOf, type BodyInput, type OperationName } from '../api/contract/operations.ts';
 import { problemSchema } from '../api/contract/problem.ts';
 import type { View } from '../api/contract/query.ts';
 import type { z } from '../api/contract/schema.ts';
 import type { CallOptions, QueryValue, Tagged, Transporter } from './call.ts';
 import { ApiProblem } from './problem.ts';
+import { endTyping } from './typing.ts';
 
 const pathOf = ({ path }: Operation, params: Record<string, unknown>): string =>
   // A colon is at home in a path; everything else that isn't is escaped.
@@ -53,12 +54,17 @@ const contentOf = async (response: Response, schema: z.ZodType): Promise<unknown
   return read.data;
 };
 
+/** A film changes the speed while the user types. */
+const isOnlyClock = (name: OperationName, body: unknown): boolean =>
+  name === 'orderTransport' && (body as BodyInput<'orderTransport'>).kind === 'speed';
+
 export const ask = async <N extends OperationName>(
   transporter: Transporter,
   name: N,
   { fields, query = {}, view, idempotencyKey, gesture, ifMatch, unchecked, signal, ...given }: CallOptions<N>,
 ): Promise<Tagged<AnswerOf<N>>> => {
   const operation: Operation = OPERATIONS[name];
+  if (operation.method !== 'GET' && name !== 'writeNote' && !isOnlyClock(name, given.body)) await endTyping();
   const { params, body } = fields ? partsOf(operation, fields) : given;
   const headers = new Headers({ Accept: 'application/json, application/problem+json' });
   if (idempotencyKey !== undefined) headers.set('Idempotency-Key', idempotencyKey);

@@ -251,6 +251,8 @@ const COMMANDS: { [N in CommandName]: [args: CommandArgs[N], request: string] } 
     'POST /arrays/array:1/replication-settings {"linkMbits":45}',
   ],
   resyncReplication: [{ array: 'array:1' }, 'POST /arrays/array:1/resynchronize {}'],
+  writeNote: [{ vm: 'vm:1', note: 'Order 41' }, 'POST /virtual-machines/vm:1/note {"note":"Order 41"}'],
+  saveNote: [{ vm: 'vm:1' }, 'POST /virtual-machines/vm:1/save-note {}'],
   backUpVm: [{ vm: 'vm:1' }, 'POST /virtual-machines/vm:1/back-up {}'],
   restoreVm: [
     { vm: 'vm:1', lun: null, newLunMB: null },

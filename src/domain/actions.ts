@@ -3,6 +3,7 @@
  * jobs and the timed actions of datacenter files follow from it. The types `ScenarioOrder`, `JobKind` and `Commands` stay
  * written out, because the stored shape is read from their source text; the compiler checks the catalogue against them.
  */
+import { NOTE_ACTIONS } from './connect/actions.ts';
 import { INFRASTRUCTURE_ACTIONS } from './hosts/infrastructure.ts';
 import { LIFECYCLE_ACTIONS } from './machines/lifecycle.ts';
 import { PROVISIONING_ACTIONS } from './machines/provisioning.ts';
@@ -219,6 +220,7 @@ export const ACTIONS = {
   ...REPLICA_ACTIONS,
   ...REPLICATION_ACTIONS,
   ...BACKUP_ACTIONS,
+  ...NOTE_ACTIONS,
   injectFault: { on: null, path: null, values: true },
   healFault: { on: 'fault', path: null },
   healEverything: { on: null, path: null },

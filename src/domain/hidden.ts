@@ -3,6 +3,7 @@ export const HIDDEN = {
   short: 'Hidden until the drill is finished',
   anything: 'This is hidden until the drill is finished.',
   cause: 'The cause is hidden until the drill is finished.',
+  guest: 'Guests are hidden during a drill, so Connect is unavailable.',
   forecast: 'Forecasts are hidden until the drill is finished.',
   history: 'The history contains the faults of the drill, so it is hidden until the drill is finished.',
 };

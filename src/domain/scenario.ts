@@ -4,6 +4,7 @@
  */
 import type { ClusterResiliency, GroupResiliency, Some } from './clusters/resiliency.ts';
 import type { Assumption } from './assumptions.ts';
+import type { NoteOrder } from './connect/actions.ts';
 import type { ControllerKey } from './storage/controllers.ts';
 import type { ClusterOs } from './cluster-os.ts';
 import type { Condition } from './runs/condition.ts';
@@ -357,6 +358,7 @@ export type ScenarioOrder =
   | { at: SimMs; do: PoolAction; host: string }
   | ReplicationOrder
   | BackupOrder
+  | NoteOrder
   /** By the number that the console shows: jobs are counted from 1. */
   | { at: SimMs; do: 'cancelJob'; job: number }
   | {

@@ -327,6 +327,8 @@ type BasicCommands = {
     no: 'unknown-host' | 'host-not-on' | 'host-going-down' | 'service-hung';
   };
   /** Of 2008 R2: whether processors that have nothing to do are parked. */
+  writeNote: { args: { vm: VmId; note: string }; ok: { at: SimMs }; no: RefusalCode };
+  saveNote: { args: { vm: VmId }; ok: { at: SimMs }; no: RefusalCode };
   changePowerPlan: {
     args: { host: HostId; plan: PowerPlan };
     ok: { at: SimMs };

@@ -1,4 +1,5 @@
 import type { Tolerance } from '../domain/clusters/tolerance.ts';
+import type { GuestReading } from '../domain/connect/guest.ts';
 import type { LoadSubject } from '../domain/load/history.ts';
 import type { Offer, Verdict } from '../domain/offers.ts';
 import type { Diagnosis } from '../domain/diagnosis.ts';
@@ -233,6 +234,7 @@ type BasicQueries = {
   replication: DataProtectionQueries['replication'];
   replicationSettings: DataProtectionQueries['replicationSettings'];
   backupOutlook: DataProtectionQueries['backupOutlook'];
+  guest: { args: { vm: VmId }; answer: GuestReading | Refusal };
   replica: ReplicaQueries['replica'];
   replicaSettings: ReplicaQueries['replicaSettings'];
   replicaForecast: ReplicaQueries['replicaForecast'];

@@ -24,6 +24,7 @@ import { withoutNames } from '../runs/files/neutral/without-names.ts';
 import { entriesOf, save } from '../runs/timeline/saved.ts';
 import { parseScenario } from '../scenario/parse.ts';
 import { toFile } from '../scenario/to-file.ts';
+import { productDatacenter } from './product-datacenters.ts';
 import { sampleSize } from './sample-size.ts';
 
 const MARK = /zqx|172\.29\.|AC-DE-48/i;
@@ -188,4 +189,17 @@ describe('a datacenter with neutral names', () => {
     );
     expect(lost.map(([field]) => field)).toEqual([]);
   });
+});
+
+it('given a note that was typed and saved, then the copy with neutral names has none', () => {
+  const scenario = productDatacenter('two-node');
+  const engine = createEngine(scenario);
+  const actions: SavedAction[] = [
+    { at: 0, name: 'writeNote', args: { vm: 'vm:1', note: 'zqx' } },
+    { at: 0, name: 'saveNote', args: { vm: 'vm:1' } },
+  ];
+  for (const { name, args } of actions) engine.order(name, args);
+  const copy = withoutNames(scenario, savedOf(scenario, engine, actions));
+  expect(copy.isSame).toBe(true);
+  expect(JSON.stringify(copy)).not.toMatch(MARK);
 });

@@ -1,4 +1,5 @@
 /** Rules, each switched off by a replaced function, with the scenario that must miss it. */
+import { CONNECT_SWITCHES } from './switches/connect.ts';
 import { FAILURE_SWITCHES } from './switches/failures.ts';
 import { GROUP_SWITCHES } from './switches/groups.ts';
 import { GUEST_SWITCHES } from './switches/guests.ts';
@@ -45,6 +46,7 @@ export const SWITCHED_OFF: readonly SwitchedOff[] = [
   ...STORAGE_SWITCHES,
   ...LUN_SWITCHES,
   ...DATA_PROTECTION_SWITCHES,
+  ...CONNECT_SWITCHES,
   ...REPLICA_SWITCHES,
   ...VOLUME_SWITCHES,
   ...POOL_SWITCHES,

@@ -5,6 +5,7 @@ export const MANUAL_PAGES = {
   'best-practices.html#show-me': ['Show me'],
   'classroom.html#collect-results': ['Results'],
   'comparing.html': ['Compare'],
+  'connect.html': ['Connect', 'Write note', 'Save note'],
   'console.html#actions': [
     'Migrate virtual machine',
     'Quick migrate virtual machine',

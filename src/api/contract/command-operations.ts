@@ -6,6 +6,7 @@ import type { JobKind } from '../../domain/records/management.ts';
 import { LARGEST_DISK_MB } from '../../domain/machines/virtual-disks.ts';
 import type { CommandName } from './commands.ts';
 import { acceptedSchema, allHealedSchema, healedSchema, injectedSchema } from './commands.ts';
+import { NOTE_DETAILS } from './connect.ts';
 import { shownForecast } from './forecast.ts';
 import { hostId, lunId, OBJECT_IDS, vmId } from './ids.ts';
 import { INFRASTRUCTURE_DETAILS } from './infrastructure.ts';
@@ -276,6 +277,7 @@ const DETAILS = {
   ...STORAGE_DETAILS,
   ...POOL_DETAILS,
   ...DATA_PROTECTION_DETAILS,
+  ...NOTE_DETAILS,
   ...REPLICA_DETAILS,
   forceQuorum: {
     summary:

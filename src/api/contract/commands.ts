@@ -112,6 +112,7 @@ type BasicArgs = {
   resumeNode: { host: HostId; failback?: boolean | undefined };
   stopClusterService: { host: HostId; keepQuorum?: boolean | undefined };
   configureRoles: { cluster: ClusterId } & Some<ClusterRoles>;
+  writeNote: { vm: VmId; note: string };
   changePowerPlan: { host: HostId; plan: PowerPlan };
   moveGroup: { group: GroupId; to: HostId | null };
   changeQuorum: {
@@ -189,6 +190,7 @@ const ownSchemas = {
   evacuateNode: z.object({ host: hostId, forecast: shownForecast, byFreeMemory }),
   updateCluster: z.object({ cluster: clusterId, ...updateSettings, forecast: shownForecast }),
   ...proArgs,
+  writeNote: z.object({ vm: vmId, note: z.string() }),
   changePowerPlan: z.object({ host: hostId, plan: z.enum(POWER_PLANS) }),
   ...placementArgs,
   resumeNode: z.object({ host: hostId, failback }),

@@ -3,6 +3,7 @@
  * and the OpenAPI document is generated from it.
  */
 import { actionForecastQuery, actionForecastSchema } from './action-forecast.ts';
+import { guestOperation } from './connect.ts';
 import { recentOperations } from './recent.ts';
 import { verdicts } from './verdicts.ts';
 import { siteFailoverForecast } from './site-forecast.ts';
@@ -392,6 +393,7 @@ export const OPERATIONS = {
   ...customerOperations,
   ...placementOperations,
   ...dataProtectionOperations,
+  guest: guestOperation,
   ...replicaOperations,
   replicaForecast,
   replicaSetup,

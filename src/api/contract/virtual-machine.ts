@@ -127,7 +127,8 @@ const fileWork = z.discriminatedUnion('kind', [
   z.object({ ...storingFields, ...underWay }),
 ]) satisfies z.ZodType<FileWork>;
 
-export const vmSchema = shows<Vm>()({
+/** What is inside the guest has a route of its own. */
+export const vmSchema = shows<Omit<Vm, 'bootedAt' | 'ranMs' | 'stopErrorAt' | 'pingChanges' | 'note'>>()({
   id: vmId,
   name: z.string(),
   guest: z.enum(Object.keys(GUESTS) as GuestKey[]),

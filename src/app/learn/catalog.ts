@@ -18,6 +18,7 @@ import { DATACENTERS } from '../datacenters/datacenters.ts';
  */
 const VERSIONS: Partial<Record<string, ClusterOs[]>> = {
   'story-2008-beside-2008-r2': ['2008', '2008R2'],
+  'story-quick-migration': ['2008R2'],
   'story-a-host-dies': ['2025'],
   'story-live-migration': ['2025'],
   'story-updates-during-office-hours': ['2025'],

@@ -4,8 +4,10 @@ import { COURSE, type LessonId } from '../../domain/learn/course.ts';
 import type { OpenLesson } from '../../domain/learn/exercise.ts';
 import type { Spot } from '../../domain/learn/lesson.ts';
 import { isValidationTab } from '../../domain/validation/tab.ts';
+import { lookUp } from '../../explain/picture/topology.ts';
 import { LessonPanel } from '../../features/learn/lesson/lesson-panel.tsx';
 import { LearnPanel } from '../../features/learn/panel.tsx';
+import { useConnect, useConnection } from '../../store/connection.ts';
 import { drawer } from '../../store/drawer.ts';
 import { useDatacenter, useStore } from '../../store/hooks.tsx';
 import { readPlace } from '../routing/routing.ts';
@@ -36,7 +38,11 @@ function Known(props: LessonSideProps & { id: LessonId; at: OpenLesson['place'] 
     const all = [...vms.values(), ...hosts.values(), ...clusters.values(), ...luns.values()];
     return all.find(({ name }) => name === object)?.id ?? null;
   };
-  const show = ({ view, object, tab, query }: Spot) => {
+  const connect = useConnect();
+  const connected = useConnection()?.vm;
+  const show = ({ view, object, tab, query, connects }: Spot) => {
+    const vm = connects && lookUp(store.getState().tables.vms, idOf(object) ?? '');
+    if (vm && vm.id !== connected) connect(vm.id);
     if (view === 'prompt') return drawer.setState({ isOpen: true });
     if (view === 'validation') return go(readPlace('/validation'));
     go({ view, selected: idOf(object), tab: tab ?? null, query: query ?? '', within: null });

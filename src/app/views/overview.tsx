@@ -11,7 +11,7 @@ const OverviewCharts = later(
 );
 
 export function Overview(props: ViewProps & OverviewDoors & Omit<LiveMapProps, 'onDetails'>) {
-  const { picture, selection, offerMove } = useLiveMap({
+  const { picture, selection, offerMove, offerConnect } = useLiveMap({
     ...props,
     onDetails: () => props.onTab('selection'),
   });
@@ -21,6 +21,7 @@ export function Overview(props: ViewProps & OverviewDoors & Omit<LiveMapProps, '
       picture={picture}
       selection={selection}
       onMove={() => void offerMove()}
+      onConnect={() => void offerConnect()}
       migration={<DetailsLine selected={null} />}
       charts={
         <Part name="The charts">

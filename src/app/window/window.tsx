@@ -6,10 +6,12 @@ import type { CompareRequest } from '../../domain/runs/comparison.ts';
 import type { HostId } from '../../domain/ids.ts';
 import { useOrder } from '../../client/order.tsx';
 import type { ReportSection } from '../../features/report/sections.ts';
+import { useConnection } from '../../store/connection.ts';
 import { useDrawer } from '../../store/drawer.ts';
 import { useDatacenter, useStore } from '../../store/hooks.tsx';
 import type { Action } from '../../ui/menus/action.ts';
 import {
+  ActionsDockContext,
   ActionsSheetContext,
   CrowdedContext,
   PaneEntriesContext,
@@ -41,6 +43,7 @@ const Background = later(async () => (await import('./background.tsx')).Backgrou
 const Present = later(async () => (await import('../dialogs/present.tsx')).Present);
 const Side = later(async () => (await import('../learn/side.tsx')).Side);
 const Drawer = later(async () => (await import('../../features/powershell/drawer.tsx')).Drawer);
+const Connect = later(async () => (await import('../views/connect.tsx')).Connect);
 const Announcer = later(async () => (await import('./announcer.tsx')).Announcer);
 
 const EVERYTHING: Extract<Opened, { kind: 'orders' }> = { kind: 'orders', what: 'everything', on: null };
@@ -137,7 +140,12 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: Files
   const onSave = () => (store.getState().veiled ? open({ kind: 'save' }) : save());
   const menus = useMenus({ panes, onOpen: open, onSave });
   const crowded = useState(false);
-  const [isFolded, toggle, isNarrow] = useFolded('navigation', crowded[0] ? 1200 : 900);
+  const connection = useConnection();
+  const [dock, setDock] = useState<HTMLElement | null>(null);
+  const [isFolded, toggle, isNarrow] = useFolded(
+    'navigation',
+    (connection ? 1280 : 900) + (crowded[0] ? 300 : 0),
+  );
   const hasSheets = useHasSheets();
   const [isOpen, setOpen] = useState(false);
   const actionsSheet = useMemo(() => ({ isOpen, setOpen }), [isOpen]);
@@ -204,10 +212,27 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: Files
                   fixedSize={isFolded ? 'var(--pane-folded)' : undefined}
                   pane={hasSheets ? null : navigation}
                 >
-                  <main className="app-view">
+                  <main className="app-view" data-connected={connection ? true : undefined}>
                     <PaneEntriesContext value={setPanes}>
-                      <View key={run} name={place.view} props={props} doors={doors} files={files} />
+                      <ActionsDockContext value={connection ? dock : undefined}>
+                        <View key={run} name={place.view} props={props} doors={doors} files={files} />
+                      </ActionsDockContext>
                     </PaneEntriesContext>
+                    {connection && (
+                      <div className="app-connect">
+                        <Part name="Connect">
+                          <Connect
+                            connection={connection}
+                            view={place.view}
+                            goTo={props.goTo}
+                            onDock={setDock}
+                            onKill={doors.onKill}
+                            onResume={doors.onResume}
+                            onMigrate={(vm) => open({ kind: 'migrate', vms: [vm] })}
+                          />
+                        </Part>
+                      </div>
+                    )}
                   </main>
                 </Panes>
                 <Part name="The panel of Learn" look="line" loading={null}>

@@ -1,11 +1,12 @@
 /** Whether a computer answers a ping. The prompt and the evidence of a drill both ask this. No firewall is simulated. */
+import { adapterObstacle } from '../machines/vm-devices.ts';
 import type { Host } from '../records/hardware.ts';
 import type { Site, SiteLink } from '../records/sites.ts';
-import type { Vm } from '../records/virtual-machines.ts';
+import type { Vm, VmPhase } from '../records/virtual-machines.ts';
 import { linkOf } from '../sites/reach.ts';
 import { managementPorts } from './adapters.ts';
 
-type End = Pick<Host, 'id' | 'site' | 'power' | 'cuts' | 'nics'>;
+type End = Pick<Host, 'id' | 'site' | 'power'> & { [List in 'cuts' | 'nics']: Readonly<Host[List]> };
 
 /** `from` null: a management computer, which a cut between hosts or sites does not affect. */
 export type Origin = { from: End | null; links: readonly SiteLink[] };
@@ -16,7 +17,7 @@ export const isLineCut = ({ from, links }: Origin, site: Site['id'] | null): boo
 const cuts = (a: End, b: End, network: string | null): boolean =>
   a.cuts.some((cut) => (cut.other ?? b.id) === b.id && (cut.network ?? network) === network);
 
-const isCut = (origin: Origin, to: End, network: string | null): boolean => {
+export const isCut = (origin: Origin, to: End, network: string | null): boolean => {
   const { from } = origin;
   if (from === null || from.id === to.id) return false;
   return isLineCut(origin, to.site) || cuts(from, to, network) || cuts(to, from, network);
@@ -31,14 +32,20 @@ export const hostAnswers = (origin: Origin, host: End): boolean => {
     : ports.some(({ link, network }) => link === 'up' && !isCut(origin, host, network));
 };
 
-/** A guest answers whether or not its application works. */
+export const isBooted = (phase: VmPhase): boolean =>
+  phase.kind === 'running' && phase.guest.kind !== 'booting' && phase.guest.kind !== 'hung';
+
+export type PingedGuest = Pick<Vm, 'phase' | 'connected' | 'testOf'> & Parameters<typeof adapterObstacle>[0];
+
+/** A test failover always counts as `connected`, because it has no users who could miss it. */
+export const hasNetwork = (vm: PingedGuest): boolean =>
+  vm.connected && (vm.testOf === undefined || adapterObstacle(vm) === null);
+
+/** Whether a guest answers a management computer. Its application need not work. */
+export const guestReplies = (vm: PingedGuest): boolean => isBooted(vm.phase) && hasNetwork(vm);
+
 export const guestAnswers = (
   origin: Origin,
-  { phase, connected }: Pick<Vm, 'phase' | 'connected'>,
+  vm: PingedGuest & Pick<Vm, 'lastHost'>,
   hostOf: (id: Host['id']) => End,
-): boolean =>
-  phase.kind === 'running' &&
-  phase.guest.kind !== 'booting' &&
-  phase.guest.kind !== 'hung' &&
-  connected &&
-  !isCut(origin, hostOf(phase.on), null);
+): boolean => guestReplies(vm) && !isCut(origin, hostOf(vm.lastHost), null);

@@ -34,6 +34,8 @@ export type Spot = {
     | 'prompt';
   object?: string;
   tab?: string;
+  /** Connect shows the object, a virtual machine. */
+  connects?: true;
   /** The text in the filter of the view. */
   query?: string;
 };

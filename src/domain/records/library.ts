@@ -58,6 +58,8 @@ export type LibraryItem = {
   filesMB: number;
   /** Of an item that was made from a virtual machine; null: the usual ones. */
   options: VmOptions | null;
+  /** The note that was saved on its system disk. */
+  note?: string;
 };
 
 /** An item as a datacenter file describes it. It has the fields of its kind. */

@@ -1,5 +1,6 @@
 /** Virtual machines, what is written and read for them, and their migrations. */
 import type { Backup, BackupWork, Restore } from '../backup/backup.ts';
+import type { Note, NoteTexts } from '../connect/note.ts';
 import type { DynamicMemory } from '../machines/memory-settings.ts';
 import type { MigrationParts } from '../forecast.ts';
 import type { AppKey, GuestKey } from '../machines/guests.ts';
@@ -117,6 +118,8 @@ export type Checkpoint = {
   hardware?: Pick<Vm, 'ramMB' | 'usedMB' | 'dynamicMemory' | 'vcpus' | 'cpuCompatibility'>;
   /** It is no longer shown, and its files wait for their merge. */
   deleted: boolean;
+  /** What its guest had then. Left out before version 31. */
+  inside?: NoteTexts & Pick<Vm, 'bootedAt' | 'ranMs'>;
 };
 
 /** What a host does with the files of a virtual machine. */
@@ -246,6 +249,14 @@ export type Vm = {
   memoryLost: boolean;
   /** When it was last booted afresh after a failure; shown as a mark for a while. */
   coldBootAt: SimMs | null;
+  /** When its guest last began to boot; null: before the start. */
+  bootedAt: SimMs | null;
+  /** How long its guest has executed since then, without the present phase. */
+  ranMs: SimMs;
+  stopErrorAt: SimMs | null;
+  /** See `domain/connect/pings.ts`. */
+  pingChanges: SimMs[];
+  note?: Note | undefined;
   /** The quick migration under way, if any. */
   migration: MigrationId | null;
   /** The move with its files that is under way, if any. */

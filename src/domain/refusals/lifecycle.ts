@@ -138,4 +138,19 @@ export const lifecycleRefusals = {
     reason: '{vm} is the only {role} that the hosts use.',
     next: 'Add another server with this role to the datacenter file first.',
   },
+  'guest-takes-no-input': {
+    title: 'The guest takes no input',
+    reason: 'The note in {vm} cannot be changed, because {why}.',
+    next: '',
+  },
+  'note-too-long': {
+    title: 'The note is too long',
+    reason: 'The note has {length} characters, and a guest takes at most {most}.',
+    next: 'Remove {over|character|characters}.',
+  },
+  'note-waits-for-disk': {
+    title: 'The note was not saved',
+    reason: 'The system disk of {vm} does not respond.',
+    next: 'Save again when its storage is available.',
+  },
 } as const satisfies Record<string, RefusalInfo>;

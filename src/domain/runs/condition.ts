@@ -37,6 +37,11 @@ export type Condition =
       workAtRisk?: string;
       workLost?: string;
       runningCopies?: Amount;
+      screen?: string;
+      note?: string;
+      unsaved?: boolean;
+      uptime?: string;
+      pingsLost?: Amount;
     }
   | {
       host: string;

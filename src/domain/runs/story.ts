@@ -43,6 +43,8 @@ export type Camera = {
   sides: Side[];
   detail: (typeof DETAILS)[number] | null;
   rooms?: StoryRoom[];
+  /** The name of the virtual machine whose screen and ping stand beside the picture. */
+  connect?: string | undefined;
 };
 
 /** `amount` is the number behind `value`, for bars. `of`: what is measured, such as `cost of SERVER01`; empty if it is fixed. */

@@ -3,7 +3,9 @@ import type { HostId, VmId } from '../../domain/ids.ts';
 import { packed } from '../../domain/packed.ts';
 import { atOnce, type Sliced } from '../../domain/slices.ts';
 import type { Answer, MigrationTarget, QueryArgs, WorldQueryName } from '../../protocol/queries.ts';
+import { refuse } from '../checks/order.ts';
 import { rivals } from '../cluster/groups/failover-policy.ts';
+import { guestIn } from '../manage/machines/connect.ts';
 import { infrastructureQueries } from '../wiring/infrastructure.ts';
 import { busyWith, checkLive, processorsFit } from '../checks/live-checks.ts';
 import { processorDoubt } from '../checks/processor-doubt.ts';
@@ -146,6 +148,8 @@ const quick: Omit<QuickAnswers, keyof typeof slow> = {
   migrationTargets: (world, { vm }) => migrationTargets(world, vm),
   ...replicationAnswers,
   backupOutlook,
+  guest: (world, { vm }) =>
+    Object.hasOwn(world.vms, vm) ? guestIn(world, vm) : refuse('unknown-vm', 'vm', { id: vm }),
   ...replicaAnswers,
   power: (world) =>
     Object.values(world.hosts)

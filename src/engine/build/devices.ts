@@ -16,4 +16,5 @@ export const addDevices = (world: World, vm: Vm, { adapters, dvd }: ScenarioVm):
     guestMac: it.mac,
   }));
   vm.connected = adapterObstacle(vm) === null;
+  if (!vm.connected) vm.pingChanges = [0];
 };

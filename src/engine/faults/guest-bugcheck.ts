@@ -5,7 +5,10 @@ import type { FaultRule } from './fault-rule.ts';
 /** F-26: with an automatic restart, as servers are set; without one it stands there until it is reset, like F-27. */
 export const guestBugcheck: FaultRule<'guestBugcheck'> = {
   check: (world, { vm }) => guestRuns(world, vm),
-  inject: (ctx, { vm, autoReboot }, cause) =>
-    autoReboot ? stopError(ctx, vm, cause) : hang(ctx, vm, cause, 'guestStopped'),
+  inject: (ctx, { vm, autoReboot }, cause) => {
+    ctx.edit('vms', vm).stopErrorAt = ctx.world.now;
+    if (autoReboot) stopError(ctx, vm, cause);
+    else hang(ctx, vm, cause, 'guestStopped');
+  },
   heal: () => {},
 };

@@ -3,6 +3,8 @@
  * was written before lies still. Memory of a machine that is not off is written beside it, while it goes on.
  */
 import { GUEST_CLUSTERS } from '../../domain/clusters/guest-clusters.ts';
+import { textsOfNote } from '../../domain/connect/note.ts';
+import { runningMs } from '../../domain/connect/uptime.ts';
 import type { CauseId, VmId } from '../../domain/ids.ts';
 import type { Checkpoint, GuestPhase } from '../../domain/records/virtual-machines.ts';
 import { copy } from '../kernel/copy.ts';
@@ -12,6 +14,7 @@ import { isController } from '../hardware/directory.ts';
 import { forget, taken } from './checkpoints.ts';
 import { freezeGuest, thawGuest } from './guest.ts';
 import { assignedMB, stateFileMB } from './memory.ts';
+import { putOnDisk } from './note.ts';
 import { stateMegabytes } from './saved-state.ts';
 import { changeFiles, keeperOf, occupy, prune, versionOf, writeFiles } from './vm-files.ts';
 import { homeLun, setPhase } from './virtual-machine.ts';
@@ -72,8 +75,11 @@ export const takeCheckpoint = (ctx: Ctx, id: VmId, named: NewCheckpoint, cause: 
   const memory = keepsMemory(ctx.world, id) ? memoryOf(ctx, id, cause) : null;
   changeFiles(ctx, id, cause, (vm) => {
     const files = vm.disks.map(({ usedMB }) => usedMB);
-    const { checkpoint: parent } = vm;
-    vm.checkpoints.push(newCheckpoint({ ...named, number, parent, at: ctx.world.now, files, memory }));
+    const { checkpoint: parent, bootedAt } = vm;
+    const inside = { ...textsOfNote(vm.note), bootedAt, ranMs: runningMs(vm, ctx.world.now) };
+    vm.checkpoints.push(
+      newCheckpoint({ ...named, number, parent, at: ctx.world.now, files, memory, inside }),
+    );
     vm.checkpoint = number;
     for (const disk of vm.disks) disk.usedMB = 0;
     if (memory !== null) ctx.edit('luns', homeLun(vm)).usedMB += memory.ramMB;
@@ -113,9 +119,19 @@ const warn = (ctx: Ctx, id: VmId, cause: CauseId): void => {
   if (why !== null) ctx.tell('checkpointUnsupported', { vm: id }, { data: { why }, cause });
 };
 
+/** The guest of a checkpoint from an earlier version had no note, and counts as running since the start. */
+const restoreInside = (ctx: Ctx, id: VmId, { inside, memory, at }: Checkpoint): void => {
+  const { text, saved, ...uptime } = inside ?? { text: '', saved: '', bootedAt: null, ranMs: at };
+  putOnDisk(ctx, id, saved);
+  if (memory === null) return;
+  const { note } = Object.assign(ctx.edit('vms', id), uptime);
+  if (note) note.text = text;
+};
+
 /** Goes back: what was written since is gone, and the machine is as it was kept. It must not run any more. */
 export const goBack = (ctx: Ctx, id: VmId, number: number, cause: CauseId): void => {
-  const { name, memory, hardware } = ctx.edit('vms', id).checkpoints.find((it) => it.number === number)!;
+  const checkpoint = ctx.edit('vms', id).checkpoints.find((it) => it.number === number)!;
+  const { name, memory, hardware } = checkpoint;
   if (hardware) restoreHardware(ctx, id, hardware);
   changeFiles(ctx, id, cause, (vm) => {
     occupy(
@@ -140,6 +156,7 @@ export const goBack = (ctx: Ctx, id: VmId, number: number, cause: CauseId): void
     holdState(ctx, id, ramMB);
     setPhase(ctx, id, { kind: 'saved', since, lun: homeLun(ctx.world.vms[id]), cpu, guest }, told);
   }
+  restoreInside(ctx, id, checkpoint);
   if (isController(ctx.world, id))
     ctx.tell(
       noticesRestore(ctx.world, id) ? 'controllerCatchesUp' : 'controllerWentBack',

@@ -26,8 +26,11 @@ const setGuest = (ctx: Ctx, id: VmId, guest: GuestPhase, because: CauseId, plann
 export const startBoot = (ctx: Ctx, id: VmId, cause: CauseId): void => {
   const { boot } = timingOf(ctx.world);
   const { now } = ctx.world;
+  const vm = ctx.edit('vms', id);
+  vm.bootedAt = now;
+  vm.ranMs = 0;
   if (boot === 'contended') return bootOnProcessors(ctx, id, now, null, cause);
-  bootFor(ctx, id, boot[GUESTS[ctx.world.vms[id].guest].install], cause);
+  bootFor(ctx, id, boot[GUESTS[vm.guest].install], cause);
 };
 
 /** When something began that takes so long as a whole and has `left` to go, pauses left out. */

@@ -1,4 +1,7 @@
 /** A VM's phase: every change goes through here, so that memory, counts and outages follow from it in one place. */
+import { hasPingChanged, notePingChange } from '../../domain/connect/pings.ts';
+import { executes, runningMs } from '../../domain/connect/uptime.ts';
+import { isBooted } from '../../domain/hosts/ping.ts';
 import { mostRunning } from '../../domain/limits.ts';
 import { keptMB, vmMemoryMB } from '../../domain/hosts/memory.ts';
 import type { FactId, HostId, VmId } from '../../domain/ids.ts';
@@ -30,6 +33,7 @@ import { adapterTrouble } from './adapters.ts';
 import { extendMemoryFile, keepMemoryFile } from './memory-file.ts';
 import { memoryOf } from '../hardware/free-memory.ts';
 import { assignedMB, holdFor, holdMemory, stateFileMB } from './memory.ts';
+import { followNote } from './note.ts';
 
 const RUNNING_AS: Record<GuestPhase['kind'], VmStateClass> = {
   booting: 'starting',
@@ -70,7 +74,9 @@ export const setPhase = (ctx: Ctx, id: VmId, phase: VmPhase, because: FactId, pl
   const from = vmHost(before);
   const to = vmHost(phase);
   const served = isServing(vm);
+
   const fileMB = stateFileMB(vm);
+  if (was !== is && executes(was)) vm.ranMs = runningMs(vm, ctx.world.now);
   if (vm.dynamicMemory !== null) holdFor(ctx, vm, phase);
   vm.phase = phase;
   vm.timer = null;
@@ -90,6 +96,9 @@ export const setPhase = (ctx: Ctx, id: VmId, phase: VmPhase, because: FactId, pl
   if (was === 'running' || is === 'running') logActivity(ctx.world as World, id, before, phase);
   plugIn(ctx, vm, from, to, because);
   keepTime(ctx, vm, because);
+  if ((was === 'running' || is === 'running') && hasPingChanged(vm))
+    notePingChange(vm.pingChanges, ctx.world.now);
+  if (vm.note !== undefined) followNote(vm.note, before, phase);
   noteService(ctx, vm, served, because, planned);
   if (vm.fileWork !== null) ctx.after(0, 'hyperv.fileWorkBreaks', { vm: id }, { class: 7, cause: because });
   if (is === 'off' && vm.checkpoint !== null) awaitMerge(ctx, vm, because);
@@ -126,10 +135,6 @@ const awaitMerge = (ctx: Ctx, { id, checkpoints }: Vm, cause: FactId): void => {
   ctx.after(MERGE_AFTER_MS, 'hyperv.mergeLook', { vm: id }, { class: 7, owner, cause });
 };
 
-/** Heartbeats come from a guest that has booted, through its integration components. */
-const sendsHeartbeats = (phase: VmPhase): boolean =>
-  phase.kind === 'running' && !['booting', 'hung'].includes(phase.guest.kind);
-
 /** How long the cluster of R2 waits for a heartbeat. */
 export const HEARTBEAT_WAIT_MS = MINUTE;
 
@@ -139,8 +144,8 @@ export const HEARTBEAT_WAIT_MS = MINUTE;
  */
 const listen = (ctx: Ctx, vm: Vm, before: VmPhase, because: FactId): void => {
   if (!vm.checkHeartbeat || !vm.integration.heartbeat || vm.resource === null) return;
-  if (sendsHeartbeats(vm.phase) || vm.phase.kind !== 'running') vm.silentSince = null;
-  else if (sendsHeartbeats(before) || (isHung(vm.phase) && before.kind !== 'running')) {
+  if (isBooted(vm.phase) || vm.phase.kind !== 'running') vm.silentSince = null;
+  else if (isBooted(before) || (isHung(vm.phase) && before.kind !== 'running')) {
     vm.silentSince = ctx.world.now;
     const ids = { vm: vm.id, resource: vm.resource, group: vm.group! };
     // What guests do in the instant at which the minute is over comes first.
@@ -257,10 +262,13 @@ const tellPlug = (ctx: Ctx, vm: Vm, host: HostId, cause: FactId): FactId => {
 export const replug = (ctx: Ctx, host: HostId, cause: FactId): void => {
   for (const id of activeOn(ctx, host)) {
     const connected = reachesGuest(ctx.world, ctx.world.hosts[host], ctx.world.vms[id]);
+    if (hasPingChanged({ ...ctx.world.vms[id], connected }))
+      notePingChange(ctx.edit('vms', id).pingChanges, ctx.world.now);
     if (ctx.world.vms[id].connected === connected) continue;
     const vm = ctx.edit('vms', id);
     const served = isServing(vm);
     vm.connected = connected;
+
     vm.lastFact = tellPlug(ctx, vm, host, cause);
     noteService(ctx, vm, served, vm.lastFact, false);
   }

@@ -12,4 +12,5 @@ export const newLibraryItem = (given: Given<LibraryItem, 'id' | 'name' | 'kind'>
   disks: given.disks ?? [],
   filesMB: given.filesMB ?? (given.disks ?? []).reduce((sum, { usedMB }) => sum + usedMB, 0),
   options: given.options ?? null,
+  ...(given.note && { note: given.note }),
 });

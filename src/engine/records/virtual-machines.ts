@@ -1,4 +1,6 @@
 /** New virtual machines, and what belongs to them: disks, checkpoints, outages, migrations. */
+import { nextPingAt } from '../../domain/connect/pings.ts';
+import { isBooted } from '../../domain/hosts/ping.ts';
 import type { Checkpoint, Migration, Outage, Vm, VmDisk } from '../../domain/records/virtual-machines.ts';
 import { integrationOf } from '../../domain/machines/integration.ts';
 import { USUAL_CHANGES_MB } from '../../domain/machines/virtual-disks.ts';
@@ -27,6 +29,10 @@ export const newVm = (
   ramMB: given.ramMB,
   frozenSince: given.frozenSince ?? null,
   connected: given.connected ?? true,
+  bootedAt: given.bootedAt ?? null,
+  ranMs: given.ranMs ?? 0,
+  pingChanges: given.pingChanges ?? (isBooted(given.phase) ? [] : [nextPingAt(given.phase.since)]),
+  note: given.note ?? undefined,
   subnet: given.subnet ?? null,
   adapters: given.adapters ?? null,
   dvd: given.dvd ?? null,
@@ -71,6 +77,7 @@ export const newVm = (
   startDelayMs: given.startDelayMs ?? 0,
   memoryLost: given.memoryLost ?? false,
   coldBootAt: given.coldBootAt ?? null,
+  stopErrorAt: given.stopErrorAt ?? null,
 });
 
 /** The system disk has neither name nor place, and goes without these fields. */
@@ -98,6 +105,7 @@ export const newCheckpoint = (
   memory: given.memory,
   deleted: given.deleted ?? false,
   ...(given.hardware && { hardware: given.hardware }),
+  ...(given.inside && { inside: given.inside }),
 });
 
 export const newOutage = (given: Given<Outage, 'from' | 'planned' | 'because'>): Outage => ({

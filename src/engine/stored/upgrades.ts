@@ -13,6 +13,7 @@ import { chainOf, factOf, historyOf, type History } from '../kernel/history.ts';
 import { listOutage, memoryAfter } from '../kernel/outages.ts';
 import type { Due, World } from '../kernel/world.ts';
 import { commonForm, type StoredWorld } from './form.ts';
+import { withGuestPast } from './guest-past.ts';
 
 /** Version 12 had no list of outages: each machine remembered its own last four. */
 type StoredWorld12 = Omit<StoredWorld, 'outages'>;
@@ -136,6 +137,7 @@ const UPGRADES: Record<number, (stored: never) => { version: number }> = {
   17: fromVersion17,
   19: fromVersion19,
   26: fromVersion26,
+  30: withGuestPast,
 };
 
 /** What pending entries, flows and the history call by a name that is another one today: the old one, then the new one. */

@@ -1,4 +1,5 @@
 /** Orders and faults that a random run gives: mostly what makes sense at the instant, now and then what does not. */
+import { isNoteAction } from '../../domain/connect/actions.ts';
 import { FAULT_KINDS, faultFields, isAmount, isChoice, isTarget, type Fault } from '../../domain/faults.ts';
 import { SITE_FAULTS } from '../../domain/faults/site-faults.ts';
 import { diskName } from '../../domain/machines/disk-places.ts';
@@ -185,6 +186,11 @@ export const ORDERS: Record<CommandName, Order> = {
   resumeVm: onVm('resumeVm', 'paused'),
   discardSavedState: onVm('discardSavedState', 'saved'),
   resetVm: onVm('resetVm', 'running', 'paused'),
+  writeNote: (engine, dice) => ({
+    name: 'writeNote',
+    args: { vm: anyVm(engine, dice, 'running'), note: `Order ${dice.below(1_000)}` },
+  }),
+  saveNote: (engine, dice) => ({ name: 'saveNote', args: { vm: anyVm(engine, dice, 'running') } }),
   ...LIFECYCLE_ORDERS,
   createCheckpoint: (engine, dice) => ({
     name: 'createCheckpoint',
@@ -399,6 +405,8 @@ export const REDESIGNS: readonly CommandName[] = ['createGuestCluster', 'addHost
 export const ORDER_NAMES = (Object.keys(ORDERS) as CommandName[]).filter(
   (name) =>
     !REDESIGNS.includes(name) &&
+    // They change no outcome, and have a property of their own.
+    !isNoteAction(name) &&
     !(name in POOL_ACTIONS) &&
     !(name in REPLICA_ORDERS) &&
     name !== 'clearNode' &&

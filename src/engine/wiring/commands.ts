@@ -4,6 +4,7 @@ import type { Reply } from '../../protocol/commands.ts';
 import { checkFault, happen, heal } from '../faults/orders.ts';
 import { configureGroup, configureResource } from '../manage/clusters/configure.ts';
 import { addNode } from '../manage/clusters/add-node.ts';
+import { saveNote, writeNote } from '../manage/machines/connect.ts';
 import { cancelJob } from './cancel-job.ts';
 import { rebalanceLuns } from '../manage/storage/arrays.ts';
 import { lunRules } from '../manage/storage/luns.ts';
@@ -121,6 +122,8 @@ const rules: CommandRules = {
   ...replicationOrders,
   ...backupOrders,
   ...replicaOrders,
+  writeNote,
+  saveNote,
   injectFault,
   healFault,
   healEverything,

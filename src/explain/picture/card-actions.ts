@@ -3,6 +3,7 @@ import type { Fault } from '../../domain/faults.ts';
 import type { FaultId, HostId, SiteId, VmId } from '../../domain/ids.ts';
 import { faultOfferText, offerText } from '../../domain/offers.ts';
 import type { Action } from '../../ui/menus/action.ts';
+import { connectAction } from '../connect/connect-action.ts';
 import { WAYS, type Card, type CardEntry, type Way } from './card.ts';
 import type { Choices } from './choices.ts';
 
@@ -16,6 +17,7 @@ type CardOrder = {
 export type CardTools = {
   order: CardOrder;
   onResume: (host: HostId) => void;
+  onConnect: (vm: VmId) => void;
   onCommand: (...command: ['evacuateNode', HostId] | ['failOverSite', SiteId]) => void;
   inject: (fault: Fault) => void;
   /** The reason why this window cannot change anything. */
@@ -79,6 +81,8 @@ const entryAction = (entry: CardEntry, { choices }: Card, tools: CardTools): Omi
         asks: faultOfferText(entry.fault),
         run: () => tools.inject(entry.fault),
       };
+    case 'connect':
+      return connectAction(entry.vm, tools);
     case 'heal':
       return {
         icon: 'heal',

@@ -1,5 +1,6 @@
 /**
- * What a click on an object of the picture offers: its repair or its move, and its two commonest faults. The entries are
+ * What a click on an object of the picture offers: its repair or its move, and its two commonest faults; for a
+ * virtual machine, one fault and Connect. The entries are
  * data, so that each picture can draw them and carry them out in its own way.
  */
 import { FAULT_CATALOGUE, faultValues, sameFault, type Fault } from '../../domain/faults.ts';
@@ -23,6 +24,7 @@ export type CardEntry = { label: string } & (
   | { kind: 'inject'; fault: Fault }
   | { kind: 'heal'; fault: FaultId }
   | { kind: 'startVm' | 'resumeVm'; vm: VmId }
+  | { kind: 'connect'; vm: VmId }
   | { kind: 'startHost' | 'resumeNode' | 'evacuateNode'; host: HostId }
   | { kind: 'migrate'; way: Way; otherwise: Way | undefined }
   | { kind: 'failOverSite' | 'failOverReplicas'; site: SiteId }
@@ -61,10 +63,7 @@ const commonFaults = (choices: Card['choices'], tables: Tables): Fault[] => {
   if (choices.kind === 'vm') {
     const { id: vm } = choices;
     if (tables.vms.get(vm)?.phase.kind !== 'running') return [];
-    return [
-      { kind: 'guestBugcheck', vm, autoReboot: true },
-      { kind: 'guestHang', vm },
-    ];
+    return [{ kind: 'guestBugcheck', vm, autoReboot: true }];
   }
   const array = lookUp(tables.arrays, choices.id)?.id;
   if (array && tables.arrays.get(array)!.pool) return [{ kind: 'poolFill', array }];
@@ -155,9 +154,13 @@ export const cardOf = (tables: Tables, id: string): Card | null => {
     .filter((fault) => choices.kind === 'part' || !active.some((one) => sameFault(one.fault, fault)))
     .map((fault): CardEntry => ({ kind: 'inject', label: FAULT_CATALOGUE[fault.kind].inject, fault }));
   const first = repairs.length > 0 ? repairs : usualOf(choices, tables);
+  const entries = [...first, ...faults, ...failoverOf(id, tables)];
   return {
     choices,
     about: aboutOf(id, tables),
-    entries: [...first, ...faults, ...failoverOf(id, tables)].slice(0, MOST),
+    entries:
+      choices.kind === 'vm'
+        ? [...entries.slice(0, MOST - 1), { kind: 'connect', label: 'Connect', vm: choices.id }]
+        : entries.slice(0, MOST),
   };
 };

@@ -148,6 +148,8 @@ const COMMANDS: Partial<Record<string, Row>> & Record<Exclude<CommandName, 'inje
   ...VMWARE_WORDS,
   ...STORAGE_WORDS,
   ...DATA_PROTECTION_WORDS,
+  writeNote: ['screen', 'Write the note in {vm}', 'type, text, notepad'],
+  saveNote: ['screen', 'Save the note in {vm}', 'text, notepad'],
   ...REPLICA_WORDS,
   forceQuorum: [
     'warning',

@@ -25,6 +25,7 @@ const opened = (readOnly?: string, os: '2008' | '2008R2' | '2025' = '2008', node
     inject: vi.fn<Tools['inject']>(),
     readOnly,
     veiled: false,
+    onConnect: vi.fn<Tools['onConnect']>(),
   };
   const actions = (id: string) => answered(lab.engine, actionsOf(choicesOf(lab.state().tables, id), tools));
   const carried = (id: string) => {
@@ -192,7 +193,9 @@ it('given a LUN, then it leads to the storage view, and nothing to nothing', () 
 
 it('given a window that only watches, then nothing can be ordered and the reason is told', () => {
   const lab = opened('Another window has it.');
-  const orders = [...lab.actions('host:1'), ...lab.actions('vm:1')].filter(({ id }) => id !== 'show');
+  const orders = [...lab.actions('host:1'), ...lab.actions('vm:1')].filter(
+    ({ id }) => id !== 'show' && id !== 'connect',
+  );
   expect(orders.length).toBeGreaterThan(5);
   expect(orders.every(({ disabled }) => disabled === 'Another window has it.')).toBe(true);
 });

@@ -3,6 +3,7 @@ import type { Order } from '../../client/order.tsx';
 import { FAULT_CATALOGUE } from '../../domain/faults.ts';
 import type { HostId } from '../../domain/ids.ts';
 import { faultOfferText, offerText } from '../../domain/offers.ts';
+import { connectAction } from '../../explain/connect/connect-action.ts';
 import { migrateAction, whyNoFaults, type CardTools } from '../../explain/picture/card-actions.ts';
 import type { Way } from '../../explain/picture/card.ts';
 import type { Choices } from '../../explain/picture/choices.ts';
@@ -112,6 +113,7 @@ const vmActions = (choices: VmChoices, tools: Tools): Action[] => {
     run: () => void order(name, { vm: id }),
   });
   return [
+    connectAction(id, tools),
     ...COMMON.map(actionFor),
     { ...migrateAction('quickMigrate', choices, tools), separatorBefore: true },
     migrateAction('liveMigrate', choices, tools),

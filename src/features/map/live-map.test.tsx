@@ -218,7 +218,6 @@ describe('what can be done from the map', () => {
 describe('cards', () => {
   it.each([
     [/^NODE2/, 'Kill node (power loss)', 'Restore power'],
-    [/^VM01/, 'Hang the guest', 'Reset the virtual machine'],
     [/^LUN01/, 'Remove the LUN from all hosts', 'Present the LUN again'],
     [/^Witness/, 'Fail the witness disk', 'Replace the witness disk'],
     [/^MD3000i/, 'Turn the array off', 'Turn the array on'],
@@ -245,7 +244,7 @@ describe('cards', () => {
     async (os, way) => {
       const { engine } = opened({ nodes: 4, vmsPerNode: 2, os });
       fireEvent.click(thing(/^VM01/));
-      expect(entries()).toEqual([way, 'Crash the guest (blue screen)', 'Hang the guest', 'Show details']);
+      expect(entries()).toEqual([way, 'Crash the guest (blue screen)', 'Connect', 'Show details']);
       expect(await stage().findAllByText('Move here')).toHaveLength(3);
       const here = await stage().findByRole('button', { name: /^Move here: VM01 to NODE3\. About/ });
       const told = here.title;
@@ -276,7 +275,7 @@ describe('cards', () => {
       card()
         .getAllByRole('button')
         .map((one) => one.getAttribute('aria-disabled')),
-    ).toEqual(['true', 'true', 'true', 'false']);
+    ).toEqual(['true', 'true', 'false', 'false']);
     expect(screen.queryByText('Move here')).toBeNull();
     choose('Show details');
     expect(onDetails).toHaveBeenCalled();

@@ -1,4 +1,5 @@
 /** A virtual machine as a tile. */
+import { createContext, use } from 'react';
 import { Bar } from '../../ui/controls/bar.tsx';
 import type { Size } from './geometry.ts';
 import { BESIDE, LINES, type Layout } from './layout.ts';
@@ -8,6 +9,9 @@ import { Shape } from '../../widgets/picture/shape.tsx';
 import { Glyph, StateShape } from '../../widgets/picture/glyphs.tsx';
 import { classes, Thing, variables } from './thing.tsx';
 import { COLD_BOOT } from '../../explain/picture/tile-look.ts';
+
+/** The virtual machine that Connect shows. Other pictures than that of the open datacenter have none. */
+export const ConnectedContext = createContext<string | undefined>(undefined);
 
 export type Room = { size: Size; layout: Layout };
 
@@ -21,6 +25,7 @@ export function Tile({
 }: Room & { row: TileRow; echo: boolean }) {
   const { size, layout } = room;
   const { state, tone, more, fraction, faded = 0 } = look;
+  const isConnected = use(ConnectedContext) === id;
   const isPartner = role !== '' && tone === 'ok';
   const word = isPartner ? role.replace(/^./, (first) => first.toUpperCase()) : look.word;
   const level = transfer && (transfer.step === 'up' ? transfer.inTarget : transfer.inSource);
@@ -51,6 +56,7 @@ export function Tile({
         `map-tile map-${tone} map-lines-${lines}`,
         level !== null && 'map-filled',
         hasApp && 'map-with-app',
+        isConnected && 'map-connected',
       )}
       style={variables({ '--faded': faded, '--level': level ?? 0, '--height': `${size.h}px` })}
     >

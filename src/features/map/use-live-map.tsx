@@ -6,7 +6,9 @@
 import { useMemo, useState } from 'react';
 import { useClient } from '../../client/client.tsx';
 import { useOrder } from '../../client/order.tsx';
+import { isServing } from '../../domain/machines/vm-status.ts';
 import { useInject } from '../../explain/film/first-failover.ts';
+import { useConnect, useConnection } from '../../store/connection.ts';
 import { useTables } from '../../store/use-tables.ts';
 import type { OpenCard } from '../../widgets/picture/card-view.tsx';
 import type { Card as Entries } from '../../explain/picture/card.ts';
@@ -25,11 +27,12 @@ import type { Tools } from './actions.ts';
 import type { Point } from './geometry.ts';
 import { MapPane } from './map-pane.tsx';
 import { SelectedDetails } from './later-parts.tsx';
+import { ConnectedContext } from './tile.tsx';
 import { mapViewActions } from './view-actions.ts';
 import { useAccepted } from './use-drag.ts';
 
 export type LiveMapProps = Pick<ViewProps, 'selected' | 'onSelect'> &
-  Omit<Tools, 'order' | 'inject' | 'readOnly' | 'veiled'> & { onDetails: () => void };
+  Omit<Tools, 'order' | 'inject' | 'readOnly' | 'veiled' | 'onConnect'> & { onDetails: () => void };
 
 const [useChoosing, ChoosingMissing] = laterValue(() => import('./choosing.ts'));
 
@@ -52,7 +55,14 @@ export function useLiveMap({ selected, onSelect, onDetails, ...doors }: LiveMapP
   const readOnly = useReadOnly();
   const menu = useContextMenu('Actions');
   const veiled = useDatacenter((state) => state.veiled);
-  const tools: Tools = { ...doors, order, inject: useInject(order), readOnly, veiled };
+  const tools: Tools = {
+    ...doors,
+    order,
+    inject: useInject(order),
+    onConnect: useConnect(),
+    readOnly,
+    veiled,
+  };
   const { choices, movable } = useDerived(
     useMemo(
       () =>
@@ -88,8 +98,9 @@ export function useLiveMap({ selected, onSelect, onDetails, ...doors }: LiveMapP
   const open = (id: string) => doors.goTo(...placeOf(recordOf(id)));
   const actions = choosing?.actionsOf(choices, tools) ?? [];
 
+  const connected = useConnection()?.vm;
   const picture = (
-    <>
+    <ConnectedContext value={connected}>
       <MapPane
         selected={selected}
         offer={readOnly === undefined ? offer : null}
@@ -123,7 +134,7 @@ export function useLiveMap({ selected, onSelect, onDetails, ...doors }: LiveMapP
         />
       )}
       {menu.element}
-    </>
+    </ConnectedContext>
   );
   return {
     picture,
@@ -135,6 +146,14 @@ export function useLiveMap({ selected, onSelect, onDetails, ...doors }: LiveMapP
             actions,
             details: <SelectedDetails selected={choices.id} onOpen={choices.kind === 'part' ? null : open} />,
           },
+    /** Connects to a virtual machine that can move, and preferably has lost no ping yet. */
+    offerConnect: async () => {
+      const all = [...store.getState().tables.vms.values()];
+      const spared = all.filter((vm) => isServing(vm) && vm.pastOutages.length === 0);
+      const ids = (spared.length > 0 ? spared : all).map(({ id }) => id);
+      const movable = await choosing?.firstMovable(client, ids);
+      tools.onConnect(ids.find((id) => id === movable) ?? ids[0]);
+    },
     /** Selects a virtual machine that can move, or else one whose card says why not. */
     offerMove: async () => {
       const all = [...store.getState().tables.vms.keys()];

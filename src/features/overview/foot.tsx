@@ -28,8 +28,8 @@ export function Foot(props: NewsProps) {
     <div className="overview-foot">
       {hasFirstButton && <FirstButton />}
       {isResult && (
-        <Button look="primary" icon="migrate" disabled={readOnly !== undefined} onClick={props.onMove}>
-          Move a machine
+        <Button look="primary" icon="screen" disabled={readOnly !== undefined} onClick={props.onConnect}>
+          Connect to a machine
         </Button>
       )}
       {title !== null && <Button onClick={({ detail }) => detail < 2 && setOpen(true)}>{title}</Button>}
@@ -45,7 +45,7 @@ export function Foot(props: NewsProps) {
             <News
               goTo={props.goTo}
               onTab={closing(props.onTab)}
-              onMove={closing(props.onMove)}
+              onConnect={closing(props.onConnect)}
               onImport={closing(props.onImport)}
               onCompare={closing(props.onCompare)}
               onFaults={closing(props.onFaults)}

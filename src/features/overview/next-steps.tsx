@@ -12,7 +12,7 @@ import { focusSentence } from './overview-band.tsx';
 import { Section } from './section.tsx';
 
 export type NextStepsProps = {
-  onMove: () => void;
+  onConnect: () => void;
   onImport: () => void;
   onCompare: (request: CompareRequest) => void;
 };
@@ -29,23 +29,20 @@ const failureOfOlder = ({ tables }: DatacenterState): Fault | null => {
   return cluster && cluster.os !== NEWEST ? active.fault : null;
 };
 
-const hasOneHost = ({ tables }: DatacenterState): boolean =>
-  [...tables.hosts.values()].filter(({ power }) => power.kind !== 'off').length < 2;
-
-export function NextSteps({ onMove, onImport, onCompare }: NextStepsProps) {
+export function NextSteps({ onConnect, onImport, onCompare }: NextStepsProps) {
   const disabled = useReadOnly();
   const fault = useDatacenter(failureOfOlder);
-  const isAlone = useDatacenter(hasOneHost);
+
   const openOn = useOpenOnVersion(useNotify());
   const isRefused = useVersionOffers(fault !== null)?.some(
     ({ version, reason }) => version === NEWEST && reason !== undefined,
   );
   const steps: Step[] = [
     {
-      label: 'Move a machine',
-      why: `A planned move needs ${isAlone ? 'a second running host' : 'no restart'}.`,
-      icon: 'migrate',
-      run: onMove,
+      label: 'Connect to a machine',
+      why: 'Type a line. Does it survive?',
+      icon: 'screen',
+      run: onConnect,
       disabled,
     },
     fault === null || isRefused

@@ -28,6 +28,7 @@ const opened = (shape: Shape | Scenario = { nodes: 4, vmsPerNode: 2 }) => {
     onFaults: vi.fn<() => void>(),
     onImport: vi.fn<() => void>(),
     onMove: vi.fn<() => void>(),
+    onConnect: vi.fn<() => void>(),
     onCompare: vi.fn<(request: CompareRequest) => void>(),
     onResume: vi.fn<(host: HostId) => void>(),
   };
@@ -165,13 +166,6 @@ describe('a failover', () => {
       expect(screen.queryByText(/needs a repair|restart is under way/)).toBeNull();
     },
   );
-
-  it('given a first failover to the only other node, then the step that moves a machine says what it needs', async () => {
-    const { killNode, runUntil } = opened({ nodes: 2, vmsPerNode: 1 });
-    killNode('NODE2');
-    runUntil(600_000);
-    expect(await screen.findByText('A planned move needs a second running host.')).toBeTruthy();
-  });
 
   it('given the first failover is over, then its result and three next steps stay until the next action', async () => {
     const { engine, killNode, runUntil, show, versions } = opened();

@@ -39,6 +39,7 @@ type OverviewProps = Pick<ViewProps, 'selected' | 'tab' | 'onTab' | 'goTo'> &
     selection: Selection | null;
     /** Shows in the picture where a virtual machine can go. */
     onMove: () => void;
+    onConnect: () => void;
     migration: ReactNode;
     charts: ReactNode;
   };

@@ -84,6 +84,8 @@ export const NO_SCRIPTS = {
   addService: ONLY_HERE,
   changeService: ONLY_HERE,
   removeService: ONLY_HERE,
+  writeNote: 'The note exists only in Failover Lab.',
+  saveNote: 'The note exists only in Failover Lab.',
   changeCustomers: 'The number of customers exists only in Failover Lab.',
   configureMoney: 'These figures exist only in Failover Lab.',
   addDrive: 'No command is needed. Storage Spaces Direct adds a new drive to its pool automatically.',

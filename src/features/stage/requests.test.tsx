@@ -1,8 +1,9 @@
 import { act, cleanup, fireEvent, screen, waitFor, within } from '@testing-library/react';
-import { afterEach, describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it, onTestFinished } from 'vitest';
 import { FAULT_CATALOGUE } from '../../domain/faults.ts';
 import { MINUTE } from '../../domain/units.ts';
 import { vmNamed } from '../../engine/testing/run.ts';
+import { disconnect } from '../../store/connection.ts';
 import { productDatacenter } from '../../testing/product-datacenters.ts';
 import { NoticesProvider, useNotify } from '../../ui/layout/notices.tsx';
 import { openConsole } from '../faults/testing/console.tsx';
@@ -55,9 +56,21 @@ const request = async (name: string) => {
 };
 
 describe('a request from the audience', () => {
+  it('given a connected machine, when the presenter types keys of the stage, then they go into its note', async () => {
+    const { engine } = opened();
+    onTestFinished(disconnect);
+    pick(/^VM01/);
+    choose('Connect');
+    const note = screen.getByRole('textbox', { name: 'Note' });
+    expect(['b', 'q', ' '].map((key) => fireEvent.keyDown(note, { key }))).toEqual([true, true, true]);
+    fireEvent.change(note, { target: { value: 'bq ' } });
+    fireEvent.blur(note);
+    await waitFor(() => expect(engine.world.vms['vm:1'].note?.text).toBe('bq '));
+  });
+
   it.each([
     [/^NODE2/, 'nodePowerLoss'],
-    [/^VM01/, 'guestHang'],
+
     [/^Network Public/, 'networkDown'],
     [/^Storage/, 'arrayDown'],
     [/^Witness/, 'lunLost'],

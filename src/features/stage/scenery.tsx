@@ -9,6 +9,7 @@ import { EVERYTHING } from './picture/framing.ts';
 import { Picture } from './picture/picture.tsx';
 import type { Picked } from './picture/target-buttons.tsx';
 import { TimeLineChart } from './picture/time-line.tsx';
+import { WithConnect } from './stage-connect.tsx';
 import type { Position } from './talk.ts';
 
 type SceneryProps = {
@@ -43,9 +44,16 @@ export function Scenery({ position, selected, onPick }: SceneryProps) {
     ? (position.scenario.orders.findLast(({ at }) => at <= now)?.at ?? 0)
     : Math.max(lastFaultAt, outage?.since ?? now - MOVES_ARE_NEWS_MS);
   return (
-    <Picture
-      view={{ camera: position?.scene.camera ?? EVERYTHING, selected, newsSince, isLive: position === null }}
-      onPick={onPick}
-    />
+    <WithConnect position={position}>
+      <Picture
+        view={{
+          camera: position?.scene.camera ?? EVERYTHING,
+          selected,
+          newsSince,
+          isLive: position === null,
+        }}
+        onPick={onPick}
+      />
+    </WithConnect>
   );
 }

@@ -2,7 +2,7 @@
  * The stage in its window, with the menu or a black screen in its place, and controls in its foot that appear when the pointer moves.
  * The ways out are always there.
  */
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useRef, useState, type MouseEvent } from 'react';
 import { CommandButtons } from './command-buttons.tsx';
 import type { Section } from './menu.ts';
 import { StageMenu } from './stage-menu.tsx';
@@ -39,6 +39,12 @@ export function Screen({ show, commands, menu }: ScreenProps) {
   const { back, pause, next, black, leave } = commands;
   const ref = useRef<HTMLElement>(null);
   const isResting = useResting(screen);
+  const keepFocus = (event: MouseEvent) => {
+    if ((event.target as Element).matches('textarea')) return;
+    event.preventDefault();
+    // The keys of the stage would go on into the note.
+    if (screen.document.activeElement?.matches('textarea')) ref.current?.focus();
+  };
   useEffect(() => {
     if (cover === null || cover === 'black') ref.current?.focus();
   }, [cover]);
@@ -50,7 +56,7 @@ export function Screen({ show, commands, menu }: ScreenProps) {
       aria-label="Stage"
       tabIndex={-1}
       data-resting={isResting || undefined}
-      onMouseDownCapture={(event) => event.preventDefault()}
+      onMouseDownCapture={keepFocus}
     >
       {/* With a second window, the menu and its prepared questions are for the presenter alone. */}
       {cover === 'menu' && show.windows.second === null ? (

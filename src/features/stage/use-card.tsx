@@ -3,6 +3,7 @@ import { useState } from 'react';
 import { useOrder, type Order } from '../../client/order.tsx';
 import type { SiteId } from '../../domain/ids.ts';
 import { cardActions, type CardTools } from '../../explain/picture/card-actions.ts';
+import { useConnect } from '../../store/connection.ts';
 import { Card, type OpenCard } from '../../widgets/picture/card-view.tsx';
 import { cardOf } from '../../explain/picture/card.ts';
 import { lookUp } from '../../explain/picture/topology.ts';
@@ -26,7 +27,7 @@ type Opened = OpenCard & { picked: Picked; actions: readonly Action[]; faults: s
 const toolsOf = (
   order: Order,
   onFailover: (site: SiteId) => void,
-): Omit<CardTools, 'readOnly' | 'veiled'> => ({
+): Omit<CardTools, 'readOnly' | 'veiled' | 'onConnect'> => ({
   order,
   inject: (fault) => void order('injectFault', { fault }),
   onResume: (host) => void order('resumeNode', { host }),
@@ -38,6 +39,7 @@ export const useCard = ({ talk, selected, select, setRefusal }: Show, power: Com
   const store = useStore();
   const networks = useDatacenter(({ tables }) => tables.networks);
   const order = useOrder();
+  const onConnect = useConnect();
   const readOnly = useReadOnly();
   const faults = useDatacenter(({ tables }) => [...tables.faults.keys()].join());
   const [opened, setOpened] = useState<Opened | null>(null);
@@ -63,7 +65,7 @@ export const useCard = ({ talk, selected, select, setRefusal }: Show, power: Com
     const tools = toolsOf(order, (site) => setOpened({ ...base, actions: [], site }));
     // A failover to replicas needs its dialog. On the stage, the menu offers it when it helps.
     const entries = card.entries.filter(({ kind }) => kind !== 'failOverReplicas');
-    const own = talk ? [] : cardActions({ ...card, entries }, { ...tools, readOnly, veiled });
+    const own = talk ? [] : cardActions({ ...card, entries }, { ...tools, readOnly, veiled, onConnect });
     setRefusal(null);
     setOpened({
       ...base,

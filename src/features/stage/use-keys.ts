@@ -57,6 +57,10 @@ export const useKeys = (show: Show, commands: Commands, menu: readonly Section[]
       if (cover === 'amounts' && ['F5', 'PageDown', 'PageUp'].includes(event.key)) show.setCover(null);
       return;
     }
+    if (isIn(event, '.guest textarea') && !/^(Page(Up|Down)|F5)$/.test(event.key)) {
+      if (event.key === 'Escape') screen.document.querySelector<HTMLElement>('.stage-screen')?.focus();
+      return;
+    }
     if (!hasModifier && isIn(event, '.picture-card') && IN_CARD.test(event.key)) return;
     if (!hasModifier && isOnStage && !talk && cover === null && event.key.startsWith('Arrow'))
       return enterPicture(event, screen);

@@ -27,6 +27,8 @@ const opened = () => {
       order: door,
       client: { transporter: console.transporter, view: LIVE },
       elsewhere,
+      veiled: false,
+      onConnect: () => {},
       readOnly: undefined,
       isMenu,
     });

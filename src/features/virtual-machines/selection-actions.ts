@@ -8,6 +8,7 @@ import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { adapterObstacle } from '../../domain/machines/vm-devices.ts';
 import { MOST_DELETED } from '../../domain/machines/vm-settings.ts';
 import { idsIn, idsText, offerText } from '../../domain/offers.ts';
+import { connectAction } from '../../explain/connect/connect-action.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
 import type { VmOrder } from '../../store/vm-orders.ts';
 import type { Action } from '../../ui/menus/action.ts';
@@ -44,6 +45,8 @@ type Context = {
   client: Pick<Client, 'transporter' | 'view'>;
   elsewhere: Elsewhere;
   readOnly: string | undefined;
+  veiled: boolean;
+  onConnect: (vm: VmId) => void;
   /** In a context menu, Migrate lists the nodes. */
   isMenu: boolean;
 };
@@ -246,6 +249,7 @@ export const selectionActions = (ids: ReadonlySet<string>, context: Context): Ac
   ];
   return [
     ...wake,
+    { ...connectAction(vm.id, context), ...(several && { disabled: several }) },
     migrate,
     { id: 'power', label: 'Power', icon: 'power', items: power },
     checkpoints,

@@ -1,5 +1,7 @@
 import { useClient } from '../../client/client.tsx';
 import { useOrder } from '../../client/order.tsx';
+import { useConnect } from '../../store/connection.ts';
+import { useDatacenter } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
 import { useTables } from '../../store/use-tables.ts';
 import type { Action } from '../../ui/menus/action.ts';
@@ -17,9 +19,12 @@ export const useVmActions = (selection: ReadonlySet<string>, elsewhere: Elsewher
   const client = useClient();
   const readOnly = useReadOnly();
   const tables = useTables();
+  const veiled = useDatacenter((state) => state.veiled);
+  const onConnect = useConnect();
 
   const build = (ids: ReadonlySet<string>, isMenu: boolean): Action[] | null =>
-    entries && entries.selectionActions(ids, { tables, order, client, elsewhere, readOnly, isMenu });
+    entries &&
+    entries.selectionActions(ids, { tables, order, client, elsewhere, readOnly, veiled, onConnect, isMenu });
 
   return {
     actions: selection.size === 0 ? [] : build(selection, false),

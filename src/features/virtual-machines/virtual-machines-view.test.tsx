@@ -182,7 +182,7 @@ describe('actions', () => {
       .map((button) => button.textContent);
     fireEvent.contextMenu(line('VM01').firstElementChild!);
     expect(screen.getAllByRole('menuitem').map((item) => item.textContent)).toEqual(
-      inPane.with(0, 'Migrate'),
+      inPane.with(1, 'Migrate'),
     );
   });
 

@@ -22,6 +22,7 @@ import { PictureCaption, SummaryFrame, type Abnormal } from '../../widgets/dashb
 import { WiredChip, Wiring } from '../../widgets/dashboard/wiring.tsx';
 import { AppGlyph } from '../../widgets/picture/app-glyph.tsx';
 import { heartbeatText, NO_CONTACT } from './guest-heartbeat.ts';
+import { Thumbnail } from './thumbnail.tsx';
 import { WideBar } from './wide-bar.tsx';
 import './vm-summary.css';
 
@@ -128,13 +129,16 @@ export function VmSummary({ id, slots, goTo, onWhy }: VmSummaryProps) {
   const abnormal = useDerived(useMemo(() => stableValue((state) => (vm ? abnormalOf(vm, state) : [])), [vm]));
   return (
     vm && (
-      <SummaryFrame abnormal={abnormal}>
-        <WideBar vm={vm} onWhy={onWhy} />
-        <div className="summary-across vm-across">
-          <NeedsAndServes vm={vm} goTo={goTo} />
-          {slots.charts(id)}
-        </div>
-      </SummaryFrame>
+      <div className="vm-summary">
+        <Thumbnail vm={id} />
+        <SummaryFrame abnormal={abnormal}>
+          <WideBar vm={vm} onWhy={onWhy} />
+          <div className="summary-across vm-across">
+            <NeedsAndServes vm={vm} goTo={goTo} />
+            {slots.charts(id)}
+          </div>
+        </SummaryFrame>
+      </div>
     )
   );
 }

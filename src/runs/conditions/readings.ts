@@ -1,4 +1,5 @@
 /** The present value of each field that a condition can ask for. A value is calculated only if it is asked for. */
+import { savedAt, textsOfNote } from '../../domain/connect/note.ts';
 import type { Condition } from '../../domain/runs/condition.ts';
 import { countAmong } from '../../domain/clusters/votes.ts';
 import { groupState } from '../../domain/records/groups.ts';
@@ -9,6 +10,7 @@ import { memoryState } from '../../engine/hyperv/memory.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { groupNamed, named } from '../../engine/checks/names.ts';
 import { drawOf } from '../../engine/manage/hosts/power-plan.ts';
+import { guestIn } from '../../engine/manage/machines/connect.ts';
 import { validate } from '../../engine/manage/validation/report.ts';
 import { lastOutageMs, sumsOf, type Service, type Tally } from './tally.ts';
 import { pointsNow } from '../../engine/manage/replica/failover.ts';
@@ -54,6 +56,11 @@ export const ofVm = (world: World, tally: Tally, condition: About<'vm'>): Readin
     workLost: () => vm.replica?.lastFailover?.workLostMs ?? null,
     runningCopies: () =>
       Number(isActive(vm.phase)) + Number((vm.replica?.former?.runsSince ?? null) !== null),
+    screen: () => guestIn(world, vm.id).screen,
+    note: () => textsOfNote(vm.note).text,
+    unsaved: () => textsOfNote(vm.note).text !== savedAt(vm.note),
+    uptime: () => guestIn(world, vm.id).uptimeMs ?? 0,
+    pingsLost: () => guestIn(world, vm.id).pingGaps.at(-1)?.lost ?? 0,
     coldBoot: () => wasColdBooted(vm, world.now),
     available: () => isServing(vm),
     offlineAction: () => vm.offlineAction,

@@ -9,7 +9,7 @@ import { ofAll, ofCluster, ofGroup, ofGuestCluster, ofHost, ofVm, type Value } f
 import { ofNamedService } from './service-readings.ts';
 import type { Tally } from './tally.ts';
 
-const TIMES = new Set(['outage', 'downtime', 'longest', 'workAtRisk', 'workLost']);
+const TIMES = new Set(['outage', 'downtime', 'longest', 'workAtRisk', 'workLost', 'uptime']);
 
 /** One value of a condition, as it is and as it should be. */
 export type Finding = { subject: string; field: string; found: Value; expected: Value };

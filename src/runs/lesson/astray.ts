@@ -1,4 +1,5 @@
 /** What a learner did instead of the task of a step, and what it does to the virtual machines. */
+import { isNoteAction } from '../../domain/connect/actions.ts';
 import { listed } from '../../domain/text/listed.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { nameIn } from '../../engine/checks/names.ts';
@@ -26,7 +27,7 @@ const effectText = ({ vms }: World, since: SimMs): string => {
 
 /** `since`: when the step began. The result is played ahead until `until`, so it may still be to come. */
 export const astrayText = (history: History, since: SimMs, until: SimMs): string => {
-  const own = history.actions.filter(({ at }) => at >= since);
+  const own = history.actions.filter(({ at, name }) => at >= since && !isNoteAction(name));
   if (own.length === 0) return 'The datacenter changed before you acted.';
   const { engine, player } = runOf(history);
   const faults: World['faults'] = {};

@@ -97,6 +97,13 @@ const move = (way: 'liveMigrate' | 'quickMigrate') => ({ do: way, vm: 'VM-SQL01'
 const moved = { vm: 'VM-SQL01', on: 'HVNODE03', available: true, lostMemory: 0 };
 
 checkClaims('quick-and-live-migration', [
+  here('To see that, choose Kill below the screen: your unsaved line is gone.', (begin) =>
+    begin()
+      .act({ do: 'writeNote', vm: 'VM-SQL01', note: 'Unsaved' })
+      .act(kill('HVNODE01'))
+      .wait(LATER)
+      .sees({ vm: 'VM-SQL01', note: '' }),
+  ),
   here('VM-SQL01 has 64 GB of memory. Move VM-SQL02, which is just as large, in the older way.', (begin) =>
     begin().sees({ vm: 'VM-SQL01', assignedMB: 65_536 }, { vm: 'VM-SQL02', assignedMB: 65_536 }),
   ),

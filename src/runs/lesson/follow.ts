@@ -2,6 +2,7 @@
  * Follows a learner through a lesson. Everything is derived from the history of the datacenter, so any way to the result
  * counts, and Undo, branches and a reload need no care.
  */
+import { isNoteAction } from '../../domain/connect/actions.ts';
 import { EVIDENCE_TAKES, type Inquiry } from '../../domain/learn/evidence.ts';
 import type { Seat } from '../../domain/learn/seat.ts';
 import type {
@@ -63,7 +64,7 @@ const includes = (given: unknown, wanted: unknown): boolean =>
 /** Whether all that the learner has done since the step began is part of its task. */
 const isOnTrack = (step: LessonStep, history: History, since: SimMs): boolean => {
   const own = history.actions.filter(
-    ({ at, name }) => at > since && !step.preparedBy?.some((it) => it === name),
+    ({ at, name }) => at > since && !isNoteAction(name) && !step.preparedBy?.some((it) => it === name),
   );
   if (own.length === 0) return true;
   const actions = history.actions.filter(({ at }) => at <= since);

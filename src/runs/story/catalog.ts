@@ -49,9 +49,9 @@ export const STORIES: readonly (StoryCard & { id: string })[] = [
   {
     id: 'quick-migration',
     title: 'Quick migration',
-    takes: '2 minutes',
+    takes: '4 minutes',
     audience: 'Administrators, and managers who hear the word "downtime"',
-    shows: 'How a running virtual machine changes hosts, and where the time goes',
+    shows: 'A planned move keeps unsaved work, and a power loss does not',
   },
   {
     id: 'a-whole-cluster-in-an-afternoon',

@@ -19,12 +19,8 @@ const checkFigure = (written: string, path: Path, { names, parts, tell }: Contex
     tell(path, `There is no figure ${shown(name)}.`, `Use one of: ${FIGURE_NAMES.join(', ')}.`);
   else if (name === 'votes' && !names.of('cluster').has(of ?? ''))
     tell(path, 'The figure "votes" needs a cluster.', 'Write "votes of" and the name of a cluster.');
-  else if (name === 'liveMigration' && !names.of('vm').has(of ?? ''))
-    tell(
-      path,
-      'The figure "liveMigration" needs a virtual machine.',
-      'Write "liveMigration of" and its name.',
-    );
+  else if (['liveMigration', 'pingsLost', 'pingGaps'].includes(name) && !names.of('vm').has(of ?? ''))
+    tell(path, `The figure "${name}" needs a virtual machine.`, `Write "${name} of" and its name.`);
   else if (of !== null) known(of, parts, PART, path, tell);
 };
 
@@ -83,6 +79,14 @@ const checkScene = (
   if (scene.board && scene.until.length > 0)
     tell([...path, 'board'], 'A board is a still picture.', 'Give it a beat without "until".');
   scene.figures.forEach(({ value }, i) => checkFigure(value, [...path, 'figures', i, 'value'], context));
+  if (scene.camera?.connect)
+    known(
+      scene.camera.connect,
+      context.names.of('vm'),
+      'virtual machine',
+      [...path, 'camera', 'connect'],
+      tell,
+    );
   scene.camera?.sides.forEach(({ of }, i) => {
     for (const name of of) known(name, parts, PART, [...path, 'camera', 'sides', i, 'of'], tell);
   });

@@ -1,4 +1,6 @@
 /** The figures that texts take from the run, such as `{longest}` or `{cost of SERVER01}`. */
+import { pingGapsOf } from '../../domain/connect/pings.ts';
+import { listed } from '../../domain/text/listed.ts';
 import { ofCluster } from '../conditions/readings.ts';
 import { lastOutageMs, sumsOf, type Service } from '../conditions/tally.ts';
 import { amountText } from '../../domain/money/amount-text.ts';
@@ -161,6 +163,9 @@ const firstOutageMs = ({ outage, pastOutages }: Service, now: SimMs): SimMs => {
   return first ? (first.to ?? now) - first.from : 0;
 };
 
+const lostPings = ({ vms, world }: Scope): number[] =>
+  vms.flatMap((vm) => pingGapsOf(vm, world.now)).map(({ lost }) => lost);
+
 const FIGURES: Record<string, (scope: Scope) => Measured> = {
   machines: ({ vms }) => count(vms.length),
   available: (scope) => count(availableIn(scope)),
@@ -175,6 +180,8 @@ const FIGURES: Record<string, (scope: Scope) => Measured> = {
   longest: (scope) => time(longest(scope)),
   downtime: (scope) => time(sums(scope).downtime),
   lostMemory: (scope) => count(sums(scope, scope.vms).lostMemory),
+  pingsLost: (scope) => count(lostPings(scope).at(-1) ?? 0),
+  pingGaps: (scope) => ({ amount: 0, value: listed(lostPings(scope).slice(-3).map(grouped)) || '0' }),
   votes: ({ world, of }) => count(Number(ofCluster(world, { cluster: of! }).votes())),
   workLost: ({ world, vms }) => {
     const ofReplicas = vms.flatMap(({ replica }) => replica?.lastFailover?.workLostMs ?? []);

@@ -32,10 +32,10 @@ export const partOf = (
 
 /** With the places at the start and at the end of a scene, a machine that moves is shown with both of its hosts. */
 export const cameraOf = (
-  { sides, detail }: WrittenCamera,
+  { sides, ...rest }: WrittenCamera,
   scenario: Scenario,
   places: readonly Place[],
 ): Camera => ({
   sides: sides.map(({ label, of }) => ({ label: label ?? of[0], of, ...partOf(scenario, places, of) })),
-  detail,
+  ...rest,
 });

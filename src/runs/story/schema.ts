@@ -26,6 +26,9 @@ const room = z.strictObject({
 const camera = z.strictObject({
   sides: list(side, 2).default([]).meta({ description: 'None: the whole datacenter; two: side by side' }),
   detail: oneOf(DETAILS).nullable().default(null),
+  connect: name
+    .optional()
+    .meta({ description: 'A virtual machine whose screen, uptime and ping are shown beside the picture' }),
 });
 
 const figure = z.strictObject({

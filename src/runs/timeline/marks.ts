@@ -41,11 +41,13 @@ export const marksIn = (
   failures: readonly Stretch[],
 ): Found[] =>
   [
-    ...entries.map(({ entry }): Found => ({
-      at: entry.at,
-      kind: entry.name === 'injectFault' ? 'fault' : 'action',
-      what: entry,
-    })),
+    ...entries
+      .filter(({ entry }) => entry.name !== 'writeNote')
+      .map(({ entry }): Found => ({
+        at: entry.at,
+        kind: entry.name === 'injectFault' ? 'fault' : 'action',
+        what: entry,
+      })),
     ...turningPoints(world),
     ...failures
       .filter(({ to }, place) => to < world.now && failures[place + 1]?.from !== to)

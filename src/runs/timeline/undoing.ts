@@ -90,7 +90,9 @@ const quoted = (entries: readonly StoredEntry[], textOf: TextOf): string =>
 
 const ownText = (own: readonly StoredEntry[], textOf: TextOf): string => {
   if (own.length === 0) return 'The simulation is paused at the time when you started it.';
-  if (own.length === 1) return `The simulation is paused just before ${quoted(own, textOf)}.`;
+  const isTyping = own.every(({ entry }) => entry.name === 'writeNote');
+  if (own.length === 1 || isTyping)
+    return `The simulation is paused just before ${quoted(own.slice(0, 1), textOf)}.`;
   return `The simulation is paused just before these ${own.length} actions: ${quoted(own, textOf)}.`;
 };
 

@@ -1,4 +1,5 @@
 /** A history as steps that can be repeated, in its own datacenter and in a changed one. */
+import { isNoteAction } from '../../domain/connect/actions.ts';
 import type { Change } from '../../domain/runs/changes.ts';
 import type { NotApplicable, RefusedAction } from '../../domain/runs/comparison.ts';
 import { factSentence } from '../../domain/outages/fact-text.ts';
@@ -47,7 +48,7 @@ const actionsOf = ({ scenario, actions }: History): Action[] =>
       give: (engine) => giveOrder(engine, order),
     })),
     ...actions
-      .filter(({ order }) => order === undefined)
+      .filter(({ order, name }) => order === undefined && !isNoteAction(name))
       .map(({ at, name, args }): Action => ({ at, give: (engine) => engine.order(name, args) })),
   ].toSorted((a, b) => a.at - b.at);
 

@@ -1,5 +1,6 @@
 /** Schema of conditions: the expectations of a datacenter file, and what ends a beat of a story. */
 import { z } from 'zod';
+import { GUEST_SCREENS } from '../../domain/connect/guest.ts';
 import { FACTS, type FactName } from '../../domain/facts.ts';
 import { REFUSALS, type RefusalCode } from '../../domain/refusals.ts';
 import { SERVICE_STATES } from '../../domain/services/service.ts';
@@ -11,7 +12,7 @@ import {
 import { LARGEST } from '../../domain/versions.ts';
 import { LIMITS } from '../limits.ts';
 import { amount, timeAmount } from './comparison.ts';
-import { duration, name, oneOf, whole } from './fields.ts';
+import { duration, name, noteText, oneOf, whole } from './fields.ts';
 import { ORDERS } from './order-schema.ts';
 import { REPLICA_HEALTHS, REPLICA_STATES } from '../../domain/replica/replica.ts';
 
@@ -93,6 +94,16 @@ export const condition = z
       .optional()
       .meta({ description: 'For a VM: work that its last failover to a replica has lost' }),
     runningCopies: count.optional().meta({ description: 'For a VM: 2 while its former primary runs, too' }),
+    screen: oneOf(GUEST_SCREENS).optional().meta({ description: 'For a VM: what Connect shows' }),
+    note: noteText.optional().meta({ description: 'For a VM: the note in its guest' }),
+    unsaved: z
+      .boolean()
+      .optional()
+      .meta({ description: 'For a VM: whether that note differs from the one on its disk' }),
+    uptime: timeAmount
+      .optional()
+      .meta({ description: 'For a VM: running time of its guest; 0s if it has none' }),
+    pingsLost: count.optional().meta({ description: 'For a VM: pings that were lost in the latest gap' }),
     coldBoot: z.boolean().optional().meta({ description: 'For a VM: whether it restarted after a failure' }),
     available: z.boolean().optional().meta({ description: 'For a VM: whether users can reach it' }),
     downtime: timeAmount

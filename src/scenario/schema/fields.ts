@@ -1,5 +1,6 @@
 /** Schemas for the types of values in a datacenter file, each with its limits and error text. */
 import { z } from 'zod';
+import { checkNoteLength, LONGEST_NOTE } from '../../domain/connect/note.ts';
 import {
   cleanLine,
   cleanName,
@@ -112,3 +113,7 @@ export const list = <T extends z.ZodType>(item: T, most: number, least = 0) => {
   const error = `a list of ${least > 0 ? `${least} to` : 'at most'} ${grouped(most)} entries is needed`;
   return z.array(item, { error }).min(least, { error }).max(most, { error }).check(FIRST_PROBLEMS);
 };
+
+export const noteText = z.string().refine((note) => checkNoteLength(note) === null, {
+  error: `at most ${LONGEST_NOTE} characters are allowed`,
+});

@@ -25,11 +25,12 @@ import {
   list,
   measure,
   name,
+  noteText,
   oneOf,
   place,
-  witnessShare,
   text,
   whole,
+  witnessShare,
 } from './fields.ts';
 import { infrastructureOrders } from './infrastructure-schema.ts';
 import { siteOrders } from './site-schema.ts';
@@ -232,6 +233,7 @@ export const order = z.discriminatedUnion(
     ...vmwareOrders,
     plain('lun'),
     ...dataProtectionOrders,
+    z.strictObject({ at, do: z.literal('writeNote'), vm: name, note: noteText }),
     ...replicaOrders,
     z.strictObject({
       at,

@@ -6,6 +6,7 @@ import { diskpart } from './diskpart.ts';
 import { getWinEvent } from './event-log.ts';
 import { moveMailboxServer } from './guest-clusters.ts';
 import { HOST_PROGRAMS } from './host-programs.ts';
+import { pingExe } from './ping-exe.ts';
 import { SESSION_CMDLETS } from './sessions.ts';
 import { WMI_CMDLETS } from './wmi.ts';
 
@@ -15,6 +16,7 @@ export const PROGRAMS: readonly DatacenterCommand[] = [
   ...SESSION_CMDLETS,
   ...COMPUTER_COMMANDS,
   diskpart,
+  pingExe,
   ...WMI_CMDLETS,
   getWinEvent,
   moveMailboxServer,

@@ -1,5 +1,8 @@
 /** Test-Connection and Test-NetConnection. A drill hides what a ping depends on, so there it is a request for evidence, and takes its time. */
-import { guestAnswers, hostAnswers } from '../../domain/hosts/ping.ts';
+import { isLostAt } from '../../domain/connect/pings.ts';
+import { guestAnswers, hostAnswers, isCut } from '../../domain/hosts/ping.ts';
+import type { HostId } from '../../domain/ids.ts';
+import type { SimMs } from '../../domain/units.ts';
 import { forEach } from '../cluster/acting.ts';
 import type { Connection } from '../connection/connection.ts';
 import { cmdlet, objectType } from '../connection/definitions.ts';
@@ -19,7 +22,7 @@ const REPLY = objectType<{ source: string; name: string }>({
   table: ['Source', 'Destination', 'StatusCode'],
 });
 
-const runningDrill = async (c: Connection) => {
+export const runningDrill = async (c: Connection) => {
   const { exercise } = await c.read('exercise');
   return exercise?.kind === 'drill' && exercise.phase === 'running' ? exercise : null;
 };
@@ -32,7 +35,12 @@ async function obtained(c: Connection, of: string): Promise<boolean> {
   return (await answer())?.responds ?? false;
 }
 
-async function answers({ context: c, computer }: ProgramCall, typed: string): Promise<boolean> {
+/** Whether the ping at a whole second of the last two minutes got a reply. A host is known only as it is now. */
+export async function answersPing(
+  { context: c, computer }: ProgramCall,
+  typed: string,
+  sentAt?: SimMs,
+): Promise<boolean> {
   if (isLocal(typed)) return true;
   const isMeant = ({ name }: { name: string }) =>
     [typed, typed.split('.')[0]].some((one) => one.toLowerCase() === name.toLowerCase());
@@ -46,9 +54,11 @@ async function answers({ context: c, computer }: ProgramCall, typed: string): Pr
     from: hosts.find((one) => one.name === computer) ?? null,
     links: await c.list('siteLinks'),
   };
-  return host
-    ? hostAnswers(origin, host)
-    : guestAnswers(origin, vm!, (id) => hosts.find((one) => one.id === id)!);
+  if (host) return hostAnswers(origin, host);
+  const hostOf = (id: HostId) => hosts.find((one) => one.id === id)!;
+  if (sentAt === undefined) return guestAnswers(origin, vm!, hostOf);
+  const { pingGaps } = await c.read('guest', { params: { vm: vm!.id } });
+  return !isLostAt(pingGaps, sentAt) && !isCut(origin, hostOf(vm!.lastHost), null);
 }
 
 export const testConnection = cmdlet({
@@ -71,7 +81,7 @@ export const testConnection = cmdlet({
   outputs: [REPLY],
   run: ({ ComputerName, Count = 4, Quiet }, call) =>
     forEach(call, ComputerName, async (name) => {
-      const responds = await answers(call, name);
+      const responds = await answersPing(call, name);
       if (Quiet) return call.write(responds);
       if (!responds)
         throw new ShellError(`Testing connection to computer '${name}' failed: Request timed out.`, {
@@ -106,7 +116,7 @@ export const testNetConnection = cmdlet({
   notSimulated: ['CommonTCPPort', 'DiagnoseRouting', 'Hops', 'Port', 'TraceRoute'],
   outputs: [NET_RESULT],
   async run({ ComputerName: name, InformationLevel }, call) {
-    const responds = await answers(call, name);
+    const responds = await answersPing(call, name);
     if (!responds) await call.warning(`Ping to ${name} failed with status: TimedOut`);
     return InformationLevel === 'Quiet' ? responds : NET_RESULT.of({ name, responds });
   },

@@ -1,4 +1,4 @@
-/** Refused: actions of replication, backup and restore. */
+/** Refused: actions of replication, backup and restore, and those on the note of a guest. */
 import type { Change } from '../../scenario/testing/small-file.ts';
 import { fault, R2, refused, type RefusedOrder } from './row.ts';
 
@@ -61,6 +61,21 @@ export const REFUSED_OF_DATA_PROTECTION: RefusedOrder[] = [
       ['vms[1].luns', ['LUN1']],
     ],
     before: [backUp('SQL01')],
+  }),
+  refused(
+    'a note of 201 characters',
+    { do: 'writeNote', vm: 'SQL01', note: 'x'.repeat(201) },
+    'note-too-long note',
+    { pastReader: true },
+  ),
+  refused(
+    'typing into a paused guest',
+    { do: 'writeNote', vm: 'SQL01', note: 'x' },
+    'guest-takes-no-input vm',
+    { before: [{ do: 'pauseVm', vm: 'SQL01' }] },
+  ),
+  refused('saving without a disk', { do: 'saveNote', vm: 'SQL01' }, 'note-waits-for-disk vm', {
+    before: [fault('lunLost', { lun: 'LUN1' }, '55s')],
   }),
   refused('no backup', restore, 'no-backup vm'),
   refused('a virtual machine that works', restore, 'restore-not-needed vm', { changes: BACKED_UP }),

@@ -4,6 +4,7 @@
  */
 import type { Engine } from '../../engine/engine.ts';
 import { checkInvariants } from '../../engine/invariants.ts';
+import { untrueGuests } from './checks/connect.ts';
 import { untrueDashboard } from './checks/dashboard.ts';
 import { checkDiagnosis } from './checks/diagnosis.ts';
 import type { Dice } from '../../engine/testing/dice.ts';
@@ -48,6 +49,7 @@ export const CHECKS: Record<string, Check> = {
   invariants: { when: 'event', untrue: ({ world }) => checkInvariants(world) },
   states: { when: 'event', untrue: untrueStates },
   dashboard: { when: 'action', untrue: untrueDashboard },
+  connect: { when: 'action', untrue: untrueGuests },
   report: { when: 'end', untrue: (_engine, _dice, history) => untrueReport(history) },
   'menus after an event': { when: 'event', untrue: menusAfterEvent },
   menus: { when: 'action', untrue: menus },

@@ -23,3 +23,6 @@ export const CrowdedContext = createContext<[boolean, (isCrowded: boolean) => vo
 
 /** The function with which a view gives the window its entries of the View menu. */
 export const PaneEntriesContext = createContext<(entries: readonly Action[]) => void>(() => {});
+
+/** While another pane has the place of the Actions pane: the element in it that takes the actions, or null if they are folded. */
+export const ActionsDockContext = createContext<HTMLElement | null | undefined>(undefined);

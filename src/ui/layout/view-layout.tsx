@@ -1,7 +1,9 @@
 import { use, useEffect, useEffectEvent, useState, type MouseEvent, type ReactNode } from 'react';
+import { createPortal } from 'react-dom';
 import type { ActionListProps } from '../menus/action-list.tsx';
 import { ActionsPane } from '../menus/actions-pane.tsx';
 import {
+  ActionsDockContext,
   ActionsSheetContext,
   CrowdedContext,
   PaneEntriesContext,
@@ -69,13 +71,15 @@ export function ViewLayout(props: ViewLayoutProps) {
   const isColumn = useIsColumn();
   const hasSheets = useHasSheets();
   const opensSheet = (useIsTouch() && isFolded) || hasSheets;
+  const dock = use(ActionsDockContext);
+  const hasPane = !hasSheets && dock === undefined;
   const tabs = use(ViewTabsContext);
   const sheet = use(ActionsSheetContext);
   const [isEnlarged, setEnlarged] = useEnlarged(longDetails);
   const [isShut, setShut] = useState(false);
   const isLow = useMedia('(max-height: 559px)') || isColumn;
   const isClosed = (isLow || isShut) && !isEnlarged;
-  usePaneEntries(details === undefined ? null : !isClosed, hasSheets ? null : !isFolded, (pane) => {
+  usePaneEntries(details === undefined ? null : !isClosed, hasPane ? !isFolded : null, (pane) => {
     if (pane === 'actions') return toggle();
     setShut(!isClosed);
     setEnlarged(isClosed && isLow);
@@ -97,7 +101,7 @@ export function ViewLayout(props: ViewLayoutProps) {
       size="var(--pane-actions)"
       fixedSize={isFolded ? 'var(--pane-folded)' : undefined}
       pane={
-        hasSheets ? null : (
+        !hasPane ? null : (
           <ActionsPane sections={sections} news={props.news} isFolded={isFolded} onToggle={toggle} />
         )
       }
@@ -140,6 +144,11 @@ export function ViewLayout(props: ViewLayoutProps) {
           {(isFolded || hasSheets) && props.foot}
         </section>
       </WithDetails>
+      {dock &&
+        createPortal(
+          <ActionsPane sections={sections} news={props.news} isFolded={false} onToggle={toggle} />,
+          dock,
+        )}
       {opensSheet && sheet.isOpen && (
         <DialogPart title="Actions" onClose={closeSheet}>
           <ActionsSheet

@@ -1,4 +1,6 @@
 /** What a learner can do in each phase of a drill. */
+import { isNoteAction } from '../../domain/connect/actions.ts';
+import { HIDDEN } from '../../domain/hidden.ts';
 import type { TakenAction } from '../../domain/learn/attempt.ts';
 import { forbiddenBy, scenarioOf, type Move, type Fixed } from '../../domain/learn/drill.ts';
 import type { DrillPhase, Sitting } from '../../domain/learn/exercise.ts';
@@ -72,6 +74,8 @@ export const stepRefusal = (sitting: Sitting, now: SimMs): LinkError | null => {
 };
 
 export const actionRefusal = (sitting: Sitting, now: SimMs, name: CommandName): LinkError | null => {
+  // The refusal of the engine would tell what the guest is doing.
+  if (isNoteAction(name)) return refusal(HIDDEN.guest, 'Leave the drill first.');
   const fixed = forbiddenBy(name);
   return fixed ? NO_CHANGE[fixed] : stepRefusal(sitting, now);
 };

@@ -44,6 +44,7 @@ const ANSWERS: { [N in QueryName]: Rule<N> } = {
   backupOutlook: FORECAST,
   replicaForecast: FORECAST,
   replicaSetup: FORECAST,
+  guest: { hidden: HIDDEN.guest },
   saved: HISTORY,
   state: HISTORY,
 

@@ -24,6 +24,16 @@ const fromOutside = ({ phase, integration, integrationServices, silentSince }: V
   };
 };
 
+/** A drill has no Connect, and a ping is evidence that takes time. */
+const withoutInside = ({ checkpoints }: Vm): Partial<Vm> => ({
+  bootedAt: null,
+  ranMs: 0,
+  stopErrorAt: null,
+  pingChanges: [],
+  note: undefined,
+  checkpoints: checkpoints.map((checkpoint) => ({ ...checkpoint, inside: undefined })),
+});
+
 const untilNoticed = ({ application }: GuestCluster): Partial<GuestCluster> =>
   application.kind === 'crashed'
     ? { application: { kind: 'online', on: application.on, since: application.since, because: 0 } }
@@ -60,6 +70,7 @@ const MASKS: { [K in Kind]: Mask<K> } = {
   vms: (vm) => ({
     ...outagesOf(vm),
     ...fromOutside(vm),
+    ...withoutInside(vm),
     ...(vm.replica && { replica: veiledReplica(vm.replica) }),
   }),
   guestClusters: (cluster) => ({ ...outagesOf(cluster), ...untilNoticed(cluster) }),

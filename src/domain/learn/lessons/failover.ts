@@ -96,22 +96,24 @@ export const quickAndLiveMigration: Lesson = {
     {
       task: `Move VM-SQL01 while its users work.
 
-- Right-click *VM-SQL01* in the list, and choose *Migrate*, then *Live migrate*.
+- Right-click *VM-SQL01* in the list, and choose *Connect*. Type a line into its note, and do not save it.
+- Right-click *VM-SQL01* again, and choose *Migrate*, then *Live migrate*.
 - Choose any other node, and confirm. The stars show how much room a node has.`,
       command: 'Move-ClusterVirtualMachineRole VM-SQL01 -Node HVNODE03 -MigrationType Live',
       startsAt: { view: 'virtual-machines', object: 'VM-SQL01' },
       solution: [{ do: 'liveMigrate', vm: 'VM-SQL01', to: 'HVNODE03' }],
       until: [{ vm: 'VM-SQL01', available: true, coldBoot: false, outage: '>=1ms <=3s' }],
       events: [['liveMigrationCompleted', 'VM-SQL01']],
-      seenAt: { view: 'overview', object: 'VM-SQL01' },
-      watch: 'Follow VM-SQL01 in the picture. It keeps running while its memory is copied.',
+      seenAt: { view: 'overview', object: 'VM-SQL01', connects: true },
+      watch: 'Watch your line and the ping. VM-SQL01 keeps running while its memory is copied.',
       result:
         'VM-SQL01 runs on {host of VM-SQL01}. The move took {job of VM-SQL01}, but users waited for only {outage of VM-SQL01}.',
     },
     {
       task: `Move VM-SQL02, which is just as large, in the older way.
 
-- Right-click *VM-SQL02* in the list, and choose *Migrate*, then any node.
+- Right-click *VM-SQL02* in the list, choose *Connect*, and type a line there, too.
+- Choose *Migrate* below its screen, then any node.
 - Choose *Quick migration*, and confirm.`,
       command: 'Move-ClusterVirtualMachineRole VM-SQL02 -Node HVNODE01 -MigrationType Quick',
       startsAt: { view: 'virtual-machines', object: 'VM-SQL02' },
@@ -121,10 +123,11 @@ export const quickAndLiveMigration: Lesson = {
         { vm: 'VM-SQL01', outage: '<=3s' },
       ],
       events: [['migrationCompleted', 'VM-SQL02']],
-      seenAt: { view: 'overview', object: 'VM-SQL02' },
+      seenAt: { view: 'overview', object: 'VM-SQL02', connects: true },
       watch:
-        'Follow VM-SQL02 in the picture. Its memory is saved to the array, and the other node reads it from there.',
-      result: 'VM-SQL02 did not restart either, but its users waited for {outage of VM-SQL02}.',
+        'Watch your line and the ping. The memory of VM-SQL02 is saved to the array, and the other node reads it from there.',
+      result:
+        'VM-SQL02 did not restart either, but its users waited for {outage of VM-SQL02}, and {pingsLost of VM-SQL02} pings were lost.',
       outages: ['VM-SQL01', 'VM-SQL02'],
     },
   ],
@@ -139,7 +142,7 @@ export const quickAndLiveMigration: Lesson = {
 
 *Quick migration* stops the machine, saves its memory to the array, and restores it on the other node. The guest continues where it left off, but users cannot reach it in between. More memory means more downtime.
 
-Both are for planned moves. When a host has lost power, there is no memory left to move.`,
+Both are for planned moves. When a host has lost power, there is no memory left to move. To see that, choose *Kill* below the screen: your unsaved line is gone.`,
   check: {
     question: 'A host has just lost power. How do its virtual machines get to another node?',
     answers: [

@@ -1,4 +1,5 @@
 /** A backup from the host: a snapshot of the volumes of a virtual machine, and its copy (R-1120 to R-1122). */
+import { savedAt } from '../../../domain/connect/note.ts';
 import { can } from '../../../domain/versions.ts';
 import type { BackupWork } from '../../../domain/backup/backup.ts';
 import { GUESTS } from '../../../domain/machines/guests.ts';
@@ -9,6 +10,7 @@ import { SECOND } from '../../../domain/units.ts';
 import { beginMove } from '../../cluster/groups/move.ts';
 import { diskOf } from '../../cluster/resources/resource.ts';
 import { versionOn } from '../../hardware/version.ts';
+import { editNote } from '../../hyperv/note.ts';
 import { startSave } from '../../hyperv/saved-state.ts';
 import { keeperOf } from '../../hyperv/vm-files.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
@@ -161,6 +163,7 @@ export const followBackup = (ctx: Ctx, vm: Machine, work: BackupWork): void => {
   const told = ctx.tell('backupCompleted', { vm: vm.id });
   for (const lun of passThroughLuns(vm)) ctx.tell('backupLacksDisk', { vm: vm.id, lun }, { cause: told });
   ctx.edit('vms', vm.id).lastBackup = { at: since };
+  if (vm.note) editNote(ctx, vm.id).backedUp = savedAt(vm.note, since);
   forgetWork(ctx, vm.id, told);
   completeStep(ctx, job, told);
 };

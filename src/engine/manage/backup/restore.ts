@@ -7,6 +7,7 @@ import { workText } from '../../../domain/replication/text.ts';
 import { isActive, isServing, vmStatus } from '../../../domain/machines/vm-status.ts';
 import { unpresentLun } from '../../cluster/storage/presentation.ts';
 import { joinCluster } from '../../hyperv/availability.ts';
+import { putOnDisk } from '../../hyperv/note.ts';
 import { lunsOwnedBy } from '../../hyperv/own-luns.ts';
 import { discardState } from '../../hyperv/power.ts';
 import { leaveCluster } from '../../hyperv/removal.ts';
@@ -141,6 +142,8 @@ const arrive = (ctx: Ctx, id: VmId, work: BackupWork): void => {
   for (const left of passThroughLuns(world.vms[id]))
     ctx.tell('restoreLacksDisk', { vm: id, lun: left }, { cause: told });
   discardState(ctx, id, told);
+  const { note, disks } = world.vms[id];
+  if (note && disks[0].type !== 'pass-through') putOnDisk(ctx, id, note.backedUp);
   const lastRestore = { at: world.now, workLostMs: lostMs, downtimeMs: null };
   Object.assign(ctx.edit('vms', id), { lastFact: told, lastRestore });
   if (lun !== null) changeLun(ctx, id, work, told);

@@ -1,5 +1,6 @@
 /** All that a virtual machine is made from, whether that comes from the library or from another virtual machine. */
 import { DEFAULT_OS } from '../../../domain/cluster-os.ts';
+import { savedAt } from '../../../domain/connect/note.ts';
 import type { VmId } from '../../../domain/ids.ts';
 import { memorySettingsOf } from '../../../domain/machines/memory-settings.ts';
 import type { GuestSystem, Hardware, LibraryDisk, VmOptions } from '../../../domain/records/library.ts';
@@ -14,6 +15,8 @@ export type Blueprint = {
   system: GuestSystem;
   disks: LibraryDisk[];
   options: VmOptions | null;
+  /** The note that is saved on its system disk. */
+  note?: string | undefined;
 };
 
 export const filesMB = ({ disks }: Pick<Blueprint, 'disks'>): number =>
@@ -45,6 +48,7 @@ export const blueprintOf = (world: ReadWorld, id: VmId, isTemplate = false): Blu
     hardware: { ramMB: vm.ramMB, vcpus: vm.vcpus, highlyAvailable: vm.esx?.restarts ?? vm.group !== null },
     system: { guest: vm.guest, app: vm.app },
     disks: copiesOf(vm),
+    note: savedAt(vm.note),
     options: {
       usedMB: vm.usedMB,
       offlineAction: vm.offlineAction,

@@ -7,6 +7,7 @@ import type { Reply } from '../../../protocol/commands.ts';
 import { machineOf } from '../../build/machine.ts';
 import { presentLun } from '../../cluster/storage/presentation.ts';
 import { addLun } from '../../hardware/new-lun.ts';
+import { putOnDisk } from '../../hyperv/note.ts';
 import { changeFiles, keeperOf } from '../../hyperv/vm-files.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import { startFlow } from '../../kernel/flows.ts';
@@ -101,6 +102,7 @@ const addMachine = (ctx: Ctx, plan: Plan, lun: LunId, cause: CauseId): VmId => {
   const phase = { kind: 'off', since: world.now, because: cause } as const;
   ctx.add('vms', machineOf(world, settings, { id, on: plan.host, phase, lunOf: (it) => it as LunId }));
   if (passThrough) passThroughTo(ctx, passThrough, id);
+  putOnDisk(ctx, id, plan.wish.note ?? '');
   shift(world, 'vms|off', 1);
   changeFiles(ctx, id, cause, (vm) => {
     const edited = ctx.edit('luns', lun);

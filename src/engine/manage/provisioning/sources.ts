@@ -180,6 +180,7 @@ const toCreate = (world: ReadWorld, args: CreateVm): Wish | Refusal => {
       system,
       disks: source?.disks ?? (args.passThrough ? [] : [blank]),
       passThrough: args.passThrough,
+      note: source?.note,
       // What the source used of its memory says nothing about another amount.
       options: source?.options
         ? { ...source.options, usedMB: null }
@@ -203,8 +204,8 @@ const toClone = (world: ReadWorld, { vm, name }: CloneVm): Wish | Refusal => {
 const toDeploy = (world: ReadWorld, { libraryItem: from, name }: DeployVm): Wish | Refusal => {
   const refusal = isOfKind(world, from, 'libraryItem') ?? isUnused(world, from);
   if (refusal) return refusal;
-  const { hardware, system, disks, options, name: own } = itemOf(world, from)!;
-  return { hardware: hardware!, system: system!, disks, options, name: name ?? own, from, setupMs: 0 };
+  const { hardware, system, disks, options, note, name: own } = itemOf(world, from)!;
+  return { hardware: hardware!, system: system!, disks, options, note, name: name ?? own, from, setupMs: 0 };
 };
 
 export const wishOf = (world: ReadWorld, planned: PlannedDeployment): Wish | Refusal => {

@@ -1,4 +1,5 @@
 /** The failover to a replica, and what ends it: canceling, completing and reversing (R-1812 to R-1814, R-1816). */
+import { savedAt } from '../../../domain/connect/note.ts';
 import { keptMB, vmMemoryMB } from '../../../domain/hosts/memory.ts';
 import type { CauseId, HostId, JobId, VmId } from '../../../domain/ids.ts';
 import { isFrom2012 } from '../../../domain/machines/guest-abilities.ts';
@@ -22,6 +23,7 @@ import { firstOf, refuse, type Check } from '../../checks/order.ts';
 import { jobOn } from '../../checks/vm-at-rest.ts';
 import { isController } from '../../hardware/directory.ts';
 import { freeMemoryMB } from '../../hardware/free-memory.ts';
+import { editNote, rewindDisk } from '../../hyperv/note.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import { allOf } from '../../kernel/small-tables.ts';
 import { resume } from '../moving/ending.ts';
@@ -169,6 +171,8 @@ export const failOver = (ctx: Ctx, id: VmId, point: number, cause: CauseId): Cau
     cause,
   });
   swap(ctx, id, host, told);
+  if (vm.note) editNote(ctx, id).former = [...vm.note.saves];
+  rewindDisk(ctx, id, pointAt);
   const lastFailover = { at: world.now, isPlanned, pointAt, workLostMs };
   change(ctx, id, { stage: 'failedOver', paused: null, obstacle: null, former, lastFailover });
   if (wasActive) startFormerPrimary(ctx, id, told);
@@ -196,6 +200,11 @@ export const turnBack = (ctx: Ctx, id: VmId, cause: CauseId): CauseId => {
   const told = tell(ctx, id, 'replicaFailoverChanged', { data: { what: 'canceled' }, cause });
   swap(ctx, id, holderOf(world, vm.replica) === null ? host : targetOf(world, vm), told);
   ctx.edit('vms', id).subnet = subnet;
+  if (vm.note) {
+    const note = editNote(ctx, id);
+    note.saves = [...note.former];
+    note.text = savedAt(note);
+  }
   change(ctx, id, { stage: needsResync ? 'waiting' : 'replicating', former: null, lastFailover: null });
   if (lastFailover!.isPlanned) changeLog(ctx, id, { unsent: [], lastCopyAt: world.now });
   if (runsSince !== null || isWanted) resume(ctx, id, told);

@@ -1,5 +1,6 @@
 /** Stands before the rule of every other action, and refuses what a replica, its test or its lock does not allow (R-1802, R-1811, R-1812). */
 import { namingFields, type ActionName } from '../../../domain/actions.ts';
+import { isNoteAction } from '../../../domain/connect/actions.ts';
 import { isLocked } from '../../../domain/replica/replica.ts';
 import { listed } from '../../../domain/text/listed.ts';
 import { refuse, type Check, type CommandRule, type CommandRules } from '../../checks/order.ts';
@@ -60,7 +61,7 @@ const keepsReplicas = (world: ReadWorld, id: unknown): Check => {
 };
 
 export const checkReplicaGate = (world: ReadWorld, name: ActionName, args: Fields): Check => {
-  if (world.nextId.replica === undefined) return null;
+  if (world.nextId.replica === undefined || isNoteAction(name)) return null;
   if (name === 'removeHost') return keepsReplicas(world, args.host);
   for (const [field, kind] of namingFields(name)) {
     const group = name === 'onlineGroup' ? recordIn(world.groups, args.group) : undefined;

@@ -1,4 +1,5 @@
 /** A test failover: one more virtual machine on the disks of the replica, while replication continues (R-1811). */
+import { savedAt } from '../../../domain/connect/note.ts';
 import type { CauseId, VmId } from '../../../domain/ids.ts';
 import { adaptersOf } from '../../../domain/machines/mac-addresses.ts';
 import { isActive } from '../../../domain/machines/vm-status.ts';
@@ -8,6 +9,7 @@ import { testName } from '../../../domain/replica/actions.ts';
 import { refuse, type Check, type CommandRule } from '../../checks/order.ts';
 import { isAtRest } from '../../checks/vm-at-rest.ts';
 import { versionOn } from '../../hardware/version.ts';
+import { putOnDisk } from '../../hyperv/note.ts';
 import { turnOff } from '../../hyperv/power.ts';
 import { removeVm } from '../../hyperv/removal.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
@@ -92,6 +94,7 @@ export const startTestFailover: CommandRule<'startTestFailover'> = (ctx, { vm: i
   atOnce(ctx, 'startTestFailover', id, (cause) => {
     const pointAt = pointsNow(ctx.world, replicatedIn(ctx.world, id))[point].at;
     const vm = addTestMachine(ctx, id, cause);
+    putOnDisk(ctx, vm, savedAt(ctx.world.vms[id].note, pointAt));
     change(ctx, id, { test: { vm, pointAt } });
     const told = ctx.tell('replicaTested', { vm, host: ctx.world.vms[vm].lastHost }, { cause });
     return (ctx.edit('vms', vm).lastFact = told);

@@ -5,9 +5,11 @@ import { lagOf } from '../../../domain/replication/backlog.ts';
 import { workText } from '../../../domain/replication/text.ts';
 import type { SimMs } from '../../../domain/units.ts';
 import { arrayChanged } from '../../hardware/storage-changes.ts';
+import { rewindDisk } from '../../hyperv/note.ts';
 import type { Ctx } from '../../kernel/context.ts';
 import { invariant } from '../../kernel/invariant.ts';
 import { takeOut } from '../../kernel/list.ts';
+import { readAll } from '../../kernel/small-tables.ts';
 import type { World } from '../../kernel/world.ts';
 import { chartKey, settleReplication, update } from './follow.ts';
 import { dataMB, replicatedLuns, replicationOf } from '../../hardware/array-pair.ts';
@@ -51,6 +53,8 @@ export const makeWritable = (ctx: Ctx, source: ArrayId, cause: CauseId): TakenOv
   const resyncMB = differs ? dataMB(world, source) : 0;
   const skipped = [...new Set([...before.skipped, ...world.arrays[before.to].luns])];
   for (const lun of luns) moveLun(ctx, lun, before.to);
+  for (const { id, note, disks } of readAll(world.vms))
+    if (note && luns.includes(disks[0].lun)) rewindDisk(ctx, id, lag.currentTo);
   ctx.edit('arrays', source).replication = null;
   delete (world as World).series[chartKey(source)];
   ctx.edit('arrays', before.to).replication = {

@@ -10,7 +10,7 @@ import { neutralSeed } from './seed.ts';
 
 /** Fields whose text is a choice from a list, an amount or a time. */
 const WITHOUT_NAMES = new Set(
-  `adapter afterward app application assignedMB authentication replication replicaHealth workAtRisk workLost runningCopies automatic balancing balancingLevel client configurationVersion controller count
+  `adapter afterward app application assignedMB authentication replication replicaHealth workAtRisk workLost runningCopies screen uptime pingsLost automatic balancing balancingLevel client configurationVersion controller count
   criticalErrorAction currency curve curves diskType do downtime edition fabric fact fault goal guest hostsOn install kind
   letter longest lostMemory macType machines media memoryStatus moveType mpio newLunKind node obtained offlineAction os outage parked path place
   plan power powerPlan priority profile purpose quorumModel raid readyWhen refused resiliency resiliencyLevel restartAction restarted
@@ -89,6 +89,8 @@ const formsWith = (names: NeutralNames): Partial<Record<string, Replace>> => {
 export const replacerWith = (names: NeutralNames): (<T extends object>(value: T) => T) => {
   const forms = formsWith(names);
   const text = (value: string, field: string, around: string, owner: object): string => {
+    // No other text repeats a note, so the table of names does not list it.
+    if (field === 'note') return '';
     if (WITHOUT_NAMES.has(field) || CHOICES[field]?.test(value) || ID.test(value)) return value;
     const formed = forms[field]?.(value, owner);
     if (formed === undefined) return names.of(value, STEMS[field === 'name' ? around : field] ?? 'Name');

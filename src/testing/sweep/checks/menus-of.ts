@@ -49,6 +49,7 @@ const doorsOf = (note: (started: Started) => void) => {
     onHeal: nowhere,
     onBringBack: nowhere,
     onInject: nowhere,
+    onConnect: nowhere,
     onVms: nowhere,
     onTab: nowhere,
     goTo: nowhere,
@@ -75,7 +76,14 @@ export const menusOf = (
     faults: [...tables.faults.values()],
     state: lab.state(),
   };
-  const ofVms = { tables, client: undefined as never, elsewhere: doors, isMenu: true };
+  const ofVms = {
+    tables,
+    client: undefined as never,
+    elsewhere: doors,
+    isMenu: true,
+    veiled: false,
+    onConnect: doors.onConnect,
+  };
   return {
     Overview: actionsOf(choicesOf(tables, id), doors),
     card: card ? cardActions(card, doors) : [],

@@ -33,8 +33,21 @@ export const MOVES: Phrases = [
     (s) => onBothSides(s, (side) => side.count('lun', 'failed') === 1),
   ],
   [/a LUN does not need a drive letter/, (s) => s.count('lun') > 0],
-  // A product, not something in this datacenter.
-  [/Windows Server 2008 R2 has live migration/, () => true],
+  [
+    /a live migration copies the memory while users work/,
+    (s) => s.goes('live across') && s.has('[data-screen=desktop]'),
+  ],
+  [/# ping was lost/, (s, { n }) => s.says(`${n} lost`)],
+  [/the unsaved order is still there/, (s) => s.has('[data-fate=kept]') && s.says('Not saved')],
+  [
+    /now its server loses power/,
+    (s) => s.count('host', 'failed') === 1 && s.has('[data-screen=connectionLost]'),
+  ],
+  [
+    /SQL Server booted again\. The unsaved order is gone/,
+    (s) => s.has('[data-fate=lost]') && s.has('[data-screen=desktop]'),
+  ],
+  [/power loss: .* and # pings lost/, (s, { n }) => s.says(`${n} lost`)],
 ];
 
 export const MAINTENANCE: Phrases = [

@@ -1,0 +1,32 @@
+/** Connect, with the first problem of the Overview. */
+import { useEffect, useRef } from 'react';
+import type { HostId } from '../../domain/ids.ts';
+import { ConnectPane, type ConnectPaneProps } from '../../features/connect/connect-pane.tsx';
+import { ProblemList } from '../../features/overview/problem-list.tsx';
+import { useProblems } from '../../features/overview/problems.ts';
+import { disconnect } from '../../store/connection.ts';
+import { useIsColumn } from '../../ui/layout/column.ts';
+import type { ViewName, ViewProps } from '../../ui/layout/view-props.ts';
+import '../../features/overview/overview.css';
+
+type ConnectProps = Omit<ConnectPaneProps, 'problem'> &
+  Pick<ViewProps, 'goTo'> & { view: ViewName; onResume: (host: HostId) => void };
+
+export function Connect({ goTo, onResume, view, ...props }: ConnectProps) {
+  const problems = useProblems().slice(0, 1);
+  const isColumn = useIsColumn();
+  // In one column it is a page, which would hide the view that the user has just chosen.
+  const shown = useRef(view);
+  useEffect(() => {
+    if (isColumn && view !== shown.current) disconnect();
+    shown.current = view;
+  }, [isColumn, view]);
+  return (
+    <ConnectPane
+      {...props}
+      problem={
+        problems.length > 0 && <ProblemList problems={problems} hasRemedies goTo={goTo} onResume={onResume} />
+      }
+    />
+  );
+}

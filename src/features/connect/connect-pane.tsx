@@ -1,0 +1,133 @@
+/** Connect, in the place of the Actions pane. That pane folds into its last line. */
+import { useState, type ReactNode } from 'react';
+import { useOrder } from '../../client/order.tsx';
+import { useNote } from '../../client/use-note.ts';
+import type { HostId, VmId } from '../../domain/ids.ts';
+import { faultOfferText, offerText } from '../../domain/offers.ts';
+import { useSession, type GuestSession } from '../../explain/connect/session.ts';
+import { disconnect, type GuestConnection } from '../../store/connection.ts';
+import { useDatacenter } from '../../store/hooks.tsx';
+import { useReadOnly } from '../../store/rows.ts';
+import { vmCondition } from '../../store/vm-condition.ts';
+import { VM_ORDERS } from '../../store/vm-orders.ts';
+import { Icon } from '../../ui/controls/icons.tsx';
+import { ToolButton } from '../../ui/controls/tool-button.tsx';
+import { useIsColumn } from '../../ui/layout/column.ts';
+import type { Action } from '../../ui/menus/action.ts';
+import { useChecked } from '../../ui/menus/checked.ts';
+import { SessionView } from '../../widgets/connect/session-view.tsx';
+import { useNoteFocus } from '../../widgets/connect/use-note-focus.ts';
+import { HeadlineBand } from '../../widgets/headline-band.tsx';
+import './connect.css';
+
+export type ConnectPaneProps = {
+  connection: GuestConnection;
+  onMigrate: (vm: VmId) => void;
+  onKill: (host: HostId) => void;
+  /** Gets the element in which the view draws its Actions pane, or null while that is folded. */
+  onDock: (dock: HTMLElement | null) => void;
+  /** The first problem, with its repair. */
+  problem: ReactNode;
+};
+
+function Moves({ session: { id, host }, onMigrate, onKill }: ConnectPaneProps & { session: GuestSession }) {
+  const disabled = useReadOnly();
+  const order = useOrder();
+  const wake = useDatacenter((state) => {
+    const vm = state.tables.vms.get(id);
+    return (
+      vm && vmCondition(vm, state) === 'stopped' && (vm.phase.kind === 'paused' ? 'resumeVm' : 'startVm')
+    );
+  });
+  // Its dialog has every way to move, and says why one is not possible.
+  const migrate: Action = {
+    id: 'migrate',
+    label: 'Migrate…',
+    icon: 'migrate',
+    disabled,
+    run: () => onMigrate(id),
+  };
+  const actions = useChecked([
+    wake
+      ? {
+          ...VM_ORDERS[wake],
+          id: wake,
+          disabled,
+          asks: offerText(wake, id),
+          run: () => void order(wake, { vm: id }),
+        }
+      : migrate,
+    {
+      id: 'kill',
+      label: `Kill ${host.name}…`,
+      icon: 'bolt',
+      danger: true,
+      disabled,
+      asks: faultOfferText({ kind: 'nodePowerLoss', host: host.id }),
+      answered: ({ reason }) => (reason ? { disabled: `${host.name} has no power.` } : {}),
+      run: () => onKill(host.id),
+    },
+  ]);
+  return (
+    <div className="connect-moves">
+      {actions.map((action) => (
+        <ToolButton key={action.id} action={action} />
+      ))}
+    </div>
+  );
+}
+
+const TOOLS = (
+  <>
+    <a
+      className="ui-manual"
+      href="manual/?view=Connect"
+      target="_blank"
+      aria-label="Manual of Connect"
+      title="Manual"
+    />
+    <ToolButton iconOnly action={{ id: 'close', label: 'Disconnect', icon: 'close', run: disconnect }} />
+  </>
+);
+
+function Pane(props: ConnectPaneProps & { session: GuestSession }) {
+  const { session, connection, problem, onDock } = props;
+  const [isOpen, setOpen] = useState(false);
+  const isColumn = useIsColumn();
+  const input = useNote(session.id, session);
+  const pane = useNoteFocus(connection);
+  return (
+    <section
+      ref={pane}
+      className="connect"
+      aria-label="Connect"
+      tabIndex={-1}
+      data-open={isOpen || undefined}
+    >
+      {isColumn && (
+        <>
+          <h2 className="ui-visually-hidden">Datacenter</h2>
+          <HeadlineBand />
+        </>
+      )}
+      <SessionView session={session} since={connection.since} input={input} tools={TOOLS} />
+      {!isOpen && (
+        <>
+          <Moves {...props} />
+          <div className="connect-problem">{problem}</div>
+        </>
+      )}
+      <button type="button" className="connect-more" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+        <Icon name="menu" />
+        <span>Problems and actions</span>
+        <Icon name={isOpen ? 'chevron-down' : 'chevron-right'} />
+      </button>
+      {isOpen && <div ref={onDock} className="connect-dock" />}
+    </section>
+  );
+}
+
+export function ConnectPane(props: ConnectPaneProps) {
+  const session = useSession(props.connection.vm);
+  return session && <Pane {...props} session={session} />;
+}

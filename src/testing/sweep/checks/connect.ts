@@ -1,0 +1,37 @@
+/** Compares what Connect says of each guest with its phase, and with a ping that is really sent in a copy. */
+import { isLostAt, nextPingAt } from '../../../domain/connect/pings.ts';
+import { guestAnswers } from '../../../domain/hosts/ping.ts';
+import { isServing } from '../../../domain/machines/vm-status.ts';
+import type { Vm } from '../../../domain/records/virtual-machines.ts';
+import { fork, type Engine } from '../../../engine/engine.ts';
+import type { World } from '../../../engine/kernel/world.ts';
+import { guestIn } from '../../../engine/manage/machines/connect.ts';
+
+const untrueOf = (world: World, vm: Vm): (string | false)[] => {
+  const { screen, uptimeMs, bootedAt, pingGaps } = guestIn(world, vm.id);
+  const replies = guestAnswers({ from: null, links: [] }, vm, (id) => world.hosts[id]);
+  return [
+    isLostAt(pingGaps, world.now) === replies &&
+      `ping: ${vm.name} ${replies ? 'replies' : 'does not reply'}, unlike in Connect`,
+    pingGaps.some(({ lost }) => lost < 1) && `ping: ${vm.name} has a gap without a lost ping`,
+    isServing(vm) &&
+      screen !== 'desktop' &&
+      screen !== 'connectionLost' &&
+      `screen: ${vm.name} is available, and shows ${screen}`,
+    uptimeMs !== null &&
+      (uptimeMs < 0 || uptimeMs > world.now - (bootedAt ?? 0)) &&
+      `uptime: ${vm.name} has run for longer than since its boot`,
+    isServing(vm) &&
+      vm.pastOutages.length === 0 &&
+      bootedAt === null &&
+      !world.outages.firstAvailable?.[vm.id] &&
+      (uptimeMs !== world.now || pingGaps.length > 0) &&
+      `uptime: ${vm.name} had no outage, and Connect shows one`,
+  ];
+};
+
+export const untrueGuests = (engine: Engine): string[] => {
+  const copy = fork(engine);
+  copy.runUntil(nextPingAt(copy.world.now));
+  return Object.values(copy.world.vms).flatMap((vm) => untrueOf(copy.world, vm).flatMap((one) => one || []));
+};

@@ -9,11 +9,11 @@ import { guestVotes } from '../../engine/guests/member.ts';
 import { memoryState } from '../../engine/hyperv/memory.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { groupNamed, named } from '../../engine/checks/names.ts';
+import { pointsNow } from '../../engine/manage/copy-loss.ts';
 import { drawOf } from '../../engine/manage/hosts/power-plan.ts';
 import { guestIn } from '../../engine/manage/machines/connect.ts';
 import { validate } from '../../engine/manage/validation/report.ts';
 import { lastOutageMs, sumsOf, type Service, type Tally } from './tally.ts';
-import { pointsNow } from '../../engine/manage/replica/failover.ts';
 import { isReplicated } from '../../engine/manage/replica/ends.ts';
 
 export type Value = string | number | boolean | null;

@@ -2,8 +2,8 @@
 import { KINDS, type Kind } from '../../domain/records.ts';
 import { roleOf } from '../../domain/roles/settings.ts';
 import type { World } from '../../engine/kernel/world.ts';
+import { pointsNow } from '../../engine/manage/copy-loss.ts';
 import { isReplicated } from '../../engine/manage/replica/ends.ts';
-import { pointsNow } from '../../engine/manage/replica/failover.ts';
 import { logNow } from '../../engine/manage/replica/record.ts';
 
 /** The record of what was done. A script may take several jobs, or one of another name, for the same result. */

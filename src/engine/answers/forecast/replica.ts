@@ -19,7 +19,7 @@ import { nameIn } from '../../checks/names.ts';
 import { refuse } from '../../checks/order.ts';
 import { factOf, factsSince } from '../../kernel/history.ts';
 import type { World } from '../../kernel/world.ts';
-import { missingDisks } from '../../manage/replica/enable.ts';
+import { missingDisks } from '../../manage/copy-loss.ts';
 import { needsTurnOff } from '../../manage/replica/failover.ts';
 import { replicatedIn } from '../../manage/replica/record.ts';
 import type { Engine } from '../../wiring/core.ts';

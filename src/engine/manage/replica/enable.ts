@@ -25,6 +25,7 @@ import { keeperOf, versionOf } from '../../hyperv/vm-files.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import { allOf, readAll } from '../../kernel/small-tables.ts';
 import { timingOf } from '../../kernel/timing.ts';
+import { missingDisks } from '../copy-loss.ts';
 import {
   acceptsReplicas,
   atOnce,
@@ -195,8 +196,6 @@ export const enableReplication: CommandRule<'enableReplication'> = (ctx, args) =
     return told;
   });
 };
-
-export const missingDisks = (vm: Replicated) => vm.disks.filter((disk) => !twinOf(vm.replica.machine, disk));
 
 const addedDisks = (vm: Replicated) =>
   missingDisks(vm).map((disk) => copiedDisk(vm, disk, vm.replica.machine.luns[0]));

@@ -11,11 +11,10 @@ import {
   vmStatus,
   waitsForStorage,
 } from '../../../domain/machines/vm-status.ts';
-import { pointsOf, workSince } from '../../../domain/replica/log.ts';
 import { isLocked } from '../../../domain/replica/replica.ts';
 import { writesMBs } from '../../../domain/replication/backlog.ts';
 import { workText } from '../../../domain/replication/text.ts';
-import { SECOND, type SimMs } from '../../../domain/units.ts';
+import { SECOND } from '../../../domain/units.ts';
 import { jobLabel } from '../../../domain/actions.ts';
 import { isDecided } from '../../checks/cluster-checks.ts';
 import { mayLeave } from '../../checks/lun-checks.ts';
@@ -26,6 +25,7 @@ import { freeMemoryMB } from '../../hardware/free-memory.ts';
 import { editNote, rewindDisk } from '../../hyperv/note.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import { allOf } from '../../kernel/small-tables.ts';
+import { pointsNow } from '../copy-loss.ts';
 import { resume } from '../moving/ending.ts';
 import { checkHostInService } from '../moving/target.ts';
 import { startFormerPrimary } from './after-failover.ts';
@@ -49,15 +49,9 @@ import {
   senderOf,
   type Replicated,
 } from './ends.ts';
-import { change, changeLog, clockIn, logNow, replicatedIn, tell, usualLoad } from './record.ts';
+import { change, changeLog, replicatedIn, tell, usualLoad } from './record.ts';
 import { compareMs } from './stages.ts';
 import { swap } from './swap.ts';
-
-/** Its recovery points now, the latest first, with the work that a failover to each would lose. */
-export const pointsNow = (world: ReadWorld, { replica }: Replicated): { at: SimMs; workLostMs: SimMs }[] => {
-  const log = logNow(world, replica);
-  return pointsOf({ ...replica, log }, clockIn(world)).map((at) => ({ at, workLostMs: workSince(log, at) }));
-};
 
 export const checkPoint = (world: ReadWorld, vm: Replicated, point: number): Check => {
   if (vm.replica.former !== null) return notReplicating(vm, 'a replica that has not been failed over to');

@@ -9,10 +9,10 @@ import { summaryText } from '../../../domain/replica/text.ts';
 import { SECOND } from '../../../domain/units.ts';
 import { keeperOf } from '../../hyperv/vm-files.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
+import { missingDisks, pointsNow } from '../copy-loss.ts';
 import { checkReplicated, positionOf } from './checks.ts';
-import { missingDisks, settingsOf } from './enable.ts';
+import { settingsOf } from './enable.ts';
 import { holderOf, whyText, type Replicated } from './ends.ts';
-import { pointsNow } from './failover.ts';
 import { clockIn, logNow, replicatedIn } from './record.ts';
 import { pendingMB } from './stages.ts';
 

@@ -18,6 +18,7 @@ import { shift } from '../../kernel/series.ts';
 import { readAll } from '../../kernel/small-tables.ts';
 import type { World } from '../../kernel/world.ts';
 import { newVm } from '../../records/virtual-machines.ts';
+import { pointsNow } from '../copy-loss.ts';
 import {
   atOnce,
   factsOf,
@@ -28,7 +29,7 @@ import {
   replicaChecks,
 } from './checks.ts';
 import type { Replicated } from './ends.ts';
-import { checkPoint, pointsNow, targetOf } from './failover.ts';
+import { checkPoint, targetOf } from './failover.ts';
 import { change, replicatedIn, tell } from './record.ts';
 
 const checkTest = (world: ReadWorld, vm: Replicated, point: number): Check => {

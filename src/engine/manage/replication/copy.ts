@@ -4,11 +4,12 @@
  */
 import { timeOfDay } from '../../../domain/clusters/failback.ts';
 import type { ArrayId } from '../../../domain/ids.ts';
-import { advance, backlogMB, lagOf, payloadMBs, type Queue } from '../../../domain/replication/backlog.ts';
+import { advance, backlogMB, payloadMBs, type Queue } from '../../../domain/replication/backlog.ts';
 import type { Backlog, CopyState } from '../../../domain/replication/replication.ts';
 import { MINUTE, SECOND, type SimMs } from '../../../domain/units.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { linkOf, replicationOf, sendsMBs } from '../../hardware/array-pair.ts';
+import { arrayLag } from '../copy-loss.ts';
 import { writesSince } from './writes.ts';
 
 /** The curves of load are straight within such a step of the clock, so its middle gives the exact sum. */
@@ -63,7 +64,7 @@ export const copyOf = (world: ReadWorld, source: ArrayId): CopyState => {
   const { suspended } = replicationOf(world, source);
   const backlog = backlogAt(world, source, world.now);
   const [megabytes, sends] = [backlogMB(backlog), sendsMBs(world, source)];
-  const lag = suspended ? null : lagOf(backlog);
+  const lag = arrayLag(world, source, backlog);
   const sending = backlog.resyncMB > 0 ? 'resynchronizing' : megabytes > 0 ? 'behind' : 'current';
   return {
     state: suspended ? 'suspended' : sends === 0 ? 'interrupted' : sending,

@@ -1,7 +1,6 @@
 /** Makes the copy writable, which turns the replication around (R-1105). */
 import { CONTROLLERS, otherController } from '../../../domain/storage/controllers.ts';
 import type { ArrayId, CauseId, LunId } from '../../../domain/ids.ts';
-import { lagOf } from '../../../domain/replication/backlog.ts';
 import { workText } from '../../../domain/replication/text.ts';
 import type { SimMs } from '../../../domain/units.ts';
 import { arrayChanged } from '../../hardware/storage-changes.ts';
@@ -11,6 +10,7 @@ import { invariant } from '../../kernel/invariant.ts';
 import { takeOut } from '../../kernel/list.ts';
 import { readAll } from '../../kernel/small-tables.ts';
 import type { World } from '../../kernel/world.ts';
+import { arrayLag } from '../copy-loss.ts';
 import { chartKey, settleReplication, update } from './follow.ts';
 import { dataMB, replicatedLuns, replicationOf } from '../../hardware/array-pair.ts';
 
@@ -46,7 +46,7 @@ export const makeWritable = (ctx: Ctx, source: ArrayId, cause: CauseId): TakenOv
   settleReplication(ctx);
   const { world } = ctx;
   const before = replicationOf(world, source);
-  const lag = before.suspended ? null : lagOf(before.backlog);
+  const lag = arrayLag(world, source, before.backlog);
   invariant(lag !== null, 'only a usable copy is made writable');
   const luns = replicatedLuns(world, source);
   const differs = lag.workLostMs > 0 || world.arrays[source].dataLost;

@@ -7,8 +7,9 @@ import { isUntold, type ReplicaTrouble } from '../../../../domain/replica/replic
 import { stepEndsAt } from '../../../../domain/replica/standing.ts';
 import type { SimMs } from '../../../../domain/units.ts';
 import type { ReadWorld } from '../../../kernel/context.ts';
+import { pointsNow } from '../../../manage/copy-loss.ts';
 import { isReplicated, type Replicated } from '../../../manage/replica/ends.ts';
-import { checkFailover, needsTurnOff, pointsNow } from '../../../manage/replica/failover.ts';
+import { checkFailover, needsTurnOff } from '../../../manage/replica/failover.ts';
 import { accepts } from '../../offers/refusal.ts';
 import { warningOf } from './warning.ts';
 

@@ -66,6 +66,8 @@ export const DATA_PROTECTION_REQUESTS = {
   completeFailover: ofReplica('complete-failover', failedOver),
   startReplica: ofReplica('start', failedOver),
   turnOffReplica: ofReplica('turn-off', failedOver, did('replica/start')),
+  deleteOtherCopy: ofReplica('delete-copy'),
+  resetReplicaStatistics: ofReplica('reset-statistics'),
   markAsReplica: ofReplica('mark', failedOver),
   reverseVmReplication: ofReplica('reverse', failedOver, did('replica/mark')),
   replication: { path: '/arrays/array:2/replication', before },

@@ -206,6 +206,8 @@ const COMMANDS: { [N in CommandName]: [args: CommandArgs[N], request: string] } 
   resumeVmReplication: [{ vm: 'vm:1' }, 'POST /virtual-machines/vm:1/replica/resume {}'],
   resyncVmReplication: [{ vm: 'vm:1' }, 'POST /virtual-machines/vm:1/replica/resynchronize {}'],
   expandReplica: [{ vm: 'vm:1' }, 'POST /virtual-machines/vm:1/replica/expand-disks {}'],
+  deleteOtherCopy: [{ vm: 'vm:1' }, 'POST /virtual-machines/vm:1/replica/delete-copy {}'],
+  resetReplicaStatistics: [{ vm: 'vm:1' }, 'POST /virtual-machines/vm:1/replica/reset-statistics {}'],
   removeVmReplication: [{ vm: 'vm:1' }, 'POST /virtual-machines/vm:1/replica/remove {}'],
   startTestFailover: [
     { vm: 'vm:1', point: 0 },

@@ -6,6 +6,7 @@ import type { Warning } from './diagnosis/warnings.ts';
 import type { Fault } from './faults.ts';
 import type { ArrayId, ClusterId, HostId, LunId, NetworkId, NodeId, ServerId, SiteId, VmId } from './ids.ts';
 import type { QuorumModel } from './records/failover-cluster.ts';
+import type { CopyFlaws } from './replication/loss.ts';
 import type { RoleBlocker } from './roles/diagnosis-text.ts';
 import type { SimMs } from './units.ts';
 import type { EsxBlocker } from './vmware/diagnosis-text.ts';
@@ -255,7 +256,7 @@ export type Blocked = {
   /** What would stop them on every host, once the blocker is gone. */
   behind?: Obstacle;
   /** Those that could be failed over to their replicas now, and the most work that this would lose. */
-  replicas?: { vms: VmId[]; mostLostMs: SimMs; arePaused?: true };
+  replicas?: CopyFlaws & { vms: VmId[]; mostLostMs: SimMs; arePaused?: true };
   /** If their LUN is gone: those that have a backup, and the most work that a restore would lose. */
   backups?: {
     vms: VmId[];

@@ -27,6 +27,8 @@ export const FORM_ACTIONS = [
   'stopClusterService',
   'startMaintenanceMode',
   'changePowerPlan',
+  'suspendVmReplication',
+  'resumeVmReplication',
   'addHostAdapter',
   'moveHost',
   'moveGroup',

@@ -5,7 +5,13 @@
 import { optionalParts } from './build.ts';
 import { addReplicas } from './manage/replica/build.ts';
 import { FOLLOW, followReplicas, hearEvent, spoilLogs } from './manage/replica/follow.ts';
+import { stopWithError } from './manage/replica/stages.ts';
 import { addRules } from './wiring/later.ts';
 
-addRules({ [FOLLOW]: followReplicas, 'replicas.hear': hearEvent, 'replicas.spoil': spoilLogs });
+addRules({
+  [FOLLOW]: followReplicas,
+  'replicas.hear': hearEvent,
+  'replicas.spoil': spoilLogs,
+  'replicas.stop': stopWithError,
+});
 optionalParts.replicas = addReplicas;

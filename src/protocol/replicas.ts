@@ -4,6 +4,7 @@ import type { Refusal, RefusalCode } from '../domain/refusals.ts';
 import type { GivenReplicaSettings } from '../domain/replica/actions.ts';
 import type {
   Authentication,
+  ReplicaEnd,
   ReplicaFailoverChoice,
   ReplicaForecast,
   ReplicaReport,
@@ -13,6 +14,8 @@ import type {
 
 type Flat<T> = { [K in keyof T]: T[K] };
 type OnReplica = { args: { vm: VmId }; ok: { job: JobId }; no: RefusalCode };
+
+type AtEnd = { args: { vm: VmId; end?: ReplicaEnd | undefined }; ok: { job: JobId }; no: RefusalCode };
 
 export type ReplicaCommands = {
   addReplicaBroker: { args: { cluster: ClusterId; name: string }; ok: { job: JobId }; no: RefusalCode };
@@ -63,10 +66,15 @@ export type ReplicaCommands = {
   /** `start`: also starts the first copy that follows an unplanned failover. */
   reverseVmReplication: { args: { vm: VmId; start: boolean }; ok: { job: JobId }; no: RefusalCode };
   startInitialReplication: OnReplica;
-  suspendVmReplication: OnReplica;
-  resumeVmReplication: OnReplica;
+  /** Without an end: at the primary. */
+  suspendVmReplication: AtEnd;
+  /** Without an end: where it was paused. */
+  resumeVmReplication: AtEnd;
   resyncVmReplication: OnReplica;
-  removeVmReplication: OnReplica;
+  /** Without an end: at both, and the other copy is deleted. */
+  removeVmReplication: AtEnd;
+  deleteOtherCopy: OnReplica;
+  resetReplicaStatistics: OnReplica;
   expandReplica: OnReplica;
   startReplica: OnReplica;
   turnOffReplica: OnReplica;

@@ -43,6 +43,8 @@ export const MANUAL_PAGES = {
     'Resynchronize replica',
     'Expand disks of replica',
     'Remove replication',
+    'Delete other copy',
+    'Reset replication statistics',
   ],
   'hyper-v-replica.html#failing-over': [
     'Test failover',

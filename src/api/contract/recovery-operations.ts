@@ -1,6 +1,7 @@
 /** The diagnosis, and the recovery plan. Carrying out a plan starts ordinary actions, each at its time. */
 import { ABSENCES, REMEDIES, WITNESS_OBSTACLES } from '../../domain/diagnosis.ts';
 import type { AnyStep, ToldPlan } from '../../domain/outages/recovery-plan.ts';
+import { missingDisks } from './copy-loss.ts';
 import { clusterId, hostId, nodeId, siteId, vmId } from './ids.ts';
 import { operation } from './operation.ts';
 import { z } from './schema.ts';
@@ -124,6 +125,7 @@ const failover = z.object({
   updateDns: z.boolean(),
   back: z.array(vmId),
   backAt: time('When all virtual machines in `back` are available again, with usual durations'),
+  missingDisks,
   workLostMs: described(z.int(), 'How much of the latest work the copies lack'),
   isQuicker: described(z.boolean(), 'It brings back all that the steps of the plan do, and sooner'),
   text: z.string(),
@@ -164,9 +166,9 @@ const plan = z
     replicaFailover: described(
       failover
         .omit({ site: true, to: true, forced: true, updateDns: true })
-        .extend({ turnOff: z.array(vmId) })
+        .extend({ turnOff: z.array(vmId), connect: z.array(vmId).optional() })
         .optional(),
-      'What failOverVm would do for the virtual machines in `back`, if that would help. Those in `turnOff` need turnOffVm first',
+      'What failOverVm would do for the virtual machines in `back`, if that would help. Those in `turnOff` need turnOffVm first, and those in `connect` need their network adapter connected afterward',
     ),
   })
   .meta({ id: 'RecoveryPlan' }) satisfies z.ZodType<ToldPlan>;

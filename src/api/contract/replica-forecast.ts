@@ -1,6 +1,7 @@
 /** The forecasts of Hyper-V Replica. They are apart from `replicas.ts`, which the schemas of records import. */
 import { FAILOVER_KINDS, MOST_FAILED_OVER, MOST_RECOVERY_POINTS } from '../../domain/replica/replica.ts';
 import { refusalSchema } from './answers.ts';
+import { missingDisks } from './copy-loss.ts';
 import { hostId, simMs, vmId } from './ids.ts';
 import { operation } from './operation.ts';
 import { onVm, time } from './replicas.ts';
@@ -11,6 +12,7 @@ const outlook = z.object({
   refusal: refusalSchema.nullable(),
   turnsOff: z.boolean(),
   pointAt: time.nullable(),
+  missingDisks,
   workLostMs: simMs.nullable(),
   readyInMs: simMs.nullable(),
   downtimeMs: simMs.nullable(),

@@ -5,11 +5,13 @@ import {
   AUTHENTICATIONS,
   COPY_STATES,
   MOST_RECOVERY_POINTS,
+  REPLICA_ENDS,
   REPLICA_HEALTHS,
   REPLICA_STATES,
   REPLICA_TROUBLES,
   type ReplicaReport,
 } from '../../domain/replica/replica.ts';
+import { copyFlaws, missingDisks } from './copy-loss.ts';
 import { clusterId, hostId, lunId, simMs, vmId } from './ids.ts';
 import { operation } from './operation.ts';
 import { whole, z } from './schema.ts';
@@ -26,6 +28,14 @@ const settings = z.strictObject({
     .regex(ADDRESS_PATTERN)
     .nullable()
     .meta({ title: 'IP address after a failover' }),
+  resyncFromMinute: whole(0, 1_439).optional().meta({
+    title: 'Resynchronize from',
+    description: 'Minutes after midnight; default: 1110, which is 18:30',
+  }),
+  resyncToMinute: whole(0, 1_439).optional().meta({
+    title: 'Resynchronize until',
+    description: 'Minutes after midnight; default: 360, which is 06:00',
+  }),
 });
 
 const server = {
@@ -38,6 +48,15 @@ const point = whole(0, MOST_RECOVERY_POINTS)
   .meta({ title: 'Recovery point', description: '0: the latest; 1: the newest hourly one, and so on' });
 const start = flag('Start the virtual machine', true);
 const copies = flag('Start the first copy now', true);
+
+const atEnd = (usual: string) =>
+  z.strictObject({
+    end: z
+      .enum(REPLICA_ENDS)
+      .optional()
+      .meta({ title: 'End', description: `Default: ${usual}` }),
+  });
+const endArgs = z.object({ vm: vmId, end: z.enum(REPLICA_ENDS).optional() });
 
 const bodies = {
   addReplicaBroker: z.strictObject({ name: z.string().min(1).max(63).meta({ title: 'Name' }) }),
@@ -94,11 +113,25 @@ export const REPLICA_DETAILS = {
     ifMatch: 'the replication settings',
     present: 'replicaSettings',
   },
-  suspendVmReplication: { summary: 'Pause replication: nothing is sent, and the log grows' },
-  resumeVmReplication: { summary: 'Resume replication: sends the logs that have waited' },
+  suspendVmReplication: {
+    summary: 'Pause replication: nothing is sent, and the log grows',
+    body: atEnd('the primary'),
+  },
+  resumeVmReplication: {
+    summary: 'Resume replication: sends the logs that have waited',
+    body: atEnd('where it was paused'),
+  },
   resyncVmReplication: { summary: 'Resynchronize replica: compares all blocks and sends the differences' },
   expandReplica: { summary: 'Expand disks of replica: gives them the sizes of those of the primary' },
-  removeVmReplication: { summary: 'Remove replication: ends it and deletes the other copy' },
+  removeVmReplication: {
+    summary:
+      'Remove replication: at one end, which keeps both copies, or at both, which deletes the other copy',
+    body: atEnd('both'),
+  },
+  deleteOtherCopy: {
+    summary: 'Delete other copy: ends replication, and deletes the replica or the former primary',
+  },
+  resetReplicaStatistics: { summary: 'Reset replication statistics: counts missed cycles again from now' },
   startTestFailover: {
     summary: 'Test failover: creates a virtual machine without a network from a recovery point',
     body: bodies.startTestFailover,
@@ -117,7 +150,10 @@ export const REPLICA_DETAILS = {
   completeFailover: {
     summary: 'Complete failover: removes the recovery points, after which it cannot be canceled',
   },
-  startReplica: { summary: 'Start other copy: only the former primary of an unplanned failover can start' },
+  startReplica: {
+    summary:
+      'Start other copy: the former primary of an unplanned failover, or a replica whose replication was removed',
+  },
   turnOffReplica: {
     summary: 'Turn off former primary: ends the second running copy after an unplanned failover',
   },
@@ -130,6 +166,9 @@ export const REPLICA_DETAILS = {
 
 /** As the journal stores them. */
 export const replicaArgs = {
+  suspendVmReplication: endArgs,
+  resumeVmReplication: endArgs,
+  removeVmReplication: endArgs,
   addReplicaBroker: z.object({ cluster: clusterId, ...bodies.addReplicaBroker.shape }),
   configureReplicaServer: z.object({ host: hostId, ...bodies.configureReplicaServer.shape }),
   enableReplication: z.object({ vm: vmId, ...bodies.enableReplication.shape }),
@@ -150,7 +189,9 @@ const standing = {
   state: z.enum(REPLICA_STATES),
   health: z.enum(REPLICA_HEALTHS),
   trouble: z.enum(REPLICA_TROUBLES).nullable(),
-  lastFailover: z.object({ at: simMs, isPlanned: z.boolean(), pointAt: time, workLostMs: simMs }).nullable(),
+  lastFailover: z
+    .object({ at: simMs, isPlanned: z.boolean(), pointAt: time, workLostMs: simMs, missingDisks })
+    .nullable(),
 };
 
 const report = z
@@ -161,7 +202,7 @@ const report = z
     replica: hostId,
     lastCopyAt: time.nullable(),
     points: z
-      .array(z.object({ at: time, workLostMs: simMs }))
+      .array(z.object({ at: time, workLostMs: simMs, ...copyFlaws }))
       .meta({ description: 'The recovery points, the latest first' }),
     pendingMB: z.number().meta({ description: 'What the other copy has yet to get, in millions of bytes' }),
     other: z
@@ -201,6 +242,11 @@ export const replicaFields = {
       ...standing,
       host: hostId,
       cluster: clusterId.nullable(),
+      removedAt: z
+        .array(z.enum(REPLICA_ENDS))
+        .readonly()
+        .optional()
+        .meta({ description: 'The ends at which replication was removed' }),
       test: z.object({ vm: vmId, pointAt: time }).nullable(),
       machine: z
         .object({

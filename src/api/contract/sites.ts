@@ -6,6 +6,7 @@ import { REPLICATION_KINDS } from '../../domain/replication/replication.ts';
 import type { FailoverOutcome, SiteFailover } from '../../domain/sites/failover.ts';
 import { LINK_KM, USUAL_SITE } from '../../domain/sites/new-site.ts';
 import { LARGEST } from '../../domain/versions.ts';
+import { missingDisks } from './copy-loss.ts';
 import { clusterId, jobId, simMs, siteId, siteLinkId, vmId } from './ids.ts';
 import { newName } from './names.ts';
 import { shows, whole, z } from './schema.ts';
@@ -22,6 +23,7 @@ export const outcomeSchema = z
     unreached: z
       .array(vmId)
       .meta({ description: 'Virtual machines that were started but are not available' }),
+    missingDisks,
     workLostMs: simMs.nullable().meta({
       description: 'The time whose writes the copies lacked (RPO); null: no copy was made writable',
     }),

@@ -1,6 +1,6 @@
 /** What a backup can do for virtual machines whose LUN is gone (R-1125). */
 import type { Blocked } from '../diagnosis.ts';
-import { workText } from '../replication/text.ts';
+import { lossText } from '../replication/loss.ts';
 import { lowered, machinesText, sentences, verbsFor, type Words } from './wording.ts';
 
 /** `repair`: the next step that brings the LUN itself back. */
@@ -16,7 +16,7 @@ export const backupNext = ({ vms, backups, blocker }: Blocked, repair: string, w
   // A LUN that is only not presented has all of its data.
   const isIntact = blocker.kind === 'obstacle' && blocker.obstacle.kind === 'lun';
   if (saved.size === 0) return sentences(repair, !isIntact && none, partial);
-  const loses = `${saved.size > 1 && backups.mostLostMs > 0 ? 'up to ' : ''}${workText(backups.mostLostMs)}`;
+  const loses = lossText({ workLostMs: backups.mostLostMs }, saved.size);
   return sentences(
     `Restore ${machinesText(backups.vms, words)} from backup, which loses ${loses}, or ${lowered(repair)}`,
     none,

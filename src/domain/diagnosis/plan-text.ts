@@ -3,6 +3,7 @@ import { formatMB } from '../../format/format.ts';
 import { isTrouble, type Blocked } from '../diagnosis.ts';
 import type { Fault, FaultKind } from '../faults.ts';
 import type { AnyId, VmId } from '../ids.ts';
+import { lossText } from '../replication/loss.ts';
 import { lunOfVolume } from '../storage/lun-sharing.ts';
 import { linkPhrase, networkPhrase } from '../clusters/network-phrase.ts';
 import type {
@@ -14,14 +15,12 @@ import type {
   WholePlan,
 } from '../outages/recovery-plan.ts';
 import { same } from '../same.ts';
-import { workLostClause } from '../sites/outcome-text.ts';
 import type { SimMs } from '../units.ts';
 import { explainMachines } from './machine-text.ts';
 import { warningLine, worstFirst } from './warning-text.ts';
 import { topicsOf, type Warning, type WarningAction } from './warnings.ts';
 import { aboutText, clauses, machinesText, namesOf, sentences, verbsFor, type Words } from './wording.ts';
 import { replicaName } from '../replica/diagnosis-text.ts';
-import { workText } from '../replication/text.ts';
 
 /** The repair of each fault that lasts. Words in braces are the things that the fault names. */
 const REPAIRS: Record<FaultKind, string | null> = {
@@ -72,6 +71,7 @@ const REPAIRS: Record<FaultKind, string | null> = {
   vmWorkerCrash: null,
   resourceHang: 'Repair the hung cluster resource of {vm}',
   guestBugcheck: null,
+  replicationError: null,
   appCrash: 'Start the application on {vm}',
   guestHang: 'Reset {vm}',
   guestShutdown: null,
@@ -106,6 +106,10 @@ const ON_MACHINES = {
   expandReplica: 'Expand the replica of',
   resumeVmReplication: 'Resume the replication of',
   resyncVmReplication: 'Resynchronize the replica of',
+  markAsReplica: 'Give up the former primary of',
+  startInitialReplication: 'Start the first copy of',
+  reverseVmReplication: 'Reverse the replication of',
+  plannedFailover: 'Shut down and fail back',
 };
 
 const MOST_NAMED = 4;
@@ -134,13 +138,10 @@ export const actionText = (step: WarningAction, { nameOf }: Names): string => {
     case 'expandReplica':
     case 'resumeVmReplication':
     case 'resyncVmReplication':
-      return `${ON_MACHINES[step.name]} ${nameOf(step.args.vm)}`;
     case 'markAsReplica':
-      return `Give up the former primary of ${nameOf(step.args.vm)}`;
     case 'startInitialReplication':
-      return `Start the first copy of ${nameOf(step.args.vm)}`;
     case 'reverseVmReplication':
-      return `Reverse the replication of ${nameOf(step.args.vm)}`;
+      return `${ON_MACHINES[step.name]} ${nameOf(step.args.vm)}`;
     case 'startClusterService':
       return `Start the cluster service on ${nameOf(step.args.host)}`;
     case 'resumeNode':
@@ -215,6 +216,7 @@ const RISKS: Partial<Record<AnyStep['name'], string>> = {
     'This risks data, but nothing else works: changes to the cluster configuration that only other nodes have are lost.',
   restoreVm: 'This loses the work since the last backup.',
   failOverVm: 'This loses the work since the last copy that reached the replica.',
+  markAsReplica: 'The work that only the former primary has is lost for good.',
   discardSavedState: 'This loses all data that was in memory, but nothing else works.',
 };
 
@@ -413,10 +415,10 @@ const protectionText = (plan: WholePlan, words: Words): string => {
 };
 
 export const siteWayText = (way: SiteWay, at: SimMs, words: Words): string =>
-  `A ${way.forced ? 'forced' : 'planned'} site failover to ${words.nameOf(way.to)} ${way.isQuicker ? 'is quicker than the plan' : 'needs no repair'}: it would bring back ${machinesText(way.back, words)} within ${aboutText(way.backAt - at)}, and ${workLostClause(way.workLostMs, 'would be')}.`;
+  `A ${way.forced ? 'forced' : 'planned'} site failover to ${words.nameOf(way.to)} ${way.isQuicker ? 'is quicker than the plan' : 'needs no repair'}: it would bring back ${machinesText(way.back, words)} within ${aboutText(way.backAt - at)}, and lose ${lossText(way)}.`;
 
 export const replicaWayText = (way: ReplicaWay, at: SimMs, words: Words): string =>
-  `A failover to the replica${way.back.length === 1 ? '' : 's'} ${way.isQuicker ? 'is quicker than the plan' : 'needs no repair'}: it would bring back ${machinesText(way.back, words)} within ${aboutText(way.backAt - at)}, and lose ${way.back.length > 1 && way.workLostMs > 0 ? 'up to ' : ''}${workText(way.workLostMs)}.${way.turnOff.length > 0 ? ' It first turns off what is paused, which loses all data in memory.' : ''}`;
+  `A failover to the replica${way.back.length === 1 ? '' : 's'} ${way.isQuicker ? 'is quicker than the plan' : 'needs no repair'}: it would bring back ${machinesText(way.back, words)} within ${aboutText(way.backAt - at)}, and lose ${lossText(way, way.back.length)}.${way.connect ? ` It includes connecting the network adapters of ${replicaName(way.connect, words)}.` : ''}${way.turnOff.length > 0 ? ' It first turns off what is paused, which loses all data in memory.' : ''}`;
 
 export const inTestText = (vms: readonly VmId[], words: Words): string =>
   vms.length === 0

@@ -157,7 +157,10 @@ const OWN_TOPICS: Partial<Record<Finding['kind'], string>> = {
 /** What a warning is about, in keys that outlast its changes: a host without power boots and joins before it is back. */
 export const topicsOf = (finding: Finding): string[] =>
   finding.kind === 'replica'
-    ? finding.vms.map((vm) => `${vm}/${finding.why === 'twoCopies' ? 'twoCopies' : 'replica'}`)
+    ? finding.vms.map(
+        (vm) =>
+          `${vm}/${finding.why === 'twoCopies' || finding.why === 'lacksDisks' ? finding.why : 'replica'}`,
+      )
     : 'luns' in finding
       ? finding.luns
       : [`${objectOf(finding)}/${OWN_TOPICS[finding.kind] ?? 'state'}`];

@@ -19,7 +19,19 @@ export const replicaFacts = {
   // R-1806
   replicaRetries: logged('warning', 'the replication of {vm} will be retried', 32315),
   // R-1806
-  replicaSuspended: logged('warning', 'the replication of {vm} was suspended', 32086),
+  replicaSuspended: ofVm('warning', 'the replication of {vm} was suspended'),
+  // R-1823
+  replicaStopped: logged(
+    'error',
+    'the replication of {vm} stopped with an error, and will not be retried',
+    32086,
+  ),
+  // R-1822
+  replicaLogsGrew: {
+    area: 'disk',
+    level: 'warning',
+    text: 'replication logs that wait to be sent grew on {lun}: {freeMB} MB free',
+  },
   // R-1807
   replicaFallsBehind: ofVm('warning', 'the replica of {vm} is falling behind'),
   // R-1808
@@ -39,13 +51,15 @@ export const replicaFacts = {
   // R-1812
   replicaPrepared: ofVm('info', '{vm} was prepared for a planned failover: its replica has every write'),
   // R-1812, R-1813
-  replicaFailedOver: ofVm('warning', '{vm} was failed over to its replica on {host}: {lost} was lost'),
+  replicaFailedOver: ofVm('warning', '{vm} was failed over to its replica on {host}, which lost {lost}'),
   // R-1813
   replicaFailoverChanged: ofVm('info', 'the failover of {vm} was {what}'),
   // R-1813
   formerPrimaryRuns: ofVm('critical', 'the former primary of {vm} is running on {host}, with its own data'),
   // R-1813
   formerPrimaryStopped: ofVm('info', 'the former primary of {vm} stopped'),
+  // R-1813
+  formerPrimaryContinues: ofVm('info', '{vm} kept running on {host}, and is the primary again'),
   // R-1815
   replicaAddressed: ofVm('info', 'the guest of {vm} registered its failover address {address} in DNS'),
   // R-1816

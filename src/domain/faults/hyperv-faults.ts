@@ -6,6 +6,7 @@ import type { CatalogueOf } from './fault-info.ts';
 export type HyperVFaults = {
   vmConfigCorrupt: { vm: VmId };
   savedStateCorrupt: { vm: VmId };
+  replicationError: { vm: VmId };
   virtualNetworkMissing: { host: HostId };
   hostMemoryPressure: { host: HostId; megabytes: number };
   cpuMismatch: { host: HostId };
@@ -33,6 +34,13 @@ export const HYPERV_FAULTS: CatalogueOf<HyperVFaults> = {
     inject: 'Corrupt the saved state',
     heal: 'Restore the saved state file',
     rule: 'R-82',
+    fields: { vm: { is: 'vm', label: 'Virtual machine' } },
+  },
+  replicationError: {
+    label: 'Replication error',
+    inject: 'Stop replication with an error',
+    heal: null,
+    rule: 'R-1823',
     fields: { vm: { is: 'vm', label: 'Virtual machine' } },
   },
   virtualNetworkMissing: {

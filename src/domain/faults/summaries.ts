@@ -65,6 +65,8 @@ export const FAULT_SUMMARIES: Record<FaultKind, string> = {
     'The key of the storage account is changed in Azure, but not in the cluster. The cloud witness fails within five seconds and loses its vote.',
   vmConfigCorrupt:
     'No node can read the configuration of the virtual machine, so it fails on one node after another.',
+  replicationError:
+    'Hyper-V Replica stops sending, although the hosts and the link work. It does not try again until you resume it, and its logs fill the volume meanwhile.',
   savedStateCorrupt:
     'No node can restore the virtual machine until an administrator discards its saved state. It then boots, and all data in memory is lost.',
   virtualNetworkMissing:

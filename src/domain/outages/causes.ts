@@ -50,6 +50,7 @@ const CLAUSES: Record<FaultKind, string> = {
   witnessDiskFail: '{cluster} lost [its witness disk|their witness disks]',
   prUnsupported: '{array} stopped supporting persistent reservations',
   vmConfigCorrupt: 'the configuration file of {vm} became corrupt',
+  replicationError: 'the replication of {vm} stopped with an error',
   savedStateCorrupt: 'the saved state of {vm} became corrupt',
   virtualNetworkMissing: '{host} lost [its virtual network|their virtual networks]',
   hostMemoryPressure: 'the memory of {host} was used up by other programs',

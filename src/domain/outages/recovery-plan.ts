@@ -3,6 +3,7 @@ import type { Diagnosis } from '../diagnosis.ts';
 import type { Warning } from '../diagnosis/warnings.ts';
 import type { Fault } from '../faults.ts';
 import type { ArrayId, ClusterId, FaultId, GroupId, HostId, LunId, SiteId, VmId } from '../ids.ts';
+import type { CopyLoss } from '../replication/loss.ts';
 import type { SimMs } from '../units.ts';
 
 export type PlanAction =
@@ -18,9 +19,17 @@ export type PlanAction =
   | { name: 'restoreVm'; args: { vm: VmId; lun: null; newLunMB: null } }
   | { name: 'failOverVm'; args: { vm: VmId; point: number } }
   | {
-      name: 'turnOffReplica' | 'expandReplica' | 'resumeVmReplication' | 'resyncVmReplication';
+      name:
+        | 'turnOffReplica'
+        | 'expandReplica'
+        | 'resumeVmReplication'
+        | 'resyncVmReplication'
+        | 'markAsReplica'
+        | 'startInitialReplication';
       args: { vm: VmId };
     }
+  | { name: 'reverseVmReplication'; args: { vm: VmId; start: boolean } }
+  | { name: 'plannedFailover'; args: { vm: VmId; shutDown: boolean; reverse: boolean; start: boolean } }
   | { name: 'onlineGroup'; args: { group: GroupId } }
   | { name: 'stopVolumeMaintenance'; args: { lun: LunId } }
   | { name: 'updateSiteAddresses'; args: { site: SiteId } }
@@ -105,7 +114,11 @@ export type WholePlan = RecoveryPlan & { protection: Protection };
 
 /** Whether a step can cost data: changes to the configuration of the cluster, saved memory, or work since a backup. */
 export const risksData = ({ name }: Pick<AnyStep, 'name'>): boolean =>
-  name === 'forceQuorum' || name === 'discardSavedState' || name === 'restoreVm' || name === 'failOverVm';
+  name === 'forceQuorum' ||
+  name === 'discardSavedState' ||
+  name === 'restoreVm' ||
+  name === 'failOverVm' ||
+  name === 'markAsReplica';
 
 /** Steps that are shown, and taken, as one: the same action on several virtual machines at the same time. */
 export type Stage = {
@@ -120,7 +133,7 @@ export type Stage = {
 };
 
 /** A site failover as the other way back. `site`, `to`, `forced` and `updateDns` are the arguments of its action. */
-export type SiteWay = {
+export type SiteWay = Pick<CopyLoss, 'missingDisks'> & {
   site: SiteId;
   to: SiteId;
   forced: boolean;
@@ -134,9 +147,11 @@ export type SiteWay = {
 };
 
 /** An unplanned failover of each virtual machine in `back` to its latest recovery point. `workLostMs`: the most that one loses. */
-export type ReplicaWay = Pick<SiteWay, 'back' | 'backAt' | 'workLostMs' | 'isQuicker'> & {
+export type ReplicaWay = Pick<SiteWay, 'back' | 'backAt' | 'workLostMs' | 'isQuicker' | 'missingDisks'> & {
   /** Those whose primary is paused, and must be turned off first. */
   turnOff: VmId[];
+  /** Those whose replica is disconnected from its network, and must be connected first. */
+  connect?: VmId[] | undefined;
 };
 
 /** A plan as the API and the command line give it. `outlook` says what it achieves, and what it cannot. */

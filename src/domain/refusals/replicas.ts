@@ -136,6 +136,11 @@ export const replicaRefusals = {
     reason: 'After an unplanned failover, the copy of {vm} on {server} still counts as a primary.',
     next: 'Mark the former primary as the replica. The work that only it has is then lost.',
   },
+  'last-copy': {
+    title: 'It may be the last copy',
+    reason: 'The copy of {vm} on {server} is the only one that a host can open now.',
+    next: 'Use that copy, or repair the host or storage of {vm} first.',
+  },
   'host-has-replicas': {
     title: 'The host has replicas',
     reason: '{host} has the other copy of {vms}.',

@@ -1,14 +1,13 @@
 /** The actions of Hyper-V Replica: their rows of the catalogue, and their form in a scenario. */
 import type { SimMs } from '../units.ts';
-import type { Authentication, Replica } from './replica.ts';
+import type { Authentication, Replica, ReplicaEnd } from './replica.ts';
 
 /** Those that take nothing but a virtual machine. */
 export const PLAIN_REPLICA_ACTIONS = [
   'startInitialReplication',
-  'suspendVmReplication',
-  'resumeVmReplication',
+
   'resyncVmReplication',
-  'removeVmReplication',
+
   'expandReplica',
   'startReplica',
   'turnOffReplica',
@@ -17,11 +16,17 @@ export const PLAIN_REPLICA_ACTIONS = [
   'cancelFailover',
   'completeFailover',
   'markAsReplica',
+  'resetReplicaStatistics',
+  'deleteOtherCopy',
 ] as const;
+/** Those that can be taken at either end. */
+export const END_ACTIONS = ['suspendVmReplication', 'resumeVmReplication', 'removeVmReplication'] as const;
+export type EndAction = (typeof END_ACTIONS)[number];
 export type PlainReplicaAction = (typeof PLAIN_REPLICA_ACTIONS)[number];
 
 export type ReplicaJob =
   | PlainReplicaAction
+  | EndAction
   | 'addReplicaBroker'
   | 'configureReplicaServer'
   | 'enableReplication'
@@ -38,10 +43,13 @@ export type GivenReplicaSettings = {
   autoResynchronize?: boolean | undefined;
   connected?: boolean | undefined;
   failoverAddress?: string | null | undefined;
+  resyncFromMinute?: number | undefined;
+  resyncToMinute?: number | undefined;
 };
 
 export type ReplicaOrder =
   | { at: SimMs; do: PlainReplicaAction; vm: string }
+  | { at: SimMs; do: EndAction; vm: string; end?: ReplicaEnd }
   | { at: SimMs; do: 'addReplicaBroker'; cluster: string; name: string }
   | {
       at: SimMs;
@@ -96,11 +104,11 @@ export const REPLICA_ACTIONS = {
     ...withValues('settings', 'Change replication settings'),
     path: 'replica-settings',
   },
-  suspendVmReplication: plain('suspend', 'Pause replication'),
-  resumeVmReplication: plain('resume', 'Resume replication'),
+  suspendVmReplication: withValues('suspend', 'Pause replication'),
+  resumeVmReplication: withValues('resume', 'Resume replication'),
   resyncVmReplication: plain('resynchronize', 'Resynchronize replica'),
   expandReplica: plain('expand-disks', 'Expand disks of replica'),
-  removeVmReplication: plain('remove', 'Remove replication'),
+  removeVmReplication: withValues('remove', 'Remove replication'),
   startTestFailover: withValues('test-failover', 'Test failover'),
   stopTestFailover: plain('stop-test-failover', 'Stop test failover'),
   prepareFailover: plain('prepare-failover', 'Prepare planned failover'),
@@ -112,6 +120,8 @@ export const REPLICA_ACTIONS = {
   turnOffReplica: plain('turn-off', 'Turn off former primary'),
   markAsReplica: plain('mark', 'Mark former primary as replica'),
   reverseVmReplication: withValues('reverse', 'Reverse replication'),
+  resetReplicaStatistics: plain('reset-statistics', 'Reset replication statistics'),
+  deleteOtherCopy: plain('delete-copy', 'Delete other copy'),
 } as const;
 
 /** A failover after a preparation is the second step of a planned one, whichever command starts it. */

@@ -2,9 +2,9 @@
 import { formatDuration } from '../../format/format.ts';
 import type { Blocked } from '../diagnosis.ts';
 import { withDetail, type Predicate } from '../diagnosis/predicate.ts';
-import { aboutText, machinesText, verbsFor, type Words } from '../diagnosis/wording.ts';
+import { aboutText, machinesText, sentences, verbsFor, type Words } from '../diagnosis/wording.ts';
 import type { VmId } from '../ids.ts';
-import { workText } from '../replication/text.ts';
+import { cutOffText, disksText, lossText } from '../replication/loss.ts';
 import type { SimMs } from '../units.ts';
 import type { ReplicaTrouble } from './replica.ts';
 
@@ -12,7 +12,9 @@ import type { ReplicaTrouble } from './replica.ts';
 export type ReplicaFinding = {
   kind: 'replica';
   vms: VmId[];
-  why: ReplicaTrouble;
+  /** Hyper-V does not count a missing disk against the health. */
+  why: ReplicaTrouble | 'lacksDisks';
+  missingDisks?: readonly string[] | undefined;
   lastCopyAt: SimMs | null;
   until: SimMs | null;
   /** Those that would accept the action of its warning now. */
@@ -26,6 +28,9 @@ const LINES: Record<ReplicaTrouble, [state: string, detail: string]> = {
   needsResync: ['behind', 'nothing is sent until a resynchronization'],
   interrupted: ['behind', 'nothing can be sent'],
   suspended: ['behind', 'replication is paused'],
+  error: ['behind', 'replication stopped with an error, and waits to be resumed'],
+  suspendedAtReplica: ['behind', 'replication is paused at the replica'],
+  removed: ['no longer protected', 'replication was removed, and the other copy is not updated'],
   noCopy: ['not usable', 'the first copy has not been started'],
   firstCopy: ['not usable yet', 'the first copy is being made'],
   resynchronizing: ['behind', 'a resynchronization is in progress'],
@@ -38,15 +43,24 @@ export const replicaName = (vms: readonly VmId[], words: Pick<Words, 'nameOf'>):
 
 /** What a finding is about: after a failover, the other copy is no replica yet. */
 export const replicaSubject = ({ vms, why }: ReplicaFinding, words: Words): string => {
-  if (why === 'notReversed') return machinesText(vms, words);
+  if (why === 'notReversed' || why === 'removed') return machinesText(vms, words);
   return why === 'twoCopies'
     ? `the former ${vms.length === 1 ? 'primary' : 'primaries'} of ${machinesText(vms, words)}`
     : replicaName(vms, words);
 };
 
-export const replicaLine = ({ vms, why, lastCopyAt, until }: ReplicaFinding, { now }: Words): Predicate => {
+export const replicaLine = (
+  { vms, why, lastCopyAt, until, missingDisks }: ReplicaFinding,
+  { now }: Words,
+): Predicate => {
+  if (why === 'lacksDisks')
+    return withDetail(
+      `${verbsFor(vms.length, {}).is} incomplete`,
+      `a failover would lose ${disksText(missingDisks!)}`,
+    );
   const [usual, detail] = LINES[why];
-  const hasNoCopy = lastCopyAt === null && ['failed', 'interrupted', 'suspended'].includes(why);
+  const hasNoCopy =
+    lastCopyAt === null && ['failed', 'interrupted', 'suspended', 'suspendedAtReplica'].includes(why);
   const state = hasNoCopy ? 'not usable' : usual;
   const age =
     lastCopyAt === null
@@ -63,8 +77,11 @@ export const replicaLine = ({ vms, why, lastCopyAt, until }: ReplicaFinding, { n
 export const replicaNext = ({ replicas }: Pick<Blocked, 'replicas'>, words: Words): string => {
   if (!replicas) return '';
   const { vms, mostLostMs, arePaused } = replicas;
-  const lost = `would lose ${vms.length > 1 && mostLostMs > 0 ? 'up to ' : ''}${workText(mostLostMs)}`;
-  return arePaused
-    ? `Or turn off what is paused and fail over to ${replicaName(vms, words)}, which ${lost}.`
-    : `A failover to ${replicaName(vms, words)} ${lost}.`;
+  const lost = `would lose ${lossText({ ...replicas, workLostMs: mostLostMs }, vms.length)}`;
+  return sentences(
+    arePaused
+      ? `Or turn off what is paused and fail over to ${replicaName(vms, words)}, which ${lost}.`
+      : `A failover to ${replicaName(vms, words)} ${lost}.`,
+    cutOffText(replicas),
+  );
 };

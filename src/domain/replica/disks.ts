@@ -1,6 +1,7 @@
 /** Which disks of a virtual machine its other copy has. */
 import { placeOf } from '../machines/disk-places.ts';
 import type { VmDisk } from '../records/virtual-machines.ts';
+import type { Replica } from './replica.ts';
 
 type Disk = Readonly<VmDisk>;
 type Disks = { disks: readonly Disk[] };
@@ -14,3 +15,11 @@ export const replicatedDisks = (vm: Disks, copy: Disks) => vm.disks.filter((disk
 /** R-1810: the disks that were expanded without their replica. */
 export const outgrownDisks = (vm: Disks, copy: Disks) =>
   vm.disks.filter((disk) => disk.sizeMB > (twinOf(copy, disk)?.sizeMB ?? Infinity));
+
+/** R-1802: its replica, which is still kept up to date, lacks one of its disks. */
+export const lacksDisks = (
+  vm: Disks & { replica?: (Pick<Replica, 'mode' | 'removedAt'> & { machine: Disks }) | undefined },
+): boolean =>
+  vm.replica?.mode === 'Primary' &&
+  !vm.replica.removedAt &&
+  replicatedDisks(vm, vm.replica.machine).length < vm.disks.length;

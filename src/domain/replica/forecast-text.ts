@@ -2,7 +2,7 @@
 import { aboutText, machinesText, sentences, type Words } from '../diagnosis/wording.ts';
 import { refusalText } from '../refusals.ts';
 import { reasonAndNext } from '../refusals/refusal-info.ts';
-import { workText } from '../replication/text.ts';
+import { joinedLoss, lossText } from '../replication/loss.ts';
 import type { ReplicaFailoverChoice, ReplicaOutlook } from './replica.ts';
 
 type Names = Pick<Words, 'nameOf'>;
@@ -21,7 +21,7 @@ export const forecastText = (
       ready.length > 0 &&
         `Once you start ${ready.length === 1 ? 'it, the test boots' : 'them, the tests boot'} within ${aboutText(ms)}.`,
     );
-  const lostMs = Math.max(...machines.map(({ workLostMs }) => workLostMs!));
+  const loss = joinedLoss(machines.map((it) => ({ ...it, workLostMs: it.workLostMs! })));
   const who = machinesText(
     ready.map(({ vm }) => vm),
     words,
@@ -31,7 +31,7 @@ export const forecastText = (
     paused.length > 0 &&
       `${machinesText(paused, words)} would be turned off first, which loses all data in memory.`,
     ready.length > 0 && `${who} would be available again within ${aboutText(ms)}.`,
-    `The failover loses ${machines.length > 1 && lostMs > 0 ? 'up to ' : ''}${workText(lostMs)}.`,
+    `The failover loses ${lossText(loss, machines.length)}.`,
   );
 };
 

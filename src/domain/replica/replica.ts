@@ -9,6 +9,7 @@ import type { AppKey } from '../machines/guests.ts';
 import type { Group } from '../records/groups.ts';
 import type { Vm } from '../records/virtual-machines.ts';
 import type { Refusal } from '../refusals.ts';
+import type { CopyLoss } from '../replication/loss.ts';
 import type { Backlog } from '../replication/replication.ts';
 import type { Scenario } from '../scenario.ts';
 import type { SimMs } from '../units.ts';
@@ -31,7 +32,14 @@ export type ReplicaSettings = {
   connected: boolean;
   /** The IP address that its guest gets when the replica boots. */
   failoverAddress: string | null;
+  /** When an automatic resynchronization may begin, in minutes after midnight. Left out: from 18:30 to 06:00. */
+  resyncFromMinute?: number | undefined;
+  resyncToMinute?: number | undefined;
 };
+
+/** A copy keeps its end through a failover, until replication is reversed. */
+export const REPLICA_ENDS = ['primary', 'replica'] as const;
+export type ReplicaEnd = (typeof REPLICA_ENDS)[number];
 
 export const USUAL_REPLICA: ReplicaSettings = {
   frequencySeconds: 300,
@@ -52,6 +60,7 @@ export const REPLICA_STATES = [
   'PreparedForFailover',
   'FailedOverWaitingCompletion',
   'FailedOver',
+  'ResynchronizeSuspended',
 ] as const;
 export type ReplicaState = (typeof REPLICA_STATES)[number];
 
@@ -74,6 +83,9 @@ export const REPLICA_TROUBLES = [
   'resynchronizing',
   'old',
   'missed',
+  'error',
+  'suspendedAtReplica',
+  'removed',
 ] as const;
 export type ReplicaTrouble = (typeof REPLICA_TROUBLES)[number];
 
@@ -86,6 +98,7 @@ export const REPLICA_OBSTACLES = [
   'server',
   'space',
   'disk',
+  'removed',
 ] as const;
 export type ReplicaObstacle = (typeof REPLICA_OBSTACLES)[number];
 
@@ -171,6 +184,7 @@ export type ReplicaFailover = {
   /** The instant of the recovery point, and the work from then to the last write. */
   pointAt: SimMs;
   workLostMs: SimMs;
+  missingDisks?: readonly string[] | undefined;
 };
 
 /** What a failover that was not yet reversed has left behind. */
@@ -182,6 +196,8 @@ export type FormerPrimary = {
   /** For a failover that is canceled: whether it needs a resynchronization then, and the subnet of its address. */
   needsResync: boolean;
   subnet: string | null;
+  /** What its guest had at the failover, if it has been running ever since. */
+  inside?: (Pick<Vm, 'bootedAt' | 'ranMs'> & { note: string }) | undefined;
 };
 
 export type ReplicaWork = {
@@ -208,7 +224,13 @@ export type Replica = ReplicaSettings & {
   role: CopiedRole | null;
   stage: ReplicaStage;
   /** Nothing is sent until it is resumed. */
-  paused: 'suspended' | 'failed' | null;
+  paused: 'suspended' | 'suspendedAtReplica' | 'failed' | 'error' | null;
+  /** The ends at which replication was removed. Their copies stay. */
+  removedAt?: readonly ReplicaEnd[] | undefined;
+  /** The logs that wait on the volume of the primary, MiB, as they are counted in its used space. */
+  waiting?: { lun: LunId; megabytes: number } | undefined;
+  /** The record follows the copy that began as the replica. */
+  isAway?: boolean | undefined;
   /** Hyper-V notices it when the next log closes. */
   obstacle: { why: ReplicaObstacle; since: SimMs; isNoticed: boolean; because: CauseId } | null;
   log: ReplicaLog;
@@ -226,6 +248,25 @@ export type Replica = ReplicaSettings & {
   /** The newest event about it. */
   because: CauseId;
 };
+
+/** The end of the copy that the record follows. */
+export const ownEnd = ({ mode }: Pick<Replica, 'mode'>): ReplicaEnd =>
+  mode === 'Primary' ? 'primary' : 'replica';
+
+export const isRemovedAt = ({ removedAt }: Pick<Replica, 'removedAt'>, end: ReplicaEnd): boolean =>
+  removedAt?.includes(end) ?? false;
+
+/** Hyper-V no longer replicates the copy that the record follows. Only the files of the other one are left. */
+export const isDetached = (replica: Pick<Replica, 'removedAt' | 'mode'>): boolean =>
+  isRemovedAt(replica, ownEnd(replica));
+
+/** It is not replicated in its first direction, after a failover. */
+export const needsWayHome = ({
+  isAway,
+  mode,
+  removedAt,
+}: Pick<Replica, 'isAway' | 'mode' | 'removedAt'>): boolean =>
+  !removedAt && (isAway === true || mode === 'Replica');
 
 /** A primary that is prepared for a planned failover cannot start (R-1812). */
 export const isLocked = (replica: Pick<Replica, 'stage'> | undefined): boolean =>
@@ -277,7 +318,7 @@ export type ReplicaReport = ReplicaSettings &
     replica: HostId;
     lastCopyAt: SimMs | null;
     /** The recovery points to which a failover can go, the latest first, with the work that it would lose. */
-    points: { at: SimMs; workLostMs: SimMs }[];
+    points: (CopyLoss & { at: SimMs })[];
     /** What the other copy has yet to get, MB (10^6 bytes). */
     pendingMB: number;
     /** What the host of the other copy shows. */
@@ -305,10 +346,12 @@ export type ReplicaFailoverChoice = {
   point: number;
   /** Before an unplanned failover, a primary that is paused for lack of storage is turned off (R-1817). */
   turnOff?: 'paused' | undefined;
+  /** The network adapters of the replicas are connected first. */
+  connects?: true;
 };
 
 /** What a failover would mean for one virtual machine. */
-export type ReplicaOutlook = {
+export type ReplicaOutlook = Pick<CopyLoss, 'missingDisks'> & {
   vm: VmId;
   refusal: Refusal | null;
   /** Its primary is turned off first. */

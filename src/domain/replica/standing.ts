@@ -2,21 +2,23 @@
 import { backlogMB } from '../replication/backlog.ts';
 import { DAY, HOUR, MINUTE, SECOND, type SimMs } from '../units.ts';
 import { cyclesOf, keepsUp, logAt, NOTHING_MB, peakMBs, type Clock, type Logged } from './log.ts';
-import type {
-  CopyStanding,
-  Replica,
-  ReplicaHealth,
-  ReplicaLog,
-  ReplicaStage,
-  ReplicaState,
-  ReplicaTrouble,
+import {
+  isLocked,
+  type CopyStanding,
+  type Replica,
+  type ReplicaHealth,
+  type ReplicaLog,
+  type ReplicaStage,
+  type ReplicaState,
+  type ReplicaTrouble,
 } from './replica.ts';
 
-type Judged = Logged & Readonly<Pick<Replica, 'former' | 'autoResynchronize'>>;
+type Window = Readonly<Pick<Replica, 'resyncFromMinute' | 'resyncToMinute'>>;
+type Judged = Logged & Readonly<Pick<Replica, 'former' | 'autoResynchronize' | 'removedAt'>> & Window;
 
 const MOST_MISSED = 0.2;
-/** Hyper-V's default for automatic resynchronization: from 18:30 to 06:00. */
-const WINDOW = { from: 18 * HOUR + 30 * MINUTE, ms: 11 * HOUR + 30 * MINUTE };
+/** Hyper-V's default for automatic resynchronization, in minutes after midnight. */
+export const USUAL_WINDOW = { from: 18 * 60 + 30, to: 6 * 60 };
 
 const HEALTHS: Record<ReplicaTrouble, ReplicaHealth> = {
   twoCopies: 'Warning',
@@ -30,6 +32,9 @@ const HEALTHS: Record<ReplicaTrouble, ReplicaHealth> = {
   resynchronizing: 'Critical',
   old: 'Warning',
   missed: 'Warning',
+  error: 'Critical',
+  suspendedAtReplica: 'Critical',
+  removed: 'Critical',
 };
 
 /** The age of the last copy is judged when a log closes. */
@@ -41,11 +46,13 @@ const lagOf = (replica: Logged, clock: Clock): ReplicaTrouble | null => {
 
 const troubleOf = (replica: Judged, clock: Clock): ReplicaTrouble | null => {
   const { former, stage, paused, obstacle, log } = replica;
-  if (former !== null) return former.runsSince === null ? 'notReversed' : 'twoCopies';
-  if (paused === 'failed') return 'failed';
+  if (former !== null && former.runsSince !== null) return 'twoCopies';
+  if (replica.removedAt) return 'removed';
+  if (former !== null) return 'notReversed';
+  if (paused === 'failed' || paused === 'suspendedAtReplica') return paused;
   if (stage === 'waiting') return 'needsResync';
   if (stage === 'ready') return 'noCopy';
-  if (paused !== null) return 'suspended';
+  if (paused !== null) return paused;
   if (obstacle?.isNoticed) return 'interrupted';
   if (stage === 'comparing' || stage === 'copying')
     return log.lastCopyAt === null ? 'firstCopy' : 'resynchronizing';
@@ -65,9 +72,20 @@ const STATES: Record<ReplicaStage, ReplicaState> = {
   marked: 'FailedOver',
 };
 
-const stateOf = ({ stage, log }: Judged, trouble: ReplicaTrouble | null): ReplicaState => {
-  if (trouble === 'failed') return 'Error';
-  if (trouble === 'suspended') return 'Suspended';
+const IN_ERROR: readonly (ReplicaTrouble | null)[] = [
+  'failed',
+  'error',
+  'interrupted',
+  'suspendedAtReplica',
+  'removed',
+];
+
+const stateOf = ({ stage, log, former }: Judged, trouble: ReplicaTrouble | null): ReplicaState => {
+  if (former === null && !isLocked({ stage }) && IN_ERROR.includes(trouble)) return 'Error';
+  if (trouble === 'suspended')
+    return log.lastCopyAt !== null && STATES[stage] === 'Resynchronizing'
+      ? 'ResynchronizeSuspended'
+      : 'Suspended';
   return log.lastCopyAt === null && STATES[stage] === 'Resynchronizing'
     ? 'InitialReplicationInProgress'
     : STATES[stage];
@@ -86,17 +104,25 @@ export const standingOf = (
   };
 };
 
+const OF_PRIMARY: readonly ReplicaState[] = ['Error', 'Suspended', 'WaitingForStartResynchronize'];
+
 /**
  * What the host of the other copy shows. A former primary is not told of a failover: it stays prepared, or goes on trying
  * to send its logs, until it is made the replica (R-1812, R-1813).
  */
 export const otherStanding = (
-  replica: Readonly<Pick<Replica, 'state' | 'health' | 'stage' | 'former' | 'lastFailover'>>,
+  replica: Readonly<
+    Pick<Replica, 'state' | 'health' | 'stage' | 'former' | 'lastFailover' | 'paused' | 'log'>
+  >,
 ): CopyStanding => {
   const { state, health, stage, former, lastFailover } = replica;
   if (stage === 'ready' || stage === 'marked')
     return { mode: 'Replica', state: 'WaitingForInitialReplication', health };
-  if (former === null) return { mode: 'Replica', state, health };
+  if (replica.paused === 'suspendedAtReplica') return { mode: 'Replica', state: 'Suspended', health };
+  // The replica only notices that nothing arrives.
+  const receiving = replica.log.lastCopyAt === null ? 'InitialReplicationInProgress' : 'Replicating';
+  if (former === null)
+    return { mode: 'Replica', state: OF_PRIMARY.includes(state) ? receiving : state, health };
   if (lastFailover!.isPlanned) return { mode: 'Primary', state: 'PreparedForFailover', health };
   return {
     mode: 'Primary',
@@ -106,8 +132,15 @@ export const otherStanding = (
 };
 
 /** R-1809: the next instant from `at` on at which an automatic resynchronization may begin. */
-export const resyncOpensAt = (clock: Clock, at: SimMs): SimMs =>
-  at - clock.last(at, DAY, WINDOW.from) < WINDOW.ms ? at : clock.next(at, DAY, WINDOW.from);
+export const resyncOpensAt = (
+  { resyncFromMinute = USUAL_WINDOW.from, resyncToMinute = USUAL_WINDOW.to }: Window,
+  clock: Clock,
+  at: SimMs,
+): SimMs => {
+  const from = resyncFromMinute * MINUTE;
+  const lengthMs = (resyncToMinute * MINUTE - from + DAY) % DAY || DAY;
+  return at - clock.last(at, DAY, from) < lengthMs ? at : clock.next(at, DAY, from);
+};
 
 /** R-1808: whether the logs have outgrown half of the replicated disks. */
 export const isOverflowing = (log: ReplicaLog, disksMB: number): boolean =>
@@ -167,7 +200,7 @@ export const changesAt = (replica: Judged, clock: Clock, outlook: Outlook): SimM
   const instants = [
     noticedAt(replica, clock),
     stepEndsAt(replica),
-    resyncs ? resyncOpensAt(clock, log.at) : null,
+    resyncs ? resyncOpensAt(replica, clock, log.at) : null,
     stage === 'replicating' ? logsChangeAt(replica, clock, outlook) : null,
   ].filter((at) => at !== null);
   return instants.length === 0 ? null : Math.min(...instants);

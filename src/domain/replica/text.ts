@@ -1,15 +1,18 @@
 /** A replication of Hyper-V Replica in words. */
-import { formatDuration } from '../../format/format.ts';
+import { formatDuration, formatMB } from '../../format/format.ts';
 import { sentences } from '../diagnosis/wording.ts';
-import { workText } from '../replication/text.ts';
+import { cutOffText, lossText } from '../replication/loss.ts';
 import { listed } from '../text/listed.ts';
-import type { SimMs } from '../units.ts';
+import { MINUTE, type SimMs } from '../units.ts';
 import { isUntold, type Replica, type ReplicaObstacle, type ReplicaReport } from './replica.ts';
+import { USUAL_WINDOW } from './standing.ts';
 
 /** `isOutgrown`: a disk of the replica is smaller than that of the primary. */
 type Position = Readonly<Pick<Replica, 'stage' | 'paused' | 'former' | 'lastFailover'>> & {
   isOutgrown: boolean;
 };
+
+export const START_OVER = 'Delete the other copy, then enable replication again.';
 
 const wayBackText = (it: Position): string => {
   if (it.former!.runsSince !== null)
@@ -48,6 +51,7 @@ type Circumstances = Position & {
   endsAt: SimMs | null;
   isReached: boolean;
   test: string | null;
+  logs: { lun: string; megabytes: number } | null;
 };
 
 const progressText = ({ at }: Report, { stage, endsAt }: Circumstances): string => {
@@ -58,7 +62,10 @@ const progressText = ({ at }: Report, { stage, endsAt }: Circumstances): string 
     : `At the present rate, the rest is sent in ${left}.`;
 };
 
-const troubleText = ({ trouble, autoResynchronize }: Report, it: Circumstances): string => {
+const troubleText = (
+  { trouble, autoResynchronize, resyncFromMinute = USUAL_WINDOW.from }: Report,
+  it: Circumstances,
+): string => {
   const next = nextStepText(it);
   switch (trouble) {
     case 'twoCopies':
@@ -73,12 +80,18 @@ const troubleText = ({ trouble, autoResynchronize }: Report, it: Circumstances):
         : `Replication failed, because a disk of the replica was too small. ${next}`;
     case 'needsResync':
       return autoResynchronize && it.paused === null && it.why === null
-        ? 'Nothing is sent until the replica is resynchronized, which starts automatically at 18:30.'
+        ? `Nothing is sent until the replica is resynchronized, which starts automatically at ${new Date(resyncFromMinute * MINUTE).toISOString().slice(11, 16)}.`
         : 'The replica must be resynchronized.';
     case 'interrupted':
       return it.why === 'primary' ? '' : 'Hyper-V keeps trying.';
     case 'suspended':
       return 'Replication is paused.';
+    case 'suspendedAtReplica':
+      return 'Replication is paused at the replica.';
+    case 'error':
+      return `Replication stopped with an error, and Hyper-V does not try again. ${next}`;
+    case 'removed':
+      return `Both copies were kept. ${START_OVER}`;
     case 'noCopy':
       return 'The first copy has not been started.';
     case 'firstCopy':
@@ -96,13 +109,13 @@ const troubleText = ({ trouble, autoResynchronize }: Report, it: Circumstances):
   }
 };
 
-const lossText = ({ mode, points, lastFailover, at }: Report, { isReached }: Circumstances): string => {
+const stakeText = ({ mode, points, lastFailover, at }: Report, { isReached }: Circumstances): string => {
   if (mode === 'Replica')
-    return `The failover ${formatDuration(at - lastFailover!.at)} ago lost ${workText(lastFailover!.workLostMs)}.`;
+    return `The failover ${formatDuration(at - lastFailover!.at)} ago lost ${lossText(lastFailover!)}.`;
   if (points.length === 0) return 'No failover is possible yet.';
-  const work = workText(points[0].workLostMs);
+  const work = lossText(points[0]);
   return isReached
-    ? `A failover would lose ${work}.`
+    ? sentences(`A failover would lose ${work}.`, cutOffText(points[0]))
     : `The replica lacks ${work}, and no failover is possible until it is available again.`;
 };
 
@@ -114,8 +127,11 @@ export const summaryText = (report: Report, it: Circumstances): string => {
     it.stage === 'preparing' && 'The primary is being prepared for a planned failover.',
     progressText(report, it),
     it.stage === 'prepared' && 'The primary is prepared for a planned failover, and cannot start.',
-    lossText(report, it),
+    stakeText(report, it),
+    it.logs !== null && `Logs that were not sent take ${formatMB(it.logs.megabytes)} of ${it.logs.lun}.`,
     it.test !== null && `The test failover with ${it.test} must be stopped before any other failover.`,
-    missingDisks.length > 0 && `The other copy lacks ${listed(missingDisks)}.`,
+    missingDisks.length > 0 &&
+      (report.mode === 'Replica' || report.points.length === 0) &&
+      `The other copy lacks ${listed(missingDisks)}.`,
   );
 };

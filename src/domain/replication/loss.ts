@@ -1,7 +1,7 @@
 /** The one answer to "what would be lost?", for array copies, replicas and backups. `engine/manage/copy-loss.ts` works it out. */
 import { formatDuration } from '../../format/format.ts';
 import { listed } from '../text/listed.ts';
-import type { SimMs } from '../units.ts';
+import { SECOND, type SimMs } from '../units.ts';
 
 /** What a copy lacks besides time. Both lists have names, and are left out if they are empty. */
 export type CopyFlaws = {
@@ -30,7 +30,7 @@ export const disksText = (disks: readonly string[]): string =>
 
 /** Follows "loses". A missing disk is worse than any time, and so comes first. `machines`: how many it is about. */
 export const lossText = ({ workLostMs: ms, missingDisks = [] }: CopyLoss, machines = 1): string => {
-  const time = `${machines > 1 ? 'up to ' : ''}${formatDuration(ms)} of`;
+  const time = `${machines > 1 ? 'up to ' : ''}${formatDuration(Math.ceil(ms / SECOND) * SECOND)} of`;
   if (missingDisks.length === 0) return ms === 0 ? 'no work' : `${time} work`;
   return `${disksText(missingDisks)}${ms === 0 ? '' : `, and ${time} other work`}`;
 };
@@ -43,3 +43,6 @@ export const cutOffText = ({ cutOff = [] }: CopyFlaws): string =>
   cutOff.length === 0
     ? ''
     : `Users would not reach ${listed(cutOff)} there until ${cutOff.length === 1 ? 'its' : 'their'} network settings are corrected.`;
+
+export const lostClause = (loss: CopyLoss): string =>
+  loss.missingDisks ? `that lost ${lossText(loss)}` : `${lossText(loss)} was lost`;

@@ -1,6 +1,7 @@
 /** Replication from an array to an array in another site: its record, and what can be known of the copy. */
 import type { ArrayId, LunId } from '../ids.ts';
 import type { SimMs } from '../units.ts';
+import type { CopyFlaws } from './loss.ts';
 
 export const REPLICATION_KINDS = ['synchronous', 'asynchronous', 'scheduled'] as const;
 export type ReplicationKind = (typeof REPLICATION_KINDS)[number];
@@ -41,7 +42,7 @@ export type Replication = {
   /** When the end of a resynchronization is expected; null: none is awaited. */
   resyncLookAt: SimMs | null;
   /** The last time that a copy was made writable. `currentTo`: the last instant whose writes it had. */
-  takenOver: { at: SimMs; currentTo: SimMs; workLostMs: SimMs } | null;
+  takenOver: (CopyFlaws & { at: SimMs; currentTo: SimMs; workLostMs: SimMs }) | null;
 };
 
 export type ScenarioReplication = {

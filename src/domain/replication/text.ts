@@ -1,6 +1,7 @@
-/** A replication in words. Work that is lost is always told as a time. */
+/** A replication in words.  */
 import { formatCount, formatDuration } from '../../format/format.ts';
-import type { SimMs } from '../units.ts';
+import { sentences } from '../diagnosis/wording.ts';
+import { cutOffText, lossText, type CopyFlaws } from './loss.ts';
 import type { CopyState, ReplicationKind } from './replication.ts';
 
 export const KIND_LABELS: Record<ReplicationKind, string> = {
@@ -9,18 +10,23 @@ export const KIND_LABELS: Record<ReplicationKind, string> = {
   scheduled: 'Scheduled snapshots',
 };
 
-/** Follows "loses". */
-export const workText = (ms: SimMs): string => (ms === 0 ? 'no work' : `${formatDuration(ms)} of work`);
-
 type Names = { source: string; target: string };
 
 /** `why`: what keeps the arrays apart, as a clause. */
-export const summaryText = (copy: CopyState, { source, target }: Names, why: string | null): string => {
+export const summaryText = (
+  copy: CopyState & CopyFlaws,
+  { source, target }: Names,
+  why: string | null,
+): string => {
   const { state, workLostMs, drainMs } = copy;
   if (state === 'suspended')
     return `${source} has the only current data. Resynchronize to make ${target} its copy.`;
   const stopped = why === null ? '' : `Nothing is sent, because ${why}. `;
-  if (workLostMs !== null) return `${stopped}A failover to ${target} would lose ${workText(workLostMs)}.`;
+  if (workLostMs !== null)
+    return sentences(
+      `${stopped}A failover to ${target} would lose ${lossText({ ...copy, workLostMs })}.`,
+      cutOffText(copy),
+    );
   const left = drainMs === null ? '' : ` The link needs at least ${formatDuration(drainMs)} to catch up.`;
   return `${stopped}${target} has no usable copy until all data has been sent.${left}`;
 };

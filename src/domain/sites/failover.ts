@@ -13,6 +13,8 @@ export type TwoTruths = { site: SiteId; since: SimMs; until: SimMs | null };
 
 /** What a failover has achieved, so far or in the end. */
 export type FailoverOutcome = {
+  /** The disks that were not copied. */
+  missingDisks?: readonly string[] | undefined;
   to: SiteId;
   forced: boolean;
   startedAt: SimMs;

@@ -1,13 +1,7 @@
 /** The outcome of a site failover in words: the work that was lost, and the time until users worked again. */
 import { formatDuration } from '../../format/format.ts';
-import {
-  aboutText,
-  capitalized,
-  machinesText,
-  sentences,
-  verbsFor,
-  type Words,
-} from '../diagnosis/wording.ts';
+import { aboutText, machinesText, sentences, verbsFor, type Words } from '../diagnosis/wording.ts';
+import { lossText, type CopyLoss } from '../replication/loss.ts';
 import { SECOND, type SimMs } from '../units.ts';
 import type { FailoverOutcome, TwoTruths } from './failover.ts';
 
@@ -15,12 +9,13 @@ type Names = Pick<Words, 'nameOf'>;
 
 export const wholeSeconds = (ms: SimMs): string => formatDuration(Math.ceil(ms / SECOND) * SECOND);
 
-export const workLostClause = (ms: SimMs, verb = 'was'): string =>
-  `${ms === 0 ? 'no' : `${wholeSeconds(ms)} of`} work ${verb} lost`;
-
 /** Complete copies say nothing about what machines had in memory. */
-export const workLostText = (ms: SimMs, verb = 'was'): string =>
-  ms === 0 ? `No data on disk ${verb} lost.` : `${capitalized(workLostClause(ms, verb))}.`;
+export const workLostText = ({ workLostMs: ms, missingDisks }: CopyLoss, isForecast = false): string => {
+  const verb = isForecast ? 'will be' : 'was';
+  if (missingDisks)
+    return `The failover ${isForecast ? 'will lose' : 'lost'} ${lossText({ workLostMs: ms, missingDisks })}.`;
+  return ms === 0 ? `No data on disk ${verb} lost.` : `${wholeSeconds(ms)} of work ${verb} lost.`;
+};
 
 /** From the first outage until the last virtual machine that was started is available; null until then. */
 export const recoveryMs = ({ downSince, availableAt }: FailoverOutcome): SimMs | null =>
@@ -39,7 +34,7 @@ export const outcomeText = (outcome: FailoverOutcome, words: Names, isForecast =
   const users = leftOff.length + unreached.length > 0 ? 'Some users' : 'Users';
   return sentences(
     failure !== null && `The failover ${isForecast ? 'will stop' : 'stopped'} because ${failure}.`,
-    workLostMs !== null && workLostText(workLostMs, isForecast ? 'will be' : 'was'),
+    workLostMs !== null && workLostText({ ...outcome, workLostMs }, isForecast),
     ms !== null &&
       (isForecast
         ? `${users} will work again after about ${aboutText(ms)} of downtime.`

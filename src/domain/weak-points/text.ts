@@ -1,7 +1,7 @@
 /** Cases, cells and progress in words, for the page, the CSV file and the command line. */
 import { formatCount, formatDuration, formatMB, formatQuantity } from '../../format/format.ts';
 import { sentences } from '../diagnosis/wording.ts';
-import { workText } from '../replication/text.ts';
+import { lossText } from '../replication/loss.ts';
 import { listed } from '../text/listed.ts';
 import { SECOND } from '../units.ts';
 import { longestMs, lossOf, staysDown, type Analysis, type Case, type CaseKind } from './analysis.ts';
@@ -69,8 +69,7 @@ const backText = (back: readonly Downed[]): string =>
     : `${machinesCount(back.length)} are down for up to ${downtimeText(longestMs(back))}.`;
 
 /** "up to 5 min of work". */
-export const lostWorkText = ({ workLostMs }: Failover): string =>
-  `${workLostMs > 0 ? 'up to ' : ''}${workText(Math.ceil(workLostMs / SECOND) * SECOND)}`;
+export const lostWorkText = ({ workLostMs }: Failover): string => lossText({ workLostMs }, 2);
 
 export const failoverText = (failover: Failover): string =>
   `Replicas never start automatically: an administrator fails over after ${formatDuration(failover.afterMs)}, which loses ${lostWorkText(failover)}.`;

@@ -2,7 +2,7 @@
 import type { GroupId, HostId, LunId, VmId } from '../../domain/ids.ts';
 import type { Refusal, RefusalCode } from '../../domain/refusals.ts';
 import { chainOf, reaches } from '../hardware/lun-access.ts';
-import { freeSpaceMB, PAUSE_BELOW_MB } from '../hardware/lun-space.ts';
+import { freeSpaceMB, fullBelowMB } from '../hardware/lun-space.ts';
 import { accessOf, isShared } from '../hardware/shared-volume.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 
@@ -17,7 +17,7 @@ const refuse = (because: RefusalCode, facts: Refusal['facts'], field = 'vm'): Re
 
 /** A LUN of this VM that is too full for it to run, if any. */
 export const fullLun = (world: ReadWorld, id: VmId): LunId | null =>
-  world.vms[id].luns.find((lun) => freeSpaceMB(world, lun) < PAUSE_BELOW_MB) ?? null;
+  world.vms[id].luns.find((lun) => freeSpaceMB(world, lun) < fullBelowMB(world, lun)) ?? null;
 
 /** A Cluster Shared Volume needs no path from the host: its I/O can be redirected, or waits for a coordinator. */
 const reachesVolume = (world: ReadWorld, host: HostId, lun: ReadWorld['luns'][string]): boolean =>
@@ -88,6 +88,6 @@ export const hasSpace = (world: ReadWorld, id: VmId): Check => {
         vm: name,
         lun: world.luns[lun].name,
         freeMB: freeSpaceMB(world, lun),
-        leastMB: PAUSE_BELOW_MB,
+        leastMB: fullBelowMB(world, lun),
       });
 };

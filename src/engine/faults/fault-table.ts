@@ -21,6 +21,7 @@ import { guestHang } from './guest-hang.ts';
 import { guestShutdown } from './guest-shutdown.ts';
 import { cpuSurge, memorySurge } from './load-surge.ts';
 import { nodePowerLoss } from './node-power-loss.ts';
+import { replicationError } from './replication-error.ts';
 import { sitePowerLoss } from './site-power-loss.ts';
 import { siteLinkLoss, siteLoss } from './sites.ts';
 import {
@@ -86,6 +87,7 @@ export const FAULT_RULES: { [K in FaultKind]: FaultRule<K> } = {
   resourceHang,
   vmConfigCorrupt,
   savedStateCorrupt,
+  replicationError,
   virtualNetworkMissing,
   hostMemoryPressure,
   cpuMismatch,

@@ -1,8 +1,11 @@
 /** How full a LUN is, and what that means for what runs from it (F-23). */
+import type { ClusterOs } from '../../domain/cluster-os.ts';
 import type { CauseId, LunId } from '../../domain/ids.ts';
 import type { Lun } from '../../domain/records/hardware.ts';
 import { HOUR, SECOND } from '../../domain/units.ts';
+import { can } from '../../domain/versions.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
+import { versionOn } from './version.ts';
 
 export const WARN_BELOW_MB = 2_048;
 export const PAUSE_BELOW_MB = 200;
@@ -20,8 +23,20 @@ export const freeSpaceMB = (world: ReadWorld, id: LunId): number => {
   return passThrough ? Infinity : Math.floor(sizeMB - usedMB - grownMB(world, id));
 };
 
-export const levelOf = (free: number): Lun['space'] =>
-  free < PAUSE_BELOW_MB ? 'critical' : free < WARN_BELOW_MB ? 'low' : 'enough';
+/** The version of the hosts that use a LUN, if any does. */
+export const versionOfLun = (world: ReadWorld, id: LunId): ClusterOs | undefined => {
+  const { cluster, vms } = world.luns[id];
+  return cluster === null
+    ? vms[0] && versionOn(world, world.vms[vms[0]].lastHost)
+    : world.clusters[cluster].os;
+};
+
+/** From 2016, Hyper-V no longer keeps a margin, and acts only when a write fails (R-1363). */
+export const fullBelowMB = (world: ReadWorld, id: LunId): number =>
+  can(versionOfLun(world, id), 'pausesOnlyWriting') && world.luns[id].vms.length > 0 ? 1 : PAUSE_BELOW_MB;
+
+export const levelOf = (world: ReadWorld, id: LunId, free: number): Lun['space'] =>
+  free >= WARN_BELOW_MB ? 'enough' : free < fullBelowMB(world, id) ? 'critical' : 'low';
 
 const POLL_MS = 30 * SECOND;
 

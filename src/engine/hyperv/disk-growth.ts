@@ -5,7 +5,7 @@
 import type { LunId, VmId } from '../../domain/ids.ts';
 import { HOUR, type SimMs } from '../../domain/units.ts';
 import { growthMBh } from '../../domain/machines/virtual-disks.ts';
-import { freeSpaceMB, grownMB, levelOf, PAUSE_BELOW_MB, WARN_BELOW_MB } from '../hardware/lun-space.ts';
+import { freeSpaceMB, fullBelowMB, grownMB, levelOf, WARN_BELOW_MB } from '../hardware/lun-space.ts';
 import type { Ctx, ReadWorld, Rule } from '../kernel/context.ts';
 import { spaceChanged } from './disk-space.ts';
 import { extendWaitingFiles } from './memory-file.ts';
@@ -23,8 +23,8 @@ const growersOn = (world: ReadWorld, id: LunId): Growing[] =>
   );
 
 /** Until free space falls under a level, or there is something to display. */
-const untilNextLook = (freeMB: number, rateMBh: number): SimMs => {
-  const levels = [WARN_BELOW_MB, PAUSE_BELOW_MB].filter((level) => freeMB >= level);
+const untilNextLook = (freeMB: number, rateMBh: number, fullMB: number): SimMs => {
+  const levels = [WARN_BELOW_MB, fullMB].filter((level) => freeMB >= level);
   const steps = [STEP_MB, ...levels.map((level) => freeMB - level)];
   // Under a level, not at it.
   return Math.floor((Math.min(...steps) / rateMBh) * HOUR) + 1;
@@ -52,7 +52,9 @@ export const settleGrowth = (ctx: Ctx, id: LunId): void => {
   lun.usedMB += grown;
   const freeMB = lun.sizeMB - lun.usedMB;
   const ends = rate === 0 || freeMB < 0.001;
-  const ms = ends ? null : Math.min(untilNextLook(freeMB, rate), Math.max(1, Math.ceil(room)));
+  const ms = ends
+    ? null
+    : Math.min(untilNextLook(freeMB, rate, fullBelowMB(ctx.world, id)), Math.max(1, Math.ceil(room)));
   lun.growth = { rateMBh: rate, at: now, nextAt: ms === null ? null : now + ms };
   if (ms !== null) ctx.after(ms, 'hyperv.disksGrow', { lun: id }, { class: 7 });
 };
@@ -63,7 +65,7 @@ export const disksGrow: Rule = (ctx, ids) => {
   if (ctx.world.luns[id].growth?.nextAt !== ctx.world.now) return;
   settleGrowth(ctx, id);
   const freeMB = freeSpaceMB(ctx.world, id);
-  if (levelOf(freeMB) === ctx.world.luns[id].space) return;
+  if (levelOf(ctx.world, id, freeMB) === ctx.world.luns[id].space) return;
   spaceChanged(ctx, id, ctx.tell('disksGrew', { lun: id }, { data: { freeMB } }));
 };
 
@@ -78,7 +80,7 @@ export const watchSpace: Rule = (ctx, ids) => {
   settleGrowth(ctx, ids.lun!);
   extendWaitingFiles(ctx, ids.lun!);
   const freeMB = freeSpaceMB(ctx.world, ids.lun!);
-  if (levelOf(freeMB) === ctx.world.luns[ids.lun!].space) return;
+  if (levelOf(ctx.world, ids.lun!, freeMB) === ctx.world.luns[ids.lun!].space) return;
   // Only the demand of a guest takes space without an event before it.
   const cause = ctx.cause || ctx.tell('memoryFilesGrew', { lun: ids.lun }, { data: { freeMB } });
   spaceChanged(ctx, ids.lun!, cause);

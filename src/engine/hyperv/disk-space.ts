@@ -6,13 +6,13 @@ import type { CauseId, LunId, VmId } from '../../domain/ids.ts';
 import type { Lun } from '../../domain/records/hardware.ts';
 import { can } from '../../domain/versions.ts';
 import { canGrow, growthMBh } from '../../domain/machines/virtual-disks.ts';
-import { freeSpaceMB, levelOf, pollSpace } from '../hardware/lun-space.ts';
+import { freeSpaceMB, levelOf, pollSpace, versionOfLun } from '../hardware/lun-space.ts';
 import type { Ctx, ReadWorld, Rule } from '../kernel/context.ts';
 import { pauseCritical } from './power.ts';
 
 /** Files came or went: the next poll has something to say if it finds another level. */
 export const spaceChanged = (ctx: Ctx, id: LunId, cause: CauseId): void => {
-  if (levelOf(freeSpaceMB(ctx.world, id)) === ctx.world.luns[id].space) return;
+  if (levelOf(ctx.world, id, freeSpaceMB(ctx.world, id)) === ctx.world.luns[id].space) return;
   pollSpace(ctx, id, cause);
 };
 
@@ -20,10 +20,12 @@ const SAYS = { enough: 'lunHasSpace', low: 'lunLow', critical: 'lunFull' } as co
 
 /** 2008 pauses whatever runs from a full LUN; 2008 R2 only what has a disk there that can grow; 2016 only what writes into one (R-1363). */
 const isHit = (world: ReadWorld, vm: VmId, id: LunId): boolean => {
-  const { cluster } = world.luns[id];
-  const later = cluster !== null && can(world.clusters[cluster].os, 'pausesOnlyGrowing');
-  const { disks, checkpoint } = world.vms[vm];
-  if (later && can(world.clusters[cluster].os, 'pausesOnlyWriting'))
+  const os = versionOfLun(world, id);
+  const later = can(os, 'pausesOnlyGrowing');
+  const { disks, checkpoint, replica } = world.vms[vm];
+  // Its replication log cannot grow either (R-1822).
+  if (replica?.waiting?.lun === id && replica.stage !== 'waiting') return true;
+  if (can(os, 'pausesOnlyWriting'))
     return disks.some((it) => it.lun === id && it.usedMB < it.sizeMB && growthMBh(world.vms[vm], it) > 0);
   return !later || disks.some(({ lun, type }) => lun === id && (checkpoint !== null || canGrow(type)));
 };
@@ -33,7 +35,7 @@ export const spacePolled: Rule = (ctx, ids) => {
   const id = ids.lun!;
   const { space, vms } = ctx.world.luns[id];
   const free = freeSpaceMB(ctx.world, id);
-  const level = levelOf(free);
+  const level = levelOf(ctx.world, id, free);
   const runs = (vm: VmId) => ctx.world.vms[vm].phase.kind === 'running' && isHit(ctx.world, vm, id);
   const hit = level === 'critical' ? vms.filter(runs) : [];
   if (level === space && hit.length === 0) return;

@@ -16,7 +16,7 @@ import { stateFileMB } from './memory.ts';
 import { lunsNeededBy, lunsOwnedBy, storedOnMB, usersOf } from './own-luns.ts';
 import { stateClass } from './virtual-machine.ts';
 import { dropWork } from './vm-files.ts';
-import { keepInCluster } from './replica-luns.ts';
+import { keepInCluster, noteCopy } from './replica-luns.ts';
 
 /** Removes the resources of a virtual machine and of the disks that no other clustered one needs. Its group goes with its last one. */
 export const leaveCluster = (ctx: Ctx, id: VmId, cause: CauseId): void => {
@@ -94,6 +94,8 @@ export const removeVm = (ctx: Ctx, id: VmId, cause: CauseId, luns: readonly LunI
   if (outage) listOutage(world, id, { ...outage, endedBy: cause, deleted: true }, world.now);
   leaveCluster(ctx, id, cause);
   deleteFiles(ctx, id, cause);
+  // The files of a copy whose replication was removed keep their space.
+  for (const lun of world.vms[id].replica?.machine.luns ?? []) noteCopy(ctx.edit('luns', lun), id, false);
   shift(world, `vms|${stateClass(phase)}`, -1);
   for (const server of allOf(world.servers))
     if (server.vm === id) erase(ctx, 'servers', server.id, { cause });

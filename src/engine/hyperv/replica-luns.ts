@@ -1,5 +1,6 @@
 /** LUNs that hold replicas. */
-import type { CauseId, LunId } from '../../domain/ids.ts';
+import type { CauseId, LunId, VmId } from '../../domain/ids.ts';
+import type { Lun } from '../../domain/records/hardware.ts';
 import type { Ctx } from '../kernel/context.ts';
 import { diskOf } from '../cluster/resources/resource.ts';
 import { addDiskTo } from '../cluster/storage/presentation.ts';
@@ -11,4 +12,10 @@ export const keepInCluster = (ctx: Ctx, id: LunId, cause: CauseId): void => {
   if (kind !== 'plain' || cluster === null || diskOf(ctx.world, id) !== null) return;
   ctx.edit('luns', id).mountedUnder = null;
   addDiskTo(ctx, availableStorage(ctx, cluster), id, cause);
+};
+
+/** Notes on a LUN whether it has files of the other copy of a virtual machine. */
+export const noteCopy = (lun: Lun, vm: VmId, isThere: boolean): void => {
+  const others = lun.replicas?.filter((it) => it !== vm) ?? [];
+  lun.replicas = isThere ? [...others, vm] : others.length > 0 ? others : undefined;
 };

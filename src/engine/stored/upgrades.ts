@@ -5,6 +5,7 @@
 import { guestSubnets } from '../../domain/hosts/adapters.ts';
 import { offersAllOf } from '../../domain/hosts/processors.ts';
 import type { Fact, FactName } from '../../domain/facts.ts';
+import type { HostId } from '../../domain/ids.ts';
 import type { Host } from '../../domain/records/hardware.ts';
 import type { Outage } from '../../domain/records/virtual-machines.ts';
 import { libraryOf } from '../build/library.ts';
@@ -129,6 +130,27 @@ const fromVersion26 = (state: StoredWorld): StoredWorld => {
   return { ...state, records: { ...state.records, vms } };
 };
 
+/**
+ * Which copy began as the primary was not stored. The first failover went to the other one. A replication
+ * that is interrupted or paused gets its present state, and the space of its logs, at its next look.
+ */
+const fromVersion31 = (state: StoredWorld): StoredWorld => {
+  const vms = state.records.vms.map((vm) => {
+    if (!vm.replica?.lastFailover) return vm;
+    const first = state.facts.find(({ kind, ids }) => kind === 'replicaFailedOver' && ids.vm === vm.id)?.ids
+      .host;
+    const endOf = (id?: HostId) => state.records.hosts.find((host) => host.id === id)?.cluster ?? id;
+    return {
+      ...vm,
+      replica: {
+        ...vm.replica,
+        isAway: first ? endOf(first) === endOf(vm.lastHost) : !vm.replica.lastFailover.isPlanned,
+      },
+    };
+  });
+  return { ...state, records: { ...state.records, vms } };
+};
+
 /** From the version that is its key to the next one; each takes what that version stored. */
 const UPGRADES: Record<number, (stored: never) => { version: number }> = {
   11: fromVersion11,
@@ -138,6 +160,7 @@ const UPGRADES: Record<number, (stored: never) => { version: number }> = {
   19: fromVersion19,
   26: fromVersion26,
   30: withGuestPast,
+  31: fromVersion31,
 };
 
 /** What pending entries, flows and the history call by a name that is another one today: the old one, then the new one. */

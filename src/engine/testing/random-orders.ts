@@ -54,7 +54,11 @@ const someOf = <T>(all: readonly T[], dice: Dice): T[] => {
 };
 
 const ANYWHERE = FAULT_KINDS.filter(
-  (kind) => !(kind in SITE_FAULTS) && !(kind in POOL_FAULTS) && kind !== 'cloudKeyChanged',
+  (kind) =>
+    kind !== 'replicationError' &&
+    !(kind in SITE_FAULTS) &&
+    !(kind in POOL_FAULTS) &&
+    kind !== 'cloudKeyChanged',
 );
 
 /** A datacenter with sites loses one, or a link, often enough for a failover to follow. */

@@ -66,6 +66,7 @@ const whileReplicated = (machine: Machine, replica: Replica): Step[] => {
     { name: 'plannedFailover', args: { vm, shutDown: true, reverse: false, start: true } },
     { name: 'startTestFailover', args: { vm, point: 0 } },
     { name: 'removeVmReplication', args: { vm } },
+    { name: 'injectFault', args: { fault: { kind: 'replicationError', vm } } },
     { name: 'removeHost', args: { host: replica.host } },
   ];
 };

@@ -4,7 +4,7 @@ import { fileOf } from '../../domain/new-datacenter/file.ts';
 import { usualPool } from '../../domain/new-datacenter/pool.ts';
 import { changed, FIRST_VALUES, type FormValues } from '../../domain/new-datacenter/values.ts';
 import { PLAIN_REPLICA_ACTIONS, REPLICA_ACTIONS, type ReplicaJob } from '../../domain/replica/actions.ts';
-import { FREQUENCIES, STARTING_STATES } from '../../domain/replica/replica.ts';
+import { FREQUENCIES, REPLICA_ENDS, STARTING_STATES } from '../../domain/replica/replica.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { Args, CommandName } from '../../protocol/commands.ts';
 import { parseScenario, parseScenarioText } from '../../scenario/parse.ts';
@@ -71,12 +71,17 @@ const onVm =
     return vms.length === 0 ? null : { name, args: { vm: dice.pick(vms).id, ...more(dice) } as Args<N> };
   };
 
+const anyEnd = (dice: Dice) => (coin(dice) ? {} : { end: dice.pick(REPLICA_ENDS) });
+
 type Plain = (typeof PLAIN_REPLICA_ACTIONS)[number];
 
 export const REPLICA_ORDERS: { [N in ReplicaJob]: Choice<N> } = {
   ...(Object.fromEntries(PLAIN_REPLICA_ACTIONS.map((name) => [name, onVm(name, () => ({}))])) as {
     [N in Plain]: Choice<N>;
   }),
+  suspendVmReplication: onVm('suspendVmReplication', anyEnd),
+  resumeVmReplication: onVm('resumeVmReplication', anyEnd),
+  removeVmReplication: onVm('removeVmReplication', anyEnd),
   addReplicaBroker: ({ world }, dice) => {
     const clusters = Object.values(world.clusters);
     return clusters.length === 0

@@ -257,6 +257,8 @@ export const PREVENTION: Record<FaultKind, string | ((victim: Victim) => string 
   witnessDiskFail: null,
   prUnsupported: 'Validate the cluster after each firmware update of its storage.',
   vmConfigCorrupt: 'Keep a backup of the configuration file: the cluster cannot repair it.',
+  replicationError:
+    'Monitor the health of every replica, and resume a replication that has stopped before its logs fill the volume.',
   savedStateCorrupt:
     'A saved state is lost if its file becomes corrupt. If the data in memory matters, shut down the virtual machine instead of saving it.',
   virtualNetworkMissing:

@@ -1,8 +1,8 @@
 /** Virtual machines that are restored from their backups or replicas, in the headline of their outage. */
 import { leftText, sentences } from '../../domain/diagnosis/wording.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
-import { workText } from '../../domain/replication/text.ts';
 import { timeLeftMs } from '../../domain/machines/countdown.ts';
+import { joinedLoss, lossText, type CopyLoss } from '../../domain/replication/loss.ts';
 import { formatCount, formatQuantity } from '../../format/format.ts';
 import { blockedIn } from '../../store/blocked.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
@@ -43,24 +43,21 @@ export const replicaLines = (down: readonly Vm[], state: DatacenterState): Lines
     sentence: `${who} starting after a failover to Hyper-V Replica.`,
     detail: lostText(
       'failover',
-      down.map(({ replica }) => replica!.lastFailover!.workLostMs),
+      down.map(({ replica }) => replica!.lastFailover!),
     ),
   };
 };
 
-const lostText = (what: string, lost: readonly number[]): string => {
-  if (lost.length === 0) return '';
-  const most = Math.max(...lost);
-  return `The ${what} lost ${lost.length > 1 && most > 0 ? 'up to ' : ''}${workText(most)}.`;
-};
+const lostText = (what: string, lost: readonly CopyLoss[]): string =>
+  lost.length === 0 ? '' : `The ${what} lost ${lossText(joinedLoss(lost), lost.length)}.`;
 
 /** Empty unless a restore or a failover to a replica ended the outage of one of its virtual machines. */
 export const restoredText = ({ hit, since }: Outage, { tables }: DatacenterState): string => {
-  const lostIn = (lastOf: (vm: Vm) => { at: number; workLostMs: number } | null | undefined) =>
+  const lostIn = (lastOf: (vm: Vm) => (CopyLoss & { at: number }) | null | undefined) =>
     hit.flatMap((id) => {
       const vm = tables.vms.get(id);
       const last = vm && lastOf(vm);
-      return last && last.at >= since ? last.workLostMs : [];
+      return last && last.at >= since ? last : [];
     });
   return sentences(
     lostText(

@@ -34,7 +34,7 @@ export const withFailover = (
     if (at < 0) return usual;
     const detail = sentences(
       `Step ${at + 1} of ${steps.length}: ${steps[at].name}.`,
-      workLostMs !== null && workLostText(workLostMs),
+      workLostMs !== null && workLostText({ ...failover, workLostMs }),
     );
     if (isStuck)
       return { ...usual, detail: sentences(usual.detail, `The failover to ${to} is running.`, detail) };

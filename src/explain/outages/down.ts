@@ -14,10 +14,13 @@ import { needsHelp } from '../../domain/diagnosis/warnings.ts';
 import type { Explanation } from '../../domain/diagnosis/wording.ts';
 import type { ClusterId, VmId } from '../../domain/ids.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
+import { needsWayHome } from '../../domain/replica/replica.ts';
+import { joinedFlaws } from '../../domain/replication/loss.ts';
 import { blockedIn } from '../../store/blocked.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { numberOf } from '../../store/followed.ts';
 import { recordsWhere } from '../../store/records-where.ts';
+import { hasReplicasIn } from '../../store/vm-rows.ts';
 import { wordsOf } from '../words.ts';
 
 const failedVms = recordsWhere('vms', ({ outage }) => outage?.planned === false);
@@ -65,8 +68,14 @@ export const isStuck = ({ clusters, machines, stalled }: Diagnosis): boolean =>
   machines.some((it) => isLasting(it) && it.blocker.kind !== 'hidden');
 
 /** Whether a recovery plan has virtual machines to bring back, or protection to restore. A drill hides its plan. */
-export const hasPlan = ({ diagnosis, veiled }: DatacenterState): boolean =>
-  isStuck(diagnosis) || (!veiled && diagnosis.warnings.some(needsHelp));
+export const hasPlan = (state: DatacenterState): boolean =>
+  isStuck(state.diagnosis) || (!state.veiled && state.diagnosis.warnings.some(needsHelp)) || isAwayIn(state);
+
+/** Whether the plan may have the way home from a replica. */
+export const isAwayIn = (state: DatacenterState): boolean =>
+  !state.veiled &&
+  hasReplicasIn(state) &&
+  [...state.tables.vms.values()].some(({ replica }) => replica && needsWayHome(replica));
 
 /** The seconds in which a cluster decides count only if nothing lasts. */
 export const shownIn = ({ machines }: Diagnosis): Blocked[] =>
@@ -134,6 +143,7 @@ const together = (all: readonly Blocked[]): Told => {
     ...(replicas.length > 0 && {
       replicas: {
         vms: replicas.flatMap((it) => it.vms),
+        ...joinedFlaws(replicas),
         mostLostMs: Math.max(...replicas.map(({ mostLostMs }) => mostLostMs)),
         ...(replicas.some(({ arePaused }) => arePaused) && { arePaused: true as const }),
       },

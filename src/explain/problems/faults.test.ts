@@ -48,7 +48,9 @@ const cases = FAULT_KINDS.flatMap((kind) =>
       ? (['cloud-witness'] as const)
       : kind in POOL_FAULTS
         ? (['hyperconverged'] as const)
-        : DATACENTERS
+        : kind === 'replicationError'
+          ? (['replica'] as const)
+          : DATACENTERS
   ).map((datacenter) => [kind, datacenter] as const),
 );
 

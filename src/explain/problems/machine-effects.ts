@@ -52,6 +52,7 @@ export const hyperVEffects: Effects<HyperVFaults> = {
       : { text: `does not respond${tables.vms.get(vm)?.group ? ', and the cluster does not notice' : ''}` }),
   }),
   guestShutdown: null,
+  replicationError: null,
   cpuSurge: () => ({ severity: 'warning', text: 'has an unusually high CPU load' }),
   memorySurge: () => ({ severity: 'warning', text: 'uses an unusual amount of memory' }),
 };

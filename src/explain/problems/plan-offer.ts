@@ -18,8 +18,14 @@ export const failoverArgs = ({ site, to, forced, updateDns }: SiteWay): SiteArgs
 });
 
 /** In the order in which the forecast has played them. */
-export const replicaFailoverOrders = ({ back, turnOff }: Pick<ReplicaWay, 'back' | 'turnOff'>, point = 0) =>
+export const replicaFailoverOrders = (
+  { back, turnOff, connect }: Pick<ReplicaWay, 'back' | 'turnOff' | 'connect'>,
+  point = 0,
+) =>
   back.flatMap((vm) => [
+    ...(connect?.includes(vm)
+      ? [{ name: 'configureVmReplication', args: { vm, connected: true } } as const]
+      : []),
     ...(turnOff.includes(vm) ? [{ name: 'turnOffVm', args: { vm } } as const] : []),
     { name: 'failOverVm', args: { vm, point, start: true } } as const,
   ]);

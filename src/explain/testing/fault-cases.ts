@@ -154,6 +154,7 @@ export const FAULT_CASES: Record<FaultKind, FaultCase> = {
   driveFailure: harmless('{host} has a failed drive', 'Needs Attention'),
   drivePulled: harmless('{host} is missing a drive', 'Needs Attention'),
   cacheDriveFailure: harmless('{host} has a failed cache drive', 'Needs Attention'),
+  replicationError: harmless('replica of {vm} is behind: replication stopped with an error'),
   poolFill: harmless('{array} is full'),
   cloudKeyChanged: harmless('{cluster} has an outdated key for its cloud witness'),
   witnessShareDown: harmless('{cluster} cannot reach its file share witness'),

@@ -27,6 +27,12 @@ export const REPLICA_WORDS = {
   completeFailover: ['array', 'Complete the failover of {vm}', 'remove recovery points'],
   startReplica: ['array', 'Start the other copy of {vm}', 'former primary'],
   turnOffReplica: ['array', 'Turn off the former primary of {vm}', 'two copies'],
+  deleteOtherCopy: ['remove', 'Delete the other copy of {vm}', 'replica, former primary'],
+  resetReplicaStatistics: [
+    'refresh',
+    'Reset the replication statistics of {vm}',
+    'replica, health, missed cycles',
+  ],
   markAsReplica: ['array', 'Mark the former primary of {vm} as a replica', 'asreplica'],
   reverseVmReplication: ['array', 'Reverse the replication of {vm}', 'reprotect replica'],
 } as const;

@@ -223,6 +223,7 @@ const FAULTS: Record<FaultKind, Words> = {
   witnessDiskFail: ['Fail the witness disk of {cluster}', 'quorum disk failure, kill witness'],
   prUnsupported: ['Install unsuitable firmware on {array}', 'scsi-3'],
   vmConfigCorrupt: ['Corrupt the configuration of {vm}', 'xml, vmx'],
+  replicationError: ['Stop the replication of {vm} with an error', 'hyper-v replica, 32086, suspended'],
   savedStateCorrupt: ['Corrupt the saved state of {vm}', 'vsv'],
   virtualNetworkMissing: ['Delete the virtual network of {host}', 'vswitch, virtual switch, port group'],
   hostMemoryPressure: ['Use up memory on {host}', 'memory leak, memory pressure, out of memory, oom'],

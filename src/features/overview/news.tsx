@@ -1,6 +1,6 @@
 /** The pane beside the picture: what to try next, what is wrong, what to do, and the ways to the details. */
 import { useServiceTroubles } from '../../client/impact.ts';
-import { downIn, hasPlan, isStuck } from '../../explain/outages/down.ts';
+import { downIn, hasPlan, isAwayIn, isStuck } from '../../explain/outages/down.ts';
 import { currentOutage, type Outage } from '../../explain/outages/outage.ts';
 import type { Trouble } from '../../explain/problems/trouble.ts';
 import { underWayIn } from '../../explain/advice/under-way.ts';
@@ -62,6 +62,7 @@ const situation = stableValue((state: DatacenterState) => {
       isSimple &&
       !hasJob &&
       !needsMore &&
+      (isDown || !isAwayIn(state)) &&
       !state.diagnosis.machines.some(({ blocker }) => blocker.kind === 'unmonitored'),
     hasSteps: state.planned.length > 0 || ((hasPlan(state) || needsMore) && !holdsPlan),
     isDown,

@@ -7,6 +7,7 @@ import { usePlanOrder, useRecoveryPlan } from '../../client/recovery.ts';
 import { stagesOf } from '../../domain/diagnosis/plan-text.ts';
 import { aboutText, leftText } from '../../domain/diagnosis/wording.ts';
 import type { PlanStep, Stage, ToldPlan } from '../../domain/outages/recovery-plan.ts';
+import { losesAnything, type CopyLoss } from '../../domain/replication/loss.ts';
 import {
   carryOutOffer,
   failoverArgs,
@@ -128,9 +129,9 @@ function FailOvers({
   const atOnce = useOrderAtOnce();
   const nameOf = useNameOf();
   const readOnly = useReadOnly();
-  const button = (workLostMs: number, label: string, start: () => unknown) => (
+  const button = (loss: CopyLoss, label: string, start: () => unknown) => (
     <Button
-      look={workLostMs > 0 ? 'danger' : undefined}
+      look={losesAnything(loss) ? 'danger' : undefined}
       disabled={readOnly !== undefined || isOutdated}
       title={readOnly}
       onClick={() => {
@@ -144,12 +145,10 @@ function FailOvers({
   return (
     <>
       {site &&
-        button(site.workLostMs, `Fail over to ${nameOf(site.to)}`, () =>
-          order('failOverSite', failoverArgs(site)),
-        )}
+        button(site, `Fail over to ${nameOf(site.to)}`, () => order('failOverSite', failoverArgs(site)))}
       {replicas &&
         button(
-          replicas.workLostMs,
+          replicas,
           `${replicas.turnOff.length > 0 ? 'Turn off and fail' : 'Fail'} over to the replica${replicas.back.length === 1 ? '' : 's'}`,
           () => atOnce(replicaFailoverOrders(replicas)),
         )}

@@ -71,6 +71,7 @@ function Copy({ report }: { report: ReplicationReport }) {
         ...(lastContactAt === undefined ? [] : [{ name: 'Last contact', value: clock(lastContactAt) }]),
         { name: 'Current to', value: currentTo === null ? 'No usable copy' : clock(currentTo) },
         { name: 'Work lost now', word: 'workLost', value: known(lossText(workLostMs)) },
+
         { name: 'At worst, next 24 h', value: known(lossText(worstLossMs)) },
       ]}
     />

@@ -199,6 +199,8 @@ export const REPLICA_SCRIPTS: { [N in ReplicaJob]: Writer<N> } = {
   ]),
   cancelFailover: line(({ own }) => `Stop-VMFailover ${own}`),
   completeFailover: line(({ own }) => `Complete-VMFailover ${own}${NO_QUESTION}`),
+  deleteOtherCopy: line(({ other }) => `Remove-VM ${other} -Force`),
+  resetReplicaStatistics: line(({ own }) => `Reset-VMReplicationStatistics ${own}`),
   markAsReplica: line(({ other }) => `Set-VMReplication ${other} -AsReplica`),
   reverseVmReplication: onCopies(({ own }, { vm, start }, { tables }) => [
     `Set-VMReplication ${own} -Reverse`,

@@ -1,5 +1,6 @@
 /** The running or the last failover: work lost, time until users worked again, and its steps. */
 import type { Site } from '../../domain/records/sites.ts';
+import { disksText } from '../../domain/replication/loss.ts';
 import type { SiteFailover } from '../../domain/sites/failover.ts';
 import { outcomeText, recoveryMs, wholeSeconds } from '../../domain/sites/outcome-text.ts';
 import type { JobStep } from '../../domain/records/management.ts';
@@ -47,6 +48,11 @@ export function LastFailover({ site, failover }: { site: Site; failover: SiteFai
             Time until users worked again (RTO)
           </p>
         </div>
+      )}
+      {failover.missingDisks && (
+        <p>
+          <strong>The failover also lost {disksText(failover.missingDisks)}.</strong>
+        </p>
       )}
       {remarks !== '' && <p>{remarks}</p>}
       {failover.twoTruths?.site === to && (

@@ -3,7 +3,7 @@ import type { Order } from '../../client/order.tsx';
 import { stagesOf } from '../../domain/diagnosis/plan-text.ts';
 import { leftText, sentences } from '../../domain/diagnosis/wording.ts';
 import type { ToldPlan } from '../../domain/outages/recovery-plan.ts';
-import { wholeSeconds } from '../../domain/sites/outcome-text.ts';
+import { losesAnything, lossText } from '../../domain/replication/loss.ts';
 import { hasPlan } from '../../explain/outages/down.ts';
 import {
   carryOutOffer,
@@ -96,8 +96,7 @@ const failoverOffer = (known: Known, { order, inTurn }: Means, none: string): Of
   };
   return {
     id: 'Fail over',
-    label:
-      way && way.workLostMs > 0 ? `Fail over and lose ${wholeSeconds(way.workLostMs)} of work` : 'Fail over',
+    label: way && losesAnything(way) ? `Fail over and lose ${lossText(way)}` : 'Fail over',
     about: way ? way.text : typeof known === 'object' ? none : (known ?? TRYING),
     work: way ? start : false,
   };

@@ -2,7 +2,7 @@
 import type { BackupWork, Restore } from '../../domain/backup/backup.ts';
 import { leftText } from '../../domain/diagnosis/wording.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
-import { workText } from '../../domain/replication/text.ts';
+import { lossText } from '../../domain/replication/loss.ts';
 import { timeLeftMs } from '../../domain/machines/countdown.ts';
 import { flowFraction } from '../../domain/machines/vm-status.ts';
 import { passThroughLuns } from '../../domain/machines/virtual-disks.ts';
@@ -40,7 +40,7 @@ function Progress({ vm, work }: { vm: Vm; work: BackupWork }) {
 }
 
 const restoreText = ({ workLostMs, downtimeMs }: Restore): string =>
-  `lost ${workText(workLostMs)}${downtimeMs === null ? '' : `; unavailable for ${formatDuration(downtimeMs)}`}`;
+  `lost ${lossText({ workLostMs })}${downtimeMs === null ? '' : `; unavailable for ${formatDuration(downtimeMs)}`}`;
 
 export function VmBackup({ vm }: { vm: Vm }) {
   const { lastBackup, backupWork, lastRestore } = vm;

@@ -1,10 +1,12 @@
 /** Schema of Hyper-V Replica: replica servers, the replica of a virtual machine, and the timed actions. */
 import { z } from 'zod';
+import { END_ACTIONS } from '../../domain/replica/actions.ts';
 import { ADDRESS_PATTERN, ADDRESS_RULE } from '../../domain/replica/address.ts';
 import {
   AUTHENTICATIONS,
   FREQUENCIES,
   MOST_RECOVERY_POINTS,
+  REPLICA_ENDS,
   STARTING_STATES,
   USUAL_REPLICA,
 } from '../../domain/replica/replica.ts';
@@ -64,6 +66,8 @@ const settings = {
   autoResynchronize: z.boolean().optional(),
   connected: z.boolean().optional(),
   failoverAddress: address.optional(),
+  resyncFromMinute: whole(0, 1_439, 'minutes').optional(),
+  resyncToMinute: whole(0, 1_439, 'minutes').optional(),
 };
 
 export const replicaOrders = [
@@ -98,4 +102,5 @@ export const replicaOrders = [
   z.strictObject({ at, do: z.literal('plannedFailover'), vm: name, shutDown: no, reverse: yes, start: yes }),
   z.strictObject({ at, do: z.literal('failOverVm'), vm: name, point, start: yes }),
   z.strictObject({ at, do: z.literal('reverseVmReplication'), vm: name, start: yes }),
+  z.strictObject({ at, do: z.literal(END_ACTIONS), vm: name, end: oneOf(REPLICA_ENDS).optional() }),
 ] as const;

@@ -54,8 +54,8 @@ export const DATA_PROTECTION_SWITCHES: readonly SwitchedOff[] = [
     'R-1124',
     'no work is lost',
     'a-lost-lun-is-restored',
-    ['manage/backup/lost.ts', 'workLostMs'],
-    always(0),
+    ['manage/copy-loss.ts', 'backupLoss'],
+    always({ workLostMs: 0 }),
   ),
   off(
     'R-1126',

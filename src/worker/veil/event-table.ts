@@ -16,6 +16,9 @@ export const UNLOGGED_EVENTS: Record<UnloggedFact, 'hidden' | 'shown'> = {
   replicaCopied: 'shown',
   replicaFallsBehind: 'shown',
   replicaNeedsResync: 'hidden',
+
+  replicaLogsGrew: 'hidden',
+  formerPrimaryContinues: 'shown',
   replicaTested: 'shown',
   replicaPrepared: 'shown',
   replicaFailedOver: 'shown',

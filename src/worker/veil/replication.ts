@@ -35,7 +35,7 @@ export const veiledReplica = (replica: Replica): Replica => ({
 /** Hyper-V shows the time of the last copy. It does not know when the primary last wrote, or why nothing arrives. */
 export const veiledReplicaReport = (report: ReplicaReport): ReplicaReport => ({
   ...report,
-  points: report.points.map(({ at }) => ({ at, workLostMs: report.at - at })),
+  points: report.points.map((point) => ({ ...point, workLostMs: report.at - point.at })),
   latencyMs: null,
   obstacle: null,
   summary: HIDDEN.forecast,

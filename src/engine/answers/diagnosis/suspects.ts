@@ -1,6 +1,7 @@
 /** The records that a diagnosis has to look at. Each test reads one record, so the changes of a frame keep them up to date. */
 import { isServing } from '../../../domain/machines/vm-status.ts';
 import type { EntityOf } from '../../../domain/records.ts';
+import { lacksDisks } from '../../../domain/replica/disks.ts';
 import type { Changed } from '../../../protocol/frames.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { readAll } from '../../kernel/small-tables.ts';
@@ -16,7 +17,7 @@ const isWeakened = ({ pool }: ReadWorld['arrays'][string]): boolean =>
   (pool.gaps.length > 0 || pool.servers.some(({ maintenance }) => maintenance !== null));
 
 const TESTS: { [K in Table]: Test<K> } = {
-  vms: (vm) => !isServing(vm) || Boolean(vm.replica?.trouble),
+  vms: (vm) => !isServing(vm) || Boolean(vm.replica?.trouble) || lacksDisks(vm),
   luns: ({ frozen, lost, stolen, maintenance, unreachableFrom, access, inPool }) =>
     inPool?.state === 'lost' ||
     frozen !== null ||

@@ -1,4 +1,5 @@
 /** Predicts the three failovers of Hyper-V Replica by playing them on a copy of the datacenter (R-1818). */
+import { joinedFlaws } from '../../../domain/replication/loss.ts';
 import { formatMB } from '../../../format/format.ts';
 import { explainMachines } from '../../../domain/diagnosis/machine-text.ts';
 import { sentences } from '../../../domain/diagnosis/wording.ts';
@@ -47,9 +48,10 @@ type Begun = {
 const begin = (
   engine: Engine,
   vm: VmId,
-  { kind, point, turnOff }: ReplicaFailoverChoice,
+  { kind, point, turnOff, connects }: ReplicaFailoverChoice,
 ): Begun | Refusal => {
   const { world } = engine;
+  if (connects) engine.order('configureVmReplication', { vm, connected: true });
   const turnsOff = kind === 'unplanned' && turnOff !== undefined && needsTurnOff(world, vm, point);
   const stopped = turnsOff ? engine.order('turnOffVm', { vm }) : null;
   if (stopped?.ok === false) return stopped;
@@ -118,8 +120,10 @@ const cautionsOf = (
     kind === 'unplanned' &&
       isActive(vm.phase) &&
       !turnsOff &&
-      `${name} is cut off but still running, so two copies would run, each with its own data.`,
-    missing.length > 0 && `The replica lacks ${listed(missing)}.`,
+      (vm.phase.kind === 'paused'
+        ? `${name} is cut off and paused. If it resumes, two copies will run, each with its own data.`
+        : `${name} is cut off but still running, so two copies would run, each with its own data.`),
+    kind === 'test' && missing.length > 0 && `The replica lacks ${listed(missing)}.`,
     replica.machine.ramMB !== vm.ramMB &&
       `The replica has ${formatMB(replica.machine.ramMB)} of memory instead of ${formatMB(vm.ramMB)}.`,
     replica.machine.vcpus !== vm.vcpus &&
@@ -162,6 +166,7 @@ const outlookOf = (
     turnsOff,
     cautions: cautionsOf(world, after, begun, kind),
     ...(done && { pointAt: done.pointAt, workLostMs: done.workLostMs }),
+    ...(done && done === lastFailover && joinedFlaws([lastFailover])),
   };
   if (endedAt === null) return { ...known, failure: 'It would take too long to predict.' };
   if (!isReady) return { ...known, failure: failureOf(after, begun) };

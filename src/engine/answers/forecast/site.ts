@@ -1,5 +1,6 @@
 /** Predicts a site failover by playing it on a copy of the datacenter. */
 import type { Refusal } from '../../../domain/refusals.ts';
+import { joinedFlaws } from '../../../domain/replication/loss.ts';
 import type { SiteArgs } from '../../../domain/sites/actions.ts';
 import type { FailoverForecast } from '../../../domain/sites/failover.ts';
 import { DAY } from '../../../domain/units.ts';
@@ -30,6 +31,15 @@ export function* forecastFailover(world: World, args: SiteArgs['failOverSite']):
   const course = { to, forced, startedAt, endedAt, failure, twoTruths };
   return {
     refusal,
-    outcome: copy({ ...course, vms, leftOff, unreached, workLostMs, downSince, availableAt }),
+    outcome: copy({
+      ...course,
+      ...joinedFlaws([rest]),
+      vms,
+      leftOff,
+      unreached,
+      workLostMs,
+      downSince,
+      availableAt,
+    }),
   };
 }

@@ -1,12 +1,12 @@
 /** A failover of a site, or to replicas, as the other way back. It is no step of a plan, because it is a choice that can cost work. */
 import { lostIn } from '../../../domain/diagnosis/plan-text.ts';
 import type { VmId } from '../../../domain/ids.ts';
-import { isActive, isServing } from '../../../domain/machines/vm-status.ts';
+import { isActive, isServing, waitsForStorage } from '../../../domain/machines/vm-status.ts';
 import type { RecoveryPlan, ReplicaWay, SiteWay } from '../../../domain/outages/recovery-plan.ts';
+import { joinedFlaws, joinedLoss } from '../../../domain/replication/loss.ts';
 import type { Sliced } from '../../../domain/slices.ts';
 import type { SimMs } from '../../../domain/units.ts';
 import type { World } from '../../kernel/world.ts';
-import { needsTurnOff } from '../../manage/replica/failover.ts';
 import { forecastFailover } from '../forecast/site.ts';
 import { MOMENT_MS } from './plan.ts';
 import { diagnose } from '../diagnosis/diagnose.ts';
@@ -37,7 +37,17 @@ export function* siteWayIn(world: World, plan: RecoveryPlan): Sliced<SiteWay | n
       const back = outcome.vms.filter((vm) => !leftOff.includes(vm) && !unreached.includes(vm));
       if (failure || twoTruths || availableAt === null || workLostMs === null || back.length === 0) continue;
       const isQuicker = beats(plan, back, availableAt);
-      return { site, to, forced, updateDns: true, back, backAt: availableAt, workLostMs, isQuicker };
+      return {
+        site,
+        to,
+        forced,
+        updateDns: true,
+        back,
+        backAt: availableAt,
+        workLostMs,
+        ...joinedFlaws([outcome]),
+        isQuicker,
+      };
     }
   }
   return null;
@@ -58,14 +68,30 @@ export function* replicaWayIn(world: World, plan: RecoveryPlan): Sliced<ReplicaW
   for (const step of plan.steps) if (step.name === 'failOverVm') waiting.delete(step.args.vm);
   const vms = diagnose(world)
     .machines.flatMap(({ replicas }) => replicas?.vms ?? [])
-    .filter((vm) => waiting.has(vm) && (!isActive(world.vms[vm].phase) || needsTurnOff(world, vm)));
+    .filter(
+      (vm) => waiting.has(vm) && (!isActive(world.vms[vm].phase) || waitsForStorage(world.vms[vm].phase)),
+    );
   if (vms.length === 0) return null;
-  const forecast = yield* forecastReplicas(world, { vms, kind: 'unplanned', point: 0, turnOff: 'paused' });
+  const forecast = yield* forecastReplicas(world, {
+    vms,
+    kind: 'unplanned',
+    point: 0,
+    turnOff: 'paused',
+    connects: true,
+  });
   const ready = 'machines' in forecast ? forecast.machines.filter(({ readyInMs }) => readyInMs !== null) : [];
   if (ready.length === 0) return null;
   const back = ready.map(({ vm }) => vm);
   const backAt = world.now + Math.max(...ready.map(({ readyInMs }) => readyInMs!));
-  const workLostMs = Math.max(...ready.map((it) => it.workLostMs!));
+  const loss = joinedLoss(ready.map((it) => ({ ...it, workLostMs: it.workLostMs! })));
+  const connect = back.filter((vm) => !world.vms[vm].replica!.connected);
   const turnOff = ready.flatMap(({ vm, turnsOff }) => (turnsOff ? vm : []));
-  return { back, turnOff, backAt, workLostMs, isQuicker: beats(plan, back, backAt) };
+  return {
+    back,
+    turnOff,
+    ...(connect.length > 0 && { connect }),
+    backAt,
+    ...loss,
+    isQuicker: beats(plan, back, backAt),
+  };
 }

@@ -2,6 +2,7 @@
 import { namingFields } from '../../../domain/actions.ts';
 import {
   inTestText,
+  leftDownIn,
   lostIn,
   outlookText,
   replicaWayText,
@@ -22,10 +23,13 @@ import {
   type ToldPlan,
   type WholePlan,
 } from '../../../domain/outages/recovery-plan.ts';
+import { joinedLoss, lossText } from '../../../domain/replication/loss.ts';
 import { same } from '../../../domain/same.ts';
 import type { ScenarioOrder } from '../../../domain/scenario.ts';
 import { atOnce, type Sliced } from '../../../domain/slices.ts';
 import type { Answer } from '../../../protocol/queries.ts';
+import { backupLoss, pointsNow } from '../../manage/copy-loss.ts';
+import { isReplicated } from '../../manage/replica/ends.ts';
 import { accepts } from '../offers/refusal.ts';
 import { diagnose } from '../diagnosis/diagnose.ts';
 import { blockerOf } from '../diagnosis/machines.ts';
@@ -39,6 +43,7 @@ import { planRecovery } from './plan.ts';
 import { mayNeed } from './plays.ts';
 import { withProtection } from './protection.ts';
 import { Rehearsal } from './rehearsal.ts';
+import { wayHomeIn, wayHomeText } from './way-home.ts';
 
 /** A start or a new attempt would be accepted while a fault is still in the way, but it would only fail. */
 const isReady = (world: World, step: AnyStep, steps: readonly AnyStep[]): boolean => {
@@ -92,6 +97,17 @@ const asUsersSee = (world: World, plan: WholePlan, steps: readonly AnyStep[]): W
   };
 };
 
+/** What a stage that goes back to copies loses. That is known only of machines that have already stopped writing. */
+const lossOf = (world: World, steps: readonly AnyStep[]): string | null => {
+  const losses = steps.flatMap((step) => {
+    if (step.name !== 'restoreVm' && step.name !== 'failOverVm') return [];
+    const vm = world.vms[step.args.vm];
+    if (step.name === 'restoreVm') return vm.lastBackup && vm.outage ? backupLoss(vm) : [];
+    return (isReplicated(vm) && pointsNow(world, vm).at(step.args.point)) || [];
+  });
+  return losses.length === steps.length ? `This loses ${lossText(joinedLoss(losses), losses.length)}.` : null;
+};
+
 export function* toldPlan(world: World): Sliced<ToldPlan> {
   const plan = yield* withProtection(world, yield* planRecovery(world));
   const siteWay = yield* siteWayIn(world, plan);
@@ -99,12 +115,16 @@ export function* toldPlan(world: World): Sliced<ToldPlan> {
   yield;
   const { at, isTried, back, backAt, spared, keptDown, protection } = plan;
   // At the same instant, the steps for virtual machines come first, as they did when they were played.
-  const steps = [...plan.steps, ...protection.steps].toSorted((a, b) => a.at - b.at);
+  const repairs = [...plan.steps, ...protection.steps].toSorted((a, b) => a.at - b.at);
+  // It gives up data and interrupts users, so it is a plan of its own, once nothing else is left to do.
+  const home = repairs.length + plan.back.length === 0 && isTried ? yield* wayHomeIn(world) : null;
+  const steps = home?.steps ?? repairs;
   const words = { ...wordsIn(world), nameOf: namesFor(world, steps) };
   const stages = stagesOf(steps, words).map((stage) => ({
     ...stage,
     isReady: stage.steps.every((step) => isReady(world, step, steps)),
-    isForProtection: protection.steps.includes(stage.steps[0]),
+    risk: lossOf(world, stage.steps) ?? stage.risk,
+    isForProtection: home !== null || protection.steps.includes(stage.steps[0]),
   }));
   const failover = siteWay && { ...siteWay, text: siteWayText(siteWay, at, words) };
   const replicaFailover = replicaWay && { ...replicaWay, text: replicaWayText(replicaWay, at, words) };
@@ -118,10 +138,11 @@ export function* toldPlan(world: World): Sliced<ToldPlan> {
     keptDown,
     lost: lostIn(plan),
     mended: protection.mended.map(idOf),
-    mendedAt: protection.mendedAt,
-    disturbed: protection.disturbed,
+    mendedAt: home?.normalAt ?? protection.mendedAt,
+    disturbed: home?.vms ?? protection.disturbed,
     outlook: sentences(
-      outlookText(asUsersSee(world, plan, steps), words),
+      (home === null || leftDownIn(plan).length > 0) && outlookText(asUsersSee(world, plan, repairs), words),
+      home && wayHomeText(home, words),
       failover && failover.text,
       replicaFailover?.text,
       inTestText(heldByTests(world, plan), words),
@@ -150,6 +171,7 @@ export const orderOf = ({ at, name, args, fault }: AnyStep, nameOf: NameOf): Sce
     do: name,
     ...(fault && { fault: fault.kind }),
     ...('sizeMB' in args && { sizeMB: args.sizeMB }),
+    ...((name === 'plannedFailover' || name === 'reverseVmReplication') && args),
     ...('point' in args && { point: args.point, start: true }),
     ...Object.fromEntries(fields),
   } as ScenarioOrder;

@@ -2,9 +2,10 @@
 import type { Blocked, Obstacle } from '../../../domain/diagnosis.ts';
 import type { LunId } from '../../../domain/ids.ts';
 import { passThroughLuns } from '../../../domain/machines/virtual-disks.ts';
-import type { SimMs } from '../../../domain/units.ts';
+import { joinedLoss } from '../../../domain/replication/loss.ts';
 import { isServed } from '../../hardware/lun-access.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
+import { backupLoss } from '../copy-loss.ts';
 
 type Machine = ReadWorld['vms'][string];
 
@@ -18,10 +19,6 @@ export const lostPassThrough = (world: ReadWorld, vm: Machine): LunId | undefine
 export const isRestorable = (world: ReadWorld, vm: Machine): boolean =>
   vm.lastBackup !== null && lostPassThrough(world, vm) === undefined;
 
-/** From the snapshot until users last worked with it. For a virtual machine that has stopped and has a backup. */
-export const workLostMs = ({ lastBackup, outage, phase }: Machine): SimMs =>
-  Math.max(0, (outage?.from ?? phase.since) - lastBackup!.at);
-
 /** An array that is only off still has its data, so nobody would restore for that. */
 export const isLoss = (obstacle: Obstacle): boolean =>
   (obstacle.kind === 'lun' && obstacle.why === 'lost') ||
@@ -33,6 +30,6 @@ export const withBackups = (world: ReadWorld, blocked: Blocked): Blocked => {
   if (blocker.kind !== 'obstacle' || !isLoss(blocker.obstacle)) return blocked;
   const some = vms.map((id) => world.vms[id]).filter((vm) => isRestorable(world, vm));
   const partial = vms.filter((id) => world.vms[id].lastBackup !== null && !some.includes(world.vms[id]));
-  const mostLostMs = some.reduce((most, vm) => Math.max(most, workLostMs(vm)), 0);
+  const mostLostMs = joinedLoss(some.map(backupLoss)).workLostMs;
   return { ...blocked, backups: { vms: some.map(({ id }) => id), mostLostMs, partial } };
 };

@@ -1,4 +1,5 @@
 /** What a backup or a restore of a virtual machine would mean now. Times assume idle storage links. */
+import { lossText } from '../../../domain/replication/loss.ts';
 import { formatMB } from '../../../format/format.ts';
 import type { BackupOutlook } from '../../../domain/backup/backup.ts';
 import { aboutText, sentences } from '../../../domain/diagnosis/wording.ts';
@@ -6,16 +7,15 @@ import type { HostId, VmId } from '../../../domain/ids.ts';
 import { passThroughLuns } from '../../../domain/machines/virtual-disks.ts';
 import { listed } from '../../../domain/text/listed.ts';
 import { refusalText, type Refusal } from '../../../domain/refusals.ts';
-import { workText } from '../../../domain/replication/text.ts';
 import { SECOND } from '../../../domain/units.ts';
 import { pathRate } from '../../hardware/links.ts';
 import { keeperOf } from '../../hyperv/vm-files.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { timingOf } from '../../kernel/timing.ts';
+import { backupLoss } from '../copy-loss.ts';
 import type { Machine } from '../moving/route.ts';
 import { refuse } from '../../checks/order.ts';
 import { checkBackup, sharedVolumesOf, SNAPSHOT_MS, whySaved, whyUnprepared } from './back-up.ts';
-import { workLostMs } from './lost.ts';
 import { checkRestore, isInPlace, planRestore } from './restore.ts';
 import { backupMB, STREAM_MBS } from './work.ts';
 
@@ -49,7 +49,7 @@ const restoreText = (world: ReadWorld, vm: Machine): string => {
   const choice = { vm: vm.id, lun: null, newLunMB: null };
   return sentences(
     isInPlace(world, choice) && `The files of ${vm.name} are not lost, and the backup will replace them.`,
-    `A restore loses ${workText(workLostMs(vm))}${vm.phase.kind === 'saved' ? ', and the saved state' : ''}.`,
+    `A restore loses ${lossText(backupLoss(vm))}${vm.phase.kind === 'saved' ? ', and the saved state' : ''}.`,
     ...passThroughLuns(vm).map(
       (lun) =>
         `The backup does not contain the pass-through disk ${world.luns[lun].name}, which stays as it is now.`,

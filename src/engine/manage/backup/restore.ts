@@ -1,9 +1,9 @@
 /** Restores a virtual machine over its own files (R-1126), or to another LUN of its host or cluster (R-1124). */
+import { lossText } from '../../../domain/replication/loss.ts';
 import { formatDuration } from '../../../format/format.ts';
 import type { BackupWork, RestoreChoice } from '../../../domain/backup/backup.ts';
 import type { CauseId, LunId, VmId } from '../../../domain/ids.ts';
 import { passThroughLuns } from '../../../domain/machines/virtual-disks.ts';
-import { workText } from '../../../domain/replication/text.ts';
 import { isActive, isServing, vmStatus } from '../../../domain/machines/vm-status.ts';
 import { unpresentLun } from '../../cluster/storage/presentation.ts';
 import { joinCluster } from '../../hyperv/availability.ts';
@@ -12,6 +12,7 @@ import { lunsOwnedBy } from '../../hyperv/own-luns.ts';
 import { discardState } from '../../hyperv/power.ts';
 import { leaveCluster } from '../../hyperv/removal.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
+import { backupLoss } from '../copy-loss.ts';
 import { resume } from '../moving/ending.ts';
 import { releaseSpace, reserveSpace, switchFiles } from '../moving/files.ts';
 import { takeReceiver } from '../moving/order.ts';
@@ -28,7 +29,7 @@ import { unwant } from '../machines/stop.ts';
 import { isAtRest } from '../../checks/vm-at-rest.ts';
 import { isNoticed, vmChecks } from '../../checks/vm-checks.ts';
 import { completeStep } from '../../vmm/job.ts';
-import { hasLostFiles, lostPassThrough, workLostMs } from './lost.ts';
+import { hasLostFiles, lostPassThrough } from './lost.ts';
 import {
   backupMB,
   followCopy,
@@ -136,15 +137,15 @@ const changeLun = (ctx: Ctx, id: VmId, { host, lun, reservedMB }: BackupWork, ca
 const arrive = (ctx: Ctx, id: VmId, work: BackupWork): void => {
   const { world } = ctx;
   const { job, lun } = work;
-  const lostMs = workLostMs(world.vms[id]);
-  const data = { lost: workText(lostMs), workLostMs: lostMs };
+  const loss = backupLoss(world.vms[id]);
+  const data = { lost: lossText(loss), workLostMs: loss.workLostMs };
   const told = ctx.tell('backupRestored', { vm: id, lun: lun ?? world.vms[id].luns[0] }, { data });
   for (const left of passThroughLuns(world.vms[id]))
     ctx.tell('restoreLacksDisk', { vm: id, lun: left }, { cause: told });
   discardState(ctx, id, told);
   const { note, disks } = world.vms[id];
   if (note && disks[0].type !== 'pass-through') putOnDisk(ctx, id, note.backedUp);
-  const lastRestore = { at: world.now, workLostMs: lostMs, downtimeMs: null };
+  const lastRestore = { at: world.now, workLostMs: loss.workLostMs, downtimeMs: null };
   Object.assign(ctx.edit('vms', id), { lastFact: told, lastRestore });
   if (lun !== null) changeLun(ctx, id, work, told);
   completeStep(ctx, job, told);

@@ -15,7 +15,7 @@ export const startFormerPrimary = (ctx: Ctx, id: VmId, cause: CauseId): CauseId 
 };
 
 export const stopFormerPrimary = (ctx: Ctx, id: VmId, cause: CauseId): CauseId => {
-  change(ctx, id).former!.runsSince = null;
+  Object.assign(change(ctx, id).former!, { runsSince: null, inside: undefined });
   return tell(ctx, id, 'formerPrimaryStopped', { cause });
 };
 

@@ -15,12 +15,13 @@ import { addGroup, addResource } from '../../build/groups.ts';
 import { attach } from '../../build/hardware.ts';
 import { found, newNumber, type Names } from '../../build/names.ts';
 import { share } from '../../build/virtual-machines.ts';
+import { noteCopy } from '../../hyperv/replica-luns.ts';
 import { push } from '../../kernel/queue.ts';
 import type { World } from '../../kernel/world.ts';
 import { settingsOf } from './enable.ts';
 import { hostsOf, obstacleOf, serverOf, type Replicated } from './ends.ts';
 import { FOLLOW, judged } from './follow.ts';
-import { loadOf, newReplica, noteCopy, usedBy } from './record.ts';
+import { loadOf, newReplica, usedBy } from './record.ts';
 import { BROKER, brokerResourceName } from './servers.ts';
 import { ratesOf } from './sharing.ts';
 

@@ -1,9 +1,14 @@
 /** What the actions on a replication have in common: their checks, and a job that ends at once. */
 import type { CauseId, ClusterId, HostId, LunId, VmId } from '../../../domain/ids.ts';
 import type { ReplicaJob } from '../../../domain/replica/actions.ts';
-import type { ReplicaObstacle, ReplicaStage } from '../../../domain/replica/replica.ts';
+import {
+  ownEnd,
+  type ReplicaEnd,
+  type ReplicaObstacle,
+  type ReplicaStage,
+} from '../../../domain/replica/replica.ts';
 import { outgrownDisks } from '../../../domain/replica/disks.ts';
-import { nextStepText } from '../../../domain/replica/text.ts';
+import { nextStepText, START_OVER } from '../../../domain/replica/text.ts';
 import { shortage } from '../../checks/lun-checks.ts';
 import { accept, refuse, type Check } from '../../checks/order.ts';
 import { freeSpaceMB, PAUSE_BELOW_MB } from '../../hardware/lun-space.ts';
@@ -14,6 +19,7 @@ import { jobLabel } from '../../../domain/actions.ts';
 import {
   holderOf,
   isReplicated,
+  senderOf,
   serverName,
   serverOf,
   whyText,
@@ -55,11 +61,13 @@ const REMEDIES: Record<ReplicaObstacle, string> = {
   server: 'Configure it as a replica server.',
   space: 'Extend that volume, or free space on it.',
   disk: 'Expand the replica first.',
+  removed: START_OVER,
 };
 
 /** An obstacle comes first, because every other step would be refused or wait for it. */
 export const nextStepOf = (vm: Replicated): string => {
-  const { obstacle, stage } = vm.replica;
+  const { obstacle, stage, removedAt } = vm.replica;
+  if (removedAt) return START_OVER;
   const step = nextStepText(positionOf(vm));
   return step !== '' && obstacle && obstacle.why !== 'disk' && stage !== 'prepared'
     ? REMEDIES[obstacle.why]
@@ -87,6 +95,19 @@ export const cannotSend = (world: ReadWorld, vm: Machine, why: ReplicaObstacle |
 
 export const isReached = (world: ReadWorld, vm: Replicated): Check =>
   holderOf(world, vm.replica) === null ? refuse('replica-not-reached', 'vm', factsOf(world, vm)) : null;
+
+/** R-1821: an action at one end needs only that end. */
+export const endAnswers = (world: ReadWorld, vm: Replicated, end: ReplicaEnd): Check =>
+  end === ownEnd(vm.replica)
+    ? cannotSend(world, vm, senderOf(world, vm) === null ? 'primary' : null, vm.replica)
+    : isReached(world, vm);
+
+export const isNotRemoved = (world: ReadWorld, vm: Replicated): Check =>
+  cannotSend(world, vm, vm.replica.removedAt ? 'removed' : null, vm.replica);
+
+/** Before the other copy is given up. */
+export const isNotLastCopy = (world: ReadWorld, vm: Replicated): Check =>
+  senderOf(world, vm) === null ? refuse('last-copy', 'vm', factsOf(world, vm)) : null;
 
 export const hasNoTest = (world: ReadWorld, { name: vm, replica: { test } }: Replicated): Check =>
   test && refuse('replica-test-runs', 'vm', { vm, test: world.vms[test.vm].name });

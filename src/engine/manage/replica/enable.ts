@@ -1,4 +1,4 @@
-/** The actions that begin, change and end the replication of a virtual machine (R-1800, R-1802, R-1804, R-1810). */
+/** The actions that begin and change the replication of a virtual machine (R-1800, R-1802, R-1804, R-1810). */
 import { outgrownDisks, twinOf } from '../../../domain/replica/disks.ts';
 import type { CauseId, ClusterId, HostId, VmId } from '../../../domain/ids.ts';
 import { diskName, diskNamed } from '../../../domain/machines/disk-places.ts';
@@ -7,6 +7,7 @@ import type { GivenReplicaSettings } from '../../../domain/replica/actions.ts';
 import { pointsOf, withClosedLog } from '../../../domain/replica/log.ts';
 import {
   FREQUENCIES,
+  isDetached,
   MOST_RECOVERY_POINTS,
   USUAL_REPLICA,
   type ReplicaSettings,
@@ -20,7 +21,7 @@ import { firstOf, inRange, knownHost, refuse, type Check, type CommandRule } fro
 import { versionHas } from '../../checks/version-has.ts';
 import { vmChecks } from '../../checks/vm-checks.ts';
 import { runsVersionOf } from '../../checks/vm-version.ts';
-import { storedOnMB } from '../../hyperv/own-luns.ts';
+import { noteCopy } from '../../hyperv/replica-luns.ts';
 import { keeperOf, versionOf } from '../../hyperv/vm-files.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import { allOf, readAll } from '../../kernel/small-tables.ts';
@@ -30,6 +31,7 @@ import {
   acceptsReplicas,
   atOnce,
   cannotSend,
+  endAnswers,
   factsOf,
   hasBroker,
   hasNoTest,
@@ -57,12 +59,12 @@ import {
   copiedDisk,
   logNow,
   newReplica,
-  noteCopy,
   replicatedIn,
   tell,
   usedBy,
   type NewReplica,
 } from './record.ts';
+import { canDeleteCopy, deleteCopy } from './remove.ts';
 import { hasReplicaVersion, isVolumeOf, volumesOf } from './servers.ts';
 import { startCopy, startFirstCopy } from './stages.ts';
 
@@ -72,6 +74,8 @@ export const settingsOf = (of: ReplicaSettings, given: GivenReplicaSettings = {}
   autoResynchronize: given.autoResynchronize ?? of.autoResynchronize,
   connected: given.connected ?? of.connected,
   failoverAddress: given.failoverAddress === undefined ? of.failoverAddress : given.failoverAddress,
+  resyncFromMinute: given.resyncFromMinute ?? of.resyncFromMinute,
+  resyncToMinute: given.resyncToMinute ?? of.resyncToMinute,
 });
 
 const checkSettings = ({ frequencySeconds: seconds, recoveryPoints }: ReplicaSettings): Check =>
@@ -94,7 +98,12 @@ const usualServer = (world: ReadWorld, from: HostId): HostId | undefined => {
 };
 
 const checkPrimary = (world: ReadWorld, vm: Machine): Check => {
-  if (isReplicated(vm)) return refuse('vm-is-replicated', 'vm', factsOf(world, vm));
+  const old =
+    isReplicated(vm) &&
+    (isDetached(vm.replica)
+      ? canDeleteCopy(world, vm)
+      : refuse('vm-is-replicated', 'vm', factsOf(world, vm)));
+  if (old) return old;
   const host = keeperOf(world, vm.id)!;
   const unfit = (why: string) => refuse('replica-unfit', 'vm', { vm: vm.name, why });
   return firstOf(
@@ -184,6 +193,7 @@ export const enableReplication: CommandRule<'enableReplication'> = (ctx, args) =
     planReplica(world, args);
   if ('ok' in plan) return plan;
   return atOnce(ctx, 'enableReplication', id, (cause) => {
+    if (world.vms[id].replica) deleteCopy(ctx, id, cause);
     const replica = newReplica(world, world.vms[id], plan);
     ctx.edit('vms', id).replica = replica;
     // The rules of replicas hear events only in a datacenter that has had one.
@@ -226,6 +236,18 @@ const addDisks = (ctx: Ctx, id: VmId, cause: CauseId): void => {
     startCopy(ctx, id, backlogMB(log) + usedBy(disks) * timingOf(ctx.world).megabytesPerMiB);
 };
 
+/** The network belongs to the replica, and all other settings to the primary. */
+const endsAnswer = (world: ReadWorld, vm: Replicated, wanted: ReplicaSettings): Check => {
+  const withNetwork = settingsOf(vm.replica, {
+    connected: wanted.connected,
+    failoverAddress: wanted.failoverAddress,
+  });
+  return (
+    (same(withNetwork, settingsOf(vm.replica)) ? null : endAnswers(world, vm, 'replica')) ??
+    (same(withNetwork, wanted) ? null : endAnswers(world, vm, 'primary'))
+  );
+};
+
 export const configureVmReplication: CommandRule<'configureVmReplication'> = (
   ctx,
   { vm: id, allDisks, ...given },
@@ -237,7 +259,7 @@ export const configureVmReplication: CommandRule<'configureVmReplication'> = (
     if (allDisks && missingDisks(vm).length > 0) return checkSettings(settings) ?? canAddDisks(world, vm);
     return same(settings, settingsOf(vm.replica))
       ? refuse('nothing-to-change', 'frequencySeconds', { what: `The replication of ${vm.name}` })
-      : checkSettings(settings);
+      : (checkSettings(settings) ?? endsAnswer(world, vm, settings));
   });
   if (refusal) return refusal;
   return atOnce(ctx, 'configureVmReplication', id, (cause) => {
@@ -298,28 +320,5 @@ export const expandReplica: CommandRule<'expandReplica'> = (ctx, { vm: id }) => 
       data: { what: 'has disks of the same size at both ends again' },
       cause,
     });
-  });
-};
-
-export const isFormerOff = (world: ReadWorld, vm: Replicated): Check =>
-  (vm.replica.former?.runsSince ?? null) === null
-    ? null
-    : refuse('former-primary-runs', 'vm', factsOf(world, vm));
-
-/** Unlike in Hyper-V, the other copy is deleted with it. */
-export const removeVmReplication: CommandRule<'removeVmReplication'> = (ctx, { vm: id }) => {
-  const { world } = ctx;
-  const refusal = replicaChecks(world, id, (vm) => hasNoTest(world, vm) ?? isFormerOff(world, vm));
-  if (refusal) return refusal;
-  return atOnce(ctx, 'removeVmReplication', id, (cause) => {
-    const vm = replicatedIn(world, id);
-    const what = `was removed, and its copy on ${serverName(world, vm.replica)} was deleted`;
-    const told = tell(ctx, id, 'replicaChanged', { data: { what }, cause });
-    for (const lun of vm.replica.machine.luns) {
-      takeSpace(ctx, lun, -storedOnMB(vm.replica.machine, lun), told);
-      noteCopy(ctx.edit('luns', lun), id, false);
-    }
-    ctx.edit('vms', id).replica = undefined;
-    return told;
   });
 };

@@ -123,6 +123,7 @@ export const obstacleTo = (world: ReadWorld, sender: HostId | null, place: Place
 };
 
 export const obstacleOf = (world: ReadWorld, vm: Replicated): ReplicaObstacle | null =>
+  (vm.replica.removedAt && 'removed') ??
   obstacleTo(world, senderOf(world, vm), vm.replica) ??
   (outgrownDisks(vm, vm.replica.machine).length > 0 ? 'disk' : null);
 
@@ -153,5 +154,6 @@ export const whyText = (world: ReadWorld, vm: Machine, why: ReplicaObstacle, pla
     server: `${server} does not accept replicas`,
     space: 'the volume of the replica is full',
     disk: 'a disk of the replica is smaller than that of the primary',
+    removed: 'its replication was removed',
   }[why];
 };

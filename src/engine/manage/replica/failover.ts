@@ -1,5 +1,6 @@
-/** The failover to a replica, and what ends it: canceling, completing and reversing (R-1812 to R-1814, R-1816). */
-import { savedAt } from '../../../domain/connect/note.ts';
+/** The failover to a replica, and what ends it: its reversal (R-1812 to R-1814, R-1816). */
+import { textsOfNote } from '../../../domain/connect/note.ts';
+import { runningMs } from '../../../domain/connect/uptime.ts';
 import { keptMB, vmMemoryMB } from '../../../domain/hosts/memory.ts';
 import type { CauseId, HostId, JobId, VmId } from '../../../domain/ids.ts';
 import { isFrom2012 } from '../../../domain/machines/guest-abilities.ts';
@@ -11,12 +12,11 @@ import {
   vmStatus,
   waitsForStorage,
 } from '../../../domain/machines/vm-status.ts';
-import { isLocked } from '../../../domain/replica/replica.ts';
+import { isLocked, isRemovedAt } from '../../../domain/replica/replica.ts';
 import { writesMBs } from '../../../domain/replication/backlog.ts';
-import { workText } from '../../../domain/replication/text.ts';
+import { lossText } from '../../../domain/replication/loss.ts';
 import { SECOND } from '../../../domain/units.ts';
 import { jobLabel } from '../../../domain/actions.ts';
-import { isDecided } from '../../checks/cluster-checks.ts';
 import { mayLeave } from '../../checks/lun-checks.ts';
 import { firstOf, refuse, type Check } from '../../checks/order.ts';
 import { jobOn } from '../../checks/vm-at-rest.ts';
@@ -26,7 +26,6 @@ import { editNote, rewindDisk } from '../../hyperv/note.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import { allOf } from '../../kernel/small-tables.ts';
 import { pointsNow } from '../copy-loss.ts';
-import { resume } from '../moving/ending.ts';
 import { checkHostInService } from '../moving/target.ts';
 import { startFormerPrimary } from './after-failover.ts';
 import {
@@ -79,7 +78,7 @@ export const targetOf = (world: ReadWorld, vm: Replicated): HostId => {
 
 const onVm = (refusal: Check): Check => refusal && { ...refusal, field: 'vm' };
 
-const disksAreSettled = (world: ReadWorld, { replica }: Replicated): Check =>
+export const disksAreSettled = (world: ReadWorld, { replica }: Replicated): Check =>
   firstOf(
     ...replica.machine.luns.map(
       (lun) => () => (world.luns[lun].kind === 'plain' ? mayLeave(world, lun) : null),
@@ -94,7 +93,7 @@ export const checkTarget = (world: ReadWorld, vm: Replicated): Check =>
   );
 
 /** No other work may hold the record, although its host or cluster need not respond. `own`: the job that asks. */
-const isFree = (world: ReadWorld, vm: Replicated, own?: JobId): Check => {
+export const isFree = (world: ReadWorld, vm: Replicated, own?: JobId): Check => {
   const job = jobOn(world, vm.id);
   const isHeld = allOf(world.sites).some(({ failover }) => failover?.endedAt === null);
   const state =
@@ -150,7 +149,8 @@ const restarts = (
 export const failOver = (ctx: Ctx, id: VmId, point: number, cause: CauseId): CauseId => {
   const { world } = ctx;
   const vm = replicatedIn(world, id);
-  const { at: pointAt, workLostMs } = pointsNow(world, vm)[point];
+  const loss = pointsNow(world, vm)[point];
+  const { at: pointAt, workLostMs, missingDisks } = loss;
   const [host, wasActive, { stage, paused }] = [targetOf(world, vm), isActive(vm.phase), vm.replica];
   const isPlanned = stage === 'prepared';
   const former = {
@@ -158,50 +158,37 @@ export const failOver = (ctx: Ctx, id: VmId, point: number, cause: CauseId): Cau
     restarts: !isPlanned && restarts(world, vm),
     needsResync: paused === 'failed' || (stage !== 'replicating' && !isLocked(vm.replica)),
     subnet: vm.subnet,
+    ...(wasActive && {
+      inside: { bootedAt: vm.bootedAt, ranMs: runningMs(vm, world.now), note: textsOfNote(vm.note).text },
+    }),
   };
   const told = tell(ctx, id, 'replicaFailedOver', {
     host,
-    data: { lost: workText(workLostMs), workLostMs },
+    data: { lost: lossText(loss), workLostMs },
     cause,
   });
   swap(ctx, id, host, told);
   if (vm.note) editNote(ctx, id).former = [...vm.note.saves];
   rewindDisk(ctx, id, pointAt);
-  const lastFailover = { at: world.now, isPlanned, pointAt, workLostMs };
-  change(ctx, id, { stage: 'failedOver', paused: null, obstacle: null, former, lastFailover });
+  const lastFailover = {
+    at: world.now,
+    isPlanned,
+    pointAt,
+    workLostMs,
+    ...(missingDisks && { missingDisks }),
+  };
+  change(ctx, id, {
+    stage: isRemovedAt(vm.replica, 'replica') ? 'completed' : 'failedOver',
+    paused: null,
+    obstacle: null,
+    former,
+    lastFailover,
+  });
   if (wasActive) startFormerPrimary(ctx, id, told);
   if (isPlanned) return told;
   ctx.edit('vms', id).memoryLost = true;
   const isDirectory = vm.app === 'domain-controller' || isController(world, id);
   if (isDirectory && !isFrom2012(vm.guest)) tell(ctx, id, 'replicaRisksRollback', { cause: told });
-  return told;
-};
-
-/** A cluster that is down takes the virtual machine back as well, and starts it when it forms. */
-export const checkReturn = (world: ReadWorld, vm: Replicated): Check => {
-  const { cluster } = vm.replica;
-  const runs = cluster !== null && world.clusters[cluster].component !== null;
-  if (!runs) return isFree(world, vm);
-  return isDecided(world, cluster, 'vm') ?? checkTarget(world, vm) ?? isFree(world, vm);
-};
-
-/** R-1813: what was written since the failover is discarded, and the former primary is the primary again. */
-export const turnBack = (ctx: Ctx, id: VmId, cause: CauseId): CauseId => {
-  const { world } = ctx;
-  const vm = replicatedIn(world, id);
-  const { former, lastFailover, host } = vm.replica;
-  const { runsSince, restarts: isWanted, needsResync, subnet } = former!;
-  const told = tell(ctx, id, 'replicaFailoverChanged', { data: { what: 'canceled' }, cause });
-  swap(ctx, id, holderOf(world, vm.replica) === null ? host : targetOf(world, vm), told);
-  ctx.edit('vms', id).subnet = subnet;
-  if (vm.note) {
-    const note = editNote(ctx, id);
-    note.saves = [...note.former];
-    note.text = savedAt(note);
-  }
-  change(ctx, id, { stage: needsResync ? 'waiting' : 'replicating', former: null, lastFailover: null });
-  if (lastFailover!.isPlanned) changeLog(ctx, id, { unsent: [], lastCopyAt: world.now });
-  if (runsSince !== null || isWanted) resume(ctx, id, told);
   return told;
 };
 

@@ -21,6 +21,7 @@ import { followWork } from './failover-job.ts';
 import { change, changeLog, clockIn, loadOf, replicatedIn, tell } from './record.ts';
 import { flowOf, ratesOf } from './sharing.ts';
 import { followStages, needResync } from './stages.ts';
+import { countWaitingLogs, logsCountedAt } from './waiting-logs.ts';
 
 export const FOLLOW = 'replicas.follow';
 
@@ -87,6 +88,7 @@ export const judged = (
   const lookAt = Math.min(
     changesAt(replica, clock, { disksMB: disksMB(world, vm), cycles }) ?? Infinity,
     replica.addressAt ?? Infinity,
+    logsCountedAt(world, vm),
     isPolled ? world.now + SECOND : Infinity,
   );
   return {
@@ -97,6 +99,7 @@ export const judged = (
 
 const judge = (ctx: Ctx, id: VmId): void => {
   const { trouble } = change(ctx, id);
+  countWaitingLogs(ctx, replicatedIn(ctx.world, id));
   const now = change(ctx, id, judged(ctx.world, replicatedIn(ctx.world, id))).trouble;
   if (trouble === null && (now === 'old' || now === 'missed')) tell(ctx, id, 'replicaFallsBehind');
   if (now === null && (trouble === 'old' || trouble === 'missed'))

@@ -1,7 +1,7 @@
 /** Stands before the rule of every other action, and refuses what a replica, its test or its lock does not allow (R-1802, R-1811, R-1812). */
 import { namingFields, type ActionName } from '../../../domain/actions.ts';
 import { isNoteAction } from '../../../domain/connect/actions.ts';
-import { isLocked } from '../../../domain/replica/replica.ts';
+import { isDetached, isLocked } from '../../../domain/replica/replica.ts';
 import { listed } from '../../../domain/text/listed.ts';
 import { refuse, type Check, type CommandRule, type CommandRules } from '../../checks/order.ts';
 import { vmsOf } from '../../cluster/resources/resource.ts';
@@ -38,7 +38,11 @@ const ofMachine = (world: ReadWorld, name: ActionName, args: Fields, field: stri
   if (vm.testOf && !FOR_TESTS.has(name))
     return refuse('vm-is-test', field, { vm: vm.name, of: world.vms[vm.testOf].name });
   if (!isReplicated(vm) || name in REPLICA_ACTIONS) return null;
-  if (NOT_REPLICATED.has(name)) return refuse('vm-is-replicated', field, factsOf(world, vm));
+  if (
+    NOT_REPLICATED.has(name) &&
+    !(name !== 'createGuestCluster' && isDetached(vm.replica) && vm.replica.test === null)
+  )
+    return refuse('vm-is-replicated', field, factsOf(world, vm));
   if (NOT_LOCKED.has(name) && isLocked(vm.replica))
     return refuse('primary-is-locked', field, { vm: vm.name });
   const to = name === 'moveVm' ? recordIn(world.hosts, args.to) : undefined;

@@ -1,50 +1,41 @@
 /** The actions of Hyper-V Replica. */
-import { outgrownDisks } from '../../../domain/replica/disks.ts';
 import type { CauseId, VmId } from '../../../domain/ids.ts';
 import { vmStatus } from '../../../domain/machines/vm-status.ts';
 import { failoverJob, type PlainReplicaAction, type ReplicaJob } from '../../../domain/replica/actions.ts';
-import { isUntold } from '../../../domain/replica/replica.ts';
+import { isRemovedAt, isUntold } from '../../../domain/replica/replica.ts';
 import { accept, refuse, type Check, type CommandRule } from '../../checks/order.ts';
 import { isAtRest } from '../../checks/vm-at-rest.ts';
 import { canShutDown, isNoticed, vmChecks } from '../../checks/vm-checks.ts';
+import { recordIn } from '../../hardware/esx-object.ts';
 import { startShutdown } from '../../hyperv/power.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import { stopAsAsked } from '../machines/stop.ts';
 import { startFormerPrimary, stopFormerPrimary } from './after-failover.ts';
+import { checkReturn, turnBack } from './cancel.ts';
 import {
   atOnce,
   cannotSend,
+  endAnswers,
   factsOf,
   hasNoTest,
   inOtherState,
   isAtStage,
+  isNotLastCopy,
+  isNotRemoved,
   isReached,
   nextStepOf,
   notReplicating,
   replicaChecks,
 } from './checks.ts';
-import {
-  configureVmReplication,
-  enableReplication,
-  expandReplica,
-  isFormerOff,
-  removeVmReplication,
-} from './enable.ts';
-import { obstacleOf, senderOf, type Replicated } from './ends.ts';
+import { configureVmReplication, enableReplication, expandReplica } from './enable.ts';
+import { obstacleOf, type Replicated } from './ends.ts';
 import { canReverse, START_STEP, startOrEnd } from './failover-job.ts';
-import {
-  checkFailover,
-  checkPoint,
-  checkReturn,
-  checkTarget,
-  checkWayBack,
-  failOver,
-  reverse,
-  turnBack,
-} from './failover.ts';
-import { change, replicatedIn, tell } from './record.ts';
+import { checkFailover, checkPoint, checkTarget, checkWayBack, failOver, reverse } from './failover.ts';
+import { resumeVmReplication, resyncVmReplication, suspendVmReplication } from './pause.ts';
+import { change, changeLog, replicatedIn, tell } from './record.ts';
+import { canDeleteCopy, deleteCopy, isFormerOff, removeVmReplication } from './remove.ts';
 import { addReplicaBroker, configureReplicaServer } from './servers.ts';
-import { startComparison, startFirstCopy, startPreparation } from './stages.ts';
+import { startFirstCopy, startPreparation } from './stages.ts';
 import { startTestFailover, stopTestFailover } from './test-failover.ts';
 
 type Checks = (world: ReadWorld, vm: Replicated) => Check;
@@ -60,51 +51,6 @@ const plain =
     atOnce(ctx, name, id, (cause) => act(ctx, id, cause));
 
 const canSend: Checks = (world, vm) => cannotSend(world, vm, obstacleOf(world, vm), vm.replica);
-
-const primaryAnswers: Checks = (world, vm) =>
-  cannotSend(world, vm, senderOf(world, vm) === null ? 'primary' : null, vm.replica);
-
-const isNotPaused = (vm: Replicated): Check =>
-  vm.replica.paused === null ? null : inOtherState(vm, 'a replication that is not paused');
-
-const suspendVmReplication = plain(
-  'suspendVmReplication',
-  (world, vm) =>
-    isNotPaused(vm) ??
-    isAtStage(vm, ['comparing', 'copying', 'replicating'], 'a replication that is running') ??
-    primaryAnswers(world, vm),
-  (ctx, id, cause) => {
-    change(ctx, id, { paused: 'suspended' });
-    return tell(ctx, id, 'replicaSuspended', { cause });
-  },
-);
-
-const resumeVmReplication = plain(
-  'resumeVmReplication',
-  (world, vm) => {
-    if (vm.replica.paused === null) return notReplicating(vm, 'a replication that is paused or has failed');
-    const isTooSmall = outgrownDisks(vm, vm.replica.machine).length > 0;
-    return primaryAnswers(world, vm) ?? cannotSend(world, vm, isTooSmall ? 'disk' : null, vm.replica);
-  },
-  (ctx, id, cause) => {
-    const replica = change(ctx, id, { paused: null });
-    // What was in the way meanwhile is noticed with the next log.
-    replica.obstacle &&= { ...replica.obstacle, since: ctx.world.now };
-    return tell(ctx, id, 'replicaChanged', { data: { what: 'was resumed' }, cause });
-  },
-);
-
-const resyncVmReplication = plain(
-  'resyncVmReplication',
-  (world, vm) =>
-    vm.replica.stage === 'waiting'
-      ? canSend(world, vm)
-      : notReplicating(vm, 'a replica that must be resynchronized'),
-  (ctx, id, cause) => {
-    change(ctx, id, { paused: null });
-    startComparison(ctx, id, cause);
-  },
-);
 
 const orUnplanned = ({ replica }: Replicated, refusal: Check): Check =>
   refusal?.facts.nextStep && replica.obstacle?.why === 'primary' && replica.stage !== 'prepared'
@@ -207,7 +153,8 @@ const cancelFailover = plain(
 
 const completeFailover = plain(
   'completeFailover',
-  (_, vm) => isAtStage(vm, ['failedOver'], 'a failover that is not yet completed'),
+  (world, vm) =>
+    isAtStage(vm, ['failedOver'], 'a failover that is not yet completed') ?? endAnswers(world, vm, 'replica'),
   (ctx, id, cause) => {
     change(ctx, id, { stage: 'completed', pointsFrom: ctx.world.now + 1 });
     return tell(ctx, id, 'replicaFailoverChanged', {
@@ -217,7 +164,7 @@ const completeFailover = plain(
   },
 );
 
-const startReplica = plain(
+const startFormer = plain(
   'startReplica',
   (world, vm) =>
     isUntold(vm.replica)
@@ -229,6 +176,14 @@ const startReplica = plain(
     return startFormerPrimary(ctx, id, cause);
   },
 );
+
+/** A replica whose replication was removed is an ordinary virtual machine. The record follows it as in a failover. */
+const startReplica: CommandRule<'startReplica'> = (ctx, { vm }) => {
+  const replica = recordIn(ctx.world.vms, vm)?.replica;
+  return replica?.former === null && isRemovedAt(replica, 'replica')
+    ? failOverVm(ctx, { vm, point: 0 })
+    : startFormer(ctx, { vm });
+};
 
 const turnOffReplica = plain(
   'turnOffReplica',
@@ -244,7 +199,10 @@ const markAsReplica = plain(
   'markAsReplica',
   (world, vm) =>
     isUntold(vm.replica)
-      ? (isFormerOff(world, vm) ?? isReached(world, vm))
+      ? (isFormerOff(world, vm) ??
+        isReached(world, vm) ??
+        isNotLastCopy(world, vm) ??
+        isNotRemoved(world, vm))
       : inOtherState(vm, 'an unplanned failover whose former primary is not yet marked'),
   (ctx, id, cause) => {
     change(ctx, id, { stage: 'marked', pointsFrom: ctx.world.now + 1 }).former!.restarts = false;
@@ -261,7 +219,7 @@ const reverseVmReplication: CommandRule<'reverseVmReplication'> = (ctx, { vm: id
     if (vm.replica.former === null) return inOtherState(vm, 'a failover');
     return isUntold(vm.replica)
       ? refuse('former-primary-not-marked', 'vm', factsOf(world, vm))
-      : checkWayBack(world, vm);
+      : (isNotRemoved(world, vm) ?? checkWayBack(world, vm));
   });
   return (
     refusal ??
@@ -288,6 +246,15 @@ export const replicaOrders = {
   resyncVmReplication,
   expandReplica,
   removeVmReplication,
+  deleteOtherCopy: plain('deleteOtherCopy', canDeleteCopy, deleteCopy),
+  resetReplicaStatistics: plain(
+    'resetReplicaStatistics',
+    () => null,
+    (ctx, id, cause) => {
+      changeLog(ctx, id, { missed: 0, countedFrom: ctx.world.now });
+      return tell(ctx, id, 'replicaChanged', { data: { what: 'had its statistics reset' }, cause });
+    },
+  ),
   startTestFailover,
   stopTestFailover,
   prepareFailover,

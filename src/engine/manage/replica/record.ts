@@ -1,7 +1,7 @@
 /** Creates and changes the record of a replica. Every change first brings its logs up to now. */
 import { replicatedDisks } from '../../../domain/replica/disks.ts';
 import { growthOf } from '../../../domain/customers/customers.ts';
-import type { FactName } from '../../../domain/facts.ts';
+import { FACTS, type FactName } from '../../../domain/facts.ts';
 import type { CauseId, ClusterId, HostId, LunId, VmId } from '../../../domain/ids.ts';
 import { cpuActivityOf } from '../../../domain/load/activity.ts';
 import { PROFILES } from '../../../domain/load/profiles.ts';
@@ -17,9 +17,9 @@ import {
   type ReplicaLog,
   type ReplicaSettings,
 } from '../../../domain/replica/replica.ts';
-import type { Lun } from '../../../domain/records/hardware.ts';
 import { configurationOf } from '../../checks/vm-version.ts';
 import { isServed } from '../../hardware/lun-access.ts';
+import { keeperOf } from '../../hyperv/vm-files.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import { copy } from '../../kernel/copy.ts';
 import type { World } from '../../kernel/world.ts';
@@ -48,8 +48,10 @@ type Told = { data?: Record<string, string | number>; host?: HostId; cause?: Cau
 /** Tells an event about a replication. Without a cause, it follows from the event before it. */
 export const tell = (ctx: Ctx, id: VmId, fact: FactName, { data, host, cause }: Told = {}): CauseId => {
   const replica = ctx.edit('vms', id).replica!;
+  // The host of the primary writes the events that Windows has.
+  const on = host ?? (FACTS[fact].event && (keeperOf(ctx.world, id) ?? ctx.world.vms[id].lastHost));
   const options = { ...(data && { data }), cause: cause ?? replica.because };
-  return (replica.because = ctx.tell(fact, { vm: id, ...(host && { host }) }, options));
+  return (replica.because = ctx.tell(fact, { vm: id, ...(on && { host: on }) }, options));
 };
 
 /** The I/O of a virtual machine is divided evenly among its disks, as in R-1102. */
@@ -146,10 +148,4 @@ export const newReplica = (
     lookAt: now,
     because: 0,
   };
-};
-
-/** Notes on a LUN whether it has files of the other copy of a virtual machine. */
-export const noteCopy = (lun: Lun, vm: VmId, isThere: boolean): void => {
-  const others = lun.replicas?.filter((it) => it !== vm) ?? [];
-  lun.replicas = isThere ? [...others, vm] : others.length > 0 ? others : undefined;
 };

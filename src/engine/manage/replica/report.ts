@@ -48,6 +48,9 @@ const reportOf = (world: ReadWorld, vm: Replicated): ReplicaReport => {
     why: obstacle?.why ?? null,
     endsAt: stepEndsAt({ ...replica, log }),
     isReached: holderOf(world, replica) !== null,
+    logs: replica.waiting
+      ? { ...replica.waiting, lun: world.luns[replica.waiting.lun]?.name ?? 'a deleted LUN' }
+      : null,
     test: replica.test && world.vms[replica.test.vm].name,
   });
   return { ...report, summary };

@@ -7,7 +7,7 @@ import type { ReplicaLog } from '../../../domain/replica/replica.ts';
 import { isOverflowing, noticedAt, resyncOpensAt } from '../../../domain/replica/standing.ts';
 import { backlogMB } from '../../../domain/replication/backlog.ts';
 import { HOUR, SECOND, type SimMs } from '../../../domain/units.ts';
-import type { Ctx, ReadWorld } from '../../kernel/context.ts';
+import type { Ctx, ReadWorld, Rule } from '../../kernel/context.ts';
 import { timingOf } from '../../kernel/timing.ts';
 import { unwant } from '../machines/stop.ts';
 import { disksMB, whyText, type Replicated } from './ends.ts';
@@ -30,10 +30,10 @@ export const startCopy = (ctx: Ctx, id: VmId, megabytes: number): void => {
   changeLog(ctx, id, { resyncMB: megabytes, unsent: [], copyOf: ctx.world.now });
 };
 
-/** R-1809: compares all blocks, and deletes the recovery points. */
+/** R-1809: compares all blocks. The recovery points stay until the differences have arrived. */
 export const startComparison = (ctx: Ctx, id: VmId, cause?: CauseId): void => {
   const ms = compareMs(ctx.world, replicatedIn(ctx.world, id));
-  change(ctx, id, { stage: 'comparing', pointsFrom: ctx.world.now + 1 });
+  change(ctx, id, { stage: 'comparing' });
   changeLog(ctx, id, { compareMs: ms });
   tell(ctx, id, 'replicaComparing', { data: { time: formatDuration(ms) }, ...(cause && { cause }) });
 };
@@ -68,6 +68,12 @@ export const startPreparation = (ctx: Ctx, id: VmId, cause: CauseId): void => {
   unwant(ctx, id, cause);
   const replica = change(ctx, id, { stage: 'preparing', because: cause });
   replica.log = withClosedLog(replica.log);
+};
+
+/** Rule: the fault of R-1823. */
+export const stopWithError: Rule = (ctx, { vm }) => {
+  change(ctx, vm!, { paused: 'error' });
+  tell(ctx, vm!, 'replicaStopped', { cause: ctx.cause });
 };
 
 const notice = (ctx: Ctx, id: VmId): void => {
@@ -127,7 +133,7 @@ export const followStages = (ctx: Ctx, id: VmId): void => {
     needResync(ctx, id, 'its logs have grown to half the size of its disks', replica.obstacle?.because);
   if ((noticedAt(replica, clock) ?? Infinity) <= world.now) notice(ctx, id);
   if (replica.paused !== null || replica.obstacle !== null) return;
-  if (isAt('waiting') && replica.autoResynchronize && resyncOpensAt(clock, world.now) === world.now)
+  if (isAt('waiting') && replica.autoResynchronize && resyncOpensAt(replica, clock, world.now) === world.now)
     startComparison(ctx, id);
   if (isAt('comparing') && replica.log.compareMs === 0) endComparison(ctx, vm);
   if (isAt('copying') && replica.log.resyncMB <= NOTHING_MB) endCopy(ctx, vm);

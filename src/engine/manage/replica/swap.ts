@@ -26,8 +26,8 @@ import { copy } from '../../kernel/copy.ts';
 import { allOf } from '../../kernel/small-tables.ts';
 import type { World } from '../../kernel/world.ts';
 import { KEPT } from '../moving/settings.ts';
-import { change, machineOf, noteCopy } from './record.ts';
-import { keepInCluster } from '../../hyperv/replica-luns.ts';
+import { change, machineOf } from './record.ts';
+import { keepInCluster, noteCopy } from '../../hyperv/replica-luns.ts';
 
 const OWN_SETTINGS = [
   ...KEPT,
@@ -129,7 +129,7 @@ const takeFiles = (ctx: Ctx, id: VmId, { machine, connected }: Replica, host: Ho
 /** The copy that the record leaves, as the other one. A guest that gets a failover address gets its own back at home. */
 const leftBehind = (world: ReadWorld, id: VmId) => {
   const vm = world.vms[id];
-  const { address, failoverAddress } = vm.replica!;
+  const { address, failoverAddress, isAway } = vm.replica!;
   return {
     host: keeperOf(world, id) ?? vm.lastHost,
     cluster: vm.group && world.groups[vm.group].cluster,
@@ -138,6 +138,7 @@ const leftBehind = (world: ReadWorld, id: VmId) => {
     failoverAddress: address ?? (failoverAddress && (vm.subnet?.split('/')[0] ?? null)),
     address: failoverAddress,
     addressAt: null,
+    isAway: !isAway,
   };
 };
 

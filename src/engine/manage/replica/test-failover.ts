@@ -6,6 +6,7 @@ import { isActive } from '../../../domain/machines/vm-status.ts';
 import { keptVersion } from '../../../domain/machines/vm-versions.ts';
 import { nameKey } from '../../../domain/names.ts';
 import { testName } from '../../../domain/replica/actions.ts';
+import { isRemovedAt } from '../../../domain/replica/replica.ts';
 import { refuse, type Check, type CommandRule } from '../../checks/order.ts';
 import { isAtRest } from '../../checks/vm-at-rest.ts';
 import { versionOn } from '../../hardware/version.ts';
@@ -24,6 +25,7 @@ import {
   factsOf,
   hasNoTest,
   inOtherState,
+  isNotRemoved,
   isReached,
   notReplicating,
   replicaChecks,
@@ -38,6 +40,7 @@ const checkTest = (world: ReadWorld, vm: Replicated, point: number): Check => {
   const mayMove = cluster !== null && machine.luns.some((lun) => world.luns[lun].kind === 'plain');
   return (
     hasNoTest(world, vm) ??
+    (isRemovedAt(vm.replica, 'replica') ? isNotRemoved(world, vm) : null) ??
     checkPoint(world, vm, point) ??
     (stage === 'comparing' || stage === 'copying'
       ? notReplicating(vm, 'the end of the resynchronization')

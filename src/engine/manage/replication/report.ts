@@ -12,6 +12,7 @@ import { DAY, HOUR, MINUTE, type SimMs } from '../../../domain/units.ts';
 import type { Refusal } from '../../../domain/refusals.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { allFacts } from '../../kernel/history.ts';
+import { arrayFlaws } from '../copy-loss.ts';
 import { backlogAt, copyOf, nextMultiple } from './copy.ts';
 import { chartUntil } from './follow.ts';
 import { checkReplicated } from './orders.ts';
@@ -82,7 +83,7 @@ const reportOf = (world: ReadWorld, source: ArrayId): ReplicationReport => {
     linkMBs: payloadMBs(mbits),
     writeLatencyMs: waits ? synchronousWriteMs(km) : LOCAL_WRITE_MS,
     neededMbits: needed,
-    summary: summaryText(copy, names, whyApart(world, source)),
+    summary: summaryText({ ...copy, ...arrayFlaws(world, source) }, names, whyApart(world, source)),
     warning: needed > mbits ? narrowLinkText(kind, mbits, needed) : null,
     chart: chartOf(world, source, copy.backlogMB),
     worstLossMs: worstLossMs(world, source),

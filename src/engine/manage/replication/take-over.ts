@@ -1,7 +1,8 @@
 /** Makes the copy writable, which turns the replication around (R-1105). */
+import { joinedFlaws, lossText, type CopyLoss } from '../../../domain/replication/loss.ts';
 import { CONTROLLERS, otherController } from '../../../domain/storage/controllers.ts';
 import type { ArrayId, CauseId, LunId } from '../../../domain/ids.ts';
-import { workText } from '../../../domain/replication/text.ts';
+import { listed } from '../../../domain/text/listed.ts';
 import type { SimMs } from '../../../domain/units.ts';
 import { arrayChanged } from '../../hardware/storage-changes.ts';
 import { rewindDisk } from '../../hyperv/note.ts';
@@ -10,7 +11,7 @@ import { invariant } from '../../kernel/invariant.ts';
 import { takeOut } from '../../kernel/list.ts';
 import { readAll } from '../../kernel/small-tables.ts';
 import type { World } from '../../kernel/world.ts';
-import { arrayLag } from '../copy-loss.ts';
+import { arrayFlaws, arrayLag } from '../copy-loss.ts';
 import { chartKey, settleReplication, update } from './follow.ts';
 import { dataMB, replicatedLuns, replicationOf } from '../../hardware/array-pair.ts';
 
@@ -36,7 +37,7 @@ const moveLun = (ctx: Ctx, id: LunId, to: ArrayId): void => {
   luns.push(id);
 };
 
-export type TakenOver = { luns: LunId[]; currentTo: SimMs; workLostMs: SimMs; told: CauseId };
+export type TakenOver = CopyLoss & { luns: LunId[]; currentTo: SimMs; told: CauseId };
 
 /**
  * The LUNs keep their ids and are on the other array from now on, which has the suspended replication. The copy must be
@@ -49,6 +50,7 @@ export const makeWritable = (ctx: Ctx, source: ArrayId, cause: CauseId): TakenOv
   const lag = arrayLag(world, source, before.backlog);
   invariant(lag !== null, 'only a usable copy is made writable');
   const luns = replicatedLuns(world, source);
+  const loss = { ...lag, ...joinedFlaws([{ missingDisks: arrayFlaws(world, source).missingDisks }]) };
   const differs = lag.workLostMs > 0 || world.arrays[source].dataLost;
   const resyncMB = differs ? dataMB(world, source) : 0;
   const skipped = [...new Set([...before.skipped, ...world.arrays[before.to].luns])];
@@ -65,11 +67,13 @@ export const makeWritable = (ctx: Ctx, source: ArrayId, cause: CauseId): TakenOv
     interrupted: false,
     backlog: { at: world.now, resyncMB, unsent: [] },
     resyncLookAt: null,
-    takenOver: { at: world.now, ...lag },
+    takenOver: { at: world.now, ...loss },
   };
-  const lost = workText(lag.workLostMs);
+  const lost = loss.missingDisks
+    ? `everything on ${listed(loss.missingDisks)}${loss.workLostMs > 0 ? `, along with ${lossText({ workLostMs: loss.workLostMs })},` : ''}`
+    : lossText(loss);
   const data = { source: world.arrays[source].name, luns: luns.length, lost, workLostMs: lag.workLostMs };
   const told = ctx.tell('copyMadeWritable', { array: before.to }, { data, cause });
   arrayChanged(ctx, before.to, told);
-  return { luns, ...lag, told };
+  return { luns, ...loss, told };
 };

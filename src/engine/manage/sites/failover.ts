@@ -1,7 +1,8 @@
 /** Drives a site failover from step to step, and tells its outcome (R-1145, R-1146). */
 import type { CauseId, SiteId, VmId } from '../../../domain/ids.ts';
+import { lostClause } from '../../../domain/replication/loss.ts';
 import type { SiteFailover } from '../../../domain/sites/failover.ts';
-import { recoveryMs, wholeSeconds, workLostClause } from '../../../domain/sites/outcome-text.ts';
+import { recoveryMs, wholeSeconds } from '../../../domain/sites/outcome-text.ts';
 import { SECOND, type SimMs } from '../../../domain/units.ts';
 import { formatQuantity } from '../../../format/format.ts';
 import { reachesGuest } from '../../hardware/network.ts';
@@ -63,7 +64,7 @@ const tellDone = (ctx: Ctx, site: SiteId, failover: SiteFailover, cause: CauseId
     failover.vms.filter((id) => !failover.leftOff.includes(id)),
   );
   const ms = recoveryMs(failover);
-  const lost = workLostClause(failover.workLostMs!);
+  const lost = lostClause({ ...failover, workLostMs: failover.workLostMs! });
   const users = failover.unreached.length > 0 ? ', but users cannot reach all virtual machines' : '';
   const off = `${formatQuantity(failover.leftOff.length, 'virtual machine')} stayed off`;
   const outcome =

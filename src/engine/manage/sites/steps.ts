@@ -1,5 +1,6 @@
 /** The steps of a site failover (R-1145 to R-1148). Each is looked at again and again, since anything may fail meanwhile. */
 import type { CauseId, ClusterId, SiteId } from '../../../domain/ids.ts';
+import { joinedFlaws } from '../../../domain/replication/loss.ts';
 import type { FailoverStep, SiteFailover, Tier } from '../../../domain/sites/failover.ts';
 import { MINUTE, SECOND, type SimMs } from '../../../domain/units.ts';
 import { isActive } from '../../../domain/machines/vm-status.ts';
@@ -126,7 +127,8 @@ const writable = (run: Run): Progress => {
   let { cause } = run;
   for (const source of failover.arrays) {
     const target = replicationOf(world, source).to;
-    const { workLostMs, told } = makeWritable(ctx, source, run.cause);
+    const { workLostMs, told, missingDisks } = makeWritable(ctx, source, run.cause);
+    Object.assign(failover, joinedFlaws([failover, { missingDisks }]));
     failover.workLostMs = Math.max(workLostMs, failover.workLostMs ?? 0);
     // Both sides are equal, so there is nothing to resynchronize.
     if (!failover.forced) update(ctx, target, { suspended: false });

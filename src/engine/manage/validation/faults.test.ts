@@ -262,6 +262,7 @@ const ROWS: Record<FaultKind, Row> = {
   appCrash: { fault: { vm: 'vm:2' }, finds: [] },
   guestHang: { fault: { vm: 'vm:2' }, finds: [] },
   guestShutdown: { fault: { vm: 'vm:2' }, finds: [] },
+  replicationError: { fault: { vm: 'vm:1' }, in: 'replica', finds: [] },
   cpuSurge: { fault: { vm: 'vm:2' }, finds: [] },
   memorySurge: { fault: { vm: 'vm:2' }, finds: [] },
   duplicateIP: {

@@ -1,9 +1,10 @@
 /** Replication: an arrow from an array to its copy, and after a failover, the work that the copy lacked. */
+import { lossText } from '../../../domain/replication/loss.ts';
 import { TONES, type Part, type PartState } from '../../../explain/picture/part-state.ts';
 import { timeText } from '../../../domain/text/clock-text.ts';
 import type { Replication } from '../../../domain/replication/replication.ts';
 import { MINUTE } from '../../../domain/units.ts';
-import { formatDuration } from '../../../format/format.ts';
+import { formatDuration, formatQuantity } from '../../../format/format.ts';
 import { middleOf } from './geometry.ts';
 import { chipsIn, type Label, type Wire } from './marks.ts';
 import type { PlacedPanel } from './panel.ts';
@@ -57,6 +58,17 @@ const arrowOf = ({ rect }: Shelf, disk: Disk): Wire => {
 const lossOf = ({ takenOver }: Replication, { rect }: Shelf, { view, state }: PlacedPanel): Label[] => {
   if (takenOver === null || takenOver.at < view.newsSince || !state.datacenter) return [];
   const x = middleOf(rect);
+  if (takenOver.missingDisks)
+    return [
+      {
+        texts: [
+          `Lost: ${lossText(takenOver)}`,
+          `${formatQuantity(takenOver.missingDisks.length, 'disk')} lost`,
+        ],
+        tone: 'error',
+        x,
+      },
+    ];
   if (takenOver.workLostMs === 0) return [{ texts: ['This move loses no work'], tone: 'good', x }];
   const lost = `${formatDuration(takenOver.workLostMs)} of work lost`;
   const time = timeText(state.datacenter.startsAt, takenOver.currentTo).slice(0, 5);

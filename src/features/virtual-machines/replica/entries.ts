@@ -21,6 +21,7 @@ export type ReplicaStep =
   | 'completeFailover'
   | 'markAsReplica'
   | 'reverseVmReplication'
+  | 'deleteOtherCopy'
   | 'removeVmReplication';
 
 /** `prepared`: the second step of a planned failover whose first was taken alone. */
@@ -47,10 +48,12 @@ export type ReplicaDoors = {
   readOnly: string | undefined;
 };
 
-type Row = { label: string; icon: IconName; fits: (replica: Replica, vm: Vm) => boolean } & (
-  | { sends: AtOnce }
-  | { opens: ReplicaDialogOf['replica'] }
-);
+type Row = {
+  label: string;
+  icon: IconName;
+  outlastsRemoval?: true;
+  fits: (replica: Replica, vm: Vm) => boolean;
+} & ({ sends: AtOnce } | { opens: ReplicaDialogOf['replica'] });
 
 const isPrimary = ({ mode }: Replica): boolean => mode === 'Primary';
 const isAt =
@@ -61,14 +64,33 @@ const isUnprepared = (it: Replica): boolean => isPrimary(it) && it.stage !== 'pr
 
 const ROWS: readonly Row[] = [
   { label: 'Test failover', icon: 'play', opens: 'test', fits: (it) => isPrimary(it) && it.test === null },
-  { label: 'Stop test failover', icon: 'stop', sends: 'stopTestFailover', fits: (it) => it.test !== null },
+  {
+    label: 'Stop test failover',
+    outlastsRemoval: true,
+    icon: 'stop',
+    sends: 'stopTestFailover',
+    fits: (it) => it.test !== null,
+  },
   { label: 'Planned failover', icon: 'migrate', opens: 'planned', fits: isUnprepared },
-  { label: 'Unplanned failover', icon: 'migrate', opens: 'unplanned', fits: isUnprepared },
+  {
+    label: 'Unplanned failover',
+    outlastsRemoval: true,
+    icon: 'migrate',
+    opens: 'unplanned',
+    fits: isUnprepared,
+  },
   { label: 'Finish planned failover', icon: 'migrate', opens: 'prepared', fits: isAt('prepared') },
-  { label: 'Cancel failover', icon: 'rewind', opens: 'cancelFailover', fits: isAt('prepared', 'failedOver') },
+  {
+    label: 'Cancel failover',
+    outlastsRemoval: true,
+    icon: 'rewind',
+    opens: 'cancelFailover',
+    fits: isAt('prepared', 'failedOver'),
+  },
   { label: 'Complete failover', icon: 'check', opens: 'completeFailover', fits: isAt('failedOver') },
   {
     label: 'Turn off former primary',
+    outlastsRemoval: true,
     icon: 'stop',
     sends: 'turnOffReplica',
     fits: (it) => it.trouble === 'twoCopies',
@@ -81,7 +103,12 @@ const ROWS: readonly Row[] = [
     fits: (it) => !isPrimary(it) && !isUntold(it),
   },
   { label: 'Start first copy', icon: 'play', sends: 'startInitialReplication', fits: isAt('ready') },
-  { label: 'Resynchronize', icon: 'refresh', sends: 'resyncVmReplication', fits: isAt('waiting') },
+  {
+    label: 'Resynchronize',
+    icon: 'refresh',
+    sends: 'resyncVmReplication',
+    fits: (it) => it.stage === 'waiting' || it.paused !== null,
+  },
   {
     label: 'Expand replica',
     icon: 'lun',
@@ -101,6 +128,13 @@ const ROWS: readonly Row[] = [
     fits: (it) => it.paused !== null,
   },
   { label: 'Remove replication', icon: 'remove', opens: 'removeVmReplication', fits: () => true },
+  {
+    label: 'Delete other copy',
+    icon: 'remove',
+    outlastsRemoval: true,
+    opens: 'deleteOtherCopy',
+    fits: (it) => it.removedAt !== undefined,
+  },
 ];
 
 const TOO_MANY = `Select at most ${MOST_FAILED_OVER} virtual machines.`;
@@ -152,7 +186,9 @@ export const replicaEntries = (all: readonly Vm[], doors: ReplicaDoors): Action[
     ...ROWS.flatMap((row) =>
       entries(
         row,
-        all.filter((vm) => vm.replica && row.fits(vm.replica, vm)),
+        all.filter(
+          (vm) => vm.replica && row.fits(vm.replica, vm) && (!vm.replica.removedAt || row.outlastsRemoval),
+        ),
       ),
     ),
     ...(all.length === 1 && first.replica?.mode === 'Primary' ? [settings] : []),

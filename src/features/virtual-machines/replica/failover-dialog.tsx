@@ -6,7 +6,7 @@ import type { VmId } from '../../../domain/ids.ts';
 import { forecastText, outlookRemarks } from '../../../domain/replica/forecast-text.ts';
 import type { ReplicaFailoverChoice, ReplicaOutlook } from '../../../domain/replica/replica.ts';
 import { replicaFailoverOrders } from '../../../explain/problems/plan-offer.ts';
-import { formatDuration } from '../../../format/format.ts';
+import { formatDuration, formatQuantity } from '../../../format/format.ts';
 import { useClockText } from '../../../store/clock.ts';
 import { useDatacenter, useNameOf } from '../../../store/hooks.tsx';
 import { FormRow } from '../../../ui/controls/form-row.tsx';
@@ -104,7 +104,7 @@ export function ReplicaFailoverDialog({ failover, vms, onClose }: Machines & { f
           ? replicaFailoverOrders({ back: [...able], turnOff }, point)
           : able.map((vm) => orderOf(vm, kind, point))
       }
-      isDangerous={failover === 'unplanned'}
+      isDangerous={failover === 'unplanned' || Boolean(forecast?.machines.some((it) => it.missingDisks))}
       blocked={able.length === 0 ? 'This failover is not possible now.' : undefined}
       onClose={onClose}
     >
@@ -144,7 +144,12 @@ function Forecast({ kind, machines }: { kind: Kind; machines: readonly ReplicaOu
           columns={[
             { title: 'Name', cell: ({ vm }) => nameOf(vm) },
             { title: 'Data as of', cell: ({ pointAt }) => clock(pointAt!) },
-            { title: 'Work lost', numeric: true, cell: ({ workLostMs }) => durationCell(workLostMs) },
+            {
+              title: 'Work lost',
+              numeric: true,
+              cell: ({ workLostMs, missingDisks }) =>
+                missingDisks ? formatQuantity(missingDisks.length, 'whole disk') : durationCell(workLostMs),
+            },
             { title: 'Downtime', numeric: true, cell: ({ downtimeMs }) => durationCell(downtimeMs) },
           ]}
         />

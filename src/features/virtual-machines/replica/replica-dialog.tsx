@@ -2,11 +2,13 @@
 import { EnableDialog } from './enable-dialog.tsx';
 import type { ReplicaDialogOf } from './entries.ts';
 import { ReplicaFailoverDialog } from './failover-dialog.tsx';
+import { RemoveDialog } from './remove-dialog.tsx';
 import { StepDialog } from './step-dialog.tsx';
 
 export function ReplicaDialog({ replica, ...props }: ReplicaDialogOf & { onClose: () => void }) {
   if (replica === 'enable') return <EnableDialog {...props} />;
   if (replica === 'test' || replica === 'planned' || replica === 'unplanned' || replica === 'prepared')
     return <ReplicaFailoverDialog failover={replica} {...props} />;
+  if (replica === 'removeVmReplication') return <RemoveDialog {...props} />;
   return <StepDialog step={replica} {...props} />;
 }

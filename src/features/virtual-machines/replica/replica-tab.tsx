@@ -3,7 +3,7 @@ import { useOrder } from '../../../client/order.tsx';
 import { useAnswer } from '../../../client/use-current.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
 import type { Replica, ReplicaReport } from '../../../domain/replica/replica.ts';
-import { workText } from '../../../domain/replication/text.ts';
+import { lossText } from '../../../domain/replication/loss.ts';
 import { formatDuration, formatMB } from '../../../format/format.ts';
 import { useClockText } from '../../../store/clock.ts';
 import { useNameOf } from '../../../store/hooks.tsx';
@@ -71,7 +71,7 @@ const pointsText = (points: ReplicaReport['points'], clock: (at: number) => stri
 
 function Logs({ report: { lastCopyAt, pendingMB, points, lastFailover } }: { report: ReplicaReport }) {
   const clock = useClockText();
-  const last = lastFailover && `${clock(lastFailover.at)}: lost ${workText(lastFailover.workLostMs)}`;
+  const last = lastFailover && `${clock(lastFailover.at)}: lost ${lossText(lastFailover)}`;
   return (
     <PropertyList
       title="Copies"

@@ -1,9 +1,13 @@
 /** Says what a step after a failover, or the end of a replication, gives up. */
+import { sentences } from '../../../domain/diagnosis/wording.ts';
 import { useDatacenter } from '../../../store/hooks.tsx';
 import type { ReplicaStep } from './entries.ts';
 import { Frame, useSubject, type Machines, type ReplicaOrder } from './frame.tsx';
+import { useOnlyThere } from './remove-dialog.tsx';
 
-const WORDS: Record<ReplicaStep, [verb: string, does: string]> = {
+type OtherStep = Exclude<ReplicaStep, 'removeVmReplication'>;
+
+const WORDS: Record<OtherStep, [verb: string, does: string]> = {
   cancelFailover: [
     'Cancel the failover of',
     'The replica is turned off, and the former primary is the primary again. Whatever was written to the replica since the failover is lost.',
@@ -20,20 +24,21 @@ const WORDS: Record<ReplicaStep, [verb: string, does: string]> = {
     'Reverse the replication of',
     'The copy that is in use now sends its writes to the former primary. After an unplanned failover, all blocks are compared first.',
   ],
-  removeVmReplication: [
-    'Remove the replication of',
-    'Replication ends, and the other copy is deleted. The copy that is in use stays where it is.',
+  deleteOtherCopy: [
+    'Delete the other copy of',
+    'The other copy is deleted, with all that only it has. The copy that is in use stays where it is.',
   ],
 };
 
 const UNLOCKS = 'The primary is unlocked, and stays off until you start it. No work is lost.';
 
-export function StepDialog({ step, vms, onClose }: Machines & { step: ReplicaStep }) {
+export function StepDialog({ step, vms, onClose }: Machines & { step: OtherStep }) {
   const [verb, does] = WORDS[step];
   const unlocks = useDatacenter(
     ({ tables }) =>
       step === 'cancelFailover' && vms.every((vm) => tables.vms.get(vm)?.replica?.stage === 'prepared'),
   );
+  const onlyThere = useOnlyThere(vms);
   const title = `${verb} ${useSubject(vms)}`;
   const orders = vms.map((vm): ReplicaOrder =>
     step === 'reverseVmReplication'
@@ -45,7 +50,7 @@ export function StepDialog({ step, vms, onClose }: Machines & { step: ReplicaSte
     <Frame
       {...{ title, orders, isDangerous, onClose }}
       label={title}
-      description={unlocks ? UNLOCKS : does}
+      description={unlocks ? UNLOCKS : sentences(step === 'deleteOtherCopy' && onlyThere, does)}
     />
   );
 }

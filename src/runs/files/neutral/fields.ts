@@ -11,7 +11,7 @@ import { neutralSeed } from './seed.ts';
 /** Fields whose text is a choice from a list, an amount or a time. */
 const WITHOUT_NAMES = new Set(
   `adapter afterward app application assignedMB authentication replication replicaHealth workAtRisk workLost runningCopies screen uptime pingsLost automatic balancing balancingLevel client configurationVersion controller count
-  criticalErrorAction currency curve curves diskType do downtime edition fabric fact fault goal guest hostsOn install kind
+  criticalErrorAction currency curve curves diskType do downtime edition end fabric fact fault goal guest hostsOn install kind
   letter longest lostMemory macType machines media memoryStatus moveType mpio newLunKind node obtained offlineAction os outage parked path place
   plan power powerPlan priority profile purpose quorumModel raid readyWhen refused resiliency resiliencyLevel restartAction restarted
   result role roles spareVotes startAction startsAt state test times tip topic transfer transport type unavailable updates used

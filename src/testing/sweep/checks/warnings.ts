@@ -1,5 +1,6 @@
 /** Compares the warnings of a diagnosis with a plain reading of the records, before and after the plan is carried out. */
 import { idOf, type Warning } from '../../../domain/diagnosis/warnings.ts';
+import { placeOf } from '../../../domain/machines/disk-places.ts';
 import { isServing } from '../../../domain/machines/vm-status.ts';
 import type { Cluster } from '../../../domain/records/failover-cluster.ts';
 import type { Host, Lun } from '../../../domain/records/hardware.ts';
@@ -153,6 +154,13 @@ const readRecords = (world: World): string[] =>
       ({ witness, replicas = [], cluster }) => witness && replicas.length > 0 && `${cluster} replicas`,
     ),
     ...Object.values(world.luns).flatMap((lun) => ofLun(world, lun)),
+    ...Object.values(world.vms).map(
+      ({ id, replica, disks }) =>
+        replica?.former === null &&
+        !replica.removedAt &&
+        disks.some((disk) => replica.machine.disks.every((it) => placeOf(it) !== placeOf(disk))) &&
+        `${id} disks`,
+    ),
     ...Object.values(world.vms).map(({ id, replica }) =>
       typeof replica?.former?.runsSince === 'number'
         ? `${id} twice`
@@ -199,7 +207,9 @@ const WHAT: Record<
 const linesOf = (it: Warning): string[] => {
   if (it.kind === 'array' || it.kind === 'pool') return [`${it.array} array`];
   if (it.kind === 'replica')
-    return it.vms.map((vm) => `${vm} ${it.why === 'twoCopies' ? 'twice' : 'replica'}`);
+    return it.vms.map(
+      (vm) => `${vm} ${it.why === 'twoCopies' ? 'twice' : it.why === 'lacksDisks' ? 'disks' : 'replica'}`,
+    );
   if (it.kind === 'poolFull') return [`${it.array} full`];
   if (it.kind === 'noCopy') return [`${it.array} copy`];
   if (it.kind === 'volumesLost') return it.luns.map((lun) => `${lun} all`);

@@ -1,20 +1,30 @@
 /** Replicas whose health is not Normal, and what the replicas of unavailable virtual machines can do (R-1817). */
-import { outgrownDisks } from '../../../../domain/replica/disks.ts';
+import type { ReplicaFinding } from '../../../../domain/replica/diagnosis-text.ts';
+import { lacksDisks, outgrownDisks } from '../../../../domain/replica/disks.ts';
 import type { Blocked, Blocker } from '../../../../domain/diagnosis.ts';
 import type { Warning, WarningAction } from '../../../../domain/diagnosis/warnings.ts';
 import type { VmId } from '../../../../domain/ids.ts';
 import { isUntold, type ReplicaTrouble } from '../../../../domain/replica/replica.ts';
 import { stepEndsAt } from '../../../../domain/replica/standing.ts';
+import { joinedFlaws, joinedLoss } from '../../../../domain/replication/loss.ts';
 import type { SimMs } from '../../../../domain/units.ts';
 import type { ReadWorld } from '../../../kernel/context.ts';
-import { pointsNow } from '../../../manage/copy-loss.ts';
+import { pointsNow, replicaFlaws } from '../../../manage/copy-loss.ts';
 import { isReplicated, type Replicated } from '../../../manage/replica/ends.ts';
 import { checkFailover, needsTurnOff } from '../../../manage/replica/failover.ts';
+import { replicatedIn } from '../../../manage/replica/record.ts';
 import { accepts } from '../../offers/refusal.ts';
 import { warningOf } from './warning.ts';
 
 /** An administrator chose these. Reversing gives up the work that only the former primary has, so that is a choice, too. */
-const INTENDED: ReadonlySet<ReplicaTrouble> = new Set(['suspended', 'noCopy', 'firstCopy', 'notReversed']);
+const INTENDED: ReadonlySet<ReplicaTrouble> = new Set([
+  'suspended',
+  'noCopy',
+  'firstCopy',
+  'notReversed',
+  'suspendedAtReplica',
+  'removed',
+]);
 /** With these, the last copy stays what it is. */
 const STANDS_STILL: ReadonlySet<ReplicaTrouble> = new Set([
   'failed',
@@ -22,6 +32,8 @@ const STANDS_STILL: ReadonlySet<ReplicaTrouble> = new Set([
   'interrupted',
   'suspended',
   'resynchronizing',
+  'suspendedAtReplica',
+  'error',
 ]);
 
 const actionFor = (vm: Replicated): Extract<WarningAction, { args: { vm: VmId } }> | null => {
@@ -39,6 +51,8 @@ const actionFor = (vm: Replicated): Extract<WarningAction, { args: { vm: VmId } 
     case 'needsResync':
       return { name: outgrownDisks(vm, machine).length > 0 ? 'expandReplica' : 'resyncVmReplication', args };
     case 'suspended':
+    case 'suspendedAtReplica':
+    case 'error':
       return { name: 'resumeVmReplication', args };
     case 'noCopy':
       return { name: 'startInitialReplication', args };
@@ -97,12 +111,27 @@ const warningFor = (world: ReadWorld, why: ReplicaTrouble, all: readonly Replica
   });
 };
 
+const incompleteAmong = (world: ReadWorld, vms: readonly Replicated[]): Warning[] => {
+  const some = vms.filter(lacksDisks);
+  const { missingDisks } = joinedFlaws(some.map((vm) => replicaFlaws(world, vm)));
+  const finding: ReplicaFinding = {
+    kind: 'replica',
+    vms: some.map(({ id }) => id),
+    why: 'lacksDisks',
+    missingDisks,
+    lastCopyAt: null,
+    until: null,
+    ready: [],
+  };
+  return some.length === 0 ? [] : [warningOf(world, finding, { since: null, isIntended: true })];
+};
+
 /** One warning for each kind of trouble. Its action is that of the first virtual machine that would accept one. */
 export const replicaWarnings = (world: ReadWorld, ids: readonly VmId[]): Warning[] => {
   const troubled = ids.map((id) => world.vms[id]).filter(isReplicated);
-  return [...Map.groupBy(troubled, ({ replica }) => replica.trouble)].flatMap(([why, all]) =>
-    why === null ? [] : warningFor(world, why, all),
-  );
+  return [...Map.groupBy(troubled, ({ replica }) => replica.trouble)]
+    .flatMap(([why, all]) => (why === null ? [] : warningFor(world, why, all)))
+    .concat(incompleteAmong(world, troubled));
 };
 
 const OF_STORAGE: ReadonlySet<string> = new Set(['array', 'pool', 'lun', 'noPath', 'configuration']);
@@ -122,11 +151,13 @@ export const withReplicas = (world: ReadWorld, blocked: Blocked): Blocked => {
   const vms = isOutOfService(blocked.blocker)
     ? blocked.vms.filter((id) => canFailOver(world, id) || needsTurnOff(world, id))
     : [];
-  const lost = vms.map((id) => pointsNow(world, world.vms[id] as Replicated)[0].workLostMs);
+  const { workLostMs: mostLostMs, ...flaws } = joinedLoss(
+    vms.map((id) => pointsNow(world, replicatedIn(world, id))[0]),
+  );
   if (vms.length === 0) return blocked;
   const arePaused = vms.some((id) => needsTurnOff(world, id));
   return {
     ...blocked,
-    replicas: { vms, mostLostMs: extreme(Math.max, lost)!, ...(arePaused && { arePaused }) },
+    replicas: { vms, mostLostMs, ...flaws, ...(arePaused && { arePaused }) },
   };
 };

@@ -1,0 +1,16 @@
+import type { Refusal } from '../../domain/refusals.ts';
+import type { FaultRule } from './fault-rule.ts';
+
+/** R-1823: there is nothing to heal. The replication has to be resumed. */
+export const replicationError: FaultRule<'replicationError'> = {
+  check: (world, { vm: id }): Refusal | null => {
+    const { name: vm, replica } = world.vms[id];
+    if (!replica) return { ok: false, because: 'vm-not-replicated', field: 'fault.vm', facts: { vm } };
+    const facts = { vm, is: replica.state, needs: 'a replication that is sending its logs' };
+    return replica.stage === 'replicating' && (replica.paused ?? replica.obstacle ?? replica.work) === null
+      ? null
+      : { ok: false, because: 'replica-in-other-state', field: 'fault.vm', facts };
+  },
+  inject: (ctx, { vm }, cause) => ctx.after(0, 'replicas.stop', { vm }, { class: 8, cause }),
+  heal: () => {},
+};

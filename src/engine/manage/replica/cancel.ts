@@ -1,0 +1,89 @@
+/** Canceling a failover. It is done at the replica, so the former primary need not work, and is not told (R-1813). */
+import { savedAt } from '../../../domain/connect/note.ts';
+import type { CauseId, HostId, VmId } from '../../../domain/ids.ts';
+import { isRemovedAt, type FormerPrimary } from '../../../domain/replica/replica.ts';
+import { isDecided } from '../../checks/cluster-checks.ts';
+import type { Check } from '../../checks/order.ts';
+import { setState } from '../../cluster/resources/resource.ts';
+import { needsMemoryFile } from '../../hyperv/memory.ts';
+import { startFailure } from '../../hyperv/start-checks.ts';
+import { setPhase } from '../../hyperv/virtual-machine.ts';
+import type { Ctx, ReadWorld } from '../../kernel/context.ts';
+import { resume } from '../moving/ending.ts';
+import { checkHostInService } from '../moving/target.ts';
+import { disksAreSettled, isFree, targetOf } from './failover.ts';
+import { holderOf, hostsOf, type Replicated } from './ends.ts';
+import { change, changeLog, replicatedIn, tell } from './record.ts';
+import { swap } from './swap.ts';
+
+/** A cluster that is down takes the virtual machine back as well. One that is deciding something is waited for. */
+export const checkReturn = (world: ReadWorld, vm: Replicated): Check => {
+  const { cluster } = vm.replica;
+  if (cluster === null || world.clusters[cluster].component === null) return isFree(world, vm);
+  const refusal =
+    isDecided(world, cluster, 'vm') ??
+    disksAreSettled(world, vm) ??
+    checkHostInService(world, vm, homeOf(world, vm), true);
+  return refusal ? { ...refusal, field: 'vm' } : isFree(world, vm);
+};
+
+/** If no host can open the files of the former primary, any node that is in service owns its role. */
+const homeOf = (world: ReadWorld, vm: Replicated): HostId => {
+  const { replica } = vm;
+  if (holderOf(world, replica) !== null) return targetOf(world, vm);
+  const isInService = (host: HostId) =>
+    checkHostInService(world, vm, host, replica.cluster !== null) === null;
+  return [replica.host, ...hostsOf(world, replica)].find(isInService) ?? replica.host;
+};
+
+/** A former primary takes no memory, so its host may have given that away meanwhile. */
+const canContinue = (world: ReadWorld, id: VmId): boolean => {
+  const vm = world.vms[id];
+  const needs = vm.resource === null ? [] : world.resources[vm.resource].dependsOn;
+  return (
+    startFailure(world, vm, world.hosts[vm.lastHost]) === null &&
+    world.hosts[vm.lastHost].goingDown === null &&
+    needs.every((it) => world.resources[it].state === 'Online')
+  );
+};
+
+const continueRunning = (ctx: Ctx, id: VmId, { runsSince, inside }: FormerPrimary, cause: CauseId): void => {
+  const { now: since } = ctx.world;
+  const vm = ctx.edit('vms', id);
+  const on = ctx.world.hosts[vm.lastHost];
+  const { bootedAt = runsSince, ranMs = 0, note = savedAt(vm.note) } = inside ?? {};
+  const told = tell(ctx, id, 'formerPrimaryContinues', { host: on.id, cause });
+  Object.assign(vm, {
+    bootedAt,
+    ranMs: ranMs + since - runsSince!,
+    memoryLost: false,
+    startedOn: { ...on.cpu },
+    cpuUses: !on.cpuLacks && !vm.cpuCompatibility,
+  });
+  if (vm.dynamicMemory === null) vm.memoryFileMB = needsMemoryFile(ctx.world, vm, on) ? null : 0;
+  setPhase(ctx, id, { kind: 'running', on: on.id, since, guest: { kind: 'ready', since } }, told);
+  if (vm.note) vm.note.text = note;
+  if (vm.resource === null) return;
+  ctx.edit('resources', vm.resource).wanted = true;
+  setState(ctx, vm.resource, 'Online', told);
+};
+
+/** What was written since the failover is discarded, and the former primary is the primary again. */
+export const turnBack = (ctx: Ctx, id: VmId, cause: CauseId): CauseId => {
+  const { world } = ctx;
+  const vm = replicatedIn(world, id);
+  const [former, { isPlanned }] = [vm.replica.former!, vm.replica.lastFailover!];
+  const told = tell(ctx, id, 'replicaFailoverChanged', { data: { what: 'canceled' }, cause });
+  swap(ctx, id, homeOf(world, vm), told);
+  const { note } = Object.assign(ctx.edit('vms', id), { subnet: former.subnet });
+  if (note) Object.assign(note, { saves: [...note.former], text: note.former.at(-1)?.text ?? '' });
+  change(ctx, id, {
+    stage: former.needsResync || isRemovedAt(vm.replica, 'primary') ? 'waiting' : 'replicating',
+    former: null,
+    lastFailover: null,
+  });
+  if (isPlanned) changeLog(ctx, id, { unsent: [], lastCopyAt: world.now });
+  if (former.runsSince !== null && canContinue(world, id)) continueRunning(ctx, id, former, told);
+  else if (former.runsSince !== null || former.restarts) resume(ctx, id, told);
+  return told;
+};

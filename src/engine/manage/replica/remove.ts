@@ -1,0 +1,78 @@
+/** The end of a replication. Each end is removed alone and keeps its copy, and the last copy is never deleted (R-1821). */
+import type { CauseId, VmId } from '../../../domain/ids.ts';
+import { isRemovedAt, type ReplicaEnd } from '../../../domain/replica/replica.ts';
+import { refuse, type Check, type CommandRule } from '../../checks/order.ts';
+import { storedOnMB } from '../../hyperv/own-luns.ts';
+import { noteCopy } from '../../hyperv/replica-luns.ts';
+import type { Ctx, ReadWorld } from '../../kernel/context.ts';
+import {
+  atOnce,
+  cannotSend,
+  endAnswers,
+  factsOf,
+  hasNoTest,
+  isNotLastCopy,
+  isReached,
+  replicaChecks,
+  takeSpace,
+} from './checks.ts';
+import { areConnected, holderOf, senderOf, serverName, type Replicated } from './ends.ts';
+import { change, replicatedIn, tell } from './record.ts';
+import { dropWaitingLogs } from './waiting-logs.ts';
+
+export const isFormerOff = (world: ReadWorld, vm: Replicated): Check =>
+  (vm.replica.former?.runsSince ?? null) === null
+    ? null
+    : refuse('former-primary-runs', 'vm', factsOf(world, vm));
+
+export const canDeleteCopy = (world: ReadWorld, vm: Replicated): Check =>
+  hasNoTest(world, vm) ?? isFormerOff(world, vm) ?? isReached(world, vm) ?? isNotLastCopy(world, vm);
+
+export const deleteCopy = (ctx: Ctx, id: VmId, cause: CauseId): CauseId => {
+  const { replica } = replicatedIn(ctx.world, id);
+  const what = `was removed, and its copy on ${serverName(ctx.world, replica)} was deleted`;
+  const told = tell(ctx, id, 'replicaChanged', { data: { what }, cause });
+  dropWaitingLogs(ctx, id, told);
+  for (const lun of replica.machine.luns) {
+    takeSpace(ctx, lun, -storedOnMB(replica.machine, lun), told);
+    noteCopy(ctx.edit('luns', lun), id, false);
+  }
+  ctx.edit('vms', id).replica = undefined;
+  return told;
+};
+
+const canRemoveBoth = (world: ReadWorld, vm: Replicated): Check =>
+  canDeleteCopy(world, vm) ??
+  cannotSend(
+    world,
+    vm,
+    areConnected(world, senderOf(world, vm)!, holderOf(world, vm.replica)!) ? null : 'network',
+    vm.replica,
+  );
+
+const canRemoveAt = (world: ReadWorld, vm: Replicated, end: ReplicaEnd): Check =>
+  isRemovedAt(vm.replica, end)
+    ? refuse('vm-not-replicated', 'end', { vm: `the ${end} of ${vm.name}` })
+    : (endAnswers(world, vm, end) ?? (end === 'replica' ? hasNoTest(world, vm) : null));
+
+/** A primary stops logging, and is unlocked. A replica loses its recovery points, which makes a failover final. */
+const removeAt = (ctx: Ctx, id: VmId, end: ReplicaEnd, cause: CauseId): CauseId => {
+  const replica = change(ctx, id, { paused: null });
+  replica.removedAt = [...(replica.removedAt ?? []), end];
+  if (end === 'primary' && replica.former === null)
+    replica.stage = replica.log.lastCopyAt === null ? 'ready' : 'waiting';
+  if (end === 'replica') replica.pointsFrom = ctx.world.now + 1;
+  if (end === 'replica' && replica.stage === 'failedOver') replica.stage = 'completed';
+  return tell(ctx, id, 'replicaChanged', {
+    data: { what: `was removed at the ${end}; both copies were kept` },
+    cause,
+  });
+};
+
+export const removeVmReplication: CommandRule<'removeVmReplication'> = (ctx, { vm: id, end }) =>
+  replicaChecks(ctx.world, id, (vm) =>
+    end ? canRemoveAt(ctx.world, vm, end) : canRemoveBoth(ctx.world, vm),
+  ) ??
+  atOnce(ctx, 'removeVmReplication', id, (cause) =>
+    end ? removeAt(ctx, id, end, cause) : deleteCopy(ctx, id, cause),
+  );

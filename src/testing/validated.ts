@@ -12,6 +12,7 @@ const FILES = {
   'two nodes': 'two-node',
   'two sites': 'two-sites',
   pool: 'hyperconverged',
+  replica: 'replica',
 };
 export type Bundled = keyof typeof FILES;
 

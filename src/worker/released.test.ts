@@ -3,6 +3,7 @@ import { IDBFactory } from 'fake-indexeddb';
 import { afterAll, describe, expect, it } from 'vitest';
 import { openLab } from '../../mocks/testing/api-lab.ts';
 import { HOUR } from '../domain/units.ts';
+import { followPlans } from '../engine/testing/follow-plans.ts';
 import type { Engine } from '../engine/wiring/core.ts';
 import { diceOf } from '../engine/testing/dice.ts';
 import { followsSoon, mixOf, nextWait, ORDERS } from '../engine/testing/random-orders.ts';
@@ -154,4 +155,24 @@ describe.each(sampled(files.filter((file) => sampleIn(file).links)))('%s', (file
       expect(read.replayFrom === undefined).toBe(to === 'present');
     },
   );
+});
+
+describe.each(files.filter((file) => file.includes('/replicas-')))('%s', (file) => {
+  it('given replications in any state, when the recovery plans are followed, then all are home and healthy', async () => {
+    const opened = await open(file);
+    await opened.lab.json('GET /clusters');
+    const engine = opened.engine();
+    const all = () => Object.values(engine.world.vms).filter(({ testOf }) => !testOf);
+    // No plan undoes what an administrator chose.
+    for (const { id: vm, replica } of all()) {
+      if (replica!.stage === 'prepared') engine.order('cancelFailover', { vm });
+      for (const name of ['stopTestFailover', 'startInitialReplication', 'resumeVmReplication'] as const)
+        engine.order(name, { vm });
+    }
+    followPlans(engine);
+    expect(reach(engine, engine.world.now + 48 * HOUR)).toEqual([]);
+    expect(all().map((vm) => [vm.name, engine.world.hosts[vm.lastHost].site, vm.replica!.health])).toEqual(
+      all().map(({ name }) => [name, 'site:1', 'Normal']),
+    );
+  });
 });

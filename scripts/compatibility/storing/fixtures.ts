@@ -7,6 +7,7 @@ import { HOUR, MINUTE, SECOND, type SimMs } from '../../../src/domain/units.ts';
 import { randomRun } from '../../../src/engine/testing/random-run.ts';
 import { randomScenario } from '../../../src/engine/testing/random-scenario.ts';
 import { caseOf, fileOf, type CaseFile } from '../../../src/testing/case-file.ts';
+import { REPLICATIONS } from './replications.ts';
 
 export type Fixture = {
   name: string;
@@ -37,6 +38,11 @@ const shipped = (name: string, orders: CaseFile['orders']) => (): CaseFile => ({
 });
 
 const SHIPPED: readonly Fixture[] = [
+  ...REPLICATIONS.map(({ name, orders, until }) => ({
+    name,
+    file: () => ({ ...shipped('replica', orders)(), until: '3h' }),
+    until,
+  })),
   {
     name: 'a-node-is-evacuated',
     file: shipped('reference', [

@@ -55,7 +55,7 @@ export const FAULT_SUMMARIES: Record<FaultKind, string> = {
   reservationStolen:
     'A host outside the cluster takes the reservation. The disk fails at the next health check and is restarted.',
   lunFill:
-    'Little free space is left. Below 2048 MB, a warning is logged. Below 200 MB, running virtual machines are paused.',
+    'Little free space is left. Below 2048 MB, a warning is logged. Below 200 MB, running virtual machines are paused; from Windows Server 2016, only when a write fails.',
   dirtyVolume: 'The next time the disk is brought Online, Chkdsk runs first, which takes extra time.',
   witnessDiskFail:
     'The witness loses its vote. The cluster stays up as long as its nodes have a majority without it.',

@@ -59,6 +59,12 @@ export const REFUSED_OF_REPLICAS: RefusedOrder[] = [
     changes: SERVER,
     before: [enable({ start: false }), aloneIsOff],
   }),
+  refused(
+    'a primary without its LUN',
+    on('removeVmReplication'),
+    'last-copy vm',
+    after(fault('lunLost', { lun: 'LUN1' })),
+  ),
   refused('disks of equal size', on('expandReplica'), 'replica-disks-fit vm', after()),
   refused('no hourly point', on('startTestFailover', { point: 1 }), 'no-such-recovery-point point', after()),
   refused(

@@ -8,6 +8,27 @@ import type { Ctx } from '../../engine/kernel/context.ts';
 
 export const REPLICA_SWITCHES: readonly SwitchedOff[] = [
   off(
+    'R-1821',
+    'any copy can be deleted',
+    'the-last-copy-outlives-its-replication',
+    ['manage/replica/checks.ts', 'isNotLastCopy'],
+    always(null),
+  ),
+  off(
+    'R-1822',
+    'logs take no space',
+    'waiting-logs-fill-the-volume',
+    ['manage/replica/waiting-logs.ts', 'countWaitingLogs'],
+    idle,
+  ),
+  off(
+    'R-1823',
+    'no error stops it',
+    'replication-stops-until-it-is-resumed',
+    ['manage/replica/stages.ts', 'stopWithError'],
+    idle,
+  ),
+  off(
     'R-1800',
     'no host accepts replicas',
     'a-replica-is-refused',
@@ -125,6 +146,7 @@ export const REPLICA_SWITCHES: readonly SwitchedOff[] = [
 ];
 
 const TESTED = 'src/engine/manage/replica/replica.test.ts';
+const ENDS = 'src/engine/manage/replica/ends.test.ts';
 
 /** The site of an old domain controller was lost 100 s after its last log closed. */
 const afterLoss = (lab: Lab) => {
@@ -138,6 +160,31 @@ const afterLoss = (lab: Lab) => {
 };
 
 export const REPLICA_CHECKS: readonly Checked[] = [
+  {
+    ...off('R-1820', 'every copy is whole', ENDS, ['manage/copy-loss.ts', 'replicaFlaws'], always({})),
+    check: (lab) => {
+      const engine = afterLoss(lab);
+      engine.order('configureVmReplication', { vm: 'vm:1', connected: false });
+      return lab.answer(engine, 'diagnosis', {}).diagnosis.machines[0].replicas?.cutOff;
+    },
+    sees: ['SQL01'],
+  },
+  {
+    ...off(
+      'R-1824',
+      'no machine is away',
+      ENDS,
+      ['../domain/replica/replica.ts', 'needsWayHome'],
+      always(false),
+    ),
+    check: (lab) => {
+      const engine = lab.createEngine(productDatacenter('replica'));
+      engine.order('plannedFailover', { vm: 'vm:1', shutDown: true, reverse: true, start: true });
+      engine.runUntil(1_000_000);
+      return lab.answer(engine, 'recoveryPlan', {}).stages.length;
+    },
+    sees: 1,
+  },
   {
     ...off(
       'R-1816',

@@ -19,6 +19,7 @@ export const UNLOGGED_EVENTS: Record<UnloggedFact, 'hidden' | 'shown'> = {
 
   replicaLogsGrew: 'hidden',
   formerPrimaryContinues: 'shown',
+  replicaSuspended: 'shown',
   replicaTested: 'shown',
   replicaPrepared: 'shown',
   replicaFailedOver: 'shown',

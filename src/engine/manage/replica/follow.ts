@@ -165,6 +165,7 @@ const CHANGES_SHARES: ReadonlySet<FactName> = new Set([
   'replicaFailedOver',
   'replicaChanged',
   'replicaCopying',
+  'replicaStopped',
 ]);
 
 /** The replicas that an event concerns; null: any of them. */

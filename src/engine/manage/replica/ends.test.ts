@@ -1,0 +1,121 @@
+/** What a copy lacks, that the last one is kept, and the way home. */
+import { expect, it } from 'vitest';
+import type { LunId, VmId } from '../../../domain/ids.ts';
+import { isServing } from '../../../domain/machines/vm-status.ts';
+import { HOUR, MINUTE, SECOND } from '../../../domain/units.ts';
+import { sampleSize } from '../../../testing/sample-size.ts';
+import { answer } from '../../answers/queries.ts';
+import { createEngine, type Engine } from '../../engine.ts';
+import { isServed } from '../../hardware/lun-access.ts';
+import { diceOf } from '../../testing/dice.ts';
+import { followPlans } from '../../testing/follow-plans.ts';
+import { productDatacenter } from '../../../testing/product-datacenters.ts';
+import { likelyAtReplicas } from '../../testing/random-replica-steps.ts';
+import { replicaActions, withReplicas } from '../../testing/random-replicas.ts';
+import { ORDER_NAMES, ORDERS } from '../../testing/random-orders.ts';
+import { accepted } from '../../testing/run.ts';
+import { pointsNow } from '../copy-loss.ts';
+import { replicatedIn } from './record.ts';
+
+const vm = 'vm:1';
+const sample = () => createEngine(productDatacenter('replica'));
+const wait = (engine: Engine, ms: number) => engine.runUntil(engine.world.now + ms);
+const loseSite = (engine: Engine) => {
+  accepted(engine, 'injectFault', { fault: { kind: 'siteLoss', site: 'site:1' } });
+  wait(engine, 3 * MINUTE);
+};
+
+it('given a disk that was added later, then the warning, the plan and the event name it, and the health stays Normal', () => {
+  const engine = sample();
+  accepted(engine, 'addDisk', {
+    vm,
+    disk: 'Data',
+    type: 'dynamic',
+    sizeMB: 1_024,
+    lun: 'lun:1',
+    place: null,
+    parent: null,
+  } as never);
+  wait(engine, 12 * MINUTE);
+  expect(engine.world.vms[vm].replica!.health).toBe('Normal');
+  expect(JSON.stringify(answer(engine, 'diagnosis', {}).warnings)).toContain('the whole disk Data of SQL01');
+  loseSite(engine);
+  expect(answer(engine, 'recoveryPlan', {}).replicaFailover!.text).toContain('the whole disk Data of SQL01');
+  accepted(engine, 'failOverVm', { vm, point: 0, start: true });
+  expect(JSON.stringify(engine.world.history)).toContain(
+    'the whole disk Data of SQL01, and 2 min of other work',
+  );
+});
+
+it('given a disconnected replica, when its site is lost, then the plan offers to fail over and connect it', () => {
+  const engine = sample();
+  accepted(engine, 'configureVmReplication', { vm, connected: false });
+  loseSite(engine);
+  const { back, connect } = answer(engine, 'recoveryPlan', {}).replicaFailover!;
+  expect([back.length, connect]).toEqual([5, [vm]]);
+});
+
+it('given a guest that writes, then its replica never promises no loss', () => {
+  const engine = sample();
+  for (let at = 0; at < 11 * MINUTE; at += SECOND) {
+    engine.runUntil(at);
+    expect(pointsNow(engine.world, replicatedIn(engine.world, vm))[0].workLostMs).toBeGreaterThan(0);
+  }
+});
+
+it('given an unplanned failover, when the plans are followed, then all are home with a healthy replica', () => {
+  const engine = sample();
+  const all = () => Object.values(engine.world.vms);
+  wait(engine, 12 * MINUTE);
+  loseSite(engine);
+  for (const { id } of all()) accepted(engine, 'failOverVm', { vm: id, point: 0, start: true });
+  wait(engine, HOUR);
+  expect([...new Set(followPlans(engine))].slice(-4)).toEqual([
+    'turnOffReplica',
+    'markAsReplica',
+    'reverseVmReplication',
+    'plannedFailover',
+  ]);
+  expect(
+    all().map((it) => [engine.world.hosts[it.lastHost].site, it.replica!.health, isServing(it)]),
+  ).toEqual(all().map(() => ['site:1', 'Normal', true]));
+});
+
+/** Those with a complete copy on storage that works. */
+const survivors = ({ world }: Engine): VmId[] => {
+  const works = (luns: readonly LunId[]) => luns.every((lun) => isServed(world, world.luns[lun]));
+  return Object.values(world.vms).flatMap(({ id, luns, replica, testOf }) => {
+    const hasOther =
+      replica && (replica.former ? replica.stage !== 'marked' : replica.log.lastCopyAt !== null);
+    return !testOf && (works(luns) || (hasOther && works(replica.machine.luns))) ? id : [];
+  });
+};
+
+it('given random disasters, then no action deletes the last copy of a virtual machine, unless deleting it is the action', () => {
+  let refused = 0;
+  for (let seed = 0; seed < sampleSize(15, 600); seed += 1) {
+    const dice = diceOf(`last-copy/${seed}`);
+    const engine = createEngine(withReplicas(`${seed}`, dice));
+    for (let step = 0; step < 60; step += 1) {
+      const names = dice.roll() < 0.8 ? replicaActions(engine.world) : ORDER_NAMES;
+      const order =
+        step % 20 === 5
+          ? ({
+              name: 'injectFault',
+              args: { fault: { kind: 'siteLoss', site: dice.pick(['site:1', 'site:2']) } },
+            } as const)
+          : (likelyAtReplicas(engine, dice) ?? ORDERS[dice.pick(names)](engine, dice));
+      if (step % 20 === 0) engine.order('healEverything', {});
+      if (!order) continue;
+      const before = survivors(engine).filter((id) => engine.world.vms[id].replica);
+      const result = engine.order(order.name, order.args as never);
+      if (!result.ok && result.because === 'last-copy') refused += 1;
+      const gone = ['injectFault', 'removeVm'].includes(order.name)
+        ? []
+        : before.filter((id) => !survivors(engine).includes(id));
+      expect({ seed, order, gone }).toEqual({ seed, order, gone: [] });
+      wait(engine, dice.below(5 * MINUTE));
+    }
+  }
+  expect(refused).toBeGreaterThan(0);
+}, 600_000);

@@ -57,6 +57,8 @@ export const ASSUMPTION_TOPICS = [
   'shared',
   /** The nodes have different processors. No machine uses compatibility mode, and processors of unknown order fit. */
   'processors',
+  /** The interval and the volume of replicas and, where the files lack them, their server and their age. */
+  'replicas',
 ] as const;
 
 export type AssumptionTopic = (typeof ASSUMPTION_TOPICS)[number];

@@ -42,6 +42,7 @@ const CAVEATS: Record<AssumptionTopic, { concerns: Concerns } & ({ assumed: stri
   directory: { concerns: of('directory'), assumed: 'the domain controller' },
   array: { concerns: of('array', 'controller'), assumed: 'the arrays' },
   site: { concerns: of('site'), assumed: 'the site' },
+  replicas: { concerns: of('array'), assumed: 'the server, interval and age of replicas' },
   switches: { concerns: ofNetworks, assumed: 'the switches' },
   paths: { concerns: of('path', 'controller'), assumed: 'the storage paths' },
   drives: { concerns: losesHosts, assumed: 'which drives are cluster disks' },

@@ -108,6 +108,20 @@ export type InventoryHost = {
   drives: { media: string | null; sizeMB: number | null; isCache: boolean; isHealthy: boolean | null }[];
 };
 
+/** The other copy of a primary of Hyper-V Replica. */
+export type InventoryReplica = {
+  /** The worse of both ends. */
+  health: 'Normal' | 'Warning' | 'Critical' | null;
+  /** Of its last copy, before the newest one in the same file. Unless that one is healthy, the copy may be older. */
+  age: { minutes: number; isExact: boolean } | null;
+  /** null: the files have only the primary. */
+  host: string | null;
+  /** `host` is the name of one of the hosts. */
+  isListed: boolean;
+  hasSwitch: boolean;
+  lacksDisks: boolean;
+};
+
 export type InventoryMachine = {
   /** Several machines can have the same. */
   name: string;
@@ -160,6 +174,7 @@ export type InventoryMachine = {
   autoFailback: boolean | null;
   failoverThreshold: number | null;
   failoverPeriodHours: number | null;
+  replica?: InventoryReplica;
 };
 
 export type InventoryVolume = {

@@ -52,7 +52,6 @@ const BEARING: Record<ReadCode, EvidenceTopic | 'recorded' | 'harmless'> = {
   placeholder: 'harmless',
   // The verdict is about failovers inside a cluster, in which a replica has no part.
   replica: 'harmless',
-  replicated: 'harmless',
   'replica-critical': 'harmless',
   'replica-runs': 'harmless',
   'replica-unreadable': 'harmless',

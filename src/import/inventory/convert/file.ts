@@ -22,6 +22,7 @@ import {
 import type { Part } from './parts.ts';
 import { isRunning } from './placement.ts';
 import { realPoolOf } from './real-pool.ts';
+import { replicaOf, replicationsOf, serverFields, type Replication } from './replicas.ts';
 import { isDirectory } from './settings.ts';
 import { Storage, type MadeLun } from './storage.ts';
 import { vmIn } from './vms.ts';
@@ -50,15 +51,25 @@ const fileServerFor = (part: Part, context: Context): string => {
   ).take('FS1');
 };
 
-type Shared = { context: Context; networks: Networks; lunNames: FreeNames };
+type Shared = {
+  context: Context;
+  networks: Networks;
+  lunNames: FreeNames;
+  groupNames: FreeNames;
+  replications: Replication[];
+};
 
 /** `number` tells the witness and the pool of a part from those of the others; it is empty if there is one part. */
-const piecesOf = (part: Part, number: string, { context, networks, lunNames }: Shared) => {
+const piecesOf = (part: Part, number: string, shared: Shared) => {
+  const { context, networks, lunNames, groupNames, replications } = shared;
   remarkOn(part, context);
   const storage = new Storage(part, context, lunNames);
   // The Map shows machines in the order of the file.
   const runningFirst = part.placed.toSorted((a, b) => +isRunning(b) - +isRunning(a));
   const vms = runningFirst.map((placed) => ({ ...vmIn(placed, part, context), ...storage.store(placed) }));
+  const replicas = replications
+    .filter(({ to }) => to.part === part)
+    .map((it) => [it.from.placed.machine.name, { replica: replicaOf(it, storage, context) }] as const);
   const own = storage.luns();
   const quorumModel = part.isCluster
     ? quorumModelOf(part, context, own.length === 0 || own.some(({ pool }) => !pool))
@@ -75,10 +86,23 @@ const piecesOf = (part: Part, number: string, { context, networks, lunNames }: S
     luns: pool ? [] : luns,
     pool,
     vms,
+    replicas,
     faults: [...recordWitness(part, quorumModel, context), ...recordPaths(part, links, context)],
-    hosts: part.hosts.map((host) => ({ ...hostIn(host, part, context), nics: portsWith(links.get(host)!) })),
+    hosts: part.hosts.map((host) => ({
+      ...hostIn(host, part, context),
+      nics: portsWith(links.get(host)!),
+      ...serverFields(host, replications, groupNames),
+    })),
     clusters: part.isCluster
-      ? [{ ...clusterOf(part, context), quorumModel, ...(witness && { witness }), ...(share && { share }) }]
+      ? [
+          {
+            ...clusterOf(part, context),
+            quorumModel,
+            ...(witness && { witness }),
+            ...(share && { share }),
+            ...serverFields(part, replications, groupNames),
+          },
+        ]
       : [],
   };
 };
@@ -97,8 +121,14 @@ export const fileOf = (parts: readonly Part[], inventory: Inventory, context: Co
     context,
     networks: new Networks(inventory.networks, context),
     lunNames: new FreeNames('Volume'),
+    groupNames: new FreeNames(
+      'Broker',
+      parts.flatMap(({ placed }) => placed.map(({ machine }) => machine.name)),
+    ),
+    replications: replicationsOf(parts, context),
   };
-  const pieces = parts.map((part, i) => piecesOf(part, parts.length > 1 ? String(i + 1) : '', shared));
+  const withAssumed = [...new Set([...parts, ...shared.replications.map(({ to }) => to.part)])];
+  const pieces = withAssumed.map((part, i) => piecesOf(part, parts.length > 1 ? String(i + 1) : '', shared));
   const arrays = arraysOf(pieces, context);
   const pools = pieces.flatMap(({ pool }) => pool ?? []);
   const orders = pieces
@@ -106,7 +136,8 @@ export const fileOf = (parts: readonly Part[], inventory: Inventory, context: Co
     .map((fault) => ({ at: '0s', do: 'injectFault', ...fault }));
   recordDatacenter(parts, inventory, context, arrays.length > 0 || pools.length === 0);
   const clusters = parts.filter(({ isCluster }) => isCluster);
-  const vms = pieces.flatMap((piece) => piece.vms);
+  const replicas = new Map(pieces.flatMap((piece) => piece.replicas));
+  const vms = pieces.flatMap((piece) => piece.vms).map((vm) => ({ ...vm, ...replicas.get(vm.name) }));
   return {
     format: 'failover-lab/1',
     name: clusters.length === 1 && clusters[0].group.cluster ? clusters[0].name : 'Imported datacenter',

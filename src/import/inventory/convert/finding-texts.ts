@@ -28,6 +28,18 @@ export const FINDING_TEXTS = {
     'doubt',
     '# [cluster has|clusters have] different processors, and it is not known whether running virtual machines can move between them. The simulation assumes that they can.',
   ),
+  'replica-left-out': text(
+    'left-out',
+    `${VMS} [is|are] imported without [its replica|their replicas], so no failover to [it|them] is played.`,
+  ),
+  'replica-server': text(
+    'changed',
+    '# replica [server is|servers are] assumed, with separate storage and enough memory. Add the files of the real [one|ones] to check that.',
+  ),
+  replicated: text(
+    'changed',
+    `${VMS} [has its replica|have their replicas]. Assumed: a copy every 5 min, no older recovery points, and a volume with room. Both ends are simulated in one site.`,
+  ),
   'from-vmware': text(
     'changed',
     '# VMware [host becomes a Hyper-V host|hosts become Hyper-V hosts] with the same virtual machines. Datastores become volumes; restart priorities and rules are kept.',

@@ -15,7 +15,7 @@ export type Group = {
 
 const UNNAMED = 'HVCLUSTER01';
 
-const newGroup = (key: string, title: string, cluster: InventoryCluster | null = null): Group => ({
+export const newGroup = (key: string, title: string, cluster: InventoryCluster | null = null): Group => ({
   key,
   title,
   isCluster: key !== 'stand-alone',
@@ -35,9 +35,12 @@ export const groupsOf = ({ clusters, hosts, machines }: Inventory, notes: Notes)
   const named = new Map(clusters.map((it) => [it.name, newGroup(`cluster ${it.name}`, it.name, it)]));
   const [unnamed, alone] = [newGroup('unnamed', UNNAMED), newGroup('stand-alone', 'Stand-alone hosts')];
   const byHost = Map.groupBy(machines, ({ host }) => host);
+  const receivers = new Set(machines.map(({ replica }) => replica?.host));
   for (const host of hosts) {
     const own = byHost.get(host.name) ?? [];
-    const isAlone = host.standalone || (own.length > 0 && own.every(({ clustered }) => clustered === false));
+    const isAlone =
+      host.standalone ||
+      ((own.length > 0 || receivers.has(host.name)) && own.every(({ clustered }) => clustered === false));
     const group = (host.cluster !== null && named.get(host.cluster)) || (isAlone ? alone : unnamed);
     group.hosts.push(host);
   }

@@ -77,6 +77,22 @@ describe('random inventories with random choices', () => {
       expect(scenario.vms.filter(({ state }) => state === 'running')).toHaveLength(review.size.running);
       expect(changedSilently(inventory, scenario, review)).toEqual([]);
 
+      const kept = inventory.machines.filter(
+        ({ physical }) => !physical || countOf(review, 'physical') === 0,
+      );
+      const given = kept.flatMap(({ replica }) => replica ?? []);
+      const replicas = scenario.vms.flatMap(({ replica }) => replica ?? []);
+      expect(replicas.length + countOf(review, 'replica-left-out')).toBe(given.length);
+      expect(
+        replicas.filter((it) => it.state === 'Replicating' || it.autoResynchronize).length,
+      ).toBeLessThanOrEqual(
+        given.filter(
+          ({ health, age, lacksDisks }) =>
+            !lacksDisks &&
+            (health === 'Normal' || (health !== 'Critical' && age?.isExact && age.minutes <= 15)),
+        ).length,
+      );
+      expect(file).not.toHaveProperty('sites');
       const host = diceOf(seed).pick(scenario.hosts).name;
       const isBalanced = scenario.clusters.some(({ roleSettings }) => roleSettings?.balancing === 'always');
       const faultAt = (isBalanced ? 25 : 45) * MINUTE;

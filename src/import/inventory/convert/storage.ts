@@ -8,7 +8,7 @@ import { isLocal } from './bars.ts';
 import { MOST, type Context, type Machine } from './machines.ts';
 import { wholeWithin } from './notes.ts';
 import { aboutOf, type Part } from './parts.ts';
-import type { Placed } from './placement.ts';
+import type { Host, Placed } from './placement.ts';
 import { poolOf, type PoolKind } from './pool.ts';
 
 type Kind = 'plain' | 'csv' | 'smb' | 'cluster-file-system';
@@ -71,6 +71,24 @@ export class Storage {
       this.#lunFor(volume, placed, usedMB + (i === 0 ? memoryFileMB(machine) : 0)),
     );
     return { diskMB, luns, ...(isThin && { disks: luns.map(() => ({ type: 'dynamic', usedMB })) }) };
+  }
+
+  /** Returns the LUN for a replica, with room to start it: a shared volume that has the space, or the disks of a single host. */
+  storeReplica(machine: Machine, on: Host): string {
+    const { isCluster } = this.#part;
+    const neededMB = machine.usedDiskMB + memoryFileMB(machine);
+    const hasRoom = (it: Lun) =>
+      it.neededMB + neededMB + LEAST_FREE_MB <= Math.min(FULL_MB, it.given?.sizeMB ?? Infinity);
+    const key = `replicas ${on.name}`;
+    let lun = isCluster ? this.#luns.find((it) => it.kind === 'csv' && hasRoom(it)) : this.#open.get(key);
+    if (lun === undefined || !hasRoom(lun)) {
+      const name = this.#names.take(isCluster ? 'Replicas' : `${on.name} replicas`);
+      lun = { name, kind: isCluster ? 'csv' : 'plain', given: undefined, neededMB: 0 };
+      this.#open.set(key, lun);
+      this.#luns.push(lun);
+    }
+    lun.neededMB += neededMB;
+    return lun.name;
   }
 
   /** To be called once, after all virtual machines are stored. */

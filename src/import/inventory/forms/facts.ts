@@ -24,7 +24,7 @@ export type VolumeName = { name: string; kind: 'csv' | 'smb' | 'drive' | 'datast
 
 /** Its part in Hyper-V Replica. `lastAt`: the local time of the last replication, as text. */
 export type ReplicationFact = {
-  mode: 'primary' | 'replica' | 'test';
+  mode: 'primary' | 'replica' | 'extended' | 'test';
   health: 'Normal' | 'Warning' | 'Critical' | null;
   lastAt: string | null;
 };

@@ -87,12 +87,7 @@ const FINDINGS = {
   replica: [
     'left-out',
     (n) =>
-      `${was(n, 'replica')} left out. A replica is a copy that Hyper-V Replica keeps turned off until a failover, so it is not down, and needs no memory now.`,
-  ],
-  replicated: [
-    'left-out',
-    (n) =>
-      `${has(n, 'machine')} a replica on another host or cluster. The simulation starts without it, so no failover to it is played.`,
+      `${was(n, 'replica')} left out. A replica is turned off until a failover, and is imported only with its primary: add the files of that host. Test and extended replicas are not imported.`,
   ],
   template: ['left-out', (n) => `${was(n, 'template')} left out.`],
   agent: ['left-out', (n) => `${was(n, 'vCLS agent')} left out. vCenter replaces those by itself.`],

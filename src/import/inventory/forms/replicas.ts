@@ -3,9 +3,11 @@
  * ConvertTo-Json writes, those of Msvm_ComputerSystem.
  */
 import { nameKey } from '../../../domain/names.ts';
+import { MINUTE } from '../../../domain/units.ts';
 import { formatMB } from '../../../format/format.ts';
 import type { TableRecord } from '../../tables/fields.ts';
 import { shortened } from '../../tables/sheet.ts';
+import type { InventoryReplica } from '../inventory.ts';
 import type { MachineFact, ReplicationFact } from './facts.ts';
 import type { Findings } from './findings.ts';
 import type { RowContext } from './form.ts';
@@ -20,7 +22,8 @@ export const REPLICA_FIELDS = {
 const MODES = vocabulary('None, Primary, Replica, TestReplica or ExtendedReplica', [
   ['none|0', null],
   ['primary|1', 'primary'],
-  ['(extended)?replica|2|4', 'replica'],
+  ['replica|2', 'replica'],
+  ['extendedreplica|4', 'extended'],
   ['testreplica|3', 'test'],
 ]);
 
@@ -72,7 +75,71 @@ const lastText = ({ replication }: MachineFact): string =>
 const isDormant = ({ replication, power }: MachineFact): boolean =>
   Boolean(replication) && replication!.mode !== 'primary' && power !== 'on' && power !== 'paused';
 
-/** Returns the machines without the replicas that are off, and reports what the files say of Hyper-V Replica. */
+const hasMode =
+  (mode: ReplicationFact['mode']) =>
+  ({ replication }: MachineFact): boolean =>
+    replication!.mode === mode;
+
+const minuteOf = ({ replication }: MachineFact): number =>
+  Date.parse(`${replication!.lastAt!.replace(' ', 'T')}Z`) / MINUTE;
+
+/** No export says when it was made, but a healthy replication in it is at most one interval older. */
+const agesOf = (all: readonly MachineFact[]): Map<MachineFact, InventoryReplica['age']> => {
+  const files = Map.groupBy(
+    all.filter(({ replication }) => replication!.lastAt),
+    ({ origin }) => origin.file,
+  );
+  return new Map(
+    [...files.values()].flatMap((dated) => {
+      const newest = dated.reduce((most, it) => Math.max(most, minuteOf(it)), -Infinity);
+      const isExact = dated.some(({ replication }) => replication!.health === 'Normal');
+      return dated.map((it) => [it, { minutes: newest - minuteOf(it), isExact }] as const);
+    }),
+  );
+};
+
+/** Both ends have the same id. Where one has none, a name counts if only one primary and one replica have it. */
+const pairsIn = (all: readonly MachineFact[]): Map<MachineFact, MachineFact> => {
+  const pairs = new Map<MachineFact, MachineFact>();
+  for (const field of ['id', 'name'] as const) {
+    const paired = new Set([...pairs].flat());
+    const rest = all.filter((it) => it[field] && !paired.has(it));
+    for (const same of Map.groupBy(rest, (it) => nameKey(it[field]!)).values()) {
+      const [primaries, copies] = [same.filter(hasMode('primary')), same.filter(hasMode('replica'))];
+      if (primaries.length !== 1 || copies.length !== 1) continue;
+      if (field === 'id' || !primaries[0].id || !copies[0].id) pairs.set(primaries[0], copies[0]);
+    }
+  }
+  return pairs;
+};
+
+const WORST_FIRST = ['Critical', 'Warning', 'Normal'] as const;
+
+/** Gives each primary its `replica`, unless that runs after a failover. Returns the replicas that have a primary. */
+const joinEnds = (all: readonly MachineFact[]): Set<MachineFact> => {
+  const [pairs, ages] = [pairsIn(all), agesOf(all)];
+  for (const primary of all.filter(hasMode('primary'))) {
+    const copy = pairs.get(primary);
+    if (copy && !isDormant(copy)) continue;
+    const ends = copy ? [primary, copy] : [primary];
+    const health = WORST_FIRST.find((one) => ends.some((it) => it.replication!.health === one)) ?? null;
+    const known = ends.flatMap((it) => (it.replication!.health === health && ages.get(it)) || []);
+    primary.replica = {
+      health,
+      age:
+        known.length === 0
+          ? null
+          : { minutes: Math.max(...known.map((it) => it.minutes)), isExact: known.some((it) => it.isExact) },
+      host: copy?.host ?? null,
+      isListed: false,
+      hasSwitch: Boolean(copy?.switches?.length),
+      lacksDisks: (copy?.disksOn?.length || Infinity) < (primary.disksOn?.length ?? 0),
+    };
+  }
+  return new Set(pairs.values());
+};
+
+/** Returns the machines without the replicas that are off, which become a part of their primary or are reported. */
 export const withoutReplicas = (machines: readonly MachineFact[], findings: Findings): MachineFact[] => {
   const all = machines.filter(({ replication }) => replication);
   const critical = all.filter(({ replication }) => replication!.health === 'Critical');
@@ -81,7 +148,8 @@ export const withoutReplicas = (machines: readonly MachineFact[], findings: Find
     const machine = ends.find(({ replication }) => replication!.mode === 'primary') ?? ends[0];
     findings.add('replica-critical', `${describe(machine)}: ${lastText(machine)}`);
   }
-  for (const machine of all) {
+  const joined = joinEnds(all);
+  for (const machine of all.filter((it) => !(joined.has(it) && isDormant(it)))) {
     const { mode } = machine.replication!;
     const memory = machine.memoryMB ? `, needs ${formatMB(machine.memoryMB)} to start` : '';
     if (isDormant(machine))
@@ -89,8 +157,7 @@ export const withoutReplicas = (machines: readonly MachineFact[], findings: Find
         'replica',
         `${describe(machine)}: ${mode === 'test' ? 'a test' : lastText(machine)}${memory}`,
       );
-    else if (mode === 'primary') findings.add('replicated', `${describe(machine)}: ${lastText(machine)}`);
-    else if (mode === 'replica') findings.add('replica-runs', describe(machine));
+    else if (mode === 'replica' || mode === 'extended') findings.add('replica-runs', describe(machine));
   }
   return machines.filter((machine) => !isDormant(machine));
 };

@@ -214,5 +214,16 @@ export const randomInventory = (seed: string): Inventory => {
       up: flag(),
     })),
   );
+  for (const one of machines.filter(() => roll() < 0.3)) {
+    const listed = maybe(hostNames);
+    one.replica = {
+      health: pick(['Normal', 'Normal', 'Warning', 'Critical', null] as const),
+      age: roll() < 0.7 ? { minutes: pick(NUMBERS), isExact: roll() < 0.7 } : null,
+      host: listed ?? maybe(NAMES),
+      isListed: listed !== null,
+      hasSwitch: roll() < 0.5,
+      lacksDisks: roll() < 0.1,
+    };
+  }
   return inventory({ clusters, hosts, machines, volumes, networks });
 };

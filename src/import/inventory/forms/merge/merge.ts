@@ -21,6 +21,11 @@ const cutOwnersOf = ({ name, cluster, firstOwners }: MachineFact, { hosts, findi
   return { areOwnersCut: true as const };
 };
 
+const replicaOf = ({ replica }: MachineFact, { hosts }: Merging) => {
+  const host = replica?.host && hosts.find(replica.host);
+  return replica && { replica: host ? { ...replica, host: host.name, isListed: true } : replica };
+};
+
 const machineOf = (fact: MachineFact, stored: Stored, merging: Merging): InventoryMachine => {
   const { hosts, clusters } = merging;
   // Below its depth, ConvertTo-Json joins a list with spaces.
@@ -57,6 +62,7 @@ const machineOf = (fact: MachineFact, stored: Stored, merging: Merging): Invento
     autoFailback: fact.autoFailback ?? null,
     failoverThreshold: fact.failoverThreshold ?? null,
     failoverPeriodHours: fact.failoverPeriodHours ?? null,
+    ...replicaOf(fact, merging),
   };
 };
 

@@ -1,0 +1,211 @@
+/** Gives each primary of Hyper-V Replica its replica. Where the files are silent, the replica protects less rather than more. */
+import { HOST_RESERVE_MB, vmMemoryMB } from '../../../domain/hosts/memory.ts';
+import { PROFILES } from '../../../domain/load/profiles.ts';
+import { appOf } from '../../../domain/assessment/server.ts';
+import { peakMBs } from '../../../domain/replica/log.ts';
+import { USUAL_REPLICA, type ScenarioReplica } from '../../../domain/replica/replica.ts';
+import { FreeNames } from '../../../domain/text/free-names.ts';
+import { MINUTE } from '../../../domain/units.ts';
+import { can, newestOf, VERSIONS } from '../../../domain/versions.ts';
+import { formatDuration, formatMB } from '../../../format/format.ts';
+import { sumOf } from '../../../format/numbers.ts';
+import { LIMITS } from '../../../scenario/limits.ts';
+import type { InventoryReplica } from '../inventory.ts';
+import { newGroup } from './groups.ts';
+import type { Context, Machine } from './machines.ts';
+import { mostOf, type Notes } from './notes.ts';
+import { aboutOf, type Part } from './parts.ts';
+import type { Host, Placed } from './placement.ts';
+import type { Storage } from './storage.ts';
+
+type End = { part: Part; host: Host };
+type Primary = End & { placed: Placed; given: InventoryReplica };
+export type Replication = { from: Primary; to: End };
+
+const ASSUMED_HOST = 'REPLICA01';
+const MEMORY_STEP_MB = 16_384;
+const YEAR_HOURS = 8_760;
+/** The longest interval of Hyper-V. A copy that is no older shows that copies still arrive. */
+const FRESH_MINUTES = 15;
+
+const nameOf = ({ part, host }: End): string => (part.isCluster ? part : host).name;
+
+const leaveOut = ({ placed }: Primary, why: string, notes: Notes): [] => {
+  notes.find('replica-left-out', `${placed.machine.name}: ${why}`);
+  return [];
+};
+
+const primariesIn = (part: Part, notes: Notes): Primary[] =>
+  part.placed.flatMap((placed) => {
+    const given = placed.machine.given.replica;
+    if (!given) return [];
+    const from = { part, host: placed.on, placed, given };
+    if (!can(part.os, 'replica')) return leaveOut(from, 'its version has no Hyper-V Replica', notes);
+    return given.lacksDisks ? leaveOut(from, 'the replica has fewer disks than the primary', notes) : from;
+  });
+
+const toListed = (primaries: readonly Primary[], parts: readonly Part[], notes: Notes): Replication[] => {
+  const ends = new Map(parts.flatMap((part) => part.hosts.map((host) => [host.given?.name, { part, host }])));
+  return primaries.flatMap((from) => {
+    const to = ends.get(from.given.host!);
+    if (!to) return leaveOut(from, `${from.given.host} is not imported`, notes);
+    if (!can(to.part.os, 'replica')) return leaveOut(from, `${nameOf(to)} has no Hyper-V Replica`, notes);
+    if (nameOf(to) === nameOf(from)) return leaveOut(from, `both copies are on ${nameOf(to)}`, notes);
+    const isAmbiguous = !to.part.isCluster && parts.some((it) => it.isCluster && it.name === to.host.name);
+    return isAmbiguous ? leaveOut(from, `${nameOf(to)} is also the name of a cluster`, notes) : { from, to };
+  });
+};
+
+const mayAssumeServers = (notes: Notes): boolean =>
+  notes.option<'assume' | 'leave'>({
+    key: 'replica-server',
+    label: 'Replica server',
+    because:
+      'Machines are replicated to a server that the files do not describe. Add its files to import the real one.',
+    options: [
+      ['assume', 'A single host that can run its replicas'],
+      ['leave', 'None: leave these replicas out'],
+    ],
+    suggestion: 'assume',
+  }) === 'assume';
+
+const hostFor = (name: string, own: readonly Primary[], { os }: Part): Host => {
+  const neededMB = HOST_RESERVE_MB + sumOf(own, ({ placed }) => vmMemoryMB(placed.machine.presentMB));
+  const ramMB = Math.min(VERSIONS[os].hostMB, Math.ceil(neededMB / MEMORY_STEP_MB) * MEMORY_STEP_MB);
+  return {
+    given: null,
+    name,
+    ramMB,
+    cpus: mostOf(own, ({ host }) => host.cpus),
+    isOn: true,
+    isPaused: false,
+  };
+};
+
+/** One host for each that only a replica names, and one for all replicas of which the files have only the primary. */
+const toAssumed = (primaries: readonly Primary[], parts: readonly Part[], notes: Notes): Replication[] => {
+  if (primaries.length === 0) return [];
+  const [byServer, hosts] = [
+    Map.groupBy(primaries, ({ given }) => given.host),
+    parts.flatMap((it) => it.hosts),
+  ];
+  const fits = parts.length < LIMITS.arrays && hosts.length + byServer.size <= LIMITS.hosts;
+  if (!fits || !mayAssumeServers(notes))
+    return primaries.flatMap((from) => leaveOut(from, 'the files do not describe its replica server', notes));
+  const names = new FreeNames(
+    'Host',
+    [...hosts, ...parts].map(({ name }) => name),
+  );
+  const group = newGroup('stand-alone', 'Replica servers');
+  const os = newestOf(primaries.map((it) => it.part));
+  const part: Part = { group, name: group.title, os, isCluster: false, hosts: [], placed: [] };
+  return [...byServer].flatMap(([name, own]) => {
+    const host = hostFor(names.take(name ?? ASSUMED_HOST), own, part);
+    part.hosts.push(host);
+    notes.find('replica-server', `${host.name}: ${formatMB(host.ramMB)}`);
+    return own.map((from) => ({ from, to: { part, host } }));
+  });
+};
+
+/** An assumed server is in a part of its own, which `parts` lacks. */
+export const replicationsOf = (parts: readonly Part[], { notes }: Context): Replication[] => {
+  const primaries = parts.flatMap((part) => primariesIn(part, notes));
+  const { listed = [], others = [] } = Object.groupBy(primaries, ({ given }) =>
+    given.isListed ? 'listed' : 'others',
+  );
+  return [...toListed(listed, parts, notes), ...toAssumed(others, parts, notes)];
+};
+
+const ageOf = ({ health, age }: InventoryReplica, notes: Notes): number => {
+  if (health === 'Normal') return 0;
+  const minutes = Math.min(age?.minutes ?? 0, YEAR_HOURS * 60);
+  if (age?.isExact) return minutes;
+  const hours = notes.amount({
+    key: 'replica-age',
+    label: 'Age of stalled replicas',
+    because:
+      'The files do not show how long ago these replications stopped. A failover loses that much work.',
+    least: 1,
+    most: YEAR_HOURS,
+    unit: 'hours',
+    suggestion: 24,
+  });
+  return Math.max(minutes, hours * 60);
+};
+
+/** R-1808, at the busiest time of its application. */
+const logsFit = ({ name, diskMB }: Machine, minutes: number, { settings }: Context): boolean => {
+  const app = settings.applications === 'guessed' ? appOf(name) : 'none';
+  return peakMBs({ ...PROFILES[app], app }) * minutes * 60 < diskMB / 2;
+};
+
+type Standing = Pick<ScenarioReplica, 'state' | 'lastCopyAgeMinutes'>;
+
+/** The files give the health but not its cause, so this is a state that has the same health and does not heal. */
+const standingOf = ({ from, to }: Replication, context: Context): Standing => {
+  const { health, age } = from.given;
+  if (health !== 'Normal' && health !== 'Critical' && age === null)
+    return { state: 'ReadyForInitialReplication', lastCopyAgeMinutes: 0 };
+  const minutes = ageOf(from.given, context.notes);
+  const isFresh = minutes <= FRESH_MINUTES;
+  const isBroken =
+    health === 'Critical' ||
+    !from.host.isOn ||
+    !(to.part.isCluster || to.host.isOn) ||
+    !logsFit(from.placed.machine, isFresh ? USUAL_REPLICA.frequencySeconds / 60 : minutes + 60, context);
+  if (isBroken) return { state: 'WaitingForStartResynchronize', lastCopyAgeMinutes: minutes };
+  return isFresh
+    ? { state: 'Replicating', lastCopyAgeMinutes: 0 }
+    : { state: 'Suspended', lastCopyAgeMinutes: minutes };
+};
+
+const standingText = ({ state, lastCopyAgeMinutes }: Standing): string => {
+  const age = `with a copy that is ${formatDuration(lastCopyAgeMinutes * MINUTE)} old`;
+  return {
+    Replicating: 'replicating',
+    ReadyForInitialReplication: 'no copy yet, because the files show none',
+    Suspended: `paused, ${age}`,
+    WaitingForStartResynchronize: `needs a resynchronization, ${age}`,
+  }[state];
+};
+
+const isConnected = ({ hasSwitch }: InventoryReplica, notes: Notes): boolean =>
+  hasSwitch ||
+  notes.option<'no' | 'yes'>({
+    key: 'replica-network',
+    label: 'Network of replicas',
+    because:
+      'The files show no virtual switch for some replicas. Users cannot reach a disconnected replica after a failover.',
+    options: [
+      ['no', 'Not connected, as Hyper-V creates them'],
+      ['yes', 'Connected'],
+    ],
+    suggestion: 'no',
+  }) === 'yes';
+
+/** The field `replica` of the primary. `storage`: that of the part which receives it. */
+export const replicaOf = (replication: Replication, storage: Storage, context: Context) => {
+  const [{ from, to }, { notes }] = [replication, context];
+  const [{ machine }, standing] = [from.placed, standingOf(replication, context)];
+  notes.assume('replicas', aboutOf(from.part));
+  notes.find('replicated', `${machine.name} to ${nameOf(to)}: ${standingText(standing)}`);
+  return {
+    to: nameOf(to),
+    lun: storage.storeReplica(machine, to.host),
+    connected: isConnected(from.given, notes),
+    ...standing,
+    // Otherwise the first simulated night would mend what is broken in reality.
+    ...(standing.state !== 'Replicating' && { autoResynchronize: false }),
+  };
+};
+
+/** The fields that a cluster, or a single host, needs for its replications. */
+export const serverFields = (end: Part | Host, all: readonly Replication[], groupNames: FreeNames) => {
+  const isIt = ({ part, host }: End) => end === (part.isCluster ? part : host);
+  const receives = all.some(({ to }) => isIt(to));
+  const hasBroker = 'hosts' in end && (receives || all.some(({ from }) => isIt(from)));
+  return {
+    ...(hasBroker && { replicaBroker: groupNames.take(`${end.name}-Broker`) }),
+    ...(receives && { replicaServer: {} }),
+  };
+};

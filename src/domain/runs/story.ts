@@ -18,7 +18,15 @@ export const DETAILS = [
   'writes',
 ] as const;
 
-export const BOARD_NAMES = ['company', 'failures', 'premium', 'breakEven', 'choice', 'licenses'] as const;
+export const BOARD_NAMES = [
+  'company',
+  'failures',
+  'premium',
+  'breakEven',
+  'choice',
+  'licenses',
+  'backup',
+] as const;
 export type BoardName = (typeof BOARD_NAMES)[number];
 
 /** With an `amount`, it has a bar. */

@@ -1,4 +1,4 @@
-/** What a host says about the copies of Hyper-V Replica that it keeps. They are off, so they get a note and no tile. */
+/** What a host says about the copies of Hyper-V Replica that it keeps. Critical is the health of the replication: the copy is only old. */
 import type { HostId } from '../../domain/ids.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { listed } from '../../domain/text/listed.ts';
@@ -9,7 +9,7 @@ export type ReplicaNote = { tone: 'ok' | 'warning'; text: string; short: string 
 /** What one copy is called, and several. The worst come first, because a small host has room for one note. */
 const KINDS = {
   runs: ['Former primary running', 'Former primaries running'],
-  Critical: ['Replica in critical state', 'Replicas in critical state'],
+  Critical: ['Replica not being updated', 'Replicas not being updated'],
   Warning: ['Replica with a warning', 'Replicas with a warning'],
   former: ['Former primary', 'Former primaries'],
   Normal: ['Replica', 'Replicas'],

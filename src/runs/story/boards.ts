@@ -115,7 +115,7 @@ const failureOf = ({ failures }: DesignCost, name: RateName) =>
 const isWhole = (count: number): boolean => Math.abs(count / Math.round(count) - 1) < 0.02;
 
 /** Such as `once in 20 years`, `3 times in 10 years` or `3 times a year`. Years are whole. */
-const oftenText = (perYear: number): string => {
+export const oftenText = (perYear: number): string => {
   const rough = (count: number) => count.toLocaleString('en-US', { maximumSignificantDigits: 2 });
   if (perYear === 0) return 'never';
   if (rough(perYear) === '1') return 'once a year';
@@ -314,6 +314,6 @@ const choice = (plan: Plan): Argued => {
 };
 
 export const BOARDS_OF_PLAN = { company, failures, premium, breakEven, choice } satisfies Record<
-  Exclude<BoardName, 'licenses'>,
+  Exclude<BoardName, 'licenses' | 'backup'>,
   (plan: Plan) => Argued
 >;

@@ -175,9 +175,9 @@ export const STORIES: readonly (StoryCard & { id: string })[] = [
   {
     id: 'the-last-five-minutes',
     title: 'The last five minutes',
-    takes: '2 minutes',
+    takes: '3 minutes',
     audience: 'Anyone whose second site is Hyper-V Replica',
-    shows: 'Why a replica needs a person to start it, and how much work it loses',
+    shows: 'What a replica is, how much work it loses, and what it costs beside a backup',
   },
   {
     id: 'the-same-jobs-on-hyper-v',

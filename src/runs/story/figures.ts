@@ -1,5 +1,8 @@
 /** The figures that texts take from the run, such as `{longest}` or `{cost of SERVER01}`. */
 import { pingGapsOf } from '../../domain/connect/pings.ts';
+import { diskName } from '../../domain/machines/disk-places.ts';
+import { twinOf } from '../../domain/replica/disks.ts';
+import { disksText, joinedLoss, type CopyLoss } from '../../domain/replication/loss.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { ofCluster } from '../conditions/readings.ts';
 import { lastOutageMs, sumsOf, type Service } from '../conditions/tally.ts';
@@ -166,6 +169,23 @@ const firstOutageMs = ({ outage, pastOutages }: Service, now: SimMs): SimMs => {
 const lostPings = ({ vms, world }: Scope): number[] =>
   vms.flatMap((vm) => pingGapsOf(vm, world.now)).map(({ lost }) => lost);
 
+/** The last failover of each virtual machine to its replica, with the disks that only the former primary has. */
+export const failoversOf = (vms: readonly Vm[]) =>
+  vms.flatMap((vm) => {
+    if (!vm.replica?.lastFailover) return [];
+    const former = { ...vm, ...vm.replica.machine };
+    const missingDisks = former.disks.flatMap((disk) =>
+      twinOf(vm, disk) ? [] : `${diskName(former, disk)} of ${vm.name}`,
+    );
+    return { missingDisks, ...vm.replica.lastFailover };
+  });
+
+/** A missing disk comes first, so that "of work" can follow. */
+export const lostWork = ({ workLostMs, missingDisks = [] }: CopyLoss): Measured => ({
+  amount: workLostMs,
+  value: `${missingDisks.length > 0 ? `${disksText(missingDisks)} and ` : ''}${time(workLostMs).value}`,
+});
+
 const FIGURES: Record<string, (scope: Scope) => Measured> = {
   machines: ({ vms }) => count(vms.length),
   available: (scope) => count(availableIn(scope)),
@@ -184,8 +204,8 @@ const FIGURES: Record<string, (scope: Scope) => Measured> = {
   pingGaps: (scope) => ({ amount: 0, value: listed(lostPings(scope).slice(-3).map(grouped)) || '0' }),
   votes: ({ world, of }) => count(Number(ofCluster(world, { cluster: of! }).votes())),
   workLost: ({ world, vms }) => {
-    const ofReplicas = vms.flatMap(({ replica }) => replica?.lastFailover?.workLostMs ?? []);
-    if (ofReplicas.length > 0) return time(Math.max(...ofReplicas));
+    const ofReplicas = failoversOf(vms);
+    if (ofReplicas.length > 0) return lostWork(joinedLoss(ofReplicas));
     const failovers = Object.values(world.sites).flatMap(({ failover }) => failover ?? []);
     return time(failovers.toSorted((a, b) => a.startedAt - b.startedAt).at(-1)?.workLostMs ?? 0);
   },

@@ -4,6 +4,7 @@ import { listedAmounts, moneyIn } from '../../engine/business/money/figures.ts';
 import { sumOf } from '../../format/numbers.ts';
 import type { Tell } from '../../scenario/checks/check.ts';
 import { assumedText } from './amounts.ts';
+import { backupBoard } from './backup-board.ts';
 import { BOARDS_OF_PLAN, compared } from './boards.ts';
 import { filled, planOfPart } from './figures.ts';
 import type { StoryFile, WrittenScene } from './schema.ts';
@@ -45,6 +46,16 @@ export const arguedOf = (
   if (name === 'licenses') {
     const argued = licenses(take.scenario, side);
     if (!argued) tell(['board'], 'Windows Server 2025 cannot run this datacenter.', 'Remove this board.');
+    return argued ?? {};
+  }
+  if (name === 'backup') {
+    const argued = backupBoard(take);
+    if (!argued)
+      tell(
+        ['board'],
+        'No virtual machine has failed over to a replica of the datacenter file.',
+        'Put this board after a beat with "failOverVm".',
+      );
     return argued ?? {};
   }
   const ofCost = planOfPart(take, side);

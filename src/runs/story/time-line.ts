@@ -1,10 +1,11 @@
 /** The outages of a story so far as lengths, beside its repairs. After a failover to a copy, also the work that was lost. */
+import { joinedFlaws, losesAnything } from '../../domain/replication/loss.ts';
 import type { Side, TimeLine } from '../../domain/runs/story.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { timeText } from '../../domain/text/clock-text.ts';
 import { formatQuantity } from '../../format/format.ts';
 import type { World } from '../../engine/kernel/world.ts';
-import { time } from './figures.ts';
+import { failoversOf, lostWork, time } from './figures.ts';
 import type { Take } from './take.ts';
 
 type Lane = TimeLine['lanes'][number];
@@ -38,24 +39,26 @@ const labelOf = (order: Scenario['orders'][number]): string | null => {
   return order.do === 'injectFault' && order.fault === 'siteLoss' ? 'Site lost' : null;
 };
 
-/** The first takeover of an array that lost work, or else the failover to a replica that lost the most. */
+/** The first takeover of an array that lost work, or else the failover to a replica that lost the most. It names the missing disks of all. */
 const lossesIn = ({ arrays, vms }: World) => {
-  const ofReplicas = Object.values(vms)
-    .flatMap(({ replica }) => replica?.lastFailover ?? [])
+  const failovers = failoversOf(Object.values(vms));
+  const flaws = joinedFlaws(failovers);
+  const ofReplicas = failovers
     .map(({ at, pointAt, workLostMs }) => ({ at, currentTo: pointAt, workLostMs }))
     .toSorted((a, b) => b.workLostMs - a.workLostMs);
   return [...Object.values(arrays).flatMap(({ replication }) => replication?.takenOver ?? []), ...ofReplicas]
-    .filter(({ workLostMs }) => workLostMs > 0)
+    .map((loss) => ({ ...loss, ...flaws }))
+    .filter(losesAnything)
     .slice(0, 1);
 };
 
 export const timeLineOf = ({ engine: { world }, given }: Take, sides: readonly Side[]): TimeLine => {
   const losses = lossesIn(world);
   const lanes = [
-    ...losses.map(({ currentTo, workLostMs }) => ({
+    ...losses.map(({ currentTo, ...loss }) => ({
       label: 'Work lost',
-      text: time(workLostMs).value,
-      spans: [{ from: currentTo, to: currentTo + workLostMs }],
+      text: lostWork(loss).value,
+      spans: [{ from: currentTo, to: currentTo + loss.workLostMs }],
     })),
     ...(sides.length > 0 ? sides.map((side) => laneOf(world, side)) : [laneOf(world)]),
   ];

@@ -49,6 +49,9 @@ const SHORT_WORDS: Partial<Record<AppKey, string>> = {
   desktop: 'PC',
 };
 
+export const titlesOf = ({ app, name }: Vm): string[] =>
+  app === 'none' ? [name] : [APP_WORDS[app], SHORT_WORDS[app] ?? APP_WORDS[app]];
+
 /** A partner that is a member again does not wait for an application of its own. */
 const partnerLook = (vm: Vm, cluster: GuestCluster, own: Look): Look => {
   const member = cluster.members.find((one) => one.vm === vm.id);
@@ -99,7 +102,7 @@ export const machineOf = (
   const own = lookOf(vm, tile, newsSince);
   const look = partners ? partnerLook(vm, partners, own) : own;
   const isForward = focus.includes(vm);
-  const words = vm.app === 'none' ? [vm.name] : [APP_WORDS[vm.app], SHORT_WORDS[vm.app] ?? APP_WORDS[vm.app]];
+  const words = titlesOf(vm);
   const hasTwin =
     isForward &&
     focus.some((other) => other !== vm && other.app === vm.app && other.guestCluster !== vm.guestCluster);

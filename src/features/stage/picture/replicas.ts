@@ -1,5 +1,7 @@
 /** Hyper-V Replica: an arrow with its health between two panels or rooms, and the link between the sites of two panels. */
-import { TONES } from '../../../explain/picture/part-state.ts';
+import { SECOND } from '../../../domain/units.ts';
+import { formatDuration } from '../../../format/format.ts';
+import { failed, TONES } from '../../../explain/picture/part-state.ts';
 import { flowsBetween, type Flow } from '../../../explain/picture/replica-flows.ts';
 import { middleOf, textWidth, type Rect } from './geometry.ts';
 import { wireOf, type Chip, type Label, type Marks, type Wire } from './marks.ts';
@@ -18,6 +20,17 @@ export const areReplicated = (panels: readonly Panel[]): boolean =>
   panels.length === 2 && flowsBetween(panels[0].state.tables, panels[0].hosts, panels[1].hosts).length > 0;
 
 const line = (from: number, to: number, y: number) => [from, to].map((x) => ({ x, y }));
+
+/** To an audience, "Normal" says less than the interval, and "Critical" sounds like damage to the copies. */
+const plainly = (flow: Flow): Flow => {
+  const replicas = flow.vms.map(({ replica }) => replica!);
+  const [{ frequencySeconds }] = replicas;
+  // Hyper-V notices an obstacle only when the next log closes, but no copy leaves a dead site until then.
+  if (replicas.every(({ health, obstacle }) => health === 'Critical' || obstacle !== null) && flow.sends)
+    return { ...flow, ...failed('Interrupted') };
+  const isRegular = flow.state === 'fine' && replicas.every((it) => it.frequencySeconds === frequencySeconds);
+  return isRegular ? { ...flow, word: `Every ${formatDuration(frequencySeconds * SECOND)}` } : flow;
+};
 
 const arrowOf = (flow: Flow, from: number, to: number, y: number): { wire: Wire; chip: Chip } => {
   const wire = wireOf(flow.isBack ? line(to, from, y) : line(from, to, y), flow);
@@ -46,7 +59,7 @@ const siteAt = ({ panel, room }: End) => panel.state.tables.hosts.get(room.hosts
 
 const between = (left: End, right: End): ReplicaMarks[] => {
   const { panel, rect } = right;
-  const flows = flowsBetween(panel.state.tables, hostsAt(left, right), hostsAt(right, left));
+  const flows = flowsBetween(panel.state.tables, hostsAt(left, right), hostsAt(right, left)).map(plainly);
   if (flows.length === 0) return [];
   const [from, to] = [left.rect.x + left.rect.w, rect.x];
   if (to - from < textWidth(flows[0].name)) {

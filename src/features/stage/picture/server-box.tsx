@@ -4,7 +4,7 @@ import { partAttributes } from '../../../explain/picture/part-state.ts';
 import { Bar } from '../../../ui/controls/bar.tsx';
 import { Icon } from '../../../ui/controls/icons.tsx';
 import { fitting, inUnits, placed, SHAPE, textWidth, type Rect } from './geometry.ts';
-import type { Server } from './servers.ts';
+import { freeRoomOf, type Server } from './servers.ts';
 import { Vote } from './shapes.tsx';
 import { MachineTile } from './tile.tsx';
 import './server-box.css';
@@ -39,12 +39,34 @@ function FreeRoom({ server, rect }: { server: Server; rect: Rect }) {
   );
 }
 
+function Replicas({ server: { replicaTiles, box } }: { server: Server }) {
+  return (
+    <ul aria-label="Replicas">
+      {replicaTiles.map(({ vm, rect, title, detail, isTall }) => (
+        <li
+          key={vm.id}
+          className="stage-tile"
+          style={placed(rect, box)}
+          data-role="replica"
+          data-tone={vm.replica!.health === 'Normal' ? 'ok' : 'warning'}
+        >
+          <p>
+            <b>{title}</b>
+            {!isTall && <span>{detail}</span>}
+          </p>
+          {isTall && (
+            <p>
+              <span>{detail}</span>
+            </p>
+          )}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
 export function ServerBox({ server }: { server: Server }) {
   const { id, name, row, box, tank, tiles, state, tone, words, free, hasVote } = server;
-  const top = Math.min(
-    tank.y + tank.h * (1 - server.keptMB / server.ramMB),
-    ...tiles.map(({ rect }) => rect.y),
-  );
   const withShape = fitting(words, tank.w - SHAPE);
   const status =
     words.length === 0
@@ -72,7 +94,11 @@ export function ServerBox({ server }: { server: Server }) {
           <div className="stage-tank" style={placed(tank, box)}>
             <i style={{ height: `${(100 * server.keptMB) / server.ramMB}%` }} />
           </div>
-          <FreeRoom server={server} rect={{ ...tank, h: top - tank.y }} />
+          {server.replicaTiles.length > 0 ? (
+            <Replicas server={server} />
+          ) : (
+            <FreeRoom server={server} rect={freeRoomOf(server)} />
+          )}
         </>
       )}
       {tiles.length > 0 && (

@@ -14,6 +14,7 @@ import type { Status } from '../../../ui/controls/status-badge.tsx';
 import type { Cell } from './floor-plan.ts';
 import { textWidth } from './geometry.ts';
 import type { PlacedPanel } from './panel.ts';
+import { replicaTilesOf, type ReplicaTile } from './replica-tiles.ts';
 import { tilesOf, type Tile } from './tiles.ts';
 
 /** `words`: what to say, from the longest to the shortest. */
@@ -28,6 +29,8 @@ export type Server = Cell &
     keptMB: number;
     /** What it says of the copies of Hyper-V Replica that it keeps, the longest form first. */
     replicas: string[];
+    /** The same copies as tiles, where they have room. */
+    replicaTiles: ReplicaTile[];
     /** The amount of free memory; empty where none is shown. */
     free: string;
     /** Null while votes are not shown. */
@@ -110,10 +113,22 @@ const misfitsOf = (panel: PlacedPanel, cell: Cell): Server => {
     name,
     row: null,
     replicas: [],
+    replicaTiles: [],
     free: '',
     hasVote: null,
   };
 };
+
+/** The part of the tank above its machines. */
+export const freeRoomOf = ({
+  tank,
+  tiles,
+  keptMB,
+  ramMB,
+}: Cell & Pick<Server, 'tiles' | 'keptMB'>): Cell['tank'] => ({
+  ...tank,
+  h: Math.min(tank.h * (1 - keptMB / ramMB), ...tiles.map(({ rect }) => rect.y - tank.y)),
+});
 
 export const serversOf = (panel: PlacedPanel, voters: readonly Voter[]): Server[] => {
   const { state, plan, parts, votes } = panel;
@@ -128,10 +143,11 @@ export const serversOf = (panel: PlacedPanel, voters: readonly Voter[]): Server[
     if (!host) return misfitsOf(panel, cell);
     const row = hostRowOf(host, state);
     const voter = votes && voters.find(({ id }) => id === host.node);
+    const filled = { ...cell, ...standingOf(host, row, panel), ...tilesOf(panel, cell) };
+    const isUp = filled.state === 'fine' || filled.state === 'atRisk';
     return {
-      ...cell,
-      ...standingOf(host, row, panel),
-      ...tilesOf(panel, cell),
+      ...filled,
+      replicaTiles: isUp ? replicaTilesOf(copies.get(host.id) ?? [], freeRoomOf(filled), panel) : [],
       name: isNarrow ? shortName(host.name, names) : host.name,
       row,
       replicas: replicaTexts(copies.get(host.id)),

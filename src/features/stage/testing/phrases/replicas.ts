@@ -1,17 +1,24 @@
 import type { Seen } from '../seen.ts';
 import type { Phrases } from './phrase.ts';
 
-const hasReplicas = (seen: Seen): boolean =>
+const hasReplicas = (seen: Seen, time = '10:05'): boolean =>
   seen.panel('replica').working === 0 &&
-  /Replicas(?: in critical state)?: 3/.test(seen.panel('replica').all('.stage-free')[0].textContent);
+  seen
+    .panel('replica')
+    .all('[data-role=replica]')
+    .filter(({ textContent }) => textContent.includes(`Replica from ${time}, off`)).length === 3;
 
 export const REPLICAS: Phrases = [
   [
-    /Site A does the work\. Site B has the replicas/,
-    (s) => s.panel('cluster').working === 3 && hasReplicas(s),
+    /a replica is a spare copy, updated every five minutes/,
+    (s) => s.panel('cluster').working === 3 && hasReplicas(s, '10:00') && s.says('Replication: Every 5 min'),
+  ],
+  [
+    /a year, or risk (.*) of downtime/,
+    (s, { words }) => s.says('Backup alone') && s.says(`Downtime ${words[0]}`),
   ],
   [/(?:a server crashes\. seven hours later, )?Site A burns down/, (s) => s.count('host', 'failed') === 2],
-  [/Site A is lost, but the replicas stay off/, (s) => s.waiting === 3 && hasReplicas(s)],
+  [/Site A is lost\. The replicas are intact, but stay off/, (s) => s.waiting === 3 && hasReplicas(s)],
   [/a person starts the replicas/, (s) => s.panel('replica').count('vm', 'moving') === 3],
   [
     /the last (.*) of work never reached Site B/,

@@ -1,0 +1,36 @@
+/** The replicas that a host keeps. They take no memory while they are off, so all have one size, in the room that is free. */
+import type { Vm } from '../../../domain/records/virtual-machines.ts';
+import { clockOf, logAt } from '../../../domain/replica/log.ts';
+import { timeText } from '../../../domain/text/clock-text.ts';
+import { DAY } from '../../../domain/units.ts';
+import { fitting, textWidth, type Rect } from './geometry.ts';
+import { titlesOf } from './machines.ts';
+import { HEIGHT, PADDING } from './named-tiles.ts';
+import type { Panel } from './panel.ts';
+
+export type ReplicaTile = { vm: Vm; rect: Rect; title: string; detail: string; isTall: boolean };
+
+const GAP = 0.5;
+
+/** The time of the copy says what a failover would bring back, whatever the health of the replication. */
+const detailsOf = ({ replica }: Vm, { state }: Panel): string[] => {
+  const { startsAt } = state.datacenter!;
+  const { lastCopyAt } = logAt(replica!, clockOf(startsAt), state.at);
+  if (lastCopyAt === null) return ['Replica, no copy yet', 'No copy yet', 'Empty'];
+  const days = Math.floor((state.at - lastCopyAt) / DAY);
+  const when = days > 0 ? `${days} d old` : `from ${timeText(startsAt, lastCopyAt).slice(0, 5)}`;
+  return [`Replica ${when}, off`, `Replica ${when}`, `Copy ${when}`, 'Replica'];
+};
+
+/** None unless all can be drawn with their words, and none is a former primary. The host then has a note instead. */
+export const replicaTilesOf = (vms: readonly Vm[], room: Rect, panel: Panel): ReplicaTile[] => {
+  const h = Math.min(HEIGHT.twoLines + 1, (room.h - GAP) / vms.length - GAP);
+  if (h < HEIGHT.oneLine || vms.some(({ replica }) => replica!.mode !== 'Primary')) return [];
+  const [w, isTall] = [room.w - 2 * GAP, h >= HEIGHT.twoLines];
+  const tiles = vms.map((vm, i) => {
+    const title = fitting(titlesOf(vm), w - PADDING);
+    const detail = fitting(detailsOf(vm, panel), w - PADDING - (isTall ? 0 : textWidth(title) + 1));
+    return { vm, title, detail, isTall, rect: { x: room.x + GAP, y: room.y + GAP + i * (h + GAP), w, h } };
+  });
+  return tiles.every(({ title, detail }) => title && detail) ? tiles : [];
+};

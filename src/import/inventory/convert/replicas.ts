@@ -35,12 +35,18 @@ const leaveOut = ({ placed }: Primary, why: string, notes: Notes): [] => {
   return [];
 };
 
-const primariesIn = (part: Part, notes: Notes): Primary[] =>
+/** In a datacenter file, the name of such a single host would mean the cluster. */
+const isAmbiguous = ({ part, host }: End, parts: readonly Part[]): boolean =>
+  !part.isCluster && parts.some((it) => it.isCluster && it.name === host.name);
+
+const primariesIn = (part: Part, parts: readonly Part[], notes: Notes): Primary[] =>
   part.placed.flatMap((placed) => {
     const given = placed.machine.given.replica;
     if (!given) return [];
     const from = { part, host: placed.on, placed, given };
     if (!can(part.os, 'replica')) return leaveOut(from, 'its version has no Hyper-V Replica', notes);
+    if (isAmbiguous(from, parts))
+      return leaveOut(from, `${nameOf(from)} is also the name of a cluster`, notes);
     return given.lacksDisks ? leaveOut(from, 'the replica has fewer disks than the primary', notes) : from;
   });
 
@@ -51,8 +57,9 @@ const toListed = (primaries: readonly Primary[], parts: readonly Part[], notes: 
     if (!to) return leaveOut(from, `${from.given.host} is not imported`, notes);
     if (!can(to.part.os, 'replica')) return leaveOut(from, `${nameOf(to)} has no Hyper-V Replica`, notes);
     if (nameOf(to) === nameOf(from)) return leaveOut(from, `both copies are on ${nameOf(to)}`, notes);
-    const isAmbiguous = !to.part.isCluster && parts.some((it) => it.isCluster && it.name === to.host.name);
-    return isAmbiguous ? leaveOut(from, `${nameOf(to)} is also the name of a cluster`, notes) : { from, to };
+    return isAmbiguous(to, parts)
+      ? leaveOut(from, `${nameOf(to)} is also the name of a cluster`, notes)
+      : { from, to };
   });
 };
 
@@ -109,7 +116,7 @@ const toAssumed = (primaries: readonly Primary[], parts: readonly Part[], notes:
 
 /** An assumed server is in a part of its own, which `parts` lacks. */
 export const replicationsOf = (parts: readonly Part[], { notes }: Context): Replication[] => {
-  const primaries = parts.flatMap((part) => primariesIn(part, notes));
+  const primaries = parts.flatMap((part) => primariesIn(part, parts, notes));
   const { listed = [], others = [] } = Object.groupBy(primaries, ({ given }) =>
     given.isListed ? 'listed' : 'others',
   );

@@ -30,9 +30,10 @@ const replicaAfter = (fault: (engine: Engine) => Fault) => {
 const firstBoxOf = ({ servers }: ReturnType<typeof panelsOf>[number]) =>
   renderToStaticMarkup(createElement(ServerBox, { server: servers[0] }));
 
-it('given unhealthy replicas, then their host still says that it keeps them', () => {
+it('given unhealthy replicas, then their host still shows each, with the time of its copy', () => {
   const [, siteB] = replicaAfter(() => ({ kind: 'siteLinkLoss', siteLink: 'siteLink:1' }));
-  expect(firstBoxOf(siteB)).toMatch(/replicas: 2/i);
+  const start = siteB.state.datacenter!.startsAt.slice(11, 16);
+  expect(firstBoxOf(siteB).match(/Copy of [\d:]+/g)).toEqual([`Copy of ${start}`, `Copy of ${start}`]);
 });
 
 it('given a narrow host without storage paths, then it says so', () => {

@@ -18,8 +18,9 @@ const detailsOf = ({ replica }: Vm, { state }: Panel): string[] => {
   const { lastCopyAt } = logAt(replica!, clockOf(startsAt), state.at);
   if (lastCopyAt === null) return ['Replica, no copy yet', 'No copy yet', 'Empty'];
   const days = Math.floor((state.at - lastCopyAt) / DAY);
-  const when = days > 0 ? `${days} d old` : `from ${timeText(startsAt, lastCopyAt).slice(0, 5)}`;
-  return [`Replica ${when}, off`, `Replica ${when}`, `Copy ${when}`, 'Replica'];
+  if (days > 0) return [`Replica ${days} d old, off`, `Copy ${days} d old`];
+  const time = timeText(startsAt, lastCopyAt).slice(0, 5);
+  return [`Replica from ${time}, off`, `Replica from ${time}`, `Copy of ${time}`];
 };
 
 /** None unless all can be drawn with their words, and none is a former primary. The host then has a note instead. */

@@ -19,7 +19,7 @@ import { noteCopy } from '../../hyperv/replica-luns.ts';
 import { push } from '../../kernel/queue.ts';
 import type { World } from '../../kernel/world.ts';
 import { settingsOf } from './enable.ts';
-import { hostsOf, obstacleOf, serverOf, type Replicated } from './ends.ts';
+import { holderOf, hostsOf, obstacleOf, serverOf, type Replicated } from './ends.ts';
 import { FOLLOW, judged } from './follow.ts';
 import { loadOf, newReplica, usedBy } from './record.ts';
 import { BROKER, brokerResourceName } from './servers.ts';
@@ -78,6 +78,7 @@ const addReplica = (world: World, names: Names, name: string, given: ScenarioRep
     given.lun === undefined ? serverOf(world, host)!.lun! : present(world, found(names.lun, given.lun), end);
   const disks = vm.disks.filter((disk) => !given.excludedDisks.some((it) => diskNamed(vm, it) === disk));
   vm.replica = newReplica(world, vm, { ...end, host, lun, disks, settings: settingsOf(given) });
+  vm.replica.host = holderOf(world, vm.replica) ?? host;
   noteCopy(world.luns[lun], vm.id, true);
   world.luns[lun].usedMB += usedBy(vm.replica.machine.disks);
   const why = obstacleOf(world, vm as Replicated);

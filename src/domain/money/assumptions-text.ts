@@ -68,7 +68,7 @@ export const assumptionsOf = (plan: CostPlan, circumstances: Circumstances): str
     open.pools.some(({ replicas }) => replicas) && replicasText(money),
     restartsText(money),
     open.sites > 1 &&
-      `Where the cluster does not take over a lost site itself, an administrator does so after ${money.siteDecisionMinutes} min. If the copies of an array are behind, that is done only for a destroyed site. Failures of the link between the sites are left out.`,
+      `Where the cluster does not take over a lost site itself, an administrator does so after ${money.siteDecisionMinutes} min. The work that the copies lack counts as lost data. Failures of the link between the sites are left out.`,
     disks > 0 &&
       `Of the ${formatCount(disks)} disks in arrays, about ${diskFailuresPerYear(devices).toFixed(2)} fail a year. We assume that RAID covers them.`,
     pools.length > 0 &&

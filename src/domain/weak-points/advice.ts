@@ -24,12 +24,14 @@ const byReason = (isOne: boolean): Partial<Record<string, string>> => ({
 const NO_COPY = 'Without a copy of the disks, the way back is a repair or a restore from backup.';
 const UNUSED_COPY =
   'The disks have a copy in another site, but the cluster does not switch to it automatically. An administrator must fail the site over.';
+const FAILED_COPY =
+  'A site failover does not bring these virtual machines back. Each needs a finished copy of all its disks, and a node with enough memory in the other site.';
 const OF_ARRAY =
   'No simulated design survives the loss of an array automatically. With a copy of the disks in another site, an administrator could fail the site over.';
 const REPLICA =
   'From Windows Server 2012 R2, Hyper-V Replica can keep such a copy, except of guest clusters and pass-through disks.';
 const UNUSED_REPLICA =
-  'A failover to the replicas does not bring these virtual machines back. Each needs a finished copy elsewhere, a host with enough memory, and a connected network. Check the Replication tab.';
+  'A failover to the replicas does not bring these virtual machines back. Each needs a finished copy elsewhere, a host with enough memory, and a network that its users reach. Check the Replication tab.';
 const OF_SITE = 'A synchronous copy of the disks in another site would help.';
 const OF_ONLY_SITE =
   'Only a second site would help, with its own nodes and a copy of the disks. The sample datacenter "Four nodes in two sites" shows one.';
@@ -48,7 +50,7 @@ export const adviceFor = (
   const hasCopy = copies === 'array';
   const ofDisks = (some: readonly Reason[], help: string) =>
     sentences(
-      hasCopy ? UNUSED_COPY : `${help} ${NO_COPY}`,
+      hasCopy ? (lost === 'site' || lost === 'array' ? FAILED_COPY : UNUSED_COPY) : `${help} ${NO_COPY}`,
       hasCopy && some.some((it) => !it.isHighlyAvailable) && LEFT_BEHIND,
     );
   if (fault === 'arrayDown') return ofDisks(reasons, `${OF_ARRAY} ${REPLICA}`);

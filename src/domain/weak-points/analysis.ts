@@ -4,9 +4,10 @@ import type { Evidence, EvidenceTopic } from '../evidence.ts';
 import type { Change } from '../runs/changes.ts';
 import type { SavedHistory } from '../runs/comparison.ts';
 import type { Fault, FaultKind } from '../faults.ts';
-import type { HostId, VmId } from '../ids.ts';
+import type { HostId, SiteId, VmId } from '../ids.ts';
 import type { NamedFaultFields, ScenarioOrder } from '../scenario.ts';
 import type { Signal } from '../signal.ts';
+import type { CopyLoss } from '../replication/loss.ts';
 import type { SimMs } from '../units.ts';
 
 /** In the order in which they are played and listed. */
@@ -46,7 +47,9 @@ export const isSingle = ({ kind }: Pick<Case, 'kind'>): boolean => kind !== 'pai
 export type CaseStep = { at: SimMs } & (
   | { name: 'injectFault'; args: { fault: Fault } }
   | { name: 'evacuateNode' | 'shutDownHost'; args: { host: HostId } }
-  | { name: 'turnOffVm'; args: { vm: VmId } }
+  | { name: 'turnOffVm' | 'reconnectVm'; args: { vm: VmId } }
+  | { name: 'failOverSite'; args: { site: SiteId; to: SiteId | null; forced: boolean; updateDns: boolean } }
+  | { name: 'updateSiteAddresses'; args: { site: SiteId } }
   | { name: 'failOverVm'; args: { vm: VmId; point: number; start: boolean } }
 );
 
@@ -70,11 +73,12 @@ export type Reason = {
 /**
  * `down`: a highly available virtual machine or the application of a guest cluster stays down. `unprotected`: only virtual
  * machines that are not highly available do. `unknown`: the case could not be played to an end, see `remark`.
+ * `losesDisks`: all run again, but from a copy that lacks a disk.
  */
-export type Verdict = 'unaffected' | 'recovers' | 'unprotected' | 'down' | 'unknown';
+export type Verdict = 'unaffected' | 'recovers' | 'losesDisks' | 'unprotected' | 'down' | 'unknown';
 
-/** So many `machines` were failed over to their replicas by hand, so long after the failure. `workLostMs`: the most of any. */
-export type Failover = { machines: number; afterMs: SimMs; workLostMs: SimMs };
+/** So many `machines` were failed over to replicas or array copies by hand, so long after the failure. `workLostMs`: the most of any. */
+export type Failover = CopyLoss & { machines: number; afterMs: SimMs };
 
 export type Cell = {
   verdict: Verdict;

@@ -5,10 +5,11 @@ import { sentences } from '../diagnosis/wording.ts';
 import { isSingle, lossOf, playedOf, staysDown, type Analysis, type Case, type Cell } from './analysis.ts';
 import { originOf } from './origins.ts';
 import { isMadeUp } from './questions.ts';
-import { anyOf, machinesCount } from './text.ts';
+import { lostDisksText, anyOf, machinesCount } from './text.ts';
 import { changedText, verdictsOf, verdictText } from './verdicts.ts';
+import { losesAnything } from '../replication/loss.ts';
 
-const leavesAnyDown = ({ verdict }: Cell): boolean => verdict === 'down' || verdict === 'unprotected';
+const isLoss = ({ verdict }: Cell): boolean => ['down', 'unprotected', 'losesDisks'].includes(verdict);
 
 /** Machines that are not highly available always stay down with their host, so they count only if there are no others. */
 const sift = (
@@ -17,7 +18,9 @@ const sift = (
   countsAll = analysis.highlyAvailable === 0,
 ) => {
   const played = playedOf(analysis, isWanted);
-  const lost = played.filter(({ cell }) => (countsAll ? leavesAnyDown(cell) : cell.verdict === 'down'));
+  const lost = played.filter(({ cell }) =>
+    countsAll ? isLoss(cell) : cell.verdict === 'down' || cell.failover?.missingDisks,
+  );
   return { played, lost, all: analysis.cases.filter(isWanted).length };
 };
 
@@ -76,15 +79,19 @@ const ofOthers = (analysis: Analysis): string => {
 };
 
 /** A failure that is survived only with an administrator must not pass for one that the cluster handles. */
-export const manualText = (cells: readonly (Cell | null)[]): string =>
-  cells.some((cell) => cell?.failover) ? 'A failover to the replicas is manual, and loses work.' : '';
+export const manualText = (cells: readonly (Cell | null)[]): string => {
+  const all = cells.flatMap((cell) => cell?.failover ?? []);
+  return all.length === 0
+    ? ''
+    : `A failover to the copies is manual${all.some(losesAnything) ? ', and loses work' : ''}.`;
+};
 
 export const alreadyText = ({ alreadyDown: { length } }: Analysis): string =>
   length > 0 ? `${machinesCount(length)} ${length === 1 ? 'is' : 'are'} already down.` : '';
 
 /** What the headline of an imported datacenter says after the verdicts of its clusters. */
 export const restOfHeadline = (analysis: Analysis): string =>
-  sentences(ofOthers(analysis), alreadyText(analysis));
+  sentences(ofOthers(analysis), lostDisksText(analysis.cells), alreadyText(analysis));
 
 /** "Survives the loss of any one host. Does not survive the loss of the LAN switch." */
 export const headlineOf = (analysis: Analysis): string => {
@@ -95,7 +102,7 @@ export const headlineOf = (analysis: Analysis): string => {
     return sentences('No virtual machine is available, so none can go down.', alreadyText(analysis));
   return sentences(
     sentences(ofHosts(analysis), ofOthers(analysis)) || 'No failure has been played yet.',
-    manualText(analysis.cells),
+    lostDisksText(analysis.cells) || manualText(analysis.cells),
     alreadyText(analysis),
   );
 };

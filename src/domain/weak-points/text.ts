@@ -1,7 +1,7 @@
 /** Cases, cells and progress in words, for the page, the CSV file and the command line. */
 import { formatCount, formatDuration, formatMB, formatQuantity } from '../../format/format.ts';
 import { sentences } from '../diagnosis/wording.ts';
-import { lossText } from '../replication/loss.ts';
+import { disksText, lossText } from '../replication/loss.ts';
 import { listed } from '../text/listed.ts';
 import { SECOND } from '../units.ts';
 import { longestMs, lossOf, staysDown, type Analysis, type Case, type CaseKind } from './analysis.ts';
@@ -26,6 +26,7 @@ export const KIND_LABELS: Record<CaseKind, string> = {
 export const VERDICT_LABELS: Record<Verdict, string> = {
   unaffected: 'No outage',
   recovers: 'Recovers',
+  losesDisks: 'Disk lost',
   unprotected: 'Not highly available',
   down: 'Stays down',
   unknown: 'Not played',
@@ -69,10 +70,17 @@ const backText = (back: readonly Downed[]): string =>
     : `${machinesCount(back.length)} are down for up to ${downtimeText(longestMs(back))}.`;
 
 /** "up to 5 min of work". */
-export const lostWorkText = ({ workLostMs }: Failover): string => lossText({ workLostMs }, 2);
+export const lostWorkText = (failover: Failover): string =>
+  lossText({ ...failover, workLostMs: Math.ceil(failover.workLostMs / SECOND) * SECOND }, Infinity);
 
 export const failoverText = (failover: Failover): string =>
-  `Replicas never start automatically: an administrator fails over after ${formatDuration(failover.afterMs)}, which loses ${lostWorkText(failover)}.`;
+  `An administrator fails over after ${formatDuration(failover.afterMs)}, which loses ${lostWorkText(failover)}.`;
+
+/** A sentence that names the disks which the failovers of these cases leave behind, or nothing. */
+export const lostDisksText = (cells: readonly (Cell | null)[]): string => {
+  const disks = new Set(cells.flatMap((cell) => cell?.failover?.missingDisks ?? []));
+  return disks.size === 0 ? '' : `A failover loses ${disksText([...disks])}.`;
+};
 
 /** What goes down and for how long, in whole sentences. */
 export const cellText = ({ verdict, machines, applications, failover, remark }: Cell): string => {
@@ -81,11 +89,12 @@ export const cellText = ({ verdict, machines, applications, failover, remark }: 
   const [lost, apart, back] = [down(true), down(false), machines.filter((it) => !staysDown(it))];
   return sentences(
     verdict === 'unaffected' && 'Nothing goes down.',
+    failover?.missingDisks && failoverText(failover),
     lost.length > 0 && `${stayDownText(lost)}.`,
     back.length > 0 && backText(back),
     apart.length > 0 && `Not highly available: ${stayDownText(apart)}.`,
     ...applications.map(applicationText),
-    failover && failoverText(failover),
+    failover && !failover.missingDisks && failoverText(failover),
     remark,
   );
 };

@@ -22,15 +22,17 @@ const WORDS = {
   },
 };
 
-/** Screen readers hear the words in each cell. */
+/** Screen readers hear the words in each cell. No failover follows the loss of two hosts, so none loses a disk. */
 const LEGEND = (
   <ul className="weak-legend" aria-hidden="true">
-    {(Object.keys(LOOKS) as Verdict[]).map((verdict) => (
-      <li key={verdict}>
-        <span data-verdict={verdict}>{LOOKS[verdict].sign}</span>
-        {VERDICT_LABELS[verdict]}
-      </li>
-    ))}
+    {(Object.keys(LOOKS) as Verdict[])
+      .filter((verdict) => verdict !== 'losesDisks')
+      .map((verdict) => (
+        <li key={verdict}>
+          <span data-verdict={verdict}>{LOOKS[verdict].sign}</span>
+          {VERDICT_LABELS[verdict]}
+        </li>
+      ))}
   </ul>
 );
 

@@ -1,7 +1,7 @@
 /** The failures of two hosts, as a grid with one stop for the Tab key. */
 import { memo, useState, type KeyboardEvent, type SyntheticEvent } from 'react';
 import type { Analysis, Case, Cell } from '../../domain/weak-points/analysis.ts';
-import { caseTitle, cellLabel, cellText, VERDICT_LABELS, whyText } from '../../domain/weak-points/text.ts';
+import { caseTitle, cellLabel, cellText, verdictLabel, whyText } from '../../domain/weak-points/text.ts';
 import { spotAfter, type Spot, type Square } from './squares.ts';
 import { LOOKS, NOT_YET, VerdictBadge } from './verdict.tsx';
 import type { Watch } from './weak-point-list.tsx';
@@ -14,7 +14,7 @@ type BoxProps = Spot & { failure?: Case; cell: Cell | null; hasWords: boolean; i
 
 const Box = memo(function Box({ row, column, failure, cell, hasWords, isStop }: BoxProps) {
   const label = cell && cellLabel(cell);
-  const said = cell ? [...new Set([VERDICT_LABELS[cell.verdict], label])].join(', ') : NOT_YET;
+  const said = cell ? [...new Set([verdictLabel(cell), label])].join(', ') : NOT_YET;
   return (
     <td
       tabIndex={isStop ? 0 : -1}

@@ -6,6 +6,7 @@ import { StatusBadge, type Status } from '../../ui/controls/status-badge.tsx';
 export const LOOKS: Record<Verdict, { status: Status; sign: string }> = {
   down: { status: 'error', sign: '×' },
   unprotected: { status: 'warning', sign: '!' },
+  losesDisks: { status: 'error', sign: '×' },
   recovers: { status: 'ok', sign: '•' },
   unaffected: { status: 'ok', sign: '–' },
   unknown: { status: 'idle', sign: '?' },

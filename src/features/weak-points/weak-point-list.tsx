@@ -3,7 +3,7 @@ import { listed } from '../../domain/text/listed.ts';
 import type { Analysis, WeakPoint } from '../../domain/weak-points/analysis.ts';
 import { originText } from '../../domain/weak-points/origins.ts';
 import { scriptOf } from '../../domain/weak-points/script.ts';
-import { caseTitle, VERDICT_LABELS, whyText } from '../../domain/weak-points/text.ts';
+import { lostDisksText, caseTitle, VERDICT_LABELS, whyText } from '../../domain/weak-points/text.ts';
 import {
   remedyText,
   sortedPoints,
@@ -88,7 +88,10 @@ export function WeakPointList({ which, ...props }: ListProps & { which: keyof ty
     <section aria-labelledby={`weak-${which}`}>
       <h4 id={`weak-${which}`}>{TITLES[which]}</h4>
       {weakPoints.length === 0 ? (
-        <p className="ui-muted">None. No failure that was played leaves a virtual machine down.</p>
+        <p className="ui-muted">
+          {lostDisksText(props.analysis.cells) ||
+            'None. No failure that was played leaves a virtual machine down.'}
+        </p>
       ) : (
         <ul className="weak-list">
           {weakPoints.map((point) => (

@@ -90,8 +90,8 @@ it('given a storage path that has failed, then the line below the headline says 
   expect(shown({ ...analysis, broken }).detail).toContain('The results include active faults');
 });
 
-it('given both nodes of one site without power, then the reason says why those of the other site do not help', () => {
-  const engine = createEngine(productDatacenter('four-in-two-sites'));
+it('given both nodes of one site without power on 2008, then the reason says why those of the other site do not help', () => {
+  const engine = createEngine(productDatacenter('two-sites'));
   const { hosts, vms } = engine.world;
   for (const { id: host } of Object.values(hosts).filter(({ name }) => name.startsWith('HV-A')))
     engine.order('injectFault', { fault: { kind: 'nodePowerLoss', host } });

@@ -22,6 +22,7 @@ import { savedAtStart } from './job.ts';
 import { pricesOf } from './price/answer.ts';
 import { analyze, cellOf, singlesOf } from './testing/analyze.ts';
 import { withApplied } from './testing/inventories.ts';
+import { cellText, verdictLabel } from '../../domain/weak-points/text.ts';
 
 const SAMPLE = productDatacenter('replica');
 const REPLICA = { repairs: false, changes: [{ kind: 'replicaSite' as const }] };
@@ -49,15 +50,83 @@ it('given replicas and 25 min to decide, when their site or array is lost, then 
     expect(failover!.workLostMs).toBeGreaterThanOrEqual(5 * MINUTE);
   }
   expect(cellOf(analysis, 'Site B').failover).toBeUndefined();
-  expect(headlineOf(analysis)).toContain('A failover to the replicas is manual, and loses work.');
+  expect(headlineOf(analysis)).toContain('A failover to the copies is manual, and loses work.');
 });
 
-it('given replicas without a network, then they stay down after the failover, and no second replica is offered', () => {
+const costOf = (scenario: Scenario, name: RateName) => {
+  const [{ downtimeMs, lostData }] = ownCostIn(createEngine(only(scenario, name, 1)).world)!.designs;
+  return { downtimeMs, lostMs: (lostData / 3 / 60) * MINUTE };
+};
+
+it('given replicas without a network, then the administrator connects each after the failover, in Risks and in Cost', () => {
   const vms = SAMPLE.vms.map((vm) => ({ ...vm, replica: { ...vm.replica!, connected: false } }));
-  const point = singlesOf({ ...SAMPLE, vms }).weakPoints.find(({ kind }) => kind === 'site')!;
-  expect(point.machines).toHaveLength(5);
-  expect(point.remedy).toMatchObject({ found: null, advice: expect.stringContaining('a connected network') });
+  const cell = cellOf(singlesOf({ ...SAMPLE, vms }), 'Site A');
+  expect(verdictLabel(cell)).toBe('Manual failover');
+  expect(cell.steps.filter(({ name }) => name === 'reconnectVm')).toHaveLength(5);
+  expect(costOf({ ...SAMPLE, vms }, 'sitePower').downtimeMs).toBeLessThan(15 * MINUTE);
 });
+
+it('given a host without a cluster and with replicas, then Risks fails over after the hour that Cost counts', () => {
+  const vms = SAMPLE.vms
+    .slice(0, 1)
+    .map((vm) => ({ ...vm, highlyAvailable: false, replica: { ...vm.replica!, to: 'B1' } }));
+  const arrays = SAMPLE.arrays.map((it) => ({
+    ...it,
+    luns: it.luns.map((lun) => ({ ...lun, kind: 'plain' as const })),
+  }));
+  const scenario = {
+    ...SAMPLE,
+    clusters: [],
+    hosts: SAMPLE.hosts.map((it) => ({
+      ...it,
+      os: '2022' as const,
+      ...(it.name === 'B1' && { replicaServer: SAMPLE.clusters[1].replicaServer! }),
+    })),
+    arrays,
+    vms,
+  };
+  const cell = cellOf(singlesOf(scenario), vms[0].on);
+  expect([verdictLabel(cell), cell.failover?.afterMs]).toEqual(['Manual failover', HOUR]);
+  expect(costOf(scenario, 'serverStops').downtimeMs / HOUR).toBeCloseTo(lossOf(cell).longestMs / HOUR, 1);
+});
+
+it('given a replica that lacks a disk, then its site is not survived, the disk is named first, and Cost goes back to the backup', () => {
+  const scenario = structuredClone(SAMPLE);
+  const [vm] = scenario.vms;
+  vm.disks = [{ type: 'fixed' }, { type: 'fixed', name: 'Data', sizeMB: 1_024 }];
+  vm.replica!.excludedDisks = ['Data'];
+  const analysis = singlesOf(scenario);
+  const cell = cellOf(analysis, 'Site A');
+  expect(verdictLabel(cell)).toBe('Disk lost');
+  expect(cellText(cell).split('.')[0]).toContain(`loses the whole disk Data of ${vm.name}, and`);
+  expect(headlineOf(analysis)).toMatch(/not survive .*Site A.* A failover loses the whole disk Data/);
+  expect(costOf(scenario, 'sitePower').lostMs / HOUR).toBeCloseTo(12, 1);
+});
+
+it.each([
+  ['synchronous', 0],
+  ['asynchronous', 1],
+  ['scheduled', 15 * MINUTE],
+] as const)(
+  'given %s array copies on 2008, then Risks and Cost both fail over after the decision, and lose what the copies lack',
+  (kind, leastMs) => {
+    const scenario = structuredClone(productDatacenter('two-sites'));
+    Object.assign(scenario.arrays[0].replication!, { kind, intervalMinutes: 15 });
+    const analysis = singlesOf(scenario);
+    for (const [subject, name] of [
+      ['Site A', 'sitePower'],
+      [`the array ${scenario.arrays[0].name}`, 'arrayFails'],
+    ] as const) {
+      const [cell, { downtimeMs, lostMs }] = [cellOf(analysis, subject), costOf(scenario, name)];
+      expect(verdictLabel(cell)).toBe('Manual failover');
+      expect(cell.failover!.workLostMs).toBeGreaterThanOrEqual(leastMs);
+      expect([cell.failover!.workLostMs > 0, lostMs > 0]).toEqual([leastMs > 0, leastMs > 0]);
+      // Ten minutes to decide, and five to make the copies writable.
+      expect(downtimeMs).toBeGreaterThan(15 * MINUTE);
+      expect(downtimeMs).toBeLessThanOrEqual(lossOf(cell).longestMs + MINUTE);
+    }
+  },
+);
 
 it.each([
   ['an array on 2012 R2', small('2012R2'), ['array', 'site']],

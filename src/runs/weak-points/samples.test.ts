@@ -17,12 +17,8 @@ const remedyIn = (sample: string, subject: Case['subject']): string => {
 };
 
 describe('the remedies of sample datacenters', () => {
-  it('given a synchronous copy that 2008 does not switch to, then a later version survives the site', () => {
-    expect(remedyIn('two-sites', 'Site A')).toMatch(/^Tested: with Windows Server 2025 on HVCLUSTER01,/);
-  });
-
-  it('given the loss of both nodes beside the disks, then the new node stands in their site', () => {
-    expect(remedyIn('four-in-two-sites', 'HV-A1 and HV-A2')).toMatch(
+  it('given the loss of both nodes beside the disks on 2008, then the new node stands in their site', () => {
+    expect(remedyIn('two-sites', 'HV-A1 and HV-A2')).toMatch(
       /^Tested: with one more node in HVCLUSTER01 at Site A,/,
     );
   });

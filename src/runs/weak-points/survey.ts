@@ -15,9 +15,10 @@ import { isHighlyAvailable } from './reasons.ts';
 import { singleCases } from './single-cases.ts';
 import type { Testbed } from './testbed.ts';
 import { hasReplicas } from '../../engine/manage/replica/ends.ts';
+import { sourcesIn } from '../../engine/hardware/array-pair.ts';
 
 const ONLY_AFTER_LOSSES =
-  'An administrator fails over to replicas only after the loss of a site or an array. That loss comes just before a copy arrives.';
+  'An administrator fails over only after the loss of a site, an array or a host without a cluster. Where copies are sent at intervals, that loss comes just before one arrives.';
 
 /** `at` is the analyzed moment. */
 export const surveyOf = ({ world, imported, origins }: Testbed, at: SimMs, singlesOnly: boolean): Survey => {
@@ -34,7 +35,7 @@ export const surveyOf = ({ world, imported, origins }: Testbed, at: SimMs, singl
     ? { cases: [], notes: ['Only single failures are played.'] }
     : doubleCases(world);
   const notes = [
-    hasReplicas(world) && ONLY_AFTER_LOSSES,
+    (hasReplicas(world) || sourcesIn(world).length > 0) && ONLY_AFTER_LOSSES,
     world.now > at &&
       `The datacenter is still changing, so each case begins ${formatDuration(world.now - at)} later, when it is at rest.`,
     singles.broken.length > 0 && `Already off or broken, and not played: ${listed(singles.broken, 8)}.`,

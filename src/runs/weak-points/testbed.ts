@@ -4,6 +4,7 @@ import type { GuestClusterId, VmId } from '../../domain/ids.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { isServing } from '../../domain/machines/vm-status.ts';
 import {
+  isSingle,
   staysDown,
   type Case,
   type Cell,
@@ -25,12 +26,17 @@ import { evidenceOfPart, importedIn, noticedAt, withCauses, type Origins } from 
 import { beginMaintenance } from './maintenance.ts';
 import { isHighlyAvailable, reasonsOf } from './reasons.ts';
 import { restsAt, settle } from './settle.ts';
-import { cyclesEndAt, failOverIn, replicatedFor } from './to-replicas.ts';
+import { cyclesEndAt, decisionFor, failOverIn } from './manual-failover.ts';
 
-const verdictOf = ({ machines, applications }: Pick<Cell, 'machines' | 'applications'>): Verdict => {
+const verdictOf = ({
+  machines,
+  applications,
+  failover,
+}: Pick<Cell, 'machines' | 'applications' | 'failover'>): Verdict => {
   if (applications.some(staysDown) || machines.some((it) => it.isHighlyAvailable && staysDown(it)))
     return 'down';
   if (machines.some(staysDown)) return 'unprotected';
+  if (failover?.missingDisks) return 'losesDisks';
   return machines.length + applications.length > 0 ? 'recovers' : 'unaffected';
 };
 
@@ -143,11 +149,14 @@ export class Testbed {
   #play(one: Case): Cell {
     const { branch, remark } = this.#begin(one);
     const { world, orders, steps } = branch;
-    const replicated = replicatedFor(this.world, one);
-    if (replicated.length > 0) branch.runUntil(cyclesEndAt(this.world, replicated));
+    const faults = faultsIn(this.world, one);
+    // The verdict on the hosts of an import is about what restarts automatically.
+    const isAnswered = isSingle(one) && !(one.kind === 'host' && this.imported);
+    const decision = isAnswered && decisionFor(this.world, faults[0]);
+    if (decision) branch.runUntil(cyclesEndAt(this.world, decision));
     const failsAt = world.now;
-    for (const fault of faultsIn(this.world, one)) branch.take({ at: failsAt, do: 'injectFault', ...fault });
-    const failover = replicated.length > 0 && failOverIn(branch, replicated);
+    for (const fault of faults) branch.take({ at: failsAt, do: 'injectFault', ...fault });
+    const failover = decision && failOverIn(branch, decision);
     const settledAt = settle(branch, failsAt, () => this.#gapsOf(branch, failsAt));
     if (settledAt === null)
       return notPlayed(
@@ -173,6 +182,7 @@ export class Testbed {
         id in vms ? [] : { name: guestClusters[id as GuestClusterId].name, downtimeMs },
       ),
       reasons: withCauses(reasonsOf(world, down), evidence, one),
+      ...(failover && { failover }),
     };
     const lastPath =
       one.kind === 'path' && down.length === 0
@@ -186,7 +196,6 @@ export class Testbed {
       settledAt,
       endsAt: world.now,
       ...outcome,
-      ...(failover && { failover }),
       remark: lastPath.length > 0 ? `${someText(lastPath)} ${REDIRECTED}` : remark,
       caveats: caveatsOf(assumptions, one, affectedClusters(this.world, one), outcome),
     };

@@ -6,6 +6,7 @@ import type { Engine } from '../../engine/wiring/core.ts';
 import { blockerOf } from '../../engine/answers/diagnosis/machines.ts';
 import { actionFor, largestFirst, lastResortsIn } from '../../engine/answers/recovery/moves.ts';
 import { stepToReplica } from './replicas.ts';
+import { siteFailoverOf, type Decision } from './decision.ts';
 
 const LOOK_MS = 30 * SECOND;
 /** After so long without a repair, whatever is still down is looked at only once an hour. */
@@ -18,7 +19,7 @@ export class Administrator {
   /** Turned off by mistake, which has not been noticed yet. */
   readonly overlooked = new Set<VmId>();
   /** It was decided to fail these over to their replicas, until their failure is repaired. */
-  readonly givenUp = new Set<VmId>();
+  readonly #givenUp = new Set<VmId>();
   hasFailedOver = false;
   readonly #engine: Engine;
   readonly #wanted: readonly VmId[];
@@ -31,6 +32,15 @@ export class Administrator {
 
   repaired(): void {
     this.looksAt = this.repairedAt = this.#engine.world.now;
+  }
+
+  /** Returns what to call when the failure is repaired. */
+  failOver({ site, replicas }: Decision): () => void {
+    const args = siteFailoverOf(this.#engine.world, site);
+    if (args && this.#engine.order('failOverSite', args).ok) this.hasFailedOver = true;
+    for (const vm of replicas) this.#givenUp.add(vm);
+    if (replicas.length > 0) this.repaired();
+    return () => replicas.forEach((vm) => this.#givenUp.delete(vm));
   }
 
   /** Takes the steps that a recovery plan would. Those that risk data wait until nothing is left to repair. */
@@ -50,7 +60,7 @@ export class Administrator {
   }
 
   #takesToReplica(vm: VmId): boolean {
-    const step = this.givenUp.has(vm) && stepToReplica(this.#engine.world, vm);
+    const step = this.#givenUp.has(vm) && stepToReplica(this.#engine.world, vm);
     if (!step) return false;
     this.hasFailedOver = true;
     return (

@@ -1,7 +1,7 @@
 /** The failures of a year, drawn from the table of rates, and the faults that stand for them in the engine. */
 import { WITNESS_FAULTS } from '../../domain/clusters/witness-faults.ts';
 import type { Fault } from '../../domain/faults.ts';
-import type { ArrayId, HostId, LunId, NetworkId, SiteId, VmId } from '../../domain/ids.ts';
+import type { ArrayId, HostId, NetworkId, SiteId } from '../../domain/ids.ts';
 import {
   OPERATOR_IN_CLUSTER,
   PORT_SHARE_OF_PATH,
@@ -12,22 +12,20 @@ import {
   type Rates,
 } from '../../domain/money/rates.ts';
 import type { Media, ReadPool } from '../../domain/pools/pool.ts';
-import { MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
+import { SECOND, type SimMs } from '../../domain/units.ts';
 import { YEAR_MS } from '../../domain/years/outlook.ts';
-import { figuresIn } from '../../engine/business/money/figures.ts';
 import { teamOf } from '../../engine/hardware/network.ts';
 import { keyedInTurn } from '../../engine/kernel/random.ts';
 import { timingOf } from '../../engine/kernel/timing.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { happenings, medianOf } from '../../engine/random-faults.ts';
-import { hasCopy } from './replicas.ts';
+import { decisionAfter, type Decision } from './decision.ts';
 
 /** What is done to the datacenter at `at`, and undone at `until`: a fault, turning off the machines of a host, or a failover. */
 export type Blow = { at: SimMs; until: SimMs } & (
   | { fault: Fault }
   | { turnsOff: HostId }
-  | { failsOver: SiteId; acceptsLoss: boolean }
-  | { toReplicas: VmId[] }
+  | { failsOver: Decision }
 );
 
 /** `on`: the thing that fails. */
@@ -37,76 +35,40 @@ export type Failure = { name: RateName; on: string; at: SimMs; until: SimMs; blo
 type Drawn = { world: World; on: string; at: SimMs; until: SimMs; chance: number };
 
 /** A repair time includes the boot of the host, so power returns that much earlier. */
-const powerLoss = ({ world, at, until }: Drawn, fault: Fault, host: string): Blow => ({
+const powerLoss = ({ world, at, until }: Drawn, fault: Fault, host: string) => ({
   fault,
   at,
   until: Math.max(at + SECOND, until - timingOf(world).hostBoot[world.hosts[host].install]),
 });
 
-/** A site is failed over once somebody has decided to. */
-const withTakeover = ({ world }: Drawn, blow: Blow, site: SiteId | null, acceptsLoss = false): Blow[] => {
-  const at = blow.at + Math.round(figuresIn(world).siteDecisionMinutes * MINUTE);
-  return site !== null && at < blow.until
-    ? [blow, { failsOver: site, acceptsLoss, at, until: blow.until }]
+/** Adds the administrator's failover, unless the repair comes first. */
+const withFailover = ({ world }: Drawn, blow: Extract<Blow, { fault: Fault }>): Blow[] => {
+  const failsOver = decisionAfter(world, blow.fault);
+  return failsOver && blow.at + failsOver.afterMs < blow.until
+    ? [blow, { failsOver, at: blow.at + failsOver.afterMs, until: blow.until }]
     : [blow];
 };
-
-/** The virtual machines that a failure takes away, and whose replicas it spares, are failed over so many minutes later. */
-const toReplicas = (
-  { world, at: failsAt }: Drawn,
-  { until }: Blow,
-  minutes: 'siteDecisionMinutes' | 'standbyMinutes',
-  isLost: (copy: { luns: readonly LunId[]; host: HostId }) => boolean,
-): Blow[] => {
-  if (world.nextId.replica === undefined) return [];
-  const vms = Object.values(world.vms).flatMap(({ id, luns, lastHost: host, replica }) =>
-    hasCopy(world, id) && isLost({ luns, host }) && !isLost({ ...replica!.machine, host: replica!.host })
-      ? id
-      : [],
-  );
-  const at = failsAt + Math.round(figuresIn(world)[minutes] * MINUTE);
-  return vms.length > 0 && at < until ? [{ toReplicas: vms, at, until }] : [];
-};
-
-const withArrays = (drawn: Drawn, blow: Blow, isLost: (array: ArrayId) => boolean): Blow[] =>
-  toReplicas(drawn, blow, 'siteDecisionMinutes', ({ luns }) =>
-    luns.some((lun) => isLost(drawn.world.luns[lun].array)),
-  );
 
 const allPowerLost = (drawn: Drawn): Blow[] => [
   powerLoss(drawn, { kind: 'sitePowerLoss' }, Object.keys(drawn.world.hosts)[0]),
 ];
 
-const siteLost = (drawn: Drawn, isDestroyed = false): Blow[] => {
+const siteLost = (drawn: Drawn): Blow[] => {
   const site = drawn.on as SiteId;
   if (!Object.hasOwn(drawn.world.sites, site)) return allPowerLost(drawn);
   const blow = powerLoss(drawn, { kind: 'siteLoss', site }, Object.keys(drawn.world.hosts)[0]);
-  return [
-    ...withTakeover(drawn, blow, site, isDestroyed),
-    ...withArrays(drawn, blow, (array) => drawn.world.arrays[array].site === site),
-  ];
+  return withFailover(drawn, blow);
 };
 
 const arrayLost = (drawn: Drawn): Blow[] => {
-  const { world, on, at, until } = drawn;
-  const blow: Blow = { fault: { kind: 'arrayDown', array: on as ArrayId }, at, until };
-  const isCopied = Object.values(world.arrays).some(
-    ({ id, replication }) => replication && [id, replication.to].includes(on as ArrayId),
-  );
-  return [
-    ...withTakeover(drawn, blow, isCopied ? world.arrays[on].site : null),
-    ...withArrays(drawn, blow, (array) => array === on),
-  ];
+  const { on, at, until } = drawn;
+  return withFailover(drawn, { fault: { kind: 'arrayDown', array: on as ArrayId }, at, until });
 };
 
 const controllerLost = (drawn: Drawn): Blow[] => {
   const { on, at, until } = drawn;
-  const blow: Blow = {
-    fault: { kind: 'controllerFailover', array: on as ArrayId, controller: 'A' },
-    at,
-    until,
-  };
-  return [blow, ...withArrays(drawn, blow, (array) => array === on)];
+  const fault: Fault = { kind: 'controllerFailover', array: on as ArrayId, controller: 'A' };
+  return withFailover(drawn, { fault, at, until });
 };
 
 const witnessLost = ({ world, on, at, until }: Drawn): Blow[] => {
@@ -114,16 +76,10 @@ const witnessLost = ({ world, on, at, until }: Drawn): Blow[] => {
   return [{ fault: { kind: WITNESS_FAULTS[quorumModel]!, cluster }, at, until }];
 };
 
-const hostOff = (drawn: Drawn): Blow =>
+const hostOff = (drawn: Drawn) =>
   powerLoss(drawn, { kind: 'nodePowerLoss', host: drawn.on as HostId }, drawn.on);
 
-/** Without a cluster, the replicas of a host are its standby. */
-const hostLost = (drawn: Drawn): Blow[] => {
-  const [blow, { world, on }] = [hostOff(drawn), drawn];
-  return world.hosts[on].cluster === null
-    ? [blow, ...toReplicas(drawn, blow, 'standbyMinutes', ({ host }) => host === on)]
-    : [blow];
-};
+const hostLost = (drawn: Drawn): Blow[] => withFailover(drawn, hostOff(drawn));
 
 /** If the repair takes longer than the memory dump and the restart, the host stays off in between. */
 const crash = (drawn: Drawn): Blow[] => {
@@ -188,7 +144,7 @@ const BLOWS: Record<RateName, (drawn: Drawn) => Blow[]> = {
   localDisks: (drawn) => [hostOff(drawn)],
   hardDiskFails: driveLost,
   flashFails: driveLost,
-  siteDestroyed: (drawn) => siteLost(drawn, true),
+  siteDestroyed: siteLost,
   controllerFails: controllerLost,
   witnessFails: witnessLost,
 };

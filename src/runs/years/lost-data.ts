@@ -2,14 +2,18 @@
 import type { ArrayId, VmId } from '../../domain/ids.ts';
 import type { Loss } from '../../domain/money/cost.ts';
 import type { Money } from '../../domain/money/money.ts';
-import { lagOf } from '../../domain/replication/backlog.ts';
 import { DAY, HOUR, type SimMs } from '../../domain/units.ts';
 import { stakesIn } from '../../engine/business/money/if-down.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { backlogAt } from '../../engine/manage/replication/copy.ts';
 import { sumOf } from '../../format/numbers.ts';
-import type { Failure } from './failures.ts';
+import type { Blow, Failure } from './failures.ts';
 import { meanWorkLostMs } from './replicas.ts';
+import { replicatedLuns } from '../../engine/hardware/array-pair.ts';
+import { arrayLag, missingDisks } from '../../engine/manage/copy-loss.ts';
+import { isReplicated } from '../../engine/manage/replica/ends.ts';
+import { WRITABLE_MS } from '../../engine/manage/sites/steps.ts';
+import { copiedIn } from './decision.ts';
 
 /** The virtual machines that lose data, and how much time of it. */
 export type LostData = Map<VmId, SimMs>;
@@ -23,7 +27,7 @@ const meanLagMs = (world: World, source: ArrayId, backupMs: SimMs): SimMs => {
   const lags: SimMs[] = [];
   backlogAt(world, source, world.now + 7 * DAY, {
     from: world.now,
-    step: (backlog) => lags.push(lagOf(backlog)?.workLostMs ?? backupMs),
+    step: (backlog) => lags.push(arrayLag(world, source, backlog)?.workLostMs ?? backupMs),
   });
   return sumOf(lags, (ms) => ms) / Math.max(1, lags.length);
 };
@@ -49,23 +53,37 @@ const destroyedBy = (world: World, { name, on }: Failure, vms: readonly VmId[], 
   return sinceBackup(name === 'localDisks' ? vms.filter((vm) => world.vms[vm].lastHost === on) : [], money);
 };
 
-/** The site fails over to such a copy, which loses nothing. */
-const isMirrored = ({ vms, luns, arrays }: World, vm: VmId): boolean =>
-  vms[vm].luns.every((lun) => {
-    const { replication } = arrays[luns[lun].array];
-    return replication?.kind === 'synchronous' && !replication.suspended;
-  });
-
-/** Of these virtual machines, in the datacenter at rest. A failover to a replica loses work even if nothing is destroyed. */
-export const dataLostBy = (world: World, failure: Failure, vms: readonly VmId[], money: Money): LostData => {
-  const lost = destroyedBy(world, failure, vms, money);
-  const failedOver = new Set(failure.blows.flatMap((blow) => ('toReplicas' in blow ? blow.toReplicas : [])));
-  const hasTakeover = failure.blows.some((blow) => 'failsOver' in blow);
-  for (const vm of vms)
-    if (failedOver.has(vm) && !(hasTakeover && isMirrored(world, vm)))
-      lost.set(vm, meanWorkLostMs(world, vm));
-  return lost;
+/** What the failover of a blow loses. A copy that lacks a disk sets its machine back to the backup. */
+const leftBehind = (world: World, blow: Blow, vms: readonly VmId[], money: Money): LostData => {
+  if (!('failsOver' in blow)) return new Map();
+  const [replicas, backupMs] = [new Set(blow.failsOver.replicas), (money.backupHours * HOUR) / 2];
+  // A site that is back before the copies are writable keeps its data.
+  const isCalledOff = blow.until <= blow.at + WRITABLE_MS;
+  const lags = new Map(
+    copiedIn(world, blow.failsOver.site).flatMap((source) => {
+      const lagMs = meanLagMs(world, source, backupMs);
+      return replicatedLuns(world, source).map((lun) => [lun, lagMs] as const);
+    }),
+  );
+  return new Map(
+    vms.flatMap((id): [VmId, SimMs][] => {
+      const vm = world.vms[id];
+      const copied = vm.group === null ? [] : vm.luns.filter((lun) => lags.has(lun));
+      if (copied.length < vm.luns.length && replicas.has(id) && isReplicated(vm))
+        return [[id, Math.max(meanWorkLostMs(world, id), missingDisks(vm).length > 0 ? backupMs : 0)]];
+      return copied.length === 0 || isCalledOff
+        ? []
+        : [[id, Math.max(...vm.luns.map((lun) => lags.get(lun) ?? backupMs))]];
+    }),
+  );
 };
+
+/** Of these virtual machines, in the datacenter at rest. A failover loses work even if nothing is destroyed. */
+export const dataLostBy = (world: World, failure: Failure, vms: readonly VmId[], money: Money): LostData =>
+  new Map([
+    ...destroyedBy(world, failure, vms, money),
+    ...failure.blows.flatMap((blow) => [...leftBehind(world, blow, vms, money)]),
+  ]);
 
 /** The price of lost data is a share of what an outage of the same machines would have cost in the time before `at`. */
 export const dataCost = (

@@ -2,7 +2,7 @@
  * Plays one year of a datacenter on the engine, or one failure. A failure that is refused counts as hitting something that is already
  * down.
  */
-import type { FaultId, SiteId, VmId } from '../../domain/ids.ts';
+import type { FaultId, VmId } from '../../domain/ids.ts';
 import { ratesOf } from '../../domain/money/figures.ts';
 import type { RateName } from '../../domain/money/rates.ts';
 import { DAY, HOUR, type SimMs } from '../../domain/units.ts';
@@ -23,17 +23,6 @@ const DEADLOCK_MS = DAY;
 /** Outages are booked long before the datacenter drops them from its list. */
 const MOST_UNBOOKED = 400;
 
-/** Copies that lag would lose work, so with those a site waits for its repair, unless it is destroyed. */
-const failOver = (engine: Engine, site: SiteId, acceptsLoss: boolean): void => {
-  const { arrays, vms } = engine.world;
-  const hasCopies = Object.values(arrays).some(
-    ({ site: own, replication }) =>
-      own === site && replication?.suspended === false && (acceptsLoss || replication.kind === 'synchronous'),
-  );
-  if (hasCopies && Object.values(vms).some(({ outage }) => outage?.planned === false))
-    engine.order('failOverSite', { site, to: null, forced: true, updateDns: true });
-};
-
 /** After a takeover the machines stay in the other site, and the repaired one gets the copies. */
 const resynchronize = (engine: Engine): void => {
   for (const { id: array, replication } of Object.values(engine.world.arrays))
@@ -42,21 +31,13 @@ const resynchronize = (engine: Engine): void => {
 
 /** Returns how to undo a blow, or null if it hit something that is already down. */
 const strike = (engine: Engine, blow: Blow, administrator: Administrator): (() => void) | null => {
-  const { overlooked, givenUp } = administrator;
+  const { overlooked } = administrator;
   if ('fault' in blow) {
     const reply = engine.order('injectFault', { fault: blow.fault });
     const heal = (fault: FaultId | null) => void (fault && engine.order('healFault', { fault }));
     return reply.ok ? () => heal(reply.value.fault) : null;
   }
-  if ('failsOver' in blow) {
-    failOver(engine, blow.failsOver, blow.acceptsLoss);
-    return () => {};
-  }
-  if ('toReplicas' in blow) {
-    for (const vm of blow.toReplicas) givenUp.add(vm);
-    administrator.repaired();
-    return () => blow.toReplicas.forEach((vm) => givenUp.delete(vm));
-  }
+  if ('failsOver' in blow) return administrator.failOver(blow.failsOver);
   const { power, vms } = engine.world.hosts[blow.turnsOff];
   const isHit = (vm: VmId) => isServing(engine.world.vms[vm]) && engine.order('turnOffVm', { vm }).ok;
   const hit = vms.slice().filter(isHit);
@@ -98,7 +79,7 @@ type Part = {
 
 /**
  * Plays the failures from an instant on, on a new copy. Returns null at the end, or else the instant from which a new
- * copy takes over: after a deadlock, and after a failover to replicas, whose way home is planned and not counted.
+ * copy takes over: after a deadlock, and after a manual failover, whose way home is planned and not counted.
  */
 export const playPart = (part: Part): SimMs | null => {
   const { base, copied, failures, from, to, onBooking, check } = part;

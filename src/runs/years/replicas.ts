@@ -7,6 +7,7 @@ import type { World } from '../../engine/kernel/world.ts';
 import { isReplicated } from '../../engine/manage/replica/ends.ts';
 import { checkFailover, checkPoint, checkTarget } from '../../engine/manage/replica/failover.ts';
 import { clockIn } from '../../engine/manage/replica/record.ts';
+import { failoverBlocker } from '../../engine/manage/sites/blockers.ts';
 
 /** It has a replica with a copy, which has not been failed over to. */
 export const hasCopy = (world: World, id: VmId): boolean => {
@@ -16,11 +17,12 @@ export const hasCopy = (world: World, id: VmId): boolean => {
 
 /**
  * Returns the next action that takes an unavailable virtual machine to its replica. One that is paused without its storage
- * is turned off first, because a failover is refused while the primary is seen running (R-1813).
+ * is turned off first, because a failover is refused while the primary is seen running (R-1813). One that a site failover
+ * will start is left to that.
  */
 export const stepToReplica = (world: World, id: VmId): 'turnOffVm' | 'failOverVm' | null => {
   const vm = world.vms[id];
-  if (!isReplicated(vm) || !hasCopy(world, id)) return null;
+  if (!isReplicated(vm) || !hasCopy(world, id) || failoverBlocker(world, vm)) return null;
   if (vm.phase.kind === 'paused' && vm.phase.withoutStorage && checkTarget(world, vm) === null)
     return 'turnOffVm';
   return !isActive(vm.phase) && checkFailover(world, vm, 0) === null ? 'failOverVm' : null;

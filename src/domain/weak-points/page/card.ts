@@ -17,7 +17,7 @@ import { evidenceText, mendText } from '../evidence-text.ts';
 import { concerns, decidingIn, originText } from '../origins.ts';
 import { questionsOf, type OpenQuestion } from '../questions.ts';
 import { scriptOf } from '../script.ts';
-import { cellText, lostWorkText } from '../text.ts';
+import { lostDisksText, cellText, lostWorkText } from '../text.ts';
 import { mendOf } from '../weak-point-text.ts';
 import { fixWords, type FixWords } from './fix-text.ts';
 import { fixOf, type Risk } from './risk.ts';
@@ -127,7 +127,7 @@ const effectOf = (analysis: Analysis, row: Row, risk: Risk): Card['parts'][numbe
     titleOf(analysis.cases[risk.place!]),
     sentences(
       state === 'unsure' && analysis.imported && 'As simulated, with our assumptions:',
-      state === 'weak' && reason ? reason : cellText(cell),
+      state === 'weak' && reason ? sentences(lostDisksText([cell]), reason) : cellText(cell),
       state === 'weak' && elsewhere > 0 && `${formatQuantity(elsewhere, 'is', 'are')} elsewhere.`,
       state === 'weak' && others > 0 && `All failures lists ${formatCount(others)} more like it.`,
     ),
@@ -170,6 +170,14 @@ export const cardOf = (analysis: Analysis, row: Row, risk: Risk): Card => {
     parts: [
       ...(isVerdict ? verdictParts(analysis, row) : [effectOf(analysis, row, risk)]),
       ...(remedy ? [part('The simulator has no fix for this', remedy.advice)] : []),
+      ...(risk.cell!.verdict === 'losesDisks'
+        ? [
+            part(
+              'What would help',
+              'Include every disk in the replication. Otherwise, a missing disk must be restored from a backup.',
+            ),
+          ]
+        : []),
     ],
     // A play that the files contradict is not offered as the answer.
     place: isFromFiles ? null : place,

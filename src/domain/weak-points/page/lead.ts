@@ -4,7 +4,7 @@ import { sentences } from '../../diagnosis/wording.ts';
 import { isSingle, lossOf, staysDown, type Analysis } from '../analysis.ts';
 import { alreadyText, manualText } from '../headline.ts';
 import { isOverloaded } from '../margin.ts';
-import { anyOf, KIND_LABELS } from '../text.ts';
+import { lostDisksText, anyOf, KIND_LABELS } from '../text.ts';
 import { changedText } from '../verdicts.ts';
 import { fixWords } from './fix-text.ts';
 import { fixOf, isWeakPoint, type Risk } from './risk.ts';
@@ -53,7 +53,10 @@ const predicateOf = (told: Told, host: Risk, count: number): string => {
     ),
   );
   const hasProtected = cells.some(({ cell }) => cell.machines.some((it) => it.isHighlyAvailable));
-  const lost = cells.filter(({ cell }) => (hasProtected ? cell.verdict === 'down' : lossOf(cell).down > 0));
+  const lost = cells.filter(
+    ({ cell }) =>
+      cell.failover?.missingDisks || (hasProtected ? cell.verdict === 'down' : lossOf(cell).down > 0),
+  );
   if (verdict?.isOnlyShort) return 'is short of memory after the loss of a host';
   if (verdict ? !verdict.survives : lost.length > 0) {
     const isSome = !verdict && lost.length < Math.min(3, host.all);
@@ -67,7 +70,7 @@ const predicateOf = (told: Told, host: Risk, count: number): string => {
     }`;
   }
   const isOneDown = outOfService(told).some(({ state }) => state === 'down');
-  const any = `${survives} the loss of ${isOneDown ? 'one more' : 'any one'} host`;
+  const any = `${survives} the loss of ${isOneDown ? 'one more' : 'any one'} host${cells.some(({ cell }) => cell.failover) ? ' with a manual failover' : ''}`;
   if (margin && isOverloaded(margin)) return `${any}, but with overloaded processors`;
   if (apart.size > 0) return `${any}, except for ${formatQuantity(apart.size, 'unprotected machine')}`;
   return count > 0 ? `${any}, but has ${pointsText(count)}` : any;
@@ -149,6 +152,7 @@ const answerOf = (told: Told): Lead => {
   return {
     sentence: `${isNamed ? `${row.name} ${predicate}` : asOpening(predicate)}.`,
     detail: sentences(
+      lostDisksText(risks.map(({ cell }) => cell)),
       both,
       weak.length > 0 && fixesText(told, weak, isCounted),
       findings > 0 &&

@@ -44,7 +44,8 @@ export const rowLabelOf = (analysis: Analysis, row: Row, isRunning: boolean): Ro
   const host = hostTileOf(analysis, row, isRunning);
   if (!host) return isRunning ? undefined : { state: 'weak', figure: 'Not running', isOfHost: false };
   const isCounted = host.state === 'fine' && analysis.isComplete && !analysis.imported;
-  const { length } = isCounted ? risksOf(analysis, row, false).filter(isWeakPoint) : [];
+  const risks = isCounted ? risksOf(analysis, row, false) : [];
+  const { length } = risks.filter((it) => isWeakPoint(it) || it.cell?.verdict === 'losesDisks');
   return length > 0
     ? { state: 'weak', figure: formatQuantity(length, 'weak point'), isOfHost: false }
     : { state: host.state, figure: host.figure, isOfHost: !row.isEmpty };

@@ -28,7 +28,14 @@ export type Risk = {
   isFromFiles: boolean;
 };
 
-const SEVERITY: Record<Verdict, number> = { unknown: 0, unaffected: 1, recovers: 2, unprotected: 3, down: 4 };
+const SEVERITY: Record<Verdict, number> = {
+  unknown: 0,
+  unaffected: 1,
+  recovers: 2,
+  losesDisks: 3,
+  unprotected: 4,
+  down: 5,
+};
 
 /** Among equals, the case on which a weak point's fix was measured. */
 const worstOf = (
@@ -96,7 +103,7 @@ export const riskOf = (analysis: Analysis, row: Row, places: readonly number[], 
   const ofWorst = points.filter((it) => it.cases.includes(place!));
   const point = ofWorst.find(({ isUnprotected }) => !isUnprotected) ?? ofWorst.at(0) ?? null;
   const judge = (): Judged => {
-    const isDown = cell !== null && lossOf(cell).down > 0;
+    const isDown = cell !== null && (lossOf(cell).down > 0 || cell.verdict === 'losesDisks');
     const as = (state: Risk['state']) => ({ state, isFromFiles: false });
     if (isRunning && places.some((it) => cells[it] === null)) return as('waiting');
     if (cell === null || (played.length < places.length && !isDown)) return as('unsure');

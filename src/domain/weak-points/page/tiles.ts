@@ -77,12 +77,13 @@ const weakNote = (
   isRunning: boolean,
 ): string => {
   const [fix, { point, cell }, [fault]] = [fixOf(risk), risk, cases[risk.place!].faults];
+  if (cell!.verdict === 'losesDisks') return 'The copy is incomplete';
   if (fix) return `Fix: ${fixWords(fix, row.hosts.size, broken).name}`;
   if (!point?.remedy && !isComplete) return isRunning ? 'Testing fixes…' : 'No fix was tested';
   if (cell!.failover) return 'Despite a manual failover';
   if (fault.fault === 'sitePowerLoss') return 'Needs a second site';
   if (fault.fault === 'arrayDown')
-    return row.copied.has(String(fault.array)) ? 'Needs a manual failover' : 'Needs a second copy';
+    return row.copied.has(String(fault.array)) ? 'Cannot fail over' : 'Needs a second copy';
   return cell!.verdict === 'unprotected' ? VERDICT_LABELS.unprotected : 'No tested fix';
 };
 

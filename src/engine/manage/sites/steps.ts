@@ -22,7 +22,7 @@ import { clustersOf, groupsOn, nodesIn, rulesIn, runsIn } from './scope.ts';
 import { startTogether, tierOf } from './start-order.ts';
 
 /** Presenting the copies to the other hosts is work by hand on the array. An estimate. */
-const WRITABLE_MS = 5 * MINUTE;
+export const WRITABLE_MS = 5 * MINUTE;
 /** A step that waits for the cluster or for guests gives up after this long. */
 const PATIENCE_MS = 15 * MINUTE;
 

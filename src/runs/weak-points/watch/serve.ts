@@ -16,7 +16,7 @@ const AFTERWARDS_MS = { back: 3 * SECOND, down: 5 * MINUTE };
 
 /** How long there is something to see after the failure. */
 const lengthOf = ({ verdict, failsAt, settledAt }: Cell): SimMs => {
-  const isBack = verdict === 'recovers' || verdict === 'unaffected';
+  const isBack = verdict === 'recovers' || verdict === 'losesDisks' || verdict === 'unaffected';
   return Math.max(LEAST_MS, settledAt - failsAt + AFTERWARDS_MS[isBack ? 'back' : 'down']);
 };
 

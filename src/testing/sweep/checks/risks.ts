@@ -56,6 +56,11 @@ const figureIn = (start: World, { world, outages, applications }: Run, failsAt: 
       ? replica.lastFailover.workLostMs
       : [],
   );
+  for (const { failover } of Object.values(world.sites))
+    if (failover && failover.startedAt >= failsAt && failover.workLostMs !== null)
+      lost.push(failover.workLostMs);
+  const hasFewerDisks = ({ id, disks }: World['vms'][string]) => disks.length < start.vms[id]?.disks.length;
+  if (lost.length > 0 && Object.values(world.vms).some(hasFewerDisks)) return 'Disk lost';
   if (lost.length === 0) return `Recovers within ${longest}`;
   const [most, minutes] = [Math.max(...lost), Math.ceil(Math.max(...sums) / MINUTE)];
   return `Manual failover: ${downtimeText(minutes * MINUTE)} down${most > 0 ? ', loses work' : ''} (${most} ms)`;
@@ -66,7 +71,7 @@ const saidBy = ({ figure, note }: Tile, { failover }: Cell): string | null => {
   if (figure === 'Recovers') return `${figure} ${note.replace(' on Hyper-V', '')}`;
   // The card has the amount of work.
   if (figure === 'Manual failover') return `${figure}: ${note} (${failover!.workLostMs} ms)`;
-  if (figure !== 'Cannot tell') return /^(\d+ down|No outage)$/.test(figure) ? figure : null;
+  if (figure !== 'Cannot tell') return /^(\d+ down|No outage|Disk lost)$/.test(figure) ? figure : null;
   const simulated = /^Simulated: (.)(.*)/.exec(note);
   return simulated && simulated[1].toUpperCase() + simulated[2];
 };

@@ -1,0 +1,53 @@
+/**
+ * The one rule for when an administrator fails over, in Risks, Cost and the years: a fixed time after a site, an array or a
+ * host without a cluster is lost, to whichever copy there is, however far it lags.
+ */
+import type { Fault } from '../../domain/faults.ts';
+import type { ArrayId, HostId, LunId, SiteId, VmId } from '../../domain/ids.ts';
+import { MINUTE, type SimMs } from '../../domain/units.ts';
+import { figuresIn } from '../../engine/business/money/figures.ts';
+import { replicationOf, sourcesIn } from '../../engine/hardware/array-pair.ts';
+import type { World } from '../../engine/kernel/world.ts';
+import { lunsOf, sourcesOf } from '../../engine/manage/sites/scope.ts';
+import { hasCopy } from './replicas.ts';
+
+/** `site` is failed over to the copies of its arrays. `replicas`: the machines that the fault takes, and whose replicas it spares. */
+export type Decision = { afterMs: SimMs; site: SiteId | null; replicas: VmId[] };
+
+const takesArray = ({ arrays }: World, fault: Fault, array: ArrayId): boolean => {
+  if (fault.kind === 'siteLoss') return arrays[array].site === fault.site;
+  if (fault.kind === 'controllerFailover') return fault.array === array && arrays[array].controllers === 1;
+  return fault.kind === 'arrayDown' && fault.array === array;
+};
+
+/** `world` is the datacenter before the fault. Returns null if there is nothing to fail over to. */
+export const decisionAfter = (world: World, fault: Fault): Decision | null => {
+  const lostHost = fault.kind === 'nodePowerLoss' && world.hosts[fault.host].cluster === null && fault.host;
+  const isLost = (luns: readonly LunId[], host: HostId) =>
+    host === lostHost || luns.some((lun) => takesArray(world, fault, world.luns[lun].array));
+  const replicas = (world.nextId.replica === undefined ? [] : Object.values(world.vms)).flatMap(
+    ({ id, luns, lastHost, replica }) =>
+      replica && isLost(luns, lastHost) && !isLost(replica.machine.luns, replica.host) && hasCopy(world, id)
+        ? id
+        : [],
+  );
+  // Either end counts, because the cluster may have turned the replication around earlier in a year.
+  const array = sourcesIn(world)
+    .flatMap((id) => [id, replicationOf(world, id).to])
+    .find((id) => takesArray(world, fault, id));
+  if (array === undefined && replicas.length === 0) return null;
+  const minutes = figuresIn(world)[lostHost ? 'standbyMinutes' : 'siteDecisionMinutes'];
+  return { afterMs: Math.round(minutes * MINUTE), site: array ? world.arrays[array].site : null, replicas };
+};
+
+/** The arrays of a site whose copies are kept up. */
+export const copiedIn = (world: World, site: SiteId | null): ArrayId[] =>
+  site === null ? [] : sourcesOf(world, site, null).filter((id) => !replicationOf(world, id).suspended);
+
+/** Returns the arguments of the failover, or null if no role waits for one, as after the cluster has taken over itself. */
+export const siteFailoverOf = (world: World, site: SiteId | null) => {
+  const waits = (vm: VmId) => world.vms[vm].group !== null && world.vms[vm].outage?.planned === false;
+  return site !== null && lunsOf(world, copiedIn(world, site)).some((lun) => world.luns[lun].vms.some(waits))
+    ? { site, to: null, forced: true, updateDns: true }
+    : null;
+};

@@ -135,6 +135,7 @@ export type Obstacle =
   | { kind: 'tooMany'; most: number }
   | { kind: 'processors'; vcpus: number; logicalCpus: number }
   /** The image in its DVD drive is on the local disk of `host`. */
+  | { kind: 'clusterService' }
   | { kind: 'iso'; iso: string; host: HostId }
   | { kind: 'memory'; ramMB: number; needMB: number; freeMB: number }
   | { kind: 'space'; lun: LunId; needMB: number; freeMB: number }
@@ -188,7 +189,7 @@ export type Blocker =
   | {
       kind: 'site';
       site: SiteId;
-      why: 'lost' | 'cutOff' | 'noNode';
+      why: 'lost' | 'cutOff' | 'noNode' | 'nodesOff';
       copyIn: SiteId | null;
       isAutomatic?: true;
     }

@@ -121,6 +121,8 @@ const SINCE = {
   pausesOnlyWriting: '2016',
   /** Sets of groups that start after each other. */
   groupSets: '2016',
+  /** A node starts a virtual machine without a role only while its cluster service runs (R-1840). */
+  localStartNeedsService: '2016',
   loadBalancing: '2016',
   /** Static memory can change while the guest runs. */
   liveMemory: '2016',
@@ -145,6 +147,8 @@ const SINCE = {
   usbWitness: '2019',
   /** A cluster service that hangs is terminated after a live dump, instead of stopping its host (HangRecoveryAction 6). */
   hangEndsService: '2019',
+  /** No source reports `localStartNeedsService` for later versions. */
+  localStartWithoutService: '2019',
   nestedResiliency: '2019',
   /** Get-HealthFault. */
   healthFaults: '2019',

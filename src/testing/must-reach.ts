@@ -232,6 +232,7 @@ const SELDOM_TOLD: readonly FactName[] = [
   'siteCopyStale',
   'siteTakesOver',
   'storageMigrationQueued',
+  'vmNeedsClusterService',
   'tipNotImplemented',
   'updateFinishesRestart',
   'updateRetried',

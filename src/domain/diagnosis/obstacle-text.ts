@@ -145,6 +145,11 @@ const ofSavedState = ({ why }: Of<'savedState'>, { who, where, one, node }: Subj
 const ofObstacle = (obstacle: Obstacle, subjects: Subjects): Explanation => {
   const { who, subject, v, where, h, each, first, isSeveral, one, words } = subjects;
   switch (obstacle.kind) {
+    case 'clusterService':
+      return {
+        reason: `${subject} ${v.cannot} start because the cluster service on ${where} ${one.is} stopped.`,
+        next: 'Start the cluster service.',
+      };
     case 'managementService':
       return {
         reason: `${subject} ${v.cannot} start because the Virtual Machine Management service on ${where} ${one.is} stopped.`,

@@ -13,10 +13,13 @@ export const explainSite = (
       reason: `${subject} ${v.cannot} start because no node ${one.can} reach all of ${v.its} disks: a host reaches only the arrays of its own site.`,
       next: '',
     };
-  const [state, repair] =
-    why === 'lost' ? ['lost', `restore ${nameOf(site)}`] : ['cut off', 'repair the link'];
+  const [state, repair] = {
+    lost: [`${one.is} lost`, `restore ${nameOf(site)}`],
+    cutOff: [`${one.is} cut off`, 'repair the link'],
+    nodesOff: [`${one.has} no running node`, `bring back a node in ${nameOf(site)}`],
+  }[why];
   return {
-    reason: `${subject} ${v.has} ${v.its} disks in ${nameOf(site)}, which ${one.is} ${state}.`,
+    reason: `${subject} ${v.has} ${v.its} disks in ${nameOf(site)}, which ${state}.`,
     next:
       copyIn === null
         ? `No other site has a usable copy, so ${repair}.`

@@ -24,6 +24,12 @@ export const lifecycleFacts = {
   vmAdapterUnusable: { area: 'vm', level: 'warning', text: '{vm} cannot be reached: {why}' },
   //
   vmStaysDisconnected: { area: 'vm', level: 'error', text: '{vm} stayed unreachable: {why}' },
+  // R-1840
+  vmNeedsClusterService: {
+    area: 'vm',
+    level: 'error',
+    text: '{vm} could not be started on {host}: the cluster service is stopped',
+  },
   //
   vmIsoMissing: {
     area: 'vm',

@@ -76,6 +76,8 @@ export const storageObstacle = (world: ReadWorld, vm: Machine, host: HostId): St
 
 const ofFailure = (vm: Machine, { how, data }: StartFailure): Obstacle => {
   switch (how) {
+    case 'vmNeedsClusterService':
+      return { kind: 'clusterService' };
     case 'vmTooMany':
       return { kind: 'tooMany', ...data };
     case 'vmLacksProcessors':
@@ -111,6 +113,7 @@ const ORDER: readonly Obstacle['kind'][] = [
   'fileSharing',
   'managementService',
   'configuration',
+  'clusterService',
   'tooMany',
   'processors',
   'iso',

@@ -154,6 +154,7 @@ const FAILED_BECAUSE = {
   vmStartFailed: 'not enough memory on the host',
   vmTooMany: 'the host already runs its maximum number of virtual machines',
   vmLacksProcessors: 'the host has too few logical processors',
+  vmNeedsClusterService: 'the cluster service is stopped',
   vmIsoMissing: 'the host cannot open the ISO image in its DVD drive',
   vmStateNotReserved: 'not enough space on its volume for its saved state',
   vmRestoreFailed: 'its saved state is not compatible with the processor of the host',

@@ -8,6 +8,7 @@ import { freeMemoryMB } from '../hardware/free-memory.ts';
 import { needsMemoryFile } from './memory.ts';
 import { hasProcessorsFor, offersWhatItUses } from './processors.ts';
 import { homeLun, isFull, runningLimit } from './virtual-machine.ts';
+import { can } from '../../domain/versions.ts';
 
 type Machine = ReadWorld['vms'][string];
 type Host = ReadWorld['hosts'][string];
@@ -20,7 +21,7 @@ export type StartFailure =
   | { how: 'vmStartFailed'; data: { needMB: number; freeMB: number } }
   | { how: 'vmStateNotReserved'; data: { needMB: number; freeMB: number; lun: string } }
   | { how: 'vmRestoreFailed'; data: { saved: string; present: string } }
-  | { how: 'vmStateUnfit' | 'vmStateUnreadable'; data: Record<string, never> };
+  | { how: 'vmNeedsClusterService' | 'vmStateUnfit' | 'vmStateUnreadable'; data: Record<string, never> };
 
 /**
  * A saved state runs only on processors of the vendor it was saved on, with every feature that was there when it was
@@ -33,8 +34,18 @@ const restoreFailure = (world: ReadWorld, vm: Machine, on: Host, saved: string):
   return isCorrupt(world, 'savedStateCorrupt', vm.id) ? { how: 'vmStateUnreadable', data: {} } : null;
 };
 
+/** R-1840. A service that is about to start, as with its host, counts as running. */
+const lacksClusterService = (world: ReadWorld, vm: Machine, { node, power, goingDown }: Host): boolean => {
+  if (vm.group !== null || node === null || power.kind !== 'on' || goingDown !== null) return false;
+  const { phase, cluster } = world.nodes[node];
+  const { os } = world.clusters[cluster];
+  const isNeeded = can(os, 'localStartNeedsService') && !can(os, 'localStartWithoutService');
+  return isNeeded && phase.kind === 'stopped' && phase.restartAt === null;
+};
+
 /** Returns why a start on this host would fail now, or null. */
 export const startFailure = (world: ReadWorld, vm: Machine, on: Host): StartFailure | null => {
+  if (lacksClusterService(world, vm, on)) return { how: 'vmNeedsClusterService', data: {} };
   if (isFull(world, on)) return { how: 'vmTooMany', data: { most: runningLimit(world, on) } };
   if (!hasProcessorsFor(on, vm))
     return { how: 'vmLacksProcessors', data: { vcpus: vm.vcpus, logicalCpus: on.logicalCpus } };

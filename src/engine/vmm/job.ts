@@ -144,6 +144,7 @@ const FAILED_ALONE: readonly FactName[] = [
   'vmStartFailed',
   'vmTooMany',
   'vmIsoMissing',
+  'vmNeedsClusterService',
   'vmStateNotReserved',
   'vmRestoreFailed',
   'vmStateUnreadable',

@@ -80,6 +80,7 @@ const leadsTo = ({ fault, ids }: Cause, { vms, blocker }: Blocked): boolean => {
     case 'noEsxHost':
       return blocker.hosts.some(isAbsentBy);
     case 'site':
+      if (blocker.why === 'nodesOff') return false;
       return blocker.why === 'lost' ? blocker.site === ids.site : fault === 'siteLinkLoss';
     case 'notClustered':
       return isAbsentBy(blocker.host);

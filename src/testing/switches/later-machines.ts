@@ -23,6 +23,7 @@ export const LATER_MACHINE_SWITCHES: readonly SwitchedOff[] = [
     ['hyperv/without-role.ts', 'ownMachinesFollow'],
     idle,
   ),
+  without('R-1840', 'localStartNeedsService', 'a-local-machine-needs-the-cluster-service'),
   without('R-1405', 'sharedNothing', 'moved-to-another-cluster-live'),
   without('R-1406', 'productionCheckpoints', 'a-later-domain-controller-goes-back'),
   without('R-1407', 'generationId', 'a-later-domain-controller-goes-back'),

@@ -247,6 +247,7 @@ export const UNLOGGED_EVENTS: Record<UnloggedFact, 'hidden' | 'shown'> = {
   vmVersionUpdated: 'shown',
   vmMacRenewed: 'shown',
   vmIsoMissing: 'shown',
+  vmNeedsClusterService: 'shown',
   vmMadeHighlyAvailable: 'shown',
   vmMadeStandalone: 'shown',
   vmDeleted: 'shown',

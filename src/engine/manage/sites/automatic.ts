@@ -1,4 +1,4 @@
-/** From 2016, a cluster that outlives a site makes the synchronous copies of its disks writable (R-1330, R-1331). */
+/** From 2016, a cluster that outlives a site, or its nodes there, makes the synchronous copies of its disks writable (R-1330, R-1331). */
 import type { ArrayId, ClusterId, GroupId, SiteId } from '../../../domain/ids.ts';
 import { SECOND } from '../../../domain/units.ts';
 import { can } from '../../../domain/versions.ts';
@@ -6,33 +6,51 @@ import { awaitWindow } from '../../cluster/groups/failback-window.ts';
 import { firstFit, nodeList, targetAfterNodeLoss } from '../../cluster/groups/failover-policy.ts';
 import { changeOwner } from '../../cluster/groups/group.ts';
 import { lunsOfGroup } from '../../cluster/storage/site-storage.ts';
-import { isLost } from '../../hardware/sites.ts';
-import type { ReadWorld, Rule } from '../../kernel/context.ts';
+import { sitesReach, isLost } from '../../hardware/sites.ts';
+import type { Ctx, ReadWorld, Rule } from '../../kernel/context.ts';
 import { pending } from '../../kernel/queue.ts';
 import { completeStep, endJob, openJob } from '../../vmm/job.ts';
 import { copyOf } from '../replication/copy.ts';
-import { followReplication } from '../replication/follow.ts';
-import { replicationOf } from '../../hardware/array-pair.ts';
+import { update, followReplication } from '../replication/follow.ts';
+import { whyApart, replicationOf } from '../../hardware/array-pair.ts';
 import { makeWritable } from '../replication/take-over.ts';
 import { isAtRest, whyUnusable } from './checks.ts';
 import { TAKES_OVER } from './due.ts';
-import { copySiteOf, groupsOn, rulesIn } from './scope.ts';
+import { clustersOf, lunsOf, nodesIn, copySiteOf, groupsOn, rulesIn } from './scope.ts';
+import { isActive } from '../../../domain/machines/vm-status.ts';
 
 /** An estimate. */
 const SWITCH_MS = 30 * SECOND;
 
 const STEPS = ['Make the copies writable', 'Give the roles to nodes in the other site'];
 
-/** Whether an array of a lost site has a synchronous copy where the cluster runs. After a forced start, an administrator decides. */
+/**
+ * Whether no node is left beside an array whose site still answers. All its LUNs switch together, so another cluster or a
+ * virtual machine that still uses one keeps them where they are.
+ */
+const isDeserted = (world: ReadWorld, cluster: ClusterId, source: ArrayId): boolean => {
+  const site = world.arrays[source].site!;
+  const hasLeft = (id: ClusterId) =>
+    nodesIn(world, id, site).every((node) => world.nodes[node].phase.kind !== 'active');
+  return (
+    nodesIn(world, cluster, site).length > 0 &&
+    hasLeft(cluster) &&
+    sitesReach(world, site, copySiteOf(world, source)) &&
+    clustersOf(world, groupsOn(world, [source])).every(hasLeft) &&
+    lunsOf(world, [source]).every((lun) => world.luns[lun].vms.every((vm) => !isActive(world.vms[vm].phase)))
+  );
+};
+
+/** Whether an array that no node can use has a synchronous copy where the cluster runs. After a forced start, an administrator decides. */
 const isCandidate = (world: ReadWorld, id: ClusterId, source: ArrayId): boolean => {
   const { os, component, forced } = world.clusters[id];
   const { site, replication } = world.arrays[source];
   return (
     can(os, 'siteAwareness') &&
     component !== forced &&
-    isLost(world, site) &&
     replication?.kind === 'synchronous' &&
     !replication.suspended &&
+    (isLost(world, site) || isDeserted(world, id, source)) &&
     rulesIn(world, id, copySiteOf(world, source)) &&
     isAtRest(world) === null
   );
@@ -48,14 +66,13 @@ export const willTakeOver = (world: ReadWorld, cluster: ClusterId, source: Array
 const arraysOf = (world: ReadWorld, group: GroupId): Set<ArrayId> =>
   new Set(lunsOfGroup(world, group).map((lun) => world.luns[lun].array));
 
-/** Rule: no node can take a group. That may be because its disks are in a site that is lost. */
-const awaitCopies: Rule = (ctx, { group }) => {
+const awaitCopiesOf = (ctx: Ctx, group: GroupId): void => {
   const { world } = ctx;
-  if (world.groups[group!]?.stranded !== true) return;
-  const { cluster } = world.groups[group!];
-  for (const array of arraysOf(world, group!)) {
-    if (!isCandidate(world, cluster, array)) continue;
+  if (world.groups[group]?.stranded !== true) return;
+  const { cluster } = world.groups[group];
+  for (const array of arraysOf(world, group)) {
     if (pending(world.queue).some(({ rule, ids }) => rule === TAKES_OVER && ids.array === array)) continue;
+    if (!isCandidate(world, cluster, array)) continue;
     // Only a switch that will happen names its site, which is how the diagnosis knows of it.
     const site: SiteId | undefined = isInSync(world, array) ? copySiteOf(world, array) : undefined;
     const [from, to] = [world.arrays[array].site!, copySiteOf(world, array)].map(
@@ -67,7 +84,13 @@ const awaitCopies: Rule = (ctx, { group }) => {
   }
 };
 
-/** Rule: the copies become the source, unless they lack writes, or the site has returned meanwhile. */
+/** Rule: no node can take a group, or a node has left. Groups are stranded before the last node of their site leaves in order. */
+const awaitCopies: Rule = (ctx, { group, node }) => {
+  const { clusters, nodes } = ctx.world;
+  for (const id of group ? [group] : (clusters[nodes[node!]?.cluster]?.groups ?? [])) awaitCopiesOf(ctx, id);
+};
+
+/** Rule: the copies become the source, unless they lack writes, or a node of the site has returned meanwhile. */
 const takesOver: Rule = (ctx, ids) => {
   const { world } = ctx;
   const [cluster, source] = [ids.cluster!, ids.array!];
@@ -81,6 +104,8 @@ const takesOver: Rule = (ctx, ids) => {
   }
   const groups = groupsOn(world, [source]);
   const { told } = makeWritable(ctx, source, ctx.tell('siteTakesOver', about));
+  // An array that still answers is equal to its copy, so the replication only turns around.
+  if (whyApart(world, about.array) === null) update(ctx, about.array, { suspended: false });
   followReplication(ctx, told);
   for (const id of groups) {
     // The order after a loss leaves out the owner. A stranded group has one in name only, and no other node may be left.

@@ -11,6 +11,7 @@ import { isLost, sitesReach } from '../../hardware/sites.ts';
 import { lunsOfGroup } from '../../cluster/storage/site-storage.ts';
 import { willTakeOver } from './automatic.ts';
 import { takingOver } from './due.ts';
+import { nodesIn } from './scope.ts';
 
 /** The site with a copy of a LUN that can be made writable. */
 const copySite = (world: ReadWorld, id: LunId): SiteId | null => {
@@ -32,18 +33,23 @@ export const siteBlocker = (world: ReadWorld, group: GroupId): Blocker | null =>
   if (sites.some((other) => other !== site) || nodes.every((node) => siteOf(node) !== site))
     return { kind: 'site', site, why: 'noNode', copyIn: null };
   const members = livingMembers(world, component!);
-  if (members.some((node) => sitesReach(world, siteOf(node), site))) return null;
+  const isReached = members.some((node) => sitesReach(world, siteOf(node), site));
+  const willSwitch = luns.every((lun) => willTakeOver(world, cluster, world.luns[lun].array));
   const [copy, ...others] = luns.map((lun) => copySite(world, lun));
   const copyIn = others.every((other) => other === copy) ? copy : null;
-  if (copyIn !== null && isLost(world, site) && luns.every((lun) => takingOver(world, world.luns[lun].array)))
+  if (copyIn !== null && willSwitch && luns.every((lun) => takingOver(world, world.luns[lun].array)))
     return { kind: 'siteFailover', site, to: copyIn };
   const isAutomatic =
     !stranded &&
-    luns.every((lun) => willTakeOver(world, cluster, world.luns[lun].array)) &&
+    willSwitch &&
     !isAboutToStop(world, world.clusters[cluster]) &&
     // The witness may be online, and still be too slow to be won.
     sidesAmong(world, cluster, members).some(({ votes }) => votes >= votesOf(world, cluster, [], false).need);
-  const why = isLost(world, site) ? 'lost' : 'cutOff';
+  // A node that is on may be back before the switch.
+  const isOff = (node: string) => world.hosts[world.nodes[node].host].power.kind === 'off';
+  if (isReached && !(isAutomatic && copyIn !== null && nodesIn(world, cluster, site).every(isOff)))
+    return null;
+  const why = isReached ? 'nodesOff' : isLost(world, site) ? 'lost' : 'cutOff';
   return { kind: 'site', site, why, copyIn, ...(isAutomatic && { isAutomatic }) };
 };
 

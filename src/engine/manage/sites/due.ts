@@ -8,8 +8,9 @@ import { can } from '../../../domain/versions.ts';
 
 export const TAKES_OVER = 'sites.takesOver';
 
-const when = ({ sites, clusters }: World): boolean =>
-  allOf(sites).some(({ down }) => down) && allOf(clusters).some(({ os }) => can(os, 'siteAwareness'));
+const when = ({ arrays, clusters }: World): boolean =>
+  allOf(arrays).some(({ replication }) => replication?.kind === 'synchronous') &&
+  allOf(clusters).some(({ os }) => can(os, 'siteAwareness'));
 
 export const awaitsCopies = { rule: 'sites.awaitCopies', class: 8, when } as const;
 

@@ -27,7 +27,7 @@ export const REPLICATIONS: readonly { name: string; orders: CaseFile['orders']; 
       on('1m', 'plannedFailover', 'SQL02', { shutDown: true }),
       on('1m', 'plannedFailover', 'FS01', { shutDown: true, reverse: false }),
       on('1m', 'shutDownVm', 'WEB01'),
-      on('5m', 'expandDisk', 'WEB01', { disk: 'WEB01.vhdx', sizeMB: 70_000 }),
+      on('5m', 'expandDisk', 'WEB01', { disk: 'WEB01', sizeMB: 70_000 }),
       on('20m', 'startVm', 'WEB01'),
       fault('30m', 'blueScreen', { host: 'A1' }),
       on('60m', 'resyncVmReplication', 'SQL01'),

@@ -4,7 +4,6 @@ import { COURSE, type LessonId } from '../../domain/learn/course.ts';
 import type { OpenLesson } from '../../domain/learn/exercise.ts';
 import type { Spot } from '../../domain/learn/lesson.ts';
 import { isValidationTab } from '../../domain/validation/tab.ts';
-import { lookUp } from '../../explain/picture/topology.ts';
 import { LessonPanel } from '../../features/learn/lesson/lesson-panel.tsx';
 import { LearnPanel } from '../../features/learn/panel.tsx';
 import { useConnect, useConnection } from '../../store/connection.ts';
@@ -41,7 +40,7 @@ function Known(props: LessonSideProps & { id: LessonId; at: OpenLesson['place'] 
   const connect = useConnect();
   const connected = useConnection()?.vm;
   const show = ({ view, object, tab, query, connects }: Spot) => {
-    const vm = connects && lookUp(store.getState().tables.vms, idOf(object) ?? '');
+    const vm = connects && [...store.getState().tables.vms.values()].find(({ name }) => name === object);
     if (vm && vm.id !== connected) connect(vm.id);
     if (view === 'prompt') return drawer.setState({ isOpen: true });
     if (view === 'validation') return go(readPlace('/validation'));

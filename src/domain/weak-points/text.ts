@@ -70,8 +70,7 @@ const backText = (back: readonly Downed[]): string =>
     : `${machinesCount(back.length)} are down for up to ${downtimeText(longestMs(back))}.`;
 
 /** "up to 5 min of work". */
-export const lostWorkText = (failover: Failover): string =>
-  lossText({ ...failover, workLostMs: Math.ceil(failover.workLostMs / SECOND) * SECOND }, Infinity);
+export const lostWorkText = (failover: Failover): string => lossText(failover, Infinity);
 
 export const failoverText = (failover: Failover): string =>
   `An administrator fails over after ${formatDuration(failover.afterMs)}, which loses ${lostWorkText(failover)}.`;

@@ -1,7 +1,5 @@
 /** The figures that texts take from the run, such as `{longest}` or `{cost of SERVER01}`. */
 import { pingGapsOf } from '../../domain/connect/pings.ts';
-import { diskName } from '../../domain/machines/disk-places.ts';
-import { twinOf } from '../../domain/replica/disks.ts';
 import { disksText, joinedLoss, type CopyLoss } from '../../domain/replication/loss.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { ofCluster } from '../conditions/readings.ts';
@@ -170,15 +168,7 @@ const lostPings = ({ vms, world }: Scope): number[] =>
   vms.flatMap((vm) => pingGapsOf(vm, world.now)).map(({ lost }) => lost);
 
 /** The last failover of each virtual machine to its replica, with the disks that only the former primary has. */
-export const failoversOf = (vms: readonly Vm[]) =>
-  vms.flatMap((vm) => {
-    if (!vm.replica?.lastFailover) return [];
-    const former = { ...vm, ...vm.replica.machine };
-    const missingDisks = former.disks.flatMap((disk) =>
-      twinOf(vm, disk) ? [] : `${diskName(former, disk)} of ${vm.name}`,
-    );
-    return { missingDisks, ...vm.replica.lastFailover };
-  });
+export const failoversOf = (vms: readonly Vm[]) => vms.flatMap((vm) => vm.replica?.lastFailover ?? []);
 
 /** A missing disk comes first, so that "of work" can follow. */
 export const lostWork = ({ workLostMs, missingDisks = [] }: CopyLoss): Measured => ({

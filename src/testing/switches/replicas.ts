@@ -67,7 +67,7 @@ export const REPLICA_SWITCHES: readonly SwitchedOff[] = [
     'R-1805',
     'there is no recovery point',
     'a-failover-goes-to-an-hourly-recovery-point',
-    ['manage/replica/failover.ts', 'pointsNow'],
+    ['manage/copy-loss.ts', 'pointsNow'],
     always([]),
   ),
   off(

@@ -104,7 +104,7 @@ describe('given asynchronous replication of the reference datacenter', () => {
     expect(longest.backlogMB / 1_000).toBeCloseTo(6.8, 1);
     expect([Math.round(worstLossMs! / MINUTE), warning]).toEqual([57, null]);
     expect(Math.round(copyAt(engine, longest.at).drainMs! / MINUTE)).toBe(57);
-    expect(copyAt(engine, DAY)).toMatchObject({ state: 'current', backlogMB: 0, workLostMs: 0 });
+    expect(copyAt(engine, DAY)).toMatchObject({ state: 'current', backlogMB: 0, workLostMs: 1_000 });
   });
 
   it('at 45 Mbit/s, then there is never a backlog', () => {

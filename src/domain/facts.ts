@@ -131,6 +131,12 @@ export const eventsOf = ({ kind, ids, data }: Pick<Fact, 'kind' | 'ids' | 'data'
   return id !== undefined && isResource ? [...own, { id, log: 'Hyper-V-High-Availability' }] : own;
 };
 
+/**
+ * The host or cluster whose log has an event that names neither. It is not among the ids, because those decide in which
+ * order rules hear the event, and which host an outage is blamed on.
+ */
+export const loggedBy = ({ data }: Pick<Fact, 'data'>): string | undefined => data?.loggedBy?.toString();
+
 /** Their numbers as a reader sees them; empty where nothing is logged. */
 export const eventNumbers = (fact: Pick<Fact, 'kind' | 'ids' | 'data'>): string =>
   eventsOf(fact)

@@ -44,8 +44,9 @@ export const spacePolled: Rule = (ctx, ids) => {
 };
 
 const tellLevel = (ctx: Ctx, id: LunId, level: Lun['space'], freeMB: number): CauseId => {
-  const before = ctx.world.luns[id].space;
+  const { space: before, kind, cluster, reservedBy } = ctx.world.luns[id];
+  const loggedBy = kind === 'plain' ? (reservedBy ?? cluster) : cluster;
   ctx.edit('luns', id).space = level;
   const says = level === 'low' && before === 'critical' ? 'lunHasSpace' : SAYS[level];
-  return ctx.tell(says, { lun: id }, { data: { freeMB } });
+  return ctx.tell(says, { lun: id }, { data: { freeMB, ...(loggedBy && { loggedBy }) } });
 };

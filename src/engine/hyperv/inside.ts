@@ -12,6 +12,7 @@ import { loseMemory } from './power.ts';
 import { abandonRestore } from './saved-state.ts';
 import { waitForStorage } from './storage-pause.ts';
 import { activeOn, HEARTBEAT_WAIT_MS, setPhase } from './virtual-machine.ts';
+import { inLogOfHost } from './vm-files.ts';
 
 /** The worker process ends: off at once. A saved state that was being read stays as it is (rule R-80). */
 export const crashWorker = (ctx: Ctx, id: VmId, cause: CauseId): void => {
@@ -75,12 +76,17 @@ const bootAfresh = (ctx: Ctx, id: VmId, told: CauseId, planned: boolean): void =
 /** A stop error in the guest, set to restart by itself as servers are. */
 export const stopError = (ctx: Ctx, id: VmId, cause: CauseId): void => {
   ctx.edit('vms', id).coldBootAt = ctx.world.now;
-  bootAfresh(ctx, id, ctx.tell('guestStopError', { vm: id }, { cause }), false);
+  bootAfresh(
+    ctx,
+    id,
+    ctx.tell('guestStopError', { vm: id }, { data: inLogOfHost(ctx.world, id), cause }),
+    false,
+  );
 };
 
 /** Reset: power is taken and given at once. The resource stays Online. */
 export const reset = (ctx: Ctx, id: VmId, cause: CauseId): void =>
-  bootAfresh(ctx, id, ctx.tell('vmReset', { vm: id }, { cause }), true);
+  bootAfresh(ctx, id, ctx.tell('vmReset', { vm: id }, { data: inLogOfHost(ctx.world, id), cause }), true);
 
 export const hang = (
   ctx: Ctx,
@@ -117,7 +123,7 @@ export const beginShutdownInside = (ctx: Ctx, id: VmId, cause: CauseId): void =>
 export const guestShutDown: Rule = (ctx, ids) => {
   const { phase } = ctx.world.vms[ids.vm!];
   if (phase.kind !== 'running') return;
-  const told = ctx.tell('vmShutDownInside', { vm: ids.vm });
+  const told = ctx.tell('vmShutDownInside', { vm: ids.vm }, { data: inLogOfHost(ctx.world, ids.vm!) });
   setPhase(ctx, ids.vm!, { kind: 'off', since: ctx.world.now, because: told }, told, false);
   // Looks of this instant are over when a guest has shut down (rule R-02).
   noticeLater(ctx, ids.vm!, told, ctx.world.now + 1);

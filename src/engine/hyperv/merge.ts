@@ -4,7 +4,16 @@ import type { Vm } from '../../domain/records/virtual-machines.ts';
 import type { Ctx, DeepReadonly, ReadWorld, Rule } from '../kernel/context.ts';
 import { timingOf } from '../kernel/timing.ts';
 import { freeSpaceMB } from '../hardware/lun-space.ts';
-import { branches, canWork, changeFiles, keeperOf, occupy, prune, writeFiles } from './vm-files.ts';
+import {
+  branches,
+  canWork,
+  changeFiles,
+  keeperOf,
+  occupy,
+  prune,
+  writeFiles,
+  inLogOfHost,
+} from './vm-files.ts';
 import { homeLun, mergesLive } from './virtual-machine.ts';
 
 /** What goes on from it on each disk: the files of the one checkpoint after it, or those of the machine. */
@@ -42,7 +51,11 @@ export const mergeLook: Rule = (ctx, ids) => {
     needMB: Math.ceil(neededOn(full)),
     freeMB: freeSpaceMB(ctx.world, full),
   };
-  ctx.tell('mergeNeedsRoom', { vm: vm.id, lun: full }, { data });
+  ctx.tell(
+    'mergeNeedsRoom',
+    { vm: vm.id, lun: full },
+    { data: { ...data, ...inLogOfHost(ctx.world, vm.id) } },
+  );
 };
 
 /** Read and written: each half of what the path carries. */
@@ -95,6 +108,10 @@ export const mergeEnds: Rule = (ctx, ids) => {
     vm.fileWork = null;
     prune(ctx, vm);
   });
-  const cause = ctx.tell('mergeCompleted', { vm: id }, { data: { checkpoint } });
+  const cause = ctx.tell(
+    'mergeCompleted',
+    { vm: id },
+    { data: { checkpoint, ...inLogOfHost(ctx.world, id) } },
+  );
   ctx.after(0, 'hyperv.mergeLook', { vm: id }, { class: 7, cause });
 };

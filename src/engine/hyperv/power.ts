@@ -14,6 +14,7 @@ import { abandonRestore, startSave } from './saved-state.ts';
 import { outlivesService } from './storage-pause.ts';
 import { activeOn, pendingTimeout, setPhase } from './virtual-machine.ts';
 import { noticeLater } from './health.ts';
+import { inLogOfHost } from './vm-files.ts';
 
 const ASK_AGAIN_MS = SECOND;
 
@@ -118,7 +119,7 @@ export const discardState = (ctx: Ctx, id: VmId, cause: CauseId): void => {
 export const shutDown: Rule = (ctx, ids) => {
   const vm = ctx.world.vms[ids.vm!];
   if (vm.phase.kind !== 'stopping') return;
-  const told = ctx.tell('vmShutDown', { vm: vm.id });
+  const told = ctx.tell('vmShutDown', { vm: vm.id }, { data: inLogOfHost(ctx.world, vm.id) });
   setPhase(ctx, vm.id, { kind: 'off', since: ctx.world.now, because: told }, told);
   if (vm.resource !== null) resourceIsOffline(ctx, vm.resource, told);
 };
@@ -126,7 +127,7 @@ export const shutDown: Rule = (ctx, ids) => {
 /** Power off at once, from any active phase. */
 export const turnOff = (ctx: Ctx, id: VmId, cause: CauseId): void => {
   const { phase, resource } = ctx.world.vms[id];
-  const told = ctx.tell('vmTurnedOff', { vm: id }, { cause });
+  const told = ctx.tell('vmTurnedOff', { vm: id }, { data: inLogOfHost(ctx.world, id), cause });
   if ('guest' in phase) dropGuest(ctx, phase.guest as GuestPhase);
   if ('flow' in phase && phase.flow !== null) endFlow(ctx, phase.flow);
   setPhase(ctx, id, { kind: 'off', since: ctx.world.now, because: told }, told);
@@ -135,11 +136,21 @@ export const turnOff = (ctx: Ctx, id: VmId, cause: CauseId): void => {
 
 /** Virtual processors stop; the resource stays Online, a paused VM is healthy to the cluster. */
 export const pause = (ctx: Ctx, id: VmId, cause: CauseId): void =>
-  stopProcessors(ctx, id, () => ctx.tell('vmPaused', { vm: id }, { cause }), false);
+  stopProcessors(
+    ctx,
+    id,
+    () => ctx.tell('vmPaused', { vm: id }, { data: inLogOfHost(ctx.world, id), cause }),
+    false,
+  );
 
 /** The same because its LUN is full; nobody asked for it. */
 export const pauseCritical = (ctx: Ctx, id: VmId, lun: LunId, cause: CauseId): void =>
-  stopProcessors(ctx, id, () => ctx.tell('vmPausedCritical', { vm: id, lun }, { cause }), true);
+  stopProcessors(
+    ctx,
+    id,
+    () => ctx.tell('vmPausedCritical', { vm: id, lun }, { data: inLogOfHost(ctx.world, id), cause }),
+    true,
+  );
 
 const stopProcessors = (ctx: Ctx, id: VmId, say: () => CauseId, outOfSpace: boolean): void => {
   const { phase } = ctx.world.vms[id];
@@ -158,7 +169,7 @@ const stopProcessors = (ctx: Ctx, id: VmId, say: () => CauseId, outOfSpace: bool
 export const resume = (ctx: Ctx, id: VmId, cause: CauseId): void => {
   const { phase } = ctx.world.vms[id];
   if (phase.kind !== 'paused') return;
-  const told = ctx.tell('vmResumed', { vm: id }, { cause });
+  const told = ctx.tell('vmResumed', { vm: id }, { data: inLogOfHost(ctx.world, id), cause });
   setPhase(
     ctx,
     id,

@@ -14,6 +14,7 @@ import { isStalled } from '../hardware/lun-access.ts';
 import { freezeGuest, thawGuest } from './guest.ts';
 import { assignedMB, holdFor } from './memory.ts';
 import { homeLun, setPhase } from './virtual-machine.ts';
+import { inLogOfHost } from './vm-files.ts';
 
 /** MB (10^6 bytes) that a save writes and a restore reads: with Dynamic Memory in proportion to what is assigned. */
 export const stateMegabytes = (
@@ -108,7 +109,7 @@ export const saved: Rule = (ctx, ids) => {
   if (vm.phase.kind !== 'saving') return;
   const { on, guest } = vm.phase;
   const lun = homeLun(vm);
-  const told = ctx.tell('vmSaved', { vm: vm.id, lun });
+  const told = ctx.tell('vmSaved', { vm: vm.id, lun }, { data: inLogOfHost(ctx.world, vm.id) });
   if (isController(ctx.world, vm.id)) ctx.tell('controllerSaved', { vm: vm.id }, { cause: told });
   setPhase(
     ctx,

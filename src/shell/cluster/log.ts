@@ -30,7 +30,8 @@ const NAMED = [
 
 const LEVELS = { info: 'INFO ', warning: 'WARN ', error: 'ERR  ', critical: 'ERR  ' };
 
-export const eventsAbout = async (c: Connection, about: AnyId, from: number): Promise<Fact[]> => {
+/** Without `about`, all events. */
+export const eventsAbout = async (c: Connection, about: AnyId | undefined, from: number): Promise<Fact[]> => {
   const facts: Fact[] = [];
   for (let before: number | null | undefined; before !== null;) {
     const page: { items: Fact[]; next: number | null } = await c.read('events', {

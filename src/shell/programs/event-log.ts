@@ -1,17 +1,20 @@
 /** Get-WinEvent: the events of the simulation that have an ID in Windows, with the simulation's own sentences. */
-import { FACTS, type Fact, type WindowsEvent } from '../../domain/facts.ts';
+import { FACTS, type Fact, type WindowsEvent, loggedBy } from '../../domain/facts.ts';
+import type { NodeId } from '../../domain/ids.ts';
 import { factSentence } from '../../domain/outages/fact-text.ts';
 import { eventsAbout, namer } from '../cluster/log.ts';
+import { reachComputer } from '../connection/computers.ts';
 import type { Connection } from '../connection/connection.ts';
 import { cmdlet, objectType } from '../connection/definitions.ts';
 import type { Shown } from '../connection/records.ts';
 import { toDate, toInteger, toList, toText } from '../language/convert.ts';
 import { NotSimulated, ShellError } from '../language/errors.ts';
+import { isLocal } from '../language/host.ts';
 import { DateTime, type Value } from '../language/values.ts';
 import { wildcard } from '../language/wildcard.ts';
 import { CREDENTIAL } from '../vmm/define.ts';
 import { windowsHost, type ProgramCall } from './arguments.ts';
-import { writtenBy } from './event-writers.ts';
+import { writtenBy, writtenByGuest, type Written } from './event-writers.ts';
 
 const LOGS: Record<WindowsEvent['log'], string> = {
   System: 'System',
@@ -56,20 +59,78 @@ const RECORD = objectType<Entry>({
   groupBy: 'ProviderName',
 });
 
-async function entriesOf(c: Connection, host: Shown<'hosts'>): Promise<Entry[]> {
-  const subjects = [host.id, ...(host.cluster ? [host.cluster] : [])];
-  const facts = (await Promise.all(subjects.map((id) => eventsAbout(c, id, 0)))).flat();
+type Host = Shown<'hosts'>;
+type Computer = Host | Shown<'vms'>;
+
+/** The events of a host and its cluster. Nodes that were evicted since are known only from their events. */
+async function concerning(c: Connection, { id, cluster }: Host, all: readonly Fact[]): Promise<Fact[]> {
+  const parts = await Promise.all([c.list('nodes'), c.list('groups')]);
+  const own = parts.flat().filter((it) => it.cluster === cluster);
+  const pools = (await c.list('arrays')).filter(({ pool }) => pool?.cluster === cluster);
+  const subjects = new Set<unknown>([
+    id,
+    ...(cluster ? [cluster] : []),
+    ...[...own, ...pools].map((it) => it.id),
+    ...own.flatMap((it) => ('resources' in it ? it.resources : [])),
+    ...all.flatMap(({ kind, ids, data }) =>
+      kind === 'nodeEvicted' && ids.cluster === cluster ? (data?.node ?? []) : [],
+    ),
+  ]);
+  return all.filter((fact) => [loggedBy(fact), ...Object.values(fact.ids)].some((it) => subjects.has(it)));
+}
+
+/** A host keeps its log when it is evicted, so the time up to each eviction is read as the node that it was. */
+async function writtenOnHost(c: Connection, host: Host, all: readonly Fact[]): Promise<Written[]> {
+  const evictions = all.filter(({ kind, ids }) => kind === 'nodeEvicted' && ids.host === host.id);
+  const former = evictions.map(({ ids, data }) => ({
+    ...host,
+    cluster: ids.cluster!,
+    node: data?.node as NodeId,
+  }));
+  const spans = [...former, host].map(async (then, i) => {
+    const [after, until] = [evictions[i - 1]?.id ?? 0, evictions[i]?.id ?? Infinity];
+    const facts = await concerning(c, then, all);
+    return writtenBy(
+      then,
+      facts.filter(({ id }) => id > after && id <= until),
+    );
+  });
+  return (await Promise.all(spans)).flat();
+}
+
+/** All that Get-WinEvent lists for a host or a node of a guest cluster, newest first. */
+export async function entriesOf(c: Connection, computer: Computer): Promise<Entry[]> {
+  const all = (await eventsAbout(c, undefined, 0)).toReversed();
   const [nameOf, start] = [await namer(c), await c.date(0)];
-  const inOrder = [...new Map(facts.map((fact) => [fact.id, fact])).values()].sort((a, b) => a.id - b.id);
-  return writtenBy(host, inOrder)
+  const written =
+    'power' in computer
+      ? await writtenOnHost(c, computer, all)
+      : writtenByGuest(
+          computer.id,
+          (await c.table('guestClusters')).get(computer.guestCluster!)!.members.map(({ vm }) => vm),
+          all.filter(({ ids }) => ids.guestCluster === computer.guestCluster),
+        );
+  return written
     .sort((a, b) => b.fact.id - a.fact.id)
     .map(({ fact, event }) => ({
       ...event,
       fact,
       ms: start + fact.at,
       message: factSentence(fact, nameOf),
-      machine: host.name,
+      machine: computer.name,
     }));
+}
+
+/** Of all guests, only the nodes of guest clusters have simulated events. */
+async function computerNamed(call: ProgramCall, name = '.'): Promise<Computer> {
+  const c = call.context;
+  const given = isLocal(name) ? call.computer : name;
+  const reached =
+    given !== null && (await c.list('guestClusters')).length > 0 && (await reachComputer(c, given));
+  const guest = reached
+    ? (await c.list('vms')).find((vm) => vm.name === reached && vm.guestCluster)
+    : undefined;
+  return guest ?? windowsHost(call, 'Get-WinEvent', name);
 }
 
 const SIMULATED: WindowsEvent[] = Object.values(FACTS).flatMap(({ event, resourceEvent: id }) => [
@@ -126,7 +187,7 @@ export const getWinEvent = cmdlet({
       { key: 'ProviderName', value: ProviderName },
       ...(FilterHashtable?.entries() ?? []),
     ];
-    let entries = await entriesOf(call.context, await windowsHost(call, 'Get-WinEvent', ComputerName));
+    let entries = await entriesOf(call.context, await computerNamed(call, ComputerName));
     for (const { key, value } of filters)
       if (value !== undefined) entries = entries.filter(await testOf(call, toText(key), value));
     if (entries.length === 0)

@@ -1,14 +1,16 @@
 /**
- * Which events are in the log of a host. The simulation does not record who wrote an event, so the events themselves are
+ * Which events are in the log of a host. Most events do not say who wrote them, so the events themselves are
  * read in order, to learn when the host was a member, and of which side. Causes are not used, because a drill hides them.
  */
-import { eventsOf, FACTS, type Fact, type WindowsEvent } from '../../domain/facts.ts';
+import { eventsOf, FACTS, type Fact, type WindowsEvent, loggedBy } from '../../domain/facts.ts';
+import type { VmId } from '../../domain/ids.ts';
 import type { Shown } from '../connection/records.ts';
 
 type Host = Pick<Shown<'hosts'>, 'id' | 'name' | 'node'>;
+export type Written = { fact: Fact; event: WindowsEvent };
 
 /** `apart`: a member of a side that does not act for the cluster. */
-type Standing = 'stopped' | 'waiting' | 'member' | 'apart';
+type Standing = 'stopped' | 'member' | 'apart';
 
 /** The members write these about any node: its eviction, interfaces, quarantine and isolation. */
 const ALSO_OF_OTHERS = new Set([1011, 1125, 1126, 1127, 1672, 1675, 1676]);
@@ -18,15 +20,15 @@ const AFTER_OWN: Partial<Record<Fact['kind'], Standing>> = {
   serviceStopped: 'stopped',
   serviceKilled: 'stopped',
   serviceLeft: 'stopped',
-  serviceStarted: 'waiting',
+  serviceStarted: 'stopped',
   nodeJoined: 'member',
   clusterFormed: 'member',
 };
 
 const isRemoval = ({ kind }: Fact): boolean => kind === 'nodeRemoved' || kind === 'nodeRemovedThere';
 
-const isOfCluster = ({ log }: WindowsEvent): boolean =>
-  log === 'System' || log === 'FailoverClustering/Operational';
+const hostOf = (fact: Fact): string | undefined =>
+  fact.ids.host ?? (loggedBy(fact)?.startsWith('host:') ? loggedBy(fact) : undefined);
 
 class Writer {
   readonly #host: Host;
@@ -34,6 +36,8 @@ class Writer {
   /** The memberships that went on without the host since it last joined. */
   readonly #removedBy = new Set<string | undefined>();
   #isClusterDown = false;
+  /** Its cluster service is running, but is no member. */
+  #isWaiting = false;
 
   constructor(host: Host, facts: readonly Fact[]) {
     this.#host = host;
@@ -41,8 +45,9 @@ class Writer {
     this.#standing = first?.kind === 'nodeAdded' ? 'stopped' : 'member';
   }
 
-  #isOwn({ ids }: Fact): boolean {
-    return ids.host === undefined ? ids.node === this.#host.node : ids.host === this.#host.id;
+  #isOwn(fact: Fact): boolean {
+    const host = hostOf(fact);
+    return host === undefined ? fact.ids.node === this.#host.node : host === this.#host.id;
   }
 
   #isListed({ data }: Fact): boolean {
@@ -67,6 +72,8 @@ class Writer {
     if (this.#isOwn(fact)) {
       if (kind === 'clusterForced') this.#standing = this.#isClusterDown ? 'member' : 'apart';
       if (kind === 'nodeJoined') this.#removedBy.clear();
+      if (kind in AFTER_OWN) this.#isWaiting = kind === 'serviceStarted';
+      if (kind === 'hostPowerLost' || kind === 'hostStopError') this.#isWaiting = false;
       this.#standing = AFTER_OWN[kind] ?? this.#standing;
     }
     const prevails = kind === 'yieldsToForced' ? !this.#isOwn(fact) : kind === 'quorumKept';
@@ -82,18 +89,18 @@ class Writer {
     if (kind === 'nodeRemoved') return this.#isOnSideOf(fact);
     if (kind === 'quorumLost')
       return this.#isOnSideOf(fact) && instant.some((it) => it.kind === 'serviceStopped' && this.#isOwn(it));
-    if (kind === 'formFailed') return this.#standing === 'waiting';
+    if (kind === 'formFailed') return this.#isWaiting;
     const isMember = this.#standing === 'member';
-    if (ONLY_OF_MEMBERS.has(event.id)) return isMember;
+    if (ONLY_OF_MEMBERS.has(event.id)) return isMember || (this.#isClusterDown && this.#isOwn(fact));
     if (ALSO_OF_OTHERS.has(event.id)) return isMember || this.#isOwn(fact);
-    if (ids.host !== undefined || ids.node !== undefined) return this.#isOwn(fact);
+    if (hostOf(fact) !== undefined || ids.node !== undefined) return this.#isOwn(fact);
     if (ids.component !== undefined) return this.#isOnSideOf(fact);
-    return isMember || this.#host.node === null || !isOfCluster(event);
+    return isMember || this.#isClusterDown;
   }
 }
 
 /** Returns the events that a host wrote. `facts`: those of the host and its cluster, oldest first, as is the result. */
-export function writtenBy(host: Host, facts: readonly Fact[]): { fact: Fact; event: WindowsEvent }[] {
+export function writtenBy(host: Host, facts: readonly Fact[]): Written[] {
   const writer = new Writer(host, facts);
   return [...Map.groupBy(facts, ({ at }) => at).values()].flatMap((instant) => {
     writer.regroup(instant);
@@ -103,5 +110,19 @@ export function writtenBy(host: Host, facts: readonly Fact[]): { fact: Fact; eve
         .filter((event) => writer.writes(fact, event, instant))
         .map((event) => ({ fact, event }));
     });
+  });
+}
+
+/** The same for one of the `nodes` of a guest cluster. `facts`: those of that cluster. Its last member logs its end. */
+export function writtenByGuest(vm: VmId, nodes: readonly VmId[], facts: readonly Fact[]): Written[] {
+  let members = new Set(nodes);
+  return facts.flatMap((fact) => {
+    const { kind, ids } = fact;
+    if ((kind === 'guestNodeRemoved' || kind === 'guestNodeLeft') && members.size > 1)
+      members.delete(ids.vm!);
+    if (kind === 'guestNodeJoined') members.add(ids.vm!);
+    if (kind === 'guestClusterForms') members = new Set(nodes);
+    const writes = kind === 'guestNodeRemoved' || ids.vm === undefined ? members.has(vm) : ids.vm === vm;
+    return writes ? eventsOf(fact).map((event) => ({ fact, event })) : [];
   });
 }

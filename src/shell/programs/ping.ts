@@ -37,7 +37,7 @@ async function obtained(c: Connection, of: string): Promise<boolean> {
 
 /** Whether the ping at a whole second of the last two minutes got a reply. A host is known only as it is now. */
 export async function answersPing(
-  { context: c, computer }: ProgramCall,
+  { context: c, computer }: Pick<ProgramCall, 'context' | 'computer'>,
   typed: string,
   sentAt?: SimMs,
 ): Promise<boolean> {

@@ -130,8 +130,9 @@ const tellPause = (ctx: Ctx, id: LunId, cause: CauseId): CauseId => {
   const { work } = ctx.world.groups[ctx.world.resources[diskOf(ctx.world, id)!].group];
   const asked = 'reason' in work && (work.reason === 'move' || work.reason === 'leave');
   if (asked) return ctx.tell('volumeChangesHands', { lun: id }, { cause });
-  const isLater = can(ctx.world.clusters[ctx.world.luns[id].cluster!].os, 'expectedPauses');
-  return ctx.tell('volumePaused', { lun: id }, { ...(isLater && { data: { later: 1 } }), cause });
+  const loggedBy = ctx.world.luns[id].cluster!;
+  const isLater = can(ctx.world.clusters[loggedBy].os, 'expectedPauses');
+  return ctx.tell('volumePaused', { lun: id }, { data: { loggedBy, ...(isLater && { later: 1 }) }, cause });
 };
 
 /** The node with its disk Online; `awaited`: another one is about to take it. null: nobody is. */

@@ -1,6 +1,6 @@
 /** The scripts of Hyper-V Replica. Each line names the host of the copy that it is about. */
 import type { HostId, VmId } from '../../domain/ids.ts';
-import { placeOf } from '../../domain/machines/disk-places.ts';
+import { diskNamed, placeOf } from '../../domain/machines/disk-places.ts';
 import type { Cluster } from '../../domain/records/failover-cluster.ts';
 import type { GivenReplicaSettings, ReplicaJob } from '../../domain/replica/actions.ts';
 import { USUAL_PORTS, USUAL_REPLICA, type ReplicaSettings } from '../../domain/replica/replica.ts';
@@ -98,6 +98,11 @@ const outgrownDisks = ({ vm }: { vm: VmId }, { tables }: Around) => {
   );
 };
 
+const driveOf = (on: string, disk: Parameters<typeof placeOf>[0]): string => {
+  const [bus, channel, position] = placeOf(disk).split(/[ :]/);
+  return `Get-VMHardDiskDrive ${on} -ControllerType ${bus} -ControllerNumber ${channel} -ControllerLocation ${position}`;
+};
+
 const BROKER = 'Virtual Machine Replication Broker';
 
 export const REPLICA_SCRIPTS: { [N in ReplicaJob]: Writer<N> } = {
@@ -124,7 +129,7 @@ export const REPLICA_SCRIPTS: { [N in ReplicaJob]: Writer<N> } = {
     ]);
   },
   enableReplication: onCopies(
-    ({ own }, { vm, to, start, ...settings }, around) => {
+    ({ own }, { vm, to, start, excludedDisks = [], ...settings }, around) => {
       const { tables } = around;
       const host = to ? tables.hosts.get(to) : undefined;
       if (!host) return [];
@@ -141,8 +146,10 @@ export const REPLICA_SCRIPTS: { [N in ReplicaJob]: Writer<N> } = {
           `$Nodes = Get-ClusterNode -Cluster ${quoted(cluster.name)} | Where-Object State -in Up, Paused`,
           `$Replica = Get-VM -ComputerName $Nodes.Name | Where-Object Name -eq ${name}`,
         );
+      const excluded = excludedDisks.flatMap((disk) => diskNamed(tables.vms.get(vm)!, disk) ?? []);
       return [
-        `Enable-VMReplication ${own} -ReplicaServerName ${quoted(server)} -ReplicaServerPort ${port} -AuthenticationType ${authentication === 'kerberos' ? 'Kerberos' : 'Certificate'}${settingsText(settings)}`,
+        excluded.length > 0 && `$Excluded = ${excluded.map((disk) => `(${driveOf(own, disk)})`).join(', ')}`,
+        `Enable-VMReplication ${own} -ReplicaServerName ${quoted(server)} -ReplicaServerPort ${port} -AuthenticationType ${authentication === 'kerberos' ? 'Kerberos' : 'Certificate'}${settingsText(settings)}${excluded.length > 0 ? ' -ExcludedVhd $Excluded' : ''}`,
         ...network,
         start && `Start-VMInitialReplication ${own}`,
       ];
@@ -152,26 +159,20 @@ export const REPLICA_SCRIPTS: { [N in ReplicaJob]: Writer<N> } = {
       ...(args.lun
         ? ['The folder for replicas is set on the replica server, with -DefaultStorageLocation.']
         : []),
-      ...(args.excludedDisks?.length ? ['Disks are excluded by their paths, with -ExcludedVhdPath.'] : []),
     ],
   ),
   startInitialReplication: line(({ own }) => `Start-VMInitialReplication ${own}`),
-  configureVmReplication: onCopies(
-    ({ own, other }, args, around) => [
-      settingsText(args) !== '' && `Set-VMReplication ${own}${settingsText(args)}`,
-      ...networkLines(other, args, around.tables.vms.get(args.vm)!.replica ?? USUAL_REPLICA, around),
-    ],
-    (args) => (args.allDisks ? ['Disks are added with -ReplicatedDisks.'] : []),
-  ),
+  configureVmReplication: onCopies(({ own, other }, args, around) => [
+    settingsText(args) !== '' && `Set-VMReplication ${own}${settingsText(args)}`,
+    args.allDisks === true && `Set-VMReplication ${own} -ReplicatedDisks (Get-VMHardDiskDrive ${own})`,
+    ...networkLines(other, args, around.tables.vms.get(args.vm)!.replica ?? USUAL_REPLICA, around),
+  ]),
   expandReplica: onCopies(
     ({ other }, args, around) =>
-      outgrownDisks(args, around).flatMap((disk) => {
-        const [bus, channel, position] = placeOf(disk).split(/[ :]/);
-        return [
-          `$Disk = Get-VMHardDiskDrive ${other} -ControllerType ${bus} -ControllerNumber ${channel} -ControllerLocation ${position}`,
-          `Resize-VHD -Path $Disk.Path -SizeBytes ${disk.sizeMB}MB -ComputerName $Disk.ComputerName`,
-        ];
-      }),
+      outgrownDisks(args, around).flatMap((disk) => [
+        `$Disk = ${driveOf(other, disk)}`,
+        `Resize-VHD -Path $Disk.Path -SizeBytes ${disk.sizeMB}MB -ComputerName $Disk.ComputerName`,
+      ]),
     (args, around) =>
       outgrownDisks(args, around).length > 0 ? [] : ['The disks of the replica are large enough.'],
   ),

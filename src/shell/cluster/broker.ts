@@ -1,15 +1,17 @@
 /**
  * The cmdlets that build a Hyper-V Replica Broker: a role with a name, its resource, and their dependency. The simulation
- * has no other role of this kind, so the role is a draft until it gets that resource.
+ * has no other role of this kind, so the role is a draft until it gets that resource. Its network name and IP address
+ * are no resources of the simulation, and stay drafts.
  */
 import { nameKey } from '../../domain/names.ts';
-import { cmdlet } from '../connection/definitions.ts';
+import type { Connection } from '../connection/connection.ts';
+import { cmdlet, objectType } from '../connection/definitions.ts';
 import { drafts } from '../connection/drafts.ts';
 import { NotSimulated } from '../language/errors.ts';
 import { change } from './acting.ts';
-import { MODULE, notFound } from './items.ts';
+import { MODULE, notFound, NAMESPACE, type ClusterCall } from './items.ts';
 import { Cluster, piped } from './parameters.ts';
-import { clusterIn, named } from './scope.ts';
+import { clusterIn, named, clustersIn, type Scope } from './scope.ts';
 
 const BROKER = 'Virtual Machine Replication Broker';
 const COME_ONLINE_MS = 60_000;
@@ -17,6 +19,45 @@ const COME_ONLINE_MS = 60_000;
 /** By cluster and name. */
 const serverRoles = drafts<string>();
 const keyOf = (cluster: { id: string }, name: string): string => `${cluster.id} ${nameKey(name)}`;
+
+const ACCESS_TYPES = ['Network Name', 'IP Address'];
+type AccessResource = { name: string; type: string; group: string };
+/** By cluster and name. */
+const accessResources = drafts<AccessResource>();
+
+export const ACCESS_RESOURCE = objectType<AccessResource>({
+  name: `${NAMESPACE}.ClusterResource`,
+  module: MODULE,
+  text: ({ name }) => name,
+  properties: {
+    Name: ({ name }) => name,
+    OwnerGroup: ({ group }) => group,
+    ResourceType: ({ type }) => type,
+  },
+  table: ['Name', 'OwnerGroup', 'ResourceType'],
+});
+
+/** The network name or IP address with this name that the session has added to the role of a broker. */
+export async function accessResource(
+  call: ClusterCall,
+  scope: Scope,
+  name: string,
+): Promise<AccessResource | undefined> {
+  const added = accessResources(call.context);
+  if (added.size === 0) return undefined;
+  return (await clustersIn(call, scope)).map((cluster) => added.get(keyOf(cluster, name))).find(Boolean);
+}
+
+const isBroker = async (c: Connection, cluster: { id: string }, name: string): Promise<boolean> =>
+  named(
+    (await c.list('groups')).filter((it) => it.cluster === cluster.id && it.kind === 'broker'),
+    name,
+  ) !== undefined;
+
+async function beginRole(args: Scope & { Name: string }, call: ClusterCall): Promise<void> {
+  const key = keyOf(await clusterIn(call, args), args.Name);
+  if (await call.shouldProcess(args.Name)) serverRoles(call.context).set(key, args.Name);
+}
 
 const IN_CLUSTER = { Cluster, InputObject: piped() };
 const text = (position: number) => ({ type: 'string', position, mandatory: true }) as const;
@@ -34,9 +75,20 @@ const addRole = cmdlet({
   },
   notSimulated: ['Storage', 'IgnoreNetwork', 'Wait'],
   changes: true,
-  async run(args, call) {
-    const key = keyOf(await clusterIn(call, args), args.Name);
-    if (await call.shouldProcess(args.Name)) serverRoles(call.context).set(key, args.Name);
+  run: beginRole,
+});
+
+const addGroup = cmdlet({
+  name: 'Add-ClusterGroup',
+  module: MODULE,
+  summary: addRole.summary,
+  example: 'Add-ClusterGroup -Name BROKER1 -GroupType VMReplicaBroker',
+  parameters: { Name: text(0), GroupType: { type: 'string', position: 1 }, ...IN_CLUSTER },
+  changes: true,
+  run(args, call) {
+    if (!['vmreplicabroker', '115'].includes(args.GroupType?.toLowerCase() ?? ''))
+      throw new NotSimulated('Add-ClusterGroup is simulated only with -GroupType VMReplicaBroker.');
+    return beginRole(args, call);
   },
 });
 
@@ -44,12 +96,12 @@ const addResource = cmdlet({
   name: 'Add-ClusterResource',
   module: MODULE,
   summary:
-    'Adds a Hyper-V Replica Broker to a role of Add-ClusterServerRole, and unlike in Windows, starts it.',
+    'Adds a Hyper-V Replica Broker to a new role, and unlike in Windows, starts it. Also takes its network name and IP address.',
   example: `Add-ClusterResource -Name '${BROKER} BROKER1' -Group BROKER1 -ResourceType '${BROKER}'`,
   parameters: {
     Name: {
       ...text(0),
-      help: 'The resource is always named after its type and its role.',
+      help: 'The broker is always named after its type and its role.',
     },
     Group: text(1),
     ResourceType: { ...text(2), aliases: ['Type', 'ResType'] },
@@ -59,10 +111,18 @@ const addResource = cmdlet({
   changes: true,
   async run(args, call) {
     const c = call.context;
-    if (nameKey(args.ResourceType) !== nameKey(BROKER))
-      throw new NotSimulated(`Add-ClusterResource is simulated only for the type '${BROKER}'.`);
     const cluster = await clusterIn(call, args);
     const name = serverRoles(c).get(keyOf(cluster, args.Group));
+    const type = ACCESS_TYPES.find((it) => nameKey(it) === nameKey(args.ResourceType));
+    if (type && (name !== undefined || (await isBroker(c, cluster, args.Group)))) {
+      if (await call.shouldProcess(args.Name))
+        accessResources(c).set(keyOf(cluster, args.Name), { name: args.Name, type, group: args.Group });
+      return;
+    }
+    if (nameKey(args.ResourceType) !== nameKey(BROKER))
+      throw new NotSimulated(
+        `Add-ClusterResource is simulated only for the type '${BROKER}', and for the network name and IP address of its role.`,
+      );
     if (name === undefined)
       throw notFound(
         `There is no empty role named '${args.Group}'. Create it with Add-ClusterServerRole.`,
@@ -84,15 +144,12 @@ const addDependency = cmdlet({
   parameters: { Resource: text(0), Provider: text(1), ...IN_CLUSTER },
   changes: true,
   async run(args, call) {
-    const { id } = await clusterIn(call, args);
-    const brokers = (await call.context.list('groups')).filter(
-      (it) => it.cluster === id && it.kind === 'broker',
-    );
-    if (!named(brokers, args.Provider))
+    if (await accessResource(call, args, args.Provider)) return;
+    if (!(await isBroker(call.context, await clusterIn(call, args), args.Provider)))
       throw new NotSimulated(
         'Only the dependency of a Hyper-V Replica Broker on the name of its role is simulated.',
       );
   },
 });
 
-export const BROKER_CMDLETS = [addRole, addResource, addDependency];
+export const BROKER_CMDLETS = [addRole, addGroup, addResource, addDependency];

@@ -10,6 +10,7 @@ import type { PsObject } from '../language/object-type.ts';
 import type { Value } from '../language/values.ts';
 import { hasWildcard, wildcard } from '../language/wildcard.ts';
 import { change } from './acting.ts';
+import { ACCESS_RESOURCE } from './broker.ts';
 import { current, invalid, itemById, machinesOf, MODULE, NAMESPACE, running, type Item } from './items.ts';
 import { Cluster } from './parameters.ts';
 import { configureGroup } from './types/group.ts';
@@ -175,14 +176,17 @@ const set = cmdlet({
     Name: { type: 'string', position: 0 },
     Value: { type: 'any', position: 1 },
     Multiple: { type: 'hashtable', help: 'Names and values, instead of one of each.' },
+    Create: { type: 'switch', help: 'Only a property that is simulated can be set.' },
     InputObject,
     Cluster,
   },
   exclusive: [['Name', 'Multiple']],
-  notSimulated: ['Create', 'Delete'],
+  notSimulated: ['Delete'],
   changes: true,
   outputs: [],
   run: async ({ Name, Value: given, Multiple, InputObject: object }, call) => {
+    if (object.type === ACCESS_RESOURCE)
+      return call.verbose('The address and the DNS name of a Replica Broker are not stored.');
     const item = resourceIn(object);
     if (!Multiple && (Name === undefined || given === undefined))
       throw invalid('Specify -Name and -Value, or -Multiple.');

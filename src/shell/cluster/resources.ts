@@ -5,6 +5,7 @@ import { cmdlet } from '../connection/definitions.ts';
 import type { Shown } from '../connection/records.ts';
 import { NotSimulated } from '../language/errors.ts';
 import { changeEach, finish, start } from './acting.ts';
+import { ACCESS_RESOURCE, accessResource } from './broker.ts';
 import { current, MODULE, resourcesOf, running, type ClusterCall, type Item } from './items.ts';
 import { Cluster, name, names, piped, VMId, Wait } from './parameters.ts';
 import { select, targets, type Selection } from './select.ts';
@@ -84,7 +85,12 @@ const get = cmdlet({
     InputObject: piped('nodes', 'groups', 'resources', 'vms'),
   },
   outputs: [RESOURCE],
-  run: async (args, call) => (await select(call, RESOURCES, args)).map((item) => RESOURCE.of(item)),
+  async run(args, call) {
+    const draft = args.Name?.length === 1 && (await accessResource(call, args, args.Name[0]));
+    return draft
+      ? ACCESS_RESOURCE.of(draft)
+      : (await select(call, RESOURCES, args)).map((item) => RESOURCE.of(item));
+  },
 });
 
 const startResource = cmdlet({

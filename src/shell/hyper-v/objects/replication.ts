@@ -7,6 +7,8 @@ import type {
 } from '../../../domain/replica/replica.ts';
 import { USUAL_PORTS } from '../../../domain/replica/replica.ts';
 import { objectType } from '../../connection/definitions.ts';
+import type { Value } from '../../language/values.ts';
+import { hostById } from '../../vmm/inventory.ts';
 import { dateAt, type Properties } from '../../vmm/objects/properties.ts';
 import { BYTES_PER_MB } from '../../vmm/values.ts';
 import { HYPER_V } from './machine.ts';
@@ -19,6 +21,8 @@ export const AUTH_TYPES: Record<Authentication, string> = {
 /** Mode, state and health are those of the copy on the host that was asked. */
 export type Replication = CopyStanding & {
   name: string;
+  computer: string;
+  drives: { replicated: Value[]; excluded: Value[] };
   primary: string;
   replica: string;
   server: ReplicaServer | undefined;
@@ -42,6 +46,11 @@ const shared: Properties<Replication> = {
   ReplicationMode: { get: ({ mode }) => mode },
   PrimaryServer: { get: ({ primary }) => primary },
   ReplicaServer: { get: ({ replica }) => replica },
+  PrimaryServerName: { get: ({ primary }) => primary },
+  ReplicaServerName: { get: ({ replica }) => replica },
+  CurrentReplicaServerName: { get: async ({ report }, c) => (await hostById(c, report.replica)).name },
+  ComputerName: { get: ({ computer }) => computer },
+  ReplicationHealthDetails: { get: ({ health, report }) => (health === 'Normal' ? [] : [report.summary]) },
   LastReplicationTime: { get: ({ report }, c) => dateAt(c, report.lastCopyAt) },
   Relationship: { get: () => 'Simple' },
 };
@@ -54,6 +63,10 @@ export const VmReplication = objectType<Replication>({
     FrequencySec: { get: ({ report }) => report.frequencySeconds },
     ReplicaPort: { get: ({ server }) => server?.port ?? null },
     AuthType: { get: ({ server }) => AUTH_TYPES[server?.authentication ?? 'kerberos'] },
+    ReplicaServerPort: { get: ({ server }) => server?.port ?? null },
+    AuthenticationType: { get: ({ server }) => AUTH_TYPES[server?.authentication ?? 'kerberos'] },
+    ReplicatedDisks: { get: ({ drives }) => drives.replicated },
+    ExcludedDisks: { get: ({ drives }) => drives.excluded },
     RecoveryHistory: { get: ({ report }) => report.recoveryPoints },
     AutoResynchronizeEnabled: { get: ({ report }) => report.autoResynchronize },
   },
@@ -115,6 +128,9 @@ export const VmReplicationServer = objectType<Server>({
     AuthType: { get: ({ server }) => AUTH_TYPES[server?.authentication ?? 'kerberos'] },
     KerbAuthPort: portOf('kerberos'),
     CertAuthPort: portOf('certificate'),
+    KerberosAuthenticationPort: portOf('kerberos'),
+    CertificateAuthenticationPort: portOf('certificate'),
+    ReplicationAllowedFromAnyServer: { get: ({ server }) => server !== undefined },
     AllowAnyServer: { get: ({ server }) => server !== undefined },
   },
   table: ['RepEnabled', 'AuthType', 'KerbAuthPort', 'CertAuthPort', 'AllowAnyServer'],

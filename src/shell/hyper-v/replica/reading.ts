@@ -1,0 +1,82 @@
+/** The cmdlets that list replications. */
+import { placeOf } from '../../../domain/machines/disk-places.ts';
+import { COPY_STATES, REPLICA_HEALTHS } from '../../../domain/replica/replica.ts';
+import type { Connection } from '../../connection/connection.ts';
+import { hostById, isSameName, machineById, shortName } from '../../vmm/inventory.ts';
+import { HyperV } from '../../vmm/objects/types.ts';
+import { hyperVCmdlet } from '../define.ts';
+import { type Replicated, otherDrivesOf, OtherHardDiskDrive } from '../objects/other-copy.ts';
+import { VmReplication, VmReplicationHealth, type Replication } from '../objects/replication.ts';
+import { BY, eachReplica, type Mode } from './ends.ts';
+import { endOf } from './servers.ts';
+
+/** The disks of the copy with this mode, by whether both copies have them. */
+async function drivesOf(c: Connection, vm: Replicated, mode: Mode): Promise<Replication['drives']> {
+  const machine = (await machineById(c, vm.id))!;
+  const isOwn = mode === vm.replica.mode;
+  const all = isOwn
+    ? vm.disks.map((disk) => HyperV.drive.of({ vm: machine, place: placeOf(disk) }))
+    : (await otherDrivesOf(c, vm)).map((drive) => OtherHardDiskDrive.of(drive));
+  const [here, there] = isOwn ? [vm, vm.replica.machine] : [vm.replica.machine, vm];
+  const replicated = all.filter((_, i) => there.disks.map(placeOf).includes(placeOf(here.disks[i])));
+  return { replicated, excluded: all.filter((it) => !replicated.includes(it)) };
+}
+
+async function replicationOf(c: Connection, vm: Replicated, mode: Mode): Promise<Replication> {
+  const report = await c.read('replica', { params: { vm: vm.id } });
+  const [primary, replica] = [await endOf(c, report.primary), await endOf(c, report.replica)];
+  const { state, health } = report;
+  return {
+    name: vm.name,
+    computer: (await hostById(c, mode === 'Primary' ? report.primary : report.replica)).name,
+    drives: await drivesOf(c, vm, mode),
+    ...(mode === report.mode ? { mode, state, health } : report.other),
+    primary: primary.name,
+    replica: replica.name,
+    server: replica.server,
+    report,
+  };
+}
+
+const FILTERS = {
+  ReplicationHealth: { type: 'string', values: REPLICA_HEALTHS, aliases: ['Health'] },
+  ReplicationState: { type: 'string', values: COPY_STATES, aliases: ['State'] },
+  ReplicationMode: { type: 'string', values: ['Primary', 'Replica'], aliases: ['Mode'] },
+  PrimaryServerName: { type: 'string' },
+  ReplicaServerName: { type: 'string' },
+} as const;
+
+const reading = (name: string, summary: string, type: typeof VmReplication) =>
+  hyperVCmdlet({
+    name,
+    summary,
+    example: `${name} -ComputerName NODE1`,
+    parameters: { ...BY, ...FILTERS },
+    outputs: [type],
+    run: (args, call) =>
+      eachReplica(call, { ...args, VMName: args.VMName ?? (args.VM ? [] : ['*']) }, async ({ vm, modes }) => {
+        const all = await Promise.all(modes.map((mode) => replicationOf(call.context, vm, mode)));
+        const isAsked = (it: Replication) =>
+          [
+            [args.ReplicationHealth, it.health],
+            [args.ReplicationState, it.state],
+            [args.ReplicationMode, it.mode],
+            [args.PrimaryServerName, it.primary],
+            [args.ReplicaServerName, it.replica],
+          ].every(([wanted, has]) => wanted === undefined || isSameName(shortName(wanted), shortName(has!)));
+        return all.filter(isAsked).map((it) => type.of(it));
+      }),
+  });
+
+export const READING_CMDLETS = [
+  reading(
+    'Get-VMReplication',
+    'Lists the state and the settings of the replication of virtual machines.',
+    VmReplication,
+  ),
+  reading(
+    'Measure-VMReplication',
+    'Lists the last copy and the waiting writes of replicated virtual machines.',
+    VmReplicationHealth,
+  ),
+];

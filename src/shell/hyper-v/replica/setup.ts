@@ -1,0 +1,158 @@
+/** The cmdlets that begin a replication, and change its settings or its direction. */
+import type { VmId } from '../../../domain/ids.ts';
+import { diskName, placeOf } from '../../../domain/machines/disk-places.ts';
+import type { Connection } from '../../connection/connection.ts';
+import type { Arguments } from '../../language/cmdlet.ts';
+import { NotSimulated } from '../../language/errors.ts';
+import { order } from '../../vmm/change.ts';
+import type { Running } from '../../vmm/define.ts';
+import { isSameName, machineById, shortName, type Given } from '../../vmm/inventory.ts';
+import { fileOf } from '../../vmm/objects/devices.ts';
+import type { Drive } from '../../vmm/objects/properties.ts';
+import { given } from '../../vmm/values.ts';
+import { AS_JOB, carryOut, eachTarget, hyperVCmdlet } from '../define.ts';
+import type { Replicated } from '../objects/other-copy.ts';
+import { BY_MACHINE, changing, INTEGER, invalid, SWITCH } from './ends.ts';
+import { checkListener, CONNECTION, endOf, serverNamed } from './servers.ts';
+
+const SETTINGS = {
+  ReplicationFrequencySec: INTEGER,
+  RecoveryHistory: INTEGER,
+  AutoResynchronizeEnabled: { type: 'boolean' },
+  EnableWriteOrderPreservationAcrossDisks: { type: 'boolean', help: 'Always applies.' },
+} as const;
+
+const settingsIn = (args: Arguments<typeof SETTINGS>) =>
+  given({
+    frequencySeconds: args.ReplicationFrequencySec,
+    recoveryPoints: args.RecoveryHistory,
+    autoResynchronize: args.AutoResynchronizeEnabled,
+  });
+
+const DRIVES = { type: 'object', accepts: ['drives'], list: true } as const;
+const PATHS = { type: 'string', list: true } as const;
+
+/** The names of the disks of a virtual machine that are given as drives or by their paths. */
+async function disksNamed(c: Connection, id: VmId, some: readonly Given[]): Promise<string[]> {
+  const machine = (await machineById(c, id))!;
+  const vm = await c.record(machine);
+  const files = await Promise.all(vm.disks.map((disk) => fileOf(c, { vm: machine, place: placeOf(disk) })));
+  return Promise.all(
+    some.map(async (one) => {
+      const path = typeof one === 'string' ? one : await fileOf(c, one.data as Drive);
+      const disk = vm.disks.find((_, i) => isSameName(files[i], path));
+      if (!disk) throw invalid(`'${path}' is not a virtual hard disk of ${vm.name}.`, path);
+      return diskName(vm, disk);
+    }),
+  );
+}
+
+/** Whether a list of replicated disks adds any. The simulation adds all that are missing, and takes none away. */
+async function addsDisks(c: Connection, vm: Replicated, some: readonly Given[]): Promise<boolean> {
+  const names = new Set(await disksNamed(c, vm.id, some));
+  const copied = new Set(vm.replica.machine.disks.map(placeOf));
+  const isListed = (disk: Replicated['disks'][number]) => names.has(diskName(vm, disk));
+  if (vm.disks.every((disk) => isListed(disk) === copied.has(placeOf(disk)))) return false;
+  if (vm.disks.every(isListed)) return true;
+  throw new NotSimulated(
+    `Changing only some of the replicated disks is not simulated. List all disks of ${vm.name}.`,
+  );
+}
+
+/** A replication keeps its two servers, so only that of the other copy can be named. */
+async function checkOtherServer(
+  call: Running,
+  vm: Replicated,
+  args: Arguments<typeof CONNECTION>,
+): Promise<void> {
+  const c = call.context;
+  const { name } = await endOf(c, vm.replica.host);
+  const { ReplicaServerName: wanted = name } = args;
+  if (!isSameName(shortName(wanted), shortName(name))) {
+    await serverNamed(call, wanted);
+    throw new NotSimulated(
+      `Changing the replica server is not simulated. The other copy of ${vm.name} is on ${name}.`,
+    );
+  }
+  await checkListener(c, vm.replica.host, args);
+}
+
+const NOT_STORED = { type: 'string', help: 'Not stored: the subnet of the host applies.' } as const;
+
+export const SETUP_CMDLETS = [
+  hyperVCmdlet({
+    name: 'Enable-VMReplication',
+    summary: 'Enables the replication of a virtual machine. Start-VMInitialReplication sends the first copy.',
+    example: 'Enable-VMReplication SQL01 -ReplicaServerName BROKER-B',
+    parameters: {
+      ...BY_MACHINE,
+      ...CONNECTION,
+      ReplicaServerName: { ...CONNECTION.ReplicaServerName, mandatory: true },
+      ...SETTINGS,
+      ExcludedVhd: DRIVES,
+      ExcludedVhdPath: PATHS,
+      ...AS_JOB,
+    },
+    notSimulated: ['CertificateThumbprint', 'CompressionEnabled', 'VSSSnapshotFrequencyHour'],
+    changes: true,
+    run: (args, call) =>
+      eachTarget(call, args, async ({ id: vm, name }) => {
+        const { ExcludedVhd = [], ExcludedVhdPath = [] } = args;
+        const to = await serverNamed(call, args.ReplicaServerName);
+        await checkListener(call.context, to, args);
+        const excludedDisks = await disksNamed(call.context, vm, [...ExcludedVhd, ...ExcludedVhdPath]);
+        return carryOut(call, args, [
+          order(name, 'enableReplication', { vm, to, excludedDisks, start: false, ...settingsIn(args) }),
+        ]);
+      }),
+  }),
+  changing(
+    'Set-VMReplication',
+    'Changes the settings of a replication, or reverses it after a failover.',
+    {
+      ...CONNECTION,
+      ...SETTINGS,
+      ReplicatedDisks: DRIVES,
+      ReplicatedDiskPaths: PATHS,
+      Reverse: SWITCH,
+      AsReplica: SWITCH,
+    },
+    async (machine, args, { call }) => {
+      const { id: vm, name } = machine;
+      if (args.AsReplica) return ['Primary', order(name, 'markAsReplica', { vm })];
+      await checkOtherServer(call, machine, args);
+      const disks = [...(args.ReplicatedDisks ?? []), ...(args.ReplicatedDiskPaths ?? [])];
+      const allDisks = disks.length > 0 && (await addsDisks(call.context, machine, disks));
+      const settings = { ...settingsIn(args), ...(allDisks && { allDisks }) };
+      const configure = order(name, 'configureVmReplication', { vm, ...settings });
+      if (!args.Reverse) return ['Primary', configure];
+      const reverse = order(name, 'reverseVmReplication', { vm, start: false });
+      return Object.keys(settings).length > 0 ? ['Replica', reverse, configure] : ['Replica', reverse];
+    },
+  ),
+  {
+    ...changing(
+      'Start-VMInitialReplication',
+      'Sends the first copy of a virtual machine.',
+      {},
+      ({ id: vm, name }) => ['Primary', order(name, 'startInitialReplication', { vm })],
+    ),
+    notSimulated: ['DestinationPath', 'InitialReplicationStartTime', 'UseBackup'],
+  },
+  changing(
+    'Set-VMNetworkAdapterFailoverConfiguration',
+    'Sets the IP address that the guest of a replica gets after a failover.',
+    {
+      IPv4Address: { type: 'string' },
+      IPv4SubnetMask: NOT_STORED,
+      IPv4DefaultGateway: NOT_STORED,
+      IPv4PreferredDNSServer: NOT_STORED,
+      IPv4AlternateDNSServer: NOT_STORED,
+      ClearFailoverIPv4Settings: SWITCH,
+    },
+    ({ id: vm, name }, { IPv4Address, ClearFailoverIPv4Settings: clears }) => [
+      'Replica',
+      order(name, 'configureVmReplication', { vm, failoverAddress: clears ? null : IPv4Address }),
+    ],
+  ),
+];

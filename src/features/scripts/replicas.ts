@@ -3,7 +3,14 @@ import type { HostId, VmId } from '../../domain/ids.ts';
 import { diskNamed, placeOf } from '../../domain/machines/disk-places.ts';
 import type { Cluster } from '../../domain/records/failover-cluster.ts';
 import type { GivenReplicaSettings, ReplicaJob } from '../../domain/replica/actions.ts';
-import { USUAL_PORTS, USUAL_REPLICA, type ReplicaSettings } from '../../domain/replica/replica.ts';
+import {
+  USUAL_PORTS,
+  USUAL_REPLICA,
+  type ReplicaSettings,
+  isRemovedAt,
+  REPLICA_ENDS,
+  type ReplicaEnd,
+} from '../../domain/replica/replica.ts';
 import { pathToVolume } from '../../domain/storage/volume-paths.ts';
 import { virtualNetworkName } from '../../domain/vmm-names.ts';
 import { inCluster } from './in-cluster.ts';
@@ -16,7 +23,7 @@ const part = (lines: readonly (string | false)[]): Part[] => [
 ];
 
 /** `own`: the copy that may run. `other`: the replica, or after a failover the former primary. */
-type Copies = { own: string; other: string };
+type Copies = Record<'own' | 'other' | ReplicaEnd, string>;
 type Lines = (string | false)[];
 
 const onCopies =
@@ -29,24 +36,43 @@ const onCopies =
     const vm = vms.get(args.vm);
     if (!vm) return gone('virtual machine');
     const owner = vm.group && groups.get(vm.group)!.owner;
-    const on = (host: HostId) => `-VMName ${quoted(vm.name)} -ComputerName ${quoted(nameIn(hosts, host))}`;
-    const own = owner ? nodes.get(owner)!.host : vm.lastHost;
-    const copies = { own: on(own), other: on(vm.replica?.host ?? own) };
+    const on = (id: HostId) => `-VMName ${quoted(vm.name)} -ComputerName ${quoted(nameIn(hosts, id))}`;
+    const host = owner ? nodes.get(owner)!.host : vm.lastHost;
+    const [own, other] = [on(host), on(vm.replica?.host ?? host)];
+    const [primary, replica] = vm.replica?.mode === 'Replica' ? [other, own] : [own, other];
+    const copies = { own, other, primary, replica };
     return unless(reasons(args, around), part(lines(copies, args, around)));
   };
 
 const line = (text: (copies: Copies) => string) => onCopies((copies) => [text(copies)]);
 const NO_QUESTION = ' -Confirm:$false';
 
+const enabledEnds = ({ vm }: { vm: VmId }, { tables }: Around) =>
+  REPLICA_ENDS.filter((end) => !isRemovedAt(tables.vms.get(vm)!.replica ?? {}, end));
+
+const deletionLines = (copies: Copies, args: { vm: VmId }, around: Around): Lines => [
+  ...enabledEnds(args, around).map((end) => `Remove-VMReplication ${copies[end]}`),
+  `Remove-VM ${copies.other} -Force`,
+];
+
+const timeOfDay = (minute: number | undefined) =>
+  minute === undefined
+    ? undefined
+    : `'${[Math.floor(minute / 60), minute % 60, 0].map((it) => `${it}`.padStart(2, '0')).join(':')}'`;
+
 const settingsText = ({
   frequencySeconds,
   recoveryPoints,
   autoResynchronize,
+  resyncFromMinute,
+  resyncToMinute,
 }: GivenReplicaSettings): string =>
   Object.entries({
     ReplicationFrequencySec: frequencySeconds,
     RecoveryHistory: recoveryPoints,
     AutoResynchronizeEnabled: autoResynchronize,
+    AutoResynchronizeIntervalStart: timeOfDay(resyncFromMinute),
+    AutoResynchronizeIntervalEnd: timeOfDay(resyncToMinute),
   })
     .map(([name, value]) =>
       value === undefined ? '' : ` -${name} ${typeof value === 'boolean' ? '$' : ''}${value}`,
@@ -178,10 +204,23 @@ export const REPLICA_SCRIPTS: { [N in ReplicaJob]: Writer<N> } = {
   ),
   startReplica: line(({ other }) => `Start-VM ${other}`),
   turnOffReplica: line(({ other }) => `Stop-VM ${other} -TurnOff`),
-  suspendVmReplication: line(({ own }) => `Suspend-VMReplication ${own}`),
-  resumeVmReplication: line(({ own }) => `Resume-VMReplication ${own}`),
+  suspendVmReplication: onCopies((copies, { end = 'primary' }) => [`Suspend-VMReplication ${copies[end]}`]),
+  resumeVmReplication: onCopies((copies, { vm, end }, { tables }) => {
+    const stoppedAt = tables.vms.get(vm)!.replica?.trouble === 'suspendedAtReplica' ? 'replica' : 'primary';
+    return [`Resume-VMReplication ${copies[end ?? stoppedAt]}`];
+  }),
+  removeVmReplication: onCopies((copies, args, around) =>
+    args.end ? [`Remove-VMReplication ${copies[args.end]}`] : deletionLines(copies, args, around),
+  ),
+  deleteOtherCopy: onCopies(deletionLines),
+  resetReplicaStatistics: onCopies(
+    (copies, args, around) =>
+      enabledEnds(args, around)
+        .slice(0, 1)
+        .map((end) => `Reset-VMReplicationStatistics ${copies[end]}`),
+    (args, around) => (enabledEnds(args, around).length > 0 ? [] : ['Replication was removed at both ends.']),
+  ),
   resyncVmReplication: line(({ own }) => `Resume-VMReplication ${own} -Resynchronize`),
-  removeVmReplication: line(({ own }) => `Remove-VMReplication ${own}`),
   startTestFailover: onCopies<ScriptArgs<'startTestFailover'>>(({ other }, { point }) =>
     failoverLines(other, point, ` -AsTest${NO_QUESTION}`),
   ),
@@ -200,8 +239,6 @@ export const REPLICA_SCRIPTS: { [N in ReplicaJob]: Writer<N> } = {
   ]),
   cancelFailover: line(({ own }) => `Stop-VMFailover ${own}`),
   completeFailover: line(({ own }) => `Complete-VMFailover ${own}${NO_QUESTION}`),
-  deleteOtherCopy: line(({ other }) => `Remove-VM ${other} -Force`),
-  resetReplicaStatistics: line(({ own }) => `Reset-VMReplicationStatistics ${own}`),
   markAsReplica: line(({ other }) => `Set-VMReplication ${other} -AsReplica`),
   reverseVmReplication: onCopies(({ own }, { vm, start }, { tables }) => [
     `Set-VMReplication ${own} -Reverse`,

@@ -7,7 +7,7 @@ import type { Connection } from '../connection/connection.ts';
 import type { Shown } from '../connection/records.ts';
 import type { Arguments } from '../language/cmdlet.ts';
 import type { PsObject } from '../language/object-type.ts';
-import { each, isRefusal, order } from '../vmm/change.ts';
+import { each, isRefusal, order, type Order } from '../vmm/change.ts';
 import { NAME, type Running } from '../vmm/define.ts';
 import { hostOf, isSameName, machineById, machinesOf, recordOf, type Machine } from '../vmm/inventory.ts';
 import type { PowerAction } from '../vmm/machines.ts';
@@ -29,9 +29,10 @@ import {
   withName,
   type Options,
 } from './define.ts';
-import { otherCopyOf, otherRuns, type Replicated } from './objects/other-copy.ts';
+import { otherCopyOf, otherRuns, type Replicated, isEnabledAt, otherMode } from './objects/other-copy.ts';
 import { notForOtherCopy } from '../connection/errors.ts';
 import { needsAnywhere } from '../connection/versions.ts';
+import { notPossible } from './replica/ends.ts';
 
 /** The virtual machines of a cluster group or resource. */
 async function idsIn(c: Connection, object: PsObject): Promise<VmId[]> {
@@ -113,10 +114,13 @@ async function power(call: Running, args: Options, action: PowerAction, vm: VmRe
   }
 }
 
-/** Only a former primary can run, and the simulation can only start it and turn it off. */
+/** The other copy can only be started and turned off. Once a replica runs, the record follows it. */
 async function powerOfCopy(call: Running, args: Options, action: PowerAction, vm: Replicated) {
-  const result = async () => HyperV.vm.of(await otherCopyOf(call.context, vm));
   const starts = action === 'startVm';
+  const result = async () =>
+    starts && otherMode(vm) === 'Replica'
+      ? vmObject(call.context, vm)
+      : HyperV.vm.of(await otherCopyOf(call.context, vm));
   if (!starts && GOALS[action] !== 'off') throw notForOtherCopy(vm.name);
   if (starts !== otherRuns(vm))
     return carryOut(
@@ -153,6 +157,15 @@ const unlessForced = <A extends { Force: boolean }>(args: A, what: string) => ({
   ...args,
   question: args.Force ? undefined : `Are you sure you want to ${what}?`,
 });
+
+function deletingCopy(vm: Replicated): Order {
+  if (isEnabledAt(vm, otherMode(vm)))
+    throw notPossible(
+      `This copy of ${vm.name} is replicated. Run Remove-VMReplication on its host first.`,
+      vm.name,
+    );
+  return order(vm.name, 'deleteOtherCopy', { vm: vm.id });
+}
 
 export const MACHINE_CMDLETS = [
   get,
@@ -210,11 +223,17 @@ export const MACHINE_CMDLETS = [
     parameters: { ...BY_NAME, AsJob: AS_JOB.AsJob, ...FORCE },
     notSimulated: ['Passthru'],
     ...CHANGES,
-    run: (args, call) =>
-      eachNamed(call, args, ({ id, name }) =>
-        carryOut(call, unlessForced(args, `remove virtual machine "${name}" and its files`), [
-          order(name, 'deleteVm', { vm: id, keepLuns: true }),
-        ]),
-      ),
+    run: (args, call) => {
+      const remove = (action: Order) =>
+        carryOut(call, unlessForced(args, `remove virtual machine "${action.target}" and its files`), [
+          action,
+        ]);
+      return eachNamed(
+        call,
+        args,
+        ({ id, name }) => remove(order(name, 'deleteVm', { vm: id, keepLuns: true })),
+        (vm) => remove(deletingCopy(vm)),
+      );
+    },
   }),
 ];

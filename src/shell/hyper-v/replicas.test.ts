@@ -81,7 +81,7 @@ it.each(['B1', 'CLUSTER-B'])(
   'given a cluster, when %s is named as the replica server, then its broker is asked for',
   async (name) => {
     const { run, sql } = await open();
-    await run('Remove-VMReplication SQL01');
+    await run('Remove-VMReplication SQL01 -ComputerName A1, $b; Remove-VM SQL01 -ComputerName $b -Force');
     expect(
       (await run(`Enable-VMReplication SQL01 -ReplicaServerName ${name}`)).replaceAll('\n', ''),
     ).toContain('-ReplicaServerName BROKER-B');

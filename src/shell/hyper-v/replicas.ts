@@ -1,5 +1,6 @@
 /** The cmdlets of Hyper-V Replica. As in Hyper-V, each works on the copy that the asked host has, and most need a certain one. */
 import { failoverJob } from '../../domain/replica/actions.ts';
+import { ownEnd } from '../../domain/replica/replica.ts';
 import { order, type Order } from '../vmm/change.ts';
 import { FIRST } from '../vmm/define.ts';
 import { AS_JOB, carryOut, hyperVCmdlet, reachableCopy } from './define.ts';
@@ -9,9 +10,12 @@ import { READING_CMDLETS } from './replica/reading.ts';
 import { SERVER_CMDLETS } from './replica/servers.ts';
 import { SETUP_CMDLETS } from './replica/setup.ts';
 
-type Plain = 'suspendVmReplication' | 'removeVmReplication' | 'completeFailover';
+type Plain = 'resetReplicaStatistics' | 'completeFailover';
 const plain = (name: string, summary: string, action: Plain, end: Mode | null) =>
   changing(name, summary, {}, (vm) => [end, order(vm.name, action, { vm: vm.id })]);
+
+/** If the hosts of both copies were asked, the action chooses its usual end. */
+const onlyEnd = (modes: Mode[]) => (modes.length === 1 ? ownEnd({ mode: modes[0] }) : undefined);
 
 const failingOver = ({ id: vm, name, replica }: Replicated, isTest: boolean, point: number): Order =>
   isTest
@@ -43,25 +47,37 @@ export const REPLICA_CMDLETS = [
   ...READING_CMDLETS,
   ...SERVER_CMDLETS,
   ...SETUP_CMDLETS,
-  plain(
+  changing(
     'Suspend-VMReplication',
-    'Pauses a replication. Unlike in Hyper-V, only at the primary.',
-    'suspendVmReplication',
-    'Primary',
+    'Pauses a replication, at either end.',
+    {},
+    ({ id: vm, name }, _, { modes }) => [
+      null,
+      order(name, 'suspendVmReplication', { vm, end: onlyEnd(modes) }),
+    ],
   ),
   changing(
     'Resume-VMReplication',
-    'Resumes or resynchronizes a replication.',
+    'Resumes a replication at the end where it stopped, or resynchronizes it.',
     { Resynchronize: SWITCH },
-    ({ id: vm, name }, { Resynchronize }) => [
-      'Primary',
-      order(name, Resynchronize ? 'resyncVmReplication' : 'resumeVmReplication', { vm }),
+    ({ id: vm, name }, { Resynchronize }, { modes }) =>
+      Resynchronize
+        ? ['Primary', order(name, 'resyncVmReplication', { vm })]
+        : [null, order(name, 'resumeVmReplication', { vm, end: onlyEnd(modes) })],
+  ),
+  changing(
+    'Remove-VMReplication',
+    'Removes a replication at one end. Both copies are kept.',
+    {},
+    ({ id: vm, name }, _, { modes }) => [
+      null,
+      ...modes.map((mode) => order(name, 'removeVmReplication', { vm, end: ownEnd({ mode }) })),
     ],
   ),
   plain(
-    'Remove-VMReplication',
-    'Ends a replication, and deletes the other copy.',
-    'removeVmReplication',
+    'Reset-VMReplicationStatistics',
+    'Counts the successful and missed cycles of a replication again from now.',
+    'resetReplicaStatistics',
     null,
   ),
   changing(

@@ -32,6 +32,15 @@ export const WITHOUT_REPLICAS = JSON.parse(
   (key, value: unknown) => (key.startsWith('replica') ? undefined : value),
 ) as Sample;
 
+/** SQL01 has a second disk. */
+export const WITH_DATA_DISK: Sample = {
+  ...SAMPLE,
+  vms: SAMPLE.vms.with(0, {
+    ...SAMPLE.vms[0],
+    disks: [{ type: 'fixed' }, { type: 'fixed', name: 'Data', sizeMB: 10_240, lun: 'CSV-A' }],
+  }),
+};
+
 const replicaSample = (orders: readonly object[], file = SAMPLE): string =>
   JSON.stringify({ ...file, orders, until: '3h' }, null, 1);
 
@@ -58,6 +67,28 @@ export const REPLICA_FILES = [
       { at: '1m', do: 'configureReplicaServer', host: 'B1', lun: 'CSV-B' },
     ],
     WITHOUT_REPLICAS,
+  ),
+  replicaSample(
+    [
+      { at: '1s', do: 'suspendVmReplication', vm: 'WEB01', end: 'replica' },
+      { at: '20m', do: 'resumeVmReplication', vm: 'WEB01' },
+      { at: '21m', do: 'resetReplicaStatistics', vm: 'WEB01' },
+      { at: '22m', do: 'removeVmReplication', vm: 'SQL01', end: 'primary' },
+      { at: '23m', do: 'deleteOtherCopy', vm: 'SQL01' },
+      { at: '24m', do: 'enableReplication', vm: 'SQL01', to: 'B1', excludedDisks: ['Data'], start: false },
+      {
+        at: '25m',
+        do: 'configureVmReplication',
+        vm: 'SQL01',
+        allDisks: true,
+        resyncFromMinute: 0,
+        resyncToMinute: 605,
+      },
+      { at: '26m', do: 'turnOffVm', vm: 'WEB02' },
+      { at: '27m', do: 'removeVmReplication', vm: 'WEB02', end: 'replica' },
+      { at: '28m', do: 'startReplica', vm: 'WEB02' },
+    ],
+    WITH_DATA_DISK,
   ),
 ].map((text, i) => ({ name: `replica sample ${i + 1}`, text }));
 

@@ -52,12 +52,19 @@ it.each(sampled(SCRIPTED))(
 );
 
 it.each([
-  ['configureVmReplication', 2],
+  ['configureVmReplication', 3],
+  ['enableReplication', 2],
+  ['suspendVmReplication', 1],
+  ['resumeVmReplication', 1],
+  ['removeVmReplication', 3],
+  ['deleteOtherCopy', 1],
+  ['resetReplicaStatistics', 1],
+  ['startReplica', 2],
   ['configureReplicaServer', 1],
   ['startTestFailover', 1],
   ['failOverVm', 1],
 ] as const)(
-  'given %s with a network, a volume or an hourly point, then it has the same script',
+  'given %s with a network, a volume, a disk, an end or an hourly point, then it has the same script',
   async (name, count) => {
     expect(await compare(fixedCases(name, REPLICA_FILES), count)).toEqual(
       Array.from({ length: count }, () => ''),

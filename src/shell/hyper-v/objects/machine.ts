@@ -1,6 +1,7 @@
 /** The properties that the Hyper-V module has for a virtual machine. */
 import type { ClusterOs } from '../../../domain/cluster-os.ts';
 import type { VmReading } from '../../../domain/console-status.ts';
+import { isDetached } from '../../../domain/replica/replica.ts';
 import { guidOf } from '../../../domain/text/guid.ts';
 import type { VmPhase } from '../../../domain/records/virtual-machines.ts';
 import { GROUP_RESILIENCY, groupResiliency } from '../../../domain/clusters/resiliency.ts';
@@ -137,9 +138,9 @@ export const hyperVMachine = (links: Links): Properties<Machine> => ({
   ...unless<Machine>(
     (name, machine) => lacking(name, 'replica', machine),
     from(recordIn, {
-      ReplicationState: ({ replica }) => replica?.state ?? 'Disabled',
-      ReplicationHealth: ({ replica }) => replica?.health ?? 'NotApplicable',
-      ReplicationMode: ({ replica, testOf }) => replica?.mode ?? (testOf ? 'TestReplica' : 'None'),
+      ReplicationState: (vm) => replicationOf(vm).state,
+      ReplicationHealth: (vm) => replicationOf(vm).health,
+      ReplicationMode: (vm) => (vm.testOf ? 'TestReplica' : replicationOf(vm).mode),
     }),
   ),
   ...unless<Machine>(
@@ -160,6 +161,10 @@ export const figure = <Data>(
   get: (data, c) => get(c, data),
   align: 'left',
 });
+
+export const NOT_REPLICATED = { state: 'Disabled', health: 'NotApplicable', mode: 'None' };
+const replicationOf = ({ replica }: Shown<'vms'>) =>
+  replica && !isDetached(replica) ? replica : NOT_REPLICATED;
 
 /** The other copy of a replicated machine takes nothing of its host, even while a former primary runs. */
 const useOf = async (

@@ -4,6 +4,7 @@
  */
 import { diskName, placeOf } from '../../../domain/machines/disk-places.ts';
 import { vmVersionOf } from '../../../domain/machines/vm-versions.ts';
+import { isRemovedAt, ownEnd } from '../../../domain/replica/replica.ts';
 import { guidOf } from '../../../domain/text/guid.ts';
 import type { Connection } from '../../connection/connection.ts';
 import { objectType } from '../../connection/definitions.ts';
@@ -15,7 +16,7 @@ import { folderOn, partsOf } from '../../vmm/objects/devices.ts';
 import { from, type Properties } from '../../vmm/objects/properties.ts';
 import { BYTES_PER_MB } from '../../vmm/values.ts';
 import { DRIVE_TABLE } from './devices.ts';
-import { HYPER_V, VM_STATE } from './machine.ts';
+import { HYPER_V, NOT_REPLICATED, VM_STATE } from './machine.ts';
 
 export type Replicated = Shown<'vms'> & { replica: NonNullable<Shown<'vms'>['replica']> };
 
@@ -41,8 +42,14 @@ export async function replicatedOf(
 export const otherMode = ({ replica }: Replicated) => (replica.mode === 'Primary' ? 'Replica' : 'Primary');
 export const otherRuns = ({ replica }: Replicated): boolean => replica.trouble === 'twoCopies';
 
-const standingOf = async (c: Connection, { id: vm }: Replicated) =>
-  (await c.read('replica', { params: { vm } })).other;
+/** Whether replication was not removed from the copy with this mode. */
+export const isEnabledAt = ({ replica }: Replicated, mode: Replicated['replica']['mode']): boolean =>
+  !isRemovedAt(replica, ownEnd({ mode }));
+
+const standingOf = async (c: Connection, vm: Replicated) =>
+  isEnabledAt(vm, otherMode(vm))
+    ? (await c.read('replica', { params: { vm: vm.id } })).other
+    : NOT_REPLICATED;
 
 const OWN = from(replicatedOf, {
   Name: ({ name }) => name,
@@ -134,7 +141,7 @@ export const RecoveryPoint = objectType<Point>({
 
 /** The oldest first. A former primary has none. */
 export async function recoveryPointsOf(c: Connection, vm: Replicated): Promise<Point[]> {
-  if (otherMode(vm) !== 'Replica') return [];
+  if (otherMode(vm) !== 'Replica' || !isEnabledAt(vm, 'Replica')) return [];
   const [{ points }, copy] = [await c.read('replica', { params: { vm: vm.id } }), await otherCopyOf(c, vm)];
   return Promise.all(
     points.toReversed().map(async ({ at }) => {

@@ -6,8 +6,10 @@ import type {
   ReplicaServer,
 } from '../../../domain/replica/replica.ts';
 import { USUAL_PORTS } from '../../../domain/replica/replica.ts';
+import { USUAL_WINDOW } from '../../../domain/replica/standing.ts';
+import { MINUTE } from '../../../domain/units.ts';
 import { objectType } from '../../connection/definitions.ts';
-import type { Value } from '../../language/values.ts';
+import { TimeSpan, type Value } from '../../language/values.ts';
 import { hostById } from '../../vmm/inventory.ts';
 import { dateAt, type Properties } from '../../vmm/objects/properties.ts';
 import { BYTES_PER_MB } from '../../vmm/values.ts';
@@ -69,6 +71,12 @@ export const VmReplication = objectType<Replication>({
     ExcludedDisks: { get: ({ drives }) => drives.excluded },
     RecoveryHistory: { get: ({ report }) => report.recoveryPoints },
     AutoResynchronizeEnabled: { get: ({ report }) => report.autoResynchronize },
+    AutoResynchronizeIntervalStart: {
+      get: ({ report }) => new TimeSpan((report.resyncFromMinute ?? USUAL_WINDOW.from) * MINUTE),
+    },
+    AutoResynchronizeIntervalEnd: {
+      get: ({ report }) => new TimeSpan((report.resyncToMinute ?? USUAL_WINDOW.to) * MINUTE),
+    },
   },
   table: [
     'VMName',

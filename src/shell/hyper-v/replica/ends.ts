@@ -18,7 +18,7 @@ import {
   reachableCopy,
   type Targets,
 } from '../define.ts';
-import { otherMode, replicatedIn, type Replicated } from '../objects/other-copy.ts';
+import { otherMode, replicatedIn, type Replicated, isEnabledAt } from '../objects/other-copy.ts';
 import { VmReplication, VmReplicationHealth, type Replication } from '../objects/replication.ts';
 
 export type Mode = 'Primary' | 'Replica';
@@ -57,11 +57,12 @@ export async function eachReplica(
   const ofObject = async (machine: Machine): Promise<Found> => {
     if (machine.isOtherCopy) {
       const vm = await reachableCopy(c, machine);
+      if (!isEnabledAt(vm, otherMode(vm))) throw notEnabled(vm.name);
       return { vm, modes: [otherMode(vm)] };
     }
     const { id, name } = await readingOf(c, machine);
     const vm = all.find((it) => it.id === id);
-    if (!vm) throw notEnabled(name);
+    if (!vm || !isEnabledAt(vm, vm.replica.mode)) throw notEnabled(name);
     return { vm, modes: [vm.replica.mode] };
   };
   const onHosts = async (name: string, asked: ReadonlySet<HostId>): Promise<Found[]> => {
@@ -69,7 +70,8 @@ export async function eachReplica(
     for (const vm of named(all, name)) {
       const modes: Mode[] = asked.has(await ownHostOf(c, vm)) ? [vm.replica.mode] : [];
       if (asked.has(vm.replica.host)) modes.push(otherMode(vm));
-      if (modes.length > 0) found.push({ vm, modes });
+      const enabled = modes.filter((mode) => isEnabledAt(vm, mode));
+      if (enabled.length > 0) found.push({ vm, modes: enabled });
     }
     if (found.length === 0 && !hasWildcard(name)) throw notEnabled(name);
     return found;
@@ -86,6 +88,11 @@ export async function eachReplica(
 /** Throws unless the copy with this mode was asked. */
 async function checkEnd(c: Connection, { vm, modes }: Found, mode: Mode): Promise<void> {
   if (modes.includes(mode)) return;
+  if (!isEnabledAt(vm, mode))
+    throw notPossible(
+      `This must be done at the ${mode.toLowerCase()} of ${vm.name}, where replication was removed.`,
+      vm.name,
+    );
   const { name } = await hostById(c, mode === vm.replica.mode ? await ownHostOf(c, vm) : vm.replica.host);
   throw notPossible(
     `This must be done at the ${mode.toLowerCase()} of ${vm.name}, which is on ${name}. Use -ComputerName ${name}.`,

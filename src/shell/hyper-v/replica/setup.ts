@@ -1,12 +1,16 @@
 /** The cmdlets that begin a replication, and change its settings or its direction. */
 import type { VmId } from '../../../domain/ids.ts';
 import { diskName, placeOf } from '../../../domain/machines/disk-places.ts';
+import { isDetached } from '../../../domain/replica/replica.ts';
+import { DAY, MINUTE } from '../../../domain/units.ts';
 import type { Connection } from '../../connection/connection.ts';
 import type { Arguments } from '../../language/cmdlet.ts';
+import { toText, toTimeSpan } from '../../language/convert.ts';
 import { NotSimulated } from '../../language/errors.ts';
+import type { Value } from '../../language/values.ts';
 import { order } from '../../vmm/change.ts';
 import type { Running } from '../../vmm/define.ts';
-import { isSameName, machineById, shortName, type Given } from '../../vmm/inventory.ts';
+import { isSameName, machineById, shortName, type Given, hostById } from '../../vmm/inventory.ts';
 import { fileOf } from '../../vmm/objects/devices.ts';
 import type { Drive } from '../../vmm/objects/properties.ts';
 import { given } from '../../vmm/values.ts';
@@ -15,10 +19,22 @@ import type { Replicated } from '../objects/other-copy.ts';
 import { BY_MACHINE, changing, INTEGER, invalid, SWITCH } from './ends.ts';
 import { checkListener, CONNECTION, endOf, serverNamed } from './servers.ts';
 
+const TIME_OF_DAY = { type: 'any', help: "A time of day, such as '18:30:00'. Seconds are dropped." } as const;
+
+function minuteOf(value: Value): number | undefined {
+  if (value === undefined) return undefined;
+  const { durationMs } = toTimeSpan(value);
+  if (durationMs < 0 || durationMs >= DAY)
+    throw invalid(`'${toText(value)}' is not a time from 00:00:00 to 23:59:59.`, toText(value));
+  return Math.floor(durationMs / MINUTE);
+}
+
 const SETTINGS = {
   ReplicationFrequencySec: INTEGER,
   RecoveryHistory: INTEGER,
   AutoResynchronizeEnabled: { type: 'boolean' },
+  AutoResynchronizeIntervalStart: TIME_OF_DAY,
+  AutoResynchronizeIntervalEnd: TIME_OF_DAY,
   EnableWriteOrderPreservationAcrossDisks: { type: 'boolean', help: 'Always applies.' },
 } as const;
 
@@ -27,6 +43,8 @@ const settingsIn = (args: Arguments<typeof SETTINGS>) =>
     frequencySeconds: args.ReplicationFrequencySec,
     recoveryPoints: args.RecoveryHistory,
     autoResynchronize: args.AutoResynchronizeEnabled,
+    resyncFromMinute: minuteOf(args.AutoResynchronizeIntervalStart),
+    resyncToMinute: minuteOf(args.AutoResynchronizeIntervalEnd),
   });
 
 const DRIVES = { type: 'object', accepts: ['drives'], list: true } as const;
@@ -101,6 +119,11 @@ export const SETUP_CMDLETS = [
         const to = await serverNamed(call, args.ReplicaServerName);
         await checkListener(call.context, to, args);
         const excludedDisks = await disksNamed(call.context, vm, [...ExcludedVhd, ...ExcludedVhdPath]);
+        const { replica: old } = (await call.context.table('vms')).get(vm)!;
+        if (old && isDetached(old))
+          await call.warning(
+            `Enabling replication deletes the old copy of ${name} on ${(await hostById(call.context, old.host)).name}.`,
+          );
         return carryOut(call, args, [
           order(name, 'enableReplication', { vm, to, excludedDisks, start: false, ...settingsIn(args) }),
         ]);

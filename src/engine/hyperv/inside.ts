@@ -11,8 +11,7 @@ import { noticeLater } from './health.ts';
 import { loseMemory } from './power.ts';
 import { abandonRestore } from './saved-state.ts';
 import { waitForStorage } from './storage-pause.ts';
-import { activeOn, HEARTBEAT_WAIT_MS, setPhase } from './virtual-machine.ts';
-import { inLogOfHost } from './vm-files.ts';
+import { activeOn, HEARTBEAT_WAIT_MS, setPhase, inLogOfHost } from './virtual-machine.ts';
 
 /** The worker process ends: off at once. A saved state that was being read stays as it is (rule R-80). */
 export const crashWorker = (ctx: Ctx, id: VmId, cause: CauseId): void => {

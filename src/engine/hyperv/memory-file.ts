@@ -11,7 +11,7 @@ import { HOUR, MINUTE, type SimMs } from '../../domain/units.ts';
 import { freeSpaceMB, PAUSE_BELOW_MB } from '../hardware/lun-space.ts';
 import type { Ctx, ReadWorld, Rule } from '../kernel/context.ts';
 import { holdsState, stateFileMB } from './memory.ts';
-import { inLogOfHost } from './vm-files.ts';
+import { inLogOfHost } from './virtual-machine.ts';
 
 type Machine = ReadWorld['vms'][string];
 

@@ -4,16 +4,7 @@ import type { Vm } from '../../domain/records/virtual-machines.ts';
 import type { Ctx, DeepReadonly, ReadWorld, Rule } from '../kernel/context.ts';
 import { timingOf } from '../kernel/timing.ts';
 import { freeSpaceMB } from '../hardware/lun-space.ts';
-import {
-  branches,
-  canWork,
-  changeFiles,
-  keeperOf,
-  occupy,
-  prune,
-  writeFiles,
-  inLogOfHost,
-} from './vm-files.ts';
+import { branches, canWork, changeFiles, keeperOf, occupy, prune, writeFiles } from './vm-files.ts';
 import { homeLun, mergesLive } from './virtual-machine.ts';
 
 /** What goes on from it on each disk: the files of the one checkpoint after it, or those of the machine. */
@@ -54,7 +45,7 @@ export const mergeLook: Rule = (ctx, ids) => {
   ctx.tell(
     'mergeNeedsRoom',
     { vm: vm.id, lun: full },
-    { data: { ...data, ...inLogOfHost(ctx.world, vm.id) } },
+    { data: { ...data, loggedBy: keeperOf(ctx.world, vm.id) ?? vm.lastHost } },
   );
 };
 
@@ -111,7 +102,7 @@ export const mergeEnds: Rule = (ctx, ids) => {
   const cause = ctx.tell(
     'mergeCompleted',
     { vm: id },
-    { data: { checkpoint, ...inLogOfHost(ctx.world, id) } },
+    { data: { checkpoint, loggedBy: keeperOf(ctx.world, id) ?? vm.lastHost } },
   );
   ctx.after(0, 'hyperv.mergeLook', { vm: id }, { class: 7, cause });
 };

@@ -12,9 +12,8 @@ import { cancelStart } from './boot.ts';
 import { dropGuest, freezeGuest, shutdownMs, thawGuest } from './guest.ts';
 import { abandonRestore, startSave } from './saved-state.ts';
 import { outlivesService } from './storage-pause.ts';
-import { activeOn, pendingTimeout, setPhase } from './virtual-machine.ts';
+import { activeOn, pendingTimeout, setPhase, inLogOfHost } from './virtual-machine.ts';
 import { noticeLater } from './health.ts';
-import { inLogOfHost } from './vm-files.ts';
 
 const ASK_AGAIN_MS = SECOND;
 

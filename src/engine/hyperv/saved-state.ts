@@ -13,8 +13,7 @@ import { streamRate, transferPath } from '../hardware/links.ts';
 import { isStalled } from '../hardware/lun-access.ts';
 import { freezeGuest, thawGuest } from './guest.ts';
 import { assignedMB, holdFor } from './memory.ts';
-import { homeLun, setPhase } from './virtual-machine.ts';
-import { inLogOfHost } from './vm-files.ts';
+import { homeLun, setPhase, inLogOfHost } from './virtual-machine.ts';
 
 /** MB (10^6 bytes) that a save writes and a restore reads: with Dynamic Memory in proportion to what is assigned. */
 export const stateMegabytes = (

@@ -335,3 +335,8 @@ export const pendingTimeout = (world: ReadWorld, id: VmId): SimMs => {
   const { resource } = world.vms[id];
   return (resource === null ? POLICIES_2008 : policiesOf(world.resources[resource])).pendingTimeoutMs;
 };
+
+/** The data of an event that Hyper-V logs on the host of a running virtual machine. See `loggedBy` in `domain/facts.ts`. */
+export const inLogOfHost = (world: ReadWorld, id: VmId): { loggedBy: HostId } => ({
+  loggedBy: world.vms[id].lastHost,
+});

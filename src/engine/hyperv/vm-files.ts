@@ -29,11 +29,6 @@ export const keeperOf = (world: ReadWorld, id: VmId): HostId | null => {
   return vmHost(phase) ?? (owner === null ? null : world.nodes[owner].host);
 };
 
-/** The data of an event that Hyper-V logs on the host of a virtual machine. See `loggedBy` in `domain/facts.ts`. */
-export const inLogOfHost = (world: ReadWorld, id: VmId): { loggedBy: HostId } => ({
-  loggedBy: keeperOf(world, id) ?? world.vms[id].lastHost,
-});
-
 /** The version of Windows Server that decides what can be done with a virtual machine. */
 export const versionOf = (world: ReadWorld, id: VmId): ClusterOs =>
   versionOn(world, keeperOf(world, id) ?? world.vms[id].lastHost);

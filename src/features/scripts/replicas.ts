@@ -2,6 +2,8 @@
 import type { HostId, VmId } from '../../domain/ids.ts';
 import { diskNamed, placeOf } from '../../domain/machines/disk-places.ts';
 import type { Cluster } from '../../domain/records/failover-cluster.ts';
+import type { Host } from '../../domain/records/hardware.ts';
+import type { Vm } from '../../domain/records/virtual-machines.ts';
 import type { GivenReplicaSettings, ReplicaJob } from '../../domain/replica/actions.ts';
 import {
   USUAL_PORTS,
@@ -10,6 +12,7 @@ import {
   isRemovedAt,
   REPLICA_ENDS,
   type ReplicaEnd,
+  ownEnd,
 } from '../../domain/replica/replica.ts';
 import { pathToVolume } from '../../domain/storage/volume-paths.ts';
 import { virtualNetworkName } from '../../domain/vmm-names.ts';
@@ -26,18 +29,25 @@ const part = (lines: readonly (string | false)[]): Part[] => [
 type Copies = Record<'own' | 'other' | ReplicaEnd, string>;
 type Lines = (string | false)[];
 
+const responds = (host: Pick<Host, 'power' | 'vmms'> | undefined): boolean =>
+  host?.power.kind === 'on' && host.vmms === 'running';
+
+const ownHost = ({ group, lastHost }: Pick<Vm, 'group' | 'lastHost'>, { tables }: Around): HostId => {
+  const owner = group && tables.groups.get(group)!.owner;
+  return owner ? tables.nodes.get(owner)!.host : lastHost;
+};
+
 const onCopies =
   <A extends { vm: VmId }>(
     lines: (copies: Copies, args: A, around: Around) => Lines,
     reasons: (args: A, around: Around) => string[] = () => [],
   ): Write<A> =>
   (around, args) => {
-    const { vms, groups, nodes, hosts } = around.tables;
+    const { vms, hosts } = around.tables;
     const vm = vms.get(args.vm);
     if (!vm) return gone('virtual machine');
-    const owner = vm.group && groups.get(vm.group)!.owner;
     const on = (id: HostId) => `-VMName ${quoted(vm.name)} -ComputerName ${quoted(nameIn(hosts, id))}`;
-    const host = owner ? nodes.get(owner)!.host : vm.lastHost;
+    const host = ownHost(vm, around);
     const [own, other] = [on(host), on(vm.replica?.host ?? host)];
     const [primary, replica] = vm.replica?.mode === 'Replica' ? [other, own] : [own, other];
     const copies = { own, other, primary, replica };
@@ -49,6 +59,16 @@ const NO_QUESTION = ' -Confirm:$false';
 
 const enabledEnds = ({ vm }: { vm: VmId }, { tables }: Around) =>
   REPLICA_ENDS.filter((end) => !isRemovedAt(tables.vms.get(vm)!.replica ?? {}, end));
+
+const respondingEnds = (args: { vm: VmId }, around: Around) => {
+  const vm = around.tables.vms.get(args.vm)!;
+  const hostAt = (end: ReplicaEnd) =>
+    vm.replica && end !== ownEnd(vm.replica) ? vm.replica.host : ownHost(vm, around);
+  return enabledEnds(args, around).filter((end) => responds(around.tables.hosts.get(hostAt(end))));
+};
+
+const removedAt = (end: ReplicaEnd, args: { vm: VmId }, around: Around): string[] =>
+  enabledEnds(args, around).includes(end) ? [] : [`Replication was removed at the ${end}.`];
 
 const deletionLines = (copies: Copies, args: { vm: VmId }, around: Around): Lines => [
   ...enabledEnds(args, around).map((end) => `Remove-VMReplication ${copies[end]}`),
@@ -150,12 +170,16 @@ export const REPLICA_SCRIPTS: { [N in ReplicaJob]: Writer<N> } = {
     const where = volume
       ? ` -DefaultStorageLocation ${quoted(pathToVolume(volume, tables.luns, tables.hosts.get(host) ?? null))}`
       : '';
+    // The nodes of a cluster share these settings.
+    const named = tables.hosts.get(host);
+    const peers = [...tables.hosts.values()].filter(({ cluster }) => cluster && cluster === named?.cluster);
+    const asked = [named, ...peers].find(responds)?.id ?? host;
     return part([
-      `Set-VMReplicationServer -ComputerName ${quoted(nameIn(tables.hosts, host))} -ReplicationEnabled $${enabled}${how}${where}`,
+      `Set-VMReplicationServer -ComputerName ${quoted(nameIn(tables.hosts, asked))} -ReplicationEnabled $${enabled}${how}${where}`,
     ]);
   },
   enableReplication: onCopies(
-    ({ own }, { vm, to, start, excludedDisks = [], ...settings }, around) => {
+    ({ own }, { vm, to, start, excludedDisks, ...settings }, around) => {
       const { tables } = around;
       const host = to ? tables.hosts.get(to) : undefined;
       if (!host) return [];
@@ -188,11 +212,17 @@ export const REPLICA_SCRIPTS: { [N in ReplicaJob]: Writer<N> } = {
     ],
   ),
   startInitialReplication: line(({ own }) => `Start-VMInitialReplication ${own}`),
-  configureVmReplication: onCopies(({ own, other }, args, around) => [
-    settingsText(args) !== '' && `Set-VMReplication ${own}${settingsText(args)}`,
-    args.allDisks === true && `Set-VMReplication ${own} -ReplicatedDisks (Get-VMHardDiskDrive ${own})`,
-    ...networkLines(other, args, around.tables.vms.get(args.vm)!.replica ?? USUAL_REPLICA, around),
-  ]),
+  configureVmReplication: onCopies(
+    ({ own, other }, args, around) => [
+      settingsText(args) !== '' && `Set-VMReplication ${own}${settingsText(args)}`,
+      args.allDisks === true && `Set-VMReplication ${own} -ReplicatedDisks (Get-VMHardDiskDrive ${own})`,
+      ...networkLines(other, args, around.tables.vms.get(args.vm)!.replica ?? USUAL_REPLICA, around),
+    ],
+    (args, around) => [
+      ...(settingsText(args) !== '' || args.allDisks ? removedAt('primary', args, around) : []),
+      ...(args.failoverAddress === undefined ? [] : removedAt('replica', args, around)),
+    ],
+  ),
   expandReplica: onCopies(
     ({ other }, args, around) =>
       outgrownDisks(args, around).flatMap((disk) => [
@@ -215,10 +245,11 @@ export const REPLICA_SCRIPTS: { [N in ReplicaJob]: Writer<N> } = {
   deleteOtherCopy: onCopies(deletionLines),
   resetReplicaStatistics: onCopies(
     (copies, args, around) =>
-      enabledEnds(args, around)
+      respondingEnds(args, around)
         .slice(0, 1)
         .map((end) => `Reset-VMReplicationStatistics ${copies[end]}`),
-    (args, around) => (enabledEnds(args, around).length > 0 ? [] : ['Replication was removed at both ends.']),
+    (args, around) =>
+      respondingEnds(args, around).length > 0 ? [] : ['No end of this replication responds.'],
   ),
   resyncVmReplication: line(({ own }) => `Resume-VMReplication ${own} -Resynchronize`),
   startTestFailover: onCopies<ScriptArgs<'startTestFailover'>>(({ other }, { point }) =>
@@ -233,10 +264,13 @@ export const REPLICA_SCRIPTS: { [N in ReplicaJob]: Writer<N> } = {
     reverse && `Set-VMReplication ${other} -Reverse`,
     start && `Start-VM ${other}`,
   ]),
-  failOverVm: onCopies<ScriptArgs<'failOverVm'>>(({ other }, { point, start = true }) => [
-    ...failoverLines(other, point, NO_QUESTION),
-    start && `Start-VM ${other}`,
-  ]),
+  failOverVm: onCopies<ScriptArgs<'failOverVm'>>(
+    ({ other }, { vm, point, start = true }, around) => [
+      ...(enabledEnds({ vm }, around).includes('replica') ? failoverLines(other, point, NO_QUESTION) : []),
+      start && `Start-VM ${other}`,
+    ],
+    (args, around) => (args.start === false ? removedAt('replica', args, around) : []),
+  ),
   cancelFailover: line(({ own }) => `Stop-VMFailover ${own}`),
   completeFailover: line(({ own }) => `Complete-VMFailover ${own}${NO_QUESTION}`),
   markAsReplica: line(({ other }) => `Set-VMReplication ${other} -AsReplica`),

@@ -77,7 +77,7 @@ export async function eachReplica(
     return found;
   };
   const find = async (one: Given): Promise<Found[]> => {
-    if (typeof one === 'string') return onHosts(one, hosts);
+    if (typeof one === 'string') return hosts.size === 0 ? [] : onHosts(one, hosts);
     if (one.reference?.kind === 'vms') return [await ofObject(one.data as Machine)];
     const { name, computer } = one.data as Replication;
     return onHosts(name, new Set([(await computerOf(call, computer)).id]));

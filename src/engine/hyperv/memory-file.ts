@@ -11,7 +11,6 @@ import { HOUR, MINUTE, type SimMs } from '../../domain/units.ts';
 import { freeSpaceMB, PAUSE_BELOW_MB } from '../hardware/lun-space.ts';
 import type { Ctx, ReadWorld, Rule } from '../kernel/context.ts';
 import { holdsState, stateFileMB } from './memory.ts';
-import { inLogOfHost } from './virtual-machine.ts';
 
 type Machine = ReadWorld['vms'][string];
 
@@ -57,11 +56,7 @@ const waitForSpace = (ctx: Ctx, vm: Machine, cause: CauseId): void => {
   const lun = ctx.edit('luns', vm.luns[0]);
   lun.memoryWaits = [...lun.memoryWaits, vm.id];
   const data = { fileMB: stateFileMB(vm), needMB: requestedMB(vm, ctx.world.now) };
-  ctx.tell(
-    'memoryFileFull',
-    { vm: vm.id, lun: lun.id },
-    { data: { ...data, ...inLogOfHost(ctx.world, vm.id) }, cause },
-  );
+  ctx.tell('memoryFileFull', { vm: vm.id, lun: lun.id }, { data: { ...data, loggedBy: vm.lastHost }, cause });
 };
 
 /** Extends the file as far as it is needed and possible, and arranges for the next extension. */

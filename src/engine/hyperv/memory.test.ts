@@ -99,7 +99,7 @@ describe('the memory file', () => {
     wait(engine, MINUTE);
     expect(answer(engine, 'memory', { vm })).toMatchObject({ assignedMB: 2_700, status: 'Low' });
     expect(factsOf(engine, 'memoryFileFull').map(({ data }) => data)).toEqual([
-      { fileMB: 2_700, needMB: 2_800 },
+      { fileMB: 2_700, needMB: 2_800, loggedBy: 'host:1' },
     ]);
   });
 

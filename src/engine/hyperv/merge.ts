@@ -102,7 +102,7 @@ export const mergeEnds: Rule = (ctx, ids) => {
   const cause = ctx.tell(
     'mergeCompleted',
     { vm: id },
-    { data: { checkpoint, loggedBy: keeperOf(ctx.world, id) ?? vm.lastHost } },
+    { data: { checkpoint, loggedBy: keeperOf(ctx.world, id) ?? ctx.world.vms[id].lastHost } },
   );
   ctx.after(0, 'hyperv.mergeLook', { vm: id }, { class: 7, cause });
 };

@@ -109,6 +109,18 @@ test('given a replicated virtual machine, when its site is lost, then it fails o
     await expectCell('Replication', /Normal/);
   });
 
+  await test.step('the plan takes the others home', async () => {
+    await lab.show('Overview');
+    const plan = page.getByRole('region', { name: 'Recovery plan' });
+    await lab.ordered(() => plan.getByRole('button', { name: 'Carry out the plan', exact: true }).click());
+    await lab.advance(10 * MINUTE);
+    await expect(plan).toContainText('will be home, with a healthy replica');
+    await lab.ordered(() => plan.getByRole('button', { name: 'Carry out the plan and risk data' }).click());
+    await lab.advance(8 * 60 * MINUTE);
+    await expect(page.getByRole('button', { name: /^\w+ on A\d/ })).toHaveCount(5);
+    await page.getByRole('img', { name: 'Replication to Site B, Normal' }).waitFor();
+  });
+
   await test.step('in the drill, the time of the last copy can be read, and the forecast is hidden', async () => {
     const panel = await openDrill(page, 'Fail over, and back');
     await panel.getByRole('button', { name: 'Start', exact: true }).click();

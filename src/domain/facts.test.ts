@@ -68,8 +68,8 @@ const DOCUMENTED: Record<WindowsEvent['log'], Partial<Record<Level, readonly num
   },
   // The levels of the events of Hyper-V Replica, from 29242 on, are unconfirmed.
   'Hyper-V-VMMS': {
-    error: [12240, 15130, 16060, 16300, 19100, 32022, 33680],
-    warning: [16050, 19090, 32086, 32315],
+    error: [12240, 15130, 16060, 16300, 19100, 32022, 32086, 33680],
+    warning: [16050, 19090, 32315],
     info: [19070, 19080, 29242, 29244],
   },
 };

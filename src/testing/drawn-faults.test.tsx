@@ -108,7 +108,9 @@ describe.each([
           ? 'cloud-witness'
           : kind in POOL_FAULTS
             ? 'hyperconverged'
-            : datacenter,
+            : kind === 'replicationError'
+              ? 'replica'
+              : datacenter,
       kind,
     );
     lab.after(100);

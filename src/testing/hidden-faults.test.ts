@@ -63,7 +63,7 @@ const OBSERVABLE: Partial<Record<Kind, string>> = {
   hosts: 'power vms mounted nics guestLink guestNetwork pathsLost pressureMB vmms otherOs otherUpdates',
   nodes: 'phase',
   components: 'silences',
-  vms: 'phase connected silentSince outage lastFact memoryLost coldBootAt surge',
+  vms: 'phase connected silentSince outage lastFact memoryLost coldBootAt surge replica',
   luns: 'access usedMB mountedOn reservedBy lost unreachableFrom frozen inPool',
   arrays: 'down controllersOut stallUntil rebuildUntil dataLost replication pool disks capacityMB',
   flows: 'stalled done rate since',
@@ -141,12 +141,14 @@ const ORDERLY = ['hidden', 'deciding', 'stopped', 'sharedLun'];
 
 /** States of nodes, resources and disks that Windows shows. */
 const SYMPTOMS =
-  'off booting serviceRestarting joining isolated witnessFailed nameFailed array lunAccess pool'.split(' ');
+  'off booting serviceRestarting joining isolated witnessFailed nameFailed array lunAccess pool replica'.split(
+    ' ',
+  );
 
 const tellsCause = (warning: Warning): boolean =>
   !SYMPTOMS.includes(warning.kind) ||
   warning.causes.length + warning.repairs.length > 0 ||
-  /"obstacle":"|"lacksDirectory":true|"why":"(?!unreachable|degraded|rebuilding|suspended)|stolen|notPresented/.test(
+  /"obstacle":"|"lacksDirectory":true|"why":"(?!unreachable|degraded|rebuilding|suspended|error)|stolen|notPresented/.test(
     JSON.stringify(warning),
   );
 

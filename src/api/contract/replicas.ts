@@ -9,6 +9,7 @@ import {
   REPLICA_HEALTHS,
   REPLICA_STATES,
   REPLICA_TROUBLES,
+  STAKES,
   type ReplicaReport,
 } from '../../domain/replica/replica.ts';
 import { copyFlaws, missingDisks } from './copy-loss.ts';
@@ -126,7 +127,7 @@ export const REPLICA_DETAILS = {
   removeVmReplication: {
     summary:
       'Remove replication: at one end, which keeps both copies, or at both, which deletes the other copy',
-    body: atEnd('both'),
+    body: atEnd('both, which deletes the other copy'),
   },
   deleteOtherCopy: {
     summary: 'Delete other copy: ends replication, and deletes the replica or the former primary',
@@ -139,7 +140,7 @@ export const REPLICA_DETAILS = {
   stopTestFailover: { summary: 'Stop test failover: deletes the virtual machine of the test' },
   prepareFailover: { summary: 'Prepare planned failover: sends the remaining writes and locks the primary' },
   plannedFailover: {
-    summary: 'Planned failover: prepares the primary and fails over, without losing work',
+    summary: 'Planned failover: sends the remaining writes of the replicated disks, and fails over',
     body: bodies.plannedFailover,
   },
   failOverVm: {
@@ -215,6 +216,10 @@ const report = z
     missingDisks: z.array(z.string()),
     obstacle: z.string().nullable(),
     summary: z.string(),
+    stakes: z
+      .record(z.enum(STAKES), z.string())
+      .optional()
+      .meta({ description: 'What each of these actions would give up now' }),
   })
   .meta({ id: 'ReplicaReport' }) satisfies z.ZodType<ReplicaReport>;
 

@@ -28,7 +28,7 @@ const LINES: Record<ReplicaTrouble, [state: string, detail: string]> = {
   needsResync: ['behind', 'nothing is sent until a resynchronization'],
   interrupted: ['behind', 'nothing can be sent'],
   suspended: ['behind', 'replication is paused'],
-  error: ['behind', 'replication stopped with an error, and waits to be resumed'],
+  error: ['behind', 'replication stopped with an error'],
   suspendedAtReplica: ['behind', 'replication is paused at the replica'],
   removed: ['no longer protected', 'replication was removed, and the other copy is not updated'],
   noCopy: ['not usable', 'the first copy has not been started'],

@@ -7,7 +7,13 @@ import { CURVE_KEYS, CURVES } from '../load/curves.ts';
 import { momentsOf, workingLoad, type Moment } from '../load/utilisation.ts';
 import { advance, backlogMB, writesMBs, type Queue } from '../replication/backlog.ts';
 import { HOUR, MINUTE, SECOND, type SimMs } from '../units.ts';
-import type { Replica, ReplicaLoad, ReplicaLog, ReplicaStage } from './replica.ts';
+import {
+  MOST_RECOVERY_POINTS,
+  type Replica,
+  type ReplicaLoad,
+  type ReplicaLog,
+  type ReplicaStage,
+} from './replica.ts';
 
 /** What the logs depend on. */
 export type Logged = Readonly<Pick<Replica, 'frequencySeconds' | 'stage' | 'paused' | 'obstacle' | 'log'>>;
@@ -177,5 +183,14 @@ export const pointsOf = (
 };
 
 /** R-1803: the work from a recovery point to the last write. */
-export const workSince = ({ lastWriteAt }: ReplicaLog, pointAt: SimMs): SimMs =>
-  Math.max(0, lastWriteAt - pointAt);
+export const workSince = ({ lastWriteAt, idle = [] }: ReplicaLog, pointAt: SimMs): SimMs =>
+  idle.reduce(
+    (ms, { from, to }) => ms - Math.max(0, Math.min(to, lastWriteAt) - Math.max(from, pointAt)),
+    Math.max(0, lastWriteAt - pointAt),
+  );
+
+/** For a log that is up to the instant at which its primary writes again. */
+export const idleUntilNow = ({ idle = [], lastWriteAt, lastCopyAt, at }: ReplicaLog): ReplicaLog['idle'] =>
+  [...idle, { from: Math.max(lastWriteAt, idle.at(-1)?.to ?? lastWriteAt), to: at }].filter(
+    ({ from, to }) => to > from && to > (lastCopyAt ?? at) - MOST_RECOVERY_POINTS * HOUR,
+  );

@@ -130,6 +130,8 @@ export type ReplicaLog = Backlog & {
   /** The replica has every write up to this instant; null: it has no usable copy. Negative before the start. */
   lastCopyAt: SimMs | null;
   lastWriteAt: SimMs;
+  /** The periods before it in which the primary was not running, as far back as a recovery point can be. */
+  idle?: readonly { from: SimMs; to: SimMs }[] | undefined;
   /** The instant whose disks `resyncMB` carries. */
   copyOf: SimMs;
   /** What is left of a comparison of all blocks. */
@@ -309,6 +311,9 @@ export const usesReplica = ({ hosts, clusters, orders }: Scenario): boolean =>
   [...hosts, ...clusters].some((it) => it.replicaServer ?? ('replicaBroker' in it && it.replicaBroker)) ||
   orders.some((order) => order.do === 'enableReplication');
 
+export const STAKES = ['plannedFailover', 'failOverVm', 'cancelFailover', 'deleteOtherCopy'] as const;
+export type Stake = (typeof STAKES)[number];
+
 /** A replication at an instant, as the console and the API show it. */
 export type ReplicaReport = ReplicaSettings &
   Pick<Replica, 'mode' | 'state' | 'health' | 'trouble' | 'lastFailover'> & {
@@ -333,6 +338,8 @@ export type ReplicaReport = ReplicaSettings &
     /** What keeps logs from being sent, as a clause. */
     obstacle: string | null;
     summary: string;
+    /** What these would give up now, in sentences; empty if nothing. */
+    stakes?: Record<Stake, string> | undefined;
   };
 
 /** In one forecast of the API, and so in one dialog. */

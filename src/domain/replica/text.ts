@@ -50,6 +50,7 @@ type Circumstances = Position & {
   why: ReplicaObstacle | null;
   endsAt: SimMs | null;
   isReached: boolean;
+  isRemoved: boolean;
   test: string | null;
   logs: { lun: string; megabytes: number } | null;
 };
@@ -69,7 +70,7 @@ const troubleText = (
   const next = nextStepText(it);
   switch (trouble) {
     case 'twoCopies':
-      return `The former primary is running, too. ${next}`;
+      return `The former primary is running, too. ${it.isRemoved ? 'Turn it off.' : next}`;
     case 'notReversed':
       return it.isReached
         ? `Nothing is replicated. ${next}`

@@ -234,7 +234,7 @@ it('given a failed witness that returns when its group moves, then no further lo
 });
 
 it('given the last node of a site, then the reason is about that site, and names the site failover', () => {
-  const engine = createEngine(productDatacenter('four-in-two-sites'));
+  const engine = createEngine(productDatacenter('two-sites'));
   kill(engine, 'HV-A1');
   engine.runUntil(10 * MINUTE);
   expect(textOf(engine, 'HV-A2')).toMatch(

@@ -1,5 +1,6 @@
 /** Faults that leave their object running, and so show in no state of it. A drill hides them with its faults. */
 import type { FaultKind } from '../../domain/faults.ts';
+import type { VmId } from '../../domain/ids.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 
 /** Those of virtual machines have to fit on a tile. */
@@ -22,7 +23,7 @@ const WORDS: Partial<Record<FaultKind, string>> = {
 
 /** Returns a few words for each such fault of a host, a virtual machine, a network or a cluster. */
 export const marksOn = (id: string, { tables }: Pick<DatacenterState, 'tables'>): string[] => {
-  const marks: string[] = [];
+  const marks = tables.vms.get(id as VmId)?.replica?.paused === 'error' ? ['Replica error'] : [];
   for (const { fault } of tables.faults.values()) {
     const word = WORDS[fault.kind];
     if (word !== undefined && Object.values(fault).includes(id)) marks.push(word);

@@ -234,7 +234,11 @@ export const FAULT_CASES: Record<FaultKind, FaultCase> = {
     in: {
       // Its file server takes longer to shut down than a domain controller.
       'two-node': { machine: 'Stopped' },
-      'r2-shared-volumes': { machine: 'Stopped', advice: 'stays off until an administrator starts it' },
+      'r2-shared-volumes': {
+        headline: 'down from inside',
+        machine: 'Stopped',
+        advice: 'stays off until an administrator starts it',
+      },
     },
   }),
   duplicateIP: harmless('{cluster} has an IP address that another computer uses'),

@@ -13,6 +13,7 @@ import { Field, ProblemText } from './field.tsx';
 import { NewerConfiguration } from './newer-configuration.tsx';
 import { FORM, type ReadOrder } from './read-form.ts';
 import { RefusalNote } from './refusal-note.tsx';
+import { ReplicaStakes } from './replica-stakes.tsx';
 import { RequestPreview } from './request-preview.tsx';
 import { keyOf, type FormValues } from './start-values.ts';
 import { forecastQuery, hasForecast } from './forecast-query.ts';
@@ -99,6 +100,7 @@ export function OrderFormPart({ id, form, onLabel, ...props }: OrderFormProps) {
         <RefusalNote form={form} values={values} />
       )}
       <BackupOutlook form={form} vm={values['params.vm']} />
+      <ReplicaStakes action={form.operation} vms={[values['params.vm']]} />
       <RequestPreview form={form} read={read} />
       {hasScript(form) && <ViewScript orders={() => scriptOrders(form, read())} />}
     </form>

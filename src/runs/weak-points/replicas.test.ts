@@ -76,6 +76,7 @@ it('given a host without a cluster and with replicas, then Risks fails over afte
   }));
   const scenario = {
     ...SAMPLE,
+    services: [],
     clusters: [],
     hosts: SAMPLE.hosts.map((it) => ({
       ...it,

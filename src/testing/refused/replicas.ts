@@ -1,10 +1,11 @@
 /** Refused: actions of Hyper-V Replica. */
-import { PLAIN_REPLICA_ACTIONS } from '../../domain/replica/actions.ts';
+import { END_ACTIONS, PLAIN_REPLICA_ACTIONS } from '../../domain/replica/actions.ts';
 import type { Change } from '../../scenario/testing/small-file.ts';
 import { fault, refused, type FileOrder, type RefusedOrder } from './row.ts';
 
 const OF_A_REPLICA = [
   ...PLAIN_REPLICA_ACTIONS,
+  ...END_ACTIONS,
   'configureVmReplication',
   'startTestFailover',
   'plannedFailover',

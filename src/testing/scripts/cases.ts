@@ -29,7 +29,7 @@ const SAMPLE = JSON.parse(readFileSync(REPLICAS, 'utf8')) as Sample;
 /** The same without brokers, servers and replicas. A machine in the second cluster keeps its volume there. */
 export const WITHOUT_REPLICAS = JSON.parse(
   JSON.stringify({ ...SAMPLE, vms: [SAMPLE.vms[0], { ...SAMPLE.vms[1], on: 'B1', luns: ['CSV-B'] }] }),
-  (key, value: unknown) => (key.startsWith('replica') ? undefined : value),
+  (key, value: unknown) => (key.startsWith('replica') || key === 'services' ? undefined : value),
 ) as Sample;
 
 /** SQL01 has a second disk. */

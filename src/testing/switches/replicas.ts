@@ -46,7 +46,7 @@ export const REPLICA_SWITCHES: readonly SwitchedOff[] = [
     'R-1802',
     'a replica takes no space',
     'a-replica-is-tested',
-    ['manage/replica/record.ts', 'noteCopy'],
+    ['hyperv/replica-luns.ts', 'noteCopy'],
     idle,
   ),
   off(

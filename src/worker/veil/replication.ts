@@ -39,4 +39,5 @@ export const veiledReplicaReport = (report: ReplicaReport): ReplicaReport => ({
   latencyMs: null,
   obstacle: null,
   summary: HIDDEN.forecast,
+  stakes: undefined,
 });

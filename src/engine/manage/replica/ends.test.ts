@@ -119,3 +119,29 @@ it('given random disasters, then no action deletes the last copy of a virtual ma
   }
   expect(refused).toBeGreaterThan(0);
 }, 600_000);
+
+it('given a site that was off for eight hours, then those hours are no lost work', () => {
+  const engine = sample();
+  wait(engine, 7 * MINUTE);
+  loseSite(engine);
+  wait(engine, 8 * HOUR);
+  accepted(engine, 'healEverything', {});
+  wait(engine, 10 * MINUTE);
+  const [{ at, workLostMs }] = pointsNow(engine.world, replicatedIn(engine.world, vm));
+  expect(at).toBe(5 * MINUTE);
+  expect(workLostMs).toBeGreaterThan(2 * MINUTE);
+  expect(workLostMs).toBeLessThan(12 * MINUTE);
+});
+
+it('given five hours at the replica and no primary, then canceling says both', () => {
+  const engine = sample();
+  loseSite(engine);
+  accepted(engine, 'failOverVm', { vm, point: 0, start: true });
+  wait(engine, 5 * HOUR);
+  expect(answer(engine, 'replica', { vm })).toMatchObject({
+    stakes: {
+      cancelFailover:
+        'SQL01 would be down, because its former primary cannot start. SQL01 would lose 5 h of work.',
+    },
+  });
+});

@@ -5,6 +5,7 @@
 import type { Fact, FactName } from '../../../domain/facts.ts';
 import type { VmId } from '../../../domain/ids.ts';
 import { cpuActivityOf } from '../../../domain/load/activity.ts';
+import { idleUntilNow } from '../../../domain/replica/log.ts';
 import type { Replica } from '../../../domain/replica/replica.ts';
 import { changesAt, standingOf } from '../../../domain/replica/standing.ts';
 import { same } from '../../../domain/same.ts';
@@ -18,7 +19,7 @@ import { triggeringFact } from '../../kernel/triggering-fact.ts';
 import { followAddress, followFormerPrimary } from './after-failover.ts';
 import { disksMB, holderOf, hostsOf, isReplicated, obstacleOf, type Replicated } from './ends.ts';
 import { followWork } from './failover-job.ts';
-import { change, changeLog, clockIn, loadOf, replicatedIn, tell } from './record.ts';
+import { change, changeLog, clockIn, loadOf, logNow, replicatedIn, tell } from './record.ts';
 import { flowOf, ratesOf } from './sharing.ts';
 import { followStages, needResync } from './stages.ts';
 import { countWaitingLogs, logsCountedAt } from './waiting-logs.ts';
@@ -66,6 +67,8 @@ const followOne = (ctx: Ctx, id: VmId): void => {
   followFormerPrimary(ctx, vm);
   followObstacle(ctx, vm);
   const load = loadOf(world, vm);
+  if (load.iops > 0 && vm.replica.log.load.iops === 0)
+    changeLog(ctx, id, { idle: idleUntilNow(logNow(world, vm.replica)) });
   if (!same(load, vm.replica.log.load)) changeLog(ctx, id, { load });
   followAddress(ctx, vm);
   if (isDue(world, vm)) {

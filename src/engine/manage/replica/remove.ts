@@ -2,6 +2,7 @@
 import type { CauseId, VmId } from '../../../domain/ids.ts';
 import { isRemovedAt, type ReplicaEnd } from '../../../domain/replica/replica.ts';
 import { refuse, type Check, type CommandRule } from '../../checks/order.ts';
+import { isServed } from '../../hardware/lun-access.ts';
 import { storedOnMB } from '../../hyperv/own-luns.ts';
 import { noteCopy } from '../../hyperv/replica-luns.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
@@ -16,7 +17,7 @@ import {
   replicaChecks,
   takeSpace,
 } from './checks.ts';
-import { areConnected, holderOf, senderOf, serverName, type Replicated } from './ends.ts';
+import { areConnected, senderOf, serverName, type Replicated } from './ends.ts';
 import { change, replicatedIn, tell } from './record.ts';
 import { dropWaitingLogs } from './waiting-logs.ts';
 
@@ -25,8 +26,17 @@ export const isFormerOff = (world: ReadWorld, vm: Replicated): Check =>
     ? null
     : refuse('former-primary-runs', 'vm', factsOf(world, vm));
 
+/** A single host can drop a copy that a file has put on a LUN which it cannot open. */
+const isStranded = (world: ReadWorld, { replica: { cluster, host, machine } }: Replicated): boolean =>
+  cluster === null &&
+  world.hosts[host].power.kind === 'on' &&
+  machine.luns.every((lun) => isServed(world, world.luns[lun]));
+
 export const canDeleteCopy = (world: ReadWorld, vm: Replicated): Check =>
-  hasNoTest(world, vm) ?? isFormerOff(world, vm) ?? isReached(world, vm) ?? isNotLastCopy(world, vm);
+  hasNoTest(world, vm) ??
+  isFormerOff(world, vm) ??
+  (isStranded(world, vm) ? null : isReached(world, vm)) ??
+  isNotLastCopy(world, vm);
 
 export const deleteCopy = (ctx: Ctx, id: VmId, cause: CauseId): CauseId => {
   const { replica } = replicatedIn(ctx.world, id);
@@ -46,7 +56,7 @@ const canRemoveBoth = (world: ReadWorld, vm: Replicated): Check =>
   cannotSend(
     world,
     vm,
-    areConnected(world, senderOf(world, vm)!, holderOf(world, vm.replica)!) ? null : 'network',
+    areConnected(world, senderOf(world, vm)!, vm.replica.host) ? null : 'network',
     vm.replica,
   );
 

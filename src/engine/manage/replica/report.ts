@@ -15,6 +15,7 @@ import { settingsOf } from './enable.ts';
 import { holderOf, whyText, type Replicated } from './ends.ts';
 import { clockIn, logNow, replicatedIn } from './record.ts';
 import { pendingMB } from './stages.ts';
+import { stakesOf } from './stakes.ts';
 
 const reportOf = (world: ReadWorld, vm: Replicated): ReplicaReport => {
   const { replica } = vm;
@@ -46,6 +47,7 @@ const reportOf = (world: ReadWorld, vm: Replicated): ReplicaReport => {
   const summary = summaryText(report, {
     ...positionOf(vm),
     why: obstacle?.why ?? null,
+    isRemoved: replica.removedAt !== undefined,
     endsAt: stepEndsAt({ ...replica, log }),
     isReached: holderOf(world, replica) !== null,
     logs: replica.waiting
@@ -53,7 +55,7 @@ const reportOf = (world: ReadWorld, vm: Replicated): ReplicaReport => {
       : null,
     test: replica.test && world.vms[replica.test.vm].name,
   });
-  return { ...report, summary };
+  return { ...report, summary, stakes: stakesOf(world, vm) };
 };
 
 const ofReplica =

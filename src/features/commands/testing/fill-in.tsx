@@ -122,6 +122,8 @@ const fillIn = (field: FormField) => {
       fireEvent.change(entry, { target: { value: anything(shape.of, entry) } });
     }
   } else if (control === null) expect(field.when).not.toBeNull();
+  else if (shape.is === 'flag' && control.tagName === 'SELECT')
+    fireEvent.change(control, { target: { value: 'true' } });
   else if (shape.is === 'flag') fireEvent.click(control);
   else if (shape.is === 'parts') {
     fireEvent.change(control, { target: { value: '' } });

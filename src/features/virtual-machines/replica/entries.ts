@@ -4,8 +4,9 @@ import type { VmId } from '../../../domain/ids.ts';
 import { offerText } from '../../../domain/offers.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
 import { PLAIN_REPLICA_ACTIONS } from '../../../domain/replica/actions.ts';
-import { outgrownDisks } from '../../../domain/replica/disks.ts';
+import { lacksDisks, outgrownDisks } from '../../../domain/replica/disks.ts';
 import {
+  isRemovedAt,
   isUntold,
   MOST_FAILED_OVER,
   type Replica,
@@ -22,6 +23,7 @@ export type ReplicaStep =
   | 'markAsReplica'
   | 'reverseVmReplication'
   | 'deleteOtherCopy'
+  | 'startReplica'
   | 'removeVmReplication';
 
 /** `prepared`: the second step of a planned failover whose first was taken alone. */
@@ -77,7 +79,14 @@ const ROWS: readonly Row[] = [
     outlastsRemoval: true,
     icon: 'migrate',
     opens: 'unplanned',
-    fits: isUnprepared,
+    fits: (it) => isUnprepared(it) && !isRemovedAt(it, 'replica'),
+  },
+  {
+    label: 'Start other copy',
+    outlastsRemoval: true,
+    icon: 'play',
+    opens: 'startReplica',
+    fits: (it) => isPrimary(it) && isRemovedAt(it, 'replica'),
   },
   { label: 'Finish planned failover', icon: 'migrate', opens: 'prepared', fits: isAt('prepared') },
   {
@@ -178,6 +187,13 @@ export const replicaEntries = (all: readonly Vm[], doors: ReplicaDoors): Action[
     disabled: doors.readOnly,
     run: () => doors.onCommand('configureVmReplication', first.id),
   };
+  const allDisks: Action = {
+    id: 'allDisks',
+    label: 'Copy all disks',
+    icon: 'lun',
+    disabled: doors.readOnly,
+    run: () => void doors.order('configureVmReplication', { vm: first.id, allDisks: true }),
+  };
   return [
     ...entries(
       { label: 'Enable replication', icon: 'array', opens: 'enable', fits: () => true },
@@ -191,6 +207,7 @@ export const replicaEntries = (all: readonly Vm[], doors: ReplicaDoors): Action[
         ),
       ),
     ),
+    ...(all.length === 1 && lacksDisks(first) ? [allDisks] : []),
     ...(all.length === 1 && first.replica?.mode === 'Primary' ? [settings] : []),
   ];
 };

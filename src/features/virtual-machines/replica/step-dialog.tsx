@@ -1,9 +1,8 @@
 /** Says what a step after a failover, or the end of a replication, gives up. */
-import { sentences } from '../../../domain/diagnosis/wording.ts';
 import { useDatacenter } from '../../../store/hooks.tsx';
+import { ReplicaStakes } from '../../commands/replica-stakes.tsx';
 import type { ReplicaStep } from './entries.ts';
 import { Frame, useSubject, type Machines, type ReplicaOrder } from './frame.tsx';
-import { useOnlyThere } from './remove-dialog.tsx';
 
 type OtherStep = Exclude<ReplicaStep, 'removeVmReplication'>;
 
@@ -24,6 +23,10 @@ const WORDS: Record<OtherStep, [verb: string, does: string]> = {
     'Reverse the replication of',
     'The copy that is in use now sends its writes to the former primary. After an unplanned failover, all blocks are compared first.',
   ],
+  startReplica: [
+    'Start the other copy of',
+    'It is no longer a replica, and starts with the data that it has.',
+  ],
   deleteOtherCopy: [
     'Delete the other copy of',
     'The other copy is deleted, with all that only it has. The copy that is in use stays where it is.',
@@ -38,7 +41,7 @@ export function StepDialog({ step, vms, onClose }: Machines & { step: OtherStep 
     ({ tables }) =>
       step === 'cancelFailover' && vms.every((vm) => tables.vms.get(vm)?.replica?.stage === 'prepared'),
   );
-  const onlyThere = useOnlyThere(vms);
+
   const title = `${verb} ${useSubject(vms)}`;
   const orders = vms.map((vm): ReplicaOrder =>
     step === 'reverseVmReplication'
@@ -47,10 +50,8 @@ export function StepDialog({ step, vms, onClose }: Machines & { step: OtherStep 
   );
   const isDangerous = !unlocks && step !== 'reverseVmReplication' && step !== 'completeFailover';
   return (
-    <Frame
-      {...{ title, orders, isDangerous, onClose }}
-      label={title}
-      description={unlocks ? UNLOCKS : sentences(step === 'deleteOtherCopy' && onlyThere, does)}
-    />
+    <Frame {...{ title, orders, isDangerous, onClose }} label={title} description={unlocks ? UNLOCKS : does}>
+      <ReplicaStakes action={step} vms={vms} />
+    </Frame>
   );
 }

@@ -193,7 +193,10 @@ const hostIn = ({ world }: Engine, name: string) =>
   Object.values(world.hosts).find((it) => it.name === name)!.id;
 
 it('given an eviction that leaves machines without a node, and then a lost site, then their cause names the eviction', () => {
-  const { engine, after, inject } = openDatacenter('four-in-two-sites');
+  // With an asynchronous copy, the other site does not take over.
+  const scenario = productDatacenter('four-in-two-sites');
+  scenario.arrays[0].replication!.kind = 'asynchronous';
+  const { engine, after, inject } = consoleOf(createEngine(scenario));
   inject({ kind: 'nodePowerLoss', host: hostIn(engine, 'HV-A2') });
   after(45 * SECOND);
   accepted(engine, 'evictNode', { host: hostIn(engine, 'HV-A1') });

@@ -43,9 +43,8 @@ const actionFor = (vm: Replicated): Extract<WarningAction, { args: { vm: VmId } 
     case 'twoCopies':
       return { name: 'turnOffReplica', args };
     case 'notReversed':
-      return isUntold(vm.replica)
-        ? { name: 'markAsReplica', args }
-        : { name: 'reverseVmReplication', args: { ...args, start: true } };
+      // Giving up the former primary loses work, so it takes a dialog or the plan.
+      return isUntold(vm.replica) ? null : { name: 'reverseVmReplication', args: { ...args, start: true } };
     case 'failed':
       return { name: outgrownDisks(vm, machine).length > 0 ? 'expandReplica' : 'resumeVmReplication', args };
     case 'needsResync':

@@ -1,0 +1,57 @@
+/** What a step would give up now. Each dialog and form of that step says so (R-1820). */
+import { sentences } from '../../../domain/diagnosis/wording.ts';
+import { diskName } from '../../../domain/machines/disk-places.ts';
+import { twinOf } from '../../../domain/replica/disks.ts';
+import {
+  cutOffText,
+  disksText,
+  losesAnything,
+  lossText,
+  type CopyLoss,
+} from '../../../domain/replication/loss.ts';
+import type { Stake } from '../../../domain/replica/replica.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { pointsNow, replicaFlaws } from '../copy-loss.ts';
+import { holderOf, type Replicated } from './ends.ts';
+
+const failoverText = ({ name }: Replicated, loss: CopyLoss | undefined): string =>
+  loss ? sentences(losesAnything(loss) && `${name} would lose ${lossText(loss)}.`, cutOffText(loss)) : '';
+
+const cancelText = (world: ReadWorld, vm: Replicated): string => {
+  const { stage, lastFailover } = vm.replica;
+  if (stage !== 'failedOver') return '';
+  const loss = {
+    ...replicaFlaws(world, vm),
+    workLostMs: Math.max(0, (vm.outage?.from ?? world.now) - lastFailover!.at),
+  };
+  return sentences(
+    holderOf(world, vm.replica) === null &&
+      `${vm.name} would be down, because its former primary cannot start.`,
+    losesAnything(loss) && `${vm.name} would lose ${lossText(loss)}.`,
+  );
+};
+
+const deletionText = (vm: Replicated): string => {
+  const { machine, former, lastFailover } = vm.replica;
+  const left = machine.disks
+    .filter((disk) => !twinOf(vm, disk))
+    .map((disk) => `${diskName({ ...vm, ...machine }, disk)} of ${vm.name}`);
+  return sentences(
+    left.length > 0 && `Only the other copy has ${disksText(left)}.`,
+    former !== null &&
+      lastFailover!.workLostMs > 0 &&
+      `Only the former primary of ${vm.name} has the ${lossText({ workLostMs: lastFailover!.workLostMs })} that the failover lost.`,
+  );
+};
+
+export const stakesOf = (world: ReadWorld, vm: Replicated): Record<Stake, string> => {
+  const latest = vm.replica.former === null ? pointsNow(world, vm).at(0) : undefined;
+  return {
+    plannedFailover: failoverText(vm, latest && { ...latest, workLostMs: 0 }),
+    failOverVm: latest
+      ? `From the latest recovery point: ${failoverText(vm, latest) || 'no work would be lost.'}`
+      : '',
+    cancelFailover: cancelText(world, vm),
+    deleteOtherCopy: deletionText(vm),
+  };
+};

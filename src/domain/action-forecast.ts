@@ -1,6 +1,6 @@
 /** What an action that takes something down would lead to, as it is predicted before the click. */
 import type { GivenVotes } from './clusters/votes.ts';
-import type { Restart, Span } from './forecast.ts';
+import type { Restart, Span, Warned } from './forecast.ts';
 import type { ArrayId, ClusterId, GroupId, HostId, LunId, SiteId, VmId } from './ids.ts';
 import type { QuorumModel } from './records/failover-cluster.ts';
 import type { Refusal } from './refusals.ts';
@@ -151,7 +151,7 @@ export type PoolOutlook = {
   lost: LunId[];
 };
 
-export type ActionForecast = {
+export type ActionForecast = Warned & {
   /** Why the action would be refused now; then nothing else is predicted. */
   refusal: Refusal | null;
   /** Null if the object of the action is in no cluster. */

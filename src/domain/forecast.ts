@@ -79,3 +79,21 @@ export const moveOf = (text: string): Move => {
 
 /** `mayBeRough`: a power loss may be played 19 times instead of up to 120, for a quick first answer. */
 export type Precision = { mayBeRough?: boolean | undefined };
+
+/** A warning of the Overview that an action would cause. */
+export type ForetoldWarning = {
+  /** Its kind in the diagnosis, and after a slash its variant: `pool/lastCopy`. */
+  kind: string;
+  severity: 'serious' | 'warning';
+  about: string[];
+  text: string;
+  /** From the action until it appears; null if it was looked for only at the end. */
+  afterMs: number | null;
+  /** For how long it is shown in all; null if it outlasts the forecast. */
+  forMs: number | null;
+  /** The action does not cause it, but is dangerous because of it. */
+  isPresent?: true | undefined;
+};
+
+/** Part of every forecast that plays a copy. The worst come first; left out if there are none. */
+export type Warned = { warnings?: ForetoldWarning[] | undefined };

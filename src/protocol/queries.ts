@@ -13,6 +13,7 @@ import {
   type Restart,
   type Span,
   type Precision,
+  type Warned,
 } from '../domain/forecast.ts';
 import type { GroupSettings } from '../domain/clusters/group-settings.ts';
 import type { ClusterId, FactId, GroupId, HostId, JobId, LunId, ResourceId, VmId } from '../domain/ids.ts';
@@ -130,7 +131,7 @@ export type Departure = {
 };
 
 /** `failure`: why the job would fail, as a clause; null if it would not, or is refused, or outlasts the forecast. */
-export type Departures = {
+export type Departures = Warned & {
   items: Departure[];
   failure: string | null;
   /** The cluster would lose quorum if the host left it now. */
@@ -151,7 +152,7 @@ export type ForetoldMigration = Move & {
   parts: MigrationParts | null;
 };
 
-export type MigrationForecast = {
+export type MigrationForecast = Warned & {
   /** In the order of the moves; then those that share a LUN with one of them and go along. */
   machines: ForetoldMigration[];
   /** Until the last of them has arrived. */

@@ -11,7 +11,7 @@ import {
 import { VOTE_SETTING_KEYS } from '../../domain/clusters/votes.ts';
 import { refusalSchema } from './answers.ts';
 import { quorumModel } from './failover-cluster.ts';
-import { restartSchema, spanSchema, precision } from './forecast.ts';
+import { restartSchema, spanSchema, precision, warnings } from './forecast.ts';
 import { arrayId, clusterId, groupId, hostId, lunId, simMs, siteId, vmId } from './ids.ts';
 import { witnessShare } from './names.ts';
 import { z } from './schema.ts';
@@ -193,6 +193,7 @@ export const actionForecastSchema = z
     machines: z
       .array(machineOutlook)
       .meta({ description: 'The virtual machines for which the action makes a difference within an hour' }),
+    warnings,
     offline: z.array(lunId).optional().meta({ description: 'The volumes of a storage pool that go offline' }),
     poolSpare: z.int().optional().meta({
       description:

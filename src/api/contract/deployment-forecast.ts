@@ -5,6 +5,7 @@ import { arrayId, hostId, libraryItemId, lunId, vmId } from './ids.ts';
 import { operation } from './operation.ts';
 import { DEPLOYMENT_BODIES, provisioningArgs } from './provisioning.ts';
 import { z } from './schema.ts';
+import { warnings } from './forecast.ts';
 
 const { shape } = DEPLOYMENT_BODIES.createVm;
 const given = <T extends z.ZodType>(field: z.ZodDefault<z.ZodNullable<T>>) =>
@@ -86,6 +87,7 @@ const forecast = z
         }),
       })
       .nullable(),
+    warnings,
     luns: z.array(lunChoice).meta({ description: 'Up to 50 LUNs that could take the files on that host' }),
   })
   .meta({ id: 'DeploymentForecast' }) satisfies z.ZodType<DeploymentForecast>;

@@ -6,6 +6,7 @@ import {
   type MigrationParts,
   type Restart,
   type Span,
+  type ForetoldWarning,
 } from '../../domain/forecast.ts';
 import { hostId, vmId } from './ids.ts';
 import { whole, z } from './schema.ts';
@@ -23,8 +24,29 @@ const partsSchema = z.object({
   restoreMs: duration,
 }) satisfies z.ZodType<MigrationParts>;
 
+const foretoldWarning = z
+  .object({
+    kind: z.string().meta({ description: 'Its kind, and after a slash its variant, such as pool/lastCopy' }),
+    severity: z.enum(['serious', 'warning']),
+    about: z.array(z.string()).meta({ description: 'The ids of the objects' }),
+    text: z.string(),
+    afterMs: duration.nullable().meta({ description: 'Time until it appears; null: by the end' }),
+    forMs: duration.nullable().meta({ description: 'Its duration in all; null if it outlasts the forecast' }),
+    isPresent: z
+      .literal(true)
+      .optional()
+      .meta({ description: 'It is there now, and makes the action dangerous' }),
+  })
+  .meta({ id: 'ForetoldWarning' }) satisfies z.ZodType<ForetoldWarning>;
+
+export const warnings = z
+  .array(foretoldWarning)
+  .optional()
+  .meta({ description: 'The warnings that the action would cause, the worst first' });
+
 export const migrationForecastSchema = z
   .object({
+    warnings,
     machines: z.array(
       z.object({
         vm: vmId,

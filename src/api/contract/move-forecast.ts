@@ -2,7 +2,7 @@
 import { LUN_SIZES } from '../../domain/storage/storage-actions.ts';
 import { TRANSFERS, type MoveForecast } from '../../domain/machines/vm-move.ts';
 import { refusalSchema } from './answers.ts';
-import { spanSchema } from './forecast.ts';
+import { spanSchema, warnings } from './forecast.ts';
 import { hostId, lunId, vmId } from './ids.ts';
 import { operation } from './operation.ts';
 import { z } from './schema.ts';
@@ -27,6 +27,7 @@ const moveForecastSchema = z
       .optional()
       .meta({ description: 'A storage migration, during which it keeps running' }),
     duration: spanSchema.nullable(),
+    warnings,
     failure: z.string().nullable().meta({ description: 'Why the job would fail' }),
   })
   .meta({ id: 'MoveForecast' }) satisfies z.ZodType<MoveForecast>;

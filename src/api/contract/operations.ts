@@ -25,7 +25,13 @@ import { commandOperations } from './command-operations.ts';
 import { DEPARTURE_CHOICES } from '../../domain/hosts/maintenance.ts';
 import type { CollectionKind } from './collections.ts';
 import { COLLECTIONS, pageOf } from './collections.ts';
-import { migrationForecastQuery, migrationForecastSchema, restartSchema, precision } from './forecast.ts';
+import {
+  migrationForecastQuery,
+  migrationForecastSchema,
+  restartSchema,
+  precision,
+  warnings,
+} from './forecast.ts';
 import { clusterId, hostId, vmId } from './ids.ts';
 import { clusterMembers } from './cluster-members.ts';
 import { clusterProposal } from './cluster-proposal.ts';
@@ -170,6 +176,7 @@ const reads = {
         total: z.int(),
         next: z.null(),
         failure: z.string().nullable().meta({ description: 'Why the job would fail; null if it would not' }),
+        warnings,
         isNeededForQuorum: z
           .boolean()
           .meta({ description: 'The cluster would lose quorum if the host left it now' }),

@@ -6,6 +6,7 @@ import { hostId, simMs, vmId } from './ids.ts';
 import { operation } from './operation.ts';
 import { onVm, time } from './replicas.ts';
 import { z } from './schema.ts';
+import { warnings } from './forecast.ts';
 
 const outlook = z.object({
   vm: vmId,
@@ -39,7 +40,7 @@ export const replicaForecast = operation({
     }),
     with: others,
   }),
-  answer: { status: 200, schema: z.object({ at: simMs, machines: z.array(outlook) }) },
+  answer: { status: 200, schema: z.object({ at: simMs, machines: z.array(outlook), warnings }) },
 });
 
 export const replicaSetup = operation({
@@ -48,5 +49,8 @@ export const replicaSetup = operation({
   summary:
     'Whether replication could be enabled once both ends have a broker and accept replicas. Nothing is changed',
   query: z.strictObject({ to: hostId, with: others }),
-  answer: { status: 200, schema: z.object({ machines: z.array(outlook.pick({ vm: true, refusal: true })) }) },
+  answer: {
+    status: 200,
+    schema: z.object({ machines: z.array(outlook.pick({ vm: true, refusal: true })), warnings }),
+  },
 });

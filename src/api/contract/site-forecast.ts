@@ -5,6 +5,7 @@ import { siteId } from './ids.ts';
 import { operation } from './operation.ts';
 import { z } from './schema.ts';
 import { outcomeSchema } from './sites.ts';
+import { warnings } from './forecast.ts';
 
 const flag = (usual: 'true' | 'false') => z.enum(['true', 'false']).default(usual);
 
@@ -20,6 +21,7 @@ export const siteFailoverForecast = operation({
     status: 200,
     schema: z.object({
       refusal: refusalSchema.nullable().meta({ description: 'Why the failover would be refused now' }),
+      warnings,
       outcome: outcomeSchema.nullable(),
     }) satisfies z.ZodType<FailoverForecast>,
   },

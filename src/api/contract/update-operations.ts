@@ -5,6 +5,7 @@ import { clusterId, hostId, simMs, vmId } from './ids.ts';
 import { operation } from './operation.ts';
 import { z } from './schema.ts';
 import { updateSettings } from './updates.ts';
+import { warnings } from './forecast.ts';
 
 const count = (description: string) => z.int().meta({ description });
 
@@ -39,6 +40,7 @@ const forecast = z
     ms: count('The usual time until the job ends; null if it cannot be predicted').nullable(),
     endsAt: simMs.nullable(),
     downtimeMs: count('The sum of the planned downtimes of all virtual machines'),
+    warnings,
     stops: z.string().nullable().meta({ description: 'Why the job would stop before its end' }),
     updates: z.array(z.string()).meta({ description: 'The titles of the updates' }),
     nodes: z.array(

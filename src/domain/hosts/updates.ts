@@ -1,5 +1,5 @@
 /** The updates that WSUS offers, and the job that installs them on a cluster one node at a time. */
-import type { Forecast } from '../forecast.ts';
+import type { Forecast, Warned } from '../forecast.ts';
 import type { ClusterId, FactId, HostId, JobId, VmId } from '../ids.ts';
 import type { Refusal } from '../refusals.ts';
 import type { SimMs } from '../units.ts';
@@ -98,7 +98,7 @@ export type ClusterUpdates = {
 /** `during`: the node that the move empties; null for a move back. */
 export type UpdateMove = { vm: VmId; to: HostId; during: HostId | null };
 
-export type UpdateForecast = {
+export type UpdateForecast = Warned & {
   /** Why the action would be refused now; then nothing else is predicted. */
   refusal: Refusal | null;
   /** From now until the job ends, if all takes its usual time; null if that is more work than a forecast can follow. */

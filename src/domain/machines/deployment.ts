@@ -5,6 +5,7 @@ import type { ArrayId, HostId, LibraryItemId, LunId, VmId } from '../ids.ts';
 import type { VolumeKind } from '../records/hardware.ts';
 import type { Refusal } from '../refusals.ts';
 import type { OwnDiskType } from './virtual-disks.ts';
+import type { Warned } from '../forecast.ts';
 
 /** What becomes of the LUN that is created for a virtual machine. Any of these fields asks for a new LUN. */
 export type NewLunChoice = PathChoice & { newLunKind?: VolumeKind | undefined };
@@ -62,7 +63,7 @@ export type DeploymentPlan = {
   times: { copyMs: number; setupMs: number; startMs: number } | null;
 };
 
-export type DeploymentForecast = {
+export type DeploymentForecast = Warned & {
   /** Why the action would be refused now. There is a plan if there is no refusal. */
   refusal: Refusal | null;
   plan: DeploymentPlan | null;

@@ -1,5 +1,5 @@
 /** The move of a virtual machine with its files: to another LUN, to a single host or to another cluster. */
-import type { Span } from '../forecast.ts';
+import type { Span, Warned } from '../forecast.ts';
 import type { FlowId, HostId, JobId, LunId, VmId } from '../ids.ts';
 import type { Refusal } from '../refusals.ts';
 import type { SimMs } from '../units.ts';
@@ -41,7 +41,7 @@ export type VmMove = {
 };
 
 /** What a move would do if it were started now. */
-export type MoveForecast = {
+export type MoveForecast = Warned & {
   /** Why it would be refused. The other fields still say what could be chosen. */
   refusal: Refusal | null;
   transfer: Transfer;

@@ -13,6 +13,7 @@ import type { CopyLoss } from '../replication/loss.ts';
 import type { Backlog } from '../replication/replication.ts';
 import type { Scenario } from '../scenario.ts';
 import type { SimMs } from '../units.ts';
+import type { Warned } from '../forecast.ts';
 
 export const FREQUENCIES = [30, 300, 900] as const;
 export const MOST_RECOVERY_POINTS = 24;
@@ -376,6 +377,6 @@ export type ReplicaOutlook = Pick<CopyLoss, 'missingDisks'> & {
 };
 
 /** Why each virtual machine could not be replicated even after both ends are prepared; null: it could. */
-export type ReplicaSetup = { machines: { vm: VmId; refusal: Refusal | null }[] };
+export type ReplicaSetup = Warned & { machines: { vm: VmId; refusal: Refusal | null }[] };
 
-export type ReplicaForecast = { at: SimMs; machines: ReplicaOutlook[] };
+export type ReplicaForecast = Warned & { at: SimMs; machines: ReplicaOutlook[] };

@@ -2,6 +2,7 @@
 import type { ArrayId, GroupId, JobId, ResourceId, SiteId, VmId } from '../ids.ts';
 import type { Refusal } from '../refusals.ts';
 import type { SimMs } from '../units.ts';
+import type { Warned } from '../forecast.ts';
 
 /** What others need starts first (R-1147). */
 export const TIERS = ['volumes', 'directory', 'databases', 'mail', 'applications', 'web'] as const;
@@ -50,4 +51,4 @@ export type SiteFailover = FailoverOutcome & {
 };
 
 /** With a refusal nothing else is predicted. An outcome without an end takes longer than a forecast can follow. */
-export type FailoverForecast = { refusal: Refusal | null; outcome: FailoverOutcome | null };
+export type FailoverForecast = Warned & { refusal: Refusal | null; outcome: FailoverOutcome | null };

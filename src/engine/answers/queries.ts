@@ -53,6 +53,7 @@ import { copy } from '../kernel/copy.ts';
 import { replicaAnswers } from '../manage/replica/report.ts';
 import { tryReplicaSetup } from './forecast/replica-setup.ts';
 import { forecastReplicas } from './forecast/replica.ts';
+import { playDiagnosed } from './forecast/warnings.ts';
 
 /** Every other node of the VM's cluster, with what the command would say and how long it would take. */
 const migrationTargets = (world: World, id: VmId): MigrationTarget[] | null => {
@@ -107,7 +108,7 @@ function* packedEntities(world: World, args: QueryArgs<'packedEntities'>): Slice
 
 /** Those that play copies or read all machines or a long past, and can take seconds in a large datacenter. */
 const slow = {
-  replicaForecast: forecastReplicas,
+  replicaForecast: (world, choice) => forecastReplicas(world, choice, playDiagnosed),
   replicaSetup: tryReplicaSetup,
   packedEntities,
   loadHistory,
@@ -123,7 +124,7 @@ const slow = {
   departures: (world, { host, machines }) => departures(world, host, machines),
   migrationForecast: (world, { way, moves }) => forecastMigrations(world, way, moves),
   actionForecast: forecastAction,
-  siteFailoverForecast: forecastFailover,
+  siteFailoverForecast: (world, args) => forecastFailover(world, args, playDiagnosed),
   moveForecast: forecastMove,
   deploymentForecast: forecastDeployment,
   restartForecast: (world, { host, mayBeRough }) => forecastRestarts(world, host, mayBeRough),

@@ -80,8 +80,8 @@ const withinSites = ({ hosts }: ReadWorld, nodes: readonly LoadNode[]): LoadNode
   });
 
 /** The clusters that are whole, but lack the memory for the loss of as many nodes as they keep in reserve. */
-export const overCommittedIn = (world: ReadWorld): OverCommitted[] =>
-  allOf(world.clusters).flatMap(({ id, nodes, reserveNodes }) => {
+export const overCommittedIn = (world: ReadWorld, clusters = allOf(world.clusters)): OverCommitted[] =>
+  clusters.flatMap(({ id, nodes, reserveNodes }) => {
     // A node that is down or paused is a problem of its own, and the reserve is meant for that.
     if (nodes.some((node) => world.nodes[node].phase.kind !== 'active' || world.nodes[node].paused))
       return [];

@@ -38,10 +38,6 @@ const foundersText = ({ hosts, witness }: Founders, nameOf: NameOf): string =>
 /** Follows "1 virtual machine" or "2 virtual machines" that are cut off while they run. They may be unavailable already. */
 export const lossText = (count: number): string => `${count === 1 ? 'loses' : 'lose'} all data in memory`;
 
-/** For volumes of a storage pool, by their names. */
-export const offlineText = (volumes: readonly string[]): string =>
-  `${listed(volumes)} ${volumes.length === 1 ? 'goes' : 'go'} offline, because the storage pool cannot do without this server now.`;
-
 /** `isOfLoss`: the action is the power loss of a node. */
 export const quorumOutlookText = (outlook: QuorumOutlook, nameOf: NameOf, isOfLoss = false) => {
   const { cluster, outcome, count, backAfter, backWith, arbitrates, blurredBy, goingDown } = outlook;
@@ -83,17 +79,6 @@ export const quorumOutlookText = (outlook: QuorumOutlook, nameOf: NameOf, isOfLo
       return `The effect on the quorum of ${name} cannot be predicted ${blurredBy ? 'while its nodes are split' : 'because too much happens at once'}.`;
   }
 };
-
-/** What a change of a pool's drives or space costs its volumes; empty if all stay online. */
-export const poolHarmText = (lost: readonly string[], offline: readonly string[]): string =>
-  [
-    lost.length > 0 &&
-      `${listed(lost)} ${lost.length === 1 ? 'loses its' : 'lose their'} data: too many copies are destroyed.`,
-    offline.length > 0 &&
-      `${listed(offline)} ${offline.length === 1 ? 'goes' : 'go'} offline: too few current copies can be reached.`,
-  ]
-    .filter(Boolean)
-    .join(' ');
 
 /** `isHarmed`: a volume goes offline or is lost, so there is no margin to tell of. */
 export const poolOutlookText = (pool: PoolOutlook, isHarmed: boolean, nameOf: NameOf): string => {

@@ -244,10 +244,10 @@ it('given the last node of a site, then the reason is about that site, and names
 
 it('given a three-way mirror, then the first loss leaves less redundancy, and the second one none', () => {
   const engine = createEngine(productDatacenter('hyperconverged'));
-  expect(textOf(engine, 'HVNODE01')).toContain('The storage pool is left with less redundancy.');
+  expect(textOf(engine, 'HVNODE01')).toContain('degraded: copies on HVNODE01 are missing.');
   kill(engine, 'HVNODE04');
   engine.runUntil(10 * MINUTE);
-  expect(textOf(engine, 'HVNODE01')).toContain('The storage pool can then lose no further server.');
+  expect(textOf(engine, 'HVNODE01')).toContain('down to the last copy of some data');
 });
 
 it('given volumes that go offline, then only the machines of other nodes are said to be paused first', () => {

@@ -7,13 +7,7 @@ import type { Host } from '../../domain/records/hardware.ts';
 import { refusalText } from '../../domain/refusals.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { formatDuration, formatQuantity } from '../../format/format.ts';
-import {
-  lossText,
-  machineSentences,
-  machinesText,
-  offlineText,
-  quorumOutlookText,
-} from './action-forecast-text.ts';
+import { lossText, machineSentences, machinesText, quorumOutlookText } from './action-forecast-text.ts';
 
 export type LostHost = Pick<Host, 'name' | 'cluster' | 'esx'>;
 
@@ -127,17 +121,17 @@ const waitText = (restarts: readonly Restart[], { name, esx }: LostHost): string
   return [`First, the cluster waits ${isSame ? '' : 'up to '}${text} for ${name} to come back.`];
 };
 
-const weakerPoolText = (spare: number): string =>
-  spare > 0
-    ? 'The storage pool is left with less redundancy.'
-    : 'The storage pool can then lose no further server.';
+/** The worst that the storage pool has to expect. */
+export const poolWarningOf = ({ warnings }: ActionForecast) =>
+  warnings?.find(({ kind }) => kind.split('/')[0] === 'pool');
 
 const DURING_UPDATE =
   'The effect on the update and on the virtual machines of other nodes cannot be predicted.';
 
 /** One paragraph about the machines of the host, quorum, volumes and other machines. */
 export const powerLossText = (forecast: ActionForecast, host: LostHost, nameOf: NameOf): string => {
-  const { refusal, restarts = [], quorum, offline, machines, failsFailoverOf, poolSpare } = forecast;
+  const { refusal, restarts = [], quorum, machines, failsFailoverOf } = forecast;
+  const ofPool = poolWarningOf(forecast);
   if (refusal) return refusalText(refusal).reason;
   const others = (vms: readonly VmId[]) =>
     `${formatQuantity(vms.length, `${restarts.length > 0 ? 'other ' : ''}virtual machine`)} (${listed(vms.map(nameOf), 3)})`;
@@ -161,8 +155,7 @@ export const powerLossText = (forecast: ActionForecast, host: LostHost, nameOf: 
     ...(isHarmless ? [`No running virtual machine goes down with ${host.name}.`] : []),
     ...ownSentences(restarts, host, nameOf),
     ...waitText(restarts, host),
-    ...(offline && !stops ? [offlineText(offline.map(nameOf))] : []),
-    ...(poolSpare === undefined || stops ? [] : [weakerPoolText(poolSpare)]),
+    ...(ofPool && !stops ? [ofPool.text] : []),
     ...(failsFailoverOf ? [`The failover of ${nameOf(failsFailoverOf)}, which is in progress, fails.`] : []),
     ...ofOthers,
     ...(stops ? [] : ofQuorum),

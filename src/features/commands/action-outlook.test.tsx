@@ -94,7 +94,7 @@ it('given the form to fail a drive, when the other server loses one meanwhile, t
   expect(forecast.getByText('No virtual machine is affected.')).toBeTruthy();
   inject(engine, { kind: 'driveFailure', host: 'host:1' });
   runUntil(1_000);
-  await forecast.findByText('Volume1 loses its data: too many copies are destroyed.');
+  await forecast.findByText('Volume1 lost all data: too many drives failed.');
 });
 
 it.each([

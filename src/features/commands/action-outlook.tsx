@@ -1,11 +1,6 @@
 /** What the action of a form would take down, shown before the click. */
 import { useActionForecast, type ForecastQuery } from '../../client/forecasts.ts';
-import type {
-  ActionForecast,
-  MachineOutlook,
-  PoolOutlook,
-  QuorumOutlook,
-} from '../../domain/action-forecast.ts';
+import type { ActionForecast, MachineOutlook, QuorumOutlook } from '../../domain/action-forecast.ts';
 import { spanText } from '../../domain/forecast.ts';
 import { isServing } from '../../domain/machines/vm-status.ts';
 import { listed } from '../../domain/text/listed.ts';
@@ -13,8 +8,6 @@ import { refusalText } from '../../domain/refusals.ts';
 import {
   machineOutlookText,
   machineSentences,
-  offlineText,
-  poolHarmText,
   poolOutlookText,
   quorumOutlookText,
 } from '../../explain/forecasts/action-forecast-text.ts';
@@ -25,6 +18,7 @@ import { useDatacenter, useEntity, useNameOf } from '../../store/hooks.tsx';
 import { Outlook } from '../../ui/controls/outlook.tsx';
 import { PlainTable } from '../../ui/controls/plain-table.tsx';
 import { StatusShape } from '../../ui/controls/status-badge.tsx';
+import { ForecastWarnings } from '../../widgets/forecast-warnings.tsx';
 
 const MOST_NAMES = 8;
 
@@ -56,19 +50,16 @@ function Consequences({
   machines,
   offline,
   pool,
+  warnings,
   isOnGroup,
 }: ActionForecast & { isOnGroup: boolean }) {
   const nameOf = useNameOf();
   return (
     <>
-      {quorum && !((isOnGroup || pool) && quorum.outcome === 'kept') && <Quorum quorum={quorum} />}
-      {pool && <Pool pool={pool} offline={offline} />}
-      {offline && !pool && quorum?.outcome !== 'lost' && (
-        <p className="orders-problem">
-          <StatusShape status="error" title="Volumes go offline" />
-          <strong>{offlineText(offline.map(nameOf))}</strong>
-        </p>
-      )}
+      {quorum && quorum.outcome !== 'kept' && <Quorum quorum={quorum} />}
+      <ForecastWarnings of={{ warnings }} />
+      {quorum?.outcome === 'kept' && !isOnGroup && !pool && <Quorum quorum={quorum} />}
+      {pool && <p>{poolOutlookText(pool, offline !== undefined || pool.lost.length > 0, nameOf)}</p>}
       {machines.length === 0 && <Unaffected />}
       {machineSentences(machines).map(({ text, vms }) => (
         <div key={vms[0]}>
@@ -107,26 +98,6 @@ function Quorum({ quorum }: { quorum: QuorumOutlook }) {
       {!isSafe && <StatusShape status="warning" title="Warning" />}
       {text}
     </p>
-  );
-}
-
-function Pool({ pool, offline = [] }: { pool: PoolOutlook } & Pick<ActionForecast, 'offline'>) {
-  const nameOf = useNameOf();
-  const harm = poolHarmText(pool.lost.map(nameOf), offline.map(nameOf));
-  const isSafe = pool.spare > 0 && pool.freeMB > 0 && ['healthy', 'repaired'].includes(pool.outcome);
-  return (
-    <>
-      {harm !== '' && (
-        <p className="orders-problem">
-          <StatusShape status="error" title="Volumes go offline" />
-          <strong>{harm}</strong>
-        </p>
-      )}
-      <p>
-        {harm === '' && !isSafe && <StatusShape status="warning" title="Warning" />}
-        {poolOutlookText(pool, harm !== '', nameOf)}
-      </p>
-    </>
   );
 }
 

@@ -15,6 +15,7 @@ import { PhaseBar, type Phase } from '../../ui/controls/phase-bar.tsx';
 import { PlainTable, type TableColumn } from '../../ui/controls/plain-table.tsx';
 import { Stars } from '../../ui/controls/stars.tsx';
 import { StatusBadge } from '../../ui/controls/status-badge.tsx';
+import { ForecastWarnings } from '../../widgets/forecast-warnings.tsx';
 import './hosts.css';
 
 /** What becomes of each machine, and how long the host takes to be empty; undefined: not known, or not all can leave. */
@@ -27,6 +28,7 @@ export const useEmptying = (host: HostRow, choice: DepartureChoice) => {
   const failure = data?.failure ?? null;
   return {
     items: data?.items,
+    warnings: data?.warnings,
     error,
     failure,
     isNeededForQuorum: data?.isNeededForQuorum === true,
@@ -88,6 +90,7 @@ export function DepartureTable({ host, emptying, afterwards, otherwise }: Depart
           </div>
         )
       )}
+      <ForecastWarnings of={emptying} />
       {isNeededForQuorum && host.cluster !== null && (
         <StatusBadge
           status="warning"

@@ -27,6 +27,7 @@ import { Outlook } from '../../ui/controls/outlook.tsx';
 import { PhaseBar } from '../../ui/controls/phase-bar.tsx';
 import { PlainTable } from '../../ui/controls/plain-table.tsx';
 import { StatusBadge } from '../../ui/controls/status-badge.tsx';
+import { ForecastWarnings } from '../../widgets/forecast-warnings.tsx';
 import './hosts.css';
 
 /** `earlier`: the settings of the job that is restarted. */
@@ -135,6 +136,7 @@ function Forecast({ name, told }: { name: string; told: UpdateForecast }) {
       ) : (
         <StatusBadge status="warning" text={`This job will stop before its end. ${stops}.`} />
       )}
+      <ForecastWarnings of={told} />
       <PlainTable
         title="What users will notice"
         rows={machines}

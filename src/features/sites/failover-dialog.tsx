@@ -21,6 +21,7 @@ import { Button } from '../../ui/controls/button.tsx';
 import { ConfirmButton } from '../../ui/controls/confirm-button.tsx';
 import { Dialog } from '../../ui/layout/dialog.tsx';
 import { Outlook } from '../../ui/controls/outlook.tsx';
+import { ForecastWarnings } from '../../widgets/forecast-warnings.tsx';
 import './sites.css';
 
 const KINDS = [
@@ -97,6 +98,7 @@ function ArrayFailover({ site, to, onClose }: Props) {
       </fieldset>
       <div aria-live="polite">
         <Outlook>{isVeiled ? NO_FORECAST : failoverOutlook(forecast, nameOf)}</Outlook>
+        <ForecastWarnings of={forecast} />
       </div>
       {forced && (
         <p className="ui-muted">

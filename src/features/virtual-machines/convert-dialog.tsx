@@ -20,6 +20,7 @@ import { Dialog } from '../../ui/layout/dialog.tsx';
 import { FormProblem } from '../../ui/controls/form-row.tsx';
 import { Outlook } from '../../ui/controls/outlook.tsx';
 import { useChoice } from '../../ui/input/use-choice.ts';
+import { ForecastWarnings } from '../../widgets/forecast-warnings.tsx';
 import './convert-dialog.css';
 
 /** Hyper-V hosts are rated as for a new virtual machine with the same hardware. */
@@ -87,6 +88,7 @@ export function ConvertDialog({ vm, onClose }: { vm: VmId; onClose: () => void }
         Start {nameOf(vm)} after the conversion
       </label>
       {forecast && !forecast.refusal && <Copy to={to} forecast={forecast} />}
+      <ForecastWarnings of={forecast} />
       <ViewScript orders={() => [{ name: 'convertVm', args }]} />
     </Dialog>
   );

@@ -9,6 +9,7 @@ import { Outlook } from '../../ui/controls/outlook.tsx';
 import { PhaseBar, type Phase } from '../../ui/controls/phase-bar.tsx';
 import type { Choice } from './choices.ts';
 import { longest, seconds, type Kind } from './phases.ts';
+import { ForecastWarnings } from '../../widgets/forecast-warnings.tsx';
 
 type GapNoteProps = {
   parts: readonly Choice[];
@@ -25,6 +26,7 @@ export function GapNote({ parts, kind, forecast }: GapNoteProps) {
     <div role="status" className="vm-notes">
       {veiled && <p className="ui-muted">{HIDDEN.forecast}</p>}
       {forecast && <Outcome forecast={forecast} several={several} kind={kind} />}
+      <ForecastWarnings of={forecast} />
       {parts.map((choice) => (
         <Warnings key={choice.host} choice={choice} several={several} />
       ))}

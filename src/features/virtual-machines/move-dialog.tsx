@@ -18,6 +18,7 @@ import { FormProblem } from '../../ui/controls/form-row.tsx';
 import { useChoice } from '../../ui/input/use-choice.ts';
 import { MoveOutlook } from './move-outlook.tsx';
 import { choiceOf, MoveStorage, problemAt, proposedIn, type Offered, type Storage } from './move-storage.tsx';
+import { ForecastWarnings } from '../../widgets/forecast-warnings.tsx';
 
 type MoveDialogProps = { vm: VmId; toHost: boolean; scopes: ReactNode; onClose: () => void };
 
@@ -106,6 +107,7 @@ export function MoveDialog({ vm, toHost, scopes, onClose }: MoveDialogProps) {
       {general && <FormProblem>{general}</FormProblem>}
       {shown && <MoveStorage {...shown} toHost={toHost} onChange={onChange} />}
       {shown && forecast && <MoveOutlook vm={vm} to={to} forecast={forecast} />}
+      {shown && <ForecastWarnings of={forecast} />}
       {shown && <ViewScript orders={() => [{ name: 'moveVm', args: choice }]} />}
     </Dialog>
   );

@@ -16,6 +16,7 @@ import { Dialog } from '../../ui/layout/dialog.tsx';
 import { FormProblem } from '../../ui/controls/form-row.tsx';
 import { Outlook } from '../../ui/controls/outlook.tsx';
 import { useChoice } from '../../ui/input/use-choice.ts';
+import { ForecastWarnings } from '../../widgets/forecast-warnings.tsx';
 
 type VmotionDialogProps = { vms: readonly VmId[]; to?: HostId | undefined; onClose: () => void };
 
@@ -91,6 +92,7 @@ export function VmotionDialog({ vms, to: first, onClose }: VmotionDialogProps) {
           session is lost.
         </Outlook>
       )}
+      <ForecastWarnings of={forecast} />
       {moves.length > 0 && <ViewScript orders={() => moves.map((args) => ({ name: 'vmotion', args }))} />}
     </Dialog>
   );

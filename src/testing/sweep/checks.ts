@@ -15,6 +15,7 @@ import { checkWarnings } from './checks/warnings.ts';
 import { contradictions, saidAbout } from './checks/sentences.ts';
 import { untrueClaims, untrueDrain, untrueHeadlinePromises } from './checks/claims.ts';
 import { untrueCountdown } from './checks/countdowns.ts';
+import { untrueDialogWarnings } from './checks/forecast-warnings.ts';
 import { untrueActionForecast, untruePowerLoss, untrueWithChance } from './checks/forecasts.ts';
 import { untrueAllIsWell, untrueAvailability, untrueTolerance } from './checks/health.ts';
 import {
@@ -73,6 +74,7 @@ export const CHECKS: Record<string, Check> = {
   powerLoss: { when: 'end', untrue: untruePowerLoss },
   actionForecast: { when: 'end', untrue: untrueActionForecast },
   'forecast with chance': { when: 'end', untrue: untrueWithChance },
+  'warnings of dialogs': { when: 'end', untrue: untrueDialogWarnings },
   migrationForecast: { when: 'end', untrue: untrueMigrationForecast },
   departures: { when: 'end', untrue: untrueDepartures },
   drain: { when: 'end', untrue: untrueDrain },

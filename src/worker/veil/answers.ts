@@ -74,8 +74,16 @@ const ANSWERS: { [N in QueryName]: Rule<N> } = {
   replica: (report) => ('ok' in report ? report : veiledReplicaReport(report)),
   // The wizards of VMM check their choices. They do not know how the job will go.
   moveForecast: (told) =>
-    'ok' in told ? told : { ...told, refusal: withoutDiagnosis(told.refusal), duration: null, failure: null },
-  deploymentForecast: (told) => ({ ...told, refusal: withoutDiagnosis(told.refusal) }),
+    'ok' in told
+      ? told
+      : {
+          ...told,
+          refusal: withoutDiagnosis(told.refusal),
+          duration: null,
+          failure: null,
+          warnings: undefined,
+        },
+  deploymentForecast: (told) => ({ ...told, refusal: withoutDiagnosis(told.refusal), warnings: undefined }),
 
   // Measurements, and the checks that Windows and VMM make themselves.
   series: 'shown',

@@ -26,6 +26,7 @@ import { HORIZON_MS, MOST_WORK, plays, playUsually, type Action, type Ending } f
 import { poolOutlook } from './pool-outlook.ts';
 import { countOf, foundersOf, isWitnessOnline, quorumOutlook, withGoingDown } from './quorum-outlook.ts';
 import { forecastRestarts } from './restarts.ts';
+import { playDiagnosed } from './warnings.ts';
 
 /** A cluster that stops takes all its machines along, which is more work than a migration. */
 const LIMITS = { ms: HORIZON_MS, work: 4 * MOST_WORK };
@@ -139,7 +140,7 @@ export function* forecastAction(
       if (!isWitnessBack || copy.now <= seen.awaySince + WITNESS_FOLLOWS_MS) seen.whileAway = count;
     },
   };
-  const played = yield* plays(world, withAction);
+  const played = yield* plays(world, playDiagnosed, withAction);
   if (played === null) return { refusal, quorum: null, machines: [] };
   const endings = played.map(({ world: after, started }) => ({ ...endingOf(world, after), ...started }));
   // A failover that is in progress would also go on without the action.
@@ -168,6 +169,7 @@ export function* forecastAction(
     ...(planned.action === 'nodePowerLoss'
       ? yield* withRestarts(world, { host: planned.host, mayBeRough }, machines, endings[0])
       : { machines }),
+    warnings: played[0].warnings,
     ...(offline.length > 0 && { offline }),
     ...(weakensPool && { poolSpare }),
     ...(failsFailoverOf && { failsFailoverOf }),

@@ -19,6 +19,7 @@ import { starsInTurn } from '../../manage/placement/ratings.ts';
 import { gapOf, lastMigration, migrationsSince, whyNot } from './migrations.ts';
 import { plays, spanOf } from './play.ts';
 import { isSplit } from './quorum-outlook.ts';
+import { playDiagnosed } from './warnings.ts';
 
 type Started = { host: HostId; job: JobId; from: number; machines: readonly Leaving[] };
 
@@ -80,7 +81,7 @@ export function* departures(world: World, host: HostId, choice: DepartureChoice)
   const { cluster, node } = world.hosts[host];
   const isNeededForQuorum = node !== null && keepsQuorumWithout(world, node) !== null;
   let refused = '';
-  const played = yield* plays<Started>(world, {
+  const played = yield* plays<Started>(world, playDiagnosed, {
     clusters: [cluster],
     start: (engine) => {
       const from = lastMigration(engine.world);
@@ -98,7 +99,7 @@ export function* departures(world: World, host: HostId, choice: DepartureChoice)
       isNeededForQuorum,
       staysPaused: false,
     };
-  const [{ world: after, started }] = played;
+  const [{ world: after, started, warnings }] = played;
   const reasons = new Map(
     factsSince(after.history, world.nextFact)
       .filter(({ kind }) => kind === 'vmStaysOnHost')
@@ -144,7 +145,7 @@ export function* departures(world: World, host: HostId, choice: DepartureChoice)
     };
   });
   const staysPaused = played.every((one) => keepsPause(world, one.world, host));
-  return { items, failure: failureOf(after, started.job), isNeededForQuorum, staysPaused };
+  return { items, failure: failureOf(after, started.job), isNeededForQuorum, staysPaused, warnings };
 }
 
 const STOPS = 'the virtual machine stops running before its turn';

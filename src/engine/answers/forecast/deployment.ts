@@ -9,13 +9,14 @@ import { STORAGE_FIELDS } from '../../../domain/machines/deployment.ts';
 import type { VmId } from '../../../domain/ids.ts';
 import { isServing } from '../../../domain/machines/vm-status.ts';
 import type { Sliced } from '../../../domain/slices.ts';
-import { playUsually } from './play.ts';
 import { freeSpaceMB } from '../../hardware/lun-space.ts';
 import type { World } from '../../kernel/world.ts';
 import { filesMB } from '../../manage/provisioning/blueprint.ts';
 import { allLuns, fittingLuns, newHome, type Arrival, type Home } from '../../manage/provisioning/luns.ts';
 import { arrivalAt, planInSlices } from '../../manage/provisioning/plan.ts';
 import { wishOf } from '../../manage/provisioning/sources.ts';
+import { playDiagnosed } from './warnings.ts';
+import type { Warned } from '../../../domain/forecast.ts';
 
 const MOST_LISTED = 50;
 
@@ -34,15 +35,15 @@ const choicesFor = (world: World, arrival: Arrival): LunChoice[] => {
   );
 };
 
-function* timesOf(
+function* outcomeOf(
   world: World,
   { action, ...args }: PlannedDeployment,
   host: Arrival['host'],
-): Sliced<DeploymentPlan['times']> {
+): Sliced<Pick<DeploymentPlan, 'times'> & Warned> {
   const vm: VmId = `vm:${(world.nextId.vm ?? 0) + 1}`;
   const { cluster } = world.hosts[host];
   const source = 'vm' in args ? world.hosts[world.vms[args.vm].lastHost].cluster : null;
-  const played = yield* playUsually(world, {
+  const played = yield* playDiagnosed(world, {
     clusters: [cluster, source].filter((it) => it !== null),
     start: (engine) => {
       const reply = engine.order(action, { ...args, host });
@@ -51,16 +52,17 @@ function* timesOf(
     isOver: ({ vms }) => !(vm in vms) || (args.start ? isServing(vms[vm]) : vms[vm].job === null),
   });
   // The clone of a test failover is refused only as an action.
-  if (played === null) return null;
-  const { world: after, started: id } = played;
+  if (played === null) return { times: null };
+  const { world: after, started: id, warnings } = played;
   const job = after.jobs[id];
-  if (job?.state !== 'completed') return null;
+  if (job?.state !== 'completed') return { times: null, warnings };
   const copiedAt = job.steps[0].endedAt!;
-  return {
+  const times = {
     copyMs: copiedAt - world.now,
     setupMs: job.endedAt! - copiedAt,
     startMs: isServing(after.vms[vm]) ? after.now - job.endedAt! : 0,
   };
+  return { times, warnings };
 }
 
 /** The other LUNs are listed even if the chosen one is refused, so that a user can change to one of them. */
@@ -68,11 +70,12 @@ export function* forecastDeployment(world: World, planned: PlannedDeployment): S
   const plan = yield* planInSlices(world, planned);
   if (!('ok' in plan)) {
     const { host, highlyAvailable } = plan;
-    const [lun, times] = [choiceOf(world, plan.home), yield* timesOf(world, planned, host)];
+    const [lun, { times, warnings }] = [choiceOf(world, plan.home), yield* outcomeOf(world, planned, host)];
     return {
       refusal: null,
       plan: { host, highlyAvailable, lun, filesMB: filesMB(plan.wish), times },
       luns: choicesFor(world, plan),
+      warnings,
     };
   }
   const [wish, { host }] = [wishOf(world, planned), planned];

@@ -8,6 +8,7 @@ import type { ForetoldMigration, MigrationForecast } from '../../../protocol/que
 import { factOf } from '../../kernel/history.ts';
 import type { World } from '../../kernel/world.ts';
 import { plays, spanOf } from './play.ts';
+import { playDiagnosed } from './warnings.ts';
 
 type Started = { from: number; jobs: (JobId | null)[]; refused: (string | null)[] };
 
@@ -56,7 +57,7 @@ export function* forecastMigrations(
     const group = (world.vms[vm] as Vm | undefined)?.group ?? null;
     return group === null ? [] : [world.groups[group].cluster];
   });
-  const played = (yield* plays<Started>(world, {
+  const played = (yield* plays<Started>(world, playDiagnosed, {
     clusters,
     start: (engine) => {
       const from = lastMigration(engine.world);
@@ -114,5 +115,5 @@ export function* forecastMigrations(
       ...migrationsSince(copy, started.from).map(({ endedAt }) => (endedAt ?? copy.now) - world.now),
     ),
   );
-  return { machines: [...ordered, ...along], all: spanOf(ends) };
+  return { machines: [...ordered, ...along], all: spanOf(ends), warnings: usual.warnings };
 }

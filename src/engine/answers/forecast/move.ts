@@ -15,6 +15,7 @@ import { movesRunning } from '../../manage/moving/live.ts';
 import { checkMove, checkNames, planMove, type MovePlan } from '../../manage/moving/plan.ts';
 import { checkReceiver, checkSan, filesMB, receiversOf, sparesFor } from '../../manage/moving/storage.ts';
 import { checkReplicaGate } from '../../manage/replica/gate.ts';
+import { playDiagnosed } from './warnings.ts';
 
 /** Terabytes take days over a link of one gigabit. */
 const LIMITS = { ms: 7 * 24 * HOUR, work: 4 * MOST_WORK };
@@ -24,8 +25,8 @@ function* outcomeOf(
   world: World,
   choice: MoveChoice,
   { from, to }: MovePlan,
-): Sliced<Pick<MoveForecast, 'duration' | 'failure'>> {
-  const played = (yield* plays<JobId>(world, {
+): Sliced<Pick<MoveForecast, 'duration' | 'failure' | 'warnings'>> {
+  const played = (yield* plays<JobId>(world, playDiagnosed, {
     clusters: [from, to].map((host) => world.hosts[host].cluster),
     limits: LIMITS,
     start: (engine) => {
@@ -37,11 +38,12 @@ function* outcomeOf(
     isOver: (copy, job) => copy.jobs[job].state !== 'running',
   }))!;
   const jobs = played.map(({ world: after, started }) => after.jobs[started]);
-  const [{ world: usually }] = played;
+  const [{ world: usually, warnings }] = played;
   const error = jobs[0].error === null ? null : factOf(usually.history, jobs[0].error);
   const isDone = jobs.every(({ state }) => state === 'completed');
   return {
     duration: isDone ? spanOf(jobs.map(({ endedAt }) => endedAt! - world.now)) : null,
+    warnings,
     failure: error && `${factSentence(error, nameIn(usually))}.`,
   };
 }

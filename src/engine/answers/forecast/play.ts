@@ -3,7 +3,7 @@
  * knows whatever the datacenter knows: other transfers, failures under way, several actions at once.
  */
 import type { Fact } from '../../../domain/facts.ts';
-import type { Span } from '../../../domain/forecast.ts';
+import type { Span, Warned } from '../../../domain/forecast.ts';
 import type { ClusterId } from '../../../domain/ids.ts';
 import { HOUR } from '../../../domain/units.ts';
 import type { Sliced } from '../../../domain/slices.ts';
@@ -33,6 +33,8 @@ export type Action<T> = {
   isOver: (world: World, started: T) => boolean;
   /** Called after the start and after each instant, to note what the end of the play no longer shows. */
   watch?: (world: World, started: T) => void;
+  /** Called at the same instants, and at the last one. */
+  observe?: (engine: Engine, isLast: boolean) => void;
   /** How far a play goes at most, in simulated time and in queue entries. */
   limits?: { ms: number; work: number };
 };
@@ -40,11 +42,14 @@ export type Action<T> = {
 /** The end of one play, with the events that led there. `isComplete`: it was not cut short for being too much work. */
 export type Ending = { after: World; facts: readonly Fact[]; isComplete: boolean };
 
-type Played<T> = { world: World; started: T };
+/** `until`: how far it was allowed to go. */
+export type Played<T> = { world: World; started: T; until: number } & Warned;
+
+export type Player = <T>(world: World, action: Action<T>) => Sliced<Played<T> | null>;
 
 export function* playOnce<T>(
   world: World,
-  { start, isOver, watch, limits = { ms: LONGEST_MS, work: MOST_WORK } }: Action<T>,
+  { start, isOver, watch, observe, limits = { ms: LONGEST_MS, work: MOST_WORK } }: Action<T>,
   isConcerned: ReturnType<typeof concerning>,
   chance?: Chance,
 ): Sliced<Played<T> | null> {
@@ -60,12 +65,14 @@ export function* playOnce<T>(
   for (let told = 0; copy.nextFact === told || !isOver(copy, started);) {
     told = copy.nextFact;
     watch?.(copy, started);
+    observe?.(engine, false);
     const at = engine.nextAt();
     if (at === null || at > until || copy.nextSeq > lastSeq) break;
     engine.runUntil(at);
     yield;
   }
-  return { world: copy, started };
+  observe?.(engine, true);
+  return { world: copy, started, until };
 }
 
 export const hasChance = ({ timing }: World): boolean => timing.jitter && timing.profile === 'calibrated';
@@ -79,8 +86,11 @@ const withHeartbeats =
 const usual = withHeartbeats('usual', () => 0.5);
 
 /** Plays an action once, with every draw at its middle. */
-export const playUsually = <T>(world: World, action: Action<T>): Sliced<Played<T> | null> =>
-  playOnce(world, action, concerning(world, action.clusters), hasChance(world) ? usual : undefined);
+export const playUsually = <T>(
+  world: World,
+  action: Action<T>,
+  isConcerned = concerning(world, action.clusters),
+): Sliced<Played<T> | null> => playOnce(world, action, isConcerned, hasChance(world) ? usual : undefined);
 
 /** Probabilities one standard deviation below and above the middle of a normal distribution. */
 const LOW = 0.158655;
@@ -108,8 +118,12 @@ const balanced = (places: Map<string, number>, runs: number, run: number): Chanc
 };
 
 /** Plays an action: as it usually goes first, then as chance may have it. Null: it is refused. */
-export function* plays<T>(world: World, action: Action<T>): Sliced<[Played<T>, ...Played<T>[]] | null> {
-  const first = yield* playUsually(world, action);
+export function* plays<T>(
+  world: World,
+  playFirst: Player,
+  action: Action<T>,
+): Sliced<[Played<T>, ...Played<T>[]] | null> {
+  const first = yield* playFirst(world, action);
   if (first === null) return null;
   if (!hasChance(world)) return [first];
   const work = first.world.nextSeq - world.nextSeq;

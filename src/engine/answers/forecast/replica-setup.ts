@@ -11,7 +11,7 @@ import { knownHost, refuse } from '../../checks/order.ts';
 import type { World } from '../../kernel/world.ts';
 import { serverOf } from '../../manage/replica/ends.ts';
 import type { Engine } from '../../wiring/core.ts';
-import { playUsually } from './play.ts';
+import { playDiagnosed } from './warnings.ts';
 
 const refusalIn = (reply: { ok: true } | Refusal): Refusal | null => (reply.ok ? null : reply);
 
@@ -39,10 +39,10 @@ export function* tryReplicaSetup(
   const unknown = vms.find((vm) => !Object.hasOwn(world.vms, vm));
   const refusal = unknown ? refuse('unknown-vm', 'vm', { id: unknown }) : knownHost(world, to, 'to');
   if (refusal) return refusal;
-  const played = yield* playUsually(world, {
+  const played = yield* playDiagnosed(world, {
     clusters: Object.values(world.clusters).map(({ id }) => id),
     start: (engine) => [...new Set(vms)].map((vm) => ({ vm, refusal: enable(engine, vm, to) })),
     isOver: () => true,
   });
-  return { machines: played!.started };
+  return { machines: played!.started, warnings: played!.warnings };
 }

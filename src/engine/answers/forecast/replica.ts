@@ -5,7 +5,7 @@ import { explainMachines } from '../../../domain/diagnosis/machine-text.ts';
 import { sentences } from '../../../domain/diagnosis/wording.ts';
 import type { JobId, VmId } from '../../../domain/ids.ts';
 import { diskName } from '../../../domain/machines/disk-places.ts';
-import { isActive, isServing } from '../../../domain/machines/vm-status.ts';
+import { isServing } from '../../../domain/machines/vm-status.ts';
 import { factSentence } from '../../../domain/outages/fact-text.ts';
 import type { Refusal } from '../../../domain/refusals.ts';
 import type {
@@ -27,7 +27,7 @@ import type { Engine } from '../../wiring/core.ts';
 import { diagnoseAmong } from '../diagnosis/diagnose.ts';
 import { troubledClusters } from '../diagnosis/clusters.ts';
 import { wordsIn } from '../diagnosis/words.ts';
-import { MOST_WORK, playUsually } from './play.ts';
+import { MOST_WORK, playUsually, type Player } from './play.ts';
 
 /** A replica that has fallen behind may need days for its logs. */
 const LIMITS = { ms: 7 * DAY, work: 16 * MOST_WORK };
@@ -118,11 +118,9 @@ const cautionsOf = (
   );
   return [
     kind === 'unplanned' &&
-      isActive(vm.phase) &&
+      vm.phase.kind === 'paused' &&
       !turnsOff &&
-      (vm.phase.kind === 'paused'
-        ? `${name} is cut off and paused. If it resumes, two copies will run, each with its own data.`
-        : `${name} is cut off but still running, so two copies would run, each with its own data.`),
+      `${name} is cut off and paused. If it resumes, two copies will run, each with its own data.`,
     kind === 'test' && missing.length > 0 && `The replica lacks ${listed(missing)}.`,
     replica.machine.ramMB !== vm.ramMB &&
       `The replica has ${formatMB(replica.machine.ramMB)} of memory instead of ${formatMB(vm.ramMB)}.`,
@@ -178,12 +176,13 @@ const outlookOf = (
 export function* forecastReplicas(
   world: World,
   choice: ReplicaFailoverChoice,
+  play: Player = playUsually,
 ): Sliced<ReplicaForecast | Refusal> {
   const unknown = choice.vms.find((vm) => !Object.hasOwn(world.vms, vm));
   if (unknown) return refuse('unknown-vm', 'vm', { id: unknown });
   const vms = [...new Set(choice.vms)];
   let replies: (Begun | Refusal)[] = [];
-  const played = yield* playUsually(world, {
+  const played = yield* play(world, {
     clusters: Object.values(world.clusters).map(({ id }) => id),
     limits: LIMITS,
     start: (engine) => (replies = vms.map((vm) => begin(engine, vm, choice))).filter((it) => 'runs' in it),
@@ -194,5 +193,5 @@ export function* forecastReplicas(
       ? outlookOf(world, played!.world, it, choice.kind)
       : { ...NOTHING, vm: vms[i], refusal: it, cautions: [] },
   );
-  return { at: world.now, machines };
+  return { at: world.now, machines, warnings: played!.warnings };
 }

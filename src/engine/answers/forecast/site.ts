@@ -5,16 +5,20 @@ import type { SiteArgs } from '../../../domain/sites/actions.ts';
 import type { FailoverForecast } from '../../../domain/sites/failover.ts';
 import { DAY } from '../../../domain/units.ts';
 import type { Sliced } from '../../../domain/slices.ts';
-import { MOST_WORK, playUsually } from './play.ts';
+import { MOST_WORK, playUsually, type Player } from './play.ts';
 import { copy } from '../../kernel/copy.ts';
 import type { World } from '../../kernel/world.ts';
 
 /** A link that has fallen behind may need days for its backlog. */
 const LIMITS = { ms: 7 * DAY, work: 4 * MOST_WORK };
 
-export function* forecastFailover(world: World, args: SiteArgs['failOverSite']): Sliced<FailoverForecast> {
+export function* forecastFailover(
+  world: World,
+  args: SiteArgs['failOverSite'],
+  play: Player = playUsually,
+): Sliced<FailoverForecast> {
   let refusal: Refusal | null = null;
-  const played = yield* playUsually(world, {
+  const played = yield* play(world, {
     clusters: Object.values(world.clusters).map(({ id }) => id),
     limits: LIMITS,
     start: (engine) => {
@@ -31,6 +35,7 @@ export function* forecastFailover(world: World, args: SiteArgs['failOverSite']):
   const course = { to, forced, startedAt, endedAt, failure, twoTruths };
   return {
     refusal,
+    warnings: played.warnings,
     outcome: copy({
       ...course,
       ...joinedFlaws([rest]),

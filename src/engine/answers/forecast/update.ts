@@ -11,12 +11,12 @@ import type {
 } from '../../../domain/hosts/updates.ts';
 import type { Sliced } from '../../../domain/slices.ts';
 import { vmsOf } from '../../cluster/resources/resource.ts';
-import { playUsually } from './play.ts';
 import { factsSince } from '../../kernel/history.ts';
 import { numberOf, type World } from '../../kernel/world.ts';
 import { hostsOf } from '../../manage/updates/readiness.ts';
 import type { Run } from '../../manage/updates/run.ts';
 import { neededBy, offeredIn } from '../../manage/updates/wsus.ts';
+import { playDiagnosed } from './warnings.ts';
 
 export const clusterUpdates = (world: World, id: ClusterId): ClusterUpdates | null => {
   if (!Object.hasOwn(world.clusters, id)) return null;
@@ -123,7 +123,7 @@ export function* forecastUpdate(
   const isKnown = Object.hasOwn(world.clusters, cluster);
   const outages = new Map<string, { vm: VmId; ms: number }>();
   let refusal: Refusal | null = null;
-  const played = yield* playUsually<Begun>(world, {
+  const played = yield* playDiagnosed<Begun>(world, {
     clusters: isKnown ? [cluster] : [],
     limits: LIMITS,
     start: (engine) => {
@@ -154,6 +154,7 @@ export function* forecastUpdate(
     updates: offeredIn(world)
       .updates.slice(lowest, run.level)
       .map(({ title }) => title),
+    warnings: played.warnings,
     nodes: turnsIn(world, facts, run),
     moves,
     machines,

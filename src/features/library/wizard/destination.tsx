@@ -8,6 +8,7 @@ import { PhaseBar } from '../../../ui/controls/phase-bar.tsx';
 import { CheckField, Problem, problemAt, SelectField } from './fields.tsx';
 import type { Deployment } from './use-deployment.ts';
 import { NewLunField, SystemDiskField } from './volume-fields.tsx';
+import { ForecastWarnings } from '../../../widgets/forecast-warnings.tsx';
 
 type Props = { deployment: Deployment };
 
@@ -84,6 +85,7 @@ export function ForecastPart({ deployment: { forecast, isBlank }, name }: Props 
   return (
     <div className="wizard-forecast" role="status">
       {forecast?.plan && <Times name={name} isBlank={isBlank} plan={forecast.plan} />}
+      <ForecastWarnings of={forecast} />
       {forecast === undefined && <p className="ui-muted">Calculating how long it takes…</p>}
       {forecast === null && <p className="ui-muted">The forecast could not be loaded.</p>}
     </div>

@@ -11,6 +11,7 @@ import { StatusShape } from '../../../ui/controls/status-badge.tsx';
 import { useChoice } from '../../../ui/input/use-choice.ts';
 import { Frame, useSubject, type Machines, type ReplicaOrder } from './frame.tsx';
 import { preparationOf, sourcesOf, targetsOf } from './preparation.ts';
+import { ForecastWarnings } from '../../../widgets/forecast-warnings.tsx';
 
 type SelectProps = {
   label: string;
@@ -116,6 +117,7 @@ export function EnableDialog({ vms: all, onClose }: Machines) {
         onChange={(value) => setConnected(value === 'true')}
       />
       <div aria-live="polite">
+        {target && <ForecastWarnings of={tried} />}
         {refusalRemarks(setup?.machines ?? []).map((text) => (
           <p key={text}>
             <StatusShape status="warning" title="Warning" /> {text}

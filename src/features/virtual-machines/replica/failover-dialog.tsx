@@ -4,7 +4,7 @@ import { useAnswer, useForecast } from '../../../client/use-current.ts';
 import { HIDDEN } from '../../../domain/hidden.ts';
 import type { VmId } from '../../../domain/ids.ts';
 import { forecastText, outlookRemarks } from '../../../domain/replica/forecast-text.ts';
-import type { ReplicaFailoverChoice, ReplicaOutlook } from '../../../domain/replica/replica.ts';
+import type { ReplicaFailoverChoice, ReplicaForecast } from '../../../domain/replica/replica.ts';
 import { replicaFailoverOrders } from '../../../explain/problems/plan-offer.ts';
 import { formatDuration, formatQuantity } from '../../../format/format.ts';
 import { useClockText } from '../../../store/clock.ts';
@@ -15,6 +15,7 @@ import { PlainTable } from '../../../ui/controls/plain-table.tsx';
 import { StatusShape } from '../../../ui/controls/status-badge.tsx';
 import type { Failover } from './entries.ts';
 import { Frame, useSubject, type Machines, type ReplicaOrder } from './frame.tsx';
+import { ForecastWarnings } from '../../../widgets/forecast-warnings.tsx';
 import './replica.css';
 
 type Kind = ReplicaFailoverChoice['kind'];
@@ -113,7 +114,7 @@ export function ReplicaFailoverDialog({ failover, vms, onClose }: Machines & { f
       )}
       <section className="replica-forecast" aria-label="Forecast" aria-live="polite">
         {forecast ? (
-          <Forecast kind={kind} machines={forecast.machines} />
+          <Forecast kind={kind} forecast={forecast} />
         ) : (
           <p className="ui-muted">{isVeiled ? HIDDEN.forecast : waiting}</p>
         )}
@@ -125,12 +126,14 @@ export function ReplicaFailoverDialog({ failover, vms, onClose }: Machines & { f
 const durationCell = (ms: number | null): string =>
   ms === 0 ? 'None' : ms === null ? '–' : formatDuration(ms);
 
-function Forecast({ kind, machines }: { kind: Kind; machines: readonly ReplicaOutlook[] }) {
+function Forecast({ kind, forecast }: { kind: Kind; forecast: ReplicaForecast }) {
+  const { machines } = forecast;
   const [nameOf, clock] = [useNameOf(), useClockText()];
   const played = machines.filter(({ pointAt }) => pointAt !== null);
   return (
     <>
       {played.length > 0 && <Outlook>{forecastText(kind, played, { nameOf })}</Outlook>}
+      <ForecastWarnings of={forecast} />
       {outlookRemarks(machines, { nameOf }).map((text) => (
         <p key={text}>
           <StatusShape status="warning" title="Warning" /> {text}

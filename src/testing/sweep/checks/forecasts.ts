@@ -351,7 +351,7 @@ export const comparedForecast = (engine: Engine, planned: PlannedAction) => {
   return { told, untrue };
 };
 
-const anyHost = ({ world }: Engine, dice: Dice): HostId => {
+export const anyHost = ({ world }: Engine, dice: Dice): HostId => {
   const all = Object.values(world.hosts);
   const busy = all.filter(({ vms }) => vms.length > 0);
   return dice.pick(busy.length > 0 && dice.roll() < 0.8 ? busy : all).id;

@@ -126,7 +126,7 @@ export const untrueDepartures = (given: Engine, dice: Dice): string[] => {
 type Told = { refusal: Refusal | null; ms: SimMs | null; fails: boolean };
 
 /** The update of a larger cluster takes seconds to play. */
-const MOST_UPDATED_GROUPS = 30;
+export const MOST_UPDATED_GROUPS = 30;
 
 const TOLD: { [N in Drawn]: (engine: Engine, args: Args<N>) => Told | null } = {
   moveVm: (engine, args) => {

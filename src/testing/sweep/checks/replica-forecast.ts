@@ -9,7 +9,7 @@ import type { Dice } from '../../../engine/testing/dice.ts';
 import { differs, withoutChance } from './forecasts.ts';
 
 /** Returns whether it was accepted. */
-const start = (engine: Engine, vm: VmId, { kind, point }: ReplicaFailoverChoice): boolean => {
+export const startFailover = (engine: Engine, vm: VmId, { kind, point }: ReplicaFailoverChoice): boolean => {
   if (kind === 'planned')
     return engine.order('plannedFailover', { vm, shutDown: true, reverse: true, start: true }).ok;
   if (kind === 'unplanned') return engine.order('failOverVm', { vm, point, start: true }).ok;
@@ -46,7 +46,7 @@ export const untrueReplicaForecast = (given: Engine, dice: Dice): string[] => {
   const wrong = forecast.machines.flatMap(({ vm, refusal, turnsOff }) => {
     // A primary that serves its users is never turned off.
     if (turnsOff && waitsForStorage(world.vms[vm].phase)) engine.order('turnOffVm', { vm });
-    return differs(`${what(vm)} acceptance`, refusal === null, start(engine, vm, choice));
+    return differs(`${what(vm)} acceptance`, refusal === null, startFailover(engine, vm, choice));
   });
   const ready = forecast.machines.filter(({ readyInMs }) => readyInMs !== null);
   for (const { vm, readyInMs, pointAt, workLostMs } of ready.toSorted(

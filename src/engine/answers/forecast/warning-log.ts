@@ -1,0 +1,99 @@
+/** What the Overview would warn of in the course of a play. */
+import { overCommittedLine, spaceLeftText } from '../../../domain/diagnosis/reserve-text.ts';
+import { warningLine } from '../../../domain/diagnosis/warning-text.ts';
+import { objectOf, type Warning } from '../../../domain/diagnosis/warnings.ts';
+import type { ForetoldWarning } from '../../../domain/forecast.ts';
+import type { AnyId, ClusterId } from '../../../domain/ids.ts';
+import { SECOND, type SimMs } from '../../../domain/units.ts';
+import { overCommittedIn } from '../../checks/memory-reserve.ts';
+import { readAll } from '../../kernel/small-tables.ts';
+import type { World } from '../../kernel/world.ts';
+import type { Engine } from '../../wiring/core.ts';
+import { troubledClusters } from '../diagnosis/clusters.ts';
+import { followChanges, suspectsIn, type Suspects } from '../diagnosis/suspects.ts';
+import { warningsAmong } from '../diagnosis/warnings/warnings.ts';
+import { wordsIn } from '../diagnosis/words.ts';
+
+/** One row of the Overview. `claims`: a key for each thing that it says of one object, since rows merge and split. */
+export type Line = ReturnType<typeof warningLine> &
+  Pick<ForetoldWarning, 'kind' | 'about'> & { claims: string[] };
+
+/** The lines from `at` until the next entry. */
+export type Entry = { at: SimMs; lines: Line[]; claims: ReadonlySet<string> };
+
+const kindOf = (it: Warning): string =>
+  'why' in it ? `${it.kind}/${it.why}` : 'how' in it ? `${it.kind}/${it.how}` : it.kind;
+
+const subjectsOf = (it: Warning): AnyId[] => {
+  if (it.kind === 'pool')
+    return ['stale', 'rebuilding', 'suspended'].includes(it.why) ? it.hosts : it.volumes;
+  if (it.kind === 'replica') return it.vms;
+  return 'luns' in it ? it.luns : 'hosts' in it ? it.hosts : [objectOf(it)];
+};
+
+/** What makes a warning news although its subject has one of that kind, such as a further host that loses a LUN. */
+const extentOf = (it: Warning): readonly (string | number)[] => {
+  if (it.kind === 'lunAccess' && it.hosts.length > 0) return it.hosts;
+  if (it.kind === 'pool' && it.why === 'degraded') return it.hosts;
+  return [it.kind === 'drivesOut' ? it.count : it.kind === 'noLink' ? it.network : ''];
+};
+
+export const lineOf = (world: World, it: Warning): Line => {
+  const [kind, about] = [kindOf(it), [...subjectsOf(it)]];
+  const claims = about.flatMap((id) => extentOf(it).map((extent) => `${kind} ${id} ${extent}`));
+  return { ...warningLine(it, wordsIn(world)), kind, about, claims };
+};
+
+/** The button says that a host loses power or stops its service, and every host that returns boots and joins. */
+const goesWithoutSaying = (it: Warning): boolean =>
+  it.kind === 'noPower' ||
+  it.kind === 'serviceStopped' ||
+  (it.kind === 'booting' && it.after === null) ||
+  (it.kind === 'joining' && it.obstacle === null);
+
+const secondOf = (at: SimMs): number => Math.floor(at / SECOND);
+
+/** `observe` adds to `entries`. It follows the changed records, and diagnoses only the last instant of each second. */
+export const warningLog = () => {
+  const entries: Entry[] = [];
+  let suspects: Suspects | undefined;
+  let last: string | undefined;
+  const observe = (engine: Engine, isLast: boolean): void => {
+    const { world } = engine;
+    if (!isLast && suspects && secondOf(engine.nextAt() ?? Infinity) === secondOf(world.now)) return;
+    const { changed, facts } = engine.takeChanges();
+    if (suspects && facts.length === 0 && Object.values(changed).every(({ length }) => length === 0)) return;
+    if (suspects) followChanges(suspects, world, changed);
+    else suspects = suspectsIn(world);
+    // Only replicas have warnings, and thousands of other machines may be down.
+    if (!world.nextId.replica) suspects.vms.clear();
+    const lines = warningsAmong(world, suspects, troubledClusters(world))
+      .flatMap((it) => (goesWithoutSaying(it) ? [] : lineOf(world, it)))
+      .filter(({ severity }) => severity !== 'note');
+    const claims = lines.flatMap((line) => line.claims);
+    if (claims.join() !== last) entries.push({ at: world.now, lines, claims: new Set(claims) });
+    last = claims.join();
+  };
+  return { entries, observe };
+};
+
+/** Memory and space that are short. They take too long to calculate for each instant, so a play has them only at its end. */
+export const shortagesIn = (world: World, clusters: readonly (ClusterId | null)[]): Line[] => {
+  const of = (kind: string, { id, name }: { id: AnyId; name: string }) => ({
+    kind,
+    name,
+    about: [id],
+    claims: [`${kind} ${id}`],
+    severity: 'warning' as const,
+  });
+  const concerned = readAll(world.clusters).filter(({ id }) => clusters.includes(id));
+  return [
+    ...overCommittedIn(world, concerned).map(({ cluster, lost }) => ({
+      ...of('overCommitted', world.clusters[cluster]),
+      ...overCommittedLine(lost),
+    })),
+    ...readAll(world.luns)
+      .filter(({ space, vms }) => space !== 'enough' && vms.length > 0)
+      .map((lun) => ({ ...of(`space/${lun.space}`, lun), text: spaceLeftText(lun) })),
+  ];
+};

@@ -1,0 +1,151 @@
+/**
+ * The warnings that an action causes: those that the Overview would show at some time with the action, and not at the same
+ * time without it. So a danger counts even if it is over before the action is, and so does one that the action prolongs.
+ */
+import { NOTICED_SHIFT_MS } from '../../../domain/action-forecast.ts';
+import { capitalized } from '../../../domain/diagnosis/wording.ts';
+import type { ForetoldWarning } from '../../../domain/forecast.ts';
+import { worstFirst, type Weighed } from '../../../domain/importance.ts';
+import type { Sliced } from '../../../domain/slices.ts';
+import { listed } from '../../../domain/text/listed.ts';
+import { MINUTE, type SimMs } from '../../../domain/units.ts';
+import { sumOf } from '../../../format/numbers.ts';
+import { poolsIn } from '../../hardware/pools.ts';
+import { firstAt } from '../../kernel/queue.ts';
+import type { World } from '../../kernel/world.ts';
+import { poolWarnings } from '../diagnosis/warnings/pools.ts';
+import { MOST_WORK, playUsually, type Action, type Played } from './play.ts';
+import { lineOf, shortagesIn, warningLog, type Entry, type Line } from './warning-log.ts';
+
+/** A play goes on after its job, until health checks and timeouts have noticed what the job left behind. */
+const AFTERMATH = { ms: 10 * MINUTE, work: MOST_WORK / 8 };
+
+/** These are told however soon they pass, and before others of their importance. */
+const GRAVE: ReadonlySet<string> = new Set(['pool/lastCopy', 'pool/detached', 'pool/noQuorum']);
+const LOSES_WORK: ReadonlySet<string> = new Set(['volumesLost', 'replica/twoCopies']);
+const MOST_NAMES = 4;
+
+/** A time in which neither play changes. `caused`: the claims that only the one with the action has. */
+type Stretch = Entry & { ms: SimMs; caused: string[] };
+
+const stretchesOf = (entries: readonly Entry[], idle: readonly Entry[], end: SimMs): Stretch[] =>
+  [...new Set([...entries, ...idle].map(({ at }) => at))]
+    .filter((at) => at <= end)
+    .toSorted((a, b) => a - b)
+    .map((at, i, all) => {
+      const [own, other] = [entries, idle].map((log) => log.findLast((entry) => entry.at <= at)!);
+      const caused = [...own.claims].filter((claim) => !other.claims.has(claim));
+      return { ...own, at, ms: (all[i + 1] ?? end) - at, caused };
+    });
+
+type Row = Line & Pick<ForetoldWarning, 'afterMs' | 'forMs'>;
+
+/** Each line with a caused claim, timed by how long all that it says is true. */
+const rowsOf = (stretches: readonly Stretch[]): Row[] => {
+  const rows = new Map<string, Row>();
+  for (const { at, lines, caused } of stretches)
+    for (const line of lines) {
+      const key = line.claims.join();
+      if (rows.has(key) || !line.claims.some((claim) => caused.includes(claim))) continue;
+      const holds = ({ claims }: Stretch) => line.claims.every((claim) => claims.has(claim));
+      // One that is merely prolonged has begun earlier.
+      const from = stretches.findLastIndex((it) => it.at < at && !holds(it)) + 1;
+      const forMs = holds(stretches.at(-1)!)
+        ? null
+        : sumOf(stretches.slice(from).filter(holds), ({ ms }) => ms);
+      rows.set(key, { ...line, afterMs: stretches[from].at - stretches[0].at, forMs });
+    }
+  return [...rows.values()];
+};
+
+/** A line grows and shrinks as volumes or machines join and leave it. Keeps the weightiest forms that together say all. */
+const withoutRepeats = (rows: readonly Row[], stretches: readonly Stretch[]): Row[] => {
+  const untold = new Map<string, SimMs>();
+  for (const { caused, ms } of stretches)
+    for (const claim of caused) untold.set(claim, (untold.get(claim) ?? 0) + ms);
+  const weight = ({ claims, forMs }: Row) => claims.length * (forMs ?? Number.MAX_SAFE_INTEGER);
+  return rows
+    .toSorted((a, b) => weight(b) - weight(a))
+    .filter(({ claims, kind }) => {
+      const isNews = claims.some(
+        (claim) => (untold.get(claim) ?? 0) > (GRAVE.has(kind) ? 0 : NOTICED_SHIFT_MS),
+      );
+      if (isNews) for (const claim of claims) untold.delete(claim);
+      return isNews;
+    })
+    .toSorted((a, b) => a.afterMs! - b.afterMs!);
+};
+
+const weighed = (row: Row): Row & Weighed => {
+  const { kind, severity, forMs } = row;
+  const ofSerious = LOSES_WORK.has(kind) ? 'workLost' : forMs === null ? 'stillDown' : 'outage';
+  const size = GRAVE.has(kind) ? 2 : Number(forMs === null);
+  return { ...row, importance: severity === 'serious' ? ofSerious : 'lostProtection', size };
+};
+
+/** Rows that say the same of different objects are one warning, with the times of the first. */
+const told = (rows: readonly Row[]): ForetoldWarning[] =>
+  Array.from(
+    Map.groupBy(rows, ({ kind, gist, text, forMs }) => [kind, gist ?? text, forMs === null].join()).values(),
+    (alike) => {
+      const [{ kind, severity, name, text, afterMs, forMs }] = alike;
+      const others = [...new Set(alike.map((row) => row.name))].slice(1);
+      return {
+        kind,
+        severity: severity === 'serious' ? severity : 'warning',
+        about: [...new Set(alike.flatMap(({ about }) => about))],
+        text: `${capitalized(name)} ${text}.${others.length > 0 ? ` Likewise ${listed(others, MOST_NAMES)}.` : ''}`,
+        afterMs,
+        forMs,
+      };
+    },
+  );
+
+/** The repairs in progress in the pools that the action endangers. Their lines say how long to wait instead. */
+const repairsBefore = (world: World, rows: readonly Row[]): Row[] => {
+  const endangered = new Set(rows.flatMap(({ kind, about }) => (GRAVE.has(kind) ? about : [])));
+  return poolsIn(world)
+    .filter(({ id }) => world.arrays[id].luns.some((lun) => endangered.has(lun)))
+    .flatMap((pool) => poolWarnings(world, pool))
+    .filter(
+      (it) => it.kind === 'pool' && it.until !== null && (it.why === 'stale' || it.why === 'rebuilding'),
+    )
+    .map((it) => ({ ...lineOf(world, it), afterMs: 0, forMs: null }));
+};
+
+const isAmong = (lines: readonly Line[], { claims }: Line): boolean =>
+  claims.every((claim) => lines.some((line) => line.claims.includes(claim)));
+
+/** A play that was too much work ends before `until`. */
+const knownUntil = ({ queue }: World, until: SimMs): SimMs => Math.min(until, firstAt(queue) ?? until);
+
+/** As `playUsually`, with the warnings that the action causes. Most cause none, and need no play without the action. */
+export function* playDiagnosed<T>(world: World, action: Action<T>): Sliced<Played<T> | null> {
+  const { clusters, limits } = action;
+  const { entries, observe } = warningLog();
+  const played = yield* playUsually(world, { ...action, observe });
+  if (played === null) return null;
+  const waiting = { clusters, start: () => true, isOver: () => false };
+  const { world: after, until } = action.isOver(played.world, played.started)
+    ? (yield* playUsually(played.world, { ...waiting, limits: AFTERMATH, observe }, null))!
+    : played;
+  const shortages = shortagesIn(after, clusters);
+  if (shortages.length === 0 && entries.every(({ lines }) => lines.length === 0)) return played;
+  const idle = warningLog();
+  const without = (yield* playUsually(world, {
+    ...waiting,
+    limits: { ms: knownUntil(after, until) - world.now, work: limits?.work ?? MOST_WORK },
+    observe: idle.observe,
+  }))!;
+  const stretches = stretchesOf(entries, idle.entries, knownUntil(without.world, without.until));
+  const anyway = shortages.length > 0 ? shortagesIn(without.world, clusters) : [];
+  const rows = [
+    ...withoutRepeats(rowsOf(stretches), stretches),
+    ...shortages.flatMap((line) => (isAmong(anyway, line) ? [] : { ...line, afterMs: null, forMs: null })),
+  ];
+  if (rows.length === 0) return played;
+  const repairs = repairsBefore(world, rows);
+  const [worst, ...rest] = told(worstFirst(rows.filter((row) => !isAmong(repairs, row)).map(weighed)));
+  const present = told(repairs).map((it) => ({ ...it, isPresent: true as const }));
+  return { ...played, warnings: [worst, ...present, ...rest] };
+}

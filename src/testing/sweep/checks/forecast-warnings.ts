@@ -1,0 +1,184 @@
+/**
+ * No warning that an action causes is missing from its dialog, and none is made up. Two full copies run side by side, one
+ * with the action, and both are diagnosed from scratch at every instant.
+ */
+import { warningLine } from '../../../domain/diagnosis/warning-text.ts';
+import { objectOf, type Warning } from '../../../domain/diagnosis/warnings.ts';
+import type { Warned } from '../../../domain/forecast.ts';
+import type { JobId } from '../../../domain/ids.ts';
+import { FAILOVER_KINDS } from '../../../domain/replica/replica.ts';
+import { HOUR, MINUTE, SECOND } from '../../../domain/units.ts';
+import { warningsIn } from '../../../engine/answers/diagnosis/warnings/warnings.ts';
+import { wordsIn } from '../../../engine/answers/diagnosis/words.ts';
+import { HORIZON_MS } from '../../../engine/answers/forecast/play.ts';
+import { answer } from '../../../engine/answers/queries.ts';
+import { overCommittedIn } from '../../../engine/checks/memory-reserve.ts';
+import { fork, type Engine } from '../../../engine/engine.ts';
+import { poolsIn } from '../../../engine/hardware/pools.ts';
+import type { Dice } from '../../../engine/testing/dice.ts';
+import { ORDERS } from '../../../engine/testing/random-orders.ts';
+import type { PlannedAction } from '../../../domain/action-forecast.ts';
+import type { Refusal } from '../../../domain/refusals.ts';
+import type { Args, CommandName } from '../../../protocol/commands.ts';
+import { anyHost, anyPlannedAction, anyPoolChange, take, withoutChance } from './forecasts.ts';
+import { MOST_UPDATED_GROUPS } from './job-forecasts.ts';
+import { startFailover } from './replica-forecast.ts';
+
+/** A dialog leaves out what passes within 5 s, and may see each end of it a second late. */
+const NOTICED_MS = 7 * SECOND;
+const LONGEST_MS = 4 * HOUR;
+
+/** `confirm` returns whether the action was accepted. `isOfJob`: the forecast ends soon after the jobs, not after an hour. */
+type Dialog = {
+  name: string;
+  forecast: () => Warned | Refusal | null;
+  confirm: (copy: Engine) => boolean;
+  isOfJob: boolean;
+};
+type Opener = (engine: Engine, dice: Dice) => Dialog | null;
+
+export const formOf = (engine: Engine, planned: PlannedAction): Dialog => ({
+  name: Object.values(planned).join(' '),
+  forecast: () => answer(engine, 'actionForecast', planned),
+  confirm: (copy) => take(copy, planned).ok,
+  isOfJob: false,
+});
+
+const ofJob =
+  <N extends CommandName>(name: N, ask: (engine: Engine, args: Args<N>) => Warned | Refusal | null): Opener =>
+  (engine, dice) => {
+    const order = ORDERS[name](engine, dice);
+    if (order?.name !== name) return null;
+    const args = order.args as Args<N>;
+    return {
+      name: `${name} ${JSON.stringify(args)}`,
+      forecast: () => ask(engine, args),
+      confirm: (copy) => copy.order(name, args).ok,
+      isOfJob: true,
+    };
+  };
+
+const FORMS: Opener[] = [
+  (engine, dice) => formOf(engine, { action: 'nodePowerLoss', host: anyHost(engine, dice) }),
+  (engine, dice) => (poolsIn(engine.world).length > 0 ? formOf(engine, anyPoolChange(engine, dice)) : null),
+  (engine, dice) => {
+    const planned = anyPlannedAction(engine, dice);
+    return planned && formOf(engine, planned);
+  },
+];
+
+const JOBS: Opener[] = [
+  ofJob('evacuateNode', (engine, { host }) => answer(engine, 'departures', { host, machines: 'move' })),
+  ofJob('startMaintenanceMode', (engine, args) => answer(engine, 'departures', args)),
+  ofJob('quickMigrate', (engine, move) =>
+    answer(engine, 'migrationForecast', { way: 'quick', moves: [move] }),
+  ),
+  ofJob('liveMigrate', (engine, move) => answer(engine, 'migrationForecast', { way: 'live', moves: [move] })),
+  ofJob('moveVm', (engine, args) => answer(engine, 'moveForecast', args)),
+  ofJob('createVm', (engine, args) => answer(engine, 'deploymentForecast', { action: 'createVm', ...args })),
+  ofJob('failOverSite', (engine, args) => answer(engine, 'siteFailoverForecast', args)),
+  ofJob('updateCluster', (engine, args) =>
+    engine.world.clusters[args.cluster].groups.length > MOST_UPDATED_GROUPS
+      ? null
+      : answer(engine, 'updateForecast', args),
+  ),
+  (engine, dice) => {
+    const replicated = Object.values(engine.world.vms).filter(({ replica }) => replica);
+    if (replicated.length === 0) return null;
+    const choice = { vms: [dice.pick(replicated).id], kind: dice.pick(FAILOVER_KINDS), point: 0 };
+    return {
+      name: `the ${choice.kind} failover of ${choice.vms[0]}`,
+      forecast: () => answer(engine, 'replicaForecast', choice),
+      confirm: (copy) => startFailover(copy, choice.vms[0], choice),
+      isOfJob: true,
+    };
+  },
+];
+
+/** What the button itself says, and the usual steps of a host on its way back. */
+const isExpected = (it: Warning): boolean =>
+  it.kind === 'joining'
+    ? !it.obstacle
+    : it.kind === 'booting'
+      ? !it.after
+      : ['noPower', 'serviceStopped'].includes(it.kind);
+
+const objectsOf = (it: Warning): readonly string[] => {
+  if (it.kind === 'pool')
+    return ['noQuorum', 'detached', 'degraded', 'lastCopy'].includes(it.why) ? it.volumes : it.hosts;
+  if (it.kind === 'noLink') return it.hosts;
+  return it.kind === 'replica' ? it.vms : 'luns' in it ? it.luns : [objectOf(it)];
+};
+
+const shownIn = ({ world }: Engine): string[] =>
+  warningsIn(world)
+    .filter((it) => !isExpected(it) && warningLine(it, wordsIn(world)).severity !== 'note')
+    .flatMap((it) => {
+      const kind = [it.kind, 'why' in it && it.why, 'how' in it && it.how].filter(Boolean).join('/');
+      return objectsOf(it).map((id) => `${kind} ${id}`);
+    });
+
+const shortIn = ({ world }: Engine): string[] => [
+  ...overCommittedIn(world).map(({ cluster }) => `overCommitted ${cluster}`),
+  ...Object.values(world.luns).flatMap(({ id, space, vms }) =>
+    space === 'enough' || vms.length === 0 ? [] : `space/${space} ${id}`,
+  ),
+];
+
+/** Runs both to the end of the forecast. Returns all that `real` has shown, and what only it has shown for long enough. */
+const sideBySide = (real: Engine, idle: Engine, jobs: readonly JobId[] | null) => {
+  const { world } = real;
+  const [seen, caused] = [new Set<string>(), new Set<string>()];
+  let since = new Map<string, number>();
+  let end = world.now + (jobs ? LONGEST_MS : HORIZON_MS);
+  let isOver = jobs === null;
+  while (world.now < end) {
+    if (!isOver && jobs!.every((job) => world.jobs[job].endedAt !== null))
+      [isOver, end] = [true, world.now + 10 * MINUTE];
+    const shown = shownIn(real);
+    const anyway = shown.length > 0 ? shownIn(idle) : [];
+    const next = Math.min(end, real.nextAt() ?? end, idle.nextAt() ?? end);
+    since = new Map(shown.filter((it) => !anyway.includes(it)).map((it) => [it, since.get(it) ?? world.now]));
+    for (const it of shown) seen.add(it);
+    for (const [it, from] of since) if (next - from > NOTICED_MS) caused.add(it);
+    for (const engine of [real, idle]) engine.runUntil(next);
+  }
+  const anyway = shortIn(idle);
+  for (const it of isOver ? shortIn(real) : []) if (!anyway.includes(it)) caused.add(it);
+  return { seen, caused, isOver };
+};
+
+/** Returns null if the action is refused. The engine has to be without chance. */
+export const comparedWarnings = (engine: Engine, { name, forecast, confirm, isOfJob }: Dialog) => {
+  const real = fork(engine);
+  const told = confirm(real) ? forecast() : null;
+  if (told === null || 'ok' in told) return null;
+  const jobs = Object.values(real.world.jobs).flatMap(({ id }) => (id in engine.world.jobs ? [] : id));
+  const { seen, caused, isOver } = sideBySide(real, fork(engine), isOfJob ? jobs : null);
+  const claims = (told.warnings ?? []).flatMap(({ kind, about, afterMs, isPresent }) =>
+    about.map((id) => ({
+      claim: `${kind} ${id}`,
+      isDue: isOver && !isPresent && engine.world.now + (afterMs ?? 0) < real.world.now,
+    })),
+  );
+  const missing = [...caused].filter((it) => !claims.some(({ claim }) => claim === it));
+  const madeUp = claims.filter(({ claim, isDue }) => isDue && !seen.has(claim) && !caused.has(claim));
+  return [
+    ...missing.map((it) => `a dialog lacks a warning: ${name} causes ${it}`),
+    ...madeUp.map(({ claim }) => `a dialog makes up a warning: ${name} does not cause ${claim}`),
+  ];
+};
+
+/** Many random actions are refused, or do not apply to the datacenter. */
+const TRIES = 5;
+
+export const untrueDialogWarnings = (given: Engine, dice: Dice): string[] => {
+  const engine = withoutChance(given);
+  const openers = dice.pick([FORMS, JOBS]);
+  for (let tries = 0; tries < TRIES; tries += 1) {
+    const dialog = dice.pick(openers)(engine, dice);
+    const untrue = dialog && comparedWarnings(engine, dialog);
+    if (untrue) return untrue;
+  }
+  return [];
+};

@@ -1,11 +1,11 @@
 /** Whatever a form suggests for a field, that field accepts. */
 import { expect, it } from 'vitest';
 import { orderForms } from '../../client/order-forms.ts';
-import { HOST_LIMITS } from '../../domain/hosts/new-host.ts';
-import { gigabytesAsMB, NOT_GIGABYTES } from '../../ui/controls/form-row.tsx';
+import { gigabytesAsMB, gigabytesWanted } from '../../ui/controls/form-row.tsx';
 import { hintOf } from './hint.ts';
 import { readForm } from './read-form.ts';
 import { initialValues, keyOf, usualText, type FormValue } from './start-values.ts';
+import { LUN_SIZES } from '../../domain/storage/storage-actions.ts';
 
 const FIELDS = orderForms().flatMap((form) =>
   form.fields.map((field) => {
@@ -57,7 +57,8 @@ it('given a duration without a unit, then the next step has the two examples of 
   }
 });
 
-it('given the examples of a size in GB, then a host can have that much memory', () => {
-  const sizes = examplesIn(NOT_GIGABYTES).map((text) => gigabytesAsMB(text)!);
-  expect(sizes.map((size) => size >= HOST_LIMITS.ramMB[0])).toEqual([true, true]);
+it('given a size in GB, then the limits that its problem names are accepted, and nothing beyond them', () => {
+  expect(gigabytesWanted(LUN_SIZES)).toBe('Enter a size from 0.0625 to 65536 GB.');
+  const sizes = ['0.06', '0.0625', '65536', '4500000', '1e3'].map((text) => gigabytesAsMB(text, LUN_SIZES));
+  expect(sizes).toEqual([null, 64, 67_108_864, null, null]);
 });

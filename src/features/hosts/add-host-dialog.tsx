@@ -12,8 +12,8 @@ import { can } from '../../domain/versions.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
 import { useAll } from '../../store/hooks.tsx';
 import { useTables } from '../../store/use-tables.ts';
-import { FormProblem, FormRow, GigabytesInput, NOT_GIGABYTES } from '../../ui/controls/form-row.tsx';
-import { draftLike, optionsOf, unreadable, type HostDraft } from './host-draft.ts';
+import { FormProblem, FormRow, GigabytesInput, gigabytesWanted } from '../../ui/controls/form-row.tsx';
+import { draftLike, optionsOf, unreadable, type HostDraft, MEMORY_SIZES } from './host-draft.ts';
 import { SetupDialog } from './setup-dialog.tsx';
 import { ChoiceRow, entriesOf, TextRow } from './setup-fields.tsx';
 import { useSubmit } from './use-submit.ts';
@@ -135,7 +135,10 @@ export function AddHostDialog({ on, onClose }: AddHostDialogProps) {
             longest={80}
             problem={problemAt('model')}
           />
-          <FormRow label="Memory" problem={isChecked && wrong.ramMB ? NOT_GIGABYTES : problemAt('ramMB')}>
+          <FormRow
+            label="Memory"
+            problem={isChecked && wrong.ramMB ? gigabytesWanted(MEMORY_SIZES) : problemAt('ramMB')}
+          >
             {(control) => (
               <GigabytesInput
                 {...control}

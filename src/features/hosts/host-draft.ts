@@ -4,6 +4,7 @@ import type { HostId, NetworkId } from '../../domain/ids.ts';
 import type { HostOptions } from '../../domain/hosts/infrastructure.ts';
 import type { Host } from '../../domain/records/hardware.ts';
 import { gigabytesAsMB } from '../../ui/controls/form-row.tsx';
+import { HOST_LIMITS } from '../../domain/hosts/new-host.ts';
 
 export type HostDraft = Pick<Host, 'model' | 'fabric' | 'edition' | 'install' | 'logo'> & {
   like: HostId;
@@ -38,9 +39,11 @@ const listOf = (adapters: HostDraft['adapters']): NetworkId[] =>
     Array.from({ length: adapters[network] ?? 0 }, () => network),
   );
 
-/** The fields whose text is not a number. */
+export const MEMORY_SIZES = { least: HOST_LIMITS.ramMB[0], most: HOST_LIMITS.ramMB[1] };
+
+/** The fields whose text is not a number that can be sent. */
 export const unreadable = ({ memoryGB, logicalCpus }: HostDraft) => ({
-  ramMB: gigabytesAsMB(memoryGB) === null,
+  ramMB: gigabytesAsMB(memoryGB, MEMORY_SIZES) === null,
   logicalCpus: !/^\d{1,4}$/.test(logicalCpus.trim()),
 });
 
@@ -50,7 +53,7 @@ export const optionsOf = (draft: HostDraft, start: HostDraft): HostOptions => {
     String(of(draft)) === String(of(start)) ? null : of(draft);
   return {
     model: changed(({ model }) => model.trim()) || null,
-    ramMB: changed(({ memoryGB }) => gigabytesAsMB(memoryGB)),
+    ramMB: changed(({ memoryGB }) => gigabytesAsMB(memoryGB, MEMORY_SIZES)),
     logicalCpus: changed(({ logicalCpus }) => Number(logicalCpus)),
     adapters: changed(({ adapters }) => listOf(adapters)),
     fabric: changed(({ fabric }) => fabric),

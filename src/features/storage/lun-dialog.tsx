@@ -8,7 +8,7 @@ import { formatMB } from '../../format/format.ts';
 import { unallocatedIn } from '../../store/array-room.ts';
 import { useAll, useDatacenter, useNameOf, useEntity } from '../../store/hooks.tsx';
 import { type LunRow, useLunRows } from '../../store/lun-rows.ts';
-import { FormRow, gigabytesAsMB, GigabytesInput, NOT_GIGABYTES } from '../../ui/controls/form-row.tsx';
+import { FormRow, gigabytesAsMB, GigabytesInput, gigabytesWanted } from '../../ui/controls/form-row.tsx';
 import { Outlook } from '../../ui/controls/outlook.tsx';
 import type { LunDialogOf } from './lun-actions.ts';
 import { LunForm } from './lun-form.tsx';
@@ -19,7 +19,7 @@ type Closing = { onClose: () => void };
 type OnLun = Closing & { lun: LunRow };
 
 const GB = 1_024;
-const NO_SIZE = { field: 'sizeMB', text: NOT_GIGABYTES };
+const NO_SIZE = { field: 'sizeMB', text: gigabytesWanted(LUN_SIZES) };
 
 export function LunDialog({ of, onClose }: Closing & { of: LunDialogOf }) {
   const pool = useEntity('arrays', of.kind === 'create' ? of.array : null)?.pool;
@@ -45,7 +45,7 @@ function NewLun({ within, onClose, ...first }: Closing & { array: ArrayId; withi
   const paths = usePathOptions((lun) => lun.cluster === owner.cluster && owner.kind === 'plain');
   const hasPath = (owner.cluster ?? owner.host) !== null && owner.kind !== 'csv';
   const room = useRoom(array);
-  const sizeMB = gigabytesAsMB(size);
+  const sizeMB = gigabytesAsMB(size, LUN_SIZES);
   return (
     <LunForm
       title="New LUN"
@@ -117,7 +117,7 @@ function NewLun({ within, onClose, ...first }: Closing & { array: ArrayId; withi
 function ExtendLun({ lun, onClose }: OnLun) {
   const [size, setSize] = useState(String(Math.ceil((lun.sizeMB * 1.25) / GB)));
   const room = useRoom(lun.array, lun.id);
-  const sizeMB = gigabytesAsMB(size);
+  const sizeMB = gigabytesAsMB(size, LUN_SIZES);
   return (
     <LunForm
       title={`Extend ${lun.name}`}

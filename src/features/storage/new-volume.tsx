@@ -13,7 +13,7 @@ import { LUN_SIZES } from '../../domain/storage/storage-actions.ts';
 import { formatMB } from '../../format/format.ts';
 import { unallocatedIn } from '../../store/array-room.ts';
 import { useDatacenter, useEntity } from '../../store/hooks.tsx';
-import { FormRow, gigabytesAsMB, GigabytesInput, NOT_GIGABYTES } from '../../ui/controls/form-row.tsx';
+import { FormRow, gigabytesAsMB, GigabytesInput, gigabytesWanted } from '../../ui/controls/form-row.tsx';
 import { LunForm } from './lun-form.tsx';
 
 export function NewVolume({ array, pool, onClose }: { array: ArrayId; pool: Pool; onClose: () => void }) {
@@ -25,7 +25,7 @@ export function NewVolume({ array, pool, onClose }: { array: ArrayId; pool: Pool
   const roomMB = useDatacenter(({ tables }) =>
     unallocatedIn(tables, array, layoutOf(resiliency, servers.length, pool)),
   );
-  const sizeMB = gigabytesAsMB(size);
+  const sizeMB = gigabytesAsMB(size, LUN_SIZES);
   const args = { name: name.trim() || null, array, cluster, host: null, kind: 'csv', resiliency } as const;
   return (
     <LunForm
@@ -34,7 +34,7 @@ export function NewVolume({ array, pool, onClose }: { array: ArrayId; pool: Pool
       button={`Create ${name.trim() || 'volume'}`}
       order={
         sizeMB === null
-          ? { field: 'sizeMB', text: NOT_GIGABYTES }
+          ? { field: 'sizeMB', text: gigabytesWanted(LUN_SIZES) }
           : { name: 'createLun', args: { ...args, sizeMB } }
       }
       fields={['name', 'sizeMB', 'resiliency']}

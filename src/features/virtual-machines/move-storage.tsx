@@ -6,7 +6,7 @@ import type { MoveChoice, MoveForecast } from '../../domain/machines/vm-move.ts'
 import { formatMB } from '../../format/format.ts';
 import { useNameOf } from '../../store/hooks.tsx';
 import { reasonAndNext } from '../../domain/refusals/refusal-info.ts';
-import { FormRow, gigabytesAsMB, GigabytesInput, NOT_GIGABYTES } from '../../ui/controls/form-row.tsx';
+import { FormRow, gigabytesAsMB, GigabytesInput, gigabytesWanted } from '../../ui/controls/form-row.tsx';
 
 /** `size` is the text in the field for a new LUN. */
 export type Storage = { where: 'san' | 'new' | LunId; size: string };
@@ -17,10 +17,7 @@ export const proposedIn = ({ transfer, lun, newLun }: MoveForecast): Storage => 
   size: String(newLun.sizeMB / 1_024),
 });
 
-const sizeOf = ({ size }: Storage): number | null => {
-  const sizeMB = gigabytesAsMB(size);
-  return sizeMB !== null && sizeMB >= LUN_SIZES.least && sizeMB <= LUN_SIZES.most ? sizeMB : null;
-};
+const sizeOf = ({ size }: Storage): number | null => gigabytesAsMB(size, LUN_SIZES);
 
 /** Without storage, the datacenter proposes it. */
 export const choiceOf = (vm: VmId, to: HostId | null, storage: Storage | undefined): MoveChoice => {
@@ -82,7 +79,7 @@ export function MoveStorage({ storage, offered, toHost, onChange }: MoveStorageP
       {where === 'new' && (
         <FormRow
           label="Size of the LUN"
-          problem={sizeOf(storage) === null ? NOT_GIGABYTES : problemAt(offered, 'newLunMB')}
+          problem={sizeOf(storage) === null ? gigabytesWanted(LUN_SIZES) : problemAt(offered, 'newLunMB')}
         >
           {(control) => (
             <GigabytesInput {...control} value={size} onChange={(text) => onChange({ where, size: text })} />

@@ -46,8 +46,15 @@ export function GigabytesInput({ onChange, ...input }: GigabytesProps) {
   );
 }
 
-/** Returns MiB, or null unless the text is a number above zero. */
-export const gigabytesAsMB = (text: string): number | null =>
-  /^\d{1,9}(\.\d+)?$/.test(text.trim()) && Number(text) > 0 ? Math.round(Number(text) * 1_024) : null;
+/** In MiB. The API would refuse other sizes in that unit, which the user has not typed. */
+type Sizes = { least: number; most: number };
 
-export const NOT_GIGABYTES = 'Enter a size in GB, such as 100 or 1.5.';
+/** Returns MiB, or null unless the text is a number within the limits. */
+export const gigabytesAsMB = (text: string, { least, most }: Sizes): number | null => {
+  const sizeMB = Math.round(Number(text) * 1_024);
+  return /^\d+(\.\d+)?$/.test(text.trim()) && sizeMB >= least && sizeMB <= most ? sizeMB : null;
+};
+
+/** Both limits are written so that they can be typed. */
+export const gigabytesWanted = ({ least, most }: Sizes): string =>
+  `Enter a size from ${least / 1_024} to ${most / 1_024} GB.`;

@@ -97,6 +97,15 @@ it('given the form to fail a drive, when the other server loses one meanwhile, t
   await forecast.findByText('Volume1 lost all data: too many drives failed.');
 });
 
+it('given the form to restart one of two servers, then it warns first of the last copy, and says for how long', async () => {
+  const warnings = await openedOnPool('restartHost').forecast.findByRole('group', {
+    name: 'Expected warnings',
+  });
+  expect(within(warnings).getAllByRole('listitem')[0].textContent).toMatch(
+    /, for \d+ min.*: Volume1 is down to the last copy/,
+  );
+});
+
 it.each([
   ['poolFill', 'Pool1 has nothing to repair. It can lose 1 server. No space will be free.'],
   [

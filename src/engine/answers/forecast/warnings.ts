@@ -3,7 +3,7 @@
  * time without it. So a danger counts even if it is over before the action is, and so does one that the action prolongs.
  */
 import { NOTICED_SHIFT_MS } from '../../../domain/action-forecast.ts';
-import { capitalized } from '../../../domain/diagnosis/wording.ts';
+import { capitalized, sentences } from '../../../domain/diagnosis/wording.ts';
 import type { ForetoldWarning } from '../../../domain/forecast.ts';
 import { worstFirst, type Weighed } from '../../../domain/importance.ts';
 import type { Sliced } from '../../../domain/slices.ts';
@@ -38,7 +38,8 @@ const stretchesOf = (entries: readonly Entry[], idle: readonly Entry[], end: Sim
       return { ...own, at, ms: (all[i + 1] ?? end) - at, caused };
     });
 
-type Row = Line & Pick<ForetoldWarning, 'afterMs' | 'forMs'>;
+/** `during`: only if it passes. */
+type Row = Line & Pick<ForetoldWarning, 'afterMs' | 'forMs'> & { during?: Stretch[] };
 
 /** Each line with a caused claim, timed by how long all that it says is true. */
 const rowsOf = (stretches: readonly Stretch[]): Row[] => {
@@ -50,10 +51,9 @@ const rowsOf = (stretches: readonly Stretch[]): Row[] => {
       const holds = ({ claims }: Stretch) => line.claims.every((claim) => claims.has(claim));
       // One that is merely prolonged has begun earlier.
       const from = stretches.findLastIndex((it) => it.at < at && !holds(it)) + 1;
-      const forMs = holds(stretches.at(-1)!)
-        ? null
-        : sumOf(stretches.slice(from).filter(holds), ({ ms }) => ms);
-      rows.set(key, { ...line, afterMs: stretches[from].at - stretches[0].at, forMs });
+      const during = holds(stretches.at(-1)!) ? undefined : stretches.slice(from).filter(holds);
+      const forMs = during ? sumOf(during, ({ ms }) => ms) : null;
+      rows.set(key, { ...line, afterMs: stretches[from].at - stretches[0].at, forMs, during });
     }
   return [...rows.values()];
 };
@@ -83,23 +83,32 @@ const weighed = (row: Row): Row & Weighed => {
   return { ...row, importance: severity === 'serious' ? ofSerious : 'lostProtection', size };
 };
 
-/** Rows that say the same of different objects are one warning, with the times of the first. */
+/** One warning for rows with the same gist, with the times of the first object. An update repeats its rows for each node. */
+const merged = (alike: readonly Row[]): ForetoldWarning => {
+  const [{ kind, severity, name, text, gist = text, afterMs, forMs }] = alike;
+  const own = alike.filter((row) => row.name === name);
+  const others = alike.filter((row) => row.name !== name);
+  const areLater = afterMs !== null && others.every((row) => row.afterMs! > afterMs + NOTICED_SHIFT_MS);
+  const names = [...new Set(others.map((row) => row.name))];
+  return {
+    kind,
+    severity: severity === 'serious' ? severity : 'warning',
+    about: [...new Set(alike.flatMap(({ about }) => about))],
+    text: sentences(
+      `${capitalized(name)} ${own.length > 1 ? gist : text}.`,
+      names.length > 0 && `The same ${areLater ? 'later ' : ''}applies to ${listed(names, MOST_NAMES)}.`,
+    ),
+    afterMs,
+    forMs: forMs && sumOf([...new Set(own.flatMap(({ during = [] }) => during))], ({ ms }) => ms),
+  };
+};
+
 const told = (rows: readonly Row[]): ForetoldWarning[] =>
-  Array.from(
-    Map.groupBy(rows, ({ kind, gist, text, forMs }) => [kind, gist ?? text, forMs === null].join()).values(),
-    (alike) => {
-      const [{ kind, severity, name, text, afterMs, forMs }] = alike;
-      const others = [...new Set(alike.map((row) => row.name))].slice(1);
-      return {
-        kind,
-        severity: severity === 'serious' ? severity : 'warning',
-        about: [...new Set(alike.flatMap(({ about }) => about))],
-        text: `${capitalized(name)} ${text}.${others.length > 0 ? ` Likewise ${listed(others, MOST_NAMES)}.` : ''}`,
-        afterMs,
-        forMs,
-      };
-    },
-  );
+  [
+    ...Map.groupBy(rows, ({ kind, gist, text, forMs }) =>
+      [kind, gist ?? text, forMs === null].join(),
+    ).values(),
+  ].map(merged);
 
 /** The repairs in progress in the pools that the action endangers. Their lines say how long to wait instead. */
 const repairsBefore = (world: World, rows: readonly Row[]): Row[] => {

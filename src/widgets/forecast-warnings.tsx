@@ -10,7 +10,7 @@ const MOST_IN_SIGHT = 3;
 const timeText = (ms: number): string => formatDuration(Math.max(1, Math.round(ms / SECOND)) * SECOND);
 
 const whenText = ({ afterMs, forMs, isPresent }: ForetoldWarning): string => {
-  if (isPresent) return 'Now';
+  if (isPresent) return 'Already';
   if (afterMs === null) return 'Afterward';
   const from = afterMs < SECOND ? 'At once' : `After ${timeText(afterMs)}`;
   return forMs === null ? from : `${from}, for ${timeText(forMs)}`;
@@ -35,12 +35,25 @@ function Rows({ warnings }: { warnings: readonly ForetoldWarning[] }) {
   );
 }
 
-export function ForecastWarnings({ of }: { of: Warned | null | undefined }) {
+/** `isScrolled`: the list is in a box of fixed height, which the keyboard must be able to scroll. */
+export function ForecastWarnings({
+  of,
+  isScrolled,
+}: {
+  of: Warned | null | undefined;
+  isScrolled?: boolean;
+}) {
   const all = of?.warnings ?? [];
   if (all.length === 0) return null;
   const folded = all.slice(MOST_IN_SIGHT);
   return (
-    <div className="forecast-warnings" role="group" aria-label="Expected warnings">
+    <div
+      className="forecast-warnings"
+      role="group"
+      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- the keyboard scrolls only where the focus is
+      tabIndex={isScrolled ? 0 : undefined}
+      aria-label="Expected warnings"
+    >
       <Rows warnings={all.slice(0, MOST_IN_SIGHT)} />
       {folded.length > 0 && (
         <details>

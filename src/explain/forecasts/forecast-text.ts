@@ -122,7 +122,7 @@ const waitText = (restarts: readonly Restart[], { name, esx }: LostHost): string
 };
 
 /** The worst that the storage pool has to expect. */
-export const poolWarningOf = ({ warnings }: ActionForecast) =>
+const poolWarningOf = ({ warnings }: ActionForecast) =>
   warnings?.find(({ kind }) => kind.split('/')[0] === 'pool');
 
 const DURING_UPDATE =

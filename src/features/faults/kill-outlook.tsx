@@ -3,7 +3,7 @@ import { usePowerLossForecast } from '../../client/forecasts.ts';
 import type { QuorumOutlook } from '../../domain/action-forecast.ts';
 import type { Restart } from '../../domain/forecast.ts';
 import { listed } from '../../domain/text/listed.ts';
-import { powerLossText, poolWarningOf } from '../../explain/forecasts/forecast-text.ts';
+import { powerLossText } from '../../explain/forecasts/forecast-text.ts';
 import { useHostLoss } from '../../explain/forecasts/host-loss.ts';
 import { formatDuration } from '../../format/format.ts';
 import { useNameOf } from '../../store/hooks.tsx';
@@ -24,15 +24,13 @@ export function KillOutlook({ host, hasBar }: { host: HostRow; hasBar: boolean }
   if (forecast === undefined) return <Calculating />;
   if (forecast === null) return <p className="ui-muted">The forecast could not be loaded.</p>;
   const { quorum, restarts = [] } = forecast;
-  // The box scrolls, so a danger to data must not stand below the usual course of a failover.
-  const warnsFirst = quorum?.outcome !== 'lost' && poolWarningOf(forecast) !== undefined;
   return (
     <>
-      {warnsFirst && <ForecastWarnings of={forecast} />}
       <p aria-busy={isBeingReplaced}>
         {quorum && <QuorumShape {...quorum} />}
         {powerLossText({ ...forecast, warnings: [] }, host, nameOf)}
       </p>
+      <ForecastWarnings of={forecast} isScrolled={!hasBar} />
       {restarts.length > 0 && (
         <p className="ui-muted">
           In the memory of {host.name}:{' '}
@@ -49,7 +47,6 @@ export function KillOutlook({ host, hasBar }: { host: HostRow; hasBar: boolean }
         loss={loss}
         isBeingReplaced={isBeingReplaced}
       />
-      {!warnsFirst && <ForecastWarnings of={forecast} />}{' '}
     </>
   );
 }

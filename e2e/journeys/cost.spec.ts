@@ -16,14 +16,15 @@ test('given an outage, then its cost is the same everywhere, and the figures beh
   await test.step('Overview, report and stage show one amount', async () => {
     await lab.runFile(withOrders(sample('reference'), powerLoss('HVNODE02')), 46_000);
     const figure = page.locator('.overview-figures > div', { hasText: 'Downtime cost' });
-    await expect(figure).toContainText(/since .*; now .* an hour/);
+    await expect(figure).toContainText(/now .* an hour/);
     await lab.advance(300_000);
-    await expect(figure).toContainText('including recovery');
+    await expect(figure).toContainText('this outage');
+    await expect(figure.locator('small')).toHaveAttribute('title', /^From [\d:]+ to [\d:]+$/);
     const amount = await figure.locator('b').innerText();
     await expect(await openReport(lab)).toContainText(`cost ${amount} in lost working time`);
     await page.keyboard.press('Escape');
     const stage = await Stage.open(page);
-    await expect(stage.screen).toContainText(`${amount} cost from`);
+    await expect(stage.screen).toContainText(`${amount} cost`);
     await stage.press('q');
   });
 

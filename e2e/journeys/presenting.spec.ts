@@ -59,7 +59,7 @@ test('given a clicker, then it plays a story, answers a question, leaves the ope
     await expect(stage.screen.getByRole('button', { name: /^Site A, Site lost/ })).toBeVisible();
     await lab.advance(120_000);
     await stage.screen.getByRole('button', { name: 'Bring back…' }).click();
-    await expect(about).toContainText(/site failover to Site B .* would be lost/);
+    await expect(about).toContainText(/site failover to Site B .* and lose /);
     await stage.choose('Fail over');
     await expect(stage.screen).toContainText(/failing over|failover/i);
     await lab.advance(3_600_000);
@@ -75,5 +75,11 @@ test('given a clicker, then it plays a story, answers a question, leaves the ope
     await expect(stage.screen.getByRole('button', { name: /^Storage .*not responding/ })).toBeHidden();
     await lab.advance(900_000);
     await expect(figures).toContainText(/16\s*of\s16 available/);
+    await expect(stage.sentence).toContainText('available again');
+  });
+
+  await test.step('a switch is the one that Risks names', async () => {
+    await stage.choose('A switch');
+    await expect(stage.screen.getByRole('button', { name: /VM traffic.*failed/i })).toBeVisible();
   });
 });

@@ -161,7 +161,7 @@ it('given a machine that is still down after others are back, then wait and cost
   const incident = answer(engine, 'currentIncident', {})!;
   const late = { ...incident, unavailable: incident.vms.slice(0, 1), waitMs: 5 * SECOND };
   expect(incidentText(late, (at) => `second ${at / SECOND}`)).toContain(
-    'is still unavailable. It has been unavailable for 5 s. Cost of all downtime since second 0, whatever its cause: ',
+    'is still unavailable. It has been unavailable for 5 s. Cost so far: ',
   );
 });
 

@@ -6,7 +6,6 @@ import type { VmId } from '../domain/ids.ts';
 import { countedText } from '../domain/money/amount-text.ts';
 import type { Scenario } from '../domain/scenario.ts';
 import { timeText } from '../domain/text/clock-text.ts';
-import { momentText } from '../store/clock.ts';
 import { MINUTE } from '../domain/units.ts';
 import { numberOf } from '../engine/kernel/world.ts';
 import { diceOf } from '../engine/testing/dice.ts';
@@ -71,14 +70,11 @@ const checkViews = async (file: Scenario, look: Look, where: string): Promise<bo
   expect(figures.replace('Earlier', 'Longest'), `in ${where}`).toContain(
     `${isOver ? 'Longest downtime' : 'Machine downtime'}${wait} `,
   );
-  expect(figures, `in ${where}`).toContain(`Downtime cost${amount} `);
-  const ended =
-    incident.to === null ? '' : ` until ${momentText(file.startsAt, incident.to, look.world.now)}`;
-  expect(figures, `in ${where}`).toContain(ended);
+  expect(figures.replace('No price', '$0'), `in ${where}`).toContain(`Downtime cost${amount} `);
   // The stage leaves out an incident that has ended once its sentence is about something else.
   const isLeftOut = isOver && !headline.includes('All is well') && !/outage|downtime/.test(stage);
   if (!isLeftOut)
-    expect(stage, `in ${where}`).toContain(`${planned ? 'planned downtime' : 'outage'}${ended}: ${wait};`);
+    expect(stage, `in ${where}`).toContain(`${planned ? 'planned downtime' : 'downtime'}: ${wait};`);
   expect(line, `in ${where}`).toContain(began);
   for (const text of [line, diagnosed]) {
     expect(/^(Last planned|Planned)/.test(text), `in ${where}`).toBe(planned);

@@ -10,6 +10,8 @@ import { headlineOf, type Headline } from '../explain/headline/headline.ts';
 import { currentOutage } from '../explain/outages/outage.ts';
 import { waitText } from '../explain/outages/recovery.ts';
 import { troubles } from '../explain/problems/troubles.ts';
+import { leadingHeadline } from '../explain/headline/lead.ts';
+import type { TroubledService } from '../domain/services/status.ts';
 import './headline-band.css';
 
 const SHAPES: Record<Headline['tone'], IconName> = {
@@ -24,15 +26,21 @@ const SHAPES: Record<Headline['tone'], IconName> = {
 /** A sentence with more letters shrinks a little before it takes a second line. */
 const LONG = 44;
 
-export const useHeadline = (): Headline => {
-  const outage = useDerived(currentOutage);
-  const problems = useDerived(troubles);
-  return headlineOf(
+/** The present state alone, which also suits a copy. */
+export const usePresent = (): Headline =>
+  headlineOf(
     useDatacenter((state) => state),
-    outage,
-    problems,
+    useDerived(currentOutage),
+    useDerived(troubles),
   );
-};
+
+export const useHeadline = (troubled?: readonly TroubledService[]): Headline =>
+  leadingHeadline(
+    useDatacenter((state) => state),
+    useDerived(currentOutage),
+    useDerived(troubles),
+    troubled,
+  );
 
 type BandProps = {
   headline: Headline;
@@ -66,7 +74,7 @@ export function Band({ headline: { tone, sentence, detail, setting }, children }
 /** `clock` adds the length of the outage at the right. */
 export function HeadlineBand({ clock }: { clock?: boolean }) {
   // This band also shows copies, whose settings are not those of the open datacenter.
-  const headline = { ...useHeadline(), setting: undefined };
+  const headline = { ...usePresent(), setting: undefined };
   return <Band headline={headline}>{clock && <OutageClock />}</Band>;
 }
 

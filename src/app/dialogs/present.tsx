@@ -14,6 +14,10 @@ import { later, loadLater } from '../../ui/loading/later.tsx';
 import type { FilesLater } from '../datacenters/files-later.ts';
 import type { Opened } from './dialogs.tsx';
 import { isFromLearn } from '../learn/story-address.ts';
+import { call } from '../../client/call.ts';
+import { askWorst } from '../../runs/weak-points/worst/ask.ts';
+import type { WeakPointsJob } from '../../domain/weak-points/analysis.ts';
+import type { Asked } from '../../features/stage/requests.ts';
 
 /** It brings the engine, which the stage does not need for the open datacenter. */
 const storyFiles = () => import('./story-files.ts');
@@ -32,6 +36,24 @@ const useOpen = (): Library['open'] => {
     const { loadStory, openDatacenter } = await storyFiles();
     return loadStory(source, openDatacenter(transporter, useProgress.setState));
   };
+};
+
+/** An audience does not wait longer for a part to break. */
+const PATIENCE_MS = 5_000;
+
+const useWorstParts = (): NonNullable<Library['worstParts']> => {
+  const { transporter, view } = useClient();
+  const find = async (asked: Asked, signal: AbortSignal) => {
+    const saved = await call(transporter, 'savedDatacenter', { query: { state: 'with' }, view });
+    // The contract describes a saved datacenter only as an object.
+    return signal.aborted ? [] : askWorst({ ...asked, saved: saved as WeakPointsJob['saved'] }, signal);
+  };
+  return (asked) =>
+    new Promise((resolve) => {
+      const signal = AbortSignal.timeout(PATIENCE_MS);
+      signal.addEventListener('abort', () => resolve([]));
+      find(asked, signal).then(resolve, () => resolve([]));
+    });
 };
 
 const NOT_KEPT = {
@@ -53,7 +75,7 @@ type PresentProps = Omit<PresentationProps, 'library'> & {
 
 export function Present({ files, onOpen, ...props }: PresentProps) {
   const [leadsToLearn] = useState(isFromLearn);
-  const [open, progress] = [useOpen(), useProgress()];
+  const [open, progress, worstParts] = [useOpen(), useProgress(), useWorstParts()];
   const store = useStore();
   // The stage would cover the banner of an internal error. A story plays its own datacenter, and continues.
   const onStopped = useEffectEvent(() => void (/[?&]story=/.test(location.hash) || props.onClose()));
@@ -79,6 +101,7 @@ export function Present({ files, onOpen, ...props }: PresentProps) {
         stories,
         open,
         progress,
+        worstParts,
         FiguresDialog,
         toConsole,
         onWatched,

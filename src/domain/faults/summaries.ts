@@ -5,7 +5,8 @@ export const FAULT_SUMMARIES: Record<FaultKind, string> = {
   nodePowerLoss: 'Both power supplies fail at once. What is in memory is lost, and nothing is saved.',
   blueScreen:
     'The host crashes with a stop error, writes a memory dump and restarts automatically. What was in memory is lost.',
-  clusterServiceKill: 'The process ends immediately, and all clustered virtual machines on the node go down.',
+  clusterServiceKill:
+    'The process ends immediately, and the clustered virtual machines on the node go down. From 2016, those on a shared volume pause, and those on an SMB share keep running.',
   clusterServiceHang:
     'The service stops responding. After a minute, the node crashes with stop error 0x9E. From 2019, only the service restarts.',
   mixedVersionJoin:
@@ -38,9 +39,9 @@ export const FAULT_SUMMARIES: Record<FaultKind, string> = {
   hostStorageLoss:
     'The host cannot reach any LUN. I/O is paused, and the LUNs are disconnected after 20 s with MPIO, or after 60 s without it.',
   lunPathLoss:
-    'One host can no longer reach the LUN, but the other hosts still can. If that host owns the disk, the disk fails over to another node.',
+    'One host can no longer reach the LUN, but the other hosts still can. A disk that it owns fails over to another node. On a shared volume, its I/O is redirected.',
   lunLost:
-    'No host can reach the LUN. The cluster tries every node, then leaves the group Failed and tries again after an hour.',
+    'No host can reach the LUN. The cluster tries every node, then leaves the group Failed and tries again later. From 2016, virtual machines on a shared volume pause first.',
   arrayDown: 'No host can reach the LUNs of the array, including a witness disk on it.',
   controllerFailover:
     'I/O to the LUNs of this controller pauses for 30 s, then the other controller takes them over. Until the controller is replaced, the array has only half of its usual performance.',
@@ -55,7 +56,7 @@ export const FAULT_SUMMARIES: Record<FaultKind, string> = {
   reservationStolen:
     'A host outside the cluster takes the reservation. The disk fails at the next health check and is restarted.',
   lunFill:
-    'Little free space is left. Below 2048 MB, a warning is logged. Below 200 MB, running virtual machines are paused; from Windows Server 2016, only when a write fails.',
+    'Little free space is left. Below 2048 MB, a warning is logged. Virtual machines are paused below 200 MB: from 2008 R2 only those with a disk that can grow, and from 2016 only when a write fails.',
   dirtyVolume: 'The next time the disk is brought Online, Chkdsk runs first, which takes extra time.',
   witnessDiskFail:
     'The witness loses its vote. The cluster stays up as long as its nodes have a majority without it.',
@@ -70,7 +71,7 @@ export const FAULT_SUMMARIES: Record<FaultKind, string> = {
   savedStateCorrupt:
     'No node can restore the virtual machine until an administrator discards its saved state. It then boots, and all data in memory is lost.',
   virtualNetworkMissing:
-    'Virtual machines keep running on the host, but their network adapters are not connected to a network.',
+    'Virtual machines keep running on the host, but their network adapters are not connected to a network. From 2012 R2, the cluster moves those with a protected network.',
   hostMemoryPressure:
     'A program on the host itself uses memory, so there may not be enough left to start virtual machines.',
   cpuMismatch:
@@ -95,7 +96,8 @@ export const FAULT_SUMMARIES: Record<FaultKind, string> = {
     'The application uses all memory that the virtual machine has now, also after a restart or a migration. Nothing fails.',
   duplicateIP:
     'The IP address and the name of the cluster fail on every node. Virtual machines are not affected.',
-  dcDown: 'Running clusters stay up. If no domain controller is left, no cluster service can start.',
+  dcDown:
+    'Running clusters stay up. In 2008 and 2008 R2, no cluster service can start once no domain controller is left.',
   dnsDown:
     'If no DNS server is left, cluster names still come Online but cannot be registered in DNS. Virtual machines are not affected.',
   computerObjectDeleted:

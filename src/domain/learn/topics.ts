@@ -34,7 +34,7 @@ const GROUPS = {
       id: 'patching',
       title: 'How do I patch without downtime?',
       story: ['updates-during-office-hours', 'a-whole-cluster-in-an-afternoon'],
-      lesson: ['drain-and-update'],
+      lesson: ['drain-and-update', 'checkpoints'],
       drill: ['restart-two-hosts', 'patch-night'],
     },
     {
@@ -72,7 +72,7 @@ const GROUPS = {
       title: 'What if the network or storage fails?',
       story: ['when-the-storage-is-gone', 'one-lun-or-many'],
       question: ['switch-failed', 'shared-lun', 'storage-timeout'],
-      lesson: ['two-of-everything', 'one-disk-one-owner', 'checkpoints'],
+      lesson: ['two-of-everything', 'one-disk-one-owner'],
       drill: ['the-file-server-froze', 'the-file-server-is-paused'],
     },
     {

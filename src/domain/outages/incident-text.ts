@@ -5,10 +5,10 @@ import { countedText, NOT_PRICED } from '../money/amount-text.ts';
 import type { SimMs } from '../units.ts';
 import type { ToldIncident } from './incidents.ts';
 
-/** Its time is that of the first outage, which can be later than its cause. Services can also fail without an incident. */
+/** Its time is that of the first outage, which can be later than its cause. */
 const titleOf = ({ planned, to }: ToldIncident): string => {
   if (to === null) return planned ? 'Planned downtime since' : 'Incident since';
-  return planned ? 'Last planned downtime began at' : 'Last incident among virtual machines began at';
+  return planned ? 'Last planned downtime began at' : 'Last incident began at';
 };
 
 const extentOf = ({ vms, unavailable, to }: ToldIncident): string => {
@@ -32,14 +32,11 @@ const waitOf = ({ to, vms, unavailable: { length }, waitMs }: ToldIncident): str
   return stillDownText(length === 1 ? one : several, length, waitMs);
 };
 
-/** Names its period, which can be much longer than the wait before it. */
-const costOf = ({ to, cost }: ToldIncident, clock: (at: SimMs) => string): string => {
+const costOf = ({ to, cost }: ToldIncident): string => {
   const { total, currency, isComplete, isGrowing } = cost;
   const amount = countedText(total, currency, isComplete);
   if (!isGrowing && total === 0 && isComplete) return `Cost: ${amount}, because ${NOT_PRICED}.`;
-  const began = clock(cost.from);
-  const period = isGrowing || to === null ? `since ${began}` : `from ${began} to ${clock(cost.to)}`;
-  return `Cost of all downtime ${period}, whatever its cause: ${amount}.`;
+  return `Cost${cost.hasOthers ? ' of several outages' : ''}${isGrowing || to === null ? ' so far' : ''}: ${amount}.`;
 };
 
 export const incidentText = (incident: ToldIncident, clock: (at: SimMs) => string): string =>
@@ -47,5 +44,5 @@ export const incidentText = (incident: ToldIncident, clock: (at: SimMs) => strin
     `${titleOf(incident)} ${clock(incident.from)}${incident.cause && `. Cause: ${incident.cause.replace(/\.$/, '')}`}.`,
     extentOf(incident),
     waitOf(incident),
-    costOf(incident, clock),
+    costOf(incident),
   );

@@ -19,3 +19,7 @@ export const countedUnder = (service: Staked, all: readonly Staked[]): string[] 
   }
   return names;
 };
+
+/** Its outages cost nothing only because no figures say what they cost. */
+export const isUnpriced = (service: Staked & { countedUnder: readonly string[] }): boolean =>
+  !hasOwnCost(service) && service.countedUnder.length === 0;

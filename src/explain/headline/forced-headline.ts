@@ -34,7 +34,8 @@ export const withTwoClusters = (usual: Headline, { tables, facts, at }: Datacent
     return { ...usual, detail: sentences(sentence, outcome, usual.detail) };
   return {
     tone: 'warning',
+    importance: 'outage',
     sentence,
-    detail: sentences(outcome, usual.tone === 'warning' && usual.sentence),
+    detail: outcome,
   };
 };

@@ -30,11 +30,14 @@ import type { Trouble } from '../problems/trouble.ts';
 import { updateLines } from './update-headline.ts';
 import { compareTexts } from '../../ui/text/natural-order.ts';
 import { wordsOf } from '../words.ts';
+import type { Weighed } from '../../domain/importance.ts';
 
 export type Headline = Lines & {
   tone: 'error' | 'busy' | 'warning' | 'good' | 'info' | 'calm';
   /** The setting that `detail` ends with. */
   setting?: AskedForm;
+  /** Its rank, where the tone does not tell it. */
+  importance?: Weighed['importance'];
 };
 
 /** How long good news is shown as such. */
@@ -45,6 +48,13 @@ export const weakestOf = (clusters: readonly ClusterHealth[]): ClusterHealth | u
   clusters.toSorted(
     (a, b) => Number(a.up) - Number(b.up) || Number(b.forced) - Number(a.forced) || a.survives - b.survives,
   )[0];
+
+export const hasNoSpare = ({ poolSpare, survives, forced }: ClusterHealth): boolean =>
+  (poolSpare ?? survives) === 0 || forced;
+
+/** Stopped and failed machines are listed as problems, so the other missing ones are on their way. */
+export const isAnyOnItsWay = (state: DatacenterState, problems: readonly Trouble[]): boolean =>
+  missingIn(state) > sumOf(problems, ({ claim }) => claim?.vms.length ?? 0);
 
 const STEPS: Partial<Record<Migration['phase']['kind'], string>> = {
   preparing: 'reserving memory',
@@ -252,7 +262,7 @@ const atRest = (state: DatacenterState, outage: Outage | null, problems: readonl
   const users = ended ? sentences(recap(ended, state), restoredText(ended, state)) : availability(state);
   const isResult = ended && lead;
   const quorum = weakest ? `${weakest.sentence}.` : '';
-  const isAtRisk = weakest !== undefined && ((weakest.poolSpare ?? weakest.survives) === 0 || weakest.forced);
+  const isAtRisk = weakest !== undefined && hasNoSpare(weakest);
   const ofEsx = esxText(state, lead);
   // Spare votes and servers are left out: memory may give way first, which the figure of spare nodes knows.
   const detail = sentences(
@@ -266,8 +276,7 @@ const atRest = (state: DatacenterState, outage: Outage | null, problems: readonl
     ...(isAtRisk && { tone: 'warning' as const }),
   };
   const isSplitNews = told && weakest?.isSplit && availableIn(state).serving > 0;
-  // Stopped and failed machines are listed as problems, so the others are on their way.
-  if (missing > sumOf(problems, ({ claim }) => claim?.vms.length ?? 0) && !isSplitNews)
+  if (isAnyOnItsWay(state, problems) && !isSplitNews)
     return {
       tone: isAtRisk || told?.tone === 'warning' ? 'warning' : 'busy',
       sentence: `${missingVms(state).length === 1 ? `${missingVms(state)[0].name} is` : formatQuantity(missing, 'virtual machine is', 'virtual machines are')} in planned downtime.`,
@@ -301,7 +310,11 @@ const withUsers = (headline: Headline, outage: Outage | null, state: DatacenterS
   const { vms, serving } = availableIn(state);
   if (vms === 0 || serving < vms || reasonsIn(state).length === 0) return headline;
   const lost = outage && restoredText(outage, state);
-  return { ...headline, detail: sentences(countText(state), lost, headline.detail) };
+  return {
+    ...headline,
+    importance: 'lostProtection',
+    detail: sentences(countText(state), lost, headline.detail),
+  };
 };
 
 const usualHeadline = (

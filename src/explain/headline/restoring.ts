@@ -2,7 +2,7 @@
 import { leftText, sentences } from '../../domain/diagnosis/wording.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { timeLeftMs } from '../../domain/machines/countdown.ts';
-import { joinedLoss, lossText, type CopyLoss } from '../../domain/replication/loss.ts';
+import { joinedLoss, losesAnything, lossText, type CopyLoss } from '../../domain/replication/loss.ts';
 import { formatCount, formatQuantity } from '../../format/format.ts';
 import { blockedIn } from '../../store/blocked.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
@@ -51,13 +51,17 @@ export const replicaLines = (down: readonly Vm[], state: DatacenterState): Lines
 const lostText = (what: string, lost: readonly CopyLoss[]): string =>
   lost.length === 0 ? '' : `The ${what} lost ${lossText(joinedLoss(lost), lost.length)}.`;
 
-/** Empty unless a restore or a failover to a replica ended the outage of one of its virtual machines. */
-export const restoredText = ({ hit, since }: Outage, { tables }: DatacenterState): string => {
+/** Empty unless a restore or a failover to a replica ended the outage of one of its virtual machines. `onlyLosses`: and lost something. */
+export const restoredText = (
+  { hit, since }: Pick<Outage, 'hit' | 'since'>,
+  { tables }: DatacenterState,
+  onlyLosses = false,
+): string => {
   const lostIn = (lastOf: (vm: Vm) => (CopyLoss & { at: number }) | null | undefined) =>
     hit.flatMap((id) => {
       const vm = tables.vms.get(id);
       const last = vm && lastOf(vm);
-      return last && last.at >= since ? last : [];
+      return last && last.at >= since && (!onlyLosses || losesAnything(last)) ? last : [];
     });
   return sentences(
     lostText(

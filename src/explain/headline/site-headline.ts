@@ -8,6 +8,7 @@ import type { Headline } from './headline.ts';
 import { briefly } from './headline-parts.ts';
 import type { Trouble } from '../problems/trouble.ts';
 import { wordsOf } from '../words.ts';
+import { losesAnything, lossText } from '../../domain/replication/loss.ts';
 
 const OUTCOME_SHOWN_MS = 30 * MINUTE;
 const GOOD_NEWS_MS = 10 * SECOND;
@@ -51,11 +52,13 @@ export const withFailover = (
     failover.unreached.length > 0 &&
     state.diagnosis.machines.some(({ blocker }) => blocker.kind === 'otherSubnet');
   // How long users waited is a figure of its own, and the row of a failed job has its reason.
-  const outcome = sentences(
-    failure !== null && `The failover to ${to} was not completed.`,
-    outcomeText({ ...failover, availableAt: null, failure: null }, words),
-    needsDns && `Update addresses and DNS in ${to}.`,
-  );
+  const outcomeWith = (lostMs: number | null) =>
+    sentences(
+      failure !== null && `The failover to ${to} was not completed.`,
+      outcomeText({ ...failover, availableAt: null, failure: null, workLostMs: lostMs }, words),
+      needsDns && `Update addresses and DNS in ${to}.`,
+    );
+  const outcome = outcomeWith(workLostMs);
   if (twoTruths?.until === null && !isStuck)
     return {
       tone: 'error',
@@ -71,9 +74,17 @@ export const withFailover = (
   const isThere = [...hosts.values()].some((it) => it.site === failover.to && it.vms.length > 0);
   const hasTakenOver = isThere && workLostMs !== null && failure === null;
   // Never "All is well": the other site may have fewer nodes and votes, or no domain controller.
-  if (!isLatest || state.at - toldAt > OUTCOME_SHOWN_MS)
+  if (!isLatest || ((usual.tone === 'error' || !hasTakenOver) && state.at - toldAt > OUTCOME_SHOWN_MS))
     return usual.tone === 'calm' && hasTakenOver ? { ...usual, sentence } : usual;
   if (usual.tone === 'error' || !hasTakenOver) return { ...usual, detail: sentences(usual.detail, outcome) };
+  const loss = { ...failover, workLostMs };
+  if (losesAnything(loss))
+    return {
+      tone: 'warning',
+      importance: 'workLost',
+      sentence: `The failover to ${to} lost ${lossText(loss)}.`,
+      detail: sentences(sentence, outcomeWith(null)),
+    };
   const tone = state.at - toldAt < GOOD_NEWS_MS ? 'good' : usual.tone === 'warning' ? 'warning' : 'info';
-  return { tone, sentence, detail: outcome };
+  return { tone, importance: 'outage', sentence, detail: outcome };
 };

@@ -52,17 +52,17 @@ const machinesOf = ({ vms, unavailable, deleted }: Incident, state: DatacenterSt
 };
 
 /** Returns null if it ended long ago, or before a loss that has taken nothing down yet. */
-const newsOf = (state: DatacenterState, loss: Fact | undefined) => {
+const newsOf = (state: DatacenterState, loss: Fact | undefined, newsMs: number) => {
   const { failure } = state.incidents;
   if (failure === null) return null;
   const machines = machinesOf(failure, state);
   const end = machines.open.length > 0 ? state.at : (failure.backAt ?? -Infinity);
-  return end < (loss?.at ?? state.at - NEWS_MS) ? null : { ...failure, ...machines, end };
+  return end < (loss?.at ?? state.at - newsMs) ? null : { ...failure, ...machines, end };
 };
 
-const latestLoss = ({ facts, at }: DatacenterState): Fact | undefined => {
+const latestLoss = ({ facts, at }: DatacenterState, newsMs: number): Fact | undefined => {
   const loss = facts.findLast(({ kind }) => LOSSES.has(kind));
-  return loss && at - loss.at < NEWS_MS ? loss : undefined;
+  return loss && at - loss.at < newsMs ? loss : undefined;
 };
 
 const DECISIONS: ReadonlySet<FactName> = new Set(['quorumKept', 'quorumLost', 'clusterDown']);
@@ -109,10 +109,10 @@ const quorumText = ({ kind, ids }: Fact, state: DatacenterState): string => {
 /** If a node was lost beside these, its vote would read as their result. */
 export const OF_STORAGE: ReadonlySet<Cause['fault']> = new Set(['arrayDown', 'lunLost']);
 
-const outageOf = (state: DatacenterState): Outage | null => {
+export const outageOf = (state: DatacenterState, newsMs: number): Outage | null => {
   const { tables, facts } = state;
-  const latest = latestLoss(state);
-  const news = newsOf(state, latest);
+  const latest = latestLoss(state, newsMs);
+  const news = newsOf(state, latest, newsMs);
   const begins = news?.from ?? latest?.at;
   if (begins === undefined) return null;
   const { hit = [], open = [], because = [], end = begins } = news ?? {};
@@ -160,4 +160,4 @@ const outageOf = (state: DatacenterState): Outage | null => {
   };
 };
 
-export const currentOutage = stableValue(outageOf);
+export const currentOutage = stableValue((state) => outageOf(state, NEWS_MS));

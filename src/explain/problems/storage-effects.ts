@@ -1,15 +1,15 @@
 /** Faults in effect on storage. */
 import type { CloudFaults } from '../../domain/faults/cloud-faults.ts';
 import type { StorageFaults } from '../../domain/faults/storage-faults.ts';
-import type { HostId, VmId } from '../../domain/ids.ts';
+import type { ClusterId, HostId } from '../../domain/ids.ts';
 import type { Lun } from '../../domain/records/hardware.ts';
-import type { Tables } from '../../store/datacenter-store.ts';
 import { witnessName } from '../../domain/clusters/quorum.ts';
 import { storagePaths } from '../../store/storage-paths.ts';
 import { formatDuration, formatMB, formatQuantity } from '../../format/format.ts';
 import type { Around, Effect, Effects } from './trouble.ts';
 import type { PoolFaults } from '../../domain/faults/pool-faults.ts';
 import { withDetail } from '../../domain/diagnosis/predicate.ts';
+import { WITNESS_FAULTS } from '../../domain/clusters/witness-faults.ts';
 
 const pathsText = ({ tables }: Around, host: HostId): Effect => {
   // A host that is not running has no paths to count.
@@ -21,17 +21,21 @@ const pathsText = ({ tables }: Around, host: HostId): Effect => {
     : { severity: 'warning', text: `has lost ${of - up} of ${formatQuantity(of, 'storage path')}` };
 };
 
-/** Windows Server 2008 R2 pauses only machines with a disk that can grow there. */
-export const spaceEffect = ({ sizeMB, usedMB, vms }: Lun, tables: Tables): Effect => {
+/** Machines stay paused after space is freed, so only the diagnosis knows whether the LUN is still in their way. */
+export const spaceEffect = ({ id, sizeMB, usedMB }: Lun, { machines }: Around['diagnosis']): Effect => {
   const text = `has ${formatMB(sizeMB - usedMB)} of free space left`;
-  const isPaused = (id: VmId): boolean => {
-    const phase = tables.vms.get(id)?.phase;
-    return phase?.kind === 'paused' && phase.outOfSpace;
-  };
-  return vms.some(isPaused)
+  return machines.some(({ blocker }) => blocker.kind === 'lunFull' && blocker.lun === id)
     ? { severity: 'serious', ...withDetail(text, 'virtual machines on it are paused') }
     : { severity: 'warning', text };
 };
+
+/** The fault of a witness outlasts a change to another kind of witness, but no longer matters. */
+const ofWitness =
+  (text: string) =>
+  ({ kind, cluster }: { kind: string; cluster: ClusterId }, { tables }: Around): Effect | null =>
+    WITNESS_FAULTS[tables.clusters.get(cluster)?.quorumModel ?? 'NM'] === kind
+      ? { severity: 'warning', text }
+      : null;
 
 export const storageEffects: Effects<StorageFaults & CloudFaults & PoolFaults> = {
   storagePathLoss: ({ host }, around) => pathsText(around, host),
@@ -65,26 +69,41 @@ export const storageEffects: Effects<StorageFaults & CloudFaults & PoolFaults> =
   drivePulled: () => ({ severity: 'warning', text: 'is missing a drive' }),
   cacheDriveFailure: () => ({ severity: 'warning', text: 'has a failed cache drive' }),
   poolFill: () => ({ severity: 'warning', ...withDetail('is full', 'a failed drive cannot be repaired') }),
-  cloudKeyChanged: () => ({ severity: 'warning', text: 'has an outdated key for its cloud witness' }),
-  witnessShareDown: () => ({ severity: 'warning', text: 'cannot reach its file share witness' }),
-  witnessSlow: ({ cluster, answerMs }, { tables }) => ({
-    severity: 'warning',
-    text: `has a ${witnessName(tables.clusters.get(cluster)?.quorumModel ?? 'NDM')} that takes ${formatDuration(answerMs)} to respond`,
-  }),
+  cloudKeyChanged: ofWitness('has an outdated key for its cloud witness'),
+  witnessShareDown: ofWitness('cannot reach its file share witness'),
+  witnessSlow: ({ cluster, answerMs }, { tables }) => {
+    const model = tables.clusters.get(cluster)?.quorumModel ?? 'NM';
+    if (model === 'NM') return null;
+    return {
+      severity: 'warning',
+      text: `has a ${witnessName(model)} that takes ${formatDuration(answerMs)} to respond`,
+    };
+  },
   reservationStolen: null,
-  lunFill: ({ lun: id }, { tables }) => {
+  lunFill: ({ lun: id, freeMB }, { tables, diagnosis }) => {
     const lun = tables.luns.get(id);
     if (!lun) return null;
     // Nobody can read the free space of a disk that is gone.
     if (lun.broken || lun.lost || tables.arrays.get(lun.array)?.down) return null;
+    // It has been extended, or other files were deleted.
+    if (lun.space === 'enough' && lun.sizeMB - lun.usedMB > freeMB) return null;
     // A name such as Witness or Spare does not say what it is.
     return {
-      ...spaceEffect(lun, tables),
+      ...spaceEffect(lun, diagnosis),
       ...(!/lun|volume|csv/i.test(lun.name) && { name: `The LUN ${lun.name}` }),
     };
   },
   dirtyVolume: null,
-  witnessDiskFail: () => ({ severity: 'warning', text: 'has a failed witness disk' }),
+  witnessDiskFail: ({ cluster }, { tables }) => {
+    const lun = [...tables.luns.values()].find((it) => it.broken && it.cluster === cluster);
+    const witness = tables.clusters.get(cluster)?.witness;
+    const disk = witness && tables.resources.get(witness)?.lun;
+    const isWitness = disk && tables.luns.get(disk)?.broken;
+    return {
+      severity: 'warning',
+      text: isWitness || !lun ? 'has a failed witness disk' : `has a failed disk, ${lun.name}`,
+    };
+  },
   prUnsupported: () => ({
     severity: 'warning',
     ...withDetail('does not support persistent reservations', 'its disks cannot move to another node'),

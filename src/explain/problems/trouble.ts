@@ -7,10 +7,11 @@ import type { NameOf } from '../../domain/outages/fact-text.ts';
 import type { FaultKind, FaultOf } from '../../domain/faults.ts';
 import type { AnyId, FaultId, VmId } from '../../domain/ids.ts';
 import type { SimMs } from '../../domain/units.ts';
-import type { Tables } from '../../store/datacenter-store.ts';
+import type { DatacenterState } from '../../store/datacenter-store.ts';
 
-/** The steps for replicas that give up no data, so that one button takes them for all. */
+/** The steps for replicas that give up no saved data, so that one button takes them for all. */
 export const FOR_ALL_REPLICAS = [
+  'turnOffReplica',
   'resyncVmReplication',
   'resumeVmReplication',
   'startInitialReplication',
@@ -44,7 +45,7 @@ export type Trouble = Predicate & {
   remedy: Remedy | null;
 };
 
-export type Around = { tables: Tables; nameOf: NameOf; now: SimMs };
+export type Around = Pick<DatacenterState, 'tables' | 'diagnosis'> & { nameOf: NameOf; now: SimMs };
 
 /** What a fault in effect does. `on` and `name`: left out for the first thing that the fault names. */
 export type Effect = Predicate & { severity: Severity; on?: AnyId; name?: string; reason?: string };

@@ -68,8 +68,8 @@ const ofFault = ({ id, fault, since }: ActiveFault, around: Around): Trouble | n
 };
 
 const troublesOf = (state: DatacenterState): Trouble[] => {
-  const { tables, at } = state;
-  const around: Around = { tables, nameOf: nameOfIn(tables), now: at };
+  const { tables, diagnosis, at } = state;
+  const around: Around = { tables, diagnosis, nameOf: nameOfIn(tables), now: at };
   const explained = new Set<AnyId>();
   // Faults that read the same are one row, with the repair of the newest.
   const ofFaults = new Map<string, Trouble>();

@@ -43,6 +43,8 @@ it('given all figures, when the currency and a price change, then defaults are c
   fireEvent.click(await screen.findByRole('button', { name: 'Change all figures…' }));
   const dialog = within(await screen.findByRole('dialog'));
   type(dialog.getByRole('textbox', { name: 'Currency' }), '€');
+  fireEvent.click(dialog.getByText('Use these figures'));
+  expect(dialog.getByLabelText('Value of one US dollar (€)').getAttribute('aria-invalid')).toBe('true');
   type(dialog.getByLabelText('Value of one US dollar (€)'), '0,5');
   expect(dialog.getByLabelText('iSCSI switch (€)')).toHaveProperty('value', '225');
   expect(dialog.getByLabelText('Cost of an employee’s hour (€)')).toHaveProperty('value', '13.54');

@@ -20,14 +20,17 @@ export type Draft = { restoreDefaults: boolean; typed: Partial<Record<Field, str
 const valueOf = (typed: Typed): number | undefined => ('value' in typed ? typed.value : undefined);
 
 export const readDraft = (
-  { restoreDefaults, typed }: Draft,
+  { restoreDefaults, typed: given }: Draft,
   present: Money,
   amounts: readonly VmAmount[],
   basis: Basis,
 ) => {
   const defaults = Object.fromEntries(FIGURE_NAMES.map((name) => [name, usualOf(name, basis)]));
   const before = restoreDefaults ? { ...present, ...defaults, currency: '$' } : present;
-  const currency = (typed.currency ?? before.currency).trim();
+  const currency = (given.currency ?? before.currency).trim();
+  // Another currency asks for its rate, or $100 would become €100.
+  const typed: Draft['typed'] =
+    currency === before.currency ? given : { exchangeRate: currency === '$' ? '1' : '', ...given };
   const rateText = typed.exchangeRate ?? typedText(before.exchangeRate);
   const exchangeRate = valueOf(readAmount(rateText, FIGURES.exchangeRate, currency)) ?? before.exchangeRate;
   // Defaults follow the value of the dollar; the user's own amounts stay as they are.

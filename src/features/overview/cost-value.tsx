@@ -2,26 +2,32 @@
 import { useIncidentCost } from '../../client/impact.ts';
 import { amountText } from '../../domain/money/amount-text.ts';
 import type { PeriodCost } from '../../domain/money/period-cost.ts';
-import { shownIncident } from '../../domain/outages/incidents.ts';
-import { useClockText, type ClockText } from '../../store/clock.ts';
+import { shownIncident, type Incident } from '../../domain/outages/incidents.ts';
+import { useClockText } from '../../store/clock.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { LinkButton } from '../../ui/controls/link-button.tsx';
 import { PendingFigure } from './calculating.tsx';
+import { useAnswer } from '../../client/use-current.ts';
+import { isUnpriced } from '../../domain/services/counted-under.ts';
 
-/** The amount is that of all downtime in a period, which begins again with each incident, so the note always names it. */
-const noteOf = (cost: PeriodCost, isOpen: boolean, clock: ClockText): string => {
-  const { currency, perHour, isGrowing, from, to, recoveryMs, hasOthers } = cost;
-  const lasts = isOpen || isGrowing;
-  const span = lasts ? `since ${clock(from)}` : `from ${clock(from)} to ${clock(to)}`;
-  const period = `${!lasts && perHour > 0 && !hasOthers ? 'only ' : ''}${span}${hasOthers ? ', including other outages' : ''}`;
-  if (perHour > 0) return `${period}; now ${amountText(perHour, currency)} an hour`;
-  return recoveryMs > 0 && !hasOthers ? `${period}, including recovery` : period;
+const noteOf = ({ currency, perHour, hasOthers }: PeriodCost, incident: Incident | null): string => {
+  if (perHour > 0) return `now ${amountText(perHour, currency)} an hour`;
+  if (!incident) return 'last service problem';
+  return hasOthers ? 'several outages' : incident.planned ? 'this downtime' : 'this outage';
+};
+
+/** Whether an incident that cost nothing has stopped a service without a price. "$0" would call that harmless. */
+const useIsUnpriced = (free: Incident | null): boolean => {
+  const { items = [] } = useAnswer('services', { enabled: free !== null }).data ?? {};
+  const hit = new Set<string>(free?.vms);
+  return items.some((it) => isUnpriced(it) && it.unavailableMs > 0 && it.machines.some((id) => hit.has(id)));
 };
 
 export function CostValue({ onOpen }: { onOpen: () => void }) {
   const { cost, isOutdated } = useIncidentCost();
   const clock = useClockText();
   const incident = useDatacenter(({ incidents }) => shownIncident(incidents));
+  const hasNoPrice = useIsUnpriced(cost?.isComplete && cost.total + cost.perHour === 0 ? incident : null);
   if (!cost) return <PendingFigure />;
   const hasLoss = cost.total + cost.perHour > 0;
   return (
@@ -31,11 +37,13 @@ export function CostValue({ onOpen }: { onOpen: () => void }) {
         aria-busy={isOutdated}
         className={cost.isGrowing ? 'overview-error' : hasLoss ? undefined : 'overview-zero'}
       >
-        {amountText(cost.total, cost.currency)}
+        {hasNoPrice ? 'No price' : amountText(cost.total, cost.currency)}
       </b>{' '}
-      <small>
+      <small
+        title={hasLoss ? `From ${clock(cost.from)} to ${cost.isGrowing ? 'now' : clock(cost.to)}` : undefined}
+      >
         {(hasLoss || (incident && cost.isComplete)) && (
-          <LinkButton onClick={onOpen}>{noteOf(cost, incident?.to === null, clock)}</LinkButton>
+          <LinkButton onClick={onOpen}>{noteOf(cost, incident)}</LinkButton>
         )}
       </small>
     </>

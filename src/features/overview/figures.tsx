@@ -18,6 +18,9 @@ import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { CostValue } from './cost-value.tsx';
 import { ToleranceValue } from './tolerance-value.tsx';
 
+/** So many fit into the one line below a figure, in a window of 1280 px. */
+const CAPTION_LETTERS = 28;
+
 const hasEsx = stableValue(({ tables }) => [...tables.hosts.values()].some(({ esx }) => Boolean(esx)));
 
 export function Figures({ goTo }: Pick<ViewProps, 'goTo'>) {
@@ -45,15 +48,18 @@ type FigureProps = {
   value: string;
   unit?: string;
   tone?: 'error' | 'warning' | 'busy' | 'zero' | false;
+  /** What the caption has no room for. */
+  tip?: string;
   children?: ReactNode;
 };
 
-function Figure({ name, value, unit, tone, children }: FigureProps) {
+function Figure({ name, value, unit, tone, tip, children }: FigureProps) {
   return (
     <div>
       <dt>{name}</dt>
       <dd>
-        <b className={tone ? `overview-${tone}` : undefined}>{value}</b> {unit} <small>{children}</small>
+        <b className={tone ? `overview-${tone}` : undefined}>{value}</b> {unit}{' '}
+        <small title={tip}>{children}</small>
       </dd>
     </div>
   );
@@ -85,20 +91,22 @@ function Available() {
     failed > 0 && `${formatCount(failed)} down`,
     left > 0 && `${formatCount(left)} stopped after a failure`,
     frozen > 0 && `${formatCount(frozen)} frozen`,
-    waiting > 0 && `I/O paused on ${formatQuantity(waiting, 'running machine')}`,
+    waiting > 0 && `I/O paused on ${formatQuantity(waiting, 'machine')}`,
     planned > 0 && `${formatCount(planned)} in planned downtime`,
     coming > 0 && `${formatCount(coming)} being created`,
     off > 0 && `${formatCount(off)} ${off === vms && serving === 0 ? '' : 'more '}not started`,
-  ];
+  ].filter(Boolean);
+  const all = missing.join(', ');
   return (
     <Figure
       name="Machines available"
       value={formatCount(serving)}
       unit={`of ${formatCount(vms)}`}
       tone={failed + frozen > 0 && 'error'}
+      tip={all}
     >
-      {missing.filter(Boolean).join(', ') ||
-        (services > 0 && `but ${formatQuantity(services, 'service is', 'services are')} unavailable`)}
+      {(all.length > CAPTION_LETTERS ? missing[0] : all) ||
+        (services > 0 && `but ${formatQuantity(services, 'service is', 'services are')} down`)}
     </Figure>
   );
 }
@@ -141,16 +149,16 @@ function Waiting({ goTo }: Pick<ViewProps, 'goTo'>) {
   if (to === null)
     return (
       <Figure name="Machine downtime" value={text} tone={planned ? 'busy' : 'error'}>
-        {isMigration
-          ? 'for a quick migration'
-          : planned
-            ? 'so far, planned'
-            : `in the outage since ${clock(wait.since!)}`}
+        {isMigration ? 'for a quick migration' : planned ? 'so far, planned' : `since ${clock(wait.since!)}`}
       </Figure>
     );
   return (
-    <Figure name={isEarlier ? 'Earlier downtime' : 'Longest downtime'} value={text}>
-      {`in ${planned ? 'planned work' : 'the outage'} until ${clock(to)}. `}
+    <Figure
+      name={isEarlier ? 'Earlier downtime' : 'Longest downtime'}
+      value={text}
+      tip={`Until ${clock(to)}`}
+    >
+      {planned && 'planned. '}
       {vm && (
         <LinkButton
           label={`Why was ${vm.name} down?`}

@@ -1,22 +1,17 @@
 /** The headline. In an untouched datacenter, a failover is one click away. */
 import { useState } from 'react';
-import { useServiceTroubles } from '../../client/impact.ts';
 import { useOrder } from '../../client/order.tsx';
 import { isFirstResult, isUntouched, useInject } from '../../explain/film/first-failover.ts';
 import { Band, useHeadline } from '../../widgets/headline-band.tsx';
 import type { Headline } from '../../explain/headline/headline.ts';
-import { endedHeadline } from '../../explain/headline/outage-headline.ts';
-import { currentOutage } from '../../explain/outages/outage.ts';
-import { servicesHeadline } from '../../explain/headline/services-headline.ts';
 import { SiteButton } from '../../widgets/site-button.tsx';
 import type { Host } from '../../domain/records/hardware.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
-import { useDatacenter } from '../../store/hooks.tsx';
 import { useDerived, useReadOnly } from '../../store/rows.ts';
 import { stableValue } from '../../store/stable-rows.ts';
 import { Button } from '../../ui/controls/button.tsx';
 import { useIsColumn, useIsTouch } from '../../ui/layout/column.ts';
-import { useProblems } from './problems.ts';
+import { useServiceTroubles } from '../../client/impact.ts';
 
 /** The node for a first failover. The first node owns the witness, whose takeover would be a second story. */
 export const firstVictim = stableValue((state: DatacenterState): Pick<Host, 'id' | 'name'> | undefined => {
@@ -29,40 +24,20 @@ export const firstVictim = stableValue((state: DatacenterState): Pick<Host, 'id'
 
 export const firstResult = stableValue(isFirstResult);
 
-/** The result of the first failover stays good news, unless more than the dead host is seriously wrong. */
-const useFirstResult = (): Headline | null => {
-  const outage = useDerived(currentOutage);
-  const isResult = useDerived(firstResult);
-  const state = useDatacenter((all) => all);
-  const isAlone = useProblems().every(
-    ({ severity, remedy }) => severity !== 'serious' || remedy?.name === 'healFault',
-  );
-  if (!isResult || !isAlone || typeof outage?.overAt !== 'number' || outage.hit.length === 0) return null;
-  return { tone: 'good', ...endedHeadline(outage, state) };
-};
-
 const welcome = (isTouch: boolean): Headline => ({
   tone: 'calm',
   sentence: 'A simulated Hyper-V cluster. Break it.',
   detail: `${isTouch ? 'Tap' : 'Click'} anything below.`,
 });
 
-/** Services can be slow, or still recovering, while nothing is wrong with any host or virtual machine. */
-const useHeadlineWithServices = (): Headline => {
-  const headline = useHeadline();
-  const troubled = useServiceTroubles()?.troubled ?? [];
-  return headline.tone === 'calm' && troubled.length > 0 ? servicesHeadline(troubled, headline) : headline;
-};
-
 export function OverviewBand() {
-  const headline = useHeadlineWithServices();
-  const result = useFirstResult();
+  const headline = useHeadline(useServiceTroubles()?.troubled);
   const isFirst = useDerived(firstVictim) !== undefined;
   const isTouch = useIsTouch();
   const isColumn = useIsColumn();
   const usual = isFirst && headline.tone === 'calm' ? welcome(isTouch) : headline;
   return (
-    <Band headline={(headline.tone !== 'error' && result) || usual}>
+    <Band headline={usual}>
       <SiteButton />
       {/* A datacenter can begin with a warning, which is no reason to hide the way to its first failover. */}
       {!isColumn && headline.tone !== 'error' && <FirstButton />}

@@ -78,12 +78,7 @@ describe('before anything happened', () => {
     runUntil(3_900);
     expect(document.activeElement?.textContent).toBe('NODE2 lost power. 2 virtual machines are unavailable.');
     await waitFor(() =>
-      expect(figures()).toEqual([
-        '6 of 8 2 down',
-        '3 s in the outage since 08:00:00',
-        expect.any(String),
-        '1 more node',
-      ]),
+      expect(figures()).toEqual(['6 of 8 2 down', '3 s since 08:00:00', expect.any(String), '1 more node']),
     );
   });
 

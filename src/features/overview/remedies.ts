@@ -33,7 +33,7 @@ const LABELS: Record<Exclude<Remedy['name'], 'healFault'>, string> = {
 
 export const remedyLabel = (remedy: Remedy, { faults, vms }: Tables): string => {
   if ('vms' in remedy && remedy.vms.length > 1)
-    return `${LABELS[remedy.name]} ${remedy.vms.length === 2 ? 'both' : `all ${formatCount(remedy.vms.length)}`}`;
+    return `${remedy.name === 'turnOffReplica' ? 'Turn off' : LABELS[remedy.name]} ${remedy.vms.length === 2 ? 'both' : `all ${formatCount(remedy.vms.length)}`}`;
   // A row of several replicas offers a step that gives up data for one at a time.
   if ('args' in remedy && remedy.name !== 'healFault' && 'vm' in remedy.args)
     return `${LABELS[remedy.name]}: ${vms.get(remedy.args.vm)?.name}`;

@@ -22,22 +22,19 @@ function Note({ cluster, nodes, limit, needed, neededByVms, isDown }: NoteProps)
   const nameOf = useNameOf();
   const quorum = <Explained word={clusterWord(cluster)}>quorum</Explained>;
   if (limit === null) return 'or more';
-  if (nodes !== 0 && limit.keepsQuorum) return 'if more fail, machines may stay down';
+  if (nodes !== 0 && limit.keepsQuorum) return `losing ${limit.hosts.length} leaves machines down`;
   if (nodes !== 0) return cluster.members < cluster.nodes && <>limited by {quorum}</>;
   if (limit.hosts.length === 0) return <>it is about to lose {quorum}</>;
-  // While the sides compete, a node may be needed only for its vote, although the other side would keep quorum.
-  if (cluster.isSplit && limit.keepsQuorum && !needed) return null;
-  // Which nodes the machines need depends on where they start.
-  if (isDown && limit.keepsQuorum && !needed) return 'if one fails, machines may stay down';
+  // While the sides compete, a node may be needed only for its vote. Which nodes stopped machines need depends on where they start.
+  if ((cluster.isSplit || isDown) && limit.keepsQuorum && !needed) return null;
   const hosts = needed ?? neededByVms ?? limit.hosts;
-  const names =
-    hosts.length > 2 && hosts.length >= cluster.members ? 'every active node' : namesOf(hosts, { nameOf });
-  return limit.keepsQuorum && !needed ? (
-    `${neededByVms ? 'its machines need' : formatQuantity(limit.down, 'machine needs', 'machines need')} ${names}`
-  ) : (
-    <>
-      {quorum} needs {names}
-    </>
+  const all = hosts.length === 2 ? 'both nodes' : 'every node';
+  const several = hosts.length >= cluster.members ? all : `${hosts.length} specific nodes`;
+  return (
+    <span title={namesOf(hosts, { nameOf })}>
+      {limit.keepsQuorum && !needed ? 'VMs need' : <>{quorum} needs</>}{' '}
+      {hosts.length === 1 ? nameOf(hosts[0]) : several}
+    </span>
   );
 }
 
@@ -72,8 +69,8 @@ function SpareNodes({ cluster }: Props) {
   // A 0 holds whatever else is down or undecided.
   const doubt =
     (isUpdating && 'during updates') ||
-    (played && cluster.isSplit && 'while the cluster is split') ||
-    (played !== 0 && (data?.isMoot || isAllDown) && (isDown ? 'while machines are down' : 'at the moment'));
+    (played && cluster.isSplit && 'during a split') ||
+    (played !== 0 && (data?.isMoot || isAllDown) && (isDown ? 'during an outage' : 'at the moment'));
   const isUncounted = played === null && hasSilent;
   if (isUncounted || (!isVeiled && doubt))
     return (
@@ -105,7 +102,7 @@ export function ToleranceValue({ cluster }: Props) {
       <b className={up ? 'overview-warning' : 'overview-error'}>{up ? 'Forced' : 'Down'}</b>{' '}
       <small>
         {!up && votes >= need ? (
-          `${stop}; ${votes} of ${formatQuantity(total, 'vote')}`
+          stop
         ) : (
           <>
             {votes} of {formatQuantity(total, 'vote')};{' '}

@@ -1,7 +1,7 @@
 /** The columns of the Services grid. */
 import { amountText } from '../../domain/money/amount-text.ts';
 import type { DownSpan } from '../../domain/outages/recent.ts';
-import { hasOwnCost } from '../../domain/services/counted-under.ts';
+import { hasOwnCost, isUnpriced } from '../../domain/services/counted-under.ts';
 import { SERVICE_STATES } from '../../domain/services/service.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { STRIP_COLUMN } from '../../widgets/dashboard/outage-columns.tsx';
@@ -10,7 +10,7 @@ import { capitalized } from '../../widgets/service-state.tsx';
 import { formatCount, formatDuration, formatElapsed } from '../../format/format.ts';
 import type { GridColumn } from '../../ui/grid/grid-types.ts';
 import { StatusBadge } from '../../ui/controls/status-badge.tsx';
-import { badgeOf, hasOnlyIndirectUsers, isUnpriced, type ShownService } from './shown-service.ts';
+import { badgeOf, hasOnlyIndirectUsers, type ShownService } from './shown-service.ts';
 
 const figure = { grow: 0, numeric: true, unsearchable: true } as const;
 const causeOf = ({ trouble, isFrozen, isPaused }: ShownService): string => {

@@ -19,7 +19,8 @@ import { PlainTable } from '../../ui/controls/plain-table.tsx';
 import { PropertyColumns, PropertyList } from '../../ui/controls/property-list.tsx';
 import { Tabs } from '../../ui/controls/tabs.tsx';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
-import { hasOnlyIndirectUsers, isUnpriced, type ShownService } from './shown-service.ts';
+import { hasOnlyIndirectUsers, type ShownService } from './shown-service.ts';
+import { isUnpriced } from '../../domain/services/counted-under.ts';
 
 type DetailsProps = Pick<ViewProps, 'tab' | 'onTab' | 'onSelect' | 'goTo'> & {
   service: ShownService;
@@ -70,7 +71,7 @@ const costsOf = (service: ServiceStatus, all: readonly ServiceStatus[], currency
   return [
     {
       name: 'An hour down',
-      value: `${amountText(stakePerHour, currency)} at this time${stopsOthers ? ', including the services that stop within that hour' : ''}`,
+      value: `${amountText(stakePerHour, currency)} at this time${stopsOthers ? ', with its dependents' : ''}`,
     },
     {
       name: 'Total cost',

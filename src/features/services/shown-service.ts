@@ -1,5 +1,4 @@
 /** A service as this view shows it. */
-import { hasOwnCost } from '../../domain/services/counted-under.ts';
 import type { ServiceState } from '../../domain/services/service.ts';
 import type { ServiceStatus, ServiceTroubles } from '../../domain/services/status.ts';
 import { statusOfService } from '../../widgets/service-state.tsx';
@@ -41,10 +40,6 @@ export const shownServices = (
 /** People use it only through the services that need it. */
 export const hasOnlyIndirectUsers = ({ users, countedUnder }: ServiceStatus): boolean =>
   users === 0 && countedUnder.length > 0;
-
-/** Its outages cost nothing only because no figures say what they cost. */
-export const isUnpriced = (service: ServiceStatus): boolean =>
-  !hasOwnCost(service) && service.countedUnder.length === 0;
 
 export const badgeOf = ({
   state,

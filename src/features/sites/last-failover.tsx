@@ -25,7 +25,8 @@ export function LastFailover({ site, failover }: { site: Site; failover: SiteFai
   const words = wordsOf(useDatacenter((state) => state));
   const job = useEntity('jobs', failover.job);
   const { forced, to, startedAt, endedAt, workLostMs } = failover;
-  const ms = recoveryMs(failover);
+  // The time counts only the machines that were started.
+  const ms = failover.leftOff.length > 0 ? null : recoveryMs(failover);
   const unknown = endedAt === null ? 'Not known yet' : 'Not reached';
   // The two figures stand above the text.
   const remarks = outcomeText({ ...failover, availableAt: null, workLostMs: null }, words);

@@ -1,70 +1,108 @@
 /** What an audience asks to see broken. Each request chooses its object, so that a clicker is enough. */
 import type { Fault } from '../../domain/faults.ts';
+import type { HostId, NetworkId } from '../../domain/ids.ts';
 import { listed } from '../../domain/text/listed.ts';
+import type { CaseKind } from '../../domain/weak-points/analysis.ts';
 import { partsOf } from '../../explain/picture/parts.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { EVERYTHING, framing } from './picture/framing.ts';
+import type { Members } from '../../domain/weak-points/page/rows.ts';
+import { drawingsOf } from '../../widgets/plan-picture/drawing.ts';
+import { membersOf } from '../../widgets/risk-tiles/members.ts';
 
-/** Without `faults`, `about` says why there is nothing to break. */
-type Request = { label: string; about: string; faults: Fault[] };
+type Choice = { name: string; fault: Fault };
 
-const request = (
-  label: string,
-  found: [about: string, ...faults: Fault[]] | false | undefined,
-  none: string,
-): Request => {
-  const [about, ...faults] = found || [none];
-  return { label, about, faults };
+/** A tile of Risks. */
+export type Asked = { kind: CaseKind; members: Members };
+
+/**
+ * Without `faults`, `about` says why there is nothing to break. With `asked`, Risks decides among the `choices`, and
+ * `faults` serve if it names none of them.
+ */
+export type Request = {
+  label: string;
+  about: string;
+  faults: Fault[];
+  choices: Choice[];
+  asked?: () => Asked;
 };
 
-/** Each takes the next object in the picture that still works. Of hosts, that is the selected one, and then the busiest. */
+const WORDS = {
+  host: ['A host', 'Cuts the power to', 'the host', 'No host is running.'],
+  pair: ['Two hosts', 'Cuts the power to', 'the two hosts', 'Fewer than two hosts are running.'],
+  switch: ['A switch', 'Turns off the switch of', 'the network', 'No switch is working.'],
+  drive: ['A drive', 'Fails a drive of', 'the host', 'No host is running.'],
+  array: ['An array', 'Turns off', 'the array', 'No array is working.'],
+  site: ['A site', 'Takes down', 'the site', 'No site is running.'],
+};
+
+const membersIn = (state: DatacenterState, host: HostId): Members =>
+  membersOf(drawingsOf(state)).find(({ hosts }) => hosts.has(state.tables.hosts.get(host)!.name))!;
+
+export const faultsFor = ({ faults, choices }: Request, names: readonly string[]): Fault[] => {
+  const named = choices.filter(({ name }) => names.includes(name));
+  return named.length === faults.length ? named.map(({ fault }) => fault) : faults;
+};
+
+/** The choices are the parts in the picture that still work, the likeliest first. A selected host is taken without asking. */
 export const requestsOf = (state: DatacenterState, selected: string | null): Request[] => {
   const { tables } = state;
   const frames = framing(tables, EVERYTHING, [selected ?? '']);
-  const frame = frames.find(({ hosts }) => hosts.some((id) => id === selected)) ?? frames.at(0);
+  const frame =
+    frames.find(({ hosts }) => hosts.some((id) => id === selected)) ??
+    frames.find(
+      ({ cluster, hosts }) => cluster && hosts.some((id) => tables.hosts.get(id)!.vms.length > 0),
+    ) ??
+    frames.at(0);
   if (!frame) return [];
+  const request = (kind: keyof typeof WORDS, choices: Choice[]): Request => {
+    const [label, verb, noun, none] = WORDS[kind];
+    const count = kind === 'pair' ? 2 : 1;
+    if (choices.length < count) return { label, about: none, faults: [], choices };
+    const first = choices.slice(0, count);
+    const faults = first.map(({ fault }) => fault);
+    return choices.length === count || ('host' in faults[0] && faults[0].host === selected)
+      ? { label, faults, choices, about: `${verb} ${listed(first.map(({ name }) => name))}.` }
+      : {
+          label,
+          faults,
+          choices,
+          about: `${verb} ${noun} with the most at stake.`,
+          asked: () => ({ kind, members: membersIn(state, frame.hosts[0]) }),
+        };
+  };
   const hosts = [...new Set([frame, ...frames].flatMap((one) => one.hosts))]
     .map((id) => tables.hosts.get(id)!)
     .filter(({ power }) => power.kind !== 'off')
     .toSorted((a, b) => Number(b.id === selected) - Number(a.id === selected) || b.vms.length - a.vms.length);
-  const ofHosts = (label: string, count: number, none: string) => {
-    const some = hosts.slice(0, count);
-    const faults = some.map(({ id }): Fault => ({ kind: 'nodePowerLoss', host: id }));
-    const about = `Cuts the power to ${listed(some.map(({ name }) => name))}.`;
-    return request(label, some.length === count && [about, ...faults], none);
-  };
+  const ofHosts = (kind: 'nodePowerLoss' | 'driveFailure') =>
+    hosts.map(({ id, name }): Choice => ({ name, fault: { kind, host: id } }));
   const { switches, arrays, rooms } = partsOf(state, frame);
-  const network = switches.find((one) => one.state !== 'failed');
-  const array = arrays.find((one) => one.state !== 'failed');
-  const site = rooms.find((one) => one.state !== 'failed' && one.hosts.length > 0);
+  const works = (part: { state: string }) => part.state !== 'failed';
+  const forGuests = (id: NetworkId) => Number(tables.networks.get(id)!.purpose === 'guest');
   return [
-    ofHosts('A host', 1, 'No host is running.'),
-    ofHosts('Two hosts', 2, 'Fewer than two hosts are running.'),
+    request('host', ofHosts('nodePowerLoss')),
+    request('pair', ofHosts('nodePowerLoss')),
     request(
-      'A switch',
-      network && [`Turns off the switch of ${network.name}.`, { kind: 'networkDown', network: network.id }],
-      'No switch is working.',
+      'switch',
+      switches
+        .filter(works)
+        .toSorted((a, b) => forGuests(b.id) - forGuests(a.id))
+        .map(({ id, name }) => ({ name, fault: { kind: 'networkDown', network: id } })),
     ),
     arrays.some(({ pool }) => pool)
-      ? request(
-          'A drive',
-          hosts.length > 0 && [
-            `Fails a drive of ${hosts[0].name}.`,
-            { kind: 'driveFailure', host: hosts[0].id },
-          ],
-          'No host is running.',
-        )
+      ? request('drive', ofHosts('driveFailure'))
       : request(
-          'An array',
-          array && [`Turns off the array ${array.name}.`, { kind: 'arrayDown', array: array.id }],
-          'No array is working.',
+          'array',
+          arrays.filter(works).map(({ id, name }) => ({ name, fault: { kind: 'arrayDown', array: id } })),
         ),
     request(
-      'A site',
-      rooms.length === 0
-        ? hosts.length > 0 && ['Cuts the power to all hosts and arrays.', { kind: 'sitePowerLoss' }]
-        : site && [`Takes down ${site.name}.`, { kind: 'siteLoss', site: site.id }],
-      'No site is running.',
+      'site',
+      rooms.length === 0 && hosts.length > 0
+        ? [{ name: 'all hosts and arrays', fault: { kind: 'sitePowerLoss' } }]
+        : rooms
+            .filter((one) => works(one) && one.hosts.length > 0)
+            .map(({ id, name }) => ({ name, fault: { kind: 'siteLoss', site: id } })),
     ),
   ];
 };

@@ -2,8 +2,6 @@
 import { Fragment, type ReactNode } from 'react';
 import { useIncidentCost } from '../../client/impact.ts';
 import { countedText } from '../../domain/money/amount-text.ts';
-import type { PeriodCost } from '../../domain/money/period-cost.ts';
-import { useClockText, type ClockText } from '../../store/clock.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { Figures } from './figures.tsx';
 import { Scenery } from './scenery.tsx';
@@ -41,14 +39,9 @@ const storyCaption = ({ scene, at, figures }: Position): { sentence: string; fig
   figures,
 });
 
-/** Names a period and no outage, because the amount includes all downtime in it. */
-const periodLabel = ({ from, to, isGrowing }: PeriodCost, isOpen: boolean, clock: ClockText): string =>
-  isGrowing || isOpen ? `total cost since ${clock(from)}` : `cost from ${clock(from)} to ${clock(to)}`;
-
 /** Without a story, the cost appears beside the other figures once there is an outage. */
 const useCaptionWithCost = (position: Position | null) => {
   const caption = useCaption(position === null);
-  const clock = useClockText();
   const { cost: open } = useIncidentCost(position === null);
   const cost = position
     ? position.figures.find(({ of }) => of === 'cost')
@@ -58,11 +51,9 @@ const useCaptionWithCost = (position: Position | null) => {
         isBad: open.isGrowing,
       };
   if (!cost?.amount || caption.figures.length < 2) return caption;
-  const ofStory = cost.isBad ? 'cost so far' : 'cost';
-  const label = position || !open ? ofStory : periodLabel(open, caption.figures[0].isBad, clock);
   return {
     ...caption,
-    figures: [...caption.figures, { ...cost, label }],
+    figures: [...caption.figures, { ...cost, label: 'cost' }],
   };
 };
 
@@ -98,7 +89,7 @@ export function Stage({ show, commands, children }: StageProps) {
             </Fragment>
           ))}
         </h1>
-        {!hasBoard && <Figures figures={figures} />}
+        {!hasBoard && <Figures figures={figures} isLive={!isTold} />}
       </div>
       <Scenery position={position} selected={selected} onPick={pick} />
       {card}

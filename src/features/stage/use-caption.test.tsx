@@ -32,7 +32,7 @@ it('given an outage that has ended, then its length is shown beside its cause, b
   const labels = () => captionOf(engine).figures.map(({ label }) => label);
   kill(engine, 'HVNODE02');
   engine.runUntil(10 * MINUTE);
-  expect(labels()).toEqual([expect.stringMatching(/^outage until /), 'of 16 available']);
+  expect(labels()).toEqual(['downtime', 'of 16 available']);
   accepted(engine, 'pauseNode', { host: hostNamed(engine, 'HVNODE01') });
   engine.runUntil(11 * MINUTE);
   expect(labels()).toEqual(['of 16 available']);

@@ -1,8 +1,8 @@
 /** The entries of the menu that break the open datacenter, and that bring it back. */
+import { useState } from 'react';
 import { useOrderAtOnce } from '../../client/at-once.ts';
 import { useOrder } from '../../client/order.tsx';
 import { usePlanOrder, useRecoveryPlan } from '../../client/recovery.ts';
-import type { Fault } from '../../domain/faults.ts';
 import { faultOfferText } from '../../domain/offers.ts';
 import { whyNoFaults } from '../../explain/picture/card-actions.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
@@ -10,7 +10,7 @@ import { useDatacenter } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
 import { useVerdicts } from '../../ui/menus/checked.ts';
 import type { Entry, Requests } from './menu.ts';
-import { requestsOf } from './requests.ts';
+import { faultsFor, requestsOf, type Request } from './requests.ts';
 import type { Show } from './use-show.ts';
 import { waysBackOf, whyNoPlan, type Known, type Offer } from './ways-back.ts';
 
@@ -22,7 +22,7 @@ const usePlan = (state: DatacenterState | null): Known => {
 };
 
 /** There are none in a story, in a drill, and in a window that cannot change the datacenter. */
-export const useRequests = ({ talk, cover, selected, attempt, setRefusal }: Show): Requests => {
+export const useRequests = ({ library, talk, cover, selected, attempt, setRefusal }: Show): Requests => {
   const order = useOrder();
   const { mutate } = usePlanOrder('carryOutPlan');
   const readOnly = useReadOnly();
@@ -35,6 +35,7 @@ export const useRequests = ({ talk, cover, selected, attempt, setRefusal }: Show
   const verdicts = useVerdicts(requests.flatMap(({ faults }) => faults.map(faultOfferText)));
   const plan = usePlan(state);
   const atOnce = useOrderAtOnce();
+  const [isAsking, setAsking] = useState(false);
   if (!state) return { breaks: [], waysBack: [] };
   const entry = ({ work, ...offer }: Offer): Entry => ({
     ...offer,
@@ -42,16 +43,29 @@ export const useRequests = ({ talk, cover, selected, attempt, setRefusal }: Show
       attempt(() => {
         if (!work) throw new Error(offer.about);
         setRefusal(null);
-        work();
+        return work();
       }),
   });
-  const inject = (fault: Fault) => void order('injectFault', { fault });
+  const inject = async (request: Request) => {
+    // A second press while the failures are played would break a second part.
+    if (isAsking) return;
+    setAsking(true);
+    const names = request.asked && (await library.worstParts?.(request.asked()));
+    setAsking(false);
+    for (const fault of faultsFor(request, names ?? [])) void order('injectFault', { fault });
+  };
   const carryOut = (mayRiskData: boolean) => mutate({ body: { mayRiskData } });
   return {
-    breaks: requests.map(({ label, about, faults }) => {
+    breaks: requests.map((request) => {
+      const { label, about, faults } = request;
       const refused = faults.map((fault) => verdicts.get(faultOfferText(fault))?.reason).find(Boolean);
-      const work = !refused && faults.length > 0 && (() => faults.forEach(inject));
-      return entry({ id: label, label, about: refused ?? about, work });
+      const work = !refused && faults.length > 0 && (() => inject(request));
+      return entry({
+        id: label,
+        label,
+        about: refused ?? (isAsking ? 'Finding the worst case…' : about),
+        work,
+      });
     }),
     waysBack: waysBackOf(state, plan, { order, inTurn: (all) => void atOnce(all), carryOut }).map(entry),
   };

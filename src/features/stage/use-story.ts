@@ -7,6 +7,7 @@ import type { SimMs } from '../../domain/units.ts';
 import type { ReelOf } from '../../store/reel-store.ts';
 import { keepAmounts, keptAmounts } from './kept-amounts.ts';
 import { Talk } from './talk.ts';
+import type { Asked } from './requests.ts';
 
 export type OpenedStory = {
   story: PlayedStory;
@@ -25,6 +26,8 @@ export type Library = {
   open: (source: string | readonly File[]) => Promise<OpenedStory>;
   /** How far the story is that is being prepared. */
   progress: string | null;
+  /** The names of the parts that a tile of Risks would tell now; none if that takes too long. */
+  worstParts?: (asked: Asked) => Promise<string[]>;
   /** Changes the figures of the open datacenter. */
   FiguresDialog: ComponentType<{ onClose: () => void; onUsed?: () => void }>;
   /** Opens a scenario at its end, and keeps the datacenter that was open. */

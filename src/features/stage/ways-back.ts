@@ -19,7 +19,7 @@ import { formatQuantity } from '../../format/format.ts';
 import { hasReplicasIn } from '../../store/vm-rows.ts';
 
 /** Without `work`, `about` says why there is nothing to do. `id` stays when the label changes. */
-export type Offer = { id: string; label: string; about: string; work: (() => void) | false };
+export type Offer = { id: string; label: string; about: string; work: (() => unknown) | false };
 
 /** A text: the plan could not be made, and why. undefined: it is being made. */
 export type Known = ToldPlan | string | undefined;

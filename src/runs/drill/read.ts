@@ -34,6 +34,7 @@ export const isDrill = (file: unknown): boolean =>
 
 /** Bundled drills in which only the words have changed keep their identity, so that saved results still count. */
 const REWORDED: Partial<Record<string, string>> = {
+  bbef48538bd967e8: '153e212605b36658',
   b461e3b40c27e9b8: '85871a0476685164',
   '66bd696ead1aabc4': 'b1afed7551c19699',
   '42f1f925d734c40f': 'acd1c22b68f1a4a6',

@@ -35,7 +35,7 @@ export const readingEvents: Lesson = {
       ...reading({ view: 'events', query: '1135' }, { view: 'events' }),
       task: `Begin at the time of the complaint. Type *1135* into the filter of *Events*.`,
       onlyHere:
-        'The list also has rows without an event ID, which Windows would not log. Use only the rows that have an ID.',
+        'Windows words its messages differently, and logs only the rows that have an event ID. Go by the IDs.',
       command: eventsWith('Id = 1135'),
       result:
         'The other nodes removed HVNODE02 at 08:14:22. The users of VM-SQL01 were already waiting, so the cause is earlier.',

@@ -31,6 +31,15 @@ const roomFor = ({ machine, rect }: Tile, others: readonly Rect[], tank: Rect): 
     );
 };
 
+/** A quiet machine that is a little too narrow for its name grows into free room beside it. */
+const widened = (tile: Tile, all: readonly Tile[], tank: Rect): Tile => {
+  const rect = { ...tile.rect, w: textWidth(tile.machine.titles.at(-1)!) + PADDING + TOUCH };
+  const helps = rect.h >= HEIGHT.oneLine && rect.w > tile.rect.w && rect.w < 2 * tile.rect.w;
+  const isFree = () =>
+    rect.x + rect.w <= tank.x + tank.w && all.every((it) => it === tile || !overlaps(rect, it.rect));
+  return helps && isFree() ? { ...tile, rect } : tile;
+};
+
 /** No other machine moves for it, so it stays small in a full host. */
 export const withNames = (all: readonly Tile[], tank: Rect): Tile[] => {
   const tiles = all.filter(({ role }) => role !== 'left');
@@ -42,5 +51,5 @@ export const withNames = (all: readonly Tile[], tank: Rect): Tile[] => {
   const left = all.filter(
     ({ role, rect }) => role === 'left' && !tiles.some((one) => overlaps(one.rect, rect)),
   );
-  return [...left, ...tiles];
+  return [...left, ...tiles.map((tile) => widened(tile, [...left, ...tiles], tank))];
 };

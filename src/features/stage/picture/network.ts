@@ -1,4 +1,4 @@
-/** The lane above the hosts. All networks are one quiet line with one switch, until one of them has trouble. */
+/** The lane above the hosts. All networks are one quiet line, until one of them has trouble. */
 import { failed, fine, partOf, type Part, type PartState } from '../../../explain/picture/part-state.ts';
 import type { Switch } from '../../../explain/picture/switches.ts';
 import { wayOut, type Cell } from './floor-plan.ts';
@@ -103,6 +103,12 @@ export const networkOf = (panel: PlacedPanel): { wires: Wire[]; labels: Label[];
     texts: rooms.length > 1 ? [''] : ['Network', ''],
     x: middleOf(plan.rooms[i]),
   }));
+  // Users depend on this switch alone, so an audience can point at it.
+  const guests = switches.slice(1).find(({ id }) => panel.state.tables.networks.get(id)?.purpose === 'guest');
+  if (guests && panel.view.isLive && rooms.length === 1) {
+    quiet[0].texts = [switches[0].name, ''];
+    quiet.push({ ...quiet[0], part: guests, texts: [guests.name, ''] });
+  }
   return {
     wires: [...cables.flat(), ...buses, ...links.map(({ wire }) => wire)],
     labels: [

@@ -29,21 +29,18 @@ export const DATACENTER_SCREENS: Record<string, Screen> = {
   Overview: {
     address: () => '#/overview',
     says: (given) => {
-      const { ask, world, cluster, clock } = given;
+      const { ask, world, cluster } = given;
       const text = readText();
-      const { total, perHour, currency, from, to, isGrowing } = ask('cost', {});
+      const { total, perHour, currency } = ask('cost', {});
       const isCounted = !text.includes('not counted while frozen');
       const leftMs = lastStartMs(given);
       const plan = text.includes('Carry out the plan') ? ask('recoveryPlan', {}) : null;
       const isAlone = Object.keys(world.clusters).length === 1;
       return {
-        cost: isCounted && `Downtime cost|${amountText(total, currency)}`,
-        rate: isCounted && perHour > 0 && `; now ${amountText(perHour, currency)} an hour`,
-        period:
+        cost:
           isCounted &&
-          total > 0 &&
-          (isGrowing || to < world.now) &&
-          (isGrowing ? `since ${clock(from)}` : `from ${clock(from)} to ${clock(to)}`),
+          `Downtime cost|${total === 0 && text.includes('No price') ? 'No price' : amountText(total, currency)}`,
+        rate: isCounted && perHour > 0 && `now ${amountText(perHour, currency)} an hour`,
         tolerance:
           isAlone &&
           /can lose\|\d+ (more )?node/.test(text) &&

@@ -13,13 +13,14 @@ import type { Dice } from '../../../engine/testing/dice.ts';
 import type { History } from '../../../engine/testing/random-history.ts';
 import { answered } from '../../../explain/testing/answered.ts';
 import { consoleOf } from '../../../explain/testing/datacenter.ts';
-import { requestsOf } from '../../../features/stage/requests.ts';
+import { faultsFor, requestsOf } from '../../../features/stage/requests.ts';
 import { CARRY_OUT, waysBackOf, type Means } from '../../../features/stage/ways-back.ts';
 import type { CommandName } from '../../../protocol/commands.ts';
 import { withPlan } from '../../../worker/planned.ts';
 import { smallSamples } from '../../product-datacenters.ts';
 import { menusOf } from './menus-of.ts';
 import { usesReplica } from '../../../domain/replica/replica.ts';
+import { leadingHeadline } from '../../../explain/headline/lead.ts';
 
 const WAITS = [0, 5 * SECOND, 40 * SECOND, 3 * MINUTE, 12 * MINUTE];
 /** The stage gets as long as the console took, and this much more. The cluster's own retry after an hour must not count. */
@@ -54,8 +55,11 @@ export class Presenter {
   }
 
   request(dice: Dice): void {
-    const { label, faults } = dice.pick(requestsOf(consoleOf(this.engine).state(), null));
-    this.#note(label);
+    const request = dice.pick(requestsOf(consoleOf(this.engine).state(), null));
+    // Risks may name any of the choices.
+    const names = request.faults.map(() => dice.pick(request.choices).name);
+    const faults = faultsFor(request, names);
+    this.#note(`${request.label} ${JSON.stringify(faults)}`);
     for (const fault of faults) this.#order('injectFault', { fault });
   }
 
@@ -178,9 +182,24 @@ export const untrueWayBack = (presenter: Presenter, dice: Dice): string[] => {
   return wrong.map((text) => `${text}, after ${presenter.done.join(', ')}`);
 };
 
+/** No result and no warning stands above a virtual machine that a failure keeps down. */
+const untrueLead = ({ engine, done }: Presenter): string[] => {
+  const lab = consoleOf(engine);
+  const { importance, sentence } = lab.atOnce(() =>
+    leadingHeadline(lab.state(), lab.outage(), lab.troubles()),
+  );
+  const { vms, outages } = engine.world;
+  const isAnyDown = Object.values(vms).some(
+    ({ id, outage }) => outage?.planned === false && outages.turns?.[id]?.stoppedAt === undefined,
+  );
+  return isAnyDown && importance !== 'stillDown'
+    ? [`the headline hides an outage: ${sentence}, after ${done.join(', ')}`]
+    : [];
+};
+
 export const untrueTalk = (presenter: Presenter, dice: Dice): string[] => {
   talk(presenter, dice);
-  return untrueWayBack(presenter, dice);
+  return [...untrueLead(presenter), ...untrueWayBack(presenter, dice), ...untrueLead(presenter)];
 };
 
 /** A talk begins with a sample as it is, so it has a history of its own. */

@@ -1,0 +1,49 @@
+import { expect, it } from 'vitest';
+import { HOUR, MINUTE } from '../../domain/units.ts';
+import { createEngine } from '../../engine/engine.ts';
+import { productDatacenter } from '../../testing/product-datacenters.ts';
+import { consoleOf, openDatacenter, type Opened } from '../testing/datacenter.ts';
+import { leadingHeadline } from './lead.ts';
+
+const leadIn = (lab: Opened) => leadingHeadline(lab.state(), lab.outage(), lab.troubles());
+
+it('given a recovery, then its result leads until the next action, with the warning below', () => {
+  const lab = openDatacenter('reference');
+  lab.inject({ kind: 'arrayDown', array: 'array:1' });
+  lab.after(2 * MINUTE);
+  expect(leadIn(lab).importance).toBe('stillDown');
+  lab.engine.order('healEverything', {});
+  lab.after(3 * HOUR);
+  expect(leadIn(lab).sentence).toMatch(/^16 virtual machines are available again/);
+  expect(leadIn(lab).detail).toMatch(/went down\. 16 roles have few failovers left/);
+  lab.engine.order('pauseNode', { host: 'host:1' });
+  lab.after(MINUTE);
+  expect(leadIn(lab).importance).toBe('lostProtection');
+});
+
+it('given a failover to old replicas, then the lost work leads, and later one button turns off all former primaries', () => {
+  const lab = consoleOf(createEngine(productDatacenter('replica')));
+  const vms = Object.values(lab.engine.world.vms).map(({ id }) => id);
+  lab.after(7 * MINUTE);
+  lab.inject({ kind: 'siteLinkLoss', siteLink: 'siteLink:1' });
+  lab.after(3 * HOUR);
+  lab.inject({ kind: 'siteLoss', site: 'site:1' });
+  lab.after(2 * MINUTE);
+  for (const vm of vms) lab.engine.order('failOverVm', { vm, point: 0, start: true });
+  lab.after(HOUR);
+  expect(leadIn(lab).sentence).toMatch(/^The failover lost up to 3 h/);
+  expect(leadIn(lab).detail).toContain('CLUSTER-A');
+  lab.engine.order('healEverything', {});
+  lab.after(20 * MINUTE);
+  expect(lab.troubles().map(({ remedy }) => remedy)).toContainEqual({ name: 'turnOffReplica', vms });
+});
+
+it('given a filled LUN that was extended, then only its paused machine is a problem', () => {
+  const lab = openDatacenter('reference');
+  const { id: lun, sizeMB } = lab.engine.world.luns[lab.engine.world.vms['vm:3'].luns[0]];
+  lab.inject({ kind: 'lunFill', lun, freeMB: 100 });
+  lab.after(2 * MINUTE);
+  expect(lab.engine.order('extendLun', { lun, sizeMB: sizeMB + 10_240 }).ok).toBe(true);
+  lab.after(5 * MINUTE);
+  expect(lab.troubles().map(({ remedy }) => remedy?.name)).toEqual(['resumeVm']);
+});

@@ -1,0 +1,5 @@
+/** Finds the worst part of a kind beside the page. */
+import { answerInWorker } from '../../../threads/ask-once.ts';
+import { answer } from './answer.ts';
+
+answerInWorker(answer);

@@ -1,0 +1,33 @@
+/** The stage breaks the part that the tile of Risks names. */
+import { expect, it } from 'vitest';
+import { risksOf } from '../domain/weak-points/page/risk.ts';
+import { rowsOf } from '../domain/weak-points/page/rows.ts';
+import { createEngine } from '../engine/engine.ts';
+import { consoleOf } from '../explain/testing/datacenter.ts';
+import { faultsFor, requestsOf } from '../features/stage/requests.ts';
+import { savedAtStart } from '../runs/weak-points/job.ts';
+import { analyze } from '../runs/weak-points/testing/analyze.ts';
+import { answer } from '../runs/weak-points/worst/answer.ts';
+import { nameOfIn } from '../store/name-of.ts';
+import { drawingsOf } from '../widgets/plan-picture/drawing.ts';
+import { membersOf } from '../widgets/risk-tiles/members.ts';
+import { productDatacenter } from './product-datacenters.ts';
+
+it.each(['reference', 'four-in-two-sites'] as const)(
+  'given %s, then each request breaks the worst case of its tile',
+  async (name) => {
+    const scenario = productDatacenter(name);
+    const [saved, state] = [savedAtStart(scenario), consoleOf(createEngine(scenario)).state()];
+    const [members] = membersOf(drawingsOf(state));
+    const analysis = analyze({ saved });
+    const risks = risksOf(analysis, rowsOf(analysis, [members])[0], false);
+    const requests = requestsOf(state, null).filter(({ asked }) => asked);
+    expect(requests.length).toBeGreaterThan(2);
+    for (const request of requests) {
+      const { kind } = request.asked!();
+      const { subject } = analysis.cases[risks.find((it) => it.kind === kind)!.place!];
+      for (const fault of faultsFor(request, await answer({ saved, ...request.asked!() })))
+        expect(subject).toContain(nameOfIn(state.tables)(Object.values(fault)[1] as never));
+    }
+  },
+);

@@ -16,6 +16,7 @@ import {
   type Share,
   type ShareResult,
 } from '../src/testing/swarm-share.ts';
+import { neverJudged } from '../src/testing/sweep/counts.ts';
 import { shareOut } from './workers.ts';
 
 const { values } = parseArgs({
@@ -72,6 +73,8 @@ if (checks) {
 
 /** From so many on it is a failure when something that can happen has not. */
 const ENOUGH = 10_000;
+/** From so many histories on it is a failure when a kind of statement was never judged. */
+const ENOUGH_SWEEPS = 5_000;
 /** Small enough that the workers end together. */
 const SEEDS_A_SHARE = { small: 100, full: 4, replica: 20, pool: 100, sweep: 10 };
 
@@ -171,6 +174,16 @@ if (total.runs > 0) {
     print(column, total);
 }
 
+if (total.sweeps > 0) for (const column of ['judged', 'skipped'] as const) print(column, total);
+
+const unjudged: string[] = [];
+if (total.sweeps >= ENOUGH_SWEEPS) {
+  await import('./load-views.ts');
+  const { checksNamed } = await import('../src/testing/sweep/share.ts');
+  unjudged.push(...neverJudged(checksNamed(checks), total.tally));
+  if (unjudged.length > 0) console.log(`\nnever judged: ${unjudged.join(', ')}`);
+}
+
 const seconds = (performance.now() - began) / 1_000;
 const missing = total.runs > 0 ? notReached(total.tally) : [];
 if (missing.length > 0) console.log(`\nnot reached: ${missing.join(', ')}`);
@@ -181,4 +194,5 @@ const checked = [
 ].filter(Boolean);
 const outcome = total.failures.length === 0 ? 'nothing is wrong' : `${total.failures.length} failed`;
 console.log(`\n${checked.join(' and ')} checked in ${seconds.toFixed(1)} s: ${outcome}`);
-process.exitCode = total.failures.length === 0 && (runs < ENOUGH || missing.length === 0) ? 0 : 1;
+process.exitCode =
+  total.failures.length + unjudged.length === 0 && (runs < ENOUGH || missing.length === 0) ? 0 : 1;

@@ -72,7 +72,7 @@ export type Stop = {
   nodesShort: number | null;
   /** Only if some nodes have no current vote: the nodes that have one. */
   voters?: HostId[];
-  /** When it is expected to run again, if it lacks only time, or waits only for the end of a quarantine. Null if that cannot be told. */
+  /** When it will run again, if it lacks only time, or waits only for the end of a quarantine. Null if no play has shown that. */
   startsAt: SimMs | null;
 };
 
@@ -174,10 +174,17 @@ export type Blocker =
       until: SimMs | null;
     }
   /**
-   * Its node is Isolated, and it fails over at `until`. `isPaused`: it still has its memory, until `offAt` if that is sooner.
-   * `isUnsure`: something else may come first, such as the loss of quorum.
+   * Its node is Isolated, and the cluster waits until `until`. `isPaused`: it still has its memory, until `offAt` if that is sooner.
+   * `end`: what happens then. It is missing if something else comes first, such as the loss of quorum.
    */
-  | { kind: 'unmonitored'; host: HostId; until: SimMs; isPaused: boolean; offAt?: SimMs; isUnsure?: true }
+  | {
+      kind: 'unmonitored';
+      host: HostId;
+      until: SimMs;
+      isPaused: boolean;
+      offAt?: SimMs;
+      end?: 'failover' | 'rejoin';
+    }
   /** It is off, and the next health check will find that out. */
   | { kind: 'unnoticed' }
   /** `hostStaysOn`: only the service is terminated at `until` (R-1452). */

@@ -13,10 +13,8 @@ import { linkPhrase, networkPhrase, networksPhrase } from '../clusters/network-p
 import { witnessName } from '../clusters/quorum.ts';
 import { explainArray } from './obstacle-text.ts';
 import {
-  aboutText,
   absentText,
   clauses,
-  leftText,
   inParts,
   namesOf,
   sentences,
@@ -25,6 +23,7 @@ import {
   type Verbs,
   type Words,
 } from './wording.ts';
+import { promising } from './promises.ts';
 
 const cutText = (fault: Fault, words: Words): string => {
   const { nameOf } = words;
@@ -228,12 +227,7 @@ const ofTime = (cluster: Stopped, words: Words): Explanation => {
       : booting.length === 1
         ? `${name} ${v.is} waiting for ${namesOf(booting, words)} to finish booting.`
         : `${name} ${v.is} waiting until enough of its nodes ${verbsFor(2, words).has} booted.`;
-  const { startsAt } = cluster.stop;
-  const when =
-    startsAt === null
-      ? 'at a time that cannot be predicted yet'
-      : `in about ${leftText(startsAt - words.now)}`;
-  return { reason, next: `The cluster will start automatically ${when}.` };
+  return { reason, next: '' };
 };
 
 const ofPower = ({ cluster }: Stopped, words: Words): Explanation => {
@@ -245,11 +239,15 @@ const ofPower = ({ cluster }: Stopped, words: Words): Explanation => {
   };
 };
 
-/** Empty unless the end of a quarantine is all that the cluster needs. */
-const quarantineText = ({ stop: { lacks, startsAt }, absent }: Stopped, words: Words): string => {
-  if (lacks === 'time' || startsAt === null) return '';
+/** Returns null unless time, or the end of a quarantine, is all that the cluster needs. */
+const startOf = ({ cluster, stop: { lacks, startsAt: at }, absent }: Stopped, words: Words) => {
+  if (at === null) return null;
+  const isAfterQuarantine = lacks !== 'time';
   const hosts = absent.flatMap(({ host, why }) => (why === 'quarantined' ? host : []));
-  return `The cluster will start automatically after the quarantine, in about ${aboutText(startsAt - words.now)}. To end the quarantine sooner, start the cluster service on ${namesOf(hosts, words)}.`;
+  const step = isAfterQuarantine
+    ? `To end the quarantine sooner, start the cluster service on ${namesOf(hosts, words)}.`
+    : '';
+  return promising({ kind: 'clusterStarts', cluster, at, isAfterQuarantine }, words, step);
 };
 
 const BY_LACK = { votes: ofVotes, network: ofNetwork, directory: ofDirectory, time: ofTime, power: ofPower };
@@ -276,10 +274,11 @@ export const explainCluster = (cluster: Stopped, words: Words): Explanation => {
   const witness = isCause && `The witness disk ${verbsFor(1, words).is} one of them.`;
   const also = controllers !== null && lacks !== 'directory' && alsoNeeded(controllers, words);
   // A count of nodes would read as all that is missing.
-  const alone = also && lacks === 'votes' ? '' : quarantineText(cluster, words) || next;
+  const alone = also && lacks === 'votes' ? '' : next;
   return {
     ...inParts(reason, also, storage?.reason, witness),
     next: words.isPast ? '' : storage ? withArray(cluster, next, storage.next) : alone,
+    ...(!words.isPast && !storage && startOf(cluster, words)),
   };
 };
 

@@ -26,6 +26,7 @@ import {
   type Words,
 } from './wording.ts';
 import { replicaNext } from '../replica/diagnosis-text.ts';
+import { promising } from './promises.ts';
 
 type Of<Kind> = Extract<Blocker, { kind: Kind }>;
 
@@ -96,23 +97,19 @@ const ofOwners = ({ owners }: Of<'noOwner'>, context: Context): Explanation => {
 
 const ofUnclustered = ({ host, startsWithHost }: Of<'notClustered'>, context: Context): Explanation => {
   const { subject, v, nameOf } = context;
-  const after = startsWithHost
-    ? `${v.it === 'it' ? 'It' : 'They'} will start automatically when ${nameOf(host.host)} is back.`
-    : `Start ${v.them} when ${nameOf(host.host)} is running again.`;
   return {
     reason: `${subject} ${v.is} not highly available, so ${v.it} ${v.stays} down while ${absentText([host], context)}.`,
-    next: after,
+    next: `Start ${v.them} when ${nameOf(host.host)} is running again.`,
+    ...(startsWithHost && promising({ kind: 'startsWithHost', vms: context.vms, host: host.host }, context)),
   };
 };
 
-const ofHang = (
-  { isClustered, resetAt, onEsx }: Of<'guestHung'>,
-  { subject, v, one, now }: Context,
-): Explanation => {
+const ofHang = ({ isClustered, resetAt, onEsx }: Of<'guestHung'>, context: Context): Explanation => {
+  const { subject, v, one, vms } = context;
   if (resetAt !== null)
     return {
       reason: `${subject} ${v.is} hung and no longer ${v.sends} heartbeats to the cluster.`,
-      next: `${v.it === 'it' ? 'The guest' : 'The guests'} will be restarted ${v.it === 'it' ? 'in' : 'within'} ${leftText(resetAt - now)}.`,
+      ...promising({ kind: 'guestRestarts', vms, by: resetAt }, context),
     };
   if (onEsx)
     return {

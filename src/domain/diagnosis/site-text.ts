@@ -1,13 +1,16 @@
 /** What keeps virtual machines down in a datacenter with sites, in words. */
 import type { Blocker } from '../diagnosis.ts';
 import type { Explanation, Verbs, Words } from './wording.ts';
+import type { VmId } from '../ids.ts';
+import { promising } from './promises.ts';
 
-type Context = Pick<Words, 'nameOf'> & { subject: string; v: Verbs; one: Verbs };
+type Context = Words & { vms: readonly VmId[]; subject: string; v: Verbs; one: Verbs };
 
 export const explainSite = (
   { site, why, copyIn, isAutomatic }: Extract<Blocker, { kind: 'site' }>,
-  { subject, v, one, nameOf }: Context,
+  context: Context,
 ): Explanation => {
+  const { subject, v, one, nameOf, vms } = context;
   if (why === 'noNode')
     return {
       reason: `${subject} ${v.cannot} start because no node ${one.can} reach all of ${v.its} disks: a host reaches only the arrays of its own site.`,
@@ -23,9 +26,8 @@ export const explainSite = (
     next:
       copyIn === null
         ? `No other site has a usable copy, so ${repair}.`
-        : isAutomatic
-          ? `The cluster will fail over to the copies in ${nameOf(copyIn)} automatically.`
-          : `Fail over to the copies in ${nameOf(copyIn)}, or ${repair}.`,
+        : `Fail over to the copies in ${nameOf(copyIn)}, or ${repair}.`,
+    ...(copyIn && isAutomatic && promising({ kind: 'siteFailover', vms, to: copyIn }, context)),
   };
 };
 

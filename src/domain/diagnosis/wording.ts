@@ -5,6 +5,7 @@ import type { NameOf } from '../outages/fact-text.ts';
 import type { AnyId, VmId } from '../ids.ts';
 import { listed } from '../text/listed.ts';
 import { MINUTE, SECOND, type SimMs } from '../units.ts';
+import type { Promised } from './promises.ts';
 
 export type Words = {
   nameOf: NameOf;
@@ -20,6 +21,8 @@ export type Words = {
 export type Explanation = {
   reason: string;
   next: string;
+  /** What `next` says will happen. */
+  promise?: Promised;
   /** The sentences of a reason that may share some of them with another one. */
   parts?: readonly string[];
   /** The reason without its effect, for a place that has told the effect. */

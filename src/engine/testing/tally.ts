@@ -1,5 +1,14 @@
 /** What a run, or many of them, reached: counts by name, in a few columns. */
-export const COLUMNS = ['accepted', 'refused', 'facts', 'faults', 'sometimes', 'excused'] as const;
+export const COLUMNS = [
+  'accepted',
+  'refused',
+  'facts',
+  'faults',
+  'sometimes',
+  'excused',
+  'judged',
+  'skipped',
+] as const;
 export type Column = (typeof COLUMNS)[number];
 
 export type Tally = Record<Column, Map<string, number>>;

@@ -76,11 +76,9 @@ it('given a cluster without quorum for longer than the period, then the result b
   expect(result(lab).detail).not.toMatch(/waited/);
 });
 
-it('given a host that boots after a stop error, then its failover is announced only unless it rejoins first', () => {
+it('given a host that boots after a stop error, then its return is announced instead of a failover', () => {
   const lab = openDatacenter('three-nodes');
   lab.inject({ kind: 'blueScreen', host: 'host:2' });
   lab.after(40_000);
-  expect(lab.headline().detail).toMatch(
-    /Unless that node restarts and rejoins first, the failover begins in /,
-  );
+  expect(lab.headline().detail).toMatch(/to come back\. \S+ will rejoin in /);
 });

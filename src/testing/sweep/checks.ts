@@ -9,7 +9,7 @@ import { untrueDashboard } from './checks/dashboard.ts';
 import { checkDiagnosis } from './checks/diagnosis.ts';
 import type { Dice } from '../../engine/testing/dice.ts';
 import { checkPlan } from './checks/plans.ts';
-import { checkPromises } from './checks/promises.ts';
+import { checkPromises, USUAL_PROMISES } from './checks/promises.ts';
 import type { History } from '../../engine/testing/random-history.ts';
 import { checkWarnings } from './checks/warnings.ts';
 import { contradictions, saidAbout } from './checks/sentences.ts';
@@ -44,6 +44,8 @@ export type Check = {
    * the kind of mistake, which shrinking keeps. `history` ends at this instant.
    */
   untrue: (engine: Engine, dice: Dice, history: History) => string[];
+  /** The kinds of statement that it counts with `judged`. A long run must meet each of them. */
+  kinds?: readonly string[];
 };
 
 export const CHECKS: Record<string, Check> = {
@@ -67,7 +69,7 @@ export const CHECKS: Record<string, Check> = {
   prices: { when: 'end', untrue: priceOfSome },
   diagnosis: { when: 'end', untrue: checkDiagnosis },
   pools: { when: 'event', untrue: untoldHealthFaults },
-  promises: { when: 'action', untrue: checkPromises },
+  promises: { when: 'action', untrue: checkPromises, kinds: USUAL_PROMISES },
   warnings: { when: 'end', untrue: (engine) => checkWarnings(engine).wrong },
   plan: { when: 'end', untrue: (_engine, _dice, history) => checkPlan(history).wrong },
   stage: { when: 'end', untrue: untrueStage },

@@ -11,15 +11,15 @@ import { diceOf } from '../../engine/testing/dice.ts';
 const hasReplicas = (seed: string): boolean =>
   seed.includes('replica') || (!seed.startsWith('sample-') && diceOf(`${seed}/replicas`).below(20) === 0);
 
-export const sweepShare = (
-  seeds: readonly string[],
-  names: readonly string[] = Object.keys(CHECKS),
-): ShareResult => {
-  const checks = Object.fromEntries(Object.entries(CHECKS).filter(([name]) => names.includes(name)));
+export const checksNamed = (names: readonly string[] = Object.keys(CHECKS)) =>
+  Object.fromEntries(Object.entries(CHECKS).filter(([name]) => names.includes(name)));
+
+export const sweepShare = (seeds: readonly string[], names?: readonly string[]): ShareResult => {
+  const checks = checksNamed(names);
   const total = { ...newResult(), sweeps: seeds.length };
   for (const seed of seeds) {
     const history = hasReplicas(seed) ? replicaHistory(seed) : sweptHistory(seed);
-    const wrong = sweep(history, checks);
+    const wrong = sweep(history, checks, total.tally);
     if (wrong.length === 0) continue;
     const shrunk = total.failures.length < SHRUNK ? shrinkHistory(history, wrong[0]) : null;
     total.failures.push({ seed, wrong, orders: history.journal.length, shrunk });

@@ -6,9 +6,15 @@ import { diceOf } from '../../engine/testing/dice.ts';
 import type { History } from '../../engine/testing/random-history.ts';
 import type { JournalEntry } from '../../protocol/commands.ts';
 import { CHECKS, type Check } from './checks.ts';
+import { newTally } from '../../engine/testing/tally.ts';
+import { counting, type Counts } from './counts.ts';
 
 /** Returns the untrue statements of the first instant that has any, each as "TIME ms: CHECK: sentence". */
-export const sweep = (history: History, checks: Record<string, Check> = CHECKS): string[] => {
+export const sweep = (
+  history: History,
+  checks: Record<string, Check> = CHECKS,
+  counts: Counts = newTally(),
+): string[] => {
   // The timed actions of a sample are not given here, so a check that plays the history again must not find them.
   const scenario = { ...history.scenario, orders: [], randomFaults: [] };
   const engine = createEngine(scenario);
@@ -23,7 +29,7 @@ export const sweep = (history: History, checks: Record<string, Check> = CHECKS):
   const isTrue = (...due: Check['when'][]): boolean => {
     for (const { name, when, untrue, dice } of rows)
       if (due.includes(when))
-        for (const text of untrue(engine, dice, { scenario, journal, engine }))
+        for (const text of counting(name, counts, () => untrue(engine, dice, { scenario, journal, engine })))
           wrong.push(`${world.now} ms: ${name}: ${text}`);
     return wrong.length === 0;
   };

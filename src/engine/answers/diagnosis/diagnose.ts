@@ -17,13 +17,20 @@ import { blockedAmong, stalledOn } from './machines.ts';
 import { followChanges, hasNone, inOrder, suspectsIn, type Suspects } from './suspects.ts';
 import { warningsAmong } from './warnings/warnings.ts';
 import { withReplicas } from './warnings/replicas.ts';
+import type { World } from '../../kernel/world.ts';
+import { lookAhead, type Question } from './look-ahead.ts';
+import { unplayed, withStart } from './promises.ts';
 
 type Among = { clusters: readonly ClusterId[]; vms: Iterable<VmId>; luns: Iterable<LunId> };
 
-/** Only what is down among these, without warnings. */
-export const diagnoseAmong = (world: ReadWorld, { clusters, vms, luns }: Among): Diagnosis => ({
-  clusters: clusters.map((id) => diagnoseCluster(world, id)),
-  machines: blockedAmong(world, inOrder(vms)).map((it) =>
+/** Only what is down among these, without warnings. Without `when`, it promises nothing. */
+export const diagnoseAmong = (
+  world: ReadWorld,
+  { clusters, vms, luns }: Among,
+  when = unplayed,
+): Diagnosis => ({
+  clusters: clusters.map((id) => withStart(world, diagnoseCluster(world, id), when)),
+  machines: blockedAmong(world, inOrder(vms), when).map((it) =>
     world.nextId.replica ? withReplicas(world, it) : it,
   ),
   stalled: stalledOn(world, inOrder(luns)),
@@ -39,8 +46,18 @@ export const frozenIn = (world: ReadWorld): Set<VmId> => {
   return new Set(stalledOn(world, luns).flatMap(({ vms }) => vms));
 };
 
+/** A first pass collects the questions, so that one play answers them all. */
+const withPromises = (world: ReadWorld, among: Among): Diagnosis => {
+  const questions: Question[] = [];
+  const plain = diagnoseAmong(world, among, (question) => void questions.push(question));
+  if (questions.length === 0) return plain;
+  // A play only reads the original.
+  const times = lookAhead(world as World, questions);
+  return times.size === 0 ? plain : diagnoseAmong(world, among, ({ name }) => times.get(name));
+};
+
 const diagnoseAll = (world: ReadWorld, suspects: Suspects, clusters: readonly ClusterId[]): Diagnosis => ({
-  ...diagnoseAmong(world, {
+  ...withPromises(world, {
     ...suspects,
     clusters,
     vms: [...suspects.vms].filter((id) => !isServing(world.vms[id])),
@@ -82,7 +99,7 @@ export const createDiagnoser = (): Diagnoser => {
     const hasSites = allOf(world.siteLinks).length > 0;
     if (clusters.length === 0 && hasNone(known) && !hasSites) return (last = HEALTHY);
     const isStill = !isNew && !hasNews && Object.values(changed).every(({ length }) => length === 0);
-    // Time alone moves the expected start of a stopped cluster, and lets a server outside begin to respond.
+    // Time alone decides whether a quarantine will keep a node of a stopped cluster out, and lets a server outside begin to respond.
     const hasAged =
       last.clusters.some(({ stop }) => stop !== null) ||
       allOf(world.servers).some(({ reachableAt }) => since < reachableAt && reachableAt <= world.now);

@@ -15,9 +15,9 @@ import { readAll } from '../../kernel/small-tables.ts';
 import { serves } from '../../hardware/lun-access.ts';
 import { accepts } from '../offers/refusal.ts';
 import { obstacleBehind, obstacleOn, pathObstacle } from '../../checks/obstacles.ts';
-import { doubtsIn } from './doubts.ts';
 import { runningBlocker } from './running-machine.ts';
 import { candidatesOf, stoppedBlocker } from './stopped-machine.ts';
+import { asPlayed, unplayed } from './promises.ts';
 
 type Machine = ReadWorld['vms'][string];
 type Lun = ReadWorld['luns'][string];
@@ -75,12 +75,11 @@ const volumeRetryOf = (world: ReadWorld, { luns }: Machine, blocker: Blocker): S
 };
 
 /** Returns these unavailable virtual machines, grouped by their blockers. */
-export const blockedAmong = (world: ReadWorld, ids: readonly VmId[]): Blocked[] => {
+export const blockedAmong = (world: ReadWorld, ids: readonly VmId[], when = unplayed): Blocked[] => {
   const groups = new Map<string, Blocked>();
-  const doubted = doubtsIn(world);
   for (const id of ids) {
     const vm = world.vms[id];
-    const blocker = doubted(blockerOf(world, vm), vm);
+    const blocker = asPlayed(world, vm, blockerOf(world, vm), when);
     const remedy = remedyOf(world, vm, blocker);
     const retryAt = blocker.kind === 'idle' ? retryOf(world, vm) : volumeRetryOf(world, vm, blocker);
     const behind = obstacleBehind(world, vm, blocker);

@@ -20,7 +20,8 @@ import {
 } from './intent.ts';
 import { obstacleOn, obstructedOn } from '../../checks/obstacles.ts';
 import { failoverBlocker, isLeftOff, siteBlocker } from '../../manage/sites/blockers.ts';
-import { ofClosedVolume, ofIsolation, willStartWithHost } from './waiting.ts';
+import { ofClosedVolume, ofIsolation } from './waiting.ts';
+import { isSetToStart } from '../../hyperv/start-with-host.ts';
 
 type Machine = ReadWorld['vms'][string];
 type Group = ReadWorld['groups'][string];
@@ -45,7 +46,7 @@ const ofUnclustered = (world: ReadWorld, vm: Machine): Blocker => {
     return {
       kind: 'notClustered',
       host: absentHost(world, host, why),
-      startsWithHost: willStartWithHost(world, vm),
+      startsWithHost: isSetToStart(vm),
     };
   return (
     ofClosedVolume(world, vm) ??

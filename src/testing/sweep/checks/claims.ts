@@ -2,22 +2,25 @@
  * The headline and the rows of What is wrong carry what they claim: their virtual machines and the blocker. The words of
  * each are compared with the records of these subjects, and each promise is played on a copy.
  */
-import type { Told } from '../../../domain/diagnosis/machine-text.ts';
+import { type Told, explainMachines } from '../../../domain/diagnosis/machine-text.ts';
 import type { VmId } from '../../../domain/ids.ts';
 import { isNeverStarted, isServing } from '../../../domain/machines/vm-status.ts';
 import { offerText } from '../../../domain/offers.ts';
 import { shownIncident } from '../../../domain/outages/incidents.ts';
 import type { Host } from '../../../domain/records/hardware.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
-import { HOUR, SECOND, type SimMs } from '../../../domain/units.ts';
+import { HOUR } from '../../../domain/units.ts';
 import { answer } from '../../../engine/answers/queries.ts';
-import { fork, type Engine } from '../../../engine/engine.ts';
+import type { Engine } from '../../../engine/engine.ts';
 import type { World } from '../../../engine/kernel/world.ts';
 import type { Dice } from '../../../engine/testing/dice.ts';
-import { downIn } from '../../../explain/outages/down.ts';
+import { downIn, claimsOf } from '../../../explain/outages/down.ts';
 import { verdictOf } from '../../../explain/testing/answered.ts';
 import { consoleOf } from '../../../explain/testing/datacenter.ts';
 import { differs, withoutChance } from './forecasts.ts';
+import { wordsOf } from '../../../explain/words.ts';
+import { skipped } from '../counts.ts';
+import { brokenPromises } from './promises.ts';
 
 /** `counted`: the virtual machines of the sentence above it, to which "They" and "The virtual machines" refer. */
 type Said = { text: string; claim: Told; counted: readonly VmId[] };
@@ -198,80 +201,22 @@ export const untrueClaims = (engine: Engine): string[] => {
   ];
 };
 
-/** Runs until an instant, and returns those for which something never held. */
-const neverUntil = (
-  engine: Engine,
-  until: SimMs,
-  ids: readonly VmId[],
-  holds: (vm: Vm) => boolean,
-): VmId[] => {
-  let left = ids;
-  for (
-    let at: SimMs | null = engine.world.now;
-    at !== null && at <= until && left.length > 0;
-    at = engine.nextAt()
-  ) {
-    engine.runUntil(at);
-    left = left.filter((id) => !holds(engine.world.vms[id]));
-  }
-  return [...left];
+/** The headline and the rows join the entries of the diagnosis, and a promise must hold for all that they join. */
+export const untrueHeadlinePromises = (engine: Engine): string[] => {
+  const state = consoleOf(engine).state();
+  const claims = claimsOf(state.diagnosis.machines, state);
+  return brokenPromises(
+    engine,
+    claims.map((claim) => explainMachines(claim, state.diagnosis, wordsOf(state))),
+  );
 };
-
-/** With all faults repaired, none of them may lose its memory before the time that was promised. */
-const ofContinuing = (given: Engine, vms: readonly VmId[], until: SimMs): VmId[] => {
-  const engine = fork(given);
-  for (const { id } of Object.values(engine.world.faults)) engine.order('healFault', { fault: id });
-  const lost = new Set<VmId>();
-  neverUntil(engine, until - 1, vms, ({ id, phase }) => {
-    if (phase.kind === 'off') lost.add(id);
-    return phase.kind !== 'paused';
-  });
-  return [...lost];
-};
-
-/** Those for which a promise of the headline does not come true. */
-const brokenFor = (engine: Engine, { text, claim: { vms, paused = vms, blocker } }: Said): VmId[] => {
-  if (blocker.kind === 'obstacle' && text.includes('continue without a restart'))
-    return ofContinuing(engine, paused, blocker.offAt!);
-  const copy = fork(engine);
-  if (blocker.kind === 'unmonitored' && text.includes('will be turned off'))
-    return neverUntil(copy, blocker.offAt! + SECOND, vms, ({ phase }) => phase.kind !== 'paused');
-  if (blocker.kind === 'unmonitored' && text.includes('failover begins'))
-    return neverUntil(copy, blocker.until + SECOND, vms, ({ group }) => {
-      const { unmonitored, cluster } = copy.world.groups[group!];
-      return !unmonitored && copy.world.clusters[cluster].component !== null;
-    });
-  if (blocker.kind === 'unmonitored' && text.includes('wait ends'))
-    return neverUntil(
-      copy,
-      blocker.until + SECOND,
-      vms,
-      ({ group }) => !copy.world.groups[group!].unmonitored,
-    );
-  if (blocker.kind === 'guestHung' && text.includes('will be restarted'))
-    return neverUntil(
-      copy,
-      blocker.resetAt! + 15 * SECOND,
-      vms,
-      ({ phase }) => phase.kind !== 'running' || phase.guest.kind !== 'hung',
-    );
-  return [];
-};
-
-export const untrueHeadlinePromises = (engine: Engine): string[] =>
-  overviewOf(engine)
-    .said.filter(({ text }) => / will | begins | ends /.test(text))
-    .flatMap((said) => {
-      const broken = brokenFor(engine, said);
-      return broken.length > 0 ? `a promise is broken: for ${broken.join(', ')}: ${said.text}` : [];
-    });
 
 /** The dialog tells a refusal, and whether the node stays paused. */
 export const untrueDrain = (given: Engine, dice: Dice): string[] => {
   const engine = withoutChance(given);
   const { world } = engine;
   const nodes = Object.values(world.nodes);
-  if (nodes.length === 0) return [];
+  if (nodes.length === 0) return skipped('no cluster');
   const { id, host } = dice.pick(nodes);
   const isRefused = verdictOf(engine, offerText('evacuateNode', host)).reason !== undefined;
   const { staysPaused } = answer(engine, 'departures', { host, machines: 'move' })!;

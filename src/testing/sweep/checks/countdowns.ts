@@ -7,6 +7,7 @@ import { factsSince } from '../../../engine/kernel/history.ts';
 import type { Dice } from '../../../engine/testing/dice.ts';
 import { recoveryOf } from '../../../explain/outages/recovery.ts';
 import { consoleOf } from '../../../explain/testing/datacenter.ts';
+import { skipped } from '../counts.ts';
 
 /** A countdown says "about", and chance varies each step that is still to come. */
 const toleranceMs = (leftMs: number): number => Math.max(15 * SECOND, leftMs / 3);
@@ -21,18 +22,19 @@ export const untrueCountdown = (engine: Engine, dice: Dice): string[] => {
   const busy = Object.values(world.vms).filter(
     (vm) => vm.migration !== null || (!isServing(vm) && vm.phase.kind !== 'off'),
   );
-  if (busy.length === 0 || dice.below(5) > 0) return [];
+  if (busy.length === 0) return skipped('nothing is in progress');
+  if (dice.below(5) > 0) return skipped('not drawn');
   const { id, name, migration } = dice.pick(busy);
   const state = consoleOf(engine).state();
   const leftMs = recoveryOf(state.tables.vms.get(id)!, state, world.now)?.leftMs ?? null;
-  if (leftMs === null) return [];
+  if (leftMs === null) return skipped('no time is shown');
   const copy = fork(engine);
   const isOver = ({ [id]: vm } = copy.world.vms) => (migration ? vm.migration !== migration : isServing(vm));
   const until = world.now + leftMs + toleranceMs(leftMs);
   while (!isOver() && (copy.nextAt() ?? Infinity) <= until) copy.runUntil(copy.nextAt()!);
   const tookMs = isOver() ? copy.world.now - world.now : Infinity;
-  const isTrue =
-    Math.abs(tookMs - leftMs) <= toleranceMs(leftMs) ||
-    factsSince(copy.world.history, world.nextFact).some(disturbs);
-  return isTrue ? [] : [`time left: ${name} is to need ${Math.round(leftMs)} ms, and needs ${tookMs}`];
+  if (Math.abs(tookMs - leftMs) <= toleranceMs(leftMs)) return [];
+  if (factsSince(copy.world.history, world.nextFact).some(disturbs))
+    return skipped('later work or a failure changes the time');
+  return [`time left: ${name} is to need ${Math.round(leftMs)} ms, and needs ${tookMs}`];
 };

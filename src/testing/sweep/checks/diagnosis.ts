@@ -8,6 +8,7 @@ import { fork, type Engine } from '../../../engine/engine.ts';
 import type { World } from '../../../engine/kernel/world.ts';
 import { balancesRegularly } from '../../../engine/manage/roles/build.ts';
 import { checkPromises, isFailingOver } from './promises.ts';
+import { judged, skipped } from '../counts.ts';
 
 /** Blockers that only a repair or an action removes, as long as nothing else in the datacenter changes. */
 const LASTING: ReadonlySet<Blocker['kind']> = new Set([
@@ -68,9 +69,10 @@ const ofMachines = (engine: Engine): string[] => {
   const isCopying = () =>
     Object.values(rested.world.vms).some((vm) => vm.move !== null || isUnderCreation(vm));
   for (let hours = 0; hours < 48 && isCopying(); hours += 1) rested.runUntil(rested.world.now + HOUR);
-  if (Object.values(rested.world.faults).some(({ fault }) => fault.kind === 'heartbeatJitter')) return [];
+  if (Object.values(rested.world.faults).some(({ fault }) => fault.kind === 'heartbeatJitter'))
+    return skipped('lost heartbeats never let it come to rest');
   const after = later(rested, 10 * MINUTE);
-  return diagnose(rested.world).machines.flatMap(({ vms, blocker, retryAt }) =>
+  const untrue = diagnose(rested.world).machines.flatMap(({ vms, blocker, retryAt }) =>
     vms.flatMap((id) => {
       const { name, lastFact } = after.vms[id];
       // The console names the end of this wait, after which the machine fails and may restart on another node.
@@ -91,6 +93,7 @@ const ofMachines = (engine: Engine): string[] => {
         : [];
     }),
   );
+  return judged('blockers', untrue);
 };
 
 /** A site failover is a series of actions, so the datacenter is not left alone until it has ended. */

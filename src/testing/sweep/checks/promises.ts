@@ -1,14 +1,20 @@
 /** Plays on a copy whatever the diagnosis says will happen automatically. */
-import { isStopped, type Blocker } from '../../../domain/diagnosis.ts';
+import { isStopped } from '../../../domain/diagnosis.ts';
 import { takesPower } from '../../../domain/faults/power.ts';
-import type { HostId, VmId } from '../../../domain/ids.ts';
+import type { HostId, VmId, AnyId, ClusterId } from '../../../domain/ids.ts';
 import { isActive } from '../../../domain/machines/vm-status.ts';
-import { HOUR, MINUTE, SECOND, type SimMs } from '../../../domain/units.ts';
+import { MINUTE, SECOND, type SimMs } from '../../../domain/units.ts';
 import { diagnose } from '../../../engine/answers/diagnosis/diagnose.ts';
 import { hostAbsence, memberAbsence } from '../../../engine/checks/absence.ts';
 import { fork, type Engine } from '../../../engine/engine.ts';
-import { answers } from '../../../engine/hardware/directory.ts';
 import type { World } from '../../../engine/kernel/world.ts';
+import type { Vm } from '../../../domain/records/virtual-machines.ts';
+import type { Promised } from '../../../domain/diagnosis/promises.ts';
+import type { Explanation } from '../../../domain/diagnosis/wording.ts';
+import { explainCluster } from '../../../domain/diagnosis/cluster-text.ts';
+import { explainMachines } from '../../../domain/diagnosis/machine-text.ts';
+import { wordsIn } from '../../../engine/answers/diagnosis/words.ts';
+import { judged, skipped } from '../counts.ts';
 
 /** Runs the engine on, and returns the first instant within `ms` at which something holds. */
 const firstAt = (engine: Engine, ms: SimMs, holds: (world: World) => boolean): SimMs | null => {
@@ -24,28 +30,6 @@ const firstAt = (engine: Engine, ms: SimMs, holds: (world: World) => boolean): S
 export const isFailingOver = ({ world }: Engine): boolean =>
   Object.values(world.sites).some(({ failover }) => failover?.endedAt === null);
 
-/**
- * "The cluster will start automatically in about …" may be 15 s late, or a minute early. It does not count on a domain
- * controller that is silent now, which can open the witness share sooner.
- */
-const ofClusters = (engine: Engine): string[] =>
-  diagnose(engine.world)
-    .clusters.filter(isStopped)
-    .flatMap(({ cluster, stop: { startsAt, lacks } }) => {
-      const runs = ({ clusters }: World) => clusters[cluster].component !== null;
-      if (startsAt === null)
-        return lacks === 'time' && firstAt(fork(engine), HOUR, runs) === null
-          ? [`start of a cluster: ${cluster} is to start at some time, and does not`]
-          : [];
-      if (startsAt === Infinity) return [`start of a cluster: ${cluster} is to start, but at no time`];
-      const ms = startsAt - engine.world.now + MINUTE;
-      const at = firstAt(fork(engine), ms, runs);
-      const mayBeSooner = isFailingOver(engine) || !answers(engine.world, 'directory');
-      return at !== null && (at >= startsAt - 15 * SECOND || mayBeSooner)
-        ? []
-        : [`start of a cluster: ${cluster} is to start at ${startsAt}, and starts at ${at}`];
-    });
-
 const isBack = (world: World, host: HostId): boolean => {
   const { node, cluster } = world.hosts[host];
   if (hostAbsence(world, host) !== null) return false;
@@ -54,54 +38,141 @@ const isBack = (world: World, host: HostId): boolean => {
   );
 };
 
-/** Returns a copy in which only what keeps this host away is mended, or null if that does not bring it back. */
-const withHostBack = (given: Engine, host: HostId): Engine | null => {
-  const engine = fork(given);
+/** Mends only what keeps this host away, and returns whether that brings it back. */
+const bringBack = (engine: Engine, host: HostId): boolean => {
   const { faults, hosts } = engine.world;
   for (const { id, fault } of Object.values(faults))
     if (takesPower(fault, host, hosts[host].site)) engine.order('healFault', { fault: id });
   for (let minute = 0; minute < 40; minute += 1) {
     if (!engine.order('startHost', { host }).ok) engine.order('startClusterService', { host });
-    if (firstAt(engine, MINUTE, (world) => isBack(world, host)) !== null) return engine;
+    if (firstAt(engine, MINUTE, (world) => isBack(world, host)) !== null) return true;
   }
-  return null;
+  return false;
 };
 
-/** "It will start automatically when … is back." */
-const withHost = (given: Engine, host: HostId, vms: readonly VmId[]): string[] => {
-  const engine = withHostBack(given, host);
-  if (engine === null) return [];
-  const waiting = new Set(vms);
-  const haveStarted = (world: World) => {
-    for (const vm of waiting) {
-      const { phase } = world.vms[vm];
-      // One that was off has started even if a full LUN has paused it since.
-      const isStillPaused = phase.kind === 'paused' && given.world.vms[vm].phase.kind === 'paused';
-      if (isActive(phase) && !isStillPaused) waiting.delete(vm);
-    }
-    return waiting.size === 0;
+/** Returns those whose wait does not end between two instants. */
+const notEnding = (
+  engine: Engine,
+  vms: readonly VmId[],
+  [from, to]: [SimMs, SimMs],
+  isOver: (vm: Vm, world: World) => boolean,
+): VmId[] => {
+  const ends = new Map<VmId, SimMs>();
+  const areOver = (world: World) => {
+    for (const vm of vms) if (!ends.has(vm) && isOver(world.vms[vm], world)) ends.set(vm, world.now);
+    return ends.size === vms.length;
   };
-  const delayMs = Math.max(...vms.map((vm) => given.world.vms[vm].startDelayMs));
-  if (!haveStarted(engine.world)) firstAt(engine, delayMs + 5 * MINUTE, haveStarted);
-  return [...waiting].map((vm) => `start with the host: ${vm} stays off although ${host} is back`);
+  if (!areOver(engine.world)) firstAt(engine, to - engine.world.now, areOver);
+  return vms.filter((vm) => (ends.get(vm) ?? -1) < from);
 };
 
-/** "The cluster will fail over to the copies in … automatically." */
-const toCopies = (given: Engine, { copyIn }: Extract<Blocker, { kind: 'site' }>, vms: readonly VmId[]) => {
-  const isThere = ({ vms: all, luns, arrays }: World) =>
-    vms.every((vm) => all[vm].luns.every((lun) => arrays[luns[lun].array].site === copyIn));
-  return firstAt(fork(given), 30 * MINUTE, isThere) === null
-    ? [`automatic site failover: the disks of ${vms.join(', ')} do not come to ${copyIn}`]
-    : [];
-};
+const isMonitored = ({ group }: Vm, { groups }: World): boolean => !groups[group!].unmonitored;
 
-const ofMachines = (engine: Engine): string[] =>
-  diagnose(engine.world).machines.flatMap(({ vms, blocker }) => {
-    if (blocker.kind === 'site' && blocker.isAutomatic) return toCopies(engine, blocker, vms);
-    return blocker.kind === 'notClustered' && blocker.startsWithHost
-      ? withHost(engine, blocker.host.host, vms)
-      : [];
+const runs = (cluster: ClusterId, { clusters }: World): boolean => clusters[cluster].component !== null;
+
+/** Returns those that lose their memory in the pause, before the time that was promised. */
+const notContinuing = (engine: Engine, vms: readonly VmId[], by: SimMs): VmId[] => {
+  const lost: VmId[] = [];
+  notEnding(engine, vms, [0, by - 1], ({ id, phase }) => {
+    if (phase.kind === 'off') lost.push(id);
+    return phase.kind !== 'paused';
   });
+  return lost;
+};
 
-/** Returns a sentence for each promise that does not come true. */
-export const checkPromises = (engine: Engine): string[] => [...ofClusters(engine), ...ofMachines(engine)];
+/** Returns the subjects for which a promise does not come true; null if its condition cannot be brought about. */
+const brokenFor = (given: Engine, promise: Promised): readonly AnyId[] | null => {
+  const { now, vms: before } = given.world;
+  const copy = fork(given);
+  if (promise.kind === 'clusterStarts')
+    return firstAt(copy, promise.at - now, (world) => runs(promise.cluster, world)) === promise.at
+      ? []
+      : [promise.cluster];
+  const { vms } = promise;
+  switch (promise.kind) {
+    case 'failover':
+      return notEnding(
+        copy,
+        vms,
+        [promise.at, promise.at + SECOND],
+        (vm, world) => isMonitored(vm, world) && runs(world.groups[vm.group!].cluster, world),
+      );
+    case 'rejoin':
+      return notEnding(
+        copy,
+        vms,
+        [promise.at, promise.at],
+        (vm, world) => isMonitored(vm, world) && promise.hosts.every((host) => isBack(world, host)),
+      );
+    case 'turnedOff':
+      return notEnding(copy, vms, [promise.at, promise.at + SECOND], ({ phase }) => phase.kind !== 'paused');
+    case 'waitEnds':
+      return notEnding(copy, vms, [now, promise.by + SECOND], isMonitored);
+    case 'guestRestarts':
+      return notEnding(
+        copy,
+        vms,
+        [now, promise.by + 15 * SECOND],
+        ({ phase }) => phase.kind !== 'running' || phase.guest.kind !== 'hung',
+      );
+    case 'siteFailover':
+      return notEnding(copy, vms, [now, now + 30 * MINUTE], (vm, { luns, arrays }) =>
+        vm.luns.every((lun) => arrays[luns[lun].array].site === promise.to),
+      );
+    case 'continues':
+      for (const { id } of Object.values(copy.world.faults)) copy.order('healFault', { fault: id });
+      return [copy, fork(given)].flatMap((engine) => notContinuing(engine, vms, promise.by));
+    case 'startsWithHost': {
+      const hasReturned = bringBack(copy, promise.host);
+      const by = copy.world.now + Math.max(...vms.map((vm) => before[vm].startDelayMs)) + 5 * MINUTE;
+      // One that was off has started even if a full LUN has paused it since.
+      const left = notEnding(
+        copy,
+        vms,
+        [now, by],
+        ({ id, phase }) => isActive(phase) && (phase.kind !== 'paused' || before[id].phase.kind !== 'paused'),
+      );
+      return hasReturned || left.length === 0 ? left : null;
+    }
+  }
+};
+
+/** The other kinds are too rare in random histories, and have kept cases. */
+export const USUAL_PROMISES: Promised['kind'][] = [
+  'clusterStarts',
+  'failover',
+  'rejoin',
+  'continues',
+  'guestRestarts',
+  'startsWithHost',
+];
+
+/** Returns a sentence for each promise of these explanations that does not come true. */
+export const brokenPromises = (engine: Engine, said: readonly Explanation[]): string[] => {
+  if (said.every(({ promise }) => !promise)) return skipped('nothing is promised');
+  return said.flatMap(({ promise, next }) => {
+    if (!promise) return [];
+    const broken = brokenFor(engine, promise);
+    if (broken === null) return skipped('the host needs more than power and a start');
+    return judged(
+      promise.kind,
+      broken.length > 0 ? [`${promise.kind}: not for ${broken.join(', ')}: ${next}`] : [],
+    );
+  });
+};
+
+export const checkPromises = (engine: Engine): string[] => {
+  const [diagnosis, words] = [diagnose(engine.world), wordsIn(engine.world)];
+  const stopped = diagnosis.clusters.filter(isStopped);
+  return [
+    ...stopped.flatMap(({ cluster, stop }) =>
+      stop.lacks === 'time' && stop.startsAt === null ? `no start: ${cluster} is said to lack only time` : [],
+    ),
+    ...brokenPromises(engine, [
+      ...stopped.map((cluster) => explainCluster(cluster, words)),
+      ...diagnosis.machines.flatMap((it) =>
+        it.blocker.kind === 'clusterStopped' ? [] : explainMachines(it, diagnosis, words),
+      ),
+    ]),
+  ];
+};

@@ -1,0 +1,61 @@
+/** What a diagnosis says will happen, as data. Its sentence here and its check in the sweep both cover every kind. */
+import type { ClusterId, HostId, SiteId, VmId } from '../ids.ts';
+import type { SimMs } from '../units.ts';
+import {
+  aboutText,
+  leftText,
+  namesOf,
+  sentences,
+  verbsFor,
+  type Explanation,
+  type Words,
+} from './wording.ts';
+
+export type Promised =
+  | { kind: 'clusterStarts'; cluster: ClusterId; at: SimMs; isAfterQuarantine: boolean }
+  | ({ vms: readonly VmId[] } & (
+      | { kind: 'failover'; at: SimMs; isPaused: boolean }
+      | { kind: 'rejoin'; at: SimMs; hosts: readonly HostId[] }
+      | { kind: 'turnedOff'; at: SimMs }
+      | { kind: 'waitEnds' | 'continues' | 'guestRestarts'; by: SimMs }
+      | { kind: 'startsWithHost'; host: HostId }
+      | { kind: 'siteFailover'; to: SiteId }
+    ));
+
+const promiseText = (promise: Promised, words: Words): string => {
+  const { now, nameOf } = words;
+  if (promise.kind === 'clusterStarts')
+    return promise.isAfterQuarantine
+      ? `The cluster will start automatically after the quarantine, in about ${aboutText(promise.at - now)}.`
+      : `The cluster will start automatically in about ${leftText(promise.at - now)}.`;
+  const isOne = promise.vms.length === 1;
+  const { it } = verbsFor(promise.vms.length, words);
+  switch (promise.kind) {
+    case 'failover':
+      return `${promise.isPaused ? 'Unless contact returns, the' : 'The'} failover begins in ${leftText(promise.at - now)}.`;
+    case 'rejoin':
+      return `${namesOf(promise.hosts, words)} will rejoin in ${leftText(promise.at - now)}.`;
+    case 'turnedOff':
+      return `Unless contact returns, ${it} will be turned off in ${leftText(promise.at - now)}.`;
+    case 'waitEnds':
+      return `The wait ends within ${leftText(promise.by - now)}.`;
+    case 'continues':
+      return `If storage is online again within ${leftText(promise.by - now)}, ${it} will continue without a restart.`;
+    case 'guestRestarts':
+      return `The ${isOne ? 'guest' : 'guests'} will be restarted ${isOne ? 'in' : 'within'} ${leftText(promise.by - now)}.`;
+    case 'startsWithHost':
+      return `${isOne ? 'It' : 'They'} will start automatically when ${nameOf(promise.host)} is back.`;
+    case 'siteFailover':
+      return `The cluster will fail over to the copies in ${nameOf(promise.to)} automatically.`;
+  }
+};
+
+/** Returns the part of an explanation that makes a promise, followed by a `step` that the user can take. */
+export const promising = (
+  promise: Promised,
+  words: Words,
+  step = '',
+): Pick<Explanation, 'next' | 'promise'> => ({
+  promise,
+  next: sentences(promiseText(promise, words), step),
+});

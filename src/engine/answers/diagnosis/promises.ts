@@ -1,0 +1,148 @@
+/**
+ * Whatever the diagnosis promises has happened on a copy. A blocker comes with what the records suggest, such as the end of
+ * a timeout; here it gets the questions that put this to the test, and loses what did not come true.
+ */
+import type { Absent, Blocker, ClusterDiagnosis } from '../../../domain/diagnosis.ts';
+import { takesPower } from '../../../domain/faults/power.ts';
+import { isActive } from '../../../domain/machines/vm-status.ts';
+import { HOUR, MINUTE, SECOND, type SimMs } from '../../../domain/units.ts';
+import { hostAbsence, memberAbsence } from '../../checks/absence.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { allOf } from '../../kernel/small-tables.ts';
+import type { Question, Repair } from './look-ahead.ts';
+import { cutsOff } from './warnings/in-the-way.ts';
+
+type Machine = ReadWorld['vms'][string];
+type Of<Kind> = Extract<Blocker, { kind: Kind }>;
+
+/** Returns when something happens, if it does. Which questions are asked must not depend on the answers. */
+export type When = (question: Question) => SimMs | undefined;
+
+/** For a diagnosis that promises nothing. */
+export const unplayed: When = () => undefined;
+
+/** Adds the start of a cluster that lacks only time, or its quarantined nodes, which come back automatically (R-1358). */
+export const withStart = (world: ReadWorld, diagnosis: ClusterDiagnosis, when: When): ClusterDiagnosis => {
+  const { cluster, stop, absent } = diagnosis;
+  if (stop === null || stop.controllers !== null) return diagnosis;
+  const ends = absent.flatMap(({ host, why }) =>
+    why === 'quarantined' ? world.nodes[world.hosts[host].node!].quarantine!.until : [],
+  );
+  if (stop.lacks !== 'time' && ends.length === 0) return diagnosis;
+  const at = when({
+    name: `${cluster} forms`,
+    until: Math.max(world.now, ...ends) + HOUR,
+    happens: ({ clusters }) => clusters[cluster].component !== null || null,
+  });
+  const isAsTold = at !== undefined && (stop.lacks === 'time' || at >= Math.min(...ends));
+  return isAsTold ? { ...diagnosis, stop: { ...stop, startsAt: at } } : diagnosis;
+};
+
+const ofIsolation = (
+  world: ReadWorld,
+  vm: Machine,
+  { offAt, ...blocker }: Of<'unmonitored'>,
+  when: When,
+): Blocker => {
+  const { id, cluster, unmonitored } = world.groups[vm.group!];
+  const until = blocker.until + SECOND;
+  const ends = (how: string, holds: (later: ReadWorld) => boolean) =>
+    when({
+      name: `${id} ${how}`,
+      until,
+      happens: (later) =>
+        later.clusters[cluster].component !== null && (later.groups[id].unmonitored ? null : holds(later)),
+    });
+  const failoverAt = ends('fails over', ({ now }) => now >= blocker.until);
+  const rejoinAt = ends('gets its node back', (later) => memberAbsence(later, unmonitored!.node) === null);
+  const isTurnedOff =
+    offAt &&
+    when({
+      name: `${vm.id} is turned off`,
+      until: offAt + SECOND,
+      happens: ({ vms, now }) => (vms[vm.id].phase.kind === 'paused' ? null : now >= offAt),
+    });
+  if (isTurnedOff) return { ...blocker, offAt };
+  if (rejoinAt !== undefined) return { ...blocker, until: rejoinAt, end: 'rejoin' };
+  return failoverAt === undefined ? blocker : { ...blocker, end: 'failover' };
+};
+
+const ALL_FAULTS: Repair = {
+  name: 'all faults',
+  make: ({ world, order }) => {
+    for (const { id } of allOf(world.faults)) order('healFault', { fault: id });
+  },
+};
+
+/** It must keep its memory both if the repair comes at once and if it comes at the last moment. */
+const ofPause = ({ id }: Machine, blocker: Of<'obstacle'>, when: When): Blocker => {
+  const { offAt, ...rest } = blocker;
+  if (offAt === undefined) return blocker;
+  const happens: Question['happens'] = ({ vms: { [id]: vm }, now }) =>
+    now >= offAt || (vm.phase.kind === 'paused' ? null : vm.phase.kind === 'running');
+  const lasts = when({ name: `${id} lasts`, until: offAt, happens });
+  const resumes = when({ name: `${id} resumes`, until: offAt, happens, repair: ALL_FAULTS });
+  return lasts === undefined || resumes === undefined ? { ...rest, isPaused: true } : blocker;
+};
+
+/** Mends only what keeps this host away. */
+const returnOf = ({ host, why }: Absent): Repair => ({
+  name: host,
+  make: ({ world, order }) => {
+    const { site, node } = world.hosts[host];
+    for (const { id, fault } of allOf(world.faults))
+      if (takesPower(fault, host, site) || (why === 'cutOff' && node && cutsOff(world, node)(fault)))
+        order('healFault', { fault: id });
+    if (hostAbsence(world, host) === 'shutDown') order('startHost', { host });
+    else if (why === 'serviceStopped' || (node && world.nodes[node].quarantine))
+      order('startClusterService', { host });
+  },
+});
+
+/** A start that comes later than this after the boot has waited for something else, such as the next try of a volume. */
+const WITH_HOST_MS = 5 * MINUTE;
+
+const ofUnclustered = ({ now }: ReadWorld, vm: Machine, blocker: Of<'notClustered'>, when: When): Blocker => {
+  if (!blocker.startsWithHost) return blocker;
+  const { host } = blocker.host;
+  const at = when({
+    name: `${vm.id} starts`,
+    until: now + HOUR + vm.startDelayMs,
+    repair: returnOf(blocker.host),
+    happens: (later) => {
+      const latest = Math.max(now, later.hosts[host].power.since) + vm.startDelayMs + WITH_HOST_MS;
+      if (hostAbsence(later, host) !== null) return null;
+      const { phase } = later.vms[vm.id];
+      return later.now <= latest && ((isActive(phase) && phase.kind !== 'paused') || null);
+    },
+  });
+  return { ...blocker, startsWithHost: at !== undefined };
+};
+
+const ofSite = ({ now }: ReadWorld, { id }: Machine, blocker: Of<'site'>, when: When): Blocker => {
+  const { isAutomatic, ...rest } = blocker;
+  if (!isAutomatic || blocker.copyIn === null) return rest;
+  const at = when({
+    name: `${id} gets its copies`,
+    until: now + 30 * MINUTE,
+    happens: ({ vms, luns, arrays }) =>
+      vms[id].luns.every((lun) => arrays[luns[lun].array].site === blocker.copyIn) || null,
+  });
+  return at === undefined ? rest : blocker;
+};
+
+/** Returns a blocker with only the promises that come true. */
+export const asPlayed = (world: ReadWorld, vm: Machine, blocker: Blocker, when: When): Blocker => {
+  switch (blocker.kind) {
+    case 'unmonitored':
+      return ofIsolation(world, vm, blocker, when);
+    case 'obstacle':
+      return ofPause(vm, blocker, when);
+    case 'notClustered':
+      return ofUnclustered(world, vm, blocker, when);
+    case 'site':
+      return ofSite(world, vm, blocker, when);
+    default:
+      return blocker;
+  }
+};

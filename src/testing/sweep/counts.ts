@@ -1,0 +1,48 @@
+/** What the checks have judged and skipped. A check that returns nothing may have looked at nothing. */
+import { count, type Tally } from '../../engine/testing/tally.ts';
+
+export type Counts = Pick<Tally, 'judged' | 'skipped'>;
+
+/** Checks are synchronous, so at most one is running. */
+let running: { name: string; counts: Counts; hasCounted: boolean } | null = null;
+
+const note = (column: keyof Counts, what: string): void => {
+  if (running === null) return;
+  running.hasCounted = true;
+  count(running.counts[column], `${running.name}: ${what}`);
+};
+
+/** Counts a statement of this kind, and returns what was untrue about it. */
+export const judged = (kind: string, untrue: string[]): string[] => {
+  note('judged', kind);
+  return untrue;
+};
+
+/** Counts an exemption under its reason, and returns that nothing is untrue. */
+export const skipped = (reason: string): string[] => {
+  note('skipped', reason);
+  return [];
+};
+
+/** Runs a check. One that counts nothing itself has judged one instant. */
+export const counting = (name: string, counts: Counts, check: () => string[]): string[] => {
+  running = { name, counts, hasCounted: false };
+  try {
+    const untrue = check();
+    if (!running.hasCounted) count(counts.judged, name);
+    return untrue;
+  } finally {
+    running = null;
+  }
+};
+
+/** Returns the checks, and the kinds of statement that they list, of which none was judged. */
+export const neverJudged = (
+  checks: Record<string, { kinds?: readonly string[] }>,
+  counts: Counts,
+): string[] => {
+  const seen = new Set([...counts.judged.keys()].flatMap((key) => [key, key.split(':')[0]]));
+  return Object.entries(checks)
+    .flatMap(([name, { kinds }]) => kinds?.map((kind) => `${name}: ${kind}`) ?? name)
+    .filter((key) => !seen.has(key));
+};

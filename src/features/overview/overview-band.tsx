@@ -11,7 +11,11 @@ import { useDerived, useReadOnly } from '../../store/rows.ts';
 import { stableValue } from '../../store/stable-rows.ts';
 import { Button } from '../../ui/controls/button.tsx';
 import { useIsColumn, useIsTouch } from '../../ui/layout/column.ts';
+
 import { useServiceTroubles } from '../../client/impact.ts';
+
+import { useTolerated } from '../../widgets/use-tolerated.ts';
+
 
 /** The node for a first failover. The first node owns the witness, whose takeover would be a second story. */
 export const firstVictim = stableValue((state: DatacenterState): Pick<Host, 'id' | 'name'> | undefined => {
@@ -35,7 +39,8 @@ export function OverviewBand() {
   const isFirst = useDerived(firstVictim) !== undefined;
   const isTouch = useIsTouch();
   const isColumn = useIsColumn();
-  const usual = isFirst && headline.tone === 'calm' ? welcome(isTouch) : headline;
+  const tolerated = useTolerated(headline);
+  const usual = isFirst && headline.tone === 'calm' ? welcome(isTouch) : tolerated;
   return (
     <Band headline={usual}>
       <SiteButton />

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { Fault } from '../../../domain/faults.ts';
 import { isServing } from '../../../domain/machines/vm-status.ts';
@@ -11,9 +12,11 @@ import { lunPartOf } from '../../../explain/picture/luns.ts';
 import { clusterHealthIn } from '../../../store/cluster-health.ts';
 import { sampleSize } from '../../sample-size.ts';
 import type { Check } from '../checks.ts';
-import { untrueAllIsWell, untrueAvailability, untrueTolerance } from './health.ts';
+import { untrueAllIsWell, untrueAvailability, untrueTolerance, overviewHeadline } from './health.ts';
 import { sweptHistory } from '../histories.ts';
 import { sweep } from '../sweep.ts';
+import { historyOf } from '../shrunk.ts';
+import type { CaseFile } from '../../case-file.ts';
 
 const CHECKS: Record<string, Check> = {
   availability: { when: 'event', untrue: untrueAvailability },
@@ -51,6 +54,18 @@ it('given spare votes, then the headline leaves the margin to the figure of spar
 });
 
 describe('"All is well"', () => {
+  it('given a machine whose next failover leads to another subnet, then the Overview warns instead', () => {
+    const file = JSON.parse(
+      readFileSync('scenarios/an-address-from-the-other-site/case.json', 'utf8'),
+    ) as CaseFile;
+    const vms = (file.vms as object[]).map((vm) => ({ ...vm, on: 'NODE1' }));
+    const { engine } = historyOf({ ...file, vms, orders: [], expect: [] })!;
+    expect(overviewHeadline(engine).sentence).toBe('All is well.');
+    accepted(engine, 'liveMigrate', { vm: 'vm:1', to: 'host:2' });
+    engine.runUntil(2 * HOUR);
+    expect(overviewHeadline(engine).sentence).toBe('Losing NODE2 would leave 1 virtual machine down.');
+  });
+
   it('given a site failover long ago, then the headline says where the machines run, until the cluster moves them back', () => {
     const lab = openDatacenter('four-in-two-sites');
     const { coreGroup: group } = lab.engine.world.clusters['cluster:1'];

@@ -10,7 +10,6 @@ import { hardConflict } from '../../../engine/cluster/groups/affinity.ts';
 import { createEngine, fork, type Engine } from '../../../engine/engine.ts';
 import { reaches } from '../../../engine/hardware/lun-access.ts';
 import { factsSince } from '../../../engine/kernel/history.ts';
-import { guestSubnetsOn } from '../../../engine/hardware/network.ts';
 import type { World } from '../../../engine/kernel/world.ts';
 import type { Dice } from '../../../engine/testing/dice.ts';
 import type { History } from '../../../engine/testing/random-history.ts';
@@ -20,6 +19,11 @@ import type { CommandName } from '../../../protocol/commands.ts';
 import { singleCases } from '../../../runs/weak-points/single-cases.ts';
 import { policiesOf } from '../../../domain/clusters/policies.ts';
 import { differs, withoutChance } from './forecasts.ts';
+import { judged, skipped } from '../counts.ts';
+import { weakestOf, type Headline } from '../../../explain/headline/headline.ts';
+import { withTolerance } from '../../../explain/headline/tolerated.ts';
+import { clusterHealthIn } from '../../../store/cluster-health.ts';
+import { nameIn } from '../../../engine/checks/names.ts';
 
 const hasWay = (world: World, host: HostId, lun: World['luns'][string]): boolean => {
   const how = lun.access.find((it) => it.host === host)?.how;
@@ -104,39 +108,35 @@ const breaksHardRule = (world: World): boolean =>
     ({ id, owner }) => owner !== null && hardConflict(world, id, owner) !== null,
   );
 
-/** Within one site, the cluster takes no account of subnets, so the place of a machine decides where it is cut off next. */
-const mixesSubnets = (world: World): boolean => {
-  const nodes = Object.values(world.hosts).filter(({ cluster }) => cluster !== null);
-  return [...Map.groupBy(nodes, ({ cluster, site }) => `${cluster} ${site}`).values()].some(
-    (hosts) => new Set(hosts.map((host) => guestSubnetsOn(world, host).join())).size > 1,
-  );
+export const overviewHeadline = (engine: Engine): Headline => {
+  const lab = consoleOf(engine);
+  const headline = lab.headline();
+  const cluster = weakestOf(clusterHealthIn(lab.store.getState()))?.id;
+  if (headline.tone !== 'calm' || !cluster) return headline;
+  return withTolerance(headline, answer(engine, 'tolerance', { cluster })!, nameIn(engine.world));
 };
 
-const isWell = (engine: Engine): boolean => consoleOf(engine).headline().sentence === 'All is well.';
+const isWell = (engine: Engine): boolean => overviewHeadline(engine).tone === 'calm';
 
 /** Few histories end well, so the others are followed by the repair of all faults. */
 export const untrueAllIsWell = (running: Engine, dice: Dice, { scenario, journal }: History): string[] => {
-  if (!journal.every(({ name }) => OPERATIONS.has(name))) return [];
+  if (!journal.every(({ name }) => OPERATIONS.has(name))) return skipped('an action has changed the design');
   const engine = fork(running);
   if (!isWell(engine)) {
     after(engine, dice.pick([0, 20 * MINUTE])).order('healEverything', {});
-    if (!isWell(after(engine, dice.below(2 * HOUR)))) return [];
+    if (!isWell(after(engine, dice.below(2 * HOUR)))) return skipped('it is not said');
   }
   const start = createEngine(scenario);
   // Until its servers respond, the datacenter is not as it was designed.
   after(start, Math.max(0, ...Object.values(start.world.servers).map(({ reachableAt }) => reachableAt)));
-  if (breaksHardRule(start.world) || mixesSubnets(start.world)) return [];
+  if (breaksHardRule(start.world)) return skipped('the file breaks a hard rule');
   // The start proves nothing of a role that was stopped then: its settings may keep it from restarting.
   const roles = rolesUp(start.world);
   const atStart = kindsOf(start);
   const kinds = kindsOf(engine);
   const wasSurvived = (kind: string) => atStart.get(kind)?.every((it) => survives(start, it, roles));
-  // Where the design has no room for the machines of every host, it is chance which host can lose its only path.
-  const lacksRoom = ({ hosts }: Case) =>
-    kinds.get('host')!.some((it) => it.hosts[0] === hosts[0] && !survives(engine, it, roles)) &&
-    !wasSurvived('host');
   return [...kinds].flatMap(([kind, cases]) => {
-    const fatal = wasSurvived(kind) && cases.find((it) => !survives(engine, it, roles) && !lacksRoom(it));
+    const fatal = wasSurvived(kind) && cases.find((it) => !survives(engine, it, roles));
     return fatal ? `all is well, but a failure is no longer survived: ${fatal.subject}` : [];
   });
 };
@@ -153,7 +153,7 @@ export const untrueTolerance = (running: Engine, dice: Dice): string[] => {
       neededByVms = [],
       isMoot,
     } = answer(engine, 'tolerance', { cluster: id })!;
-    if (component === null || nodes === null) return [];
+    if (component === null || nodes === null) return skipped('the cluster is stopped, split or too large');
     const without = (hosts: readonly HostId[]) => {
       const copy = fork(engine);
       for (const host of hosts) copy.order('injectFault', { fault: { kind: 'nodePowerLoss', host } });
@@ -188,7 +188,7 @@ export const untrueTolerance = (running: Engine, dice: Dice): string[] => {
     const promised = nodes === 0 ? [] : [...hosts.map((host) => [host]), some];
     const fatal =
       nodes === 0 && limit!.hosts.length > 0 ? hosts.filter((host) => harmOf([host]) === 'quorum') : [];
-    return [
+    return judged('cluster', [
       ...differs('the nodes that quorum needs', needed.toSorted(), fatal.toSorted()),
       ...neededByVms.flatMap((host) => (harmOf([host]) === 0 ? `no machine needs it: ${host}` : [])),
       ...(nodes === 0 && limit!.keepsQuorum && needed.length === 0 && hosts.length <= 4
@@ -207,6 +207,6 @@ export const untrueTolerance = (running: Engine, dice: Dice): string[] => {
       ...(limit && harmOf(limit.hosts) !== (limit.keepsQuorum ? limit.down : 'quorum')
         ? [`the limit is another: ${JSON.stringify(limit)}`]
         : []),
-    ];
+    ]);
   });
 };

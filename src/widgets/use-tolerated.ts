@@ -1,0 +1,15 @@
+import { useAnswer } from '../client/use-current.ts';
+import { weakestOf, type Headline } from '../explain/headline/headline.ts';
+import { withTolerance } from '../explain/headline/tolerated.ts';
+import { useNameOf } from '../store/hooks.tsx';
+import { useClusterHealth } from '../store/rows.ts';
+
+/** For the open datacenter. It shares its answer with the figure *Cluster can lose*, so the two agree and one play serves both. */
+export const useTolerated = (headline: Headline): Headline => {
+  const cluster = weakestOf(useClusterHealth())?.id;
+  const { data } = useAnswer('tolerance', {
+    params: { cluster: cluster! },
+    enabled: cluster !== undefined && headline.tone === 'calm',
+  });
+  return withTolerance(headline, data, useNameOf());
+};

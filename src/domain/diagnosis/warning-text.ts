@@ -219,6 +219,7 @@ export const warningLine = (finding: Finding, words: Words): WarningLine => {
 /** Causes that would only repeat the line. Beside another they are told, or that one would seem to be the only one. */
 const OBVIOUS: Partial<Record<Finding['kind'], FaultKind[]>> = {
   noPower: ['nodePowerLoss'],
+  serviceRestarting: ['clusterServiceKill'],
   array: ['arrayDown', 'controllerFailover', 'secondDiskFailure'],
   storagePaths: ['storagePathLoss', 'hostStorageLoss'],
   poolFull: ['poolFill'],

@@ -12,6 +12,6 @@ export const UPDATE_STAGES: Record<Exclude<UpdateStage, 'returning'>, { word: st
   failingBack: { word: 'Failing back', text: 'is getting its roles back' },
   repairing: {
     word: 'Repairing',
-    text: 'is catching up with its storage pool before the next node is updated',
+    text: 'is back, and the update is waiting until the storage pool is repaired',
   },
 };

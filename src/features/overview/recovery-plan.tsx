@@ -176,7 +176,7 @@ function StageLine({ stage: { text, risk, isReady, steps }, plan, isOutdated }: 
           </span>
         )}
       </span>
-      {!isReady && (
+      {!isReady && (waitMs > 0 || steps !== plan.stages[0].steps) && (
         <span className="ui-quiet">
           {waitMs > 0 ? `after about ${aboutText(waitMs)}` : 'right afterward'}
         </span>

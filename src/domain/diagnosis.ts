@@ -175,7 +175,7 @@ export type Blocker =
     }
   /**
    * Its node is Isolated, and the cluster waits until `until`. `isPaused`: it still has its memory, until `offAt` if that is sooner.
-   * `end`: what happens then. It is missing if something else comes first, such as the loss of quorum.
+   * Then it fails over, unless the node `rejoins`. `isUnsure`: no play has shown either, as when quorum is lost first.
    */
   | {
       kind: 'unmonitored';
@@ -183,7 +183,8 @@ export type Blocker =
       until: SimMs;
       isPaused: boolean;
       offAt?: SimMs;
-      end?: 'failover' | 'rejoin';
+      rejoins?: true;
+      isUnsure?: true;
     }
   /** It is off, and the next health check will find that out. */
   | { kind: 'unnoticed' }

@@ -17,7 +17,7 @@ import { promising, type Promised } from './promises.ts';
 /** `alike`: further lost hosts. Their state is not named, because each may be Isolated or Quarantined. */
 export const explainIsolation = (
   vms: readonly VmId[],
-  { host, until, isPaused, offAt, end }: Extract<Blocker, { kind: 'unmonitored' }>,
+  { host, until, isPaused, offAt, rejoins, isUnsure }: Extract<Blocker, { kind: 'unmonitored' }>,
   { alike, clusters, ...words }: Words & Pick<Diagnosis, 'clusters'> & { alike: readonly HostId[] },
 ): Explanation => {
   const v = verbsFor(vms.length, words);
@@ -27,8 +27,10 @@ export const explainIsolation = (
   if (clusters.some(({ isAboutToStop }) => isAboutToStop)) return { reason, next: '' };
   const told = (promise: Promised) => ({ reason, ...promising(promise, words) });
   if (offAt) return told({ kind: 'turnedOff', vms, at: offAt });
-  if (end === 'rejoin') return told({ kind: end, vms, at: until, hosts: [host, ...alike] });
-  return told(end ? { kind: end, vms, at: until, isPaused } : { kind: 'waitEnds', vms, by: until });
+  if (rejoins) return told({ kind: 'rejoin', vms, at: until, hosts: [host, ...alike] });
+  return told(
+    isUnsure ? { kind: 'waitEnds', vms, by: until } : { kind: 'failover', vms, at: until, isPaused },
+  );
 };
 
 /** Adds to the explanation of a storage obstacle that all of the virtual machines, or the `paused` ones, have kept their memory so far. */

@@ -76,9 +76,17 @@ it('given a cluster without quorum for longer than the period, then the result b
   expect(result(lab).detail).not.toMatch(/waited/);
 });
 
-it('given a host that boots after a stop error, then its return is announced instead of a failover', () => {
-  const lab = openDatacenter('three-nodes');
-  lab.inject({ kind: 'blueScreen', host: 'host:2' });
-  lab.after(40_000);
-  expect(lab.headline().detail).toMatch(/to come back\. \S+ will rejoin in /);
-});
+it.each([
+  ['blueScreen', /to come back\. The failover begins in /],
+  ['clusterServiceKill', /to come back\. HVNODE02 will rejoin in /],
+] as const)(
+  'given a node that restarts after %s, then the headline says whether it is back in time',
+  (kind, promise) => {
+    const lab = openDatacenter('three-nodes');
+    lab.inject({ kind, host: 'host:2' });
+    lab.after(40_000);
+    expect(lab.headline().detail).toMatch(promise);
+    lab.after(10 * MINUTE);
+    expect(lab.engine.world.hosts['host:2'].vms.length > 0).toBe(kind === 'clusterServiceKill');
+  },
+);

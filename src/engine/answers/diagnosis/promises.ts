@@ -63,8 +63,8 @@ const ofIsolation = (
       happens: ({ vms, now }) => (vms[vm.id].phase.kind === 'paused' ? null : now >= offAt),
     });
   if (isTurnedOff) return { ...blocker, offAt };
-  if (rejoinAt !== undefined) return { ...blocker, until: rejoinAt, end: 'rejoin' };
-  return failoverAt === undefined ? blocker : { ...blocker, end: 'failover' };
+  if (rejoinAt !== undefined) return { ...blocker, until: rejoinAt, rejoins: true };
+  return failoverAt === undefined ? { ...blocker, isUnsure: true } : blocker;
 };
 
 const ALL_FAULTS: Repair = {

@@ -154,6 +154,16 @@ const plan = z
     lost: described(z.array(vmId), 'The virtual machines that the plan finds no way to bring back'),
     mended: described(z.array(z.string()), 'The ids of the warnings of the diagnosis that end with the plan'),
     mendedAt: time('When all warnings in `mended` have ended'),
+    protection: described(
+      z.object({
+        isRestored: z.boolean(),
+        isOpen: described(z.boolean(), 'The plan cannot tell whether all other warnings will end'),
+        remaining: z.array(z.string()),
+        offline: described(z.array(z.string()), 'Witnesses that only wait to be brought online'),
+        unchanged: described(z.array(z.string()), 'States that an administrator has chosen'),
+      }),
+      'What `outlook` says of the warnings, by their ids',
+    ).optional(),
     disturbed: described(
       z.array(vmId),
       'The virtual machines that are unavailable for a while apart from the recovery, as in a failback',

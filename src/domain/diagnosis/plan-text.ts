@@ -13,12 +13,13 @@ import type {
   SiteWay,
   Stage,
   WholePlan,
+  ToldPlan,
 } from '../outages/recovery-plan.ts';
 import { same } from '../same.ts';
 import type { SimMs } from '../units.ts';
 import { explainMachines } from './machine-text.ts';
 import { warningLine, worstFirst } from './warning-text.ts';
-import { topicsOf, type Warning, type WarningAction } from './warnings.ts';
+import { topicsOf, type Warning, type WarningAction, idOf } from './warnings.ts';
 import { aboutText, clauses, machinesText, namesOf, sentences, verbsFor, type Words } from './wording.ts';
 import { replicaName } from '../replica/diagnosis-text.ts';
 
@@ -374,9 +375,10 @@ const chosenAmong = (intended: readonly Warning[], steps: readonly AnyStep[]): r
   return own.length > 0 || intended.some(({ kind }) => kind === 'updating') ? own : chosen;
 };
 
-const protectionText = (plan: WholePlan, words: Words): string => {
-  const { at, backAt, steps, awaited, leftAlone, keptDown, protection } = plan;
-  const { mended, mendedAt, left, unended, disturbed, isNearThreshold, endsWithReplicas } = protection;
+/** Sorts the warnings at the end of a plan by what is said of them. */
+const endingOf = (plan: WholePlan) => {
+  const { at, steps, awaited, leftAlone, keptDown, protection } = plan;
+  const { mended, mendedAt, left, unended, isNearThreshold } = protection;
   const hasSteps = steps.length + protection.steps.length > 0;
   const { true: intended = [], false: stuck = [] } = Object.groupBy(
     left,
@@ -391,12 +393,34 @@ const protectionText = (plan: WholePlan, words: Words): string => {
   const isUntold = (it: Warning) => topicsOf(it).every((topic) => !told.has(topic));
   const isOpen = stuck.some(isRepair) || unended.some(isUntold);
   const endsAll = restores && left.length + unended.length + leftAlone.length + keptDown.length === 0;
+  const isRestored =
+    endsAll &&
+    !isNearThreshold &&
+    // Nothing is protected before it is back, or before its replica has caught up.
+    (mendedAt > at || (awaited.length === 0 && mended.every(({ kind }) => kind !== 'replica')));
+  return { hasSteps, isRestored, isOpen, witnesses, lasting, chosen };
+};
+
+/** What the outlook says of protection, as data. */
+export const protectionClaim = (plan: WholePlan): ToldPlan['protection'] => {
+  const { isRestored, isOpen, witnesses, lasting, chosen } = endingOf(plan);
+  const { isPlayed } = plan.protection;
+  return {
+    isRestored,
+    isOpen: isPlayed ? isOpen : lasting.length > 0,
+    remaining: isPlayed ? lasting.map(idOf) : [],
+    offline: witnesses.map(idOf),
+    unchanged: chosen.map(idOf),
+  };
+};
+
+const protectionText = (plan: WholePlan, words: Words): string => {
+  const { at, backAt, protection } = plan;
+  const { mendedAt, disturbed, endsWithReplicas } = protection;
+  const { hasSteps, isRestored, isOpen, witnesses, lasting, chosen } = endingOf(plan);
   return sentences(
     protection.waits && 'The later steps wait so as not to disturb the recovery.',
-    endsAll &&
-      !isNearThreshold &&
-      // Nothing is protected before it is back, or before its replica has caught up.
-      (mendedAt > at || (awaited.length === 0 && mended.every(({ kind }) => kind !== 'replica'))) &&
+    isRestored &&
       `Protection will be restored${hasSteps ? '' : ' automatically'} ${mendedAt === at ? 'at once' : `within ${aboutText(Math.max(mendedAt, backAt) - at)}`}${endsWithReplicas ? ', when the health of all replicas is Normal' : ''}.`,
     disturbed.length > 0 &&
       `Along the way, ${machinesText(disturbed, words)} will be unavailable for a while.`,

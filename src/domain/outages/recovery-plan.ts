@@ -163,6 +163,10 @@ export type ToldPlan = Pick<RecoveryPlan, 'at' | 'isTried' | 'back' | 'backAt' |
   mendedAt: SimMs;
   disturbed: VmId[];
   outlook: string;
+  /** What `outlook` says of the warnings, by their ids. `isOpen`: it cannot tell whether all others end. */
+  protection?:
+    | { isRestored: boolean; isOpen: boolean; remaining: string[]; offline: string[]; unchanged: string[] }
+    | undefined;
   /** Its `text` is also the end of `outlook`. */
   failover: (SiteWay & { text: string }) | null;
   /** Only if replicas would help. Its `text` is part of `outlook`, too. */

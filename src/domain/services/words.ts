@@ -63,6 +63,8 @@ const weakenedText = ({ role, uses }: Service, { through: [other] }: Stretch): s
     : 'Redundancy is reduced.';
 };
 
+export const PAUSE = { lasting: 'Requests get no answer yet.', over: 'Requests are delayed.' };
+
 export const isPause = ({ client }: Service, { cause, to }: Stretch, now: SimMs): boolean =>
   cause.kind === 'down' && !cause.memory && isOnlyDelayed(client, Math.min(to, now) - cause.since);
 
@@ -86,10 +88,10 @@ export const effectText = (service: Service, stretch: Stretch, now: SimMs, isPar
   if (cause.kind === 'slow')
     return `Responses take ${cause.factor.toFixed(1)} times as long as usual${isPart ? ' for part of the time' : ''}.`;
   const isBrief = isPause(service, stretch, now);
-  if (isBrief && to <= now && (lost > 0 || through.length > 0)) return 'Requests are delayed.';
+  if (isBrief && to <= now && (lost > 0 || through.length > 0)) return PAUSE.over;
   if (lost === 0) return weakenedText(service, stretch);
   const usual = service.role ? WITHOUT_ROLE[service.role] : WITHOUT_SERVICE[service.client];
-  const effect = isBrief ? 'Requests get no answer yet.' : usual;
+  const effect = isBrief ? PAUSE.lasting : usual;
   return lost === 1
     ? effect
     : `${effect} This affects ${isPart ? 'up to ' : ''}${Math.max(1, Math.round(100 * lost))} % of its users.`;

@@ -32,6 +32,7 @@ import { untrueReplicaForecast } from './checks/replica-forecast.ts';
 import { untrueServices } from './checks/services.ts';
 import { untrueStage } from './checks/stage.ts';
 import { untrueReport, untrueStates } from './checks/states.ts';
+import { PHRASES } from './phrases.ts';
 
 export type Check = {
   /**
@@ -50,18 +51,22 @@ export type Check = {
 
 export const CHECKS: Record<string, Check> = {
   invariants: { when: 'event', untrue: ({ world }) => checkInvariants(world) },
-  states: { when: 'event', untrue: untrueStates },
+  states: { when: 'event', untrue: untrueStates, kinds: Object.keys(PHRASES.states) },
   dashboard: { when: 'action', untrue: untrueDashboard },
   connect: { when: 'action', untrue: untrueGuests },
   report: { when: 'end', untrue: (_engine, _dice, history) => untrueReport(history) },
   'menus after an event': { when: 'event', untrue: menusAfterEvent },
   menus: { when: 'action', untrue: menus },
   forms: { when: 'action', untrue: ofForms },
-  sentences: { when: 'action', untrue: (engine) => contradictions(saidAbout(engine), engine) },
-  claims: { when: 'event', untrue: untrueClaims },
+  sentences: {
+    when: 'action',
+    untrue: (engine) => contradictions(saidAbout(engine), engine),
+    kinds: Object.keys(PHRASES.sentences),
+  },
+  claims: { when: 'event', untrue: untrueClaims, kinds: Object.keys(PHRASES.claims) },
   'promises of the headline': { when: 'action', untrue: untrueHeadlinePromises },
   countdowns: { when: 'event', untrue: untrueCountdown },
-  services: { when: 'end', untrue: untrueServices },
+  services: { when: 'end', untrue: untrueServices, kinds: Object.keys(PHRASES.services) },
   availability: { when: 'event', untrue: untrueAvailability },
   'all is well': { when: 'end', untrue: untrueAllIsWell },
   tolerance: { when: 'end', untrue: untrueTolerance },

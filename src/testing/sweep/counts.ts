@@ -24,6 +24,11 @@ export const skipped = (reason: string): string[] => {
   return [];
 };
 
+/** Counts a kind of statement that a check has met, beside the instant that it judges. */
+export const met = (kind: string): void => {
+  if (running !== null) count(running.counts.judged, `${running.name}: ${kind}`);
+};
+
 /** Runs a check. One that counts nothing itself has judged one instant. */
 export const counting = (name: string, counts: Counts, check: () => string[]): string[] => {
   running = { name, counts, hasCounted: false };

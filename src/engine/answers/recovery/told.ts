@@ -8,6 +8,7 @@ import {
   replicaWayText,
   siteWayText,
   stagesOf,
+  protectionClaim,
 } from '../../../domain/diagnosis/plan-text.ts';
 import { problemsOf } from '../../../domain/diagnosis/problems.ts';
 import { toldWarnings } from '../../../domain/diagnosis/told-warnings.ts';
@@ -126,6 +127,7 @@ export function* toldPlan(world: World): Sliced<ToldPlan> {
     risk: lossOf(world, stage.steps) ?? stage.risk,
     isForProtection: home !== null || protection.steps.includes(stage.steps[0]),
   }));
+  const seen = (home === null || leftDownIn(plan).length > 0) && asUsersSee(world, plan, repairs);
   const failover = siteWay && { ...siteWay, text: siteWayText(siteWay, at, words) };
   const replicaFailover = replicaWay && { ...replicaWay, text: replicaWayText(replicaWay, at, words) };
   return {
@@ -141,12 +143,13 @@ export function* toldPlan(world: World): Sliced<ToldPlan> {
     mendedAt: home?.normalAt ?? protection.mendedAt,
     disturbed: home?.vms ?? protection.disturbed,
     outlook: sentences(
-      (home === null || leftDownIn(plan).length > 0) && outlookText(asUsersSee(world, plan, repairs), words),
+      seen && outlookText(seen, words),
       home && wayHomeText(home, words),
       failover && failover.text,
       replicaFailover?.text,
       inTestText(heldByTests(world, plan), words),
     ),
+    ...(seen && isTried && { protection: protectionClaim(seen) }),
     failover,
     ...(replicaFailover && { replicaFailover }),
   };

@@ -1,6 +1,6 @@
 /**
- * The headline and the rows of What is wrong carry what they claim: their virtual machines and the blocker. The words of
- * each are compared with the records of these subjects, and each promise is played on a copy.
+ * The headline and the rows of What is wrong carry what they claim: their virtual machines and the blocker. Each is
+ * compared with the records of these subjects, and each promise is played on a copy.
  */
 import { type Told, explainMachines } from '../../../domain/diagnosis/machine-text.ts';
 import type { VmId } from '../../../domain/ids.ts';
@@ -21,6 +21,8 @@ import { differs, withoutChance } from './forecasts.ts';
 import { wordsOf } from '../../../explain/words.ts';
 import { skipped } from '../counts.ts';
 import { brokenPromises } from './promises.ts';
+import type { Blocker } from '../../../domain/diagnosis.ts';
+import { findsOf, says } from '../phrases.ts';
 
 /** `counted`: the virtual machines of the sentence above it, to which "They" and "The virtual machines" refer. */
 type Said = { text: string; claim: Told; counted: readonly VmId[] };
@@ -31,9 +33,7 @@ const overviewOf = (engine: Engine) => {
     const [headline, rows, state] = [lab.headline(), lab.troubles(), lab.state()];
     const down = downIn(state).map(({ id }) => id);
     const missing = Object.values(engine.world.vms).filter((vm) => !isServing(vm) && !isNeverStarted(vm));
-    const counted = /\d+ virtual machines are unavailable/.test(headline.sentence)
-      ? missing.map(({ id }) => id)
-      : down;
+    const counted = says('count of unavailable', headline.sentence) ? missing.map(({ id }) => id) : down;
     const said: Said[] = [
       ...(headline.reasons ?? []).flatMap(({ reason, next, told }) =>
         told ? { text: `${reason} ${next}`, claim: told, counted } : [],
@@ -49,36 +49,48 @@ type Overview = ReturnType<typeof overviewOf>;
 
 const isCritical = ({ phase }: Vm): boolean => phase.kind === 'paused' && Boolean(phase.withoutStorage);
 
-const OF_MACHINES: [words: RegExp, holds: (vm: Vm, world: World) => boolean][] = [
-  [/(is|are) Unmonitored/, ({ group }, { groups }) => Boolean(group && groups[group].unmonitored)],
-  [
-    /Unmonitored and paused|(is|are) (still )?paused (because|although)/,
-    ({ phase }) => phase.kind === 'paused',
-  ],
-  [/(is|are) hung/, ({ phase }) => phase.kind === 'running' && phase.guest.kind === 'hung'],
-  [/(is|are) running, but/, ({ phase }) => phase.kind === 'running'],
-  [/(is|are) not highly available/, ({ group }) => group === null],
-  [/\((is|are) saved\)/, ({ phase }) => phase.kind === 'saved'],
-  [/\((is|are) off\)/, ({ phase }) => phase.kind === 'off'],
-  [/./, (vm) => !isServing(vm)],
-];
+/** Whether a virtual machine is in the state that its blocker implies. */
+const fits = (blocker: Blocker, { phase, group }: Vm, { groups }: World): boolean => {
+  switch (blocker.kind) {
+    case 'unmonitored':
+      return Boolean(group && groups[group].unmonitored) && blocker.isPaused === (phase.kind === 'paused');
+    case 'lunFull':
+      return phase.kind === 'paused';
+    case 'guestHung':
+      return (
+        phase.kind === 'running' && phase.guest.kind === 'hung' && (blocker.isClustered || group === null)
+      );
+    case 'applicationStopped':
+      return phase.kind === 'running';
+    case 'notClustered':
+      return group === null;
+    case 'idle':
+      return blocker.why === 'paused'
+        ? phase.kind === 'paused'
+        : blocker.why !== 'notClustered' || group === null;
+    case 'stopped':
+      return blocker.state === 'being created' || blocker.state === phase.kind;
+    default:
+      return true;
+  }
+};
 
 const ofMachines = ({ text, claim, counted }: Said, world: World): string[] => {
-  const vms = claim.vms.map((id) => world.vms[id]);
-  const critical = /(?:(\d+)|The) virtual machines are Paused-Critical/.exec(text);
-  const isDefinite = /^(They|It) |The virtual machines |reach (them|it) because/.test(text);
+  const { vms, paused = vms, blocker } = claim;
+  const isTrue = vms.every((id) => !isServing(world.vms[id]) && fits(blocker, world.vms[id], world));
+  const isPause = blocker.kind === 'obstacle' && (blocker.isPaused ?? blocker.offAt !== undefined);
   return [
-    ...OF_MACHINES.flatMap(([words, holds]) =>
-      words.test(text) && !vms.every((vm) => holds(vm, world)) ? `state of a machine: ${words}: ${text}` : [],
-    ),
-    ...(critical
+    ...(isTrue ? [] : [`state of a machine: ${blocker.kind}: ${text}`]),
+    ...(isPause
       ? differs(
           `paused machines: ${text}`,
-          Number(critical[1] ?? counted.length),
-          vms.filter(isCritical).length,
+          paused.toSorted(),
+          vms.filter((id) => isCritical(world.vms[id])).toSorted(),
         )
       : []),
-    ...(isDefinite ? differs(`a part as the whole: ${text}`, counted.toSorted(), claim.vms.toSorted()) : []),
+    ...(says('the machines above', text)
+      ? differs(`a part as the whole: ${text}`, counted.toSorted(), vms.toSorted())
+      : []),
   ];
 };
 
@@ -91,13 +103,9 @@ const OF_HOSTS: Record<string, (host: Host, node: World['nodes'][string] | undef
 };
 
 const ofHosts = (text: string, { hosts, nodes }: World): string[] =>
-  [
-    ...text.matchAll(
-      /((?:[\w-]+(?:, | and ))*[\w-]+) (?:is|are|has|have) (Isolated(?! or)|Quarantined(?! or)|paused|no power|shut down)/g,
-    ),
-  ].flatMap(([all, names, state]) =>
+  findsOf('state of hosts', text).flatMap(([all, names, state]) =>
     Object.values(hosts)
-      .filter((host) => names.split(/, | and /).includes(host.name))
+      .filter((host) => names.split(/,? /).includes(host.name))
       .flatMap((host) =>
         OF_HOSTS[state](host, host.node ? nodes[host.node] : undefined) ? [] : `state of a host: ${all}`,
       ),
@@ -116,18 +124,15 @@ const ofRows = (overview: Overview): string[] => {
 };
 
 /** A witness disk that no host can reach is one problem. */
-const ofWitness = ({ rows }: Overview, { luns, clusters }: World): string[] =>
+const ofWitness = ({ rows }: Overview, { luns }: World): string[] =>
   Object.values(luns).flatMap(({ id, witness, lost, cluster }) => {
-    const disk = witness && lost && `The witness disk of ${clusters[cluster!].name}`;
-    return rows.some(({ on }) => on === id) && rows.some(({ name }) => name === disk)
-      ? `one fault in two rows: ${id}`
-      : [];
+    const isTwice = rows.some(({ on }) => on === id) && rows.some((row) => row.id === `${cluster}/witness`);
+    return witness && lost && isTwice ? `one fault in two rows: ${id}` : [];
   });
 
 /** A move that went well is no news while other virtual machines are unavailable. */
 const ofGoodNews = ({ headline: { sentence, detail } }: Overview, { vms }: World): string[] =>
-  /(migration|VMotion) caused /.test(detail) &&
-  Object.values(vms).some((vm) => !isServing(vm) && !isNeverStarted(vm))
+  says('a move went well', detail) && Object.values(vms).some((vm) => !isServing(vm) && !isNeverStarted(vm))
     ? [`good news hides downtime: ${sentence}`]
     : [];
 
@@ -143,7 +148,7 @@ const ofLead = ({ headline: { tone, sentence } }: Overview, { vms }: World): str
   const all = Object.values(vms).filter((vm) => !isNeverStarted(vm));
   const missing = all.filter((vm) => !isServing(vm));
   const isQuiet = tone === 'warning' || tone === 'info' || tone === 'calm';
-  const isTold = sentence.includes('virtual machines') || missing.some(({ name }) => sentence.includes(name));
+  const isTold = says('several machines', sentence) || missing.some(({ name }) => sentence.includes(name));
   return all.length > 2 && missing.length === all.length && isQuiet && !isTold
     ? [`the headline leaves out that nothing runs: ${sentence}`]
     : [];
@@ -163,8 +168,7 @@ const ofWork = ({ headline: { tone, sentence, detail }, rows }: Overview, { site
 
 /** Only a regroup checks quorum. */
 const ofRegroup = ({ headline: { detail } }: Overview, { components }: World): string[] =>
-  detail.includes('checking quorum') &&
-  Object.values(components).every(({ phase }) => phase.kind !== 'regrouping')
+  says('a regroup', detail) && Object.values(components).every(({ phase }) => phase.kind !== 'regrouping')
     ? [`quorum is not being checked: ${detail}`]
     : [];
 

@@ -137,7 +137,7 @@ const brokenFor = (given: Engine, promise: Promised): readonly AnyId[] | null =>
   }
 };
 
-/** The other kinds are too rare in random histories, and have kept cases. */
+/** The other kinds are too rare in random histories to be demanded. */
 export const USUAL_PROMISES: Promised['kind'][] = [
   'clusterStarts',
   'failover',

@@ -4,12 +4,12 @@
  */
 import { isServing } from '../../../domain/machines/vm-status.ts';
 import { MINUTE, SECOND } from '../../../domain/units.ts';
-import type { Cell, WeakPointsJob } from '../../../domain/weak-points/analysis.ts';
+import { type Cell, type WeakPointsJob, lossOf } from '../../../domain/weak-points/analysis.ts';
 import { pageOf } from '../../../domain/weak-points/page/page.ts';
 import { rowsOf } from '../../../domain/weak-points/page/rows.ts';
 import type { Tile } from '../../../domain/weak-points/page/tiles.ts';
 import { trialsIn } from '../../../domain/weak-points/prices.ts';
-import { downtimeText } from '../../../domain/weak-points/text.ts';
+import { downtimeText, cellLabel, verdictLabel } from '../../../domain/weak-points/text.ts';
 import { createEngine, type Engine } from '../../../engine/engine.ts';
 import type { World } from '../../../engine/kernel/world.ts';
 import type { Dice } from '../../../engine/testing/dice.ts';
@@ -26,6 +26,7 @@ import { analyze } from '../../../runs/weak-points/testing/analyze.ts';
 import { rehearse } from '../../../runs/weak-points/watch/serve.ts';
 import type { Run } from '../../../runs/what-if/replay.ts';
 import { finished } from '../../../runs/what-if/testing/histories.ts';
+import { met, skipped } from '../counts.ts';
 
 /** Larger datacenters have hundreds of pairs. */
 const MOST_HOSTS = 5;
@@ -67,13 +68,15 @@ const figureIn = (start: World, { world, outages, applications }: Run, failsAt: 
 };
 
 /** The figure that a tile claims for its play. Null if it claims none, as when it tells the verdict of an import. */
-const saidBy = ({ figure, note }: Tile, { failover }: Cell): string | null => {
-  if (figure === 'Recovers') return `${figure} ${note.replace(' on Hyper-V', '')}`;
+const saidBy = ({ state, figure, note }: Tile, cell: Cell): string | null => {
+  const isDown = lossOf(cell).down > 0;
+  const label = isDown ? cellLabel(cell) : verdictLabel(cell);
+  if (state === 'unsure') return note.endsWith(label.toLowerCase()) ? label : null;
+  if (figure !== label) return null;
+  if (isDown || cell.verdict === 'unaffected' || cell.verdict === 'losesDisks') return figure;
+  if (state === 'weak') return null;
   // The card has the amount of work.
-  if (figure === 'Manual failover') return `${figure}: ${note} (${failover!.workLostMs} ms)`;
-  if (figure !== 'Cannot tell') return /^(\d+ down|No outage|Disk lost)$/.test(figure) ? figure : null;
-  const simulated = /^Simulated: (.)(.*)/.exec(note);
-  return simulated && simulated[1].toUpperCase() + simulated[2];
+  return cell.failover ? `${figure}: ${note} (${cell.failover.workLostMs} ms)` : `${figure} ${note}`;
 };
 
 export const untrueTiles = (history: History): string[] => {
@@ -86,7 +89,8 @@ export const untrueTiles = (history: History): string[] => {
     if (tile.place === null) return [];
     const [failure, cell] = [analysis.cases[tile.place], analysis.cells[tile.place]!];
     const said = saidBy(tile, cell);
-    if (said === null) return [];
+    if (said === null) return skipped('the tile tells no play');
+    met('tile');
     const watched = (steps: typeof cell.steps) => {
       const { answer, replays } = finished(
         rehearse({ name: 'watch', args: { job, failure, cell: { ...cell, steps } } }),
@@ -96,8 +100,8 @@ export const untrueTiles = (history: History): string[] => {
     const played = watched(cell.steps);
     // A tile leaves out what goes down without the failure, too, as when a LUN fills up.
     const isTrue =
-      played === said ||
-      (['Recovers', 'Manual failover'].includes(said) && played.startsWith(said)) ||
+      [played, `${played} on Hyper-V`].includes(said) ||
+      (tile.state === 'unsure' && played.startsWith(said)) ||
       watched(cell.steps.filter(({ at }) => at < cell.failsAt)) !== 'No outage';
     return isTrue
       ? []
@@ -109,7 +113,7 @@ export const untruePrice = (history: History, dice: Dice): string[] => {
   const { scenario, engine, journal } = history;
   const job = jobOf(history, dice.below(2) === 0);
   const trials = trialsIn(analyze(job));
-  if (trials.length === 0) return [];
+  if (trials.length === 0) return skipped('no fix has a price');
   const trial = dice.pick(trials);
   const made = applied({ scenario, actions: journal, at: engine.world.now, shown: job.saved.shown }, trial);
   if ('reason' in made) return [`price: a tested fix cannot be applied. ${made.reason}`];
@@ -142,7 +146,11 @@ export const asImported = (history: History, dice: Dice): History => {
 };
 
 export const tilesOfSome = (_: Engine, dice: Dice, history: History): string[] =>
-  dice.below(16) === 0 ? untrueTiles(dice.below(3) === 0 ? asImported(history, dice) : history) : [];
+  dice.below(16) === 0
+    ? untrueTiles(dice.below(3) === 0 ? asImported(history, dice) : history)
+    : skipped('not drawn');
 
 export const priceOfSome = (_: Engine, dice: Dice, history: History): string[] =>
-  dice.below(40) === 0 ? untruePrice(dice.below(3) === 0 ? asImported(history, dice) : history, dice) : [];
+  dice.below(40) === 0
+    ? untruePrice(dice.below(3) === 0 ? asImported(history, dice) : history, dice)
+    : skipped('not drawn');

@@ -10,6 +10,7 @@ import { voters } from '../../../store/voters.ts';
 import { tileLook } from '../../../explain/picture/tile-look.ts';
 import { actionsOf } from '../../../explain/problems/remedy.ts';
 import { consoleOf, type Opened } from '../../../explain/testing/datacenter.ts';
+import { findsOf, says } from '../phrases.ts';
 
 const saidIn = (lab: Opened) => {
   const { engine } = lab;
@@ -43,25 +44,24 @@ const textsOf = ({ headline, problems, explanations, tiles, notes, plan, ofApi }
   ...new Set([problems, explanations, tiles, notes, plan, ofApi].flat()),
 ];
 
-/** "2 of 2 votes needed" counts no votes that are there. */
-const COUNT = /(\d+) of (\d+) votes?\b(?! needed)(?: available)?(?:, (?:and )?(\d+) (?:is |are )?needed)?/g;
-const BLAME = /no quorum|only \d+ of|is down: \d|not a majority/i;
-
 const ofTexts = (said: Said, { world }: Engine): string[] => {
   const clusters = clusterHealthIn(said.lab.state());
   // A headline leaves out those that have not run since the datacenter began. The figure below it lists them apart.
   const unavailable = Object.values(world.vms).filter((vm) => !isServing(vm) && !isNeverStarted(vm)).length;
+  const ofJobs = said.lab.troubles().filter(({ on }) => on in world.jobs);
   return textsOf(said).flatMap((text) => {
     // A plan tells what is left after its steps, and a job that failed what was counted at that time.
     const counts =
-      said.plan.includes(text) || /^The job ".*" .*failed at /.test(text)
+      said.plan.includes(text) || ofJobs.some(({ name }) => text.startsWith(name))
         ? []
-        : [...text.matchAll(COUNT)].map((match) => match.slice(1).map(Number));
-    const count = text === said.headline && /(?<!of )(\d+) virtual machines are unavailable/.exec(text)?.[1];
+        : findsOf('count of votes', text).map((match) => match.slice(1).map(Number));
+    const count = text === said.headline && findsOf('count of unavailable', text).at(0)?.[1];
     const named = clusters.filter(({ name }) => text.includes(name));
     const meant = named.length > 0 ? named : clusters;
     return Object.entries({
-      'blames votes that are enough': counts.some(([votes, , need]) => votes >= need && BLAME.test(text)),
+      'blames votes that are enough': counts.some(
+        ([votes, , need]) => says('too few votes', text) && votes >= need,
+      ),
       [`differs from ${meant.map((it) => `${it.votes} of ${it.total}`).join(' and ')} votes`]: counts.some(
         ([votes, total]) => !meant.some((it) => votes === it.votes && total === it.total),
       ),
@@ -97,7 +97,7 @@ const ofButtons = ({ lab, readySteps }: Said, engine: Engine): string[] => {
 const ofAvailable = ({ lab, headline }: Said, { world }: Engine): string[] => {
   const { serving, frozen } = allVmsIn(lab.state());
   const stalled = diagnose(world).stalled.flatMap(({ vms }) => vms).length;
-  const told = /I\/O of (\d+) (?:other )?virtual machines is frozen/.exec(headline)?.[1] ?? frozen;
+  const told = findsOf('count of frozen', headline).at(0)?.[1] ?? frozen;
   const isRight =
     frozen === stalled &&
     Number(told) === frozen &&

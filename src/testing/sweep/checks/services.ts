@@ -21,6 +21,8 @@ import { allFacts, chainOf } from '../../../engine/kernel/history.ts';
 import type { Dice } from '../../../engine/testing/dice.ts';
 import { whySummary } from '../../../features/why/why-summary.ts';
 import { sumOf } from '../../../format/numbers.ts';
+import { PAUSE, sessionsText } from '../../../domain/services/words.ts';
+import { findsOf, says } from '../phrases.ts';
 
 /** `firstAvailable`: for the machines that were not in operation from the start. */
 type Trace = {
@@ -50,13 +52,9 @@ const ofSessions = ({ now, services, outages }: Trace, told: ServiceOutage): boo
       from < (told.to ?? now),
   );
   const share = new Set(restarted.map(({ vm }) => vm)).size / machines.length;
-  const [, lost, all] = /lost: (\d+) of (\d+)/.exec(told.notice.replaceAll(',', '')) ?? [];
-  if (all !== undefined)
-    return (
-      told.state === 'Unavailable' &&
-      Number(lost) === told.sessionsLost &&
-      Number(lost) >= share * Number(all) - 0.5
-    );
+  const [lost, all] = (told.notice.replaceAll(',', '').match(/\d+/g) ?? []).slice(-2).map(Number);
+  if (all !== undefined && told.notice.endsWith(sessionsText(lost, all)))
+    return told.state === 'Unavailable' && lost === told.sessionsLost && lost >= share * all - 0.5;
   // At night, the part of a few users can be less than one session.
   return client === 'none' || role !== undefined || share * users < 20 || told.sessionsLost > 0;
 };
@@ -73,8 +71,8 @@ const ofNames = (
   // Only virtual machines have outages to count by.
   const isCountable = services.every((it) => !it.split || it.machines.every((id) => id.startsWith('vm:')));
   const isOwn = isCountable && own.size > 0 && namedIn(told.cause).every(({ vm }) => own.has(vm));
-  const percent = Number(/(\d+) % of its users/.exec(told.notice)?.[1] ?? 0);
-  const unnamed = sumOf([...told.cause.matchAll(/and (\d+) more/g)], ([, count]) => Number(count));
+  const percent = Number(/(\d+) %/.exec(told.notice)?.[1] ?? 0);
+  const unnamed = sumOf(findsOf('more names', told.cause), ([, count]) => Number(count));
   const inOperation = machines.filter((id) => (firstAvailable[id] ?? 0) <= told.from).length;
   return {
     'share of users': !isOwn || percent <= Math.ceil((100 * (own.size + unnamed)) / inOperation),
@@ -111,23 +109,23 @@ const ofOutage = (trace: Trace, told: ServiceOutage): string[] => {
       'duration of a service':
         told.unavailableMs === timeIn('Unavailable') && told.degradedMs === timeIn('Degraded'),
       'part of an outage':
-        length.includes('before') === (at(from - 1) !== undefined) &&
-        /afterward|so far/.test(length) === (at(Math.min(to, now)) !== undefined),
+        (told.stateBefore !== 'Available') === (at(from - 1) !== undefined) &&
+        (told.stateAfter !== 'Available') === (at(Math.min(to, now)) !== undefined),
       'first cause of a service': first?.kind !== 'down' || first.member === told.member,
       ...ofNames(trace, told),
       'all causes of a service':
-        / and \d+ more/.test(told.cause) ||
+        says('more names', told.cause) ||
         within.every(({ state, cause }) => {
           const down =
             state === 'Unavailable' && cause.kind === 'down' && outages.find(({ vm }) => vm === cause.member);
           return !down || told.cause.includes(down.name);
         }),
-      'server that responds': !told.notice.includes('The physical ') || told.unavailableMs === 0,
+      'server that responds': !says('physical server', told.notice) || told.unavailableMs === 0,
       'sessions of a service': ofSessions(trace, told),
       'pause of a service':
         losing.length === 0 ||
         !losing.every(isBrief) ||
-        /^Requests (are delayed|get no answer yet)/.test(told.notice),
+        Object.values(PAUSE).some((text) => told.notice.startsWith(text)),
     },
     `${told.name} from ${from} ms: ${length}; ${told.cause}; ${told.notice}`,
   );
@@ -152,8 +150,7 @@ const ofWhy = (engine: Engine, trace: Trace, { vm, from, to, planned }: ListedOu
         'times in Why': summary.includes(to === null ? `since ${from} (` : `from ${from} to ${to} (`),
         'plan in Why':
           causes.length === 0 ||
-          (summary.includes('began as planned') === wasPlannedFirst &&
-            /This downtime \w+ planned/.test(summary) === planned),
+          (says('began as planned', summary) === wasPlannedFirst && says('planned', summary) === planned),
         'services in Why': trace.services.filter((it) => isMember(vm, it)).every(isCovered),
       },
       summary,
@@ -175,7 +172,7 @@ const ofCause = ({ world }: Engine, { vm, from, to, planned, cause }: ListedOuta
       at < (to ?? Infinity) &&
       ids.cluster === world.groups[world.vms[vm]?.group ?? 'group:0']?.cluster,
   );
-  const [last] = stop && cause.includes('lost quorum') ? chainOf(world.history, stop.id) : [];
+  const [last] = stop && says('lost quorum', cause) ? chainOf(world.history, stop.id) : [];
   const names = faults.flatMap(({ ids }) => ids.vm ?? ids.lun ?? ids.array ?? []).map(nameIn(world));
   return untrue(
     {

@@ -34,6 +34,7 @@ import { vmRows, type VmRow } from '../../../store/vm-rows.ts';
 import { voters } from '../../../store/voters.ts';
 import type { Status } from '../../../ui/controls/status-badge.tsx';
 import { untrueInReport } from './reports.ts';
+import { says } from '../phrases.ts';
 
 const withId = <T extends { id: string }>(all: readonly T[], id: string) => all.find((one) => one.id === id);
 
@@ -297,8 +298,7 @@ const ofHost = (host: Host, world: World, shown: ShownHost): string[] => {
     'host in the picture': isUpdating
       ? picture.state === 'planned'
       : (picture.state === 'fine') === (works && !isHeldBack),
-    'power in the picture':
-      isUpdating || /no power|shut down/i.test(picture.text) === (host.power.kind === 'off'),
+    'power in the picture': isUpdating || says('host is off', picture.text) === (host.power.kind === 'off'),
     'node in the picture': isUpdating || (NODE_WORD.exec(picture.text)?.[0] ?? row.node) === row.node,
     'host in the list':
       isStale ||

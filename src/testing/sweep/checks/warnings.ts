@@ -251,15 +251,16 @@ const ofCauses = (world: World, { diagnosis }: Told): string[] =>
     return isOfOther || isStopped ? `one of several causes: ${idOf(it)}` : [];
   });
 
-const ofSecondClusters = ({ clusters, components, nodes }: World, { warnings }: Told): string[] =>
+const ofSecondClusters = (
+  { clusters, components, nodes }: World,
+  { diagnosis: { warnings } }: Told,
+): string[] =>
   Object.values(clusters)
     .flatMap(({ forced, component }) =>
       forced === null || forced === component ? [] : components[forced].members,
     )
     .filter((node) =>
-      warnings.some(
-        ({ id, text }) => id === `${nodes[node].host}/state` && text.includes('no longer a member'),
-      ),
+      warnings.some((it) => it.kind === 'cutOff' && it.host === nodes[node].host && !it.isForced),
     )
     .map((node) => `a second cluster is not told: ${node}`);
 
@@ -306,11 +307,17 @@ const ofPlan = (running: Engine, { diagnosis, plan, orders, warnings }: Told): s
   const isShort = allFacts(world.history).some(
     ({ kind, ids }) => kind === 'nodeEvicted' && world.hosts[ids.host!]?.node === null,
   );
-  if (isShort && plan.outlook.includes('Protection will be restored')) wrong.push('restored without a node');
+  const { isRestored, isOpen, remaining = [], offline = [], unchanged = [] } = plan.protection ?? {};
+  if (isShort && isRestored) wrong.push('restored without a node');
   if (
     orders.some((it) => it.do === 'healFault' && it.fault === 'witnessDiskFail') &&
-    /will remain: the witness disk/.test(plan.outlook) &&
-    diagnose(world).warnings.some((it) => it.kind === 'witnessFailed' && it.repairs.length === 0)
+    diagnose(world).warnings.some(
+      (it) =>
+        it.kind === 'witnessFailed' &&
+        it.model !== 'NFSM' &&
+        it.repairs.length === 0 &&
+        remaining.includes(idOf(it)),
+    )
   )
     wrong.push('replaces a witness that is to stay failed');
   const chosen = diagnosis.warnings
@@ -323,8 +330,8 @@ const ofPlan = (running: Engine, { diagnosis, plan, orders, warnings }: Told): s
   // A repair can uncover a choice: a host that has power again stays off, because it was shut down before.
   const areGone = () =>
     diagnose(world).warnings.every((it) => it.isIntended || left.every(({ id }) => id !== idOf(it)));
-  const isChoice = plan.outlook.includes('Unchanged by the plan') && areGone();
-  if (/will remain:.*(stale data|is repairing the data)/.test(plan.outlook)) {
+  const isChoice = unchanged.length > 0 && areGone();
+  if (remaining.some((id) => id.endsWith('/stale') || id.endsWith('/rebuilding'))) {
     const later = fork(engine);
     later.runUntil(world.now + 240 * MINUTE);
     const isRepair = (it: Warning) => it.kind === 'pool' && (it.why === 'stale' || it.why === 'rebuilding');
@@ -333,7 +340,7 @@ const ofPlan = (running: Engine, { diagnosis, plan, orders, warnings }: Told): s
   return [
     ...wrong,
     ...undone.map(({ name }) => `undoes a choice: ${name}`),
-    ...(left.length > 0 && !isChoice && !/will remain|cannot tell whether all/.test(plan.outlook)
+    ...(left.length > 0 && !isChoice && !isOpen && remaining.length + offline.length === 0
       ? ['leaves a warning without saying so']
       : []),
   ];

@@ -116,7 +116,8 @@ export const overviewHeadline = (engine: Engine): Headline => {
   return withTolerance(headline, answer(engine, 'tolerance', { cluster })!, nameIn(engine.world));
 };
 
-const isWell = (engine: Engine): boolean => overviewHeadline(engine).tone === 'calm';
+/** The headline after a site failover is calm too, but promises nothing. */
+const isWell = (engine: Engine): boolean => overviewHeadline(engine).sentence === 'All is well.';
 
 /** Few histories end well, so the others are followed by the repair of all faults. */
 export const untrueAllIsWell = (running: Engine, dice: Dice, { scenario, journal }: History): string[] => {

@@ -45,7 +45,9 @@ const bringBack = (engine: Engine, host: HostId): boolean => {
     if (takesPower(fault, host, hosts[host].site)) engine.order('healFault', { fault: id });
   for (let minute = 0; minute < 40; minute += 1) {
     if (!engine.order('startHost', { host }).ok) engine.order('startClusterService', { host });
+    const next = engine.world.now + MINUTE;
     if (firstAt(engine, MINUTE, (world) => isBack(world, host)) !== null) return true;
+    engine.runUntil(next);
   }
   return false;
 };

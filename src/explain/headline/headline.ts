@@ -43,6 +43,8 @@ export type Headline = Lines & {
 /** How long good news is shown as such. */
 const GOOD_NEWS_MS = 10_000;
 
+export const ALL_IS_WELL = 'All is well.';
+
 /** Returns the cluster that is closest to going down. */
 export const weakestOf = (clusters: readonly ClusterHealth[]): ClusterHealth | undefined =>
   clusters.toSorted(
@@ -292,7 +294,7 @@ const atRest = (state: DatacenterState, outage: Outage | null, problems: readonl
     };
   const late = [...state.tables.servers.values()].find(({ reachableAt }) => reachableAt > state.at);
   if (late) return { tone: 'warning', sentence: `${late.name} is not responding yet.`, detail };
-  return { tone: 'calm', sentence: 'All is well.', detail };
+  return { tone: 'calm', sentence: ALL_IS_WELL, detail };
 };
 
 /** The wait explains only an outage that had no other cause. */

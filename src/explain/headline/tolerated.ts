@@ -2,16 +2,16 @@
 import type { Tolerance } from '../../domain/clusters/tolerance.ts';
 import type { NameOf } from '../../domain/outages/fact-text.ts';
 import { formatQuantity } from '../../format/format.ts';
-import type { Headline } from './headline.ts';
+import { type Headline, ALL_IS_WELL } from './headline.ts';
 
-/** Returns a warning instead of a calm headline, if the loss of one node is not survived. */
+/** Returns a warning in its place if the loss of one node is not survived. */
 export const withTolerance = (
   headline: Headline,
   tolerance: Tolerance | undefined,
   nameOf: NameOf,
 ): Headline => {
   const limit = tolerance?.limit;
-  if (headline.tone !== 'calm' || limit?.hosts.length !== 1) return headline;
+  if (headline.sentence !== ALL_IS_WELL || limit?.hosts.length !== 1) return headline;
   const effect = limit.keepsQuorum
     ? `leave ${formatQuantity(limit.down, 'virtual machine')} down`
     : 'stop the cluster';

@@ -11,10 +11,8 @@ import { useDerived, useReadOnly } from '../../store/rows.ts';
 import { stableValue } from '../../store/stable-rows.ts';
 import { Button } from '../../ui/controls/button.tsx';
 import { useIsColumn, useIsTouch } from '../../ui/layout/column.ts';
-
 import { useServiceTroubles } from '../../client/impact.ts';
-
-import { useTolerated } from '../../widgets/use-tolerated.ts';
+import { useTolerated } from './use-tolerated.ts';
 
 
 /** The node for a first failover. The first node owns the witness, whose takeover would be a second story. */

@@ -20,7 +20,7 @@ import { singleCases } from '../../../runs/weak-points/single-cases.ts';
 import { policiesOf } from '../../../domain/clusters/policies.ts';
 import { differs, withoutChance } from './forecasts.ts';
 import { judged, skipped } from '../counts.ts';
-import { weakestOf, type Headline } from '../../../explain/headline/headline.ts';
+import { weakestOf, type Headline, ALL_IS_WELL } from '../../../explain/headline/headline.ts';
 import { withTolerance } from '../../../explain/headline/tolerated.ts';
 import { clusterHealthIn } from '../../../store/cluster-health.ts';
 import { nameIn } from '../../../engine/checks/names.ts';
@@ -117,7 +117,7 @@ export const overviewHeadline = (engine: Engine): Headline => {
 };
 
 /** The headline after a site failover is calm too, but promises nothing. */
-const isWell = (engine: Engine): boolean => overviewHeadline(engine).sentence === 'All is well.';
+const isWell = (engine: Engine): boolean => overviewHeadline(engine).sentence === ALL_IS_WELL;
 
 /** Few histories end well, so the others are followed by the repair of all faults. */
 export const untrueAllIsWell = (running: Engine, dice: Dice, { scenario, journal }: History): string[] => {

@@ -69,8 +69,9 @@ const ofIsolation = (
 
 const ALL_FAULTS: Repair = {
   name: 'all faults',
-  make: ({ world, order }) => {
-    for (const { id } of allOf(world.faults)) order('healFault', { fault: id });
+  make: (engine) => {
+    const { world } = engine;
+    for (const { id } of allOf(world.faults)) engine.order('healFault', { fault: id });
   },
 };
 
@@ -88,14 +89,15 @@ const ofPause = ({ id }: Machine, blocker: Of<'obstacle'>, when: When): Blocker 
 /** Mends only what keeps this host away. */
 const returnOf = ({ host, why }: Absent): Repair => ({
   name: host,
-  make: ({ world, order }) => {
+  make: (engine) => {
+    const { world } = engine;
     const { site, node } = world.hosts[host];
     for (const { id, fault } of allOf(world.faults))
       if (takesPower(fault, host, site) || (why === 'cutOff' && node && cutsOff(world, node)(fault)))
-        order('healFault', { fault: id });
-    if (hostAbsence(world, host) === 'shutDown') order('startHost', { host });
+        engine.order('healFault', { fault: id });
+    if (hostAbsence(world, host) === 'shutDown') engine.order('startHost', { host });
     else if (why === 'serviceStopped' || (node && world.nodes[node].quarantine))
-      order('startClusterService', { host });
+      engine.order('startClusterService', { host });
   },
 });
 

@@ -1,4 +1,5 @@
 /** Handles the operations of the diagnosis and the recovery plan. */
+import { withFlagsApart } from '../src/domain/outages/plan-flags.ts';
 import type { Handlers } from './handling.ts';
 import { linkProblem } from './problem.ts';
 import { answered } from './timeline.ts';
@@ -14,9 +15,13 @@ export const recovery = {
   },
   recoveryPlan: async ({ link, view }) => {
     const found = await link.ask('recoveryPlan', {}, view);
-    return found.ok ? { body: found.value } : linkProblem(found, view);
+    return found.ok ? { body: withFlagsApart(found.value) } : linkProblem(found, view);
   },
   carryOutPlan: ({ link, body, gesture }) =>
-    answered(link.timeline('carryOutPlan', { ...body, gesture: gesture ?? undefined })),
+    answered(
+      link
+        .timeline('carryOutPlan', { ...body, gesture: gesture ?? undefined })
+        .then((done) => (done.ok ? { ...done, value: withFlagsApart(done.value) } : done)),
+    ),
   stopPlan: ({ link }) => answered(link.timeline('stopPlan', {})),
 } satisfies Partial<Handlers>;

@@ -114,7 +114,11 @@ const diagnosis = z
 const step = z.object({
   at: time('When it is taken'),
   name: described(z.string(), 'The operation of the action'),
-  args: z.record(z.string(), z.union([z.string(), z.number(), z.boolean()])),
+  args: z.record(z.string(), z.union([z.string(), z.number()])),
+  flags: described(
+    z.record(z.string(), z.boolean()).optional(),
+    'Further arguments, which are true or false',
+  ),
   fault: described(ofKind.optional(), 'The fault that a repair heals'),
 }) as unknown as z.ZodType<AnyStep>;
 

@@ -28,7 +28,7 @@ const wasWriting = (vm: Machine): boolean => isRunning(vm) || vm.outage?.planned
 export const missingDisks = (vm: Replicated) => vm.disks.filter((disk) => !twinOf(vm.replica.machine, disk));
 
 /** Whether its own address, or its failover address, works on the host of the replica (R-1815). */
-export const hasAddressThere = (world: ReadWorld, vm: Replicated): boolean => {
+const hasAddressThere = (world: ReadWorld, vm: Replicated): boolean => {
   const [host, { failoverAddress: address }] = [world.hosts[vm.replica.host], vm.replica];
   return (
     hasSubnetOf(world, host, vm) ||

@@ -1,24 +1,17 @@
 /** Clusters that are whole, but have too little left for the next failure: memory, or failovers. */
 import { nearThresholdUntil } from '../../domain/clusters/failover-threshold.ts';
 import { withDetail } from '../../domain/diagnosis/predicate.ts';
+import { overCommittedLine } from '../../domain/diagnosis/reserve-text.ts';
 import { formatCount } from '../../format/format.ts';
 import type { Group } from '../../domain/records/groups.ts';
-import { listed } from '../../domain/text/listed.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import type { Trouble } from './trouble.ts';
 import { wordsOf } from '../words.ts';
 
 const ofMemory = ({ overCommitted, tables }: DatacenterState): Trouble[] =>
   overCommitted.map(({ cluster: on, lost }) => {
-    const when =
-      lost.length === 0
-        ? 'even with all nodes'
-        : `if, for example, ${listed(lost)} ${lost.length > 1 ? 'are' : 'is'} lost`;
     // Which of them stay down depends on the order of their starts, which this estimate does not know.
-    const said = withDetail(
-      'is over-committed',
-      `${when}, there is not enough memory for all virtual machines`,
-    );
+    const said = overCommittedLine(lost);
     const { name } = tables.clusters.get(on)!;
     return { id: `reserve ${on}`, on, name, ...said, severity: 'warning', since: null, remedy: null };
   });

@@ -1,11 +1,12 @@
 /** Faults in effect on storage. */
+import { spaceLeftText } from '../../domain/diagnosis/reserve-text.ts';
 import type { CloudFaults } from '../../domain/faults/cloud-faults.ts';
 import type { StorageFaults } from '../../domain/faults/storage-faults.ts';
 import type { ClusterId, HostId } from '../../domain/ids.ts';
 import type { Lun } from '../../domain/records/hardware.ts';
 import { witnessName } from '../../domain/clusters/quorum.ts';
 import { storagePaths } from '../../store/storage-paths.ts';
-import { formatDuration, formatMB, formatQuantity } from '../../format/format.ts';
+import { formatDuration, formatQuantity } from '../../format/format.ts';
 import type { Around, Effect, Effects } from './trouble.ts';
 import type { PoolFaults } from '../../domain/faults/pool-faults.ts';
 import { withDetail } from '../../domain/diagnosis/predicate.ts';
@@ -23,7 +24,7 @@ const pathsText = ({ tables }: Around, host: HostId): Effect => {
 
 /** Machines stay paused after space is freed, so only the diagnosis knows whether the LUN is still in their way. */
 export const spaceEffect = ({ id, sizeMB, usedMB }: Lun, { machines }: Around['diagnosis']): Effect => {
-  const text = `has ${formatMB(sizeMB - usedMB)} of free space left`;
+  const text = spaceLeftText({ sizeMB, usedMB });
   return machines.some(({ blocker }) => blocker.kind === 'lunFull' && blocker.lun === id)
     ? { severity: 'serious', ...withDetail(text, 'virtual machines on it are paused') }
     : { severity: 'warning', text };

@@ -13,7 +13,7 @@ import { Field, ProblemText } from './field.tsx';
 import { NewerConfiguration } from './newer-configuration.tsx';
 import { FORM, type ReadOrder } from './read-form.ts';
 import { RefusalNote } from './refusal-note.tsx';
-import { ReplicaStakes } from './replica-stakes.tsx';
+import { ReplicaStakes } from '../../client/replica-stakes.tsx';
 import { RequestPreview } from './request-preview.tsx';
 import { keyOf, type FormValues } from './start-values.ts';
 import { forecastQuery, hasForecast } from './forecast-query.ts';

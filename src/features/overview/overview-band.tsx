@@ -14,7 +14,6 @@ import { useIsColumn, useIsTouch } from '../../ui/layout/column.ts';
 import { useServiceTroubles } from '../../client/impact.ts';
 import { useTolerated } from './use-tolerated.ts';
 
-
 /** The node for a first failover. The first node owns the witness, whose takeover would be a second story. */
 export const firstVictim = stableValue((state: DatacenterState): Pick<Host, 'id' | 'name'> | undefined => {
   // A lesson or a drill has its own task.

@@ -6,6 +6,7 @@ import { useOrder } from '../../client/order.tsx';
 import { usePlanOrder, useRecoveryPlan } from '../../client/recovery.ts';
 import { stagesOf } from '../../domain/diagnosis/plan-text.ts';
 import { aboutText, leftText } from '../../domain/diagnosis/wording.ts';
+import { withFlagsInArgs } from '../../domain/outages/plan-flags.ts';
 import type { PlanStep, Stage, ToldPlan } from '../../domain/outages/recovery-plan.ts';
 import { losesAnything, type CopyLoss } from '../../domain/replication/loss.ts';
 import {
@@ -163,7 +164,7 @@ function StageLine({ stage: { text, risk, isReady, steps }, plan, isOutdated }: 
   const readOnly = useReadOnly();
   const take = async () => {
     focusSentence();
-    await orderInTurn(order, steps);
+    await orderInTurn(order, steps.map(withFlagsInArgs));
   };
   const waitMs = steps[0].at - plan.at;
   return (

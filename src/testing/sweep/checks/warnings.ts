@@ -4,6 +4,7 @@ import { placeOf } from '../../../domain/machines/disk-places.ts';
 import { isServing } from '../../../domain/machines/vm-status.ts';
 import type { Cluster } from '../../../domain/records/failover-cluster.ts';
 import type { Host, Lun } from '../../../domain/records/hardware.ts';
+import { needsWayHome } from '../../../domain/replica/replica.ts';
 import type { Scenario } from '../../../domain/scenario.ts';
 import { pathsOf } from '../../../domain/storage/fabrics.ts';
 import { MINUTE } from '../../../domain/units.ts';
@@ -323,9 +324,15 @@ const ofPlan = (running: Engine, { diagnosis, plan, orders, warnings }: Told): s
   const chosen = diagnosis.warnings
     .filter(({ isIntended, action }) => isIntended && action)
     .map(({ action }) => JSON.stringify(action));
+  // R-1824: the way home is a plan of its own, which reverses replication. It must arrive.
+  const homeward = plan.stages
+    .flatMap(({ steps }) => steps)
+    .flatMap((it) => (it.name === 'reverseVmReplication' || it.name === 'plannedFailover' ? it.args.vm : []));
+  if (homeward.some((vm) => needsWayHome(world.vms[vm].replica!))) wrong.push('does not get home');
   const undone = plan.stages
     .flatMap(({ steps, isForProtection }) => (isForProtection ? steps : []))
-    .filter(({ name, args }) => chosen.includes(JSON.stringify({ name, args })));
+    .filter(({ name, args }) => chosen.includes(JSON.stringify({ name, args })))
+    .filter(({ args }) => !('vm' in args && homeward.includes(args.vm)));
   const left = warnings.filter(({ id, isIntended }) => !isIntended && !plan.mended.includes(id));
   // A repair can uncover a choice: a host that has power again stays off, because it was shut down before.
   const areGone = () =>

@@ -1,9 +1,8 @@
 /** What a step of Hyper-V Replica would give up, shown before the click. */
-import { useAnswer } from '../../client/use-current.ts';
-import type { VmId } from '../../domain/ids.ts';
-import type { Stake } from '../../domain/replica/replica.ts';
-import { useEntity } from '../../store/hooks.tsx';
-import { StatusShape } from '../../ui/controls/status-badge.tsx';
+import { useAnswer } from './use-current.ts';
+import type { VmId } from '../domain/ids.ts';
+import type { Stake } from '../domain/replica/replica.ts';
+import { useEntity } from '../store/hooks.tsx';
 
 const STAKE_OF: Partial<Record<string, Stake>> = {
   plannedFailover: 'plannedFailover',
@@ -30,7 +29,7 @@ function Line({ vm, stake }: { vm: VmId; stake: Stake }) {
   const text = useAnswer('replica', { params: { vm }, enabled }).data?.stakes?.[stake];
   return text ? (
     <p>
-      <StatusShape status="warning" title="Warning" /> <strong>{text}</strong>
+      <strong>{text}</strong>
     </p>
   ) : null;
 }

@@ -1,0 +1,21 @@
+/** In the API, the `args` of a step are only texts and numbers. Arguments that are true or false are sent beside them. */
+import type { AnyStep, ToldPlan } from './recovery-plan.ts';
+
+type Flagged = AnyStep & { flags?: object };
+
+const apart = (step: AnyStep): Flagged => {
+  const { flags, args = [] } = Object.groupBy(Object.entries(step.args), ([, value]) =>
+    typeof value === 'boolean' ? 'flags' : 'args',
+  );
+  return flags
+    ? ({ ...step, args: Object.fromEntries(args), flags: Object.fromEntries(flags) } as Flagged)
+    : step;
+};
+
+export const withFlagsApart = (plan: ToldPlan): ToldPlan => ({
+  ...plan,
+  stages: plan.stages.map((stage) => ({ ...stage, steps: stage.steps.map(apart) })),
+});
+
+export const withFlagsInArgs = ({ flags, ...step }: Flagged): AnyStep =>
+  ({ ...step, args: { ...step.args, ...flags } }) as AnyStep;

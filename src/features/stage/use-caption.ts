@@ -1,7 +1,10 @@
 /** The sentence and the figures for a datacenter that follows no story. */
+import { useAnswer } from '../../client/use-current.ts';
+import { weakestOf } from '../../explain/headline/headline.ts';
+import { withTolerance } from '../../explain/headline/tolerated.ts';
 import { useHeadline, useIncident } from '../../widgets/headline-band.tsx';
 import { currentOutage } from '../../explain/outages/outage.ts';
-import { useDatacenter } from '../../store/hooks.tsx';
+import { useDatacenter, useNameOf } from '../../store/hooks.tsx';
 import { useClusterHealth, useDerived } from '../../store/rows.ts';
 import { availableIn } from '../../store/never-started.ts';
 import type { VmCount } from '../../store/vm-rows.ts';
@@ -22,7 +25,11 @@ const countFigure = ({ vms, serving, frozen }: VmCount): ShownFigure => {
 /** `isOpen`: it shows the open datacenter, whose services can be asked for. */
 export const useCaption = (isOpen: boolean): { sentence: string; detail: string; figures: ShownFigure[] } => {
   const state = useDatacenter((all) => all);
-  const headline = useHeadline(useServiceTroubles(isOpen)?.troubled);
+  const lead = useHeadline(useServiceTroubles(isOpen)?.troubled);
+  const cluster = weakestOf(useClusterHealth())?.id;
+  const enabled = isOpen && cluster !== undefined && lead.tone === 'calm';
+  const { data } = useAnswer('tolerance', { params: { cluster: cluster! }, enabled });
+  const headline = withTolerance(lead, enabled ? data : undefined, useNameOf());
   const outage = useDerived(currentOutage);
   const incident = useIncident();
   const isVoting = useClusterHealth().some(({ deciding }) => deciding !== null);

@@ -69,3 +69,12 @@ export const sixteenHosts = (): object =>
     hosts: 16,
     machines: { ...FIRST_VALUES.machines, 'file-server': 30, 'web-aspnet': 192, 'sql-server': 32 },
   });
+
+/** On HVNODE01 to HVNODE32. */
+export const thousandMachines = (): object =>
+  fileOf({
+    ...changed(FIRST_VALUES, { os: '2025' }),
+    name: '1,000 virtual machines',
+    hosts: 32,
+    machines: { ...FIRST_VALUES.machines, 'file-server': 198, 'web-aspnet': 768, 'sql-server': 32 },
+  });

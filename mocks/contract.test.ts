@@ -294,6 +294,7 @@ const GOOD: { [N in Exclude<OperationName, Listed>]: Asked } = {
   events: { path: '/events?level=warning&limit=10' },
   incidents: { path: '/incidents' },
   currentIncident: { path: '/incidents/current' },
+  chronicle: { path: '/chronicle' },
   recentDowntime: { path: '/recent/downtime?of=services' },
   recentFailures: { path: '/recent/failures?of=host:1' },
   outages: { path: '/outages?vm=vm:1&sort=-ms' },

@@ -1,8 +1,12 @@
-/** Handles the queries of the last hour. */
+/** Handles the queries of strips, charts and the timeline of outages. */
 import type { Handlers } from './handling.ts';
 import { linkProblem, refused } from './problem.ts';
 
 export const recent = {
+  chronicle: async ({ link, view }) => {
+    const found = await link.ask('chronicle', {}, view);
+    return found.ok ? { body: found.value } : linkProblem(found, view);
+  },
   recentDowntime: async ({ link, query: { of, least = 1 }, view }) => {
     const found = await link.ask('recentDowntime', { of, least }, view);
     return found.ok ? { body: { items: found.value } } : linkProblem(found, view);

@@ -89,7 +89,10 @@ const layers: Record<string, Layer> = {
     folders: ['threads', 'runs/timeline', 'scenario', 'engine', 'protocol', 'domain'],
     packages: ['idb'],
   },
-  'runs/what-if': { folders: ['runs/play', 'scenario', 'engine', 'protocol', 'domain'], packages: [] },
+  'runs/what-if': {
+    folders: ['runs/cost', 'runs/play', 'scenario', 'engine', 'protocol', 'domain'],
+    packages: [],
+  },
   lab: {
     folders: [
       'threads',

@@ -21,7 +21,7 @@ test('given an outage, then its cost is the same everywhere, and the figures beh
     await expect(figure).toContainText('this outage');
     await expect(figure.locator('small')).toHaveAttribute('title', /^From [\d:]+ to [\d:]+$/);
     const amount = await figure.locator('b').innerText();
-    await expect(await openReport(lab)).toContainText(`cost ${amount} in lost working time`);
+    await expect(await openReport(lab)).toContainText(`Cost of the outages${amount} `);
     await page.keyboard.press('Escape');
     const stage = await Stage.open(page);
     await expect(stage.screen).toContainText(`${amount} cost`);

@@ -1,6 +1,7 @@
 /** After the fact: which outages there were, why, and what else happened. */
 import { expect, test } from '@playwright/test';
 import { Lab } from '../console.ts';
+import { powerLoss, sample, withOrders } from '../datacenters.ts';
 
 test('given a failure and a migration after it, when all outages are listed, then the failure is still explained, and its events are found', async ({
   page,
@@ -42,4 +43,16 @@ test('given a failure and a migration after it, when all outages are listed, the
   await expect(events.last()).toContainText('HVNODE02');
   await events.last().getByRole('button', { name: 'HVNODE02' }).click();
   await expect(page.getByRole('heading', { level: 2, name: 'Hosts' })).toBeVisible();
+});
+
+test('given the timeline of outages, then the keyboard and a click go to an instant', async ({ page }) => {
+  const lab = await Lab.open(page);
+  await lab.runFile(withOrders(sample('reference'), powerLoss('HVNODE02', '1m')), 240_000);
+  await lab.show('Outages');
+  const time = page.getByRole('button', { name: '08:01:00: go to event 1' });
+  await time.press('Enter');
+  await expect.poll(() => lab.seconds()).toBe(8 * 3_600 + 60);
+  await expect(time).toBeFocused();
+  await page.locator('.chronicle-front').click();
+  await expect.poll(() => lab.seconds()).toBeCloseTo(8 * 3_600 + 120, -1);
 });

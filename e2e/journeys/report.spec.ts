@@ -2,6 +2,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { Lab } from '../console.ts';
+import { powerLoss, thousandMachines, withOrders } from '../datacenters.ts';
+import { caseOf } from '../../src/testing/case-file.ts';
+import { sweptHistory } from '../../src/testing/sweep/histories.ts';
 import { openReport, pagesIn } from '../report.ts';
 
 test('given the link of a question, when its failure is reported, then the report has one page and replays in another browser', async ({
@@ -15,10 +18,8 @@ test('given the link of a question, when its failure is reported, then the repor
   const hash = await lab.hash();
 
   const report = await openReport(lab);
-  await expect(report).toContainText('4 of 4 virtual machines were unavailable');
-  await expect(report).toContainText(
-    /With one more cluster network in CLUSTER1: instead of staying down, 4\svirtual machines are/,
-  );
+  await expect(report).toContainText('All 4 machines are still down');
+  await expect(report).toContainText(/One more cluster network in CLUSTER1\. It costs .*4\sstay down/);
   expect(pagesIn(await page.pdf())).toBe(1);
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Save as CSV' }).click();
@@ -36,4 +37,35 @@ test('given the link of a question, when its failure is reported, then the repor
   expect(await other.hash()).toBe(hash);
   await expect(other.page.getByRole('region', { name: 'Question' })).toBeVisible();
   await other.page.close();
+});
+
+const expectOnePage = async (lab: Lab, name: string) => {
+  const report = await openReport(lab);
+  for (const format of ['Letter', 'A4'])
+    expect
+      .soft(pagesIn(await lab.page.pdf({ format, path: test.info().outputPath(`${name}.pdf`) })), name)
+      .toBe(1);
+  await expect.soft(report, name).toHaveCSS('--report-zoom', '1');
+  expect.soft((await report.innerText()).split(/\s+/).length, name).toBeLessThanOrEqual(325);
+  await lab.page.keyboard.press('Escape');
+};
+
+test('given random histories, then each report is one page in type of 10 pt', async ({ page }) => {
+  const lab = await Lab.open(page);
+  for (let number = 0; number < Number(process.env.REPORTS ?? 3); number += 1) {
+    const { scenario, journal, engine } = sweptHistory(`paper-${number}`);
+    await lab.runFile(caseOf(scenario, journal), engine.world.now + 1_000);
+    await expectOnePage(lab, `paper-${number}`);
+  }
+});
+
+test('given 1,000 machines and 40 faults and repairs, then the report is one page', async ({ page }) => {
+  test.slow();
+  const lab = await Lab.open(page);
+  const orders = Array.from({ length: 20 }, (_, i) => [
+    powerLoss(`HVNODE${10 + i}`, `${1 + 9 * i}m`),
+    { ...powerLoss(`HVNODE${10 + i}`, `${7 + 9 * i}m`), do: 'healFault' },
+  ]);
+  await lab.runFile(withOrders(thousandMachines(), ...orders.flat()), 4 * 3_600_000);
+  await expectOnePage(lab, 'large');
 });

@@ -21,9 +21,6 @@ tour('report: dialog', async ({ page, lab, look }) => {
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Save as Markdown' }).click();
   await (await download).saveAs(`${PICTURES}/report.md`);
-  await page.getByLabel('To', { exact: true }).fill('2008-11-04T08:00');
-  await look('report-bad-period');
-  await page.getByRole('combobox', { name: 'Period' }).selectOption('The whole history');
   await report.getByRole('link').click();
   await page.getByRole('button', { name: 'Replay the incident' }).waitFor();
   await look('report-link');
@@ -34,20 +31,14 @@ tour('report: 16 virtual machines on one page', async ({ page, lab }) => {
   const repairs = losses.map((loss) => ({ ...loss, at: '12m', do: 'healFault' }));
   const file = withOrders(sample('reference'), ...losses, ...repairs);
   await page.emulateMedia({ colorScheme: 'dark' });
-  // Names of 63 letters would fit on one page only at an unreadable size.
-  for (const [named, pages] of [
-    [longNames, 1],
-    [longestNames, 2],
-  ] as const) {
+  for (const named of [longNames, longestNames]) {
     await lab.runFile(named(file), 1_800_000);
     const report = await openReport(lab);
-    await page.getByRole('combobox', { name: 'Period' }).selectOption('The whole history');
-    await expect(await readyReport(page)).toContainText('08:00:00 to 08:30:00');
-    await expect(report.getByRole('table', { name: 'Downtime' }).getByRole('rowheader')).toHaveCount(16);
+    await expect(report).toContainText('08:00 to 08:30');
     for (const format of ['A4', 'Letter'])
       expect
         .soft(pagesIn(await page.pdf({ format, path: `${PICTURES}/report-${named.name}-${format}.pdf` })))
-        .toBe(pages);
+        .toBe(1);
     await page.keyboard.press('Escape');
   }
 });

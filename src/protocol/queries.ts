@@ -49,6 +49,7 @@ import type { ServiceQueries } from './services.ts';
 import type { DataProtectionQueries } from './data-protection.ts';
 import type { StorageQueries } from './storage-commands.ts';
 import type { ReplicaQueries } from './replicas.ts';
+import type { Chronicle } from '../domain/outages/chronicle.ts';
 
 /** A measured quantity over time: a step function, value `values[i]` holds from `at[i]` on. */
 export type Series = { key: MeasuredKey; unit: 'MB' | 'MB/s' | 'VMs'; at: SimMs[]; values: number[] };
@@ -276,6 +277,7 @@ type BasicQueries = {
   };
   /** The action that started a job; null if the job is unknown, or if the datacenter started it itself. */
   jobAction: { args: { job: JobId }; answer: JournalEntry | null };
+  chronicle: { args: Record<string, never>; answer: Chronicle };
   outline: { args: { from?: SimMs; to?: SimMs }; answer: Outline };
   /**
    * What there is to save of it; without its state, the actions alone. `testsActions`: if the history is not known to be
@@ -326,6 +328,6 @@ export type QueryName = keyof Queries;
 /** What the world alone can answer. */
 export type WorldQueryName = Exclude<QueryName, 'state' | 'summary' | HistoryQueryName>;
 /** What only the history can answer. */
-export type HistoryQueryName = 'saved' | 'repairedState' | 'branches' | 'outline' | 'jobAction';
+export type HistoryQueryName = 'saved' | 'repairedState' | 'branches' | 'outline' | 'chronicle' | 'jobAction';
 export type QueryArgs<N extends QueryName> = Queries[N]['args'];
 export type Answer<N extends QueryName> = Queries[N]['answer'];

@@ -8,7 +8,7 @@ import type {
   Proof,
   SavedHistory,
 } from '../domain/runs/comparison.ts';
-import type { Period, Reason, Report, TotalSaving, VmNames } from '../domain/outages/report.ts';
+import type { Reason, Report, Advice, VmNames } from '../domain/outages/report.ts';
 import type { SimMs } from '../domain/units.ts';
 import type { Case, Cell, Trial, WeakPointsJob } from '../domain/weak-points/analysis.ts';
 import type { Frame, Transport } from './frames.ts';
@@ -34,11 +34,8 @@ type WhatIfQuestions = {
     args: { history: SavedHistory; examined: ExaminedOutage; changes: readonly Change[] };
     answer: Proof[];
   };
-  report: { args: { history: SavedHistory; period: Period; names: VmNames }; answer: Report };
-  savings: {
-    args: { history: SavedHistory; period: Period & Pick<Report, 'beganAt'>; changes: readonly Change[] };
-    answer: TotalSaving[];
-  };
+  report: { args: { history: SavedHistory; names: VmNames }; answer: Report };
+  advice: { args: { history: SavedHistory; changes: readonly Change[] }; answer: Advice | null };
 };
 
 type WhatIfName = keyof WhatIfQuestions;

@@ -16,16 +16,16 @@ import {
   stillDownText,
   verdictOf,
 } from '../features/compare/result-text.ts';
-import { reportText } from '../features/report/report-text.ts';
 import { compare, type Compared } from '../runs/what-if/compare.ts';
 import type { History } from '../runs/what-if/history.ts';
 import { prove } from '../runs/what-if/prove.ts';
-import { report, savings } from '../runs/what-if/report.ts';
+import { report } from '../runs/what-if/report.ts';
 import { headless } from '../runs/what-if/testing/headless.ts';
 import { finished, historyOf, randomHistory } from '../runs/what-if/testing/histories.ts';
 import { applySideFrame } from '../store/comparison-player.ts';
 import { createDatacenterStore } from '../store/datacenter-store.ts';
 import { sampleSize } from './sample-size.ts';
+import { advice } from '../runs/what-if/report-advice.ts';
 
 const KINDS = ['witness', 'noWitness', 'oneMoreNode', 'moreMemory'] as const;
 const CHANGES: Change[] = [...KINDS.map((kind) => ({ kind, name: 'CLUSTER1' })), { kind: 'serverCore' }];
@@ -59,10 +59,8 @@ const ofCompare = (history: History, change: Change): string[] => {
 };
 
 const sentencesOf = (history: History): string[] => {
-  const period = { from: 0, to: history.at };
-  const found = finished(report(history, period));
-  const saved = finished(savings(history, { ...period, beganAt: found.beganAt }, CHANGES));
-  const helped = reportText(found, saved).sections.find(({ title }) => title.includes('helped'));
+  const found = finished(report(history));
+  const helped = finished(advice(history, CHANGES));
   const proofs = found.longest
     .toSorted((a, b) => a.vm.localeCompare(b.vm) || a.outage.from - b.outage.from)
     .slice(-1)
@@ -71,7 +69,7 @@ const sentencesOf = (history: History): string[] => {
     );
   return [
     ...CHANGES.flatMap((change) => ofCompare(history, change)),
-    ...(helped?.items ?? []),
+    JSON.stringify(helped),
     ...proofs.map((proof) =>
       'reason' in proof ? proof.reason : `${verdictOf(proof).text}: ${savingText(proof)}`,
     ),
@@ -88,7 +86,7 @@ it('given random failures that have settled, when both runs are played longer, t
   }).join('\n');
   for (const kind of [
     /still down at the end/,
-    /instead of staying down, \d+ virtual machines are/,
+    /"stayDown"/,
     /machine (stays|does not stay) down/,
     /less downtime/,
   ])

@@ -1,13 +1,10 @@
 import { expect, it } from 'vitest';
 import { amountText } from '../domain/money/amount-text.ts';
-import type { Period } from '../domain/outages/report.ts';
 import type { Scenario, ScenarioOrder } from '../domain/scenario.ts';
 import { MINUTE, SECOND } from '../domain/units.ts';
 import { answer } from '../engine/answers/queries.ts';
 import { stretchesIn } from '../engine/business/services/states.ts';
 import { diceOf, type Dice } from '../engine/testing/dice.ts';
-import { costText } from '../features/report/cost-text.ts';
-import { enteredOf, periodOf, readPeriod } from '../features/report/periods.ts';
 import { runCase } from '../runs/conditions/run-case.ts';
 import { reelOf } from '../runs/story/reel.ts';
 import { costByHand } from './cost-by-hand.ts';
@@ -53,18 +50,14 @@ it('given random incidents, then Overview, stage and report have the same amount
     const file = incidentOf(`cost/${number}`);
     const { engine } = runCase(file);
     const { now } = engine.world;
-    const incidents = answer(engine, 'incidents', {}).map((incident) => periodOf(incident, now));
+    const incidents = answer(engine, 'incidents', {});
     if (incidents.length !== 1) continue;
     const overview = answer(engine, 'cost', {});
     const shown = amountText(overview.total, overview.currency);
-    const period = readPeriod(enteredOf(incidents[0], file.startsAt), {
-      startsAt: file.startsAt,
-      now,
-    }) as Period;
     const slow = stretchesIn(engine.world).filter(({ cause }) => cause.kind === 'slow');
     const isSlow = (name: string, at: number) =>
       slow.some((one) => one.service === name && one.from <= at && at < one.to);
-    expect.soft(costText(answer(engine, 'cost', period)), file.seed).toMatch(new RegExp(` \\${shown}[ .,]`));
+    expect.soft(answer(engine, 'cost', { from: 0, to: now }).total, file.seed).toBeCloseTo(overview.total, 0);
     expect.soft(reelOf(file, null).measure('cost', 0).value, file.seed).toBe(shown);
     expect.soft(overview.total, file.seed).toBeCloseTo(costByHand(file, isSlow), 0);
     if (overview.total >= 1) found += 1;

@@ -6,8 +6,6 @@ import { ClientProvider, createQueryClient } from '../client/client.tsx';
 import { HeadlineBand } from '../widgets/headline-band.tsx';
 import { IncidentLine } from '../features/outages/incident-line.tsx';
 import { Figures } from '../features/overview/figures.tsx';
-import { reportText } from '../features/report/report-text.ts';
-import { usePeriod } from '../features/report/use-period.ts';
 import { useReport, type ReportTools } from '../features/report/use-report.ts';
 import { useCaption } from '../features/stage/use-caption.ts';
 import { LIVE } from '../protocol/frames.ts';
@@ -20,7 +18,7 @@ const tools: ReportTools = {
   start: (...args) => {
     const whatIf = startWhatIf(...args);
     const ask: typeof whatIf.ask = async (name, ...rest) =>
-      name === 'savings' ? ([] as never) : whatIf.ask(name, ...rest);
+      name === 'advice' ? (null as never) : whatIf.ask(name, ...rest);
     return { ...whatIf, ask };
   },
   linkTo: async () => '',
@@ -28,10 +26,7 @@ const tools: ReportTools = {
 };
 
 function DefaultReport() {
-  const { period, incident } = usePeriod(undefined);
-  const { draft } = useReport(period, incident, tools);
-  const text = draft && reportText(draft.report, []);
-  return text ? `${text.period}. ${text.summary}` : null;
+  return useReport(true, tools).draft?.text.figures.map(({ label, value }) => `${label}: ${value}; `);
 }
 
 const Stage = () => useCaption(false).figures.map(({ label, value }) => `${label}: ${value}; `);

@@ -223,6 +223,7 @@ describe('given a host that lost power in a drill', () => {
   it.each([
     '/diagnosis',
     '/recovery-plan',
+    '/chronicle',
     '/virtual-machines/vm:1/why',
     '/hosts/host:1/restart-forecast',
     '/action-forecast?action=nodePowerLoss&host=host:2',

@@ -14,24 +14,21 @@ import { vmNamed } from '../engine/testing/run.ts';
 import { reasonsIn } from '../explain/outages/down.ts';
 import { waitText } from '../explain/outages/recovery.ts';
 import { consoleOf, openDatacenter, type Opened } from '../explain/testing/datacenter.ts';
-import { firstChoice, periodOf } from '../features/report/periods.ts';
 import type { CommandName } from '../protocol/commands.ts';
 import { followAnswers } from '../runs/play/frames.ts';
 import { PRODUCT_DATACENTERS, productDatacenter } from './product-datacenters.ts';
 import { sampleSize } from './sample-size.ts';
 
-/** What the figures of the Overview and the report say. */
+/** What the figures of the Overview say. */
 const told = ({ engine, state }: Opened) => {
   const { incidents, at } = state();
   const shown = shownIncident(incidents);
-  const listed = answer(engine, 'incidents', {}).map((incident) => periodOf(incident, at));
   const { from, total } = answer(engine, 'cost', {});
-  const report = firstChoice(listed, undefined, shown);
   return {
     waited: shown && waitText(shown, at),
     from: shown?.from,
     cost: { from, total },
-    report: report && { from: report.from, planned: report.planned },
+    planned: shown?.planned,
   };
 };
 
@@ -61,7 +58,7 @@ describe('given a node that was killed, and its failover is over', () => {
     expect(before).toMatchObject({
       from: SECOND,
       cost: { from: SECOND },
-      report: { from: SECOND, planned: false },
+      planned: false,
     });
     const order = (action: CommandName, args: object) =>
       expect(opened.engine.order(action, args as never)).toMatchObject({ ok: true });
@@ -69,7 +66,7 @@ describe('given a node that was killed, and its failover is over', () => {
     return { opened, before, hit, order, elsewhere };
   };
 
-  it('when one of its machines is live migrated, then the figures and the report stay, at each instant', () => {
+  it('when one of its machines is live migrated, then the figures stay, at each instant', () => {
     const { opened, before, hit, order, elsewhere } = afterFailover('r2-shared-volumes');
     order('liveMigrate', { vm: hit[0], to: elsewhere(hit[0]) });
     for (let i = 0; i < 150; i += 1) {
@@ -89,7 +86,7 @@ describe('given a node that was killed, and its failover is over', () => {
     expect(during.from).toBeGreaterThanOrEqual(from);
     expect(during).toMatchObject({
       cost: { from: during.from },
-      report: { from: during.from, planned: true },
+      planned: true,
     });
     opened.after(5 * MINUTE);
     expect(told(opened)).toEqual(before);
@@ -320,15 +317,12 @@ const checkHistory = (seed: string): number => {
     expect({ ...shownIncident(sent), longest: null }, `in ${where}`).toEqual({ ...shown, longest: null });
 
     const figures = told(opened);
-    expect(figures.report, `in ${where}`).toEqual(
-      shown ? { from: shown.from, planned: shown.planned } : undefined,
-    );
     const headline = opened.outage();
     if (headline?.hit.length) expect(headline.since, `in ${where}`).toBe(failure?.from);
     if (shown && (shown.to === null || answer(engine, 'cost', {}).perHour === 0))
       expect(figures.cost, `in ${where}`).toEqual({
         from: shown.from,
-        total: answer(engine, 'cost', periodOf({ ...listed[0], ...shown }, now)).total,
+        total: answer(engine, 'cost', { from: shown.from, to: shown.to ?? now }).total,
       });
 
     const present = new Map<string, object>();
@@ -346,7 +340,7 @@ const checkHistory = (seed: string): number => {
   return ended.size;
 };
 
-it('given random histories, then frames, headline, figures and report tell the incident that the records show, and none that has ended changes', () => {
+it('given random histories, then frames, headline and figures tell the incident that the records show, and none that has ended changes', () => {
   const seeds = Array.from({ length: sampleSize(12, 2_000) }, (_, number) => `incidents/${number}`);
   expect(seeds.map(checkHistory).filter((ended) => ended > 0).length).toBeGreaterThan(seeds.length / 4);
 });

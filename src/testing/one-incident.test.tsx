@@ -85,16 +85,11 @@ const checkViews = async (file: Scenario, look: Look, where: string): Promise<bo
     ])
       expect(text, `in ${where}`).toContain(part);
   }
-  expect(report, `in ${where}`).toContain(`${began} to `);
-  // A report leaves out an outage that has no length yet.
-  if (now > from) {
-    expect(report, `in ${where}`).toContain(`Failover Lab. ${machines} of `);
-    expect(report, `in ${where}`).toContain(isOver ? `unavailable for ${waited}` : waited);
-  }
-  if (incident.cost.total > 0)
-    expect(report, `in ${where}`).toContain(
-      `whatever its cause, ${incident.cost.isGrowing ? 'has ' : ''}cost ${amount}`,
-    );
+  // The report covers all incidents.
+  const whole = await call(transporterOf(look), 'cost', { query: { from: 0, to: now } });
+  expect(report, `in ${where}`).toContain(
+    `: ${countedText(whole.total, currency, whole.isComplete).replace(/\s/g, ' ')};`,
+  );
   // Without machines that were deleted or left stopped, the headline has the same result.
   const recap = /(\d+|\S+)(?: virtual machines are| is) available again after (?:up to )?(.+?)\.(?!\d)/.exec(
     headline,

@@ -133,8 +133,8 @@ describe('given the loss of site A at 10:30 and a decision of 15 min', () => {
       until: '1h',
     });
     const history = historyOf({ ...file, orders: [] }, file.orders, HOUR);
-    const { moments } = finished(report(history, { from: 30 * MINUTE, to: 52 * MINUTE }));
-    expect(moments.map(({ text }) => text).join()).toContain('30 min of work was lost');
+    const [{ importance, ms }] = finished(report(history)).harms;
+    expect([importance, ms]).toEqual(['workLost', 30 * MINUTE]);
   });
 
   it('then the virtual machines start in tiers, each after the one before is available', () => {

@@ -279,6 +279,7 @@ export const createHost = ({ parts, clock, locks, writerLock, journal, build }: 
       message.name === 'saved' ||
       message.name === 'branches' ||
       message.name === 'outline' ||
+      message.name === 'chronicle' ||
       message.name === 'repairedState' ||
       message.name === 'jobAction'
       ? withTravel((its) => its.query(port, message))

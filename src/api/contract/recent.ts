@@ -1,4 +1,5 @@
-/** What strips and charts draw of the last hour. */
+/** What strips and charts draw of the last hour, and the timeline of the whole history. */
+import { BAR_KINDS, LANE_GROUPS, type Chronicle } from '../../domain/outages/chronicle.ts';
 import { DOWN_KINDS, type DownSpan, type RecentFailure } from '../../domain/outages/recent.ts';
 import { hostId, lunId, simMs, vmId } from './ids.ts';
 import { operation } from './operation.ts';
@@ -21,7 +22,33 @@ const failure = z.object({
 
 const subject = z.union([hostId, vmId, lunId], { error: 'the id of a host, a virtual machine or a LUN' });
 
+const bar = z.object({ from: simMs, to: simMs, kind: z.enum(BAR_KINDS), share: z.number() });
+
+const chronicle = z.object({
+  stretches: z
+    .array(z.object({ from: simMs, to: simMs }))
+    .meta({ description: 'Nothing changed between these' }),
+  lanes: z.array(
+    z.object({
+      group: z.enum(LANE_GROUPS),
+      name: z.string(),
+      bars: z.array(bar),
+      result: z.string(),
+      isOpen: z.boolean(),
+    }),
+  ),
+  marks: z.array(z.object({ at: simMs, isFault: z.boolean(), text: z.string() })),
+  ticks: z.array(simMs).meta({ description: 'The times of less important events' }),
+}) satisfies z.ZodType<Chronicle>;
+
 export const recentOperations = {
+  chronicle: operation({
+    method: 'GET',
+    path: '/chronicle',
+    tag: 'Events',
+    summary: 'The whole history as a timeline of at most 15 lanes and 10 events. A drill hides it',
+    answer: { status: 200, schema: chronicle },
+  }),
   recentDowntime: operation({
     method: 'GET',
     path: '/recent/downtime',

@@ -65,7 +65,7 @@ describe.each(sampled(samples))('given %s', (path) => {
     expect(await received(file)).toMatchObject({ ...same, branches: branches?.length });
     expect(await received(linkOf(link))).toMatchObject(same);
     expect(await received(linkOf(replay))).toMatchObject({ ...same, replayFrom: 1_000 });
-    expect(finished(report({ scenario: sent.scenario, actions, at, shown }, period))).toMatchObject({
+    expect(finished(report({ scenario: sent.scenario, actions, at, shown }))).toMatchObject({
       isFaithful: true,
     });
   });

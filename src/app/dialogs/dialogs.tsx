@@ -76,7 +76,7 @@ export type Opened =
   | { kind: 'change' }
   | { kind: 'import'; given?: File[] }
   | { kind: 'share' }
-  | { kind: 'report'; at?: number; section?: ReportSection }
+  | { kind: 'report'; section?: ReportSection }
   /** `asked`: the key of an item that begins at once. */
   | { kind: 'learn'; asked?: string }
   | { kind: 'on-call' }

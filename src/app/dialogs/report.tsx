@@ -18,7 +18,6 @@ const CostSummary = later(async () => (await import('../views/cost.tsx')).CostOn
 
 type ReportProps = Pick<ViewProps, 'goTo'> & {
   files: FilesLater;
-  at?: number;
   section?: ReportSection;
   onCompare: (request: CompareRequest) => void;
   onClose: () => void;

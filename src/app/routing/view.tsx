@@ -80,7 +80,7 @@ type Doors = {
   onCommand: (name: CommandName, on: string | null) => void;
   onFaults: () => void;
   onImport: (...files: File[]) => void;
-  onReport: (at: number) => void;
+  onReport: () => void;
   /** Opens the Report with this section. */
   onPrint: (section: ReportSection) => void;
   onCompare: (request: CompareRequest) => void;

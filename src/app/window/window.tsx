@@ -121,7 +121,7 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: Files
     onCommand: (command: CommandName, on: string | null) => open({ ...EVERYTHING, on, command }),
     onFaults: showFaults,
     onImport: (...given: File[]) => open({ kind: 'import', given }),
-    onReport: (at: number) => open({ kind: 'report', at }),
+    onReport: () => open({ kind: 'report' }),
     onPrint: (section: ReportSection) => open({ kind: 'report', section }),
     onCompare: (request: CompareRequest) => open({ kind: 'compare', ...request }),
   };

@@ -37,9 +37,9 @@ const kindOf = (stretch: Stretch): DownSpan['kind'] => {
   return isPlanned(stretch) ? 'planned' : 'failure';
 };
 
-function* ofServices(world: World): Sliced<RecentDowntime[]> {
+/** Since the start. */
+export function* serviceDowntime(world: World): Sliced<RecentDowntime[]> {
   const { now } = world;
-  // From the start, so that a span that reaches into the axis has its whole length.
   const { stretches } = yield* expectedStretches(world, 0, now + 1);
   return Array.from(
     Map.groupBy(stretches, ({ service }) => service),
@@ -47,7 +47,7 @@ function* ofServices(world: World): Sliced<RecentDowntime[]> {
       of,
       spans: joinedSpans(
         own.map((it) => ({ from: it.from, to: it.to > now ? null : it.to, kind: kindOf(it) })),
-      ).filter((span) => isOnAxis(span, axisAt(now))),
+      ),
     }),
   );
 }
@@ -62,8 +62,10 @@ export function* recentDowntime(
   world: World,
   { of, least }: QueryArgs<'recentDowntime'>,
 ): Sliced<RecentDowntime[]> {
-  const all = of === 'services' ? yield* ofServices(world) : ofMachines(world);
-  return all.filter(({ spans }) => spans.length >= least);
+  const all = of === 'services' ? yield* serviceDowntime(world) : ofMachines(world);
+  return all
+    .map((it) => ({ ...it, spans: it.spans.filter((span) => isOnAxis(span, axisAt(world.now))) }))
+    .filter(({ spans }) => spans.length >= least);
 }
 
 const aroundHost = (world: World, host: Host): (string | null)[] => {

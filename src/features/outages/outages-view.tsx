@@ -23,12 +23,13 @@ import { IncidentLine } from './incident-line.tsx';
 import { outageColumns } from './outage-columns.tsx';
 import { OutageSum } from './outage-sum.tsx';
 import { ServiceOutages } from './service-outages.tsx';
+import { OutageTimeline } from './outage-timeline.tsx';
 import './outages.css';
 
 type OutagesViewProps = ViewProps & {
   /** Explains the outage of a virtual machine that began at an instant. */
   why: (vm: VmId, from: number) => ReactNode;
-  onReport: (at: number) => void;
+  onReport: () => void;
   onKill: (host: null) => void;
 };
 
@@ -76,6 +77,7 @@ export function OutagesView(props: OutagesViewProps) {
   const selection = useOneSelected(selected, onSelect);
   const isVeiled = useDatacenter(({ veiled }) => veiled);
   const isOfServices = type === 'services';
+  const hasTimeline = within === null && !isVeiled;
   const outage = isOfServices ? undefined : rows.find(({ id }) => id === selected);
   const { vms } = useTables();
   const ifDeleted = (row: ListedOutage) => (vms.has(row.vm) ? undefined : `${row.name} was deleted.`);
@@ -90,7 +92,7 @@ export function OutagesView(props: OutagesViewProps) {
             disabled: ifDeleted(row),
             run: () => goTo('virtual-machines', row.vm, `why-${row.from}`),
           },
-          { id: 'report', label: 'Report on this incident…', icon: 'jobs', run: () => onReport(row.from) },
+          { id: 'report', label: 'Report on all outages…', icon: 'jobs', run: onReport },
           {
             id: 'vm',
             label: `Go to ${row.name}`,
@@ -135,7 +137,7 @@ export function OutagesView(props: OutagesViewProps) {
   return (
     <ViewLayout
       title="Outages"
-      rows={9}
+      rows={hasTimeline ? 19 : 9}
       tools={
         <>
           <select
@@ -159,7 +161,7 @@ export function OutagesView(props: OutagesViewProps) {
           <ServiceOutages {...props} />
         ) : (
           <div className="outages">
-            {within === null && <IncidentLine />}
+            {hasTimeline ? <OutageTimeline /> : within === null && <IncidentLine />}
             {rows.length > 0 && (
               <p className="outages-note ui-muted">
                 {where !== '' && <strong>Only {where}: </strong>}

@@ -8,13 +8,19 @@ import type { Tables } from '../../store/datacenter-store.ts';
 /** Each change costs a run of the whole history. */
 const MOST_CHANGES = 8;
 
+/**
+ * A faster boot and a smaller machine shorten an outage without touching its cause. An evacuated node stays on, so a virtual
+ * machine that cannot leave it would count as saved.
+ */
+const NO_ADVICE: ReadonlySet<Change['kind']> = new Set(['serverCore', 'lessMemory', 'evacuation']);
+
 const isNarrow = ({ kind }: Change): number => Number(CHANGES[kind].of === 'vms');
 
 type Told = Report['longest'][number];
 
 const SHORTAGES: ReadonlySet<FactName> = new Set(['vmStartFailed', 'groupStranded', 'clusterDown']);
 
-/** The period ended while at most half of the nodes were still deciding about quorum. */
+/** The history ended while at most half of the nodes were still deciding about quorum. */
 const isUndecided = ({ outage, reasons }: Told, { clusters }: Tables): boolean => {
   const blocker = reasons.at(0)?.blocker;
   if (outage.to !== null || blocker?.kind !== 'deciding') return false;
@@ -27,11 +33,8 @@ const wasShort = (told: Told, tables: Tables): boolean =>
   [...told.causes, ...told.outage.circumstances, ...told.recovery].some(({ kind }) => SHORTAGES.has(kind));
 
 /** The changes that Why? tries, those against reasons first. Those that concern a single virtual machine come last. */
-export const changesFor = ({ longest, incident }: Report, tables: Tables): Change[] => {
-  // A change against a migration that merely falls into the period of a failure could help that failure only by chance.
-  const present = longest.filter(
-    ({ vm, outage }) => tables.vms.has(vm) && !(outage.planned && incident?.planned === false),
-  );
+export const changesFor = ({ longest }: Report, tables: Tables): Change[] => {
+  const present = longest.filter(({ vm }) => tables.vms.has(vm));
   const all = [
     ...present.flatMap(({ vm, reasons }) => changesAgainst(reasons, tables.vms.get(vm)!, tables)),
     ...present.flatMap((told) =>
@@ -40,8 +43,7 @@ export const changesFor = ({ longest, incident }: Report, tables: Tables): Chang
       ),
     ),
   ];
-  // An evacuated node stays on, so a virtual machine that cannot leave it would count as saved.
-  return distinct(all.filter(({ kind }) => kind !== 'evacuation'))
+  return distinct(all.filter(({ kind }) => !NO_ADVICE.has(kind)))
     .toSorted((a, b) => isNarrow(a) - isNarrow(b))
     .slice(0, MOST_CHANGES);
 };

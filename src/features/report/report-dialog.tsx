@@ -25,8 +25,6 @@ import './report.css';
 export type DrawSection = (id: OtherSection, onReady: (isReady: boolean) => void) => ReactNode;
 
 type ReportDialogProps = {
-  /** A time in the incident to begin with; without it, the time that the window shows. */
-  at?: number | undefined;
   /** The section that is chosen at first. */
   section?: ReportSection | undefined;
   tools: ReportTools;
@@ -38,14 +36,7 @@ type ReportDialogProps = {
 
 type Ready = Partial<Record<OtherSection, boolean>>;
 
-export function ReportDialog({
-  at,
-  section = 'incident',
-  tools,
-  draw,
-  summaries,
-  onClose,
-}: ReportDialogProps) {
+export function ReportDialog({ section = 'incident', tools, draw, summaries, onClose }: ReportDialogProps) {
   const isVeiled = useDatacenter(({ veiled }) => veiled);
   const offered = SECTIONS.filter(({ isHiddenInDrill }) => !isVeiled || !isHiddenInDrill);
   const [wanted, setWanted] = useState<readonly ReportSection[]>(
@@ -55,7 +46,7 @@ export function ReportDialog({
   const others = chosen.filter((one) => one.id !== 'incident');
   const summarized = PLAN_SECTIONS.filter((id) => chosen.some((one) => one.id === id));
   const hasIncident = others.length < chosen.length;
-  const incident = useIncidentSection(hasIncident, at, tools);
+  const incident = useIncidentSection(hasIncident, tools);
   const { page, whole, link } = incident;
   const [ready, setReady] = useState<Ready>({});
   const isReady = chosen.length > 0 && chosen.every(({ id }) => (id === 'incident' ? whole : ready[id]));

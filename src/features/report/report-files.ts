@@ -1,30 +1,74 @@
 /** A report as Markdown and as CSV. Names come from users, and must not become markup or formulas. */
-import type { MachineDowntime, NoLink, Report } from '../../domain/outages/report.ts';
+import type { MachineDowntime, Report } from '../../domain/outages/report.ts';
 import { SECOND } from '../../domain/units.ts';
-import { stampOf } from './periods.ts';
-import { LINK_LABEL, NO_LINK, type ReportText, type Section, type Table } from './report-text.ts';
+import { capitalized, sentences } from '../../domain/diagnosis/wording.ts';
+import { lengthText } from '../../domain/services/length-text.ts';
+import { timeText } from '../../domain/text/clock-text.ts';
+import { formatDuration } from '../../format/format.ts';
+import type { Rename } from '../../format/renamer.ts';
+import { dateText, momentText } from '../../store/clock.ts';
+import { adviceRows, LINK_LABEL, NO_LINK } from './report-text.ts';
+import type { Page } from './report-parcels.ts';
+
+const stampOf = (startsAt: string, at: number): string =>
+  `${dateText(startsAt, at)} ${timeText(startsAt, at)}`;
 
 const escaped = (text: string): string =>
   text.replaceAll(/\s+/g, ' ').replaceAll(/[\\`*_[\]<>|&~#$@]|:(?=\/\/)|(?<=www)\./gi, String.raw`\$&`);
 
-const tableOf = ({ columns, rows }: Table): string =>
-  [columns, columns.map(() => '---'), ...rows]
-    .map((cells) => `| ${cells.map(escaped).join(' | ')} |`)
-    .join('\n');
+const causesText = ({ causes }: MachineDowntime): string =>
+  causes.map((cause) => cause.replace(/\.$/, '')).join('. ');
 
-const blocksOf = ({ title, table, items = [], note = '' }: Section): string[] => [
-  `## ${title}`,
-  table ? tableOf(table) : '',
-  items.map((item) => `- ${escaped(item)}`).join('\n'),
-  escaped(note),
-];
-
+/** The head of the page, and in place of its picture the rows from which that is drawn. */
 export const markdownOf = (
-  { title, period, summary, sections }: ReportText,
-  link: string | NoLink | null,
+  { report, text, services, advice, link }: Omit<Page, 'replay'>,
+  rename: Rename,
 ): string => {
-  const replay = typeof link === 'string' ? `[${LINK_LABEL}](<${link}>)` : link && NO_LINK[link.because];
-  const blocks = [`# ${escaped(title)}`, period, `**${summary}**`, ...sections.flatMap(blocksOf), replay];
+  const safe = (words: string) => escaped(rename(words));
+  const clock = (at: number) => momentText(report.startsAt, at, 0);
+  const list = (items: string[]) => items.map((item) => `- ${safe(item)}`).join('\n');
+  const table = (columns: string[], rows: string[][]) =>
+    rows.length > 0 &&
+    [columns, columns.map(() => '---'), ...rows]
+      .map((cells) => `| ${cells.map(safe).join(' | ')} |`)
+      .join('\n');
+  const sections = {
+    'What happened': table(
+      ['Time', 'Event'],
+      report.moments.map((it) => [clock(it.at), it.text]),
+    ),
+    'What users noticed': table(
+      ['Service', 'From', 'Time in each state', 'Cause', 'Effect'],
+      services.map((it) => [it.name, clock(it.from), lengthText(it), capitalized(it.cause), it.notice]),
+    ),
+    Downtime: table(
+      ['Virtual machine', 'From', 'Until', 'Downtime', 'Memory', 'Cause', 'Saved work lost'],
+      report.machines.map((it) => [
+        it.name,
+        clock(it.firstDownAt),
+        it.lastBackAt === null ? 'Still down' : clock(it.lastBackAt),
+        formatDuration(it.downtimeMs),
+        it.lostMemory ? 'Lost' : 'Not lost',
+        causesText(it),
+        it.workLost,
+      ]),
+    ),
+    'Still unprotected': list(report.unprotected.map(({ title, detail }) => sentences(title, detail))),
+    'What would have helped':
+      advice &&
+      list([
+        sentences(advice.title, advice.detail),
+        ...adviceRows(advice, report).map((it) => `${it.label}: ${it.text}`),
+      ]),
+  };
+  const blocks = [
+    `# Incident report: ${safe(report.name)}`,
+    `${text.period}, simulated by Failover Lab`,
+    sentences(`**${safe(text.headline)}**`, safe(text.lead)),
+    list(text.figures.map(({ label, value, caption }) => `${label}: ${value}${caption && ` (${caption})`}`)),
+    ...Object.entries(sections).map(([title, body]) => body && `## ${title}\n\n${body}`),
+    typeof link === 'string' ? `[${LINK_LABEL}](<${link}>)` : link && NO_LINK[link.because],
+  ];
   return `${blocks.filter(Boolean).join('\n\n')}\n`;
 };
 
@@ -42,8 +86,9 @@ const CSV_COLUMNS: Record<string, (machine: MachineDowntime, startsAt: string) =
   'Downtime (s)': ({ downtimeMs }) => downtimeMs / SECOND,
   'Planned downtime (s)': ({ plannedMs }) => plannedMs / SECOND,
   'Memory lost': ({ lostMemory }) => (lostMemory ? 'Yes' : 'No'),
-  Causes: ({ causes }) => causes.map((cause) => cause.replace(/\.$/, '')).join('. '),
+  Causes: causesText,
   'Longest reason': ({ reason }) => reason,
+  'Saved work lost': ({ workLost }) => workLost,
 };
 
 /** Excel reads a file as UTF-8 only if it begins with a byte order mark. */

@@ -1,17 +1,19 @@
 /** The ways in which a report leaves the page. */
-import type { NoLink } from '../../domain/outages/report.ts';
+import type { Advice, NoLink } from '../../domain/outages/report.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { renamedTexts, type Rename } from '../../format/renamer.ts';
 import { textParcel, type Goods, type NeutralGoods, type Parcel } from '../../ui/export/parcel.ts';
 import { csvOf, markdownOf } from './report-files.ts';
-import { LINK_LABEL, NO_LINK, type ReportText } from './report-text.ts';
+import { LINK_LABEL, NO_LINK } from './report-text.ts';
 import type { ReportDraft, ReportTools } from './use-report.ts';
 
-/** `link` is null if the page leaves it out. */
-export type Page = Omit<ReportDraft, 'link'> & { text: ReportText; link: string | NoLink | null };
+/** `link` is null if the page leaves it out. `advice` is undefined while changes are being tested. */
+export type Page = Omit<ReportDraft, 'link'> & {
+  advice: Advice | null | undefined;
+  link: string | NoLink | null;
+};
 
-const WITH_LINK =
-  'Its replay link contains the whole datacenter and all actions up to the end of the period.';
+const WITH_LINK = 'Its replay link contains the whole datacenter and all its actions.';
 
 export const csvParcel = ({ report: { name, machines, startsAt } }: Page): Parcel =>
   textParcel('reportCsv', (rename) => ({
@@ -33,9 +35,9 @@ const pageParcel =
     return { ...parcel, also: hasLink ? WITH_LINK : undefined };
   };
 
-export const markdownParcel = pageParcel('reportMarkdown', ({ report, text }, rename, link) => ({
-  title: `${rename(report.name)} report`,
-  file: new Blob([markdownOf(renamedTexts(text, rename), link)], { type: 'text/markdown' }),
+export const markdownParcel = pageParcel('reportMarkdown', (page, rename, link) => ({
+  title: `${rename(page.report.name)} report`,
+  file: new Blob([markdownOf({ ...page, link }, rename)], { type: 'text/markdown' }),
   extension: 'md',
 }));
 

@@ -1,23 +1,16 @@
 /** A report in words. The page and the Markdown file show the same texts. */
-import { changeObject, changePhrase } from '../../domain/runs/changes.ts';
-import { DEFAULT_OS, OS_NAMES } from '../../domain/cluster-os.ts';
-import type { Measured, Pair } from '../../domain/runs/comparison.ts';
-import { otherwiseText, type Staying } from '../../domain/runs/staying.ts';
-import { sentences } from '../../domain/diagnosis/wording.ts';
-import { MODEL_NAMES } from '../../domain/clusters/quorum.ts';
-import type { MachineDowntime, NoLink, Report, TotalSaving } from '../../domain/outages/report.ts';
-import { SECOND } from '../../domain/units.ts';
-import { can } from '../../domain/versions.ts';
-import { momentText, type ClockText } from '../../store/clock.ts';
-import { formatCount, formatDuration, formatQuantity } from '../../format/format.ts';
-import { COST_ASSUMED, costText } from './cost-text.ts';
-import { stampOf } from './periods.ts';
-import { servicesSection } from './services-text.ts';
-import { downtimeOf, summaryOf, was } from './summary-text.ts';
+import { capitalized, sentences } from '../../domain/diagnosis/wording.ts';
+import { countedText } from '../../domain/money/amount-text.ts';
+import type { PeriodCost } from '../../domain/money/period-cost.ts';
+import type { Advice, Harm, NoLink, Report } from '../../domain/outages/report.ts';
+import { lossText } from '../../domain/replication/loss.ts';
+import { listed } from '../../domain/text/listed.ts';
+import { SECOND, type SimMs } from '../../domain/units.ts';
+import { formatCount, formatDuration, formatElapsed, formatQuantity } from '../../format/format.ts';
+import { momentText } from '../../store/clock.ts';
 
-export type Table = { columns: string[]; rows: string[][] };
-export type Section = { title: string; table?: Table; items?: string[]; note?: string };
-export type ReportText = { title: string; period: string; summary: string; sections: Section[] };
+type Figure = { label: string; value: string; caption: string; isBad: boolean };
+export type ReportText = { period: string; headline: string; lead: string; figures: Figure[] };
 
 export const LINK_LABEL = 'Replay this incident in Failover Lab';
 export const NO_LINK: Record<NoLink['because'], string> = {
@@ -25,216 +18,140 @@ export const NO_LINK: Record<NoLink['because'], string> = {
   'not-repeatable': 'A link might not replay this history as it happened. To share it, choose File, Save.',
 };
 
-const ROUNDING =
-  'Clock times are cut to the second and durations are rounded, so they may not add up exactly.';
+const DATE = new Intl.DateTimeFormat('en-US', { dateStyle: 'long', timeZone: 'UTC' });
 
-const MOST_CHANGES = 3;
-/** Almost any change shifts some seconds for each machine, which is no reason to recommend it. */
-const NEGLIGIBLE = { percent: 10, msEach: 30 * SECOND };
-const MOST_CLUSTERS = 2;
-const MOST_REASONS = 6;
-const MOST_WARNINGS = 10;
-const MOST_CAUSES = 3;
-const LONGEST_REPEATED = 80;
+const minuteOf = ({ startsAt }: Report, at: SimMs): string => momentText(startsAt, at, 0).slice(0, -3);
+const is = ({ length }: readonly string[]): string => (length === 1 ? 'is' : 'are');
 
-const happened = ({ moments, moreMoments, hasSequel }: Report, clock: ClockText): Omit<Section, 'title'> => ({
-  ...(moments.length > 0 && {
-    table: { columns: ['Time', 'Event'], rows: moments.map(({ at, text }) => [clock(at), text]) },
-  }),
-  note:
-    sentences(
-      moments.length === 0 && 'No faults or actions.',
-      moreMoments > 0 && `Not listed: ${formatQuantity(moreMoments, 'more event')}.`,
-      hasSequel && 'Faults, repairs and actions after the period are not listed.',
-    ) || undefined,
-});
+export const firstSentence = (text: string): string => text.split(/(?<=\.) /)[0];
 
-const causeText = ({ causes, lastCause, outages }: MachineDowntime): string => {
-  if (outages === 1) return causes[0];
-  const told = [...new Set([...causes.slice(0, MOST_CAUSES), lastCause])];
-  return sentences(
-    `${formatCount(outages)} outages${causes.length > 1 ? ', the longest first' : ' with the same cause'}.`,
-    ...told.map((cause) => cause.replace(/\.?$/, '.')),
-    causes.length > told.length &&
-      `Not listed: ${formatQuantity(causes.length - told.length, 'more cause')}.`,
-  );
+/** With `all`, the number of all machines is told too. */
+const who = (names: readonly string[], all?: number): string => {
+  if (names.length === 1) return names[0];
+  if (names.length === all) return all === 2 ? 'Both machines' : `All ${formatCount(all)} machines`;
+  return `${formatCount(names.length)} ${all ? `of ${formatCount(all)} ` : ''}machines`;
 };
 
-/** Rows with the same long cause refer to the first of them. */
-const causeCells = (machines: readonly MachineDowntime[]): string[] => {
-  const firsts = new Map<string, string>();
-  return machines.map((machine) => {
-    const text = causeText(machine);
-    if (firsts.has(text)) return `Same as ${firsts.get(text)}`;
-    if (text.length > LONGEST_REPEATED) firsts.set(text, machine.name);
-    return text;
-  });
+const harmText = ({ importance, names, ms, cause, missingDisks, isOpen }: Harm, all?: number): string => {
+  const [subject, after] = [who(names, all), cause && ` after ${cause}`];
+  if (importance === 'stillDown') return `${subject} ${is(names)} still down${after}`;
+  if (importance === 'workLost')
+    return missingDisks && names.length > 1
+      ? `${subject} lost work, including ${formatQuantity(missingDisks.length, 'whole disk')}`
+      : `${subject} lost ${lossText({ workLostMs: ms, missingDisks }, names.length)}`;
+  if (isOpen) return `${subject} went down${after}`;
+  return `${subject} ${names.length === 1 ? 'was down for' : 'were down for up to'} ${formatDuration(ms)}${after}`;
 };
 
-const downtime = ({ machines }: Report, clock: ClockText, causes = causeCells(machines)): Table => ({
-  columns: ['Virtual machine', 'From', 'Until', 'Downtime', 'Memory', 'Cause'],
-  rows: machines.map((machine, i) => [
-    machine.name,
-    machine.wasDown ? 'Before the period' : clock(machine.firstDownAt),
-    machine.lastBackAt === null
-      ? 'Still down'
-      : clock(machine.lastBackAt) + (machine.deleted ? ' (deleted)' : ''),
-    downtimeOf(machine) + (machine.wasDown ? ' in this period' : ''),
-    machine.lostMemory ? 'Lost' : machine.wasShutDown ? 'Shut down' : 'Not lost',
-    causes[i],
-  ]),
-});
-
-const stayedDown = ({ reasons }: Report): Omit<Section, 'title'> => ({
-  items: reasons.slice(0, MOST_REASONS).map(({ text }) => text),
-  note: sentences(
-    'These are the main reasons of each machine, not in the order of time. Shorter waits, and other obstacles at the same time, may be left out.',
-    reasons.length > MOST_REASONS &&
-      `Not listed: ${formatQuantity(reasons.length - MOST_REASONS, 'more reason')}. The CSV file has one for each machine.`,
-  ),
-});
-
-const atRisk = ({ warnings, period, hasSequel }: Report, clock: ClockText): Section => ({
-  title: `Warnings at ${clock(period.to)}, the end of the period`,
-  items: warnings.slice(0, MOST_WARNINGS),
-  note:
-    sentences(
-      warnings.length > MOST_WARNINGS &&
-        `Not listed: ${formatQuantity(warnings.length - MOST_WARNINGS, 'more warning')}.`,
-      hasSequel && 'This is the state at that time. For the present state, see the Overview.',
-    ) || undefined,
-});
-
-const saves = ({ left, right }: Pair<Measured>, machines: number): boolean =>
-  left.downtimeMs - right.downtimeMs >
-  Math.min((NEGLIGIBLE.percent * left.downtimeMs) / 100, NEGLIGIBLE.msEach * machines);
-
-/** A period can end before a change has had its effect. */
-const savesTime = (saving: TotalSaving): boolean =>
-  saves(saving.left.isStillDown || saving.right.isStillDown ? saving.continued : saving, saving.summed);
-
-const helps = (saving: TotalSaving): boolean => {
-  const { saved, lost } = saving.staying;
-  return saved.length + lost.length > 0 ? saved.length > lost.length : savesTime(saving);
+/** Services can fail without a virtual machine, for example with a physical domain controller. */
+const servicesText = ({ chronicle, harms }: Report): string | false => {
+  const failed = chronicle.lanes.filter(
+    ({ group, bars }) => group === 'Services' && bars.some(({ kind }) => kind === 'failure'),
+  );
+  const open = failed.filter(({ isOpen }) => isOpen).map(({ name }) => name);
+  if (open.length > 0) return `Users are still without ${listed(open, Infinity)}.`;
+  return harms.length === 0 && failed.length > 0 && `${failed[0].name} was interrupted.`;
 };
 
-const figuresText = ({
-  left,
-  right,
-  differsBefore,
-  summed,
-  staying: { saved, either },
-}: TotalSaving): string => {
-  if (saved.length > 0)
-    return `instead of staying down, ${otherwiseText(saved, formatQuantity(saved.length, 'virtual machine is', 'virtual machines are'))}.`;
-  // The sums would have only a part of these outages.
-  if (left.isStillDown || right.isStillDown) return 'less downtime, if nothing is repaired after the period.';
-  if (differsBefore) return 'less downtime.';
-  const over = either > 0 ? 'the virtual machines that come back' : summed > 1 && 'all virtual machines';
-  return `less downtime (${right.downtimeMs === 0 ? 'none' : formatDuration(right.downtimeMs)} instead of ${formatDuration(left.downtimeMs)}${over ? `, summed over ${over}` : ''}).`;
+const calmText = ({ longestOutage, unprotected, chronicle }: Report): string => {
+  if (longestOutage) return 'All downtime of machines was planned.';
+  if (chronicle.lanes.some(({ isOpen }) => isOpen))
+    return 'No machine went down, but not everything is repaired.';
+  return sentences('No machine went down.', unprotected.at(0)?.title);
 };
 
-const memoryText = ({ memoryLosses: { saved, others }, staying }: TotalSaving): string =>
-  sentences(
-    saved > 0 &&
-      `${saved < staying.saved.length ? `For ${formatCount(saved)} of them, that` : 'That'} takes a restart, which loses what was in memory.`,
-    others > 0 &&
-      `But ${formatQuantity(others, `${staying.saved.length > 0 ? 'other ' : ''}virtual machine`)} that kept ${others === 1 ? 'its' : 'their'} memory would restart and lose it.`,
-  );
-
-/** Those that stay down with and without the change are no argument against it. */
-const stillDownText = ({ lost: { length } }: Staying): string | false =>
-  length > 0 &&
-  `${formatQuantity(length, 'virtual machine stays', 'virtual machines stay')} down only with this change.`;
-
-/** A cluster that has live migration needs no other version for it. */
-const phraseOf = ({ change }: TotalSaving, clusters: Report['clusters']): string =>
-  change.kind === 'liveMigration' &&
-  clusters.some(({ name, os }) => name === change.name && can(os ?? DEFAULT_OS, 'liveMigration'))
-    ? `With live migration instead of quick migration in ${change.name}`
-    : changePhrase(change);
-
-const savingText = (saving: TotalSaving, { clusters, machines }: Report): string =>
-  sentences(
-    `${phraseOf(saving, clusters)}: ${figuresText(saving)}`,
-    memoryText(saving),
-    saving.staying.saved.length > machines.filter(({ lastBackAt }) => lastBackAt === null).length &&
-      'This counts outages that would begin after the period.',
-    stillDownText(saving.staying),
-    saving.change.kind === 'serverCore' && 'The change includes the guests that support Server Core.',
-    saving.refused > 0 &&
-      `${formatQuantity(saving.refused, 'action')} ${was(saving.refused)} refused with this change.`,
-  );
-
-/** A change that leaves more machines down can still help the others. */
-const isMixed = (saving: TotalSaving): boolean => saving.staying.saved.length > 0 || savesTime(saving);
-
-const mixedText = (saving: TotalSaving, { clusters }: Report): string =>
-  `${phraseOf(saving, clusters)}: better for some virtual machines, but ${stillDownText(saving.staying)}`;
-
-const HELPED = 'What would have helped';
-
-/** A change is not said to be useless while machines stay down with it, because their outage is not over. */
-const helped = (savings: readonly TotalSaving[], report: Report): Section[] => {
-  const [useful, mixed] = [savings.filter(helps), savings.filter(isMixed)];
-  const shown = (useful.length > 0 ? useful : mixed).slice(0, MOST_CHANGES);
-  const items = shown.map((it) => (useful.length > 0 ? savingText : mixedText)(it, report));
-  const useless = savings.flatMap(({ change, staying }) =>
-    staying.either === 0 ? changeObject(change) : [],
-  );
-  if (items.length + useless.length === 0) return [];
-  const none = `No single change that was tested would have saved much downtime. Tested: ${useless.join('; ')}.`;
-  const note = sentences(
-    'To test a change, the history was replayed with it from the start, with the same faults on the same parts and the same actions.',
-    shown.some(({ staying: { saved, lost } }) => saved.length + lost.length > 0) &&
-      'A virtual machine counts as staying down if, without new actions, it is not back 10 minutes after the period.',
-  );
-  return [{ title: HELPED, items: items.length > 0 ? items : [none], note }];
+/** The sentences of the head, the worst first. Lost work shares the headline with what is still down. */
+const headOf = (report: Report): string[] => {
+  const { harms, vms, stopped, frozen } = report;
+  const down = harms.find(({ importance }) => importance === 'stillDown');
+  const repeats = (it: Harm) =>
+    it !== down && down?.cause && it.event === down.event && it.names.length === down.names.length;
+  const told = harms.filter((it) => !repeats(it));
+  const first = told.splice(0, told.at(1)?.importance === 'workLost' ? 2 : 1);
+  return [
+    first.length > 0 && `${first.map((it, i) => harmText(it, i === 0 ? vms : undefined)).join(', and ')}.`,
+    down ? firstSentence(report.blocker) : servicesText(report),
+    frozen.length > 0 && `${who(frozen)} ${is(frozen)} frozen, waiting for storage.`,
+    harms.length === 0 && frozen.length === 0 && calmText(report),
+    ...told.map((it) => `At ${minuteOf(report, it.at)}, ${harmText(it)}.`),
+    stopped.length > 0 && `${who(stopped)} ${is(stopped)} still in planned downtime.`,
+    harms.length > 0 && !down && stopped.length + frozen.length === 0 && 'No machine is down now.',
+    !report.isFaithful && 'This version replays the history differently than it first ran.',
+  ].flatMap((sentence) => sentence || []);
 };
 
-const clusterText = ({ name, nodes, os, quorumModel, heartbeat }: Report['clusters'][number]): string =>
-  `${name}: ${formatQuantity(nodes.length, 'node')}, ${OS_NAMES[os ?? DEFAULT_OS]}, ${MODEL_NAMES[quorumModel]}, a heartbeat every ${formatDuration(heartbeat.delayMs)} with a threshold of ${heartbeat.threshold}.`;
-
-const assumed = ({ hosts, clusters, timing, seed }: Report): string[] => [
-  sentences(
-    `The datacenter started with ${formatQuantity(hosts, 'host')} and ${formatQuantity(clusters.length, 'cluster')}.`,
-    ...(clusters.length > MOST_CLUSTERS ? [] : clusters.map(clusterText)),
-  ),
-  sentences(
-    'All times are simulated, not measured.',
-    COST_ASSUMED,
-    timing.profile === 'calibrated'
-      ? 'Quick migration times are based on published figures; boot times are estimates.'
-      : 'Durations are round reference values.',
-    timing.jitter && `Durations vary randomly; this run uses seed ${seed}.`,
-  ),
-  'A virtual machine is available while its application is ready and its network is connected. The table counts only downtime inside the period.',
-];
-
-/** `savings` is null until the changes have been tested. */
-export const reportText = (report: Report, savings: readonly TotalSaving[] | null): ReportText => {
-  const { name, startsAt, period, machines, isFaithful } = report;
-  const clock: ClockText = (at) => momentText(startsAt, at, period.from);
-  const ofOutages: Section[] = [
-    { title: 'Downtime', table: downtime(report, clock), note: ROUNDING },
-    ...(report.reasons.length > 0 ? [{ title: 'What kept the machines down', ...stayedDown(report) }] : []),
-    ...(savings ? helped(savings, report) : [{ title: HELPED, note: 'Testing changes…' }]),
-  ];
+const outageFigure = (report: Report): Omit<Figure, 'label'> => {
+  if (!report.longestOutage)
+    return {
+      value: 'None',
+      caption: report.machines.length > 0 ? 'only pauses of up to 2 s' : 'of a machine',
+      isBad: false,
+    };
+  const { names, from, ms, planned, isOpen } = report.longestOutage;
   return {
-    title: `Incident report: ${name}`,
-    period: `${stampOf(startsAt, period.from)} to ${clock(period.to)}, simulated by Failover Lab`,
-    summary: sentences(
-      summaryOf(report),
-      report.cost !== undefined && report.cost.total >= 0.5 && costText(report.cost),
-      !isFaithful &&
-        'These figures follow the rules of this version and may differ from what the console showed.',
-    ),
-    sections: [
-      { title: 'What happened', ...happened(report, clock) },
-      ...(report.services?.total ? [servicesSection(report.services, report.period.to, clock)] : []),
-      ...(machines.length > 0 ? ofOutages : []),
-      ...(report.warnings.length > 0 ? [atRisk(report, clock)] : []),
-      { title: 'What was assumed', items: assumed(report) },
+    value: (isOpen ? formatElapsed : formatDuration)(ms),
+    caption: `${who(names)}, ${planned ? 'planned, ' : ''}${isOpen ? 'down since' : 'from'} ${minuteOf(report, from)}`,
+    isBad: !planned,
+  };
+};
+
+const lossFigure = ({ harms, machines }: Report): Omit<Figure, 'label'> => {
+  const loss = harms.find(({ importance }) => importance === 'workLost');
+  const unsaved = machines.filter(({ lostMemory }) => lostMemory).length;
+  if (!loss)
+    return {
+      value: 'None',
+      caption: unsaved > 0 ? `${formatQuantity(unsaved, 'machine')} lost unsaved work` : '',
+      isBad: false,
+    };
+  const { names, ms, missingDisks } = loss;
+  if (missingDisks)
+    return {
+      value: formatQuantity(missingDisks.length, 'disk'),
+      caption: capitalized(listed(missingDisks, 2)),
+      isBad: true,
+    };
+  const others = names.length > 1 ? `, the worst of ${formatCount(names.length)}` : '';
+  return {
+    value: formatDuration(Math.ceil(ms / SECOND) * SECOND),
+    caption: `on ${names[0]}${others}`,
+    isBad: true,
+  };
+};
+
+export const reportText = (report: Report, cost: PeriodCost): ReportText => {
+  const [headline, ...lead] = headOf(report);
+  return {
+    period: `${DATE.format(new Date(`${report.startsAt}Z`))}, ${minuteOf(report, 0)} to ${minuteOf(report, report.to)}`,
+    headline,
+    lead: sentences(...lead),
+    figures: [
+      { label: 'Longest outage', ...outageFigure(report) },
+      { label: 'Saved work lost', ...lossFigure(report) },
+      {
+        label: 'Cost of the outages',
+        value: countedText(cost.total, cost.currency, cost.isComplete),
+        caption: `${cost.isGrowing ? 'so far, ' : ''}at the rates in Plan`,
+        isBad: false,
+      },
     ],
   };
 };
+
+/** The two bars below a piece of advice. An outage that is not over was played to its end on both sides. */
+export const adviceRows = ({ measure, left, right }: Advice, { machines }: Report) =>
+  [left, right].map((value, i) => ({
+    label:
+      i === 1
+        ? 'Replayed'
+        : machines.some(({ lastBackAt }) => lastBackAt === null)
+          ? 'Unchanged'
+          : 'As it was',
+    share: value / left,
+    text:
+      value === 0
+        ? 'None'
+        : measure === 'stayDown'
+          ? `${formatQuantity(value, 'stays', 'stay')} down`
+          : formatDuration(value) + (measure === 'total' ? ' in all' : ''),
+  }));

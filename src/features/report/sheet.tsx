@@ -1,78 +1,91 @@
 /** The report as a page, on the screen and on paper. */
-import type { NoLink } from '../../domain/outages/report.ts';
-import { formatQuantity } from '../../format/format.ts';
-import { LINK_LABEL, NO_LINK, type ReportText, type Table } from './report-text.ts';
+import { momentText } from '../../store/clock.ts';
+import { Icon } from '../../ui/controls/icons.tsx';
+import { ChronicleKey, ChronicleMarks, ChroniclePicture } from '../../widgets/chronicle/chronicle.tsx';
+import type { Page } from './report-parcels.ts';
+import { adviceRows, firstSentence, LINK_LABEL, NO_LINK } from './report-text.ts';
 import { scaleDown, useOnePage } from './use-one-page.ts';
 import '../../ui/print.css';
 
-const MOST_ROWS = 500;
+const MOST_UNPROTECTED = 2;
 
-type SheetProps = { text: ReportText; link: string | NoLink | null; isOnePage: boolean };
-
-export function Sheet({ text, link, isOnePage }: SheetProps) {
+export function Sheet({ report, text, advice, link }: Page) {
+  const drawn = { chronicle: report.chronicle, clock: (at: number) => momentText(report.startsAt, at, 0) };
   return (
-    <article
-      ref={useOnePage(isOnePage ? scaleDown : null)}
-      className="report-sheet ui-printed"
-      aria-label="Incident report"
-    >
-      <h3>{text.title}</h3>
-      <p className="ui-muted">{text.period}</p>
-      <p className="report-summary">{text.summary}</p>
-      {text.sections.map(({ title, table, items = [], note }) => (
-        <section key={title}>
-          <h4>{title}</h4>
-          {table && <Rows title={title} {...table} />}
-          {items.length > 0 && (
-            <ul>
-              {items.map((item) => (
-                <li key={item}>{item}</li>
-              ))}
-            </ul>
-          )}
-          {note && <p className="ui-muted">{note}</p>}
+    <article ref={useOnePage(scaleDown)} className="report-sheet ui-printed" aria-label="Incident report">
+      <header>
+        <span>
+          <b>Incident report</b> {report.name}
+        </span>
+        <span>{text.period}</span>
+      </header>
+      <div>
+        <h3>{text.headline}</h3>
+        <p className="report-lead">{text.lead}</p>
+      </div>
+      <dl className="report-figures">
+        {text.figures.map(({ label, value, caption, isBad }) => (
+          <div key={label} data-bad={isBad}>
+            <dt>{label}</dt>
+            <dd>
+              <b>{value}</b> {caption}
+            </dd>
+          </div>
+        ))}
+      </dl>
+      {report.chronicle.marks.length + report.chronicle.lanes.length > 0 && (
+        <section>
+          <div className="report-over">
+            <h4>What happened</h4>
+            <ChronicleKey />
+          </div>
+          <ChroniclePicture {...drawn} />
+          <ChronicleMarks {...drawn} reason={firstSentence(report.reason)} />
         </section>
-      ))}
-      {link !== null && (
-        <p className="report-link">
-          {typeof link === 'object' ? NO_LINK[link.because] : <a href={link}>{LINK_LABEL}</a>}
-        </p>
       )}
+      <Lessons report={report} advice={advice} />
+      <footer>
+        <span>Simulated by Failover Lab. The Markdown file lists every machine and event.</span>
+        {typeof link === 'string' ? <a href={link}>{LINK_LABEL}</a> : link && NO_LINK[link.because]}
+      </footer>
     </article>
   );
 }
 
-function Rows({ title, columns, rows }: Table & { title: string }) {
+function Lessons({ report, advice }: Pick<Page, 'report' | 'advice'>) {
   return (
-    <>
-      <table aria-label={title}>
-        <thead>
-          <tr>
-            {columns.map((column) => (
-              <th key={column} scope="col">
-                {column}
-              </th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {rows.slice(0, MOST_ROWS).map(([first, ...cells], place) => (
-            <tr key={place}>
-              <th scope="row">
-                <span>{first}</span>
-              </th>
-              {cells.map((cell, column) => (
-                <td key={column}>{cell}</td>
-              ))}
-            </tr>
+    <div className="report-lessons">
+      {report.unprotected.length > 0 && (
+        <section className="report-unprotected">
+          <h4>Still unprotected</h4>
+          {report.unprotected.slice(0, MOST_UNPROTECTED).map(({ title, detail }) => (
+            <p key={title}>
+              <Icon name="warning" />
+              <span>
+                <b>{title}</b> {detail}
+              </span>
+            </p>
           ))}
-        </tbody>
-      </table>
-      {rows.length > MOST_ROWS && (
-        <p className="ui-muted">
-          The Markdown and CSV files have {formatQuantity(rows.length - MOST_ROWS, 'more row')}.
-        </p>
+        </section>
       )}
-    </>
+      {advice === undefined && <p className="ui-muted">Testing changes…</p>}
+      {advice && (
+        <section>
+          <h4>What would have helped</h4>
+          <p>
+            <b>{advice.title}</b> {advice.detail}
+          </p>
+          <div className="report-replayed">
+            {adviceRows(advice, report).map(({ label, share, text }) => (
+              <div key={label}>
+                <span className="ui-muted">{label}</span>
+                <svg aria-hidden="true" width={`${34 * share}%`} height="13" />
+                {text}
+              </div>
+            ))}
+          </div>
+        </section>
+      )}
+    </div>
   );
 }

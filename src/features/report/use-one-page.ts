@@ -11,8 +11,12 @@ const fitsAt = (page: HTMLElement, zoom: number): boolean => {
   return fits;
 };
 
-/** For the report of an incident, which is one table. */
+/** For the report of an incident. Its lanes and gaps shrink first, and its type only for very long names. */
 export const scaleDown = (page: HTMLElement): void => {
+  for (const fit of ['loose', 'close', 'tight']) {
+    page.dataset.fit = fit;
+    if (fitsAt(page, 1)) break;
+  }
   let zoom = 1;
   while (!fitsAt(page, zoom) && zoom > 0.5) zoom -= 0.05;
   page.style.setProperty('--report-zoom', String(zoom));
@@ -22,10 +26,9 @@ export const scaleDown = (page: HTMLElement): void => {
 export const movePicture = (page: HTMLElement): void =>
   void page.toggleAttribute('data-overfull', !fitsAt(page, 1));
 
-export const useOnePage = (fit: ((page: HTMLElement) => void) | null) => {
+export const useOnePage = (fit: (page: HTMLElement) => void) => {
   const page = useRef<HTMLElement>(null);
   useEffect(() => {
-    if (!fit) return;
     const onPrint = () => fit(page.current!);
     addEventListener('beforeprint', onPrint);
     return () => removeEventListener('beforeprint', onPrint);

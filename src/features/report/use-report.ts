@@ -5,15 +5,22 @@ import { fetchHistory } from '../../client/history.ts';
 import type { NoLink, Period, Report } from '../../domain/outages/report.ts';
 import { SECOND } from '../../domain/units.ts';
 import type { Replacement } from '../../format/renamer.ts';
-import { useStore } from '../../store/hooks.tsx';
+import { useOpeningState } from '../../store/hooks.tsx';
 import { useWhatIf, type StartWhatIf } from '../../store/use-what-if.ts';
-import { failedLater, hasSequel } from './failed-later.ts';
+import { reportText, type ReportText } from './report-text.ts';
 import { changesFor } from './report-changes.ts';
+import type { ServiceOutage } from '../../domain/services/status.ts';
 
 export type NeutralLink = { link: string | NoLink; names: Replacement[]; warning: string | undefined };
 
 /** `replay` is the period that `link` plays. */
-export type ReportDraft = { report: Report; replay: Period; link: string | NoLink };
+export type ReportDraft = {
+  report: Report;
+  text: ReportText;
+  services: ServiceOutage[];
+  replay: Period;
+  link: string | NoLink;
+};
 
 export type ReportTools = {
   start: StartWhatIf;
@@ -23,50 +30,25 @@ export type ReportTools = {
   neutralLinkTo: (period: Period) => Promise<NeutralLink>;
 };
 
-/** `draft` is the report while the changes are still being tested. */
-export const useReport = (
-  period: Period | null,
-  incident: Report['incident'],
-  { start, linkTo }: ReportTools,
-) => {
+/** `draft` is the report while the changes are still being tested. The history ends where it was when the dialog was opened. */
+export const useReport = (isWanted: boolean, { start, linkTo }: ReportTools) => {
   const { transporter } = useClient();
-  const store = useStore();
-  const key = JSON.stringify([period, incident?.planned]);
-  // By period, because the link of a period that was left can arrive late.
-  const [drafts, setDrafts] = useState<Partial<Record<string, ReportDraft>>>({});
-  const state = useWhatIf(start, key, async (whatIf, onProgress) => {
-    if (period === null) return null;
-    const { branch, tables, facts, past, at } = store.getState();
-    const asked = { query: period, view: { branch, asOf: past?.now ?? at } };
+  const { branch, tables, past, at } = useOpeningState();
+  const to = past?.now ?? at;
+  const [draft, setDraft] = useState<ReportDraft>();
+  const state = useWhatIf(start, String(isWanted), async (whatIf, onProgress) => {
+    if (!isWanted) return null;
+    const asked = { query: { from: 0, to }, view: { branch, asOf: to } };
     const cost = await call(transporter, 'cost', asked);
-    // Like the cost, this includes the time that services need after their virtual machines.
-    const query = { ...period, to: period.to + cost.recoveryMs };
-    const { items, total } = await call(transporter, 'serviceOutages', { ...asked, query });
-    // What begins in that time belongs to the next incident.
-    const own = items.filter(({ from }) => from <= period.to);
-    const services = { items: own, total: total - items.length + own.length };
-    const history = await fetchHistory(transporter, branch, period.to);
+    const { items: services } = await call(transporter, 'serviceOutages', asked);
+    const history = await fetchHistory(transporter, branch, to);
     const names = Object.fromEntries(Array.from(tables.vms.values(), ({ id, name }) => [id, name]));
-    const replayed = await whatIf.ask('report', { history, period, names }, onProgress);
-    const report = {
-      ...replayed,
-      moments: [...replayed.moments, ...failedLater(period, tables).toSorted((a, b) => a.at - b.at)],
-      hasSequel: hasSequel(period, facts),
-      cost,
-      services,
-      incident,
-    };
-    const replay = { from: Math.max(0, report.beganAt - SECOND), to: period.to };
-    const link = await linkTo(replay);
-    setDrafts((known) => ({ ...known, [key]: { report, replay, link } }));
-    const changes = changesFor(report, tables);
-    const withCauses = { ...period, beganAt: report.beganAt };
-    const savings =
-      changes.length === 0
-        ? []
-        : await whatIf.ask('savings', { history, period: withCauses, changes }, onProgress);
+    const report = await whatIf.ask('report', { history, names }, onProgress);
+    const replay = { from: Math.max(0, (report.chronicle.marks.at(0)?.at ?? 0) - SECOND), to };
+    setDraft({ report, text: reportText(report, cost), services, replay, link: await linkTo(replay) });
+    const advice = await whatIf.ask('advice', { history, changes: changesFor(report, tables) }, onProgress);
     whatIf.close();
-    return savings;
+    return advice;
   });
-  return { state, draft: drafts[key] };
+  return { state, draft: isWanted ? draft : undefined };
 };

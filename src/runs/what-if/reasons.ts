@@ -1,10 +1,9 @@
 /** Follows the diagnosis while a history is run again, to tell afterwards what kept each virtual machine down. */
 import { isTrouble, type Blocked, type Blocker, type Diagnosis } from '../../domain/diagnosis.ts';
 import { explainMachines } from '../../domain/diagnosis/machine-text.ts';
-import { machinesText, type Words } from '../../domain/diagnosis/wording.ts';
-import type { FactId, HostId, VmId } from '../../domain/ids.ts';
-import type { Period, Reason, SharedReason } from '../../domain/outages/report.ts';
-import { listed } from '../../domain/text/listed.ts';
+import type { Words } from '../../domain/diagnosis/wording.ts';
+import type { FactId, VmId } from '../../domain/ids.ts';
+import type { Period, Reason } from '../../domain/outages/report.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { troubledClusters } from '../../engine/answers/diagnosis/clusters.ts';
 import { diagnoseAmong } from '../../engine/answers/diagnosis/diagnose.ts';
@@ -13,10 +12,10 @@ import { factsSince } from '../../engine/kernel/history.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { nameIn } from '../../engine/checks/names.ts';
 import type { Replay, Run, Work } from './replay.ts';
+import { wordsIn } from '../../engine/answers/diagnosis/words.ts';
 
 /** A sample looks at every machine that is down, so the more there are, the more time may pass between two samples. */
 const GAP_PER_MACHINE_MS = 10;
-const MOST_NAMES = 16;
 /** In a power cut, it makes no difference whether a virtual machine is highly available. */
 const SITE_POWER = 'sitePower';
 const PAUSED = ' paused';
@@ -58,43 +57,16 @@ const findingsIn = (world: World, vms: ReadonlySet<VmId>): Map<VmId, Finding> =>
   return findings;
 };
 
-const isDoing = (
-  finding: Finding | undefined,
-  doing: 'starting' | 'moving' | 'being saved' | 'stopping',
-): boolean => finding?.blocked.blocker.kind === 'underWay' && finding.blocked.blocker.doing === doing;
+const isDoing = (finding: Finding | undefined, doing: 'starting' | 'moving'): boolean =>
+  finding?.blocked.blocker.kind === 'underWay' && finding.blocked.blocker.doing === doing;
 
-const textOf = (
-  { kind, blocked, diagnosis }: Finding,
-  vms: VmId[],
-  words: Words,
-  alike: HostId[] = [],
-): string => {
+const textOf = ({ kind, blocked, diagnosis }: Finding, vms: VmId[], words: Words): string => {
   if (kind === SITE_POWER) return 'The datacenter had no power.';
   const { blocker } = blocked;
   // The console tells what the nodes see, but what keeps a machine down is that they wait.
   if (blocker.kind === 'deciding' && blocker.step === 'heartbeats' && blocker.host !== null)
     return `${words.nameOf(blocker.cluster)} had not yet reacted to the missing heartbeats.`;
-  return explainMachines({ ...blocked, vms, alike }, diagnosis, words).reason;
-};
-
-/** The host of a finding whose sentence can name several hosts. */
-const hostOf = ({ blocked: { blocker } }: Finding): HostId | undefined =>
-  blocker.kind === 'unmonitored' || blocker.kind === 'noLink' || blocker.kind === 'noVirtualNetwork'
-    ? blocker.host
-    : undefined;
-
-/** Findings that differ only in what their sentence leaves out, or in such a host, have the same key. */
-const keyOf = (finding: Finding, words: Words): string => {
-  const host = hostOf(finding);
-  return textOf(finding, ['vm:0'], { ...words, nameOf: (id) => (id === host ? '' : id) });
-};
-
-/** Where the console counts the virtual machines, a report names them. */
-const sharedText = (findings: readonly Finding[], vms: VmId[], words: Words): string => {
-  const alike = [...new Set(findings.flatMap((finding) => hostOf(finding) ?? []))].slice(1);
-  const text = textOf(findings[0], vms, words, alike);
-  const [who, names] = [machinesText(vms, words), listed(vms.map(words.nameOf), MOST_NAMES)];
-  return text.includes(who) ? text.replace(who, () => names) : `${text} Affected: ${names}.`;
+  return explainMachines({ ...blocked, vms }, diagnosis, words).reason;
 };
 
 export class Reasons {
@@ -168,54 +140,25 @@ export class Reasons {
     return longest ? textOf(longest, [vm], this.#words()) : '';
   }
 
-  /**
-   * The longest reason of a virtual machine, and the one that still holds it at the end, which a reader has to act on. A
-   * diagnosis has one blocker at a time, so trouble that counts half as long may have lasted longer behind another one.
-   */
-  #told(vm: VmId): Finding[] {
-    const main = this.#tallied(vm)
-      .filter(
-        ({ ms, finding }, i, [longest]) => i === 0 || (isTrouble(finding.blocked) && 2 * ms >= longest.ms),
-      )
-      .map(({ finding }) => finding);
-    const last = this.#sample.findings.get(vm);
-    const isHeld = last && (isTrouble(last.blocked) || last.kind === 'stopped');
-    const all = isHeld && main.every(({ kind }) => kind !== last.kind) ? [...main, last] : main;
-    // An obstacle that outlasted the pause is one reason, and so are stopping and being stopped.
-    const leadsTo = (it: Finding, { kind }: Finding) =>
-      it.kind === kind + PAUSED ||
-      (kind === 'stopped' && (isDoing(it, 'being saved') || isDoing(it, 'stopping')));
-    return all.filter((it) => !all.some((other) => leadsTo(it, other)));
+  /** The longest reason of the first of these machines, told for all that share it. Empty if that was no trouble, such as a boot. */
+  sharedBy(vms: readonly VmId[]): string {
+    const finding = this.#ranked(vms[0]).at(0);
+    if (!finding || finding.kind === SITE_POWER || !isTrouble(finding.blocked)) return '';
+    return textOf(
+      finding,
+      finding.blocked.vms.filter((vm) => vms.includes(vm)),
+      this.#words(),
+    );
   }
 
-  /** The reasons of these virtual machines, each told once for all that share it. Starting follows any other reason. */
-  sharedBy(vms: readonly VmId[]): SharedReason[] {
-    const words = this.#words();
-    const found = vms.flatMap((vm) => this.#told(vm).map((finding) => ({ vm, finding })));
-    const keys = new Map(
-      Array.from(new Set(found.map(({ finding }) => finding)), (it) => [it, keyOf(it, words)]),
-    );
-    const placeOf = ({ finding }: { finding: Finding }) => Number(isDoing(finding, 'starting'));
-    const groups = Map.groupBy(
-      found.toSorted((a, b) => placeOf(a) - placeOf(b)),
-      ({ finding }) => keys.get(finding),
-    );
-    return Array.from(groups.values(), (group) => {
-      const ids = [...new Set(group.map(({ vm }) => vm))];
-      return {
-        names: ids.map(words.nameOf),
-        text: sharedText(
-          group.map(({ finding }) => finding),
-          ids,
-          words,
-        ),
-      };
-    });
-  }
-
-  /** Whether something was wrong with a virtual machine at some time in the period. */
-  hadTrouble(vm: VmId): boolean {
-    return this.#ranked(vm).some(({ blocked }) => isTrouble(blocked));
+  /** What holds most of these machines at the end. */
+  holding(vms: readonly VmId[]): string {
+    const groups = [...Map.groupBy(vms, (vm) => this.#sample.findings.get(vm))];
+    const [finding, held = []] = groups.sort(([, a], [, b]) => b.length - a.length).at(0) ?? [];
+    if (finding?.kind === SITE_POWER) return 'The datacenter has no power.';
+    return finding
+      ? explainMachines({ ...finding.blocked, vms: held }, finding.diagnosis, wordsIn(this.#world)).reason
+      : '';
   }
 
   #words(): Words {

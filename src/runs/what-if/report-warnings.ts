@@ -1,7 +1,7 @@
-/** What is still wrong at the end of a report. The console shows stopped clusters and faults beside its warnings. */
-import { warningLine, warningText, worstFirst } from '../../domain/diagnosis/warning-text.ts';
+/** What is still unprotected at the end of a report: open faults, warnings, and the weak points that struck. */
+import { warningLine, worstFirst } from '../../domain/diagnosis/warning-text.ts';
 import type { Warning } from '../../domain/diagnosis/warnings.ts';
-import { capitalized, type Words } from '../../domain/diagnosis/wording.ts';
+import { capitalized } from '../../domain/diagnosis/wording.ts';
 import type { FaultKind } from '../../domain/faults.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
 import type { ActiveFault } from '../../domain/records/management.ts';
@@ -10,6 +10,15 @@ import { wordsIn } from '../../engine/answers/diagnosis/words.ts';
 import { nameIn } from '../../engine/checks/names.ts';
 import { factOf } from '../../engine/kernel/history.ts';
 import type { World } from '../../engine/kernel/world.ts';
+import type { Fact } from '../../domain/facts.ts';
+import { faultOf } from '../../domain/outages/outage-cause.ts';
+import type { Remark } from '../../domain/outages/report.ts';
+import { atOnce } from '../../domain/slices.ts';
+import { toleranceOf } from '../../engine/answers/forecast/tolerance.ts';
+import { rootOf } from '../../engine/answers/incident-list.ts';
+import { explanationIn } from '../../engine/answers/outage-list.ts';
+import { formatQuantity } from '../../format/format.ts';
+import type { VmOutage } from './replay.ts';
 
 /** Warnings that only describe what a fault did to each host. */
 const PER_HOST: ReadonlySet<Warning['kind']> = new Set(['noPower', 'noLink', 'drivesOut']);
@@ -33,39 +42,75 @@ const repeats = (warning: Warning, kind: FaultKind): boolean => {
   }
 };
 
-/** While a fault is in the way, its own line tells that a node is cut off, and another attempt is of no use. */
-const textOf = (warning: Warning, words: Words): string => {
-  const isCutOff = 'obstacle' in warning && warning.obstacle === 'cutOff';
-  if (warning.repairs.length === 0 || !(isCutOff || 'retryAt' in warning))
-    return warningText({ ...warning, causes: [] }, words);
-  const { name, text } = warningLine(warning, words);
-  return `${capitalized(name)} ${text}.`;
+/** Nothing in the timeline shows that data have fewer copies. */
+const OF_COPIES: ReadonlySet<Warning['kind']> = new Set(['replica', 'noCopy', 'pool']);
+
+/** If one of these faults took machines down by itself, its part has no spare. */
+const WITHOUT_SPARE: Partial<Record<FaultKind, [of: 'network' | 'host' | 'array', lack: string]>> = {
+  networkDown: ['network', 'has only one switch'],
+  nicFailure: ['host', 'has an adapter without a spare'],
+  arrayDown: ['array', 'is a single point of failure'],
 };
 
-/**
- * Stopped clusters and faults come first, because a report cuts the list. Each fault is told once, and not as the cause
- * of a warning, which can have several.
- */
-export const warningsAtEnd = (world: World): string[] => {
+const weakPointOf = (world: World, outages: readonly VmOutage[]): Remark[] => {
+  const root = factOf(world.history, rootOf(world.history, outages[0]));
+  const weak = root && WITHOUT_SPARE[faultOf(root)!];
+  if (!weak || explanationIn(world)(outages[0]).circumstances.some(faultOf)) return [];
+  const machines = formatQuantity(new Set(outages.map(({ vm }) => vm)).size, 'machine');
+  return [
+    {
+      title: `${nameIn(world)(root.ids[weak[0]]!)} ${weak[1]}.`,
+      detail: `Its failure took down ${machines}.`,
+    },
+  ];
+};
+
+/** What the loss of another node would do to the cluster of a broken part, if it would not survive that. */
+const nextLoss = (world: World, { ids }: Fact): string => {
+  const cluster = ids.cluster ?? (ids.host && world.hosts[ids.host]?.cluster);
+  const limit = cluster && world.clusters[cluster]?.component && atOnce(toleranceOf(world, cluster))?.limit;
+  if (!limit || limit.hosts.length !== 1) return '';
+  const result = limit.keepsQuorum
+    ? `${formatQuantity(limit.down, 'machine stays', 'machines stay')} down`
+    : 'the cluster stops';
+  return `If ${nameIn(world)(limit.hosts[0])} fails, ${result}.`;
+};
+
+/** The worst first. Each fault is told once, and not as the cause of a warning, which can have several. */
+export const unprotectedIn = (world: World, failures: readonly VmOutage[]): Remark[] => {
   const [faults, words] = [Object.values(world.faults), wordsIn(world)];
+  const byRoot = Map.groupBy(failures, (it) => rootOf(world.history, it));
+  const isCalm = failures.every(({ to }) => to !== null);
+  const open = faults
+    .flatMap(({ because }) => factOf(world.history, because) ?? [])
+    .sort((a, b) => (byRoot.get(b.id)?.length ?? 0) - (byRoot.get(a.id)?.length ?? 0))
+    .map((fact, i) => ({
+      title: `Not repaired: ${causeOf([fact], words.nameOf)!.text}.`,
+      detail: i === 0 && isCalm ? nextLoss(world, fact) : '',
+    }));
   const isTold = (warning: Warning) => (it: ActiveFault) =>
     warning.causes.some(({ id }) => id === it.because) && repeats(warning, it.fault.kind);
-  const alike = Map.groupBy(
-    faults.flatMap(({ because }) => factOf(world.history, because) ?? []),
-    (fact) => causeOf([fact], nameIn(world))!.text,
-  );
-  const lines = [
+  const warnings = warningsIn(world).filter((warning) => !faults.some(isTold(warning)));
+  const linesOf = (some: Warning[]) =>
+    some
+      .map((it) => warningLine(it, words))
+      .sort(worstFirst)
+      .map(({ name, text }) => {
+        const [state, ...rest] = text.split(': ');
+        return {
+          title: `${capitalized(name)} ${state}.`,
+          detail: rest.length > 0 ? `${capitalized(rest.join(': '))}.` : '',
+        };
+      });
+  const all = [
+    ...open.slice(0, 1),
+    ...linesOf(warnings.filter(({ kind }) => OF_COPIES.has(kind))),
+    ...open.slice(1),
     ...Object.values(world.clusters).flatMap(({ name, component }) =>
-      component === null ? `${name} is not running.` : [],
+      component === null ? { title: `${name} is not running.`, detail: '' } : [],
     ),
-    ...Array.from(
-      alike,
-      ([text, { length }]) => `Not repaired: ${text}${length > 1 ? ` (${length} times)` : ''}.`,
-    ),
-    ...warningsIn(world)
-      .filter((warning) => !faults.some(isTold(warning)))
-      .toSorted((a, b) => worstFirst(warningLine(a, words), warningLine(b, words)))
-      .map((warning) => textOf(warning, words)),
+    ...[...byRoot.values()].flatMap((outages) => weakPointOf(world, outages)),
+    ...linesOf(warnings.filter(({ kind }) => !OF_COPIES.has(kind))),
   ];
-  return [...new Set(lines)];
+  return Array.from(Map.groupBy(all, ({ title }) => title).values(), ([first]) => first);
 };

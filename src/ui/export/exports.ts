@@ -2,7 +2,7 @@
 
 export type ExportKind = keyof typeof EXPORTS;
 
-const REPORT = 'The report lists the events, outages and cost of the period.';
+const REPORT = 'The report lists the events, outages and cost of the whole history.';
 const DRILL =
   'the whole datacenter of the drill, its solution and its texts. In the texts, only the names of objects can be replaced.';
 

@@ -88,6 +88,12 @@ const repairedState = async (asker: Asker, view: View): Promise<Answer<'repaired
   return repairedForm((await standingAt(asker, view)).engine);
 };
 
+const chronicle = async (asker: Asker, view: View): Promise<Answer<'chronicle'>> => {
+  const { presentChronicle } = await import('../../engine/answers/chronicle.ts');
+  const { engine, scenario } = await standingAt(asker, view);
+  return inSlices(asker.clock, presentChronicle(engine.world, scenario));
+};
+
 /** A parked branch does not change, and reading its state for each outline would take too long. */
 const parkedOutages = new WeakMap<object, Outages>();
 
@@ -161,6 +167,8 @@ export const answer = async (asker: Asker, message: QueryMessage): Promise<Answe
       }));
     case 'outline':
       return outline(asker, message.args);
+    case 'chronicle':
+      return chronicle(asker, view);
     case 'jobAction':
       return jobAction(asker, view, message.args.job);
     case 'repairedState':

@@ -31,6 +31,7 @@ const veiledOutage = (outage: ListedOutage): ListedOutage => ({
 
 const ANSWERS: { [N in QueryName]: Rule<N> } = {
   why: CAUSE,
+  chronicle: CAUSE,
   diagnosis: CAUSE,
   recoveryPlan: CAUSE,
   actionForecast: FORECAST,

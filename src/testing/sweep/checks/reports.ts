@@ -1,128 +1,71 @@
-/** Compares the names, states, counts and durations of a report with a run of its own, which is watched at every instant. */
-import type { Fact } from '../../../domain/facts.ts';
+/** Compares the head, the timeline and the rows of a report with the events of a run of its own. */
+import type { Fact, FactName } from '../../../domain/facts.ts';
 import type { VmId } from '../../../domain/ids.ts';
 import { isServing } from '../../../domain/machines/vm-status.ts';
-import type { Period, Report } from '../../../domain/outages/report.ts';
-import type { SimMs } from '../../../domain/units.ts';
-import { frozenIn } from '../../../engine/answers/diagnosis/diagnose.ts';
+import type { Report } from '../../../domain/outages/report.ts';
+import { SECOND, type SimMs } from '../../../domain/units.ts';
 import { nameIn } from '../../../engine/checks/names.ts';
 import { createEngine, type Engine } from '../../../engine/engine.ts';
-import { factOf, factsSince } from '../../../engine/kernel/history.ts';
+import { factsSince } from '../../../engine/kernel/history.ts';
 import { shownSum } from '../../../engine/kernel/shown-sum.ts';
-import type { World } from '../../../engine/kernel/world.ts';
 import type { Dice } from '../../../engine/testing/dice.ts';
 import type { History } from '../../../engine/testing/random-history.ts';
-import { summaryOf } from '../../../features/report/summary-text.ts';
-import { clamp } from '../../../format/numbers.ts';
+import { clamp, sumOf } from '../../../format/numbers.ts';
 import { report } from '../../../runs/what-if/report.ts';
 import { finished } from '../../../runs/what-if/testing/histories.ts';
 import { outagesInFacts } from '../../../runs/what-if/testing/trace-downtime.ts';
+import { answer } from '../../../engine/answers/queries.ts';
+import { reportText, type ReportText } from '../../../features/report/report-text.ts';
+import { formatDuration, formatElapsed } from '../../../format/format.ts';
 
-type Vm = World['vms'][VmId];
-
-/** The states that a reason can name, as the records have them. */
-const STATES: Record<string, (vm: Vm, world: World) => boolean> = {
-  Unmonitored: ({ group }, { groups }) => group !== null && Boolean(groups[group].unmonitored),
-  'Paused-Critical': ({ phase }) => phase.kind === 'paused',
-  'saved on purpose': ({ phase }) => phase.kind === 'saved' || phase.kind === 'saving',
-  'not highly available': ({ group }, { faults }) =>
-    group === null && Object.values(faults).every(({ fault }) => fault.kind !== 'sitePowerLoss'),
-};
-
-type Freeze = { vm: VmId; from: SimMs; to: SimMs };
-
-/** `states` has "ID STATE" for each state that a machine had in the period, and `dark` the instants without power. */
-const watched = ({ scenario, journal }: History, { from, to }: Period) => {
+const watched = ({ scenario, journal }: History, to: SimMs) => {
   const engine = createEngine(scenario);
   const { world } = engine;
-  const [facts, freezes]: [Fact[], Freeze[]] = [[], []];
-  const [states, repairs, dark] = [new Set<string>(), new Set<SimMs>(), new Set<SimMs>()];
+  const facts: Fact[] = [];
   const actions = journal.filter(({ at }) => at <= to);
   for (let first = world.nextFact, isLast = false; !isLast; first = world.nextFact) {
     engine.runUntil(Math.min(to, engine.nextAt() ?? to, actions.at(0)?.at ?? to));
-    const { now } = world;
-    const thawed = new Set<VmId>();
-    for (; actions.at(0)?.at === now; actions.shift()) {
-      if (actions[0].name === 'healFault' || actions[0].name === 'healEverything') repairs.add(now);
-      engine.order(actions[0].name, actions[0].args);
-      const frozen = frozenIn(world);
-      for (const { vm } of freezes) if (!frozen.has(vm)) thawed.add(vm);
-    }
+    for (; actions.at(0)?.at === world.now; actions.shift()) engine.order(actions[0].name, actions[0].args);
     facts.push(...factsSince(world.history, first));
-    if (Object.values(world.faults).some(({ fault }) => fault.kind === 'sitePowerLoss')) dark.add(now);
-    isLast = now === to;
-    const until = Math.min(to, engine.nextAt() ?? to, actions.at(0)?.at ?? to);
-    for (const vm of frozenIn(world)) {
-      const open = freezes.find((it) => it.vm === vm && it.to === now);
-      if (open && !thawed.has(vm)) open.to = until;
-      else freezes.push({ vm, from: now, to: until });
-    }
-    for (const vm of until < from ? [] : Object.values(world.vms))
-      for (const [state, has] of Object.entries(STATES))
-        if (vm.outage && has(vm, world)) states.add(`${vm.id} ${state}`);
+    isLast = world.now === to;
   }
-  return { world, facts, freezes, states, repairs, dark };
+  const rows = outagesInFacts(scenario, facts)
+    .map(({ id, outages }) => ({ id, gaps: outages.filter((gap) => gap.to !== gap.from) }))
+    .filter(({ gaps }) => gaps.length > 0);
+  return { world, facts, rows };
 };
 
-type Case = ReturnType<typeof watched> & { told: Report; history: History; nameOf: (id: VmId) => string };
+type Case = ReturnType<typeof watched> & {
+  told: Report;
+  text: ReportText;
+  history: History;
+  nameOf: (id: VmId) => string;
+};
 
 const differs = (kind: string, told: unknown, expected: unknown): string[] => {
   const [is, should] = [JSON.stringify(told), JSON.stringify(expected)];
   return is === should ? [] : [`${kind}: the report has ${is} instead of ${should}`];
 };
 
-/** Of "A, B and 5 more". */
-const countIn = (who: string): number =>
-  who.split(/, | and /).reduce((sum, part) => sum + Number(/^(\d+) more/.exec(part)?.[1] ?? 1), 0);
-
-const downIn = (summary: string): number => {
-  const who = /(It|Both|\d+)(?: of the \d+)? w\w+ still down/.exec(summary)?.[1] ?? '0';
-  return { It: 1, Both: 2 }[who] ?? Number(who);
-};
-
-const ofMachines = ({ told, history, facts, nameOf }: Case): string[] => {
-  const { from, to } = told.period;
-  const rows = outagesInFacts(history.scenario, facts).flatMap(({ id, outages }) => {
-    const gaps = outages.filter((gap) => gap.to === null || gap.to > Math.max(from, gap.from));
-    const isIn = ({ at }: Fact) => gaps.some((gap) => gap.from <= at && at < (gap.to ?? Infinity));
-    const hasBooted = facts.some((it) => it.kind === 'vmStarted' && it.ids.vm === id && isIn(it));
-    return gaps.length === 0 ? [] : [{ name: nameOf(id), gaps, hasBooted }];
-  });
-  const backAt = (at: SimMs) =>
-    rows.filter(
-      ({ gaps }) => gaps[0].from <= at && gaps.every((gap) => gap.from > at || (gap.to ?? Infinity) <= at),
-    );
-  const down = rows.filter(({ gaps }) => gaps.at(-1)!.to === null).length;
-  const summary = summaryOf(told);
-  return [
-    ...told.moments.flatMap(({ at, text }) => {
-      const [, who, others] = /^(.*) w\w+ available again; (\d+) other/.exec(text) ?? [];
-      // The events have no end of an outage for a machine that was deleted.
-      if (!who || told.machines.some(({ deleted }) => deleted)) return [];
-      return differs('machines that are back', countIn(who) + Number(others), backAt(at).length);
-    }),
-    ...rows.flatMap(({ name, gaps, hasBooted }) => {
-      const row = told.machines.find((it) => it.name === name);
-      const ms = gaps.reduce((sum, gap) => sum + (gap.to ?? to) - Math.max(from, gap.from), 0);
-      // The events of one instant cannot tell whether a machine was available between them.
-      const touching = gaps.filter((gap, i) => i > 0 && gap.from === gaps[i - 1].to).length;
-      const count = clamp(row?.outages ?? 0, gaps.length - touching, gaps.length);
-      return [
-        ...differs(
-          'machine in the report',
-          [name, row?.wasDown ? 'before' : row?.firstDownAt, row?.lastBackAt, row?.outages, row?.downtimeMs],
-          [name, gaps[0].from < from ? 'before' : gaps[0].from, gaps.at(-1)!.to, count, ms],
-        ),
-        ...(hasBooted && !row?.lostMemory && !row?.wasShutDown ? [`memory: ${name} has booted`] : []),
-      ];
-    }),
-    ...differs(
+const ofMachines = ({ told, rows, nameOf }: Case): string[] => [
+  ...differs('machine in the report', told.machines.length, rows.length),
+  ...rows.flatMap(({ id, gaps }) => {
+    const row = told.machines.find(({ vm }) => vm === id);
+    // The events of one instant cannot tell whether a machine was available between them.
+    const touching = gaps.filter((gap, i) => i > 0 && gap.from === gaps[i - 1].to).length;
+    return differs(
       'machine in the report',
-      [Number(/^(\d+) of /.exec(summary)?.[1] ?? 0), downIn(summary)],
-      [rows.length, down],
-    ),
-  ];
-};
+      [row?.name, row?.firstDownAt, row?.lastBackAt, row?.outages, row?.downtimeMs],
+      [
+        nameOf(id),
+        gaps[0].from,
+        gaps.at(-1)!.to,
+        clamp(row?.outages ?? 0, gaps.length - touching, gaps.length),
+        sumOf(gaps, (gap) => (gap.to ?? told.to) - gap.from),
+      ],
+    );
+  }),
+];
 
 /** A machine that has never been available has no outage. */
 const ofPresent = ({ told, history, nameOf }: Case): string[] =>
@@ -134,121 +77,109 @@ const ofPresent = ({ told, history, nameOf }: Case): string[] =>
     ),
   );
 
-const ofFreezes = ({ told: { frozen, period, beganAt }, freezes, nameOf }: Case): string[] => {
-  // No freeze that the first of them overlaps is left out.
-  const start = Math.min(beganAt, period.from, frozen?.first.at ?? Infinity);
-  const all = freezes.filter(({ from, to }) => to > Math.max(from, start));
+/** The first figure is the longest gap in the events. Gaps that touch can be one outage, and a short pause need not be told. */
+const ofWorstOutage = ({ told, text, rows }: Case): string[] => {
+  let [least, most] = [0, 0];
+  for (const { gaps } of rows) {
+    let start = 0;
+    for (const [i, { from, to }] of gaps.entries()) {
+      if (from !== gaps[i - 1]?.to) start = from;
+      least = Math.max(least, (to ?? told.to) - from);
+      most = Math.max(most, (to ?? told.to) - start);
+    }
+  }
+  if (least <= 2 * SECOND) return [];
+  const { ms = 0, isOpen = false } = told.longestOutage ?? {};
   return differs(
-    'frozen machines',
-    [frozen?.names.toSorted() ?? [], frozen?.longestMs ?? 0],
-    [
-      [...new Set(all.map(({ vm }) => nameOf(vm)))].toSorted(),
-      Math.max(0, ...all.map((it) => it.to - it.from)),
-    ],
+    'worst outage',
+    text.figures[0].value,
+    (isOpen ? formatElapsed : formatDuration)(clamp(ms, least, most)),
   );
 };
 
-const ofReasons = ({ told: { reasons }, world, states, nameOf }: Case): string[] => {
-  const machines = Object.values(world.vms);
-  const bare = reasons.map(({ names, text }) =>
-    names
-      .reduce((rest, name) => rest.replaceAll(new RegExp(`(?<![\\w-])${name}(?![\\w-])`, 'g'), ''), text)
-      .replaceAll(/, | and /g, ''),
-  );
-  return reasons.flatMap(({ names, text }, i) => [
-    ...(bare.indexOf(bare[i]) < i ? [`one reason in two lines: ${text}`] : []),
-    ...(text.includes(`: ${names.length} virtual machines`) ? [`two subjects: ${text}`] : []),
-    ...Object.keys(STATES).flatMap((state) =>
-      machines
-        .filter(
-          ({ id }) => text.includes(state) && names.includes(nameOf(id)) && !states.has(`${id} ${state}`),
-        )
-        .map(({ id }) => `state in a reason: ${nameOf(id)} never was ${state}: ${text}`),
-    ),
-  ]);
-};
+/** These discard work without saying how much, so the worst loss can be larger than any that an event has. */
+const DISCARDS = new Set<FactName>(['checkpointRestored', 'twoTruthsEnded', 'replicaFailoverChanged']);
 
-const ofMoments = ({ told: { moments, moreMoments, period }, facts, repairs, world }: Case): string[] => {
-  const textsAt = (at: SimMs) => moments.flatMap((it) => (it.at === at ? it.text : []));
-  const stoppedBy = ({ id }: Fact) =>
-    facts.flatMap(({ kind, cause, ids }) => (kind === 'serviceStopped' && cause === id ? ids.host! : []));
-  const isTold = (fact: Fact): boolean => {
-    if (fact.kind === 'jobFailed')
-      return textsAt(fact.at).some((text) =>
-        /^The (job|backup|restore) .* failed|^The update .* stopped|was not evacuated|did not enter/.test(
-          text,
-        ),
-      );
-    if (fact.kind === 'backupRestored' || fact.kind === 'checkpointRestored')
-      return textsAt(fact.at).some((text) => text.endsWith('was lost'));
-    if (fact.kind !== 'quorumLost') return true;
-    const hosts = stoppedBy(fact).map(nameIn(world));
-    const sides = textsAt(fact.at).flatMap((text) => /^(.*) lost quorum/.exec(text)?.[1] ?? []);
-    return sides.some((side) => side.endsWith(' more') || hosts.every((name) => side.includes(name)));
-  };
-  const isInjected = ({ at }: Fact) => textsAt(at).some((text) => !text.endsWith('when the period began'));
-  const faults = facts.filter((fact) => fact.kind === 'faultInjected');
-  const isAlone = (fault: Fact) => facts.every((it) => it.at !== fault.at || it.cause !== 0 || it === fault);
-  // Of two drives that failed in one host, the repair of the first is not that of the second.
-  const lasts = ({ id }: Fact) => Object.values(world.faults).some(({ because }) => because === id);
-  const repairOf = ({ id, data }: Fact) =>
+const ofWorstLoss = ({ told, text, facts }: Case): string[] => {
+  const isCanceled = ({ id, kind, ids }: Fact) =>
+    kind === 'replicaFailedOver' &&
     facts.find(
-      (it) =>
-        it.id > id &&
-        it.kind === 'faultHealed' &&
-        it.data!.kind === data!.kind &&
-        it.data!.subject === data!.subject,
-    );
+      (it) => it.id > id && it.ids.vm === ids.vm && (it.kind === kind || it.data?.what === 'canceled'),
+    )?.kind === 'replicaFailoverChanged';
+  const loss = told.harms.find(({ importance }) => importance === 'workLost');
+  const worst = Math.max(
+    facts.some(({ kind }) => DISCARDS.has(kind)) ? (loss?.ms ?? 0) : 0,
+    ...facts.flatMap((it) => (it.data?.workLostMs && !isCanceled(it) ? Number(it.data.workLostMs) : [])),
+  );
+  if (worst === 0 || loss?.missingDisks) return differs('worst loss of work', loss?.ms ?? 0, worst);
+  const figure = formatDuration(Math.ceil(worst / SECOND) * SECOND);
+  return differs(
+    'worst loss of work',
+    [text.figures[1].value, text.headline.includes(figure)],
+    [figure, true],
+  );
+};
+
+/** What is still down comes first, and the failure with the most downtime is in the head. Both have their numbers. */
+const ofOrder = ({ told: { harms, chronicle, to }, world, facts }: Case): string[] => {
+  const byId = new Map(facts.map((it) => [it.id, it]));
+  const rootOf = (id: number): number => (byId.get(id)?.cause ? rootOf(byId.get(id)!.cause) : id);
+  const open = Object.values(world.vms).flatMap(({ outage }) => (outage?.planned === false ? outage : []));
+  const failures = Map.groupBy(
+    [...open, ...world.outages.past.filter(({ planned }) => !planned)],
+    ({ because }) => rootOf(because),
+  );
+  const largest = Math.max(
+    0,
+    ...Array.from(failures.values(), (own) => sumOf(own, (it) => (it.to ?? to) - it.from)),
+  );
   return [
-    ...faults
-      .filter((fault) => moreMoments === 0 && isInjected(fault) && isAlone(fault) && !lasts(fault))
-      .flatMap((fault) => repairOf(fault) ?? [])
-      .filter(({ at, cause }) => cause === 0 && textsAt(at).length === 0)
-      .map(({ at }) => `event in the report: the repair at ${at} ms of a listed fault is missing`),
-    ...facts
-      .filter((fact) => moreMoments === 0 && fact.at >= period.from && !isTold(fact))
-      .map(({ kind, at }) => `event in the report: ${kind} at ${at} ms is missing, or names other nodes`),
-    ...moments
-      .filter(
-        ({ at, text }) =>
-          /^The (fault .* was repaired|application .* started again)$/.test(text) && !repairs.has(at),
-      )
-      .map(({ text }) => `repair that nobody made: ${text}`),
+    ...differs(
+      'still down',
+      harms.at(0)?.importance === 'stillDown' ? harms[0].names.length : 0,
+      open.length,
+    ),
+    ...differs(
+      'largest failure',
+      harms.find(({ importance }) => importance === 'outage')?.size ?? 0,
+      largest,
+    ),
+    ...differs(
+      'cause in the timeline',
+      chronicle.marks.some(({ isCause }) => isCause),
+      Boolean(harms.at(0)?.event),
+    ),
   ];
 };
 
-/** What a moment says of power or of users holds at the end of its instant. */
-const ofClaims = ({ told: { moments }, facts, dark, world }: Case): string[] => {
-  const leavesOff = (at: SimMs) =>
-    facts.some(({ kind, ids, ...fact }) => {
-      const failover = kind === 'siteFailedOver' && fact.at === at && world.sites[ids.site!].failover;
-      return failover && failover.startedAt <= at && failover.leftOff.length > 0;
-    });
-  const failsAgain = (at: SimMs) =>
-    facts.some((it) => it.at === at && it.kind === 'faultInjected' && it.data!.kind === 'sitePowerLoss');
-  return moments.flatMap(({ at, text }) =>
-    (/^Power was restored|was turned on again$/.test(text) && dark.has(at) && !failsAgain(at)) ||
-    (text.includes('users could work again') && leavesOff(at))
-      ? `claim of an event: ${text}`
-      : [],
-  );
-};
-
-/** A fault that is in effect, or a cluster that has stopped, is never without a warning. No line is there twice. */
-const ofWarnings = ({ told: { warnings }, world }: Case): string[] => [
-  ...differs('warning in the report', warnings, [...new Set(warnings)]),
-  ...(warnings.length === 0 &&
-  Object.values(world.faults).some(({ because }) => factOf(world.history, because))
-    ? ['warning in the report: a fault is in effect']
-    : []),
-  ...Object.values(world.clusters).flatMap(({ name, component }) =>
-    differs(
-      'warning in the report',
-      [name, warnings.includes(`${name} is not running.`)],
-      [name, !component],
+/** Each gap is drawn, none begins in a time that is skipped, and a fault that is in effect is shown and told. */
+const ofTimeline = ({
+  told: {
+    chronicle: { lanes, marks, stretches },
+    unprotected,
+  },
+  rows,
+  world,
+}: Case): string[] => {
+  const bars = lanes.flatMap((lane) => (lane.group === 'Machines' ? lane.bars : []));
+  const isDrawn = (at: SimMs) =>
+    [bars, stretches].every((all) => all.some(({ from, to }) => from <= at && at <= to));
+  const isBroken = Object.keys(world.faults).length > 0;
+  return [
+    ...differs(
+      'outage that is not drawn',
+      rows.flatMap(({ gaps }) => gaps).filter(({ from, to }) => !isDrawn(from) || !isDrawn(to ?? world.now)),
+      [],
     ),
-  ),
-];
+    ...differs(
+      'open fault',
+      lanes.some(({ group, isOpen }) => group === 'Broken' && isOpen),
+      isBroken,
+    ),
+    ...(isBroken && unprotected.length === 0 ? ['warning in the report: a fault is in effect'] : []),
+    ...(lanes.length > 15 || marks.length > 10 ? ['size of the timeline: it does not fit the page'] : []),
+  ];
+};
 
 /** The duration that a migration reports is the time between its events, to a tenth of a second. */
 const ofMigrations = ({ facts }: Case): string[] =>
@@ -261,27 +192,32 @@ const ofMigrations = ({ facts }: Case): string[] =>
       : [];
   });
 
-/** Checks a random period, as if a random virtual machine had been renamed after it. */
+/** Checks the whole history, as if a random virtual machine had been renamed after it. */
 export const untrueInReport = ({ world }: Engine, dice: Dice, history: History): string[] => {
   const { scenario, journal } = history;
-  const period = { from: dice.roll() < 0.5 ? 0 : dice.below(world.now), to: world.now };
   const machines = Object.values(world.vms);
   const down = machines.filter(({ outage, pastOutages }) => outage !== null || pastOutages.length > 0);
   const renamed = down.length === 0 ? undefined : dice.pick(down);
   const nameOf = (id: VmId) => (id === renamed?.id ? 'TODAY' : nameIn(world)(id));
   const file = { ...scenario, orders: [], randomFaults: [] };
   const saved = { scenario: file, actions: journal, shown: shownSum(world), at: world.now };
-  const told = finished(
-    report(saved, period, Object.fromEntries(machines.map(({ id }) => [id, nameOf(id)]))),
-  );
-  const one = { ...watched({ ...history, scenario: file }, period), told, history, nameOf };
-  const texts = JSON.stringify([told.moments, told.machines, told.reasons, told.warnings, told.frozen]);
+  const told = finished(report(saved, Object.fromEntries(machines.map(({ id }) => [id, nameOf(id)]))));
+  const text = reportText(told, answer(history.engine, 'cost', { from: 0, to: world.now }));
+  const one = { ...watched({ ...history, scenario: file }, world.now), told, text, history, nameOf };
+  const texts = JSON.stringify([
+    told.moments,
+    told.machines,
+    told.chronicle.marks,
+    told.reason,
+    told.unprotected,
+    text,
+  ]);
   // A LUN or a domain controller that was named after its machine keeps that name.
   const isKept = Object.values(world.servers).some(({ name }) => name === renamed?.name);
   const former =
     renamed && !isKept && new RegExp(`.{0,60}(?<![\\w-]|LUN )${renamed.name}(?![\\w-]).{0,20}`).exec(texts);
   return [
-    ...[ofPresent, ofMachines, ofFreezes, ofReasons, ofMoments, ofClaims, ofWarnings, ofMigrations].flatMap(
+    ...[ofPresent, ofMachines, ofWorstOutage, ofWorstLoss, ofOrder, ofTimeline, ofMigrations].flatMap(
       (check) => check(one),
     ),
     ...(former ? [`former name: ${former[0]}`] : []),

@@ -6,7 +6,6 @@ import { createEngine, type Engine } from '../../../engine/engine.ts';
 import { diceOf } from '../../../engine/testing/dice.ts';
 import { accepted, kill, vmNamed } from '../../../engine/testing/run.ts';
 import { consoleOf, openDatacenter } from '../../../explain/testing/datacenter.ts';
-import { servicesSection } from '../../../features/report/services-text.ts';
 import { shownServices } from '../../../features/services/shown-service.ts';
 import { frozenServices } from '../../../store/frozen-services.ts';
 import { productDatacenter } from '../../product-datacenters.ts';
@@ -269,14 +268,6 @@ it('given a web server that restarts while its database is paused, then the row 
 it('given a database that stops while the server that needs it is down, then the row names both', () => {
   const engine = played(['pauseVm', 'VM-SP01', SECOND], ['pauseVm', 'VM-SQL01', MINUTE]);
   expect(told(engine, 'Intranet').cause).toBe('VM-SQL01 and VM-SP01 became unavailable');
-});
-
-it('given a service that stays Degraded while others recover, then a report counts only its period', () => {
-  const engine = played(['pauseVm', 'VM-DC01', 10 * MINUTE]);
-  const found = answer(engine, 'serviceOutages', { service: 'Directory', to: 3 * MINUTE });
-  expect(servicesSection(found, 2 * MINUTE, String).table!.rows[0][2]).toBe(
-    'Degraded for 2 min (also degraded afterward)',
-  );
 });
 
 const statusOf = (engine: Engine, service: string) =>

@@ -1,0 +1,79 @@
+/** The whole history as one picture of limited size, for the incident report and the tab Outages. */
+import { clamp, sumOf } from '../../format/numbers.ts';
+import { MINUTE, SECOND, type SimMs } from '../units.ts';
+import { DOWN_KINDS, type TimeAxis } from './recent.ts';
+
+export const LANE_GROUPS = ['Broken', 'Services', 'Machines'] as const;
+export const BAR_KINDS = [...DOWN_KINDS, 'broken'] as const;
+
+/** `share`: the part of the lane's members that is in this state. */
+export type Bar = TimeAxis & { kind: (typeof BAR_KINDS)[number]; share: number };
+
+/** `result`: its worst outage, or what is still wrong. `isOpen`: a fault or a failure lasts. */
+export type ChronicleLane = {
+  group: (typeof LANE_GROUPS)[number];
+  name: string;
+  bars: Bar[];
+  result: string;
+  isOpen: boolean;
+};
+
+/** `text` is a sentence without a period. `isCause`: the headline of a report is about it. */
+export type Moment = { at: SimMs; isFault: boolean; text: string; isCause?: boolean };
+
+/** `stretches`: the times that are drawn. `marks` have numbers, and all other events are `ticks`. */
+export type Chronicle = { stretches: TimeAxis[]; lanes: ChronicleLane[]; marks: Moment[]; ticks: SimMs[] };
+
+const MOST_SKIPS = 4;
+const SHORTEST_SKIP_MS = 5 * MINUTE;
+const SKIP_PERCENT = 3;
+
+const lengthOf = ({ from, to }: TimeAxis): SimMs => to - from;
+
+/** Skips the longest times without a change. More is kept of a time in which something is down, so that a long outage looks long. */
+export const stretchesAround = (
+  changes: readonly SimMs[],
+  end: SimMs,
+  isDownAt: (at: SimMs) => boolean,
+): TimeAxis[] => {
+  const instants = [...new Set([0, ...changes, end])].sort((a, b) => a - b);
+  const quiet = instants
+    .slice(1)
+    .map((to, i) => ({ from: instants[i], to }))
+    .filter((gap) => lengthOf(gap) > SHORTEST_SKIP_MS)
+    .sort((a, b) => lengthOf(b) - lengthOf(a))
+    .slice(0, MOST_SKIPS);
+  const busyMs = end - sumOf(quiet, lengthOf);
+  const skips = quiet
+    .map(({ from, to }) => {
+      const kept = Math.round(
+        isDownAt(from) ? Math.max(3 * MINUTE, busyMs / 3) : Math.max(20 * SECOND, busyMs / 16),
+      );
+      return { from: from + kept, to: to - kept };
+    })
+    .filter((skip) => lengthOf(skip) > Math.max(SHORTEST_SKIP_MS, busyMs / 4))
+    .sort((a, b) => a.from - b.from);
+  return [0, ...skips.map(({ to }) => to)].map((from, i) => ({ from, to: skips.at(i)?.from ?? end }));
+};
+
+/** Converts between instants and places from 0 to 100. All stretches share one scale, and all skips one width. */
+export const scaleOf = (stretches: readonly TimeAxis[]) => {
+  const perMs = (100 - SKIP_PERCENT * (stretches.length - 1)) / (sumOf(stretches, lengthOf) || 1);
+  const instants = stretches.flatMap(({ from, to }) => [from, to]);
+  const places = stretches.flatMap((stretch, i) => {
+    const start = i * SKIP_PERCENT + perMs * sumOf(stretches.slice(0, i), lengthOf);
+    return [start, start + perMs * lengthOf(stretch)];
+  });
+  const interpolate = (value: number, from: number[], to: number[]) => {
+    const i = clamp(
+      from.findLastIndex((it) => it <= value),
+      0,
+      from.length - 2,
+    );
+    return to[i] + (to[i + 1] - to[i]) * clamp((value - from[i]) / (from[i + 1] - from[i] || 1), 0, 1);
+  };
+  return {
+    placeOf: (at: SimMs): number => interpolate(at, instants, places),
+    instantAt: (place: number): SimMs => Math.round(interpolate(place, places, instants)),
+  };
+};

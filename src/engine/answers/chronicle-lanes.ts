@@ -1,0 +1,142 @@
+/** The lanes of a chronicle: what was broken, the services, and the virtual machines by where they began. */
+import type { Fact } from '../../domain/facts.ts';
+import { FAULT_CATALOGUE, type FaultKind } from '../../domain/faults.ts';
+import type { HostId, VmId } from '../../domain/ids.ts';
+import { BAR_KINDS, type Bar, type ChronicleLane } from '../../domain/outages/chronicle.ts';
+import { downSpanOf, type RecentDowntime } from '../../domain/outages/recent.ts';
+import type { SimMs } from '../../domain/units.ts';
+import { formatCount, formatDuration } from '../../format/format.ts';
+import { sumOf } from '../../format/numbers.ts';
+import type { AnyOutage } from '../business/incidents.ts';
+import { nameIn } from '../checks/names.ts';
+import type { World } from '../kernel/world.ts';
+
+type Span = { from: SimMs; to: SimMs | null; kind: Bar['kind'] };
+type Row = { name: string; members: number; spans: Span[] };
+export type Homes = ReadonlyMap<VmId, HostId>;
+
+const MOST = { broken: 4, services: 7, machines: 4 };
+const OTHERS = { Broken: 'other parts', Services: 'other services', Machines: 'other machines' };
+
+const lasts = ({ to, kind }: Span): boolean => to === null && (kind === 'failure' || kind === 'broken');
+
+/** A fault that needs no repair, such as a stop error, has only a mark. */
+const brokenRows = (world: World, facts: readonly Fact[]): Row[] => {
+  const active = new Set(Object.values(world.faults).map(({ because }) => because));
+  const all = facts.filter(
+    ({ kind, data }) =>
+      (kind === 'faultInjected' || kind === 'faultHealed') &&
+      FAULT_CATALOGUE[data!.kind as FaultKind].heal !== null,
+  );
+  return Array.from(
+    Map.groupBy(all, ({ data }) => String(data!.subject)),
+    ([name, own]) => ({
+      name,
+      members: 1,
+      spans: own.flatMap((fault, i): Span[] => {
+        if (fault.kind !== 'faultInjected') return [];
+        const repair = own.find(
+          ({ kind, data }, j) => j > i && kind === 'faultHealed' && data!.kind === fault.data!.kind,
+        );
+        const to = active.has(fault.id) ? null : repair?.at;
+        return to === undefined ? [] : [{ from: fault.at, to, kind: 'broken' }];
+      }),
+    }),
+  );
+};
+
+/** By host if there are few, else by cluster, else by site. */
+const machineRows = (world: World, outages: readonly AnyOutage[], homes: Homes): Row[] => {
+  const [nameOf, byVm] = [nameIn(world), Map.groupBy(outages, ({ vm }) => vm)];
+  const vms = [...new Set([...homes.keys(), ...byVm.keys()])];
+  const levels = (['id', 'cluster', 'site'] as const).map((level) =>
+    [
+      ...Map.groupBy(vms, (vm) => {
+        const host = homes.get(vm);
+        return host && (world.hosts[host]?.[level] ?? host);
+      }),
+    ].filter(([, own]) => own.some((vm) => byVm.has(vm))),
+  );
+  return (levels.find(({ length }) => length <= MOST.machines) ?? levels[1]).map(([place, own]) => ({
+    name:
+      own.length === 1
+        ? nameOf(own[0])
+        : `${formatCount(own.length)} ${place ? `from ${nameOf(place)}` : 'added later'}`,
+    members: own.length,
+    spans: own.flatMap((vm) => byVm.get(vm) ?? []).map(downSpanOf),
+  }));
+};
+
+/** A bar for each time in which the same number of members is in one state. */
+const barsOf = ({ spans, members }: Row, now: SimMs): Bar[] =>
+  BAR_KINDS.flatMap((kind) => {
+    const steps = spans
+      .filter((it) => it.kind === kind)
+      .flatMap(({ from, to }) => [
+        { at: from, by: 1 },
+        { at: to ?? Infinity, by: -1 },
+      ])
+      .sort((a, b) => a.at - b.at || 0);
+    let count = 0;
+    return steps.flatMap(({ at, by }, i) => {
+      count += by;
+      if (count <= 0 || steps[i + 1].at === at) return [];
+      const share = kind === 'broken' || kind === 'degraded' ? 1 : Math.min(1, count / members);
+      return { from: at, to: Math.min(now, steps[i + 1].at), kind, share };
+    });
+  });
+
+const resultOf = (group: ChronicleLane['group'], { spans, members }: Row): string => {
+  if (group === 'Broken') return spans.some(lasts) ? 'Not repaired' : '';
+  const outages = spans.filter(({ kind }) => kind !== 'degraded');
+  const down = outages.filter(({ to }) => to === null).length;
+  if (down > 0) return down < members ? `${formatCount(down)} down` : 'Still down';
+  return outages.length === 0
+    ? 'None'
+    : formatDuration(outages.reduce((most, { from, to }) => Math.max(most, to! - from), 0));
+};
+
+/** The worst rows keep their names, and the others share the last lane. */
+const lanesIn = (
+  group: ChronicleLane['group'],
+  rows: readonly Row[],
+  most: number,
+  now: SimMs,
+): ChronicleLane[] => {
+  const ranked = rows
+    .filter(({ spans }) => spans.length > 0)
+    .map((row) => ({
+      ...row,
+      open: row.spans.filter(lasts).length,
+      ms: sumOf(row.spans, ({ from, to, kind }) => (kind === 'degraded' ? 0 : (to ?? now) - from)),
+    }))
+    .sort((a, b) => b.open - a.open || b.ms - a.ms);
+  const rest = ranked.length > most ? ranked.splice(most - 1) : [];
+  const members = sumOf(rest, (row) => row.members);
+  const others = {
+    name: `${formatCount(members)} ${OTHERS[group]}`,
+    members,
+    spans: rest.flatMap(({ spans }) => spans),
+  };
+  return [...ranked, ...(members > 0 ? [others] : [])].map((row) => ({
+    group,
+    name: row.name,
+    bars: barsOf(row, now),
+    result: resultOf(group, row),
+    isOpen: row.spans.some(lasts),
+  }));
+};
+
+type Sources = {
+  facts: readonly Fact[];
+  outages: readonly AnyOutage[];
+  services: readonly RecentDowntime[];
+  homes: Homes;
+};
+
+export const lanesOf = (world: World, { facts, outages, services, homes }: Sources): ChronicleLane[] => {
+  const broken = lanesIn('Broken', brokenRows(world, facts), MOST.broken, world.now);
+  const machines = lanesIn('Machines', machineRows(world, outages, homes), MOST.machines, world.now);
+  const rows = services.map(({ of, spans }) => ({ name: of, members: 1, spans }));
+  return [...broken, ...lanesIn('Services', rows, MOST.services, world.now), ...machines];
+};

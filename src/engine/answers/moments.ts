@@ -1,0 +1,125 @@
+/** The events that tell what happened in a history, in words. */
+import { networkPhrase } from '../../domain/clusters/network-phrase.ts';
+import { capitalized } from '../../domain/diagnosis/wording.ts';
+import { actionText } from '../../domain/outages/action-text.ts';
+import { causeOf } from '../../domain/outages/causes.ts';
+import { factSentence, factText, type NameOf } from '../../domain/outages/fact-text.ts';
+import type { Fact, FactName } from '../../domain/facts.ts';
+import type { FaultKind } from '../../domain/faults.ts';
+import { listed } from '../../domain/text/listed.ts';
+import { factOf } from '../kernel/history.ts';
+import type { World } from '../kernel/world.ts';
+import { nameIn } from '../checks/names.ts';
+
+const FAILURES = new Set<FactName>([
+  'faultInjected',
+  'clusterDown',
+  'poolQuorumLost',
+  'twoTruthsBegan',
+  'twoTruthsEnded',
+  'vmStorageTimedOut',
+  'jobFailed',
+]);
+const ACTIONS = new Set<FactName>([
+  'ordered',
+  'faultHealed',
+  'copyMadeWritable',
+  'replicaFailedOver',
+  'backupRestored',
+  'checkpointRestored',
+]);
+
+export const isNotable = ({ kind }: Fact): boolean => FAILURES.has(kind) || ACTIONS.has(kind);
+
+/** A fault that ends with a cause was not repaired: a hung guest, for example, lost power with its host. */
+export const isTold = (fact: Fact): boolean =>
+  isNotable(fact) && (fact.kind !== 'faultHealed' || fact.cause === 0);
+
+export const isAction = ({ kind }: Fact): boolean => ACTIONS.has(kind);
+
+type Named = Record<'subject' | 'host' | 'array' | 'network', string>;
+
+/** The repairs that the event of their fault would make sound like a failure. A repaired part can still be without power. */
+const REPAIRED: Partial<Record<FaultKind, (named: Named) => string>> = {
+  nodePowerLoss: ({ host }) => `The power supply of ${host} was repaired`,
+  sitePowerLoss: () => 'Power was restored to the datacenter',
+  siteLoss: ({ subject }) => `${subject} was repaired`,
+  siteLinkLoss: ({ subject }) => `The link ${subject} was repaired`,
+  nicFailure: ({ host, network }) => `The adapter of ${host} on ${network} was replaced`,
+  networkDown: ({ network }) => `The switch of ${network} was repaired`,
+  partition: ({ host }) => `The connection of ${host} to the other hosts was restored`,
+  storagePathLoss: ({ host }) => `The lost storage path of ${host} was reconnected`,
+  hostStorageLoss: ({ host }) => `The storage paths of ${host} were reconnected`,
+  lunLost: ({ subject }) => `${subject} was brought back on its array`,
+  lunFill: ({ subject }) => `The files that filled ${subject} were deleted`,
+  arrayDown: ({ subject }) => `${subject} was repaired`,
+  controllerFailover: ({ array }) => `The failed controller of ${array} was replaced`,
+  driveFailure: ({ host }) => `The failed drive of ${host} was replaced`,
+  guestHang: ({ subject }) => `${subject} was reset`,
+  appCrash: ({ subject }) => `The application on ${subject} was started again`,
+  witnessDiskFail: ({ subject }) => `The witness disk of ${subject} was replaced`,
+  witnessShareDown: ({ subject }) => `The file share witness of ${subject} was repaired`,
+  dcDown: ({ subject }) => `The directory service on ${subject} was repaired`,
+};
+
+const repairText = ({ ids, data }: Fact, nameOf: NameOf): string => {
+  const subject = String(data!.subject);
+  const plain = `The fault "${data!.fault}" on ${subject} was repaired`;
+  const [host, array, network] = [ids.host, ids.array, ids.network].map((id) => (id ? nameOf(id) : ''));
+  return (
+    REPAIRED[data!.kind as FaultKind]?.({ subject, host, array, network: networkPhrase(network) }) ?? plain
+  );
+};
+
+const SAYS_FAILURE = new Set<FactName>([
+  'updateStopped',
+  'nodeNotEvacuated',
+  'maintenanceModeNotStarted',
+  'backupFailed',
+  'restoreFailed',
+]);
+
+/** Old jobs and events are dropped, and then the job has only its label. */
+const failureText = ({ ids, data, cause }: Fact, world: World): string => {
+  const nameOf = nameIn(world);
+  const order = Object.hasOwn(world.jobs, ids.job!) && factOf(world.history, world.jobs[ids.job!].because);
+  const what = order && order.kind === 'ordered' ? factText(order, nameOf) : data!.what;
+  const reason = factOf(world.history, cause);
+  if (reason && SAYS_FAILURE.has(reason.kind)) return factSentence(reason, nameOf);
+  return `The job "${what}" failed${reason && reason !== order ? ` because ${clauseOf(reason, nameOf)}` : ''}`;
+};
+
+const clauseOf = (fact: Fact, nameOf: NameOf): string =>
+  fact.kind === 'faultInjected' ? causeOf([fact], nameOf)!.text : factText(fact, nameOf);
+
+export const momentText = (fact: Fact, world: World): string => {
+  const nameOf = nameIn(world);
+  if (fact.kind === 'faultInjected') return causeOf([fact], nameOf)!.sentence;
+  if (fact.kind === 'ordered') return capitalized(actionText(fact, nameOf));
+  if (fact.kind === 'clusterDown') return `${nameOf(fact.ids.cluster!)} stopped`;
+  if (fact.kind === 'faultHealed') return repairText(fact, nameOf);
+  return fact.kind === 'jobFailed' ? failureText(fact, world) : factSentence(fact, nameOf);
+};
+
+const OF_SEVERAL: Partial<Record<FactName, string>> = {
+  replicaFailedOver: 'were failed over to their replicas',
+  backupRestored: 'were restored from their backups',
+  vmStorageTimedOut: 'were turned off after waiting for storage',
+};
+
+/** One sentence for events of one kind. */
+export const sharedText = (facts: readonly Fact[], world: World): string => {
+  const [[first], nameOf] = [facts, nameIn(world)];
+  const names = [
+    ...new Set(facts.map(({ ids, data }) => String(data?.subject ?? (ids.vm && nameOf(ids.vm))))),
+  ];
+  const [text, subject] = [momentText(first, world), listed(names, 3)];
+  if (facts.length === 1) return text;
+  if (facts.every((it) => momentText(it, world) === text)) return `${text} (${facts.length} times)`;
+  if (first.kind === 'ordered') return momentText({ ...first, data: { ...first.data, subject } }, world);
+  if (first.kind in OF_SEVERAL && names.length > 1) return `${subject} ${OF_SEVERAL[first.kind]}`;
+  const { fault, name, several } = causeOf([first], nameOf)!;
+  return fault && name === names[0] && names.length > 1
+    ? capitalized(several.join(subject))
+    : `${text} (and ${facts.length - 1} more like it)`;
+};

@@ -1,0 +1,37 @@
+/** The timeline of the incident report, as a way to any instant. */
+import { useState } from 'react';
+import { call } from '../../client/call.ts';
+import { useClient } from '../../client/client.tsx';
+import { useGoToTime } from '../../client/timeline.ts';
+import { useCurrent } from '../../client/use-current.ts';
+import { useClockText } from '../../store/clock.ts';
+import { useDatacenter } from '../../store/hooks.tsx';
+import { ChronicleKey, ChronicleMarks, ChroniclePicture } from '../../widgets/chronicle/chronicle.tsx';
+
+/** It shows the whole branch in the past too, so that there is a way forward. */
+export function OutageTimeline() {
+  const { transporter, view } = useClient();
+  const history = useDatacenter(({ datacenter, branch }) => `${datacenter?.run} ${branch}`);
+  const shownAt = useDatacenter(({ past, at }) => (past ? at : undefined));
+  const { data } = useCurrent({
+    key: ['chronicle'],
+    load: () => call(transporter, 'chronicle', { view: { ...view, asOf: 'live' } }),
+    isCostly: true,
+  });
+  // A jump in time drops every answer, which would take the focus from the button that made it.
+  const [kept, keep] = useState({ history, data });
+  if (data && data !== kept.data) keep({ history, data });
+  const chronicle = kept.history === history ? kept.data : undefined;
+  const [clock, goToTime] = [useClockText(), useGoToTime()];
+  if (!chronicle?.lanes.length) return null;
+  const drawn = { chronicle, clock, onGo: (at: number) => void goToTime(at) };
+  return (
+    <section className="outages-timeline" aria-label="What happened">
+      <ChroniclePicture {...drawn} shownAt={shownAt} />
+      <div>
+        <ChronicleKey />
+        <ChronicleMarks {...drawn} />
+      </div>
+    </section>
+  );
+}

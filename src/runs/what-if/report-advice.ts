@@ -1,0 +1,169 @@
+/** Finds the one change that would have helped most, by running the history again with each. */
+import { capitalized, sentences } from '../../domain/diagnosis/wording.ts';
+import { amountText } from '../../domain/money/amount-text.ts';
+import type { Advice } from '../../domain/outages/report.ts';
+import { changeObject, type Change } from '../../domain/runs/changes.ts';
+import type { Pair } from '../../domain/runs/comparison.ts';
+import type { Scenario } from '../../domain/scenario.ts';
+import { SECOND, type SimMs } from '../../domain/units.ts';
+import { can } from '../../domain/versions.ts';
+import { buildWorld } from '../../engine/build.ts';
+import { nameIn } from '../../engine/checks/names.ts';
+import { chainOf } from '../../engine/kernel/history.ts';
+import type { World } from '../../engine/kernel/world.ts';
+import { formatQuantity } from '../../format/format.ts';
+import { sum } from '../../format/numbers.ts';
+import { pricesIn } from '../cost/plan.ts';
+import { plansOf, type History } from './history.ts';
+import { AFTERWARDS_MS } from './prove.ts';
+import { part, Replay, type Plan, type Run, type VmOutage, type Work } from './replay.ts';
+
+type Kind = Advice['kind'];
+type Result = Pick<Advice, 'measure' | 'left' | 'right'> & { savedVms: number; savedMs: SimMs };
+
+/** Almost any change shifts some seconds for each machine, which is no reason to recommend it. */
+const NEGLIGIBLE = { share: 0.1, ms: 5 * SECOND };
+
+/** The changes that need no hardware, each with its drawback. */
+const SETTINGS: Partial<Record<Kind, string>> = {
+  failback: 'Free, but each move interrupts its machine.',
+  shorterIsolation: 'Free, but brief network faults then restart machines.',
+  longerStorageWait: 'Free, but paused machines wait longer before they restart.',
+  witness: 'It needs a file share outside the cluster.',
+  nodeVotes: 'Free, but the cluster then needs half of its nodes.',
+  liveMigration: 'A live migration takes longer and loads the network.',
+  highlyAvailable: 'Free, but the other nodes need room for the machine.',
+  allOwners: 'Free, unless its software is licensed by host.',
+  heartbeatMonitoring: 'The restart of a hung guest loses unsaved work.',
+  processorCompatibility: 'The guest cannot use newer processor features.',
+  separateMonitor: 'Free, but it takes one more process on the node.',
+  saveWhenOffline: 'Free, but a saved state needs matching processors.',
+  separateLun: 'It is one more LUN to manage.',
+  fixedDisks: 'The disks take their full size at once.',
+};
+
+/**
+ * By name, because ids may differ with a change. A long job, such as an update, may be moving a virtual machine when the
+ * run ends. That one does not stay down.
+ */
+const outagesByName = ({ world, outages }: Run, end: SimMs): Map<string, VmOutage[]> => {
+  const isPassing = ({ to, planned, from }: VmOutage) => to === null && planned && from > end;
+  const all = outages.map((outage) => (isPassing(outage) ? { ...outage, to: world.now } : outage));
+  return Map.groupBy(all, ({ vm }) => nameIn(world)(vm));
+};
+
+/** Such a machine comes back if it happens to be on a host that fails later, which is no merit of a change. */
+const staysHung = ({ world }: Run, { to, because }: VmOutage): boolean =>
+  to === null &&
+  ['appCrash', 'guestHang'].includes(String(chainOf(world.history, because).at(0)?.data?.kind));
+
+const both = <A, B>({ left, right }: Pair<A>, read: (side: A) => B): Pair<B> => ({
+  left: read(left),
+  right: read(right),
+});
+const staysDown = (outages: readonly VmOutage[]): boolean => outages.some(({ to }) => to === null);
+const saves = ({ left, right }: Pair<SimMs>): boolean =>
+  left - right > Math.max(NEGLIGIBLE.share * left, NEGLIGIBLE.ms);
+
+/** Null if the change does not help, or leaves down a machine that came back. What stays down is counted, never timed. */
+const resultOf = (runs: Pair<Run>, kind: Kind, end: SimMs): Result | null => {
+  const sides = both(runs, (run) => outagesByName(run, end));
+  for (const [name, own] of sides.left)
+    if (kind !== 'heartbeatMonitoring' && own.some((it) => staysHung(runs.left, it)))
+      sides.right.set(name, own);
+  const down = both(
+    sides,
+    (side) => new Set([...side].flatMap(([name, own]) => (staysDown(own) ? name : []))),
+  );
+  if ([...down.right].some((name) => !down.left.has(name))) return null;
+  const lengths = both(sides, (side) =>
+    [...side].flatMap(([name, own]) =>
+      down.right.has(name) ? [] : own.map(({ from, to }) => (to ?? from) - from),
+    ),
+  );
+  const total = both(lengths, sum);
+  const saved = { savedVms: down.left.size - down.right.size, savedMs: total.left - total.right };
+  if (saved.savedVms > 0) return { ...saved, measure: 'stayDown', ...both(down, ({ size }) => size) };
+  // Beside machines that stay down, a shorter outage of others misses the point.
+  if (!saves(total) || runs.left.outages.some(({ to, planned }) => to === null && !planned)) return null;
+  const longest = both(lengths, (all) => all.reduce((a, b) => Math.max(a, b), 0));
+  return saves(longest)
+    ? { ...saved, measure: 'longest', ...longest }
+    : { ...saved, measure: 'total', ...total };
+};
+
+/** The difference that Cost would show, with the figures that the datacenter has at the end. */
+const priceText = (designs: Pair<Scenario>, { money }: World): string => {
+  const { left, right } = both(designs, (it) => pricesIn({ ...buildWorld(it, it.seed), money }));
+  const price = left && right ? right.designs[0].price - left.designs[0].price : 0;
+  return price < 1
+    ? 'It needs new hardware.'
+    : `It costs ${amountText(price, left!.currency)} over ${formatQuantity(left!.years, 'year')}.`;
+};
+
+const titleOf = (change: Change, { clusters }: Scenario, { hosts }: Scenario): string => {
+  if (
+    change.kind === 'liveMigration' &&
+    clusters.some(({ name, os }) => name === change.name && can(os, 'liveMigration'))
+  )
+    return 'Live migration instead of quick migration.';
+  // The same node in another site might not help.
+  const site = change.kind === 'oneMoreNode' && hosts.at(-1)!.site;
+  return `${capitalized(changeObject(change))}${site ? `, in ${site}` : ''}.`;
+};
+
+const withFailback = (scenario: Scenario): Scenario => ({
+  ...scenario,
+  vms: scenario.vms.map((vm) => ({ ...vm, autoFailback: true, preferredOwners: [vm.on] })),
+});
+
+/** A setting wins over a purchase if it brings back as many machines, or else saves at least half as much time. */
+const bestOf = <T extends Result & { kind: Kind }>(found: readonly T[]): T | undefined => {
+  const ranked = found.toSorted((a, b) => b.savedVms - a.savedVms || b.savedMs - a.savedMs);
+  const [best] = ranked;
+  return (
+    ranked.find(
+      ({ kind, savedVms, savedMs }) =>
+        kind in SETTINGS && savedVms === best.savedVms && (savedVms > 0 || 2 * savedMs >= best.savedMs),
+    ) ?? best
+  );
+};
+
+/** The runs continue without new actions, so that a change gets no credit for downtime that it only delays. */
+export function* advice(history: History, changes: readonly Change[]): Work<Advice | null> {
+  const { scenario, at: end } = history;
+  const plans = plansOf(history);
+  const trials = changes.flatMap((change): { kind: Kind; title: string; plan: Plan }[] => {
+    const plan = plans.changed(change);
+    return 'reason' in plan
+      ? []
+      : [{ kind: change.kind, title: titleOf(change, scenario, plan.scenario), plan }];
+  });
+  if (trials.length === 0) return null;
+  // Room can be short only because a host stood empty after an earlier failure.
+  if (trials.some(({ kind }) => kind === 'oneMoreNode' || kind === 'moreMemory'))
+    trials.push({
+      kind: 'failback',
+      title: 'Moving machines back when their host returns.',
+      plan: plans.redesigned(withFailback(scenario)),
+    });
+  const run = (plan: Plan, place: number) => {
+    const replay = new Replay({ ...plan, steps: plan.steps.filter(({ at }) => at <= end) });
+    return part(replay.run(end + AFTERWARDS_MS), place, trials.length + 1);
+  };
+  const left = yield* run(plans.original, 0);
+  const found = [];
+  for (const [place, trial] of trials.entries()) {
+    const right = yield* run(trial.plan, place + 1);
+    const result = resultOf({ left, right }, trial.kind, end);
+    if (result) found.push({ ...trial, ...result, refused: right.refused.length });
+  }
+  const best = bestOf(found);
+  if (!best) return null;
+  const { kind, title, measure, plan, refused } = best;
+  const detail = sentences(
+    SETTINGS[kind] ?? priceText({ left: scenario, right: plan.scenario }, left.world),
+    refused > 0 && `The replay refused ${formatQuantity(refused, 'action')}.`,
+  );
+  return { kind, title, detail, measure, left: best.left, right: best.right };
+}

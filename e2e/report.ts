@@ -3,7 +3,7 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import type { Lab } from './console.ts';
 
 export const readyReport = async (page: Page): Promise<Locator> => {
-  await page.getByRole('button', { name: 'Print report', disabled: false }).waitFor();
+  await page.getByRole('button', { name: 'Print report', disabled: false }).waitFor({ timeout: 0 });
   return page.getByRole('article', { name: 'Incident report' });
 };
 

@@ -62,10 +62,14 @@ test('given random histories, then each report is one page in type of 10 pt', as
 test('given 1,000 machines and 40 faults and repairs, then the report is one page', async ({ page }) => {
   test.slow();
   const lab = await Lab.open(page);
-  const orders = Array.from({ length: 20 }, (_, i) => [
-    powerLoss(`HVNODE${10 + i}`, `${1 + 9 * i}m`),
-    { ...powerLoss(`HVNODE${10 + i}`, `${7 + 9 * i}m`), do: 'healFault' },
-  ]);
-  await lab.runFile(withOrders(thousandMachines(), ...orders.flat()), 4 * 3_600_000);
+  const file = { ...thousandMachines(), until: '4h' };
+  const orders = Array.from({ length: 20 }, (_, i) => {
+    const fault = {
+      ...powerLoss(`HVNODE${10 + i}`, `${1 + 9 * i}m`),
+      ...(i % 4 > 0 && { fault: 'storagePathLoss' }),
+    };
+    return [fault, { ...fault, at: `${7 + 9 * i}m`, do: 'healFault' }];
+  });
+  await lab.runFile(withOrders(file, ...orders.flat()), 4 * 3_600_000);
   await expectOnePage(lab, 'large');
 });

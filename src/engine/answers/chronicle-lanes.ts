@@ -25,8 +25,8 @@ const brokenRows = (world: World, facts: readonly Fact[]): Row[] => {
   const active = new Set(Object.values(world.faults).map(({ because }) => because));
   const all = facts.filter(
     ({ kind, data }) =>
-      (kind === 'faultInjected' || kind === 'faultHealed') &&
-      FAULT_CATALOGUE[data!.kind as FaultKind].heal !== null,
+      kind === 'faultHealed' ||
+      (kind === 'faultInjected' && FAULT_CATALOGUE[data!.kind as FaultKind].heal !== null),
   );
   return Array.from(
     Map.groupBy(all, ({ data }) => String(data!.subject)),

@@ -10,6 +10,7 @@ import { listed } from '../../domain/text/listed.ts';
 import { factOf } from '../kernel/history.ts';
 import type { World } from '../kernel/world.ts';
 import { nameIn } from '../checks/names.ts';
+import { jobLabel } from '../../domain/actions.ts';
 
 const FAILURES = new Set<FactName>([
   'faultInjected',
@@ -92,10 +93,33 @@ const failureText = ({ ids, data, cause }: Fact, world: World): string => {
 const clauseOf = (fact: Fact, nameOf: NameOf): string =>
   fact.kind === 'faultInjected' ? causeOf([fact], nameOf)!.text : factText(fact, nameOf);
 
+const DONE = [
+  ['startVm', 'started'],
+  ['shutDownVm', 'shut down'],
+  ['turnOffVm', 'turned off'],
+  ['saveVm', 'saved'],
+  ['pauseVm', 'paused'],
+  ['resumeVm', 'resumed'],
+  ['startHost', 'started'],
+  ['pauseNode', 'paused'],
+  ['resumeNode', 'resumed'],
+] as const;
+
+/** Only the actions whose jobs have completed are told as done. */
+const ordersText = (orders: readonly Fact[], names: readonly string[], world: World): string => {
+  const [[first], subject] = [orders, listed(names, 3)];
+  const done = DONE.find(([kind]) => jobLabel(kind) === first.data!.command)?.[1];
+  const isDone = ({ id }: Fact) =>
+    Object.values(world.jobs).some(({ because, state }) => because === id && state === 'completed');
+  return done && orders.every(isDone)
+    ? `${subject} ${names.length === 1 ? 'was' : 'were'} ${done}`
+    : capitalized(actionText({ ...first, data: { ...first.data, subject } }, nameIn(world)));
+};
+
 export const momentText = (fact: Fact, world: World): string => {
   const nameOf = nameIn(world);
   if (fact.kind === 'faultInjected') return causeOf([fact], nameOf)!.sentence;
-  if (fact.kind === 'ordered') return capitalized(actionText(fact, nameOf));
+  if (fact.kind === 'ordered') return ordersText([fact], [String(fact.data!.subject)], world);
   if (fact.kind === 'clusterDown') return `${nameOf(fact.ids.cluster!)} stopped`;
   if (fact.kind === 'faultHealed') return repairText(fact, nameOf);
   return fact.kind === 'jobFailed' ? failureText(fact, world) : factSentence(fact, nameOf);
@@ -116,7 +140,7 @@ export const sharedText = (facts: readonly Fact[], world: World): string => {
   const [text, subject] = [momentText(first, world), listed(names, 3)];
   if (facts.length === 1) return text;
   if (facts.every((it) => momentText(it, world) === text)) return `${text} (${facts.length} times)`;
-  if (first.kind === 'ordered') return momentText({ ...first, data: { ...first.data, subject } }, world);
+  if (first.kind === 'ordered') return ordersText(facts, names, world);
   if (first.kind in OF_SEVERAL && names.length > 1) return `${subject} ${OF_SEVERAL[first.kind]}`;
   const { fault, name, several } = causeOf([first], nameOf)!;
   return fault && name === names[0] && names.length > 1

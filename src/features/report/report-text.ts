@@ -1,11 +1,11 @@
 /** A report in words. The page and the Markdown file show the same texts. */
-import { capitalized, sentences } from '../../domain/diagnosis/wording.ts';
+import { sentences } from '../../domain/diagnosis/wording.ts';
 import { countedText } from '../../domain/money/amount-text.ts';
 import type { PeriodCost } from '../../domain/money/period-cost.ts';
 import type { Advice, Harm, NoLink, Report } from '../../domain/outages/report.ts';
 import { lossText } from '../../domain/replication/loss.ts';
 import { listed } from '../../domain/text/listed.ts';
-import { SECOND, type SimMs } from '../../domain/units.ts';
+import { MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
 import { formatCount, formatDuration, formatElapsed, formatQuantity } from '../../format/format.ts';
 import { momentText } from '../../store/clock.ts';
 
@@ -33,7 +33,9 @@ const who = (names: readonly string[], all?: number): string => {
 };
 
 const harmText = ({ importance, names, ms, cause, missingDisks, isOpen }: Harm, all?: number): string => {
-  const [subject, after] = [who(names, all), cause && ` after ${cause}`];
+  const subject = who(names, all);
+  const isOwn = cause.startsWith(`${subject} `) && !cause.includes(' and ');
+  const after = cause && ` after ${isOwn ? cause.replace(subject, 'it') : cause}`;
   if (importance === 'stillDown') return `${subject} ${is(names)} still down${after}`;
   if (importance === 'workLost')
     return missingDisks && names.length > 1
@@ -53,11 +55,17 @@ const servicesText = ({ chronicle, harms }: Report): string | false => {
   return harms.length === 0 && failed.length > 0 && `${failed[0].name} was interrupted.`;
 };
 
-const calmText = ({ longestOutage, unprotected, chronicle }: Report): string => {
-  if (longestOutage) return 'All downtime of machines was planned.';
-  if (chronicle.lanes.some(({ isOpen }) => isOpen))
-    return 'No machine went down, but not everything is repaired.';
-  return sentences('No machine went down.', unprotected.at(0)?.title);
+const calmText = ({ longestOutage, unprotected }: Report): string =>
+  longestOutage
+    ? `No machine failed. Planned downtime lasted up to ${formatDuration(longestOutage.ms)}.`
+    : sentences('No machine went down.', unprotected.at(0)?.title.replace(/:$/, '.'));
+
+/** Two faults that stop a cluster together are one cause, although each took down its own machines. */
+const joined = (harms: readonly Harm[]): readonly Harm[] => {
+  const [a, b] = harms.filter(({ importance }) => importance === 'outage');
+  if (!b || a.cause !== b.cause || Math.abs(a.at - b.at) > MINUTE) return harms;
+  const names = [...new Set([...a.names, ...b.names])];
+  return [...harms.slice(0, -2), { ...a, names, ms: Math.max(a.ms, b.ms), isOpen: a.isOpen || b.isOpen }];
 };
 
 /** The sentences of the head, the worst first. Lost work shares the headline with what is still down. */
@@ -65,14 +73,14 @@ const headOf = (report: Report): string[] => {
   const { harms, vms, stopped, frozen } = report;
   const down = harms.find(({ importance }) => importance === 'stillDown');
   const repeats = (it: Harm) =>
-    it !== down && down?.cause && it.event === down.event && it.names.length === down.names.length;
-  const told = harms.filter((it) => !repeats(it));
+    it !== down && it.isOpen && it.cause === down?.cause && it.names.length === down.names.length;
+  const told = joined(harms).filter((it) => !repeats(it));
   const first = told.splice(0, told.at(1)?.importance === 'workLost' ? 2 : 1);
   return [
     first.length > 0 && `${first.map((it, i) => harmText(it, i === 0 ? vms : undefined)).join(', and ')}.`,
     down ? firstSentence(report.blocker) : servicesText(report),
     frozen.length > 0 && `${who(frozen)} ${is(frozen)} frozen, waiting for storage.`,
-    harms.length === 0 && frozen.length === 0 && calmText(report),
+    harms.length + frozen.length + stopped.length === 0 && calmText(report),
     ...told.map((it) => `At ${minuteOf(report, it.at)}, ${harmText(it)}.`),
     stopped.length > 0 && `${who(stopped)} ${is(stopped)} still in planned downtime.`,
     harms.length > 0 && !down && stopped.length + frozen.length === 0 && 'No machine is down now.',
@@ -108,7 +116,7 @@ const lossFigure = ({ harms, machines }: Report): Omit<Figure, 'label'> => {
   if (missingDisks)
     return {
       value: formatQuantity(missingDisks.length, 'disk'),
-      caption: capitalized(listed(missingDisks, 2)),
+      caption: listed(missingDisks, 2),
       isBad: true,
     };
   const others = names.length > 1 ? `, the worst of ${formatCount(names.length)}` : '';

@@ -35,7 +35,7 @@ const POWER_LOSS = fault(MINUTE, { kind: 'nodePowerLoss', host: 'host:2' });
 it('given a lost host and later a short crash, then the headline has the host, and the quiet time is skipped', () => {
   const page = pageOf(
     'cloud-witness',
-    [POWER_LOSS, fault(HOUR, { kind: 'guestBugcheck', vm: 'vm:1' })],
+    [POWER_LOSS, fault(HOUR, { kind: 'guestBugcheck', vm: 'vm:1', autoReboot: true })],
     63 * MINUTE,
   );
   expect(page.text.headline).toMatch(
@@ -67,7 +67,7 @@ it('given only a live migration, then there is no incident', () => {
   expect([text.headline, text.figures[0].value]).toEqual(['No machine went down.', 'None']);
 });
 
-const PAUSE: JournalEntry = { at: MINUTE, name: 'pauseReplication', args: { vm: 'vm:5' } };
+const PAUSE: JournalEntry = { at: MINUTE, name: 'suspendVmReplication', args: { vm: 'vm:5' } };
 
 it('given a paused replication, then it is still unprotected', () => {
   expect(pageOf('replica', [PAUSE], HOUR).report.unprotected[0].title).toMatch(/replica/i);

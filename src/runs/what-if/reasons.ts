@@ -16,6 +16,8 @@ import { wordsIn } from '../../engine/answers/diagnosis/words.ts';
 
 /** A sample looks at every machine that is down, so the more there are, the more time may pass between two samples. */
 const GAP_PER_MACHINE_MS = 10;
+/** In a large datacenter even a sample of a few machines is costly, because it looks at their whole cluster. */
+const LARGE = { machines: 300, gapMs: 5_000 };
 /** In a power cut, it makes no difference whether a virtual machine is highly available. */
 const SITE_POWER = 'sitePower';
 const PAUSED = ' paused';
@@ -106,7 +108,10 @@ export class Reasons {
     const { from, to } = this.#period;
     if (nextAt <= from || nextAt === now) return;
     this.#readEvents();
-    const isDue = nextAt > to || nextAt - this.#sample.at >= this.#down.size * GAP_PER_MACHINE_MS;
+    const leastMs =
+      this.#sample.findings.size > 0 && (this.#world.nextId.vm ?? 0) > LARGE.machines ? LARGE.gapMs : 0;
+    const isDue =
+      nextAt > to || nextAt - this.#sample.at >= Math.max(leastMs, this.#down.size * GAP_PER_MACHINE_MS);
     if (!this.#isStale || !isDue) return;
     this.#count(Math.max(now, from));
     const findings = findingsIn(this.#world, this.#down);

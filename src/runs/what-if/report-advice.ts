@@ -1,5 +1,5 @@
 /** Finds the one change that would have helped most, by running the history again with each. */
-import { capitalized, sentences } from '../../domain/diagnosis/wording.ts';
+import { sentences } from '../../domain/diagnosis/wording.ts';
 import { amountText } from '../../domain/money/amount-text.ts';
 import type { Advice } from '../../domain/outages/report.ts';
 import { changeObject, type Change } from '../../domain/runs/changes.ts';
@@ -12,7 +12,7 @@ import { nameIn } from '../../engine/checks/names.ts';
 import { chainOf } from '../../engine/kernel/history.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { formatQuantity } from '../../format/format.ts';
-import { sum } from '../../format/numbers.ts';
+import { sumOf } from '../../format/numbers.ts';
 import { pricesIn } from '../cost/plan.ts';
 import { plansOf, type History } from './history.ts';
 import { AFTERWARDS_MS } from './prove.ts';
@@ -76,17 +76,17 @@ const resultOf = (runs: Pair<Run>, kind: Kind, end: SimMs): Result | null => {
     (side) => new Set([...side].flatMap(([name, own]) => (staysDown(own) ? name : []))),
   );
   if ([...down.right].some((name) => !down.left.has(name))) return null;
-  const lengths = both(sides, (side) =>
-    [...side].flatMap(([name, own]) =>
-      down.right.has(name) ? [] : own.map(({ from, to }) => (to ?? from) - from),
-    ),
-  );
-  const total = both(lengths, sum);
+  const over = both(sides, (side) => [...side].flatMap(([name, own]) => (down.right.has(name) ? [] : own)));
+  const lengthOf = ({ from, to }: VmOutage) => (to ?? from) - from;
+  const total = both(over, (all) => sumOf(all, lengthOf));
   const saved = { savedVms: down.left.size - down.right.size, savedMs: total.left - total.right };
   if (saved.savedVms > 0) return { ...saved, measure: 'stayDown', ...both(down, ({ size }) => size) };
   // Beside machines that stay down, a shorter outage of others misses the point.
   if (!saves(total) || runs.left.outages.some(({ to, planned }) => to === null && !planned)) return null;
-  const longest = both(lengths, (all) => all.reduce((a, b) => Math.max(a, b), 0));
+  const isPlanned = over.left.every(({ planned }) => planned);
+  const longest = both(over, (all) =>
+    all.filter(({ planned }) => isPlanned || !planned).reduce((most, it) => Math.max(most, lengthOf(it)), 0),
+  );
   return saves(longest)
     ? { ...saved, measure: 'longest', ...longest }
     : { ...saved, measure: 'total', ...total };
@@ -109,7 +109,7 @@ const titleOf = (change: Change, { clusters }: Scenario, { hosts }: Scenario): s
     return 'Live migration instead of quick migration.';
   // The same node in another site might not help.
   const site = change.kind === 'oneMoreNode' && hosts.at(-1)!.site;
-  return `${capitalized(changeObject(change))}${site ? `, in ${site}` : ''}.`;
+  return `${changeObject(change).replace(/^./, (letter) => letter.toUpperCase())}${site ? `, in ${site}` : ''}.`;
 };
 
 const withFailback = (scenario: Scenario): Scenario => ({

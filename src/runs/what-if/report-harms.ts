@@ -14,6 +14,7 @@ import { factOf } from '../../engine/kernel/history.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { sumOf } from '../../format/numbers.ts';
 import type { VmOutage } from './replay.ts';
+import { warningsIn } from '../../engine/answers/diagnosis/warnings/warnings.ts';
 
 /** In letters. A cause with more circumstances than this would not fit a headline. */
 const LONGEST_CAUSE = 90;
@@ -75,10 +76,13 @@ export const noteLoss = (losses: Loss[], fact: Fact, world: World): void => {
     });
 };
 
-/** The LUNs whose data are destroyed, while virtual machines still have their files there. */
-export const destroyedIn = ({ luns, arrays }: World): Loss[] =>
-  Object.values(luns)
-    .filter(({ vms, array, volume }) => vms.length > 0 && (arrays[array].dataLost || volume?.lost))
+/** The LUNs whose data are destroyed, with the virtual machines that still have their files there. */
+export const destroyedIn = (world: World): Loss[] =>
+  [
+    ...Object.values(world.arrays).flatMap(({ dataLost, luns }) => (dataLost ? luns : [])),
+    ...warningsIn(world).flatMap((it) => (it.kind === 'volumesLost' ? it.luns : [])),
+  ]
+    .map((lun) => world.luns[lun])
     .map(({ vms, name }) => ({ vms, workLostMs: 0, missingDisks: [name] }));
 
 /** A harm, and the outages that it consists of, the longest first. */
@@ -146,7 +150,7 @@ export const harmsOf = (world: World, failures: readonly Counted[], losses: read
   const causes = byCause(open);
   const stillDown = causes.slice(0, 1).map(({ event }) => ({
     ...told({ importance: 'stillDown', size: open.length, event, outages: open }),
-    ...(causes.length > 1 && { cause: '' }),
+    ...(causes.some((it) => told(it).cause !== told(causes[0]).cause) && { cause: '' }),
   }));
   return worstFirst([...stillDown, ...ofLosses(world, losses), ...byCause(failures).slice(0, 2).map(told)]);
 };

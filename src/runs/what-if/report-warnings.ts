@@ -96,11 +96,8 @@ export const unprotectedIn = (world: World, failures: readonly VmOutage[]): Rema
       .map((it) => warningLine(it, words))
       .sort(worstFirst)
       .map(({ name, text }) => {
-        const [state, ...rest] = text.split(': ');
-        return {
-          title: `${capitalized(name)} ${state}.`,
-          detail: rest.length > 0 ? `${capitalized(rest.join(': '))}.` : '',
-        };
+        const [state, ...rest] = `${text}.`.split(/(?<=:) /);
+        return { title: `${capitalized(name)} ${state}`, detail: rest.join(' ') };
       });
   const all = [
     ...open.slice(0, 1),

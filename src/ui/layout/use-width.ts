@@ -3,7 +3,8 @@ import { useCallback, useState } from 'react';
 /** Returns the width of an element, and the ref for it. `assumed` holds until the browser reports it, so no layout is forced. */
 export const useWidth = (assumed: number) => {
   const [width, setWidth] = useState(assumed);
-  const ref = useCallback((element: HTMLElement) => {
+  const ref = useCallback((element: HTMLElement | null) => {
+    if (!element) return undefined;
     const observer = new ResizeObserver(
       ([entry]) => entry?.contentRect.width > 0 && setWidth(entry.contentRect.width),
     );

@@ -83,7 +83,7 @@ function Axis({ chronicle: { stretches, marks }, clock, width }: Props & { width
     const length = formatDuration(Math.round((from - stretches[i].to) / MINUTE) * MINUTE);
     return {
       place: placeOf((from + stretches[i].to) / 2),
-      text: width / stretches.length > 110 ? `${length} skipped` : `+${length}`,
+      text: width / stretches.length > 90 ? `${length} skipped` : `+${length}`,
     };
   });
   const places = spread(
@@ -212,7 +212,7 @@ export function ChronicleMarks({ chronicle, clock, onGo, reason }: Props & { rea
         <li key={i}>
           <i data-fault={isFault}>{i + 1}</i>
           {onGo ? (
-            <LinkButton aria-label={`${clock(at)}: go to event ${i + 1}`} onClick={() => onGo(at)}>
+            <LinkButton label={`${clock(at)}: go to event ${i + 1}`} onClick={() => onGo(at)}>
               {clock(at)}
             </LinkButton>
           ) : (

@@ -48,9 +48,11 @@ const REASONS: Record<Id, RegExp> = {
   'power-is-back': /no domain controller responded: DC01 was a virtual machine/,
 };
 
+/** A faster boot does not touch the cause, and a witness is cheaper than a node. */
+const OTHER_ADVICE: Partial<Record<Id, string>> = { 'failover-time': undefined, 'how-many-hosts': 'witness' };
+
 describe.each(QUESTIONS)('$title', (question) => {
-  // A faster boot does not touch the cause.
-  const expected = question.change.kind === 'serverCore' ? undefined : question.change.kind;
+  const expected = question.id in OTHER_ADVICE ? OTHER_ADVICE[question.id] : question.change.kind;
 
   it('given its end, then the report gives the reason and lists the change', () => {
     const { reasons, helped } = reportOn(question, question.minutes * MINUTE);

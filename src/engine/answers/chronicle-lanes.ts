@@ -36,7 +36,7 @@ const brokenRows = (world: World, facts: readonly Fact[]): Row[] => {
       spans: own.flatMap((fault, i): Span[] => {
         if (fault.kind !== 'faultInjected') return [];
         const repair = own.find(
-          ({ kind, data }, j) => j > i && kind === 'faultHealed' && data!.kind === fault.data!.kind,
+          ({ kind, data }, j) => j > i && kind === 'faultHealed' && data!.fault === fault.data!.fault,
         );
         const to = active.has(fault.id) ? null : repair?.at;
         return to === undefined ? [] : [{ from: fault.at, to, kind: 'broken' }];

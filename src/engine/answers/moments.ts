@@ -121,6 +121,8 @@ export const momentText = (fact: Fact, world: World): string => {
   if (fact.kind === 'faultInjected') return causeOf([fact], nameOf)!.sentence;
   if (fact.kind === 'ordered') return ordersText([fact], [String(fact.data!.subject)], world);
   if (fact.kind === 'clusterDown') return `${nameOf(fact.ids.cluster!)} stopped`;
+  if (fact.kind === 'vmStorageTimedOut')
+    return `${nameOf(fact.ids.vm!)} was turned off after waiting for storage`;
   if (fact.kind === 'faultHealed') return repairText(fact, nameOf);
   return fact.kind === 'jobFailed' ? failureText(fact, world) : factSentence(fact, nameOf);
 };

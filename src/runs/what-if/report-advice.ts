@@ -22,7 +22,7 @@ type Kind = Advice['kind'];
 type Result = Pick<Advice, 'measure' | 'left' | 'right'> & { savedVms: number; savedMs: SimMs };
 
 /** Almost any change shifts some seconds for each machine, which is no reason to recommend it. */
-const NEGLIGIBLE = { share: 0.1, ms: 5 * SECOND };
+const NEGLIGIBLE = { share: 0.1, leastMs: 5 * SECOND, msEach: 30 * SECOND };
 
 /** The changes that need no hardware, each with its drawback. */
 const SETTINGS: Partial<Record<Kind, string>> = {
@@ -62,8 +62,8 @@ const both = <A, B>({ left, right }: Pair<A>, read: (side: A) => B): Pair<B> => 
   right: read(right),
 });
 const staysDown = (outages: readonly VmOutage[]): boolean => outages.some(({ to }) => to === null);
-const saves = ({ left, right }: Pair<SimMs>): boolean =>
-  left - right > Math.max(NEGLIGIBLE.share * left, NEGLIGIBLE.ms);
+const saves = ({ left, right }: Pair<SimMs>, outages = 1): boolean =>
+  left - right > Math.max(Math.min(NEGLIGIBLE.share * left, NEGLIGIBLE.msEach * outages), NEGLIGIBLE.leastMs);
 
 /** Null if the change does not help, or leaves down a machine that came back. What stays down is counted, never timed. */
 const resultOf = (runs: Pair<Run>, kind: Kind, end: SimMs): Result | null => {
@@ -82,7 +82,8 @@ const resultOf = (runs: Pair<Run>, kind: Kind, end: SimMs): Result | null => {
   const saved = { savedVms: down.left.size - down.right.size, savedMs: total.left - total.right };
   if (saved.savedVms > 0) return { ...saved, measure: 'stayDown', ...both(down, ({ size }) => size) };
   // Beside machines that stay down, a shorter outage of others misses the point.
-  if (!saves(total) || runs.left.outages.some(({ to, planned }) => to === null && !planned)) return null;
+  if (!saves(total, over.left.length) || runs.left.outages.some(({ to, planned }) => to === null && !planned))
+    return null;
   const isPlanned = over.left.every(({ planned }) => planned);
   const longest = both(over, (all) =>
     all.filter(({ planned }) => isPlanned || !planned).reduce((most, it) => Math.max(most, lengthOf(it)), 0),
@@ -93,12 +94,14 @@ const resultOf = (runs: Pair<Run>, kind: Kind, end: SimMs): Result | null => {
 };
 
 /** The difference that Cost would show, with the figures that the datacenter has at the end. */
-const priceText = (designs: Pair<Scenario>, { money }: World): string => {
+const priceOf = (designs: Pair<Scenario>, { money }: World): { price: number; text: string } => {
   const { left, right } = both(designs, (it) => pricesIn({ ...buildWorld(it, it.seed), money }));
   const price = left && right ? right.designs[0].price - left.designs[0].price : 0;
-  return price < 1
-    ? 'It needs new hardware.'
-    : `It costs ${amountText(price, left!.currency)} over ${formatQuantity(left!.years, 'year')}.`;
+  if (price < 1) return { price: Number.MAX_VALUE, text: 'It needs new hardware.' };
+  return {
+    price,
+    text: `It costs ${amountText(price, left!.currency)} over ${formatQuantity(left!.years, 'year')}.`,
+  };
 };
 
 const titleOf = (change: Change, { clusters }: Scenario, { hosts }: Scenario): string => {
@@ -117,16 +120,16 @@ const withFailback = (scenario: Scenario): Scenario => ({
   vms: scenario.vms.map((vm) => ({ ...vm, autoFailback: true, preferredOwners: [vm.on] })),
 });
 
-/** A setting wins over a purchase if it brings back as many machines, or else saves at least half as much time. */
-const bestOf = <T extends Result & { kind: Kind }>(found: readonly T[]): T | undefined => {
+/** The cheapest of those that bring back as many machines as the best, or else save at least half as much time. */
+const bestOf = <T extends Result & { price: number }>(found: readonly T[]): T | undefined => {
   const ranked = found.toSorted((a, b) => b.savedVms - a.savedVms || b.savedMs - a.savedMs);
   const [best] = ranked;
-  return (
-    ranked.find(
-      ({ kind, savedVms, savedMs }) =>
-        kind in SETTINGS && savedVms === best.savedVms && (savedVms > 0 || 2 * savedMs >= best.savedMs),
-    ) ?? best
-  );
+  return ranked
+    .filter(
+      ({ savedVms, savedMs }) => savedVms === best.savedVms && (savedVms > 0 || 2 * savedMs >= best.savedMs),
+    )
+    .sort((a, b) => a.price - b.price)
+    .at(0);
 };
 
 /** The runs continue without new actions, so that a change gets no credit for downtime that it only delays. */
@@ -156,14 +159,16 @@ export function* advice(history: History, changes: readonly Change[]): Work<Advi
   for (const [place, trial] of trials.entries()) {
     const right = yield* run(trial.plan, place + 1);
     const result = resultOf({ left, right }, trial.kind, end);
-    if (result) found.push({ ...trial, ...result, refused: right.refused.length });
+    if (!result) continue;
+    const text = SETTINGS[trial.kind];
+    const cost = text
+      ? { price: 0, text }
+      : priceOf({ left: scenario, right: trial.plan.scenario }, left.world);
+    found.push({ ...trial, ...result, ...cost, refused: right.refused.length });
   }
   const best = bestOf(found);
   if (!best) return null;
-  const { kind, title, measure, plan, refused } = best;
-  const detail = sentences(
-    SETTINGS[kind] ?? priceText({ left: scenario, right: plan.scenario }, left.world),
-    refused > 0 && `The replay refused ${formatQuantity(refused, 'action')}.`,
-  );
+  const { kind, title, measure, text, refused } = best;
+  const detail = sentences(text, refused > 0 && `The replay refused ${formatQuantity(refused, 'action')}.`);
   return { kind, title, detail, measure, left: best.left, right: best.right };
 }

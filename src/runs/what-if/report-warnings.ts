@@ -106,7 +106,9 @@ export const unprotectedIn = (world: World, failures: readonly VmOutage[]): Rema
     ...Object.values(world.clusters).flatMap(({ name, component }) =>
       component === null ? { title: `${name} is not running.`, detail: '' } : [],
     ),
-    ...[...byRoot.values()].flatMap((outages) => weakPointOf(world, outages)),
+    ...[...byRoot].flatMap(([root, outages]) =>
+      faults.some(({ because }) => because === root) ? [] : weakPointOf(world, outages),
+    ),
     ...linesOf(warnings.filter(({ kind }) => !OF_COPIES.has(kind))),
   ];
   return Array.from(Map.groupBy(all, ({ title }) => title).values(), ([first]) => first);

@@ -61,7 +61,9 @@ const machineRows = (world: World, outages: readonly AnyOutage[], homes: Homes):
     name:
       own.length === 1
         ? nameOf(own[0])
-        : `${formatCount(own.length)} ${place ? `from ${nameOf(place)}` : 'added later'}`,
+        : own.length === vms.length
+          ? `All ${formatCount(own.length)}`
+          : `${formatCount(own.length)} ${place ? `from ${nameOf(place)}` : 'added later'}`,
     members: own.length,
     spans: own.flatMap((vm) => byVm.get(vm) ?? []).map(downSpanOf),
   }));

@@ -41,7 +41,7 @@ const inOriginal = (plan: Plan, examined: ExaminedOutage) =>
 const outagesOf = ({ outages }: Run, of: Pick<Vm, 'id'> | undefined): VmOutage[] =>
   outages.filter(({ vm }) => vm === of?.id);
 
-export const measure = (outages: readonly VmOutage[], { from, until }: Period): Measured => {
+const measure = (outages: readonly VmOutage[], { from, until }: Period): Measured => {
   const within = outages.filter((outage) => outage.from < until && (outage.to ?? Infinity) > from);
   return {
     downtimeMs: within.reduce(

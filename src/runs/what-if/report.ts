@@ -119,7 +119,7 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
     vms:
       Object.values(world.vms).filter((vm) => !(vm.testOf && isNeverStarted(vm))).length +
       machines.filter(({ vm }) => !Object.hasOwn(world.vms, vm)).length,
-    harms: harms.map(({ outages: _, ...harm }) => harm),
+    harms: harms.map((harm) => ({ ...harm, outages: undefined })),
     longestOutage: longestOf(world, noticed),
     blocker: reasons.holding(failures.flatMap((it) => (it.to === null ? it.vm : []))),
     reason: reasonFor(harms.at(0)?.outages ?? [], machines, reasons),

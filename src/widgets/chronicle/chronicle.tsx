@@ -191,7 +191,7 @@ export function ChroniclePicture({
           </Fragment>
         ))}
         <div className="chronicle-layer chronicle-front">
-          <svg onClick={goToPointer}>
+          <svg aria-hidden="true" onClick={goToPointer}>
             {stretches.slice(1).map(({ from }, i) => (
               <rect key={from} x={percent(placeOf(stretches[i].to) + 0.5)} width="2%" height="100%" />
             ))}

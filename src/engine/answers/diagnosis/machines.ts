@@ -93,7 +93,7 @@ export const blockedAmong = (world: ReadWorld, ids: readonly VmId[], when = unpl
 };
 
 /** Whether a host holds the I/O to this LUN, or has given it up. Its virtual machines may not have noticed yet. */
-export const isHeld = ({ frozen, access }: Lun): boolean =>
+const isHeld = ({ frozen, access }: Lun): boolean =>
   frozen !== null || access.some(({ how }) => how === 'waiting' || how === 'lost');
 
 /** The time is in the past if the volume is already dismounted. */

@@ -41,7 +41,7 @@ test('given a drill, when it is solved with a hint and a reload, then nothing is
   });
 
   await test.step('the goal follows an action in the console', async () => {
-    await lab.chooseCommand('Reset');
+    await lab.chooseCommand('Reset virtual machine');
     await lab.form.getByRole('combobox', { name: 'Virtual machine' }).selectOption('VM-SQL01');
     await page
       .getByRole('dialog')

@@ -5,6 +5,7 @@ import { ACTIONS } from '../domain/actions.ts';
 import { call, type CallOptions } from './call.ts';
 import { useClient } from './client.tsx';
 import { clockOf, newKey, renewing } from './commands.ts';
+import { allSent } from './in-turn.ts';
 import type { ApiProblem } from './problem.ts';
 
 export type AnyOrder = CallOptions<OperationName> & { name: OperationName };
@@ -14,6 +15,7 @@ export const useAnyOrder = () => {
   const queries = useQueryClient();
   return useMutation<unknown, ApiProblem, AnyOrder>({
     mutationFn: async ({ name, ...options }) => {
+      await allSent();
       if (name in ACTIONS) await beforeAction?.();
       return call(transporter, name === 'orderTransport' ? clockOf(view) : name, {
         ...options,

@@ -10,7 +10,7 @@ const STAKE_OF: Partial<Record<string, Stake>> = {
   failOverVm: 'failOverVm',
   startReplica: 'failOverVm',
   cancelFailover: 'cancelFailover',
-  markAsReplica: 'deleteOtherCopy',
+  markAsReplica: 'markAsReplica',
   removeVmReplication: 'deleteOtherCopy',
   deleteOtherCopy: 'deleteOtherCopy',
 };

@@ -312,7 +312,13 @@ export const usesReplica = ({ hosts, clusters, orders }: Scenario): boolean =>
   [...hosts, ...clusters].some((it) => it.replicaServer ?? ('replicaBroker' in it && it.replicaBroker)) ||
   orders.some((order) => order.do === 'enableReplication');
 
-export const STAKES = ['plannedFailover', 'failOverVm', 'cancelFailover', 'deleteOtherCopy'] as const;
+export const STAKES = [
+  'plannedFailover',
+  'failOverVm',
+  'cancelFailover',
+  'markAsReplica',
+  'deleteOtherCopy',
+] as const;
 export type Stake = (typeof STAKES)[number];
 
 /** A replication at an instant, as the console and the API show it. */

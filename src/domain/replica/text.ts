@@ -1,7 +1,7 @@
 /** A replication of Hyper-V Replica in words. */
 import { formatDuration, formatMB } from '../../format/format.ts';
 import { sentences } from '../diagnosis/wording.ts';
-import { cutOffText, lossText } from '../replication/loss.ts';
+import { cutOffText, leftBehindText, lossText } from '../replication/loss.ts';
 import { listed } from '../text/listed.ts';
 import { MINUTE, type SimMs } from '../units.ts';
 import { isUntold, type Replica, type ReplicaObstacle, type ReplicaReport } from './replica.ts';
@@ -51,6 +51,7 @@ type Circumstances = Position & {
   endsAt: SimMs | null;
   isReached: boolean;
   isRemoved: boolean;
+  disksLeft: string[];
   test: string | null;
   logs: { lun: string; megabytes: number } | null;
 };
@@ -82,7 +83,7 @@ const troubleText = (
     case 'needsResync':
       return autoResynchronize && it.paused === null && it.why === null
         ? `Nothing is sent until the replica is resynchronized, which starts automatically at ${new Date(resyncFromMinute * MINUTE).toISOString().slice(11, 16)}.`
-        : 'The replica must be resynchronized.';
+        : `The replica must be resynchronized${it.paused === null ? '' : ' by hand, because replication is stopped'}.`;
     case 'interrupted':
       return it.why === 'primary' ? '' : 'Hyper-V keeps trying.';
     case 'suspended':
@@ -129,6 +130,7 @@ export const summaryText = (report: Report, it: Circumstances): string => {
     progressText(report, it),
     it.stage === 'prepared' && 'The primary is prepared for a planned failover, and cannot start.',
     stakeText(report, it),
+    it.isReached && leftBehindText(it.disksLeft),
     it.logs !== null && `Logs that were not sent take ${formatMB(it.logs.megabytes)} of ${it.logs.lun}.`,
     it.test !== null && `The test failover with ${it.test} must be stopped before any other failover.`,
     missingDisks.length > 0 &&

@@ -46,3 +46,7 @@ export const cutOffText = ({ cutOff = [] }: CopyFlaws): string =>
 
 export const lostClause = (loss: CopyLoss): string =>
   loss.missingDisks ? `that lost ${lossText(loss)}` : `${lossText(loss)} was lost`;
+
+/** A failover goes on without these disks, but does not delete them. */
+export const leftBehindText = (disks: readonly string[]): string =>
+  disks.length === 0 ? '' : `A failback brings back ${listed(disks)}, which stayed with the former primary.`;

@@ -1,6 +1,6 @@
 /** What a presenter can do, once for keys, buttons and the menu. A command that makes no sense now is missing. */
 import { useStore as useZustand } from 'zustand';
-import { isStuck } from '../../explain/outages/down.ts';
+import { isAwayIn, isStuck } from '../../explain/outages/down.ts';
 import { currentOutage } from '../../explain/outages/outage.ts';
 import { lookUp } from '../../explain/picture/topology.ts';
 import { call } from '../../client/call.ts';
@@ -88,10 +88,10 @@ const storyClock = (
   };
 };
 
-/** Opens the menu at the plan while virtual machines stay down and nothing is being done about it. */
+/** Opens the menu at the plan while virtual machines stay down or are away from home, and nothing is being done about it. */
 const useBringBack = ({ talk, isReadOnly, openMenu }: Show): Command | false => {
   const isNeeded = useDatacenter(
-    (state) => !state.veiled && isStuck(state.diagnosis) && whyNoPlan(state) === null,
+    (state) => !state.veiled && (isStuck(state.diagnosis) || isAwayIn(state)) && whyNoPlan(state) === null,
   );
   return (
     isNeeded && !talk && !isReadOnly && { label: 'Bring back…', key: 'R', run: () => openMenu(CARRY_OUT) }

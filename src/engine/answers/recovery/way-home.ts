@@ -5,18 +5,21 @@ import { isActive, isServing } from '../../../domain/machines/vm-status.ts';
 import type { PlanAction, PlanStep } from '../../../domain/outages/recovery-plan.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
 import { needsWayHome } from '../../../domain/replica/replica.ts';
+import { leftBehindText } from '../../../domain/replication/loss.ts';
 import type { Sliced } from '../../../domain/slices.ts';
 import { DAY, MINUTE, type SimMs } from '../../../domain/units.ts';
 import type { World } from '../../kernel/world.ts';
 import { missingDisks } from '../../manage/copy-loss.ts';
 import { isReplicated } from '../../manage/replica/ends.ts';
+import { replicatedIn } from '../../manage/replica/record.ts';
+import { disksLeft } from '../../manage/replica/stakes.ts';
 import { Rehearsal } from './rehearsal.ts';
 
 /** Comparing all blocks of large disks takes days. */
 const LONGEST_MS = 7 * DAY;
 const MOST_WORK = 100_000;
 
-export type WayHome = { vms: VmId[]; steps: PlanStep[]; normalAt: SimMs; downtimeMs: SimMs };
+export type WayHome = { vms: VmId[]; steps: PlanStep[]; normalAt: SimMs; disks: string[]; downtimeMs: SimMs };
 
 const STEPS_BEFORE: readonly ((vm: VmId) => PlanAction)[] = [
   (vm) => ({ name: 'markAsReplica', args: { vm } }),
@@ -66,7 +69,13 @@ function* tried(world: World, ids: readonly VmId[]): Sliced<WayHome> {
     (most, { pastOutages }) => Math.max(most, (pastOutages.at(0)?.to ?? 0) - leftAt),
     0,
   );
-  return { vms: home.map(({ id }) => id), steps, normalAt: play.world.now, downtimeMs };
+  return {
+    vms: home.map(({ id }) => id),
+    disks: ids.flatMap((id) => disksLeft(replicatedIn(world, id))),
+    steps,
+    normalAt: play.world.now,
+    downtimeMs,
+  };
 }
 
 /** No step is offered for a machine that would not get all the way, or that would leave a disk behind. */
@@ -83,8 +92,9 @@ export function* wayHomeIn(world: World): Sliced<WayHome | null> {
   return null;
 }
 
-export const wayHomeText = ({ vms, normalAt, downtimeMs }: WayHome, words: Words): string =>
+export const wayHomeText = ({ vms, disks, normalAt, downtimeMs }: WayHome, words: Words): string =>
   sentences(
-    `${machinesText(vms, words)} will be home, with a healthy replica, within ${aboutText(normalAt - words.now)}.`,
-    downtimeMs > 0 && `The planned failover at the end interrupts users for about ${aboutText(downtimeMs)}.`,
+    `${machinesText(vms, words)} will be home and replicated again within ${aboutText(normalAt - words.now)}.`,
+    leftBehindText(disks),
+    downtimeMs > 0 && `The planned failover interrupts users for about ${aboutText(downtimeMs)}.`,
   );

@@ -45,6 +45,13 @@ it('given a disk that was added later, then the warning, the plan and the event 
   expect(JSON.stringify(engine.world.history)).toContain(
     'the whole disk Data of SQL01, and 2 min of other work',
   );
+  accepted(engine, 'healEverything', {});
+  wait(engine, 20 * MINUTE);
+  expect(answer(engine, 'replica', { vm })).toMatchObject({
+    summary: expect.stringContaining('A failback brings back Data of SQL01') as unknown,
+  });
+  followPlans(engine);
+  expect(engine.world.vms[vm].disks).toHaveLength(2);
 });
 
 it('given a disconnected replica, when its site is lost, then the plan offers to fail over and connect it', () => {

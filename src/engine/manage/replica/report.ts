@@ -15,7 +15,7 @@ import { settingsOf } from './enable.ts';
 import { holderOf, whyText, type Replicated } from './ends.ts';
 import { clockIn, logNow, replicatedIn } from './record.ts';
 import { pendingMB } from './stages.ts';
-import { stakesOf } from './stakes.ts';
+import { disksLeft, stakesOf } from './stakes.ts';
 
 const reportOf = (world: ReadWorld, vm: Replicated): ReplicaReport => {
   const { replica } = vm;
@@ -47,6 +47,7 @@ const reportOf = (world: ReadWorld, vm: Replicated): ReplicaReport => {
   const summary = summaryText(report, {
     ...positionOf(vm),
     why: obstacle?.why ?? null,
+    disksLeft: replica.isAway && !replica.removedAt ? disksLeft(vm) : [],
     isRemoved: replica.removedAt !== undefined,
     endsAt: stepEndsAt({ ...replica, log }),
     isReached: holderOf(world, replica) !== null,

@@ -18,33 +18,35 @@ const failoverText = ({ name }: Replicated, loss: CopyLoss | undefined): string 
   loss ? sentences(losesAnything(loss) && `${name} would lose ${lossText(loss)}.`, cutOffText(loss)) : '';
 
 const cancelText = (world: ReadWorld, vm: Replicated): string => {
-  const { stage, lastFailover } = vm.replica;
+  const { stage, former, lastFailover } = vm.replica;
   if (stage !== 'failedOver') return '';
   const loss = {
     ...replicaFlaws(world, vm),
     workLostMs: Math.max(0, (vm.outage?.from ?? world.now) - lastFailover!.at),
   };
   return sentences(
-    holderOf(world, vm.replica) === null &&
-      `${vm.name} would be down, because its former primary cannot start.`,
+    holderOf(world, vm.replica) === null
+      ? `${vm.name} would be down, because its former primary cannot start.`
+      : former!.runsSince === null && !former!.restarts && `${vm.name} would be off until you start it.`,
     losesAnything(loss) && `${vm.name} would lose ${lossText(loss)}.`,
   );
 };
 
-const deletionText = (vm: Replicated): string => {
-  const { machine, former, lastFailover } = vm.replica;
-  const left = machine.disks
+/** The disks that only the other copy has. A reversal leaves them alone. */
+export const disksLeft = (vm: Replicated): string[] => {
+  const { machine } = vm.replica;
+  return machine.disks
     .filter((disk) => !twinOf(vm, disk))
     .map((disk) => `${diskName({ ...vm, ...machine }, disk)} of ${vm.name}`);
-  return sentences(
-    left.length > 0 && `Only the other copy has ${disksText(left)}.`,
-    former !== null &&
-      lastFailover!.workLostMs > 0 &&
-      `Only the former primary of ${vm.name} has the ${lossText({ workLostMs: lastFailover!.workLostMs })} that the failover lost.`,
-  );
 };
 
+const givenUpText = ({ name, replica: { former, lastFailover } }: Replicated): string =>
+  former !== null && lastFailover!.workLostMs > 0
+    ? `Only the former primary of ${name} has the ${lossText({ workLostMs: lastFailover!.workLostMs })} that the failover lost.`
+    : '';
+
 export const stakesOf = (world: ReadWorld, vm: Replicated): Record<Stake, string> => {
+  const left = disksLeft(vm);
   const latest = vm.replica.former === null ? pointsNow(world, vm).at(0) : undefined;
   return {
     plannedFailover: failoverText(vm, latest && { ...latest, workLostMs: 0 }),
@@ -52,6 +54,10 @@ export const stakesOf = (world: ReadWorld, vm: Replicated): Record<Stake, string
       ? `From the latest recovery point: ${failoverText(vm, latest) || 'no work would be lost.'}`
       : '',
     cancelFailover: cancelText(world, vm),
-    deleteOtherCopy: deletionText(vm),
+    markAsReplica: givenUpText(vm),
+    deleteOtherCopy: sentences(
+      left.length > 0 && `Only the other copy has ${disksText(left)}.`,
+      givenUpText(vm),
+    ),
   };
 };

@@ -159,7 +159,7 @@ export const topicsOf = (finding: Finding): string[] =>
   finding.kind === 'replica'
     ? finding.vms.map(
         (vm) =>
-          `${vm}/${finding.why === 'twoCopies' || finding.why === 'lacksDisks' ? finding.why : 'replica'}`,
+          `${vm}/${['twoCopies', 'lacksDisks', 'leftDisks'].includes(finding.why) ? finding.why : 'replica'}`,
       )
     : 'luns' in finding
       ? finding.luns

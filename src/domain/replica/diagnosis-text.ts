@@ -13,7 +13,7 @@ export type ReplicaFinding = {
   kind: 'replica';
   vms: VmId[];
   /** Hyper-V does not count a missing disk against the health. */
-  why: ReplicaTrouble | 'lacksDisks';
+  why: ReplicaTrouble | 'lacksDisks' | 'leftDisks';
   missingDisks?: readonly string[] | undefined;
   lastCopyAt: SimMs | null;
   until: SimMs | null;
@@ -43,7 +43,7 @@ export const replicaName = (vms: readonly VmId[], words: Pick<Words, 'nameOf'>):
 
 /** What a finding is about: after a failover, the other copy is no replica yet. */
 export const replicaSubject = ({ vms, why }: ReplicaFinding, words: Words): string => {
-  if (why === 'notReversed' || why === 'removed') return machinesText(vms, words);
+  if (why === 'notReversed' || why === 'removed' || why === 'leftDisks') return machinesText(vms, words);
   return why === 'twoCopies'
     ? `the former ${vms.length === 1 ? 'primary' : 'primaries'} of ${machinesText(vms, words)}`
     : replicaName(vms, words);
@@ -53,6 +53,11 @@ export const replicaLine = (
   { vms, why, lastCopyAt, until, missingDisks }: ReplicaFinding,
   { now }: Words,
 ): Predicate => {
+  if (why === 'leftDisks')
+    return withDetail(
+      `${verbsFor(vms.length, {}).is} incomplete`,
+      `the failover left ${disksText(missingDisks!)} behind`,
+    );
   if (why === 'lacksDisks')
     return withDetail(
       `${verbsFor(vms.length, {}).is} incomplete`,

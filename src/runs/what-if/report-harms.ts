@@ -2,6 +2,7 @@
 import type { Fact } from '../../domain/facts.ts';
 import type { VmId } from '../../domain/ids.ts';
 import { worstFirst } from '../../domain/importance.ts';
+import { diskName } from '../../domain/machines/disk-places.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
 import { outageCause } from '../../domain/outages/outage-cause.ts';
 import type { Harm } from '../../domain/outages/report.ts';
@@ -61,9 +62,20 @@ const lostBy = ({ kind, ids, data }: Fact, world: World): Lost | undefined => {
   }
 };
 
+/** A failback finds the disks that the failover left behind. */
+const forgetReturnedDisks = (losses: readonly Loss[], vm: World['vms'][string]): void => {
+  const isGone = (label: string) => !vm.disks.some((disk) => label.startsWith(`${diskName(vm, disk)} of `));
+  for (const loss of losses) {
+    if (loss.fact?.kind !== 'replicaFailedOver' || loss.vms[0] !== vm.id) continue;
+    const gone = loss.missingDisks?.filter(isGone);
+    loss.missingDisks = gone?.length ? gone : undefined;
+  }
+};
+
 /** Call it in the instant of the event: the records keep only the last loss. */
 export const noteLoss = (losses: Loss[], fact: Fact, world: World): void => {
   const lost = lostBy(fact, world);
+  if (fact.kind === 'replicaFailedOver') forgetReturnedDisks(losses, world.vms[fact.ids.vm!]);
   if (lost) losses.push({ ...lost, fact });
   if (fact.kind !== 'replicaFailoverChanged' || fact.data!.what !== 'canceled') return;
   // The primary has its work again, and what was written to the replica is discarded.

@@ -17,7 +17,10 @@ const isWeakened = ({ pool }: ReadWorld['arrays'][string]): boolean =>
   (pool.gaps.length > 0 || pool.servers.some(({ maintenance }) => maintenance !== null));
 
 const TESTS: { [K in Table]: Test<K> } = {
-  vms: (vm) => !isServing(vm) || Boolean(vm.replica?.trouble) || lacksDisks(vm),
+  vms: (vm) =>
+    !isServing(vm) ||
+    Boolean(vm.replica?.trouble ?? vm.replica?.lastFailover?.missingDisks) ||
+    lacksDisks(vm),
   luns: ({ frozen, lost, stolen, maintenance, unreachableFrom, access, inPool }) =>
     inPool?.state === 'lost' ||
     frozen !== null ||

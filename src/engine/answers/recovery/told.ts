@@ -15,7 +15,7 @@ import { toldWarnings } from '../../../domain/diagnosis/told-warnings.ts';
 import { idOf } from '../../../domain/diagnosis/warnings.ts';
 import { sentences } from '../../../domain/diagnosis/wording.ts';
 import { faultValues, isAmount, isTarget } from '../../../domain/faults.ts';
-import type { AnyId, VmId } from '../../../domain/ids.ts';
+import type { AnyId, ArrayId, VmId } from '../../../domain/ids.ts';
 import { isServing } from '../../../domain/machines/vm-status.ts';
 import type { NameOf } from '../../../domain/outages/fact-text.ts';
 import {
@@ -45,6 +45,14 @@ import { mayNeed } from './plays.ts';
 import { withProtection } from './protection.ts';
 import { Rehearsal } from './rehearsal.ts';
 import { wayHomeIn, wayHomeText } from './way-home.ts';
+
+/** The former source still has the work that a forced failover lost. */
+const overwriteText = ({ arrays }: World, array: ArrayId): string => {
+  const { to, takenOver } = arrays[array].replication ?? {};
+  return takenOver?.workLostMs && !arrays[to!].dataLost
+    ? `Resynchronizing overwrites the ${lossText({ workLostMs: takenOver.workLostMs })} that only ${arrays[to!].name} still has.`
+    : '';
+};
 
 /** A start or a new attempt would be accepted while a fault is still in the way, but it would only fail. */
 const isReady = (world: World, step: AnyStep, steps: readonly AnyStep[]): boolean => {
@@ -143,6 +151,7 @@ export function* toldPlan(world: World): Sliced<ToldPlan> {
     mendedAt: home?.normalAt ?? protection.mendedAt,
     disturbed: home?.vms ?? protection.disturbed,
     outlook: sentences(
+      ...steps.map((step) => step.name === 'resyncReplication' && overwriteText(world, step.args.array)),
       seen && outlookText(seen, words),
       home && wayHomeText(home, words),
       failover && failover.text,

@@ -50,6 +50,9 @@ it('given a disk that was added later, then the warning, the plan and the event 
   expect(answer(engine, 'replica', { vm })).toMatchObject({
     summary: expect.stringContaining('A failback brings back Data of SQL01') as unknown,
   });
+  expect(JSON.stringify(answer(engine, 'diagnosis', {}).warnings)).toContain(
+    'left the whole disk Data of SQL01 behind',
+  );
   followPlans(engine);
   expect(engine.world.vms[vm].disks).toHaveLength(2);
 });

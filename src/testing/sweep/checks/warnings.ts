@@ -162,6 +162,9 @@ const readRecords = (world: World): string[] =>
         disks.some((disk) => replica.machine.disks.every((it) => placeOf(it) !== placeOf(disk))) &&
         `${id} disks`,
     ),
+    ...Object.values(world.vms).map(
+      ({ id, replica }) => replica?.lastFailover?.missingDisks !== undefined && `${id} left`,
+    ),
     ...Object.values(world.vms).map(({ id, replica }) =>
       typeof replica?.former?.runsSince === 'number'
         ? `${id} twice`
@@ -209,7 +212,8 @@ const linesOf = (it: Warning): string[] => {
   if (it.kind === 'array' || it.kind === 'pool') return [`${it.array} array`];
   if (it.kind === 'replica')
     return it.vms.map(
-      (vm) => `${vm} ${it.why === 'twoCopies' ? 'twice' : it.why === 'lacksDisks' ? 'disks' : 'replica'}`,
+      (vm) =>
+        `${vm} ${it.why === 'twoCopies' ? 'twice' : it.why === 'lacksDisks' ? 'disks' : it.why === 'leftDisks' ? 'left' : 'replica'}`,
     );
   if (it.kind === 'poolFull') return [`${it.array} full`];
   if (it.kind === 'noCopy') return [`${it.array} copy`];

@@ -6,7 +6,7 @@ import type { Warning, WarningAction } from '../../../../domain/diagnosis/warnin
 import type { VmId } from '../../../../domain/ids.ts';
 import { isUntold, type ReplicaTrouble } from '../../../../domain/replica/replica.ts';
 import { stepEndsAt } from '../../../../domain/replica/standing.ts';
-import { joinedFlaws, joinedLoss } from '../../../../domain/replication/loss.ts';
+import { joinedLoss } from '../../../../domain/replication/loss.ts';
 import type { SimMs } from '../../../../domain/units.ts';
 import type { ReadWorld } from '../../../kernel/context.ts';
 import { pointsNow, replicaFlaws } from '../../../manage/copy-loss.ts';
@@ -110,13 +110,23 @@ const warningFor = (world: ReadWorld, why: ReplicaTrouble, all: readonly Replica
   });
 };
 
-const incompleteAmong = (world: ReadWorld, vms: readonly Replicated[]): Warning[] => {
-  const some = vms.filter(lacksDisks);
-  const { missingDisks } = joinedFlaws(some.map((vm) => replicaFlaws(world, vm)));
+const DISKS = {
+  lacksDisks: (world: ReadWorld, vm: Replicated) =>
+    lacksDisks(vm) ? replicaFlaws(world, vm).missingDisks! : [],
+  leftDisks: (_: ReadWorld, { replica }: Replicated) => replica.lastFailover?.missingDisks ?? [],
+};
+
+const incompleteAmong = (
+  world: ReadWorld,
+  vms: readonly Replicated[],
+  why: keyof typeof DISKS,
+): Warning[] => {
+  const some = vms.filter((vm) => DISKS[why](world, vm).length > 0);
+  const missingDisks = some.flatMap((vm) => DISKS[why](world, vm));
   const finding: ReplicaFinding = {
     kind: 'replica',
     vms: some.map(({ id }) => id),
-    why: 'lacksDisks',
+    why,
     missingDisks,
     lastCopyAt: null,
     until: null,
@@ -130,7 +140,7 @@ export const replicaWarnings = (world: ReadWorld, ids: readonly VmId[]): Warning
   const troubled = ids.map((id) => world.vms[id]).filter(isReplicated);
   return [...Map.groupBy(troubled, ({ replica }) => replica.trouble)]
     .flatMap(([why, all]) => (why === null ? [] : warningFor(world, why, all)))
-    .concat(incompleteAmong(world, troubled));
+    .concat(incompleteAmong(world, troubled, 'leftDisks'), incompleteAmong(world, troubled, 'lacksDisks'));
 };
 
 const OF_STORAGE: ReadonlySet<string> = new Set(['array', 'pool', 'lun', 'noPath', 'configuration']);

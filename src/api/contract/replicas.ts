@@ -219,7 +219,7 @@ const report = z
     stakes: z
       .record(z.enum(STAKES), z.string())
       .optional()
-      .meta({ description: 'What each of these actions would give up now' }),
+      .meta({ description: 'What each of these actions would lose now' }),
   })
   .meta({ id: 'ReplicaReport' }) satisfies z.ZodType<ReplicaReport>;
 

@@ -189,8 +189,11 @@ export const workSince = ({ lastWriteAt, idle = [] }: ReplicaLog, pointAt: SimMs
     Math.max(0, lastWriteAt - pointAt),
   );
 
+/** A restart does not interrupt the stretch of work that a copy lacks. */
+const RESTART_MS = 15 * MINUTE;
+
 /** For a log that is up to the instant at which its primary writes again. */
 export const idleUntilNow = ({ idle = [], lastWriteAt, lastCopyAt, at }: ReplicaLog): ReplicaLog['idle'] =>
   [...idle, { from: Math.max(lastWriteAt, idle.at(-1)?.to ?? lastWriteAt), to: at }].filter(
-    ({ from, to }) => to > from && to > (lastCopyAt ?? at) - MOST_RECOVERY_POINTS * HOUR,
+    ({ from, to }) => to - from > RESTART_MS && to > (lastCopyAt ?? at) - MOST_RECOVERY_POINTS * HOUR,
   );

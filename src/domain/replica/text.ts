@@ -3,7 +3,7 @@ import { formatDuration, formatMB } from '../../format/format.ts';
 import { sentences } from '../diagnosis/wording.ts';
 import { cutOffText, leftBehindText, lossText } from '../replication/loss.ts';
 import { listed } from '../text/listed.ts';
-import { MINUTE, type SimMs } from '../units.ts';
+import type { SimMs } from '../units.ts';
 import { isUntold, type Replica, type ReplicaObstacle, type ReplicaReport } from './replica.ts';
 import { USUAL_WINDOW } from './standing.ts';
 
@@ -64,6 +64,9 @@ const progressText = ({ at }: Report, { stage, endsAt }: Circumstances): string 
     : `At the present rate, the rest is sent in ${left}.`;
 };
 
+const timeText = (minute: number): string =>
+  [Math.floor(minute / 60), minute % 60].map((it) => String(it).padStart(2, '0')).join(':');
+
 const troubleText = (
   { trouble, autoResynchronize, resyncFromMinute = USUAL_WINDOW.from }: Report,
   it: Circumstances,
@@ -82,7 +85,7 @@ const troubleText = (
         : `Replication failed, because a disk of the replica was too small. ${next}`;
     case 'needsResync':
       return autoResynchronize && it.paused === null && it.why === null
-        ? `Nothing is sent until the replica is resynchronized, which starts automatically at ${new Date(resyncFromMinute * MINUTE).toISOString().slice(11, 16)}.`
+        ? `Nothing is sent until the replica is resynchronized, which starts automatically at ${timeText(resyncFromMinute)}.`
         : `The replica must be resynchronized${it.paused === null ? '' : ' by hand, because replication is stopped'}.`;
     case 'interrupted':
       return it.why === 'primary' ? '' : 'Hyper-V keeps trying.';

@@ -31,9 +31,14 @@ export const versionOfLun = (world: ReadWorld, id: LunId): ClusterOs | undefined
     : world.clusters[cluster].os;
 };
 
+/** Our model of the room that a file needs to grow once more. Released drills count on a pause with 100 MB free. */
+const GROWTH_STEP_MB = 128;
+
 /** From 2016, Hyper-V no longer keeps a margin, and acts only when a write fails (R-1363). */
 export const fullBelowMB = (world: ReadWorld, id: LunId): number =>
-  can(versionOfLun(world, id), 'pausesOnlyWriting') && world.luns[id].vms.length > 0 ? 1 : PAUSE_BELOW_MB;
+  can(versionOfLun(world, id), 'pausesOnlyWriting') && world.luns[id].vms.length > 0
+    ? GROWTH_STEP_MB
+    : PAUSE_BELOW_MB;
 
 export const levelOf = (world: ReadWorld, id: LunId, free: number): Lun['space'] =>
   free >= WARN_BELOW_MB ? 'enough' : free < fullBelowMB(world, id) ? 'critical' : 'low';

@@ -34,8 +34,8 @@ const who = (names: readonly string[], all?: number): string => {
 
 const harmText = ({ importance, names, ms, cause, missingDisks, isOpen }: Harm, all?: number): string => {
   const subject = who(names, all);
-  const isOwn = cause.startsWith(`${subject} `) && !cause.includes(' and ');
-  const after = cause && ` after ${isOwn ? cause.replace(subject, 'it') : cause}`;
+
+  const after = cause && ` after ${cause}`;
   if (importance === 'stillDown') return `${subject} ${is(names)} still down${after}`;
   if (importance === 'workLost')
     return missingDisks && names.length > 1

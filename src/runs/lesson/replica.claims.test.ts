@@ -84,11 +84,7 @@ checkClaims('hyper-v-replica', [
         .sees({ vm, replication: 'WaitingForStartResynchronize' })
         .wait(2 * MINUTE)
         .sees({ vm, replication: 'Resynchronizing' });
-      atFive()
-        .act(FIRE)
-        .wait(MINUTE)
-        .act(UNPLANNED)
-        .sees({ vm, workLost: '>=6h50m' }, { vm, workLost: '<=7h' });
+      atFive().act(FIRE).wait(MINUTE).act(UNPLANNED).sees({ vm, workLost: '7h' });
     },
   ),
 ]);

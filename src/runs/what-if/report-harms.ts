@@ -2,10 +2,11 @@
 import type { Fact } from '../../domain/facts.ts';
 import type { VmId } from '../../domain/ids.ts';
 import { worstFirst } from '../../domain/importance.ts';
-import { diskName } from '../../domain/machines/disk-places.ts';
+import { placeOf } from '../../domain/machines/disk-places.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
 import { outageCause } from '../../domain/outages/outage-cause.ts';
 import type { Harm } from '../../domain/outages/report.ts';
+import { twinOf } from '../../domain/replica/disks.ts';
 import { joinedLoss, losesAnything, type CopyLoss } from '../../domain/replication/loss.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { rootOf } from '../../engine/answers/incident-list.ts';
@@ -21,7 +22,7 @@ import { warningsIn } from '../../engine/answers/diagnosis/warnings/warnings.ts'
 const LONGEST_CAUSE = 90;
 
 export type Counted = VmOutage & { ms: SimMs };
-type Lost = CopyLoss & { vms: readonly VmId[] };
+type Lost = CopyLoss & { vms: readonly VmId[]; places?: string[] | undefined };
 export type Loss = Lost & { fact?: Fact };
 
 /** How long users have worked with a virtual machine since an instant. */
@@ -32,13 +33,22 @@ const workSince = ({ outages, vms, now }: World, vm: VmId, since: SimMs): SimMs 
   return now - start - sumOf(own, ({ from, to }) => Math.max(0, (to ?? now) - Math.max(from, start)));
 };
 
+/** Where the disks are attached that only the other copy has. */
+const placesLeft = (vm: World['vms'][string]) =>
+  vm.replica?.machine.disks.filter((disk) => !twinOf(vm, disk)).map((disk) => placeOf(disk));
+
 const lostBy = ({ kind, ids, data }: Fact, world: World): Lost | undefined => {
   const [vm, workLostMs] = [ids.vm!, Number(data?.workLostMs)];
   switch (kind) {
     case 'backupRestored':
       return { vms: [vm], workLostMs };
     case 'replicaFailedOver':
-      return { vms: [vm], workLostMs, missingDisks: world.vms[vm].replica?.lastFailover?.missingDisks };
+      return {
+        vms: [vm],
+        workLostMs,
+        missingDisks: world.vms[vm].replica?.lastFailover?.missingDisks,
+        places: placesLeft(world.vms[vm]),
+      };
     case 'checkpointRestored': {
       const { checkpoints, checkpoint } = world.vms[vm];
       return {
@@ -64,11 +74,10 @@ const lostBy = ({ kind, ids, data }: Fact, world: World): Lost | undefined => {
 
 /** A failback finds the disks that the failover left behind. */
 const forgetReturnedDisks = (losses: readonly Loss[], vm: World['vms'][string]): void => {
-  const isGone = (label: string) => !vm.disks.some((disk) => label.startsWith(`${diskName(vm, disk)} of `));
   for (const loss of losses) {
     if (loss.fact?.kind !== 'replicaFailedOver' || loss.vms[0] !== vm.id) continue;
-    const gone = loss.missingDisks?.filter(isGone);
-    loss.missingDisks = gone?.length ? gone : undefined;
+    if (loss.places?.every((place) => vm.disks.some((disk) => placeOf(disk) === place)))
+      loss.missingDisks = undefined;
   }
 };
 

@@ -95,10 +95,11 @@ export const unprotectedIn = (world: World, failures: readonly VmOutage[]): Rema
     some
       .map((it) => warningLine(it, words))
       .sort(worstFirst)
-      .map(({ name, text }) => {
-        const [state, ...rest] = `${text}.`.split(/(?<=:) /);
-        return { title: `${capitalized(name)} ${state}`, detail: rest.join(' ') };
-      });
+      .map(({ name, text, gist, detail }) =>
+        gist && detail
+          ? { title: `${capitalized(name)} ${gist}:`, detail: `${detail}.` }
+          : { title: `${capitalized(name)} ${text}.`, detail: '' },
+      );
   const all = [
     ...open.slice(0, 1),
     ...linesOf(warnings.filter(({ kind }) => OF_COPIES.has(kind))),

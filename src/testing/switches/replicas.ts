@@ -126,7 +126,7 @@ export const REPLICA_SWITCHES: readonly SwitchedOff[] = [
     'R-1813',
     'a failover cannot be canceled',
     'a-failover-goes-to-an-hourly-recovery-point',
-    ['manage/replica/failover.ts', 'turnBack'],
+    ['manage/replica/cancel.ts', 'turnBack'],
     idle,
   ),
   off(
@@ -161,7 +161,13 @@ const afterLoss = (lab: Lab) => {
 
 export const REPLICA_CHECKS: readonly Checked[] = [
   {
-    ...off('R-1820', 'every copy is whole', ENDS, ['manage/copy-loss.ts', 'replicaFlaws'], always({})),
+    ...off(
+      'R-1820',
+      'every copy is whole',
+      ENDS,
+      ['../domain/replication/loss.ts', 'joinedFlaws'],
+      always({}),
+    ),
     check: (lab) => {
       const engine = afterLoss(lab);
       engine.order('configureVmReplication', { vm: 'vm:1', connected: false });

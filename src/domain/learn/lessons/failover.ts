@@ -97,7 +97,7 @@ export const quickAndLiveMigration: Lesson = {
       task: `Move VM-SQL01 while its users work.
 
 - Right-click *VM-SQL01* in the list, and choose *Connect*. Type a line into its note, and do not save it.
-- Right-click *VM-SQL01* again, and choose *Migrate*, then *Live migrate*.
+- Right-click *VM-SQL01* in the list again, and choose *Migrate*, then *Live migrate*.
 - Choose any other node, and confirm. The stars show how much room a node has.`,
       command: 'Move-ClusterVirtualMachineRole VM-SQL01 -Node HVNODE03 -MigrationType Live',
       startsAt: { view: 'virtual-machines', object: 'VM-SQL01' },

@@ -5,7 +5,6 @@ import type { RepairObject } from '../../../domain/learn/repairs.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
 import { MINUTE, type SimMs } from '../../../domain/units.ts';
 import { vmHost } from '../../../domain/machines/vm-status.ts';
-import { fullBelowMB } from '../../../engine/hardware/lun-space.ts';
 import type { World } from '../../../engine/kernel/world.ts';
 
 /** `minutes` is the time of the repair; null: an action of the console helps. `sign` is what the console shows of it. */
@@ -84,7 +83,7 @@ const ofNetwork = (world: World, host: HostId): NightFault[] => {
 const ofStorage = (world: World, host: HostId, [lun]: Vm['luns']): NightFault[] =>
   lun
     ? [
-        { kind: 'lunFill', lun, freeMB: Math.min(100, fullBelowMB(world, lun) - 1) },
+        { kind: 'lunFill', lun, freeMB: 100 },
         { kind: 'lunLost', lun },
         { kind: 'hostStorageLoss', host },
         { kind: 'arrayDown', array: world.luns[lun].array },

@@ -174,7 +174,8 @@ const TRIES = 5;
 
 export const untrueDialogWarnings = (given: Engine, dice: Dice): string[] => {
   const engine = withoutChance(given);
-  const openers = dice.pick([FORMS, JOBS]);
+  // A random job needs a virtual machine to draw.
+  const openers = Object.keys(engine.world.vms).length === 0 ? FORMS : dice.pick([FORMS, JOBS]);
   for (let tries = 0; tries < TRIES; tries += 1) {
     const dialog = dice.pick(openers)(engine, dice);
     const untrue = dialog && comparedWarnings(engine, dialog);

@@ -117,7 +117,7 @@ describe('given the loss of site A at 10:30 and a decision of 15 min', () => {
   it('with a snapshot every hour, then the headline and Why tell the work lost as a time', () => {
     const lab = disaster(replicated({ kind: 'scheduled', intervalMinutes: 60 }));
     const told = /30 min of work was lost\.(?! Users could work)/;
-    expect(lab.headline().sentence).toMatch(told);
+    expect(lab.headline().sentence).toBe('The failover to Site B lost 30 min of work.');
     expect(lab.advice('vm:4').join(' ')).toMatch(told);
   });
 

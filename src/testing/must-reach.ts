@@ -16,6 +16,10 @@ import type { Tally } from '../engine/testing/tally.ts';
 const NEVER_REFUSED: readonly RefusalCode[] = [
   // Only Stop-ClusterNode asks to keep quorum.
   'stop-costs-quorum',
+  // Notes have a property of their own.
+  'guest-takes-no-input',
+  'note-too-long',
+  'note-waits-for-disk',
   // They name only what is there, with letters that the catalogue allows, and each node once.
   'unknown-vm',
   'unknown-host',
@@ -129,7 +133,7 @@ const NEVER_TOLD: readonly FactName[] = [
   'nodeCleared',
 ];
 
-const NEVER_GIVEN: readonly CommandName[] = [...REDESIGNS, 'clearNode'];
+const NEVER_GIVEN: readonly CommandName[] = [...REDESIGNS, 'clearNode', 'writeNote', 'saveNote'];
 
 const SELDOM_REFUSED: readonly RefusalCode[] = [
   'witness-is-shared-volume',

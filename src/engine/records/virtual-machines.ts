@@ -104,8 +104,9 @@ export const newCheckpoint = (
   files: given.files,
   memory: given.memory,
   deleted: given.deleted ?? false,
-  ...(given.hardware && { hardware: given.hardware }),
   ...(given.inside && { inside: given.inside }),
+  // Last, because it is set later, and the hash follows the order of the fields.
+  ...(given.hardware && { hardware: given.hardware }),
 });
 
 export const newOutage = (given: Given<Outage, 'from' | 'planned' | 'because'>): Outage => ({

@@ -4,10 +4,10 @@ import type { AnyStep, ToldPlan } from './recovery-plan.ts';
 type Flagged = AnyStep & { flags?: object };
 
 const apart = (step: AnyStep): Flagged => {
-  const { flags, args = [] } = Object.groupBy(Object.entries(step.args), ([, value]) =>
-    typeof value === 'boolean' ? 'flags' : 'args',
-  );
-  return flags
+  const all = Object.entries(step.args);
+  const flags = all.filter(([, value]) => typeof value === 'boolean');
+  const args = all.filter((it) => !flags.includes(it));
+  return flags.length > 0
     ? ({ ...step, args: Object.fromEntries(args), flags: Object.fromEntries(flags) } as Flagged)
     : step;
 };

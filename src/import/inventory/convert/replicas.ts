@@ -117,9 +117,8 @@ const toAssumed = (primaries: readonly Primary[], parts: readonly Part[], notes:
 /** An assumed server is in a part of its own, which `parts` lacks. */
 export const replicationsOf = (parts: readonly Part[], { notes }: Context): Replication[] => {
   const primaries = parts.flatMap((part) => primariesIn(part, parts, notes));
-  const { listed = [], others = [] } = Object.groupBy(primaries, ({ given }) =>
-    given.isListed ? 'listed' : 'others',
-  );
+  const listed = primaries.filter(({ given }) => given.isListed);
+  const others = primaries.filter(({ given }) => !given.isListed);
   return [...toListed(listed, parts, notes), ...toAssumed(others, parts, notes)];
 };
 

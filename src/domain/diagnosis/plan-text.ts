@@ -380,10 +380,8 @@ const endingOf = (plan: WholePlan) => {
   const { at, steps, awaited, leftAlone, keptDown, protection } = plan;
   const { mended, mendedAt, left, unended, isNearThreshold } = protection;
   const hasSteps = steps.length + protection.steps.length > 0;
-  const { true: intended = [], false: stuck = [] } = Object.groupBy(
-    left,
-    ({ isIntended }) => `${isIntended}`,
-  );
+  const intended = left.filter(({ isIntended }) => isIntended);
+  const stuck = left.filter(({ isIntended }) => !isIntended);
   const witnesses = hasSteps ? stuck.filter(awaitsAttempt) : [];
   const lasting = stuck.filter((it) => !witnesses.includes(it) && !isRepair(it));
   const restores =

@@ -1,0 +1,123 @@
+/** The one recommendation: the cheapest design that meets the targets. Failure rates play no part in it. */
+
+import { MINUTE } from '../units.ts';
+import { type Cells, cellsOf, missedIn } from './judge.ts';
+import type { Bill, Candidate, DesignTable, Family } from './table.ts';
+import { type Row, ROWS, TARGET_STEPS, type Targets } from './targets.ts';
+
+export type Wishes = { targets: Targets | null; alreadyOwned: boolean };
+
+export type ColumnKey = Family | 'yours' | 'fixed' | 'stay' | 'sameHosts' | 'newHosts';
+
+/** Show its `name` and `caption`: those of the design do not know what is owned. */
+export type Column = {
+  key: ColumnKey;
+  name: string;
+  caption: string;
+  design: Candidate;
+  bill: Bill;
+  cells: Cells;
+  missed: Row[];
+};
+
+/** Nothing is recommended, closest or fixed until there are targets and the table is complete. */
+export type Recommendation = Wishes &
+  Omit<DesignTable, 'designs'> & {
+    /** Each shows the cheapest of its designs with the fewest misses. */
+    columns: Column[];
+    /** Every design, also those that no column shows. */
+    all: Column[];
+    /** The open datacenter, and the same with the cheapest fixes that gain the most targets, if any do. */
+    yours: Column;
+    fixed: Column | null;
+    recommended: Column | null;
+    /** If no design meets the targets: the closest one, and the strictest changes of them that it would meet. */
+    closest: Column | null;
+    attainable: Partial<Targets> | null;
+  };
+
+const LAYOUTS = {
+  bought: ['host', 'standby', 'cluster', 'replica', 'yours'],
+  owned: ['yours', 'fixed', 'host', 'standby', 'cluster', 'replica'],
+  vmware: ['stay', 'sameHosts', 'newHosts'],
+} satisfies Record<string, ColumnKey[]>;
+type Layout = keyof typeof LAYOUTS;
+
+const MOST_COLUMNS = 5;
+
+const headOf = (design: Candidate, layout: Layout): Pick<Column, 'key' | 'name' | 'caption'> => {
+  const { source, family, name, caption } = design;
+  if (layout === 'vmware') {
+    if (design.staysOnVmware) return { key: 'stay', name: 'Stay on VMware', caption };
+    return source.kind === 'new'
+      ? { key: 'newHosts', name: 'Move, new hosts', caption: `${name}, ${caption}` }
+      : { key: 'sameHosts', name: 'Move, same hosts', caption };
+  }
+  if (layout === 'bought') return { key: source.kind === 'open' ? 'yours' : family, name, caption };
+  if (source.kind === 'open')
+    return { key: 'yours', name: 'Yours, unchanged', caption: 'Running costs only' };
+  return source.kind === 'fixed'
+    ? { key: 'fixed', name, caption }
+    : { key: family, name, caption: `New, ${caption}` };
+};
+
+/** Of equal ones the first, so that nothing replaces the open datacenter without a gain. */
+const bestOf = (columns: readonly Column[]): Column | null =>
+  columns.toSorted((a, b) => a.missed.length - b.missed.length || a.bill.total - b.bill.total).at(0) ?? null;
+
+const shownOf = (all: readonly Column[], layout: Layout): Column[] => {
+  const useful = all.filter(({ key, missed }) => key !== 'fixed' || missed.length < all[0].missed.length);
+  const columns = LAYOUTS[layout].flatMap((key) => bestOf(useful.filter((one) => one.key === key)) ?? []);
+  const dropped = bestOf(all)!.key === 'host' ? 'standby' : 'host';
+  return columns.length > MOST_COLUMNS ? columns.filter(({ key }) => key !== dropped) : columns;
+};
+
+const stepFor = (ms: number | null): number | null =>
+  TARGET_STEPS.find((minutes) => ms !== null && minutes * MINUTE >= ms) ?? null;
+
+const attainableBy = ({ cells, missed }: Column): Partial<Targets> => {
+  const eased: Partial<Targets> = {};
+  for (const row of missed) {
+    const { downtimeMs, isTooLong } = cells[row]!;
+    if (isTooLong || downtimeMs === null) eased[`${row}Minutes`] = stepFor(downtimeMs);
+  }
+  const lost = ROWS.flatMap((row) => (cells[row]!.losesTooMuch ? cells[row]!.lostWorkMs : []));
+  return lost.length > 0 ? { ...eased, lostWorkMinutes: stepFor(Math.max(...lost)) } : eased;
+};
+
+/** The target, in minutes, that the worst missed row would need. */
+const longestStep = ({ cells, missed }: Column): number =>
+  Math.max(...missed.map((row) => stepFor(cells[row]!.downtimeMs) ?? Number.MAX_SAFE_INTEGER));
+
+export const recommend = ({ designs, ...table }: DesignTable, wishes: Wishes): Recommendation => {
+  const { targets, alreadyOwned } = wishes;
+  const paid = alreadyOwned ? 'owned' : 'bought';
+  const layout = designs.some(({ staysOnVmware }) => staysOnVmware) ? 'vmware' : paid;
+  const all = designs.map((design): Column => {
+    const cells = cellsOf(design.outcomes, targets);
+    return { ...headOf(design, layout), design, bill: design.bills[paid], cells, missed: missedIn(cells) };
+  });
+  const [columns, [yours]] = [shownOf(all, layout), all];
+  const best = targets && table.isComplete ? bestOf(all) : null;
+  const recommended = best?.missed.length === 0 ? best : null;
+  const near =
+    best && !recommended ? columns.filter(({ missed }) => missed.length === best.missed.length) : [];
+  const closest =
+    near.toSorted((a, b) => longestStep(a) - longestStep(b) || a.bill.total - b.bill.total).at(0) ?? null;
+  const gaining = all.filter(
+    ({ design, missed }) =>
+      design.source.kind === 'fixed' && !design.staysOnVmware && missed.length < yours.missed.length,
+  );
+  return {
+    ...table,
+    targets,
+    alreadyOwned,
+    columns,
+    all,
+    yours,
+    fixed: best && bestOf(gaining),
+    recommended,
+    closest,
+    attainable: closest && attainableBy(closest),
+  };
+};

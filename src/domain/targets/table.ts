@@ -1,0 +1,92 @@
+/** The designs with their prices and played failures. Nothing here depends on the targets or on the cost of an hour. */
+
+import type { DesignName, DesignShape } from '../money/designs.ts';
+import type { FigureName } from '../money/money.ts';
+import type { Scenario } from '../scenario.ts';
+import type { Signal } from '../signal.ts';
+import type { SimMs } from '../units.ts';
+import type { Case, Cell, Trial, WeakPointsJob } from '../weak-points/analysis.ts';
+import type { Row } from './targets.ts';
+
+export const FAILURES = ['host', 'switch', 'storage', 'site', 'patching'] as const;
+export type FailureKind = (typeof FAILURES)[number];
+
+export const rowOf = (kind: FailureKind): Row => (kind === 'switch' ? 'host' : kind);
+
+/** What the worst single failure of a kind does to the machine that it hits hardest. */
+export type Outcome = {
+  kind: FailureKind;
+  /** Null: unknown, for the reason in `note`. */
+  downtimeMs: SimMs | null;
+  /** Saved work, in whichever failure of the kind loses most. */
+  lostWorkMs: SimMs;
+  /** The times for repair or reaction within `downtimeMs`. With any, it is marked as assumed. */
+  assumed: FigureName[];
+  /** How many machines go down. */
+  machines: number;
+  /** The outage costs as much as so many working hours without any machine, if it begins on a Tuesday morning. */
+  workingHours: number;
+  /** The cause in a few words, such as "one switch". */
+  note: string | null;
+  /** For the player of Risks, with the job of the design. Null if the design has nothing that can fail like this. */
+  shown: { failure: Case; cell: Cell } | null;
+};
+
+export type Outcomes = Record<FailureKind, Outcome>;
+
+export type BillLine = {
+  key: 'hosts' | 'storage' | 'network' | 'licenses' | 'setup' | 'subscription' | 'support' | 'running';
+  label: string;
+  now: number;
+  perYear: number;
+};
+
+/** Whole amounts. The lines add up to `now` and `perYear`, and those to the `total` of the term. */
+export type Bill = { now: number; perYear: number; total: number; lines: BillLine[] };
+
+/** The open datacenter, the same with fixes, or one with new hardware for the same machines. */
+export type Source = { kind: 'open' } | { kind: 'fixed'; trial: Trial } | { kind: 'new'; scenario: Scenario };
+
+/** `standby`: hosts without a cluster, with a second copy. `replica`: a cluster with a copy in another site. */
+export type Family = 'host' | 'standby' | 'cluster' | 'replica';
+
+export type Candidate = DesignName & {
+  id: string;
+  family: Family;
+  source: Source;
+  /** Below the name: "2×464 GB". */
+  caption: string;
+  /** Completes "Buy …", or with fixes "Add …": "a cluster of two nodes", "a second switch". */
+  purchase: string;
+  hosts: number;
+  hasCluster: boolean;
+  shape: DesignShape;
+  /** It keeps running on VMware. */
+  staysOnVmware?: true;
+  /** If all is bought, and if the open datacenter is already owned. */
+  bills: { bought: Bill; owned: Bill };
+  /** The share of the processors that is busy at the peak, after the loss of a host that others take over. */
+  busy: number;
+  /** What must hold besides, in whole sentences. */
+  caveats: string[];
+  /** Those that have been played so far. */
+  outcomes: Partial<Outcomes>;
+};
+
+/** The open datacenter comes first. Designs with fixes join later, when its failures are known. */
+export type DesignTable = {
+  currency: string;
+  years: number;
+  machines: number;
+  designs: Candidate[];
+  /** Outcomes, for a progress bar. */
+  played: number;
+  of: number;
+  isComplete: boolean;
+};
+
+/** `onTable` gets the prices first, and then the table so far. The answer is null without machines, and after `signal`. */
+export type PlayDesigns = (
+  job: WeakPointsJob,
+  watch: { onTable: (table: DesignTable) => void; signal: Signal },
+) => Promise<DesignTable | null>;

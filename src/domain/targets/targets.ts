@@ -1,0 +1,88 @@
+/** How long a company may be down, and how much work it may lose. See docs/cost.md. */
+
+/** `host` stands for a host or a switch. */
+export const ROWS = ['host', 'storage', 'site', 'patching'] as const;
+export type Row = (typeof ROWS)[number];
+
+export const ROW_LABELS: Record<Row, string> = {
+  host: 'Host or switch fails',
+  storage: 'Storage fails',
+  site: 'Site is lost',
+  patching: 'Patching',
+};
+
+export const TARGET_NAMES = [
+  'hostMinutes',
+  'storageMinutes',
+  'siteMinutes',
+  'patchingMinutes',
+  'lostWorkMinutes',
+] as const;
+export type TargetName = (typeof TARGET_NAMES)[number];
+
+/** Null accepts whatever happens. The limit for lost work holds in every row that is not accepted. */
+export type Targets = Record<TargetName, number | null>;
+
+export const PRESET_NAMES = ['basic', 'standard', 'critical'] as const;
+export type PresetName = (typeof PRESET_NAMES)[number];
+
+/** *Standard* stands for an ordinary cluster, so it rules out neither a single array nor quick migration. */
+export const PRESETS: Record<PresetName, { label: string; summary: string; targets: Targets }> = {
+  basic: {
+    label: 'Basic',
+    summary: 'We can wait a day',
+    targets: {
+      hostMinutes: 1_440,
+      storageMinutes: 1_440,
+      siteMinutes: null,
+      patchingMinutes: 60,
+      lostWorkMinutes: 1_440,
+    },
+  },
+  standard: {
+    label: 'Standard',
+    summary: 'Work must go on',
+    targets: {
+      hostMinutes: 15,
+      storageMinutes: 480,
+      siteMinutes: null,
+      patchingMinutes: 5,
+      lostWorkMinutes: 15,
+    },
+  },
+  critical: {
+    label: 'Critical',
+    summary: 'Even after a fire',
+    targets: {
+      hostMinutes: 15,
+      storageMinutes: 60,
+      siteMinutes: 60,
+      patchingMinutes: 0,
+      lostWorkMinutes: 15,
+    },
+  },
+};
+
+export const presetOf = (targets: Targets): PresetName | null =>
+  PRESET_NAMES.find((preset) =>
+    TARGET_NAMES.every((name) => PRESETS[preset].targets[name] === targets[name]),
+  ) ?? null;
+
+/** Thirty days, the longest repair that can be entered. */
+export const MOST_TARGET_MINUTES = 43_200;
+
+/** What a list offers beside *Accept*. A file may have any other value. */
+export const TARGET_STEPS = [0, 1, 5, 15, 30, 60, 120, 240, 480, 1_440, 2_880, 10_080, 20_160];
+
+const isTarget = (value: unknown): boolean =>
+  value === null || (typeof value === 'number' && value >= 0 && value <= MOST_TARGET_MINUTES);
+
+/** Returns the first target that makes no sense, or null. */
+export const targetProblem = (
+  targets: Partial<Record<TargetName, unknown>>,
+): { field: TargetName; reason: string } | null => {
+  const field = TARGET_NAMES.find((name) => !isTarget(targets[name]));
+  return field
+    ? { field, reason: 'A target must be from 0 to 43,200 minutes (30 days), or null to accept the risk.' }
+    : null;
+};

@@ -1,0 +1,164 @@
+/** The recommendation in words. Cost, Risks, the paper, the stories and the command line share them. */
+
+import { formatQuantity } from '../../format/format.ts';
+import { roughText } from '../money/amount-text.ts';
+import { downtimeText, FAILURE_PHRASES, targetText, timeText } from './cell-text.ts';
+import type { Judged } from './judge.ts';
+import type { Column, Recommendation } from './recommend.ts';
+import { type Row, ROWS } from './targets.ts';
+
+export type Verdict = { headline: string; detail: string };
+
+const capital = (text: string): string => text[0].toUpperCase() + text.slice(1);
+
+const playedIn = ({ cells }: Column): Judged[] => ROWS.flatMap((row) => cells[row] ?? []);
+
+/** Below the price of a column; empty without targets, and while its failures are played. */
+export const standingText = (column: Column, { targets, recommended, closest }: Recommendation): string => {
+  if (targets === null || playedIn(column).length < ROWS.length) return '';
+  if (column === recommended) return 'Recommended';
+  if (column.missed.length === 0) return 'Meets all';
+  return `${column === closest ? 'Closest. ' : ''}Misses ${column.missed.length}`;
+};
+
+/** The costliest outage that remains with a design. `phrase` is the subject of "… costs". */
+export const worstOutage = (column: Column, workingHour: number) => {
+  const outcome = playedIn(column)
+    .filter(({ downtimeMs }) => downtimeMs)
+    .toSorted((a, b) => b.workingHours - a.workingHours)
+    .at(0);
+  return outcome
+    ? { outcome, phrase: FAILURE_PHRASES[outcome.kind], cost: outcome.workingHours * workingHour }
+    : null;
+};
+
+const LOST: Record<Exclude<Row, 'patching'>, string> = {
+  host: 'a host',
+  storage: 'the storage',
+  site: 'the site',
+};
+
+/** Names the accepted failures that take machines down. */
+const acceptedText = ({ cells }: Column): string => {
+  const rows = ROWS.filter((row) => cells[row]?.status === 'accepted' && cells[row].downtimeMs !== 0);
+  const lost = rows.flatMap((row) => (row === 'patching' ? [] : LOST[row]));
+  const parts = [
+    lost.length > 0 && `losing ${lost.join(' or ')}`,
+    rows.includes('patching') && 'downtime for patching',
+  ];
+  return rows.length === 0 ? '' : ` You accept ${parts.filter(Boolean).join(', and ')}.`;
+};
+
+const paymentText = ({ bill: { now, perYear } }: Column, currency: string): string =>
+  `${now === 0 ? 'Nothing to buy' : roughText(now, currency)} now, then ${roughText(perYear, currency)} a year.`;
+
+/** Completes "No design …". */
+const unmetText = (cell: Judged, row: Row, { targets }: Recommendation): string => {
+  const [allowed, failure] = [targets![`${row}Minutes`], FAILURE_PHRASES[cell.kind]];
+  if (!cell.isTooLong) return `survives ${failure} with so little lost work`;
+  if (row === 'patching')
+    return `can be patched ${allowed === 0 ? 'without downtime' : `within ${targetText(allowed)}`}`;
+  return allowed === 0
+    ? `survives ${failure} without downtime`
+    : `recovers from ${failure} within ${targetText(allowed)}`;
+};
+
+/** "a host failure would stop all machines for about 9 h". */
+const harmText = (cell: Judged, all: number): string => {
+  const failure = FAILURE_PHRASES[cell.kind];
+  if (cell.downtimeMs === null) return `the result of ${failure} is unknown`;
+  if (!cell.isTooLong) return `${failure} would cost ${timeText(cell.lostWorkMs)} of work`;
+  const machines = cell.machines >= all ? 'all machines' : 'machines';
+  return `${failure} would stop ${machines} for ${downtimeText(cell, 'about ')}`;
+};
+
+const noDesign = (closest: Column, result: Recommendation): Verdict => {
+  const failsAlike = (row: Row) => {
+    const reason = closest.cells[row]!.isTooLong ? 'isTooLong' : 'losesTooMuch';
+    return result.all.every(({ cells }) => cells[row]![reason]);
+  };
+  const row = closest.missed.find(failsAlike);
+  const cell = closest.cells[row ?? closest.missed[0]]!;
+  return {
+    headline: `No design ${row ? unmetText(cell, row, result) : 'meets all your targets'}.`,
+    detail: `With ${closest.design.phrase}, ${harmText(cell, result.machines)}.`,
+  };
+};
+
+/** The label of the link that applies `attainable`. */
+export const attainableText = ({ attainable }: Recommendation): string | null => {
+  const eased = Object.values(attainable ?? {});
+  if (eased.length !== 1) return attainable && `Ease ${eased.length} targets`;
+  return eased[0] === null ? 'Accept this risk' : `Allow ${targetText(eased[0])}`;
+};
+
+const platformText = (best: Column, { columns, currency }: Recommendation): string => {
+  const stays = best.key === 'stay';
+  const others = columns.filter(({ key, missed }) => (key === 'stay') !== stays && missed.length === 0);
+  const choice = stays ? 'Staying on VMware' : 'Moving to Hyper-V';
+  if (others.length === 0) return `${choice} is the cheapest way to meet your targets.`;
+  const saved = Math.min(...others.map(({ bill }) => bill.total)) - best.bill.total;
+  return `${choice} costs ${roughText(saved, currency)} less than ${stays ? 'moving' : 'staying'}.`;
+};
+
+const isAboutVmware = ({ columns }: Recommendation): boolean => columns[0].key === 'stay';
+
+const addedText = ({ design }: Column): string =>
+  design.source.kind === 'fixed' ? `, and add ${design.purchase}` : '';
+
+const headlineOf = (best: Column, result: Recommendation): string => {
+  const { source, phrase, isPlural } = best.design;
+  if (isAboutVmware(result)) return platformText(best, result);
+  if (source.kind === 'fixed' || (source.kind === 'open' && result.alreadyOwned))
+    return `Keep ${result.yours.design.phrase}${addedText(best)}.`;
+  return `${capital(phrase)} ${isPlural ? 'are' : 'is'} the cheapest way to meet your targets.`;
+};
+
+/** The two lines at the top of Cost. */
+export const verdictOf = (result: Recommendation): Verdict => {
+  const { targets, recommended, closest, currency } = result;
+  if (targets === null)
+    return {
+      headline: 'How long may your machines be down?',
+      detail: 'Choose a start. You can change each target afterwards.',
+    };
+  if (closest) return noDesign(closest, result);
+  if (recommended === null)
+    return {
+      headline: 'Testing the designs against your targets…',
+      detail: 'Each failure is played on a copy.',
+    };
+  return {
+    headline: headlineOf(recommended, result),
+    detail: paymentText(recommended, currency) + acceptedText(recommended),
+  };
+};
+
+const orderText = (best: Column, { yours, machines, alreadyOwned }: Recommendation): string => {
+  const ours = `our ${formatQuantity(machines, 'machine')}`;
+  if (best.key === 'stay') return `Keep ${ours} on VMware${addedText(best)}.`;
+  if (best.key === 'sameHosts') return `Move ${ours} to Hyper-V on the same hosts${addedText(best)}.`;
+  if (best.key === 'newHosts') return `Buy ${best.design.purchase}, and move ${ours} to Hyper-V.`;
+  if (best.design.source.kind === 'new') return `Buy ${best.design.purchase} for ${ours}.`;
+  return alreadyOwned
+    ? `Keep our ${formatQuantity(yours.design.hosts, 'host')}${addedText(best)}.`
+    : `Buy ${yours.design.purchase} for ${ours}${addedText(best)}.`;
+};
+
+/** What is signed, and why the cheapest column will not do. Null without a recommendation. */
+export const decisionOf = (result: Recommendation): Verdict | null => {
+  const { recommended, columns, currency, machines } = result;
+  if (recommended === null) return null;
+  const cheapest = columns.reduce((a, b) => (b.bill.total < a.bill.total ? b : a), recommended);
+  const saved = roughText(recommended.bill.total - cheapest.bill.total, currency);
+  const other =
+    cheapest.design.source.kind === 'new' ? capital(cheapest.design.phrase) : `“${cheapest.name}”`;
+  const but =
+    cheapest === recommended
+      ? ''
+      : ` ${other} would save ${saved}, but ${harmText(cheapest.cells[cheapest.missed[0]]!, machines)}.`;
+  return {
+    headline: orderText(recommended, result),
+    detail: `Of the designs compared, it is the cheapest that meets our targets.${but}`,
+  };
+};

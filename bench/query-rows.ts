@@ -82,6 +82,7 @@ const questionsAbout = (world: World): { [N in WorldQueryName]: QueryArgs<N> } =
   cost: { from: 0 },
   costForecast: { vm, ms: MINUTE },
   enteredMoney: {},
+  targets: {},
   growth: {},
   proTips: {},
   loadHistory: { of: host, period: 'year' },

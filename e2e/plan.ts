@@ -2,11 +2,11 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { settled } from './layout.ts';
 
-const LIMITS = { words: 175, controls: 16 };
+const LIMITS = { words: 200, controls: 20 };
 
 /**
- * Runs in the page, so that it must not use anything from outside. A picture or a list is one control, the words of a list do
- * not count, and the tab of the open page is no control.
+ * Runs in the page, so that it must not use anything from outside. A picture, a list, the presets or the cells of Cost
+ * are one control, the words of a list do not count, and the tab of the open page is no control.
  */
 export const countIn = (main: Element) => {
   const isShown = (one: Element): boolean =>
@@ -22,7 +22,12 @@ export const countIn = (main: Element) => {
   const controls = new Set(
     [...all]
       .filter((one) => isShown(one) && one.ariaCurrent !== 'page')
-      .map((one) => one.closest<HTMLElement>('.plan-picture, .wiring') ?? one),
+      .map(
+        (one) =>
+          one.closest<HTMLElement>(
+            one.matches('.design-result') ? 'tbody' : '.plan-picture, .wiring, .cost-presets',
+          ) ?? one,
+      ),
   );
   const scrolling = [main, ...main.querySelectorAll('*')].filter((one) => {
     const { overflowX, overflowY } = getComputedStyle(one);

@@ -221,6 +221,8 @@ const GOOD: { [N in Exclude<OperationName, Listed>]: Asked } = {
   configureMoney: { path: '/cost/figures', body: { employees: 50 } },
   money: { path: '/cost/figures' },
   enteredMoney: { path: '/cost/entered-figures' },
+  setTargets: { path: '/cost/targets', body: { hostMinutes: 15 } },
+  targets: { path: '/cost/targets' },
   cost: { path: '/cost?from=0' },
   costForecast: { path: '/virtual-machines/vm:1/downtime-cost?ms=50000' },
   costPlan: { path: '/cost/plan' },

@@ -23,6 +23,10 @@ export const money = {
     const found = await link.ask('enteredMoney', {}, view);
     return found.ok ? { body: found.value } : linkProblem(found, view);
   },
+  targets: async ({ link, view }) => {
+    const found = await link.ask('targets', {}, view);
+    return found.ok ? { body: found.value } : linkProblem(found, view);
+  },
   costPlan: async ({ link, view, planCost }) => {
     const saved = await link.ask('saved', { withState: true }, view);
     if (saved.ok) return { body: await planCost(saved.value.past.state!) };

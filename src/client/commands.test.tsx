@@ -185,6 +185,7 @@ const COMMANDS: { [N in CommandName]: [args: CommandArgs[N], request: string] } 
   removeService: [{ service: 'DNS' }, 'POST /services/remove {"service":"DNS"}'],
   changeCustomers: [{ count: 50 }, 'POST /customers {"count":50}'],
   configureMoney: [{ employees: 50 }, 'POST /cost/figures {"employees":50}'],
+  setTargets: [{ siteMinutes: null }, 'POST /cost/targets {"siteMinutes":null}'],
   changeDriveLetter: [{ lun: 'lun:2', letter: 'R' }, 'POST /storage/luns/lun:2/drive-letter {"letter":"R"}'],
   addDrive: [{ host: 'host:1' }, 'POST /hosts/host:1/add-drive {}'],
   startStorageMaintenance: [{ host: 'host:1' }, 'POST /hosts/host:1/start-storage-maintenance {}'],

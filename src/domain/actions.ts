@@ -213,6 +213,7 @@ export const ACTIONS = {
   removeService: { on: null, path: 'services/remove', values: true },
   changeCustomers: { on: null, path: 'customers', values: true },
   configureMoney: { on: null, path: 'cost/figures', names: { vm: 'vm' }, values: true },
+  setTargets: { on: null, path: 'cost/targets', values: true },
   changeDriveLetter: { on: 'lun', path: 'drive-letter', values: true },
   rebalanceLuns: { on: 'array', path: 'rebalance' },
   ...STORAGE_ACTIONS,

@@ -64,6 +64,7 @@ import type { PoolAction } from './pools/actions.ts';
 import type { VmVersion } from './machines/vm-versions.ts';
 import type { ReplicaOrder } from './replica/actions.ts';
 import type { ScenarioReplica, ScenarioReplicaServer } from './replica/replica.ts';
+import type { StoredTargets, TargetsOrder } from './stored-targets.ts';
 
 export type TimingProfileName = 'reference' | 'calibrated';
 
@@ -371,6 +372,7 @@ export type ScenarioOrder =
   | ServiceOrder
   | CustomersOrder
   | MoneyOrder
+  | TargetsOrder
   | { at: SimMs; do: 'changeDriveLetter'; lun: string; letter: string | null }
   | { at: SimMs; do: 'healEverything' }
   | ({ at: SimMs; do: 'injectFault' | 'healFault'; fault: FaultKind } & NamedFaultFields);
@@ -394,7 +396,7 @@ export type ScenarioRandomFault = {
   spread: number;
 };
 
-export type Scenario = {
+export type Scenario = StoredTargets & {
   name: string;
   description: string;
   seed: string;

@@ -32,6 +32,7 @@ import { addEsx } from './manage/vmware/build.ts';
 import { WORLD_VERSION, type World } from './kernel/world.ts';
 import { forget } from './kernel/small-tables.ts';
 import { addPools } from './build/pools.ts';
+import { storedTargets } from '../domain/stored-targets.ts';
 
 /** Nothing in it yet: what is built and what comes from storage begin with it. */
 export const emptyWorld = (of: Pick<World, 'seed' | 'timing' | 'datacenter'>): World => ({
@@ -102,6 +103,7 @@ export function* buildInSlices(scenario: Scenario, seed: string): Sliced<World> 
   addLibrary(world, scenario.library);
   if (scenario.services) world.services = scenario.services.map((it) => serviceByIds(world, it));
   if (scenario.money) world.money = moneyByIds(scenario.money, names);
+  Object.assign(world, storedTargets(scenario));
   if (scenario.baseline) world.datacenter.baseline = true;
   if (scenario.evidence)
     world.datacenter.imported = [...openTopics(scenario), ...brokenParts(scenario, names)];

@@ -1,10 +1,12 @@
-/** The command and the queries of money. */
+/** The commands and the queries of money and targets. */
 import type { VmId } from '../domain/ids.ts';
 import type { EnteredMoney, Money, MoneyChange } from '../domain/money/money.ts';
 import type { PeriodCost } from '../domain/money/period-cost.ts';
 import type { SimMs } from '../domain/units.ts';
+import type { PresentTargets, TargetsChange } from '../domain/stored-targets.ts';
 
 export type MoneyCommands = {
+  setTargets: { args: TargetsChange; ok: { at: SimMs }; no: 'bad-figure' | 'nothing-to-change' };
   configureMoney: {
     args: MoneyChange<VmId>;
     ok: { at: SimMs };
@@ -15,6 +17,7 @@ export type MoneyCommands = {
 export type MoneyQueries = {
   money: { args: Record<string, never>; answer: Money };
   enteredMoney: { args: Record<string, never>; answer: EnteredMoney };
+  targets: { args: Record<string, never>; answer: PresentTargets };
   /** Without `from`: of the incident that is in progress, or else of the last one. `to` defaults to now. */
   cost: { args: { from?: SimMs; to?: SimMs }; answer: PeriodCost };
   /** If the virtual machine were unavailable for so long from now on; null: there is no such machine. */

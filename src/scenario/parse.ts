@@ -20,6 +20,7 @@ import { toPolicies } from './schema/policies.ts';
 import { needed, problemsOf, type ScenarioProblem } from './problems.ts';
 import { usualMonitoring, usualThresholds } from './schema/version-defaults.ts';
 import { withPoolsAsArrays } from './pools.ts';
+import { storedTargets } from '../domain/stored-targets.ts';
 
 export type Parsed = { ok: true; scenario: Scenario } | { ok: false; problems: ScenarioProblem[] };
 
@@ -142,6 +143,7 @@ const toScenario = (file: DatacenterFile): Scenario => ({
   servers: file.servers.map(({ reachableAt, ...server }) => ({ ...server, reachableAtMs: reachableAt })),
   ...(file.services && { services: file.services }),
   ...(file.money && { money: file.money }),
+  ...storedTargets(file),
   ...(file.customers && { customers: file.customers }),
   ...(file.library && { library: file.library }),
   ...(file.assumptions && { assumptions: file.assumptions }),

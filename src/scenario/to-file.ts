@@ -5,6 +5,7 @@ import type { SimMs } from '../domain/units.ts';
 import { formatDuration } from './schema/duration.ts';
 import { usualMonitoring, usualThresholds } from './schema/version-defaults.ts';
 import { storageIn } from './pools.ts';
+import { storedTargets } from '../domain/stored-targets.ts';
 
 type Plain = Record<string, unknown>;
 
@@ -93,6 +94,7 @@ export const toFile = (scenario: Scenario): Plain => ({
   ...(scenario.servers && { servers: scenario.servers.map(withTimes) }),
   ...(scenario.services && { services: scenario.services.map(withNeeds) }),
   ...(scenario.money && { money: scenario.money }),
+  ...storedTargets(scenario),
   ...(scenario.customers && { customers: scenario.customers }),
   ...(scenario.library && { library: scenario.library }),
   ...(scenario.assumptions && { assumptions: scenario.assumptions }),

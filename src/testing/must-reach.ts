@@ -133,7 +133,13 @@ const NEVER_TOLD: readonly FactName[] = [
   'nodeCleared',
 ];
 
-const NEVER_GIVEN: readonly CommandName[] = [...REDESIGNS, 'clearNode', 'writeNote', 'saveNote'];
+const NEVER_GIVEN: readonly CommandName[] = [
+  ...REDESIGNS,
+  'clearNode',
+  'writeNote',
+  'saveNote',
+  'setTargets',
+];
 
 const SELDOM_REFUSED: readonly RefusalCode[] = [
   'witness-is-shared-volume',

@@ -71,6 +71,7 @@ import { storageArgs, type StorageArgs } from './storage-actions.ts';
 import { vmwareArgs } from './vmware-actions.ts';
 import type { VmwareArgs } from '../../domain/vmware/actions.ts';
 import { replicaArgs, type ReplicaArgs } from './replicas.ts';
+import type { TargetsChange } from '../../domain/stored-targets.ts';
 
 const byFreeMemory = z
   .literal(true)
@@ -132,6 +133,7 @@ type BasicArgs = {
   changeService: ServiceArgs['changeService'];
   removeService: ServiceArgs['removeService'];
   configureMoney: MoneyChange<VmId>;
+  setTargets: TargetsChange;
   changeCustomers: CustomersChange;
   changeDriveLetter: { lun: LunId; letter: string | null };
   injectFault: { fault: Fault };

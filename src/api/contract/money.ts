@@ -18,11 +18,13 @@ import { vmId } from './ids.ts';
 import { operation } from './operation.ts';
 import { queryNumber } from './query-number.ts';
 import { shows, whole, z } from './schema.ts';
+import { forEachTarget, TARGET_LABELS, type PresentTargets } from '../../domain/stored-targets.ts';
+import { MOST_TARGET_MINUTES } from '../../domain/targets/targets.ts';
 
 export const COST_TAG = 'Cost';
 const tag = COST_TAG;
 
-const figure = ({ label, unit, least, most }: Omit<Figure, 'group'>) => {
+const figure = ({ label, unit, least, most }: Pick<Figure, 'label' | 'unit' | 'least' | 'most'>) => {
   const error = rangeWords({ least, most, whole: false });
   const schema =
     unit === 'count' ? whole(least, most) : z.number({ error }).min(least, { error }).max(most, { error });
@@ -45,7 +47,19 @@ const change = money
   })
   .partial();
 
-export const moneyArgs = { configureMoney: z.object(change.shape) };
+const targets = forEachTarget((name) =>
+  figure({ label: `${TARGET_LABELS[name]} (min)`, unit: 'number', least: 0, most: MOST_TARGET_MINUTES })
+    .nullable()
+    .meta({ description: 'In minutes; null: accept the risk' }),
+);
+
+const alreadyOwned = z.boolean().meta({ description: 'Only future spending counts' });
+const targetsChange = z.strictObject({ ...targets, alreadyOwned }).partial();
+
+export const moneyArgs = {
+  configureMoney: z.object(change.shape),
+  setTargets: z.object(targetsChange.shape),
+};
 
 export const MONEY_DETAILS = {
   configureMoney: {
@@ -54,6 +68,12 @@ export const MONEY_DETAILS = {
     body: change,
     ifMatch: 'the cost figures',
     present: 'money',
+  },
+  setTargets: {
+    tag,
+    summary:
+      'Targets: the downtime and lost work that a recommended design may have. A risk that never got a target is accepted',
+    body: targetsChange,
   },
 } as const;
 
@@ -231,6 +251,22 @@ export const moneyOperations = {
     tag,
     summary: 'The cost figures that were entered, and the fixed amounts of virtual machines',
     answer: { status: 200, schema: z.object({ figures: money.partial(), amounts, basis }) },
+  }),
+  targets: operation({
+    method: 'GET',
+    path: '/cost/targets',
+    tag,
+    summary: 'The targets for downtime and lost work, and the cost of a working hour of downtime',
+    answer: {
+      status: 200,
+      schema: shows<PresentTargets>()({
+        targets: about(z.object(targets).nullable(), 'null until targets are set'),
+        targetsAssumed: about(z.boolean(), 'The targets are an assumption of the datacenter file'),
+        alreadyOwned,
+        workingHour: plan.shape.workingHour,
+        hourFrom: plan.shape.hourFrom,
+      }),
+    },
   }),
   costPlan: operation({
     method: 'GET',

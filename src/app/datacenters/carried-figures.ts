@@ -1,10 +1,11 @@
-/** Takes the cost figures that the user entered to the same datacenter on another version. They describe the company. */
+/** Takes the cost figures and targets that the user entered to the same datacenter on another version. They describe the company. */
 import { FIGURE_NAMES, FIGURES } from '../../domain/money/figures.ts';
 import type { EnteredMoney, OwnFigures } from '../../domain/money/money.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { Link } from '../../link/link.ts';
 import type { DatacenterStore } from '../../store/datacenter-store.ts';
 import { valueOf } from './my-datacenters.ts';
+import type { PresentTargets } from '../../domain/stored-targets.ts';
 
 /** A price of 2008 would keep that list in use on 2025, and a quote counts as a share of its own list. */
 const OF_ONE_LIST: readonly string[] = FIGURE_NAMES.filter((name) => name === 'quote' || FIGURES[name].list);
@@ -45,3 +46,12 @@ export const carryFigures = async (
   ];
   return sentences.filter(Boolean).join(' ') || undefined;
 };
+
+/** The same for the targets. */
+export const carryTargets = async (
+  link: Link,
+  { targets, alreadyOwned }: PresentTargets,
+): Promise<string | undefined> =>
+  (await link.send('setTargets', { ...targets, alreadyOwned })).ok && targets
+    ? 'Your targets came along.'
+    : undefined;

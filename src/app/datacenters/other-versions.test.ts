@@ -3,6 +3,7 @@ import { afterEach, expect, it, vi } from 'vitest';
 import { versionAtStart, type VersionRequest } from '../../domain/other-versions.ts';
 import { valueOf } from './my-datacenters.ts';
 import { createProfile, openTab, sample, type Tab } from './testing/browser.ts';
+import { PRESETS } from '../../domain/targets/targets.ts';
 
 afterEach(() => {
   vi.restoreAllMocks();
@@ -155,6 +156,18 @@ it('given entered cost figures, when the version changes, then they go along, an
   await go(tab, '2025');
   expect(await opened(tab)).toEqual(['2025', 3]);
   expect(await names(tab)).toHaveLength(2);
+});
+
+it('given targets in a file, when one is changed, then they go along to another version, and into a saved copy', async () => {
+  const { tab } = await begin(await edited('two-node.json', { targets: PRESETS.critical.targets }));
+  await tab.link.send('setTargets', { siteMinutes: null, alreadyOwned: true });
+  const wanted = { targets: { ...PRESETS.critical.targets, siteMinutes: null }, alreadyOwned: true };
+  expect(await go(tab, '2025')).toEqual({ ok: true, actionsLeft: 0, figures: 'Your targets came along.' });
+  expect(valueOf(await tab.link.ask('targets', {}))).toMatchObject(wanted);
+  const { file, warning } = await tab.files.withoutNames();
+  expect(warning).toBeUndefined();
+  const { tab: other } = await begin(file);
+  expect(valueOf(await other.link.ask('targets', {}))).toMatchObject(wanted);
 });
 
 it('given an import, when it is opened on 2025, then that is listed as a change, and not on the way back', async () => {

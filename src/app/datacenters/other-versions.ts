@@ -1,6 +1,6 @@
 /**
  * Opens the same datacenter on another version. "The same" is what it started with: actions are not repeated, because many
- * mean something else on another version, or nothing. Compare is for the same history. Only the cost figures go along.
+ * mean something else on another version, or nothing. Compare is for the same history. Only cost figures and targets go along.
  *
  * Each version is a datacenter of its own in My datacenters. One that is there is opened again instead of being made anew,
  * so that going back and forth loses nothing and makes no copies.
@@ -22,7 +22,7 @@ import type { Link } from '../../link/link.ts';
 import { designSum, type Moved } from '../../runs/files/designs.ts';
 import { askFiles } from '../../runs/files/file-worker.ts';
 import type { DatacenterStore } from '../../store/datacenter-store.ts';
-import { carryFigures } from './carried-figures.ts';
+import { carryFigures, carryTargets } from './carried-figures.ts';
 import { fastForward } from './fast-forward.ts';
 import { valueOf, type MyDatacenters } from './my-datacenters.ts';
 import { nameOnVersion } from './version-name.ts';
@@ -79,8 +79,11 @@ export const createOtherVersions = (
     };
     const versions = new Set([...OFFERED, ...kept.map(({ design }) => design!.version)]);
     const ordered = past.actions.filter(({ order }) => order === undefined);
-    const actions = ordered.filter(({ name }) => name !== 'configureMoney').length;
-    return { scenario, movesTo, versions, wayTo, actions, hasFigures: actions < ordered.length };
+    const [figures, targets] = ['configureMoney', 'setTargets'].map(
+      (it) => ordered.filter(({ name }) => name === it).length,
+    );
+    const actions = ordered.length - figures - targets;
+    return { scenario, movesTo, versions, wayTo, actions, hasFigures: figures > 0, hasTargets: targets > 0 };
   };
 
   /** Resolves once the window has left a run. A notice that came sooner would end with the datacenter that was left. */
@@ -132,9 +135,16 @@ export const createOtherVersions = (
       });
     },
     open: async ({ version, fault }, keep) => {
-      const { scenario, movesTo, wayTo, actions, hasFigures } = await survey();
+      const { scenario, movesTo, wayTo, actions, hasFigures, hasTargets } = await survey();
       const entered = hasFigures ? valueOf(await link.ask('enteredMoney', {})) : undefined;
-      const carry = () => entered && carryFigures(link, store, entered, scenario);
+      const wished = hasTargets ? valueOf(await link.ask('targets', {})) : undefined;
+      const carry = async () =>
+        [
+          entered && (await carryFigures(link, store, entered, scenario)),
+          wished && (await carryTargets(link, wished)),
+        ]
+          .filter(Boolean)
+          .join(' ') || undefined;
       const { entry, fresh, reason } = wayTo(version);
       const replace = async (next: Parameters<MyDatacenters['openVersion']>[0]) => {
         const run = store.getState().datacenter?.run;

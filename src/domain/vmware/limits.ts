@@ -21,7 +21,7 @@ const VERDICTS: Record<'vm' | 'host' | 'lun', Verdicts> = {
     ...all('works', 'startVm', 'shutDownVm', 'turnOffVm', 'saveVm', 'pauseVm', 'resumeVm', 'resetVm'),
     ...all('works', 'discardSavedState', 'createCheckpoint', 'restoreCheckpoint', 'deleteCheckpoint'),
     ...all('works', 'configureVm', 'configureMemory', 'reconnectVm', 'deleteVm', 'failOverApplication'),
-    ...all('works', 'addService', 'changeService', 'configureMoney', 'writeNote', 'saveNote'),
+    ...all('works', 'addService', 'changeService', 'configureMoney', 'setTargets', 'writeNote', 'saveNote'),
     ...all('credentials', 'storeVm', 'createTemplate', 'cloneVm', 'convertVm'),
     ...all('in-virtual-center', 'makeHighlyAvailable', 'removeHighAvailability', 'moveVm'),
     ...all('in-virtual-center', 'addDisk', 'removeDisk', 'convertDisk', 'expandDisk'),

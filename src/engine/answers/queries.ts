@@ -29,6 +29,7 @@ import { toleranceOf } from './forecast/tolerance.ts';
 import { serviceAnswers } from '../business/services/answers.ts';
 import { growthOutlook } from '../business/customers/outlook.ts';
 import { costForecast, enteredMoney } from '../business/money/answers.ts';
+import { targetsIn } from '../business/money/targets.ts';
 import { periodCost } from '../business/money/cost.ts';
 import { figuresIn } from '../business/money/figures.ts';
 import { onFrozen } from '../kernel/frozen.ts';
@@ -159,6 +160,7 @@ const quick: Omit<QuickAnswers, keyof typeof slow> = {
   memory: (world, { vm }) => (Object.hasOwn(world.vms, vm) ? memoryState(world, vm) : null),
   money: figuresIn,
   enteredMoney,
+  targets: targetsIn,
   costForecast,
   ...lifecycleQueries,
   validation: (world, { cluster }) => validate(world, cluster),

@@ -4,6 +4,7 @@ import { FNV_START, fold, mix } from '../../domain/text/text-hash.ts';
 import { pending } from './queue.ts';
 import { hashText } from './random.ts';
 import type { World } from './world.ts';
+import { storedTargets } from '../../domain/stored-targets.ts';
 
 /** Not WORLD_VERSION, which also grows with what is stored beside a world: equal runs would get another hash then. */
 const HASHED_VERSION = 13;
@@ -38,6 +39,7 @@ const restOf = (world: World): unknown[] => [
   ...(world.money ? [world.money] : []),
   ...(world.customers ? [world.customers] : []),
   ...(world.placement ? [world.placement] : []),
+  ...Object.entries(storedTargets(world)),
 ];
 
 /**

@@ -11,6 +11,7 @@ import type { SimMs } from '../../domain/units.ts';
 import type { History } from './history.ts';
 import type { Queue } from './queue.ts';
 import type { Concern } from './random.ts';
+import type { StoredTargets } from '../../domain/stored-targets.ts';
 
 /**
  * Order of things that happen at one instant (rule R-02): 0 physical faults and repairs, 1 heartbeats, 2 regroup,
@@ -76,7 +77,7 @@ export type Change = {
 };
 
 /** The next one whenever what is stored of a world gets another shape; a test compares it (`docs/stored-formats.md`). */
-export const WORLD_VERSION = 32;
+export const WORLD_VERSION = 33;
 
 export type World = Tables & {
   version: typeof WORLD_VERSION;
@@ -86,6 +87,9 @@ export type World = Tables & {
   datacenter: { name: string; description: string; startsAt: string; baseline?: true; imported?: string[] };
   /** Left out: the default figures. */
   money?: OwnMoney;
+  targets?: StoredTargets['targets'];
+  targetsAssumed?: boolean;
+  alreadyOwned?: boolean;
   /** Left out: the load does not depend on customers. Replaced as a whole, never edited. */
   customers?: Customers;
   /** Left out: the defaults of VMM. */

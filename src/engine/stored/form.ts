@@ -25,8 +25,9 @@ import {
   type Steps,
   type World,
 } from '../kernel/world.ts';
+import { storedTargets, type StoredTargets } from '../../domain/stored-targets.ts';
 
-export type StoredWorld = {
+export type StoredWorld = StoredTargets & {
   version: number;
   now: SimMs;
   seed: string;
@@ -65,6 +66,7 @@ export const commonForm = (world: Omit<World, 'version' | 'queue' | 'history' | 
   timing: world.timing,
   datacenter: world.datacenter,
   ...(world.money && { money: world.money }),
+  ...storedTargets(world),
   ...(world.customers && { customers: world.customers }),
   ...(world.placement && { placement: world.placement }),
   ...(world.services && { services: world.services }),

@@ -8,4 +8,8 @@ export const MONEY_ORDERS = {
     name: 'configureMoney',
     args: { employees: dice.pick([0, 200, 5_000]), currency: dice.pick(['$', '€']) },
   }),
+  setTargets: (_: Engine, dice: Dice): { name: 'setTargets'; args: Args<'setTargets'> } => ({
+    name: 'setTargets',
+    args: { hostMinutes: dice.pick([0, 15, null]), alreadyOwned: dice.pick([true, false]) },
+  }),
 };

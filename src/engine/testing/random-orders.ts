@@ -409,8 +409,9 @@ export const REDESIGNS: readonly CommandName[] = ['createGuestCluster', 'addHost
 export const ORDER_NAMES = (Object.keys(ORDERS) as CommandName[]).filter(
   (name) =>
     !REDESIGNS.includes(name) &&
-    // They change no outcome, and have a property of their own.
+    // They change no outcome, and have tests of their own.
     !isNoteAction(name) &&
+    name !== 'setTargets' &&
     !(name in POOL_ACTIONS) &&
     !(name in REPLICA_ORDERS) &&
     name !== 'clearNode' &&

@@ -37,6 +37,7 @@ import { proOrders } from '../manage/pro/orders.ts';
 import { serviceOrders } from '../business/services/orders.ts';
 import { changeCustomers } from '../business/customers/change.ts';
 import { configureMoney } from '../business/money/figures.ts';
+import { setTargets } from '../business/money/targets.ts';
 import { changeDriveLetter } from '../manage/storage/volumes.ts';
 import { vmOrders } from '../manage/machines/virtual-machines.ts';
 import { provisioningOrders } from '../manage/provisioning/orders.ts';
@@ -113,6 +114,7 @@ const rules: CommandRules = {
   failOverApplication,
   ...serviceOrders,
   configureMoney,
+  setTargets,
   changeCustomers,
   changeDriveLetter,
   rebalanceLuns,

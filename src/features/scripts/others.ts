@@ -88,6 +88,7 @@ export const NO_SCRIPTS = {
   saveNote: 'The note exists only in Failover Lab.',
   changeCustomers: 'The number of customers exists only in Failover Lab.',
   configureMoney: 'These figures exist only in Failover Lab.',
+  setTargets: 'Targets exist only in Failover Lab.',
   addDrive: 'No command is needed. Storage Spaces Direct adds a new drive to its pool automatically.',
   rebalanceLuns: 'Windows has no command for this. Use the management software of the array vendor.',
   configureReplication: 'Windows has no command for this. Use the management software of the array vendor.',

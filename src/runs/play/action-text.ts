@@ -9,6 +9,7 @@ const SUBJECTS = ['vm', 'host', 'group', 'resource', 'guestCluster', 'cluster', 
 /** The commands whose names do not read as words. */
 const VERBS: Partial<Record<JournalEntry['name'], string>> = {
   configureMoney: 'Change cost figures',
+  setTargets: 'Change targets',
   healFault: 'Heal a fault',
   offlineGroup: 'Take offline',
   onlineGroup: 'Bring online',

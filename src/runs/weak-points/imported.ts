@@ -31,7 +31,8 @@ export const foundFaults = ({ orders, evidence = [] }: Scenario): ScenarioOrder[
   orders.filter((order) => evidence.some((it) => isFaultOf(it, order)));
 
 /** Actions that change no failover. */
-const OF_NO_FAILOVER = /^(add|change|remove)Service$|^changeCustomers$|^configureMoney$|HostGroup$/;
+const OF_NO_FAILOVER =
+  /^(add|change|remove)Service$|^changeCustomers$|^(configureMoney|setTargets)$|HostGroup$/;
 
 /** Whether the datacenter got more than the faults that the import found, new names, and figures of the business. */
 export const isChangedBy = (actions: readonly SavedAction[], scenario: Scenario): boolean => {

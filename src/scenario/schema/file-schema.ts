@@ -24,6 +24,7 @@ import { roleFields, roleSettings } from './role-schema.ts';
 import { inSite, siteFields } from './site-schema.ts';
 import { customers } from './customer-schema.ts';
 import { money } from './money-schema.ts';
+import { TARGET_FIELDS } from './targets-schema.ts';
 import { order, randomFault } from './order-schema.ts';
 import { failbackWindow, policies } from './policies.ts';
 import { clusterResiliencyFields, groupResiliencyFields } from './resiliency-schema.ts';
@@ -484,6 +485,7 @@ export const datacenterFile = z.strictObject({
     }),
   services: serviceList.optional(),
   money: money.optional(),
+  ...TARGET_FIELDS,
   customers: customers.optional(),
   assumptions: assumptions.optional(),
   evidence: evidence.optional(),

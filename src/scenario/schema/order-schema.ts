@@ -43,6 +43,7 @@ import { memorySettings, ramMB } from './memory.ts';
 import { serviceOrders } from './service-schema.ts';
 import { customersOrder } from './customer-schema.ts';
 import { moneyOrder } from './money-schema.ts';
+import { targetsOrder } from './targets-schema.ts';
 import { placementOrders } from './placement-schema.ts';
 import { roleFields, roleOrders } from './role-schema.ts';
 import { proOrders } from './pro-schema.ts';
@@ -143,6 +144,7 @@ export const order = z.discriminatedUnion(
     z.strictObject({ at, do: z.literal('changePowerPlan'), host: name, plan: oneOf(POWER_PLANS) }),
     ...serviceOrders,
     moneyOrder,
+    targetsOrder,
     customersOrder,
     ...placementOrders,
     ...roleOrders,

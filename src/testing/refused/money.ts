@@ -9,4 +9,8 @@ export const REFUSED_OF_MONEY: RefusedOrder[] = [
   refused('a number as the currency', money({ currency: '12' }), 'bad-figure currency', { pastReader: true }),
   refused('an amount without its virtual machine', money({ perHour: 100 }), 'bad-figure vm'),
   refused('a virtual machine without its amount', money({ vm: 'SQL01' }), 'bad-figure perHour'),
+  refused('a negative target', { do: 'setTargets', siteMinutes: -1 }, 'bad-figure siteMinutes', {
+    pastReader: true,
+  }),
+  refused('no target', { do: 'setTargets' }, 'nothing-to-change hostMinutes'),
 ];

@@ -121,6 +121,7 @@ const ANSWERS: { [N in QueryName]: Rule<N> } = {
   vmProperties: 'shown',
   money: 'shown',
   enteredMoney: 'shown',
+  targets: 'shown',
   heartbeat: 'shown',
   networkRole: 'shown',
   placementSettings: 'shown',

@@ -1,0 +1,64 @@
+/** The targets of a datacenter, and the action that changes them. They change nothing in the simulation. */
+import { workingCost } from '../../../domain/money/cost.ts';
+import { same } from '../../../domain/same.ts';
+import {
+  forEachTarget,
+  TARGET_LABELS,
+  TARGETS_COMMAND,
+  type PresentTargets,
+  type TargetsChange,
+} from '../../../domain/stored-targets.ts';
+import {
+  MOST_TARGET_MINUTES,
+  TARGET_NAMES,
+  targetProblem,
+  type Targets,
+} from '../../../domain/targets/targets.ts';
+import { grouped } from '../../../domain/text/ranges.ts';
+import type { Reply } from '../../../protocol/commands.ts';
+import { refuse, type CommandRule } from '../../checks/order.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import type { World } from '../../kernel/world.ts';
+import { allAtStake, hourOriginIn, moneyIn } from './figures.ts';
+
+const isOwned = (world: ReadWorld): boolean => world.alreadyOwned ?? world.datacenter.imported !== undefined;
+
+export const targetsIn = (world: ReadWorld): PresentTargets => {
+  const money = moneyIn(world);
+  const workingHour = workingCost(allAtStake(world, money), money).total;
+  return {
+    targets: world.targets ?? null,
+    targetsAssumed: world.targets !== undefined && world.targetsAssumed === true,
+    alreadyOwned: isOwned(world),
+    workingHour,
+    hourFrom: workingHour > 0 ? hourOriginIn(world) : 'assumed',
+  };
+};
+
+const changed = (present: Targets | undefined, change: TargetsChange): Targets | undefined =>
+  TARGET_NAMES.every((name) => change[name] === undefined)
+    ? present
+    : forEachTarget((name) => (change[name] === undefined ? (present?.[name] ?? null) : change[name]));
+
+export const setTargets: CommandRule<'setTargets'> = (ctx, change) => {
+  const world = ctx.world as World;
+  const targets = changed(world.targets, change);
+  const field = targets && targetProblem(targets)?.field;
+  if (field)
+    return refuse('bad-figure', field, {
+      what: TARGET_LABELS[field],
+      needed: `from 0 to ${grouped(MOST_TARGET_MINUTES)} minutes`,
+    }) as Reply<'setTargets'>;
+  const hasOtherTargets = !same(targets, world.targets);
+  const hasOtherOwner = change.alreadyOwned === !isOwned(world);
+  if (!hasOtherTargets && !hasOtherOwner)
+    return refuse('nothing-to-change', 'hostMinutes', { what: 'The datacenter' }) as Reply<'setTargets'>;
+  // Before any change, because asking whether an action is accepted ends at the first use of the context.
+  ctx.tell('ordered', {}, { data: { command: TARGETS_COMMAND, subject: 'Datacenter' } });
+  if (hasOtherOwner) world.alreadyOwned = change.alreadyOwned;
+  if (hasOtherTargets) {
+    world.targets = targets;
+    delete world.targetsAssumed;
+  }
+  return { ok: true, value: { at: world.now } };
+};

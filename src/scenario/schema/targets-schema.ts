@@ -1,0 +1,39 @@
+/** Schemas of the targets in a datacenter file, and of the action that changes them. */
+import { z } from 'zod';
+import { forEachTarget, TARGET_LABELS } from '../../domain/stored-targets.ts';
+import { MOST_TARGET_MINUTES } from '../../domain/targets/targets.ts';
+import { duration, measure } from './fields.ts';
+
+const targets = z.strictObject(
+  forEachTarget((name) =>
+    measure(0, MOST_TARGET_MINUTES, 'minutes')
+      .nullable()
+      .meta({ description: `${TARGET_LABELS[name]}; null accepts the risk` }),
+  ),
+);
+
+const alreadyOwned = z
+  .boolean()
+  .meta({ description: 'Whether only future spending counts; default: only for an import' })
+  .optional();
+
+export const TARGET_FIELDS = {
+  targets: targets
+    .meta({
+      description:
+        'The downtime and lost work that the company can bear. Without them, no design is recommended',
+    })
+    .optional(),
+  targetsAssumed: z
+    .boolean()
+    .meta({ description: 'Shows the targets as an assumption, until one is changed' })
+    .optional(),
+  alreadyOwned,
+};
+
+export const targetsOrder = z.strictObject({
+  at: duration.meta({ description: 'Simulated time since the start' }),
+  do: z.literal('setTargets'),
+  ...targets.partial().shape,
+  alreadyOwned,
+});

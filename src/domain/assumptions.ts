@@ -59,6 +59,10 @@ export const ASSUMPTION_TOPICS = [
   'processors',
   /** The interval and the volume of replicas and, where the files lack them, their server and their age. */
   'replicas',
+  /** Some running machines have no measured load, and keep `count` percent of their processors busy. */
+  'load',
+  /** Each core of some hosts has two threads. */
+  'cores',
 ] as const;
 
 export type AssumptionTopic = (typeof ASSUMPTION_TOPICS)[number];
@@ -75,4 +79,9 @@ export type About = {
 };
 
 /** `answered`: the user has confirmed or corrected it. Whatever has no assumption was read from the files. */
-export type Assumption = About & { topic: AssumptionTopic; answered?: boolean | undefined };
+export type Assumption = About & {
+  topic: AssumptionTopic;
+  answered?: boolean | undefined;
+  /** Of each proposed host, if the files have a measured load. */
+  logicalCpus?: number | undefined;
+};

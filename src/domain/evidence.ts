@@ -81,6 +81,8 @@ export const EVIDENCE_TOPICS = [
   'unprotected',
   /** A rule of VMware keeps `vms` apart, and the loss of a host leaves too few hosts for that. */
   'kept-apart',
+  /** The loss of a host leaves the processors `cpuPercent` busy, and `count` more hosts would end that. It is never stored. */
+  'overloaded',
 ] as const;
 
 /** What decides whether a cluster survives. `weak-points/checks.ts` has their words. */

@@ -3,7 +3,7 @@ import { growthOf } from '../domain/customers/customers.ts';
 import type { HostId, VmId } from '../domain/ids.ts';
 import type { Vm } from '../domain/records/virtual-machines.ts';
 import { MINUTE } from '../domain/units.ts';
-import { hostLoad, momentsOf, vmLoad, type Moment } from '../domain/load/utilisation.ts';
+import { hostLoad, momentsOf, vmCpuPercent, type Moment } from '../domain/load/utilisation.ts';
 import type { DatacenterState } from './datacenter-store.ts';
 
 const moments = new WeakMap<object, { minute: number; moment: Moment }>();
@@ -25,8 +25,7 @@ export const cpuPercent = (state: DatacenterState, id: VmId | HostId): number | 
   const { vms, hosts } = state.tables;
   const [vm, host] = [vms.get(id as VmId), hosts.get(id as HostId)];
   if (state.datacenter === null || (vm && isHidden(vm, state))) return null;
-  if (vm?.phase.kind === 'running')
-    return Math.round((100 * vmLoad(vm, momentOf(state)).processors) / vm.vcpus);
+  if (vm?.phase.kind === 'running') return vmCpuPercent(vm, momentOf(state));
   if (host?.power.kind !== 'on') return null;
   const machines = host.vms.flatMap((one) => vms.get(one) ?? []);
   if (machines.some((one) => one.phase.kind === 'running' && isHidden(one, state))) return null;

@@ -31,7 +31,11 @@ const purpose = z.enum(['parent', 'heartbeat', 'storage', 'guest']);
 export const PROCESSOR_DOUBT =
   'Given if the names of the processors do not tell whether the virtual machine can continue on this host; the simulation assumes that it can';
 
-export const cpu = z.object({ vendor: z.enum(['Intel', 'AMD']), family: z.string() });
+export const cpu = z.object({
+  vendor: z.enum(['Intel', 'AMD']),
+  family: z.string(),
+  threadsPerCore: z.int().min(1).max(2).optional(),
+});
 
 const power = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('on'), since: simMs }),

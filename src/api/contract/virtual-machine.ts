@@ -140,6 +140,7 @@ export const vmSchema = shows<Omit<Vm, 'bootedAt' | 'ranMs' | 'stopErrorAt' | 'p
       memoryPercent: z.number().optional(),
       iops: z.number().optional(),
       networkMbps: z.number().optional(),
+      processors: z.number().optional(),
     })
     .nullable()
     .meta({ description: 'Load that the datacenter file sets; null: typical for the application' }),

@@ -15,12 +15,17 @@ export type LoadSettings = {
   /** Averages of a working day. */
   iops?: number;
   networkMbps?: number;
+  /**
+   * The logical processors of its host that it keeps busy all day, in place of `cpuPercent`. A measurement of the host includes
+   * the work done for the guest and both threads of a busy core, so this can exceed its virtual processors.
+   */
+  processors?: number;
 };
 
 /** What a guest asks for during a surge, whatever the time; 0: as usual. */
 export type Surge = { processors: number; memoryMB: number };
 
-type Profile = Required<LoadSettings> & { nightMemoryPercent: number };
+type Profile = Required<Omit<LoadSettings, 'processors'>> & { nightMemoryPercent: number };
 
 const profile = (
   curve: CurveKey,
@@ -45,3 +50,6 @@ export const PROFILES: Record<AppKey, Profile> = {
   scvmm: profile('flat', [15, 60, 70, 40, 4]),
   desktop: profile('office', [10, 40, 70, 4, 1]),
 };
+
+/** Our assumption: proposed hosts may be this busy after a failure. */
+export const MOST_BUSY = 0.75;

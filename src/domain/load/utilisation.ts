@@ -92,11 +92,15 @@ export const workingLoad = (vm: Workload, moment: Moment): Load => {
   const scale = moment.growth?.curves.includes(curve) ? moment.growth.scale : 1;
   const factor = (moment.isMonthEnd ? monthEndFactor(app, curve) : 1) * noiseOf(vm.id, moment) * scale;
   const share = Math.max(IDLE_SHARE, ((load?.cpuPercent ?? usual.cpuPercent) / 100) * ofPeak * factor);
+  const busy =
+    load?.processors === undefined
+      ? Math.min(vcpus, share * vcpus)
+      : load.processors * noiseOf(vm.id, moment) * scale;
   const atPeak = load?.memoryPercent ?? usual.memoryPercent;
   const atNight = (atPeak * usual.nightMemoryPercent) / usual.memoryPercent;
   const memoryPercent = atPeak - (atPeak - atNight) * Math.max(0, 1 - ofPeak);
   return {
-    processors: Math.min(vcpus, Math.max(share * vcpus, surge?.processors ?? 0)),
+    processors: Math.max(busy, Math.min(vcpus, surge?.processors ?? 0)),
     memoryMB: Math.min(ramMB, Math.max(Math.floor((ramMB * memoryPercent) / 100), surge?.memoryMB ?? 0)),
     iops: (load?.iops ?? usual.iops) * ofAverage * factor,
     networkMbps: (load?.networkMbps ?? usual.networkMbps) * ofAverage * factor,
@@ -117,6 +121,10 @@ export const loadDuring = (activity: CpuActivity, vm: Workload, moment: Moment):
 export type LoadedVm = Workload & { readonly phase: Readonly<Vm['phase']> };
 
 export const vmLoad = (vm: LoadedVm, moment: Moment): Load => loadDuring(cpuActivityOf(vm.phase), vm, moment);
+
+/** Of its virtual processors. */
+export const vmCpuPercent = (vm: LoadedVm, moment: Moment): number =>
+  Math.min(100, Math.round((100 * vmLoad(vm, moment).processors) / vm.vcpus));
 
 export const addLoad = (a: Load, b: Load): Load => ({
   processors: a.processors + b.processors,

@@ -129,7 +129,8 @@ export type Host = {
   /** Physical memory, MiB. */
   ramMB: number;
   logicalCpus: number;
-  cpu: { vendor: 'Intel' | 'AMD'; family: string };
+  /** Without `threadsPerCore`, licenses count two. */
+  cpu: { vendor: 'Intel' | 'AMD'; family: string; threadsPerCore?: number | undefined };
   /** Whether 2008 R2 may park processors that have nothing to do; in 2008 it makes no difference. */
   powerPlan: PowerPlan;
   /** What placement leaves free on it; null: the defaults of VMM. */

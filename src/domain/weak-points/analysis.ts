@@ -154,6 +154,8 @@ export type Capacity = {
   oversized: { name: string; ramMB: number; usesMore: boolean }[];
   /** The use in the files, as a share of what is left without the host that has the most processing power. */
   processors: number | null;
+  /** With so many further hosts that share is at most 1. Left out if none is needed, or the cluster cannot have so many. */
+  moreHosts?: number;
   /** With so many more machines it still has the memory for the loss of any one host. Without `isExact`, more may fit. */
   more: { count: number; sizeMB: number; isExact: boolean } | null;
 };

@@ -47,6 +47,8 @@ const CAVEATS: Record<AssumptionTopic, { concerns: Concerns } & ({ assumed: stri
   paths: { concerns: of('path', 'controller'), assumed: 'the storage paths' },
   drives: { concerns: losesHosts, assumed: 'which drives are cluster disks' },
   disks: { concerns: () => false, assumed: 'the datastores of further disks' },
+  load: { concerns: () => false, assumed: 'processor use' },
+  cores: { concerns: () => false, assumed: 'the cores of the hosts' },
   ha: { concerns: () => false, assumed: 'whether VMware HA is on' },
   'unlisted-hosts': { concerns: needsRoom, assumed: 'the memory of hosts that are not listed' },
   resiliency: { concerns: ofPools, assumed: 'the resiliency of volumes' },

@@ -130,6 +130,11 @@ const TEXTS: Partial<Record<EvidenceTopic, Text>> = {
     shows: (it) => `${it.vms} ${it.ofVms('is', 'are')} on ${it.volume}, which is not accessible.`,
     mend: ({ volume }) => `${volume} accessible again`,
   },
+  overloaded: {
+    shows: ({ cluster, cpuPercent }) =>
+      `Without its largest host, the load of ${cluster} is ${cpuPercent} % of its processors.`,
+    mend: ({ cluster, count }) => `${count === 1 ? 'one more host' : `${count} more hosts`} in ${cluster}`,
+  },
   'no-room': {
     shows: (it) =>
       `Does not fit on Hyper-V, which does not overcommit static memory: ${it.vms} ${it.ofVms('finds', 'find')} no room. The running machines have ${memorySize(it.neededMB ?? 0)}, and the hosts ${memorySize(it.hasMB ?? 0)}.`,

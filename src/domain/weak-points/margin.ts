@@ -5,6 +5,7 @@ import { playedOf, type Analysis, type Capacity, type MemoryLeft } from './analy
 import { assumed, scopeOf, type Scope } from './gaps.ts';
 import { memorySize } from './text.ts';
 import { verdictsOf } from './verdicts.ts';
+import type { Evidence } from '../evidence.ts';
 
 /** Null stands for "cannot tell". */
 export type Margin = Pick<Capacity, 'cluster' | 'host' | 'processors' | 'more'> & {
@@ -101,3 +102,16 @@ export const marginsOf = (analysis: Analysis): Margin[] => {
 
 /** Its machines restart, and then wait for processors. */
 export const isOverloaded = ({ processors }: Margin): boolean => (processors ?? 0) > 1;
+
+/** An overload that further hosts would end. No play shows it, because every machine comes back. */
+export const overloadOf = (analysis: Analysis, cluster: string | null): Evidence | null => {
+  const own = analysis.capacities?.find((it) => it.cluster === cluster);
+  return own?.moreHosts && knowsHosts(scopeOf(analysis, cluster))
+    ? {
+        topic: 'overloaded',
+        cluster: own.cluster,
+        count: own.moreHosts,
+        cpuPercent: Math.round(100 * own.processors!),
+      }
+    : null;
+};

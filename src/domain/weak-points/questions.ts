@@ -24,7 +24,7 @@ const ADD_MACHINES = 'Add a complete list of machines, such as vInfo.';
 const sizeOf = ({ hasMB }: Assumption): string =>
   hasMB === undefined ? 'the assumed size' : formatMB(hasMB);
 const hostsOf = (it: Assumption): string =>
-  `${it.count === undefined ? 'hosts' : formatQuantity(it.count, 'host')} of ${sizeOf(it)}`;
+  `${it.count === undefined ? 'hosts' : formatQuantity(it.count, 'host')} of ${sizeOf(it)}${it.logicalCpus ? ` and ${it.logicalCpus} logical processors` : ''}`;
 
 const datastoresOf = ({ volume = 'a datastore', count = 1 }: Assumption): string =>
   count > 1 ? `${volume} and ${formatQuantity(count - 1, 'more datastore')}` : volume;

@@ -18,6 +18,7 @@ import {
   machinesCount,
   stayDownText,
 } from './text.ts';
+import { overloadOf } from './margin.ts';
 
 const SEVERAL: Partial<Record<CaseKind, (count: string) => string>> = {
   adapter: (count) => `any one of ${count} network adapters`,
@@ -138,14 +139,20 @@ export const sortedPoints = (analysis: Analysis): Record<'known' | 'double' | 'a
 };
 
 /** The weaknesses that the files show, but that are behind no weak point of a single failure. */
-export const otherWeaknesses = ({ imported, weakPoints }: Analysis): Evidence[] => {
+export const otherWeaknesses = (analysis: Analysis): Evidence[] => {
+  const { imported, weakPoints, capacities = [] } = analysis;
   const mended = weakPoints.flatMap(({ kind, remedy }) => (isSingle({ kind }) && remedy?.found?.fixes) || []);
   const told = new Set(mended.map((fix) => fix.kind === 'mend' && JSON.stringify(fix.evidence)));
-  return (imported?.evidence ?? []).filter((it) => mendText(it) !== '' && !told.has(JSON.stringify(it)));
+  const overloads = capacities.flatMap(({ cluster }) => overloadOf(analysis, cluster) ?? []);
+  return [...overloads, ...(imported?.evidence ?? [])].filter(
+    (it) => mendText(it) !== '' && !told.has(JSON.stringify(it)),
+  );
 };
 
-export const mendOf = (evidence: Evidence): Trial => ({
-  repairs: false,
-  changes: [],
-  fixes: [{ kind: 'mend', evidence }],
-});
+export const moreNodes = (name: string, length: number): Change[] =>
+  Array.from({ length }, () => ({ kind: 'oneMoreNode', name }));
+
+export const mendOf = (evidence: Evidence): Trial =>
+  evidence.topic === 'overloaded'
+    ? { repairs: false, changes: moreNodes(evidence.cluster!, evidence.count!) }
+    : { repairs: false, changes: [], fixes: [{ kind: 'mend', evidence }] };

@@ -65,8 +65,10 @@ const peakLoad = (world: ReadWorld, { vm: id, activity, from }: User['spell'], s
     vm,
     world.customers ? { ...PEAK, growth: peakGrowth(world, since) } : PEAK,
   );
+  // A measured load follows no curve, so the peak of the curves does not cover its noise.
+  if (vm.load?.processors !== undefined && activity === 'working') load.processors *= HEADROOM.others;
   const surged = surgeChanges(world, id).some((at) => at > Math.max(from, since));
-  return surged ? { ...load, processors: vm.vcpus } : load;
+  return surged ? { ...load, processors: Math.max(load.processors, vm.vcpus) } : load;
 };
 
 /** An upper bound of each part of the demand since an instant, whatever the time of day. */

@@ -132,6 +132,8 @@ export type InventoryMachine = {
   /** null: its memory is static, or the files do not say. */
   dynamicMemory: { startupMB: number | null; maximumMB: number | null; demandMB: number | null } | null;
   processors: number | null;
+  /** Of its own processors. */
+  cpuUsedPercent?: number | null;
   /** The name of one of the hosts. Also null if the files name a host that their list of hosts lacks. */
   host: string | null;
   /** The name of one of the clusters; that of its host, if it has one. A cluster can be without hosts. */

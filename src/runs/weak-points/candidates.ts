@@ -16,6 +16,7 @@ import { named } from '../../engine/checks/names.ts';
 import { repairsIn } from '../../engine/answers/recovery/moves.ts';
 import { sumOf } from '../../format/numbers.ts';
 import { evidenceBehind } from './imported.ts';
+import { moreNodes } from '../../domain/weak-points/weak-point-text.ts';
 
 /** One change, or the same change for several objects. Without any, it stands for the repair of all that is broken. */
 export type Candidate = {
@@ -23,6 +24,7 @@ export type Candidate = {
   changes: Change[];
   fixes?: Fix[];
   size: number;
+  isForLoad?: true;
 };
 
 /** A rough order of effort: settings, then a share or a cable, then a switch or a controller, then memory and servers. */
@@ -182,6 +184,14 @@ export const fitsFor = (world: World, one: Case, waiting: readonly string[]): Ca
     size: 10 * margin,
   }));
 };
+
+/** The hosts that the processors lack. They come first, because their memory may make another change needless. */
+export const hostsFor = (cluster: string, count: number): Candidate => ({
+  kind: 'oneMoreNode',
+  changes: moreNodes(cluster, count),
+  size: count * SIZES.oneMoreNode,
+  isForLoad: true,
+});
 
 /** The smallest of all, because it ends the cause that the files show. */
 const mendFor = (evidence: readonly Evidence[], one: Case, reasons: readonly Reason[]): Candidate[] => {

@@ -7,7 +7,7 @@ import type { Host } from '../../domain/records/hardware.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { priorityOf } from '../../domain/roles/settings.ts';
 import type { Scenario } from '../../domain/scenario.ts';
-import { can } from '../../domain/versions.ts';
+import { VERSIONS, can } from '../../domain/versions.ts';
 import type { Capacity } from '../../domain/weak-points/analysis.ts';
 import { isPossibleOwner, startsAfter } from '../../engine/cluster/groups/failover-policy.ts';
 import { isActiveNode } from '../../engine/cluster/resources/resource.ts';
@@ -18,6 +18,7 @@ import type { World } from '../../engine/kernel/world.ts';
 import { sum, sumOf } from '../../format/numbers.ts';
 import type { Origins } from './imported.ts';
 import { moreMachines, type Taker } from './more-machines.ts';
+import { processorsWithout } from './processors.ts';
 
 type Member = { node: Node; host: Host; receives: boolean; vms: Vm[] };
 
@@ -89,34 +90,13 @@ const moreIn = (world: World, cluster: Cluster, members: readonly Member[]): Cap
   return { count, isExact: isExact && members.every(({ vms }) => sumOf(vms, grownMB) === 0), sizeMB };
 };
 
-/** The last `added` nodes came with a change, and are like the one before them. The load is that of the export. */
-const processorsIn = (
-  members: readonly Member[],
-  uses: readonly Evidence[],
-  added: number,
-): number | null => {
-  const told = uses.filter(({ cpuPercent, cores }) => cpuPercent !== undefined && cores);
-  const hasSpeeds = told.every(({ coreMHz }) => coreMHz);
-  const powerOf = ({ cores, coreMHz }: Evidence) => cores! * (hasSpeeds ? coreMHz! : 1);
-  const powers = members.flatMap(({ receives }, place) => {
-    const { name } = members[Math.max(0, Math.min(place, members.length - added - 1))].host;
-    const use = told.find(({ host }) => host === name);
-    return receives ? (use ? powerOf(use) : NaN) : [];
-  });
-  const share =
-    sumOf(told, (it) => (powerOf(it) * it.cpuPercent!) / 100) / (sum(powers) - Math.max(...powers));
-  return Number.isFinite(share) ? share : null;
-};
-
 const capacityOf = (
   world: World,
   cluster: Cluster,
   evidence: readonly Evidence[],
-  { applied = [], vms: designed = [] }: Origins,
+  origins: Origins,
 ): Capacity | [] => {
-  const addedNodes = applied
-    .flatMap(({ changes }) => changes)
-    .filter(({ kind, name }) => kind === 'oneMoreNode' && name === cluster.name).length;
+  const { vms: designed = [] } = origins;
   const members = cluster.nodes.map((id): Member => {
     const [node, host] = [world.nodes[id], world.hosts[world.nodes[id].host]];
     const vms = host.vms
@@ -144,6 +124,7 @@ const capacityOf = (
   const all = [...running, ...waiting];
   const more = moreIn(world, cluster, members);
   const uses = evidence.filter(({ topic }) => topic === 'host-use');
+  const { share = null, moreHosts = 0 } = processorsWithout(world, cluster, origins, 1) ?? {};
   const largestMB = left[0].host.ramMB;
   const usedMB = uses.find(({ host }) => host === lost.host.name)?.neededMB ?? 0;
   const leastUseOf = (vm: Vm) => usedMB - sumOf(lost.vms, (it) => (it === vm ? 0 : takesMB(it)));
@@ -158,7 +139,8 @@ const capacityOf = (
         ? { name: vm.name, ramMB: vm.ramMB, usesMore: leastUseOf(vm) > largestMB }
         : [],
     ),
-    processors: processorsIn(members, uses, addedNodes),
+    processors: share,
+    ...(moreHosts > 0 && members.length + moreHosts <= VERSIONS[cluster.os].nodes && { moreHosts }),
     more: more && waiting.length > 0 ? { ...more, count: 0, isExact: true } : more,
   };
 };

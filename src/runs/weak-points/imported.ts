@@ -157,7 +157,7 @@ const OF_PARTS: Partial<Record<Case['kind'], readonly EvidenceTopic[]>> = {
   path: ['dead-path', 'one-path'],
   adapter: ['one-uplink'],
 };
-const LOSES_HOSTS: ReadonlySet<Case['kind']> = new Set(['host', 'pair', 'maintenance']);
+export const LOSES_HOSTS: ReadonlySet<Case['kind']> = new Set(['host', 'pair', 'maintenance']);
 
 /** The evidence about the part that fails. */
 export const evidenceOfPart = (all: readonly Evidence[], { kind, hosts: [host] }: Case): Evidence[] =>

@@ -17,15 +17,17 @@ import {
 } from '../../domain/weak-points/analysis.ts';
 import { named } from '../../engine/checks/names.ts';
 import type { World } from '../../engine/kernel/world.ts';
-import { candidatesFor, fitsFor, MEMORY_SHARES, waitingIn, type Candidate } from './candidates.ts';
+import { hostsFor, candidatesFor, fitsFor, MEMORY_SHARES, waitingIn, type Candidate } from './candidates.ts';
 import { NOT_REPEATABLE, type Variants } from './variants.ts';
 import type { Testbed } from './testbed.ts';
+import { LOSES_HOSTS } from './imported.ts';
+import { processorsWithout } from './processors.ts';
 
 /** A case of a weak point. `excused` stay down in it for a reason that belongs to another weak point. */
 export type Goal = { one: Case; excused: string[] };
 
-/** A case that is not survived, and what is in the way. */
-type Miss = { goal: Goal; reasons: Reason[] };
+/** A case that is not survived, and what is in the way. `hosts`: so many are lacking for the load. */
+type Miss = { goal: Goal; reasons: Reason[]; hosts?: number };
 
 const MOST_TRIALS = 16;
 const MOST_CANDIDATES = 3;
@@ -104,7 +106,7 @@ const isWorthMore = ({ candidates, before }: Attempt, miss: Miss): boolean => {
   const isNodeUsedUp =
     miss.goal.one.kind === 'maintenance' && candidates.at(-1)!.kind === 'oneMoreNode' && lacks('memory');
   return (
-    candidates.length < MOST_CANDIDATES &&
+    candidates.filter((it) => !it.isForLoad).length < MOST_CANDIDATES &&
     candidates.at(-1)!.kind !== 'replicaSite' &&
     (lacks('votes') ||
       isNodeUsedUp ||
@@ -121,24 +123,41 @@ const copiesOf = ({ vms, luns, arrays }: World, reasons: readonly Reason[]): Cop
   return down.some(({ replica }) => replica) ? 'replica' : null;
 };
 
+/** How many hosts the measured load of an import lacks in a case. `trial` has led to the testbed. */
+const hostsLackingIn = ({ world, imported, origins }: Testbed, one: Case, trial?: Trial): number => {
+  const cluster = imported && LOSES_HOSTS.has(one.kind) && named(world, 'clusters', one.cluster ?? '');
+  const applied = [...(origins.applied ?? []), ...(trial ? [trial] : [])];
+  return (
+    (cluster && processorsWithout(world, cluster, { ...origins, applied }, one.hosts.length)?.moreHosts) || 0
+  );
+};
+
 /** `goals`: the worst case first. A trial that helps but is not enough is extended by what its own result calls for. */
 export const findRemedy = (
   goals: readonly Goal[],
   reasons: Reason[],
-  { world, imported }: Testbed,
+  unchanged: Testbed,
   variants: Variants,
 ): Remedy => {
+  const { world, imported } = unchanged;
+  const worst = goals[0].one;
+  const lacking = hostsLackingIn(unchanged, worst);
   const evidence = imported?.evidence ?? [];
-  const waiting = waitingIn(evidence, goals[0].one);
+  const waiting = waitingIn(evidence, worst);
   const counted = new Set([...availableIn(world), ...waiting]);
   const [open, seen, tried] = [[] as Attempt[], new Set<string>(), [] as Trial[]];
-  const extend = (chosen: Candidate[], before: Miss) => {
-    // No trial counts unless all machines run that should, so each begins with the memory for them.
+  const nextAfter = (chosen: readonly Candidate[], before: Miss): Candidate[] => {
     const { one } = before.goal;
-    const isFirst = chosen.length === 0 && waiting.length > 0;
-    for (const next of isFirst
-      ? fitsFor(world, one, waiting)
-      : candidatesFor(world, one, before.reasons, imported ?? {})) {
+    // No trial counts unless all machines run that should, so each begins with the memory for them.
+    if (chosen.length === 0 && waiting.length > 0) return fitsFor(world, one, waiting);
+    if (before.hosts) return [hostsFor(one.cluster!, before.hosts)];
+    const all = candidatesFor(world, one, before.reasons, imported ?? {});
+    return chosen.length === 0 && lacking > 0
+      ? [...all.filter(({ kind }) => kind === 'repair'), hostsFor(one.cluster!, lacking)]
+      : all;
+  };
+  const extend = (chosen: Candidate[], before: Miss) => {
+    for (const next of nextAfter(chosen, before)) {
       const candidates = [...chosen, next];
       const key = candidates
         .map(({ changes, fixes }) => JSON.stringify([changes, fixes]))
@@ -162,11 +181,17 @@ export const findRemedy = (
       continue;
     }
     const { goal } = attempt.before;
-    const miss = firstMiss(testbed, [goal, ...goals.filter((it) => it !== goal)], counted);
-    if (miss === null) return { found: trial, tried, advice: '', ...outageIn(testbed, goals[0].one) };
+    const hosts = hostsLackingIn(testbed, worst, trial);
+    const miss =
+      hosts > 0
+        ? { ...attempt.before, hosts }
+        : firstMiss(testbed, [goal, ...goals.filter((it) => it !== goal)], counted);
+    if (miss === null) return { found: trial, tried, advice: '', ...outageIn(testbed, worst) };
     tried.push(trial);
     if (miss.reasons.length > 0) last = miss;
-    if (isWorthMore(attempt, miss)) extend(attempt.candidates, miss);
+    // The hosts for the load need not help with anything else.
+    const isForLoad = hosts > 0 || attempt.candidates.at(-1)!.isForLoad;
+    if (isForLoad || isWorthMore(attempt, miss)) extend(attempt.candidates, miss);
   }
   return {
     found: null,

@@ -23,6 +23,7 @@ const assumption = z.strictObject({
   topic: oneOf(ASSUMPTION_TOPICS),
   ...about,
   answered: z.boolean().optional().meta({ description: 'The user has confirmed or corrected it' }),
+  logicalCpus: whole(1, 2 ** 31).optional(),
 });
 
 export const assumptions = list(assumption, LIMITS.evidence).meta({

@@ -104,7 +104,13 @@ const host = z.strictObject({
   ramMB: whole(1_024, LARGEST.hostMB, 'MB').meta({ description: 'Physical memory, MiB' }),
   logicalCpus: whole(1, LARGEST.hostCpus).default(16),
   cpu: z
-    .strictObject({ vendor: oneOf(['Intel', 'AMD']), family: text(60) })
+    .strictObject({
+      vendor: oneOf(['Intel', 'AMD']),
+      family: text(60),
+      threadsPerCore: whole(1, 2)
+        .optional()
+        .meta({ description: '1 without hyper-threading, which decides the cores to license; default: 2' }),
+    })
     .default({ vendor: 'Intel', family: 'Xeon 7300' })
     .meta({
       description:

@@ -18,6 +18,10 @@ export const load = z
     networkMbps: measure(0, 10_000, 'Mbit/s')
       .optional()
       .meta({ description: 'Network traffic in Mbit/s, average of a working day' }),
+    processors: measure(0, 100_000, 'logical processors').optional().meta({
+      description:
+        'Logical processors of its host that it keeps busy all day, as an import measured them; replaces cpuPercent',
+    }),
   })
   .optional()
   .meta({ description: 'Load of the guest; what is left out is typical for its application' });

@@ -23,7 +23,10 @@ const workloadOf = ({ customers, groups }: ReadWorld, vm: Machine): Workload => 
   const { id, guest, app, load, vcpus, diskMB } = vm;
   const { curve, cpuPercent } = { ...PROFILES[app], ...load };
   const growth = customers?.curves.includes(curve) ? Math.max(1, customers.count / customers.plannedFor) : 1;
-  const processors = vcpus * Math.min(1, (growth * cpuPercent) / 100);
+  const processors =
+    load?.processors !== undefined
+      ? growth * load.processors
+      : vcpus * Math.min(1, (growth * cpuPercent) / 100);
   const movesQuickly =
     vm.liveMigration === false || (vm.group !== null && hasQuickMoveType(groups[vm.group]));
   return {

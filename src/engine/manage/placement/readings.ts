@@ -15,7 +15,7 @@ import { nodeState, type Node } from '../../../domain/records/failover-cluster.t
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
 import { roleOf } from '../../../domain/roles/settings.ts';
 import { MINUTE } from '../../../domain/units.ts';
-import { vmLoad, type Moment } from '../../../domain/load/utilisation.ts';
+import { vmCpuPercent, type Moment } from '../../../domain/load/utilisation.ts';
 import { vmHost, vmStatus } from '../../../domain/machines/vm-status.ts';
 import type { PlacementQueries } from '../../../protocol/placement.ts';
 import { freeMemoryMB } from '../../hardware/free-memory.ts';
@@ -51,7 +51,7 @@ const readingOf = (world: World, vm: Vm, moment: Moment, memory: MemoryState | u
     host: on ?? owner ?? vm.lastHost,
     highlyAvailable: vm.esx?.restarts ?? group !== undefined,
     protectedNetwork: roleOf(group ?? {}).protectedNetwork,
-    cpuPercent: phase.kind === 'running' ? Math.round((100 * vmLoad(vm, moment).processors) / vcpus) : 0,
+    cpuPercent: phase.kind === 'running' ? vmCpuPercent(vm, moment) : 0,
     assignedMB: memory?.assignedMB ?? (on === null ? 0 : keptMB(vm)),
     demandMB: memory?.demandMB ?? null,
     memoryStatus: memory?.status ?? null,

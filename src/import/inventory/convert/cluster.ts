@@ -101,11 +101,17 @@ export const cpuOf = (host: Host, part: Part) => {
   return { vendor: isAmd ? 'AMD' : 'Intel', family: fitted(name, 60) || (isAmd ? 'EPYC' : 'Xeon') } as const;
 };
 
+/** A further host is a copy of the first one. */
+const threadsIn = ({ given, cpus }: Host, { hosts }: Part) => {
+  const cores = (given ?? hosts[0].given)?.cores;
+  return cores ? { threadsPerCore: cpus > cores ? 2 : 1 } : {};
+};
+
 export const hostIn = (host: Host, part: Part, { settings }: Context) => ({
   name: host.name,
   ...(!part.isCluster && { os: part.os }),
   model: fitted(modelOf(host, part) ?? 'Rack server', 80),
-  cpu: cpuOf(host, part),
+  cpu: { ...cpuOf(host, part), ...threadsIn(host, part) },
   ramMB: host.ramMB,
   logicalCpus: host.cpus,
   fabric: STORAGE[settings.array].fabric,

@@ -16,6 +16,7 @@ import { Notes } from './notes.ts';
 import { aboutOf, partsOf, type Part } from './parts.ts';
 import { isRunning } from './placement.ts';
 import { mayMove, settingsOf, withoutPhysical } from './settings.ts';
+import { withLoad } from './load.ts';
 
 /** Returns the name of each thing in the datacenter, and reports those that differ from what was wanted. */
 const named = <T>(things: readonly T[], wanted: readonly string[], free: FreeNames, notes: Notes) => {
@@ -42,10 +43,14 @@ const allParts = (groups: readonly Group[], context: Context): Part[] => {
     const given = {
       group,
       rules,
-      machines: group.machines.map((it) => ({
-        ...machineOf(it, vmName(it), { ...platform, isVmware }, context),
-        bars: barsOf(it),
-      })),
+      machines: withLoad(
+        group,
+        group.machines.map((it) => ({
+          ...machineOf(it, vmName(it), { ...platform, isVmware }, context),
+          bars: barsOf(it),
+        })),
+        context,
+      ),
     };
     const own = hostsOf({ ...given, notes, nameOf, freeNames, isOneOfSeveral: groups.length > 1 });
     return partsOf({ ...given, hosts: own, nameOf: clusterName }, notes);

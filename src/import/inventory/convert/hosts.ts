@@ -44,6 +44,12 @@ const usualCpus = ({ group, machines, rules }: Given): number =>
     ),
   );
 
+/** Where the files count only cores, the `largest` machine gets their threads if it needs them. */
+export const threadsOf = (
+  { logicalProcessors: count, mayHaveThreads }: InventoryHost,
+  largest: number,
+): number | null => (count !== null && mayHaveThreads && largest > count ? 2 * count : count);
+
 /** `ramMB` is 0 where it is not known. */
 const knownHost = (
   given: InventoryHost,
@@ -53,9 +59,7 @@ const knownHost = (
 ): Host => {
   const [name, { hostMB, hostCpus }] = [nameOf(given), VERSIONS[rules.os]];
   const limited = limiter(notes, 'host-limit', name);
-  const counted = given.logicalProcessors ?? cpus;
-  // Where the files count only cores, a machine that needs their threads gets them.
-  const threads = given.mayHaveThreads && largest > counted ? 2 * counted : counted;
+  const threads = threadsOf(given, largest) ?? cpus;
   return {
     given,
     name,
@@ -119,7 +123,7 @@ const proposed = (given: Given): Host[] => {
   });
   const suggestion = sizeForProposal((size) => hostOf(size * 1_024), machines, rules);
   const host = hostOf(askSize(given, 'The files list no hosts, so these are a proposal.', suggestion));
-  const because = 'Suggested: the fewest that have enough memory after the loss of one (N+1).';
+  const because = 'Suggested: the fewest that have enough memory and processors after the loss of one (N+1).';
   return copiesOf(host, askCount(given, because, countForProposal(host, machines, rules)), given);
 };
 

@@ -9,6 +9,7 @@ import { isLocal, type Bar } from './bars.ts';
 import { guestFor } from './guests.ts';
 import { wholeWithin, type Notes } from './notes.ts';
 import type { Settings } from './settings.ts';
+import type { LoadSettings } from '../../../domain/load/profiles.ts';
 
 export type Machine = {
   given: InventoryMachine;
@@ -25,6 +26,7 @@ export type Machine = {
   diskMB: number;
   usedDiskMB: number;
   bars: Bar[];
+  load?: Pick<LoadSettings, 'processors' | 'cpuPercent'>;
 };
 
 /** What all steps of a conversion share. */

@@ -83,7 +83,7 @@ export class Notes {
   }
 
   /** `keys`: the questions that settle it. It counts as answered if all of them that were asked are. */
-  assume(topic: AssumptionTopic, about: About = {}, keys: readonly string[] = []): void {
+  assume(topic: AssumptionTopic, about: Omit<Assumption, 'topic'> = {}, keys: readonly string[] = []): void {
     const asked = keys.flatMap((key) => this.#questions.get(key) ?? []);
     const answered = asked.length > 0 && asked.every(({ isAnswered }) => isAnswered);
     this.#assumed.push({ topic, ...about, ...(answered && { answered }) });

@@ -13,18 +13,28 @@ import { knownOs, platformOf } from './groups.ts';
 import type { Links } from './links.ts';
 import type { Context } from './machines.ts';
 import { labelOf, mostOf } from './notes.ts';
-import type { Part } from './parts.ts';
+import { aboutOf, type Part } from './parts.ts';
 import type { Host } from './placement.ts';
 import { allowedFor } from './vms.ts';
 
 const runningIn = ({ placed }: Part) => placed.filter(({ machine }) => machine.state === 'running');
 
-const assumeHosts = ({ name: cluster, hosts, group: { key } }: Part, { notes }: Context): void => {
+const assumeHosts = ({ name: cluster, hosts, placed, group: { key } }: Part, { notes }: Context): void => {
   const size = `host-size ${key}`;
+  const isMeasured = placed.some(({ machine }) => machine.load?.processors);
   const unsized = hosts.filter(({ given }) => given?.memoryMB === null);
   const unlisted = unsized.filter(({ given }) => given!.isUnlisted);
   if (hosts.some(({ given }) => given === null))
-    notes.assume('hosts', { cluster, count: hosts.length, hasMB: hosts[0].ramMB }, [`hosts ${key}`, size]);
+    notes.assume(
+      'hosts',
+      {
+        cluster,
+        count: hosts.length,
+        hasMB: hosts[0].ramMB,
+        ...(isMeasured && { logicalCpus: hosts[0].cpus }),
+      },
+      [`hosts ${key}`, size],
+    );
   if (unlisted.length > 0)
     notes.assume(
       'unlisted-hosts',
@@ -52,6 +62,14 @@ const assumeMachines = (part: Part, { notes }: Context): void => {
     ['did-not-fit', isShrunk || placed.some(({ lacksRoom }) => lacksRoom)],
   ];
   for (const [topic, applies, key] of topics) if (applies) notes.assume(topic, { cluster }, key ? [key] : []);
+};
+
+const assumeLoad = (part: Part, { notes }: Context): void => {
+  const unmeasured = runningIn(part).find(({ machine }) => machine.load?.processors === undefined);
+  const count = unmeasured?.machine.load?.cpuPercent;
+  if (unmeasured) notes.assume('load', { ...aboutOf(part), ...(count && { count }) }, ['load']);
+  if (part.hosts.some(({ given, isOn }) => isOn && given && !given.cores))
+    notes.assume('cores', aboutOf(part));
 };
 
 /** The memory that the hosts use, and what is left without the largest one. */
@@ -293,6 +311,7 @@ export const recordDatacenter = (
   notes.assume('directory', {}, ['directory']);
   notes.assume('switches', {}, ['switches']);
   recordArrays(hasArrays, context);
+  for (const part of parts) assumeLoad(part, context);
   const sites = new Set(parts.flatMap(({ hosts }) => hosts.flatMap(({ given }) => given?.site ?? [])));
   if (sites.size < 2) notes.assume('site', {}, ['one-site']);
   if (sites.size > 1 || settings.oneSite === 'no') notes.show({ topic: 'several-sites' });

@@ -128,11 +128,11 @@ const ofGuests = (machines: readonly InventoryMachine[], notes: Notes) => {
       {
         key: 'applications',
         isDetail: true,
-        label: 'Boot times and load',
+        label: 'Applications',
         because:
           'Boot times are estimates. Applications add their start time, a typical load, and services with sample users and costs.',
         options: [
-          ['none', 'Idle guests without applications'],
+          ['none', 'Guests without applications'],
           ['guessed', 'Applications guessed from the names'],
         ],
         suggestion: 'none',

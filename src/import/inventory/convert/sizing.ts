@@ -6,6 +6,7 @@ import { sumOf } from '../../../format/numbers.ts';
 import type { Machine } from './machines.ts';
 import { wholeWithin, mostOf } from './notes.ts';
 import { isRunning, place, takenMB, type Host, type Rules } from './placement.ts';
+import { MOST_BUSY } from '../../../domain/load/profiles.ts';
 
 const GB = 1_024;
 // prettier-ignore
@@ -66,6 +67,11 @@ const carriesALoss = (hosts: readonly Host[], machines: readonly Machine[], rule
   return reserveOf({ id: 'cluster:0', nodes, stopped: [] }, 1).breaks === null;
 };
 
+/** How many such hosts the load of these machines takes. */
+const hostsForLoad = ({ cpus }: Host, running: readonly Machine[]): number =>
+  sumOf(running, ({ load, vcpus }) => load?.processors ?? (vcpus * (load?.cpuPercent ?? 0)) / 100) /
+  (MOST_BUSY * cpus);
+
 /** N+1: the fewest hosts like this one that can lose any one of them. */
 export const countForProposal = (host: Host, machines: readonly Machine[], rules: Rules): number => {
   const { nodes, hostVms, hostVcpus } = VERSIONS[rules.os];
@@ -74,6 +80,7 @@ export const countForProposal = (host: Host, machines: readonly Machine[], rules
   const needed = Math.max(
     1,
     sumOf(fitting, takenMB) / usableMB,
+    hostsForLoad(host, fitting),
     fitting.length / (hostVms ?? 128),
     sumOf(fitting, ({ vcpus }) => vcpus) / (hostVcpus ?? 8 * host.cpus),
   );
@@ -93,7 +100,8 @@ export const countForProposal = (host: Host, machines: readonly Machine[], rules
 
 /**
  * Our model: hosts grow in size and in number alike, from one of 128 GB. A very large machine needs that much room on
- * many hosts, so one of the next sizes is taken if it needs less memory in all.
+ * many hosts, so one of the next sizes is taken if it needs less memory in all. Where processors decide the number of hosts, the
+ * size with the fewest is taken.
  */
 export const sizeForProposal = (
   hostOf: (gigabytes: number) => Host,
@@ -102,12 +110,15 @@ export const sizeForProposal = (
 ): number => {
   const running = runningOf(machines);
   const totalMB = sumOf(running, takenMB);
-  const shareMB = Math.min(
-    totalMB / wholeWithin(Math.sqrt(totalMB / (128 * GB)), 1, 15),
-    LARGEST_PROPOSED_MB - HOST_RESERVE_MB,
-  );
+  const [byMemory, byLoad] = [
+    wholeWithin(Math.sqrt(totalMB / (128 * GB)), 1, 15),
+    Math.ceil(hostsForLoad(hostOf(0), running)),
+  ];
+  const shareMB = Math.min(totalMB / Math.max(byMemory, byLoad), LARGEST_PROPOSED_MB - HOST_RESERVE_MB);
   const largestMB = mostOf(running, takenMB);
   const sizes = sizesFrom(Math.max(largestMB, shareMB), rules).slice(0, largestMB > shareMB / 4 ? 3 : 1);
-  const totals = sizes.map((size) => size * countForProposal(hostOf(size), machines, rules));
+  const totals = sizes.map(
+    (size) => (byLoad > byMemory ? 1 : size) * countForProposal(hostOf(size), machines, rules),
+  );
   return sizes[totals.indexOf(Math.min(...totals))];
 };

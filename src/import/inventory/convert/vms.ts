@@ -133,6 +133,7 @@ export const vmIn = (placed: Placed, part: Part, context: Context) => {
     ramMB,
     ...(dynamicMemory && { dynamicMemory }),
     vcpus: limiter(context.notes, 'machine-limit', name)('processors', machine.vcpus, [1, on.cpus]),
+    ...(machine.load && { load: machine.load }),
     ...(machine.isClustered
       ? groupOf(placed, part, context)
       : { highlyAvailable: false, startsIfRunning: true }),

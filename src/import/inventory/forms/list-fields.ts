@@ -1,7 +1,7 @@
 /** The columns of a plain list of machines. A person can correct each guess. */
 import { compact, headingPatterns, type Field, type Fields } from '../../tables/fields.ts';
 import type { Cell } from '../../tables/sheet.ts';
-import { COUNT, DISK, MEMORY } from './values.ts';
+import { WHOLE_PERCENT, COUNT, DISK, MEMORY } from './values.ts';
 
 const RAM = '(memory|ram|mem|vram|arbeitsspeicher|hauptspeicher|memoire|memoria|geheugen)';
 const DISKS = '(disk|storage|hdd|festplatte|disque)';
@@ -42,6 +42,14 @@ export const LIST_FIELDS = {
     label: 'Cores per processor',
     headings: `${NUMBER_OF}coresper(cpu|processor|socket)`,
     amount: COUNT,
+  },
+  cpuUsed: {
+    label: 'Processor use',
+    headings: [
+      '(avg|average|mean)?(cpu|processor)(use|usage|load|utili[sz]ation)(avg|average)?(percentage)?',
+      '(avg|average|mean)cpu|cpu(avg|average)',
+    ],
+    amount: { ...WHOLE_PERCENT, most: 100 },
   },
   power: {
     label: 'Power state',

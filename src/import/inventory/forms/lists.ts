@@ -38,6 +38,7 @@ export const AZURE_MIGRATE = form({
     version: { label: 'OS version', headings: 'osversion' },
     type: { label: 'Server type', headings: 'servertype' },
     used: { label: 'Storage in use', headings: 'storageinuse', amount: DISK },
+    cpuUsed: LIST_FIELDS.cpuUsed,
     ...DISK_FIELDS,
   },
   read: (row, at) => {
@@ -48,6 +49,7 @@ export const AZURE_MIGRATE = form({
       name: row.name!,
       memoryMB: wholeMB(row.memory),
       processors: row.cores || null,
+      cpuUsedPercent: row.cpuUsed,
       physical: at.meaning(row.type, PHYSICAL),
       system: systemOf(row.system, row.version),
       diskMB: wholeMB(disksOf(row)),
@@ -90,6 +92,7 @@ export const PLAIN_LIST = form({
       power: at.meaning(row.power, POWER),
       memoryMB: wholeMB(row.memory),
       processors: (row.processors ?? 0) * (row.coresEach || 1) || null,
+      cpuUsedPercent: row.cpuUsed,
       host: row.host,
       cluster: standalone ? null : row.cluster,
       standalone,

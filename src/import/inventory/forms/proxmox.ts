@@ -22,12 +22,14 @@ export const PROXMOX = form({
     template: { label: 'template', headings: 'template' },
     memory: { label: 'maxmem', headings: 'maxmem', amount: BYTES },
     processors: { label: 'maxcpu', headings: 'maxcpu', amount: { least: 0, most: COUNT.most } },
+    busy: { label: 'cpu', headings: 'cpu', amount: { least: 0, most: 10 } },
     disk: { label: 'maxdisk', headings: 'maxdisk', amount: BYTES },
   },
   read: (row, at) => {
     const { origin, place, facts } = at;
     const [name, memoryMB] = [row.title ?? row.id ?? place, wholeMB(row.memory)];
     const processors = Math.ceil(row.processors ?? 0) || null;
+    const cpuUsedPercent = row.busy === null ? null : 100 * row.busy;
     if (row.type === 'node' && row.node !== null) {
       const state = row.status === 'offline' ? 'down' : 'up';
       facts.hosts.push({
@@ -37,6 +39,7 @@ export const PROXMOX = form({
         state,
         memoryMB,
         logicalProcessors: processors,
+        cpuUsedPercent,
       });
     } else if (row.type !== 'qemu' && row.type !== 'lxc') at.findings.add('other-resource', name);
     else if (!isLeftOut({ name, template: row.template, placeholder: null }, at))
@@ -48,6 +51,7 @@ export const PROXMOX = form({
         processors,
         cluster: null,
         host: row.node,
+        cpuUsedPercent,
         power: at.meaning(row.status, POWER),
         physical: false,
         diskMB: wholeMB(row.disk),

@@ -12,7 +12,7 @@ import {
   RESTART_PRIORITIES,
   TRUTH,
   vocabulary,
-  USE_PERCENT,
+  WHOLE_PERCENT,
   datastoreIn,
   productIn,
   wholeMB,
@@ -160,12 +160,12 @@ const vHost = form({
     used: {
       label: 'Memory usage %',
       headings: 'memoryusagepercent|vhost(overall)?memoryusage',
-      amount: USE_PERCENT,
+      amount: WHOLE_PERCENT,
     },
     cpuUsed: {
       label: 'CPU usage %',
       headings: 'cpuusagepercent|vhost(overall)?cpuusage',
-      amount: USE_PERCENT,
+      amount: WHOLE_PERCENT,
     },
     speed: { label: 'Speed', headings: 'vhostcpumhz', amount: COUNT },
     version: { label: 'ESX Version', headings: '(vhost)?esxi?version|vhostfullname' },

@@ -1,6 +1,6 @@
 /** The fields and words that several forms share. */
 import { PRODUCTS, type Product } from '../../../domain/evidence.ts';
-import { compact, SIZE_UNITS, type Amount } from '../../tables/fields.ts';
+import { PERCENT, compact, SIZE_UNITS, type Amount } from '../../tables/fields.ts';
 import type { InventoryMachine } from '../inventory.ts';
 import type { VolumeName } from './facts.ts';
 
@@ -25,7 +25,12 @@ export const EXPORTED_DISK = size(65_536 * TB, 0, Infinity);
 export const BYTES = size(65_536 * TB, 0, 0);
 export const COUNT = { least: 0, most: 100_000, whole: true, writtenAs: 'whole' } as const satisfies Amount;
 
-export const USE_PERCENT = { least: 0, most: 1_000 } as const satisfies Amount;
+export const USE_PERCENT = { ...PERCENT, most: 1_000, guess: () => '%' } satisfies Amount;
+/** Where whole percent are usual, a column that stays below 1 has the fractions that a spreadsheet shows as percent. */
+export const WHOLE_PERCENT = {
+  ...USE_PERCENT,
+  guess: ({ highest }) => (highest < 1 ? 'fraction of 1' : '%'),
+} satisfies Amount;
 
 /** Of `VMware ESXi 7.0.3 build-1` or `Microsoft Windows Server 2019 Datacenter`. */
 export const productIn = (text: string | null): Product | null =>

@@ -21,7 +21,8 @@ export const CLUSTER_EDITS: Edits<'clusters'> = {
     const last = hostsOf(cluster, scenario).findLast((host) => site === undefined || host.site === site);
     if (!last) return `${cluster.name} starts without a node in ${site}.`;
     const name = freeName(last.name, scenario.hosts);
-    scenario.hosts.push({ ...last, name, power: 'on' });
+    const { paused: _, ...like } = last;
+    scenario.hosts.push({ ...like, name, power: 'on' });
     cluster.nodes.push(name);
   },
   noWitness: (cluster) => {

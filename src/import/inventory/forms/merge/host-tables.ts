@@ -14,6 +14,7 @@ const hostOf = ({
   standalone = false,
   memoryMB = null,
   processors = null,
+  cpuUsedPercent = null,
   system = null,
   guests = null,
 }: MachineFact): HostFact => ({
@@ -24,6 +25,7 @@ const hostOf = ({
   memoryMB: memoryMB !== null && memoryMB < LEAST_HOST_MB ? memoryMB * 1_024 : memoryMB,
   logicalProcessors: processors,
   mayHaveThreads: true,
+  cpuUsedPercent,
   product: productIn(system),
   allMachines: guests,
 });

@@ -37,6 +37,7 @@ const machineOf = (fact: MachineFact, stored: Stored, merging: Merging): Invento
     memoryMB: fact.memoryMB ?? null,
     dynamicMemory: fact.dynamicMemory ?? null,
     processors: fact.processors ?? null,
+    cpuUsedPercent: fact.cpuUsedPercent ?? null,
     host: fact.host ?? null,
     cluster: fact.cluster,
     clustered: fact.clustered ?? null,

@@ -84,6 +84,10 @@ const layers: Record<string, Layer> = {
   shell: { folders: ['client', 'api', 'domain'], packages: ['chevrotain', 're2js', 'papaparse'] },
   'runs/years': { folders: ['threads', 'runs/play', 'engine', 'domain'], packages: [] },
   'runs/cost': { folders: ['threads', 'runs/years', 'engine', 'domain'], packages: [] },
+  'runs/designs': {
+    folders: ['threads', 'runs/weak-points', 'runs/what-if', 'runs/years', 'scenario', 'engine', 'domain'],
+    packages: [],
+  },
   'runs/timeline': { folders: ['runs/play', 'engine', 'protocol', 'domain'], packages: [] },
   'runs/files': {
     folders: ['threads', 'runs/timeline', 'scenario', 'engine', 'protocol', 'domain'],
@@ -102,6 +106,7 @@ const layers: Record<string, Layer> = {
       'runs/years',
       'import/inventory',
       'runs/weak-points',
+      'runs/designs',
       'shell',
       'mocks',
       'link',
@@ -160,6 +165,7 @@ const layers: Record<string, Layer> = {
       'import/assessment',
       'import/inventory',
       'runs/weak-points',
+      'runs/designs',
       'shell',
       'runs/what-if',
       'runs/lesson',

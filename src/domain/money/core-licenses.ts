@@ -10,8 +10,11 @@ const LEAST_VM_CORES = 8;
 /** VMware counts at least 16 cores for each of two processors. */
 export const LEAST_VMWARE_CORES = 32;
 
-/** Our assumption: two processors, with two threads on each core. */
-export const coresOf = ({ logicalCpus }: Pick<HostSize, 'logicalCpus'>): number => Math.ceil(logicalCpus / 2);
+/** Unless the host says otherwise, we assume two threads on each core. */
+export const coresOf = ({
+  logicalCpus,
+  threadsPerCore = 2,
+}: Pick<HostSize, 'logicalCpus' | 'threadsPerCore'>): number => Math.ceil(logicalCpus / threadsPerCore);
 
 const inPairs = (cores: number): number => 2 * Math.ceil(cores / 2);
 

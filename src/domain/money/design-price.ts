@@ -34,6 +34,14 @@ const setupHours = ({ hosts, workloads, isCluster }: Pool, money: Money): number
 
 export const ARRAYS = 'Arrays';
 
+export const ITEMS = {
+  arrays: ARRAYS,
+  drives: 'Drives of the pool',
+  outside: 'Domain controllers outside',
+  switches: 'Switches',
+  ports: 'Further ports',
+};
+
 const itemOf = (name: string, prices: readonly number[]): Item => ({
   name,
   count: prices.length,
@@ -60,7 +68,9 @@ export const priceOf = (design: Design, list: PriceList, money: Money): Price =>
   );
   const hostPrices = pools.flatMap((pool) => {
     const localMB = isLocal ? sumOf(pool.workloads, ({ diskMB }) => diskMB) : null;
-    return pool.hosts.map((host) => list.host(host, localMB, money));
+    return pool.hosts.map((host) =>
+      list.host(host, host.localMB === undefined ? localMB : host.localMB, money),
+    );
   });
   const portPrices = hosts.flatMap((host) => [
     ...host.ports
@@ -79,11 +89,11 @@ export const priceOf = (design: Design, list: PriceList, money: Money): Price =>
       singles.map(() => server.hardware),
     ),
     itemOf(
-      'Domain controllers outside',
+      ITEMS.outside,
       Array.from({ length: outside }, () => server.hardware),
     ),
-    itemOf('Further ports', portPrices),
-    itemOf('Drives of the pool', drivePrices),
+    itemOf(ITEMS.ports, portPrices),
+    itemOf(ITEMS.drives, drivePrices),
   ];
   const items = [
     ...computers,
@@ -91,7 +101,7 @@ export const priceOf = (design: Design, list: PriceList, money: Money): Price =>
       ARRAYS,
       devicesOf(design).map((array) => arrayPrice(array, list, money)),
     ),
-    itemOf('Switches', [...switches.values()]),
+    itemOf(ITEMS.switches, [...switches.values()]),
   ];
   const wattsOf = (pool: Pool) =>
     sumOf(pool.hosts, (host) => list.hostWatts(host, (BUSY * pool.workloads.length) / pool.hosts.length));

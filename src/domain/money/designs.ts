@@ -3,6 +3,7 @@ import { formatCount, formatQuantity } from '../../format/format.ts';
 import { sumOf } from '../../format/numbers.ts';
 import { HOST_RESERVE_MB, vmMemoryMB } from '../hosts/memory.ts';
 import type { ArrayId, HostId, VmId } from '../ids.ts';
+import { MOST_BUSY } from '../load/profiles.ts';
 
 export const DESIGN_KEYS = ['open', 'servers', 'host', 'two', 'four', 'standby', 'pair', 'replica'] as const;
 export type DesignKey = (typeof DESIGN_KEYS)[number];
@@ -25,7 +26,11 @@ export type Port = { use: 'office' | 'cluster' | 'storage'; switch: string | nul
 /** `id`: the host of the open datacenter that it is, or that it is built like. */
 export type HostSize = {
   id: HostId;
+  name?: string;
   logicalCpus: number;
+  threadsPerCore?: number | undefined;
+  /** The space for virtual machines on its own disks. Left out: it follows from the storage of its design. */
+  localMB?: number | null;
   ramGB: number;
   isOnFibre: boolean;
   isEsx: boolean;
@@ -34,6 +39,8 @@ export type HostSize = {
 
 /** A cluster, or a host without one. `restarted`: those of its workloads that restart on another node. */
 export type Pool = {
+  /** Of the failover cluster that it is. */
+  name?: string | undefined;
   hosts: HostSize[];
   workloads: Workload[];
   restarted: Workload[];
@@ -98,9 +105,9 @@ export const DRIVE_GB = 3_840;
 export const DRIVE_MB = (DRIVE_GB * 1_048_576) / 1_000;
 
 const MEMORY_STEP_GB = 8;
-/** Our assumptions: a host can be ordered with twice the memory, and may be this busy at the peak. */
+/** Our assumption: a host can be ordered with twice the memory. */
 const MOST_MEMORY = 2;
-const MOST_BUSY = 0.75;
+
 /** A pool has room for so many times the disks and memory files, and a drive in reserve. */
 const POOL_ROOM = 1.25;
 /** Hyper-V 2008 supports eight virtual processors for each logical one. */
@@ -162,6 +169,17 @@ const drivesOf = ({ workloads }: Pool, number: number): DesignArray => {
   };
 };
 
+/** What a cluster needs in place of local disks. */
+const sharedArray = ({ workloads }: Design): DesignArray => ({
+  id: 'array:0',
+  isLarge: false,
+  capacityMB: sumOf(workloads, ({ diskMB, ramMB }) => diskMB + ramMB),
+  disks: 0,
+  isFlash: false,
+  controllers: 2,
+  holds: 'machines',
+});
+
 /** As few pools of `nodes` hosts as the workloads need. A cluster keeps one node in reserve. */
 const poolsOf = (open: Design, nodes: number, movesLive: boolean): Pool[] => {
   const [{ workloads }, like] = [open, usualHost(open)];
@@ -177,7 +195,13 @@ const poolsOf = (open: Design, nodes: number, movesLive: boolean): Pool[] => {
     .reduce((most, own) => Math.max(most, sumOf(own, memoryOf)), 0);
   const steps = Math.ceil((fullest + HOST_RESERVE_MB) / 1_024 / MEMORY_STEP_GB);
   const ports = nodes > 1 ? like.ports : officePorts(like);
-  const host = { ...like, ports, isEsx: false, ramGB: Math.max(like.ramGB, steps * MEMORY_STEP_GB) };
+  const host = {
+    ...like,
+    localMB: undefined,
+    ports,
+    isEsx: false,
+    ramGB: Math.max(like.ramGB, steps * MEMORY_STEP_GB),
+  };
   return shares.map((own) => ({
     hosts: Array.from({ length: nodes }, () => host),
     workloads: own,
@@ -206,7 +230,13 @@ export const usualDesigns = (open: Design, alike: Alike): Design[] => {
       pools.length === 1
         ? single(`Cluster of ${key}`, `a cluster of ${key}${storage}`)
         : several(`${formatCount(pools.length)} clusters of ${key}`);
-    return { ...common, key, ...name, pools, arrays: arrays.filter(({ holds }) => holds !== 'copies') };
+    return {
+      ...common,
+      key,
+      ...name,
+      pools,
+      arrays: hasLocalDisks(open) ? [sharedArray(open)] : arrays.filter(({ holds }) => holds !== 'copies'),
+    };
   };
   const alone = poolsOf(open, 1, false);
   const name =

@@ -85,6 +85,7 @@ export const FIGURES: Record<FigureName, Figure> = {
     quote: amount('Vendor’s quote for hardware and licenses', 0),
     termYears: row('count', 3, 5)('Term in years', 3),
   }),
+  ...inGroup('Offer', { renewalQuote: amount('Quote for renewing VMware, per year', 0) }, 2025),
   ...inGroup('Currency', { exchangeRate: row('number', 0.001, 100_000)('Value of one US dollar', 1) }),
   ...inGroup('Downtime', {
     customersLostPercent: percent('Customers who do not come back', 60),

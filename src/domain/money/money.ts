@@ -65,6 +65,8 @@ export type Figures = {
   perCustomers: number;
   costOfHour: number;
   quote: number;
+  /** For a year of VMware on the present hosts; 0: our estimate applies. */
+  renewalQuote: number;
   termYears: number;
   sitePerYear: number;
   serverToday: number;

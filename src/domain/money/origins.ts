@@ -54,7 +54,7 @@ const ORIGINS: Record<PriceYear, Partial<Record<FigureName, string>>> = {
 
 /** For these, 0 means that nothing was entered, so their fields are empty. */
 export const isOptional = (name: FigureName): boolean =>
-  ['costOfWorkingHour', 'costOfHour', 'dependencePercent', 'quote'].includes(name);
+  ['costOfWorkingHour', 'costOfHour', 'dependencePercent', 'quote', 'renewalQuote'].includes(name);
 
 /** What 0 means where it is no amount. */
 const WITHOUT: Partial<Record<FigureName, string>> = {
@@ -64,6 +64,7 @@ const WITHOUT: Partial<Record<FigureName, string>> = {
   leavingPercent: '0: no customers leave',
   customersValue: '0: lost customers are not counted',
   quote: 'If empty, list prices apply',
+  renewalQuote: 'For an import from VMware. If empty, the price per core applies',
   perCustomers: '0: they do not grow with customers',
   termYears: 'From 3 to 5',
 };

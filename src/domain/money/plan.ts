@@ -173,7 +173,7 @@ const supportOf = (hardware: number, computers: number, isNextDay: boolean, mone
 export const hasNextDayRepair = (money: Money): boolean =>
   money.serverStopsMinutes >= 60 * money.nextDayHours;
 
-type Pricing = Pick<Company, 'money' | 'basis'>;
+export type Pricing = Pick<Company, 'money' | 'basis'>;
 
 /** Whole amounts, so that the columns of the table add up. */
 const overTerm = (perYear: number, { termYears }: Money): number => Math.round(termYears * perYear);

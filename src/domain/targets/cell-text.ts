@@ -4,11 +4,11 @@ import { formatQuantity } from '../../format/format.ts';
 import { DAY, HOUR, MINUTE, SECOND, type SimMs } from '../units.ts';
 import type { FailureKind, Outcome } from './table.ts';
 
-/** Rounded up, so that a time that misses a target never reads like that target: `40 s`, `7 min`, `5.6 h`, `10 days`. */
+/** `40 s`, `7 min`, `5.5 h`, `10 days`. Never rounded down to a whole number, which could read like the target that it misses. */
 export const timeText = (ms: SimMs): string => {
   if (ms <= 59 * SECOND) return `${Math.ceil(ms / SECOND)} s`;
   if (ms <= 59 * MINUTE) return `${Math.ceil(ms / MINUTE)} min`;
-  const tenths = (unit: SimMs) => Math.ceil((10 * ms) / unit) / 10;
+  const tenths = (unit: SimMs) => (ms % unit < unit / 10 ? Math.ceil : Math.round)((10 * ms) / unit) / 10;
   return ms < 2 * DAY ? `${tenths(HOUR)} h` : `${tenths(DAY)} days`;
 };
 

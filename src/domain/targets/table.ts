@@ -26,6 +26,8 @@ export type Outcome = {
   machines: number;
   /** The outage costs as much as so many working hours without any machine, if it begins on a Tuesday morning. */
   workingHours: number;
+  /** The machines restart, but need this share of the processors that are left. That counts as down until the repair. */
+  overload?: number;
   /** The cause in a few words, such as "one switch". */
   note: string | null;
   /** For the player of Risks, with the job of the design. Null if the design has nothing that can fail like this. */
@@ -41,7 +43,7 @@ export type BillLine = {
   perYear: number;
 };
 
-/** Whole amounts. The lines add up to `now` and `perYear`, and those to the `total` of the term. */
+/** The lines add up to `now` and `perYear`, and those to the `total` of the term. */
 export type Bill = { now: number; perYear: number; total: number; lines: BillLine[] };
 
 /** The open datacenter, the same with fixes, or one with new hardware for the same machines. */
@@ -65,8 +67,7 @@ export type Candidate = DesignName & {
   staysOnVmware?: true;
   /** If all is bought, and if the open datacenter is already owned. */
   bills: { bought: Bill; owned: Bill };
-  /** The share of the processors that is busy at the peak, after the loss of a host that others take over. */
-  busy: number;
+
   /** What must hold besides, in whole sentences. */
   caveats: string[];
   /** Those that have been played so far. */
@@ -83,6 +84,10 @@ export type DesignTable = {
   played: number;
   of: number;
   isComplete: boolean;
+  /** Something is broken now, and the table is that of the repaired datacenter. */
+  isRepaired?: boolean;
+  /** Why a usual design could not be built for these machines. */
+  leftOut?: string[];
 };
 
 /** `onTable` gets the prices first, and then the table so far. The answer is null without machines, and after `signal`. */

@@ -68,6 +68,7 @@ const harmText = (cell: Judged, all: number): string => {
   const failure = FAILURE_PHRASES[cell.kind];
   if (cell.downtimeMs === null) return `the result of ${failure} is unknown`;
   if (!cell.isTooLong) return `${failure} would cost ${timeText(cell.lostWorkMs)} of work`;
+  if (cell.overload) return `${failure} would overload the processors for ${downtimeText(cell, 'about ')}`;
   const machines = cell.machines >= all ? 'all machines' : 'machines';
   return `${failure} would stop ${machines} for ${downtimeText(cell, 'about ')}`;
 };

@@ -4,6 +4,7 @@
  */
 import type { Fault } from '../../domain/faults.ts';
 import type { ArrayId, HostId, LunId, SiteId, VmId } from '../../domain/ids.ts';
+import { isLocalDisks } from '../../domain/storage/local-disks.ts';
 import { MINUTE, type SimMs } from '../../domain/units.ts';
 import { figuresIn } from '../../engine/business/money/figures.ts';
 import { replicationOf, sourcesIn } from '../../engine/hardware/array-pair.ts';
@@ -36,7 +37,8 @@ export const decisionAfter = (world: World, fault: Fault): Decision | null => {
     .flatMap((id) => [id, replicationOf(world, id).to])
     .find((id) => takesArray(world, fault, id));
   if (array === undefined && replicas.length === 0) return null;
-  const minutes = figuresIn(world)[lostHost ? 'standbyMinutes' : 'siteDecisionMinutes'];
+  const isOfHost = lostHost || (fault.kind === 'arrayDown' && isLocalDisks(world.arrays[fault.array]));
+  const minutes = figuresIn(world)[isOfHost ? 'standbyMinutes' : 'siteDecisionMinutes'];
   return { afterMs: Math.round(minutes * MINUTE), site: array ? world.arrays[array].site : null, replicas };
 };
 

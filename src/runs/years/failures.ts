@@ -14,6 +14,7 @@ import {
 import type { Media, ReadPool } from '../../domain/pools/pool.ts';
 import { SECOND, type SimMs } from '../../domain/units.ts';
 import { YEAR_MS } from '../../domain/years/outlook.ts';
+import { localDisksIn } from '../../engine/business/money/open-design.ts';
 import { teamOf } from '../../engine/hardware/network.ts';
 import { keyedInTurn } from '../../engine/kernel/random.ts';
 import { timingOf } from '../../engine/kernel/timing.ts';
@@ -141,7 +142,7 @@ const BLOWS: Record<RateName, (drawn: Drawn) => Blow[]> = {
     { fault: { kind: 'networkDown', network: on as NetworkId }, at, until },
   ],
   allSites: allPowerLost,
-  localDisks: (drawn) => [hostOff(drawn)],
+  localDisks: hostLost,
   hardDiskFails: driveLost,
   flashFails: driveLost,
   siteDestroyed: siteLost,
@@ -152,10 +153,15 @@ const BLOWS: Record<RateName, (drawn: Drawn) => Blow[]> = {
 /** What can fail in a datacenter. */
 export type Things = Record<(typeof RATES)[RateName]['per'], string[]>;
 
-export const thingsIn = ({ hosts, arrays, sites, networks, clusters }: World): Things => ({
+const partsIn = (
+  { hosts, arrays, sites, networks, clusters }: World,
+  local: ReadonlyMap<HostId, ArrayId>,
+): Things => ({
   host: Object.keys(hosts),
   // A pool fails only with its servers and drives.
-  array: Object.values(arrays).flatMap(({ id, pool }) => (pool ? [] : id)),
+  array: Object.values(arrays).flatMap(({ id, pool }) =>
+    pool || [...local.values()].includes(id) ? [] : id,
+  ),
   site: Object.keys(sites).length > 1 ? Object.keys(sites) : ['site'],
   switch: Object.keys(networks),
   datacenter: ['all'],
@@ -163,10 +169,12 @@ export const thingsIn = ({ hosts, arrays, sites, networks, clusters }: World): T
     !pool && controllers === 1 ? id : [],
   ),
   witness: Object.values(clusters).flatMap(({ id, quorumModel }) => (WITNESS_FAULTS[quorumModel] ? id : [])),
-  'computer with local disks': [],
+  'computer with local disks': [...local.keys()],
   'hard disk': Object.values(arrays).flatMap(({ pool }) => (pool ? drivesOf(pool, 'hardDisks') : [])),
   'flash drive': Object.values(arrays).flatMap(({ pool }) => (pool ? drivesOf(pool, 'flash') : [])),
 });
+
+export const thingsIn = (world: World): Things => partsIn(world, localDisksIn(world));
 
 /** The shares of the ways in which a failure can go, in the order in which `chance` chooses them. The rest does nothing. */
 const waysOf = (world: World, name: RateName, on: string): number[] => {

@@ -1,15 +1,16 @@
 /** The design of a datacenter as it is now, for the comparison with other designs. */
 import { keptMB } from '../../../domain/hosts/memory.ts';
-import type { ArrayId, HostId, VmId } from '../../../domain/ids.ts';
-import type { Design, Pool, Port, Workload, DesignName } from '../../../domain/money/designs.ts';
+import type { ArrayId, HostId, LunId, VmId } from '../../../domain/ids.ts';
 import { PROFILES } from '../../../domain/load/profiles.ts';
+import type { Design, Pool, Port, Workload, DesignName } from '../../../domain/money/designs.ts';
+import type { ReadPool } from '../../../domain/pools/pool.ts';
+import { hasQuickMoveType } from '../../../domain/roles/settings.ts';
 import { pathsOf } from '../../../domain/storage/fabrics.ts';
+import { isLocalDisks } from '../../../domain/storage/local-disks.ts';
 import { can } from '../../../domain/versions.ts';
 import { hasHa } from '../../../domain/vmware/esx.ts';
-import type { ReadWorld } from '../../kernel/context.ts';
-import type { ReadPool } from '../../../domain/pools/pool.ts';
 import { sumOf } from '../../../format/numbers.ts';
-import { hasQuickMoveType } from '../../../domain/roles/settings.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
 
 type Machine = ReadWorld['vms'][VmId];
 
@@ -50,18 +51,25 @@ const drivesOf = ({ servers, cacheDrives, driveGB }: ReadPool) => {
  * A network has one switch in each site, and so has a storage path that the file gives no network. The first networks for
  * management and for guests are those of the office.
  */
-const portsOf = ({ networks }: ReadWorld, host: ReadWorld['hosts'][HostId]): Port[] => {
-  const { nics, site, fabric } = host;
+const portsOf = (
+  { networks, clusters }: ReadWorld,
+  host: ReadWorld['hosts'][HostId],
+  isLocal: boolean,
+): Port[] => {
+  const { nics, site, fabric, cluster } = host;
+  // The two servers of a pool are joined by cables.
+  const isPair = fabric === 'pool' && cluster !== null && clusters[cluster].nodes.length === 2;
   const isOffice = (id: string, purpose: string) =>
     Object.values(networks).find((it) => it.purpose === purpose)?.id === id;
   const others = nics.flatMap(({ purpose, network }): Port | [] => {
     if (purpose === 'storage') return [];
     const name = network && `${site} ${network}`;
-    if (purpose === 'heartbeat') return { use: fabric === 'pool' ? 'storage' : 'cluster', switch: name };
+    if (purpose === 'heartbeat')
+      return { use: fabric === 'pool' ? 'storage' : 'cluster', switch: isPair ? null : name };
     return { use: 'office', switch: network && isOffice(network, purpose) ? null : name };
   });
   const listed = nics.filter(({ purpose }) => purpose === 'storage');
-  const paths = Array.from({ length: fabric === 'pool' ? 0 : pathsOf(host).of }, (_, i): Port => ({
+  const paths = Array.from({ length: fabric === 'pool' || isLocal ? 0 : pathsOf(host).of }, (_, i): Port => ({
     use: 'storage',
     switch:
       fabric === 'sas-3g' ? null : `${site} ${listed.at(i)?.network ?? `${fabric.startsWith('fc-')} ${i}`}`,
@@ -79,11 +87,25 @@ export const sharedArrays = (world: ReadWorld, vms: readonly { id: VmId }[]): Se
     }),
   );
 
+/** The hosts without a cluster that keep machines or replicas on their own disks, each with the array that stands for those. */
+export const localDisksIn = ({ vms, luns, arrays, hosts }: ReadWorld): Map<HostId, ArrayId> => {
+  const found = new Map<HostId, ArrayId>();
+  const note = (host: HostId, own: readonly LunId[]) => {
+    for (const { array } of own.map((id) => luns[id]))
+      if (isLocalDisks(arrays[array]) && hosts[host].cluster === null) found.set(host, array);
+  };
+  for (const vm of Object.values(arrays).some(isLocalDisks) ? Object.values(vms) : []) {
+    note(vm.lastHost, vm.luns);
+    if (vm.replica) note(vm.replica.host, vm.replica.machine.luns);
+  }
+  return found;
+};
+
 export type Part = DesignName & { hosts: ReadonlySet<HostId> };
 
 /** `part` limits it to some hosts, with their virtual machines and the arrays that those use. */
 export const openDesign = (world: ReadWorld, part?: Part): Design => {
-  const only = part?.hosts;
+  const [only, local] = [part?.hosts, localDisksIn(world)];
   const hosts = Object.values(world.hosts).filter(({ id }) => only?.has(id) ?? true);
   const vms = Object.values(world.vms).filter(({ lastHost }) => only?.has(lastHost) ?? true);
   const poolOf = (host: HostId) => world.hosts[host].cluster ?? world.hosts[host].esx?.cluster ?? host;
@@ -98,13 +120,17 @@ export const openDesign = (world: ReadWorld, part?: Part): Design => {
       const machines = vmsOf.get(id) ?? [];
       const workloads = machines.map((vm) => workloadOf(world, vm));
       return {
-        hosts: own.map(({ id: host, logicalCpus, ramMB, fabric, esx }) => ({
+        name: own[0].cluster === null ? undefined : world.clusters[own[0].cluster].name,
+        hosts: own.map(({ id: host, name, logicalCpus, cpu, ramMB, fabric, esx }) => ({
           id: host,
+          name,
           logicalCpus,
+          threadsPerCore: cpu.threadsPerCore,
+          ...(local.has(host) && { localMB: world.arrays[local.get(host)!].capacityMB }),
           isEsx: esx !== null,
           ramGB: ramMB / 1_024,
           isOnFibre: fabric.startsWith('fc-'),
-          ports: portsOf(world, world.hosts[host]),
+          ports: portsOf(world, world.hosts[host], local.has(host)),
         })),
         workloads,
         restarted: workloads.filter(
@@ -129,6 +155,7 @@ export const openDesign = (world: ReadWorld, part?: Part): Design => {
     workloads: pools.flatMap(({ workloads }) => workloads),
     pools,
     arrays: Object.values(world.arrays)
+      .filter(({ id }) => ![...local.values()].includes(id))
       .filter(({ id }) => !only || used.has(id) || shared.has(id))
       .map(({ id, model, capacityMB, disks, iops, pool, controllers }) => ({
         id,

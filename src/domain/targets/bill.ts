@@ -1,0 +1,122 @@
+/** What a design costs now and each year, as the lines of an order. The amounts are those of `money/plan.ts`. */
+
+import { formatCount, formatMB, formatQuantity } from '../../format/format.ts';
+import { sumOf } from '../../format/numbers.ts';
+import { BILLED_CORES, coresOf } from '../money/core-licenses.ts';
+import { ITEMS } from '../money/design-price.ts';
+import { type Design, devicesOf, DRIVE_MB, type HostSize } from '../money/designs.ts';
+import { type DesignPrice, hasNextDayRepair, pricesOf, type Pricing } from '../money/plan.ts';
+import type { Bill, BillLine } from './table.ts';
+
+const countOf = ({ items }: DesignPrice, name: string): number =>
+  items.find((it) => it.name === name)?.count ?? 0;
+
+const hostsOf = ({ pools }: Design): HostSize[] => pools.flatMap(({ hosts }) => hosts);
+
+const hostsText = (hosts: readonly HostSize[], { basis }: Pricing): string => {
+  const sizes = Map.groupBy(
+    hosts,
+    (host) =>
+      `${basis.priceYear === 2008 ? host.logicalCpus : coresOf(host)} cores and ${formatCount(host.ramGB)} GB${host.localMB ? ', local disks' : ''}`,
+  );
+  return sizes.size > 2
+    ? `${hosts.length} hosts of ${sizes.size} sizes, with ${formatMB(1_024 * sumOf(hosts, ({ ramGB }) => ramGB))} of memory in all`
+    : Array.from(sizes, ([size, { length }]) => `${formatQuantity(length, 'host')} with ${size}`).join('; ');
+};
+
+const counted = (...parts: [count: number, one: string, many?: string][]): string =>
+  parts.flatMap(([count, one, many]) => (count > 0 ? formatQuantity(count, one, many) : [])).join(', ');
+
+export const billOf = (all: readonly BillLine[], years: number): Bill => {
+  const lines = all.filter(({ now, perYear }) => now + perYear > 0);
+  const [now, perYear] = [sumOf(lines, (it) => it.now), sumOf(lines, (it) => it.perYear)];
+  return { now, perYear, total: Math.round(now + years * perYear), lines };
+};
+
+const PARTS = {
+  storage: [ITEMS.arrays, ITEMS.drives],
+  network: [ITEMS.outside, ITEMS.switches, ITEMS.ports],
+};
+
+/** A quote is for the `open` design, and changes all prices alike. What the design shares with `owned` is not bought again. */
+export const linesOf = (
+  design: Design,
+  { open, owned }: { open: Design; owned?: Design },
+  pricing: Pricing,
+): BillLine[] => {
+  const {
+    designs: [, price, ...had],
+    quoteShare,
+    years,
+  } = pricesOf([open, design, ...(owned ? [owned] : [])], pricing);
+  const more = (of: (one: DesignPrice) => number) => Math.max(0, of(price) - sumOf(had, of));
+  const count = (name: string) => more((it) => countOf(it, name));
+  const [storage, network] = [PARTS.storage, PARTS.network].map(
+    (names) =>
+      ({ items }: DesignPrice) =>
+        Math.round(quoteShare * sumOf(items, ({ name, amount }) => (names.includes(name) ? amount : 0))),
+  );
+  const [hosts, old] = [
+    hostsOf(design),
+    new Map((owned ? hostsOf(owned) : []).map((host) => [host.name, host])),
+  ];
+  const added = hosts.filter(({ name }) => !old.has(name));
+  const moreGB = sumOf(hosts, ({ name, ramGB }) => ramGB - (old.get(name)?.ramGB ?? ramGB));
+  const pool = design.arrays.find(({ drivesMB }) => drivesMB);
+  const drive = pool ? ` of ${Number(((3.84 * pool.drivesMB!) / DRIVE_MB / pool.disks).toFixed(2))} TB` : '';
+  const space = ` for ${formatMB(devicesOf(design).at(-1)?.capacityMB ?? 0)}`;
+  const licensed =
+    pricing.basis.priceYear === 2008
+      ? formatQuantity(added.length, 'host')
+      : formatQuantity(sumOf(added, BILLED_CORES.Microsoft), 'core');
+  const once = (key: BillLine['key'], label: string, of: (one: DesignPrice) => number): BillLine => ({
+    key,
+    label,
+    now: more(of),
+    perYear: 0,
+  });
+  return [
+    once(
+      'hosts',
+      [hostsText(added, pricing), moreGB > 0 && `${formatCount(moreGB)} GB more memory`]
+        .filter(Boolean)
+        .join('; '),
+      (it) => it.hardware - storage(it) - network(it),
+    ),
+    once(
+      'storage',
+      counted(
+        [count(ITEMS.arrays), `array${space}`, 'arrays'],
+        [count(ITEMS.drives), `drive${drive}`, `drives${drive}`],
+      ) || 'Parts for the array',
+      storage,
+    ),
+    once(
+      'network',
+      counted(
+        [count(ITEMS.outside), 'domain controller'],
+        [count(ITEMS.switches), 'switch', 'switches'],
+        [count(ITEMS.ports), 'port'],
+      ),
+      network,
+    ),
+    once(
+      'licenses',
+      added.length > 0 ? `Windows Server and System Center, ${licensed}` : 'Windows Server',
+      (it) => it.licenses,
+    ),
+    once('setup', old.size > 0 ? 'Setup' : 'Setup and migration', (it) => it.setup),
+    {
+      key: 'support',
+      label: `${hasNextDayRepair(pricing.money) ? 'Next-day' : 'Four-hour'} hardware support`,
+      now: 0,
+      perYear: price.support / years,
+    },
+    {
+      key: 'running',
+      label: `Administration, power and rooms${design.sites > 1 ? `, ${design.sites} sites` : ''}`,
+      now: 0,
+      perYear: price.running / years,
+    },
+  ];
+};

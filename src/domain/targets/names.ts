@@ -1,0 +1,97 @@
+/** What designs and their fixes are called. */
+
+import { formatCount } from '../../format/format.ts';
+import { sumOf } from '../../format/numbers.ts';
+import { type Design, shapeOf } from '../money/designs.ts';
+import type { ChangeKind } from '../runs/changes.ts';
+import { listed } from '../text/listed.ts';
+import type { Trial } from '../weak-points/analysis.ts';
+import { asOpening, spelled } from '../weak-points/page/words.ts';
+import { trialText } from '../weak-points/weak-point-text.ts';
+import type { Candidate, Family } from './table.ts';
+
+type Names = Pick<Candidate, 'name' | 'phrase' | 'isPlural' | 'caption' | 'purchase'>;
+
+const some = (count: number, one: string): string => `${spelled(count)} ${one}${count === 1 ? '' : 's'}`;
+
+export const familyOf = ({ pools, sites }: Design): Family => {
+  const hasCopy = sites > 1 || pools.some(({ replicas }) => replicas);
+  if (pools.some(({ restarted }) => restarted.length > 0)) return hasCopy ? 'replica' : 'cluster';
+  return hasCopy ? 'standby' : 'host';
+};
+
+const memoryText = (pools: Design['pools']): string => {
+  const sizes = pools.flatMap(({ hosts }) => hosts.map(({ ramGB }) => formatCount(ramGB)));
+  if (new Set(sizes).size > 1) return `${sizes.length} hosts`;
+  return `${sizes.length > 1 ? `${sizes.length}×` : ''}${sizes[0]} GB`;
+};
+
+export const newNames = (design: Design): Names => {
+  const own = design.pools.filter(({ workloads }) => workloads.length > 0);
+  const [count, { isCluster }] = [sumOf(own, ({ hosts }) => hosts.length), own[0]];
+  const hosts = some(count, isCluster ? 'node' : 'host');
+  const hasArray = shapeOf(design).storage === 'array';
+  const clusters = own.length === 1 ? `a cluster of ${hosts}` : `${hosts} in ${some(own.length, 'cluster')}`;
+  const bought = isCluster ? clusters : hosts;
+  const caption = design.sites > 1 ? 'Two sites' : memoryText(design.pools) + (hasArray ? ', array' : '');
+  const named = (name: string, rest: string): Names => ({
+    name: asOpening(name),
+    phrase: hosts + rest,
+    isPlural: count > 1,
+    caption,
+    purchase: bought + rest,
+  });
+  if (own.length === design.pools.length)
+    return design.sites > 1
+      ? named('stretched cluster', ' in two sites')
+      : named(hosts, hasArray ? ' with an array' : '');
+  const first = isCluster ? 'nodes' : count > 1 ? 'hosts' : 'host';
+  if (design.sites > 1)
+    return named(`${first} and replica`, ` with ${hasArray ? 'an array and ' : ''}a replica site`);
+  return count > 1
+    ? named('hosts and standbys', ' with standbys')
+    : named('host and standby', ' with a standby');
+};
+
+export const ownNames = ({ pools }: Design): Names => {
+  const count = sumOf(pools, ({ hosts }) => hosts.length);
+  const hosts = count === 1 ? 'host' : some(count, 'host');
+  return {
+    name: `Your ${hosts}`,
+    phrase: `your ${hosts}`,
+    isPlural: count > 1,
+    caption: memoryText(pools),
+    purchase: `the planned ${hosts}`,
+  };
+};
+
+const memory = () => 'memory';
+const SHORT: Partial<Record<ChangeKind, (count: number) => string>> = {
+  secondSwitch: (count) => (count === 1 ? 'a second switch' : `${spelled(count)} switches`),
+  oneMoreNode: (count) => (count === 1 ? 'a host' : some(count, 'host')),
+  replicaSite: () => 'a replica site',
+  teamedAdapters: () => 'teamed adapters',
+  quarterMoreMemory: memory,
+  halfMoreMemory: memory,
+  moreMemory: memory,
+};
+
+export const fixedNames = (open: Design, { changes, fixes = [] }: Trial): Names => {
+  const parts = new Set([
+    ...Array.from(
+      Map.groupBy(changes, ({ kind }) => kind),
+      ([kind, alike]) => SHORT[kind]?.(alike.length) ?? trialText({ repairs: false, changes: alike }),
+    ),
+    ...fixes.map(({ kind }) => (kind === 'memory' ? memory() : 'the fixes that Risks lists')),
+  ]);
+  const purchase = listed([...parts], Infinity) || 'the repairs';
+  const { phrase, isPlural } = ownNames(open);
+  const count = `${spelled(parts.size)} ${parts.size === 1 ? 'fix' : 'fixes'}`;
+  return {
+    name: 'Yours, with fixes',
+    phrase: `${phrase} with fixes`,
+    isPlural,
+    caption: asOpening(purchase.length <= 20 ? purchase : count),
+    purchase,
+  };
+};

@@ -1,0 +1,114 @@
+/** The fixes of the open datacenter that might gain a target, as Risks finds them, in all their combinations. */
+
+import type { Change } from '../../domain/runs/changes.ts';
+import { type Outcome, rowOf } from '../../domain/targets/table.ts';
+import { staysDown, type Trial } from '../../domain/weak-points/analysis.ts';
+import { named } from '../../engine/checks/names.ts';
+import { waitingIn } from '../weak-points/candidates.ts';
+import { findRemedy } from '../weak-points/remedy.ts';
+import { Testbed } from '../weak-points/testbed.ts';
+import { Variants } from '../weak-points/variants.ts';
+
+/** Each change as often as the trial that has it most often. A replica site is like the hosts, so it comes last. */
+const joined = (trials: readonly Trial[]): Trial => {
+  const union = <T>(lists: readonly (readonly T[])[]): T[] => {
+    const most = new Map<string, T[]>();
+    for (const [key, alike] of lists.flatMap((list) => [...Map.groupBy(list, (it) => JSON.stringify(it))]))
+      if (alike.length > (most.get(key)?.length ?? 0)) most.set(key, alike);
+    return [...most.values()].flat();
+  };
+  const isLast = ({ kind }: Change) => Number(kind === 'replicaSite');
+  const fixes = union(trials.map((it) => it.fixes ?? []));
+  return {
+    repairs: trials.some(({ repairs }) => repairs),
+    changes: union(trials.map(({ changes }) => changes)).toSorted((a, b) => isLast(a) - isLast(b)),
+    ...(fixes.length > 0 && { fixes }),
+  };
+};
+
+/** As many further nodes as the load needs. */
+const nodesFor = ({ world }: Testbed, { overload, shown }: Outcome): Trial | [] => {
+  const cluster = overload && named(world, 'clusters', shown!.failure.cluster ?? '');
+  if (!cluster) return [];
+  const length = Math.ceil((overload - 1) * (cluster.nodes.length - 1));
+  return {
+    repairs: false,
+    changes: Array.from({ length }, () => ({ kind: 'oneMoreNode', name: cluster.name })),
+  };
+};
+
+function* remediesFor(
+  outcomes: readonly Outcome[],
+  testbed: Testbed,
+  variants: Variants,
+): Generator<void, Trial[]> {
+  const failed = outcomes
+    .flatMap(({ shown }) => shown ?? [])
+    .filter(
+      ({ failure, cell }) =>
+        [...cell.machines, ...cell.applications].some(staysDown) ||
+        (failure.kind === 'host' && waitingIn(testbed.imported?.evidence ?? [], failure).length > 0),
+    );
+  const alike = Map.groupBy(
+    failed,
+    ({
+      failure: {
+        kind,
+        cluster,
+        faults: [{ network, array }],
+      },
+    }) => [kind, cluster, network, array].join(),
+  );
+  const found = outcomes.flatMap((one) => nodesFor(testbed, one));
+  for (const own of alike.values()) {
+    const { network } = own[0].failure.faults[0];
+    // A second switch brings a second adapter with it.
+    if (
+      found.some(({ changes }) =>
+        changes.some(({ kind, name }) => kind === 'secondSwitch' && name === network),
+      )
+    )
+      continue;
+    const goals = own.map(({ failure }) => ({ one: failure, excused: [] }));
+    const trial = findRemedy(
+      goals,
+      own.flatMap(({ cell }) => cell.reasons),
+      testbed,
+      variants,
+    ).found;
+    // Another version has another price list, and so no price that could be compared.
+    if (trial?.changes.every(({ kind }) => kind !== 'newestVersion')) found.push(trial);
+    yield;
+  }
+  return found;
+}
+
+const REPLICA_SITE: Trial = { repairs: false, changes: [{ kind: 'replicaSite' }] };
+
+/** `each`: the outcomes of all cases of the unchanged datacenter. */
+export function* trialsFor(
+  each: readonly Outcome[],
+  testbed: Testbed,
+  variants: Variants,
+): Generator<void, Trial[]> {
+  const ofHosts = each.filter(({ kind }) => rowOf(kind) === 'host');
+  const ofParts = each.filter(({ kind, shown }) => kind === 'storage' && shown?.failure.kind !== 'array');
+  const ofSites = each.filter(
+    ({ kind, assumed }) => kind === 'site' && assumed.includes('siteDestroyedMinutes'),
+  );
+  const isOneSite = Object.keys(testbed.world.sites).length < 2;
+  const parts = [
+    yield* remediesFor(ofHosts, testbed, variants),
+    yield* remediesFor(ofParts, testbed, variants),
+    isOneSite ? ofSites.map(() => REPLICA_SITE) : yield* remediesFor(ofSites, testbed, variants),
+  ].filter(({ length }) => length > 0);
+  const sets = parts.reduce<Trial[][]>((all, part) => [...all, ...all.map((set) => [...set, ...part])], [[]]);
+  return [
+    ...new Map(
+      sets
+        .slice(1)
+        .map(joined)
+        .map((trial) => [JSON.stringify(trial), trial]),
+    ).values(),
+  ];
+}

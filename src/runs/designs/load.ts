@@ -1,0 +1,50 @@
+/** How busy the processors are that take the machines over. */
+
+import { isActive } from '../../domain/machines/vm-status.ts';
+import type { Host } from '../../domain/records/hardware.ts';
+import type { Vm } from '../../domain/records/virtual-machines.ts';
+import type { Case } from '../../domain/weak-points/analysis.ts';
+import { openDesign } from '../../engine/business/money/open-design.ts';
+import type { World } from '../../engine/kernel/world.ts';
+import { sumOf } from '../../format/numbers.ts';
+import { Testbed } from '../weak-points/testbed.ts';
+import { withoutRoom } from './machines.ts';
+
+/** Where the machines of a host run once some hosts are lost: in its cluster, and in its site if that has a node left. */
+const takersOf = (left: readonly Host[], host: Host): Host[] => {
+  const poolOf = ({ id, cluster, esx }: Host) => cluster ?? esx?.cluster ?? id;
+  const nodes = left.filter((it) => poolOf(it) === poolOf(host));
+  const near = nodes.filter(({ site }) => site === host.site);
+  return near.length > 0 ? near : nodes;
+};
+
+const isLostIn = ({ sites }: World, { kind, hosts, faults }: Case, { name, site }: Host): boolean =>
+  kind === 'site'
+    ? site === null || sites[site].name === faults[0].site
+    : kind === 'host' && hosts.includes(name);
+
+/** Returns the share at the peak after a case, of the busiest hosts that get machines; without a case, of any. */
+export const busyIn = ({ world, imported }: Pick<Testbed, 'world' | 'imported'>) => {
+  const waiting = withoutRoom(imported);
+  const running = openDesign(world).workloads.filter(
+    ({ id }) => isActive(world.vms[id].phase) || waiting.has(world.vms[id].name),
+  );
+  const hosts = Object.values(world.hosts);
+  return (one?: Case): number => {
+    const left = hosts.filter((host) => host.power.kind === 'on' && !(one && isLostIn(world, one, host)));
+    const takers = new Map(hosts.map((host) => [host.id, takersOf(left, host)]));
+    const losesDisks = ({ luns }: Vm) =>
+      one?.kind === 'array' &&
+      luns.some((lun) => world.arrays[world.luns[lun].array].name === one.faults[0].array);
+    const placed = running.map(({ id, processors }) => {
+      const vm = world.vms[id];
+      const own = losesDisks(vm) ? [] : takers.get(vm.lastHost)!;
+      const on = own.length === 0 && vm.replica ? takers.get(vm.replica.host)! : own;
+      return { processors, on, moves: !own.includes(world.hosts[vm.lastHost]) };
+    });
+    const shares = [...Map.groupBy(placed, ({ on }) => on.at(0)).values()]
+      .filter((own) => own[0].on.length > 0 && (!one || own.some(({ moves }) => moves)))
+      .map((own) => sumOf(own, (it) => it.processors) / sumOf(own[0].on, (it) => it.logicalCpus));
+    return Math.max(0, ...shares);
+  };
+};

@@ -1,0 +1,184 @@
+/** What the failures of the table do to a datacenter. The engine plays each; what stays down waits for an assumed repair. */
+
+import { isServing } from '../../domain/machines/vm-status.ts';
+import type { FigureName, Money } from '../../domain/money/money.ts';
+import type { Vm } from '../../domain/records/virtual-machines.ts';
+import { worstOf } from '../../domain/targets/judge.ts';
+import { type FailureKind, FAILURES, type Outcome, type Outcomes } from '../../domain/targets/table.ts';
+import { HOUR, MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
+import { type Analysis, type CaseKind, type Cell, staysDown } from '../../domain/weak-points/analysis.ts';
+import { blindSpots, scopeOf } from '../../domain/weak-points/gaps.ts';
+import { figuresIn } from '../../engine/business/money/figures.ts';
+import { replicatedLuns } from '../../engine/hardware/array-pair.ts';
+import { copy } from '../../engine/kernel/copy.ts';
+import type { World } from '../../engine/kernel/world.ts';
+import { atOnce } from '../../domain/slices.ts';
+import { formatPercent } from '../../format/format.ts';
+import type { Origins } from '../weak-points/imported.ts';
+import { Testbed } from '../weak-points/testbed.ts';
+import { hasCopy } from '../years/replicas.ts';
+import { casesOf, isOfLocalDisks } from './cases.ts';
+import { hoursLostIn } from './hours-lost.ts';
+import { busyIn } from './load.ts';
+import { withoutRoom } from './machines.ts';
+import { patch } from './patching.ts';
+
+type Shown = NonNullable<Outcome['shown']>;
+
+const REPAIRS: Partial<Record<CaseKind, FigureName>> = {
+  host: 'serverStopsMinutes',
+  switch: 'switchFailsMinutes',
+  adapter: 'networkPathMinutes',
+  path: 'networkPathMinutes',
+  array: 'arrayFailsMinutes',
+  controller: 'controllerFailsMinutes',
+  drive: 'localDisksMinutes',
+  site: 'siteDestroyedMinutes',
+  maintenance: 'restartMinutes',
+};
+
+const WITHOUT_SPARE: Partial<Record<CaseKind, string>> = {
+  switch: 'one switch',
+  adapter: 'one adapter',
+  path: 'one path',
+  controller: 'one controller',
+};
+
+const unharmed = (kind: FailureKind): Outcome => ({
+  kind,
+  downtimeMs: 0,
+  lostWorkMs: 0,
+  assumed: [],
+  machines: 0,
+  workingHours: 0,
+  note: null,
+  shown: null,
+});
+
+/** An array that fails keeps its data. A site and the disks of a host do not. */
+const lostWorkMs = (world: World, { failure, cell }: Shown, down: readonly Vm[], money: Money): SimMs => {
+  const [{ site }] = failure.faults;
+  const backupMs = money.backupHours * HOUR;
+  const destroys =
+    failure.kind === 'site' ||
+    failure.kind === 'drive' ||
+    (failure.kind === 'array' && isOfLocalDisks(world, failure));
+  const lostBy = (vm: Vm) =>
+    vm.luns.map((lun) => {
+      const { id, site: own, replication } = world.arrays[world.luns[lun].array];
+      if (site !== undefined && own !== null && world.sites[own].name !== site) return 0;
+      if (replication?.suspended === false && replicatedLuns(world, id).includes(lun))
+        return replication.kind === 'scheduled' ? replication.intervalMinutes * MINUTE : 0;
+      const isSpared =
+        hasCopy(world, vm.id) && (failure.kind !== 'site' || world.hosts[vm.replica!.host].site !== own);
+      return isSpared ? vm.replica!.frequencySeconds * SECOND : backupMs;
+    });
+  const { workLostMs = 0, missingDisks } = cell.failover ?? {};
+  return Math.max(workLostMs, missingDisks ? backupMs : 0, ...new Set(destroys ? down.flatMap(lostBy) : []));
+};
+
+/** Returns a function that reads a played case. */
+const readerOf = (testbed: Testbed, kind: FailureKind) => {
+  const { world } = testbed;
+  const [money, busyAfter, hoursLost] = [figuresIn(world), busyIn(testbed), hoursLostIn(world)];
+  const vms = new Map(Object.values(world.vms).map((vm) => [vm.name, vm]));
+  return (shown: Shown): Outcome => {
+    const { failure, cell } = shown;
+    if (cell.verdict === 'unknown') return { ...unharmed(kind), downtimeMs: null, note: 'not played' };
+    const isLocal = failure.kind === 'array' && isOfLocalDisks(world, failure);
+    const repair = isLocal ? 'localDisksMinutes' : REPAIRS[failure.kind]!;
+    const repairMs = Math.round(money[repair] * MINUTE);
+    // A machine leaves a node that is patched, and comes back or leaves the next.
+    const moves = kind === 'patching' ? 2 : 1;
+    const timeOf = ({ downtimeMs }: Cell['applications'][number]) =>
+      downtimeMs === null ? repairMs : moves * downtimeMs;
+    const hit = [...cell.machines, ...cell.applications];
+    const waits = hit.some(staysDown);
+    const down = cell.machines.filter(staysDown).map(({ name }) => vms.get(name)!);
+    const busy = waits || hit.length === 0 || kind === 'patching' ? 0 : busyAfter(failure);
+    const reaction = isLocal || kind === 'host' ? 'standbyMinutes' : 'siteDecisionMinutes';
+    const longestMs = hit.reduce((most, one) => Math.max(most, timeOf(one)), 0);
+    const some =
+      down.length > 0 && down.length < cell.machines.length ? `${down.length} of ${vms.size} machines` : null;
+    return {
+      kind,
+      downtimeMs: longestMs,
+      lostWorkMs: kind === 'patching' ? 0 : lostWorkMs(world, shown, down, money),
+      assumed: waits ? [repair] : cell.failover ? [reaction] : [],
+      machines: down.length || cell.machines.length,
+      workingHours: hoursLost(cell.machines.map((one) => ({ vm: vms.get(one.name)!.id, ms: timeOf(one) }))),
+      note: waits ? (WITHOUT_SPARE[failure.kind] ?? some) : moves > 1 && longestMs > 0 ? 'two moves' : null,
+      shown,
+      ...(busy > 1 && {
+        downtimeMs: Math.max(longestMs, repairMs),
+        assumed: [repair],
+        overload: busy,
+        note: `${formatPercent(busy)} busy`,
+      }),
+    };
+  };
+};
+
+/** Where the files of an import show more than the play can, or too little. */
+const beyondPlay = ({ world, imported }: Testbed, played: Outcome): Partial<Outcome> => {
+  if (imported === undefined) return {};
+  const { kind, assumed } = played;
+  const shows = (wanted: string) => imported.evidence.some(({ topic }) => topic === wanted);
+  const isUnplayed =
+    kind === 'site' ? shows('several-sites') : kind === 'storage' && (shows('mirrored') || shows('pool'));
+  if (isUnplayed) return { downtimeMs: null, note: 'not simulated' };
+  if (kind !== 'host' || assumed.includes('serverStopsMinutes')) return {};
+  const { size: machines } = withoutRoom(imported);
+  if (machines > 0)
+    return {
+      downtimeMs: figuresIn(world).serverStopsMinutes * MINUTE,
+      assumed: ['serverStopsMinutes'],
+      machines,
+      note: 'too little memory',
+    };
+  const analysis: Analysis = {
+    imported,
+    at: 0,
+    startsAt: 0,
+    cases: [],
+    cells: [],
+    machines: 0,
+    highlyAvailable: 0,
+    alreadyDown: [],
+    notes: [],
+    weakPoints: [],
+    isComplete: false,
+  };
+  const isBlind = Object.values(world.clusters).some(
+    ({ name }) => blindSpots(scopeOf(analysis, name)).length > 0,
+  );
+  return isBlind ? { downtimeMs: null, note: 'not in your files' } : {};
+};
+
+/** Yields after each case. Returns the worst outcome, and that of each case. */
+export function* playing(
+  testbed: Testbed,
+  kind: FailureKind,
+): Generator<void, { worst: Outcome; each: Outcome[] }> {
+  const { world } = testbed;
+  const read = readerOf(testbed, kind);
+  const plays =
+    kind === 'patching'
+      ? Object.values(world.hosts)
+          .filter(({ vms }) => vms.some((id) => isServing(world.vms[id])))
+          .map((host) => () => patch(testbed, host))
+      : casesOf(testbed, kind).map((failure) => () => ({ failure, cell: testbed.play(failure) }));
+  const each: Outcome[] = [];
+  for (const play of plays) {
+    each.push(read(play()));
+    yield;
+  }
+  const worst = worstOf([...each.toSorted((a, b) => b.machines - a.machines), unharmed(kind)]);
+  return { worst: { ...worst, ...beyondPlay(testbed, worst) }, each };
+}
+
+/** Of any datacenter as it is, on a copy. `origins`: its file, if it was imported. */
+export const outcomesIn = (world: World, origins: Origins = {}): Outcomes => {
+  const testbed = new Testbed(copy(world), { origins });
+  return Object.fromEntries(FAILURES.map((kind) => [kind, atOnce(playing(testbed, kind)).worst])) as Outcomes;
+};

@@ -1,0 +1,77 @@
+/** Plays the restart of a host for updates. A node is emptied first. */
+
+import { isServing } from '../../domain/machines/vm-status.ts';
+import type { Host } from '../../domain/records/hardware.ts';
+import { DAY, SECOND } from '../../domain/units.ts';
+import type { Case, Cell } from '../../domain/weak-points/analysis.ts';
+import { accepts } from '../../engine/answers/offers/refusal.ts';
+import { sumOf } from '../../format/numbers.ts';
+import { Branch } from '../weak-points/branch.ts';
+import { isHighlyAvailable } from '../weak-points/reasons.ts';
+import { clusterNameOf } from '../weak-points/single-cases.ts';
+import { Testbed } from '../weak-points/testbed.ts';
+
+const LOOK_MS = 10 * SECOND;
+
+const empty = (branch: Branch, { id, name, node, esx, vms }: Host): void => {
+  const { world } = branch;
+  const runWhile = (isBusy: () => boolean) => {
+    for (const until = world.now + DAY; isBusy() && world.now < until;) branch.runUntil(world.now + LOOK_MS);
+  };
+  if (node !== null && accepts(world, 'evacuateNode', { host: id })) {
+    branch.take({ at: world.now, do: 'evacuateNode', host: name });
+    runWhile(() => world.hosts[id].evacuation !== null);
+  }
+  // The console has no maintenance mode for ESX, so each machine gets its own VMotion.
+  for (const vm of esx ? vms : []) {
+    const to = Object.values(world.hosts).find(
+      (it) => it.esx && accepts(world, 'liveMigrate', { vm, to: it.id }),
+    );
+    if (to) branch.take({ at: world.now, do: 'liveMigrate', vm: world.vms[vm].name, to: to.name });
+    runWhile(() => world.vms[vm].job !== null);
+  }
+  runWhile(() => branch.gapsAfter(world.now).some(({ of }) => vms.some((vm) => vm === of)));
+};
+
+/** The machines that cannot leave stay down in the cell, because the updates take an assumed time. */
+export const patch = ({ world: before, chance }: Testbed, host: Host): { failure: Case; cell: Cell } => {
+  const branch = new Branch(before, chance);
+  const { world, orders, steps } = branch;
+  const vms = host.vms.filter((id) => isServing(before.vms[id]));
+  empty(branch, { ...host, vms });
+  const gaps = Map.groupBy(branch.gapsAfter(before.now), ({ of }) => of);
+  const machines = vms.flatMap((id) => {
+    const vm = world.vms[id];
+    const hasLeft = vm.lastHost !== host.id && isServing(vm);
+    const downtimeMs = hasLeft ? sumOf(gaps.get(id) ?? [], ({ from, to }) => to! - from) : null;
+    return downtimeMs === 0
+      ? []
+      : { name: vm.name, downtimeMs, isHighlyAvailable: isHighlyAvailable(world, vm) };
+  });
+  const stays = machines.some(({ downtimeMs }) => downtimeMs === null);
+  if (stays && accepts(world, 'shutDownHost', { host: host.id }))
+    branch.take({ at: world.now, do: 'shutDownHost', host: host.name });
+  const moved = machines.length > 0 ? 'recovers' : 'unaffected';
+  return {
+    failure: {
+      kind: 'maintenance',
+      subject: `${host.name} for updates`,
+      hosts: [host.name],
+      cluster: clusterNameOf(before, host),
+      faults: [],
+    },
+    cell: {
+      verdict: stays ? 'down' : moved,
+      orders,
+      steps,
+      failsAt: before.now,
+      settledAt: world.now,
+      endsAt: world.now,
+      machines,
+      applications: [],
+      reasons: [],
+      remark: null,
+      caveats: [],
+    },
+  };
+};

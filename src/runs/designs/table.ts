@@ -1,0 +1,133 @@
+/** Builds, prices and plays the designs for a datacenter. All prices of new designs come before the first failure is played. */
+
+import type { Scenario } from '../../domain/scenario.ts';
+import {
+  type Candidate,
+  type DesignTable,
+  FAILURES,
+  type Outcome,
+  type Outcomes,
+  type Source,
+} from '../../domain/targets/table.ts';
+import type { Trial, WeakPointsJob } from '../../domain/weak-points/analysis.ts';
+import { buildWorld } from '../../engine/build.ts';
+import type { World } from '../../engine/kernel/world.ts';
+import { atOnce } from '../../domain/slices.ts';
+import { appliedWorld } from '../weak-points/applied/answer.ts';
+import { importedIn } from '../weak-points/imported.ts';
+import { savedAtStart } from '../weak-points/job.ts';
+import { openSaved } from '../weak-points/open.ts';
+import { Testbed } from '../weak-points/testbed.ts';
+import { Variants } from '../weak-points/variants.ts';
+import { type Baseline, baselineOf, candidatesOf, withQuote } from './candidates.ts';
+import { trialsFor } from './fixes.ts';
+import { builderFor, recipesFor } from './new-designs.ts';
+import { needsRepair, repaired } from './open.ts';
+import { playing } from './outcomes.ts';
+
+/** One datacenter, which stands for two designs if it can stay on VMware. */
+type Entry = { candidates: Candidate[]; world: World; origins: Scenario; outcomes: Partial<Outcomes> };
+
+function* play({ world, origins, outcomes }: Entry): Generator<void, { testbed: Testbed; each: Outcome[] }> {
+  const [testbed, each] = [new Testbed(world, { origins }), [] as Outcome[]];
+  for (const kind of FAILURES) {
+    const played = yield* playing(testbed, kind);
+    outcomes[kind] = played.worst;
+    each.push(...played.each);
+  }
+  return { testbed, each };
+}
+
+/** A fix is tried on the history, whose faults would otherwise make it fail. */
+class RepairedVariants extends Variants {
+  override testbedWith(trial: Trial, original: World) {
+    return super.testbedWith({ ...trial, repairs: true }, original);
+  }
+}
+
+export class Comparison {
+  readonly #history: ReturnType<typeof openSaved>['history'];
+  readonly #baseline: Baseline;
+  readonly #isRepaired: boolean;
+  readonly #entries: Entry[] = [];
+  readonly #leftOut = new Set<string>();
+  #isComplete = false;
+
+  /** Null without virtual machines. */
+  static of(job: WeakPointsJob): Comparison | null {
+    const opened = openSaved(job.saved);
+    return Object.keys(opened.world.vms).length === 0 ? null : new Comparison(opened);
+  }
+
+  private constructor({ history, world: given }: ReturnType<typeof openSaved>) {
+    const { scenario } = history;
+    this.#history = history;
+    this.#isRepaired = needsRepair(given, scenario);
+    const world = repaired(given, scenario);
+    const imported = importedIn(world, scenario);
+    this.#baseline = baselineOf(world, imported);
+    this.#add('yours', { kind: 'open' }, world, scenario);
+    const build = builderFor(world, scenario, imported);
+    for (const recipe of recipesFor(world)) {
+      const file = build(recipe);
+      if ('reason' in file) this.#leftOut.add(file.reason);
+      else {
+        const built = buildWorld(file, file.seed);
+        this.#add(recipe.id, { kind: 'new', scenario: withQuote(file, built, this.#baseline) }, built, file);
+      }
+    }
+  }
+
+  get table(): DesignTable {
+    const {
+      open,
+      pricing: { money },
+    } = this.#baseline;
+    return {
+      currency: money.currency,
+      years: money.termYears,
+      machines: open.workloads.length,
+      designs: this.#entries.flatMap(({ candidates, outcomes }) =>
+        candidates.map((it) => ({ ...it, outcomes: { ...outcomes } })),
+      ),
+      played: this.#entries.flatMap(({ outcomes }) => Object.keys(outcomes)).length,
+      of: this.#entries.length * FAILURES.length,
+      isComplete: this.#isComplete,
+      isRepaired: this.#isRepaired,
+      leftOut: [...this.#leftOut],
+    };
+  }
+
+  /** Yields after each failure. */
+  *play(): Generator<void, DesignTable> {
+    const { testbed, each } = yield* play(this.#entries[0]);
+    yield;
+    const variants = new (this.#isRepaired ? RepairedVariants : Variants)(this.#history);
+    for (const [i, trial] of (yield* trialsFor(each, testbed, variants)).entries()) {
+      const result = appliedWorld(this.#history, trial);
+      if ('reason' in result) continue;
+      const { scenario } = result.made;
+      this.#add(`fixed-${i + 1}`, { kind: 'fixed', trial }, repaired(result.world, scenario), scenario);
+    }
+    for (const entry of this.#entries.slice(1)) yield* play(entry);
+    this.#isComplete = true;
+    return this.table;
+  }
+
+  #add(id: string, source: Source, world: World, origins: Scenario): void {
+    this.#entries.push({
+      candidates: candidatesOf(id, source, world, this.#baseline),
+      world,
+      origins,
+      outcomes: {},
+    });
+  }
+}
+
+export const tableOf = (job: WeakPointsJob): DesignTable | null => {
+  const comparison = Comparison.of(job);
+  return comparison && atOnce(comparison.play());
+};
+
+/** Of a datacenter file at its start. */
+export const tableIn = (scenario: Scenario): DesignTable | null => tableOf({ saved: savedAtStart(scenario) });

@@ -153,3 +153,20 @@ test('given a datacenter with work in it, when a story is watched and a lesson i
     await expect(page.getByRole('heading', { level: 1 })).toHaveText('Two nodes with a cloud witness');
   });
 });
+
+test('given a lesson that asks for a guess, then the forecast beside it waits for that guess', async ({
+  page,
+}) => {
+  await Lab.open(page, '#/learn/coming-from-vsphere');
+  const guess = page
+    .getByRole('complementary')
+    .getByRole('button', { name: /minutes/ })
+    .first();
+  const forecast = page.getByRole('main').getByText(/^If HVNODE\d+ fails/);
+  await guess.waitFor();
+  await page.getByRole('main').getByText('Needs', { exact: true }).waitFor();
+  await expect(forecast).toBeHidden();
+  await guess.click();
+  await expect(forecast).toBeVisible();
+  await expect(page.getByText('Move, Live Migration, Select Node.')).toBeVisible();
+});

@@ -74,9 +74,9 @@ it('given the path, then it begins gently, takes every lesson and drill once, an
     'bring-a-host-back',
     'story-live-migration',
     'quick-and-live-migration',
-    'maintenance-and-patching',
     'empty-a-host',
     'story-updates-during-office-hours',
+    'maintenance-and-patching',
     'drain-and-update',
     'checkpoints',
     'restart-two-hosts',
@@ -128,3 +128,10 @@ it.each([
     ]);
   },
 );
+
+it('given a step of a lesson with a command of Windows, then it says where that is in Failover Cluster Manager', () => {
+  const lacking = Object.values(LESSONS)
+    .flatMap(({ steps }) => steps)
+    .filter(({ command, inManager }) => !inManager && command && !command.includes('-Lab'));
+  expect(lacking.map(({ command }) => command)).toEqual([]);
+});

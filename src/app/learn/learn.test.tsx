@@ -54,11 +54,11 @@ const storedByAnotherWindow = (text: string) =>
 
 it('given a lesson that another window completed, when a drill is scored here, then both are kept', async () => {
   show();
-  storedByAnotherWindow(progressText({ ...NO_PROGRESS, lessons: ['maintenance-and-patching'] }));
+  storedByAnotherWindow(progressText({ ...NO_PROGRESS, lessons: ['quick-and-live-migration'] }));
   act(() => recordScore('empty-a-host', 80));
   await choose(/move a running/);
   expect(screen.getByRole('article').textContent).toMatch(
-    /and patching .*Completed.*Empty a host.*Best: 80 of 100/,
+    /and live migration.*Completed.*Empty a host.*Best: 80 of 100/,
   );
 });
 

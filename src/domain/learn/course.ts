@@ -21,7 +21,7 @@ export const COURSE = [
   { id: 'checkpoints', title: 'Checkpoints', minutes: 7 },
   { id: 'storage-spaces-direct', title: 'Storage Spaces Direct', minutes: 7 },
   { id: 'coming-from-vsphere', title: 'Hyper-V for those who know vSphere', minutes: 12 },
-  { id: 'hyper-v-replica', title: 'Test, planned and unplanned failover', minutes: 9 },
+  { id: 'hyper-v-replica', title: 'Test, planned and unplanned failover', minutes: 10 },
 ] as const;
 
 export type LessonId = (typeof COURSE)[number]['id'];

@@ -44,6 +44,8 @@ export type LessonStep = {
   task: string;
   /** Names what the step uses that only Failover Lab has, and says what to do on a real cluster instead. */
   onlyHere?: string;
+  /** Where the same thing is in Failover Cluster Manager, or which tool has it instead. A fault has no such place. */
+  inManager?: string;
   /** Evidence that the learner requests in the panel, as in a drill. The step ends with the answer to the last request. */
   inquiries?: { seat: Seat; offered: Omit<Inquiry, 'at'>[] };
   /** Where the task is done. */

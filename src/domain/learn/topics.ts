@@ -26,7 +26,7 @@ const GROUPS = {
       title: 'How do I move a running machine?',
       story: ['live-migration', 'quick-migration', '2008-beside-2008-r2'],
       question: ['quick-migration'],
-      lesson: ['quick-and-live-migration', 'maintenance-and-patching'],
+      lesson: ['quick-and-live-migration'],
       sample: ['r2-shared-volumes'],
       drill: ['empty-a-host', 'four-minutes-of-battery'],
     },
@@ -34,7 +34,7 @@ const GROUPS = {
       id: 'patching',
       title: 'How do I patch without downtime?',
       story: ['updates-during-office-hours', 'a-whole-cluster-in-an-afternoon'],
-      lesson: ['drain-and-update', 'checkpoints'],
+      lesson: ['maintenance-and-patching', 'drain-and-update', 'checkpoints'],
       drill: ['restart-two-hosts', 'patch-night'],
     },
     {
@@ -55,7 +55,7 @@ const GROUPS = {
       question: ['no-witness', 'two-at-once'],
       lesson: ['why-quorum', 'the-witness', 'votes-that-adapt'],
       sample: ['cloud-witness', 'three-nodes'],
-      drill: ['the-electrician', 'the-wrong-node-first'],
+      drill: ['the-electrician'],
       practice: ['quorum-practice'],
     },
     {
@@ -98,7 +98,7 @@ const GROUPS = {
       question: ['power-is-back'],
       lesson: ['domain-controllers', 'forcing-quorum'],
       sample: ['four-in-two-sites', 'two-sites'],
-      drill: ['after-the-blackout', 'the-other-room-is-silent', 'site-a-is-silent'],
+      drill: ['the-wrong-node-first', 'the-other-room-is-silent', 'site-a-is-silent', 'after-the-blackout'],
     },
   ],
   'Choosing a design': [

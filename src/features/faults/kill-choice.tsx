@@ -1,7 +1,7 @@
 import { useEffect, useId, useRef, useState } from 'react';
-import { HIDDEN } from '../../domain/hidden.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import type { HostRow } from '../../store/host-rows.ts';
+import { withheldForecast } from '../../store/withheld-forecast.ts';
 import { Button } from '../../ui/controls/button.tsx';
 import { Calculating, KillOutlook } from './kill-outlook.tsx';
 
@@ -28,7 +28,8 @@ export function KillChoice({ host, disabled, onKill }: KillChoiceProps) {
 type ConsequencesProps = { host: HostRow; isAlone?: boolean };
 
 export function Consequences({ host, isAlone = false }: ConsequencesProps) {
-  if (useDatacenter(({ veiled }) => veiled)) return <p className="ui-muted">{HIDDEN.forecast}</p>;
+  const withheld = useDatacenter(withheldForecast);
+  if (withheld) return <p className="ui-muted">{withheld}</p>;
   return isOff(host) ? <p>Already powered off.</p> : <WhileInSight host={host} isAlone={isAlone} />;
 }
 

@@ -1,7 +1,6 @@
 /** The card in the Summary of a host: if it fails, or what happened when it did. */
 import { useMemo, type CSSProperties, type ReactNode } from 'react';
 import { usePowerLossForecast } from '../../client/forecasts.ts';
-import { HIDDEN } from '../../domain/hidden.ts';
 import type { Host } from '../../domain/records/hardware.ts';
 import { hostBlocks } from '../../explain/dashboard/host-blocks.ts';
 import {
@@ -17,6 +16,7 @@ import { useClockText } from '../../store/clock.ts';
 import { useDatacenter, useNameOf } from '../../store/hooks.tsx';
 import { useDerived } from '../../store/rows.ts';
 import { stableValue } from '../../store/stable-rows.ts';
+import { withheldForecast } from '../../store/withheld-forecast.ts';
 import { Bar } from '../../ui/controls/bar.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import { StatusBadge } from '../../ui/controls/status-badge.tsx';
@@ -142,9 +142,9 @@ function Forecast({ host }: { host: Host }) {
 }
 
 export function IfItFails({ host }: { host: Host }) {
-  const isVeiled = useDatacenter(({ veiled }) => veiled);
-  return isVeiled ? (
-    <Card title={`If ${host.name} fails`} card={without(HIDDEN.forecast)}>
+  const withheld = useDatacenter(withheldForecast);
+  return withheld ? (
+    <Card title={`If ${host.name} fails`} card={without(withheld)}>
       <Takeover host={host} />
     </Card>
   ) : (

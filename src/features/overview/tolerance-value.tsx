@@ -10,6 +10,7 @@ import type { ClusterHealth } from '../../store/cluster-health.ts';
 import { clusterWord } from '../../store/cluster-word.ts';
 import type { DatacenterState, Tables } from '../../store/datacenter-store.ts';
 import { useDatacenter, useNameOf } from '../../store/hooks.tsx';
+import { isGuessing } from '../../store/withheld-forecast.ts';
 import { Explained } from '../../ui/text/explained.tsx';
 import { PendingFigure } from './calculating.tsx';
 
@@ -96,7 +97,15 @@ function SpareNodes({ cluster }: Props) {
 
 export function ToleranceValue({ cluster }: Props) {
   const { up, stop, forced, votes, total, need } = cluster;
-  if (up && !forced) return <SpareNodes cluster={cluster} />;
+  const isWithheld = useDatacenter(isGuessing);
+  if (up && !forced)
+    return isWithheld ? (
+      <>
+        <b>–</b> <small>shown after your guess</small>
+      </>
+    ) : (
+      <SpareNodes cluster={cluster} />
+    );
   return (
     <>
       <b className={up ? 'overview-warning' : 'overview-error'}>{up ? 'Forced' : 'Down'}</b>{' '}

@@ -4,11 +4,11 @@ import { becauseText } from '../../explain/forecasts/forecast-text.ts';
 import { useHostLoss } from '../../explain/forecasts/host-loss.ts';
 import { nextStep } from '../../explain/advice/next-step.ts';
 import type { Restart } from '../../domain/forecast.ts';
-import { HIDDEN } from '../../domain/hidden.ts';
 import type { HostId } from '../../domain/ids.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { isActive } from '../../domain/machines/vm-status.ts';
 import { useDatacenter, useEntity, useNameOf } from '../../store/hooks.tsx';
+import { withheldForecast } from '../../store/withheld-forecast.ts';
 import { LinkButton } from '../../ui/controls/link-button.tsx';
 import { StatusBadge } from '../../ui/controls/status-badge.tsx';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
@@ -17,15 +17,15 @@ type IfHostFailsProps = { vm: Vm; host: HostId } & Pick<ViewProps, 'goTo'>;
 
 export function IfHostFails({ vm, host, goTo }: IfHostFailsProps) {
   const nameOf = useNameOf();
-  const veiled = useDatacenter((state) => state.veiled);
+  const withheld = useDatacenter(withheldForecast);
   if (!isActive(vm.phase) && vm.outage?.planned === false) return <NextStep vm={vm} />;
   return (
     <div className="vm-answer vm-fate">
       <h3>If {nameOf(host)} fails</h3>
       {!isActive(vm.phase) ? (
         <p className="ui-muted">{vm.name} is not running, so it has no memory to lose.</p>
-      ) : veiled ? (
-        <p className="ui-muted">{HIDDEN.forecast}</p>
+      ) : withheld ? (
+        <p className="ui-muted">{withheld}</p>
       ) : (
         <Fate vm={vm} host={host} goTo={goTo} />
       )}

@@ -14,6 +14,7 @@ import { useClockText } from '../../store/clock.ts';
 import { useDatacenter, useNameOf } from '../../store/hooks.tsx';
 import { useDerived } from '../../store/rows.ts';
 import { stableValue } from '../../store/stable-rows.ts';
+import { withheldForecast } from '../../store/withheld-forecast.ts';
 import { LinkButton } from '../../ui/controls/link-button.tsx';
 import { PhaseBar } from '../../ui/controls/phase-bar.tsx';
 import { StatusBadge } from '../../ui/controls/status-badge.tsx';
@@ -28,9 +29,10 @@ export function WideBar({ vm, onWhy }: WideBarProps) {
     query: { vm: vm.id, since: course?.outageFrom },
     enabled: course?.outageFrom !== undefined && !isVeiled,
   });
+  const withheld = useDatacenter(withheldForecast);
   const clock = useClockText();
   const host = vmHost(vm.phase);
-  if (!course) return host && !isVeiled && <Forecast vm={vm.id} host={host} />;
+  if (!course) return host && !withheld && <Forecast vm={vm.id} host={host} />;
   const { title, way, phases, elapsedMs, figure, outageFrom } = course;
   const cause = data?.items.find(({ from }) => from === outageFrom)?.cause;
   return (

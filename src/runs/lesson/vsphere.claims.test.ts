@@ -84,7 +84,7 @@ checkClaims('coming-from-vsphere', [
   ),
   on(
     ['2025'],
-    'Since Windows Server 2016, a cluster first waits four minutes, so a short network outage restarts nothing. Meanwhile the machines of the silent host are paused, whereas vSphere leaves them running by default. You can shorten this resiliency period.',
+    'Since Windows Server 2016, a cluster first waits four minutes, so a short network outage restarts nothing. Meanwhile the machines of the silent host are paused if they are on a shared volume, whereas vSphere leaves them running by default. You can shorten this resiliency period.',
     (begin) => {
       const cut = { fault: 'partition', host: 'HVNODE03' } as const;
       begin()

@@ -20,6 +20,7 @@ export const maintenanceAndPatching: Lesson = {
 - Right-click *HVNODE03* in the list of hosts, and choose *Drain roles*.
 - Read where each machine will go, and confirm.`,
       command: 'Suspend-ClusterNode HVNODE03 -Drain',
+      inManager: 'Nodes, right-click the node, Pause, Drain Roles.',
       startsAt: { view: 'hosts', object: 'HVNODE03', tab: 'vms' },
       solution: [{ do: 'evacuateNode', host: 'HVNODE03' }],
       until: [
@@ -85,6 +86,8 @@ export const aNewVirtualMachine: Lesson = {
       startsAt: { view: 'hosts' },
       command:
         "New-SCVirtualMachine VM-WEB02 -Template 'Windows Server 2025' -VMHost HVNODE03 -HighlyAvailable $true -StartVM",
+      inManager:
+        'Right-click Roles, Virtual Machines, New Virtual Machine. Templates and ratings need Virtual Machine Manager.',
       solution: [{ do: 'createVm', name: 'VM-WEB02', source: 'Windows Server 2025', start: true }],
       until: [
         { vm: NEW_VM, available: true, on: 'HVNODE03' },
@@ -145,6 +148,7 @@ export const buildingACluster: Lesson = {
       startsAt: { view: 'hosts' },
       command:
         'Test-Cluster -Node HVNODE01, HVNODE02, HVNODE03\nNew-Cluster HVCLUSTER01 -Node HVNODE01, HVNODE02',
+      inManager: 'Validate Configuration, then Create Cluster, both under Actions.',
       solution: [
         {
           do: 'createCluster',

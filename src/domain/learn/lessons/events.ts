@@ -37,6 +37,7 @@ export const readingEvents: Lesson = {
       onlyHere:
         'Windows words its messages differently, and logs only the rows that have an event ID. Go by the IDs.',
       command: eventsWith('Id = 1135'),
+      inManager: 'Cluster Events, Query, and enter the event IDs.',
       result:
         'The other nodes removed HVNODE02 at 08:14:22. The users of VM-SQL01 were already waiting, so the cause is earlier.',
     },
@@ -44,6 +45,7 @@ export const readingEvents: Lesson = {
       ...reading({ view: 'hosts', object: HOST, tab: 'events' }, { view: 'hosts', object: HOST }),
       task: 'Ask the silent node itself. Open the tab *Events* of HVNODE02.',
       command: eventsWith('Level = 1, 2', HOST),
+      inManager: 'Not there. Open the System log of that node in Event Viewer.',
       result:
         'Scroll down to just before HVNODE02 was removed. At 08:14:01, HVNODE02 logged event 1554: it had lost all cluster networks. So HVNODE02 was running, and there is no event 6008 of an unexpected shutdown.',
     },
@@ -51,6 +53,7 @@ export const readingEvents: Lesson = {
       ...reading({ view: 'events', query: 'interface' }, { view: 'events' }),
       task: 'It has two cluster networks. Did both fail at once? Type *interface* into the filter.',
       command: eventsWith('Id = 1125, 1127'),
+      inManager: 'Cluster Events, Query, and enter the event IDs.',
       result:
         'Event 1127: the interface of HVNODE02 on the network *Cluster* failed at 08:02, twelve minutes earlier. No event 1125 says that it works again, so HVNODE02 still depends on one network.',
     },
@@ -114,6 +117,7 @@ export const theSameInPowerShell: Lesson = {
       task: 'Open *PowerShell* in the bottom bar, and ask for the state of the nodes.',
       startsAt: { view: 'virtual-machines' },
       command: 'Get-ClusterNode',
+      inManager: 'Nodes.',
       until: [...atPrompt.until, { cluster: 'HVCLUSTER01', votes: 3 }, { host: HOST, node: 'Up' }],
       result: 'All three nodes of HVCLUSTER01 are Up.',
     },
@@ -121,6 +125,7 @@ export const theSameInPowerShell: Lesson = {
       ...atPrompt,
       task: 'Now the roles, which PowerShell calls *groups*.',
       command: 'Get-ClusterGroup',
+      inManager: 'Roles.',
       until: [
         { all: true, unavailable: 0 },
         { host: HOST, machines: 0 },
@@ -132,6 +137,7 @@ export const theSameInPowerShell: Lesson = {
       ...atPrompt,
       task: 'So much for the present. Read the past in the System log of HVNODE01, where the prompt is. Level 1 is Critical, and 2 is Error.',
       command: eventsWith('Level = 1, 2'),
+      inManager: 'Cluster Events has those of the cluster. The whole System log is in Event Viewer.',
       result:
         'From the bottom: an interface of HVNODE02 failed (1127), the node was removed (1135), and after its return, the interface was still down (1127).',
     },
@@ -139,12 +145,14 @@ export const theSameInPowerShell: Lesson = {
       ...atPrompt,
       task: 'Each node has its own log. Read that of HVNODE02.',
       command: eventsWith('Level = 1, 2', HOST),
+      inManager: 'Not there. Open the System log of that node in Event Viewer.',
       result: 'Only HVNODE02 has event 1554, which says why it was silent: it had lost all cluster networks.',
     },
     {
       ...atPrompt,
       task: 'Is the first cause still there? Ask for the interfaces that are not Up.',
       command: 'Get-ClusterNetworkInterface | Where-Object State -ne Up',
+      inManager: 'Networks, select a network, tab Network Connections.',
       result: 'The interface of HVNODE02 on the network *Cluster* is still Failed.',
     },
   ],

@@ -39,6 +39,7 @@ ${howToKill('HVNODE02')}`,
 - Set *Resiliency period* to 30 seconds, and confirm.
 ${howToKill('HVNODE04')}`,
       command: `(Get-Cluster).ResiliencyDefaultPeriod = 30\n${killCommand('HVNODE04')}`,
+      inManager: 'Not there. Set the resiliency period in PowerShell.',
       startsAt: { view: 'overview' },
       solution: [
         { do: 'configureHeartbeat', cluster: 'HVCLUSTER01', resiliencyPeriodSeconds: 30 },
@@ -100,6 +101,7 @@ export const quickAndLiveMigration: Lesson = {
 - Right-click *VM-SQL01* in the list again, and choose *Migrate*, then *Live migrate*.
 - Choose any other node, and confirm. The stars show how much room a node has.`,
       command: 'Move-ClusterVirtualMachineRole VM-SQL01 -Node HVNODE03 -MigrationType Live',
+      inManager: 'Roles, right-click the virtual machine, Move, Live Migration, Select Node.',
       startsAt: { view: 'virtual-machines', object: 'VM-SQL01' },
       solution: [{ do: 'liveMigrate', vm: 'VM-SQL01', to: 'HVNODE03' }],
       until: [{ vm: 'VM-SQL01', available: true, coldBoot: false, outage: '>=1ms <=3s' }],
@@ -116,6 +118,7 @@ export const quickAndLiveMigration: Lesson = {
 - Choose *Migrate* below its screen, then any node.
 - Choose *Quick migration*, and confirm.`,
       command: 'Move-ClusterVirtualMachineRole VM-SQL02 -Node HVNODE01 -MigrationType Quick',
+      inManager: 'Roles, right-click the virtual machine, Move, Quick Migration, Select Node.',
       startsAt: { view: 'virtual-machines', object: 'VM-SQL02' },
       solution: [{ do: 'quickMigrate', vm: 'VM-SQL02', to: 'HVNODE01' }],
       until: [

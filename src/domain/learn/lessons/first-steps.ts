@@ -18,6 +18,7 @@ export const whatAClusterIs: Lesson = {
       task: 'Look at the cluster. Open *Hosts* in the navigation.',
       startsAt: { view: 'overview' },
       command: 'Get-ClusterNode',
+      inManager: 'Nodes.',
       solution: [],
       until: [{ cluster: 'HVCLUSTER01', up: true, votes: 3 }],
       seenAt: { view: 'hosts' },
@@ -32,6 +33,7 @@ export const whatAClusterIs: Lesson = {
 - Confirm.`,
       startsAt: { view: 'hosts', object: 'HVNODE02' },
       command: 'Stop-Computer HVNODE02 -Force',
+      inManager: 'Not there. Shut down Windows on the host itself.',
       solution: [{ do: 'shutDownHost', host: 'HVNODE02' }],
       until: [
         { host: 'HVNODE02', power: 'off' },

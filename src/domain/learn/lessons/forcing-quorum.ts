@@ -7,6 +7,7 @@ const ROOM_A = ['HV-A1', 'HV-A2'];
 const force = {
   startsAt: { view: 'hosts', object: 'HV-B1' },
   command: 'Start-ClusterNode HV-B1 -ForceQuorum',
+  inManager: 'Connect to the node, select the cluster, and choose Force Cluster Start under Actions.',
   solution: [{ do: 'forceQuorum', host: 'HV-B1' }],
   seenAt: { view: 'overview' },
   watch: 'Watch HV-B1 start the cluster alone.',
@@ -25,6 +26,7 @@ export const forcingQuorum: Lesson = {
       task: 'Get evidence. Open *PowerShell* in the bottom bar, and ping HV-A1.',
       startsAt: { view: 'hosts', object: 'HV-B1' },
       command: 'Test-Connection HV-A1 -Quiet',
+      inManager: 'Not there. Ping from a prompt.',
       solution: [],
       until: [{ host: 'HV-A1', power: 'off' }],
       seenAt: { view: 'prompt' },

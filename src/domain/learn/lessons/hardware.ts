@@ -163,6 +163,7 @@ export const howManyNodesMayFail: Lesson = {
         'The test *Room for the loss of a node* is our own: Windows gives no such warning. On a real cluster, compare the memory of the largest machine (*Get-VM*) with the free memory of each other node.',
       startsAt: { view: 'overview' },
       command: 'Test-Cluster',
+      inManager: 'Right-click the cluster, Validate Cluster.',
       solution: [],
       until: [
         { cluster: 'HVCLUSTER01', result: 'Warning', test: 'Room for the loss of a node' },

@@ -107,6 +107,8 @@ export const theWitness: Lesson = {
 - Choose *Search*, type *configure quorum HVCLUSTER01*, and press Enter.
 - Choose the model *Node and Disk Majority* and the LUN *Spare*. Then confirm.`,
       command: "Get-ClusterAvailableDisk | Add-ClusterDisk\nSet-ClusterQuorum -DiskWitness 'Disk Spare'",
+      inManager:
+        'Storage, Disks, Add Disk. Then right-click the cluster, More Actions, Configure Cluster Quorum Settings.',
       startsAt: { view: 'overview' },
       solution: [{ do: 'changeQuorum', cluster: 'HVCLUSTER01', model: 'NDM', lun: 'Spare' }],
       preparedBy: ['presentLun'],

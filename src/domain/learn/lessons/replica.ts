@@ -26,6 +26,8 @@ export const hyperVReplica: Lesson = {
       startsAt: tabOf('VM-SQL01'),
       command: `Start-VMFailover VM-SQL01 ${AT_REPLICA} -AsTest -Confirm:$false
 Start-VM '${TEST}' ${AT_REPLICA}`,
+      inManager:
+        'Not there. In Hyper-V Manager on HV-B1: right-click the replica, Replication, Test Failover.',
       solution: [
         { do: 'startTestFailover', vm: 'VM-SQL01', point: 0 },
         { do: 'startVm', vm: TEST },
@@ -43,6 +45,8 @@ Start-VM '${TEST}' ${AT_REPLICA}`,
       task: 'Clean up. Select *VM-SQL01* in the list, and choose *Stop test failover* in the tab *Replication*.',
       startsAt: tabOf('VM-SQL01'),
       command: `Stop-VMFailover VM-SQL01 ${AT_REPLICA}`,
+      inManager:
+        'Not there. In Hyper-V Manager on HV-B1: right-click the replica, Replication, Stop Test Failover.',
       solution: [{ do: 'stopTestFailover', vm: 'VM-SQL01' }],
       until: [{ vm: TEST, exists: false }, { fact: 'vmDeleted' }],
       seenAt: { view: 'virtual-machines' },
@@ -59,6 +63,7 @@ Start-VMFailover VM-WEB01 -ComputerName HV-A2 -Prepare -Confirm:$false
 Start-VMFailover VM-WEB01 ${AT_REPLICA} -Confirm:$false
 Set-VMReplication VM-WEB01 ${AT_REPLICA} -Reverse
 Start-VM VM-WEB01 ${AT_REPLICA}`,
+      inManager: 'Roles, right-click the virtual machine, Shut Down. Then Replication, Planned Failover.',
       solution: [{ do: 'plannedFailover', vm: 'VM-WEB01', shutDown: true, reverse: true, start: true }],
       preparedBy: ['shutDownVm', 'prepareFailover', 'failOverVm', 'reverseVmReplication', 'startVm'],
       until: [{ vm: 'VM-WEB01', on: 'HV-B1', available: true, workLost: '<=0s', replication: 'Replicating' }],
@@ -93,6 +98,7 @@ Start-VM VM-WEB01 ${AT_REPLICA}`,
       startsAt: tabOf('VM-SQL01'),
       command: `Start-VMFailover VM-SQL01 ${AT_REPLICA} -Confirm:$false
 Start-VM VM-SQL01 ${AT_REPLICA}`,
+      inManager: 'Not there. In Hyper-V Manager on HV-B1: right-click the replica, Replication, Failover.',
       solution: [{ do: 'failOverVm', vm: 'VM-SQL01', point: 0, start: true }],
       preparedBy: ['failOverVm', 'startVm'],
       until: [{ vm: 'VM-SQL01', on: 'HV-B1', available: true, replication: 'FailedOverWaitingCompletion' }],

@@ -21,6 +21,7 @@ export const comingFromVsphere: Lesson = {
 - Choose *HVNODE01*, and confirm.`,
       startsAt: { view: 'virtual-machines', object: 'VM-WEB01' },
       command: 'Move-ClusterVirtualMachineRole VM-WEB01 -Node HVNODE01 -MigrationType Live',
+      inManager: 'Roles, right-click the virtual machine, Move, Live Migration, Select Node.',
       solution: [{ do: 'liveMigrate', vm: 'VM-WEB01', to: 'HVNODE01' }],
       until: [{ vm: 'VM-WEB01', on: 'HVNODE01' }, { fact: 'liveMigrationCompleted' }, NOBODY_RESTARTED],
       seenAt: { view: 'overview' },
@@ -33,6 +34,7 @@ The disks of VM-WEB01 stayed on Volume1. That is a *Cluster Shared Volume*: the 
       task: 'Now maintenance mode. A host of a cluster is a *node*, its machines are *roles*, and emptying it is a *drain*. Right-click *HVNODE03* in the list, choose *Drain roles*, and confirm.',
       startsAt: { view: 'hosts', object: 'HVNODE03' },
       command: 'Suspend-ClusterNode HVNODE03 -Drain',
+      inManager: 'Nodes, right-click the node, Pause, Drain Roles.',
       solution: [{ do: 'evacuateNode', host: 'HVNODE03' }],
       until: [{ host: 'HVNODE03', node: 'Paused', machines: 0 }, NOBODY_RESTARTED],
       seenAt: { view: 'overview' },
@@ -44,6 +46,7 @@ The disks of VM-WEB01 stayed on Volume1. That is a *Cluster Shared Volume*: the 
       task: 'End the maintenance. Right-click *HVNODE03* in the list, and choose *Resume node*, then *Fail roles back*.',
       startsAt: { view: 'hosts', object: 'HVNODE03' },
       command: 'Resume-ClusterNode HVNODE03 -Failback Immediate',
+      inManager: 'Nodes, right-click the node, Resume, Fail Roles Back.',
       solution: [{ do: 'resumeNode', host: 'HVNODE03', failback: true }],
       until: [{ host: 'HVNODE03', node: 'Up', machines: 2 }, NOBODY_RESTARTED],
       seenAt: { view: 'overview' },
@@ -113,7 +116,7 @@ ${howToKill('HVNODE02')}`,
 
 *Dynamic quorum.* Since Windows Server 2012 R2, the cluster gives out its votes anew after each change. Of two hosts without a witness, only one has a vote, so only that one can continue alone.
 
-*The wait.* vSphere HA restarts machines once it has declared their host failed. Since Windows Server 2016, a cluster first waits four minutes, so a short network outage restarts nothing. Meanwhile the machines of the silent host are paused, whereas vSphere leaves them running by default. You can shorten this *resiliency period*.
+*The wait.* vSphere HA restarts machines once it has declared their host failed. Since Windows Server 2016, a cluster first waits four minutes, so a short network outage restarts nothing. Meanwhile the machines of the silent host are paused if they are on a shared volume, whereas vSphere leaves them running by default. You can shorten this *resiliency period*.
 
 *Memory.* ESXi can overcommit memory, and admission control can keep a reserve for failover. Hyper-V starts a machine only if its startup memory is free, and the cluster keeps no memory in reserve.
 

@@ -124,6 +124,11 @@ export function Step({ lesson, place, guide, view, shows, frame, onShow, onNext,
         <Task text={step.task} />
         {inquiries && <Inquiries {...inquiries} answers={answers} onAsk={(asked) => void ask(asked)} />}
         {step.command && <Command text={step.command} />}
+        {step.inManager && (
+          <p className="ui-muted">
+            <strong>In Failover Cluster Manager:</strong> {step.inManager}
+          </p>
+        )}
         {onlyHere}
         {state?.kind === 'to-do' && state.tried && (
           <p className="lesson-note" ref={revealed}>

@@ -78,6 +78,21 @@ export const COUNTERPARTS: readonly Counterpart[] = [
     also: 'Enhanced vMotion Compatibility',
   },
   {
+    title: 'Site Recovery Manager: Hyper-V Replica',
+    text: 'Hyper-V Replica keeps a copy of a virtual machine in another site, with test, planned and unplanned failover. It has no recovery plans: you fail each machine over, or write a script.',
+    also: 'SRM vSphere Replication',
+  },
+  {
+    title: 'Fault Tolerance: no counterpart',
+    text: 'Hyper-V runs no second copy that takes over without a restart. The closest is a guest cluster, in which the application moves to a virtual machine that is already running.',
+    also: 'FT',
+  },
+  {
+    title: 'Port group: virtual switch and VLAN ID',
+    text: 'Hyper-V has no port groups. The adapter of a virtual machine names a virtual switch, and has its own VLAN ID. The switch must have the same name on every node.',
+    also: 'portgroup',
+  },
+  {
     title: 'vCenter: Failover Cluster Manager, or Virtual Machine Manager',
     text: 'Failover, live migration and drains belong to the cluster itself, and need no management server.',
   },

@@ -49,10 +49,11 @@ export function GigabytesInput({ onChange, ...input }: GigabytesProps) {
 /** In MiB. The API would refuse other sizes in that unit, which the user has not typed. */
 type Sizes = { least: number; most: number };
 
-/** Returns MiB, or null unless the text is a number within the limits. */
+/** Returns MiB, or null unless the text is a number within the limits. It is in GB, unless its unit follows. */
 export const gigabytesAsMB = (text: string, { least, most }: Sizes): number | null => {
-  const sizeMB = Math.round(Number(text) * 1_024);
-  return /^\d+(\.\d+)?$/.test(text.trim()) && sizeMB >= least && sizeMB <= most ? sizeMB : null;
+  const [, amount, unit = 'G'] = /^(\d+(?:\.\d+)?)\s*(?:([MGT])i?B)?$/i.exec(text.trim()) ?? [];
+  const sizeMB = Math.round(Number(amount) * 1_024 ** ['M', 'G', 'T'].indexOf(unit.toUpperCase()));
+  return sizeMB >= least && sizeMB <= most ? sizeMB : null;
 };
 
 /** Both limits are written so that they can be typed. */

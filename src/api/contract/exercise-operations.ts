@@ -63,6 +63,10 @@ const check = { kind: z.enum(['goal', 'limit']), points: z.number(), text: z.str
 const verdict = z.object({
   score: z.number(),
   passed: z.boolean(),
+  missed: z
+    .array(z.object({ text: z.string(), reason: z.string() }))
+    .optional()
+    .meta({ description: 'The essential conditions that were missed. Each fails the drill' }),
   cause: z.string(),
   rows: z.array(
     z.object({
@@ -130,7 +134,10 @@ const drill = z.object({
   kind: z.literal('drill'),
   id: z.string().nullable().meta({ description: 'The id of a bundled drill' }),
   identity: z.string().meta({ description: 'A hash of its file' }),
-  format: z.literal([2, 3]).optional().meta({ description: 'Missing for a drill file of the first format' }),
+  format: z
+    .literal([2, 3, 4])
+    .optional()
+    .meta({ description: 'Missing for a drill file of the first format' }),
   learner: z.string().optional().meta({ description: 'Whose result a trainer has opened' }),
   title: z.string(),
   level: z.literal([1, 2, 3]),
@@ -144,7 +151,12 @@ const drill = z.object({
   endMs: time('When the drill ends'),
   score: z.number().meta({ description: 'What can still be reached' }),
   checks: z.array(
-    z.object({ ...check, state: z.enum(['met', 'open', 'reduced', 'broken']), progress: z.string() }),
+    z.object({
+      ...check,
+      state: z.enum(['met', 'open', 'reduced', 'broken']),
+      progress: z.string(),
+      essential: z.literal(true).optional().meta({ description: 'It must be met in full to pass' }),
+    }),
   ),
   questions: z.array(
     z.object({

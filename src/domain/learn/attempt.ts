@@ -32,7 +32,7 @@ export const newAttempt = (variant: number): Attempt => ({
   finishedAt: null,
 });
 
-export type LiveCheck = Pick<Check, 'kind' | 'points' | 'text'> & {
+export type LiveCheck = Pick<Check, 'kind' | 'points' | 'text' | 'essential'> & {
   /** `met`: it holds now. `open`: it does not, but still can. `reduced`, `broken`: some or all points are gone. */
   state: 'met' | 'open' | 'reduced' | 'broken';
   /** Such as "Longest so far: 52 s, VM-SQL01". It names no cause, and is empty if there is nothing to tell. */
@@ -43,6 +43,7 @@ export type LiveCheck = Pick<Check, 'kind' | 'points' | 'text'> & {
 export type LiveScore = { score: number; checks: LiveCheck[] };
 
 export type VerdictRow = {
+  /** `danger`: what a dangerous mistake or a missed essential condition takes away. */
   kind: Check['kind'] | 'question' | 'hints' | 'repairs' | 'danger';
   text: string;
   /** Whole numbers that add up to the score, unless that would be below 0. Negative for what is deducted. */
@@ -86,9 +87,13 @@ export type CostliestMoment = {
   retryAt: SimMs;
 };
 
+export type Missed = { text: string; reason: string };
+
 export type Verdict = {
   score: number;
   passed: boolean;
+  /** The essential conditions that were missed, if any. Each fails the drill. */
+  missed?: Missed[];
   /** The name of the variant, and below it the news that a call brings; empty if the drill has only one. */
   cause: string;
   rows: VerdictRow[];

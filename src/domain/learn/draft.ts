@@ -38,7 +38,11 @@ type Scored = { id: string; fixed: number | null };
 
 /** In `text`, `{}` stands for the figure. */
 export type ProposedCheck = Scored &
-  Pick<Check, 'kind' | 'text' | 'conditions'> & { figure: Figure | null; isOn: boolean };
+  Pick<Check, 'kind' | 'text' | 'conditions'> & {
+    figure: Figure | null;
+    isOn: boolean;
+    isEssential?: boolean;
+  };
 
 export type DraftQuestion = Scored & {
   text: string;
@@ -79,6 +83,13 @@ export type Draft = {
   questions: DraftQuestion[];
   mistakes: DraftMistake[];
 };
+
+/**
+ * Whether its checks were chosen before drills had essential conditions. Sent again, it must give the same drill, or
+ * earlier results would no longer count for it.
+ */
+export const isEarlierDraft = ({ checks }: Draft): boolean =>
+  checks.some(({ isEssential }) => isEssential === undefined);
 
 export type RecordedDraft = Draft & { recording: Recording };
 

@@ -9,14 +9,21 @@ import type { Inquiry } from './evidence.ts';
 import type { RepairObject } from './repairs.ts';
 import type { Seat } from './seat.ts';
 
-export const DRILL_FORMAT = 'failover-lab-drill/3';
-/** It does not charge for needless restarts, and judges each answer alone. Nights on call and drills that are made in the console have it. */
+export const DRILL_FORMAT = 'failover-lab-drill/4';
+/** It has no essential conditions: points alone pass. */
+export const THIRD_DRILL_FORMAT = 'failover-lab-drill/3';
+/** It does not charge for needless restarts, and judges each answer alone. */
 export const SECOND_DRILL_FORMAT = 'failover-lab-drill/2';
 /** It knows no dangers and no price of repairs. Its files are scored that way for ever, so that results keep their scores. */
 export const FIRST_DRILL_FORMAT = 'failover-lab-drill/1';
 
 /** Oldest first. */
-export const DRILL_FORMATS = [FIRST_DRILL_FORMAT, SECOND_DRILL_FORMAT, DRILL_FORMAT] as const;
+export const DRILL_FORMATS = [
+  FIRST_DRILL_FORMAT,
+  SECOND_DRILL_FORMAT,
+  THIRD_DRILL_FORMAT,
+  DRILL_FORMAT,
+] as const;
 
 /** The title of a night on call, before its number. Saved results have no other mark of a night, so it must not change. */
 export const NIGHT_TITLE = 'On call, night';
@@ -32,10 +39,24 @@ export const LEVELS = { 1: 'Easy', 2: 'Medium', 3: 'Hard' };
 export const FULL_SCORE = 100;
 export const PASSING_SCORE = 70;
 export const HINT_PRICE = 10;
+export const chargesGuesses = ({ format }: Pick<Drill, 'format'>): boolean => (format ?? 1) >= 3;
+export const hasEssentials = ({ format }: Pick<Drill, 'format'>): boolean => (format ?? 1) >= 4;
 /** What a useless repair costs, and from the third format a needless restart. With 20 points each, two guesses fail a drill. */
-export const guessPrice = ({ format }: Pick<Drill, 'format'>): number => (format === 3 ? 20 : 15);
+export const guessPrice = (drill: Pick<Drill, 'format'>): number => (chargesGuesses(drill) ? 20 : 15);
 /** The most that a dangerous answer or mistake leaves. It is far from passing, so that it is not read as a near miss. */
 export const DANGEROUS_SCORE = 40;
+/** The most that a missed essential condition leaves. Progress and results store only a score, so that must tell a pass. */
+export const UNFINISHED_SCORE = 60;
+
+/** The essential conditions that every drill has besides its checks. */
+export const ESSENTIALS = {
+  answers: (count: number) =>
+    count === 1
+      ? 'The question is answered correctly'
+      : 'Every question is answered, and the answers earn at least half of their points',
+  cause: 'Every fault that can be repaired is repaired',
+  harm: 'No virtual machine or node is harmed',
+};
 
 /** Conditions that must all hold: at the end, at every or at some instant since the takeover, or at a time. */
 export type Criterion = { when: 'end' | 'always' | 'once' | SimMs; conditions: Condition[] };
@@ -47,6 +68,8 @@ export type Check = Criterion & {
   text: string;
   /** Its figures would give the cause away, so they are shown only in the debrief. */
   quiet: boolean;
+  /** The drill is failed unless it is met in full. */
+  essential?: true;
 };
 
 /** `dangerousIn` has the variants in which the answer fails the drill. */
@@ -110,7 +133,7 @@ export type Drill = DrillCard & {
   /** A hash of its file. A result counts only for the drill with the same identity. */
   identity: string;
   /** Missing in a drill of the first format. */
-  format?: 2 | 3;
+  format?: 2 | 3 | 4;
   story: string;
   task: string;
   debrief: string;

@@ -1,8 +1,27 @@
+/** Released editions of bundled drills whose scoring has changed since. One is loaded only to check a result that has its identity. */
+import { DRILL_FORMATS } from './drill.ts';
+
 /**
- * Released editions of bundled drills whose scoring has changed since. Each is the file `public/earlier-drills/ID.json`,
- * which never changes, and is loaded only to check a result that has its identity. Second editions are in a folder.
+ * It is the file `public/earlier-drills/ID.json`, which never changes. With `format`, it differs from the present drill
+ * only by that format and its lack of `optional`, and needs no copy until the present drill changes further.
  */
-export const EARLIER_DRILLS: readonly { id: string; identity: string }[] = [
+type EarlierDrill = { id: string; identity: string; format?: 2 | 3 };
+
+export const pathOfEarlier = ({ id, format }: EarlierDrill): string =>
+  `${format ? 'drills' : 'earlier-drills'}/${id}`;
+
+/** Returns the edition, given the file at its path. */
+export const fileOfEarlier = ({ format }: EarlierDrill, file: unknown): unknown => {
+  if (!format) return file;
+  const present = file as { checks: { optional?: boolean }[] };
+  return {
+    ...present,
+    format: DRILL_FORMATS[format - 1],
+    checks: present.checks.map(({ optional: _, ...check }) => check),
+  };
+};
+
+export const EARLIER_DRILLS: readonly EarlierDrill[] = [
   { id: 'after-the-blackout', identity: '1d84e140df8b3450' },
   { id: 'before-the-weekend', identity: '9763cdba5dbe2c3a' },
   { id: 'build-a-cluster', identity: '14ea1202adcc1a05' },
@@ -31,4 +50,28 @@ export const EARLIER_DRILLS: readonly { id: string; identity: string }[] = [
   { id: 'second/the-other-room-is-silent', identity: 'b0c91ab864e33349' },
   { id: 'second/the-wrong-node-first', identity: '03664a816acbe4d6' },
   { id: 'second/two-interruptions', identity: '7e2ee7be2b715c2e' },
+  { id: 'third/build-a-cluster', identity: 'c10f43693df8cea8' },
+  { id: 'third/restart-two-hosts', identity: 'fdac255c731ca031' },
+  { id: 'third/site-a-is-silent', identity: '9fc9a4ed7d756290' },
+  { id: 'third/sql-is-unreachable', identity: '93fd81081c4c2e65' },
+  { id: 'third/the-file-server-froze', identity: '4dda51d9b4a3f149' },
+  { id: 'third/the-file-server-is-paused', identity: 'e8f71a391075d9a3' },
+  { id: 'a-first-day-after-the-move', identity: 'e216c1ca378f7351', format: 3 },
+  { id: 'after-the-blackout', identity: '97d9e2abc11aa712', format: 2 },
+  { id: 'before-the-weekend', identity: '9f0b167d39860b4d', format: 2 },
+  { id: 'bring-a-host-back', identity: '153e212605b36658', format: 3 },
+  { id: 'empty-a-host', identity: '1df7ff213031526f', format: 2 },
+  { id: 'fail-over-and-back', identity: '92e8ea42f3ecb737', format: 3 },
+  { id: 'four-minutes-of-battery', identity: '9705787b59f5bca7', format: 2 },
+  { id: 'four-minutes-too-long', identity: 'eba8af6accd92c8b', format: 2 },
+  { id: 'patch-four-servers', identity: 'de9adcf5e126923e', format: 2 },
+  { id: 'patch-night', identity: 'd4eb7670fcb945a0', format: 2 },
+  { id: 'place-a-new-server', identity: 'ce427984ac50292a', format: 2 },
+  { id: 'sql-does-not-start', identity: 'e608c54aa381af1b', format: 3 },
+  { id: 'the-active-node', identity: 'b777c2740a5b2fd2', format: 2 },
+  { id: 'the-electrician', identity: '873f7178e48525d2', format: 2 },
+  { id: 'the-other-room-is-silent', identity: 'fc4853c7bf75533f', format: 3 },
+  { id: 'the-wrong-node-first', identity: '5cedd2a8f10b7463', format: 3 },
+  { id: 'two-hosts-left', identity: '95bed055bbeaf296', format: 2 },
+  { id: 'two-interruptions', identity: '36db11110b3290b2', format: 3 },
 ];

@@ -1,6 +1,6 @@
 /** What the answers of a learner are worth, and which of them are dangerous. */
 import type { Attempt, Verdict } from '../../domain/learn/attempt.ts';
-import type { Answer, Drill, Question } from '../../domain/learn/drill.ts';
+import { chargesGuesses, type Answer, type Drill, type Question } from '../../domain/learn/drill.ts';
 import type { Part } from './score.ts';
 
 const chosenIn = ({ questions }: Drill, { answers }: Attempt, question: number): Answer | undefined =>
@@ -16,7 +16,7 @@ const isContradiction = (drill: Drill, attempt: Attempt, question: number): bool
     answers.every((right, other) => other === question || attempt.answers[other] === right) ? variant : [],
   );
   return (
-    drill.format === 3 &&
+    chargesGuesses(drill) &&
     !dangerousIn.includes(attempt.variant) &&
     believed.length > 0 &&
     believed.every((variant) => dangerousIn.includes(variant))

@@ -1,4 +1,4 @@
-/** Checks the fields that the first format of drills lacks. */
+/** Checks the fields that earlier formats of drills lack. */
 import { DRILL_FORMAT, FIRST_DRILL_FORMAT } from '../../domain/learn/drill.ts';
 import { known } from '../../scenario/checks/check-names.ts';
 import type { Path } from '../../scenario/problems.ts';
@@ -51,11 +51,16 @@ const checkSeat = ({ file: { seat, variants, takeover }, names, tell }: Context)
   });
 };
 
-export const checkSecondFormat = (context: Context): void => {
+export const checkFormat = (context: Context): void => {
   const { file, tell } = context;
   checkSeat(context);
-  if (file.format !== FIRST_DRILL_FORMAT) return checkDangerousAnswers(context);
-  for (const path of newFieldsIn(file))
+  if (file.format !== FIRST_DRILL_FORMAT) checkDangerousAnswers(context);
+  const optional = file.checks.flatMap((one, i) => ('optional' in one ? [['checks', i, 'optional']] : []));
+  const lacking = [
+    ...(file.format === FIRST_DRILL_FORMAT ? newFieldsIn(file) : []),
+    ...(file.format === DRILL_FORMAT ? [] : optional),
+  ];
+  for (const path of lacking)
     tell(
       path,
       `The format "${file.format}" does not have this field.`,

@@ -18,7 +18,7 @@ import {
   type Mistake,
   type Variant,
 } from './check-parts.ts';
-import { checkSecondFormat } from './check-format.ts';
+import { checkFormat } from './check-format.ts';
 import { DOWNTIME_OF, FIGURES, IN_BRACES, MACHINES_ON } from './figure-names.ts';
 import type { ReadFile } from './schema.ts';
 import { withPoolsAsArrays } from '../../scenario/pools.ts';
@@ -142,7 +142,7 @@ export const checkDrill = (file: ReadFile): ScenarioProblem[] => {
   // Without time to act, every move would be reported, too.
   if (file.takeover >= file.datacenter.until) return problems;
   checkRepairs(context);
-  checkSecondFormat(context);
+  checkFormat(context);
   file.checks.forEach((check, i) => checkCriterion(check, ['checks', i], context));
   file.variants.forEach((variant, i) => checkVariant(variant, ['variants', i], context));
   file.mistakes.forEach((mistake, i) => checkMistake(mistake, ['mistakes', i], context));

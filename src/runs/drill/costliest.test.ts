@@ -12,6 +12,7 @@ import { blameOf, explainedVerdict } from './costliest.ts';
 import type { Departure } from './departure.ts';
 import { playMoves, type Played } from './play.ts';
 import { bundledDrill } from './testing/drills.ts';
+import { THIRD_EDITION } from './on-call/editions.ts';
 import { sampleNight } from './testing/nights.ts';
 import { partialSolution } from './testing/partial-solutions.ts';
 import { verdictOf } from './verdict.ts';
@@ -132,7 +133,8 @@ it('given a drain that moves the database live, then its live migration is not m
 });
 
 describe('given a night in which a host has lost its storage', () => {
-  const night = sampleNight('cloud-witness', 3);
+  // Its solution repairs only one of the two hosts.
+  const night = sampleNight('cloud-witness', 3, THIRD_EDITION);
   const { takeoverMs, variants } = night;
 
   it('when the repair is requested late, then the delay is blamed, and the limit on memory is simply kept', () => {

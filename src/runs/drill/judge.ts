@@ -6,7 +6,7 @@ import type { SimMs } from '../../domain/units.ts';
 import { deedsOf, playMoves, playSolution, runOf } from './play.ts';
 import { progressOf } from './progress.ts';
 import { openRun, type Deeds, type Run } from './run.ts';
-import { rowsOf, scoreOf, type Charged, type Part } from './score.ts';
+import { capped, rowsOf, scoreOf, type Charged, type Part } from './score.ts';
 import type { Standing } from './standing.ts';
 import { chargedIn, verdictOf } from './verdict.ts';
 
@@ -41,12 +41,14 @@ const liveScoreOf = (drill: Drill, run: Run, charged: Charged): LiveScore => {
       share: standing.ceiling,
     })),
   ].map((part) => ({ ...part, text: '', reason: '' }));
+  const isUnfinished = standings.some(({ check, standing }) => check.essential && standing.ceiling < 1);
   return {
-    score: scoreOf(rowsOf(drill, parts, charged)),
+    score: scoreOf(capped(rowsOf(drill, parts, charged), { isUnfinished })),
     checks: standings.map(({ check, standing }) => ({
       kind: check.kind,
       points: check.points,
       text: check.text,
+      ...(check.essential && { essential: true }),
       state: stateOf(standing),
       progress: check.quiet ? '' : progressOf(run, check, standing, false),
     })),

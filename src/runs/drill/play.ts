@@ -7,7 +7,7 @@ import { repairIn } from '../../domain/learn/repairs.ts';
 import { seenScenario } from '../../domain/learn/seat.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { sidesOf } from './evidence.ts';
-import { isAskedFor } from './restarts.ts';
+import { restartRuleOf } from './restarts.ts';
 import { openRun, type Deeds, type Run, type Setting } from './run.ts';
 
 export const settingOf = (drill: Drill, variant: number): Setting => {
@@ -15,7 +15,7 @@ export const settingOf = (drill: Drill, variant: number): Setting => {
   return {
     scenario: scenarioOf(drill, variant),
     takeoverMs,
-    isNeedless: drill.format === 3 ? (order) => !isAskedFor(variants[variant], order) : undefined,
+    restarts: restartRuleOf(drill, variant),
     repairOf: (request) => repairIn(drill, request)!,
     from: seat && {
       sides: sidesOf(drill.scenario, seat),
@@ -77,11 +77,15 @@ export const playMoves = (
   };
 };
 
-const solutions = new WeakMap<Drill['variants'][number], Played>();
+const solutions = new WeakMap<object, Played>();
 
-/** Every verdict compares with the solution, so it is played only once. */
-export const playSolution = (drill: Drill, variant: number): Played => {
-  const key = drill.variants[variant];
-  if (!solutions.has(key)) solutions.set(key, playMoves(drill, variant, key.solution, key.answers));
-  return solutions.get(key)!;
+/** Every verdict compares with the solution, so it is played only once. `way` can be one of its alternatives. */
+export const playSolution = (
+  drill: Drill,
+  variant: number,
+  way: { solution: Move[] } = drill.variants[variant],
+): Played => {
+  if (!solutions.has(way))
+    solutions.set(way, playMoves(drill, variant, way.solution, drill.variants[variant].answers));
+  return solutions.get(way)!;
 };

@@ -41,9 +41,9 @@ const untrueClaims = (
   }));
 };
 
-const firstLoss = ({ rows, mistakes }: Verdict): string => {
+const firstLoss = ({ rows, mistakes, missed }: Verdict): string => {
   const danger = mistakes.find(({ dangerous }) => dangerous);
-  const { text, reason } = rows.find(({ points, of }) => points < of)!;
+  const { text, reason } = missed?.[0] ?? rows.find(({ points, of }) => points < of)!;
   return danger ? `It counts as the dangerous mistake "${danger.title}".` : `"${text}": ${reason}`;
 };
 

@@ -3,6 +3,7 @@ import type { z } from 'zod';
 import {
   DRILL_FORMAT,
   SECOND_DRILL_FORMAT,
+  THIRD_DRILL_FORMAT,
   type Criterion,
   type Drill,
   type Move,
@@ -97,7 +98,8 @@ const toDrill = (file: ReadFile, { scenario, identity }: Pick<Drill, 'scenario' 
   return {
     identity,
     ...(file.format === SECOND_DRILL_FORMAT && { format: 2 }),
-    ...(file.format === DRILL_FORMAT && { format: 3 }),
+    ...(file.format === THIRD_DRILL_FORMAT && { format: 3 }),
+    ...(file.format === DRILL_FORMAT && { format: 4 }),
     title,
     level,
     takes,
@@ -108,7 +110,11 @@ const toDrill = (file: ReadFile, { scenario, identity }: Pick<Drill, 'scenario' 
     takeoverMs: takeover,
     ...(file.seat && { seat: file.seat }),
     questions: toQuestions(file),
-    checks: file.checks.map((check) => ({ ...check, ...toCriterion(check) })),
+    checks: file.checks.map(({ optional, ...check }) => ({
+      ...check,
+      ...toCriterion(check),
+      ...(file.format === DRILL_FORMAT && !optional && { essential: true }),
+    })),
     repairs: repairs as Drill['repairs'],
     hints,
     mistakes: file.mistakes.map(({ variants = null, example, dangerous, ...mistake }) => ({

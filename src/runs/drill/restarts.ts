@@ -1,6 +1,6 @@
 /** Restarts that a learner tries in the hope that they help. From the third format, each costs what a useless repair costs. */
 import { hitHosts } from '../../domain/console-status.ts';
-import type { Drill, Move } from '../../domain/learn/drill.ts';
+import { chargesGuesses, hasEssentials, type Drill, type Move } from '../../domain/learn/drill.ts';
 import { isServing } from '../../domain/machines/vm-status.ts';
 import type { ScenarioOrder } from '../../domain/scenario.ts';
 import { named } from '../../engine/checks/names.ts';
@@ -8,27 +8,74 @@ import type { World } from '../../engine/kernel/world.ts';
 import type { Tally } from '../conditions/tally.ts';
 import { lookAt } from './standing.ts';
 
-/** Whether an action is about to restart a host that has no fault, or to reset a virtual machine that serves its users. */
-export const restartsHealthy = (world: World, tally: Tally, order: ScenarioOrder): boolean => {
-  if (order.do === 'resetVm') {
-    const vm = named(world, 'vms', order.vm);
+/** Whether taking the object down counts, if it is healthy. */
+export type RestartRule = (power: Power) => boolean;
+
+type Power = { of: 'vm' | 'host'; name: string; step: 'restart' | 'stop' | 'start' };
+
+const STEPS: Partial<Record<ScenarioOrder['do'], Omit<Power, 'name'>>> = {
+  resetVm: { of: 'vm', step: 'restart' },
+  turnOffVm: { of: 'vm', step: 'stop' },
+  shutDownVm: { of: 'vm', step: 'stop' },
+  startVm: { of: 'vm', step: 'start' },
+  restartHost: { of: 'host', step: 'restart' },
+  shutDownHost: { of: 'host', step: 'stop' },
+  startHost: { of: 'host', step: 'start' },
+};
+
+const powerIn = (order: ScenarioOrder): Power | undefined => {
+  if (order.do === 'onlineGroup') return { of: 'vm', name: order.group, step: 'start' };
+  const known = STEPS[order.do];
+  return known && { ...known, name: Reflect.get(order, known.of) };
+};
+
+/** A host that has no fault, or a virtual machine that serves its users. */
+const isHealthy = (world: World, tally: Tally, { of, name }: Power): boolean => {
+  if (of === 'vm') {
+    const vm = named(world, 'vms', name);
     return Boolean(vm && isServing(vm));
   }
-  const host = order.do === 'restartHost' && named(world, 'hosts', order.host);
+  const host = named(world, 'hosts', name);
   if (!host || hitHosts(Object.values(world.faults)).has(host.id)) return false;
   return host.cluster === null || lookAt(world, tally, [{ host: host.name, node: 'Up' }]).share === 1;
 };
 
-const takesDown = (move: Move, order: ScenarioOrder): boolean => {
+/** A solution that shuts a guest down does not excuse resetting it. */
+const takesDown = (move: Move, { of, name, step }: Power): boolean => {
   if (!('do' in move)) return false;
-  if (order.do === 'resetVm') return move.do === 'resetVm' && move.vm === order.vm;
-  if (move.do === 'updateCluster') return true;
-  const isPower = move.do === 'restartHost' || move.do === 'shutDownHost';
-  return isPower && order.do === 'restartHost' && move.host === order.host;
+  if (of === 'host' && move.do === 'updateCluster') return true;
+  if (of === 'vm' && step === 'restart') return move.do === 'resetVm' && move.vm === name;
+  if (of === 'vm' && (move.do === 'plannedFailover' || move.do === 'saveVm')) return move.vm === name;
+  const other = powerIn(move);
+  return other?.of === of && other.name === name && other.step !== 'start';
 };
 
-/** Whether a restart is part of the task: one of the sound solutions takes its object down, too. */
-export const isAskedFor = (variant: Drill['variants'][number], order: ScenarioOrder): boolean =>
-  [variant, ...(variant.alternatives ?? [])].some(({ solution }) =>
-    solution.some((move) => takesDown(move, order)),
-  );
+/**
+ * A restart is part of the task if one of the sound solutions takes its object down, too. The fourth format also counts
+ * a stop that is followed by a start, and leaves out the virtual machines that the learner created.
+ */
+export const restartRuleOf = (drill: Drill, variant: number): RestartRule => {
+  const { solution, alternatives = [] } = drill.variants[variant];
+  const moves = [...solution, ...alternatives.flatMap((one) => one.solution)];
+  const counts = ({ of, name, step }: Power) =>
+    hasEssentials(drill)
+      ? of === 'host' || drill.scenario.vms.some((vm) => vm.name === name)
+      : chargesGuesses(drill) && step === 'restart';
+  return (power) => counts(power) && !moves.some((move) => takesDown(move, power));
+};
+
+/** Collects the needless restarts of a run, by the position of the action that took the object down. */
+export const watchRestarts = (world: World, counts: RestartRule = () => false) => {
+  const needless = new Set<number>();
+  const stopped = new Map<string, number>();
+  /** Call it before an action, and its result once the action is accepted. */
+  const before = (tally: Tally, order: ScenarioOrder): (() => void) | undefined => {
+    const power = powerIn(order);
+    if (!power) return undefined;
+    const [key, place] = [`${power.of} ${power.name}`, tally.orders.size];
+    if (power.step === 'start') return stopped.has(key) ? () => needless.add(stopped.get(key)!) : undefined;
+    if (!counts(power) || !isHealthy(world, tally, power)) return undefined;
+    return () => (power.step === 'stop' ? stopped.set(key, place) : needless.add(place));
+  };
+  return { needless, before };
+};

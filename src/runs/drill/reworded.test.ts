@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { bundledDrill } from './testing/drills.ts';
+import { bundledDrill, editionWith } from './testing/drills.ts';
 
 /** The identities that results of ede2f365 name. */
 const RELEASED = {
@@ -13,6 +13,6 @@ const RELEASED = {
 it.each(Object.entries(RELEASED))(
   'given %s with reworded hints, then saved results still belong to it',
   (id, identity) => {
-    expect(bundledDrill(id).identity).toBe(identity);
+    expect(editionWith(identity)).toMatchObject({ identity, title: bundledDrill(id).title });
   },
 );

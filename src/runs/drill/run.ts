@@ -17,16 +17,17 @@ import type { Args, CommandName } from '../../protocol/commands.ts';
 import { countUp, newTally, noteOrder, takeIn, tallyFromNow, type Tally } from '../conditions/tally.ts';
 import { createPlayer, type Step } from '../play/player.ts';
 import { answerTo, type Answered, type Sides } from './evidence.ts';
+import { handoverOf, type Handover } from './harm.ts';
 import { namedOrder } from './named-order.ts';
-import { restartsHealthy } from './restarts.ts';
+import { watchRestarts, type RestartRule } from './restarts.ts';
 import { silenceBeside } from './silence.ts';
 import { deciding, lookAt, standingOf, type Look, type Standing } from './standing.ts';
 
 export type Setting = {
   scenario: Scenario;
   takeoverMs: SimMs;
-  /** Whether a restart of something healthy is needless. Without it, none is. */
-  isNeedless?: ((order: ScenarioOrder) => boolean) | undefined;
+  /** Without it, no restart is needless. */
+  restarts?: RestartRule;
   /** Without it, no repair is carried out. */
   repairOf?: (request: string) => Repair;
   /** `seen` is the datacenter that the console shows while the seat is cut off. */
@@ -44,6 +45,7 @@ export type Deed = Deeds['actions' | 'repairs'][number];
 
 export type Run = {
   readonly world: World;
+  readonly handover: Handover;
   /** Counts from the takeover, and only the actions of the learner. */
   readonly tally: Tally;
   /** The actions of the learner so far, with ids. */
@@ -76,7 +78,7 @@ const give = (engine: Pick<Engine, 'world' | 'order'>, action: Deeds['actions'][
     : engine.order(action.name as CommandName, action.args as Args<CommandName>);
 
 export const openRun = (
-  { scenario, takeoverMs, isNeedless, repairOf, from }: Setting,
+  { scenario, takeoverMs, restarts, repairOf, from }: Setting,
   criteria: readonly Criterion[],
 ): Run => {
   const engine = createEngine(scenario);
@@ -88,12 +90,13 @@ export const openRun = (
   const jobs = new Map<number, JobId>();
   const jobKinds = new Map<number, JobKind>();
   const failed = new Set<number>();
-  const needless = new Set<number>();
+  const guesses = watchRestarts(world, restarts);
   const answers = new Map<number, Answered>();
   const silence = from && silenceBeside(engine, from.seen, from.sides);
   let isCutOff = silence !== undefined;
   const decided = new Map<Criterion, Look | undefined>();
   let tally = newTally(world);
+  let handover: Handover = { vms: [], nodes: [], faults: new Map() };
   let hasBegun = false;
   let requests = 0;
   let inquiries = 0;
@@ -118,6 +121,7 @@ export const openRun = (
   };
   const takeOver = () => {
     tally = tallyFromNow(world);
+    handover = handoverOf(world);
     hasBegun = true;
   };
 
@@ -133,9 +137,9 @@ export const openRun = (
     // What the console refuses does not reach the other side, which might have accepted it.
     if (isCutOff && !give(silence!.seen, action).ok) return;
     const order = 'do' in action ? action : namedOrder(world, action);
-    const isGuess = isNeedless?.(order) && restartsHealthy(world, tally, order);
+    const noteGuess = guesses.before(tally, order);
     const outcome = give(recording, action);
-    if (isGuess && outcome.ok) needless.add(tally.orders.size);
+    if (outcome.ok) noteGuess?.();
     const job = (outcome as { value?: { job?: JobId } }).value?.job;
     if (job) jobs.set(tally.orders.size, job);
     if (job && world.jobs[job]) jobKinds.set(tally.orders.size, world.jobs[job].kind);
@@ -195,7 +199,10 @@ export const openRun = (
     repaired,
     jobKinds,
     failed,
-    needless,
+    needless: guesses.needless,
+    get handover() {
+      return handover;
+    },
     hadFault: (place) => {
       const request = requested.get(place);
       if (!request) return false;

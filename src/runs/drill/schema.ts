@@ -68,6 +68,9 @@ const check = z.strictObject({
   kind: oneOf(['goal', 'limit']).meta({ description: 'A limit counts only as far as the goals are reached' }),
   points,
   text: oneLine(200, 'What the learner reads'),
+  optional: z.boolean().optional().meta({
+    description: 'Format 4: missing it only costs points. Every other check must be met in full to pass',
+  }),
   quiet: z.boolean().default(false).meta({ description: 'Shows its figures only in the debrief' }),
   ...criterion.shape,
 });

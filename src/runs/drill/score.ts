@@ -1,6 +1,12 @@
 /** The points of a drill. */
 import type { VerdictRow } from '../../domain/learn/attempt.ts';
-import { DANGEROUS_SCORE, guessPrice, HINT_PRICE, type Drill } from '../../domain/learn/drill.ts';
+import {
+  DANGEROUS_SCORE,
+  guessPrice,
+  HINT_PRICE,
+  UNFINISHED_SCORE,
+  type Drill,
+} from '../../domain/learn/drill.ts';
 import { formatPercent, formatQuantity } from '../../format/format.ts';
 import { sum } from '../../format/numbers.ts';
 
@@ -56,11 +62,13 @@ export const rowsOf = (drill: Drill, parts: readonly Part[], charged: Charged): 
 export const scoreOf = (rows: readonly VerdictRow[]): number =>
   Math.max(0, sum(rows.map(({ points }) => points)));
 
-/** Adds the row that takes away what a dangerous answer or mistake does not leave. */
-export const capped = (rows: VerdictRow[]): VerdictRow[] => {
-  const points = DANGEROUS_SCORE - scoreOf(rows);
-  const reason = `It leaves ${DANGEROUS_SCORE} points at most.`;
-  return points < 0
-    ? [...rows, { kind: 'danger', text: 'A dangerous answer or action', points, of: 0, reason }]
-    : rows;
+/** Adds the row that takes away what a danger or a missed essential condition does not leave. */
+export const capped = (rows: VerdictRow[], { isDangerous = false, isUnfinished = false }): VerdictRow[] => {
+  if (!isDangerous && !isUnfinished) return rows;
+  const [most, text] = isDangerous
+    ? [DANGEROUS_SCORE, 'A dangerous answer or action']
+    : [UNFINISHED_SCORE, 'A missed essential condition'];
+  const points = most - scoreOf(rows);
+  const reason = `It leaves ${most} points at most.`;
+  return points < 0 ? [...rows, { kind: 'danger', text, points, of: 0, reason }] : rows;
 };

@@ -7,6 +7,7 @@ import { inquiryText } from '../../domain/learn/evidence.ts';
 import type { JobKind } from '../../domain/records/management.ts';
 import type { ScenarioOrder } from '../../domain/scenario.ts';
 import { MINUTE, SECOND } from '../../domain/units.ts';
+import { ALREADY_SO } from '../../domain/refusals/already-so.ts';
 import { formatDuration, formatMB, formatPercent } from '../../format/format.ts';
 import { orderIn } from '../../scenario/to-file.ts';
 import { deedsOf, type Played } from './play.ts';
@@ -124,7 +125,7 @@ export const stepsTaken = (
       kind: 'action',
       deed: run.given.get(place)!,
       ...wordsOf(order, run.jobKinds.get(place)),
-      ...(refused !== null && { outcome: 'refused' }),
+      ...(refused !== null && !ALREADY_SO.has(refused) && { outcome: 'refused' }),
       ...(run.failed.has(place) && { outcome: 'failed' }),
       ...(run.needless.has(place) && { outcome: 'useless' }),
     }));

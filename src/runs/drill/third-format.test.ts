@@ -6,7 +6,7 @@ import { EARLIER_DRILLS } from '../../domain/learn/earlier-drills.ts';
 import { MINUTE } from '../../domain/units.ts';
 import { changed } from '../../scenario/testing/small-file.ts';
 import { playMoves } from './play.ts';
-import { bundledDrill, drillFrom, drillJson, earlierEdition } from './testing/drills.ts';
+import { bundledDrill, drillFrom, drillJson, earlierEdition, editionWith } from './testing/drills.ts';
 import { verdictOf } from './verdict.ts';
 
 const verdictOn = (drill: Drill, variant: number, moves: Move[], answers = drill.variants[variant].answers) =>
@@ -21,7 +21,7 @@ const inBoth = (id: string, variant: number, moves: Move[], answers?: number[]) 
 const restart = (host: string, minute: number): Move => ({ at: minute * MINUTE, do: 'restartHost', host });
 
 it('given the earlier editions, then each has the identity under which results ask for it', () => {
-  for (const { id, identity } of EARLIER_DRILLS) expect(earlierEdition(id).identity).toBe(identity);
+  for (const { identity } of EARLIER_DRILLS) expect(editionWith(identity).identity).toBe(identity);
 });
 
 it('given the right answers and all three repairs, then two of them cost 40 points and fail, and 30 in the second edition', () => {
@@ -54,9 +54,9 @@ it('given a host with a fault, or one that the task names, then its restart is f
   ]);
 });
 
-it('given any bundled drill with repairs, then it has the third format', () => {
-  const earlier = DRILLS.map(({ id }) => bundledDrill(id)).filter(({ format }) => format !== 3);
-  expect(earlier.filter(({ repairs }) => repairs.length > 0).map(({ title }) => title)).toEqual([]);
+it('given any bundled drill, then it has the present format', () => {
+  const earlier = DRILLS.map(({ id }) => bundledDrill(id)).filter(({ format }) => format !== 4);
+  expect(earlier.map(({ title }) => title)).toEqual([]);
 });
 
 it.each(['the-other-room-is-silent', 'site-a-is-silent'])(

@@ -1,16 +1,12 @@
 /** What an attempt that was played to its end is worth, and why. */
-import { FAULT_CATALOGUE } from '../../domain/faults.ts';
-import { faultSubject } from '../../domain/outages/fact-text.ts';
 import type { Verdict } from '../../domain/learn/attempt.ts';
 import { PASSING_SCORE, type Check, type Drill } from '../../domain/learn/drill.ts';
 import { repairIn } from '../../domain/learn/repairs.ts';
-import { causeOf } from '../../domain/outages/causes.ts';
 import type { ActiveFault } from '../../domain/records/management.ts';
 import { timeText } from '../../domain/text/clock-text.ts';
 import { DAY, type SimMs } from '../../domain/units.ts';
-import { nameIn } from '../../engine/checks/names.ts';
-import { factOf } from '../../engine/kernel/history.ts';
 import { dangerousAnswers, questionParts } from './answers.ts';
+import { faultText, missedIn } from './essentials.ts';
 import { applicationsDownIn, downtimeBesides, filled, leftDownIn } from './figures.ts';
 import { deedsOf, playSolution, type Played } from './play.ts';
 import { progressOf } from './progress.ts';
@@ -78,18 +74,10 @@ export const whenText = ({ world }: Run, at: SimMs): string => {
 /** A learner cannot inject faults, so all that are in effect were hidden. One that came after the takeover says so. */
 const remainingIn = ({ takeoverMs }: Drill, run: Run): string[] => {
   const { world } = run;
-  const nameOf = nameIn(world);
-  const faultText = ({ fault, because }: ActiveFault): string => {
-    const began = factOf(world.history, because);
-    // The log forgets old events.
-    return began?.kind === 'faultInjected'
-      ? causeOf([began], nameOf)!.sentence
-      : `${FAULT_CATALOGUE[fault.kind].label}: ${faultSubject(fault, nameOf)}`;
-  };
   const sentenceOf = (one: ActiveFault): string =>
     one.since > takeoverMs
-      ? `The drill added a fault ${whenText(run, one.since)}, after you took over: ${faultText(one)}`
-      : faultText(one);
+      ? `The drill added a fault ${whenText(run, one.since)}, after you took over: ${faultText(run, one)}`
+      : faultText(run, one);
   return [...Map.groupBy(Object.values(world.faults), sentenceOf)].map(([sentence, { length }]) =>
     length > 1 ? `${sentence}, ${length === 2 ? 'twice' : `${length} times`}.` : `${sentence}.`,
   );
@@ -111,7 +99,11 @@ export const verdictOf = (drill: Drill, played: Played): Verdict => {
   const meetsAll = checks.every(({ share }) => share === 1);
   const mistakes = feedbackOf(drill, played, meetsAll);
   const earned = rowsOf(drill, [...questions, ...checks], chargedIn(drill, played));
-  const rows = mistakes.some(({ dangerous }) => dangerous) ? capped(earned) : earned;
+  const missed = missedIn(drill, played, checks);
+  const rows = capped(earned, {
+    isDangerous: mistakes.some(({ dangerous }) => dangerous),
+    isUnfinished: missed.length > 0,
+  });
   const score = scoreOf(rows);
   const remaining = remainingIn(drill, run);
   const excused = excusedIn(drill, solution);
@@ -120,6 +112,7 @@ export const verdictOf = (drill: Drill, played: Played): Verdict => {
   return {
     score,
     passed: score >= PASSING_SCORE,
+    ...(missed.length > 0 && { missed }),
     // A learner who did not call has not heard the news, on which the other texts may build.
     cause: [variant.name, variant.news].filter(Boolean).join('\n\n'),
     rows,

@@ -70,7 +70,7 @@ const replayed = (drill: Drill, result: Result, misfit: Misfit): ResultCheck => 
   const impossible = impossibleIn(drill, attempt, misfit);
   if (impossible !== null) return notPlayed('failed', impossible);
   const verdict = judge(drill, attempt);
-  const { score, passed, mistakes, rows } = verdict;
+  const { score, passed, missed = [], mistakes, rows } = verdict;
   const isSame = score === result.score;
   return {
     outcome: isSame ? 'verified' : 'failed',
@@ -81,6 +81,7 @@ const replayed = (drill: Drill, result: Result, misfit: Misfit): ResultCheck => 
       timeMs: attempt.finishedAt! - drill.takeoverMs,
       mistakes: [
         ...mistakes.map(({ title, dangerous }) => (dangerous ? `Dangerous: ${title}` : title)),
+        ...missed.map(({ text }) => `Missed: ${text}`),
         ...rows.filter(({ kind }) => kind === 'repairs').map(({ text }) => text),
       ],
       done: doneIn(drill, attempt, verdict),

@@ -1,10 +1,10 @@
 /** Writes a draft as a drill file. */
 import { timeText } from '../../domain/text/clock-text.ts';
-import { checkText } from '../../domain/learn/draft.ts';
+import { isEarlierDraft, checkText } from '../../domain/learn/draft.ts';
 import type { Figure, ProposedCheck, RecordedDraft, RecordedMove } from '../../domain/learn/draft.ts';
 import { lengthOf, timedMoves } from '../../domain/learn/draft-moves.ts';
 import { pointsOf } from '../../domain/learn/draft-points.ts';
-import { SECOND_DRILL_FORMAT } from '../../domain/learn/drill.ts';
+import { DRILL_FORMAT, SECOND_DRILL_FORMAT } from '../../domain/learn/drill.ts';
 import { cleanLine } from '../../domain/names.ts';
 import { formatDuration } from '../../scenario/schema/duration.ts';
 import { orderIn, toFile } from '../../scenario/to-file.ts';
@@ -33,8 +33,7 @@ export const composeDrill = (draft: RecordedDraft, useless: readonly number[] = 
   const requests = solution.filter((move) => !('do' in move));
   const isNeeded = (_: unknown, place: number) => !useless.includes(requests.indexOf(solution[place]));
   return {
-    // A draft that is sent again must give the same drill, or earlier results would no longer count for it.
-    format: SECOND_DRILL_FORMAT,
+    format: isEarlierDraft(draft) ? SECOND_DRILL_FORMAT : DRILL_FORMAT,
     title,
     story: story.trim(),
     task: task.trim(),
@@ -54,6 +53,7 @@ export const composeDrill = (draft: RecordedDraft, useless: readonly number[] = 
         kind: check.kind,
         points: points.get(check.id),
         text: checkText(check),
+        ...(check.isEssential === false && { optional: true }),
         conditions: conditionsOf(check),
       })),
     repairs: recording.repairs

@@ -1,5 +1,11 @@
 /** A drill, and the result of an attempt at it, with neutral names. */
-import { nightNumber, type Criterion, type Drill, type Move } from '../../domain/learn/drill.ts';
+import {
+  hasEssentials,
+  nightNumber,
+  type Criterion,
+  type Drill,
+  type Move,
+} from '../../domain/learn/drill.ts';
 import { DRILL_FORMATS } from '../../domain/learn/drill.ts';
 import { openRepairIn, requestFor } from '../../domain/learn/repairs.ts';
 import type { Result } from '../../domain/learn/result.ts';
@@ -116,11 +122,12 @@ const rewritten = (drill: Drill, design: Design): object => {
         ...(answer.dangerousIn && { dangerous: answer.dangerousIn }),
       })),
     })),
-    checks: drill.checks.map(({ kind, points, text, quiet, ...criterion }) => ({
+    checks: drill.checks.map(({ kind, points, text, quiet, essential, ...criterion }) => ({
       kind,
       points,
       text: prose(text),
       quiet,
+      ...(hasEssentials(drill) && !essential && { optional: true }),
       ...criterionIn(criterion),
     })),
     repairs: drill.repairs.map(({ id, text, takes, heals, of }) => ({

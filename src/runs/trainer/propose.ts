@@ -1,6 +1,13 @@
 /** Proposes the checks of a drill from what its solution changes, and what tells a mistake from the solution. */
 import type { Condition } from '../../domain/runs/condition.ts';
-import type { Figure, ProposedCheck, RecordedDraft, RecordedMove, Sign } from '../../domain/learn/draft.ts';
+import {
+  isEarlierDraft,
+  type Figure,
+  type ProposedCheck,
+  type RecordedDraft,
+  type RecordedMove,
+  type Sign,
+} from '../../domain/learn/draft.ts';
 import { MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
 import { isServing } from '../../domain/machines/vm-status.ts';
 import { formatDuration } from '../../format/format.ts';
@@ -102,6 +109,9 @@ const limitsOf = (solution: Run, idle: Run): ProposedCheck[] => {
   ];
 };
 
+/** A learner who is slower than the trainer has still done the job. */
+const isAboutSpeed = ({ figure }: ProposedCheck): boolean => figure !== null && figure.field !== 'lostMemory';
+
 const withChoices = (proposed: ProposedCheck, earlier: ProposedCheck | undefined): ProposedCheck => {
   if (!earlier) return proposed;
   const { isOn, fixed, figure: typed } = earlier;
@@ -119,9 +129,10 @@ export const proposeChecks = (draft: RecordedDraft): ProposedCheck[] => {
   const solution = playDraft(draft, draft.recording.moves);
   const idle = playDraft(draft, []);
   const earlier = new Map(draft.checks.map((check) => [check.id, check]));
-  return [...goalsOf(solution, idle), ...limitsOf(solution, idle)].map((one) =>
-    withChoices(one, earlier.get(one.id)),
-  );
+  return [...goalsOf(solution, idle), ...limitsOf(solution, idle)].map((one) => ({
+    ...withChoices(one, earlier.get(one.id)),
+    ...(!isEarlierDraft(draft) && { isEssential: earlier.get(one.id)?.isEssential ?? !isAboutSpeed(one) }),
+  }));
 };
 
 const costsOf = (mistake: Run, solution: Run): Sign[] => {

@@ -107,16 +107,28 @@ describe('given a drill with the default checks, in which a host lost its virtua
       tryDraft({ ...draft, recording: { ...recording, repairs } }).scores!.careless.find(({ way }) =>
         way.includes('affected object'),
       )!.verdict;
+    const [first, second] = recording.repairs.filter(
+      ({ text, heals }) => text.includes('HVNODE03') && heals.fault !== 'virtualNetworkMissing',
+    );
     const all = guessed(recording.repairs);
     expect([all.passed, all.repairs.map(({ text }) => text.includes('HVNODE03'))]).toEqual([
       false,
       [true, true, true, true],
     ]);
-    expect(guessed(recording.repairs.slice(1))).toMatchObject({ score: 70, passed: true });
+    expect(guessed(recording.repairs.filter((one) => one !== first && one !== second))).toMatchObject({
+      score: 80,
+      passed: true,
+    });
   });
 
-  it('when the host is evacuated instead, then that passes, and the fault is named', () => {
-    expect(verdictOn(draft, [{ at: MINUTE, do: 'evacuateNode', host: 'HVNODE03' }])).toMatchObject({
+  it('when the host is evacuated instead, then the fault is named, and only a draft of an earlier version lets that pass', () => {
+    const moves: Move[] = [{ at: MINUTE, do: 'evacuateNode', host: 'HVNODE03' }];
+    const earlier = { ...draft, checks: draft.checks.map(({ isEssential: _, ...check }) => check) };
+    expect(verdictOn(draft, moves)).toMatchObject({
+      passed: false,
+      missed: [{ reason: 'Not repaired: HVNODE03 lost its virtual network.' }],
+    });
+    expect(verdictOn({ ...earlier, checks: proposeChecks(earlier) }, moves)).toMatchObject({
       passed: true,
       remaining: ['HVNODE03 lost its virtual network.'],
     });

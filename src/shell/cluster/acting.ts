@@ -1,21 +1,11 @@
 /** Starts actions and waits for them as the cmdlets of FailoverClusters do. */
 import type { JobId } from '../../domain/ids.ts';
 import type { JobKind } from '../../domain/records/management.ts';
-import type { RefusalCode } from '../../domain/refusals.ts';
+import { ALREADY_SO } from '../../domain/refusals/already-so.ts';
 import { SECOND } from '../../domain/units.ts';
 import type { Connection, Fields } from '../connection/connection.ts';
 import { ShellError } from '../language/errors.ts';
 import type { ClusterCall } from './items.ts';
-
-/** A dialog refuses to change nothing. For a cluster, asking for the present state is no error. */
-const ALREADY_SO: ReadonlySet<string | undefined> = new Set<RefusalCode>([
-  'nothing-to-change',
-  'same-heartbeat',
-  'same-quorum',
-  'same-network-role',
-  'group-is-online',
-  'group-is-offline',
-]);
 
 /** Returns the job, or null if there was nothing to do. */
 export const start = async <N extends JobKind>(

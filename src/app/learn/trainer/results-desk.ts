@@ -1,6 +1,6 @@
 /** The results that a trainer has collected: takes files in, has them checked, and keeps them. */
 import { DRILLS } from '../../../domain/learn/drills.ts';
-import { EARLIER_DRILLS } from '../../../domain/learn/earlier-drills.ts';
+import { EARLIER_DRILLS, fileOfEarlier, pathOfEarlier } from '../../../domain/learn/earlier-drills.ts';
 import {
   resultKey,
   rowsOf,
@@ -35,9 +35,11 @@ const drillFilesFor = async (unchecked: readonly { result: Result }[]): Promise<
     ({ name, identity, file }) => named.has(name) || named.has(identity) || drillHasRealNames(file),
   );
   const bundled = [
-    ...DRILLS.filter(({ title }) => named.has(title)).map(({ id }) => `drills/${id}`),
-    ...EARLIER_DRILLS.filter(({ identity }) => named.has(identity)).map(({ id }) => `earlier-drills/${id}`),
-  ].map(bundledFile);
+    ...DRILLS.filter(({ title }) => named.has(title)).map(({ id }) => bundledFile(`drills/${id}`)),
+    ...EARLIER_DRILLS.filter(({ identity }) => named.has(identity)).map(async (one) =>
+      fileOfEarlier(one, await bundledFile(pathOfEarlier(one))),
+    ),
+  ];
   return [...kept.map(({ file }) => file), ...(await Promise.all(bundled))];
 };
 

@@ -1,5 +1,14 @@
 import { DEFAULT_OS, OS_NAMES } from '../../../domain/cluster-os.ts';
-import { FULL_SCORE, HINT_PRICE, PASSING_SCORE, guessPrice, LEVELS } from '../../../domain/learn/drill.ts';
+import {
+  chargesGuesses,
+  ESSENTIALS,
+  hasEssentials,
+  FULL_SCORE,
+  HINT_PRICE,
+  PASSING_SCORE,
+  guessPrice,
+  LEVELS,
+} from '../../../domain/learn/drill.ts';
 import type { ShownDrill } from '../../../domain/learn/exercise.ts';
 import { listed } from '../../../domain/text/listed.ts';
 import { ESX_NAMES } from '../../../domain/vmware/esx.ts';
@@ -10,26 +19,46 @@ import { useIsTouch } from '../../../ui/layout/column.ts';
 import { Marked, Prose } from '../prose.tsx';
 import { PageTop, Section } from './section.tsx';
 
-/** The words of the list in Learn. */
-
-function WhatCounts({ drill: { checks, questions } }: { drill: ShownDrill }) {
-  const asked = {
-    text: `Answer ${formatQuantity(questions.length, 'question')} in this panel`,
-    points: questions.reduce((sum, { points }) => sum + points, 0),
-  };
+function Counted({ title, rows }: { title: string; rows: { text: string; points?: number }[] }) {
+  if (rows.length === 0) return null;
   return (
-    <Section title="What counts">
+    <Section title={title}>
       <ul className="drill-rows">
-        {[...checks, ...(questions.length > 0 ? [asked] : [])].map(({ text, points }, index) => (
+        {rows.map(({ text, points }, index) => (
           <li key={index}>
             <div>
               <Marked text={text} />
             </div>
-            <span className="ui-muted">{formatQuantity(points, 'point')}</span>
+            {points && <span className="ui-muted">{formatQuantity(points, 'point')}</span>}
           </li>
         ))}
       </ul>
     </Section>
+  );
+}
+
+function WhatCounts({ drill }: { drill: ShownDrill }) {
+  const { checks, questions, repairs, work } = drill;
+  const points = questions.reduce((sum, one) => sum + one.points, 0);
+  const asked = (text: string) => (questions.length > 0 ? [{ text, points }] : []);
+  if (!hasEssentials(drill))
+    return (
+      <Counted
+        title="What counts"
+        rows={[...checks, ...asked(`Answer ${formatQuantity(questions.length, 'question')} in this panel`)]}
+      />
+    );
+  const essentials = [
+    ...checks.filter(({ essential }) => essential),
+    ...asked(ESSENTIALS.answers(questions.length)),
+    ...(repairs.length + work.length > 0 ? [{ text: ESSENTIALS.cause }] : []),
+    { text: ESSENTIALS.harm },
+  ];
+  return (
+    <>
+      <Counted title="Essential to pass" rows={essentials} />
+      <Counted title="For points only" rows={checks.filter(({ essential }) => !essential)} />
+    </>
   );
 }
 
@@ -72,12 +101,13 @@ export function Briefing({ drill }: { drill: ShownDrill }) {
           </li>
           <li>Pausing, speeding up and finishing early cost nothing.</li>
           <li>
-            {PASSING_SCORE} of {FULL_SCORE} points pass.
+            {PASSING_SCORE} of {FULL_SCORE} points pass
+            {hasEssentials(drill) && ', if every essential condition is met'}.
             {drill.hintsLeft > 0 && ` A hint costs ${HINT_PRICE}.`}
             {drill.format &&
               drill.repairs.length + drill.work.length > 0 &&
               ` A useless repair costs ${guessPrice(drill)}.`}
-            {drill.format === 3 &&
+            {chargesGuesses(drill) &&
               ` A needless restart of a healthy host or machine costs ${guessPrice(drill)}.`}
             {drill.format && ' A dangerous answer or action fails the drill.'}
           </li>

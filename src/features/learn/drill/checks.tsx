@@ -23,6 +23,7 @@ const GROUPS = [
 ] as const;
 
 export function Checks({ checks }: { checks: readonly LiveCheck[] }) {
+  const isAnyEssential = checks.some(({ essential }) => essential);
   return GROUPS.filter(([kind]) => checks.some((check) => check.kind === kind)).map(([kind, title]) => (
     <Section key={kind} title={title} anchor={kind}>
       <ul className="drill-rows">
@@ -33,6 +34,7 @@ export function Checks({ checks }: { checks: readonly LiveCheck[] }) {
               <StatusShape status={SHAPES[check.state]} title={stateText(check)} />
               <div>
                 <Marked text={check.text} />
+                {isAnyEssential && !check.essential && <span className="ui-muted"> (for points only)</span>}
                 {check.progress && <p className="drill-detail">{check.progress}</p>}
               </div>
             </li>

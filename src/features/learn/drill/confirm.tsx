@@ -1,3 +1,4 @@
+import { hasEssentials } from '../../../domain/learn/drill.ts';
 import type { ShownDrill } from '../../../domain/learn/exercise.ts';
 import { formatQuantity } from '../../../format/format.ts';
 import { Button } from '../../../ui/controls/button.tsx';
@@ -53,7 +54,7 @@ export function Confirm({ asked, drill, onConfirm, onClose }: ConfirmProps) {
       {asked === 'finish' && unanswered > 0 && (
         <StatusBadge
           status="warning"
-          text={`${formatQuantity(unanswered, 'question is', 'questions are')} not answered yet.`}
+          text={`${formatQuantity(unanswered, 'question is', 'questions are')} not answered yet.${hasEssentials(drill) ? ' That fails the drill.' : ''}`}
         />
       )}
     </Dialog>

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { useExerciseOrder } from '../../../client/exercise.ts';
-import type { Verdict, VerdictRow } from '../../../domain/learn/attempt.ts';
+import type { Missed, Verdict, VerdictRow } from '../../../domain/learn/attempt.ts';
 import { FULL_SCORE, guessPrice, PASSING_SCORE } from '../../../domain/learn/drill.ts';
 import type { Debrief as Judged, ShownDrill } from '../../../domain/learn/exercise.ts';
 import type { SimMs } from '../../../domain/units.ts';
@@ -53,9 +53,27 @@ export function Downtime({ verdict, format }: { verdict: Verdict; format: ShownD
   );
 }
 
+function MissedEssentials({ missed }: { missed: Missed[] }) {
+  return (
+    <Section title="Essential, and missed">
+      <ul className="drill-rows">
+        {missed.map(({ text, reason }, index) => (
+          <li key={index}>
+            <StatusShape status="error" title="Missed" />
+            <div>
+              <Marked text={text} />
+              <p className="drill-detail">{reason}</p>
+            </div>
+          </li>
+        ))}
+      </ul>
+    </Section>
+  );
+}
+
 export function Score({ verdict, drill }: { verdict: Verdict; drill: ShownDrill }) {
   const isDangerous = verdict.mistakes.some(({ dangerous }) => dangerous);
-  const { score, passed } = verdict;
+  const { score, passed, missed } = verdict;
   const { trouble } = useProgress();
   return (
     <PageTop label="Result">
@@ -70,9 +88,12 @@ export function Score({ verdict, drill }: { verdict: Verdict; drill: ShownDrill 
       <p className="ui-muted">
         {isDangerous
           ? 'A dangerous answer or action fails the drill, whatever the points. '
-          : !passed && `${PASSING_SCORE} points pass. `}
+          : missed
+            ? 'A missed essential condition fails the drill, whatever the points. '
+            : !passed && `${PASSING_SCORE} points pass. `}
         {recordText(drill, trouble !== 'blocked')}
       </p>
+      {missed && <MissedEssentials missed={missed} />}
       <Downtime verdict={verdict} format={drill.format} />
     </PageTop>
   );

@@ -1,4 +1,10 @@
-import { checkText, figureText, type Figure, type ProposedCheck } from '../../../domain/learn/draft.ts';
+import {
+  checkText,
+  figureText,
+  isEarlierDraft,
+  type Figure,
+  type ProposedCheck,
+} from '../../../domain/learn/draft.ts';
 import { pointsOf } from '../../../domain/learn/draft-points.ts';
 import { FULL_SCORE, PASSING_SCORE } from '../../../domain/learn/drill.ts';
 import { SECOND } from '../../../domain/units.ts';
@@ -40,7 +46,7 @@ type CheckItemProps = {
 };
 
 function CheckItem({ check, points, onChange }: CheckItemProps) {
-  const { figure, isOn } = check;
+  const { figure, isOn, isEssential } = check;
   return (
     <li>
       <Tick isOn={isOn} onChange={(on) => onChange({ isOn: on, fixed: null })}>
@@ -58,6 +64,11 @@ function CheckItem({ check, points, onChange }: CheckItemProps) {
             onChange={(fixed) => onChange({ fixed })}
           />
           {figure && <FigureField figure={figure} onChange={(next) => onChange({ figure: next })} />}
+          {isEssential !== undefined && (
+            <Tick isOn={isEssential} onChange={(on) => onChange({ isEssential: on })}>
+              Essential<span className="ui-visually-hidden">: {checkText(check)}</span>
+            </Tick>
+          )}
         </div>
       )}
     </li>
@@ -97,6 +108,7 @@ export function ChecksStep({ draft }: StepProps) {
         </section>
       ))}
       <p className="ui-muted">
+        {!isEarlierDraft(draft) && 'A learner who misses an essential check fails, whatever the points. '}
         A limit on downtime or actions loses its points gradually, and all of them at twice its figure.
         {questions.length > 0 && ' Your questions have the remaining points.'}
       </p>

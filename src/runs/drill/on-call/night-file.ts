@@ -3,7 +3,7 @@ import type { Cause } from '../../../domain/outages/causes.ts';
 import { timeText } from '../../../domain/text/clock-text.ts';
 import { stagesOf } from '../../../domain/diagnosis/plan-text.ts';
 import { faultFields } from '../../../domain/faults.ts';
-import { NIGHT_TITLE, SECOND_DRILL_FORMAT } from '../../../domain/learn/drill.ts';
+import { DRILL_FORMAT, NIGHT_TITLE } from '../../../domain/learn/drill.ts';
 import { objectsIn, requestFor } from '../../../domain/learn/repairs.ts';
 import { listed } from '../../../domain/text/listed.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
@@ -51,6 +51,8 @@ export const written = (world: World, at: SimMs, name: string, args: object) => 
 /** What differs between the editions of a night. `points` are those for the goal and for the downtime. */
 export type Edition = {
   format: DrillFile['format'];
+  /** The task is also to repair the faults that keep nothing down. */
+  repairsAll?: boolean;
   technician: string;
   points: [number, number];
   moreChecks: (night: Night) => DrillFile['checks'];
@@ -64,7 +66,7 @@ export type Edition = {
 const objectOf = (world: World, fault: NightFault): string =>
   nameIn(world)(Reflect.get(fault, faultFields(fault.kind)[0][0]));
 
-/** Two useless repairs still pass, so the third guess from the top must be wrong, too. */
+/** In the second format two useless repairs still pass, so the third guess from the top must be wrong, too. */
 const isGuessed = (scenario: Scenario, { world, faults }: Night): boolean =>
   WORK.flatMap(({ fault, of }) => objectsIn(scenario, of).map((name) => requestFor(fault, name)))
     .slice(0, 3)
@@ -88,7 +90,8 @@ export const restartLimit =
   ];
 
 export const PRESENT_EDITION: Edition = {
-  format: SECOND_DRILL_FORMAT,
+  format: DRILL_FORMAT,
+  repairsAll: true,
   technician: 'A technician can make repairs, but you must name the work and its object.',
   points: [20, 45],
   moreChecks: restartLimit(
@@ -141,7 +144,7 @@ const variantOf = (night: Night, edition: Edition): Variant => {
 };
 
 /** The texts name neither the par nor the number of faults, which would point to the cause. */
-const checksOf = (night: Night, { points, moreChecks }: Edition): DrillFile['checks'] => {
+const checksOf = (night: Night, { format, points, moreChecks }: Edition): DrillFile['checks'] => {
   const { down, keptDown, parMs } = night;
   // A person needs some time for each action, and the plan does not.
   const fullMs = Math.ceil((1.25 * parMs + down.length * 2 * MINUTE) / SECOND) * SECOND;
@@ -159,6 +162,7 @@ const checksOf = (night: Night, { points, moreChecks }: Edition): DrillFile['che
       kind: 'limit',
       points: points[1],
       text: 'Downtime stays close to that of the recovery plan',
+      ...(format === DRILL_FORMAT && { optional: true }),
       conditions: [{ all: true, downtime: `${formatDuration(fullMs)}..${formatDuration(3 * fullMs)}` }],
     },
     ...moreChecks(night),
@@ -207,7 +211,7 @@ export const fileOf = (scenario: Scenario, number: number, night: Night, edition
   level: 2,
   takes: '5 to 10 minutes',
   story: `It is ${timeText(scenario.startsAt, night.takeoverMs).slice(0, 5)}, and your phone rings. Monitoring reports an outage in "${scenario.name}". One to three things have gone wrong. ${edition.technician}`,
-  task: 'Find the causes, and make every virtual machine available again as soon as you can. Speed up the clock while you wait for a repair, and then check that everything runs again.',
+  task: `Find the causes, ${edition.repairsAll ? 'remove all of them, ' : ''}and make every virtual machine available again as soon as you can. Speed up the clock while you wait for a repair, and then check that everything runs again.${edition.repairsAll ? ' A fault may keep nothing down, so also validate the cluster, if there is one.' : ''}`,
   takeover: formatDuration(night.takeoverMs),
   checks: checksOf(night, edition),
   repairs: edition.repairsOf(night),

@@ -11,7 +11,7 @@ import { sampleSize, sampled } from '../../../testing/sample-size.ts';
 import { attemptOf, createJudge, judge, solutionOf } from '../judge.ts';
 import { drillFrom } from '../testing/drills.ts';
 import { tryOut } from '../trial.ts';
-import { SECOND_EDITION } from './editions.ts';
+import { SECOND_EDITION, THIRD_EDITION } from './editions.ts';
 import { FIRST_EDITION } from './first-edition.ts';
 import type { Edition } from './night-file.ts';
 import { nightFile } from './night.ts';
@@ -76,7 +76,7 @@ describe('given a night in which the application on VM-DC01 has crashed', () => 
     const useless = { at: late, repair: requestFor('nodePowerLoss', scenario.hosts[0].name) };
     const attempt = attemptOf(drill, 0, [reset('VM-DC01'), useless], []);
     expect([createJudge(drill).live(attempt, late + SECOND).score, judge(drill, attempt).score]).toEqual([
-      100, 85,
+      100, 80,
     ]);
     expect(verdictOn({ at: late, repair: 'appCrash:VM-DC01' }).repairs).toMatchObject([{ outcome: 'late' }]);
   });
@@ -102,6 +102,27 @@ describe('given nights in the three nodes', () => {
     };
     expect(datacenter.vms.map(({ name }) => name).filter(keepsLimit)).toEqual(['VM-DC02']);
     expect(drill.checks[2].text).toContain('that the faults spared');
+  });
+
+  it('when all machines are back, but a cause is left and a healthy host was restarted, then that fails, and scored 100 in the third edition', () => {
+    const moves: Move[] = [
+      { at: 480 * SECOND, repair: 'lunLost:Volume1' },
+      { at: 1_380 * SECOND, do: 'onlineGroup', group: 'Volume Volume1' },
+      { at: 1_800 * SECOND, do: 'restartHost', host: 'HVNODE03' },
+    ];
+    const [now, before] = [nightIn(datacenter, 7), nightIn(datacenter, 7, THIRD_EDITION)].map((drill) =>
+      judge(drill, attemptOf(drill, 0, moves, [])),
+    );
+    expect([now.passed, now.steps[2].outcome, before.score]).toEqual([false, 'useless', 100]);
+    expect(now.missed).toMatchObject([{ reason: 'Not repaired: HVNODE02 lost its virtual network.' }]);
+  });
+
+  it('when they are drawn in the third edition, then they are the drills that released results name', () => {
+    expect([1, 7, 17].map((n) => nightIn(datacenter, n, THIRD_EDITION).identity)).toEqual([
+      'd2a7049a649308e1',
+      'a6adbcc917f3f198',
+      'ad5a9280da09c192',
+    ]);
   });
 
   it('when they are drawn in the second edition, then they are the drills that released results name', () => {

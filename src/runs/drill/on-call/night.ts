@@ -53,7 +53,11 @@ const inject = (engine: Engine, faults: Draw['faults']): Night['faults'] =>
     return { fault, at: world.now, cause };
   });
 
-const tryNight = (calm: Engine, running: readonly Vm[], { possible, faults: drawn }: Draw): Night | null => {
+const tryNight = (
+  calm: Engine,
+  running: readonly Vm[],
+  { possible, faults: drawn, repairsAll }: Draw & { repairsAll: boolean },
+): Night | null => {
   const engine = fork(calm);
   const { world } = engine;
   const faults = inject(engine, drawn);
@@ -67,7 +71,7 @@ const tryNight = (calm: Engine, running: readonly Vm[], { possible, faults: draw
   const par = playPar(
     engine,
     faults.map(({ fault }) => fault),
-    END_MS,
+    { end: END_MS, repairsAll },
   );
   if (par === null || par.actions.length > MOST_ACTIONS || downAmong(world, running).length > 0) return null;
   const keptDown = Object.keys(world.vms).length - running.length;
@@ -118,7 +122,8 @@ export const nightFile = (datacenter: Scenario, number: number, edition = PRESEN
   let rolls = 0;
   const roll = () => keyed(String(number), 'onCall', '', rolls++);
   for (let draw = 0; draw < DRAWS; draw += 1) {
-    const night = tryNight(calm, running, drawFaults(calm.world, running, roll, draw >= DRAWS - SMALL_DRAWS));
+    const drawn = drawFaults(calm.world, running, roll, draw >= DRAWS - SMALL_DRAWS);
+    const night = tryNight(calm, running, { ...drawn, repairsAll: edition.repairsAll ?? false });
     if (night && !edition.isTooEasy(scenario, night))
       return { ok: true, file: fileOf(scenario, number, night, edition) };
   }

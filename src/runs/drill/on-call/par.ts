@@ -22,14 +22,17 @@ const take = (engine: Engine, steps: readonly PlanStep[], until: SimMs): void =>
 };
 
 /** Plays the par on `engine`, up to `end`. Returns null if there is no plan, or nothing to do. */
-export const playPar = (engine: Engine, faults: readonly NightFault[], end: SimMs): Par | null => {
+export const playPar = (
+  engine: Engine,
+  faults: readonly NightFault[],
+  { end, repairsAll }: { end: SimMs; repairsAll: boolean },
+): Par | null => {
   const { world } = engine;
   const plan = atOnce(planRecovery(world));
   if (plan.steps.length === 0 || plan.lost.machines.length > 0) return null;
+  const due = repairsAll ? Object.values(world.faults) : plan.steps;
   const repairs = faults
-    .filter(
-      (one) => repairMsOf(one) !== null && plan.steps.some(({ fault }) => fault && sameFault(fault, one)),
-    )
+    .filter((one) => repairMsOf(one) !== null && due.some(({ fault }) => fault && sameFault(fault, one)))
     .toSorted((a, b) => repairMsOf(a)! - repairMsOf(b)!);
   // The plan leaves out what instant repairs make unnecessary, so its administrator reacts anew after each repair.
   const onHosts = plan.steps.filter(({ args }) => 'host' in args).filter((step) => !risksData(step));

@@ -1,6 +1,7 @@
 /** The drills that come with the app, for tests. */
 import { readFileSync } from 'node:fs';
 import type { Drill } from '../../../domain/learn/drill.ts';
+import { EARLIER_DRILLS, fileOfEarlier, pathOfEarlier } from '../../../domain/learn/earlier-drills.ts';
 import { readDrill } from '../read.ts';
 
 const published = (path: string): object =>
@@ -21,5 +22,10 @@ export const bundledDrill = (id: string): Drill => drillFrom(drillJson(id));
 
 export const firstEdition = (id: string): Drill => drillFrom(firstEditionJson(id));
 
-/** `id` is that in `EARLIER_DRILLS`. */
+export const editionWith = (identity: string): Drill => {
+  const edition = EARLIER_DRILLS.find((one) => one.identity === identity)!;
+  return drillFrom(fileOfEarlier(edition, published(pathOfEarlier(edition))));
+};
+
+/** `id` is its path in `public/earlier-drills`. */
 export const earlierEdition = (id: string): Drill => drillFrom(published(`earlier-drills/${id}`));

@@ -1,0 +1,75 @@
+/** The fourth format has essential conditions. The editions before it keep their scores. */
+import { describe, expect, it } from 'vitest';
+import type { Drill, Move } from '../../domain/learn/drill.ts';
+import { EARLIER_DRILLS } from '../../domain/learn/earlier-drills.ts';
+import { MINUTE } from '../../domain/units.ts';
+import { changed } from '../../scenario/testing/small-file.ts';
+import { playMoves } from './play.ts';
+import { readDrill } from './read.ts';
+import { bundledDrill, drillJson, editionWith } from './testing/drills.ts';
+import { verdictOf } from './verdict.ts';
+
+const verdictOn = (drill: Drill, moves: Move[], answers = drill.variants[0].answers) =>
+  verdictOf(drill, playMoves(drill, 0, moves, answers));
+
+const inBoth = (id: string, moves: Move[], answers: number[]) =>
+  [bundledDrill(id), editionWith(EARLIER_DRILLS.findLast((one) => one.id.endsWith(id))!.identity)].map(
+    (drill) => verdictOn(drill, moves, answers),
+  );
+
+it('given SQL Server cut to 1 GB and no answer, then the verdict names what was missed, and the third format still gives 75', () => {
+  const [at, vm] = [7 * MINUTE, 'VM-SQL01'];
+  const [now, before] = inBoth(
+    'sql-does-not-start',
+    [
+      { at, do: 'configureMemory', vm, ramMB: 1_024 },
+      { at, do: 'startVm', vm },
+    ],
+    [],
+  );
+  expect([now.score, now.passed, before.score, before.passed]).toEqual([60, false, 75, true]);
+  expect(now.missed!.map(({ reason }) => reason)).toEqual([
+    'Broken. VM-SQL01 has 1 GB of memory.',
+    'VM-SQL01 has 1 GB of memory instead of 128 GB.',
+    '1 question was not answered.',
+  ]);
+});
+
+it('given both tasks done, then one wrong answer passes, and two pass only in the third format', () => {
+  const id = 'a-first-day-after-the-move';
+  const { solution } = bundledDrill(id).variants[0];
+  expect(
+    [...inBoth(id, solution, [0, 1]), ...inBoth(id, solution, [0, 0])].map(({ score }) => score),
+  ).toEqual([85, 85, 60, 70]);
+});
+
+describe('given a solved drill whose checks name only two machines', () => {
+  const drill = bundledDrill('place-a-new-server');
+  const [at, then] = [60 * MINUTE, 80 * MINUTE];
+  const vm = drill.scenario.vms.find(({ name }) => name !== 'VM-SQL01')!.name;
+  const after = (...moves: Move[]) => verdictOn(drill, [...drill.variants[0].solution, ...moves]);
+
+  it.each<[Move, string]>([
+    [{ at, do: 'saveVm', vm }, `${vm} was left unavailable.`],
+    [{ at, do: 'removeHighAvailability', vm }, `${vm} is no longer highly available.`],
+    [{ at, do: 'shutDownHost', host: 'HVNODE03' }, 'HVNODE03 was left down.'],
+  ])('when %o follows, then it fails for that harm', (move, reason) => {
+    expect(after(move).missed?.at(-1)?.reason).toBe(reason);
+  });
+
+  it('when a machine is shut down and started, then that is a needless restart, unless the learner created it', () => {
+    const scores = [vm, 'VM-SQL02'].map(
+      (one) => after({ at, do: 'shutDownVm', vm: one }, { at: then, do: 'startVm', vm: one }).score,
+    );
+    expect(scores).toEqual([80, 100]);
+  });
+
+  it('when a role that is Online is brought Online, then the step is not listed as refused', () => {
+    expect(after({ at, do: 'onlineGroup', group: vm }).steps.at(-1)).not.toHaveProperty('outcome');
+  });
+});
+
+it('given an optional check in an earlier format, then the file is refused at that field', () => {
+  const file = changed(drillJson('two-interruptions'), ['format', 'failover-lab-drill/3']);
+  expect(readDrill(file)).toMatchObject({ problems: [{ field: 'checks[1].optional' }] });
+});

@@ -1,0 +1,124 @@
+/** No spoiled solution passes. The tables are read from the words of the tasks, not from their checks. */
+import { expect, it } from 'vitest';
+import type { Drill, Move } from '../../domain/learn/drill.ts';
+import { DRILLS } from '../../domain/learn/drills.ts';
+import { MINUTE, SECOND } from '../../domain/units.ts';
+import { diceOf, type Dice } from '../../engine/testing/dice.ts';
+import { sampled, sampleSize } from '../../testing/sample-size.ts';
+import { playMoves } from './play.ts';
+import { bundledDrill } from './testing/drills.ts';
+import { sampleNight } from './testing/nights.ts';
+import { spoil, type Spoiled } from './testing/spoil.ts';
+import { verdictOf } from './verdict.ts';
+
+/** The moves of a solution without which its task is still done. */
+const SPARE: Partial<Record<string, string[]>> = {
+  // The task ends with the start. Prevention is the subject of a question.
+  'after-the-blackout': ['configureVm'],
+  // A guest or a host that is shut down first hands its work over.
+  'patch-four-servers': ['evacuateNode'],
+  'the-active-node': ['failOverApplication', 'shutDownVm', 'evacuateNode'],
+  'two-hosts-left': ['saveVm', 'evacuateNode'],
+  // Other evidence shows the same.
+  'sql-is-unreachable': ['ping'],
+  'the-other-room-is-silent': ['controller'],
+  // The cluster tries a failed role again by itself.
+  night: ['onlineGroup'],
+};
+
+type Breach = (solution: Move[], dice: Dice) => Move[];
+
+const also =
+  (move: Move): Breach =>
+  (solution) => [...solution, move];
+const later =
+  (minutes: number): Breach =>
+  (solution, dice) => {
+    const delay = minutes * MINUTE + dice.below(30) * SECOND;
+    return solution.map((move) => ({ ...move, at: move.at + delay }));
+  };
+/** Just longer than any task allows, and without a loss of memory. */
+const interrupts =
+  (vm: string, minute: number): Breach =>
+  (solution, dice) => [
+    ...solution,
+    { at: minute * MINUTE, do: 'pauseVm', vm },
+    { at: minute * MINUTE + (16 + dice.below(4)) * SECOND, do: 'resumeVm', vm },
+  ];
+
+/** How to break the rules of each task that has any. */
+const BREACHES: Partial<Record<string, Breach[]>> = {
+  'a-first-day-after-the-move': [later(29), interrupts('VM-SQL01', 10)],
+  'after-the-blackout': [later(19)],
+  'before-the-weekend': [interrupts('VM-SQL01', 30)],
+  'bring-a-host-back': [also({ at: 50 * MINUTE, do: 'evictNode', host: 'HVNODE01' })],
+  'build-a-cluster': [later(60)],
+  'empty-a-host': [
+    interrupts('VM-SQL01', 8),
+    (solution) => [
+      ...solution,
+      ...['VM-DC01', 'VM-DC02'].map((vm): Move => ({
+        at: 6 * MINUTE,
+        do: 'liveMigrate',
+        vm,
+        to: 'HVNODE03',
+      })),
+    ],
+  ],
+  'fail-over-and-back': [later(14)],
+  'four-minutes-of-battery': [later(4), interrupts('VM-RDS01', 10)],
+  'four-minutes-too-long': [also({ at: 10 * MINUTE, do: 'liveMigrate', vm: 'VM-SHOP01', to: 'HVNODE01' })],
+  'patch-four-servers': [interrupts('VM-SQL01', 150)],
+  'patch-night': [interrupts('VM-SQL01', 175)],
+  'place-a-new-server': [interrupts('VM-SQL01', 60)],
+  'restart-two-hosts': [
+    interrupts('VM-SQL01', 40),
+    also({ at: 30 * MINUTE, do: 'restartHost', host: 'HVNODE01' }),
+  ],
+  'site-a-is-silent': [also({ at: 5.5 * MINUTE, do: 'forceQuorum', host: 'HV-B1' })],
+  'sql-does-not-start': [interrupts('VM-EX01', 20)],
+  'sql-is-unreachable': [later(4)],
+  'the-active-node': [later(17), interrupts('VM-WEB01', 25)],
+  'the-electrician': [later(29), interrupts('VM-SQL01', 20)],
+  'the-file-server-froze': [later(22)],
+  'the-file-server-is-paused': [also({ at: 356.5 * MINUTE, do: 'turnOffVm', vm: 'VM-FS01' })],
+  'the-other-room-is-silent': [also({ at: 9 * MINUTE, do: 'forceQuorum', host: 'HVNODE04' })],
+  'the-wrong-node-first': [also({ at: 90 * MINUTE, do: 'forceQuorum', host: 'HVNODE01' })],
+  'two-hosts-left': [later(26), interrupts('VM-SQL01', 200)],
+  'two-interruptions': [later(14)],
+};
+
+const SEEDS = Array.from({ length: sampleSize(1, 8) }, (_, n) => `${process.env.SEED ?? 'spoil'} ${n}`);
+
+const passes = (drill: Drill, variant: number, { moves, answers, needs }: Spoiled): boolean => {
+  const played = playMoves(drill, variant, moves, answers ?? drill.variants[variant].answers);
+  const applies =
+    !needs ||
+    [...played.run.tally.orders.values()].some(({ order, refused }) => order === needs && refused === null);
+  return applies && verdictOf(drill, played).passed;
+};
+
+const passingIn = (drill: Drill, id: string): string[] =>
+  SEEDS.flatMap((seed) =>
+    drill.variants.flatMap(({ solution }, variant) => {
+      const dice = diceOf(`${seed} ${drill.title} ${variant}`);
+      const broken = (BREACHES[id] ?? []).map((breach, n) => ({
+        way: `breach ${n}`,
+        moves: breach(solution, dice),
+      }));
+      return [...spoil(drill, variant, SPARE[id] ?? [], dice), ...broken]
+        .filter((one) => passes(drill, variant, one))
+        .map(({ way }) => `${seed}, variant ${variant}: ${way}`);
+    }),
+  );
+
+it.each(sampled(DRILLS))('given $id, when its solution is spoiled, then it does not pass', ({ id }) => {
+  expect(passingIn(bundledDrill(id), id)).toEqual([]);
+});
+
+it.each(sampled(Array.from({ length: sampleSize(8, 20) }, (_, n) => n + 1)))(
+  'given night %i, when its solution is spoiled, then it does not pass',
+  (night) => {
+    expect(passingIn(sampleNight('three-nodes', night), 'night')).toEqual([]);
+  },
+);

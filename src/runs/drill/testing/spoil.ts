@@ -1,0 +1,46 @@
+/** Ways to spoil the solution of a drill. The dice choose the machine, the amount, the time and the wrong answers. */
+import type { Drill, Move } from '../../../domain/learn/drill.ts';
+import { SECOND } from '../../../domain/units.ts';
+import type { Dice } from '../../../engine/testing/dice.ts';
+import { playSolution } from '../play.ts';
+
+/** `needs` is the move that does the harm. If the datacenter refuses it, nothing is spoiled. */
+export type Spoiled = { way: string; moves: Move[]; answers?: number[]; needs?: Move };
+
+const nameOfMove = (move: Move): string =>
+  'do' in move ? move.do : 'repair' in move ? 'repair' : move.evidence;
+
+/** After the solution, so that the job itself is done. The machine is started again, to hide the harm. */
+const harmed = (drill: Drill, variant: number, dice: Dice): Spoiled[] => {
+  const { solution } = drill.variants[variant];
+  const vms = Object.values(playSolution(drill, variant).run.world.vms).filter(({ name }) =>
+    drill.scenario.vms.some((one) => one.name === name),
+  );
+  if (vms.length === 0) return [];
+  const { name: vm, ramMB } = dice.pick(vms);
+  const done = Math.max(drill.takeoverMs, ...solution.map(({ at }) => at));
+  const at = done + Math.floor((drill.scenario.untilMs - done) * (0.5 + dice.roll() / 4));
+  const off: Move[] = [...solution, { at, do: 'shutDownVm', vm }];
+  const then = at + 90 * SECOND;
+  const shrink: Move = { at: then, do: 'configureMemory', vm, ramMB: ramMB / dice.pick([2, 4]) };
+  const remove: Move = { at: then, do: 'deleteVm', vm, keepLuns: false };
+  return [
+    { way: 'shrunk', moves: [...off, shrink, { at: then + SECOND, do: 'startVm', vm }], needs: shrink },
+    { way: 'deleted', moves: [...off, remove], needs: remove },
+  ];
+};
+
+/** `spare` names the moves that the task does not need. */
+export const spoil = (drill: Drill, variant: number, spare: readonly string[], dice: Dice): Spoiled[] => {
+  const { solution, answers: right } = drill.variants[variant];
+  const answers = drill.questions.map((question, place) =>
+    dice.pick([...question.answers.keys()].filter((one) => one !== right[place])),
+  );
+  return [
+    ...solution
+      .filter((move) => !spare.includes(nameOfMove(move)))
+      .map((move) => ({ way: `without ${nameOfMove(move)}`, moves: solution.filter((one) => one !== move) })),
+    ...harmed(drill, variant, dice),
+    ...(answers.length > 0 ? [{ way: 'all answers wrong', moves: solution, answers }] : []),
+  ];
+};

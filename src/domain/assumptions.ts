@@ -3,7 +3,7 @@
  * kept: free text could contain names, which must be replaceable before a file is shared.
  */
 export const ASSUMPTION_TOPICS = [
-  /** The memory of hosts. */
+  /** The memory of hosts. With `hosts`, only of these, which are down. */
   'host-size',
   /** The hosts themselves are a proposal. */
   'hosts',
@@ -27,7 +27,7 @@ export const ASSUMPTION_TOPICS = [
   'missing-machines',
   /** Some virtual machines that run in reality start turned off or smaller, because they did not fit. */
   'did-not-fit',
-  /** Storage that is simulated as volumes of a shared array, although it is of this kind. */
+  /** Storage that is simulated as volumes of a shared array, although it is of this kind. vSAN may become a pool. */
   'vsan',
   'nfs',
   's2d',
@@ -63,6 +63,8 @@ export const ASSUMPTION_TOPICS = [
   'load',
   /** Each core of some hosts has two threads. */
   'cores',
+  /** The file share witness of two nodes is on neither of them, and on none of their machines. */
+  'witness-place',
 ] as const;
 
 export type AssumptionTopic = (typeof ASSUMPTION_TOPICS)[number];

@@ -83,6 +83,12 @@ export const EVIDENCE_TOPICS = [
   'kept-apart',
   /** The loss of a host leaves the processors `cpuPercent` busy, and `count` more hosts would end that. It is never stored. */
   'overloaded',
+  /** `volume` of Storage Spaces Direct lacks some copies. */
+  'volume-unhealthy',
+  /** `vms` are on `volume` of Storage Spaces Direct, which was made without copies. */
+  'no-redundancy',
+  /** `hosts` did not answer the collector. */
+  'silent',
 ] as const;
 
 /** What decides whether a cluster survives. `weak-points/checks.ts` has their words. */
@@ -91,6 +97,8 @@ export const CHECKS = [
   'memory', 'memory-use', 'processors', 'processor-use', 'machine-count', 'ha', 'monitoring', 'priorities', 'quorum',
   'roles', 'owners', 'storage', 'disks', 'paths', 'networks', 'switches', 'port-groups', 'rules', 'enforcement',
   'host-rules', 'reservations', 'devices', 'vlans', 'space',
+  'host-states', 'protection', 'witness-state', 'witness-place', 'votes', 'resource-owners', 'isos', 'volume-states',
+  'volume-hosts', 'resiliency', 'volume-health', 'drive-health', 'adapters', 'uplinks',
 ] as const;
 
 export type Check = (typeof CHECKS)[number];

@@ -125,7 +125,7 @@ it('given eleven clusters with the usual weaknesses, then at most 1,500 words pr
   const secondOf = (name: string) => clusters.find(({ title }) => title === name)!.lines[1].text;
   expect(['Lab', 'Edge', 'Voice'].map(secondOf)).toEqual([
     'Does not survive the loss of lab1 either.',
-    'Cannot tell, for the reasons above.',
+    'Survives the loss of any one host. Storage Spaces Direct replaces vSAN, and needs hardware that is certified for it.',
     'Survives, too.',
   ]);
 });

@@ -49,6 +49,7 @@ const CAVEATS: Record<AssumptionTopic, { concerns: Concerns } & ({ assumed: stri
   disks: { concerns: () => false, assumed: 'the datastores of further disks' },
   load: { concerns: () => false, assumed: 'processor use' },
   cores: { concerns: () => false, assumed: 'the cores of the hosts' },
+  'witness-place': { concerns: losesHosts, assumed: 'where the witness share is' },
   ha: { concerns: () => false, assumed: 'whether VMware HA is on' },
   'unlisted-hosts': { concerns: needsRoom, assumed: 'the memory of hosts that are not listed' },
   resiliency: { concerns: ofPools, assumed: 'the resiliency of volumes' },
@@ -68,7 +69,7 @@ const CAVEATS: Record<AssumptionTopic, { concerns: Concerns } & ({ assumed: stri
   },
   vsan: {
     concerns: onHosts,
-    says: 'vSAN is not simulated. Real vSAN loses disks with each host.',
+    says: 'vSAN is not simulated, so this is the result for the storage that would replace it on Hyper-V.',
   },
   s2d: {
     concerns: onHosts,

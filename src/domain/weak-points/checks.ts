@@ -28,6 +28,20 @@ export const CHECK_LABELS: Record<Check, string> = {
   devices: 'raw disks and devices',
   vlans: 'VLANs and teaming',
   space: 'free space',
+  'host-states': 'which hosts are in maintenance',
+  protection: 'which machines HA protects',
+  'witness-state': 'the state of the witness',
+  'witness-place': 'the place of the witness',
+  votes: 'the votes of the nodes',
+  'resource-owners': 'the owners of each resource',
+  isos: 'mounted ISO files',
+  'volume-states': 'the state of volumes',
+  'volume-hosts': 'the hosts of each datastore',
+  resiliency: 'the resiliency of volumes',
+  'volume-health': 'the health of volumes',
+  'drive-health': 'the health of drives',
+  adapters: 'storage adapters',
+  uplinks: 'the adapters of virtual switches',
 };
 
 const labelsOf = (checks: readonly Check[] = []): string[] => checks.map((it) => CHECK_LABELS[it]);

@@ -101,10 +101,19 @@ const TEXTS: Partial<Record<EvidenceTopic, Text>> = {
   'drive-unhealthy': {
     shows: (it) => `${it.hosts} ${it.ofHosts('has', 'have')} a drive that is not healthy.`,
   },
+  'volume-unhealthy': {
+    shows: ({ volume }) => `${volume} is not healthy, so some of its data may have only one copy.`,
+  },
+  'no-redundancy': {
+    shows: (it) =>
+      `${it.vms} ${it.ofVms('is', 'are')} on ${it.volume}, which tolerates no failure of a node or drive.`,
+  },
   'local-disk': {
     shows: (it) =>
       `${it.vms} ${it.ofVms('has', 'have')} a file on ${it.volume}, which only ${it.host} reaches.`,
-    mend: ({ vms, volume }) => `the files of ${vms} moved from ${volume} to shared storage`,
+    // A single host need not have any shared storage yet.
+    mend: ({ vms, volume, hosts }) =>
+      `the files of ${vms} moved from ${volume} to shared storage${hosts ? '' : ' (not in the price)'}`,
   },
   'local-only': {
     shows: (it) => `${it.vms} ${it.ofVms('is', 'are')} on ${it.volume}, which only ${it.host} reaches.`,
@@ -131,8 +140,7 @@ const TEXTS: Partial<Record<EvidenceTopic, Text>> = {
     mend: ({ volume }) => `${volume} accessible again`,
   },
   overloaded: {
-    shows: ({ cluster, cpuPercent }) =>
-      `Without its largest host, the load of ${cluster} is ${cpuPercent} % of its processors.`,
+    shows: ({ cpuPercent }) => `Without the largest host, the processors would be at ${cpuPercent} %.`,
     mend: ({ cluster, count }) => `${count === 1 ? 'one more host' : `${count} more hosts`} in ${cluster}`,
   },
   'no-room': {

@@ -6,7 +6,7 @@ import type { Evidence, EvidenceTopic } from '../evidence.ts';
 import { listed } from '../text/listed.ts';
 import type { Analysis } from './analysis.ts';
 import { concerns, decidingIn, evidenceOf } from './origins.ts';
-import { doubtText, hintText } from './questions.ts';
+import { COLLECT_AGAIN, doubtText, hintText } from './questions.ts';
 
 export type Scope = {
   analysis: Analysis;
@@ -23,10 +23,20 @@ export const scopeOf = (analysis: Analysis, cluster: string | null): Scope => ({
 /** Why the files cannot tell, and what to export. */
 export type Gap = { lacks: string; next: string };
 
-export const gapOf = (assumption: Assumption): Gap => ({
-  lacks: doubtText(assumption),
-  next: assumption.topic === 'drives' ? 'The collector script can tell.' : hintText(assumption),
+const silenceOf = ({ hosts = [] }: Evidence): Gap => ({
+  lacks: `${listed(hosts)} did not answer the collector`,
+  next: COLLECT_AGAIN,
 });
+
+export const gapOf = (assumption: Assumption, { analysis, shown }: Scope): Gap => {
+  const { topic } = assumption;
+  const silent = (topic === 'host-size' || topic === 'memory') && shown('silent').at(0);
+  if (silent) return silenceOf(silent);
+  return {
+    lacks: doubtText(assumption),
+    next: topic === 'drives' ? 'The collector script can tell.' : hintText(assumption, analysis),
+  };
+};
 
 export const assumed = ({ analysis, cluster }: Scope, ...topics: Assumption['topic'][]): Assumption[] =>
   analysis.imported!.assumptions.filter(
@@ -49,6 +59,11 @@ const UNPLAYED: Partial<Record<EvidenceTopic, (evidence: Evidence) => Gap | fals
             : 'a part of the files is missing or could not be read',
           next: IN_REVIEW,
         },
+  silent: silenceOf,
+  'volume-unhealthy': () => ({
+    lacks: 'the files do not show which nodes have the copies that are left',
+    next: 'Run the collector again after the repair.',
+  }),
   'not-kept': () => ({
     lacks: 'the version that imported the files did not keep what they show, such as VMware HA that is off',
     next: 'Import the files again.',
@@ -112,7 +127,7 @@ const deadParts = ({ shown }: Scope): Evidence[] =>
 
 /** Whether the files show that the play is kinder than reality, so that its survival is not worth telling. */
 export const isTooKind = (scope: Scope): boolean =>
-  [...deadParts(scope), ...scope.shown('drive-unhealthy')].length > 0;
+  [...deadParts(scope), ...scope.shown('drive-unhealthy', 'volume-unhealthy')].length > 0;
 
 /** With these, the real result can only be worse than the play. */
 export const blindSpots = (scope: Scope): Gap[] => [
@@ -128,17 +143,17 @@ export const blindSpots = (scope: Scope): Gap[] => [
     next: IN_REVIEW,
   })),
   ...deadParts(scope).map(() => ({ lacks: 'the files show a fault that is not simulated', next: '' })),
-  ...assumed(scope, 'resiliency', 'pool-drives', 'shared').map(gapOf),
-  ...assumed(scope, 'vsan', 's2d').map(({ topic }) => ({
-    lacks: `${topic === 'vsan' ? 'vSAN' : 'Storage Spaces Direct'} is not simulated for ${topic === 'vsan' ? 'an import' : 'this cluster'}, and loses drives with each host`,
-    next: `Check how many failures ${topic === 'vsan' ? 'the storage policies of vSAN tolerate' : 'each volume tolerates, and that all nodes and drives are healthy'}.`,
+  ...assumed(scope, 'resiliency', 'pool-drives', 'shared', 'witness-place').map((it) => gapOf(it, scope)),
+  ...(scope.shown('no-redundancy', 'volume-unhealthy').length > 0 ? [] : assumed(scope, 's2d')).map(() => ({
+    lacks: 'Storage Spaces Direct is not simulated for this cluster, and loses drives with each host',
+    next: 'Check how many failures each volume tolerates, and that all nodes and drives are healthy.',
   })),
 ];
 
 /** With these, the real result can be better, too. */
 export const doubtsOf = (scope: Scope): Gap[] => [
   ...decidingIn(scope.analysis, { kind: 'host', cluster: scope.cluster, hosts: [] }).flatMap((it) =>
-    it.answered ? [] : gapOf(it),
+    it.answered ? [] : gapOf(it, scope),
   ),
   ...scope.shown('missing-hosts').map(({ count = 0 }) => ({
     lacks: `the cluster counts ${formatQuantity(count, 'host')} more than the files list`,

@@ -8,6 +8,7 @@ import { isMadeUp } from './questions.ts';
 import { lostDisksText, anyOf, machinesCount } from './text.ts';
 import { changedText, verdictsOf, verdictText } from './verdicts.ts';
 import { losesAnything } from '../replication/loss.ts';
+import { listed } from '../text/listed.ts';
 
 const isLoss = ({ verdict }: Cell): boolean => ['down', 'unprotected', 'losesDisks'].includes(verdict);
 
@@ -68,10 +69,13 @@ const ofOthers = (analysis: Analysis): string => {
     return all > 0 && played.length === all && !analysis.imported
       ? 'Survives every other single failure.'
       : '';
+  const clusters = new Set(analysis.cases.filter(isHost).map(({ cluster }) => cluster));
   const things = [...Map.groupBy(lost, ({ kind }) => kind)].flatMap(([kind, some]) => {
     const counted = COUNTED[kind];
+    const own = [...new Set(some.map(({ cluster }) => cluster ?? 'stand-alone hosts'))];
+    const where = clusters.size > 1 && some[0].hosts.length > 0 ? ` in ${listed(own)}` : '';
     return counted && some.length > counted.most
-      ? `any one of ${formatCount(some.length)} ${counted.plural}`
+      ? `any one of ${formatCount(some.length)} ${counted.plural}${where}`
       : some.map(({ subject }) => subject);
   });
   const lead = !analysis.imported && sift(analysis, isHost).lost.length > 0 ? 'Also does' : 'Does';

@@ -18,7 +18,8 @@ export type Margin = Pick<Capacity, 'cluster' | 'host' | 'processors' | 'more'> 
 
 const knowsHosts = (scope: Scope): boolean =>
   assumed(scope, 'hosts', 'unlisted-hosts').length +
-    scope.shown('missing-hosts', 'host-joined', 'hosts-started', 'values-differ', 'not-kept').length ===
+    scope.shown('missing-hosts', 'host-joined', 'hosts-started', 'values-differ', 'silent', 'not-kept')
+      .length ===
     0 &&
   // With a count, only paths and lists are cut off, and no size.
   scope.shown('incomplete').every(({ count }) => count);

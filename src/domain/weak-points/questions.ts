@@ -13,13 +13,22 @@ type Asking = {
   lacks?: (assumption: Assumption) => string;
   /** What follows from an answer, or what to export, in whole sentences. */
   hint: (assumption: Assumption) => string;
+  /** In place of that, for a cluster that runs Hyper-V today. */
+  onHyperV?: string;
   /** Whether No says enough to change the datacenter. */
   takesNo?: true;
 };
 
 const COLLECT = 'Add the file of the collector script.';
-const ADD_HOSTS = 'Add all hosts, from vHost or Get-VMHost.';
-const ADD_MACHINES = 'Add a complete list of machines, such as vInfo.';
+export const COLLECT_AGAIN = 'Run the collector again when all nodes respond.';
+const ADD_HOSTS = {
+  hint: () => 'Add all hosts, from vHost or Get-VMHost.',
+  onHyperV: 'Add the output of Get-VMHost for all nodes.',
+};
+const ADD_MACHINES = {
+  hint: () => 'Add a complete list of machines, such as vInfo.',
+  onHyperV: 'Add the output of Get-VM for all nodes.',
+};
 
 const sizeOf = ({ hasMB }: Assumption): string =>
   hasMB === undefined ? 'the assumed size' : formatMB(hasMB);
@@ -33,35 +42,35 @@ const ASKING: Partial<Record<AssumptionTopic, Asking>> = {
   hosts: {
     asks: (it) => `Will ${it.cluster ?? 'the cluster'} have ${hostsOf(it)}?`,
     lacks: () => 'the files list no hosts',
-    hint: () => ADD_HOSTS,
+    ...ADD_HOSTS,
   },
   'unlisted-hosts': {
     asks: (it) =>
       `${it.hosts?.length === 1 ? 'Does' : 'Do'} ${listed(it.hosts ?? [])} have ${sizeOf(it)} of memory?`,
     lacks: ({ hosts = [] }) => `machines run on ${listed(hosts)}, which the list of hosts lacks`,
-    hint: () => ADD_HOSTS,
+    ...ADD_HOSTS,
   },
   'host-size': {
     asks: (it) => `Do the hosts of ${it.cluster ?? 'the cluster'} have ${sizeOf(it)} of memory?`,
     lacks: () => 'the files lack the memory of hosts',
-    hint: () => ADD_HOSTS,
+    ...ADD_HOSTS,
   },
   'power-state': {
     asks: ({ cluster = 'the cluster' }) => `Are the machines of ${cluster} that have no power state running?`,
     lacks: () => 'the files do not say which machines are running',
-    hint: () => ADD_MACHINES,
+    ...ADD_MACHINES,
   },
   memory: {
     asks: ({ cluster = 'the cluster' }) =>
       `Is the assumed memory right for the machines of ${cluster} that have no size?`,
     lacks: () => 'the files lack the memory of running machines',
-    hint: () => ADD_MACHINES,
+    ...ADD_MACHINES,
   },
   placement: {
     asks: ({ cluster = 'the cluster' }) =>
       `Are the machines of ${cluster} that have no known host spread over its hosts?`,
     lacks: () => 'the host of some running machines is not known',
-    hint: () => ADD_MACHINES,
+    ...ADD_MACHINES,
   },
   clustered: {
     asks: ({ cluster = 'the cluster' }) => `Are all virtual machines of ${cluster} clustered roles?`,
@@ -79,6 +88,12 @@ const ASKING: Partial<Record<AssumptionTopic, Asking>> = {
     lacks: () => 'the files do not show the witness, which decides with two nodes',
     hint: () => 'Add the output of Get-ClusterResource.',
     takesNo: true,
+  },
+  'witness-place': {
+    asks: ({ cluster = 'the cluster' }) =>
+      `Is the witness share of ${cluster} on a server outside of the cluster?`,
+    lacks: () => 'the place of the witness share is unknown, and may be a machine of this cluster',
+    hint: () => 'The collector script finds the server if the path of the share has its name.',
   },
   resiliency: {
     asks: ({ cluster = 'the cluster', count }) =>
@@ -128,7 +143,12 @@ const ASKING: Partial<Record<AssumptionTopic, Asking>> = {
 
 export const doubtText = (assumption: Assumption): string =>
   ASKING[assumption.topic]?.lacks?.(assumption) ?? '';
-export const hintText = (assumption: Assumption): string => ASKING[assumption.topic]?.hint(assumption) ?? '';
+export const hintText = (assumption: Assumption, analysis: Analysis): string => {
+  const [asking, cluster] = [ASKING[assumption.topic], assumption.cluster ?? null];
+  const isHyperV = evidenceOf(analysis, cluster, 'vmware', 'other-platform').length === 0;
+  if (!isHyperV || !asking?.onHyperV) return asking?.hint(assumption) ?? '';
+  return evidenceOf(analysis, cluster, 'silent').length > 0 ? COLLECT_AGAIN : asking.onHyperV;
+};
 export const questionText = (assumption: Assumption): string =>
   ASKING[assumption.topic]?.asks(assumption) ?? '';
 
@@ -180,7 +200,7 @@ export const questionsOf = (analysis: Analysis): OpenQuestion[] => {
       hint: sentences(
         ifSoText(analysis, assumption.topic),
         !ASKING[assumption.topic]!.takesNo && 'If not, import again with more data.',
-        hasHint(assumption) && hintText(assumption),
+        hasHint(assumption) && hintText(assumption, analysis),
       ),
       takesNo: ASKING[assumption.topic]!.takesNo === true,
     }));

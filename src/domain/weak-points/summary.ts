@@ -4,7 +4,7 @@ import type { EvidenceTopic } from '../evidence.ts';
 import { listed } from '../text/listed.ts';
 import { playedOf, type Analysis } from './analysis.ts';
 import { checksOf } from './checks.ts';
-import { scopeOf } from './gaps.ts';
+import { assumed, scopeOf } from './gaps.ts';
 import { isOverloaded, marginsOf, type Margin } from './margin.ts';
 import { supportOf } from './support.ts';
 import { changedText, nameOf, verdictsOf } from './verdicts.ts';
@@ -116,6 +116,7 @@ const WEAKNESSES: Partial<Record<EvidenceTopic, string>> = {
   'one-uplink': 'a virtual switch without a second working adapter',
   'network-down': 'a cluster network that is not up',
   'drive-unhealthy': 'a drive that is not healthy',
+  'volume-unhealthy': 'a volume that is not healthy',
   'witness-failed': 'a failed witness',
   'witness-inside': 'a witness that depends on a node',
 };
@@ -123,7 +124,7 @@ const WEAKNESSES: Partial<Record<EvidenceTopic, string>> = {
 const verb = (names: readonly string[], one: string, several: string): string =>
   `${listed(names)} ${names.length === 1 ? one : several}`;
 
-/** One sentence for all verdicts. Of a cluster with two, the first counts, and the second if it is worse. */
+/** One sentence for all verdicts. Of a cluster with two, the first counts, and the second if any is worse. */
 export const verdictsSummary = (analysis: Analysis, verdicts = verdictsOf(analysis)): string => {
   const hosts = analysis.cases.filter(({ kind }) => kind === 'host').length;
   const played = playedOf(analysis, ({ kind }) => kind === 'host').length;
@@ -148,7 +149,9 @@ export const verdictsSummary = (analysis: Analysis, verdicts = verdictsOf(analys
     .filter(exceptionOf)
     .map((one) => `${namesOf((it) => it === one)[0]} survives the loss of a host${exceptionOf(one)}.`);
   const busy = namesOf(
-    (it) => overloaded.has(it.cluster!) && (it.survives === null || exceptionOf(it) !== ''),
+    (it) =>
+      overloaded.has(it.cluster!) &&
+      (it.survives === null || it.isOnlyShort === true || exceptionOf(it) !== ''),
   );
   const weak = Object.entries(WEAKNESSES).flatMap(([topic, what]) => {
     const names = namesOf(({ cluster }) =>
@@ -156,12 +159,18 @@ export const verdictsSummary = (analysis: Analysis, verdicts = verdictsOf(analys
     );
     return names.length > 0 ? `${what} in ${listed(names)}` : [];
   });
-  const worse = clusters.flatMap((one) =>
-    (one.survives !== false || one.isOnlyShort) &&
-    verdicts.some((it) => it !== one && it.cluster === one.cluster && it.survives === false)
-      ? one.cluster!
+  const lostOnHyperV = clusters.filter((one) =>
+    verdicts.some((it) => it !== one && it.cluster === one.cluster && it.survives === false),
+  );
+  const withoutVsan = verdicts.flatMap((it) =>
+    it.survives &&
+    !exceptionOf(it) &&
+    !overloaded.has(it.cluster!) &&
+    assumed(scopeOf(analysis, it.cluster), 'vsan').length > 0
+      ? it.cluster!
       : [],
   );
+  const isWorse = lostOnHyperV.some((it) => it.survives !== false || it.isOnlyShort);
   return sentences(
     no.length > 0 && `${verb(no, 'does', 'do')} not survive the loss of a host.`,
     short.length > 0 && `${verb(short, 'is', 'are')} short of memory after the loss of a host.`,
@@ -172,7 +181,8 @@ export const verdictsSummary = (analysis: Analysis, verdicts = verdictsOf(analys
     ...partly,
     busy.length > 0 && `The processors that are left in ${listed(busy)} cannot carry the load.`,
     yes.length > 0 && `${verb(yes, 'survives', 'survive')} the loss of a host.`,
-    worse.length > 0 && `On Hyper-V, ${listed(worse)} would not survive it.`,
+    isWorse && `On Hyper-V, ${listed(lostOnHyperV.map((it) => it.cluster!))} would not survive it.`,
+    withoutVsan.length > 0 && `On Hyper-V, with vSAN replaced, ${listed(withoutVsan)} would survive it.`,
     clusters.length === 0 && 'The files have no cluster, so nothing fails over.',
     no.length + short.length === 0 && weak.length > 0 && `The files show ${weak.join('; ')}.`,
     changedText(analysis),

@@ -94,6 +94,8 @@ export type InventoryHost = {
   site: string | null;
   /** Machines name it, but the list of the hosts of its cluster lacks it. */
   isUnlisted: boolean;
+  /** It did not answer the collector. */
+  isSilent?: true;
   /** As the host itself counts them. */
   runningMachines: number | null;
   memoryUsedPercent: number | null;
@@ -103,7 +105,7 @@ export type InventoryHost = {
   /** Of its standard switches, on VMware. */
   portGroups?: PortGroup[];
   /** Its virtual switches. `uplinks`: the physical adapters that have a link. */
-  switches: { name: string; uplinks: number | null }[];
+  switches: { name: string; uplinks: number | null; isInternal?: boolean }[];
   /** Its share of the pool of Storage Spaces Direct. */
   drives: { media: string | null; sizeMB: number | null; isCache: boolean; isHealthy: boolean | null }[];
 };
@@ -160,6 +162,7 @@ export type InventoryMachine = {
   isProtected?: boolean | null;
   /** It has an ISO file mounted that is on storage of its host alone. */
   hasLocalIso: boolean;
+  areIsosListed?: boolean;
   /** `none`: it is not started automatically. */
   priority: 'high' | 'medium' | 'low' | 'none' | null;
   /** The names of its anti-affinity classes or rules. */
@@ -171,6 +174,8 @@ export type InventoryMachine = {
   /** Names of hosts. */
   preferredOwners: string[];
   possibleOwners: string[];
+  /** These are the owners that its configuration allows, too. */
+  areResourcesListed?: boolean;
   /** The console has left out some of its possible owners, and the nodes do not tell which. */
   areOwnersCut?: true;
   autoFailback: boolean | null;
@@ -195,6 +200,8 @@ export type InventoryVolume = {
   resiliency?: { name: string; tolerates: number | null } | null;
   sizeMB: number | null;
   accessible: boolean | null;
+  /** Of a volume of Storage Spaces Direct: it has all its copies. */
+  isHealthy?: boolean | null;
   /** Names of the hosts that are connected to it. */
   hosts: string[];
 };

@@ -44,6 +44,7 @@ const roomOf = ({ host }: Member): number => host.ramMB - parentMB(host);
 
 const takerOf = (world: World, own: Member, members: readonly Member[]): Taker => {
   const others = members.filter((it) => it.receives && it !== own);
+  const { randomizeOwners } = world.clusters[own.node.cluster];
   const movers = own.vms.flatMap((vm) => {
     if (vm.group === null) return [];
     const group = world.groups[vm.group];
@@ -57,6 +58,7 @@ const takerOf = (world: World, own: Member, members: readonly Member[]): Taker =
       takesMB: takesMB(vm),
       priority: priorityOf(group),
       to: able.length < others.length ? able.map((it) => members.indexOf(it)) : null,
+      takesRoomiest: randomizeOwners && !isSteered && able.length === others.length,
       isPlain: !isSteered && able.length === others.length && startsAfter(group, 'nodeLoss'),
     };
   });
@@ -65,7 +67,7 @@ const takerOf = (world: World, own: Member, members: readonly Member[]): Taker =
     receives: own.receives,
     running: own.vms.length,
     movers,
-    isPlain: world.clusters[own.node.cluster].randomizeOwners && movers.every(({ isPlain }) => isPlain),
+    isPlain: randomizeOwners && movers.every(({ isPlain }) => isPlain),
   };
 };
 
@@ -82,7 +84,12 @@ const moreIn = (world: World, cluster: Cluster, members: readonly Member[]): Cap
   if (!isUpToMemory(world, cluster)) return null;
   const sizes = members.flatMap(({ vms }) => vms.map(assignedMB)).toSorted((a, b) => a - b);
   const sizeMB = sizes[Math.floor(sizes.length / 2)];
-  const added = { takesMB: vmMemoryMB(sizeMB), priority: priorityOf({}), to: null };
+  const added = {
+    takesMB: vmMemoryMB(sizeMB),
+    priority: priorityOf({}),
+    to: null,
+    takesRoomiest: cluster.randomizeOwners,
+  };
   const most = Math.min(...members.map(({ host }) => runningLimit(world, host)));
   const takers = members.map((it) => takerOf(world, it, members));
   const { count, isExact } = moreMachines(takers, added, most);

@@ -11,7 +11,7 @@ import { parseScenario } from '../../scenario/parse.ts';
 import { toFile } from '../../scenario/to-file.ts';
 import { applyChange } from '../what-if/changes/apply.ts';
 import { freeName } from '../what-if/changes/edit.ts';
-import { assumptionsOf, evidenceIn, isFaultOf } from './imported.ts';
+import { OF_MACHINES, assumptionsOf, evidenceIn, isFaultOf } from './imported.ts';
 
 type Design = Scenario & { assumptions: Assumption[]; evidence: Evidence[] };
 
@@ -36,9 +36,11 @@ const nodesOf = ({ clusters, hosts }: Design, cluster?: string): ScenarioHost[] 
 /** Other evidence may still keep a machine off some of these hosts. */
 const freeOwners = (design: Design, { vms, hosts = [], cluster }: Evidence): void => {
   for (const vm of among(design.vms, vms).filter(({ possibleOwners }) => possibleOwners.length > 0)) {
-    const barred = design.evidence.flatMap((it) => (it.vms?.includes(vm.name) && it.hosts) || []);
+    const others = design.evidence.filter((it) => it.vms?.includes(vm.name) && OF_MACHINES.has(it.topic));
+    const barred = others.flatMap((it) => it.hosts ?? []);
     const owners = new Set([...vm.possibleOwners, ...hosts.filter((name) => !barred.includes(name))]);
-    vm.possibleOwners = owners.size === nodesOf(design, cluster).length ? [] : [...owners];
+    const isFree = others.every((it) => !it.hosts) && owners.size === nodesOf(design, cluster).length;
+    vm.possibleOwners = isFree ? [] : [...owners];
   }
 };
 

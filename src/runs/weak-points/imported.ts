@@ -122,6 +122,9 @@ export const importedIn = (world: World, origins: Origins, isChanged = false): I
   if (!(origins.assumptions ?? origins.evidence)) return undefined;
   const { vms: designed = [] } = origins;
   const today = namesToday(world, designed);
+  const down = new Set(nodesIn(world).flatMap(({ host, isOn }) => (isOn ? [] : host)));
+  const isMoot = ({ topic, hosts }: Assumption) =>
+    topic === 'host-size' && hosts?.every((it) => down.has(it));
   const named = <T extends About>(it: T): T =>
     it.vms
       ? { ...it, vms: it.vms.flatMap((name) => (today.has(name) ? (today.get(name) ?? []) : name)) }
@@ -129,7 +132,7 @@ export const importedIn = (world: World, origins: Origins, isChanged = false): I
   return {
     assumptions: assumptionsOf(origins)
       .map(named)
-      .filter(({ vms }) => vms?.length !== 0),
+      .filter((it) => it.vms?.length !== 0 && !isMoot(it)),
     evidence: evidenceIn(origins).map(named).filter(holdingIn(world)).map(memoryTodayIn(world, designed)),
     idle: nodesIn(world).flatMap(({ cluster, host, isOn, paused }) =>
       isOn && !paused ? [] : { cluster, host, isOn },
@@ -140,7 +143,7 @@ export const importedIn = (world: World, origins: Origins, isChanged = false): I
   };
 };
 
-const OF_MACHINES: ReadonlySet<EvidenceTopic> = new Set([
+export const OF_MACHINES: ReadonlySet<EvidenceTopic> = new Set([
   'local-disk',
   'local-only',
   'reach',

@@ -7,10 +7,8 @@ import { verdictsOf } from '../../domain/weak-points/verdicts.ts';
 import { diceOf, type Dice } from '../../engine/testing/dice.ts';
 import { sumOf } from '../../format/numbers.ts';
 import { sampleSize, sampled } from '../../testing/sample-size.ts';
-import { savedAtStart } from './job.ts';
 import { moreMachines } from './more-machines.ts';
-import { openForCases } from './open.ts';
-import { surveyOf } from './survey.ts';
+import { hostsLostIn } from './testing/analyze.ts';
 import { collected, designOf, importOf, withApplied } from './testing/inventories.ts';
 import { alike, measured } from './testing/measured.ts';
 
@@ -192,14 +190,6 @@ const withMore = (scenario: Scenario, plain: Scenario['vms'][number], count: num
     luns: it.luns.map((lun) => ({ ...lun, sizeMB: 2 ** 24 })),
   }));
   return { ...scenario, arrays, vms };
-};
-
-/** Plays only the loss of each host. */
-const hostsLostIn = (scenario: Scenario): Analysis => {
-  const { testbed } = openForCases(savedAtStart(scenario));
-  const survey = surveyOf(testbed, 0, true);
-  const cells = survey.cases.map((one) => (one.kind === 'host' ? testbed.play(one) : null));
-  return { ...survey, cells, weakPoints: [], isComplete: false };
 };
 
 const survives = (scenario: Scenario | null): boolean =>

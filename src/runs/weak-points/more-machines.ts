@@ -3,10 +3,15 @@
  * the node with the most free memory. No file tells the order of a failover, so the number holds for every order. The placement
  * (R-1681) is calculated here, and `margin.test.ts` compares the result with plays.
  */
-import { sum, sumOf } from '../../format/numbers.ts';
+import { sumOf } from '../../format/numbers.ts';
 
-/** `to`: the places of the nodes that can run it; null for all. */
-export type Mover = { takesMB: number; priority: number; to: readonly number[] | null };
+/** `to`: the places of the nodes that can run it; null for all. `takesRoomiest`: it goes to the node with the most free memory. */
+export type Mover = {
+  takesMB: number;
+  priority: number;
+  to: readonly number[] | null;
+  takesRoomiest?: boolean;
+};
 
 export type Taker = {
   freeMB: number;
@@ -28,12 +33,25 @@ const roomiest = (free: readonly number[]): number => free.indexOf(Math.max(...f
 const freeWithout = (nodes: readonly Taker[], lost?: Taker): number[] =>
   nodes.map((it) => (it.receives && it !== lost ? it.freeMB : -Infinity));
 
-/** In any order and by any choice of nodes: the others cannot fill all nodes so far that one machine fits on none. */
+/** The memory that has to be placed before none of these nodes has `leastMB` free. */
+const toFill = (free: readonly number[], leastMB: number): number =>
+  sumOf(free, (mb) => Math.max(0, mb - leastMB + 1));
+
+/**
+ * In any order, the others cannot fill the nodes of a machine so far that it fits on none. Those that take the roomiest node
+ * use up the last room of one node only after all nodes are nearly as full.
+ */
 const surelyFits = (nodes: readonly Taker[], lost: Taker): boolean => {
   const [free, allMB] = [freeWithout(nodes, lost), sumOf(lost.movers, ({ takesMB }) => takesMB)];
+  const steered = lost.movers.filter((it) => !it.takesRoomiest);
+  const largestMB = Math.max(0, ...lost.movers.map((it) => (it.takesRoomiest ? it.takesMB : 0)));
+  const steeredMB = free.map((_, place) =>
+    sumOf(steered, ({ takesMB, to }) => ((to?.includes(place) ?? true) ? takesMB : 0)),
+  );
   return lost.movers.every(({ takesMB, to }) => {
-    const toFill = (to?.map((place) => free[place]) ?? free).map((mb) => Math.max(0, mb - takesMB + 1));
-    return allMB - takesMB < sum(toFill);
+    const keepsRoom = (place: number) =>
+      free[place] >= steeredMB[place] && allMB - takesMB < toFill(free, steeredMB[place] + largestMB);
+    return allMB - takesMB < toFill(to?.map((place) => free[place]) ?? free, takesMB) || to?.some(keepsRoom);
   });
 };
 

@@ -278,6 +278,17 @@ describe('Storage Spaces Direct', () => {
     },
   );
 
+  it('given a volume without copies, then it does not survive, not even as simulated', async () => {
+    const { analysis } = await importOf([collected({ ...WHOLE, volumes: gold('Simple', 0) })]);
+    expect(verdictsOf(analysis)).toMatchObject([
+      {
+        survives: false,
+        text: expect.stringMatching(/Gold, which tolerates no failure of a node or drive\.$/),
+        ifAssumed: '',
+      },
+    ]);
+  });
+
   it('given neither drives nor resiliency, then both are assumed, and it survives only once both are confirmed', async () => {
     const imported = await importOf([collected(DIRECT)]);
     expect(imported.scenario.arrays).toMatchObject([{ pool: { drives: 4 } }]);
@@ -295,7 +306,7 @@ describe('Storage Spaces Direct', () => {
       { drives: WHOLE.drives.with(0, { ...WHOLE.drives[0], HealthStatus: 'Warning' }) },
     ],
     ['nodes with different drives', { drives: [...WHOLE.drives, WHOLE.drives[0]] }],
-    ['a volume without copies', { volumes: gold('Simple', 0) }],
+
     ['more copies than nodes', { volumes: gold('Mirror', 2) }],
     ['volumes that are larger than the drives', { volumes: gold('Mirror', 1, 2 ** 44) }],
   ])('given %s, then there is no pool, and the files cannot tell', async (_, changed) => {
@@ -317,10 +328,10 @@ describe('parts that the import made up', () => {
     expect(after('paths', false)).toContain('oak and elm have only one storage path');
   });
 
-  it('given vSAN, then it is said not to be simulated, and no loss of an array is played', async () => {
+  it('given vSAN, then its policies are asked for, and no loss of an array is played', async () => {
     const vDatastore = csv(['Name', 'Type', 'Capacity MiB'], ['gold', 'vsan', 8_388_608]);
     const { analysis } = await importOf(sheets({}, { vDatastore }));
-    expect(texts(analysis)[0]).toContain('vSAN is not simulated');
+    expect(texts(analysis)[0]).toMatch(/^Cannot tell.*storage policies of vSAN/);
     expect(ofArrays(analysis)).toEqual([]);
   });
 

@@ -5,7 +5,7 @@ import { staysDown, type Reason } from '../analysis.ts';
 import type { Scope } from '../gaps.ts';
 import { machinesCount, memorySize } from '../text.ts';
 import type { Said } from './statements.ts';
-import { capacityOf, hostCases, lossText, playedText, unexplained } from './host-losses.ts';
+import { pinsOf, capacityOf, hostCases, lossText, playedText, unexplained } from './host-losses.ts';
 
 /** `vms`: the names of the machines, or how many of all that run they are. */
 const LACKING: Partial<Record<string, (vms: string, isOne: boolean) => string>> = {
@@ -90,6 +90,9 @@ const survivalOf = (scope: Scope): Said => {
 /** What the play shows. Null if evidence explains all that stays down. */
 export const asPlayed = (scope: Scope): Said | null => {
   const [{ played, all }, lost] = [hostCases(scope), unexplained(scope)];
+  // The files of its machines have said that it does not survive.
+  if (lost.length > 0 && all === 1 && pinsOf(scope).length > 0)
+    return { survives: false, text: 'The files have no other host that is running.' };
   if (lost.length > 0) {
     const loss = lossText(
       lost.map(({ subject }) => subject),

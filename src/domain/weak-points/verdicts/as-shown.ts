@@ -13,7 +13,7 @@ export const asShown = (scope: Scope): Said[] => {
   const pins = pinsOf(scope);
   const loss = lossText([...new Set(pins.map(({ host }) => host!))], hostCases(scope).all);
   const witness = scope.shown('witness-failed').filter(stopsCluster);
-  const [last, volumes] = [lastNodeLost(scope), scope.shown('volume-down')];
+  const [last, volumes] = [lastNodeLost(scope), scope.shown('volume-down', 'no-redundancy')];
   const pinned = {
     survives: false,
     text: `Does not survive the loss of ${loss}. ${someText(pins)}`,
@@ -34,6 +34,7 @@ const WARNINGS = [
   'one-uplink',
   'network-down',
   'drive-unhealthy',
+  'volume-unhealthy',
   'local-only',
   'witness-inside',
 ] as const;

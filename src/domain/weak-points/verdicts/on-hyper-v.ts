@@ -8,6 +8,14 @@ import { apartText, asPlayed } from './as-played.ts';
 import { asShown, stopsCluster, warningsOf } from './as-shown.ts';
 import { combined, leadOf, present, type Answer } from './statements.ts';
 
+/** With evidence of a stand-in, the hosts or datastores made no pool, and the play had an array. */
+const afterVsan = (scope: Scope): string[] =>
+  assumed(scope, 'vsan').map(() =>
+    scope.shown('pool').length > 0
+      ? 'This needs shared storage in place of vSAN.'
+      : 'Storage Spaces Direct replaces vSAN, and needs hardware that is certified for it.',
+  );
+
 /** `isSecond`: the answer before it has said what to export. */
 export const onHyperV = (scope: Scope, isSecond = false): Answer => {
   const [doubts, blind, played] = [doubtsOf(scope), blindSpots(scope), asPlayed(scope)];
@@ -25,7 +33,10 @@ export const onHyperV = (scope: Scope, isSecond = false): Answer => {
     doubts.length > 0 ? asShown(scope) : [...noRoom, ...asShown(scope), ...outcome.slice(noRoom.length)];
   const gaps = [...doubts, ...blind].map((gap) => (isSecond ? { ...gap, next: '' } : gap));
   const open = lastNodeLost(scope) ? [] : gaps;
-  const [said, lead] = [combined(told, open, [apartText(scope, told), ...warnings]), leadOf(told, open)];
+  const [said, lead] = [
+    combined(told, open, [...afterVsan(scope), apartText(scope, told), ...warnings]),
+    leadOf(told, open),
+  ];
   const proposal = played?.survives && noRoom.length === 0 && assumed(scope, 'hosts').at(0);
   const isRefuted = said.survives === false || isTooKind(scope);
   const unsaid = outcome.flatMap(({ survives, text }) =>

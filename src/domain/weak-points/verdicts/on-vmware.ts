@@ -31,6 +31,11 @@ const NOT_OF_VMWARE: Gap = {
   next: '',
 };
 
+const OF_VSAN: Gap = {
+  lacks: 'vSAN loses drives with each host, and the files lack its storage policies',
+  next: 'Check how many failures the storage policies of vSAN tolerate.',
+};
+
 const lacksMemory = (scope: Scope, countsTurnedOff = true): boolean =>
   (countsTurnedOff && scope.shown('no-room').length > 0) ||
   unexplained(scope).some(({ reasons }) =>
@@ -104,13 +109,14 @@ export const onVmware = (asOnHyperV: Scope, { neededMB = 0, hasMB = Infinity }: 
     doubts.length === 0 && !isUnsure && asPlayed(scope),
   );
   const gaps = [
-    ...assumed(scope, 'ha').map(gapOf),
+    ...assumed(scope, 'ha').map((it) => gapOf(it, scope)),
     ...doubts,
     ...present(
       doubts.length === 0 && isUnsure && !isShort && !isTooLarge && (lacksRoom ? ofRoom : NOT_OF_VMWARE),
     ),
     ...gapsOfHa(scope),
     ...blindSpots(scope),
+    ...assumed(scope, 'vsan').map(() => OF_VSAN),
   ];
   const isos = scope.shown('local-iso').filter(({ host }) => host === undefined);
   const isByUse = fitsByUse && lacksMemory(asOnHyperV) && leadOf(told, gaps).at(0)?.survives === true;

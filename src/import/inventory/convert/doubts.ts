@@ -17,6 +17,7 @@ import { isRunning, type Placed } from './placement.ts';
 const BEARING: Record<ReadCode, EvidenceTopic | 'recorded' | 'harmless'> = {
   'row-unreadable': 'incomplete',
   'no-answer': 'incomplete',
+  'silent-node': 'recorded',
   'too-large': 'incomplete',
   'group-unmatched': 'incomplete',
   'one-host-only': 'incomplete',
@@ -136,6 +137,22 @@ const showCutOwners = ({ name: cluster, placed }: Part, { notes }: Context): voi
   if (vms.length > 0) notes.show({ topic: 'incomplete', cluster, vms, count: vms.length });
 };
 
+/** A node that is down cannot answer, and nothing is missing unless it owns a machine that should run. */
+const showSilent = ({ name: cluster, hosts, placed }: Part, { notes }: Context): void => {
+  const owners = new Set(placed.flatMap(({ machine, home }) => (machine.state === 'running' && home) || []));
+  for (const host of hosts)
+    if (host.given?.isSilent && (host.isOn || owners.has(host)))
+      notes.show({ topic: 'silent', cluster, hosts: [host.name] });
+};
+
+const showUnhealthy = ({ name: cluster, placed }: Part, { notes, volumes }: Context): void => {
+  for (const name of new Set(placed.flatMap(({ machine }) => machine.given.volumes))) {
+    if (volumes.get(name)?.isHealthy !== false) continue;
+    notes.show({ topic: 'volume-unhealthy', cluster, volume: labelOf(name) });
+    notes.find('volume-unhealthy', name);
+  }
+};
+
 export const showDoubts = (parts: readonly Part[], inventory: Inventory, context: Context): void => {
   const [clusters, { notes }] = [parts.filter(({ isCluster }) => isCluster), context];
   const among = (names: readonly string[]) =>
@@ -158,5 +175,7 @@ export const showDoubts = (parts: readonly Part[], inventory: Inventory, context
     showStartup(part, context);
     showChanges(part, context);
     showCutOwners(part, context);
+    showSilent(part, context);
+    showUnhealthy(part, context);
   }
 };

@@ -142,6 +142,14 @@ export const FINDING_TEXTS = {
     'changed',
     '# [cluster keeps its|clusters keep their] data on drives inside the hosts, in a form that is not simulated. The volumes never fail, and no loss of an array is played.',
   ),
+  'vsan-pool': text(
+    'changed',
+    '# [cluster has|clusters have] vSAN, which becomes Storage Spaces Direct on Hyper-V. The drives are a proposal, and the hardware must be certified for it.',
+  ),
+  'volume-unhealthy': text(
+    'doubt',
+    '# [volume is|volumes are] not healthy, so the pool is not simulated. Run the collector again after the repair.',
+  ),
   'drive-unhealthy': text(
     'doubt',
     '# [node has|nodes have] a drive that is not healthy, so the pool is not simulated. Replace the drive, then run the collector again.',

@@ -22,7 +22,9 @@ const runningIn = ({ placed }: Part) => placed.filter(({ machine }) => machine.s
 const assumeHosts = ({ name: cluster, hosts, placed, group: { key } }: Part, { notes }: Context): void => {
   const size = `host-size ${key}`;
   const isMeasured = placed.some(({ machine }) => machine.load?.processors);
-  const unsized = hosts.filter(({ given }) => given?.memoryMB === null);
+  const [unsized, down] = [true, false].map((is) =>
+    hosts.filter(({ given, isOn }) => isOn === is && given?.memoryMB === null),
+  );
   const unlisted = unsized.filter(({ given }) => given!.isUnlisted);
   if (hosts.some(({ given }) => given === null))
     notes.assume(
@@ -43,6 +45,8 @@ const assumeHosts = ({ name: cluster, hosts, placed, group: { key } }: Part, { n
     );
   if (unsized.length > unlisted.length)
     notes.assume('host-size', { cluster, hasMB: unsized[0].ramMB }, [size]);
+  else if (down.length > 0)
+    notes.assume('host-size', { cluster, hosts: down.map(({ name }) => name), hasMB: down[0].ramMB }, [size]);
 };
 
 /** For a cluster that does not run Hyper-V today, witness, version and roles are choices of a design, not guesses. */
@@ -93,7 +97,7 @@ const assumeShared = (part: Part, context: Context): void => {
     const isKnown = hosts.length > 0 || (kind !== null && kind !== 'vmfs') || isLocal(name, context);
     return isKnown || all.some(({ on }) => on !== all[0].on) ? [] : name;
   });
-  if (unsure.length > 0 && part.hosts.length > 1)
+  if (unsure.length > 0)
     context.notes.assume('shared', { cluster: part.name, volume: labelOf(unsure[0]), count: unsure.length });
 };
 
@@ -129,7 +133,7 @@ const showFiles = (part: Part, context: Context): void => {
     if (given.hasLocalIso) notes.find('local-iso', machine.name);
     if (given.hasLocalIso && platformOf(group) === 'vmware') notes.show({ topic: 'local-iso', cluster, vms });
     for (const name of given.volumes) {
-      const { kind, accessible, servedBy } = volumes.get(name) ?? {};
+      const { kind, accessible, servedBy, resiliency } = volumes.get(name) ?? {};
       const about = { cluster, volume: labelOf(name), vms };
       const server = servedBy && isClustered && part.hosts.find((it) => it.given?.name === servedBy);
       if (server) {
@@ -138,6 +142,7 @@ const showFiles = (part: Part, context: Context): void => {
         notes.find('node-share', `${machine.name}: ${name}`);
       }
       if (kind === 'drive' && isClustered) notes.assume('drives', about, ['drives']);
+      if (resiliency?.tolerates === 0) notes.show({ topic: 'no-redundancy', ...about });
       if (accessible === false)
         notes.show({ topic: 'volume-down', ...about, hosts: allowedFor(placed, part).map((it) => it.name) });
     }
@@ -257,6 +262,15 @@ export const recordPaths = (part: Part, links: ReadonlyMap<Host, Links>, { notes
 export const witnessNodeOf = (part: Part, { notes }: Context): string | undefined => {
   const { name: cluster, group, hosts } = part;
   const server = group.cluster?.witnessServer;
+  // More nodes keep their majority without one of them and the witness.
+  const voters = hosts.filter(({ isOn, given }) => isOn && given?.hasVote !== false);
+  if (
+    !server &&
+    voters.length === 2 &&
+    group.cluster?.witness === 'share' &&
+    group.cluster.witnessWorks !== false
+  )
+    notes.assume('witness-place', { cluster });
   if (!server) return undefined;
   const node = hosts.find(({ given }) => given && isSameHost(given.name, server));
   const guest = node

@@ -1,5 +1,5 @@
 /**
- * Storage on drives inside the hosts that is not simulated: vSAN, and Storage Spaces Direct where `real-pool.ts` makes no
+ * Storage on drives inside the hosts that is not simulated: vSAN or Storage Spaces Direct, where `real-pool.ts` makes no
  * pool. Its volumes get an array that stands for the pool, and evidence that keeps its loss from being played.
  */
 import type { InventoryVolume } from '../inventory.ts';

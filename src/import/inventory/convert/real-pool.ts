@@ -1,5 +1,6 @@
 /**
- * The pool of a cluster with Storage Spaces Direct. A simulated pool begins whole, with servers that are alike. For any other
+ * The pool of a cluster with Storage Spaces Direct, or the one that would replace its vSAN.
+ * A simulated pool begins whole, with servers that are alike. For any other
  * the play would be too kind, so it gets none and keeps the stand-in of `pool.ts`.
  */
 import {
@@ -81,7 +82,8 @@ const hasAllServers = ({ group, hosts, os }: Part): boolean =>
   new Set(hosts.flatMap(({ given }) => given?.site ?? [])).size < 2;
 
 const isOfPool = ({ pool, lun, given }: MadeLun): boolean =>
-  pool === 's2d' && lun.kind === 'csv' && (given?.kind ?? 'csv') === 'csv';
+  lun.kind === 'csv' &&
+  (pool === 'vsan' || (pool === 's2d' && (given?.kind ?? 'csv') === 'csv' && given?.isHealthy !== false));
 
 /** `luns`: all of the cluster, with its witness disk. Null if they and its nodes make no pool. */
 export const realPoolOf = (part: Part, luns: readonly MadeLun[], name: string, { notes }: Context) => {
@@ -107,6 +109,15 @@ export const realPoolOf = (part: Part, luns: readonly MadeLun[], name: string, {
   if (neededMB > hosts.length * drives.drives * driveMB(drives) || !poolSchema.safeParse(pool).success)
     return null;
 
+  if (luns[0].pool === 'vsan') {
+    // Its drives and mirrors are a proposal, not a guess at what is there.
+    notes.assume('vsan', { cluster });
+    notes.find(
+      'vsan-pool',
+      `${cluster}: ${drives.drives} flash drives in each node, ${LAYOUTS[volumes[0].resiliency].label.toLowerCase()}`,
+    );
+    return pool;
+  }
   if (!isListed || listed.flat().some(({ isHealthy }) => isHealthy === null))
     notes.assume('pool-drives', { cluster });
   if (!isListed) notes.find('pool-assumed', `${cluster}: ${drives.drives} flash drives in each node`);

@@ -157,7 +157,8 @@ export class Storage {
   }
 
   #sizeOf({ name, given, neededMB }: Lun): number {
-    const givenMB = given?.sizeMB ?? null;
+    // The capacity of vSAN is that of its drives, before any copies.
+    const givenMB = given?.kind === 'vsan' ? null : (given?.sizeMB ?? null);
     if (givenMB !== null && givenMB >= neededMB + LEAST_FREE_MB) return Math.min(givenMB, LARGEST_LUN_MB);
     const sizeMB = Math.ceil((neededMB * 1.25 + LEAST_FREE_MB) / 1_024) * 1_024;
     if (givenMB !== null)

@@ -41,10 +41,17 @@ const ownersOf = (placed: Placed, part: Part, { notes }: Context) => {
   if (machine.bars.length + preferredOwners.length + possibleOwners.length === 0) return {};
   const allowed = allowedFor(placed, part);
   const barred = new Set<Host>();
+  // A file on its host also keeps it off the nodes that are added later.
+  const isBound = machine.bars.some(({ excludes }) => excludes(null));
   for (const { cause, excludes } of machine.bars) {
     const lacking = allowed.filter((host) => host !== on && excludes(host.given));
     for (const host of lacking) barred.add(host);
-    if (lacking.length === 0 || machine.state !== 'running' || OF_VOLUMES.has(cause.topic)) continue;
+    if (
+      (lacking.length === 0 && !excludes(null)) ||
+      machine.state !== 'running' ||
+      OF_VOLUMES.has(cause.topic)
+    )
+      continue;
     const cores = cause.topic === 'few-processors' && {
       cores: mostOf(lacking, (it) => it.given!.logicalProcessors!),
     };
@@ -66,7 +73,7 @@ const ownersOf = (placed: Placed, part: Part, { notes }: Context) => {
   );
   return {
     ...(preferred.length > 0 && { preferredOwners: preferred }),
-    ...(possible.length < hosts.length && { possibleOwners: possible.map(({ name }) => name) }),
+    ...((possible.length < hosts.length || isBound) && { possibleOwners: possible.map(({ name }) => name) }),
   };
 };
 

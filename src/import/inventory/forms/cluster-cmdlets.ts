@@ -3,7 +3,7 @@ import type { ClusterOs } from '../../../domain/cluster-os.ts';
 import type { Product } from '../../../domain/evidence.ts';
 import { compact } from '../../tables/fields.ts';
 import type { InventoryCluster } from '../inventory.ts';
-import { CLUSTER, factOf, NAME, set, setting, STATE } from './cluster-columns.ts';
+import { HEALTH, isHealthy, CLUSTER, factOf, NAME, set, setting, STATE } from './cluster-columns.ts';
 import { form, type Clues, type RowContext } from './form.ts';
 import { owners, roles } from './role-cmdlets.ts';
 import { BYTES, lookUp, TRUTH, healthVocabulary, vocabulary, volumesIn, wholeMB } from './values.ts';
@@ -147,6 +147,7 @@ const sharedVolumes = form({
     path: { label: 'FriendlyVolumeName', headings: 'friendlyvolumename|sharedvolumeinfo' },
     size: { label: 'Size', headings: 'size', amount: BYTES },
     resiliency: { label: 'ResiliencySettingName', headings: 'resiliencysettingname' },
+    health: HEALTH,
     tolerates: setting('physicaldiskredundancy'),
   },
   read: (row, at) => {
@@ -159,6 +160,7 @@ const sharedVolumes = form({
       kind: 'csv',
       sizeMB: wholeMB(row.size),
       resiliency: row.resiliency === null ? null : { name: row.resiliency, tolerates: row.tolerates },
+      isHealthy: isHealthy(row.health),
       accessible: row.state === null ? null : /^(online|2)$/i.test(row.state),
       hosts: [],
     });
@@ -263,8 +265,14 @@ const failures = form({
     target: { label: 'Target', headings: 'target' },
     category: { label: 'Category', headings: 'category' },
   },
-  read: ({ command, target, category }, { findings }) => {
-    findings.add('no-answer', `${command} for ${target ?? 'the cluster'}: ${category}`);
+  read: ({ command, target, category }, { facts, findings }) => {
+    const isOfNode =
+      /^Get-VM(Host|Switch)?$/.test(command ?? '') && facts.hosts.some(({ name }) => name === target);
+    if (isOfNode) facts.hostParts.push({ host: target!, isSilent: true });
+    findings.add(
+      isOfNode ? 'silent-node' : 'no-answer',
+      `${command} for ${target ?? 'the cluster'}: ${category}`,
+    );
   },
 });
 

@@ -19,3 +19,8 @@ export const factOf = (cluster: string | null, { origin, asked }: RowContext) =>
   origin,
   cluster: cluster ?? asked.cluster,
 });
+
+export const HEALTH = { label: 'HealthStatus', headings: 'healthstatus' } as const;
+
+export const isHealthy = (health: string | null): boolean | null =>
+  health === null ? null : /^(healthy|0)$/i.test(health);

@@ -1,5 +1,5 @@
 /** The tables of the collector script that no single cmdlet prints. */
-import { NAME } from './cluster-columns.ts';
+import { HEALTH, isHealthy, NAME } from './cluster-columns.ts';
 import { form } from './form.ts';
 import { BYTES, COUNT, itemsIn, TRUTH, wholeMB } from './values.ts';
 
@@ -10,10 +10,12 @@ const switches = form({
   fields: {
     name: NAME,
     host: { label: 'ComputerName', headings: 'computername', marksRecord: true },
+    type: { label: 'SwitchType', headings: 'switchtype' },
     uplinks: { label: 'AdaptersUp', headings: 'adaptersup', amount: COUNT },
   },
-  read: ({ name, host, uplinks }, { facts }) => {
-    if (host !== null) facts.hostParts.push({ host, switches: [{ name: name!, uplinks }] });
+  read: ({ name, host, type, uplinks }, { facts }) => {
+    const isInternal = /^(private|internal|0|1)$/i.test(type ?? '');
+    if (host !== null) facts.hostParts.push({ host, switches: [{ name: name!, uplinks, isInternal }] });
   },
 });
 
@@ -25,13 +27,15 @@ const drives = form({
     name: { label: 'StorageNode', headings: 'storagenode' },
     media: { label: 'MediaType', headings: 'mediatype', marksRecord: true },
     usage: { label: 'Usage', headings: 'usage' },
-    health: { label: 'HealthStatus', headings: 'healthstatus' },
+    health: HEALTH,
     size: { label: 'Size', headings: 'size', amount: BYTES },
   },
   read: ({ name, media, usage, health, size }, { facts }) => {
-    const isHealthy = health === null ? null : /^(healthy|0)$/i.test(health);
     const isCache = /^(journal|5)$/i.test(usage ?? '');
-    facts.hostParts.push({ host: name!, drives: [{ media, sizeMB: wholeMB(size), isCache, isHealthy }] });
+    facts.hostParts.push({
+      host: name!,
+      drives: [{ media, sizeMB: wholeMB(size), isCache, isHealthy: isHealthy(health) }],
+    });
   },
 });
 

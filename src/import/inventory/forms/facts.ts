@@ -72,7 +72,9 @@ type DeviceFact = Pick<MachineFact, 'disksOn' | 'isosOn' | 'switches' | 'portGro
 };
 
 /** A row of a table of the storage paths, network adapters or drives of hosts. */
-type HostPartFact = Partial<Pick<InventoryHost, 'paths' | 'switches' | 'portGroups' | 'drives'>> & {
+type HostPartFact = Partial<
+  Pick<InventoryHost, 'paths' | 'switches' | 'portGroups' | 'drives' | 'isSilent'>
+> & {
   host: string;
   use?: Pick<InventoryHost, 'cpuUsedPercent' | 'memoryUsedPercent'>;
   /** It stands for a template that was left out, and that the host may count. */

@@ -68,10 +68,15 @@ const FINDINGS = {
     (n) =>
       `${was(n, 'row')} left out because of missing or shifted cells. Correct the file and import it again.`,
   ],
+  'silent-node': [
+    'left-out',
+    (n) =>
+      `${some(n, 'request')} of the collector got no answer from a node. Unless that node is down, run the collector again.`,
+  ],
   'no-answer': [
     'left-out',
     (n) =>
-      `${some(n, 'request')} of the collector failed, so its file is incomplete. Run the collector again when all nodes respond.`,
+      `${some(n, 'request')} of the collector failed, so its file is incomplete. Run the collector again.`,
   ],
   'table-not-read': ['left-out', (n) => `${was(n, 'table')} not recognized and not read.`],
   'stray-line': ['left-out', (n) => `${was(n, 'line')} not part of a table and not read.`],

@@ -4,6 +4,7 @@ import type { Platform } from '../inventory.ts';
 import { form, type Form } from './form.ts';
 import { REPLICA_FIELDS, replicationIn } from './replicas.ts';
 import {
+  USE_PERCENT,
   BYTES,
   COUNT,
   DISK,
@@ -107,6 +108,7 @@ const machinesOf = ({ states, ...product }: Product, { isOwnHost = false } = {})
         disksOn: storesIn(row.disks),
         filesOn: storesIn(row.path),
         isosOn: storesIn(row.isos),
+        areIsosListed: at.hasColumn('isos'),
         switches: itemsIn(row.switches),
         replication: replicationIn(row, at),
         // JSON has numbers for it, which differ from those of a cluster.
@@ -147,6 +149,8 @@ const hostsOf = (product: Omit<Product, 'states'>): Form =>
         headings: 'logical(processor|cpu)count|numcpu',
         amount: COUNT,
       },
+      cores: { label: 'CoreCount', headings: 'corecount', amount: COUNT },
+      cpuUsed: { label: 'CpuUtilization', headings: 'cpuutilization', amount: USE_PERCENT },
       threads: { label: 'HyperthreadingActive', headings: 'hyperthreadingactive' },
       model: { label: 'ProcessorType', headings: 'processor(type|model)' },
       cluster: { label: 'Cluster', headings: ['(host)?cluster', 'parent'] },
@@ -168,6 +172,8 @@ const hostsOf = (product: Omit<Product, 'states'>): Form =>
         memoryMB: Math.floor(row.memory ?? row.memoryMB ?? 0) || null,
         logicalProcessors: (row.processors ?? 0) * (hasThreads ? 2 : 1) || null,
         processorModel: row.model,
+        cores: row.cores || null,
+        cpuUsedPercent: row.cpuUsed,
         // NumCpu of PowerCLI counts cores.
         ...(product.platform === 'vmware' && {
           mayHaveThreads: hasThreads === null,

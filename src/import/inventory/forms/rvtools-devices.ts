@@ -123,10 +123,12 @@ const PATH_FIELDS: object = Object.fromEntries(
 );
 
 /**
- * The adapter of `vmhba2:C0:T1:L7`. From 32 on, ESX also numbers software adapters, and one for iSCSI can use several
+ * The adapter of `vmhba2`, as RVTools writes a path, or of `vmhba2:C0:T1:L7`.
+ * From 32 on, ESX also numbers software adapters, and one for iSCSI can use several
  * network adapters, so these tell nothing.
  */
-const adapterOf = (path: string | null): string | undefined => /^vmhba([12]?\d|3[01]):/.exec(path ?? '')?.[1];
+const adapterOf = (path: string | null): string | undefined =>
+  /^vmhba([12]?\d|3[01])(:|$)/.exec(path ?? '')?.[1];
 
 type Path = { adapter: string | undefined; state: 'working' | 'dead' };
 

@@ -4,6 +4,8 @@ import type { Analysis, WeakPointsJob } from '../../../domain/weak-points/analys
 import { Agenda } from '../agenda.ts';
 import { savedAtStart } from '../job.ts';
 import { serveWeakPoints } from '../serve.ts';
+import { openForCases } from '../open.ts';
+import { surveyOf } from '../survey.ts';
 
 export const analyze = (job: WeakPointsJob): Analysis => {
   const serve = serveWeakPoints();
@@ -23,3 +25,11 @@ export const singlesOf = (scenario: Scenario): Analysis =>
 
 export const cellOf = ({ cases, cells }: Analysis, subject: string) =>
   cells[cases.findIndex((one) => one.subject === subject)]!;
+
+/** Plays only the loss of each host. */
+export const hostsLostIn = (scenario: Scenario): Analysis => {
+  const { testbed } = openForCases(savedAtStart(scenario));
+  const survey = surveyOf(testbed, 0, true);
+  const cells = survey.cases.map((one) => (one.kind === 'host' ? testbed.play(one) : null));
+  return { ...survey, cells, weakPoints: [], isComplete: false };
+};

@@ -153,9 +153,9 @@ export const exportRows = (site: VmwareSite) => {
     vMultiPath: places.map((it) => ({
       ...it,
       Datastore: 'gold',
-      'Path 1': 'vmhba2:C0:T0:L0',
+      'Path 1': 'vmhba2',
       'Path 1 state': it.Host === site.noPathOn ? 'dead' : 'active',
-      'Path 2': 'vmhba3:C0:T0:L0',
+      'Path 2': 'vmhba3',
       'Path 2 state': it.Host === site.deadPathOn || it.Host === site.noPathOn ? 'dead' : 'standby',
     })),
     vCPU: machines,
@@ -224,7 +224,12 @@ export const collected = ({
   JSON.stringify({
     format: 'failover-lab-inventory/1',
     cluster: { Name: 'Main', DynamicQuorum: 1, ...settings },
-    quorum: { QuorumResource: 'Witness', ResourceType: 'File Share Witness', WitnessState: witness },
+    quorum: {
+      QuorumResource: 'Witness',
+      ResourceType: 'File Share Witness',
+      WitnessState: witness,
+      WitnessServer: 'files1',
+    },
     nodes: hosts.map((Name) => ({ Name, State: 'Up', NodeWeight: 1, BuildNumber: 17_763 })),
     hosts: hosts.map((Name) => ({ Name, MemoryCapacity: hostSize * 2 ** 30, LogicalProcessorCount: 48 })),
     networks: [{ Name: 'Office', State: 'Up', Role: 'ClusterAndClient', Metric: 1 }],

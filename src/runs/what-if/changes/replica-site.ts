@@ -11,6 +11,7 @@ import { can } from '../../../domain/versions.ts';
 import { ELSEWHERE } from '../../../engine/build/servers.ts';
 import { sumOf } from '../../../format/numbers.ts';
 import { freeName, type Edit } from './edit.ts';
+import { MOST_BUSY } from '../../../domain/load/profiles.ts';
 
 /** As in the designs of Cost, a host can be ordered with twice the memory. Memory and disks get a tenth to spare. */
 const MOST_MEMORY = 2;
@@ -65,7 +66,10 @@ const sharesOf = (all: readonly Primary[]): { like: Primary; own: Primary[] }[] 
     ]);
   return [...Map.groupBy(all, kindOf).values()].flatMap((alike) => {
     const like = alike.reduce((a, b) => (b.host.logicalCpus > a.host.logicalCpus ? b : a));
-    const count = Math.ceil(memoryOf(alike) / (MOST_MEMORY * like.host.ramMB - HOST_RESERVE_MB));
+    const byLoad = sumOf(alike, ({ vm }) => vm.load?.processors ?? 0) / (MOST_BUSY * like.host.logicalCpus);
+    const count = Math.ceil(
+      Math.max(byLoad, memoryOf(alike) / (MOST_MEMORY * like.host.ramMB - HOST_RESERVE_MB)),
+    );
     return spread(alike, Math.max(1, Math.min(count, alike.length))).map((own) => ({ like, own }));
   });
 };

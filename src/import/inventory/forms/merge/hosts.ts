@@ -59,6 +59,13 @@ export const mergeHosts = (
   return hosts;
 };
 
+/** A switch that is external on another node is meant to lead outside, so an internal one of that name lacks its adapters. */
+const cutOffInternal = (nodes: readonly Host[]): void => {
+  const all = nodes.flatMap(({ switches }) => switches);
+  const external = new Set(all.flatMap(({ name, isInternal }) => (isInternal ? [] : name.toLowerCase())));
+  for (const it of all) if (it.isInternal && external.has(it.name.toLowerCase())) it.uplinks = 0;
+};
+
 /** Gives each host its rows of the tables of paths, adapters and drives. The uplinks of one switch add up. */
 export const addHostParts = ({ hostParts }: Facts, { hosts, findings }: Merging): void => {
   for (const [host, parts] of Map.groupBy(hostParts, (part) => hosts.find(part.host))) {
@@ -67,6 +74,7 @@ export const addHostParts = ({ hostParts }: Facts, { hosts, findings }: Merging)
         findings.add('device-unmatched', name);
       continue;
     }
+    if (parts.some(({ isSilent }) => isSilent)) host.isSilent = true;
     host.paths = parts.flatMap(({ paths = [] }) => paths);
     host.portGroups = parts.flatMap(({ portGroups = [] }) => portGroups);
     for (const { use } of parts) if (use) fillIn<Host>(host, use);
@@ -80,8 +88,10 @@ export const addHostParts = ({ hostParts }: Facts, { hosts, findings }: Merging)
     host.switches = Array.from(switches, ([name, all]) => ({
       name,
       uplinks: all.some(({ uplinks }) => uplinks === null) ? null : sumOf(all, ({ uplinks }) => uplinks!),
+      ...(all.some(({ isInternal }) => isInternal) && { isInternal: true }),
     }));
   }
+  for (const nodes of Map.groupBy(hosts.all, ({ cluster }) => cluster).values()) cutOffInternal(nodes);
 };
 
 /**

@@ -64,6 +64,14 @@ const mergeTables = (facts: readonly MachineFact[], findings: Findings): Machine
   return machines;
 };
 
+/** A role moves only to a node that may own each of its resources (R-410). An empty list would stand for all. */
+const sharedOwners = ({ possibleOwners = [], host }: RoleFact, nodes: string[]): string[] => {
+  if (possibleOwners.length === 0) return nodes;
+  const [known, listed] = [possibleOwners, nodes].map((all) => all.flatMap((it) => it.split(' ')));
+  const shared = known.filter((it) => listed.some((node) => isSameHost(node, it)));
+  return shared.length > 0 ? shared : [host ?? known[0]];
+};
+
 /** The resource of a machine is called as its role, with words in front. Its owners are the possible ones. */
 const describeRoles = ({ roles, resources, owners, rules }: Facts, hosts: Merging['hosts']): void => {
   const byName = Map.groupBy(roles, ({ role }) => nameKey(role));
@@ -81,11 +89,16 @@ const describeRoles = ({ roles, resources, owners, rules }: Facts, hosts: Mergin
     // Two clusters can have a role of the same name.
     const cluster = hosts.find(nodes[0].split(' ')[0])?.cluster;
     const ownOf = (role: string) => rolesOf(role).filter((it) => agree(it.hostCluster, cluster));
-    const name = /^(?:Virtual Machine|SCVMM) (?!Configuration )(.+)/.exec(of)?.[1];
+    const [, before, name, after] =
+      /^(?:Virtual Machine|SCVMM) (Configuration )?(.+?)( Configuration)?$/.exec(of) ?? [];
+    const isConfiguration = Boolean(before ?? after);
     for (const role of ownOf(of)) role.preferredOwners = nodes;
     if (name === undefined || rolesOf(of).length > 0) continue;
-    for (const role of [...ownOf(name), ...ownOf(`SCVMM ${name} Resources`)])
-      role[isShortened ? 'firstOwners' : 'possibleOwners'] = nodes;
+    for (const role of [...ownOf(name), ...ownOf(`SCVMM ${name} Resources`)]) {
+      if (isShortened) role.firstOwners = nodes;
+      else role.possibleOwners = sharedOwners(role, nodes);
+      if (isConfiguration) role.areResourcesListed = true;
+    }
   }
 };
 
@@ -146,8 +159,10 @@ const addDevices = (machines: readonly MachineFact[], { devices }: Facts, findin
   const names = new Set(machines.map(({ name }) => nameKey(name)));
   for (const [key, [{ machine }]] of byMachine)
     if (!names.has(key) && !isAgent(machine)) findings.add('device-unmatched', machine);
+  const hasDvds = devices.some(({ isosOn }) => isosOn);
   for (const machine of devices.length > 0 ? machines : []) {
     const own = byMachine.get(nameKey(machine.name))?.filter(({ host }) => agree(host, machine.host)) ?? [];
+    machine.areIsosListed ||= hasDvds;
     fillIn(machine, {
       disksOn: own.flatMap(({ disksOn = [] }) => disksOn),
       isosOn: own.flatMap(({ isosOn = [] }) => isosOn),

@@ -12,11 +12,15 @@ import { fillIn, isSameHost } from './names.ts';
 import { mergeVolumes, type Stored } from './volumes.ts';
 
 /** A list that the console has shortened has at least one more name. If only one node is left, it has them all. */
-const cutOwnersOf = ({ name, cluster, firstOwners }: MachineFact, { hosts, findings }: Merging) => {
+const cutOwnersOf = (
+  { name, cluster, firstOwners, possibleOwners = [] }: MachineFact,
+  { hosts, findings }: Merging,
+) => {
   if (!firstOwners) return {};
   const nodes = hosts.all.filter((it) => it.cluster === cluster).map((it) => it.name);
   const areNodes = firstOwners.every((it) => nodes.includes(hosts.find(it)?.name ?? ''));
-  if (areNodes && nodes.length === firstOwners.length + 1) return { possibleOwners: nodes };
+  if (areNodes && nodes.length === firstOwners.length + 1)
+    return possibleOwners.length > 0 ? {} : { possibleOwners: nodes };
   findings.add('cut-owners', name);
   return { areOwnersCut: true as const };
 };
@@ -50,6 +54,8 @@ const machineOf = (fact: MachineFact, stored: Stored, merging: Merging): Invento
     portGroups: fact.portGroups ?? [],
     areDisksListed: (fact.disksOn?.length ?? 0) >= (fact.diskCount ?? 1),
     areRulesListed: fact.areRulesListed === true,
+    areResourcesListed: fact.areResourcesListed === true,
+    areIsosListed: fact.areIsosListed === true,
     isOfLiveOptics: fact.isOfLiveOptics === true,
     isConnected: fact.isConnected ?? null,
     isProtected: fact.isProtected ?? null,

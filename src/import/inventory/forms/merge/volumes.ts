@@ -55,7 +55,7 @@ export const mergeVolumes = (
   for (const fact of withUsedDevices(facts, machines).filter(
     ({ isResourceName }) => !(isResourceName && hasFolders),
   )) {
-    const { name, kind, sizeMB, accessible, address, resiliency } = fact;
+    const { name, kind, sizeMB, accessible, address, resiliency, isHealthy = null } = fact;
     const connected = fact.hosts.flatMap((host) => hosts.find(host)?.name ?? []);
     const volume = {
       name,
@@ -64,6 +64,7 @@ export const mergeVolumes = (
       accessible,
       ...(address && { address }),
       ...(resiliency && { resiliency }),
+      ...(isHealthy !== null && { isHealthy }),
       hosts: [],
       owner: kind === 'csv' ? clusters.of(fact).name : null,
     };

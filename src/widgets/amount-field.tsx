@@ -10,17 +10,27 @@ type AmountFieldProps = Pick<
   label: string;
   /** Shown after the label, such as the currency. */
   unit?: string;
+  /** A sentence around the field says what it is for, so only screen readers get the label. */
+  isInSentence?: boolean;
   value: string;
   onChange: (text: string) => void;
   hint?: ReactNode;
   problem?: string;
 };
 
-export function AmountField({ label, unit, onChange, hint, problem, ...input }: AmountFieldProps) {
+export function AmountField({
+  label,
+  unit,
+  isInSentence,
+  onChange,
+  hint,
+  problem,
+  ...input
+}: AmountFieldProps) {
   const id = useId();
   return (
     <div className="amount-field">
-      <label htmlFor={id}>
+      <label htmlFor={id} className={isInSentence ? 'ui-visually-hidden' : undefined}>
         {label}
         {unit && ` (${unit})`}
       </label>

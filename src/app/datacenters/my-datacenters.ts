@@ -6,7 +6,6 @@
  * Every way of opening another datacenter goes through here. The worker refuses to replace a datacenter that changed
  * after it was kept.
  */
-import type { EarlierDatacenter } from '../../domain/money/planning.ts';
 import type { Exercise } from '../../domain/learn/exercise.ts';
 import { cleanLine, isReadable, LINE_PATTERN, LINE_RULE } from '../../domain/names.ts';
 import { versionAtStart } from '../../domain/other-versions.ts';
@@ -161,15 +160,6 @@ export class MyDatacenters {
 
   async hasEarlier(): Promise<boolean> {
     return (await this.#earlierOfOpen()) !== undefined;
-  }
-
-  /** The form before the last change, if this browser has it. */
-  async readEarlier(): Promise<EarlierDatacenter | undefined> {
-    const earlier = await this.#earlierOfOpen();
-    const file = earlier && (await this.#earlier.fileOf(earlier.id));
-    if (!file) return undefined;
-    const { scenario, past } = await readKept(file);
-    return past?.state ? { scenario, state: past.state } : undefined;
   }
 
   /** Opens the form before the last change in the same entry. What the user did since that change gets an entry of its own. */

@@ -166,8 +166,9 @@ it('given targets in a file, when one is changed, then they go along to another 
   expect(valueOf(await tab.link.ask('targets', {}))).toMatchObject(wanted);
   const { file, warning } = await tab.files.withoutNames();
   expect(warning).toBeUndefined();
-  const { tab: other } = await begin(file);
-  expect(valueOf(await other.link.ask('targets', {}))).toMatchObject(wanted);
+  await tab.link.send('setTargets', { siteMinutes: 5 });
+  expect(await tab.until(tab.files.openFile(file, false))).not.toHaveProperty('message');
+  expect(valueOf(await tab.link.ask('targets', {}))).toMatchObject(wanted);
 });
 
 it('given an import, when it is opened on 2025, then that is listed as a change, and not on the way back', async () => {

@@ -1,33 +1,43 @@
-/** Cost as a view and in the Report, with Years ahead, and their workers. */
-import { CostSection, CostSummary } from '../../features/cost/cost-paper.tsx';
+/** Cost with Years ahead, their workers, the Map for a cell, and the way into a recommended design. */
+import type { ShownFailure } from '../../features/cost/cell-dialog.tsx';
 import { CostView } from '../../features/cost/cost-view.tsx';
-import type { CostSource } from '../../features/cost/use-cost-plan.ts';
+import type { OpenDesign } from '../../features/cost/verdict.tsx';
 import { YearsAhead } from '../../features/years/years-ahead.tsx';
 import { planCost } from '../../runs/cost/start.ts';
+import { playDesigns } from '../../runs/designs/start.ts';
 import { playYears } from '../../runs/years/start.ts';
-import { loadLater } from '../../ui/loading/later.tsx';
+import { later, loadLater } from '../../ui/loading/later.tsx';
+import { DialogPart } from '../../ui/loading/part.tsx';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
 import type { FilesLater } from '../datacenters/files-later.ts';
 
 // Without its server, the page cannot start a worker, and plays the failures itself.
+loadLater(() => import('../../runs/designs/serve.ts'));
 loadLater(() => import('../../runs/cost/serve.ts'));
 loadLater(() => import('../../runs/years/serve.ts'));
 
+const DesignFailure = later(async () => (await import('./design-failure.tsx')).DesignFailure);
+
 const years = <YearsAhead play={playYears} />;
 
-const sourceOf = (files: FilesLater): CostSource => ({
-  planCost,
-  loadEarlier: async () => (await files()).mine.readEarlier(),
-});
-
-type CostProps = Pick<ViewProps, 'goTo'> & { files: FilesLater };
-
-export const Cost = ({ files, ...props }: CostProps & { onReport: () => void }) => (
-  <CostView {...props} {...sourceOf(files)} years={years} />
+const drawFailure = (shown: ShownFailure) => (
+  <DialogPart title="The failure" onClose={shown.onClose}>
+    <DesignFailure {...shown} />
+  </DialogPart>
 );
 
-export const CostOnFirstPage = ({ files }: Pick<CostProps, 'files'>) => <CostSummary {...sourceOf(files)} />;
+type CostProps = Pick<ViewProps, 'goTo'> & { files: FilesLater; onReport: () => void };
 
-export const CostInReport = ({ files, ...props }: CostProps & { onReady: (isReady: boolean) => void }) => (
-  <CostSection {...props} {...sourceOf(files)} />
-);
+export function Cost({ files, ...props }: CostProps) {
+  const openDesign: OpenDesign = async (source) => {
+    const { changes, mine } = await files();
+    if (source.kind === 'fixed') return (await changes()).apply(source.trial);
+    if (await mine.isExerciseOpen())
+      throw new Error('A lesson or a drill stays on its design. Leave it first.');
+    const opened = await mine.open({ scenario: source.scenario, past: null }, true);
+    if (!opened.ok) throw new Error(opened.message);
+    mine.keepOpen();
+    return opened;
+  };
+  return <CostView {...props} {...{ playDesigns, planCost, years, drawFailure, openDesign }} />;
+}

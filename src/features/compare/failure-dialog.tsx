@@ -23,6 +23,8 @@ export type FailureDialogProps = {
   start: StartWhatIf;
   /** The Map of the store above it. */
   map: ReactNode;
+  /** For a cell of Cost: its result, which includes the repair that is not played. */
+  ofCost?: ReactNode;
   onClose: () => void;
 };
 
@@ -43,7 +45,7 @@ const paceOf = (failsAt: SimMs) => (state: DatacenterState) => {
   return filmSpeed(state) ?? (sinceMs < QUIET_MS ? 5 : 100);
 };
 
-export function FailureDialog({ job, failure, cell, start, map, onClose }: FailureDialogProps) {
+export function FailureDialog({ job, failure, cell, start, map, ofCost, onClose }: FailureDialogProps) {
   const state = useWhatIf(start, failure.subject, async (whatIf, onProgress) => {
     const { from, until, down } = await whatIf.ask('watch', { job, failure, cell }, onProgress);
     const at = Math.max(from, cell.failsAt - LEAD_MS);
@@ -57,12 +59,16 @@ export function FailureDialog({ job, failure, cell, start, map, onClose }: Failu
       <div className="compare">
         <div className="compare-failure">
           <p>
-            <strong>Result: {cellText(cell)}</strong> {whyText(cell.reasons)}{' '}
+            {ofCost ?? (
+              <>
+                <strong>Result: {cellText(cell)}</strong> {whyText(cell.reasons)}
+              </>
+            )}{' '}
             <span className="ui-muted">
               {caveatsText(cell.caveats)} This is a copy; your datacenter does not change.
             </span>
           </p>
-          <Button onClick={onClose}>Back to Risks</Button>
+          <Button onClick={onClose}>Back to {ofCost ? 'Cost' : 'Risks'}</Button>
         </div>
         {result ? (
           <DatacenterProvider store={result.player.stores.left}>

@@ -1,96 +1,142 @@
-/** Plan, Cost: the price first, the designs side by side, and the break-even on one scale. All else is in the folds. */
+/** Plan, Cost: the targets, the designs beside them, and the cheapest that meets them. All else is in the folds. */
 import { useState, type ReactNode } from 'react';
-import type { Money } from '../../domain/money/money.ts';
-import { costHeadline, type Comparison } from '../../domain/money/side-by-side.ts';
-import { BreakEvenChart } from '../../widgets/break-even-chart.tsx';
-import { Folds, type Fold } from '../../widgets/plan-page/folds.tsx';
-import { PlanHeadline, PlanPage } from '../../widgets/plan-page/plan-page.tsx';
+import { useDesigns } from '../../client/use-designs.ts';
+import type { FigureName } from '../../domain/money/money.ts';
+import type { PlanCost } from '../../domain/money/planning.ts';
+import type { PlayDesigns } from '../../domain/targets/table.ts';
 import { useReadOnly } from '../../store/rows.ts';
-import type { Action } from '../../ui/menus/action.ts';
 import { Button } from '../../ui/controls/button.tsx';
-import { EmptyState } from '../../ui/controls/empty-state.tsx';
+import { useIsColumn } from '../../ui/layout/column.ts';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
-import { BreakEvenScale } from './break-even-scale.tsx';
-import { AllCosts, Assumptions, ImportedCosts, LastChange, type Costed } from './cost-details.tsx';
-import { LicenseTable } from './cost-tables.tsx';
-import { DesignColumns } from './design-columns.tsx';
-import { CompanyInputs, FigureInput } from './figure-inputs.tsx';
+import type { Action } from '../../ui/menus/action.ts';
+import { DesignTable, type DesignControls } from '../../widgets/design-table/design-table.tsx';
+import { Folds, type Fold } from '../../widgets/plan-page/folds.tsx';
+import { PlanPage } from '../../widgets/plan-page/plan-page.tsx';
+import { Assumptions } from './assumptions.tsx';
+import { Averages } from './averages.tsx';
+import { CellDialog, type ChosenCell, type ShownFailure } from './cell-dialog.tsx';
+import { isCompared, type Compared } from './compared.ts';
+import { DesignCards } from './design-cards.tsx';
+import { FigureInputs } from './figure-inputs.tsx';
 import { FiguresDialog } from './figures-dialog.tsx';
 import { CostProgress, NoCost } from './no-cost.tsx';
-import { useCostPlan, type CostSource } from './use-cost-plan.ts';
+import { OutageLine } from './outage-line.tsx';
+import { Bills, Platforms } from './prices.tsx';
+import { AlreadyOwned, Presets, TargetSelect } from './target-controls.tsx';
+import { Verdict, type OpenDesign } from './verdict.tsx';
+import { WithAverages } from './with-averages.tsx';
 import './cost.css';
 
-type SheetProps = {
-  comparison: Comparison;
-  costed: Costed | undefined;
-  money: Money;
+type Joins = {
+  planCost: PlanCost;
   years: ReactNode;
-  changeAll: Action;
+  drawFailure: (shown: ShownFailure) => ReactNode;
+  openDesign: OpenDesign;
 };
 
-const foldsOf = ({ costed, money, years, changeAll }: SheetProps): Fold[] => {
-  const fold = (title: string, draw: (costed: Costed) => ReactNode): Fold => ({
-    id: title,
-    title,
-    content: costed ? (
-      <div className="cost-details">{draw(costed)}</div>
-    ) : (
-      <EmptyState icon="chart" title="Playing the failures…" />
-    ),
-  });
+type SheetProps = Joins & { run: Compared; changeAll: Action };
+
+const fold = (title: string, content: ReactNode): Fold => ({
+  id: title,
+  title,
+  content: <div className="cost-details">{content}</div>,
+});
+
+const foldsOf = ({ run, planCost, years, changeAll }: SheetProps): Fold[] => {
+  const { decision, money } = run;
+  const quotes: FigureName[] = decision.columns[0].key === 'stay' ? ['renewalQuote', 'quote'] : ['quote'];
+  const allFigures = (
+    <p>
+      <Button disabled={changeAll.disabled !== undefined} onClick={changeAll.run}>
+        {changeAll.label}
+      </Button>
+    </p>
+  );
   return [
-    fold('Your figures', ({ plan }) => (
+    fold(
+      'Prices',
       <>
-        <CompanyInputs plan={plan} money={money} />
-        <BreakEvenChart plan={plan} />
-        <p>
-          <Button disabled={changeAll.disabled !== undefined} onClick={changeAll.run}>
-            {changeAll.label}
-          </Button>
-        </p>
-      </>
-    )),
-    fold('All costs', (all) => (
+        <FigureInputs title="Your terms" names={[...quotes, 'termYears']} money={money} />
+        <Bills decision={decision} />
+        {allFigures}
+        <WithAverages planCost={planCost}>{(plan) => <Platforms plan={plan} />}</WithAverages>
+      </>,
+    ),
+    fold(
+      'Assumptions',
       <>
-        <LastChange {...all} />
-        <AllCosts {...all} />
-      </>
-    )),
-    fold('Licenses', ({ plan }) => <LicenseTable plan={plan} />),
-    fold('Assumptions', (all) => (
+        <Assumptions {...run} />
+        {allFigures}
+      </>,
+    ),
+    fold(
+      'Averages',
       <>
-        <ImportedCosts />
-        <Assumptions {...all} />
-      </>
-    )),
-    { id: 'years', title: 'Years ahead', content: years },
+        <p>Averages rest on estimated failure rates, so they play no part in the recommendation.</p>
+        <div className="cost-details cost-averages">
+          <WithAverages planCost={planCost}>{(plan) => <Averages plan={plan} />}</WithAverages>
+        </div>
+        <h4>Years ahead</h4>
+        {years}
+      </>,
+    ),
   ];
 };
 
+const controlsOf = (
+  { decision, targetsAssumed, job, money }: Compared,
+  onShow: (cell: ChosenCell) => void,
+): DesignControls => ({
+  title: targetsAssumed ? 'Their targets, our reading' : 'Your targets',
+  presets: <Presets targets={decision.targets} />,
+  target: (name) => <TargetSelect name={name} minutes={decision.targets![name]} />,
+  caption: ({ key, caption }) =>
+    (key === 'yours' || key === 'sameHosts') && (
+      <>
+        {key === 'sameHosts' && caption}
+        <AlreadyOwned isOwned={decision.alreadyOwned} />
+      </>
+    ),
+  onShow: (column, row) => {
+    const outcome = column.cells[row];
+    if (outcome) onShow({ job, money, column, outcome });
+  },
+});
+
 function Sheet(props: SheetProps) {
-  const { comparison, money } = props;
-  const { sentence, detail } = costHeadline(comparison);
+  const { run, openDesign, drawFailure } = props;
+  const [openFold, setOpenFold] = useState<string | null>(null);
+  const [cell, setCell] = useState<ChosenCell | null>(null);
+  const Designs = useIsColumn() ? DesignCards : DesignTable;
+  const onAssumptions = () => {
+    setCell(null);
+    setOpenFold('Assumptions');
+  };
   return (
     <>
-      <div aria-live="polite">
-        <PlanHeadline sentence={sentence}>{detail}</PlanHeadline>
-      </div>
-      <Folds folds={foldsOf(props)}>
-        <DesignColumns comparison={comparison} />
-        <div className="cost-even">
-          <FigureInput name="costOfWorkingHour" money={money} placeholder="Enter yours" />
-          <BreakEvenScale plan={comparison.plan} />
+      <Verdict run={run} openDesign={openDesign} onQuote={() => setOpenFold('Prices')} />
+      <Folds folds={foldsOf(props)} state={[openFold, setOpenFold]}>
+        <div className="cost-designs">
+          <Designs decision={run.decision} controls={controlsOf(run, setCell)} />
         </div>
+        <OutageLine {...run} />
       </Folds>
+      {cell && (
+        <CellDialog
+          {...cell}
+          draw={drawFailure}
+          onAssumptions={onAssumptions}
+          onClose={() => setCell(null)}
+        />
+      )}
     </>
   );
 }
 
-type CostViewProps = CostSource & Pick<ViewProps, 'goTo'> & { onReport: () => void; years?: ReactNode };
+type CostViewProps = Joins & Pick<ViewProps, 'goTo'> & { playDesigns: PlayDesigns; onReport: () => void };
 
-export function CostView({ onReport, years, goTo, ...source }: CostViewProps) {
-  const run = useCostPlan(source);
-  const { comparison, costed, money, error } = run;
+export function CostView({ playDesigns, onReport, goTo, ...joins }: CostViewProps) {
+  const run = useDesigns(playDesigns);
   const [isEditing, setEditing] = useState(false);
   const changeAll: Action = {
     id: 'figures',
@@ -102,8 +148,8 @@ export function CostView({ onReport, years, goTo, ...source }: CostViewProps) {
   return (
     <>
       <PlanPage title="Cost" onReport={onReport} more={[changeAll]} status={<CostProgress run={run} />}>
-        {comparison && money && !error ? (
-          <Sheet {...{ comparison, costed, money, years, changeAll }} />
+        {isCompared(run) ? (
+          <Sheet {...joins} run={run} changeAll={changeAll} />
         ) : (
           <NoCost run={run} goTo={goTo} />
         )}

@@ -1,26 +1,21 @@
 /** The figures that matter most. Each takes effect on Enter, or when the focus leaves its field. */
 import { useState } from 'react';
 import { useOrder } from '../../client/order.tsx';
+import { useAnswer } from '../../client/use-current.ts';
 import { FIGURES } from '../../domain/money/figures.ts';
-import { workingHourText } from '../../domain/money/hour-text.ts';
 import type { FigureName, Money } from '../../domain/money/money.ts';
 import { originOf } from '../../domain/money/origins.ts';
-import type { PlanText } from '../../domain/money/plan-text.ts';
-import type { CostPlan } from '../../domain/money/plan.ts';
 import { AmountField } from '../../widgets/amount-field.tsx';
 import { useReadOnly } from '../../store/rows.ts';
 import { fieldText, readField, unitOf } from './figure-field.ts';
 
-const COMPANY: FigureName[] = [
-  'employees',
-  'hourOfWork',
-  'dependencePercent',
-  'salesPerDay',
-  'quote',
-  'termYears',
-];
-
-type FigureInputProps = { name: FigureName; money: Money; hint?: string; placeholder?: string | undefined };
+type FigureInputProps = {
+  name: FigureName;
+  money: Money;
+  hint?: string;
+  isInSentence?: boolean;
+  placeholder?: string | undefined;
+};
 
 export function FigureInput({ name, money, ...field }: FigureInputProps) {
   const [order, readOnly] = [useOrder(), useReadOnly()];
@@ -58,21 +53,28 @@ export function FigureInput({ name, money, ...field }: FigureInputProps) {
   );
 }
 
-export function CompanyInputs({ plan, money }: { plan: CostPlan & PlanText; money: Money }) {
+/** Each field says where its figure comes from. */
+export function FigureInputs({
+  title,
+  names,
+  money,
+}: {
+  title: string;
+  names: readonly FigureName[];
+  money: Money;
+}) {
+  const basis = useAnswer('enteredMoney').data?.basis;
   return (
-    <>
-      <div className="cost-inputs" role="group" aria-label="The company">
-        {COMPANY.map((name) => (
-          <FigureInput
-            key={name}
-            name={name}
-            money={money}
-            hint={originOf(name, money[name], plan.basis, money.exchangeRate)}
-            placeholder={name === 'dependencePercent' ? (100 * plan.dependence).toFixed(1) : undefined}
-          />
-        ))}
-      </div>
-      <p>{workingHourText(plan)}</p>
-    </>
+    <fieldset className="amount-fields">
+      <legend>{title}</legend>
+      {names.map((name) => (
+        <FigureInput
+          key={name}
+          name={name}
+          money={money}
+          hint={basis && originOf(name, money[name], basis, money.exchangeRate)}
+        />
+      ))}
+    </fieldset>
   );
 }

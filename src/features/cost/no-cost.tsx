@@ -1,11 +1,13 @@
 /** What stands in the place of the comparison while there is none. */
+import type { Designs } from '../../client/use-designs.ts';
+import { HIDDEN } from '../../domain/hidden.ts';
 import { progressText } from '../../domain/money/plan-text.ts';
 import { EmptyState } from '../../ui/controls/empty-state.tsx';
 import { ProgressBar } from '../../ui/controls/progress-bar.tsx';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
-import type { CostRun } from './use-cost-plan.ts';
 
-export function CostProgress({ run: { isBusy, progress } }: { run: CostRun }) {
+export function CostProgress({ run: { isBusy, decision } }: { run: Designs }) {
+  const progress = decision?.isComplete === false && decision;
   return (
     isBusy && (
       <ProgressBar
@@ -17,7 +19,11 @@ export function CostProgress({ run: { isBusy, progress } }: { run: CostRun }) {
   );
 }
 
-export function NoCost({ run: { error, retry, isEmpty }, goTo }: Pick<ViewProps, 'goTo'> & { run: CostRun }) {
+export function NoCost({
+  run: { error, retry, isEmpty, isVeiled },
+  goTo,
+}: Pick<ViewProps, 'goTo'> & { run: Designs }) {
+  if (isVeiled) return <EmptyState icon="chart" title={HIDDEN.short} />;
   if (error)
     return (
       <EmptyState

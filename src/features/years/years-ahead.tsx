@@ -1,4 +1,4 @@
-/** Years ahead: what a thousand years of ordinary failures do to the open datacenter. A fold of the page Cost. */
+/** Years ahead: what a thousand years of ordinary failures do to the open datacenter. A part of Averages in Cost. */
 import { HIDDEN } from '../../domain/hidden.ts';
 import { USUAL_YEARS, type Outlook, type PlayYears } from '../../domain/years/outlook.ts';
 import { failuresText, largestCauses, notesOf, SERVICE_COLUMNS } from '../../domain/years/outlook-text.ts';
@@ -9,14 +9,15 @@ import { useDatacenter } from '../../store/hooks.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import { ProgressBar } from '../../ui/controls/progress-bar.tsx';
 import { useYears } from './use-years.ts';
+import { TARGETS_COMMAND } from '../../domain/stored-targets.ts';
 import '../../ui/controls/plain-table.css';
 import './years.css';
 
 const YEARS = `${formatCount(USUAL_YEARS)} years`;
 
-/** Changes with every action but a fault or its repair, and with the datacenter that is open. */
+/** Changes with every action but a target, a fault or its repair, and with the datacenter that is open. */
 const designOf = ({ datacenter, branch, facts }: DatacenterState): string =>
-  `${datacenter?.run} ${branch} ${facts.findLast(({ kind }) => kind === 'ordered')?.id}`;
+  `${datacenter?.run} ${branch} ${facts.findLast(({ kind, data }) => kind === 'ordered' && data?.command !== TARGETS_COMMAND)?.id}`;
 
 const alignOf = (column: number) =>
   column > 0 && column < SERVICE_COLUMNS.length - 1 ? 'ui-numeric' : undefined;

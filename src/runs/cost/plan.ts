@@ -12,9 +12,10 @@ import {
   pricesOf,
   type Company,
   type DesignCosts,
+  type DesignPrices,
   type PlayedDesign,
 } from '../../domain/money/plan.ts';
-import type { CostAnswer, FirstPrices, PlanProgress } from '../../domain/money/planning.ts';
+import type { CostAnswer, PlanProgress } from '../../domain/money/planning.ts';
 import type { MemberId } from '../../domain/services/service.ts';
 import { HOUR } from '../../domain/units.ts';
 import { can } from '../../domain/versions.ts';
@@ -151,7 +152,10 @@ const designsBeside = (world: World, open: Design): Design[] => [
 ];
 
 /** The prices of all designs, which need no simulation; null without virtual machines. */
-export const pricesIn = (world: World, part?: Part): FirstPrices['prices'] | null => {
+export const pricesIn = (
+  world: World,
+  part?: Part,
+): (DesignPrices & Pick<CostPlan, 'workloads' | 'hourFrom'>) | null => {
   const open = openDesign(world, part);
   if (open.workloads.length === 0) return null;
   const pricing = { money: moneyIn(world), basis: basisOf(world.money, versionIn(world)) };

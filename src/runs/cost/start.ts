@@ -1,22 +1,21 @@
 /** Compares designs for a window or the API. One worker is enough: more would take longer to start than they save. */
-import type { CostAnswer, PlanAnswer, PlanCost } from '../../domain/money/planning.ts';
+import type { CostAnswer, PlanCost } from '../../domain/money/planning.ts';
 import { runPool } from '../../threads/pool.ts';
 import { onAllProcessors, type StartWorker } from '../../threads/workers.ts';
 import type { Answer, Question } from './serve.ts';
 
 const planCostWith =
   (start: StartWorker<Question, Answer>): PlanCost =>
-  (state, { onProgress, onPrices, earlier, signal }) => {
-    let found: PlanAnswer | null = null;
+  (state, { onProgress, signal }) => {
+    let found: CostAnswer | null = null;
     return runPool(
-      { start, count: 1, job: { state, earlier }, signal },
+      { start, count: 1, job: { state }, signal },
       {
         receive: (answer, from, send) => {
           if ('plan' in answer) found = answer;
           else {
             send(from, 'more');
-            if ('prices' in answer) onPrices?.(answer);
-            else onProgress(answer);
+            onProgress(answer);
           }
           return found !== null;
         },

@@ -7,6 +7,7 @@ import { ROW_LABELS, ROWS, type Row, type TargetName } from '../../domain/target
 import { DesignName, DesignPrice, DesignResult, priceLabel } from './design-parts.tsx';
 
 export type DesignControls = {
+  title: string;
   /** Above the targets, or in the place of the rows while there are none. */
   presets: ReactNode;
   target: (name: TargetName) => ReactNode;
@@ -79,7 +80,7 @@ export function DesignTable({ decision, controls }: DesignTableProps) {
           <td>
             {targets && (
               <div className="design-corner">
-                <b>{controls ? 'Your targets' : 'Targets'}</b>
+                <b>{controls?.title ?? 'Targets'}</b>
                 {controls?.presets}
                 <Target
                   label={TARGET_LABELS.lostWorkMinutes}

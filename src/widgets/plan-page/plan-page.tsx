@@ -55,10 +55,10 @@ export function PlanPage({ title, onReport, more, status, children }: PlanPagePr
   );
 }
 
-type PlanHeadlineProps = { sentence: string; children?: ReactNode };
+type PlanHeadlineProps = { sentence: string; button?: ReactNode; children?: ReactNode };
 
 /** The answer in one line, and `children` in a quiet one below it. It keeps room for both. */
-export function PlanHeadline({ sentence, children }: PlanHeadlineProps) {
+export function PlanHeadline({ sentence, button, children }: PlanHeadlineProps) {
   const heading = useRef<HTMLHeadingElement>(null);
   // The button that led to this answer, in the import or on this page, may have left with the focus.
   useEffect(() => {
@@ -71,6 +71,7 @@ export function PlanHeadline({ sentence, children }: PlanHeadlineProps) {
         {sentence}
       </h3>
       <p>{children}</p>
+      {button}
     </div>
   );
 }

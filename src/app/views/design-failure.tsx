@@ -1,0 +1,24 @@
+/** A cell of Cost on the Map: its failure, played on a copy of its design. */
+import { useQuery } from '@tanstack/react-query';
+import { FailureDialog } from '../../features/compare/failure-dialog.tsx';
+import type { ShownFailure } from '../../features/cost/cell-dialog.tsx';
+import { WatchedMap } from '../../features/map/watched-map.tsx';
+import { jobOfDesign } from '../../runs/designs/start.ts';
+import { startWatching } from '../../runs/weak-points/watch/start.ts';
+import { Part } from '../../ui/loading/part.tsx';
+
+export function DesignFailure({ job, design, result, ...shown }: ShownFailure) {
+  const { data } = useQuery({
+    queryKey: ['design', design.id],
+    queryFn: () => jobOfDesign(job, design.source),
+    staleTime: 'static',
+    gcTime: 0,
+    throwOnError: true,
+  });
+  const map = (
+    <Part name="The Map">
+      <WatchedMap cluster={shown.failure.cluster} />
+    </Part>
+  );
+  return data && <FailureDialog {...shown} job={data} ofCost={result} start={startWatching} map={map} />;
+}

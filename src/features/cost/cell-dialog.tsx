@@ -1,0 +1,63 @@
+/** What a click on a cell shows: its result in a sentence, with its failure on the Map if the design can have one. */
+import type { ReactNode } from 'react';
+import { FIGURES } from '../../domain/money/figures.ts';
+import { downtimeText, timeText } from '../../domain/targets/cell-text.ts';
+import type { Column } from '../../domain/targets/recommend.ts';
+import { rowOf, type Candidate, type Outcome } from '../../domain/targets/table.ts';
+import { ROW_LABELS } from '../../domain/targets/targets.ts';
+import type { WeakPointsJob } from '../../domain/weak-points/analysis.ts';
+import { formatCount, formatQuantity } from '../../format/format.ts';
+import { Button } from '../../ui/controls/button.tsx';
+import { LinkButton } from '../../ui/controls/link-button.tsx';
+import { Dialog } from '../../ui/layout/dialog.tsx';
+import type { Compared } from './compared.ts';
+
+/** `job` is that of the open datacenter. */
+export type ShownFailure = NonNullable<Outcome['shown']> & {
+  job: WeakPointsJob;
+  design: Candidate;
+  result: ReactNode;
+  onClose: () => void;
+};
+
+export type ChosenCell = Pick<Compared, 'job' | 'money'> & { column: Column; outcome: Outcome };
+
+type CellDialogProps = ChosenCell & {
+  draw: (shown: ShownFailure) => ReactNode;
+  onAssumptions: () => void;
+  onClose: () => void;
+};
+
+const resultText = (outcome: Outcome): string => {
+  const { downtimeMs, machines, note } = outcome;
+  const cause = note ? ` (${note})` : '';
+  if (downtimeMs === null) return `the result is unknown${cause}`;
+  if (downtimeMs === 0) return `no virtual machine goes down${cause}`;
+  return `${formatQuantity(machines, 'virtual machine')} down for up to ${downtimeText(outcome, 'about ')}${cause}`;
+};
+
+export function CellDialog({ job, money, column, outcome, draw, onAssumptions, onClose }: CellDialogProps) {
+  const { shown, assumed, lostWorkMs, kind } = outcome;
+  const result = (
+    <>
+      <strong>
+        {column.name}: {resultText(outcome)}.
+      </strong>
+      {lostWorkMs > 0 && ` Up to ${timeText(lostWorkMs)} of saved work is lost.`}
+      {assumed.map((name) => ` ${FIGURES[name].label}: ${formatCount(money[name])}.`)}{' '}
+      {assumed.length > 0 && <LinkButton onClick={onAssumptions}>Change the assumed times</LinkButton>}
+    </>
+  );
+  if (shown) return draw({ ...shown, job, design: column.design, result, onClose });
+  return (
+    <Dialog
+      title={ROW_LABELS[rowOf(kind)]}
+      topic="Cost"
+      open
+      onClose={onClose}
+      buttons={<Button onClick={onClose}>Back to Cost</Button>}
+    >
+      <p>{result}</p>
+    </Dialog>
+  );
+}

@@ -1,0 +1,60 @@
+/** The table of Cost in one column: the recommended design first, then the targets, then the other designs. */
+import { TARGET_LABELS } from '../../domain/stored-targets.ts';
+import type { Column, Recommendation } from '../../domain/targets/recommend.ts';
+import { ROW_LABELS, ROWS, TARGET_NAMES } from '../../domain/targets/targets.ts';
+import {
+  DesignName,
+  DesignPrice,
+  DesignResult,
+  priceLabel,
+} from '../../widgets/design-table/design-parts.tsx';
+import type { DesignControls } from '../../widgets/design-table/design-table.tsx';
+
+type CardsProps = { decision: Recommendation; controls: DesignControls };
+
+function Card({ column, decision, controls }: CardsProps & { column: Column }) {
+  return (
+    <article
+      className="cost-card"
+      aria-label={column.name}
+      data-best={column === decision.recommended || undefined}
+    >
+      <DesignName column={column} caption={controls.caption(column)} />
+      <div>
+        {priceLabel(decision)}
+        <DesignPrice column={column} decision={decision} />
+      </div>
+      {decision.targets &&
+        ROWS.map((row) => (
+          <div key={row} role="group" aria-label={ROW_LABELS[row]}>
+            {ROW_LABELS[row]}
+            <DesignResult cell={column.cells[row]} onClick={() => controls.onShow(column, row)} />
+          </div>
+        ))}
+    </article>
+  );
+}
+
+export function DesignCards(props: CardsProps) {
+  const {
+    decision: { columns, recommended, closest, targets },
+    controls,
+  } = props;
+  const first = recommended ?? closest;
+  return (
+    <div className="cost-cards">
+      {first && <Card column={first} {...props} />}
+      <div className="design-corner">
+        {targets && <b>{controls.title}</b>}
+        {controls.presets}
+        {targets &&
+          TARGET_NAMES.map((name) => (
+            <div key={name} className="design-target">
+              {TARGET_LABELS[name]} {controls.target(name)}
+            </div>
+          ))}
+      </div>
+      {columns.map((column) => column !== first && <Card key={column.key} column={column} {...props} />)}
+    </div>
+  );
+}

@@ -1,0 +1,47 @@
+/** The line below the table, which prices the worst outage that remains. */
+import { roughText } from '../../domain/money/amount-text.ts';
+import { WHOSE_HOUR } from '../../domain/money/hour-text.ts';
+import { worstOutage } from '../../domain/targets/text.ts';
+import { formatCount } from '../../format/format.ts';
+import type { Compared } from './compared.ts';
+import { FigureInput } from './figure-inputs.tsx';
+
+function Outage({ decision, workingHour }: Compared) {
+  const { recommended, closest, yours, isComplete, currency } = decision;
+  if (!isComplete) return 'the worst outage costs …';
+  const column = recommended ?? closest ?? yours;
+  const [worst, whose] = [
+    worstOutage(column, workingHour),
+    recommended ? '' : ` with ${column.design.phrase}`,
+  ];
+  if (!worst) return `no outage is known${whose}.`;
+  return (
+    <>
+      {worst.phrase} costs{' '}
+      <b>
+        {worst.outcome.assumed.length > 0 && '~'}
+        {roughText(worst.cost, currency)}
+      </b>
+      {whose}.
+    </>
+  );
+}
+
+export function OutageLine(run: Compared) {
+  const { money, workingHour, hourFrom, decision } = run;
+  return (
+    <div className="cost-outage">
+      <div>
+        At {money.currency}
+        <FigureInput
+          name="costOfWorkingHour"
+          money={money}
+          isInSentence
+          placeholder={formatCount(workingHour)}
+        />{' '}
+        a working hour{hourFrom !== 'entered' && ` (${WHOSE_HOUR.assumed})`}, <Outage {...run} />
+      </div>
+      <small className="cost-assumed">{decision.isRepaired && 'With all faults repaired. '}~ assumed</small>
+    </div>
+  );
+}

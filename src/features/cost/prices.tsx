@@ -1,0 +1,64 @@
+/** The fold Prices: what each column costs now and in each year, and the licenses on other platforms. */
+import { amountText } from '../../domain/money/amount-text.ts';
+import { termText } from '../../domain/money/plan-text.ts';
+import type { CostPlan } from '../../domain/money/plan.ts';
+import type { Recommendation } from '../../domain/targets/recommend.ts';
+import type { Bill, BillLine } from '../../domain/targets/table.ts';
+import { sumOf } from '../../format/numbers.ts';
+import { priceLabel } from '../../widgets/design-table/design-parts.tsx';
+import { FigureTable, type FigureRow } from './figure-table.tsx';
+
+const LINES: Record<BillLine['key'], string> = {
+  hosts: 'Hosts',
+  storage: 'Storage',
+  network: 'Network',
+  licenses: 'Licenses',
+  setup: 'Setup and migration',
+  subscription: 'Subscriptions',
+  support: 'Hardware support',
+  running: 'Power, rooms and administration',
+};
+
+export function Bills({ decision }: { decision: Recommendation }) {
+  const { columns, currency } = decision;
+  const row = (label: string, amountOf: (bill: Bill) => number, isSum = true): FigureRow => ({
+    label,
+    isSum,
+    cells: columns.map(({ bill }) => amountText(amountOf(bill), currency)),
+  });
+  const parts = (when: 'now' | 'perYear') =>
+    Object.entries(LINES).flatMap(([key, label]) => {
+      const amountOf = ({ lines }: Bill) => sumOf(lines, (line) => (line.key === key ? line[when] : 0));
+      return columns.some(({ bill }) => amountOf(bill) !== 0)
+        ? row(when === 'now' ? label : `${label}, a year`, amountOf, false)
+        : [];
+    });
+  const rows = [
+    ...parts('now'),
+    row('Due now', ({ now }) => now),
+    ...parts('perYear'),
+    row('Each year', ({ perYear }) => perYear),
+    row(priceLabel(decision), ({ total }) => total),
+  ];
+  return <FigureTable title="Parts of the price" heads={columns.map(({ name }) => name)} rows={rows} />;
+}
+
+/** Only the prices of 2025 have other platforms. */
+export function Platforms({ plan }: { plan: CostPlan }) {
+  const rows = plan.platforms.map(({ name, licenses, isInUse }) => ({
+    label: name,
+    cells: [amountText(licenses, plan.currency)],
+    isSum: isInUse,
+  }));
+  return (
+    rows.length > 0 && (
+      <>
+        <FigureTable title="New licenses for your hosts" heads={[`In ${termText(plan)}`]} rows={rows} />
+        <p className="cost-assumed">
+          List prices without a quote, with the licenses of Windows guests. VMware’s prices may be off by a
+          third or more.
+        </p>
+      </>
+    )
+  );
+}

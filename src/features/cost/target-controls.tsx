@@ -1,0 +1,102 @@
+/** The controls that set targets. Each choice is one action, and so one Undo. */
+import { useState } from 'react';
+import { useOrder } from '../../client/order.tsx';
+import { TARGET_LABELS, type TargetsChange } from '../../domain/stored-targets.ts';
+import { targetText } from '../../domain/targets/cell-text.ts';
+import {
+  PRESET_NAMES,
+  presetOf,
+  PRESETS,
+  TARGET_NAMES,
+  TARGET_STEPS,
+  type TargetName,
+  type Targets,
+} from '../../domain/targets/targets.ts';
+import { useReadOnly } from '../../store/rows.ts';
+
+/** Shows a choice before the datacenter has it, so that the next arrow key continues from there. */
+const useChosen = <T,>(present: T, changeOf: (value: T) => TargetsChange) => {
+  const [order, readOnly] = [useOrder(), useReadOnly()];
+  const [sent, setSent] = useState<{ value: T } | null>(null);
+  if (sent?.value === present) setSent(null);
+  const choose = (value: T) => {
+    setSent({ value });
+    void order('setTargets', changeOf(value)).then((isAccepted) => isAccepted || setSent(null));
+  };
+  return [
+    sent ? sent.value : present,
+    choose,
+    { disabled: readOnly !== undefined, title: readOnly },
+  ] as const;
+};
+
+const SHORT_LABELS: Record<TargetName, string> = {
+  hostMinutes: 'Host or switch',
+  storageMinutes: 'Storage',
+  siteMinutes: 'Site',
+  patchingMinutes: 'Patching',
+  lostWorkMinutes: 'Work lost',
+};
+
+/** Without targets, each preset is a card that lists its own. */
+export function Presets({ targets }: { targets: Targets | null }) {
+  const [chosen, choose, state] = useChosen(
+    targets && presetOf(targets),
+    (preset) => PRESETS[preset!].targets,
+  );
+  return (
+    <div className="cost-presets" data-form={targets ? 'row' : 'cards'} role="group" aria-label="Presets">
+      {PRESET_NAMES.map((preset) => (
+        <button
+          key={preset}
+          type="button"
+          {...state}
+          aria-pressed={preset === chosen}
+          onClick={() => preset !== chosen && choose(preset)}
+        >
+          <strong>{PRESETS[preset].label}</strong>{' '}
+          {!targets && (
+            <>
+              <small>{PRESETS[preset].summary}</small>
+              {TARGET_NAMES.map((name) => (
+                <span key={name}>
+                  {SHORT_LABELS[name]} <b>{targetText(PRESETS[preset].targets[name])}</b>
+                </span>
+              ))}
+            </>
+          )}
+        </button>
+      ))}
+    </div>
+  );
+}
+
+export function TargetSelect({ name, minutes }: { name: TargetName; minutes: number | null }) {
+  const [chosen, choose, state] = useChosen(minutes, (value) => ({ [name]: value }));
+  const steps = [...new Set([...TARGET_STEPS, minutes ?? 0])].toSorted((a, b) => a - b);
+  return (
+    <select
+      className="cost-target"
+      aria-label={TARGET_LABELS[name]}
+      {...state}
+      value={chosen ?? ''}
+      onChange={({ target }) => choose(target.value === '' ? null : Number(target.value))}
+    >
+      {[...steps, null].map((step) => (
+        <option key={step ?? ''} value={step ?? ''}>
+          {targetText(step)}
+        </option>
+      ))}
+    </select>
+  );
+}
+
+export function AlreadyOwned({ isOwned }: { isOwned: boolean }) {
+  const [chosen, choose, state] = useChosen(isOwned, (alreadyOwned) => ({ alreadyOwned }));
+  return (
+    <label className="cost-owned">
+      <input type="checkbox" {...state} checked={chosen} onChange={({ target }) => choose(target.checked)} />
+      Already owned
+    </label>
+  );
+}

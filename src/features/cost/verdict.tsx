@@ -1,0 +1,79 @@
+/** The top of Cost: the recommendation, and the one step that follows from it. */
+import { useReplacement } from '../../client/commands.ts';
+import { useOrder } from '../../client/order.tsx';
+import type { Scenario } from '../../domain/scenario.ts';
+import type { Source } from '../../domain/targets/table.ts';
+import { attainableText, verdictOf } from '../../domain/targets/text.ts';
+import { useReadOnly } from '../../store/rows.ts';
+import { Button } from '../../ui/controls/button.tsx';
+import { LinkButton } from '../../ui/controls/link-button.tsx';
+import { useNotify } from '../../ui/layout/notices.tsx';
+import { PlanHeadline } from '../../widgets/plan-page/plan-page.tsx';
+import type { Compared } from './compared.ts';
+
+type OtherDesign = Exclude<Source, { kind: 'open' }>;
+
+/** Rejects with the reason if nothing was opened. */
+export type OpenDesign = (source: OtherDesign) => Promise<unknown>;
+
+/** Targets and the cost of an hour may have changed since the design was built. */
+const withWishes = (scenario: Scenario, { decision, targetsAssumed, money }: Compared): Scenario => {
+  const { costOfHour: _average, costOfWorkingHour: _working, ...figures } = scenario.money ?? {};
+  const { costOfHour, costOfWorkingHour } = money;
+  return {
+    ...scenario,
+    money: {
+      ...figures,
+      ...(costOfHour > 0 && { costOfHour }),
+      ...(costOfWorkingHour > 0 && { costOfWorkingHour }),
+    },
+    targets: decision.targets!,
+    targetsAssumed,
+    alreadyOwned: false,
+  };
+};
+
+type VerdictProps = { run: Compared; openDesign: OpenDesign; onQuote: () => void };
+
+export function Verdict({ run, openDesign, onQuote }: VerdictProps) {
+  const [order, notify, readOnly] = [useOrder(), useNotify(), useReadOnly()];
+  const opening = useReplacement(openDesign);
+  const { decision, money } = run;
+  const { recommended, attainable, columns } = decision;
+  const { headline, detail } = verdictOf(decision);
+  const open = (other: OtherDesign) =>
+    void opening
+      .mutateAsync(other.kind === 'new' ? { ...other, scenario: withWishes(other.scenario, run) } : other)
+      .catch(({ message }: Error) =>
+        notify({ kind: 'error', title: 'The design was not opened', text: message }),
+      );
+  const source = recommended?.design.source;
+  const button = source && source.kind !== 'open' && (
+    <Button
+      look="primary"
+      disabled={readOnly !== undefined || opening.isPending || run.isBusy}
+      title={readOnly}
+      onClick={() => open(source)}
+    >
+      Use this design
+    </Button>
+  );
+  return (
+    <div aria-live="polite">
+      <PlanHeadline sentence={headline} button={button}>
+        {detail}{' '}
+        {attainable && !readOnly && (
+          <LinkButton onClick={() => void order('setTargets', attainable)}>
+            {attainableText(decision)}
+          </LinkButton>
+        )}
+        {recommended && columns[0].key === 'stay' && money.renewalQuote === 0 && (
+          <>
+            VMware’s price is our estimate.{' '}
+            <LinkButton onClick={onQuote}>Enter your renewal quote</LinkButton>
+          </>
+        )}
+      </PlanHeadline>
+    </div>
+  );
+}

@@ -1,0 +1,43 @@
+/** The yearly averages decide nothing, so their failures are played only while a fold shows them. */
+import { useQuery } from '@tanstack/react-query';
+import { useState, type ReactNode } from 'react';
+import { useClient } from '../../client/client.tsx';
+import { askCost } from '../../client/cost-plan.ts';
+import { designOf } from '../../client/use-designs.ts';
+import { progressText, type PlanText } from '../../domain/money/plan-text.ts';
+import type { CostPlan } from '../../domain/money/plan.ts';
+import type { PlanCost, PlanProgress } from '../../domain/money/planning.ts';
+import { useDatacenter } from '../../store/hooks.tsx';
+import { ProgressBar } from '../../ui/controls/progress-bar.tsx';
+
+type WithAveragesProps = { planCost: PlanCost; children: (plan: CostPlan & PlanText) => ReactNode };
+
+function Played({ planCost, design, children }: WithAveragesProps & { design: string }) {
+  const { transporter, view, scope } = useClient();
+  const [progress, setProgress] = useState<PlanProgress>();
+  const onProgress = (next: PlanProgress) => setProgress((last) => ({ ...last, ...next }));
+  const { data, error } = useQuery({
+    queryKey: [scope, 'costPlan', design],
+    queryFn: ({ signal }) => askCost({ transporter, view }, planCost, { onProgress, signal }),
+    staleTime: 'static',
+  });
+  if (error) return <p role="alert">The averages could not be calculated. {error.message}</p>;
+  const plan = data ? data.plan : progress?.estimate;
+  return (
+    <>
+      {plan && children(plan)}
+      {!data && (
+        <ProgressBar
+          fraction={progress ? progress.played / progress.of : 0}
+          label="Averages calculated"
+          text={progress ? progressText(progress) : ''}
+        />
+      )}
+    </>
+  );
+}
+
+export function WithAverages(props: WithAveragesProps) {
+  const design = useDatacenter(designOf);
+  return <Played key={design} design={design} {...props} />;
+}

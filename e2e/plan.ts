@@ -11,10 +11,13 @@ const LIMITS = { words: 200, controls: 20 };
 export const countIn = (main: Element) => {
   const isShown = (one: Element): boolean =>
     one.checkVisibility({ checkVisibilityCSS: true }) && one.closest('.ui-visually-hidden') === null;
-  const hidden = [...main.querySelectorAll<HTMLElement>('.ui-visually-hidden, .ui-grid')];
+  const hidden = [...main.querySelectorAll<HTMLElement>('.ui-visually-hidden, .ui-grid, .cost-target')];
   for (const one of hidden) one.style.display = 'none';
+  // The text of a closed list would include the choices that it hides.
+  const chosen = Array.from(main.querySelectorAll('.cost-target :checked'), (one) => one.textContent);
   // A no-break space inside a figure parts words, too. A sign alone, such as a plus, is none.
-  const words = (main as HTMLElement).innerText.split(/\s+/).filter((word) => /[\p{L}\d]/u.test(word));
+  const text = [(main as HTMLElement).innerText, ...chosen].join(' ');
+  const words = text.split(/\s+/).filter((word) => /[\p{L}\d]/u.test(word));
   for (const one of hidden) one.style.display = '';
   const all = main.querySelectorAll<HTMLElement>(
     'button, a[href], input, select, textarea, summary, [role=button], [role=slider], [role=listbox], [role=grid]',
@@ -70,3 +73,15 @@ export const analyzed = (page: Page): Promise<void> =>
     .getByRole('status')
     .filter({ hasText: /failures played\.$/ })
     .waitFor({ state: 'attached' });
+
+/** Waits until Cost has played every design. */
+export const compared = async (page: Page): Promise<void> => {
+  await page.locator('.design-price').first().waitFor();
+  await page.getByRole('progressbar').first().waitFor({ state: 'hidden' });
+};
+
+export const choosePreset = async (page: Page, name: 'Basic' | 'Standard' | 'Critical'): Promise<void> => {
+  await page.getByRole('group', { name: 'Presets' }).getByRole('button', { name }).click();
+  await page.getByLabel('Lost work allowed').waitFor();
+  await compared(page);
+};

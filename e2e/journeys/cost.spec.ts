@@ -1,13 +1,13 @@
-/** One amount on three screens, the page for a finance director, and the figures of a story. */
+/** One amount on three screens, and the way from targets to a design. */
 import { expect, test } from '@playwright/test';
 import { Lab } from '../console.ts';
 import { powerLoss, sample, withOrders } from '../datacenters.ts';
 import { send, VINFO } from '../inventories.ts';
-import { expectWithinLimits } from '../plan.ts';
-import { expectFirstPage, openReport, pagesIn, readyReport } from '../report.ts';
+import { choosePreset, compared, expectWithinLimits } from '../plan.ts';
+import { openReport } from '../report.ts';
 import { Stage } from '../stage.ts';
 
-test('given an outage, then its cost is the same everywhere, and the figures behind it are kept', async ({
+test('given an outage, then its cost is the same everywhere, and targets lead to a design', async ({
   page,
 }) => {
   const lab = await Lab.open(page);
@@ -28,40 +28,55 @@ test('given an outage, then its cost is the same everywhere, and the figures beh
     await stage.press('q');
   });
 
-  await test.step('a typed figure brings a verdict, and a paper with Risks, which begins with one page', async () => {
+  await test.step('a preset brings a recommendation; a target that nothing meets is eased, and undone', async () => {
+    await lab.runFile(sample('reference'), 1_000);
     await lab.show('Cost');
-    await expect(verdict).toContainText('Your four hosts cost');
-    await page.getByLabel('Cost of a working hour').fill('$2m');
-    await page.keyboard.press('Enter');
-    await expect(verdict).toContainText('This cluster pays, but a cluster of two would save more.');
-    await page.getByRole('button', { name: 'Report…' }).first().click();
-    await page.getByRole('button', { name: 'Print report', disabled: false }).waitFor();
-    await expectFirstPage(page);
-    const pages = pagesIn(await page.pdf({ format: 'A4' }));
-    await page.getByRole('checkbox', { name: 'Incident' }).check();
-    await readyReport(page);
-    await expectFirstPage(page);
-    expect(pagesIn(await page.pdf({ format: 'A4' }))).toBeGreaterThan(pages);
-    await page.keyboard.press('Escape');
+    await expect(verdict).toHaveText('How long may your machines be down?');
+    await choosePreset(page, 'Standard');
+    await expect(page.getByText('Recommended')).toBeVisible();
+    const target = page.getByLabel('Downtime allowed if a host or switch fails');
+    await target.selectOption('Zero');
+    await expect(verdict).toHaveText(/^No design survives .* without downtime/);
+    await expect(page.getByText(/^Closest/)).toBeVisible();
+    await expectWithinLimits(page, 'no design');
+    await page.getByRole('button', { name: /^Allow/ }).click();
+    await expect(page.getByText('Recommended')).toBeVisible();
+    await page.keyboard.press('Control+z');
+    await expect(target).toHaveValue('0');
+    await choosePreset(page, 'Standard');
+    await expect(page.getByText('Recommended')).toBeVisible();
   });
 
-  await test.step('stories take the typed figure, change it in the same form, and keep their beat across a reload', async () => {
-    await page.goto('./#/cost?story=ten-workloads-on-one-server&beat=9');
-    const stage = new Stage(page);
-    await expect(stage.sentence).toContainText('The cluster pays');
-    await stage.choose('Change all figures');
-    await page.getByRole('dialog').getByLabel('Cost of a working hour').fill('9.6k');
-    await stage.press('Enter');
-    await expect(stage.sentence).toContainText('The cluster does not pay');
+  await test.step('the keyboard reaches a cell, which plays its failure and leads to its assumed time', async () => {
+    await page.getByLabel('Downtime allowed for patching').focus();
+    for (const key of ['Tab', 'ArrowUp', 'ArrowUp', 'ArrowUp', 'Enter']) await page.keyboard.press(key);
+    const dialog = page.getByRole('dialog');
+    await expect(dialog).toContainText(/down for up to about 9/);
+    await dialog.getByRole('button', { name: 'Go to the end' }).click();
+    await dialog.getByRole('button', { name: 'Change the assumed times' }).click();
+    await page.getByLabel('Server failure, minutes to repair').fill('1200');
+    await page.keyboard.press('Enter');
+    await page.getByRole('button', { name: 'Assumptions' }).click();
+    await expect(page.locator('.design-result').first()).toContainText('~20');
+    await compared(page);
+  });
+
+  await test.step('the design opens with the targets, the cost of an hour and its price, and outlasts a reload', async () => {
+    const hour = page.getByLabel('Cost of a working hour');
+    await hour.fill('20k');
+    await page.keyboard.press('Enter');
+    await expect(hour).toHaveValue('20,000');
+    const price = await page.locator('[data-best] .design-price').innerText();
+    await page.getByRole('button', { name: 'Use this design' }).click();
+    await expect(verdict).toHaveText(/^Your .* the cheapest way/);
     await page.reload();
-    await expect(stage.sentence).toContainText('The cluster does not pay');
-    await stage.choose('Does it pay?');
-    await stage.screen.getByRole('button', { name: 'Does it pay?' }).click();
-    const threshold = /\$[\d,]+/.exec(await stage.sentence.innerText())![0];
-    await stage.press('q');
-    await expect(page).toHaveURL(/#\/cost$/);
-    await expect(page.getByLabel('Cost of a working hour')).toHaveValue('9,600');
-    await expect(page.getByRole('group', { name: 'Break-even' })).toContainText(`Break-even: ${threshold}`);
+    await expect(page.locator('.design-price').last()).toHaveText(price);
+    await expect(hour).toHaveValue('20,000');
+  });
+
+  await test.step('a phone shows the recommended design first', async () => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    await expect(page.getByRole('article').first().getByText('Recommended')).toBeInViewport();
   });
 });
 
@@ -70,29 +85,28 @@ test('given any kind of datacenter, then Cost fits one screen, with few words an
 }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   const lab = await Lab.open(page, '#/cost');
-  const expectFit = async (what: string, headline: RegExp) => {
-    await expect(page.locator('.planning-headline')).toContainText(headline);
-    await expect(page.getByRole('group', { name: 'Break-even' })).toContainText('Yours beats');
-    await expect(page.getByRole('progressbar')).toBeHidden();
+  const expectFit = async (what: string) => {
+    await page.getByText('How long may your machines be down?').waitFor();
+    await compared(page);
+    await expectWithinLimits(page, `${what} without targets`);
+    await choosePreset(page, 'Standard');
     await expectWithinLimits(page, what);
   };
-  await expectFit('the reference', /Your four hosts/);
-  // Each has another number of hosts than the one before, which tells that the page has followed.
-  const others: [string, object, RegExp][] = [
-    ['two nodes', sample('two-node'), /Your two hosts/],
-    ['a pool', sample('hyperconverged'), /Your four hosts/],
-    ['VMware', sample('vmware-beside-hyper-v'), /Your five hosts/],
-    ['replicas', sample('replica'), /Your six hosts.*than one host with a replica/],
-    ['two sites', sample('four-in-two-sites'), /Your four hosts.*more a year, and avoids \$/],
-  ];
-  for (const [what, file, headline] of others) {
-    await lab.runFile(file, 1_000);
-    await expectFit(what, headline);
+  await expectFit('the reference');
+  for (const name of [
+    'two-node',
+    'hyperconverged',
+    'vmware-beside-hyper-v',
+    'replica',
+    'four-in-two-sites',
+  ] as const) {
+    await lab.runFile(sample(name), 1_000);
+    await expectFit(name);
   }
   await send(page, 'drop', VINFO);
   await page.getByRole('button', { name: 'Import and find weak points' }).click();
   await expect(page).toHaveURL(/weak-points/);
   await lab.show('Cost');
-  await page.getByText('Import: partly assumed').waitFor();
-  await expectFit('an import', /Your three hosts/);
+  await expect(page.getByLabel('Already owned')).toBeChecked();
+  await expectFit('an import');
 });

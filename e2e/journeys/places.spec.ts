@@ -39,7 +39,7 @@ const VIEWS: [address: string, key: string, name: string, content: Content][] = 
     'Weak points',
     ({ page }) => page.getByRole('heading', { name: /^Survives the loss of any one host/ }),
   ],
-  ['cost', 'c', 'Cost', ({ page }) => page.getByRole('button', { name: 'Years ahead' })],
+  ['cost', 'c', 'Cost', ({ page }) => page.getByRole('button', { name: 'Averages' })],
   ['assessment', 'a', 'Assessment', ({ page }) => page.getByText('Drop a CSV file')],
   ['overview', '1', 'Overview', view('Overview')],
 ];

@@ -12,7 +12,7 @@ test('given the page Cost, when years are simulated and canceled, then the figur
   await lab.pauseVm('VM-LNX01');
   await page.evaluate(() => (location.hash = '#/cost'));
   const hash = await lab.hash();
-  const years = await openFold(page, 'Years ahead');
+  const years = await openFold(page, 'Averages');
   const workers = () => page.workers().filter((worker) => worker.url().includes('years'));
 
   await test.step('figures appear while all processors work', async () => {
@@ -31,12 +31,12 @@ test('given the page Cost, when years are simulated and canceled, then the figur
   await test.step('the result outlives another view, but not another figure', async () => {
     await lab.show('Overview');
     await page.goBack();
-    await openFold(page, 'Years ahead');
+    await openFold(page, 'Averages');
     await expect(years).toContainText('the average service is');
-    await openFold(page, 'Your figures');
+    await openFold(page, 'Assumptions');
     await page.getByRole('textbox', { name: 'Employees' }).fill('400');
     await page.keyboard.press('Enter');
-    await openFold(page, 'Years ahead');
+    await openFold(page, 'Averages');
     await expect(years.getByRole('status')).toHaveText('The datacenter has changed since the last run.');
   });
 });

@@ -1,16 +1,25 @@
 import { manyMachines } from '../datacenters.ts';
-import { chooseMore, closeFold, openFold } from '../plan.ts';
+import { chooseMore, choosePreset, closeFold, compared, openFold } from '../plan.ts';
 import { Stage } from '../stage.ts';
 import { tour } from './tour.ts';
 
 tour('cost: the page, its figures and the end of a story', async ({ page, lab, look }) => {
   await lab.pause();
   await lab.show('Cost');
-  await page.getByText('Break-even:').waitFor();
+  await compared(page);
+  await look('cost-no-targets');
+  await choosePreset(page, 'Standard');
   await look('cost');
-  for (const fold of ['Your figures', 'All costs', 'Licenses', 'Assumptions']) {
+  await page.getByLabel('Already owned').check();
+  await page.getByText('Yours, unchanged').waitFor();
+  await look('cost-owned');
+  await page.getByLabel('Downtime allowed if a host or switch fails').selectOption('Zero');
+  await page.getByText('Closest.').waitFor();
+  await look('cost-no-design');
+  for (const fold of ['Prices', 'Assumptions', 'Averages']) {
     await openFold(page, fold);
-    await look(`cost-${fold.toLowerCase().replace(' ', '-')}`);
+    await page.getByRole('progressbar').waitFor({ state: 'hidden' });
+    await look(`cost-${fold.toLowerCase()}`);
   }
   await closeFold(page);
   await chooseMore(page, 'Change all figures…');
@@ -19,8 +28,8 @@ tour('cost: the page, its figures and the end of a story', async ({ page, lab, l
   await look('cost-figures');
   await page.getByRole('button', { name: 'Cancel' }).click();
   await lab.runFile(manyMachines(), 1_000);
-  await page.getByText('120 single servers').first().waitFor();
-  await page.getByText('failures played').waitFor({ state: 'hidden' });
+  await page.getByText('How long may').waitFor();
+  await choosePreset(page, 'Critical');
   await look('cost-many');
   await page.goto('./#/cost?story=ten-workloads-on-one-server&beat=9');
   await new Stage(page).screen.getByText('Break-even', { exact: false }).first().waitFor();

@@ -2,7 +2,7 @@ import { test } from '@playwright/test';
 import { QUESTIONS } from '../../src/features/questions/questions.ts';
 import { powerLoss, sample, withOrders } from '../datacenters.ts';
 import { chooseInMenu, showView } from '../phone.ts';
-import { analyzed } from '../plan.ts';
+import { analyzed, choosePreset } from '../plan.ts';
 import { tour } from './tour.ts';
 import { PHONE } from './windows.ts';
 
@@ -25,6 +25,7 @@ tour('phone: views', async ({ page, lab, look }) => {
   for (const view of ['Overview', 'Risks', 'Cost']) {
     await showView(page, view);
     if (view === 'Risks') await analyzed(page);
+    if (view === 'Cost') await choosePreset(page, 'Standard');
     await look(`phone-${view.toLowerCase().replace(' ', '-')}`);
   }
   for (const view of LISTS) {

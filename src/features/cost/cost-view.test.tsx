@@ -1,23 +1,35 @@
 import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/react';
-import { afterEach, expect, it } from 'vitest';
+import { afterEach, expect, it, vi } from 'vitest';
 import { planCost } from '../../runs/cost/start.ts';
+import { playDesigns } from '../../runs/designs/start.ts';
 import { openConsole } from '../faults/testing/console.tsx';
-import { CostSection } from './cost-paper.tsx';
 import { CostView } from './cost-view.tsx';
 
 afterEach(cleanup);
 
 const opened = async () => {
   const console = openConsole({ nodes: 2, vmsPerNode: 2, vm: () => ({ app: 'file-server' }) });
-  console.render(<CostView planCost={planCost} goTo={() => {}} onReport={() => {}} />);
-  await screen.findByRole('heading', { name: /^Your two hosts cost \$/ });
-  return console.engine.world;
+  const play = vi.fn<typeof playDesigns>(playDesigns);
+  const nothing = () => null;
+  console.render(
+    <CostView
+      playDesigns={play}
+      planCost={planCost}
+      years={null}
+      drawFailure={nothing}
+      openDesign={() => Promise.resolve()}
+      goTo={nothing}
+      onReport={nothing}
+    />,
+  );
+  await screen.findByRole('heading', { name: 'How long may your machines be down?' });
+  return { world: console.engine.world, play };
 };
 
 const type = (field: HTMLElement, value: string) => fireEvent.change(field, { target: { value } });
 
-it('given an ambiguous amount, then its field says so and nothing changes; a clear one brings a verdict', async () => {
-  const world = await opened();
+it('given an ambiguous amount, then its field says so and nothing changes; a clear one replaces our assumption', async () => {
+  const { world } = await opened();
   const field = screen.getByLabelText('Cost of a working hour of downtime ($)');
   expect(field).toHaveProperty('value', '');
   type(field, '48.000');
@@ -28,18 +40,18 @@ it('given an ambiguous amount, then its field says so and nothing changes; a cle
   expect(world.money).toBeUndefined();
   type(field, '$480k');
   fireEvent.blur(field);
-  await screen.findByRole('heading', { name: /^The cluster pays/ });
+  await screen.findByText(/a working hour, losing the site costs/);
   expect(world.money).toEqual({ costOfWorkingHour: 480_000 });
   await waitFor(() => expect(field).toHaveProperty('value', '480,000'));
   type(field, '');
   fireEvent.blur(field);
-  await screen.findByRole('heading', { name: /^Your two hosts cost/ });
+  await screen.findByText(/a working hour \(our assumption\)/);
   expect(world.money).toEqual({});
 });
 
 it('given all figures, when the currency and a price change, then defaults are converted and one action keeps both', async () => {
-  const world = await opened();
-  fireEvent.click(screen.getByRole('button', { name: 'Your figures' }));
+  const { world } = await opened();
+  fireEvent.click(screen.getByRole('button', { name: 'Assumptions' }));
   fireEvent.click(await screen.findByRole('button', { name: 'Change all figures…' }));
   const dialog = within(await screen.findByRole('dialog'));
   type(dialog.getByRole('textbox', { name: 'Currency' }), '€');
@@ -53,23 +65,37 @@ it('given all figures, when the currency and a price change, then defaults are c
   expect(dialog.getByRole('alert').textContent).toContain('cannot be negative');
   type(dialog.getByLabelText('iSCSI switch (€)'), '1.200,50');
   fireEvent.click(dialog.getByText('Use these figures'));
-  await screen.findByText(/^Your two hosts cost €[\d,]+ over/);
+  await screen.findAllByText(/^€[\d,]+$/);
   expect(world.money).toEqual({ currency: '€', exchangeRate: 0.5, ethernetSwitch: 1_200.5 });
 });
 
-it('given 2025, then the section of the Report has the costs, only the prices in use with their origin and rates, and no control', async () => {
-  const console = openConsole({ nodes: 2, vmsPerNode: 1, os: '2025' });
-  console.render(<CostSection planCost={planCost} goTo={() => {}} onReady={() => {}} />);
-  const paper = await screen.findByRole('article');
-  const parts = [
-    /Equipment2 hosts with 32 GB, 1 array/,
-    /Datacenter, 16 cores\$6,771At second hand from Microsoft’s price list, 2025/,
-    /Server failure0\.05 per host9 hOur estimate/,
-    /Unplanned downtime a year, per service.*Planned restarts a year, per virtual machineNone2 h/,
-    /four-hour contract costs 10 %/,
-  ];
-  expect(parts.filter((part) => !part.test(paper.textContent))).toEqual([]);
-  // No design has a single controller, or hard disks in a pool.
-  expect(paper.textContent).not.toMatch(/only controller|Hard disk failure/);
-  expect(paper.querySelector('input, button')).toBeNull();
+it('given a recommendation, when a target, the ownership and the cost of an hour change, then nothing is played again', async () => {
+  const { world, play } = await opened();
+  expect(screen.queryByText('Recommended')).toBeNull();
+  fireEvent.click(screen.getByText('Basic'));
+  await screen.findByText('Recommended');
+  type(screen.getByLabelText('Downtime allowed if a host or switch fails'), '0');
+  await screen.findByRole('heading', { name: /^No design/ });
+  expect(screen.queryByText(/Recommended|Use this design/)).toBeNull();
+  fireEvent.click(screen.getByLabelText('Already owned'));
+  await screen.findByText('Yours, unchanged');
+  const hour = screen.getByLabelText('Cost of a working hour of downtime ($)');
+  type(hour, '5000');
+  fireEvent.blur(hour);
+  await screen.findByText(/a working hour, /);
+  fireEvent.click(screen.getByText(/^Allow /));
+  await screen.findByText('Recommended');
+  expect(world.targets).toMatchObject({ storageMinutes: 1_440, siteMinutes: null });
+  expect(play).toHaveBeenCalledOnce();
+});
+
+it('given the fold Averages, then its break-even follows from the price and the hours in the same sentence', async () => {
+  await opened();
+  fireEvent.click(screen.getByText('Averages'));
+  const { textContent } = await screen.findByText(/Break-even:/);
+  const [extra, hours, even] = textContent
+    .replaceAll(',', '')
+    .match(/\d[\d.]*/g)!
+    .map(Number);
+  expect(extra / hours / even).toBeCloseTo(1, 1);
 });

@@ -6,7 +6,7 @@ export const WINDOW_SYNONYMS: Partial<Record<string, string>> = {
   open: 'my datacenters, sample datacenters, open file, load, upload, recent, rename datacenter, delete datacenter, examples, demo, templates, another datacenter',
   save: 'export, download, backup, save datacenter',
   'weak-points': 'weak points, plan',
-  cost: 'money, prices, currency, cost figures, break-even, years ahead',
+  cost: 'money, prices, currency, cost figures, break-even, years ahead, recommendation, averages',
   assessment: 'baseline, consolidation, physical servers, candidates, sizing, excel, spreadsheet',
   share: 'copy link, save with neutral names, url, permalink, anonymize',
   report: 'incident report, postmortem, pdf, markdown, print, print the report',

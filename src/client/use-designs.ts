@@ -5,6 +5,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { useEffect, useMemo, useSyncExternalStore } from 'react';
 import type { View } from '../api/contract/query.ts';
+import type { OwnMoney } from '../domain/money/money.ts';
 import { TARGETS_COMMAND } from '../domain/stored-targets.ts';
 import { recommend } from '../domain/targets/recommend.ts';
 import type { DesignTable, PlayDesigns } from '../domain/targets/table.ts';
@@ -39,15 +40,20 @@ export const designOf = ({ facts, names }: DatacenterState): string =>
 
 type Action = { name: string; args: object };
 
-const isAppliedAfterwards = ({ name, args }: Action): boolean =>
-  name === 'setTargets' || (name === 'configureMoney' && Object.keys(args).join() === 'costOfWorkingHour');
+/** Beside fixed amounts of virtual machines, an outage does not cost in proportion to the hour. */
+const isAppliedAfterwards = (
+  { name, args }: Action,
+  { money }: { version: number; money?: OwnMoney },
+): boolean =>
+  name === 'setTargets' ||
+  (name === 'configureMoney' && Object.keys(args).join() === 'costOfWorkingHour' && !money?.perHour);
 
 /** What a table follows from. Unlike the scope of an answer, it outlasts the Undo of a target. */
 const inputsOf = ({ saved }: WeakPointsJob, { datacenter, tables }: DatacenterState): string =>
   JSON.stringify([
     datacenter?.run,
     [tables.hosts.size, tables.vms.size, tables.clusters.size, tables.luns.size],
-    (saved.actions as Action[]).filter((action) => !isAppliedAfterwards(action)),
+    (saved.actions as Action[]).filter((action) => !isAppliedAfterwards(action, saved.state)),
   ]);
 
 type Asked = { job: WeakPointsJob; inputs: string; datacenter: number | undefined };

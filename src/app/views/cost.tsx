@@ -15,6 +15,7 @@ import type { FilesLater } from '../datacenters/files-later.ts';
 loadLater(() => import('../../runs/designs/serve.ts'));
 loadLater(() => import('../../runs/cost/serve.ts'));
 loadLater(() => import('../../runs/years/serve.ts'));
+loadLater(async () => playDesigns.prepare());
 
 const DesignFailure = later(async () => (await import('./design-failure.tsx')).DesignFailure);
 

@@ -32,6 +32,7 @@ export function Assumptions({ decision, money, job, targetsAssumed }: Compared) 
       : '',
     'A cell shows the virtual machine that is down longest, in the worst single failure of its row.',
     ...caveatsOf(decision),
+    ...(decision.leftOut ?? []).map((reason) => `A usual design is left out. ${reason}`),
     'Prices are before tax. They leave out applications, client access licenses and the office network.',
   ];
   return (

@@ -32,6 +32,8 @@ const resultText = (outcome: Outcome): string => {
   const { downtimeMs, machines, note } = outcome;
   const cause = note ? ` (${note})` : '';
   if (downtimeMs === null) return `the result is unknown${cause}`;
+  if (outcome.overload)
+    return `the virtual machines restart, but overload the processors for ${downtimeText(outcome, 'about ')}${cause}`;
   if (downtimeMs === 0) return `no virtual machine goes down${cause}`;
   return `${formatQuantity(machines, 'virtual machine')} down for up to ${downtimeText(outcome, 'about ')}${cause}`;
 };

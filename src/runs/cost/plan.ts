@@ -11,6 +11,7 @@ import {
   planOf,
   pricesOf,
   type Company,
+  type CostPlan,
   type DesignCosts,
   type DesignPrices,
   type PlayedDesign,

@@ -18,7 +18,7 @@ const QUIET_TURNS = 4;
 
 /** The signs of work that is no request. */
 const AT_WORK =
-  '[aria-label^="Running the history"], [aria-label="Progress of the analysis"], .risks-price[aria-busy=true]';
+  '[aria-label^="Running the history"], [aria-label="Progress of the analysis"], [aria-label="Failures played"], .risks-price[aria-busy=true]';
 
 /** Gives lists, pictures and charts room to be drawn, and each test an empty browser. */
 export const setUpPage = () => {

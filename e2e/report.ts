@@ -54,20 +54,20 @@ const collisionsIn = (part: Element): string[] => {
   );
 };
 
-/** The summary fits one page with its picture, none of its texts collide, and all of Risks and Cost is readable. */
-export const expectFirstPage = async (page: Page): Promise<void> => {
+/** Each sheet of the decision fits one page, none of its texts collide, and all are readable. */
+export const expectPaper = async (page: Page, pages: number): Promise<void> => {
   const window = page.viewportSize()!;
   await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
   await page.setViewportSize(PAPER);
   await page.emulateMedia({ media: 'print' });
-  const summary = page.getByRole('article', { name: 'Summary' });
-  expect((await summary.boundingBox())!.height).toBeLessThanOrEqual(PAPER.height);
-  await expect(summary.getByRole('group', { name: /^Picture of/ }).first()).toBeVisible();
-  expect(await page.locator('.report-first, .report-page').evaluateAll(unreadableIn)).toEqual([]);
-  expect(await summary.evaluate(collisionsIn)).toEqual([]);
-  // Only a real print shows that a table outgrows a grid around it, and then lies under what follows.
-  for (const table of await summary.getByRole('table').all())
-    await expect(table.locator('..')).toHaveCSS('display', 'block');
+  expect(await page.locator('.report-page').evaluateAll(unreadableIn)).toEqual([]);
+  for (const sheet of await page.locator('.decision').all()) {
+    expect((await sheet.boundingBox())!.height).toBeLessThanOrEqual(PAPER.height);
+    expect(await sheet.evaluate(collisionsIn)).toEqual([]);
+  }
+  for (const text of await page.getByRole('article', { name: 'Decision' }).allInnerTexts())
+    expect(text.split(/\s+/).length).toBeLessThanOrEqual(325);
+  for (const format of ['A4', 'Letter']) expect(pagesIn(await page.pdf({ format }))).toBe(pages);
   await page.emulateMedia({ media: null });
   await page.setViewportSize(window);
 };

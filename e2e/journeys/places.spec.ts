@@ -213,10 +213,11 @@ test('given a first visit, then the frame is quiet, and its controls come when t
     ]);
     await page.getByRole('button', { name: 'Report…' }).first().click();
     const report = dialog('Report')(lab);
-    for (const name of ['Risks', 'Cost']) await expect(report.getByRole('checkbox', { name })).toBeChecked();
-    for (const name of ['Incident', 'Validation']) await report.getByRole('checkbox', { name }).check();
+    await expect(report.getByRole('checkbox', { name: 'Decision' })).toBeChecked();
+    for (const name of ['Incident', 'All failures', 'Validation'])
+      await report.getByRole('checkbox', { name }).check();
     await report.getByRole('button', { name: 'Print report', disabled: false }).waitFor();
-    await expect(report.getByRole('article')).toHaveCount(5);
+    await expect(report.getByRole('article')).toHaveCount(4);
     await report.getByRole('button', { name: 'Validation warnings of HVCLUSTER01' }).click();
     await expect(validation(lab)).toBeVisible();
     await expect(page.getByRole('checkbox', { name: 'Show only findings' })).toBeChecked();

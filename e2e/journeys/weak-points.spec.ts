@@ -6,7 +6,7 @@ import { axeFindings } from '../axe.ts';
 import { Lab } from '../console.ts';
 import { sample } from '../datacenters.ts';
 import { importWeak } from '../inventories.ts';
-import { analyzed, expectWithinLimits, openFold } from '../plan.ts';
+import { analyzed, choosePreset, expectWithinLimits, openFold } from '../plan.ts';
 
 test('given an imported datacenter, when its weak points are watched and it is sent, then it stays as it was', async ({
   page,
@@ -141,24 +141,23 @@ test('given each kind of design, then Risks stays within its limits, and a fix i
     await expect(page.getByRole('heading', { name: /^Survives the loss of any one host/ })).toBeVisible();
   });
 
-  await test.step('a pool gets a replica site, which Cost shows beside the earlier design', async () => {
+  await test.step('a pool gets a replica site, and new targets outdate no result', async () => {
     await lab.show('Overview');
     await lab.runFile(sample('hyperconverged'), 1_000);
     await lab.show('Risks');
     await tiles.filter({ hasText: 'Fix: a replica site' }).click();
-    await expect(card).toContainText(/The failover is manual.*Costs \$[\d,]+ over three years\. Saves/);
+    await expect(card).toContainText(/The failover is manual.*Costs \$[\d,]+ over three years\./);
     await card.getByRole('button', { name: 'Compare' }).click();
+    const fixed = page.getByRole('region', { name: /^Right/ });
+    await expect(fixed.locator('[data-host]', { hasText: 'HVREPLICA01' })).toBeInViewport({ ratio: 0.9 });
     await expect(page.getByRole('status', { name: 'Result' })).toContainText('instead of staying down');
     await page.getByRole('dialog').getByRole('button', { name: 'Add the replica site' }).click();
     await expect(tiles.filter({ hasText: 'A site fails' })).toContainText('Manual failover');
     await analyzed(page);
     await lab.show('Cost');
-    await expect(page.getByRole('columnheader', { name: /^Before the change/ })).toBeVisible();
-    await page.getByLabel('Cost of a working hour').fill('50k');
-    await page.keyboard.press('Enter');
-    await expect(page.getByRole('group', { name: 'Break-even' })).toContainText('your figure');
+    await choosePreset(page, 'Critical');
     await lab.show('Risks');
-    await expect(tiles.first()).toBeVisible();
+    await expect(tiles.filter({ hasText: 'The site is lost' })).toContainText(/Target 1\sh/);
     await expect(page.getByText('The datacenter has changed since.')).toBeHidden();
   });
 

@@ -1,6 +1,19 @@
+import { PRESETS } from '../../src/domain/targets/targets.ts';
 import { manyMachines, sample } from '../datacenters.ts';
 import { analyzed, openFold } from '../plan.ts';
+import { readyReport } from '../report.ts';
 import { tour } from './tour.ts';
+
+tour('weak points: against targets, and the paper', async ({ page, lab, look }) => {
+  await lab.runFile({ ...sample('reference'), targets: PRESETS.standard.targets }, 1_000);
+  await lab.show('Risks');
+  await analyzed(page);
+  await page.getByText(/^Fixing it adds/).waitFor();
+  await look('weak-points-targets');
+  await page.getByRole('button', { name: 'Report…' }).click();
+  await readyReport(page);
+  await look('report-decision');
+});
 
 tour('weak points: the page, a failure, a remedy, and neutral names', async ({ page, lab, look }) => {
   const dialog = page.getByRole('dialog');

@@ -184,10 +184,10 @@ const WAYS: Record<ExportKind, Record<string, Way>> = {
   reportPrint: { Report: report('Print report') },
   reportCsv: { Report: report('Save as CSV') },
   print: {
-    'Validation and Cost': async () => {
+    'Validation and Decision': async () => {
       await show(<Report {...REPORT} files={lab.later} section="validation" />);
-      fireEvent.click(await screen.findByLabelText('Cost'));
-      await screen.findByRole('article', { name: 'Cost over three years' });
+      fireEvent.click(await screen.findByLabelText('Decision'));
+      await screen.findByRole('article', { name: 'Comparison' });
       return () => press('Print report');
     },
   },

@@ -6,7 +6,7 @@ import { CHANGE_KINDS, CHANGES, type Change, type ChangeKind } from '../domain/r
 import type { Scenario } from '../domain/scenario.ts';
 import { MINUTE } from '../domain/units.ts';
 import { createEngine } from '../engine/engine.ts';
-import { ownCostIn, planIn } from '../runs/cost/plan.ts';
+import { pricesAtRest, planIn } from '../runs/cost/plan.ts';
 import { revised } from '../runs/weak-points/fixes.ts';
 import { applyChange } from '../runs/what-if/changes/apply.ts';
 import { poolScenario } from './pool-files.ts';
@@ -79,7 +79,7 @@ const once = <T>(costOf: (scenario: Scenario) => T) => {
     known.get(scenario) ?? known.set(scenario, costOf(scenario)).get(scenario)!;
 };
 
-const own = once((scenario) => ownCostIn(createEngine(scenario).world)!);
+const own = once((scenario) => pricesAtRest(createEngine(scenario).world)!);
 const shown = once((scenario) => planIn(createEngine(scenario).world)!.designs[0]);
 
 const valueOf = (before: Scenario, change: Change) =>
@@ -87,12 +87,10 @@ const valueOf = (before: Scenario, change: Change) =>
 
 const differenceOf = (before: Scenario, after: Scenario) => ({
   price: shown(after).price - shown(before).price,
-  savedMs: shown(before).downtimeMs - shown(after).downtimeMs,
-  savedLoss: shown(before).downtime - shown(after).downtime,
 });
 
 it.each(sampled(CHANGE_KINDS))(
-  'given the change %s, then its price and savings are the differences that Cost shows',
+  'given the change %s, then its price is the difference that Cost shows',
   (kind) => {
     const { before, after } = caseOf(kind);
     expect(changeValue(own(before), own(after), [])).toMatchObject(differenceOf(before, after));
@@ -133,7 +131,9 @@ it.each([
 );
 
 it('given one storage switch, then a second one saves its failures, and costs support, rack space and power besides', () => {
-  const { price, savedMs } = valueOf(DATACENTERS[0], { kind: 'secondSwitch', name: 'iSCSI' });
+  const [before, change] = [DATACENTERS[0], { kind: 'secondSwitch', name: 'iSCSI' } as const];
+  const { price } = valueOf(before, change);
+  const savedMs = shown(before).downtimeMs - shown(applyChange(before, change) as Scenario).downtimeMs;
   expect(Math.abs(price - (650 + 3 * (65 + 300 + 50 * 8.76 * 0.1032 * 2)))).toBeLessThan(1.5);
   expect(savedMs / MINUTE).toBeCloseTo(0.03 * 230, 0);
 });

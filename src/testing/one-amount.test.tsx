@@ -1,8 +1,6 @@
 /** The stories of the app have no money of their own: their amounts and verdicts are those of the console. */
 import { expect, it } from 'vitest';
-import { loadStory, openDatacenter } from '../app/dialogs/story-files.ts';
 import { call } from '../client/call.ts';
-import { roughText } from '../domain/money/amount-text.ts';
 import type { OwnMoney } from '../domain/money/money.ts';
 import type { Scenario } from '../domain/scenario.ts';
 import { HOUR } from '../domain/units.ts';
@@ -75,24 +73,13 @@ it.each([
   60_000,
 );
 
-it.each([
-  [undefined, /^(This cluster costs|The cluster breaks even at) \$/],
-  [{ costOfHour: 1_000 }, /^The cluster does not pay[ :]/],
-  [{ costOfWorkingHour: 500_000, dependencePercent: 80 }, /^The cluster pays[:,]/],
-])(
-  'given the figures %o, then Cost, Does it pay? and Ten workloads have one verdict',
-  async (money, verdict) => {
+it.each([undefined, { costOfHour: 1_000 }, { costOfWorkingHour: 500_000, dependencePercent: 80 }])(
+  'given the figures %o, then Ten workloads has the hour of Cost, and draws no verdict from it',
+  async (money) => {
     const { transporter } = await opened(withMoney(money));
-    const open = openDatacenter(transporter, () => {});
     const plan = (await call(transporter, 'costPlan')).plan!;
-    const { beats } = (await loadStory('does-it-pay', open)).story;
-    const ten = played(TEN, { entered: await open.entered() }).beats.at(-2)!;
-    for (const sentence of [plan.verdict, beats.at(-2)!.screen, ten.screen])
-      expect(sentence).toMatch(verdict);
-    expect(beats.at(-1)!.plan).toEqual(plan);
-    expect(beats[2].board!.rows[1].detail).toContain(
-      `one year of twenty: ${roughText(plan.designs[0].badYear, '$')} `,
-    );
+    const ten = played(TEN, { entered: await call(transporter, 'enteredMoney') }).beats.at(-2)!;
+    expect(ten.screen).toMatch(/^On average, it breaks even at \$/);
     // Its ten machines have nearly the services of the reference.
     const hour = money && 'costOfWorkingHour' in money ? 'workingHour' : 'perHour';
     expect(ten.plan![hour] / plan[hour]).toBeCloseTo(1, 1);

@@ -9,12 +9,10 @@ import type { ViewProps } from '../../ui/layout/view-props.ts';
 import type { FilesLater } from '../datacenters/files-later.ts';
 
 const Risks = later(async () => (await import('../views/weak-points.tsx')).RisksInReport);
-const RisksSummary = later(async () => (await import('../views/weak-points.tsx')).RisksInSummary);
 const Validation = later(
   async () => (await import('../../features/validation/validation.tsx')).ValidationSection,
 );
-const Cost = later(async () => (await import('../views/cost.tsx')).CostInReport);
-const CostSummary = later(async () => (await import('../views/cost.tsx')).CostOnFirstPage);
+const Decision = later(async () => (await import('../views/decision.tsx')).Decision);
 
 type ReportProps = Pick<ViewProps, 'goTo'> & {
   files: FilesLater;
@@ -31,10 +29,9 @@ export function Report({ files, goTo, onCompare, ...props }: ReportProps) {
   };
   const draw: DrawSection = (id, onReady) => {
     if (id === 'risks') return <Risks goTo={leaveFor} onReady={onReady} />;
-    if (id === 'cost') return <Cost files={files} goTo={leaveFor} onReady={onReady} />;
+    if (id === 'cost') return <Decision onReady={onReady} />;
     return <Validation goTo={leaveFor} onReady={onReady} onShow={(practice) => onCompare({ practice })} />;
   };
-  const summaries = { risks: <RisksSummary />, cost: <CostSummary files={files} /> };
   const tools = { start: startWhatIf, linkTo: link, neutralLinkTo: withoutNames };
-  return <ReportDialog {...props} tools={tools} draw={draw} summaries={summaries} />;
+  return <ReportDialog {...props} tools={tools} draw={draw} />;
 }

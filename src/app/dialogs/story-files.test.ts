@@ -11,7 +11,7 @@ it.each([
   ['a,b\n1,2', 'The file is a table (CSV).'],
 ])('given "%s" in place of a story, then a story is asked for', async (content, reason) => {
   await expect(
-    loadStory([new File([content], 'mine'), datacenter], { entered: unused, plan: unused }),
+    loadStory([new File([content], 'mine'), datacenter], { entered: unused, decided: unused }),
   ).rejects.toThrow(
     `mine: ${reason} Select a story, a JSON file whose "format" is "failover-lab-story/1", together with its datacenter.`,
   );

@@ -1,16 +1,16 @@
 /** Loads and plays a story, with the figures of the open datacenter. Errors have a message for the presenter. */
 import { call, type Transporter } from '../../client/call.ts';
-import { askCost } from '../../client/cost-plan.ts';
+import { askDesigns } from '../../client/use-designs.ts';
 import { progressText } from '../../domain/money/plan-text.ts';
 import type { EnteredMoney } from '../../domain/money/money.ts';
-import type { CostAnswer, PlanProgress } from '../../domain/money/planning.ts';
 import type { StoryAmounts } from '../../domain/runs/story.ts';
 import { same } from '../../domain/same.ts';
+import type { DesignTable } from '../../domain/targets/table.ts';
 import type { OpenedStory } from '../../features/stage/use-story.ts';
 import { LIVE } from '../../protocol/frames.ts';
-import { planCost } from '../../runs/cost/start.ts';
+import { playDesigns } from '../../runs/designs/start.ts';
 import { DOES_IT_PAY } from '../../runs/story/catalog.ts';
-import { doesItPay } from '../../runs/story/does-it-pay.ts';
+import { doesItPay, type Decided } from '../../runs/story/does-it-pay.ts';
 import { isStory, openStory, type Opened, type PresenterMoney } from '../../runs/story/open.ts';
 import { reelOf } from '../../runs/story/reel.ts';
 import { STORY_FORMAT, TO_A_DATACENTER } from '../../scenario/file-kind.ts';
@@ -56,7 +56,8 @@ const played = (story: unknown, datacenter: unknown, money: PresenterMoney): Ope
 /** What stories ask of the open datacenter. */
 export type OpenDatacenter = {
   entered: () => Promise<EnteredMoney>;
-  plan: () => Promise<CostAnswer['plan']>;
+  /** Null without virtual machines. */
+  decided: () => Promise<Decided | null>;
 };
 
 /** Asks for the present, whatever time a window shows. */
@@ -65,18 +66,19 @@ export const openDatacenter = (
   tell: (progress: string | null) => void,
 ): OpenDatacenter => ({
   entered: () => call(transporter, 'enteredMoney'),
-  plan: async () => {
-    const onProgress = ({ played: count, of }: PlanProgress) => tell(progressText({ played: count, of }));
+  decided: async () => {
+    const onProgress = ({ played: count, of }: DesignTable) => tell(progressText({ played: count, of }));
     const watch = { onProgress, signal: new AbortController().signal };
-    return (await askCost({ transporter, view: LIVE }, planCost, watch).finally(() => tell(null)))!.plan;
+    const table = await askDesigns({ transporter, view: LIVE }, playDesigns, watch).finally(() => tell(null));
+    return table && { table, wishes: await call(transporter, 'targets') };
   },
 });
 
 const ofOpenDatacenter = async (open: OpenDatacenter): Promise<OpenedStory> => {
-  const plan = await open.plan();
-  if (!plan)
+  const decided = await open.decided();
+  if (!decided)
     throw new Error('The open datacenter has no virtual machines to compare. Create one, or open a sample.');
-  return { story: doesItPay(plan), reelOf, refreshed: () => ofOpenDatacenter(open) };
+  return { story: doesItPay(decided), reelOf, refreshed: () => ofOpenDatacenter(open) };
 };
 
 const ofFiles = (

@@ -1,9 +1,11 @@
 /** Risks as a view and as a section of the Report, with its workers, and the Map and Compare for what it finds. */
+import { useDesigns } from '../../client/use-designs.ts';
 import type { CompareRequest } from '../../domain/runs/comparison.ts';
 import type { Changes } from '../../features/weak-points/applying.tsx';
-import { RisksOnFirstPage, RisksSection } from '../../features/weak-points/risks-section.tsx';
+import { RisksSection } from '../../features/weak-points/risks-section.tsx';
 import type { Watched } from '../../features/weak-points/use-watching.tsx';
 import { WeakPointsView } from '../../features/weak-points/weak-points-view.tsx';
+import { playDesigns } from '../../runs/designs/start.ts';
 import { askPrices } from '../../runs/weak-points/price/ask.ts';
 import { findWeakPoints } from '../../runs/weak-points/start.ts';
 import { later, loadLater } from '../../ui/loading/later.tsx';
@@ -32,12 +34,13 @@ const dialog = (watched: Watched) => (
 
 type WeakPointsProps = Pick<ViewProps, 'goTo'> & {
   files: FilesLater;
-  onPrint: (section: 'risks') => void;
+  onPrint: (section: 'cost') => void;
   onImport: () => void;
   onCompare: (request: CompareRequest) => void;
 };
 
 export function WeakPoints({ files, goTo, onPrint, onImport, onCompare }: WeakPointsProps) {
+  const designs = useDesigns(playDesigns, { onlyWithTargets: true });
   const opened = async () => (await files()).changes();
   const changes: Changes = {
     apply: async (trial) => (await opened()).apply(trial),
@@ -50,9 +53,10 @@ export function WeakPoints({ files, goTo, onPrint, onImport, onCompare }: WeakPo
       find={findWeakPoints}
       askPrices={askPrices}
       dialog={dialog}
+      designs={designs}
       changes={changes}
       validation={<Validation goTo={goTo} onShow={(practice) => onCompare({ practice })} isShort />}
-      onReport={() => onPrint('risks')}
+      onReport={() => onPrint('cost')}
       onImport={() => onImport()}
     />
   );
@@ -61,5 +65,3 @@ export function WeakPoints({ files, goTo, onPrint, onImport, onCompare }: WeakPo
 export const RisksInReport = (props: Pick<ViewProps, 'goTo'> & { onReady: (isReady: boolean) => void }) => (
   <RisksSection {...props} find={findWeakPoints} askPrices={askPrices} dialog={dialog} />
 );
-
-export const RisksInSummary = () => <RisksOnFirstPage find={findWeakPoints} askPrices={askPrices} />;

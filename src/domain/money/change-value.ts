@@ -1,7 +1,6 @@
-/** What a change of the design costs and saves: the difference between what Cost shows after it and before. */
-import type { SimMs } from '../units.ts';
+/** What a change of the design costs: the difference between what Cost shows after it and before. */
 import type { ChangeKind } from '../runs/changes.ts';
-import type { DesignCost, DesignCosts } from './plan.ts';
+import type { DesignPrice, DesignPrices } from './plan.ts';
 
 /** Each figure can be negative. */
 export type ChangeValue = {
@@ -10,11 +9,6 @@ export type ChangeValue = {
   /** To buy and run for the term, and the part of it that is paid at the start. */
   price: number;
   purchase: number;
-  /** In a year, of the average virtual machine: unplanned downtime, and planned restarts. */
-  savedMs: SimMs;
-  savedRestartsMs: SimMs;
-  /** The expected loss that is avoided over the term. */
-  savedLoss: number;
   /** What `price` lacks, in sentences. Without any, a price of 0 means that the change is free. */
   caveats: string[];
 };
@@ -41,18 +35,21 @@ const NOT_PRICED: Partial<Record<ChangeKind, string>> = {
   fixedDisks: SPACE,
 };
 
+export const notPricedIn = (changes: readonly { kind: ChangeKind }[]): string[] => [
+  ...new Set(changes.flatMap(({ kind }) => NOT_PRICED[kind] ?? [])),
+];
+
 /** `before` and `after` can be whole plans. `changes` only add their caveats. */
 export const changeValue = (
-  before: DesignCosts,
-  after: DesignCosts,
+  before: DesignPrices,
+  after: DesignPrices,
   changes: readonly { kind: ChangeKind }[],
 ): ChangeValue => {
-  const more = (of: (design: DesignCost) => number) => of(after.designs[0]) - of(before.designs[0]);
-  const less = (of: (design: DesignCost) => number) => of(before.designs[0]) - of(after.designs[0]);
+  const more = (of: (design: DesignPrice) => number) => of(after.designs[0]) - of(before.designs[0]);
   const caveats = [
     before.basis.priceYear !== after.basis.priceYear &&
       `The amount ${changes.length === 1 ? 'is only' : 'includes'} the gap between the price lists of ${before.basis.priceYear} and ${after.basis.priceYear}.`,
-    ...changes.map(({ kind }) => NOT_PRICED[kind]),
+    ...notPricedIn(changes),
     before.quoteShare !== after.quoteShare &&
       'Your quote still stands for all hardware and licenses. Enter a new one to price the change.',
   ].filter((text) => typeof text === 'string');
@@ -61,9 +58,6 @@ export const changeValue = (
     years: after.years,
     price: more(({ price }) => price),
     purchase: more(({ hardware, licenses, setup }) => hardware + licenses + setup),
-    savedMs: less(({ downtimeMs }) => downtimeMs),
-    savedRestartsMs: less(({ restartsMs }) => restartsMs),
-    savedLoss: less(({ downtime }) => downtime),
-    caveats: [...new Set(caveats)],
+    caveats,
   };
 };

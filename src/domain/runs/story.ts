@@ -29,14 +29,14 @@ export const BOARD_NAMES = [
 ] as const;
 export type BoardName = (typeof BOARD_NAMES)[number];
 
-/** With an `amount`, it has a bar. */
-export type BoardCell = { value: string; amount?: number; tone?: 'load' | 'error' | 'good' };
+/** With an `amount`, it has a bar. `isMissed`: it is beyond its target. */
+export type BoardCell = { value: string; amount?: number; tone?: 'load' | 'error' | 'good'; isMissed?: true };
 
 /** Figures that are shown in place of the datacenter. `note` says what they rest on. */
 export type Board = {
   heading?: string;
   columns?: string[];
-  rows: { label: string; detail?: string; cells: BoardCell[]; isSum?: true }[];
+  rows: { label: string; detail?: string; cells: BoardCell[]; isSum?: true; isChosen?: boolean }[];
   note?: string;
 };
 

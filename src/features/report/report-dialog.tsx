@@ -8,16 +8,9 @@ import { CopyOut } from '../../ui/export/copy-out.tsx';
 import { useLetOut } from '../../ui/export/use-let-out.ts';
 import { EmptyState } from '../../ui/controls/empty-state.tsx';
 import { Part } from '../../ui/loading/part.tsx';
-import { FirstPage } from './first-page.tsx';
 import { IncidentSection, useIncidentSection } from './incident-section.tsx';
 import { csvParcel, markdownParcel, neutralReplayLink, printParcel } from './report-parcels.ts';
-import {
-  PLAN_SECTIONS,
-  SECTIONS,
-  type OtherSection,
-  type PlanSection,
-  type ReportSection,
-} from './sections.ts';
+import { SECTIONS, type OtherSection, type ReportSection } from './sections.ts';
 import type { ReportTools } from './use-report.ts';
 import './report.css';
 
@@ -29,22 +22,17 @@ type ReportDialogProps = {
   section?: ReportSection | undefined;
   tools: ReportTools;
   draw: DrawSection;
-  /** What each section of Plan has on the first page. */
-  summaries: Record<PlanSection, ReactNode>;
   onClose: () => void;
 };
 
 type Ready = Partial<Record<OtherSection, boolean>>;
 
-export function ReportDialog({ section = 'incident', tools, draw, summaries, onClose }: ReportDialogProps) {
+export function ReportDialog({ section = 'incident', tools, draw, onClose }: ReportDialogProps) {
   const isVeiled = useDatacenter(({ veiled }) => veiled);
   const offered = SECTIONS.filter(({ isHiddenInDrill }) => !isVeiled || !isHiddenInDrill);
-  const [wanted, setWanted] = useState<readonly ReportSection[]>(
-    PLAN_SECTIONS.some((id) => id === section) ? PLAN_SECTIONS : [section],
-  );
+  const [wanted, setWanted] = useState<readonly ReportSection[]>([section]);
   const chosen = offered.filter(({ id }) => wanted.includes(id));
   const others = chosen.filter((one) => one.id !== 'incident');
-  const summarized = PLAN_SECTIONS.filter((id) => chosen.some((one) => one.id === id));
   const hasIncident = others.length < chosen.length;
   const incident = useIncidentSection(hasIncident, tools);
   const { page, whole, link } = incident;
@@ -105,24 +93,18 @@ export function ReportDialog({ section = 'incident', tools, draw, summaries, onC
             {title}
           </label>
         ))}
-        {isVeiled && <p className="ui-muted">Incident, Risks and Cost: {HIDDEN.short}</p>}
+        {isVeiled && <p className="ui-muted">The other sections: {HIDDEN.short}</p>}
         {hasIncident && others.length > 0 && (
           <p className="ui-muted">CSV and Markdown contain only the incident.</p>
         )}
       </div>
-      {summarized.length > 0 && (
-        <FirstPage>
-          {summarized.map((id) => (
-            <Part key={id} name="The first page">
-              {summaries[id]}
-            </Part>
-          ))}
-        </FirstPage>
+      {chosen.map(({ id, title }) =>
+        id === 'incident' ? (
+          <IncidentSection key={id} {...incident} />
+        ) : (
+          <Other key={id} id={id} title={title} draw={draw} setReady={setReady} />
+        ),
       )}
-      {hasIncident && <IncidentSection {...incident} />}
-      {others.map(({ id, title }) => (
-        <Other key={id} id={id} title={title} draw={draw} setReady={setReady} />
-      ))}
       {chosen.length === 0 && <EmptyState icon="print" title="Choose at least one section" />}
       <p role="status" className="ui-visually-hidden">
         {isReady && 'The report is ready.'}

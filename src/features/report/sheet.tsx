@@ -4,7 +4,7 @@ import { Icon } from '../../ui/controls/icons.tsx';
 import { ChronicleKey, ChronicleMarks, ChroniclePicture } from '../../widgets/chronicle/chronicle.tsx';
 import type { Page } from './report-parcels.ts';
 import { adviceRows, firstSentence, LINK_LABEL, NO_LINK } from './report-text.ts';
-import { scaleDown, useOnePage } from './use-one-page.ts';
+import { useOnePage } from './use-one-page.ts';
 import '../../ui/print.css';
 
 const MOST_UNPROTECTED = 2;
@@ -12,7 +12,7 @@ const MOST_UNPROTECTED = 2;
 export function Sheet({ report, text, advice, link }: Page) {
   const drawn = { chronicle: report.chronicle, clock: (at: number) => momentText(report.startsAt, at, 0) };
   return (
-    <article ref={useOnePage(scaleDown)} className="report-sheet ui-printed" aria-label="Incident report">
+    <article ref={useOnePage()} className="report-sheet ui-printed" aria-label="Incident report">
       <header>
         <span>
           <b>Incident report</b> {report.name}

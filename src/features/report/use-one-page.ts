@@ -11,8 +11,8 @@ const fitsAt = (page: HTMLElement, zoom: number): boolean => {
   return fits;
 };
 
-/** For the report of an incident. Its lanes and gaps shrink first, and its type only for very long names. */
-export const scaleDown = (page: HTMLElement): void => {
+/** Pictures and gaps shrink first, and the type only for very long names. */
+const scaleDown = (page: HTMLElement): void => {
   for (const fit of ['loose', 'close', 'tight']) {
     page.dataset.fit = fit;
     if (fitsAt(page, 1)) break;
@@ -22,16 +22,12 @@ export const scaleDown = (page: HTMLElement): void => {
   page.style.setProperty('--report-zoom', String(zoom));
 };
 
-/** The page that is signed keeps its type. If it is too long, the style sheets print its picture with the details. */
-export const movePicture = (page: HTMLElement): void =>
-  void page.toggleAttribute('data-overfull', !fitsAt(page, 1));
-
-export const useOnePage = (fit: (page: HTMLElement) => void) => {
+export const useOnePage = () => {
   const page = useRef<HTMLElement>(null);
   useEffect(() => {
-    const onPrint = () => fit(page.current!);
+    const onPrint = () => scaleDown(page.current!);
     addEventListener('beforeprint', onPrint);
     return () => removeEventListener('beforeprint', onPrint);
-  }, [fit]);
+  }, []);
   return page;
 };

@@ -1,21 +1,21 @@
 /** The page Risks below its bar: headline, clusters, tiles, the picture with its card, and the folds. */
 import { useState } from 'react';
 import type { Analysis } from '../../domain/weak-points/analysis.ts';
-import { cardOf, findingCard, NO_HOST_CARD, WAITING_CARD } from '../../domain/weak-points/page/card.ts';
-import { firstRisk, firstRow, pageOf, rowLabelOf } from '../../domain/weak-points/page/page.ts';
-import { riskOf } from '../../domain/weak-points/page/risk.ts';
+import { firstRow, rowLabelOf } from '../../domain/weak-points/page/page.ts';
 import { rowsOf } from '../../domain/weak-points/page/rows.ts';
+import type { TargetPage } from '../../domain/weak-points/page/target-page.ts';
 import type { TileId } from '../../domain/weak-points/page/tiles.ts';
+import { LinkButton } from '../../ui/controls/link-button.tsx';
 import { Folds, type Fold } from '../../widgets/plan-page/folds.tsx';
 import { PlanHeadline } from '../../widgets/plan-page/plan-page.tsx';
 import type { Drawing } from '../../widgets/plan-picture/drawing.ts';
-import { marksOfRisk, placeOfPart, type PlanPart } from '../../widgets/plan-picture/marks.ts';
 import { PlanPicture } from '../../widgets/plan-picture/plan-picture.tsx';
 import { membersOf } from '../../widgets/risk-tiles/members.ts';
 import { RiskTiles } from '../../widgets/risk-tiles/risk-tiles.tsx';
 import type { Applying } from './applying.tsx';
 import { RiskCard } from './card.tsx';
 import { ClusterRows } from './cluster-rows.tsx';
+import { ofCluster, ofTargets, type Choice } from './shown.ts';
 import type { Watch } from './weak-point-list.tsx';
 import './board.css';
 
@@ -23,6 +23,9 @@ type BoardProps = {
   analysis: Analysis;
   drawings: readonly Drawing[];
   isRunning: boolean;
+  /** Null without targets. */
+  targetPage: TargetPage | null;
+  onSetTargets: () => void;
   /** The first has all failures. */
   folds: readonly Fold[];
   watch: Watch;
@@ -30,29 +33,34 @@ type BoardProps = {
   onImport: () => void;
 };
 
-/** A tile, or a part of the picture. Neither is a place among the cases, so the choice outlasts a new analysis. */
-type Choice = TileId | PlanPart | null;
+const TARGETS = { id: 'targets', name: 'Your targets' };
 
-export function Board({ analysis, drawings, isRunning, folds, ...rest }: BoardProps) {
+export function Board({
+  analysis,
+  drawings,
+  isRunning,
+  targetPage,
+  onSetTargets,
+  folds,
+  ...rest
+}: BoardProps) {
   const [rowId, setRowId] = useState<string>();
   const [choice, setChoice] = useState<Choice>(null);
   const [fold, setFold] = useState<string | null>(null);
   const rows = rowsOf(analysis, membersOf(drawings));
   const labels = rows.map((one) => rowLabelOf(analysis, one, isRunning));
-  const row = rows.find(({ id }) => id === rowId) ?? firstRow(analysis, rows, isRunning);
-  const page = pageOf(analysis, rows, row, isRunning);
-  const place = typeof choice === 'object' && choice ? placeOfPart(analysis, choice) : -1;
-  const isFinding = choice === 'files' && page.tiles.some(({ id }) => id === 'files');
-  const risk =
-    place >= 0
-      ? riskOf(analysis, row, [place], isRunning)
-      : (page.risks.find(({ kind }) => kind === choice) ?? firstRisk(page));
-  const blank = isRunning ? WAITING_CARD : NO_HOST_CARD;
-  const card = isFinding ? findingCard(analysis, row) : risk ? cardOf(analysis, row, risk) : blank;
-  const marks = { ...marksOfRisk(analysis, isFinding ? undefined : risk), fix: card.fix?.trial ?? null };
+  // Targets are about the whole datacenter in good repair. What differs from that has a row of its own.
+  const isListed = rows.length > 1 || (targetPage !== null && Boolean(analysis.imported ?? analysis.broken));
+  const picked = rows.find(({ id }) => id === rowId);
+  const opensWithTargets = !picked && (!analysis.broken || analysis.imported !== undefined);
+  const isOfTargets = targetPage !== null && (!isListed || rowId === TARGETS.id || opensWithTargets);
+  const asked = { analysis, rows, row: picked ?? firstRow(analysis, rows, isRunning), choice, isRunning };
+  const { row, card, ...page } = isOfTargets ? ofTargets(asked, targetPage, !isListed) : ofCluster(asked);
+  const shownId = isOfTargets ? TARGETS.id : row.id;
+  const marks = { ...page.marks, fix: card.fix?.trial ?? null };
   // A worse cluster that is found later must not replace the one that is being read.
   const choose = (chosen: Choice) => {
-    setRowId(row.id);
+    setRowId(shownId);
     setChoice(chosen);
   };
   const chooseTile = (id: TileId) => {
@@ -65,15 +73,22 @@ export function Board({ analysis, drawings, isRunning, folds, ...rest }: BoardPr
   };
   return (
     <>
-      <PlanHeadline sentence={page.sentence}>{page.detail}</PlanHeadline>
+      <PlanHeadline sentence={page.sentence}>
+        {page.detail}{' '}
+        {!targetPage && !isRunning && card.fix && (
+          <LinkButton onClick={onSetTargets}>Set targets to see which fixes you need</LinkButton>
+        )}
+      </PlanHeadline>
       <div className="risks-top">
-        {rows.length > 1 && <ClusterRows rows={rows} labels={labels} chosen={row} onChoose={chooseRow} />}
-        <RiskTiles
-          tiles={page.tiles}
-          room={isRunning ? page.room : 0}
-          chosen={isFinding ? 'files' : risk?.kind}
-          onChoose={chooseTile}
-        />
+        {isListed && (
+          <ClusterRows
+            rows={targetPage ? [TARGETS, ...rows] : rows}
+            labels={targetPage ? [targetPage.label, ...labels] : labels}
+            chosen={shownId}
+            onChoose={chooseRow}
+          />
+        )}
+        <RiskTiles tiles={page.tiles} room={page.room} chosen={page.chosen} onChoose={chooseTile} />
       </div>
       <Folds folds={folds} state={[fold, setFold]}>
         <div className="risks-board">
@@ -84,7 +99,11 @@ export function Board({ analysis, drawings, isRunning, folds, ...rest }: BoardPr
                 <PlanPicture key={i} drawing={drawing} marks={marks} onChoose={choose} />
               ))}
           </div>
-          <RiskCard card={card} {...rest} />
+          <RiskCard
+            card={card}
+            isOptional={targetPage !== null && !page.gainsTarget && !card.fix?.trial.repairs}
+            {...rest}
+          />
         </div>
       </Folds>
     </>

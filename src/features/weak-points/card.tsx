@@ -1,9 +1,6 @@
 /** The card beside the picture: the chosen failure, its fix, and what can be done with both. */
-import type { Loss } from '../../domain/weak-points/analysis.ts';
-import type { Card, CardFix } from '../../domain/weak-points/page/card.ts';
+import type { Card, CardFigure, CardFix } from '../../domain/weak-points/page/card.ts';
 import { spelled } from '../../domain/weak-points/page/words.ts';
-import { downtimeText } from '../../domain/weak-points/text.ts';
-import { formatCount } from '../../format/format.ts';
 import { Button } from '../../ui/controls/button.tsx';
 import { Script, type Applying } from './applying.tsx';
 import { Answers } from './imported.tsx';
@@ -12,18 +9,20 @@ import type { Watch } from './weak-point-list.tsx';
 
 type CardProps = {
   card: Card;
+  /** No target asks for the fix, so its button is not blue. */
+  isOptional: boolean;
   watch: Watch;
   applying: Applying;
   onImport: () => void;
 };
 
-function Figure({ title, loss, isFixed }: { title: string; loss: Loss; isFixed?: true }) {
+function Figure({ title, value, unit, note }: CardFigure & { title: string }) {
   return (
     <div>
       <dt>{title}</dt>
       <dd>
-        <b>{formatCount(loss.down)}</b> down
-        {isFixed && loss.longestMs > 0 && <small>after {downtimeText(loss.longestMs)}</small>}
+        <b>{value}</b> {unit}
+        {note && <small>{note}</small>}
       </dd>
     </div>
   );
@@ -36,8 +35,8 @@ function Fix({ fix: { heading, text, change, trial, script } }: { fix: CardFix }
       {text && <p>{text}</p>}
       {change && (
         <dl className="risks-change">
-          <Figure title="Today" loss={change.today} />
-          <Figure title="With the fix" loss={change.fixed} isFixed />
+          <Figure title="Today" {...change.today} />
+          <Figure title="With the fix" {...change.fixed} />
         </dl>
       )}
       <Price trial={trial} isShort />
@@ -46,7 +45,7 @@ function Fix({ fix: { heading, text, change, trial, script } }: { fix: CardFix }
   );
 }
 
-export function RiskCard({ card, watch, applying, onImport }: CardProps) {
+export function RiskCard({ card, isOptional, watch, applying, onImport }: CardProps) {
   const { parts, place, fix, needsFiles, question } = card;
   return (
     <section className="risks-card" aria-label="The chosen failure">
@@ -66,7 +65,12 @@ export function RiskCard({ card, watch, applying, onImport }: CardProps) {
           </Button>
         )}
         {fix && applying && (
-          <Button look="primary" disabled={applying.isPending} onClick={() => applying.start(fix.trial)}>
+          <Button
+            look={isOptional ? undefined : 'primary'}
+            data-fix
+            disabled={applying.isPending}
+            onClick={() => applying.start(fix.trial)}
+          >
             {fix.button}
           </Button>
         )}

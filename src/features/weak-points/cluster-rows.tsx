@@ -6,14 +6,14 @@ import { clamp } from '../../format/numbers.ts';
 import { Icon } from '../../ui/controls/icons.tsx';
 
 type ClusterRowsProps = {
-  rows: readonly Row[];
+  rows: readonly Pick<Row, 'id' | 'name'>[];
   labels: readonly (RowLabel | undefined)[];
-  chosen: Row;
+  chosen: string;
   onChoose: (id: string) => void;
 };
 
 export function ClusterRows({ rows, labels, chosen, onChoose }: ClusterRowsProps) {
-  const [id, place] = [useId(), rows.indexOf(chosen)];
+  const [id, place] = [useId(), rows.findIndex((row) => row.id === chosen)];
   const explained = labels.findIndex((label) => label?.isOfHost);
   const onKeyDown = (event: KeyboardEvent) => {
     const moves: Partial<Record<string, number>> = {

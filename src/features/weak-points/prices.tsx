@@ -2,14 +2,16 @@
 import { createContext, use, useEffect } from 'react';
 import { useStore as useValueOf } from 'zustand';
 import { createStore, type StoreApi } from 'zustand/vanilla';
+import { notPricedIn } from '../../domain/money/change-value.ts';
+import type { Recommendation } from '../../domain/targets/recommend.ts';
 import type { Trial, WeakPointsJob } from '../../domain/weak-points/analysis.ts';
-import { priceWords, toldValue, trialsIn } from '../../domain/weak-points/prices.ts';
-import type { AskPrices, FixValue, ToldValue } from '../../domain/weak-points/prices.ts';
+import { priceWords, trialsIn } from '../../domain/weak-points/prices.ts';
+import type { AskPrices, FixValue } from '../../domain/weak-points/prices.ts';
 import type { Run } from './use-analysis.ts';
 
 /** By the trial as JSON. */
-type Known<Value = ToldValue> = Readonly<Partial<Record<string, Value | null>>>;
-type Pricing = StoreApi<{ known: Known<FixValue>; isAsking: boolean }>;
+type Known = Readonly<Partial<Record<string, FixValue | null>>>;
+type Pricing = StoreApi<{ known: Known; isAsking: boolean }>;
 
 const newPricing = (): Pricing => createStore(() => ({ known: {}, isAsking: false }));
 const NO_JOB = newPricing();
@@ -26,8 +28,27 @@ const price = async (job: WeakPointsJob, keys: readonly string[], ask: AskPrices
   pricing.setState(({ known }) => ({ known: { ...known, ...found }, isAsking: false }));
 };
 
+/** The fixes that Cost has priced as designs. */
+const billedIn = ({ all, yours, currency, years }: Recommendation): Known =>
+  Object.fromEntries(
+    all.flatMap(({ design: { source, staysOnVmware }, bill }) => {
+      if (source.kind !== 'fixed' || staysOnVmware) return [];
+      const value = {
+        currency,
+        years,
+        price: bill.total - yours.bill.total,
+        caveats: notPricedIn(source.trial.changes),
+      };
+      return [[JSON.stringify(source.trial), value]];
+    }),
+  );
+
 /** One worker at a time gets all fixes that have no price yet. */
-export const usePrices = ({ result }: Run, ask: AskPrices): { known: Known; isComplete: boolean } => {
+export const usePrices = (
+  { result }: Run,
+  ask: AskPrices,
+  decision?: Recommendation,
+): { known: Known; isComplete: boolean } => {
   const job = result?.job;
   const { known, isAsking } = useValueOf(job ? pricingOf(job) : NO_JOB);
   const all = new Set(result ? trialsIn(result.analysis).map((trial) => JSON.stringify(trial)) : []);
@@ -35,11 +56,7 @@ export const usePrices = ({ result }: Run, ask: AskPrices): { known: Known; isCo
   useEffect(() => {
     if (job && open.length > 0 && !isAsking) void price(job, open, ask);
   }, [job, open, isAsking, ask]);
-  const told = [...all].map((key) => {
-    const value = known[key];
-    return [key, value && toldValue(result!.analysis, JSON.parse(key) as Trial, value)] as const;
-  });
-  return { known: Object.fromEntries(told), isComplete: open.length === 0 };
+  return { known: { ...known, ...(decision && billedIn(decision)) }, isComplete: open.length === 0 };
 };
 
 export const PricesContext = createContext<Known>({});

@@ -8,6 +8,7 @@ import { useAnswer } from '../../client/use-current.ts';
 import type { Fact } from '../../domain/facts.ts';
 import { FIGURES_COMMAND, figuresOfRisks } from '../../domain/money/figures.ts';
 import type { OwnMoney } from '../../domain/money/money.ts';
+import { TARGETS_COMMAND } from '../../domain/stored-targets.ts';
 import type { Analysis, FindWeakPoints, WeakPointsJob } from '../../domain/weak-points/analysis.ts';
 import { drawingsOf, type Drawing } from '../../widgets/plan-picture/drawing.ts';
 import { sumOf } from '../../format/numbers.ts';
@@ -59,7 +60,7 @@ const withoutFound = (facts: readonly Fact[], found: number): Fact[] => {
 };
 
 const isOfFigures = ({ kind, data }: Fact): boolean =>
-  kind === 'ordered' && data?.command === FIGURES_COMMAND;
+  kind === 'ordered' && (data?.command === FIGURES_COMMAND || data?.command === TARGETS_COMMAND);
 
 /** Every action and every change of a state is an event, so the last event stands for the state. */
 const stateOf = ({ facts = [] }: { facts?: readonly Fact[] }, found: number): string => {
@@ -132,7 +133,7 @@ export const useAnalysis = (find: FindWeakPoints) => {
   };
   const start = () => void analyze(store, find, fetchJob);
   const startFirst = useEffectEvent(() => {
-    // The Report asks twice at once: for its first page, and for its section.
+    // The view and the Report above it can ask at once.
     if (runOf(store).getState()?.datacenter !== datacenter) start();
   });
   const isMissing = run === null && !isVeiled && datacenter !== undefined && startsUnasked;

@@ -34,6 +34,7 @@ const opened = (find: FindWeakPoints, apply?: Changes['apply']) => {
         onReport={() => {}}
         onImport={() => {}}
         askPrices={async (question) => pricesOf(question)}
+        designs={{ targets: null, decision: undefined, error: null }}
         validation={null}
         dialog={({ failure }) => <p>Watching {failure.subject}</p>}
       />

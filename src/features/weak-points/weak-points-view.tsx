@@ -1,8 +1,10 @@
 /** Plan, Risks: which failures this datacenter survives, and what would remove those that it does not. */
 import type { ReactNode } from 'react';
+import type { Designs } from '../../client/use-designs.ts';
 import { HIDDEN } from '../../domain/hidden.ts';
 import type { Analysis, FindWeakPoints } from '../../domain/weak-points/analysis.ts';
 import { headlineOf } from '../../domain/weak-points/headline.ts';
+import { targetPageOf, WAITING_PAGE } from '../../domain/weak-points/page/target-page.ts';
 import type { AskPrices } from '../../domain/weak-points/prices.ts';
 import { verdictsSummary } from '../../domain/weak-points/summary.ts';
 import { progressOf } from '../../domain/weak-points/text.ts';
@@ -31,6 +33,8 @@ type WeakPointsViewProps = Pick<ViewProps, 'goTo'> & {
   dialog: DrawWatched;
   /** The warnings of validation, for their fold. */
   validation: ReactNode;
+  /** The comparison of Cost. */
+  designs: Pick<Designs, 'targets' | 'decision' | 'error'>;
   changes?: Changes;
   onReport: () => void;
   onImport: () => void;
@@ -86,7 +90,9 @@ export function WeakPointsView(props: WeakPointsViewProps) {
   const analysis = result?.analysis ?? NOT_BEGUN;
   const applying = useApplying(changes, analysis.applied !== undefined);
   const { watch, dialog } = useWatching(run, props.dialog, applying);
-  const prices = usePrices(run, props.askPrices);
+  const { targets, decision, error } = props.designs;
+  const targetPage = !targets || error ? null : decision ? targetPageOf(decision) : WAITING_PAGE;
+  const prices = usePrices(run, props.askPrices, decision);
   const hasMachines = useDatacenter(({ tables }) => tables.vms.size > 0);
   const details = { analysis, isRunning, watch, applying };
   const folds = [
@@ -116,6 +122,7 @@ export function WeakPointsView(props: WeakPointsViewProps) {
         {applying?.isPending && <StatusBadge status="busy" text="Changing the datacenter…" />}
       </span>
       {!applying?.isPending && <Status run={run} />}
+      {targets && error && <StatusBadge status="warning" text="The targets could not be tested: see Cost." />}
       <LastApplied survey={analysis} applying={applying} />
     </>
   );
@@ -123,7 +130,14 @@ export function WeakPointsView(props: WeakPointsViewProps) {
     <PlanPage title="Risks" onReport={onReport} more={useActions(run)} status={status}>
       <PricesContext value={prices.known}>
         {hasMachines && drawings.length > 0 && (result || isRunning) ? (
-          <Board {...details} drawings={drawings} folds={folds} onImport={onImport} />
+          <Board
+            {...details}
+            drawings={drawings}
+            targetPage={targetPage}
+            onSetTargets={() => goTo('cost')}
+            folds={folds}
+            onImport={onImport}
+          />
         ) : (
           <NoResult run={run} hasMachines={hasMachines} goTo={goTo} />
         )}

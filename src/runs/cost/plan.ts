@@ -7,12 +7,10 @@ import { basisOf } from '../../domain/money/figures.ts';
 import { hourText } from '../../domain/money/hour-text.ts';
 import { planText } from '../../domain/money/plan-text.ts';
 import {
-  costsOf,
   planOf,
   pricesOf,
   type Company,
   type CostPlan,
-  type DesignCosts,
   type DesignPrices,
   type PlayedDesign,
 } from '../../domain/money/plan.ts';
@@ -164,14 +162,8 @@ export const pricesIn = (
   return { ...prices, workloads: open.workloads.length, hourFrom: hourOriginIn(world) };
 };
 
-/** The first column of the comparison alone, on a copy: what `changeValue` needs of each side of a change. */
-export const ownCostIn = (world: World): DesignCosts | null => {
-  const ready = prepared(copy(world));
-  if (ready === null) return null;
-  const { base, open, measure } = ready;
-  const harms = playsFor(base, open, measure).map(({ play }) => play());
-  return costsOf([{ design: open, harms }], companyOf(base, open, measure));
-};
+/** The same once all that is under way has ended, on a copy: what `changeValue` needs of each side of a change. */
+export const pricesAtRest = (world: World) => pricesIn(atRest(restoreEngine(copy(world))));
 
 /**
  * Yields after each failure that it has played, in a larger datacenter once with a first estimate. Returns null without

@@ -8,9 +8,8 @@ import type { Scenario } from '../../domain/scenario.ts';
 import { createEngine } from '../../engine/engine.ts';
 import { giveOrder } from '../../engine/wiring/by-name.ts';
 import { sumOf } from '../../format/numbers.ts';
-import { onVersion } from '../../scenario/move-to-version.ts';
 import { planIn } from '../cost/plan.ts';
-import { doesItPay } from './does-it-pay.ts';
+import { BOARDS_OF_PLAN, compared } from './boards.ts';
 import { played } from './testing/files.ts';
 
 /** What Cost shows after *continue in the console*, for all hosts or for some. */
@@ -43,12 +42,6 @@ const ten = ofStory('ten-workloads-on-one-server', 'host', /^HVNODE/);
 
 describe.each([
   { title: 'Ten workloads', ...ten, often: 'A server fails about once in 20 years.' },
-  {
-    title: 'Does it pay?',
-    ...ten,
-    beats: doesItPay(ten.plan).beats,
-    often: 'A server fails about once in 20 years.',
-  },
   {
     title: 'The second site',
     ...ofStory('the-second-site', 'four'),
@@ -92,7 +85,7 @@ describe.each([
     expect(JSON.stringify(beats.map(({ board }) => board))).not.toMatch(/\bhosts?\b|\.\d+ years/i);
   });
 
-  it('when nobody has given the cost of an hour, then it ends with a choice and has no verdict', () => {
+  it('then it ends with a choice and has no verdict', () => {
     expect(beats.at(-1)!.screen).toMatch(/^Your choice/);
     expect(beats.filter(({ screen }) => /\bpays?\b[.:]|not pay|lowest/i.test(screen))).toEqual([]);
   });
@@ -116,13 +109,22 @@ it('given Quorum and the witness, then both designs have the price of Cost, and 
   for (const { detail } of boardOf(beats, 'The choice').rows) expect(detail).toContain(`${price} a year`);
 });
 
-it('given VMware beside Hyper-V, then 2025 stands beside the moves that were shown, with the licenses of Cost', () => {
-  const { beats, scenario } = played('vmware-beside-hyper-v');
+it('given VMware beside Hyper-V, then 2025 stands beside the moves that were shown, and both vendors bill the same cores', () => {
+  const { beats } = played('vmware-beside-hyper-v');
   const [quick, vmotion, live] = column(boardOf(beats, 'In 2025'));
   expect([quick, vmotion]).toEqual(beats[1].figures.map(({ amount }) => amount));
   expect(live).toBeGreaterThan(0);
   expect(live).toBeLessThanOrEqual(1_000);
-  const { platforms } = costOf(onVersion({ ...scenario, orders: [] }, '2025') as Scenario, /^ESX/);
+  const { rows, heading } = boardOf(beats, 'Licenses');
+  expect(heading).toMatch(/2\snew servers with 24\svirtual machines/);
+  for (const { detail } of rows) expect(detail).toMatch(/64\scores billed/);
+  // Two hosts with 32 cores for three years, at $350 and $190 a core.
+  expect(rows[3].cells[0].amount! - rows[1].cells[0].amount!).toBe(2 * 32 * 3 * (350 - 190));
+});
+
+it('given servers of today, then their licenses are those of Cost', () => {
+  const { beats, scenario } = played('the-same-jobs-on-hyper-v');
+  const { platforms } = costOf(scenario);
   const { rows } = boardOf(beats, 'Licenses');
   expect(platforms).toEqual(
     expect.arrayContaining(
@@ -131,6 +133,11 @@ it('given VMware beside Hyper-V, then 2025 stands beside the moves that were sho
       ),
     ),
   );
-  // Two hosts with 32 cores for three years, at $350 and $190 a core.
-  expect(rows[3].cells[0].amount! - rows[1].cells[0].amount!).toBe(2 * 32 * 3 * (350 - 190));
+});
+
+it('given a story that names no rival, then each break-even is against the rival that its board names', () => {
+  const [first, second] = ten.plan.breakEvens;
+  const plan = compared({ ...ten.plan, breakEvens: [{ ...first, against: 'standby' }, second] }, {});
+  expect(plan.breakEvens.map(({ against }) => against)).toEqual(['standby', 'standby']);
+  expect(BOARDS_OF_PLAN.choice(plan).board.heading).toContain('with a standby');
 });

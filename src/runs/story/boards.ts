@@ -1,18 +1,12 @@
 /**
  * The argument about money, as boards of the stage: the company, how often things fail, the price beside the saving, the
  * break-even, and the choice. Every amount is one of the plan of Cost, for one year, and all are about one rival.
+ * These are averages, so they recommend nothing: `does-it-pay.ts` does.
  */
 import { amountText, roughText } from '../../domain/money/amount-text.ts';
 import type { DesignKey } from '../../domain/money/designs.ts';
 import { WHOSE_HOUR } from '../../domain/money/hour-text.ts';
-import {
-  hasVerdict,
-  minutesText,
-  rivalsIn,
-  shortVerdict,
-  termText,
-  type PlanText,
-} from '../../domain/money/plan-text.ts';
+import { hasVerdict, minutesText, rivalsIn, termText, type PlanText } from '../../domain/money/plan-text.ts';
 import {
   breakEvenAtRate,
   breakEvenBetween,
@@ -26,7 +20,7 @@ import type { Board, BoardCell, BoardName } from '../../domain/runs/story.ts';
 import { formatCount, formatQuantity } from '../../format/format.ts';
 import { sumOf } from '../../format/numbers.ts';
 
-export type Plan = CostPlan & PlanText;
+type Plan = CostPlan & PlanText;
 
 /** `finding` is the sentence that belongs above the board. */
 export type Argued = { finding: string; board: Board };
@@ -35,7 +29,7 @@ export type Argued = { finding: string; board: Board };
 export type Comparison = { label?: string; rival?: DesignKey; rivalLabel?: string };
 
 /** The pictures of a story say "server" and "storage", where Cost says "host" and "array". */
-export const plainly = (text: string): string =>
+const plainly = (text: string): string =>
   text
     .replaceAll(/\bhost(?=s?\b)/g, 'server')
     .replaceAll(/\bHost(?=s?\b)/g, 'Server')
@@ -54,12 +48,9 @@ const named = (design: DesignCost, name?: string): DesignCost =>
 
 /** Returns the plan with the rival and the names of a story. Beside a rival that is a cluster, a cheaper cluster is no choice. */
 export const compared = (plan: Plan, { label, rival, rivalLabel }: Comparison): Plan => {
-  const against = plan.designs.find(({ key }) => key === rival);
-  const names = { open: label, ...(against && { [against.key]: rivalLabel }) } as Partial<
-    Record<DesignKey, string>
-  >;
+  const against = plan.designs.find(({ key }) => key === rival) ?? rivalsIn(plan)[1];
+  const names = { open: label, [against.key]: rivalLabel } as Partial<Record<DesignKey, string>>;
   const designs = plan.designs.map((design) => named(inPlainWords(design), names[design.key]));
-  if (!against) return { ...plan, designs };
   const clusters = plan.breakEvens.slice(0, against.hasCluster ? 1 : 2);
   const breakEvens = clusters.map(({ cluster }) => breakEvenBetween(designIn(plan, cluster), against, plan));
   return { ...plan, designs, breakEvens };
@@ -144,7 +135,7 @@ const failures = (plan: Plan): Argued => {
     Math.max(0, all(design) - sumOf(names, (name) => lossOf(design, name)));
   const rows = names.map((name) => {
     const { perYear, loss } = failureOf(rival, name);
-    const each = perYear > 0 ? `, ${roughText(loss / perYear, plan.currency)} each time` : '';
+    const each = perYear > 0 ? `, ${roughText(loss / perYear, plan.currency)} on average` : '';
     return {
       label: plainly(RATES[name].label),
       detail: `${oftenText(perYear)}${each}`,
@@ -157,14 +148,14 @@ const failures = (plan: Plan): Argued => {
   return {
     finding: `${rival.hasCluster ? 'A site is destroyed' : 'A server fails'} ${perYear > 0 ? 'about ' : ''}${oftenText(perYear)}.`,
     board: {
-      heading: 'Expected losses a year',
+      heading: 'Expected losses a year. Most failures come outside working hours, and cost less then.',
       columns: [rival.name, own.name],
       rows: [
         ...rows,
         { label: 'Other failures, planned restarts', cells: cellsOf(rest) },
         { label: 'All losses', cells: cellsOf(all), isSum: true },
       ],
-      note: `Losses are work, sales and data, not the insured buildings and equipment. The small lines are estimates for ${rival.phrase}, averaged over all hours of the week: a working morning costs more. ${basisText(plan)}`,
+      note: `Losses are work, sales and data, not the insured buildings and equipment. The small lines are estimates for ${rival.phrase}, averaged over all hours of the week. ${basisText(plan)}`,
     },
   };
 };
@@ -237,7 +228,9 @@ const breakEven = (plan: Plan): Argued => {
   const whose = WHOSE_HOUR[plan.hourFrom];
   const range = [2, 0.5].map((times) => thresholdText(breakEvenAtRate(plan, times), plan));
   return {
-    finding: shortVerdict(plan),
+    finding: even.perWorkingHour
+      ? `On average, it breaks even at ${thresholdText(even, plan)} a working hour.`
+      : `On average, it ${even.perWorkingHour === 0 ? 'is ahead whatever downtime costs' : 'avoids no downtime'}.`,
     board: {
       heading: `${own.name} against ${rival.phrase}: the cost of a working hour of downtime`,
       rows: [
@@ -250,7 +243,7 @@ const breakEven = (plan: Plan): Argued => {
           label: whose.charAt(0).toUpperCase() + whose.slice(1),
           detail: hasVerdict(plan)
             ? `For an hour ${stoppedText(plan)}`
-            : 'What lost work and sales cost in such an hour. Your own figure decides.',
+            : 'What lost work and sales cost in such an hour.',
           cells: [bar(plan.workingHour, plan, 'load')],
         },
       ],
@@ -289,26 +282,21 @@ const choice = (plan: Plan): Argued => {
       from: `${thresholdText(even, plan)}${even.perWorkingHour === null ? '' : ' an hour'}`,
     })),
   ].toSorted((a, b) => a.design.price - b.design.price);
-  const totalOf = ({ price, downtime }: DesignCost) => yearly(price, plan) + yearly(downtime, plan);
-  const best = options.map(({ design }) => design).reduce((a, b) => (b.total < a.total ? b : a));
-  const isGiven = hasVerdict(plan);
   return {
-    finding: isGiven
-      ? `Lowest total of these: ${best.phrase}.`
-      : 'Your choice: what does a working hour of downtime cost?',
+    finding: 'Your choice: how long may your machines be down?',
     board: {
-      heading: `A design pays against ${rival.phrase} if a working hour of downtime costs more than its break-even.${cheaperText(plan)}`,
-      columns: ['Price a year', isGiven ? 'With expected losses' : 'Downtime a year', 'Break-even'],
+      heading: `On average, a design pays against ${rival.phrase} if a working hour of downtime costs more than its break-even.${cheaperText(plan)}`,
+      columns: ['Price a year', 'Downtime a year', 'Break-even'],
       rows: options.map(({ design, from }) => ({
         label: design.name,
         detail: design.equipment,
         cells: [
           bar(yearly(design.price, plan), plan, 'load'),
-          { value: isGiven ? amountText(totalOf(design), plan.currency) : minutesText(design.downtimeMs) },
+          { value: minutesText(design.downtimeMs) },
           { value: from },
         ],
       })),
-      note: `${workingText(plan)}${isGiven ? '' : 'Downtime is unplanned, of the average machine; much of it falls outside working hours. '}${basisText(plan)}`,
+      note: `${workingText(plan)}Downtime is unplanned, of the average machine; much of it falls outside working hours. ${basisText(plan)}`,
     },
   };
 };

@@ -7,7 +7,7 @@ export const DOES_IT_PAY = {
   title: 'Does it pay?',
   takes: '2 minutes',
   audience: 'Those who sign the order',
-  shows: 'What a cluster costs and saves in the open datacenter, with its figures',
+  shows: 'What an outage of the open datacenter costs, and the cheapest design within its targets',
 };
 
 export const STORIES: readonly (StoryCard & { id: string })[] = [

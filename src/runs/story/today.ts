@@ -8,6 +8,7 @@ import {
   PACK_CORES,
   type PLATFORMS,
 } from '../../domain/money/core-licenses.ts';
+import type { Design, Pool } from '../../domain/money/designs.ts';
 import { termText } from '../../domain/money/plan-text.ts';
 import { platformsOf } from '../../domain/money/plan.ts';
 import type { Side } from '../../domain/runs/story.ts';
@@ -49,6 +50,22 @@ const SHOWN = [
   ['VMware Cloud Foundation', 'VMware', 'More: a whole private cloud'],
 ] satisfies [keyof typeof PLATFORMS, keyof typeof BILLED_CORES, string][];
 
+/** A usual server of today: two processors of 16 cores, and a dozen virtual machines. */
+const USUAL = { logicalCpus: 64, machines: 12 };
+
+/** Far below the minimums of both vendors, a comparison would show only these minimums. */
+const isOutdated = ({ pools }: Design): boolean =>
+  pools.length > 0 && pools.every(({ hosts }) => hosts.every((host) => coresOf(host) < PACK_CORES));
+
+const renewed = ({ hosts, workloads, ...pool }: Pool): Pool => ({
+  ...pool,
+  hosts: hosts.map((host) => ({ ...host, logicalCpus: USUAL.logicalCpus })),
+  workloads: Array.from(
+    { length: workloads.length && Math.max(workloads.length, USUAL.machines * hosts.length) },
+    (_, i) => workloads[i % workloads.length],
+  ),
+});
+
 /** The table of licenses of Cost, for the hosts of a side or for all. Null if the newest version cannot run the datacenter. */
 export const licenses = (scenario: Scenario, side?: Side): Argued | null => {
   const world = engineOfToday(scenario)?.world;
@@ -61,12 +78,21 @@ export const licenses = (scenario: Scenario, side?: Side): Argued | null => {
     hosts: new Set(own.map(({ id }) => id)),
   });
   const money = moneyIn(world);
-  const platforms = platformsOf(design, money);
+  const isRenewed = isOutdated(design);
+  const pools = isRenewed ? design.pools.map(renewed) : design.pools;
+  const [servers, machines] = [
+    pools.flatMap(({ hosts }) => hosts),
+    pools.flatMap(({ workloads }) => workloads),
+  ];
+  const platforms = platformsOf({ ...design, pools }, money);
+  const cores = isRenewed
+    ? `The servers of the story are too small to buy today, so these have ${coresOf(servers[0])} cores each.`
+    : `The processors have ${formatQuantity(sumOf(servers, coresOf), 'core')} in all; Microsoft charges for at least ${PACK_CORES} a server, VMware for ${LEAST_VMWARE_CORES}.`;
   const rows = SHOWN.map(([label, vendor, scope]) => {
     const amount = platforms.find(({ name }) => name === label)!.licenses;
     return {
       label,
-      detail: `${scope}; ${formatQuantity(sumOf(own, BILLED_CORES[vendor]), 'core')} billed`,
+      detail: `${scope}; ${formatQuantity(sumOf(servers, BILLED_CORES[vendor]), 'core')} billed`,
       cells: [{ value: amountText(amount, money.currency), amount, tone: 'load' as const }],
     };
   });
@@ -74,9 +100,9 @@ export const licenses = (scenario: Scenario, side?: Side): Argued | null => {
   return {
     finding: `Like for like: Hyper-V ${hyperV}, VMware ${vmware}.`,
     board: {
-      heading: `The choice in ${TODAY}: licenses for ${termText({ years: money.termYears })}, on ${formatQuantity(own.length, 'server')} with ${formatQuantity(design.workloads.length, 'virtual machine')}`,
+      heading: `The choice in ${TODAY}: licenses for ${termText({ years: money.termYears })}, on ${formatQuantity(servers.length, isRenewed ? 'new server' : 'server')} with ${formatQuantity(machines.length, 'virtual machine')}`,
       rows,
-      note: `US list prices of ${TODAY}. Each includes the licenses for Windows inside the virtual machines. The processors have ${formatQuantity(sumOf(own, coresOf), 'core')} in all; Microsoft charges for at least ${PACK_CORES} a server, VMware for ${LEAST_VMWARE_CORES}. VMware’s prices are unsure by a third or more. The work of changing over is left out.`,
+      note: `US list prices of ${TODAY}. Each includes the licenses for Windows inside the virtual machines. ${cores} VMware’s prices are unsure by a third or more. The work of changing over is left out.`,
     },
   };
 };

@@ -18,12 +18,12 @@ import { analyze } from './testing/analyze.ts';
 /** Three nodes without a witness: any one may fail, and no two. */
 const THREE = datacenter({ nodes: 3, vmsPerNode: 1, quorumModel: 'NM' });
 
-const shown = (analysis: Analysis, isRunning = false) => {
+const shown = (analysis: Analysis, isRunning = false, { hosts, vms } = THREE) => {
   const names = (all: readonly { name: string }[]) => new Set(all.map(({ name }) => name));
   const members = {
     cluster: 'CLUSTER1',
-    hosts: names(THREE.hosts),
-    machines: names(THREE.vms),
+    hosts: names(hosts),
+    machines: names(vms),
     copied: names([]),
   };
   const rows = rowsOf(analysis, [members]);
@@ -33,7 +33,7 @@ const shown = (analysis: Analysis, isRunning = false) => {
 
 const imported = (more: Partial<Scenario>) => shown(analyze({ saved: savedAtStart({ ...THREE, ...more }) }));
 
-it('given a running analysis, then a tile keeps its place and its words once it is shown, and fixes come first', () => {
+it('given a running analysis, then a tile keeps its place and its words once it is shown, and the worst come first', () => {
   const serve = serveWeakPoints();
   const agenda = new Agenda((serve({ saved: savedAtStart(THREE) }) as { survey: Analysis }).survey);
   const steps: Analysis[] = [];
@@ -47,11 +47,11 @@ it('given a running analysis, then a tile keeps its place and its words once it 
     expect(early).toEqual(tiles.slice(0, early.length));
   }
   expect(shown(steps[3], true).tiles).toMatchObject([{ id: 'host', figure: 'Recovers' }]);
-  const fixed = tiles.slice(1).map(({ note }) => note.startsWith('Fix: '));
-  expect(fixed).toEqual(fixed.toSorted((a, b) => Number(b) - Number(a)));
+  const down = tiles.slice(1).map(({ figure }) => Number.parseInt(figure) || 0);
+  expect(down).toEqual(down.toSorted((a, b) => b - a));
   expect(tiles.find(({ id }) => id === 'pair')).toMatchObject({ state: 'weak', figure: '3 down' });
   expect(sentence).toMatch(/^Survives the loss of any one host, but has \w+ weak points\.$/);
-  expect(card.fix!.change).toMatchObject({ today: { down: 3 }, fixed: { down: 0 } });
+  expect(card.fix!.change).toMatchObject({ today: { value: '3' }, fixed: { value: '0' } });
 });
 
 it('given a canceled analysis, then no tile says that a failure is survived whose cases were not all played', () => {
@@ -79,8 +79,21 @@ it('given VMware with HA off, then each platform has a row, and the play on Hype
   expect(sentence).toBe('CLUSTER1 on VMware does not survive the loss of a host.');
   expect(tiles[0]).toMatchObject({ state: 'weak', figure: 'Does not survive' });
   expect(tiles.map(({ id }) => id)).toContain('files');
-  expect(risks.filter((risk) => !isSingle(risk)).map(({ state }) => state)).toEqual(['unsure', 'unsure']);
+  expect(risks.filter((risk) => !isSingle(risk)).map(({ state }) => state)).toEqual(['noted', 'noted']);
   expect(card.place).toBeNull();
+});
+
+it('given two imported VMware hosts, then the loss of both leaves all down, and is no weak point', () => {
+  const two = datacenter({ nodes: 2, vmsPerNode: 1 });
+  const evidence = [{ topic: 'vmware' as const, cluster: 'CLUSTER1' }];
+  const saved = savedAtStart({
+    ...two,
+    assumptions: (['witness', 'array', 'site', 'switches'] as const).map((topic) => ({ topic })),
+    evidence,
+  });
+  const { tiles } = shown(analyze({ saved }), false, two);
+  for (const kind of ['pair', 'maintenance'])
+    expect(tiles.find(({ id }) => id === kind)).toMatchObject({ state: 'noted', figure: '2 down' });
 });
 
 it('given a storage path that has failed, then the line below the headline says that a fault is active', () => {

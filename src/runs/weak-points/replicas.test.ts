@@ -6,7 +6,6 @@ import type { Scenario } from '../../domain/scenario.ts';
 import { HOUR, MINUTE } from '../../domain/units.ts';
 import { lossOf } from '../../domain/weak-points/analysis.ts';
 import { headlineOf } from '../../domain/weak-points/headline.ts';
-import { priceWords, toldValue } from '../../domain/weak-points/prices.ts';
 import { createEngine } from '../../engine/engine.ts';
 import { checkInvariants } from '../../engine/invariants.ts';
 import { datacenter } from '../../engine/testing/datacenters.ts';
@@ -14,13 +13,11 @@ import { randomScenario } from '../../engine/testing/random-scenario.ts';
 import { poolScenario } from '../../testing/pool-files.ts';
 import { productDatacenter } from '../../testing/product-datacenters.ts';
 import { sampleSize } from '../../testing/sample-size.ts';
-import { ownCostIn, planIn } from '../cost/plan.ts';
+import { planIn } from '../cost/plan.ts';
 import { applyChange } from '../what-if/changes/apply.ts';
 import { atRest } from '../years/at-rest.ts';
 import { playYear } from '../years/play-year.ts';
-import { savedAtStart } from './job.ts';
-import { pricesOf } from './price/answer.ts';
-import { analyze, cellOf, singlesOf } from './testing/analyze.ts';
+import { cellOf, singlesOf } from './testing/analyze.ts';
 import { withApplied } from './testing/inventories.ts';
 import { cellText, verdictLabel } from '../../domain/weak-points/text.ts';
 
@@ -54,7 +51,7 @@ it('given replicas and 25 min to decide, when their site or array is lost, then 
 });
 
 const costOf = (scenario: Scenario, name: RateName) => {
-  const [{ downtimeMs, lostData }] = ownCostIn(createEngine(only(scenario, name, 1)).world)!.designs;
+  const [{ downtimeMs, lostData }] = planIn(createEngine(only(scenario, name, 1)).world)!.designs;
   return { downtimeMs, lostMs: (lostData / 3 / 60) * MINUTE };
 };
 
@@ -147,7 +144,7 @@ it('given the applied replica, then neither a site nor an array is a weak point,
   const before = small('2022');
   const { scenario, analysis } = withApplied(before, REPLICA);
   expect(analysis.weakPoints.filter(({ kind }) => kind === 'site' || kind === 'array')).toEqual([]);
-  const [old, fixed] = [before, scenario].map((it) => ownCostIn(createEngine(it).world)!.designs[0]);
+  const [old, fixed] = [before, scenario].map((it) => planIn(createEngine(it).world)!.designs[0]);
   // One set of Standard and of System Center covers the two replicas, and another the domain controller.
   expect(fixed.licenses - old.licenses).toBe(1_176 + 1_455 + 1_176);
   expect(fixed.running - old.running).toBeGreaterThan(3 * 12_000);
@@ -168,7 +165,7 @@ it('given any datacenter from 2012 R2, then a replica site can be added, and all
 it.each(['sitePower', 'arrayFails', 'siteDestroyed'] as const)(
   'given replicas and the failure %s once a year, then Cost counts the decision, the boot and half a cycle of work',
   (name) => {
-    const [{ downtimeMs, lostData }] = ownCostIn(createEngine(only(SAMPLE, name, 1)).world)!.designs;
+    const [{ downtimeMs, lostData }] = planIn(createEngine(only(SAMPLE, name, 1)).world)!.designs;
     expect(downtimeMs / MINUTE).toSatisfy((minutes: number) => minutes > 10 && minutes < 14);
     // Half a cycle, and the transfer of a log, which takes less than a cycle.
     expect(lostData / 3 / 60).toSatisfy((minutes: number) => minutes >= 2.5 && minutes < 7.5);
@@ -195,31 +192,4 @@ it('given a destroyed site, then only the host with a replica is back within min
   expect(replica.downtimeMs).toBeLessThan(15 * MINUTE);
   expect(plan.breakEvens[0].against).not.toBe('replica');
   expect(planIn(createEngine(only(SAMPLE, 'siteDestroyed', 1)).world)!.breakEvens[0].against).toBe('replica');
-});
-
-const savingsOf = (scenario: Scenario) => {
-  const job = { saved: savedAtStart(scenario) };
-  const analysis = analyze(job);
-  return (kind: string) => {
-    const trial = analysis.weakPoints.find((it) => it.kind === kind)!.remedy!.found!;
-    return priceWords(toldValue(analysis, trial, pricesOf({ job, trials: [trial] })[0]!)).rest;
-  };
-};
-
-it('given one controller and a quorum of the disk alone, then their fixes save rate × repair time', () => {
-  const plain = datacenter({ nodes: 2, vmsPerNode: 1, quorumModel: 'DO' });
-  const savingOf = savingsOf({ ...plain, arrays: plain.arrays.map((it) => ({ ...it, controllers: 1 })) });
-  // 0.05 × 540 min and 0.1 × 240 min, and the start of the machines.
-  expect(savingOf('controller')).toMatch(/^Saves 2[78]\smin of downtime a year/);
-  expect(savingOf('witness')).toMatch(/^Saves 2[45]\smin of downtime a year/);
-});
-
-it('given hosts that are each out for a hundredth of the year, then surviving two saves their overlaps', () => {
-  const three = datacenter({ nodes: 3, vmsPerNode: 1, quorumModel: 'NM' });
-  expect(savingsOf(three)('pair')).toContain('Saves seconds a year if hosts fail independently.');
-  const often = only(three, 'serverStops', 1);
-  // Three pairs, each for a ten-thousandth of 525,600 min: 158 min.
-  expect(savingsOf({ ...often, money: { ...often.money, serverStopsMinutes: 5_256 } })('pair')).toMatch(
-    /Saves up to 2\sh\s3[6-9]\smin/,
-  );
 });

@@ -1,6 +1,6 @@
 /**
  * The picture of one cluster with the marks of Plan. It is a function of its properties: it reads no store or clock and
- * measures nothing, so it shows any datacenter, and fits paper as well as a screen.
+ * measures nothing, so it shows any datacenter.
  */
 import { Fragment, useLayoutEffect, useRef, type KeyboardEvent } from 'react';
 import { formatQuantity } from '../../format/format.ts';

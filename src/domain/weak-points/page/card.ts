@@ -14,15 +14,18 @@ import {
 } from '../analysis.ts';
 import { checksOf } from '../checks.ts';
 import { evidenceText, mendText } from '../evidence-text.ts';
+import { overloadOf } from '../margin.ts';
 import { concerns, decidingIn, originText } from '../origins.ts';
 import { questionsOf, type OpenQuestion } from '../questions.ts';
 import { scriptOf } from '../script.ts';
-import { lostDisksText, cellText, lostWorkText } from '../text.ts';
+import { lostDisksText, cellText, downtimeText, lostWorkText } from '../text.ts';
 import { mendOf } from '../weak-point-text.ts';
 import { fixWords, type FixWords } from './fix-text.ts';
 import { fixOf, type Risk } from './risk.ts';
 import type { Row } from './rows.ts';
 import { findingsOf } from './tiles.ts';
+
+export type CardFigure = { value: string; unit: string; note: string };
 
 export type CardFix = FixWords & {
   trial: Trial;
@@ -30,7 +33,7 @@ export type CardFix = FixWords & {
   remedy: Remedy | null;
   script: string;
   /** Only if the fix was measured on the case of the card. */
-  change: { today: Loss; fixed: Loss } | null;
+  change: { today: CardFigure; fixed: CardFigure } | null;
 };
 
 export type Card = {
@@ -46,7 +49,7 @@ export type Card = {
 
 const NOTHING = { place: null, fix: null, needsFiles: false, question: null };
 
-const titleOf = ({ kind, subject, hosts }: Case): string => {
+export const titleOf = ({ kind, subject, hosts }: Case): string => {
   if (kind === 'maintenance') return `If ${hosts[1]} fails while ${hosts[0]} is in maintenance`;
   return `If ${subject} ${kind === 'pair' ? 'fail' : 'fails'}`;
 };
@@ -107,7 +110,7 @@ const verdictParts = (analysis: Analysis, { verdict, margin, cluster }: Row): Ca
 };
 
 /** The title has the cause, so one reason is enough, and some need few words. */
-const reasonText = (reasons: readonly Reason[]): string => {
+export const reasonText = (reasons: readonly Reason[]): string => {
   const are = (kind: string) => reasons.length > 0 && reasons.every((it) => it.kind === kind);
   if (are('networkDown')) return 'Users cannot reach the machines.';
   if (reasons.length > 1 && are('memory')) return 'The other hosts have too little memory.';
@@ -135,6 +138,12 @@ const effectOf = (analysis: Analysis, row: Row, risk: Risk): Card['parts'][numbe
   );
 };
 
+const figureOf = ({ down, longestMs }: Loss): CardFigure => ({
+  value: formatCount(down),
+  unit: 'down',
+  note: longestMs > 0 ? `after ${downtimeText(longestMs)}` : '',
+});
+
 const cardFixOf = (analysis: Analysis, row: Row, risk: Risk): CardFix | null => {
   const trial = fixOf(risk);
   if (!trial) return null;
@@ -154,7 +163,22 @@ const cardFixOf = (analysis: Analysis, row: Row, risk: Risk): CardFix | null => 
     remedy,
     script: scriptOf(trial, analysis, analysis.cases[worst].cluster),
     change:
-      remedy!.after && worst === risk.place ? { today: lossOf(risk.cell!), fixed: remedy!.after } : null,
+      remedy!.after && worst === risk.place
+        ? { today: { ...figureOf(lossOf(risk.cell!)), note: '' }, fixed: figureOf(remedy!.after) }
+        : null,
+  };
+};
+
+/** For a fault that the files show, and no play does. */
+const mendFixOf = (analysis: Analysis, row: Row, evidence: Parameters<typeof mendOf>[0]): CardFix => {
+  const trial = mendOf(evidence);
+  return {
+    ...fixWords(trial, row.hosts.size),
+    text: evidence.topic === 'overloaded' ? '' : `This ends with ${mendText(evidence)}.`,
+    trial,
+    remedy: null,
+    script: scriptOf(trial, analysis, row.cluster),
+    change: null,
   };
 };
 
@@ -162,7 +186,8 @@ export const cardOf = (analysis: Analysis, row: Row, risk: Risk): Card => {
   const { kind, state, place, point, isFromFiles } = risk;
   if (state === 'waiting') return WAITING_CARD;
   if (place === null) return { ...NOTHING, parts: [part('Not played', 'Choose More, Run again.')] };
-  const fix = cardFixOf(analysis, row, risk);
+  const overload = kind === 'host' && row.verdict?.survives === true && overloadOf(analysis, row.cluster);
+  const fix = overload ? mendFixOf(analysis, row, overload) : cardFixOf(analysis, row, risk);
   const isVerdict = isFromFiles || (kind === 'host' && state === 'fine' && row.verdict?.survives === true);
   const remedy = state === 'weak' && !isVerdict && !fix && point?.remedy;
   const isOpen = isVerdict && state === 'unsure';
@@ -190,7 +215,6 @@ export const cardOf = (analysis: Analysis, row: Row, risk: Risk): Card => {
 /** The first of the faults that only the files show. When it is corrected, the next one follows. */
 export const findingCard = (analysis: Analysis, row: Row): Card => {
   const [first, ...rest] = findingsOf(analysis, row);
-  const trial = mendOf(first);
   return {
     ...NOTHING,
     parts: [
@@ -200,13 +224,6 @@ export const findingCard = (analysis: Analysis, row: Row): Card => {
         rest.length > 0 && `All failures lists ${formatCount(rest.length)} more.`,
       ),
     ],
-    fix: {
-      ...fixWords(trial, row.hosts.size),
-      text: `This ends with ${mendText(first)}.`,
-      trial,
-      remedy: null,
-      script: scriptOf(trial, analysis, row.cluster),
-      change: null,
-    },
+    fix: mendFixOf(analysis, row, first),
   };
 };

@@ -1,10 +1,10 @@
 /** The headline of Risks for one cluster, and the line below it. Both are true while the analysis runs, too. */
 import { formatCount, formatQuantity } from '../../../format/format.ts';
 import { sentences } from '../../diagnosis/wording.ts';
-import { isSingle, lossOf, staysDown, type Analysis } from '../analysis.ts';
+import { lossOf, staysDown, type Analysis } from '../analysis.ts';
 import { alreadyText, manualText } from '../headline.ts';
 import { isOverloaded } from '../margin.ts';
-import { lostDisksText, anyOf, KIND_LABELS } from '../text.ts';
+import { lostDisksText, anyOf } from '../text.ts';
 import { changedText } from '../verdicts.ts';
 import { fixWords } from './fix-text.ts';
 import { fixOf, isWeakPoint, type Risk } from './risk.ts';
@@ -76,19 +76,10 @@ const predicateOf = (told: Told, host: Risk, count: number): string => {
   return count > 0 ? `${any}, but has ${pointsText(count)}` : any;
 };
 
-const startText = ({ analysis, row }: Told, first: Risk): string => {
-  const { down } = lossOf(first.cell!);
+/** Which other fix is worth its price follows from the targets. */
+const repairText = ({ analysis, row }: Told, first: Risk): string => {
   const fix = fixOf(first)!;
-  const { name, heading } = fixWords(fix, row.hosts.size, analysis.broken);
-  if (fix.repairs) return `${heading} first.`;
-  // The tile and the card have the number of changes.
-  if (new Set(fix.changes.map(({ kind }) => kind)).size > 1 && !isSingle(first)) return '';
-  if (!isSingle(first) || down < 2 || fix.changes.some(({ kind }) => kind === 'replicaSite'))
-    return `Start with ${name}.`;
-  const own = first.cell!.machines.filter((it) => staysDown(it) && row.machines.has(it.name)).length;
-  const here = own > 0 && own < down ? `, ${formatCount(own)} here` : '';
-  const all = down === analysis.machines && down > 2 && here === '' ? 'all ' : '';
-  return `Start with the ${KIND_LABELS[first.kind].toLowerCase()}: ${all}${formatCount(down)} machines depend on it${here}.`;
+  return fix.repairs ? `${fixWords(fix, row.hosts.size, analysis.broken).heading} first.` : '';
 };
 
 /** `isCounted`: the headline has their number. */
@@ -105,7 +96,7 @@ const fixesText = (told: Told, weak: readonly Risk[], isCounted: boolean): strin
         : isAll
           ? `${weak.length === 2 ? 'Both weak points' : `All ${pointsText(weak.length)}`} have a tested fix.`
           : `Of ${pointsText(weak.length)}, ${some} ${have}.`;
-  return sentences(count, fixed.length > 0 && fixed[0].kind !== 'host' && startText(told, fixed[0]));
+  return sentences(count, fixed.length > 0 && fixed[0].kind !== 'host' && repairText(told, fixed[0]));
 };
 
 /** The line has room for about so many letters of reasons. */

@@ -9,13 +9,16 @@ import {
   type WeakPoint,
 } from '../analysis.ts';
 import { isOverloaded } from '../margin.ts';
-import { originOf } from '../origins.ts';
+import { concerns, originOf } from '../origins.ts';
 import type { Row } from './rows.ts';
 
 export type Risk = {
   kind: CaseKind;
-  /** `waiting`: its cases are being played. `unsure`: they were not, or the files of an import cannot tell. */
-  state: 'waiting' | 'fine' | 'weak' | 'unsure';
+  /**
+   * `waiting`: its cases are being played. `unsure`: they were not, or the files of an import cannot tell.
+   * `noted`: it is not survived, but that is no weak point of its own.
+   */
+  state: 'waiting' | 'fine' | 'weak' | 'unsure' | 'noted';
   /** The place of the worst case; null if none has been played. */
   place: number | null;
   cell: Cell | null;
@@ -76,6 +79,15 @@ const holdsForImport = (
   );
 };
 
+/** Then the loss of two leaves nothing, on any platform. The files must list the hosts for that. */
+const hasTwoHosts = ({ imported }: Analysis, { hosts, cluster }: Row): boolean =>
+  hosts.size === 2 &&
+  !imported!.assumptions.some(
+    (it) => (it.topic === 'hosts' || it.topic === 'unlisted-hosts') && !it.answered && concerns(it, cluster),
+  );
+
+const failsWithOne = ({ verdict }: Row): boolean => verdict?.survives === false && !verdict.isOnlyShort;
+
 type Judged = Pick<Risk, 'state' | 'isFromFiles'>;
 
 /** The verdict decides. The figure of the play is shown only where it says the same. */
@@ -113,8 +125,10 @@ export const riskOf = (analysis: Analysis, row: Row, places: readonly number[], 
       const isPart = places.length < row.places.filter((it) => cases[it].kind === 'host').length;
       return isPart && judged.isFromFiles ? as('unsure') : judged;
     }
+    if (imported && !isSingle({ kind }) && isDown && hasTwoHosts(analysis, row)) return as('noted');
     const deciding = isDown ? [place!] : played;
-    if (imported && !deciding.every((it) => holdsForImport(analysis, row, it, isDown))) return as('unsure');
+    if (imported && !deciding.every((it) => holdsForImport(analysis, row, it, isDown)))
+      return !isSingle({ kind }) && failsWithOne(row) ? { state: 'noted', isFromFiles: true } : as('unsure');
     return as(isDown ? 'weak' : 'fine');
   };
   const others = points.length - (point ? 1 : 0);

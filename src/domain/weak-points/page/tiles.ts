@@ -1,4 +1,4 @@
-/** The tiles of Risks as plain data: one host, then what a repair ends, then what can be fixed, then the rest. */
+/** The tiles of Risks as plain data: one host, then what a repair ends, then what leaves most machines down. */
 import { formatCount, formatQuantity } from '../../../format/format.ts';
 import { MINUTE } from '../../units.ts';
 import { isSingle, lossOf, type Analysis, type CaseKind } from '../analysis.ts';
@@ -11,19 +11,19 @@ import type { Row } from './rows.ts';
 import { asOpening, spelled } from './words.ts';
 
 /** `files`: faults that the files of an import show and no play does. `more`: the weak points that found no room. */
-export type TileId = CaseKind | 'files' | 'more';
+export type TileId = CaseKind | 'patching' | 'files' | 'more';
 
 /** `place`: the case whose play the figure or the note tells. */
 export type Tile = {
   id: TileId;
-  state: Risk['state'];
+  state: Risk['state'] | 'met';
   title: string;
   figure: string;
   note: string;
   place: number | null;
 };
 
-const TITLES: Record<CaseKind, string> = {
+export const TITLES: Record<CaseKind, string> = {
   host: 'One host fails',
   switch: 'A switch fails',
   adapter: 'An adapter fails',
@@ -33,10 +33,10 @@ const TITLES: Record<CaseKind, string> = {
   witness: 'The witness fails',
   directory: 'A domain controller fails',
   siteLink: 'The site link fails',
-  pair: 'Two hosts fail',
-  maintenance: 'Host fails while patching',
   array: 'The array fails',
   site: 'The site fails',
+  pair: 'Two hosts fail',
+  maintenance: 'Host fails while patching',
 };
 const OF_SEVERAL: Partial<Record<CaseKind, string>> = {
   array: 'An array fails',
@@ -44,7 +44,7 @@ const OF_SEVERAL: Partial<Record<CaseKind, string>> = {
   siteLink: 'A site link fails',
 };
 
-/** Weak points have the order of the titles. Of the others, these are asked about most. */
+/** Equal weak points have the order of the titles. Of the others, these are asked about most. */
 const ORDER = Object.keys(TITLES);
 const OTHER_ORDER = ['pair', 'maintenance', 'switch', 'site', 'array', ...ORDER];
 
@@ -99,6 +99,10 @@ export const tileOf = (analysis: Analysis, row: Row, risk: Risk, isRunning: bool
   const words = (): [figure: string, note: string] => {
     if (state === 'waiting') return ['Playing…', `${formatCount(played)} of ${formatCount(all)} played`];
     if (state === 'unsure') return ['Cannot tell', unsureNote(analysis, row, risk)];
+    if (state === 'noted')
+      return risk.isFromFiles
+        ? ['Not survived', 'Nor is the loss of one']
+        : [cellLabel(cell!), 'No host is left'];
     if (row.isEmpty && cell!.verdict === 'unaffected') return ['No machines', 'None is available here'];
     if (risk.isFromFiles) return ofVerdict(row, risk);
     if (state === 'weak') return [cellLabel(cell!), weakNote(analysis, row, risk, isRunning)];
@@ -138,7 +142,14 @@ const rankOf = (risk: Risk): number => {
   return 400 + OTHER_ORDER.indexOf(kind);
 };
 
-export const inOrder = (risks: readonly Risk[]): Risk[] => risks.toSorted((a, b) => rankOf(a) - rankOf(b));
+/** The host and the repairs come before any number of machines. */
+const weightOf = (risk: Risk): number => {
+  if (rankOf(risk) < 100) return Number.MAX_SAFE_INTEGER;
+  return risk.state === 'weak' ? lossOf(risk.cell!).down : 0;
+};
+
+export const inOrder = (risks: readonly Risk[]): Risk[] =>
+  risks.toSorted((a, b) => weightOf(b) - weightOf(a) || rankOf(a) - rankOf(b));
 
 /** Like any tile, it has the figure of its worst case. */
 const moreTile = (hidden: readonly Tile[], risks: readonly Risk[]): Tile => {
@@ -156,7 +167,7 @@ const moreTile = (hidden: readonly Tile[], risks: readonly Risk[]): Tile => {
 
 /**
  * At most `room` tiles. While the analysis runs, only those whose place is final: the host, and once the single failures
- * have their fixes, those, unless a repair may still come before them. So a tile never moves.
+ * have their fixes, those that stop all machines, unless a repair may still come before them. So a tile never moves.
  */
 export const tilesOf = (
   analysis: Analysis,
@@ -172,7 +183,8 @@ export const tilesOf = (
       analysis.cases.every((one, place) => !isSingle(one) || analysis.cells[place] !== null) &&
       analysis.weakPoints.every((it) => !isSingle(it) || it.remedy !== null);
     const isFinal = (risk: Risk) =>
-      risk.kind === 'host' || (hasFixes && rankOf(risk) < 100 + ORDER.indexOf('pair'));
+      risk.kind === 'host' ||
+      (hasFixes && weightOf(risk) === analysis.machines && rankOf(risk) < 100 + ORDER.indexOf('pair'));
     return told(ordered.filter(isFinal)).slice(0, room - 1);
   }
   const { length } = findingsOf(analysis, row);
@@ -189,7 +201,7 @@ export const tilesOf = (
             place: null,
           },
         ];
-  const first = ordered.filter((it) => rankOf(it) < 200);
+  const first = ordered.filter((_, i) => ordered.slice(0, i + 1).every((it) => rankOf(it) < 200));
   const all = [...told(first), ...files, ...told(ordered.slice(first.length))];
   const isWeak = ({ state }: Tile) => state === 'weak';
   if (!all.slice(room).some(isWeak)) return all.slice(0, room);

@@ -1,20 +1,17 @@
-/** What fixes cost and save: the difference between Cost now, and Cost of the datacenter that applying each one opens. */
+/** What fixes cost: the difference between Cost now, and Cost of the datacenter that applying each one opens. */
 import { changeValue } from '../../../domain/money/change-value.ts';
-import { overlapOf } from '../../../domain/money/overlap.ts';
 import type { Prices, PriceQuestion } from '../../../domain/weak-points/prices.ts';
-import { figuresIn } from '../../../engine/business/money/figures.ts';
-import { ownCostIn } from '../../cost/plan.ts';
+import { pricesAtRest } from '../../cost/plan.ts';
 import { appliedWorld } from '../applied/answer.ts';
 import { openSaved } from '../open.ts';
 
 export const pricesOf = ({ job, trials }: PriceQuestion): Prices => {
   const { history, world } = openSaved(job.saved);
-  const before = ownCostIn(world);
-  const overlap = overlapOf(figuresIn(world));
+  const before = pricesAtRest(world);
   return trials.map((trial) => {
     const made = appliedWorld(history, trial);
-    const after = 'reason' in made ? null : ownCostIn(made.world);
-    return before && after && { ...changeValue(before, after, trial.changes), overlap };
+    const after = 'reason' in made ? null : pricesAtRest(made.world);
+    return before && after && changeValue(before, after, trial.changes);
   });
 };
 

@@ -125,13 +125,9 @@ export const untruePrice = (history: History, dice: Dice): string[] => {
   opened.runUntil(made.at);
   const [before, after] = [engine, opened].map(({ world }) => planIn(world)?.designs[0]);
   const [value] = pricesOf({ job, trials: [trial] });
-  const said = JSON.stringify(value && [value.price, value.savedMs]);
-  const shown = JSON.stringify(
-    before && after ? [after.price - before.price, before.downtimeMs - after.downtimeMs] : null,
-  );
-  return said === shown
-    ? []
-    : [`price: ${JSON.stringify(trial)} costs and saves ${said}, and Cost shows ${shown}`];
+  const said = JSON.stringify(value && value.price);
+  const shown = JSON.stringify(before && after ? after.price - before.price : null);
+  return said === shown ? [] : [`price: ${JSON.stringify(trial)} costs ${said}, and Cost shows ${shown}`];
 };
 
 /** The same history in a datacenter that was imported, with some questions open and some answered. */

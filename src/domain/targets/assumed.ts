@@ -1,0 +1,21 @@
+/** What the table of designs rests on, for Cost and for the paper. */
+import type { FigureName } from '../money/money.ts';
+import type { Column, Recommendation } from './recommend.ts';
+
+/** The times behind each "~". */
+export const assumedIn = (columns: readonly Column[]): FigureName[] =>
+  columns.flatMap(({ design }) => Object.values(design.outcomes).flatMap(({ assumed }) => assumed));
+
+const caveatsOf = ({ columns }: Recommendation): string[] =>
+  Array.from(new Set(columns.flatMap(({ design }) => design.caveats)), (caveat) => {
+    const names = columns.flatMap(({ name, design }) => (design.caveats.includes(caveat) ? name : []));
+    return names.length === columns.length ? caveat : `${names.join('; ')}: ${caveat}`;
+  });
+
+export const conditionsOf = (decision: Recommendation, targetsAssumed = false): string[] => [
+  ...(targetsAssumed
+    ? ['The targets are our reading of what this company needs. The company did not state them.']
+    : []),
+  ...caveatsOf(decision),
+  'Prices are before tax. They leave out applications, client access licenses and the office network.',
+];

@@ -1,0 +1,91 @@
+/** The table of Cost, and what it rests on. Without a recommendation, this is the whole paper. */
+import { useAnswer } from '../../../client/use-current.ts';
+import type { Designs } from '../../../client/use-designs.ts';
+import { sentences } from '../../../domain/diagnosis/wording.ts';
+import { amountText } from '../../../domain/money/amount-text.ts';
+import { FIGURE_NAMES, FIGURES } from '../../../domain/money/figures.ts';
+import { WHOSE_HOUR } from '../../../domain/money/hour-text.ts';
+import type { FigureName, Money } from '../../../domain/money/money.ts';
+import { assumedIn, conditionsOf } from '../../../domain/targets/assumed.ts';
+import { targetText } from '../../../domain/targets/cell-text.ts';
+import type { Recommendation } from '../../../domain/targets/recommend.ts';
+import { verdictOf, type Verdict } from '../../../domain/targets/text.ts';
+import { DesignTable } from '../../../widgets/design-table/design-table.tsx';
+import { Page } from './page.tsx';
+
+type ComparisonProps = { decision: Recommendation; money: Money; designs: Designs };
+
+const CELLS = 'Each cell has the longest downtime of any machine, in the worst single failure.';
+
+const headOf = (decision: Recommendation): Verdict => {
+  if (decision.recommended) return { headline: 'The designs that we compared', detail: CELLS };
+  if (decision.targets) return verdictOf(decision);
+  return {
+    headline: 'No design is recommended without targets.',
+    detail: `Set them in Plan, Cost, to get a decision to sign. ${CELLS}`,
+  };
+};
+
+const TIMES: Partial<Record<FigureName, string>> = {
+  serverStopsMinutes: 'repairing a host',
+  switchFailsMinutes: 'replacing a switch',
+  networkPathMinutes: 'replacing a port or cable',
+  arrayFailsMinutes: 'repairing an array, which keeps its data',
+  controllerFailsMinutes: 'replacing a controller',
+  localDisksMinutes: 'replacing and restoring local disks',
+  siteDestroyedMinutes: 'rebuilding a site',
+  restartMinutes: 'restarting a host after updates',
+  standbyMinutes: 'starting the copies on a standby host',
+  siteDecisionMinutes: 'deciding to fail over, day or night',
+};
+
+function Assumptions({ decision, money, designs }: ComparisonProps) {
+  const { workingHour = 0, hourFrom = 'assumed', targetsAssumed } = designs;
+  const year = useAnswer('enteredMoney').data?.basis.priceYear;
+  const used = assumedIn(decision.columns);
+  const times = FIGURE_NAMES.filter((name) => used.includes(name)).map(
+    (name) => `${targetText(money[name])} for ${TIMES[name] ?? FIGURES[name].label}`,
+  );
+  return (
+    <section className="decision-assumed">
+      <h4>Assumptions</h4>
+      {times.length > 0 && (
+        <p>
+          <b>Times marked ~</b> assume {times.join('; ')}. All others are simulated.
+        </p>
+      )}
+      <p>
+        <b>A working hour</b> without any machine costs {amountText(workingHour, decision.currency)} (
+        {WHOSE_HOUR[hourFrom]}). An outage begins on a Tuesday morning, and nights and weekends cost less.
+        Neither this amount nor any failure rate affects the choice.
+      </p>
+      <p>
+        <b>Prices</b>{' '}
+        {sentences(
+          money.quote > 0
+            ? 'are scaled to your quote.'
+            : `are estimates${year ? ` for ${year}` : ''}, unless you entered them.`,
+          decision.alreadyOwned
+            ? 'The present hardware is already owned, so only future spending counts.'
+            : 'Every design is bought new.',
+        )}
+      </p>
+      {conditionsOf(decision, targetsAssumed).map((text) => (
+        <p key={text}>{text}</p>
+      ))}
+    </section>
+  );
+}
+
+export function ComparisonPage(props: ComparisonProps) {
+  const { decision } = props;
+  return (
+    <Page title="Comparison" {...headOf(decision)}>
+      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- on a phone, the keyboard must be able to scroll it */}
+      <div className="decision-designs" role="group" aria-label="Table of the designs" tabIndex={0}>
+        <DesignTable decision={decision} />
+      </div>
+      <Assumptions {...props} />
+    </Page>
+  );
+}

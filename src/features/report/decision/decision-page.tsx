@@ -1,0 +1,175 @@
+/** The page that is signed: what to buy, what it achieves, and which risks remain. */
+import type { ReactNode } from 'react';
+import { amountText, roughText } from '../../../domain/money/amount-text.ts';
+import { termText } from '../../../domain/money/plan-text.ts';
+import { downtimeText, targetText, timeText } from '../../../domain/targets/cell-text.ts';
+import type { Column, Recommendation } from '../../../domain/targets/recommend.ts';
+import { acceptedRisks } from '../../../domain/targets/remaining.ts';
+import type { Outcome } from '../../../domain/targets/table.ts';
+import { ROW_LABELS, ROWS } from '../../../domain/targets/targets.ts';
+import { decisionOf } from '../../../domain/targets/text.ts';
+import { sumOf } from '../../../format/numbers.ts';
+import { Icon } from '../../../ui/controls/icons.tsx';
+import { Page } from './page.tsx';
+
+type Chosen = { decision: Recommendation; column: Column };
+
+function Table({ head: [title, ...columns], children }: { head: string[]; children: ReactNode }) {
+  return (
+    <div>
+      <table className="decision-table" aria-label={title}>
+        <thead>
+          <tr>
+            <th scope="col">
+              <h4>{title}</h4>
+            </th>
+            {columns.map((text) => (
+              <th key={text} scope="col">
+                {text}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>{children}</tbody>
+      </table>
+    </div>
+  );
+}
+
+const lostText = ({ lostWorkMs, downtimeMs, kind }: Outcome): string => {
+  if (lostWorkMs > 0) return `Up to ${timeText(lostWorkMs)}`;
+  return downtimeMs === 0 || kind === 'patching' ? 'None' : 'Only unsaved work';
+};
+
+function TargetsMet({ decision, column: { cells } }: Chosen) {
+  const targets = decision.targets!;
+  const met = ROWS.filter((row) => cells[row]!.status === 'met');
+  const allowed =
+    targets.lostWorkMinutes === null
+      ? 'no limit'
+      : `${targetText(targets.lostWorkMinutes).toLowerCase()} allowed`;
+  return (
+    met.length > 0 && (
+      <Table head={['Targets met', 'Downtime allowed', 'Simulated', `Work lost (${allowed})`]}>
+        {met.map((row) => (
+          <tr key={row}>
+            <th scope="row">
+              <Icon name="check" />
+              {ROW_LABELS[row]}
+            </th>
+            <td>{targetText(targets[`${row}Minutes`])}</td>
+            <td>
+              <b>{downtimeText(cells[row]!, 'about ')}</b>
+            </td>
+            <td>{lostText(cells[row]!)}</td>
+          </tr>
+        ))}
+      </Table>
+    )
+  );
+}
+
+const PAYMENTS = ['now', 'perYear'] as const;
+
+function Purchase({ decision: { currency }, column: { bill } }: Chosen) {
+  return (
+    <Table head={[bill.now > 0 ? 'What to buy' : 'What we pay', 'Now', 'Each year']}>
+      {bill.lines.map((line) => (
+        <tr key={line.key}>
+          <th scope="row">{line.label}</th>
+          {PAYMENTS.map((when) => (
+            <td key={when}>{line[when] !== 0 && amountText(line[when], currency)}</td>
+          ))}
+        </tr>
+      ))}
+      <tr>
+        <th scope="row">
+          <b>Total</b>
+        </th>
+        {PAYMENTS.map((when) => (
+          <td key={when}>
+            <b>
+              {amountText(
+                sumOf(bill.lines, (line) => Math.round(line[when])),
+                currency,
+              )}
+            </b>
+          </td>
+        ))}
+      </tr>
+    </Table>
+  );
+}
+
+/** Targets are about one failure at a time. */
+const untargetedOf = ({ design: { hosts, shape } }: Column) => [
+  ...(hosts === 2
+    ? [{ title: 'Both hosts fail, or one while the other is patched', harm: 'all machines are down.' }]
+    : []),
+  ...(hosts > 2
+    ? [{ title: 'Two hosts fail, or one while another is patched', harm: 'no target covers this.' }]
+    : []),
+  { title: 'Not tested', harm: `ransomware, ${UNTESTED[shape.storage]}, and faults of applications.` },
+];
+
+const UNTESTED = { pool: 'a damaged pool', array: 'an array that loses its data', local: 'a failed restore' };
+
+function Risks({ decision, column, workingHour }: Chosen & { workingHour: number }) {
+  const risks: { title: string; harm: string; otherwise?: string }[] = [
+    ...acceptedRisks(column, decision, workingHour),
+    ...untargetedOf(column),
+  ];
+  return (
+    <section className="decision-risks report-unprotected">
+      <h4>Risks we accept</h4>
+      {risks.map(({ title, harm, otherwise }) => (
+        <p key={title}>
+          <Icon name="warning" />
+          <span>
+            <b>{title}:</b> {harm} {otherwise}
+          </span>
+        </p>
+      ))}
+    </section>
+  );
+}
+
+export function DecisionPage({
+  picture,
+  workingHour,
+  ...chosen
+}: Chosen & { picture: ReactNode; workingHour: number }) {
+  const {
+    decision,
+    column: { bill },
+  } = chosen;
+  const sums = { 'Due now': bill.now, 'Each year': bill.perYear, [`Over ${termText(decision)}`]: bill.total };
+  return (
+    <Page title="Decision" {...decisionOf(decision)!}>
+      <dl className="report-figures">
+        {Object.entries(sums).map(([label, amount]) => (
+          <div key={label}>
+            <dt>
+              {label}
+              {amount > 0 && ', about'}
+            </dt>
+            <dd>
+              <b>{roughText(amount, decision.currency)}</b>
+            </dd>
+          </div>
+        ))}
+      </dl>
+      {picture}
+      <TargetsMet {...chosen} />
+      <Purchase {...chosen} />
+      <Risks {...chosen} workingHour={workingHour} />
+      <p className="decision-signed">
+        <span>Approved by</span> <span>Date</span> <span>Signature</span>
+      </p>
+      <footer>
+        Simulated by Failover Lab. Prices are estimates before tax: get a quote. Dashed parts are needed, but
+        not priced.
+      </footer>
+    </Page>
+  );
+}

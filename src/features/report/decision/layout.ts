@@ -1,0 +1,70 @@
+/** What stands where in a design, without names, for the picture on its paper. */
+import { isNeverStarted } from '../../../domain/machines/vm-status.ts';
+import type { Entities } from '../../../domain/records.ts';
+import { isLocalDisks } from '../../../domain/storage/local-disks.ts';
+import { formatQuantity } from '../../../format/format.ts';
+
+export type Records = { [K in keyof Entities]: Record<string, Entities[K]> };
+
+/** One host, or several that share a box. `isSpare`: its squares are copies. */
+export type Box = { title: string; caption: string; squares: number; isSpare: boolean };
+
+/** `storage` is null for local disks. */
+export type Place = {
+  title: string;
+  network: string;
+  boxes: Box[];
+  storage: string | null;
+  hasDrives: boolean;
+  directories: number;
+};
+
+export type Layout = { places: Place[]; hasOutsideWitness: boolean };
+
+type Host = Entities['hosts'];
+
+/** The width of the paper has room for so many. */
+const MOST_BOXES = 4;
+
+const boxOf = ({ vms }: Records, hosts: readonly Host[], number: number): Box => {
+  const isHere = (host?: string) => hosts.some(({ id }) => id === host);
+  const used = Object.values(vms).filter((vm) => !isNeverStarted(vm));
+  const machines = used.filter(({ lastHost }) => isHere(lastHost)).length;
+  const copies = used.filter(({ replica }) => isHere(replica?.host)).length;
+  const noun = hosts.every(({ cluster }) => cluster) ? 'Node' : 'Host';
+  const spare = copies > 0 ? formatQuantity(copies, 'replica') : 'In reserve';
+  return {
+    title: hosts.length > 1 ? formatQuantity(hosts.length, noun.toLowerCase()) : `${noun} ${number}`,
+    caption: machines > 0 ? formatQuantity(machines, 'machine') : spare,
+    squares: machines || copies,
+    isSpare: machines === 0,
+  };
+};
+
+const switchesOf = ({ nics }: Host): number =>
+  new Set(nics.flatMap(({ purpose, network }) => (purpose === 'guest' && network) || [])).size;
+
+export const layoutOf = (records: Records): Layout => {
+  const all = Object.values(records.hosts);
+  const sites = [...Map.groupBy(all, ({ site }) => site)];
+  const places = sites.map(([site, hosts], i): Place => {
+    const isHere = (it: Pick<Host, 'site'>) => (it.site ?? sites[0][0]) === site;
+    const shared = Object.values(records.arrays).filter((it) => isHere(it) && !isLocalDisks(it));
+    const arrays = shared.filter(({ pool }) => !pool).length;
+    const hasPool = arrays < shared.length;
+    const groups = all.length <= MOST_BOXES ? hosts.map((host) => [host]) : [hosts];
+    const storage = [hasPool && 'Mirrored drives', arrays > 0 && formatQuantity(arrays, 'array')];
+    return {
+      title: sites.length === 1 ? 'One site' : `Site ${i + 1}`,
+      network: formatQuantity(Math.max(1, Math.min(...hosts.map(switchesOf))), 'switch', 'switches'),
+      boxes: groups.map((group) => boxOf(records, group, all.indexOf(group[0]) + 1)),
+      storage: storage.filter(Boolean).join(', ') || null,
+      hasDrives: hasPool || arrays === 0,
+      directories: Object.values(records.servers).filter(
+        (it) => isHere(it) && !it.vm && it.roles.includes('directory'),
+      ).length,
+    };
+  });
+  const models = Object.values(records.clusters).map(({ quorumModel }) => quorumModel);
+  return { places, hasOutsideWitness: models.includes('NFSM') || models.includes('NCM') };
+};

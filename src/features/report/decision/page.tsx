@@ -1,0 +1,33 @@
+/** A sheet of the paper, with its head. */
+import { useState, type ReactNode } from 'react';
+import type { Verdict } from '../../../domain/targets/text.ts';
+import { useDatacenter } from '../../../store/hooks.tsx';
+import { useOnePage } from '../use-one-page.ts';
+import '../../../ui/print.css';
+
+const today = (): string => new Date().toLocaleDateString('en-US', { dateStyle: 'long' });
+
+export function Page({
+  title,
+  headline,
+  detail,
+  children,
+}: Verdict & { title: string; children: ReactNode }) {
+  const name = useDatacenter(({ datacenter }) => datacenter?.name);
+  const [date] = useState(today);
+  return (
+    <article ref={useOnePage()} className="report-sheet decision ui-printed" aria-label={title}>
+      <header>
+        <span>
+          <b>{title}</b> {name}
+        </span>
+        <span>{date}</span>
+      </header>
+      <div>
+        <h3>{headline}</h3>
+        <p className="report-lead">{detail}</p>
+      </div>
+      {children}
+    </article>
+  );
+}

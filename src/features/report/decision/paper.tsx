@@ -1,0 +1,74 @@
+/** The section Decision of the Report: the recommendation of Cost on two pages. */
+import { useQuery } from '@tanstack/react-query';
+import { useEffect } from 'react';
+import { useClient } from '../../../client/client.tsx';
+import type { Designs } from '../../../client/use-designs.ts';
+import type { Source } from '../../../domain/targets/table.ts';
+import type { WeakPointsJob } from '../../../domain/weak-points/analysis.ts';
+import { Button } from '../../../ui/controls/button.tsx';
+import { EmptyState } from '../../../ui/controls/empty-state.tsx';
+import { ProgressBar } from '../../../ui/controls/progress-bar.tsx';
+import { ComparisonPage } from './comparison-page.tsx';
+import { DecisionPage } from './decision-page.tsx';
+import { layoutOf, type Records } from './layout.ts';
+import { Picture } from './picture.tsx';
+import './paper.css';
+
+type PaperProps = {
+  designs: Designs;
+  /** Builds the datacenter of a design. */
+  jobOf: (job: WeakPointsJob, source: Source) => Promise<WeakPointsJob>;
+  onReady: (isReady: boolean) => void;
+};
+
+const useLayout = ({ designs: { decision, job }, jobOf }: PaperProps) => {
+  const design = decision?.recommended?.design;
+  return useQuery({
+    queryKey: [useClient().scope, 'layout', job?.saved.actions.length, design?.id],
+    // The contract describes the state of a saved datacenter only as an object.
+    queryFn: async () => layoutOf((await jobOf(job!, design!.source)).saved.state as unknown as Records),
+    enabled: design !== undefined,
+    staleTime: 'static',
+    gcTime: 0,
+  });
+};
+
+export function Paper(props: PaperProps) {
+  const { designs, onReady } = props;
+  const { decision, money, workingHour = 0, isEmpty } = designs;
+  const layout = useLayout(props);
+  const error = designs.error ?? layout.error;
+  const isWhole = decision?.isComplete === true && money !== undefined && !error && !layout.isLoading;
+  const isReady = isWhole && !designs.isBusy;
+  useEffect(() => onReady(isReady), [onReady, isReady]);
+  if (isEmpty) return <EmptyState icon="print" title="There are no virtual machines to decide about" />;
+  if (error)
+    return (
+      <p role="alert">
+        The designs could not be compared. {error.message}{' '}
+        <Button onClick={layout.error ? () => void layout.refetch() : designs.retry}>Try again</Button>
+      </p>
+    );
+  if (!isWhole)
+    return (
+      <ProgressBar
+        fraction={decision ? decision.played / Math.max(1, decision.of) : 0}
+        label="Progress of the comparison"
+        text="Testing the designs…"
+      />
+    );
+  const picture = layout.data && <Picture layout={layout.data} backupHours={money.backupHours} />;
+  return (
+    <>
+      {decision.recommended && (
+        <DecisionPage
+          decision={decision}
+          column={decision.recommended}
+          picture={picture}
+          workingHour={workingHour}
+        />
+      )}
+      <ComparisonPage decision={decision} money={money} designs={designs} />
+    </>
+  );
+}

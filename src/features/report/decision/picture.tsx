@@ -1,0 +1,65 @@
+/** The design that is signed, site by site. Dashed parts are needed, but not priced. */
+import { timeText } from '../../../domain/targets/cell-text.ts';
+import { HOUR } from '../../../domain/units.ts';
+import { formatQuantity } from '../../../format/format.ts';
+import type { Box, Layout, Place } from './layout.ts';
+
+/** The squares of more machines are small. Beyond the second number, the caption alone tells. */
+const [MOST_LARGE, MOST_SQUARES] = [48, 600];
+
+function Hosts({ title, caption, squares, isSpare, hasDrives }: Box & Pick<Place, 'hasDrives'>) {
+  return (
+    <div className="decision-host" data-drives={hasDrives}>
+      <p>
+        <b>{title}</b> <span>{caption}</span>
+      </p>
+      <div data-spare={isSpare}>
+        {squares <= MOST_SQUARES && Array.from({ length: squares }, (_, i) => <i key={i} />)}
+      </div>
+    </div>
+  );
+}
+
+function Site({ title, network, boxes, storage, hasDrives, directories }: Place) {
+  return (
+    <div className="decision-site" data-boxes={boxes.length}>
+      <p>
+        <b>{title}</b> <span>{directories > 0 && formatQuantity(directories, 'domain controller')}</span>
+      </p>
+      <div className="decision-bar">{network} to the users</div>
+      <div className="decision-hosts">
+        {boxes.map((box) => (
+          <Hosts key={box.title} {...box} hasDrives={hasDrives} />
+        ))}
+      </div>
+      {storage && <div className="decision-bar">{storage}</div>}
+    </div>
+  );
+}
+
+export function Picture({
+  layout: { places, hasOutsideWitness },
+  backupHours,
+}: {
+  layout: Layout;
+  backupHours: number;
+}) {
+  const all = places.flatMap(({ boxes }) => boxes).reduce((sum, { squares }) => sum + squares, 0);
+  return (
+    <div
+      className="decision-picture"
+      role="group"
+      aria-label="Picture of the design"
+      data-dense={all > MOST_LARGE}
+      data-densest={all > 4 * MOST_LARGE}
+    >
+      {places.map((place) => (
+        <Site key={place.title} {...place} />
+      ))}
+      <div className="decision-unpriced">
+        {hasOutsideWitness && <p>Witness</p>}
+        <p>{backupHours === 24 ? 'Daily backup' : `Backup every ${timeText(backupHours * HOUR)}`}</p>
+      </div>
+    </div>
+  );
+}

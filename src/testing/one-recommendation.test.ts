@@ -1,0 +1,79 @@
+/** Risks, the paper and the story Does it pay? tell the recommendation of Cost, whatever the targets. */
+import { expect, it } from 'vitest';
+import { roughText } from '../domain/money/amount-text.ts';
+import type { Scenario } from '../domain/scenario.ts';
+import { recommend } from '../domain/targets/recommend.ts';
+import { acceptedRisks } from '../domain/targets/remaining.ts';
+import { rowOf } from '../domain/targets/table.ts';
+import { PRESET_NAMES, PRESETS, type Targets } from '../domain/targets/targets.ts';
+import { targetPageOf } from '../domain/weak-points/page/target-page.ts';
+import { createEngine } from '../engine/engine.ts';
+import { layoutOf } from '../features/report/decision/layout.ts';
+import { tableIn } from '../runs/designs/table.ts';
+import { doesItPay } from '../runs/story/does-it-pay.ts';
+import { savedAtStart } from '../runs/weak-points/job.ts';
+import { pricesOf } from '../runs/weak-points/price/answer.ts';
+import { onVersion } from '../scenario/move-to-version.ts';
+import { productDatacenter } from './product-datacenters.ts';
+
+/** Two nodes in one site, with one array and one switch for each network. */
+const TWO = onVersion(productDatacenter('two-node'), '2025') as Scenario;
+const table = tableIn(TWO)!;
+
+const wishing = (targets: Targets | null, alreadyOwned = false) =>
+  ({ targets, alreadyOwned, targetsAssumed: false, workingHour: 1_000, hourFrom: 'entered' }) as const;
+
+const CASES = PRESET_NAMES.flatMap((name) => [false, true].map((isOwned) => [name, isOwned] as const));
+
+it.each(CASES)('given %s targets (owned: %s), then tiles and story agree with Cost', (name, isOwned) => {
+  const wishes = wishing(PRESETS[name].targets, isOwned);
+  const result = recommend(table, wishes);
+  const { yours, fixed, recommended } = result;
+  const { aims, detail } = targetPageOf(result);
+  const amber = aims.filter(({ tile }) => tile.state === 'weak');
+  expect(new Set(amber.map(({ outcome }) => rowOf(outcome.kind)))).toEqual(new Set(yours.missed));
+  expect(aims.slice(0, amber.length)).toEqual(amber);
+  expect(detail.includes('see Cost')).toBe(recommended !== yours && recommended !== fixed);
+  const { beats } = doesItPay({ table, wishes });
+  expect(beats[2].screen).toContain(recommended!.name);
+  expect(beats[3].screen).toContain(`${roughText(recommended!.bill.perYear, '$')} a year`);
+});
+
+it('given a switch and a site that miss their targets, then the switch leads, at the price of applying its fix', () => {
+  const { aims } = targetPageOf(recommend(table, wishing(PRESETS.critical.targets)));
+  expect(aims.slice(0, 3).map(({ tile }) => tile.id)).toEqual(['switch', 'array', 'site']);
+  const offers = aims.slice(0, 3).map(({ offer }) => offer!);
+  const applied = pricesOf({ job: { saved: savedAtStart(TWO) }, trials: offers.map(({ trial }) => trial) });
+  expect(offers.map(({ price }) => price)).toEqual(applied.map((value) => value!.price));
+});
+
+it('given a target that no design meets, or none at all, then nothing is recommended', () => {
+  const strict = wishing({ ...PRESETS.standard.targets, hostMinutes: 0 });
+  expect(targetPageOf(recommend(table, strict)).detail).toContain('No design survives a host failure');
+  for (const wishes of [strict, wishing(null)]) {
+    const { beats } = doesItPay({ table, wishes });
+    expect(beats.at(-1)!.screen).toMatch(/^Your choice/);
+    expect(JSON.stringify(beats)).not.toContain('Recommended');
+  }
+});
+
+it('given that the loss of the site is accepted, then the paper names its harm, and the price of avoiding it', () => {
+  const result = recommend(table, wishing(PRESETS.standard.targets));
+  const [site, ...others] = acceptedRisks(result.recommended!, result, 0);
+  expect([site.harm, others]).toEqual(['about 10 days down, and up to 24 h of work lost.', []]);
+  expect(site.otherwise).toMatch(/^For \$[\d,]+ more over three years, .*replica/);
+});
+
+it('given any new design, then its picture has its sites, its hosts and each machine once', () => {
+  for (const { source, hosts, shape } of table.designs) {
+    if (source.kind !== 'new') continue;
+    const { places } = layoutOf(createEngine(source.scenario).world);
+    const boxes = places.flatMap((place) => place.boxes);
+    const machines = boxes.reduce((sum, { squares, isSpare }) => sum + (isSpare ? 0 : squares), 0);
+    expect([places.length, boxes.length, machines]).toEqual([
+      shape.sites,
+      hosts > 4 ? shape.sites : hosts,
+      TWO.vms.length,
+    ]);
+  }
+});

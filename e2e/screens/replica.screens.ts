@@ -46,3 +46,26 @@ tour('replica: two sites, the loss of one, and the failover', async ({ page, lab
   await showSites('Failed over from Site A to Site B');
   await look('replica-sites-failed-over');
 });
+
+tour('replica: the second site is lost before the reversal', async ({ page, lab, look }) => {
+  const orders = [
+    lost,
+    { at: '5m', do: 'failOverVm', vm: 'FS01' },
+    { ...lost, at: '10m', do: 'healFault' },
+    { ...lost, at: '1h', site: 'Site B' },
+  ];
+  await lab.runFile(withOrders(sample('replica'), ...orders), 3_900_000);
+  await page.getByRole('button', { name: 'Fail over to the former primary' }).waitFor();
+  await look('replica-second-loss');
+  const stage = await Stage.open(page);
+  await stage.screen.getByRole('button', { name: 'Bring back…' }).click();
+  await stage.screen.getByRole('button', { name: /^Fail over and lose/ }).waitFor();
+  await look('replica-ways-back');
+  await stage.press('q');
+  await lab.show('Virtual Machines');
+  await lab.select('Virtual Machines', 'FS01');
+  await lab.openTab('Replication');
+  await lab.details.getByRole('button', { name: /^Return to former primary/ }).click();
+  await page.getByRole('dialog').getByRole('table').waitFor();
+  await look('replica-return-dialog');
+});

@@ -50,6 +50,9 @@ export const DATA_PROTECTION_REQUESTS = {
   },
   enableReplication: ofReplica('enable', removed),
   startInitialReplication: ofReplica('start-initial', removed, did('replica/enable', { start: false })),
+  importInitialReplica: ofReplica('import-initial', removed, did('replica/enable', { start: false }), [
+    [`POST ${VM}/replica/start-initial`, { onMedia: true }, 1_200_000],
+  ]),
   suspendVmReplication: ofReplica('suspend'),
   resumeVmReplication: ofReplica('resume', did('replica/suspend')),
   resyncVmReplication: ofReplica('resynchronize', [

@@ -208,6 +208,7 @@ const COMMANDS: { [N in CommandName]: [args: CommandArgs[N], request: string] } 
   resyncVmReplication: [{ vm: 'vm:1' }, 'POST /virtual-machines/vm:1/replica/resynchronize {}'],
   expandReplica: [{ vm: 'vm:1' }, 'POST /virtual-machines/vm:1/replica/expand-disks {}'],
   deleteOtherCopy: [{ vm: 'vm:1' }, 'POST /virtual-machines/vm:1/replica/delete-copy {}'],
+  importInitialReplica: [{ vm: 'vm:1' }, 'POST /virtual-machines/vm:1/replica/import-initial {}'],
   resetReplicaStatistics: [{ vm: 'vm:1' }, 'POST /virtual-machines/vm:1/replica/reset-statistics {}'],
   removeVmReplication: [{ vm: 'vm:1' }, 'POST /virtual-machines/vm:1/replica/remove {}'],
   startTestFailover: [

@@ -12,8 +12,8 @@ export type NumberShape = {
   whole: boolean;
   least: number | null;
   most: number | null;
-  /** `duration` is a number of milliseconds, which users enter as `90 s` or `5 min`. */
-  unit: 'duration' | 'MB' | 'MB/s' | '%' | null;
+  /** `duration` is a number of milliseconds, which users enter as `90 s` or `5 min`. `time` is minutes after midnight, entered as `18:30`. */
+  unit: 'duration' | 'time' | 'MB' | 'MB/s' | '%' | null;
 };
 
 export type FieldShape =
@@ -45,6 +45,8 @@ export type FormField = {
   when: { field: string; among: readonly unknown[] } | null;
   /** The field is shown only if the current settings have it: other versions of Windows Server lack it. */
   ifPresent?: true;
+  /** What leaving it out means, unless that is no change. */
+  empty?: string;
   /** The default value. */
   usual: unknown;
 };
@@ -71,6 +73,7 @@ export type JsonSchema = {
   'x-words'?: Record<string, string>;
   'x-when'?: Record<string, unknown[]>;
   'x-if-present'?: boolean;
+  'x-empty'?: string;
   /** false: the console fills it in. */
   'x-form'?: boolean;
 };
@@ -124,6 +127,7 @@ const ID = /^\^([a-zA-Z]+):\(/;
 /** Returns the unit of an amount, which is at the end of its name. */
 const unitOf = (name: string): NumberShape['unit'] => {
   if (/(^ms|Ms)$/.test(name)) return 'duration';
+  if (name.endsWith('Minute')) return 'time';
   if (name.endsWith('MBs')) return 'MB/s';
   if (name.endsWith('MB')) return 'MB';
   return /percent$/i.test(name) ? '%' : null;
@@ -232,6 +236,7 @@ const fieldsAt = (given: JsonSchema, place: Place): FormField[] => {
       required: isNeeded || (place.required && schema.default === undefined),
       nullable: nullable && !isNeeded,
       when,
+      ...(schema['x-empty'] && { empty: schema['x-empty'] }),
       ...(schema['x-if-present'] && { ifPresent: true }),
       usual: isNeeded ? undefined : schema.default,
     },

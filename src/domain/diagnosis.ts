@@ -222,7 +222,8 @@ export type Blocker =
   | { kind: 'noVirtualNetwork'; host: HostId }
   | { kind: 'noLink'; host: HostId; network: NetworkId }
   | { kind: 'networkDown'; network: NetworkId }
-  | { kind: 'lunFull'; lun: LunId; freeMB: number }
+  /** `logsMB`: what unsent replication logs take of it. */
+  | { kind: 'lunFull'; lun: LunId; freeMB: number; logsMB?: number }
   /** It could run, but nothing starts it now. */
   | {
       kind: 'idle';
@@ -234,6 +235,7 @@ export type Blocker =
         | 'notClustered'
         | 'hostDidNotFail'
         | 'hostStopped'
+        | 'failoverCanceled'
         | 'savedCrashed'
         | 'volumeMaintenance'
         | 'paused';
@@ -265,7 +267,7 @@ export type Blocked = {
   /** What would stop them on every host, once the blocker is gone. */
   behind?: Obstacle;
   /** Those that could be failed over to their replicas now, and the most work that this would lose. */
-  replicas?: CopyFlaws & { vms: VmId[]; mostLostMs: SimMs; arePaused?: true };
+  replicas?: CopyFlaws & { vms: VmId[]; mostLostMs: SimMs; former?: VmId[]; arePaused?: true };
   /** If their LUN is gone: those that have a backup, and the most work that a restore would lose. */
   backups?: {
     vms: VmId[];

@@ -82,3 +82,7 @@ function threeDigits(value: number): string {
 function trimZero(text: string): string {
   return text.endsWith('.0') ? text.slice(0, -2) : text;
 }
+
+/** Minutes after midnight as a time of day, such as 18:30. */
+export const formatMinute = (minute: number): string =>
+  [Math.floor(minute / 60), minute % 60].map((it) => String(it).padStart(2, '0')).join(':');

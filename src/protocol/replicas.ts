@@ -65,7 +65,12 @@ export type ReplicaCommands = {
   };
   /** `start`: also starts the first copy that follows an unplanned failover. */
   reverseVmReplication: { args: { vm: VmId; start: boolean }; ok: { job: JobId }; no: RefusalCode };
-  startInitialReplication: OnReplica;
+  startInitialReplication: {
+    args: { vm: VmId; delayMs?: number | undefined; onMedia?: boolean | undefined };
+    ok: { job: JobId };
+    no: RefusalCode;
+  };
+  importInitialReplica: OnReplica;
   /** Without an end: at the primary. */
   suspendVmReplication: AtEnd;
   /** Without an end: where it was paused. */

@@ -8,6 +8,12 @@ import { openShell } from './testing/shell-lab.ts';
 /** The constants of each file, and why they hold. */
 const CONSTANTS: Record<string, Record<string, string>> = {
   'cluster/affinity-rules.ts': { Enabled: 'a rule cannot be disabled' },
+  'cluster/networks.ts': {
+    Name: 'the only network of a datacenter that describes none has no record to change',
+    Role: 'that network carries heartbeats and clients',
+    Address: 'no host has an address that could contradict it',
+    AddressMask: 'no host has an address that could contradict it',
+  },
   'cluster/types/cluster.ts': { SharedVolumesRoot: 'the system drive is always C' },
   'cluster/types/node.ts': { Type: 'a cluster has no storage nodes' },
   'general/write.ts': { Password: 'it is the text of every secure string' },

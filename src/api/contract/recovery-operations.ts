@@ -180,9 +180,13 @@ const plan = z
     replicaFailover: described(
       failover
         .omit({ site: true, to: true, forced: true, updateDns: true })
-        .extend({ turnOff: z.array(vmId), connect: z.array(vmId).optional() })
+        .extend({
+          turnOff: z.array(vmId),
+          connect: z.array(vmId).optional(),
+          former: z.array(vmId).optional(),
+        })
         .optional(),
-      'What failOverVm would do for the virtual machines in `back`, if that would help. Those in `turnOff` need turnOffVm first, and those in `connect` need their network adapter connected afterward',
+      'What failOverVm would do for the virtual machines in `back`, if that would help. Those in `turnOff` need turnOffVm first, and those in `connect` need their network adapter connected afterward. Those in `former` return to their former primary',
     ),
   })
   .meta({ id: 'RecoveryPlan' }) satisfies z.ZodType<ToldPlan>;

@@ -11,6 +11,7 @@ import {
   REPLICA_TROUBLES,
   STAKES,
   type ReplicaReport,
+  LONGEST_DELAY_MS,
 } from '../../domain/replica/replica.ts';
 import { copyFlaws, missingDisks } from './copy-loss.ts';
 import { clusterId, hostId, lunId, simMs, vmId } from './ids.ts';
@@ -32,10 +33,12 @@ const settings = z.strictObject({
   resyncFromMinute: whole(0, 1_439).optional().meta({
     title: 'Resynchronize from',
     description: 'Minutes after midnight; default: 1110, which is 18:30',
+    'x-empty': 'Default: 18:30',
   }),
   resyncToMinute: whole(0, 1_439).optional().meta({
     title: 'Resynchronize until',
     description: 'Minutes after midnight; default: 360, which is 06:00',
+    'x-empty': 'Default: 06:00',
   }),
 });
 
@@ -55,7 +58,7 @@ const atEnd = (usual: string) =>
     end: z
       .enum(REPLICA_ENDS)
       .optional()
-      .meta({ title: 'End', description: `Default: ${usual}` }),
+      .meta({ title: 'End', 'x-empty': `Default: ${usual}`, description: `Default: ${usual}` }),
   });
 const endArgs = z.object({ vm: vmId, end: z.enum(REPLICA_ENDS).optional() });
 
@@ -79,10 +82,16 @@ const bodies = {
       .meta({ title: 'Disks that are not copied' }),
     start: copies,
     ...settings.partial().shape,
+    autoResynchronize: settings.shape.autoResynchronize.optional().meta({ 'x-empty': 'Default: yes' }),
+    connected: settings.shape.connected.optional().meta({ 'x-empty': 'Default: no' }),
   }),
   configureVmReplication: z.strictObject({
     ...settings.partial().shape,
     allDisks: z.boolean().optional().meta({ title: 'Copy all disks' }),
+  }),
+  startInitialReplication: z.strictObject({
+    delayMs: whole(0, LONGEST_DELAY_MS).optional().meta({ title: 'Start after' }),
+    onMedia: z.boolean().optional().meta({ title: 'Use external media', 'x-empty': 'Default: no' }),
   }),
   startTestFailover: z.strictObject({ point }),
   plannedFailover: z.strictObject({
@@ -107,7 +116,14 @@ export const REPLICA_DETAILS = {
     summary: 'Enable replication: Hyper-V keeps a copy of the virtual machine on a replica server',
     body: bodies.enableReplication,
   },
-  startInitialReplication: { summary: 'Start initial replication: sends the first copy over the network' },
+  startInitialReplication: {
+    summary:
+      'Start initial replication: sends the first copy over the network or on external media, now or later',
+    body: bodies.startInitialReplication,
+  },
+  importInitialReplica: {
+    summary: 'Import initial replica: reads the first copy from external media at the replica server',
+  },
   configureVmReplication: {
     summary: 'Change replication settings: frequency, recovery points, disks and failover address',
     body: bodies.configureVmReplication,
@@ -167,6 +183,7 @@ export const REPLICA_DETAILS = {
 
 /** As the journal stores them. */
 export const replicaArgs = {
+  startInitialReplication: z.object({ vm: vmId, ...bodies.startInitialReplication.shape }),
   suspendVmReplication: endArgs,
   resumeVmReplication: endArgs,
   removeVmReplication: endArgs,
@@ -216,6 +233,9 @@ const report = z
     missingDisks: z.array(z.string()),
     obstacle: z.string().nullable(),
     summary: z.string(),
+    mayReturn: z.boolean().optional().meta({
+      description: 'The copy that took over is lost, and failOverVm would return to the former primary',
+    }),
     stakes: z
       .record(z.enum(STAKES), z.string())
       .optional()
@@ -252,6 +272,10 @@ export const replicaFields = {
         .readonly()
         .optional()
         .meta({ description: 'The ends at which replication was removed' }),
+      firstCopy: z
+        .object({ step: z.enum(['scheduled', 'exporting', 'exported', 'importing']) })
+        .optional()
+        .meta({ description: 'A first copy that waits for its time, or travels on external media' }),
       test: z.object({ vm: vmId, pointAt: time }).nullable(),
       machine: z
         .object({

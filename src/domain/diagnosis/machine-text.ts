@@ -180,6 +180,11 @@ const ofIdle = ({ why }: Of<'idle'>, { who, subject, v, one, short, isPast }: Co
         reason: `${subject} ${v.is} saved, and the application inside had stopped before.`,
         next: `Start ${short}, then the application`,
       };
+    case 'failoverCanceled':
+      return {
+        reason: `${subject} ${v.has} not been started since ${v.its} failover was canceled.`,
+        next: `Start ${short}`,
+      };
     case 'hostStopped':
       return {
         reason: `${subject} ${v.has} not been started again since planned work stopped ${v.them}.`,
@@ -275,7 +280,7 @@ const ofBlocker = (blocker: Exclude<Blocker, { kind: 'obstacle' }>, context: Con
       };
     case 'lunFull':
       return {
-        reason: `${subject} ${v.is} paused because ${nameOf(blocker.lun)} ${one.has} ${blocker.freeMB > 0 ? `only ${formatMB(blocker.freeMB)} of` : 'no'} free space.`,
+        reason: `${subject} ${v.is} paused because ${nameOf(blocker.lun)} ${one.has} ${blocker.freeMB > 0 ? `only ${formatMB(blocker.freeMB)} of` : 'no'} free space${blocker.logsMB ? `, with ${formatMB(blocker.logsMB)} taken by unsent replication logs` : ''}.`,
         next: `Free up space on the volume or extend it, then resume the virtual ${v.it === 'it' ? 'machine' : 'machines'}.`,
       };
     case 'wrongOwner':

@@ -21,7 +21,7 @@ import { explainMachines } from './machine-text.ts';
 import { warningLine, worstFirst } from './warning-text.ts';
 import { topicsOf, type Warning, type WarningAction, idOf } from './warnings.ts';
 import { aboutText, clauses, machinesText, namesOf, sentences, verbsFor, type Words } from './wording.ts';
-import { replicaName } from '../replica/diagnosis-text.ts';
+import { replicaName, ENDS_REPLICATION, otherCopiesName } from '../replica/diagnosis-text.ts';
 
 /** The repair of each fault that lasts. Words in braces are the things that the fault names. */
 const REPAIRS: Record<FaultKind, string | null> = {
@@ -111,6 +111,8 @@ const ON_MACHINES = {
   startInitialReplication: 'Start the first copy of',
   reverseVmReplication: 'Reverse the replication of',
   plannedFailover: 'Shut down and fail back',
+  importInitialReplica: 'Import the first copy of',
+  configureVmReplication: 'Copy all disks of',
 };
 
 const MOST_NAMED = 4;
@@ -141,6 +143,8 @@ export const actionText = (step: WarningAction, { nameOf }: Names): string => {
     case 'resyncVmReplication':
     case 'markAsReplica':
     case 'startInitialReplication':
+    case 'importInitialReplica':
+    case 'configureVmReplication':
     case 'reverseVmReplication':
       return `${ON_MACHINES[step.name]} ${nameOf(step.args.vm)}`;
     case 'startClusterService':
@@ -191,6 +195,8 @@ const textOf = (steps: readonly AnyStep[], words: Names, isAgain: boolean): stri
     case 'onlineGroup':
     case 'stopVolumeMaintenance':
       return actionText(step, words);
+    case 'failOverSite':
+      return `Fail back to ${nameOf(step.args.to)}`;
     case 'updateSiteAddresses':
       return `Update addresses and DNS in ${nameOf(step.args.site)}`;
     case 'extendLun':
@@ -366,7 +372,8 @@ const isRepair = (it: Warning): boolean =>
 const chosenAmong = (intended: readonly Warning[], steps: readonly AnyStep[]): readonly Warning[] => {
   const isResumed = (it: Warning) =>
     'host' in it && steps.some((step) => step.name === 'resumeNode' && step.args.host === it.host);
-  const goesOn = (it: Warning) => it.kind === 'updating' || (it.kind === 'replica' && it.why === 'firstCopy');
+  const goesOn = (it: Warning) =>
+    it.kind === 'updating' || (it.kind === 'replica' && it.why === 'firstCopy' && it.step !== 'exported');
   const chosen = intended.filter((it) => !isResumed(it) && !goesOn(it));
   // Only the pause was chosen, not that the drain failed.
   const own = chosen
@@ -440,7 +447,7 @@ export const siteWayText = (way: SiteWay, at: SimMs, words: Words): string =>
   `A ${way.forced ? 'forced' : 'planned'} site failover to ${words.nameOf(way.to)} ${way.isQuicker ? 'is quicker than the plan' : 'needs no repair'}: it would bring back ${machinesText(way.back, words)} within ${aboutText(way.backAt - at)}, and lose ${lossText(way)}.`;
 
 export const replicaWayText = (way: ReplicaWay, at: SimMs, words: Words): string =>
-  `A failover to the replica${way.back.length === 1 ? '' : 's'} ${way.isQuicker ? 'is quicker than the plan' : 'needs no repair'}: it would bring back ${machinesText(way.back, words)} within ${aboutText(way.backAt - at)}, and lose ${lossText(way, way.back.length)}.${way.connect ? ` It includes connecting the network adapters of ${replicaName(way.connect, words)}.` : ''}${way.turnOff.length > 0 ? ' It first turns off what is paused, which loses all data in memory.' : ''}`;
+  `A failover to ${otherCopiesName(way.back, way.former)} ${way.isQuicker ? 'is quicker than the plan' : 'needs no repair'}: it would bring back ${machinesText(way.back, words)} within ${aboutText(way.backAt - at)}, and lose ${lossText(way, way.back.length)}.${way.former ? ` ${ENDS_REPLICATION}` : ''}${way.connect ? ` It includes connecting the network adapters of ${replicaName(way.connect, words)}.` : ''}${way.turnOff.length > 0 ? ' It first turns off what is paused, which loses all data in memory.' : ''}`;
 
 export const inTestText = (vms: readonly VmId[], words: Words): string =>
   vms.length === 0

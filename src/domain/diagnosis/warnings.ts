@@ -99,6 +99,7 @@ export type WarningAction =
     }
   | { name: 'addNode'; args: { cluster: ClusterId; host: HostId } }
   | { name: 'bringWitnessOnline'; args: { cluster: ClusterId } }
+  | { name: 'configureVmReplication'; args: { vm: VmId; allDisks: true } }
   | { name: 'resyncReplication'; args: { array: ArrayId } }
   | {
       name:
@@ -107,6 +108,7 @@ export type WarningAction =
         | 'expandReplica'
         | 'resumeVmReplication'
         | 'resyncVmReplication'
+        | 'importInitialReplica'
         | 'startInitialReplication';
       args: { vm: VmId };
     }

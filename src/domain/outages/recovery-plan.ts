@@ -30,6 +30,7 @@ export type PlanAction =
     }
   | { name: 'reverseVmReplication'; args: { vm: VmId; start: boolean } }
   | { name: 'plannedFailover'; args: { vm: VmId; shutDown: boolean; reverse: boolean; start: boolean } }
+  | { name: 'failOverSite'; args: Pick<SiteWay, 'site' | 'to' | 'forced' | 'updateDns'> }
   | { name: 'onlineGroup'; args: { group: GroupId } }
   | { name: 'stopVolumeMaintenance'; args: { lun: LunId } }
   | { name: 'updateSiteAddresses'; args: { site: SiteId } }
@@ -152,6 +153,8 @@ export type ReplicaWay = Pick<SiteWay, 'back' | 'backAt' | 'workLostMs' | 'isQui
   turnOff: VmId[];
   /** Those whose replica is disconnected from its network, and must be connected first. */
   connect?: VmId[] | undefined;
+  /** Those that return to their former primary, because the copy that took over is lost. */
+  former?: VmId[] | undefined;
 };
 
 /** A plan as the API and the command line give it. `outlook` says what it achieves, and what it cannot. */

@@ -4,7 +4,7 @@ import type { Authentication, Replica, ReplicaEnd } from './replica.ts';
 
 /** Those that take nothing but a virtual machine. */
 export const PLAIN_REPLICA_ACTIONS = [
-  'startInitialReplication',
+  'importInitialReplica',
 
   'resyncVmReplication',
 
@@ -30,6 +30,7 @@ export type ReplicaJob =
   | 'addReplicaBroker'
   | 'configureReplicaServer'
   | 'enableReplication'
+  | 'startInitialReplication'
   | 'configureVmReplication'
   | 'startTestFailover'
   | 'plannedFailover'
@@ -70,6 +71,7 @@ export type ReplicaOrder =
       start: boolean;
     } & GivenReplicaSettings)
   | ({ at: SimMs; do: 'configureVmReplication'; vm: string; allDisks?: boolean } & GivenReplicaSettings)
+  | { at: SimMs; do: 'startInitialReplication'; vm: string; delayMs?: SimMs; onMedia?: boolean }
   | { at: SimMs; do: 'startTestFailover'; vm: string; point: number }
   | { at: SimMs; do: 'plannedFailover'; vm: string; shutDown: boolean; reverse: boolean; start: boolean }
   | { at: SimMs; do: 'failOverVm'; vm: string; point: number; start: boolean }
@@ -99,7 +101,7 @@ export const REPLICA_ACTIONS = {
     names: { to: 'host', lun: 'lun' },
     orNull: ['to', 'lun'],
   },
-  startInitialReplication: plain('start-initial', 'Start initial replication'),
+  startInitialReplication: withValues('start-initial', 'Start initial replication'),
   configureVmReplication: {
     ...withValues('settings', 'Change replication settings'),
     path: 'replica-settings',
@@ -122,6 +124,7 @@ export const REPLICA_ACTIONS = {
   reverseVmReplication: withValues('reverse', 'Reverse replication'),
   resetReplicaStatistics: plain('reset-statistics', 'Reset replication statistics'),
   deleteOtherCopy: plain('delete-copy', 'Delete other copy'),
+  importInitialReplica: plain('import-initial', 'Import initial replica'),
 } as const;
 
 /** A failover after a preparation is the second step of a planned one, whichever command starts it. */

@@ -6,7 +6,7 @@ import { aboutText, machinesText, sentences, verbsFor, type Words } from '../dia
 import type { VmId } from '../ids.ts';
 import { cutOffText, disksText, lossText } from '../replication/loss.ts';
 import type { SimMs } from '../units.ts';
-import type { ReplicaTrouble } from './replica.ts';
+import type { ReplicaTrouble, FirstCopyStep } from './replica.ts';
 
 /** `lastCopyAt`: the oldest of their last copies, while nothing is sent. `until`: when the last of their copies should end, if all are being sent. */
 export type ReplicaFinding = {
@@ -17,6 +17,9 @@ export type ReplicaFinding = {
   missingDisks?: readonly string[] | undefined;
   lastCopyAt: SimMs | null;
   until: SimMs | null;
+  /** The one whose last copy is much older than all others. */
+  oldest?: VmId;
+  step?: FirstCopyStep;
   /** Those that would accept the action of its warning now. */
   ready: VmId[];
 };
@@ -38,8 +41,24 @@ const LINES: Record<ReplicaTrouble, [state: string, detail: string]> = {
   missed: ['unhealthy', 'more than a fifth of the replication cycles were late or missed'],
 };
 
+export const FIRST_COPY_TEXTS: Record<FirstCopyStep, string> = {
+  scheduled: 'the first copy is scheduled',
+  exporting: 'the first copy is being written to external media',
+  exported: 'the first copy is on external media, and must be imported',
+  importing: 'the first copy is being imported from external media',
+};
+
 export const replicaName = (vms: readonly VmId[], words: Pick<Words, 'nameOf'>): string =>
   `the replica${vms.length === 1 ? '' : 's'} of ${machinesText(vms, words)}`;
+
+/** The copies to which these would fail over. `former`: those whose other copy is a former primary. */
+export const otherCopiesName = (vms: readonly VmId[], former: readonly VmId[] = []): string => {
+  if (former.length === 0) return vms.length === 1 ? 'the replica' : 'the replicas';
+  if (former.length < vms.length) return 'the replicas and former primaries';
+  return vms.length === 1 ? 'the former primary' : 'the former primaries';
+};
+
+export const ENDS_REPLICATION = 'Returning to a former primary ends its replication.';
 
 /** What a finding is about: after a failover, the other copy is no replica yet. */
 export const replicaSubject = ({ vms, why }: ReplicaFinding, words: Words): string => {
@@ -50,8 +69,8 @@ export const replicaSubject = ({ vms, why }: ReplicaFinding, words: Words): stri
 };
 
 export const replicaLine = (
-  { vms, why, lastCopyAt, until, missingDisks }: ReplicaFinding,
-  { now }: Words,
+  { vms, why, lastCopyAt, until, missingDisks, oldest, step }: ReplicaFinding,
+  { now, nameOf }: Words,
 ): Predicate => {
   if (why === 'leftDisks')
     return withDetail(
@@ -63,14 +82,14 @@ export const replicaLine = (
       `${verbsFor(vms.length, {}).is} incomplete`,
       `a failover would lose ${disksText(missingDisks!)}`,
     );
-  const [usual, detail] = LINES[why];
+  const [usual, detail] = step ? ['not usable yet', FIRST_COPY_TEXTS[step]] : LINES[why];
   const hasNoCopy =
     lastCopyAt === null && ['failed', 'interrupted', 'suspended', 'suspendedAtReplica'].includes(why);
   const state = hasNoCopy ? 'not usable' : usual;
   const age =
     lastCopyAt === null
       ? ''
-      : `, and the ${vms.length === 1 ? 'last' : 'oldest'} copy is ${formatDuration(now - lastCopyAt)} old`;
+      : `, and the ${vms.length === 1 ? 'last' : 'oldest'} copy${oldest ? `, that of ${nameOf(oldest)},` : ''} is ${formatDuration(now - lastCopyAt)} old`;
   const end =
     why === 'firstCopy' && until !== null && until > now
       ? `, and should end within ${aboutText(until - now)}`
@@ -81,12 +100,13 @@ export const replicaLine = (
 /** What the replicas of unavailable virtual machines can do. */
 export const replicaNext = ({ replicas }: Pick<Blocked, 'replicas'>, words: Words): string => {
   if (!replicas) return '';
-  const { vms, mostLostMs, arePaused } = replicas;
+  const { vms, mostLostMs, arePaused, former } = replicas;
+  const copies = `${otherCopiesName(vms, former)} of ${machinesText(vms, words)}`;
   const lost = `would lose ${lossText({ ...replicas, workLostMs: mostLostMs }, vms.length)}`;
   return sentences(
     arePaused
-      ? `Or turn off what is paused and fail over to ${replicaName(vms, words)}, which ${lost}.`
-      : `A failover to ${replicaName(vms, words)} ${lost}.`,
+      ? `Or turn off what is paused and fail over to ${copies}, which ${lost}.`
+      : `A failover to ${copies} ${lost}.`,
     cutOffText(replicas),
   );
 };

@@ -12,7 +12,7 @@ import type { Refusal } from '../refusals.ts';
 import type { CopyLoss } from '../replication/loss.ts';
 import type { Backlog } from '../replication/replication.ts';
 import type { Scenario } from '../scenario.ts';
-import type { SimMs } from '../units.ts';
+import { type SimMs, DAY } from '../units.ts';
 import type { Warned } from '../forecast.ts';
 
 export const FREQUENCIES = [30, 300, 900] as const;
@@ -214,6 +214,14 @@ export type ReplicaWork = {
   starts: boolean;
 };
 
+export type FirstCopyStep = 'scheduled' | 'exporting' | 'exported' | 'importing';
+export const LONGEST_DELAY_MS = 7 * DAY;
+
+/** A first copy that waits for its time, or travels on media. `spoiled`: why the logs since the export cannot be used. */
+export type FirstCopy =
+  | { step: 'scheduled'; at: SimMs; onMedia: boolean }
+  | { step: Exclude<FirstCopyStep, 'scheduled'>; megabytes: number; spoiled?: string };
+
 export type Replica = ReplicaSettings & {
   /** Of the copy that the record follows. It is `Replica` from a failover until the reversal. */
   mode: 'Primary' | 'Replica';
@@ -234,6 +242,7 @@ export type Replica = ReplicaSettings & {
   waiting?: { lun: LunId; megabytes: number } | undefined;
   /** The record follows the copy that began as the replica. */
   isAway?: boolean | undefined;
+  firstCopy?: FirstCopy | undefined;
   /** Hyper-V notices it when the next log closes. */
   obstacle: { why: ReplicaObstacle; since: SimMs; isNoticed: boolean; because: CauseId } | null;
   log: ReplicaLog;
@@ -282,6 +291,23 @@ export const isUntold = ({
   stage,
 }: Readonly<Pick<Replica, 'former' | 'lastFailover' | 'stage'>>): boolean =>
   former !== null && !lastFailover!.isPlanned && stage !== 'marked';
+
+/** The other copy still has its data from before a failover. */
+export const hasFormerPrimary = ({ former, stage }: Readonly<Pick<Replica, 'former' | 'stage'>>): boolean =>
+  former !== null && stage !== 'marked';
+
+/** The unsent logs on a LUN, MiB, and whose they are (R-1822). */
+export const waitingLogsOn = (
+  {
+    id,
+    vms: own,
+    replicas = [],
+  }: { id: LunId; vms: readonly VmId[]; replicas?: readonly VmId[] | undefined },
+  replicaOf: (vm: VmId) => Pick<Replica, 'waiting'> | undefined,
+) => {
+  const vms = [...own, ...replicas].filter((vm) => replicaOf(vm)?.waiting?.lun === id);
+  return { vms, megabytes: vms.reduce((sum, vm) => sum + replicaOf(vm)!.waiting!.megabytes, 0) };
+};
 
 /** What Hyper-V shows for one of the two copies. */
 export type CopyStanding = Pick<Replica, 'mode' | 'health'> & { state: (typeof COPY_STATES)[number] };
@@ -345,6 +371,8 @@ export type ReplicaReport = ReplicaSettings &
     /** What keeps logs from being sent, as a clause. */
     obstacle: string | null;
     summary: string;
+    /** The copy that took over is lost, and a failover would go to the former primary. */
+    mayReturn?: boolean | undefined;
     /** What these would give up now, in sentences; empty if nothing. */
     stakes?: Record<Stake, string> | undefined;
   };

@@ -14,7 +14,9 @@ import {
 } from './replica.ts';
 
 type Window = Readonly<Pick<Replica, 'resyncFromMinute' | 'resyncToMinute'>>;
-type Judged = Logged & Readonly<Pick<Replica, 'former' | 'autoResynchronize' | 'removedAt'>> & Window;
+type Judged = Logged &
+  Readonly<Pick<Replica, 'former' | 'autoResynchronize' | 'removedAt' | 'firstCopy'>> &
+  Window;
 
 const MOST_MISSED = 0.2;
 /** Hyper-V's default for automatic resynchronization, in minutes after midnight. */
@@ -195,11 +197,12 @@ const logsChangeAt = (replica: Judged, clock: Clock, { disksMB, cycles }: Outloo
 
 /** The next instant at which its stage, state or health may change if nothing else does; null: there is none. */
 export const changesAt = (replica: Judged, clock: Clock, outlook: Outlook): SimMs | null => {
-  const { stage, paused, obstacle, autoResynchronize, log } = replica;
+  const { stage, paused, obstacle, autoResynchronize, log, firstCopy } = replica;
   const resyncs = stage === 'waiting' && autoResynchronize && paused === null && obstacle === null;
   const instants = [
     noticedAt(replica, clock),
     stepEndsAt(replica),
+    firstCopy?.step === 'scheduled' && paused === null && obstacle === null ? firstCopy.at : null,
     resyncs ? resyncOpensAt(replica, clock, log.at) : null,
     stage === 'replicating' ? logsChangeAt(replica, clock, outlook) : null,
   ].filter((at) => at !== null);

@@ -1,14 +1,15 @@
 /** A replication of Hyper-V Replica in words. */
-import { formatDuration, formatMB } from '../../format/format.ts';
-import { sentences } from '../diagnosis/wording.ts';
+import { formatDuration, formatMB, formatMinute } from '../../format/format.ts';
+import { sentences, capitalized } from '../diagnosis/wording.ts';
 import { cutOffText, leftBehindText, lossText } from '../replication/loss.ts';
 import { listed } from '../text/listed.ts';
 import type { SimMs } from '../units.ts';
 import { isUntold, type Replica, type ReplicaObstacle, type ReplicaReport } from './replica.ts';
 import { USUAL_WINDOW } from './standing.ts';
+import { FIRST_COPY_TEXTS } from './diagnosis-text.ts';
 
 /** `isOutgrown`: a disk of the replica is smaller than that of the primary. */
-type Position = Readonly<Pick<Replica, 'stage' | 'paused' | 'former' | 'lastFailover'>> & {
+type Position = Readonly<Pick<Replica, 'stage' | 'paused' | 'former' | 'lastFailover' | 'firstCopy'>> & {
   isOutgrown: boolean;
 };
 
@@ -40,6 +41,7 @@ export const nextStepText = (it: Position): string => {
   if (stage === 'waiting') return 'Resynchronize the replica.';
   if (stage === 'ready') return 'Start the first copy.';
   if (paused !== null) return 'Resume replication.';
+  if (it.firstCopy?.step === 'exported') return 'Import the first copy.';
   return stage === 'comparing' || stage === 'copying' ? 'Wait until the replica has a complete copy.' : '';
 };
 
@@ -56,16 +58,15 @@ type Circumstances = Position & {
   logs: { lun: string; megabytes: number } | null;
 };
 
-const progressText = ({ at }: Report, { stage, endsAt }: Circumstances): string => {
+const progressText = ({ at }: Report, { stage, endsAt, firstCopy }: Circumstances): string => {
+  if (firstCopy?.step === 'scheduled')
+    return `The first copy starts ${firstCopy.at > at ? `in ${formatDuration(firstCopy.at - at)}` : 'as soon as it can'}.`;
   if (endsAt === null) return '';
   const left = formatDuration(Math.ceil((endsAt - at) / 1_000) * 1_000);
   return stage === 'comparing'
     ? `The comparison of all blocks ends in ${left}, and then the differences are sent.`
-    : `At the present rate, the rest is sent in ${left}.`;
+    : `At the present rate, the rest is ${firstCopy ? 'copied' : 'sent'} in ${left}.`;
 };
-
-const timeText = (minute: number): string =>
-  [Math.floor(minute / 60), minute % 60].map((it) => String(it).padStart(2, '0')).join(':');
 
 const troubleText = (
   { trouble, autoResynchronize, resyncFromMinute = USUAL_WINDOW.from }: Report,
@@ -85,7 +86,7 @@ const troubleText = (
         : `Replication failed, because a disk of the replica was too small. ${next}`;
     case 'needsResync':
       return autoResynchronize && it.paused === null && it.why === null
-        ? `Nothing is sent until the replica is resynchronized, which starts automatically at ${timeText(resyncFromMinute)}.`
+        ? `Nothing is sent until the replica is resynchronized, which starts automatically at ${formatMinute(resyncFromMinute)}.`
         : `The replica must be resynchronized${it.paused === null ? '' : ' by hand, because replication is stopped'}.`;
     case 'interrupted':
       return it.why === 'primary' ? '' : 'Hyper-V keeps trying.';
@@ -98,8 +99,9 @@ const troubleText = (
     case 'removed':
       return `Both copies were kept. ${START_OVER}`;
     case 'noCopy':
-      return 'The first copy has not been started.';
+      return it.firstCopy ? '' : 'The first copy has not been started.';
     case 'firstCopy':
+      if (it.firstCopy && it.why === null) return `${capitalized(FIRST_COPY_TEXTS[it.firstCopy.step])}.`;
       return it.why === null ? 'The first copy is being made.' : 'The first copy has not ended.';
     case 'resynchronizing':
       return it.why === null
@@ -128,7 +130,9 @@ export const summaryText = (report: Report, it: Circumstances): string => {
   const { obstacle, missingDisks } = report;
   return sentences(
     obstacle !== null && `Nothing can be sent, because ${obstacle}.`,
-    troubleText(report, it),
+    report.mayReturn && it.isReached
+      ? `The copy that took over is unavailable. Repair it, or return to the former primary, which loses ${lossText(report.points[0])}.`
+      : troubleText(report, it),
     it.stage === 'preparing' && 'The primary is being prepared for a planned failover.',
     progressText(report, it),
     it.stage === 'prepared' && 'The primary is prepared for a planned failover, and cannot start.',

@@ -41,9 +41,20 @@ export type Replication = {
   backlog: Backlog;
   /** When the end of a resynchronization is expected; null: none is awaited. */
   resyncLookAt: SimMs | null;
-  /** The last time that a copy was made writable. `currentTo`: the last instant whose writes it had. */
-  takenOver: (CopyFlaws & { at: SimMs; currentTo: SimMs; workLostMs: SimMs }) | null;
+  /** The last time that a copy was made writable. `currentTo`: the last instant whose writes it had. From the second time on, `isBack` says whether the LUNs returned to their first array. */
+  takenOver: (CopyFlaws & { at: SimMs; currentTo: SimMs; workLostMs: SimMs; isBack?: boolean }) | null;
 };
+
+/**
+ * Whether the writable LUNs are on the array that began as the copy. `left`: the last failover away from its site, which
+ * shows a return that was stored without `isBack`.
+ */
+export const isAwayFromHome = (
+  { takenOver }: Pick<Replication, 'takenOver'>,
+  left: { startedAt: SimMs; workLostMs: SimMs | null } | null | undefined,
+): boolean =>
+  takenOver !== null &&
+  !(takenOver.isBack ?? (left && left.workLostMs !== null && left.startedAt < takenOver.at));
 
 export type ScenarioReplication = {
   to: string;

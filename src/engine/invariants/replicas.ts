@@ -21,7 +21,10 @@ const statementsOf = (world: World, vm: Replicated, nextLook: number): Record<st
     'knows what keeps it from sending': (obstacle?.why ?? null) === (former ? null : obstacleOf(world, vm)),
     'sends exactly while it may':
       log.sendsMBs > 0 ===
-      (!obstacle && !paused && ['copying', 'replicating', 'preparing', 'prepared'].includes(replica.stage)),
+      (!obstacle &&
+        !paused &&
+        replica.firstCopy?.step !== 'exported' &&
+        ['copying', 'replicating', 'preparing', 'prepared'].includes(replica.stage)),
     'logs no writes of a primary that makes none': former !== null || writes || log.load.iops === 0,
     'has no data from the future': log.at <= world.now && (log.lastCopyAt ?? 0) <= world.now,
     'keeps a prepared primary off': !isLocked(replica) || !isActive(phase),

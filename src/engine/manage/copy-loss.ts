@@ -13,7 +13,7 @@ import { replicatedLuns, replicationOf, sendsMBs } from '../hardware/array-pair.
 import { guestSubnetsOn, hasSubnetOf } from '../hardware/network.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { allOf } from '../kernel/small-tables.ts';
-import type { Machine, Replicated } from './replica/ends.ts';
+import { type Machine, type Replicated, mayReturn } from './replica/ends.ts';
 import { clockIn, logNow } from './replica/record.ts';
 
 /** Our model of the writes that are on their way while an asynchronous copy keeps up. */
@@ -46,9 +46,22 @@ export const replicaFlaws = (world: ReadWorld, vm: Replicated): CopyFlaws =>
     },
   ]);
 
+/** What the former primary lacks: the work at the replica since the failover. */
+export const formerLoss = (world: ReadWorld, vm: Replicated): CopyLoss => ({
+  ...replicaFlaws(world, vm),
+  workLostMs: Math.max(0, (vm.outage?.from ?? world.now) - vm.replica.lastFailover!.at),
+});
+
+/** What only the former primary has: the work that the failover lost, and what it has written since. */
+export const givenUpLoss = (world: ReadWorld, { replica }: Replicated): CopyLoss => {
+  const { at, workLostMs, isPlanned } = replica.lastFailover!;
+  return { workLostMs: isPlanned ? 0 : workLostMs + workSince(logNow(world, replica), at) };
+};
+
 /** Its recovery points now, the latest first, with what a failover to each would lose. */
 export const pointsNow = (world: ReadWorld, vm: Replicated): (CopyLoss & { at: SimMs })[] => {
   const { replica } = vm;
+  if (mayReturn(world, vm)) return [{ at: replica.lastFailover!.at, ...formerLoss(world, vm) }];
   const [log, flaws] = [logNow(world, replica), replicaFlaws(world, vm)];
   const leastMs = (at: SimMs) =>
     log.lastWriteAt === at && !isLocked(replica) && wasWriting(vm) ? IN_FLIGHT_MS : 0;

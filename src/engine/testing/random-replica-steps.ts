@@ -51,7 +51,10 @@ const whileReplicated = (machine: Machine, replica: Replica): Step[] => {
   if (outgrownDisks(machine, replica.machine).length > 0) return [{ name: 'expandReplica', args: { vm } }];
   if (replica.stage === 'prepared')
     return [failOver, { name: 'cancelFailover', args: { vm } }, { name: 'startVm', args: { vm } }];
-  if (replica.stage === 'ready') return [{ name: 'startInitialReplication', args: { vm } }];
+  if (replica.stage === 'ready')
+    return [{}, { onMedia: true }].map((how) => ({ name: 'startInitialReplication', args: { vm, ...how } }));
+  if (replica.firstCopy?.step === 'exported' && replica.paused === null)
+    return [{ name: 'importInitialReplica', args: { vm } }];
   if (replica.stage === 'waiting') return [{ name: 'resyncVmReplication', args: { vm } }];
   if (replica.paused !== null) return [{ name: 'resumeVmReplication', args: { vm } }, failOver];
   if (phase.kind === 'off')

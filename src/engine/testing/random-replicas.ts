@@ -79,6 +79,9 @@ export const REPLICA_ORDERS: { [N in ReplicaJob]: Choice<N> } = {
   ...(Object.fromEntries(PLAIN_REPLICA_ACTIONS.map((name) => [name, onVm(name, () => ({}))])) as {
     [N in Plain]: Choice<N>;
   }),
+  startInitialReplication: onVm('startInitialReplication', (dice) =>
+    dice.pick([{}, { delayMs: 120_000 }, { onMedia: true }]),
+  ),
   suspendVmReplication: onVm('suspendVmReplication', anyEnd),
   resumeVmReplication: onVm('resumeVmReplication', anyEnd),
   removeVmReplication: onVm('removeVmReplication', anyEnd),

@@ -246,7 +246,7 @@ export const PREVENTION: Record<FaultKind, string | ((victim: Victim) => string 
     'Present the LUNs of a cluster only to its nodes. A host outside the cluster must not be able to reserve them.',
   lunFill: (victim) =>
     sentences(
-      can(victim.cluster?.os, 'pausesOnlyWriting')
+      !victim.cluster || can(victim.cluster.os, 'pausesOnlyWriting')
         ? 'Monitor the free space of each LUN: when it is full, virtual machines whose disks must grow are paused.'
         : 'Monitor the free space of each LUN: below 2 GB, a warning is logged, and below 200 MB, virtual machines on it are paused.',
       hasGrowingDisks(victim) && 'Fixed-size virtual hard disks do not grow.',

@@ -93,7 +93,7 @@ const leadsTo = ({ fault, ids }: Cause, { vms, blocker }: Blocked): boolean => {
       return fault !== null;
     case 'idle':
       // One that has failed was kept from starting by something that came later, and so was one that planned work stopped.
-      return !['failed', 'hostStopped', 'volumeMaintenance'].includes(blocker.why);
+      return !['failed', 'hostStopped', 'failoverCanceled', 'volumeMaintenance'].includes(blocker.why);
     default:
       return (
         blocker.kind === 'deciding' ||

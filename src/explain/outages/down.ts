@@ -22,6 +22,7 @@ import { numberOf } from '../../store/followed.ts';
 import { recordsWhere } from '../../store/records-where.ts';
 import { hasReplicasIn } from '../../store/vm-rows.ts';
 import { wordsOf } from '../words.ts';
+import { isAwayFromHome } from '../../domain/replication/replication.ts';
 
 const failedVms = recordsWhere('vms', ({ outage }) => outage?.planned === false);
 
@@ -71,11 +72,15 @@ export const isStuck = ({ clusters, machines, stalled }: Diagnosis): boolean =>
 export const hasPlan = (state: DatacenterState): boolean =>
   isStuck(state.diagnosis) || (!state.veiled && state.diagnosis.warnings.some(needsHelp)) || isAwayIn(state);
 
-/** Whether the plan may have the way home from a replica. */
+/** Whether the plan may have the way home from a replica, or from the copy of an array. */
 export const isAwayIn = (state: DatacenterState): boolean =>
   !state.veiled &&
-  hasReplicasIn(state) &&
-  [...state.tables.vms.values()].some(({ replica }) => replica && needsWayHome(replica));
+  ((hasReplicasIn(state) &&
+    [...state.tables.vms.values()].some(({ replica }) => replica && needsWayHome(replica))) ||
+    [...state.tables.arrays.values()].some(
+      ({ replication: it, site }) =>
+        it && !it.suspended && !it.interrupted && isAwayFromHome(it, state.tables.sites.get(site!)?.failover),
+    ));
 
 /** The seconds in which a cluster decides count only if nothing lasts. */
 export const shownIn = ({ machines }: Diagnosis): Blocked[] =>

@@ -30,6 +30,6 @@ export const memoryTroubles = (state: DatacenterState): Trouble[] =>
 export const spaceTroubles = (state: DatacenterState, explained: ReadonlySet<AnyId>): Trouble[] =>
   lunRowsIn(state).flatMap(({ id, name, space, vms }): Trouble[] => {
     if (space === 'enough' || vms.length === 0 || explained.has(id)) return [];
-    const effect = spaceEffect(state.tables.luns.get(id)!, state.diagnosis);
+    const effect = spaceEffect(state.tables.luns.get(id)!, state);
     return [{ ...effect, id, on: id, name, since: null, remedy: null }];
   });

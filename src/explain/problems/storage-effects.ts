@@ -2,15 +2,18 @@
 import { spaceLeftText } from '../../domain/diagnosis/reserve-text.ts';
 import type { CloudFaults } from '../../domain/faults/cloud-faults.ts';
 import type { StorageFaults } from '../../domain/faults/storage-faults.ts';
-import type { ClusterId, HostId } from '../../domain/ids.ts';
+import type { ClusterId, HostId, VmId } from '../../domain/ids.ts';
 import type { Lun } from '../../domain/records/hardware.ts';
 import { witnessName } from '../../domain/clusters/quorum.ts';
 import { storagePaths } from '../../store/storage-paths.ts';
-import { formatDuration, formatQuantity } from '../../format/format.ts';
+import { formatDuration, formatQuantity, formatMB } from '../../format/format.ts';
 import type { Around, Effect, Effects } from './trouble.ts';
 import type { PoolFaults } from '../../domain/faults/pool-faults.ts';
 import { withDetail } from '../../domain/diagnosis/predicate.ts';
 import { WITNESS_FAULTS } from '../../domain/clusters/witness-faults.ts';
+import { machinesText, verbsFor } from '../../domain/diagnosis/wording.ts';
+import { nameOfIn } from '../../store/name-of.ts';
+import { waitingLogsOn } from '../../domain/replica/replica.ts';
 
 const pathsText = ({ tables }: Around, host: HostId): Effect => {
   // A host that is not running has no paths to count.
@@ -23,11 +26,27 @@ const pathsText = ({ tables }: Around, host: HostId): Effect => {
 };
 
 /** Machines stay paused after space is freed, so only the diagnosis knows whether the LUN is still in their way. */
-export const spaceEffect = ({ id, sizeMB, usedMB }: Lun, { machines }: Around['diagnosis']): Effect => {
-  const text = spaceLeftText({ sizeMB, usedMB });
-  return machines.some(({ blocker }) => blocker.kind === 'lunFull' && blocker.lun === id)
-    ? { severity: 'serious', ...withDetail(text, 'virtual machines on it are paused') }
-    : { severity: 'warning', text };
+export const spaceEffect = (
+  lun: Lun,
+  { diagnosis, tables }: Pick<Around, 'diagnosis' | 'tables'>,
+): Effect => {
+  const text = spaceLeftText(lun);
+  const paused = diagnosis.machines.flatMap((it) =>
+    it.blocker.kind === 'lunFull' && it.blocker.lun === lun.id ? it.vms : [],
+  );
+  const logs = waitingLogsOn(lun, (vm) => tables.vms.get(vm)?.replica);
+  const named = (some: VmId[]) => machinesText(some, { nameOf: nameOfIn(tables) });
+  return {
+    ...(paused.length > 0
+      ? {
+          severity: 'serious',
+          ...withDetail(text, `${named(paused)} ${verbsFor(paused.length, {}).is} paused`),
+        }
+      : { severity: 'warning', text }),
+    ...(logs.megabytes > 0 && {
+      reason: `Unsent replication logs of ${named(logs.vms)} take ${formatMB(logs.megabytes)} of the volume.`,
+    }),
+  };
 };
 
 /** The fault of a witness outlasts a change to another kind of witness, but no longer matters. */
@@ -90,7 +109,7 @@ export const storageEffects: Effects<StorageFaults & CloudFaults & PoolFaults> =
     if (lun.space === 'enough' && lun.sizeMB - lun.usedMB > freeMB) return null;
     // A name such as Witness or Spare does not say what it is.
     return {
-      ...spaceEffect(lun, diagnosis),
+      ...spaceEffect(lun, { diagnosis, tables }),
       ...(!/lun|volume|csv/i.test(lun.name) && { name: `The LUN ${lun.name}` }),
     };
   },

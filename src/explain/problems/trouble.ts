@@ -15,6 +15,7 @@ export const FOR_ALL_REPLICAS = [
   'resyncVmReplication',
   'resumeVmReplication',
   'startInitialReplication',
+  'importInitialReplica',
 ] as const;
 
 /** The command that ends it. */
@@ -38,6 +39,8 @@ export type Trouble = Predicate & {
   /** Virtual machines that are on their way back. */
   isRecovering?: true;
   isOfReplica?: true;
+  /** A failover would lose more than an hour of work or a disk, so a short list shows it, too. */
+  isPinned?: true;
   /** A warning that comes before all others. */
   isGrave?: true;
   /** A fault of something that is off. It changes nothing until that runs again. */

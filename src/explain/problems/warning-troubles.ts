@@ -5,6 +5,9 @@ import { capitalized } from '../../domain/diagnosis/wording.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { FOR_ALL_REPLICAS, type Remedy, type Trouble } from './trouble.ts';
 import { wordsOf } from '../words.ts';
+import { HOUR } from '../../domain/units.ts';
+import { isStuck } from '../outages/down.ts';
+import type { ReplicaFinding } from '../../domain/replica/diagnosis-text.ts';
 
 /** Whether the row of its fault says the same. What the cluster made of a fault, such as a quarantine, is news. */
 const repeatsFault = (warning: Warning): boolean => {
@@ -30,6 +33,16 @@ const remedyOf = (warning: Warning): Remedy | null => {
     : warning.action;
 };
 
+/** Two running copies lose work every minute. Only virtual machines that are down are worse. */
+const weightOf = (
+  { why, lastCopyAt, missingDisks }: ReplicaFinding,
+  { at, diagnosis }: DatacenterState,
+): Partial<Trouble> => ({
+  isOfReplica: true,
+  ...(why === 'twoCopies' && !isStuck(diagnosis) && { isGrave: true }),
+  ...((why === 'old' || missingDisks !== undefined || at - (lastCopyAt ?? at) > HOUR) && { isPinned: true }),
+});
+
 export const warningTroubles = (state: DatacenterState): Trouble[] =>
   state.diagnosis.warnings
     .filter((warning) => !repeatsFault(warning))
@@ -45,7 +58,7 @@ export const warningTroubles = (state: DatacenterState): Trouble[] =>
         since: warning.since,
         ...(reason && { reason }),
         ...(warning.kind === 'pool' && warning.why === 'lastCopy' && { isGrave: true as const }),
-        ...(warning.kind === 'replica' && { isOfReplica: true as const }),
+        ...(warning.kind === 'replica' && weightOf(warning, state)),
         // The row of the fault has the repair, which comes first. Resuming a node would end its evacuation.
         remedy:
           warning.repairs.length === 0 && !(warning.kind === 'paused' && warning.now === 'draining')

@@ -33,7 +33,7 @@ type ControlProps<V> = {
 
 type AnyControlProps = ControlProps<FormValue> & { shape: FieldShape };
 
-export const LEAVE = 'No change';
+export const CHOOSE = 'Choose…';
 
 export function Control({ shape, value, ...rest }: AnyControlProps) {
   const several = typeof value === 'string' ? [] : value;
@@ -74,7 +74,7 @@ function SelectControl(props: ControlProps<string> & { options: readonly Option[
   const lost = useLostLabel(options, value);
   return (
     <select {...named.aria} value={value} onChange={(event) => onChange(event.target.value)}>
-      {(empty !== null || value === '') && <option value="">{empty ?? 'Choose…'}</option>}
+      {(empty !== null || value === '') && <option value="">{empty ?? CHOOSE}</option>}
       {none !== null && <option value={NONE}>{none}</option>}
       {/* Without this option, the browser would show another one as selected. */}
       {lost !== null && <option value={value}>{lost} (no longer available)</option>}
@@ -114,7 +114,7 @@ function IdControl({ of, ...props }: ControlProps<string> & { of: string }) {
 }
 
 function FlagControl({ named, empty, value, onChange }: ControlProps<string>) {
-  if (empty === LEAVE)
+  if (empty !== null && empty !== CHOOSE)
     return (
       <select {...named.aria} value={value} onChange={(event) => onChange(event.target.value)}>
         <option value="">{empty}</option>
@@ -134,14 +134,15 @@ function FlagControl({ named, empty, value, onChange }: ControlProps<string>) {
 }
 
 function TextControl({ named, shape, value, onChange }: ControlProps<string> & { shape: FieldShape }) {
-  const unit = shape.is === 'number' && shape.unit !== 'duration' ? shape.unit : null;
+  const isAmount = shape.is === 'number' && shape.unit !== 'duration' && shape.unit !== 'time';
+  const unit = isAmount ? shape.unit : null;
   return (
     <span className="orders-amount">
       <input
         {...named.aria}
         type="text"
         className={shape.is === 'number' ? 'orders-number' : undefined}
-        inputMode={shape.is === 'number' && shape.unit !== 'duration' ? 'numeric' : 'text'}
+        inputMode={isAmount ? 'numeric' : 'text'}
         maxLength={shape.is === 'text' ? (shape.longest ?? undefined) : undefined}
         autoComplete="off"
         spellCheck={false}
@@ -199,7 +200,7 @@ function ListControl({ named, of, none, among, value, onChange }: Several & { of
             </label>
             <OneControl
               shape={of}
-              empty="Choose…"
+              empty={CHOOSE}
               none={null}
               among={among}
               value={text}
@@ -238,7 +239,7 @@ function PartsControl({ named, parts, none, value, onChange }: Several & { parts
             <label htmlFor={`${id}-${at}`}>{label}</label>
             <OneControl
               shape={shape}
-              empty="Choose…"
+              empty={CHOOSE}
               none={null}
               among={null}
               value={value[at] ?? ''}

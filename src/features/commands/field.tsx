@@ -1,6 +1,6 @@
 import { useId } from 'react';
 import type { FormField } from '../../client/form-fields.ts';
-import { Control, LEAVE } from './controls.tsx';
+import { Control, CHOOSE } from './controls.tsx';
 import { hintOf, isWritten } from './hint.ts';
 import type { FieldProblem } from './read-form.ts';
 import type { FormValue } from './start-values.ts';
@@ -23,9 +23,9 @@ const nameOfField = (field: FormField): string =>
     ? `${field.label} (optional)`
     : field.label;
 
-const emptyText = ({ required, usual }: FormField): string | null => {
+const emptyText = ({ required, usual, empty = 'No change' }: FormField): string | null => {
   if (usual !== undefined) return null;
-  return required ? 'Choose…' : LEAVE;
+  return required ? CHOOSE : empty;
 };
 
 /** One field of a form: label, control, hint and problem. */

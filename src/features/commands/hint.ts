@@ -9,7 +9,9 @@ const stop = (text: string): string => (text === '' || /[.!?]$/.test(text) ? tex
 const lower = (text: string): string => text.charAt(0).toLowerCase() + text.slice(1);
 
 export const hintOf = (field: FormField): string => {
-  const { hint, shape, nullable, none } = field;
+  const { shape, nullable, none } = field;
+  // A list shows what leaving it out means as its first option.
+  const hint = field.empty === undefined ? field.hint : isWritten(field) ? field.empty : '';
   const empty = nullable && isWritten(field) ? `If empty: ${lower(none)}.` : '';
   const range = shape.is === 'number' ? rangeText(shape) : '';
   const example =

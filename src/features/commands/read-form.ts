@@ -5,6 +5,7 @@ import { jsonMistake } from '../../domain/json/mistake.ts';
 import { plainJson } from '../../domain/json/plain.ts';
 import { durationText, parseDuration } from './duration.ts';
 import { isAsked, keyOf, NONE, type FormValue, type FormValues, type Settings } from './start-values.ts';
+import { formatMinute } from '../../format/format.ts';
 
 export type FieldProblem = { title?: string; reason: string; next: string };
 export type FormProblems = Readonly<Record<string, FieldProblem>>;
@@ -17,6 +18,7 @@ const refused = (reason: string, next: string): Read => ({ problem: { reason, ne
 
 export const amountText = (amount: number, { unit }: NumberShape): string => {
   if (unit === 'duration') return durationText(amount);
+  if (unit === 'time') return formatMinute(amount);
   return unit === null ? String(amount) : `${amount} ${unit}`;
 };
 
@@ -61,6 +63,13 @@ const readNumber = (label: string, text: string, shape: NumberShape): Read => {
   return { value };
 };
 
+const readTime = (text: string): Read => {
+  const found = /^([01]?\d|2[0-3]):([0-5]\d)$/.exec(text.trim());
+  return found
+    ? { value: Number(found[1]) * 60 + Number(found[2]) }
+    : refused(`"${text}" is not a time of day.`, 'Enter hours and minutes, such as 18:30.');
+};
+
 const readJson = (typed: string): Read => {
   const text = plainJson(typed);
   try {
@@ -76,7 +85,7 @@ const readOne = (label: string, text: string, shape: FieldShape): Read => {
     case 'flag':
       return { value: text === 'true' };
     case 'number':
-      return readNumber(label, text, shape);
+      return shape.unit === 'time' ? readTime(text) : readNumber(label, text, shape);
     case 'choice':
       return { value: shape.values.find((value) => String(value) === text) };
     case 'json':

@@ -7,7 +7,8 @@ export const REPLICA_WORDS = {
     'replica server, replication configuration',
   ],
   enableReplication: ['array', 'Enable replication for {vm}', 'hyper-v replica, disaster recovery'],
-  startInitialReplication: ['array', 'Start the initial replication of {vm}', 'first copy'],
+  startInitialReplication: ['array', 'Start the initial replication of {vm}', 'first copy, external media'],
+  importInitialReplica: ['array', 'Import the initial replica of {vm}', 'first copy, external media'],
   configureVmReplication: [
     'array',
     'Change the replication settings of {vm}',

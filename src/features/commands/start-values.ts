@@ -2,6 +2,7 @@
 import type { FieldShape, FormField } from '../../client/form-fields.ts';
 import type { OrderForm } from '../../client/order-forms.ts';
 import { durationText } from './duration.ts';
+import { formatMinute } from '../../format/format.ts';
 
 export type FormValue = string | readonly string[];
 export type FormValues = Readonly<Record<string, FormValue>>;
@@ -16,6 +17,7 @@ export const keyOf = ({ part, path }: Pick<FormField, 'part' | 'path'>): string 
 const textOf = (shape: FieldShape, value: unknown): string => {
   if (value === undefined || value === null) return '';
   if (shape.is === 'number' && shape.unit === 'duration') return durationText(Number(value));
+  if (shape.is === 'number' && shape.unit === 'time') return formatMinute(Number(value));
   return shape.is === 'json' ? JSON.stringify(value, null, 2) : String(value as string | number | boolean);
 };
 

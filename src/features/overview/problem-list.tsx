@@ -29,14 +29,15 @@ type ListProps = Pick<ViewProps, 'goTo'> & Resuming & { hasRemedies: boolean };
 
 export function ProblemList({ problems, ...props }: ListProps & { problems: readonly Trouble[] }) {
   const [showsAll, showAll] = useState(false);
+  const first = problems.filter(({ isPinned }, i) => i < MOST || isPinned);
   return (
     <>
       <ul>
-        {(showsAll ? problems : problems.slice(0, MOST)).map((trouble) => (
+        {(showsAll ? problems : first).map((trouble) => (
           <ProblemLine key={trouble.id} trouble={trouble} {...props} />
         ))}
       </ul>
-      {problems.length > MOST && (
+      {problems.length > first.length && (
         <p className="overview-row">
           <LinkButton onClick={() => showAll(!showsAll)}>
             {showsAll ? 'Show fewer problems' : `Show all ${problems.length} problems`}

@@ -22,6 +22,7 @@ import { LinkButton } from '../../ui/controls/link-button.tsx';
 import { StatusShape } from '../../ui/controls/status-badge.tsx';
 import { focusSentence } from './overview-band.tsx';
 import './recovery-plan.css';
+import { otherCopiesName } from '../../domain/replica/diagnosis-text.ts';
 
 /** More would push the problems out of sight. */
 const MOST = 6;
@@ -150,7 +151,7 @@ function FailOvers({
       {replicas &&
         button(
           replicas,
-          `${replicas.turnOff.length > 0 ? 'Turn off and fail' : 'Fail'} over to the replica${replicas.back.length === 1 ? '' : 's'}`,
+          `${replicas.turnOff.length > 0 ? 'Turn off and fail' : 'Fail'} over to ${otherCopiesName(replicas.back, replicas.former)}`,
           () => atOnce(replicaFailoverOrders(replicas)),
         )}
     </>

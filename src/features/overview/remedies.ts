@@ -27,6 +27,8 @@ const LABELS: Record<Exclude<Remedy['name'], 'healFault'>, string> = {
   resumeVmReplication: 'Resume replication',
   resyncVmReplication: 'Resynchronize',
   startInitialReplication: 'Start first copy',
+  importInitialReplica: 'Import first copy',
+  configureVmReplication: 'Copy all disks',
   reverseVmReplication: 'Reverse replication',
   stopVolumeMaintenance: 'Turn off maintenance',
 };

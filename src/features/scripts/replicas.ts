@@ -20,6 +20,7 @@ import { inCluster } from './in-cluster.ts';
 import { inPowerShell as quoted } from './quoting.ts';
 import { gone, nameIn, unless, type Around, type Part, type Write, type Writer } from './script.ts';
 import type { ScriptArgs } from '../../client/view-script.tsx';
+import { formatMinute } from '../../format/format.ts';
 
 const part = (lines: readonly (string | false)[]): Part[] => [
   { shell: 'powerShell', on: null, lines: lines.filter((it) => it !== false) },
@@ -55,6 +56,7 @@ const onCopies =
   };
 
 const line = (text: (copies: Copies) => string) => onCopies((copies) => [text(copies)]);
+const MEDIA = String.raw`'E:\Replica'`;
 const NO_QUESTION = ' -Confirm:$false';
 
 const enabledEnds = ({ vm }: { vm: VmId }, { tables }: Around) =>
@@ -76,9 +78,7 @@ const deletionLines = (copies: Copies, args: { vm: VmId }, around: Around): Line
 ];
 
 const timeOfDay = (minute: number | undefined) =>
-  minute === undefined
-    ? undefined
-    : `'${[Math.floor(minute / 60), minute % 60, 0].map((it) => `${it}`.padStart(2, '0')).join(':')}'`;
+  minute === undefined ? undefined : `'${formatMinute(minute)}:00'`;
 
 const settingsText = ({
   frequencySeconds,
@@ -211,7 +211,10 @@ export const REPLICA_SCRIPTS: { [N in ReplicaJob]: Writer<N> } = {
         : []),
     ],
   ),
-  startInitialReplication: line(({ own }) => `Start-VMInitialReplication ${own}`),
+  startInitialReplication: onCopies(({ own }, { delayMs, onMedia }) => [
+    `Start-VMInitialReplication ${own}${onMedia ? ` -DestinationPath ${MEDIA}` : ''}${delayMs ? ` -InitialReplicationStartTime (Get-Date).AddSeconds(${delayMs / 1_000})` : ''}`,
+  ]),
+  importInitialReplica: line(({ other }) => `Import-VMInitialReplication ${other} -Path ${MEDIA}`),
   configureVmReplication: onCopies(
     ({ own, other }, args, around) => [
       settingsText(args) !== '' && `Set-VMReplication ${own}${settingsText(args)}`,
@@ -266,10 +269,19 @@ export const REPLICA_SCRIPTS: { [N in ReplicaJob]: Writer<N> } = {
   ]),
   failOverVm: onCopies<ScriptArgs<'failOverVm'>>(
     ({ other }, { vm, point, start = true }, around) => [
-      ...(enabledEnds({ vm }, around).includes('replica') ? failoverLines(other, point, NO_QUESTION) : []),
+      ...(around.tables.vms.get(vm)!.replica?.former
+        ? [enabledEnds({ vm }, around).includes('primary') && `Remove-VMReplication ${other}`]
+        : enabledEnds({ vm }, around).includes('replica')
+          ? failoverLines(other, point, NO_QUESTION)
+          : []),
       start && `Start-VM ${other}`,
     ],
-    (args, around) => (args.start === false ? removedAt('replica', args, around) : []),
+    (args, around) =>
+      args.start !== false
+        ? []
+        : around.tables.vms.get(args.vm)!.replica?.former
+          ? ['A former primary takes over only when it is started.']
+          : removedAt('replica', args, around),
   ),
   cancelFailover: line(({ own }) => `Stop-VMFailover ${own}`),
   completeFailover: line(({ own }) => `Complete-VMFailover ${own}${NO_QUESTION}`),

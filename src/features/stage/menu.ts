@@ -2,6 +2,7 @@
 import type { Command, Commands } from './use-commands.ts';
 import type { Show } from './use-show.ts';
 import { chooseFiles } from './windows.ts';
+import { BRING_BACK } from './ways-back.ts';
 
 export type Entry = Command & { id: string; about?: string; topic?: string };
 /** Sections with the same `column` stand below each other. */
@@ -89,13 +90,15 @@ export const menuOf = (show: Show, commands: Commands, requests: Requests): Sect
     { ...commands.window, about: 'With a second window on the projector, your notes stay in the first one.' },
     commands.leave,
   );
-  return [
+  const all = [
     { title: talk ? 'This story' : 'Last story', entries: storyEntries(show) },
     { title: 'Stories', entries: stories },
     { title: 'Break', entries: requests.breaks },
-    { title: 'Bring back', entries: requests.waysBack, column: 'Break' },
+    { title: BRING_BACK, entries: requests.waysBack, column: 'Break' },
     { title: 'Stage', entries: stage },
   ].filter(({ entries }) => entries.length > 0);
+  const only = all.find(({ title }) => title === show.section);
+  return only ? [only] : all;
 };
 
 /** Returns the entry under the cursor, or one so many `steps` from it. */

@@ -44,7 +44,7 @@ function Entries({ section: { title, entries }, current, onPoint }: EntriesProps
 }
 
 export function StageMenu({
-  show: { cursor, setCursor, problem, talk, setCover, leave, library },
+  show: { section: only, cursor, setCursor, problem, talk, setCover, leave, library },
   menu,
 }: {
   show: Show;
@@ -54,7 +54,7 @@ export function StageMenu({
   return (
     <div className="stage stage-menu">
       <div className="stage-menu-head">
-        <h1>{talk?.story.title ?? 'Choose a story'}</h1>
+        <h1>{talk?.story.title ?? (only === null ? 'Choose a story' : 'Choose a way back')}</h1>
         <Button onClick={() => setCover(null)}>Close the menu</Button>
         <Button onClick={leave}>Leave</Button>
       </div>

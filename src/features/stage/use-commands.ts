@@ -15,7 +15,7 @@ import { useDerived } from '../../store/rows.ts';
 import type { IconName } from '../../ui/controls/icons.tsx';
 import type { Position, Talk } from './talk.ts';
 import type { Show } from './use-show.ts';
-import { CARRY_OUT, whyNoPlan } from './ways-back.ts';
+import { CARRY_OUT, whyNoPlan, BRING_BACK } from './ways-back.ts';
 
 /** `key`: as `KeyboardEvent.key`, with capital letters. `short`: a word of the label, for a small button. */
 export type Command = { label: string; short?: string; icon?: IconName; key?: string; run: () => void };
@@ -88,13 +88,15 @@ const storyClock = (
   };
 };
 
-/** Opens the menu at the plan while virtual machines stay down or are away from home, and nothing is being done about it. */
+/** Offers the ways back while virtual machines stay down or are away from home, and nothing is being done about it. */
 const useBringBack = ({ talk, isReadOnly, openMenu }: Show): Command | false => {
   const isNeeded = useDatacenter(
     (state) => !state.veiled && (isStuck(state.diagnosis) || isAwayIn(state)) && whyNoPlan(state) === null,
   );
   return (
-    isNeeded && !talk && !isReadOnly && { label: 'Bring back…', key: 'R', run: () => openMenu(CARRY_OUT) }
+    isNeeded &&
+    !talk &&
+    !isReadOnly && { label: 'Bring back…', key: 'R', run: () => openMenu(CARRY_OUT, BRING_BACK) }
   );
 };
 

@@ -58,6 +58,8 @@ export const useShow = ({ library, selected: inConsole, onClose }: PresentationP
   const [cover, setCover] = useState<'black' | 'menu' | 'amounts' | null>(null);
   /** The id of the menu entry that a clicker would choose; null for the first one. */
   const [cursor, setCursor] = useState<string | null>(null);
+  /** The title of the only section that the menu shows; null: all. */
+  const [section, setSection] = useState<string | null>(null);
   const [problem, setProblem] = useState<string | null>(null);
   const live = useStoreToSubscribe();
 
@@ -77,7 +79,8 @@ export const useShow = ({ library, selected: inConsole, onClose }: PresentationP
     return () => screen.clearInterval(timer);
   }, [isRunning, talk, screen]);
 
-  const openMenu = (at: string | null = null) => {
+  const openMenu = (at: string | null = null, only: string | null = null) => {
+    setSection(only);
     setCursor(at);
     setProblem(null);
     setCover('menu');
@@ -87,6 +90,7 @@ export const useShow = ({ library, selected: inConsole, onClose }: PresentationP
     void new Promise((done) => done(work())).then(
       () => setCover(null),
       ({ message }: Error) => {
+        if (cover !== 'menu') setSection(null);
         setProblem(message);
         setCover('menu');
       },
@@ -128,6 +132,7 @@ export const useShow = ({ library, selected: inConsole, onClose }: PresentationP
     setCover,
     cursor,
     setCursor,
+    section: cover === 'menu' ? section : null,
     problem,
     refusal,
     setRefusal,

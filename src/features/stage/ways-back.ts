@@ -31,6 +31,7 @@ export type Means = {
   carryOut: (mayRiskData: boolean) => void;
 };
 
+export const BRING_BACK = 'Bring back';
 export const CARRY_OUT = 'Carry out the plan';
 
 const MOST_STEPS = 3;

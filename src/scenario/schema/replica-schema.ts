@@ -9,6 +9,7 @@ import {
   REPLICA_ENDS,
   STARTING_STATES,
   USUAL_REPLICA,
+  LONGEST_DELAY_MS,
 } from '../../domain/replica/replica.ts';
 import { duration, list, name, oneOf, whole } from './fields.ts';
 
@@ -97,6 +98,13 @@ export const replicaOrders = [
     vm: name,
     allDisks: z.boolean().optional(),
     ...settings,
+  }),
+  z.strictObject({
+    at,
+    do: z.literal('startInitialReplication'),
+    vm: name,
+    delayMs: whole(0, LONGEST_DELAY_MS, 'milliseconds').optional(),
+    onMedia: z.boolean().optional(),
   }),
   z.strictObject({ at, do: z.literal('startTestFailover'), vm: name, point }),
   z.strictObject({ at, do: z.literal('plannedFailover'), vm: name, shutDown: no, reverse: yes, start: yes }),

@@ -1,13 +1,34 @@
 /** The cmdlets for cluster networks. */
 import type { Connection } from '../connection/connection.ts';
-import { cmdlet } from '../connection/definitions.ts';
+import { cmdlet, objectType } from '../connection/definitions.ts';
 import { hasWildcard, wildcard } from '../language/wildcard.ts';
-import { MODULE, notFound, type Item } from './items.ts';
+import { MODULE, notFound, type Item, running } from './items.ts';
 import { Cluster, names, piped } from './parameters.ts';
-import { clusterIn } from './scope.ts';
+import { clusterIn, clustersIn } from './scope.ts';
 import { select } from './select.ts';
 import { NETWORKS, NODES } from './sources.ts';
 import { INTERFACE, NETWORK, type Interface } from './types/network.ts';
+import { NETWORK_ROLE } from './types/enums.ts';
+
+const ONLY_NAME = 'Cluster Network 1';
+
+/**
+ * Where a datacenter describes no networks, the nodes still reach each other. Windows would list that as one network. It has
+ * no record, so it has no state and cannot be changed, and its subnet is the one that is reserved for documentation.
+ */
+const ONLY_NETWORK = objectType<{ cluster: string }>({
+  name: NETWORK.name,
+  module: MODULE,
+  text: () => ONLY_NAME,
+  properties: {
+    Address: () => '192.0.2.0',
+    AddressMask: () => '255.255.255.0',
+    Cluster: ({ cluster }) => cluster,
+    Name: () => ONLY_NAME,
+    Role: () => NETWORK_ROLE.of('ClusterAndClient'),
+  },
+  table: ['Name', 'Role', 'Address'],
+});
 
 const get = cmdlet({
   name: 'Get-ClusterNetwork',
@@ -16,7 +37,18 @@ const get = cmdlet({
   example: 'Get-ClusterNetwork | Format-Table Name, State, Role, Address',
   parameters: { Name: names('networks'), Cluster, InputObject: piped('networks') },
   outputs: [NETWORK],
-  run: async (args, call) => (await select(call, NETWORKS, args)).map((item) => NETWORK.of(item)),
+  run: async (args, call) => {
+    if ((await call.context.list('networks')).length > 0)
+      return (await select(call, NETWORKS, args)).map((item) => NETWORK.of(item));
+    const { Name = ['*'] } = args;
+    const fits = (name: string) => wildcard(name)(ONLY_NAME);
+    const clusters = await clustersIn(call, args);
+    for (const cluster of clusters) await running(call.context, cluster);
+    const unknown = Name.find((name) => !fits(name) && !hasWildcard(name));
+    if (unknown !== undefined)
+      throw notFound(`There is no network named '${unknown}', only '${ONLY_NAME}'.`, unknown);
+    return Name.some(fits) ? clusters.map(({ name }) => ONLY_NETWORK.of({ cluster: name })) : [];
+  },
 });
 
 /** The ports of a team are one interface. */

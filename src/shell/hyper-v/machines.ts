@@ -117,12 +117,18 @@ async function power(call: Running, args: Options, action: PowerAction, vm: VmRe
 /** The other copy can only be started and turned off. Once a replica runs, the record follows it. */
 async function powerOfCopy(call: Running, args: Options, action: PowerAction, vm: Replicated) {
   const starts = action === 'startVm';
+  // A former primary without replication takes the place of a copy that is lost, even if it already runs.
+  const returns =
+    starts &&
+    vm.replica.former !== null &&
+    !isEnabledAt(vm, 'Primary') &&
+    (await call.context.read('replica', { params: { vm: vm.id } })).mayReturn;
   const result = async () =>
-    starts && otherMode(vm) === 'Replica'
+    returns || (starts && otherMode(vm) === 'Replica')
       ? vmObject(call.context, vm)
       : HyperV.vm.of(await otherCopyOf(call.context, vm));
   if (!starts && GOALS[action] !== 'off') throw notForOtherCopy(vm.name);
-  if (starts !== otherRuns(vm))
+  if (returns || starts !== otherRuns(vm))
     return carryOut(
       call,
       args,

@@ -5,10 +5,11 @@ import { order, type Order } from '../vmm/change.ts';
 import { FIRST } from '../vmm/define.ts';
 import { AS_JOB, carryOut, hyperVCmdlet, reachableCopy } from './define.ts';
 import { RecoveryPoint, recoveryPointsOf, type Point, type Replicated } from './objects/other-copy.ts';
-import { changing, notFound, SWITCH, type Mode } from './replica/ends.ts';
+import { changing, notFound, SWITCH, type Mode, notPossible } from './replica/ends.ts';
 import { READING_CMDLETS } from './replica/reading.ts';
 import { SERVER_CMDLETS } from './replica/servers.ts';
 import { SETUP_CMDLETS } from './replica/setup.ts';
+import { FIRST_COPY_CMDLETS } from './replica/first-copy.ts';
 
 type Plain = 'resetReplicaStatistics' | 'completeFailover';
 const plain = (name: string, summary: string, action: Plain, end: Mode | null) =>
@@ -17,10 +18,13 @@ const plain = (name: string, summary: string, action: Plain, end: Mode | null) =
 /** If the hosts of both copies were asked, the action chooses its usual end. */
 const onlyEnd = (modes: Mode[]) => (modes.length === 1 ? ownEnd({ mode: modes[0] }) : undefined);
 
-const failingOver = ({ id: vm, name, replica }: Replicated, isTest: boolean, point: number): Order =>
-  isTest
+const failingOver = ({ id: vm, name, replica }: Replicated, isTest: boolean, point: number): Order => {
+  // The action would return to the former primary, which this cmdlet never does.
+  if (replica.former && !isTest) throw notPossible(`${name} has already been failed over.`, name);
+  return isTest
     ? order(name, 'startTestFailover', { vm, point })
     : { ...order(name, 'failOverVm', { vm, point, start: false }), job: failoverJob(replica) };
+};
 
 const START_FAILOVER = 'Prepares, tests or starts a failover. It starts no virtual machine.';
 
@@ -47,6 +51,7 @@ export const REPLICA_CMDLETS = [
   ...READING_CMDLETS,
   ...SERVER_CMDLETS,
   ...SETUP_CMDLETS,
+  ...FIRST_COPY_CMDLETS,
   changing(
     'Suspend-VMReplication',
     'Pauses a replication, at either end.',

@@ -6,6 +6,7 @@ import { fault, refused, type FileOrder, type RefusedOrder } from './row.ts';
 const OF_A_REPLICA = [
   ...PLAIN_REPLICA_ACTIONS,
   ...END_ACTIONS,
+  'startInitialReplication',
   'configureVmReplication',
   'startTestFailover',
   'plannedFailover',

@@ -40,4 +40,5 @@ export const veiledReplicaReport = (report: ReplicaReport): ReplicaReport => ({
   obstacle: null,
   summary: HIDDEN.forecast,
   stakes: undefined,
+  mayReturn: undefined,
 });

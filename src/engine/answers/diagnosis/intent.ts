@@ -38,6 +38,9 @@ export const maintainedVolume = (world: ReadWorld, { outage }: Machine): LunId |
 export const wasShutDownInside = (world: ReadWorld, { phase }: Machine): boolean =>
   phase.kind === 'off' && factOf(world.history, phase.because)?.kind === 'vmShutDownInside';
 
+export const isOffSinceCancel = (world: ReadWorld, { phase }: Machine): boolean =>
+  phase.kind === 'off' && factOf(world.history, phase.because)?.kind === 'replicaFailoverChanged';
+
 /** Whether it failed while an administrator was saving it or shutting it down. */
 export const failedWhileStopping = (world: ReadWorld, vm: Machine): boolean => {
   const { failedAt, stoppedAt } = world.outages.turns?.[vm.id] ?? {};

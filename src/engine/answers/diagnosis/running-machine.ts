@@ -13,6 +13,7 @@ import { fullLun } from '../../checks/storage-checks.ts';
 import { obstacleOn, pathObstacle } from '../../checks/obstacles.ts';
 import { candidatesOf } from './stopped-machine.ts';
 import { ofLostStorage } from './waiting.ts';
+import { waitingLogsOn } from '../../../domain/replica/replica.ts';
 
 type Machine = ReadWorld['vms'][string];
 
@@ -51,9 +52,9 @@ const ofConnection = (world: ReadWorld, vm: Machine, id: HostId): Blocker => {
 const ofPause = (world: ReadWorld, vm: Machine, outOfSpace: boolean): Blocker => {
   if (!outOfSpace) return { kind: 'stopped', state: 'paused' };
   const lun = fullLun(world, vm.id);
-  return lun === null
-    ? { kind: 'idle', why: 'paused' }
-    : { kind: 'lunFull', lun, freeMB: freeSpaceMB(world, lun) };
+  if (lun === null) return { kind: 'idle', why: 'paused' };
+  const logsMB = waitingLogsOn(world.luns[lun], (id) => world.vms[id].replica).megabytes;
+  return { kind: 'lunFull', lun, freeMB: freeSpaceMB(world, lun), ...(logsMB > 0 && { logsMB }) };
 };
 
 const ofStall = (world: ReadWorld, { luns }: Machine, host: HostId): Blocker | null => {

@@ -17,6 +17,7 @@ import {
   isStoppedOnPurpose,
   maintainedVolume,
   wasShutDownInside,
+  isOffSinceCancel,
 } from './intent.ts';
 import { obstacleOn, obstructedOn } from '../../checks/obstacles.ts';
 import { failoverBlocker, isLeftOff, siteBlocker } from '../../manage/sites/blockers.ts';
@@ -149,6 +150,8 @@ export const stoppedBlocker = (world: ReadWorld, vm: Machine): Blocker | null =>
     vm.group === null
       ? (esxBlocker(world, vm) ?? ofUnclustered(world, vm))
       : ofClustered(world, vm, world.groups[vm.group]);
+  if (blocker?.kind === 'idle' && blocker.why !== 'failed' && isOffSinceCancel(world, vm))
+    return { kind: 'idle', why: 'failoverCanceled' };
   // A failover starts the replica only if it is told to.
   if (
     blocker?.kind === 'idle' &&

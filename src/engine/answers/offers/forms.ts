@@ -82,6 +82,7 @@ export const FORMS: { [N in FormAction]: Form<N> } = {
   resumeNode: { args: (_, host) => ({ host }) },
   stopClusterService: { args: (_, host) => ({ host }) },
   startMaintenanceMode: { args: (_, host) => ({ host, machines: 'save' }) },
+  startInitialReplication: { args: (_, vm) => ({ vm }) },
   suspendVmReplication: { args: (_, vm) => ({ vm }) },
   resumeVmReplication: { args: (_, vm) => ({ vm }) },
   changePowerPlan: { args: (_, host) => ({ host, plan: 'balanced' }) },

@@ -156,7 +156,12 @@ const forceOf = (world: ReadWorld, id: ClusterId): PlanAction | null => {
 
 const lastResortFor = (world: ReadWorld, vm: Machine, blocker: Blocker): PlanAction | null => {
   // A replica is newer than a backup (R-1817).
-  if (blocker.kind === 'obstacle' && isLoss(blocker.obstacle) && canFailOver(world, vm.id))
+  if (
+    blocker.kind === 'obstacle' &&
+    isLoss(blocker.obstacle) &&
+    !vm.replica?.former &&
+    canFailOver(world, vm.id)
+  )
     return { name: 'failOverVm', args: { vm: vm.id, point: 0 } };
   if (blocker.kind === 'obstacle' && isLoss(blocker.obstacle) && isRestorable(world, vm))
     return { name: 'restoreVm', args: { vm: vm.id, lun: null, newLunMB: null } };

@@ -86,9 +86,11 @@ export function* replicaWayIn(world: World, plan: RecoveryPlan): Sliced<ReplicaW
   const loss = joinedLoss(ready.map((it) => ({ ...it, workLostMs: it.workLostMs! })));
   const connect = back.filter((vm) => !world.vms[vm].replica!.connected);
   const turnOff = ready.flatMap(({ vm, turnsOff }) => (turnsOff ? vm : []));
+  const former = back.filter((vm) => world.vms[vm].replica!.former !== null);
   return {
     back,
     turnOff,
+    ...(former.length > 0 && { former }),
     ...(connect.length > 0 && { connect }),
     backAt,
     ...loss,

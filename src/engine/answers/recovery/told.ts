@@ -29,7 +29,7 @@ import { same } from '../../../domain/same.ts';
 import type { ScenarioOrder } from '../../../domain/scenario.ts';
 import { atOnce, type Sliced } from '../../../domain/slices.ts';
 import type { Answer } from '../../../protocol/queries.ts';
-import { backupLoss, pointsNow } from '../../manage/copy-loss.ts';
+import { backupLoss, pointsNow, givenUpLoss } from '../../manage/copy-loss.ts';
 import { isReplicated } from '../../manage/replica/ends.ts';
 import { accepts } from '../offers/refusal.ts';
 import { diagnose } from '../diagnosis/diagnose.ts';
@@ -45,6 +45,7 @@ import { mayNeed } from './plays.ts';
 import { withProtection } from './protection.ts';
 import { Rehearsal } from './rehearsal.ts';
 import { wayHomeIn, wayHomeText } from './way-home.ts';
+import { replicatedIn } from '../../manage/replica/record.ts';
 
 /** The former source still has the work that a forced failover lost. */
 const overwriteText = ({ arrays }: World, array: ArrayId): string => {
@@ -109,12 +110,18 @@ const asUsersSee = (world: World, plan: WholePlan, steps: readonly AnyStep[]): W
 /** What a stage that goes back to copies loses. That is known only of machines that have already stopped writing. */
 const lossOf = (world: World, steps: readonly AnyStep[]): string | null => {
   const losses = steps.flatMap((step) => {
+    if (step.name === 'markAsReplica') return givenUpLoss(world, replicatedIn(world, step.args.vm));
     if (step.name !== 'restoreVm' && step.name !== 'failOverVm') return [];
     const vm = world.vms[step.args.vm];
     if (step.name === 'restoreVm') return vm.lastBackup && vm.outage ? backupLoss(vm) : [];
     return (isReplicated(vm) && pointsNow(world, vm).at(step.args.point)) || [];
   });
-  return losses.length === steps.length ? `This loses ${lossText(joinedLoss(losses), losses.length)}.` : null;
+  if (losses.length < steps.length) return null;
+  const whose =
+    steps[0].name === 'markAsReplica'
+      ? ` that only the former ${steps.length > 1 ? 'primaries have' : 'primary has'}`
+      : '';
+  return `This loses ${lossText(joinedLoss(losses), losses.length)}${whose}.`;
 };
 
 export function* toldPlan(world: World): Sliced<ToldPlan> {
@@ -183,7 +190,7 @@ export const orderOf = ({ at, name, args, fault }: AnyStep, nameOf: NameOf): Sce
     do: name,
     ...(fault && { fault: fault.kind }),
     ...('sizeMB' in args && { sizeMB: args.sizeMB }),
-    ...((name === 'plannedFailover' || name === 'reverseVmReplication') && args),
+    ...((name === 'plannedFailover' || name === 'failOverSite' || name === 'reverseVmReplication') && args),
     ...('point' in args && { point: args.point, start: true }),
     ...Object.fromEntries(fields),
   } as ScenarioOrder;

@@ -1,6 +1,6 @@
-/** The steps that take virtual machines home after a failover to their replicas, until replication is Normal in the first direction (R-1824). */
+/** The steps that take virtual machines home after a failover to their replicas or to another site, until replication works in the first direction (R-1824). */
 import { aboutText, machinesText, sentences, type Words } from '../../../domain/diagnosis/wording.ts';
-import type { VmId } from '../../../domain/ids.ts';
+import type { VmId, SiteId } from '../../../domain/ids.ts';
 import { isActive, isServing } from '../../../domain/machines/vm-status.ts';
 import type { PlanAction, PlanStep } from '../../../domain/outages/recovery-plan.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
@@ -14,6 +14,8 @@ import { isReplicated } from '../../manage/replica/ends.ts';
 import { replicatedIn } from '../../manage/replica/record.ts';
 import { disksLeft } from '../../manage/replica/stakes.ts';
 import { Rehearsal } from './rehearsal.ts';
+import { isAwayFromHome } from '../../../domain/replication/replication.ts';
+import { copySiteOf, sourcesOf } from '../../manage/sites/scope.ts';
 
 /** Comparing all blocks of large disks takes days. */
 const LONGEST_MS = 7 * DAY;
@@ -34,7 +36,13 @@ const isUnderWay = ({ replica, phase, job }: Vm): boolean =>
   replica!.addressAt !== null ||
   (phase.kind === 'running' && ['booting', 'applicationStarting'].includes(phase.guest.kind)) ||
   (replica!.obstacle === null &&
+    replica!.firstCopy?.step !== 'exported' &&
     ['firstCopy', 'resynchronizing', 'old', 'missed'].includes(replica!.trouble ?? ''));
+
+function* waitWhile(play: Rehearsal, from: SimMs, goesOn: () => boolean): Sliced<void> {
+  while (goesOn() && play.world.now < from + LONGEST_MS && play.work < MOST_WORK)
+    yield play.runUntil(play.world.now + MINUTE);
+}
 
 /** Returns the way of those that get home. All fail back together, so that users are interrupted once. */
 function* tried(world: World, ids: readonly VmId[]): Sliced<WayHome> {
@@ -45,10 +53,7 @@ function* tried(world: World, ids: readonly VmId[]): Sliced<WayHome> {
     const step = { ...action, at: play.world.now };
     if (play.take(step)) steps.push(step);
   };
-  function* wait(): Sliced<void> {
-    while (all().some(isUnderWay) && play.world.now < world.now + LONGEST_MS && play.work < MOST_WORK)
-      yield play.runUntil(play.world.now + MINUTE);
-  }
+  const wait = () => waitWhile(play, world.now, () => all().some(isUnderWay));
   for (const stepFor of STEPS_BEFORE) for (const vm of ids) take(stepFor(vm));
   yield* wait();
   const leftAt = play.world.now;
@@ -79,7 +84,7 @@ function* tried(world: World, ids: readonly VmId[]): Sliced<WayHome> {
 }
 
 /** No step is offered for a machine that would not get all the way, or that would leave a disk behind. */
-export function* wayHomeIn(world: World): Sliced<WayHome | null> {
+function* fromReplicas(world: World): Sliced<WayHome | null> {
   if (world.nextId.replica === undefined) return null;
   let ids = Object.values(world.vms).flatMap((vm) =>
     isReplicated(vm) && needsWayHome(vm.replica) && missingDisks(vm).length === 0 ? vm.id : [],
@@ -90,6 +95,52 @@ export function* wayHomeIn(world: World): Sliced<WayHome | null> {
     ids = way.vms;
   }
   return null;
+}
+
+/** Waits for a usable copy, and then makes a planned failover. Returns null unless all that are available now are so afterward. */
+function* fromSite(world: World, site: SiteId, to: SiteId): Sliced<WayHome | null> {
+  const play = new Rehearsal(world, new Set());
+  const copies = (from: SiteId, at: SiteId) =>
+    sourcesOf(play.world, from, at).map((id) => play.world.arrays[id].replication!);
+  const isCopying = (from: SiteId, at: SiteId) =>
+    copies(from, at).some((it) => it.resyncLookAt !== null && !it.interrupted);
+  yield* waitWhile(play, world.now, () => isCopying(site, to));
+  const step = {
+    name: 'failOverSite',
+    args: { site, to, forced: false, updateDns: true },
+    at: play.world.now,
+  } as const;
+  if (!play.take(step)) return null;
+  const failover = () => play.world.sites[site].failover!;
+  yield* waitWhile(play, world.now, () => failover().endedAt === null || isCopying(to, site));
+  const { vms, endedAt, failure, downSince, availableAt } = failover();
+  const isHome =
+    endedAt !== null &&
+    failure === null &&
+    vms.length > 0 &&
+    copies(to, site).every(({ suspended }) => !suspended) &&
+    [...play.down].every((vm) => !isServing(world.vms[vm]));
+  return isHome
+    ? {
+        vms: [...vms],
+        steps: [step],
+        normalAt: play.world.now,
+        disks: [],
+        downtimeMs: (availableAt ?? endedAt) - (downSince ?? step.at),
+      }
+    : null;
+}
+
+/** A site fails over as a whole, so none of its arrays may be at home there. */
+export function* wayHomeIn(world: World): Sliced<WayHome | null> {
+  for (const { id: site, failover } of Object.values(world.sites)) {
+    const arrays = sourcesOf(world, site, null);
+    const isAway =
+      arrays.length > 0 && arrays.every((id) => isAwayFromHome(world.arrays[id].replication!, failover));
+    const way = isAway && (yield* fromSite(world, site, copySiteOf(world, arrays[0])));
+    if (way) return way;
+  }
+  return yield* fromReplicas(world);
 }
 
 export const wayHomeText = ({ vms, disks, normalAt, downtimeMs }: WayHome, words: Words): string =>

@@ -1,7 +1,10 @@
-/** Canceling a failover. It is done at the replica, so the former primary need not work, and is not told (R-1813). */
+/**
+ * The two ways back to a former primary (R-1813). Canceling is done at the replica, so the former primary need not work, and
+ * is not told. Returning is done at the former primary, once the replica is lost.
+ */
 import { savedAt } from '../../../domain/connect/note.ts';
 import type { CauseId, HostId, VmId } from '../../../domain/ids.ts';
-import { isRemovedAt, type FormerPrimary } from '../../../domain/replica/replica.ts';
+import { isRemovedAt, type FormerPrimary, REPLICA_ENDS } from '../../../domain/replica/replica.ts';
 import { isDecided } from '../../checks/cluster-checks.ts';
 import type { Check } from '../../checks/order.ts';
 import { setState } from '../../cluster/resources/resource.ts';
@@ -11,10 +14,11 @@ import { setPhase } from '../../hyperv/virtual-machine.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import { resume } from '../moving/ending.ts';
 import { checkHostInService } from '../moving/target.ts';
-import { disksAreSettled, isFree, targetOf } from './failover.ts';
+import { disksAreSettled, isFree, targetOf, failOver } from './failover.ts';
 import { holderOf, hostsOf, type Replicated } from './ends.ts';
 import { change, changeLog, replicatedIn, tell } from './record.ts';
 import { swap } from './swap.ts';
+import { dropWaitingLogs } from './waiting-logs.ts';
 
 /** A cluster that is down takes the virtual machine back as well. One that is deciding something is waited for. */
 export const checkReturn = (world: ReadWorld, vm: Replicated): Check => {
@@ -68,6 +72,16 @@ const continueRunning = (ctx: Ctx, id: VmId, { runsSince, inside }: FormerPrimar
   setState(ctx, vm.resource, 'Online', told);
 };
 
+const restoreGuest = (
+  ctx: Ctx,
+  id: VmId,
+  { subnet }: FormerPrimary,
+  saves: NonNullable<Replicated['note']>['former'] = [],
+): void => {
+  const { note } = Object.assign(ctx.edit('vms', id), { subnet });
+  if (note) Object.assign(note, { saves: [...saves], text: saves.at(-1)?.text ?? '' });
+};
+
 /** What was written since the failover is discarded, and the former primary is the primary again. */
 export const turnBack = (ctx: Ctx, id: VmId, cause: CauseId): CauseId => {
   const { world } = ctx;
@@ -75,8 +89,7 @@ export const turnBack = (ctx: Ctx, id: VmId, cause: CauseId): CauseId => {
   const [former, { isPlanned }] = [vm.replica.former!, vm.replica.lastFailover!];
   const told = tell(ctx, id, 'replicaFailoverChanged', { data: { what: 'canceled' }, cause });
   swap(ctx, id, homeOf(world, vm), told);
-  const { note } = Object.assign(ctx.edit('vms', id), { subnet: former.subnet });
-  if (note) Object.assign(note, { saves: [...note.former], text: note.former.at(-1)?.text ?? '' });
+  restoreGuest(ctx, id, former, ctx.world.vms[id].note?.former);
   change(ctx, id, {
     stage: former.needsResync || isRemovedAt(vm.replica, 'primary') ? 'waiting' : 'replicating',
     former: null,
@@ -85,5 +98,22 @@ export const turnBack = (ctx: Ctx, id: VmId, cause: CauseId): CauseId => {
   if (isPlanned) changeLog(ctx, id, { unsent: [], lastCopyAt: world.now });
   if (former.runsSince !== null && canContinue(world, id)) continueRunning(ctx, id, former, told);
   else if (former.runsSince !== null || former.restarts) resume(ctx, id, told);
+  return told;
+};
+
+/**
+ * Replication is removed at the former primary, which makes it an ordinary virtual machine. The lost copy is not told, keeps
+ * its work, and may start again. That is what a failover leaves behind, so the two copies change parts.
+ */
+export const returnToFormer = (ctx: Ctx, id: VmId, cause: CauseId): CauseId => {
+  const { replica, note } = replicatedIn(ctx.world, id);
+  const [former, saves] = [replica.former!, note?.former];
+  const removedAt = isRemovedAt(replica, 'replica') ? [...REPLICA_ENDS] : (['replica'] as const);
+  const what = 'has ended at the former primary, which takes over as the only copy that works';
+  const told = failOver(ctx, id, 0, tell(ctx, id, 'replicaChanged', { data: { what }, cause }));
+  restoreGuest(ctx, id, former, saves);
+  dropWaitingLogs(ctx, id, told);
+  change(ctx, id, { stage: 'completed', removedAt, pointsFrom: ctx.world.now + 1 });
+  if (former.runsSince !== null && canContinue(ctx.world, id)) continueRunning(ctx, id, former, told);
   return told;
 };

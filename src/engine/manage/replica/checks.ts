@@ -26,6 +26,7 @@ import {
   type Machine,
   type Place,
   type Replicated,
+  mayReturn,
 } from './ends.ts';
 
 export const factsOf = (world: ReadWorld, { name, replica }: Replicated) => ({
@@ -49,8 +50,15 @@ export const replicaChecks = (world: ReadWorld, id: VmId, more: (vm: Replicated)
 };
 
 export const positionOf = (vm: Replicated) => {
-  const { stage, paused, former, lastFailover, machine } = vm.replica;
-  return { stage, paused, former, lastFailover, isOutgrown: outgrownDisks(vm, machine).length > 0 };
+  const { stage, paused, former, lastFailover, machine, firstCopy } = vm.replica;
+  return {
+    firstCopy,
+    stage,
+    paused,
+    former,
+    lastFailover,
+    isOutgrown: outgrownDisks(vm, machine).length > 0,
+  };
 };
 
 const REMEDIES: Record<ReplicaObstacle, string> = {
@@ -96,11 +104,20 @@ export const cannotSend = (world: ReadWorld, vm: Machine, why: ReplicaObstacle |
 export const isReached = (world: ReadWorld, vm: Replicated): Check =>
   holderOf(world, vm.replica) === null ? refuse('replica-not-reached', 'vm', factsOf(world, vm)) : null;
 
+const ownEndAnswers = (world: ReadWorld, vm: Replicated): Check => {
+  if (senderOf(world, vm) !== null) return null;
+  if (vm.replica.former === null) return cannotSend(world, vm, 'primary', vm.replica);
+  const canReturn = mayReturn(world, vm) && isReached(world, vm) === null;
+  return inOtherState(
+    vm,
+    `the replica, but ${whyText(world, vm, 'primary', vm.replica)}`,
+    `Repair the host or the storage of the replica${canReturn ? ', or return to the former primary' : ''}.`,
+  );
+};
+
 /** R-1821: an action at one end needs only that end. */
 export const endAnswers = (world: ReadWorld, vm: Replicated, end: ReplicaEnd): Check =>
-  end === ownEnd(vm.replica)
-    ? cannotSend(world, vm, senderOf(world, vm) === null ? 'primary' : null, vm.replica)
-    : isReached(world, vm);
+  end === ownEnd(vm.replica) ? ownEndAnswers(world, vm) : isReached(world, vm);
 
 export const isNotRemoved = (world: ReadWorld, vm: Replicated): Check =>
   cannotSend(world, vm, vm.replica.removedAt ? 'removed' : null, vm.replica);

@@ -1,5 +1,5 @@
 /** What a copy lacks, that the last one is kept, and the way home. */
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import type { LunId, VmId } from '../../../domain/ids.ts';
 import { isServing } from '../../../domain/machines/vm-status.ts';
 import { HOUR, MINUTE, SECOND } from '../../../domain/units.ts';
@@ -155,3 +155,53 @@ it('given five hours at the replica and no primary, then canceling says both', (
     },
   });
 });
+
+describe('when the second site is lost before the reversal', () => {
+  const loseSecond = (engine: Engine) => {
+    accepted(engine, 'injectFault', { fault: { kind: 'siteLoss', site: 'site:2' } });
+    wait(engine, 3 * MINUTE);
+  };
+
+  it.each([true, false])(
+    'given a former primary (running: %s), then the plan offers it, and the lost copy keeps its work',
+    (runs) => {
+      const engine = sample();
+      loseSite(engine);
+      accepted(engine, 'failOverVm', { vm, point: 0, start: true });
+      accepted(engine, 'healEverything', {});
+      wait(engine, HOUR);
+      if (!runs) accepted(engine, 'turnOffReplica', { vm });
+      loseSecond(engine);
+      expect(engine.order('cancelFailover', { vm }).ok).toBe(false);
+      const way = answer(engine, 'recoveryPlan', {}).replicaFailover!;
+      expect(way).toMatchObject({ back: [vm], former: [vm], workLostMs: HOUR });
+      accepted(engine, 'failOverVm', { vm, point: 0, start: true });
+      engine.runUntil(way.backAt + MINUTE);
+      expect(isServing(engine.world.vms[vm])).toBe(true);
+      expect(followPlans(engine)).toContain('turnOffReplica');
+      expect(JSON.stringify(answer(engine, 'replica', { vm }))).toMatch(/"deleteOtherCopy":"Only [^"]* 1 h/);
+    },
+  );
+
+  it('given a test failover, then it cannot be stopped', () => {
+    const engine = sample();
+    accepted(engine, 'startTestFailover', { vm, point: 0 });
+    loseSecond(engine);
+    expect(engine.order('stopTestFailover', { vm })).toMatchObject({ because: 'replica-not-reached' });
+  });
+});
+
+it.each(['two-sites', 'four-in-two-sites'])(
+  'given %s after a site failover, then the plans lead home, and only once',
+  (name) => {
+    const engine = createEngine(productDatacenter(name));
+    for (let round = 0; round < 2; round += 1) {
+      loseSite(engine);
+      engine.order('failOverSite', { site: 'site:1', to: null, forced: true, updateDns: true });
+      wait(engine, HOUR);
+      expect(followPlans(engine).filter((step) => step === 'failOverSite')).toHaveLength(1);
+      for (const it of Object.values(engine.world.vms))
+        expect([engine.world.hosts[it.lastHost].site, isServing(it)]).toEqual(['site:1', true]);
+    }
+  },
+);

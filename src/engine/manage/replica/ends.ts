@@ -2,7 +2,12 @@
 import { hasManagementLink, managementPorts } from '../../../domain/hosts/adapters.ts';
 import type { ClusterId, HostId, LunId } from '../../../domain/ids.ts';
 import { outgrownDisks, replicatedDisks } from '../../../domain/replica/disks.ts';
-import type { Replica, ReplicaObstacle, ReplicaServer } from '../../../domain/replica/replica.ts';
+import {
+  type Replica,
+  type ReplicaObstacle,
+  type ReplicaServer,
+  hasFormerPrimary,
+} from '../../../domain/replica/replica.ts';
 import { isActiveNode } from '../../cluster/resources/resource.ts';
 import { isServed } from '../../hardware/lun-access.ts';
 import { isCutBetween } from '../../hardware/network.ts';
@@ -108,6 +113,10 @@ export const senderOf = (world: ReadWorld, vm: Machine): HostId | null => {
   const host = keeperOf(world, vm.id);
   return host !== null && opens(world, host, vm.luns) ? host : null;
 };
+
+/** R-1813: the copy that took over is lost, and the former primary has not been given up. */
+export const mayReturn = (world: ReadWorld, vm: Replicated): boolean =>
+  hasFormerPrimary(vm.replica) && senderOf(world, vm) === null;
 
 /** What keeps a host from sending to a place, in the order in which it would find that out. */
 export const obstacleTo = (world: ReadWorld, sender: HostId | null, place: Place): ReplicaObstacle | null => {

@@ -46,7 +46,7 @@ const giveUp = (ctx: Ctx, id: VmId, why: string): void => {
 export const startOrEnd = (ctx: Ctx, id: VmId, cause: CauseId): void => {
   const { starts } = workOf(ctx, id);
   endStep(ctx, id, starts ? 'starting' : null, cause);
-  if (starts) resume(ctx, id, cause);
+  if (starts && !isActive(ctx.world.vms[id].phase)) resume(ctx, id, cause);
 };
 
 /** The former primary has to accept the replica that it becomes. */

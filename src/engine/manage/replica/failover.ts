@@ -47,6 +47,7 @@ import {
   obstacleTo,
   senderOf,
   type Replicated,
+  mayReturn,
 } from './ends.ts';
 import { change, changeLog, replicatedIn, tell, usualLoad } from './record.ts';
 import { compareMs } from './stages.ts';
@@ -121,7 +122,7 @@ const isNotSeen = (world: ReadWorld, vm: Replicated): Check => {
 };
 
 export const checkFailover = (world: ReadWorld, vm: Replicated, point: number, own?: JobId): Check =>
-  checkPoint(world, vm, point) ??
+  (point === 0 && mayReturn(world, vm) ? null : checkPoint(world, vm, point)) ??
   hasNoTest(world, vm) ??
   checkTarget(world, vm) ??
   isNotSeen(world, vm) ??

@@ -11,7 +11,7 @@ import { startShutdown } from '../../hyperv/power.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import { stopAsAsked } from '../machines/stop.ts';
 import { startFormerPrimary, stopFormerPrimary } from './after-failover.ts';
-import { checkReturn, turnBack } from './cancel.ts';
+import { checkReturn, turnBack, returnToFormer } from './cancel.ts';
 import {
   atOnce,
   cannotSend,
@@ -28,7 +28,7 @@ import {
   replicaChecks,
 } from './checks.ts';
 import { configureVmReplication, enableReplication, expandReplica } from './enable.ts';
-import { obstacleOf, type Replicated } from './ends.ts';
+import { obstacleOf, type Replicated, mayReturn } from './ends.ts';
 import { canReverse, START_STEP, startOrEnd } from './failover-job.ts';
 import { checkFailover, checkPoint, checkTarget, checkWayBack, failOver, reverse } from './failover.ts';
 import { resumeVmReplication, resyncVmReplication, suspendVmReplication } from './pause.ts';
@@ -37,6 +37,7 @@ import { canDeleteCopy, deleteCopy, isFormerOff, removeVmReplication } from './r
 import { addReplicaBroker, configureReplicaServer } from './servers.ts';
 import { startFirstCopy, startPreparation } from './stages.ts';
 import { startTestFailover, stopTestFailover } from './test-failover.ts';
+import { importInitialReplica, startInitialReplication } from './first-copy.ts';
 
 type Checks = (world: ReadWorld, vm: Replicated) => Check;
 
@@ -125,9 +126,13 @@ const plannedFailover: CommandRule<'plannedFailover'> = (
 const failOverVm: CommandRule<'failOverVm'> = (ctx, { vm: id, point, start: starts = true }) => {
   const refusal = replicaChecks(ctx.world, id, (vm) => checkFailover(ctx.world, vm, point));
   if (refusal) return refusal;
-  const steps = ['Fail over to the replica', ...(starts ? [START_STEP] : [])];
+  const returns = ctx.world.vms[id].replica!.former !== null;
+  const steps = [
+    returns ? 'Return to the former primary' : 'Fail over to the replica',
+    ...(starts ? [START_STEP] : []),
+  ];
   const { cause, job } = accept(ctx, failoverJob(replicatedIn(ctx.world, id).replica), { vm: id, steps });
-  const told = failOver(ctx, id, point, cause);
+  const told = returns ? returnToFormer(ctx, id, cause) : failOver(ctx, id, point, cause);
   change(ctx, id, {
     work: { job, step: 'sending', resumes: false, failsOver: true, reverses: false, starts },
   });
@@ -139,8 +144,8 @@ const cancelFailover = plain(
   'cancelFailover',
   (world, vm) => {
     const { stage, former } = vm.replica;
-    if (stage === 'prepared') return null;
-    if (stage === 'failedOver') return checkReturn(world, vm);
+    if (stage === 'prepared') return endAnswers(world, vm, 'primary');
+    if (stage === 'failedOver') return endAnswers(world, vm, 'replica') ?? checkReturn(world, vm);
     const next = former === null ? '' : `${nextStepOf(vm)} After that, a planned failover leads back.`;
     return inOtherState(vm, 'a failover that is prepared, or not yet completed', next);
   },
@@ -177,12 +182,13 @@ const startFormer = plain(
   },
 );
 
-/** A replica whose replication was removed is an ordinary virtual machine. The record follows it as in a failover. */
+/** A copy whose replication was removed is an ordinary virtual machine. The record follows it as in a failover. */
 const startReplica: CommandRule<'startReplica'> = (ctx, { vm }) => {
   const replica = recordIn(ctx.world.vms, vm)?.replica;
-  return replica?.former === null && isRemovedAt(replica, 'replica')
-    ? failOverVm(ctx, { vm, point: 0 })
-    : startFormer(ctx, { vm });
+  const takesOver = replica?.former
+    ? isRemovedAt(replica, 'primary') && mayReturn(ctx.world, replicatedIn(ctx.world, vm))
+    : replica && isRemovedAt(replica, 'replica');
+  return takesOver ? failOverVm(ctx, { vm, point: 0 }) : startFormer(ctx, { vm });
 };
 
 const turnOffReplica = plain(
@@ -235,11 +241,8 @@ export const replicaOrders = {
   addReplicaBroker,
   configureReplicaServer,
   enableReplication,
-  startInitialReplication: plain(
-    'startInitialReplication',
-    (world, vm) => isAtStage(vm, ['ready'], 'the state ReadyForInitialReplication') ?? canSend(world, vm),
-    startFirstCopy,
-  ),
+  startInitialReplication,
+  importInitialReplica,
   configureVmReplication,
   suspendVmReplication,
   resumeVmReplication,
@@ -249,7 +252,7 @@ export const replicaOrders = {
   deleteOtherCopy: plain('deleteOtherCopy', canDeleteCopy, deleteCopy),
   resetReplicaStatistics: plain(
     'resetReplicaStatistics',
-    () => null,
+    (world, vm) => endAnswers(world, vm, 'replica') && endAnswers(world, vm, 'primary'),
     (ctx, id, cause) => {
       changeLog(ctx, id, { missed: 0, countedFrom: ctx.world.now });
       return tell(ctx, id, 'replicaChanged', { data: { what: 'had its statistics reset' }, cause });

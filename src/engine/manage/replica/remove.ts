@@ -20,6 +20,7 @@ import {
 import { areConnected, senderOf, serverName, type Replicated } from './ends.ts';
 import { change, replicatedIn, tell } from './record.ts';
 import { dropWaitingLogs } from './waiting-logs.ts';
+import { forgetFirstCopy } from './stages.ts';
 
 export const isFormerOff = (world: ReadWorld, vm: Replicated): Check =>
   (vm.replica.former?.runsSince ?? null) === null
@@ -69,6 +70,7 @@ const canRemoveAt = (world: ReadWorld, vm: Replicated, end: ReplicaEnd): Check =
 const removeAt = (ctx: Ctx, id: VmId, end: ReplicaEnd, cause: CauseId): CauseId => {
   const replica = change(ctx, id, { paused: null });
   replica.removedAt = [...(replica.removedAt ?? []), end];
+  if (end === 'primary') forgetFirstCopy(ctx, id);
   if (end === 'primary' && replica.former === null)
     replica.stage = replica.log.lastCopyAt === null ? 'ready' : 'waiting';
   if (end === 'replica') replica.pointsFrom = ctx.world.now + 1;

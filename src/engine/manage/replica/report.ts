@@ -12,7 +12,7 @@ import type { ReadWorld } from '../../kernel/context.ts';
 import { missingDisks, pointsNow } from '../copy-loss.ts';
 import { checkReplicated, positionOf } from './checks.ts';
 import { settingsOf } from './enable.ts';
-import { holderOf, whyText, type Replicated } from './ends.ts';
+import { holderOf, whyText, type Replicated, mayReturn } from './ends.ts';
 import { clockIn, logNow, replicatedIn } from './record.ts';
 import { pendingMB } from './stages.ts';
 import { disksLeft, stakesOf } from './stakes.ts';
@@ -42,6 +42,7 @@ const reportOf = (world: ReadWorld, vm: Replicated): ReplicaReport => {
     cycles: counts ? cyclesOf({ ...replica, log }, clock) : 0,
     missedCycles: counts ? log.missed : 0,
     missingDisks: missingDisks(vm).map((disk) => diskName(vm, disk)),
+    ...(mayReturn(world, vm) && { mayReturn: true }),
     obstacle: obstacle && whyText(world, vm, obstacle.why, replica),
   };
   const summary = summaryText(report, {

@@ -17,9 +17,18 @@ import { usualLoad } from './record.ts';
 /** Whole copies get at least this part of a link whose logs leave less. */
 const LEAST_SPARE = 0.1;
 
+/** Our estimate for an external hard disk. Each virtual machine has its own. */
+const MEDIA_MBS = 100;
+
 /** What a replica sends now. The rest of a planned failover goes as fast as a whole copy. */
-export const flowOf = ({ stage, paused, obstacle }: ReadReplica): 'nothing' | 'logs' | 'copy' => {
+export const flowOf = ({
+  stage,
+  paused,
+  obstacle,
+  firstCopy,
+}: ReadReplica): 'nothing' | 'logs' | 'copy' | 'media' => {
   if (paused !== null || obstacle !== null) return 'nothing';
+  if (stage === 'copying' && firstCopy) return firstCopy.step === 'exported' ? 'nothing' : 'media';
   if (stage === 'copying' || stage === 'preparing') return 'copy';
   return stage === 'replicating' || stage === 'prepared' ? 'logs' : 'nothing';
 };
@@ -58,7 +67,7 @@ const share = (world: ReadWorld, vms: readonly Replicated[], rates: Map<VmId, nu
   const ofCopy = Math.max(capacity - logs, LEAST_SPARE * capacity) / copies;
   for (const { vm, flow, peak } of all) {
     const ofLogs = peaks > capacity ? (capacity * peak) / peaks : peak + (capacity - peaks) / all.length;
-    rates.set(vm.id, flow === 'nothing' ? 0 : flow === 'copy' ? ofCopy : ofLogs);
+    rates.set(vm.id, { nothing: 0, copy: ofCopy, logs: ofLogs, media: MEDIA_MBS }[flow]);
   }
 };
 

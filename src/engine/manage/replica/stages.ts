@@ -38,9 +38,33 @@ export const startComparison = (ctx: Ctx, id: VmId, cause?: CauseId): void => {
   tell(ctx, id, 'replicaComparing', { data: { time: formatDuration(ms) }, ...(cause && { cause }) });
 };
 
+export const forgetFirstCopy = (ctx: Ctx, id: VmId): void => {
+  delete change(ctx, id).firstCopy;
+};
+
+const startExport = (ctx: Ctx, vm: Replicated, cause: CauseId): void => {
+  const megabytes = dataMB(ctx.world, vm);
+  startCopy(ctx, vm.id, megabytes);
+  change(ctx, vm.id, { firstCopy: { step: 'exporting', megabytes } });
+  changeLog(ctx, vm.id, { compareMs: 0 });
+  const what = `began to write its first copy of ${Math.round(megabytes)} MB to external media`;
+  tell(ctx, vm.id, 'replicaChanged', { data: { what }, cause });
+};
+
+/** The replica still lacks all of it. */
+const endExport = (ctx: Ctx, id: VmId, megabytes: number): void => {
+  change(ctx, id, { firstCopy: { step: 'exported', megabytes } });
+  changeLog(ctx, id, { resyncMB: megabytes });
+  tell(ctx, id, 'replicaChanged', {
+    data: { what: 'has its first copy on external media, ready to be imported' },
+  });
+};
+
 /** R-1804. After an unplanned failover and its reversal, the other copy has most of the data already (R-1814). */
-export const startFirstCopy = (ctx: Ctx, id: VmId, cause: CauseId): void => {
+export const startFirstCopy = (ctx: Ctx, id: VmId, cause: CauseId, onMedia = false): void => {
   const vm = replicatedIn(ctx.world, id);
+  if (onMedia) return startExport(ctx, vm, cause);
+  forgetFirstCopy(ctx, id);
   if (vm.replica.log.compareMs > 0) return startComparison(ctx, id, cause);
   const megabytes = dataMB(ctx.world, vm);
   startCopy(ctx, id, megabytes);
@@ -53,12 +77,15 @@ export const startFirstCopy = (ctx: Ctx, id: VmId, cause: CauseId): void => {
 
 /** R-1808: the logs no longer tell what has changed. A first copy begins again, and one that has not begun needs nothing. */
 export const needResync = (ctx: Ctx, id: VmId, why: string, cause?: CauseId): void => {
-  const { stage, former, log, because } = replicatedIn(ctx.world, id).replica;
+  const { stage, former, log, because, firstCopy } = replicatedIn(ctx.world, id).replica;
   if (former !== null || stage === 'ready' || stage === 'waiting') return;
+  // What is on the media stays usable, and is compared after its import.
+  if (firstCopy?.step === 'exported' || firstCopy?.step === 'importing')
+    return void change(ctx, id, { firstCopy: { ...firstCopy, spoiled: why } });
   if (log.lastCopyAt === null)
     return stage === 'comparing'
       ? startComparison(ctx, id, cause)
-      : startFirstCopy(ctx, id, cause ?? because);
+      : startFirstCopy(ctx, id, cause ?? because, firstCopy?.step === 'exporting');
   change(ctx, id, { stage: 'waiting' });
   tell(ctx, id, 'replicaNeedsResync', { data: { why }, ...(cause && { cause }) });
 };
@@ -111,10 +138,13 @@ const endComparison = (ctx: Ctx, vm: Replicated): void => {
   tell(ctx, vm.id, 'replicaCompared', { data: { megabytes: Math.round(megabytes) } });
 };
 
-const endCopy = (ctx: Ctx, { id, replica: { log, host, pointsFrom } }: Replicated): void => {
+const endCopy = (ctx: Ctx, { id, replica: { log, host, pointsFrom, firstCopy } }: Replicated): void => {
+  if (firstCopy?.step === 'exporting') return endExport(ctx, id, firstCopy.megabytes);
+  forgetFirstCopy(ctx, id);
   change(ctx, id, { stage: 'replicating', pointsFrom: Math.max(pointsFrom, log.copyOf) });
   changeLog(ctx, id, { resyncMB: 0, lastCopyAt: log.copyOf, missed: 0, countedFrom: ctx.world.now });
   tell(ctx, id, 'replicaCopied', { host });
+  if (firstCopy?.step === 'importing' && firstCopy.spoiled) needResync(ctx, id, firstCopy.spoiled);
 };
 
 const endPreparation = (ctx: Ctx, id: VmId): void => {
@@ -133,6 +163,8 @@ export const followStages = (ctx: Ctx, id: VmId): void => {
     needResync(ctx, id, 'its logs have grown to half the size of its disks', replica.obstacle?.because);
   if ((noticedAt(replica, clock) ?? Infinity) <= world.now) notice(ctx, id);
   if (replica.paused !== null || replica.obstacle !== null) return;
+  if (replica.firstCopy?.step === 'scheduled' && replica.firstCopy.at <= world.now)
+    startFirstCopy(ctx, id, replica.because, replica.firstCopy.onMedia);
   if (isAt('waiting') && replica.autoResynchronize && resyncOpensAt(replica, clock, world.now) === world.now)
     startComparison(ctx, id);
   if (isAt('comparing') && replica.log.compareMs === 0) endComparison(ctx, vm);

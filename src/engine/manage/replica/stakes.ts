@@ -11,19 +11,17 @@ import {
 } from '../../../domain/replication/loss.ts';
 import type { Stake } from '../../../domain/replica/replica.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
-import { pointsNow, replicaFlaws } from '../copy-loss.ts';
-import { holderOf, type Replicated } from './ends.ts';
+import { pointsNow, formerLoss, givenUpLoss } from '../copy-loss.ts';
+import { holderOf, type Replicated, mayReturn } from './ends.ts';
+import { ENDS_REPLICATION } from '../../../domain/replica/diagnosis-text.ts';
 
 const failoverText = ({ name }: Replicated, loss: CopyLoss | undefined): string =>
   loss ? sentences(losesAnything(loss) && `${name} would lose ${lossText(loss)}.`, cutOffText(loss)) : '';
 
 const cancelText = (world: ReadWorld, vm: Replicated): string => {
-  const { stage, former, lastFailover } = vm.replica;
+  const { stage, former } = vm.replica;
   if (stage !== 'failedOver') return '';
-  const loss = {
-    ...replicaFlaws(world, vm),
-    workLostMs: Math.max(0, (vm.outage?.from ?? world.now) - lastFailover!.at),
-  };
+  const loss = formerLoss(world, vm);
   return sentences(
     holderOf(world, vm.replica) === null
       ? `${vm.name} would be down, because its former primary cannot start.`
@@ -40,10 +38,14 @@ export const disksLeft = (vm: Replicated): string[] => {
     .map((disk) => `${diskName({ ...vm, ...machine }, disk)} of ${vm.name}`);
 };
 
-const givenUpText = ({ name, replica: { former, lastFailover } }: Replicated): string =>
-  former !== null && lastFailover!.workLostMs > 0
-    ? `Only the former primary of ${name} has the ${lossText({ workLostMs: lastFailover!.workLostMs })} that the failover lost.`
-    : '';
+const givenUpText = (world: ReadWorld, vm: Replicated): string => {
+  const { former, lastFailover } = vm.replica;
+  const loss = former && givenUpLoss(world, vm);
+  if (!loss?.workLostMs) return '';
+  return loss.workLostMs > lastFailover!.workLostMs
+    ? `Only the former primary of ${vm.name} has up to ${lossText(loss)}, from before and after the failover.`
+    : `Only the former primary of ${vm.name} has the ${lossText(loss)} that the failover lost.`;
+};
 
 export const stakesOf = (world: ReadWorld, vm: Replicated): Record<Stake, string> => {
   const left = disksLeft(vm);
@@ -52,12 +54,14 @@ export const stakesOf = (world: ReadWorld, vm: Replicated): Record<Stake, string
     plannedFailover: failoverText(vm, latest && { ...latest, workLostMs: 0 }),
     failOverVm: latest
       ? `From the latest recovery point: ${failoverText(vm, latest) || 'no work would be lost.'}`
-      : '',
+      : mayReturn(world, vm)
+        ? sentences(failoverText(vm, formerLoss(world, vm)), ENDS_REPLICATION)
+        : '',
     cancelFailover: cancelText(world, vm),
-    markAsReplica: givenUpText(vm),
+    markAsReplica: givenUpText(world, vm),
     deleteOtherCopy: sentences(
       left.length > 0 && `Only the other copy has ${disksText(left)}.`,
-      givenUpText(vm),
+      givenUpText(world, vm),
     ),
   };
 };

@@ -106,7 +106,9 @@ export const startTestFailover: CommandRule<'startTestFailover'> = (ctx, { vm: i
 
 export const stopTestFailover: CommandRule<'stopTestFailover'> = (ctx, { vm: id }) =>
   replicaChecks(ctx.world, id, (vm) =>
-    vm.replica.test ? isAtRest(ctx.world, vm.replica.test.vm) : inOtherState(vm, 'a test failover'),
+    vm.replica.test
+      ? (isReached(ctx.world, vm) ?? isAtRest(ctx.world, vm.replica.test.vm))
+      : inOtherState(vm, 'a test failover'),
   ) ??
   atOnce(ctx, 'stopTestFailover', id, (cause) => {
     const { vm } = replicatedIn(ctx.world, id).replica.test!;

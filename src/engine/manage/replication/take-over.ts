@@ -14,6 +14,7 @@ import type { World } from '../../kernel/world.ts';
 import { arrayFlaws, arrayLag } from '../copy-loss.ts';
 import { chartKey, settleReplication, update } from './follow.ts';
 import { dataMB, replicatedLuns, replicationOf } from '../../hardware/array-pair.ts';
+import { isAwayFromHome } from '../../../domain/replication/replication.ts';
 
 /** A scheduled replication takes a snapshot now, as it does before a planned failover. */
 export const sendNow = (ctx: Ctx, source: ArrayId): void => {
@@ -67,7 +68,13 @@ export const makeWritable = (ctx: Ctx, source: ArrayId, cause: CauseId): TakenOv
     interrupted: false,
     backlog: { at: world.now, resyncMB, unsent: [] },
     resyncLookAt: null,
-    takenOver: { at: world.now, ...loss },
+    takenOver: {
+      at: world.now,
+      ...loss,
+      ...(before.takenOver && {
+        isBack: isAwayFromHome(before, world.sites[world.arrays[source].site!].failover),
+      }),
+    },
   };
   const lost = loss.missingDisks
     ? `everything on ${listed(loss.missingDisks)}${loss.workLostMs > 0 ? `, along with ${lossText({ workLostMs: loss.workLostMs })},` : ''}`

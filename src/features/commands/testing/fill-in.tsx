@@ -93,7 +93,7 @@ const anything = (shape: FieldShape, control: HTMLElement): string => {
       const amounts = [1, 2].map((more) =>
         amountText((shape.least ?? 1) + more, {
           ...shape,
-          unit: shape.unit === 'duration' ? 'duration' : null,
+          unit: shape.unit === 'duration' || shape.unit === 'time' ? shape.unit : null,
         }),
       );
       return amounts.find((amount) => amount !== (control as HTMLInputElement).value)!;

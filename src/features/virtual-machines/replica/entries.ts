@@ -11,6 +11,7 @@ import {
   MOST_FAILED_OVER,
   type Replica,
   type ReplicaFailoverChoice,
+  hasFormerPrimary,
 } from '../../../domain/replica/replica.ts';
 import type { Action } from '../../../ui/menus/action.ts';
 import type { IconName } from '../../../ui/controls/icons.tsx';
@@ -26,8 +27,8 @@ export type ReplicaStep =
   | 'startReplica'
   | 'removeVmReplication';
 
-/** `prepared`: the second step of a planned failover whose first was taken alone. */
-export type Failover = ReplicaFailoverChoice['kind'] | 'prepared';
+/** `prepared`: the second step of a planned failover whose first was taken alone. `former`: to the former primary. */
+export type Failover = ReplicaFailoverChoice['kind'] | 'prepared' | 'former';
 
 export type ReplicaDialogOf = {
   vms: VmId[];
@@ -36,6 +37,7 @@ export type ReplicaDialogOf = {
 
 type AtOnce =
   | 'startInitialReplication'
+  | 'importInitialReplica'
   | 'suspendVmReplication'
   | 'resumeVmReplication'
   | 'resyncVmReplication'
@@ -88,6 +90,13 @@ const ROWS: readonly Row[] = [
     opens: 'startReplica',
     fits: (it) => isPrimary(it) && isRemovedAt(it, 'replica'),
   },
+  {
+    label: 'Return to former primary',
+    outlastsRemoval: true,
+    icon: 'rewind',
+    opens: 'former',
+    fits: (it, vm) => hasFormerPrimary(it) && vm.phase.kind !== 'running',
+  },
   { label: 'Finish planned failover', icon: 'migrate', opens: 'prepared', fits: isAt('prepared') },
   {
     label: 'Cancel failover',
@@ -112,6 +121,12 @@ const ROWS: readonly Row[] = [
     fits: (it) => !isPrimary(it) && !isUntold(it),
   },
   { label: 'Start first copy', icon: 'play', sends: 'startInitialReplication', fits: isAt('ready') },
+  {
+    label: 'Import first copy',
+    icon: 'lun',
+    sends: 'importInitialReplica',
+    fits: (it) => it.firstCopy?.step === 'exported',
+  },
   {
     label: 'Resynchronize',
     icon: 'refresh',
@@ -187,6 +202,12 @@ export const replicaEntries = (all: readonly Vm[], doors: ReplicaDoors): Action[
     disabled: doors.readOnly,
     run: () => doors.onCommand('configureVmReplication', first.id),
   };
+  const firstCopy: Action = {
+    ...settings,
+    id: 'firstCopy',
+    label: 'First copy later or on media…',
+    run: () => doors.onCommand('startInitialReplication', first.id),
+  };
   const allDisks: Action = {
     id: 'allDisks',
     label: 'Copy all disks',
@@ -207,6 +228,7 @@ export const replicaEntries = (all: readonly Vm[], doors: ReplicaDoors): Action[
         ),
       ),
     ),
+    ...(all.length === 1 && first.replica?.trouble === 'noCopy' ? [firstCopy] : []),
     ...(all.length === 1 && lacksDisks(first) ? [allDisks] : []),
     ...(all.length === 1 && first.replica?.mode === 'Primary' ? [settings] : []),
   ];

@@ -36,6 +36,11 @@ const WORDS: Record<Failover, { title: string; verb: string; does: string }> = {
     verb: 'Fail over',
     does: 'The primary is off, and has sent its last writes. This starts the replica. Reverse replication afterward.',
   },
+  former: {
+    title: 'Return to former primary',
+    verb: 'Return to the former primary of',
+    does: 'Removes replication at the former primary, and uses that copy again. The lost copy is not told, and may start again when its site returns.',
+  },
   unplanned: {
     title: 'Unplanned failover',
     verb: 'Fail over',
@@ -80,7 +85,7 @@ function Points({ vms, hourly, point, onChange }: PointsProps) {
 
 export function ReplicaFailoverDialog({ failover, vms, onClose }: Machines & { failover: Failover }) {
   // Hyper-V has one command for the failover of a replica, whether or not its primary was prepared.
-  const kind = failover === 'prepared' ? 'unplanned' : failover;
+  const kind = failover === 'prepared' || failover === 'former' ? 'unplanned' : failover;
   const [point, setPoint] = useState(0);
   const isVeiled = useDatacenter(({ veiled }) => veiled);
   const hourly = useDatacenter(({ tables }) =>
@@ -105,7 +110,11 @@ export function ReplicaFailoverDialog({ failover, vms, onClose }: Machines & { f
           ? replicaFailoverOrders({ back: [...able], turnOff }, point)
           : able.map((vm) => orderOf(vm, kind, point))
       }
-      isDangerous={failover === 'unplanned' || Boolean(forecast?.machines.some((it) => it.missingDisks))}
+      isDangerous={
+        failover === 'unplanned' ||
+        failover === 'former' ||
+        Boolean(forecast?.machines.some((it) => it.missingDisks))
+      }
       blocked={able.length === 0 ? 'This failover is not possible now.' : undefined}
       onClose={onClose}
     >

@@ -7,7 +7,13 @@ import { StepDialog } from './step-dialog.tsx';
 
 export function ReplicaDialog({ replica, ...props }: ReplicaDialogOf & { onClose: () => void }) {
   if (replica === 'enable') return <EnableDialog {...props} />;
-  if (replica === 'test' || replica === 'planned' || replica === 'unplanned' || replica === 'prepared')
+  if (
+    replica === 'test' ||
+    replica === 'planned' ||
+    replica === 'unplanned' ||
+    replica === 'prepared' ||
+    replica === 'former'
+  )
     return <ReplicaFailoverDialog failover={replica} {...props} />;
   if (replica === 'removeVmReplication') return <RemoveDialog {...props} />;
   return <StepDialog step={replica} {...props} />;

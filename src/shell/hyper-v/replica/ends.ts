@@ -86,7 +86,7 @@ export async function eachReplica(
 }
 
 /** Throws unless the copy with this mode was asked. */
-async function checkEnd(c: Connection, { vm, modes }: Found, mode: Mode): Promise<void> {
+export async function checkEnd(c: Connection, { vm, modes }: Found, mode: Mode): Promise<void> {
   if (modes.includes(mode)) return;
   if (!isEnabledAt(vm, mode))
     throw notPossible(

@@ -133,3 +133,57 @@ describe('each end alone', () => {
     expect(await stateAfter('Suspend-VMReplication SQL01')).toBe('ResynchronizeSuspended');
   });
 });
+
+it('given a cluster without described networks, then a broker is built on its only network', async () => {
+  const { run } = open(WITHOUT_REPLICAS);
+  await run(`Enter-PSSession B1; Import-Module FailoverClusters; $net = Get-ClusterNetwork -Name 'Cluster Network 1'; $ip = 'IP ' + $net.Address
+    Add-ClusterGroup -Name DR -GroupType VMReplicaBroker; Add-ClusterResource 'Broker DR' DR 'Virtual Machine Replication Broker'
+    Add-ClusterResource DR DR 'Network Name'; Add-ClusterResource $ip DR 'IP Address'
+    Get-ClusterResource -Name $ip | Set-ClusterParameter -Multiple @{ Network = $net.Name; SubnetMask = $net.AddressMask } -Create
+    Get-ClusterResource -Name DR | Set-ClusterParameter -Name DnsName -Value DR
+    Add-ClusterResourceDependency -Resource DR $ip; Add-ClusterResourceDependency -Resource 'Broker DR' DR; Start-ClusterGroup -Name DR`);
+  expect(
+    await run('Get-ClusterGroup | ? GroupType -eq VMReplicaBroker | % { "$($_.Name) $($_.State)" }'),
+  ).toBe('DR Online');
+});
+
+describe('the first copy', () => {
+  const ENABLE = `Import-Module Hyper-V; Remove-VMReplication SQL01
+    $to = @{ VMName = 'SQL01'; ReplicaServerName = 'BROKER-B'; ReplicaServerPort = '80' }; Enable-VMReplication @to`;
+  const STATE = '(Get-VMReplication -Name SQL01).State';
+
+  it('given a start time, then it waits for that time', async () => {
+    const { run, errorOf } = open();
+    const start = 'Start-VMInitialReplication SQL01 -InitialReplicationStartTime';
+    await run(ENABLE);
+    expect(await errorOf(`${start} (Get-Date).AddDays(8)`)).toContain('7 days');
+    expect(await run(`${start} (Get-Date).AddHours(2); sleep 7199; ${STATE}; sleep 2; ${STATE}`)).toBe(
+      'ReadyForInitialReplication, InitialReplicationInProgress',
+    );
+  });
+
+  it.each([
+    ['sleep 1', 'Replicating'],
+    ['Start-LabFault NodePowerLoss A1; sleep 900', 'WaitingForStartResynchronize'],
+  ])('given media and then %s, when it is imported, then the primary is %s', async (meanwhile, state) => {
+    const { run, errorOf } = open();
+    const take = 'Import-VMInitialReplica -VMName SQL01 -Path F:/Seed';
+    await run(`${ENABLE}; Start-VMInitialReplication SQL01 -DestinationPath E:/Seed; Enter-PSSession B1`);
+    expect(await errorOf(take)).toContain('export has ended');
+    await run(`sleep 1200; ${meanwhile}; ${take}`);
+    expect(
+      await run(
+        '(Get-ClusterNode -Cluster CLUSTER-A | ? State -eq Up | % { Get-VMReplication -ComputerName $_.Name } | ? Name -eq SQL01).State',
+      ),
+    ).toBe(state);
+  });
+});
+
+it('given the loss of the second site after a failover, then the former primary takes over without replication', async () => {
+  const { run } = open();
+  await run(`Stop-VM SQL01; Start-VMFailover SQL01 -ComputerName B1; Start-VM SQL01 -ComputerName B1; sleep 600
+    Start-LabFault SiteLoss 'Site B'; sleep 60; Remove-VMReplication SQL01; Start-VM SQL01`);
+  expect(await run('"$((Get-ClusterGroup SQL01).State) $((Get-VM SQL01).ReplicationMode)"')).toBe(
+    'Online None',
+  );
+});

@@ -153,15 +153,6 @@ export const SETUP_CMDLETS = [
       return Object.keys(settings).length > 0 ? ['Replica', reverse, configure] : ['Replica', reverse];
     },
   ),
-  {
-    ...changing(
-      'Start-VMInitialReplication',
-      'Sends the first copy of a virtual machine.',
-      {},
-      ({ id: vm, name }) => ['Primary', order(name, 'startInitialReplication', { vm })],
-    ),
-    notSimulated: ['DestinationPath', 'InitialReplicationStartTime', 'UseBackup'],
-  },
   changing(
     'Set-VMNetworkAdapterFailoverConfiguration',
     'Sets the IP address that the guest of a replica gets after a failover.',

@@ -4,10 +4,10 @@ import { lacksDisks, outgrownDisks } from '../../../../domain/replica/disks.ts';
 import type { Blocked, Blocker } from '../../../../domain/diagnosis.ts';
 import type { Warning, WarningAction } from '../../../../domain/diagnosis/warnings.ts';
 import type { VmId } from '../../../../domain/ids.ts';
-import { isUntold, type ReplicaTrouble } from '../../../../domain/replica/replica.ts';
+import { isUntold, type ReplicaTrouble, FREQUENCIES } from '../../../../domain/replica/replica.ts';
 import { stepEndsAt } from '../../../../domain/replica/standing.ts';
 import { joinedLoss } from '../../../../domain/replication/loss.ts';
-import type { SimMs } from '../../../../domain/units.ts';
+import { type SimMs, SECOND } from '../../../../domain/units.ts';
 import type { ReadWorld } from '../../../kernel/context.ts';
 import { pointsNow, replicaFlaws } from '../../../manage/copy-loss.ts';
 import { isReplicated, type Replicated } from '../../../manage/replica/ends.ts';
@@ -55,6 +55,8 @@ const actionFor = (vm: Replicated): Extract<WarningAction, { args: { vm: VmId } 
       return { name: 'resumeVmReplication', args };
     case 'noCopy':
       return { name: 'startInitialReplication', args };
+    case 'firstCopy':
+      return { name: 'importInitialReplica', args };
     default:
       return null;
   }
@@ -69,6 +71,19 @@ const extreme = (
     null,
   );
 
+const stepOf = ({ replica: { trouble, firstCopy } }: Replicated) =>
+  trouble === 'noCopy' || trouble === 'firstCopy' ? firstCopy?.step : undefined;
+
+const muchOlderAmong = (all: readonly Replicated[]): VmId | undefined => {
+  const copiedAt = ({ replica }: Replicated) => replica.log.lastCopyAt!;
+  const [first, second] = all
+    .filter((it) => copiedAt(it) !== null)
+    .toSorted((a, b) => copiedAt(a) - copiedAt(b));
+  return second && copiedAt(second) - copiedAt(first) > Math.max(...FREQUENCIES) * SECOND
+    ? first.id
+    : undefined;
+};
+
 const warningFor = (world: ReadWorld, why: ReplicaTrouble, all: readonly Replicated[]): Warning => {
   const replicas = all.map(({ replica }) => replica);
   const actions = all
@@ -76,8 +91,11 @@ const warningFor = (world: ReadWorld, why: ReplicaTrouble, all: readonly Replica
     .filter(({ name, args }) => accepts(world, name, args));
   // After a comparison, the differences have yet to be sent.
   const ends = replicas.map((it) => (it.stage === 'copying' ? stepEndsAt(it) : null));
+  const [step, oldest] = [stepOf(all[0]), STANDS_STILL.has(why) && muchOlderAmong(all)];
   const finding = {
     kind: 'replica',
+    ...(step && { step }),
+    ...(oldest && { oldest }),
     vms: all.map(({ id }) => id),
     why,
     lastCopyAt: STANDS_STILL.has(why)
@@ -132,14 +150,20 @@ const incompleteAmong = (
     until: null,
     ready: [],
   };
-  return some.length === 0 ? [] : [warningOf(world, finding, { since: null, isIntended: true })];
+  const action =
+    (why === 'lacksDisks' ? some : [])
+      .map(({ id: vm }) => ({ name: 'configureVmReplication', args: { vm, allDisks: true } }) as const)
+      .find(({ name, args }) => accepts(world, name, args)) ?? null;
+  return some.length === 0 ? [] : [warningOf(world, finding, { since: null, isIntended: true, action })];
 };
 
 /** One warning for each kind of trouble. Its action is that of the first virtual machine that would accept one. */
 export const replicaWarnings = (world: ReadWorld, ids: readonly VmId[]): Warning[] => {
   const troubled = ids.map((id) => world.vms[id]).filter(isReplicated);
   return [...Map.groupBy(troubled, ({ replica }) => replica.trouble)]
-    .flatMap(([why, all]) => (why === null ? [] : warningFor(world, why, all)))
+    .flatMap(([why, all]) =>
+      why === null ? [] : [...Map.groupBy(all, stepOf).values()].map((some) => warningFor(world, why, some)),
+    )
     .concat(incompleteAmong(world, troubled, 'leftDisks'), incompleteAmong(world, troubled, 'lacksDisks'));
 };
 
@@ -164,9 +188,16 @@ export const withReplicas = (world: ReadWorld, blocked: Blocked): Blocked => {
     vms.map((id) => pointsNow(world, replicatedIn(world, id))[0]),
   );
   if (vms.length === 0) return blocked;
+  const former = vms.filter((id) => world.vms[id].replica!.former !== null);
   const arePaused = vms.some((id) => needsTurnOff(world, id));
   return {
     ...blocked,
-    replicas: { vms, mostLostMs, ...flaws, ...(arePaused && { arePaused }) },
+    replicas: {
+      vms,
+      mostLostMs,
+      ...flaws,
+      ...(arePaused && { arePaused }),
+      ...(former.length > 0 && { former }),
+    },
   };
 };

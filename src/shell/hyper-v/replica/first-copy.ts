@@ -1,0 +1,53 @@
+/** The cmdlets for the first copy of a replica. */
+import { LONGEST_DELAY_MS } from '../../../domain/replica/replica.ts';
+import { BY, changing, checkEnd, eachReplica, invalid } from './ends.ts';
+import { hyperVCmdlet, AS_JOB, carryOut } from '../define.ts';
+import { order } from '../../vmm/change.ts';
+
+const MEDIA = { type: 'string', help: 'A folder on external media. It is not stored.' } as const;
+
+const start = changing(
+  'Start-VMInitialReplication',
+  'Sends the first copy of a virtual machine over the network or to external media, now or at a set time.',
+  { DestinationPath: MEDIA, InitialReplicationStartTime: { type: 'date' } },
+  async ({ id: vm, name }, { DestinationPath: path, InitialReplicationStartTime: time }, { call }) => {
+    const delayMs = time ? Math.round(time.ms - (await call.context.date())) : 0;
+    if (delayMs < 0 || delayMs > LONGEST_DELAY_MS)
+      throw invalid(
+        'The start time must be within the next 7 days. Get-Date shows the simulated time.',
+        name,
+      );
+    return [
+      'Primary',
+      order(name, 'startInitialReplication', {
+        vm,
+        ...(delayMs > 0 && { delayMs }),
+        ...(path !== undefined && { onMedia: true }),
+      }),
+    ];
+  },
+);
+
+const importCopy = hyperVCmdlet({
+  name: 'Import-VMInitialReplication',
+  // Microsoft's guide to replication spells it so.
+  aliases: ['Import-VMInitialReplica'],
+  summary: 'Reads the first copy of a virtual machine from external media, at the replica.',
+  example: String.raw`Import-VMInitialReplication SQL01 E:\Replica`,
+  parameters: { ...BY, Path: { ...MEDIA, position: 1, mandatory: true }, ...AS_JOB },
+  changes: true,
+  run: (args, call) =>
+    eachReplica(call, args, async (found) => {
+      const [c, { id: vm, name }] = [call.context, found.vm];
+      await checkEnd(c, found, 'Replica');
+      const result = await carryOut(call, args, [order(name, 'importInitialReplica', { vm })]);
+      const hasStopped = async () => {
+        const replica = (await c.table('vms')).get(vm)?.replica;
+        return replica?.firstCopy?.step !== 'importing' || replica.trouble !== 'firstCopy';
+      };
+      if (!args.AsJob) await c.until(name, hasStopped);
+      return result;
+    }),
+});
+
+export const FIRST_COPY_CMDLETS = [{ ...start, notSimulated: ['UseBackup'] }, importCopy];

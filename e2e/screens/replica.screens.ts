@@ -52,9 +52,9 @@ tour('replica: the second site is lost before the reversal', async ({ page, lab,
     lost,
     { at: '5m', do: 'failOverVm', vm: 'FS01' },
     { ...lost, at: '10m', do: 'healFault' },
-    { ...lost, at: '1h', site: 'Site B' },
+    { ...lost, at: '25m', site: 'Site B' },
   ];
-  await lab.runFile(withOrders(sample('replica'), ...orders), 3_900_000);
+  await lab.runFile(withOrders(sample('replica'), ...orders), 1_740_000);
   await page.getByRole('button', { name: 'Fail over to the former primary' }).waitFor();
   await look('replica-second-loss');
   const stage = await Stage.open(page);

@@ -71,7 +71,7 @@ export type ReplicaCommands = {
     no: RefusalCode;
   };
   importInitialReplica: OnReplica;
-  /** Without an end: at the primary. */
+  /** Without an end: at the primary if it works, else at the replica. */
   suspendVmReplication: AtEnd;
   /** Without an end: where it was paused. */
   resumeVmReplication: AtEnd;

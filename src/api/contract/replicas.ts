@@ -132,7 +132,7 @@ export const REPLICA_DETAILS = {
   },
   suspendVmReplication: {
     summary: 'Pause replication: nothing is sent, and the log grows',
-    body: atEnd('the primary'),
+    body: atEnd('the primary if it works, else the replica'),
   },
   resumeVmReplication: {
     summary: 'Resume replication: sends the logs that have waited',

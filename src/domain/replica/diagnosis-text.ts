@@ -2,8 +2,8 @@
 import { formatDuration } from '../../format/format.ts';
 import type { Blocked } from '../diagnosis.ts';
 import { withDetail, type Predicate } from '../diagnosis/predicate.ts';
-import { aboutText, machinesText, sentences, verbsFor, type Words } from '../diagnosis/wording.ts';
-import type { VmId } from '../ids.ts';
+import { aboutText, machinesText, sentences, verbsFor, type Words, namesOf } from '../diagnosis/wording.ts';
+import type { VmId, HostId } from '../ids.ts';
 import { cutOffText, disksText, lossText } from '../replication/loss.ts';
 import type { SimMs } from '../units.ts';
 import type { ReplicaTrouble, FirstCopyStep } from './replica.ts';
@@ -19,6 +19,8 @@ export type ReplicaFinding = {
   until: SimMs | null;
   /** The one whose last copy is much older than all others. */
   oldest?: VmId;
+  /** Where former primaries run that began as the replicas, because their name suggests the first site. */
+  runOn?: HostId[];
   step?: FirstCopyStep;
   /** Those that would accept the action of its warning now. */
   ready: VmId[];
@@ -69,7 +71,7 @@ export const replicaSubject = ({ vms, why }: ReplicaFinding, words: Words): stri
 };
 
 export const replicaLine = (
-  { vms, why, lastCopyAt, until, missingDisks, oldest, step }: ReplicaFinding,
+  { vms, why, lastCopyAt, until, missingDisks, oldest, step, runOn }: ReplicaFinding,
   { now, nameOf }: Words,
 ): Predicate => {
   if (why === 'leftDisks')
@@ -85,7 +87,7 @@ export const replicaLine = (
   const [usual, detail] = step ? ['not usable yet', FIRST_COPY_TEXTS[step]] : LINES[why];
   const hasNoCopy =
     lastCopyAt === null && ['failed', 'interrupted', 'suspended', 'suspendedAtReplica'].includes(why);
-  const state = hasNoCopy ? 'not usable' : usual;
+  const state = hasNoCopy ? 'not usable' : runOn ? `${usual}, on ${namesOf(runOn, { nameOf })}` : usual;
   const age =
     lastCopyAt === null
       ? ''

@@ -265,6 +265,10 @@ export type Replica = ReplicaSettings & {
 export const ownEnd = ({ mode }: Pick<Replica, 'mode'>): ReplicaEnd =>
   mode === 'Primary' ? 'primary' : 'replica';
 
+/** Where a replication is paused if no end is given. */
+export const usualEnd = ({ obstacle }: Partial<Pick<Replica, 'obstacle'>>): ReplicaEnd =>
+  obstacle?.why === 'primary' ? 'replica' : 'primary';
+
 export const isRemovedAt = ({ removedAt }: Pick<Replica, 'removedAt'>, end: ReplicaEnd): boolean =>
   removedAt?.includes(end) ?? false;
 

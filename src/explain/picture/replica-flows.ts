@@ -15,6 +15,7 @@ export type Flow = Part & { isBack: boolean; sends: boolean; vms: Vm[] };
 const WORST_FIRST = [
   failed('Critical'),
   atRisk('Two copies run'),
+  halted('Removed'),
   halted('Not reversed'),
   atRisk('Warning'),
   moving('Copying'),
@@ -23,11 +24,12 @@ const WORST_FIRST = [
 
 /** A place in `WORST_FIRST`. */
 const rankOf = ({ replica }: Vm): number => {
-  const { mode, health, trouble } = replica!;
-  if (mode === 'Replica') return trouble === 'twoCopies' ? 1 : 2;
+  const { mode, health, trouble, firstCopy } = replica!;
+  if (mode === 'Replica') return trouble === 'twoCopies' ? 1 : trouble === 'removed' ? 2 : 3;
   if (health === 'Critical') return 0;
-  if (health === 'Normal') return 5;
-  return trouble === 'firstCopy' || trouble === 'resynchronizing' ? 4 : 3;
+  if (health === 'Normal') return 6;
+  if (firstCopy?.step === 'exported') return 4;
+  return trouble === 'firstCopy' || trouble === 'resynchronizing' ? 5 : 4;
 };
 
 const conditionOf = (vms: readonly Vm[]): Condition => {

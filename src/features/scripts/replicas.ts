@@ -13,6 +13,7 @@ import {
   REPLICA_ENDS,
   type ReplicaEnd,
   ownEnd,
+  usualEnd,
 } from '../../domain/replica/replica.ts';
 import { pathToVolume } from '../../domain/storage/volume-paths.ts';
 import { virtualNetworkName } from '../../domain/vmm-names.ts';
@@ -237,7 +238,9 @@ export const REPLICA_SCRIPTS: { [N in ReplicaJob]: Writer<N> } = {
   ),
   startReplica: line(({ other }) => `Start-VM ${other}`),
   turnOffReplica: line(({ other }) => `Stop-VM ${other} -TurnOff`),
-  suspendVmReplication: onCopies((copies, { end = 'primary' }) => [`Suspend-VMReplication ${copies[end]}`]),
+  suspendVmReplication: onCopies((copies, { vm, end }, { tables }) => [
+    `Suspend-VMReplication ${copies[end ?? usualEnd(tables.vms.get(vm)!.replica ?? {})]}`,
+  ]),
   resumeVmReplication: onCopies((copies, { vm, end }, { tables }) => {
     const stoppedAt = tables.vms.get(vm)!.replica?.trouble === 'suspendedAtReplica' ? 'replica' : 'primary';
     return [`Resume-VMReplication ${copies[end ?? stoppedAt]}`];

@@ -90,6 +90,14 @@ export const REPLICA_FILES = [
     ],
     WITH_DATA_DISK,
   ),
+  replicaSample([
+    { at: '1s', do: 'removeVmReplication', vm: 'FS01' },
+    { at: '2s', do: 'enableReplication', vm: 'FS01', to: 'B1', start: false },
+    { at: '3s', do: 'startInitialReplication', vm: 'FS01', delayMs: 60_000, onMedia: true },
+    { at: '4s', do: 'plannedFailover', vm: 'WEB01', shutDown: true, reverse: false },
+    { at: '20m', do: 'injectFault', fault: 'siteLoss', site: 'Site B' },
+    { at: '25m', do: 'failOverVm', vm: 'WEB01' },
+  ]),
 ].map((text, i) => ({ name: `replica sample ${i + 1}`, text }));
 
 /** Every accepted action of this name in `scenarios/`, or in the given files. */

@@ -62,7 +62,8 @@ it.each([
   ['startReplica', 2],
   ['configureReplicaServer', 1],
   ['startTestFailover', 1],
-  ['failOverVm', 1],
+  ['failOverVm', 2],
+  ['startInitialReplication', 1],
 ] as const)(
   'given %s with a network, a volume, a disk, an end or an hourly point, then it has the same script',
   async (name, count) => {

@@ -1,6 +1,6 @@
 /** Pausing a replication at either end, resuming it, and a resynchronization on request (R-1806, R-1809). */
 import { outgrownDisks } from '../../../domain/replica/disks.ts';
-import type { ReplicaEnd } from '../../../domain/replica/replica.ts';
+import { type ReplicaEnd, usualEnd } from '../../../domain/replica/replica.ts';
 import type { Check, CommandRule } from '../../checks/order.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import {
@@ -18,7 +18,7 @@ import { obstacleOf, type Replicated } from './ends.ts';
 import { change, tell } from './record.ts';
 import { startComparison } from './stages.ts';
 
-export const suspendVmReplication: CommandRule<'suspendVmReplication'> = (ctx, { vm: id, end = 'primary' }) =>
+export const suspendVmReplication: CommandRule<'suspendVmReplication'> = (ctx, { vm: id, end }) =>
   replicaChecks(
     ctx.world,
     id,
@@ -26,10 +26,13 @@ export const suspendVmReplication: CommandRule<'suspendVmReplication'> = (ctx, {
       isNotRemoved(ctx.world, vm) ??
       (vm.replica.paused && inOtherState(vm, 'a replication that is not paused')) ??
       isAtStage(vm, ['comparing', 'copying', 'replicating'], 'a replication that is running') ??
-      endAnswers(ctx.world, vm, end),
+      endAnswers(ctx.world, vm, end ?? usualEnd(vm.replica)),
   ) ??
   atOnce(ctx, 'suspendVmReplication', id, (cause) => {
-    change(ctx, id, { paused: end === 'primary' ? 'suspended' : 'suspendedAtReplica' });
+    change(ctx, id, {
+      paused:
+        (end ?? usualEnd(ctx.world.vms[id].replica!)) === 'primary' ? 'suspended' : 'suspendedAtReplica',
+    });
     return tell(ctx, id, 'replicaSuspended', { cause });
   });
 

@@ -168,7 +168,9 @@ describe('the first copy', () => {
   ])('given media and then %s, when it is imported, then the primary is %s', async (meanwhile, state) => {
     const { run, errorOf } = open();
     const take = 'Import-VMInitialReplica -VMName SQL01 -Path F:/Seed';
-    await run(`${ENABLE}; Start-VMInitialReplication SQL01 -DestinationPath E:/Seed; Enter-PSSession B1`);
+    await run(
+      `${ENABLE}; Start-VMInitialReplication SQL01 -DestinationPath E:/Seed; Enter-PSSession (Get-VMReplication SQL01).CurrentReplicaServerName`,
+    );
     expect(await errorOf(take)).toContain('export has ended');
     await run(`sleep 1200; ${meanwhile}; ${take}`);
     expect(

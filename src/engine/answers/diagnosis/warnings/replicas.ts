@@ -96,6 +96,10 @@ const warningFor = (world: ReadWorld, why: ReplicaTrouble, all: readonly Replica
     kind: 'replica',
     ...(step && { step }),
     ...(oldest && { oldest }),
+    ...(why === 'twoCopies' &&
+      replicas.some(({ isAway }) => isAway === false) && {
+        runOn: [...new Set(replicas.map(({ host }) => host))],
+      }),
     vms: all.map(({ id }) => id),
     why,
     lastCopyAt: STANDS_STILL.has(why)

@@ -1,5 +1,6 @@
 /** The command line of the headless runner. */
 import { parseArgs } from 'node:util';
+import { PRESET_NAMES, type PresetName } from '../domain/targets/targets.ts';
 
 type Format = 'text' | 'ndjson';
 
@@ -10,6 +11,7 @@ const COMMANDS = [
   'diagnose',
   'years',
   'weak-points',
+  'recommend',
   'story',
   'drill',
   'shell',
@@ -32,6 +34,8 @@ export type RunArguments = {
   workers: string | null;
   /** Of the command `weak-points`: it plays no pairs of hosts. */
   singles: boolean;
+  /** Of the command `recommend`; null for those of the file. */
+  targets: PresetName | null;
   /** Of the command `shell`: the text after --command. */
   script: string | null;
   /** Of the command `shell`: the host on which the script runs; null for the VMM server. */
@@ -46,6 +50,7 @@ diagnose prints why virtual machines are down at the end of a run, and the recov
 years FILE [--years 1000] [--workers N] prints availability and cost per service over years of ordinary failures.
 import FILE… [--out FILE] [--answer KEY=VALUE] turns inventory files into a datacenter file.
 weak-points FILE [--singles] [--workers N] prints which failures a datacenter does not survive, and what would help.
+recommend FILE [--targets basic|standard|critical] prints the cheapest design that meets the targets.
 shell FILE [--command TEXT] [--on NODE] [--anyway] runs PowerShell commands on a datacenter, or a script from standard input.
 story FILE plays a story and checks it; --seed and --set change its datacenter.
 drill FILE plays the solution of a drill and doing nothing, and prints both scores.`;
@@ -62,6 +67,7 @@ const options = {
   anyway: { type: 'boolean', default: false },
   years: { type: 'string' },
   workers: { type: 'string' },
+  targets: { type: 'string' },
   singles: { type: 'boolean', default: false },
   set: { type: 'string', multiple: true, default: [] as string[] },
 } as const;
@@ -81,14 +87,22 @@ export const readArguments = (args: readonly string[]): Read => {
     return {
       ok: false,
       reason:
-        'A command and a file are required: run FILE, resume FILE, validate FILE, diagnose FILE, years FILE, import FILE, weak-points FILE, shell FILE, story FILE or drill FILE.',
+        'A command and a file are required: run FILE, resume FILE, validate FILE, diagnose FILE, years FILE, import FILE, weak-points FILE, recommend FILE, shell FILE, story FILE or drill FILE.',
     };
   if (more.length > 0) return { ok: false, reason: `Only one file can be given. Remove ${more.join(' ')}.` };
   if (format !== 'text' && format !== 'ndjson')
     return { ok: false, reason: `--format is ${format}. Choose text or ndjson.` };
   if (known === 'years' && (until !== null || state !== null))
     return { ok: false, reason: 'Years are counted with --years. Remove --until and --state.' };
-  if (known === 'weak-points' && (until !== null || state !== null || years !== null))
+  const targets = PRESET_NAMES.find((name) => name === read.values.targets?.toLowerCase()) ?? null;
+  if (read.values.targets !== undefined && known !== 'recommend')
+    return { ok: false, reason: `--targets belongs to the command recommend. Remove it from ${known}.` };
+  if (read.values.targets !== undefined && targets === null)
+    return { ok: false, reason: `--targets is ${read.values.targets}. Choose basic, standard or critical.` };
+  if (
+    (known === 'weak-points' || known === 'recommend') &&
+    (until !== null || state !== null || years !== null)
+  )
     return {
       ok: false,
       reason: 'Each failure is played until it is over. Remove --until, --state and --years.',
@@ -125,6 +139,7 @@ export const readArguments = (args: readonly string[]): Read => {
       years,
       workers,
       singles,
+      targets,
       script,
       on,
       anyway,

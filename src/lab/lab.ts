@@ -6,15 +6,18 @@
 import type { Scenario } from '../domain/scenario.ts';
 import { counted } from '../domain/text/listed.ts';
 import { MINUTE, type SimMs } from '../domain/units.ts';
+import type { WeakPointsJob } from '../domain/weak-points/analysis.ts';
 import type { Saved } from '../protocol/saved.ts';
-import { parseDuration } from '../scenario/schema/duration.ts';
+import { runCase } from '../runs/conditions/run-case.ts';
+import { savedAtStart, savedOf } from '../runs/weak-points/job.ts';
 import { datacenterAsMeant, parseNewScenario, type Parsed } from '../scenario/parse.ts';
+import { parseDuration } from '../scenario/schema/duration.ts';
 import { readArguments, USAGE, type RunArguments } from './arguments.ts';
 import { diagnosisOf } from './diagnose-case.ts';
 import { BadInput, contentOf, prepareState, refusedFile, type Outside } from './input.ts';
 import { readSaved, startOf } from './resume.ts';
-import { runCase } from '../runs/conditions/run-case.ts';
 import { runDrill } from './run-drill.ts';
+import { runRecommend } from './run-recommend.ts';
 import { runStory } from './run-story.ts';
 import { reportsOn } from './validate-case.ts';
 
@@ -37,11 +40,22 @@ export const readGiven = (args: RunArguments, outside: Outside): Given => {
     throw new BadInput(
       `${args.file} is not a saved datacenter. To run a datacenter file, use run instead of resume.`,
     );
-  if (!['resume', 'diagnose', 'years', 'weak-points', 'shell'].includes(args.command) && saved !== null)
+  if (
+    !['resume', 'diagnose', 'years', 'weak-points', 'recommend', 'shell'].includes(args.command) &&
+    saved !== null
+  )
     throw new BadInput(`${args.file} is a saved datacenter. To continue it, use resume.`);
   const read = saved ?? { past: null, ...readFile(datacenterAsMeant(file), args) };
   if (!read.ok) throw refusedFile(args.file, read.problems);
   return read;
+};
+
+export const savedIn = (args: RunArguments, outside: Outside): WeakPointsJob['saved'] => {
+  const { scenario, past } = readGiven(args, outside);
+  if (past === null) return savedAtStart(scenario);
+  const { engine, notice } = startOf(scenario, past);
+  if (notice) outside.err(notice);
+  return savedOf(scenario, engine.world, past.actions);
 };
 
 /** How long a saved datacenter continues if it is already past its "until". */
@@ -89,6 +103,7 @@ const run = (args: RunArguments, outside: Outside): number => {
 const OTHER_FILES: Partial<Record<RunArguments['command'], typeof run>> = {
   story: runStory,
   drill: runDrill,
+  recommend: (args, outside) => runRecommend(args, savedIn(args, outside), outside),
 };
 
 /** Runs a command line and returns the exit code. */

@@ -1,27 +1,17 @@
 /** The command `weak-points`: which failures a datacenter does not survive. */
-import type { Analysis, WeakPointsJob } from '../domain/weak-points/analysis.ts';
+import type { Analysis } from '../domain/weak-points/analysis.ts';
 import { failsWithOneHost } from '../domain/weak-points/headline.ts';
 import { progressOf } from '../domain/weak-points/text.ts';
-import { savedAtStart, savedOf } from '../runs/weak-points/job.ts';
 import { findWeakPointsWith } from '../runs/weak-points/share-out.ts';
 import type { RunArguments } from './arguments.ts';
 import { NO_ANSWER, BadInput, type Outside } from './input.ts';
-import { readGiven } from './lab.ts';
-import { startOf } from './resume.ts';
+import { savedIn } from './lab.ts';
 import { isInventory } from './run-import.ts';
 import { workersOf } from './run-years.ts';
 import { caseJson, summaryJson, textLines } from './weak-points-lines.ts';
 import { inAThread } from './weak-points-threads.ts';
 
 const CANCELED = 130;
-
-const savedIn = (args: RunArguments, outside: Outside): WeakPointsJob['saved'] => {
-  const { scenario, past } = readGiven(args, outside);
-  if (past === null) return savedAtStart(scenario);
-  const { engine, notice } = startOf(scenario, past);
-  if (notice) outside.err(notice);
-  return savedOf(scenario, engine.world, past.actions);
-};
 
 /** Returns a function that prints what is new: each tenth of the progress, and as JSON the cases, in their order. */
 const follower = ({ format }: RunArguments, outside: Outside) => {

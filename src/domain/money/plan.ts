@@ -178,10 +178,13 @@ export type Pricing = Pick<Company, 'money' | 'basis'>;
 /** Whole amounts, so that the columns of the table add up. */
 const overTerm = (perYear: number, { termYears }: Money): number => Math.round(termYears * perYear);
 
-const priced = (design: Design, open: Design, { money, basis }: Pricing, quoteShare: number): DesignPrice => {
+const priced = (design: Design, open: Design, { money, basis }: Pricing, share: number): DesignPrice => {
   const listed = priceOf(design, PRICE_LISTS[basis.priceYear], money);
+  const atList = listed.hardware + listed.licenses;
+  // The share that a whole amount gives, so that the design has the same price when that amount is its own quote.
+  const quoteShare = share === 1 || atList === 0 ? 1 : Math.round(share * atList) / atList;
   const hardware = Math.round(quoteShare * listed.hardware);
-  const licenses = Math.round(quoteShare * (listed.hardware + listed.licenses)) - hardware;
+  const licenses = Math.round(quoteShare * atList) - hardware;
   const [setup, running] = [Math.round(listed.setup), overTerm(listed.runningPerYear, money)];
   const [support, nextDay] = [hasNextDayRepair(money), true].map((isNextDay) =>
     overTerm(supportOf(hardware, quoteShare * listed.computers, isNextDay, money), money),

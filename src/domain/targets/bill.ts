@@ -95,14 +95,16 @@ export const linesOf = (
       'network',
       counted(
         [count(ITEMS.outside), 'domain controller'],
-        [count(ITEMS.switches), 'switch', 'switches'],
+        [count(ITEMS.switches), 'additional switch', 'additional switches'],
         [count(ITEMS.ports), 'port'],
       ),
       network,
     ),
     once(
       'licenses',
-      added.length > 0 ? `Windows Server and System Center, ${licensed}` : 'Windows Server',
+      added.length > 0
+        ? `Windows Server ${pool ? 'Datacenter ' : ''}and System Center, ${licensed}`
+        : 'Windows Server',
       (it) => it.licenses,
     ),
     once('setup', old.size > 0 ? 'Setup' : 'Setup and migration', (it) => it.setup),

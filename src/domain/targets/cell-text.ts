@@ -26,8 +26,8 @@ export const downtimeText = ({ downtimeMs, assumed }: Outcome, about = '~'): str
 };
 
 /** The second line of a cell. */
-export const noteText = ({ lostWorkMs, note }: Outcome): string | null =>
-  lostWorkMs > 0 ? `loses ${timeText(lostWorkMs)}` : note;
+export const noteText = ({ lostWorkMs, note, overload }: Outcome): string | null =>
+  lostWorkMs > 0 && !overload ? `loses ${timeText(lostWorkMs)}` : note;
 
 /** As the subject or object of a sentence. */
 export const FAILURE_PHRASES: Record<FailureKind, string> = {

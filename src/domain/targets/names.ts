@@ -5,7 +5,7 @@ import { sumOf } from '../../format/numbers.ts';
 import { type Design, shapeOf } from '../money/designs.ts';
 import type { ChangeKind } from '../runs/changes.ts';
 import { listed } from '../text/listed.ts';
-import type { Trial } from '../weak-points/analysis.ts';
+import type { Fix, Trial } from '../weak-points/analysis.ts';
 import { asOpening, spelled } from '../weak-points/page/words.ts';
 import { trialText } from '../weak-points/weak-point-text.ts';
 import type { Candidate, Family } from './table.ts';
@@ -76,13 +76,20 @@ const SHORT: Partial<Record<ChangeKind, (count: number) => string>> = {
   moreMemory: memory,
 };
 
+const fixText = (fix: Fix): string => {
+  if (fix.kind === 'memory') return memory();
+  return fix.kind === 'mend' && ['local-only', 'local-disk'].includes(fix.evidence.topic)
+    ? 'shared storage'
+    : 'the fixes that Risks lists';
+};
+
 export const fixedNames = (open: Design, { changes, fixes = [] }: Trial): Names => {
   const parts = new Set([
     ...Array.from(
       Map.groupBy(changes, ({ kind }) => kind),
       ([kind, alike]) => SHORT[kind]?.(alike.length) ?? trialText({ repairs: false, changes: alike }),
     ),
-    ...fixes.map(({ kind }) => (kind === 'memory' ? memory() : 'the fixes that Risks lists')),
+    ...fixes.map(fixText),
   ]);
   const purchase = listed([...parts], Infinity) || 'the repairs';
   const { phrase, isPlural } = ownNames(open);

@@ -62,12 +62,17 @@ const headOf = (design: Candidate, layout: Layout): Pick<Column, 'key' | 'name' 
 };
 
 /** Of equal ones the first, so that nothing replaces the open datacenter without a gain. */
-const bestOf = (columns: readonly Column[]): Column | null =>
+export const bestOf = (columns: readonly Column[]): Column | null =>
   columns.toSorted((a, b) => a.missed.length - b.missed.length || a.bill.total - b.bill.total).at(0) ?? null;
+
+/** A design that has not been played has no misses yet, and must not displace one that has. */
+const leadOf = (own: readonly Column[]): Column | undefined =>
+  bestOf(own.filter(({ cells }) => ROWS.every((row) => cells[row]))) ??
+  own.toSorted((a, b) => a.bill.total - b.bill.total).at(0);
 
 const shownOf = (all: readonly Column[], layout: Layout): Column[] => {
   const useful = all.filter(({ key, missed }) => key !== 'fixed' || missed.length < all[0].missed.length);
-  const columns = LAYOUTS[layout].flatMap((key) => bestOf(useful.filter((one) => one.key === key)) ?? []);
+  const columns = LAYOUTS[layout].flatMap((key) => leadOf(useful.filter((one) => one.key === key)) ?? []);
   const dropped = bestOf(all)!.key === 'host' ? 'standby' : 'host';
   return columns.length > MOST_COLUMNS ? columns.filter(({ key }) => key !== dropped) : columns;
 };

@@ -43,8 +43,14 @@ export type BillLine = {
   perYear: number;
 };
 
+/** The total of an import with several clusters. `shared`: storage, switches, domain controllers and hosts for replicas. */
+type ByCluster = {
+  clusters: { name: string; machines: number; hosts: number; total: number }[];
+  shared: number;
+};
+
 /** The lines add up to `now` and `perYear`, and those to the `total` of the term. */
-export type Bill = { now: number; perYear: number; total: number; lines: BillLine[] };
+export type Bill = { now: number; perYear: number; total: number; lines: BillLine[]; byCluster?: ByCluster };
 
 /** The open datacenter, the same with fixes, or one with new hardware for the same machines. */
 export type Source = { kind: 'open' } | { kind: 'fixed'; trial: Trial } | { kind: 'new'; scenario: Scenario };
@@ -83,6 +89,8 @@ export type DesignTable = {
   /** Outcomes, for a progress bar. */
   played: number;
   of: number;
+  /** No further design will join. */
+  isListed?: boolean;
   isComplete: boolean;
   /** Something is broken now, and the table is that of the repaired datacenter. */
   isRepaired?: boolean;

@@ -4,7 +4,7 @@ import { formatQuantity } from '../../format/format.ts';
 import { roughText } from '../money/amount-text.ts';
 import { downtimeText, FAILURE_PHRASES, targetText, timeText } from './cell-text.ts';
 import type { Judged } from './judge.ts';
-import type { Column, Recommendation } from './recommend.ts';
+import { bestOf, type Column, type Recommendation } from './recommend.ts';
 import { type Row, ROWS } from './targets.ts';
 
 export type Verdict = { headline: string; detail: string };
@@ -115,9 +115,27 @@ const headlineOf = (best: Column, result: Recommendation): string => {
   return `${capital(phrase)} ${isPlural ? 'are' : 'is'} the cheapest way to meet your targets.`;
 };
 
+/** With more machines, the designs that cost too much to win take longer to play than a reader waits. */
+const MANY_MACHINES = 100;
+
+/** The design that will be recommended, as soon as it has met all targets and each cheaper one has missed one. */
+const certainIn = ({ all, isListed, machines }: Recommendation): Column | null => {
+  const best = isListed && machines > MANY_MACHINES ? bestOf(all) : null;
+  return best?.missed.length === 0 && playedIn(best).length === ROWS.length ? best : null;
+};
+
+/** A cheaper column that misses only what is unknown might meet the targets after all. */
+const untestedText = (best: Column, { columns }: Recommendation): string => {
+  const other = columns.find(
+    (it) => it.bill.total < best.bill.total && it.missed.every((row) => it.cells[row]!.status === 'unknown'),
+  );
+  return other ? ` “${other.name}” costs less, but cannot be tested.` : '';
+};
+
 /** The two lines at the top of Cost. */
 export const verdictOf = (result: Recommendation): Verdict => {
-  const { targets, recommended, closest, currency } = result;
+  const { targets, closest, currency } = result;
+  const recommended = result.recommended ?? (isAboutVmware(result) ? null : certainIn(result));
   if (targets === null)
     return {
       headline: 'How long may your machines be down?',
@@ -131,7 +149,8 @@ export const verdictOf = (result: Recommendation): Verdict => {
     };
   return {
     headline: headlineOf(recommended, result),
-    detail: paymentText(recommended, currency) + acceptedText(recommended),
+    detail:
+      paymentText(recommended, currency) + acceptedText(recommended) + untestedText(recommended, result),
   };
 };
 

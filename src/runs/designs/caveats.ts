@@ -4,7 +4,8 @@ import type { AssumptionTopic } from '../../domain/assumptions.ts';
 import type { EvidenceTopic } from '../../domain/evidence.ts';
 import { type Design, shapeOf } from '../../domain/money/designs.ts';
 import { listed } from '../../domain/text/listed.ts';
-import type { Baseline } from './candidates.ts';
+import type { Baseline } from './baseline.ts';
+import type { Way } from './bills.ts';
 
 const OF_MACHINES: Partial<Record<AssumptionTopic, string>> = {
   load: 'processor load',
@@ -18,12 +19,7 @@ const OF_HARDWARE: Partial<Record<AssumptionTopic, string>> = {
   switches: 'switches',
 };
 
-/** `hosts`: new ones, the same ones on Hyper-V, or the same ones that stay on VMware. */
-export const caveatsFor = (
-  design: Design,
-  hosts: 'new' | 'same' | 'stay',
-  { imported, vmware, pricing }: Baseline,
-): string[] => {
+export const caveatsFor = (design: Design, hosts: Way, { imported, vmware, pricing }: Baseline): string[] => {
   const topics = new Set(imported?.assumptions.flatMap(({ topic, answered }) => (answered ? [] : topic)));
   const shows = (...wanted: EvidenceTopic[]) =>
     imported?.evidence.some(({ topic }) => wanted.includes(topic));
@@ -37,7 +33,7 @@ export const caveatsFor = (
     isNewPool && 'Hosts and drives must be certified for Storage Spaces Direct.',
     vmware.size > 0 && pricing.money.renewalQuote === 0 && 'VMware’s price is our estimate.',
     vmware.size > 0 && 'Moving buys new Windows licenses; yours may still count.',
-    hosts === 'stay' && 'Failures are played on Hyper-V.',
+    hosts === 'stay' && 'Failures are played on Hyper-V, without memory overcommit.',
     hosts === 'stay' && shows('ha-off', 'monitoring-off') && 'VMware HA must be turned on.',
   ].filter((text) => typeof text === 'string');
 };

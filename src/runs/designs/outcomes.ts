@@ -3,6 +3,7 @@
 import { isServing } from '../../domain/machines/vm-status.ts';
 import type { FigureName, Money } from '../../domain/money/money.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
+import { atOnce } from '../../domain/slices.ts';
 import { worstOf } from '../../domain/targets/judge.ts';
 import { type FailureKind, FAILURES, type Outcome, type Outcomes } from '../../domain/targets/table.ts';
 import { HOUR, MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
@@ -12,11 +13,11 @@ import { figuresIn } from '../../engine/business/money/figures.ts';
 import { replicatedLuns } from '../../engine/hardware/array-pair.ts';
 import { copy } from '../../engine/kernel/copy.ts';
 import type { World } from '../../engine/kernel/world.ts';
-import { atOnce } from '../../domain/slices.ts';
 import { formatPercent } from '../../format/format.ts';
 import type { Origins } from '../weak-points/imported.ts';
 import { Testbed } from '../weak-points/testbed.ts';
 import { hasCopy } from '../years/replicas.ts';
+import { onLocalDisks } from './baseline.ts';
 import { casesOf, isOfLocalDisks } from './cases.ts';
 import { hoursLostIn } from './hours-lost.ts';
 import { busyIn } from './load.ts';
@@ -119,14 +120,29 @@ const readerOf = (testbed: Testbed, kind: FailureKind) => {
   };
 };
 
-/** Where the files of an import show more than the play can, or too little. */
+/** Where the files show more than the play can, or too little. */
 const beyondPlay = ({ world, imported }: Testbed, played: Outcome): Partial<Outcome> => {
+  if (played.kind === 'switch' && Object.keys(world.networks).length === 0)
+    return { note: 'no switch in the file' };
   if (imported === undefined) return {};
   const { kind, assumed } = played;
   const shows = (wanted: string) => imported.evidence.some(({ topic }) => topic === wanted);
   const isUnplayed =
     kind === 'site' ? shows('several-sites') : kind === 'storage' && (shows('mirrored') || shows('pool'));
   if (isUnplayed) return { downtimeMs: null, note: 'not simulated' };
+  const local = onLocalDisks(imported);
+  const { length: exposed } = Object.values(world.vms).filter(
+    (vm) => local.has(vm.name) && isServing(vm) && !vm.replica,
+  );
+  if (kind === 'storage' && exposed > 0) {
+    const { localDisksMinutes, backupHours } = figuresIn(world);
+    return {
+      downtimeMs: localDisksMinutes * MINUTE,
+      lostWorkMs: backupHours * HOUR,
+      assumed: ['localDisksMinutes'],
+      machines: exposed,
+    };
+  }
   if (kind !== 'host' || assumed.includes('serverStopsMinutes')) return {};
   const { size: machines } = withoutRoom(imported);
   if (machines > 0)

@@ -1,6 +1,7 @@
 /** Builds, prices and plays the designs for a datacenter. All prices of new designs come before the first failure is played. */
 
 import type { Scenario } from '../../domain/scenario.ts';
+import { atOnce } from '../../domain/slices.ts';
 import {
   type Candidate,
   type DesignTable,
@@ -12,14 +13,15 @@ import {
 import type { Trial, WeakPointsJob } from '../../domain/weak-points/analysis.ts';
 import { buildWorld } from '../../engine/build.ts';
 import type { World } from '../../engine/kernel/world.ts';
-import { atOnce } from '../../domain/slices.ts';
 import { appliedWorld } from '../weak-points/applied/answer.ts';
 import { importedIn } from '../weak-points/imported.ts';
 import { savedAtStart } from '../weak-points/job.ts';
 import { openSaved } from '../weak-points/open.ts';
 import { Testbed } from '../weak-points/testbed.ts';
 import { Variants } from '../weak-points/variants.ts';
-import { type Baseline, baselineOf, candidatesOf, withQuote } from './candidates.ts';
+import { type Baseline, baselineOf } from './baseline.ts';
+import { withQuote } from './bills.ts';
+import { candidatesOf } from './candidates.ts';
 import { trialsFor } from './fixes.ts';
 import { builderFor, recipesFor } from './new-designs.ts';
 import { needsRepair, repaired } from './open.ts';
@@ -51,6 +53,7 @@ export class Comparison {
   readonly #isRepaired: boolean;
   readonly #entries: Entry[] = [];
   readonly #leftOut = new Set<string>();
+  #isListed = false;
   #isComplete = false;
 
   /** Null without virtual machines. */
@@ -92,13 +95,14 @@ export class Comparison {
       ),
       played: this.#entries.flatMap(({ outcomes }) => Object.keys(outcomes)).length,
       of: this.#entries.length * FAILURES.length,
+      isListed: this.#isListed,
       isComplete: this.#isComplete,
       isRepaired: this.#isRepaired,
       leftOut: [...this.#leftOut],
     };
   }
 
-  /** Yields after each failure. */
+  /** Yields after each failure. The cheapest designs come first, because they decide. */
   *play(): Generator<void, DesignTable> {
     const { testbed, each } = yield* play(this.#entries[0]);
     yield;
@@ -109,14 +113,16 @@ export class Comparison {
       const { scenario } = result.made;
       this.#add(`fixed-${i + 1}`, { kind: 'fixed', trial }, repaired(result.world, scenario), scenario);
     }
-    for (const entry of this.#entries.slice(1)) yield* play(entry);
+    this.#isListed = true;
+    const priceOf = ({ candidates: [{ bills }] }: Entry) => bills.owned.total;
+    for (const entry of this.#entries.slice(1).sort((a, b) => priceOf(a) - priceOf(b))) yield* play(entry);
     this.#isComplete = true;
     return this.table;
   }
 
   #add(id: string, source: Source, world: World, origins: Scenario): void {
     this.#entries.push({
-      candidates: candidatesOf(id, source, world, this.#baseline),
+      candidates: candidatesOf({ id, source, world, origins }, this.#baseline),
       world,
       origins,
       outcomes: {},

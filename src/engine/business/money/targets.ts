@@ -25,7 +25,8 @@ const isOwned = (world: ReadWorld): boolean => world.alreadyOwned ?? world.datac
 
 export const targetsIn = (world: ReadWorld): PresentTargets => {
   const money = moneyIn(world);
-  const workingHour = workingCost(allAtStake(world, money), money).total;
+  // An entered hour also counts for machines that belong to no service.
+  const workingHour = workingCost(allAtStake(world, money), money).total || money.costOfWorkingHour;
   return {
     targets: world.targets ?? null,
     targetsAssumed: world.targets !== undefined && world.targetsAssumed === true,

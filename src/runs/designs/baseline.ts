@@ -1,0 +1,74 @@
+/** The open datacenter as all designs are compared with it. What an import has only made up is not priced as owned. */
+
+import type { AssumptionTopic } from '../../domain/assumptions.ts';
+import { type Design, devicesOf } from '../../domain/money/designs.ts';
+import { basisOf } from '../../domain/money/figures.ts';
+import type { Pricing } from '../../domain/money/plan.ts';
+import type { Imported } from '../../domain/weak-points/analysis.ts';
+import { figuresIn, versionIn } from '../../engine/business/money/figures.ts';
+import { openDesign } from '../../engine/business/money/open-design.ts';
+import type { World } from '../../engine/kernel/world.ts';
+import { sumOf } from '../../format/numbers.ts';
+
+export type Baseline = {
+  open: Design;
+  pricing: Pricing;
+  imported: Imported | undefined;
+  /** The names of the clusters that run VMware today. */
+  vmware: ReadonlySet<string>;
+  /** The cluster of each machine of an import, by their names. */
+  clusterOf: ReadonlyMap<string, string>;
+};
+
+export const assumes = (imported: Imported | undefined, ...topics: AssumptionTopic[]): boolean =>
+  imported?.assumptions.some(({ topic, answered }) => !answered && topics.includes(topic)) ?? false;
+
+/** The machines that have a file on the disks of their host, although the import simulates them on an array. */
+export const onLocalDisks = (imported: Imported | undefined): Set<string> =>
+  new Set(
+    imported?.evidence.flatMap(({ topic, vms = [] }) =>
+      topic === 'local-only' || topic === 'local-disk' ? vms : [],
+    ),
+  );
+
+/**
+ * An import makes an array of each address, so their number means nothing, and they are priced as one. If all machines are
+ * on local disks, there is none, and a fix that needs shared storage has to buy it.
+ */
+export const ownDesign = (world: World, imported: Imported | undefined): Design => {
+  const [design, local] = [openDesign(world), onLocalDisks(imported)];
+  const made = devicesOf(design).filter(({ holds }) => holds === 'machines');
+  const others = design.arrays.filter((it) => !made.includes(it));
+  if (Object.values(world.vms).every(({ name }) => local.has(name))) {
+    const pools = design.pools.map((pool) => ({
+      ...pool,
+      hosts: pool.hosts.map((host) => ({
+        ...host,
+        localMB: null,
+        ports: host.ports.filter(({ use }) => use !== 'storage'),
+      })),
+    }));
+    return { ...design, pools, arrays: others };
+  }
+  if (made.length < 2 || !assumes(imported, 'array', 'nfs', 'smb')) return design;
+  return {
+    ...design,
+    arrays: [{ ...made[0], capacityMB: sumOf(made, ({ capacityMB }) => capacityMB) }, ...others],
+  };
+};
+
+export const baselineOf = (world: World, imported: Imported | undefined): Baseline => {
+  const pricing = { money: figuresIn(world), basis: basisOf(world.money, versionIn(world)) };
+  // Without the hosts, or with the list of 2008, staying has no price.
+  const evidence =
+    pricing.basis.priceYear === 2008 || assumes(imported, 'hosts') ? [] : (imported?.evidence ?? []);
+  const open = ownDesign(world, imported);
+  const shown = new Set(evidence.flatMap(({ topic, cluster }) => (topic === 'vmware' && cluster) || []));
+  const vmware = new Set(open.pools.flatMap(({ name = '' }) => (shown.has(name) ? name : [])));
+  const clusterOf = new Map(
+    (imported ? open.pools : []).flatMap(({ name, workloads }) =>
+      name ? workloads.map(({ id }) => [world.vms[id].name, name] as const) : [],
+    ),
+  );
+  return { open, pricing, imported, vmware, clusterOf };
+};

@@ -1,0 +1,146 @@
+import { describe, expect, it } from 'vitest';
+import { OS_KEYS } from '../../domain/cluster-os.ts';
+import { HOST_RESERVE_MB, vmMemoryMB } from '../../domain/hosts/memory.ts';
+import { PROFILES } from '../../domain/load/profiles.ts';
+import { fileOf } from '../../domain/new-datacenter/file.ts';
+import { typicalMix } from '../../domain/new-datacenter/mix.ts';
+import { usualPool } from '../../domain/new-datacenter/pool.ts';
+import { answered, OPENING_ANSWERS } from '../../domain/new-datacenter/sizing.ts';
+import type { FormValues } from '../../domain/new-datacenter/values.ts';
+import type { Scenario } from '../../domain/scenario.ts';
+import { cellsOf, missedIn } from '../../domain/targets/judge.ts';
+import { type Column, recommend } from '../../domain/targets/recommend.ts';
+import { PRESETS, TARGET_NAMES, TARGET_STEPS, type Targets } from '../../domain/targets/targets.ts';
+import { decisionOf, verdictOf } from '../../domain/targets/text.ts';
+import { keyedInTurn } from '../../engine/kernel/random.ts';
+import { sumOf } from '../../format/numbers.ts';
+import { parseScenario } from '../../scenario/parse.ts';
+import { sampleSize } from '../../testing/sample-size.ts';
+import { savedAtStart } from '../weak-points/job.ts';
+import { openSaved } from '../weak-points/open.ts';
+import { jobOf } from './open.ts';
+import { outcomesIn } from './outcomes.ts';
+import { playDesigns } from './start.ts';
+import { Comparison, tableOf } from './table.ts';
+
+const chooser = (seed: string, purpose: string) => {
+  const draw = keyedInTurn(seed, purpose, 'test');
+  return <T>(all: readonly T[]): T => all[Math.floor(draw() * all.length)];
+};
+
+const datacenterOf = (seed: string): Scenario => {
+  const pick = chooser(seed, 'datacenter');
+  const hosts = pick([2, 3, 4]);
+  const changes: Partial<FormValues>[] = [
+    { os: pick(OS_KEYS), hosts, machines: typicalMix(pick([1, 3, 7, 12, 18])) },
+    { secondSite: pick(['none', 'none', 'synchronous', 'asynchronous', 'replicaHost'] as const) },
+    pick([{}, { pool: usualPool(hosts) }]),
+    pick([{}, { memoryGB: 64 }]),
+  ];
+  const file = fileOf(changes.reduce(answered, OPENING_ANSWERS).values);
+  const load = { cpuPercent: pick([10, 40, 95]) };
+  const money = { termYears: pick([3, 5]), quote: pick([0, 0, 90_001]) };
+  const read = parseScenario({ ...file, seed, money, vms: file.vms.map((vm) => ({ ...vm, load })) });
+  if (!read.ok) throw new Error(read.problems[0].reason);
+  return read.scenario;
+};
+
+const targetsOf = (seed: string): Targets[] => {
+  const pick = chooser(seed, 'targets');
+  const drawn = () =>
+    Object.fromEntries(TARGET_NAMES.map((name) => [name, pick([...TARGET_STEPS, null, null])])) as Targets;
+  return [...Object.values(PRESETS).map(({ targets }) => targets), ...Array.from({ length: 40 }, drawn)];
+};
+
+/** By the file alone: each host, and each cluster of one site without a node, has room for its machines and replicas. */
+const expectRoom = ({ hosts, clusters, vms }: Scenario) => {
+  for (const host of hosts) {
+    const nodes = clusters.find((it) => it.nodes.includes(host.name))?.nodes ?? [host.name];
+    const left = Math.max(
+      1,
+      hosts.filter(({ name, site }) => nodes.includes(name) && site === host.site).length - 1,
+    );
+    const own = vms.filter(
+      ({ on, replica, state }) => state === 'running' && (nodes.includes(on) || replica?.to === host.name),
+    );
+    expect(sumOf(own, ({ ramMB }) => vmMemoryMB(ramMB))).toBeLessThanOrEqual(
+      left * (host.ramMB - HOST_RESERVE_MB),
+    );
+    expect(
+      sumOf(own, ({ vcpus, load, app }) => vcpus * (load?.cpuPercent ?? PROFILES[app].cpuPercent)),
+    ).toBeLessThanOrEqual(75 * left * host.logicalCpus);
+  }
+};
+
+const SEEDS = Array.from({ length: sampleSize(3, 60) }, (_, i) => `designs-${i}`);
+
+describe.each(SEEDS)('the designs for the random datacenter %s', (seed) => {
+  const job = { saved: savedAtStart(datacenterOf(seed)) };
+  let played: ReturnType<typeof tableOf>;
+  const table = () => (played ??= tableOf(job))!;
+  const choice = (targets: Targets, alreadyOwned = false) => recommend(table(), { targets, alreadyOwned });
+  const priceOf = (column: Column | null) => column?.bill.total ?? Infinity;
+
+  it('given a new design, then it is not overloaded, and a cluster needs no repair after a host or switch fails', () => {
+    expect(table().leftOut).toEqual([]);
+    for (const { id, source, outcomes, hasCluster, shape } of table().designs) {
+      if (source.kind !== 'new') continue;
+      expectRoom(source.scenario);
+      if (hasCluster)
+        expect(
+          [id, outcomes.host!.assumed, outcomes.switch!.assumed, outcomes.patching!.assumed].flat(),
+        ).toEqual([id]);
+      if (shape.sites > 1) expect(outcomes.site!.assumed).not.toContain('siteDestroyedMinutes');
+    }
+  });
+
+  it('when a recommended design is opened, then it meets every target, at the same price', () => {
+    const results = targetsOf(seed).flatMap((targets) => [choice(targets), choice(targets, true)]);
+    for (const [design, alike] of Map.groupBy(results, ({ recommended }) => recommended?.design)) {
+      if (design === undefined) continue;
+      const opened = jobOf(job, design.source);
+      const outcomes = outcomesIn(openSaved(opened.saved).world);
+      expect(alike.flatMap(({ targets }) => missedIn(cellsOf(outcomes, targets)))).toEqual([]);
+      const { bought } = Comparison.of(opened)!.table.designs[0].bills;
+      // A quote stays the user's own figure when a fix is applied.
+      const { quote = 0 } = openSaved(opened.saved).world.money!;
+      const setup = sumOf(bought.lines, ({ key, now }) => (key === 'setup' ? now : 0));
+      if (quote > 0 && design.source.kind === 'fixed') expect(bought.now - setup).toBe(quote);
+      else expect(bought.total).toBe(design.bills.bought.total);
+    }
+  });
+
+  it.each([false, true])(
+    'given any targets, and owned is %s, then no cheaper design meets them, and stricter ones never cost less',
+    (isOwned) => {
+      for (const targets of targetsOf(seed)) {
+        const result = choice(targets, isOwned);
+        const { all, columns, recommended, closest, attainable } = result;
+        expect(all.filter((it) => priceOf(it) < priceOf(recommended) && it.missed.length === 0)).toEqual([]);
+        expect(columns).toContain(recommended ?? closest);
+        expect(columns.length).toBeLessThanOrEqual(5);
+        expect(choice({ ...targets, ...attainable }, isOwned).recommended).not.toBeNull();
+        expect(JSON.stringify([verdictOf(result), decisionOf(result)])).not.toMatch(
+          /undefined|NaN|Unknown|None/,
+        );
+        for (const name of TARGET_NAMES) {
+          const stricter = choice({ ...targets, [name]: (targets[name] ?? 2_880) / 4 }, isOwned);
+          expect(priceOf(stricter.recommended)).toBeGreaterThanOrEqual(priceOf(recommended));
+        }
+      }
+    },
+  );
+});
+
+describe('the run for a window', () => {
+  it('when it is watched, then prices come before any failure, and the parts add up to the whole table', async () => {
+    const [job, played] = [{ saved: savedAtStart(datacenterOf(SEEDS[0])) }, [] as number[]];
+    const table = await playDesigns(job, {
+      onTable: (it) => void played.push(it.played),
+      signal: new AbortController().signal,
+    });
+    expect([played[0], played.at(-1)]).toEqual([0, table!.of]);
+    expect(played.length).toBeGreaterThan(table!.designs.length);
+    expect(table).toEqual(tableOf(job));
+  });
+});

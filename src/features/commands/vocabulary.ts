@@ -226,7 +226,7 @@ const FAULTS: Record<FaultKind, Words> = {
   vmConfigCorrupt: ['Corrupt the configuration of {vm}', 'xml, vmx'],
   replicationError: ['Stop the replication of {vm} with an error', 'hyper-v replica, 32086, suspended'],
   savedStateCorrupt: ['Corrupt the saved state of {vm}', 'vsv'],
-  virtualNetworkMissing: ['Delete the virtual network of {host}', 'vswitch, virtual switch, port group'],
+  virtualNetworkMissing: ['Delete the virtual network of {host}', 'vswitch, virtual switch'],
   hostMemoryPressure: ['Use up memory on {host}', 'memory leak, memory pressure, out of memory, oom'],
   cpuMismatch: ['Replace the processors of {host}', 'cpu mismatch, cpu compatibility, evc'],
   vmmsStop: ['Stop the management service on {host}', 'vmms'],

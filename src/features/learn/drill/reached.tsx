@@ -1,10 +1,13 @@
+import { hasEssentials } from '../../../domain/learn/drill.ts';
 import type { ShownDrill } from '../../../domain/learn/exercise.ts';
 
-const nextStep = ({ checks, questions }: ShownDrill): string => {
+const nextStep = (drill: ShownDrill): string => {
+  const { checks, questions, repairs, work } = drill;
   if (checks.some(({ state }) => state === 'open'))
     return 'A limit is not kept at the moment. See to it before you finish.';
-  return questions.some(({ chosen }) => chosen === null)
-    ? 'Answer the questions before you finish.'
+  if (questions.some(({ chosen }) => chosen === null)) return 'Answer the questions before you finish.';
+  return hasEssentials(drill) && repairs.length + work.length > 0
+    ? 'Finish if nothing is left to repair.'
     : 'Finish if you expect no more trouble.';
 };
 

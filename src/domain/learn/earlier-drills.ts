@@ -17,7 +17,10 @@ export const fileOfEarlier = ({ format }: EarlierDrill, file: unknown): unknown 
   return {
     ...present,
     format: DRILL_FORMATS[format - 1],
-    checks: present.checks.map(({ optional: _, ...check }) => check),
+    checks: present.checks.map((check) => {
+      const { optional: _, ...earlier } = check;
+      return earlier;
+    }),
   };
 };
 

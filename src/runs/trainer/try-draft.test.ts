@@ -123,7 +123,8 @@ describe('given a drill with the default checks, in which a host lost its virtua
 
   it('when the host is evacuated instead, then the fault is named, and only a draft of an earlier version lets that pass', () => {
     const moves: Move[] = [{ at: MINUTE, do: 'evacuateNode', host: 'HVNODE03' }];
-    const earlier = { ...draft, checks: draft.checks.map(({ isEssential: _, ...check }) => check) };
+    const earlier = structuredClone(draft);
+    for (const check of earlier.checks) delete check.isEssential;
     expect(verdictOn(draft, moves)).toMatchObject({
       passed: false,
       missed: [{ reason: 'Not repaired: HVNODE03 lost its virtual network.' }],

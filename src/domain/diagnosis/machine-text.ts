@@ -172,7 +172,7 @@ const ofIdle = ({ why }: Of<'idle'>, { who, subject, v, one, short, isPast }: Co
       };
     case 'hostDidNotFail':
       return {
-        reason: `VMware HA ${one.does} not restart ${who}, because it restarts only machines that were running when their host failed.`,
+        reason: `VMware HA ${one.does} not restart ${who}, because it reacts only when the failure of a host stops a machine.`,
         next: start,
       };
     case 'savedCrashed':

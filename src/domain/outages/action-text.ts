@@ -15,6 +15,8 @@ const NOUNS = [
   ['shutDownVm', 'shutdown'],
   ['backUpVm', 'backup'],
   ['failOverSite', 'failover'],
+  ['forceQuorum', 'forced start'],
+  ['stopMaintenanceMode', 'return from maintenance'],
 ] as const;
 
 const nounOf = ({ data }: Fact): string | undefined => {

@@ -60,9 +60,15 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   /** The worst first: what is still down, the lost work, and the two failures with the most downtime. */
   harms: Harm[];
   longestOutage: { names: string[]; from: SimMs; ms: SimMs; planned: boolean; isOpen: boolean } | null;
-  /** What holds most of the machines that are still down, and what prolonged the outages of the headline. Can be empty. */
+  /** What holds most of the machines that are still down, and what prolonged the outages of the headline. Empty if the cause says so. */
   blocker: string;
   reason: string;
+  /** What brings back the machines that are still down, and when. Can be empty. */
+  outlook: string;
+  /** They stay down although nothing has to be repaired, so there is no lack of hardware. */
+  needsOnlyStarts: boolean;
+  /** The services that were unavailable, and whose downtime has no price. */
+  unpriced: string[];
   /** The machines that are in planned downtime at the end, and those whose I/O is paused. */
   stopped: string[];
   frozen: string[];

@@ -20,6 +20,30 @@ const OTHERS = { Broken: 'other parts', Services: 'other services', Machines: 'o
 
 const lasts = ({ to, kind }: Span): boolean => to === null && (kind === 'failure' || kind === 'broken');
 
+/** The subject of these faults is a whole host, array or cluster, which keeps working. */
+const PARTS: Partial<Record<FaultKind, string>> = {
+  witnessDiskFail: 'witness',
+  witnessShareDown: 'witness',
+  witnessSlow: 'witness',
+  cloudKeyChanged: 'witness',
+  nicFailure: 'adapter',
+  storagePathLoss: 'path',
+  hostStorageLoss: 'paths',
+  driveFailure: 'drive',
+  drivePulled: 'drive',
+  cacheDriveFailure: 'drive',
+  diskFailure: 'disk',
+  controllerFailover: 'controller',
+};
+
+const partOf = ({ ids, data }: Fact, world: World): string => {
+  const part = PARTS[data!.kind as FaultKind];
+  if (!part) return String(data!.subject);
+  if (part === 'witness' && Object.keys(world.clusters).length === 1) return 'Witness';
+  const whole = ids.host ?? ids.array;
+  return `${whole ? nameIn(world)(whole) : data!.subject} ${part}`;
+};
+
 /** A fault that needs no repair, such as a stop error, has only a mark. */
 const brokenRows = (world: World, facts: readonly Fact[]): Row[] => {
   const active = new Set(Object.values(world.faults).map(({ because }) => because));
@@ -29,7 +53,7 @@ const brokenRows = (world: World, facts: readonly Fact[]): Row[] => {
       (kind === 'faultInjected' && FAULT_CATALOGUE[data!.kind as FaultKind].heal !== null),
   );
   return Array.from(
-    Map.groupBy(all, ({ data }) => String(data!.subject)),
+    Map.groupBy(all, (fact) => partOf(fact, world)),
     ([name, own]) => ({
       name,
       members: 1,
@@ -57,16 +81,16 @@ const machineRows = (world: World, outages: readonly AnyOutage[], homes: Homes):
       }),
     ].filter(([, own]) => own.some((vm) => byVm.has(vm))),
   );
-  return (levels.find(({ length }) => length <= MOST.machines) ?? levels[1]).map(([place, own]) => ({
-    name:
-      own.length === 1
-        ? nameOf(own[0])
-        : own.length === vms.length
-          ? `All ${formatCount(own.length)}`
-          : `${formatCount(own.length)} ${place ? `from ${nameOf(place)}` : 'added later'}`,
-    members: own.length,
-    spans: own.flatMap((vm) => byVm.get(vm) ?? []).map(downSpanOf),
-  }));
+  return (levels.find(({ length }) => length <= MOST.machines) ?? levels[1]).map(([place, own]) => {
+    const hit = own.filter((vm) => byVm.has(vm));
+    const spans = hit.flatMap((vm) => byVm.get(vm)!).map(downSpanOf);
+    if (hit.length === 1) return { name: nameOf(hit[0]), members: 1, spans };
+    const name =
+      own.length === vms.length
+        ? `All ${formatCount(own.length)}`
+        : `${formatCount(own.length)} ${place ? `from ${nameOf(place)}` : 'added later'}`;
+    return { name, members: own.length, spans };
+  });
 };
 
 /** A bar for each time in which the same number of members is in one state. */
@@ -94,7 +118,7 @@ const resultOf = (group: ChronicleLane['group'], { spans, members }: Row): strin
   const down = outages.filter(({ to }) => to === null).length;
   if (down > 0) return down < members ? `${formatCount(down)} down` : 'Still down';
   return outages.length === 0
-    ? 'None'
+    ? 'Degraded'
     : formatDuration(outages.reduce((most, { from, to }) => Math.max(most, to! - from), 0));
 };
 

@@ -69,7 +69,7 @@ describe('the console on ESX', () => {
     inject(engine, { kind: 'hostStorageLoss', host: hostNamed(engine, 'ESX01') });
     engine.runUntil(2 * MINUTE);
     const { headline, readySteps } = saidAbout(engine);
-    expect(headline).toContain('only machines that were running when their host failed');
+    expect(headline).toContain('reacts only when the failure of a host stops a machine');
     for (const { name, args } of readySteps.flat()) accepted(engine, name, args);
     engine.runUntil(5 * MINUTE);
     expect(engine.world.vms[vmNamed(engine, 'ESX-WEB')]).toMatchObject({

@@ -29,7 +29,7 @@ export function OutageTimeline() {
     <section className="outages-timeline" aria-label="What happened">
       <ChroniclePicture {...drawn} shownAt={shownAt} />
       <div>
-        <ChronicleKey />
+        <ChronicleKey lanes={chronicle.lanes} />
         <ChronicleMarks {...drawn} />
       </div>
     </section>

@@ -10,8 +10,11 @@ import { PendingFigure } from './calculating.tsx';
 import { useAnswer } from '../../client/use-current.ts';
 import { isUnpriced } from '../../domain/services/counted-under.ts';
 
-const noteOf = ({ currency, perHour, hasOthers }: PeriodCost, incident: Incident | null): string => {
-  if (perHour > 0) return `now ${amountText(perHour, currency)} an hour`;
+const noteOf = (
+  { currency, perHour, hasOthers, isGrowing }: PeriodCost,
+  incident: Incident | null,
+): string => {
+  if (perHour > 0) return `${isGrowing ? '' : 'earlier; '}now ${amountText(perHour, currency)} an hour`;
   if (!incident) return 'last service problem';
   return hasOthers ? 'several outages' : incident.planned ? 'this downtime' : 'this outage';
 };

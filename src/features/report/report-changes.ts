@@ -14,6 +14,8 @@ const MOST_CHANGES = 8;
  */
 const NO_ADVICE: ReadonlySet<Change['kind']> = new Set(['serverCore', 'lessMemory', 'evacuation']);
 
+const MORE_ROOM: ReadonlySet<Change['kind']> = new Set(['oneMoreNode', 'moreMemory']);
+
 const isNarrow = ({ kind }: Change): number => Number(CHANGES[kind].of === 'vms');
 
 type Told = Report['longest'][number];
@@ -33,7 +35,7 @@ const wasShort = (told: Told, tables: Tables): boolean =>
   [...told.causes, ...told.outage.circumstances, ...told.recovery].some(({ kind }) => SHORTAGES.has(kind));
 
 /** The changes that Why? tries, those against reasons first. Those that concern a single virtual machine come last. */
-export const changesFor = ({ longest }: Report, tables: Tables): Change[] => {
+export const changesFor = ({ longest, needsOnlyStarts }: Report, tables: Tables): Change[] => {
   const present = longest.filter(({ vm }) => tables.vms.has(vm));
   const all = [
     ...present.flatMap(({ vm, reasons }) => changesAgainst(reasons, tables.vms.get(vm)!, tables)),
@@ -43,7 +45,7 @@ export const changesFor = ({ longest }: Report, tables: Tables): Change[] => {
       ),
     ),
   ];
-  return distinct(all.filter(({ kind }) => !NO_ADVICE.has(kind)))
+  return distinct(all.filter(({ kind }) => !NO_ADVICE.has(kind) && !(needsOnlyStarts && MORE_ROOM.has(kind))))
     .toSorted((a, b) => isNarrow(a) - isNarrow(b))
     .slice(0, MOST_CHANGES);
 };

@@ -64,7 +64,7 @@ export const markdownOf = (
   const blocks = [
     `# Incident report: ${safe(report.name)}`,
     `${text.period}, simulated by Failover Lab`,
-    sentences(`**${safe(text.headline)}**`, safe(text.lead)),
+    sentences(`**${safe(text.headline)}**`, safe(text.lead), safe(report.outlook)),
     list(text.figures.map(({ label, value, caption }) => `${label}: ${value}${caption && ` (${caption})`}`)),
     ...Object.entries(sections).map(([title, body]) => body && `## ${title}\n\n${body}`),
     typeof link === 'string' ? `[${LINK_LABEL}](<${link}>)` : link && NO_LINK[link.because],

@@ -1,6 +1,6 @@
 /** A report in words. The page and the Markdown file show the same texts. */
 import { sentences } from '../../domain/diagnosis/wording.ts';
-import { countedText } from '../../domain/money/amount-text.ts';
+import { amountText, countedText } from '../../domain/money/amount-text.ts';
 import type { PeriodCost } from '../../domain/money/period-cost.ts';
 import type { Advice, Harm, NoLink, Report } from '../../domain/outages/report.ts';
 import { lossText } from '../../domain/replication/loss.ts';
@@ -32,10 +32,19 @@ const who = (names: readonly string[], all?: number): string => {
   return `${formatCount(names.length)} ${all ? `of ${formatCount(all)} ` : ''}machines`;
 };
 
-const harmText = ({ importance, names, ms, cause, missingDisks, isOpen }: Harm, all?: number): string => {
-  const subject = who(names, all);
+/** A single machine is named only once. */
+const causeFor = ({ names, cause }: Harm): string =>
+  names.length === 1
+    ? cause
+        .split(' ')
+        .map((word) => (word === names[0] ? 'it' : word))
+        .join(' ')
+    : cause;
 
-  const after = cause && ` after ${cause}`;
+const harmText = (harm: Harm, all?: number): string => {
+  const { importance, names, ms, cause, missingDisks, isOpen } = harm;
+  const subject = who(names, all);
+  const after = cause && ` after ${causeFor(harm)}`;
   if (importance === 'stillDown') return `${subject} ${is(names)} still down${after}`;
   if (importance === 'workLost')
     return missingDisks && names.length > 1
@@ -45,14 +54,33 @@ const harmText = ({ importance, names, ms, cause, missingDisks, isOpen }: Harm, 
   return `${subject} ${names.length === 1 ? 'was down for' : 'were down for up to'} ${formatDuration(ms)}${after}`;
 };
 
-/** Services can fail without a virtual machine, for example with a physical domain controller. */
-const servicesText = ({ chronicle, harms }: Report): string | false => {
-  const failed = chronicle.lanes.filter(
-    ({ group, bars }) => group === 'Services' && bars.some(({ kind }) => kind === 'failure'),
+const MOST_SERVICES = 3;
+
+/** Services can fail without a virtual machine, for example with a physical domain controller, and so can be down for longer. */
+const servicesText = (report: Report): string | false => {
+  const { chronicle, harms, longestOutage, to } = report;
+  const outages = chronicle.lanes
+    .flatMap(({ group, name, bars, isOpen }) =>
+      group === 'Services'
+        ? bars.flatMap((it) =>
+            it.kind === 'failure' && it.share === 1
+              ? { ...it, name, ms: it.to - it.from, isOpen: isOpen && it.to === to }
+              : [],
+          )
+        : [],
+    )
+    .sort((a, b) => b.ms - a.ms);
+  const isTold = ({ ms }: { ms: SimMs }) =>
+    ms < 1.25 * (longestOutage?.ms ?? 0) + (longestOutage ? MINUTE : 0);
+  const isAnyDown = harms.at(0)?.importance === 'stillDown' || report.stopped.length > 0;
+  const worst = outages.find((it) => it.isOpen && !isAnyDown) ?? outages.find((it) => !isTold(it));
+  if (!worst) return false;
+  const names = outages.flatMap((it) =>
+    it.to === worst.to && Math.abs(it.from - worst.from) < MINUTE ? it.name : [],
   );
-  const open = failed.filter(({ isOpen }) => isOpen).map(({ name }) => name);
-  if (open.length > 0) return `Users are still without ${listed(open, Infinity)}.`;
-  return harms.length === 0 && failed.length > 0 && `${failed[0].name} was interrupted.`;
+  return worst.isOpen
+    ? `Users have been without ${listed(names, MOST_SERVICES)} since ${minuteOf(report, worst.from)}.`
+    : `Users were without ${listed(names, MOST_SERVICES)} from ${minuteOf(report, worst.from)} to ${minuteOf(report, worst.to)}.`;
 };
 
 const calmText = ({ longestOutage, unprotected }: Report): string =>
@@ -68,22 +96,43 @@ const joined = (harms: readonly Harm[]): readonly Harm[] => {
   return [...harms.slice(0, -2), { ...a, names, ms: Math.max(a.ms, b.ms), isOpen: a.isOpen || b.isOpen }];
 };
 
+/** A harm below the headline, which may have named its cause. */
+const furtherText = (harm: Harm, head: Harm, report: Report): string => {
+  const { names, cause, at, isOpen } = harm;
+  if (!cause) return `At ${minuteOf(report, at)}, ${harmText(harm)}.`;
+  if (cause === head.cause && harm.event !== head.event)
+    return `The same happened at ${minuteOf(report, at)}.`;
+  if (cause === head.cause && isOpen)
+    return names.length > head.names.length ? `At first, ${who(names)} were down.` : '';
+  const effect = harmText({
+    ...harm,
+    cause: '',
+    ...(causeFor(harm) !== cause && { names: ['the machine'] }),
+  });
+  return `After ${cause} at ${minuteOf(report, at)}, ${effect}.`;
+};
+
 /** The sentences of the head, the worst first. Lost work shares the headline with what is still down. */
 const headOf = (report: Report): string[] => {
-  const { harms, vms, stopped, frozen } = report;
-  const down = harms.find(({ importance }) => importance === 'stillDown');
-  const repeats = (it: Harm) =>
-    it !== down && it.isOpen && it.cause === down?.cause && it.names.length === down.names.length;
-  const told = joined(harms).filter((it) => !repeats(it));
+  const { harms, vms, stopped, frozen, blocker } = report;
+  const isDown = harms.at(0)?.importance === 'stillDown';
+  const told = [...joined(harms)];
   const first = told.splice(0, told.at(1)?.importance === 'workLost' ? 2 : 1);
+  const planned =
+    stopped.length > 0 &&
+    (blocker && !isDown
+      ? `${who(stopped)} cannot come back from planned downtime.`
+      : `${who(stopped)} ${is(stopped)} ${isDown ? 'also down, as planned' : 'still in planned downtime'}.`);
   return [
     first.length > 0 && `${first.map((it, i) => harmText(it, i === 0 ? vms : undefined)).join(', and ')}.`,
-    down ? firstSentence(report.blocker) : servicesText(report),
+    isDown && firstSentence(blocker),
+    servicesText(report),
     frozen.length > 0 && `${who(frozen)} ${is(frozen)} frozen, waiting for storage.`,
     harms.length + frozen.length + stopped.length === 0 && calmText(report),
-    ...told.map((it) => `At ${minuteOf(report, it.at)}, ${harmText(it)}.`),
-    stopped.length > 0 && `${who(stopped)} ${is(stopped)} still in planned downtime.`,
-    harms.length > 0 && !down && stopped.length + frozen.length === 0 && 'No machine is down now.',
+    ...told.sort((a, b) => a.at - b.at).map((it) => furtherText(it, first[0], report)),
+    planned,
+    !isDown && firstSentence(blocker),
+    harms.length > 0 && !isDown && stopped.length + frozen.length === 0 && 'No machine is down now.',
     !report.isFaithful && 'This version replays the history differently than it first ran.',
   ].flatMap((sentence) => sentence || []);
 };
@@ -92,13 +141,13 @@ const outageFigure = (report: Report): Omit<Figure, 'label'> => {
   if (!report.longestOutage)
     return {
       value: 'None',
-      caption: report.machines.length > 0 ? 'only pauses of up to 2 s' : 'of a machine',
+      caption: report.machines.length > 0 ? 'only pauses of up to 2 s' : '',
       isBad: false,
     };
   const { names, from, ms, planned, isOpen } = report.longestOutage;
   return {
     value: (isOpen ? formatElapsed : formatDuration)(ms),
-    caption: `${who(names)}, ${planned ? 'planned, ' : ''}${isOpen ? 'down since' : 'from'} ${minuteOf(report, from)}`,
+    caption: `${who(names)}, ${planned ? 'planned, ' : ''}${isOpen ? 'since' : 'from'} ${minuteOf(report, from)}`,
     isBad: !planned,
   };
 };
@@ -127,6 +176,24 @@ const lossFigure = ({ harms, machines }: Report): Omit<Figure, 'label'> => {
   };
 };
 
+const costFigure = (
+  { unpriced }: Report,
+  { total, currency, isComplete, isGrowing, perHour }: PeriodCost,
+) => {
+  const services = unpriced.length === 1 ? unpriced[0] : formatQuantity(unpriced.length, 'service');
+  if (unpriced.length > 0 && total === 0) return { value: 'No price', caption: `for ${services}` };
+  const value = countedText(total, currency, isComplete);
+  if (unpriced.length > 0) return { value, caption: `no price for ${services}` };
+  return {
+    value,
+    caption: isGrowing
+      ? `so far, now ${amountText(perHour, currency)} an hour`
+      : total > 0
+        ? 'in working time and sales'
+        : '',
+  };
+};
+
 export const reportText = (report: Report, cost: PeriodCost): ReportText => {
   const [headline, ...lead] = headOf(report);
   return {
@@ -134,14 +201,12 @@ export const reportText = (report: Report, cost: PeriodCost): ReportText => {
     headline,
     lead: sentences(...lead),
     figures: [
-      { label: 'Longest outage', ...outageFigure(report) },
-      { label: 'Saved work lost', ...lossFigure(report) },
       {
-        label: 'Cost of the outages',
-        value: countedText(cost.total, cost.currency, cost.isComplete),
-        caption: `${cost.isGrowing ? 'so far, ' : ''}at the rates in Plan`,
-        isBad: false,
+        label: servicesText(report) ? 'Longest outage of a machine' : 'Longest outage',
+        ...outageFigure(report),
       },
+      { label: 'Saved work lost', ...lossFigure(report) },
+      { label: 'Cost of the outages', ...costFigure(report, cost), isBad: false },
     ],
   };
 };
@@ -158,8 +223,12 @@ export const adviceRows = ({ measure, left, right }: Advice, { machines }: Repor
     share: value / left,
     text:
       value === 0
-        ? 'None'
+        ? measure === 'stayDown'
+          ? 'None stays down'
+          : 'No downtime'
         : measure === 'stayDown'
           ? `${formatQuantity(value, 'stays', 'stay')} down`
-          : formatDuration(value) + (measure === 'total' ? ' in all' : ''),
+          : measure === 'total'
+            ? `${formatCount(Math.ceil(value / MINUTE))} machine-minutes`
+            : formatDuration(value),
   }));

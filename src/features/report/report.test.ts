@@ -45,7 +45,7 @@ it('given a lost host and later a short crash, then the headline has the host, a
     stretches: { length: 2 },
     marks: [{ at: MINUTE, isCause: true }, { at: HOUR }],
   });
-  expect(page.report.unprotected[0].detail).toMatch(/^If HVNODE01 fails/);
+  expect(page.report.unprotected[0].title).toMatch(/^If HVNODE01 fails/);
 });
 
 it('given an application that stays down and a larger outage that is over, then the application leads', () => {
@@ -65,6 +65,33 @@ it('given only a live migration, then there is no incident', () => {
     HOUR,
   );
   expect([text.headline, text.figures[0].value]).toEqual(['No machine went down.', 'None']);
+});
+
+it('given a cluster that needs each of its remaining nodes, then no single node is named', () => {
+  const { unprotected } = pageOf('r2-shared-volumes', [POWER_LOSS], HOUR).report;
+  expect(unprotected[0].title).toMatch(/^If any running node of \w+ fails, that cluster stops\.$/);
+});
+
+it('given a volume that is back but offline, then the report has the step that needs no repair', () => {
+  const { report: told } = pageOf(
+    'reference',
+    [
+      fault(MINUTE, { kind: 'arrayDown', array: 'array:1' }),
+      { at: 20 * MINUTE, name: 'healEverything', args: {} },
+    ],
+    30 * MINUTE,
+  );
+  expect(told.needsOnlyStarts).toBe(true);
+  expect(told.outlook).toMatch(/^To recover, .* will then be back within /);
+});
+
+it('given services that failed long before a machine, then the head has them', () => {
+  const { text } = pageOf(
+    'vmware-beside-hyper-v',
+    [fault(MINUTE, { kind: 'dcDown', server: 'server:1' }), { ...POWER_LOSS, at: HOUR }],
+    HOUR + 30 * SECOND,
+  );
+  expect(text.lead).toMatch(/Users have been without .*Mail.* since 08:01\./);
 });
 
 const PAUSE: JournalEntry = { at: MINUTE, name: 'suspendVmReplication', args: { vm: 'vm:5' } };

@@ -22,6 +22,7 @@ export function Sheet({ report, text, advice, link }: Page) {
       <div>
         <h3>{text.headline}</h3>
         <p className="report-lead">{text.lead}</p>
+        {report.outlook && <p>{report.outlook}</p>}
       </div>
       <dl className="report-figures">
         {text.figures.map(({ label, value, caption, isBad }) => (
@@ -37,7 +38,7 @@ export function Sheet({ report, text, advice, link }: Page) {
         <section>
           <div className="report-over">
             <h4>What happened</h4>
-            <ChronicleKey />
+            <ChronicleKey lanes={report.chronicle.lanes} />
           </div>
           <ChroniclePicture {...drawn} />
           <ChronicleMarks {...drawn} reason={firstSentence(report.reason)} />
@@ -45,7 +46,7 @@ export function Sheet({ report, text, advice, link }: Page) {
       )}
       <Lessons report={report} advice={advice} />
       <footer>
-        <span>Simulated by Failover Lab. The Markdown file lists every machine and event.</span>
+        <span>Simulated by Failover Lab. </span>
         {typeof link === 'string' ? <a href={link}>{LINK_LABEL}</a> : link && NO_LINK[link.because]}
       </footer>
     </article>
@@ -57,7 +58,11 @@ function Lessons({ report, advice }: Pick<Page, 'report' | 'advice'>) {
     <div className="report-lessons">
       {report.unprotected.length > 0 && (
         <section className="report-unprotected">
-          <h4>Still unprotected</h4>
+          <h4>
+            Still unprotected
+            {report.unprotected.length > MOST_UNPROTECTED &&
+              ` (${MOST_UNPROTECTED} of ${report.unprotected.length})`}
+          </h4>
           {report.unprotected.slice(0, MOST_UNPROTECTED).map(({ title, detail }) => (
             <p key={title}>
               <Icon name="warning" />

@@ -1,7 +1,7 @@
 /** Follows the diagnosis while a history is run again, to tell afterwards what kept each virtual machine down. */
 import { isTrouble, type Blocked, type Blocker, type Diagnosis } from '../../domain/diagnosis.ts';
 import { explainMachines } from '../../domain/diagnosis/machine-text.ts';
-import type { Words } from '../../domain/diagnosis/wording.ts';
+import { machinesText, type Words } from '../../domain/diagnosis/wording.ts';
 import type { FactId, VmId } from '../../domain/ids.ts';
 import type { Period, Reason } from '../../domain/outages/report.ts';
 import type { SimMs } from '../../domain/units.ts';
@@ -58,6 +58,21 @@ const findingsIn = (world: World, vms: ReadonlySet<VmId>): Map<VmId, Finding> =>
   }
   return findings;
 };
+
+/** These only repeat the fault that took a machine down. */
+const SELF_EVIDENT: ReadonlySet<string> = new Set([
+  SITE_POWER,
+  'power',
+  'array',
+  'lun',
+  'noPath',
+  'noLink',
+  'networkDown',
+  'guestHung',
+  'applicationStopped',
+]);
+
+const isSelfEvident = ({ kind }: Finding): boolean => SELF_EVIDENT.has(kind.replace(PAUSED, ''));
 
 const isDoing = (finding: Finding | undefined, doing: 'starting' | 'moving'): boolean =>
   finding?.blocked.blocker.kind === 'underWay' && finding.blocked.blocker.doing === doing;
@@ -148,18 +163,21 @@ export class Reasons {
   /** The longest reason of the first of these machines, told for all that share it. Empty if that was no trouble, such as a boot. */
   sharedBy(vms: readonly VmId[]): string {
     const finding = this.#ranked(vms[0]).at(0);
-    if (!finding || finding.kind === SITE_POWER || !isTrouble(finding.blocked)) return '';
-    return textOf(
-      finding,
-      finding.blocked.vms.filter((vm) => vms.includes(vm)),
-      this.#words(),
-    );
+    if (!finding || isSelfEvident(finding) || !isTrouble(finding.blocked)) return '';
+    const held = finding.blocked.vms.filter((vm) => vms.includes(vm));
+    // The reason stands beside the fault, at whose time nothing could have been started.
+    if (finding.blocked.blocker.kind === 'idle')
+      return `Most of the downtime came later, when ${machinesText(held, this.#words())} only had to be started.`;
+    return textOf(finding, held, this.#words());
   }
 
-  /** What holds most of these machines at the end. */
-  holding(vms: readonly VmId[]): string {
-    const groups = [...Map.groupBy(vms, (vm) => this.#sample.findings.get(vm))];
+  /** The trouble that holds most of these machines at the end. `hasCause`: the fault that took them down is told. */
+  holding(vms: readonly VmId[], hasCause: boolean): string {
+    const groups = [...Map.groupBy(vms, (vm) => this.#sample.findings.get(vm))].filter(
+      ([it]) => it && isTrouble(it.blocked),
+    );
     const [finding, held = []] = groups.sort(([, a], [, b]) => b.length - a.length).at(0) ?? [];
+    if (finding && hasCause && isSelfEvident(finding)) return '';
     if (finding?.kind === SITE_POWER) return 'The datacenter has no power.';
     return finding
       ? explainMachines({ ...finding.blocked, vms: held }, finding.diagnosis, wordsIn(this.#world)).reason

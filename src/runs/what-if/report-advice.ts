@@ -80,10 +80,14 @@ const resultOf = (runs: Pair<Run>, kind: Kind, end: SimMs): Result | null => {
   const lengthOf = ({ from, to }: VmOutage) => (to ?? from) - from;
   const total = both(over, (all) => sumOf(all, lengthOf));
   const saved = { savedVms: down.left.size - down.right.size, savedMs: total.left - total.right };
-  if (saved.savedVms > 0) return { ...saved, measure: 'stayDown', ...both(down, ({ size }) => size) };
+  const failed = runs.left.outages.filter(({ to, planned }) => to === null && !planned).length;
+  // A change that spares one of many has missed the cause.
+  if (saved.savedVms > 0)
+    return 2 * saved.savedVms < failed
+      ? null
+      : { ...saved, measure: 'stayDown', ...both(down, ({ size }) => size) };
   // Beside machines that stay down, a shorter outage of others misses the point.
-  if (!saves(total, over.left.length) || runs.left.outages.some(({ to, planned }) => to === null && !planned))
-    return null;
+  if (!saves(total, over.left.length) || failed > 0) return null;
   const isPlanned = over.left.every(({ planned }) => planned);
   const longest = both(over, (all) =>
     all.filter(({ planned }) => isPlanned || !planned).reduce((most, it) => Math.max(most, lengthOf(it)), 0),

@@ -4,7 +4,9 @@ import type { Warning } from '../../domain/diagnosis/warnings.ts';
 import { capitalized } from '../../domain/diagnosis/wording.ts';
 import type { FaultKind } from '../../domain/faults.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
+import type { Cluster } from '../../domain/records/failover-cluster.ts';
 import type { ActiveFault } from '../../domain/records/management.ts';
+import { listed } from '../../domain/text/listed.ts';
 import { warningsIn } from '../../engine/answers/diagnosis/warnings/warnings.ts';
 import { wordsIn } from '../../engine/answers/diagnosis/words.ts';
 import { nameIn } from '../../engine/checks/names.ts';
@@ -29,7 +31,11 @@ const repeats = (warning: Warning, kind: FaultKind): boolean => {
     case 'array':
       return warning.why === 'off' || warning.why === 'oneController';
     case 'storagePaths':
-      return kind === (warning.up === 0 ? 'hostStorageLoss' : 'storagePathLoss');
+      return (
+        kind === 'nicFailure' ||
+        kind === 'networkDown' ||
+        kind === (warning.up === 0 ? 'hostStorageLoss' : 'storagePathLoss')
+      );
     case 'witnessFailed':
       return kind === 'witnessDiskFail' || kind === 'witnessShareDown';
     case 'lunAccess':
@@ -56,6 +62,13 @@ const weakPointOf = (world: World, outages: readonly VmOutage[]): Remark[] => {
   const root = factOf(world.history, rootOf(world.history, outages[0]));
   const weak = root && WITHOUT_SPARE[faultOf(root)!];
   if (!weak || explanationIn(world)(outages[0]).circumstances.some(faultOf)) return [];
+  if (
+    weak[0] === 'array' &&
+    Object.values(world.arrays).some(
+      ({ id, replication }) => replication && [id, replication.to].includes(root.ids.array!),
+    )
+  )
+    return [];
   const machines = formatQuantity(new Set(outages.map(({ vm }) => vm)).size, 'machine');
   return [
     {
@@ -65,15 +78,26 @@ const weakPointOf = (world: World, outages: readonly VmOutage[]): Remark[] => {
   ];
 };
 
-/** What the loss of another node would do to the cluster of a broken part, if it would not survive that. */
-const nextLoss = (world: World, { ids }: Fact): string => {
-  const cluster = ids.cluster ?? (ids.host && world.hosts[ids.host]?.cluster);
-  const limit = cluster && world.clusters[cluster]?.component && atOnce(toleranceOf(world, cluster))?.limit;
-  if (!limit || limit.hosts.length !== 1) return '';
-  const result = limit.keepsQuorum
-    ? `${formatQuantity(limit.down, 'machine stays', 'machines stay')} down`
-    : 'the cluster stops';
-  return `If ${nameIn(world)(limit.hosts[0])} fails, ${result}.`;
+/** These end within minutes and without help. */
+const PASSING: ReadonlySet<Warning['kind']> = new Set(['booting', 'restarting', 'shuttingDown']);
+
+/** Each costs a play for every node. */
+const MOST_CLUSTERS = 4;
+
+/** A line of its own, because a fault beside it would read as its cause. */
+const nextLoss = (world: World, { id, name, component }: Cluster): Remark[] => {
+  const tolerance = component && atOnce(toleranceOf(world, id));
+  if (tolerance?.limit?.hosts.length !== 1) return [];
+  const { limit, needed, neededByVms } = tolerance;
+  const hosts = needed ?? neededByVms ?? limit.hosts;
+  const isAny = hosts.length > 1 && hosts.length === world.components[component!].members.length;
+  const which = isAny
+    ? `any running node of ${name}`
+    : (hosts.length > 1 ? 'one of ' : '') + listed(hosts.map(nameIn(world)));
+  const machines =
+    hosts.length > 1 ? 'machines stay' : formatQuantity(limit.down, 'machine stays', 'machines stay');
+  const result = needed || !limit.keepsQuorum ? `${isAny ? 'that cluster' : name} stops` : `${machines} down`;
+  return [{ title: `If ${which} fails, ${result}.`, detail: '' }];
 };
 
 /** The worst first. Each fault is told once, and not as the cause of a warning, which can have several. */
@@ -81,19 +105,32 @@ export const unprotectedIn = (world: World, failures: readonly VmOutage[]): Rema
   const [faults, words] = [Object.values(world.faults), wordsIn(world)];
   const byRoot = Map.groupBy(failures, (it) => rootOf(world.history, it));
   const isCalm = failures.every(({ to }) => to !== null);
+  const openRoots = new Set(
+    [...byRoot].flatMap(([root, own]) => (own.some(({ to }) => to === null) ? root : [])),
+  );
+  const weightOf = ({ id }: Fact) =>
+    (byRoot.get(id)?.length ?? 0) + (openRoots.has(id) ? failures.length : 0);
   const open = faults
     .flatMap(({ because }) => factOf(world.history, because) ?? [])
-    .sort((a, b) => (byRoot.get(b.id)?.length ?? 0) - (byRoot.get(a.id)?.length ?? 0))
-    .map((fact, i) => ({
+    .sort((a, b) => weightOf(b) - weightOf(a))
+    .map((fact) => ({
       title: `Not repaired: ${causeOf([fact], words.nameOf)!.text}.`,
-      detail: i === 0 && isCalm ? nextLoss(world, fact) : '',
+      detail: '',
     }));
   const isTold = (warning: Warning) => (it: ActiveFault) =>
     warning.causes.some(({ id }) => id === it.because) && repeats(warning, it.fault.kind);
-  const warnings = warningsIn(world).filter((warning) => !faults.some(isTold(warning)));
+  const warnings = warningsIn(world).filter(
+    (warning) => !PASSING.has(warning.kind) && !faults.some(isTold(warning)),
+  );
+  const clusters = Object.values(world.clusters);
+  const isWhole = ({ component, nodes }: Cluster) =>
+    Number(component !== null && world.components[component].members.length === nodes.length);
   const linesOf = (some: Warning[]) =>
     some
-      .map((it) => warningLine(it, words))
+      .map((it) => ({
+        ...warningLine(it, words),
+        ...(it.kind === 'witnessFailed' && it.isRepaired && { text: 'is repaired, but not yet online' }),
+      }))
       .sort(worstFirst)
       .map(({ name, text, gist, detail }) =>
         gist && detail
@@ -101,12 +138,17 @@ export const unprotectedIn = (world: World, failures: readonly VmOutage[]): Rema
           : { title: `${capitalized(name)} ${text}.`, detail: '' },
       );
   const all = [
-    ...open.slice(0, 1),
-    ...linesOf(warnings.filter(({ kind }) => OF_COPIES.has(kind))),
-    ...open.slice(1),
-    ...Object.values(world.clusters).flatMap(({ name, component }) =>
+    ...clusters.flatMap(({ name, component }) =>
       component === null ? { title: `${name} is not running.`, detail: '' } : [],
     ),
+    ...(isCalm
+      ? clusters
+          .sort((a, b) => isWhole(a) - isWhole(b))
+          .slice(0, MOST_CLUSTERS)
+          .flatMap((it) => nextLoss(world, it))
+      : open.slice(0, 1)),
+    ...linesOf(warnings.filter(({ kind }) => OF_COPIES.has(kind))),
+    ...open,
     ...[...byRoot].flatMap(([root, outages]) =>
       faults.some(({ because }) => because === root) ? [] : weakPointOf(world, outages),
     ),

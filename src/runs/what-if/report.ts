@@ -1,7 +1,11 @@
 /** Runs a history again for a report. The simulation itself drops old events and outages, but a report needs them all. */
+import { serviceDowntime } from '../../engine/answers/recent.ts';
+import { servicesIn } from '../../engine/business/services/defined.ts';
 import { isNeverStarted } from '../../domain/machines/vm-status.ts';
 import type { Fact } from '../../domain/facts.ts';
+import type { DownSpan } from '../../domain/outages/recent.ts';
 import type { MachineDowntime, Report, VmNames } from '../../domain/outages/report.ts';
+import { countedUnder, isUnpriced } from '../../domain/services/counted-under.ts';
 import { SECOND, type SimMs } from '../../domain/units.ts';
 import { allFacts, chainOf, factsSince } from '../../engine/kernel/history.ts';
 import { nameIn } from '../../engine/checks/names.ts';
@@ -13,6 +17,7 @@ import { Reasons } from './reasons.ts';
 import { Replay, type Plan, type Run, type Work } from './replay.ts';
 import { destroyedIn, harmsOf, noteLoss, type Counted, type Loss } from './report-harms.ts';
 import { Names } from './report-names.ts';
+import { outlookFor } from './report-outlook.ts';
 import { unprotectedIn } from './report-warnings.ts';
 import { joinedLoss, losesAnything, lossText } from '../../domain/replication/loss.ts';
 import { atOnce } from '../../domain/slices.ts';
@@ -24,6 +29,9 @@ import type { World } from '../../engine/kernel/world.ts';
 const LONGEST_EXPLAINED = 16;
 /** Planned downtime up to this length is the pause of a live migration, which users do not notice. */
 const LONGEST_PAUSE_MS = 2 * SECOND;
+
+/** Long outages that differ by less than this are told as one. */
+const ALIKE_MS = 10 * SECOND;
 
 type Watched = Run & { facts: Fact[]; losses: Loss[]; reasons: Reasons };
 
@@ -83,7 +91,11 @@ const machinesOf = ({ world, reasons, losses }: Watched, outages: readonly Count
 const longestOf = (world: World, outages: readonly Counted[]): Report['longestOutage'] => {
   if (outages.length === 0) return null;
   const [{ from, to, ms, planned }] = outages;
-  const names = outages.filter((it) => it.from === from && it.to === to).map(({ vm }) => nameIn(world)(vm));
+  const isAlike = (it: Counted) =>
+    (it.to === null) === (to === null) &&
+    Math.abs(it.from - from) < ALIKE_MS &&
+    ms - it.ms < Math.min(ALIKE_MS, ms / 50 + 1);
+  const names = outages.filter(isAlike).map(({ vm }) => nameIn(world)(vm));
   return { names, from, ms, planned, isOpen: to === null };
 };
 
@@ -98,6 +110,19 @@ const reasonFor = (
   return isAll ? reasons.sharedBy(outages.map(({ vm }) => vm)) : '';
 };
 
+const unpricedIn = (world: World): string[] => {
+  const all = servicesIn(world);
+  const names = new Set(
+    all.flatMap((it) => (isUnpriced({ ...it, countedUnder: countedUnder(it, all) }) ? it.name : [])),
+  );
+  if (names.size === 0) return [];
+  const isNoticed = ({ kind, from, to }: DownSpan) =>
+    kind !== 'degraded' && (to ?? Infinity) - from > LONGEST_PAUSE_MS;
+  return atOnce(serviceDowntime(world)).flatMap(({ of, spans }) =>
+    names.has(of) && spans.some(isNoticed) ? of : [],
+  );
+};
+
 export function* report(history: History, names: VmNames = {}): Work<Report> {
   const { scenario, at: to } = history;
   const plans = plansOf(history);
@@ -110,6 +135,7 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
   const noticed = outages.filter((it) => !it.planned || it.to === null || it.ms > LONGEST_PAUSE_MS);
   const harms = harmsOf(world, failures, losses);
   const machines = machinesOf(run, outages);
+  const down = outages.flatMap(({ vm, to: end }) => (end === null ? vm : []));
   const worst = harms.find((it) => it.outages.length > 0)?.outages ?? noticed;
   return {
     name: scenario.name,
@@ -121,7 +147,9 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
       machines.filter(({ vm }) => !Object.hasOwn(world.vms, vm)).length,
     harms: harms.map((harm) => ({ ...harm, outages: undefined })),
     longestOutage: longestOf(world, noticed),
-    blocker: reasons.holding(failures.flatMap((it) => (it.to === null ? it.vm : []))),
+    blocker: reasons.holding(down, harms.length > 0),
+    ...outlookFor(world, down),
+    unpriced: unpricedIn(world),
     reason: reasonFor(harms.at(0)?.outages ?? [], machines, reasons),
     stopped: outages.flatMap((it) => (it.planned && it.to === null ? nameIn(world)(it.vm) : [])),
     frozen: [...frozenIn(world)].map(nameIn(world)),

@@ -53,10 +53,15 @@ const KEY = [
   ['Planned', 'planned', 1],
 ] as const;
 
-export function ChronicleKey() {
+/** It lists only what is drawn. */
+export function ChronicleKey({ lanes }: Pick<Chronicle, 'lanes'>) {
+  const bars = lanes.flatMap((lane) => lane.bars);
+  const drawn = KEY.filter(([, kind, share]) =>
+    bars.some((it) => it.kind === kind && (kind !== 'failure' || it.share < 1 === share < 1)),
+  );
   return (
     <p className="chronicle-key">
-      {KEY.map(([label, kind, share]) => (
+      {drawn.map(([label, kind, share]) => (
         <span key={label}>
           <svg aria-hidden="true" width="18" height="16">
             <Shape from={5} to={95} kind={kind} share={share} />

@@ -2,6 +2,7 @@
  * No warning that an action causes is missing from its dialog, and none is made up. Two full copies run side by side, one
  * with the action, and both are diagnosed from scratch at every instant.
  */
+import { judged, skipped } from '../counts.ts';
 import { warningLine } from '../../../domain/diagnosis/warning-text.ts';
 import { objectOf, type Warning } from '../../../domain/diagnosis/warnings.ts';
 import type { Warned } from '../../../domain/forecast.ts';
@@ -179,7 +180,7 @@ export const untrueDialogWarnings = (given: Engine, dice: Dice): string[] => {
   for (let tries = 0; tries < TRIES; tries += 1) {
     const dialog = dice.pick(openers)(engine, dice);
     const untrue = dialog && comparedWarnings(engine, dialog);
-    if (untrue) return untrue;
+    if (untrue) return judged(dialog.isOfJob ? 'a job' : 'a form', untrue);
   }
-  return [];
+  return skipped('no action was accepted');
 };

@@ -37,6 +37,7 @@ const EFFECTS: [Partial<State>, FactName[]][] = [
       'vmReset',
       'vmRestored',
       'vmResumed',
+      'formerPrimaryContinues',
       'vmotionCompleted',
       'liveMigrationCompleted',
       'liveRestored',

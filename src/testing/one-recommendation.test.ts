@@ -7,7 +7,6 @@ import { acceptedRisks } from '../domain/targets/remaining.ts';
 import { rowOf } from '../domain/targets/table.ts';
 import { PRESET_NAMES, PRESETS, type Targets } from '../domain/targets/targets.ts';
 import { targetPageOf } from '../domain/weak-points/page/target-page.ts';
-import { createEngine } from '../engine/engine.ts';
 import { layoutOf } from '../features/report/decision/layout.ts';
 import { tableIn } from '../runs/designs/table.ts';
 import { doesItPay } from '../runs/story/does-it-pay.ts';
@@ -67,7 +66,7 @@ it('given that the loss of the site is accepted, then the paper names its harm, 
 it('given any new design, then its picture has its sites, its hosts and each machine once', () => {
   for (const { source, hosts, shape } of table.designs) {
     if (source.kind !== 'new') continue;
-    const { places } = layoutOf(createEngine(source.scenario).world);
+    const { places } = layoutOf({ saved: savedAtStart(source.scenario) });
     const boxes = places.flatMap((place) => place.boxes);
     const machines = boxes.reduce((sum, { squares, isSpare }) => sum + (isSpare ? 0 : squares), 0);
     expect([places.length, boxes.length, machines]).toEqual([

@@ -10,6 +10,7 @@ import { assumedIn, conditionsOf } from '../../../domain/targets/assumed.ts';
 import { targetText } from '../../../domain/targets/cell-text.ts';
 import type { Recommendation } from '../../../domain/targets/recommend.ts';
 import { verdictOf, type Verdict } from '../../../domain/targets/text.ts';
+import { sumOf } from '../../../format/numbers.ts';
 import { DesignTable } from '../../../widgets/design-table/design-table.tsx';
 import { Page } from './page.tsx';
 
@@ -77,6 +78,25 @@ function Assumptions({ decision, money, designs }: ComparisonProps) {
   );
 }
 
+/** More would not leave the assumptions their room. Prices in Cost has all of them. */
+const MOST_CLUSTERS = 6;
+
+function ByCluster({ decision: { recommended, currency } }: ComparisonProps) {
+  const split = recommended?.bill.byCluster;
+  if (!split) return null;
+  const named = split.clusters.toSorted((a, b) => b.total - a.total).slice(0, MOST_CLUSTERS);
+  const rest = {
+    name: named.length < split.clusters.length ? 'other clusters and shared parts' : 'shared parts',
+    total: recommended.bill.total - sumOf(named, ({ total }) => total),
+  };
+  const parts = [...named, rest].map(({ name, total }) => `${name} ${amountText(total, currency)}`);
+  return (
+    <p>
+      <b>The recommended price by cluster:</b> {parts.join('; ')}.
+    </p>
+  );
+}
+
 export function ComparisonPage(props: ComparisonProps) {
   const { decision } = props;
   return (
@@ -85,6 +105,7 @@ export function ComparisonPage(props: ComparisonProps) {
       <div className="decision-designs" role="group" aria-label="Table of the designs" tabIndex={0}>
         <DesignTable decision={decision} />
       </div>
+      <ByCluster {...props} />
       <Assumptions {...props} />
     </Page>
   );

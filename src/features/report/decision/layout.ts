@@ -2,9 +2,10 @@
 import { isNeverStarted } from '../../../domain/machines/vm-status.ts';
 import type { Entities } from '../../../domain/records.ts';
 import { isLocalDisks } from '../../../domain/storage/local-disks.ts';
+import type { WeakPointsJob } from '../../../domain/weak-points/analysis.ts';
 import { formatQuantity } from '../../../format/format.ts';
 
-export type Records = { [K in keyof Entities]: Record<string, Entities[K]> };
+type Records = { [K in keyof Entities]: Entities[K][] };
 
 /** One host, or several that share a box. `isSpare`: its squares are copies. */
 export type Box = { title: string; caption: string; squares: number; isSpare: boolean };
@@ -28,7 +29,7 @@ const MOST_BOXES = 4;
 
 const boxOf = ({ vms }: Records, hosts: readonly Host[], number: number): Box => {
   const isHere = (host?: string) => hosts.some(({ id }) => id === host);
-  const used = Object.values(vms).filter((vm) => !isNeverStarted(vm));
+  const used = vms.filter((vm) => !isNeverStarted(vm));
   const machines = used.filter(({ lastHost }) => isHere(lastHost)).length;
   const copies = used.filter(({ replica }) => isHere(replica?.host)).length;
   const noun = hosts.every(({ cluster }) => cluster) ? 'Node' : 'Host';
@@ -44,12 +45,14 @@ const boxOf = ({ vms }: Records, hosts: readonly Host[], number: number): Box =>
 const switchesOf = ({ nics }: Host): number =>
   new Set(nics.flatMap(({ purpose, network }) => (purpose === 'guest' && network) || [])).size;
 
-export const layoutOf = (records: Records): Layout => {
-  const all = Object.values(records.hosts);
+export const layoutOf = ({ saved }: WeakPointsJob): Layout => {
+  // The contract describes the state of a saved datacenter only as an object.
+  const { records } = saved.state as unknown as { records: Records };
+  const all = records.hosts;
   const sites = [...Map.groupBy(all, ({ site }) => site)];
   const places = sites.map(([site, hosts], i): Place => {
     const isHere = (it: Pick<Host, 'site'>) => (it.site ?? sites[0][0]) === site;
-    const shared = Object.values(records.arrays).filter((it) => isHere(it) && !isLocalDisks(it));
+    const shared = records.arrays.filter((it) => isHere(it) && !isLocalDisks(it));
     const arrays = shared.filter(({ pool }) => !pool).length;
     const hasPool = arrays < shared.length;
     const groups = all.length <= MOST_BOXES ? hosts.map((host) => [host]) : [hosts];
@@ -60,11 +63,10 @@ export const layoutOf = (records: Records): Layout => {
       boxes: groups.map((group) => boxOf(records, group, all.indexOf(group[0]) + 1)),
       storage: storage.filter(Boolean).join(', ') || null,
       hasDrives: hasPool || arrays === 0,
-      directories: Object.values(records.servers).filter(
-        (it) => isHere(it) && !it.vm && it.roles.includes('directory'),
-      ).length,
+      directories: records.servers.filter((it) => isHere(it) && !it.vm && it.roles.includes('directory'))
+        .length,
     };
   });
-  const models = Object.values(records.clusters).map(({ quorumModel }) => quorumModel);
+  const models = records.clusters.map(({ quorumModel }) => quorumModel);
   return { places, hasOutsideWitness: models.includes('NFSM') || models.includes('NCM') };
 };

@@ -10,7 +10,7 @@ import { EmptyState } from '../../../ui/controls/empty-state.tsx';
 import { ProgressBar } from '../../../ui/controls/progress-bar.tsx';
 import { ComparisonPage } from './comparison-page.tsx';
 import { DecisionPage } from './decision-page.tsx';
-import { layoutOf, type Records } from './layout.ts';
+import { layoutOf } from './layout.ts';
 import { Picture } from './picture.tsx';
 import './paper.css';
 
@@ -25,8 +25,7 @@ const useLayout = ({ designs: { decision, job }, jobOf }: PaperProps) => {
   const design = decision?.recommended?.design;
   return useQuery({
     queryKey: [useClient().scope, 'layout', job?.saved.actions.length, design?.id],
-    // The contract describes the state of a saved datacenter only as an object.
-    queryFn: async () => layoutOf((await jobOf(job!, design!.source)).saved.state as unknown as Records),
+    queryFn: async () => layoutOf(await jobOf(job!, design!.source)),
     enabled: design !== undefined,
     staleTime: 'static',
     gcTime: 0,

@@ -51,7 +51,7 @@ test('given an outage, then its cost is the same everywhere, and targets lead to
     await page.getByLabel('Downtime allowed for patching').focus();
     for (const key of ['Tab', 'ArrowUp', 'ArrowUp', 'ArrowUp', 'Enter']) await page.keyboard.press(key);
     const dialog = page.getByRole('dialog');
-    await expect(dialog).toContainText(/down for up to about 9/);
+    await expect(dialog).toContainText(/down for about 9/);
     await dialog.getByRole('button', { name: 'Go to the end' }).click();
     await dialog.getByRole('button', { name: 'Change the assumed times' }).click();
     await page.getByLabel('Server failure, minutes to repair').fill('1200');

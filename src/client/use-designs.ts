@@ -18,7 +18,7 @@ import { useAnswer } from './use-current.ts';
 
 type Asker = { transporter: Transporter; view: View };
 
-const askJob = async ({ transporter, view }: Asker, signal: AbortSignal): Promise<WeakPointsJob> => {
+export const askJob = async ({ transporter, view }: Asker, signal: AbortSignal): Promise<WeakPointsJob> => {
   const saved = await call(transporter, 'savedDatacenter', { query: { state: 'with' }, view, signal });
   // The contract describes a saved datacenter only as an object.
   return { saved: saved as WeakPointsJob['saved'] };

@@ -2,9 +2,10 @@
 import type { ShownFailure } from '../../features/cost/cell-dialog.tsx';
 import { CostView } from '../../features/cost/cost-view.tsx';
 import type { OpenDesign } from '../../features/cost/verdict.tsx';
+import type { PlayAverages } from '../../features/cost/with-averages.tsx';
 import { YearsAhead } from '../../features/years/years-ahead.tsx';
 import { planCost } from '../../runs/cost/start.ts';
-import { playDesigns } from '../../runs/designs/start.ts';
+import { jobOfDesign, playDesigns } from '../../runs/designs/start.ts';
 import { playYears } from '../../runs/years/start.ts';
 import { later, loadLater } from '../../ui/loading/later.tsx';
 import { DialogPart } from '../../ui/loading/part.tsx';
@@ -20,6 +21,9 @@ loadLater(async () => playDesigns.prepare());
 const DesignFailure = later(async () => (await import('./design-failure.tsx')).DesignFailure);
 
 const years = <YearsAhead play={playYears} />;
+
+const playAverages: PlayAverages = async (job, source, watch) =>
+  planCost((source ? await jobOfDesign(job, source) : job).saved.state, watch);
 
 const drawFailure = (shown: ShownFailure) => (
   <DialogPart title="The failure" onClose={shown.onClose}>
@@ -40,5 +44,5 @@ export function Cost({ files, ...props }: CostProps) {
     mine.keepOpen();
     return opened;
   };
-  return <CostView {...props} {...{ playDesigns, planCost, years, drawFailure, openDesign }} />;
+  return <CostView {...props} {...{ playDesigns, playAverages, years, drawFailure, openDesign }} />;
 }

@@ -2,19 +2,14 @@
 import { amountText, roughText } from '../../domain/money/amount-text.ts';
 import { workingHourText } from '../../domain/money/hour-text.ts';
 import { minutesText, type PlanText } from '../../domain/money/plan-text.ts';
-import { breakEvenBetween, designIn, type CostPlan, type DesignCost } from '../../domain/money/plan.ts';
+import { breakEvenBetween, type CostPlan, type DesignCost } from '../../domain/money/plan.ts';
+import type { Candidate } from '../../domain/targets/table.ts';
 import { sumOf } from '../../format/numbers.ts';
 import { FigureTable } from './figure-table.tsx';
+import { withHour, type Compared } from './compared.ts';
+import { WithAverages, type PlayAverages } from './with-averages.tsx';
 
 type Pair = [cluster: DesignCost, without: DesignCost];
-
-/** The open datacenter is always one of the two. */
-const pairIn = (plan: CostPlan): Pair => {
-  const [open] = plan.designs;
-  return open.hasCluster
-    ? [open, designIn(plan, 'host')]
-    : [designIn(plan, plan.breakEvens[0].cluster), open];
-};
 
 const ofDisasters = ({ failures }: DesignCost): number =>
   Math.round(
@@ -24,7 +19,7 @@ const ofDisasters = ({ failures }: DesignCost): number =>
 const breakEvenText = (pair: Pair, plan: CostPlan): string => {
   const { extraPerYear, avoidedHours, keptCustomers, perWorkingHour } = breakEvenBetween(...pair, plan);
   const amount = (value: number) => roughText(Math.abs(value), plan.currency);
-  const price = `Bought new, the cluster costs ${amount(extraPerYear)} a year ${extraPerYear < 0 ? 'less' : 'more'}`;
+  const price = `The cluster costs ${amount(extraPerYear)} a year ${extraPerYear < 0 ? 'less' : 'more'}`;
   if (perWorkingHour === null)
     return `${price}, and avoids no downtime in the average year. There is no break-even.`;
   const customers =
@@ -38,22 +33,58 @@ const breakEvenText = (pair: Pair, plan: CostPlan): string => {
   return `${price}, and avoids losses that equal ${Number(avoidedHours.toPrecision(3))} working hours.${customers} ${even}.`;
 };
 
-export function Averages({ plan }: { plan: CostPlan & PlanText }) {
-  const pair = pairIn(plan);
+function Balance({ pair, plan }: { pair: Pair; plan: CostPlan & PlanText }) {
   const amount = (value: number) => amountText(value, plan.currency);
   const row = (label: string, textOf: (design: DesignCost) => string) => ({ label, cells: pair.map(textOf) });
   const rows = [
+    row('Price, bought new', ({ price }) => amount(price / plan.years)),
     row('Unplanned downtime per virtual machine', ({ downtimeMs }) => minutesText(downtimeMs)),
     row('Downtime for patching', ({ restartsMs }) => minutesText(restartsMs)),
-    row('Loss from ordinary failures', (design) => amount(design.meanYear - ofDisasters(design))),
-    row('Loss from rare disasters', (design) => amount(ofDisasters(design))),
-    row('Loss from patching', ({ restarts }) => amount(restarts / plan.years)),
+    ...(plan.workingHour > 0
+      ? [
+          row('Loss from ordinary failures', (design) => amount(design.meanYear - ofDisasters(design))),
+          row('Loss from rare disasters', (design) => amount(ofDisasters(design))),
+          row('Loss from patching', ({ restarts }) => amount(restarts / plan.years)),
+        ]
+      : []),
   ];
   return (
     <>
       <FigureTable title="In the average year" heads={pair.map(({ name }) => name)} rows={rows} />
       <p>{breakEvenText(pair, plan)}</p>
-      <p className="cost-assumed">{workingHourText(plan)}</p>
+      <p className="cost-assumed">
+        {plan.workingHour > 0
+          ? workingHourText(plan)
+          : 'No service has a cost, so all downtime counts as office work.'}
+      </p>
     </>
+  );
+}
+
+const asInTable = ({ name, bills }: Candidate, { designs: [own] }: CostPlan): DesignCost => ({
+  ...own,
+  name,
+  price: bills.bought.total,
+});
+
+/** Compares the open datacenter with the cheapest new design that has a cluster if it has none, and the other way round. */
+export function Averages({ run: { decision, money }, play }: { run: Compared; play: PlayAverages }) {
+  const open = decision.yours.design;
+  const other = decision.all
+    .map(({ design }) => design)
+    .filter(({ source, hasCluster }) => source.kind === 'new' && hasCluster !== open.hasCluster)
+    .toSorted((a, b) => a.bills.bought.total - b.bills.bought.total)
+    .at(0);
+  if (other?.source.kind !== 'new') return <p>No design could be built to compare this datacenter with.</p>;
+  const source = { ...other.source, scenario: withHour(other.source.scenario, money) };
+  const pairOf = (own: DesignCost, its: DesignCost): Pair => (open.hasCluster ? [own, its] : [its, own]);
+  return (
+    <WithAverages play={play}>
+      {(plan) => (
+        <WithAverages play={play} source={source}>
+          {(its) => <Balance pair={pairOf(asInTable(open, plan), asInTable(other, its))} plan={plan} />}
+        </WithAverages>
+      )}
+    </WithAverages>
   );
 }

@@ -35,7 +35,7 @@ const resultText = (outcome: Outcome): string => {
   if (outcome.overload)
     return `the virtual machines restart, but overload the processors for ${downtimeText(outcome, 'about ')}${cause}`;
   if (downtimeMs === 0) return `no virtual machine goes down${cause}`;
-  return `${formatQuantity(machines, 'virtual machine')} down for up to ${downtimeText(outcome, 'about ')}${cause}`;
+  return `${formatQuantity(machines, 'virtual machine')} down for ${outcome.assumed.length > 0 ? 'about' : 'up to'} ${timeText(downtimeMs)}${cause}`;
 };
 
 export function CellDialog({ job, money, column, outcome, draw, onAssumptions, onClose }: CellDialogProps) {
@@ -47,7 +47,7 @@ export function CellDialog({ job, money, column, outcome, draw, onAssumptions, o
       </strong>
       {lostWorkMs > 0 && ` Up to ${timeText(lostWorkMs)} of saved work is lost.`}
       {assumed.map((name) => ` ${FIGURES[name].label}: ${formatCount(money[name])}.`)}{' '}
-      {assumed.length > 0 && <LinkButton onClick={onAssumptions}>Change the assumed times</LinkButton>}
+      {assumed.length > 0 && <LinkButton onClick={onAssumptions}>Change the assumed times.</LinkButton>}
     </>
   );
   if (shown) return draw({ ...shown, job, design: column.design, result, onClose });

@@ -1,7 +1,7 @@
 import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import { afterEach, expect, it, vi } from 'vitest';
 import { planCost } from '../../runs/cost/start.ts';
-import { playDesigns } from '../../runs/designs/start.ts';
+import { jobOfDesign, playDesigns } from '../../runs/designs/start.ts';
 import { openConsole } from '../faults/testing/console.tsx';
 import { CostView } from './cost-view.tsx';
 
@@ -14,7 +14,9 @@ const opened = async () => {
   console.render(
     <CostView
       playDesigns={play}
-      planCost={planCost}
+      playAverages={async (job, source, watch) =>
+        planCost((source ? await jobOfDesign(job, source) : job).saved.state, watch)
+      }
       years={null}
       drawFailure={nothing}
       openDesign={() => Promise.resolve()}
@@ -89,7 +91,7 @@ it('given a recommendation, when a target, the ownership and the cost of an hour
   expect(play).toHaveBeenCalledOnce();
 });
 
-it('given the fold Averages, then its break-even follows from the price and the hours in the same sentence', async () => {
+it('given the fold Averages, then its break-even follows from the prices of the table and the hours that it names', async () => {
   await opened();
   fireEvent.click(screen.getByText('Averages'));
   const { textContent } = await screen.findByText(/Break-even:/);
@@ -97,5 +99,9 @@ it('given the fold Averages, then its break-even follows from the price and the 
     .replaceAll(',', '')
     .match(/\d[\d.]*/g)!
     .map(Number);
+  const [host, , , yours] = Array.from(document.querySelectorAll('.design-price > b'), (it) =>
+    Number(it.textContent.replaceAll(/\D/g, '')),
+  );
+  expect((yours - host) / 3 / extra).toBeCloseTo(1, 1);
   expect(extra / hours / even).toBeCloseTo(1, 1);
 });

@@ -2,7 +2,6 @@
 import { useState, type ReactNode } from 'react';
 import { useDesigns } from '../../client/use-designs.ts';
 import type { FigureName } from '../../domain/money/money.ts';
-import type { PlanCost } from '../../domain/money/planning.ts';
 import type { PlayDesigns } from '../../domain/targets/table.ts';
 import { useReadOnly } from '../../store/rows.ts';
 import { Button } from '../../ui/controls/button.tsx';
@@ -24,11 +23,11 @@ import { OutageLine } from './outage-line.tsx';
 import { Bills, Platforms } from './prices.tsx';
 import { AlreadyOwned, Presets, TargetSelect } from './target-controls.tsx';
 import { Verdict, type OpenDesign } from './verdict.tsx';
-import { WithAverages } from './with-averages.tsx';
+import { WithAverages, type PlayAverages } from './with-averages.tsx';
 import './cost.css';
 
 type Joins = {
-  planCost: PlanCost;
+  playAverages: PlayAverages;
   years: ReactNode;
   drawFailure: (shown: ShownFailure) => ReactNode;
   openDesign: OpenDesign;
@@ -42,7 +41,7 @@ const fold = (title: string, content: ReactNode): Fold => ({
   content: <div className="cost-details">{content}</div>,
 });
 
-const foldsOf = ({ run, planCost, years, changeAll }: SheetProps): Fold[] => {
+const foldsOf = ({ run, playAverages, years, changeAll }: SheetProps): Fold[] => {
   const { decision, money } = run;
   const quotes: FigureName[] = decision.columns[0].key === 'stay' ? ['renewalQuote', 'quote'] : ['quote'];
   const allFigures = (
@@ -56,10 +55,14 @@ const foldsOf = ({ run, planCost, years, changeAll }: SheetProps): Fold[] => {
     fold(
       'Prices',
       <>
-        <FigureInputs title="Your terms" names={[...quotes, 'termYears']} money={money} />
+        <FigureInputs
+          title={`For ${decision.yours.design.phrase}; the other designs get the same terms`}
+          names={[...quotes, 'termYears']}
+          money={money}
+        />
         <Bills decision={decision} />
         {allFigures}
-        <WithAverages planCost={planCost}>{(plan) => <Platforms plan={plan} />}</WithAverages>
+        <WithAverages play={playAverages}>{(plan) => <Platforms plan={plan} />}</WithAverages>
       </>,
     ),
     fold(
@@ -74,7 +77,7 @@ const foldsOf = ({ run, planCost, years, changeAll }: SheetProps): Fold[] => {
       <>
         <p>Averages rest on estimated failure rates, so they play no part in the recommendation.</p>
         <div className="cost-details cost-averages">
-          <WithAverages planCost={planCost}>{(plan) => <Averages plan={plan} />}</WithAverages>
+          <Averages run={run} play={playAverages} />
         </div>
         <h4>Years ahead</h4>
         {years}
@@ -93,7 +96,7 @@ const controlsOf = (
   caption: ({ key, caption }) =>
     (key === 'yours' || key === 'sameHosts') && (
       <>
-        {key === 'sameHosts' && caption}
+        {(key === 'sameHosts' || decision.alreadyOwned) && caption}
         <AlreadyOwned isOwned={decision.alreadyOwned} />
       </>
     ),
@@ -116,6 +119,7 @@ function Sheet(props: SheetProps) {
     <>
       <Verdict run={run} openDesign={openDesign} onQuote={() => setOpenFold('Prices')} />
       <Folds folds={foldsOf(props)} state={[openFold, setOpenFold]}>
+        {!run.decision.targets && <Presets targets={null} />}
         <div className="cost-designs">
           <Designs decision={run.decision} controls={controlsOf(run, setCell)} />
         </div>

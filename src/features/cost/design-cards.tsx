@@ -44,16 +44,17 @@ export function DesignCards(props: CardsProps) {
   return (
     <div className="cost-cards">
       {first && <Card column={first} {...props} />}
-      <div className="design-corner">
-        {targets && <b>{controls.title}</b>}
-        {controls.presets}
-        {targets &&
-          TARGET_NAMES.map((name) => (
+      {targets && (
+        <div className="design-corner">
+          <b>{controls.title}</b>
+          {controls.presets}
+          {TARGET_NAMES.map((name) => (
             <div key={name} className="design-target">
               {TARGET_LABELS[name]} {controls.target(name)}
             </div>
           ))}
-      </div>
+        </div>
+      )}
       {columns.map((column) => column !== first && <Card key={column.key} column={column} {...props} />)}
     </div>
   );

@@ -1,7 +1,8 @@
 /** The field of a figure: its unit, its text, and what is typed into it. */
 import { FIGURES } from '../../domain/money/figures.ts';
 import type { FigureName } from '../../domain/money/money.ts';
-import { isOptional } from '../../domain/money/origins.ts';
+import { isOptional, originOf } from '../../domain/money/origins.ts';
+import { RATE_NAMES, RATES } from '../../domain/money/rates.ts';
 import { figureText, readAmount, type Typed } from '../../domain/money/typed-amount.ts';
 
 export const unitOf = (name: FigureName, currency: string): string | undefined => {
@@ -14,3 +15,9 @@ export const fieldText = (name: FigureName, value: number): string =>
 
 export const readField = (name: FigureName, text: string, currency: string): Typed =>
   text.trim() === '' && isOptional(name) ? { value: 0 } : readAmount(text, FIGURES[name], currency);
+
+/** Where a figure comes from. For the default rate of a failure, that is the basis of our estimate. */
+export const hintOf: typeof originOf = (name, value, ...defaults) => {
+  const rate = RATE_NAMES.find((one) => name === `${one}PerYear` && value === RATES[one].perYear);
+  return rate ? `Our estimate. ${RATES[rate].basis}` : originOf(name, value, ...defaults);
+};

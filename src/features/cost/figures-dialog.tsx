@@ -5,13 +5,12 @@ import { orderInTurn } from '../../client/in-turn.ts';
 import { useOrder } from '../../client/order.tsx';
 import { FIGURE_GROUPS, FIGURES, figuresOf } from '../../domain/money/figures.ts';
 import type { EnteredMoney, Money, VmAmount } from '../../domain/money/money.ts';
-import { originOf } from '../../domain/money/origins.ts';
 import type { Typed } from '../../domain/money/typed-amount.ts';
 import { AmountField, focusProblem } from '../../widgets/amount-field.tsx';
 import { useAll } from '../../store/hooks.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import { Dialog } from '../../ui/layout/dialog.tsx';
-import { unitOf } from './figure-field.ts';
+import { unitOf, hintOf } from './figure-field.ts';
 import { readDraft, type Draft, type Field } from './figures-draft.ts';
 import './cost.css';
 
@@ -126,7 +125,7 @@ function FiguresForm({ money, basis, amounts, onClose, onUsed = onClose }: FormP
                   hint={
                     name === 'exchangeRate'
                       ? 'Converts the default amounts, but not your own'
-                      : originOf(name, 'value' in read ? read.value : undefined, basis, exchangeRate)
+                      : hintOf(name, 'value' in read ? read.value : undefined, basis, exchangeRate)
                   }
                   {...field(name, text, problemOf(read))}
                 />

@@ -14,6 +14,7 @@ function Outage({ decision, workingHour }: Compared) {
     worstOutage(column, workingHour),
     recommended ? '' : ` with ${column.design.phrase}`,
   ];
+  if (workingHour === 0) return 'what would an outage cost you? Enter your figure.';
   if (!worst) return `no outage is known${whose}.`;
   return (
     <>
@@ -21,8 +22,8 @@ function Outage({ decision, workingHour }: Compared) {
       <b>
         {worst.outcome.assumed.length > 0 && '~'}
         {roughText(worst.cost, currency)}
-      </b>
-      {whose}.
+      </b>{' '}
+      in downtime{whose}.
     </>
   );
 }
@@ -37,9 +38,10 @@ export function OutageLine(run: Compared) {
           name="costOfWorkingHour"
           money={money}
           isInSentence
-          placeholder={formatCount(workingHour)}
+          placeholder={workingHour > 0 ? formatCount(workingHour) : undefined}
         />{' '}
-        a working hour{hourFrom !== 'entered' && ` (${WHOSE_HOUR.assumed})`}, <Outage {...run} />
+        a working hour{hourFrom !== 'entered' && workingHour > 0 && ` (${WHOSE_HOUR.assumed})`},{' '}
+        <Outage {...run} />
       </div>
       <small className="cost-assumed">{decision.isRepaired && 'With all faults repaired. '}~ assumed</small>
     </div>

@@ -1,4 +1,5 @@
 /** The fold Prices: what each column costs now and in each year, and the licenses on other platforms. */
+import { useAnswer } from '../../client/use-current.ts';
 import { amountText } from '../../domain/money/amount-text.ts';
 import { termText } from '../../domain/money/plan-text.ts';
 import type { CostPlan } from '../../domain/money/plan.ts';
@@ -10,8 +11,8 @@ import { FigureTable, type FigureRow } from './figure-table.tsx';
 
 const LINES: Record<BillLine['key'], string> = {
   hosts: 'Hosts',
-  storage: 'Storage',
-  network: 'Network',
+  storage: 'Shared storage',
+  network: 'Network and domain controllers',
   licenses: 'Licenses',
   setup: 'Setup and migration',
   subscription: 'Subscriptions',
@@ -21,6 +22,7 @@ const LINES: Record<BillLine['key'], string> = {
 
 export function Bills({ decision }: { decision: Recommendation }) {
   const { columns, currency } = decision;
+  const year = useAnswer('enteredMoney').data?.basis.priceYear;
   const row = (label: string, amountOf: (bill: Bill) => number, isSum = true): FigureRow => ({
     label,
     isSum,
@@ -33,14 +35,28 @@ export function Bills({ decision }: { decision: Recommendation }) {
         ? row(when === 'now' ? label : `${label}, a year`, amountOf, false)
         : [];
     });
+  const clusters = columns[0].bill.byCluster?.clusters ?? [];
+  const byCluster = [
+    ...clusters.map(({ name }, i) =>
+      row(`Of that, ${name}`, (bill) => bill.byCluster!.clusters[i].total, false),
+    ),
+    ...(clusters.length > 0 ? [row('Of that, shared', (bill) => bill.byCluster!.shared, false)] : []),
+  ];
   const rows = [
     ...parts('now'),
     row('Due now', ({ now }) => now),
     ...parts('perYear'),
     row('Each year', ({ perYear }) => perYear),
     row(priceLabel(decision), ({ total }) => total),
+    ...byCluster,
   ];
-  return <FigureTable title="Parts of the price" heads={columns.map(({ name }) => name)} rows={rows} />;
+  return (
+    <FigureTable
+      title={year ? `Prices of ${year}` : 'Prices'}
+      heads={columns.map(({ name }) => name)}
+      rows={rows}
+    />
+  );
 }
 
 /** Only the prices of 2025 have other platforms. */

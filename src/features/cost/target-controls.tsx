@@ -14,7 +14,7 @@ import {
 } from '../../domain/targets/targets.ts';
 import { useReadOnly } from '../../store/rows.ts';
 
-/** Shows a choice before the datacenter has it, so that the next arrow key continues from there. */
+/** Shows a choice before the datacenter has it, so that the next arrow key continues from there. Another control may overrule it. */
 const useChosen = <T,>(present: T, changeOf: (value: T) => TargetsChange) => {
   const [order, readOnly] = [useOrder(), useReadOnly()];
   const [sent, setSent] = useState<{ value: T } | null>(null);
@@ -26,7 +26,7 @@ const useChosen = <T,>(present: T, changeOf: (value: T) => TargetsChange) => {
   return [
     sent ? sent.value : present,
     choose,
-    { disabled: readOnly !== undefined, title: readOnly },
+    { disabled: readOnly !== undefined, title: readOnly, onBlur: () => setSent(null) },
   ] as const;
 };
 

@@ -9,29 +9,19 @@ import { Button } from '../../ui/controls/button.tsx';
 import { LinkButton } from '../../ui/controls/link-button.tsx';
 import { useNotify } from '../../ui/layout/notices.tsx';
 import { PlanHeadline } from '../../widgets/plan-page/plan-page.tsx';
-import type { Compared } from './compared.ts';
+import { withHour, type Compared } from './compared.ts';
 
 type OtherDesign = Exclude<Source, { kind: 'open' }>;
 
 /** Rejects with the reason if nothing was opened. */
 export type OpenDesign = (source: OtherDesign) => Promise<unknown>;
 
-/** Targets and the cost of an hour may have changed since the design was built. */
-const withWishes = (scenario: Scenario, { decision, targetsAssumed, money }: Compared): Scenario => {
-  const { costOfHour: _average, costOfWorkingHour: _working, ...figures } = scenario.money ?? {};
-  const { costOfHour, costOfWorkingHour } = money;
-  return {
-    ...scenario,
-    money: {
-      ...figures,
-      ...(costOfHour > 0 && { costOfHour }),
-      ...(costOfWorkingHour > 0 && { costOfWorkingHour }),
-    },
-    targets: decision.targets!,
-    targetsAssumed,
-    alreadyOwned: false,
-  };
-};
+const withWishes = (scenario: Scenario, { decision, targetsAssumed, money }: Compared): Scenario => ({
+  ...withHour(scenario, money),
+  targets: decision.targets!,
+  targetsAssumed,
+  alreadyOwned: false,
+});
 
 type VerdictProps = { run: Compared; openDesign: OpenDesign; onQuote: () => void };
 

@@ -2,23 +2,36 @@
 import { useQuery } from '@tanstack/react-query';
 import { useState, type ReactNode } from 'react';
 import { useClient } from '../../client/client.tsx';
-import { askCost } from '../../client/cost-plan.ts';
-import { designOf } from '../../client/use-designs.ts';
+import { askJob, designOf } from '../../client/use-designs.ts';
 import { progressText, type PlanText } from '../../domain/money/plan-text.ts';
 import type { CostPlan } from '../../domain/money/plan.ts';
-import type { PlanCost, PlanProgress } from '../../domain/money/planning.ts';
+import type { CostAnswer, PlanProgress, PlanWatch } from '../../domain/money/planning.ts';
+import type { Source } from '../../domain/targets/table.ts';
+import type { WeakPointsJob } from '../../domain/weak-points/analysis.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { ProgressBar } from '../../ui/controls/progress-bar.tsx';
 
-type WithAveragesProps = { planCost: PlanCost; children: (plan: CostPlan & PlanText) => ReactNode };
+/** Of a design for the datacenter in `job`, or without `source` of that datacenter itself. */
+export type PlayAverages = (
+  job: WeakPointsJob,
+  source: Source | undefined,
+  watch: PlanWatch,
+) => Promise<CostAnswer | null>;
 
-function Played({ planCost, design, children }: WithAveragesProps & { design: string }) {
+type WithAveragesProps = {
+  play: PlayAverages;
+  source?: Source;
+  children: (plan: CostPlan & PlanText) => ReactNode;
+};
+
+function Played({ play, source, design, children }: WithAveragesProps & { design: string }) {
   const { transporter, view, scope } = useClient();
   const [progress, setProgress] = useState<PlanProgress>();
   const onProgress = (next: PlanProgress) => setProgress((last) => ({ ...last, ...next }));
   const { data, error } = useQuery({
-    queryKey: [scope, 'costPlan', design],
-    queryFn: ({ signal }) => askCost({ transporter, view }, planCost, { onProgress, signal }),
+    queryKey: [scope, 'costPlan', design, source],
+    queryFn: async ({ signal }) =>
+      play(await askJob({ transporter, view }, signal), source, { onProgress, signal }),
     staleTime: 'static',
   });
   if (error) return <p role="alert">The averages could not be calculated. {error.message}</p>;

@@ -49,7 +49,7 @@ function Hosts({ x, step, hosts, storage, isCopy }: Group & { x: number; step: n
             <path
               d={slot(13) + slot(19) + (hasArray ? `M${left + width / 2} 27v6` : cable(21) + cable(27))}
             />
-            {!hasArray && (
+            {!hasArray && !isCopy && (
               <rect data-storage x={left + width / 4} y="30" width={width / 2} height="6" rx="1" />
             )}
           </g>

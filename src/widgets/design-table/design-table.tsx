@@ -8,7 +8,6 @@ import { DesignName, DesignPrice, DesignResult, priceLabel } from './design-part
 
 export type DesignControls = {
   title: string;
-  /** Above the targets, or in the place of the rows while there are none. */
   presets: ReactNode;
   target: (name: TargetName) => ReactNode;
   /** Replaces the caption of a column, unless it is false. */
@@ -16,7 +15,7 @@ export type DesignControls = {
   onShow: (column: Column, row: Row) => void;
 };
 
-/** Without `controls`, the table is for paper. */
+/** Without `controls`, the table is for paper. With them, it has rows only once there are targets. */
 type DesignTableProps = { decision: Recommendation; controls?: DesignControls };
 
 const ARROWS: Partial<Record<string, [rows: number, columns: number]>> = {
@@ -98,15 +97,7 @@ export function DesignTable({ decision, controls }: DesignTableProps) {
           ))}
         </tr>
       </thead>
-      <tbody>
-        {targets || !controls ? (
-          <Results decision={decision} controls={controls} />
-        ) : (
-          <tr>
-            <td colSpan={columns.length + 1}>{controls.presets}</td>
-          </tr>
-        )}
-      </tbody>
+      <tbody>{(targets || !controls) && <Results decision={decision} controls={controls} />}</tbody>
       <tfoot>
         <tr>
           <th scope="row">{priceLabel(decision)}</th>

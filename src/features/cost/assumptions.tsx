@@ -3,6 +3,7 @@ import { useState } from 'react';
 import { importedCostsText, type CostedFile } from '../../domain/imported-costs.ts';
 import { FIGURE_NAMES } from '../../domain/money/figures.ts';
 import type { FigureName } from '../../domain/money/money.ts';
+import { assumedIn, conditionsOf } from '../../domain/targets/assumed.ts';
 import type { Recommendation } from '../../domain/targets/recommend.ts';
 import type { Compared } from './compared.ts';
 import { FigureInputs } from './figure-inputs.tsx';
@@ -12,28 +13,18 @@ const COMPANY: FigureName[] = ['employees', 'hourOfWork', 'dependencePercent', '
 /** A field stays once it is shown, although a change of its time empties the cells until they are played again. */
 const useAssumedTimes = ({ all }: Recommendation): FigureName[] => {
   const [shown, setShown] = useState<FigureName[]>(['backupHours']);
-  const used = all.flatMap(({ design }) => Object.values(design.outcomes).flatMap(({ assumed }) => assumed));
+  const used = assumedIn(all);
   const names = FIGURE_NAMES.filter((name) => shown.includes(name) || used.includes(name));
   if (names.length > shown.length) setShown(names);
   return names;
 };
 
-const caveatsOf = ({ columns }: Recommendation): string[] =>
-  Array.from(new Set(columns.flatMap(({ design }) => design.caveats)), (caveat) => {
-    const names = columns.flatMap(({ name, design }) => (design.caveats.includes(caveat) ? name : []));
-    return names.length === columns.length ? caveat : `${names.join('; ')}: ${caveat}`;
-  });
-
 export function Assumptions({ decision, money, job, targetsAssumed }: Compared) {
   const sentences = [
     importedCostsText(job.saved.datacenter as CostedFile),
-    targetsAssumed
-      ? 'The targets are our reading of what this company needs. The company did not state them.'
-      : '',
     'A cell shows the virtual machine that is down longest, in the worst single failure of its row.',
-    ...caveatsOf(decision),
+    ...conditionsOf(decision, targetsAssumed),
     ...(decision.leftOut ?? []).map((reason) => `A usual design is left out. ${reason}`),
-    'Prices are before tax. They leave out applications, client access licenses and the office network.',
   ];
   return (
     <>

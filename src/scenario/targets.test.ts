@@ -1,0 +1,15 @@
+import { expect, it } from 'vitest';
+import { PRESETS } from '../domain/targets/targets.ts';
+import { productDatacenter } from '../testing/product-datacenters.ts';
+import { parseScenario } from './parse.ts';
+import { toFile } from './to-file.ts';
+
+it.each([-1, 43_201, '15m', undefined])(
+  'given a file with the target %s, then it is refused with field and reason',
+  (siteMinutes) => {
+    const targets = { ...PRESETS.basic.targets, siteMinutes };
+    expect(parseScenario({ ...toFile(productDatacenter('two-node')), targets })).toMatchObject({
+      problems: [{ field: 'targets.siteMinutes', reason: expect.stringMatching(/43,200|missing/) as string }],
+    });
+  },
+);

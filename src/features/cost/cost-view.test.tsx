@@ -1,31 +1,50 @@
 import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import { afterEach, expect, it, vi } from 'vitest';
+import type { Transporter } from '../../client/call.ts';
+import { ClientProvider } from '../../client/client.tsx';
+import { datacenter } from '../../engine/testing/datacenters.ts';
+import { LIVE } from '../../protocol/frames.ts';
 import { planCost } from '../../runs/cost/start.ts';
 import { jobOfDesign, playDesigns } from '../../runs/designs/start.ts';
+import { savedOf } from '../../runs/weak-points/job.ts';
 import { openConsole } from '../faults/testing/console.tsx';
 import { CostView } from './cost-view.tsx';
 
 afterEach(cleanup);
 
 const opened = async () => {
-  const console = openConsole({ nodes: 2, vmsPerNode: 2, vm: () => ({ app: 'file-server' }) });
+  const scenario = datacenter({ nodes: 2, vmsPerNode: 2, vm: () => ({ app: 'file-server' }) });
+  const console = openConsole(scenario);
+  const { world } = console.engine;
+  const order = vi.spyOn(console.engine, 'order');
+  // The console of the tests keeps no history.
+  const saved = () =>
+    savedOf(
+      scenario,
+      world,
+      order.mock.calls.map(([name, args]) => ({ at: 0, name, args })),
+    );
+  const transporter: Transporter = async (path, init) =>
+    path.includes('state=with') ? Response.json(saved()) : console.transporter(path, init);
   const play = vi.fn<typeof playDesigns>(playDesigns);
   const nothing = () => null;
   console.render(
-    <CostView
-      playDesigns={play}
-      playAverages={async (job, source, watch) =>
-        planCost((source ? await jobOfDesign(job, source) : job).saved.state, watch)
-      }
-      years={null}
-      drawFailure={nothing}
-      openDesign={() => Promise.resolve()}
-      goTo={nothing}
-      onReport={nothing}
-    />,
+    <ClientProvider client={{ transporter, view: LIVE, run: 1 }}>
+      <CostView
+        playDesigns={play}
+        playAverages={async (job, source, watch) =>
+          planCost((source ? await jobOfDesign(job, source) : job).saved.state, watch)
+        }
+        years={null}
+        drawFailure={nothing}
+        openDesign={() => Promise.resolve()}
+        goTo={nothing}
+        onReport={nothing}
+      />
+    </ClientProvider>,
   );
   await screen.findByRole('heading', { name: 'How long may your machines be down?' });
-  return { world: console.engine.world, play };
+  return { world, play };
 };
 
 const type = (field: HTMLElement, value: string) => fireEvent.change(field, { target: { value } });

@@ -7,7 +7,7 @@ Writes an inventory of a Hyper-V failover cluster to a file that Failover Lab ca
 
 .DESCRIPTION
 Run it as an administrator on one node, in Windows PowerShell 5.1. It only reads, and sends nothing anywhere.
-The file contains names, sizes, states, failover settings, the server of a file share witness,
+The file contains names, sizes, states, processor use, failover settings, the server of a file share witness,
 the health of Hyper-V Replica, and the paths of virtual disks and ISO files.
 It contains no notes, accounts, IP addresses, serial numbers, error messages or witness keys.
 A node that does not respond is recorded in the file, and the other nodes are still read.
@@ -52,6 +52,31 @@ function Read-Extra([string]$What, [scriptblock]$Read) {
 
 function Test-Command([string]$Name) { [bool](Get-Command $Name -ErrorAction Ignore) }
 function Get-OwnerName($Object) { ($Object | Get-ClusterOwnerNode).OwnerNodes | ForEach-Object { $_.Name } }
+
+# A role moves only to a node that may own each of its resources. A resource without a list allows all nodes.
+function Get-SharedOwnerName($Group, $Resources) {
+    $shared = @()
+    foreach ($resource in $Resources) {
+        $owners = @(Get-OwnerName $resource | Where-Object { $_ })
+        if (-not $owners) { continue }
+        $shared = @($owners | Where-Object { -not $shared -or $_ -in $shared })
+        if (-not $shared) { return "$($Group.OwnerNode.Name)" }
+    }
+    $shared
+}
+
+# Returns the mean use of a node's processors over five seconds, in percent.
+# Only the counter of the hypervisor includes the guests, and the name of its class is the same in every language.
+function Get-ProcessorUse([string]$Node) {
+    $class = 'Win32_PerfFormattedData_HvStats_HyperVHypervisorLogicalProcessor'
+    $readings = @(foreach ($second in 0..5) {
+        if ($second) { Start-Sleep -Seconds 1 }
+        $total = Get-CimInstance -ComputerName $Node -ClassName $class | Where-Object { $_.Name -eq '_Total' }
+        # The first reading has no interval to refer to.
+        if ($second -and $total) { $total.PercentTotalRunTime }
+    })
+    if ($readings) { [int]($readings | Measure-Object -Average).Average }
+}
 
 # Returns how many physical adapters of an external switch have a link, also through a team.
 function Get-UplinkCount($Switch, [string]$Node) {
@@ -132,20 +157,20 @@ $volumes = @(foreach ($volume in @(Read-Part Get-ClusterSharedVolume $own.Name {
     [ordered]@{
         Name = $volume.Name; State = "$($volume.State)"; FriendlyVolumeName = $info.FriendlyVolumeName; Size = $info.Partition.Size
         ResiliencySettingName = $disk.ResiliencySettingName; PhysicalDiskRedundancy = $disk.PhysicalDiskRedundancy
+        HealthStatus = "$($disk.HealthStatus)"
     }
 })
 
 $groups = @(foreach ($group in @(Read-Part Get-ClusterGroup $own.Name { Get-ClusterGroup })) {
+    $resources = @(Read-Part Get-ClusterResource $group.Name { $group | Get-ClusterResource })
     [ordered]@{
         Name = $group.Name; OwnerNode = "$($group.OwnerNode.Name)"; State = "$($group.State)"
         GroupType = "$($group.GroupType)"; Priority = $group.Priority; AutoFailbackType = $group.AutoFailbackType
         FailoverThreshold = $group.FailoverThreshold; FailoverPeriod = $group.FailoverPeriod
         AntiAffinityClassNames = @($group.AntiAffinityClassNames | Where-Object { $_ })
         PreferredOwners = @(Read-Part Get-ClusterOwnerNode $group.Name { Get-OwnerName $group })
-        PossibleOwners = @(Read-Part Get-ClusterResource $group.Name {
-            $group | Get-ClusterResource | Where-Object { $_.ResourceType.Name -eq 'Virtual Machine' } |
-                Select-Object -First 1 | ForEach-Object { Get-OwnerName $_ }
-        })
+        PossibleOwners = @(Read-Part Get-ClusterOwnerNode $group.Name { Get-SharedOwnerName $group $resources })
+        ResourceCount = $resources.Count
     }
 })
 $rules = @(if (Test-Command Get-ClusterAffinityRule) {
@@ -160,7 +185,15 @@ $rules = @(if (Test-Command Get-ClusterAffinityRule) {
 # The name of the module keeps VMM and PowerCLI, which also have a Get-VM, from answering.
 $hosts = @(foreach ($node in $nodes) {
     Read-Part Get-VMHost $node.Name {
-        Hyper-V\Get-VMHost -ComputerName $node.Name | Select-Object Name, MemoryCapacity, LogicalProcessorCount
+        $size = Hyper-V\Get-VMHost -ComputerName $node.Name
+        $cores = Read-Extra "The cores of $($node.Name)" {
+            (Get-CimInstance -ComputerName $node.Name -ClassName Win32_Processor | Measure-Object -Property NumberOfCores -Sum).Sum
+        }
+        $use = Read-Extra "The processor use of $($node.Name)" { Get-ProcessorUse $node.Name }
+        [ordered]@{
+            Name = $size.Name; MemoryCapacity = $size.MemoryCapacity; LogicalProcessorCount = $size.LogicalProcessorCount
+            CoreCount = "$cores"; CpuUtilization = "$use"
+        }
     }
 })
 $switches = @(foreach ($node in $nodes) {

@@ -29,6 +29,13 @@ function Assert-Refused([string]$Path, [string]$Words) {
 }
 
 foreach ($case in 'one-node', 'silent-node', 'weak', 'replicas', 'whole') { Invoke-Collector $case "$Folder/collector-$case.txt" }
+# One line for each planted value: its name, then the file.
+$planted = "$Folder/collector-planted.txt"
+$lines = foreach ($plant in (& "$PSScriptRoot/plants.ps1").Keys) {
+    $null = Invoke-Collector "pair $plant" $planted
+    "$plant $((Get-Content $planted).Trim() -join '')"
+}
+$lines | Set-Content $planted
 Assert-Refused "$Folder/collector-whole.txt" 'was not replaced'
 Assert-Refused "$Folder/missing/inventory.json" 'does not exist'
 & "$PSScriptRoot/stand-ins.ps1" whole

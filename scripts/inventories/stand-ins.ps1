@@ -2,7 +2,8 @@
 # States are enums and owners are objects, as in the real modules, so that JSON and CSV get the real shapes.
 # The cluster "weak" has a pool, two sites, a failed witness on one of its machines, renamed volumes, and a switch, an adapter and an ISO file that hinder a failover.
 # The cluster "replicas" has a replica, a primary that is critical, and one without a first copy.
-param([ValidateSet('one-node', 'whole', 'silent-node', 'weak', 'replicas')][string]$Case)
+# The cluster "pair" has two nodes and a pool, and is sound unless $Plant names an entry of plants.ps1.
+param([ValidateSet('one-node', 'whole', 'silent-node', 'weak', 'replicas', 'pair')][string]$Case, [string]$Plant)
 
 enum VMState { Running = 2; Off = 3; Saved = 6 }
 enum VMReplicationMode { None; Primary; Replica; TestReplica; ExtendedReplica }
@@ -18,7 +19,7 @@ function New-Named([string]$Name, $Properties = @{}) {
     $object | Add-Member -MemberType ScriptMethod -Name ToString -Value { $this.Name } -Force -PassThru
 }
 
-$nodes = foreach ($name in $(if ($Case -eq 'one-node') { 'HV1' } else { 'HV1', 'HV2', 'HV3' })) {
+$nodes = foreach ($name in $(if ($Case -eq 'one-node') { 'HV1' } elseif ($Case -eq 'pair') { 'HV1', 'HV2' } else { 'HV1', 'HV2', 'HV3' })) {
     New-Named $name ([ordered]@{ State = [NodeState]::Up; NodeWeight = 1; DynamicWeight = 1; BuildNumber = 20348 })
 }
 
@@ -34,7 +35,7 @@ Büro,HV1,Off,4,Büro,Volume1
 Web server with a very long name,HV2,Running,1.5,Web server with a very long name,Volume2
 DC,HV2,Running,2,,
 Mail,HV3,Running,16,SCVMM Mail Resources,Volume1
-'@ | ConvertFrom-Csv | Select-Object -First $(if ($Case -eq 'one-node') { 1 } else { 5 }) | ForEach-Object {
+'@ | ConvertFrom-Csv | Select-Object -First $(if ($Case -eq 'one-node') { 1 } elseif ($Case -eq 'pair') { 3 } else { 5 }) | ForEach-Object {
     $bytes = [long]([double]$_.GB * 1GB)
     $folders = if ($_.Volumes) { $_.Volumes.Split(' ').ForEach{ "C:\ClusterStorage\$_" } } else { 'D:\VMs' }
     $replication = $replications | Where-Object Name -EQ $_.Name
@@ -72,12 +73,37 @@ $witness = if ($Case -ne 'one-node') {
         ResourceType = New-Named 'File Share Witness'; State = $(if ($Case -eq 'weak') { 'Failed' } else { 'Online' })
     })
 }
-$cluster = New-Named CL1 ([ordered]@{ SameSubnetDelay = 1000; SameSubnetThreshold = 20; DynamicQuorum = 1; S2DEnabled = [int]($Case -eq 'weak'); ClusterEnforcedAntiAffinity = [int]($Case -eq 'weak') })
+$cluster = New-Named CL1 ([ordered]@{ SameSubnetDelay = 1000; SameSubnetThreshold = 20; DynamicQuorum = 1; S2DEnabled = [int]($Case -in 'weak', 'pair'); ClusterEnforcedAntiAffinity = [int]($Case -eq 'weak') })
 $data = @{ Case = $Case; Cluster = $cluster; Nodes = $nodes; Machines = $machines; Groups = $groups; Witness = $witness }
 $data.Networks = @(New-Named 'Cluster Network 1' ([ordered]@{ State = 'Up'; Metric = 70000; Role = [NetworkRole]3 }))
 $data.Volumes = 1, 2 | ForEach-Object {
     $info = [pscustomobject]@{ FriendlyVolumeName = "C:\ClusterStorage\Volume$_"; Partition = @{ Size = 2TB } }
     New-Named $(if ($Case -eq 'weak') { "Renamed $_" } else { "Cluster Disk $_" }) ([ordered]@{ State = 'Online'; SharedVolumeInfo = @($info) })
+}
+
+$data.Share = if ($Case -eq 'weak') { '\\DC.corp.example\Witness' } else { '\\FS1\Witness' }
+$data.OwnerCounts = @{ 'SQL 01' = 1; 'Virtual Machine SQL 01' = 2 }
+$data.Apart = if ($Case -eq 'weak') { 'SQL 01', 'SCVMM Mail Resources' }
+$data.VirtualDisks = 1, 2 | ForEach-Object {
+    [pscustomobject]@{
+        FriendlyName = "Volume$_"; ObjectId = "VD:{pool}{disk-$_}"; ResiliencySettingName = 'Mirror'; HealthStatus = 'Healthy'
+        PhysicalDiskRedundancy = $(if ($Case -eq 'pair') { 1 } else { $_ })
+    }
+}
+$data.Drives = if ($Case -eq 'pair') {
+    1..4 | ForEach-Object { [pscustomobject]@{ UniqueId = "data$_"; MediaType = 'SSD'; Usage = 'Auto-Select'; HealthStatus = 'Healthy'; Size = 4TB } }
+} else {
+    [pscustomobject]@{ UniqueId = 'cache'; MediaType = 'SSD'; Usage = 'Journal'; HealthStatus = 'Healthy'; Size = 800GB }
+    [pscustomobject]@{ UniqueId = 'data'; MediaType = 'HDD'; Usage = 'Auto-Select'; HealthStatus = 'Healthy'; Size = 4TB }
+}
+$data.Hosts = @{}
+foreach ($name in $nodes.Name) {
+    $data.Hosts[$name] = @{ Memory = 128GB - 300KB; Processors = 32; Use = 12; Switch = 'Guests'; SwitchType = 'External'; Links = 'Up', 'Up' }
+}
+if ($Case -eq 'weak') { $data.Hosts.HV2.Switch = 'Guest'; $data.Hosts.HV3.Links = 'Up', 'Disconnected' }
+if ($Plant) {
+    $plants = & "$PSScriptRoot/plants.ps1"
+    & $plants[$Plant]
 }
 
 New-Module -Name FailoverClusters -ArgumentList $data {
@@ -91,21 +117,24 @@ New-Module -Name FailoverClusters -ArgumentList $data {
         $role = ($data.Machines | Where-Object { $_.Vm.VMId -eq $VMId }).Row.Role
         $data.Groups | Where-Object { -not $VMId -or $_.Name -eq $role }
     }
+    if ($data.Apart) {
+        function Get-ClusterAffinityRule { [pscustomobject]@{ Name = 'Apart'; RuleType = 'DifferentNode'; Enabled = 1; Groups = $data.Apart } }
+    }
     if ($data.Case -eq 'weak') {
-        function Get-ClusterAffinityRule { [pscustomobject]@{ Name = 'Apart'; RuleType = 'DifferentNode'; Enabled = 1; Groups = 'SQL 01', 'SCVMM Mail Resources' } }
         function Get-ClusterFaultDomain {
             'Name,Type,ParentName', 'North,Site,', 'South,Site,', 'Rack 1,Rack,North', 'HV1,Node,Rack 1', 'HV2,Node,North', 'HV3,Node,South' | ConvertFrom-Csv
         }
     }
     filter Get-ClusterParameter($Name) {
-        $values = @{ SharePath = $(if ($data.Case -eq 'weak') { '\\DC.corp.example\Witness' } else { '\\FS1\Witness' }); VirtualDiskId = $_.Name -replace 'Renamed ', 'disk-' }
+        $values = @{ SharePath = $data.Share; VirtualDiskId = $_.Name -replace '^\D+', 'disk-' }
         [pscustomobject]@{ Name = $Name; Value = $values[$Name] }
     }
     filter Get-ClusterResource {
-        if ($_.GroupType -eq 'VirtualMachine') { [pscustomobject]@{ Name = "Virtual Machine $_"; ResourceType = @{ Name = 'Virtual Machine' } } }
+        if ($_.GroupType -ne 'VirtualMachine') { return }
+        foreach ($type in 'Virtual Machine', 'Virtual Machine Configuration') { [pscustomobject]@{ Name = "$type $_"; ResourceType = @{ Name = $type } } }
     }
     filter Get-ClusterOwnerNode {
-        $count = @{ 'SQL 01' = 1; 'Virtual Machine SQL 01' = 2 }[$_.Name]
+        $count = $data.OwnerCounts[$_.Name]
         [pscustomobject]@{ ClusterObject = $_.Name; OwnerNodes = @($data.Nodes | Select-Object -First ([int]$count)) }
     }
 } | Import-Module -Global -Force
@@ -113,19 +142,28 @@ New-Module -Name FailoverClusters -ArgumentList $data {
 # HV1 has a switch-embedded team, and the others a classic one.
 New-Module -Name Windows -ArgumentList $data {
     param($data)
-    function Get-CimInstance($Namespace, $ClassName) { 'Path', '\\?\Volume{1}\', 'Q:' | ConvertFrom-Csv }
+    function Start-Sleep($Seconds) {}
+    function Get-CimInstance($Namespace, $ClassName, $ComputerName) {
+        switch ($ClassName) {
+            MSCluster_DiskPartition { 'Path', '\\?\Volume{1}\', 'Q:' | ConvertFrom-Csv }
+            Win32_Processor { 1, 2 | ForEach-Object { [pscustomobject]@{ NumberOfCores = $data.Hosts[$ComputerName].Processors / 4 } } }
+            Win32_PerfFormattedData_HvStats_HyperVHypervisorLogicalProcessor {
+                [pscustomobject]@{ Name = 'Hv LP 0'; PercentTotalRunTime = 100 }
+                [pscustomobject]@{ Name = '_Total'; PercentTotalRunTime = $data.Hosts[$ComputerName].Use }
+            }
+        }
+    }
     function Get-NetAdapter($CimSession) {
-        $second = if ($data.Case -eq 'weak' -and $CimSession -eq 'HV3') { 'Disconnected' } else { 'Up' }
-        'Name,InterfaceDescription,Status', 'NIC1,Port 1,Up', "NIC2,Port 2,$second", 'NIC3,Port 3,Up', 'Team,Network Adapter Multiplexor Driver,Up' | ConvertFrom-Csv
+        $first, $second = $data.Hosts[$CimSession].Links
+        'Name,InterfaceDescription,Status', "NIC1,Port 1,$first", "NIC2,Port 2,$second", 'NIC3,Port 3,Up', 'Team,Network Adapter Multiplexor Driver,Up' | ConvertFrom-Csv
     }
     function Get-NetLbfoTeamNic($CimSession) { 'Name,Team', 'Team,Team' | ConvertFrom-Csv }
     function Get-NetLbfoTeamMember($CimSession) { 'Name,Team', 'NIC1,Team', 'NIC2,Team' | ConvertFrom-Csv }
-    function Get-VirtualDisk { 1, 2 | ForEach-Object { [pscustomobject]@{ FriendlyName = "Volume$_"; ObjectId = "VD:{pool}{disk-$_}"; ResiliencySettingName = 'Mirror'; PhysicalDiskRedundancy = $_ } } }
+    function Get-VirtualDisk { $data.VirtualDisks }
     function Get-StoragePool($IsPrimordial) { 'Pool' }
     function Get-StorageNode { $data.Nodes + $data.Nodes | ForEach-Object { [pscustomobject]@{ Name = "$($_.Name).corp.example" } } }
     function Get-PhysicalDisk($StorageNode, [switch]$PhysicallyConnected) {
-        [pscustomobject]@{ UniqueId = 'cache'; MediaType = 'SSD'; Usage = 'Journal'; HealthStatus = 'Healthy'; Size = 800GB }
-        [pscustomobject]@{ UniqueId = 'data'; MediaType = 'HDD'; Usage = 'Auto-Select'; HealthStatus = 'Healthy'; Size = 4TB }
+        $data.Drives
         if ($StorageNode) { [pscustomobject]@{ UniqueId = 'boot'; MediaType = 'SSD'; Size = 200GB } }
     }
 } | Import-Module -Global -Force
@@ -139,13 +177,13 @@ New-Module -Name Hyper-V -ArgumentList $data {
     }
     function Get-VMHost($ComputerName) {
         Assert-Answer $ComputerName
-        foreach ($name in $ComputerName) { [pscustomobject]@{ Name = $name; LogicalProcessorCount = 32; MemoryCapacity = 128GB - 300KB } }
+        foreach ($name in $ComputerName) { [pscustomobject]@{ Name = $name; LogicalProcessorCount = $data.Hosts[$name].Processors; MemoryCapacity = $data.Hosts[$name].Memory } }
     }
     function Get-VM($ComputerName) { Assert-Answer $ComputerName; $data.Machines.Vm | Where-Object ComputerName -In $ComputerName }
     function Get-VMSwitch($ComputerName) {
         Assert-Answer $ComputerName
         [pscustomobject]@{
-            Name = $(if ($data.Case -eq 'weak' -and $ComputerName -eq 'HV2') { 'Guest' } else { 'Guests' }); SwitchType = 'External'
+            Name = $data.Hosts[$ComputerName].Switch; SwitchType = $data.Hosts[$ComputerName].SwitchType
             NetAdapterInterfaceDescriptions = $(if ($ComputerName -eq 'HV1') { 'Port 1', 'Port 2' } else { 'Network Adapter Multiplexor Driver' })
         }
         [pscustomobject]@{ Name = 'Lab'; SwitchType = 'Private' }

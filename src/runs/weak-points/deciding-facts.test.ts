@@ -4,6 +4,7 @@ import { DECIDING_FACTS, type DecidingFact } from '../../import/inventory/conver
 import type { Platform } from '../../import/inventory/inventory.ts';
 import { hostsLostIn } from './testing/analyze.ts';
 import { designOf, wholeExport, type exportRows } from './testing/inventories.ts';
+import { recorded } from '../../import/inventory/forms/testing/read.ts';
 
 /** The verdict on the cluster as it is, and the facts of all topics that it calls checked. */
 const verdictOn = async (platform: Platform, files: string[]) => {
@@ -92,4 +93,58 @@ describe('an export of RVTools', () => {
       expect((await verdictOn('vmware', files)).text).toMatch(says);
     },
   );
+});
+
+describe('the collector, on the stand-ins with the values of scripts/inventories/plants.ps1', () => {
+  const fileOf = (plant: string) => [
+    new RegExp(`^${plant} (.*)`, 'm').exec(recorded('collector-planted'))![1],
+  ];
+
+  const SAYS = {
+    hostMemory: /^Does not.*SQL 01 has 32 GB/,
+    machineMemory: /^Does not.*too little memory/,
+    hostState: /^Does not.*HV2 is in maintenance/,
+    hostProcessors: /^Does not.*HV2 has 4/,
+    machineProcessors: /^Does not.*SQL 01 has 48 processors/,
+    processorUse: /cannot carry the load/,
+    priority: /^Does not.*not to start automatically/,
+    witness: /^Does not.*too few votes/,
+    witnessState: /^Does not.*witness has failed/,
+    witnessPlace: /^Does not.*witness is on HV1/,
+    votes: /^Does not.*too few votes/,
+    clustered: /SQL 01 is not highly available and stays down/,
+    machineOwners: /^Does not.*no other node may own SQL 01/,
+    resourceOwners: /^Does not.*no other node may own SQL 01/,
+    configurationPlace: /^Does not.*a file on D:/,
+    diskPlace: /^Does not.*a file on D:/,
+    isoPlace: /^Does not.*ISO file/,
+    volumeState: /^Does not.*Volume1, which is not accessible/,
+    resiliency: /^Does not.*Volume1, which tolerates no failure/,
+    volumeHealth: /^Cannot.*Volume1 is not healthy/,
+    driveHealth: /^Cannot.*a drive that is not healthy/,
+    networkState: /^Cannot.*is not up/,
+    switchName: /^Does not.*Guests, which HV2 lacks/,
+    switchType: /^Does not.*no working adapter on HV2/,
+    uplinks: /^Does not.*no working adapter on HV2/,
+    rule: /^Does not.*anti-affinity/,
+    enforcement: /^Does not.*anti-affinity/,
+  };
+
+  it('given no bad value, then it survives, and each fact of a checked topic has one to plant', async () => {
+    expect(await verdictOn('hyper-v', fileOf('nothing'))).toEqual({
+      text: SURVIVES,
+      facts: Object.keys(SAYS),
+    });
+  });
+
+  it.each(Object.entries(SAYS))('given a bad %s, then the verdict tells it', async (plant, says) => {
+    expect((await verdictOn('hyper-v', fileOf(plant))).text).toMatch(says);
+  });
+
+  it('given the file of an earlier collector, then it opens, and what it lacks is not called checked', async () => {
+    const { scenario } = await designOf([recorded('collector-earlier')]);
+    const { checked, notInFiles } = scenario.evidence!.find(({ topic }) => topic === 'checked')!;
+    expect(checked).not.toContain('storage');
+    expect(notInFiles).toEqual(expect.arrayContaining(['processor-use', 'owners', 'volume-health']));
+  });
 });

@@ -2,7 +2,7 @@
 import { formatCount, formatQuantity } from '../../../format/format.ts';
 import { listed } from '../../text/listed.ts';
 import { staysDown, type Reason } from '../analysis.ts';
-import type { Scope } from '../gaps.ts';
+import type { Gap, Scope } from '../gaps.ts';
 import { machinesCount, memorySize } from '../text.ts';
 import type { Said } from './statements.ts';
 import { pinsOf, capacityOf, hostCases, lossText, playedText, unexplained } from './host-losses.ts';
@@ -57,9 +57,9 @@ const apartIn = (scope: Scope): Map<string, string> =>
 const NONE_AVAILABLE = 'Does not survive the loss of a host: no virtual machine is highly available.';
 
 /** Names them where no "Survives" has them as its exception, and no warning their local storage. */
-export const apartText = (scope: Scope, told: readonly Said[]): string => {
-  if (told.every(({ survives }) => survives !== false) || told.some(({ text }) => text === NONE_AVAILABLE))
-    return '';
+export const apartText = (scope: Scope, told: readonly Said[], gaps: readonly Gap[]): string => {
+  const isUnsaid = told.some(({ survives }) => survives === false || (survives && gaps.length > 0));
+  if (!isUnsaid || told.some(({ text }) => text === NONE_AVAILABLE)) return '';
   const local = new Set(scope.shown('local-only').flatMap(({ vms = [] }) => vms));
   const apart = [...apartIn(scope)].filter(([name]) => !local.has(name));
   if (apart.length === 1) return `${apart[0][0]} is not highly available and stays down with ${apart[0][1]}.`;

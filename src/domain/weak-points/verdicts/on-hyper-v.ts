@@ -34,7 +34,7 @@ export const onHyperV = (scope: Scope, isSecond = false): Answer => {
   const gaps = [...doubts, ...blind].map((gap) => (isSecond ? { ...gap, next: '' } : gap));
   const open = lastNodeLost(scope) ? [] : gaps;
   const [said, lead] = [
-    combined(told, open, [...afterVsan(scope), apartText(scope, told), ...warnings]),
+    combined(told, open, [...afterVsan(scope), apartText(scope, told, gaps), ...warnings]),
     leadOf(told, open),
   ];
   const proposal = played?.survives && noRoom.length === 0 && assumed(scope, 'hosts').at(0);

@@ -122,7 +122,7 @@ export const onVmware = (asOnHyperV: Scope, { neededMB = 0, hasMB = Infinity }: 
   const isByUse = fitsByUse && lacksMemory(asOnHyperV) && leadOf(told, gaps).at(0)?.survives === true;
   const warnings = [
     isByUse ? BY_USE : '',
-    apartText(scope, told),
+    apartText(scope, told, gaps),
     ...warningsOf(scope, scope.shown('admission-off'), isos),
   ];
   const said = combined(told, isLast ? [] : gaps, warnings);

@@ -23,7 +23,7 @@ describe('the collector', () => {
       .trim()
       .split('\n')
       .filter((name) => !/^(Hyper-V\\|FailoverClusters\\)?(Get|Read|Test)-|-Object$/.test(name));
-    expect(others).toEqual(['ConvertTo-Json', 'Set-Content', 'Split-Path', 'Write-Warning']);
+    expect(others).toEqual(['ConvertTo-Json', 'Set-Content', 'Split-Path', 'Start-Sleep', 'Write-Warning']);
   });
 
   it('given a whole cluster, then its file has settings, owners and volumes', async () => {

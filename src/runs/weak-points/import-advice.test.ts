@@ -81,6 +81,15 @@ describe('the measured load', () => {
     expect(trialText(hostFixOf(analysis))).toMatch(fix);
   });
 
+  it('given the use of machines on hosts of unknown size, then no overload is told from assumed processors', async () => {
+    const list = csv(
+      ['Name', 'Memory (GB)', 'vCPUs', 'CPU usage %', 'Host'],
+      ...PAIR.guests.map(({ name, host }) => [name, 8, 32, 75, host]),
+    );
+    const { scenario, analysis } = await importOf([list]);
+    expect([scenario.vms[0].load, marginsOf(analysis)[0].processors]).toEqual([{ processors: 24 }, null]);
+  });
+
   it('given a list with 180 busy cores, then four hosts of 64 carry them at 75 percent at most, and one is spare', async () => {
     const list = csv(
       ['*Server name', '*Cores', '*Memory (In MB)', '*OS name', 'CPU utilization percentage'],

@@ -32,6 +32,11 @@ const ofHosts = (
   };
 };
 
+/** Hosts that only machines name have an assumed number. That of proposed hosts is a part of the proposal. */
+const knowsProcessors = (cluster: string, { evidence = [], assumptions = [] }: Origins): boolean =>
+  evidence.some((it) => it.cluster === cluster && it.checked?.includes('processor-use')) ||
+  assumptions.some((it) => it.cluster === cluster && it.logicalCpus);
+
 /** NaN unless the load of each running machine was measured. */
 const ofMachines = ({ vms }: World, hosts: readonly Host[]): Measure => ({
   load: sumOf(
@@ -48,7 +53,10 @@ const ofMachines = ({ vms }: World, hosts: readonly Host[]): Measure => ({
 export const processorsWithout = (world: World, cluster: Cluster, origins: Origins, lost: number) => {
   const hosts = cluster.nodes.map((id) => world.hosts[world.nodes[id].host]);
   const able = hosts.filter(({ node }) => isActiveNode(world, node!) && !world.nodes[node!].paused);
-  const measures = [ofHosts(hosts, cluster.name, origins), ofMachines(world, hosts)];
+  const measures = [
+    ofHosts(hosts, cluster.name, origins),
+    ...(knowsProcessors(cluster.name, origins) ? [ofMachines(world, hosts)] : []),
+  ];
   const measure = measures.find(({ load, powerOf }) => Number.isFinite(load + sumOf(able, powerOf)));
   if (!measure || able.length === 0) return null;
   const powers = able.map(measure.powerOf);

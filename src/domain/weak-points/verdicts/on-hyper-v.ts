@@ -9,7 +9,7 @@ import { asShown, stopsCluster, warningsOf } from './as-shown.ts';
 import { combined, leadOf, present, type Answer } from './statements.ts';
 
 /** With evidence of a stand-in, the hosts or datastores made no pool, and the play had an array. */
-const afterVsan = (scope: Scope): string[] =>
+export const afterVsan = (scope: Scope): string[] =>
   assumed(scope, 'vsan').map(() =>
     scope.shown('pool').length > 0
       ? 'This needs shared storage in place of vSAN.'

@@ -56,7 +56,7 @@ const EFFECTS: [Partial<State>, FactName[]][] = [
       'applicationCrashed',
     ],
   ],
-  [{ isReady: true }, ['applicationReady', 'applicationUnreachable']],
+  [{ isReady: true }, ['applicationReady', 'applicationUnreachable', 'formerPrimaryContinues']],
   [{ isConnected: false }, ['vmDisconnected', 'vmWithoutLink', 'vmOnOtherSubnet', 'vmAdapterUnusable']],
   [
     { isConnected: true },

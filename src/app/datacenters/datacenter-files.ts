@@ -144,7 +144,16 @@ export const createDatacenterFiles = (link: Link, store: DatacenterStore, base: 
       const { assumptions, applied = [] } = scenario;
       // An edited import is no longer the cluster of its files.
       const edited = assumptions && !applied.at(-1)?.edited && { applied: [...applied, EDITED] };
-      return (await import('../../scenario/to-file.ts')).toFile({ ...scenario, name, ...marked, ...edited });
+      // Actions stay behind, but the changed design must meet the same targets.
+      const { targets, targetsAssumed, alreadyOwned } = valueOf(await link.ask('targets', {}));
+      const wished = targets && { targets, targetsAssumed, alreadyOwned };
+      return (await import('../../scenario/to-file.ts')).toFile({
+        ...scenario,
+        name,
+        ...wished,
+        ...marked,
+        ...edited,
+      });
     },
     isBundled: async () => (await import('./bundled.ts')).isBundled(await openScenario(), base),
     link: async (replay) => {

@@ -5,11 +5,11 @@ export type FigureRow = { label: string; cells: string[]; isSum?: boolean };
 /** A table of a fold. Its `title` stands above the labels of the rows. */
 export function FigureTable({ title, heads, rows }: { title: string; heads: string[]; rows: FigureRow[] }) {
   return (
-    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- It scrolls sideways if the columns find no room.
     <div
       className="cost-table"
       role="region"
       aria-label={title}
+      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- It scrolls sideways if the columns find no room.
       tabIndex={0}
       data-narrow={heads.length < 3 || undefined}
     >

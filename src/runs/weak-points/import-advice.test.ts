@@ -40,7 +40,7 @@ const survivals = (analysis: Analysis) => verdictsOf(analysis).map(({ survives }
 
 describe('the measured load', () => {
   it.each([1, 2])(
-    'given hosts at 55 %% with %i threads in each of 24 cores, then charts and designs have that load, and those cores',
+    'given hosts at 55 percent with %i threads in each of 24 cores, then charts and designs have that load, and those cores',
     async (threads) => {
       const { scenario } = await designOf(withHosts({ 'CPU usage %': 55, 'HT Active': threads === 2 }));
       const { world } = openSaved(savedAtStart(scenario));

@@ -68,10 +68,10 @@ test('given 40 machines and targets, then the paper is printed within 12 clicks,
 
   await test.step('Risks leads with the fix that gains the target, and still points to the recommendation', async () => {
     await lab.show('Risks');
-    await headline.getByText(/^Fixing it adds .* for less: see Cost/).waitFor();
+    await headline.getByText(/^Fixing it adds .* less: see Cost/).waitFor();
     await page.getByRole('button', { name: 'Add the second switch' }).click();
     await headline.getByText('Your three hosts meet all targets.').waitFor();
-    await headline.getByText(/for less: see Cost/).waitFor();
+    await headline.getByText(/less: see Cost/).waitFor();
   });
 });
 

@@ -16,6 +16,6 @@ export const conditionsOf = (decision: Recommendation, targetsAssumed = false): 
   ...(targetsAssumed
     ? ['The targets are our reading of what this company needs. The company did not state them.']
     : []),
-  ...caveatsOf(decision),
   'Prices are before tax. They leave out applications, client access licenses and the office network.',
+  ...caveatsOf(decision),
 ];

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import type { Analysis } from '../../domain/weak-points/analysis.ts';
 import { firstRow, rowLabelOf } from '../../domain/weak-points/page/page.ts';
 import { rowsOf } from '../../domain/weak-points/page/rows.ts';
-import type { TargetPage } from '../../domain/weak-points/page/target-page.ts';
+import { isBearable, type TargetPage } from '../../domain/weak-points/page/target-page.ts';
 import type { TileId } from '../../domain/weak-points/page/tiles.ts';
 import { LinkButton } from '../../ui/controls/link-button.tsx';
 import { Folds, type Fold } from '../../widgets/plan-page/folds.tsx';
@@ -57,7 +57,8 @@ export function Board({
   const asked = { analysis, rows, row: picked ?? firstRow(analysis, rows, isRunning), choice, isRunning };
   const { row, card, ...page } = isOfTargets ? ofTargets(asked, targetPage, !isListed) : ofCluster(asked);
   const shownId = isOfTargets ? TARGETS.id : row.id;
-  const marks = { ...page.marks, fix: card.fix?.trial ?? null };
+  const weak = page.marks.weak?.filter(({ kind }) => !isOfTargets || !isBearable(targetPage.aims, kind));
+  const marks = { ...page.marks, weak, fix: card.fix?.trial ?? null };
   // A worse cluster that is found later must not replace the one that is being read.
   const choose = (chosen: Choice) => {
     setRowId(shownId);

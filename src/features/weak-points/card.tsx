@@ -20,7 +20,7 @@ function Figure({ title, value, unit, note }: CardFigure & { title: string }) {
   return (
     <div>
       <dt>{title}</dt>
-      <dd>
+      <dd data-time={unit === '' || undefined}>
         <b>{value}</b> {unit}
         {note && <small>{note}</small>}
       </dd>

@@ -144,18 +144,21 @@ const figureOf = ({ down, longestMs }: Loss): CardFigure => ({
   note: longestMs > 0 ? `after ${downtimeText(longestMs)}` : '',
 });
 
-const cardFixOf = (analysis: Analysis, row: Row, risk: Risk): CardFix | null => {
-  const trial = fixOf(risk);
-  if (!trial) return null;
-  const { remedy, worst } = risk.point!;
+export const wordsOf = ({ cases, broken }: Analysis, row: Row, trial: Trial): FixWords => {
   const isInSites =
     trial.changes.length === 1 &&
     trial.changes[0].kind === 'secondSwitch' &&
     !trial.repairs &&
-    analysis.cases.filter(({ kind }) => kind === 'site').length > 1;
+    cases.filter(({ kind }) => kind === 'site').length > 1;
+  return { ...fixWords(trial, row.hosts.size, broken), ...(isInSites && { text: 'One per site, with adapters.' }) };
+};
+
+const cardFixOf = (analysis: Analysis, row: Row, risk: Risk): CardFix | null => {
+  const trial = fixOf(risk);
+  if (!trial) return null;
+  const { remedy, worst } = risk.point!;
   return {
-    ...fixWords(trial, row.hosts.size, analysis.broken),
-    ...(isInSites && { text: 'One per site, with adapters.' }),
+    ...wordsOf(analysis, row, trial),
     ...(remedy!.after?.failover && {
       text: `The failover is manual, and loses ${lostWorkText(remedy!.after.failover)}.`,
     }),

@@ -5,8 +5,7 @@ import { downtimeText, timeText } from '../../targets/cell-text.ts';
 import type { Outcome } from '../../targets/table.ts';
 import type { Analysis } from '../analysis.ts';
 import { scriptOf } from '../script.ts';
-import { reasonText, titleOf, type Card, type CardFix } from './card.ts';
-import { fixWords } from './fix-text.ts';
+import { reasonText, titleOf, wordsOf, type Card, type CardFix } from './card.ts';
 import type { Offer } from './offers.ts';
 import type { Row } from './rows.ts';
 import type { Aim } from './target-page.ts';
@@ -48,7 +47,8 @@ const figureOf = (outcome: Outcome) => ({
 });
 
 const fixOfOffer = (analysis: Analysis, row: Row, today: Outcome, { trial, after }: Offer): CardFix => ({
-  ...fixWords(trial, row.hosts.size, analysis.broken),
+  ...wordsOf(analysis, row, trial),
+  ...(trial.changes.length === 1 && after.shown?.cell.failover && { text: 'The failover is manual.' }),
   trial,
   remedy: { found: trial, tried: [], advice: '' },
   script: scriptOf(trial, analysis, row.cluster),

@@ -1,6 +1,7 @@
 /** The top of Risks once there are targets: the cells of Cost for the open datacenter, as a headline and tiles. */
+import { sumOf } from '../../../format/numbers.ts';
 import { sentences } from '../../diagnosis/wording.ts';
-import { roughText } from '../../money/amount-text.ts';
+import { amountText, roughText } from '../../money/amount-text.ts';
 import { termText } from '../../money/plan-text.ts';
 import { downtimeText, targetText, timeText } from '../../targets/cell-text.ts';
 import { judged, type Judged, type Status } from '../../targets/judge.ts';
@@ -46,7 +47,7 @@ const aimOf = (outcome: Judged, result: Recommendation): Aim => {
   const part = PARTS.find((it) => it === outcome.shown?.failure.kind);
   const isOfWork = losesTooMuch && !isTooLong;
   const target = targetText(isOfWork ? result.targets!.lostWorkMinutes : allowed).toLowerCase();
-  const fix = offer && (offer.price > 0 ? `; fix ${roughText(offer.price, result.currency)}` : '; has a fix');
+  const fix = offer && (offer.price > 0 ? `; fix ${amountText(offer.price, result.currency)}` : '; has a fix');
   const tile: Tile = {
     ...NAMES[kind],
     ...(part && outcome.downtimeMs !== 0 && { title: TITLES[part] }),
@@ -62,7 +63,7 @@ const aimOf = (outcome: Judged, result: Recommendation): Aim => {
   return { tile, outcome, offer };
 };
 
-const fixingText = (result: Recommendation): string => {
+const fixingText = (result: Recommendation, aims: readonly Aim[]): string => {
   const { yours, fixed, currency } = result;
   const { length } = yours.missed;
   if (length === 0) return '';
@@ -70,7 +71,10 @@ const fixingText = (result: Recommendation): string => {
   const gained = length - fixed.missed.length;
   const which = gained < length ? spelled(gained) : (['it', 'both'][length - 1] ?? 'all');
   const price = fixed.bill.total - yours.bill.total;
-  return `Fixing ${which} adds ${price > 0 ? `${roughText(price, currency)} over ${termText(result)}` : 'nothing to the price'}.`;
+  // A replica site needs the second switch, too.
+  const parts = [...new Set(aims.flatMap(({ offer }) => offer?.price ?? []))];
+  const isMore = parts.length > 1 && price > sumOf(parts, (part) => part + 1);
+  return `Fixing ${which} adds ${price > 0 ? `${amountText(price, currency)} over ${termText(result)}${isMore ? ', as one fix enlarges another' : ''}` : 'nothing to the price'}.`;
 };
 
 /** Points to the recommendation, so that a fix is never taken for it. */
@@ -81,7 +85,8 @@ const choiceText = (result: Recommendation): string => {
     return `No cheaper design does. The price is ${roughText(yours.bill.total, currency)} over ${termText(result)}.`;
   if (recommended === fixed) return 'That is the cheapest way to meet your targets.';
   const { phrase, isPlural } = recommended.design;
-  const less = (fixed ?? yours).missed.length === 0 ? ' for less' : '';
+  const { missed, bill } = fixed ?? yours;
+  const less = missed.length === 0 ? ` for ${roughText(bill.total - recommended.bill.total, currency)} less` : '';
   return `${asOpening(phrase)} ${isPlural ? 'meet' : 'meets'} all targets${less}: see Cost.`;
 };
 
@@ -107,7 +112,7 @@ export const targetPageOf = (result: Recommendation): TargetPage => {
   return {
     sentence: `${asOpening(`${result.columns[0].key === 'stay' ? 'on Hyper-V, ' : ''}${design.phrase}`)} ${predicate}.`,
     detail: result.isComplete
-      ? sentences(fixingText(result), choiceText(result))
+      ? sentences(fixingText(result, aims), choiceText(result))
       : 'Testing fixes and other designs…',
     isComplete: result.isComplete,
     aims: aims.toSorted((a, b) => rank(a) - rank(b) || pricePerTarget(a.offer) - pricePerTarget(b.offer)),
@@ -118,6 +123,10 @@ export const targetPageOf = (result: Recommendation): TargetPage => {
     },
   };
 };
+
+/** Whether the loss of such a part is within its target or accepted, so that the picture does not warn of it. */
+export const isBearable = (aims: readonly Aim[], kind: string): boolean =>
+  aims.some(({ tile }) => tile.id === kind && (tile.state === 'met' || tile.state === 'noted'));
 
 /** The failures that no row of Cost stands for. */
 const UNTARGETED: CaseKind[] = ['witness', 'directory', 'siteLink', 'pair', 'maintenance'];

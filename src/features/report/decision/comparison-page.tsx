@@ -50,11 +50,8 @@ function Assumptions({ decision, money, designs }: ComparisonProps) {
   return (
     <section className="decision-assumed">
       <h4>Assumptions</h4>
-      {times.length > 0 && (
-        <p>
-          <b>Times marked ~</b> assume {times.join('; ')}. All others are simulated.
-        </p>
-      )}
+      <p><b>Times</b> are simulated. Those marked ~ include one of these:</p>
+      <ul>{times.map((text) => <li key={text}>{text}</li>)}</ul>
       <p>
         <b>A working hour</b> without any machine costs {amountText(workingHour, decision.currency)} (
         {WHOSE_HOUR[hourFrom]}). An outage begins on a Tuesday morning, and nights and weekends cost less.

@@ -1,5 +1,6 @@
 /** The page that is signed: what to buy, what it achieves, and which risks remain. */
 import type { ReactNode } from 'react';
+import { useAnswer } from '../../../client/use-current.ts';
 import { amountText, roughText } from '../../../domain/money/amount-text.ts';
 import { termText } from '../../../domain/money/plan-text.ts';
 import { downtimeText, targetText, timeText } from '../../../domain/targets/cell-text.ts';
@@ -50,7 +51,7 @@ function TargetsMet({ decision, column: { cells } }: Chosen) {
       : `${targetText(targets.lostWorkMinutes).toLowerCase()} allowed`;
   return (
     met.length > 0 && (
-      <Table head={['Targets met', 'Downtime allowed', 'Simulated', `Work lost (${allowed})`]}>
+      <Table head={['Targets met', 'Downtime allowed', 'Result', `Work lost (${allowed})`]}>
         {met.map((row) => (
           <tr key={row}>
             <th scope="row">
@@ -59,7 +60,7 @@ function TargetsMet({ decision, column: { cells } }: Chosen) {
             </th>
             <td>{targetText(targets[`${row}Minutes`])}</td>
             <td>
-              <b>{downtimeText(cells[row]!, 'about ')}</b>
+              <b>{downtimeText(cells[row]!, 'about ')}</b>{cells[row]!.assumed.length > 0 && ', assumed'}
             </td>
             <td>{lostText(cells[row]!)}</td>
           </tr>
@@ -107,7 +108,7 @@ const untargetedOf = ({ design: { hosts, shape } }: Column) => [
     ? [{ title: 'Both hosts fail, or one while the other is patched', harm: 'all machines are down.' }]
     : []),
   ...(hosts > 2
-    ? [{ title: 'Two hosts fail, or one while another is patched', harm: 'no target covers this.' }]
+    ? [{ title: 'Two hosts fail, or one while another is patched', harm: 'machines may stay down until the repair.' }]
     : []),
   { title: 'Not tested', harm: `ransomware, ${UNTESTED[shape.storage]}, and faults of applications.` },
 ];
@@ -143,6 +144,7 @@ export function DecisionPage({
     decision,
     column: { bill },
   } = chosen;
+  const year = useAnswer('enteredMoney').data?.basis.priceYear;
   const sums = { 'Due now': bill.now, 'Each year': bill.perYear, [`Over ${termText(decision)}`]: bill.total };
   return (
     <Page title="Decision" {...decisionOf(decision)!}>
@@ -167,7 +169,7 @@ export function DecisionPage({
         <span>Approved by</span> <span>Date</span> <span>Signature</span>
       </p>
       <footer>
-        Simulated by Failover Lab. Prices are estimates before tax: get a quote. Dashed parts are needed, but
+        Simulated by Failover Lab. Estimated {year} prices before tax: get a quote. Dashed parts are needed, but
         not priced.
       </footer>
     </Page>

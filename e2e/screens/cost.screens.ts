@@ -35,7 +35,7 @@ tour('cost: the page, its figures and the end of a story', async ({ page, lab, l
   await new Stage(page).screen.getByText('Break-even', { exact: false }).first().waitFor();
   await page.keyboard.press('Shift');
   await look('cost-story');
-  for (const [beat, hasText] of Object.entries({ 2: 'once in', 3: 'to pay' })) {
+  for (const [beat, hasText] of Object.entries({ 1: 'A working hour', 3: 'targets' })) {
     await page.goto(`./#/cost?story=does-it-pay&beat=${beat}`);
     await page.locator('.stage h1', { hasText }).waitFor();
     await look(`cost-does-it-pay-${beat}`);

@@ -18,18 +18,11 @@ import { useAnswer } from './use-current.ts';
 
 type Asker = { transporter: Transporter; view: View };
 
-export const askJob = async ({ transporter, view }: Asker, signal: AbortSignal): Promise<WeakPointsJob> => {
+export const askJob = async ({ transporter, view }: Asker, signal?: AbortSignal): Promise<WeakPointsJob> => {
   const saved = await call(transporter, 'savedDatacenter', { query: { state: 'with' }, view, signal });
   // The contract describes a saved datacenter only as an object.
   return { saved: saved as WeakPointsJob['saved'] };
 };
-
-/** Plays the designs once, for a caller that is no component. */
-export const askDesigns = async (
-  asker: Asker,
-  play: PlayDesigns,
-  { onProgress, signal }: { onProgress: (table: DesignTable) => void; signal: AbortSignal },
-): Promise<DesignTable | null> => play(await askJob(asker, signal), { onTable: onProgress, signal });
 
 /**
  * Changes with every action but that for targets, also one from another window, and whenever an object is added or removed.
@@ -66,6 +59,8 @@ class SharedRun {
   #played: Played | undefined;
   #last: { inputs: string; running: AbortController } | undefined;
 
+  #ended = Promise.resolve();
+
   readonly read = () => this.#played;
 
   readonly subscribe = (listener: () => void) => {
@@ -74,8 +69,12 @@ class SharedRun {
   };
 
   /** The earlier table stays until the first prices of this one are there. */
-  async start(asked: Asked, play: PlayDesigns, store: DatacenterStore): Promise<void> {
-    if (this.#last?.inputs === asked.inputs) return;
+  start(asked: Asked, play: PlayDesigns, store: DatacenterStore): Promise<void> {
+    if (this.#last?.inputs !== asked.inputs) this.#ended = this.#play(asked, play, store);
+    return this.#ended;
+  }
+
+  async #play(asked: Asked, play: PlayDesigns, store: DatacenterStore): Promise<void> {
     this.#last?.running.abort();
     const running = new AbortController();
     this.#last = { inputs: asked.inputs, running };
@@ -100,6 +99,27 @@ class SharedRun {
 const runs = new WeakMap<DatacenterStore, SharedRun>();
 const runOf = (store: DatacenterStore): SharedRun =>
   runs.get(store) ?? runs.set(store, new SharedRun()).get(store)!;
+
+/** The whole table of the same run, for a caller that is no component. Null without virtual machines. */
+export const askDesigns = async (
+  { store, ...asker }: Asker & { store: DatacenterStore },
+  play: PlayDesigns,
+  onProgress: (table: DesignTable) => void,
+): Promise<DesignTable | null> => {
+  const [job, state, run] = [await askJob(asker), store.getState(), runOf(store)];
+  const asked = { job, datacenter: state.datacenter?.run, inputs: inputsOf(job, state) };
+  const unsubscribe = run.subscribe(() => {
+    const { table } = run.read()!;
+    if (table) onProgress(table);
+  });
+  await run.start(asked, play, store).finally(unsubscribe);
+  const played = run.read();
+  // The view behind the stage may show the past, and have started its own run meanwhile.
+  if (!played?.isOver || played.inputs !== asked.inputs)
+    return play(job, { onTable: onProgress, signal: new AbortController().signal });
+  if (played.error) throw played.error;
+  return played.table ?? null;
+};
 
 const usePlayed = (play: PlayDesigns, enabled: boolean) => {
   const { transporter, view, scope } = useClient();

@@ -32,9 +32,10 @@ const useProgress = create<string | null>(() => null);
 
 const useOpen = (): Library['open'] => {
   const { transporter } = useClient();
+  const store = useStore();
   return async (source) => {
     const { loadStory, openDatacenter } = await storyFiles();
-    return loadStory(source, openDatacenter(transporter, useProgress.setState));
+    return loadStory(source, openDatacenter(transporter, store, useProgress.setState));
   };
 };
 

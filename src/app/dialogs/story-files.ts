@@ -15,6 +15,7 @@ import { isStory, openStory, type Opened, type PresenterMoney } from '../../runs
 import { reelOf } from '../../runs/story/reel.ts';
 import { STORY_FORMAT, TO_A_DATACENTER } from '../../scenario/file-kind.ts';
 import { ONE_OBJECT, readJsonFile } from '../../scenario/json-file.ts';
+import type { DatacenterStore } from '../../store/datacenter-store.ts';
 import { formatQuantity } from '../../format/format.ts';
 
 /** A story is played in the page, which a huge datacenter would freeze. */
@@ -63,13 +64,15 @@ export type OpenDatacenter = {
 /** Asks for the present, whatever time a window shows. */
 export const openDatacenter = (
   transporter: Transporter,
+  store: DatacenterStore,
   tell: (progress: string | null) => void,
 ): OpenDatacenter => ({
   entered: () => call(transporter, 'enteredMoney'),
   decided: async () => {
     const onProgress = ({ played: count, of }: DesignTable) => tell(progressText({ played: count, of }));
-    const watch = { onProgress, signal: new AbortController().signal };
-    const table = await askDesigns({ transporter, view: LIVE }, playDesigns, watch).finally(() => tell(null));
+    const table = await askDesigns({ transporter, store, view: LIVE }, playDesigns, onProgress).finally(() =>
+      tell(null),
+    );
     return table && { table, wishes: await call(transporter, 'targets') };
   },
 });

@@ -150,7 +150,10 @@ export const wordsOf = ({ cases, broken }: Analysis, row: Row, trial: Trial): Fi
     trial.changes[0].kind === 'secondSwitch' &&
     !trial.repairs &&
     cases.filter(({ kind }) => kind === 'site').length > 1;
-  return { ...fixWords(trial, row.hosts.size, broken), ...(isInSites && { text: 'One per site, with adapters.' }) };
+  return {
+    ...fixWords(trial, row.hosts.size, broken),
+    ...(isInSites && { text: 'One per site, with adapters.' }),
+  };
 };
 
 const cardFixOf = (analysis: Analysis, row: Row, risk: Risk): CardFix | null => {

@@ -47,7 +47,8 @@ const aimOf = (outcome: Judged, result: Recommendation): Aim => {
   const part = PARTS.find((it) => it === outcome.shown?.failure.kind);
   const isOfWork = losesTooMuch && !isTooLong;
   const target = targetText(isOfWork ? result.targets!.lostWorkMinutes : allowed).toLowerCase();
-  const fix = offer && (offer.price > 0 ? `; fix ${amountText(offer.price, result.currency)}` : '; has a fix');
+  const fix =
+    offer && (offer.price > 0 ? `; fix ${amountText(offer.price, result.currency)}` : '; has a fix');
   const tile: Tile = {
     ...NAMES[kind],
     ...(part && outcome.downtimeMs !== 0 && { title: TITLES[part] }),
@@ -86,7 +87,8 @@ const choiceText = (result: Recommendation): string => {
   if (recommended === fixed) return 'That is the cheapest way to meet your targets.';
   const { phrase, isPlural } = recommended.design;
   const { missed, bill } = fixed ?? yours;
-  const less = missed.length === 0 ? ` for ${roughText(bill.total - recommended.bill.total, currency)} less` : '';
+  const less =
+    missed.length === 0 ? ` for ${roughText(bill.total - recommended.bill.total, currency)} less` : '';
   return `${asOpening(phrase)} ${isPlural ? 'meet' : 'meets'} all targets${less}: see Cost.`;
 };
 

@@ -50,8 +50,14 @@ function Assumptions({ decision, money, designs }: ComparisonProps) {
   return (
     <section className="decision-assumed">
       <h4>Assumptions</h4>
-      <p><b>Times</b> are simulated. Those marked ~ include one of these:</p>
-      <ul>{times.map((text) => <li key={text}>{text}</li>)}</ul>
+      <p>
+        <b>Times</b> are simulated. Those marked ~ include one of these:
+      </p>
+      <ul>
+        {times.map((text) => (
+          <li key={text}>{text}</li>
+        ))}
+      </ul>
       <p>
         <b>A working hour</b> without any machine costs {amountText(workingHour, decision.currency)} (
         {WHOSE_HOUR[hourFrom]}). An outage begins on a Tuesday morning, and nights and weekends cost less.

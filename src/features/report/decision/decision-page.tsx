@@ -60,7 +60,8 @@ function TargetsMet({ decision, column: { cells } }: Chosen) {
             </th>
             <td>{targetText(targets[`${row}Minutes`])}</td>
             <td>
-              <b>{downtimeText(cells[row]!, 'about ')}</b>{cells[row]!.assumed.length > 0 && ', assumed'}
+              <b>{downtimeText(cells[row]!, 'about ')}</b>
+              {cells[row]!.assumed.length > 0 && ', assumed'}
             </td>
             <td>{lostText(cells[row]!)}</td>
           </tr>
@@ -108,7 +109,12 @@ const untargetedOf = ({ design: { hosts, shape } }: Column) => [
     ? [{ title: 'Both hosts fail, or one while the other is patched', harm: 'all machines are down.' }]
     : []),
   ...(hosts > 2
-    ? [{ title: 'Two hosts fail, or one while another is patched', harm: 'machines may stay down until the repair.' }]
+    ? [
+        {
+          title: 'Two hosts fail, or one while another is patched',
+          harm: 'machines may stay down until the repair.',
+        },
+      ]
     : []),
   { title: 'Not tested', harm: `ransomware, ${UNTESTED[shape.storage]}, and faults of applications.` },
 ];
@@ -169,8 +175,8 @@ export function DecisionPage({
         <span>Approved by</span> <span>Date</span> <span>Signature</span>
       </p>
       <footer>
-        Simulated by Failover Lab. Estimated {year} prices before tax: get a quote. Dashed parts are needed, but
-        not priced.
+        Simulated by Failover Lab. Estimated {year} prices before tax: get a quote. Dashed parts are needed,
+        but not priced.
       </footer>
     </Page>
   );

@@ -65,8 +65,17 @@ export const ofCluster = (asked: Asked): Shown => {
 /** `isAlone`: the clusters have no pages of their own, so this one also has the failures without a target. */
 export const ofTargets = (asked: Asked, page: TargetPage, isAlone: boolean): Shown => {
   const { analysis, rows, choice, isRunning } = asked;
-  const { aims, sentence, detail, isComplete } = page;
-  const others = isAlone ? inOrder(risksOf(analysis, asked.row, isRunning)) : [];
+  const { sentence, detail, isComplete } = page;
+  const risks = inOrder(risksOf(analysis, asked.row, isRunning));
+  // Cost plays the switches, arrays and sites that an import had to make up.
+  const doubtOf = ({ id }: Tile) =>
+    analysis.imported &&
+    risks.find(({ kind, state }) => kind === id && kind !== 'host' && state === 'unsure');
+  const aims = page.aims.map(({ tile, ...aim }) => ({
+    ...aim,
+    tile: tile.state === 'met' && doubtOf(tile) ? { ...tile, note: `${tile.note}; setup assumed` } : tile,
+  }));
+  const others = isAlone ? risks : [];
   const tiles = targetTiles(
     aims,
     others.map((risk) => tileOf(analysis, asked.row, risk, isRunning)),
@@ -82,7 +91,9 @@ export const ofTargets = (asked: Asked, page: TargetPage, isAlone: boolean): Sho
   const place = aim ? placeOfAim(analysis, aim) : null;
   const host = aim?.outcome.shown?.failure.hosts.at(0) ?? '';
   const row = rows.find(({ hosts }) => hosts.has(host)) ?? rowWith(place);
-  const card = aim ? targetCardOf(analysis, row, aim, isComplete) : WAITING_CARD;
+  const doubt = aim && !aim.offer && doubtOf(aim.tile);
+  const question = doubt ? cardOf(analysis, asked.row, doubt).question : null;
+  const card = aim ? { ...targetCardOf(analysis, row, aim, isComplete), question } : WAITING_CARD;
   const shown = aim?.outcome.downtimeMs !== null && aim?.outcome.shown;
   const marks = {
     ...marksOf(analysis),

@@ -61,17 +61,25 @@ const outage = (
   const { cells, design } = columns.reduce((a, b) => (b.bill.total < a.bill.total ? b : a));
   const rows = ROWS.filter((row) => row !== 'patching').map((row) => {
     const cell = cells[row]!;
-    const cost = cell.downtimeMs === null ? 'Unknown' : roughText(cell.workingHours * workingHour, currency);
+    const cost =
+      cell.downtimeMs === null || workingHour === 0
+        ? 'Unknown'
+        : roughText(cell.workingHours * workingHour, currency);
     const values = [downtimeText(cell), cell.lostWorkMs > 0 ? timeText(cell.lostWorkMs) : 'None', cost];
     return { label: ROW_LABELS[row], cells: values.map((value) => ({ value })) };
   });
   return {
-    finding: `A working hour of downtime costs ${amountText(workingHour, currency)}.`,
+    finding: `A working hour of downtime ${workingHour === 0 ? 'has no price yet' : `costs ${amountText(workingHour, currency)}`}.`,
     board: {
       heading: `What one failure does to ${formatQuantity(machines, 'machine')} on the cheapest design, ${design.phrase}`,
-      columns: ['Downtime', 'Saved work lost', 'Cost'],
+      columns: ['Downtime', 'Saved work lost', 'Cost of the downtime'],
       rows,
-      note: `The cost of an hour is ${WHOSE_HOUR[hourFrom]}. Each outage begins on a Tuesday morning. ${ASSUMED}`,
+      note: sentences(
+        workingHour === 0
+          ? 'Enter it under Menu, Change all figures.'
+          : `The cost of an hour is ${WHOSE_HOUR[hourFrom]}. Each outage begins on a Tuesday morning; nights cost less.`,
+        ASSUMED,
+      ),
     },
   };
 };

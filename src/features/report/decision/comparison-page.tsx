@@ -10,6 +10,7 @@ import { assumedIn, conditionsOf } from '../../../domain/targets/assumed.ts';
 import { targetText } from '../../../domain/targets/cell-text.ts';
 import type { Recommendation } from '../../../domain/targets/recommend.ts';
 import { verdictOf, type Verdict } from '../../../domain/targets/text.ts';
+import { trialText } from '../../../domain/weak-points/weak-point-text.ts';
 import { sumOf } from '../../../format/numbers.ts';
 import { DesignTable } from '../../../widgets/design-table/design-table.tsx';
 import { Page } from './page.tsx';
@@ -58,7 +59,7 @@ function Assumptions({ decision, money, designs }: ComparisonProps) {
           <li key={text}>{text}</li>
         ))}
       </ul>
-      <p>
+      <p hidden={workingHour === 0}>
         <b>A working hour</b> without any machine costs {amountText(workingHour, decision.currency)} (
         {WHOSE_HOUR[hourFrom]}). An outage begins on a Tuesday morning, and nights and weekends cost less.
         Neither this amount nor any failure rate affects the choice.
@@ -102,12 +103,18 @@ function ByCluster({ decision: { recommended, currency } }: ComparisonProps) {
 
 export function ComparisonPage(props: ComparisonProps) {
   const { decision } = props;
+  const source = decision.recommended?.design.source;
   return (
     <Page title="Comparison" {...headOf(decision)}>
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- on a phone, the keyboard must be able to scroll it */}
       <div className="decision-designs" role="group" aria-label="Table of the designs" tabIndex={0}>
         <DesignTable decision={decision} />
       </div>
+      {source?.kind === 'fixed' && (
+        <p>
+          <b>The fixes:</b> the recommended design was tested with {trialText(source.trial)}.
+        </p>
+      )}
       <ByCluster {...props} />
       <Assumptions {...props} />
     </Page>

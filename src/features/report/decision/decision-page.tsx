@@ -121,10 +121,21 @@ const untargetedOf = ({ design: { hosts, shape } }: Column) => [
 
 const UNTESTED = { pool: 'a damaged pool', array: 'an array that loses its data', local: 'a failed restore' };
 
+/** The page has room for two lines of them. */
+const MOST_LETTERS = 190;
+
+const toConfirm = ({ design: { caveats } }: Column) => {
+  const all = caveats.join(' ');
+  return all
+    ? [{ title: 'To confirm', harm: all.length > MOST_LETTERS ? 'the assumptions on page 2.' : all }]
+    : [];
+};
+
 function Risks({ decision, column, workingHour }: Chosen & { workingHour: number }) {
   const risks: { title: string; harm: string; otherwise?: string }[] = [
     ...acceptedRisks(column, decision, workingHour),
     ...untargetedOf(column),
+    ...toConfirm(column),
   ];
   return (
     <section className="decision-risks report-unprotected">

@@ -164,6 +164,21 @@ const COMMANDS: { [N in CommandName]: [args: CommandArgs[N], request: string] } 
     { name: 'SQL', kind: 'sql-server-fci', members: ['vm:1', 'vm:2'], lun: null, keepApart: true },
     'POST /guest-clusters {"name":"SQL","kind":"sql-server-fci","members":["vm:1","vm:2"],"lun":null,"keepApart":true}',
   ],
+  installFeatures: [
+    { host: 'host:1', clustering: true, multipath: false },
+    'POST /hosts/host:1/features {"clustering":true,"multipath":false}',
+  ],
+  createVirtualSwitch: [{ host: 'host:1', name: null }, 'POST /hosts/host:1/virtual-switch {"name":null}'],
+  startIscsiService: [{ host: 'host:1' }, 'POST /hosts/host:1/start-iscsi-service {}'],
+  claimIscsiDisks: [{ host: 'host:1' }, 'POST /hosts/host:1/claim-iscsi-disks {}'],
+  connectIscsi: [
+    { host: 'host:1', network: null, multipath: true, persistent: true },
+    'POST /hosts/host:1/iscsi-sessions {"network":null,"multipath":true,"persistent":true}',
+  ],
+  prepareDisk: [
+    { lun: 'lun:1', stage: 'online', letter: null },
+    'POST /storage/luns/lun:1/prepare {"stage":"online","letter":null}',
+  ],
   addHostAdapter: [{ host: 'host:1', network: null }, 'POST /hosts/host:1/adapters {"network":null}'],
   changeNetworkRole: [{ network: 'network:2', role: 1 }, 'POST /networks/network:2/role {"role":1}'],
   configurePlacement: [{ cpuWeight: 9 }, 'POST /placement/settings {"cpuWeight":9}'],

@@ -16,6 +16,7 @@ import { STORAGE_ACTIONS } from './storage/storage-actions.ts';
 import { VMWARE_ACTIONS } from './vmware/actions.ts';
 import { POOL_ACTIONS } from './pools/actions.ts';
 import { REPLICA_ACTIONS } from './replica/actions.ts';
+import { SETUP_ACTIONS } from './hosts/bare.ts';
 
 export type ActionName = ScenarioOrder['do'];
 
@@ -222,6 +223,7 @@ export const ACTIONS = {
   ...REPLICATION_ACTIONS,
   ...BACKUP_ACTIONS,
   ...NOTE_ACTIONS,
+  ...SETUP_ACTIONS,
   injectFault: { on: null, path: null, values: true },
   healFault: { on: 'fault', path: null },
   healEverything: { on: null, path: null },

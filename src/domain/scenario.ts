@@ -65,6 +65,7 @@ import type { VmVersion } from './machines/vm-versions.ts';
 import type { ReplicaOrder } from './replica/actions.ts';
 import type { ScenarioReplica, ScenarioReplicaServer } from './replica/replica.ts';
 import type { StoredTargets, TargetsOrder } from './stored-targets.ts';
+import type { SetupOrder } from './hosts/bare.ts';
 
 export type TimingProfileName = 'reference' | 'calibrated';
 
@@ -84,6 +85,8 @@ export type ScenarioHost = {
   install: Install;
   /** Left out: Server Core keeps as much memory for itself as a full installation. */
   coreSavesMemory?: boolean | undefined;
+  /** It has only Windows and Hyper-V. */
+  bare?: boolean | undefined;
   /** Left out: that of its cluster, or else 2008. */
   os?: ClusterOs;
   /** Left out: it runs Hyper-V. */
@@ -350,6 +353,7 @@ export type ScenarioOrder =
   | { at: SimMs; do: 'bringWitnessOnline'; cluster: string }
   | { at: SimMs; do: 'addNode'; cluster: string; host: string }
   | InfrastructureOrder
+  | SetupOrder
   | VmwareOrder
   | SiteOrder
   /** Without `to`: to its next node. */

@@ -89,5 +89,9 @@ export const PRO_LEVELS: Record<ProAutomation, string> = {
 };
 
 /** Every host has one virtual network for guests. It is named after the network that it connects to. */
-export const virtualNetworkName = (networks: Iterable<Pick<Network, 'name' | 'purpose'>>): string =>
-  [...networks].find(({ purpose }) => purpose === 'guest')?.name ?? 'External';
+export const virtualNetworkName = (
+  networks: Iterable<Pick<Network, 'name' | 'purpose' | 'switchName'>>,
+): string => {
+  const network = [...networks].find(({ purpose }) => purpose === 'guest');
+  return network?.switchName ?? network?.name ?? 'External';
+};

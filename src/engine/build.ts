@@ -33,6 +33,7 @@ import { WORLD_VERSION, type World } from './kernel/world.ts';
 import { forget } from './kernel/small-tables.ts';
 import { addPools } from './build/pools.ts';
 import { storedTargets } from '../domain/stored-targets.ts';
+import { blankLuns, stripHosts } from './build/bare.ts';
 
 /** Nothing in it yet: what is built and what comes from storage begin with it. */
 export const emptyWorld = (of: Pick<World, 'seed' | 'timing' | 'datacenter'>): World => ({
@@ -100,6 +101,8 @@ export function* buildInSlices(scenario: Scenario, seed: string): Sliced<World> 
   addServers(world, scenario, names);
   addReplications(world, scenario);
   optionalParts.replicas?.(world, scenario, names);
+  stripHosts(world, scenario, names);
+  blankLuns(world);
   addLibrary(world, scenario.library);
   if (scenario.services) world.services = scenario.services.map((it) => serviceByIds(world, it));
   if (scenario.money) world.money = moneyByIds(scenario.money, names);

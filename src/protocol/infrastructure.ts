@@ -5,10 +5,13 @@ import type { HeartbeatSettings, InfrastructureArgs } from '../domain/hosts/infr
 import type { NetworkRole } from '../domain/records/hardware.ts';
 import type { Refusal, RefusalCode } from '../domain/refusals.ts';
 import type { ClusterIsDown } from './order-refusals.ts';
+import type { SetupArgs } from '../domain/hosts/bare.ts';
 
 type Unsettled = ClusterIsDown | 'quorum-undecided';
 
-export type InfrastructureCommands = {
+type SetupCommands = { [N in keyof SetupArgs]: { args: SetupArgs[N]; ok: { job: JobId }; no: RefusalCode } };
+
+export type InfrastructureCommands = SetupCommands & {
   /** Heartbeats that are missed from now on count by the new settings. */
   configureHeartbeat: {
     args: InfrastructureArgs['configureHeartbeat'];

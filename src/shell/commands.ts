@@ -8,6 +8,10 @@ import { LAB_COMMANDS } from './lab-faults.ts';
 import { PROGRAMS } from './programs/commands.ts';
 import { STORAGE_COMMANDS } from './storage/commands.ts';
 import { VMM_COMMANDS } from './vmm/vmm.ts';
+import { FEATURE_CMDLETS } from './setup/features.ts';
+import { SWITCH_CMDLETS } from './setup/switches.ts';
+import { ISCSI_CMDLETS } from './setup/iscsi.ts';
+import { DISK_SETUP_CMDLETS } from './setup/disks.ts';
 
 export const COMMANDS: readonly DatacenterCommand[] = [
   ...GENERAL_COMMANDS,
@@ -16,6 +20,10 @@ export const COMMANDS: readonly DatacenterCommand[] = [
   ...STORAGE_COMMANDS,
   ...VMM_COMMANDS,
   ...HYPER_V_COMMANDS,
+  ...FEATURE_CMDLETS,
+  ...SWITCH_CMDLETS,
+  ...ISCSI_CMDLETS,
+  ...DISK_SETUP_CMDLETS,
   ...PROGRAMS,
   ...LAB_COMMANDS,
 ];

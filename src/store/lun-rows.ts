@@ -14,6 +14,7 @@ import { same } from '../domain/same.ts';
 import { storagePaths } from './storage-paths.ts';
 import { isOffline } from '../domain/pools/pool.ts';
 import type { Resiliency } from '../domain/pools/pool.ts';
+import { sharedFolder } from '../domain/clusters/resource-names.ts';
 
 export type LunRow = {
   id: LunId;
@@ -23,6 +24,8 @@ export type LunRow = {
   /** It is the disk of a guest cluster. */
   isOfGuests: boolean;
   hasReplicas?: boolean;
+  /** It has no file system yet. */
+  isBlank?: boolean;
   array: ArrayId;
   arrayName: string;
   /** The current controller, and the preferred one if it is different. */
@@ -34,7 +37,7 @@ export type LunRow = {
   /** Its owner is not running. The cluster shows the state that it knew last until it has moved the disk. */
   isOwnerDown?: boolean;
   /** `All nodes`: a volume that all nodes mount and none owns. */
-  state: ResourceState | 'All nodes' | 'ESX hosts' | 'Not clustered';
+  state: ResourceState | 'All nodes' | 'ESX hosts' | 'Not clustered' | 'Not formatted';
   sizeMB: number;
   freeMB: number;
   /** No host can read the volume, so none can tell its free space. */
@@ -177,10 +180,11 @@ const purposeOf = (lun: Lun, guests: string | undefined): string => {
 const mountOf = (lun: Lun, tables: Tables): string => {
   const root = lun.mountedUnder === null ? undefined : tables.luns.get(lun.mountedUnder);
   if (lun.passThrough) return 'Pass-through';
+  if (lun.blank) return 'None';
   if (lun.kind === 'smb') return 'SMB share';
   if (lun.kind === 'vmfs') return `/vmfs/volumes/${lun.name}`;
   // The path is the same on every node.
-  if (lun.kind === 'csv') return `C:\\ClusterStorage\\${lun.name}`;
+  if (lun.kind === 'csv') return sharedFolder(lun);
   return volumePath(lun, root ? mountOf(root, tables) : null);
 };
 
@@ -209,6 +213,7 @@ const made = (lun: Lun, { tables, disks, guests }: Parts): LunRow => {
     use: purposeOf(lun, guests.get(lun.id)),
     isOfGuests: guests.has(lun.id),
     ...(lun.replicas && { hasReplicas: true }),
+    ...(lun.blank && { isBlank: true }),
     array: lun.array,
     controller: controllerOf(lun),
     ...(lun.inPool && { resiliency: lun.inPool.resiliency, isDegraded: lun.inPool.state === 'degraded' }),
@@ -219,7 +224,13 @@ const made = (lun: Lun, { tables, disks, guests }: Parts): LunRow => {
     ...(isOwnerDown && { isOwnerDown }),
     state:
       disk?.state ??
-      (lun.kind === 'plain' ? 'Not clustered' : lun.kind === 'vmfs' ? 'ESX hosts' : 'All nodes'),
+      (lun.blank
+        ? 'Not formatted'
+        : lun.kind === 'plain'
+          ? 'Not clustered'
+          : lun.kind === 'vmfs'
+            ? 'ESX hosts'
+            : 'All nodes'),
     sizeMB: lun.sizeMB,
     space: lun.space,
     freeMB: lun.sizeMB - lun.usedMB,

@@ -11,6 +11,7 @@ import { commandRules } from '../engine/wiring/commands.ts';
 import { REDESIGNS } from '../engine/testing/random-orders.ts';
 import { SOMETIMES_NAMES } from '../engine/testing/sometimes.ts';
 import type { Tally } from '../engine/testing/tally.ts';
+import { SETUP_NAMES } from '../engine/testing/random-setup.ts';
 
 /** Refusals that random orders cannot meet. */
 const NEVER_REFUSED: readonly RefusalCode[] = [
@@ -88,6 +89,16 @@ const NEVER_REFUSED: readonly RefusalCode[] = [
   'site-without-luns',
   'site-needs-two-nodes',
   'site-needs-all-nodes',
+  // Bare hosts have random runs of their own, too.
+  'feature-missing',
+  'already-set-up',
+  'no-feature-chosen',
+  'switch-name-differs',
+  'no-iscsi-port',
+  'target-not-reached',
+  'disk-not-seen',
+  'disk-not-formatted',
+  'letter-needs-partition',
   // They name host groups and library items that exist, and the hosts of a new cluster once each.
   'unknown-host-group',
   'unknown-library-item',
@@ -131,10 +142,20 @@ const NEVER_TOLD: readonly FactName[] = [
   'siteAdded',
   'guestClusterCreated',
   'nodeCleared',
+  'clusteringInstalled',
+  'multipathInstalled',
+  'virtualSwitchCreated',
+  'iscsiServiceStarted',
+  'iscsiConnected',
+  'iscsiDisksClaimed',
+  'iscsiSessionsEnded',
+  'diskPrepared',
+  'diskFormatted',
 ];
 
 const NEVER_GIVEN: readonly CommandName[] = [
   ...REDESIGNS,
+  ...SETUP_NAMES,
   'clearNode',
   'writeNote',
   'saveNote',

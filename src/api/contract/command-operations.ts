@@ -32,6 +32,7 @@ import { VMWARE_DETAILS } from './vmware-actions.ts';
 import { ownDiskType } from './virtual-machine.ts';
 import { POOL_DETAILS } from './pools.ts';
 import { REPLICA_DETAILS } from './replicas.ts';
+import { SETUP_DETAILS } from './setup.ts';
 
 const nothing = z.strictObject({});
 
@@ -284,6 +285,7 @@ const DETAILS = {
       'Force quorum: this node starts the cluster without a majority, using its own copy of the cluster database',
   },
   ...INFRASTRUCTURE_DETAILS,
+  ...SETUP_DETAILS,
   ...SITE_DETAILS,
   injectFault: {
     summary: 'Inject fault',

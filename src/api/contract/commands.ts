@@ -72,6 +72,8 @@ import { vmwareArgs } from './vmware-actions.ts';
 import type { VmwareArgs } from '../../domain/vmware/actions.ts';
 import { replicaArgs, type ReplicaArgs } from './replicas.ts';
 import type { TargetsChange } from '../../domain/stored-targets.ts';
+import { setupArgs } from './setup.ts';
+import type { SetupArgs } from '../../domain/hosts/bare.ts';
 
 const byFreeMemory = z
   .literal(true)
@@ -142,6 +144,7 @@ type BasicArgs = {
 
 type OwnArgs = BasicArgs &
   InfrastructureArgs &
+  SetupArgs &
   SiteArgs &
   LifecycleArgs &
   PlacementArgs &
@@ -182,6 +185,7 @@ const ownSchemas = {
   ...lifecycleArgs,
   addNode: z.object({ cluster: clusterId, host: hostId }),
   ...infrastructureArgs,
+  ...setupArgs,
   ...siteArgs,
   startMaintenanceMode: z.object({
     host: hostId,

@@ -124,6 +124,13 @@ export const hostSchema = shows<Host>()({
     })
     .nullable()
     .meta({ description: 'The evacuation in progress: virtual machines leave the host one at a time' }),
+  lacks: z
+    .array(z.enum(['clustering', 'switch', 'multipath', 'initiator', 'claim']))
+    .optional()
+    .meta({
+      description:
+        'What is not set up yet: Failover Clustering, the virtual switch, Multipath I/O, the iSCSI service, MPIO for iSCSI',
+    }),
   guestNetwork: z.boolean().meta({ description: 'Whether the host has the virtual network for guests' }),
   guestLink: z.boolean().meta({ description: 'Whether a port of the virtual network for guests has a link' }),
   mpio: z.enum(MPIO_POLICIES).meta({ description: 'MPIO load balance policy' }),
@@ -139,6 +146,13 @@ export const hostSchema = shows<Host>()({
         .meta({ description: 'Name of the team; the ports of a team act as one adapter' }),
       link: z.enum(['up', 'down']),
       subnet: z.string().nullable().meta({ description: 'Subnet of its site; null: subnet of the network' }),
+      session: z
+        .enum(['none', 'temporary'])
+        .optional()
+        .meta({
+          description:
+            'Its iSCSI session, unless that is persistent. A temporary one ends with the next restart',
+        }),
       failed: z.boolean().meta({ description: 'The adapter or its cable is broken' }),
       since: simMs.meta({ description: 'Time of the last link change' }),
     }),
@@ -177,6 +191,10 @@ export const networkSchema = shows<Network>()({
     .meta({ description: 'Use by the cluster. 0: none; 1: cluster only; 3: cluster and clients' }),
   subnet: z.string(),
   purpose,
+  switchName: z
+    .string()
+    .optional()
+    .meta({ description: 'Name of its virtual switch; left out: that of the network' }),
   gbits: z.number().optional().meta({ description: 'Speed of its ports in Gbit/s; left out: 1' }),
   down: z.boolean().meta({ description: 'Its switch has failed: no adapter on it has a link' }),
 }).meta({ id: 'Network' });
@@ -211,6 +229,10 @@ export const arraySchema = shows<StorageArray>()({
     .nullable()
     .meta({ description: 'Remaining time of a rebuild that is paused because the array is off' }),
   dataLost: z.boolean().meta({ description: 'More disks failed than its RAID level tolerates' }),
+  bare: z
+    .boolean()
+    .optional()
+    .meta({ description: 'Every connected host sees its unused LUNs, which are blank at first' }),
   persistentReservations: z.boolean().meta({ description: 'Supports SCSI-3 persistent reservations' }),
   pool: poolSchema,
 }).meta({ id: 'StorageArray' });
@@ -275,6 +297,15 @@ export const lunSchema = shows<Lun>()({
     .enum(['starting', 'on'])
     .nullable()
     .meta({ description: 'Maintenance mode of a Cluster Shared Volume' }),
+  blank: z
+    .enum(['offline', 'online', 'initialized', 'partitioned'])
+    .optional()
+    .meta({ description: 'How far it has been prepared; left out: it is formatted' }),
+  diskNumber: z.number().optional().meta({ description: 'On a bare array: the number in "Cluster Disk 1"' }),
+  volumeNumber: z
+    .number()
+    .optional()
+    .meta({ description: 'On a bare array: the number in the folder "Volume1" of a shared volume' }),
   passThrough: z.boolean().meta({ description: 'Pass-through disk of a virtual machine, without a volume' }),
   growth: z.object({ rateMBh: z.number(), at: simMs, nextAt: simMs.nullable() }).nullable().meta({
     description: 'Growth of dynamic disks in MiB per hour; usedMB was measured at the time "at"',

@@ -21,6 +21,12 @@ export const DATACENTERS: readonly Bundled[] = [
       'Windows Server 2022: two hosts, a flash array and eight virtual machines. The third vote is in Azure. Change the key of the cloud witness, and see which node may still fail.',
   },
   {
+    file: 'bare-hosts.json',
+    name: 'Bare hosts',
+    description:
+      'Windows Server 2025: three hosts with Hyper-V, an iSCSI array without LUNs, and no cluster. Build it yourself, in the console or in PowerShell. The array listens on 10.10.2.100 and 10.10.3.100.',
+  },
+  {
     file: 'three-nodes.json',
     name: 'Three nodes with dynamic quorum',
     description:

@@ -43,7 +43,7 @@ const GROUPS = {
       story: ['left-behind'],
       question: ['not-highly-available'],
       lesson: ['a-new-virtual-machine', 'building-a-cluster'],
-      sample: ['two-node', 'four-nodes-and-a-spare'],
+      sample: ['bare-hosts', 'two-node', 'four-nodes-and-a-spare'],
       drill: ['place-a-new-server', 'build-a-cluster'],
     },
   ],

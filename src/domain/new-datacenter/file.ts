@@ -8,7 +8,15 @@ import { machinesOf, twoDigits, type Machine } from './machines.ts';
 import { pathsOf } from './mount-points.ts';
 import { volumesOfPool, type PoolValues } from './pool.ts';
 import { offersFor } from './offers.ts';
-import { hasReplicaSite, SAS_HOSTS, SERVERS, siteCount, STORAGE, type FormValues } from './values.ts';
+import {
+  NO_MACHINES,
+  hasReplicaSite,
+  SAS_HOSTS,
+  SERVERS,
+  siteCount,
+  STORAGE,
+  type FormValues,
+} from './values.ts';
 import { isFrom2012 } from '../machines/guest-abilities.ts';
 
 const CLUSTER = 'HVCLUSTER01';
@@ -306,7 +314,23 @@ const withReplicaSite = (file: ReturnType<typeof inOneSite | typeof withPool>, v
   };
 };
 
+const bareFile = (values: FormValues) => {
+  const file = inOneSite({ ...values, machines: NO_MACHINES });
+  return {
+    ...file,
+    hosts: file.hosts.map((host) => ({ ...host, os: values.os, bare: true })),
+    arrays: file.arrays.map((array) => ({
+      ...array,
+      bare: true,
+      capacityMB: (can(values.os, 'vhdx') ? 40 : 2) * VOLUME_MB,
+      luns: [],
+    })),
+    clusters: [],
+  };
+};
+
 export const fileOf = (values: FormValues) => {
+  if (values.bare) return bareFile(values);
   const file = inOneSite(values);
   if (siteCount(values) > 1 && !values.pool) return withSecondSite(file, values);
   const own = values.pool ? withPool(file, values, values.pool) : file;

@@ -172,6 +172,8 @@ export type FormValues = {
   volumes: Volumes;
   /** Storage Spaces Direct, which takes the place of `storage` and `volumes`. */
   pool?: PoolValues | undefined;
+  /** Only the hosts and an empty array, to be set up by hand. The answers about all else are kept, but unused. */
+  bare?: boolean | undefined;
   quorum: QuorumModel;
   /** How the array is copied to a second site, which has as many hosts again, or what receives the replicas there. */
   secondSite: (typeof SECOND_SITES | typeof REPLICA_SITES)[number];
@@ -253,8 +255,9 @@ const forTwoSites = (values: FormValues): FormValues => ({
 /** The values after one of them was changed, with those that depend on it. */
 export const changed = (values: FormValues, change: Partial<FormValues>): FormValues => {
   const { pool, ...next } = { ...values, ...withVersion(values, change.os ?? values.os), ...change };
+  if (next.bare) next.secondSite = 'none';
   if (hasReplicaSite(next) && !can(next.os, 'replica')) next.secondSite = 'none';
-  if (pool && mayHavePool(next)) return forPool(next, pool, values);
+  if (pool && !next.bare && mayHavePool(next)) return forPool(next, pool, values);
   if (next.quorum === 'NCM' && !can(next.os, 'cloudWitness'))
     next.quorum = recommendedQuorum(next.hosts, next.os);
   if (siteCount(next) > 1) return forTwoSites(next);

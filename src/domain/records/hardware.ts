@@ -26,6 +26,7 @@ import type { ClusterCreation } from './failover-cluster.ts';
 import type { Timer } from './timer.ts';
 import type { Pool, PoolVolume } from '../pools/pool.ts';
 import type { ReplicaServer } from '../replica/replica.ts';
+import type { BlankStage, HostPart } from '../hosts/bare.ts';
 
 export type Install = 'Full' | 'Core';
 
@@ -59,6 +60,8 @@ export type Nic = {
   failed: boolean;
   /** When the link last changed. */
   since: SimMs;
+  /** Of a port for iSCSI. A temporary session ends with the next restart. Left out: it has a persistent one. */
+  session?: 'none' | 'temporary' | undefined;
 };
 
 /** How the last run of a host's operating system ended; its next boot reports it. */
@@ -190,6 +193,8 @@ export type Host = {
   timer: Timer;
   /** A single host that accepts replicas. */
   replicaServer?: ReplicaServer | undefined;
+  /** What has not been set up on a host that began bare. */
+  lacks?: HostPart[] | undefined;
 };
 
 /** Cluster network role: 0 none, 1 cluster only, 3 cluster and clients. */
@@ -203,6 +208,8 @@ export type Network = {
   purpose: Nic['purpose'];
   /** The speed of its ports in Gbit/s; left out: 1. */
   gbits?: number;
+  /** The name of the virtual switch on it; left out: that of the network. */
+  switchName?: string | undefined;
   /** Its switch is dead: no adapter on it has a link. */
   down: boolean;
 };
@@ -244,6 +251,8 @@ export type StorageArray = {
   persistentReservations: boolean;
   /** It is no array, but the drives inside the nodes of a cluster. */
   pool?: Pool | undefined;
+  /** Every connected host sees its unused LUNs, which are blank at first. */
+  bare?: boolean | undefined;
 };
 
 /**
@@ -332,6 +341,11 @@ export type Lun = {
   timer: Timer;
   /** The virtual machines whose other copy is on it. */
   replicas?: VmId[] | undefined;
+  /** How far a disk without a file system has been prepared. */
+  blank?: BlankStage | undefined;
+  /** On a bare array: the numbers in "Cluster Disk 1" and, of a shared volume, in its folder "Volume1". */
+  diskNumber?: number | undefined;
+  volumeNumber?: number | undefined;
 };
 
 /** What the servers of the datacenter do that clusters depend on: a writable domain controller, or DNS. */

@@ -23,6 +23,7 @@ import type { SimMs } from '../units.ts';
 import type { TipWork } from '../load/pro.ts';
 import type { VmwareJob } from '../vmware/actions.ts';
 import type { ReplicaJob } from '../replica/actions.ts';
+import type { SetupJob } from '../hosts/bare.ts';
 
 export type JobKind =
   | ReplicaJob
@@ -78,6 +79,7 @@ export type JobKind =
   | 'bringWitnessOnline'
   | 'forceQuorum'
   | InfrastructureJob
+  | SetupJob
   | VmwareJob
   | SiteJob
   | 'failOverApplication';

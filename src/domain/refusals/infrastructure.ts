@@ -43,6 +43,52 @@ export const infrastructureRefusals = {
     reason: 'A datacenter can have at most {most} {what}.',
     next: 'Use the {what} that the datacenter has.',
   },
+  'feature-missing': {
+    title: 'A feature is missing',
+    reason: '{feature} is not installed on {host}.',
+    next: 'Install the feature on {host}.',
+  },
+  'already-set-up': {
+    title: 'Already set up',
+    reason: '{name} already has {what}.',
+    next: '',
+  },
+  'no-feature-chosen': {
+    title: 'No feature chosen',
+    reason: 'No feature was chosen for {host}.',
+    next: 'Choose Failover Clustering, Multipath I/O or both.',
+  },
+  'switch-name-differs': {
+    title: 'The names differ',
+    reason:
+      'The virtual switch of {other} is named {name}. A virtual machine that changes hosts finds its switch by name.',
+    next: 'Use the name {name}.',
+  },
+  'no-iscsi-port': {
+    title: 'No adapter for iSCSI',
+    reason: '{host} has no iSCSI adapter on {network}.',
+    next: 'Choose a host and a network that are used for iSCSI.',
+  },
+  'target-not-reached': {
+    title: 'The array does not respond',
+    reason: '{host} cannot reach an array through its adapter {adapter}.',
+    next: 'Check the adapter, its switch and the array.',
+  },
+  'disk-not-seen': {
+    title: 'No host sees the disk',
+    reason: 'No running host has a path to {lun}.',
+    next: 'Connect a host to the array.',
+  },
+  'disk-not-formatted': {
+    title: 'The disk is not formatted',
+    reason: '{lun} has no file system yet.',
+    next: 'Bring {lun} online and format it, with Prepare disk.',
+  },
+  'letter-needs-partition': {
+    title: 'No partition',
+    reason: '{lun} needs a partition before it can have a drive letter.',
+    next: 'Choose a later step, or no drive letter.',
+  },
   'no-network-for-guests': {
     title: 'No network for virtual machines',
     reason: 'This datacenter has no network that is dedicated to virtual machines.',

@@ -2,6 +2,7 @@
 import type { MpioPolicy } from './mpio.ts';
 import type { FabricKey, Host } from '../records/hardware.ts';
 import { SECOND, type SimMs } from '../units.ts';
+import { lacks, type HostPart } from '../hosts/bare.ts';
 
 type FabricInfo = {
   /** Where the file lists no storage ports of the host. */
@@ -51,12 +52,28 @@ const PLAIN_HOLD_MS = 60 * SECOND;
 type Wired = {
   fabric: FabricKey;
   mpio: MpioPolicy;
-  nics: readonly Pick<Host['nics'][number], 'purpose' | 'link'>[];
+  nics: readonly Pick<Host['nics'][number], 'purpose' | 'link' | 'session'>[];
+  lacks?: readonly HostPart[] | undefined;
   pathsLost: number;
 };
 
+/** The listed ports of a host that are logged on to storage. */
+export const sessionPorts = <H extends Wired>({ nics }: H): H['nics'][number][] =>
+  nics.filter(({ purpose, session }) => purpose === 'storage' && session !== 'none');
+
+/** Those of them that are paths. Without MPIO, a further session only shows each disk once more (R-1953). */
+export const pathPorts = <H extends Wired>(host: H): H['nics'][number][] =>
+  sessionPorts(host).slice(0, lacks(host, 'claim') ? 1 : undefined);
+
 /** The paths of a host that is on, and how many of them work. */
 export const pathsOf = (host: Wired): { up: number; of: number } => {
+  if (host.lacks && host.nics.some(({ purpose }) => purpose === 'storage')) {
+    const paths = pathPorts(host);
+    return {
+      of: paths.length,
+      up: Math.max(0, paths.filter(({ link }) => link === 'up').length - host.pathsLost),
+    };
+  }
   let ports = 0;
   let linked = 0;
   for (const { purpose, link } of host.nics) {

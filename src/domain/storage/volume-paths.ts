@@ -2,8 +2,12 @@
 import { guidOf } from '../text/guid.ts';
 import type { LunId } from '../ids.ts';
 import type { Host, Lun } from '../records/hardware.ts';
+import { sharedFolder } from '../clusters/resource-names.ts';
 
-type Volume = Pick<Lun, 'id' | 'name' | 'kind' | 'letter' | 'mountedUnder' | 'cluster' | 'mountedOn'>;
+type Volume = Pick<
+  Lun,
+  'id' | 'name' | 'kind' | 'letter' | 'mountedUnder' | 'cluster' | 'mountedOn' | 'volumeNumber'
+>;
 type Volumes = ReadonlyMap<LunId, Volume>;
 /** The host that looks at a path; null: any host. */
 type Viewer = Pick<Host, 'id' | 'cluster'> | null;
@@ -12,7 +16,7 @@ const guidPath = ({ id }: Volume): string => `\\\\?\\Volume{${guidOf(id)}}\\`;
 
 /** Returns the root folder of a volume, with a backslash at its end. */
 export const folderOfVolume = (lun: Volume, luns: Volumes): string => {
-  if (lun.kind === 'csv') return `C:\\ClusterStorage\\${lun.name}\\`;
+  if (lun.kind === 'csv') return `${sharedFolder(lun)}\\`;
   if (lun.kind === 'smb') return `\\\\FileServer\\${lun.name}\\`;
   if (lun.kind === 'vmfs') return `[${lun.name}]\\`;
   if (lun.letter !== null) return `${lun.letter}:\\`;
@@ -32,7 +36,7 @@ export const volumeAt = (path: string, luns: Volumes, host: Viewer): LunId | und
   const lengthOf = (folder: string) => (wanted.startsWith(folder.toLowerCase()) ? folder.length : 0);
   const matches = [...luns.values()].map((lun) => {
     const folder = folderOfVolume(lun, luns);
-    const own = isSeenBy(lun, host) || !/^[D-Z]:/.test(folder) ? lengthOf(folder) : 0;
+    const own = isSeenBy(lun, host) || !(lun.volumeNumber || /^[D-Z]:/.test(folder)) ? lengthOf(folder) : 0;
     return { id: lun.id, length: own || (wanted.startsWith('\\\\?') ? lengthOf(guidPath(lun)) : 0) };
   });
   const longest = matches.reduce((most, { length }) => Math.max(most, length), 1);

@@ -15,6 +15,7 @@ import { addGroup, addResource } from './groups.ts';
 import { attach } from './hardware.ts';
 import { found, newNumber, type Names } from './names.ts';
 import { addVotes } from './votes.ts';
+import { clusterDiskName } from '../../domain/clusters/resource-names.ts';
 
 /** A cluster as a file describes it, with ids for names. */
 type ClusterDesign = Omit<ScenarioCluster, 'nodes' | 'witness'> & {
@@ -127,7 +128,7 @@ const addCoreGroup = (world: World, design: ClusterDesign, id: ClusterId, owner:
   lun.witness = true;
   lun.cluster = id;
   lun.usedMB = Math.max(lun.usedMB, 8);
-  cluster.witness = addResource(world, core, 'Physical Disk', `Disk ${lun.name}`, true, {
+  cluster.witness = addResource(world, core, 'Physical Disk', clusterDiskName(lun), true, {
     since,
     lun: lun.id,
   });

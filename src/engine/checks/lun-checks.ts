@@ -27,6 +27,9 @@ const SAS_PORTS = 4;
 export const knownLun = (world: ReadWorld, lun: LunId, field = 'lun'): Check =>
   Object.hasOwn(world.luns, lun) ? null : refuse('unknown-lun', field, { id: lun });
 
+export const isFormatted = (world: ReadWorld, id: LunId): Check =>
+  world.luns[id].blank ? refuse('disk-not-formatted', 'lun', { lun: world.luns[id].name }) : null;
+
 export const arrayResponds = (world: ReadWorld, id: ArrayId, field: string): Check => {
   const { name, pool } = world.arrays[id];
   if (pool?.hasQuorum === false) return refuse('pool-without-quorum', field, { pool: name });
@@ -168,6 +171,7 @@ export const checkOwner = (world: ReadWorld, to: LunOwner, of: Disk): Check => {
     lun ? !reaches(world, id, lun) : world.hosts[id].power.kind !== 'on' || pathsOf(world.hosts[id]).up === 0;
   return firstOf(
     () => knownOwner(world, to),
+    () => lun && isFormatted(world, lun.id),
     () => suitsPools(world, to, of.array, field),
     () => ('host' in to ? null : clusterTakesDisks(world, to, of.array)),
     () => hasSasPorts(world, of.array, to, field),

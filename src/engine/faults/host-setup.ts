@@ -6,9 +6,10 @@ import { replug } from '../hyperv/virtual-machine.ts';
 import type { Ctx } from '../kernel/context.ts';
 import { isOn } from './checks.ts';
 import type { FaultRule } from './fault-rule.ts';
+import { lacks } from '../../domain/hosts/bare.ts';
 
 const setGuestNetwork = (ctx: Ctx, host: HostId, there: boolean, cause: number): void => {
-  ctx.edit('hosts', host).guestNetwork = there;
+  ctx.edit('hosts', host).guestNetwork = there && !lacks(ctx.world.hosts[host], 'switch');
   replug(ctx, host, cause);
 };
 

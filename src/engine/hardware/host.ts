@@ -9,17 +9,19 @@ import type { World } from '../kernel/world.ts';
 import { mount, unmount } from './lun.ts';
 import { reaches } from './lun-access.ts';
 import { followSharesOn } from './witness-share.ts';
+import { endTemporarySessions } from './iscsi.ts';
 
 /** Between the end of the operating system and the next boot; what follows from a host that is off happens first. */
 const RESET_MS = SECOND;
 
 /** Whatever its processors and memory were for is over; reservations outlive their holder. */
-const goDark = (ctx: Ctx, id: HostId): void => {
+const goDark = (ctx: Ctx, id: HostId, cause: CauseId): void => {
   const host = ctx.edit('hosts', id);
   host.timer = null;
   host.goingDown = null;
   host.pathStallUntil = null;
   for (const lun of host.mounted.slice()) unmount(ctx, lun);
+  endTemporarySessions(ctx, id, cause);
 };
 
 /** Call it before the power of a host changes, or may change. */
@@ -29,7 +31,7 @@ const logPower = (ctx: Ctx, id: HostId): void =>
 /** Both supplies fail at once: memory is gone, volumes are no longer mounted. */
 export const losePower = (ctx: Ctx, id: HostId, cause: CauseId): void => {
   const because = ctx.tell('hostPowerLost', { host: id }, { cause });
-  goDark(ctx, id);
+  goDark(ctx, id, because);
   logPower(ctx, id);
   ctx.edit('hosts', id).power = { kind: 'off', since: ctx.world.now, because };
   followSharesOn(ctx, id, because);
@@ -43,7 +45,7 @@ export const stopError = (
   cause: CauseId,
 ): void => {
   const told = ctx.tell('hostStopError', { host: id }, { data: { code, why }, cause });
-  goDark(ctx, id);
+  goDark(ctx, id, told);
   if (dumpMs === 0) return boot(ctx, id, 'stopError', ctx.world.now, told);
   const host = ctx.edit('hosts', id);
   const until = ctx.world.now + dumpMs + timingOf(ctx.world).hostBoot[host.install];
@@ -60,7 +62,7 @@ export const stopError = (
 /** The operating system has ended; `told` says how. */
 export const turnOffHost = (ctx: Ctx, id: HostId, told: CauseId): void => {
   const restarts = ctx.world.hosts[id].goingDown?.restart === true;
-  goDark(ctx, id);
+  goDark(ctx, id, told);
   logPower(ctx, id);
   ctx.edit('hosts', id).power = { kind: 'off', since: ctx.world.now, because: told };
   followSharesOn(ctx, id, told);

@@ -39,15 +39,26 @@ export const arraysByRoom = (world: ReadWorld): ArrayId[] =>
     .sort((a, b) => b.room - a.room)
     .map(({ id }) => id);
 
+const freeDiskNumber = (world: ReadWorld): number => {
+  const taken = new Set(readAll(world.luns).map(({ diskNumber }) => diskNumber));
+  let number = 1;
+  while (taken.has(number)) number += 1;
+  return number;
+};
+
 /** Creates an empty LUN that is presented to no host. The controllers take turns, as they do for the LUNs of a file. */
 export const addLun = (ctx: Ctx, { name, array, sizeMB, inPool: layout }: NewLun, cause: CauseId): LunId => {
   const id: LunId = `lun:${ctx.newNumber('lun')}`;
-  const { luns, controllers, controllersOut } = ctx.edit('arrays', array);
+  const { luns, controllers, controllersOut, bare } = ctx.edit('arrays', array);
+  const diskNumber = bare ? freeDiskNumber(ctx.world) : undefined;
   const preferredController = CONTROLLERS[luns.length % controllers];
   const isOut = controllersOut.includes(preferredController);
   const controller = isOut ? otherController(preferredController) : preferredController;
   const inPool = layout && { ...layout, state: 'healthy' as const };
-  ctx.add('luns', newLun({ id, name, array, sizeMB, controller, preferredController, letter: null, inPool }));
+  ctx.add(
+    'luns',
+    newLun({ id, name, array, sizeMB, controller, preferredController, letter: null, inPool, diskNumber }),
+  );
   luns.push(id);
   ctx.tell('lunCreated', { lun: id, array }, { data: { megabytes: sizeMB }, cause });
   return id;

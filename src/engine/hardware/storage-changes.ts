@@ -1,5 +1,5 @@
 /** What breaks and comes back between hosts and LUNs: paths, presentation, whole arrays. */
-import { pathsOf, stoodBy, switchMs } from '../../domain/storage/fabrics.ts';
+import { pathPorts, pathsOf, stoodBy, switchMs } from '../../domain/storage/fabrics.ts';
 import type { ArrayId, CauseId, HostId, LunId, NetworkId } from '../../domain/ids.ts';
 import type { Ctx, ReadWorld, Rule } from '../kernel/context.ts';
 import { allOf } from '../kernel/small-tables.ts';
@@ -142,7 +142,7 @@ const changedOn = ({ hosts, now }: ReadWorld, network: NetworkId): HostId[] =>
 
 /** How many ports before the first one on a network have a link. */
 const placeOf = (world: ReadWorld, id: HostId, network: NetworkId): number => {
-  const ports = world.hosts[id].nics.filter(({ purpose }) => purpose === 'storage');
+  const ports = pathPorts(world.hosts[id]);
   const first = ports.findIndex((nic) => nic.network === network);
   return ports.slice(0, first).filter(({ link }) => link === 'up').length;
 };
@@ -152,7 +152,11 @@ export const linksChange: Rule = (ctx, ids) => {
   if (ctx.world.networks[ids.network!].purpose !== 'storage') return;
   const lost = ['linkLost', 'adapterLost', 'networkLost'].includes(triggeringFact(ctx).kind);
   const hosts = ids.host === undefined ? changedOn(ctx.world, ids.network!) : [ids.host];
-  for (const host of hosts)
+  const hasPathThere = (id: HostId) => {
+    const host = ctx.world.hosts[id];
+    return !host.lacks || pathPorts(host).some(({ network }) => network === ids.network);
+  };
+  for (const host of hosts.filter(hasPathThere))
     if (lost) pathLost(ctx, host, ctx.cause, placeOf(ctx.world, host, ids.network!));
     else pathBack(ctx, host, ctx.cause);
 };

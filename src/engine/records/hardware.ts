@@ -76,6 +76,7 @@ export const newHost = (
   ...(given.coreSavesMemory && { coreSavesMemory: true }),
   ...(typeof given.formerCluster === 'string' && { formerCluster: given.formerCluster }),
   replicaServer: given.replicaServer ?? undefined,
+  ...(given.lacks && { lacks: given.lacks }),
 });
 
 export const newHostGroup = (given: Given<HostGroup, 'id' | 'name'>): HostGroup => ({
@@ -93,6 +94,7 @@ export const newNic = (given: Given<Nic, 'name' | 'purpose' | 'network'>): Nic =
   subnet: given.subnet ?? null,
   failed: given.failed ?? false,
   since: given.since ?? 0,
+  ...(given.session && { session: given.session }),
 });
 
 export const newNetwork = (
@@ -105,6 +107,7 @@ export const newNetwork = (
   purpose: given.purpose,
   ...(typeof given.gbits === 'number' && { gbits: given.gbits }),
   down: given.down ?? false,
+  ...(given.switchName && { switchName: given.switchName }),
 });
 
 type ArrayFields = 'id' | 'name' | 'model' | 'disks' | 'raid' | 'writeMBs' | 'readMBs' | 'iops';
@@ -132,6 +135,7 @@ export const newArray = (given: Given<StorageArray, ArrayFields>): StorageArray 
   replication: given.replication ?? null,
   capacityMB: given.capacityMB ?? 0,
   ...(given.pool && { pool: newPool(given.pool) }),
+  ...(given.bare && { bare: true }),
 });
 
 export const newPoolServer = (host: HostId, drives: number): PoolServer => ({
@@ -205,6 +209,12 @@ export const newLun = (
   virtualCenter: given.virtualCenter ?? null,
   ...(given.inPool && { inPool: given.inPool }),
   replicas: given.replicas ?? undefined,
+  // They come together, so that the order of the fields does not depend on when each was set.
+  ...(given.diskNumber && {
+    diskNumber: given.diskNumber,
+    blank: given.blank ?? undefined,
+    volumeNumber: given.volumeNumber ?? undefined,
+  }),
 });
 
 export const newServer = (given: Given<Server, 'id' | 'name' | 'roles'>): Server => ({

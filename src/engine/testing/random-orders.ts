@@ -34,6 +34,7 @@ import { VMWARE_ORDERS } from './random-vmware.ts';
 import { POOL_FAULTS } from '../../domain/faults/pool-faults.ts';
 import { POOL_ACTIONS, type PoolAction } from '../../domain/pools/actions.ts';
 import { REPLICA_ORDERS } from './random-replicas.ts';
+import { SETUP_ORDERS } from './random-setup.ts';
 
 const TABLES = {
   host: 'hosts',
@@ -394,6 +395,7 @@ export const ORDERS: Record<CommandName, Order> = {
   stopStorageMaintenance: onHost('stopStorageMaintenance'),
   ...DATA_PROTECTION_ORDERS,
   ...REPLICA_ORDERS,
+  ...SETUP_ORDERS,
   cancelJob: ({ world }, dice) => {
     const jobs = Object.values(world.jobs);
     return jobs.length === 0
@@ -414,6 +416,7 @@ export const ORDER_NAMES = (Object.keys(ORDERS) as CommandName[]).filter(
     name !== 'setTargets' &&
     !(name in POOL_ACTIONS) &&
     !(name in REPLICA_ORDERS) &&
+    !(name in SETUP_ORDERS) &&
     name !== 'clearNode' &&
     name !== 'updateVmVersion',
 );

@@ -12,6 +12,14 @@ import { hostGroupOrders } from '../manage/hosts/host-groups.ts';
 import { addHostAdapter } from '../manage/hosts/add-adapter.ts';
 import { addHost } from '../manage/hosts/add-host.ts';
 import { removeHost } from '../manage/hosts/remove-host.ts';
+import {
+  claimIscsiDisks,
+  connectIscsi,
+  createVirtualSwitch,
+  installFeatures,
+  startIscsiService,
+} from '../manage/hosts/set-up.ts';
+import { prepareDisk } from '../manage/storage/prepare-disk.ts';
 
 export const infrastructureOrders = {
   configureHeartbeat,
@@ -22,6 +30,12 @@ export const infrastructureOrders = {
   addHostAdapter,
   removeHost,
   ...hostGroupOrders,
+  claimIscsiDisks,
+  connectIscsi,
+  createVirtualSwitch,
+  installFeatures,
+  startIscsiService,
+  prepareDisk,
 };
 
 export const infrastructureQueries = {

@@ -1,9 +1,9 @@
 /** The paths from hosts over fabrics and controllers to a LUN. */
 import type { HostId, NetworkId } from '../../domain/ids.ts';
-import type { Host, Lun, Nic, StorageArray } from '../../domain/records/hardware.ts';
+import type { Host, Lun, StorageArray } from '../../domain/records/hardware.ts';
 import { isApart } from '../../domain/sites/reach.ts';
 import { CONTROLLERS, type ControllerKey } from '../../domain/storage/controllers.ts';
-import { activePaths, pathsOf } from '../../domain/storage/fabrics.ts';
+import { pathPorts, activePaths, pathsOf } from '../../domain/storage/fabrics.ts';
 import { formatQuantity } from '../../format/format.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { lunPaths, type LunRow } from '../../store/lun-rows.ts';
@@ -26,8 +26,6 @@ type Scene = { row: LunRow; lun: Lun; array: StorageArray; state: DatacenterStat
 
 const MOST_HOSTS = 4;
 
-const portsOf = ({ nics }: Host): Nic[] => nics.filter(({ purpose }) => purpose === 'storage');
-
 const howOf = ({ id }: Host, { access }: Lun) => access.find(({ host }) => host === id)?.how;
 
 const runsMachines = ({ vms }: Host, lun: Lun): boolean => vms.some((vm) => lun.vms.includes(vm));
@@ -46,7 +44,7 @@ const pathLooks = (host: Host, scene: Scene): Wire['look'][] => {
   const { lun, array } = scene;
   const { up, of } = pathsOf(host);
   const all = Array.from({ length: of }, (_, i) => i);
-  const linked = all.filter((i) => portsOf(host).at(i)?.link !== 'down');
+  const linked = all.filter((i) => pathPorts(host).at(i)?.link !== 'down');
   const working = lun.unreachableFrom.includes(host.id) ? [] : linked.slice(linked.length - up);
   const used =
     usesPaths(host, scene) && !lun.broken && lunPaths(lun, host, array) > 0
@@ -64,6 +62,7 @@ const troubleOf = (host: Host, scene: Scene): Pick<Wired, 'tone' | 'word'> | nul
   if (howOf(host, scene.lun) === 'redirected') return { tone: 'warning', word: 'Redirected' };
   const looks = pathLooks(host, scene);
   const { length } = looks.filter((look) => look === 'lost');
+  if (looks.length === 0) return { tone: 'warning', word: 'Not connected' };
   if (length === 0) return null;
   return length === looks.length
     ? { tone: 'error', word: 'No path' }
@@ -96,7 +95,7 @@ const hostWires = (hosts: readonly Host[], networks: readonly NetworkId[], scene
     if (host.power.kind !== 'on') return [{ from, to: 0, look: 'stub' }];
     const looks = pathLooks(host, scene);
     const ends = looks.map((_, i) =>
-      networks.length === 0 ? 0 : networks.indexOf(portsOf(host)[i].network!),
+      networks.length === 0 ? 0 : networks.indexOf(pathPorts(host)[i].network!),
     );
     const isParallel = new Set(ends).size < ends.length;
     const own = looks.map((look, i) => ({
@@ -113,13 +112,14 @@ const hostWires = (hosts: readonly Host[], networks: readonly NetworkId[], scene
 
 const networksOf = (hosts: readonly Host[]): NetworkId[] => {
   const all = hosts.flatMap((host) =>
-    portsOf(host).length > 0 ? portsOf(host).map(({ network }) => network) : null,
+    pathPorts(host).length === pathsOf(host).of ? pathPorts(host).map(({ network }) => network) : null,
   );
   return all.every((id) => id !== null) ? [...new Set(all)] : [];
 };
 
 const isPresentedTo = ({ id, cluster, esx }: Host, { row, lun }: Scene): boolean =>
   id === row.owner ||
+  (lun.diskNumber !== undefined && lun.cluster === null && row.owner === null && esx === null) ||
   (cluster !== null && cluster === lun.cluster) ||
   (esx !== null && esx.virtualCenter === lun.virtualCenter);
 

@@ -6,6 +6,7 @@ import type { Host } from '../../domain/records/hardware.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
 import { storagePaths } from '../../store/storage-paths.ts';
 import { marksOn } from './marks.ts';
+import { lacks } from '../../domain/hosts/bare.ts';
 
 export type Links = { warnings: string[] };
 
@@ -41,6 +42,10 @@ export const linksOf = (host: Host, tables: Tables): Links => {
   const { up, of } = storagePaths(host);
   const warnings = [
     host.cuts.length > 0 && cutText(host, tables),
+    lacks(host, 'clustering') && 'No clustering feature',
+    lacks(host, 'switch') && 'No virtual switch',
+    of === 0 && 'iSCSI not connected',
+    of > 0 && lacks(host, 'claim') && 'No MPIO',
     of > 0 && up === 0 && 'No path to storage',
     unlinked.length > 0 && `No link to ${listed(unlinked)}`,
     !!spare && `Switched to ${nameOf(spare)}`,

@@ -57,6 +57,7 @@ const NO_DISK: Record<Lun['kind'], { tone: Status; text: string }> = {
   vmfs: { tone: 'ok', text: 'On all ESX hosts' },
 };
 
+const BLANK = { tone: 'idle', text: 'Not formatted' } as const;
 const CONTESTED = { tone: 'busy', text: 'Under arbitration' } as const;
 
 /** Whether the nodes of a cluster are arbitrating for its witness. */
@@ -122,7 +123,13 @@ export const ownerOf = (lun: Lun, disk: Resource | undefined, { groups, nodes }:
 export const lunRowOf = (lun: Lun, disk: Resource | undefined, tables: Tables): LunRow => {
   const vote = voteOf(lun, disk, tables);
   const cluster = lun.witness && lun.cluster ? tables.clusters.get(lun.cluster) : null;
-  const look = isContested(cluster, tables) ? CONTESTED : disk ? LOOKS[disk.state] : NO_DISK[lun.kind];
+  const look = isContested(cluster, tables)
+    ? CONTESTED
+    : disk
+      ? LOOKS[disk.state]
+      : lun.blank
+        ? BLANK
+        : NO_DISK[lun.kind];
   const host = ownerOf(lun, disk, tables);
   const owner = (host && tables.hosts.get(host)?.name) ?? '';
   const used = lun.vms.map((id) => tables.vms.get(id)?.name ?? id).join(', ');

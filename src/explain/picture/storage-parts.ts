@@ -30,6 +30,7 @@ export type ArrayPart = Part & {
 };
 
 const pathsCondition = (up: number, of: number): Condition => {
+  if (of === 0) return halted('iSCSI not connected');
   if (up === 0) return failed('No path to storage');
   const count = `${up} of ${of} storage ${of === 1 ? 'path' : 'paths'}`;
   return up < of ? atRisk(`${of - up} of ${of} storage paths lost`) : fine(count);

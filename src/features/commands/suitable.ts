@@ -66,6 +66,10 @@ const FOR_FEW = [
   'stopStorageMaintenance',
   'enterCredentials',
   'changePowerPlan',
+  'installFeatures',
+  'createVirtualSwitch',
+  'connectIscsi',
+  'prepareDisk',
   'failOverSite',
   'removeHost',
   'moveHost',
@@ -81,6 +85,10 @@ const OTHERWISE: Partial<Record<OrderForm['operation'], Suits>> = {
   changeQuorum: (tables, beside) => (id) => !id.startsWith('host:') || clusterOf(tables, id) === beside,
   addHost: () => () => true,
   addHostAdapter: () => () => true,
+  connectIscsi: (tables, beside) => (id) =>
+    tables.hosts
+      .get(beside as HostId)
+      ?.nics.some((nic) => nic.purpose === 'storage' && nic.network === id) === true,
   addDisk: () => () => true,
   // These lead out of a cluster.
   moveVm: () => () => true,

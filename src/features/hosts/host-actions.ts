@@ -48,6 +48,9 @@ const ENTRIES = {
   evict: { label: 'Evict node…', icon: 'remove', word: 'evictNode' },
   force: { label: 'Force quorum…', icon: 'cluster', word: 'forceQuorum' },
   adapter: { label: 'Add network adapter…', icon: 'network', separatorBefore: true },
+  features: { label: 'Install features…', icon: 'add' },
+  virtualSwitch: { label: 'Create virtual switch…', icon: 'network' },
+  iscsi: { label: 'Connect iSCSI…', icon: 'array' },
   reserves: { label: 'Host reserves…', icon: 'settings' },
   placement: { label: 'Placement settings…', icon: 'settings' },
   regroup: { label: 'Move to host group…', icon: 'folder', separatorBefore: true },
@@ -133,7 +136,20 @@ export const hostActions = (host: HostRow, context: Context): Action[] => {
     disabled: whyNoFaults({ readOnly, veiled: state.veiled }),
     asks: faultOfferText({ kind: 'nodePowerLoss', host: id }),
   };
+  const record = state.tables.hosts.get(id);
+  const isUnfinished = record?.lacks?.length || record?.nics.some(({ session }) => session);
+  const setUp: Action = {
+    id: 'setUp',
+    label: 'Set up',
+    icon: 'settings',
+    items: [
+      form('features', 'installFeatures'),
+      form('virtualSwitch', 'createVirtualSwitch'),
+      form('iscsi', 'connectIscsi'),
+    ],
+  };
   return [
+    ...(isUnfinished ? [setUp] : []),
     ...moves,
     // An entry that turns into its opposite keeps its id, so that its button keeps the focus.
     host.esx ? form('credentials', 'enterCredentials') : { ...pause, id: 'pause' },

@@ -17,6 +17,7 @@ import { EvacuationProgress } from './evacuation-progress.tsx';
 import { IfItFails, WhatHappened } from './host-card.tsx';
 import type { HostSlots } from './slots.ts';
 import { PURPOSES } from './words.ts';
+import { lacks } from '../../domain/hosts/bare.ts';
 import './host-summary.css';
 
 const abnormalOf = (host: Host, state: DatacenterState): (Abnormal | false)[] => {
@@ -25,7 +26,7 @@ const abnormalOf = (host: Host, state: DatacenterState): (Abnormal | false)[] =>
   const warnings = [
     ...linksOf(host, state.tables).warnings,
     // A drill hides their faults, but Windows shows these states.
-    isOn && !host.guestNetwork && 'No virtual network',
+    isOn && !host.guestNetwork && !lacks(host, 'switch') && 'No virtual network',
     isOn && !host.esx && host.vmms === 'stopped' && 'Management service stopped',
     host.goingDown !== null && 'Shutting down',
     host.esx?.credentials === false && 'No credentials',

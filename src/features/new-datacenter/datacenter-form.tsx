@@ -42,9 +42,9 @@ export function DatacenterForm(props: FormProps) {
     <div className="draft-form">
       <Name {...props} />
       <Hosts {...props} />
-      <Machines {...props} />
+      {!props.values.bare && <Machines {...props} />}
       <Storage {...props} />
-      <Quorum {...props} />
+      {!props.values.bare && <Quorum {...props} />}
     </div>
   );
 }
@@ -121,8 +121,17 @@ function Hosts({ values, following, onChange }: FormProps) {
           ]}
           onChange={(install) => onChange({ install })}
         />
+        <Choice
+          label="Start with"
+          value={values.bare ? 'bare' : 'cluster'}
+          options={[
+            ['cluster', 'A cluster'],
+            ['bare', 'Bare hosts'],
+          ]}
+          onChange={(start) => onChange({ bare: start === 'bare' || undefined })}
+        />
         <span id={id} className="draft-sized ui-muted">
-          {following.length > 0 && 'Sizes that you do not choose follow the machines.'}
+          {following.length > 0 && !values.bare && 'Sizes that you do not choose follow the machines.'}
         </span>
       </div>
     </Section>
@@ -186,14 +195,14 @@ function Storage(props: FormProps) {
               : `Requires ${OS_NAMES[versionWith('storagePools')]} or later.`
           }
           checked={values.pool !== undefined}
-          disabled={!mayHavePool(values)}
+          disabled={values.bare || !mayHavePool(values)}
           onChoose={() => onChange({ pool: usualPool(values.hosts) })}
         />
       </div>
       {values.pool ? (
         <PoolFields values={values} pool={values.pool} onChange={(pool) => onChange({ pool })} />
       ) : (
-        <Volumes {...props} />
+        !values.bare && <Volumes {...props} />
       )}
     </Section>
   );

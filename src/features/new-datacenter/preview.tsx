@@ -36,6 +36,15 @@ export function Preview({ values }: { values: FormValues }) {
   // Placing a thousand virtual machines takes a moment, which typing should not wait for.
   const forecast = forecastOf(useDeferredValue(values));
   const { hosts, canLose, reserve, warnings } = forecast;
+  if (values.bare)
+    return (
+      <section className="draft-preview" aria-label="Preview">
+        <p role="status">
+          {values.hosts} hosts with Hyper-V, and an array without LUNs. You set up the hosts, the disks and
+          the cluster. The Overview lists the steps.
+        </p>
+      </section>
+    );
   return (
     <section className="draft-preview" aria-label="Preview">
       <div role="status" className="draft-summary">

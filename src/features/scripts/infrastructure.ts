@@ -16,6 +16,7 @@ import { inVmm } from './machines.ts';
 import { changeQuorum } from './quorum.ts';
 import { atPrompt, inPowerShell as quoted } from './quoting.ts';
 import { nameIn, partsOf, unless, type Around, type Part, type Writer } from './script.ts';
+import { BARE_SCRIPTS } from './bare.ts';
 
 const configureHeartbeat: Writer<'configureHeartbeat'> = (around, args) => {
   const changes = HEARTBEAT_FIELDS.flatMap((field) =>
@@ -62,7 +63,7 @@ const quorumParts = (around: Around, args: NewCluster, model: QuorumModel, os: C
   );
 };
 
-const creation = (name: string, nodes: readonly string[], os: Cluster['os'], takesDisk: boolean): Part => {
+const creation = (name: string, nodes: readonly string[], os: Cluster['os']): Part => {
   if (!can(os, 'clusterCmdlets'))
     return {
       shell: 'prompt',
@@ -73,11 +74,11 @@ const creation = (name: string, nodes: readonly string[], os: Cluster['os'], tak
       ],
     };
   const list = `-Node ${nodes.map(quoted).join(', ')}`;
-  const create = `New-Cluster -Name ${quoted(name)} ${list}${takesDisk ? '' : ' -NoStorage'}`;
+  const create = `New-Cluster -Name ${quoted(name)} ${list} -NoStorage`;
   return { shell: 'failoverClusters', on: null, lines: [MODULE, `Test-Cluster ${list}`, create] };
 };
 
-/** New-Cluster takes a witness disk by itself if that suits the number of nodes; any other choice is made afterward. */
+/** New-Cluster would choose its disks by itself, so the witness is set afterward. */
 const createCluster: Writer<'createCluster'> = (around, args) => {
   const { hosts } = around.tables;
   const names = args.nodes.map((host) => nameIn(hosts, host));
@@ -87,19 +88,18 @@ const createCluster: Writer<'createCluster'> = (around, args) => {
   const model =
     args.model ?? (args.share === null ? (args.lun !== null || suitsDisk ? 'NDM' : 'NM') : 'NFSM');
   const lacksDisk = witnessKind(model) === 'disk' && args.lun === null;
-  const takesDisk = lacksDisk && hasCmdlets && suitsDisk && model === 'NDM';
   const quorum = model === 'NM' || lacksDisk ? [] : quorumParts(around, args, model, os);
   const manage = `Add-VMHostCluster -VMMServer $VMMServer -Name ${quoted(args.name)} -VMHostGroup $HostGroup -Credential $Credential`;
   const group = groupLine(around, hosts.get(args.nodes[0])?.hostGroup ?? null);
   const reasons = [
     'none' in quorum && quorum.none,
-    lacksDisk && !takesDisk && 'No command creates the witness disk. For a script, choose a LUN that exists.',
+    lacksDisk && 'No command creates the witness disk. For a script, choose a LUN that exists.',
     !hasCmdlets &&
       names.some((name) => name.includes(' ')) &&
       'A node with a space in its name cannot be named to cluster.exe.',
   ].filter((reason) => typeof reason === 'string');
   const parts = [
-    creation(args.name, names, os, takesDisk),
+    creation(args.name, names, os),
     ...partsOf(quorum),
     ...inVmm(around, CREDENTIAL, group, manage),
   ];
@@ -108,6 +108,7 @@ const createCluster: Writer<'createCluster'> = (around, args) => {
 
 export const INFRASTRUCTURE_SCRIPTS = {
   ...HOST_SETUP_SCRIPTS,
+  ...BARE_SCRIPTS,
   createCluster,
   configureHeartbeat,
   changeNetworkRole,

@@ -6,10 +6,11 @@ import { inCluster, type Lines } from './in-cluster.ts';
 import { atPrompt, inPowerShell as quoted } from './quoting.ts';
 import { nameIn, type Around, type Writer } from './script.ts';
 import { voteLines, witnessLines } from './votes.ts';
+import { clusterDiskName } from '../../domain/clusters/resource-names.ts';
 
 const diskName = ({ tables }: Around, lun: LunId): string => {
   const disk = [...tables.resources.values()].find((it) => it.type === 'Physical Disk' && it.lun === lun);
-  return disk?.name ?? `Disk ${nameIn(tables.luns, lun)}`;
+  return disk?.name ?? clusterDiskName(tables.luns.get(lun) ?? { name: lun });
 };
 
 const SHARE = 'File Share Witness';

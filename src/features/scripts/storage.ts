@@ -9,6 +9,7 @@ import { can } from '../../domain/versions.ts';
 import { MODULE } from './in-cluster.ts';
 import { atPrompt, inPowerShell as quoted } from './quoting.ts';
 import { nameIn, unless, type Around, type NoScript, type Part, type Writer } from './script.ts';
+import { clusterDiskName } from '../../domain/clusters/resource-names.ts';
 
 /** The commands for the hosts, around a step on the array. */
 const besideArray = (step: string, parts: readonly Part[]) =>
@@ -79,6 +80,26 @@ const present = (
   return [formatted, { shell: 'failoverClusters', on: null, lines }];
 };
 
+/** The nodes already see a LUN of a bare array, and it was formatted in a step of its own. */
+const addFormatted = (
+  { tables }: Around,
+  { lun: id, cluster, kind }: ScriptArgs<'presentLun'>,
+): Part[] | null => {
+  const [lun, of] = [tables.luns.get(id), cluster && tables.clusters.get(cluster)];
+  if (!lun?.diskNumber || !of || !can(of.os, 'clusterCmdlets') || kind === 'cluster-file-system') return null;
+  const isUnused = (lun.cluster ?? lun.reservedBy) === null;
+  if (!isUnused && lun.cluster !== of.id) return null;
+  const [at, disk] = [`-Cluster ${quoted(of.name)}`, quoted(clusterDiskName(lun))];
+  const lines = [
+    MODULE,
+    ...(isUnused ? [`Get-ClusterAvailableDisk ${at} | where { $_.Name -eq ${disk} } | Add-ClusterDisk`] : []),
+    ...(kind === lun.kind
+      ? []
+      : [`${kind === 'csv' ? 'Add' : 'Remove'}-ClusterSharedVolume ${at} -Name ${disk}`]),
+  ];
+  return [{ shell: 'failoverClusters', on: null, lines }];
+};
+
 const extendLun: Writer<'extendLun'> = ({ tables }, { lun: id }) => {
   const lun = tables.luns.get(id);
   if (!lun) return { none: 'This LUN no longer exists.' };
@@ -103,7 +124,7 @@ const deleteLun: Writer<'deleteLun'> = ({ tables }, { lun: id }) => {
   const cluster = lun?.cluster && tables.clusters.get(lun.cluster);
   if (!lun || !cluster || lun.kind === 'cluster-file-system' || lun.kind === 'smb')
     return { none: ON_THE_ARRAY };
-  const disk = `Disk ${lun.name}`;
+  const disk = clusterDiskName(lun);
   if (!can(cluster.os, 'clusterCmdlets')) {
     const line = `cluster /cluster:${atPrompt(cluster.name)} resource ${atPrompt(disk)}`;
     return besideArray('delete', [
@@ -121,7 +142,7 @@ const onVolume =
   ({ tables }: Around, { lun: id }: ScriptArgs<'deleteLun'>): Part[] | NoScript => {
     const lun = tables.luns.get(id);
     if (!lun?.cluster) return { none: 'This LUN is not a Cluster Shared Volume.' };
-    const which = `-Cluster ${quoted(nameIn(tables.clusters, lun.cluster))} -Name ${quoted(`Disk ${lun.name}`)}`;
+    const which = `-Cluster ${quoted(nameIn(tables.clusters, lun.cluster))} -Name ${quoted(clusterDiskName(lun))}`;
     const lines = [MODULE, `Get-ClusterSharedVolume ${which} | ${verb}-ClusterResource`];
     return [{ shell: 'failoverClusters', on: null, lines }];
   };
@@ -149,6 +170,7 @@ const storageMaintenance =
 export const STORAGE_SCRIPTS = {
   createLun: (around, args) => afterArray('create', present(around, args.name ?? 'New LUN', args)),
   presentLun: (around, args) =>
+    addFormatted(around, args) ??
     afterArray('present', present(around, nameIn(around.tables.luns, args.lun), args)),
   extendLun,
   deleteLun,

@@ -85,7 +85,16 @@ export const lunActions = (lun: LunRow | undefined, doors: Doors): Action[] => {
     },
     ...showVms(lun, doors),
   ];
+  const prepare: Action = {
+    id: 'prepare',
+    label: 'Prepare disk…',
+    icon: 'lun',
+    disabled: readOnly,
+    asks: offerText('prepareDisk', lun.id),
+    run: () => onCommand('prepareDisk', lun.id),
+  };
   return [
+    ...(lun.isBlank ? [prepare] : []),
     extend,
     { id: 'more', label: 'More actions', icon: 'settings', items: more },
     {

@@ -89,7 +89,12 @@ function NewLun({ within, onClose, ...first }: Closing & { array: ArrayId; withi
           <FormRow label="Size" hint={`The array has ${room} free.`} problem={problemAt('sizeMB')}>
             {(control) => <GigabytesInput {...control} value={size} onChange={setSize} />}
           </FormRow>
-          <OwnerRows owner={owner} onChange={(next) => [setOwner(next), setPath({})]} problemAt={problemAt} />
+          <OwnerRows
+            array={array}
+            owner={owner}
+            onChange={(next) => [setOwner(next), setPath({})]}
+            problemAt={problemAt}
+          />
           {hasPath && (
             <FormRow label="Path" hint={pathHint(path)} problem={problemAt('driveLetter', 'mountedUnder')}>
               {(control) => (
@@ -153,17 +158,18 @@ function PresentLun({ lun, onClose }: OnLun) {
     ...ownerOf(lun.cluster ?? lun.owner),
     ...(lun.cluster && lun.kind !== 'vmfs' && lun.kind !== 'smb' && { kind: lun.kind }),
   }));
+  const isBare = useEntity('arrays', lun.array)?.bare;
   const to = owner.cluster ?? owner.host;
   return (
     <LunForm
       title={`Present ${lun.name}`}
       description="The hosts that get the LUN mount it, and those that had it lose it."
-      button={`Present ${lun.name} to ${to === null ? 'no host' : nameOf(to)}`}
+      button={`Present ${lun.name} to ${to === null ? (isBare ? 'all connected hosts' : 'no host') : nameOf(to)}`}
       order={{ name: 'presentLun', args: { lun: lun.id, ...owner } }}
       fields={OWNER_FIELDS}
       onClose={onClose}
     >
-      {(problemAt) => <OwnerRows owner={owner} onChange={setOwner} problemAt={problemAt} />}
+      {(problemAt) => <OwnerRows array={lun.array} owner={owner} onChange={setOwner} problemAt={problemAt} />}
     </LunForm>
   );
 }

@@ -1,5 +1,5 @@
 /** The choice of who gets a LUN: a cluster, with the kind of volume, a single host, or no host. */
-import type { ClusterId, HostId } from '../../domain/ids.ts';
+import type { ArrayId, ClusterId, HostId } from '../../domain/ids.ts';
 import type { VolumeKind } from '../../domain/records/hardware.ts';
 import { can } from '../../domain/versions.ts';
 import { useAll } from '../../store/hooks.tsx';
@@ -32,9 +32,15 @@ const KINDS: Record<VolumeKind, { label: string; hint: string }> = {
   },
 };
 
-type OwnerRowsProps = { owner: Owner; onChange: (owner: Owner) => void; problemAt: ProblemAt };
+type OwnerRowsProps = {
+  owner: Owner;
+  onChange: (owner: Owner) => void;
+  problemAt: ProblemAt;
+  array: ArrayId;
+};
 
-export function OwnerRows({ owner, onChange, problemAt }: OwnerRowsProps) {
+export function OwnerRows({ owner, onChange, problemAt, array }: OwnerRowsProps) {
+  const isBare = useAll('arrays').some(({ id, bare }) => id === array && bare);
   const clusters = useAll('clusters');
   const groups = { Clusters: clusters, 'Single hosts': useAll('hosts') };
   const cluster = clusters.find(({ id }) => id === owner.cluster);
@@ -49,7 +55,7 @@ export function OwnerRows({ owner, onChange, problemAt }: OwnerRowsProps) {
             value={owner.cluster ?? owner.host ?? ''}
             onChange={({ target }) => onChange(ownerOf(target.value))}
           >
-            <option value="">No host</option>
+            <option value="">{isBare ? 'All connected hosts' : 'No host'}</option>
             {Object.entries(groups).map(([label, all]) => (
               <optgroup key={label} label={label}>
                 {all.map(({ id, name }) => (

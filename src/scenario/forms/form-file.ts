@@ -74,7 +74,7 @@ const closestValues = (scenario: Scenario): FormValues => {
   // The site of the replicas follows from the first.
   const hosts = scenario.hosts.filter(({ site }) => !hasReplicas || site === host.site);
   const arrays = scenario.arrays.filter(({ site, pool }) => !hasReplicas || pool || site === host.site);
-  const os = clusters[0]?.os ?? DEFAULT_OS;
+  const os = (host.bare ? host.os : clusters[0]?.os) ?? DEFAULT_OS;
   const replicaSite = clusters.length > 1 ? 'replicaCluster' : 'replicaHost';
   const secondSite = hasReplicas ? replicaSite : among(SECOND_SITES, arrays[0]?.replication?.kind, 'none');
   const perSite = Math.floor(hosts.length / siteCount({ secondSite }));
@@ -90,6 +90,7 @@ const closestValues = (scenario: Scenario): FormValues => {
     processors: among<FormValues['processors']>(processors, host.logicalCpus, usual.processors),
     os,
     install: host.install,
+    ...(host.bare && { bare: true }),
     coreSavesMemory: host.coreSavesMemory === true,
     storage: storage.find((kind) => STORAGE[kind].fabric === host.fabric) ?? usual.storage,
     volumes: volumesOf(arrays, vms),

@@ -50,6 +50,7 @@ import { proOrders } from './pro-schema.ts';
 import { failbackWindow, policies } from './policies.ts';
 import { provisioningOrders } from './provisioning-schema.ts';
 import { replicaOrders } from './replica-schema.ts';
+import { setupOrders } from './setup-schema.ts';
 
 const at = duration.meta({ description: 'Simulated time since the start' });
 const fault = oneOf(FAULT_KINDS as [FaultKind, ...FaultKind[]]);
@@ -187,6 +188,7 @@ export const order = z.discriminatedUnion(
     }),
     z.strictObject({ at, do: z.literal('addNode'), cluster: name, host: name }),
     ...infrastructureOrders,
+    ...setupOrders,
     ...siteOrders,
     z.strictObject({
       at,

@@ -24,6 +24,7 @@ import { select } from './select.ts';
 import { GROUPS, NODES } from './sources.ts';
 import { CLUSTER } from './types/cluster.ts';
 import { stateOfGroup } from './types/group.ts';
+import { can } from '../../domain/versions.ts';
 
 const clustersLike = async (call: ClusterCall, pattern: string | undefined): Promise<ClusterItem[]> => {
   const c = call.context;
@@ -47,7 +48,10 @@ const get = cmdlet({
     }),
 });
 
-/** Like Windows, this does not validate the nodes. With storage, the cluster gets the witness that suits it. */
+/**
+ * Like Windows, this does not validate the nodes.
+ * It creates no LUN: with storage, it takes a witness disk if there is one, and all other disks that its nodes see (R-1956).
+ */
 export const createCluster = async (
   c: Connection,
   cluster: string,
@@ -56,13 +60,21 @@ export const createCluster = async (
 ): Promise<ClusterItem> => {
   const nodes: HostId[] = [];
   for (const host of hosts) nodes.push((await hostNamed(c, host)).id);
+  const { lun, luns } = hasStorage
+    ? await c.read('clusterProposal', { query: { node: nodes } })
+    : { lun: null, luns: [] };
   await c.run('createCluster', {
     name: cluster,
     nodes,
-    model: hasStorage ? null : 'NM',
+    model: lun ? 'NDM' : 'NM',
+    lun,
     ignoreFailedTests: true,
   });
-  return clusterNamed(c, cluster);
+  const created = await clusterNamed(c, cluster);
+  for (const id of luns)
+    if (id !== lun && (await c.table('luns')).get(id)?.diskNumber)
+      await c.run('presentLun', { lun: id, cluster: created.id });
+  return created;
 };
 
 const create = cmdlet({
@@ -73,17 +85,26 @@ const create = cmdlet({
   parameters: {
     Name: { type: 'string', position: 0, mandatory: true },
     Node: { type: 'string', list: true, mandatory: true, completes: 'hosts' },
-    NoStorage: { type: 'switch', help: 'The cluster gets no witness disk.' },
+    NoStorage: {
+      type: 'switch',
+      help: 'The cluster takes no disk. Otherwise, a small unused LUN becomes its witness, if there is one.',
+    },
     StaticAddress: { type: 'string', list: true, help: 'Has no effect: addresses are not simulated.' },
     Force,
   },
   notSimulated: ['IgnoreNetwork', 'AdministrativeAccessPoint', 'ManagementPointNetworkType', 'S2D'],
   changes: true,
   outputs: [CLUSTER],
-  run: async ({ Name, Node, NoStorage }, call) =>
-    (await call.shouldProcess(Name))
-      ? CLUSTER.of(await createCluster(call.context, Name, Node, !NoStorage))
-      : undefined,
+  run: async ({ Name, Node, NoStorage }, call) => {
+    if (!(await call.shouldProcess(Name))) return undefined;
+    const of = await createCluster(call.context, Name, Node, !NoStorage);
+    const needsWitness = Node.length % 2 === 0 || (Node.length > 1 && can(of.os, 'dynamicQuorum'));
+    if (!NoStorage && needsWitness && (await call.context.record(of)).witness === null)
+      await call.warning(
+        `${of.name} has no witness, because no suitable disk was found. Add one with Set-ClusterQuorum.`,
+      );
+    return CLUSTER.of(of);
+  },
 });
 
 /** The groups that Stop-Cluster took Offline, by cluster. */

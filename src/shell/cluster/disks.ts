@@ -11,7 +11,8 @@ import { clusterIn } from './scope.ts';
 import { targets } from './select.ts';
 import { RESOURCES, VOLUMES } from './sources.ts';
 import { RESOURCE } from './types/resource.ts';
-import { AVAILABLE_DISK, diskName, VOLUME } from './types/volume.ts';
+import { AVAILABLE_DISK, VOLUME } from './types/volume.ts';
+import { clusterDiskName } from '../../domain/clusters/resource-names.ts';
 
 /** Returns the new resource of the disk. */
 const present = async (c: Connection, of: ClusterItem, lun: LunId, kind: 'plain' | 'csv') => {
@@ -38,7 +39,7 @@ export const removeDisk = async (c: Connection, item: Item<'resources'>): Promis
 const getAvailable = cmdlet({
   name: 'Get-ClusterAvailableDisk',
   module: MODULE,
-  summary: 'Gets the LUNs that are not presented to any host or cluster.',
+  summary: 'Gets the formatted LUNs that no host or cluster uses.',
   example: 'Get-ClusterAvailableDisk',
   parameters: { Cluster: { ...Cluster, position: 0 }, InputObject: piped() },
   notSimulated: ['Disk', 'All'],
@@ -50,8 +51,8 @@ const getAvailable = cmdlet({
     const ofGuests = new Set((await c.list('guestClusters')).map(({ lun }) => lun));
     return (await c.list('luns'))
       .filter((lun) => lun.kind === 'plain' && lun.cluster === null && lun.reservedBy === null && !lun.lost)
-      .filter(({ id, vms }) => vms.length === 0 && !ofGuests.has(id))
-      .map((lun) => AVAILABLE_DISK.of({ of, lun: c.ref('luns', lun) }));
+      .filter(({ id, vms, blank }) => !blank && vms.length === 0 && !ofGuests.has(id))
+      .map((lun) => AVAILABLE_DISK.of({ of, lun: c.ref('luns', lun), name: clusterDiskName(lun) }));
   },
 });
 
@@ -75,9 +76,7 @@ const add = cmdlet({
   outputs: [RESOURCE],
   run: ({ InputObject }, call) => {
     const c = call.context;
-    const disks = InputObject.flatMap((it) =>
-      AVAILABLE_DISK.is(it) ? { ...it.data, name: diskName(it.data.lun) } : [],
-    );
+    const disks = InputObject.flatMap((it) => (AVAILABLE_DISK.is(it) ? it.data : []));
     return changeEach(call, disks, async ({ of, lun }) =>
       call.write(RESOURCE.of(await present(c, of, (await c.record(lun)).id, 'plain'))),
     );

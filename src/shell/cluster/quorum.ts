@@ -14,7 +14,7 @@ import { clusterIn, named } from './scope.ts';
 import { CLUSTER } from './types/cluster.ts';
 import { EARLY_QUORUM_TYPE, QUORUM_TYPE } from './types/enums.ts';
 import { RESOURCE } from './types/resource.ts';
-import { diskName } from './types/volume.ts';
+import { clusterDiskName } from '../../domain/clusters/resource-names.ts';
 
 const EARLY_TYPES = {
   NM: 'NodeMajority',
@@ -44,7 +44,7 @@ const QUORUM = objectType<ClusterItem>({
 
 /** A LUN that is not a disk of the cluster yet becomes one as its witness, as in the dialog. */
 const witnessDisk = async (c: Connection, of: ClusterItem, name: string): Promise<LunId> => {
-  const disks = (await c.list('luns')).map((lun) => ({ id: lun.id, name: diskName(lun) }));
+  const disks = (await c.list('luns')).map((lun) => ({ id: lun.id, name: clusterDiskName(lun) }));
   const disk = named(disks, name);
   if (disk) return disk.id;
   throw notFound(

@@ -37,11 +37,15 @@ export class Whereabouts {
     if (below !== undefined) this.enter(below && { ...below, power: { ...below.power, since: Infinity } });
   }
 
-  /** From 2012 R2, administrators work on a node. Before, the cmdlets for virtual machines came only with VMM. */
+  /** From 2012 R2, administrators work on a node, or a bare host. Before, the cmdlets for virtual machines came only with VMM. */
   async enterFirstNode(): Promise<void> {
     const clusters = await this.#connection.table('clusters');
     const first = (await this.#connection.list('hosts')).find(
-      (host) => host.cluster !== null && can(clusters.get(host.cluster)!.os, 'roles') && isUp(host),
+      (host) =>
+        can(
+          host.cluster ? clusters.get(host.cluster)!.os : clusters.size === 0 && host.lacks ? host.os : null,
+          'roles',
+        ) && isUp(host),
     );
     if (first) this.enter(first);
   }

@@ -88,7 +88,7 @@ const invokeHere = core({
 
 /** All of them are always loaded. */
 const MODULES = [
-  ...'CimCmdlets ClusterAwareUpdating FailoverClusters Hyper-V Storage VirtualMachineManager VirtualMachineManagerCore'.split(
+  ...'CimCmdlets ClusterAwareUpdating FailoverClusters Hyper-V iSCSI MPIO NetAdapter ServerManager Storage VirtualMachineManager VirtualMachineManagerCore'.split(
     ' ',
   ),
   'Microsoft.SystemCenter.VirtualMachineManager',

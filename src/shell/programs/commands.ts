@@ -9,12 +9,14 @@ import { HOST_PROGRAMS } from './host-programs.ts';
 import { pingExe } from './ping-exe.ts';
 import { SESSION_CMDLETS } from './sessions.ts';
 import { WMI_CMDLETS } from './wmi.ts';
+import { SERVICE_CMDLETS } from './services.ts';
 
 export const PROGRAMS: readonly DatacenterCommand[] = [
   clusterExe,
   ...HOST_PROGRAMS,
   ...SESSION_CMDLETS,
   ...COMPUTER_COMMANDS,
+  ...SERVICE_CMDLETS,
   diskpart,
   pingExe,
   ...WMI_CMDLETS,

@@ -1,12 +1,9 @@
-/** Restarts and shuts down hosts, and shows their services. */
+/** Restarts and shuts down hosts. */
 import { SECOND } from '../../domain/units.ts';
 import { forEach } from '../cluster/acting.ts';
-import type { Connection } from '../connection/connection.ts';
-import { cmdlet, objectType, program } from '../connection/definitions.ts';
+import { cmdlet, program } from '../connection/definitions.ts';
 import type { Shown } from '../connection/records.ts';
-import { NotSimulated, ShellError } from '../language/errors.ts';
-import { enumType } from '../language/values.ts';
-import { hasWildcard, wildcard } from '../language/wildcard.ts';
+import { ShellError } from '../language/errors.ts';
 import { CREDENTIAL } from '../vmm/define.ts';
 import { COMPUTER_NAME, localHost, windowsHost, type ProgramCall } from './arguments.ts';
 import { testConnection, testNetConnection } from './ping.ts';
@@ -115,84 +112,6 @@ const stop = cmdlet({
   run: async ({ ComputerName }, call) => void (await end(call, 'shutDownHost', ComputerName)),
 });
 
-const STATUS = enumType('System.ServiceProcess.ServiceControllerStatus', {
-  Stopped: 1,
-  StartPending: 2,
-  StopPending: 3,
-  Running: 4,
-});
-
-const SERVICES = [
-  { name: 'ClusSvc', title: 'Cluster Service' },
-  { name: 'vmms', title: 'Hyper-V Virtual Machine Management' },
-];
-
-/** As in Windows, it keeps the status that it had when it was read. */
-type Service = (typeof SERVICES)[number] & { host: Shown<'hosts'>; isRunning: boolean };
-
-async function isRunning(c: Connection, { name, host }: Omit<Service, 'isRunning'>): Promise<boolean> {
-  const { power, vmms, node } = await c.record(c.ref('hosts', host));
-  if (power.kind !== 'on') return false;
-  if (name === 'vmms') return vmms === 'running';
-  return node !== null && (await c.table('nodes')).get(node)!.phase.kind !== 'stopped';
-}
-
-const SERVICE = objectType<Service>({
-  name: 'System.ServiceProcess.ServiceController',
-  text: ({ name }) => name,
-  properties: {
-    Name: ({ name }) => name,
-    ServiceName: ({ name }) => name,
-    DisplayName: ({ title }) => title,
-    MachineName: ({ host }) => host.name,
-    Status: (it) => STATUS.of(it.isRunning ? 'Running' : 'Stopped'),
-  },
-  methods: {
-    Refresh: { takes: [0, 0], call: async (it, _, c) => void (it.isRunning = await isRunning(c, it)) },
-  },
-  table: ['Status', 'Name', 'DisplayName'],
-});
-
-type Wanted = { Name?: readonly string[] | undefined; DisplayName?: readonly string[] | undefined };
-
-/** A real host has hundreds of services, so one that is not simulated is never reported as missing. */
-const servicesFor = ({ Name, DisplayName }: Wanted) =>
-  (Name ?? DisplayName ?? ['*']).flatMap((pattern) => {
-    const fits = wildcard(pattern);
-    const found = SERVICES.filter(({ name, title }) => fits(title) || (Name && fits(name)));
-    if (found.length > 0) return found;
-    throw new NotSimulated(`The service '${pattern}' is not simulated. Only ClusSvc and vmms are.`);
-  });
-
-const getService = cmdlet({
-  name: 'Get-Service',
-  aliases: ['gsv'],
-  module,
-  summary:
-    'Gets the cluster service and the Virtual Machine Management service of hosts. No other is simulated.',
-  example: 'Get-Service ClusSvc -ComputerName HVNODE02',
-  parameters: {
-    Name: { type: 'string', list: true, position: 0, aliases: ['ServiceName'] },
-    DisplayName: { type: 'string', list: true },
-    ComputerName: COMPUTER_NAME,
-  },
-  notSimulated: ['DependentServices', 'RequiredServices', 'Include', 'Exclude', 'InputObject'],
-  outputs: [SERVICE],
-  check: (args) => void servicesFor(args),
-  async run(args, call) {
-    const services = servicesFor(args);
-    if ((args.Name ?? args.DisplayName ?? ['*']).some(hasWildcard))
-      await call.warning('Only the services ClusSvc and vmms are simulated.');
-    await forEach(call, args.ComputerName ?? ['.'], async (name) => {
-      const host = await windowsHost(call, 'Get-Service', name);
-      for (const it of services)
-        await call.write(
-          SERVICE.of({ ...it, host, isRunning: await isRunning(call.context, { ...it, host }) }),
-        );
-    });
-  },
-});
-
 const hostname = program({
   name: 'hostname',
   summary: 'Prints the name of the host on which it runs.',
@@ -203,4 +122,4 @@ const hostname = program({
   },
 });
 
-export const COMPUTER_COMMANDS = [restart, stop, getService, testConnection, testNetConnection, hostname];
+export const COMPUTER_COMMANDS = [restart, stop, testConnection, testNetConnection, hostname];

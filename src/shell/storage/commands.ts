@@ -24,7 +24,7 @@ import {
   type Volume,
 } from './objects.ts';
 
-const ONLY_POOLS = 'The module Storage is simulated only for Storage Spaces Direct';
+const ONLY_POOLS = 'This cmdlet is simulated only for Storage Spaces Direct';
 
 const requires = async (_: unknown, c: Connection): Promise<void> => {
   if ((await c.list('arrays')).every(({ pool }) => !pool))

@@ -14,6 +14,7 @@ import { writeDatabase } from './database.ts';
 import { attempt } from './witness-failure.ts';
 import { endFailure } from './witness.ts';
 import { dueWeights, witnessState } from './weights.ts';
+import { clusterDiskName } from '../../../domain/clusters/resource-names.ts';
 
 /** The model, and the witness that it needs: a LUN, a share, or none. */
 export type QuorumChoice = { model: QuorumModel; lun: LunId | null; share: string | null };
@@ -148,7 +149,7 @@ const appointDisk = (ctx: Ctx, id: ClusterId, lunId: LunId, cause: CauseId): Res
   const clustered = lun.cluster === id ? diskOf(ctx.world, id, lunId) : undefined;
   lun.cluster = id;
   if (clustered === undefined) {
-    const witness = newWitness(ctx, id, 'Physical Disk', `Disk ${lun.name}`);
+    const witness = newWitness(ctx, id, 'Physical Disk', clusterDiskName(lun));
     ctx.edit('resources', witness).lun = lunId;
     return witness;
   }

@@ -16,6 +16,7 @@ import { onlineByRequest } from '../resources/failure.ts';
 import { keeperOf, noteLeaving } from '../groups/group.ts';
 import { diskOf, isActiveNode, setState } from '../resources/resource.ts';
 import { allWhere } from '../../kernel/small-tables.ts';
+import { clusterDiskName, sharedFolder } from '../../../domain/clusters/resource-names.ts';
 
 /** A single host, or a cluster with the kind of volume that the LUN becomes there. `on`: the node whose virtual machine gets it. */
 export type LunOwner = { cluster: ClusterId; kind?: VolumeKind; on?: HostId } | { host: HostId };
@@ -66,6 +67,7 @@ export const detachLun = (ctx: Ctx, id: LunId, cause = ctx.cause): void => {
   lun.kind = 'plain';
   lun.access = [];
   lun.backedUp = false;
+  if (lun.volumeNumber) lun.volumeNumber = undefined;
   lun.cluster = null;
   letGoOf(ctx, id);
 };
@@ -82,7 +84,7 @@ export const addDiskTo = (ctx: Ctx, to: GroupId, lun: LunId, cause: CauseId): Re
   const { world } = ctx;
   if (world.groups[to].kind !== 'csv') detachLun(ctx, lun, cause);
   const id: ResourceId = `resource:${ctx.newNumber('resource')}`;
-  const name = `Disk ${world.luns[lun].name}`;
+  const name = clusterDiskName(world.luns[lun]);
   ctx.add('resources', newResource({ id, group: to, type: 'Physical Disk', name, lun, since: world.now }));
   const group = ctx.edit('groups', to);
   group.resources = [...group.resources, id];
@@ -106,7 +108,20 @@ export const addDiskTo = (ctx: Ctx, to: GroupId, lun: LunId, cause: CauseId): Re
 export const availableStorage = (ctx: Ctx, cluster: ClusterId): GroupId =>
   storageGroup(ctx.world, cluster) ?? openStorage(ctx, cluster, keeperOf(ctx.world, cluster));
 
+/** R-1956: Windows takes the first folder that is free. */
+const freeVolumeNumber = (world: ReadWorld, cluster: ClusterId): number => {
+  const taken = new Set(world.clusters[cluster].volumes.map((lun) => sharedFolder(world.luns[lun])));
+  let volumeNumber = 1;
+  while (taken.has(sharedFolder({ name: '', volumeNumber }))) volumeNumber += 1;
+  return volumeNumber;
+};
+
 const share = (ctx: Ctx, lun: LunId, cluster: ClusterId, kind: VolumeKind, cause: CauseId): void => {
+  if (kind === 'csv' && ctx.world.luns[lun].diskNumber)
+    Object.assign(ctx.edit('luns', lun), {
+      volumeNumber: freeVolumeNumber(ctx.world, cluster),
+      letter: null,
+    });
   Object.assign(ctx.edit('luns', lun), { kind, cluster });
   ctx.edit('clusters', cluster).volumes.push(lun);
   if (kind === 'csv') {

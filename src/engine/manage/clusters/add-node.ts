@@ -14,6 +14,7 @@ import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import { clusterIsUp, isDecided } from '../../checks/cluster-checks.ts';
 import { noTrunkIsCut } from './evict.ts';
 import { accept, knownHost, refuse, type Check, type CommandRule } from '../../checks/order.ts';
+import { lacks } from '../../../domain/hosts/bare.ts';
 
 export const knownCluster = (world: ReadWorld, cluster: ClusterId): Check =>
   Object.hasOwn(world.clusters, cluster) ? null : refuse('unknown-cluster', 'cluster', { id: cluster });
@@ -33,6 +34,8 @@ export const isFree = (world: ReadWorld, id: HostId): Check => {
 
 export const hasClustering = (world: ReadWorld, id: HostId, os: ClusterOs): Check => {
   const { name, edition } = world.hosts[id];
+  if (lacks(world.hosts[id], 'clustering'))
+    return refuse('feature-missing', 'host', { host: name, feature: 'Failover Clustering' });
   return canCluster(edition, world.hosts[id].os ?? os)
     ? null
     : refuse('edition-cannot-cluster', 'host', { host: name });

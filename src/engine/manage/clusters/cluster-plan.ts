@@ -104,11 +104,16 @@ const witnessDisks = (world: ReadWorld, nodes: Nodes): LunId[] =>
     .sort((a, b) => a.sizeMB - b.sizeMB)
     .map(({ id }) => id);
 
-/** Our choice: a larger LUN was probably made for something else, so it becomes the witness only if it is named. */
+/**
+ * Our choice: a larger LUN was probably made for something else, so it becomes the witness only if it is named.
+ * On a bare array, the smallest is taken, as in Windows.
+ */
 const SMALL_LUN_MB = 2_048;
 
 const smallDisk = (world: ReadWorld, nodes: Nodes): LunId | null =>
-  witnessDisks(world, nodes).find((lun) => world.luns[lun].sizeMB <= SMALL_LUN_MB) ?? null;
+  witnessDisks(world, nodes).find(
+    (lun) => world.luns[lun].sizeMB <= SMALL_LUN_MB || world.luns[lun].diskNumber,
+  ) ?? null;
 
 /** A new witness disk on the first array that can have it; null if none can. */
 export const newWitness = (
@@ -116,10 +121,12 @@ export const newWitness = (
   { name, nodes }: Pick<ClusterPlan, 'name' | 'nodes'>,
 ): NewLun | null => {
   const lun = { name: freeLunName(world, `${name.slice(0, 48)} Witness`), sizeMB: WITNESS_LEAST_MB };
-  const array = arraysByRoom(world).find(
-    (it) =>
-      (checkNewLun(world, { ...lun, array: it }, null) ?? suitsNodes(world, nodes, { array: it })) === null,
-  );
+  const array = arraysByRoom(world)
+    .filter((it) => !world.arrays[it].bare)
+    .find(
+      (it) =>
+        (checkNewLun(world, { ...lun, array: it }, null) ?? suitsNodes(world, nodes, { array: it })) === null,
+    );
   return array === undefined ? null : { ...lun, array };
 };
 

@@ -53,6 +53,8 @@ export const createGuestCluster: CommandRule<'createGuestCluster'> = (ctx, plan)
   const { cause, job } = accept(ctx, 'createGuestCluster', { guestCluster: id });
   const cluster = ctx.edit('guestClusters', id);
   if (GUEST_CLUSTERS[kind].sharedStorage) cluster.lun ??= addLun(ctx, newSharedDisk(world, plan), cause);
+  // The guests format their disk themselves.
+  if (lun !== null && world.luns[lun].blank) ctx.edit('luns', lun).blank = undefined;
   for (const vm of members) enlist(ctx, vm, id, plan);
   takeOverServices(world, id);
   const nodes = listed(members.map((vm) => world.vms[vm].name));

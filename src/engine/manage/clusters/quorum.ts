@@ -19,7 +19,7 @@ import { goesOn, isNode, isOn, serviceIsStopped } from '../hosts/nodes.ts';
 import { accept, firstOf, knownHost, refuse, type Check, type CommandRule } from '../../checks/order.ts';
 import { versionHas } from '../../checks/version-has.ts';
 import { checkVoteSettings, keepsVotes, voteChangeOf } from './vote-settings.ts';
-import { userOfLun } from '../../checks/lun-checks.ts';
+import { isFormatted, userOfLun } from '../../checks/lun-checks.ts';
 
 export const WITNESS_LEAST_MB = 512;
 
@@ -85,7 +85,9 @@ const checkLun = (world: ReadWorld, id: ClusterId, lunId: LunId): Check => {
     .filter((node) => isActiveNode(world, node))
     .map((node) => world.hosts[world.nodes[node].host])
     .find((host) => !reaches(world, host.id, world.luns[lunId]));
-  return blind === undefined ? null : refuse('lun-not-reached', 'lun', { lun, host: blind.name });
+  return blind === undefined
+    ? isFormatted(world, lunId)
+    : refuse('lun-not-reached', 'lun', { lun, host: blind.name });
 };
 
 const isNew = (world: ReadWorld, id: ClusterId, choice: QuorumChoice): Check => {

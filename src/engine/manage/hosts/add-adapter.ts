@@ -45,7 +45,8 @@ const portOn = (world: ReadWorld, id: HostId, network: NetworkId): Nic => {
   const { name: usual, purpose } = world.networks[network];
   const taken = nics.map(({ name }) => name);
   const name = last || taken.includes(usual) ? nameAfter(last?.name ?? usual, taken) : usual;
-  return newNic({ name, purpose, network, team: last?.team ?? null, subnet, since: world.now });
+  const session = purpose === 'storage' && world.hosts[id].lacks ? 'none' : undefined;
+  return newNic({ name, purpose, network, team: last?.team ?? null, subnet, since: world.now, session });
 };
 
 /** Before its first entry, the log stands for all ports that a host has now. Charts of the past must not get the new one. */

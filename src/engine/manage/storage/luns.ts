@@ -80,6 +80,7 @@ const createLun: CommandRule<'createLun'> = (ctx, args) => {
   // In the group of its root disk, an empty LUN would only be one more thing that can fail. It joins with its first files.
   if (args.mountedUnder) ctx.edit('luns', lun).mountedUnder = args.mountedUnder;
   else if (to !== null) present(ctx, lun, to, cause);
+  else if (ctx.world.arrays[array].bare) ctx.edit('luns', lun).blank = 'offline';
   return completed(ctx, job, cause);
 };
 

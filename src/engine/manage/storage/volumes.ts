@@ -46,7 +46,7 @@ const isUnused = (world: ReadWorld, id: LunId): Check => {
   return null;
 };
 
-const isFree = (world: ReadWorld, id: LunId, letter: string | null): Check => {
+export const isLetterFree = (world: ReadWorld, id: LunId, letter: string | null): Check => {
   const lun = world.luns[id];
   if (lun.letter === letter)
     return refuse('letter-unchanged', 'letter', {
@@ -66,7 +66,7 @@ export const changeDriveLetter: CommandRule<'changeDriveLetter'> = (ctx, { lun: 
   const { world } = ctx;
   const refusal = firstOf(
     () => knownLun(world, id),
-    () => isFree(world, id, letter),
+    () => isLetterFree(world, id, letter),
     () => isMounted(world, id),
     () => isUnused(world, id),
   );

@@ -1,5 +1,5 @@
 /** The category Storage: whether nodes can see the disks and take them over. */
-import { pathsOf } from '../../../domain/storage/fabrics.ts';
+import { sessionPorts, pathsOf } from '../../../domain/storage/fabrics.ts';
 import { counted } from '../../../domain/text/listed.ts';
 import { chainOf, isStalled, reaches } from '../../hardware/lun-access.ts';
 import { canReserve } from '../../hardware/lun.ts';
@@ -24,6 +24,7 @@ import {
   type Looks,
   type Site,
 } from './site.ts';
+import { lacks } from '../../../domain/hosts/bare.ts';
 
 const listDisks: Look = (site) => {
   const disks = allDisks(site);
@@ -127,6 +128,15 @@ const fileSystem = onTestable((_, disks) => {
     return notApplicable(
       'All disks that can be tested are pass-through disks, so only guests can read their file systems.',
     );
+  const blank = volumes.filter((disk) => disk.blank);
+  if (blank.length > 0)
+    return seen('', [
+      warning(
+        blank,
+        `${names(blank)} ${verb(blank, 'is', 'are')} not formatted, so the cluster cannot use ${verb(blank, 'it', 'them')}.`,
+        'Bring each disk online on one host, and format it.',
+      ),
+    ]);
   const dirty = volumes.filter(({ checkMs }) => checkMs > 0);
   return seen(
     `${names(volumes)}: formatted with NTFS, no errors.`,
@@ -143,6 +153,24 @@ const fileSystem = onTestable((_, disks) => {
 /** Checks only the paths of the hosts, so it can run while disks are in use. */
 const multipath: Look = ({ hosts }) => {
   const paths = hosts.map((host) => ({ host, ...pathsOf(host) }));
+  const doubled = hosts.filter((host) => lacks(host, 'claim') && sessionPorts(host).length > 1);
+  if (doubled.length > 0)
+    return seen('', [
+      failed(
+        doubled,
+        `${names(doubled)} ${verb(doubled, 'sees', 'see')} each disk once for each iSCSI session, because MPIO does not join the paths.`,
+        'Install Multipath I/O, and enable MPIO for iSCSI.',
+      ),
+    ]);
+  const apart = paths.filter(({ of }) => of === 0).map(({ host }) => host);
+  if (apart.length > 0)
+    return seen('', [
+      warning(
+        apart,
+        `${names(apart)} ${verb(apart, 'has', 'have')} no iSCSI session.`,
+        'Connect iSCSI on every node.',
+      ),
+    ]);
   const several = paths.filter(({ of }) => of > 1);
   if (several.length === 0)
     return notApplicable(

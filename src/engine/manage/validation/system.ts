@@ -14,6 +14,7 @@ import {
   type Looks,
   type Site,
 } from './site.ts';
+import { lacks } from '../../../domain/hosts/bare.ts';
 
 const directory: Look = ({ world, cluster, isDraft }) => {
   const obstacle = nameObstacle(world, cluster.id);
@@ -83,11 +84,21 @@ const services: Look = (site) => {
   const off = cluster.nodes
     .map((node) => world.hosts[world.nodes[node].host])
     .filter((host) => !hosts.includes(host));
+  const bare = hosts.filter((host) => lacks(host, 'clustering'));
   const without = Map.groupBy(hosts, (host) => missing(site, host));
   const running = site.isDraft
     ? 'The Virtual Machine Management service is'
     : 'The cluster service and the Virtual Machine Management service are';
   return seen(`${running} running on all nodes.`, [
+    ...(bare.length > 0
+      ? [
+          failed(
+            bare,
+            `Failover Clustering is not installed on ${names(bare)}.`,
+            'Install the feature, then validate again.',
+          ),
+        ]
+      : []),
     ...[...without].flatMap(([what, some]) =>
       what === null
         ? []

@@ -83,7 +83,10 @@ export const definedNames = (scenario: Scenario, journal: readonly SavedAction[]
   names.define('SERVER', namesOf(scenario.servers));
   names.define('ARRAY', namesOf(scenario.arrays));
   names.define('VOLUME', all(luns, 'lun'));
-  names.define('Network', namesOf(scenario.networks));
+  const switches = actions.flatMap(({ action, fields }) =>
+    action === 'createVirtualSwitch' ? ((fields as { name?: string | null }).name ?? []) : [],
+  );
+  names.define('Network', [...namesOf(scenario.networks), ...switches]);
   names.define('Port', possiblePorts(scenario, actions));
   defineSites(names, scenario, actions);
   names.define('Link', namesOf(scenario.siteLinks));

@@ -10,6 +10,7 @@ import { clusterOf } from './cluster.ts';
 import { VOLUME_STATE } from './enums.ts';
 import { NAME } from './properties.ts';
 import { ownerOfResource, stateOfResource } from './resource.ts';
+import { sharedFolder } from '../../../domain/clusters/resource-names.ts';
 
 type Lun = Shown<'luns'>;
 
@@ -31,7 +32,7 @@ const PARTITION = objectType<{ size: number; used: number }>({
 const VOLUME_INFO = objectType<Lun>({
   name: `${NAMESPACE}.ClusterSharedVolumeInfo`,
   properties: {
-    FriendlyVolumeName: ({ name }) => `C:\\ClusterStorage\\${name}`,
+    FriendlyVolumeName: sharedFolder,
     MaintenanceMode: ({ maintenance }) => maintenance === 'on',
     Partition: async ({ sizeMB, usedMB, growth }, c) => {
       const grownMB = growth ? (growth.rateMBh * ((await c.now()) - growth.at)) / HOUR : 0;
@@ -78,17 +79,14 @@ export const VOLUME_ACCESS = objectType<Access>({
   list: ['Name', 'VolumeFriendlyName', 'Node', 'StateInfo'],
 });
 
-/** The name that a LUN has, or would have, as a disk of a cluster. */
-export const diskName = ({ name }: { name: string }): string => `Disk ${name}`;
-
-export const AVAILABLE_DISK = objectType<{ of: ClusterItem; lun: Ref<'luns'> }>({
+export const AVAILABLE_DISK = objectType<{ of: ClusterItem; lun: Ref<'luns'>; name: string }>({
   name: `${NAMESPACE}.ClusterDiskInfo`,
   module: MODULE,
-  text: ({ lun }) => diskName(lun),
+  text: ({ name }) => name,
   properties: {
     Cluster: clusterOf,
     Id: ({ lun }) => guidOf(lun.id),
-    Name: ({ lun }) => diskName(lun),
+    Name: ({ name }) => name,
     Size: async ({ lun }, c) => bytes((await c.record(lun)).sizeMB),
   },
   list: ['Cluster', 'Id', 'Name', 'Size'],

@@ -8,7 +8,7 @@ import { cutsAmong } from '../../../checks/sides.ts';
 import { unsharedNetwork } from '../../../cluster/storage/file-sharing.ts';
 import { reaches } from '../../../cluster/membership/routes.ts';
 import { answers } from '../../../hardware/directory.ts';
-import { pathsOf } from '../../../../domain/storage/fabrics.ts';
+import { pathPorts, pathsOf } from '../../../../domain/storage/fabrics.ts';
 import type { ReadWorld } from '../../../kernel/context.ts';
 import type { FaultTest } from './warning.ts';
 
@@ -22,7 +22,7 @@ export const takesManagementLink = (fault: Fault, { id, nics }: ReadWorld['hosts
 export const takesPath = (world: ReadWorld, fault: Fault, host: HostId): boolean =>
   fault.kind === 'storagePathLoss' || fault.kind === 'hostStorageLoss'
     ? fault.host === host
-    : world.hosts[host].nics.some((nic) => nic.purpose === 'storage' && takesLink(fault, host, nic.network));
+    : pathPorts(world.hosts[host]).some((nic) => takesLink(fault, host, nic.network));
 
 export const stopsArray = (world: ReadWorld, fault: Fault, id: ArrayId): boolean => {
   const { site, dataLost, controllers, controllersOut } = world.arrays[id];

@@ -1,0 +1,39 @@
+/** Takes from bare hosts and arrays what an administrator has yet to set up. Whatever the file already uses stays set up. */
+import type { Scenario } from '../../domain/scenario.ts';
+import type { World } from '../kernel/world.ts';
+import { newLun } from '../records/hardware.ts';
+import { found, type Names } from './names.ts';
+
+export const stripHosts = (world: World, scenario: Scenario, names: Names): void => {
+  for (const { name } of scenario.hosts.filter(({ bare }) => bare)) {
+    const host = world.hosts[found(names.host, name)];
+    if (host.node !== null || host.esx || host.replicaServer || scenario.vms.some(({ on }) => on === name))
+      continue;
+    const ports = host.nics.filter(({ purpose }) => purpose === 'storage' && host.fabric.startsWith('iscsi'));
+    for (const port of ports) port.session = 'none';
+    host.guestNetwork = false;
+    host.lacks = ['clustering', 'switch'];
+    if (ports.length > 0) host.lacks.push('multipath', 'initiator', 'claim');
+  }
+};
+
+export const blankLuns = (world: World): void => {
+  const luns = Object.values(world.arrays)
+    .flatMap((array) => (array.bare ? array.luns : []))
+    .map((id) => world.luns[id]);
+  const inUse = new Set([
+    ...Object.values(world.guestClusters).map(({ lun }) => lun),
+    ...luns.map(({ mountedUnder }) => mountedUnder),
+  ]);
+  luns
+    .filter(
+      (lun) =>
+        lun.kind === 'plain' &&
+        (lun.cluster ?? lun.reservedBy ?? lun.mountedUnder) === null &&
+        !inUse.has(lun.id),
+    )
+    .forEach(
+      (lun, i) =>
+        (world.luns[lun.id] = newLun({ ...lun, letter: null, diskNumber: i + 1, blank: 'offline' })),
+    );
+};

@@ -1,0 +1,160 @@
+/** The actions that set up a bare host (R-1950 to R-1953). All of them take effect at once. */
+import { lacks, type HostPart, type SetupJob } from '../../../domain/hosts/bare.ts';
+import type { CauseId, HostId, NetworkId } from '../../../domain/ids.ts';
+import { nameKey } from '../../../domain/names.ts';
+import type { Nic } from '../../../domain/records/hardware.ts';
+import { isApart } from '../../../domain/sites/reach.ts';
+import { sessionPorts } from '../../../domain/storage/fabrics.ts';
+import { virtualNetworkName } from '../../../domain/vmm-names.ts';
+import { accept, knownHost, refuse, type Check, type CommandRule } from '../../checks/order.ts';
+import { serves } from '../../hardware/lun-access.ts';
+import { pathsChanged } from '../../hardware/storage-changes.ts';
+import { replug } from '../../hyperv/virtual-machine.ts';
+import type { Ctx, ReadWorld } from '../../kernel/context.ts';
+import { completeStep } from '../../vmm/job.ts';
+import { isOn } from './nodes.ts';
+
+const PARTS = {
+  clustering: { what: 'Failover Clustering', fact: 'clusteringInstalled' },
+  multipath: { what: 'Multipath I/O', fact: 'multipathInstalled' },
+  switch: { what: 'a virtual switch', fact: 'virtualSwitchCreated' },
+  initiator: { what: 'a running iSCSI service', fact: 'iscsiServiceStarted' },
+  claim: { what: 'MPIO for iSCSI', fact: 'iscsiDisksClaimed' },
+} as const;
+
+const responds = (world: ReadWorld, host: HostId): Check =>
+  knownHost(world, host, 'host') ?? isOn(world, host);
+
+const lacksAny = (world: ReadWorld, id: HostId, parts: readonly HostPart[], field = 'host'): Check =>
+  parts.some((part) => lacks(world.hosts[id], part))
+    ? null
+    : refuse('already-set-up', field, {
+        name: world.hosts[id].name,
+        what: parts.map((part) => PARTS[part].what).join(' and '),
+      });
+
+const hasMultipath = (world: ReadWorld, id: HostId, field: string): Check =>
+  lacks(world.hosts[id], 'multipath')
+    ? refuse('feature-missing', field, { host: world.hosts[id].name, feature: PARTS.multipath.what })
+    : null;
+
+/** Runs the job that adds those of `parts` that the host lacks. `finish` gets the event of the last one. */
+const setUp = (
+  ctx: Ctx,
+  kind: SetupJob,
+  { host, parts }: { host: HostId; parts: readonly HostPart[] },
+  finish?: (cause: CauseId) => void,
+) => {
+  const { cause, job } = accept(ctx, kind, { host });
+  const edited = ctx.edit('hosts', host);
+  const added = parts.filter((part) => lacks(edited, part));
+  edited.lacks = edited.lacks?.filter((part) => !added.includes(part));
+  const told = added.map((part) => ctx.tell(PARTS[part].fact, { host }, { cause })).at(-1) ?? cause;
+  finish?.(told);
+  completeStep(ctx, job, told);
+  return { ok: true as const, value: { job } };
+};
+
+export const installFeatures: CommandRule<'installFeatures'> = (ctx, { host, ...chosen }) => {
+  const { world } = ctx;
+  const parts = (['clustering', 'multipath'] as const).filter((part) => chosen[part]);
+  return (
+    responds(world, host) ??
+    (parts.length === 0
+      ? refuse('no-feature-chosen', 'clustering', { host: world.hosts[host].name })
+      : lacksAny(world, host, parts)) ??
+    setUp(ctx, 'installFeatures', { host, parts })
+  );
+};
+
+const switchNameIn = (world: ReadWorld): string => virtualNetworkName(Object.values(world.networks));
+const guestNetworkIn = (world: ReadWorld) =>
+  Object.values(world.networks).find(({ purpose }) => purpose === 'guest');
+
+/** The simulation has one virtual network, which the first switch names. Windows would accept another name, and fail at the first move. */
+const mayName = (world: ReadWorld): Check => {
+  const other = Object.values(world.hosts).find((host) => !lacks(host, 'switch'));
+  if (other) return refuse('switch-name-differs', 'name', { other: other.name, name: switchNameIn(world) });
+  return guestNetworkIn(world) ? null : refuse('no-network-for-guests', 'name', {});
+};
+
+export const createVirtualSwitch: CommandRule<'createVirtualSwitch'> = (ctx, { host, name }) => {
+  const { world } = ctx;
+  const isNewName = name !== null && nameKey(name) !== nameKey(switchNameIn(world));
+  return (
+    responds(world, host) ??
+    lacksAny(world, host, ['switch']) ??
+    (isNewName ? mayName(world) : null) ??
+    setUp(ctx, 'createVirtualSwitch', { host, parts: ['switch'] }, (cause) => {
+      if (isNewName) ctx.edit('networks', guestNetworkIn(world)!.id).switchName = name;
+      ctx.edit('hosts', host).guestNetwork = !Object.values(world.faults).some(
+        ({ fault }) => fault.kind === 'virtualNetworkMissing' && fault.host === host,
+      );
+      replug(ctx, host, cause);
+    })
+  );
+};
+
+const isOnNetwork = (network: NetworkId | null) => (nic: Readonly<Nic>) =>
+  nic.purpose === 'storage' && (network === null || nic.network === network);
+
+const usesIscsi = (world: ReadWorld, id: HostId, network: NetworkId | null = null): Check => {
+  const { name: host, fabric, nics } = world.hosts[id];
+  if (!fabric.startsWith('iscsi')) return refuse('no-iscsi-port', 'host', { host, network: 'any network' });
+  if (network === null || nics.some(isOnNetwork(network))) return null;
+  return Object.hasOwn(world.networks, network)
+    ? refuse('no-iscsi-port', 'network', { host, network: world.networks[network].name })
+    : refuse('unknown-network', 'network', { id: network });
+};
+
+export const startIscsiService: CommandRule<'startIscsiService'> = (ctx, { host }) =>
+  responds(ctx.world, host) ??
+  usesIscsi(ctx.world, host) ??
+  lacksAny(ctx.world, host, ['initiator']) ??
+  setUp(ctx, 'startIscsiService', { host, parts: ['initiator'] });
+
+export const claimIscsiDisks: CommandRule<'claimIscsiDisks'> = (ctx, { host }) =>
+  responds(ctx.world, host) ??
+  usesIscsi(ctx.world, host) ??
+  lacksAny(ctx.world, host, ['claim']) ??
+  hasMultipath(ctx.world, host, 'host') ??
+  setUp(ctx, 'claimIscsiDisks', { host, parts: ['claim'] }, (cause) => pathsChanged(ctx, host, cause));
+
+const reachesTarget = (world: ReadWorld, id: HostId, ports: readonly Readonly<Nic>[]): Check => {
+  const host = world.hosts[id];
+  const hasTarget = Object.values(world.arrays).some((array) => serves(array) && !isApart(host, array));
+  const dead = ports.find(({ link, session }) => session === 'none' && (link === 'down' || !hasTarget));
+  return dead ? refuse('target-not-reached', 'network', { host: host.name, adapter: dead.name }) : null;
+};
+
+/** Like the iSCSI Initiator in Control Panel, it starts the service first. A session that exists can be made persistent. */
+export const connectIscsi: CommandRule<'connectIscsi'> = (ctx, { host, network, multipath, persistent }) => {
+  const { world } = ctx;
+  const unusable = responds(world, host) ?? usesIscsi(world, host, network);
+  if (unusable) return unusable;
+  const isChanged = (nic: Readonly<Nic>) =>
+    isOnNetwork(network)(nic) && (nic.session === 'none' || (persistent && nic.session === 'temporary'));
+  const ports = world.hosts[host].nics.filter(isChanged);
+  if (ports.length === 0 && !(multipath && lacks(world.hosts[host], 'claim')))
+    return refuse('already-set-up', network ? 'network' : 'host', {
+      name: world.hosts[host].name,
+      what: network ? 'an iSCSI session on this network' : 'all of its iSCSI sessions',
+    });
+  return (
+    (multipath ? hasMultipath(world, host, 'multipath') : null) ??
+    reachesTarget(world, host, ports) ??
+    setUp(
+      ctx,
+      'connectIscsi',
+      { host, parts: multipath ? ['initiator', 'claim'] : ['initiator'] },
+      (cause) => {
+        const edited = ctx.edit('hosts', host);
+        for (const port of edited.nics.filter(isChanged))
+          if (persistent) delete port.session;
+          else port.session = 'temporary';
+        const data = { sessions: sessionPorts(edited).length };
+        pathsChanged(ctx, host, ctx.tell('iscsiConnected', { host }, { data, cause }));
+      },
+    )
+  );
+};

@@ -1,0 +1,49 @@
+/** The action that brings a blank LUN online, initializes, partitions and formats it (R-1955). */
+import { hasReached, type SetupArgs } from '../../../domain/hosts/bare.ts';
+import { knownLun } from '../../checks/lun-checks.ts';
+import { accept, refuse, type Check, type CommandRule } from '../../checks/order.ts';
+import { reaches } from '../../hardware/lun-access.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { completeStep } from '../../vmm/job.ts';
+import { isLetterFree } from './volumes.ts';
+
+const RESULTS = {
+  online: 'the state Online',
+  initialized: 'a partition table',
+  partitioned: 'a partition',
+  formatted: 'a file system',
+};
+
+const check = (world: ReadWorld, { lun: id, stage, letter }: SetupArgs['prepareDisk']): Check => {
+  const lun = world.luns[id];
+  if (hasReached(lun, stage))
+    return refuse('already-set-up', lun.blank ? 'stage' : 'lun', {
+      name: lun.name,
+      what: RESULTS[lun.blank ? stage : 'formatted'],
+    });
+  if (!Object.values(world.hosts).some((host) => !host.esx && reaches(world, host.id, lun)))
+    return refuse('disk-not-seen', 'lun', { lun: lun.name });
+  if (letter === null || letter === lun.letter) return null;
+  return stage === 'online' || stage === 'initialized'
+    ? refuse('letter-needs-partition', 'letter', { lun: lun.name })
+    : isLetterFree(world, id, letter);
+};
+
+export const prepareDisk: CommandRule<'prepareDisk'> = (ctx, args) => {
+  const { lun, stage, letter } = args;
+  const refusal = knownLun(ctx.world, lun) ?? check(ctx.world, args);
+  if (refusal) return refusal;
+  const { cause, job } = accept(ctx, 'prepareDisk', { lun });
+  const edited = ctx.edit('luns', lun);
+  edited.blank = stage === 'formatted' ? undefined : stage;
+  edited.letter = letter ?? edited.letter;
+  const data = { step: stage === 'online' ? 'brought online' : stage };
+  completeStep(
+    ctx,
+    job,
+    edited.blank
+      ? ctx.tell('diskPrepared', { lun }, { data, cause })
+      : ctx.tell('diskFormatted', { lun }, { cause }),
+  );
+  return { ok: true, value: { job } };
+};

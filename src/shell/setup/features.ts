@@ -1,0 +1,111 @@
+/** The cmdlets for roles and features of Windows Server. */
+import { lacks } from '../../domain/hosts/bare.ts';
+import { cmdlet, objectType } from '../connection/definitions.ts';
+import { NotSimulated } from '../language/errors.ts';
+import { hasWildcard, wildcard } from '../language/wildcard.ts';
+import { CREDENTIAL } from '../vmm/define.ts';
+import { onHosts, type Host } from './hosts.ts';
+
+const module = 'ServerManager';
+
+/** Every host has those without a part. */
+const FEATURES = [
+  { name: 'Hyper-V', title: 'Hyper-V', part: null },
+  { name: 'Failover-Clustering', title: 'Failover Clustering', part: 'clustering' },
+  { name: 'Multipath-IO', title: 'Multipath I/O', part: 'multipath' },
+  { name: 'RSAT-Clustering-PowerShell', title: 'Failover Cluster Module for Windows PowerShell', part: null },
+  { name: 'Hyper-V-PowerShell', title: 'Hyper-V Module for Windows PowerShell', part: null },
+] as const;
+type Feature = (typeof FEATURES)[number];
+
+const ONLY = `Only these features are simulated: ${FEATURES.map(({ name }) => name).join(', ')}.`;
+
+const featuresNamed = (patterns: readonly string[] = ['*']): Feature[] =>
+  patterns.flatMap((pattern) => {
+    const found = FEATURES.filter(({ name }) => wildcard(pattern)(name));
+    if (found.length === 0) throw new NotSimulated(`The feature '${pattern}' is not simulated. ${ONLY}`);
+    return found;
+  });
+
+const has = (host: Host, { part }: Feature): boolean => part === null || !lacks(host, part);
+
+const FEATURE = objectType<Feature & { isInstalled: boolean }>({
+  name: 'Microsoft.Windows.ServerManager.Commands.Feature',
+  text: ({ name }) => name,
+  properties: {
+    Name: ({ name }) => name,
+    DisplayName: ({ title }) => title,
+    Installed: ({ isInstalled }) => isInstalled,
+    InstallState: ({ isInstalled }) => (isInstalled ? 'Installed' : 'Available'),
+  },
+  table: ['DisplayName', 'Name', 'InstallState'],
+});
+
+const RESULT = objectType<{ added: Feature[] }>({
+  name: 'Microsoft.Windows.ServerManager.Commands.FeatureOperationResult',
+  properties: {
+    Success: () => true,
+    RestartNeeded: () => 'No',
+    ExitCode: ({ added }) => (added.length > 0 ? 'Success' : 'NoChangeNeeded'),
+    FeatureResult: ({ added }) => added.map(({ title }) => title),
+  },
+  table: ['Success', 'RestartNeeded', 'ExitCode', 'FeatureResult'],
+});
+
+const Name = { type: 'string', list: true, position: 0 } as const;
+const ON_HOST = {
+  ComputerName: { type: 'string', aliases: ['Cn'], completes: 'hosts' },
+  ...CREDENTIAL,
+} as const;
+
+export const FEATURE_CMDLETS = [
+  cmdlet({
+    name: 'Get-WindowsFeature',
+    module,
+    summary: 'Shows whether a host has Hyper-V, Failover Clustering and Multipath I/O.',
+    example: 'Get-WindowsFeature Failover-Clustering -ComputerName HVNODE01',
+    parameters: { Name, ...ON_HOST },
+    notSimulated: ['Vhd', 'LogPath'],
+    outputs: [FEATURE],
+    check: (args) => void featuresNamed(args.Name),
+    run: (args, call) =>
+      onHosts(call, args.ComputerName, async (host) => {
+        if (args.Name?.some(hasWildcard) ?? true) await call.warning(ONLY);
+        await call.write(
+          featuresNamed(args.Name).map((it) => FEATURE.of({ ...it, isInstalled: has(host, it) })),
+        );
+      }),
+  }),
+  cmdlet({
+    name: 'Install-WindowsFeature',
+    aliases: ['Add-WindowsFeature'],
+    module,
+    summary: 'Installs Failover Clustering or Multipath I/O on a bare host.',
+    example:
+      'Install-WindowsFeature Failover-Clustering, Multipath-IO -IncludeManagementTools -ComputerName HVNODE01',
+    parameters: {
+      Name: { ...Name, mandatory: true, pipeline: 'both' },
+      IncludeManagementTools: { type: 'switch', help: 'Every host has the tools already.' },
+      IncludeAllSubFeature: { type: 'switch', help: 'Has no effect.' },
+      Restart: { type: 'switch', help: 'No restart is needed here, although a real server may ask for one.' },
+      ...ON_HOST,
+    },
+    notSimulated: ['Vhd', 'LogPath', 'Source', 'ConfigurationFilePath'],
+    changes: true,
+    outputs: [RESULT],
+    check: (args) => void featuresNamed(args.Name),
+    run: (args, call) =>
+      onHosts(call, args.ComputerName, async (host) => {
+        const added = featuresNamed(args.Name).filter((it) => !has(host, it));
+        const adds = (part: Feature['part']) => added.some((it) => it.part === part);
+        if (!(await call.shouldProcess(host.name))) return;
+        if (added.length > 0)
+          await call.context.run('installFeatures', {
+            host: host.id,
+            clustering: adds('clustering'),
+            multipath: adds('multipath'),
+          });
+        await call.write(RESULT.of({ added }));
+      }),
+  }),
+];

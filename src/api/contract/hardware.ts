@@ -146,13 +146,10 @@ export const hostSchema = shows<Host>()({
         .meta({ description: 'Name of the team; the ports of a team act as one adapter' }),
       link: z.enum(['up', 'down']),
       subnet: z.string().nullable().meta({ description: 'Subnet of its site; null: subnet of the network' }),
-      session: z
-        .enum(['none', 'temporary'])
-        .optional()
-        .meta({
-          description:
-            'Its iSCSI session, unless that is persistent. A temporary one ends with the next restart',
-        }),
+      session: z.enum(['none', 'temporary']).optional().meta({
+        description:
+          'Its iSCSI session, unless that is persistent. A temporary one ends with the next restart',
+      }),
       failed: z.boolean().meta({ description: 'The adapter or its cable is broken' }),
       since: simMs.meta({ description: 'Time of the last link change' }),
     }),

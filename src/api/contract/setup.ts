@@ -47,14 +47,10 @@ const disk = z.strictObject({
         formatted: 'Format with NTFS',
       },
     }),
-  letter: z
-    .enum(LETTERS)
-    .nullable()
-    .default(null)
-    .meta({
-      title: 'Drive letter',
-      description: 'A witness disk or shared volume needs none; null: no new letter',
-    }),
+  letter: z.enum(LETTERS).nullable().default(null).meta({
+    title: 'Drive letter',
+    description: 'A witness disk or shared volume needs none; null: no new letter',
+  }),
 });
 
 export const SETUP_DETAILS = {

@@ -56,4 +56,5 @@ export const DRILLS: readonly (DrillCard & { id: string })[] = [
     level: 2,
     takes: '10 minutes; the waits pass in fast forward',
   },
+  { id: 'the-acceptance-test', title: 'The acceptance test', level: 2, takes: '12 minutes' },
 ];

@@ -42,9 +42,9 @@ const GROUPS = {
       title: 'How do I build and grow a cluster?',
       story: ['left-behind'],
       question: ['not-highly-available'],
-      lesson: ['a-new-virtual-machine', 'building-a-cluster'],
+      lesson: ['a-new-virtual-machine', 'building-a-cluster', 'from-bare-hosts'],
       sample: ['bare-hosts', 'two-node', 'four-nodes-and-a-spare'],
-      drill: ['place-a-new-server', 'build-a-cluster'],
+      drill: ['place-a-new-server', 'build-a-cluster', 'the-acceptance-test'],
     },
   ],
   'When more fails': [

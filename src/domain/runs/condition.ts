@@ -50,6 +50,8 @@ export type Condition =
       node?: string;
       machines?: Amount;
       restarted?: Amount;
+      /** Its working paths to storage. */
+      paths?: Amount;
       /** In a drill: whether it can receive virtual machines. It is running, Up, and not in maintenance mode. */
       inService?: boolean;
       /** Logical processors that are parked, and what it draws. */

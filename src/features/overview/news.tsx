@@ -21,6 +21,7 @@ import { useProblems } from './problems.ts';
 import { Section } from './section.tsx';
 
 const NextSteps = later(async () => (await import('./next-steps.tsx')).NextSteps);
+const BuildList = later(async () => (await import('./build-list.tsx')).BuildList);
 const ServiceList = later(async () => (await import('./service-list.tsx')).ServiceList);
 const ProblemList = later(async () => (await import('./problem-list.tsx')).ProblemList);
 export const RemedyButton = later(async () => (await import('./problem-list.tsx')).RemedyButton);
@@ -100,12 +101,16 @@ export const useNews = () => {
 
 export type NewsProps = Pick<ViewProps, 'goTo' | 'onTab'> &
   NextStepsProps &
-  Pick<OverviewDoors, 'onFaults' | 'onResume'>;
+  Pick<OverviewDoors, 'onFaults' | 'onResume' | 'onCommand'>;
 
 export function News(props: NewsProps) {
   const { goTo, onTab, onFaults, onResume } = props;
   const { problems, troubled, isWrong, only, showsPlan, isDown, waits, faults, isResult, hasHistory } =
     useNews();
+  // In a drill, the list would be the solution.
+  const beganBare = useDatacenter(
+    ({ tables, veiled }) => !veiled && [...tables.arrays.values()].some(({ bare }) => bare),
+  );
   const lacksVotes = useDatacenter(({ diagnosis }) =>
     diagnosis.clusters.some(
       ({ stop, sides }) => (stop?.lacks === 'votes' || stop?.lacks === 'network') && sides.length > 0,
@@ -114,9 +119,14 @@ export function News(props: NewsProps) {
   const remedy = isDown ? only : null;
   // Over rows of other problems, the count would pass those off as the faults.
   const isCounted = faults > 0 && problems.filter((it) => it.remedy?.name === 'healFault').length === faults;
-  if (!isWrong && !showsPlan && !waits && !hasHistory) return null;
+  if (!isWrong && !showsPlan && !waits && !hasHistory && !beganBare) return null;
   return (
     <div className="overview-news">
+      {beganBare && !isWrong && (
+        <Part name="The steps of the build" look="line" loading={null}>
+          <BuildList onCommand={props.onCommand} />
+        </Part>
+      )}
       {isResult && (
         <Part name="What to try next" look="line" loading={null}>
           <NextSteps {...props} />

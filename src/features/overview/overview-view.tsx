@@ -15,6 +15,7 @@ import { Figures } from './figures.tsx';
 import { Foot } from './foot.tsx';
 import { News } from './news.tsx';
 import { firstVictim, OverviewBand } from './overview-band.tsx';
+import type { ActionName } from '../../domain/actions.ts';
 import './overview.css';
 
 const DetailsPane = later(async () => (await import('./details.tsx')).DetailsPane);
@@ -27,6 +28,7 @@ export type OverviewDoors = {
   /** Opens the list of all faults. */
   onInject: (on: null) => void;
   onFaults: () => void;
+  onCommand: (name: ActionName, on: string | null) => void;
   onImport: () => void;
   onCompare: (request: CompareRequest) => void;
   /** Resumes a node, and offers to bring its virtual machines back. */

@@ -15,6 +15,7 @@ import { guestIn } from '../../engine/manage/machines/connect.ts';
 import { validate } from '../../engine/manage/validation/report.ts';
 import { lastOutageMs, sumsOf, type Service, type Tally } from './tally.ts';
 import { isReplicated } from '../../engine/manage/replica/ends.ts';
+import { pathsOf } from '../../domain/storage/fabrics.ts';
 
 export type Value = string | number | boolean | null;
 type About<Subject extends string> = Extract<Condition, Record<Subject, unknown>>;
@@ -79,6 +80,7 @@ export const ofHost = (world: World, tally: Tally, name: string): Readings<'host
     machines: () => vms.filter((vm) => isActive(world.vms[vm].phase)).length,
     inService: () =>
       power.kind === 'on' && !maintenance && (node === null || shownState(world, node) === 'Up'),
+    paths: () => (world.hosts[id].power.kind === 'on' ? pathsOf(world.hosts[id]).up : 0),
     restarted: () => tally.boots.get(id) ?? 0,
   };
 };

@@ -64,6 +64,7 @@ const WORDS: Partial<Record<string, Words>> = {
   node: ({ subject, found }) =>
     found === 'none' ? `${subject} is not in a cluster` : `${subject} is ${found}`,
   inService: ({ subject, found }) => `${subject} ${found ? 'can' : 'cannot'} receive virtual machines`,
+  paths: ({ subject, found }) => `${subject} has ${formatQuantity(Number(found), 'path')} to storage`,
   restarted: ({ subject, found }) => (found === 0 ? `${subject} has not restarted` : ''),
   apartFrom: ({ subject, found, expected }, run) =>
     found === expected

@@ -54,7 +54,7 @@ const FIELDS: Record<Subject, readonly (keyof Expectation)[]> = {
     'togetherWith',
     'exists',
   ],
-  host: ['power', 'node', 'parked', 'watts', 'machines', 'restarted', 'exists'],
+  host: ['power', 'node', 'parked', 'watts', 'machines', 'restarted', 'paths', 'exists'],
   cluster: ['up', 'votes', 'result', 'test', 'spareVotes', 'nodes', 'exists'],
   group: ['state', 'owner'],
   guestCluster: ['application', 'active', 'votes', 'outage', 'longest'],

@@ -121,6 +121,7 @@ export const condition = z
     unavailable: count.optional().meta({ description: 'For all: VMs that users cannot reach' }),
     hostsOn: count.optional().meta({ description: 'For all: hosts that are running' }),
     machines: count.optional().meta({ description: 'For a host: VMs that use its memory' }),
+    paths: count.optional().meta({ description: 'For a host: its working paths to storage' }),
     restarted: count.optional().meta({ description: 'For a host: how often it has booted' }),
     power: oneOf(['on', 'off', 'booting']).optional(),
     node: oneOf(['Up', 'Down', 'Paused', 'Joining', 'Isolated', 'Quarantined', 'none'])

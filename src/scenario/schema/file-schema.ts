@@ -82,13 +82,10 @@ const host = z.strictObject({
   site: inSite,
   model: text(80).default('PowerEdge R900'),
   install: oneOf(['Full', 'Core']).default('Core').meta({ description: 'Full installation or Server Core' }),
-  bare: z
-    .boolean()
-    .optional()
-    .meta({
-      description:
-        'The host has only Windows and Hyper-V: no Failover Clustering, virtual switch or iSCSI session. No effect on a node, an ESX host, or a host with virtual machines or replicas; default: false',
-    }),
+  bare: z.boolean().optional().meta({
+    description:
+      'The host has only Windows and Hyper-V: no Failover Clustering, virtual switch or iSCSI session. No effect on a node, an ESX host, or a host with virtual machines or replicas; default: false',
+  }),
   coreSavesMemory: z.boolean().optional().meta({
     description: 'With Server Core, the host keeps 1 GB of memory for itself instead of 2 GB; default: false',
   }),
@@ -201,13 +198,10 @@ const array = z.strictObject({
     description:
       'LUNs return automatically to their preferred controller after it is repaired; false is better for an array that two hosts share over SAS',
   }),
-  bare: z
-    .boolean()
-    .optional()
-    .meta({
-      description:
-        'Every connected host sees the unused LUNs of the array. They must be formatted before use, and get the names of Windows, such as Cluster Disk 1; default: false',
-    }),
+  bare: z.boolean().optional().meta({
+    description:
+      'Every connected host sees the unused LUNs of the array. They must be formatted before use, and get the names of Windows, such as Cluster Disk 1; default: false',
+  }),
   persistentReservations: z
     .boolean()
     .default(true)

@@ -94,6 +94,65 @@ const ADAPTERS: RefusedOrder[] = [
   }),
 ];
 
+const BARE: Change[] = [
+  ['networks[2].purpose', 'storage'],
+  ['networks[2].role', 0],
+  [
+    'hosts[4]',
+    {
+      name: 'BARE',
+      ramMB: 16_384,
+      bare: true,
+      nics: [{ name: 'iSCSI', purpose: 'storage', network: 'Unused' }],
+    },
+  ],
+  ['arrays[0].bare', true],
+];
+const bare = { changes: BARE };
+const setUp = (action: string, more: object = {}) => ({ do: action, host: 'BARE', ...more });
+const prepare = (more: object = {}) => ({ do: 'prepareDisk', lun: 'Spare', ...more });
+
+const SETUP: RefusedOrder[] = [
+  refused('a bare host', setUp('addNode', { cluster: 'CLUSTER1' }), 'feature-missing host', bare),
+  refused(
+    'no feature',
+    setUp('installFeatures', { clustering: false, multipath: false }),
+    'no-feature-chosen clustering',
+    bare,
+  ),
+  refused('another name', setUp('createVirtualSwitch', { name: 'Other' }), 'switch-name-differs name', bare),
+  refused('a host that is set up', { do: 'startIscsiService', host: 'NODE1' }, 'already-set-up host'),
+  refused('no Multipath I/O', setUp('claimIscsiDisks'), 'feature-missing host', bare),
+  refused(
+    'a network for clients',
+    setUp('connectIscsi', { network: 'Public' }),
+    'no-iscsi-port network',
+    bare,
+  ),
+  refused(
+    'a dead switch for iSCSI',
+    setUp('connectIscsi', { multipath: false }),
+    'target-not-reached network',
+    { ...bare, before: [fault('networkDown', { network: 'Unused' })] },
+  ),
+  refused('a lost LUN', prepare(), 'disk-not-seen lun', {
+    ...bare,
+    before: [fault('lunLost', { lun: 'Spare' })],
+  }),
+  refused(
+    'a letter too early',
+    prepare({ stage: 'online', letter: 'Q' }),
+    'letter-needs-partition letter',
+    bare,
+  ),
+  refused(
+    'a blank disk',
+    { do: 'presentLun', lun: 'Spare', cluster: 'CLUSTER1' },
+    'disk-not-formatted lun',
+    bare,
+  ),
+];
+
 const CLUSTERS: RefusedOrder[] = [
   refused('the name of a cluster', create({ name: 'CLUSTER1' }), 'computer-name-taken name', ADDED),
   refused('a host twice', create({ nodes: ['ALONE', 'ALONE'] }), 'nodes-miscounted nodes'),
@@ -239,4 +298,5 @@ export const REFUSED_OF_INFRASTRUCTURE: RefusedOrder[] = [
   ...CLUSTERS,
   ...GUEST_CLUSTERS,
   ...HOST_GROUPS,
+  ...SETUP,
 ];

@@ -12,6 +12,7 @@ import { domainControllers, theWitness, whyQuorum } from './quorum.ts';
 import { hyperVReplica } from './replica.ts';
 import { drainAndUpdate, storageSpacesDirect } from './updating.ts';
 import { comingFromVsphere } from './vsphere.ts';
+import { fromBareHosts } from './bare-hosts.ts';
 
 export const LESSONS: Record<LessonId, Lesson> = {
   'what-a-failover-costs': whatAFailoverCosts,
@@ -36,4 +37,5 @@ export const LESSONS: Record<LessonId, Lesson> = {
   'storage-spaces-direct': storageSpacesDirect,
   'coming-from-vsphere': comingFromVsphere,
   'hyper-v-replica': hyperVReplica,
+  'from-bare-hosts': fromBareHosts,
 };

@@ -144,7 +144,7 @@ type BasicArgs = {
 
 type OwnArgs = BasicArgs &
   InfrastructureArgs &
-  SetupArgs &
+  Omit<SetupArgs, 'startIscsiService' | 'claimIscsiDisks'> &
   SiteArgs &
   LifecycleArgs &
   PlacementArgs &

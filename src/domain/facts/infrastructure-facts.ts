@@ -24,31 +24,31 @@ export const infrastructureFacts = {
   },
   // R-1950
   clusteringInstalled: { area: 'node', level: 'info', text: 'Failover Clustering was installed on {host}' },
-  multipathInstalled: { area: 'storage', level: 'info', text: 'Multipath I/O was installed on {host}' },
+  multipathInstalled: { area: 'disk', level: 'info', text: 'Multipath I/O was installed on {host}' },
   // R-1951
   virtualSwitchCreated: { area: 'network', level: 'info', text: 'a virtual switch was created on {host}' },
   // R-1952
-  iscsiServiceStarted: { area: 'storage', level: 'info', text: 'the iSCSI service started on {host}' },
+  iscsiServiceStarted: { area: 'disk', level: 'info', text: 'the iSCSI service started on {host}' },
   iscsiConnected: {
-    area: 'storage',
+    area: 'disk',
     level: 'info',
     text: '{host} connected to storage, and now has {sessions|iSCSI session|iSCSI sessions}',
   },
   // R-1953
   iscsiDisksClaimed: {
-    area: 'storage',
+    area: 'disk',
     level: 'info',
     text: 'MPIO was enabled for the iSCSI disks of {host}',
   },
   // R-1954
   iscsiSessionsEnded: {
-    area: 'storage',
+    area: 'disk',
     level: 'warning',
     text: '{host} lost {sessions|iSCSI session that was|iSCSI sessions that were} not persistent',
   },
   // R-1955
-  diskPrepared: { area: 'storage', level: 'info', text: '{lun} was {step}' },
-  diskFormatted: { area: 'storage', level: 'info', text: '{lun} was formatted with NTFS' },
+  diskPrepared: { area: 'disk', level: 'info', text: '{lun} was {step}' },
+  diskFormatted: { area: 'disk', level: 'info', text: '{lun} was formatted with NTFS' },
   //
   hostRemoved: { area: 'node', level: 'info', text: '{host} was removed from the datacenter' },
   //

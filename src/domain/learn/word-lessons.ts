@@ -22,6 +22,7 @@ export const LESSON_WORDS: Record<LessonId, readonly Word[]> = {
   'guest-clusters': ['guestCluster', 'activeNode', 'guestHeartbeat'],
   'how-many-nodes-may-fail': ['clusterReserve', 'overCommitted'],
   'a-new-virtual-machine': [],
+  'from-bare-hosts': [],
   'building-a-cluster': ['validation'],
   'votes-that-adapt': ['dynamicQuorum'],
   'what-a-cluster-is': ['failoverCluster', 'node'],

@@ -19,9 +19,12 @@ import { watched } from './watched.ts';
 import { likelyAtLimits } from './random-move-limits.ts';
 import { likelyAtReplicas } from './random-replica-steps.ts';
 import { replicaActions } from './random-replicas.ts';
+import type { Scenario } from '../../domain/scenario.ts';
 
 export type RunOptions = {
   size?: Size;
+  /** In place of a random datacenter. */
+  scenario?: Scenario;
   /** How long orders are given. */
   untilMs?: SimMs;
   wires?: Wiring;
@@ -48,7 +51,7 @@ export const RUN_MS = 30 * MINUTE;
 
 export const randomRun = (seed: string, options: RunOptions = {}): RunResult => {
   const dice = diceOf(`${seed}/orders`);
-  const run = watched(randomScenario(seed, options.size), { seed, wires: options.wires });
+  const run = watched(options.scenario ?? randomScenario(seed, options.size), { seed, wires: options.wires });
   const { engine } = run;
   const mix = [
     ...mixOf(dice),

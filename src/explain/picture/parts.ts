@@ -64,7 +64,7 @@ export const partsOf = (state: DatacenterState, frame: Framed): Parts => {
   const used = new Set(luns.map(({ array }) => array));
   for (const { id, replication } of tables.arrays.values())
     if (replication && used.has(id)) used.add(replication.to);
-  const arrays = [...tables.arrays.values()].filter(({ id }) => used.has(id));
+  const arrays = [...tables.arrays.values()].filter(({ id, bare }) => bare || used.has(id));
   const pool = arrays.find((it) => it.pool)?.pool;
   const hosts = frame.hosts.flatMap((id) => tables.hosts.get(id) ?? []);
   return {
@@ -79,7 +79,7 @@ export const partsOf = (state: DatacenterState, frame: Framed): Parts => {
         : [],
     arrays: arrays.map((array) => arrayPartOf(array, tables)),
     luns: luns
-      .filter((lun) => hasOwnTrouble(lun) || hasFailed(lun, tables) || carriers.has(lun.id))
+      .filter((lun) => hasOwnTrouble(lun) || (lun.diskNumber && !lun.witness && lun.vms.length === 0) || hasFailed(lun, tables) || carriers.has(lun.id))
       .map((lun) => ({ ...lunPartOf(lun, state), isForward: true })),
     witness: cluster ? witnessOf(cluster, state) : null,
     servers: cluster ? serversOf(cluster, state) : [],

@@ -106,7 +106,7 @@ const savedShare = (vm: Vm, lun: Lun, state: DatacenterState): number =>
 
 /** A disk that is merely there keeps its short name. */
 const captionsOf = (lun: Lun, row: LunRow, vms: readonly Vm[]): string[] => {
-  if (row.isForward) return [`${lun.name}: ${row.brief}`, lun.name];
+  if (row.isForward || lun.blank) return [`${lun.name}: ${row.brief}`, lun.name];
   if (lun.witness) return [...(row.state === 'fine' ? [] : [`Witness: ${row.word}`]), 'Witness'];
   if (lun.kind !== 'plain') return [];
   const names = vms.map(({ name }) => name).join(' + ');

@@ -7,6 +7,7 @@ import { classes, Thing } from './thing.tsx';
 /** Two lines stand for two or more paths. After a loss they are what is left, and what is lost. */
 export function PathLines({ part, left, echo }: { part: Paths; left: number; echo: boolean }) {
   const { id, name, word, state, up, of } = part;
+  if (of === 0) return null;
   return (
     <Thing
       id={id}

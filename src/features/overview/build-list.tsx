@@ -1,7 +1,7 @@
 /** The steps that are left until bare hosts are a cluster. */
 import { jobLabel, type ActionName } from '../../domain/actions.ts';
 import { buildStepsOf } from '../../explain/advice/build-steps.ts';
-import { useTables } from '../../store/hooks.tsx';
+import { useTables } from '../../store/use-tables.ts';
 import { useReadOnly } from '../../store/rows.ts';
 import { Icon } from '../../ui/controls/icons.tsx';
 import { Section } from './section.tsx';

@@ -25,7 +25,8 @@ const opened = (shape: Shape | Scenario = { nodes: 4, vmsPerNode: 2 }) => {
   const goTo = vi.fn<ViewProps['goTo']>();
   const doors = {
     onInject: vi.fn<(on: null) => void>(),
-    onFaults: vi.fn<() => void>(),
+    onCommand: vi.fn<() => void>(),
+onFaults: vi.fn<() => void>(),
     onImport: vi.fn<() => void>(),
     onMove: vi.fn<() => void>(),
     onConnect: vi.fn<() => void>(),

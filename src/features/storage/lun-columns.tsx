@@ -14,6 +14,7 @@ export const DISK_STATES: Record<LunRow['state'], { status: Status; text: string
   OfflinePending: { status: 'busy', text: 'Offline Pending' },
   'All nodes': { status: 'ok', text: 'All nodes' },
   'ESX hosts': { status: 'ok', text: 'ESX hosts' },
+  'Not formatted': { status: 'stopped', text: 'Not formatted' },
   'Not clustered': { status: 'idle', text: 'Not clustered' },
 };
 

@@ -13,6 +13,8 @@ import { lunAt } from '../vmm/values.ts';
 import { AS_JOB, BY_NAME, carryOut, computerOf, eachNamed, hyperVCmdlet, vmObject } from './define.ts';
 import { megabytes } from './settings.ts';
 import { can } from '../../domain/versions.ts';
+import { lacks } from '../../domain/hosts/bare.ts';
+import { failure } from '../setup/hosts.ts';
 
 const OTHER_FILES = [
   'VirtualMachinePath',
@@ -131,6 +133,8 @@ const create = hyperVCmdlet({
     if (args.SwitchName !== undefined) await checkSwitch(c, args.SwitchName);
     const computer = args.ComputerName ?? call.computer;
     const host = computer === null ? null : (await computerOf(call, computer)).id;
+    const on = host && (await c.table('hosts')).get(host)!;
+    if (args.SwitchName !== undefined && on && lacks(on, 'switch')) throw failure(`${on.name} has no virtual switch. Create one with New-VMSwitch.`, on.name);
     const path = args.NewVHDPath?.includes('\\') ? args.NewVHDPath : args.Path;
     const lun = path === undefined ? null : await lunAt(c, path, host);
     const volume = lun && (await c.table('luns')).get(lun)!;

@@ -19,9 +19,10 @@ const designIn = (lab: Lab) =>
     }),
   );
 
-test('given bare hosts, when a cluster is built on the screen, then it survives a host, and the script of the manual builds the same', async ({ page, browser }) => {
-  const shot = (n: string) => page.screenshot({ path: `/tmp/b-${n}.png` }); //T
-  test.setTimeout(400000); page.setDefaultTimeout(25000); await page.setViewportSize({width:1280,height:720}); //T
+test('given bare hosts, when a cluster is built on the screen, then it survives a host, and the script of the manual builds the same', async ({
+  page,
+  browser,
+}) => {
   const lab = await Lab.open(page);
   await lab.openDatacenter('Bare hosts');
   await lab.pause();
@@ -29,40 +30,38 @@ test('given bare hosts, when a cluster is built on the screen, then it survives 
   const steps = page.getByRole('region', { name: 'Build the cluster' });
   const take = async (name: string, fill?: () => Promise<unknown>) => {
     await steps.getByRole('button', { name }).click();
-    await dialog.locator('button[type=submit]').waitFor(); await shot(name.replace(/….*| /g, '')); console.log(name.includes('E02')||name.includes('E03') ? '' : (await dialog.ariaSnapshot()).slice(0,1300)); //T
     await fill?.();
-    await dialog.locator('button[type=submit]').click();
+    await dialog.getByRole('button', { name: /^(Install|Create|Connect|Prepare|Present) / }).click();
     await dialog.waitFor({ state: 'hidden' });
   };
 
   await test.step('each host gets its features, its switch and two paths', async () => {
-    await steps.waitFor(); await shot('0'); //T
     for (const step of ['Install features', 'Create virtual switch', 'Connect iSCSI'])
       for (const host of ['HVNODE01', 'HVNODE02', 'HVNODE03']) await take(`${step}… ${host}`);
   });
 
   await test.step('two LUNs are created and formatted', async () => {
-    for (const [name, size] of [['Witness', '1'], ['Data', '1024']])
+    for (const [name, size] of [
+      ['Witness', '1'],
+      ['Data', '1024'],
+    ])
       await take('Create LUN', async () => {
         await dialog.getByLabel('Name').fill(name);
         await dialog.getByLabel('Size').fill(size);
       });
-    await shot('1'); //T
     await take('Prepare disk… Witness');
     await take('Prepare disk… Data');
   });
 
   await test.step('the cluster gets a witness, a shared volume and a machine', async () => {
-    await take('Create cluster', () => expect(dialog.getByRole('combobox', { name: 'Witness' })).toHaveValue('lun:1'));
+    await take('Create cluster', () =>
+      expect(dialog.getByRole('combobox', { name: 'Witness' })).toHaveValue('lun:1'),
+    );
     await lab.advance(120_000);
-    await take('Present LUN… Data', async () => {
-      await dialog.getByLabel('Present to').selectOption('HVCLUSTER01');
-      await dialog.getByLabel('Use as').selectOption('csv');
-    });
-    await shot('2'); //T
+    await take('Present LUN… Data');
     await steps.getByRole('button').click();
     const create = dialog.getByRole('button', { name: /^Create / });
-    await dialog.getByRole('tab').last().click();
+    for (let next = 0; next < 3; next += 1) await dialog.getByRole('button', { name: 'Next' }).click();
     await create.click();
     await dialog.waitFor({ state: 'hidden' });
     await lab.advance(1_800_000);
@@ -71,7 +70,6 @@ test('given bare hosts, when a cluster is built on the screen, then it survives 
   const design = await designIn(lab);
 
   await test.step('the machine comes back after its host has lost power', async () => {
-    await lab.show('Hosts');
     await lab.killNode('HVNODE01');
     await lab.advance(60_000);
     await expect(lab.available).toContainText(/0\sof\s1/);
@@ -83,7 +81,10 @@ test('given bare hosts, when a cluster is built on the screen, then it survives 
     const other = await Lab.another(await browser.newContext());
     await other.openDatacenter('Bare hosts');
     await other.setSpeed('max');
-    //PROMPT
+    await other.page.keyboard.press('Alt+p');
+    const command = other.page.getByRole('textbox', { name: 'Command' });
+    await command.fill(SCRIPT);
+    await command.press('Enter');
     await expect(other.available).toContainText(/1\sof\s1/);
     expect(await designIn(other)).toEqual(design);
     await other.page.context().close();

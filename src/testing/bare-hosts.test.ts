@@ -12,12 +12,31 @@ import { scenarioIn } from './case-file.ts';
 import { sampleSize } from './sample-size.ts';
 
 it('given bare hosts that are set up at random among faults, then no invariant is broken', () => {
-  const scenario = scenarioIn({ ...(JSON.parse(readFileSync('public/datacenters/bare-hosts.json', 'utf8')) as object), orders: [] });
-  const steps = [...SETUP_NAMES, 'createLun', 'createCluster', 'addNode', 'presentLun', 'createVm', 'healEverything'] as const;
+  const file = JSON.parse(readFileSync('public/datacenters/bare-hosts.json', 'utf8')) as { arrays: object[] };
+  // Random actions need a virtual machine, so HVNODE01 is set up.
+  const scenario = scenarioIn({
+    ...file,
+    arrays: [{ ...file.arrays[0], luns: ['Own', 'Blank'].map((name) => ({ name, sizeMB: 204_800 })) }],
+    vms: [{ name: 'VM1', guest: 'windows-2025', ramMB: 4_096, luns: ['Own'], on: 'HVNODE01' }],
+    orders: [],
+  });
+  const steps = [
+    ...SETUP_NAMES,
+    'createLun',
+    'createCluster',
+    'addNode',
+    'presentLun',
+    'createVm',
+    'healEverything',
+  ] as const;
   const also = Array.from({ length: 12 }, () => steps).flat();
-  const runs = Array.from({ length: sampleSize(8, 150) }, (_, i) => randomRun(`bare-${i}`, { scenario, also, untilMs: 2 * HOUR }));
+  const runs = Array.from({ length: sampleSize(8, 150) }, (_, i) =>
+    randomRun(`bare-${i}`, { scenario, also, untilMs: 2 * HOUR }),
+  );
   expect(runs.flatMap(({ seed, wrong }) => wrong.map((text) => `${seed}: ${text}`))).toEqual([]);
-  expect(runs.flatMap(({ tally }) => sorted(tally.facts).map(([kind]) => kind))).toEqual(expect.arrayContaining(['clusterCreated', 'diskFormatted']));
+  expect(runs.flatMap(({ tally }) => sorted(tally.facts).map(([kind]) => kind))).toEqual(
+    expect.arrayContaining(['clusterCreated', 'diskFormatted']),
+  );
 });
 
 it.each(OS_KEYS)('given a new datacenter of bare hosts with %s, then the form reads its file back', (os) => {

@@ -55,7 +55,7 @@ const disk = z.strictObject({
 
 export const SETUP_DETAILS = {
   installFeatures: {
-    summary: 'Install features: adds the parts of Windows Server that a bare host needs to become a node',
+    summary: 'Install features: adds the parts of Windows Server that a host needs to become a node',
     body: features,
   },
   createVirtualSwitch: {
@@ -63,7 +63,7 @@ export const SETUP_DETAILS = {
       'Create virtual switch: connects the virtual machines of a host to the network, over all of its adapters for virtual machines',
     body: virtualSwitch,
   },
-  startIscsiService: { summary: 'Start iSCSI service: lets a bare host find and connect to iSCSI targets' },
+  startIscsiService: { summary: 'Start iSCSI service: lets a host find and connect to iSCSI targets' },
   claimIscsiDisks: {
     summary:
       'Enable MPIO for iSCSI: Multipath I/O joins the iSCSI sessions of a host into paths to the same disks',

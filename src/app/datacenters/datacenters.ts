@@ -120,6 +120,7 @@ export const FIRST_SAMPLES = [
   'four-in-two-sites',
   'twelve-nodes',
   'vmware-beside-hyper-v',
+  'bare-hosts',
 ].map((id) => DATACENTERS.find(({ file }) => file === `${id}.json`)!);
 
 export const fetchSample = async (file: string, base: URL | string): Promise<Blob> => {

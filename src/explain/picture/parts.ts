@@ -79,7 +79,13 @@ export const partsOf = (state: DatacenterState, frame: Framed): Parts => {
         : [],
     arrays: arrays.map((array) => arrayPartOf(array, tables)),
     luns: luns
-      .filter((lun) => hasOwnTrouble(lun) || (lun.diskNumber && !lun.witness && lun.vms.length === 0) || hasFailed(lun, tables) || carriers.has(lun.id))
+      .filter(
+        (lun) =>
+          hasOwnTrouble(lun) ||
+          (lun.diskNumber && !lun.witness && lun.vms.length === 0) ||
+          hasFailed(lun, tables) ||
+          carriers.has(lun.id),
+      )
       .map((lun) => ({ ...lunPartOf(lun, state), isForward: true })),
     witness: cluster ? witnessOf(cluster, state) : null,
     servers: cluster ? serversOf(cluster, state) : [],

@@ -67,6 +67,15 @@ function Name({ values, onChange, problem, first }: FormProps) {
         value={values.name}
         onChange={(event) => onChange({ name: event.target.value })}
       />
+      <Choice
+        label="Start with"
+        value={values.bare ? 'bare' : 'cluster'}
+        options={[
+          ['cluster', 'A cluster'],
+          ['bare', 'Bare hosts'],
+        ]}
+        onChange={(start) => onChange({ bare: start === 'bare' || undefined })}
+      />
       <span id={`${id}-problem`} role="status" className="draft-problem">
         {problem}
       </span>
@@ -121,15 +130,7 @@ function Hosts({ values, following, onChange }: FormProps) {
           ]}
           onChange={(install) => onChange({ install })}
         />
-        <Choice
-          label="Start with"
-          value={values.bare ? 'bare' : 'cluster'}
-          options={[
-            ['cluster', 'A cluster'],
-            ['bare', 'Bare hosts'],
-          ]}
-          onChange={(start) => onChange({ bare: start === 'bare' || undefined })}
-        />
+
         <span id={id} className="draft-sized ui-muted">
           {following.length > 0 && !values.bare && 'Sizes that you do not choose follow the machines.'}
         </span>

@@ -16,7 +16,7 @@ export function BuildList({ onCommand }: { onCommand: (name: ActionName, on: str
     ({ state, kind }) => state === 'running' && (kind === 'createCluster' || kind === 'createVm'),
   );
   const current = steps.find(({ next }) => next);
-  if (!current?.next || !steps.at(-1)!.next) return null;
+  if (!current?.next) return null;
   const { action, on } = current.next;
   return (
     <Section title="Build the cluster">

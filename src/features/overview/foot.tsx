@@ -11,7 +11,7 @@ import { FirstButton, firstVictim } from './overview-band.tsx';
 const Sheet = later(async () => (await import('../../ui/layout/sheet.tsx')).Sheet);
 
 export function Foot(props: NewsProps) {
-  const { isWrong, showsPlan, isResult, only, hasHistory } = useNews();
+  const { isWrong, showsPlan, isResult, only, hasHistory, isBuilding } = useNews();
   const [isOpen, setOpen] = useState(false);
   const isFirst = useDerived(firstVictim) !== undefined;
   const hasFirstButton = useIsColumn() && isFirst;
@@ -23,7 +23,15 @@ export function Foot(props: NewsProps) {
       close();
       run(...args);
     };
-  const title = isResult ? 'More to try' : showsPlan ? 'What to do' : isWrong ? 'What is wrong' : null;
+  const title = isResult
+    ? 'More to try'
+    : showsPlan
+      ? 'What to do'
+      : isWrong
+        ? 'What is wrong'
+        : isBuilding
+          ? 'Next step'
+          : null;
   return (
     <div className="overview-foot">
       {hasFirstButton && <FirstButton />}
@@ -48,6 +56,7 @@ export function Foot(props: NewsProps) {
               onConnect={closing(props.onConnect)}
               onImport={closing(props.onImport)}
               onCompare={closing(props.onCompare)}
+              onCommand={closing(props.onCommand)}
               onFaults={closing(props.onFaults)}
               onResume={closing(props.onResume)}
             />

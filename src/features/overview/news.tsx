@@ -69,6 +69,11 @@ const situation = stableValue((state: DatacenterState) => {
     isDown,
     waits: isSimple && isComingBack && !hasJob,
     faults: state.tables.faults.size,
+    // In a drill, the list of steps would be the solution.
+    isBuilding:
+      !state.veiled &&
+      [...state.tables.arrays.values()].some(({ bare }) => bare) &&
+      [...state.tables.vms.values()].every(({ group }) => group === null),
     hasHistory: state.incidents.failure !== null || state.tables.jobs.size + state.tables.faults.size > 0,
   };
 });
@@ -105,12 +110,19 @@ export type NewsProps = Pick<ViewProps, 'goTo' | 'onTab'> &
 
 export function News(props: NewsProps) {
   const { goTo, onTab, onFaults, onResume } = props;
-  const { problems, troubled, isWrong, only, showsPlan, isDown, waits, faults, isResult, hasHistory } =
-    useNews();
-  // In a drill, the list would be the solution.
-  const beganBare = useDatacenter(
-    ({ tables, veiled }) => !veiled && [...tables.arrays.values()].some(({ bare }) => bare),
-  );
+  const {
+    problems,
+    troubled,
+    isWrong,
+    only,
+    showsPlan,
+    isDown,
+    waits,
+    faults,
+    isResult,
+    hasHistory,
+    isBuilding,
+  } = useNews();
   const lacksVotes = useDatacenter(({ diagnosis }) =>
     diagnosis.clusters.some(
       ({ stop, sides }) => (stop?.lacks === 'votes' || stop?.lacks === 'network') && sides.length > 0,
@@ -119,10 +131,10 @@ export function News(props: NewsProps) {
   const remedy = isDown ? only : null;
   // Over rows of other problems, the count would pass those off as the faults.
   const isCounted = faults > 0 && problems.filter((it) => it.remedy?.name === 'healFault').length === faults;
-  if (!isWrong && !showsPlan && !waits && !hasHistory && !beganBare) return null;
+  if (!isWrong && !showsPlan && !waits && !hasHistory && !isBuilding) return null;
   return (
     <div className="overview-news">
-      {beganBare && !isWrong && (
+      {isBuilding && !isWrong && (
         <Part name="The steps of the build" look="line" loading={null}>
           <BuildList onCommand={props.onCommand} />
         </Part>

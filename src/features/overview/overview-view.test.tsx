@@ -26,7 +26,7 @@ const opened = (shape: Shape | Scenario = { nodes: 4, vmsPerNode: 2 }) => {
   const doors = {
     onInject: vi.fn<(on: null) => void>(),
     onCommand: vi.fn<() => void>(),
-onFaults: vi.fn<() => void>(),
+    onFaults: vi.fn<() => void>(),
     onImport: vi.fn<() => void>(),
     onMove: vi.fn<() => void>(),
     onConnect: vi.fn<() => void>(),

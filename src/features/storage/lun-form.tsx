@@ -7,6 +7,7 @@ import { Button } from '../../ui/controls/button.tsx';
 import { ConfirmButton } from '../../ui/controls/confirm-button.tsx';
 import { Dialog } from '../../ui/layout/dialog.tsx';
 import { FormProblem } from '../../ui/controls/form-row.tsx';
+import './storage.css';
 
 type Problem = { field: string | null; text: string };
 

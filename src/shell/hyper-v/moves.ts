@@ -134,7 +134,8 @@ const create = hyperVCmdlet({
     const computer = args.ComputerName ?? call.computer;
     const host = computer === null ? null : (await computerOf(call, computer)).id;
     const on = host && (await c.table('hosts')).get(host)!;
-    if (args.SwitchName !== undefined && on && lacks(on, 'switch')) throw failure(`${on.name} has no virtual switch. Create one with New-VMSwitch.`, on.name);
+    if (args.SwitchName !== undefined && on && lacks(on, 'switch'))
+      throw failure(`${on.name} has no virtual switch. Create one with New-VMSwitch.`, on.name);
     const path = args.NewVHDPath?.includes('\\') ? args.NewVHDPath : args.Path;
     const lun = path === undefined ? null : await lunAt(c, path, host);
     const volume = lun && (await c.table('luns')).get(lun)!;

@@ -10,7 +10,9 @@ const [, SCRIPT] = /```powershell\n([^`]+)```/.exec(readFileSync('docs/building.
 
 const build = async (part: string | RegExp = '', instead = '') => {
   const shell = openShell('bare-hosts', 'firstNode');
-  const { outcome, text } = await shell.result(`$ErrorActionPreference = 'Stop'\n${SCRIPT.replace(part, instead)}`);
+  const { outcome, text } = await shell.result(
+    SCRIPT.replace(part, instead).replaceAll(/^|Invoke-Command.*/g, "$& $$ErrorActionPreference = 'Stop'\n"),
+  );
   const { engine } = shell;
   /** Whether the virtual machine is available after these inputs, which are half an hour apart. */
   const survives = async (...inputs: string[]) => {
@@ -31,7 +33,9 @@ it('given the whole script, then nothing warns, and the disks have the names of 
   expect(text.match(/WARNING.{200}/g)).toBeNull();
   expect(outcome).toBe('succeeded');
   expect(await run('(Get-ClusterQuorum).QuorumResource.Name')).toBe('Cluster Disk 1');
-  expect(await run('(Get-ClusterSharedVolume).SharedVolumeInfo.FriendlyVolumeName')).toBe(String.raw`C:\ClusterStorage\Volume1`);
+  expect(await run('(Get-ClusterSharedVolume).SharedVolumeInfo.FriendlyVolumeName')).toBe(
+    String.raw`C:\ClusterStorage\Volume1`,
+  );
   expect(await run('Stop-Service ClusSvc; "$((Get-Service ClusSvc).Status)"')).toBe('Stopped');
 });
 
@@ -62,23 +66,41 @@ it('given no MPIO, then each disk is listed twice, and validation says why', asy
 
 it.each([
   ['a second path', ", '10.10.3.100'", '', ["Start-LabFault NetworkDown 'iSCSI A'"]],
-  ['persistent sessions', '-IsPersistent $true', '', ['Restart-Computer HVNODE02', 'Restart-Computer HVNODE03', KILL]],
+  [
+    'persistent sessions',
+    '-IsPersistent $true',
+    '',
+    ['Restart-Computer HVNODE02', 'Restart-Computer HVNODE03', KILL],
+  ],
   ['switches on the other hosts', /New-VMSwitch.*/, "if ((hostname) -eq 'HVNODE01') { $& }", [KILL]],
-  ['a witness', /Set-ClusterQuorum.*/, '', [KILL, 'Start-LabFault NodePowerLoss @(Get-ClusterNode | where DynamicWeight -eq 1)[0].Name']],
+  [
+    'a witness',
+    /Set-ClusterQuorum.*/,
+    '',
+    [KILL, 'Start-LabFault NodePowerLoss @(Get-ClusterNode | where DynamicWeight -eq 1)[0].Name'],
+  ],
   ['high availability', /Add-ClusterVirtualMachineRole.*/, '', [KILL]],
-])('given a build without %s, then it works until a failure that the whole build survives', async (_, part, instead, failures) => {
-  const { survives } = await build(part, instead);
-  expect([await survives(), await survives(...failures)]).toEqual([true, false]);
-  expect(await (await build()).survives(...failures)).toBe(true);
-});
+])(
+  'given a build without %s, then it works until a failure that the whole build survives',
+  async (_, part, instead, failures) => {
+    const { survives } = await build(part, instead);
+    expect([await survives(), await survives(...failures)]).toEqual([true, false]);
+    expect(await (await build()).survives(...failures)).toBe(true);
+  },
+);
 
 it('given formatted disks, when New-Cluster may take storage, then it takes them all, and the smallest is the witness', async () => {
   const { outcome, run } = await build(/-NoStorage\n.*\n.*/);
-  expect([outcome, await run('(Get-ClusterQuorum).QuorumResource.Name')]).toEqual(['succeeded', 'Cluster Disk 1']);
+  expect([outcome, await run('(Get-ClusterQuorum).QuorumResource.Name')]).toEqual([
+    'succeeded',
+    'Cluster Disk 1',
+  ]);
 });
 
 it('given hosts that are set up and no unused LUN, then New-Cluster creates none, and warns', async () => {
-  const { datacenter } = JSON.parse(readFileSync('public/drills/build-a-cluster.json', 'utf8')) as { datacenter: object };
+  const { datacenter } = JSON.parse(readFileSync('public/drills/build-a-cluster.json', 'utf8')) as {
+    datacenter: object;
+  };
   const { run, engine } = openShell(scenarioIn({ ...datacenter, orders: [] }));
   expect(await run('New-Cluster NEW -Node HVNODE01, HVNODE03')).toContain('NEW has no witness');
   expect(Object.keys(engine.world.luns)).toHaveLength(2);

@@ -69,11 +69,14 @@ const portsOf = (
     return { use: 'office', switch: network && isOffice(network, purpose) ? null : name };
   });
   const listed = nics.filter(({ purpose }) => purpose === 'storage');
-  const paths = Array.from({ length: fabric === 'pool' || isLocal ? 0 : listed.length || pathsOf(host).of }, (_, i): Port => ({
-    use: 'storage',
-    switch:
-      fabric === 'sas-3g' ? null : `${site} ${listed.at(i)?.network ?? `${fabric.startsWith('fc-')} ${i}`}`,
-  }));
+  const paths = Array.from(
+    { length: fabric === 'pool' || isLocal ? 0 : listed.length || pathsOf(host).of },
+    (_, i): Port => ({
+      use: 'storage',
+      switch:
+        fabric === 'sas-3g' ? null : `${site} ${listed.at(i)?.network ?? `${fabric.startsWith('fc-')} ${i}`}`,
+    }),
+  );
   return [...others, ...paths];
 };
 

@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { OS_KEYS } from '../domain/cluster-os.ts';
 import { fileOf } from '../domain/new-datacenter/file.ts';
@@ -10,16 +9,10 @@ import { sorted } from '../engine/testing/tally.ts';
 import { valuesIn } from '../scenario/forms/form-file.ts';
 import { scenarioIn } from './case-file.ts';
 import { sampleSize } from './sample-size.ts';
+import { partlyBare } from './partly-bare.ts';
 
 it('given bare hosts that are set up at random among faults, then no invariant is broken', () => {
-  const file = JSON.parse(readFileSync('public/datacenters/bare-hosts.json', 'utf8')) as { arrays: object[] };
-  // Random actions need a virtual machine, so HVNODE01 is set up.
-  const scenario = scenarioIn({
-    ...file,
-    arrays: [{ ...file.arrays[0], luns: ['Own', 'Blank'].map((name) => ({ name, sizeMB: 204_800 })) }],
-    vms: [{ name: 'VM1', guest: 'windows-2025', ramMB: 4_096, luns: ['Own'], on: 'HVNODE01' }],
-    orders: [],
-  });
+  const scenario = partlyBare();
   const steps = [
     ...SETUP_NAMES,
     'createLun',

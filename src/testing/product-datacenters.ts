@@ -22,9 +22,9 @@ const MOST_MACHINES = 40;
 
 let small: readonly Scenario[] | undefined;
 
-/** Every small sample without replicas, which have histories of their own, so that a new one is swept without an entry here. Read on first use. */
+/** Every small sample with machines and without replicas, which have histories of their own, so that a new one is swept without an entry here. Read on first use. */
 export const smallSamples = (): readonly Scenario[] =>
   (small ??= readdirSync(FOLDER)
     .toSorted()
     .map((file) => productDatacenter(file.replace('.json', '')))
-    .filter((it) => it.vms.length <= MOST_MACHINES && !usesReplica(it)));
+    .filter((it) => it.vms.length > 0 && it.vms.length <= MOST_MACHINES && !usesReplica(it)));

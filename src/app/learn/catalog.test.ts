@@ -67,7 +67,7 @@ it('given a lesson, then its length is that of reading 150 words a minute, and a
 const path = pathThrough(ITEMS);
 
 it('given the path, then it begins gently, takes every lesson and drill once, and ends with the hard drills', () => {
-  expect(path.slice(0, 17).map(keyOf)).toEqual([
+  expect(path.slice(0, 18).map(keyOf)).toEqual([
     'what-a-cluster-is',
     'story-a-host-dies',
     'what-a-failover-costs',
@@ -83,6 +83,7 @@ it('given the path, then it begins gently, takes every lesson and drill once, an
     'story-left-behind',
     'a-new-virtual-machine',
     'building-a-cluster',
+    'from-bare-hosts',
     'place-a-new-server',
     'build-a-cluster',
   ]);

@@ -36,6 +36,7 @@ const VERSIONS: Partial<Record<string, ClusterOs[]>> = {
   'question-four-minutes': ['2022'],
   'question-storage-timeout': ['2022'],
   'question-two-at-once': ['2022'],
+  'sample-bare-hosts': ['2025'],
   'sample-cloud-witness': ['2022'],
   'sample-four-in-two-sites': ['2022'],
   'sample-hyperconverged': ['2022'],

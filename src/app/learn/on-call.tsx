@@ -11,7 +11,8 @@ import { SendDrill } from './trainer/send.tsx';
 
 const CHOICES = [
   { id: OWN, name: 'My own datacenter' },
-  ...DATACENTERS.map(({ file, name }) => ({ id: file, name })),
+  // Bare hosts run nothing that could go down.
+  ...DATACENTERS.filter(({ file }) => file !== 'bare-hosts.json').map(({ file, name }) => ({ id: file, name })),
 ];
 
 /** It is removed whenever the choice changes. */

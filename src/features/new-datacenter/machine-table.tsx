@@ -53,7 +53,7 @@ export function MachineTable({ values, problems, onChange }: Props) {
     { title: 'Name', cell: (row) => <Name row={row} onName={(name) => change(row, { name })} /> },
     ...(['ramMB', 'vcpus', 'diskMB'] as const).map(sizeColumn),
   ];
-  const rows = planned(values).map((machine, i) => ({
+  const rows = (values.bare ? [] : planned(values)).map((machine, i) => ({
     ...machine,
     problem: problems.find(({ field }) => field.startsWith(`vms[${i}]`)),
   }));

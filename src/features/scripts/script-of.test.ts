@@ -16,6 +16,7 @@ import { poolScenario } from '../../testing/pool-files.ts';
 import { NO_SCRIPTS } from './others.ts';
 import { partsOf, type Destination } from './script.ts';
 import { scriptOf, SCRIPTS } from './script-of.ts';
+import { partlyBare } from '../../testing/partly-bare.ts';
 
 /** Three nodes; VM02 has blanks and a quote in its name, and VM03 is the management server. */
 const tablesFor = (os: ClusterOs) => {
@@ -307,9 +308,9 @@ describe('every order', () => {
   it('given orders on anything in random datacenters, then lines are told with names, or a reason is', () => {
     const texts: [name: string, text: string][] = [];
     const reasons: [name: string, why: string][] = [];
-    for (let seed = 0; seed <= 60; seed += 1) {
+    for (let seed = 0; seed <= 65; seed += 1) {
       const engine = createEngine(
-        seed < 60 ? randomScenario(`script ${seed}`) : poolScenario({ servers: 2 }),
+        seed < 60 ? randomScenario(`script ${seed}`) : seed === 60 ? poolScenario({ servers: 2 }) : partlyBare(),
       );
       // So that there is a job.
       engine.order('stopClusterService', { host: 'host:1' });

@@ -78,6 +78,7 @@ const BREACHES: Partial<Record<string, Breach[]>> = {
   'site-a-is-silent': [also({ at: 5.5 * MINUTE, do: 'forceQuorum', host: 'HV-B1' })],
   'sql-does-not-start': [interrupts('VM-EX01', 20)],
   'sql-is-unreachable': [later(4)],
+  'the-acceptance-test': [later(115)],
   'the-active-node': [later(17), interrupts('VM-WEB01', 25)],
   'the-electrician': [later(29), interrupts('VM-SQL01', 20)],
   'the-file-server-froze': [later(22)],

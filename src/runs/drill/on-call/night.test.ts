@@ -20,7 +20,7 @@ const FOLDER = `${import.meta.dirname}/../../../../public/datacenters`;
 const DATACENTERS = readdirSync(FOLDER)
   .toSorted()
   .map((file) => parseScenarioText(readFileSync(`${FOLDER}/${file}`, 'utf8')))
-  .flatMap((read) => (read.ok ? read.scenario : []));
+  .flatMap((read) => (read.ok && read.scenario.vms.length > 0 ? read.scenario : []));
 const [SMALLEST] = DATACENTERS.toSorted((a, b) => a.vms.length - b.vms.length);
 
 const numbers = (count: number): number[] => Array.from({ length: count }, (_, i) => i + 1);

@@ -70,3 +70,14 @@ tour('hosts: setting up', async ({ page, lab, look }) => {
   await page.getByRole('checkbox', { name: /despite failed tests/ }).waitFor();
   await look('create-cluster');
 });
+
+tour('hosts: bare', async ({ page, lab, look }) => {
+  await lab.runFile(sample('bare-hosts'), 1_000);
+  await lab.show('Overview');
+  const next = page.getByRole('button', { name: /^Install features…/ });
+  await next.waitFor();
+  await look('bare-hosts');
+  await next.click();
+  await page.getByRole('checkbox', { name: 'Multipath I/O' }).waitFor();
+  await look('install-features');
+});

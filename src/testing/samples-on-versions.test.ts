@@ -32,7 +32,8 @@ it.each(Object.entries(LACKED_BY_2008))(
   },
 );
 
-const OTHERS = readdirSync(FOLDER).filter((name) => 'clusters' in fileOf(name))
+const OTHERS = readdirSync(FOLDER)
+  .filter((name) => 'clusters' in fileOf(name))
   .flatMap((name) => OFFERED.map((os) => [name, os] as const))
   .filter(([name, os]) => !(os === '2008' && name in LACKED_BY_2008));
 

@@ -12,7 +12,10 @@ import { SendDrill } from './trainer/send.tsx';
 const CHOICES = [
   { id: OWN, name: 'My own datacenter' },
   // Bare hosts run nothing that could go down.
-  ...DATACENTERS.filter(({ file }) => file !== 'bare-hosts.json').map(({ file, name }) => ({ id: file, name })),
+  ...DATACENTERS.filter(({ file }) => file !== 'bare-hosts.json').map(({ file, name }) => ({
+    id: file,
+    name,
+  })),
 ];
 
 /** It is removed whenever the choice changes. */

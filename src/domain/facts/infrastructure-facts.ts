@@ -23,8 +23,16 @@ export const infrastructureFacts = {
     text: 'a network adapter was added to {host}, which now has {ports|port|ports} on {network}',
   },
   // R-1950
-  clusteringInstalled: { area: 'node', level: 'info', text: 'the feature Failover Clustering was installed on {host}' },
-  multipathInstalled: { area: 'disk', level: 'info', text: 'the feature Multipath I/O was installed on {host}' },
+  clusteringInstalled: {
+    area: 'node',
+    level: 'info',
+    text: 'the feature Failover Clustering was installed on {host}',
+  },
+  multipathInstalled: {
+    area: 'disk',
+    level: 'info',
+    text: 'the feature Multipath I/O was installed on {host}',
+  },
   // R-1951
   virtualSwitchCreated: { area: 'network', level: 'info', text: 'a virtual switch was created on {host}' },
   // R-1952

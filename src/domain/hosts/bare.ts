@@ -64,3 +64,9 @@ export type SetupOrder =
   | { at: SimMs; do: 'startIscsiService' | 'claimIscsiDisks'; host: string }
   | { at: SimMs; do: 'connectIscsi'; host: string; network?: string; multipath: boolean; persistent: boolean }
   | { at: SimMs; do: 'prepareDisk'; lun: string; stage: DiskStep; letter?: string };
+
+type SetUp = { lacks?: readonly HostPart[] | undefined; nics: readonly { session?: string | undefined }[] };
+
+/** Whether a host lacks a part, or a persistent session on one of its ports for iSCSI. */
+export const isUnfinished = (host: SetUp): boolean =>
+  host.lacks !== undefined && (host.lacks.length > 0 || host.nics.some(({ session }) => session));

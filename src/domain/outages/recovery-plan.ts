@@ -5,6 +5,7 @@ import type { Fault } from '../faults.ts';
 import type { ArrayId, ClusterId, FaultId, GroupId, HostId, LunId, SiteId, VmId } from '../ids.ts';
 import type { CopyLoss } from '../replication/loss.ts';
 import type { SimMs } from '../units.ts';
+import type { SetupArgs } from '../hosts/bare.ts';
 
 export type PlanAction =
   | { name: 'healFault'; args: { fault: FaultId } }
@@ -12,6 +13,8 @@ export type PlanAction =
       name: 'startHost' | 'startClusterService' | 'resumeNode' | 'forceQuorum' | 'stopStorageMaintenance';
       args: { host: HostId };
     }
+  | { name: 'connectIscsi'; args: SetupArgs['connectIscsi'] }
+  | { name: 'createVirtualSwitch'; args: SetupArgs['createVirtualSwitch'] }
   | { name: 'clearNode'; args: { host: HostId } }
   | { name: 'addNode'; args: { cluster: ClusterId; host: HostId } }
   | { name: 'startVm' | 'resumeVm' | 'resetVm' | 'discardSavedState'; args: { vm: VmId } }

@@ -31,6 +31,7 @@ import { updateLines } from './update-headline.ts';
 import { compareTexts } from '../../ui/text/natural-order.ts';
 import { wordsOf } from '../words.ts';
 import type { Weighed } from '../../domain/importance.ts';
+import { isUnfinished } from '../../domain/hosts/bare.ts';
 
 export type Headline = Lines & {
   tone: 'error' | 'busy' | 'warning' | 'good' | 'info' | 'calm';
@@ -294,6 +295,11 @@ const atRest = (state: DatacenterState, outage: Outage | null, problems: readonl
     };
   const late = [...state.tables.servers.values()].find(({ reachableAt }) => reachableAt > state.at);
   if (late) return { tone: 'warning', sentence: `${late.name} is not responding yet.`, detail };
+  const hosts = [...state.tables.hosts.values()];
+  if (state.tables.clusters.size === 0 && hosts.some(({ lacks }) => lacks))
+    return { tone: 'info', sentence: 'There is no cluster yet.', detail };
+  const unfinished = hosts.find((host) => host.node && isUnfinished(host));
+  if (unfinished) return { tone: 'warning', sentence: `${unfinished.name} is not fully set up.`, detail };
   return { tone: 'calm', sentence: ALL_IS_WELL, detail };
 };
 

@@ -46,6 +46,8 @@ export const linksOf = (host: Host, tables: Tables): Links => {
     lacks(host, 'switch') && 'No virtual switch',
     of === 0 && 'iSCSI not connected',
     of > 0 && lacks(host, 'claim') && 'No MPIO',
+    of > 0 && host.nics.some(({ session }) => session === 'none') && 'iSCSI path missing',
+    host.nics.some(({ session }) => session === 'temporary') && 'iSCSI not persistent',
     of > 0 && up === 0 && 'No path to storage',
     unlinked.length > 0 && `No link to ${listed(unlinked)}`,
     !!spare && `Switched to ${nameOf(spare)}`,

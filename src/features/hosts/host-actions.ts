@@ -13,6 +13,7 @@ import type { HostRow } from '../../store/host-rows.ts';
 import { movedAway } from '../../store/moved-away.ts';
 import type { Action } from '../../ui/menus/action.ts';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
+import { isUnfinished } from '../../domain/hosts/bare.ts';
 
 export type Doors = Pick<ViewProps, 'goTo'> & {
   onPause: (host: HostId) => void;
@@ -137,7 +138,6 @@ export const hostActions = (host: HostRow, context: Context): Action[] => {
     asks: faultOfferText({ kind: 'nodePowerLoss', host: id }),
   };
   const record = state.tables.hosts.get(id);
-  const isUnfinished = record?.lacks?.length || record?.nics.some(({ session }) => session);
   const setUp: Action = {
     id: 'setUp',
     label: 'Set up',
@@ -149,7 +149,7 @@ export const hostActions = (host: HostRow, context: Context): Action[] => {
     ],
   };
   return [
-    ...(isUnfinished ? [setUp] : []),
+    ...(record && isUnfinished(record) ? [setUp] : []),
     ...moves,
     // An entry that turns into its opposite keeps its id, so that its button keeps the focus.
     host.esx ? form('credentials', 'enterCredentials') : { ...pause, id: 'pause' },

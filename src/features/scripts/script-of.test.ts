@@ -310,7 +310,11 @@ describe('every order', () => {
     const reasons: [name: string, why: string][] = [];
     for (let seed = 0; seed <= 65; seed += 1) {
       const engine = createEngine(
-        seed < 60 ? randomScenario(`script ${seed}`) : seed === 60 ? poolScenario({ servers: 2 }) : partlyBare(),
+        seed < 60
+          ? randomScenario(`script ${seed}`)
+          : seed === 60
+            ? poolScenario({ servers: 2 })
+            : partlyBare(),
       );
       // So that there is a job.
       engine.order('stopClusterService', { host: 'host:1' });

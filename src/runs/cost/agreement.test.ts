@@ -11,7 +11,9 @@ import { settingOf } from '../years/serve.ts';
 import { Tally } from '../years/tally.ts';
 import { planIn } from './plan.ts';
 
-const SAMPLES = readdirSync('public/datacenters').map((file) => file.replace('.json', '')).filter((name) => productDatacenter(name).vms.length > 0);
+const SAMPLES = readdirSync('public/datacenters')
+  .map((file) => file.replace('.json', ''))
+  .filter((name) => productDatacenter(name).vms.length > 0);
 
 const agrees = (value: number, { mean, low, high }: Estimate): boolean =>
   (low <= value && value <= high) || Math.abs(value - mean) <= mean / 5;

@@ -89,6 +89,14 @@ it.each([
   },
 );
 
+it('given hosts that lost their sessions in a restart, then the recovery plan connects iSCSI', async () => {
+  const { survives, connection } = await build('-IsPersistent $true');
+  await survives('Restart-Computer HVNODE01', 'Restart-Computer HVNODE02', 'Restart-Computer HVNODE03');
+  const { plan } = await connection.read('diagnosis');
+  expect(plan).toMatchObject({ back: ['vm:1'], lost: [] });
+  expect(JSON.stringify(plan)).toContain('Connect iSCSI on HVNODE0');
+});
+
 it('given formatted disks, when New-Cluster may take storage, then it takes them all, and the smallest is the witness', async () => {
   const { outcome, run } = await build(/-NoStorage\n.*\n.*/);
   expect([outcome, await run('(Get-ClusterQuorum).QuorumResource.Name')]).toEqual([

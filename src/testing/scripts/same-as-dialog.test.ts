@@ -95,7 +95,17 @@ it('given two clusters without brokers, when the script of Enable replication is
   });
 });
 
+const firstCase = (name: ActionName, isBare: boolean): Case => {
+  for (const one of fixedCases(name))
+    if (Object.values(one.engine.world.arrays).some(({ bare }) => bare) === isBare) return one;
+  throw new Error(`No scenario has ${name}.`);
+};
+
+it('given a formatted LUN of a bare array, then presenting it has a script with the same result', async () => {
+  expect(await bothWays(firstCase('presentLun', true))).toBe('');
+});
+
 it.each(BY_HAND)('given %s, then there is nothing to run', async (name) => {
-  const [first] = fixedCases(name);
+  const first = firstCase(name, false);
   expect(await bothWays(first)).toBeNull();
 });

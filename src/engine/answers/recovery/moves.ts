@@ -21,6 +21,7 @@ import { allOf } from '../../kernel/small-tables.ts';
 import { extensionOf } from './more-space.ts';
 import { poolOfHost, serverIn } from '../../hardware/pools.ts';
 import { canFailOver } from '../diagnosis/warnings/replicas.ts';
+import { isUnfinished, lacks } from '../../../domain/hosts/bare.ts';
 
 type Machine = ReadWorld['vms'][string];
 
@@ -70,6 +71,22 @@ export const repairsIn = (world: ReadWorld): PlanAction[] => [
     return phase === null || isActive(phase) ? [] : [{ name: 'startVm', args: { vm: vm! } }];
   }),
 ];
+
+/** The steps of a build that were left out. They are no repairs, because Risks and Cost judge a datacenter as it was built. */
+export const omissionsIn = (world: ReadWorld): PlanAction[] =>
+  allOf(world.hosts)
+    .filter(isUnfinished)
+    .flatMap((it) => {
+      const host = it.id;
+      const steps: (PlanAction | false)[] = [
+        lacks(it, 'switch') && { name: 'createVirtualSwitch', args: { host, name: null } },
+        it.nics.some(({ session }) => session === 'none') && {
+          name: 'connectIscsi',
+          args: { host, network: null, multipath: !lacks(it, 'multipath'), persistent: true },
+        },
+      ];
+      return steps.filter((step) => step !== false);
+    });
 
 /** Returns the hosts on which it could start, those on which users can also reach it if there are any. */
 const homesOf = (world: ReadWorld, vm: Machine): HostId[] => {

@@ -28,7 +28,7 @@ import { inOrder } from '../diagnosis/suspects.ts';
 import { copy } from '../../kernel/copy.ts';
 import type { World } from '../../kernel/world.ts';
 import { givesWayToBackup } from './from-backup.ts';
-import { repairsIn } from './moves.ts';
+import { omissionsIn, repairsIn } from './moves.ts';
 import { follow, improvise, type Limits, type Means } from './plays.ts';
 import { CALM_MS, Rehearsal, type Outcome } from './rehearsal.ts';
 
@@ -139,7 +139,7 @@ function* bestOf(planner: Planner, repairs: Means['repairs']): Sliced<Attempt | 
 
 /** To resume a node ends its evacuation. That is done only if it brings back more, and not to save the pauses of the moves. */
 function* withoutRisk(planner: Planner, world: World): Sliced<Attempt | null> {
-  const all = repairsIn(world);
+  const all = [...repairsIn(world), ...omissionsIn(world)];
   const emptied = runningJobs(world).flatMap(({ kind, host }) => (EMPTYING.has(kind) ? host : []));
   const gentle = all.filter((it) => it.name !== 'resumeNode' || !emptied.includes(it.args.host));
   const first = yield* bestOf(planner, gentle);

@@ -149,6 +149,9 @@ const presentLun: CommandRule<'presentLun'> = (ctx, args) => {
   const subject = `${world.luns[lun].name} to ${to === null ? 'no host' : ownerName(world, to)}`;
   const { cause, job } = accept(ctx, 'presentLun', { lun }, subject);
   ctx.edit('luns', lun).mountedUnder = null;
+  // As in Windows, a disk that was prepared by hand becomes a shared volume by way of Available Storage.
+  if (args.cluster && args.kind === 'csv' && world.luns[lun].diskNumber && ownerOfLun(world, lun) === null)
+    present(ctx, lun, { cluster: args.cluster }, cause);
   if (to === null) unpresentLun(ctx, lun, cause);
   else present(ctx, lun, to, cause);
   return completed(ctx, job, cause);

@@ -11,6 +11,7 @@ export const sample = (
     | 'two-sites'
     | 'replica'
     | 'four-in-two-sites'
+    | 'bare-hosts'
     | 'hyperconverged'
     | 'software-company'
     | 'r2-shared-volumes'

@@ -33,6 +33,10 @@ const CONSTANTS: Record<string, Record<string, string>> = {
   'hyper-v/settings.ts': { CompatibilityForOlderOperatingSystemsEnabled: 'nothing turns it on' },
   'programs/host-classes.ts': { DeviceID: 'one instance stands for all processors of a host' },
   'programs/ping.ts': { StatusCode: 'only a reply becomes an object' },
+  'setup/disks.ts': { FileSystem: 'any other is refused' },
+  'setup/features.ts': { Success: 'a refusal is an error', RestartNeeded: 'R-1950' },
+  'setup/iscsi.ts': { TargetPortalPortNumber: 'any other is refused' },
+  'setup/switches.ts': { SwitchType: 'no other can be created' },
   'storage/objects.ts': {
     IsPrimordial: 'the primordial pool is not listed',
     CanPool: 'every drive is in the pool',

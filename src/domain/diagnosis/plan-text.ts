@@ -178,9 +178,9 @@ const textOf = (steps: readonly AnyStep[], words: Names, isAgain: boolean): stri
   const { nameOf } = words;
   switch (step.name) {
     case 'connectIscsi':
-      return `Connect iSCSI on ${words.nameOf(step.args.host)}`;
+      return `Connect iSCSI on ${nameOf(step.args.host)}`;
     case 'createVirtualSwitch':
-      return `Create a virtual switch on ${words.nameOf(step.args.host)}`;
+      return `Create a virtual switch on ${nameOf(step.args.host)}`;
     case 'healFault':
       return step.fault?.kind === 'driveFailure' && steps.length > 1
         ? `Replace ${steps.length} failed drives of ${nameOf(step.fault.host)}`

@@ -17,6 +17,7 @@ import { NO_SCRIPTS } from './others.ts';
 import { partsOf, type Destination } from './script.ts';
 import { scriptOf, SCRIPTS } from './script-of.ts';
 import { partlyBare } from '../../testing/partly-bare.ts';
+import { SETUP_NAMES } from '../../engine/testing/random-setup.ts';
 
 /** Three nodes; VM02 has blanks and a quote in its name, and VM03 is the management server. */
 const tablesFor = (os: ClusterOs) => {
@@ -320,7 +321,7 @@ describe('every order', () => {
       engine.order('stopClusterService', { host: 'host:1' });
       const tables = tablesOf(engine.world);
       const dice = diceOf(`script ${seed}`);
-      for (const name of Object.keys(SCRIPTS) as CommandName[]) {
+      for (const name of seed > 60 ? SETUP_NAMES : (Object.keys(SCRIPTS) as CommandName[])) {
         const entry = ORDERS[name](engine, dice);
         if (!entry) continue;
         const { policies, ...args } = entry.args as { policies?: object };

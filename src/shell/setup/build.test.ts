@@ -92,7 +92,7 @@ it.each([
 it('given hosts that lost their sessions in a restart, then the recovery plan connects iSCSI', async () => {
   const { survives, connection } = await build('-IsPersistent $true');
   await survives('Restart-Computer HVNODE01', 'Restart-Computer HVNODE02', 'Restart-Computer HVNODE03');
-  const { plan } = await connection.read('diagnosis');
+  const plan = await connection.read('recoveryPlan');
   expect(plan).toMatchObject({ back: ['vm:1'], lost: [] });
   expect(JSON.stringify(plan)).toContain('Connect iSCSI on HVNODE0');
 });

@@ -191,6 +191,7 @@ export const orderOf = ({ at, name, args, fault }: AnyStep, nameOf: NameOf): Sce
     ...(fault && { fault: fault.kind }),
     ...('sizeMB' in args && { sizeMB: args.sizeMB }),
     ...((name === 'plannedFailover' || name === 'failOverSite' || name === 'reverseVmReplication') && args),
+    ...(name === 'connectIscsi' && { multipath: args.multipath, persistent: args.persistent }),
     ...('point' in args && { point: args.point, start: true }),
     ...Object.fromEntries(fields),
   } as ScenarioOrder;

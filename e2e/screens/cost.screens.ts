@@ -18,7 +18,7 @@ tour('cost: the page, its figures and the end of a story', async ({ page, lab, l
   await look('cost-no-design');
   for (const fold of ['Prices', 'Assumptions', 'Averages']) {
     await openFold(page, fold);
-    await page.getByRole('progressbar').waitFor({ state: 'hidden' });
+    if (fold === 'Averages') await page.getByText('Break-even').waitFor();
     await look(`cost-${fold.toLowerCase()}`);
   }
   await closeFold(page);

@@ -23,7 +23,7 @@ import { OutageLine } from './outage-line.tsx';
 import { Bills, Platforms } from './prices.tsx';
 import { AlreadyOwned, Presets, TargetSelect } from './target-controls.tsx';
 import { Verdict, type OpenDesign } from './verdict.tsx';
-import { WithAverages, type PlayAverages } from './with-averages.tsx';
+import type { PlayAverages } from './with-averages.tsx';
 import './cost.css';
 
 type Joins = {
@@ -62,7 +62,7 @@ const foldsOf = ({ run, playAverages, years, changeAll }: SheetProps): Fold[] =>
         />
         <Bills decision={decision} />
         {allFigures}
-        <WithAverages play={playAverages}>{(plan) => <Platforms plan={plan} />}</WithAverages>
+        <Platforms play={playAverages} />
       </>,
     ),
     fold(

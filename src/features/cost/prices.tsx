@@ -8,6 +8,7 @@ import type { Bill, BillLine } from '../../domain/targets/table.ts';
 import { sumOf } from '../../format/numbers.ts';
 import { priceLabel } from '../../widgets/design-table/design-parts.tsx';
 import { FigureTable, type FigureRow } from './figure-table.tsx';
+import { WithAverages, type PlayAverages } from './with-averages.tsx';
 
 const LINES: Record<BillLine['key'], string> = {
   hosts: 'Hosts',
@@ -20,9 +21,11 @@ const LINES: Record<BillLine['key'], string> = {
   running: 'Power, rooms and administration',
 };
 
+const usePriceYear = () => useAnswer('enteredMoney').data?.basis.priceYear;
+
 export function Bills({ decision }: { decision: Recommendation }) {
   const { columns, currency } = decision;
-  const year = useAnswer('enteredMoney').data?.basis.priceYear;
+  const year = usePriceYear();
   const row = (label: string, amountOf: (bill: Bill) => number, isSum = true): FigureRow => ({
     label,
     isSum,
@@ -59,22 +62,26 @@ export function Bills({ decision }: { decision: Recommendation }) {
   );
 }
 
-/** Only the prices of 2025 have other platforms. */
-export function Platforms({ plan }: { plan: CostPlan }) {
+function Licenses({ plan }: { plan: CostPlan }) {
   const rows = plan.platforms.map(({ name, licenses, isInUse }) => ({
     label: name,
     cells: [amountText(licenses, plan.currency)],
     isSum: isInUse,
   }));
   return (
-    rows.length > 0 && (
-      <>
-        <FigureTable title="New licenses for your hosts" heads={[`In ${termText(plan)}`]} rows={rows} />
-        <p className="cost-assumed">
-          List prices without a quote, with the licenses of Windows guests. VMware’s prices may be off by a
-          third or more.
-        </p>
-      </>
-    )
+    <>
+      <FigureTable title="New licenses for your hosts" heads={[`In ${termText(plan)}`]} rows={rows} />
+      <p className="cost-assumed">
+        List prices without a quote, with the licenses of Windows guests. VMware’s prices may be off by a
+        third or more.
+      </p>
+    </>
+  );
+}
+
+/** Only the prices of 2025 have other platforms. */
+export function Platforms({ play }: { play: PlayAverages }) {
+  return (
+    usePriceYear() === 2025 && <WithAverages play={play}>{(plan) => <Licenses plan={plan} />}</WithAverages>
   );
 }

@@ -7,6 +7,7 @@ import { progressText, type PlanText } from '../../domain/money/plan-text.ts';
 import type { CostPlan } from '../../domain/money/plan.ts';
 import type { CostAnswer, PlanProgress, PlanWatch } from '../../domain/money/planning.ts';
 import type { Source } from '../../domain/targets/table.ts';
+import { MINUTE } from '../../domain/units.ts';
 import type { WeakPointsJob } from '../../domain/weak-points/analysis.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { ProgressBar } from '../../ui/controls/progress-bar.tsx';
@@ -33,6 +34,8 @@ function Played({ play, source, design, children }: WithAveragesProps & { design
     queryFn: async ({ signal }) =>
       play(await askJob({ transporter, view }, signal), source, { onProgress, signal }),
     staleTime: 'static',
+    // Two folds show the same answer, one after the other.
+    gcTime: 5 * MINUTE,
   });
   if (error) return <p role="alert">The averages could not be calculated. {error.message}</p>;
   const plan = data ? data.plan : progress?.estimate;

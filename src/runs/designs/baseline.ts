@@ -9,6 +9,7 @@ import { figuresIn, versionIn } from '../../engine/business/money/figures.ts';
 import { openDesign } from '../../engine/business/money/open-design.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { sumOf } from '../../format/numbers.ts';
+import { stoppedIn } from './machines.ts';
 
 export type Baseline = {
   open: Design;
@@ -18,6 +19,8 @@ export type Baseline = {
   vmware: ReadonlySet<string>;
   /** The cluster of each machine of an import, by their names. */
   clusterOf: ReadonlyMap<string, string>;
+  /** How many machines are off on purpose. */
+  stopped: number;
 };
 
 export const assumes = (imported: Imported | undefined, ...topics: AssumptionTopic[]): boolean =>
@@ -70,5 +73,5 @@ export const baselineOf = (world: World, imported: Imported | undefined): Baseli
       name ? workloads.map(({ id }) => [world.vms[id].name, name] as const) : [],
     ),
   );
-  return { open, pricing, imported, vmware, clusterOf };
+  return { open, pricing, imported, vmware, clusterOf, stopped: stoppedIn(world, imported).size };
 };

@@ -4,6 +4,7 @@ import type { AssumptionTopic } from '../../domain/assumptions.ts';
 import type { EvidenceTopic } from '../../domain/evidence.ts';
 import { type Design, shapeOf } from '../../domain/money/designs.ts';
 import { listed } from '../../domain/text/listed.ts';
+import { formatQuantity } from '../../format/format.ts';
 import type { Baseline } from './baseline.ts';
 import type { Way } from './bills.ts';
 
@@ -19,7 +20,11 @@ const OF_HARDWARE: Partial<Record<AssumptionTopic, string>> = {
   switches: 'switches',
 };
 
-export const caveatsFor = (design: Design, hosts: Way, { imported, vmware, pricing }: Baseline): string[] => {
+export const caveatsFor = (
+  design: Design,
+  hosts: Way,
+  { imported, vmware, pricing, stopped }: Baseline,
+): string[] => {
   const topics = new Set(imported?.assumptions.flatMap(({ topic, answered }) => (answered ? [] : topic)));
   const shows = (...wanted: EvidenceTopic[]) =>
     imported?.evidence.some(({ topic }) => wanted.includes(topic));
@@ -30,6 +35,7 @@ export const caveatsFor = (design: Design, hosts: Way, { imported, vmware, prici
   return [
     topics.has('missing-machines') && 'The hosts run more machines than the files list.',
     assumed.length > 0 && `Assumed, not in the files: ${listed(assumed, Infinity)}.`,
+    stopped > 0 && `No memory is planned for ${formatQuantity(stopped, 'stopped machine')}.`,
     isNewPool && 'Hosts and drives must be certified for Storage Spaces Direct.',
     vmware.size > 0 && pricing.money.renewalQuote === 0 && 'VMware’s price is our estimate.',
     vmware.size > 0 && 'Moving buys new Windows licenses; yours may still count.',

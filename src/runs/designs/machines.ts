@@ -4,7 +4,7 @@ import { keptMB } from '../../domain/hosts/memory.ts';
 import { isActive } from '../../domain/machines/vm-status.ts';
 import type { Workload } from '../../domain/money/designs.ts';
 import { hasRealNames } from '../../domain/real-names.ts';
-import type { Vm } from '../../domain/records/virtual-machines.ts';
+import type { Vm, VmDisk } from '../../domain/records/virtual-machines.ts';
 import type { Scenario, ScenarioServer, ScenarioVm } from '../../domain/scenario.ts';
 import { HOUR } from '../../domain/units.ts';
 import type { Imported } from '../../domain/weak-points/analysis.ts';
@@ -28,6 +28,10 @@ const peakMB = (vm: Vm): number => {
     Math.min(maximumMB, Math.ceil(Math.max(...demandMB) * (1 + bufferPercent / 100))),
   );
 };
+
+/** Of a disk with checkpoints or a parent, the record has only the newest file, so it counts with its full size. */
+const copiedMB = ({ checkpoints }: Vm, { type, usedMB, sizeMB }: VmDisk): number =>
+  type === 'dynamic' && checkpoints.length === 0 ? Math.floor(usedMB) : sizeMB;
 
 /** Whatever binds it to the old hosts or storage stays behind, such as owners and pass-through disks. */
 const settingsOf = ({ groups }: World, vm: Vm, runs: boolean): Machine['settings'] => {
@@ -62,11 +66,9 @@ const settingsOf = ({ groups }: World, vm: Vm, runs: boolean): Machine['settings
     usedMB: Math.min(ramMB, vm.usedMB),
     changesMBPerHour: vm.changesMBh,
     diskMB: vm.disks.at(0)?.sizeMB ?? 1_024,
-    disks: vm.disks.map(({ type, sizeMB, usedMB }, i) => ({
-      ...(type === 'fixed' || type === 'pass-through'
-        ? { type: 'fixed' }
-        : { type: 'dynamic', usedMB: Math.floor(usedMB) }),
-      ...(i > 0 && { sizeMB }),
+    disks: vm.disks.map((disk, i) => ({
+      ...(disk.type === 'dynamic' ? { type: 'dynamic', usedMB: copiedMB(vm, disk) } : { type: 'fixed' }),
+      ...(i > 0 && { sizeMB: disk.sizeMB }),
     })),
     state: runs ? 'running' : 'off',
     preferredOwners: [],
@@ -83,19 +85,28 @@ const settingsOf = ({ groups }: World, vm: Vm, runs: boolean): Machine['settings
 export const withoutRoom = (imported: Imported | undefined): Set<string> =>
   new Set(imported?.evidence.flatMap(({ topic, vms = [] }) => (topic === 'no-room' ? vms : [])));
 
+/** The machines that are off on purpose, and stay so in a new design. If all are off, none is meant to stay so. */
+export const stoppedIn = (world: World, imported: Imported | undefined): Set<Vm> => {
+  const [all, waiting] = [Object.values(world.vms), withoutRoom(imported)];
+  const stopped = all.filter(
+    (vm) => !isActive(vm.phase) && vm.outage?.planned !== false && !waiting.has(vm.name),
+  );
+  return new Set(stopped.length < all.length ? stopped : []);
+};
+
 /** The machines that may share hosts. The clusters of an import stay apart, because the files do not say why they are. */
 export const machinesIn = (world: World, imported: Imported | undefined): Machine[][] => {
-  const waiting = withoutRoom(imported);
+  const stopped = stoppedIn(world, imported);
   const machines = openDesign(world).workloads.map((workload): Machine => {
     const vm = world.vms[workload.id];
-    const runs = isActive(vm.phase) || vm.outage?.planned === false || waiting.has(vm.name);
+    const runs = !stopped.has(vm);
     return {
       ...workload,
       ...(runs ? { ramMB: peakMB(vm) } : { ramMB: 0, processors: 0 }),
       diskMB:
         Math.max(
           1_024,
-          sumOf(vm.disks, ({ usedMB }) => usedMB),
+          sumOf(vm.disks, (disk) => copiedMB(vm, disk)),
         ) + peakMB(vm),
       settings: settingsOf(world, vm, runs),
     };

@@ -120,8 +120,15 @@ const readerOf = (testbed: Testbed, kind: FailureKind) => {
   };
 };
 
+const untilRepair = (world: World, down: readonly Vm[], repair: FigureName): Partial<Outcome> => {
+  const ms = Math.round(figuresIn(world)[repair] * MINUTE);
+  const workingHours = hoursLostIn(world)(down.map(({ id }) => ({ vm: id, ms })));
+  return { downtimeMs: ms, assumed: [repair], machines: down.length, workingHours };
+};
+
 /** Where the files show more than the play can, or too little. */
 const beyondPlay = ({ world, imported }: Testbed, played: Outcome): Partial<Outcome> => {
+  if (!Object.values(world.vms).some(isServing)) return { downtimeMs: null, note: 'no machine runs' };
   if (played.kind === 'switch' && Object.keys(world.networks).length === 0)
     return { note: 'no switch in the file' };
   if (imported === undefined) return {};
@@ -130,28 +137,17 @@ const beyondPlay = ({ world, imported }: Testbed, played: Outcome): Partial<Outc
   const isUnplayed =
     kind === 'site' ? shows('several-sites') : kind === 'storage' && (shows('mirrored') || shows('pool'));
   if (isUnplayed) return { downtimeMs: null, note: 'not simulated' };
-  const local = onLocalDisks(imported);
-  const { length: exposed } = Object.values(world.vms).filter(
-    (vm) => local.has(vm.name) && isServing(vm) && !vm.replica,
-  );
-  if (kind === 'storage' && exposed > 0) {
-    const { localDisksMinutes, backupHours } = figuresIn(world);
+  const [vms, local, waiting] = [Object.values(world.vms), onLocalDisks(imported), withoutRoom(imported)];
+  const exposed = vms.filter((vm) => local.has(vm.name) && isServing(vm) && !vm.replica);
+  if (kind === 'storage' && exposed.length > 0)
     return {
-      downtimeMs: localDisksMinutes * MINUTE,
-      lostWorkMs: backupHours * HOUR,
-      assumed: ['localDisksMinutes'],
-      machines: exposed,
+      ...untilRepair(world, exposed, 'localDisksMinutes'),
+      lostWorkMs: figuresIn(world).backupHours * HOUR,
     };
-  }
   if (kind !== 'host' || assumed.includes('serverStopsMinutes')) return {};
-  const { size: machines } = withoutRoom(imported);
-  if (machines > 0)
-    return {
-      downtimeMs: figuresIn(world).serverStopsMinutes * MINUTE,
-      assumed: ['serverStopsMinutes'],
-      machines,
-      note: 'too little memory',
-    };
+  const unplaced = vms.filter(({ name }) => waiting.has(name));
+  if (unplaced.length > 0)
+    return { ...untilRepair(world, unplaced, 'serverStopsMinutes'), note: 'too little memory' };
   const analysis: Analysis = {
     imported,
     at: 0,

@@ -36,7 +36,8 @@ export const hourText = (kind: Kind, stakes: readonly Stake[], money: Money): st
   const { work, sales, fixed, total } = costOf(stakes, money);
   const lost = combined(stakes);
   const amount = (value: number) => amountText(value, money.currency);
-  if (total === 0) return 'No work and no sales depend on these services, so downtime costs nothing.';
+  if (total === 0)
+    return 'No service has users or sales, so downtime has no price until you enter the cost of a working hour.';
   if (money.costOfWorkingHour + money.costOfHour > 0) return enteredText(kind, lost.perHour, money);
   const wage = inCurrency(figureText(money.hourOfWork, 'amount'), money.currency);
   const stopping = lost.sales < 1 ? ` × ${formatPercent(lost.sales, 1)} that stop` : '';

@@ -95,7 +95,9 @@ export const attainableText = ({ attainable }: Recommendation): string | null =>
 
 const platformText = (best: Column, { columns, currency }: Recommendation): string => {
   const stays = best.key === 'stay';
-  const others = columns.filter(({ key, missed }) => (key === 'stay') !== stays && missed.length === 0);
+  const others = columns.filter(
+    ({ key, missed }) => (key === 'stay') !== stays && missed.every((row) => best.missed.includes(row)),
+  );
   const choice = stays ? 'Staying on VMware' : 'Moving to Hyper-V';
   if (others.length === 0) return `${choice} is the cheapest way to meet your targets.`;
   const saved = Math.min(...others.map(({ bill }) => bill.total)) - best.bill.total;
@@ -113,6 +115,17 @@ const headlineOf = (best: Column, result: Recommendation): string => {
   if (source.kind === 'fixed' || (source.kind === 'open' && result.alreadyOwned))
     return `Keep ${result.yours.design.phrase}${addedText(best)}.`;
   return `${capital(phrase)} ${isPlural ? 'are' : 'is'} the cheapest way to meet your targets.`;
+};
+
+/** The closest design misses only what is unknown. Two platforms with the same gap can still be compared by price. */
+const undecided = (closest: Column, result: Recommendation): Verdict => {
+  const { kind, note } = closest.cells[closest.missed[0]]!;
+  const isComparable =
+    isAboutVmware(result) && result.columns.every(({ missed }) => missed.join() === closest.missed.join());
+  return {
+    headline: `The result of ${FAILURE_PHRASES[kind]} is unknown: ${note}.`,
+    detail: `Nothing is recommended. ${isComparable ? platformText(closest, result) : 'See Risks for what is missing.'}`,
+  };
 };
 
 /** With more machines, the designs that cost too much to win take longer to play than a reader waits. */
@@ -141,6 +154,8 @@ export const verdictOf = (result: Recommendation): Verdict => {
       headline: 'How long may your machines be down?',
       detail: 'Choose a start. You can change each target afterwards.',
     };
+  if (closest?.missed.every((row) => closest.cells[row]!.status === 'unknown'))
+    return undecided(closest, result);
   if (closest) return noDesign(closest, result);
   if (recommended === null)
     return {

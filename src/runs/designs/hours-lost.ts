@@ -1,6 +1,7 @@
 /** Measures an outage in working hours without any machine, so that another price of that hour needs no new play. */
 
 import type { VmId } from '../../domain/ids.ts';
+import { isServing } from '../../domain/machines/vm-status.ts';
 import { costOf, type Stake, workingCost } from '../../domain/money/cost.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { allAtStake, limitedFigures, moneyIn } from '../../engine/business/money/figures.ts';
@@ -18,8 +19,10 @@ export const hoursLostIn = (given: World) => {
   const own = moneyIn(world);
   const ownHour = workingCost(allAtStake(world, own), own).total;
   // Where no service has a cost, each machine counts as an equal share of office work.
-  const { length } = Object.keys(world.vms);
-  const asOfficeWork = (count: number): Stake[] => [{ work: count / length, sales: 0, perHour: 0 }];
+  const length = Math.max(1, Object.values(world.vms).filter(isServing).length);
+  const asOfficeWork = (count: number): Stake[] => [
+    { work: Math.min(1, count / length), sales: 0, perHour: 0 },
+  ];
   const money = ownHour > 0 ? own : { ...own, employees: 1, hourOfWork: 1 };
   const hour = ownHour || workingCost(asOfficeWork(length), money).total;
   const stakesOf =

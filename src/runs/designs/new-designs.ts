@@ -1,6 +1,5 @@
 /** The usual designs for the machines of a datacenter, each as a datacenter file that its version of Windows allows. */
 
-import { numberOf } from '../../engine/kernel/world.ts';
 import { basisOf } from '../../domain/money/figures.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { can, type Capability } from '../../domain/versions.ts';
@@ -8,8 +7,10 @@ import type { Imported } from '../../domain/weak-points/analysis.ts';
 import { figuresIn, versionIn } from '../../engine/business/money/figures.ts';
 import { named } from '../../engine/checks/names.ts';
 import type { World } from '../../engine/kernel/world.ts';
+import { numberOf } from '../../engine/kernel/world.ts';
 import { parseScenario } from '../../scenario/parse.ts';
 import { toFile } from '../../scenario/to-file.ts';
+import { assumes } from './baseline.ts';
 import { addReplicas, inSecondSite, stretch } from './copies.ts';
 import {
   addCluster,
@@ -78,6 +79,8 @@ export const builderFor = (world: World, original: Scenario, imported: Imported 
     return known.get(key)!;
   };
   return (recipe: Recipe): Scenario | { reason: string } => {
+    if (assumes(imported, 'missing-machines'))
+      return { reason: 'New hosts cannot be sized, because the files do not list all machines.' };
     const { storage, copy } = recipe;
     const [file, groups] = [companyIn(world, original), groupsFor(recipe)];
     // Beside a host that nothing takes over from, a second switch gains nothing.

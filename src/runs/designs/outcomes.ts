@@ -17,7 +17,7 @@ import { formatPercent } from '../../format/format.ts';
 import type { Origins } from '../weak-points/imported.ts';
 import { Testbed } from '../weak-points/testbed.ts';
 import { hasCopy } from '../years/replicas.ts';
-import { onLocalDisks } from './baseline.ts';
+import { assumes, onLocalDisks } from './baseline.ts';
 import { casesOf, isOfLocalDisks } from './cases.ts';
 import { hoursLostIn } from './hours-lost.ts';
 import { busyIn } from './load.ts';
@@ -164,7 +164,12 @@ const beyondPlay = ({ world, imported }: Testbed, played: Outcome): Partial<Outc
   const isBlind = Object.values(world.clusters).some(
     ({ name }) => blindSpots(scopeOf(analysis, name)).length > 0,
   );
-  return isBlind ? { downtimeMs: null, note: 'not in your files' } : {};
+  return isBlind
+    ? {
+        downtimeMs: null,
+        note: assumes(imported, 'missing-machines') ? 'files lack machines' : 'not in your files',
+      }
+    : {};
 };
 
 /** Yields after each case. Returns the worst outcome, and that of each case. */

@@ -2,6 +2,7 @@
  * A scenario as the engine takes it: checked, times in milliseconds, references still by name. The file format, its
  * JSON Schema and the checks stand in `src/scenario`; names are unique inside their kind.
  */
+import type { OwnedHardware } from './targets/owned.ts';
 import type { ClusterResiliency, GroupResiliency, Some } from './clusters/resiliency.ts';
 import type { Assumption } from './assumptions.ts';
 import type { NoteOrder } from './connect/actions.ts';
@@ -433,6 +434,7 @@ export type Scenario = StoredTargets & {
   evidence?: Evidence[];
   /** The changes and answers of Risks that the design includes, the first one first. */
   applied?: AppliedChange[];
+  ownedHardware?: OwnedHardware;
   /** Whether it holds the user's own data. Read it with `hasRealNames`. */
   realNames?: boolean;
   /** Whether its hosts were sized from measurements, as the assessment does. */

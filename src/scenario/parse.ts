@@ -149,6 +149,7 @@ const toScenario = (file: DatacenterFile): Scenario => ({
   ...(file.assumptions && { assumptions: file.assumptions }),
   ...(file.evidence && { evidence: file.evidence }),
   ...(file.applied && { applied: file.applied }),
+  ...(file.ownedHardware && { ownedHardware: file.ownedHardware }),
   ...(file.realNames !== undefined && { realNames: file.realNames }),
   ...(file.baseline && { baseline: true }),
   orders: file.orders.map(toOrder),

@@ -100,6 +100,7 @@ export const toFile = (scenario: Scenario): Plain => ({
   ...(scenario.assumptions && { assumptions: scenario.assumptions }),
   ...(scenario.evidence && { evidence: scenario.evidence }),
   ...(scenario.applied && { applied: scenario.applied }),
+  ...(scenario.ownedHardware && { ownedHardware: scenario.ownedHardware }),
   ...(scenario.realNames !== undefined && { realNames: scenario.realNames }),
   ...(scenario.baseline && { baseline: true }),
   orders: scenario.orders.map(orderIn),

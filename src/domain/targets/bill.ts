@@ -21,7 +21,10 @@ const hostsText = (hosts: readonly HostSize[], { basis }: Pricing): string => {
   );
   return sizes.size > 2
     ? `${hosts.length} hosts of ${sizes.size} sizes, with ${formatMB(1_024 * sumOf(hosts, ({ ramGB }) => ramGB))} of memory in all`
-    : Array.from(sizes, ([size, { length }]) => `${formatQuantity(length, 'host')} with ${size}`).join('; ');
+    : Array.from(
+        sizes,
+        ([size, { length }]) => `${formatQuantity(length, 'host')}${length > 1 ? ', each' : ''} with ${size}`,
+      ).join('; ');
 };
 
 const counted = (...parts: [count: number, one: string, many?: string][]): string =>

@@ -83,15 +83,22 @@ const fixText = (fix: Fix): string => {
     : 'the fixes that Risks lists';
 };
 
-export const fixedNames = (open: Design, { changes, fixes = [] }: Trial): Names => {
-  const parts = new Set([
+const partsOf = (trials: readonly Trial[]): Set<string> => {
+  const [changes, fixes] = [trials.flatMap((it) => it.changes), trials.flatMap((it) => it.fixes ?? [])];
+  return new Set([
     ...Array.from(
       Map.groupBy(changes, ({ kind }) => kind),
       ([kind, alike]) => SHORT[kind]?.(alike.length) ?? trialText({ repairs: false, changes: alike }),
     ),
     ...fixes.map(fixText),
   ]);
-  const purchase = listed([...parts], Infinity) || 'the repairs';
+};
+
+export const additionsText = (...trials: Trial[]): string => listed([...partsOf(trials)], Infinity);
+
+export const fixedNames = (open: Design, trial: Trial): Names => {
+  const parts = partsOf([trial]);
+  const purchase = additionsText(trial) || 'the repairs';
   const { phrase, isPlural } = ownNames(open);
   const count = `${spelled(parts.size)} ${parts.size === 1 ? 'fix' : 'fixes'}`;
   return {

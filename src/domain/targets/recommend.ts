@@ -47,18 +47,21 @@ const MOST_COLUMNS = 5;
 
 const headOf = (design: Candidate, layout: Layout): Pick<Column, 'key' | 'name' | 'caption'> => {
   const { source, family, name, caption } = design;
+  const rest = caption[0].toLowerCase() + caption.slice(1);
   if (layout === 'vmware') {
     if (design.staysOnVmware) return { key: 'stay', name: 'Stay on VMware', caption };
     return source.kind === 'new'
-      ? { key: 'newHosts', name: 'Move, new hosts', caption: `${name}, ${caption}` }
+      ? { key: 'newHosts', name: 'Move, new hosts', caption: `${name}, ${rest}` }
       : { key: 'sameHosts', name: 'Move, same hosts', caption };
   }
   if (layout === 'bought') return { key: source.kind === 'open' ? 'yours' : family, name, caption };
+  if (source.kind === 'open' && design.bills.owned.now > 0)
+    return { key: 'yours', name: 'Yours, as planned', caption };
   if (source.kind === 'open')
     return { key: 'yours', name: 'Yours, unchanged', caption: 'Running costs only' };
   return source.kind === 'fixed'
     ? { key: 'fixed', name, caption }
-    : { key: family, name, caption: `New, ${caption}` };
+    : { key: family, name, caption: `New, ${rest}` };
 };
 
 /** Of equal ones the first, so that nothing replaces the open datacenter without a gain. */

@@ -66,6 +66,8 @@ export type Candidate = DesignName & {
   caption: string;
   /** Completes "Buy …", or with fixes "Add …": "a cluster of two nodes", "a second switch". */
   purchase: string;
+  /** What an owned datacenter lacks for this design, including fixes that were applied to it earlier. */
+  additions?: string;
   hosts: number;
   hasCluster: boolean;
   shape: DesignShape;

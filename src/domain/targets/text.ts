@@ -106,14 +106,16 @@ const platformText = (best: Column, { columns, currency }: Recommendation): stri
 
 const isAboutVmware = ({ columns }: Recommendation): boolean => columns[0].key === 'stay';
 
-const addedText = ({ design }: Column): string =>
-  design.source.kind === 'fixed' ? `, and add ${design.purchase}` : '';
+const addedText = ({ design: { source, purchase, additions } }: Column, isOwned: boolean): string => {
+  const added = (isOwned && additions) || (source.kind === 'fixed' && purchase);
+  return added ? `, and add ${added}` : '';
+};
 
 const headlineOf = (best: Column, result: Recommendation): string => {
   const { source, phrase, isPlural } = best.design;
   if (isAboutVmware(result)) return platformText(best, result);
   if (source.kind === 'fixed' || (source.kind === 'open' && result.alreadyOwned))
-    return `Keep ${result.yours.design.phrase}${addedText(best)}.`;
+    return `Keep ${result.yours.design.additions ? 'your hardware' : result.yours.design.phrase}${addedText(best, result.alreadyOwned)}.`;
   return `${capital(phrase)} ${isPlural ? 'are' : 'is'} the cheapest way to meet your targets.`;
 };
 
@@ -171,14 +173,18 @@ export const verdictOf = (result: Recommendation): Verdict => {
 
 const orderText = (best: Column, { yours, machines, alreadyOwned }: Recommendation): string => {
   const ours = `our ${formatQuantity(machines, 'machine')}`;
-  if (best.key === 'stay') return `Keep ${ours} on VMware${addedText(best)}.`;
-  if (best.key === 'sameHosts') return `Move ${ours} to Hyper-V on the same hosts${addedText(best)}.`;
+  if (best.key === 'stay') return `Keep ${ours} on VMware${addedText(best, alreadyOwned)}.`;
+  if (best.key === 'sameHosts')
+    return `Move ${ours} to Hyper-V on the same hosts${addedText(best, alreadyOwned)}.`;
   if (best.key === 'newHosts') return `Buy ${best.design.purchase}, and move ${ours} to Hyper-V.`;
   if (best.design.source.kind === 'new') return `Buy ${best.design.purchase} for ${ours}.`;
   return alreadyOwned
-    ? `Keep our ${formatQuantity(yours.design.hosts, 'host')}${addedText(best)}.`
-    : `Buy ${yours.design.purchase} for ${ours}${addedText(best)}.`;
+    ? `Keep our ${yours.design.additions ? 'hardware' : formatQuantity(yours.design.hosts, 'host')}${addedText(best, alreadyOwned)}.`
+    : `Buy ${yours.design.purchase} for ${ours}${addedText(best, alreadyOwned)}.`;
 };
+
+const nameText = ({ key, name, bill }: Column): string =>
+  key === 'yours' && bill.now === 0 ? 'Changing nothing' : `“${name}”`;
 
 /** What is signed, and why the cheapest column will not do. Null without a recommendation. */
 export const decisionOf = (result: Recommendation): Verdict | null => {
@@ -186,8 +192,7 @@ export const decisionOf = (result: Recommendation): Verdict | null => {
   if (recommended === null) return null;
   const cheapest = columns.reduce((a, b) => (b.bill.total < a.bill.total ? b : a), recommended);
   const saved = roughText(recommended.bill.total - cheapest.bill.total, currency);
-  const other =
-    cheapest.design.source.kind === 'new' ? capital(cheapest.design.phrase) : `“${cheapest.name}”`;
+  const other = cheapest.design.source.kind === 'new' ? capital(cheapest.design.phrase) : nameText(cheapest);
   const but =
     cheapest === recommended
       ? ''

@@ -1,6 +1,6 @@
 /** Compares the design of a datacenter, or of a part of it, with the usual designs for the same workloads. */
 import { assumptionsOf } from '../../domain/money/assumptions-text.ts';
-import { forAverageHour, costOf, WORKING_DAY_HOURS } from '../../domain/money/cost.ts';
+import { costOf, forAverageHour, WORKING_DAY_HOURS, workingCost } from '../../domain/money/cost.ts';
 import type { Harm } from '../../domain/money/design-downtime.ts';
 import { usualDesigns, type Design, type Workload } from '../../domain/money/designs.ts';
 import { basisOf } from '../../domain/money/figures.ts';
@@ -16,6 +16,7 @@ import {
 } from '../../domain/money/plan.ts';
 import type { CostAnswer, PlanProgress } from '../../domain/money/planning.ts';
 import type { MemberId } from '../../domain/services/service.ts';
+import { USUAL_SERVICE } from '../../domain/services/settings.ts';
 import { HOUR } from '../../domain/units.ts';
 import { can } from '../../domain/versions.ts';
 import {
@@ -125,9 +126,17 @@ const isFirst = ({ standsFor }: Play): boolean => standsFor > 0;
 
 const timesAsOften = (harm: Harm, times: number): Harm => ({ ...harm, perYear: times * harm.perYear });
 
+/** Where no service has a cost, as in an import, an entered hour is shared equally by the machines that run. */
+const withEnteredHour = (world: World): World => {
+  const money = moneyIn(world);
+  if (money.costOfWorkingHour === 0 || workingCost(allAtStake(world, money), money).total > 0) return world;
+  const all = { ...USUAL_SERVICE, name: 'All virtual machines', machines: availableIn(world), split: true };
+  return { ...world, services: [all] };
+};
+
 /** The datacenter at rest, with its design and what counts in it; null without virtual machines. Uses up `world`. */
 const prepared = (world: World, part?: Part): { base: World; open: Design; measure: Measure } | null => {
-  const rested = atRest(restoreEngine(world));
+  const rested = withEnteredHour(atRest(restoreEngine(world)));
   const open = openDesign(rested, part);
   if (open.workloads.length === 0) return null;
   const base = part ? limitedTo(rested, open.workloads) : rested;

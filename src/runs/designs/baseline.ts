@@ -4,15 +4,20 @@ import type { AssumptionTopic } from '../../domain/assumptions.ts';
 import { type Design, devicesOf } from '../../domain/money/designs.ts';
 import { basisOf } from '../../domain/money/figures.ts';
 import type { Pricing } from '../../domain/money/plan.ts';
-import type { Imported } from '../../domain/weak-points/analysis.ts';
+import type { Scenario } from '../../domain/scenario.ts';
+import type { Imported, Trial } from '../../domain/weak-points/analysis.ts';
 import { figuresIn, versionIn } from '../../engine/business/money/figures.ts';
 import { openDesign } from '../../engine/business/money/open-design.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { sumOf } from '../../format/numbers.ts';
 import { stoppedIn } from './machines.ts';
+import { ownedPart } from './owned.ts';
 
 export type Baseline = {
   open: Design;
+  /** The same without the `pending` fixes, which are applied here but still have to be bought. */
+  owned: Design;
+  pending: Trial;
   pricing: Pricing;
   imported: Imported | undefined;
   /** The names of the clusters that run VMware today. */
@@ -60,7 +65,25 @@ export const ownDesign = (world: World, imported: Imported | undefined): Design 
   };
 };
 
-export const baselineOf = (world: World, imported: Imported | undefined): Baseline => {
+const ownedIn = (
+  world: World,
+  file: Scenario,
+  imported: Imported | undefined,
+): Pick<Baseline, 'owned' | 'pending'> => {
+  const { ownedHardware, applied = [] } = file;
+  const trials = ownedHardware ? applied.slice(ownedHardware.applied) : [];
+  const fixes = trials.flatMap((it) => it.fixes ?? []).filter(({ kind }) => kind !== 'answer');
+  const mended = fixes.flatMap((fix) => (fix.kind === 'mend' ? fix.evidence : []));
+  return {
+    owned: ownDesign(
+      ownedHardware ? ownedPart(world, file, ownedHardware) : world,
+      imported && { ...imported, evidence: [...imported.evidence, ...mended] },
+    ),
+    pending: { repairs: false, changes: trials.flatMap(({ changes }) => changes), fixes },
+  };
+};
+
+export const baselineOf = (world: World, file: Scenario, imported: Imported | undefined): Baseline => {
   const pricing = { money: figuresIn(world), basis: basisOf(world.money, versionIn(world)) };
   // Without the hosts, or with the list of 2008, staying has no price.
   const evidence =
@@ -73,5 +96,13 @@ export const baselineOf = (world: World, imported: Imported | undefined): Baseli
       name ? workloads.map(({ id }) => [world.vms[id].name, name] as const) : [],
     ),
   );
-  return { open, pricing, imported, vmware, clusterOf, stopped: stoppedIn(world, imported).size };
+  return {
+    open,
+    ...ownedIn(world, file, imported),
+    pricing,
+    imported,
+    vmware,
+    clusterOf,
+    stopped: stoppedIn(world, imported).size,
+  };
 };

@@ -88,7 +88,7 @@ const onVmware: Lines = (design, owned, baseline) => {
     );
   const cores = vmwareCores(design, baseline);
   const perYear = Math.round(
-    cores * (money.renewalQuote / vmwareCores(open, baseline) || money.vsphereToday),
+    cores * (money.renewalQuote / vmwareCores(baseline.owned, baseline) || money.vsphereToday),
   );
   const lines = linesOf(
     onEsx(design),
@@ -124,7 +124,7 @@ const alone = (design: Design, pools: readonly Pool[]): Design => ({
 });
 
 export const billsOf = (design: Design, { vms }: World, way: Way, baseline: Baseline): Candidate['bills'] => {
-  const { open, pricing, clusterOf } = baseline;
+  const { pricing, clusterOf } = baseline;
   const priced = (one: Design, owned?: Design) =>
     billOf(LINES[way](one, owned, baseline), pricing.money.termYears);
   const poolsOf = Map.groupBy(
@@ -154,5 +154,5 @@ export const billsOf = (design: Design, { vms }: World, way: Way, baseline: Base
     });
     return { ...bill, byCluster: { clusters, shared: bill.total - sumOf(clusters, ({ total }) => total) } };
   };
-  return { bought: whole(), owned: whole(open) };
+  return { bought: whole(), owned: whole(baseline.owned) };
 };

@@ -2,7 +2,7 @@
 
 import { type Design, shapeOf } from '../../domain/money/designs.ts';
 import type { Scenario } from '../../domain/scenario.ts';
-import { familyOf, fixedNames, newNames, ownNames } from '../../domain/targets/names.ts';
+import { additionsText, familyOf, fixedNames, newNames, ownNames } from '../../domain/targets/names.ts';
 import type { Candidate, Source } from '../../domain/targets/table.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { formatCount } from '../../format/format.ts';
@@ -30,6 +30,9 @@ export const candidatesOf = ({ id, source, world, origins }: Built, baseline: Ba
     id,
     source,
     ...namesOf(design, source, baseline),
+    ...(source.kind !== 'new' && {
+      additions: additionsText(baseline.pending, ...(source.kind === 'fixed' ? [source.trial] : [])),
+    }),
     family: familyOf(design),
     hosts: sumOf(design.pools, ({ hosts }) => hosts.length),
     hasCluster: design.pools.some(({ restarted }) => restarted.length > 0),

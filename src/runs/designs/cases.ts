@@ -9,7 +9,7 @@ import { poolOfHost } from '../../engine/hardware/pools.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { realCases } from '../weak-points/imported.ts';
 import { singleCases } from '../weak-points/single-cases.ts';
-import { Testbed } from '../weak-points/testbed.ts';
+import type { Testbed } from '../weak-points/testbed.ts';
 
 export type Unplanned = Exclude<FailureKind, 'patching'>;
 

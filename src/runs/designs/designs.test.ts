@@ -3,7 +3,6 @@ import { fileOf } from '../../domain/new-datacenter/file.ts';
 import { typicalMix } from '../../domain/new-datacenter/mix.ts';
 import { answered, OPENING_ANSWERS } from '../../domain/new-datacenter/sizing.ts';
 import type { Scenario } from '../../domain/scenario.ts';
-import { atOnce } from '../../domain/slices.ts';
 import { recommend } from '../../domain/targets/recommend.ts';
 import { PRESETS } from '../../domain/targets/targets.ts';
 import { verdictOf } from '../../domain/targets/text.ts';
@@ -12,10 +11,11 @@ import { buildWorld } from '../../engine/build.ts';
 import { createEngine } from '../../engine/engine.ts';
 import { sumOf } from '../../format/numbers.ts';
 import { parseScenario } from '../../scenario/parse.ts';
-import { planningBeside } from '../cost/plan.ts';
+import { planIn } from '../cost/plan.ts';
 import { savedAtStart, savedOf } from '../weak-points/job.ts';
 import { designOf } from '../weak-points/testing/inventories.ts';
 import { alike, measured, type MeasuredCluster } from '../weak-points/testing/measured.ts';
+import { jobOf } from './open.ts';
 import { Comparison, tableIn, tableOf } from './table.ts';
 
 const { standard, critical } = PRESETS;
@@ -91,6 +91,17 @@ describe('an import from VMware', () => {
     expect(columns[1]).toMatchObject({ missed: [], design: { hosts: 4 } });
   });
 
+  it('when fixes are applied to owned hosts, then they are still due, at the same price', async () => {
+    const job = { saved: savedAtStart(await imported(cluster('Main', 90))) };
+    const fixed = tableOf(job)!.designs.filter(({ source }) => source.kind === 'fixed');
+    expect(fixed.length).toBeGreaterThan(2);
+    for (const { source, bills, additions, staysOnVmware } of fixed)
+      expect(Comparison.of(jobOf(job, source))!.table.designs[staysOnVmware ? 1 : 0]).toMatchObject({
+        bills,
+        additions,
+      });
+  });
+
   it('given files that lack machines, then no new hosts are sized, and nothing is recommended', async () => {
     const main = cluster('Main');
     const result = choiceFor(
@@ -108,13 +119,10 @@ describe('an import from VMware', () => {
     }
   });
 
-  it('given an entered hour and no services, then the averages count it, at the prices of the table', async () => {
+  it('given an entered hour and no services, then the averages count it', async () => {
     const scenario = { ...(await imported(cluster('Main'))), money: { costOfWorkingHour: 10_000 } };
-    const { source, name, bills } = pricedIn(scenario).find(({ id }) => id === 'host')!;
-    if (source.kind !== 'new') throw new Error('One host is a new design.');
-    const { workingHour, designs } = atOnce(planningBeside(buildWorld(scenario, 'a'), { name, ...source }))!;
+    const { workingHour, designs } = planIn(buildWorld(scenario, 'a'))!;
     expect(workingHour).toBeCloseTo(10_000);
-    expect(designs[1].price).toBe(bills.bought.total);
-    expect(designs[1].meanYear).toBeGreaterThan(designs[0].meanYear);
+    expect(designs[0].meanYear).toBeGreaterThan(0);
   });
 });

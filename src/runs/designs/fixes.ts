@@ -6,8 +6,8 @@ import { staysDown, type Trial } from '../../domain/weak-points/analysis.ts';
 import { named } from '../../engine/checks/names.ts';
 import { waitingIn } from '../weak-points/candidates.ts';
 import { findRemedy } from '../weak-points/remedy.ts';
-import { Testbed } from '../weak-points/testbed.ts';
-import { Variants } from '../weak-points/variants.ts';
+import type { Testbed } from '../weak-points/testbed.ts';
+import type { Variants } from '../weak-points/variants.ts';
 
 /** Each change as often as the trial that has it most often. A replica site is like the hosts, so it comes last. */
 const joined = (trials: readonly Trial[]): Trial => {

@@ -7,7 +7,7 @@ import type { Case } from '../../domain/weak-points/analysis.ts';
 import { openDesign } from '../../engine/business/money/open-design.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { sumOf } from '../../format/numbers.ts';
-import { Testbed } from '../weak-points/testbed.ts';
+import type { Testbed } from '../weak-points/testbed.ts';
 import { withoutRoom } from './machines.ts';
 
 /** Where the machines of a host run once some hosts are lost: in its cluster, and in its site if that has a node left. */

@@ -130,7 +130,8 @@ const serversOf = ({ servers, hosts, vms }: World): ScenarioServer[] => {
 
 const servicesOf = (world: World, servers: readonly ScenarioServer[]): Scenario['services'] => {
   const services = presentServices(world)
-    .map(({ machines, from: _, until: __, ...service }) => {
+    .map((given) => {
+      const { machines, from: _from, until: _until, ...service } = given;
       const namesIn = (table: Record<string, { name: string }>) =>
         machines.flatMap((id) => (Object.hasOwn(table, id) ? table[id].name : []));
       const kept = namesIn(world.servers).filter((name) => servers.some((it) => it.name === name));

@@ -9,7 +9,7 @@ import { sumOf } from '../../format/numbers.ts';
 import { Branch } from '../weak-points/branch.ts';
 import { isHighlyAvailable } from '../weak-points/reasons.ts';
 import { clusterNameOf } from '../weak-points/single-cases.ts';
-import { Testbed } from '../weak-points/testbed.ts';
+import type { Testbed } from '../weak-points/testbed.ts';
 
 const LOOK_MS = 10 * SECOND;
 

@@ -40,7 +40,13 @@ const datacenterOf = (seed: string): Scenario => {
   const file = fileOf(changes.reduce(answered, OPENING_ANSWERS).values);
   const load = { cpuPercent: pick([10, 40, 95]) };
   const money = { termYears: pick([3, 5]), quote: pick([0, 0, 90_001]) };
-  const read = parseScenario({ ...file, seed, money, vms: file.vms.map((vm) => ({ ...vm, load })) });
+  const read = parseScenario({
+    ...file,
+    seed,
+    money,
+    alreadyOwned: true,
+    vms: file.vms.map((vm) => ({ ...vm, load })),
+  });
   if (!read.ok) throw new Error(read.problems[0].reason);
   return read.scenario;
 };
@@ -86,11 +92,14 @@ describe.each(SEEDS)('the designs for the random datacenter %s', (seed) => {
     for (const { id, source, outcomes, hasCluster, shape } of table().designs) {
       if (source.kind !== 'new') continue;
       expectRoom(source.scenario);
-      if (hasCluster)
-        expect(
-          [id, outcomes.host!.assumed, outcomes.switch!.assumed, outcomes.patching!.assumed].flat(),
-        ).toEqual([id]);
-      if (shape.sites > 1) expect(outcomes.site!.assumed).not.toContain('siteDestroyedMinutes');
+      const assumed = (hasCluster ? [outcomes.host, outcomes.switch, outcomes.patching] : []).flatMap(
+        (it) => it!.assumed,
+      );
+      expect([id, assumed, outcomes.site!.assumed.includes('siteDestroyedMinutes')]).toEqual([
+        id,
+        [],
+        shape.sites === 1,
+      ]);
     }
   });
 
@@ -101,12 +110,14 @@ describe.each(SEEDS)('the designs for the random datacenter %s', (seed) => {
       const opened = jobOf(job, design.source);
       const outcomes = outcomesIn(openSaved(opened.saved).world);
       expect(alike.flatMap(({ targets }) => missedIn(cellsOf(outcomes, targets)))).toEqual([]);
-      const { bought } = Comparison.of(opened)!.table.designs[0].bills;
+      const { bought, owned } = Comparison.of(opened)!.table.designs[0].bills;
       // A quote stays the user's own figure when a fix is applied.
       const { quote = 0 } = openSaved(opened.saved).world.money!;
       const setup = sumOf(bought.lines, ({ key, now }) => (key === 'setup' ? now : 0));
-      if (quote > 0 && design.source.kind === 'fixed') expect(bought.now - setup).toBe(quote);
-      else expect(bought.total).toBe(design.bills.bought.total);
+      const ofFix = quote > 0 ? [bought.now - setup, quote] : [{ bought, owned }, design.bills];
+      const [found, promised] =
+        design.source.kind === 'fixed' ? ofFix : [bought.total, design.bills.bought.total];
+      expect(found).toEqual(promised);
     }
   });
 

@@ -68,7 +68,7 @@ export class Comparison {
     this.#isRepaired = needsRepair(given, scenario);
     const world = repaired(given, scenario);
     const imported = importedIn(world, scenario);
-    this.#baseline = baselineOf(world, imported);
+    this.#baseline = baselineOf(world, scenario, imported);
     this.#add('yours', { kind: 'open' }, world, scenario);
     const build = builderFor(world, scenario, imported);
     for (const recipe of recipesFor(world)) {

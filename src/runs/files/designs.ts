@@ -9,7 +9,15 @@ export type Moved = { os: ClusterOs } & ({ scenario: Scenario; sum: string } | {
 /** Leaves out what decides nothing, so that a datacenter is still found after it was renamed. */
 export const designSum = (scenario: Scenario): string => {
   const text = JSON.stringify([
-    { ...scenario, name: '', description: '', expect: [], realNames: undefined, applied: undefined },
+    {
+      ...scenario,
+      name: '',
+      description: '',
+      expect: [],
+      realNames: undefined,
+      applied: undefined,
+      ownedHardware: undefined,
+    },
     hasRealNames(scenario),
   ]);
   // Not the digest of the engine, which would bring more of its modules into the page.

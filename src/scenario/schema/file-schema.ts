@@ -504,6 +504,18 @@ export const datacenterFile = z.strictObject({
   assumptions: assumptions.optional(),
   evidence: evidence.optional(),
   applied: applied.optional(),
+  ownedHardware: z
+    .strictObject({
+      hosts: z.array(z.strictObject({ ramMB: whole(1, 2 ** 28), ports: whole(0, 1_000) })).max(10_000),
+      arrays: z.array(z.strictObject({ controllers: whole(1, 2) })).max(10_000),
+      servers: whole(0, 10_000),
+      applied: whole(0, 10_000),
+    })
+    .optional()
+    .meta({
+      description:
+        'The first hosts, arrays, servers and applied changes, as they were before fixes were applied to an owned datacenter. The rest is still to be bought',
+    }),
   realNames: z.boolean().optional().meta({
     description:
       'Whether it holds your own data, so that the console offers neutral names for every export; default: true if it has "assumptions"',

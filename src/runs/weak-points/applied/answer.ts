@@ -1,8 +1,10 @@
 /** Makes the datacenter that a trial was tested on, as a file with its actions, so that it can be opened. */
 import type { NotApplicable } from '../../../domain/runs/comparison.ts';
 import type { Scenario } from '../../../domain/scenario.ts';
-import type { Trial } from '../../../domain/weak-points/analysis.ts';
+import { hardwareOf } from '../../../domain/targets/owned.ts';
+import { isTried, type Trial } from '../../../domain/weak-points/analysis.ts';
 import { buildWorld } from '../../../engine/build.ts';
+import { targetsIn } from '../../../engine/business/money/targets.ts';
 import type { World } from '../../../engine/kernel/world.ts';
 import { ordersOf } from '../../../engine/random-faults.ts';
 import { engineOn, type Engine } from '../../../engine/wiring/core.ts';
@@ -50,7 +52,12 @@ export const appliedWorld = (
   if (trial.repairs) repairAll({ ...noting(), runUntil: player.runUntil });
   const remembered = [...(history.scenario.applied ?? []), trial];
   const { world } = engine;
-  return { made: { scenario: { ...scenario, applied: remembered }, actions, at: world.now }, world };
+  const isFirstPurchase = !scenario.ownedHardware && isTried(trial) && targetsIn(world).alreadyOwned;
+  const owned = isFirstPurchase && { ownedHardware: hardwareOf(history.scenario) };
+  return {
+    made: { scenario: { ...scenario, applied: remembered, ...owned }, actions, at: world.now },
+    world,
+  };
 };
 
 export const applied = (history: History, trial: Trial): Applied | NotApplicable => {

@@ -1,17 +1,18 @@
 /** A further site, with as few hosts as can run the replicas of all virtual machines that have none yet. */
 import type { ClusterOs } from '../../../domain/cluster-os.ts';
 import { HOST_RESERVE_MB, vmMemoryMB } from '../../../domain/hosts/memory.ts';
+import { MOST_BUSY } from '../../../domain/load/profiles.ts';
 import { spread } from '../../../domain/money/designs.ts';
-import { SAS_HOSTS, STORAGE } from '../../../domain/new-datacenter/values.ts';
+import { STORAGE } from '../../../domain/new-datacenter/values.ts';
 import { USUAL_REPLICA } from '../../../domain/replica/replica.ts';
 import type { Scenario, ScenarioHost, ScenarioLun, ScenarioVm } from '../../../domain/scenario.ts';
 import { USUAL_SITE } from '../../../domain/sites/new-site.ts';
 import { allocatedMB } from '../../../domain/storage/array-capacity.ts';
+import { LOCAL_DISKS } from '../../../domain/storage/local-disks.ts';
 import { can } from '../../../domain/versions.ts';
 import { ELSEWHERE } from '../../../engine/build/servers.ts';
 import { sumOf } from '../../../format/numbers.ts';
 import { freeName, type Edit } from './edit.ts';
-import { MOST_BUSY } from '../../../domain/load/profiles.ts';
 
 /** As in the designs of Cost, a host can be ordered with twice the memory. Memory and disks get a tenth to spare. */
 const MOST_MEMORY = 2;
@@ -85,16 +86,30 @@ export const replicaSite: Edit<Scenario> = (scenario) => {
     all.map(({ host }) => host),
   );
   const shares = sharesOf(all);
-  const { array, fabric } = STORAGE.flashFibreChannel;
-  const luns: ScenarioLun[] = [];
+  const { array } = STORAGE.flashFibreChannel;
+
   for (const { like, own } of shares) {
     const { model, install, logicalCpus, cpu, nics } = like.host;
     const name = freeName('HVREPLICA01', scenario.hosts);
-    const lun = freeName('Replicas1', [...scenario.arrays.flatMap((it) => it.luns), ...luns]);
-    luns.push({
-      name: lun,
-      sizeMB: inSteps(SPARE * sumOf(own, ({ vm }) => vm.diskMB + vm.ramMB)),
-      letter: null,
+    const lun = freeName(
+      'Replicas1',
+      scenario.arrays.flatMap((it) => it.luns),
+    );
+    const luns: ScenarioLun[] = [
+      {
+        name: lun,
+        sizeMB: inSteps(SPARE * sumOf(own, ({ vm }) => vm.diskMB + vm.ramMB)),
+        letter: null,
+      },
+    ];
+    scenario.arrays.push({
+      ...array,
+      name: freeName(`${name}-DISKS`, scenario.arrays),
+      model: LOCAL_DISKS,
+      site,
+      raid: 'RAID-10',
+      luns,
+      capacityMB: allocatedMB(luns),
     });
     scenario.hosts.push({
       name,
@@ -106,8 +121,7 @@ export const replicaSite: Edit<Scenario> = (scenario) => {
       os: like.os,
       edition: 'Datacenter',
       ramMB: inSteps(memoryOf(own) + 2 * HOST_RESERVE_MB),
-      // So few hosts are cabled directly to their array, without switches.
-      fabric: shares.length <= SAS_HOSTS.redundant ? STORAGE.sas.fabric : fabric,
+      fabric: STORAGE.sas.fabric,
       nics: nics.filter(({ purpose }) => purpose === 'parent' || purpose === 'guest'),
       power: 'on',
       replicaServer: { lun, authentication: 'kerberos' },
@@ -122,8 +136,7 @@ export const replicaSite: Edit<Scenario> = (scenario) => {
         lastCopyAgeMinutes: 0,
       };
   }
-  const name = freeName('SAN-REPLICA', scenario.arrays);
-  scenario.arrays.push({ ...array, name, site, raid: 'RAID-6', luns, capacityMB: allocatedMB(luns) });
+
   const senders = new Set(all.map(({ host }) => host.name));
   const brokers = () => scenario.clusters.map(({ replicaBroker = '' }) => ({ name: replicaBroker }));
   for (const cluster of scenario.clusters)

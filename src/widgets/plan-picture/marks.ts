@@ -95,8 +95,10 @@ const UNKNOWN: Partial<Record<AssumptionTopic, Mark>> = {
   array: { kind: 'array', note: 'Assumed' },
 };
 
+const PROPOSED_DRIVES: [AssumptionTopic, Mark] = ['vsan', { kind: 'drive' }];
+
 const unknownIn = (assumptions: readonly Assumption[]): Mark[] =>
-  Object.entries(UNKNOWN).flatMap(([topic, mark]) =>
+  [...Object.entries(UNKNOWN), PROPOSED_DRIVES].flatMap(([topic, mark]) =>
     assumptions
       .filter((one) => one.topic === topic && !one.answered)
       .flatMap(({ cluster, hosts }) => {

@@ -2,10 +2,12 @@
 import { formatCount, formatQuantity } from '../../../format/format.ts';
 import { sentences } from '../../diagnosis/wording.ts';
 import { lossOf, staysDown, type Analysis } from '../analysis.ts';
+import { scopeOf } from '../gaps.ts';
 import { alreadyText, manualText } from '../headline.ts';
 import { isOverloaded } from '../margin.ts';
 import { lostDisksText, anyOf } from '../text.ts';
 import { changedText } from '../verdicts.ts';
+import { afterVsan } from '../verdicts/on-hyper-v.ts';
 import { fixWords } from './fix-text.ts';
 import { fixOf, isWeakPoint, type Risk } from './risk.ts';
 import type { Row } from './rows.ts';
@@ -145,6 +147,7 @@ const answerOf = (told: Told): Lead => {
     detail: sentences(
       lostDisksText(risks.map(({ cell }) => cell)),
       both,
+      ...(row.platform === 'hyper-v' ? afterVsan(scopeOf(analysis, row.cluster)) : []),
       weak.length > 0 && fixesText(told, weak, isCounted),
       findings > 0 &&
         weak.length === 0 &&

@@ -128,9 +128,13 @@ export const tileOf = (analysis: Analysis, row: Row, risk: Risk, isRunning: bool
   };
 };
 
-/** The weaknesses that the files show for this cluster, and that are behind no weak point. */
-export const findingsOf = (analysis: Analysis, { cluster }: Row) =>
-  analysis.isComplete ? otherWeaknesses(analysis).filter((it) => (it.cluster ?? null) === cluster) : [];
+/** The weaknesses that the files show for this cluster, and that are behind no weak point or other tile. */
+export const findingsOf = (analysis: Analysis, { cluster, verdict }: Row) =>
+  analysis.isComplete
+    ? otherWeaknesses(analysis).filter(
+        (it) => (it.cluster ?? null) === cluster && !(it.topic === 'overloaded' && verdict?.survives),
+      )
+    : [];
 
 const rankOf = (risk: Risk): number => {
   const { kind, state, point } = risk;

@@ -35,7 +35,13 @@ const wasShort = (told: Told, tables: Tables): boolean =>
   [...told.causes, ...told.outage.circumstances, ...told.recovery].some(({ kind }) => SHORTAGES.has(kind));
 
 /** The changes that Why? tries, those against reasons first. Those that concern a single virtual machine come last. */
-export const changesFor = ({ longest, needsOnlyStarts }: Report, tables: Tables): Change[] => {
+export const changesFor = (
+  { longest, needsOnlyStarts, harms, chronicle }: Report,
+  tables: Tables,
+): Change[] => {
+  // Beside a service that failed, a shorter planned downtime misses the point.
+  if (harms.length === 0 && chronicle.lanes.some(({ bars }) => bars.some(({ kind }) => kind === 'failure')))
+    return [];
   const present = longest.filter(({ vm }) => tables.vms.has(vm));
   const all = [
     ...present.flatMap(({ vm, reasons }) => changesAgainst(reasons, tables.vms.get(vm)!, tables)),

@@ -171,7 +171,7 @@ export class Reasons {
     return textOf(finding, held, this.#words());
   }
 
-  /** The trouble that holds most of these machines at the end. `hasCause`: the fault that took them down is told. */
+  /** The trouble that holds most of these machines at the end. `hasCause`: each open fault is told as their cause. */
   holding(vms: readonly VmId[], hasCause: boolean): string {
     const groups = [...Map.groupBy(vms, (vm) => this.#sample.findings.get(vm))].filter(
       ([it]) => it && isTrouble(it.blocked),

@@ -147,7 +147,12 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
       machines.filter(({ vm }) => !Object.hasOwn(world.vms, vm)).length,
     harms: harms.map((harm) => ({ ...harm, outages: undefined })),
     longestOutage: longestOf(world, noticed),
-    blocker: reasons.holding(down, harms.length > 0),
+    blocker: reasons.holding(
+      down,
+      Object.values(world.faults).every(({ because }) =>
+        harms.some(({ event, isOpen }) => isOpen && event === because),
+      ) && harms.length > 0,
+    ),
     ...outlookFor(world, down),
     unpriced: unpricedIn(world),
     reason: reasonFor(harms.at(0)?.outages ?? [], machines, reasons),

@@ -32,7 +32,7 @@ const setupHours = ({ hosts, workloads, isCluster }: Pool, money: Money): number
   workloads.length * money.hoursPerVm +
   (isCluster ? money.hoursPerCluster + Math.max(0, hosts.length - 2) * money.hoursPerNode : 0);
 
-export const ARRAYS = 'Arrays';
+const ARRAYS = 'Arrays';
 
 export const ITEMS = {
   arrays: ARRAYS,

@@ -30,7 +30,7 @@ export const termText = ({ years }: Pick<CostPlan, 'years'>): string =>
 /** Whether a cluster pays is said only if the user or the datacenter file has given the cost of an hour. */
 export const hasVerdict = ({ hourFrom }: Pick<CostPlan, 'hourFrom'>): boolean => hourFrom !== 'assumed';
 
-export const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 /** Such as `one host costs` or `12 single servers cost`. */
 const costs = (design: DesignCost): string => `${design.phrase} ${design.isPlural ? 'cost' : 'costs'}`;
@@ -49,7 +49,7 @@ export const rivalsIn = (plan: CostPlan): [cluster: DesignCost, rival: DesignCos
 const apart = (difference: number, { currency }: CostPlan): string =>
   `${roughText(Math.abs(difference), currency)} ${difference > 0 ? 'more' : 'less'}`;
 
-export const subjectOf = ({ breakEvens }: CostPlan): string =>
+const subjectOf = ({ breakEvens }: CostPlan): string =>
   breakEvens[0].cluster === 'open' ? 'The cluster' : 'A cluster';
 
 const verdictOf = (plan: CostPlan): string => {
@@ -110,7 +110,7 @@ const cheaperClusterText = (plan: CostPlan): string | null => {
 };
 
 /** The cluster in one site that comes nearest in size to the open design, which is the first. */
-export const nearestInOneSite = <D extends DesignPrice>(designs: readonly D[]): D => {
+const nearestInOneSite = <D extends DesignPrice>(designs: readonly D[]): D => {
   const [open, two, four] = (['open', 'two', 'four'] as const).map((key) =>
     designs.find((one) => one.key === key)!,
   );
@@ -125,7 +125,7 @@ const secondSiteText = (plan: CostPlan): string => {
 };
 
 /** The host with a replica, if it has a second site that the cluster lacks, and so is not its rival. */
-export const replicaBeside = (plan: CostPlan): DesignCost | undefined =>
+const replicaBeside = (plan: CostPlan): DesignCost | undefined =>
   plan.designs.find(({ key, shape }) => key === 'replica' && shape.sites > rivalsIn(plan)[0].shape.sites);
 
 const replicaText = (plan: CostPlan): string | null => {

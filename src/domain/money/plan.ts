@@ -238,7 +238,7 @@ const costed = ({ design, harms }: PlayedDesign, price: DesignPrice, company: Co
 };
 
 /** A usual design that is the open one once more differs only in where its machines are placed. */
-export const isSameDesign = (a: DesignPrice, b: DesignPrice): boolean =>
+const isSameDesign = (a: DesignPrice, b: DesignPrice): boolean =>
   a.price === b.price && a.hosts === b.hosts && a.hasCluster === b.hasCluster;
 
 const cheapestOf = (designs: readonly DesignCost[]): DesignCost =>
@@ -254,10 +254,6 @@ const lostHours = (
   workingHour > 0
     ? (downtime - lostCustomers) / workingHour
     : (((years * downtimeMs) / HOUR) * AVERAGE_HOUR.atWork) / WORKING_HOUR.atWork;
-
-/** The total of a design if a working hour cost so much. */
-export const totalAt = (design: DesignCost, workingHour: number, plan: Compared): number =>
-  design.price + design.lostCustomers + workingHour * lostHours(design, plan);
 
 export const breakEvenBetween = (cluster: DesignCost, against: DesignCost, plan: Compared): BreakEven => {
   const { perHour, years } = plan;
@@ -359,7 +355,7 @@ export const pricesOf = (designs: readonly Design[], pricing: Pricing): DesignPr
   return { currency: money.currency, years: money.termYears, basis, quoteShare, designs: all };
 };
 
-export const costsOf = (played: readonly PlayedDesign[], company: Company): DesignCosts => {
+const costsOf = (played: readonly PlayedDesign[], company: Company): DesignCosts => {
   const prices = pricesOf(
     played.map(({ design }) => design),
     company,

@@ -97,12 +97,7 @@ const addHost = (
   return host;
 };
 
-export const addArray = (
-  { file, array }: Draft,
-  name: string,
-  luns: ScenarioLun[],
-  model = array.model,
-): void =>
+const addArray = ({ file, array }: Draft, name: string, luns: ScenarioLun[], model = array.model): void =>
   void file.arrays.push({ ...array, model, name, raid: 'RAID-10', luns, capacityMB: allocatedMB(luns) });
 
 /** All clusters share one array. */

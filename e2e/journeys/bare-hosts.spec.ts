@@ -80,11 +80,16 @@ test('given bare hosts, when a cluster is built on the screen, then it survives 
   await test.step('the script leads to the same design', async () => {
     const other = await Lab.another(await browser.newContext());
     await other.openDatacenter('Bare hosts');
-    await other.setSpeed('max');
+    await other.pause();
     await other.page.keyboard.press('Alt+p');
     const command = other.page.getByRole('textbox', { name: 'Command' });
     await command.fill(SCRIPT);
     await command.press('Enter');
+    // All steps before New-Cluster take no simulated time.
+    const play = other.page.getByRole('button', { name: 'Play the simulation' });
+    await play.waitFor();
+    await other.setSpeed('max');
+    await play.click();
     await expect(other.available).toContainText(/1\sof\s1/);
     expect(await designIn(other)).toEqual(design);
     await other.page.context().close();

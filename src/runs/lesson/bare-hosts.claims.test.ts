@@ -13,13 +13,9 @@ const restarted = (learner: Learner) => learner.act({ do: 'restartHost', host })
 
 checkClaims('from-bare-hosts', [
   shown('On one host.'),
-  told(
-    'definition',
-    'A forgotten step shows at one of three times:',
-    'At once. In validation. At the first failure.',
-  ),
+  told('definition', 'A forgotten step shows at one of three times:'),
   here(
-    'A host without the clustering feature cannot become a node, and a blank disk cannot become a shared volume.',
+    'At once: a host without the clustering feature cannot become a node, and a blank disk cannot become a shared volume.',
     (begin) => {
       expect(() => begin().act(CREATE)).toThrow('refused');
       const share: LessonOrder = { do: 'presentLun', lun: 'Data', cluster: 'C', kind: 'csv' };
@@ -30,13 +26,13 @@ checkClaims('from-bare-hosts', [
       learner.act({ do: 'prepareDisk', lun: 'Data', stage: 'formatted' }, share);
     },
   ),
-  here('Two iSCSI sessions without MPIO fail a test.', (begin) =>
+  here('In validation: two iSCSI sessions without MPIO fail a test.', (begin) =>
     connected(begin(), { multipath: false })
       .act(CREATE)
       .wait(LATER)
       .sees({ cluster: 'C', test: 'Validate Microsoft MPIO-Based Disks', result: 'Failed' }),
   ),
-  here('A host with one session loses its path together with that network.', (begin) =>
+  here('At the first failure: a host with one session loses its path together with that network.', (begin) =>
     connected(begin(), { network: 'iSCSI A' })
       .sees({ host, paths: 1 })
       .act(fault('networkDown', { network: 'iSCSI A' }))

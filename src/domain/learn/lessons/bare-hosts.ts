@@ -186,9 +186,9 @@ ${howToKill('HVNODE01')}`,
   ],
   why: `A forgotten step shows at one of three times:
 
-- *At once.* A host without the clustering feature cannot become a node, and a blank disk cannot become a shared volume.
-- *In validation.* Two iSCSI sessions without MPIO fail a test.
-- *At the first failure.* A host with one session loses its path together with that network.
+- At once: a host without the clustering feature cannot become a node, and a blank disk cannot become a shared volume.
+- In validation: two iSCSI sessions without MPIO fail a test.
+- At the first failure: a host with one session loses its path together with that network.
 
 So validate a new cluster, and then break each of its parts once.`,
   check: {

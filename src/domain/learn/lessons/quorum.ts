@@ -108,7 +108,7 @@ export const theWitness: Lesson = {
 - Choose the model *Node and Disk Majority* and the LUN *Spare*. Then confirm.`,
       command: "Get-ClusterAvailableDisk | Add-ClusterDisk\nSet-ClusterQuorum -DiskWitness 'Disk Spare'",
       inManager:
-        'Storage, Disks, Add Disk. Then right-click the cluster, More Actions, Configure Cluster Quorum Settings.',
+        'Storage, Disks, Add Disk. Then right-click the cluster, and under More Actions choose Configure Cluster Quorum Settings.',
       startsAt: { view: 'overview' },
       solution: [{ do: 'changeQuorum', cluster: 'HVCLUSTER01', model: 'NDM', lun: 'Spare' }],
       preparedBy: ['presentLun'],

@@ -79,3 +79,18 @@ export const thousandMachines = (): object =>
     hosts: 32,
     machines: { ...FIRST_VALUES.machines, 'file-server': 198, 'web-aspnet': 768, 'sql-server': 32 },
   });
+
+/** The reference datacenter, whose array is copied to a second site over a link of this speed. */
+export const replicated = (mbits: number): object => {
+  const reference = sample('reference') as { hosts: object[]; arrays: object[] };
+  return {
+    ...reference,
+    sites: [{ name: 'Main' }, { name: 'Standby' }],
+    siteLinks: [{ name: 'Line', between: ['Main', 'Standby'], mbits, km: 80 }],
+    hosts: reference.hosts.map((host) => ({ ...host, site: 'Main' })),
+    arrays: [
+      { ...reference.arrays[0], site: 'Main', replication: { to: 'COPY', kind: 'asynchronous' } },
+      { ...reference.arrays[0], name: 'COPY', site: 'Standby', luns: [] },
+    ],
+  };
+};

@@ -1,22 +1,10 @@
 import { test } from '@playwright/test';
-import { sample, withOrders } from '../datacenters.ts';
+import { replicated, sample, withOrders } from '../datacenters.ts';
 import { tour } from './tour.ts';
 import { PHONE } from './windows.ts';
 
-type File = { hosts: object[]; arrays: object[]; vms: object[] };
-const reference = sample('reference') as File;
+const reference = sample('reference') as { vms: object[] };
 const HOUR = 3_600_000;
-
-const replicated = (mbits: number): object => ({
-  ...reference,
-  sites: [{ name: 'Main' }, { name: 'Standby' }],
-  siteLinks: [{ name: 'Line', between: ['Main', 'Standby'], mbits, km: 80 }],
-  hosts: reference.hosts.map((host) => ({ ...host, site: 'Main' })),
-  arrays: [
-    { ...reference.arrays[0], site: 'Main', replication: { to: 'COPY', kind: 'asynchronous' } },
-    { ...reference.arrays[0], name: 'COPY', site: 'Standby', luns: [] },
-  ],
-});
 
 const REPLICATION = './#/storage?in=array:1&tab=replication';
 

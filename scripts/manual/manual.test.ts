@@ -99,6 +99,15 @@ describe('the pages', () => {
     ]);
   });
 
+  it.each([
+    ['manual/map.html', 'pictures/overview.png'],
+    ['manual/project/index.html', '../failover.gif'],
+  ])('given %s, then %s has its size and links to itself', (page, picture) => {
+    expect(built.get(page)).toMatch(
+      new RegExp(`href="${picture}"><img src="${picture}" alt="[^"]+" width="1280" height="720">`),
+    );
+  });
+
   it('given text that looks like HTML, then it is shown as text', () => {
     expect(readPage('docs/a.md', '# A\n\nType <name> here').html).toContain('Type &#60;name&#62; here');
   });

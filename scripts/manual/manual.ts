@@ -6,6 +6,7 @@ import { addressOf, FOLDER, INDEX, isPage, isPublic } from './addresses.ts';
 import { chaptersOf, contentsHtml, pagesIn, type Chapter } from './contents.ts';
 import { framed } from './frame.ts';
 import { readPage, targetsOf, type Page } from './page.ts';
+import { sizeOf } from './picture-size.ts';
 
 /** `copied`: the pictures and source files that pages link to. */
 export type Manual = { root: string; pages: Page[]; copied: string[]; chapters: Chapter[] };
@@ -21,7 +22,7 @@ export const readManual = (root: string): Manual => {
     if (isPublic(source) || source.startsWith('..') || !statSync(path, { throwIfNoEntry: false })?.isFile())
       continue;
     if (isPage(source)) {
-      const page = readPage(source, readFileSync(path, 'utf8'));
+      const page = readPage(source, readFileSync(path, 'utf8'), (picture) => sizeOf(join(root, picture)));
       pages.set(source, page);
       for (const target of targetsOf(page)) reached.add(target);
     } else copied.push(source);

@@ -2,6 +2,7 @@
 import Slugger from 'github-slugger';
 import { Marked, Renderer, type MarkedToken, type Token, type Tokens } from 'marked';
 import { builtLink, targetOf } from './addresses.ts';
+import type { Size } from './picture-size.ts';
 
 /** From one heading to the next. `targets` are the files of the project that it links to. */
 export type Section = { depth: number; heading: string; anchor: string; text: string; targets: string[] };
@@ -17,6 +18,8 @@ const textOf = (tokens: readonly Token[]): string =>
         return [token.header, ...token.rows]
           .map((row) => `${row.map((cell) => textOf(cell.tokens)).join(' · ')}\n`)
           .join('');
+      // The search could not show the description of a picture.
+      if (token.type === 'image') return '';
       if (token.type === 'list') return token.items.map((item) => `${textOf(item.tokens)}\n`).join('');
       if ('tokens' in token && token.tokens) return textOf(token.tokens);
       return 'text' in token ? token.text : '\n';
@@ -30,7 +33,10 @@ const widthClass = ({ length }: string): string => {
 };
 
 /** Tables and code scroll sideways on a phone, so the keyboard must reach them. */
-const rendererWith = (anchors: ReadonlyMap<Token, string>): Renderer => {
+const rendererWith = (
+  anchors: ReadonlyMap<Token, string>,
+  sizes: ReadonlyMap<Token, Size | null>,
+): Renderer => {
   const plain = Renderer.prototype;
   return Object.assign(new Renderer(), {
     heading(this: Renderer, token: Tokens.Heading) {
@@ -46,16 +52,26 @@ const rendererWith = (anchors: ReadonlyMap<Token, string>): Renderer => {
     code(this: Renderer, token: Tokens.Code) {
       return plain.code.call(this, token).replace('<pre>', '<pre tabindex="0">');
     },
+    image(token: Tokens.Image) {
+      const [href, size] = [escaped(token.href), sizes.get(token)];
+      const room = size ? ` width="${size.width}" height="${size.height}"` : '';
+      return `<a class="manual-picture" href="${href}"><img src="${href}" alt="${escaped(token.text)}"${room}></a>`;
+    },
     // The pages use no HTML. What looks like it, such as <name>, is meant to be read.
     html: ({ text }: Tokens.HTML | Tokens.Tag) => escaped(text),
   });
 };
 
-export const readPage = (source: string, markdown: string): Page => {
+export const readPage = (
+  source: string,
+  markdown: string,
+  sizeOf: (picture: string) => Size | null = () => null,
+): Page => {
   const marked = new Marked();
   const tokens = marked.lexer(markdown);
   const slugger = new Slugger();
   const anchors = new Map<Token, string>();
+  const sizes = new Map<Token, Size | null>();
   const sections: Section[] = [];
   for (const token of tokens as MarkedToken[]) {
     if (token.type === 'heading') {
@@ -72,10 +88,11 @@ export const readPage = (source: string, markdown: string): Page => {
       const link = inner as Tokens.Link | Tokens.Image;
       const target = targetOf(source, link.href);
       if (target !== null) section.targets.push(target);
+      if (target !== null && link.type === 'image') sizes.set(link, sizeOf(target));
       link.href = builtLink(source, link.href);
     });
   }
-  const html = marked.parser(tokens, { ...marked.defaults, renderer: rendererWith(anchors) });
+  const html = marked.parser(tokens, { ...marked.defaults, renderer: rendererWith(anchors, sizes) });
   return { source, title: sections[0]?.heading ?? source, html, sections };
 };
 

@@ -1,4 +1,4 @@
-/** Writes the pictures of the README. In `docs/failover.gif`, a node of the reference datacenter loses power, and its virtual machines fail over. */
+/** Writes the animations of the README. In `docs/failover.gif`, a node of the reference datacenter loses power, and its virtual machines fail over. */
 import { writeFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import type { FactName } from '../../src/domain/facts.ts';
@@ -6,10 +6,8 @@ import { reelOf } from '../../src/runs/story/reel.ts';
 import { scenarioIn } from '../../src/testing/case-file.ts';
 import { connectInRun, typeOrders } from '../connect.ts';
 import { Lab } from '../console.ts';
-import { showDashboard, SITUATIONS } from '../dashboard.ts';
 import { powerLoss, sample, withOrders } from '../datacenters.ts';
 import { instantsOnMap } from '../map-film.ts';
-import { analyzed } from '../plan.ts';
 import { gifOf, type Still } from './gif.ts';
 
 const MOST_BYTES = 2_000_000;
@@ -36,7 +34,7 @@ const partsOf = (): Part[] => {
   ];
 };
 
-test('the animation of the README', async ({ page }) => {
+test('failover.gif', async ({ page }) => {
   const shots = partsOf().flatMap(({ from, stepMs, shownMs }, i, parts) => {
     const later = Math.ceil(((parts[i + 1]?.from ?? from) - from) / stepMs) - 1;
     const instants = [from, ...Array.from({ length: Math.max(0, later) }, (_, n) => from + (n + 1) * stepMs)];
@@ -61,30 +59,7 @@ test('the animation of the README', async ({ page }) => {
   console.log(`docs/failover.gif: ${stills.length} frames, ${gif.length} bytes`);
 });
 
-test('the picture of the README', async ({ page }) => {
-  await page.emulateMedia({ colorScheme: 'dark' });
-  await Lab.visit(page);
-  await page.getByRole('button', { name: /^VM-SQL01/ }).click();
-  await expect(page.getByText(/of downtime$/)).toHaveCount(3);
-  await page.screenshot({ path: 'docs/overview.png', animations: 'disabled' });
-});
-
-test('the picture of Plan', async ({ page }) => {
-  const lab = await Lab.visit(page);
-  await lab.show('Risks');
-  await analyzed(page);
-  await expect(page.locator('.risks-card .risks-price')).toContainText('Costs');
-  await page.screenshot({ path: 'docs/plan.png', animations: 'disabled' });
-});
-
-test('the picture of Hosts', async ({ page }) => {
-  const lab = await Lab.visit(page);
-  await lab.runFile(SITUATIONS.migration.file(), 590_000);
-  await showDashboard(lab, 'hosts', SITUATIONS.migration);
-  await page.screenshot({ path: 'docs/hosts.png', animations: 'disabled' });
-});
-
-test('the animation of Connect', async ({ page }) => {
+test('connect.gif', async ({ page }) => {
   const lab = await Lab.visit(page);
   await page.evaluate(() => document.styleSheets[0].insertRule('.app-pace { visibility: hidden }'));
   const stills: Still[] = [];

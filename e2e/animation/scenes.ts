@@ -1,0 +1,316 @@
+/** The way to each picture of the manual, in the order of its index. Most show the example of their page. */
+import { expect } from '@playwright/test';
+import { HOUR, MINUTE, SECOND } from '../../src/domain/units.ts';
+import { compareIn } from '../compare.ts';
+import { connectInRun, typeOrders } from '../connect.ts';
+import type { Lab } from '../console.ts';
+import { showDashboard, SITUATIONS } from '../dashboard.ts';
+import { powerLoss, replicated, sample, withOrders } from '../datacenters.ts';
+import { openDrill } from '../drills.ts';
+import { send, VINFO } from '../inventories.ts';
+import { chooseTopic } from '../learn.ts';
+import { analyzed, choosePreset, openFold } from '../plan.ts';
+import { openReport, readyReport } from '../report.ts';
+import { Stage } from '../stage.ts';
+import { editorOf, forTrainers, healEverything, press } from '../trainer.ts';
+import { onPaper, picture, withMargin } from './picture.ts';
+
+/** For what scrolls in a window of the usual height. */
+const TALL = { width: 1280, height: 1400 };
+
+const failover = withOrders(sample('reference'), powerLoss('HVNODE02'));
+const twoLost = withOrders(sample('reference'), powerLoss('HVNODE02', '1m'), powerLoss('HVNODE03', '4m'));
+const siteLost = withOrders(
+  sample('two-sites'),
+  { at: '1s', do: 'injectFault', fault: 'siteLoss', site: 'Site A' },
+  { at: '1m', do: 'failOverSite', site: 'Site A', forced: true },
+);
+const updating = withOrders(sample('reference'), { at: '1s', do: 'updateCluster', cluster: 'HVCLUSTER01' });
+
+const selectMachine = async (lab: Lab, name: string): Promise<void> => {
+  await lab.show('Virtual Machines');
+  await lab.select('Virtual Machines', name);
+};
+
+const openOn2025 = async (lab: Lab): Promise<void> => {
+  await lab.page.getByRole('button', { name: '2025', exact: true }).click();
+  await lab.page.getByTitle('This datacenter runs Windows Server 2025').waitFor();
+  await lab.advance(SECOND);
+};
+
+// Break a cluster
+
+picture('failover', { file: failover, at: 40 * SECOND }, async ({ page }) => {
+  await page.getByRole('list', { name: 'Services' }).waitFor();
+  return page;
+});
+
+picture('forecast', {}, async ({ lab, dialog }) => {
+  await lab.find('kill HVNODE02');
+  await dialog.locator('.ui-outlook').first().waitFor();
+  return dialog;
+});
+
+picture('overview', {}, async ({ page }) => {
+  await page.emulateMedia({ colorScheme: 'dark' });
+  await page.getByRole('button', { name: /^VM-SQL01/ }).click();
+  await expect(page.getByText(/of downtime$/)).toHaveCount(3);
+  return page;
+});
+
+picture('connect', {}, async ({ lab, page }) => {
+  await connectInRun(lab);
+  await typeOrders(lab);
+  await lab.advance(73 * SECOND);
+  return page;
+});
+
+picture('hosts', { file: SITUATIONS.migration.file(), at: 590 * SECOND }, async ({ lab, page }) => {
+  await showDashboard(lab, 'hosts', SITUATIONS.migration);
+  return page;
+});
+
+picture('services', { file: failover, at: MINUTE }, async ({ lab, view }) => {
+  await lab.show('Services');
+  await lab.select('Services', 'Order processing');
+  return view;
+});
+
+picture('sites', { file: siteLost, at: 20 * MINUTE }, async ({ lab, page, view }) => {
+  await page.setViewportSize({ ...TALL, height: 820 });
+  await lab.show('Hosts');
+  await page.getByRole('link', { name: 'Sites' }).click();
+  await page.getByRole('region', { name: 'Last failover' }).waitFor();
+  return view;
+});
+
+picture('replica', { file: sample('replica') }, async ({ page, view }) => {
+  await page.getByRole('img', { name: 'Replication to Site B, Normal' }).waitFor();
+  return view;
+});
+
+picture('past', { file: failover, at: 130 * SECOND }, async ({ lab, page }) => {
+  await page.locator('.time-failures .time-area').waitFor();
+  await lab.strip.hover();
+  await lab.strip.click();
+  await page.getByRole('button', { name: /^Back to now/ }).waitFor();
+  return page;
+});
+
+picture('compare', { file: twoLost, at: 10 * MINUTE }, async ({ lab, dialog }) => {
+  const { other, result, time } = compareIn(lab);
+  await lab.whatIf(/^Compare/);
+  await other.selectOption('One more node');
+  await expect(result).toContainText('down');
+  await time.fill(String(8 * MINUTE));
+  return dialog;
+});
+
+// Manage a cluster
+
+picture('jobs', { file: updating, at: 30 * MINUTE }, async ({ lab, view }) => {
+  await lab.show('Jobs');
+  return view;
+});
+
+picture('clone', {}, async ({ lab, page, dialog }) => {
+  await page.setViewportSize(TALL);
+  await selectMachine(lab, 'VM-SQL01');
+  await lab.actIn('More actions', /^Clone/);
+  await dialog.getByText('will be created').waitFor();
+  return dialog;
+});
+
+const stopped = withOrders(sample('reference'), { at: '0s', do: 'turnOffVm', vm: 'VM-LNX01' });
+
+picture('properties', { file: stopped }, async ({ lab, dialog }) => {
+  await lab.show('Virtual Machines');
+  await lab.row('Virtual Machines', 'VM-LNX01').dblclick();
+  await dialog.getByRole('tab', { name: 'Network' }).click();
+  return dialog;
+});
+
+picture('guest-cluster', {}, async ({ lab, dialog }) => {
+  await selectMachine(lab, 'VM-SQL01');
+  await lab.actIn('More actions', 'Create guest cluster…');
+  await dialog.getByRole('textbox', { name: 'Name' }).fill('SQLCLUSTER');
+  await dialog.getByRole('combobox', { name: 'Type' }).selectOption('sql-server-fci');
+  await dialog.getByRole('combobox', { name: 'Nodes 2' }).selectOption('VM-SQL02');
+  return dialog;
+});
+
+picture('stars', {}, async ({ lab, page, dialog }) => {
+  await page.setViewportSize(TALL);
+  await selectMachine(lab, 'VM-SQL01');
+  await lab.act(/^Migrate/);
+  await dialog.getByText('Rating explanation').click();
+  await dialog.locator('.ui-outlook').first().waitFor();
+  return dialog;
+});
+
+picture('storage', { file: SITUATIONS.paths.file(), at: SITUATIONS.paths.until }, async ({ lab, view }) => {
+  await showDashboard(lab, 'storage', SITUATIONS.paths);
+  return view;
+});
+
+picture('pool', { file: SITUATIONS.pool.file(), at: SITUATIONS.pool.until }, async ({ view }) => view);
+
+picture('bare-hosts', { file: sample('bare-hosts') }, async ({ page, view }) => {
+  await page.getByRole('region', { name: 'Build the cluster' }).waitFor();
+  return view;
+});
+
+picture('add-host', {}, async ({ lab, dialog }) => {
+  await lab.show('Hosts');
+  await lab.select('Hosts', 'HVNODE04');
+  await lab.create('Add host');
+  await dialog.getByRole('textbox', { name: 'Name' }).first().fill('HVNODE05');
+  return dialog;
+});
+
+picture('updates', { file: updating, at: 1_950 * SECOND }, async ({ lab, page, view }) => {
+  await lab.show('Hosts');
+  await lab.actIn(/CLUSTER/, 'Show cluster details');
+  await lab.openTab('Updates');
+  await page.getByText(/^about\s.*\sleft$/).waitFor();
+  return view;
+});
+
+picture('array-copy', { file: replicated(20), at: 31 * HOUR }, async ({ lab, page }) => {
+  await page.setViewportSize({ ...TALL, height: 1000 });
+  await page.goto('./#/storage?in=array:1&tab=replication');
+  await page.getByText(/^A failover to COPY would lose/).waitFor();
+  return lab.details;
+});
+
+picture('vmware', { file: SITUATIONS.esx.file(), at: 100 * SECOND }, async ({ view }) => view);
+
+picture('versions', {}, async ({ lab, page }) => {
+  await openOn2025(lab);
+  await lab.killNode('HVNODE02');
+  await lab.advance(2 * MINUTE);
+  return page;
+});
+
+// Learn and teach
+
+picture('learn', {}, async ({ page, dialog }) => {
+  await page.goto('./#/learn');
+  await chooseTopic(page, 'need a witness');
+  return dialog;
+});
+
+picture('drill', {}, async ({ lab, page }) => {
+  const panel = await openDrill(page, 'Site A is silent');
+  await press(panel, 'Start');
+  await panel.getByRole('combobox', { name: 'Evidence' }).waitFor();
+  await lab.advance(MINUTE);
+  return page;
+});
+
+picture('show-me', {}, async ({ lab, page, dialog }) => {
+  await lab.show('Validation');
+  await press(page, 'Show me: Quorum configuration');
+  await page.getByRole('slider', { name: 'Time on both sides' }).fill(String(110 * SECOND));
+  return dialog;
+});
+
+picture('drill-editor', {}, async ({ lab, page }) => {
+  await forTrainers(page, 'New drill');
+  await editorOf(page, 'Break something').waitFor();
+  await lab.killNode('HVNODE01');
+  await lab.advance(4 * MINUTE);
+  await press(page, 'The learner takes over here');
+  await editorOf(page, 'Solve it').waitFor();
+  await healEverything(lab);
+  await lab.advance(7 * MINUTE);
+  await press(page, 'This is the solution');
+  await press(editorOf(page, 'Repairs and time'), 'Next');
+  await editorOf(page, 'Tick what counts').waitFor();
+  return page;
+});
+
+// Present
+
+picture('stage', { file: failover, at: 40 * SECOND }, async ({ page }) => (await Stage.open(page)).screen);
+
+picture('incident', { file: twoLost, at: 12 * MINUTE }, async ({ lab }) => onPaper(await openReport(lab)));
+
+picture('decision', {}, async ({ lab, page, view }) => {
+  await openOn2025(lab);
+  await lab.show('Cost');
+  await choosePreset(page, 'Standard');
+  await press(view, 'Report…');
+  await readyReport(page);
+  return onPaper(page.getByRole('article', { name: 'Decision' }));
+});
+
+// Weigh a design and its cost
+
+picture('assessment', {}, async ({ page, view }) => {
+  await page.goto('./#/assessment');
+  await page.getByRole('button', { name: 'Assess twenty sample servers' }).first().click();
+  await page.getByRole('button', { name: 'Create this datacenter' }).first().waitFor();
+  return view;
+});
+
+picture('risks', {}, async ({ lab, page, view }) => {
+  await lab.show('Risks');
+  await analyzed(page);
+  await expect(page.locator('.risks-card')).toContainText('$');
+  return view;
+});
+
+picture('plan', {}, async ({ lab, page, view }) => {
+  await openOn2025(lab);
+  await lab.show('Cost');
+  await choosePreset(page, 'Standard');
+  return view;
+});
+
+picture('years', { file: sample('two-node') }, async ({ lab, page }) => {
+  await page.setViewportSize(TALL);
+  await lab.show('Cost');
+  const fold = await openFold(page, 'Averages');
+  await fold.getByRole('button', { name: 'Simulate 1,000 years' }).click();
+  await fold.getByText('Finished 1,000 years.').waitFor({ timeout: 0 });
+  return withMargin(fold.locator('.years'));
+});
+
+const tripled = withOrders(sample('software-company'), { at: '0s', do: 'changeCustomers', count: 7_200 });
+
+picture('growth', { file: tripled }, async ({ lab, page }) => {
+  await lab.show('Services');
+  await page.getByText('way first').waitFor();
+  return page.getByRole('region', { name: 'Growth' });
+});
+
+// Try your own cluster, and script it
+
+picture('import', {}, async ({ lab, page, dialog }) => {
+  await lab.choose('File', /^Import/);
+  await page.getByText('No export at hand?').waitFor();
+  await send(page, 'paste', VINFO);
+  await page.getByLabel('Host memory').waitFor();
+  return dialog;
+});
+
+picture('share', {}, async ({ lab, dialog }) => {
+  await lab.choose('File', /^Share/);
+  await dialog.getByLabel('Replace all names with neutral ones').check();
+  await dialog.getByText('Save the list of real names').waitFor();
+  return dialog;
+});
+
+picture('powershell', {}, async ({ page }) => {
+  await page.getByRole('button', { name: 'PowerShell' }).click();
+  await page
+    .getByRole('textbox', { name: 'Command' })
+    .fill('Get-ClusterGroup | Where-Object OwnerNode -eq HVNODE02');
+  await page.keyboard.press('Enter');
+  await page
+    .getByText(/VM-SQL01\s+HVNODE02\s+Online/)
+    .first()
+    .waitFor();
+  return page;
+});

@@ -129,7 +129,9 @@ const headOf = (report: Report): string[] => {
     servicesText(report),
     frozen.length > 0 && `${who(frozen)} ${is(frozen)} frozen, waiting for storage.`,
     harms.length + frozen.length + stopped.length === 0 && calmText(report),
-    ...told.sort((a, b) => a.at - b.at).map((it) => furtherText(it, first[0], report)),
+    ...told
+      .sort((a, b) => Number(b.event === first[0].event) - Number(a.event === first[0].event) || a.at - b.at)
+      .map((it) => furtherText(it, first[0], report)),
     planned,
     !isDown && firstSentence(blocker),
     harms.length > 0 && !isDown && stopped.length + frozen.length === 0 && 'No machine is down now.',

@@ -15,11 +15,12 @@ import { sumOf } from '../../format/numbers.ts';
 import { plansOf, type History } from './history.ts';
 import { Reasons } from './reasons.ts';
 import { Replay, type Plan, type Run, type Work } from './replay.ts';
-import { destroyedIn, harmsOf, noteLoss, type Counted, type Loss } from './report-harms.ts';
+import { harmsOf, type Counted } from './report-harms.ts';
+import { destroyedIn, lossOf, noteLoss, type Loss } from './report-losses.ts';
 import { Names } from './report-names.ts';
 import { outlookFor } from './report-outlook.ts';
 import { unprotectedIn } from './report-warnings.ts';
-import { joinedLoss, losesAnything, lossText } from '../../domain/replication/loss.ts';
+import { losesAnything, lossText } from '../../domain/replication/loss.ts';
 import { atOnce } from '../../domain/slices.ts';
 import { chronicle } from '../../engine/answers/chronicle.ts';
 import { frozenIn } from '../../engine/answers/diagnosis/diagnose.ts';
@@ -70,7 +71,7 @@ const machinesOf = ({ world, reasons, losses }: Watched, outages: readonly Count
     Map.groupBy(outages, ({ vm }) => vm),
     ([vm, own]): MachineDowntime => {
       const inOrder = own.toSorted((a, b) => a.from - b.from);
-      const loss = joinedLoss(losses.filter(({ vms }) => vms.includes(vm)));
+      const loss = lossOf(losses, vm);
       return {
         vm,
         name: nameIn(world)(vm),

@@ -100,16 +100,36 @@ const ofWorstOutage = ({ told, text, rows }: Case): string[] => {
 /** These discard work without saying how much, so the worst loss can be larger than any that an event has. */
 const DISCARDS = new Set<FactName>(['checkpointRestored', 'twoTruthsEnded', 'replicaFailoverChanged']);
 
+/** A machine has lost at least its largest loss, and at most all of them and the time for which its former primary ran. */
 const ofWorstLoss = ({ told, text, facts }: Case): string[] => {
-  const isCanceled = ({ id, kind, ids }: Fact) =>
-    kind === 'replicaFailedOver' &&
-    facts.find(
-      (it) => it.id > id && it.ids.vm === ids.vm && (it.kind === kind || it.data?.what === 'canceled'),
-    )?.kind === 'replicaFailoverChanged';
+  const isUndone = ({ id, kind, ids }: Fact) => {
+    if (kind !== 'replicaFailedOver') return false;
+    const next = facts.find(
+      (it) =>
+        it.id > id &&
+        it.ids.vm === ids.vm &&
+        (it.kind === kind || it.kind === 'replicaPrepared' || it.data?.what === 'canceled'),
+    );
+    return next?.kind === kind
+      ? facts.some((it) => it.id === next.cause && it.kind === 'replicaChanged')
+      : next?.kind === 'replicaFailoverChanged';
+  };
+  const lostMs = (it: Fact) => (isUndone(it) ? 0 : Number(it.data?.workLostMs ?? 0));
+  const ranMs = ({ id, kind, ids, at }: Fact) =>
+    kind === 'formerPrimaryStopped'
+      ? at -
+        (facts.findLast((it) => it.id < id && it.kind === 'formerPrimaryRuns' && it.ids.vm === ids.vm)?.at ??
+          0)
+      : 0;
+  const costly = facts.filter((it) => lostMs(it) + ranMs(it) > 0);
+  const sums = costly.map(({ ids: { vm } }) =>
+    sumOf(costly, (it) => ((it.ids.vm ?? vm) === vm ? lostMs(it) + ranMs(it) : 0)),
+  );
   const loss = told.harms.find(({ importance }) => importance === 'workLost');
-  const worst = Math.max(
-    facts.some(({ kind }) => DISCARDS.has(kind)) ? (loss?.ms ?? 0) : 0,
-    ...facts.flatMap((it) => (it.data?.workLostMs && !isCanceled(it) ? Number(it.data.workLostMs) : [])),
+  const worst = clamp(
+    loss?.ms ?? 0,
+    Math.max(0, ...costly.map(lostMs)),
+    facts.some(({ kind }) => DISCARDS.has(kind)) ? Infinity : Math.max(0, ...sums),
   );
   if (worst === 0 || loss?.missingDisks) return differs('worst loss of work', loss?.ms ?? 0, worst);
   const figure = formatDuration(Math.ceil(worst / SECOND) * SECOND);

@@ -63,3 +63,11 @@ export const importWeak = async (lab: Lab): Promise<void> => {
   await page.getByRole('button', { name: 'Import and find weak points' }).click();
   await analyzed(page);
 };
+
+const NODES = ['North', 'South'].flatMap((cluster) => [1, 2].map((n) => `${cluster}${n},${cluster}`));
+
+/** vInfo and vHost of two pairs of hosts. Each host uses a quarter of its memory and 30 % of its processors. */
+export const TWO_CLUSTERS = [
+  ['VM,Powerstate,CPUs,Memory,Host,Cluster', ...NODES.map((node, i) => `app${i},poweredOn,8,32768,${node}`)],
+  ['Host,Cluster,# Cores,# Memory,CPU usage %', ...NODES.map((node) => `${node},32,131072,30`)],
+].map((rows) => rows.join('\n'));

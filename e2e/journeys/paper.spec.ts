@@ -4,7 +4,7 @@ import { PRESETS, type PresetName } from '../../src/domain/targets/targets.ts';
 import { axeFindings } from '../axe.ts';
 import { Lab } from '../console.ts';
 import { sample, sixteenHosts } from '../datacenters.ts';
-import { send, VINFO } from '../inventories.ts';
+import { send, TWO_CLUSTERS, VINFO } from '../inventories.ts';
 import { analyzed, choosePreset, expectWithinLimits } from '../plan.ts';
 import { expectPaper, readyReport } from '../report.ts';
 import { Stage } from '../stage.ts';
@@ -109,4 +109,44 @@ test('given an import without targets, then the paper has only the table, and no
   await expect(page).toHaveURL(/weak-points/);
   await expect(await openPaper(page)).toBeHidden();
   await expectPaper(page, 1);
+});
+
+test('given a dropped export, then its proposal is printed within 8 clicks, even if the comparison is canceled once', async ({
+  page,
+}) => {
+  await page.addInitScript(() => {
+    let clicks = 0;
+    addEventListener('drop', () => (clicks = 0), true);
+    addEventListener('pointerdown', () => (clicks += 1), true);
+    window.print = () => void (document.documentElement.dataset.printedAfter = String(clicks));
+  });
+  await Lab.open(page);
+  const click = (name: string) => page.getByRole('button', { name, exact: true }).click();
+  for (const [i, sheet] of ['vInfo', 'vHost'].entries()) {
+    await send(page, 'drop', TWO_CLUSTERS[i]);
+    await page.getByText(`RVTools ${sheet}`).waitFor();
+  }
+  await click('Import and find weak points');
+  // A worker that never answers keeps the comparison running until it is canceled.
+  const worker = /designs\.worker/;
+  await page.context().route(worker, (route) => route.fulfill({ contentType: 'text/javascript', body: '' }));
+  await page.getByRole('link', { name: 'Cost', exact: true }).click();
+  await expect.poll(() => page.workers().some((it) => worker.test(it.url()))).toBe(true);
+  await click('Cancel');
+  await expect(page.getByText('You canceled the comparison.')).toBeVisible();
+  await page.context().unroute(worker);
+  await click('Try again');
+  await choosePreset(page, 'Standard');
+  const paper = await openPaper(page);
+  await expect(paper.getByRole('table', { name: 'Cluster' }).getByRole('rowheader')).toHaveText([
+    'North',
+    'South',
+    'Shared parts',
+    'Total',
+  ]);
+  await expect(paper).toContainText('CPU 60');
+  await expect(paper).toContainText('That reverses if VMware costs');
+  await expectPaper(page, 2);
+  await click('Print report');
+  await expect(page.locator('html')).toHaveAttribute('data-printed-after', /^[1-8]$/);
 });

@@ -54,10 +54,12 @@ type Asked = { job: WeakPointsJob; inputs: string; datacenter: number | undefine
 /** `table` is null without virtual machines. */
 type Played = Asked & { table?: DesignTable | null; error?: Error; isOver: boolean };
 
+const CANCELED = new Error('You canceled the comparison.');
+
 class SharedRun {
   readonly #listeners = new Set<() => void>();
   #played: Played | undefined;
-  #last: { inputs: string; running: AbortController } | undefined;
+  #last: { asked: Asked; running: AbortController } | undefined;
 
   #ended = Promise.resolve();
 
@@ -70,18 +72,31 @@ class SharedRun {
 
   /** The earlier table stays until the first prices of this one are there. */
   start(asked: Asked, play: PlayDesigns, store: DatacenterStore): Promise<void> {
-    if (this.#last?.inputs !== asked.inputs) this.#ended = this.#play(asked, play, store);
+    if (this.#last?.asked.inputs !== asked.inputs) this.#ended = this.#play(asked, play, store);
     return this.#ended;
+  }
+
+  /** The next `start` begins again. */
+  cancel(): void {
+    if (!this.#last) return;
+    const { asked, running } = this.#last;
+    running.abort();
+    this.#last = undefined;
+    this.#show({ ...asked, error: CANCELED, isOver: true });
+  }
+
+  #show(played: Played | undefined): void {
+    this.#played = played;
+    for (const listener of this.#listeners) listener();
   }
 
   async #play(asked: Asked, play: PlayDesigns, store: DatacenterStore): Promise<void> {
     this.#last?.running.abort();
     const running = new AbortController();
-    this.#last = { inputs: asked.inputs, running };
+    this.#last = { asked, running };
+    if (this.#played?.error) this.#show(undefined);
     const show = (result: Omit<Played, keyof Asked>) => {
-      if (running.signal.aborted) return;
-      this.#played = { ...asked, ...result };
-      for (const listener of this.#listeners) listener();
+      if (!running.signal.aborted) this.#show({ ...asked, ...result });
     };
     const unsubscribe = store.subscribe((now) => now.datacenter?.run !== asked.datacenter && running.abort());
     try {
@@ -151,6 +166,8 @@ const usePlayed = (play: PlayDesigns, enabled: boolean) => {
     played,
     error: error ?? played?.error ?? null,
     isBusy: enabled && !error && !(played?.isOver && played.inputs === asked?.inputs),
+    isOutdated: asked !== undefined && played?.inputs !== asked.inputs,
+    cancel: () => run.cancel(),
     refetch,
   };
 };
@@ -160,11 +177,16 @@ export const useDesigns = (play: PlayDesigns, { onlyWithTargets = false } = {}) 
   const [wishes, figures] = [useAnswer('targets'), useAnswer('money')];
   const isVeiled = useDatacenter(({ veiled }) => veiled);
   const present = wishes.data;
-  const { played, isBusy, error, refetch } = usePlayed(
+  const { played, isBusy, isOutdated, error, refetch, cancel } = usePlayed(
     play,
     !isVeiled && (!onlyWithTargets || Boolean(present?.targets)),
   );
-  const table = played?.table;
+  const last = played?.table;
+  // The table of earlier figures stays in view, but recommends nothing.
+  const table = useMemo(
+    () => (last && isOutdated ? { ...last, played: 0, isListed: false, isComplete: false } : last),
+    [last, isOutdated],
+  );
   const decision = useMemo(
     () => (table && present ? recommend(table, present) : undefined),
     [table, present],
@@ -180,6 +202,7 @@ export const useDesigns = (play: PlayDesigns, { onlyWithTargets = false } = {}) 
     isBusy,
     isCurrent: !isBusy && [wishes, figures].every((it) => !it.isOutdated && Boolean(it.data ?? it.error)),
     error: wishes.error ?? figures.error ?? error,
+    cancel,
     retry: () => {
       wishes.retry();
       figures.retry();

@@ -65,6 +65,8 @@ export const ASSUMPTION_TOPICS = [
   'cores',
   /** The file share witness of two nodes is on neither of them, and on none of their machines. */
   'witness-place',
+  /** `count` running machines that the files lack share the memory and processors that their hosts have left to explain. */
+  'estimated-machines',
 ] as const;
 
 export type AssumptionTopic = (typeof ASSUMPTION_TOPICS)[number];

@@ -35,6 +35,7 @@ export const cpu = z.object({
   vendor: z.enum(['Intel', 'AMD']),
   family: z.string(),
   threadsPerCore: z.int().min(1).max(2).optional(),
+  sockets: z.int().min(1).optional(),
 });
 
 const power = z.discriminatedUnion('kind', [

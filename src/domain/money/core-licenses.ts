@@ -7,7 +7,7 @@ import type { Money } from './money.ts';
 export const PACK_CORES = 16;
 const STANDARD_GUESTS = 2;
 const LEAST_VM_CORES = 8;
-/** VMware counts at least 16 cores for each of two processors. */
+/** VMware counts at least 16 cores for each processor. Unless a host says otherwise, it has two. */
 export const LEAST_VMWARE_CORES = 32;
 
 /** Unless the host says otherwise, we assume two threads on each core. */
@@ -21,8 +21,8 @@ const inPairs = (cores: number): number => 2 * Math.ceil(cores / 2);
 /** The cores of a host that each vendor charges for. */
 export const BILLED_CORES = {
   Microsoft: (host) => Math.max(PACK_CORES, inPairs(coresOf(host))),
-  VMware: (host) => Math.max(LEAST_VMWARE_CORES, coresOf(host)),
-} satisfies Record<string, (host: Pick<HostSize, 'logicalCpus'>) => number>;
+  VMware: (host) => Math.max(host.sockets ? PACK_CORES * host.sockets : LEAST_VMWARE_CORES, coresOf(host)),
+} satisfies Record<string, (host: Pick<HostSize, 'logicalCpus' | 'sockets'>) => number>;
 
 const packsOf = (host: HostSize): number => BILLED_CORES.Microsoft(host) / PACK_CORES;
 
@@ -58,9 +58,14 @@ const systemCenter = (pool: Pool, money: Money): number =>
   byHost(pool, pool.workloads.length, money.managementStandardToday, money.managementDatacenterToday);
 
 /** Windows guests need their licenses on top of a subscription. */
-const subscribed = (pool: Pool, money: Money, perCoreAndYear: number, leastCores: number): number =>
+const subscribed = (
+  pool: Pool,
+  money: Money,
+  perCoreAndYear: number,
+  billed: (host: HostSize) => number,
+): number =>
   windows({ ...pool, hosts: pool.hosts.map((host) => ({ ...host, isEsx: true })) }, money) +
-  money.termYears * perCoreAndYear * sumOf(pool.hosts, (host) => Math.max(leastCores, coresOf(host)));
+  money.termYears * perCoreAndYear * sumOf(pool.hosts, billed);
 
 const onHyperV = (pool: Pool): Pool => ({
   ...pool,
@@ -77,11 +82,11 @@ export const PLATFORMS = {
   'Hyper-V with Storage Spaces Direct': allDatacenter,
   'Hyper-V with Storage Spaces Direct and System Center': (pool, money) =>
     allDatacenter(pool, money) + systemCenter(pool, money),
-  'Azure Local': (pool, money) => subscribed(pool, money, 12 * money.azureLocalToday, 0),
+  'Azure Local': (pool, money) => subscribed(pool, money, 12 * money.azureLocalToday, coresOf),
   'VMware vSphere Foundation': (pool, money) =>
-    subscribed(pool, money, money.vsphereToday, LEAST_VMWARE_CORES),
+    subscribed(pool, money, money.vsphereToday, BILLED_CORES.VMware),
   'VMware Cloud Foundation': (pool, money) =>
-    subscribed(pool, money, money.cloudFoundationToday, LEAST_VMWARE_CORES),
+    subscribed(pool, money, money.cloudFoundationToday, BILLED_CORES.VMware),
 } satisfies Record<string, (pool: Pool, money: Money) => number>;
 
 export const platformOf = ({ needsDatacenter, hosts }: Pool): keyof typeof PLATFORMS => {

@@ -28,6 +28,9 @@ const KILOWATT_HOURS_PER_WATT = 8.76;
 export const electricityOf = (watts: number, money: Money): number =>
   money.kilowattHour * (1 + money.coolingPercent / 100) * KILOWATT_HOURS_PER_WATT * watts;
 
+const inUse = (workloads: Design['workloads']): number =>
+  workloads.filter(({ isDormant }) => !isDormant).length;
+
 const setupHours = ({ hosts, workloads, isCluster }: Pool, money: Money): number =>
   workloads.length * money.hoursPerVm +
   (isCluster ? money.hoursPerCluster + Math.max(0, hosts.length - 2) * money.hoursPerNode : 0);
@@ -104,7 +107,7 @@ export const priceOf = (design: Design, list: PriceList, money: Money): Price =>
     itemOf(ITEMS.switches, [...switches.values()]),
   ];
   const wattsOf = (pool: Pool) =>
-    sumOf(pool.hosts, (host) => list.hostWatts(host, (BUSY * pool.workloads.length) / pool.hosts.length));
+    sumOf(pool.hosts, (host) => list.hostWatts(host, (BUSY * inUse(pool.workloads)) / pool.hosts.length));
   const watts =
     servers * server.watts +
     sumOf(pools, wattsOf) +
@@ -117,7 +120,7 @@ export const priceOf = (design: Design, list: PriceList, money: Money): Price =>
     switches.size * UNITS.switch;
   const administrators =
     (servers + hosts.length) / money.serversPerAdministrator +
-    (workloads.length - singles.length) / money.vmsPerAdministrator;
+    (inUse(workloads) - inUse(singles)) / money.vmsPerAdministrator;
   return {
     items: items.filter(({ count }) => count > 0),
     hardware: sumOf(items, ({ amount }) => amount),

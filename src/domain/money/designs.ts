@@ -18,6 +18,8 @@ export type Workload = {
   diskMB: number;
   /** It moves by quick migration even where the others move live. */
   movesQuickly?: boolean;
+  /** It has never run and has no load, so it takes neither administration nor power. */
+  isDormant?: boolean;
 };
 
 /** `switch`: null for a direct cable, and for the office network, which every design needs. */
@@ -29,6 +31,7 @@ export type HostSize = {
   name?: string;
   logicalCpus: number;
   threadsPerCore?: number | undefined;
+  sockets?: number | undefined;
   /** The space for virtual machines on its own disks. Left out: it follows from the storage of its design. */
   localMB?: number | null;
   ramGB: number;

@@ -132,8 +132,13 @@ export type Host = {
   /** Physical memory, MiB. */
   ramMB: number;
   logicalCpus: number;
-  /** Without `threadsPerCore`, licenses count two. */
-  cpu: { vendor: 'Intel' | 'AMD'; family: string; threadsPerCore?: number | undefined };
+  /** Without `threadsPerCore` or `sockets`, licenses count two. */
+  cpu: {
+    vendor: 'Intel' | 'AMD';
+    family: string;
+    threadsPerCore?: number | undefined;
+    sockets?: number | undefined;
+  };
   /** Whether 2008 R2 may park processors that have nothing to do; in 2008 it makes no difference. */
   powerPlan: PowerPlan;
   /** What placement leaves free on it; null: the defaults of VMM. */

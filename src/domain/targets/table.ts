@@ -49,6 +49,17 @@ type ByCluster = {
   shared: number;
 };
 
+/** `share` is null if the files cannot tell. */
+export type Fullness = { share: number | null; isAssumed: boolean };
+
+/** A cluster of an import. `margin`: how full it is without its largest host; null if no other host takes over. */
+export type ClusterRow = {
+  name: string;
+  machines: number;
+  hosts: { cores: number; ramGB: number }[];
+  margin: { memory: Fullness; processors: Fullness } | null;
+};
+
 /** The lines add up to `now` and `perYear`, and those to the `total` of the term. */
 export type Bill = { now: number; perYear: number; total: number; lines: BillLine[]; byCluster?: ByCluster };
 
@@ -71,6 +82,8 @@ export type Candidate = DesignName & {
   hosts: number;
   hasCluster: boolean;
   shape: DesignShape;
+  /** Only for an import. */
+  clusters?: ClusterRow[];
   /** It keeps running on VMware. */
   staysOnVmware?: true;
   /** If all is bought, and if the open datacenter is already owned. */

@@ -122,8 +122,12 @@ const headlineOf = (best: Column, result: Recommendation): string => {
 /** The closest design misses only what is unknown. Two platforms with the same gap can still be compared by price. */
 const undecided = (closest: Column, result: Recommendation): Verdict => {
   const { kind, note } = closest.cells[closest.missed[0]]!;
+  // Licenses and migration are priced by the machine.
+  const hasAllMachines = !closest.design.clusters?.some(({ margin }) => margin?.memory.share === null);
   const isComparable =
-    isAboutVmware(result) && result.columns.every(({ missed }) => missed.join() === closest.missed.join());
+    isAboutVmware(result) &&
+    hasAllMachines &&
+    result.columns.every(({ missed }) => missed.join() === closest.missed.join());
   return {
     headline: `The result of ${FAILURE_PHRASES[kind]} is unknown: ${note}.`,
     detail: `Nothing is recommended. ${isComparable ? platformText(closest, result) : 'See Risks for what is missing.'}`,
@@ -186,6 +190,20 @@ const orderText = (best: Column, { yours, machines, alreadyOwned }: Recommendati
 const nameText = ({ key, name, bill }: Column): string =>
   key === 'yours' && bill.now === 0 ? 'Changing nothing' : `“${name}”`;
 
+/** The saving, and the yearly price of VMware at which the other platform would win. */
+const turningText = (best: Column, result: Recommendation): string => {
+  const [stay, ...moves] = result.columns;
+  const move = bestOf(moves);
+  if (!isAboutVmware(result) || !move || stay.missed.length + move.missed.length > 0) return '';
+  const renewal = stay.bill.lines.find(({ key }) => key === 'subscription')?.perYear ?? 0;
+  const even = renewal + (move.bill.total - stay.bill.total) / result.years;
+  const turn =
+    even <= 0
+      ? 'No discount on VMware would change that.'
+      : `That reverses if VMware costs ${best === stay ? 'more' : 'less'} than ${roughText(even, result.currency)} a year, instead of ${roughText(renewal, result.currency)}.`;
+  return ` ${platformText(best, result)} ${turn}`;
+};
+
 /** What is signed, and why the cheapest column will not do. Null without a recommendation. */
 export const decisionOf = (result: Recommendation): Verdict | null => {
   const { recommended, columns, currency, machines } = result;
@@ -199,6 +217,6 @@ export const decisionOf = (result: Recommendation): Verdict | null => {
       : ` ${other} would save ${saved}, but ${harmText(cheapest.cells[cheapest.missed[0]]!, machines)}.`;
   return {
     headline: orderText(recommended, result),
-    detail: `Of the designs compared, it is the cheapest that meets our targets.${but}`,
+    detail: `Of the designs compared, it is the cheapest that meets our targets.${but}${turningText(recommended, result)}`,
   };
 };

@@ -59,6 +59,7 @@ const CAVEATS: Record<AssumptionTopic, { concerns: Concerns } & ({ assumed: stri
     concerns: of('maintenance'),
     assumed: 'whether machines can migrate between the different processors',
   },
+  'estimated-machines': { concerns: needsRoom, assumed: 'all running machines' },
   'missing-machines': {
     concerns: needsRoom,
     says: 'The hosts run more virtual machines than the inventory lists, so the real result may be worse.',

@@ -28,7 +28,8 @@ const knowsSizes = (scope: Scope): boolean => knowsHosts(scope) && assumed(scope
 
 /** Machines that were turned off for lack of room still count with their size, but not one that was made smaller. */
 const knowsMachines = (scope: Scope): boolean =>
-  assumed(scope, 'power-state', 'memory', 'placement', 'clustered', 'missing-machines').length +
+  assumed(scope, 'power-state', 'memory', 'placement', 'clustered', 'missing-machines', 'estimated-machines')
+    .length +
     scope.shown('tiny-memory').length ===
     0 &&
   (scope.shown('no-room').length > 0 || assumed(scope, 'did-not-fit').length === 0);

@@ -16,6 +16,7 @@ const OF_HOSTS: readonly AssumptionTopic[] = [
   'hosts',
   'unlisted-hosts',
   'host-size',
+  'estimated-machines',
   'power-state',
   'memory',
   'placement',

@@ -55,6 +55,12 @@ const ASKING: Partial<Record<AssumptionTopic, Asking>> = {
     lacks: () => 'the files lack the memory of hosts',
     ...ADD_HOSTS,
   },
+  'estimated-machines': {
+    asks: ({ cluster = 'the cluster' }) =>
+      `Are the missing machines of ${cluster} similar in size, and on shared storage?`,
+    lacks: ({ count = 0 }) => `the files have only sums for ${formatQuantity(count, 'running machine')}`,
+    ...ADD_MACHINES,
+  },
   'power-state': {
     asks: ({ cluster = 'the cluster' }) => `Are the machines of ${cluster} that have no power state running?`,
     lacks: () => 'the files do not say which machines are running',

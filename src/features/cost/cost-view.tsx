@@ -2,6 +2,7 @@
 import { useState, type ReactNode } from 'react';
 import { useDesigns } from '../../client/use-designs.ts';
 import type { FigureName } from '../../domain/money/money.ts';
+import { clusterTable } from '../../domain/targets/cluster-text.ts';
 import type { PlayDesigns } from '../../domain/targets/table.ts';
 import { useReadOnly } from '../../store/rows.ts';
 import { Button } from '../../ui/controls/button.tsx';
@@ -17,6 +18,7 @@ import { CellDialog, type ChosenCell, type ShownFailure } from './cell-dialog.ts
 import { isCompared, type Compared } from './compared.ts';
 import { DesignCards } from './design-cards.tsx';
 import { FigureInputs } from './figure-inputs.tsx';
+import { FigureTable } from './figure-table.tsx';
 import { FiguresDialog } from './figures-dialog.tsx';
 import { CostProgress, NoCost } from './no-cost.tsx';
 import { OutageLine } from './outage-line.tsx';
@@ -52,6 +54,16 @@ const foldsOf = ({ run, playAverages, years, changeAll }: SheetProps): Fold[] =>
     </p>
   );
   return [
+    ...(decision.yours.bill.byCluster
+      ? [
+          fold(
+            'Clusters',
+            decision.columns.map((column) => (
+              <FigureTable key={column.key} title={column.name} {...clusterTable(column, decision)} />
+            )),
+          ),
+        ]
+      : []),
     fold(
       'Prices',
       <>

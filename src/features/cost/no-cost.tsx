@@ -2,19 +2,24 @@
 import type { Designs } from '../../client/use-designs.ts';
 import { HIDDEN } from '../../domain/hidden.ts';
 import { progressText } from '../../domain/money/plan-text.ts';
+import { Button } from '../../ui/controls/button.tsx';
 import { EmptyState } from '../../ui/controls/empty-state.tsx';
 import { ProgressBar } from '../../ui/controls/progress-bar.tsx';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
 
-export function CostProgress({ run: { isBusy, decision } }: { run: Designs }) {
+export function CostProgress({ run: { isBusy, decision, cancel } }: { run: Designs }) {
   const progress = decision?.isComplete === false && decision;
   return (
     isBusy && (
-      <ProgressBar
-        fraction={progress ? progress.played / progress.of : 0}
-        label="Failures played"
-        text={progress ? progressText(progress) : ''}
-      />
+      <>
+        {' '}
+        <ProgressBar
+          fraction={progress ? progress.played / progress.of : 0}
+          label="Failures played"
+          text={progress ? progressText(progress) : ''}
+        />
+        <Button onClick={cancel}>Cancel</Button>
+      </>
     )
   );
 }

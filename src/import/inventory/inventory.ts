@@ -82,6 +82,7 @@ export type InventoryHost = {
   /** `logicalProcessors` may count cores, each of which can have two threads. */
   mayHaveThreads?: boolean;
   cores?: number | null;
+  sockets?: number | null;
   coreMHz?: number | null;
   processorModel: string | null;
   /** What it really runs. `os` is the version that is simulated. */
@@ -98,6 +99,9 @@ export type InventoryHost = {
   isSilent?: true;
   /** As the host itself counts them. */
   runningMachines: number | null;
+  /** The sums of those machines. */
+  assignedMB?: number | null;
+  assignedProcessors?: number | null;
   memoryUsedPercent: number | null;
   cpuUsedPercent?: number | null;
   /** To each volume. An adapter works if one of its paths does. */
@@ -156,6 +160,8 @@ export type InventoryMachine = {
   areDisksListed?: boolean;
   /** The files would show an anti-affinity rule of it. */
   areRulesListed?: boolean;
+  /** No file lists it. The conversion has made it from the sums of its host. */
+  isEstimated?: true;
   isOfLiveOptics?: boolean;
   /** Whether vCenter reaches it, and whether VMware HA has taken over its protection. */
   isConnected?: boolean | null;

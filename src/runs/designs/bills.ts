@@ -11,6 +11,7 @@ import type { World } from '../../engine/kernel/world.ts';
 import { formatCount } from '../../format/format.ts';
 import { sumOf } from '../../format/numbers.ts';
 import { assumes, type Baseline } from './baseline.ts';
+import { poolsByCluster } from './clusters.ts';
 
 /** New hosts, the same ones on Hyper-V, or the same ones that stay on VMware. */
 export type Way = 'new' | 'same' | 'stay';
@@ -99,7 +100,12 @@ const onVmware: Lines = (design, owned, baseline) => {
     ...lines.map((line) =>
       line.key === 'licenses' ? { ...line, label: 'Windows Server for the guests' } : line,
     ),
-    { key: 'subscription', label: `VMware subscription, ${formatCount(cores)} cores`, now: 0, perYear },
+    {
+      key: 'subscription',
+      label: `VMware subscription, ${formatCount(cores)} cores billed`,
+      now: 0,
+      perYear,
+    },
   ];
 };
 
@@ -123,14 +129,11 @@ const alone = (design: Design, pools: readonly Pool[]): Design => ({
   outside: 0,
 });
 
-export const billsOf = (design: Design, { vms }: World, way: Way, baseline: Baseline): Candidate['bills'] => {
+export const billsOf = (design: Design, world: World, way: Way, baseline: Baseline): Candidate['bills'] => {
   const { pricing, clusterOf } = baseline;
   const priced = (one: Design, owned?: Design) =>
     billOf(LINES[way](one, owned, baseline), pricing.money.termYears);
-  const poolsOf = Map.groupBy(
-    design.pools,
-    ({ workloads: [first] }) => first && clusterOf.get(vms[first.id].name),
-  );
+  const poolsOf = poolsByCluster(design, world, baseline);
   const names = [...new Set(clusterOf.values())];
   const whole = (owned?: Design): Bill => {
     const bill = priced(design, owned);

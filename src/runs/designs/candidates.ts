@@ -11,6 +11,7 @@ import { importedIn } from '../weak-points/imported.ts';
 import { type Baseline, ownDesign } from './baseline.ts';
 import { billsOf, vmwareCores, type Way } from './bills.ts';
 import { caveatsFor } from './caveats.ts';
+import { clustersOf } from './clusters.ts';
 
 const namesOf = (design: Design, source: Source, { open, vmware }: Baseline) => {
   if (source.kind === 'new') return newNames(design);
@@ -37,6 +38,7 @@ export const candidatesOf = ({ id, source, world, origins }: Built, baseline: Ba
     hosts: sumOf(design.pools, ({ hosts }) => hosts.length),
     hasCluster: design.pools.some(({ restarted }) => restarted.length > 0),
     shape: shapeOf(design),
+    ...(baseline.clusterOf.size > 0 && { clusters: clustersOf(design, { world, origins }, baseline) }),
     ...termsOf(source.kind === 'new' ? 'new' : 'same'),
     outcomes: {},
   };
@@ -47,7 +49,7 @@ export const candidatesOf = ({ id, source, world, origins }: Built, baseline: Ba
     staysOnVmware: true,
     phrase: `${candidate.phrase} on VMware`,
     ...(source.kind === 'open' && {
-      caption: `Renewal for ${formatCount(vmwareCores(design, baseline))} cores`,
+      caption: `${formatCount(vmwareCores(design, baseline))} cores billed`,
     }),
     ...termsOf('stay'),
   };

@@ -114,6 +114,9 @@ const host = z.strictObject({
       threadsPerCore: whole(1, 2)
         .optional()
         .meta({ description: '1 without hyper-threading, which decides the cores to license; default: 2' }),
+      sockets: whole(1, 64)
+        .optional()
+        .meta({ description: 'VMware bills at least 16 cores for each; default: 2' }),
     })
     .default({ vendor: 'Intel', family: 'Xeon 7300' })
     .meta({

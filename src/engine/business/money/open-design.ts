@@ -2,6 +2,7 @@
 import { keptMB } from '../../../domain/hosts/memory.ts';
 import type { ArrayId, HostId, LunId, VmId } from '../../../domain/ids.ts';
 import { PROFILES } from '../../../domain/load/profiles.ts';
+import { isNeverStarted } from '../../../domain/machines/vm-status.ts';
 import type { Design, Pool, Port, Workload, DesignName } from '../../../domain/money/designs.ts';
 import type { ReadPool } from '../../../domain/pools/pool.ts';
 import { hasQuickMoveType } from '../../../domain/roles/settings.ts';
@@ -38,6 +39,7 @@ const workloadOf = ({ customers, groups }: ReadWorld, vm: Machine): Workload => 
     processors,
     diskMB,
     movesQuickly,
+    ...(isNeverStarted(vm) && !load && { isDormant: true }),
   };
 };
 
@@ -129,6 +131,7 @@ export const openDesign = (world: ReadWorld, part?: Part): Design => {
           name,
           logicalCpus,
           threadsPerCore: cpu.threadsPerCore,
+          sockets: cpu.sockets,
           ...(local.has(host) && { localMB: world.arrays[local.get(host)!].capacityMB }),
           isEsx: esx !== null,
           ramGB: ramMB / 1_024,

@@ -21,6 +21,7 @@ const ANSWERABLE: Partial<Record<ValidationTestName, Topics>> = {
     'placement',
     'clustered',
     'missing-machines',
+    'estimated-machines',
     'missing-hosts',
     'incomplete',
   ],

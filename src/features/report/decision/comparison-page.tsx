@@ -11,8 +11,8 @@ import { targetText } from '../../../domain/targets/cell-text.ts';
 import type { Recommendation } from '../../../domain/targets/recommend.ts';
 import { verdictOf, type Verdict } from '../../../domain/targets/text.ts';
 import { trialText } from '../../../domain/weak-points/weak-point-text.ts';
-import { sumOf } from '../../../format/numbers.ts';
 import { DesignTable } from '../../../widgets/design-table/design-table.tsx';
+import { Clusters, MOST_CLUSTERS } from './clusters.tsx';
 import { Page } from './page.tsx';
 
 type ComparisonProps = { decision: Recommendation; money: Money; designs: Designs };
@@ -82,25 +82,6 @@ function Assumptions({ decision, money, designs }: ComparisonProps) {
   );
 }
 
-/** More would not leave the assumptions their room. Prices in Cost has all of them. */
-const MOST_CLUSTERS = 6;
-
-function ByCluster({ decision: { recommended, currency } }: ComparisonProps) {
-  const split = recommended?.bill.byCluster;
-  if (!split) return null;
-  const named = split.clusters.toSorted((a, b) => b.total - a.total).slice(0, MOST_CLUSTERS);
-  const rest = {
-    name: named.length < split.clusters.length ? 'other clusters and shared parts' : 'shared parts',
-    total: recommended.bill.total - sumOf(named, ({ total }) => total),
-  };
-  const parts = [...named, rest].map(({ name, total }) => `${name} ${amountText(total, currency)}`);
-  return (
-    <p>
-      <b>The recommended price by cluster:</b> {parts.join('; ')}.
-    </p>
-  );
-}
-
 export function ComparisonPage(props: ComparisonProps) {
   const { decision } = props;
   const source = decision.recommended?.design.source;
@@ -115,7 +96,14 @@ export function ComparisonPage(props: ComparisonProps) {
           <b>The fixes:</b> the recommended design was tested with {trialText(source.trial)}.
         </p>
       )}
-      <ByCluster {...props} />
+      {!decision.recommended && (
+        <Clusters
+          decision={decision}
+          column={decision.closest ?? decision.yours}
+          most={MOST_CLUSTERS}
+          title={(decision.closest ?? decision.yours).name}
+        />
+      )}
       <Assumptions {...props} />
     </Page>
   );

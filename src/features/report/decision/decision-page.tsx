@@ -11,31 +11,11 @@ import { ROW_LABELS, ROWS } from '../../../domain/targets/targets.ts';
 import { decisionOf } from '../../../domain/targets/text.ts';
 import { sumOf } from '../../../format/numbers.ts';
 import { Icon } from '../../../ui/controls/icons.tsx';
+import { Clusters, MOST_CLUSTERS } from './clusters.tsx';
 import { Page } from './page.tsx';
+import { Table } from './table.tsx';
 
 type Chosen = { decision: Recommendation; column: Column };
-
-function Table({ head: [title, ...columns], children }: { head: string[]; children: ReactNode }) {
-  return (
-    <div>
-      <table className="decision-table" aria-label={title}>
-        <thead>
-          <tr>
-            <th scope="col">
-              <h4>{title}</h4>
-            </th>
-            {columns.map((text) => (
-              <th key={text} scope="col">
-                {text}
-              </th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>{children}</tbody>
-      </table>
-    </div>
-  );
-}
 
 const lostText = ({ lostWorkMs, downtimeMs, kind }: Outcome): string => {
   if (lostWorkMs > 0) return `Up to ${timeText(lostWorkMs)}`;
@@ -121,15 +101,8 @@ const untargetedOf = ({ design: { hosts, shape } }: Column) => [
 
 const UNTESTED = { pool: 'a damaged pool', array: 'an array that loses its data', local: 'a failed restore' };
 
-/** The page has room for two lines of them. */
-const MOST_LETTERS = 190;
-
-const toConfirm = ({ design: { caveats } }: Column) => {
-  const all = caveats.join(' ');
-  return all
-    ? [{ title: 'To confirm', harm: all.length > MOST_LETTERS ? 'the assumptions on page 2.' : all }]
-    : [];
-};
+const toConfirm = ({ design: { caveats } }: Column) =>
+  caveats.length > 0 ? [{ title: 'To confirm', harm: caveats.join(' ') }] : [];
 
 function Risks({ decision, column, workingHour }: Chosen & { workingHour: number }) {
   const risks: { title: string; harm: string; otherwise?: string }[] = [
@@ -178,7 +151,8 @@ export function DecisionPage({
           </div>
         ))}
       </dl>
-      {picture}
+      {/* An import has made up most of what the picture shows. */}
+      {chosen.column.design.clusters ? <Clusters {...chosen} most={MOST_CLUSTERS} /> : picture}
       <TargetsMet {...chosen} />
       <Purchase {...chosen} />
       <Risks {...chosen} workingHour={workingHour} />
@@ -186,8 +160,8 @@ export function DecisionPage({
         <span>Approved by</span> <span>Date</span> <span>Signature</span>
       </p>
       <footer>
-        Simulated by Failover Lab. Estimated {year} prices before tax: get a quote. Dashed parts are needed,
-        but not priced.
+        Simulated by Failover Lab. Estimated {year} prices before tax: get a quote.{' '}
+        {chosen.column.design.clusters ? 'Backup and witness' : 'Dashed parts'} are needed, but not priced.
       </footer>
     </Page>
   );

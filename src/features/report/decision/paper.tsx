@@ -8,6 +8,7 @@ import type { WeakPointsJob } from '../../../domain/weak-points/analysis.ts';
 import { Button } from '../../../ui/controls/button.tsx';
 import { EmptyState } from '../../../ui/controls/empty-state.tsx';
 import { ProgressBar } from '../../../ui/controls/progress-bar.tsx';
+import { AllClusters } from './clusters.tsx';
 import { ComparisonPage } from './comparison-page.tsx';
 import { DecisionPage } from './decision-page.tsx';
 import { layoutOf } from './layout.ts';
@@ -26,7 +27,7 @@ const useLayout = ({ designs: { decision, job }, jobOf }: PaperProps) => {
   return useQuery({
     queryKey: [useClient().scope, 'layout', job?.saved.actions.length, design?.id],
     queryFn: async () => layoutOf(await jobOf(job!, design!.source)),
-    enabled: design !== undefined,
+    enabled: design !== undefined && !design.clusters,
     staleTime: 'static',
     gcTime: 0,
   });
@@ -68,6 +69,7 @@ export function Paper(props: PaperProps) {
         />
       )}
       <ComparisonPage decision={decision} money={money} designs={designs} />
+      <AllClusters decision={decision} />
     </>
   );
 }

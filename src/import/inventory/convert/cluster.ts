@@ -7,6 +7,7 @@ import type { InventoryCluster } from '../inventory.ts';
 import { limiter, type Context } from './machines.ts';
 import type { Part } from './parts.ts';
 import type { Host } from './placement.ts';
+import { wholeWithin } from './notes.ts';
 
 const MODELS = { none: 'NM', disk: 'NDM', 'disk-only': 'DO', share: 'NFSM', cloud: 'NCM' } as const;
 
@@ -103,8 +104,10 @@ export const cpuOf = (host: Host, part: Part) => {
 
 /** A further host is a copy of the first one. */
 const threadsIn = ({ given, cpus }: Host, { hosts }: Part) => {
-  const cores = (given ?? hosts[0].given)?.cores;
-  return cores ? { threadsPerCore: cpus > cores ? 2 : 1 } : {};
+  const { cores, sockets } = given ?? hosts[0].given ?? {};
+  return cores
+    ? { threadsPerCore: cpus > cores ? 2 : 1, ...(sockets && { sockets: wholeWithin(sockets, 1, 64) }) }
+    : {};
 };
 
 export const hostIn = (host: Host, part: Part, { settings }: Context) => ({

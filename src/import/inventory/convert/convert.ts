@@ -16,6 +16,7 @@ import { Notes } from './notes.ts';
 import { aboutOf, partsOf, type Part } from './parts.ts';
 import { isRunning } from './placement.ts';
 import { mayMove, settingsOf, withoutPhysical } from './settings.ts';
+import { lacksMachines, withUnlisted } from './unlisted.ts';
 import { withLoad } from './load.ts';
 
 /** Returns the name of each thing in the datacenter, and reports those that differ from what was wanted. */
@@ -104,8 +105,9 @@ export const convert = (
   const notes = new Notes(choices);
   const all = groupsOf(inventory, notes);
   const chosen = all.filter(({ key }) => !choices.leftOut.includes(key));
-  const groups = withoutPhysical(chosen, notes);
   const volumes = new Map(inventory.volumes.map((volume) => [volume.name, volume]));
+  const listed = withoutPhysical(chosen, notes);
+  const groups = withUnlisted(listed, volumes, notes);
   const context = { notes, volumes, settings: settingsOf(groups, volumes, notes) };
   const parts = withinLimits(allParts(groups, context), notes);
   const file = parts.length > 0 ? fileOf(parts, inventory, context) : null;
@@ -116,7 +118,11 @@ export const convert = (
     title: group.title,
     size: chosen.includes(group) ? sizeOf(byGroup.get(group.key) ?? []) : null,
   }));
-  const findings = [...inventory.findings, ...notes.findings];
+  const isCompleted = listed.some(lacksMachines) && !groups.some(lacksMachines);
+  const findings = [
+    ...inventory.findings.filter(({ code }) => code !== 'missing-machines' || !isCompleted),
+    ...notes.findings,
+  ];
   return {
     file,
     review: { groups: rows, size: sizeOf(parts), questions: file ? notes.questions : [], findings },

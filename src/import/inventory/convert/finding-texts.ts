@@ -15,6 +15,10 @@ const text = (kind: Finding['kind'], words: string): Text => [
 const VMS = '# virtual [machine|machines]';
 
 export const FINDING_TEXTS = {
+  estimated: text(
+    'contradiction',
+    '# running [machine is|machines are] missing from the files, and [was|were] estimated from the sums of the hosts.',
+  ),
   'single-node': text(
     'doubt',
     '# [cluster has|clusters have] only one node, so nothing can fail over. If there are more, add their files, or enter the number of hosts.',

@@ -187,6 +187,8 @@ const showCounts = (part: Part, { notes }: Context): void => {
   const count =
     sumOf(group.hosts, (it) => Math.max(0, (it.runningMachines ?? 0) - found(it.name))) - found(null);
   if (count > 0) notes.assume('missing-machines', { cluster, count });
+  const estimated = running.filter(({ machine }) => machine.given.isEstimated).length;
+  if (estimated > 0) notes.assume('estimated-machines', { cluster, count: estimated });
 };
 
 /** No file tells which machines use processor compatibility mode, or whether VMware hides newer instructions. */

@@ -85,11 +85,14 @@ export const RVTOOLS_SHEETS = {
       model: 'CPU Model',
       speed: 'Speed',
       threads: 'HT Active',
+      sockets: '# CPU',
       cores: '# Cores',
       cpuUsed: 'CPU usage %',
       memory: '# Memory',
       used: 'Memory usage %',
       running: '# VMs',
+      vcpus: '# vCPUs',
+      assigned: 'vRAM',
       version: 'ESX Version',
       server: 'VI SDK Server',
     },
@@ -100,8 +103,8 @@ export const RVTOOLS_SHEETS = {
       'live migration': 'Current EVC; Max EVC; VMotion support; Storage VMotion support',
       'host-rules': 'vSAN Fault Domain Name',
     },
-    irrelevant: `Compliance Check State; HT Available; # CPU; Cores per CPU; Console; # NICs; # HBAs; # VMs total;
-      VMs per Core; # vCPUs; vCPUs per Core; vRAM; VM Used memory; Assigned License(s); ATS Heartbeat; ATS Locking;
+    irrelevant: `Compliance Check State; HT Available; Cores per CPU; Console; # NICs; # HBAs; # VMs total;
+      VMs per Core; vCPUs per Core; VM Used memory; Assigned License(s); ATS Heartbeat; ATS Locking;
       Current CPU power man. policy; Supported CPU power man.; Host Power Policy; Boot time; DNS Servers; DHCP; Domain;
       Domain List; DNS Search Order; NTP Server(s); NTPD running; Time Zone; Time Zone Name; GMT Offset; Vendor; Model;
       Serial number; Service tag; OEM specific string; BIOS Vendor; BIOS Version; BIOS Date; Certificate Issuer;

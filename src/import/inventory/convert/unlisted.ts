@@ -1,0 +1,117 @@
+/** Makes up for running machines that the hosts count and the list lacks, where the hosts also tell their sums. */
+import { formatMB, formatQuantity } from '../../../format/format.ts';
+import { sumOf } from '../../../format/numbers.ts';
+import { LIMITS } from '../../../scenario/limits.ts';
+import type { InventoryHost, InventoryMachine, InventoryVolume } from '../inventory.ts';
+import type { Group } from './groups.ts';
+import type { Notes } from './notes.ts';
+
+/** What a host runs beyond the listed machines. */
+type Rest = { host: InventoryHost; count: number; memoryMB: number; vcpus: number };
+
+/** Beyond these, the sums contradict the list, or no host could have them. */
+const [LEAST_MB, MOST_ON_HOST] = [128, 1_024];
+
+/** A machine without a host is taken from the host that has the most memory left to explain. */
+const restsOf = ({ hosts, machines }: Group): Rest[] => {
+  const rests = hosts.map((host) => ({
+    host,
+    count: host.runningMachines ?? 0,
+    memoryMB: host.assignedMB ?? 0,
+    vcpus: host.assignedProcessors ?? 0,
+  }));
+  const byName = new Map<string | null, Rest>(rests.map((it) => [it.host.name, it]));
+  const short = () => rests.filter(({ count }) => count > 0);
+  const running = machines.filter(({ power }) => power !== 'off' && power !== 'saved');
+  for (const { host, memoryMB, processors } of running.toSorted((a, b) => +!a.host - +!b.host)) {
+    const rest =
+      byName.get(host) ??
+      short()
+        .toSorted((a, b) => b.memoryMB - a.memoryMB)
+        .at(0);
+    if (!rest) break;
+    rest.count -= 1;
+    rest.memoryMB -= memoryMB ?? 0;
+    rest.vcpus -= processors ?? 0;
+  }
+  return short();
+};
+
+const isPlausible = ({ count, memoryMB }: Rest): boolean =>
+  count <= MOST_ON_HOST && memoryMB >= count * LEAST_MB;
+
+type Volumes = ReadonlyMap<string, InventoryVolume>;
+
+/** The median disk of the listed machines, on the shared volume that most of them use. */
+const usualDisk = ({ machines }: Group, volumes: Volumes) => {
+  const sized = machines.filter(({ diskMB }) => diskMB).toSorted((a, b) => a.diskMB! - b.diskMB!);
+  const { diskMB = null, usedDiskMB = null } = sized.at(Math.floor(sized.length / 2)) ?? {};
+  const shared = machines.flatMap((it) => it.volumes).filter((name) => volumes.get(name)?.kind !== 'local');
+  const [most = []] = [...Map.groupBy(shared, (name) => name).values()].toSorted(
+    (a, b) => b.length - a.length,
+  );
+  return { diskMB, usedDiskMB, volumes: most.slice(0, 1) };
+};
+
+const estimatesFor = ({ host, count, memoryMB, vcpus }: Rest, disk: ReturnType<typeof usualDisk>) =>
+  Array.from({ length: count }, (_, i): Omit<InventoryMachine, 'name'> => ({
+    ...disk,
+    isEstimated: true,
+    power: 'on',
+    // These whole shares add up to the sum.
+    memoryMB: Math.floor((memoryMB + i) / count),
+    processors: Math.max(1, Math.floor((vcpus + i) / count)),
+    host: host.name,
+    cluster: host.cluster,
+    physical: false,
+    dynamicMemory: null,
+    clustered: null,
+    system: null,
+    switches: [],
+    hasLocalIso: false,
+    priority: null,
+    antiAffinity: [],
+    affinity: [],
+    preferredOwners: [],
+    possibleOwners: [],
+    autoFailback: null,
+    failoverThreshold: null,
+    failoverPeriodHours: null,
+  }));
+
+const isWanted = (notes: Notes): boolean =>
+  notes.option({
+    key: 'unlisted',
+    label: 'Missing machines',
+    because: 'The hosts tell their number, and their memory in all.',
+    options: [
+      ['estimate', 'Estimate them'],
+      ['omit', 'Leave them out'],
+    ],
+    suggestion: 'estimate',
+  }) === 'estimate';
+
+export const lacksMachines = (group: Group): boolean => restsOf(group).length > 0;
+
+/** A cluster is completed wholly or not at all. */
+export const withUnlisted = (groups: readonly Group[], volumes: Volumes, notes: Notes): Group[] => {
+  let number = 0;
+  return groups.map((group) => {
+    const rests = group.isCluster && group.machines.length > 0 ? restsOf(group) : [];
+    const isPossible =
+      rests.length > 0 &&
+      rests.every(isPlausible) &&
+      number + sumOf(rests, ({ count }) => count) <= LIMITS.vms;
+    if (!isPossible || !isWanted(notes)) return group;
+    const disk = usualDisk(group, volumes);
+    const added = rests
+      .flatMap((rest) => estimatesFor(rest, disk))
+      .map((it) => ({ ...it, name: `Estimated-${++number}` }));
+    for (const { name, host, memoryMB, processors } of added)
+      notes.find(
+        'estimated',
+        `${name} on ${host}: ${formatMB(memoryMB!)}, ${formatQuantity(processors!, 'processor')}`,
+      );
+    return { ...group, machines: [...group.machines, ...added] };
+  });
+};

@@ -1,0 +1,73 @@
+/** What becomes of each cluster of an import in a design, and how full it is without its largest host. */
+
+import type { AssumptionTopic } from '../../domain/assumptions.ts';
+import { isActive } from '../../domain/machines/vm-status.ts';
+import { coresOf } from '../../domain/money/core-licenses.ts';
+import type { Design, Pool } from '../../domain/money/designs.ts';
+import type { Scenario } from '../../domain/scenario.ts';
+import type { ClusterRow } from '../../domain/targets/table.ts';
+import { concerns } from '../../domain/weak-points/origins.ts';
+import type { World } from '../../engine/kernel/world.ts';
+import { sum, sumOf } from '../../format/numbers.ts';
+import { capacitiesIn } from '../weak-points/capacity.ts';
+import { importedIn } from '../weak-points/imported.ts';
+import type { Baseline } from './baseline.ts';
+
+const OF_MACHINES: AssumptionTopic[] = ['memory', 'power-state', 'estimated-machines'];
+const OF_HOSTS: AssumptionTopic[] = ['host-size', 'unlisted-hosts'];
+
+/** By the name of the imported cluster whose machines they run. */
+export const poolsByCluster = ({ pools }: Design, { vms }: World, { clusterOf }: Baseline) =>
+  Map.groupBy(pools, ({ workloads: [first] }) => first && clusterOf.get(vms[first.id].name));
+
+/** For hosts whose use no file tells. */
+const busyOf = ({ hosts, workloads }: Pool, { vms }: World): number => {
+  const cpus = hosts.map(({ logicalCpus }) => logicalCpus);
+  return (
+    sumOf(workloads, ({ id, processors }) => (isActive(vms[id].phase) ? processors : 0)) /
+    (sum(cpus) - Math.max(...cpus))
+  );
+};
+
+export const clustersOf = (
+  design: Design,
+  { world, origins }: { world: World; origins: Scenario },
+  baseline: Baseline,
+): ClusterRow[] => {
+  const own = importedIn(world, origins);
+  const capacities = capacitiesIn(world, own?.evidence ?? [], origins);
+  const poolsOf = poolsByCluster(design, world, baseline);
+  return Array.from(new Set(baseline.clusterOf.values()), (name) => {
+    const pools = poolsOf.get(name) ?? [];
+    const isAssumed = (...topics: AssumptionTopic[]) =>
+      baseline.imported!.assumptions.some(
+        (it) => topics.includes(it.topic) && !it.answered && concerns(it, name),
+      );
+    const margins = pools.flatMap((pool) =>
+      capacities
+        .filter(({ cluster }) => cluster === pool.name)
+        .map(({ assigned, processors }) => ({
+          memory: assigned.neededMB / assigned.leftMB,
+          processors: processors ?? busyOf(pool, world),
+        })),
+    );
+    const fullest = (part: 'memory' | 'processors', topics: AssumptionTopic[]) => ({
+      share: isAssumed('missing-machines') ? null : Math.max(...margins.map((it) => it[part])),
+      isAssumed: isAssumed(...topics),
+    });
+    return {
+      name,
+      machines: sumOf(pools, ({ workloads }) => workloads.length),
+      hosts: pools.flatMap(({ hosts }) =>
+        hosts.map((host) => ({ cores: coresOf(host), ramGB: Math.round(host.ramGB) })),
+      ),
+      margin:
+        margins.length === 0
+          ? null
+          : {
+              memory: fullest('memory', own ? [...OF_MACHINES, ...OF_HOSTS] : OF_MACHINES),
+              processors: fullest('processors', ['load']),
+            },
+    };
+  });
+};

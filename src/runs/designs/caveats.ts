@@ -53,6 +53,7 @@ export const caveatsFor = (design: Design, hosts: Way, baseline: Baseline): stri
       `The files lack ${formatQuantity(estimated, 'running machine')}: memory and load come from the hosts’ sums, systems and disks are assumed.`,
     hosts === 'stay' && shows('ha-off', 'monitoring-off') && 'VMware HA must be turned on.',
     assumed.length > 0 && `Assumed in times and prices: ${listed(assumed, Infinity)}.`,
+    hosts === 'new' && imported && 'New hosts are sized for the load in the files, without growth.',
     stopped > 0 && `No memory is planned for ${formatQuantity(stopped, 'stopped machine')}.`,
     isNewPool && 'Hosts and drives must be certified for Storage Spaces Direct.',
     vmware.size > 0 && pricing.money.renewalQuote === 0 && 'VMware’s price is our estimate.',

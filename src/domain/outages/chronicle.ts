@@ -24,6 +24,9 @@ export type Moment = { at: SimMs; isFault: boolean; text: string; isCause?: bool
 /** `stretches`: the times that are drawn. `marks` have numbers, and all other events are `ticks`. */
 export type Chronicle = { stretches: TimeAxis[]; lanes: ChronicleLane[]; marks: Moment[]; ticks: SimMs[] };
 
+/** Planned downtime up to this length is the pause of a live migration, which users do not notice. */
+export const LONGEST_PAUSE_MS = 2 * SECOND;
+
 const MOST_SKIPS = 4;
 const SHORTEST_SKIP_MS = 5 * MINUTE;
 const SKIP_PERCENT = 3;

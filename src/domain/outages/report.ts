@@ -67,6 +67,12 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   outlook: string;
   /** They stay down although nothing has to be repaired, so there is no lack of hardware. */
   needsOnlyStarts: boolean;
+  /** Hosts were worked on, or an earlier fault was left unrepaired, when the failure of the headline came. */
+  wasWeakened: boolean;
+  /** The most machines that were down together. */
+  peak: { count: number; at: SimMs };
+  /** All faults, as clauses. */
+  faults: string[];
   /** The services that were unavailable, and whose downtime has no price. */
   unpriced: string[];
   /** The machines that are in planned downtime at the end, and those whose I/O is paused. */

@@ -2,7 +2,7 @@
 import type { Fact } from '../../domain/facts.ts';
 import { FAULT_CATALOGUE, type FaultKind } from '../../domain/faults.ts';
 import type { HostId, VmId } from '../../domain/ids.ts';
-import { BAR_KINDS, type Bar, type ChronicleLane } from '../../domain/outages/chronicle.ts';
+import { BAR_KINDS, LONGEST_PAUSE_MS, type Bar, type ChronicleLane } from '../../domain/outages/chronicle.ts';
 import { downSpanOf, type RecentDowntime } from '../../domain/outages/recent.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { formatCount, formatDuration } from '../../format/format.ts';
@@ -38,6 +38,7 @@ const PARTS: Partial<Record<FaultKind, string>> = {
 
 const partOf = ({ ids, data }: Fact, world: World): string => {
   const part = PARTS[data!.kind as FaultKind];
+  if (data!.kind === 'sitePowerLoss') return 'Power';
   if (!part) return String(data!.subject);
   if (part === 'witness' && Object.keys(world.clusters).length === 1) return 'Witness';
   const whole = ids.host ?? ids.array;
@@ -163,6 +164,12 @@ type Sources = {
 export const lanesOf = (world: World, { facts, outages, services, homes }: Sources): ChronicleLane[] => {
   const broken = lanesIn('Broken', brokenRows(world, facts), MOST.broken, world.now);
   const machines = lanesIn('Machines', machineRows(world, outages, homes), MOST.machines, world.now);
-  const rows = services.map(({ of, spans }) => ({ name: of, members: 1, spans }));
+  const rows = services.map(({ of, spans }) => ({
+    name: of,
+    members: 1,
+    spans: spans.filter(
+      ({ kind, from, to }) => kind === 'failure' || (to ?? Infinity) - from > LONGEST_PAUSE_MS,
+    ),
+  }));
   return [...broken, ...lanesIn('Services', rows, MOST.services, world.now), ...machines];
 };

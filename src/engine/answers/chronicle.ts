@@ -10,7 +10,7 @@ import {
 } from '../../domain/outages/chronicle.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { Sliced } from '../../domain/slices.ts';
-import { MINUTE, type SimMs } from '../../domain/units.ts';
+import { MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
 import { sumOf } from '../../format/numbers.ts';
 import { openOutages, type AnyOutage } from '../business/incidents.ts';
 import { allFacts, chainOf } from '../kernel/history.ts';
@@ -43,7 +43,7 @@ const weightsOf = ({ history, now }: World, outages: readonly AnyOutage[]): Map<
   return weights;
 };
 
-/** Events of one kind share a number if they come within a minute, and so does an action that is repeated. */
+/** Events of one kind share a number if they come together. If numbers are short, so do those of one minute, and an action that is repeated. */
 const repeatsIn = (facts: readonly Fact[]): Fact[][] => {
   const groups: Fact[][] = [];
   const latest = new Map<string, Fact[]>();
@@ -51,7 +51,8 @@ const repeatsIn = (facts: readonly Fact[]): Fact[][] => {
     const topic = `${fact.kind} ${fact.data?.command ?? fact.data?.kind}`;
     const group = latest.get(topic);
     const isRepeated = fact.kind === 'ordered' && group === groups.at(-1) && facts.length > MOST_MARKS;
-    if (group && (isRepeated || fact.at - group[0].at < MINUTE)) group.push(fact);
+    if (group && (isRepeated || fact.at - group[0].at < (facts.length > MOST_MARKS ? MINUTE : 2 * SECOND)))
+      group.push(fact);
     else {
       groups.push([fact]);
       latest.set(topic, groups.at(-1)!);
@@ -121,7 +122,11 @@ export function* chronicle(world: World, scenario: Scenario, past: Past): Sliced
   const stretches = stretchesAround(
     [...facts.map(({ at }) => at), ...bars.flatMap(({ from, to }) => [from, to])],
     world.now,
-    (at) => bars.some(({ kind, from, to }) => kind === 'failure' && from <= at && at < to),
+    (at) =>
+      bars.some(
+        ({ kind, from, to }) =>
+          kind !== 'degraded' && (kind !== 'broken' || to < world.now) && from <= at && at < to,
+      ),
   );
   const { placeOf } = scaleOf(stretches);
   const marks = marksOf(world, { ...past, facts });

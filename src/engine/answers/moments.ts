@@ -7,7 +7,7 @@ import { factSentence, factText, type NameOf } from '../../domain/outages/fact-t
 import type { Fact, FactName } from '../../domain/facts.ts';
 import type { FaultKind } from '../../domain/faults.ts';
 import { listed } from '../../domain/text/listed.ts';
-import { factOf } from '../kernel/history.ts';
+import { chainOf, factOf } from '../kernel/history.ts';
 import type { World } from '../kernel/world.ts';
 import { nameIn } from '../checks/names.ts';
 import { jobLabel } from '../../domain/actions.ts';
@@ -103,6 +103,7 @@ const DONE = [
   ['startHost', 'started'],
   ['pauseNode', 'paused'],
   ['resumeNode', 'resumed'],
+['configureVm', 'reconfigured'],
 ] as const;
 
 /** Only the actions whose jobs have completed are told as done. */
@@ -120,7 +121,8 @@ export const momentText = (fact: Fact, world: World): string => {
   const nameOf = nameIn(world);
   if (fact.kind === 'faultInjected') return causeOf([fact], nameOf)!.sentence;
   if (fact.kind === 'ordered') return ordersText([fact], [String(fact.data!.subject)], world);
-  if (fact.kind === 'clusterDown') return `${nameOf(fact.ids.cluster!)} stopped`;
+  if (fact.kind === 'clusterDown')
+    return `${nameOf(fact.ids.cluster!)} ${chainOf(world.history, fact.id).some(({ kind }) => kind === 'quorumLost') ? 'lost quorum and ' : ''}stopped`;
   if (fact.kind === 'vmStorageTimedOut')
     return `${nameOf(fact.ids.vm!)} was turned off after waiting for storage`;
   if (fact.kind === 'faultHealed') return repairText(fact, nameOf);

@@ -14,6 +14,7 @@ const MOST_CHANGES = 8;
  */
 const NO_ADVICE: ReadonlySet<Change['kind']> = new Set(['serverCore', 'lessMemory', 'evacuation']);
 
+/** They would make up for almost any mistake in operation, which is no reason to buy them. */
 const MORE_ROOM: ReadonlySet<Change['kind']> = new Set(['oneMoreNode', 'moreMemory']);
 
 const isNarrow = ({ kind }: Change): number => Number(CHANGES[kind].of === 'vms');
@@ -36,7 +37,7 @@ const wasShort = (told: Told, tables: Tables): boolean =>
 
 /** The changes that Why? tries, those against reasons first. Those that concern a single virtual machine come last. */
 export const changesFor = (
-  { longest, needsOnlyStarts, harms, chronicle }: Report,
+  { longest, needsOnlyStarts, wasWeakened, harms, chronicle }: Report,
   tables: Tables,
 ): Change[] => {
   // Beside a service that failed, a shorter planned downtime misses the point.
@@ -51,7 +52,11 @@ export const changesFor = (
       ),
     ),
   ];
-  return distinct(all.filter(({ kind }) => !NO_ADVICE.has(kind) && !(needsOnlyStarts && MORE_ROOM.has(kind))))
+  return distinct(
+    all.filter(
+      ({ kind }) => !NO_ADVICE.has(kind) && !((needsOnlyStarts || wasWeakened) && MORE_ROOM.has(kind)),
+    ),
+  )
     .toSorted((a, b) => isNarrow(a) - isNarrow(b))
     .slice(0, MOST_CHANGES);
 };

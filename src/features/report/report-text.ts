@@ -1,5 +1,5 @@
 /** A report in words. The page and the Markdown file show the same texts. */
-import { sentences } from '../../domain/diagnosis/wording.ts';
+import { clauses, sentences } from '../../domain/diagnosis/wording.ts';
 import { amountText, countedText } from '../../domain/money/amount-text.ts';
 import type { PeriodCost } from '../../domain/money/period-cost.ts';
 import type { Advice, Harm, NoLink, Report } from '../../domain/outages/report.ts';
@@ -34,9 +34,7 @@ const who = (names: readonly string[], all?: number): string => {
 
 /** A single machine is named only once. */
 const causeFor = ({ names, cause }: Harm): string =>
-  names.length === 1
-    ? cause
-        .split(' ')
+  names.length === 1 && !cause.includes(`of ${names[0]}`) ? cause.split(' ')
         .map((word) => (word === names[0] ? 'it' : word))
         .join(' ')
     : cause;
@@ -60,19 +58,18 @@ const MOST_SERVICES = 3;
 const servicesText = (report: Report): string | false => {
   const { chronicle, harms, longestOutage, to } = report;
   const outages = chronicle.lanes
-    .flatMap(({ group, name, bars, isOpen }) =>
+    .flatMap(({ group, name, bars }) =>
       group === 'Services'
         ? bars.flatMap((it) =>
-            it.kind === 'failure' && it.share === 1
-              ? { ...it, name, ms: it.to - it.from, isOpen: isOpen && it.to === to }
+            it.kind !== 'degraded' && it.share === 1
+              ? { ...it, name, ms: it.to - it.from, isOpen: it.to === to }
               : [],
           )
         : [],
     )
     .sort((a, b) => b.ms - a.ms);
-  const isTold = ({ ms }: { ms: SimMs }) =>
-    ms < 1.25 * (longestOutage?.ms ?? 0) + (longestOutage ? MINUTE : 0);
-  const isAnyDown = harms.at(0)?.importance === 'stillDown' || report.stopped.length > 0;
+  const isTold = ({ ms }: { ms: SimMs }) => ms < (longestOutage?.ms ?? 0) + 10 * SECOND;
+  const isAnyDown = harms.at(0)?.importance === 'stillDown';
   const worst = outages.find((it) => it.isOpen && !isAnyDown) ?? outages.find((it) => !isTold(it));
   if (!worst) return false;
   const names = outages.flatMap((it) =>
@@ -80,13 +77,18 @@ const servicesText = (report: Report): string | false => {
   );
   return worst.isOpen
     ? `Users have been without ${listed(names, MOST_SERVICES)} since ${minuteOf(report, worst.from)}.`
-    : `Users were without ${listed(names, MOST_SERVICES)} from ${minuteOf(report, worst.from)} to ${minuteOf(report, worst.to)}.`;
+    : `Users were without ${listed(names, MOST_SERVICES)} for ${names.length > 1 ? 'up to ' : ''}${formatDuration(worst.ms)}.`;
 };
 
-const calmText = ({ longestOutage, unprotected }: Report): string =>
-  longestOutage
-    ? `No machine failed. Planned downtime lasted up to ${formatDuration(longestOutage.ms)}.`
-    : sentences('No machine went down.', unprotected.at(0)?.title.replace(/:$/, '.'));
+const calmText = ({ longestOutage, faults }: Report): string => {
+  const despite =
+    faults.length > 2
+      ? `, despite ${faults.length} faults`
+      : faults.length > 0
+        ? `, although ${clauses(faults)}`
+        : '';
+  return longestOutage ? `No machine failed${despite}.` : `No machine went down${despite}.`;
+};
 
 /** Two faults that stop a cluster together are one cause, although each took down its own machines. */
 const joined = (harms: readonly Harm[]): readonly Harm[] => {
@@ -98,12 +100,11 @@ const joined = (harms: readonly Harm[]): readonly Harm[] => {
 
 /** A harm below the headline, which may have named its cause. */
 const furtherText = (harm: Harm, head: Harm, report: Report): string => {
-  const { names, cause, at, isOpen } = harm;
+  const { cause, at, isOpen } = harm;
   if (!cause) return `At ${minuteOf(report, at)}, ${harmText(harm)}.`;
   if (cause === head.cause && harm.event !== head.event)
     return `The same happened at ${minuteOf(report, at)}.`;
-  if (cause === head.cause && isOpen)
-    return names.length > head.names.length ? `At first, ${who(names)} were down.` : '';
+  if (cause === head.cause && isOpen) return '';
   const effect = harmText({
     ...harm,
     cause: '',
@@ -114,7 +115,7 @@ const furtherText = (harm: Harm, head: Harm, report: Report): string => {
 
 /** The sentences of the head, the worst first. Lost work shares the headline with what is still down. */
 const headOf = (report: Report): string[] => {
-  const { harms, vms, stopped, frozen, blocker } = report;
+  const { harms, vms, stopped, frozen, blocker, longestOutage, peak } = report;
   const isDown = harms.at(0)?.importance === 'stillDown';
   const told = [...joined(harms)];
   const first = told.splice(0, told.at(1)?.importance === 'workLost' ? 2 : 1);
@@ -123,17 +124,35 @@ const headOf = (report: Report): string[] => {
     (blocker && !isDown
       ? `${who(stopped)} cannot come back from planned downtime.`
       : `${who(stopped)} ${is(stopped)} ${isDown ? 'also down, as planned' : 'still in planned downtime'}.`);
+  // Planned downtime that has outlasted every failure, and goes on, is what is still down.
+  const leads =
+    (harms.at(0)?.importance ?? 'outage') === 'outage' && longestOutage?.planned && longestOutage.isOpen;
+  const isCalm = harms.length + frozen.length + stopped.length === 0;
+  const hasFailed = report.chronicle.lanes.some(({ bars }) => bars.some(({ kind }) => kind === 'failure'));
+  const failure =
+    first.length > 0 && `${first.map((it, i) => harmText(it, i === 0 ? vms : undefined)).join(', and ')}.`;
+  const isPeakNews =
+    harms.length > 0 &&
+    [...first, ...told.filter((it) => it.cause !== first[0].cause)].every(
+      ({ names }) => names.length < peak.count,
+    ) &&
+    peak.count > stopped.length;
   return [
-    first.length > 0 && `${first.map((it, i) => harmText(it, i === 0 ? vms : undefined)).join(', and ')}.`,
-    isDown && firstSentence(blocker),
+    leads ? planned : failure,
+    (isDown || leads) && firstSentence(blocker),
+    isCalm && !hasFailed && calmText(report),
     servicesText(report),
+    isCalm && hasFailed && calmText(report),
+    isCalm &&
+      longestOutage &&
+      `Machines were in planned downtime for up to ${formatDuration(longestOutage.ms)}.`,
     frozen.length > 0 && `${who(frozen)} ${is(frozen)} frozen, waiting for storage.`,
-    harms.length + frozen.length + stopped.length === 0 && calmText(report),
-    ...told
-      .sort((a, b) => Number(b.event === first[0].event) - Number(a.event === first[0].event) || a.at - b.at)
-      .map((it) => furtherText(it, first[0], report)),
-    planned,
-    !isDown && firstSentence(blocker),
+    leads && failure,
+    ...told.sort((a, b) => a.at - b.at).map((it) => furtherText(it, first[0], report)),
+    isPeakNews &&
+      `At the worst time, ${minuteOf(report, peak.at)}, ${peak.count === vms ? 'all ' : ''}${formatCount(peak.count)} machines were down.`,
+    !leads && planned,
+    !isDown && !leads && firstSentence(blocker),
     harms.length > 0 && !isDown && stopped.length + frozen.length === 0 && 'No machine is down now.',
     !report.isFaithful && 'This version replays the history differently than it first ran.',
   ].flatMap((sentence) => sentence || []);
@@ -220,7 +239,7 @@ export const adviceRows = ({ measure, left, right }: Advice, { machines }: Repor
       i === 1
         ? 'Replayed'
         : machines.some(({ lastBackAt }) => lastBackAt === null)
-          ? 'Unchanged'
+          ? 'Expected'
           : 'As it was',
     share: value / left,
     text:

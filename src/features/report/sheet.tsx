@@ -7,7 +7,9 @@ import { adviceRows, firstSentence, LINK_LABEL, NO_LINK } from './report-text.ts
 import { useOnePage } from './use-one-page.ts';
 import '../../ui/print.css';
 
-const MOST_UNPROTECTED = 2;
+/** A short history leaves room for more. */
+const mostUnprotected = ({ chronicle: { marks, lanes } }: Page['report']): number =>
+  2 * marks.length + lanes.length <= 18 ? 4 : 2;
 
 export function Sheet({ report, text, advice, link }: Page) {
   const drawn = { chronicle: report.chronicle, clock: (at: number) => momentText(report.startsAt, at, 0) };
@@ -54,16 +56,16 @@ export function Sheet({ report, text, advice, link }: Page) {
 }
 
 function Lessons({ report, advice }: Pick<Page, 'report' | 'advice'>) {
+  const most = mostUnprotected(report);
   return (
     <div className="report-lessons">
       {report.unprotected.length > 0 && (
         <section className="report-unprotected">
           <h4>
             Still unprotected
-            {report.unprotected.length > MOST_UNPROTECTED &&
-              ` (${MOST_UNPROTECTED} of ${report.unprotected.length})`}
+            {report.unprotected.length > most && ` (${most} of ${report.unprotected.length})`}
           </h4>
-          {report.unprotected.slice(0, MOST_UNPROTECTED).map(({ title, detail }) => (
+          {report.unprotected.slice(0, most).map(({ title, detail }) => (
             <p key={title}>
               <Icon name="warning" />
               <span>

@@ -63,6 +63,7 @@ const findingsIn = (world: World, vms: ReadonlySet<VmId>): Map<VmId, Finding> =>
 const SELF_EVIDENT: ReadonlySet<string> = new Set([
   SITE_POWER,
   'power',
+  'time',
   'array',
   'lun',
   'noPath',

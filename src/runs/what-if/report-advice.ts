@@ -173,6 +173,9 @@ export function* advice(history: History, changes: readonly Change[]): Work<Advi
   const best = bestOf(found);
   if (!best) return null;
   const { kind, title, measure, text, refused } = best;
-  const detail = sentences(text, refused > 0 && `The replay refused ${formatQuantity(refused, 'action')}.`);
+  const detail = sentences(
+    text,
+    refused > 0 && `${formatQuantity(refused, 'action')} of this history would not have applied.`,
+  );
   return { kind, title, detail, measure, left: best.left, right: best.right };
 }

@@ -1,10 +1,11 @@
 /** The worst facts of a history, for the head of its report. */
+import type { Fact } from '../../domain/facts.ts';
 import { worstFirst } from '../../domain/importance.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
 import { outageCause } from '../../domain/outages/outage-cause.ts';
-import type { Harm } from '../../domain/outages/report.ts';
+import type { Harm, Report } from '../../domain/outages/report.ts';
 import { joinedFlaws, joinedLoss, losesAnything } from '../../domain/replication/loss.ts';
-import type { SimMs } from '../../domain/units.ts';
+import { MINUTE, type SimMs } from '../../domain/units.ts';
 import { rootOf } from '../../engine/answers/incident-list.ts';
 import { explanationIn } from '../../engine/answers/outage-list.ts';
 import { nameIn } from '../../engine/checks/names.ts';
@@ -93,3 +94,30 @@ export const harmsOf = (world: World, failures: readonly Counted[], losses: read
   }));
   return worstFirst([...stillDown, ...ofLosses(world, losses), ...byCause(failures).slice(0, 2).map(told)]);
 };
+
+export const peakOf = (outages: readonly Counted[]): Report['peak'] => {
+  const steps = outages.flatMap(({ from, to }) => [
+    { at: from, by: 1 },
+    ...(to === null ? [] : [{ at: to, by: -1 }]),
+  ]);
+  let [count, peak] = [0, { count: 0, at: 0 }];
+  for (const { at, by } of steps.sort((a, b) => a.at - b.at || a.by - b.by)) {
+    count += by;
+    if (count > peak.count) peak = { count, at };
+  }
+  return peak;
+};
+
+/** Time enough to react to a fault. */
+const NEGLECTED_MS = 15 * MINUTE;
+
+export const wasWeakened = (
+  { faults }: World,
+  facts: readonly Fact[],
+  outage: Counted | undefined,
+): boolean =>
+  outage !== undefined &&
+  (Object.values(faults).some(({ since }) => since < outage.from - NEGLECTED_MS) ||
+    facts.some(
+      ({ kind, ids, at }) => kind === 'ordered' && ids.host && !ids.vm && at < (outage.to ?? Infinity),
+    ));

@@ -1,12 +1,14 @@
 /** What is still unprotected at the end of a report: open faults, warnings, and the weak points that struck. */
 import { warningLine, worstFirst } from '../../domain/diagnosis/warning-text.ts';
 import type { Warning } from '../../domain/diagnosis/warnings.ts';
-import { capitalized } from '../../domain/diagnosis/wording.ts';
+import { capitalized, clauses, type Words } from '../../domain/diagnosis/wording.ts';
 import type { FaultKind } from '../../domain/faults.ts';
+import type { ClusterId } from '../../domain/ids.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
 import type { Cluster } from '../../domain/records/failover-cluster.ts';
 import type { ActiveFault } from '../../domain/records/management.ts';
 import { listed } from '../../domain/text/listed.ts';
+import { diagnose } from '../../engine/answers/diagnosis/diagnose.ts';
 import { warningsIn } from '../../engine/answers/diagnosis/warnings/warnings.ts';
 import { wordsIn } from '../../engine/answers/diagnosis/words.ts';
 import { nameIn } from '../../engine/checks/names.ts';
@@ -84,11 +86,39 @@ const PASSING: ReadonlySet<Warning['kind']> = new Set(['booting', 'restarting', 
 /** Each costs a play for every node. */
 const MOST_CLUSTERS = 4;
 
-/** A line of its own, because a fault beside it would read as its cause. */
-const nextLoss = (world: World, { id, name, component }: Cluster): Remark[] => {
+const lineOf = (it: Warning, words: Words) => ({
+  ...warningLine(it, words),
+  ...(it.kind === 'witnessFailed' && it.isRepaired && { text: 'is repaired, but still offline' }),
+});
+
+/** What takes a node, or the witness, from a cluster. */
+const isMissing = (world: World, it: Warning, cluster: ClusterId): boolean => {
+  if (it.kind === 'witnessFailed') return it.cluster === cluster;
+  if (!('host' in it) || world.hosts[it.host].cluster !== cluster) return false;
+  return it.kind === 'storagePaths' ? it.up === 0 : it.kind !== 'drivesOut';
+};
+
+/** While machines are down, only quorum is told: which nodes they need depends on where they start. */
+const nextLoss = (world: World, { id, name, component }: Cluster, isCalm: boolean): Remark[] => {
+  if (
+    diagnose(world).clusters.some(
+      (it) =>
+        it.cluster === id &&
+        (it.split ?? []).filter(({ nodes }) =>
+          nodes.some((node) => component && world.components[component].members.includes(node)),
+        ).length > 1,
+    )
+  )
+    return [];
   const tolerance = component && atOnce(toleranceOf(world, id));
   if (tolerance?.limit?.hosts.length !== 1) return [];
   const { limit, needed, neededByVms } = tolerance;
+  if (!isCalm && !needed) return [];
+  const missing = warningsIn(world)
+    .filter((it) => isMissing(world, it, id))
+    .slice(0, 3)
+    .map((it) => lineOf(it, wordsIn(world)));
+  const why = clauses(missing.map((it) => `${it.name} ${it.gist ?? it.text}`));
   const hosts = needed ?? neededByVms ?? limit.hosts;
   const isAny = hosts.length > 1 && hosts.length === world.components[component!].members.length;
   const which = isAny
@@ -97,7 +127,7 @@ const nextLoss = (world: World, { id, name, component }: Cluster): Remark[] => {
   const machines =
     hosts.length > 1 ? 'machines stay' : formatQuantity(limit.down, 'machine stays', 'machines stay');
   const result = needed || !limit.keepsQuorum ? `${isAny ? 'that cluster' : name} stops` : `${machines} down`;
-  return [{ title: `If ${which} fails, ${result}.`, detail: '' }];
+  return [{ title: `If ${which} fails, ${result}.`, detail: why && `${capitalized(why)}.` }];
 };
 
 /** The worst first. Each fault is told once, and not as the cause of a warning, which can have several. */
@@ -127,10 +157,7 @@ export const unprotectedIn = (world: World, failures: readonly VmOutage[]): Rema
     Number(component !== null && world.components[component].members.length === nodes.length);
   const linesOf = (some: Warning[]) =>
     some
-      .map((it) => ({
-        ...warningLine(it, words),
-        ...(it.kind === 'witnessFailed' && it.isRepaired && { text: 'is repaired, but not yet online' }),
-      }))
+      .map((it) => lineOf(it, words))
       .sort(worstFirst)
       .map(({ name, text, gist, detail }) =>
         gist && detail
@@ -141,13 +168,12 @@ export const unprotectedIn = (world: World, failures: readonly VmOutage[]): Rema
     ...clusters.flatMap(({ name, component }) =>
       component === null ? { title: `${name} is not running.`, detail: '' } : [],
     ),
-    ...(isCalm
-      ? clusters
-          .sort((a, b) => isWhole(a) - isWhole(b))
-          .slice(0, MOST_CLUSTERS)
-          .flatMap((it) => nextLoss(world, it))
-      : open.slice(0, 1)),
+    ...(isCalm ? [] : open.slice(0, 1)),
     ...linesOf(warnings.filter(({ kind }) => OF_COPIES.has(kind))),
+    ...clusters
+      .sort((a, b) => isWhole(a) - isWhole(b))
+      .slice(0, MOST_CLUSTERS)
+      .flatMap((it) => nextLoss(world, it, isCalm)),
     ...open,
     ...[...byRoot].flatMap(([root, outages]) =>
       faults.some(({ because }) => because === root) ? [] : weakPointOf(world, outages),

@@ -1,4 +1,6 @@
 /** Runs a history again for a report. The simulation itself drops old events and outages, but a report needs them all. */
+import { causeOf } from '../../domain/outages/causes.ts';
+import { LONGEST_PAUSE_MS } from '../../domain/outages/chronicle.ts';
 import { serviceDowntime } from '../../engine/answers/recent.ts';
 import { servicesIn } from '../../engine/business/services/defined.ts';
 import { isNeverStarted } from '../../domain/machines/vm-status.ts';
@@ -15,7 +17,7 @@ import { sumOf } from '../../format/numbers.ts';
 import { plansOf, type History } from './history.ts';
 import { Reasons } from './reasons.ts';
 import { Replay, type Plan, type Run, type Work } from './replay.ts';
-import { harmsOf, type Counted } from './report-harms.ts';
+import { harmsOf, peakOf, wasWeakened, type Counted } from './report-harms.ts';
 import { destroyedIn, lossOf, noteLoss, type Loss } from './report-losses.ts';
 import { Names } from './report-names.ts';
 import { outlookFor } from './report-outlook.ts';
@@ -28,10 +30,8 @@ import { isAction, isNotable, isTold, momentText } from '../../engine/answers/mo
 import type { World } from '../../engine/kernel/world.ts';
 
 const LONGEST_EXPLAINED = 16;
-/** Planned downtime up to this length is the pause of a live migration, which users do not notice. */
-const LONGEST_PAUSE_MS = 2 * SECOND;
 
-/** Long outages that differ by less than this are told as one. */
+/** Outages that begin within this time, and end together, are told as one. */
 const ALIKE_MS = 10 * SECOND;
 
 type Watched = Run & { facts: Fact[]; losses: Loss[]; reasons: Reasons };
@@ -60,13 +60,13 @@ function* runWithEvents(plan: Plan, to: SimMs, today: VmNames): Work<Watched> {
 
 /** The longest downtime first. */
 const machinesOf = ({ world, reasons, losses }: Watched, outages: readonly Counted[]) => {
-  const causeOf = causeIn(world);
+  const causeFor = causeIn(world);
   // A fault that came first did not spoil a plan, even if it took effect later.
   const isSpoiled = (outage: Counted) =>
     hasTurned(world, outage) && chainOf(world.history, outage.because)[0].at >= outage.from;
   const causeText = (outage: Counted) =>
     (isSpoiled(outage) ? 'Planned downtime became a failure. ' : '') +
-    (causeOf(outage) || 'The cause is no longer stored');
+    (causeFor(outage) || 'The cause is no longer stored');
   return Array.from(
     Map.groupBy(outages, ({ vm }) => vm),
     ([vm, own]): MachineDowntime => {
@@ -95,7 +95,7 @@ const longestOf = (world: World, outages: readonly Counted[]): Report['longestOu
   const isAlike = (it: Counted) =>
     (it.to === null) === (to === null) &&
     Math.abs(it.from - from) < ALIKE_MS &&
-    ms - it.ms < Math.min(ALIKE_MS, ms / 50 + 1);
+    (to === null || it.to === to);
   const names = outages.filter(isAlike).map(({ vm }) => nameIn(world)(vm));
   return { names, from, ms, planned, isOpen: to === null };
 };
@@ -155,6 +155,13 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
       ) && harms.length > 0,
     ),
     ...outlookFor(world, down),
+    wasWeakened: wasWeakened(world, facts, worst.at(0)),
+    peak: peakOf(noticed),
+    faults: [
+      ...new Set(
+        facts.flatMap((it) => (it.kind === 'faultInjected' ? causeOf([it], nameIn(world))!.text : [])),
+      ),
+    ],
     unpriced: unpricedIn(world),
     reason: reasonFor(harms.at(0)?.outages ?? [], machines, reasons),
     stopped: outages.flatMap((it) => (it.planned && it.to === null ? nameIn(world)(it.vm) : [])),

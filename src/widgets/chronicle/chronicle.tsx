@@ -84,11 +84,14 @@ function Axis({ chronicle: { stretches, marks }, clock, width }: Props & { width
     if (times.every((it) => it.text !== text && Math.abs(it.place - place) > roomOf(times[0].text)))
       times.push({ place, text });
   }
+  const hasRoom = stretches
+    .slice(1, -1)
+    .every(({ from, to }) => placeOf(to) - placeOf(from) > roomOf('00 min skipped'));
   const skips = stretches.slice(1).map(({ from }, i) => {
     const length = formatDuration(Math.round((from - stretches[i].to) / MINUTE) * MINUTE);
     return {
       place: placeOf((from + stretches[i].to) / 2),
-      text: width / stretches.length > 90 ? `${length} skipped` : `+${length}`,
+      text: hasRoom ? `${length} skipped` : `+${length}`,
     };
   });
   const places = spread(

@@ -103,7 +103,7 @@ const DONE = [
   ['startHost', 'started'],
   ['pauseNode', 'paused'],
   ['resumeNode', 'resumed'],
-['configureVm', 'reconfigured'],
+  ['configureVm', 'reconfigured'],
 ] as const;
 
 /** Only the actions whose jobs have completed are told as done. */

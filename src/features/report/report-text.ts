@@ -34,7 +34,9 @@ const who = (names: readonly string[], all?: number): string => {
 
 /** A single machine is named only once. */
 const causeFor = ({ names, cause }: Harm): string =>
-  names.length === 1 && !cause.includes(`of ${names[0]}`) ? cause.split(' ')
+  names.length === 1 && !cause.includes(`of ${names[0]}`)
+    ? cause
+        .split(' ')
         .map((word) => (word === names[0] ? 'it' : word))
         .join(' ')
     : cause;

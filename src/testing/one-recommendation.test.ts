@@ -1,11 +1,13 @@
 /** Risks, the paper and the story Does it pay? tell the recommendation of Cost, whatever the targets. */
 import { expect, it } from 'vitest';
-import { roughText } from '../domain/money/amount-text.ts';
+import { amountText, roughText } from '../domain/money/amount-text.ts';
 import type { Scenario } from '../domain/scenario.ts';
 import { recommend } from '../domain/targets/recommend.ts';
-import { acceptedRisks } from '../domain/targets/remaining.ts';
+import { acceptedRisks, alsoTested } from '../domain/targets/remaining.ts';
 import { rowOf } from '../domain/targets/table.ts';
 import { PRESET_NAMES, PRESETS, type Targets } from '../domain/targets/targets.ts';
+import { decisionOf, verdictOf } from '../domain/targets/text.ts';
+import { HOUR } from '../domain/units.ts';
 import { targetPageOf } from '../domain/weak-points/page/target-page.ts';
 import { layoutOf } from '../features/report/decision/layout.ts';
 import { tableIn } from '../runs/designs/table.ts';
@@ -61,6 +63,60 @@ it('given that the loss of the site is accepted, then the paper names its harm, 
   const [site, ...others] = acceptedRisks(result.recommended!, result, 0);
   expect([site.harm, others]).toEqual(['about 10 days down, and up to 24 h of work lost.', []]);
   expect(site.otherwise).toMatch(/^For \$[\d,]+ more over three years, .*replica/);
+});
+
+const amountsIn = (text: string) =>
+  Array.from(text.matchAll(/\$([\d,]+)/g), ([, digits]) => Number(digits.replaceAll(',', '')));
+
+it.each(CASES)(
+  'given %s targets (owned: %s), then each difference leads to a printed price',
+  (name, isOwned) => {
+    const result = recommend(table, wishing(PRESETS[name].targets, isOwned));
+    const [chosen, { total }] = [result.recommended!, result.recommended!.bill];
+    const printed = [
+      ...result.columns.map(({ bill }) => bill.total),
+      ...alsoTested(chosen, result).flatMap(amountsIn),
+    ];
+    const implied = [
+      ...amountsIn(decisionOf(result)!.detail).map((saved) => total - saved),
+      ...acceptedRisks(chosen, result, 0)
+        .flatMap(({ otherwise }) => amountsIn(otherwise))
+        .map((more) => total + more),
+    ];
+    expect(printed).toEqual(expect.arrayContaining(implied));
+    expect(amountsIn(targetPageOf(result).detail).at(-1)).toBe(
+      Math.abs(total - result.yours.bill.total) || total,
+    );
+  },
+);
+
+it.each([false, true])(
+  'given a second site (owned: %s), then the loss of the site is its reason',
+  (isOwned) => {
+    const { detail } = decisionOf(recommend(table, wishing(PRESETS.critical.targets, isOwned)), 1_000)!;
+    expect(detail).toMatch(/losing the site would stop all machines for about 10 days \(\$[\d,]+ each time/);
+  },
+);
+
+it('given owned hosts, then new spending is told apart from what is paid today', () => {
+  const result = recommend(table, wishing(PRESETS.critical.targets, true));
+  const more = result.recommended!.bill.perYear - result.yours.bill.perYear;
+  expect(verdictOf(result).detail).toContain(`(${amountText(more, '$')} more than today)`);
+});
+
+it('given that all machines are down for part of a day, then each hour costs one working hour', () => {
+  const { workingHours, downtimeMs } = table.designs[0].outcomes.storage!;
+  expect(workingHours).toBeCloseTo(downtimeMs! / HOUR);
+});
+
+it('when a new design is the open one, then it has only one column', () => {
+  const wishes = wishing(PRESETS.standard.targets);
+  const { design, bill } = recommend(table, wishes).recommended!;
+  const { columns } = recommend(
+    { ...table, designs: [{ ...design, source: { kind: 'open' } }, ...table.designs.slice(1)] },
+    wishes,
+  );
+  expect(columns.filter((one) => one.bill.total === bill.total).map(({ key }) => key)).toEqual(['yours']);
 });
 
 it('given any new design, then its picture has its sites, its hosts and each machine once', () => {

@@ -31,8 +31,8 @@ export const electricityOf = (watts: number, money: Money): number =>
 const inUse = (workloads: Design['workloads']): number =>
   workloads.filter(({ isDormant }) => !isDormant).length;
 
-const setupHours = ({ hosts, workloads, isCluster }: Pool, money: Money): number =>
-  workloads.length * money.hoursPerVm +
+const setupHours = ({ hosts, workloads, replicas = [], isCluster }: Pool, money: Money): number =>
+  (workloads.length + replicas.length) * money.hoursPerVm +
   (isCluster ? money.hoursPerCluster + Math.max(0, hosts.length - 2) * money.hoursPerNode : 0);
 
 const ARRAYS = 'Arrays';

@@ -4,8 +4,8 @@ import { FIGURES, isOfSize, usualOf } from './figures.ts';
 import type { Basis, FigureName, PriceYear } from './money.ts';
 
 const read = (source: string) => `Source: ${source}`;
-const quoted = (source: string) => `At second hand from ${source}`;
-const recalled = (source: string) => `Not checked; recalled from ${source}`;
+const quoted = (source: string) => `Source: ${source}, as quoted by others`;
+const estimated = (source: string) => `Our estimate, not checked against ${source}`;
 
 const STAFFING = read('ASG, server virtualization TCO example, 2016');
 const SUPPORT = read('TechTarget, on hardware service contracts: 10 to 30 %');
@@ -37,14 +37,14 @@ const ORIGINS: Record<PriceYear, Partial<Record<FigureName, string>>> = {
     switchToday: HARDWARE,
     standardToday: WINDOWS,
     datacenterToday: WINDOWS,
-    assurancePercent: recalled('Microsoft’s terms, about 2025'),
+    assurancePercent: estimated('Microsoft’s terms of 2025'),
     managementStandardToday: WINDOWS,
     managementDatacenterToday: WINDOWS,
     azureLocalToday: read('hciharrison.com, price of about 2025'),
     vsphereToday: VMWARE,
     cloudFoundationToday: VMWARE,
     kilowattHour: quoted('US Energy Information Administration, 2024'),
-    coolingPercent: recalled('Uptime Institute, 2024'),
+    coolingPercent: estimated('the Uptime Institute’s survey, 2024'),
     administrator: quoted('US labor statistics (BLS), 2024'),
     supportPercent: SUPPORT,
     serversPerAdministrator: STAFFING,

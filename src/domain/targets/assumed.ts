@@ -1,5 +1,6 @@
 /** What the table of designs rests on, for Cost and for the paper. */
 import type { FigureName } from '../money/money.ts';
+import { listed } from '../text/listed.ts';
 import type { Column, Recommendation } from './recommend.ts';
 
 /** The times behind each "~". */
@@ -9,13 +10,18 @@ export const assumedIn = (columns: readonly Column[]): FigureName[] =>
 const caveatsOf = ({ columns }: Recommendation): string[] =>
   Array.from(new Set(columns.flatMap(({ design }) => design.caveats)), (caveat) => {
     const names = columns.flatMap(({ name, design }) => (design.caveats.includes(caveat) ? name : []));
-    return names.length === columns.length ? caveat : `${names.join('; ')}: ${caveat}`;
+    return names.length === columns.length
+      ? caveat
+      : `For ${listed(
+          names.map((name) => `“${name}”`),
+          Infinity,
+        )}: ${caveat}`;
   });
 
 export const conditionsOf = (decision: Recommendation, targetsAssumed = false): string[] => [
   ...(targetsAssumed
     ? ['The targets are our reading of what this company needs. The company did not state them.']
     : []),
-  'Prices are before tax. They leave out applications, client access licenses and the office network.',
+  'Prices are before tax. They leave out backup, applications, client access licenses and the office network. New hosts are sized for today’s machines.',
   ...caveatsOf(decision),
 ];

@@ -89,7 +89,11 @@ export const linesOf = (
     once(
       'storage',
       counted(
-        [count(ITEMS.arrays), `array${space}`, 'arrays'],
+        [
+          count(ITEMS.arrays),
+          `array${space}`,
+          `arrays for ${formatMB(sumOf(devicesOf(design).slice(-count(ITEMS.arrays)), (it) => it.capacityMB))} in all`,
+        ],
         [count(ITEMS.drives), `drive${drive}`, `drives${drive}`],
       ) || 'Parts for the array',
       storage,
@@ -119,7 +123,7 @@ export const linesOf = (
     },
     {
       key: 'running',
-      label: `Administration, power and rooms${design.sites > 1 ? `, ${design.sites} sites` : ''}`,
+      label: `Administration, power and rooms${design.sites > 1 ? `, ${design.sites} sites with their link` : ''}`,
       now: 0,
       perYear: price.running / years,
     },

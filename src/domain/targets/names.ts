@@ -22,7 +22,7 @@ export const familyOf = ({ pools, sites }: Design): Family => {
 
 const memoryText = (pools: Design['pools']): string => {
   const sizes = pools.flatMap(({ hosts }) => hosts.map(({ ramGB }) => formatCount(ramGB)));
-  if (new Set(sizes).size > 1) return `${sizes.length} hosts`;
+  if (new Set(sizes).size > 1) return 'Mixed sizes';
   return `${sizes.length > 1 ? `${sizes.length}×` : ''}${sizes[0]} GB`;
 };
 

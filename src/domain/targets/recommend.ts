@@ -73,9 +73,18 @@ const leadOf = (own: readonly Column[]): Column | undefined =>
   bestOf(own.filter(({ cells }) => ROWS.every((row) => cells[row]))) ??
   own.toSorted((a, b) => a.bill.total - b.bill.total).at(0);
 
+/** After Use this design, the open datacenter is one of the new designs. */
+const repeats = ({ design, bill, cells, missed }: Column, yours: Column): boolean =>
+  design.source.kind === 'new' &&
+  design.family === yours.design.family &&
+  bill.total === yours.bill.total &&
+  (missed.length >= yours.missed.length || ROWS.some((row) => !cells[row]));
+
 const shownOf = (all: readonly Column[], layout: Layout): Column[] => {
   const useful = all.filter(({ key, missed }) => key !== 'fixed' || missed.length < all[0].missed.length);
-  const columns = LAYOUTS[layout].flatMap((key) => leadOf(useful.filter((one) => one.key === key)) ?? []);
+  const columns = LAYOUTS[layout]
+    .flatMap((key) => leadOf(useful.filter((one) => one.key === key)) ?? [])
+    .filter((one) => layout === 'vmware' || !repeats(one, all[0]));
   const dropped = bestOf(all)!.key === 'host' ? 'standby' : 'host';
   return columns.length > MOST_COLUMNS ? columns.filter(({ key }) => key !== dropped) : columns;
 };

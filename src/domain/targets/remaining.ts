@@ -1,28 +1,24 @@
 /** The risks that remain with a design, for those who sign the paper or watch the story. */
 import { sentences } from '../diagnosis/wording.ts';
-import { roughText } from '../money/amount-text.ts';
+import { amountText, roughText } from '../money/amount-text.ts';
 import { termText } from '../money/plan-text.ts';
+import { asOpening } from '../weak-points/page/words.ts';
+import { phraseOf, saferIn, withOneTargetLess, worstMiss } from './alternatives.ts';
 import { downtimeText, timeText } from './cell-text.ts';
 import type { Column, Recommendation } from './recommend.ts';
 import { ROW_LABELS, ROWS, type Row } from './targets.ts';
+import { harmText } from './text.ts';
 
 /** `otherwise`: what it would cost not to accept the risk; empty if no design helps. */
 export type AcceptedRisk = { title: string; harm: string; otherwise: string };
 
-/** The cheapest design that meets the same targets, and at least halves the downtime of a row. */
-const otherwiseText = (row: Row, { cells, bill }: Column, result: Recommendation): string => {
-  const better = result.all
-    .filter(
-      (one) =>
-        one.missed.length === 0 && 2 * (one.cells[row]!.downtimeMs ?? Infinity) <= cells[row]!.downtimeMs!,
-    )
-    .toSorted((a, b) => a.bill.total - b.bill.total)
-    .at(0);
+const otherwiseText = (row: Row, column: Column, result: Recommendation): string => {
+  const better = saferIn(row, column, result);
   if (!better) return '';
   const cell = better.cells[row]!;
   const effect = cell.downtimeMs === 0 ? 'avoid that' : `cut that to ${downtimeText(cell, 'about ')}`;
-  const more = roughText(better.bill.total - bill.total, result.currency);
-  return `For ${more} more over ${termText(result)}, ${better.design.phrase} would ${effect}.`;
+  const more = amountText(better.bill.total - column.bill.total, result.currency);
+  return `For ${more} more over ${termText(result)}, ${phraseOf(better, result)} would ${effect}.`;
 };
 
 export const acceptedRisks = (column: Column, result: Recommendation, workingHour: number): AcceptedRisk[] =>
@@ -38,3 +34,18 @@ export const acceptedRisks = (column: Column, result: Recommendation, workingHou
     const lost = cell.lostWorkMs > 0 ? `, and up to ${timeText(cell.lostWorkMs)} of work lost` : '';
     return { title, harm: `${down}${lost}.`, otherwise: otherwiseText(row, column, result) };
   });
+
+/** Designs without a column: those that the accepted risks name, and the cheapest that one target alone rules out. */
+export const alsoTested = (chosen: Column, result: Recommendation): string[] => {
+  const isHidden = (one: Column) => !result.columns.includes(one);
+  const safer = ROWS.flatMap((row) => {
+    const { status, downtimeMs } = chosen.cells[row]!;
+    return (status === 'accepted' && downtimeMs && saferIn(row, chosen, result)) || [];
+  });
+  const cheaper = withOneTargetLess(chosen, result).filter(isHidden).slice(0, 1);
+  return [...new Set(safer.filter(isHidden)), ...cheaper].map((one) => {
+    const standing =
+      one.missed.length === 0 ? 'and meet all targets' : `but ${harmText(worstMiss(one), result.machines)}`;
+    return `${asOpening(phraseOf(one, result))} would cost ${amountText(one.bill.total, result.currency)}, ${standing}.`;
+  });
+};

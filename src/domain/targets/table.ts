@@ -61,7 +61,15 @@ export type ClusterRow = {
 };
 
 /** The lines add up to `now` and `perYear`, and those to the `total` of the term. */
-export type Bill = { now: number; perYear: number; total: number; lines: BillLine[]; byCluster?: ByCluster };
+export type Bill = {
+  now: number;
+  perYear: number;
+  total: number;
+  lines: BillLine[];
+  /** The running costs of what is already owned. */
+  perYearToday?: number;
+  byCluster?: ByCluster;
+};
 
 /** The open datacenter, the same with fixes, or one with new hardware for the same machines. */
 export type Source = { kind: 'open' } | { kind: 'fixed'; trial: Trial } | { kind: 'new'; scenario: Scenario };

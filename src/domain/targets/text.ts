@@ -1,7 +1,9 @@
 /** The recommendation in words. Cost, Risks, the paper, the stories and the command line share them. */
 
 import { formatQuantity } from '../../format/format.ts';
-import { roughText } from '../money/amount-text.ts';
+import { amountText, roughText } from '../money/amount-text.ts';
+import { termText } from '../money/plan-text.ts';
+import { phraseOf, rivalOf, worstMiss } from './alternatives.ts';
 import { downtimeText, FAILURE_PHRASES, targetText, timeText } from './cell-text.ts';
 import type { Judged } from './judge.ts';
 import { bestOf, type Column, type Recommendation } from './recommend.ts';
@@ -49,8 +51,16 @@ const acceptedText = ({ cells }: Column): string => {
   return rows.length === 0 ? '' : ` You accept ${parts.filter(Boolean).join(', and ')}.`;
 };
 
-const paymentText = ({ bill: { now, perYear } }: Column, currency: string): string =>
-  `${now === 0 ? 'Nothing to buy' : roughText(now, currency)} now, then ${roughText(perYear, currency)} a year.`;
+/** `more`: what a design adds to the spending on the owned datacenter. */
+export const beyondTodayText = (more: number, currency: string): string =>
+  Math.abs(more) < 1
+    ? 'as today'
+    : `${amountText(Math.abs(more), currency)} ${more > 0 ? 'more' : 'less'} than today`;
+
+const paymentText = ({ bill: { now, perYear, perYearToday } }: Column, currency: string): string => {
+  const change = perYearToday ? ` (${beyondTodayText(perYear - perYearToday, currency)})` : '';
+  return `${now === 0 ? 'Nothing to buy' : roughText(now, currency)} now, then ${roughText(perYear, currency)} a year${change}.`;
+};
 
 /** Completes "No design …". */
 const unmetText = (cell: Judged, row: Row, { targets }: Recommendation): string => {
@@ -64,7 +74,7 @@ const unmetText = (cell: Judged, row: Row, { targets }: Recommendation): string 
 };
 
 /** "a host failure would stop all machines for about 9 h". */
-const harmText = (cell: Judged, all: number): string => {
+export const harmText = (cell: Judged, all: number): string => {
   const failure = FAILURE_PHRASES[cell.kind];
   if (cell.downtimeMs === null) return `the result of ${failure} is unknown`;
   if (!cell.isTooLong) return `${failure} would cost ${timeText(cell.lostWorkMs)} of work`;
@@ -101,7 +111,7 @@ const platformText = (best: Column, { columns, currency }: Recommendation): stri
   const choice = stays ? 'Staying on VMware' : 'Moving to Hyper-V';
   if (others.length === 0) return `${choice} is the cheapest way to meet your targets.`;
   const saved = Math.min(...others.map(({ bill }) => bill.total)) - best.bill.total;
-  return `${choice} costs ${roughText(saved, currency)} less than ${stays ? 'moving' : 'staying'}.`;
+  return `${choice} costs ${amountText(saved, currency)} less than ${stays ? 'moving' : 'staying'}.`;
 };
 
 const isAboutVmware = ({ columns }: Recommendation): boolean => columns[0].key === 'stay';
@@ -187,9 +197,6 @@ const orderText = (best: Column, { yours, machines, alreadyOwned }: Recommendati
     : `Buy ${yours.design.purchase} for ${ours}${addedText(best, alreadyOwned)}.`;
 };
 
-const nameText = ({ key, name, bill }: Column): string =>
-  key === 'yours' && bill.now === 0 ? 'Changing nothing' : `“${name}”`;
-
 /** The saving, and the yearly price of VMware at which the other platform would win. */
 const turningText = (best: Column, result: Recommendation): string => {
   const [stay, ...moves] = result.columns;
@@ -204,19 +211,22 @@ const turningText = (best: Column, result: Recommendation): string => {
   return ` ${platformText(best, result)} ${turn}`;
 };
 
-/** What is signed, and why the cheapest column will not do. Null without a recommendation. */
-export const decisionOf = (result: Recommendation): Verdict | null => {
-  const { recommended, columns, currency, machines } = result;
-  if (recommended === null) return null;
-  const cheapest = columns.reduce((a, b) => (b.bill.total < a.bill.total ? b : a), recommended);
-  const saved = roughText(recommended.bill.total - cheapest.bill.total, currency);
-  const other = cheapest.design.source.kind === 'new' ? capital(cheapest.design.phrase) : nameText(cheapest);
-  const but =
-    cheapest === recommended
-      ? ''
-      : ` ${other} would save ${saved}, but ${harmText(cheapest.cells[cheapest.missed[0]]!, machines)}.`;
-  return {
-    headline: orderText(recommended, result),
-    detail: `Of the designs compared, it is the cheapest that meets our targets.${but}${turningText(recommended, result)}`,
-  };
+const rivalText = (chosen: Column, result: Recommendation, workingHour: number): string => {
+  const rival = rivalOf(chosen, result);
+  if (rival === null) return '';
+  const { currency, machines } = result;
+  const name = rival.key === 'yours' && rival.bill.now === 0 ? 'changing nothing' : phraseOf(rival, result);
+  const saved = amountText(chosen.bill.total - rival.bill.total, currency);
+  const miss = worstMiss(rival);
+  const cost =
+    miss.isTooLong && !miss.overload && miss.kind !== 'patching' ? miss.workingHours * workingHour : 0;
+  const priced = cost >= 1 ? ` (${roughText(cost, currency)} each time)` : '';
+  return ` ${capital(name)} would save ${saved} over ${termText(result)}, but ${harmText(miss, machines)}${priced}.`;
 };
+
+/** What is signed, and why a cheaper design will not do. Null without a recommendation. */
+export const decisionOf = (result: Recommendation, workingHour = 0): Verdict | null =>
+  result.recommended && {
+    headline: orderText(result.recommended, result),
+    detail: `It is the cheapest tested design that meets our targets.${rivalText(result.recommended, result, workingHour)}${turningText(result.recommended, result)}`,
+  };

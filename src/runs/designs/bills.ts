@@ -157,5 +157,8 @@ export const billsOf = (design: Design, world: World, way: Way, baseline: Baseli
     });
     return { ...bill, byCluster: { clusters, shared: bill.total - sumOf(clusters, ({ total }) => total) } };
   };
-  return { bought: whole(), owned: whole(baseline.owned) };
+  const { owned: had, imported } = baseline;
+  // The files of an import show too little of what is paid today.
+  const today = imported ? null : billOf(onSameHosts(had, had, baseline), 1);
+  return { bought: whole(), owned: { ...whole(had), ...(today && { perYearToday: today.perYear }) } };
 };

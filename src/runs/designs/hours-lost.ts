@@ -3,7 +3,7 @@
 import type { VmId } from '../../domain/ids.ts';
 import { isServing } from '../../domain/machines/vm-status.ts';
 import { costOf, type Stake, workingCost } from '../../domain/money/cost.ts';
-import type { SimMs } from '../../domain/units.ts';
+import { HOUR, type SimMs } from '../../domain/units.ts';
 import { allAtStake, limitedFigures, moneyIn } from '../../engine/business/money/figures.ts';
 import { stakesIn } from '../../engine/business/money/if-down.ts';
 import type { World } from '../../engine/kernel/world.ts';
@@ -11,6 +11,7 @@ import { sumOf } from '../../format/numbers.ts';
 
 /** A Tuesday, when work begins. */
 const BEGINS_AT = '2008-11-04T08:30:00';
+const WORKING_DAY_MS = 9 * HOUR;
 
 type Down = { vm: VmId; ms: SimMs };
 
@@ -27,12 +28,15 @@ export const hoursLostIn = (given: World) => {
   const hour = ownHour || workingCost(asOfficeWork(length), money).total;
   const stakesOf =
     ownHour > 0 ? stakesIn(world, { isOutsideUp: true }) : (vms: VmId[]) => asOfficeWork(vms.length);
-  const costBetween = (down: readonly Down[], from: SimMs, to: SimMs) =>
-    costOf(
-      stakesOf(down.map(({ vm }) => vm)).map((stake, i) => ({ ...stake, name: String(i), from, to })),
-      money,
-      BEGINS_AT,
-    ).total;
+  // Each hour of the first day costs the same, so that a reader can check a short outage by multiplying.
+  const costBetween = (down: readonly Down[], from: SimMs, to: SimMs) => {
+    const stakes = stakesOf(down.map(({ vm }) => vm));
+    const evening = Math.min(to, Math.max(from, WORKING_DAY_MS));
+    const later = stakes.map((stake, i) => ({ ...stake, name: String(i), from: evening, to }));
+    return (
+      (workingCost(stakes, money).total * (evening - from)) / HOUR + costOf(later, money, BEGINS_AT).total
+    );
+  };
   // Those that are down longest, as for a repair, count apart. The others count with their mean.
   return (down: readonly Down[]): number => {
     if (down.length === 0) return 0;

@@ -169,7 +169,7 @@ const price = (result: Recommendation, options: readonly Option[], workingHour: 
       rows: options.map(({ column: { bill }, ...row }) => ({
         ...row,
         cells: [
-          { value: amount(bill.total), amount: bill.total, tone: 'load' },
+          { value: amountText(bill.total, currency), amount: bill.total, tone: 'load' },
           { value: amount(bill.now) },
           { value: amount(bill.perYear) },
         ],
@@ -187,7 +187,7 @@ const price = (result: Recommendation, options: readonly Option[], workingHour: 
 export const doesItPay = (decided: Decided): PlayedStory => {
   const result = recommend(decided.table, decided.wishes);
   const options = optionsOf(result, decided);
-  const { headline, detail } = decisionOf(result) ?? verdictOf(result);
+  const { headline, detail } = decisionOf(result, decided.wishes.workingHour) ?? verdictOf(result);
   return {
     ...DOES_IT_PAY,
     scenario: NO_DATACENTER,

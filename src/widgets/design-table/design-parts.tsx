@@ -1,6 +1,6 @@
 /** The name, a result and the price of a design, for its column and for its card on a phone. */
 import type { ComponentProps, ReactNode } from 'react';
-import { amountText, roughText } from '../../domain/money/amount-text.ts';
+import { amountText } from '../../domain/money/amount-text.ts';
 import { downtimeText, noteText } from '../../domain/targets/cell-text.ts';
 import type { Judged } from '../../domain/targets/judge.ts';
 import type { Column, Recommendation } from '../../domain/targets/recommend.ts';
@@ -48,15 +48,13 @@ export function DesignResult({ cell, ...button }: ResultProps) {
   );
 }
 
+/** Not rounded, so that each saving and each price of a fix is the difference of two columns. */
 export function DesignPrice({ column, decision }: { column: Column; decision: Recommendation }) {
   const { currency, columns } = decision;
-  const totals = [...new Set(columns.map(({ bill }) => bill.total))];
-  // Rounding must not hide which of two designs is the cheaper.
-  const textOf =
-    new Set(totals.map((total) => roughText(total, currency))).size < totals.length ? amountText : roughText;
+  const highest = Math.max(...columns.map(({ bill }) => bill.total));
   return (
-    <div className="design-price" data-long={textOf(Math.max(...totals), currency).length > 10 || undefined}>
-      <b>{textOf(column.bill.total, currency)}</b>{' '}
+    <div className="design-price" data-long={amountText(highest, currency).length > 10 || undefined}>
+      <b>{amountText(column.bill.total, currency)}</b>{' '}
       <span data-missed={column.missed.length > 0 || undefined}>{standingText(column, decision)}</span>
     </div>
   );

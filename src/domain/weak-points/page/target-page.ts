@@ -1,7 +1,7 @@
 /** The top of Risks once there are targets: the cells of Cost for the open datacenter, as a headline and tiles. */
 import { sumOf } from '../../../format/numbers.ts';
 import { sentences } from '../../diagnosis/wording.ts';
-import { amountText, roughText } from '../../money/amount-text.ts';
+import { amountText } from '../../money/amount-text.ts';
 import { termText } from '../../money/plan-text.ts';
 import { downtimeText, targetText, timeText } from '../../targets/cell-text.ts';
 import { judged, type Judged, type Status } from '../../targets/judge.ts';
@@ -83,13 +83,13 @@ const choiceText = (result: Recommendation): string => {
   const { yours, fixed, recommended, currency, columns } = result;
   if (!recommended || columns[0].key === 'stay') return `${verdictOf(result).headline} See Cost.`;
   if (recommended === yours)
-    return `No cheaper design does. The price is ${roughText(yours.bill.total, currency)} over ${termText(result)}.`;
+    return `No cheaper design does. The price is ${amountText(yours.bill.total, currency)} over ${termText(result)}.`;
   if (recommended === fixed) return 'That is the cheapest way to meet your targets.';
   const { phrase, isPlural } = recommended.design;
-  const { missed, bill } = fixed ?? yours;
-  const less =
-    missed.length === 0 ? ` for ${roughText(bill.total - recommended.bill.total, currency)} less` : '';
-  return `${asOpening(phrase)} ${isPlural ? 'meet' : 'meets'} all targets${less}: see Cost.`;
+  // Like the price of a fix, this counts from the open datacenter.
+  const more = recommended.bill.total - yours.bill.total;
+  const gap = `${amountText(Math.abs(more), currency)} ${more > 0 ? 'more' : 'less'}`;
+  return `${asOpening(phrase)} ${isPlural ? 'meet' : 'meets'} all targets for ${gap}: see Cost.`;
 };
 
 export const WAITING_PAGE: TargetPage = {

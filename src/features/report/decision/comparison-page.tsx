@@ -7,17 +7,20 @@ import { FIGURE_NAMES, FIGURES } from '../../../domain/money/figures.ts';
 import { WHOSE_HOUR } from '../../../domain/money/hour-text.ts';
 import type { FigureName, Money } from '../../../domain/money/money.ts';
 import { assumedIn, conditionsOf } from '../../../domain/targets/assumed.ts';
-import { targetText } from '../../../domain/targets/cell-text.ts';
+import { targetText, timeText } from '../../../domain/targets/cell-text.ts';
 import type { Recommendation } from '../../../domain/targets/recommend.ts';
+import { alsoTested } from '../../../domain/targets/remaining.ts';
 import { verdictOf, type Verdict } from '../../../domain/targets/text.ts';
 import { trialText } from '../../../domain/weak-points/weak-point-text.ts';
+import { formatQuantity } from '../../../format/format.ts';
 import { DesignTable } from '../../../widgets/design-table/design-table.tsx';
 import { Clusters, MOST_CLUSTERS } from './clusters.tsx';
 import { Page } from './page.tsx';
 
 type ComparisonProps = { decision: Recommendation; money: Money; designs: Designs };
 
-const CELLS = 'Each cell has the longest downtime of any machine, in the worst single failure.';
+const CELLS =
+  'Each cell has the longest downtime of any machine, in the worst single failure. “Loses” means saved work.';
 
 const headOf = (decision: Recommendation): Verdict => {
   if (decision.recommended) return { headline: 'The designs that we compared', detail: CELLS };
@@ -37,8 +40,18 @@ const TIMES: Partial<Record<FigureName, string>> = {
   localDisksMinutes: 'replacing and restoring local disks',
   siteDestroyedMinutes: 'rebuilding a site',
   restartMinutes: 'restarting a host after updates',
-  standbyMinutes: 'starting the copies on a standby host',
-  siteDecisionMinutes: 'deciding to fail over, day or night',
+  standbyMinutes: 'trying to revive a host without a cluster, before failing over to its copy',
+  siteDecisionMinutes: 'deciding to fail over once a site or array is lost, day or night',
+};
+
+/** Lets the reader check the largest amount of the paper. */
+const exampleText = ({ recommended, columns }: Recommendation): string => {
+  const long = [recommended, ...columns]
+    .map((one) => one?.cells.site)
+    .find((cell) => cell?.assumed.includes('siteDestroyedMinutes'));
+  return long?.downtimeMs
+    ? `, so an outage of ${timeText(long.downtimeMs)} counts as ${formatQuantity(Math.round(long.workingHours), 'working hour')}`
+    : '';
 };
 
 function Assumptions({ decision, money, designs }: ComparisonProps) {
@@ -61,8 +74,9 @@ function Assumptions({ decision, money, designs }: ComparisonProps) {
       </ul>
       <p hidden={workingHour === 0}>
         <b>A working hour</b> without any machine costs {amountText(workingHour, decision.currency)} (
-        {WHOSE_HOUR[hourFrom]}). An outage begins on a Tuesday morning, and nights and weekends cost less.
-        Neither this amount nor any failure rate affects the choice.
+        {WHOSE_HOUR[hourFrom]}). An outage begins on a Tuesday morning. Nights, weekends and machines that
+        return sooner cost less{exampleText(decision)}. Neither this amount nor any failure rate affects the
+        choice.
       </p>
       <p>
         <b>Prices</b>{' '}
@@ -72,7 +86,7 @@ function Assumptions({ decision, money, designs }: ComparisonProps) {
             : `are estimates${year ? ` for ${year}` : ''}, unless you entered them.`,
           decision.alreadyOwned
             ? 'The present hardware is already owned, so only future spending counts.'
-            : 'Every design is bought new.',
+            : `Every design is bought new: “${decision.yours.name}” is a plan, not hardware that we own.`,
         )}
       </p>
       {conditionsOf(decision, targetsAssumed).map((text) => (
@@ -85,6 +99,7 @@ function Assumptions({ decision, money, designs }: ComparisonProps) {
 export function ComparisonPage(props: ComparisonProps) {
   const { decision } = props;
   const source = decision.recommended?.design.source;
+  const others = decision.recommended ? alsoTested(decision.recommended, decision) : [];
   return (
     <Page title="Comparison" {...headOf(decision)}>
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- on a phone, the keyboard must be able to scroll it */}
@@ -103,6 +118,11 @@ export function ComparisonPage(props: ComparisonProps) {
           most={MOST_CLUSTERS}
           title={(decision.closest ?? decision.yours).name}
         />
+      )}
+      {others.length > 0 && (
+        <p>
+          <b>Also tested:</b> {others.join(' ')}
+        </p>
       )}
       <Assumptions {...props} />
     </Page>

@@ -8,7 +8,7 @@ import type { Column, Recommendation } from '../../../domain/targets/recommend.t
 import { acceptedRisks } from '../../../domain/targets/remaining.ts';
 import type { Outcome } from '../../../domain/targets/table.ts';
 import { ROW_LABELS, ROWS } from '../../../domain/targets/targets.ts';
-import { decisionOf } from '../../../domain/targets/text.ts';
+import { beyondTodayText, decisionOf } from '../../../domain/targets/text.ts';
 import { sumOf } from '../../../format/numbers.ts';
 import { Icon } from '../../../ui/controls/icons.tsx';
 import { Clusters, MOST_CLUSTERS } from './clusters.tsx';
@@ -20,6 +20,13 @@ type Chosen = { decision: Recommendation; column: Column };
 const lostText = ({ lostWorkMs, downtimeMs, kind }: Outcome): string => {
   if (lostWorkMs > 0) return `Up to ${timeText(lostWorkMs)}`;
   return downtimeMs === 0 || kind === 'patching' ? 'None' : 'Only unsaved work';
+};
+
+/** A failover by hand needs an administrator on call, which the signer has to know. */
+const basisText = ({ assumed }: Outcome): string => {
+  if (assumed.includes('siteDecisionMinutes') || assumed.includes('standbyMinutes'))
+    return ', with staff on call';
+  return assumed.length > 0 ? ', assumed' : '';
 };
 
 function TargetsMet({ decision, column: { cells } }: Chosen) {
@@ -41,7 +48,7 @@ function TargetsMet({ decision, column: { cells } }: Chosen) {
             <td>{targetText(targets[`${row}Minutes`])}</td>
             <td>
               <b>{downtimeText(cells[row]!, 'about ')}</b>
-              {cells[row]!.assumed.length > 0 && ', assumed'}
+              {basisText(cells[row]!)}
             </td>
             <td>{lostText(cells[row]!)}</td>
           </tr>
@@ -55,7 +62,7 @@ const PAYMENTS = ['now', 'perYear'] as const;
 
 function Purchase({ decision: { currency }, column: { bill } }: Chosen) {
   return (
-    <Table head={[bill.now > 0 ? 'What to buy' : 'What we pay', 'Now', 'Each year']}>
+    <Table head={[bill.now > 0 && !bill.perYearToday ? 'What to buy' : 'What we pay', 'Now', 'Each year']}>
       {bill.lines.map((line) => (
         <tr key={line.key}>
           <th scope="row">{line.label}</th>
@@ -88,15 +95,10 @@ const untargetedOf = ({ design: { hosts, shape } }: Column) => [
   ...(hosts === 2
     ? [{ title: 'Both hosts fail, or one while the other is patched', harm: 'all machines are down.' }]
     : []),
-  ...(hosts > 2
-    ? [
-        {
-          title: 'Two hosts fail, or one while another is patched',
-          harm: 'machines may stay down until the repair.',
-        },
-      ]
-    : []),
-  { title: 'Not tested', harm: `ransomware, ${UNTESTED[shape.storage]}, and faults of applications.` },
+  {
+    title: 'Outside our targets',
+    harm: `${hosts > 2 ? 'two failures at once, ' : ''}ransomware, ${UNTESTED[shape.storage]}, and faults of applications.`,
+  },
 ];
 
 const UNTESTED = { pool: 'a damaged pool', array: 'an array that loses its data', local: 'a failed restore' };
@@ -135,11 +137,20 @@ export function DecisionPage({
     column: { bill },
   } = chosen;
   const year = useAnswer('enteredMoney').data?.basis.priceYear;
-  const sums = { 'Due now': bill.now, 'Each year': bill.perYear, [`Over ${termText(decision)}`]: bill.total };
+  const { perYearToday = 0 } = bill;
+  const sums = [
+    { label: 'Due now', amount: bill.now, today: 0 },
+    { label: 'Each year', amount: bill.perYear, today: perYearToday },
+    {
+      label: `Over ${termText(decision)}`,
+      amount: bill.total,
+      today: Math.round(decision.years * perYearToday),
+    },
+  ];
   return (
-    <Page title="Decision" {...decisionOf(decision)!}>
+    <Page title="Decision" {...decisionOf(decision, workingHour)!}>
       <dl className="report-figures">
-        {Object.entries(sums).map(([label, amount]) => (
+        {sums.map(({ label, amount, today }) => (
           <div key={label}>
             <dt>
               {label}
@@ -147,6 +158,7 @@ export function DecisionPage({
             </dt>
             <dd>
               <b>{roughText(amount, decision.currency)}</b>
+              {today > 0 && <p>{beyondTodayText(amount - today, decision.currency)}</p>}
             </dd>
           </div>
         ))}

@@ -1,0 +1,45 @@
+/** The designs that the reader of a recommendation would ask about. */
+import { cellsOf, type Judged, missedIn } from './judge.ts';
+import { bestOf, type Column, type Recommendation } from './recommend.ts';
+import { type Row, TARGET_NAMES } from './targets.ts';
+
+/** For the paper. Several designs can be "yours, with fixes", so it names the fixes. */
+export const phraseOf = ({ design, key }: Column, { alreadyOwned }: Recommendation): string => {
+  if (design.source.kind === 'new') return design.phrase;
+  const platform = key === 'stay' ? ' on VMware' : key === 'sameHosts' ? ' on Hyper-V' : '';
+  const fixes = design.source.kind === 'fixed' ? ` with ${design.purchase}` : '';
+  return `our ${alreadyOwned ? 'present' : 'planned'} hardware${platform}${fixes}`;
+};
+
+/** Changing nothing, or else the best of the cheaper columns: the very cheapest would flatter the recommendation. */
+export const rivalOf = (chosen: Column, { columns }: Recommendation): Column | null => {
+  const cheaper = columns.filter(({ bill }) => bill.total < chosen.bill.total);
+  return cheaper.find(({ key, bill }) => key === 'yours' && bill.now === 0) ?? bestOf(cheaper);
+};
+
+export const worstMiss = ({ cells, missed }: Column): Judged =>
+  missed.map((row) => cells[row]!).reduce((a, b) => ((b.downtimeMs ?? 0) > (a.downtimeMs ?? 0) ? b : a));
+
+/** The cheapest design that meets the same targets, and at least halves the downtime of a row. */
+export const saferIn = (row: Row, { cells }: Column, { all }: Recommendation): Column | null =>
+  bestOf(
+    all.filter(
+      (one) =>
+        one.missed.length === 0 && 2 * (one.cells[row]!.downtimeMs ?? Infinity) <= cells[row]!.downtimeMs!,
+    ),
+  );
+
+/** The cheaper designs that would win if one target were dropped, cheapest first. */
+export const withOneTargetLess = (chosen: Column, { all, targets }: Recommendation): Column[] => {
+  const cheaper = all
+    .filter(({ bill }) => bill.total < chosen.bill.total)
+    .toSorted((a, b) => a.bill.total - b.bill.total);
+  const winners = new Set(
+    TARGET_NAMES.map((name) =>
+      cheaper.find(
+        ({ design }) => missedIn(cellsOf(design.outcomes, { ...targets!, [name]: null })).length === 0,
+      ),
+    ),
+  );
+  return cheaper.filter((one) => winners.has(one));
+};

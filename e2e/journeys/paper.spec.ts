@@ -62,6 +62,7 @@ test('given 40 machines and targets, then the paper is printed within 12 clicks,
     await stage.screen.getByRole('button', { name: 'Its price' }).click();
     await expect(page).toHaveURL(/beat=4/);
     await page.reload();
+    await stage.screen.getByText(/failures played/).waitFor();
     await stage.sentence.getByText(payment).waitFor();
     await stage.press('q');
   });

@@ -31,8 +31,10 @@ export const electricityOf = (watts: number, money: Money): number =>
 const inUse = (workloads: Design['workloads']): number =>
   workloads.filter(({ isDormant }) => !isDormant).length;
 
-const setupHours = ({ hosts, workloads, replicas = [], isCluster }: Pool, money: Money): number =>
-  (workloads.length + replicas.length) * money.hoursPerVm +
+/** We assume that replication takes as long to set up and test as a cluster of two nodes. */
+const setupHours = ({ hosts, workloads, replicas, isCluster }: Pool, money: Money): number =>
+  workloads.length * money.hoursPerVm +
+  (replicas ? money.hoursPerCluster : 0) +
   (isCluster ? money.hoursPerCluster + Math.max(0, hosts.length - 2) * money.hoursPerNode : 0);
 
 const ARRAYS = 'Arrays';

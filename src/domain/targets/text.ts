@@ -191,6 +191,8 @@ const orderText = (best: Column, { yours, machines, alreadyOwned }: Recommendati
   if (best.key === 'sameHosts')
     return `Move ${ours} to Hyper-V on the same hosts${addedText(best, alreadyOwned)}.`;
   if (best.key === 'newHosts') return `Buy ${best.design.purchase}, and move ${ours} to Hyper-V.`;
+  if (best.design.source.kind === 'new' && best.bill.perYearToday)
+    return `Replace our hardware with ${best.design.purchase}.`;
   if (best.design.source.kind === 'new') return `Buy ${best.design.purchase} for ${ours}.`;
   return alreadyOwned
     ? `Keep our ${yours.design.additions ? 'hardware' : formatQuantity(yours.design.hosts, 'host')}${addedText(best, alreadyOwned)}.`

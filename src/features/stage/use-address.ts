@@ -22,8 +22,17 @@ const write = (position: { story: string; beat: string } | null): void => {
   history.replaceState(null, '', `#${path}${search && `?${search}`}`);
 };
 
-export const useAddress = ({ story, position, library, attempt }: Show): void => {
+export const useAddress = ({ story, position, library, attempt, cover, openMenu }: Show): void => {
   const beat = position?.beat ?? 0;
+  // The menu shows how far a story is prepared, and closes when the story is ready.
+  const isPreparing = library.progress !== null;
+  const showProgress = useEffectEvent(() => {
+    const id = partsOfAddress().values.get('story');
+    if (id !== null && cover === null) openMenu(id);
+  });
+  useEffect(() => {
+    if (isPreparing) showProgress();
+  }, [isPreparing]);
   const follow = useEffectEvent(() => {
     const { values } = partsOfAddress();
     const id = values.get('story');

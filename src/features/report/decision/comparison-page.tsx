@@ -85,8 +85,8 @@ function Assumptions({ decision, money, designs }: ComparisonProps) {
             ? 'are scaled to your quote.'
             : `are estimates${year ? ` for ${year}` : ''}, unless you entered them.`,
           decision.alreadyOwned
-            ? 'The present hardware is already owned, so only future spending counts.'
-            : `Every design is bought new: “${decision.yours.name}” is a plan, not hardware that we own.`,
+            ? 'Hardware that we own costs only its upkeep.'
+            : `Every design is bought new, even “${decision.yours.name}”.`,
         )}
       </p>
       {conditionsOf(decision, targetsAssumed).map((text) => (

@@ -24,7 +24,7 @@ export function Page({
         <span>{date}</span>
       </header>
       <div>
-        <h3>{headline}</h3>
+        <h3>{headline.split(/(Hyper-V)/).map((part, i) => (i % 2 ? <span key={i}>{part}</span> : part))}</h3>
         <p className="report-lead">{detail}</p>
       </div>
       {children}

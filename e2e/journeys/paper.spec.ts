@@ -116,6 +116,15 @@ test('given a dropped export, then its proposal is printed within 8 clicks, even
   page,
 }) => {
   await page.addInitScript(() => {
+    // The first comparison never gets its job, so that it runs until it is canceled.
+    window.Worker = class extends Worker {
+      constructor(url: string | URL, options?: WorkerOptions) {
+        super(url, options);
+        const { dataset } = document.documentElement;
+        if (String(url).includes('designs.worker') && !dataset.held)
+          this.postMessage = () => void (dataset.held = 'true');
+      }
+    };
     let clicks = 0;
     addEventListener('drop', () => (clicks = 0), true);
     addEventListener('pointerdown', () => (clicks += 1), true);
@@ -128,14 +137,10 @@ test('given a dropped export, then its proposal is printed within 8 clicks, even
     await page.getByText(`RVTools ${sheet}`).waitFor();
   }
   await click('Import and find weak points');
-  // A worker that never answers keeps the comparison running until it is canceled.
-  const worker = /designs\.worker/;
-  await page.context().route(worker, (route) => route.fulfill({ contentType: 'text/javascript', body: '' }));
   await page.getByRole('link', { name: 'Cost', exact: true }).click();
-  await expect.poll(() => page.workers().some((it) => worker.test(it.url()))).toBe(true);
+  await expect(page.locator('html')).toHaveAttribute('data-held');
   await click('Cancel');
   await expect(page.getByText('You canceled the comparison.')).toBeVisible();
-  await page.context().unroute(worker);
   await click('Try again');
   await choosePreset(page, 'Standard');
   const paper = await openPaper(page);

@@ -55,6 +55,7 @@ export const caveatsFor = (design: Design, hosts: Way, baseline: Baseline): stri
     assumed.length > 0 && `Assumed in times and prices: ${listed(assumed, Infinity)}.`,
     hosts === 'new' && imported && 'New hosts are sized for the load in the files, without growth.',
     stopped > 0 && `No memory is planned for ${formatQuantity(stopped, 'stopped machine')}.`,
+    hosts === 'stay' && topics.has('vsan') && 'The vSAN policies must tolerate one failure.',
     isNewPool && 'Hosts and drives must be certified for Storage Spaces Direct.',
     vmware.size > 0 && pricing.money.renewalQuote === 0 && 'VMware’s price is our estimate.',
     billedText(baseline),

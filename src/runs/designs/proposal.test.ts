@@ -5,6 +5,7 @@ import { clusterTable } from '../../domain/targets/cluster-text.ts';
 import { recommend } from '../../domain/targets/recommend.ts';
 import { PRESETS } from '../../domain/targets/targets.ts';
 import { decisionOf } from '../../domain/targets/text.ts';
+import { targetPageOf } from '../../domain/weak-points/page/target-page.ts';
 import { sumOf } from '../../format/numbers.ts';
 import { savedAtStart } from '../weak-points/job.ts';
 import { csv, designOf, rvtools } from '../weak-points/testing/inventories.ts';
@@ -48,6 +49,7 @@ it('given hosts that tell the sums of missing machines, then the proposal covers
     memory: { share: expect.closeTo(120 / 256, 1) as number, isAssumed: true },
     processors: { share: expect.closeTo(0.6) as number, isAssumed: false },
   });
+  expect(targetPageOf(result).sentence).toMatch(/meet all targets, with estimated sizes/);
   const free = priced({ ...scenario, money: { renewalQuote: 1 } }).columns[0].bill.total - 3;
   expect(decisionOf(result)!.detail).toContain(
     `less than ${roughText((result.recommended!.bill.total - free) / 3, result.currency)} a year`,

@@ -109,10 +109,11 @@ export const targetPageOf = (result: Recommendation): TargetPage => {
   const [meet, miss] = design.isPlural ? ['meet', 'miss'] : ['meets', 'misses'];
   const { length } = missed;
   const verb = missed.some((row) => cells[row]!.status === 'unknown') ? 'may miss' : miss;
+  const isEstimated = design.clusters?.some(({ margin }) => margin?.memory.isAssumed);
   const predicate =
     length === 0 ? `${meet} all targets` : `${verb} ${spelled(length)} target${length === 1 ? '' : 's'}`;
   return {
-    sentence: `${asOpening(`${result.columns[0].key === 'stay' ? 'on Hyper-V, ' : ''}${design.phrase}`)} ${predicate}.`,
+    sentence: `${asOpening(`${result.columns[0].key === 'stay' ? 'on Hyper-V, ' : ''}${design.phrase}`)} ${predicate}${isEstimated ? ', with estimated sizes' : ''}.`,
     detail: result.isComplete
       ? sentences(fixingText(result, aims), choiceText(result))
       : 'Testing fixes and other designs…',

@@ -173,7 +173,7 @@ export function DecisionPage({
       </p>
       <footer>
         Simulated by Failover Lab. Estimated {year} prices before tax: get a quote.{' '}
-        {chosen.column.design.clusters ? 'Backup and witness' : 'Dashed parts'} are needed, but not priced.
+        {chosen.column.design.clusters ? 'Backup is' : 'Dashed parts are'} needed, but not priced.
       </footer>
     </Page>
   );

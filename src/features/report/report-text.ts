@@ -34,12 +34,7 @@ const who = (names: readonly string[], all?: number): string => {
 
 /** A single machine is named only once. */
 const causeFor = ({ names, cause }: Harm): string =>
-  names.length === 1 && !cause.includes(`of ${names[0]}`)
-    ? cause
-        .split(' ')
-        .map((word) => (word === names[0] ? 'it' : word))
-        .join(' ')
-    : cause;
+  names.length === 1 && cause.split(' ')[0] === names[0] ? `it${cause.slice(names[0].length)}` : cause;
 
 const harmText = (harm: Harm, all?: number): string => {
   const { importance, names, ms, cause, missingDisks, isOpen } = harm;

@@ -4,6 +4,7 @@ import { amountText, roughText } from '../domain/money/amount-text.ts';
 import type { Scenario } from '../domain/scenario.ts';
 import { recommend } from '../domain/targets/recommend.ts';
 import { acceptedRisks, alsoTested } from '../domain/targets/remaining.ts';
+import { paybackMonths, setbacksOf } from '../domain/targets/replacing.ts';
 import { rowOf } from '../domain/targets/table.ts';
 import { PRESET_NAMES, PRESETS, type Targets } from '../domain/targets/targets.ts';
 import { decisionOf, verdictOf } from '../domain/targets/text.ts';
@@ -78,7 +79,11 @@ it.each(CASES)(
       ...alsoTested(chosen, result).flatMap(amountsIn),
     ];
     const implied = [
-      ...amountsIn(decisionOf(result)!.detail).map((saved) => total - saved),
+      ...decisionOf(result)!
+        .detail.split('. ')
+        .flatMap((text) =>
+          amountsIn(text).map((gap) => (text.includes('would save') ? total - gap : total + gap)),
+        ),
       ...acceptedRisks(chosen, result, 0)
         .flatMap(({ otherwise }) => amountsIn(otherwise))
         .map((more) => total + more),
@@ -97,6 +102,34 @@ it.each([false, true])(
     expect(detail).toMatch(/losing the site would stop all machines for about 10 days \(\$[\d,]+ each time/);
   },
 );
+
+it('given that one host replaces an owned cluster, then the paper says why, what gets worse, and when it pays', () => {
+  const result = recommend(table, wishing(PRESETS.basic.targets, true));
+  const [chosen, today] = [result.recommended!, result.yours.bill];
+  expect(decisionOf(result)!.detail).toContain(
+    `Our present hardware meets them too, but costs ${amountText(today.total - chosen.bill.total, '$')} more`,
+  );
+  expect(setbacksOf(chosen, result).join()).toMatch(
+    /^a host failure means 9 h down \(now \d min\).*24 h of work lost \(now none\)/,
+  );
+  expect(paybackMonths(chosen, result)).toBe(
+    Math.ceil((12 * chosen.bill.now) / (today.perYear - chosen.bill.perYear)),
+  );
+  expect([setbacksOf(result.yours, result), paybackMonths(result.yours, result)]).toEqual([[], null]);
+});
+
+it('given that a cheap switch removes the longest outage, then that outage does not justify a costly design', () => {
+  // As if the owned array had an asynchronous copy.
+  const designs = table.designs.map((one) => {
+    const storage = { ...one.outcomes.storage!, downtimeMs: HOUR / 4, lostWorkMs: HOUR / 12 };
+    return one.source.kind === 'new' ? one : { ...one, outcomes: { ...one.outcomes, storage } };
+  });
+  const result = recommend(
+    { ...table, designs },
+    wishing({ ...PRESETS.standard.targets, lostWorkMinutes: 0 }, true),
+  );
+  expect(decisionOf(result)!.detail).toMatch(/with a second switch would save .* would cost 5 min of work/);
+});
 
 it('given owned hosts, then new spending is told apart from what is paid today', () => {
   const result = recommend(table, wishing(PRESETS.critical.targets, true));

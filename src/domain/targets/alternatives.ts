@@ -1,6 +1,7 @@
 /** The designs that the reader of a recommendation would ask about. */
 import { cellsOf, type Judged, missedIn } from './judge.ts';
 import { bestOf, type Column, type Recommendation } from './recommend.ts';
+import { rowOf } from './table.ts';
 import { type Row, TARGET_NAMES } from './targets.ts';
 
 /** For the paper. Several designs can be "yours, with fixes", so it names the fixes. */
@@ -11,14 +12,24 @@ export const phraseOf = ({ design, key }: Column, { alreadyOwned }: Recommendati
   return `our ${alreadyOwned ? 'present' : 'planned'} hardware${platform}${fixes}`;
 };
 
-/** Changing nothing, or else the best of the cheaper columns: the very cheapest would flatter the recommendation. */
-export const rivalOf = (chosen: Column, { columns }: Recommendation): Column | null => {
-  const cheaper = columns.filter(({ bill }) => bill.total < chosen.bill.total);
-  return cheaper.find(({ key, bill }) => key === 'yours' && bill.now === 0) ?? bestOf(cheaper);
-};
-
 export const worstMiss = ({ cells, missed }: Column): Judged =>
   missed.map((row) => cells[row]!).reduce((a, b) => ((b.downtimeMs ?? 0) > (a.downtimeMs ?? 0) ? b : a));
+
+/**
+ * Changing nothing, or else the best of the cheaper columns: the very cheapest would flatter the recommendation.
+ * So would a miss that can be fixed for less than half the difference: the design with that fix is then the rival.
+ */
+export const rivalOf = (chosen: Column, { columns, all }: Recommendation): Column | null => {
+  const isCheaper = ({ bill }: Column) => bill.total < chosen.bill.total;
+  const cheaper = columns.filter(isCheaper);
+  const rival = cheaper.find(({ key, bill }) => key === 'yours' && bill.now === 0) ?? bestOf(cheaper);
+  if (rival?.key !== 'yours') return rival;
+  const row = rowOf(worstMiss(rival).kind);
+  const mended = all.filter(({ design, missed }) => design.source.kind === 'fixed' && !missed.includes(row));
+  const fixed = bestOf(mended.filter(isCheaper));
+  const isMinor = fixed && fixed.bill.total - rival.bill.total < chosen.bill.total - fixed.bill.total;
+  return isMinor ? fixed : rival;
+};
 
 /** The cheapest design that meets the same targets, and at least halves the downtime of a row. */
 export const saferIn = (row: Row, { cells }: Column, { all }: Recommendation): Column | null =>

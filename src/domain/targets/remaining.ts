@@ -3,7 +3,7 @@ import { sentences } from '../diagnosis/wording.ts';
 import { amountText, roughText } from '../money/amount-text.ts';
 import { termText } from '../money/plan-text.ts';
 import { asOpening } from '../weak-points/page/words.ts';
-import { phraseOf, saferIn, withOneTargetLess, worstMiss } from './alternatives.ts';
+import { phraseOf, rivalOf, saferIn, withOneTargetLess, worstMiss } from './alternatives.ts';
 import { downtimeText, timeText } from './cell-text.ts';
 import type { Column, Recommendation } from './recommend.ts';
 import { ROW_LABELS, ROWS, type Row } from './targets.ts';
@@ -35,7 +35,7 @@ export const acceptedRisks = (column: Column, result: Recommendation, workingHou
     return { title, harm: `${down}${lost}.`, otherwise: otherwiseText(row, column, result) };
   });
 
-/** Designs without a column: those that the accepted risks name, and the cheapest that one target alone rules out. */
+/** Designs without a column: those that the signed page names, and the cheapest that one target alone rules out. */
 export const alsoTested = (chosen: Column, result: Recommendation): string[] => {
   const isHidden = (one: Column) => !result.columns.includes(one);
   const safer = ROWS.flatMap((row) => {
@@ -43,7 +43,8 @@ export const alsoTested = (chosen: Column, result: Recommendation): string[] => 
     return (status === 'accepted' && downtimeMs && saferIn(row, chosen, result)) || [];
   });
   const cheaper = withOneTargetLess(chosen, result).filter(isHidden).slice(0, 1);
-  return [...new Set(safer.filter(isHidden)), ...cheaper].map((one) => {
+  const rival = rivalOf(chosen, result);
+  return [...new Set([...safer, ...(rival ? [rival] : []), ...cheaper].filter(isHidden))].map((one) => {
     const standing =
       one.missed.length === 0 ? 'and meet all targets' : `but ${harmText(worstMiss(one), result.machines)}`;
     return `${asOpening(phraseOf(one, result))} would cost ${amountText(one.bill.total, result.currency)}, ${standing}.`;

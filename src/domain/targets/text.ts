@@ -7,6 +7,7 @@ import { phraseOf, rivalOf, worstMiss } from './alternatives.ts';
 import { downtimeText, FAILURE_PHRASES, targetText, timeText } from './cell-text.ts';
 import type { Judged } from './judge.ts';
 import { bestOf, type Column, type Recommendation } from './recommend.ts';
+import { isReplacement, keepingText } from './replacing.ts';
 import { type Row, ROWS } from './targets.ts';
 
 export type Verdict = { headline: string; detail: string };
@@ -191,8 +192,7 @@ const orderText = (best: Column, { yours, machines, alreadyOwned }: Recommendati
   if (best.key === 'sameHosts')
     return `Move ${ours} to Hyper-V on the same hosts${addedText(best, alreadyOwned)}.`;
   if (best.key === 'newHosts') return `Buy ${best.design.purchase}, and move ${ours} to Hyper-V.`;
-  if (best.design.source.kind === 'new' && best.bill.perYearToday)
-    return `Replace our hardware with ${best.design.purchase}.`;
+  if (isReplacement(best)) return `Replace our hardware with ${best.design.purchase}.`;
   if (best.design.source.kind === 'new') return `Buy ${best.design.purchase} for ${ours}.`;
   return alreadyOwned
     ? `Keep our ${yours.design.additions ? 'hardware' : formatQuantity(yours.design.hosts, 'host')}${addedText(best, alreadyOwned)}.`
@@ -215,15 +215,21 @@ const turningText = (best: Column, result: Recommendation): string => {
 
 const rivalText = (chosen: Column, result: Recommendation, workingHour: number): string => {
   const rival = rivalOf(chosen, result);
-  if (rival === null) return '';
+  const keeping = keepingText(chosen, result);
+  const kept = keeping && ` ${keeping}`;
+  // An owner asks first why the hardware should go. Other new designs are in the table.
+  if (rival === null || (keeping && rival.design.source.kind === 'new')) return kept;
   const { currency, machines } = result;
   const name = rival.key === 'yours' && rival.bill.now === 0 ? 'changing nothing' : phraseOf(rival, result);
+  const isSmaller =
+    rival.design.source.kind === 'new' && rival.design.shape.sites < chosen.design.shape.sites;
+  const where = isSmaller ? ' in one site' : '';
   const saved = amountText(chosen.bill.total - rival.bill.total, currency);
   const miss = worstMiss(rival);
   const cost =
     miss.isTooLong && !miss.overload && miss.kind !== 'patching' ? miss.workingHours * workingHour : 0;
   const priced = cost >= 1 ? ` (${roughText(cost, currency)} each time)` : '';
-  return ` ${capital(name)} would save ${saved} over ${termText(result)}, but ${harmText(miss, machines)}${priced}.`;
+  return `${kept} ${capital(name)}${where} would save ${saved}${kept ? '' : ` over ${termText(result)}`}, but ${harmText(miss, machines)}${priced}.`;
 };
 
 /** What is signed, and why a cheaper design will not do. Null without a recommendation. */

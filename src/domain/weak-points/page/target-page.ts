@@ -89,7 +89,7 @@ const choiceText = (result: Recommendation): string => {
   // Like the price of a fix, this counts from the open datacenter.
   const more = recommended.bill.total - yours.bill.total;
   const gap = `${amountText(Math.abs(more), currency)} ${more > 0 ? 'more' : 'less'}`;
-  return `${asOpening(phrase)} ${isPlural ? 'meet' : 'meets'} all targets for ${gap}: see Cost.`;
+  return `${asOpening(phrase)} ${isPlural ? 'meet' : 'meets'} all targets for ${gap}${fixed ? ' than yours unchanged' : ''}: see Cost.`;
 };
 
 export const WAITING_PAGE: TargetPage = {

@@ -10,6 +10,7 @@ import { assumedIn, conditionsOf } from '../../../domain/targets/assumed.ts';
 import { targetText, timeText } from '../../../domain/targets/cell-text.ts';
 import type { Recommendation } from '../../../domain/targets/recommend.ts';
 import { alsoTested } from '../../../domain/targets/remaining.ts';
+import { isReplacement, replacingText } from '../../../domain/targets/replacing.ts';
 import { verdictOf, type Verdict } from '../../../domain/targets/text.ts';
 import { trialText } from '../../../domain/weak-points/weak-point-text.ts';
 import { formatQuantity } from '../../../format/format.ts';
@@ -54,6 +55,10 @@ const exampleText = ({ recommended, columns }: Recommendation): string => {
     : '';
 };
 
+/** The basis of the largest line of most bills. */
+const upkeepText = (money: Money, { currency }: Recommendation): string =>
+  `An administrator costs ${amountText(money.administrator, currency)} a year and runs ${money.serversPerAdministrator} servers or ${money.vmsPerAdministrator} machines. A second site costs ${amountText(money.sitePerYear, currency)} a year.`;
+
 function Assumptions({ decision, money, designs }: ComparisonProps) {
   const { workingHour = 0, hourFrom = 'assumed', targetsAssumed } = designs;
   const year = useAnswer('enteredMoney').data?.basis.priceYear;
@@ -87,6 +92,7 @@ function Assumptions({ decision, money, designs }: ComparisonProps) {
           decision.alreadyOwned
             ? 'Hardware that we own costs only its upkeep.'
             : `Every design is bought new, even “${decision.yours.name}”.`,
+          upkeepText(money, decision),
         )}
       </p>
       {conditionsOf(decision, targetsAssumed).map((text) => (
@@ -109,6 +115,11 @@ export function ComparisonPage(props: ComparisonProps) {
       {source?.kind === 'fixed' && (
         <p>
           <b>The fixes:</b> the recommended design was tested with {trialText(source.trial)}.
+        </p>
+      )}
+      {decision.recommended && isReplacement(decision.recommended) && (
+        <p>
+          <b>Replacing our hardware:</b> {replacingText(decision.recommended, decision)}
         </p>
       )}
       {!decision.recommended && (

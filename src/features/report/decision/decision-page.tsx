@@ -6,9 +6,11 @@ import { termText } from '../../../domain/money/plan-text.ts';
 import { downtimeText, targetText, timeText } from '../../../domain/targets/cell-text.ts';
 import type { Column, Recommendation } from '../../../domain/targets/recommend.ts';
 import { acceptedRisks } from '../../../domain/targets/remaining.ts';
+import { paybackMonths, setbacksOf } from '../../../domain/targets/replacing.ts';
 import type { Outcome } from '../../../domain/targets/table.ts';
 import { ROW_LABELS, ROWS } from '../../../domain/targets/targets.ts';
 import { beyondTodayText, decisionOf } from '../../../domain/targets/text.ts';
+import { formatQuantity } from '../../../format/format.ts';
 import { sumOf } from '../../../format/numbers.ts';
 import { Icon } from '../../../ui/controls/icons.tsx';
 import { Clusters, MOST_CLUSTERS } from './clusters.tsx';
@@ -107,7 +109,9 @@ const toConfirm = ({ design: { caveats } }: Column) =>
   caveats.length > 0 ? [{ title: 'To confirm', harm: caveats.join(' ') }] : [];
 
 function Risks({ decision, column, workingHour }: Chosen & { workingHour: number }) {
+  const setbacks = setbacksOf(column, decision);
   const risks: { title: string; harm: string; otherwise?: string }[] = [
+    ...(setbacks.length > 0 ? [{ title: 'Worse than now', harm: `${setbacks.join('; ')}.` }] : []),
     ...acceptedRisks(column, decision, workingHour),
     ...untargetedOf(column),
     ...toConfirm(column),
@@ -138,8 +142,14 @@ export function DecisionPage({
   } = chosen;
   const year = useAnswer('enteredMoney').data?.basis.priceYear;
   const { perYearToday = 0 } = bill;
+  const months = paybackMonths(chosen.column, decision);
   const sums = [
-    { label: 'Due now', amount: bill.now, today: 0 },
+    {
+      label: 'Due now',
+      amount: bill.now,
+      today: 0,
+      note: months !== null && `Repaid in ${formatQuantity(months, 'month')}`,
+    },
     { label: 'Each year', amount: bill.perYear, today: perYearToday },
     {
       label: `Over ${termText(decision)}`,
@@ -150,7 +160,7 @@ export function DecisionPage({
   return (
     <Page title="Decision" {...decisionOf(decision, workingHour)!}>
       <dl className="report-figures">
-        {sums.map(({ label, amount, today }) => (
+        {sums.map(({ label, amount, today, note }) => (
           <div key={label}>
             <dt>
               {label}
@@ -158,6 +168,7 @@ export function DecisionPage({
             </dt>
             <dd>
               <b>{roughText(amount, decision.currency)}</b>
+              {note && <p>{note}</p>}
               {today > 0 && <p>{beyondTodayText(amount - today, decision.currency)}</p>}
             </dd>
           </div>

@@ -67,14 +67,14 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   outlook: string;
   /** They stay down although nothing has to be repaired, so there is no lack of hardware. */
   needsOnlyStarts: boolean;
-  /** Hosts were worked on, or an earlier fault was left unrepaired, when the failure of the headline came. */
+  /** Before the outage of the headline ended, hosts were worked on, or faults came at different times. */
   wasWeakened: boolean;
   /** The most machines that were down together. */
   peak: { count: number; at: SimMs };
   /** All faults, as clauses. */
   faults: string[];
-  /** The services that were unavailable, and whose downtime has no price. */
-  unpriced: string[];
+  /** The times in which a service was unavailable, the longest first. */
+  services: { name: string; from: SimMs; ms: SimMs; isOpen: boolean; isUnpriced: boolean }[];
   /** The machines that are in planned downtime at the end, and those whose I/O is paused. */
   stopped: string[];
   frozen: string[];

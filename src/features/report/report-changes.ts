@@ -37,12 +37,14 @@ const wasShort = (told: Told, tables: Tables): boolean =>
 
 /** The changes that Why? tries, those against reasons first. Those that concern a single virtual machine come last. */
 export const changesFor = (
-  { longest, needsOnlyStarts, wasWeakened, harms, chronicle }: Report,
+  { longest, needsOnlyStarts, wasWeakened, harms, chronicle, longestOutage }: Report,
   tables: Tables,
 ): Change[] => {
   // Beside a service that failed, a shorter planned downtime misses the point.
   if (harms.length === 0 && chronicle.lanes.some(({ bars }) => bars.some(({ kind }) => kind === 'failure')))
     return [];
+  // So does a shorter failure beside a longer planned downtime.
+  if (harms.at(0)?.importance === 'outage' && longestOutage?.planned) return [];
   const present = longest.filter(({ vm }) => tables.vms.has(vm));
   const all = [
     ...present.flatMap(({ vm, reasons }) => changesAgainst(reasons, tables.vms.get(vm)!, tables)),

@@ -53,28 +53,20 @@ const MOST_SERVICES = 3;
 
 /** Services can fail without a virtual machine, for example with a physical domain controller, and so can be down for longer. */
 const servicesText = (report: Report): string | false => {
-  const { chronicle, harms, longestOutage, to } = report;
-  const outages = chronicle.lanes
-    .flatMap(({ group, name, bars }) =>
-      group === 'Services'
-        ? bars.flatMap((it) =>
-            it.kind !== 'degraded' && it.share === 1
-              ? { ...it, name, ms: it.to - it.from, isOpen: it.to === to }
-              : [],
-          )
-        : [],
-    )
-    .sort((a, b) => b.ms - a.ms);
+  const { services: outages, harms, longestOutage } = report;
   const isTold = ({ ms }: { ms: SimMs }) => ms < (longestOutage?.ms ?? 0) + 10 * SECOND;
   const isAnyDown = harms.at(0)?.importance === 'stillDown';
   const worst = outages.find((it) => it.isOpen && !isAnyDown) ?? outages.find((it) => !isTold(it));
   if (!worst) return false;
   const names = outages.flatMap((it) =>
-    it.to === worst.to && Math.abs(it.from - worst.from) < MINUTE ? it.name : [],
+    it.isOpen === worst.isOpen && worst.ms - it.ms < MINUTE && Math.abs(it.from - worst.from) < MINUTE
+      ? it.name
+      : [],
   );
+  const which = `the service${names.length > 1 ? 's' : ''} ${listed([...new Set(names)], MOST_SERVICES)}`;
   return worst.isOpen
-    ? `Users have been without ${listed(names, MOST_SERVICES)} since ${minuteOf(report, worst.from)}.`
-    : `Users were without ${listed(names, MOST_SERVICES)} for ${names.length > 1 ? 'up to ' : ''}${formatDuration(worst.ms)}.`;
+    ? `Users have been without ${which} since ${minuteOf(report, worst.from)}.`
+    : `Users were without ${which} for ${names.length > 1 ? 'up to ' : ''}${formatDuration(worst.ms)}.`;
 };
 
 const calmText = ({ longestOutage, faults }: Report): string => {
@@ -87,12 +79,22 @@ const calmText = ({ longestOutage, faults }: Report): string => {
   return longestOutage ? `No machine failed${despite}.` : `No machine went down${despite}.`;
 };
 
-/** Two faults that stop a cluster together are one cause, although each took down its own machines. */
+/** In letters: what fits a headline. */
+const LONGEST_CAUSES = 80;
+
+/** Two faults within a minute are one cause, although each took down its own machines. */
 const joined = (harms: readonly Harm[]): readonly Harm[] => {
   const [a, b] = harms.filter(({ importance }) => importance === 'outage');
-  if (!b || a.cause !== b.cause || Math.abs(a.at - b.at) > MINUTE) return harms;
+  if (!b || Math.abs(a.at - b.at) > MINUTE) return harms;
+  const [first, second] = a.at <= b.at ? [a.cause, b.cause] : [b.cause, a.cause];
+  if (first !== second && (a.isOpen || b.isOpen || `${first}${second}`.length > LONGEST_CAUSES)) return harms;
+  const cause =
+    [first, second].find((it) => it.includes(first) && it.includes(second)) ?? clauses([first, second]);
   const names = [...new Set([...a.names, ...b.names])];
-  return [...harms.slice(0, -2), { ...a, names, ms: Math.max(a.ms, b.ms), isOpen: a.isOpen || b.isOpen }];
+  return [
+    ...harms.slice(0, -2),
+    { ...a, cause, names, ms: Math.max(a.ms, b.ms), isOpen: a.isOpen || b.isOpen },
+  ];
 };
 
 /** A harm below the headline, which may have named its cause. */
@@ -144,7 +146,7 @@ const headOf = (report: Report): string[] => {
       longestOutage &&
       `Machines were in planned downtime for up to ${formatDuration(longestOutage.ms)}.`,
     frozen.length > 0 && `${who(frozen)} ${is(frozen)} frozen, waiting for storage.`,
-    leads && failure,
+    leads && failure && `Apart from that, ${harmText(first[0])}.`,
     ...told.sort((a, b) => a.at - b.at).map((it) => furtherText(it, first[0], report)),
     isPeakNews &&
       `At the worst time, ${minuteOf(report, peak.at)}, ${peak.count === vms ? 'all ' : ''}${formatCount(peak.count)} machines were down.`,
@@ -195,13 +197,16 @@ const lossFigure = ({ harms, machines }: Report): Omit<Figure, 'label'> => {
 };
 
 const costFigure = (
-  { unpriced }: Report,
+  { services: down }: Report,
   { total, currency, isComplete, isGrowing, perHour }: PeriodCost,
 ) => {
+  const unpriced = [...new Set(down.flatMap(({ name, isUnpriced }) => (isUnpriced ? name : [])))];
   const services = unpriced.length === 1 ? unpriced[0] : formatQuantity(unpriced.length, 'service');
   if (unpriced.length > 0 && total === 0) return { value: 'No price', caption: `for ${services}` };
   const value = countedText(total, currency, isComplete);
-  if (unpriced.length > 0) return { value, caption: `no price for ${services}` };
+  if (down.length === 0 && total > 0)
+    return { value, caption: `${isGrowing ? 'so far, ' : ''}of degraded services` };
+  if (unpriced.length > 0 && !isGrowing) return { value, caption: `no price for ${services}` };
   return {
     value,
     caption: isGrowing
@@ -230,19 +235,14 @@ export const reportText = (report: Report, cost: PeriodCost): ReportText => {
 };
 
 /** The two bars below a piece of advice. An outage that is not over was played to its end on both sides. */
-export const adviceRows = ({ measure, left, right }: Advice, { machines }: Report) =>
+export const adviceRows = ({ measure, left, right }: Advice, { harms }: Report) =>
   [left, right].map((value, i) => ({
-    label:
-      i === 1
-        ? 'Replayed'
-        : machines.some(({ lastBackAt }) => lastBackAt === null)
-          ? 'Expected'
-          : 'As it was',
+    label: i === 1 ? 'Replayed' : harms.some(({ isOpen }) => isOpen) ? 'Expected' : 'As it was',
     share: value / left,
     text:
       value === 0
         ? measure === 'stayDown'
-          ? 'None stays down'
+          ? 'Available again'
           : 'No downtime'
         : measure === 'stayDown'
           ? `${formatQuantity(value, 'stays', 'stay')} down`

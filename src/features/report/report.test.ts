@@ -94,6 +94,21 @@ it('given services that failed long before a machine, then the head has them', (
   expect(text.lead).toMatch(/Users have been without .*Mail.* since 08:01\./);
 });
 
+it('given two hosts that fail within a minute, then the headline has both, and more hardware is no advice', () => {
+  const page = pageOf(
+    'reference',
+    [POWER_LOSS, fault(110 * SECOND, { kind: 'nodePowerLoss', host: 'host:3' })],
+    HOUR,
+  );
+  expect(page.text.headline).toMatch(/HVNODE02.*HVNODE03/);
+  expect(page.report.wasWeakened).toBe(true);
+});
+
+it('given a cut link between two sites, then the stopped copy is still unprotected', () => {
+  const page = pageOf('two-sites', [fault(MINUTE, { kind: 'siteLinkLoss', siteLink: 'siteLink:1' })], HOUR);
+  expect(page.report.unprotected[0].title).toContain('cannot replicate');
+});
+
 const PAUSE: JournalEntry = { at: MINUTE, name: 'suspendVmReplication', args: { vm: 'vm:5' } };
 
 it('given a paused replication, then it is still unprotected', () => {

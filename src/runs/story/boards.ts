@@ -283,7 +283,7 @@ const choice = (plan: Plan): Argued => {
     })),
   ].toSorted((a, b) => a.design.price - b.design.price);
   return {
-    finding: 'Your choice: how long may your machines be down?',
+    finding: 'Your choice: how long may an outage last?',
     board: {
       heading: `On average, a design pays against ${rival.phrase} if a working hour of downtime costs more than its break-even.${cheaperText(plan)}`,
       columns: ['Price a year', 'Downtime a year', 'Break-even'],

@@ -159,7 +159,7 @@ const price = (result: Recommendation, options: readonly Option[], workingHour: 
   const accepted = recommended ? acceptedRisks(recommended, result, workingHour) : [];
   const open = closest
     ? 'Your choice: which target can be eased?'
-    : 'Your choice: how long may your machines be down?';
+    : 'Your choice: how long may an outage last?';
   return {
     finding: recommended
       ? `The price: ${amount(recommended.bill.now)} now, then ${amount(recommended.bill.perYear)} a year.`

@@ -168,7 +168,7 @@ export class Reasons {
     const held = finding.blocked.vms.filter((vm) => vms.includes(vm));
     // The reason stands beside the fault, at whose time nothing could have been started.
     if (finding.blocked.blocker.kind === 'idle')
-      return `Most of the downtime came later, when ${machinesText(held, this.#words())} only had to be started.`;
+      return `For most of the downtime, ${machinesText(held, this.#words())} only had to be started.`;
     return textOf(finding, held, this.#words());
   }
 

@@ -2,10 +2,11 @@
 import type { Fact } from '../../domain/facts.ts';
 import { worstFirst } from '../../domain/importance.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
+import { LONGEST_PAUSE_MS } from '../../domain/outages/chronicle.ts';
 import { outageCause } from '../../domain/outages/outage-cause.ts';
 import type { Harm, Report } from '../../domain/outages/report.ts';
 import { joinedFlaws, joinedLoss, losesAnything } from '../../domain/replication/loss.ts';
-import { MINUTE, type SimMs } from '../../domain/units.ts';
+import type { SimMs } from '../../domain/units.ts';
 import { rootOf } from '../../engine/answers/incident-list.ts';
 import { explanationIn } from '../../engine/answers/outage-list.ts';
 import { nameIn } from '../../engine/checks/names.ts';
@@ -101,23 +102,15 @@ export const peakOf = (outages: readonly Counted[]): Report['peak'] => {
     ...(to === null ? [] : [{ at: to, by: -1 }]),
   ]);
   let [count, peak] = [0, { count: 0, at: 0 }];
-  for (const { at, by } of steps.sort((a, b) => a.at - b.at || a.by - b.by)) {
+  for (const [i, { at, by }] of steps.sort((a, b) => a.at - b.at).entries()) {
     count += by;
-    if (count > peak.count) peak = { count, at };
+    if (count > peak.count && (steps.at(i + 1)?.at ?? Infinity) - at > LONGEST_PAUSE_MS) peak = { count, at };
   }
   return peak;
 };
 
-/** Time enough to react to a fault. */
-const NEGLECTED_MS = 15 * MINUTE;
-
-export const wasWeakened = (
-  { faults }: World,
-  facts: readonly Fact[],
-  outage: Counted | undefined,
-): boolean =>
-  outage !== undefined &&
-  (Object.values(faults).some(({ since }) => since < outage.from - NEGLECTED_MS) ||
-    facts.some(
-      ({ kind, ids, at }) => kind === 'ordered' && ids.host && !ids.vm && at < (outage.to ?? Infinity),
-    ));
+export const wasWeakened = (facts: readonly Fact[], outage: Counted | undefined): boolean => {
+  const before = facts.filter(({ at }) => at < (outage?.to ?? Infinity));
+  const faults = new Set(before.flatMap(({ kind, at }) => (kind === 'faultInjected' ? at : [])));
+  return faults.size > 1 || before.some(({ kind, ids }) => kind === 'ordered' && ids.host && !ids.vm);
+};

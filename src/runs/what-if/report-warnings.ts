@@ -1,9 +1,9 @@
 /** What is still unprotected at the end of a report: open faults, warnings, and the weak points that struck. */
 import { warningLine, worstFirst } from '../../domain/diagnosis/warning-text.ts';
-import type { Warning } from '../../domain/diagnosis/warnings.ts';
+import { idOf, type Warning } from '../../domain/diagnosis/warnings.ts';
 import { capitalized, clauses, type Words } from '../../domain/diagnosis/wording.ts';
 import type { FaultKind } from '../../domain/faults.ts';
-import type { ClusterId } from '../../domain/ids.ts';
+import type { ClusterId, NodeId } from '../../domain/ids.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
 import type { Cluster } from '../../domain/records/failover-cluster.ts';
 import type { ActiveFault } from '../../domain/records/management.ts';
@@ -91,44 +91,75 @@ const lineOf = (it: Warning, words: Words) => ({
   ...(it.kind === 'witnessFailed' && it.isRepaired && { text: 'is repaired, but still offline' }),
 });
 
+/** These leave a node its vote, but keep machines away from it. */
+const OF_ROOM: ReadonlySet<Warning['kind']> = new Set([
+  'paused',
+  'drainFailed',
+  'maintenance',
+  'storagePaths',
+  'storageMaintenance',
+]);
+
 /** What takes a node, or the witness, from a cluster. */
-const isMissing = (world: World, it: Warning, cluster: ClusterId): boolean => {
-  if (it.kind === 'witnessFailed') return it.cluster === cluster;
-  if (!('host' in it) || world.hosts[it.host].cluster !== cluster) return false;
+const isMissing = (world: World, it: Warning, cluster: ClusterId, isOfVotes: boolean): boolean => {
+  if (it.kind === 'witnessFailed') return isOfVotes && it.cluster === cluster;
+  if (it.kind === 'noLink')
+    return (
+      !isOfVotes &&
+      world.networks[it.network].purpose === 'guest' &&
+      world.hosts[it.hosts[0]].cluster === cluster
+    );
+  if (!('host' in it) || world.hosts[it.host].cluster !== cluster || (isOfVotes && OF_ROOM.has(it.kind)))
+    return false;
   return it.kind === 'storagePaths' ? it.up === 0 : it.kind !== 'drivesOut';
 };
 
-/** While machines are down, only quorum is told: which nodes they need depends on where they start. */
-const nextLoss = (world: World, { id, name, component }: Cluster, isCalm: boolean): Remark[] => {
-  if (
-    diagnose(world).clusters.some(
-      (it) =>
-        it.cluster === id &&
-        (it.split ?? []).filter(({ nodes }) =>
-          nodes.some((node) => component && world.components[component].members.includes(node)),
-        ).length > 1,
-    )
-  )
-    return [];
-  const tolerance = component && atOnce(toleranceOf(world, id));
+/** A cluster that has not yet removed a lost member will count its votes again within seconds. */
+const isSettled = (world: World, id: ClusterId, members: readonly NodeId[]): boolean => {
+  const sides = diagnose(world).clusters.find(({ cluster }) => cluster === id)?.split ?? [];
+  return (
+    members.every((node) => world.hosts[world.nodes[node].host].power.kind === 'on') &&
+    sides.filter(({ nodes }) => nodes.some((node) => members.includes(node))).length < 2
+  );
+};
+
+/** `told`: the warnings that it gives as its reason. While machines are down, the nodes that they need depend on where they start. */
+const nextLoss = (
+  world: World,
+  { id, name, component }: Cluster,
+  isCalm: boolean,
+): (Remark & { told: Warning[] })[] => {
+  const members = component && world.components[component].members;
+  const tolerance = members && isSettled(world, id, members) ? atOnce(toleranceOf(world, id)) : null;
   if (tolerance?.limit?.hosts.length !== 1) return [];
   const { limit, needed, neededByVms } = tolerance;
-  if (!isCalm && !needed) return [];
-  const missing = warningsIn(world)
-    .filter((it) => isMissing(world, it, id))
-    .slice(0, 3)
-    .map((it) => lineOf(it, wordsIn(world)));
-  const why = clauses(missing.map((it) => `${it.name} ${it.gist ?? it.text}`));
-  const hosts = needed ?? neededByVms ?? limit.hosts;
-  const isAny = hosts.length > 1 && hosts.length === world.components[component!].members.length;
+  const isOfVotes = needed !== undefined || !limit.keepsQuorum;
+  const told = warningsIn(world)
+    .filter((it) => isMissing(world, it, id, isOfVotes))
+    .slice(0, 3);
+  const why = clauses(
+    told.map((it) => lineOf(it, wordsIn(world))).map((it) => `${it.name} ${it.gist ?? it.text}`),
+  );
+  const hosts = (needed ?? neededByVms ?? limit.hosts).map(nameIn(world));
+  const isAny = hosts.length > 1 && hosts.length === members!.length;
   const which = isAny
     ? `any running node of ${name}`
-    : (hosts.length > 1 ? 'one of ' : '') + listed(hosts.map(nameIn(world)));
+    : hosts.length > 2
+      ? `one of ${listed(hosts)}`
+      : hosts.join(' or ');
   const machines =
     hosts.length > 1 ? 'machines stay' : formatQuantity(limit.down, 'machine stays', 'machines stay');
-  const result = needed || !limit.keepsQuorum ? `${isAny ? 'that cluster' : name} stops` : `${machines} down`;
-  return [{ title: `If ${which} fails, ${result}.`, detail: why && `${capitalized(why)}.` }];
+  const result = isOfVotes ? `${isAny ? 'that cluster' : name} stops` : `${machines} down`;
+  const title = isCalm || isOfVotes ? `If ${which} fails, ${result}.` : `${name} has no node to spare.`;
+  return [{ title, detail: why && `${capitalized(why)}.`, told }];
 };
+
+const withoutSpareEsx = ({ hosts }: World): Remark[] =>
+  [...Map.groupBy(Object.values(hosts), ({ esx }) => esx?.cluster)].flatMap(([name, own]) =>
+    name && own.length > 1 && own.filter(({ power }) => power.kind === 'on').length === 1
+      ? { title: `${name} has no spare host left.`, detail: '' }
+      : [],
+  );
 
 /** The worst first. Each fault is told once, and not as the cause of a warning, which can have several. */
 export const unprotectedIn = (world: World, failures: readonly VmOutage[]): Remark[] => {
@@ -138,8 +169,10 @@ export const unprotectedIn = (world: World, failures: readonly VmOutage[]): Rema
   const openRoots = new Set(
     [...byRoot].flatMap(([root, own]) => (own.some(({ to }) => to === null) ? root : [])),
   );
-  const weightOf = ({ id }: Fact) =>
-    (byRoot.get(id)?.length ?? 0) + (openRoots.has(id) ? failures.length : 0);
+  const weightOf = ({ id, data }: Fact) =>
+    data?.kind === 'sitePowerLoss'
+      ? Number.MAX_SAFE_INTEGER
+      : (byRoot.get(id)?.length ?? 0) + (openRoots.has(id) ? failures.length : 0);
   const open = faults
     .flatMap(({ because }) => factOf(world.history, because) ?? [])
     .sort((a, b) => weightOf(b) - weightOf(a))
@@ -164,21 +197,29 @@ export const unprotectedIn = (world: World, failures: readonly VmOutage[]): Rema
           ? { title: `${capitalized(name)} ${gist}:`, detail: `${detail}.` }
           : { title: `${capitalized(name)} ${text}.`, detail: '' },
       );
+  const risks = clusters
+    .toSorted((a, b) => isWhole(a) - isWhole(b))
+    .slice(0, MOST_CLUSTERS)
+    .flatMap((it) => nextLoss(world, it, isCalm));
+  const reasons = new Set(risks.flatMap(({ told }) => told.map(idOf)));
   const all = [
     ...clusters.flatMap(({ name, component }) =>
       component === null ? { title: `${name} is not running.`, detail: '' } : [],
     ),
     ...(isCalm ? [] : open.slice(0, 1)),
     ...linesOf(warnings.filter(({ kind }) => OF_COPIES.has(kind))),
-    ...clusters
-      .sort((a, b) => isWhole(a) - isWhole(b))
-      .slice(0, MOST_CLUSTERS)
-      .flatMap((it) => nextLoss(world, it, isCalm)),
+    ...Object.values(world.arrays).flatMap(({ name, replication }) =>
+      replication?.interrupted
+        ? { title: `${name} cannot replicate to ${words.nameOf(replication.to)}.`, detail: '' }
+        : [],
+    ),
+    ...risks.map(({ title, detail }) => ({ title, detail })),
+    ...withoutSpareEsx(world),
     ...open,
     ...[...byRoot].flatMap(([root, outages]) =>
       faults.some(({ because }) => because === root) ? [] : weakPointOf(world, outages),
     ),
-    ...linesOf(warnings.filter(({ kind }) => !OF_COPIES.has(kind))),
+    ...linesOf(warnings.filter((it) => !OF_COPIES.has(it.kind) && !reasons.has(idOf(it)))),
   ];
   return Array.from(Map.groupBy(all, ({ title }) => title).values(), ([first]) => first);
 };

@@ -5,7 +5,7 @@ import { serviceDowntime } from '../../engine/answers/recent.ts';
 import { servicesIn } from '../../engine/business/services/defined.ts';
 import { isNeverStarted } from '../../domain/machines/vm-status.ts';
 import type { Fact } from '../../domain/facts.ts';
-import type { DownSpan } from '../../domain/outages/recent.ts';
+import { joinedSpans, type DownSpan } from '../../domain/outages/recent.ts';
 import type { MachineDowntime, Report, VmNames } from '../../domain/outages/report.ts';
 import { countedUnder, isUnpriced } from '../../domain/services/counted-under.ts';
 import { SECOND, type SimMs } from '../../domain/units.ts';
@@ -111,17 +111,25 @@ const reasonFor = (
   return isAll ? reasons.sharedBy(outages.map(({ vm }) => vm)) : '';
 };
 
-const unpricedIn = (world: World): string[] => {
+const servicesDownIn = (world: World): Report['services'] => {
   const all = servicesIn(world);
   const names = new Set(
     all.flatMap((it) => (isUnpriced({ ...it, countedUnder: countedUnder(it, all) }) ? it.name : [])),
   );
-  if (names.size === 0) return [];
+
   const isNoticed = ({ kind, from, to }: DownSpan) =>
     kind !== 'degraded' && (to ?? Infinity) - from > LONGEST_PAUSE_MS;
-  return atOnce(serviceDowntime(world)).flatMap(({ of, spans }) =>
-    names.has(of) && spans.some(isNoticed) ? of : [],
-  );
+  return atOnce(serviceDowntime(world))
+    .flatMap(({ of: name, spans }) =>
+      joinedSpans(spans.filter(isNoticed).map((it) => ({ ...it, kind: 'failure' }))).map(({ from, to }) => ({
+        name,
+        from,
+        ms: (to ?? world.now) - from,
+        isOpen: to === null,
+        isUnpriced: names.has(name),
+      })),
+    )
+    .sort((a, b) => b.ms - a.ms);
 };
 
 export function* report(history: History, names: VmNames = {}): Work<Report> {
@@ -155,14 +163,14 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
       ) && harms.length > 0,
     ),
     ...outlookFor(world, down),
-    wasWeakened: wasWeakened(world, facts, worst.at(0)),
+    wasWeakened: wasWeakened(facts, worst.at(0)),
     peak: peakOf(noticed),
     faults: [
       ...new Set(
         facts.flatMap((it) => (it.kind === 'faultInjected' ? causeOf([it], nameIn(world))!.text : [])),
       ),
     ],
-    unpriced: unpricedIn(world),
+    services: servicesDownIn(world),
     reason: reasonFor(harms.at(0)?.outages ?? [], machines, reasons),
     stopped: outages.flatMap((it) => (it.planned && it.to === null ? nameIn(world)(it.vm) : [])),
     frozen: [...frozenIn(world)].map(nameIn(world)),

@@ -164,7 +164,6 @@ it('given a node that is cut off and a lost witness disk, then no warning repeat
     expect.stringMatching(/^If .* fails, .* stops\.$/),
     'Not repaired: HVNODE03 was cut off from the other nodes.',
     'Not repaired: HVCLUSTER01 lost its witness disk.',
-    'HVNODE03 cannot join its cluster.',
   ]);
 });
 

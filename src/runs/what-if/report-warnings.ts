@@ -201,7 +201,10 @@ export const unprotectedIn = (world: World, failures: readonly VmOutage[]): Rema
     .toSorted((a, b) => isWhole(a) - isWhole(b))
     .slice(0, MOST_CLUSTERS)
     .flatMap((it) => nextLoss(world, it, isCalm));
-  const reasons = new Set(risks.flatMap(({ told }) => told.map(idOf)));
+  // The line of a failed drain also names the machines that stayed.
+  const reasons = new Set(
+    risks.flatMap(({ told }) => told.filter((it) => it.kind !== 'drainFailed').map(idOf)),
+  );
   const all = [
     ...clusters.flatMap(({ name, component }) =>
       component === null ? { title: `${name} is not running.`, detail: '' } : [],

@@ -33,17 +33,23 @@ export const mostOnHost = (machines: number, { hosts }: Pool): number =>
 const windowsOf = ({ workloads }: Pool) => workloads.filter(({ isWindows }) => isWindows);
 
 /** A set of Standard covers two machines, and Datacenter any number. */
+const setsFor = (pool: Pool, machines: number): number =>
+  Math.ceil(mostOnHost(machines, pool) / STANDARD_GUESTS);
+
 const byHost = (pool: Pool, machines: number, standard: number, datacenter: number): number =>
-  sumOf(pool.hosts, packsOf) *
-  Math.min(datacenter, standard * Math.ceil(mostOnHost(machines, pool) / STANDARD_GUESTS));
+  sumOf(pool.hosts, packsOf) * Math.min(datacenter, standard * setsFor(pool, machines));
 
 export const windowsByHost = (pool: Pool, money: Money): number =>
   byHost(pool, windowsOf(pool).length, money.standardToday, money.datacenterToday);
 
+const guestCores = (pool: Pool): number => {
+  const cores = sumOf(windowsOf(pool), ({ vcpus }) => Math.max(LEAST_VM_CORES, inPairs(vcpus)));
+  return cores && Math.max(PACK_CORES, cores);
+};
+
 /** With Software Assurance, the cores of each virtual machine can be licensed instead. A Hyper-V host still needs a set. */
 export const windowsByMachine = (pool: Pool, money: Money): { once: number; perYear: number } => {
-  const cores = sumOf(windowsOf(pool), ({ vcpus }) => Math.max(LEAST_VM_CORES, inPairs(vcpus)));
-  const machines = cores === 0 ? 0 : (Math.max(PACK_CORES, cores) / PACK_CORES) * money.standardToday;
+  const machines = (guestCores(pool) / PACK_CORES) * money.standardToday;
   const hosts = sumOf(pool.hosts, (host) => (host.isEsx ? 0 : packsOf(host) * money.standardToday));
   return { once: machines + hosts, perYear: (machines * money.assurancePercent) / 100 };
 };
@@ -92,6 +98,36 @@ export const PLATFORMS = {
 export const platformOf = ({ needsDatacenter, hosts }: Pool): keyof typeof PLATFORMS => {
   if (needsDatacenter) return 'Hyper-V with Storage Spaces Direct and System Center';
   return hosts[0].isEsx ? 'VMware vSphere Foundation' : 'Hyper-V with System Center';
+};
+
+export type Licensed = {
+  edition: 'Standard' | 'Datacenter' | 'Standard with Software Assurance';
+  cores: number;
+};
+
+/** The core licenses to order for a pool on Hyper-V. */
+export const licensesOf = (pool: Pool, money: Money): Record<'windows' | 'systemCenter', Licensed[]> => {
+  const cores = sumOf(pool.hosts, BILLED_CORES.Microsoft);
+  const unlimited: Licensed[] = [{ edition: 'Datacenter', cores }];
+  const cheaper = (machines: number, standard: number, datacenter: number): Licensed[] => {
+    const sets = setsFor(pool, machines);
+    return sets * standard < datacenter ? [{ edition: 'Standard', cores: sets * cores }] : unlimited;
+  };
+  const cheapest: Licensed[] =
+    windows(pool, money) < windowsByHost(pool, money)
+      ? [
+          { edition: 'Standard', cores },
+          { edition: 'Standard with Software Assurance', cores: guestCores(pool) },
+        ]
+      : cheaper(windowsOf(pool).length, money.standardToday, money.datacenterToday);
+  return {
+    windows: pool.needsDatacenter ? unlimited : cheapest,
+    systemCenter: cheaper(
+      pool.workloads.length,
+      money.managementStandardToday,
+      money.managementDatacenterToday,
+    ),
+  };
 };
 
 export const coreLicenses = (pool: Pool, money: Money): number => PLATFORMS[platformOf(pool)](pool, money);

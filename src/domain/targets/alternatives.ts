@@ -6,7 +6,7 @@ import { type Row, TARGET_NAMES } from './targets.ts';
 
 /** For the paper. Several designs can be "yours, with fixes", so it names the fixes. */
 export const phraseOf = ({ design, key }: Column, { alreadyOwned }: Recommendation): string => {
-  if (design.source.kind === 'new') return design.phrase;
+  if (design.source.kind === 'new') return design.phrase + (key === 'newHosts' ? ' on Hyper-V' : '');
   const platform = key === 'stay' ? ' on VMware' : key === 'sameHosts' ? ' on Hyper-V' : '';
   const fixes = design.source.kind === 'fixed' ? ` with ${design.purchase}` : '';
   return `our ${alreadyOwned ? 'present' : 'planned'} hardware${platform}${fixes}`;

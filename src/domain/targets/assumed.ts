@@ -7,16 +7,15 @@ import type { Column, Recommendation } from './recommend.ts';
 export const assumedIn = (columns: readonly Column[]): FigureName[] =>
   columns.flatMap(({ design }) => Object.values(design.outcomes).flatMap(({ assumed }) => assumed));
 
-const caveatsOf = ({ columns }: Recommendation): string[] =>
-  Array.from(new Set(columns.flatMap(({ design }) => design.caveats)), (caveat) => {
-    const names = columns.flatMap(({ name, design }) => (design.caveats.includes(caveat) ? name : []));
-    return names.length === columns.length
-      ? caveat
-      : `For ${listed(
-          names.map((name) => `“${name}”`),
-          Infinity,
-        )}: ${caveat}`;
-  });
+/** One paragraph for the caveats that apply to the same columns. */
+const caveatsOf = ({ columns }: Recommendation): string[] => {
+  const openingOf = (caveat: string) => {
+    const names = columns.flatMap(({ name, design }) => (design.caveats.includes(caveat) ? `“${name}”` : []));
+    return names.length === columns.length ? '' : `For ${listed(names, Infinity)}: `;
+  };
+  const all = [...new Set(columns.flatMap(({ design }) => design.caveats))];
+  return Array.from(Map.groupBy(all, openingOf), ([opening, own]) => opening + own.join(' '));
+};
 
 export const conditionsOf = (decision: Recommendation, targetsAssumed = false): string[] => [
   ...(targetsAssumed

@@ -2,10 +2,11 @@
 
 import { formatCount, formatMB, formatQuantity } from '../../format/format.ts';
 import { sumOf } from '../../format/numbers.ts';
-import { BILLED_CORES, coresOf } from '../money/core-licenses.ts';
+import { coresOf } from '../money/core-licenses.ts';
 import { ITEMS } from '../money/design-price.ts';
 import { type Design, devicesOf, DRIVE_MB, type HostSize } from '../money/designs.ts';
 import { type DesignPrice, hasNextDayRepair, pricesOf, type Pricing } from '../money/plan.ts';
+import { licenseText } from './license-text.ts';
 import type { Bill, BillLine } from './table.ts';
 
 const countOf = ({ items }: DesignPrice, name: string): number =>
@@ -68,10 +69,7 @@ export const linesOf = (
   const pool = design.arrays.find(({ drivesMB }) => drivesMB);
   const drive = pool ? ` of ${Number(((3.84 * pool.drivesMB!) / DRIVE_MB / pool.disks).toFixed(2))} TB` : '';
   const space = ` for ${formatMB(devicesOf(design).at(-1)?.capacityMB ?? 0)}`;
-  const licensed =
-    pricing.basis.priceYear === 2008
-      ? formatQuantity(added.length, 'host')
-      : formatQuantity(sumOf(added, BILLED_CORES.Microsoft), 'core');
+  const byHost = added.length > 0 ? ` and System Center, ${formatQuantity(added.length, 'host')}` : '';
   const once = (key: BillLine['key'], label: string, of: (one: DesignPrice) => number): BillLine => ({
     key,
     label,
@@ -109,9 +107,9 @@ export const linesOf = (
     ),
     once(
       'licenses',
-      added.length > 0
-        ? `Windows Server ${pool ? 'Datacenter ' : ''}and System Center, ${licensed}`
-        : 'Windows Server',
+      pricing.basis.priceYear === 2008
+        ? `Windows Server${byHost}`
+        : licenseText(design, owned, pricing.money),
       (it) => it.licenses,
     ),
     once('setup', old.size > 0 ? 'Setup' : 'Setup and migration', (it) => it.setup),

@@ -76,11 +76,12 @@ const SHORT: Partial<Record<ChangeKind, (count: number) => string>> = {
   moreMemory: memory,
 };
 
+export const needsSharedStorage = (fix: Fix): boolean =>
+  fix.kind === 'mend' && ['local-only', 'local-disk'].includes(fix.evidence.topic);
+
 const fixText = (fix: Fix): string => {
   if (fix.kind === 'memory') return memory();
-  return fix.kind === 'mend' && ['local-only', 'local-disk'].includes(fix.evidence.topic)
-    ? 'shared storage'
-    : 'the fixes that Risks lists';
+  return needsSharedStorage(fix) ? 'shared storage' : 'the fixes that Risks lists';
 };
 
 const partsOf = (trials: readonly Trial[]): Set<string> => {

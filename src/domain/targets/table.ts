@@ -94,6 +94,8 @@ export type Candidate = DesignName & {
   clusters?: ClusterRow[];
   /** It keeps running on VMware. */
   staysOnVmware?: true;
+  /** The part of its subscription that renews today's hosts, and that a quote is for. */
+  renewedShare?: number;
   /** If all is bought, and if the open datacenter is already owned. */
   bills: { bought: Bill; owned: Bill };
 

@@ -206,10 +206,12 @@ const turningText = (best: Column, result: Recommendation): string => {
   if (!isAboutVmware(result) || !move || stay.missed.length + move.missed.length > 0) return '';
   const renewal = stay.bill.lines.find(({ key }) => key === 'subscription')?.perYear ?? 0;
   const even = renewal + (move.bill.total - stay.bill.total) / result.years;
+  const { renewedShare = 1 } = stay.design;
+  const [limit, quoted] = [even, renewal].map((all) => roughText(all * renewedShare, result.currency));
   const turn =
     even <= 0
       ? 'No discount on VMware would change that.'
-      : `That reverses if VMware costs ${best === stay ? 'more' : 'less'} than ${roughText(even, result.currency)} a year, instead of ${roughText(renewal, result.currency)}.`;
+      : `That reverses if VMware costs ${best === stay ? 'more' : 'less'} than ${limit} a year${renewedShare === 1 ? '' : ' for today’s hosts'}, instead of ${quoted}.`;
   return ` ${platformText(best, result)} ${turn}`;
 };
 

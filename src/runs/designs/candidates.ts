@@ -15,24 +15,30 @@ import { clustersOf } from './clusters.ts';
 
 const namesOf = (design: Design, source: Source, { open, vmware }: Baseline) => {
   if (source.kind === 'new') return newNames(design);
-  if (source.kind === 'fixed') return fixedNames(open, source.trial);
+  if (source.kind === 'fixed') {
+    const names = fixedNames(open, source.trial);
+    // The names of the columns for VMware do not say that something is added.
+    return vmware.size > 0 ? { ...names, caption: `Plus ${names.caption.toLowerCase()}` } : names;
+  }
   return { ...ownNames(open), ...(vmware.size > 0 && { caption: 'Licenses and migration' }) };
 };
 
 type Built = { id: string; source: Source; world: World; origins: Scenario };
 
 export const candidatesOf = ({ id, source, world, origins }: Built, baseline: Baseline): Candidate[] => {
-  const design = ownDesign(world, importedIn(world, origins));
+  const imported = importedIn(world, origins);
+  const design = ownDesign(world, imported);
+  const trials = [baseline.pending, ...(source.kind === 'fixed' ? [source.trial] : [])];
   const termsOf = (way: Way) => ({
     bills: billsOf(design, world, way, baseline),
-    caveats: caveatsFor(design, way, baseline),
+    caveats: caveatsFor({ design, trials, evidence: imported?.evidence ?? [] }, way, baseline),
   });
   const candidate: Candidate = {
     id,
     source,
     ...namesOf(design, source, baseline),
     ...(source.kind !== 'new' && {
-      additions: additionsText(baseline.pending, ...(source.kind === 'fixed' ? [source.trial] : [])),
+      additions: additionsText(...trials),
     }),
     family: familyOf(design),
     hosts: sumOf(design.pools, ({ hosts }) => hosts.length),
@@ -47,6 +53,7 @@ export const candidatesOf = ({ id, source, world, origins }: Built, baseline: Ba
     ...candidate,
     id: `${id}-vmware`,
     staysOnVmware: true,
+    renewedShare: vmwareCores(baseline.owned, baseline) / vmwareCores(design, baseline),
     phrase: `${candidate.phrase} on VMware`,
     ...(source.kind === 'open' && {
       caption: `${formatCount(vmwareCores(design, baseline))} cores billed`,

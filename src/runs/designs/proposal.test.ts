@@ -16,7 +16,7 @@ const WISHES = { targets: PRESETS.standard.targets, alreadyOwned: true };
 const HOSTS = ['esx1', 'esx2', 'esx3'];
 
 /** Three hosts of 16 cores and 128 GB at 40 %, each with one listed machine of 8 GB. */
-const exported = (host: Record<string, number>, stopped = 0) => [
+const exported = (host: Record<string, number | string>, stopped = 0) => [
   csv(
     ['VM', 'Powerstate', 'CPUs', 'Memory', 'Cluster', 'Host'],
     ...HOSTS.map((name) => [`on-${name}`, 'poweredOn', 2, 8_192, 'Main', name]),
@@ -70,7 +70,7 @@ it.each([
 it('given hosts with one socket, then VMware bills their cores; without the column, the guess is named', async () => {
   const [known, guessed] = [await stayOf(exported({ '# CPU': 1 })), await stayOf(exported({}))];
   expect([known, guessed].map(({ bill }) => bill.lines.at(-1)!.perYear)).toEqual([48 * 190, 96 * 190]);
-  expect(guessed.design.caveats.join()).toMatch(/96 cores for 48.*we assume two/);
+  expect(guessed.design.caveats.join()).toMatch(/today’s 48 cores as 96.*we assume two/);
 });
 
 it('given stopped machines, then they cost no administration or power', async () => {
@@ -90,6 +90,7 @@ it('given one host with local disks, then every design that meets the targets bu
   expect(
     columns.map(({ missed, bill }) => missed.length === 0 && bill.lines.some(({ key }) => key === 'storage')),
   ).toEqual([true, true, true]);
+  expect(columns[1].design.caveats.join()).not.toContain('No shared storage');
 });
 
 it('given more clusters than rows, then the fullest is named, and the rows add up', async () => {
@@ -101,4 +102,81 @@ it('given more clusters than rows, then the fullest is named, and the rows add u
   expect(rows.map(({ label }) => label)).toEqual(['At40x', '2 more', 'Shared parts', 'Total']);
   const [one, more, shared, total] = rows.map(({ cells }) => Number(cells[3].replaceAll(/\D/g, '')));
   expect(one + more + shared).toBe(total);
+});
+
+const cluster = (hosts: number, each: number, size: number) =>
+  alike({ hosts, each, size, cpu: 10, used: 10 });
+const playedFrom = async (files: string[]) => recommend(tableIn((await designOf(files)).scenario)!, WISHES);
+
+it('given that staying needs a third host, then the turning point is a quote for the two of today', async () => {
+  const { scenario } = await designOf(measured([alike({ hosts: 2, each: 3, size: 24, cpu: 85, used: 56 })]));
+  const quoted = (renewalQuote: number) =>
+    recommend(tableIn({ ...scenario, money: { renewalQuote } })!, WISHES);
+  const { detail } = decisionOf(quoted(20_000))!;
+  const limit = Number(
+    /\$([\d,]+) a year for today’s hosts, instead of \$20,000/.exec(detail)![1].replace(',', ''),
+  );
+  expect([limit - 100, limit + 100].map((quote) => quoted(quote).recommended!.key)).toEqual([
+    'stay',
+    'sameHosts',
+  ]);
+});
+
+it.each([
+  [1, 'Windows Server and System Center Standard, 32 cores', 2 * (1_176 + 1_455)],
+  [2, 'Windows Server and System Center Standard, 64 cores', 4 * (1_176 + 1_455)],
+  [3, 'Windows Server Standard, 96 cores; System Center Datacenter, 32 cores', 6 * 1_176 + 2 * 3_968],
+  [8, 'Windows Server and System Center Datacenter, 32 cores', 2 * (6_771 + 3_968)],
+])('given two hosts with %i machines each, then the bill orders %s', async (each, label, now) => {
+  const { yours } = priced((await designOf(measured([cluster(2, each, 4)]))).scenario);
+  expect(yours.bill.lines.find(({ key }) => key === 'licenses')).toMatchObject({ label, now });
+});
+
+it.each([
+  [
+    'a dead path',
+    /Repair first: a has a/,
+    [true, true, false],
+    Object.values(
+      rvtools({
+        hosts: ['a', 'b'],
+        hostSize: 64,
+        guests: [{ name: 'app', host: 'a', size: 8 }],
+        deadPathOn: 'a',
+      }),
+    ),
+  ],
+  [
+    'an old ESXi',
+    /End of support for ESXi 7/,
+    [true, false, false],
+    exported({ 'ESX Version': 'VMware ESXi 7.0.3 build-1' }),
+  ],
+  [
+    'more hosts than needed',
+    /bill 64 cores instead of 192/,
+    [false, false, true],
+    measured([cluster(6, 1, 4)]),
+  ],
+])('given %s, then the columns that it affects say so', async (_, caveat, affected, files) => {
+  const { columns } = await playedFrom(files);
+  expect(columns.map(({ design }) => caveat.test(design.caveats.join()))).toEqual(affected);
+});
+
+it('given a local machine beside shared storage, then the proposal says that it buys no storage', async () => {
+  const guests = [
+    { name: 'app', host: 'a', size: 8, on: ['own'] },
+    { name: 'web', host: 'b', size: 8 },
+  ];
+  const { scenario } = await designOf(
+    Object.values(rvtools({ hosts: ['a', 'b'], hostSize: 64, guests, stores: { own: ['a'] } })),
+  );
+  expect(recommend(tableIn(scenario)!, WISHES).columns[1].design.caveats.join()).toContain(
+    'No shared storage is priced',
+  );
+});
+
+it('given 900 GB of machines, then two new hosts have 1,024 GB each', async () => {
+  const { columns } = await playedFrom(measured([cluster(9, 1, 100)]));
+  expect(columns[2].design.clusters![0].hosts.map(({ ramGB }) => ramGB)).toEqual([1_024, 1_024]);
 });

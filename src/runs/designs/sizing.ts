@@ -35,6 +35,8 @@ const ROOM = 1.25;
 const DRIVES = { least: 4, most: 24 };
 /** A server of 2008 with two sockets holds no more. */
 const EARLY_SMALL = { logicalCpus: 8, ramGB: 64 };
+/** Small modules would not fit into the slots of a large host, so it gets pairs of 64 GB. */
+const LARGE_MEMORY = { aboveGB: 512, stepGB: 128 };
 
 export const spaceMB = (machines: readonly Machine[]): number =>
   1_024 * Math.ceil((ROOM * sumOf(machines, ({ diskMB }) => diskMB)) / 1_024);
@@ -93,7 +95,11 @@ const groupOf = (
   const slackMB = isCluster ? (mostOf(machines, memoryOf) * (count - 2)) / (count - 1) : 0;
   const isLater = can(os, 'laterHardware');
   const stepGB = isLater ? 16 : 8;
-  const inSteps = (mb: number) => stepGB * Math.ceil((mb + HOST_RESERVE_MB) / 1_024 / stepGB);
+  const inSteps = (mb: number) => {
+    const gb = (mb + HOST_RESERVE_MB) / 1_024;
+    const step = gb > LARGE_MEMORY.aboveGB ? LARGE_MEMORY.stepGB : stepGB;
+    return step * Math.ceil(gb / step);
+  };
   const largestMB = mostOf(machines, ({ settings }) => vmMemoryMB(settings.ramMB));
   const ramGB = Math.max(offers.memoryGB[0], inSteps(Math.max(largestMB, need(memoryOf) + slackMB)));
   const leastCpus = mostOf(machines, ({ vcpus, processors }) => Math.max(vcpus, processors / MOST_BUSY));

@@ -1,6 +1,6 @@
 /** Records what a verdict on a cluster can check with its files, how much its hosts use, and which version they run. */
 import { CHECKS, type Check } from '../../../domain/evidence.ts';
-import { supportFor } from '../../../domain/weak-points/support.ts';
+import { endsSoon, supportFor } from '../../../domain/weak-points/support.ts';
 import { RVTOOLS_SHEETS } from '../forms/columns.ts';
 import type { Inventory, Platform } from '../inventory.ts';
 import { platformOf } from './groups.ts';
@@ -87,16 +87,12 @@ const showUse = ({ name: cluster, hosts }: Part, { notes }: Context): void => {
   }
 };
 
-/** An import has no clock, so the review names the versions whose support ends before a fixed year. */
-const SOON = '2028';
-
 const showProducts = ({ name: cluster, hosts }: Part, { notes }: Context): void => {
   const ending: string[] = [];
   for (const [product, own] of Map.groupBy(hosts, ({ given }) => given?.product)) {
     if (!product) continue;
     notes.show({ topic: 'product', cluster, product, hosts: own.map(({ name }) => name) });
-    const { endsOn, text } = supportFor(product);
-    if (endsOn < SOON) ending.push(text);
+    if (endsSoon(product)) ending.push(supportFor(product).text);
   }
   if (ending.length > 0) notes.find('support', `${cluster}: ${ending.join(' ')}`);
 };

@@ -1,7 +1,9 @@
 /** Datacenter files that strain the layout. */
 import { readFileSync } from 'node:fs';
 import { fileOf } from '../src/domain/new-datacenter/file.ts';
-import { changed, FIRST_VALUES } from '../src/domain/new-datacenter/values.ts';
+import { typicalMix } from '../src/domain/new-datacenter/mix.ts';
+import { answered, OPENING_ANSWERS } from '../src/domain/new-datacenter/sizing.ts';
+import { changed, FIRST_VALUES, type FormValues } from '../src/domain/new-datacenter/values.ts';
 
 export const sample = (
   name:
@@ -70,6 +72,10 @@ export const sixteenHosts = (): object =>
     hosts: 16,
     machines: { ...FIRST_VALUES.machines, 'file-server': 30, 'web-aspnet': 192, 'sql-server': 32 },
   });
+
+/** Ten virtual machines, and so many hosts in each of two sites. */
+export const inTwoSites = (hosts: number, secondSite: FormValues['secondSite']): object =>
+  fileOf(answered(answered(OPENING_ANSWERS, { hosts, machines: typicalMix(10) }), { secondSite }).values);
 
 /** On HVNODE01 to HVNODE32. */
 export const thousandMachines = (): object =>

@@ -3,7 +3,7 @@ import { expect, test, type Page } from '@playwright/test';
 import { PRESETS, type PresetName } from '../../src/domain/targets/targets.ts';
 import { axeFindings } from '../axe.ts';
 import { Lab } from '../console.ts';
-import { sample, sixteenHosts } from '../datacenters.ts';
+import { inTwoSites, sample, sixteenHosts } from '../datacenters.ts';
 import { send, TWO_CLUSTERS, VINFO } from '../inventories.ts';
 import { analyzed, choosePreset, expectWithinLimits } from '../plan.ts';
 import { expectPaper, readyReport } from '../report.ts';
@@ -81,6 +81,8 @@ const DESIGNS: [string, () => object, PresetName][] = [
   ['a pool', () => sample('hyperconverged'), 'critical'],
   ['two sites', () => sample('four-in-two-sites'), 'critical'],
   ['a replica', () => sample('replica'), 'standard'],
+  ['eight hosts in two sites', () => inTwoSites(4, 'synchronous'), 'standard'],
+  ['a replica cluster', () => inTwoSites(3, 'replicaCluster'), 'standard'],
   ['VMware', () => sample('vmware-beside-hyper-v'), 'basic'],
   ['16 hosts', sixteenHosts, 'standard'],
 ];

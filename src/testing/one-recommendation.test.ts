@@ -4,10 +4,10 @@ import { amountText, roughText } from '../domain/money/amount-text.ts';
 import type { Scenario } from '../domain/scenario.ts';
 import { recommend } from '../domain/targets/recommend.ts';
 import { acceptedRisks, alsoTested } from '../domain/targets/remaining.ts';
-import { paybackMonths, setbacksOf } from '../domain/targets/replacing.ts';
+import { paybackMonths, setbacksOf, untriedText } from '../domain/targets/replacing.ts';
 import { rowOf } from '../domain/targets/table.ts';
 import { PRESET_NAMES, PRESETS, type Targets } from '../domain/targets/targets.ts';
-import { decisionOf, verdictOf } from '../domain/targets/text.ts';
+import { decisionOf, easingText, verdictOf } from '../domain/targets/text.ts';
 import { HOUR } from '../domain/units.ts';
 import { targetPageOf } from '../domain/weak-points/page/target-page.ts';
 import { layoutOf } from '../features/report/decision/layout.ts';
@@ -52,6 +52,9 @@ it('given a switch and a site that miss their targets, then the switch leads, at
 it('given a target that no design meets, or none at all, then nothing is recommended', () => {
   const strict = wishing({ ...PRESETS.standard.targets, hostMinutes: 0 });
   expect(targetPageOf(recommend(table, strict)).detail).toContain('No design survives a host failure');
+  expect(easingText(recommend(table, strict))).toMatch(
+    /would do if you allowed \d+ min for a host failure\.$/,
+  );
   for (const wishes of [strict, wishing(null)]) {
     const { beats } = doesItPay({ table, wishes });
     expect(beats.at(-1)!.screen).toMatch(/^Your choice/);
@@ -112,6 +115,8 @@ it('given that one host replaces an owned cluster, then the paper says why, what
   expect(setbacksOf(chosen, result).join()).toMatch(
     /^a host failure means 9 h down \(now \d min\).*24 h of work lost \(now none\)/,
   );
+  expect(untriedText(chosen, result)).toBe('keeping 1 of our 2 hosts may cost less, and was not tested.');
+  expect(untriedText(result.yours, result)).toBe('');
   expect(paybackMonths(chosen, result)).toBe(
     Math.ceil((12 * chosen.bill.now) / (today.perYear - chosen.bill.perYear)),
   );
@@ -129,6 +134,16 @@ it('given that a cheap switch removes the longest outage, then that outage does 
     wishing({ ...PRESETS.standard.targets, lostWorkMinutes: 0 }, true),
   );
   expect(decisionOf(result)!.detail).toMatch(/with a second switch would save .* would cost 5 min of work/);
+});
+
+it('given that arrays are replaced because their copy lags, then the signed page names a synchronous copy', () => {
+  const file = structuredClone(productDatacenter('four-in-two-sites'));
+  for (const { replication } of file.arrays) if (replication) replication.kind = 'asynchronous';
+  const result = recommend(
+    tableIn(file)!,
+    wishing({ ...PRESETS.critical.targets, lostWorkMinutes: 0 }, true),
+  );
+  expect(untriedText(result.recommended!, result)).toMatch(/^making the copy between our arrays synchronous/);
 });
 
 it('given owned hosts, then new spending is told apart from what is paid today', () => {

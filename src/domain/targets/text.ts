@@ -3,6 +3,7 @@
 import { formatQuantity } from '../../format/format.ts';
 import { amountText, roughText } from '../money/amount-text.ts';
 import { termText } from '../money/plan-text.ts';
+import { listed } from '../text/listed.ts';
 import { phraseOf, rivalOf, worstMiss } from './alternatives.ts';
 import { downtimeText, FAILURE_PHRASES, targetText, timeText } from './cell-text.ts';
 import type { Judged } from './judge.ts';
@@ -102,6 +103,18 @@ export const attainableText = ({ attainable }: Recommendation): string | null =>
   const eased = Object.values(attainable ?? {});
   if (eased.length !== 1) return attainable && `Ease ${eased.length} targets`;
   return eased[0] === null ? 'Accept this risk' : `Allow ${targetText(eased[0])}`;
+};
+
+/** What is left to decide on a paper without a recommendation. An unknown result needs facts instead. */
+export const easingText = ({ closest, attainable }: Recommendation): string => {
+  if (!closest || !attainable || playedIn(closest).some(({ status }) => status === 'unknown')) return '';
+  const eased = [...ROWS, 'lostWork' as const].flatMap((row) => {
+    const minutes = attainable[`${row}Minutes`];
+    if (minutes === undefined) return [];
+    const what = row === 'lostWork' ? 'of lost work' : `for ${FAILURE_PHRASES[closest.cells[row]!.kind]}`;
+    return `${minutes === null ? 'any length of time' : targetText(minutes)} ${what}`;
+  });
+  return `“${closest.name}” would do if you allowed ${listed(eased, Infinity)}.`;
 };
 
 const platformText = (best: Column, { columns, currency }: Recommendation): string => {

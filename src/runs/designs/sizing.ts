@@ -2,6 +2,7 @@
 
 import type { ClusterOs } from '../../domain/cluster-os.ts';
 import { HOST_RESERVE_MB, vmMemoryMB } from '../../domain/hosts/memory.ts';
+import { threadsFor, USUAL_THREADS } from '../../domain/hosts/proposed-processors.ts';
 import { mostHostVcpus, mostRunning } from '../../domain/limits.ts';
 import { MOST_BUSY } from '../../domain/load/profiles.ts';
 import {
@@ -28,8 +29,7 @@ export type Market = Pricing & { os: ClusterOs; threadsPerCore: 1 | 2 };
 /** Hosts of one size, each with its machines. Unless their storage is local, they are one cluster. */
 export type Group = { logicalCpus: number; ramGB: number; hosts: Machine[][] };
 
-/** Our assumptions: virtual processors for each thread, and space for growth and checkpoints. */
-const VCPUS_PER_THREAD = { assumed: 4, measured: 8 };
+/** Our assumption: space for growth and checkpoints. */
 const ROOM = 1.25;
 /** Microsoft's minimum for each server of a pool without a cache, and the bays of a server. */
 const DRIVES = { least: 4, most: 24 };
@@ -66,8 +66,7 @@ export const drivesFor = ({ hosts }: Group) => {
 const memoryOf = ({ ramMB }: Machine): number => ramMB && vmMemoryMB(ramMB);
 const loadOf = ({ processors }: Machine): number => processors;
 const vcpusOf = ({ ramMB, vcpus }: Machine): number => ramMB && vcpus;
-const threadsOf = (one: Machine): number =>
-  vcpusOf(one) / VCPUS_PER_THREAD[one.settings.load?.processors === undefined ? 'assumed' : 'measured'];
+const threadsOf = (one: Machine): number => threadsFor(vcpusOf(one), one.settings.load);
 const mostOf = <T>(all: readonly T[], amount: (one: T) => number): number =>
   all.reduce((most, one) => Math.max(most, amount(one)), 0);
 
@@ -104,7 +103,7 @@ const groupOf = (
   const ramGB = Math.max(offers.memoryGB[0], inSteps(Math.max(largestMB, need(memoryOf) + slackMB)));
   const leastCpus = mostOf(machines, ({ vcpus, processors }) => Math.max(vcpus, processors / MOST_BUSY));
   const perCpu = isLater ? 2 / threadsPerCore : 1;
-  const usual = isLater ? [32, 48, 64, 96, 128].map((threads) => threads / perCpu) : offers.processors;
+  const usual = isLater ? USUAL_THREADS.map((threads) => threads / perCpu) : offers.processors;
   const logicalCpus = [...usual, 8 * Math.ceil(leastCpus / 8)].find(
     (cpus) =>
       cpus >= leastCpus &&

@@ -151,6 +151,21 @@ it('given the applied replica, then neither a site nor an array is a weak point,
   expect(fixed.shape).toMatchObject({ sites: 2, replicaHosts: 1 });
 });
 
+it.each([
+  [1, 32],
+  [15, 48],
+  [30, 96],
+])(
+  'given hosts of 128 threads and two machines that keep %i busy each, then the replica host has %i',
+  (processors, threads) => {
+    const file = small('2022');
+    const hosts = file.hosts.map((host) => ({ ...host, logicalCpus: 128 }));
+    const vms = file.vms.map((vm) => ({ ...vm, load: { processors } }));
+    const fixed = applyChange({ ...file, hosts, vms }, { kind: 'replicaSite' }) as Scenario;
+    expect(fixed.hosts.map(({ logicalCpus }) => logicalCpus)).toEqual([128, 128, threads]);
+  },
+);
+
 it('given any datacenter from 2012 R2, then a replica site can be added, and all that must always hold does', () => {
   const changed = Array.from({ length: sampleSize(12, 300) }, (_, i) =>
     applyChange(randomScenario(`replica-site/${i}`), { kind: 'replicaSite' }),

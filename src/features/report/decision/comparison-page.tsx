@@ -11,7 +11,7 @@ import { targetText, timeText } from '../../../domain/targets/cell-text.ts';
 import type { Recommendation } from '../../../domain/targets/recommend.ts';
 import { alsoTested } from '../../../domain/targets/remaining.ts';
 import { isReplacement, replacingText } from '../../../domain/targets/replacing.ts';
-import { verdictOf, type Verdict } from '../../../domain/targets/text.ts';
+import { easingText, verdictOf, type Verdict } from '../../../domain/targets/text.ts';
 import { trialText } from '../../../domain/weak-points/weak-point-text.ts';
 import { formatQuantity } from '../../../format/format.ts';
 import { DesignTable } from '../../../widgets/design-table/design-table.tsx';
@@ -25,7 +25,10 @@ const CELLS =
 
 const headOf = (decision: Recommendation): Verdict => {
   if (decision.recommended) return { headline: 'The designs that we compared', detail: CELLS };
-  if (decision.targets) return verdictOf(decision);
+  if (decision.targets) {
+    const { headline, detail } = verdictOf(decision);
+    return { headline, detail: sentences(detail, easingText(decision)) };
+  }
   return {
     headline: 'No design is recommended without targets.',
     detail: `Set them in Plan, Cost, to get a decision to sign. ${CELLS}`,
@@ -33,7 +36,7 @@ const headOf = (decision: Recommendation): Verdict => {
 };
 
 const TIMES: Partial<Record<FigureName, string>> = {
-  serverStopsMinutes: 'repairing a host',
+  serverStopsMinutes: 'repairing a host, including the wait for support',
   switchFailsMinutes: 'replacing a switch',
   networkPathMinutes: 'replacing a port or cable',
   arrayFailsMinutes: 'repairing an array, which keeps its data',
@@ -115,6 +118,9 @@ export function ComparisonPage(props: ComparisonProps) {
       {source?.kind === 'fixed' && (
         <p>
           <b>The fixes:</b> the recommended design was tested with {trialText(source.trial)}.
+          {decision.recommended!.design.shape.sites > 1 &&
+            source.trial.changes.some(({ kind }) => kind === 'secondSwitch') &&
+            ' Each site on that network gets its own second switch.'}
         </p>
       )}
       {decision.recommended && isReplacement(decision.recommended) && (

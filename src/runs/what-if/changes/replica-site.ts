@@ -1,7 +1,8 @@
 /** A further site, with as few hosts as can run the replicas of all virtual machines that have none yet. */
 import type { ClusterOs } from '../../../domain/cluster-os.ts';
 import { HOST_RESERVE_MB, vmMemoryMB } from '../../../domain/hosts/memory.ts';
-import { MOST_BUSY } from '../../../domain/load/profiles.ts';
+import { threadsFor, USUAL_THREADS } from '../../../domain/hosts/proposed-processors.ts';
+import { MOST_BUSY, PROFILES } from '../../../domain/load/profiles.ts';
 import { spread } from '../../../domain/money/designs.ts';
 import { STORAGE } from '../../../domain/new-datacenter/values.ts';
 import { USUAL_REPLICA } from '../../../domain/replica/replica.ts';
@@ -75,6 +76,24 @@ const sharesOf = (all: readonly Primary[]): { like: Primary; own: Primary[] }[] 
   });
 };
 
+const loadOf = ({ vm: { app, load, vcpus } }: Primary): number =>
+  load?.processors ?? (vcpus * (load?.cpuPercent ?? PROFILES[app].cpuPercent)) / 100;
+
+/** Each core needs licenses, so the host gets the fewest that will do, and never more than its model. */
+const processorsFor = (own: readonly Primary[], { logicalCpus, cpu }: ScenarioHost): number => {
+  const perCpu = 2 / (cpu.threadsPerCore ?? 2);
+  const running = own.filter(({ ramMB }) => ramMB > 0);
+  const needed = Math.max(
+    ...own.map(({ vm }) => vm.vcpus),
+    sumOf(running, loadOf) / MOST_BUSY,
+    sumOf(running, ({ vm }) => threadsFor(vm.vcpus, vm.load)) / perCpu,
+  );
+  return Math.min(
+    logicalCpus,
+    ...USUAL_THREADS.map((threads) => threads / perCpu).filter((cpus) => cpus >= needed),
+  );
+};
+
 const inSteps = (mb: number): number => Math.ceil(mb / STEP_MB) * STEP_MB;
 
 export const replicaSite: Edit<Scenario> = (scenario) => {
@@ -116,7 +135,8 @@ export const replicaSite: Edit<Scenario> = (scenario) => {
       site,
       model,
       install,
-      logicalCpus,
+      // A load that follows the customers can outgrow what the file says.
+      logicalCpus: scenario.customers ? logicalCpus : processorsFor(own, like.host),
       cpu,
       os: like.os,
       edition: 'Datacenter',

@@ -116,6 +116,12 @@ const SHIPPED: readonly Fixture[] = [
     until: 3 * MINUTE + 20 * SECOND,
   },
   {
+    name: 'bare-hosts-get-targets',
+    file: shipped('bare-hosts', [{ at: '10s', do: 'setTargets', hostMinutes: 15, alreadyOwned: true }]),
+    checkpointAt: MINUTE,
+    until: MINUTE + 20 * SECOND,
+  },
+  {
     name: 'services-and-money-are-changed',
     file: shipped('reference', [
       { at: '10s', do: 'configureMoney', employees: 80, currency: '€' },

@@ -24,8 +24,8 @@ const ENDS: Record<Product, [endsOn: string, source: string]> = {
 // prettier-ignore
 const MONTHS = ['January', 'February', 'March', 'April', 'May', 'June', 'July', 'August', 'September', 'October', 'November', 'December'];
 
-/** An import has no clock, so it names the versions whose support ends before a fixed year. */
-export const endsSoon = (product: Product): boolean => ENDS[product][0] < '2028';
+/** An import has no clock, so it names the versions whose support ends before a fixed day. */
+export const endsSoon = (product: Product): boolean => ENDS[product][0] < '2028-01-01';
 
 export const supportFor = (product: Product) => {
   const [endsOn, source] = ENDS[product];

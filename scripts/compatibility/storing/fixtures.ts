@@ -116,8 +116,8 @@ const SHIPPED: readonly Fixture[] = [
     until: 3 * MINUTE + 20 * SECOND,
   },
   {
-    name: 'bare-hosts-get-targets',
-    file: shipped('bare-hosts', [{ at: '10s', do: 'setTargets', hostMinutes: 15, alreadyOwned: true }]),
+    name: 'targets-are-set',
+    file: shipped('reference', [{ at: '10s', do: 'setTargets', hostMinutes: 15, alreadyOwned: true }]),
     checkpointAt: MINUTE,
     until: MINUTE + 20 * SECOND,
   },

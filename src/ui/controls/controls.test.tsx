@@ -91,6 +91,15 @@ describe('tabs', () => {
     expect(chosen()).toBe('Summary');
   });
 
+  it('never have two panels, not even for a frame', () => {
+    render(<Details first={null} />);
+    const tab = screen.getByRole('tab', { name: 'Events' });
+    fireEvent.click(tab);
+    const panels = screen.getAllByRole('tabpanel');
+    expect(panels.map((panel) => panel.textContent)).toEqual(['Events of VM1']);
+    expect(tab.getAttribute('aria-controls')).toBe(panels[0].id);
+  });
+
   it('are walked through with arrows, round the ends', async () => {
     render(<Details first={null} />);
     act(() => screen.getByRole('tab', { name: 'Summary' }).focus());

@@ -29,15 +29,12 @@ export function Tabs({ label, subject, tabs, value, onChange }: TabsProps) {
           ))}
         </BaseTabs.List>
       </div>
-      {tabs.map((tab) => (
-        <BaseTabs.Panel key={tab.id} value={tab.id} className="ui-tab-panel">
-          {tab.id === open.id && (
-            <Part name={`The ${tab.title} tab`}>
-              <Content make={tab.content} />
-            </Part>
-          )}
-        </BaseTabs.Panel>
-      ))}
+      {/* With a panel for each tab, the closed one would stay beside this for a frame. */}
+      <BaseTabs.Panel key={open.id} value={open.id} className="ui-tab-panel">
+        <Part name={`The ${open.title} tab`}>
+          <Content make={open.content} />
+        </Part>
+      </BaseTabs.Panel>
     </BaseTabs.Root>
   );
 }

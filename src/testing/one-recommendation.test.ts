@@ -4,7 +4,7 @@ import { amountText, roughText } from '../domain/money/amount-text.ts';
 import type { Scenario } from '../domain/scenario.ts';
 import { recommend } from '../domain/targets/recommend.ts';
 import { acceptedRisks, alsoTested } from '../domain/targets/remaining.ts';
-import { paybackMonths, setbacksOf, untriedText } from '../domain/targets/replacing.ts';
+import { paybackMonths, setbacksOf } from '../domain/targets/replacing.ts';
 import { rowOf } from '../domain/targets/table.ts';
 import { PRESET_NAMES, PRESETS, type Targets } from '../domain/targets/targets.ts';
 import { decisionOf, easingText, verdictOf } from '../domain/targets/text.ts';
@@ -107,7 +107,9 @@ it.each([false, true])(
 );
 
 it('given that one host replaces an owned cluster, then the paper says why, what gets worse, and when it pays', () => {
-  const result = recommend(table, wishing(PRESETS.basic.targets, true));
+  // As if machines were bound to both hosts.
+  const designs = table.designs.filter(({ keeps }) => !keeps);
+  const result = recommend({ ...table, designs }, wishing(PRESETS.basic.targets, true));
   const [chosen, today] = [result.recommended!, result.yours.bill];
   expect(decisionOf(result)!.detail).toContain(
     `Our present hardware meets them too, but costs ${amountText(today.total - chosen.bill.total, '$')} more`,
@@ -115,8 +117,6 @@ it('given that one host replaces an owned cluster, then the paper says why, what
   expect(setbacksOf(chosen, result).join()).toMatch(
     /^a host failure means 9 h down \(now \d min\).*24 h of work lost \(now none\)/,
   );
-  expect(untriedText(chosen, result)).toBe('keeping 1 of our 2 hosts may cost less, and was not tested.');
-  expect(untriedText(result.yours, result)).toBe('');
   expect(paybackMonths(chosen, result)).toBe(
     Math.ceil((12 * chosen.bill.now) / (today.perYear - chosen.bill.perYear)),
   );
@@ -136,14 +136,14 @@ it('given that a cheap switch removes the longest outage, then that outage does 
   expect(decisionOf(result)!.detail).toMatch(/with a second switch would save .* would cost 5 min of work/);
 });
 
-it('given that arrays are replaced because their copy lags, then the signed page names a synchronous copy', () => {
+it('given owned arrays whose copy lags, then they are kept and replicate synchronously', () => {
   const file = structuredClone(productDatacenter('four-in-two-sites'));
   for (const { replication } of file.arrays) if (replication) replication.kind = 'asynchronous';
   const result = recommend(
     tableIn(file)!,
     wishing({ ...PRESETS.critical.targets, lostWorkMinutes: 0 }, true),
   );
-  expect(untriedText(result.recommended!, result)).toMatch(/^making the copy between our arrays synchronous/);
+  expect(decisionOf(result)!.headline).toMatch(/^Keep .* synchronous replication\.$/);
 });
 
 it('given owned hosts, then new spending is told apart from what is paid today', () => {

@@ -28,6 +28,7 @@ const NOT_PRICED: Partial<Record<ChangeKind, string>> = {
   outsideWitness: SHARE,
   sameProcessors: 'The new processors are not included.',
   fasterStorage: 'Faster ports and switches are priced like the present ones.',
+  synchronousCopy: 'We assume that the link and the arrays allow it.',
   raid6: SPACE,
   threeWayMirror: SPACE,
   nestedMirror: SPACE,

@@ -19,6 +19,12 @@ export const CHANGES = {
     phrase: 'one more node in {name}',
     summary: 'The new node is like the last one and starts empty. The quorum configuration stays the same.',
   },
+  oneNodeLess: {
+    of: 'clusters',
+    label: 'One node less',
+    phrase: 'one node less in {name}',
+    summary: 'The smallest nodes leave the cluster, and their virtual machines move to the others.',
+  },
   noWitness: {
     of: 'clusters',
     label: 'No witness',
@@ -148,6 +154,24 @@ export const CHANGES = {
     phrase: 'Hyper-V Replica in another site',
     summary:
       'The new site has hosts with the memory and the disks for all virtual machines. Changes are sent every 5 min.',
+  },
+  frequentReplicas: {
+    of: null,
+    label: 'Replication every 30 s',
+    phrase: 'replication every 30 s',
+    summary: 'Hyper-V Replica sends the changes of each virtual machine every 30 s.',
+  },
+  continuousCopy: {
+    of: null,
+    label: 'Continuous replication',
+    phrase: 'continuous replication between the arrays',
+    summary: 'The arrays send each write as soon as they can, instead of on a schedule.',
+  },
+  synchronousCopy: {
+    of: null,
+    label: 'Synchronous replication',
+    phrase: 'synchronous replication between the arrays',
+    summary: 'Each write waits for the other array. The link between them has at least 1 Gbit/s.',
   },
   moreEsxMemory: {
     of: null,
@@ -279,14 +303,22 @@ export const CHANGES = {
 export type ChangeKind = keyof typeof CHANGES;
 export const CHANGE_KINDS = Object.keys(CHANGES) as ChangeKind[];
 
-/** Compare repeats a history, in which no administrator fails over to a replica that was not there. So only Risks tries one. */
-export const COMPARED_KINDS = CHANGE_KINDS.filter((kind) => kind !== 'replicaSite');
+/** Compare repeats a history, whose actions need its hosts and know of no other copies. So only Plan tries these. */
+const PLANNED_KINDS = [
+  'replicaSite',
+  'oneNodeLess',
+  'frequentReplicas',
+  'continuousCopy',
+  'synchronousCopy',
+] as const;
+export type PlannedKind = (typeof PLANNED_KINDS)[number];
+export const COMPARED_KINDS = CHANGE_KINDS.filter((kind) => !PLANNED_KINDS.some((it) => it === kind));
 
 export const isOfPool = (kind: ChangeKind): boolean => 'isOfPool' in CHANGES[kind];
 
 /**
  * `name` is the object that is changed. Ids would not do, because a change can shift them. With `site`, a new node is like
- * the last one in that site.
+ * the last one in that site, and a node that leaves is one of that site.
  */
 export type Change = { kind: ChangeKind; name?: string; site?: string };
 

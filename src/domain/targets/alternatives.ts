@@ -1,5 +1,6 @@
 /** The designs that the reader of a recommendation would ask about. */
 import { cellsOf, type Judged, missedIn } from './judge.ts';
+import { keptText } from './names.ts';
 import { bestOf, type Column, type Recommendation } from './recommend.ts';
 import { rowOf } from './table.ts';
 import { type Row, TARGET_NAMES } from './targets.ts';
@@ -8,7 +9,8 @@ import { type Row, TARGET_NAMES } from './targets.ts';
 export const phraseOf = ({ design, key }: Column, { alreadyOwned }: Recommendation): string => {
   if (design.source.kind === 'new') return design.phrase + (key === 'newHosts' ? ' on Hyper-V' : '');
   const platform = key === 'stay' ? ' on VMware' : key === 'sameHosts' ? ' on Hyper-V' : '';
-  const fixes = design.source.kind === 'fixed' ? ` with ${design.purchase}` : '';
+  const fixes = design.source.kind === 'fixed' && design.purchase ? ` with ${design.purchase}` : '';
+  if (design.keeps) return keptText(design.keeps, 'our') + platform + fixes;
   return `our ${alreadyOwned ? 'present' : 'planned'} hardware${platform}${fixes}`;
 };
 

@@ -65,6 +65,9 @@ export const linesOf = (
     new Map((owned ? hostsOf(owned) : []).map((host) => [host.name, host])),
   ];
   const added = hosts.filter(({ name }) => !old.has(name));
+  const moved = hosts.filter(
+    ({ name, localMB }) => localMB && old.has(name) && !old.get(name)!.localMB,
+  ).length;
   const moreGB = sumOf(hosts, ({ name, ramGB }) => ramGB - (old.get(name)?.ramGB ?? ramGB));
   const pool = design.arrays.find(({ drivesMB }) => drivesMB);
   const drive = pool ? ` of ${Number(((3.84 * pool.drivesMB!) / DRIVE_MB / pool.disks).toFixed(2))} TB` : '';
@@ -79,7 +82,11 @@ export const linesOf = (
   return [
     once(
       'hosts',
-      [hostsText(added, pricing), moreGB > 0 && `${formatCount(moreGB)} GB more memory`]
+      [
+        hostsText(added, pricing),
+        moreGB > 0 && `${formatCount(moreGB)} GB more memory`,
+        moved > 0 && `Local disks for ${moved} of our hosts`,
+      ]
         .filter(Boolean)
         .join('; '),
       (it) => it.hardware - storage(it) - network(it),

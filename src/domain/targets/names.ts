@@ -70,6 +70,9 @@ const SHORT: Partial<Record<ChangeKind, (count: number) => string>> = {
   secondSwitch: (count) => (count === 1 ? 'a second switch' : `${spelled(count)} switches`),
   oneMoreNode: (count) => (count === 1 ? 'a host' : some(count, 'host')),
   replicaSite: () => 'a replica site',
+  witness: () => 'a witness',
+  continuousCopy: () => 'continuous replication',
+  synchronousCopy: () => 'synchronous replication',
   teamedAdapters: () => 'teamed adapters',
   quarterMoreMemory: memory,
   halfMoreMemory: memory,
@@ -88,7 +91,10 @@ const partsOf = (trials: readonly Trial[]): Set<string> => {
   const [changes, fixes] = [trials.flatMap((it) => it.changes), trials.flatMap((it) => it.fixes ?? [])];
   return new Set([
     ...Array.from(
-      Map.groupBy(changes, ({ kind }) => kind),
+      Map.groupBy(
+        changes.filter(({ kind }) => kind !== 'oneNodeLess'),
+        ({ kind }) => kind,
+      ),
       ([kind, alike]) => SHORT[kind]?.(alike.length) ?? trialText({ repairs: false, changes: alike }),
     ),
     ...fixes.map(fixText),
@@ -107,6 +113,23 @@ export const fixedNames = (open: Design, trial: Trial): Names => {
     phrase: `${phrase} with fixes`,
     isPlural,
     caption: asOpening(purchase.length <= 20 ? purchase : count),
+    purchase,
+  };
+};
+
+type Keeps = NonNullable<Candidate['keeps']>;
+
+/** "3 of our 16 hosts". */
+export const keptText = ({ hosts, of }: Keeps, whose: 'our' | 'your'): string =>
+  `${hosts < of ? `${hosts} of ` : ''}${whose} ${of} hosts`;
+
+export const fewerNames = (keeps: Keeps, trials: readonly Trial[]): Names => {
+  const [purchase, { hosts, of, moved }] = [additionsText(...trials), keeps];
+  return {
+    name: hosts < of ? 'Fewer of yours' : 'Yours, in two sites',
+    phrase: keptText(keeps, 'your') + (moved > 0 ? ' in two sites' : purchase && ' with fixes'),
+    isPlural: hosts > 1,
+    caption: `${hosts < of ? `${hosts} of ${of}` : `${moved} moved`}${purchase ? ', with fixes' : ' hosts'}`,
     purchase,
   };
 };

@@ -2,12 +2,23 @@
 
 import type { Scenario } from '../scenario.ts';
 
-/** Fixes only append to the lists of a file, so places will do, which give no name away. `applied`: the earlier changes. */
+/** A node that a fix took out of its cluster. `movedTo`: its place among the hosts, if it keeps replicas now. */
+type RetiredNode = {
+  ramMB: number;
+  ports: number;
+  logicalCpus: number;
+  sockets?: number | undefined;
+  cluster: number;
+  movedTo?: number | undefined;
+};
+
+/** Fixes append to the lists of a file, so places will do, which give no name away. `applied`: the earlier changes. */
 export type OwnedHardware = {
   hosts: { ramMB: number; ports: number }[];
   arrays: { controllers: number }[];
   servers: number;
   applied: number;
+  retired?: RetiredNode[] | undefined;
 };
 
 export const hardwareOf = ({ hosts, arrays, servers, applied = [] }: Scenario): OwnedHardware => ({
@@ -16,3 +27,22 @@ export const hardwareOf = ({ hosts, arrays, servers, applied = [] }: Scenario): 
   servers: servers?.length ?? 1,
   applied: applied.length,
 });
+
+const clusterOf = ({ clusters }: Scenario, host: string): number =>
+  clusters.findIndex(({ nodes }) => nodes.includes(host));
+
+/** Keeps the places right when nodes leave, and remembers these, because they count in what is paid today. */
+export const withRetired = (owned: OwnedHardware, before: Scenario, after: Scenario): OwnedHardware => {
+  const leaves = before.hosts.map(({ name }) => clusterOf(before, name) !== clusterOf(after, name));
+  if (!leaves.includes(true)) return owned;
+  const leaving = owned.hosts.flatMap((was, i) => {
+    if (!leaves[i]) return [];
+    const { name, logicalCpus, cpu } = before.hosts[i];
+    return { ...was, logicalCpus, sockets: cpu.sockets, cluster: clusterOf(before, name), movedTo: i };
+  });
+  const retired = [...(owned.retired ?? []), ...leaving].map(({ movedTo = -1, ...node }) => {
+    const place = after.hosts.findIndex(({ name }) => name === before.hosts[movedTo]?.name);
+    return place < 0 ? node : { ...node, movedTo: place };
+  });
+  return { ...owned, hosts: owned.hosts.filter((_, i) => !leaves[i]), retired };
+};

@@ -2,12 +2,12 @@
 
 import { MINUTE } from '../units.ts';
 import { type Cells, cellsOf, missedIn } from './judge.ts';
-import type { Bill, Candidate, DesignTable, Family } from './table.ts';
+import { type Bill, type Candidate, type DesignTable, type Family, isSmaller } from './table.ts';
 import { type Row, ROWS, TARGET_STEPS, type Targets } from './targets.ts';
 
 export type Wishes = { targets: Targets | null; alreadyOwned: boolean };
 
-export type ColumnKey = Family | 'yours' | 'fixed' | 'stay' | 'sameHosts' | 'newHosts';
+export type ColumnKey = Family | 'yours' | 'fixed' | 'fewer' | 'stay' | 'sameHosts' | 'newHosts';
 
 /** Show its `name` and `caption`: those of the design do not know what is owned. */
 export type Column = {
@@ -38,7 +38,7 @@ export type Recommendation = Wishes &
 
 const LAYOUTS = {
   bought: ['host', 'standby', 'cluster', 'replica', 'yours'],
-  owned: ['yours', 'fixed', 'host', 'standby', 'cluster', 'replica'],
+  owned: ['yours', 'fixed', 'fewer', 'host', 'standby', 'cluster', 'replica'],
   vmware: ['stay', 'sameHosts', 'newHosts'],
 } satisfies Record<string, ColumnKey[]>;
 type Layout = keyof typeof LAYOUTS;
@@ -55,12 +55,12 @@ const headOf = (design: Candidate, layout: Layout): Pick<Column, 'key' | 'name' 
       : { key: 'sameHosts', name: 'Move, same hosts', caption };
   }
   if (layout === 'bought') return { key: source.kind === 'open' ? 'yours' : family, name, caption };
-  if (source.kind === 'open' && design.bills.owned.now > 0)
+  if (source.kind === 'open' && (design.bills.owned.now > 0 || design.additions))
     return { key: 'yours', name: 'Yours, as planned', caption };
   if (source.kind === 'open')
     return { key: 'yours', name: 'Yours, unchanged', caption: 'Running costs only' };
   return source.kind === 'fixed'
-    ? { key: 'fixed', name, caption }
+    ? { key: isSmaller(source) ? 'fewer' : 'fixed', name, caption }
     : { key: family, name, caption: `New, ${rest}` };
 };
 
@@ -85,9 +85,23 @@ const shownOf = (all: readonly Column[], layout: Layout): Column[] => {
   const columns = LAYOUTS[layout]
     .flatMap((key) => leadOf(useful.filter((one) => one.key === key)) ?? [])
     .filter((one) => layout === 'vmware' || !repeats(one, all[0]));
-  const dropped = bestOf(all)!.key === 'host' ? 'standby' : 'host';
-  return columns.length > MOST_COLUMNS ? columns.filter(({ key }) => key !== dropped) : columns;
+  const dropped = (['host', 'standby', 'cluster'] as const)
+    .flatMap((key) => columns.filter((one) => one.key === key && key !== bestOf(all)!.key))
+    .slice(0, Math.max(0, columns.length - MOST_COLUMNS));
+  return columns.filter((one) => !dropped.includes(one));
 };
+
+/** Only an owner can retire hosts, and none would do so to miss a further target, or to wait too long for a repair. */
+const isWorthComparing = (
+  { design, missed, cells }: Column,
+  yours: Column,
+  { alreadyOwned, targets }: Wishes,
+): boolean =>
+  !isSmaller(design.source) ||
+  (alreadyOwned &&
+    targets !== null &&
+    missed.every((row) => yours.missed.includes(row)) &&
+    (!missed.includes('host') || (cells.host!.status === 'missed' && cells.host!.assumed.length === 0)));
 
 const stepFor = (ms: number | null): number | null =>
   TARGET_STEPS.find((minutes) => ms !== null && minutes * MINUTE >= ms) ?? null;
@@ -110,10 +124,11 @@ export const recommend = ({ designs, ...table }: DesignTable, wishes: Wishes): R
   const { targets, alreadyOwned } = wishes;
   const paid = alreadyOwned ? 'owned' : 'bought';
   const layout = designs.some(({ staysOnVmware }) => staysOnVmware) ? 'vmware' : paid;
-  const all = designs.map((design): Column => {
+  const judgedAll = designs.map((design): Column => {
     const cells = cellsOf(design.outcomes, targets);
     return { ...headOf(design, layout), design, bill: design.bills[paid], cells, missed: missedIn(cells) };
   });
+  const all = judgedAll.filter((one) => isWorthComparing(one, judgedAll[0], wishes));
   const [columns, [yours]] = [shownOf(all, layout), all];
   const best = targets && table.isComplete ? bestOf(all) : null;
   const recommended = best?.missed.length === 0 ? best : null;
@@ -123,7 +138,10 @@ export const recommend = ({ designs, ...table }: DesignTable, wishes: Wishes): R
     near.toSorted((a, b) => longestStep(a) - longestStep(b) || a.bill.total - b.bill.total).at(0) ?? null;
   const gaining = all.filter(
     ({ design, missed }) =>
-      design.source.kind === 'fixed' && !design.staysOnVmware && missed.length < yours.missed.length,
+      design.source.kind === 'fixed' &&
+      !isSmaller(design.source) &&
+      !design.staysOnVmware &&
+      missed.length < yours.missed.length,
   );
   return {
     ...table,

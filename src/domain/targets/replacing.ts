@@ -43,19 +43,6 @@ export const setbacksOf = (chosen: Column, { yours }: Recommendation): string[] 
     ? FAILURES.flatMap((kind) => setbackText(chosen.design.outcomes[kind]!, yours.design.outcomes[kind]!))
     : [];
 
-/** Ways to do with the owned hardware what its replacement does. No fix stands for them, so they have no column. */
-export const untriedText = (chosen: Column, { yours: { design, cells } }: Recommendation): string => {
-  if (!isReplacement(chosen)) return '';
-  const hasLaggingArray =
-    !design.shape.replicaHosts &&
-    [cells.storage, cells.site].some((cell) => cell?.losesTooMuch && cell.shown?.cell.failover);
-  const ways = [
-    hasLaggingArray && 'making the copy between our arrays synchronous',
-    chosen.design.hosts < design.hosts && `keeping ${chosen.design.hosts} of our ${design.hosts} hosts`,
-  ].filter(Boolean);
-  return ways.length > 0 ? `${ways.join(' or ')} may cost less, and was not tested.` : '';
-};
-
 /** Null unless lower running costs repay the purchase within the term. */
 export const paybackMonths = ({ bill }: Column, { years }: Recommendation): number | null => {
   const saved = (bill.perYearToday ?? 0) - bill.perYear;

@@ -37,7 +37,16 @@ export type Outcome = {
 export type Outcomes = Record<FailureKind, Outcome>;
 
 export type BillLine = {
-  key: 'hosts' | 'storage' | 'network' | 'licenses' | 'setup' | 'subscription' | 'support' | 'running';
+  key:
+    | 'hosts'
+    | 'storage'
+    | 'network'
+    | 'licenses'
+    | 'setup'
+    | 'retiring'
+    | 'subscription'
+    | 'support'
+    | 'running';
   label: string;
   now: number;
   perYear: number;
@@ -74,6 +83,10 @@ export type Bill = {
 /** The open datacenter, the same with fixes, or one with new hardware for the same machines. */
 export type Source = { kind: 'open' } | { kind: 'fixed'; trial: Trial } | { kind: 'new'; scenario: Scenario };
 
+/** It takes nodes out of a cluster, which saves money, but is no fix for a risk. */
+export const isSmaller = (source: Source): boolean =>
+  source.kind === 'fixed' && source.trial.changes.some(({ kind }) => kind === 'oneNodeLess');
+
 /** `standby`: hosts without a cluster, with a second copy. `replica`: a cluster with a copy in another site. */
 export type Family = 'host' | 'standby' | 'cluster' | 'replica';
 
@@ -87,6 +100,8 @@ export type Candidate = DesignName & {
   purchase: string;
   /** What an owned datacenter lacks for this design, including fixes that were applied to it earlier. */
   additions?: string;
+  /** If nodes leave their cluster: how many of the owned hosts stay in use, and how many of these move to a replica site. */
+  keeps?: { hosts: number; of: number; moved: number };
   hosts: number;
   hasCluster: boolean;
   shape: DesignShape;

@@ -7,6 +7,7 @@ import { listed } from '../text/listed.ts';
 import { phraseOf, rivalOf, worstMiss } from './alternatives.ts';
 import { downtimeText, FAILURE_PHRASES, targetText, timeText } from './cell-text.ts';
 import type { Judged } from './judge.ts';
+import { keptText } from './names.ts';
 import { bestOf, type Column, type Recommendation } from './recommend.ts';
 import { isReplacement, keepingText } from './replacing.ts';
 import { type Row, ROWS } from './targets.ts';
@@ -138,6 +139,8 @@ const addedText = ({ design: { source, purchase, additions } }: Column, isOwned:
 const headlineOf = (best: Column, result: Recommendation): string => {
   const { source, phrase, isPlural } = best.design;
   if (isAboutVmware(result)) return platformText(best, result);
+  if (best.design.keeps && result.alreadyOwned)
+    return `Keep ${keptText(best.design.keeps, 'your')}${addedText(best, true)}.`;
   if (source.kind === 'fixed' || (source.kind === 'open' && result.alreadyOwned))
     return `Keep ${result.yours.design.additions ? 'your hardware' : result.yours.design.phrase}${addedText(best, result.alreadyOwned)}.`;
   return `${capital(phrase)} ${isPlural ? 'are' : 'is'} the cheapest way to meet your targets.`;
@@ -201,10 +204,13 @@ export const verdictOf = (result: Recommendation): Verdict => {
 
 const orderText = (best: Column, { yours, machines, alreadyOwned }: Recommendation): string => {
   const ours = `our ${formatQuantity(machines, 'machine')}`;
-  if (best.key === 'stay') return `Keep ${ours} on VMware${addedText(best, alreadyOwned)}.`;
+  const kept = alreadyOwned && best.design.keeps && keptText(best.design.keeps, 'our');
+  if (best.key === 'stay')
+    return `Keep ${ours} on VMware${kept ? `, on ${kept}` : ''}${addedText(best, alreadyOwned)}.`;
   if (best.key === 'sameHosts')
-    return `Move ${ours} to Hyper-V on the same hosts${addedText(best, alreadyOwned)}.`;
+    return `Move ${ours} to Hyper-V on ${kept || 'the same hosts'}${addedText(best, alreadyOwned)}.`;
   if (best.key === 'newHosts') return `Buy ${best.design.purchase}, and move ${ours} to Hyper-V.`;
+  if (kept) return `Keep ${kept}${addedText(best, true)}.`;
   if (isReplacement(best)) return `Replace our hardware with ${best.design.purchase}.`;
   if (best.design.source.kind === 'new') return `Buy ${best.design.purchase} for ${ours}.`;
   return alreadyOwned

@@ -57,6 +57,8 @@ const alikeText = (alike: readonly Change[]): string => {
   const [{ kind, name, site }] = alike;
   if (kind === 'oneMoreNode')
     return `${alike.length > 1 ? `${alike.length} more nodes` : 'one more node'} in ${name}${site ? ` at ${site}` : ''}`;
+  if (kind === 'oneNodeLess')
+    return `${alike.length > 1 ? `${alike.length} fewer nodes` : 'one node less'} in ${name}${site ? ` at ${site}` : ''}`;
   const names = [...new Set(alike.flatMap((it) => it.name ?? []))];
   const objects =
     CHANGES[kind].of === 'vms' && names.length > 3 ? machinesCount(names.length) : listed(names);
@@ -64,7 +66,7 @@ const alikeText = (alike: readonly Change[]): string => {
 };
 
 const likenessOf = (change: Change): string =>
-  change.kind === 'oneMoreNode' ? JSON.stringify(change) : change.kind;
+  change.kind === 'oneMoreNode' || change.kind === 'oneNodeLess' ? JSON.stringify(change) : change.kind;
 
 /** The catalogue speaks of one virtual machine. */
 const OF_SEVERAL: Partial<Record<ChangeKind, string>> = {

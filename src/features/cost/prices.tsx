@@ -16,6 +16,7 @@ const LINES: Record<BillLine['key'], string> = {
   network: 'Network and domain controllers',
   licenses: 'Licenses',
   setup: 'Setup and migration',
+  retiring: 'Retiring hosts',
   subscription: 'Subscriptions',
   support: 'Hardware support',
   running: 'Power, rooms and administration',

@@ -12,6 +12,7 @@ import { formatCount } from '../../format/format.ts';
 import { sumOf } from '../../format/numbers.ts';
 import { assumes, type Baseline } from './baseline.ts';
 import { poolsByCluster } from './clusters.ts';
+import { keptIn, retiredBy, retiringLine } from './fewer-hosts.ts';
 
 /** New hosts, the same ones on Hyper-V, or the same ones that stay on VMware. */
 export type Way = 'new' | 'same' | 'stay';
@@ -131,8 +132,14 @@ const alone = (design: Design, pools: readonly Pool[]): Design => ({
 
 export const billsOf = (design: Design, world: World, way: Way, baseline: Baseline): Candidate['bills'] => {
   const { pricing, clusterOf } = baseline;
-  const priced = (one: Design, owned?: Design) =>
-    billOf(LINES[way](one, owned, baseline), pricing.money.termYears);
+  const priced = (one: Design, owned?: Design) => {
+    const keeps = owned && way !== 'new';
+    const retiring = retiringLine(keeps ? retiredBy(design, owned) : 0, pricing.money);
+    return billOf(
+      [retiring, ...LINES[way](one, keeps ? keptIn(one, owned) : owned, baseline)],
+      pricing.money.termYears,
+    );
+  };
   const poolsOf = poolsByCluster(design, world, baseline);
   const names = [...new Set(clusterOf.values())];
   const whole = (owned?: Design): Bill => {

@@ -2,8 +2,16 @@
 
 import { type Design, shapeOf } from '../../domain/money/designs.ts';
 import type { Scenario } from '../../domain/scenario.ts';
-import { additionsText, familyOf, fixedNames, newNames, ownNames } from '../../domain/targets/names.ts';
-import type { Candidate, Source } from '../../domain/targets/table.ts';
+import {
+  additionsText,
+  familyOf,
+  fewerNames,
+  fixedNames,
+  newNames,
+  ownNames,
+} from '../../domain/targets/names.ts';
+import { type Candidate, isSmaller, type Source } from '../../domain/targets/table.ts';
+import type { Trial } from '../../domain/weak-points/analysis.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { formatCount } from '../../format/format.ts';
 import { sumOf } from '../../format/numbers.ts';
@@ -12,6 +20,7 @@ import { type Baseline, ownDesign } from './baseline.ts';
 import { billsOf, vmwareCores, type Way } from './bills.ts';
 import { caveatsFor } from './caveats.ts';
 import { clustersOf } from './clusters.ts';
+import { retiredBy } from './fewer-hosts.ts';
 
 const namesOf = (design: Design, source: Source, { open, vmware }: Baseline) => {
   if (source.kind === 'new') return newNames(design);
@@ -21,6 +30,12 @@ const namesOf = (design: Design, source: Source, { open, vmware }: Baseline) => 
     return vmware.size > 0 ? { ...names, caption: `Plus ${names.caption.toLowerCase()}` } : names;
   }
   return { ...ownNames(open), ...(vmware.size > 0 && { caption: 'Licenses and migration' }) };
+};
+
+const keepsOf = (design: Design, trials: readonly Trial[], { owned }: Baseline): Candidate['keeps'] => {
+  const { length } = trials.flatMap(({ changes }) => changes).filter(({ kind }) => kind === 'oneNodeLess');
+  const [of, retired] = [sumOf(owned.pools, ({ hosts }) => hosts.length), retiredBy(design, owned)];
+  return length > 0 ? { hosts: of - retired, of, moved: length - retired } : undefined;
 };
 
 type Built = { id: string; source: Source; world: World; origins: Scenario };
@@ -33,6 +48,7 @@ export const candidatesOf = ({ id, source, world, origins }: Built, baseline: Ba
     bills: billsOf(design, world, way, baseline),
     caveats: caveatsFor({ design, trials, evidence: imported?.evidence ?? [] }, way, baseline),
   });
+  const keeps = source.kind === 'new' ? undefined : keepsOf(design, trials, baseline);
   const candidate: Candidate = {
     id,
     source,
@@ -40,6 +56,8 @@ export const candidatesOf = ({ id, source, world, origins }: Built, baseline: Ba
     ...(source.kind !== 'new' && {
       additions: additionsText(...trials),
     }),
+    ...(keeps && { keeps }),
+    ...(keeps && isSmaller(source) && fewerNames(keeps, trials)),
     family: familyOf(design),
     hosts: sumOf(design.pools, ({ hosts }) => hosts.length),
     hasCluster: design.pools.some(({ restarted }) => restarted.length > 0),

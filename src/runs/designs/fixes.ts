@@ -1,13 +1,17 @@
-/** The fixes of the open datacenter that might gain a target, as Risks finds them, in all their combinations. */
+/** The fixes of the open datacenter that might gain a target, in all their combinations, and each also on fewer hosts. */
 
 import type { Change } from '../../domain/runs/changes.ts';
+import type { Scenario } from '../../domain/scenario.ts';
 import { type Outcome, rowOf } from '../../domain/targets/table.ts';
 import { staysDown, type Trial } from '../../domain/weak-points/analysis.ts';
 import { named } from '../../engine/checks/names.ts';
 import { waitingIn } from '../weak-points/candidates.ts';
+import { revised } from '../weak-points/fixes.ts';
 import { findRemedy } from '../weak-points/remedy.ts';
 import type { Testbed } from '../weak-points/testbed.ts';
 import type { Variants } from '../weak-points/variants.ts';
+import { applyChange } from '../what-if/changes/apply.ts';
+import { fewerHosts } from './fewer-hosts.ts';
 
 /** Each change as often as the trial that has it most often. A replica site is like the hosts, so it comes last. */
 const joined = (trials: readonly Trial[]): Trial => {
@@ -83,12 +87,22 @@ function* remediesFor(
   return found;
 }
 
-const REPLICA_SITE: Trial = { repairs: false, changes: [{ kind: 'replicaSite' }] };
+const trialOf = (...changes: Change[]): Trial => ({ repairs: false, changes });
+
+/** They cost nothing, and of equal designs the first wins. So the one with the least drawback comes first. */
+const FRESHER = ['frequentReplicas', 'continuousCopy', 'synchronousCopy'] as const;
+
+/** The first has no change. */
+const combined = (parts: readonly Trial[][]): Trial[] =>
+  parts
+    .filter(({ length }) => length > 0)
+    .reduce<Trial[][]>((all, part) => [...all, ...all.map((set) => [...set, ...part])], [[]])
+    .map(joined);
 
 /** `each`: the outcomes of all cases of the unchanged datacenter. */
 export function* trialsFor(
-  each: readonly Outcome[],
-  testbed: Testbed,
+  { each, testbed }: { each: readonly Outcome[]; testbed: Testbed },
+  file: Scenario,
   variants: Variants,
 ): Generator<void, Trial[]> {
   const ofHosts = each.filter(({ kind }) => rowOf(kind) === 'host');
@@ -97,18 +111,25 @@ export function* trialsFor(
     ({ kind, assumed }) => kind === 'site' && assumed.includes('siteDestroyedMinutes'),
   );
   const isOneSite = Object.keys(testbed.world.sites).length < 2;
-  const parts = [
-    yield* remediesFor(ofHosts, testbed, variants),
+  const forHosts = yield* remediesFor(ofHosts, testbed, variants);
+  const others = [
     yield* remediesFor(ofParts, testbed, variants),
-    isOneSite ? ofSites.map(() => REPLICA_SITE) : yield* remediesFor(ofSites, testbed, variants),
-  ].filter(({ length }) => length > 0);
-  const sets = parts.reduce<Trial[][]>((all, part) => [...all, ...all.map((set) => [...set, ...part])], [[]]);
-  return [
-    ...new Map(
-      sets
-        .slice(1)
-        .map(joined)
-        .map((trial) => [JSON.stringify(trial), trial]),
-    ).values(),
+    isOneSite
+      ? ofSites.map(() => trialOf({ kind: 'replicaSite' }))
+      : yield* remediesFor(ofSites, testbed, variants),
+    ...FRESHER.map((kind) => ('reason' in applyChange(file, { kind }) ? [] : [trialOf({ kind })])),
   ];
+  const all = combined([forHosts, ...others]);
+  const smaller = (trials: readonly Trial[], spares: 0 | 1) =>
+    trials.map((trial) => {
+      // The fixes of an import can free a host of the machines that were bound to it.
+      const mended = trial.fixes ? revised(file, { ...trial, changes: [] }) : file;
+      const changes = 'reason' in mended ? [] : fewerHosts(mended, testbed, spares);
+      const grows = ({ name }: Change) =>
+        trial.changes.some((it) => it.kind === 'oneMoreNode' && it.name === name);
+      return joined([trial, trialOf(...changes.filter((it) => !grows(it)))]);
+    });
+  // Without a spare node or a second site, machines wait for the repair of a host whatever else is fixed.
+  const trials = [...all, ...smaller(all, 1), ...smaller(isOneSite ? combined(others) : all, 0)];
+  return [...new Map(trials.map((trial) => [JSON.stringify(trial), trial])).values()].slice(1);
 }

@@ -1,5 +1,6 @@
 /** The part of a datacenter that was there before its fixes were applied. It is only priced, never played. */
 
+import type { Host } from '../../domain/records/hardware.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { OwnedHardware } from '../../domain/targets/owned.ts';
 import type { World } from '../../engine/kernel/world.ts';
@@ -16,7 +17,36 @@ const mapped = <T>(table: Record<string, T>, change: (one: T) => T | null): Reco
 const before = <T>(all: readonly { name: string }[], owned: readonly T[]) =>
   new Map(all.map(({ name }, i) => [name, owned.at(i) ?? null]));
 
-export const ownedPart = (world: World, file: Scenario, owned: OwnedHardware): World => {
+/** Puts the nodes that a fix has retired back, each cabled like one that stayed. */
+const withRetiredNodes = (world: World, file: Scenario, { retired = [] }: OwnedHardware): World => {
+  const [hosts, clusters, arrays] = [{ ...world.hosts }, { ...world.clusters }, { ...world.arrays }];
+  for (const [i, { cluster, movedTo = -1, ports, sockets, ...size }] of retired.entries()) {
+    const like = Object.values(hosts).find(({ name }) => file.clusters[cluster]?.nodes.includes(name));
+    if (!like?.cluster) continue;
+    const id: Host['id'] = `host:${-1 - i}`;
+    const name = file.hosts[movedTo]?.name ?? id;
+    hosts[id] = {
+      ...like,
+      ...size,
+      id,
+      name,
+      cpu: { ...like.cpu, sockets },
+      nics: like.nics.slice(0, ports),
+    };
+    clusters[like.cluster] = {
+      ...clusters[like.cluster],
+      nodes: [...clusters[like.cluster].nodes, like.node!],
+    };
+    for (const { pool, ...array } of Object.values(arrays)) {
+      const server = pool?.servers.find(({ host }) => host === like.id);
+      if (pool && server)
+        arrays[array.id] = { ...array, pool: { ...pool, servers: [...pool.servers, server] } };
+    }
+  }
+  return { ...world, hosts, clusters, arrays };
+};
+
+const withoutAdditions = (world: World, file: Scenario, owned: OwnedHardware): World => {
   const [ofHosts, ofArrays] = [
     before(file.hosts, owned.hosts),
     before(
@@ -59,3 +89,6 @@ export const ownedPart = (world: World, file: Scenario, owned: OwnedHardware): W
     })),
   };
 };
+
+export const ownedPart = (world: World, file: Scenario, owned: OwnedHardware): World =>
+  withRetiredNodes(withoutAdditions(world, file, owned), file, owned);

@@ -1,11 +1,13 @@
 /** Builds, prices and plays the designs for a datacenter. All prices of new designs come before the first failure is played. */
 
+import { isActive } from '../../domain/machines/vm-status.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { atOnce } from '../../domain/slices.ts';
 import {
   type Candidate,
   type DesignTable,
   FAILURES,
+  isSmaller,
   type Outcome,
   type Outcomes,
   type Source,
@@ -39,6 +41,14 @@ function* play({ world, origins, outcomes }: Entry): Generator<void, { testbed: 
   }
   return { testbed, each };
 }
+
+/** A machine that the history created on a retired host would be missing, and make the design look cheap. */
+const hasMachinesOf = (open: World, { vms }: World): boolean => {
+  const runs = new Map(Object.values(vms).map(({ name, phase }) => [name, isActive(phase)]));
+  return Object.values(open.vms).every(({ name, phase }) =>
+    isActive(phase) ? runs.get(name) : runs.has(name),
+  );
+};
 
 /** A fix is tried on the history, whose faults would otherwise make it fail. */
 class RepairedVariants extends Variants {
@@ -104,14 +114,17 @@ export class Comparison {
 
   /** Yields after each failure. The cheapest designs come first, because they decide. */
   *play(): Generator<void, DesignTable> {
-    const { testbed, each } = yield* play(this.#entries[0]);
+    const open = yield* play(this.#entries[0]);
     yield;
     const variants = new (this.#isRepaired ? RepairedVariants : Variants)(this.#history);
-    for (const [i, trial] of (yield* trialsFor(each, testbed, variants)).entries()) {
+    for (const [i, trial] of (yield* trialsFor(open, this.#history.scenario, variants)).entries()) {
       const result = appliedWorld(this.#history, trial);
       if ('reason' in result) continue;
       const { scenario } = result.made;
-      this.#add(`fixed-${i + 1}`, { kind: 'fixed', trial }, repaired(result.world, scenario), scenario);
+      const [source, world] = [{ kind: 'fixed', trial } as const, repaired(result.world, scenario)];
+      if (!isSmaller(source) || hasMachinesOf(this.#entries[0].world, world))
+        this.#add(`fixed-${i + 1}`, source, world, scenario);
+      yield;
     }
     this.#isListed = true;
     const priceOf = ({ candidates: [{ bills }] }: Entry) => bills.owned.total;

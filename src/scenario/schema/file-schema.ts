@@ -513,6 +513,19 @@ export const datacenterFile = z.strictObject({
       arrays: z.array(z.strictObject({ controllers: whole(1, 2) })).max(10_000),
       servers: whole(0, 10_000),
       applied: whole(0, 10_000),
+      retired: z
+        .array(
+          z.strictObject({
+            ramMB: whole(1, 2 ** 28),
+            ports: whole(0, 1_000),
+            logicalCpus: whole(1, 10_000),
+            sockets: whole(1, 1_000).optional(),
+            cluster: whole(0, 10_000),
+            movedTo: whole(0, 10_000).optional(),
+          }),
+        )
+        .max(10_000)
+        .optional(),
     })
     .optional()
     .meta({

@@ -29,6 +29,9 @@ const WORDS: Partial<Record<ChangeKind, Words>> = {
   secondNetwork: adding('cluster network'),
   secondDomainController: adding('domain controller'),
   replicaSite: adding('replica site'),
+  frequentReplicas: { name: 'replication every 30 s', heading: 'Replicate every 30 s' },
+  continuousCopy: { name: 'continuous replication', heading: 'Replicate continuously' },
+  synchronousCopy: { name: 'synchronous replication', heading: 'Replicate synchronously' },
   teamedAdapters: adding('second adapter'),
   witness: { ...adding('witness'), text: 'A file share gets a vote.' },
   outsideWitness: {

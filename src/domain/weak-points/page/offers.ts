@@ -1,7 +1,7 @@
 /** The fix for a missed target. It is one of the designs that Cost has played, so both pages have the same figures. */
 import { judged, type Judged } from '../../targets/judge.ts';
 import type { Recommendation } from '../../targets/recommend.ts';
-import { rowOf, type FailureKind } from '../../targets/table.ts';
+import { isSmaller, rowOf, type FailureKind } from '../../targets/table.ts';
 import type { Trial } from '../analysis.ts';
 
 /** `price` is for the term. `gained`: how many more targets are met. `after`: the failure with the fix. */
@@ -14,7 +14,12 @@ export const offerFor = (
 ): Offer | null => {
   if (!isComplete) return null;
   const offers = all.flatMap(({ design: { source, outcomes, staysOnVmware }, bill, missed }) => {
-    if (source.kind !== 'fixed' || staysOnVmware || missed.some((row) => !yours.missed.includes(row)))
+    if (
+      source.kind !== 'fixed' ||
+      isSmaller(source) ||
+      staysOnVmware ||
+      missed.some((row) => !yours.missed.includes(row))
+    )
       return [];
     const after = judged(outcomes[kind]!, targets);
     const [price, gained] = [bill.total - yours.bill.total, yours.missed.length - missed.length];

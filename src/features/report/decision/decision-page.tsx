@@ -6,7 +6,7 @@ import { termText } from '../../../domain/money/plan-text.ts';
 import { downtimeText, targetText, timeText } from '../../../domain/targets/cell-text.ts';
 import type { Column, Recommendation } from '../../../domain/targets/recommend.ts';
 import { acceptedRisks } from '../../../domain/targets/remaining.ts';
-import { paybackMonths, setbacksOf, untriedText } from '../../../domain/targets/replacing.ts';
+import { paybackMonths, setbacksOf } from '../../../domain/targets/replacing.ts';
 import type { Outcome } from '../../../domain/targets/table.ts';
 import { ROW_LABELS, ROWS } from '../../../domain/targets/targets.ts';
 import { beyondTodayText, decisionOf } from '../../../domain/targets/text.ts';
@@ -110,9 +110,7 @@ const toConfirm = ({ design: { caveats } }: Column) =>
 
 function Risks({ decision, column, workingHour }: Chosen & { workingHour: number }) {
   const setbacks = setbacksOf(column, decision);
-  const untried = untriedText(column, decision);
   const risks: { title: string; harm: string; otherwise?: string }[] = [
-    ...(untried ? [{ title: 'Check before signing', harm: untried }] : []),
     ...(setbacks.length > 0 ? [{ title: 'Worse than now', harm: `${setbacks.join('; ')}.` }] : []),
     ...acceptedRisks(column, decision, workingHour),
     ...untargetedOf(column),

@@ -1,7 +1,7 @@
 /** Makes the datacenter that a trial was tested on, as a file with its actions, so that it can be opened. */
 import type { NotApplicable } from '../../../domain/runs/comparison.ts';
 import type { Scenario } from '../../../domain/scenario.ts';
-import { hardwareOf } from '../../../domain/targets/owned.ts';
+import { hardwareOf, withRetired } from '../../../domain/targets/owned.ts';
 import { isTried, type Trial } from '../../../domain/weak-points/analysis.ts';
 import { buildWorld } from '../../../engine/build.ts';
 import { targetsIn } from '../../../engine/business/money/targets.ts';
@@ -53,7 +53,8 @@ export const appliedWorld = (
   const remembered = [...(history.scenario.applied ?? []), trial];
   const { world } = engine;
   const isFirstPurchase = !scenario.ownedHardware && isTried(trial) && targetsIn(world).alreadyOwned;
-  const owned = isFirstPurchase && { ownedHardware: hardwareOf(history.scenario) };
+  const had = isFirstPurchase ? hardwareOf(history.scenario) : scenario.ownedHardware;
+  const owned = had && { ownedHardware: withRetired(had, history.scenario, scenario) };
   return {
     made: { scenario: { ...scenario, applied: remembered, ...owned }, actions, at: world.now },
     world,

@@ -11,7 +11,7 @@ import { MACHINE_EDITS } from './machines.ts';
 const EDITS = { ...CLUSTER_EDITS, ...DATACENTER_EDITS, ...NETWORK_EDITS, ...ARRAY_EDITS, ...MACHINE_EDITS };
 const NOUNS = { clusters: 'cluster', networks: 'network', arrays: 'storage array', vms: 'virtual machine' };
 
-const edit = (scenario: Scenario, change: Change): string | void => {
+const edit = (scenario: Scenario, change: Change & { original: Scenario }): string | void => {
   const { kind, name } = change;
   const { of } = CHANGES[kind];
   const target = of === null ? scenario : scenario[of].find((one) => one.name === name);
@@ -29,7 +29,7 @@ const edit = (scenario: Scenario, change: Change): string | void => {
 export const applyChange = (original: Scenario, ...changes: Change[]): Scenario | NotApplicable => {
   const scenario = structuredClone<Scenario>({ ...original, orders: [], randomFaults: [], expect: [] });
   for (const change of changes) {
-    const reason = edit(scenario, change);
+    const reason = edit(scenario, { ...change, original });
     if (reason) return { reason };
   }
   const read = parseScenario(toFile(scenario));

@@ -3,6 +3,7 @@ import type { Scenario, ScenarioCluster, ScenarioHost } from '../../../domain/sc
 import { can, VERSIONS, versionWith } from '../../../domain/versions.ts';
 import { moveToVersion } from '../../../scenario/move-to-version.ts';
 import { addNetwork, freeName, type Edit, type Edits } from './edit.ts';
+import { oneNodeLess } from './one-node-less.ts';
 
 const hostsOf = ({ nodes }: ScenarioCluster, { hosts }: Scenario): ScenarioHost[] =>
   nodes.map((node) => hosts.find(({ name }) => name === node)!);
@@ -25,6 +26,8 @@ export const CLUSTER_EDITS: Edits<'clusters'> = {
     scenario.hosts.push({ ...like, name, power: 'on' });
     cluster.nodes.push(name);
   },
+  oneNodeLess,
+
   noWitness: (cluster) => {
     if (cluster.quorumModel === 'NM') return `${cluster.name} already starts without a witness.`;
     cluster.quorumModel = 'NM';

@@ -2,8 +2,12 @@ import type { Change, CHANGES, ChangeInfo, ChangeKind } from '../../../domain/ru
 import { nameKey } from '../../../domain/names.ts';
 import type { Scenario, ScenarioNic } from '../../../domain/scenario.ts';
 
-/** Edits a copy of the datacenter, or returns why the change does not apply. */
-export type Edit<Target> = (target: Target, scenario: Scenario, change: Change) => string | void;
+/** Edits a copy of the datacenter, or returns why the change does not apply. `original`: the file before all changes. */
+export type Edit<Target> = (
+  target: Target,
+  scenario: Scenario,
+  change: Change & { original: Scenario },
+) => string | void;
 
 /** The edits of all changes of one kind of object. */
 export type Edits<Of extends ChangeInfo['of']> = {

@@ -4,6 +4,7 @@ import { couldRunServerCore } from '../../../domain/machines/guests.ts';
 import type { FabricKey } from '../../../domain/records/hardware.ts';
 import type { ScenarioHost, ScenarioNic, ScenarioArray } from '../../../domain/scenario.ts';
 import { addNetwork, freeName, type Edit, type Edits } from './edit.ts';
+import { COPY_EDITS } from './copies.ts';
 import { replicaSite } from './replica-site.ts';
 import type { Resiliency } from '../../../domain/pools/pool.ts';
 
@@ -85,6 +86,7 @@ export const DATACENTER_EDITS: Edits<null> = {
       }
   },
   replicaSite,
+  ...COPY_EDITS,
   moreEsxMemory: ({ hosts }) => {
     if (!hosts.some(({ esx }) => esx)) return 'This datacenter has no ESX host.';
     for (const host of hosts) if (host.esx) host.ramMB *= 2;

@@ -96,7 +96,7 @@ const processorsFor = (own: readonly Primary[], { logicalCpus, cpu }: ScenarioHo
 
 const inSteps = (mb: number): number => Math.ceil(mb / STEP_MB) * STEP_MB;
 
-export const replicaSite: Edit<Scenario> = (scenario) => {
+export const replicaSite: Edit<Scenario> = (scenario, _, { original }) => {
   const all = primariesIn(scenario);
   if (all.length === 0)
     return 'No virtual machine can get a replica. Hyper-V Replica needs Windows Server 2012 R2 or later.';
@@ -108,8 +108,17 @@ export const replicaSite: Edit<Scenario> = (scenario) => {
   const { array } = STORAGE.flashFibreChannel;
 
   for (const { like, own } of shares) {
-    const { model, install, logicalCpus, cpu, nics } = like.host;
-    const name = freeName('HVREPLICA01', scenario.hosts);
+    // A load that follows the customers can outgrow what the file says.
+    const logicalCpus = scenario.customers ? like.host.logicalCpus : processorsFor(own, like.host);
+    // A node that has just left its cluster moves here, so that none is bought while another is retired.
+    const spare = original.hosts.find(
+      (it) =>
+        it.logicalCpus >= logicalCpus &&
+        it.power === 'on' &&
+        !scenario.hosts.some(({ name }) => name === it.name),
+    );
+    const { model, install, cpu } = spare ?? like.host;
+    const name = spare?.name ?? freeName('HVREPLICA01', scenario.hosts);
     const lun = freeName(
       'Replicas1',
       scenario.arrays.flatMap((it) => it.luns),
@@ -135,14 +144,13 @@ export const replicaSite: Edit<Scenario> = (scenario) => {
       site,
       model,
       install,
-      // A load that follows the customers can outgrow what the file says.
-      logicalCpus: scenario.customers ? logicalCpus : processorsFor(own, like.host),
+      logicalCpus: spare?.logicalCpus ?? logicalCpus,
       cpu,
       os: like.os,
       edition: 'Datacenter',
-      ramMB: inSteps(memoryOf(own) + 2 * HOST_RESERVE_MB),
+      ramMB: Math.max(spare?.ramMB ?? 0, inSteps(memoryOf(own) + 2 * HOST_RESERVE_MB)),
       fabric: STORAGE.sas.fabric,
-      nics: nics.filter(({ purpose }) => purpose === 'parent' || purpose === 'guest'),
+      nics: like.host.nics.filter(({ purpose }) => purpose === 'parent' || purpose === 'guest'),
       power: 'on',
       replicaServer: { lun, authentication: 'kerberos' },
     });

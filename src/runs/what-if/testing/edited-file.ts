@@ -1,5 +1,5 @@
 /** Each change as an administrator would write it into a datacenter file. It shares no code with `changes/`. */
-import type { Change, ChangeKind } from '../../../domain/runs/changes.ts';
+import type { Change, ChangeKind, PlannedKind } from '../../../domain/runs/changes.ts';
 import type { Scenario, ScenarioCluster, ScenarioHost, ScenarioVm } from '../../../domain/scenario.ts';
 import type { Resiliency } from '../../../domain/pools/pool.ts';
 
@@ -63,7 +63,7 @@ const evacuation = ({ file, cluster }: Parts): void => {
 };
 
 /** The random datacenters have no pool; `changes/pools.test.ts` compares those changes with their files. */
-const EDITS: Record<Exclude<ChangeKind, Resiliency | 'replicaSite'>, (parts: Parts) => unknown> = {
+const EDITS: Record<Exclude<ChangeKind, Resiliency | PlannedKind>, (parts: Parts) => unknown> = {
   oneMoreNode: ({ file, cluster, nodes }) => {
     const name = `NODE${file.hosts.length + 1}`;
     file.hosts.push({ ...nodes.at(-1)!, name });

@@ -1,0 +1,130 @@
+/** Keeping only some of the owned hosts: how many each cluster needs, by the rules that size new ones, and what that costs. */
+
+import { HOST_RESERVE_MB, vmMemoryMB } from '../../domain/hosts/memory.ts';
+import { threadsFor } from '../../domain/hosts/proposed-processors.ts';
+import { MOST_BUSY } from '../../domain/load/profiles.ts';
+import type { Design } from '../../domain/money/designs.ts';
+import type { Money } from '../../domain/money/money.ts';
+import type { Change } from '../../domain/runs/changes.ts';
+import type { Scenario, ScenarioCluster, ScenarioHost } from '../../domain/scenario.ts';
+import type { BillLine } from '../../domain/targets/table.ts';
+import { can } from '../../domain/versions.ts';
+import type { Imported } from '../../domain/weak-points/analysis.ts';
+import { formatQuantity } from '../../format/format.ts';
+import { sumOf } from '../../format/numbers.ts';
+import type { Testbed } from '../weak-points/testbed.ts';
+import { isInService, oneNodeLess } from '../what-if/changes/one-node-less.ts';
+import { type Machine, machinesIn } from './machines.ts';
+
+/** With these, an import does not know what a host takes with it, or what the others would have to carry. */
+const UNSIZED = new Set([
+  'missing-machines',
+  'hosts',
+  'host-size',
+  'unlisted-hosts',
+  'vsan',
+  'pool',
+  'several-sites',
+  'no-room',
+  'kept-apart',
+]);
+
+const isSized = ({ name }: ScenarioCluster, imported: Imported | undefined): boolean =>
+  !imported ||
+  ![...imported.assumptions, ...imported.evidence].some(
+    ({ topic, cluster = name }) => cluster === name && UNSIZED.has(topic),
+  );
+
+type Need = { machines: readonly Machine[]; cluster: ScenarioCluster; spares: number };
+
+const carries = (hosts: readonly ScenarioHost[], { machines, cluster, spares }: Need): boolean => {
+  const has = (amount: (host: ScenarioHost) => number) =>
+    sumOf(hosts.toSorted((a, b) => amount(b) - amount(a)).slice(spares), amount);
+  const sizes = machines.map(({ ramMB }) => vmMemoryMB(ramMB));
+  // A failover does not pack perfectly.
+  const slackMB = Math.max(0, ...sizes) * (hosts.length - spares - 1);
+  const threadsOf = ({ logicalCpus, cpu }: ScenarioHost) =>
+    logicalCpus * (can(cluster.os, 'laterHardware') ? 2 / (cpu.threadsPerCore ?? 2) : 1);
+  return (
+    hosts.length > spares &&
+    sumOf(sizes, (mb) => mb) + slackMB <= has(({ ramMB }) => ramMB - HOST_RESERVE_MB) &&
+    sumOf(machines, (it) => it.processors) <= MOST_BUSY * has((it) => it.logicalCpus) &&
+    sumOf(machines, (it) => threadsFor(it.vcpus, it.settings.load)) <= has(threadsOf)
+  );
+};
+
+/** The sites of a cluster shrink together, which keeps their votes even. Each can run all machines. */
+const shrunk = (original: Scenario, need: Need): Change[] => {
+  const [file, { name }] = [structuredClone(original), need.cluster];
+  const cluster = file.clusters.find((it) => it.name === name)!;
+  const bySite = () =>
+    Map.groupBy(
+      file.hosts.filter((it) => cluster.nodes.includes(it.name)),
+      ({ site }) => site,
+    );
+  const sites = [...bySite().keys()];
+  const round = sites.map((site): Change => ({
+    kind: 'oneNodeLess',
+    name,
+    ...(sites.length > 1 && { site }),
+  }));
+  const changes: Change[] = [];
+  while (
+    round.every((change) => !oneNodeLess(cluster, file, { ...change, original })) &&
+    [...bySite().values()].every((hosts) => carries(hosts.filter(isInService), need))
+  )
+    changes.push(...round);
+  const needsWitness =
+    changes.length > 0 && cluster.quorumModel === 'NM' && need.cluster.nodes.length - changes.length === 2;
+  return needsWitness ? [...changes, { kind: 'witness', name }] : changes;
+};
+
+/** The changes that leave each cluster the fewest nodes for its machines and replicas, and so many `spares` beside them. */
+export const fewerHosts = (
+  file: Scenario,
+  { world, imported }: Pick<Testbed, 'world' | 'imported'>,
+  spares: 0 | 1,
+): Change[] => {
+  const running = machinesIn(world, imported)
+    .flat()
+    .filter(({ ramMB }) => ramMB > 0);
+  return file.clusters.flatMap((cluster) => {
+    const isNode = (host?: string) =>
+      host && world.clusters[world.hosts[host].cluster!]?.name === cluster.name;
+    const own = running.filter(({ id }) => isNode(world.vms[id].lastHost));
+    const machines = [...own, ...running.filter(({ id }) => isNode(world.vms[id].replica?.host))];
+    // A cluster that only keeps replicas is itself the spare.
+    return machines.length > 0 && isSized(cluster, imported)
+      ? shrunk(file, { machines, cluster, spares: own.length > 0 ? spares : 0 })
+      : [];
+  });
+};
+
+const hostsOf = ({ pools }: Design) => pools.flatMap(({ hosts }) => hosts);
+
+/** The owned hosts that a design still uses. The others must not count toward what it buys. */
+export const keptIn = (design: Design, owned: Design): Design => {
+  const used = new Map(hostsOf(design).map((host) => [host.name, host]));
+  const pools = owned.pools.map((pool) => ({
+    ...pool,
+    hosts: pool.hosts.flatMap((host) => {
+      const now = used.get(host.name);
+      if (!now) return [];
+      return now.localMB && !host.localMB
+        ? { ...host, ports: host.ports.filter(({ use }) => use === 'office') }
+        : host;
+    }),
+  }));
+  return { ...owned, pools: pools.filter(({ hosts }) => hosts.length > 0) };
+};
+
+export const retiredBy = (design: Design, owned: Design): number =>
+  hostsOf(owned).length - hostsOf(keptIn(design, owned)).length;
+
+/** We assume that taking a node out is as much work as adding one. */
+export const retiringLine = (count: number, money: Money): BillLine => ({
+  key: 'retiring',
+  label: `Work to retire ${formatQuantity(count, 'host')}`,
+  now: Math.round(count * money.hoursPerNode * money.projectHour),
+  perYear: 0,
+});

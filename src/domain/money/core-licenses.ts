@@ -105,9 +105,10 @@ export type Licensed = {
   cores: number;
 };
 
-/** The core licenses to order for a pool on Hyper-V. */
+/** The core licenses to order for a pool. On ESX, only its guests need any. */
 export const licensesOf = (pool: Pool, money: Money): Record<'windows' | 'systemCenter', Licensed[]> => {
   const cores = sumOf(pool.hosts, BILLED_CORES.Microsoft);
+  const [{ isEsx }] = pool.hosts;
   const unlimited: Licensed[] = [{ edition: 'Datacenter', cores }];
   const cheaper = (machines: number, standard: number, datacenter: number): Licensed[] => {
     const sets = setsFor(pool, machines);
@@ -116,17 +117,15 @@ export const licensesOf = (pool: Pool, money: Money): Record<'windows' | 'system
   const cheapest: Licensed[] =
     windows(pool, money) < windowsByHost(pool, money)
       ? [
-          { edition: 'Standard', cores },
+          { edition: 'Standard', cores: isEsx ? 0 : cores },
           { edition: 'Standard with Software Assurance', cores: guestCores(pool) },
         ]
       : cheaper(windowsOf(pool).length, money.standardToday, money.datacenterToday);
   return {
     windows: pool.needsDatacenter ? unlimited : cheapest,
-    systemCenter: cheaper(
-      pool.workloads.length,
-      money.managementStandardToday,
-      money.managementDatacenterToday,
-    ),
+    systemCenter: isEsx
+      ? []
+      : cheaper(pool.workloads.length, money.managementStandardToday, money.managementDatacenterToday),
   };
 };
 

@@ -15,6 +15,9 @@ export type Price = {
   licenses: number;
   setup: number;
   runningPerYear: number;
+  /** The price of each thing, and the quantities behind the work and the running costs. */
+  parts: Record<'hosts' | 'arrays' | 'switches' | 'ports', number[]> &
+    Record<'hours' | 'computers' | 'machines' | 'rackUnits' | 'watts', number>;
 };
 
 /** Rack units and watts, and the processors that a virtual machine keeps busy on average: our own assumptions. */
@@ -100,14 +103,8 @@ export const priceOf = (design: Design, list: PriceList, money: Money): Price =>
     itemOf(ITEMS.ports, portPrices),
     itemOf(ITEMS.drives, drivePrices),
   ];
-  const items = [
-    ...computers,
-    itemOf(
-      ARRAYS,
-      devicesOf(design).map((array) => arrayPrice(array, list, money)),
-    ),
-    itemOf(ITEMS.switches, [...switches.values()]),
-  ];
+  const arrayPrices = devicesOf(design).map((array) => arrayPrice(array, list, money));
+  const items = [...computers, itemOf(ARRAYS, arrayPrices), itemOf(ITEMS.switches, [...switches.values()])];
   const wattsOf = (pool: Pool) =>
     sumOf(pool.hosts, (host) => list.hostWatts(host, (BUSY * inUse(pool.workloads)) / pool.hosts.length));
   const watts =
@@ -120,17 +117,28 @@ export const priceOf = (design: Design, list: PriceList, money: Money): Price =>
     sumOf(hosts, list.rackUnits) +
     devicesOf(design).length * UNITS.array +
     switches.size * UNITS.switch;
+  const parts = {
+    hosts: hostPrices,
+    arrays: arrayPrices,
+    switches: [...switches.values()],
+    ports: portPrices,
+    hours: sumOf(pools, (pool) => setupHours(pool, money)),
+    computers: servers + hosts.length,
+    machines: inUse(workloads) - inUse(singles),
+    rackUnits: units,
+    watts,
+  };
   const administrators =
-    (servers + hosts.length) / money.serversPerAdministrator +
-    (inUse(workloads) - inUse(singles)) / money.vmsPerAdministrator;
+    parts.computers / money.serversPerAdministrator + parts.machines / money.vmsPerAdministrator;
   return {
+    parts,
     items: items.filter(({ count }) => count > 0),
     hardware: sumOf(items, ({ amount }) => amount),
     computers: sumOf(computers, ({ amount }) => amount),
     licenses:
       (singles.filter(({ isWindows }) => isWindows).length + outside) * server.windows +
       sumOf(pools, (pool) => list.licenses(asLicensed(pool), money)),
-    setup: money.projectHour * sumOf(pools, (pool) => setupHours(pool, money)),
+    setup: money.projectHour * parts.hours,
     runningPerYear:
       money.administrator * administrators +
       money.rackUnit * units +

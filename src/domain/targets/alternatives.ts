@@ -7,7 +7,12 @@ import { type Row, TARGET_NAMES } from './targets.ts';
 
 /** For the paper. Several designs can be "yours, with fixes", so it names the fixes. */
 export const phraseOf = ({ design, key }: Column, { alreadyOwned }: Recommendation): string => {
-  if (design.source.kind === 'new') return design.phrase + (key === 'newHosts' ? ' on Hyper-V' : '');
+  if (design.source.kind === 'new')
+    return (
+      (key === 'newHosts' || key === 'stay' ? 'buying ' : '') +
+      design.phrase +
+      (key === 'newHosts' ? ' on Hyper-V' : '')
+    );
   const platform = key === 'stay' ? ' on VMware' : key === 'sameHosts' ? ' on Hyper-V' : '';
   const fixes = design.source.kind === 'fixed' && design.purchase ? ` with ${design.purchase}` : '';
   if (design.keeps) return keptText(design.keeps, 'our') + platform + fixes;

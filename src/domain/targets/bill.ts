@@ -2,10 +2,12 @@
 
 import { formatCount, formatMB, formatQuantity } from '../../format/format.ts';
 import { sumOf } from '../../format/numbers.ts';
+import { amountText } from '../money/amount-text.ts';
 import { coresOf } from '../money/core-licenses.ts';
 import { ITEMS } from '../money/design-price.ts';
 import { type Design, devicesOf, DRIVE_MB, type HostSize } from '../money/designs.ts';
 import { type DesignPrice, hasNextDayRepair, pricesOf, type Pricing } from '../money/plan.ts';
+import { item, itemsOf } from './bill-items.ts';
 import { licenseText } from './license-text.ts';
 import type { Bill, BillLine } from './table.ts';
 
@@ -73,10 +75,12 @@ export const linesOf = (
   const drive = pool ? ` of ${Number(((3.84 * pool.drivesMB!) / DRIVE_MB / pool.disks).toFixed(2))} TB` : '';
   const space = ` for ${formatMB(devicesOf(design).at(-1)?.capacityMB ?? 0)}`;
   const byHost = added.length > 0 ? ` and System Center, ${formatQuantity(added.length, 'host')}` : '';
+  const listed = itemsOf(design, owned, pricing);
   const once = (key: BillLine['key'], label: string, of: (one: DesignPrice) => number): BillLine => ({
     key,
     label,
     now: more(of),
+    items: listed[key]!.map((it) => (key === 'setup' ? it : { ...it, unitPrice: quoteShare * it.unitPrice })),
     perYear: 0,
   });
   return [
@@ -125,12 +129,20 @@ export const linesOf = (
       label: `${hasNextDayRepair(pricing.money) ? 'Next-day' : 'Four-hour'} hardware support`,
       now: 0,
       perYear: price.support / years,
+      items: [
+        item(
+          `Support for hardware worth ${amountText(1_000, pricing.money.currency)} when new`,
+          (1_000 * price.support) / years / price.hardware,
+          price.hardware / 1_000,
+        ),
+      ],
     },
     {
       key: 'running',
       label: `Administration, power and rooms${design.sites > 1 ? `, ${design.sites} sites with their link` : ''}`,
       now: 0,
       perYear: price.running / years,
+      items: listed.running!,
     },
   ];
 };

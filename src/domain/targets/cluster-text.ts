@@ -5,27 +5,47 @@ import { amountText } from '../money/amount-text.ts';
 import type { Column, Recommendation } from './recommend.ts';
 import type { ClusterRow, Fullness } from './table.ts';
 
-const hostsText = (hosts: ClusterRow['hosts']): string => {
+const sizesText = ({ hosts, isGuessed }: ClusterRow): string => {
   const sizes = new Set(hosts.map(({ cores, ramGB }) => `${cores} cores, ${formatCount(ramGB)} GB`));
-  return sizes.size === 1 ? `${hosts.length} × ${[...sizes][0]}` : `${hosts.length} of ${sizes.size} sizes`;
+  return (
+    (sizes.size === 1 ? ` × ${[...sizes][0]}` : ` of ${sizes.size} sizes`) + (isGuessed ? ', assumed' : '')
+  );
 };
+
+const changeText = ({ added: { hosts, ramGB } }: ClusterRow): string => {
+  const parts = [
+    hosts > 0 && `${hosts} new`,
+    hosts < 0 && `${-hosts} fewer`,
+    ramGB > 0 && `+${formatCount(ramGB)} GB in all`,
+  ].filter(Boolean);
+  return parts.length > 0 ? ` (${parts.join(', ')})` : '';
+};
+
+/** With more clusters, a table of limited length leaves out the sizes of the hosts. */
+export const MOST_IN_FULL = 2;
 
 const shareText = ({ share, isAssumed }: Fullness): string =>
   share === null ? 'unknown' : `${isAssumed ? '~' : ''}${formatPercent(share)}`;
 
-const marginText = ({ margin }: ClusterRow): string =>
-  margin ? `Memory ${shareText(margin.memory)}, CPU ${shareText(margin.processors)}` : 'No failover';
+const marginText = ({ margin }: ClusterRow, isBrief: boolean): string => {
+  if (!margin) return 'No failover';
+  const [memory, cpu] = [margin.memory, margin.processors].map(shareText);
+  return isBrief ? `${memory}, ${cpu}` : `Memory ${memory}, CPU ${cpu}`;
+};
 
 const fullnessOf = ({ margin }: ClusterRow): number =>
   margin ? Math.max(margin.memory.share ?? 1, margin.processors.share ?? 1) : 1;
 
-/** The fullest come first. Beyond `most` rows, the others share one. A single cluster has no price of its own. */
+/** Those that change come first, and then the fullest. Beyond `most` rows, the others share one. A single cluster has no price of its own. */
 export const clusterTable = (
   { design, bill }: Column,
   { currency, years }: Recommendation,
   most = Infinity,
 ) => {
-  const all = (design.clusters ?? []).toSorted((a, b) => fullnessOf(b) - fullnessOf(a));
+  const all = (design.clusters ?? []).toSorted(
+    (a, b) => Number(!changeText(a)) - Number(!changeText(b)) || fullnessOf(b) - fullnessOf(a),
+  );
+  const isBrief = most < Infinity && all.length > MOST_IN_FULL;
   const named = all.length > most ? all.slice(0, most - 1) : all;
   const [others, split] = [all.slice(named.length), bill.byCluster];
   const priceOf = ({ name }: ClusterRow) => split?.clusters.find((it) => it.name === name)?.total ?? 0;
@@ -44,12 +64,20 @@ export const clusterTable = (
     heads: [
       'Machines',
       'Hosts',
-      'Without the largest host',
+      isBrief ? 'Memory, CPU after failover' : 'Without the largest host',
       ...(split ? [formatQuantity(years, 'year')] : []),
     ],
     rows: [
       ...named.map((it) =>
-        row(it.name, [formatCount(it.machines), hostsText(it.hosts), marginText(it)], priceOf(it)),
+        row(
+          it.name,
+          [
+            formatCount(it.machines),
+            it.hosts.length + (isBrief ? '' : sizesText(it)) + changeText(it),
+            marginText(it, isBrief),
+          ],
+          priceOf(it),
+        ),
       ),
       ...(others.length > 0 ? [row(`${others.length} more`, counts(others), sumOf(others, priceOf))] : []),
       ...(split

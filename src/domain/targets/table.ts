@@ -36,6 +36,9 @@ export type Outcome = {
 
 export type Outcomes = Record<FailureKind, Outcome>;
 
+/** `isWindows`: a license of Windows Server, which the company may have already. */
+export type BillItem = { label: string; quantity: number; unitPrice: number; isWindows?: boolean };
+
 export type BillLine = {
   key:
     | 'hosts'
@@ -50,6 +53,8 @@ export type BillLine = {
   label: string;
   now: number;
   perYear: number;
+  /** They add up to the amount of the line. */
+  items: BillItem[];
 };
 
 /** The total of an import with several clusters. `shared`: storage, switches, domain controllers and hosts for replicas. */
@@ -66,6 +71,10 @@ export type ClusterRow = {
   name: string;
   machines: number;
   hosts: { cores: number; ramGB: number }[];
+  /** The files do not give the size of the hosts. */
+  isGuessed: boolean;
+  /** What changes in the present hosts. */
+  added: { hosts: number; ramGB: number };
   margin: { memory: Fullness; processors: Fullness } | null;
 };
 
@@ -109,8 +118,8 @@ export type Candidate = DesignName & {
   clusters?: ClusterRow[];
   /** It keeps running on VMware. */
   staysOnVmware?: true;
-  /** The part of its subscription that renews today's hosts, and that a quote is for. */
-  renewedShare?: number;
+  /** The yearly price for today's hosts, and their cores as a `share` of those of this design. */
+  renewal?: { perYear: number; isQuoted: boolean; share: number };
   /** If all is bought, and if the open datacenter is already owned. */
   bills: { bought: Bill; owned: Bill };
 

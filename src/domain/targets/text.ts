@@ -8,6 +8,7 @@ import { phraseOf, rivalOf, worstMiss } from './alternatives.ts';
 import { downtimeText, FAILURE_PHRASES, targetText, timeText } from './cell-text.ts';
 import type { Judged } from './judge.ts';
 import { keptText } from './names.ts';
+import { reversalText } from './platforms.ts';
 import { bestOf, type Column, type Recommendation } from './recommend.ts';
 import { isReplacement, keepingText } from './replacing.ts';
 import { type Row, ROWS } from './targets.ts';
@@ -205,6 +206,8 @@ export const verdictOf = (result: Recommendation): Verdict => {
 const orderText = (best: Column, { yours, machines, alreadyOwned }: Recommendation): string => {
   const ours = `our ${formatQuantity(machines, 'machine')}`;
   const kept = alreadyOwned && best.design.keeps && keptText(best.design.keeps, 'our');
+  if (best.key === 'stay' && best.design.source.kind === 'new')
+    return `Buy ${best.design.purchase}, and keep ${ours} on VMware.`;
   if (best.key === 'stay')
     return `Keep ${ours} on VMware${kept ? `, on ${kept}` : ''}${addedText(best, alreadyOwned)}.`;
   if (best.key === 'sameHosts')
@@ -220,18 +223,8 @@ const orderText = (best: Column, { yours, machines, alreadyOwned }: Recommendati
 
 /** The saving, and the yearly price of VMware at which the other platform would win. */
 const turningText = (best: Column, result: Recommendation): string => {
-  const [stay, ...moves] = result.columns;
-  const move = bestOf(moves);
-  if (!isAboutVmware(result) || !move || stay.missed.length + move.missed.length > 0) return '';
-  const renewal = stay.bill.lines.find(({ key }) => key === 'subscription')?.perYear ?? 0;
-  const even = renewal + (move.bill.total - stay.bill.total) / result.years;
-  const { renewedShare = 1 } = stay.design;
-  const [limit, quoted] = [even, renewal].map((all) => roughText(all * renewedShare, result.currency));
-  const turn =
-    even <= 0
-      ? 'No discount on VMware would change that.'
-      : `That reverses if VMware costs ${best === stay ? 'more' : 'less'} than ${limit} a year${renewedShare === 1 ? '' : ' for today’s hosts'}, instead of ${quoted}.`;
-  return ` ${platformText(best, result)} ${turn}`;
+  const reversal = reversalText(best, result);
+  return reversal && ` ${platformText(best, result)} ${reversal}`;
 };
 
 const rivalText = (chosen: Column, result: Recommendation, workingHour: number): string => {

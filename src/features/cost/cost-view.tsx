@@ -1,5 +1,6 @@
 /** Plan, Cost: the targets, the designs beside them, and the cheapest that meets them. All else is in the folds. */
 import { useState, type ReactNode } from 'react';
+import { flushSync } from 'react-dom';
 import { useDesigns } from '../../client/use-designs.ts';
 import type { FigureName } from '../../domain/money/money.ts';
 import { clusterTable } from '../../domain/targets/cluster-text.ts';
@@ -123,13 +124,17 @@ function Sheet(props: SheetProps) {
   const [openFold, setOpenFold] = useState<string | null>(null);
   const [cell, setCell] = useState<ChosenCell | null>(null);
   const Designs = useIsColumn() ? DesignCards : DesignTable;
+  const onQuote = () => {
+    flushSync(() => setOpenFold('Prices'));
+    document.querySelector<HTMLElement>('.cost-details input')?.focus();
+  };
   const onAssumptions = () => {
     setCell(null);
     setOpenFold('Assumptions');
   };
   return (
     <>
-      <Verdict run={run} openDesign={openDesign} onQuote={() => setOpenFold('Prices')} />
+      <Verdict run={run} openDesign={openDesign} onQuote={onQuote} />
       <Folds folds={foldsOf(props)} state={[openFold, setOpenFold]}>
         {!run.decision.targets && <Presets targets={null} />}
         <div className="cost-designs">

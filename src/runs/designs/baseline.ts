@@ -45,6 +45,8 @@ export const onLocalDisks = (imported: Imported | undefined): Set<string> =>
  */
 export const ownDesign = (world: World, imported: Imported | undefined): Design => {
   const [design, local] = [openDesign(world), onLocalDisks(imported)];
+  // An import makes a cluster of a single host, too. Its setup is due when a second one joins.
+  if (imported) for (const pool of design.pools) pool.isCluster &&= pool.hosts.length > 1;
   const made = devicesOf(design).filter(({ holds }) => holds === 'machines');
   const others = design.arrays.filter((it) => !made.includes(it));
   if (Object.values(world.vms).every(({ name }) => local.has(name))) {

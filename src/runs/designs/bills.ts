@@ -4,6 +4,7 @@ import { BILLED_CORES } from '../../domain/money/core-licenses.ts';
 import type { Design, Pool } from '../../domain/money/designs.ts';
 import { pricesOf } from '../../domain/money/plan.ts';
 import type { Scenario } from '../../domain/scenario.ts';
+import { item } from '../../domain/targets/bill-items.ts';
 import { billOf, linesOf } from '../../domain/targets/bill.ts';
 import type { Bill, BillLine, Candidate } from '../../domain/targets/table.ts';
 import { openDesign } from '../../engine/business/money/open-design.ts';
@@ -14,8 +15,10 @@ import { assumes, type Baseline } from './baseline.ts';
 import { poolsByCluster } from './clusters.ts';
 import { keptIn, retiredBy, retiringLine } from './fewer-hosts.ts';
 
-/** New hosts, the same ones on Hyper-V, or the same ones that stay on VMware. */
-export type Way = 'new' | 'same' | 'stay';
+/** New hosts or the same ones on Hyper-V, and the same ones or new ones on VMware. */
+export type Way = 'new' | 'same' | 'stay' | 'refresh';
+
+export const buysHosts = (way: Way): boolean => way === 'new' || way === 'refresh';
 
 /** The user's quote is for the open datacenter. A new design gets one with the same discount, so that it opens at its price. */
 export const withQuote = (file: Scenario, world: World, { open, pricing }: Baseline): Scenario => {
@@ -27,8 +30,18 @@ export const withQuote = (file: Scenario, world: World, { open, pricing }: Basel
 const runsVmware = ({ vmware }: Baseline, { name = '', replicas, workloads }: Pool): boolean =>
   vmware.has(name) || (replicas !== undefined && workloads.length === 0);
 
-export const vmwareCores = ({ pools }: Design, baseline: Baseline): number =>
-  sumOf(pools, (pool) => (runsVmware(baseline, pool) ? sumOf(pool.hosts, BILLED_CORES.VMware) : 0));
+/** New hosts are ordered with as few sockets as their cores need, so that none is billed beyond its cores. */
+export const vmwareCores = ({ pools }: Design, baseline: Baseline, way: Way = 'stay'): number =>
+  sumOf(pools, (pool) => {
+    if (way === 'refresh') return sumOf(pool.hosts, (host) => BILLED_CORES.VMware({ ...host, sockets: 1 }));
+    return runsVmware(baseline, pool) ? sumOf(pool.hosts, BILLED_CORES.VMware) : 0;
+  });
+
+/** For a year, and for today's hosts. */
+export const renewalOf = (baseline: Baseline): number => {
+  const { renewalQuote, vsphereToday } = baseline.pricing.money;
+  return renewalQuote || vsphereToday * vmwareCores(baseline.owned, baseline);
+};
 
 const withPools = (design: Design, pools: Pool[]): Design => ({
   ...design,
@@ -73,44 +86,53 @@ const onSameHosts: Lines = (design, owned, baseline) => {
   return lines.map((line, i) => (line.key === 'licenses' || line.key === 'setup' ? moved[i] : line));
 };
 
-/** Further hosts are subscribed at the price per core of the renewal. */
-const onVmware: Lines = (design, owned, baseline) => {
-  const {
-    open,
-    pricing: { money, basis },
-  } = baseline;
-  const onEsx = (it: Design) =>
-    withPools(
-      it,
-      it.pools.map((pool) =>
-        runsVmware(baseline, pool)
-          ? { ...pool, needsDatacenter: false, hosts: pool.hosts.map((host) => ({ ...host, isEsx: true })) }
-          : pool,
+/** Other hosts are subscribed at the price per core of the renewal. Machines reach new ones without a conversion. */
+const onVmware =
+  (way: Way): Lines =>
+  (design, owned, baseline) => {
+    const { money, basis } = baseline.pricing;
+    const onEsx = (it: Design) =>
+      withPools(
+        it,
+        it.pools.map((pool) =>
+          way === 'refresh' || runsVmware(baseline, pool)
+            ? { ...pool, needsDatacenter: false, hosts: pool.hosts.map((host) => ({ ...host, isEsx: true })) }
+            : pool,
+        ),
+      );
+    const cores = vmwareCores(design, baseline, way);
+    const perCore = renewalOf(baseline) / vmwareCores(baseline.owned, baseline);
+    const pricing = { basis, money: { ...money, vsphereToday: 0, hoursPerVm: 0 } };
+    const lines =
+      way === 'refresh'
+        ? onNewHosts(onEsx(design), owned, { ...baseline, pricing })
+        : linesOf(onEsx(design), { open: baseline.open, owned: owned && onEsx(owned) }, pricing);
+    return [
+      ...lines.map((line) =>
+        line.key === 'licenses' ? { ...line, label: 'Windows Server for the guests' } : line,
       ),
-    );
-  const cores = vmwareCores(design, baseline);
-  const perYear = Math.round(
-    cores * (money.renewalQuote / vmwareCores(baseline.owned, baseline) || money.vsphereToday),
-  );
-  const lines = linesOf(
-    onEsx(design),
-    { open, owned: owned && onEsx(owned) },
-    { basis, money: { ...money, vsphereToday: 0 } },
-  );
-  return [
-    ...lines.map((line) =>
-      line.key === 'licenses' ? { ...line, label: 'Windows Server for the guests' } : line,
-    ),
-    {
-      key: 'subscription',
-      label: `VMware subscription, ${formatCount(cores)} cores billed`,
-      now: 0,
-      perYear,
-    },
-  ];
-};
+      {
+        key: 'subscription',
+        label: `VMware subscription, ${formatCount(cores)} cores billed`,
+        now: 0,
+        perYear: Math.round(cores * perCore),
+        items: [
+          item(
+            `VMware ${money.renewalQuote ? 'as quoted' : 'vSphere Foundation'}, billed core`,
+            perCore,
+            cores,
+          ),
+        ],
+      },
+    ];
+  };
 
-const LINES: Record<Way, Lines> = { new: onNewHosts, same: onSameHosts, stay: onVmware };
+const LINES: Record<Way, Lines> = {
+  new: onNewHosts,
+  same: onSameHosts,
+  stay: onVmware('stay'),
+  refresh: onVmware('refresh'),
+};
 
 /** Some hosts with their machines, without storage, switches, servers and sites. */
 const alone = (design: Design, pools: readonly Pool[]): Design => ({
@@ -133,7 +155,7 @@ const alone = (design: Design, pools: readonly Pool[]): Design => ({
 export const billsOf = (design: Design, world: World, way: Way, baseline: Baseline): Candidate['bills'] => {
   const { pricing, clusterOf } = baseline;
   const priced = (one: Design, owned?: Design) => {
-    const keeps = owned && way !== 'new';
+    const keeps = owned && !buysHosts(way);
     const retiring = retiringLine(keeps ? retiredBy(design, owned) : 0, pricing.money);
     return billOf(
       [retiring, ...LINES[way](one, keeps ? keptIn(one, owned) : owned, baseline)],

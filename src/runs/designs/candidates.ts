@@ -1,4 +1,4 @@
-/** Names and prices a datacenter as a design of the table. For an import from VMware, the same hosts can also stay there. */
+/** Names and prices a datacenter as a design of the table. For an import from VMware, each design can also run VMware. */
 
 import { type Design, shapeOf } from '../../domain/money/designs.ts';
 import type { Scenario } from '../../domain/scenario.ts';
@@ -13,14 +13,15 @@ import {
 import { type Candidate, isSmaller, type Source } from '../../domain/targets/table.ts';
 import type { Trial } from '../../domain/weak-points/analysis.ts';
 import type { World } from '../../engine/kernel/world.ts';
-import { formatCount } from '../../format/format.ts';
+import { formatCount, formatQuantity } from '../../format/format.ts';
 import { sumOf } from '../../format/numbers.ts';
 import { importedIn } from '../weak-points/imported.ts';
 import { type Baseline, ownDesign } from './baseline.ts';
-import { billsOf, vmwareCores, type Way } from './bills.ts';
+import { billsOf, renewalOf, vmwareCores, type Way } from './bills.ts';
 import { caveatsFor } from './caveats.ts';
 import { clustersOf } from './clusters.ts';
 import { retiredBy } from './fewer-hosts.ts';
+import { withDrivesFor } from './local-machines.ts';
 
 const namesOf = (design: Design, source: Source, { open, vmware }: Baseline) => {
   if (source.kind === 'new') return newNames(design);
@@ -44,9 +45,15 @@ export const candidatesOf = ({ id, source, world, origins }: Built, baseline: Ba
   const imported = importedIn(world, origins);
   const design = ownDesign(world, imported);
   const trials = [baseline.pending, ...(source.kind === 'fixed' ? [source.trial] : [])];
+  const isNew = source.kind === 'new';
+  const billed = isNew ? design : withDrivesFor(trials, design, baseline.owned, world);
   const termsOf = (way: Way) => ({
-    bills: billsOf(design, world, way, baseline),
-    caveats: caveatsFor({ design, trials, evidence: imported?.evidence ?? [] }, way, baseline),
+    bills: billsOf(billed, world, way, baseline),
+    caveats: caveatsFor(
+      { design, buysDrives: billed !== design, evidence: imported?.evidence ?? [] },
+      way,
+      baseline,
+    ),
   });
   const keeps = source.kind === 'new' ? undefined : keepsOf(design, trials, baseline);
   const candidate: Candidate = {
@@ -66,17 +73,26 @@ export const candidatesOf = ({ id, source, world, origins }: Built, baseline: Ba
     ...termsOf(source.kind === 'new' ? 'new' : 'same'),
     outcomes: {},
   };
-  if (baseline.vmware.size === 0 || source.kind === 'new') return [candidate];
+  const { vmware, clusterOf, owned, pricing } = baseline;
+  // New hosts for VMware would also move the clusters that run Hyper-V today.
+  if (vmware.size === 0 || (isNew && [...clusterOf.values()].some((name) => !vmware.has(name))))
+    return [candidate];
+  const way = isNew ? 'refresh' : 'stay';
   const staying: Candidate = {
     ...candidate,
     id: `${id}-vmware`,
     staysOnVmware: true,
-    renewedShare: vmwareCores(baseline.owned, baseline) / vmwareCores(design, baseline),
+    renewal: {
+      perYear: renewalOf(baseline),
+      isQuoted: pricing.money.renewalQuote > 0,
+      share: vmwareCores(owned, baseline) / vmwareCores(design, baseline, way),
+    },
+    ...(isNew && { caption: formatQuantity(candidate.hosts, 'new host') }),
     phrase: `${candidate.phrase} on VMware`,
     ...(source.kind === 'open' && {
       caption: `${formatCount(vmwareCores(design, baseline))} cores billed`,
     }),
-    ...termsOf('stay'),
+    ...termsOf(way),
   };
   return [candidate, staying];
 };

@@ -2,29 +2,39 @@
 
 import type { AssumptionTopic } from '../../domain/assumptions.ts';
 import type { Evidence, EvidenceTopic } from '../../domain/evidence.ts';
+import { MOST_BUSY } from '../../domain/load/profiles.ts';
 import { BILLED_CORES, coresOf, PACK_CORES } from '../../domain/money/core-licenses.ts';
-import { type Design, devicesOf, shapeOf } from '../../domain/money/designs.ts';
-import { needsSharedStorage } from '../../domain/targets/names.ts';
+import { type Design, shapeOf } from '../../domain/money/designs.ts';
 import { listed } from '../../domain/text/listed.ts';
-import type { Trial } from '../../domain/weak-points/analysis.ts';
 import { someText } from '../../domain/weak-points/evidence-text.ts';
 import { endsSoon, supportFor } from '../../domain/weak-points/support.ts';
-import { formatCount, formatQuantity } from '../../format/format.ts';
+import { formatCount, formatPercent, formatQuantity } from '../../format/format.ts';
 import { sumOf } from '../../format/numbers.ts';
-import type { Baseline } from './baseline.ts';
-import { vmwareCores, type Way } from './bills.ts';
+import { assumes, type Baseline } from './baseline.ts';
+import { buysHosts, vmwareCores, type Way } from './bills.ts';
+import { MOST_FULL } from './sizing.ts';
 
 const OF_MACHINES: Partial<Record<AssumptionTopic, string>> = {
   load: 'processor load',
   memory: 'memory of some machines',
 };
-const OF_HARDWARE: Partial<Record<AssumptionTopic, string>> = {
+const OF_HOSTS: Partial<Record<AssumptionTopic, string>> = {
   hosts: 'hosts',
   'host-size': 'memory of the hosts',
   cores: 'cores',
-  array: 'storage',
+};
+const OF_HARDWARE: Partial<Record<AssumptionTopic, string>> = {
+  array: 'the kind of array',
   switches: 'switches',
   directory: 'a domain controller',
+};
+
+const CERTIFIED = 'Hosts and drives must be certified for Storage Spaces Direct.';
+const OF_POOLS: Record<Way, string> = {
+  new: CERTIFIED,
+  same: CERTIFIED,
+  stay: 'The vSAN policies must tolerate one failure.',
+  refresh: 'Hosts must be certified for vSAN; its witness and extra capacity licenses are not priced.',
 };
 
 /** Small hosts pay for more cores than they have. */
@@ -38,8 +48,8 @@ const billedText = ({ owned, vmware }: Baseline): string | false => {
   );
 };
 
-/** A design with the fixes that lead to it, and the evidence that they leave. */
-type Proposed = { design: Design; trials: readonly Trial[]; evidence: readonly Evidence[] };
+/** A design, and the evidence that its fixes leave. `buysDrives`: for machines that leave local disks. */
+type Proposed = { design: Design; buysDrives: boolean; evidence: readonly Evidence[] };
 
 const BROKEN: ReadonlySet<EvidenceTopic> = new Set([
   'dead-path',
@@ -50,7 +60,7 @@ const BROKEN: ReadonlySet<EvidenceTopic> = new Set([
 ]);
 
 /** The needs of the present hardware that no line of the bill covers. */
-const unpricedIn = ({ design, trials, evidence }: Proposed, way: Way, { owned }: Baseline) => {
+const unpricedIn = ({ evidence }: Proposed, way: Way, { imported }: Baseline) => {
   const broken = evidence.filter(({ topic }) => BROKEN.has(topic));
   const kept = evidence.flatMap(({ product }) =>
     product && (way === 'stay' || !product.startsWith('ESXi')) ? product : [],
@@ -61,51 +71,55 @@ const unpricedIn = ({ design, trials, evidence }: Proposed, way: Way, { owned }:
     .toSorted((a, b) => +(a.endsOn > b.endsOn) - +(a.endsOn < b.endsOn));
   return [
     broken.length > 0 && `Repair first: ${someText(broken)}`,
-    trials.some(({ fixes }) => fixes?.some(needsSharedStorage)) &&
-      devicesOf(design).length <= devicesOf(owned).length &&
-      'No shared storage is priced: the present one must take the local machines.',
+    way === 'same' &&
+      assumes(imported, 'nfs') &&
+      'Hyper-V cannot use NFS: the storage must offer SMB 3 or iSCSI.',
+    way === 'same' &&
+      assumes(imported, 'vsan') &&
+      'Converting vSAN hosts needs temporary storage, which is not priced.',
     ending.length > 0 && `${ending[0].text} No upgrade is priced.`,
   ];
 };
 
-/** Fewer cores save money on either platform, so that saving is no reason to leave VMware. */
-const consolidatedText = ({ pools }: Design, baseline: Baseline): string | false => {
-  const cores = sumOf(pools, ({ hosts }) => sumOf(hosts, BILLED_CORES.VMware));
-  const today = vmwareCores(baseline.owned, baseline);
-  return (
-    cores < today &&
-    `VMware on the new hosts was not compared: it would bill ${formatCount(cores)} cores instead of ${formatCount(today)}.`
-  );
-};
-
-/** The weightiest come first. */
-export const caveatsFor = (proposed: Proposed, hosts: Way, baseline: Baseline): string[] => {
-  const { design } = proposed;
-  const { imported, vmware, pricing, stopped } = baseline;
+/** The weightiest come first, because the signed page may have room for only a few. */
+export const caveatsFor = (proposed: Proposed, way: Way, baseline: Baseline): string[] => {
+  const { design, buysDrives } = proposed;
+  const { imported, vmware, pricing, stopped, owned } = baseline;
+  const [isNew, stays] = [buysHosts(way), way === 'stay' || way === 'refresh'];
   const estimated = sumOf(imported?.assumptions ?? [], ({ topic, count = 0 }) =>
     topic === 'estimated-machines' ? count : 0,
   );
   const topics = new Set(imported?.assumptions.flatMap(({ topic, answered }) => (answered ? [] : topic)));
   const shows = (...wanted: EvidenceTopic[]) =>
     imported?.evidence.some(({ topic }) => wanted.includes(topic));
-  const words = hosts === 'new' ? OF_MACHINES : { ...OF_MACHINES, ...OF_HARDWARE };
-  const assumed = [...topics].flatMap((topic) => words[topic] ?? []);
-  const isNewPool =
-    hosts === 'new' ? shapeOf(design).storage === 'pool' : hosts === 'same' && topics.has('vsan');
+  const assumed = (words: typeof OF_MACHINES) => {
+    const own = [...topics].flatMap((topic) => words[topic] ?? []);
+    return own.length > 0 && `Not in the files, so assumed: ${listed(own, Infinity)}.`;
+  };
+  const hasPool = isNew ? shapeOf(design).storage === 'pool' : topics.has('vsan');
+  const [cores, today] = [vmwareCores(design, baseline, way), vmwareCores(owned, baseline)];
   return [
     topics.has('missing-machines') && 'The hosts run more machines than the files list.',
     estimated > 0 &&
-      `The files lack ${formatQuantity(estimated, 'running machine')}: memory and load come from the hosts’ sums, systems and disks are assumed.`,
-    ...(hosts === 'new' ? [consolidatedText(design, baseline)] : unpricedIn(proposed, hosts, baseline)),
-    hosts === 'stay' && shows('ha-off', 'monitoring-off') && 'VMware HA must be turned on.',
-    assumed.length > 0 && `Assumed in times and prices: ${listed(assumed, Infinity)}.`,
-    hosts === 'new' && imported && 'New hosts are sized for the load in the files, without growth.',
+      `The files lack ${formatQuantity(estimated, 'running machine')}, which we estimate from the hosts’ sums.`,
+    assumed(isNew ? OF_MACHINES : { ...OF_HOSTS, ...OF_MACHINES }),
+    ...(isNew ? [] : unpricedIn(proposed, way, baseline)),
+    stays &&
+      cores < today &&
+      `VMware must renew ${formatCount(cores)} cores instead of ${formatCount(today)} at the same price per core.`,
+    way === 'stay' && shows('ha-off', 'monitoring-off') && 'VMware HA must be turned on.',
+    buysDrives &&
+      'The drives extend our shared storage for machines now on local disks; free space may do instead.',
+    hasPool && OF_POOLS[way],
     stopped > 0 && `No memory is planned for ${formatQuantity(stopped, 'stopped machine')}.`,
-    hosts === 'stay' && topics.has('vsan') && 'The vSAN policies must tolerate one failure.',
-    isNewPool && 'Hosts and drives must be certified for Storage Spaces Direct.',
+    way === 'same' && vmware.size > 0 && 'Hosts and storage must support Windows Server, and last the term.',
+    vmware.size > 0 && way !== 'stay' && 'Windows licenses are bought new; ours may carry over.',
+    isNew &&
+      imported &&
+      `New hosts are sized for at most ${formatPercent(MOST_FULL)} of their memory and ${formatPercent(MOST_BUSY)} of their processors.`,
     vmware.size > 0 && pricing.money.renewalQuote === 0 && 'VMware’s price is our estimate.',
-    pricing.money.renewalQuote === 0 && billedText(baseline),
-    vmware.size > 0 && 'Moving buys new Windows licenses; yours may still count.',
-    hosts === 'stay' && 'Failures are played on Hyper-V, without memory overcommit.',
+    billedText(baseline),
+    !isNew && assumed(OF_HARDWARE),
+    stays && 'Failures are played on Hyper-V, without memory overcommit.',
   ].filter((text) => typeof text === 'string');
 };

@@ -55,12 +55,17 @@ export const clustersOf = (
       share: isAssumed('missing-machines') ? null : Math.max(...margins.map((it) => it[part])),
       isAssumed: isAssumed(...topics),
     });
+    const nodes = pools.flatMap(({ hosts }) => hosts);
+    const today = baseline.owned.pools.find((pool) => own && pool.name === name)?.hosts ?? nodes;
     return {
       name,
+      isGuessed: own !== undefined && !isAssumed('hosts') && isAssumed('host-size', 'cores'),
+      added: {
+        hosts: nodes.length - today.length,
+        ramGB: sumOf(nodes, (host) => host.ramGB - (today.find((it) => it.name === host.name) ?? host).ramGB),
+      },
       machines: sumOf(pools, ({ workloads }) => workloads.length),
-      hosts: pools.flatMap(({ hosts }) =>
-        hosts.map((host) => ({ cores: coresOf(host), ramGB: Math.round(host.ramGB) })),
-      ),
+      hosts: nodes.map((host) => ({ cores: coresOf(host), ramGB: Math.round(host.ramGB) })),
       margin:
         margins.length === 0
           ? null

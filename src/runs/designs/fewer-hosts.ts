@@ -5,16 +5,19 @@ import { threadsFor } from '../../domain/hosts/proposed-processors.ts';
 import { MOST_BUSY } from '../../domain/load/profiles.ts';
 import type { Design } from '../../domain/money/designs.ts';
 import type { Money } from '../../domain/money/money.ts';
+import { hasRealNames } from '../../domain/real-names.ts';
 import type { Change } from '../../domain/runs/changes.ts';
 import type { Scenario, ScenarioCluster, ScenarioHost } from '../../domain/scenario.ts';
+import { workItem } from '../../domain/targets/bill-items.ts';
 import type { BillLine } from '../../domain/targets/table.ts';
 import { can } from '../../domain/versions.ts';
 import type { Imported } from '../../domain/weak-points/analysis.ts';
 import { formatQuantity } from '../../format/format.ts';
-import { sumOf } from '../../format/numbers.ts';
+import { sum, sumOf } from '../../format/numbers.ts';
 import type { Testbed } from '../weak-points/testbed.ts';
 import { isInService, oneNodeLess } from '../what-if/changes/one-node-less.ts';
 import { type Machine, machinesIn } from './machines.ts';
+import { MOST_FULL } from './sizing.ts';
 
 /** With these, an import does not know what a host takes with it, or what the others would have to carry. */
 const UNSIZED = new Set([
@@ -35,9 +38,9 @@ const isSized = ({ name }: ScenarioCluster, imported: Imported | undefined): boo
     ({ topic, cluster = name }) => cluster === name && UNSIZED.has(topic),
   );
 
-type Need = { machines: readonly Machine[]; cluster: ScenarioCluster; spares: number };
+type Need = { machines: readonly Machine[]; cluster: ScenarioCluster; spares: number; mostFull: number };
 
-const carries = (hosts: readonly ScenarioHost[], { machines, cluster, spares }: Need): boolean => {
+const carries = (hosts: readonly ScenarioHost[], { machines, cluster, spares, mostFull }: Need): boolean => {
   const has = (amount: (host: ScenarioHost) => number) =>
     sumOf(hosts.toSorted((a, b) => amount(b) - amount(a)).slice(spares), amount);
   const sizes = machines.map(({ ramMB }) => vmMemoryMB(ramMB));
@@ -47,7 +50,7 @@ const carries = (hosts: readonly ScenarioHost[], { machines, cluster, spares }: 
     logicalCpus * (can(cluster.os, 'laterHardware') ? 2 / (cpu.threadsPerCore ?? 2) : 1);
   return (
     hosts.length > spares &&
-    sumOf(sizes, (mb) => mb) + slackMB <= has(({ ramMB }) => ramMB - HOST_RESERVE_MB) &&
+    Math.max(sum(sizes) + slackMB, sum(sizes) / mostFull) <= has(({ ramMB }) => ramMB - HOST_RESERVE_MB) &&
     sumOf(machines, (it) => it.processors) <= MOST_BUSY * has((it) => it.logicalCpus) &&
     sumOf(machines, (it) => threadsFor(it.vcpus, it.settings.load)) <= has(threadsOf)
   );
@@ -95,7 +98,12 @@ export const fewerHosts = (
     const machines = [...own, ...running.filter(({ id }) => isNode(world.vms[id].replica?.host))];
     // A cluster that only keeps replicas is itself the spare.
     return machines.length > 0 && isSized(cluster, imported)
-      ? shrunk(file, { machines, cluster, spares: own.length > 0 ? spares : 0 })
+      ? shrunk(file, {
+          machines,
+          cluster,
+          spares: own.length > 0 ? spares : 0,
+          mostFull: imported || hasRealNames(file) ? MOST_FULL : 1,
+        })
       : [];
   });
 };
@@ -127,4 +135,5 @@ export const retiringLine = (count: number, money: Money): BillLine => ({
   label: `Work to retire ${formatQuantity(count, 'host')}`,
   now: Math.round(count * money.hoursPerNode * money.projectHour),
   perYear: 0,
+  items: [workItem(count * money.hoursPerNode, money, 'retiring hosts')],
 });

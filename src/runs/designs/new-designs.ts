@@ -1,6 +1,7 @@
 /** The usual designs for the machines of a datacenter, each as a datacenter file that its version of Windows allows. */
 
 import { basisOf } from '../../domain/money/figures.ts';
+import { hasRealNames } from '../../domain/real-names.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { can, type Capability } from '../../domain/versions.ts';
 import type { Imported } from '../../domain/weak-points/analysis.ts';
@@ -43,10 +44,16 @@ const RECIPES: Recipe[] = [
 export const recipesFor = (world: World): Recipe[] =>
   RECIPES.filter(({ needs = [] }) => needs.every((it) => can(versionIn(world), it)));
 
-const marketIn = (world: World): Market => {
+const marketIn = (world: World, isReal: boolean): Market => {
   const os = versionIn(world);
   const hasThreads = Object.values(world.hosts).every(({ cpu }) => cpu.threadsPerCore !== 1);
-  return { os, threadsPerCore: hasThreads ? 2 : 1, money: figuresIn(world), basis: basisOf(world.money, os) };
+  return {
+    os,
+    isReal,
+    threadsPerCore: hasThreads ? 2 : 1,
+    money: figuresIn(world),
+    basis: basisOf(world.money, os),
+  };
 };
 
 const addMachines = (draft: Draft, groups: readonly Group[], { storage, copy }: Recipe): void => {
@@ -67,7 +74,10 @@ const addMachines = (draft: Draft, groups: readonly Group[], { storage, copy }: 
 
 /** Returns a function that builds a recipe, or says why the machines cannot run on it. */
 export const builderFor = (world: World, original: Scenario, imported: Imported | undefined) => {
-  const [market, estates] = [marketIn(world), machinesIn(world, imported)];
+  const [market, estates] = [
+    marketIn(world, imported !== undefined || hasRealNames(original)),
+    machinesIn(world, imported),
+  ];
   const known = new Map<string, Group[]>();
   const groupsFor = (wanted: Wanted): Group[] => {
     const key = [wanted.storage, wanted.sites, wanted.least].join();

@@ -23,8 +23,8 @@ import type { Machine } from './machines.ts';
 
 export type Storage = 'local' | 'array' | 'pool';
 
-/** What can be ordered. The hosts count processors like those on which the load is known. */
-export type Market = Pricing & { os: ClusterOs; threadsPerCore: 1 | 2 };
+/** What can be ordered. The hosts count processors like those on which the load is known. `isReal`: for a company's own machines. */
+export type Market = Pricing & { os: ClusterOs; threadsPerCore: 1 | 2; isReal: boolean };
 
 /** Hosts of one size, each with its machines. Unless their storage is local, they are one cluster. */
 export type Group = { logicalCpus: number; ramGB: number; hosts: Machine[][] };
@@ -37,8 +37,12 @@ const DRIVES = { least: 4, most: 24 };
 const EARLY_SMALL = { logicalCpus: 8, ramGB: 64 };
 /** Small modules would not fit into the slots of a large host, so it gets pairs of 64 GB. */
 const LARGE_MEMORY = { aboveGB: 512, stepGB: 128 };
+/** The usual sizes of a server with equal modules. */
+const ORDERED_GB = [64, 128, 192, 256, 384, 512, 768, 1_024, 1_536, 2_048, 3_072, 4_096];
+/** Our assumption: a real company's hosts have room for growth even after a failure, as its storage has. */
+export const MOST_FULL = 1 / ROOM;
 
-export const spaceMB = (machines: readonly Machine[]): number =>
+export const spaceMB = (machines: readonly Pick<Machine, 'diskMB'>[]): number =>
   1_024 * Math.ceil((ROOM * sumOf(machines, ({ diskMB }) => diskMB)) / 1_024);
 
 /** Divides machines among volumes that Windows can have. */
@@ -82,7 +86,7 @@ const groupOf = (
   machines: readonly Machine[],
   count: number,
   isCluster: boolean,
-  { os, threadsPerCore }: Market,
+  { os, threadsPerCore, isReal }: Market,
 ): Group | null => {
   const [hosts, offers] = [divided(machines, count), offersFor(os)];
   const need = (amount: (one: Machine) => number) =>
@@ -97,10 +101,13 @@ const groupOf = (
   const inSteps = (mb: number) => {
     const gb = (mb + HOST_RESERVE_MB) / 1_024;
     const step = gb > LARGE_MEMORY.aboveGB ? LARGE_MEMORY.stepGB : stepGB;
-    return step * Math.ceil(gb / step);
+    return ORDERED_GB.find((size) => isReal && isLater && size >= gb) ?? step * Math.ceil(gb / step);
   };
   const largestMB = mostOf(machines, ({ settings }) => vmMemoryMB(settings.ramMB));
-  const ramGB = Math.max(offers.memoryGB[0], inSteps(Math.max(largestMB, need(memoryOf) + slackMB)));
+  const ramGB = Math.max(
+    offers.memoryGB[0],
+    inSteps(Math.max(largestMB, need(memoryOf) + slackMB, isReal ? need(memoryOf) / MOST_FULL : 0)),
+  );
   const leastCpus = mostOf(machines, ({ vcpus, processors }) => Math.max(vcpus, processors / MOST_BUSY));
   const perCpu = isLater ? 2 / threadsPerCore : 1;
   const usual = isLater ? USUAL_THREADS.map((threads) => threads / perCpu) : offers.processors;
@@ -114,7 +121,11 @@ const groupOf = (
         mostRunning({ logicalCpus: cpus, processorUpdate: false }, os) &&
       (isLater || cpus > EARLY_SMALL.logicalCpus || ramGB <= EARLY_SMALL.ramGB),
   );
-  const mostGB = Math.max(offers.memoryGB.at(-1)!, inSteps(mostOf(machines, memoryOf)), inSteps(largestMB));
+  const mostGB = Math.max(
+    offers.memoryGB.at(-1)!,
+    inSteps(mostOf(machines, memoryOf) / (isReal ? MOST_FULL : 1)),
+    inSteps(largestMB),
+  );
   return logicalCpus && ramGB <= mostGB ? { logicalCpus, ramGB, hosts } : null;
 };
 

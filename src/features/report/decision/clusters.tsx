@@ -1,41 +1,28 @@
 /** A row for each cluster of an import, with its hosts, its margin and its part of the price. */
-import { clusterTable } from '../../../domain/targets/cluster-text.ts';
+import { clusterTable, MOST_IN_FULL } from '../../../domain/targets/cluster-text.ts';
 import type { Column, Recommendation } from '../../../domain/targets/recommend.ts';
 import { Page } from './page.tsx';
-import { Table } from './table.tsx';
+import { Figures } from './table.tsx';
 
 /** The page that is signed has room for so many. */
-export const MOST_CLUSTERS = 4;
+export const MOST_CLUSTERS = 5;
 
 type ClustersProps = { decision: Recommendation; column: Column; most?: number; title?: string };
 
 export function Clusters({ decision, column, most, title = 'Cluster' }: ClustersProps) {
   const { heads, rows } = clusterTable(column, decision, most);
-  return (
-    rows.length > 0 && (
-      <Table head={[title, ...heads]}>
-        {rows.map(({ label, cells, isSum }, i) => (
-          <tr key={i} data-sum={isSum || undefined}>
-            <th scope="row">{label}</th>
-            {cells.map((cell, k) => (
-              <td key={heads[k]}>{cell}</td>
-            ))}
-          </tr>
-        ))}
-      </Table>
-    )
-  );
+  return <Figures head={[title, ...heads]} rows={rows} />;
 }
 
 export function AllClusters({ decision }: Pick<ClustersProps, 'decision'>) {
   const column = decision.recommended ?? decision.closest ?? decision.yours;
   const { length } = column.design.clusters ?? [];
   return (
-    length > MOST_CLUSTERS && (
+    length > MOST_IN_FULL && (
       <Page
         title="Clusters"
         headline={`All ${length} clusters`}
-        detail={`${column.name}. The fullest come first.`}
+        detail={`${column.name}. Those that change come first, and then the fullest.`}
       >
         <Clusters decision={decision} column={column} />
       </Page>

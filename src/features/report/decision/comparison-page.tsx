@@ -13,7 +13,6 @@ import { alsoTested } from '../../../domain/targets/remaining.ts';
 import { isReplacement, replacingText } from '../../../domain/targets/replacing.ts';
 import { easingText, verdictOf, type Verdict } from '../../../domain/targets/text.ts';
 import { trialText } from '../../../domain/weak-points/weak-point-text.ts';
-import { formatQuantity } from '../../../format/format.ts';
 import { DesignTable } from '../../../widgets/design-table/design-table.tsx';
 import { Clusters, MOST_CLUSTERS } from './clusters.tsx';
 import { Page } from './page.tsx';
@@ -54,7 +53,7 @@ const exampleText = ({ recommended, columns }: Recommendation): string => {
     .map((one) => one?.cells.site)
     .find((cell) => cell?.assumed.includes('siteDestroyedMinutes'));
   return long?.downtimeMs
-    ? `, so an outage of ${timeText(long.downtimeMs)} counts as ${formatQuantity(Math.round(long.workingHours), 'working hour')}`
+    ? `, so an outage of ${timeText(long.downtimeMs)} counts as ${Number(long.workingHours.toFixed(1))} working hours`
     : '';
 };
 

@@ -4,10 +4,11 @@ import { useAnswer } from '../../../client/use-current.ts';
 import { amountText, roughText } from '../../../domain/money/amount-text.ts';
 import { termText } from '../../../domain/money/plan-text.ts';
 import { downtimeText, targetText, timeText } from '../../../domain/targets/cell-text.ts';
+import { MOST_IN_FULL } from '../../../domain/targets/cluster-text.ts';
 import type { Column, Recommendation } from '../../../domain/targets/recommend.ts';
 import { acceptedRisks } from '../../../domain/targets/remaining.ts';
 import { paybackMonths, setbacksOf } from '../../../domain/targets/replacing.ts';
-import type { Outcome } from '../../../domain/targets/table.ts';
+import type { BillLine, Outcome } from '../../../domain/targets/table.ts';
 import { ROW_LABELS, ROWS } from '../../../domain/targets/targets.ts';
 import { beyondTodayText, decisionOf } from '../../../domain/targets/text.ts';
 import { formatQuantity } from '../../../format/format.ts';
@@ -16,6 +17,7 @@ import { Icon } from '../../../ui/controls/icons.tsx';
 import { Clusters, MOST_CLUSTERS } from './clusters.tsx';
 import { Page } from './page.tsx';
 import { Table } from './table.tsx';
+import { ToConfirm } from './to-confirm.tsx';
 
 type Chosen = { decision: Recommendation; column: Column };
 
@@ -60,14 +62,22 @@ function TargetsMet({ decision, column: { cells } }: Chosen) {
   );
 }
 
+const BRIEF: Partial<Record<BillLine['key'], string>> = {
+  hosts: 'Hosts and memory',
+  network: 'Network',
+  licenses: 'Microsoft licenses',
+};
+
 const PAYMENTS = ['now', 'perYear'] as const;
 
-function Purchase({ decision: { currency }, column: { bill } }: Chosen) {
+function Purchase({ decision: { currency }, column: { bill, design } }: Chosen) {
+  // The rows of many clusters take the words, and the page Prices has the details.
+  const isBrief = (design.clusters?.length ?? 0) > MOST_IN_FULL;
   return (
     <Table head={[bill.now > 0 && !bill.perYearToday ? 'What to buy' : 'What we pay', 'Now', 'Each year']}>
       {bill.lines.map((line) => (
         <tr key={line.key}>
-          <th scope="row">{line.label}</th>
+          <th scope="row">{(isBrief && BRIEF[line.key]) || line.label}</th>
           {PAYMENTS.map((when) => (
             <td key={when}>{line[when] !== 0 && amountText(line[when], currency)}</td>
           ))}
@@ -105,12 +115,12 @@ const untargetedOf = ({ design: { hosts, shape } }: Column) => [
 
 const UNTESTED = { pool: 'a damaged pool', array: 'an array that loses its data', local: 'a failed restore' };
 
-const toConfirm = ({ design: { caveats } }: Column) =>
-  caveats.length > 0 ? [{ title: 'To confirm', harm: caveats.join(' ') }] : [];
+const toConfirm = ({ design: { caveats }, bill }: Column) =>
+  caveats.length > 0 ? [{ title: 'To confirm', harm: <ToConfirm key={bill.total} caveats={caveats} /> }] : [];
 
 function Risks({ decision, column, workingHour }: Chosen & { workingHour: number }) {
   const setbacks = setbacksOf(column, decision);
-  const risks: { title: string; harm: string; otherwise?: string }[] = [
+  const risks: { title: string; harm: ReactNode; otherwise?: string }[] = [
     ...(setbacks.length > 0 ? [{ title: 'Worse than now', harm: `${setbacks.join('; ')}.` }] : []),
     ...acceptedRisks(column, decision, workingHour),
     ...untargetedOf(column),

@@ -1,4 +1,4 @@
-/** The section Decision of the Report: the recommendation of Cost on two pages. */
+/** The section Decision of the Report: the recommendation of Cost on two pages, and for an import its sums. */
 import { useQuery } from '@tanstack/react-query';
 import { useEffect } from 'react';
 import { useClient } from '../../../client/client.tsx';
@@ -13,6 +13,7 @@ import { ComparisonPage } from './comparison-page.tsx';
 import { DecisionPage } from './decision-page.tsx';
 import { layoutOf } from './layout.ts';
 import { Picture } from './picture.tsx';
+import { PricesPage } from './prices-page.tsx';
 import './paper.css';
 
 type PaperProps = {
@@ -69,6 +70,9 @@ export function Paper(props: PaperProps) {
         />
       )}
       <ComparisonPage decision={decision} money={money} designs={designs} />
+      {decision.recommended?.design.clusters && (
+        <PricesPage decision={decision} column={decision.recommended} />
+      )}
       <AllClusters decision={decision} />
     </>
   );

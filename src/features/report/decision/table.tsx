@@ -10,8 +10,8 @@ export function Table({ head: [title, ...columns], children }: { head: string[];
             <th scope="col">
               <h4>{title}</h4>
             </th>
-            {columns.map((text) => (
-              <th key={text} scope="col">
+            {columns.map((text, i) => (
+              <th key={i} scope="col">
                 {text}
               </th>
             ))}
@@ -20,5 +20,25 @@ export function Table({ head: [title, ...columns], children }: { head: string[];
         <tbody>{children}</tbody>
       </table>
     </div>
+  );
+}
+
+type Row = { label: string; cells: string[]; isSum: boolean };
+
+/** Nothing without rows. */
+export function Figures({ head, rows }: { head: string[]; rows: readonly Row[] }) {
+  return (
+    rows.length > 0 && (
+      <Table head={head}>
+        {rows.map(({ label, cells, isSum }, i) => (
+          <tr key={i} data-sum={isSum || undefined}>
+            <th scope="row">{label}</th>
+            {cells.map((cell, k) => (
+              <td key={k}>{cell}</td>
+            ))}
+          </tr>
+        ))}
+      </Table>
+    )
   );
 }

@@ -1,0 +1,137 @@
+/** The quantities and list prices behind the lines of a bill, so that a reader can redo its sums. */
+
+import { formatCount, formatMB } from '../../format/format.ts';
+import { sumOf } from '../../format/numbers.ts';
+import { coresOf, licensesOf, PACK_CORES } from '../money/core-licenses.ts';
+import { electricityOf, priceOf } from '../money/design-price.ts';
+import { asLicensed, type Design, devicesOf, DRIVE_MB, type Pool } from '../money/designs.ts';
+import type { Money } from '../money/money.ts';
+import type { Pricing } from '../money/plan.ts';
+import { PRICE_LISTS } from '../money/price-lists.ts';
+import type { BillItem, BillLine } from './table.ts';
+
+export const item = (label: string, unitPrice: number, quantity = 1): BillItem => ({
+  label,
+  unitPrice,
+  quantity,
+});
+
+export const amountOf = ({ quantity, unitPrice }: BillItem): number => quantity * unitPrice;
+
+export const byKind = <T extends BillItem>(all: readonly T[]): T[][] => [
+  ...Map.groupBy(all, ({ label, unitPrice }) => label + unitPrice.toFixed(2)).values(),
+];
+
+const less = (needed: readonly BillItem[], had: readonly BillItem[] = []): BillItem[] =>
+  byKind([...needed, ...had.map((it) => ({ ...it, quantity: -it.quantity }))])
+    .map((alike) => ({ ...alike[0], quantity: sumOf(alike, (it) => it.quantity) }))
+    .filter((it) => Math.abs(amountOf(it)) > 0.01);
+
+const licensesFor = (pool: Pool, money: Money): BillItem[] => {
+  const { windows, systemCenter } = licensesOf(asLicensed(pool), money);
+  const prices = {
+    Standard: money.standardToday,
+    Datacenter: money.datacenterToday,
+    'Standard with Software Assurance':
+      money.standardToday * (1 + (money.termYears * money.assurancePercent) / 100),
+  };
+  const packs = (name: string, price: number, cores: number) =>
+    item(`${name}, ${PACK_CORES} cores`, price, cores / PACK_CORES);
+  return [
+    ...windows.map(({ edition, cores }) => ({
+      ...packs(`Windows Server ${edition}`, prices[edition], cores),
+      isWindows: true,
+    })),
+    ...systemCenter.map(({ edition, cores }) =>
+      packs(
+        `System Center ${edition}`,
+        edition === 'Standard' ? money.managementStandardToday : money.managementDatacenterToday,
+        cores,
+      ),
+    ),
+  ];
+};
+
+export const workItem = (hours: number, { projectHour }: Money, what = 'setup and migration'): BillItem =>
+  item(`Hour of ${what}`, projectHour, hours);
+
+const partsOf = (design: Design, { money, basis }: Pricing) => {
+  const list = PRICE_LISTS[basis.priceYear];
+  const [{ parts }, server] = [priceOf(design, list, money), list.server(money)];
+  const isByCore = (pool: Pool) => basis.priceYear !== 2008 && !(pool.hosts[0].isEsx && money.vsphereToday);
+  const drives = design.arrays.flatMap(({ drivesMB, disks }) => {
+    const size = (drivesMB ?? 0) / DRIVE_MB / disks;
+    return size
+      ? item(`Drive of ${Number((3.84 * size).toFixed(2))} TB`, size * money.driveToday, disks)
+      : [];
+  });
+  return {
+    hosts: design.pools.flatMap(({ hosts }) => hosts).map((host, i) => ({ ...host, price: parts.hosts[i] })),
+    arrays: devicesOf(design).map(({ capacityMB }, i) =>
+      item(`Array for ${formatMB(capacityMB)}`, parts.arrays[i]),
+    ),
+    drives,
+    network: [
+      item('Domain controller', server.hardware, design.outside),
+      ...parts.switches.map((price) =>
+        item(price === money.networkSwitch ? 'Switch' : 'Storage switch', price),
+      ),
+      ...parts.ports.map((price) => item('Network port', price)),
+    ],
+    licenses: [
+      ...design.pools.flatMap((pool) =>
+        isByCore(pool) ? licensesFor(pool, money) : item('Licenses', list.licenses(asLicensed(pool), money)),
+      ),
+      item('Windows Server for a domain controller', server.windows, design.outside),
+    ],
+    setup: [workItem(parts.hours, money)],
+    running: [
+      item(
+        'Administration of a host or domain controller',
+        money.administrator / money.serversPerAdministrator,
+        parts.computers,
+      ),
+      item(
+        'Administration of a running machine',
+        money.administrator / money.vmsPerAdministrator,
+        parts.machines,
+      ),
+      item('Rack unit', money.rackUnit, parts.rackUnits),
+      item('Kilowatt, with cooling', electricityOf(1_000, money), parts.watts / 1_000),
+      item('Further site with its link', money.sitePerYear, design.sites - 1),
+    ],
+  };
+};
+
+/** What is `owned` is not bought again, but still has to be run. */
+export const itemsOf = (
+  design: Design,
+  owned: Design | undefined,
+  pricing: Pricing,
+): Partial<Record<BillLine['key'], BillItem[]>> => {
+  const [needed, had] = [partsOf(design, pricing), owned && partsOf(owned, pricing)];
+  const old = new Map(had?.hosts.map((host) => [host.name, host]));
+  const hosts = needed.hosts.map((host) => {
+    const { ramGB, localMB, price } = host;
+    const was = old.get(host.name);
+    const cores = pricing.basis.priceYear === 2008 ? host.logicalCpus : coresOf(host);
+    if (!was)
+      return item(`Host, ${cores} cores, ${formatCount(ramGB)} GB${localMB ? ', local disks' : ''}`, price);
+    const added = [
+      ramGB > was.ramGB && `${formatCount(ramGB - was.ramGB)} GB`,
+      localMB && !was.localMB && 'local disks',
+    ];
+    return item(`Upgrade of a host: ${added.filter(Boolean).join(', ') || 'drives'}`, price - was.price);
+  });
+  const arrays = needed.arrays.map((one, i) =>
+    had?.arrays[i] ? item('Parts for the array', one.unitPrice - had.arrays[i].unitPrice) : one,
+  );
+  return {
+    hosts: less(hosts),
+    storage: less([...arrays, ...needed.drives], had?.drives),
+    network: less(needed.network, had?.network),
+    licenses: less(needed.licenses, had?.licenses),
+    setup: less(needed.setup, had?.setup),
+    running: less(needed.running),
+  };
+};

@@ -1,0 +1,63 @@
+/** Staying on VMware against moving: the ways that were compared, and what would reverse the decision. */
+
+import { sumOf } from '../../format/numbers.ts';
+import { amountText } from '../money/amount-text.ts';
+import { amountOf } from './bill-items.ts';
+import { bestOf, type Column, type Recommendation } from './recommend.ts';
+
+const stays = ({ key }: Column): boolean => key === 'stay';
+
+/** The best design of each platform on all present hosts, on fewer, and on new ones. */
+export const waysOf = ({ all }: Recommendation): Column[] => {
+  const placeOf = (one: Column) =>
+    (one.design.source.kind === 'new' ? 4 : one.design.keeps ? 2 : 0) + Number(!stays(one));
+  return Array.from(Map.groupBy(all, placeOf).values(), (own) => bestOf(own)!).toSorted(
+    (a, b) => placeOf(a) - placeOf(b),
+  );
+};
+
+export const otherPlatform = (best: Column, { all }: Recommendation): Column | null =>
+  bestOf(all.filter((one) => stays(one) !== stays(best)));
+
+/** No export tells which licenses the company has. */
+export const withoutWindows = ({ bill }: Column): number =>
+  bill.total -
+  sumOf(
+    bill.lines.flatMap(({ items }) => items),
+    (it) => (it.isWindows ? amountOf(it) : 0),
+  );
+
+/** The turning point is rounded to this, and away from the present price, so that the decision has reversed by then. */
+const STEP = 10;
+
+/**
+ * The renewal of today's hosts at which the other platform wins. Each way to stay pays for other cores, so the one that
+ * wins there need not be the best one now.
+ */
+const renewalText = (best: Column, meeting: Column[], { years, currency }: Recommendation): string => {
+  const [staying, move] = [meeting.filter(stays), bestOf(meeting.filter((one) => !stays(one)))!];
+  // The yearly amount of a bill is rounded.
+  const rounding = stays(best) ? 1 : -1;
+  const even = Math.max(
+    ...staying.map(({ bill, design }) => {
+      const paid = bill.lines.find(({ key }) => key === 'subscription')?.perYear ?? 0;
+      return (paid + rounding + (move.bill.total - bill.total) / years) * design.renewal!.share;
+    }),
+  );
+  if (even <= 0) return 'No discount on VMware would change that.';
+  const { perYear, isQuoted } = staying[0].design.renewal!;
+  const limit = amountText(STEP * (stays(best) ? Math.ceil : Math.floor)(even / STEP), currency);
+  return `That reverses if renewing today’s hosts costs ${stays(best) ? 'over' : 'under'} ${limit} a year (${isQuoted ? 'quoted' : 'estimated'}: ${amountText(perYear, currency)}).`;
+};
+
+/** Empty unless both platforms meet the targets. */
+export const reversalText = (best: Column, result: Recommendation): string => {
+  if (otherPlatform(best, result)?.missed.length !== 0) return '';
+  const meeting = result.all.filter(({ missed }) => missed.length === 0);
+  const licensed = meeting.reduce((a, b) => (withoutWindows(b) < withoutWindows(a) ? b : a), best);
+  const ofLicenses =
+    stays(licensed) === stays(best)
+      ? ''
+      : ` If our Windows licenses carry over, ${stays(best) ? 'moving' : 'staying'} wins.`;
+  return renewalText(best, meeting, result) + ofLicenses;
+};

@@ -1,0 +1,42 @@
+/** The sums of a proposal: both platforms on the same hardware, and each amount as a quantity and a unit price. */
+import { amountText } from '../../../domain/money/amount-text.ts';
+import { phraseOf } from '../../../domain/targets/alternatives.ts';
+import { itemRows } from '../../../domain/targets/item-table.ts';
+import { otherPlatform, waysOf, withoutWindows } from '../../../domain/targets/platforms.ts';
+import type { Column, Recommendation } from '../../../domain/targets/recommend.ts';
+import { asOpening } from '../../../domain/weak-points/page/words.ts';
+import { formatQuantity } from '../../../format/format.ts';
+import { Page } from './page.tsx';
+import { Figures } from './table.tsx';
+
+export function PricesPage({ decision, column }: { decision: Recommendation; column: Column }) {
+  const { currency, years } = decision;
+  const other = otherPlatform(column, decision);
+  const columns = other ? [column, other] : [column];
+  const heads = columns.flatMap(({ key }) => [
+    'Units',
+    other ? (key === 'stay' ? 'VMware' : 'Hyper-V') : 'Amount',
+  ]);
+  const ways = (other ? waysOf(decision) : []).map((one) => ({
+    label:
+      asOpening(phraseOf(one, decision)) + (one.missed.length > 0 ? ` (misses ${one.missed.length})` : ''),
+    cells: [one.bill.total, withoutWindows(one)].map((amount) => amountText(amount, currency)),
+    isSum: columns.includes(one),
+  }));
+  return (
+    <Page
+      title="Prices"
+      headline="How the prices add up"
+      detail={`${other ? 'The best way for each platform is bold, and itemized below. ' : ''}Each amount is rounded separately.`}
+    >
+      <Figures
+        head={['Ways compared', formatQuantity(years, 'year'), 'If Windows licenses carry over']}
+        rows={ways}
+      />
+      <div className="decision-items">
+        <Figures head={['Due now', 'Unit price', ...heads]} rows={itemRows(columns, 'now', currency)} />
+        <Figures head={['Each year', 'Unit price', ...heads]} rows={itemRows(columns, 'perYear', currency)} />
+      </div>
+    </Page>
+  );
+}

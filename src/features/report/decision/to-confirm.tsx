@@ -1,0 +1,19 @@
+/** The weightiest caveats, as many as the signed page has words left for. The next page has them all. */
+import { useLayoutEffect, useRef, useState } from 'react';
+
+const MOST_WORDS = 325;
+
+export function ToConfirm({ caveats }: { caveats: readonly string[] }) {
+  const text = useRef<HTMLSpanElement>(null);
+  const [count, setCount] = useState(caveats.length);
+  useLayoutEffect(() => {
+    const { length } = text.current!.closest('article')!.innerText.split(/\s+/);
+    if (length > MOST_WORDS && count > 1) setCount(count - 1);
+  }, [count]);
+  return (
+    <span ref={text}>
+      {caveats.slice(0, count).join(' ')}
+      {count < caveats.length && ' More on page 2.'}
+    </span>
+  );
+}

@@ -153,10 +153,10 @@ test('given a dropped export, then its proposal is printed with 7 clicks, and 2 
     'Total',
   ]);
   await expect(paper).toContainText('CPU 60');
-  await expect(paper).toContainText('That reverses if VMware costs');
+  await expect(paper).toContainText('That reverses if renewing today’s hosts costs');
   await click('Print report');
   await page.getByLabel('Replace all names with neutral ones').uncheck();
   await click('Print with real names');
   await expect(page.locator('html')).toHaveAttribute('data-printed-after', String(7 + 2));
-  await expectPaper(page, 2);
+  await expectPaper(page, 3);
 });

@@ -16,7 +16,7 @@ export const phraseOf = ({ design, key }: Column, { alreadyOwned }: Recommendati
   const platform = key === 'stay' ? ' on VMware' : key === 'sameHosts' ? ' on Hyper-V' : '';
   const fixes = design.source.kind === 'fixed' && design.purchase ? ` with ${design.purchase}` : '';
   if (design.keeps) return keptText(design.keeps, 'our') + platform + fixes;
-  return `our ${alreadyOwned ? 'present' : 'planned'} hardware${platform}${fixes}`;
+  return `our ${alreadyOwned && !design.isProposed ? 'present' : 'planned'} hardware${platform}${fixes}`;
 };
 
 export const worstMiss = ({ cells, missed }: Column): Judged =>

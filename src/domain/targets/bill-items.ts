@@ -52,7 +52,7 @@ const licensesFor = (pool: Pool, money: Money): BillItem[] => {
   ];
 };
 
-export const workItem = (hours: number, { projectHour }: Money, what = 'setup and migration'): BillItem =>
+export const workItem = (hours: number, { projectHour }: Money, what: string): BillItem =>
   item(`Hour of ${what}`, projectHour, hours);
 
 const partsOf = (design: Design, { money, basis }: Pricing) => {
@@ -65,6 +65,7 @@ const partsOf = (design: Design, { money, basis }: Pricing) => {
       ? item(`Drive of ${Number((3.84 * size).toFixed(2))} TB`, size * money.driveToday, disks)
       : [];
   });
+  const machines = sumOf(design.pools, ({ workloads }) => workloads.length);
   return {
     hosts: design.pools.flatMap(({ hosts }) => hosts).map((host, i) => ({ ...host, price: parts.hosts[i] })),
     arrays: devicesOf(design).map(({ capacityMB }, i) =>
@@ -84,7 +85,10 @@ const partsOf = (design: Design, { money, basis }: Pricing) => {
       ),
       item('Windows Server for a domain controller', server.windows, design.outside),
     ],
-    setup: [workItem(parts.hours, money)],
+    setup: [
+      workItem(parts.hours - machines * money.hoursPerVm, money, 'setup'),
+      item(`Migration of a machine, ${money.hoursPerVm} h`, money.hoursPerVm * money.projectHour, machines),
+    ],
     running: [
       item(
         'Administration of a host or domain controller',

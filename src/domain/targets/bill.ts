@@ -131,7 +131,7 @@ export const linesOf = (
       perYear: price.support / years,
       items: [
         item(
-          `Support for hardware worth ${amountText(1_000, pricing.money.currency)} when new`,
+          `Support, per ${amountText(1_000, pricing.money.currency)} of hardware at list price`,
           (1_000 * price.support) / years / price.hardware,
           price.hardware / 1_000,
         ),

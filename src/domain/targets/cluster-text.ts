@@ -12,8 +12,9 @@ const sizesText = ({ hosts, isGuessed }: ClusterRow): string => {
   );
 };
 
-const changeText = ({ added: { hosts, ramGB } }: ClusterRow): string => {
+const changeText = ({ added: { hosts, ramGB }, replaces }: ClusterRow): string => {
   const parts = [
+    replaces > 0 && `replacing ${replaces}`,
     hosts > 0 && `${hosts} new`,
     hosts < 0 && `${-hosts} fewer`,
     ramGB > 0 && `+${formatCount(ramGB)} GB in all`,

@@ -120,6 +120,18 @@ const attainableBy = ({ cells, missed }: Column): Partial<Targets> => {
 const longestStep = ({ cells, missed }: Column): number =>
   Math.max(...missed.map((row) => stepFor(cells[row]!.downtimeMs) ?? Number.MAX_SAFE_INTEGER));
 
+/** Present hosts that cost less than the best design, and miss only what the files leave open. That is no reason to buy others. */
+export const untestedIn = (all: readonly Column[]): Column | null => {
+  const best = bestOf(all)!;
+  const cheaper = best.missed.length === 0 ? all.filter(({ bill }) => bill.total < best.bill.total) : [];
+  return bestOf(
+    cheaper.filter(
+      ({ design, missed, cells }) =>
+        design.clusters && !design.isProposed && missed.every((row) => cells[row]!.status === 'unknown'),
+    ),
+  );
+};
+
 export const recommend = ({ designs, ...table }: DesignTable, wishes: Wishes): Recommendation => {
   const { targets, alreadyOwned } = wishes;
   const paid = alreadyOwned ? 'owned' : 'bought';
@@ -129,13 +141,16 @@ export const recommend = ({ designs, ...table }: DesignTable, wishes: Wishes): R
     return { ...headOf(design, layout), design, bill: design.bills[paid], cells, missed: missedIn(cells) };
   });
   const all = judgedAll.filter((one) => isWorthComparing(one, judgedAll[0], wishes));
-  const [columns, [yours]] = [shownOf(all, layout), all];
-  const best = targets && table.isComplete ? bestOf(all) : null;
+  const [yours] = all;
+  const best = targets && table.isComplete ? (untestedIn(all) ?? bestOf(all)) : null;
+  const columns = shownOf(all, layout).map((one) => (one.key === best?.key ? best : one));
   const recommended = best?.missed.length === 0 ? best : null;
   const near =
     best && !recommended ? columns.filter(({ missed }) => missed.length === best.missed.length) : [];
   const closest =
-    near.toSorted((a, b) => longestStep(a) - longestStep(b) || a.bill.total - b.bill.total).at(0) ?? null;
+    (best && untestedIn(all)) ??
+    near.toSorted((a, b) => longestStep(a) - longestStep(b) || a.bill.total - b.bill.total).at(0) ??
+    null;
   const gaining = all.filter(
     ({ design, missed }) =>
       design.source.kind === 'fixed' &&

@@ -73,6 +73,8 @@ export type ClusterRow = {
   hosts: { cores: number; ramGB: number }[];
   /** The files do not give the size of the hosts. */
   isGuessed: boolean;
+  /** So many present hosts give way to these. */
+  replaces: number;
   /** What changes in the present hosts. */
   added: { hosts: number; ramGB: number };
   margin: { memory: Fullness; processors: Fullness } | null;
@@ -116,6 +118,8 @@ export type Candidate = DesignName & {
   shape: DesignShape;
   /** Only for an import. */
   clusters?: ClusterRow[];
+  /** An import without hosts has made these up, so none of them is owned. */
+  isProposed?: true;
   /** It keeps running on VMware. */
   staysOnVmware?: true;
   /** The yearly price for today's hosts, and their cores as a `share` of those of this design. */

@@ -9,7 +9,7 @@ import { downtimeText, FAILURE_PHRASES, targetText, timeText } from './cell-text
 import type { Judged } from './judge.ts';
 import { keptText } from './names.ts';
 import { reversalText } from './platforms.ts';
-import { bestOf, type Column, type Recommendation } from './recommend.ts';
+import { bestOf, type Column, type Recommendation, untestedIn } from './recommend.ts';
 import { isReplacement, keepingText } from './replacing.ts';
 import { type Row, ROWS } from './targets.ts';
 
@@ -119,15 +119,16 @@ export const easingText = ({ closest, attainable }: Recommendation): string => {
   return `“${closest.name}” would do if you allowed ${listed(eased, Infinity)}.`;
 };
 
-const platformText = (best: Column, { columns, currency }: Recommendation): string => {
+const platformText = (best: Column, { columns, currency }: Recommendation, isInFull = false): string => {
   const stays = best.key === 'stay';
   const others = columns.filter(
     ({ key, missed }) => (key === 'stay') !== stays && missed.every((row) => best.missed.includes(row)),
   );
   const choice = stays ? 'Staying on VMware' : 'Moving to Hyper-V';
   if (others.length === 0) return `${choice} is the cheapest way to meet your targets.`;
-  const saved = Math.min(...others.map(({ bill }) => bill.total)) - best.bill.total;
-  return `${choice} costs ${amountText(saved, currency)} less than ${stays ? 'moving' : 'staying'}.`;
+  const [{ bill, design }] = others.toSorted((a, b) => a.bill.total - b.bill.total);
+  const where = design.source.kind === 'new' ? ' with new hosts' : design.keeps ? ' with fewer hosts' : '';
+  return `${choice} costs ${amountText(bill.total - best.bill.total, currency)} less than ${stays ? 'moving' : 'staying'}${isInFull ? where : ''}.`;
 };
 
 const isAboutVmware = ({ columns }: Recommendation): boolean => columns[0].key === 'stay';
@@ -140,6 +141,7 @@ const addedText = ({ design: { source, purchase, additions } }: Column, isOwned:
 const headlineOf = (best: Column, result: Recommendation): string => {
   const { source, phrase, isPlural } = best.design;
   if (isAboutVmware(result)) return platformText(best, result);
+  if (best.design.isProposed) return `Buy ${result.yours.design.purchase}${addedText(best, false)}.`;
   if (best.design.keeps && result.alreadyOwned)
     return `Keep ${keptText(best.design.keeps, 'your')}${addedText(best, true)}.`;
   if (source.kind === 'fixed' || (source.kind === 'open' && result.alreadyOwned))
@@ -167,16 +169,8 @@ const MANY_MACHINES = 100;
 
 /** The design that will be recommended, as soon as it has met all targets and each cheaper one has missed one. */
 const certainIn = ({ all, isListed, machines }: Recommendation): Column | null => {
-  const best = isListed && machines > MANY_MACHINES ? bestOf(all) : null;
+  const best = isListed && machines > MANY_MACHINES && !untestedIn(all) ? bestOf(all) : null;
   return best?.missed.length === 0 && playedIn(best).length === ROWS.length ? best : null;
-};
-
-/** A cheaper column that misses only what is unknown might meet the targets after all. */
-const untestedText = (best: Column, { columns }: Recommendation): string => {
-  const other = columns.find(
-    (it) => it.bill.total < best.bill.total && it.missed.every((row) => it.cells[row]!.status === 'unknown'),
-  );
-  return other ? ` “${other.name}” costs less, but cannot be tested.` : '';
 };
 
 /** The two lines at the top of Cost. */
@@ -198,8 +192,7 @@ export const verdictOf = (result: Recommendation): Verdict => {
     };
   return {
     headline: headlineOf(recommended, result),
-    detail:
-      paymentText(recommended, currency) + acceptedText(recommended) + untestedText(recommended, result),
+    detail: paymentText(recommended, currency) + acceptedText(recommended),
   };
 };
 
@@ -216,15 +209,15 @@ const orderText = (best: Column, { yours, machines, alreadyOwned }: Recommendati
   if (kept) return `Keep ${kept}${addedText(best, true)}.`;
   if (isReplacement(best)) return `Replace our hardware with ${best.design.purchase}.`;
   if (best.design.source.kind === 'new') return `Buy ${best.design.purchase} for ${ours}.`;
-  return alreadyOwned
-    ? `Keep our ${yours.design.additions ? 'hardware' : formatQuantity(yours.design.hosts, 'host')}${addedText(best, alreadyOwned)}.`
+  return alreadyOwned && !best.design.isProposed
+    ? `Keep our ${yours.design.additions || yours.design.hosts === 1 ? 'hardware' : formatQuantity(yours.design.hosts, 'host')}${addedText(best, alreadyOwned)}.`
     : `Buy ${yours.design.purchase} for ${ours}${addedText(best, alreadyOwned)}.`;
 };
 
 /** The saving, and the yearly price of VMware at which the other platform would win. */
 const turningText = (best: Column, result: Recommendation): string => {
   const reversal = reversalText(best, result);
-  return reversal && ` ${platformText(best, result)} ${reversal}`;
+  return reversal && ` ${platformText(best, result, true)} ${reversal}`;
 };
 
 const rivalText = (chosen: Column, result: Recommendation, workingHour: number): string => {
@@ -250,5 +243,5 @@ const rivalText = (chosen: Column, result: Recommendation, workingHour: number):
 export const decisionOf = (result: Recommendation, workingHour = 0): Verdict | null =>
   result.recommended && {
     headline: orderText(result.recommended, result),
-    detail: `It is the cheapest tested design that meets our targets.${rivalText(result.recommended, result, workingHour)}${turningText(result.recommended, result)}`,
+    detail: `${result.recommended.design.clusters?.some(({ isGuessed }) => isGuessed) ? 'With assumed host sizes, it' : 'It'} is the cheapest tested design that meets our targets.${rivalText(result.recommended, result, workingHour)}${turningText(result.recommended, result)}`,
   };

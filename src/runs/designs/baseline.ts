@@ -10,8 +10,9 @@ import { figuresIn, versionIn } from '../../engine/business/money/figures.ts';
 import { openDesign } from '../../engine/business/money/open-design.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { sumOf } from '../../format/numbers.ts';
-import { stoppedIn } from './machines.ts';
+import { machinesIn, stoppedIn } from './machines.ts';
 import { ownedPart } from './owned.ts';
+import { spaceMB } from './sizing.ts';
 
 export type Baseline = {
   open: Design;
@@ -26,6 +27,8 @@ export type Baseline = {
   clusterOf: ReadonlyMap<string, string>;
   /** How many machines are off on purpose. */
   stopped: number;
+  /** What new storage must hold. */
+  spaceMB: number;
 };
 
 export const assumes = (imported: Imported | undefined, ...topics: AssumptionTopic[]): boolean =>
@@ -49,7 +52,9 @@ export const ownDesign = (world: World, imported: Imported | undefined): Design 
   if (imported) for (const pool of design.pools) pool.isCluster &&= pool.hosts.length > 1;
   const made = devicesOf(design).filter(({ holds }) => holds === 'machines');
   const others = design.arrays.filter((it) => !made.includes(it));
-  if (Object.values(world.vms).every(({ name }) => local.has(name))) {
+  // The evidence is only about running machines.
+  const stopped = stoppedIn(world, imported);
+  if (Object.values(world.vms).every((vm) => local.has(vm.name) || stopped.has(vm))) {
     const pools = design.pools.map((pool) => ({
       ...pool,
       hosts: pool.hosts.map((host) => ({
@@ -106,5 +111,6 @@ export const baselineOf = (world: World, file: Scenario, imported: Imported | un
     vmware,
     clusterOf,
     stopped: stoppedIn(world, imported).size,
+    spaceMB: spaceMB(machinesIn(world, imported).flat()),
   };
 };

@@ -157,8 +157,10 @@ export const billsOf = (design: Design, world: World, way: Way, baseline: Baseli
   const priced = (one: Design, owned?: Design) => {
     const keeps = owned && !buysHosts(way);
     const retiring = retiringLine(keeps ? retiredBy(design, owned) : 0, pricing.money);
+    const lines = [retiring, ...LINES[way](one, keeps ? keptIn(one, owned) : owned, baseline)];
+    // The reader of a proposal multiplies the yearly amounts as they are printed.
     return billOf(
-      [retiring, ...LINES[way](one, keeps ? keptIn(one, owned) : owned, baseline)],
+      baseline.imported ? lines.map((line) => ({ ...line, perYear: Math.round(line.perYear) })) : lines,
       pricing.money.termYears,
     );
   };

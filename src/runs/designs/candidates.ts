@@ -16,20 +16,22 @@ import type { World } from '../../engine/kernel/world.ts';
 import { formatCount, formatQuantity } from '../../format/format.ts';
 import { sumOf } from '../../format/numbers.ts';
 import { importedIn } from '../weak-points/imported.ts';
-import { type Baseline, ownDesign } from './baseline.ts';
+import { assumes, type Baseline, ownDesign } from './baseline.ts';
 import { billsOf, renewalOf, vmwareCores, type Way } from './bills.ts';
 import { caveatsFor } from './caveats.ts';
 import { clustersOf } from './clusters.ts';
 import { retiredBy } from './fewer-hosts.ts';
 import { withDrivesFor } from './local-machines.ts';
+import { gapsIn } from './outcomes.ts';
 
-const namesOf = (design: Design, source: Source, { open, vmware }: Baseline) => {
+const namesOf = (design: Design, source: Source, { open, vmware, imported }: Baseline) => {
   if (source.kind === 'new') return newNames(design);
   if (source.kind === 'fixed') {
     const names = fixedNames(open, source.trial);
     // The names of the columns for VMware do not say that something is added.
     return vmware.size > 0 ? { ...names, caption: `Plus ${names.caption.toLowerCase()}` } : names;
   }
+  if (assumes(imported, 'hosts')) return { ...ownNames(open), purchase: newNames(open).purchase };
   return { ...ownNames(open), ...(vmware.size > 0 && { caption: 'Licenses and migration' }) };
 };
 
@@ -47,10 +49,17 @@ export const candidatesOf = ({ id, source, world, origins }: Built, baseline: Ba
   const trials = [baseline.pending, ...(source.kind === 'fixed' ? [source.trial] : [])];
   const isNew = source.kind === 'new';
   const billed = isNew ? design : withDrivesFor(trials, design, baseline.owned, world);
+  const clusters = baseline.clusterOf.size > 0 ? clustersOf(design, { world, origins }, baseline) : [];
   const termsOf = (way: Way) => ({
     bills: billsOf(billed, world, way, baseline),
     caveats: caveatsFor(
-      { design, buysDrives: billed !== design, evidence: imported?.evidence ?? [] },
+      {
+        design,
+        clusters,
+        buysDrives: billed !== design,
+        evidence: imported?.evidence ?? [],
+        gaps: gapsIn(world, imported),
+      },
       way,
       baseline,
     ),
@@ -69,7 +78,8 @@ export const candidatesOf = ({ id, source, world, origins }: Built, baseline: Ba
     hosts: sumOf(design.pools, ({ hosts }) => hosts.length),
     hasCluster: design.pools.some(({ restarted }) => restarted.length > 0),
     shape: shapeOf(design),
-    ...(baseline.clusterOf.size > 0 && { clusters: clustersOf(design, { world, origins }, baseline) }),
+    ...(clusters.length > 0 && { clusters }),
+    ...(assumes(imported, 'hosts') && { isProposed: true }),
     ...termsOf(source.kind === 'new' ? 'new' : 'same'),
     outcomes: {},
   };

@@ -5,10 +5,12 @@ import type { Evidence, EvidenceTopic } from '../../domain/evidence.ts';
 import { MOST_BUSY } from '../../domain/load/profiles.ts';
 import { BILLED_CORES, coresOf, PACK_CORES } from '../../domain/money/core-licenses.ts';
 import { type Design, shapeOf } from '../../domain/money/designs.ts';
+import type { ClusterRow } from '../../domain/targets/table.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { someText } from '../../domain/weak-points/evidence-text.ts';
+import type { Gap } from '../../domain/weak-points/gaps.ts';
 import { endsSoon, supportFor } from '../../domain/weak-points/support.ts';
-import { formatCount, formatPercent, formatQuantity } from '../../format/format.ts';
+import { formatCount, formatMB, formatPercent, formatQuantity } from '../../format/format.ts';
 import { sumOf } from '../../format/numbers.ts';
 import { assumes, type Baseline } from './baseline.ts';
 import { buysHosts, vmwareCores, type Way } from './bills.ts';
@@ -19,12 +21,11 @@ const OF_MACHINES: Partial<Record<AssumptionTopic, string>> = {
   memory: 'memory of some machines',
 };
 const OF_HOSTS: Partial<Record<AssumptionTopic, string>> = {
-  hosts: 'hosts',
   'host-size': 'memory of the hosts',
   cores: 'cores',
 };
 const OF_HARDWARE: Partial<Record<AssumptionTopic, string>> = {
-  array: 'the kind of array',
+  array: 'an array',
   switches: 'switches',
   directory: 'a domain controller',
 };
@@ -33,7 +34,7 @@ const CERTIFIED = 'Hosts and drives must be certified for Storage Spaces Direct.
 const OF_POOLS: Record<Way, string> = {
   new: CERTIFIED,
   same: CERTIFIED,
-  stay: 'The vSAN policies must tolerate one failure.',
+  stay: 'The vSAN policies must tolerate one failure; extra capacity licenses are not priced.',
   refresh: 'Hosts must be certified for vSAN; its witness and extra capacity licenses are not priced.',
 };
 
@@ -49,7 +50,21 @@ const billedText = ({ owned, vmware }: Baseline): string | false => {
 };
 
 /** A design, and the evidence that its fixes leave. `buysDrives`: for machines that leave local disks. */
-type Proposed = { design: Design; buysDrives: boolean; evidence: readonly Evidence[] };
+type Proposed = {
+  design: Design;
+  clusters: readonly ClusterRow[];
+  buysDrives: boolean;
+  evidence: readonly Evidence[];
+  gaps: readonly Gap[];
+};
+
+const tightText = ({ clusters }: Proposed): string | false => {
+  const tight = clusters.filter(
+    ({ margin, isGuessed }) =>
+      !isGuessed && ((margin?.memory.share ?? 0) > MOST_FULL || (margin?.processors.share ?? 0) > MOST_BUSY),
+  );
+  return tight.length > 0 && `Little room for growth in ${listed(tight.map(({ name }) => name))}.`;
+};
 
 const BROKEN: ReadonlySet<EvidenceTopic> = new Set([
   'dead-path',
@@ -83,7 +98,7 @@ const unpricedIn = ({ evidence }: Proposed, way: Way, { imported }: Baseline) =>
 
 /** The weightiest come first, because the signed page may have room for only a few. */
 export const caveatsFor = (proposed: Proposed, way: Way, baseline: Baseline): string[] => {
-  const { design, buysDrives } = proposed;
+  const { design, clusters, buysDrives, gaps } = proposed;
   const { imported, vmware, pricing, stopped, owned } = baseline;
   const [isNew, stays] = [buysHosts(way), way === 'stay' || way === 'refresh'];
   const estimated = sumOf(imported?.assumptions ?? [], ({ topic, count = 0 }) =>
@@ -92,17 +107,21 @@ export const caveatsFor = (proposed: Proposed, way: Way, baseline: Baseline): st
   const topics = new Set(imported?.assumptions.flatMap(({ topic, answered }) => (answered ? [] : topic)));
   const shows = (...wanted: EvidenceTopic[]) =>
     imported?.evidence.some(({ topic }) => wanted.includes(topic));
-  const assumed = (words: typeof OF_MACHINES) => {
+  const assumed = (opening: string, words: typeof OF_MACHINES) => {
     const own = [...topics].flatMap((topic) => words[topic] ?? []);
-    return own.length > 0 && `Not in the files, so assumed: ${listed(own, Infinity)}.`;
+    return own.length > 0 && `${opening}: ${listed(own, Infinity)}.`;
   };
+  const [all, windows] = [design.workloads.length, design.workloads.filter((it) => it.isWindows).length];
   const hasPool = isNew ? shapeOf(design).storage === 'pool' : topics.has('vsan');
   const [cores, today] = [vmwareCores(design, baseline, way), vmwareCores(owned, baseline)];
   return [
-    topics.has('missing-machines') && 'The hosts run more machines than the files list.',
+    topics.has('missing-machines')
+      ? 'The hosts run more machines than the files list.'
+      : gaps.length > 0 && `A host failure cannot be judged: ${gaps[0].lacks}. ${gaps[0].next}`,
+    topics.has('hosts') && 'The files list no hosts, so all hardware is priced as new.',
     estimated > 0 &&
-      `The files lack ${formatQuantity(estimated, 'running machine')}, which we estimate from the hosts’ sums.`,
-    assumed(isNew ? OF_MACHINES : { ...OF_HOSTS, ...OF_MACHINES }),
+      `Of our ${formatCount(all)} machines, the files lack ${formatCount(estimated)}: their sizes are estimated from the hosts’ sums.`,
+    assumed('Not in the files, so assumed', isNew ? OF_MACHINES : { ...OF_HOSTS, ...OF_MACHINES }),
     ...(isNew ? [] : unpricedIn(proposed, way, baseline)),
     stays &&
       cores < today &&
@@ -110,16 +129,19 @@ export const caveatsFor = (proposed: Proposed, way: Way, baseline: Baseline): st
     way === 'stay' && shows('ha-off', 'monitoring-off') && 'VMware HA must be turned on.',
     buysDrives &&
       'The drives extend our shared storage for machines now on local disks; free space may do instead.',
+    !isNew && tightText(proposed),
     hasPool && OF_POOLS[way],
     stopped > 0 && `No memory is planned for ${formatQuantity(stopped, 'stopped machine')}.`,
     way === 'same' && vmware.size > 0 && 'Hosts and storage must support Windows Server, and last the term.',
     vmware.size > 0 && way !== 'stay' && 'Windows licenses are bought new; ours may carry over.',
     isNew &&
       imported &&
-      `New hosts are sized for at most ${formatPercent(MOST_FULL)} of their memory and ${formatPercent(MOST_BUSY)} of their processors.`,
+      `Sized for at most ${formatPercent(MOST_FULL)} of memory, ${formatPercent(MOST_BUSY)} of processors, and ${formatMB(baseline.spaceMB)} of storage with growth.`,
+    clusters.length > 1 && 'Merging clusters may cost less, and was not tested.',
+    imported && `Licenses count ${formatCount(windows)} of ${formatQuantity(all, 'machine')} as Windows.`,
     vmware.size > 0 && pricing.money.renewalQuote === 0 && 'VMware’s price is our estimate.',
     billedText(baseline),
-    !isNew && assumed(OF_HARDWARE),
+    !isNew && !topics.has('hosts') && assumed('Upkeep includes assumed parts', OF_HARDWARE),
     stays && 'Failures are played on Hyper-V, without memory overcommit.',
   ].filter((text) => typeof text === 'string');
 };

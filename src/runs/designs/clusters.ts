@@ -56,10 +56,12 @@ export const clustersOf = (
       isAssumed: isAssumed(...topics),
     });
     const nodes = pools.flatMap(({ hosts }) => hosts);
-    const today = baseline.owned.pools.find((pool) => own && pool.name === name)?.hosts ?? nodes;
+    const present = baseline.owned.pools.find((pool) => pool.name === name)?.hosts;
+    const today = (own && present) ?? nodes;
     return {
       name,
       isGuessed: own !== undefined && !isAssumed('hosts') && isAssumed('host-size', 'cores'),
+      replaces: own || isAssumed('hosts') ? 0 : (present?.length ?? 0),
       added: {
         hosts: nodes.length - today.length,
         ramGB: sumOf(nodes, (host) => host.ramGB - (today.find((it) => it.name === host.name) ?? host).ramGB),

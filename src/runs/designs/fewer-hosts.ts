@@ -52,7 +52,7 @@ const carries = (hosts: readonly ScenarioHost[], { machines, cluster, spares, mo
     hosts.length > spares &&
     Math.max(sum(sizes) + slackMB, sum(sizes) / mostFull) <= has(({ ramMB }) => ramMB - HOST_RESERVE_MB) &&
     sumOf(machines, (it) => it.processors) <= MOST_BUSY * has((it) => it.logicalCpus) &&
-    sumOf(machines, (it) => threadsFor(it.vcpus, it.settings.load)) <= has(threadsOf)
+    sumOf(machines, (it) => threadsFor(it.vcpus)) <= has(threadsOf)
   );
 };
 

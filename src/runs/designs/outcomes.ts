@@ -8,7 +8,7 @@ import { worstOf } from '../../domain/targets/judge.ts';
 import { type FailureKind, FAILURES, type Outcome, type Outcomes } from '../../domain/targets/table.ts';
 import { HOUR, MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
 import { type Analysis, type CaseKind, type Cell, staysDown } from '../../domain/weak-points/analysis.ts';
-import { blindSpots, scopeOf } from '../../domain/weak-points/gaps.ts';
+import { blindSpots, type Gap, scopeOf } from '../../domain/weak-points/gaps.ts';
 import { figuresIn } from '../../engine/business/money/figures.ts';
 import { replicatedLuns } from '../../engine/hardware/array-pair.ts';
 import { copy } from '../../engine/kernel/copy.ts';
@@ -126,6 +126,25 @@ const untilRepair = (world: World, down: readonly Vm[], repair: FigureName): Par
   return { downtimeMs: ms, assumed: [repair], machines: down.length, workingHours };
 };
 
+/** Why the files cannot tell what the loss of a host does. */
+export const gapsIn = ({ clusters }: World, imported: Analysis['imported']): Gap[] => {
+  if (!imported) return [];
+  const analysis: Analysis = {
+    imported,
+    at: 0,
+    startsAt: 0,
+    cases: [],
+    cells: [],
+    machines: 0,
+    highlyAvailable: 0,
+    alreadyDown: [],
+    notes: [],
+    weakPoints: [],
+    isComplete: false,
+  };
+  return Object.values(clusters).flatMap(({ name }) => blindSpots(scopeOf(analysis, name)));
+};
+
 /** Where the files show more than the play can, or too little. */
 const beyondPlay = ({ world, imported }: Testbed, played: Outcome): Partial<Outcome> => {
   if (!Object.values(world.vms).some(isServing)) return { downtimeMs: null, note: 'no machine runs' };
@@ -148,23 +167,7 @@ const beyondPlay = ({ world, imported }: Testbed, played: Outcome): Partial<Outc
   const unplaced = vms.filter(({ name }) => waiting.has(name));
   if (unplaced.length > 0)
     return { ...untilRepair(world, unplaced, 'serverStopsMinutes'), note: 'too little memory' };
-  const analysis: Analysis = {
-    imported,
-    at: 0,
-    startsAt: 0,
-    cases: [],
-    cells: [],
-    machines: 0,
-    highlyAvailable: 0,
-    alreadyDown: [],
-    notes: [],
-    weakPoints: [],
-    isComplete: false,
-  };
-  const isBlind = Object.values(world.clusters).some(
-    ({ name }) => blindSpots(scopeOf(analysis, name)).length > 0,
-  );
-  return isBlind
+  return gapsIn(world, imported).length > 0
     ? {
         downtimeMs: null,
         note: assumes(imported, 'missing-machines') ? 'files lack machines' : 'not in your files',

@@ -1,10 +1,9 @@
 import { expect, it } from 'vitest';
-import { roughText } from '../../domain/money/amount-text.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { clusterTable } from '../../domain/targets/cluster-text.ts';
-import { recommend } from '../../domain/targets/recommend.ts';
+import { bestOf, recommend } from '../../domain/targets/recommend.ts';
 import { PRESETS } from '../../domain/targets/targets.ts';
-import { decisionOf } from '../../domain/targets/text.ts';
+import { decisionOf, verdictOf } from '../../domain/targets/text.ts';
 import { targetPageOf } from '../../domain/weak-points/page/target-page.ts';
 import { sumOf } from '../../format/numbers.ts';
 import { savedAtStart } from '../weak-points/job.ts';
@@ -30,10 +29,11 @@ const exported = (host: Record<string, number | string>, stopped = 0) => [
 
 const priced = (scenario: Scenario) =>
   recommend(Comparison.of({ saved: savedAtStart(scenario) })!.table, WISHES);
-const stayOf = async (files: string[]) => priced((await designOf(files)).scenario).columns[0];
+const stayOf = async (files: string[]) =>
+  priced((await designOf(files)).scenario).all.find(({ key }) => key === 'stay')!;
 const SUMS = { '# VMs': 3, '# vCPUs': 9, vRAM: 40_960 };
 
-it('given hosts that tell the sums of missing machines, then the proposal covers them, with its margin and turning point', async () => {
+it('given hosts that tell the sums of missing machines, then the proposal covers them, with its margin', async () => {
   const { scenario, review } = await designOf(exported(SUMS));
   expect([review.size.running, review.size.runningMB, sumOf(scenario.vms, (it) => it.vcpus)]).toEqual([
     9,
@@ -44,16 +44,12 @@ it('given hosts that tell the sums of missing machines, then the proposal covers
     'estimated',
   ]);
   const result = recommend(tableIn(scenario)!, WISHES);
-  expect(result.recommended!.design.caveats[0]).toMatch(/^The files lack 6 running machines/);
+  expect(result.recommended!.design.caveats[0]).toMatch(/^Of our 9 machines, the files lack 6/);
   expect(result.yours.design.clusters![0].margin).toEqual({
     memory: { share: expect.closeTo(120 / 256, 1) as number, isAssumed: true },
     processors: { share: expect.closeTo(0.6) as number, isAssumed: false },
   });
   expect(targetPageOf(result).sentence).toMatch(/meet all targets, with estimated sizes/);
-  const free = priced({ ...scenario, money: { renewalQuote: 1 } }).columns[0].bill.total - 3;
-  expect(decisionOf(result)!.detail).toContain(
-    `less than ${roughText((result.recommended!.bill.total - free) / 3, result.currency)} a year`,
-  );
 });
 
 it.each([
@@ -90,7 +86,7 @@ it('given one host with local disks, then every design that meets the targets bu
   expect(
     columns.map(({ missed, bill }) => missed.length === 0 && bill.lines.some(({ key }) => key === 'storage')),
   ).toEqual([true, true, true]);
-  expect(columns[1].design.caveats.join()).not.toContain('No shared storage');
+  expect(columns[1].design.caveats.join()).not.toContain('our shared storage');
 });
 
 it('given more clusters than rows, then the fullest is named, and the rows add up', async () => {
@@ -107,20 +103,6 @@ it('given more clusters than rows, then the fullest is named, and the rows add u
 const cluster = (hosts: number, each: number, size: number) =>
   alike({ hosts, each, size, cpu: 10, used: 10 });
 const playedFrom = async (files: string[]) => recommend(tableIn((await designOf(files)).scenario)!, WISHES);
-
-it('given that staying needs a third host, then the turning point is a quote for the two of today', async () => {
-  const { scenario } = await designOf(measured([alike({ hosts: 2, each: 3, size: 24, cpu: 85, used: 56 })]));
-  const quoted = (renewalQuote: number) =>
-    recommend(tableIn({ ...scenario, money: { renewalQuote } })!, WISHES);
-  const { detail } = decisionOf(quoted(20_000))!;
-  const limit = Number(
-    /\$([\d,]+) a year for today’s hosts, instead of \$20,000/.exec(detail)![1].replace(',', ''),
-  );
-  expect([limit - 100, limit + 100].map((quote) => quoted(quote).recommended!.key)).toEqual([
-    'stay',
-    'sameHosts',
-  ]);
-});
 
 it.each([
   [1, 'Windows Server and System Center Standard, 32 cores', 2 * (1_176 + 1_455)],
@@ -154,16 +136,17 @@ it.each([
   ],
   [
     'more hosts than needed',
-    /bill 64 cores instead of 192/,
-    [false, false, true],
+    /renew \d\d cores instead of 192/,
+    [true, false, false],
     measured([cluster(6, 1, 4)]),
   ],
 ])('given %s, then the columns that it affects say so', async (_, caveat, affected, files) => {
-  const { columns } = await playedFrom(files);
-  expect(columns.map(({ design }) => caveat.test(design.caveats.join()))).toEqual(affected);
+  const { columns, all } = await playedFrom(files);
+  const staying = bestOf(all.filter(({ key, design }) => key === 'stay' && design.source.kind !== 'new'))!;
+  expect(columns.with(0, staying).map(({ design }) => caveat.test(design.caveats.join()))).toEqual(affected);
 });
 
-it('given a local machine beside shared storage, then the proposal says that it buys no storage', async () => {
+it('given a local machine beside shared storage, then both platforms buy a mirrored pair of drives', async () => {
   const guests = [
     { name: 'app', host: 'a', size: 8, on: ['own'] },
     { name: 'web', host: 'b', size: 8 },
@@ -171,12 +154,52 @@ it('given a local machine beside shared storage, then the proposal says that it 
   const { scenario } = await designOf(
     Object.values(rvtools({ hosts: ['a', 'b'], hostSize: 64, guests, stores: { own: ['a'] } })),
   );
-  expect(recommend(tableIn(scenario)!, WISHES).columns[1].design.caveats.join()).toContain(
-    'No shared storage is priced',
-  );
+  const { all } = recommend(tableIn(scenario)!, WISHES);
+  const fixed = all.filter(({ design }) => design.purchase === 'shared storage');
+  expect(fixed.map(({ bill }) => bill.lines.find(({ key }) => key === 'storage')?.now)).toEqual([
+    2_000, 2_000,
+  ]);
 });
 
-it('given 900 GB of machines, then two new hosts have 1,024 GB each', async () => {
+it('given 900 GB of machines, then two new hosts have the next usual size above 900 / 0.8', async () => {
   const { columns } = await playedFrom(measured([cluster(9, 1, 100)]));
-  expect(columns[2].design.clusters![0].hosts.map(({ ramGB }) => ramGB)).toEqual([1_024, 1_024]);
+  expect(columns[2].design.clusters![0]).toMatchObject({
+    replaces: 9,
+    hosts: [{ ramGB: 1_536 }, { ramGB: 1_536 }],
+  });
+});
+
+it('given a list without hosts, then the paper buys those that the import proposes', async () => {
+  const result = await playedFrom([
+    csv(['VM', 'Powerstate', 'CPUs', 'Memory'], ['app', 'poweredOn', 2, 8_192]),
+  ]);
+  const chosen = { ...result, columns: [result.yours], recommended: result.yours };
+  for (const { headline } of [decisionOf(chosen)!, verdictOf(chosen)])
+    expect(headline).toMatch(/^Buy a cluster of two nodes/);
+});
+
+it('given cheaper hosts whose failure the files leave open, then no others are bought, and the gap is named', async () => {
+  const { scenario } = await designOf(measured([cluster(2, 1, 4)]));
+  const evidence = [...scenario.evidence!, { topic: 'rules' as const, cluster: 'Main' }];
+  const { recommended, closest } = recommend(tableIn({ ...scenario, evidence })!, WISHES);
+  expect([recommended, closest!.design.source.kind]).toEqual([null, 'open']);
+  expect(closest!.design.caveats[0]).toMatch(/cannot be judged: a cluster rule/);
+});
+
+it('given that one of three listed machines runs Windows, then so do two of six estimated ones', async () => {
+  const listed = csv(
+    ['VM', 'Powerstate', 'CPUs', 'Memory', 'Cluster', 'Host', 'OS according to the configuration file'],
+    ...HOSTS.map((name, i) => [
+      `on-${name}`,
+      'poweredOn',
+      2,
+      8_192,
+      'Main',
+      name,
+      i ? 'Ubuntu Linux' : 'Microsoft Windows Server 2019',
+    ]),
+  );
+  expect((await stayOf([listed, exported(SUMS)[1]])).design.caveats).toContain(
+    'Licenses count 3 of 9 machines as Windows.',
+  );
 });

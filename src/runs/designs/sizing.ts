@@ -70,7 +70,7 @@ export const drivesFor = ({ hosts }: Group) => {
 const memoryOf = ({ ramMB }: Machine): number => ramMB && vmMemoryMB(ramMB);
 const loadOf = ({ processors }: Machine): number => processors;
 const vcpusOf = ({ ramMB, vcpus }: Machine): number => ramMB && vcpus;
-const threadsOf = (one: Machine): number => threadsFor(vcpusOf(one), one.settings.load);
+const threadsOf = (one: Machine): number => threadsFor(vcpusOf(one));
 const mostOf = <T>(all: readonly T[], amount: (one: T) => number): number =>
   all.reduce((most, one) => Math.max(most, amount(one)), 0);
 

@@ -54,7 +54,7 @@ const usualDisk = ({ machines }: Group, volumes: Volumes) => {
 };
 
 const estimatesFor = ({ host, count, memoryMB, vcpus }: Rest, disk: ReturnType<typeof usualDisk>) =>
-  Array.from({ length: count }, (_, i): Omit<InventoryMachine, 'name'> => ({
+  Array.from({ length: count }, (_, i): Omit<InventoryMachine, 'name' | 'system'> => ({
     ...disk,
     isEstimated: true,
     power: 'on',
@@ -66,7 +66,6 @@ const estimatesFor = ({ host, count, memoryMB, vcpus }: Rest, disk: ReturnType<t
     physical: false,
     dynamicMemory: null,
     clustered: null,
-    system: null,
     switches: [],
     hasLocalIso: false,
     priority: null,
@@ -104,9 +103,15 @@ export const withUnlisted = (groups: readonly Group[], volumes: Volumes, notes: 
       number + sumOf(rests, ({ count }) => count) <= LIMITS.vms;
     if (!isPossible || !isWanted(notes)) return group;
     const disk = usualDisk(group, volumes);
+    // The share of Windows decides the licenses.
+    const systems = group.machines.flatMap(({ system }) => system ?? []).toSorted();
     const added = rests
       .flatMap((rest) => estimatesFor(rest, disk))
-      .map((it) => ({ ...it, name: `Estimated-${++number}` }));
+      .map((it, i, { length }) => ({
+        ...it,
+        system: systems.at(Math.floor((i * systems.length) / length)) ?? null,
+        name: `Estimated-${++number}`,
+      }));
     for (const { name, host, memoryMB, processors } of added)
       notes.find(
         'estimated',

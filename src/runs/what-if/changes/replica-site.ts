@@ -86,7 +86,7 @@ const processorsFor = (own: readonly Primary[], { logicalCpus, cpu }: ScenarioHo
   const needed = Math.max(
     ...own.map(({ vm }) => vm.vcpus),
     sumOf(running, loadOf) / MOST_BUSY,
-    sumOf(running, ({ vm }) => threadsFor(vm.vcpus, vm.load)) / perCpu,
+    sumOf(running, ({ vm }) => threadsFor(vm.vcpus)) / perCpu,
   );
   return Math.min(
     logicalCpus,

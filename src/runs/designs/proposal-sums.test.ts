@@ -1,0 +1,75 @@
+import { beforeAll, describe, expect, it } from 'vitest';
+import { itemRows } from '../../domain/targets/item-table.ts';
+import { type Recommendation, recommend } from '../../domain/targets/recommend.ts';
+import { PRESETS } from '../../domain/targets/targets.ts';
+import { decisionOf } from '../../domain/targets/text.ts';
+import { keyedInTurn } from '../../engine/kernel/random.ts';
+import { sumOf } from '../../format/numbers.ts';
+import { sampleSize } from '../../testing/sample-size.ts';
+import { designOf } from '../weak-points/testing/inventories.ts';
+import { alike, measured } from '../weak-points/testing/measured.ts';
+import { tableIn } from './table.ts';
+
+const proposalOf = async (seed: string, renewal?: number): Promise<Recommendation> => {
+  const draw = keyedInTurn(seed, 'proposal', 'test');
+  const pick = <T>(...all: T[]): T => all[Math.floor(draw() * all.length)];
+  const clusters = pick(['Main'], ['North', 'South']).map((name) => {
+    const one = alike({
+      name,
+      hosts: pick(2, 3, 4),
+      each: pick(1, 3),
+      size: pick(4, 26, 50),
+      cpu: pick(10, 60),
+      used: 50,
+    });
+    one.hosts[0].local = pick(0, 0, 1);
+    return { ...one, isVsan: pick(false, false, true) };
+  });
+  const money = {
+    termYears: pick(3, 5),
+    quote: pick(0, 0, 90_001),
+    renewalQuote: renewal ?? pick(0, 3_000, 40_000),
+  };
+  const { scenario } = await designOf(measured(clusters));
+  return recommend(tableIn({ ...scenario, money })!, {
+    targets: PRESETS.standard.targets,
+    alreadyOwned: true,
+  });
+};
+
+const numberIn = (text: string): number => Number(text.replace('−', '-').replaceAll(/[$,]/g, ''));
+
+describe.each(Array.from({ length: sampleSize(3, 40) }, (_, i) => `proposal-${i}`))(
+  'given the export of %s',
+  (seed) => {
+    let result: Recommendation;
+    beforeAll(async () => void (result = await proposalOf(seed)), 0);
+
+    it('then the printed units at their prices add up to each bill', () => {
+      for (const column of result.all) {
+        const { bill, design } = column;
+        expect(Math.round(bill.now) + result.years * Math.round(bill.perYear)).toBe(bill.total);
+        for (const when of ['now', 'perYear'] as const) {
+          const rows = itemRows([column], when, '$').slice(0, -1);
+          const sum = sumOf(rows, ({ cells: [price, units] }) => numberIn(price) * numberIn(units));
+          expect(sum, `${design.id}, ${when}`).toBeCloseTo(bill[when], -1);
+        }
+      }
+    });
+
+    it('then each design is priced on both platforms', () => {
+      const [staying, moving] = [true, false].map((is) =>
+        result.all.filter(({ key }) => (key === 'stay') === is),
+      );
+      expect(staying.map(({ design }) => design.source)).toEqual(moving.map(({ design }) => design.source));
+    });
+
+    it('then a quote at the stated limit reverses the decision, and one just short of it does not', async () => {
+      const stays = result.recommended!.key === 'stay';
+      const staysAt = async (quote: number) => (await proposalOf(seed, quote)).recommended!.key === 'stay';
+      const [, limit] = /(?:over|under) (\S+) a year|No discount/.exec(decisionOf(result)!.detail)!;
+      expect(await staysAt(limit ? numberIn(limit) : 1)).toBe(Boolean(limit) && !stays);
+      expect(await staysAt(limit ? numberIn(limit) + (stays ? -20 : 20) : 1)).toBe(stays);
+    });
+  },
+);

@@ -19,15 +19,16 @@ const NOUNS = [
   ['stopMaintenanceMode', 'return from maintenance'],
 ] as const;
 
-const nounOf = ({ data }: Fact): string | undefined => {
+/** `isNamed`: the sentence has named the subject of the action. */
+export const actionNoun = ({ data }: Fact, isNamed = false): string | undefined => {
   const noun = NOUNS.find(([kind]) => jobLabel(kind) === data!.command)?.[1];
-  return noun && `the ${noun} of ${data!.subject}`;
+  return noun && (isNamed ? `its ${noun}` : `the ${noun} of ${data!.subject}`);
 };
 
 /** A noun for an `ordered` event. */
 export const actionName = (order: Fact, nameOf: NameOf): string =>
-  nounOf(order) ?? `the action "${factText(order, nameOf)}"`;
+  actionNoun(order) ?? `the action "${factText(order, nameOf)}"`;
 
 /** A clause for an `ordered` event. It claims only the beginning, because the job can fail. */
 export const actionText = (order: Fact, nameOf: NameOf): string =>
-  `${actionName(order, nameOf)} ${nounOf(order) ? 'began' : 'was requested'}`;
+  `${actionName(order, nameOf)} ${actionNoun(order) ? 'began' : 'was requested'}`;

@@ -6,7 +6,7 @@ import { FACTS, type Fact, type FactName } from '../facts.ts';
 import type { FaultKind } from '../faults.ts';
 import type { FactId, Ids } from '../ids.ts';
 import { listed } from '../text/listed.ts';
-import { networkPhrase } from '../clusters/network-phrase.ts';
+import { linkPhrase, networkPhrase } from '../clusters/network-phrase.ts';
 import { isOnEsx } from '../vmware/wording.ts';
 
 /** As a clause that begins with a name or "the". Words in braces are the things that the fault names, and words in brackets are for one and for several. */
@@ -14,7 +14,7 @@ const CLAUSES: Record<FaultKind, string> = {
   nodePowerLoss: '{host} lost power',
   sitePowerLoss: 'the whole datacenter lost power',
   siteLoss: '{site} [was|were] lost',
-  siteLinkLoss: 'the link {siteLink} was cut',
+  siteLinkLoss: '{siteLink} [was|were] cut',
   blueScreen: '{host} crashed with a stop error',
   clusterServiceKill: 'the cluster service on {host} stopped unexpectedly',
   clusterServiceHang: 'the cluster service on {host} stopped responding',
@@ -140,6 +140,11 @@ export const chainOf = (facts: readonly Fact[], id: FactId): Fact[] => {
 const isFault = (kind: unknown): kind is FaultKind =>
   typeof kind === 'string' && Object.hasOwn(CLAUSES, kind);
 
+const PHRASES: Partial<Record<string, (name: string) => string>> = {
+  '{network}': networkPhrase,
+  '{siteLink}': linkPhrase,
+};
+
 const FIELD = /\{(\w+)\}/g;
 const BY_NUMBER = /\[(.*?)\|(.*?)\]/g;
 
@@ -147,7 +152,7 @@ const told = (clause: string, { kind, ids, data }: Fact, nameOf: NameOf) => {
   const filled = (words: string, form = '$1'): string =>
     words.replace(BY_NUMBER, form).replace(FIELD, (_, word: string) => {
       const named = ids[word as keyof Ids];
-      if (named !== undefined) return word === 'network' ? networkPhrase(nameOf(named)) : nameOf(named);
+      if (named !== undefined) return PHRASES[`{${word}}`]?.(nameOf(named)) ?? nameOf(named);
       const value = String(data?.[word] ?? '');
       // An event stores several names with commas.
       return word === 'subject' ? listed(value.split(', ')) : value;
@@ -160,7 +165,7 @@ const told = (clause: string, { kind, ids, data }: Fact, nameOf: NameOf) => {
     ids,
     text,
     sentence: capitalized(text),
-    subject: before === '' && field !== '{network}' ? name : '',
+    subject: before === '' && !(field in PHRASES) ? name : '',
     name,
     one: [filled(before), filled(after)],
     several: [filled(before, '$2'), filled(after, '$2')],

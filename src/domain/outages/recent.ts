@@ -41,6 +41,10 @@ export const joinedSpans = (spans: readonly DownSpan[]): DownSpan[] =>
     return joined;
   });
 
+/** The times without service. A failure that turns into planned downtime is one outage for the users. */
+export const wholeOutages = (spans: readonly DownSpan[]): DownSpan[] =>
+  joinedSpans(spans.flatMap((it) => (it.kind === 'degraded' ? [] : { ...it, kind: 'failure' })));
+
 /** A fault, or another event that began unplanned `outages`. `cause` is a sentence without a period. */
 export type RecentFailure = { at: SimMs; cause: string; outages: number };
 

@@ -39,7 +39,7 @@ export type MachineDowntime = {
 
 /**
  * One of the worst facts, about the virtual machines in `names`. `ms` is their longest outage, or the most work that one lost.
- * `cause` can follow "after", and is empty if there are several. `event` began it, at `at`.
+ * `cause` can follow "after", and is empty if there are too many. `event` began it, at `at`.
  */
 export type Harm = Weighed &
   Pick<CopyFlaws, 'missingDisks'> & {
@@ -48,8 +48,17 @@ export type Harm = Weighed &
     ms: SimMs;
     cause: string;
     event: FactId;
+    /** The events that `cause` tells. */
+    causes: FactId[];
     isOpen: boolean;
+    /** It ended without an action or a repair. */
+    isAutomatic: boolean;
+    /** Beside machines that are still down: how many others with the same causes are back. */
+    back?: number;
   };
+
+/** `action` caused it, and is a noun. `done` can follow "an administrator". Both can be empty. */
+export type PlannedDowntime = { names: string[]; from: SimMs; ms: SimMs; action: string; done: string };
 
 /** Two sentences, of which the second can be empty. */
 export type Remark = { title: string; detail: string };
@@ -60,6 +69,11 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   /** The worst first: what is still down, the lost work, and the two failures with the most downtime. */
   harms: Harm[];
   longestOutage: { names: string[]; from: SimMs; ms: SimMs; planned: boolean; isOpen: boolean } | null;
+  /** The planned downtime that continues, and the longest other one. */
+  stopped: PlannedDowntime | null;
+  planned: PlannedDowntime | null;
+  /** The repair of the fault whose machines are still down. */
+  repair: Pick<Moment, 'at' | 'text'> | null;
   /** What holds most of the machines that are still down, and what prolonged the outages of the headline. Empty if the cause says so. */
   blocker: string;
   reason: string;
@@ -69,15 +83,23 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   needsOnlyStarts: boolean;
   /** Before the outage of the headline ended, hosts were worked on, or faults came at different times. */
   wasWeakened: boolean;
-  /** The most machines that were down together. */
+  /** The most machines that were down together after failures. */
   peak: { count: number; at: SimMs };
   /** All faults, as clauses. */
   faults: string[];
-  /** The times in which a service was unavailable, the longest first. */
-  services: { name: string; from: SimMs; ms: SimMs; isOpen: boolean; isUnpriced: boolean }[];
-  /** The machines that are in planned downtime at the end, and those whose I/O is paused. */
-  stopped: string[];
+  /** The times in which a service was unavailable, the longest first. `cause` is empty unless a physical server or a guest cluster has failed. */
+  services: {
+    name: string;
+    from: SimMs;
+    ms: SimMs;
+    isOpen: boolean;
+    isRecovering: boolean;
+    isUnpriced: boolean;
+    cause: string;
+  }[];
+  /** The machines whose I/O is paused at the end, with the reason and what will happen. */
   frozen: string[];
+  whyFrozen: string;
   chronicle: Chronicle;
   /** All events, in order. */
   moments: Moment[];
@@ -85,6 +107,8 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   machines: MachineDowntime[];
   /** The worst first. */
   unprotected: Remark[];
+  /** The worst of these, if one more failure would lose data or keep machines down. */
+  risk: { clause: string; sentence: string } | null;
   /** The outages of the headline with their events and reasons, from which the changes to try are chosen. */
   longest: { vm: VmId; outage: ExplainedOutage; causes: Fact[]; recovery: Fact[]; reasons: Reason[] }[];
   /** False if the history led to another result than it did when it was written. */

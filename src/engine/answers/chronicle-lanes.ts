@@ -3,7 +3,7 @@ import type { Fact } from '../../domain/facts.ts';
 import { FAULT_CATALOGUE, type FaultKind } from '../../domain/faults.ts';
 import type { HostId, VmId } from '../../domain/ids.ts';
 import { BAR_KINDS, LONGEST_PAUSE_MS, type Bar, type ChronicleLane } from '../../domain/outages/chronicle.ts';
-import { downSpanOf, type RecentDowntime } from '../../domain/outages/recent.ts';
+import { wholeOutages, downSpanOf, type RecentDowntime } from '../../domain/outages/recent.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { formatCount, formatDuration } from '../../format/format.ts';
 import { sumOf } from '../../format/numbers.ts';
@@ -12,7 +12,8 @@ import { nameIn } from '../checks/names.ts';
 import type { World } from '../kernel/world.ts';
 
 type Span = { from: SimMs; to: SimMs | null; kind: Bar['kind'] };
-type Row = { name: string; members: number; spans: Span[] };
+/** `outages` differ from `spans` if one outage is drawn in several parts. */
+type Row = { name: string; members: number; spans: Span[]; outages?: Span[] };
 export type Homes = ReadonlyMap<VmId, HostId>;
 
 const MOST = { broken: 4, services: 7, machines: 4 };
@@ -45,13 +46,18 @@ const partOf = ({ ids, data }: Fact, world: World): string => {
   return `${whole ? nameIn(world)(whole) : data!.subject} ${part}`;
 };
 
-/** A fault that needs no repair, such as a stop error, has only a mark. */
+/** A host is out until it has booted, which is minutes after its power is back. */
+const bootOf = ({ id, ids }: Fact, facts: readonly Fact[]): Fact | undefined =>
+  facts.find((it) => it.id > id && it.kind === 'hostBooted' && it.ids.host === ids.host);
+
+/** A fault that needs no repair has only a mark, unless it stops a host. */
 const brokenRows = (world: World, facts: readonly Fact[]): Row[] => {
   const active = new Set(Object.values(world.faults).map(({ because }) => because));
   const all = facts.filter(
     ({ kind, data }) =>
       kind === 'faultHealed' ||
-      (kind === 'faultInjected' && FAULT_CATALOGUE[data!.kind as FaultKind].heal !== null),
+      (kind === 'faultInjected' &&
+        (data!.kind === 'blueScreen' || FAULT_CATALOGUE[data!.kind as FaultKind].heal !== null)),
   );
   return Array.from(
     Map.groupBy(all, (fact) => partOf(fact, world)),
@@ -63,7 +69,12 @@ const brokenRows = (world: World, facts: readonly Fact[]): Row[] => {
         const repair = own.find(
           ({ kind, data }, j) => j > i && kind === 'faultHealed' && data!.fault === fault.data!.fault,
         );
-        const to = active.has(fault.id) ? null : repair?.at;
+        const stopsHost = fault.data!.kind === 'blueScreen' || fault.data!.kind === 'nodePowerLoss';
+        const isOut = stopsHost && world.hosts[fault.ids.host!]?.power.kind === 'booting';
+        const backAt = stopsHost
+          ? (bootOf(fault, facts)?.at ?? (isOut || !repair ? world.now : undefined))
+          : undefined;
+        const to = active.has(fault.id) ? null : (backAt ?? repair?.at);
         return to === undefined ? [] : [{ from: fault.at, to, kind: 'broken' }];
       }),
     }),
@@ -113,9 +124,9 @@ const barsOf = ({ spans, members }: Row, now: SimMs): Bar[] =>
     });
   });
 
-const resultOf = (group: ChronicleLane['group'], { spans, members }: Row): string => {
+const resultOf = (group: ChronicleLane['group'], { spans, members, outages = spans }: Row): string => {
   if (group === 'Broken') return spans.some(lasts) ? 'Not repaired' : '';
-  const outages = spans.filter(({ kind }) => kind !== 'degraded');
+
   const down = outages.filter(({ to }) => to === null).length;
   if (down > 0) return down < members ? `${formatCount(down)} down` : 'Still down';
   return outages.length === 0
@@ -144,6 +155,7 @@ const lanesIn = (
     name: `${formatCount(members)} ${OTHERS[group]}`,
     members,
     spans: rest.flatMap(({ spans }) => spans),
+    outages: rest.flatMap(({ spans, outages = spans }) => outages),
   };
   return [...ranked, ...(members > 0 ? [others] : [])].map((row) => ({
     group,
@@ -164,12 +176,11 @@ type Sources = {
 export const lanesOf = (world: World, { facts, outages, services, homes }: Sources): ChronicleLane[] => {
   const broken = lanesIn('Broken', brokenRows(world, facts), MOST.broken, world.now);
   const machines = lanesIn('Machines', machineRows(world, outages, homes), MOST.machines, world.now);
-  const rows = services.map(({ of, spans }) => ({
-    name: of,
-    members: 1,
-    spans: spans.filter(
+  const rows = services.map(({ of, spans: all }) => {
+    const spans = all.filter(
       ({ kind, from, to }) => kind === 'failure' || (to ?? Infinity) - from > LONGEST_PAUSE_MS,
-    ),
-  }));
+    );
+    return { name: of, members: 1, spans, outages: wholeOutages(spans) };
+  });
   return [...broken, ...lanesIn('Services', rows, MOST.services, world.now), ...machines];
 };

@@ -1,5 +1,5 @@
 /** The events that tell what happened in a history, in words. */
-import { networkPhrase } from '../../domain/clusters/network-phrase.ts';
+import { linkPhrase, networkPhrase } from '../../domain/clusters/network-phrase.ts';
 import { capitalized } from '../../domain/diagnosis/wording.ts';
 import { actionText } from '../../domain/outages/action-text.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
@@ -11,6 +11,7 @@ import { chainOf, factOf } from '../kernel/history.ts';
 import type { World } from '../kernel/world.ts';
 import { nameIn } from '../checks/names.ts';
 import { jobLabel } from '../../domain/actions.ts';
+import { titleIn } from './titles.ts';
 
 const FAILURES = new Set<FactName>([
   'faultInjected',
@@ -24,17 +25,21 @@ const FAILURES = new Set<FactName>([
 const ACTIONS = new Set<FactName>([
   'ordered',
   'faultHealed',
+  'clusterFormed',
   'copyMadeWritable',
   'replicaFailedOver',
   'backupRestored',
   'checkpointRestored',
 ]);
 
-export const isNotable = ({ kind }: Fact): boolean => FAILURES.has(kind) || ACTIONS.has(kind);
+const hasMark = ({ kind }: Fact): boolean => FAILURES.has(kind) || ACTIONS.has(kind);
+
+/** What a chronicle needs. The boot of a host ends its bar. */
+export const isNotable = (fact: Fact): boolean => hasMark(fact) || fact.kind === 'hostBooted';
 
 /** A fault that ends with a cause was not repaired: a hung guest, for example, lost power with its host. */
 export const isTold = (fact: Fact): boolean =>
-  isNotable(fact) && (fact.kind !== 'faultHealed' || fact.cause === 0);
+  hasMark(fact) && (fact.kind !== 'faultHealed' || fact.cause === 0);
 
 export const isAction = ({ kind }: Fact): boolean => ACTIONS.has(kind);
 
@@ -45,13 +50,13 @@ const REPAIRED: Partial<Record<FaultKind, (named: Named) => string>> = {
   nodePowerLoss: ({ host }) => `The power supply of ${host} was repaired`,
   sitePowerLoss: () => 'Power was restored to the datacenter',
   siteLoss: ({ subject }) => `${subject} was repaired`,
-  siteLinkLoss: ({ subject }) => `The link ${subject} was repaired`,
+  siteLinkLoss: ({ subject }) => `${capitalized(linkPhrase(subject))} was repaired`,
   nicFailure: ({ host, network }) => `The adapter of ${host} on ${network} was replaced`,
   networkDown: ({ network }) => `The switch of ${network} was repaired`,
-  partition: ({ host }) => `The connection of ${host} to the other hosts was restored`,
+  partition: ({ host }) => `The network connection of ${host} was restored`,
   storagePathLoss: ({ host }) => `The lost storage path of ${host} was reconnected`,
   hostStorageLoss: ({ host }) => `The storage paths of ${host} were reconnected`,
-  lunLost: ({ subject }) => `${subject} was brought back on its array`,
+  lunLost: ({ subject }) => `${capitalized(subject)} was presented to the hosts again`,
   lunFill: ({ subject }) => `The files that filled ${subject} were deleted`,
   arrayDown: ({ subject }) => `${subject} was repaired`,
   controllerFailover: ({ array }) => `The failed controller of ${array} was replaced`,
@@ -64,7 +69,7 @@ const REPAIRED: Partial<Record<FaultKind, (named: Named) => string>> = {
 };
 
 const repairText = ({ ids, data }: Fact, nameOf: NameOf): string => {
-  const subject = String(data!.subject);
+  const subject = ids.lun && !ids.host && !ids.cluster ? nameOf(ids.lun) : String(data!.subject);
   const plain = `The fault "${data!.fault}" on ${subject} was repaired`;
   const [host, array, network] = [ids.host, ids.array, ids.network].map((id) => (id ? nameOf(id) : ''));
   return (
@@ -72,13 +77,11 @@ const repairText = ({ ids, data }: Fact, nameOf: NameOf): string => {
   );
 };
 
-const SAYS_FAILURE = new Set<FactName>([
-  'updateStopped',
-  'nodeNotEvacuated',
-  'maintenanceModeNotStarted',
-  'backupFailed',
-  'restoreFailed',
-]);
+/** In letters. */
+const LONGEST_REASON = 70;
+
+const EMPTIES = new Set<FactName>(['nodeNotEvacuated', 'maintenanceModeNotStarted']);
+const SAYS_FAILURE = new Set<FactName>([...EMPTIES, 'backupFailed', 'restoreFailed']);
 
 /** Old jobs and events are dropped, and then the job has only its label. */
 const failureText = ({ ids, data, cause }: Fact, world: World): string => {
@@ -86,6 +89,14 @@ const failureText = ({ ids, data, cause }: Fact, world: World): string => {
   const order = Object.hasOwn(world.jobs, ids.job!) && factOf(world.history, world.jobs[ids.job!].because);
   const what = order && order.kind === 'ordered' ? factText(order, nameOf) : data!.what;
   const reason = factOf(world.history, cause);
+  if (reason?.kind === 'updateStopped')
+    return `The update of ${nameOf(reason.ids.cluster!)} stopped because ${reason.data!.reason}`;
+  // The event names every machine that stayed.
+  if (reason && EMPTIES.has(reason.kind) && String(reason.data!.reason).length > LONGEST_REASON)
+    return factSentence(
+      { ...reason, data: { ...reason.data, reason: 'its machines could not all be moved' } },
+      nameOf,
+    );
   if (reason && SAYS_FAILURE.has(reason.kind)) return factSentence(reason, nameOf);
   return `The job "${what}" failed${reason && reason !== order ? ` because ${clauseOf(reason, nameOf)}` : ''}`;
 };
@@ -119,13 +130,16 @@ const ordersText = (orders: readonly Fact[], names: readonly string[], world: Wo
 
 export const momentText = (fact: Fact, world: World): string => {
   const nameOf = nameIn(world);
-  if (fact.kind === 'faultInjected') return causeOf([fact], nameOf)!.sentence;
+  if (fact.kind === 'faultInjected') return causeOf([fact], titleIn(world))!.sentence;
   if (fact.kind === 'ordered') return ordersText([fact], [String(fact.data!.subject)], world);
   if (fact.kind === 'clusterDown')
     return `${nameOf(fact.ids.cluster!)} ${chainOf(world.history, fact.id).some(({ kind }) => kind === 'quorumLost') ? 'lost quorum and ' : ''}stopped`;
+  if (fact.kind === 'clusterFormed') return `${nameOf(fact.ids.cluster!)} reached quorum and started`;
+  if (fact.kind === 'copyMadeWritable')
+    return `The storage failed over from ${fact.data!.source} to its copy on ${nameOf(fact.ids.array!)}, and ${fact.data!.lost} was lost`;
   if (fact.kind === 'vmStorageTimedOut')
     return `${nameOf(fact.ids.vm!)} was turned off after waiting for storage`;
-  if (fact.kind === 'faultHealed') return repairText(fact, nameOf);
+  if (fact.kind === 'faultHealed') return repairText(fact, titleIn(world));
   return fact.kind === 'jobFailed' ? failureText(fact, world) : factSentence(fact, nameOf);
 };
 

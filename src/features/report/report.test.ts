@@ -54,7 +54,7 @@ it('given an application that stays down and a larger outage that is over, then 
     [POWER_LOSS, fault(HOUR, { kind: 'appCrash', vm: 'vm:1' })],
     61 * MINUTE,
   );
-  expect(text.headline).toContain('is still down after the application');
+  expect(text.headline).toContain('is still down after its application');
   expect(text.lead).toContain('HVNODE02 lost power');
 });
 
@@ -64,12 +64,12 @@ it('given only a live migration, then there is no incident', () => {
     [{ at: 0, name: 'liveMigrate', args: { vm: 'vm:1', to: 'host:2' } }],
     HOUR,
   );
-  expect([text.headline, text.figures[0].value]).toEqual(['No machine went down.', 'None']);
+  expect([text.headline, text.figures[0].value]).toEqual(['No machine had an outage.', 'None']);
 });
 
 it('given a cluster that needs each of its remaining nodes, then no single node is named', () => {
   const { unprotected } = pageOf('r2-shared-volumes', [POWER_LOSS], HOUR).report;
-  expect(unprotected[0].title).toMatch(/^If any running node of \w+ fails, that cluster stops\.$/);
+  expect(unprotected[0].title).toMatch(/^If one more node of \w+ fails, the cluster will stop\.$/);
 });
 
 it('given a volume that is back but offline, then the report has the step that needs no repair', () => {
@@ -91,7 +91,7 @@ it('given services that failed long before a machine, then the head has them', (
     [fault(MINUTE, { kind: 'dcDown', server: 'server:1' }), { ...POWER_LOSS, at: HOUR }],
     HOUR + 30 * SECOND,
   );
-  expect(text.lead).toMatch(/Users have been without .*Mail.* since 08:01\./);
+  expect(text.lead).toMatch(/Users have been without .*Mail.* since 08:01 because /);
 });
 
 it('given two hosts that fail within a minute, then the headline has both, and more hardware is no advice', () => {
@@ -106,7 +106,85 @@ it('given two hosts that fail within a minute, then the headline has both, and m
 
 it('given a cut link between two sites, then the stopped copy is still unprotected', () => {
   const page = pageOf('two-sites', [fault(MINUTE, { kind: 'siteLinkLoss', siteLink: 'siteLink:1' })], HOUR);
-  expect(page.report.unprotected[0].title).toContain('cannot replicate');
+  expect(page.report.unprotected.slice(0, 2)).toContainEqual({
+    title: 'SAN-A cannot replicate to SAN-B.',
+    detail: '',
+  });
+});
+
+const ARRAY_LOSS = fault(MINUTE, { kind: 'arrayDown', array: 'array:1' });
+const SITE_LOSS = fault(MINUTE, { kind: 'siteLoss', site: 'site:1' });
+const REPAIR: JournalEntry = { at: 20 * MINUTE, name: 'healEverything', args: {} };
+
+it.each<[string, string, JournalEntry[], number, RegExp]>([
+  [
+    'two faults whose machines are still down',
+    'cloud-witness',
+    [POWER_LOSS, fault(2 * MINUTE, { kind: 'sitePowerLoss' })],
+    HOUR,
+    /^All 8 machines are still down after HVNODE02 lost power, and the whole datacenter lost power\.\s+To recover/,
+  ],
+  [
+    'a repair that brought no machine back',
+    'reference',
+    [ARRAY_LOSS, REPAIR],
+    30 * MINUTE,
+    /the storage system MD3000i went down\. MD3000i was repaired at 08:20\./,
+  ],
+  [
+    'frozen machines',
+    'reference',
+    [ARRAY_LOSS],
+    70 * SECOND,
+    /^16 machines are frozen.* MD3000i is off.* within 10 s/,
+  ],
+  [
+    'a failover that left no spare node',
+    'cloud-witness',
+    [POWER_LOSS],
+    HOUR,
+    /came back automatically\. No machine is down now, but if HVNODE01 fails/,
+  ],
+  [
+    'one slow machine of four',
+    'reference',
+    [fault(MINUTE, { kind: 'nodePowerLoss', host: 'host:1' })],
+    4 * MINUTE,
+    /^VM-EX01 is still down .* 3 other machines also went down, and are back\./,
+  ],
+  [
+    'a saved machine',
+    'reference',
+    [{ at: MINUTE, name: 'saveVm', args: { vm: 'vm:1' } }],
+    HOUR,
+    /^\S+ is still down because an administrator saved its state at 08:01\./,
+  ],
+  [
+    'an evacuation',
+    'reference',
+    [{ at: MINUTE, name: 'evacuateNode', args: { host: 'host:1' } }],
+    HOUR,
+    /^4 of 16 machines had .* planned downtime during the evacuation of HVNODE01\./,
+  ],
+  ['a lost site with replicas', 'replica', [SITE_LOSS], HOUR, /A failover to the replicas .* would lose/],
+  ['a lost site with array copies', 'two-sites', [SITE_LOSS], HOUR, /a failover to Site B\.$/],
+])('given %s, then the head says so', (_, sample, actions, to, expected) => {
+  const { text, report: told } = pageOf(sample, actions, to);
+  expect(`${text.headline} ${text.lead} ${told.outlook}`).toMatch(expected);
+});
+
+it('given a failure of a service that runs into planned downtime, then its lane has the whole outage', () => {
+  const { chronicle } = pageOf(
+    'four-in-two-sites',
+    [
+      { at: MINUTE, name: 'restartHost', args: { host: 'host:1' } },
+      { at: 8 * MINUTE, name: 'shutDownHost', args: { host: 'host:2' } },
+      fault(490 * SECOND, { kind: 'blueScreen', host: 'host:1' }),
+    ],
+    HOUR,
+  ).report;
+  // Its database is down for 2 min 33 s, and it reconnects a minute later.
+  expect(chronicle.lanes.find(({ name }) => name === 'Web shop')!.result).toBe('3 min 33 s');
 });
 
 const PAUSE: JournalEntry = { at: MINUTE, name: 'suspendVmReplication', args: { vm: 'vm:5' } };

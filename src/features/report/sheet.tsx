@@ -1,10 +1,12 @@
 /** The report as a page, on the screen and on paper. */
 import { momentText } from '../../store/clock.ts';
 import { Icon } from '../../ui/controls/icons.tsx';
+import { Unbroken } from '../../ui/controls/unbroken.tsx';
 import { ChronicleKey, ChronicleMarks, ChroniclePicture } from '../../widgets/chronicle/chronicle.tsx';
 import type { Page } from './report-parcels.ts';
-import { adviceRows, firstSentence, LINK_LABEL, NO_LINK } from './report-text.ts';
+import { adviceRows, LINK_LABEL, NO_LINK } from './report-text.ts';
 import { useOnePage } from './use-one-page.ts';
+import { firstSentence } from './report-head.ts';
 import '../../ui/print.css';
 
 /** A short history leaves room for more. */
@@ -22,9 +24,17 @@ export function Sheet({ report, text, advice, link }: Page) {
         <span>{text.period}</span>
       </header>
       <div>
-        <h3>{text.headline}</h3>
-        <p className="report-lead">{text.lead}</p>
-        {report.outlook && <p>{report.outlook}</p>}
+        <h3>
+          <Unbroken>{text.headline}</Unbroken>
+        </h3>
+        <p className="report-lead">
+          <Unbroken>{text.lead}</Unbroken>
+        </p>
+        {report.outlook && (
+          <p>
+            <Unbroken>{report.outlook}</Unbroken>
+          </p>
+        )}
       </div>
       <dl className="report-figures">
         {text.figures.map(({ label, value, caption, isBad }) => (
@@ -69,7 +79,10 @@ function Lessons({ report, advice }: Pick<Page, 'report' | 'advice'>) {
             <p key={title}>
               <Icon name="warning" />
               <span>
-                <b>{title}</b> {detail}
+                <b>
+                  <Unbroken>{title}</Unbroken>
+                </b>{' '}
+                <Unbroken>{detail}</Unbroken>
               </span>
             </p>
           ))}

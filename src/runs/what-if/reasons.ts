@@ -2,6 +2,7 @@
 import { isTrouble, type Blocked, type Blocker, type Diagnosis } from '../../domain/diagnosis.ts';
 import { explainMachines } from '../../domain/diagnosis/machine-text.ts';
 import { machinesText, type Words } from '../../domain/diagnosis/wording.ts';
+import type { FaultKind } from '../../domain/faults.ts';
 import type { FactId, VmId } from '../../domain/ids.ts';
 import type { Period, Reason } from '../../domain/outages/report.ts';
 import type { SimMs } from '../../domain/units.ts';
@@ -59,31 +60,34 @@ const findingsIn = (world: World, vms: ReadonlySet<VmId>): Map<VmId, Finding> =>
   return findings;
 };
 
-/** These only repeat the fault that took a machine down. */
-const SELF_EVIDENT: ReadonlySet<string> = new Set([
-  SITE_POWER,
-  'power',
-  'time',
-  'array',
-  'lun',
-  'noPath',
-  'noLink',
-  'networkDown',
-  'guestHung',
-  'applicationStopped',
-]);
+/** These findings only repeat the faults beside them. */
+const SELF_EVIDENT: Partial<Record<string, readonly FaultKind[]>> = {
+  [SITE_POWER]: ['sitePowerLoss'],
+  power: ['nodePowerLoss', 'siteLoss'],
+  time: [],
+  site: ['siteLoss'],
+  array: ['arrayDown'],
+  lun: ['lunLost'],
+  noPath: ['hostStorageLoss', 'storagePathLoss'],
+  noLink: ['nicFailure'],
+  networkDown: ['networkDown'],
+  guestHung: ['guestHang'],
+  applicationStopped: ['appCrash'],
+};
 
-const isSelfEvident = ({ kind }: Finding): boolean => SELF_EVIDENT.has(kind.replace(PAUSED, ''));
+const faultsBehind = ({ kind }: Finding) => SELF_EVIDENT[kind.replace(PAUSED, '')];
 
 const isDoing = (finding: Finding | undefined, doing: 'starting' | 'moving'): boolean =>
   finding?.blocked.blocker.kind === 'underWay' && finding.blocked.blocker.doing === doing;
 
+/** The console tells what the nodes see, but what keeps a machine down is that they wait. */
+const isUndetected = (it: Blocker): boolean =>
+  it.kind === 'deciding' && it.step === 'heartbeats' && it.host !== null;
+
 const textOf = ({ kind, blocked, diagnosis }: Finding, vms: VmId[], words: Words): string => {
   if (kind === SITE_POWER) return 'The datacenter had no power.';
-  const { blocker } = blocked;
-  // The console tells what the nodes see, but what keeps a machine down is that they wait.
-  if (blocker.kind === 'deciding' && blocker.step === 'heartbeats' && blocker.host !== null)
-    return `${words.nameOf(blocker.cluster)} had not yet reacted to the missing heartbeats.`;
+
+  if (isUndetected(blocked.blocker)) return 'The cluster had not yet detected the failure.';
   return explainMachines({ ...blocked, vms }, diagnosis, words).reason;
 };
 
@@ -164,25 +168,30 @@ export class Reasons {
   /** The longest reason of the first of these machines, told for all that share it. Empty if that was no trouble, such as a boot. */
   sharedBy(vms: readonly VmId[]): string {
     const finding = this.#ranked(vms[0]).at(0);
-    if (!finding || isSelfEvident(finding) || !isTrouble(finding.blocked)) return '';
+    if (!finding || faultsBehind(finding) || !isTrouble(finding.blocked)) return '';
     const held = finding.blocked.vms.filter((vm) => vms.includes(vm));
     // The reason stands beside the fault, at whose time nothing could have been started.
     if (finding.blocked.blocker.kind === 'idle')
       return `For most of the downtime, ${machinesText(held, this.#words())} only had to be started.`;
+    if (finding.blocked.blocker.kind === 'unmonitored')
+      return `The cluster waited for ${nameIn(this.#world)(finding.blocked.blocker.host)} to come back, instead of restarting its machines at once.`;
     return textOf(finding, held, this.#words());
   }
 
-  /** The trouble that holds most of these machines at the end. `hasCause`: each open fault is told as their cause. */
-  holding(vms: readonly VmId[], hasCause: boolean): string {
+  /** The trouble that holds most of these machines at the end. `told`: the open faults that are told as their cause. */
+  holding(vms: readonly VmId[], told: readonly FaultKind[]): string {
     const groups = [...Map.groupBy(vms, (vm) => this.#sample.findings.get(vm))].filter(
       ([it]) => it && isTrouble(it.blocked),
     );
     const [finding, held = []] = groups.sort(([, a], [, b]) => b.length - a.length).at(0) ?? [];
-    if (finding && hasCause && isSelfEvident(finding)) return '';
-    if (finding?.kind === SITE_POWER) return 'The datacenter has no power.';
-    return finding
-      ? explainMachines({ ...finding.blocked, vms: held }, finding.diagnosis, wordsIn(this.#world)).reason
-      : '';
+    if (!finding || faultsBehind(finding)?.some((kind) => told.includes(kind))) return '';
+    if (finding.kind === SITE_POWER) return 'The datacenter has no power.';
+
+    const [{ blocker }, words] = [finding.blocked, wordsIn(this.#world)];
+    if (isUndetected(blocker)) return 'The cluster has not yet detected the failure.';
+    if (blocker.kind === 'unmonitored')
+      return `The cluster is waiting for ${words.nameOf(blocker.host)} to come back, instead of restarting its machines at once.`;
+    return explainMachines({ ...finding.blocked, vms: held }, finding.diagnosis, words).reason;
   }
 
   #words(): Words {

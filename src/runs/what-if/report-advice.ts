@@ -31,7 +31,7 @@ const SETTINGS: Partial<Record<Kind, string>> = {
   longerStorageWait: 'Free, but paused machines wait longer before they restart.',
   witness: 'It needs a file share outside the cluster.',
   nodeVotes: 'Free, but the cluster then needs half of its nodes.',
-  liveMigration: 'A live migration takes longer and loads the network.',
+  liveMigration: 'It needs more network bandwidth.',
   highlyAvailable: 'Free, but the other nodes need room for the machine.',
   allOwners: 'Free, unless its software is licensed by host.',
   heartbeatMonitoring: 'The restart of a hung guest loses unsaved work.',

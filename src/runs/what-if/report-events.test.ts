@@ -161,9 +161,8 @@ it('given a node that is cut off and a lost witness disk, then no warning repeat
     fault(MINUTE, { kind: 'witnessDiskFail', cluster: 'cluster:1' }),
   ];
   expect(reportOf(threeNodes(), actions, 10 * MINUTE).warnings).toEqual([
-    expect.stringMatching(/^If .* fails, .* stops\.$/),
+    expect.stringMatching(/^If .* fails, .* will stop\.$/),
     'Not repaired: HVNODE03 was cut off from the other nodes.',
-    'Not repaired: HVCLUSTER01 lost its witness disk.',
   ]);
 });
 

@@ -3,12 +3,13 @@ import type { Fact } from '../../domain/facts.ts';
 import { worstFirst } from '../../domain/importance.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
 import { LONGEST_PAUSE_MS } from '../../domain/outages/chronicle.ts';
-import { outageCause } from '../../domain/outages/outage-cause.ts';
+import { causesClause, faultOf, outageCause } from '../../domain/outages/outage-cause.ts';
 import type { Harm, Report } from '../../domain/outages/report.ts';
 import { joinedFlaws, joinedLoss, losesAnything } from '../../domain/replication/loss.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { rootOf } from '../../engine/answers/incident-list.ts';
 import { explanationIn } from '../../engine/answers/outage-list.ts';
+import { titleIn } from '../../engine/answers/titles.ts';
 import { nameIn } from '../../engine/checks/names.ts';
 import { factOf } from '../../engine/kernel/history.ts';
 import type { World } from '../../engine/kernel/world.ts';
@@ -17,7 +18,7 @@ import type { VmOutage } from './replay.ts';
 import { lossOf, type Loss } from './report-losses.ts';
 
 /** In letters. A cause with more circumstances than this would not fit a headline. */
-const LONGEST_CAUSE = 90;
+const LONGEST_CAUSE = 110;
 
 export type Counted = VmOutage & { ms: SimMs };
 
@@ -54,13 +55,28 @@ const ofLosses = (world: World, losses: readonly Loss[]): Found[] => {
       event: fact?.id ?? 0,
       cause: '',
       isOpen: false,
+      causes: [],
+      isAutomatic: false,
       outages: [],
     },
   ];
 };
 
+/** A machine that failed by itself is not named a second time. */
+const ownCause = (world: World, { names, event, cause }: Found): string => {
+  const root = factOf(world.history, event);
+  const own = root?.ids.vm && names.length === 1 && causeOf([root], nameIn(world));
+  if (!own || own.text !== cause || own.name !== names[0]) return cause;
+  if (own.fault === 'appCrash') return 'its application crashed';
+  return own.subject ? `it${own.one[1]}` : cause;
+};
+
 /** `failures`: the unplanned outages, the longest first. */
-export const harmsOf = (world: World, failures: readonly Counted[], losses: readonly Loss[]): Found[] => {
+export const harmsOf = (
+  world: World,
+  failures: readonly Counted[],
+  { losses, facts }: { losses: readonly Loss[]; facts: readonly Fact[] },
+): Found[] => {
   const [nameOf, explain] = [nameIn(world), explanationIn(world)];
   const byCause = (some: readonly Counted[]) =>
     worstFirst(
@@ -77,23 +93,48 @@ export const harmsOf = (world: World, failures: readonly Counted[], losses: read
   const told = (group: Pick<Found, 'importance' | 'size' | 'event' | 'outages'>): Found => {
     const { outages, event } = group;
     const explained = explain(outages[0]);
-    const whole = outageCause(explained.chain, explained, nameOf)?.clause ?? '';
+    const helpAt =
+      facts.find(({ id, kind }) => id > event && (kind === 'ordered' || kind === 'faultHealed'))?.at ??
+      Infinity;
+    const whole = outageCause(explained.chain, explained, titleIn(world))?.clause ?? '';
     return {
       ...group,
       names: [...new Set(outages.map(({ vm }) => vm))].map(nameOf),
       at: factOf(world.history, event)?.at ?? outages[0].from,
       ms: outages[0].ms,
-      cause: whole.length > LONGEST_CAUSE ? causeOf(explained.chain, nameOf)!.text : whole,
+      cause: whole.length > LONGEST_CAUSE ? causeOf(explained.chain, titleIn(world))!.text : whole,
       isOpen: outages.some(({ to }) => to === null),
+      causes: [event],
+      isAutomatic: outages.every(({ to }) => to !== null && to < helpAt),
     };
   };
   const open = failures.filter(({ to }) => to === null);
   const causes = byCause(open);
+  const roots = causes.map(({ event }) => event);
+  const recovered = failures.filter(
+    (it) =>
+      roots.includes(rootOf(world.history, it)) &&
+      Object.hasOwn(world.vms, it.vm) &&
+      !world.vms[it.vm].outage,
+  );
+  const together = () => {
+    const chains = causes
+      .map(({ outages }) => explain(outages[0]))
+      .flatMap(({ chain, circumstances }) => [chain, ...circumstances.filter(faultOf).map((it) => [it])]);
+    const cause = chains.every(({ length }) => length > 0) ? causesClause(chains, titleIn(world)) : '';
+    return cause && cause.length <= LONGEST_CAUSE ? { cause } : { cause: '', causes: [] };
+  };
   const stillDown = causes.slice(0, 1).map(({ event }) => ({
     ...told({ importance: 'stillDown', size: open.length, event, outages: open }),
-    ...(causes.some((it) => told(it).cause !== told(causes[0]).cause) && { cause: '' }),
+    causes: roots,
+    back: new Set(recovered.map(({ vm }) => vm)).size,
+    ...(causes.some((it) => told(it).cause !== told(causes[0]).cause) && together()),
   }));
-  return worstFirst([...stillDown, ...ofLosses(world, losses), ...byCause(failures).slice(0, 2).map(told)]);
+  return worstFirst([
+    ...stillDown,
+    ...ofLosses(world, losses),
+    ...byCause(failures).slice(0, 2).map(told),
+  ]).map((it) => ({ ...it, cause: ownCause(world, it) }));
 };
 
 export const peakOf = (outages: readonly Counted[]): Report['peak'] => {

@@ -10,11 +10,14 @@ import { aboutText, sentences } from '../../domain/diagnosis/wording.ts';
 import type { VmId } from '../../domain/ids.ts';
 import { atOnce } from '../../domain/slices.ts';
 import { formatCount } from '../../format/format.ts';
+import { diagnose } from '../../engine/answers/diagnosis/diagnose.ts';
+import { replicaNext } from '../../domain/replica/diagnosis-text.ts';
+import { wordsIn } from '../../engine/answers/diagnosis/words.ts';
 
-const MOST_STEPS = 2;
+const MOST_STEPS = 3;
 
 const stepsText = (stages: ReturnType<typeof stagesOf>, now: SimMs): string => {
-  const named = stages.length > MOST_STEPS ? stages.slice(0, 1) : stages;
+  const named = stages.length > MOST_STEPS ? stages.slice(0, 2) : stages;
   const rest = stages.length - named.length;
   const steps = named
     .map(
@@ -23,6 +26,15 @@ const stepsText = (stages: ReturnType<typeof stagesOf>, now: SimMs): string => {
     )
     .join(', then ');
   return `To recover, ${steps}${rest > 0 ? `, then take ${rest} more steps of the recovery plan` : ''}.`;
+};
+
+/** The plan repairs what has failed, which is no help if a site is gone for good. */
+const otherWay = (world: World): string => {
+  const { machines } = diagnose(world);
+  const [site] = machines.flatMap(({ blocker }) => (blocker.kind === 'site' && blocker.copyIn) || []);
+  if (site) return `The alternative is a failover to ${nameIn(world)(site)}.`;
+  const replicated = machines.filter(({ replicas }) => replicas);
+  return replicated.length === 1 ? replicaNext(replicated[0], wordsIn(world)) : '';
 };
 
 export const outlookFor = (
@@ -34,10 +46,14 @@ export const outlookFor = (
   const back = down.filter((vm) => returning.has(vm));
   if (!plan || back.length === 0) return { outlook: '', needsOnlyStarts: false };
   const stages = stagesOf(plan.steps, { nameOf: namesFor(world, plan.steps) });
-  const who =
-    back.length === 1
-      ? nameIn(world)(back[0])
-      : `${back.length === down.length ? 'The' : `${formatCount(back.length)} of the`} machines`;
+  const failed = down.filter((vm) => !world.vms[vm].outage!.planned);
+  const which =
+    back.length === down.length
+      ? 'The'
+      : back.join() === failed.join()
+        ? 'The failed'
+        : `${formatCount(back.length)} of the`;
+  const who = back.length === 1 ? nameIn(world)(back[0]) : `${which} machines`;
   const within = `within ${aboutText(plan.backAt - plan.at)}`;
   if (stages.length === 0)
     return {
@@ -48,7 +64,8 @@ export const outlookFor = (
     outlook: sentences(
       stepsText(stages, plan.at),
       ...new Set(stages.map(({ risk }) => risk)),
-      `${who} will then be back ${within}.`,
+      `${down.length === 1 ? 'The machine' : who} will then be back ${within}.`,
+      plan.steps.every(({ fault }) => fault) && otherWay(world),
     ),
     needsOnlyStarts:
       back.length === down.length &&

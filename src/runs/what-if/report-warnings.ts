@@ -11,18 +11,24 @@ import { listed } from '../../domain/text/listed.ts';
 import { diagnose } from '../../engine/answers/diagnosis/diagnose.ts';
 import { warningsIn } from '../../engine/answers/diagnosis/warnings/warnings.ts';
 import { wordsIn } from '../../engine/answers/diagnosis/words.ts';
+import { titleIn } from '../../engine/answers/titles.ts';
 import { nameIn } from '../../engine/checks/names.ts';
 import { factOf } from '../../engine/kernel/history.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import type { Fact } from '../../domain/facts.ts';
 import { faultOf } from '../../domain/outages/outage-cause.ts';
-import type { Remark } from '../../domain/outages/report.ts';
+import type { Remark, Report } from '../../domain/outages/report.ts';
 import { atOnce } from '../../domain/slices.ts';
 import { toleranceOf } from '../../engine/answers/forecast/tolerance.ts';
 import { rootOf } from '../../engine/answers/incident-list.ts';
 import { explanationIn } from '../../engine/answers/outage-list.ts';
 import { formatQuantity } from '../../format/format.ts';
 import type { VmOutage } from './replay.ts';
+
+/** `risk` is set if one more failure would do lasting harm. */
+type Line = Remark & { risk?: Report['risk'] };
+
+const riskOf = (clause: string) => ({ clause, sentence: `${capitalized(clause)}.` });
 
 /** Warnings that only describe what a fault did to each host. */
 const PER_HOST: ReadonlySet<Warning['kind']> = new Set(['noPower', 'noLink', 'drivesOut']);
@@ -107,10 +113,12 @@ const isMissing = (world: World, it: Warning, cluster: ClusterId, isOfVotes: boo
     return (
       !isOfVotes &&
       world.networks[it.network].purpose === 'guest' &&
+      it.hosts.length === 1 &&
       world.hosts[it.hosts[0]].cluster === cluster
     );
   if (!('host' in it) || world.hosts[it.host].cluster !== cluster || (isOfVotes && OF_ROOM.has(it.kind)))
     return false;
+  if (it.kind === 'updating') return world.hosts[it.host].power.kind !== 'on' || !isOfVotes;
   return it.kind === 'storagePaths' ? it.up === 0 : it.kind !== 'drivesOut';
 };
 
@@ -126,9 +134,9 @@ const isSettled = (world: World, id: ClusterId, members: readonly NodeId[]): boo
 /** `told`: the warnings that it gives as its reason. While machines are down, the nodes that they need depend on where they start. */
 const nextLoss = (
   world: World,
-  { id, name, component }: Cluster,
+  { id, name, component, nodes }: Cluster,
   isCalm: boolean,
-): (Remark & { told: Warning[] })[] => {
+): (Line & { told: Warning[] })[] => {
   const members = component && world.components[component].members;
   const tolerance = members && isSettled(world, id, members) ? atOnce(toleranceOf(world, id)) : null;
   if (tolerance?.limit?.hosts.length !== 1) return [];
@@ -138,20 +146,25 @@ const nextLoss = (
     .filter((it) => isMissing(world, it, id, isOfVotes))
     .slice(0, 3);
   const why = clauses(
-    told.map((it) => lineOf(it, wordsIn(world))).map((it) => `${it.name} ${it.gist ?? it.text}`),
+    Array.from(Map.groupBy(told, (it) => (it.kind === 'noPower' ? it.kind : it)).values(), (own) => {
+      const lines = own.map((it) => lineOf(it, wordsIn(world)));
+      return `${listed(lines.map((it) => it.name))} ${own.length > 1 ? 'have no power' : (lines[0].gist ?? lines[0].text)}`;
+    }),
   );
-  const hosts = (needed ?? neededByVms ?? limit.hosts).map(nameIn(world));
+  const hosts = (needed ?? neededByVms ?? limit.hosts).map(nameIn(world)).sort();
   const isAny = hosts.length > 1 && hosts.length === members!.length;
   const which = isAny
-    ? `any running node of ${name}`
-    : hosts.length > 2
+    ? `${members!.length < nodes.length ? 'one more' : 'a'} node of ${name}`
+    : hosts.length > 3
       ? `one of ${listed(hosts)}`
-      : hosts.join(' or ');
-  const machines =
-    hosts.length > 1 ? 'machines stay' : formatQuantity(limit.down, 'machine stays', 'machines stay');
-  const result = isOfVotes ? `${isAny ? 'that cluster' : name} stops` : `${machines} down`;
-  const title = isCalm || isOfVotes ? `If ${which} fails, ${result}.` : `${name} has no node to spare.`;
-  return [{ title, detail: why && `${capitalized(why)}.`, told }];
+      : [hosts.slice(0, -1).join(', '), hosts.at(-1)].filter(Boolean).join(' or ');
+  const machines = hosts.length > 1 ? 'some machines' : formatQuantity(limit.down, 'machine');
+  const result = isOfVotes ? `${isAny ? 'the cluster' : name} will stop` : `${machines} will stay down`;
+  const risk =
+    isCalm || isOfVotes
+      ? { clause: `if ${which} fails, ${result}`, sentence: `If ${which} fails, ${result}.` }
+      : riskOf(`${name} has no node to spare`);
+  return [{ title: risk.sentence, risk, detail: why && `${capitalized(why)}.`, told }];
 };
 
 const withoutSpareEsx = ({ hosts }: World): Remark[] =>
@@ -162,7 +175,10 @@ const withoutSpareEsx = ({ hosts }: World): Remark[] =>
   );
 
 /** The worst first. Each fault is told once, and not as the cause of a warning, which can have several. */
-export const unprotectedIn = (world: World, failures: readonly VmOutage[]): Remark[] => {
+export const unprotectedIn = (
+  world: World,
+  failures: readonly VmOutage[],
+): Pick<Report, 'unprotected' | 'risk'> => {
   const [faults, words] = [Object.values(world.faults), wordsIn(world)];
   const byRoot = Map.groupBy(failures, (it) => rootOf(world.history, it));
   const isCalm = failures.every(({ to }) => to !== null);
@@ -177,26 +193,29 @@ export const unprotectedIn = (world: World, failures: readonly VmOutage[]): Rema
     .flatMap(({ because }) => factOf(world.history, because) ?? [])
     .sort((a, b) => weightOf(b) - weightOf(a))
     .map((fact) => ({
-      title: `Not repaired: ${causeOf([fact], words.nameOf)!.text}.`,
+      title: `Not repaired: ${causeOf([fact], titleIn(world))!.text}.`,
       detail: '',
+      id: fact.id,
     }));
   const isTold = (warning: Warning) => (it: ActiveFault) =>
     warning.causes.some(({ id }) => id === it.because) && repeats(warning, it.fault.kind);
+  const isAtLastCopy = (it: Warning) => it.kind === 'pool' && it.why === 'lastCopy';
   const warnings = warningsIn(world).filter(
     (warning) => !PASSING.has(warning.kind) && !faults.some(isTold(warning)),
   );
   const clusters = Object.values(world.clusters);
   const isWhole = ({ component, nodes }: Cluster) =>
     Number(component !== null && world.components[component].members.length === nodes.length);
-  const linesOf = (some: Warning[]) =>
+  const linesOf = (some: Warning[], isRisk = false) =>
     some
       .map((it) => lineOf(it, words))
       .sort(worstFirst)
-      .map(({ name, text, gist, detail }) =>
-        gist && detail
+      .map(({ name, text, gist, detail }): Line => ({
+        ...(gist && detail
           ? { title: `${capitalized(name)} ${gist}:`, detail: `${detail}.` }
-          : { title: `${capitalized(name)} ${text}.`, detail: '' },
-      );
+          : { title: `${capitalized(name)} ${text}.`, detail: '' }),
+        ...(isRisk && { risk: riskOf(`${name} ${gist ?? text}`) }),
+      }));
   const risks = clusters
     .toSorted((a, b) => isWhole(a) - isWhole(b))
     .slice(0, MOST_CLUSTERS)
@@ -205,24 +224,51 @@ export const unprotectedIn = (world: World, failures: readonly VmOutage[]): Rema
   const reasons = new Set(
     risks.flatMap(({ told }) => told.filter((it) => it.kind !== 'drainFailed').map(idOf)),
   );
-  const all = [
+  // "If NODE1 fails, the cluster will stop. NODE2 has no power." has told that fault.
+  const explained = new Set(
+    risks
+      .flatMap(({ told }) =>
+        told.flatMap((warning) =>
+          faults.filter(
+            (it) => isTold(warning)(it) && it.fault.kind !== 'siteLoss' && it.fault.kind !== 'networkDown',
+          ),
+        ),
+      )
+      .map(({ because }) => because),
+  );
+  const unexplained = open.filter(({ id }) => !explained.has(id));
+  const ofCopies = warnings.filter(({ kind }) => OF_COPIES.has(kind));
+  const all: Line[] = [
     ...clusters.flatMap(({ name, component }) =>
       component === null ? { title: `${name} is not running.`, detail: '' } : [],
     ),
-    ...(isCalm ? [] : open.slice(0, 1)),
-    ...linesOf(warnings.filter(({ kind }) => OF_COPIES.has(kind))),
-    ...Object.values(world.arrays).flatMap(({ name, replication }) =>
-      replication?.interrupted
-        ? { title: `${name} cannot replicate to ${words.nameOf(replication.to)}.`, detail: '' }
-        : [],
+    ...linesOf(
+      warnings.filter((it) => it.kind === 'cutOff' && it.isForced),
+      true,
     ),
-    ...risks.map(({ title, detail }) => ({ title, detail })),
+    ...unexplained.filter((it) => !isCalm && it === open[0]),
+    ...linesOf(ofCopies.filter(isAtLastCopy), true),
+    ...linesOf(
+      ofCopies.filter(({ kind }) => kind !== 'pool'),
+      true,
+    ),
+    ...risks,
+    ...Object.values(world.arrays).flatMap(({ name, replication }) => {
+      const risk =
+        replication?.interrupted && riskOf(`${name} cannot replicate to ${words.nameOf(replication.to)}`);
+      return risk ? { title: risk.sentence, detail: '', risk } : [];
+    }),
+    ...linesOf(ofCopies),
     ...withoutSpareEsx(world),
-    ...open,
+    ...unexplained,
     ...[...byRoot].flatMap(([root, outages]) =>
       faults.some(({ because }) => because === root) ? [] : weakPointOf(world, outages),
     ),
     ...linesOf(warnings.filter((it) => !OF_COPIES.has(it.kind) && !reasons.has(idOf(it)))),
   ];
-  return Array.from(Map.groupBy(all, ({ title }) => title).values(), ([first]) => first);
+  const distinct = Map.groupBy(all, ({ title }) => title).values();
+  return {
+    unprotected: Array.from(distinct, ([{ title, detail }]) => ({ title, detail })),
+    risk: all.find(({ risk }) => risk)?.risk ?? null,
+  };
 };

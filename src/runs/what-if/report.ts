@@ -1,15 +1,12 @@
 /** Runs a history again for a report. The simulation itself drops old events and outages, but a report needs them all. */
 import { causeOf } from '../../domain/outages/causes.ts';
 import { LONGEST_PAUSE_MS } from '../../domain/outages/chronicle.ts';
-import { serviceDowntime } from '../../engine/answers/recent.ts';
-import { servicesIn } from '../../engine/business/services/defined.ts';
+import { titleIn } from '../../engine/answers/titles.ts';
 import { isNeverStarted } from '../../domain/machines/vm-status.ts';
 import type { Fact } from '../../domain/facts.ts';
-import { joinedSpans, type DownSpan } from '../../domain/outages/recent.ts';
-import type { MachineDowntime, Report, VmNames } from '../../domain/outages/report.ts';
-import { countedUnder, isUnpriced } from '../../domain/services/counted-under.ts';
+import type { Harm, MachineDowntime, Report, VmNames } from '../../domain/outages/report.ts';
 import { SECOND, type SimMs } from '../../domain/units.ts';
-import { allFacts, chainOf, factsSince } from '../../engine/kernel/history.ts';
+import { factOf, allFacts, chainOf, factsSince } from '../../engine/kernel/history.ts';
 import { nameIn } from '../../engine/checks/names.ts';
 import { causeIn, why } from '../../engine/answers/outage-list.ts';
 import { hasTurned } from '../../engine/answers/outage-origin.ts';
@@ -25,9 +22,14 @@ import { unprotectedIn } from './report-warnings.ts';
 import { losesAnything, lossText } from '../../domain/replication/loss.ts';
 import { atOnce } from '../../domain/slices.ts';
 import { chronicle } from '../../engine/answers/chronicle.ts';
-import { frozenIn } from '../../engine/answers/diagnosis/diagnose.ts';
+import { diagnose, frozenIn } from '../../engine/answers/diagnosis/diagnose.ts';
 import { isAction, isNotable, isTold, momentText } from '../../engine/answers/moments.ts';
 import type { World } from '../../engine/kernel/world.ts';
+import { plannedIn } from './report-planned.ts';
+import { explainStall } from '../../domain/diagnosis/machine-text.ts';
+import { wordsIn } from '../../engine/answers/diagnosis/words.ts';
+import { sentences } from '../../domain/diagnosis/wording.ts';
+import { servicesDownIn } from './report-services.ts';
 
 const LONGEST_EXPLAINED = 16;
 
@@ -100,6 +102,23 @@ const longestOf = (world: World, outages: readonly Counted[]): Report['longestOu
   return { names, from, ms, planned, isOpen: to === null };
 };
 
+const repairOf = ({ world, facts }: Watched, harm: Harm | undefined): Report['repair'] => {
+  const fault =
+    harm?.importance === 'stillDown' && harm.causes.length === 1 && factOf(world.history, harm.event);
+  if (!fault || fault.kind !== 'faultInjected') return null;
+  const last = facts.findLast(
+    ({ data }) => data?.kind === fault.data!.kind && data.subject === fault.data!.subject,
+  );
+  return last?.kind === 'faultHealed' && isTold(last) ? { at: last.at, text: momentText(last, world) } : null;
+};
+
+const whyFrozen = (world: World): string => {
+  const { stalled } = diagnose(world);
+  if (stalled.length === 0) return '';
+  const { reason, next } = explainStall(stalled[0], wordsIn(world), stalled.length > 1);
+  return sentences(reason, next);
+};
+
 /** Reasons are counted by machine, so they explain an outage only if it is nearly all of that machine's downtime. */
 const reasonFor = (
   outages: readonly Counted[],
@@ -111,38 +130,17 @@ const reasonFor = (
   return isAll ? reasons.sharedBy(outages.map(({ vm }) => vm)) : '';
 };
 
-const servicesDownIn = (world: World): Report['services'] => {
-  const all = servicesIn(world);
-  const names = new Set(
-    all.flatMap((it) => (isUnpriced({ ...it, countedUnder: countedUnder(it, all) }) ? it.name : [])),
-  );
-
-  const isNoticed = ({ kind, from, to }: DownSpan) =>
-    kind !== 'degraded' && (to ?? Infinity) - from > LONGEST_PAUSE_MS;
-  return atOnce(serviceDowntime(world))
-    .flatMap(({ of: name, spans }) =>
-      joinedSpans(spans.filter(isNoticed).map((it) => ({ ...it, kind: 'failure' }))).map(({ from, to }) => ({
-        name,
-        from,
-        ms: (to ?? world.now) - from,
-        isOpen: to === null,
-        isUnpriced: names.has(name),
-      })),
-    )
-    .sort((a, b) => b.ms - a.ms);
-};
-
 export function* report(history: History, names: VmNames = {}): Work<Report> {
   const { scenario, at: to } = history;
   const plans = plansOf(history);
   const run = yield* runWithEvents(plans.original, to, names);
-  const { world, facts, losses, reasons } = run;
+  const { world, facts, reasons } = run;
   const outages = run.outages
     .map((it) => ({ ...it, ms: (it.to ?? to) - it.from }))
     .sort((a, b) => b.ms - a.ms);
   const failures = outages.filter(({ planned }) => !planned);
   const noticed = outages.filter((it) => !it.planned || it.to === null || it.ms > LONGEST_PAUSE_MS);
-  const harms = harmsOf(world, failures, losses);
+  const harms = harmsOf(world, failures, run);
   const machines = machinesOf(run, outages);
   const down = outages.flatMap(({ vm, to: end }) => (end === null ? vm : []));
   const worst = harms.find((it) => it.outages.length > 0)?.outages ?? noticed;
@@ -156,23 +154,25 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
       machines.filter(({ vm }) => !Object.hasOwn(world.vms, vm)).length,
     harms: harms.map((harm) => ({ ...harm, outages: undefined })),
     longestOutage: longestOf(world, noticed),
+    ...plannedIn(world, noticed),
+    repair: repairOf(run, harms.at(0)),
     blocker: reasons.holding(
       down,
-      Object.values(world.faults).every(({ because }) =>
-        harms.some(({ event, isOpen }) => isOpen && event === because),
-      ) && harms.length > 0,
+      Object.values(world.faults).flatMap(({ because, fault }) =>
+        harms.some(({ causes, isOpen }) => isOpen && causes.includes(because)) ? fault.kind : [],
+      ),
     ),
     ...outlookFor(world, down),
     wasWeakened: wasWeakened(facts, worst.at(0)),
-    peak: peakOf(noticed),
+    peak: peakOf(failures),
     faults: [
       ...new Set(
-        facts.flatMap((it) => (it.kind === 'faultInjected' ? causeOf([it], nameIn(world))!.text : [])),
+        facts.flatMap((it) => (it.kind === 'faultInjected' ? causeOf([it], titleIn(world))!.text : [])),
       ),
     ],
     services: servicesDownIn(world),
     reason: reasonFor(harms.at(0)?.outages ?? [], machines, reasons),
-    stopped: outages.flatMap((it) => (it.planned && it.to === null ? nameIn(world)(it.vm) : [])),
+    whyFrozen: whyFrozen(world),
     frozen: [...frozenIn(world)].map(nameIn(world)),
     chronicle: atOnce(
       chronicle(world, scenario, { facts, outages, causes: harms.map(({ event }) => event) }),
@@ -181,7 +181,7 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
       .filter(isTold)
       .map((it) => ({ at: it.at, isFault: !isAction(it), text: momentText(it, world) })),
     machines,
-    unprotected: unprotectedIn(world, failures),
+    ...unprotectedIn(world, failures),
     longest: worst.slice(0, LONGEST_EXPLAINED).flatMap((outage) => {
       const told = why(world, outage);
       return told?.outage ? { ...told, outage: told.outage, reasons: reasons.of(outage.vm) } : [];

@@ -4,6 +4,7 @@ import { scaleOf, type Bar, type Chronicle } from '../../domain/outages/chronicl
 import { MINUTE, type SimMs } from '../../domain/units.ts';
 import { formatDuration } from '../../format/format.ts';
 import type { ClockText } from '../../store/clock.ts';
+import { Unbroken } from '../../ui/controls/unbroken.tsx';
 import { useWidth } from '../../ui/layout/use-width.ts';
 import { LinkButton } from '../../ui/controls/link-button.tsx';
 import './chronicle.css';
@@ -229,10 +230,13 @@ export function ChronicleMarks({ chronicle, clock, onGo, reason }: Props & { rea
           <span>
             {isCause ? (
               <>
-                <b>{text}.</b> {reason}
+                <b>
+                  <Unbroken>{text}</Unbroken>.
+                </b>{' '}
+                <Unbroken>{reason ?? ''}</Unbroken>
               </>
             ) : (
-              `${text}.`
+              <Unbroken>{`${text}.`}</Unbroken>
             )}
           </span>
         </li>

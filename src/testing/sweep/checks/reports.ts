@@ -235,7 +235,9 @@ export const untrueInReport = ({ world }: Engine, dice: Dice, history: History):
   // A LUN or a domain controller that was named after its machine keeps that name.
   const isKept = Object.values(world.servers).some(({ name }) => name === renamed?.name);
   const former =
-    renamed && !isKept && new RegExp(`.{0,60}(?<![\\w-]|LUN )${renamed.name}(?![\\w-]).{0,20}`).exec(texts);
+    renamed &&
+    !isKept &&
+    new RegExp(`.{0,60}(?<![\\w-]|LUN |volume )${renamed.name}(?![\\w-]).{0,20}`).exec(texts);
   return [
     ...[ofPresent, ofMachines, ofWorstOutage, ofWorstLoss, ofOrder, ofTimeline, ofMigrations].flatMap(
       (check) => check(one),

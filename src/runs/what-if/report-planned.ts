@@ -1,0 +1,52 @@
+/** The planned downtime of a history, for the head of its report. */
+import { jobLabel } from '../../domain/actions.ts';
+import { actionNoun } from '../../domain/outages/action-text.ts';
+import type { PlannedDowntime, Report } from '../../domain/outages/report.ts';
+import { DECIDES_TO_MOVE } from '../../domain/records/outages.ts';
+import { rootOf } from '../../engine/answers/incident-list.ts';
+import { explanationIn } from '../../engine/answers/outage-list.ts';
+import { nameIn } from '../../engine/checks/names.ts';
+import type { World } from '../../engine/kernel/world.ts';
+import type { Counted } from './report-harms.ts';
+
+const STOPS = [
+  ['shutDownVm', 'shut it down'],
+  ['turnOffVm', 'turned it off'],
+  ['saveVm', 'saved its state'],
+  ['pauseVm', 'paused it'],
+] as const;
+
+const told = (world: World, outages: readonly Counted[]): PlannedDowntime | null => {
+  if (outages.length === 0) return null;
+  const { chain } = explanationIn(world)(outages[0]);
+  const isOrder =
+    chain.at(0)?.kind === 'ordered' &&
+    !chain.some(({ kind }) => DECIDES_TO_MOVE.has(kind)) &&
+    outages.every((it) => rootOf(world.history, it) === rootOf(world.history, outages[0]));
+  return {
+    names: [...new Set(outages.map(({ vm }) => nameIn(world)(vm)))],
+    from: outages[0].from,
+    ms: outages[0].ms,
+    action:
+      (isOrder &&
+        actionNoun(
+          chain[0],
+          outages.every(({ vm }) => vm === chain[0].ids.vm),
+        )) ||
+      '',
+    done: STOPS.find(([kind]) => isOrder && jobLabel(kind) === chain[0].data!.command)?.[1] ?? '',
+  };
+};
+
+/** `outages`: the longest first. */
+export const plannedIn = (world: World, outages: readonly Counted[]): Pick<Report, 'stopped' | 'planned'> => {
+  const all = outages.filter(({ planned }) => planned);
+  const byCause = [...Map.groupBy(all, (it) => rootOf(world.history, it)).values()];
+  return {
+    stopped: told(
+      world,
+      all.filter(({ to }) => to === null),
+    ),
+    planned: told(world, byCause.find((own) => own.every(({ to }) => to !== null)) ?? []),
+  };
+};

@@ -133,7 +133,7 @@ it('given that a cheap switch removes the longest outage, then that outage does 
     { ...table, designs },
     wishing({ ...PRESETS.standard.targets, lostWorkMinutes: 0 }, true),
   );
-  expect(decisionOf(result)!.detail).toMatch(/with a second switch would save .* would cost 5 min of work/);
+  expect(decisionOf(result)!.detail).toMatch(/with a second switch would save .* would cost 30 s of work/);
 });
 
 it('given owned arrays whose copy lags, then they are kept and replicate synchronously', () => {

@@ -153,7 +153,7 @@ export const CHANGES = {
     label: 'Hyper-V Replica in another site',
     phrase: 'Hyper-V Replica in another site',
     summary:
-      'The new site has hosts with the memory and the disks for all virtual machines. Changes are sent every 5 min.',
+      'The new site has hosts with the memory and the disks for all virtual machines. Changes are sent every 30 s.',
   },
   frequentReplicas: {
     of: null,

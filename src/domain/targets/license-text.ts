@@ -24,10 +24,10 @@ export const licenseText = (design: Design, owned: Design | undefined, money: Mo
       ...had.flatMap((it) => it[product]).map((it) => ({ ...it, cores: -it.cores })),
     ]),
   );
-  if (bought.flat().some(({ cores }) => cores < 0)) return 'Licenses, less the value of those replaced';
-  const [windows, center] = bought.map(editionsText);
-  if (windows === center) return windows ? `Windows Server and System Center ${windows}` : 'Licenses';
+  const credit = bought.flat().some(({ cores }) => cores < 0) ? ', less licenses replaced' : '';
+  const [windows, center] = bought.map((all) => editionsText(all.filter(({ cores }) => cores > 0)));
+  if (windows === center) return windows ? `Windows Server and System Center ${windows}${credit}` : 'Licenses';
   return [windows && `Windows Server ${windows}`, center && `System Center ${center}`]
     .filter(Boolean)
-    .join('; ');
+    .join('; ') + credit;
 };

@@ -1,23 +1,33 @@
-/** What the signer must know before hardware that still works is replaced: why, what gets worse, and when it pays. */
+/** What the signer must know before hardware that still works is given up: why, what gets worse, and when it pays. */
 import { formatQuantity } from '../../format/format.ts';
 import { sentences } from '../diagnosis/wording.ts';
 import { amountText } from '../money/amount-text.ts';
+import type { Money } from '../money/money.ts';
 import { termText } from '../money/plan-text.ts';
 import { MINUTE } from '../units.ts';
 import { asOpening } from '../weak-points/page/words.ts';
 import { phraseOf } from './alternatives.ts';
 import { downtimeText, FAILURE_PHRASES, timeText } from './cell-text.ts';
-import type { Column, Recommendation } from './recommend.ts';
-import { FAILURES, type Outcome } from './table.ts';
+import { bestOf, type Column, type Recommendation } from './recommend.ts';
+import { FAILURES, isSmaller, type Outcome } from './table.ts';
 
 export const isReplacement = ({ design, bill }: Column): boolean =>
   design.source.kind === 'new' && Boolean(bill.perYearToday);
 
-/** Follows "… meets our targets." Empty if keeping the hardware is cheaper, which makes it the rival. */
+/** Hosts that still work are replaced, retired or moved to another site. */
+const givesUpHosts = (chosen: Column): boolean =>
+  isReplacement(chosen) || (isSmaller(chosen.design.source) && Boolean(chosen.bill.perYearToday));
+
+/**
+ * Follows "… meets our targets." It names the best way to keep what the design gives up, because a dearer one would
+ * flatter it. Empty if that is cheaper, which makes it the rival.
+ */
 export const keepingText = (chosen: Column, result: Recommendation): string => {
-  const kept = result.fixed ?? result.yours;
+  const kept = isReplacement(chosen)
+    ? bestOf(result.all.filter(({ design }) => design.source.kind !== 'new'))!
+    : (result.fixed ?? result.yours);
   const more = kept.bill.total - chosen.bill.total;
-  if (!isReplacement(chosen) || more < 0) return '';
+  if (!givesUpHosts(chosen) || chosen.design.keeps?.moved || more < 0) return '';
   const standing =
     kept.missed.length === 0 ? 'meets them too, but' : `misses ${kept.missed.length} of them, and`;
   return `${asOpening(phraseOf(kept, result))} ${standing} costs ${amountText(more, result.currency)} more over ${termText(result)}.`;
@@ -37,9 +47,9 @@ const setbackText = (after: Outcome, before: Outcome): string | [] => {
   return parts.length > 0 ? `${FAILURE_PHRASES[after.kind]} means ${parts.join(' and ')}` : [];
 };
 
-/** The failures that the open datacenter bears better than its replacement. */
+/** The failures that the open datacenter bears better than a design with other or fewer hosts. */
 export const setbacksOf = (chosen: Column, { yours }: Recommendation): string[] =>
-  isReplacement(chosen)
+  isReplacement(chosen) || isSmaller(chosen.design.source)
     ? FAILURES.flatMap((kind) => setbackText(chosen.design.outcomes[kind]!, yours.design.outcomes[kind]!))
     : [];
 
@@ -49,14 +59,21 @@ export const paybackMonths = ({ bill }: Column, { years }: Recommendation): numb
   return bill.now > 0 && saved * years >= bill.now ? Math.ceil((12 * bill.now) / saved) : null;
 };
 
-/** Where the yearly difference comes from, and what the comparison leaves out. */
-export const replacingText = (chosen: Column, { yours, currency }: Recommendation): string => {
+/** Where the yearly difference comes from, and what the comparison leaves out. Empty if all hosts stay as they are. */
+export const replacingText = (chosen: Column, { yours, currency }: Recommendation, money: Money): string => {
+  if (!givesUpHosts(chosen)) return '';
   const change = (key: 'support' | 'running') =>
     [yours, chosen]
       .map(({ bill }) => amountText(bill.lines.find((line) => line.key === key)?.perYear ?? 0, currency))
       .join(' to ');
+  const [{ hosts }, isNew] = [chosen.design, isReplacement(chosen)];
+  const staffTime = ((yours.design.hosts - hosts) * money.administrator) / money.serversPerAdministrator;
   return sentences(
-    `With ${formatQuantity(chosen.design.hosts, 'new host')} in place of our ${yours.design.hosts}, yearly support goes from ${change('support')}, and administration, power and rooms from ${change('running')}.`,
-    'We count no resale and no reuse of licenses.',
+    (isNew || hosts < yours.design.hosts) &&
+      `With ${formatQuantity(hosts, isNew ? 'new host' : 'host')} in place of our ${yours.design.hosts}, yearly support goes from ${change('support')}, and administration, power and rooms from ${change('running')}.`,
+    staffTime > 0 && `That counts ${amountText(staffTime, currency)} of staff time saved on hosts, which is not cash.`,
+    isNew
+      ? 'We count no resale and no reuse of licenses.'
+      : 'The remaining nodes have room for today’s machines, and take over the licenses.',
   );
 };

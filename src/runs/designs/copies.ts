@@ -1,6 +1,6 @@
 /** Gives a new design its second copy: replicas on further hosts, or the other half of a cluster in two sites. */
 
-import { USUAL_REPLICA } from '../../domain/replica/replica.ts';
+import { FREQUENCIES, USUAL_REPLICA } from '../../domain/replica/replica.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { THIRD_PLACE_SHARE, USUAL_SITE } from '../../domain/sites/new-site.ts';
 import { sumOf } from '../../format/numbers.ts';
@@ -49,6 +49,8 @@ export const addReplicas = (draft: Draft, groups: readonly Group[], first: strin
       if (!unfit.has(name))
         byName.get(name)!.replica = {
           ...USUAL_REPLICA,
+// It costs the same, and a longer cycle would let a dearer design win a strict target for lost work.
+frequencySeconds: FREQUENCIES[0],
           to: host.name,
           lun: lun.name,
           connected: true,

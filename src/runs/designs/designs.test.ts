@@ -40,7 +40,7 @@ describe('three hosts with one switch and one array', () => {
       patching: { downtimeMs: 10 * MINUTE, assumed: ['restartMinutes'] },
     });
     expect(outcomesOf('standby').storage).toMatchObject({
-      lostWorkMs: 5 * MINUTE,
+      lostWorkMs: MINUTE / 2,
       assumed: ['standbyMinutes'],
     });
   });

@@ -5,7 +5,7 @@ import { threadsFor, USUAL_THREADS } from '../../../domain/hosts/proposed-proces
 import { MOST_BUSY, PROFILES } from '../../../domain/load/profiles.ts';
 import { spread } from '../../../domain/money/designs.ts';
 import { STORAGE } from '../../../domain/new-datacenter/values.ts';
-import { USUAL_REPLICA } from '../../../domain/replica/replica.ts';
+import { FREQUENCIES, USUAL_REPLICA } from '../../../domain/replica/replica.ts';
 import type { Scenario, ScenarioHost, ScenarioLun, ScenarioVm } from '../../../domain/scenario.ts';
 import { USUAL_SITE } from '../../../domain/sites/new-site.ts';
 import { allocatedMB } from '../../../domain/storage/array-capacity.ts';
@@ -105,6 +105,7 @@ export const replicaSite: Edit<Scenario> = (scenario, _, { original }) => {
     all.map(({ host }) => host),
   );
   const shares = sharesOf(all);
+  const added = scenario.networks.slice(original.networks.length);
   const { array } = STORAGE.flashFibreChannel;
 
   for (const { like, own } of shares) {
@@ -150,13 +151,15 @@ export const replicaSite: Edit<Scenario> = (scenario, _, { original }) => {
       edition: 'Datacenter',
       ramMB: Math.max(spare?.ramMB ?? 0, inSteps(memoryOf(own) + 2 * HOST_RESERVE_MB)),
       fabric: STORAGE.sas.fabric,
-      nics: like.host.nics.filter(({ purpose }) => purpose === 'parent' || purpose === 'guest'),
+      // No machine runs here, so a second switch that is added together with the site would gain nothing.
+nics: like.host.nics.filter(({ purpose, network }) => (purpose === 'parent' || purpose === 'guest') && !added.some(({ name }) => name === network)),
       power: 'on',
       replicaServer: { lun, authentication: 'kerberos' },
     });
     for (const { vm } of own)
       vm.replica = {
         ...USUAL_REPLICA,
+frequencySeconds: FREQUENCIES[0],
         to: name,
         connected: true,
         excludedDisks: [],

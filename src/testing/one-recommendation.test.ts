@@ -115,7 +115,7 @@ it('given that one host replaces an owned cluster, then the paper says why, what
     `Our present hardware meets them too, but costs ${amountText(today.total - chosen.bill.total, '$')} more`,
   );
   expect(setbacksOf(chosen, result).join()).toMatch(
-    /^a host failure means 9 h down \(now \d min\).*24 h of work lost \(now none\)/,
+    /^a host failure means 9 h down \(now \d min\).*24 h lost \(now none\)/,
   );
   expect(paybackMonths(chosen, result)).toBe(
     Math.ceil((12 * chosen.bill.now) / (today.perYear - chosen.bill.perYear)),
@@ -133,7 +133,7 @@ it('given that a cheap switch removes the longest outage, then that outage does 
     { ...table, designs },
     wishing({ ...PRESETS.standard.targets, lostWorkMinutes: 0 }, true),
   );
-  expect(decisionOf(result)!.detail).toMatch(/with a second switch would save .* would cost 30 s of work/);
+  expect(decisionOf(result)!.detail).toMatch(/with a second switch would save .* would cost 5 min of work/);
 });
 
 it('given owned arrays whose copy lags, then they are kept and replicate synchronously', () => {

@@ -9,13 +9,13 @@ import { type Row, TARGET_NAMES } from './targets.ts';
 export const phraseOf = ({ design, key }: Column, { alreadyOwned }: Recommendation): string => {
   if (design.source.kind === 'new')
     return (
-      (key === 'newHosts' || key === 'stay' ? 'buying ' : '') +
+      (alreadyOwned || key === 'newHosts' || key === 'stay' ? 'buying ' : '') +
       design.phrase +
       (key === 'newHosts' ? ' on Hyper-V' : '')
     );
   const platform = key === 'stay' ? ' on VMware' : key === 'sameHosts' ? ' on Hyper-V' : '';
   const fixes = design.source.kind === 'fixed' && design.purchase ? ` with ${design.purchase}` : '';
-  if (design.keeps) return keptText(design.keeps, 'our') + platform + fixes;
+  if (design.keeps) return 'keeping ' + keptText(design.keeps, 'our') + platform + fixes;
   return `our ${alreadyOwned && !design.isProposed ? 'present' : 'planned'} hardware${platform}${fixes}`;
 };
 

@@ -89,7 +89,7 @@ export const linesOf = (
       [
         hostsText(added, pricing),
         moreGB > 0 && `${formatCount(moreGB)} GB more memory`,
-        moved > 0 && `Local disks for ${moved} of our hosts`,
+        moved > 0 && `${added.length > 0 || moreGB > 0 ? 'local' : 'Local'} disks for ${moved} of our hosts`,
       ]
         .filter(Boolean)
         .join('; '),

@@ -26,8 +26,10 @@ export const licenseText = (design: Design, owned: Design | undefined, money: Mo
   );
   const credit = bought.flat().some(({ cores }) => cores < 0) ? ', less licenses replaced' : '';
   const [windows, center] = bought.map((all) => editionsText(all.filter(({ cores }) => cores > 0)));
-  if (windows === center) return windows ? `Windows Server and System Center ${windows}${credit}` : 'Licenses';
-  return [windows && `Windows Server ${windows}`, center && `System Center ${center}`]
-    .filter(Boolean)
-    .join('; ') + credit;
+  if (windows === center)
+    return windows ? `Windows Server and System Center ${windows}${credit}` : 'Licenses';
+  return (
+    [windows && `Windows Server ${windows}`, center && `System Center ${center}`].filter(Boolean).join('; ') +
+    credit
+  );
 };

@@ -47,7 +47,10 @@ export const newNames = (design: Design): Names => {
       : named(hosts, hasArray ? ' with an array' : '');
   const first = isCluster ? 'nodes' : count > 1 ? 'hosts' : 'host';
   if (design.sites > 1)
-    return named(`${first} and replica`, ` with ${hasArray ? 'an array and ' : ''}a replica site`);
+    return {
+      ...named(`${first} and replica`, ` with ${hasArray ? 'an array and ' : ''}a replica site`),
+      ...(!isCluster && { purchase: `${hosts} for each of two sites` }),
+    };
   return count > 1
     ? named('hosts and standbys', ' with standbys')
     : named('host and standby', ' with a standby');
@@ -70,6 +73,7 @@ const SHORT: Partial<Record<ChangeKind, (count: number) => string>> = {
   secondSwitch: (count) => (count === 1 ? 'a second switch' : `${spelled(count)} switches`),
   oneMoreNode: (count) => (count === 1 ? 'a host' : some(count, 'host')),
   replicaSite: () => 'a replica site',
+  frequentReplicas: () => 'faster replication',
   witness: () => 'a witness',
   continuousCopy: () => 'continuous replication',
   synchronousCopy: () => 'synchronous replication',
@@ -122,6 +126,20 @@ type Keeps = NonNullable<Candidate['keeps']>;
 /** "3 of our 16 hosts". */
 export const keptText = ({ hosts, of }: Keeps, whose: 'our' | 'your'): string =>
   `${hosts < of ? `${hosts} of ` : ''}${whose} ${of} hosts`;
+
+/** Follows the hosts that are kept: ", move 1 of them to a replica site, and add a second switch". */
+export const stepsText = (moved: number, added: string): string => {
+  const steps = [moved > 0 && `move ${moved} of them to a replica site`, added && `add ${added}`].filter(
+    Boolean,
+  );
+  return steps.map((step, i) => `, ${i === steps.length - 1 ? 'and ' : ''}${step}`).join('');
+};
+
+/** What is bought beside the site to which owned hosts move. */
+export const besideSiteText = (trials: readonly Trial[]): string =>
+  additionsText(
+    ...trials.map((it) => ({ ...it, changes: it.changes.filter(({ kind }) => kind !== 'replicaSite') })),
+  );
 
 export const fewerNames = (keeps: Keeps, trials: readonly Trial[]): Names => {
   const [purchase, { hosts, of, moved }] = [additionsText(...trials), keeps];

@@ -9,7 +9,8 @@ import { asOpening } from '../weak-points/page/words.ts';
 import { phraseOf } from './alternatives.ts';
 import { downtimeText, FAILURE_PHRASES, timeText } from './cell-text.ts';
 import { bestOf, type Column, type Recommendation } from './recommend.ts';
-import { FAILURES, isSmaller, type Outcome } from './table.ts';
+import { FAILURES, isSmaller, type Outcome, rowOf } from './table.ts';
+import { ROWS } from './targets.ts';
 
 export const isReplacement = ({ design, bill }: Column): boolean =>
   design.source.kind === 'new' && Boolean(bill.perYearToday);
@@ -42,15 +43,19 @@ const setbackText = (after: Outcome, before: Outcome): string | [] => {
     after.downtimeMs > before.downtimeMs + Math.max(NOTICEABLE, before.downtimeMs / 10) &&
       `${downtimeText(after, '')} down (now ${downtimeText(before, '').toLowerCase()})`,
     after.lostWorkMs > 1.1 * before.lostWorkMs &&
-      `${timeText(after.lostWorkMs)} of work lost (now ${before.lostWorkMs > 0 ? timeText(before.lostWorkMs) : 'none'})`,
+      `${timeText(after.lostWorkMs)} lost (now ${before.lostWorkMs > 0 ? timeText(before.lostWorkMs) : 'none'})`,
   ].filter(Boolean);
   return parts.length > 0 ? `${FAILURE_PHRASES[after.kind]} means ${parts.join(' and ')}` : [];
 };
 
-/** The failures that the open datacenter bears better than a design with other or fewer hosts. */
+/** The failures that the open datacenter bears better than a design with other or fewer hosts, one for each row. */
 export const setbacksOf = (chosen: Column, { yours }: Recommendation): string[] =>
   isReplacement(chosen) || isSmaller(chosen.design.source)
-    ? FAILURES.flatMap((kind) => setbackText(chosen.design.outcomes[kind]!, yours.design.outcomes[kind]!))
+    ? ROWS.flatMap((row) =>
+        FAILURES.filter((kind) => rowOf(kind) === row)
+          .flatMap((kind) => setbackText(chosen.design.outcomes[kind]!, yours.design.outcomes[kind]!))
+          .slice(0, 1),
+      )
     : [];
 
 /** Null unless lower running costs repay the purchase within the term. */
@@ -70,8 +75,9 @@ export const replacingText = (chosen: Column, { yours, currency }: Recommendatio
   const staffTime = ((yours.design.hosts - hosts) * money.administrator) / money.serversPerAdministrator;
   return sentences(
     (isNew || hosts < yours.design.hosts) &&
-      `With ${formatQuantity(hosts, isNew ? 'new host' : 'host')} in place of our ${yours.design.hosts}, yearly support goes from ${change('support')}, and administration, power and rooms from ${change('running')}.`,
-    staffTime > 0 && `That counts ${amountText(staffTime, currency)} of staff time saved on hosts, which is not cash.`,
+      `With ${formatQuantity(hosts, isNew ? 'new host' : 'host')} in place of our ${yours.design.hosts}${isNew ? ' and their storage' : ''}, yearly support goes from ${change('support')}, and administration, power and rooms from ${change('running')}.`,
+    staffTime > 0 &&
+      `That counts ${amountText(staffTime, currency)} of staff time saved on hosts, which is not cash.`,
     isNew
       ? 'We count no resale and no reuse of licenses.'
       : 'The remaining nodes have room for today’s machines, and take over the licenses.',

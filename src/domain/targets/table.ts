@@ -112,7 +112,7 @@ export type Candidate = DesignName & {
   /** What an owned datacenter lacks for this design, including fixes that were applied to it earlier. */
   additions?: string;
   /** If nodes leave their cluster: how many of the owned hosts stay in use, and how many of these move to a replica site. */
-  keeps?: { hosts: number; of: number; moved: number };
+  keeps?: { hosts: number; of: number; moved: number; besideSite: string };
   hosts: number;
   hasCluster: boolean;
   shape: DesignShape;

@@ -7,7 +7,7 @@ import { listed } from '../text/listed.ts';
 import { phraseOf, rivalOf, worstMiss } from './alternatives.ts';
 import { downtimeText, FAILURE_PHRASES, targetText, timeText } from './cell-text.ts';
 import type { Judged } from './judge.ts';
-import { keptText } from './names.ts';
+import { keptText, stepsText } from './names.ts';
 import { reversalText } from './platforms.ts';
 import { bestOf, type Column, type Recommendation, untestedIn } from './recommend.ts';
 import { isReplacement, keepingText } from './replacing.ts';
@@ -133,9 +133,10 @@ const platformText = (best: Column, { columns, currency }: Recommendation, isInF
 
 const isAboutVmware = ({ columns }: Recommendation): boolean => columns[0].key === 'stay';
 
-const addedText = ({ design: { source, purchase, additions } }: Column, isOwned: boolean): string => {
+const addedText = ({ design: { source, purchase, additions, keeps } }: Column, isOwned: boolean): string => {
+  if (isOwned && keeps?.moved) return stepsText(keeps.moved, keeps.besideSite);
   const added = (isOwned && additions) || (source.kind === 'fixed' && purchase);
-  return added ? `, and add ${added}` : '';
+  return stepsText(0, added || '');
 };
 
 const headlineOf = (best: Column, result: Recommendation): string => {
@@ -207,7 +208,10 @@ const orderText = (best: Column, { yours, machines, alreadyOwned }: Recommendati
     return `Move ${ours} to Hyper-V on ${kept || 'the same hosts'}${addedText(best, alreadyOwned)}.`;
   if (best.key === 'newHosts') return `Buy ${best.design.purchase}, and move ${ours} to Hyper-V.`;
   if (kept) return `Keep ${kept}${addedText(best, true)}.`;
-  if (isReplacement(best)) return `Replace our hardware with ${best.design.purchase}.`;
+  if (isReplacement(best)) {
+    const closed = yours.design.shape.sites - best.design.shape.sites;
+    return `Buy ${best.design.purchase}, and give up our present hardware${closed > 0 ? ` and ${formatQuantity(closed, 'site')}` : ''}.`;
+  }
   if (best.design.source.kind === 'new') return `Buy ${best.design.purchase} for ${ours}.`;
   return alreadyOwned && !best.design.isProposed
     ? `Keep our ${yours.design.additions || yours.design.hosts === 1 ? 'hardware' : formatQuantity(yours.design.hosts, 'host')}${addedText(best, alreadyOwned)}.`

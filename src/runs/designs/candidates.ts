@@ -4,6 +4,7 @@ import { type Design, shapeOf } from '../../domain/money/designs.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import {
   additionsText,
+  besideSiteText,
   familyOf,
   fewerNames,
   fixedNames,
@@ -38,7 +39,9 @@ const namesOf = (design: Design, source: Source, { open, vmware, imported }: Bas
 const keepsOf = (design: Design, trials: readonly Trial[], { owned }: Baseline): Candidate['keeps'] => {
   const { length } = trials.flatMap(({ changes }) => changes).filter(({ kind }) => kind === 'oneNodeLess');
   const [of, retired] = [sumOf(owned.pools, ({ hosts }) => hosts.length), retiredBy(design, owned)];
-  return length > 0 ? { hosts: of - retired, of, moved: length - retired } : undefined;
+  return length > 0
+    ? { hosts: of - retired, of, moved: length - retired, besideSite: besideSiteText(trials) }
+    : undefined;
 };
 
 type Built = { id: string; source: Source; world: World; origins: Scenario };

@@ -130,6 +130,9 @@ export const caveatsFor = (proposed: Proposed, way: Way, baseline: Baseline): st
     buysDrives &&
       'The drives extend our shared storage for machines now on local disks; free space may do instead.',
     !isNew && tightText(proposed),
+    !isNew &&
+      proposed.trials.some(({ changes }) => changes.some(({ kind }) => kind === 'synchronousCopy')) &&
+      'Synchronous replication needs a link of 1\u00a0Gbit/s and arrays licensed for it. No upgrade is priced.',
     hasPool && OF_POOLS[way],
     stopped > 0 && `No memory is planned for ${formatQuantity(stopped, 'stopped machine')}.`,
     way === 'same' && vmware.size > 0 && 'Hosts and storage must support Windows Server, and last the term.',

@@ -49,8 +49,8 @@ export const addReplicas = (draft: Draft, groups: readonly Group[], first: strin
       if (!unfit.has(name))
         byName.get(name)!.replica = {
           ...USUAL_REPLICA,
-// It costs the same, and a longer cycle would let a dearer design win a strict target for lost work.
-frequencySeconds: FREQUENCIES[0],
+          // It costs the same, and a longer cycle would let a dearer design win a strict target for lost work.
+          frequencySeconds: FREQUENCIES[0],
           to: host.name,
           lun: lun.name,
           connected: true,

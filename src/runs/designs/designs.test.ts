@@ -45,10 +45,10 @@ describe('three hosts with one switch and one array', () => {
     });
   });
 
-  it('given that they are owned, then only a switch and three ports are due', () => {
+  it('given that they are owned, then two stay, and only a switch, two ports and four hours of work are due', () => {
     const result = recommend(table, { targets: standard.targets, alreadyOwned: true });
-    expect(verdictOf(result).headline).toBe('Keep your three hosts, and add a second switch.');
-    expect([result.yours.bill.now, result.recommended!.bill.now]).toEqual([0, 2_000 + 3 * 250]);
+    expect(verdictOf(result).headline).toBe('Keep 2 of your 3 hosts, and add a second switch.');
+    expect([result.yours.bill.now, result.recommended!.bill.now]).toEqual([0, 2_000 + 2 * 250 + 4 * 65]);
   });
 
   it('when the array is down, then the repaired datacenter gets the same advice', () => {
@@ -77,11 +77,14 @@ describe('an import from VMware', () => {
   const choiceFor = (scenario: Scenario) =>
     recommend(tableIn(scenario)!, { targets: standard.targets, alreadyOwned: true });
 
-  it('given a low quote for the renewal, then staying wins, and moving buys no hardware', async () => {
+  it('given a low quote for the renewal, then staying on two of three hosts wins, and moving buys no hardware', async () => {
     const scenario = await imported(cluster('Main'));
     const { columns, recommended, yours } = choiceFor({ ...scenario, money: { renewalQuote: 1_000 } });
     expect(columns.map(({ key }) => key)).toEqual(['stay', 'sameHosts', 'newHosts']);
-    expect([recommended!.key, recommended!.bill.lines.at(-1)!.perYear]).toEqual(['stay', 1_000]);
+    expect([recommended!.key, recommended!.bill.lines.at(-1)!.perYear]).toEqual([
+      'stay',
+      Math.round((2 / 3) * 1_000),
+    ]);
     expect(yours.bill.lines.flatMap(({ key, now }) => (now > 0 ? key : []))).toEqual(['licenses', 'setup']);
   });
 

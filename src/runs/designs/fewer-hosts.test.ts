@@ -4,6 +4,7 @@ import { typicalMix } from '../../domain/new-datacenter/mix.ts';
 import { answered, OPENING_ANSWERS } from '../../domain/new-datacenter/sizing.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { recommend } from '../../domain/targets/recommend.ts';
+import { setbacksOf } from '../../domain/targets/replacing.ts';
 import { PRESETS, type PresetName } from '../../domain/targets/targets.ts';
 import { decisionOf } from '../../domain/targets/text.ts';
 import { parseScenario } from '../../scenario/parse.ts';
@@ -31,14 +32,40 @@ const choice = (name: PresetName, alreadyOwned = true) =>
   recommend(table, { targets: PRESETS[name].targets, alreadyOwned });
 
 it.each([
-  ['basic', /^Keep 1 of our 4 hosts\.$/],
   ['standard', /^Keep 2 of our 4 hosts, and add a second switch\.$/],
-  ['critical', /^Keep 3 of our 4 hosts, and add .*a replica site\.$/],
+  ['critical', /^Keep 3 of our 4 hosts, move 1 of them to a replica site, and add a second switch\.$/],
 ] as const)(
   'given four owned hosts for three machines and %s targets, then none is bought',
   (name, headline) => {
     expect(decisionOf(choice(name))!.headline).toMatch(headline);
     expect(choice(name, false).all.filter(({ design }) => design.keeps)).toEqual([]);
+  },
+);
+
+it('when a cluster shrinks to one host, then the paper says what keeping all would cost, and what gets worse', () => {
+  const designs = table.designs.filter(({ source }) => source.kind !== 'new');
+  const result = recommend({ ...table, designs }, { targets: PRESETS.basic.targets, alreadyOwned: true });
+  expect(decisionOf(result)!.headline).toBe('Keep 1 of our 4 hosts.');
+  expect(decisionOf(result)!.detail).toContain('Our present hardware meets them too, but costs');
+  expect(setbacksOf(result.recommended!, result)[0]).toMatch(/^a host failure means 9 h down/);
+});
+
+it('given that a new host saves the upkeep of the array, then it is compared with keeping one host, not all', () => {
+  expect(decisionOf(choice('basic'))!.detail).toContain('Keeping 1 of our 4 hosts meets them too');
+});
+
+it('when a second switch and a replica site are added, then only the first site gets the switch', () => {
+  const { lines } = choice('critical').recommended!.bill;
+  expect(lines.find(({ key }) => key === 'network')!.label).toContain('1 additional switch');
+});
+
+it.each([false, true])(
+  'given 1 min of lost work (owned: %s), then replicas still do, at the same price',
+  (alreadyOwned) => {
+    const targets = { ...PRESETS.critical.targets, lostWorkMinutes: 1 };
+    expect(recommend(table, { targets, alreadyOwned }).recommended!.bill).toEqual(
+      choice('critical', alreadyOwned).recommended!.bill,
+    );
   },
 );
 

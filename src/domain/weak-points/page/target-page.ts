@@ -72,7 +72,7 @@ const fixingText = (result: Recommendation, aims: readonly Aim[]): string => {
   const gained = length - fixed.missed.length;
   const which = gained < length ? spelled(gained) : (['it', 'both'][length - 1] ?? 'all');
   const price = fixed.bill.total - yours.bill.total;
-  // A replica site needs the second switch, too.
+  // A further node needs a port on the second switch, too.
   const parts = [...new Set(aims.flatMap(({ offer }) => offer?.price ?? []))];
   const isMore = parts.length > 1 && price > sumOf(parts, (part) => part + 1);
   return `Fixing ${which} adds ${price > 0 ? `${amountText(price, currency)} over ${termText(result)}${isMore ? ', as one fix enlarges another' : ''}` : 'nothing to the price'}.`;

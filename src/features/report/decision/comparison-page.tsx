@@ -6,11 +6,12 @@ import { amountText } from '../../../domain/money/amount-text.ts';
 import { FIGURE_NAMES, FIGURES } from '../../../domain/money/figures.ts';
 import { WHOSE_HOUR } from '../../../domain/money/hour-text.ts';
 import type { FigureName, Money } from '../../../domain/money/money.ts';
+import { hasNextDayRepair } from '../../../domain/money/plan.ts';
 import { assumedIn, conditionsOf } from '../../../domain/targets/assumed.ts';
 import { targetText, timeText } from '../../../domain/targets/cell-text.ts';
 import type { Recommendation } from '../../../domain/targets/recommend.ts';
 import { alsoTested } from '../../../domain/targets/remaining.ts';
-import { isReplacement, replacingText } from '../../../domain/targets/replacing.ts';
+import { replacingText } from '../../../domain/targets/replacing.ts';
 import { easingText, verdictOf, type Verdict } from '../../../domain/targets/text.ts';
 import { trialText } from '../../../domain/weak-points/weak-point-text.ts';
 import { DesignTable } from '../../../widgets/design-table/design-table.tsx';
@@ -61,6 +62,13 @@ const exampleText = ({ recommended, columns }: Recommendation): string => {
 const upkeepText = (money: Money, { currency }: Recommendation): string =>
   `An administrator costs ${amountText(money.administrator, currency)} a year and runs ${money.serversPerAdministrator} servers or ${money.vmsPerAdministrator} machines. A second site costs ${amountText(money.sitePerYear, currency)} a year.`;
 
+const sumsText = (money: Money, year: number | undefined): string =>
+  sentences(
+    `Yearly support is ${hasNextDayRepair(money) ? 'up to ' : ''}${money.supportPercent}\u00a0% of the hardware’s new price, domain controllers included.`,
+    year !== 2008 && 'Standard licenses count each core once for every two machines.',
+    'Totals use unrounded amounts.',
+  );
+
 function Assumptions({ decision, money, designs }: ComparisonProps) {
   const { workingHour = 0, hourFrom = 'assumed', targetsAssumed } = designs;
   const year = useAnswer('enteredMoney').data?.basis.priceYear;
@@ -89,12 +97,14 @@ function Assumptions({ decision, money, designs }: ComparisonProps) {
         <b>Prices</b>{' '}
         {sentences(
           money.quote > 0
-            ? 'are scaled to your quote.'
-            : `are estimates${year ? ` for ${year}` : ''}, unless you entered them.`,
+            ? `of hardware and licenses are scaled to our quote of ${amountText(money.quote, decision.currency)} for “${decision.yours.name}”.`
+            : `are estimates${year ? ` for ${year}` : ''}, unless we entered our own.`,
           decision.alreadyOwned
-            ? 'Hardware that we own costs only its upkeep.'
+            ? 'Hardware that we own costs only its upkeep, and must last the term.'
             : `Every design is bought new, even “${decision.yours.name}”.`,
           upkeepText(money, decision),
+          // The paper of an import itemizes these.
+          !decision.yours.design.clusters && sumsText(money, year),
         )}
       </p>
       {conditionsOf(decision, targetsAssumed).map((text) => (
@@ -107,6 +117,7 @@ function Assumptions({ decision, money, designs }: ComparisonProps) {
 export function ComparisonPage(props: ComparisonProps) {
   const { decision } = props;
   const source = decision.recommended?.design.source;
+  const replacing = decision.recommended && replacingText(decision.recommended, decision, props.money);
   const others = decision.recommended ? alsoTested(decision.recommended, decision) : [];
   return (
     <Page title="Comparison" {...headOf(decision)}>
@@ -117,14 +128,14 @@ export function ComparisonPage(props: ComparisonProps) {
       {source?.kind === 'fixed' && (
         <p>
           <b>The fixes:</b> the recommended design was tested with {trialText(source.trial)}.
-          {decision.recommended!.design.shape.sites > 1 &&
+          {decision.yours.design.shape.sites > 1 &&
             source.trial.changes.some(({ kind }) => kind === 'secondSwitch') &&
             ' Each site on that network gets its own second switch.'}
         </p>
       )}
-      {decision.recommended && isReplacement(decision.recommended) && (
+      {replacing && (
         <p>
-          <b>Replacing our hardware:</b> {replacingText(decision.recommended, decision)}
+          <b>Our hosts:</b> {replacing}
         </p>
       )}
       {!decision.recommended && (

@@ -104,12 +104,12 @@ function Purchase({ decision: { currency }, column: { bill, design } }: Chosen) 
 
 /** Targets are about one failure at a time. */
 const untargetedOf = ({ design: { hosts, shape } }: Column) => [
-  ...(hosts === 2
+  ...(hosts === 2 && shape.sites === 1
     ? [{ title: 'Both hosts fail, or one while the other is patched', harm: 'all machines are down.' }]
     : []),
   {
     title: 'Outside our targets',
-    harm: `${hosts > 2 ? 'two failures at once, ' : ''}ransomware, ${UNTESTED[shape.storage]}, and faults of applications.`,
+    harm: `${hosts > 2 || shape.sites > 1 ? 'two failures at once, ' : ''}ransomware, ${UNTESTED[shape.storage]}, and faults of applications.`,
   },
 ];
 

@@ -58,7 +58,11 @@ export function Picture({
       ))}
       <div className="decision-unpriced">
         {hasOutsideWitness && <p>Witness</p>}
-        <p>{backupHours === 24 ? 'Daily off-site backup' : `Off-site backup every ${timeText(backupHours * HOUR)}`}</p>
+        <p>
+          {backupHours === 24
+            ? 'Daily off-site backup'
+            : `Off-site backup every ${timeText(backupHours * HOUR)}`}
+        </p>
       </div>
     </div>
   );

@@ -94,6 +94,17 @@ const processorsFor = (own: readonly Primary[], { logicalCpus, cpu }: ScenarioHo
   );
 };
 
+/** One for each subnet. No machine runs here until a site has failed, so a second switch would gain nothing. */
+const adaptersFor = ({ nics }: ScenarioHost, { networks }: Scenario): ScenarioHost['nics'] => {
+  const keys = nics.map(
+    ({ purpose, subnet, network }) =>
+      `${purpose} ${subnet} ${networks.find(({ name }) => name === network)?.subnet}`,
+  );
+  return nics.filter(
+    ({ purpose }, i) => (purpose === 'parent' || purpose === 'guest') && keys.indexOf(keys[i]) === i,
+  );
+};
+
 const inSteps = (mb: number): number => Math.ceil(mb / STEP_MB) * STEP_MB;
 
 export const replicaSite: Edit<Scenario> = (scenario, _, { original }) => {
@@ -105,7 +116,6 @@ export const replicaSite: Edit<Scenario> = (scenario, _, { original }) => {
     all.map(({ host }) => host),
   );
   const shares = sharesOf(all);
-  const added = scenario.networks.slice(original.networks.length);
   const { array } = STORAGE.flashFibreChannel;
 
   for (const { like, own } of shares) {
@@ -151,15 +161,14 @@ export const replicaSite: Edit<Scenario> = (scenario, _, { original }) => {
       edition: 'Datacenter',
       ramMB: Math.max(spare?.ramMB ?? 0, inSteps(memoryOf(own) + 2 * HOST_RESERVE_MB)),
       fabric: STORAGE.sas.fabric,
-      // No machine runs here, so a second switch that is added together with the site would gain nothing.
-nics: like.host.nics.filter(({ purpose, network }) => (purpose === 'parent' || purpose === 'guest') && !added.some(({ name }) => name === network)),
+      nics: adaptersFor(like.host, scenario),
       power: 'on',
       replicaServer: { lun, authentication: 'kerberos' },
     });
     for (const { vm } of own)
       vm.replica = {
         ...USUAL_REPLICA,
-frequencySeconds: FREQUENCIES[0],
+        frequencySeconds: FREQUENCIES[0],
         to: name,
         connected: true,
         excludedDisks: [],

@@ -84,6 +84,8 @@ const DESIGNS: [string, () => object, PresetName][] = [
   ['eight hosts in two sites', () => inTwoSites(4, 'synchronous'), 'standard'],
   ['a replica cluster', () => inTwoSites(3, 'replicaCluster'), 'standard'],
   ['VMware', () => sample('vmware-beside-hyper-v'), 'basic'],
+  ['owned hosts to retire', () => ({ ...inTwoSites(4, 'synchronous'), alreadyOwned: true }), 'critical'],
+  ['an owned site to give up', () => ({ ...sample('replica'), alreadyOwned: true }), 'standard'],
   ['16 hosts', sixteenHosts, 'standard'],
 ];
 

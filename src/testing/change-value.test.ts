@@ -51,15 +51,19 @@ const WEAK: Scenario = {
   })),
 } as Scenario;
 
+const SCHEDULED = productDatacenter('four-in-two-sites');
+for (const { replication } of SCHEDULED.arrays) if (replication) replication.kind = 'scheduled';
+
 const DATACENTERS = [
   WEAK,
   applyChange(WEAK, { kind: 'noWitness', name: WEAK.clusters[0].name }) as Scenario,
   poolScenario({ servers: 2 }),
   poolScenario({ servers: 4, volumes: [{ gb: 1_000, resiliency: 'twoWayMirror' }] }),
   poolScenario({ servers: 3 }),
-  ...['cloud-witness', 'r2-shared-volumes', 'two-sites', 'vmware-beside-hyper-v'].map((name) =>
+  ...['cloud-witness', 'r2-shared-volumes', 'two-sites', 'vmware-beside-hyper-v', 'replica'].map((name) =>
     productDatacenter(name),
   ),
+  SCHEDULED,
 ].map((scenario) => ({ ...scenario, money }));
 
 /** The first datacenter and object to which a kind of change applies. */

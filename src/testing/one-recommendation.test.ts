@@ -144,6 +144,7 @@ it('given owned arrays whose copy lags, then they are kept and replicate synchro
     wishing({ ...PRESETS.critical.targets, lostWorkMinutes: 0 }, true),
   );
   expect(decisionOf(result)!.headline).toMatch(/^Keep .* synchronous replication\.$/);
+  expect(result.recommended!.design.caveats.join()).toContain('arrays licensed for it');
 });
 
 it('given owned hosts, then new spending is told apart from what is paid today', () => {

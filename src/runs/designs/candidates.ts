@@ -60,6 +60,9 @@ export const candidatesOf = ({ id, source, world, origins }: Built, baseline: Ba
         design,
         clusters,
         buysDrives: billed !== design,
+        becomesSynchronous: trials.some(({ changes }) =>
+          changes.some(({ kind }) => kind === 'synchronousCopy'),
+        ),
         evidence: imported?.evidence ?? [],
         gaps: gapsIn(world, imported),
       },

@@ -54,6 +54,7 @@ type Proposed = {
   design: Design;
   clusters: readonly ClusterRow[];
   buysDrives: boolean;
+  becomesSynchronous: boolean;
   evidence: readonly Evidence[];
   gaps: readonly Gap[];
 };
@@ -131,7 +132,7 @@ export const caveatsFor = (proposed: Proposed, way: Way, baseline: Baseline): st
       'The drives extend our shared storage for machines now on local disks; free space may do instead.',
     !isNew && tightText(proposed),
     !isNew &&
-      proposed.trials.some(({ changes }) => changes.some(({ kind }) => kind === 'synchronousCopy')) &&
+      proposed.becomesSynchronous &&
       'Synchronous replication needs a link of 1\u00a0Gbit/s and arrays licensed for it. No upgrade is priced.',
     hasPool && OF_POOLS[way],
     stopped > 0 && `No memory is planned for ${formatQuantity(stopped, 'stopped machine')}.`,

@@ -12,6 +12,7 @@ import type { Testbed } from '../weak-points/testbed.ts';
 import type { Variants } from '../weak-points/variants.ts';
 import { applyChange } from '../what-if/changes/apply.ts';
 import { fewerHosts } from './fewer-hosts.ts';
+import { withOrderedMemory } from './ordered-memory.ts';
 
 /** Each change as often as the trial that has it most often. A replica site is like the hosts, so it comes last. */
 const joined = (trials: readonly Trial[]): Trial => {
@@ -111,7 +112,7 @@ export function* trialsFor(
     ({ kind, assumed }) => kind === 'site' && assumed.includes('siteDestroyedMinutes'),
   );
   const isOneSite = Object.keys(testbed.world.sites).length < 2;
-  const forHosts = yield* remediesFor(ofHosts, testbed, variants);
+  const forHosts = (yield* remediesFor(ofHosts, testbed, variants)).map((trial) => testbed.imported ? withOrderedMemory(trial, file) : trial);
   const others = [
     yield* remediesFor(ofParts, testbed, variants),
     isOneSite

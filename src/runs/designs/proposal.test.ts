@@ -169,6 +169,15 @@ it('given 900 GB of machines, then two new hosts have the next usual size above 
   });
 });
 
+it.each([
+  [33, 192],
+  [39, 256],
+  [70, 384],
+])('given two hosts of 128 GB with four machines of %i GB, then they are upgraded to %i GB', async (size, ramGB) => {
+  const { fixed } = await playedFrom(measured([cluster(2, 2, size)]));
+  expect(fixed!.design.clusters![0].hosts).toMatchObject([{ ramGB }, { ramGB }]);
+});
+
 it('given a list without hosts, then the paper buys those that the import proposes', async () => {
   const result = await playedFrom([
     csv(['VM', 'Powerstate', 'CPUs', 'Memory'], ['app', 'poweredOn', 2, 8_192]),

@@ -38,7 +38,7 @@ const EARLY_SMALL = { logicalCpus: 8, ramGB: 64 };
 /** Small modules would not fit into the slots of a large host, so it gets pairs of 64 GB. */
 const LARGE_MEMORY = { aboveGB: 512, stepGB: 128 };
 /** The usual sizes of a server with equal modules. */
-const ORDERED_GB = [64, 128, 192, 256, 384, 512, 768, 1_024, 1_536, 2_048, 3_072, 4_096];
+export const ORDERED_GB = [64, 128, 192, 256, 384, 512, 768, 1_024, 1_536, 2_048, 3_072, 4_096];
 /** Our assumption: a real company's hosts have room for growth even after a failure, as its storage has. */
 export const MOST_FULL = 1 / ROOM;
 

@@ -58,6 +58,6 @@ export const reversalText = (best: Column, result: Recommendation): string => {
   const ofLicenses =
     stays(licensed) === stays(best)
       ? ''
-      : ` If our Windows licenses carry over, ${stays(best) ? 'moving' : 'staying'} wins.`;
+      : ` Without new Windows licenses, ${stays(best) ? 'moving' : 'staying'} wins.`;
   return renewalText(best, meeting, result) + ofLicenses;
 };

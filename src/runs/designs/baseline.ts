@@ -42,11 +42,15 @@ export const onLocalDisks = (imported: Imported | undefined): Set<string> =>
     ),
   );
 
+const spaceIn = (world: World, imported: Imported | undefined): number =>
+  spaceMB(machinesIn(world, imported).flat());
+
 /**
  * An import makes an array of each address, so their number means nothing, and they are priced as one. If all machines are
- * on local disks, there is none, and a fix that needs shared storage has to buy it.
+ * on local disks, there is none, and a fix that needs shared storage has to buy it. An array that is not
+ * `owned` has the size that the machines need.
  */
-export const ownDesign = (world: World, imported: Imported | undefined): Design => {
+export const ownDesign = (world: World, imported: Imported | undefined, owned?: Design): Design => {
   const [design, local] = [openDesign(world), onLocalDisks(imported)];
   // An import makes a cluster of a single host, too. Its setup is due when a second one joins.
   if (imported) for (const pool of design.pools) pool.isCluster &&= pool.hosts.length > 1;
@@ -65,6 +69,8 @@ export const ownDesign = (world: World, imported: Imported | undefined): Design 
     }));
     return { ...design, pools, arrays: others };
   }
+  if (imported && made.length > 0 && (assumes(imported, 'hosts') || (owned && devicesOf(owned).length === 0)))
+    return { ...design, arrays: [{ ...made[0], capacityMB: spaceIn(world, imported) }, ...others] };
   if (made.length < 2 || !assumes(imported, 'array', 'nfs', 'smb')) return design;
   return {
     ...design,
@@ -111,6 +117,6 @@ export const baselineOf = (world: World, file: Scenario, imported: Imported | un
     vmware,
     clusterOf,
     stopped: stoppedIn(world, imported).size,
-    spaceMB: spaceMB(machinesIn(world, imported).flat()),
+    spaceMB: spaceIn(world, imported),
   };
 };

@@ -1,7 +1,7 @@
 /** The bills of a design: with all bought or with the open datacenter owned, on Hyper-V or on VMware, and by cluster. */
 
 import { BILLED_CORES } from '../../domain/money/core-licenses.ts';
-import type { Design, Pool } from '../../domain/money/designs.ts';
+import { type Design, DRIVE_GB, DRIVE_MB, type Pool } from '../../domain/money/designs.ts';
 import { pricesOf } from '../../domain/money/plan.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { item } from '../../domain/targets/bill-items.ts';
@@ -36,6 +36,16 @@ export const vmwareCores = ({ pools }: Design, baseline: Baseline, way: Way = 's
     if (way === 'refresh') return sumOf(pool.hosts, (host) => BILLED_CORES.VMware({ ...host, sockets: 1 }));
     return runsVmware(baseline, pool) ? sumOf(pool.hosts, BILLED_CORES.VMware) : 0;
   });
+
+/**
+ * vSphere Foundation includes 0.25 TiB of raw vSAN capacity for each core. We assume that a further TiB costs as much as
+ * a core. The drives of present hosts are not known.
+ */
+export const furtherTiB = (design: Design, baseline: Baseline, way: Way): number => {
+  const drives = way === 'refresh' ? sumOf(design.arrays, ({ drivesMB }) => drivesMB ?? 0) / DRIVE_MB : 0;
+  const raw = (drives * DRIVE_GB * 1e9) / 2 ** 40;
+  return Math.max(0, Math.ceil(raw - vmwareCores(design, baseline, way) / 4));
+};
 
 /** For a year, and for today's hosts. */
 export const renewalOf = (baseline: Baseline): number => {
@@ -100,7 +110,7 @@ const onVmware =
             : pool,
         ),
       );
-    const cores = vmwareCores(design, baseline, way);
+    const [cores, tib] = [vmwareCores(design, baseline, way), furtherTiB(design, baseline, way)];
     const perCore = renewalOf(baseline) / vmwareCores(baseline.owned, baseline);
     const pricing = { basis, money: { ...money, vsphereToday: 0, hoursPerVm: 0 } };
     const lines =
@@ -113,15 +123,16 @@ const onVmware =
       ),
       {
         key: 'subscription',
-        label: `VMware subscription, ${formatCount(cores)} cores billed`,
+        label: `VMware subscription, ${formatCount(cores)} cores${tib > 0 ? ` and ${tib} TiB` : ''} billed`,
         now: 0,
-        perYear: Math.round(cores * perCore),
+        perYear: Math.round((cores + tib) * perCore),
         items: [
           item(
             `VMware ${money.renewalQuote ? 'as quoted' : 'vSphere Foundation'}, billed core`,
             perCore,
             cores,
           ),
+          ...(tib > 0 ? [item('Further TiB of vSAN, priced like a core', perCore, tib)] : []),
         ],
       },
     ];

@@ -18,7 +18,7 @@ import { formatCount, formatQuantity } from '../../format/format.ts';
 import { sumOf } from '../../format/numbers.ts';
 import { importedIn } from '../weak-points/imported.ts';
 import { assumes, type Baseline, ownDesign } from './baseline.ts';
-import { billsOf, renewalOf, vmwareCores, type Way } from './bills.ts';
+import { billsOf, furtherTiB, renewalOf, vmwareCores, type Way } from './bills.ts';
 import { caveatsFor } from './caveats.ts';
 import { clustersOf } from './clusters.ts';
 import { retiredBy } from './fewer-hosts.ts';
@@ -48,7 +48,7 @@ type Built = { id: string; source: Source; world: World; origins: Scenario };
 
 export const candidatesOf = ({ id, source, world, origins }: Built, baseline: Baseline): Candidate[] => {
   const imported = importedIn(world, origins);
-  const design = ownDesign(world, imported);
+  const design = ownDesign(world, imported, baseline.owned);
   const trials = [baseline.pending, ...(source.kind === 'fixed' ? [source.trial] : [])];
   const isNew = source.kind === 'new';
   const billed = isNew ? design : withDrivesFor(trials, design, baseline.owned, world);
@@ -101,7 +101,9 @@ export const candidatesOf = ({ id, source, world, origins }: Built, baseline: Ba
     renewal: {
       perYear: renewalOf(baseline),
       isQuoted: pricing.money.renewalQuote > 0,
-      share: vmwareCores(owned, baseline) / vmwareCores(design, baseline, way),
+      share:
+        vmwareCores(owned, baseline) /
+        (vmwareCores(design, baseline, way) + furtherTiB(design, baseline, way)),
     },
     ...(isNew && { caption: formatQuantity(candidate.hosts, 'new host') }),
     phrase: `${candidate.phrase} on VMware`,

@@ -4,7 +4,7 @@ import type { AssumptionTopic } from '../../domain/assumptions.ts';
 import type { Evidence, EvidenceTopic } from '../../domain/evidence.ts';
 import { MOST_BUSY } from '../../domain/load/profiles.ts';
 import { BILLED_CORES, coresOf, PACK_CORES } from '../../domain/money/core-licenses.ts';
-import { type Design, shapeOf } from '../../domain/money/designs.ts';
+import { type Design, devicesOf, shapeOf } from '../../domain/money/designs.ts';
 import type { ClusterRow } from '../../domain/targets/table.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { someText } from '../../domain/weak-points/evidence-text.ts';
@@ -30,12 +30,15 @@ const OF_HARDWARE: Partial<Record<AssumptionTopic, string>> = {
   directory: 'a domain controller',
 };
 
+/** Reported for orders of VMware since 2025, but not everywhere, so it is not priced. */
+const LEAST_ORDER = 72;
+
 const CERTIFIED = 'Hosts and drives must be certified for Storage Spaces Direct.';
 const OF_POOLS: Record<Way, string> = {
   new: CERTIFIED,
   same: CERTIFIED,
   stay: 'The vSAN policies must tolerate one failure; extra capacity licenses are not priced.',
-  refresh: 'Hosts must be certified for vSAN; its witness and extra capacity licenses are not priced.',
+  refresh: 'vSAN needs certified hosts and, for two, a witness.',
 };
 
 /** Small hosts pay for more cores than they have. */
@@ -106,6 +109,9 @@ export const caveatsFor = (proposed: Proposed, way: Way, baseline: Baseline): st
     topic === 'estimated-machines' ? count : 0,
   );
   const topics = new Set(imported?.assumptions.flatMap(({ topic, answered }) => (answered ? [] : topic)));
+  // The estimate covers the memory that a listed machine lacks.
+  if (estimated > 0) topics.delete('memory');
+  if (devicesOf(owned).length === 0) topics.delete('array');
   const shows = (...wanted: EvidenceTopic[]) =>
     imported?.evidence.some(({ topic }) => wanted.includes(topic));
   const assumed = (opening: string, words: typeof OF_MACHINES) => {
@@ -123,7 +129,7 @@ export const caveatsFor = (proposed: Proposed, way: Way, baseline: Baseline): st
     estimated > 0 &&
       `Of our ${formatCount(all)} machines, the files lack ${formatCount(estimated)}: their sizes are estimated from the hosts’ sums.`,
     assumed('Not in the files, so assumed', isNew ? OF_MACHINES : { ...OF_HOSTS, ...OF_MACHINES }),
-    ...(isNew ? [] : unpricedIn(proposed, way, baseline)),
+    ...(isNew ? [hasPool && OF_POOLS[way]] : unpricedIn(proposed, way, baseline)),
     stays &&
       cores < today &&
       `VMware must renew ${formatCount(cores)} cores instead of ${formatCount(today)} at the same price per core.`,
@@ -134,7 +140,7 @@ export const caveatsFor = (proposed: Proposed, way: Way, baseline: Baseline): st
     !isNew &&
       proposed.becomesSynchronous &&
       'Synchronous replication needs a link of 1\u00a0Gbit/s and arrays licensed for it. No upgrade is priced.',
-    hasPool && OF_POOLS[way],
+    !isNew && hasPool && OF_POOLS[way],
     stopped > 0 && `No memory is planned for ${formatQuantity(stopped, 'stopped machine')}.`,
     way === 'same' && vmware.size > 0 && 'Hosts and storage must support Windows Server, and last the term.',
     vmware.size > 0 && way !== 'stay' && 'Windows licenses are bought new; ours may carry over.',
@@ -145,6 +151,10 @@ export const caveatsFor = (proposed: Proposed, way: Way, baseline: Baseline): st
     imported && `Licenses count ${formatCount(windows)} of ${formatQuantity(all, 'machine')} as Windows.`,
     vmware.size > 0 && pricing.money.renewalQuote === 0 && 'VMware’s price is our estimate.',
     billedText(baseline),
+    stays &&
+      cores < LEAST_ORDER &&
+      (cores !== today || pricing.money.renewalQuote === 0) &&
+      `A reseller may require at least ${LEAST_ORDER} cores.`,
     !isNew && !topics.has('hosts') && assumed('Upkeep includes assumed parts', OF_HARDWARE),
     stays && 'Failures are played on Hyper-V, without memory overcommit.',
   ].filter((text) => typeof text === 'string');

@@ -112,7 +112,9 @@ export function* trialsFor(
     ({ kind, assumed }) => kind === 'site' && assumed.includes('siteDestroyedMinutes'),
   );
   const isOneSite = Object.keys(testbed.world.sites).length < 2;
-  const forHosts = (yield* remediesFor(ofHosts, testbed, variants)).map((trial) => testbed.imported ? withOrderedMemory(trial, file) : trial);
+  const forHosts = (yield* remediesFor(ofHosts, testbed, variants)).map((trial) =>
+    testbed.imported ? withOrderedMemory(trial, file) : trial,
+  );
   const others = [
     yield* remediesFor(ofParts, testbed, variants),
     isOneSite
@@ -131,6 +133,8 @@ export function* trialsFor(
       return joined([trial, trialOf(...changes.filter((it) => !grows(it)))]);
     });
   // Without a spare node or a second site, machines wait for the repair of a host whatever else is fixed.
-  const trials = [...all, ...smaller(all, 1), ...smaller(isOneSite ? combined(others) : all, 0)];
+  const bare = isOneSite ? combined(others) : all;
+  // An import keeps its spare node: without one, it could meet its targets with hosts that are nearly full.
+  const trials = [...all, ...smaller(all, 1), ...smaller(testbed.imported ? [] : bare, 0)];
   return [...new Map(trials.map((trial) => [JSON.stringify(trial), trial])).values()].slice(1);
 }

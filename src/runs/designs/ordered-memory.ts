@@ -25,7 +25,8 @@ const sizeFor = (name: string, { clusters, hosts, vms }: Scenario): number | und
 export const withOrderedMemory = (trial: Trial, file: Scenario): Trial => {
   const { changes, fixes = [] } = trial;
   const name =
-    changes.find(({ kind }) => kind in MEMORY_SHARES)?.name ?? fixes.find((it) => it.kind === 'memory')?.cluster;
+    changes.find(({ kind }) => kind in MEMORY_SHARES)?.name ??
+    fixes.find((it) => it.kind === 'memory')?.cluster;
   if (!name) return trial;
   const enlarged = revised(file, trial);
   const gigabytes = 'reason' in enlarged ? undefined : sizeFor(name, enlarged);

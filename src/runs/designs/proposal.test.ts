@@ -173,9 +173,23 @@ it.each([
   [33, 192],
   [39, 256],
   [70, 384],
-])('given two hosts of 128 GB with four machines of %i GB, then they are upgraded to %i GB', async (size, ramGB) => {
-  const { fixed } = await playedFrom(measured([cluster(2, 2, size)]));
-  expect(fixed!.design.clusters![0].hosts).toMatchObject([{ ramGB }, { ramGB }]);
+])(
+  'given two hosts of 128 GB with four machines of %i GB, then they are upgraded to %i GB',
+  async (size, ramGB) => {
+    const { fixed } = await playedFrom(measured([cluster(2, 2, size)]));
+    expect(fixed!.design.clusters![0].hosts).toMatchObject([{ ramGB }, { ramGB }]);
+  },
+);
+
+it('given new vSAN hosts with 32 cores and eight drives of 3.84 TB, then 28 TiB less the included 8 are billed', async () => {
+  const { all } = priced((await designOf(measured([cluster(2, 1, 4)]))).scenario);
+  const { bill } = all.find(({ key, design }) => key === 'stay' && design.shape.storage === 'pool')!;
+  expect(bill.lines.at(-1)!.perYear).toBe((32 + 20) * 190);
+});
+
+it('given 336 GB on six hosts of 128 GB, then five are kept, because four would be 88 % full after a failure', async () => {
+  const { all } = await playedFrom(measured([cluster(6, 4, 14)]));
+  expect(Math.min(...all.flatMap(({ design }) => design.keeps?.hosts ?? []))).toBe(5);
 });
 
 it('given a list without hosts, then the paper buys those that the import proposes', async () => {
@@ -185,6 +199,8 @@ it('given a list without hosts, then the paper buys those that the import propos
   const chosen = { ...result, columns: [result.yours], recommended: result.yours };
   for (const { headline } of [decisionOf(chosen)!, verdictOf(chosen)])
     expect(headline).toMatch(/^Buy a cluster of two nodes/);
+  // The usual disk of 40 GB, the memory, and a quarter more.
+  expect(result.yours.bill.lines[1].label).toMatch(/^1.array for 60.GB/);
 });
 
 it('given cheaper hosts whose failure the files leave open, then no others are bought, and the gap is named', async () => {

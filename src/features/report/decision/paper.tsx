@@ -2,6 +2,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { useEffect } from 'react';
 import { useClient } from '../../../client/client.tsx';
+import { useAnswer } from '../../../client/use-current.ts';
 import type { Designs } from '../../../client/use-designs.ts';
 import type { Source } from '../../../domain/targets/table.ts';
 import type { WeakPointsJob } from '../../../domain/weak-points/analysis.ts';
@@ -39,7 +40,10 @@ export function Paper(props: PaperProps) {
   const { decision, money, workingHour = 0, isEmpty } = designs;
   const layout = useLayout(props);
   const error = designs.error ?? layout.error;
-  const isWhole = decision?.isComplete === true && money !== undefined && !error && !layout.isLoading;
+  // The pages name the year of the prices, and count their words when they are first drawn.
+  const hasYear = useAnswer('enteredMoney').data !== undefined;
+  const isWhole =
+    hasYear && decision?.isComplete === true && money !== undefined && !error && !layout.isLoading;
   const isReady = isWhole && !designs.isBusy;
   useEffect(() => onReady(isReady), [onReady, isReady]);
   if (isEmpty) return <EmptyState icon="print" title="There are no virtual machines to decide about" />;

@@ -19,7 +19,8 @@ export function PricesPage({ decision, column }: { decision: Recommendation; col
   ]);
   const ways = (other ? waysOf(decision) : []).map((one) => ({
     label:
-      asOpening(phraseOf(one, decision)) + (one.missed.length > 0 ? ` (misses ${one.missed.length})` : ''),
+      asOpening(phraseOf(one, decision)) +
+      (one.missed.length > 0 ? ` (misses ${formatQuantity(one.missed.length, 'target')})` : ''),
     cells: [one.bill.total, withoutWindows(one)].map((amount) => amountText(amount, currency)),
     isSum: columns.includes(one),
   }));
@@ -30,7 +31,7 @@ export function PricesPage({ decision, column }: { decision: Recommendation; col
       detail={`${other ? 'The best way for each platform is bold, and itemized below. ' : ''}Each amount is rounded separately.`}
     >
       <Figures
-        head={['Ways compared', formatQuantity(years, 'year'), 'If Windows licenses carry over']}
+        head={['Ways compared', formatQuantity(years, 'year'), 'Without new Windows licenses']}
         rows={ways}
       />
       <div className="decision-items">

@@ -60,8 +60,8 @@ export function Picture({
         {hasOutsideWitness && <p>Witness</p>}
         <p>
           {backupHours === 24
-            ? 'Daily off-site backup'
-            : `Off-site backup every ${timeText(backupHours * HOUR)}`}
+            ? 'Daily offsite backup'
+            : `Offsite backup every ${timeText(backupHours * HOUR)}`}
         </p>
       </div>
     </div>

@@ -1,11 +1,12 @@
 /** The bills of some designs side by side, with a row for each thing that one of them pays for. */
+import { formatCount } from '../../format/format.ts';
 import { sumOf } from '../../format/numbers.ts';
 import { amountText, inCurrency } from '../money/amount-text.ts';
 import { amountOf, byKind } from './bill-items.ts';
 import type { Column } from './recommend.ts';
 
-const exactly = (number: number, digits: number): string =>
-  number.toLocaleString('en-US', { maximumFractionDigits: 3, minimumFractionDigits: digits });
+/** Writes a number with the separators of thousands, and keeps its decimals. */
+const grouped = (digits: string): string => digits.replace(/\d+/, (whole) => formatCount(Number(whole)));
 
 /** The cells are the unit price, and then the quantity and the amount for each column. The last row is the total. */
 export const itemRows = (columns: readonly Column[], when: 'now' | 'perYear', currency: string) => {
@@ -19,16 +20,13 @@ export const itemRows = (columns: readonly Column[], when: 'now' | 'perYear', cu
       return own.length === 0
         ? ['', '']
         : [
-            exactly(
-              sumOf(own, (it) => it.quantity),
-              0,
-            ),
+            grouped(String(Number(sumOf(own, (it) => it.quantity).toFixed(3)))),
             amountText(sumOf(own, amountOf), currency),
           ];
     });
     return {
       label: alike[0].label,
-      cells: [inCurrency(exactly(price, price % 1 ? 2 : 0), currency), ...cells],
+      cells: [inCurrency(grouped(price.toFixed(price % 1 ? 2 : 0)), currency), ...cells],
       isSum: false,
     };
   });

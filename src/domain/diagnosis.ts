@@ -312,3 +312,7 @@ const ORDERLY: ReadonlySet<Blocker['kind']> = new Set([
 ]);
 
 export const isTrouble = ({ blocker }: Pick<Blocked, 'blocker'>): boolean => !ORDERLY.has(blocker.kind);
+
+/** Storage that was destroyed, so that waiting for it cannot help. */
+export const isDataLost = (obstacle: Obstacle): boolean =>
+  (obstacle.kind === 'array' || obstacle.kind === 'pool') && obstacle.why === 'dataLost';

@@ -363,6 +363,8 @@ export const explainStall = (
   const left = until - words.now;
   const who = isPart || vms.length === 1 ? machinesText(vms, words) : 'the virtual machines';
   const they = vms.length === 1 ? 'goes' : 'go';
+  if (blocker.obstacle.kind === 'array' && blocker.obstacle.why === 'dataLost')
+    return { reason, next: `The data is gone, so ${who} will go down even if the storage is repaired.` };
   if (pauses)
     return {
       reason,

@@ -100,6 +100,7 @@ const ON_MACHINES = {
   startVm: 'Start',
   resumeVm: 'Resume',
   resetVm: 'Reset',
+  turnOffVm: 'Turn off',
   ejectDvd: 'Eject the ISO image of',
   reconnectVm: 'Repair the network connection of',
   discardSavedState: 'Discard the saved state of',
@@ -208,7 +209,8 @@ const textOf = (steps: readonly AnyStep[], words: Names, isAgain: boolean): stri
     case 'failOverVm':
       return `Fail over to ${replicaName(idsIn(steps, 'vm') as VmId[], words)}`;
     case 'turnOffReplica':
-      return `Turn off the former ${steps.length > 1 ? 'primaries' : 'primary'} of ${machinesText(idsIn(steps, 'vm') as VmId[], words)}`;
+    case 'markAsReplica':
+      return `${step.name === 'markAsReplica' ? 'Give up' : 'Turn off'} the former ${steps.length > 1 ? 'primaries' : 'primary'} of ${machinesText(idsIn(steps, 'vm') as VmId[], words)}`;
     case 'expandReplica':
       return `Expand ${replicaName(idsIn(steps, 'vm') as VmId[], words)}`;
     case 'resyncVmReplication':

@@ -19,6 +19,7 @@ export type PlanAction =
   | { name: 'addNode'; args: { cluster: ClusterId; host: HostId } }
   | { name: 'startVm' | 'resumeVm' | 'resetVm' | 'discardSavedState'; args: { vm: VmId } }
   | { name: 'ejectDvd' | 'reconnectVm'; args: { vm: VmId } }
+  | { name: 'turnOffVm'; args: { vm: VmId } }
   | { name: 'restoreVm'; args: { vm: VmId; lun: null; newLunMB: null } }
   | { name: 'failOverVm'; args: { vm: VmId; point: number } }
   | {

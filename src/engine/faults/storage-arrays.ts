@@ -3,6 +3,7 @@ import { endRebuild, loseDisk, loseSecondDisk, restoreData } from '../hardware/a
 import { controllerBack, controllerLost } from '../hardware/controllers.ts';
 import { isSiteDark } from '../hardware/site-power.ts';
 import { arrayChanged, lunChanged } from '../hardware/storage-changes.ts';
+import { endGuestsOn } from '../hyperv/inside.ts';
 import type { FaultRule } from './fault-rule.ts';
 
 export const lunLost: FaultRule<'lunLost'> = {
@@ -49,7 +50,11 @@ export const secondDiskFailure: FaultRule<'secondDiskFailure'> = {
       : null;
   },
   inject: (ctx, { array }, cause) => loseSecondDisk(ctx, array, cause),
-  heal: (ctx, { array }, cause) => restoreData(ctx, array, cause),
+  heal: (ctx, { array }, cause) => {
+    const { dataLost, luns } = ctx.world.arrays[array];
+    if (dataLost) for (const lun of luns) endGuestsOn(ctx, lun, cause);
+    restoreData(ctx, array, cause);
+  },
 };
 
 /** F-22: who has reserved a disk keeps it. */

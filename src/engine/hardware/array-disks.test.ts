@@ -1,8 +1,13 @@
 /** What an array serves while a disk is rebuilt, and what a second loss takes (R-617). */
 import { describe, expect, it } from 'vitest';
+import { isServing } from '../../domain/machines/vm-status.ts';
 import type { StorageArray } from '../../domain/records/hardware.ts';
 import { createEngine } from '../engine.ts';
 import { datacenter } from '../testing/datacenters.ts';
+import { diceOf } from '../testing/dice.ts';
+import { randomRun } from '../testing/random-run.ts';
+import { randomScenario } from '../testing/random-scenario.ts';
+import { watched } from '../testing/watched.ts';
 import { accepted, inject } from '../testing/run.ts';
 
 const opened = (raid: StorageArray['raid'], disks = 15) => {
@@ -45,3 +50,31 @@ describe('an array that loses a disk', () => {
     },
   );
 });
+
+it.each(Array.from({ length: 30 }, (_, i) => `destroyed-${i}`))(
+  'given the history %s, when a destroyed array is restored, then no guest on it still runs, and all invariants hold',
+  (seed) => {
+    const scenario = randomScenario(seed);
+    for (const array of scenario.arrays) if (array.raid) array.raid = 'RAID-5';
+    const run = watched(scenario, { seed });
+    const { engine } = run;
+    const { world } = engine;
+    for (const { at, name, args } of randomRun(seed, { scenario, untilMs: 120_000 }).journal) {
+      run.reach(at);
+      run.order(name, () => engine.order(name, args as never));
+    }
+    const array = 'array:1';
+    for (const fault of [
+      { kind: 'diskFailure', array, rebuildMs: 600_000 },
+      { kind: 'secondDiskFailure', array },
+    ] as const)
+      run.order('injectFault', () => engine.order('injectFault', { fault }));
+    run.reach(world.now + diceOf(seed).pick([1, 5_000, 40_000, 200_000]));
+    const { dataLost, luns } = world.arrays[array]!;
+    const vms = dataLost ? luns.flatMap((lun) => world.luns[lun]!.vms) : [];
+    run.order('healEverything', () => engine.order('healEverything', {}));
+    expect(vms.filter((vm) => isServing(world.vms[vm]!))).toEqual([]);
+    run.reach(world.now + 600_000);
+    expect(run.wrong).toEqual([]);
+  },
+);

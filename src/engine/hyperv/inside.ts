@@ -29,6 +29,14 @@ export const loseFiles = (ctx: Ctx, vm: VmId, lun: LunId, host: HostId): void =>
   if (!waitForStorage(ctx, vm, lun, ctx.cause)) endProcess(ctx, vm, ctx.tell('vmVolumeLost', { vm, host }));
 };
 
+/** No guest can continue on a disk that was replaced beneath it. */
+export const endGuestsOn = (ctx: Ctx, lun: LunId, cause: CauseId): void => {
+  for (const vm of ctx.world.luns[lun].vms) {
+    const { phase } = ctx.world.vms[vm];
+    if ('on' in phase) endProcess(ctx, vm, ctx.tell('vmVolumeLost', { vm, host: phase.on }, { cause }));
+  }
+};
+
 /** Rule: it has waited for its storage for as long as it may (R-1361). */
 export const storageTimesOut: Rule = (ctx, ids) => {
   const of = { vm: ids.vm, host: ctx.world.vms[ids.vm!].lastHost };

@@ -78,4 +78,8 @@ export const replicatedIn = (tables: Tables, site: SiteId): Vm[] =>
         .flatMap(({ vms }) => vms)
         .filter(({ replica }) => replica!.mode === 'Primary');
 
+/** The virtual machines that such a failover leaves in the site. */
+export const unreplicatedIn = ({ vms, hosts }: Tables, site: SiteId): Vm[] =>
+  [...vms.values()].filter((vm) => !vm.replica && !vm.testOf && hosts.get(vm.lastHost)?.site === site);
+
 export const TO_REPLICAS = 'Fail over to replicas…';

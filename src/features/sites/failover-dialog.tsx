@@ -12,7 +12,7 @@ import {
   NO_FORECAST,
   whyRefused,
 } from '../../explain/forecasts/failover-forecast.ts';
-import { replicatedIn } from '../../explain/picture/replica-flows.ts';
+import { replicatedIn, unreplicatedIn } from '../../explain/picture/replica-flows.ts';
 import { useDatacenter, useOpeningState } from '../../store/hooks.tsx';
 import { nameOfIn } from '../../store/name-of.ts';
 import { useReadOnly } from '../../store/rows.ts';
@@ -31,7 +31,7 @@ const KINDS = [
 
 type Props = { site: SiteId; to: SiteId | null; onClose: () => void };
 
-type ToReplicas = { vms: VmId[]; replica: 'planned' | 'unplanned' };
+type ToReplicas = { vms: VmId[]; staying: VmId[]; replica: 'planned' | 'unplanned' };
 
 /** A site that has only Hyper-V Replica gets that dialog: for a planned failover, unless none of its machines is available. */
 export function FailoverDialog({
@@ -42,6 +42,7 @@ export function FailoverDialog({
   const [vms] = useState(() => replicatedIn(tables, props.site));
   if (vms.length === 0) return <ArrayFailover {...props} />;
   return toReplicas({
+    staying: unreplicatedIn(tables, props.site).map(({ id }) => id),
     vms: vms.slice(0, MOST_FAILED_OVER).map(({ id }) => id),
     replica: vms.some(isServing) ? 'planned' : 'unplanned',
   });

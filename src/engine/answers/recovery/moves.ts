@@ -4,7 +4,7 @@ import type { ClusterId, FactId, HostId } from '../../../domain/ids.ts';
 import { keptMB } from '../../../domain/hosts/memory.ts';
 import type { PlanAction } from '../../../domain/outages/recovery-plan.ts';
 import { isActive } from '../../../domain/machines/vm-status.ts';
-import { isLoss, isRestorable } from '../../manage/backup/lost.ts';
+import { isLoss } from '../../manage/backup/lost.ts';
 import { hardConflict } from '../../cluster/groups/affinity.ts';
 import { resourcesOf } from '../../cluster/resources/resource.ts';
 import { hostAbsence } from '../../checks/absence.ts';
@@ -20,7 +20,7 @@ import type { ReadWorld } from '../../kernel/context.ts';
 import { allOf } from '../../kernel/small-tables.ts';
 import { extensionOf } from './more-space.ts';
 import { poolOfHost, serverIn } from '../../hardware/pools.ts';
-import { canFailOver } from '../diagnosis/warnings/replicas.ts';
+import { hasLostData, stepToCopy } from './from-backup.ts';
 import { isUnfinished, lacks } from '../../../domain/hosts/bare.ts';
 
 type Machine = ReadWorld['vms'][string];
@@ -172,16 +172,8 @@ const forceOf = (world: ReadWorld, id: ClusterId): PlanAction | null => {
 };
 
 const lastResortFor = (world: ReadWorld, vm: Machine, blocker: Blocker): PlanAction | null => {
-  // A replica is newer than a backup (R-1817).
-  if (
-    blocker.kind === 'obstacle' &&
-    isLoss(blocker.obstacle) &&
-    !vm.replica?.former &&
-    canFailOver(world, vm.id)
-  )
-    return { name: 'failOverVm', args: { vm: vm.id, point: 0 } };
-  if (blocker.kind === 'obstacle' && isLoss(blocker.obstacle) && isRestorable(world, vm))
-    return { name: 'restoreVm', args: { vm: vm.id, lun: null, newLunMB: null } };
+  if (blocker.kind === 'obstacle' && isLoss(blocker.obstacle)) return stepToCopy(world, vm);
+  if (blocker.kind === 'stopped' && hasLostData(world, vm)) return stepToCopy(world, vm);
   if (blocker.kind === 'lunFull') return extensionOf(world, blocker.lun);
   if (blocker.kind === 'obstacle' && blocker.obstacle.kind === 'space')
     return extensionOf(world, blocker.obstacle.lun);

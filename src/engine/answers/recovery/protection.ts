@@ -345,7 +345,9 @@ export function* withProtection(world: World, first: RecoveryPlan): Sliced<Whole
   return {
     ...whole,
     servedAt: Math.max(whole.servedAt, protector.play.servedAt(whole.backAt)),
-    leftAlone: plan.leftAlone.filter((fault) => !steps.some((step) => same(step.fault, fault))),
+    leftAlone: plan.leftAlone.filter((fault) =>
+      Object.values(protector.play.world.faults).some((it) => same(it.fault, fault)),
+    ),
     protection: {
       ...resultOf(protector, warnings, plan.at),
       isPlayed: true,

@@ -55,9 +55,17 @@ const overwriteText = ({ arrays }: World, array: ArrayId): string => {
     : '';
 };
 
+/** The times and losses of a plan that depends on this repair are not those of a real restore (R-617). */
+const restoreText = ({ arrays }: World, { fault }: AnyStep): string =>
+  fault?.kind === 'secondDiskFailure' && arrays[fault.array].dataLost
+    ? `The simulation restores ${arrays[fault.array].name} at once and in full. A real restore needs a backup, takes hours, and loses the work since that backup.`
+    : '';
+
 /** A start or a new attempt would be accepted while a fault is still in the way, but it would only fail. */
 const isReady = (world: World, step: AnyStep, steps: readonly AnyStep[]): boolean => {
   if (step.at > world.now || !accepts(world, step.name, step.args)) return false;
+  // Taken alone, it would count as a decision to keep the machine off, and the next plan would leave it so.
+  if (step.name === 'turnOffVm') return false;
   const { fault } = step;
   if (fault) return !steps.slice(0, steps.indexOf(step)).some((it) => it.fault && mayNeed(fault, it.fault));
   if (
@@ -160,6 +168,7 @@ export function* toldPlan(world: World): Sliced<ToldPlan> {
     outlook: sentences(
       ...steps.map((step) => step.name === 'resyncReplication' && overwriteText(world, step.args.array)),
       seen && outlookText(seen, words),
+      ...steps.map((step) => restoreText(world, step)),
       home && wayHomeText(home, words),
       failover && failover.text,
       replicaFailover?.text,

@@ -1,5 +1,5 @@
 /** Whether the files of a virtual machine are out of reach for all hosts, and what a restore would lose (R-1124, R-1125). */
-import type { Blocked, Obstacle } from '../../../domain/diagnosis.ts';
+import { isDataLost, type Blocked, type Obstacle } from '../../../domain/diagnosis.ts';
 import type { LunId } from '../../../domain/ids.ts';
 import { passThroughLuns } from '../../../domain/machines/virtual-disks.ts';
 import { joinedLoss } from '../../../domain/replication/loss.ts';
@@ -21,8 +21,7 @@ export const isRestorable = (world: ReadWorld, vm: Machine): boolean =>
 
 /** An array that is only off still has its data, so nobody would restore for that. */
 export const isLoss = (obstacle: Obstacle): boolean =>
-  (obstacle.kind === 'lun' && obstacle.why === 'lost') ||
-  ((obstacle.kind === 'array' || obstacle.kind === 'pool') && obstacle.why === 'dataLost');
+  (obstacle.kind === 'lun' && obstacle.why === 'lost') || isDataLost(obstacle);
 
 /** Adds to an entry of a diagnosis which of its virtual machines a backup can bring back, if their LUN is gone. */
 export const withBackups = (world: ReadWorld, blocked: Blocked): Blocked => {

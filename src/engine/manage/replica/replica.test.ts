@@ -92,13 +92,50 @@ it('given a lost site, when the diagnosis and the forecast are read, then both s
   expect(JSON.stringify(engine.world.history)).toContain('replicaRisksRollback');
 });
 
-it('given an array that has lost its data, when a recovery is planned, then the plan fails over', () => {
-  const engine = opened((_, { arrays }) => void (arrays[0]!.raid = 'RAID-5'));
+const destroyed = (forMs: number, change?: Parameters<typeof opened>[0]) => {
+  const engine = opened((machine, all) => {
+    all.arrays[0]!.raid = 'RAID-5';
+    change?.(machine, all);
+  });
   engine.order('injectFault', { fault: { kind: 'diskFailure', array: 'array:1', rebuildMs: 600_000 } });
   engine.order('injectFault', { fault: { kind: 'secondDiskFailure', array: 'array:1' } });
-  engine.runUntil(3_600_000);
-  expect(JSON.stringify(answer(engine, 'recoveryPlan', {}))).toContain('"failOverVm"');
-});
+  engine.runUntil(forMs);
+  return engine;
+};
+
+/** The guest is frozen twice, then Paused-Critical, then off. */
+const SINCE_LOSS = [0, 30_000, 600_000, 3_600_000];
+
+it.each(SINCE_LOSS)(
+  'given an array that lost its data %i ms ago, then the plan fails over without waiting, and comes true',
+  (ms) => {
+    const engine = destroyed(ms);
+    const { stages, backAt, spared, outlook } = answer(engine, 'recoveryPlan', {});
+    expect(spared).toEqual([]);
+    expect(stages.filter(({ isReady }) => isReady).map(({ text }) => text)).not.toContain('Turn off SQL01');
+    expect(backAt - ms).toBeLessThan(300_000);
+    expect(outlook).not.toContain('other fault');
+    for (const { at, name, args } of stages.flatMap(({ steps }) => steps)) {
+      engine.runUntil(at);
+      expect(engine.order(name, args).ok).toBe(true);
+    }
+    engine.runUntil(Math.max(backAt, engine.world.now));
+    expect(engine.world.vms[vm]).toMatchObject({ outage: null, replica: { stage: 'failedOver' } });
+  },
+);
+
+it.each(SINCE_LOSS)(
+  'given an array that lost its data %i ms ago and no copy, then no repair saves the memory, or is said to',
+  (ms) => {
+    const engine = destroyed(ms, (machine) => void delete machine.replica);
+    const { problems, plan } = answer(engine, 'diagnosis', {});
+    expect(JSON.stringify(problems)).not.toMatch(/without a restart|without losing memory/);
+    expect(plan).toMatchObject({ spared: [], back: [vm] });
+    expect(plan.outlook).toContain('A real restore needs a backup');
+    engine.order('healEverything', {});
+    expect(engine.world.vms[vm]!.memoryLost).toBe(true);
+  },
+);
 
 it.each([0, 10_000, 24_999, 25_000])(
   'given a planned failover, when the site of the replica is lost %i ms into it, then the primary runs again',

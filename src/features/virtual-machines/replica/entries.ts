@@ -32,6 +32,8 @@ export type Failover = ReplicaFailoverChoice['kind'] | 'prepared' | 'former';
 
 export type ReplicaDialogOf = {
   vms: VmId[];
+  /** In the failover of a whole site, those that have no replica. */
+  staying?: VmId[];
   replica: 'enable' | Failover | ReplicaStep;
 };
 

@@ -1,6 +1,7 @@
 /** A test, planned or unplanned failover to replicas, with the downtime and the work that it would lose. */
 import { useState } from 'react';
 import { useAnswer, useForecast } from '../../../client/use-current.ts';
+import { machinesText } from '../../../domain/diagnosis/wording.ts';
 import { HIDDEN } from '../../../domain/hidden.ts';
 import type { VmId } from '../../../domain/ids.ts';
 import { forecastText, outlookRemarks } from '../../../domain/replica/forecast-text.ts';
@@ -83,7 +84,10 @@ function Points({ vms, hourly, point, onChange }: PointsProps) {
   );
 }
 
-export function ReplicaFailoverDialog({ failover, vms, onClose }: Machines & { failover: Failover }) {
+type Props = Machines & { failover: Failover; staying?: VmId[] };
+
+export function ReplicaFailoverDialog({ failover, vms, staying = [], onClose }: Props) {
+  const nameOf = useNameOf();
   // Hyper-V has one command for the failover of a replica, whether or not its primary was prepared.
   const kind = failover === 'prepared' || failover === 'former' ? 'unplanned' : failover;
   const [point, setPoint] = useState(0);
@@ -127,6 +131,12 @@ export function ReplicaFailoverDialog({ failover, vms, onClose }: Machines & { f
         ) : (
           <p className="ui-muted">{isVeiled ? HIDDEN.forecast : waiting}</p>
         )}
+        {staying.length > 0 && (
+          <p>
+            <StatusShape status="warning" title="Warning" /> Without a replica,{' '}
+            {machinesText(staying, { nameOf })} cannot fail over.
+          </p>
+        )}
       </section>
     </Frame>
   );
@@ -160,7 +170,9 @@ function Forecast({ kind, forecast }: { kind: Kind; forecast: ReplicaForecast })
               title: 'Work lost',
               numeric: true,
               cell: ({ workLostMs, missingDisks }) =>
-                missingDisks ? formatQuantity(missingDisks.length, 'whole disk') : durationCell(workLostMs),
+                missingDisks
+                  ? `${formatQuantity(missingDisks.length, 'whole disk')}${workLostMs ? ` and ${formatDuration(workLostMs)}` : ''}`
+                  : durationCell(workLostMs),
             },
             { title: 'Downtime', numeric: true, cell: ({ downtimeMs }) => durationCell(downtimeMs) },
           ]}

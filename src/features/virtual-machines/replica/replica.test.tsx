@@ -3,6 +3,7 @@ import { afterEach, expect, it } from 'vitest';
 import type { VmId } from '../../../domain/ids.ts';
 import { productDatacenter } from '../../../testing/product-datacenters.ts';
 import { openConsole } from '../../faults/testing/console.tsx';
+import { FailoverDialog } from '../../sites/failover-dialog.tsx';
 import type { ReplicaDialogOf } from './entries.ts';
 import { ReplicaDialog } from './replica-dialog.tsx';
 
@@ -81,4 +82,22 @@ it('given one primary that is off and one that runs, then an unplanned failover 
   await waitFor(() =>
     expect(vms.map((vm) => lab.engine.world.vms[vm].replica!.mode)).toEqual(['Replica', 'Primary']),
   );
+});
+
+it('given a machine without a replica, then the failover of its site names it', async () => {
+  const scenario = productDatacenter('replica');
+  const lab = openConsole({
+    ...scenario,
+    vms: scenario.vms.map((vm) => (vm.name === 'FS01' ? { ...vm, replica: undefined } : vm)),
+  });
+  lab.show();
+  lab.render(
+    <FailoverDialog
+      site="site:1"
+      to={null}
+      onClose={() => undefined}
+      toReplicas={(choice) => <ReplicaDialog {...choice} onClose={() => undefined} />}
+    />,
+  );
+  expect(await screen.findByText(/Without a replica, FS01 cannot fail over/)).toBeDefined();
 });

@@ -18,7 +18,7 @@ test('given an outage, then its cost is the same everywhere, and targets lead to
     const figure = page.locator('.overview-figures > div', { hasText: 'Downtime cost' });
     await expect(figure).toContainText(/now .* an hour/);
     await lab.advance(300_000);
-    await expect(figure).toContainText('this outage');
+    await expect(figure).toContainText('last outage');
     await expect(figure.locator('small')).toHaveAttribute('title', /^From [\d:]+ to [\d:]+$/);
     const amount = await figure.locator('b').innerText();
     await expect(await openReport(lab)).toContainText(`Cost of the outages${amount} `);

@@ -28,7 +28,7 @@ tour('data protection: backup and restore', async ({ page, lab, look }) => {
     600_000,
   );
   await page
-    .getByText(/Restore VM-WEB01 from backup, which loses/)
+    .getByText(/VM-WEB01 from backup.* lose/)
     .first()
     .waitFor();
   await look('restore-diagnosis');

@@ -17,6 +17,13 @@ export const backupNext = ({ vms, backups, blocker }: Blocked, repair: string, w
   const isIntact = blocker.kind === 'obstacle' && blocker.obstacle.kind === 'lun';
   if (saved.size === 0) return sentences(repair, !isIntact && none, partial);
   const loses = lossText({ workLostMs: backups.mostLostMs }, saved.size);
+  if (isIntact)
+    return sentences(
+      repair,
+      `Restoring ${machinesText(backups.vms, words)} from backup instead would lose ${loses}.`,
+      none,
+      partial,
+    );
   return sentences(
     `Restore ${machinesText(backups.vms, words)} from backup, which loses ${loses}, or ${lowered(repair)}`,
     none,

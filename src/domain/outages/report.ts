@@ -87,13 +87,15 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   peak: { count: number; at: SimMs };
   /** All faults, as clauses. */
   faults: string[];
+  openFaults: number;
   /** The times in which a service was unavailable, the longest first. `cause` is empty unless a physical server or a guest cluster has failed. */
   services: {
     name: string;
     from: SimMs;
     ms: SimMs;
     isOpen: boolean;
-    isRecovering: boolean;
+    /** At its end, its machines were back and it was reconnecting. */
+    reconnects: boolean;
     isUnpriced: boolean;
     cause: string;
   }[];

@@ -28,6 +28,7 @@ const PARTS: Partial<Record<FaultKind, string>> = {
   witnessSlow: 'witness',
   cloudKeyChanged: 'witness',
   nicFailure: 'adapter',
+  partition: 'links',
   storagePathLoss: 'path',
   hostStorageLoss: 'paths',
   driveFailure: 'drive',
@@ -40,6 +41,7 @@ const PARTS: Partial<Record<FaultKind, string>> = {
 const partOf = ({ ids, data }: Fact, world: World): string => {
   const part = PARTS[data!.kind as FaultKind];
   if (data!.kind === 'sitePowerLoss') return 'Power';
+  if (data!.kind === 'networkDown' && !/net/i.test(String(data!.subject))) return `${data!.subject} network`;
   if (!part) return String(data!.subject);
   if (part === 'witness' && Object.keys(world.clusters).length === 1) return 'Witness';
   const whole = ids.host ?? ids.array;
@@ -70,10 +72,8 @@ const brokenRows = (world: World, facts: readonly Fact[]): Row[] => {
           ({ kind, data }, j) => j > i && kind === 'faultHealed' && data!.fault === fault.data!.fault,
         );
         const stopsHost = fault.data!.kind === 'blueScreen' || fault.data!.kind === 'nodePowerLoss';
-        const isOut = stopsHost && world.hosts[fault.ids.host!]?.power.kind === 'booting';
-        const backAt = stopsHost
-          ? (bootOf(fault, facts)?.at ?? (isOut || !repair ? world.now : undefined))
-          : undefined;
+        const isOut = stopsHost && world.hosts[fault.ids.host!]?.power.kind !== 'on';
+        const backAt = stopsHost ? (bootOf(fault, facts)?.at ?? (isOut ? world.now : undefined)) : undefined;
         const to = active.has(fault.id) ? null : (backAt ?? repair?.at);
         return to === undefined ? [] : [{ from: fault.at, to, kind: 'broken' }];
       }),
@@ -105,24 +105,30 @@ const machineRows = (world: World, outages: readonly AnyOutage[], homes: Homes):
   });
 };
 
-/** A bar for each time in which the same number of members is in one state. */
-const barsOf = ({ spans, members }: Row, now: SimMs): Bar[] =>
-  BAR_KINDS.flatMap((kind) => {
-    const steps = spans
-      .filter((it) => it.kind === kind)
-      .flatMap(({ from, to }) => [
-        { at: from, by: 1 },
-        { at: to ?? Infinity, by: -1 },
-      ])
-      .sort((a, b) => a.at - b.at || 0);
-    let count = 0;
-    return steps.flatMap(({ at, by }, i) => {
-      count += by;
-      if (count <= 0 || steps[i + 1].at === at) return [];
-      const share = kind === 'broken' || kind === 'degraded' ? 1 : Math.min(1, count / members);
-      return { from: at, to: Math.min(now, steps[i + 1].at), kind, share };
-    });
+/** A bar for each time in which the same number of members is in one state. That of a failure covers the others, and so counts all that are down. */
+const barsOf = ({ spans, members }: Row, now: SimMs): Bar[] => {
+  const steps = spans
+    .flatMap(({ from, to, kind }) => [
+      { at: from, by: 1, kind },
+      { at: to ?? Infinity, by: -1, kind },
+    ])
+    .sort((a, b) => a.at - b.at || 0);
+  const counts = { broken: 0, degraded: 0, planned: 0, failure: 0 };
+  const bars = steps.flatMap(({ at, by, kind: changed }, i) => {
+    counts[changed] += by;
+    const next = steps.at(i + 1)?.at ?? at;
+    const down = Math.min(1, (counts.failure + counts.planned) / members);
+    return BAR_KINDS.filter(
+      (kind) => next > at && counts[kind] > 0 && (kind === 'failure' || counts.failure === 0),
+    ).map((kind) => ({
+      from: at,
+      to: Math.min(now, next),
+      kind,
+      share: kind === 'broken' || kind === 'degraded' ? 1 : down,
+    }));
   });
+  return BAR_KINDS.flatMap((kind) => bars.filter((it) => it.kind === kind));
+};
 
 const resultOf = (group: ChronicleLane['group'], { spans, members, outages = spans }: Row): string => {
   if (group === 'Broken') return spans.some(lasts) ? 'Not repaired' : '';
@@ -145,7 +151,7 @@ const lanesIn = (
     .filter(({ spans }) => spans.length > 0)
     .map((row) => ({
       ...row,
-      open: row.spans.filter(lasts).length,
+      open: row.spans.filter(({ kind, to }) => to === null && kind !== 'degraded').length,
       ms: sumOf(row.spans, ({ from, to, kind }) => (kind === 'degraded' ? 0 : (to ?? now) - from)),
     }))
     .sort((a, b) => b.open - a.open || b.ms - a.ms);

@@ -20,6 +20,7 @@ import { rootOf } from './incident-list.ts';
 import { isAction, isTold, sharedText } from './moments.ts';
 import { serviceDowntime } from './recent.ts';
 import { onFrozen } from '../kernel/frozen.ts';
+import { jobLabel } from '../../domain/actions.ts';
 
 const MOST_MARKS = 10;
 /** In percent of the width: about two pixels on paper. */
@@ -116,7 +117,10 @@ export function* chronicle(world: World, scenario: Scenario, past: Past): Sliced
   yield;
   const roots = new Set(past.outages.flatMap((it) => (it.planned ? [] : rootOf(world.history, it))));
   const facts = past.facts.filter(
-    (fact) => isTold(fact) || roots.has(fact.id) || past.causes.includes(fact.id),
+    (fact) =>
+      (isTold(fact) && fact.data?.command !== jobLabel('configureVm')) ||
+      roots.has(fact.id) ||
+      past.causes.includes(fact.id),
   );
   const bars = lanes.flatMap((lane) => lane.bars);
   const stretches = stretchesAround(

@@ -1,7 +1,7 @@
 /** The events that tell what happened in a history, in words. */
 import { linkPhrase, networkPhrase } from '../../domain/clusters/network-phrase.ts';
 import { capitalized } from '../../domain/diagnosis/wording.ts';
-import { actionText } from '../../domain/outages/action-text.ts';
+import { actionNoun } from '../../domain/outages/action-text.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
 import { factSentence, factText, type NameOf } from '../../domain/outages/fact-text.ts';
 import type { Fact, FactName } from '../../domain/facts.ts';
@@ -12,6 +12,7 @@ import type { World } from '../kernel/world.ts';
 import { nameIn } from '../checks/names.ts';
 import { jobLabel } from '../../domain/actions.ts';
 import { titleIn } from './titles.ts';
+import { lossText } from '../../domain/replication/loss.ts';
 
 const FAILURES = new Set<FactName>([
   'faultInjected',
@@ -90,11 +91,11 @@ const failureText = ({ ids, data, cause }: Fact, world: World): string => {
   const what = order && order.kind === 'ordered' ? factText(order, nameOf) : data!.what;
   const reason = factOf(world.history, cause);
   if (reason?.kind === 'updateStopped')
-    return `The update of ${nameOf(reason.ids.cluster!)} stopped because ${reason.data!.reason}`;
+    return `The update of ${nameOf(reason.ids.cluster!)} stopped unfinished, with the message "${reason.data!.reason}"`;
   // The event names every machine that stayed.
   if (reason && EMPTIES.has(reason.kind) && String(reason.data!.reason).length > LONGEST_REASON)
     return factSentence(
-      { ...reason, data: { ...reason.data, reason: 'its machines could not all be moved' } },
+      { ...reason, data: { ...reason.data, reason: 'machines could not be moved off it' } },
       nameOf,
     );
   if (reason && SAYS_FAILURE.has(reason.kind)) return factSentence(reason, nameOf);
@@ -115,6 +116,9 @@ const DONE = [
   ['pauseNode', 'paused'],
   ['resumeNode', 'resumed'],
   ['configureVm', 'reconfigured'],
+  ['onlineGroup', 'brought online'],
+  ['offlineGroup', 'taken offline'],
+  ['resetVm', 'reset'],
 ] as const;
 
 /** Only the actions whose jobs have completed are told as done. */
@@ -123,9 +127,11 @@ const ordersText = (orders: readonly Fact[], names: readonly string[], world: Wo
   const done = DONE.find(([kind]) => jobLabel(kind) === first.data!.command)?.[1];
   const isDone = ({ id }: Fact) =>
     Object.values(world.jobs).some(({ because, state }) => because === id && state === 'completed');
-  return done && orders.every(isDone)
-    ? `${subject} ${names.length === 1 ? 'was' : 'were'} ${done}`
-    : capitalized(actionText({ ...first, data: { ...first.data, subject } }, nameIn(world)));
+  if (done && orders.every(isDone)) return `${subject} ${names.length === 1 ? 'was' : 'were'} ${done}`;
+  const noun = actionNoun({ ...first, data: { ...first.data, subject } });
+  return noun
+    ? `${capitalized(noun)} began`
+    : `An administrator chose "${first.data!.command}" for ${subject}`;
 };
 
 export const momentText = (fact: Fact, world: World): string => {
@@ -136,7 +142,7 @@ export const momentText = (fact: Fact, world: World): string => {
     return `${nameOf(fact.ids.cluster!)} ${chainOf(world.history, fact.id).some(({ kind }) => kind === 'quorumLost') ? 'lost quorum and ' : ''}stopped`;
   if (fact.kind === 'clusterFormed') return `${nameOf(fact.ids.cluster!)} reached quorum and started`;
   if (fact.kind === 'copyMadeWritable')
-    return `The storage failed over from ${fact.data!.source} to its copy on ${nameOf(fact.ids.array!)}, and ${fact.data!.lost} was lost`;
+    return `The storage failed over from ${fact.data!.source} to its copy on ${nameOf(fact.ids.array!)}, and ${fact.data!.lost === lossText({ workLostMs: 0 }) ? 'no saved work' : fact.data!.lost} was lost`;
   if (fact.kind === 'vmStorageTimedOut')
     return `${nameOf(fact.ids.vm!)} was turned off after waiting for storage`;
   if (fact.kind === 'faultHealed') return repairText(fact, titleIn(world));

@@ -16,7 +16,9 @@ const noteOf = (
 ): string => {
   if (perHour > 0) return `${isGrowing ? '' : 'earlier; '}now ${amountText(perHour, currency)} an hour`;
   if (!incident) return 'last service problem';
-  return hasOthers ? 'several outages' : incident.planned ? 'this downtime' : 'this outage';
+  return hasOthers
+    ? 'several outages'
+    : `${incident.to === null ? 'this' : 'last'} ${incident.planned ? 'downtime' : 'outage'}`;
 };
 
 /** Whether an incident that cost nothing has stopped a service without a price. "$0" would call that harmless. */

@@ -32,13 +32,22 @@ const harmText = (harm: Harm, all?: number): string => {
   if (importance === 'stillDown') return `${subject} ${is(names)} still down${after}`;
   if (importance === 'workLost')
     return missingDisks && names.length > 1
-      ? `${subject} lost work, including ${formatQuantity(missingDisks.length, 'whole disk')}`
+      ? `${subject} lost ${ms > 0 ? `${lossText({ workLostMs: ms }, names.length)} and ` : ''}${formatQuantity(missingDisks.length, 'whole disk')}`
       : `${subject} lost ${lossText({ workLostMs: ms, missingDisks }, names.length)}`;
   if (isOpen) return `${subject} went down${after}`;
   return `${subject} ${names.length === 1 ? 'was down for' : 'were down for up to'} ${formatDuration(ms)}${after}`;
 };
 
 const MOST_SERVICES = 3;
+
+const named = (services: readonly string[]): string =>
+  `the service${services.length > 1 ? 's' : ''} ${listed([...new Set(services)], MOST_SERVICES)}`;
+
+/** If all machines are down, so are their services. */
+const missedText = ({ services, harms, vms }: Report): string | false => {
+  const open = services.flatMap(({ name, isOpen }) => (isOpen ? name : []));
+  return open.length > 0 && harms[0].names.length < vms && `Users are without ${named(open)}.`;
+};
 
 /** Services can fail without a virtual machine, for example with a physical domain controller, and so can be down for longer. */
 export const worstService = ({ services: outages, harms, longestOutage }: Report) => {
@@ -54,19 +63,19 @@ const servicesText = (report: Report): string | false => {
   if (!worst) return false;
   const names = report.services.flatMap((it) =>
     it.isOpen === worst.isOpen &&
-    it.isRecovering === worst.isRecovering &&
+    it.reconnects === worst.reconnects &&
     it.cause === worst.cause &&
     worst.ms - it.ms < MINUTE &&
     Math.abs(it.from - worst.from) < MINUTE
       ? it.name
       : [],
   );
-  const which = `the service${names.length > 1 ? 's' : ''} ${listed([...new Set(names)], MOST_SERVICES)}`;
-  if (worst.isRecovering) return `${capitalized(which)} ${is(names)} still reconnecting.`;
+  const which = named(names);
+  if (worst.isOpen && worst.reconnects) return `${capitalized(which)} ${is(names)} still reconnecting.`;
   const cause = worst.cause && ` because ${worst.cause}`;
   return worst.isOpen
     ? `Users have been without ${which} since ${minuteOf(report, worst.from)}${cause}.`
-    : `${report.harms.length > 1 ? `From ${minuteOf(report, worst.from)}, users` : 'Users'} were without ${which} for ${names.length > 1 ? 'up to ' : ''}${formatDuration(worst.ms)}${cause}.`;
+    : `${report.harms.length > 1 ? `From ${minuteOf(report, worst.from)}, users` : 'Users'} were without ${which} for ${names.length > 1 ? 'up to ' : ''}${formatDuration(worst.ms)}${cause || (worst.reconnects ? ', including the time to reconnect' : '')}.`;
 };
 
 const plannedText = (planned: PlannedDowntime, all?: number): string => {
@@ -124,10 +133,12 @@ const stoppedText = (report: Report, isAlso: boolean): string | false => {
 };
 
 /** How things stand at the end, if no machine is down after a failure. */
-const presentText = ({ harms, stopped, frozen, risk, services }: Report): string => {
+const presentText = ({ harms, stopped, frozen, risk, services, openFaults }: Report): string => {
   if (harms.at(0)?.importance === 'stillDown' || frozen.length > 0) return '';
   if (harms.length === 0 || stopped || services.some(({ isOpen }) => isOpen)) return risk?.sentence ?? '';
-  return `No machine is down now${risk ? `, but ${risk.clause}` : ''}.`;
+  const open =
+    openFaults > 0 && `${openFaults === 1 ? 'one fault is' : `${openFaults} faults are`} not yet repaired`;
+  return `No machine is down now${risk || open ? `, but ${risk?.clause ?? open}` : ''}.`;
 };
 
 const frozenText = ({ frozen, whyFrozen }: Report): string[] =>
@@ -146,18 +157,23 @@ const calmHead = (report: Report) => {
           : '';
   const hasFailed = Boolean(worstService(report)?.cause);
   const services = servicesText(report);
+  const survived =
+    frozen.length === 0 &&
+    !blocker &&
+    (stopped || planned
+      ? despite && `No machine failed${despite}.`
+      : `No ${services ? 'virtual ' : ''}machine had an outage${despite}.`);
+  // Planned downtime that no user noticed matters less than a fault.
+  const leads = report.services.length === 0;
   return [
     frozenText(report),
     hasFailed && services,
+    leads && survived,
     stoppedText(report, false),
     shortened(blocker),
     planned && plannedText(planned, vms),
     !hasFailed && services,
-    frozen.length === 0 &&
-      !blocker &&
-      (stopped || planned
-        ? despite && `No machine failed${despite}.`
-        : `No ${services ? 'virtual ' : ''}machine had an outage${despite}.`),
+    !leads && survived,
   ];
 };
 
@@ -194,6 +210,7 @@ const failureHead = (report: Report) => {
       (planned.ms > head.ms || planned.ms * planned.names.length > (head.ms * head.names.length) / 2) &&
       plannedText(planned),
     ...(leads ? [] : [...stopped, servicesText(report)]),
+    isDown && missedText(report),
     frozenText(report).at(0),
   ];
 };

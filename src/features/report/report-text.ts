@@ -59,21 +59,27 @@ const lossFigure = ({ harms, machines }: Report): Omit<Figure, 'label'> => {
 };
 
 const costFigure = (
-  { services: down }: Report,
+  { services: down, chronicle }: Report,
   { total, currency, isComplete, isGrowing, perHour }: PeriodCost,
 ) => {
   const unpriced = [...new Set(down.flatMap(({ name, isUnpriced }) => (isUnpriced ? name : [])))];
   const services = unpriced.length === 1 ? unpriced[0] : formatQuantity(unpriced.length, 'service');
   if (unpriced.length > 0 && total === 0) return { value: 'No price', caption: `for ${services}` };
   const value = countedText(total, currency, isComplete);
-  if (down.length === 0 && total >= 1)
-    return { value, caption: `${isGrowing ? 'so far, ' : ''}of degraded services` };
+  const isShown = Math.round(total) > 0;
+  if (down.length === 0 && isShown && !isGrowing)
+    return {
+      value,
+      caption: chronicle.lanes.some(({ group }) => group === 'Services')
+        ? 'while services were degraded'
+        : 'from brief pauses',
+    };
   if (unpriced.length > 0 && !isGrowing) return { value, caption: `no price for ${services}` };
   return {
     value,
     caption: isGrowing
       ? `so far, now ${amountText(perHour, currency)} an hour`
-      : total >= 1
+      : isShown
         ? 'in working time and sales'
         : '',
   };

@@ -143,7 +143,7 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     'cloud-witness',
     [POWER_LOSS],
     HOUR,
-    /came back automatically\. No machine is down now, but if HVNODE01 fails/,
+    /came back automatically\. No machine is down now, but HVNODE02 has no power, so if HVNODE01 fails/,
   ],
   [
     'one slow machine of four',
@@ -157,7 +157,7 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     'reference',
     [{ at: MINUTE, name: 'saveVm', args: { vm: 'vm:1' } }],
     HOUR,
-    /^\S+ is still down because an administrator saved its state at 08:01\./,
+    /^\S+ is still down because an administrator saved its state at 08:01\..* To end the downtime, start /,
   ],
   [
     'an evacuation',
@@ -185,6 +185,27 @@ it('given a failure of a service that runs into planned downtime, then its lane 
   ).report;
   // Its database is down for 2 min 33 s, and it reconnects a minute later.
   expect(chronicle.lanes.find(({ name }) => name === 'Web shop')!.result).toBe('3 min 33 s');
+});
+
+it('given saved machines and then a power cut, then every lane ends fully down', () => {
+  const { lanes } = pageOf(
+    'reference',
+    [{ at: MINUTE, name: 'saveVm', args: { vm: 'vm:1' } }, fault(5 * MINUTE, { kind: 'sitePowerLoss' })],
+    HOUR,
+  ).report.chronicle;
+  expect(new Set(lanes.map(({ bars }) => bars.at(-1)!.share))).toEqual(new Set([1]));
+});
+
+it('given a host that loses power again while it boots, then it is drawn as broken throughout', () => {
+  const { lanes } = pageOf('reference', [POWER_LOSS, REPAIR, { ...POWER_LOSS, at: 22 * MINUTE }], HOUR).report
+    .chronicle;
+  expect(lanes[0].bars).toMatchObject([{ from: MINUTE, to: HOUR }]);
+});
+
+it('given a node that is cut off and wins the witness, then the report says why the other one lost its machines', () => {
+  expect(
+    pageOf('two-node', [fault(MINUTE, { kind: 'partition', host: 'host:1' })], HOUR).report.reason,
+  ).toMatch(/^NODE1 kept quorum, so NODE2 /);
 });
 
 const PAUSE: JournalEntry = { at: MINUTE, name: 'suspendVmReplication', args: { vm: 'vm:5' } };

@@ -13,6 +13,7 @@ import { formatCount } from '../../format/format.ts';
 import { diagnose } from '../../engine/answers/diagnosis/diagnose.ts';
 import { replicaNext } from '../../domain/replica/diagnosis-text.ts';
 import { wordsIn } from '../../engine/answers/diagnosis/words.ts';
+import { obstacleOn } from '../../engine/checks/obstacles.ts';
 
 const MOST_STEPS = 3;
 
@@ -26,6 +27,25 @@ const stepsText = (stages: ReturnType<typeof stagesOf>, now: SimMs): string => {
     )
     .join(', then ');
   return `To recover, ${steps}${rest > 0 ? `, then take ${rest} more steps of the recovery plan` : ''}.`;
+};
+
+/** Empty if a start alone would not help. */
+const keptText = (world: World, down: readonly VmId[]): string => {
+  const hosts = down.map((id) => {
+    const { group, lastHost } = world.vms[id];
+    const owner = group && world.groups[group].owner;
+    return owner ? world.nodes[owner].host : lastHost;
+  });
+  if (
+    hosts.some(
+      (host, i) => world.hosts[host].power.kind !== 'on' || obstacleOn(world, world.vms[down[i]], host),
+    )
+  )
+    return '';
+  const isInMaintenance = hosts.some((host) => world.hosts[host].maintenance);
+  const verb = down.every((vm) => world.vms[vm].phase.kind === 'paused') ? 'resume' : 'start';
+  const which = down.length === 1 ? nameIn(world)(down[0]) : `the ${formatCount(down.length)} machines`;
+  return `To end the downtime, ${isInMaintenance ? 'stop maintenance mode, then ' : ''}${verb} ${which}.`;
 };
 
 /** The plan repairs what has failed, which is no help if a site is gone for good. */
@@ -44,7 +64,10 @@ export const outlookFor = (
   const plan = down.length > 0 ? atOnce(planRecovery(world)) : null;
   const returning = new Set(plan?.back);
   const back = down.filter((vm) => returning.has(vm));
-  if (!plan || back.length === 0) return { outlook: '', needsOnlyStarts: false };
+  if (!plan || back.length === 0) {
+    const isKept = plan && down.every((vm) => plan.keptDown.includes(vm) && world.vms[vm].outage!.planned);
+    return { outlook: isKept ? keptText(world, down) : '', needsOnlyStarts: false };
+  }
   const stages = stagesOf(plan.steps, { nameOf: namesFor(world, plan.steps) });
   const failed = down.filter((vm) => !world.vms[vm].outage!.planned);
   const which =
@@ -54,10 +77,13 @@ export const outlookFor = (
         ? 'The failed'
         : `${formatCount(back.length)} of the`;
   const who = back.length === 1 ? nameIn(world)(back[0]) : `${which} machines`;
-  const within = `within ${aboutText(plan.backAt - plan.at)}`;
+  const within = `within ${aboutText((plan.servedAt > plan.at ? plan.servedAt : plan.backAt) - plan.at)}`;
   if (stages.length === 0)
     return {
-      outlook: `${who} will be back automatically ${within}.`,
+      outlook:
+        plan.interrupted.length > plan.unnoticed.length
+          ? `${who} will be back automatically. Others will be interrupted too, and the last will be back ${within}.`
+          : `${who} will be back automatically ${within}.`,
       needsOnlyStarts: false,
     };
   return {

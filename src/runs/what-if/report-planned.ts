@@ -23,6 +23,9 @@ const told = (world: World, outages: readonly Counted[]): PlannedDowntime | null
     chain.at(0)?.kind === 'ordered' &&
     !chain.some(({ kind }) => DECIDES_TO_MOVE.has(kind)) &&
     outages.every((it) => rootOf(world.history, it) === rootOf(world.history, outages[0]));
+  const isParked = outages.every(
+    ({ vm, to }) => to === null && world.vms[vm].phase.kind === 'saved' && world.vms[vm].migration === null,
+  );
   return {
     names: [...new Set(outages.map(({ vm }) => nameIn(world)(vm)))],
     from: outages[0].from,
@@ -34,7 +37,10 @@ const told = (world: World, outages: readonly Counted[]): PlannedDowntime | null
           outages.every(({ vm }) => vm === chain[0].ids.vm),
         )) ||
       '',
-    done: STOPS.find(([kind]) => isOrder && jobLabel(kind) === chain[0].data!.command)?.[1] ?? '',
+    done:
+      isOrder && chain[0].data!.command === jobLabel('startMaintenanceMode') && isParked
+        ? `saved ${outages.length > 1 ? 'their' : 'its'} state for ${actionNoun(chain[0])}`
+        : (STOPS.find(([kind]) => isOrder && jobLabel(kind) === chain[0].data!.command)?.[1] ?? ''),
   };
 };
 

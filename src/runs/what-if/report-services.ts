@@ -20,7 +20,11 @@ export const servicesDownIn = (world: World): Report['services'] => {
     ({ member, planned }) =>
       member && !planned && (Object.hasOwn(servers, member) || Object.hasOwn(guestClusters, member)),
   );
-  const { stretches } = atOnce(expectedStretches(world, now, now + 1));
+  const { stretches } = atOnce(expectedStretches(world, 0, now + 1));
+  const recoveries = Map.groupBy(
+    stretches.filter(({ recovering }) => recovering),
+    ({ service }) => service,
+  );
   return atOnce(serviceDowntime(world))
     .flatMap(({ of: name, spans }) =>
       wholeOutages(spans.filter(({ from, to }) => (to ?? Infinity) - from > LONGEST_PAUSE_MS)).map(
@@ -29,7 +33,7 @@ export const servicesDownIn = (world: World): Report['services'] => {
           from,
           ms: (to ?? now) - from,
           isOpen: to === null,
-          isRecovering: to === null && stretches.some((it) => it.service === name && it.recovering),
+          reconnects: (recoveries.get(name) ?? []).some((it) => (to === null ? it.to > now : it.to === to)),
           isUnpriced: unpriced.has(name),
           cause:
             withoutVm.find((it) => it.name === name && it.from <= from && from < (it.to ?? Infinity))

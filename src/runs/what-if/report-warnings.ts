@@ -24,6 +24,7 @@ import { rootOf } from '../../engine/answers/incident-list.ts';
 import { explanationIn } from '../../engine/answers/outage-list.ts';
 import { formatQuantity } from '../../format/format.ts';
 import type { VmOutage } from './replay.ts';
+import { nearThresholdUntil } from '../../domain/clusters/failover-threshold.ts';
 
 /** `risk` is set if one more failure would do lasting harm. */
 type Line = Remark & { risk?: Report['risk'] };
@@ -142,14 +143,23 @@ const nextLoss = (
   if (tolerance?.limit?.hosts.length !== 1) return [];
   const { limit, needed, neededByVms } = tolerance;
   const isOfVotes = needed !== undefined || !limit.keepsQuorum;
+  // A host that has booted stays out for as long as the nodes cannot reach each other.
+  const isSplit = Object.values(world.faults).some(({ fault }) =>
+    ['partition', 'split', 'siteLinkLoss'].includes(fault.kind),
+  );
   const told = warningsIn(world)
-    .filter((it) => isMissing(world, it, id, isOfVotes))
+    .filter((it) => isMissing(world, it, id, isOfVotes) && !(isSplit && PASSING.has(it.kind)))
     .slice(0, 3);
+  const alike = Map.groupBy(
+    told.map((it) => lineOf(it, wordsIn(world))),
+    (it) => it.ofSeveral ?? it,
+  );
   const why = clauses(
-    Array.from(Map.groupBy(told, (it) => (it.kind === 'noPower' ? it.kind : it)).values(), (own) => {
-      const lines = own.map((it) => lineOf(it, wordsIn(world)));
-      return `${listed(lines.map((it) => it.name))} ${own.length > 1 ? 'have no power' : (lines[0].gist ?? lines[0].text)}`;
-    }),
+    Array.from(
+      alike.values(),
+      (own) =>
+        `${listed(own.map((it) => it.name))} ${own.length > 1 ? own[0].ofSeveral : (own[0].gist ?? own[0].text)}`,
+    ),
   );
   const hosts = (needed ?? neededByVms ?? limit.hosts).map(nameIn(world)).sort();
   const isAny = hosts.length > 1 && hosts.length === members!.length;
@@ -164,7 +174,14 @@ const nextLoss = (
     isCalm || isOfVotes
       ? { clause: `if ${which} fails, ${result}`, sentence: `If ${which} fails, ${result}.` }
       : riskOf(`${name} has no node to spare`);
-  return [{ title: risk.sentence, risk, detail: why && `${capitalized(why)}.`, told }];
+  return [
+    {
+      title: risk.sentence,
+      risk: alike.size === 1 ? riskOf(`${why}, so ${risk.clause}`) : risk,
+      detail: why && `${capitalized(why)}.`,
+      told,
+    },
+  ];
 };
 
 const withoutSpareEsx = ({ hosts }: World): Remark[] =>
@@ -173,6 +190,21 @@ const withoutSpareEsx = ({ hosts }: World): Remark[] =>
       ? { title: `${name} has no spare host left.`, detail: '' }
       : [],
   );
+
+const nearThreshold = ({ groups, clusters, now }: World): Remark[] => {
+  const short = Object.values(groups).filter((it) => nearThresholdUntil(it, clusters[it.cluster]) > now);
+  if (short.length === 0) return [];
+  const [who, them] =
+    short.length > 1
+      ? [`${formatQuantity(short.length, 'role')} have`, 'them']
+      : [`${short[0].name} has`, 'it'];
+  return [
+    {
+      title: `${who} few failovers left:`,
+      detail: `the failover threshold might keep ${them} down after another failure.`,
+    },
+  ];
+};
 
 /** The worst first. Each fault is told once, and not as the cause of a warning, which can have several. */
 export const unprotectedIn = (
@@ -265,6 +297,7 @@ export const unprotectedIn = (
       faults.some(({ because }) => because === root) ? [] : weakPointOf(world, outages),
     ),
     ...linesOf(warnings.filter((it) => !OF_COPIES.has(it.kind) && !reasons.has(idOf(it)))),
+    ...(isCalm && warningsIn(world).length === 0 ? nearThreshold(world) : []),
   ];
   const distinct = Map.groupBy(all, ({ title }) => title).values();
   return {

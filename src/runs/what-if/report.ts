@@ -112,6 +112,19 @@ const repairOf = ({ world, facts }: Watched, harm: Harm | undefined): Report['re
   return last?.kind === 'faultHealed' && isTold(last) ? { at: last.at, text: momentText(last, world) } : null;
 };
 
+/** A node that is cut off can win the witness, and then the machines of the healthy side go down. */
+const wonAlone = ({ world, facts }: Watched, outage: Counted | undefined): string => {
+  const chain = chainOf(world.history, outage?.because ?? 0);
+  const [host, loser] = [chain.at(0)?.ids.host, chain.at(-1)?.ids.host];
+  const hasWon =
+    chain.at(0)?.data?.kind === 'partition' &&
+    chain.some(({ kind }) => kind === 'quorumLost') &&
+    !facts.some(({ kind }) => kind === 'clusterDown');
+  return hasWon && host && loser && host !== loser
+    ? `${nameIn(world)(host)} kept quorum, so ${nameIn(world)(loser)} had to give up its machines.`
+    : '';
+};
+
 const whyFrozen = (world: World): string => {
   const { stalled } = diagnose(world);
   if (stalled.length === 0) return '';
@@ -170,8 +183,10 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
         facts.flatMap((it) => (it.kind === 'faultInjected' ? causeOf([it], titleIn(world))!.text : [])),
       ),
     ],
+    openFaults: Object.keys(world.faults).length,
     services: servicesDownIn(world),
-    reason: reasonFor(harms.at(0)?.outages ?? [], machines, reasons),
+    reason:
+      wonAlone(run, harms.at(0)?.outages.at(0)) || reasonFor(harms.at(0)?.outages ?? [], machines, reasons),
     whyFrozen: whyFrozen(world),
     frozen: [...frozenIn(world)].map(nameIn(world)),
     chronicle: atOnce(

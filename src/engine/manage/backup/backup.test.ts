@@ -124,7 +124,9 @@ describe('given a LUN that is gone', () => {
     const engine = open(() => ({ backupAgeHours: 10 }));
     loseLun(engine);
     engine.runUntil(10 * MINUTE);
-    expect(nextStep(engine)).toMatch(/ Restore VM01 from backup, which loses 10 h.* of work, or present /);
+    expect(nextStep(engine)).toMatch(
+      / Present .* Restoring VM01 from backup instead would lose 10 h.* of work/,
+    );
     // Presenting the LUN again loses nothing, so the plan prefers it.
     expect(answer(engine, 'recoveryPlan', {}).stages[0].text).toMatch(/^Present /);
     const { from } = engine.world.vms[vm].outage!;

@@ -87,7 +87,7 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   peak: { count: number; at: SimMs };
   /** All faults, as clauses. */
   faults: string[];
-  openFaults: number;
+
   /** The times in which a service was unavailable, the longest first. `cause` is empty unless a physical server or a guest cluster has failed. */
   services: {
     name: string;
@@ -109,8 +109,8 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   machines: MachineDowntime[];
   /** The worst first. */
   unprotected: Remark[];
-  /** The worst of these, if one more failure would lose data or keep machines down. */
-  risk: { clause: string; sentence: string } | null;
+  /** The worst of these in one sentence, if one more failure would lose data or keep machines down. */
+  risk: string;
   /** The outages of the headline with their events and reasons, from which the changes to try are chosen. */
   longest: { vm: VmId; outage: ExplainedOutage; causes: Fact[]; recovery: Fact[]; reasons: Reason[] }[];
   /** False if the history led to another result than it did when it was written. */

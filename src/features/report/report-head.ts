@@ -1,5 +1,5 @@
 /** The headline of a report, and the sentences below it. */
-import { capitalized, clauses } from '../../domain/diagnosis/wording.ts';
+import { capitalized, clauses, sentences } from '../../domain/diagnosis/wording.ts';
 import type { Harm, PlannedDowntime, Report } from '../../domain/outages/report.ts';
 import { lossText } from '../../domain/replication/loss.ts';
 import { listed } from '../../domain/text/listed.ts';
@@ -63,7 +63,7 @@ const servicesText = (report: Report): string | false => {
   if (!worst) return false;
   const names = report.services.flatMap((it) =>
     it.isOpen === worst.isOpen &&
-    it.reconnects === worst.reconnects &&
+    (!it.isOpen || it.reconnects === worst.reconnects) &&
     it.cause === worst.cause &&
     worst.ms - it.ms < MINUTE &&
     Math.abs(it.from - worst.from) < MINUTE
@@ -133,12 +133,16 @@ const stoppedText = (report: Report, isAlso: boolean): string | false => {
 };
 
 /** How things stand at the end, if no machine is down after a failure. */
-const presentText = ({ harms, stopped, frozen, risk, services, openFaults }: Report): string => {
+const presentText = ({ harms, stopped, frozen, risk, services, chronicle }: Report): string => {
   if (harms.at(0)?.importance === 'stillDown' || frozen.length > 0) return '';
-  if (harms.length === 0 || stopped || services.some(({ isOpen }) => isOpen)) return risk?.sentence ?? '';
-  const open =
-    openFaults > 0 && `${openFaults === 1 ? 'one fault is' : `${openFaults} faults are`} not yet repaired`;
-  return `No machine is down now${risk || open ? `, but ${risk?.clause ?? open}` : ''}.`;
+  const broken = chronicle.lanes.flatMap(({ group, name, isOpen }) =>
+    group === 'Broken' && isOpen ? name : [],
+  );
+  const left = risk || (broken.length > 0 && `Not yet repaired: ${listed(broken)}.`);
+  return sentences(
+    harms.length > 0 && !stopped && !services.some(({ isOpen }) => isOpen) && 'No machine is down now.',
+    left,
+  );
 };
 
 const frozenText = ({ frozen, whyFrozen }: Report): string[] =>

@@ -143,7 +143,7 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     'cloud-witness',
     [POWER_LOSS],
     HOUR,
-    /came back automatically\. No machine is down now, but HVNODE02 has no power, so if HVNODE01 fails/,
+    /came back automatically\. No machine is down now\. HVNODE02 has no power, so if HVNODE01 fails/,
   ],
   [
     'one slow machine of four',

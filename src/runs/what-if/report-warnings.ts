@@ -27,9 +27,9 @@ import type { VmOutage } from './replay.ts';
 import { nearThresholdUntil } from '../../domain/clusters/failover-threshold.ts';
 
 /** `risk` is set if one more failure would do lasting harm. */
-type Line = Remark & { risk?: Report['risk'] };
+type Line = Remark & { risk?: string };
 
-const riskOf = (clause: string) => ({ clause, sentence: `${capitalized(clause)}.` });
+const riskOf = (clause: string) => `${capitalized(clause)}.`;
 
 /** Warnings that only describe what a fault did to each host. */
 const PER_HOST: ReadonlySet<Warning['kind']> = new Set(['noPower', 'noLink', 'drivesOut']);
@@ -170,14 +170,12 @@ const nextLoss = (
       : [hosts.slice(0, -1).join(', '), hosts.at(-1)].filter(Boolean).join(' or ');
   const machines = hosts.length > 1 ? 'some machines' : formatQuantity(limit.down, 'machine');
   const result = isOfVotes ? `${isAny ? 'the cluster' : name} will stop` : `${machines} will stay down`;
-  const risk =
-    isCalm || isOfVotes
-      ? { clause: `if ${which} fails, ${result}`, sentence: `If ${which} fails, ${result}.` }
-      : riskOf(`${name} has no node to spare`);
+  const loss = `${which} fails, ${result}`;
+  const title = isCalm || isOfVotes ? `If ${loss}.` : `${name} has no node to spare.`;
   return [
     {
-      title: risk.sentence,
-      risk: alike.size === 1 ? riskOf(`${why}, so ${risk.clause}`) : risk,
+      title,
+      risk: why && alike.size <= 2 ? riskOf(`${why}, so if ${loss}`) : title,
       detail: why && `${capitalized(why)}.`,
       told,
     },
@@ -288,7 +286,7 @@ export const unprotectedIn = (
     ...Object.values(world.arrays).flatMap(({ name, replication }) => {
       const risk =
         replication?.interrupted && riskOf(`${name} cannot replicate to ${words.nameOf(replication.to)}`);
-      return risk ? { title: risk.sentence, detail: '', risk } : [];
+      return risk ? { title: risk, detail: '', risk } : [];
     }),
     ...linesOf(ofCopies),
     ...withoutSpareEsx(world),
@@ -302,6 +300,6 @@ export const unprotectedIn = (
   const distinct = Map.groupBy(all, ({ title }) => title).values();
   return {
     unprotected: Array.from(distinct, ([{ title, detail }]) => ({ title, detail })),
-    risk: all.find(({ risk }) => risk)?.risk ?? null,
+    risk: all.find(({ risk }) => risk)?.risk ?? '',
   };
 };

@@ -115,10 +115,10 @@ const repairOf = ({ world, facts }: Watched, harm: Harm | undefined): Report['re
 /** A node that is cut off can win the witness, and then the machines of the healthy side go down. */
 const wonAlone = ({ world, facts }: Watched, outage: Counted | undefined): string => {
   const chain = chainOf(world.history, outage?.because ?? 0);
-  const [host, loser] = [chain.at(0)?.ids.host, chain.at(-1)?.ids.host];
+  const [host, loser] = [chain.at(0)?.ids.host, chain.findLast(({ ids }) => ids.host)?.ids.host];
   const hasWon =
     chain.at(0)?.data?.kind === 'partition' &&
-    chain.some(({ kind }) => kind === 'quorumLost') &&
+    chain.some(({ kind }) => kind === 'quorumLost' || kind === 'arbitrationLost') &&
     !facts.some(({ kind }) => kind === 'clusterDown');
   return hasWon && host && loser && host !== loser
     ? `${nameIn(world)(host)} kept quorum, so ${nameIn(world)(loser)} had to give up its machines.`
@@ -183,7 +183,7 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
         facts.flatMap((it) => (it.kind === 'faultInjected' ? causeOf([it], titleIn(world))!.text : [])),
       ),
     ],
-    openFaults: Object.keys(world.faults).length,
+
     services: servicesDownIn(world),
     reason:
       wonAlone(run, harms.at(0)?.outages.at(0)) || reasonFor(harms.at(0)?.outages ?? [], machines, reasons),

@@ -1,5 +1,6 @@
 /** The open lesson, with the means to follow the learner and to show places of the console. */
 import { use, useMemo } from 'react';
+import type { AnyId } from '../../domain/ids.ts';
 import { COURSE, type LessonId } from '../../domain/learn/course.ts';
 import type { OpenLesson } from '../../domain/learn/exercise.ts';
 import type { Spot } from '../../domain/learn/lesson.ts';
@@ -8,7 +9,7 @@ import { LessonPanel } from '../../features/learn/lesson/lesson-panel.tsx';
 import { LearnPanel } from '../../features/learn/panel.tsx';
 import { useConnect, useConnection } from '../../store/connection.ts';
 import { drawer } from '../../store/drawer.ts';
-import { useDatacenter, useStore } from '../../store/hooks.tsx';
+import { useDatacenter, useNameOf, useStore } from '../../store/hooks.tsx';
 import { readPlace } from '../routing/routing.ts';
 import { createGuide } from './guide.ts';
 import type { SideProps } from './side.tsx';
@@ -47,9 +48,10 @@ function Known(props: LessonSideProps & { id: LessonId; at: OpenLesson['place'] 
     go({ view, selected: idOf(object), tab: tab ?? null, query: query ?? '', within: null });
   };
   const view = place.view === 'hosts' && isValidationTab(place.tab) ? 'validation' : place.view;
+  const nameOf = useNameOf();
   const shows = (spot: Spot) =>
     spot.view === view &&
-    (!spot.object || idOf(spot.object) === place.selected) &&
+    (!spot.object || (place.selected !== null && nameOf(place.selected as AnyId) === spot.object)) &&
     (!spot.tab || spot.tab === place.tab) &&
     place.query.toLowerCase().includes(spot.query?.toLowerCase() ?? '');
   return (

@@ -67,6 +67,7 @@ const SWEEPS = [
   'src/testing/one-incident.test.tsx',
   'src/testing/planted-bugs.test.ts',
   'src/testing/planted-modules.test.ts',
+  'src/testing/screens/panes/panes.test.tsx',
   'src/testing/switched-off.test.ts',
 ];
 

@@ -80,10 +80,10 @@ const marksOf = (element: Element): string[] =>
       (element as HTMLInputElement).value,
   ].flatMap((mark) => (mark ? `[${mark}] ` : []));
 
-const transcriptOf = (node: Node): string => {
+const transcriptOf = (node: Node, marks: typeof marksOf): string => {
   if (!(node instanceof Element)) return node.textContent ?? '';
   if (node.matches(NOT_COMPARED)) return '';
-  const text = [...marksOf(node), ...[...node.childNodes].map(transcriptOf)].join('');
+  const text = [...marks(node), ...[...node.childNodes].map((child) => transcriptOf(child, marks))].join('');
   const line = text.replaceAll('\n', ' ');
   if (node.matches('td, th, dt, [role=gridcell]')) return `${line} | `;
   if (node.matches('dd')) return `${line}\n`;
@@ -92,8 +92,8 @@ const transcriptOf = (node: Node): string => {
 };
 
 /** The open dialog, or else the window, as lines for a person to read. */
-export const readTranscript = (root: Element = openDialog() ?? document.body): string[] =>
-  transcriptOf(root)
+export const readTranscript = (root: Element = openDialog() ?? document.body, marks = marksOf): string[] =>
+  transcriptOf(root, marks)
     .split('\n')
     .map((line) =>
       line

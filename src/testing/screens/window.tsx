@@ -4,7 +4,7 @@ import { beforeAll, beforeEach, vi } from 'vitest';
 import { answerRequest, API_ROOT } from '../../../mocks/answer.ts';
 import { App } from '../../app/app.tsx';
 import { filesLater } from '../../app/datacenters/files-later.ts';
-import { openTab, type Worker } from '../../app/datacenters/testing/browser.ts';
+import { openTab, type Tab, type Worker } from '../../app/datacenters/testing/browser.ts';
 import { createQueryClient } from '../../client/client.tsx';
 import { savedFile } from '../../runs/files/saved-file.ts';
 import { stubDatabases } from '../../runs/files/testing/databases.ts';
@@ -36,9 +36,8 @@ export const setUpPage = () => {
   });
 };
 
-export const openWindow = async (worker: Worker, address: string) => {
-  const { link, store, until } = await openTab(worker);
-  worker.clock.turn(100);
+/** What a page is given when it starts. */
+export const labOf = ({ link, store, until }: Tab) => {
   const surroundings = {
     link,
     base: BASE,
@@ -50,14 +49,19 @@ export const openWindow = async (worker: Worker, address: string) => {
   };
   const fetch = (path: string, init?: RequestInit) =>
     until(answerRequest(new Request(`${BASE.href}${API_ROOT}${path}`, init), surroundings));
-  const queries = createQueryClient();
-  history.replaceState(null, '', address);
-  const lab = {
+  return {
     store,
-    queries,
+    queries: createQueryClient(),
     api: { fetch, mode: () => 'page' as const },
     files: filesLater(link, store, BASE),
   };
+};
+
+export const openWindow = async (worker: Worker, address: string) => {
+  const lab = labOf(await openTab(worker));
+  const { queries } = lab;
+  worker.clock.turn(100);
+  history.replaceState(null, '', address);
   render(<App lab={lab} />);
   const isBusy = () => queries.isFetching() > 0 || document.querySelector(AT_WORK);
   /** Resolves when the last frame is drawn and no request is open. */

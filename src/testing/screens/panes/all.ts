@@ -1,0 +1,13 @@
+import { DATACENTER_PANES } from './datacenter.tsx';
+import { GUIDED_PANES } from './guided.tsx';
+import { HARDWARE_PANES } from './hardware.tsx';
+import { MACHINE_PANES } from './machines.tsx';
+import { PLAYING_PANES } from './plays.tsx';
+
+export const PANES = {
+  ...MACHINE_PANES,
+  ...HARDWARE_PANES,
+  ...DATACENTER_PANES,
+  ...PLAYING_PANES,
+  ...GUIDED_PANES,
+};

@@ -1,0 +1,112 @@
+import { useState } from 'react';
+import type { FilesLater } from '../../../app/datacenters/files-later.ts';
+import { readPlace } from '../../../app/routing/routing.ts';
+import { View } from '../../../app/routing/view.tsx';
+import { cardActions } from '../../../explain/picture/card-actions.ts';
+import { cardOf } from '../../../explain/picture/card.ts';
+import { OrdersDialog } from '../../../features/commands/orders-dialog.tsx';
+import { EventsView } from '../../../features/events/events-view.tsx';
+import { FaultsPanel } from '../../../features/faults/faults-panel.tsx';
+import { JobDetails } from '../../../features/jobs/job-details.tsx';
+import { JobsView } from '../../../features/jobs/jobs-view.tsx';
+import { SelectedDetails, DetailsLine } from '../../../features/map/selection-details.tsx';
+import { WatchedMap } from '../../../features/map/watched-map.tsx';
+import { OutagesView } from '../../../features/outages/outages-view.tsx';
+import { Figures } from '../../../features/overview/figures.tsx';
+import { JobList } from '../../../features/overview/job-list.tsx';
+import { News } from '../../../features/overview/news.tsx';
+import { OverviewBand } from '../../../features/overview/overview-band.tsx';
+import { EntityCharts } from '../../../features/performance/entity-charts.tsx';
+import { SummaryCharts } from '../../../features/performance/summary-charts.tsx';
+import { ProButton } from '../../../features/pro/pro-button.tsx';
+import { ServicesView } from '../../../features/services/services-view.tsx';
+import { Forecast } from '../../../features/stage/forecast.tsx';
+import { Scenery } from '../../../features/stage/scenery.tsx';
+import { Services } from '../../../features/stage/services.tsx';
+import { useCaption } from '../../../features/stage/use-caption.ts';
+import { jobRows } from '../../../store/job-rows.ts';
+import { AROUND, nothing, withId, type Pane } from './pane.ts';
+import { Card } from '../../../widgets/picture/card-view.tsx';
+import { WhereTimeGoes } from '../../../widgets/where-time-goes.tsx';
+
+function Caption() {
+  const { sentence, detail, figures } = useCaption(true);
+  return (
+    <>
+      <p>{sentence}</p>
+      <p>{detail}</p>
+      {figures.map(({ value, label, isBad }) => (
+        <p key={label} data-tone={isBad ? 'error' : undefined}>
+          {value} {label}
+        </p>
+      ))}
+      <Services position={null} hasMoney />
+    </>
+  );
+}
+
+/** A whole view, in which rows and tabs can be chosen. */
+function ViewAt({ address, files }: { address: string; files: FilesLater }) {
+  const place = readPlace(address);
+  const [selected, onSelect] = useState(place.selected);
+  const [tab, onTab] = useState(place.tab);
+  const given = { ...AROUND, ...place, selected, onSelect, tab, onTab };
+  return <View name={place.view} props={given} doors={given} files={files} />;
+}
+
+const fieldsIn = (words: string[]) => JSON.parse(words.join(' ')) as never;
+
+export const DATACENTER_PANES: Record<string, Pane> = {
+  view: ([address], _, files) => <ViewAt address={address} files={files} />,
+  headline: () => <OverviewBand />,
+  figures: () => <Figures {...AROUND} />,
+  problems: () => <News {...AROUND} />,
+  'where-time-goes': () => (
+    <>
+      <WhereTimeGoes />
+      <DetailsLine selected={null} />
+      <JobList {...AROUND} />
+    </>
+  ),
+  map: () => <WatchedMap cluster={null} />,
+  'map-selection': ([id]) => <SelectedDetails selected={id} onOpen={null} />,
+  'map-card': ([id], store) => {
+    const entries = cardOf(store.getState().tables, id)!;
+    const actions = cardActions(entries, {
+      ...AROUND,
+      order: async () => false,
+      inject: nothing,
+      readOnly: undefined,
+      veiled: false,
+    });
+    return (
+      <Card
+        {...AROUND}
+        card={{ id, at: { x: 0, y: 0 }, name: entries.choices.name, about: entries.about }}
+        actions={actions}
+      />
+    );
+  },
+  'stage-caption': () => <Caption />,
+  'stage-picture': () => <Scenery position={null} selected={null} onPick={nothing} />,
+  'stage-forecast': ([selected]) => <Forecast show={{ selected, position: null }} />,
+  faults: () => <FaultsPanel {...AROUND} />,
+  'job-list': () => <JobsView {...AROUND} />,
+  'job-details': ([id], store) => <JobDetails {...AROUND} job={withId(jobRows(store), id)} />,
+  events: ([id]) => <EventsView {...AROUND} selected={id ?? null} />,
+  outages: ([id]) => <OutagesView {...AROUND} within={id ?? null} why={nothing} />,
+  services: ([tab, ...name]) => <ServicesView {...AROUND} tab={tab} selected={name.join(' ')} />,
+  'pro-tips': () => <ProButton />,
+  charts: ([id]) => <EntityCharts of={id} />,
+  'summary-charts': ([id]) => <SummaryCharts of={id} />,
+  'action-form': ([name, ...fields]) => (
+    <OrdersDialog
+      {...AROUND}
+      what="everything"
+      on={null}
+      actions={[]}
+      forecast={nothing}
+      again={{ name, fields: fieldsIn(fields) }}
+    />
+  ),
+};

@@ -1,0 +1,123 @@
+/** Draws one pane on the real worker and API, as the heading of a case says. */
+import { QueryClientProvider } from '@tanstack/react-query';
+import { act, cleanup, render } from '@testing-library/react';
+import { useSyncExternalStore, type ReactNode } from 'react';
+import { vi } from 'vitest';
+import { Connected } from '../../../app/connected.tsx';
+import { openTab } from '../../../app/datacenters/testing/browser.ts';
+import { SECOND } from '../../../domain/units.ts';
+import { keepQuestion } from '../../../import/assessment/kept.ts';
+import type { DatacenterStore } from '../../../store/datacenter-store.ts';
+import { DatacenterProvider } from '../../../store/hooks.tsx';
+import { NoticesProvider } from '../../../ui/layout/notices.tsx';
+import { writeStored } from '../../../ui/stored.ts';
+import { settled } from '../../../worker/testing/hand-clock.ts';
+import { createLab } from '../../../worker/testing/lab.ts';
+import { labOf } from '../window.tsx';
+import { operate } from './controls.ts';
+import { historyNamed } from './histories.ts';
+import type { Pane } from './pane.ts';
+import type { Timers } from './timers.ts';
+
+/** An answer can lead to another question. */
+const QUIET_TURNS = 2;
+
+const msIn = (seconds: string) => Math.round(Number.parseFloat(seconds) * SECOND);
+
+/** Hands a pane its current row, as its view would. */
+function Following({ store, draw }: { store: DatacenterStore; draw: () => ReactNode }) {
+  'use no memo';
+  useSyncExternalStore(store.subscribe, store.getState);
+  return draw();
+}
+
+/**
+ * `heading` is `history 90s subject > step > step`. A step is a control, a wait such as `+30s`, an action such as
+ * `!pauseVm {"vm":"vm:1"}`, or an order of the timeline such as `@look {"asOf":0}`.
+ * `look` is called when the pane is open, and after each step. Returns the steps that were not possible.
+ */
+export const drawCase = async (
+  pane: Pane,
+  heading: string,
+  timers: Timers,
+  look: () => void,
+): Promise<string[]> => {
+  const [opening, ...steps] = heading.split(' > ');
+  const [name, instant, ...subject] = opening.split(' ');
+  const [{ scenario, exercise }, at] = [await historyNamed(name), msIn(instant)];
+  // The actions of this very instant are still to come, so that a dialog can be about one of them.
+  const orders = scenario.orders.map((order) => (order.at === at ? { ...order, at: at + 1 } : order));
+  const worker = await createLab();
+  const tab = await openTab(worker);
+  const { link, advance, store } = tab;
+  /** For what starts the clock: no real time passes before it is paused again. */
+  const thenPause = async (order: Promise<{ ok: boolean }>) => {
+    let isPaused = false;
+    void order.then(() => link.transport({ kind: 'pause' })).finally(() => (isPaused = true));
+    for (await settled(); !isPaused; await settled()) worker.clock.turn(0);
+    worker.clock.turn(100);
+    return (await order).ok;
+  };
+  await thenPause(link.open({ ...scenario, orders }, null, null, { exercise }));
+  if (at > 0) await advance(at);
+  const { api, queries, files } = labOf(tab);
+  let requests = 0;
+  const fetch: typeof api.fetch = (...request) => {
+    requests += 1;
+    return api.fetch(...request).finally(() => (requests -= 1));
+  };
+  const isBusy = () => requests + queries.isFetching() + queries.isMutating() > 0 || timers.areDue();
+  const settle = async () => {
+    for (let quiet = 0; quiet < QUIET_TURNS; quiet = isBusy() ? 0 : quiet + 1)
+      await act(async () => {
+        worker.clock.turn(100);
+        await timers.runAll();
+        await vi.dynamicImportSettled();
+      });
+    if (store.getState().transport.mode !== 'paused') throw new Error(`${heading} lets the clock run.`);
+  };
+  const take = async (step: string): Promise<boolean> => {
+    const [, sign, order, args] = /^([!@])(\w+) (.*)/.exec(step) ?? [];
+    const give: (name: never, args: never) => Promise<{ ok: boolean }> =
+      sign === '!' ? link.send : link.timeline;
+    if (order) return act(() => thenPause(give(order as never, JSON.parse(args) as never)));
+    if (!/^\+[\d.]+s$/.test(step)) return operate(step);
+    await act(() => advance(msIn(step)));
+    return true;
+  };
+  // The stage is drawn into it.
+  const root = document.body.appendChild(Object.assign(document.createElement('div'), { id: 'root' }));
+  history.replaceState(null, '', subject.find((word) => word.startsWith('#')) ?? '/');
+  try {
+    await act(async () =>
+      render(
+        <DatacenterProvider store={store}>
+          <QueryClientProvider client={queries}>
+            <NoticesProvider>
+              <Connected api={{ ...api, fetch }}>
+                <Following store={store} draw={() => pane(subject as never[], store, files)} />
+              </Connected>
+            </NoticesProvider>
+          </QueryClientProvider>
+        </DatacenterProvider>,
+      ),
+    );
+    for (; ; steps.shift()) {
+      await settle();
+      look();
+      if (steps.length === 0 || !(await take(steps[0]))) return steps;
+    }
+  } finally {
+    cleanup();
+    root.remove();
+    queries.clear();
+    await keepQuestion(null);
+    await timers.runAll();
+    // The page also remembers them without storage.
+    for (const key of Object.keys(localStorage)) writeStored(key, undefined);
+    localStorage.clear();
+    sessionStorage.clear();
+    // The spies keep each element that was measured, and so its whole page.
+    vi.clearAllMocks();
+  }
+};

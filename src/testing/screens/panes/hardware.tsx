@@ -1,0 +1,69 @@
+import { FaultDialog } from '../../../features/faults/fault-dialog.tsx';
+import { AddHostDialog } from '../../../features/hosts/add-host-dialog.tsx';
+import { ClusterNetworks } from '../../../features/hosts/cluster-networks.tsx';
+import { ClusterOverview } from '../../../features/hosts/cluster-overview.tsx';
+import { ClusterServices } from '../../../features/hosts/cluster-services.tsx';
+import { ClusterUpdates } from '../../../features/hosts/cluster-updates.tsx';
+import { CreateClusterDialog } from '../../../features/hosts/create-cluster-dialog.tsx';
+import { EvacuateDialog } from '../../../features/hosts/evacuate-dialog.tsx';
+import { HostOverview } from '../../../features/hosts/host-overview.tsx';
+import { HostStorage } from '../../../features/hosts/host-storage.tsx';
+import { HostSummary } from '../../../features/hosts/host-summary.tsx';
+import { HostVms } from '../../../features/hosts/host-vms.tsx';
+import { HostsView } from '../../../features/hosts/hosts-view.tsx';
+import { MaintenanceDialog } from '../../../features/hosts/maintenance-dialog.tsx';
+import { PauseDialog } from '../../../features/hosts/pause-dialog.tsx';
+import { UpdateDialog } from '../../../features/hosts/update-dialog.tsx';
+import { ReplicationPart } from '../../../features/performance/replication-part.tsx';
+import { FailoverDialog } from '../../../features/sites/failover-dialog.tsx';
+import { SitesView } from '../../../features/sites/sites-view.tsx';
+import { ArrayOverview } from '../../../features/storage/array-details.tsx';
+import { LunDialog } from '../../../features/storage/lun-dialog.tsx';
+import { LunOverview } from '../../../features/storage/lun-overview.tsx';
+import { LunSummary } from '../../../features/storage/lun-summary.tsx';
+import { LunVms } from '../../../features/storage/lun-vms.tsx';
+import { StorageView } from '../../../features/storage/storage-view.tsx';
+import { ValidationTab } from '../../../features/validation/validation.tsx';
+import { clusterHealth } from '../../../store/cluster-health.ts';
+import { hostRows } from '../../../store/host-rows.ts';
+import { lunRows } from '../../../store/lun-rows.ts';
+import { useMeasuredHosts } from '../../../store/measured-hosts.ts';
+import { AROUND, nothing, withId, type Pane } from './pane.ts';
+
+function HostProperties({ id }: { id: string }) {
+  return <HostOverview row={withId(useMeasuredHosts(), id)} />;
+}
+
+export const HARDWARE_PANES: Record<string, Pane> = {
+  'host-list': ([id]) => <HostsView {...AROUND} selected={id ?? null} />,
+  'host-summary': ([id], store) => <HostSummary {...AROUND} row={withId(hostRows(store), id)} actions={[]} />,
+  'host-properties': ([id]) => <HostProperties id={id} />,
+  'host-vms': ([id], store) => <HostVms {...AROUND} host={withId(hostRows(store), id)} />,
+  'host-storage': ([id], store) => <HostStorage {...AROUND} host={withId(hostRows(store), id)} />,
+  'host-kill': ([id]) => <FaultDialog {...AROUND} host={id ?? null} open />,
+  'host-pause': ([id], store) => <PauseDialog {...AROUND} host={withId(hostRows(store), id)} />,
+  'host-evacuate': ([id], store) => <EvacuateDialog {...AROUND} host={withId(hostRows(store), id)} />,
+  'host-maintenance': ([id], store) => <MaintenanceDialog {...AROUND} host={withId(hostRows(store), id)} />,
+  'host-add': ([id]) => <AddHostDialog {...AROUND} on={id} />,
+  'cluster-create': () => <CreateClusterDialog {...AROUND} />,
+  'cluster-properties': ([id], store) => (
+    <ClusterOverview {...AROUND} health={withId(clusterHealth(store), id)} />
+  ),
+  'cluster-roles': ([id]) => <ClusterServices {...AROUND} id={id} />,
+  'cluster-networks': ([id]) => <ClusterNetworks {...AROUND} id={id} />,
+  'cluster-updates': ([id]) => <ClusterUpdates {...AROUND} id={id} />,
+  'cluster-update': ([id]) => <UpdateDialog {...AROUND} cluster={id} />,
+  'cluster-validation': ([id]) => <ValidationTab {...AROUND} cluster={id} tab="findings" />,
+  'lun-list': ([id]) => <StorageView {...AROUND} selected={id ?? null} />,
+  'lun-summary': ([id], store) => <LunSummary {...AROUND} row={withId(lunRows(store), id)} />,
+  'lun-properties': ([id], store) => <LunOverview {...AROUND} row={withId(lunRows(store), id)} />,
+  'lun-vms': ([id], store) => <LunVms {...AROUND} row={withId(lunRows(store), id)} />,
+  'lun-dialog': ([kind, id], store) => (
+    <LunDialog {...AROUND} of={{ kind, lun: withId(lunRows(store), id) }} />
+  ),
+  'array-new-lun': ([array]) => <LunDialog {...AROUND} of={{ kind: 'create', array, within: null }} />,
+  'array-properties': ([id]) => <ArrayOverview id={id} />,
+  'array-replication': ([id]) => <ReplicationPart array={id} />,
+  'site-list': () => <SitesView {...AROUND} replication={nothing} />,
+  'site-failover': ([id]) => <FailoverDialog {...AROUND} site={id} to={null} toReplicas={nothing} />,
+};

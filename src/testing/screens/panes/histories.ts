@@ -1,0 +1,52 @@
+/**
+ * The histories that a case can name: a folder of `scenarios/`, a find of the sweep, a sample, `drill/ID`, `lesson/ID`,
+ * `import/FILE` or `practice/LEVEL/NUMBER`.
+ */
+import { existsSync, readFileSync } from 'node:fs';
+import { caseToBegin } from '../../../app/learn/practice-case.ts';
+import type { Exercise } from '../../../domain/learn/exercise.ts';
+import { newSitting } from '../../../domain/learn/sitting.ts';
+import type { Scenario } from '../../../domain/scenario.ts';
+import { convert } from '../../../import/inventory/convert/convert.ts';
+import { readInventory } from '../../../import/inventory/forms/read-inventory.ts';
+import { SUGGESTED } from '../../../import/inventory/review.ts';
+import { readDrill } from '../../../runs/drill/read.ts';
+import { parseScenario } from '../../../scenario/parse.ts';
+
+export const jsonIn = (path: string) => JSON.parse(readFileSync(path, 'utf8')) as object;
+
+export const inventory = (name: string) =>
+  new File([readFileSync(`src/import/inventory/forms/testing/recorded/${name}`, 'utf8')], name);
+
+const scenarioOf = (file: object): Scenario => {
+  const read = parseScenario({ ...file, expect: [] });
+  if (!read.ok) throw new Error(read.problems[0].reason);
+  return read.scenario;
+};
+
+export const historyNamed = async (name: string): Promise<{ scenario: Scenario; exercise?: Exercise }> => {
+  const [kind, id, number] = name.split('/');
+  if (kind === 'import')
+    return {
+      scenario: scenarioOf(
+        convert(await readInventory([{ name: id, content: inventory(id) }]), SUGGESTED).file!,
+      ),
+    };
+  if (kind === 'practice') return caseToBegin({ level: Number(id) as never, number: Number(number) }, null);
+  if (kind === 'lesson')
+    return {
+      scenario: scenarioOf(jsonIn(`public/lessons/${id}.json`)),
+      exercise: { kind, id, place: { step: 0, since: 0, guess: null, answers: [] } },
+    };
+  if (kind === 'drill') {
+    const read = readDrill(jsonIn(`public/drills/${id}.json`));
+    if (read.ok) return newSitting(read.drill, id, 0);
+  }
+  const path = [
+    `scenarios/${name}/case.json`,
+    `src/testing/sweep/found/${name}.json`,
+    `public/datacenters/${name}.json`,
+  ].find(existsSync);
+  if (!path) throw new Error(`There is no history ${name}.`);
+  return { scenario: scenarioOf(jsonIn(path)) };
+};

@@ -1,0 +1,48 @@
+import { ConnectPane } from '../../../features/connect/connect-pane.tsx';
+import { DeployDialog } from '../../../features/library/deploy-dialog.tsx';
+import { LibraryView } from '../../../features/library/library-view.tsx';
+import { ConvertDialog } from '../../../features/virtual-machines/convert-dialog.tsx';
+import { DeleteDialog } from '../../../features/virtual-machines/delete-dialog.tsx';
+import { LoseMemoryDialog } from '../../../features/virtual-machines/lose-memory-dialog.tsx';
+import { MigrateDialog } from '../../../features/virtual-machines/migrate-dialog.tsx';
+import { PropertiesDialog } from '../../../features/virtual-machines/properties-dialog.tsx';
+import { ReplicaDialog } from '../../../features/virtual-machines/replica/replica-dialog.tsx';
+import { ReplicaTab } from '../../../features/virtual-machines/replica/replica-tab.tsx';
+import { VirtualMachinesView } from '../../../features/virtual-machines/virtual-machines-view.tsx';
+import { VmJobs } from '../../../features/virtual-machines/vm-jobs.tsx';
+import { VmOverview } from '../../../features/virtual-machines/vm-overview.tsx';
+import { VmStorage } from '../../../features/virtual-machines/vm-storage.tsx';
+import { VmSummary } from '../../../features/virtual-machines/vm-summary.tsx';
+import { WhyPane } from '../../../features/why/why-pane.tsx';
+import { allOf } from '../../../store/hooks.tsx';
+import { AROUND, nothing, withId, type Pane } from './pane.ts';
+
+export const MACHINE_PANES: Record<string, Pane> = {
+  'vm-list': ([id]) => <VirtualMachinesView {...AROUND} selected={id ?? null} />,
+  'vm-summary': ([id]) => <VmSummary {...AROUND} id={id} />,
+  'vm-properties': ([id], store) => <VmOverview {...AROUND} vm={withId(allOf(store, 'vms'), id)} />,
+  'vm-storage': ([id], store) => <VmStorage {...AROUND} vm={withId(allOf(store, 'vms'), id)} />,
+  'vm-jobs': ([id], store) => <VmJobs {...AROUND} vm={withId(allOf(store, 'vms'), id)} />,
+  'vm-why': ([id]) => <WhyPane {...AROUND} vm={id} />,
+  'vm-connect': ([vm]) => (
+    <ConnectPane
+      {...AROUND}
+      connection={{ vm, run: 1, since: 0 }}
+      problem={null}
+      onMigrate={nothing}
+      onDock={nothing}
+    />
+  ),
+  'vm-migrate': (ids) => <MigrateDialog {...AROUND} vms={ids} />,
+  'vm-delete': (ids) => <DeleteDialog {...AROUND} vms={ids} />,
+  'vm-convert': ([id]) => <ConvertDialog {...AROUND} vm={id} />,
+  'vm-lose-memory': ([order, ...ids]) => <LoseMemoryDialog {...AROUND} order={order} vms={ids} />,
+  'vm-change': ([id]) => <PropertiesDialog {...AROUND} id={id} />,
+  'replica-tab': ([id], store) => {
+    const vm = withId(allOf(store, 'vms'), id);
+    return <ReplicaTab vm={vm} replica={vm.replica!} doors={AROUND} />;
+  },
+  'replica-dialog': ([step, ...ids]) => <ReplicaDialog {...AROUND} replica={step} vms={ids} />,
+  library: ([id]) => <LibraryView {...AROUND} selected={id ?? null} />,
+  deploy: ([action, id]) => <DeployDialog {...AROUND} action={action} subject={id ?? ''} />,
+};

@@ -1,0 +1,63 @@
+/** What an element tells besides its words: tips, tones, states, lengths and places. */
+
+const TELLING =
+  /^(title|placeholder|min|max|disabled|data-.*|aria-(label|value(now|text)|disabled|pressed|selected|checked|current|invalid|busy))$/;
+
+/** These serve the keyboard, the glossary or a library of controls. */
+const TECHNICAL =
+  /^data-(id$|may-cut|word|column|entry|index|part|kind|type|open|side|align|base-ui|recharts|composite|activation|orientation|highlighted|rootownerid|.*-style)/;
+
+/** The first class names the part, unless it is one of these. Further classes tell its state. */
+const TONE = /error|warn|busy|bad|good|-ok|problem|down|lost|fail|better|worse|late|over$/;
+const LAYOUT = /^(recharts|ui-(rich|numeric|muted|panes|wide|grid))/;
+
+/** The drawings in which a place or a length stands for a figure. */
+const TO_SCALE =
+  '[class*=chronicle], [class*=time-], [class*=years], [class*=assessment], [class*=ping], [class*=spark], .recharts-layer, .wiring-gap';
+const GEOMETRY = /^(c?[xy][12]?|width|height|d|points|transform)$/;
+
+const rounded = (value: string) =>
+  value.replaceAll(/\d+\.\d{2,}/g, (long) => String(Number(Number(long).toFixed(Number(long) < 1 ? 2 : 1))));
+
+/** A curve has hundreds of points. */
+const shortened = (value: string) =>
+  value.length > 70 ? `${value.slice(0, 35)}…${value.slice(-35)}` : value;
+
+const lengthsOf = (element: Element): string[] => {
+  const isToScale =
+    element instanceof SVGElement && element.closest(TO_SCALE) && !element.closest('svg[viewBox^="0 0 16"]');
+  const drawn = [...element.attributes].filter(
+    ({ name, value }) => GEOMETRY.test(name) && (isToScale || (name !== 'height' && value.endsWith('%'))),
+  );
+  const styled = (element.getAttribute('style') ?? '')
+    .split(/; ?/)
+    .filter((rule) => /%$|scale|flex-grow|^--(?!nested|place)[\w-]+: [\d.]+$/.test(rule));
+  return [...drawn.map(({ name, value }) => `${name}=${value}`), ...styled].map(rounded).map(shortened);
+};
+
+const attributesOf = (element: Element): string[] =>
+  [...element.attributes].flatMap(({ name, value }) => {
+    if (!TELLING.test(name) || TECHNICAL.test(name) || value === 'false') return [];
+    const short = name.replace(/^(aria|data)-/, '');
+    if (value === '' || value === 'true') return short;
+    const isSaid =
+      value === element.textContent ||
+      (short === 'label' && value === element.closest('[title]')?.getAttribute('title'));
+    return isSaid ? [] : `${short}=${value}`;
+  });
+
+const entryOf = (element: Element): string[] => {
+  if (!element.matches('input, select, textarea, progress, meter')) return [];
+  const { type, checked, value } = element as HTMLInputElement;
+  if (type === 'radio' || type === 'checkbox') return checked ? ['chosen'] : [];
+  return [`value=${shortened(String(value))}`];
+};
+
+export const everyMarkOf = (element: Element): string[] => {
+  const classes = [...element.classList].filter(
+    (name, place) => (place > 0 || TONE.test(name)) && !LAYOUT.test(name),
+  );
+  // The order of attributes depends on when each was set.
+  const marks = [...classes, ...attributesOf(element), ...lengthsOf(element), ...entryOf(element)].toSorted();
+  return marks.length > 0 ? [`[${marks.join(', ')}] `] : [];
+};

@@ -1,0 +1,46 @@
+/** The panes that play copies of the datacenter, or go through its history. */
+import { Compare, ProvedAdvice } from '../../../app/dialogs/compare.tsx';
+import { Cost } from '../../../app/views/cost.tsx';
+import { Decision } from '../../../app/views/decision.tsx';
+import { RisksInReport, WeakPoints } from '../../../app/views/weak-points.tsx';
+import type { PlayYears } from '../../../domain/years/outlook.ts';
+import { ReportDialog } from '../../../features/report/report-dialog.tsx';
+import { BranchesDialog } from '../../../features/time/branches-dialog.tsx';
+import { ContinueDialog } from '../../../features/time/continue-dialog.tsx';
+import { TimeStrip } from '../../../features/time/time-strip.tsx';
+import { WhyPane } from '../../../features/why/why-pane.tsx';
+import { YearsAhead } from '../../../features/years/years-ahead.tsx';
+import { playYears } from '../../../runs/years/start.ts';
+import { startWhatIf } from '../../../runs/what-if/start.ts';
+import { AROUND, nothing, type Pane } from './pane.ts';
+
+/** A real link is compressed in another thread, for which nothing here can wait. */
+const REPORT_TOOLS = {
+  start: startWhatIf,
+  linkTo: async () => 'http://lab.test/',
+  neutralLinkTo: () => Promise.reject(new Error('not part of these tests')),
+};
+
+const playFewYears: PlayYears = (job, watch) => playYears({ ...job, years: 20 }, watch);
+
+export const PLAYING_PANES: Record<string, Pane> = {
+  compare: (words) => (
+    <Compare {...AROUND} request={words.length > 0 ? { practice: words.join(' ') as never } : {}} />
+  ),
+  advice: ([id]) => (
+    <WhyPane
+      {...AROUND}
+      vm={id}
+      proofs={(examined, changes) => <ProvedAdvice {...AROUND} examined={examined} changes={changes} />}
+    />
+  ),
+  'incident-report': () => <ReportDialog {...AROUND} tools={REPORT_TOOLS} draw={nothing} />,
+  cost: (_, __, files) => <Cost {...AROUND} files={files} />,
+  risks: (_, __, files) => <WeakPoints {...AROUND} files={files} />,
+  'risks-paper': () => <RisksInReport {...AROUND} />,
+  'decision-paper': () => <Decision {...AROUND} />,
+  years: () => <YearsAhead play={playFewYears} />,
+  timeline: () => <TimeStrip {...AROUND} isOpen undo={{ id: 'undo', label: 'Undo', run: nothing }} />,
+  branches: () => <BranchesDialog {...AROUND} />,
+  continue: () => <ContinueDialog {...AROUND} />,
+};

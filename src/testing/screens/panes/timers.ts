@@ -1,0 +1,44 @@
+/** Takes real time out of the page, so that it draws the same on a busy computer. */
+import { vi } from 'vitest';
+import { settled } from '../../../worker/testing/hand-clock.ts';
+import { jsonIn } from './histories.ts';
+
+/** Shorter timers put off work. Longer ones hide a notice or try again, and never run here. */
+const LONGEST_MS = 900;
+
+export const holdTimers = () => {
+  vi.useFakeTimers({
+    now: new Date(2025, 0, 15, 12),
+    toFake: [
+      'Date',
+      'performance',
+      'setInterval',
+      'clearInterval',
+      'requestAnimationFrame',
+      'cancelAnimationFrame',
+    ],
+  });
+  // Both would answer in their own time.
+  vi.stubGlobal('indexedDB', undefined);
+  vi.stubGlobal('fetch', async (path: string) => ({ ok: true, json: async () => jsonIn(`public/${path}`) }));
+  const due = new Set<{ run: () => void; ms: number }>();
+  vi.stubGlobal('setTimeout', (run: () => void, ms = 0) => {
+    const timer = { run, ms };
+    if (ms <= LONGEST_MS) due.add(timer);
+    return timer;
+  });
+  vi.stubGlobal('clearTimeout', (timer: never) => due.delete(timer));
+  return {
+    areDue: () => due.size > 0,
+    /** Runs the shortest first, until none is left. */
+    runAll: async () => {
+      for (await settled(); due.size > 0; await settled()) {
+        const [first] = [...due].toSorted((a, b) => a.ms - b.ms);
+        due.delete(first);
+        first.run();
+      }
+    },
+  };
+};
+
+export type Timers = ReturnType<typeof holdTimers>;

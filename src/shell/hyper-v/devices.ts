@@ -39,7 +39,7 @@ const adapterIn = (given: Given): Adapter | null =>
   typeof given !== 'string' && given.reference?.kind === 'adapters' ? (given.data as Adapter) : null;
 
 /** Changes the given adapters, or all adapters of the given virtual machines. `more`: further actions for each virtual machine. */
-function setAdapters(
+export function setAdapters(
   call: Running,
   args: Arguments<typeof ADAPTERS>,
   fields: Partial<AdapterSettings>,

@@ -11,6 +11,7 @@ import { HyperV } from '../vmm/objects/types.ts';
 import { checkSwitch } from '../vmm/settings.ts';
 import { lunAt } from '../vmm/values.ts';
 import { AS_JOB, BY_NAME, carryOut, computerOf, eachNamed, hyperVCmdlet, vmObject } from './define.ts';
+import { setAdapters } from './devices.ts';
 import { megabytes } from './settings.ts';
 import { can } from '../../domain/versions.ts';
 import { lacks } from '../../domain/hosts/bare.ts';
@@ -92,7 +93,7 @@ const create = hyperVCmdlet({
   summary:
     'Creates a virtual machine, and installs a guest on its new dynamic disk. It is highly available only on a shared volume of 2008 R2.',
   example:
-    'New-VM WEB02 -ComputerName NODE1 -MemoryStartupBytes 2GB -NewVHDPath WEB02.vhdx -NewVHDSizeBytes 40GB',
+    'New-VM WEB02 -ComputerName NODE1 -MemoryStartupBytes 2GB -SwitchName External -NewVHDPath WEB02.vhdx -NewVHDSizeBytes 40GB',
   parameters: {
     Name: { type: 'string', position: 0, mandatory: true, aliases: ['VMName'] },
     MemoryStartupBytes: { type: 'integer', position: 1 },
@@ -103,7 +104,7 @@ const create = hyperVCmdlet({
     },
     NewVHDSizeBytes: { type: 'integer' },
     Path: { type: 'string' },
-    SwitchName: { type: 'string', help: 'The adapter is always connected, even without this parameter.' },
+    SwitchName: { type: 'string', help: 'Without it, the network adapter is not connected.' },
     ComputerName: {
       type: 'string',
       aliases: ['CimSession'],
@@ -164,6 +165,8 @@ const create = hyperVCmdlet({
         `${args.Name} was made highly available, because only clustered virtual machines are simulated on ${volume.name}.`,
       );
     }
+    if (args.SwitchName === undefined)
+      await setAdapters(call, { VM: [await vmObject(c, { id })] }, { connected: false });
     return vmObject(c, { id });
   },
 });

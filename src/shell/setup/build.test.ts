@@ -58,6 +58,12 @@ it.each([
   expect([outcome, text.slice(-900)]).toEqual(['failed', expect.stringContaining(error)]);
 });
 
+it('given New-VM without a switch, then users reach the machine only after its adapter is connected', async () => {
+  const { survives } = await build('-SwitchName External');
+  expect(await survives()).toBe(false);
+  expect(await survives('Connect-VMNetworkAdapter VM-WEB01 -SwitchName External')).toBe(true);
+});
+
 it('given no MPIO, then each disk is listed twice, and validation says why', async () => {
   const { text, run } = await build(/Enable-MSDSM.*/);
   expect(text).toContain('MPIO does not join the paths');

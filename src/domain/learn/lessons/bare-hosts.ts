@@ -47,7 +47,7 @@ ${howToSetUp('Install features')}`,
       task: `Give the virtual machines a way to the network.
 
 ${howToSetUp('Create virtual switch')}`,
-      inManager: 'Not there. Use Hyper-V Manager, Virtual Switch Manager.',
+      inManager: 'Not there. Use PowerShell, because Hyper-V Manager cannot team two adapters.',
       startsAt: IN_HOSTS,
       command: onBoth("New-VMSwitch External -NetAdapterName 'VM 1', 'VM 2' -AllowManagementOS $false"),
       solution: HOSTS.map((host) => ({ do: 'createVirtualSwitch', host })),
@@ -123,7 +123,7 @@ ${howToSetUp('Connect iSCSI')}`,
 
 - Above the list of hosts, choose *New*, then *Create cluster*.
 - Read the validation. Keep the name and the witness disk, and create the cluster.`,
-      inManager: 'Validate Configuration, then Create Cluster.',
+      inManager: 'Validate Configuration, then Create Cluster. Without DHCP, it asks for an IP address.',
       startsAt: { view: 'hosts' },
       command: 'Test-Cluster -Node HVNODE01, HVNODE02\nNew-Cluster HVCLUSTER01 -Node HVNODE01, HVNODE02',
       solution: [{ do: 'createCluster', name: 'HVCLUSTER01', nodes: HOSTS, ignoreFailedTests: false }],
@@ -137,7 +137,8 @@ ${howToSetUp('Connect iSCSI')}`,
 
 - Right-click *Data* in the list, and choose *More actions*, then *Present*.
 - Choose *HVCLUSTER01* and *Cluster Shared Volume*, and confirm.`,
-      inManager: 'Storage, Disks, Add Disk. Then right-click the disk, Add to Cluster Shared Volumes.',
+      inManager:
+        'Storage, Disks, and Add Disk if it is not listed. Then right-click the disk, Add to Cluster Shared Volumes.',
       startsAt: { view: 'storage' },
       command:
         "Get-ClusterAvailableDisk | Add-ClusterDisk\nGet-ClusterGroup 'Available Storage' | Get-ClusterResource | Add-ClusterSharedVolume",
@@ -155,7 +156,7 @@ ${howToSetUp('Connect iSCSI')}`,
 - On the page *Host*, choose *HVNODE01*. Keep all other settings, and create the machine.`,
       inManager: 'Roles, Virtual Machines, New Virtual Machine.',
       startsAt: { view: 'overview' },
-      command: String.raw`New-VM VM-WEB01 4GB -ComputerName HVNODE01 -NewVHDPath C:\ClusterStorage\Volume1\VM-WEB01.vhdx -NewVHDSizeBytes 60GB
+      command: String.raw`New-VM VM-WEB01 4GB -ComputerName HVNODE01 -SwitchName External -NewVHDPath C:\ClusterStorage\Volume1\VM-WEB01.vhdx -NewVHDSizeBytes 60GB
 Add-ClusterVirtualMachineRole VM-WEB01
 Start-ClusterGroup VM-WEB01`,
       solution: [

@@ -9,7 +9,9 @@ import type { Inquiry } from './evidence.ts';
 import type { RepairObject } from './repairs.ts';
 import type { Seat } from './seat.ts';
 
-export const DRILL_FORMAT = 'failover-lab-drill/4';
+export const DRILL_FORMAT = 'failover-lab-drill/5';
+/** It lets a learner pass who has weakened the cluster, or cut the power of a healthy virtual machine. */
+export const FOURTH_DRILL_FORMAT = 'failover-lab-drill/4';
 /** It has no essential conditions: points alone pass. */
 export const THIRD_DRILL_FORMAT = 'failover-lab-drill/3';
 /** It does not charge for needless restarts, and judges each answer alone. */
@@ -22,8 +24,12 @@ export const DRILL_FORMATS = [
   FIRST_DRILL_FORMAT,
   SECOND_DRILL_FORMAT,
   THIRD_DRILL_FORMAT,
+  FOURTH_DRILL_FORMAT,
   DRILL_FORMAT,
 ] as const;
+
+export const hasOptionalChecks = (format: (typeof DRILL_FORMATS)[number]): boolean =>
+  format === FOURTH_DRILL_FORMAT || format === DRILL_FORMAT;
 
 /** The title of a night on call, before its number. Saved results have no other mark of a night, so it must not change. */
 export const NIGHT_TITLE = 'On call, night';
@@ -41,6 +47,7 @@ export const PASSING_SCORE = 70;
 export const HINT_PRICE = 10;
 export const chargesGuesses = ({ format }: Pick<Drill, 'format'>): boolean => (format ?? 1) >= 3;
 export const hasEssentials = ({ format }: Pick<Drill, 'format'>): boolean => (format ?? 1) >= 4;
+export const countsNeglect = ({ format }: Pick<Drill, 'format'>): boolean => (format ?? 1) >= 5;
 /** What a useless repair costs, and from the third format a needless restart. With 20 points each, two guesses fail a drill. */
 export const guessPrice = (drill: Pick<Drill, 'format'>): number => (chargesGuesses(drill) ? 20 : 15);
 /** The most that a dangerous answer or mistake leaves. It is far from passing, so that it is not read as a near miss. */
@@ -133,7 +140,7 @@ export type Drill = DrillCard & {
   /** A hash of its file. A result counts only for the drill with the same identity. */
   identity: string;
   /** Missing in a drill of the first format. */
-  format?: 2 | 3 | 4;
+  format?: 2 | 3 | 4 | 5;
   story: string;
   task: string;
   debrief: string;

@@ -3,9 +3,9 @@ import { DRILL_FORMATS } from './drill.ts';
 
 /**
  * It is the file `public/earlier-drills/ID.json`, which never changes. With `format`, it differs from the present drill
- * only by that format and its lack of `optional`, and needs no copy until the present drill changes further.
+ * only by that format and, before the fourth, its lack of `optional`. It needs no copy until the present drill changes.
  */
-type EarlierDrill = { id: string; identity: string; format?: 2 | 3 };
+type EarlierDrill = { id: string; identity: string; format?: 2 | 3 | 4 };
 
 export const pathOfEarlier = ({ id, format }: EarlierDrill): string =>
   `${format ? 'drills' : 'earlier-drills'}/${id}`;
@@ -19,7 +19,7 @@ export const fileOfEarlier = ({ format }: EarlierDrill, file: unknown): unknown 
     format: DRILL_FORMATS[format - 1],
     checks: present.checks.map((check) => {
       const { optional: _, ...earlier } = check;
-      return earlier;
+      return format < 4 ? earlier : check;
     }),
   };
 };
@@ -77,4 +77,29 @@ export const EARLIER_DRILLS: readonly EarlierDrill[] = [
   { id: 'the-wrong-node-first', identity: '5cedd2a8f10b7463', format: 3 },
   { id: 'two-hosts-left', identity: '95bed055bbeaf296', format: 2 },
   { id: 'two-interruptions', identity: '36db11110b3290b2', format: 3 },
+  { id: 'a-first-day-after-the-move', identity: '4e7e47c22b17eccb', format: 4 },
+  { id: 'after-the-blackout', identity: '730640dbdc0c6405', format: 4 },
+  { id: 'before-the-weekend', identity: 'cf9084337c10f132', format: 4 },
+  { id: 'bring-a-host-back', identity: '7bee37cc19764b85', format: 4 },
+  { id: 'build-a-cluster', identity: '8a28e4149312c3c2', format: 4 },
+  { id: 'empty-a-host', identity: 'ab6db6b81ee74a5b', format: 4 },
+  { id: 'fail-over-and-back', identity: 'e940ee1ead0df6ab', format: 4 },
+  { id: 'four-minutes-of-battery', identity: '0d1453c782caff3e', format: 4 },
+  { id: 'four-minutes-too-long', identity: '33770adc3e61c3b3', format: 4 },
+  { id: 'patch-four-servers', identity: 'ceb2d019ca2803c4', format: 4 },
+  { id: 'patch-night', identity: 'e9be0b71ef95568a', format: 4 },
+  { id: 'place-a-new-server', identity: 'e870cd52ec58f0a5', format: 4 },
+  { id: 'restart-two-hosts', identity: 'fff6a53ea8130615', format: 4 },
+  { id: 'site-a-is-silent', identity: '0b0cbaa11c0eb732', format: 4 },
+  { id: 'sql-does-not-start', identity: 'a9a7e67ec7fdbdd4', format: 4 },
+  { id: 'sql-is-unreachable', identity: '15d1e204ce10b59c', format: 4 },
+  { id: 'the-acceptance-test', identity: '2e0f03cf2cc654ab', format: 4 },
+  { id: 'the-active-node', identity: '98fa4dd70666ac5c', format: 4 },
+  { id: 'the-electrician', identity: '092cf7ba2f9ae41e', format: 4 },
+  { id: 'the-file-server-froze', identity: 'cc722a9ca131a87b', format: 4 },
+  { id: 'the-file-server-is-paused', identity: '48f42f4f0240809f', format: 4 },
+  { id: 'the-other-room-is-silent', identity: 'd4f02366826a4bff', format: 4 },
+  { id: 'the-wrong-node-first', identity: '5501b0b9b98fdc57', format: 4 },
+  { id: 'two-hosts-left', identity: 'd4b422971935310a', format: 4 },
+  { id: 'two-interruptions', identity: 'bad1fb2530ce4023', format: 4 },
 ];

@@ -1,5 +1,5 @@
 /** Checks the fields that earlier formats of drills lack. */
-import { DRILL_FORMAT, FIRST_DRILL_FORMAT } from '../../domain/learn/drill.ts';
+import { DRILL_FORMAT, FIRST_DRILL_FORMAT, hasOptionalChecks } from '../../domain/learn/drill.ts';
 import { known } from '../../scenario/checks/check-names.ts';
 import type { Path } from '../../scenario/problems.ts';
 import type { Context } from './check-parts.ts';
@@ -58,7 +58,7 @@ export const checkFormat = (context: Context): void => {
   const optional = file.checks.flatMap((one, i) => ('optional' in one ? [['checks', i, 'optional']] : []));
   const lacking = [
     ...(file.format === FIRST_DRILL_FORMAT ? newFieldsIn(file) : []),
-    ...(file.format === DRILL_FORMAT ? [] : optional),
+    ...(hasOptionalChecks(file.format) ? [] : optional),
   ];
   for (const path of lacking)
     tell(

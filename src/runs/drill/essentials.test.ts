@@ -13,9 +13,10 @@ const verdictOn = (drill: Drill, moves: Move[], answers = drill.variants[0].answ
   verdictOf(drill, playMoves(drill, 0, moves, answers));
 
 const inBoth = (id: string, moves: Move[], answers: number[]) =>
-  [bundledDrill(id), editionWith(EARLIER_DRILLS.findLast((one) => one.id.endsWith(id))!.identity)].map(
-    (drill) => verdictOn(drill, moves, answers),
-  );
+  [
+    bundledDrill(id),
+    editionWith(EARLIER_DRILLS.findLast((one) => one.id.endsWith(id) && one.format !== 4)!.identity),
+  ].map((drill) => verdictOn(drill, moves, answers));
 
 it('given SQL Server cut to 1 GB and no answer, then the verdict names what was missed, and the third format still gives 75', () => {
   const [at, vm] = [7 * MINUTE, 'VM-SQL01'];
@@ -55,6 +56,36 @@ describe('given a solved drill whose checks name only two machines', () => {
     [{ at, do: 'shutDownHost', host: 'HVNODE03' }, 'HVNODE03 was left down.'],
   ])('when %o follows, then it fails for that harm', (move, reason) => {
     expect(after(move).missed?.at(-1)?.reason).toBe(reason);
+  });
+
+  const fourth = editionWith(EARLIER_DRILLS.findLast(({ id }) => id === 'place-a-new-server')!.identity);
+
+  it.each<[string, Move[]]>([
+    ['HVNODE03 was left paused.', [{ at, do: 'evacuateNode', host: 'HVNODE03' }]],
+    [
+      'HVCLUSTER01 was left without a witness.',
+      [{ at, do: 'changeQuorum', cluster: 'HVCLUSTER01', model: 'NM' }],
+    ],
+    [
+      'VM-SQL02 has no other possible owner, so it cannot fail over.',
+      [{ at, do: 'configureResource', resource: 'VM-SQL02', possibleOwners: ['HVNODE01'] }],
+    ],
+    [`${vm} was turned off or reset while it was available.`, [{ at, do: 'resetVm', vm }]],
+    [
+      `${vm} was turned off or reset while it was available.`,
+      [
+        { at, do: 'turnOffVm', vm },
+        { at: then, do: 'startVm', vm },
+      ],
+    ],
+  ])('when all is running but "%s", then it passes only in the fourth format', (reason, moves) => {
+    expect(after(...moves)).toMatchObject({ passed: false, missed: [{ reason }] });
+    expect(verdictOn(fourth, [...drill.variants[0].solution, ...moves]).passed).toBe(true);
+  });
+
+  it('when a node is paused and resumed, then nothing is lost', () => {
+    const host = 'HVNODE03';
+    expect(after({ at, do: 'pauseNode', host }, { at: then, do: 'resumeNode', host }).score).toBe(100);
   });
 
   it('when a machine is shut down and started, then that is a needless restart, unless the learner created it', () => {

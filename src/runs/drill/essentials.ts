@@ -1,7 +1,7 @@
 /** The essential conditions that an attempt has missed. Points tell how well a job was done, and these whether it was. */
 import { FAULT_CATALOGUE } from '../../domain/faults.ts';
 import type { Missed } from '../../domain/learn/attempt.ts';
-import { ESSENTIALS, hasEssentials, type Drill } from '../../domain/learn/drill.ts';
+import { countsNeglect, ESSENTIALS, hasEssentials, type Drill } from '../../domain/learn/drill.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
 import { faultSubject } from '../../domain/outages/fact-text.ts';
 import type { ActiveFault } from '../../domain/records/management.ts';
@@ -10,7 +10,7 @@ import { factOf } from '../../engine/kernel/history.ts';
 import { formatCount, formatQuantity } from '../../format/format.ts';
 import { sum } from '../../format/numbers.ts';
 import { questionParts } from './answers.ts';
-import { causesLeftIn, harmsIn } from './harm.ts';
+import { causesLeftIn, harmsIn, neglectIn } from './harm.ts';
 import { playSolution, type Played } from './play.ts';
 import type { Run } from './run.ts';
 import type { Part } from './score.ts';
@@ -59,7 +59,8 @@ export const missedIn = (drill: Drill, played: Played, checks: readonly Part[]):
   const causes = unexcused(drill, played, causesLeftIn).map(
     (one) => `Not repaired: ${faultText(played.run, one)}.`,
   );
-  const harms = unexcused(drill, played, harmsIn).map(({ text }) => text);
+  const allHarmsIn = (run: Run) => [...harmsIn(run), ...(countsNeglect(drill) ? neglectIn(run) : [])];
+  const harms = unexcused(drill, played, allHarmsIn).map(({ text }) => text);
   return [
     ...checks
       .filter(({ share }, place) => drill.checks[place].essential && share < 1)

@@ -2,6 +2,7 @@
 import { isServing } from '../../domain/machines/vm-status.ts';
 import type { ActiveFault } from '../../domain/records/management.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
+import { isPossibleOwner } from '../../engine/cluster/groups/failover-policy.ts';
 import { shownState } from '../../engine/cluster/membership/component.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { formatMB, formatQuantity } from '../../format/format.ts';
@@ -38,11 +39,12 @@ export const handoverOf = (world: World) => ({
   nodes: nodesIn(world)
     .filter(({ isMember }) => isMember)
     .map(({ name }) => name),
+  weaknesses: new Set(weaknessesOf(world).map(({ id }) => id)),
   faults: new Map(Object.values(world.faults).map((one) => [one.id, roomFor(world, one)])),
 });
 
 export type Handover = ReturnType<typeof handoverOf>;
-type Ended = { world: World; tally: Tally; handover: Handover };
+type Ended = { world: World; tally: Tally; handover: Handover; needless: ReadonlySet<number> };
 
 /** `id` is the same in two runs that do the same kind of harm to the same object. */
 type Harm = { id: string; text: string };
@@ -93,6 +95,50 @@ export const harmsIn = (run: Ended): Harm[] => [
   ...run.handover.vms.flatMap((vm) => ofMachine(run, vm)),
   ...ofNodes(run),
 ];
+
+const isPinned = (world: World, { group }: Vm): boolean => {
+  if (group === null) return false;
+  const { nodes } = world.clusters[world.groups[group].cluster];
+  return nodes.length > 1 && nodes.filter((node) => isPossibleOwner(world, group, node)).length < 2;
+};
+
+const ofService = (world: World, { id, name, host }: World['nodes'][string]): Harm[] => {
+  const state = shownState(world, id);
+  // It shares the kind of a node that is down: a task that gives up a node allows both.
+  return harmsTo(name, {
+    nodeDown:
+      state === 'Paused'
+        ? 'was left paused'
+        : state === 'Up' && world.hosts[host].maintenance !== null && 'was left in maintenance mode',
+  });
+};
+
+/** Settings that keep nothing down, until the next failure. */
+const weaknessesOf = (world: World): Harm[] => [
+  ...Object.values(world.nodes).flatMap((node) => ofService(world, node)),
+  ...Object.values(world.clusters).flatMap(({ name, witness }) =>
+    harmsTo(name, { witness: witness === null && 'was left without a witness' }),
+  ),
+  ...Object.values(world.vms).flatMap((vm) =>
+    harmsTo(vm.name, {
+      pinned: isPinned(world, vm) && 'has no other possible owner, so it cannot fail over',
+    }),
+  ),
+];
+
+/** Harm that does not show in what runs at the end: new weaknesses, and healthy guests that lost their unsaved work. */
+export const neglectIn = ({ world, handover, tally, needless }: Ended): Harm[] => {
+  const cutOff = [...needless].flatMap((place) => {
+    const { order } = tally.orders.get(place)!;
+    return order.do === 'turnOffVm' || order.do === 'resetVm' ? order.vm : [];
+  });
+  return [
+    ...weaknessesOf(world).filter(({ id }) => !handover.weaknesses.has(id)),
+    ...[...new Set(cutOff)].flatMap((name) =>
+      harmsTo(name, { power: 'was turned off or reset while it was available' }),
+    ),
+  ];
+};
 
 /** Faults that come after the takeover test the learner's work, and are not the cause. */
 export const causesLeftIn = ({ world, handover }: Ended): ActiveFault[] =>

@@ -2,6 +2,8 @@
 import type { z } from 'zod';
 import {
   DRILL_FORMAT,
+  FOURTH_DRILL_FORMAT,
+  hasOptionalChecks,
   SECOND_DRILL_FORMAT,
   THIRD_DRILL_FORMAT,
   type Criterion,
@@ -99,7 +101,8 @@ const toDrill = (file: ReadFile, { scenario, identity }: Pick<Drill, 'scenario' 
     identity,
     ...(file.format === SECOND_DRILL_FORMAT && { format: 2 }),
     ...(file.format === THIRD_DRILL_FORMAT && { format: 3 }),
-    ...(file.format === DRILL_FORMAT && { format: 4 }),
+    ...(file.format === FOURTH_DRILL_FORMAT && { format: 4 }),
+    ...(file.format === DRILL_FORMAT && { format: 5 }),
     title,
     level,
     takes,
@@ -113,7 +116,7 @@ const toDrill = (file: ReadFile, { scenario, identity }: Pick<Drill, 'scenario' 
     checks: file.checks.map(({ optional, ...check }) => ({
       ...check,
       ...toCriterion(check),
-      ...(file.format === DRILL_FORMAT && !optional && { essential: true }),
+      ...(hasOptionalChecks(file.format) && !optional && { essential: true }),
     })),
     repairs: repairs as Drill['repairs'],
     hints,

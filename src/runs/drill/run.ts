@@ -96,7 +96,7 @@ export const openRun = (
   let isCutOff = silence !== undefined;
   const decided = new Map<Criterion, Look | undefined>();
   let tally = newTally(world);
-  let handover: Handover = { vms: [], nodes: [], faults: new Map() };
+  let handover: Handover = { vms: [], nodes: [], weaknesses: new Set(), faults: new Map() };
   let hasBegun = false;
   let requests = 0;
   let inquiries = 0;

@@ -8,22 +8,32 @@ import { sampled, sampleSize } from '../../testing/sample-size.ts';
 import { playMoves } from './play.ts';
 import { bundledDrill } from './testing/drills.ts';
 import { sampleNight } from './testing/nights.ts';
-import { spoil, type Spoiled } from './testing/spoil.ts';
+import { nameOfMove, spoil, type Spoiled } from './testing/spoil.ts';
 import { verdictOf } from './verdict.ts';
 
-/** The moves of a solution without which its task is still done. */
-const SPARE: Partial<Record<string, string[]>> = {
+type IsSpare = (move: Move, variant: number) => boolean;
+
+const anyOf =
+  (...names: string[]) =>
+  (move: Move) =>
+    names.includes(nameOfMove(move));
+
+/** The moves of a solution without which its task is still done. A play that leaves out one of them must pass. */
+const SPARE: Partial<Record<string, IsSpare>> = {
   // The task ends with the start. Prevention is the subject of a question.
-  'after-the-blackout': ['configureVm'],
+  'after-the-blackout': anyOf('configureVm'),
   // A guest or a host that is shut down first hands its work over.
-  'patch-four-servers': ['evacuateNode'],
-  'the-active-node': ['failOverApplication', 'shutDownVm', 'evacuateNode'],
-  'two-hosts-left': ['saveVm', 'evacuateNode'],
-  // Other evidence shows the same.
-  'sql-is-unreachable': ['ping'],
-  'the-other-room-is-silent': ['controller'],
+  'patch-four-servers': anyOf('evacuateNode'),
+  'the-active-node': anyOf('failOverApplication', 'shutDownVm', 'evacuateNode'),
+  // Only the test machine on the host that stays must make room.
+  'two-hosts-left': (move, variant) =>
+    anyOf('evacuateNode')(move) || ('vm' in move && move.vm === ['VM-TEST02', 'VM-TEST01'][variant]),
+  // The task asks for the cause, and not for a way to find it.
+  'sql-is-unreachable': anyOf('ping'),
+  // Only the first solution also calls the other room.
+  'the-other-room-is-silent': (move, variant) => variant === 0 && anyOf('controller')(move),
   // The cluster tries a failed role again by itself.
-  night: ['onlineGroup'],
+  night: anyOf('onlineGroup'),
 };
 
 type Breach = (solution: Move[], dice: Dice) => Move[];
@@ -99,6 +109,20 @@ const passes = (drill: Drill, variant: number, { moves, answers, needs }: Spoile
   return applies && verdictOf(drill, played).passed;
 };
 
+const spareIn = (drill: Drill, id: string, variant: number): Move[] =>
+  drill.variants[variant].solution.filter((move) => SPARE[id]?.(move, variant));
+
+it.each(Object.keys(SPARE))('given %s, when a spare move is left out, then it still scores 100', (id) => {
+  const drill = id === 'night' ? sampleNight('three-nodes', 3) : bundledDrill(id);
+  const scores = drill.variants.flatMap(({ solution, answers }, variant) =>
+    spareIn(drill, id, variant).map((spare) => {
+      const moves = solution.filter((move) => move !== spare);
+      return verdictOf(drill, playMoves(drill, variant, moves, answers)).score;
+    }),
+  );
+  expect(new Set(scores)).toEqual(new Set([100]));
+});
+
 const passingIn = (drill: Drill, id: string): string[] =>
   SEEDS.flatMap((seed) =>
     drill.variants.flatMap(({ solution }, variant) => {
@@ -107,7 +131,7 @@ const passingIn = (drill: Drill, id: string): string[] =>
         way: `breach ${n}`,
         moves: breach(solution, dice),
       }));
-      return [...spoil(drill, variant, SPARE[id] ?? [], dice), ...broken]
+      return [...spoil(drill, variant, spareIn(drill, id, variant), dice), ...broken]
         .filter((one) => passes(drill, variant, one))
         .map(({ way }) => `${seed}, variant ${variant}: ${way}`);
     }),

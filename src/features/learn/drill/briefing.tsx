@@ -1,6 +1,7 @@
 import { DEFAULT_OS, OS_NAMES } from '../../../domain/cluster-os.ts';
 import {
   chargesGuesses,
+  countsNeglect,
   ESSENTIALS,
   hasEssentials,
   FULL_SCORE,
@@ -111,6 +112,12 @@ export function Briefing({ drill }: { drill: ShownDrill }) {
               ` A needless restart of a healthy host or machine costs ${guessPrice(drill)}.`}
             {drill.format && ' A dangerous answer or action fails the drill.'}
           </li>
+          {countsNeglect(drill) && (
+            <li>
+              Unless the task needs it, do not leave a node paused, remove the witness, or reset or turn off a
+              healthy machine. Each counts as harm.
+            </li>
+          )}
         </ul>
       </Section>
     </>

@@ -3,7 +3,7 @@ import type { Cause } from '../../../domain/outages/causes.ts';
 import { timeText } from '../../../domain/text/clock-text.ts';
 import { stagesOf } from '../../../domain/diagnosis/plan-text.ts';
 import { faultFields } from '../../../domain/faults.ts';
-import { DRILL_FORMAT, NIGHT_TITLE } from '../../../domain/learn/drill.ts';
+import { DRILL_FORMAT, hasOptionalChecks, NIGHT_TITLE } from '../../../domain/learn/drill.ts';
 import { objectsIn, requestFor } from '../../../domain/learn/repairs.ts';
 import { listed } from '../../../domain/text/listed.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
@@ -162,7 +162,7 @@ const checksOf = (night: Night, { format, points, moreChecks }: Edition): DrillF
       kind: 'limit',
       points: points[1],
       text: 'Downtime stays close to that of the recovery plan',
-      ...(format === DRILL_FORMAT && { optional: true }),
+      ...(hasOptionalChecks(format) && { optional: true }),
       conditions: [{ all: true, downtime: `${formatDuration(fullMs)}..${formatDuration(3 * fullMs)}` }],
     },
     ...moreChecks(night),

@@ -1,13 +1,14 @@
 /** Ways to spoil the solution of a drill. The dice choose the machine, the amount, the time and the wrong answers. */
 import type { Drill, Move } from '../../../domain/learn/drill.ts';
 import { SECOND } from '../../../domain/units.ts';
+import { shownState } from '../../../engine/cluster/membership/component.ts';
 import type { Dice } from '../../../engine/testing/dice.ts';
 import { playSolution } from '../play.ts';
 
 /** `needs` is the move that does the harm. If the datacenter refuses it, nothing is spoiled. */
 export type Spoiled = { way: string; moves: Move[]; answers?: number[]; needs?: Move };
 
-const nameOfMove = (move: Move): string =>
+export const nameOfMove = (move: Move): string =>
   'do' in move ? move.do : 'repair' in move ? 'repair' : move.evidence;
 
 /** After the solution, so that the job itself is done. The machine is started again, to hide the harm. */
@@ -30,17 +31,30 @@ const harmed = (drill: Drill, variant: number, dice: Dice): Spoiled[] => {
   ];
 };
 
-/** `spare` names the moves that the task does not need. */
-export const spoil = (drill: Drill, variant: number, spare: readonly string[], dice: Dice): Spoiled[] => {
+/** At the last moment, so that no check of the drill notices. */
+const weakened = (drill: Drill, variant: number, dice: Dice): Spoiled[] => {
+  const { solution } = drill.variants[variant];
+  const { world, handover } = playSolution(drill, variant).run;
+  const up = Object.values(world.nodes).filter(
+    ({ id, name }) => shownState(world, id) === 'Up' && !handover.weaknesses.has(`nodeDown ${name}`),
+  );
+  if (up.length === 0) return [];
+  const needs: Move = { at: drill.scenario.untilMs - SECOND, do: 'pauseNode', host: dice.pick(up).name };
+  return [{ way: `with ${needs.host} paused`, moves: [...solution, needs], needs }];
+};
+
+/** `spare` has the moves that the task does not need. */
+export const spoil = (drill: Drill, variant: number, spare: readonly Move[], dice: Dice): Spoiled[] => {
   const { solution, answers: right } = drill.variants[variant];
   const answers = drill.questions.map((question, place) =>
     dice.pick([...question.answers.keys()].filter((one) => one !== right[place])),
   );
   return [
     ...solution
-      .filter((move) => !spare.includes(nameOfMove(move)))
+      .filter((move) => !spare.includes(move))
       .map((move) => ({ way: `without ${nameOfMove(move)}`, moves: solution.filter((one) => one !== move) })),
     ...harmed(drill, variant, dice),
+    ...weakened(drill, variant, dice),
     ...(answers.length > 0 ? [{ way: 'all answers wrong', moves: solution, answers }] : []),
   ];
 };

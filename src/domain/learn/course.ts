@@ -22,7 +22,7 @@ export const COURSE = [
   { id: 'storage-spaces-direct', title: 'Storage Spaces Direct', minutes: 7 },
   { id: 'coming-from-vsphere', title: 'Hyper-V for those who know vSphere', minutes: 12 },
   { id: 'hyper-v-replica', title: 'Test, planned and unplanned failover', minutes: 10 },
-  { id: 'from-bare-hosts', title: 'From bare hosts to a cluster', minutes: 14 },
+  { id: 'from-bare-hosts', title: 'From bare hosts to a cluster', minutes: 15 },
 ] as const;
 
 export type LessonId = (typeof COURSE)[number]['id'];

@@ -104,3 +104,17 @@ it('given an optional check in an earlier format, then the file is refused at th
   const file = changed(drillJson('two-interruptions'), ['format', 'failover-lab-drill/3']);
   expect(readDrill(file)).toMatchObject({ problems: [{ field: 'checks[1].optional' }] });
 });
+
+it.each([
+  ['empty-a-host', 'shutDownHost', 'HVNODE02', 6],
+  ['the-electrician', 'shutDownHost', 'HVNODE01', 20],
+  ['before-the-weekend', 'evacuateNode', 'HVNODE01', 60],
+  ['a-first-day-after-the-move', 'evacuateNode', 'HVNODE01', 20],
+] as const)(
+  'given %s, when %s takes out %s, which the task gives up, then it passes',
+  (id, action, host, minute) => {
+    const drill = bundledDrill(id);
+    const moves: Move[] = [...drill.variants[0].solution, { at: minute * MINUTE, do: action, host }];
+    expect(verdictOn(drill, moves).passed).toBe(true);
+  },
+);

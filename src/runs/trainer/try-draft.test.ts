@@ -127,7 +127,10 @@ describe('given a drill with the default checks, in which a host lost its virtua
     for (const check of earlier.checks) delete check.isEssential;
     expect(verdictOn(draft, moves)).toMatchObject({
       passed: false,
-      missed: [{ reason: 'Not repaired: HVNODE03 lost its virtual network.' }],
+      missed: [
+        { reason: 'Not repaired: HVNODE03 lost its virtual network.' },
+        { reason: 'HVNODE03 was left paused.' },
+      ],
     });
     expect(verdictOn({ ...earlier, checks: proposeChecks(earlier) }, moves)).toMatchObject({
       passed: true,

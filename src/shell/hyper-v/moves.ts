@@ -4,7 +4,7 @@ import { needs, needsAnywhere } from '../connection/versions.ts';
 import { NotSimulated } from '../language/errors.ts';
 import { change, order } from '../vmm/change.ts';
 import { CREDENTIAL } from '../vmm/define.ts';
-import { hostById, invalid, serverOf, vmRecord } from '../vmm/inventory.ts';
+import { machineById, hostById, invalid, serverOf, vmRecord } from '../vmm/inventory.ts';
 import { isWithinCluster, migrating } from '../vmm/moves.ts';
 import { Task } from '../vmm/objects/job.ts';
 import { HyperV } from '../vmm/objects/types.ts';
@@ -165,8 +165,8 @@ const create = hyperVCmdlet({
         `${args.Name} was made highly available, because only clustered virtual machines are simulated on ${volume.name}.`,
       );
     }
-    if (args.SwitchName === undefined)
-      await setAdapters(call, { VM: [await vmObject(c, { id })] }, { connected: false });
+    const machine = args.SwitchName === undefined && (await machineById(c, id));
+    if (machine) await setAdapters(call, { VM: [HyperV.vm.of(machine)] }, { connected: false });
     return vmObject(c, { id });
   },
 });

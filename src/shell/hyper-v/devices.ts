@@ -39,7 +39,7 @@ const adapterIn = (given: Given): Adapter | null =>
   typeof given !== 'string' && given.reference?.kind === 'adapters' ? (given.data as Adapter) : null;
 
 /** Changes the given adapters, or all adapters of the given virtual machines. `more`: further actions for each virtual machine. */
-export function setAdapters(
+function setAdapters(
   call: Running,
   args: Arguments<typeof ADAPTERS>,
   fields: Partial<AdapterSettings>,
@@ -65,6 +65,12 @@ export function setAdapters(
       isCalled(args.Name) ? [order(name, 'configureVmReplication', { vm: id, connected })] : [],
     );
   return eachTarget(call, { ...args, VM }, ofOwn, connected === undefined ? undefined : ofReplica);
+}
+
+export async function disconnectAdapters(call: Running, reading: VmReading) {
+  const [record, vm] = await withRecord(call.context, reading);
+  const changes = adaptersIn(record, vm).map((one) => adapter(one, { connected: false }));
+  await carryOut(call, {}, ordersFor(record, changes));
 }
 
 const SERVICES: Record<IntegrationService, string> = {

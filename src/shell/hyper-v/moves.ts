@@ -11,7 +11,7 @@ import { HyperV } from '../vmm/objects/types.ts';
 import { checkSwitch } from '../vmm/settings.ts';
 import { lunAt } from '../vmm/values.ts';
 import { AS_JOB, BY_NAME, carryOut, computerOf, eachNamed, hyperVCmdlet, vmObject } from './define.ts';
-import { setAdapters } from './devices.ts';
+import { disconnectAdapters } from './devices.ts';
 import { megabytes } from './settings.ts';
 import { can } from '../../domain/versions.ts';
 import { lacks } from '../../domain/hosts/bare.ts';
@@ -166,7 +166,7 @@ const create = hyperVCmdlet({
       );
     }
     const machine = args.SwitchName === undefined && (await machineById(c, id));
-    if (machine) await setAdapters(call, { VM: [HyperV.vm.of(machine)] }, { connected: false });
+    if (machine) await disconnectAdapters(call, machine);
     return vmObject(c, { id });
   },
 });

@@ -118,7 +118,7 @@ const wonAlone = ({ world, facts }: Watched, outage: Counted | undefined): strin
   const [host, loser] = [chain.at(0)?.ids.host, chain.findLast(({ ids }) => ids.host)?.ids.host];
   const hasWon =
     chain.at(0)?.data?.kind === 'partition' &&
-    chain.some(({ kind }) => kind === 'quorumLost' || kind === 'arbitrationLost') &&
+    chain.some(({ kind }) => kind === 'quorumLost' || kind === 'diskFenced') &&
     !facts.some(({ kind }) => kind === 'clusterDown');
   return hasWon && host && loser && host !== loser
     ? `${nameIn(world)(host)} kept quorum, so ${nameIn(world)(loser)} had to give up its machines.`

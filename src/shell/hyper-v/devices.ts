@@ -67,8 +67,8 @@ function setAdapters(
   return eachTarget(call, { ...args, VM }, ofOwn, connected === undefined ? undefined : ofReplica);
 }
 
-export async function disconnectAdapters(call: Running, reading: VmReading) {
-  const [record, vm] = await withRecord(call.context, reading);
+export async function disconnectAdapters(call: Running, vm: Machine) {
+  const record = await call.context.record(vm);
   const changes = adaptersIn(record, vm).map((one) => adapter(one, { connected: false }));
   await carryOut(call, {}, ordersFor(record, changes));
 }

@@ -1,8 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import type { AnswerOf } from '../src/api/contract/operations.ts';
+import type { AnyStep } from '../src/domain/outages/recovery-plan.ts';
 import { MINUTE } from '../src/domain/units.ts';
 import { parts } from '../src/worker/testing/parts.ts';
 import { openLab, type ApiLab } from './testing/api-lab.ts';
+import { withFlagsApart, withFlagsInArgs } from '../src/domain/outages/plan-flags.ts';
+import { recoveryOperations } from '../src/api/contract/recovery-operations.ts';
 
 type Api = Pick<ApiLab, 'json'>;
 
@@ -42,6 +45,19 @@ describe('the diagnosis', () => {
     expect(await problemsIn(lab, '?asOf=30000')).toEqual(['notClustered']);
   });
 });
+
+it.each<AnyStep>([
+  { at: 0, name: 'restoreVm', args: { vm: 'vm:1', lun: null, newLunMB: null } },
+  { at: 0, name: 'connectIscsi', args: { host: 'host:1', network: null, multipath: true, persistent: true } },
+])(
+  'given a plan with the step $name, then it meets the contract, and the console gets every argument',
+  async (step) => {
+    const plan = await (await withHostDown()).json<AnswerOf<'recoveryPlan'>>('GET /recovery-plan');
+    const sent = withFlagsApart({ ...plan, stages: [{ ...plan.stages[0], steps: [step] }] });
+    const { stages } = recoveryOperations.recoveryPlan.answer.schema.parse(sent);
+    expect(stages[0].steps.map(withFlagsInArgs)).toEqual([step]);
+  },
+);
 
 describe('carrying out the plan', () => {
   it('given a failed witness, then it is a warning, also in the past and after a reload, until the plan has mended it', async () => {

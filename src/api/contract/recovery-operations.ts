@@ -116,8 +116,8 @@ const step = z.object({
   name: described(z.string(), 'The operation of the action'),
   args: z.record(z.string(), z.union([z.string(), z.number()])),
   flags: described(
-    z.record(z.string(), z.boolean()).optional(),
-    'Further arguments, which are true or false',
+    z.record(z.string(), z.boolean().nullable()).optional(),
+    'Further arguments, which are true, false or null',
   ),
   fault: described(ofKind.optional(), 'The fault that a repair heals'),
 }) as unknown as z.ZodType<AnyStep>;

@@ -1,11 +1,12 @@
-/** In the API, the `args` of a step are only texts and numbers. Arguments that are true or false are sent beside them. */
+/** In the API, the `args` of a step are only texts and numbers. Arguments that are true, false or null are sent beside them. */
 import type { AnyStep, ToldPlan } from './recovery-plan.ts';
 
 type Flagged = AnyStep & { flags?: object };
 
 const apart = (step: AnyStep): Flagged => {
-  const all = Object.entries(step.args);
-  const flags = all.filter(([, value]) => typeof value === 'boolean');
+  // The API has no place for an argument of another type.
+  const all = Object.entries(step.args satisfies Record<string, string | number | boolean | null>);
+  const flags = all.filter(([, value]) => typeof value === 'boolean' || value === null);
   const args = all.filter((it) => !flags.includes(it));
   return flags.length > 0
     ? ({ ...step, args: Object.fromEntries(args), flags: Object.fromEntries(flags) } as Flagged)

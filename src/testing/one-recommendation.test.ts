@@ -3,9 +3,9 @@ import { expect, it } from 'vitest';
 import { amountText, roughText } from '../domain/money/amount-text.ts';
 import type { Scenario } from '../domain/scenario.ts';
 import { recommend } from '../domain/targets/recommend.ts';
-import { acceptedRisks, alsoTested } from '../domain/targets/remaining.ts';
+import { acceptedRisks, alsoTested, unpricedText, untargetedRisks } from '../domain/targets/remaining.ts';
 import { paybackMonths, setbacksOf } from '../domain/targets/replacing.ts';
-import { rowOf } from '../domain/targets/table.ts';
+import { rowOf, staffTimeIn } from '../domain/targets/table.ts';
 import { PRESET_NAMES, PRESETS, type Targets } from '../domain/targets/targets.ts';
 import { decisionOf, easingText, verdictOf } from '../domain/targets/text.ts';
 import { HOUR } from '../domain/units.ts';
@@ -117,8 +117,9 @@ it('given that one host replaces an owned cluster, then the paper says why, what
   expect(setbacksOf(chosen, result).join()).toMatch(
     /^a host failure means 9 h down \(now \d min\).*24 h lost \(now none\)/,
   );
-  expect(paybackMonths(chosen, result)).toBe(
-    Math.ceil((12 * chosen.bill.now) / (today.perYear - chosen.bill.perYear)),
+  // An administrator costs $96,800 and runs 45 servers, and is still paid with one host less.
+  expect(paybackMonths(chosen, { ...result, years: 10 })).toBe(
+    Math.ceil((12 * chosen.bill.now) / (today.perYear - chosen.bill.perYear - 96_800 / 45)),
   );
   expect([setbacksOf(result.yours, result), paybackMonths(result.yours, result)]).toEqual([[], null]);
 });
@@ -143,8 +144,29 @@ it('given owned arrays whose copy lags, then they are kept and replicate synchro
     tableIn(file)!,
     wishing({ ...PRESETS.critical.targets, lostWorkMinutes: 0 }, true),
   );
-  expect(decisionOf(result)!.headline).toMatch(/^Keep .* synchronous replication\.$/);
+  expect(decisionOf(result)!.headline).toMatch(/^Keep .* two switches and synchronous replication\.$/);
+  expect(result.recommended!.bill.lines[0].label).toContain('2 additional switches');
   expect(result.recommended!.design.caveats.join()).toContain('arrays licensed for it');
+});
+
+it('given two nodes with a replica site, then the paper names a failure during patching, and on-call pay', () => {
+  const result = recommend(table, wishing(PRESETS.critical.targets, true));
+  expect(untargetedRisks(result.fixed!)[0]).toEqual({
+    title: 'Both nodes fail, or one while the other is patched',
+    harm: 'all machines are down until we fail over.',
+  });
+  expect(unpricedText(result.fixed!)).toContain('first switch and on-call pay');
+  expect(unpricedText(result.yours)).not.toContain('on-call');
+});
+
+it('given one fix for the array and the site, then Risks shows its price once', () => {
+  const { aims } = targetPageOf(recommend(table, wishing(PRESETS.critical.targets)));
+  expect(aims[1].tile.note).toContain('; fix $');
+  expect(aims[2].tile.note).toContain('; same fix');
+});
+
+it('given two hosts, a domain controller and four machines, then staff time is their share of a salary', () => {
+  expect(staffTimeIn(table.designs[0].bills.owned.lines)).toBeCloseTo(96_800 * (3 / 45 + 4 / 76));
 });
 
 it('given owned hosts, then new spending is told apart from what is paid today', () => {

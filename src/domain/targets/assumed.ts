@@ -21,7 +21,7 @@ export const conditionsOf = (decision: Recommendation, targetsAssumed = false): 
   ...(targetsAssumed
     ? ['The targets are our reading of what this company needs. The company did not state them.']
     : []),
-  'Prices are before tax. They leave out backup, applications, client access licenses and the office network.' +
+  'Prices are before tax. They leave out backup, on-call pay, applications, client access licenses and the office network.' +
     (decision.yours.design.clusters ? '' : ' New hosts are sized for today’s machines.'),
   ...caveatsOf(decision),
 ];

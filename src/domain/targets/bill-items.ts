@@ -55,6 +55,8 @@ const licensesFor = (pool: Pool, money: Money): BillItem[] => {
 export const workItem = (hours: number, { projectHour }: Money, what: string): BillItem =>
   item(`Hour of ${what}`, projectHour, hours);
 
+const staffItem: typeof item = (...parts) => ({ ...item(...parts), isStaff: true });
+
 const partsOf = (design: Design, { money, basis }: Pricing) => {
   const list = PRICE_LISTS[basis.priceYear];
   const [{ parts }, server] = [priceOf(design, list, money), list.server(money)];
@@ -90,12 +92,12 @@ const partsOf = (design: Design, { money, basis }: Pricing) => {
       item(`Migration of a machine, ${money.hoursPerVm} h`, money.hoursPerVm * money.projectHour, machines),
     ],
     running: [
-      item(
+      staffItem(
         'Administration of a host or domain controller',
         money.administrator / money.serversPerAdministrator,
         parts.computers,
       ),
-      item(
+      staffItem(
         'Administration of a running machine',
         money.administrator / money.vmsPerAdministrator,
         parts.machines,

@@ -2,10 +2,12 @@
 import { sentences } from '../diagnosis/wording.ts';
 import { amountText, roughText } from '../money/amount-text.ts';
 import { termText } from '../money/plan-text.ts';
+import { listed } from '../text/listed.ts';
 import { asOpening } from '../weak-points/page/words.ts';
 import { phraseOf, rivalOf, saferIn, withOneTargetLess, worstMiss } from './alternatives.ts';
 import { downtimeText, timeText } from './cell-text.ts';
 import type { Column, Recommendation } from './recommend.ts';
+import type { Outcome } from './table.ts';
 import { ROW_LABELS, ROWS, type Row } from './targets.ts';
 import { harmText } from './text.ts';
 
@@ -34,6 +36,35 @@ export const acceptedRisks = (column: Column, result: Recommendation, workingHou
     const lost = cell.lostWorkMs > 0 ? `, and up to ${timeText(cell.lostWorkMs)} of work lost` : '';
     return { title, harm: `${down}${lost}.`, otherwise: otherwiseText(row, column, result) };
   });
+
+const UNTESTED = { pool: 'a damaged pool', array: 'an array that loses its data', local: 'a failed restore' };
+
+/** Targets are about one failure at a time. Replicas do not start by themselves, so two nodes with replicas are still a pair. */
+export const untargetedRisks = ({ design: { hosts, hasCluster, shape } }: Column) => {
+  const hasReplicas = hosts > 2 && hasCluster && hosts - (shape.replicaHosts ?? 0) === 2;
+  const pair = {
+    title: `Both ${hasReplicas ? 'nodes' : 'hosts'} fail, or one while the other is patched`,
+    harm: `all machines are down${hasReplicas ? ' until we fail over' : ''}.`,
+  };
+  return [
+    ...(hosts === 2 || hasReplicas ? [pair] : []),
+    {
+      title: 'Outside our targets',
+      harm: `${hosts > 2 ? 'two failures at once, ' : ''}ransomware, ${UNTESTED[shape.storage]}, and faults of applications.`,
+    },
+  ];
+};
+
+/** A failover by hand needs an administrator on call, which the signer has to know. */
+export const needsOnCall = ({ assumed }: Outcome): boolean =>
+  assumed.includes('siteDecisionMinutes') || assumed.includes('standbyMinutes');
+
+/** What the signed page relies on, but its bill lacks. An import has no picture. */
+export const unpricedText = ({ design, cells }: Column): string => {
+  const parts = design.clusters ? ['backup'] : ['dashed parts', 'each site’s first switch'];
+  if (ROWS.some((row) => cells[row]!.status === 'met' && needsOnCall(cells[row]))) parts.push('on-call pay');
+  return `Needed, but not priced: ${listed(parts, Infinity)}.`;
+};
 
 /** Designs without a column: those that the signed page names, and the cheapest that one target alone rules out. */
 export const alsoTested = (chosen: Column, result: Recommendation): string[] => {

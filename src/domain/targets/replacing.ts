@@ -2,14 +2,13 @@
 import { formatQuantity } from '../../format/format.ts';
 import { sentences } from '../diagnosis/wording.ts';
 import { amountText } from '../money/amount-text.ts';
-import type { Money } from '../money/money.ts';
 import { termText } from '../money/plan-text.ts';
 import { MINUTE } from '../units.ts';
 import { asOpening } from '../weak-points/page/words.ts';
 import { phraseOf } from './alternatives.ts';
 import { downtimeText, FAILURE_PHRASES, timeText } from './cell-text.ts';
 import { bestOf, type Column, type Recommendation } from './recommend.ts';
-import { FAILURES, isSmaller, type Outcome, rowOf } from './table.ts';
+import { FAILURES, isSmaller, type Outcome, rowOf, staffTimeIn } from './table.ts';
 import { ROWS } from './targets.ts';
 
 export const isReplacement = ({ design, bill }: Column): boolean =>
@@ -58,26 +57,26 @@ export const setbacksOf = (chosen: Column, { yours }: Recommendation): string[] 
       )
     : [];
 
-/** Null unless lower running costs repay the purchase within the term. */
+/** Null unless lower running costs repay the purchase within the term. Staff time repays nothing, since salaries go on. */
 export const paybackMonths = ({ bill }: Column, { years }: Recommendation): number | null => {
-  const saved = (bill.perYearToday ?? 0) - bill.perYear;
+  const saved =
+    (bill.perYearToday ?? 0) - bill.perYear - Math.max(0, (bill.staffToday ?? 0) - staffTimeIn(bill.lines));
   return bill.now > 0 && saved * years >= bill.now ? Math.ceil((12 * bill.now) / saved) : null;
 };
 
 /** Where the yearly difference comes from, and what the comparison leaves out. Empty if all hosts stay as they are. */
-export const replacingText = (chosen: Column, { yours, currency }: Recommendation, money: Money): string => {
+export const replacingText = (chosen: Column, { yours, currency }: Recommendation): string => {
   if (!givesUpHosts(chosen)) return '';
   const change = (key: 'support' | 'running') =>
     [yours, chosen]
       .map(({ bill }) => amountText(bill.lines.find((line) => line.key === key)?.perYear ?? 0, currency))
       .join(' to ');
   const [{ hosts }, isNew] = [chosen.design, isReplacement(chosen)];
-  const staffTime = ((yours.design.hosts - hosts) * money.administrator) / money.serversPerAdministrator;
+  const staffTime = staffTimeIn(yours.bill.lines) - staffTimeIn(chosen.bill.lines);
   return sentences(
     (isNew || hosts < yours.design.hosts) &&
       `With ${formatQuantity(hosts, isNew ? 'new host' : 'host')} in place of our ${yours.design.hosts}${isNew ? ' and their storage' : ''}, yearly support goes from ${change('support')}, and administration, power and rooms from ${change('running')}.`,
-    staffTime > 0 &&
-      `That counts ${amountText(staffTime, currency)} of staff time saved on hosts, which is not cash.`,
+    staffTime > 0 && `That counts ${amountText(staffTime, currency)} of staff time saved, which is not cash.`,
     isNew
       ? 'We count no resale and no reuse of licenses.'
       : 'The remaining nodes have room for today’s machines, and take over the licenses.',

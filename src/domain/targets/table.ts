@@ -1,5 +1,6 @@
 /** The designs with their prices and played failures. Nothing here depends on the targets or on the cost of an hour. */
 
+import { sumOf } from '../../format/numbers.ts';
 import type { DesignName, DesignShape } from '../money/designs.ts';
 import type { FigureName } from '../money/money.ts';
 import type { Scenario } from '../scenario.ts';
@@ -36,8 +37,14 @@ export type Outcome = {
 
 export type Outcomes = Record<FailureKind, Outcome>;
 
-/** `isWindows`: a license of Windows Server, which the company may have already. */
-export type BillItem = { label: string; quantity: number; unitPrice: number; isWindows?: boolean };
+/** `isWindows`: a license of Windows Server, which the company may have already. `isStaff`: a share of salaries. */
+export type BillItem = {
+  label: string;
+  quantity: number;
+  unitPrice: number;
+  isWindows?: boolean;
+  isStaff?: boolean;
+};
 
 export type BillLine = {
   key:
@@ -56,6 +63,12 @@ export type BillLine = {
   /** They add up to the amount of the line. */
   items: BillItem[];
 };
+
+export const staffTimeIn = (lines: readonly BillLine[]): number =>
+  sumOf(
+    lines.flatMap(({ items }) => items),
+    (it) => (it.isStaff ? it.quantity * it.unitPrice : 0),
+  );
 
 /** The total of an import with several clusters. `shared`: storage, switches, domain controllers and hosts for replicas. */
 type ByCluster = {
@@ -88,6 +101,8 @@ export type Bill = {
   lines: BillLine[];
   /** The running costs of what is already owned. */
   perYearToday?: number;
+  /** The part of `perYearToday` that is staff time. */
+  staffToday?: number;
   byCluster?: ByCluster;
 };
 

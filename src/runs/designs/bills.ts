@@ -6,7 +6,7 @@ import { pricesOf } from '../../domain/money/plan.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { item } from '../../domain/targets/bill-items.ts';
 import { billOf, linesOf } from '../../domain/targets/bill.ts';
-import type { Bill, BillLine, Candidate } from '../../domain/targets/table.ts';
+import { type Bill, type BillLine, type Candidate, staffTimeIn } from '../../domain/targets/table.ts';
 import { openDesign } from '../../engine/business/money/open-design.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { formatCount } from '../../format/format.ts';
@@ -202,5 +202,11 @@ export const billsOf = (design: Design, world: World, way: Way, baseline: Baseli
   const { owned: had, imported } = baseline;
   // The files of an import show too little of what is paid today.
   const today = imported ? null : billOf(onSameHosts(had, had, baseline), 1);
-  return { bought: whole(), owned: { ...whole(had), ...(today && { perYearToday: today.perYear }) } };
+  return {
+    bought: whole(),
+    owned: {
+      ...whole(had),
+      ...(today && { perYearToday: today.perYear, staffToday: staffTimeIn(today.lines) }),
+    },
+  };
 };

@@ -25,10 +25,27 @@ import { retiredBy } from './fewer-hosts.ts';
 import { withDrivesFor } from './local-machines.ts';
 import { gapsIn } from './outcomes.ts';
 
-const namesOf = (design: Design, source: Source, { open, vmware, imported }: Baseline) => {
+/** For names only: repeats a second switch for each site that gets one, so that the headline counts as the bill does. */
+const perSite = (trial: Trial, { hosts }: Scenario): Trial => ({
+  ...trial,
+  changes: trial.changes.flatMap((change) => {
+    if (change.kind !== 'secondSwitch') return change;
+    const doubled = hosts.filter(({ nics }) => {
+      const first = nics.find(({ network }) => network === change.name);
+      return nics.some(({ purpose, network }) => purpose === first?.purpose && network !== change.name);
+    });
+    return Array.from({ length: new Set(doubled.map(({ site }) => site)).size || 1 }, () => change);
+  }),
+});
+
+const namesOf = (
+  design: Design,
+  { source, origins }: Pick<Built, 'source' | 'origins'>,
+  { open, vmware, imported }: Baseline,
+) => {
   if (source.kind === 'new') return newNames(design);
   if (source.kind === 'fixed') {
-    const names = fixedNames(open, source.trial);
+    const names = fixedNames(open, perSite(source.trial, origins));
     // The names of the columns for VMware do not say that something is added.
     return vmware.size > 0 ? { ...names, caption: `Plus ${names.caption.toLowerCase()}` } : names;
   }
@@ -70,16 +87,17 @@ export const candidatesOf = ({ id, source, world, origins }: Built, baseline: Ba
       baseline,
     ),
   });
-  const keeps = source.kind === 'new' ? undefined : keepsOf(design, trials, baseline);
+  const named = trials.map((trial) => perSite(trial, origins));
+  const keeps = source.kind === 'new' ? undefined : keepsOf(design, named, baseline);
   const candidate: Candidate = {
     id,
     source,
-    ...namesOf(design, source, baseline),
+    ...namesOf(design, { source, origins }, baseline),
     ...(source.kind !== 'new' && {
-      additions: additionsText(...trials),
+      additions: additionsText(...named),
     }),
     ...(keeps && { keeps }),
-    ...(keeps && isSmaller(source) && fewerNames(keeps, trials)),
+    ...(keeps && isSmaller(source) && fewerNames(keeps, named)),
     family: familyOf(design),
     hosts: sumOf(design.pools, ({ hosts }) => hosts.length),
     hasCluster: design.pools.some(({ restarted }) => restarted.length > 0),

@@ -47,8 +47,15 @@ const aimOf = (outcome: Judged, result: Recommendation): Aim => {
   const part = PARTS.find((it) => it === outcome.shown?.failure.kind);
   const isOfWork = losesTooMuch && !isTooLong;
   const target = targetText(isOfWork ? result.targets!.lostWorkMinutes : allowed).toLowerCase();
-  const fix =
-    offer && (offer.price > 0 ? `; fix ${amountText(offer.price, result.currency)}` : '; has a fix');
+  // A price on two tiles would be added up.
+  const isShared =
+    offer &&
+    kind === 'site' &&
+    result.yours.cells.storage!.status === 'missed' &&
+    offerFor('storage', result)?.trial === offer.trial;
+  const fix = isShared
+    ? '; same fix'
+    : offer && (offer.price > 0 ? `; fix ${amountText(offer.price, result.currency)}` : '; has a fix');
   const tile: Tile = {
     ...NAMES[kind],
     ...(part && outcome.downtimeMs !== 0 && { title: TITLES[part] }),

@@ -4,7 +4,6 @@ import type { Designs } from '../../../client/use-designs.ts';
 import { sentences } from '../../../domain/diagnosis/wording.ts';
 import { amountText } from '../../../domain/money/amount-text.ts';
 import { FIGURE_NAMES, FIGURES } from '../../../domain/money/figures.ts';
-import { WHOSE_HOUR } from '../../../domain/money/hour-text.ts';
 import type { FigureName, Money } from '../../../domain/money/money.ts';
 import { hasNextDayRepair } from '../../../domain/money/plan.ts';
 import { assumedIn, conditionsOf } from '../../../domain/targets/assumed.ts';
@@ -89,9 +88,9 @@ function Assumptions({ decision, money, designs }: ComparisonProps) {
       </ul>
       <p hidden={workingHour === 0}>
         <b>A working hour</b> without any machine costs {amountText(workingHour, decision.currency)} (
-        {WHOSE_HOUR[hourFrom]}). An outage begins on a Tuesday morning. Nights, weekends and machines that
-        return sooner cost less{exampleText(decision)}. Neither this amount nor any failure rate affects the
-        choice.
+        {hourFrom === 'assumed' ? 'assumed' : 'our figure'}). An outage begins on a Tuesday morning. Nights,
+        weekends and machines that return sooner cost less{exampleText(decision)}. Neither this amount nor any
+        failure rate affects the choice.
       </p>
       <p>
         <b>Prices</b>{' '}
@@ -117,7 +116,7 @@ function Assumptions({ decision, money, designs }: ComparisonProps) {
 export function ComparisonPage(props: ComparisonProps) {
   const { decision } = props;
   const source = decision.recommended?.design.source;
-  const replacing = decision.recommended && replacingText(decision.recommended, decision, props.money);
+  const replacing = decision.recommended && replacingText(decision.recommended, decision);
   const others = decision.recommended ? alsoTested(decision.recommended, decision) : [];
   return (
     <Page title="Comparison" {...headOf(decision)}>

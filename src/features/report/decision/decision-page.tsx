@@ -6,9 +6,14 @@ import { termText } from '../../../domain/money/plan-text.ts';
 import { downtimeText, targetText, timeText } from '../../../domain/targets/cell-text.ts';
 import { MOST_IN_FULL } from '../../../domain/targets/cluster-text.ts';
 import type { Column, Recommendation } from '../../../domain/targets/recommend.ts';
-import { acceptedRisks } from '../../../domain/targets/remaining.ts';
+import {
+  acceptedRisks,
+  needsOnCall,
+  unpricedText,
+  untargetedRisks,
+} from '../../../domain/targets/remaining.ts';
 import { paybackMonths, setbacksOf } from '../../../domain/targets/replacing.ts';
-import type { BillLine, Outcome } from '../../../domain/targets/table.ts';
+import { type BillLine, type Outcome, staffTimeIn } from '../../../domain/targets/table.ts';
 import { ROW_LABELS, ROWS } from '../../../domain/targets/targets.ts';
 import { beyondTodayText, decisionOf } from '../../../domain/targets/text.ts';
 import { formatQuantity } from '../../../format/format.ts';
@@ -26,11 +31,9 @@ const lostText = ({ lostWorkMs, downtimeMs, kind }: Outcome): string => {
   return downtimeMs === 0 || kind === 'patching' ? 'None' : 'Only unsaved work';
 };
 
-/** A failover by hand needs an administrator on call, which the signer has to know. */
-const basisText = ({ assumed }: Outcome): string => {
-  if (assumed.includes('siteDecisionMinutes') || assumed.includes('standbyMinutes'))
-    return ', with staff on call';
-  return assumed.length > 0 ? ', assumed' : '';
+const basisText = (outcome: Outcome): string => {
+  if (needsOnCall(outcome)) return ', with staff on call';
+  return outcome.assumed.length > 0 ? ', assumed' : '';
 };
 
 function TargetsMet({ decision, column: { cells } }: Chosen) {
@@ -77,7 +80,12 @@ function Purchase({ decision: { currency }, column: { bill, design } }: Chosen) 
     <Table head={[bill.now > 0 && !bill.perYearToday ? 'What to buy' : 'What we pay', 'Now', 'Each year']}>
       {bill.lines.map((line) => (
         <tr key={line.key}>
-          <th scope="row">{(isBrief && BRIEF[line.key]) || line.label}</th>
+          <th scope="row">
+            {(isBrief && BRIEF[line.key]) || line.label}
+            {line.key === 'running' &&
+              !design.clusters &&
+              ` (${amountText(staffTimeIn([line]), currency)} staff time)`}
+          </th>
           {PAYMENTS.map((when) => (
             <td key={when}>{line[when] !== 0 && amountText(line[when], currency)}</td>
           ))}
@@ -102,19 +110,6 @@ function Purchase({ decision: { currency }, column: { bill, design } }: Chosen) 
   );
 }
 
-/** Targets are about one failure at a time. */
-const untargetedOf = ({ design: { hosts, shape } }: Column) => [
-  ...(hosts === 2 && shape.sites === 1
-    ? [{ title: 'Both hosts fail, or one while the other is patched', harm: 'all machines are down.' }]
-    : []),
-  {
-    title: 'Outside our targets',
-    harm: `${hosts > 2 || shape.sites > 1 ? 'two failures at once, ' : ''}ransomware, ${UNTESTED[shape.storage]}, and faults of applications.`,
-  },
-];
-
-const UNTESTED = { pool: 'a damaged pool', array: 'an array that loses its data', local: 'a failed restore' };
-
 const toConfirm = ({ design: { caveats }, bill }: Column) =>
   caveats.length > 0 ? [{ title: 'To confirm', harm: <ToConfirm key={bill.total} caveats={caveats} /> }] : [];
 
@@ -123,7 +118,7 @@ function Risks({ decision, column, workingHour }: Chosen & { workingHour: number
   const risks: { title: string; harm: ReactNode; otherwise?: string }[] = [
     ...(setbacks.length > 0 ? [{ title: 'Worse than now', harm: `${setbacks.join('; ')}.` }] : []),
     ...acceptedRisks(column, decision, workingHour),
-    ...untargetedOf(column),
+    ...untargetedRisks(column),
     ...toConfirm(column),
   ];
   return (
@@ -158,7 +153,7 @@ export function DecisionPage({
       label: 'Due now',
       amount: bill.now,
       today: 0,
-      note: months !== null && `Repaid in ${formatQuantity(months, 'month')}`,
+      note: months !== null && `Cash repaid in ${formatQuantity(months, 'month')}`,
     },
     { label: 'Each year', amount: bill.perYear, today: perYearToday },
     {
@@ -194,7 +189,7 @@ export function DecisionPage({
       </p>
       <footer>
         Simulated by Failover Lab. Estimated {year} prices before tax: get a quote.{' '}
-        {chosen.column.design.clusters ? 'Backup is' : 'Dashed parts are'} needed, but not priced.
+        {unpricedText(chosen.column)}
       </footer>
     </Page>
   );

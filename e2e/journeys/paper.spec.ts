@@ -86,6 +86,7 @@ const DESIGNS: [string, () => object, PresetName][] = [
   ['VMware', () => sample('vmware-beside-hyper-v'), 'basic'],
   ['owned hosts to retire', () => ({ ...inTwoSites(4, 'synchronous'), alreadyOwned: true }), 'critical'],
   ['an owned site to give up', () => ({ ...sample('replica'), alreadyOwned: true }), 'standard'],
+  ['an owned pair', () => ({ ...sample('cloud-witness'), alreadyOwned: true }), 'critical'],
   ['16 hosts', sixteenHosts, 'standard'],
 ];
 

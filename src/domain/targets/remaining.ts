@@ -62,7 +62,8 @@ export const needsOnCall = ({ assumed }: Outcome): boolean =>
 /** What the signed page relies on, but its bill lacks. An import has no picture. */
 export const unpricedText = ({ design, cells }: Column): string => {
   const parts = design.clusters ? ['backup'] : ['dashed parts', 'each site’s first switch'];
-  if (ROWS.some((row) => cells[row]!.status === 'met' && needsOnCall(cells[row]))) parts.push('on-call pay');
+  if (ROWS.map((row) => cells[row]!).some((cell) => cell.status === 'met' && needsOnCall(cell)))
+    parts.push('on-call pay');
   return `Needed, but not priced: ${listed(parts, Infinity)}.`;
 };
 

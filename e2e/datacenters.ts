@@ -14,6 +14,7 @@ export const sample = (
     | 'replica'
     | 'four-in-two-sites'
     | 'bare-hosts'
+    | 'cloud-witness'
     | 'hyperconverged'
     | 'software-company'
     | 'r2-shared-volumes'

@@ -18,7 +18,10 @@ export const ASSUMPTION_TOPICS = [
   'clustered',
   /** The volume of some virtual machines. */
   'volumes',
-  /** The speed and the ports of networks and arrays. In a file without evidence, also the four topics from `array` on. */
+  /**
+   * The speed and the ports of networks and arrays, and that `count` machines have disks of `hasMB`. In a file without
+   * evidence, also the four topics from `array` on.
+   */
   'hardware',
   'boot-times',
   /** A domain controller outside of the clusters. */

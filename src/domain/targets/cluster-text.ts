@@ -5,8 +5,13 @@ import { amountText } from '../money/amount-text.ts';
 import type { Column, Recommendation } from './recommend.ts';
 import type { ClusterRow, Fullness } from './table.ts';
 
-const sizesText = ({ hosts, isGuessed }: ClusterRow): string => {
-  const sizes = new Set(hosts.map(({ cores, ramGB }) => `${cores} cores, ${formatCount(ramGB)} GB`));
+const sizesText = ({ hosts, isGuessed, areCoresGuessed }: ClusterRow): string => {
+  const sizes = new Set(
+    hosts.map(
+      ({ cores, ramGB }) =>
+        `${areCoresGuessed && !isGuessed ? '~' : ''}${cores} cores, ${formatCount(ramGB)} GB`,
+    ),
+  );
   return (
     (sizes.size === 1 ? ` × ${[...sizes][0]}` : ` of ${sizes.size} sizes`) + (isGuessed ? ', assumed' : '')
   );

@@ -86,6 +86,8 @@ export type ClusterRow = {
   hosts: { cores: number; ramGB: number }[];
   /** The files do not give the size of the hosts. */
   isGuessed: boolean;
+  /** They give no cores, so two threads count as one. */
+  areCoresGuessed?: boolean;
   /** So many present hosts give way to these. */
   replaces: number;
   /** What changes in the present hosts. */

@@ -52,6 +52,25 @@ const billedText = ({ owned, vmware }: Baseline): string | false => {
   );
 };
 
+const disksText = ({ imported }: Baseline): string | false => {
+  const { count = 0, hasMB = 0 } = imported?.assumptions.find(({ topic }) => topic === 'hardware') ?? {};
+  return (
+    count > 0 &&
+    `The files lack the disk size of ${formatQuantity(count, 'machine')}: storage is sized for ${formatMB(hasMB)} each.`
+  );
+};
+
+/** No fix forms a cluster, so single hosts can only be replaced by one. */
+const singleHostsText = ({ pools }: Design, { imported, owned }: Baseline): string | false => {
+  const { length } = owned.pools.filter(({ name, workloads }) => name === undefined && workloads.length > 0);
+  return (
+    imported !== undefined &&
+    length > 1 &&
+    pools.some(({ isCluster }) => isCluster) &&
+    `This replaces our ${formatCount(length)} single hosts. Clustering them may cost less, and was not tested.`
+  );
+};
+
 /** A design, and the evidence that its fixes leave. `buysDrives`: for machines that leave local disks. */
 type Proposed = {
   design: Design;
@@ -127,7 +146,9 @@ export const caveatsFor = (proposed: Proposed, way: Way, baseline: Baseline): st
       : gaps.length > 0 && `A host failure cannot be judged: ${gaps[0].lacks}. ${gaps[0].next}`,
     topics.has('hosts') && 'The files list no hosts, so all hardware is priced as new.',
     estimated > 0 &&
-      `Of our ${formatCount(all)} machines, the files lack ${formatCount(estimated)}: their sizes are estimated from the hosts’ sums.`,
+      `Of our ${formatCount(all)} machines, the files lack ${formatCount(estimated)}: their memory and processors come from the hosts’ sums, their disks and systems from the other ${formatCount(all - estimated)}.${2 * estimated > all ? ' Get a full export before ordering.' : ''}`,
+    (isNew || buysDrives || devicesOf(design).length > devicesOf(owned).length) && disksText(baseline),
+    isNew && !topics.has('hosts') && singleHostsText(design, baseline),
     assumed('Not in the files, so assumed', isNew ? OF_MACHINES : { ...OF_HOSTS, ...OF_MACHINES }),
     ...(isNew ? [hasPool && OF_POOLS[way]] : unpricedIn(proposed, way, baseline)),
     stays &&

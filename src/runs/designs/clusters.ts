@@ -60,7 +60,8 @@ export const clustersOf = (
     const today = (own && present) ?? nodes;
     return {
       name,
-      isGuessed: own !== undefined && !isAssumed('hosts') && isAssumed('host-size', 'cores'),
+      isGuessed: own !== undefined && !isAssumed('hosts') && isAssumed('host-size'),
+      ...(own && !isAssumed('hosts') && isAssumed('cores') && { areCoresGuessed: true }),
       replaces: own || isAssumed('hosts') ? 0 : (present?.length ?? 0),
       added: {
         hosts: nodes.length - today.length,

@@ -44,7 +44,9 @@ it('given hosts that tell the sums of missing machines, then the proposal covers
     'estimated',
   ]);
   const result = recommend(tableIn(scenario)!, WISHES);
-  expect(result.recommended!.design.caveats[0]).toMatch(/^Of our 9 machines, the files lack 6/);
+  expect(result.recommended!.design.caveats[0]).toMatch(
+    /^Of our 9 machines, the files lack 6.*disks and systems from the other 3. Get a full export/,
+  );
   expect(result.yours.design.clusters![0].margin).toEqual({
     memory: { share: expect.closeTo(120 / 256, 1) as number, isAssumed: true },
     processors: { share: expect.closeTo(0.6) as number, isAssumed: false },

@@ -1,5 +1,6 @@
 /** Puts the LUNs of all clusters on arrays. No inventory lists arrays, so volumes share one wherever the files suggest it. */
 import { STORAGE } from '../../../domain/new-datacenter/values.ts';
+import { LOCAL_DISKS } from '../../../domain/storage/local-disks.ts';
 import { FreeNames } from '../../../domain/text/free-names.ts';
 import { LIMITS } from '../../../scenario/limits.ts';
 import type { Context } from './machines.ts';
@@ -42,16 +43,30 @@ const grouped = (all: readonly Stored[], keyOf: (lun: MadeLun, part: number) => 
 export const arraysOf = (all: readonly Stored[], context: Context) => {
   const leaders = leadersOf(all);
   const usual = all.map(({ luns }) => luns.map(deviceOf).find(Boolean));
-  const likely = grouped(all, (lun, i) =>
-    lun.pool ? `pool ${i}` : (deviceOf(lun) ?? usual[i] ?? leaders[i]),
+  const likely = (lun: MadeLun, i: number) =>
+    lun.pool ? `pool ${i}` : (deviceOf(lun) ?? usual[i] ?? leaders[i]);
+  const groups = [grouped(all, (lun, i) => lun.inside ?? likely(lun, i)), grouped(all, likely)].find(
+    (it) => it.length <= LIMITS.arrays && it.every(({ length }) => length <= LIMITS.luns),
   );
-  const fits = likely.length <= LIMITS.arrays && likely.every(({ length }) => length <= LIMITS.luns);
   const [names, { array }] = [new FreeNames('Array'), STORAGE[context.settings.array]];
   const controllers = context.settings.paths === 'two' ? 2 : 1;
   let number = 0;
-  return (fits ? likely : grouped(all, (_, i) => i)).map((luns) => {
-    const { pool, part } = luns.find((it) => it.pool) ?? luns[0];
-    const name = pool ? addPool(pool, part, (title) => names.take(title), context) : `ARRAY${(number += 1)}`;
-    return { ...array, name, raid: 'RAID-10', controllers, luns: luns.map(({ lun }) => lun) };
+  return (groups ?? grouped(all, (_, i) => i)).map((luns) => {
+    const { pool, part, inside } = luns.find((it) => it.pool) ?? luns[0];
+    const isLocal = inside && luns.every((it) => it.inside === inside);
+    if (!isLocal && luns.some((it) => it.inside)) context.notes.assume('local-storage');
+    const name = isLocal
+      ? names.take(`${inside.name}-DISKS`)
+      : pool
+        ? addPool(pool, part, (title) => names.take(title), context)
+        : `ARRAY${(number += 1)}`;
+    return {
+      ...array,
+      ...(isLocal && { model: LOCAL_DISKS }),
+      name,
+      raid: 'RAID-10',
+      controllers,
+      luns: luns.map(({ lun }) => lun),
+    };
   });
 };

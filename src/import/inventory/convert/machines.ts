@@ -42,7 +42,6 @@ export type Platform = { os: ClusterOs; isCluster: boolean };
 const TB = 1_024 * 1_024;
 /** The disk and the saved memory of a virtual machine must fit on one LUN, which has at most 64 TB. */
 export const MOST = { memoryMB: 16 * TB, diskMB: 32 * TB };
-const USUAL_DISK_MB = 40_960;
 
 const STATES = { on: 'running', paused: 'running', off: 'off', saved: 'saved' } as const;
 
@@ -124,7 +123,7 @@ export const machineOf = (
   const limited = limiter(notes, 'machine-limit', name);
   const guest = guestFor(given.system)?.guest ?? settings.guest;
   const mostCpus = Math.min(vmCpus, GUESTS[guest].maxVcpus);
-  const wantedMB = given.diskMB || given.usedDiskMB || USUAL_DISK_MB;
+  const wantedMB = given.diskMB || given.usedDiskMB || settings.diskGB * 1_024;
   const diskMB = limited('disks', wantedMB, [1, Math.min(largestMB, MOST.diskMB)], formatMB);
   if (given.power === 'paused') notes.find('resumed', name);
   return {

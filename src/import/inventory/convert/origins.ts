@@ -15,6 +15,7 @@ import type { Context } from './machines.ts';
 import { labelOf, mostOf } from './notes.ts';
 import { aboutOf, type Part } from './parts.ts';
 import type { Host } from './placement.ts';
+import { lacksDiskSize } from './settings.ts';
 import { allowedFor } from './vms.ts';
 
 const runningIn = ({ placed }: Part) => placed.filter(({ machine }) => machine.state === 'running');
@@ -323,7 +324,11 @@ export const recordDatacenter = (
   hasArrays: boolean,
 ): void => {
   const { notes, settings } = context;
-  for (const topic of ['hardware', 'boot-times'] as const) notes.assume(topic);
+  const count = parts
+    .flatMap(({ placed }) => placed)
+    .filter(({ machine }) => lacksDiskSize(machine.given)).length;
+  notes.assume('hardware', count > 0 ? { count, hasMB: settings.diskGB * 1_024 } : {});
+  notes.assume('boot-times');
   notes.assume('directory', {}, ['directory']);
   notes.assume('switches', {}, ['switches']);
   recordArrays(hasArrays, context);

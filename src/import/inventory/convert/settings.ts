@@ -16,9 +16,12 @@ type Volumes = ReadonlyMap<string, InventoryVolume>;
 
 const notGiven = (count: number): string => `Not given for ${formatQuantity(count, 'machine')}.`;
 
+export const lacksDiskSize = ({ diskMB, usedDiskMB }: InventoryMachine): boolean => !diskMB && !usedDiskMB;
+
 const ofSizes = (machines: readonly InventoryMachine[], notes: Notes) => {
   const lacking = (field: 'memoryMB' | 'processors') => machines.filter((it) => it[field] === null).length;
   const [memory, processors] = [lacking('memoryMB'), lacking('processors')];
+  const unsized = machines.filter(lacksDiskSize).length;
   const pathless = machines.filter(({ volumes }) => volumes.length === 0).length;
   return {
     memoryGB: notes.amount(
@@ -44,6 +47,19 @@ const ofSizes = (machines: readonly InventoryMachine[], notes: Notes) => {
         suggestion: 2,
       },
       processors > 0,
+    ),
+    diskGB: notes.amount(
+      {
+        key: 'disk-size',
+        isDetail: true,
+        label: 'Disk space',
+        because: `${notGiven(unsized)} It decides the size of new storage.`,
+        least: 1,
+        most: 4_096,
+        unit: 'GB each',
+        suggestion: 40,
+      },
+      unsized > 0,
     ),
     volumes: notes.amount(
       {

@@ -12,13 +12,14 @@ import type { Host, Placed } from './placement.ts';
 import { poolOf, type PoolKind } from './pool.ts';
 
 type Kind = 'plain' | 'csv' | 'smb' | 'cluster-file-system';
-type Lun = { name: string; kind: Kind; given: InventoryVolume | undefined; neededMB: number };
+type Lun = { name: string; kind: Kind; given: InventoryVolume | undefined; neededMB: number; inside?: Host };
 
-/** `given`: the volume of the files that it stands for. */
+/** `given`: the volume of the files that it stands for. `inside`: the single host on whose own disks it is. */
 export type MadeLun = {
   lun: { name: string; sizeMB: number; kind?: Kind };
   given?: InventoryVolume | undefined;
   pool?: PoolKind | null;
+  inside?: Host | undefined;
 };
 
 const MOST_OF_A_MACHINE = 16;
@@ -100,6 +101,7 @@ export class Storage {
     return this.#luns.map((lun, i) => ({
       lun: { name: lun.name, sizeMB: this.#sizeOf(lun), kind: lun.kind },
       given: lun.given,
+      inside: lun.inside,
       pool: lun.kind === 'plain' ? ofLocal : pools[i],
     }));
   }
@@ -120,13 +122,19 @@ export class Storage {
 
   #lunFor(volume: string | number, { machine, on }: Placed, neededMB: number): string {
     const isNamed = typeof volume === 'string';
-    const key = !machine.isClustered ? `host ${on.name}` : isNamed ? `named ${volume}` : `assumed ${volume}`;
+    const { volumes } = machine.given;
+    const isInside = !this.#part.isCluster && volumes.some((name) => isLocal(name, this.#context));
+    const key = !machine.isClustered
+      ? `${isInside ? 'inside' : 'host'} ${on.name}`
+      : isNamed
+        ? `named ${volume}`
+        : `assumed ${volume}`;
     let lun = this.#open.get(key);
     if (lun === undefined || lun.neededMB + neededMB > FULL_MB) {
       const title = !machine.isClustered ? `${on.name} disks` : isNamed ? volume : `Volume${volume + 1}`;
       const given = isNamed ? this.#context.volumes.get(volume) : undefined;
-      const kind = machine.isClustered ? this.#sharedKind(given) : this.#localKind();
-      lun = { name: this.#names.take(title), kind, given, neededMB: 0 };
+      const kind = machine.isClustered ? this.#sharedKind(given) : isInside ? 'plain' : this.#localKind();
+      lun = { name: this.#names.take(title), kind, given, neededMB: 0, ...(isInside && { inside: on }) };
       this.#open.set(key, lun);
       this.#luns.push(lun);
     }

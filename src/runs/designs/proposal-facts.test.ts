@@ -1,0 +1,48 @@
+import { expect, it } from 'vitest';
+import { clusterTable } from '../../domain/targets/cluster-text.ts';
+import { recommend } from '../../domain/targets/recommend.ts';
+import { PRESETS } from '../../domain/targets/targets.ts';
+import { HOUR } from '../../domain/units.ts';
+import { csv, designOf } from '../weak-points/testing/inventories.ts';
+import { tableIn } from './table.ts';
+
+const [HOSTS, GB] = [['HV1', 'HV2'], 2 ** 30];
+const WISHES = { targets: PRESETS.standard.targets, alreadyOwned: true };
+
+/** Get-VM tells no disk sizes, and Get-VMHost no cores. */
+const exported = (path: string, isClustered = 'False') => [
+  csv(
+    ['VMName', 'ComputerName', 'State', 'ProcessorCount', 'MemoryAssigned', 'IsClustered', 'Path'],
+    ...HOSTS.map((host) => [`on-${host}`, host, 'Running', 2, 8 * GB, isClustered, path]),
+  ),
+  csv(
+    ['ComputerName', 'LogicalProcessorCount', 'MemoryCapacity'],
+    ...HOSTS.map((host) => [host, 40, 64 * GB]),
+  ),
+];
+
+it('given single hosts with their own drives, then they own no array, and a loss goes back to the backup', async () => {
+  const { scenario } = await designOf(exported('D:\\VMs'));
+  const { yours, recommended } = recommend(tableIn(scenario)!, WISHES);
+  expect(yours.design.outcomes.storage).toMatchObject({
+    downtimeMs: 16 * HOUR,
+    lostWorkMs: 24 * HOUR,
+    machines: 1,
+  });
+  expect(yours.design.caveats.join()).not.toMatch(/array/);
+  expect(recommended!.design.caveats.join()).toMatch(
+    /disk size of 2 machines.*40\sGB each.*replaces our 2 single hosts/,
+  );
+});
+
+it('given machines on a share and an entered disk size, then they have that size, and no local disks', async () => {
+  const { scenario } = await designOf(exported('\\\\files\\VMs'), { 'disk-size': 500 });
+  expect(scenario.vms.map(({ diskMB }) => diskMB)).toEqual([512_000, 512_000]);
+  expect(scenario.arrays.map(({ name }) => name)).toEqual(['ARRAY1']);
+});
+
+it('given the memory and threads of hosts, then only their cores are marked as assumed', async () => {
+  const { scenario } = await designOf(exported('C:\\ClusterStorage\\Volume1', 'True'));
+  const result = recommend(tableIn(scenario)!, WISHES);
+  expect(clusterTable(result.yours, result).rows[0].cells[1]).toMatch(/^2 × ~20 cores, 64\sGB$/);
+});

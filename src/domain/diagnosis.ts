@@ -268,6 +268,8 @@ export type Blocked = {
   behind?: Obstacle;
   /** Those that could be failed over to their replicas now, and the most work that this would lose. */
   replicas?: CopyFlaws & { vms: VmId[]; mostLostMs: SimMs; former?: VmId[]; arePaused?: true };
+  /** If their array lost its data: those with a whole copy in the site `to`, and what a forced failover would lose. */
+  copies?: { vms: VmId[]; to: SiteId; workLostMs: SimMs };
   /** If their LUN is gone: those that have a backup, and the most work that a restore would lose. */
   backups?: {
     vms: VmId[];

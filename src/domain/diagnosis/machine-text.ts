@@ -9,7 +9,7 @@ import { explainRole } from '../roles/diagnosis-text.ts';
 import { explainEsx } from '../vmware/diagnosis-text.ts';
 import { aboutToStopText, explainCluster } from './cluster-text.ts';
 import { explainObstacle, obstacleClause } from './obstacle-text.ts';
-import { explainFailover, explainSite } from './site-text.ts';
+import { copiesNext, explainFailover, explainSite } from './site-text.ts';
 import { explainIsolation, withPause } from './waiting-text.ts';
 import {
   absentText,
@@ -332,11 +332,22 @@ export const explainMachines = (blocked: Told, diagnosis: Diagnosis, words: Word
   }
   if (blocker.kind === 'obstacle' && (blocker.isPaused ?? blocker.offAt !== undefined)) {
     const paused = withPause(told, blocked, blocker.offAt, words);
-    return { ...paused, next: words.isPast ? '' : sentences(paused.next, replicaNext(blocked, words)) };
+    return {
+      ...paused,
+      next: words.isPast
+        ? ''
+        : sentences(copiesNext(blocked, paused.next, words), replicaNext(blocked, words)),
+    };
   }
   if (words.isPast) return { ...told, next: '' };
   if (blocker.kind !== 'idle')
-    return { ...told, next: sentences(backupNext(blocked, told.next, words), replicaNext(blocked, words)) };
+    return {
+      ...told,
+      next: sentences(
+        copiesNext(blocked, backupNext(blocked, told.next, words), words),
+        replicaNext(blocked, words),
+      ),
+    };
   // An update may start them earlier, by moving them.
   if (retryAt === null || diagnosis.warnings.some(({ kind }) => kind === 'updating'))
     return { ...told, next: remedy === null ? '' : `${told.next}.` };

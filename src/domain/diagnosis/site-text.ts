@@ -1,6 +1,7 @@
 /** What keeps virtual machines down in a datacenter with sites, in words. */
-import type { Blocker } from '../diagnosis.ts';
-import type { Explanation, Verbs, Words } from './wording.ts';
+import type { Blocked, Blocker } from '../diagnosis.ts';
+import { lossText } from '../replication/loss.ts';
+import { lowered, machinesText, type Explanation, type Verbs, type Words } from './wording.ts';
 import type { VmId } from '../ids.ts';
 import { promising } from './promises.ts';
 
@@ -30,6 +31,12 @@ export const explainSite = (
     ...(copyIn && isAutomatic && promising({ kind: 'siteFailover', vms, to: copyIn }, context)),
   };
 };
+
+/** Puts the copies in the other site before `next`, the way back without them. */
+export const copiesNext = ({ copies }: Blocked, next: string, words: Words): string =>
+  copies
+    ? `Fail over to the copies of ${machinesText(copies.vms, words)} in ${words.nameOf(copies.to)}, which loses ${lossText(copies)}. Otherwise, ${lowered(next)}`
+    : next;
 
 export const explainFailover = (
   { site, to }: Extract<Blocker, { kind: 'siteFailover' }>,

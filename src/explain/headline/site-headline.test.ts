@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { MINUTE } from '../../domain/units.ts';
-import { openDatacenter } from '../testing/datacenter.ts';
+import { lossText } from '../../domain/replication/loss.ts';
+import { fileOf, openDatacenter, type DatacenterName } from '../testing/datacenter.ts';
 import { underWayIn } from '../advice/under-way.ts';
 
 const FORCED = { site: 'site:1', to: null, forced: true, updateDns: true } as const;
@@ -61,4 +62,46 @@ it('given machines that two faults took down at different times, then their wait
   lab.engine.order('resetVm', { vm: 'vm:1' });
   for (let i = 0; i < 60 && lab.headline().tone !== 'good'; i++) lab.after(MINUTE / 12);
   expect(lab.headline().sentence).toContain('available again after up to');
+});
+
+const withArrayDestroyed = (name: DatacenterName, { isCut = false, kind = 'plain' } = {}) => {
+  const { arrays } = fileOf(name) as { arrays: { luns: object[] }[] };
+  const lab = openDatacenter(name, {
+    arrays: arrays.map((it) => ({ ...it, raid: 'RAID-5', luns: it.luns.map((lun) => ({ ...lun, kind })) })),
+  });
+  const cut = isCut && lab.inject({ kind: 'siteLinkLoss', siteLink: 'siteLink:1' });
+  lab.after(30 * MINUTE);
+  lab.inject({ kind: 'diskFailure', array: 'array:1', rebuildMs: 60 * MINUTE });
+  lab.inject({ kind: 'secondDiskFailure', array: 'array:1' });
+  if (cut) lab.engine.order('healFault', { fault: cut.fault! });
+  lab.after(10 * MINUTE);
+  return lab;
+};
+
+it.each([
+  ['two-sites', {}, 'no work'],
+  ['two-sites', { isCut: true }, '30 min of work'],
+  ['four-in-two-sites', {}, 'no work'],
+  ['four-in-two-sites', { kind: 'csv' }, 'no work'],
+] as const)(
+  'given %s with %o, when its array is destroyed, then the copies come first, and lose %s',
+  (name, how, lost) => {
+    const lab = withArrayDestroyed(name, how);
+    const count = lab.vms().length;
+    expect(lab.headline().detail).toContain(
+      `Fail over to the copies of ${count} virtual machines in Site B, which loses ${lost}. Otherwise, re`,
+    );
+    lab.engine.order('failOverSite', FORCED);
+    expect(lab.headline().detail).not.toMatch(/Fail over|from backup/);
+    lab.after(60 * MINUTE);
+    expect(lossText({ workLostMs: lab.engine.world.sites['site:1'].failover!.workLostMs! })).toBe(lost);
+    expect(lab.state().diagnosis.machines).toEqual([]);
+  },
+);
+
+it('given a destroyed array whose copy is down, too, then only the backups are advised', () => {
+  const lab = withArrayDestroyed('two-sites');
+  lab.inject({ kind: 'arrayDown', array: 'array:2' });
+  expect(lab.headline().detail).toContain('Restore 16 virtual machines from backup');
+  expect(lab.headline().detail).not.toMatch(ASKS);
 });

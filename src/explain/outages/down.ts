@@ -120,6 +120,7 @@ const ofObstacle = (
   const each = all.flatMap(({ vms, blocker: it }) => (it.kind === 'obstacle' ? { ...it, vms } : []));
   const paused = each.filter(({ offAt, isPaused }) => isPaused ?? offAt !== undefined);
   const backups = all.flatMap((it) => it.backups ?? []);
+  const copies = all.flatMap((it) => it.copies ?? []);
   return {
     blocker: {
       ...blocker,
@@ -129,6 +130,7 @@ const ofObstacle = (
         : paused.length > 0 && { offAt: Math.min(...paused.map(({ offAt }) => offAt!)) }),
     },
     paused: paused.flatMap(({ vms }) => vms),
+    ...(copies.length > 0 && { copies: { ...copies[0], vms: copies.flatMap(({ vms }) => vms) } }),
     ...(backups.length > 0 && {
       backups: {
         vms: backups.flatMap(({ vms }) => vms),

@@ -30,7 +30,7 @@ export type DatacenterName =
   | 'replica'
   | 'twelve-nodes';
 
-const fileOf = (name: DatacenterName): object =>
+export const fileOf = (name: DatacenterName): object =>
   JSON.parse(
     readFileSync(new URL(`../../../public/datacenters/${name}.json`, import.meta.url), 'utf8'),
   ) as object;

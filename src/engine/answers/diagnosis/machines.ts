@@ -16,6 +16,7 @@ import { serves } from '../../hardware/lun-access.ts';
 import { accepts } from '../offers/refusal.ts';
 import { obstacleBehind, obstacleOn, pathObstacle } from '../../checks/obstacles.ts';
 import { runningBlocker } from './running-machine.ts';
+import { withSiteCopies } from './site-copies.ts';
 import { candidatesOf, stoppedBlocker } from './stopped-machine.ts';
 import { asPlayed, unplayed } from './promises.ts';
 
@@ -89,7 +90,7 @@ export const blockedAmong = (world: ReadWorld, ids: readonly VmId[], when = unpl
     group.vms.push(id);
     if (retryAt !== null) group.retryAt = Math.max(retryAt, group.retryAt!);
   }
-  return [...groups.values()].map((blocked) => withBackups(world, blocked));
+  return [...groups.values()].map((blocked) => withSiteCopies(world, withBackups(world, blocked)));
 };
 
 /** Whether a host holds the I/O to this LUN, or has given it up. Its virtual machines may not have noticed yet. */

@@ -14,7 +14,7 @@ import { takingOver } from './due.ts';
 import { nodesIn } from './scope.ts';
 
 /** The site with a copy of a LUN that can be made writable. */
-const copySite = (world: ReadWorld, id: LunId): SiteId | null => {
+export const copySite = (world: ReadWorld, id: LunId): SiteId | null => {
   const { replication } = world.arrays[world.luns[id].array];
   if (!replication || replication.suspended || replication.backlog.resyncMB > 0) return null;
   const { site } = world.arrays[replication.to];

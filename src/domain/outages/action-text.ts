@@ -32,3 +32,6 @@ export const actionName = (order: Fact, nameOf: NameOf): string =>
 /** A clause for an `ordered` event. It claims only the beginning, because the job can fail. */
 export const actionText = (order: Fact, nameOf: NameOf): string =>
   `${actionName(order, nameOf)} ${actionNoun(order) ? 'began' : 'was requested'}`;
+
+export const isUpdate = ({ kind, data }: Fact): boolean =>
+  kind === 'ordered' && data!.command === jobLabel('updateCluster');

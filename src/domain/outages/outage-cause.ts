@@ -1,5 +1,5 @@
 /** The cause of an outage in words, for Why?, the list of outages and the report. */
-import { actionName, actionText } from './action-text.ts';
+import { isUpdate, actionName, actionText } from './action-text.ts';
 import { causeOf, chainOf, type Cause } from './causes.ts';
 import { capitalized, clauses, sentences } from '../diagnosis/wording.ts';
 import { factSentence, factText, type NameOf } from './fact-text.ts';
@@ -86,7 +86,10 @@ const decisionIn = (chain: readonly Fact[]): Fact =>
 const causeOrAction = (facts: readonly Fact[], nameOf: NameOf): Cause => {
   const cause = causeOf(facts, nameOf)!;
   if (cause.event !== 'ordered') return cause;
-  const text = actionText(facts[0], nameOf);
+  // An update is a cause by itself only for a vote that was missing.
+  const text = isUpdate(facts[0])
+    ? `${actionName(facts[0], nameOf)} restarted a node`
+    : actionText(facts[0], nameOf);
   return { ...cause, text, sentence: capitalized(text) };
 };
 
@@ -110,9 +113,15 @@ export const plannedCause = (chain: readonly Fact[], nameOf: NameOf): CauseText 
   return { clause, inSentence, sentence: capitalized(inSentence), sequel: '' };
 };
 
-/** Its storage was gone already, so the loss of another node changed only when the virtual machine was paused. */
+/** Its storage was gone or full already, so the loss of another node, or a move, changed only when the virtual machine was paused. */
 const isIncidental = (chain: readonly Fact[], circumstances: readonly Fact[]): boolean => {
   const [root, last] = [chain[0], chain.at(-1)!];
+  if (
+    last.kind === 'vmPausedCritical' &&
+    root.kind === 'ordered' &&
+    chain.some(({ kind }) => kind === 'migrationStarted')
+  )
+    return circumstances.some((it) => faultOf(it) === 'lunFill');
   return (
     last.kind === 'vmPausedWithoutStorage' &&
     ['nodePowerLoss', 'blueScreen', 'clusterServiceKill'].includes(faultOf(root) ?? '') &&

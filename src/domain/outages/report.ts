@@ -58,7 +58,14 @@ export type Harm = Weighed &
   };
 
 /** `action` caused it, and is a noun. `done` can follow "an administrator". Both can be empty. */
-export type PlannedDowntime = { names: string[]; from: SimMs; ms: SimMs; action: string; done: string };
+export type PlannedDowntime = {
+  names: string[];
+  from: SimMs;
+  ms: SimMs;
+  action: string;
+  done: string;
+  isRepeated: boolean;
+};
 
 /** Two sentences, of which the second can be empty. */
 export type Remark = { title: string; detail: string };

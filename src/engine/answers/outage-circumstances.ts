@@ -129,7 +129,7 @@ const pastClustersIn = (world: World) => {
 };
 
 /**
- * Returns a function that finds, in order, the other faults in effect that took away a spare connection, a disk or a vote,
+ * Returns a function that finds, in order, the other faults in effect that took away a spare connection, a disk, its free space or a vote,
  * what else took copies of a volume in a pool, and the first stop of the virtual machine's cluster during the outage, with
  * the loss of quorum behind it and the loss of a witness that it still lacked.
  */
@@ -152,12 +152,14 @@ export const circumstancesIn = (world: World) => {
     const isConnection = purposeOf(world, root) !== null;
     const host = factOf(world.history, because)?.ids.host;
     const missed = chain.find(({ kind }) => kind === 'diskNotFound');
+    const full = chain.find(({ id, kind }) => id === because && kind === 'vmPausedCritical')?.ids.lun;
     const isPart = ({ injected, healedBy, tookWitness = [] }: Span): boolean => {
       const wasInEffect = (at: FactId) => injected.id < at && at < healedBy;
       if (injected.id === root.id) return false;
       // It was frozen already, and its outage only began with another fault.
       if (isStorageLoss(injected) && wasInEffect(because) && takesGround(world, injected, vm, from))
         return true;
+      if (faultOf(injected) === 'lunFill' && injected.ids.lun === full && wasInEffect(because)) return true;
       if (missed && wasInEffect(missed.id) && hidDisk(world, injected, missed)) return true;
       if (isStopped && wasInEffect(stop.id)) {
         const wasNeeded = ({ id, ids }: Fact) =>
@@ -166,7 +168,7 @@ export const circumstancesIn = (world: World) => {
       }
       return isConnection && wasInEffect(because) && tookSpare(world, injected, root, host);
     };
-    const suspects = isConnection || isStopped || missed ? spans : losses;
+    const suspects = isConnection || isStopped || missed || full ? spans : losses;
     const faults = suspects.filter(isPart).map(({ injected }) => injected);
     // A cluster takes some time to stop, so the fault behind that can be older than the outage, and be repaired already.
     const behindStop = (

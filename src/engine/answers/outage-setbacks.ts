@@ -9,6 +9,7 @@ import { allFacts, chainOf } from '../kernel/history.ts';
 import type { World } from '../kernel/world.ts';
 import { plannedChain } from './outage-origin.ts';
 import { volumeLosses } from './pool-circumstances.ts';
+import { isUpdate } from '../../domain/outages/action-text.ts';
 
 /** Each of these would have begun an outage. */
 const BLOWS: ReadonlySet<FactName> = new Set([
@@ -137,6 +138,10 @@ export const setbacksIn = (world: World) => {
     // One that had no network already loses nothing when an action moves it to another host without one.
     const hadNoLink = chain.some(({ id, kind }) => id === because && kind === 'vmWithoutLink');
     const isAsBefore = (fact: Fact) => hadNoLink && fact.kind === 'vmWithoutLink' && !faultOf(rootOf(fact));
+    const missing = stops
+      .flatMap((lost) => behindMissingNodes(world, members, lost))
+      .filter((root) => isOfNodes || isDuring(root));
+    const tookNode = (fact: Fact) => isUpdate(fact) && missing.includes(fact);
     const faults = [
       ...own.filter((fact) => BLOWS.has(fact.kind) && !isAsBefore(fact)).map(rootOf),
       ...own
@@ -158,11 +163,9 @@ export const setbacksIn = (world: World) => {
       ...volumes
         .filter(({ loss }) => isDuring(loss) && lunsAt(world, vm, loss.at).includes(loss.ids.lun!))
         .flatMap(({ roots }) => roots.filter(isDuring)),
-      ...stops
-        .flatMap((lost) => behindMissingNodes(world, members, lost))
-        .filter((root) => isOfNodes || isDuring(root)),
+      ...missing,
       ...losses.filter((fact) => isDuring(fact) && takesGround(world, fact, vm, fact.at)),
-    ].filter((fact) => (faultOf(fact) ?? isHarmfulAction(fact)) && !named.includes(fact));
+    ].filter((fact) => (faultOf(fact) ?? (isHarmfulAction(fact) || tookNode(fact))) && !named.includes(fact));
     return [...new Set(faults)].sort((a, b) => a.id - b.id);
   };
 };

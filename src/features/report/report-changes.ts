@@ -17,6 +17,9 @@ const NO_ADVICE: ReadonlySet<Change['kind']> = new Set(['serverCore', 'lessMemor
 /** They would make up for almost any mistake in operation, which is no reason to buy them. */
 const MORE_ROOM: ReadonlySet<Change['kind']> = new Set(['oneMoreNode', 'moreMemory']);
 
+/** A quicker move escapes a fault only by chance. */
+const OF_MOVES: ReadonlySet<Change['kind']> = new Set(['liveMigration', 'fasterStorage']);
+
 const isNarrow = ({ kind }: Change): number => Number(CHANGES[kind].of === 'vms');
 
 type Told = Report['longest'][number];
@@ -49,8 +52,8 @@ export const changesFor = (
   const all = [
     ...present.flatMap(({ vm, reasons }) => changesAgainst(reasons, tables.vms.get(vm)!, tables)),
     ...present.flatMap((told) =>
-      changesToTry(told, tables.vms.get(told.vm)!, tables).filter(
-        ({ kind }) => kind !== 'oneMoreNode' || wasShort(told, tables),
+      changesToTry(told, tables.vms.get(told.vm)!, tables).filter(({ kind }) =>
+        kind === 'oneMoreNode' ? wasShort(told, tables) : told.outage.planned || !OF_MOVES.has(kind),
       ),
     ),
   ];

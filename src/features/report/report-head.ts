@@ -19,16 +19,20 @@ const shortened = (reason: string): string =>
   reason.length > LONGEST_REASON ? firstSentence(reason) : reason;
 
 /** With `all`, the number of all machines is told too. */
-export const who = (names: readonly string[], all?: number): string => {
-  if (names.length === 1) return names[0];
-  if (names.length === all) return all === 2 ? 'Both machines' : `All ${formatCount(all)} machines`;
-  return `${formatCount(names.length)} ${all ? `of ${formatCount(all)} ` : ''}machines`;
+const countOf = (count: number, all?: number): string => {
+  if (count === all) return all === 2 ? 'Both machines' : `All ${formatCount(all)} machines`;
+  return `${formatCount(count)} ${all ? `of ${formatCount(all)} ` : ''}machines`;
 };
 
+export const who = (names: readonly string[], all?: number): string =>
+  names.length === 1 ? names[0] : countOf(names.length, all);
+
 const harmText = (harm: Harm, all?: number): string => {
-  const { importance, names, ms, cause, missingDisks, isOpen } = harm;
+  const { importance, names, ms, cause, missingDisks, isOpen, back = 0 } = harm;
   const subject = who(names, all);
   const after = cause && ` after ${cause}`;
+  if (importance === 'stillDown' && back > 0)
+    return `${countOf(names.length + back, all)} went down${after}, and ${names.length === 1 ? names[0] : formatCount(names.length)} ${is(names)} still down`;
   if (importance === 'stillDown') return `${subject} ${is(names)} still down${after}`;
   if (importance === 'workLost')
     return missingDisks && names.length > 1
@@ -82,7 +86,7 @@ const plannedText = (planned: PlannedDowntime, all?: number): string => {
   const { names, ms, action, done } = planned;
   const length = `${names.length === 1 ? '' : 'up to '}${formatDuration(ms)}`;
   const reason = done ? ` after an administrator ${done}` : action && ` during ${action}`;
-  return `${who(names, all)} had ${length} of planned downtime${reason}.`;
+  return `${who(names, all)} ${planned.isRepeated ? `had several planned interruptions of up to ${formatDuration(ms)}` : `had ${length} of planned downtime`}${reason}.`;
 };
 
 /** In letters: what fits a headline. */
@@ -133,12 +137,13 @@ const stoppedText = (report: Report, isAlso: boolean): string | false => {
 };
 
 /** How things stand at the end, if no machine is down after a failure. */
-const presentText = ({ harms, stopped, frozen, risk, services, chronicle }: Report): string => {
+const presentText = ({ harms, stopped, frozen, risk, services, chronicle, faults }: Report): string => {
   if (harms.at(0)?.importance === 'stillDown' || frozen.length > 0) return '';
-  const broken = chronicle.lanes.flatMap(({ group, name, isOpen }) =>
-    group === 'Broken' && isOpen ? name : [],
-  );
-  const left = risk || (broken.length > 0 && `Not yet repaired: ${listed(broken)}.`);
+  const open = chronicle.lanes.filter(({ group, isOpen }) => group === 'Broken' && isOpen).length;
+  const left =
+    risk ||
+    (open > 0 &&
+      (faults.length === 1 ? 'The fault is not yet repaired.' : 'Not all faults are repaired yet.'));
   return sentences(
     harms.length > 0 && !stopped && !services.some(({ isOpen }) => isOpen) && 'No machine is down now.',
     left,
@@ -154,7 +159,7 @@ const calmHead = (report: Report) => {
   const despite =
     faults.length === 1 && worstService(report)?.cause
       ? ''
-      : faults.length > 2
+      : faults.length > 2 && clauses(faults).length > LONGEST_CAUSES
         ? `, despite ${faults.length} faults`
         : faults.length > 0
           ? `, although ${clauses(faults)}`
@@ -201,8 +206,7 @@ const failureHead = (report: Report) => {
     ...(leads ? [...stopped, servicesText(report), `Apart from that, ${harmText(head)}.`] : [failure]),
     repair && `${repair.text} at ${minuteOf(report, repair.at)}.`,
     isDown && shortened(blocker),
-    back > 0 &&
-      `${formatQuantity(back, 'other machine')} also went down, and ${back === 1 ? 'is' : 'are'} back.`,
+
     !leads && head.isAutomatic && `${head.names.length === 1 ? 'It' : 'They'} came back automatically.`,
 
     ...further.map((it) => furtherText(it, head, report)),

@@ -74,7 +74,8 @@ const costFigure = (
         ? 'while services were degraded'
         : 'from brief pauses',
     };
-  if (unpriced.length > 0 && !isGrowing) return { value, caption: `no price for ${services}` };
+  if (unpriced.length > 0)
+    return { value, caption: `${isGrowing ? 'so far; ' : ''}no price for ${services}` };
   return {
     value,
     caption: isGrowing
@@ -103,9 +104,9 @@ export const reportText = (report: Report, cost: PeriodCost): ReportText => {
 };
 
 /** The two bars below a piece of advice. An outage that is not over was played to its end on both sides. */
-export const adviceRows = ({ measure, left, right }: Advice, { harms }: Report) =>
+export const adviceRows = ({ measure, left, right }: Advice, { harms, stopped }: Report) =>
   [left, right].map((value, i) => ({
-    label: i === 1 ? 'Replayed' : harms.some(({ isOpen }) => isOpen) ? 'Expected' : 'As it was',
+    label: i === 1 ? 'Replayed' : stopped || harms.some(({ isOpen }) => isOpen) ? 'Expected' : 'As it was',
     share: value / left,
     text:
       value === 0

@@ -150,7 +150,7 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     'reference',
     [fault(MINUTE, { kind: 'nodePowerLoss', host: 'host:1' })],
     4 * MINUTE,
-    /^VM-EX01 is still down .* 3 other machines also went down, and are back\./,
+    /^4 of 16 machines went down after HVNODE01 lost power, and VM-EX01 is still down\./,
   ],
   [
     'a saved machine',
@@ -165,6 +165,17 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     [{ at: MINUTE, name: 'evacuateNode', args: { host: 'host:1' } }],
     HOUR,
     /^4 of 16 machines had .* planned downtime during the evacuation of HVNODE01\./,
+  ],
+  [
+    'a vote that an update had taken',
+    'two-sites',
+    [
+      { at: MINUTE, name: 'updateCluster', args: { cluster: 'cluster:1' } },
+      fault(21 * MINUTE, { kind: 'witnessShareDown', cluster: 'cluster:1' }),
+      fault(41 * MINUTE, { kind: 'nodePowerLoss', host: 'host:1' }),
+    ],
+    HOUR,
+    /^All 16 .* the update of HVCLUSTER01 restarted a node, .* witness, and HV-A1 lost power\./,
   ],
   ['a lost site with replicas', 'replica', [SITE_LOSS], HOUR, /A failover to the replicas .* would lose/],
   ['a lost site with array copies', 'two-sites', [SITE_LOSS], HOUR, /a failover to Site B\.$/],
@@ -206,6 +217,21 @@ it('given a node that is cut off and wins the witness, then the report says why 
   expect(
     pageOf('two-node', [fault(MINUTE, { kind: 'partition', host: 'host:1' })], HOUR).report.reason,
   ).toMatch(/^NODE1 kept quorum, so NODE2 /);
+});
+
+it('given a machine that pauses on a full LUN again after a migration, then the LUN is the cause', () => {
+  const { id: vm, luns } = Object.values(createEngine(productDatacenter('reference')).world.vms).find(
+    ({ name }) => name === 'VM-SP01',
+  )!;
+  const { text } = pageOf(
+    'reference',
+    [
+      fault(MINUTE, { kind: 'lunFill', lun: luns[0], freeMB: 100 }),
+      { at: HOUR, name: 'quickMigrate', args: { vm, to: 'host:1' } },
+    ],
+    2 * HOUR,
+  );
+  expect(text.headline).toBe('VM-SP01 is still down after LUN-SP01 was filled with files.');
 });
 
 const PAUSE: JournalEntry = { at: MINUTE, name: 'suspendVmReplication', args: { vm: 'vm:5' } };

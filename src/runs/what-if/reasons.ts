@@ -189,6 +189,9 @@ export class Reasons {
 
     const [{ blocker }, words] = [finding.blocked, wordsIn(this.#world)];
     if (isUndetected(blocker)) return 'The cluster has not yet detected the failure.';
+    // The wait does not explain the machines of other hosts.
+    if (blocker.kind === 'unmonitored' && groups.some(([it]) => it!.blocked.blocker.kind === 'obstacle'))
+      return '';
     if (blocker.kind === 'unmonitored')
       return `The cluster is waiting for ${words.nameOf(blocker.host)} to come back, instead of restarting its machines at once.`;
     return explainMachines({ ...finding.blocked, vms: held }, finding.diagnosis, words).reason;

@@ -175,7 +175,7 @@ export function* advice(history: History, changes: readonly Change[]): Work<Advi
   const { kind, title, measure, text, refused } = best;
   const detail = sentences(
     text,
-    refused > 0 && `${formatQuantity(refused, 'action')} of this history would not have applied.`,
+    refused > 0 && `The replay leaves out ${formatQuantity(refused, 'action')} that no longer applied.`,
   );
   return { kind, title, detail, measure, left: best.left, right: best.right };
 }

@@ -102,7 +102,10 @@ export const harmsOf = (
       names: [...new Set(outages.map(({ vm }) => vm))].map(nameOf),
       at: factOf(world.history, event)?.at ?? outages[0].from,
       ms: outages[0].ms,
-      cause: whole.length > LONGEST_CAUSE ? causeOf(explained.chain, titleIn(world))!.text : whole,
+      cause:
+        whole.length > LONGEST_CAUSE
+          ? `${causeOf(explained.chain, titleIn(world))!.text}${explained.circumstances.length > 0 ? ', on top of other problems' : ''}`
+          : whole,
       isOpen: outages.some(({ to }) => to === null),
       causes: [event],
       isAutomatic: outages.every(({ to }) => to !== null && to < helpAt),

@@ -30,6 +30,7 @@ const told = (world: World, outages: readonly Counted[]): PlannedDowntime | null
     names: [...new Set(outages.map(({ vm }) => nameIn(world)(vm)))],
     from: outages[0].from,
     ms: outages[0].ms,
+    isRepeated: new Set(outages.map(({ vm }) => vm)).size < outages.length,
     action:
       (isOrder &&
         actionNoun(

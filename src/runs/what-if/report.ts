@@ -33,9 +33,6 @@ import { servicesDownIn } from './report-services.ts';
 
 const LONGEST_EXPLAINED = 16;
 
-/** Outages that begin within this time, and end together, are told as one. */
-const ALIKE_MS = 10 * SECOND;
-
 type Watched = Run & { facts: Fact[]; losses: Loss[]; reasons: Reasons };
 
 function* runWithEvents(plan: Plan, to: SimMs, today: VmNames): Work<Watched> {
@@ -95,9 +92,7 @@ const longestOf = (world: World, outages: readonly Counted[]): Report['longestOu
   if (outages.length === 0) return null;
   const [{ from, to, ms, planned }] = outages;
   const isAlike = (it: Counted) =>
-    (it.to === null) === (to === null) &&
-    Math.abs(it.from - from) < ALIKE_MS &&
-    (to === null || it.to === to);
+    (it.to === null) === (to === null) && Math.abs(it.from - from) < SECOND && (to === null || it.to === to);
   const names = outages.filter(isAlike).map(({ vm }) => nameIn(world)(vm));
   return { names, from, ms, planned, isOpen: to === null };
 };

@@ -188,3 +188,6 @@ const FORBIDDEN = new Map<string, Fixed>([
 export const forbiddenBy = (action: string): Fixed | undefined => FORBIDDEN.get(action);
 
 export const isForbidden = (action: string): boolean => FORBIDDEN.has(action);
+
+/** From the fifth format, it is harm to stop a healthy virtual machine for longer, unless the task needs it. */
+export const LONGEST_STOP_MINUTES = 5;

@@ -60,7 +60,42 @@ describe('given a solved drill whose checks name only two machines', () => {
 
   const fourth = editionWith(EARLIER_DRILLS.findLast(({ id }) => id === 'place-a-new-server')!.identity);
 
+  const stopsUntil = (end: number): Move[][] => [
+    [
+      { at, do: 'shutDownVm', vm },
+      { at: end, do: 'startVm', vm },
+    ],
+    [
+      { at, do: 'saveVm', vm },
+      { at: end, do: 'startVm', vm },
+    ],
+    [
+      { at, do: 'pauseVm', vm },
+      { at: end, do: 'resumeVm', vm },
+    ],
+    [
+      { at, do: 'offlineGroup', group: vm },
+      { at: end, do: 'onlineGroup', group: vm },
+    ],
+  ];
+
+  it.each(stopsUntil(at + 2 * MINUTE))('when %o is taken back soon, then it passes', (...moves) => {
+    expect(after(...moves).passed).toBe(true);
+  });
+
   it.each<[string, Move[]]>([
+    ...stopsUntil(at + 6 * MINUTE).map((moves): [string, Move[]] => [
+      `${vm} was healthy, and you stopped it for more than 5 minutes.`,
+      moves,
+    ]),
+    [
+      'VM-SQL02 is set not to start automatically.',
+      [{ at, do: 'configureGroup', group: 'VM-SQL02', priority: 'none' }],
+    ],
+    [
+      'HVNODE03 was left without a vote.',
+      [{ at, do: 'changeQuorum', cluster: 'HVCLUSTER01', model: 'NCM', nodesWithoutVote: ['HVNODE03'] }],
+    ],
     ['HVNODE03 was left paused.', [{ at, do: 'evacuateNode', host: 'HVNODE03' }]],
     [
       'HVCLUSTER01 was left without a witness.',
@@ -90,7 +125,8 @@ describe('given a solved drill whose checks name only two machines', () => {
 
   it('when a machine is shut down and started, then that is a needless restart, unless the learner created it', () => {
     const scores = [vm, 'VM-SQL02'].map(
-      (one) => after({ at, do: 'shutDownVm', vm: one }, { at: then, do: 'startVm', vm: one }).score,
+      (one) =>
+        after({ at, do: 'shutDownVm', vm: one }, { at: at + 2 * MINUTE, do: 'startVm', vm: one }).score,
     );
     expect(scores).toEqual([80, 100]);
   });
@@ -118,3 +154,9 @@ it.each([
     expect(verdictOn(drill, moves).passed).toBe(true);
   },
 );
+
+it('given a test machine that the task gives up, when it gets no automatic start, then it passes', () => {
+  const drill = bundledDrill('before-the-weekend');
+  const move: Move = { at: 60 * MINUTE, do: 'configureGroup', group: 'VM-LOAD01', priority: 'none' };
+  expect(verdictOn(drill, [...drill.variants[0].solution, move]).passed).toBe(true);
+});

@@ -1,4 +1,6 @@
 /** Compares the end of a run with what the learner took over: what was harmed, and which faults are still there. */
+import { hasAssignedVote } from '../../domain/clusters/votes.ts';
+import { LONGEST_STOP_MINUTES } from '../../domain/learn/drill.ts';
 import { isServing } from '../../domain/machines/vm-status.ts';
 import type { ActiveFault } from '../../domain/records/management.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
@@ -39,12 +41,22 @@ export const handoverOf = (world: World) => ({
   nodes: nodesIn(world)
     .filter(({ isMember }) => isMember)
     .map(({ name }) => name),
-  weaknesses: new Set(weaknessesOf(world).map(({ id }) => id)),
+  weaknesses: new Set(
+    [...weaknessesOf(world), ...demotionsOf(world, Object.values(world.nodes), Object.values(world.vms))].map(
+      ({ id }) => id,
+    ),
+  ),
   faults: new Map(Object.values(world.faults).map((one) => [one.id, roomFor(world, one)])),
 });
 
 export type Handover = ReturnType<typeof handoverOf>;
-type Ended = { world: World; tally: Tally; handover: Handover; needless: ReadonlySet<number> };
+type Ended = {
+  world: World;
+  tally: Tally;
+  handover: Handover;
+  needless: ReadonlySet<number>;
+  keptDown: ReadonlySet<string>;
+};
 
 /** `id` is the same in two runs that do the same kind of harm to the same object. */
 type Harm = { id: string; text: string };
@@ -126,14 +138,40 @@ const weaknessesOf = (world: World): Harm[] => [
   ),
 ];
 
-/** Harm that does not show in what runs at the end: new weaknesses, and healthy guests that lost their unsaved work. */
-export const neglectIn = ({ world, handover, tally, needless }: Ended): Harm[] => {
+const staysOff = (world: World, { group }: Vm): boolean =>
+  group !== null && (!world.groups[group].autoStart || world.groups[group].role?.priority === 'none');
+
+/** Settings that are sound for a node or a machine that is given up, and a weakness for one that is in use. */
+const demotionsOf = (world: World, nodes: World['nodes'][string][], vms: Vm[]): Harm[] => [
+  ...nodes.flatMap(({ id, name, cluster }) =>
+    harmsTo(name, { vote: !hasAssignedVote(world.clusters[cluster], id) && 'was left without a vote' }),
+  ),
+  // It shares the kind of a machine that is down: a task that gives up a machine allows both.
+  ...vms.flatMap((vm) =>
+    harmsTo(vm.name, { down: staysOff(world, vm) && 'is set not to start automatically' }),
+  ),
+];
+
+/** Harm that does not show in what runs at the end: new weaknesses, and healthy guests that were cut off or kept down. */
+export const neglectIn = ({ world, handover, tally, needless, keptDown }: Ended): Harm[] => {
   const cutOff = [...needless].flatMap((place) => {
     const { order } = tally.orders.get(place)!;
     return order.do === 'turnOffVm' || order.do === 'resetVm' ? order.vm : [];
   });
+  const up = Object.values(world.nodes).filter(({ id }) => shownState(world, id) === 'Up');
+  const serving = Object.values(world.vms).filter((vm) => isServing(vm));
+  const interrupted = serving.filter(
+    ({ id, name }) => keptDown.has(name) && handover.vms.some((one) => one.id === id && one.isServing),
+  );
   return [
-    ...weaknessesOf(world).filter(({ id }) => !handover.weaknesses.has(id)),
+    ...[...weaknessesOf(world), ...demotionsOf(world, up, serving)].filter(
+      ({ id }) => !handover.weaknesses.has(id),
+    ),
+    ...interrupted.flatMap(({ name }) =>
+      harmsTo(name, {
+        stopped: `was healthy, and you stopped it for more than ${LONGEST_STOP_MINUTES} minutes`,
+      }),
+    ),
     ...[...new Set(cutOff)].flatMap((name) =>
       harmsTo(name, { power: 'was turned off or reset while it was available' }),
     ),

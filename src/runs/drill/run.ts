@@ -22,6 +22,7 @@ import { namedOrder } from './named-order.ts';
 import { watchRestarts, type RestartRule } from './restarts.ts';
 import { silenceBeside } from './silence.ts';
 import { deciding, lookAt, standingOf, type Look, type Standing } from './standing.ts';
+import { watchStops } from './stops.ts';
 
 export type Setting = {
   scenario: Scenario;
@@ -60,6 +61,8 @@ export type Run = {
   readonly jobKinds: ReadonlyMap<number, JobKind>;
   /** The positions of the needless restarts in the tally. */
   readonly needless: ReadonlySet<number>;
+  /** The names of the healthy virtual machines that the learner stopped for too long. */
+  readonly keptDown: ReadonlySet<string>;
   /** The answers that have arrived, by the position of their request. */
   readonly answers: ReadonlyMap<number, Answered>;
   /** Until the silence around the seat is broken, or a repair helps. */
@@ -91,6 +94,7 @@ export const openRun = (
   const jobKinds = new Map<number, JobKind>();
   const failed = new Set<number>();
   const guesses = watchRestarts(world, restarts);
+  const stops = watchStops(world, restarts);
   const answers = new Map<number, Answered>();
   const silence = from && silenceBeside(engine, from.seen, from.sides);
   let isCutOff = silence !== undefined;
@@ -106,6 +110,7 @@ export const openRun = (
   const look = () => {
     takeIn(tally, engine);
     if (!hasBegun) return;
+    stops.look();
     // The world forgets old jobs.
     for (const [place, id] of jobs) {
       const state = world.jobs[id]?.state;
@@ -137,9 +142,9 @@ export const openRun = (
     // What the console refuses does not reach the other side, which might have accepted it.
     if (isCutOff && !give(silence!.seen, action).ok) return;
     const order = 'do' in action ? action : namedOrder(world, action);
-    const noteGuess = guesses.before(tally, order);
+    const notes = [guesses.before(tally, order), stops.before(order)];
     const outcome = give(recording, action);
-    if (outcome.ok) noteGuess?.();
+    if (outcome.ok) for (const note of notes) note?.();
     const job = (outcome as { value?: { job?: JobId } }).value?.job;
     if (job) jobs.set(tally.orders.size, job);
     if (job && world.jobs[job]) jobKinds.set(tally.orders.size, world.jobs[job].kind);
@@ -200,6 +205,7 @@ export const openRun = (
     jobKinds,
     failed,
     needless: guesses.needless,
+    keptDown: stops.keptDown,
     get handover() {
       return handover;
     },

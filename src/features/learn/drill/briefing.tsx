@@ -2,6 +2,7 @@ import { DEFAULT_OS, OS_NAMES } from '../../../domain/cluster-os.ts';
 import {
   chargesGuesses,
   countsNeglect,
+  LONGEST_STOP_MINUTES,
   ESSENTIALS,
   hasEssentials,
   FULL_SCORE,
@@ -114,8 +115,9 @@ export function Briefing({ drill }: { drill: ShownDrill }) {
           </li>
           {countsNeglect(drill) && (
             <li>
-              Unless the task needs it, do not leave a node paused, remove the witness, or reset or turn off a
-              healthy machine. Each counts as harm.
+              Unless the task needs it, do not leave a node paused or without its vote, or remove the witness.
+              Do not reset or turn off a healthy machine, stop it for more than {LONGEST_STOP_MINUTES}{' '}
+              minutes, or keep it from failing over. Each counts as harm.
             </li>
           )}
         </ul>

@@ -1,0 +1,40 @@
+/** Healthy virtual machines that a learner stops without need, for longer than a slip or a restart takes. */
+import { LONGEST_STOP_MINUTES } from '../../domain/learn/drill.ts';
+import { isServing } from '../../domain/machines/vm-status.ts';
+import type { ScenarioOrder } from '../../domain/scenario.ts';
+import { MINUTE, type SimMs } from '../../domain/units.ts';
+import { named } from '../../engine/checks/names.ts';
+import type { World } from '../../engine/kernel/world.ts';
+import type { RestartRule } from './restarts.ts';
+
+const stoppedBy = (order: ScenarioOrder): string | undefined => {
+  if (order.do === 'offlineGroup') return order.group;
+  return order.do === 'shutDownVm' || order.do === 'saveVm' || order.do === 'pauseVm' ? order.vm : undefined;
+};
+
+export const watchStops = (world: World, counts: RestartRule = () => false) => {
+  const keptDown = new Set<string>();
+  const stopping = new Map<string, { until: SimMs; wentDown: boolean }>();
+  const serves = (name: string) => {
+    const vm = named(world, 'vms', name);
+    return Boolean(vm && isServing(vm));
+  };
+  /** Call it before an action, and its result once the action is accepted. */
+  const before = (order: ScenarioOrder): (() => void) | undefined => {
+    const name = stoppedBy(order);
+    if (name === undefined || !serves(name) || !counts({ of: 'vm', name, step: 'stop' })) return undefined;
+    return () =>
+      stopping.set(name, { until: world.now + LONGEST_STOP_MINUTES * MINUTE, wentDown: !serves(name) });
+  };
+  /** Call it after every instant. */
+  const look = () => {
+    for (const [name, stop] of stopping) {
+      if (world.now > stop.until) {
+        if (stop.wentDown) keptDown.add(name);
+        stopping.delete(name);
+      } else if (!serves(name)) stop.wentDown = true;
+      else if (stop.wentDown) stopping.delete(name);
+    }
+  };
+  return { keptDown, before, look };
+};

@@ -10,6 +10,7 @@ import { finished } from '../../runs/what-if/testing/histories.ts';
 import { productDatacenter } from '../../testing/product-datacenters.ts';
 import { csvOf, markdownOf } from './report-files.ts';
 import { reportText } from './report-text.ts';
+import { USUAL_UPDATE } from '../../domain/hosts/updates.ts';
 
 const pageOf = (sample: string, actions: JournalEntry[], to: number) => {
   const scenario = productDatacenter(sample);
@@ -170,7 +171,7 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     'a vote that an update had taken',
     'two-sites',
     [
-      { at: MINUTE, name: 'updateCluster', args: { cluster: 'cluster:1' } },
+      { at: MINUTE, name: 'updateCluster', args: { cluster: 'cluster:1', ...USUAL_UPDATE } },
       fault(21 * MINUTE, { kind: 'witnessShareDown', cluster: 'cluster:1' }),
       fault(41 * MINUTE, { kind: 'nodePowerLoss', host: 'host:1' }),
     ],

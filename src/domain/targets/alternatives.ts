@@ -22,14 +22,21 @@ export const phraseOf = ({ design, key }: Column, { alreadyOwned }: Recommendati
 export const worstMiss = ({ cells, missed }: Column): Judged =>
   missed.map((row) => cells[row]!).reduce((a, b) => ((b.downtimeMs ?? 0) > (a.downtimeMs ?? 0) ? b : a));
 
+const onlyLosesWork = ({ cells, missed }: Column): boolean =>
+  missed.length > 0 && missed.every((row) => cells[row]!.losesTooMuch && !cells[row]!.isTooLong);
+
 /**
- * Changing nothing, or else the best of the cheaper columns: the very cheapest would flatter the recommendation.
+ * Changing nothing, or a design that only loses too much work, or else the best of the cheaper columns:
+ * the very cheapest would flatter the recommendation.
  * So would a miss that can be fixed for less than half the difference: the design with that fix is then the rival.
  */
 export const rivalOf = (chosen: Column, { columns, all }: Recommendation): Column | null => {
   const isCheaper = ({ bill }: Column) => bill.total < chosen.bill.total;
   const cheaper = columns.filter(isCheaper);
-  const rival = cheaper.find(({ key, bill }) => key === 'yours' && bill.now === 0) ?? bestOf(cheaper);
+  const rival =
+    cheaper.find(({ key, bill }) => key === 'yours' && bill.now === 0) ??
+    bestOf(all.filter((it) => isCheaper(it) && onlyLosesWork(it))) ??
+    bestOf(cheaper);
   if (rival?.key !== 'yours') return rival;
   const row = rowOf(worstMiss(rival).kind);
   const mended = all.filter(({ design, missed }) => design.source.kind === 'fixed' && !missed.includes(row));

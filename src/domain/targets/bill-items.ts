@@ -2,13 +2,14 @@
 
 import { formatCount, formatMB } from '../../format/format.ts';
 import { sumOf } from '../../format/numbers.ts';
-import { coresOf, licensesOf, PACK_CORES } from '../money/core-licenses.ts';
+import { coresOf, PACK_CORES } from '../money/core-licenses.ts';
 import { electricityOf, priceOf } from '../money/design-price.ts';
 import { asLicensed, type Design, devicesOf, DRIVE_MB, type Pool } from '../money/designs.ts';
 import type { Money } from '../money/money.ts';
 import type { Pricing } from '../money/plan.ts';
 import { PRICE_LISTS } from '../money/price-lists.ts';
 import type { BillItem, BillLine } from './table.ts';
+import { licensesToBuy, packPrice, PRODUCTS } from './licenses.ts';
 
 export const item = (label: string, unitPrice: number, quantity = 1): BillItem => ({
   label,
@@ -27,29 +28,29 @@ const less = (needed: readonly BillItem[], had: readonly BillItem[] = []): BillI
     .map((alike) => ({ ...alike[0], quantity: sumOf(alike, (it) => it.quantity) }))
     .filter((it) => Math.abs(amountOf(it)) > 0.01);
 
-const licensesFor = (pool: Pool, money: Money): BillItem[] => {
-  const { windows, systemCenter } = licensesOf(asLicensed(pool), money);
-  const prices = {
-    Standard: money.standardToday,
-    Datacenter: money.datacenterToday,
-    'Standard with Software Assurance':
-      money.standardToday * (1 + (money.termYears * money.assurancePercent) / 100),
-  };
-  const packs = (name: string, price: number, cores: number) =>
-    item(`${name}, ${PACK_CORES} cores`, price, cores / PACK_CORES);
-  return [
-    ...windows.map(({ edition, cores }) => ({
-      ...packs(`Windows Server ${edition}`, prices[edition], cores),
-      isWindows: true,
-    })),
-    ...systemCenter.map(({ edition, cores }) =>
-      packs(
-        `System Center ${edition}`,
-        edition === 'Standard' ? money.managementStandardToday : money.managementDatacenterToday,
-        cores,
+const isByCore = ({ hosts }: Pool, { basis, money }: Pricing): boolean =>
+  basis.priceYear !== 2008 && !(hosts[0].isEsx && money.vsphereToday);
+
+const coreItems = (design: Design | undefined, owned: Design | undefined, pricing: Pricing): BillItem[] => {
+  const [needed, had] = [design, owned].map(
+    (it) => it?.pools.filter((pool) => isByCore(pool, pricing)) ?? [],
+  );
+  return PRODUCTS.flatMap((product) =>
+    licensesToBuy(product, { needed, had }, pricing.money).map((it) => ({
+      ...item(
+        `${product === 'windows' ? 'Windows Server' : 'System Center'} ${it.edition}, ${PACK_CORES} cores`,
+        packPrice(product, it, pricing.money),
+        it.cores / PACK_CORES,
       ),
-    ),
-  ];
+      ...(product === 'windows' && { isWindows: true }),
+    })),
+  );
+};
+
+/** What the licenses cost an owner beyond the difference between the list prices of both designs. */
+export const unrefunded = (design: Design, owned: Design | undefined, pricing: Pricing): number => {
+  const cost = (one: Design | undefined, had?: Design) => sumOf(coreItems(one, had, pricing), amountOf);
+  return cost(design, owned) - cost(design) + cost(owned);
 };
 
 export const workItem = (hours: number, { projectHour }: Money, what: string): BillItem =>
@@ -60,7 +61,7 @@ const staffItem: typeof item = (...parts) => ({ ...item(...parts), isStaff: true
 const partsOf = (design: Design, { money, basis }: Pricing) => {
   const list = PRICE_LISTS[basis.priceYear];
   const [{ parts }, server] = [priceOf(design, list, money), list.server(money)];
-  const isByCore = (pool: Pool) => basis.priceYear !== 2008 && !(pool.hosts[0].isEsx && money.vsphereToday);
+
   const drives = design.arrays.flatMap(({ drivesMB, disks }) => {
     const size = (drivesMB ?? 0) / DRIVE_MB / disks;
     return size
@@ -83,7 +84,7 @@ const partsOf = (design: Design, { money, basis }: Pricing) => {
     ],
     licenses: [
       ...design.pools.flatMap((pool) =>
-        isByCore(pool) ? licensesFor(pool, money) : item('Licenses', list.licenses(asLicensed(pool), money)),
+        isByCore(pool, { money, basis }) ? [] : item('Licenses', list.licenses(asLicensed(pool), money)),
       ),
       item('Windows Server for a domain controller', server.windows, design.outside),
     ],
@@ -136,7 +137,7 @@ export const itemsOf = (
     hosts: less(hosts),
     storage: less([...arrays, ...needed.drives], had?.drives),
     network: less(needed.network, had?.network),
-    licenses: less(needed.licenses, had?.licenses),
+    licenses: [...less(coreItems(design, owned, pricing)), ...less(needed.licenses, had?.licenses)],
     setup: less(needed.setup, had?.setup),
     running: less(needed.running),
   };

@@ -7,8 +7,8 @@ import { coresOf } from '../money/core-licenses.ts';
 import { ITEMS } from '../money/design-price.ts';
 import { type Design, devicesOf, DRIVE_MB, type HostSize } from '../money/designs.ts';
 import { type DesignPrice, hasNextDayRepair, pricesOf, type Pricing } from '../money/plan.ts';
-import { item, itemsOf } from './bill-items.ts';
-import { licenseText } from './license-text.ts';
+import { item, itemsOf, unrefunded } from './bill-items.ts';
+import { licenseText } from './licenses.ts';
 import type { Bill, BillLine } from './table.ts';
 
 const countOf = ({ items }: DesignPrice, name: string): number =>
@@ -121,7 +121,7 @@ export const linesOf = (
       pricing.basis.priceYear === 2008
         ? `Windows Server${byHost}`
         : licenseText(design, owned, pricing.money),
-      (it) => it.licenses,
+      (it) => it.licenses + (it === price ? Math.round(quoteShare * unrefunded(design, owned, pricing)) : 0),
     ),
     once('setup', old.size > 0 ? 'Setup' : 'Setup and migration', (it) => it.setup),
     {

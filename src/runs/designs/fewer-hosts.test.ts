@@ -16,6 +16,8 @@ import { alike, measured } from '../weak-points/testing/measured.ts';
 import { applyChange } from '../what-if/changes/apply.ts';
 import { jobOf } from './open.ts';
 import { Comparison, tableIn } from './table.ts';
+import { sumOf } from '../../format/numbers.ts';
+import { amountOf } from '../../domain/targets/bill-items.ts';
 
 const read = (file: unknown): Scenario => {
   const result = parseScenario(file);
@@ -104,4 +106,19 @@ it('given four idle hosts on VMware, then two stay, for half the renewal', async
   expect(
     Comparison.of(jobOf({ saved: savedAtStart(file) }, design.source))!.table.designs[1].bills.owned,
   ).toEqual(bill);
+});
+
+it('given owned hosts on Standard whose fewer nodes would be cheaper on Datacenter, then no design gets a refund', () => {
+  const six = read({
+    ...fileOf(answered(OPENING_ANSWERS, { hosts: 6, machines: typicalMix(50) }).values),
+    alreadyOwned: true,
+  });
+  const lines = tableIn(six)!.designs.flatMap(({ bills }) =>
+    bills.owned.lines.filter(({ key }) => key === 'licenses'),
+  );
+  expect(lines.length).toBeGreaterThan(3);
+  for (const { now, items } of lines) {
+    expect(items.filter(({ quantity }) => quantity <= 0)).toEqual([]);
+    expect(Math.abs(now - sumOf(items, amountOf))).toBeLessThan(2);
+  }
 });

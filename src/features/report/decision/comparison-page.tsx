@@ -44,7 +44,7 @@ const TIMES: Partial<Record<FigureName, string>> = {
   siteDestroyedMinutes: 'rebuilding a site',
   restartMinutes: 'restarting a host after updates',
   standbyMinutes: 'trying to revive a host without a cluster, before failing over to its copy',
-  siteDecisionMinutes: 'deciding to fail over once a site or array is lost, day or night',
+  siteDecisionMinutes: 'deciding on a failover that is not automatic, day or night',
 };
 
 /** Lets the reader check the largest amount of the paper. */

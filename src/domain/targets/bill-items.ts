@@ -123,7 +123,10 @@ export const itemsOf = (
     const was = old.get(host.name);
     const cores = pricing.basis.priceYear === 2008 ? host.logicalCpus : coresOf(host);
     if (!was)
-      return item(`Host, ${cores} cores, ${formatCount(ramGB)} GB${localMB ? ', local disks' : ''}`, price);
+      return item(
+        `Host, ${cores} cores, ${formatCount(ramGB)} GB${localMB ? `, ${formatMB(localMB)} of local disks` : ''}`,
+        price,
+      );
     const added = [
       ramGB > was.ramGB && `${formatCount(ramGB - was.ramGB)} GB`,
       localMB && !was.localMB && 'local disks',

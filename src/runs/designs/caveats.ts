@@ -14,7 +14,7 @@ import { formatCount, formatMB, formatPercent, formatQuantity } from '../../form
 import { sumOf } from '../../format/numbers.ts';
 import { assumes, type Baseline } from './baseline.ts';
 import { buysHosts, vmwareCores, type Way } from './bills.ts';
-import { MOST_FULL } from './sizing.ts';
+import { MOST_FULL } from '../../domain/hosts/proposed-memory.ts';
 
 const OF_MACHINES: Partial<Record<AssumptionTopic, string>> = {
   load: 'processor load',

@@ -17,7 +17,7 @@ import { sum, sumOf } from '../../format/numbers.ts';
 import type { Testbed } from '../weak-points/testbed.ts';
 import { isInService, oneNodeLess } from '../what-if/changes/one-node-less.ts';
 import { type Machine, machinesIn } from './machines.ts';
-import { MOST_FULL } from './sizing.ts';
+import { MOST_FULL } from '../../domain/hosts/proposed-memory.ts';
 
 /** With these, an import does not know what a host takes with it, or what the others would have to carry. */
 const UNSIZED = new Set([

@@ -8,7 +8,7 @@ import { sum } from '../../format/numbers.ts';
 import { MEMORY_SHARES } from '../weak-points/candidates.ts';
 import { revised } from '../weak-points/fixes.ts';
 import { isInService } from '../what-if/changes/one-node-less.ts';
-import { MOST_FULL, ORDERED_GB } from './sizing.ts';
+import { MOST_FULL, ORDERED_GB } from '../../domain/hosts/proposed-memory.ts';
 
 /** The file has the least memory already. */
 const sizeFor = (name: string, { clusters, hosts, vms }: Scenario): number | undefined => {

@@ -187,7 +187,7 @@ export function* playing(
       ? Object.values(world.hosts)
           .filter(({ vms }) => vms.some((id) => isServing(world.vms[id])))
           .map((host) => () => patch(testbed, host))
-      : casesOf(testbed, kind).map((failure) => () => ({ failure, cell: testbed.play(failure) }));
+      : casesOf(testbed, kind).map((failure) => () => ({ failure, cell: testbed.play(failure, true) }));
   const each: Outcome[] = [];
   for (const play of plays) {
     each.push(read(play()));

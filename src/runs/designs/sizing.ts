@@ -20,6 +20,7 @@ import { LUN_SIZES } from '../../domain/storage/storage-actions.ts';
 import { can, VERSIONS } from '../../domain/versions.ts';
 import { sumOf } from '../../format/numbers.ts';
 import type { Machine } from './machines.ts';
+import { MOST_FULL, ORDERED_GB } from '../../domain/hosts/proposed-memory.ts';
 
 export type Storage = 'local' | 'array' | 'pool';
 
@@ -37,10 +38,6 @@ const DRIVES = { least: 4, most: 24 };
 const EARLY_SMALL = { logicalCpus: 8, ramGB: 64 };
 /** Small modules would not fit into the slots of a large host, so it gets pairs of 64 GB. */
 const LARGE_MEMORY = { aboveGB: 512, stepGB: 128 };
-/** The usual sizes of a server with equal modules. */
-export const ORDERED_GB = [64, 128, 192, 256, 384, 512, 768, 1_024, 1_536, 2_048, 3_072, 4_096];
-/** Our assumption: a real company's hosts have room for growth even after a failure, as its storage has. */
-export const MOST_FULL = 1 / ROOM;
 
 export const spaceMB = (machines: readonly Pick<Machine, 'diskMB'>[]): number =>
   1_024 * Math.ceil((ROOM * sumOf(machines, ({ diskMB }) => diskMB)) / 1_024);

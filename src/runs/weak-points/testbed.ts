@@ -101,9 +101,10 @@ export class Testbed {
     return this.#options.chance;
   }
 
-  play(one: Case): Cell {
+  /** The verdict on the hosts of an import is about what restarts automatically, but a target also counts a manual failover. */
+  play(one: Case, isForTargets = false): Cell {
     try {
-      return this.#play(one);
+      return this.#play(one, isForTargets);
     } catch (error) {
       if (error instanceof Refused) return notPlayed(this.world.now, error.message);
       if (!(error instanceof InvariantError)) throw error;
@@ -146,12 +147,11 @@ export class Testbed {
       !anyway.get(of)?.some((it) => it.from <= from && (to === null ? at : from) < (it.to ?? Infinity));
   }
 
-  #play(one: Case): Cell {
+  #play(one: Case, isForTargets: boolean): Cell {
     const { branch, remark } = this.#begin(one);
     const { world, orders, steps } = branch;
     const faults = faultsIn(this.world, one);
-    // The verdict on the hosts of an import is about what restarts automatically.
-    const isAnswered = isSingle(one) && !(one.kind === 'host' && this.imported);
+    const isAnswered = isSingle(one) && (isForTargets || one.kind !== 'host' || !this.imported);
     const decision = isAnswered && decisionFor(this.world, faults[0]);
     if (decision) branch.runUntil(cyclesEndAt(this.world, decision));
     const failsAt = world.now;

@@ -14,6 +14,8 @@ import { can } from '../../../domain/versions.ts';
 import { ELSEWHERE } from '../../../engine/build/servers.ts';
 import { sumOf } from '../../../format/numbers.ts';
 import { freeName, type Edit } from './edit.ts';
+import { MOST_FULL, ORDERED_GB } from '../../../domain/hosts/proposed-memory.ts';
+import { hasRealNames } from '../../../domain/real-names.ts';
 
 /** As in the designs of Cost, a host can be ordered with twice the memory. Memory and disks get a tenth to spare. */
 const MOST_MEMORY = 2;
@@ -107,6 +109,12 @@ const adaptersFor = ({ nics }: ScenarioHost, { networks }: Scenario): ScenarioHo
 
 const inSteps = (mb: number): number => Math.ceil(mb / STEP_MB) * STEP_MB;
 
+const memoryFor = (own: readonly Primary[], scenario: Scenario): number => {
+  const neededGB = (memoryOf(own) / SPARE / MOST_FULL + HOST_RESERVE_MB) / 1_024;
+  const ordered = hasRealNames(scenario) && ORDERED_GB.find((gb) => gb >= neededGB);
+  return ordered ? 1_024 * ordered : inSteps(memoryOf(own) + 2 * HOST_RESERVE_MB);
+};
+
 export const replicaSite: Edit<Scenario> = (scenario, _, { original }) => {
   const all = primariesIn(scenario);
   if (all.length === 0)
@@ -159,7 +167,7 @@ export const replicaSite: Edit<Scenario> = (scenario, _, { original }) => {
       cpu,
       os: like.os,
       edition: 'Datacenter',
-      ramMB: Math.max(spare?.ramMB ?? 0, inSteps(memoryOf(own) + 2 * HOST_RESERVE_MB)),
+      ramMB: Math.max(spare?.ramMB ?? 0, memoryFor(own, scenario)),
       fabric: STORAGE.sas.fabric,
       nics: adaptersFor(like.host, scenario),
       power: 'on',

@@ -1,5 +1,5 @@
 /** The licenses of a bill as they are ordered: by edition, and with every set of Standard counted. */
-import { formatCount } from '../../format/format.ts';
+import { formatCount, formatQuantity } from '../../format/format.ts';
 import { sumOf } from '../../format/numbers.ts';
 import { type Licensed, licensesOf } from '../money/core-licenses.ts';
 import { asLicensed, type Design, type Pool } from '../money/designs.ts';
@@ -11,8 +11,14 @@ const summed = (all: readonly Licensed[]): Licensed[] =>
     ([edition, own]) => ({ edition, cores: sumOf(own, ({ cores }) => cores) }),
   ).filter(({ cores }) => cores > 0);
 
-const editionsText = (all: readonly Licensed[]): string =>
-  all.map(({ edition, cores }) => `${edition}, ${formatCount(cores)} cores`).join(' + ');
+/** Software Assurance is paid in advance for the term, and again after it. */
+const editionsText = (all: readonly Licensed[], { termYears }: Money): string =>
+  all
+    .map(
+      ({ edition, cores }) =>
+        `${edition}${edition === 'Standard with Software Assurance' ? ` (due again in ${formatQuantity(termYears, 'year')})` : ''}, ${formatCount(cores)} cores`,
+    )
+    .join(' + ');
 
 type Product = keyof ReturnType<typeof licensesOf>;
 
@@ -57,10 +63,14 @@ export const licenseText = (design: Design, owned: Design | undefined, money: Mo
     pools.filter(({ hosts }) => !hosts[0].isEsx),
   );
   const [windows, center] = PRODUCTS.map((product) =>
-    editionsText(licensesToBuy(product, { needed, had }, money)),
+    editionsText(licensesToBuy(product, { needed, had }, money), money),
   );
-  if (windows === center) return windows ? `Windows Server and System Center ${windows}` : 'Licenses';
-  return [windows && `Windows Server ${windows}`, center && `System Center ${center}`]
-    .filter(Boolean)
-    .join('; ');
+  const servers = design.outside - (owned?.outside ?? 0);
+  const isAlike = windows === center;
+  const parts = [
+    windows && `Windows Server ${isAlike ? 'and System Center ' : ''}${windows}`,
+    !isAlike && center && `System Center ${center}`,
+    servers > 0 && `Windows for ${formatQuantity(servers, 'domain controller')}`,
+  ];
+  return parts.filter(Boolean).join('; ') || 'Licenses';
 };

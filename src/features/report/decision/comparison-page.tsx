@@ -63,8 +63,9 @@ const upkeepText = (money: Money, { currency }: Recommendation): string =>
 
 const sumsText = (money: Money, year: number | undefined): string =>
   sentences(
-    `Yearly support is ${hasNextDayRepair(money) ? 'up to ' : ''}${money.supportPercent}\u00a0% of the hardware’s new price, domain controllers included.`,
-    year !== 2008 && 'Standard licenses count each core once for every two machines.',
+    `Yearly support is ${hasNextDayRepair(money) ? 'up to ' : ''}${money.supportPercent}\u00a0% of the new price of all hosts, servers, storage and ports in use.`,
+    year !== 2008 &&
+      'Standard licenses count each core once for every two machines. Every Hyper-V design is priced with System Center.',
     'Totals use unrounded amounts.',
   );
 

@@ -140,6 +140,8 @@ export type InventoryMachine = {
   processors: number | null;
   /** Of its own processors. */
   cpuUsedPercent?: number | null;
+  /** Of all processors of its host, as Hyper-V shows it. Left out below 1 %. */
+  hostCpuPercent?: number;
   /** The name of one of the hosts. Also null if the files name a host that their list of hosts lacks. */
   host: string | null;
   /** The name of one of the clusters; that of its host, if it has one. A cluster can be without hosts. */

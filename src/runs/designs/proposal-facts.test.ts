@@ -55,3 +55,12 @@ it('given single hosts that get a replica site, then a lost host is failed over 
   expect(outcomes.host!.downtimeMs! / HOUR).toBeCloseTo(1, 0);
   expect(bills.owned.lines[0].label).toContain(' 64 GB');
 });
+
+it('given a CPUUsage of 10 % on hosts with 40 processors, then each machine keeps 4 of them busy', async () => {
+  const machines = csv(
+    ['VMName', 'ComputerName', 'State', 'ProcessorCount', 'MemoryAssigned', 'CPUUsage'],
+    ...HOSTS.map((host) => [`on-${host}`, host, 'Running', 8, 8 * GB, 10]),
+  );
+  const { scenario } = await designOf([machines, exported('')[1]]);
+  expect(scenario.vms.map(({ load }) => load?.processors)).toEqual([4, 4]);
+});

@@ -20,10 +20,17 @@ const sharesOf = (busy: number, machines: readonly Machine[]): [Machine, number]
 /** With these, each simulated host is as busy as the real one. If a machine has no host, that holds only for their sum. */
 const measuredOn = (hosts: readonly InventoryHost[], machines: readonly Machine[]): Map<Machine, number> => {
   const largest = mostOf(machines, ({ vcpus }) => vcpus);
-  const busyOf = (host: InventoryHost) =>
-    ((threadsOf(host, largest) ?? NaN) * (host.cpuUsedPercent ?? NaN)) / 100;
+
   const running = machines.filter(({ state }) => state === 'running');
   const byHost = Map.groupBy(running, ({ given }) => given.host);
+  const usedOn = ({ name, cpuUsedPercent }: InventoryHost) =>
+    cpuUsedPercent ??
+    (Math.min(
+      100,
+      sumOf(byHost.get(name) ?? [], ({ given }) => given.hostCpuPercent ?? 0),
+    ) ||
+      NaN);
+  const busyOf = (host: InventoryHost) => ((threadsOf(host, largest) ?? NaN) * usedOn(host)) / 100;
   const up = hosts.filter(({ state }) => state !== 'down');
   const shares =
     byHost.has(null) && up.length > 0

@@ -53,6 +53,7 @@ const MACHINE_FIELDS = {
     headings: ['(processor|cpu)count|numcpus?', 'v?cpus?|processors|cores'],
     amount: COUNT,
   },
+  cpuUsage: { label: 'CPUUsage', headings: 'cpuusage(percent)?', amount: USE_PERCENT },
   // In VMM, ComputerName is the name of the guest.
   host: { label: 'Host', headings: ['vmhost', 'hostname|host|ownernode'] },
   computer: { label: 'ComputerName', headings: ['computername', 'pscomputername'] },
@@ -97,6 +98,7 @@ const machinesOf = ({ states, ...product }: Product, { isOwnHost = false } = {})
         memoryMB: wholeMB(row.assigned) ?? wholeMB(row.assignedMB) ?? wholeMB(row.startup),
         dynamicMemory: at.meaning(row.isDynamic, TRUTH) ? dynamicMemoryOf(row) : null,
         processors: row.processors || null,
+        ...(isOwnHost && row.cpuUsage ? { hostCpuPercent: row.cpuUsage } : {}),
         host: isOwnHost ? (row.computer ?? row.host ?? asked.computer) : row.host,
         cluster: row.cluster,
         clustered: at.meaning(row.clustered, TRUTH),

@@ -49,6 +49,7 @@ const machineOf = (fact: MachineFact, stored: Stored, merging: Merging): Invento
     system: fact.system ?? null,
     diskMB: fact.diskMB ?? null,
     usedDiskMB: fact.usedDiskMB ?? null,
+    ...(fact.hostCpuPercent && { hostCpuPercent: fact.hostCpuPercent }),
     ...stored,
     switches: [...new Set(fact.switches)],
     portGroups: fact.portGroups ?? [],

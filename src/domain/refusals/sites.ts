@@ -71,7 +71,7 @@ export const siteRefusals = {
   'site-copy-suspended': {
     title: 'The copy is out of date',
     reason: 'The replication to {array} is suspended, so that array lacks the current data.',
-    next: 'Resynchronize while both sites are up, and fail over when it has finished.',
+    next: 'Start the resynchronization while both sites are up, and fail over when it has finished.',
   },
   'site-failover-running': {
     title: 'A failover is running',

@@ -108,14 +108,15 @@ it('given four idle hosts on VMware, then two stay, for half the renewal', async
   ).toEqual(bill);
 });
 
-it('given owned hosts on Standard whose fewer nodes would be cheaper on Datacenter, then no design gets a refund', () => {
+it('given 50 machines on owned hosts, then no design gets a refund for licenses, and a stretch cluster is sized by the price of both sites', () => {
   const six = read({
     ...fileOf(answered(OPENING_ANSWERS, { hosts: 6, machines: typicalMix(50) }).values),
     alreadyOwned: true,
   });
-  const lines = tableIn(six)!.designs.flatMap(({ bills }) =>
-    bills.owned.lines.filter(({ key }) => key === 'licenses'),
-  );
+  const { designs } = tableIn(six)!;
+  // Three nodes are cheaper than two for one site, but six cost more than four.
+  expect(designs.map(({ phrase }) => phrase)).toContain('four nodes in two sites');
+  const lines = designs.flatMap(({ bills }) => bills.owned.lines.filter(({ key }) => key === 'licenses'));
   expect(lines.length).toBeGreaterThan(3);
   for (const { now, items } of lines) {
     expect(items.filter(({ quantity }) => quantity <= 0)).toEqual([]);

@@ -127,7 +127,7 @@ const groupOf = (
 };
 
 /** The price of all that depends on the number and size of the hosts. */
-const priceOf = (group: Group, storage: Storage, market: Market): number => {
+const priceOf = (group: Group, { storage, sites = 1 }: Wanted, market: Market): number => {
   const { logicalCpus, ramGB, hosts } = group;
   const [isCluster, workloads] = [storage !== 'local', hosts.flat()];
   const ports = (isCluster ? ['A', 'B'] : []).map((name): Port => ({
@@ -144,7 +144,9 @@ const priceOf = (group: Group, storage: Storage, market: Market): number => {
     ports,
   };
   const pools = (isCluster ? [workloads] : hosts).map((own) => ({
-    hosts: isCluster ? hosts.map(() => ({ ...host, localMB: null })) : [host],
+    hosts: isCluster
+      ? Array.from({ length: sites * hosts.length }, () => ({ ...host, localMB: null }))
+      : [host],
     workloads: own,
     restarted: [],
     isCluster,
@@ -195,7 +197,7 @@ export const sized = (machines: readonly Machine[], wanted: Wanted, market: Mark
       count += 1
     ) {
       const group = groupOf(own, count, storage !== 'local', market);
-      if (group) fitting.push({ group, price: priceOf(group, storage, market) });
+      if (group) fitting.push({ group, price: priceOf(group, wanted, market) });
     }
     return fitting.toSorted((a, b) => a.price - b.price).at(0)?.group ?? null;
   };

@@ -85,9 +85,15 @@ const ofOthers = (analysis: Analysis): string => {
 /** A failure that is survived only with an administrator must not pass for one that the cluster handles. */
 export const manualText = (cells: readonly (Cell | null)[]): string => {
   const all = cells.flatMap((cell) => cell?.failover ?? []);
+  const ofSites = cells.flatMap((it) =>
+    it?.machines.length && it.orders.some((order) => 'fault' in order && order.fault === 'siteLoss')
+      ? it
+      : [],
+  );
+  const isSiteAutomatic = ofSites.length > 0 && ofSites.every((it) => !it.failover && it.verdict !== 'down');
   return all.length === 0
     ? ''
-    : `A failover to the copies is manual${all.some(losesAnything) ? ', and loses work' : ''}.`;
+    : `${isSiteAutomatic ? 'Unless a whole site is lost, a' : 'A'} failover to the copies is manual${all.some(losesAnything) ? ', and loses work' : ''}.`;
 };
 
 export const alreadyText = ({ alreadyDown: { length } }: Analysis): string =>

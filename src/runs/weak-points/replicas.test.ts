@@ -208,3 +208,9 @@ it('given a destroyed site, then only the host with a replica is back within min
   expect(plan.breakEvens[0].against).not.toBe('replica');
   expect(planIn(createEngine(only(SAMPLE, 'siteDestroyed', 1)).world)!.breakEvens[0].against).toBe('replica');
 });
+
+it('given a stretch cluster that takes over a lost site automatically, then only the other failovers are called manual', () => {
+  expect(headlineOf(singlesOf(productDatacenter('four-in-two-sites')))).toContain(
+    'Unless a whole site is lost, a failover to the copies is manual',
+  );
+});

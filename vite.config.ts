@@ -117,6 +117,8 @@ export default defineConfig({
             { name: 'first', tags: ['$initial'] },
             ...overview.groups,
             { name: 'door', test: DOOR },
+            // Small files that many parts share would each cost a request, and an entry in each part's list.
+            { name: 'terms', test: /src[\\/]domain[\\/]/, minShareCount: 12, maxModuleSize: 3000 },
           ],
         },
       },

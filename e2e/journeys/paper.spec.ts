@@ -141,6 +141,7 @@ test('given a dropped export, then its proposal is printed with 7 clicks, and 2 
     await send(page, 'drop', TWO_CLUSTERS[i]);
     await page.getByText(`RVTools ${sheet}`).waitFor();
   }
+  await page.getByLabel('Title', { exact: true }).fill('Contoso');
   await click('Import and find weak points');
   await page.getByRole('link', { name: 'Cost', exact: true }).click();
   await expect(page.locator('html')).toHaveAttribute('data-held');
@@ -155,6 +156,7 @@ test('given a dropped export, then its proposal is printed with 7 clicks, and 2 
     'Shared parts',
     'Total',
   ]);
+  await expect(paper).toContainText('Decision Contoso');
   await expect(paper).toContainText('CPU 60');
   await expect(paper).toContainText('That reverses if renewing today’s hosts costs');
   await click('Print report');

@@ -23,6 +23,7 @@ export const ASSUMPTION_TOPICS = [
    * evidence, also the four topics from `array` on.
    */
   'hardware',
+  /** Also that `count` listed machines with an unknown system run Windows. */
   'boot-times',
   /** A domain controller outside of the clusters. */
   'directory',

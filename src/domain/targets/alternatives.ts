@@ -2,18 +2,19 @@
 import { cellsOf, type Judged, missedIn } from './judge.ts';
 import { keptText } from './names.ts';
 import { bestOf, type Column, type Recommendation } from './recommend.ts';
-import { rowOf } from './table.ts';
+import { joinsHosts, replacesHosts, rowOf } from './table.ts';
 import { type Row, TARGET_NAMES } from './targets.ts';
 
 /** For the paper. Several designs can be "yours, with fixes", so it names the fixes. */
 export const phraseOf = ({ design, key }: Column, { alreadyOwned }: Recommendation): string => {
-  if (design.source.kind === 'new')
+  if (replacesHosts(design.source))
     return (
       (alreadyOwned || key === 'newHosts' || key === 'stay' ? 'buying ' : '') +
       design.phrase +
       (key === 'newHosts' ? ' on Hyper-V' : '')
     );
   const platform = key === 'stay' ? ' on VMware' : key === 'sameHosts' ? ' on Hyper-V' : '';
+  if (joinsHosts(design.source)) return `clustering our hardware${platform} with ${design.purchase}`;
   const fixes = design.source.kind === 'fixed' && design.purchase ? ` with ${design.purchase}` : '';
   if (design.keeps) return 'keeping ' + keptText(design.keeps, 'our') + platform + fixes;
   return `our ${alreadyOwned && !design.isProposed ? 'present' : 'planned'} hardware${platform}${fixes}`;

@@ -71,8 +71,12 @@ export const linesOf = (
     ({ name, localMB }) => localMB && old.has(name) && !old.get(name)!.localMB,
   ).length;
   const moreGB = sumOf(hosts, ({ name, ramGB }) => ramGB - (old.get(name)?.ramGB ?? ramGB));
-  const pool = design.arrays.find(({ drivesMB }) => drivesMB);
-  const drive = pool ? ` of ${Number(((3.84 * pool.drivesMB!) / DRIVE_MB / pool.disks).toFixed(2))} TB` : '';
+  const sizes = new Set(
+    design.arrays.flatMap(({ drivesMB, disks }) =>
+      drivesMB ? Number(((3.84 * drivesMB) / DRIVE_MB / disks).toFixed(2)) : [],
+    ),
+  );
+  const drive = sizes.size === 1 ? ` of ${[...sizes][0]} TB` : '';
   const space = ` for ${formatMB(devicesOf(design).at(-1)?.capacityMB ?? 0)}`;
   const byHost = added.length > 0 ? ` and System Center, ${formatQuantity(added.length, 'host')}` : '';
   const listed = itemsOf(design, owned, pricing);

@@ -68,6 +68,25 @@ export const ownNames = ({ pools }: Design): Names => {
   };
 };
 
+/** For single hosts that become a cluster. */
+export const joinedNames = (design: Design, open: Design): Names => {
+  const had = new Map(open.pools.flatMap(({ hosts }) => hosts.map(({ name, ramGB }) => [name, ramGB])));
+  const parts = [
+    had.size === 1 && 'a second host',
+    design.pools[0].hosts.some(({ name, ramGB }) => ramGB > (had.get(name) ?? ramGB)) && 'memory',
+    shapeOf(design).storage === 'array' ? 'an array' : 'drives',
+    design.sites > 1 && 'a replica site',
+  ].filter((part) => part !== false);
+  const { phrase, isPlural } = ownNames(open);
+  return {
+    name: 'Yours, clustered',
+    phrase: `${phrase} in a cluster`,
+    isPlural,
+    caption: `With ${parts.at(-1)}`,
+    purchase: listed(parts),
+  };
+};
+
 const memory = () => 'memory';
 const SHORT: Partial<Record<ChangeKind, (count: number) => string>> = {
   secondSwitch: (count) => (count === 1 ? 'a second switch' : `${spelled(count)} switches`),

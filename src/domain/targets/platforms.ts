@@ -4,13 +4,14 @@ import { sumOf } from '../../format/numbers.ts';
 import { amountText } from '../money/amount-text.ts';
 import { amountOf } from './bill-items.ts';
 import { bestOf, type Column, type Recommendation } from './recommend.ts';
+import { replacesHosts } from './table.ts';
 
 const stays = ({ key }: Column): boolean => key === 'stay';
 
 /** The best design of each platform on all present hosts, on fewer, and on new ones. */
 export const waysOf = ({ all }: Recommendation): Column[] => {
   const placeOf = (one: Column) =>
-    (one.design.source.kind === 'new' ? 4 : one.design.keeps ? 2 : 0) + Number(!stays(one));
+    (replacesHosts(one.design.source) ? 4 : one.design.keeps ? 2 : 0) + Number(!stays(one));
   return Array.from(Map.groupBy(all, placeOf).values(), (own) => bestOf(own)!).toSorted(
     (a, b) => placeOf(a) - placeOf(b),
   );

@@ -2,12 +2,20 @@
 
 import { MINUTE } from '../units.ts';
 import { type Cells, cellsOf, missedIn } from './judge.ts';
-import { type Bill, type Candidate, type DesignTable, type Family, isSmaller } from './table.ts';
+import {
+  joinsHosts,
+  replacesHosts,
+  type Bill,
+  type Candidate,
+  type DesignTable,
+  type Family,
+  isSmaller,
+} from './table.ts';
 import { type Row, ROWS, TARGET_STEPS, type Targets } from './targets.ts';
 
 export type Wishes = { targets: Targets | null; alreadyOwned: boolean };
 
-export type ColumnKey = Family | 'yours' | 'fixed' | 'fewer' | 'stay' | 'sameHosts' | 'newHosts';
+export type ColumnKey = Family | 'yours' | 'fixed' | 'fewer' | 'joined' | 'stay' | 'sameHosts' | 'newHosts';
 
 /** Show its `name` and `caption`: those of the design do not know what is owned. */
 export type Column = {
@@ -38,7 +46,7 @@ export type Recommendation = Wishes &
 
 const LAYOUTS = {
   bought: ['host', 'standby', 'cluster', 'replica', 'yours'],
-  owned: ['yours', 'fixed', 'fewer', 'host', 'standby', 'cluster', 'replica'],
+  owned: ['yours', 'fixed', 'fewer', 'joined', 'host', 'standby', 'cluster', 'replica'],
   vmware: ['stay', 'sameHosts', 'newHosts'],
 } satisfies Record<string, ColumnKey[]>;
 type Layout = keyof typeof LAYOUTS;
@@ -50,10 +58,11 @@ const headOf = (design: Candidate, layout: Layout): Pick<Column, 'key' | 'name' 
   const rest = caption[0].toLowerCase() + caption.slice(1);
   if (layout === 'vmware') {
     if (design.staysOnVmware) return { key: 'stay', name: 'Stay on VMware', caption };
-    return source.kind === 'new'
+    return replacesHosts(source)
       ? { key: 'newHosts', name: 'Move, new hosts', caption: `${name}, ${rest}` }
       : { key: 'sameHosts', name: 'Move, same hosts', caption };
   }
+  if (joinsHosts(source)) return { key: 'joined', name, caption };
   if (layout === 'bought') return { key: source.kind === 'open' ? 'yours' : family, name, caption };
   if (source.kind === 'open' && (design.bills.owned.now > 0 || design.additions))
     return { key: 'yours', name: 'Yours, as planned', caption };
@@ -136,10 +145,12 @@ export const recommend = ({ designs, ...table }: DesignTable, wishes: Wishes): R
   const { targets, alreadyOwned } = wishes;
   const paid = alreadyOwned ? 'owned' : 'bought';
   const layout = designs.some(({ staysOnVmware }) => staysOnVmware) ? 'vmware' : paid;
-  const judgedAll = designs.map((design): Column => {
-    const cells = cellsOf(design.outcomes, targets);
-    return { ...headOf(design, layout), design, bill: design.bills[paid], cells, missed: missedIn(cells) };
-  });
+  const judgedAll = designs
+    .filter(({ source }) => alreadyOwned || !joinsHosts(source))
+    .map((design): Column => {
+      const cells = cellsOf(design.outcomes, targets);
+      return { ...headOf(design, layout), design, bill: design.bills[paid], cells, missed: missedIn(cells) };
+    });
   const all = judgedAll.filter((one) => isWorthComparing(one, judgedAll[0], wishes));
   const [yours] = all;
   const best = targets && table.isComplete ? (untestedIn(all) ?? bestOf(all)) : null;

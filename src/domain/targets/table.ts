@@ -108,8 +108,15 @@ export type Bill = {
   byCluster?: ByCluster;
 };
 
-/** The open datacenter, the same with fixes, or one with new hardware for the same machines. */
-export type Source = { kind: 'open' } | { kind: 'fixed'; trial: Trial } | { kind: 'new'; scenario: Scenario };
+/** The open datacenter, the same with fixes, or one with new hardware for the same machines. `joins`: but on the present single hosts. */
+export type Source =
+  | { kind: 'open' }
+  | { kind: 'fixed'; trial: Trial }
+  | { kind: 'new'; scenario: Scenario; joins?: true };
+
+export const joinsHosts = (source: Source): boolean => source.kind === 'new' && source.joins === true;
+
+export const replacesHosts = (source: Source): boolean => source.kind === 'new' && !source.joins;
 
 /** It takes nodes out of a cluster, which saves money, but is no fix for a risk. */
 export const isSmaller = (source: Source): boolean =>
@@ -137,6 +144,8 @@ export type Candidate = DesignName & {
   clusters?: ClusterRow[];
   /** An import without hosts has made these up, so none of them is owned. */
   isProposed?: true;
+  /** Why its price is only good for a budget. Follows "the files". */
+  filesLack?: string;
   /** It keeps running on VMware. */
   staysOnVmware?: true;
   /** The yearly price for today's hosts, and their cores as a `share` of those of this design. */

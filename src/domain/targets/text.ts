@@ -12,6 +12,7 @@ import { reversalText } from './platforms.ts';
 import { bestOf, type Column, type Recommendation, untestedIn } from './recommend.ts';
 import { isReplacement, keepingText } from './replacing.ts';
 import { type Row, ROWS } from './targets.ts';
+import { joinsHosts, replacesHosts } from './table.ts';
 
 export type Verdict = { headline: string; detail: string };
 
@@ -22,7 +23,7 @@ const playedIn = ({ cells }: Column): Judged[] => ROWS.flatMap((row) => cells[ro
 /** Below the price of a column; empty without targets, and while its failures are played. */
 export const standingText = (column: Column, { targets, recommended, closest }: Recommendation): string => {
   if (targets === null || playedIn(column).length < ROWS.length) return '';
-  if (column === recommended) return 'Recommended';
+  if (column === recommended) return column.design.filesLack ? 'Cheapest' : 'Recommended';
   if (column.missed.length === 0) return 'Meets all';
   return `${column === closest ? 'Closest. ' : ''}Misses ${column.missed.length}`;
 };
@@ -127,7 +128,7 @@ const platformText = (best: Column, { columns, currency }: Recommendation, isInF
   const choice = stays ? 'Staying on VMware' : 'Moving to Hyper-V';
   if (others.length === 0) return `${choice} is the cheapest way to meet your targets.`;
   const [{ bill, design }] = others.toSorted((a, b) => a.bill.total - b.bill.total);
-  const where = design.source.kind === 'new' ? ' with new hosts' : design.keeps ? ' with fewer hosts' : '';
+  const where = replacesHosts(design.source) ? ' with new hosts' : design.keeps ? ' with fewer hosts' : '';
   return `${choice} costs ${amountText(bill.total - best.bill.total, currency)} less than ${stays ? 'moving' : 'staying'}${isInFull ? where : ''}.`;
 };
 
@@ -139,9 +140,14 @@ const addedText = ({ design: { source, purchase, additions, keeps } }: Column, i
   return stepsText(0, added || '');
 };
 
+const exportText = ({ design }: Column): string =>
+  `Get a full export before ordering: the files ${design.filesLack}.`;
+
 const headlineOf = (best: Column, result: Recommendation): string => {
   const { source, phrase, isPlural } = best.design;
+  if (best.design.filesLack) return exportText(best);
   if (isAboutVmware(result)) return platformText(best, result);
+  if (joinsHosts(source)) return `Cluster ${result.yours.design.phrase}, and add ${best.design.purchase}.`;
   if (best.design.isProposed) return `Buy ${result.yours.design.purchase}${addedText(best, false)}.`;
   if (best.design.keeps && result.alreadyOwned)
     return `Keep ${keptText(best.design.keeps, 'your')}${addedText(best, true)}.`;
@@ -200,6 +206,8 @@ export const verdictOf = (result: Recommendation): Verdict => {
 const orderText = (best: Column, { yours, machines, alreadyOwned }: Recommendation): string => {
   const ours = `our ${formatQuantity(machines, 'machine')}`;
   const kept = alreadyOwned && best.design.keeps && keptText(best.design.keeps, 'our');
+  if (joinsHosts(best.design.source))
+    return `Cluster our ${yours.design.hosts > 1 ? `${yours.design.hosts} hosts` : 'host'}${best.key === 'joined' ? '' : best.key === 'stay' ? ' on VMware' : ' on Hyper-V'}, and add ${best.design.purchase}.`;
   if (best.key === 'stay' && best.design.source.kind === 'new')
     return `Buy ${best.design.purchase}, and keep ${ours} on VMware.`;
   if (best.key === 'stay')
@@ -243,9 +251,23 @@ const rivalText = (chosen: Column, result: Recommendation, workingHour: number):
   return `${kept} ${capital(name)}${where} would save ${saved}${kept ? '' : ` over ${termText(result)}`}, but ${harmText(miss, machines)}${priced}.`;
 };
 
+/** Estimated machines or hosts cannot tell designs apart that cost about the same. */
+const budgetOf = (best: Column, result: Recommendation): Verdict => {
+  const totals = result.columns.flatMap(({ missed, bill }) => (missed.length === 0 ? bill.total : []));
+  const [least, most] = [Math.min(...totals), Math.max(...totals)].map((it) =>
+    roughText(it, result.currency),
+  );
+  return {
+    headline: exportText(best),
+    detail: `Until then, budget ${least === most ? least : `${least} to ${most}`} over ${termText(result)}, for the designs on page 2 that meet our targets. The figures below are for the cheapest, ${phraseOf(best, result)}. The full export may change that choice.`,
+  };
+};
+
 /** What is signed, and why a cheaper design will not do. Null without a recommendation. */
 export const decisionOf = (result: Recommendation, workingHour = 0): Verdict | null =>
-  result.recommended && {
-    headline: orderText(result.recommended, result),
-    detail: `${result.recommended.design.clusters?.some(({ isGuessed }) => isGuessed) ? 'With assumed host sizes, it' : 'It'} is the cheapest tested design that meets our targets.${rivalText(result.recommended, result, workingHour)}${turningText(result.recommended, result)}`,
-  };
+  result.recommended?.design.filesLack
+    ? budgetOf(result.recommended, result)
+    : result.recommended && {
+        headline: orderText(result.recommended, result),
+        detail: `It is the cheapest tested design that meets our targets.${rivalText(result.recommended, result, workingHour)}${turningText(result.recommended, result)}`,
+      };

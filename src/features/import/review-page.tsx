@@ -1,6 +1,7 @@
 /** The one page between files and datacenter: the result, what was read and found, and each assumption. */
 import { useEffect, useRef } from 'react';
 import { loadText, NOTHING_TO_IMPORT, sizeText, totalsText } from '../../import/inventory/review-text.ts';
+import { FormRow } from '../../ui/controls/form-row.tsx';
 import { AssessmentOffer, type AssessmentWay } from './assessment-offer.tsx';
 import { FileList, type ColumnsPart } from './file-list.tsx';
 import { FindingList } from './finding-list.tsx';
@@ -45,6 +46,18 @@ export function ReviewPage({
         <FileList {...tools} files={inventory.files} sources={sources} importing={importing}>
           {review.groups.length > 0 && <p>{totalsText(inventory)}</p>}
         </FileList>
+        {file && (
+          <FormRow label="Title" hint="Optional. The proposal has it on every page.">
+            {(control) => (
+              <input
+                {...control}
+                maxLength={60}
+                value={choices.title ?? ''}
+                onChange={({ target }) => choose({ ...choices, title: target.value })}
+              />
+            )}
+          </FormRow>
+        )}
         {review.groups.length > 1 && (
           <GroupTable
             groups={review.groups}

@@ -6,6 +6,8 @@ export type ImportChoices = {
   answers: Readonly<Record<string, string | number>>;
   /** The keys of the groups of hosts that are not imported. */
   leftOut: readonly string[];
+  /** Of the datacenter. Without one, it is named after its clusters or hosts. */
+  title?: string;
 };
 
 export const SUGGESTED: ImportChoices = { answers: {}, leftOut: [] };

@@ -31,6 +31,9 @@ export type Baseline = {
   spaceMB: number;
 };
 
+/** Hosts without a cluster have no name in `vmware` and `clusterOf`, and share one row. */
+export const rowName = (cluster: string): string => cluster || 'Single hosts';
+
 export const assumes = (imported: Imported | undefined, ...topics: AssumptionTopic[]): boolean =>
   imported?.assumptions.some(({ topic, answered }) => !answered && topics.includes(topic)) ?? false;
 
@@ -102,11 +105,13 @@ export const baselineOf = (world: World, file: Scenario, imported: Imported | un
   const evidence =
     pricing.basis.priceYear === 2008 || assumes(imported, 'hosts') ? [] : (imported?.evidence ?? []);
   const open = ownDesign(world, imported);
-  const shown = new Set(evidence.flatMap(({ topic, cluster }) => (topic === 'vmware' && cluster) || []));
+  const shown = new Set(evidence.flatMap(({ topic, cluster = '' }) => (topic === 'vmware' ? cluster : [])));
+  // Single hosts beside nothing but clusters of VMware come from the same export.
+  if (shown.size > 0 && open.pools.every(({ name }) => !name || shown.has(name))) shown.add('');
   const vmware = new Set(open.pools.flatMap(({ name = '' }) => (shown.has(name) ? name : [])));
   const clusterOf = new Map(
-    (imported ? open.pools : []).flatMap(({ name, workloads }) =>
-      name ? workloads.map(({ id }) => [world.vms[id].name, name] as const) : [],
+    (imported ? open.pools : []).flatMap(({ name = '', workloads }) =>
+      workloads.map(({ id }) => [world.vms[id].name, name] as const),
     ),
   );
   return {

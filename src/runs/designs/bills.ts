@@ -6,14 +6,23 @@ import { pricesOf } from '../../domain/money/plan.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { item } from '../../domain/targets/bill-items.ts';
 import { billOf, linesOf } from '../../domain/targets/bill.ts';
-import { type Bill, type BillLine, type Candidate, staffTimeIn } from '../../domain/targets/table.ts';
+import {
+  joinsHosts,
+  replacesHosts,
+  type Source,
+  type Bill,
+  type BillLine,
+  type Candidate,
+  staffTimeIn,
+} from '../../domain/targets/table.ts';
 import { openDesign } from '../../engine/business/money/open-design.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { formatCount } from '../../format/format.ts';
 import { sumOf } from '../../format/numbers.ts';
-import { assumes, type Baseline } from './baseline.ts';
+import { rowName, assumes, type Baseline } from './baseline.ts';
 import { poolsByCluster } from './clusters.ts';
 import { keptIn, retiredBy, retiringLine } from './fewer-hosts.ts';
+import { bareHosts } from './joined-hosts.ts';
 
 /** New hosts or the same ones on Hyper-V, and the same ones or new ones on VMware. */
 export type Way = 'new' | 'same' | 'stay' | 'refresh';
@@ -33,7 +42,8 @@ const runsVmware = ({ vmware }: Baseline, { name = '', replicas, workloads }: Po
 /** New hosts are ordered with as few sockets as their cores need, so that none is billed beyond its cores. */
 export const vmwareCores = ({ pools }: Design, baseline: Baseline, way: Way = 'stay'): number =>
   sumOf(pools, (pool) => {
-    if (way === 'refresh') return sumOf(pool.hosts, (host) => BILLED_CORES.VMware({ ...host, sockets: 1 }));
+    if (way === 'refresh')
+      return sumOf(pool.hosts, (host) => BILLED_CORES.VMware({ ...host, sockets: host.sockets ?? 1 }));
     return runsVmware(baseline, pool) ? sumOf(pool.hosts, BILLED_CORES.VMware) : 0;
   });
 
@@ -96,7 +106,10 @@ const onSameHosts: Lines = (design, owned, baseline) => {
   return lines.map((line, i) => (line.key === 'licenses' || line.key === 'setup' ? moved[i] : line));
 };
 
-/** Other hosts are subscribed at the price per core of the renewal. Machines reach new ones without a conversion. */
+/** Our assumption: without a conversion, a machine moves to new hosts with this share of the work. */
+const UNCONVERTED = 1 / 4;
+
+/** Other hosts are subscribed at the price per core of the renewal. */
 const onVmware =
   (way: Way): Lines =>
   (design, owned, baseline) => {
@@ -112,7 +125,14 @@ const onVmware =
       );
     const [cores, tib] = [vmwareCores(design, baseline, way), furtherTiB(design, baseline, way)];
     const perCore = renewalOf(baseline) / vmwareCores(baseline.owned, baseline);
-    const pricing = { basis, money: { ...money, vsphereToday: 0, hoursPerVm: 0 } };
+    const pricing = {
+      basis,
+      money: {
+        ...money,
+        vsphereToday: 0,
+        hoursPerVm: way === 'refresh' ? UNCONVERTED * money.hoursPerVm : 0,
+      },
+    };
     const lines =
       way === 'refresh'
         ? onNewHosts(onEsx(design), owned, { ...baseline, pricing })
@@ -163,12 +183,30 @@ const alone = (design: Design, pools: readonly Pool[]): Design => ({
   outside: 0,
 });
 
-export const billsOf = (design: Design, world: World, way: Way, baseline: Baseline): Candidate['bills'] => {
+export const billsOf = (
+  design: Design,
+  { world, source }: { world: World; source: Source },
+  way: Way,
+  baseline: Baseline,
+): Candidate['bills'] => {
   const { pricing, clusterOf } = baseline;
   const priced = (one: Design, owned?: Design) => {
     const keeps = owned && !buysHosts(way);
-    const retiring = retiringLine(keeps ? retiredBy(design, owned) : 0, pricing.money);
-    const lines = [retiring, ...LINES[way](one, keeps ? keptIn(one, owned) : owned, baseline)];
+    const isReplaced =
+      owned && baseline.imported && replacesHosts(source) && !assumes(baseline.imported, 'hosts');
+    const retired = keeps
+      ? retiredBy(design, owned)
+      : isReplaced
+        ? sumOf(owned.pools, ({ hosts }) => hosts.length)
+        : 0;
+    const lines = LINES[way](one, keeps ? keptIn(one, owned) : owned, baseline);
+    if (owned && joinsHosts(source))
+      [lines[0]] = linesOf(one, { open: baseline.open, owned: bareHosts(owned) }, pricing);
+    lines.splice(
+      keeps ? 0 : lines.findIndex(({ key }) => key === 'support'),
+      0,
+      retiringLine(retired, pricing.money),
+    );
     // The reader of a proposal multiplies the yearly amounts as they are printed.
     return billOf(
       baseline.imported ? lines.map((line) => ({ ...line, perYear: Math.round(line.perYear) })) : lines,
@@ -187,11 +225,11 @@ export const billsOf = (design: Design, world: World, way: Way, baseline: Baseli
         owned &&
           alone(
             owned,
-            owned.pools.filter((pool) => pool.name === name),
+            owned.pools.filter((pool) => (pool.name ?? '') === name),
           ),
       );
       return {
-        name,
+        name: rowName(name),
         machines: part.workloads.length,
         hosts: sumOf(part.pools, ({ hosts }) => hosts.length),
         total,

@@ -3,6 +3,7 @@
 import { type Design, shapeOf } from '../../domain/money/designs.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import {
+  joinedNames,
   additionsText,
   besideSiteText,
   familyOf,
@@ -11,7 +12,13 @@ import {
   newNames,
   ownNames,
 } from '../../domain/targets/names.ts';
-import { type Candidate, isSmaller, type Source } from '../../domain/targets/table.ts';
+import {
+  joinsHosts,
+  replacesHosts,
+  type Candidate,
+  isSmaller,
+  type Source,
+} from '../../domain/targets/table.ts';
 import type { Trial } from '../../domain/weak-points/analysis.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { formatCount, formatQuantity } from '../../format/format.ts';
@@ -24,6 +31,7 @@ import { clustersOf } from './clusters.ts';
 import { retiredBy } from './fewer-hosts.ts';
 import { withDrivesFor } from './local-machines.ts';
 import { gapsIn } from './outcomes.ts';
+import { lackText } from './unknowns.ts';
 
 /** For names only: repeats a second switch for each site that gets one, so that the headline counts as the bill does. */
 const perSite = (trial: Trial, { hosts }: Scenario): Trial => ({
@@ -43,6 +51,7 @@ const namesOf = (
   { source, origins }: Pick<Built, 'source' | 'origins'>,
   { open, vmware, imported }: Baseline,
 ) => {
+  if (joinsHosts(source)) return joinedNames(design, open);
   if (source.kind === 'new') return newNames(design);
   if (source.kind === 'fixed') {
     const names = fixedNames(open, perSite(source.trial, origins));
@@ -69,13 +78,16 @@ export const candidatesOf = ({ id, source, world, origins }: Built, baseline: Ba
   const trials = [baseline.pending, ...(source.kind === 'fixed' ? [source.trial] : [])];
   const isNew = source.kind === 'new';
   const billed = isNew ? design : withDrivesFor(trials, design, baseline.owned, world);
-  const clusters = baseline.clusterOf.size > 0 ? clustersOf(design, { world, origins }, baseline) : [];
+  const clusters =
+    baseline.clusterOf.size > 0 ? clustersOf(design, { world, origins, source }, baseline) : [];
   const termsOf = (way: Way) => ({
-    bills: billsOf(billed, world, way, baseline),
+    bills: billsOf(billed, { world, source }, way, baseline),
     caveats: caveatsFor(
       {
         design,
         clusters,
+        joins: joinsHosts(source),
+        world,
         buysDrives: billed !== design,
         becomesSynchronous: trials.some(({ changes }) =>
           changes.some(({ kind }) => kind === 'synchronousCopy'),
@@ -89,6 +101,7 @@ export const candidatesOf = ({ id, source, world, origins }: Built, baseline: Ba
   });
   const named = trials.map((trial) => perSite(trial, origins));
   const keeps = source.kind === 'new' ? undefined : keepsOf(design, named, baseline);
+  const filesLack = lackText(baseline);
   const candidate: Candidate = {
     id,
     source,
@@ -104,6 +117,7 @@ export const candidatesOf = ({ id, source, world, origins }: Built, baseline: Ba
     shape: shapeOf(design),
     ...(clusters.length > 0 && { clusters }),
     ...(assumes(imported, 'hosts') && { isProposed: true }),
+    ...(filesLack && { filesLack }),
     ...termsOf(source.kind === 'new' ? 'new' : 'same'),
     outcomes: {},
   };
@@ -123,7 +137,7 @@ export const candidatesOf = ({ id, source, world, origins }: Built, baseline: Ba
         vmwareCores(owned, baseline) /
         (vmwareCores(design, baseline, way) + furtherTiB(design, baseline, way)),
     },
-    ...(isNew && { caption: formatQuantity(candidate.hosts, 'new host') }),
+    ...(replacesHosts(source) && { caption: formatQuantity(candidate.hosts, 'new host') }),
     phrase: `${candidate.phrase} on VMware`,
     ...(source.kind === 'open' && {
       caption: `${formatCount(vmwareCores(design, baseline))} cores billed`,

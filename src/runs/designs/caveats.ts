@@ -10,11 +10,16 @@ import { listed } from '../../domain/text/listed.ts';
 import { someText } from '../../domain/weak-points/evidence-text.ts';
 import type { Gap } from '../../domain/weak-points/gaps.ts';
 import { endsSoon, supportFor } from '../../domain/weak-points/support.ts';
+import type { World } from '../../engine/kernel/world.ts';
 import { formatCount, formatMB, formatPercent, formatQuantity } from '../../format/format.ts';
 import { sumOf } from '../../format/numbers.ts';
 import { assumes, type Baseline } from './baseline.ts';
 import { buysHosts, vmwareCores, type Way } from './bills.ts';
 import { MOST_FULL } from '../../domain/hosts/proposed-memory.ts';
+import { disksText, estimatedText, windowsText } from './unknowns.ts';
+import { memoryLeftMB, upgradeGB } from './joined-hosts.ts';
+import { amountText } from '../../domain/money/amount-text.ts';
+import { usableMB, usualResiliency } from '../../domain/pools/layouts.ts';
 
 const OF_MACHINES: Partial<Record<AssumptionTopic, string>> = {
   load: 'processor load',
@@ -26,6 +31,7 @@ const OF_HOSTS: Partial<Record<AssumptionTopic, string>> = {
 };
 const OF_HARDWARE: Partial<Record<AssumptionTopic, string>> = {
   array: 'an array',
+  vsan: 'the drives of vSAN',
   switches: 'switches',
   directory: 'a domain controller',
 };
@@ -52,22 +58,15 @@ const billedText = ({ owned, vmware }: Baseline): string | false => {
   );
 };
 
-const disksText = ({ imported }: Baseline): string | false => {
-  const { count = 0, hasMB = 0 } = imported?.assumptions.find(({ topic }) => topic === 'hardware') ?? {};
-  return (
-    count > 0 &&
-    `The files lack the disk size of ${formatQuantity(count, 'machine')}: storage is sized for ${formatMB(hasMB)} each.`
-  );
-};
-
-/** No fix forms a cluster, so single hosts can only be replaced by one. */
+/** Beside a cluster, single hosts can only be replaced. */
 const singleHostsText = ({ pools }: Design, { imported, owned }: Baseline): string | false => {
   const { length } = owned.pools.filter(({ name, workloads }) => name === undefined && workloads.length > 0);
   return (
     imported !== undefined &&
-    length > 1 &&
+    length > 0 &&
+    owned.pools.some(({ name }) => name) &&
     pools.some(({ isCluster }) => isCluster) &&
-    `This replaces our ${formatCount(length)} single hosts. Clustering them may cost less, and was not tested.`
+    `Moving the machines of our ${formatQuantity(length, 'single host')} into a present cluster may cost less, and was not tested.`
   );
 };
 
@@ -75,18 +74,41 @@ const singleHostsText = ({ pools }: Design, { imported, owned }: Baseline): stri
 type Proposed = {
   design: Design;
   clusters: readonly ClusterRow[];
+  world: World;
+  joins: boolean;
   buysDrives: boolean;
   becomesSynchronous: boolean;
   evidence: readonly Evidence[];
   gaps: readonly Gap[];
 };
 
-const tightText = ({ clusters }: Proposed): string | false => {
-  const tight = clusters.filter(
-    ({ margin, isGuessed }) =>
-      !isGuessed && ((margin?.memory.share ?? 0) > MOST_FULL || (margin?.processors.share ?? 0) > MOST_BUSY),
+/** Hosts that meet the targets are not upgraded, but the reader gets the price. */
+const tightText = (
+  { name, hosts, margin, isGuessed }: ClusterRow,
+  { pricing: { money, basis } }: Baseline,
+): string | false => {
+  if (!margin || isGuessed) return false;
+  const neededMB = (margin.memory.share ?? 0) * memoryLeftMB(hosts);
+  const size = upgradeGB(hosts, neededMB);
+  if (size === 0)
+    return (
+      (margin.processors.share ?? 0) > MOST_BUSY && `The processors of ${name} have little room for growth.`
+    );
+  const more = sumOf(hosts, ({ ramGB }) => Math.max(0, size - ramGB));
+  return `${name} has little room for growth. Optional: ${formatCount(size)} GB in each host (${formatCount(more)} GB more, ${amountText(more * (basis.priceYear === 2008 ? money.memoryPerGB : money.memoryToday), money.currency)}) brings memory to ${formatPercent(neededMB / memoryLeftMB(hosts, size))}.`;
+};
+
+/** What the new pools hold after their copies and their reserve. */
+const poolsText = ({ arrays }: World): string | false => {
+  const mb = sumOf(Object.values(arrays), ({ pool }) =>
+    pool
+      ? usableMB(usualResiliency(pool.servers.length), pool.servers.length, {
+          ...pool,
+          drives: pool.servers[0].drives,
+        })
+      : 0,
   );
-  return tight.length > 0 && `Little room for growth in ${listed(tight.map(({ name }) => name))}.`;
+  return mb > 0 && `The new drives hold ${formatMB(mb)} as Windows counts, after mirroring and reserve.`;
 };
 
 const BROKEN: ReadonlySet<EvidenceTopic> = new Set([
@@ -121,15 +143,13 @@ const unpricedIn = ({ evidence }: Proposed, way: Way, { imported }: Baseline) =>
 
 /** The weightiest come first, because the signed page may have room for only a few. */
 export const caveatsFor = (proposed: Proposed, way: Way, baseline: Baseline): string[] => {
-  const { design, clusters, buysDrives, gaps } = proposed;
+  const { design, clusters, buysDrives, gaps, joins, world } = proposed;
   const { imported, vmware, pricing, stopped, owned } = baseline;
   const [isNew, stays] = [buysHosts(way), way === 'stay' || way === 'refresh'];
-  const estimated = sumOf(imported?.assumptions ?? [], ({ topic, count = 0 }) =>
-    topic === 'estimated-machines' ? count : 0,
-  );
+
   const topics = new Set(imported?.assumptions.flatMap(({ topic, answered }) => (answered ? [] : topic)));
   // The estimate covers the memory that a listed machine lacks.
-  if (estimated > 0) topics.delete('memory');
+  if (topics.has('estimated-machines')) topics.delete('memory');
   if (devicesOf(owned).length === 0) topics.delete('array');
   const shows = (...wanted: EvidenceTopic[]) =>
     imported?.evidence.some(({ topic }) => wanted.includes(topic));
@@ -137,7 +157,9 @@ export const caveatsFor = (proposed: Proposed, way: Way, baseline: Baseline): st
     const own = [...topics].flatMap((topic) => words[topic] ?? []);
     return own.length > 0 && `${opening}: ${listed(own, Infinity)}.`;
   };
-  const [all, windows] = [design.workloads.length, design.workloads.filter((it) => it.isWindows).length];
+
+  const buysWindows =
+    imported !== undefined && (isNew || topics.has('hosts') || (way === 'same' && vmware.size > 0));
   const hasPool = isNew ? shapeOf(design).storage === 'pool' : topics.has('vsan');
   const [cores, today] = [vmwareCores(design, baseline, way), vmwareCores(owned, baseline)];
   return [
@@ -145,11 +167,14 @@ export const caveatsFor = (proposed: Proposed, way: Way, baseline: Baseline): st
       ? 'The hosts run more machines than the files list.'
       : gaps.length > 0 && `A host failure cannot be judged: ${gaps[0].lacks}. ${gaps[0].next}`,
     topics.has('hosts') && 'The files list no hosts, so all hardware is priced as new.',
-    estimated > 0 &&
-      `Of our ${formatCount(all)} machines, the files lack ${formatCount(estimated)}: their memory and processors come from the hosts’ sums, their disks and systems from the other ${formatCount(all - estimated)}.${2 * estimated > all ? ' Get a full export before ordering.' : ''}`,
+    estimatedText(baseline),
+    ...(isNew && !joins ? [] : clusters.map((row) => tightText(row, baseline))),
     (isNew || buysDrives || devicesOf(design).length > devicesOf(owned).length) && disksText(baseline),
+    isNew && disksText(baseline) && poolsText(world),
+    joins && `Our hosts need free slots${hasPool ? ' and drive bays' : ''}.`,
+    joins && !stays && 'Licenses are priced new: ours may carry over, and System Center is optional.',
     isNew && !topics.has('hosts') && singleHostsText(design, baseline),
-    assumed('Not in the files, so assumed', isNew ? OF_MACHINES : { ...OF_HOSTS, ...OF_MACHINES }),
+    assumed('Not in the files, so assumed', isNew && !joins ? OF_MACHINES : { ...OF_HOSTS, ...OF_MACHINES }),
     ...(isNew ? [hasPool && OF_POOLS[way]] : unpricedIn(proposed, way, baseline)),
     stays &&
       cores < today &&
@@ -157,19 +182,20 @@ export const caveatsFor = (proposed: Proposed, way: Way, baseline: Baseline): st
     way === 'stay' && shows('ha-off', 'monitoring-off') && 'VMware HA must be turned on.',
     buysDrives &&
       'The drives extend our shared storage for machines now on local disks; free space may do instead.',
-    !isNew && tightText(proposed),
+
     !isNew &&
       proposed.becomesSynchronous &&
       'Synchronous replication needs a link of 1\u00a0Gbit/s and arrays licensed for it. No upgrade is priced.',
     !isNew && hasPool && OF_POOLS[way],
-    stopped > 0 && `No memory is planned for ${formatQuantity(stopped, 'stopped machine')}.`,
+    stopped > 0 &&
+      `No memory is planned for ${formatQuantity(stopped, 'stopped machine')}${isNew || (way === 'same' && vmware.size > 0) ? ', but migration is priced' : ''}.`,
     way === 'same' && vmware.size > 0 && 'Hosts and storage must support Windows Server, and last the term.',
-    vmware.size > 0 && way !== 'stay' && 'Windows licenses are bought new; ours may carry over.',
+    buysWindows && (!joins || stays) && 'Windows licenses are bought new; ours may carry over.',
     isNew &&
       imported &&
-      `Sized for at most ${formatPercent(MOST_FULL)} of memory, ${formatPercent(MOST_BUSY)} of processors, and ${formatMB(baseline.spaceMB)} of storage with growth.`,
+      `Sized for at most ${formatPercent(MOST_FULL)} of memory${joins ? '' : `, ${formatPercent(MOST_BUSY)} of processors,`} and ${formatMB(baseline.spaceMB)} of storage: used disk space and memory files, plus a quarter.`,
     clusters.length > 1 && 'Merging clusters may cost less, and was not tested.',
-    imported && `Licenses count ${formatCount(windows)} of ${formatQuantity(all, 'machine')} as Windows.`,
+    buysWindows && windowsText(design, world, baseline),
     vmware.size > 0 && pricing.money.renewalQuote === 0 && 'VMware’s price is our estimate.',
     billedText(baseline),
     stays &&
@@ -177,6 +203,7 @@ export const caveatsFor = (proposed: Proposed, way: Way, baseline: Baseline): st
       (cores !== today || pricing.money.renewalQuote === 0) &&
       `A reseller may require at least ${LEAST_ORDER} cores.`,
     !isNew && !topics.has('hosts') && assumed('Upkeep includes assumed parts', OF_HARDWARE),
+    imported && `We assume an offsite backup every ${pricing.money.backupHours} h.`,
     stays && 'Failures are played on Hyper-V, without memory overcommit.',
   ].filter((text) => typeof text === 'string');
 };

@@ -5,13 +5,13 @@ import { isActive } from '../../domain/machines/vm-status.ts';
 import { coresOf } from '../../domain/money/core-licenses.ts';
 import type { Design, Pool } from '../../domain/money/designs.ts';
 import type { Scenario } from '../../domain/scenario.ts';
-import type { ClusterRow } from '../../domain/targets/table.ts';
+import { type ClusterRow, replacesHosts, type Source } from '../../domain/targets/table.ts';
 import { concerns } from '../../domain/weak-points/origins.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { sum, sumOf } from '../../format/numbers.ts';
 import { capacitiesIn } from '../weak-points/capacity.ts';
 import { importedIn } from '../weak-points/imported.ts';
-import type { Baseline } from './baseline.ts';
+import { type Baseline, rowName } from './baseline.ts';
 
 const OF_MACHINES: AssumptionTopic[] = ['memory', 'power-state', 'estimated-machines'];
 const OF_HOSTS: AssumptionTopic[] = ['host-size', 'unlisted-hosts'];
@@ -31,13 +31,15 @@ const busyOf = ({ hosts, workloads }: Pool, { vms }: World): number => {
 
 export const clustersOf = (
   design: Design,
-  { world, origins }: { world: World; origins: Scenario },
+  { world, origins, source }: { world: World; origins: Scenario; source: Source },
   baseline: Baseline,
 ): ClusterRow[] => {
   const own = importedIn(world, origins);
+  const keeps = !replacesHosts(source);
   const capacities = capacitiesIn(world, own?.evidence ?? [], origins);
   const poolsOf = poolsByCluster(design, world, baseline);
-  return Array.from(new Set(baseline.clusterOf.values()), (name) => {
+  const names = new Set(baseline.clusterOf.values());
+  return Array.from(names, (name) => {
     const pools = poolsOf.get(name) ?? [];
     const isAssumed = (...topics: AssumptionTopic[]) =>
       baseline.imported!.assumptions.some(
@@ -56,13 +58,15 @@ export const clustersOf = (
       isAssumed: isAssumed(...topics),
     });
     const nodes = pools.flatMap(({ hosts }) => hosts);
-    const present = baseline.owned.pools.find((pool) => pool.name === name)?.hosts;
-    const today = (own && present) ?? nodes;
+    const present = baseline.owned.pools.flatMap((pool) =>
+      (pool.name ?? '') === name && (pool.workloads.length > 0 || !own) ? pool.hosts : [],
+    );
+    const today = keeps ? present : nodes;
     return {
-      name,
-      isGuessed: own !== undefined && !isAssumed('hosts') && isAssumed('host-size'),
-      ...(own && !isAssumed('hosts') && isAssumed('cores') && { areCoresGuessed: true }),
-      replaces: own || isAssumed('hosts') ? 0 : (present?.length ?? 0),
+      name: !name && margins.length > 0 && names.size === 1 ? 'New cluster' : rowName(name),
+      isGuessed: keeps && !isAssumed('hosts') && isAssumed('host-size'),
+      ...(keeps && !isAssumed('hosts') && isAssumed('cores') && { areCoresGuessed: true }),
+      replaces: keeps || isAssumed('hosts') ? 0 : present.length,
       added: {
         hosts: nodes.length - today.length,
         ramGB: sumOf(nodes, (host) => host.ramGB - (today.find((it) => it.name === host.name) ?? host).ramGB),
@@ -73,7 +77,7 @@ export const clustersOf = (
         margins.length === 0
           ? null
           : {
-              memory: fullest('memory', own ? [...OF_MACHINES, ...OF_HOSTS] : OF_MACHINES),
+              memory: fullest('memory', keeps ? [...OF_MACHINES, ...OF_HOSTS] : OF_MACHINES),
               processors: fullest('processors', ['load']),
             },
     };

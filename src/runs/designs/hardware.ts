@@ -143,7 +143,9 @@ export const addCluster = (draft: Draft, group: Group, storage: Storage, isStret
     file,
     market: { os },
   } = draft;
-  const hosts = group.hosts.map(() => addHost(draft, 'HVNODE01', group, storage));
+  const hosts = group.hosts.map((_, i) =>
+    Object.assign(addHost(draft, 'HVNODE01', group, storage), group.present?.[i]),
+  );
   const isShared = can(os, isStretched ? 'stretchedVolumes' : 'sharedVolumes');
   const volumes = group.hosts.flatMap((own, i) =>
     isShared
@@ -173,7 +175,7 @@ export const addCluster = (draft: Draft, group: Group, storage: Storage, isStret
       asArray(file, {
         name: freeName('Pool01', file.arrays),
         cluster: name,
-        ...drivesFor(group),
+        ...drivesFor(group, draft.market),
         cacheDrives: 0,
         volumes: luns,
       }),

@@ -23,11 +23,14 @@ import {
 } from './hardware.ts';
 import { companyIn, machinesIn } from './machines.ts';
 import { type Group, type Market, sized, type Wanted } from './sizing.ts';
+import { canJoin, joinedGroup } from './joined-hosts.ts';
 
 export type Recipe = Wanted & {
   id: string;
   copy?: 'standby' | 'replica' | 'stretched';
   needs?: Capability[];
+  /** The nodes are the single hosts of an import. */
+  joins?: true;
 };
 
 const RECIPES: Recipe[] = [
@@ -41,8 +44,16 @@ const RECIPES: Recipe[] = [
   { id: 'stretched', storage: 'array', copy: 'stretched', sites: 2 },
 ];
 
-export const recipesFor = (world: World): Recipe[] =>
-  RECIPES.filter(({ needs = [] }) => needs.every((it) => can(versionIn(world), it)));
+const JOINING = RECIPES.filter(({ storage, sites }) => storage !== 'local' && !sites).map((it): Recipe => ({
+  ...it,
+  id: `joined-${it.id}`,
+  joins: true,
+}));
+
+export const recipesFor = (world: World, imported?: Imported): Recipe[] =>
+  [...RECIPES, ...(canJoin(world, imported) ? JOINING : [])].filter(({ needs = [] }) =>
+    needs.every((it) => can(versionIn(world), it)),
+  );
 
 const marketIn = (world: World, isReal: boolean): Market => {
   const os = versionIn(world);
@@ -92,7 +103,8 @@ export const builderFor = (world: World, original: Scenario, imported: Imported 
     if (assumes(imported, 'missing-machines'))
       return { reason: 'New hosts cannot be sized, because the files do not list all machines.' };
     const { storage, copy } = recipe;
-    const [file, groups] = [companyIn(world, original), groupsFor(recipe)];
+    const file = companyIn(world, original);
+    const groups = recipe.joins ? [joinedGroup(estates.flat(), world, original)] : groupsFor(recipe);
     // Beside a host that nothing takes over from, a second switch gains nothing.
     const switches = storage === 'local' && !copy ? 1 : 2;
     const draft = withFabricFor(

@@ -5,6 +5,7 @@ import { PRESETS } from '../../domain/targets/targets.ts';
 import { HOUR } from '../../domain/units.ts';
 import { csv, designOf } from '../weak-points/testing/inventories.ts';
 import { tableIn } from './table.ts';
+import { sum } from '../../format/numbers.ts';
 
 const [HOSTS, GB] = [['HV1', 'HV2'], 2 ** 30];
 const WISHES = { targets: PRESETS.standard.targets, alreadyOwned: true };
@@ -30,9 +31,7 @@ it('given single hosts with their own drives, then they own no array, and a loss
     machines: 1,
   });
   expect(yours.design.caveats.join()).not.toMatch(/array/);
-  expect(recommended!.design.caveats.join()).toMatch(
-    /disk size of 2 machines.*40\sGB each.*replaces our 2 single hosts/,
-  );
+  expect(recommended!.design.caveats.join()).toMatch(/disk size of 2 machines.*40\sGB each/);
 });
 
 it('given machines on a share and an entered disk size, then they have that size, and no local disks', async () => {
@@ -63,4 +62,45 @@ it('given a CPUUsage of 10 % on hosts with 40 processors, then each machine keep
   );
   const { scenario } = await designOf([machines, exported('')[1]]);
   expect(scenario.vms.map(({ load }) => load?.processors)).toEqual([4, 4]);
+});
+
+it.each([
+  { sizes: [64, 64], each: 8, after: [64, 64], added: 'drives' },
+  { sizes: [64, 64], each: 40, after: [128, 128], added: 'memory and drives' },
+  { sizes: [64, 256], each: 60, after: [192, 256], added: 'memory and drives' },
+  { sizes: [96, 96, 96], each: 40, after: [96, 96, 96], added: 'drives' },
+])(
+  'given single hosts of $sizes GB that run $each GB each, then their cluster buys $added, and no host',
+  async ({ sizes, each, after, added }) => {
+    const { scenario } = await designOf([
+      csv(
+        ['VMName', 'ComputerName', 'State', 'ProcessorCount', 'MemoryAssigned', 'IsClustered'],
+        ...sizes.map((_, i) => [`vm${i}`, `HV${i}`, 'Running', 2, each * GB, 'False']),
+      ),
+      csv(
+        ['ComputerName', 'LogicalProcessorCount', 'MemoryCapacity'],
+        ...sizes.map((size, i) => [`HV${i}`, 32, size * GB]),
+      ),
+    ]);
+    const { design, bill, missed } = recommend(tableIn(scenario)!, WISHES).columns.find(
+      ({ key }) => key === 'joined',
+    )!;
+    expect([missed, design.purchase, design.clusters![0].hosts.map(({ ramGB }) => ramGB)]).toEqual([
+      [],
+      added,
+      after,
+    ]);
+    const paid = ['hosts', 'storage', 'retiring'].map(
+      (key) => bill.lines.find((it) => it.key === key)?.now ?? 0,
+    );
+    expect(paid).toEqual([8 * (sum(after) - sum(sizes)), 4 * sizes.length * 250, 0]);
+  },
+);
+
+it('given single hosts of unknown size, then every price is only a budget', async () => {
+  const { scenario } = await designOf([exported('D:\\VMs')[0]]);
+  expect(scenario.name).toBe('HV1 and HV2');
+  expect(new Set(tableIn(scenario)!.designs.map(({ filesLack }) => filesLack))).toEqual(
+    new Set(['lack the size of the hosts']),
+  );
 });

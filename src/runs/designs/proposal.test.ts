@@ -45,8 +45,10 @@ it('given hosts that tell the sums of missing machines, then the proposal covers
   ]);
   const result = recommend(tableIn(scenario)!, WISHES);
   expect(result.recommended!.design.caveats[0]).toMatch(
-    /^Of our 9 machines, the files lack 6.*disks and systems from the other 3. Get a full export/,
+    /^The files list 3\smachines, and the hosts count 6 more/,
   );
+  for (const { headline } of [decisionOf(result)!, verdictOf(result)])
+    expect(headline).toBe('Get a full export before ordering: the files list only 3 of 9 machines.');
   expect(result.yours.design.clusters![0].margin).toEqual({
     memory: { share: expect.closeTo(120 / 256, 1) as number, isAssumed: true },
     processors: { share: expect.closeTo(0.6) as number, isAssumed: false },
@@ -183,8 +185,8 @@ it.each([
   },
 );
 
-it('given new vSAN hosts with 32 cores and eight drives of 3.84 TB, then 28 TiB less the included 8 are billed', async () => {
-  const { all } = priced((await designOf(measured([cluster(2, 1, 4)]))).scenario);
+it('given new vSAN hosts with 32 cores for 8 TB of disks, then 28 TiB of drives less the included 8 are billed', async () => {
+  const { all } = priced((await designOf(measured([cluster(2, 1, 4)]), { 'disk-size': 4_000 })).scenario);
   const { bill } = all.find(({ key, design }) => key === 'stay' && design.shape.storage === 'pool')!;
   expect(bill.lines.at(-1)!.perYear).toBe((32 + 20) * 190);
 });
@@ -226,7 +228,31 @@ it('given that one of three listed machines runs Windows, then so do two of six 
       i ? 'Ubuntu Linux' : 'Microsoft Windows Server 2019',
     ]),
   );
-  expect((await stayOf([listed, exported(SUMS)[1]])).design.caveats).toContain(
-    'Licenses count 3 of 9 machines as Windows.',
+  const { yours } = priced((await designOf([listed, exported(SUMS)[1]])).scenario);
+  expect(yours.design.caveats.join()).toMatch(
+    /3 of 9\smachines as Windows: 1 listed as such .* and 2 of the estimated/,
   );
+});
+
+it('given new hosts, then both platforms pay for retiring three hosts and for moving three machines', async () => {
+  const { all } = priced((await designOf(exported({}))).scenario);
+  const work = ['pool', 'pool-vmware'].map((id) =>
+    all
+      .find(({ design }) => design.id === id)!
+      .bill.lines.flatMap(({ key, now }) => (key === 'setup' || key === 'retiring' ? now / 65 : [])),
+  );
+  expect(work).toEqual([
+    [24 + 3 * 4, 3 * 4],
+    [24 + 3, 3 * 4],
+  ]);
+});
+
+it('given 120 GB of machines on two hosts of 128 GB, then 192 GB each are offered at $8 a gigabyte', async () => {
+  const { design } = await stayOf(measured([cluster(2, 2, 30)]));
+  expect(design.caveats[0]).toMatch(/192 GB in each host \(128 GB more, \$1,024\) brings memory to 6[34]/);
+});
+
+it('given ESXi hosts without a cluster, then staying pays for their cores', async () => {
+  const { bill } = await stayOf(exported({ '# CPU': 1 }).map((text) => text.replaceAll('Main', '')));
+  expect(bill.lines.at(-1)!.perYear).toBe(48 * 190);
 });

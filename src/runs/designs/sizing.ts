@@ -21,6 +21,7 @@ import { can, VERSIONS } from '../../domain/versions.ts';
 import { sumOf } from '../../format/numbers.ts';
 import type { Machine } from './machines.ts';
 import { MOST_FULL, ORDERED_GB } from '../../domain/hosts/proposed-memory.ts';
+import type { ScenarioHost } from '../../domain/scenario.ts';
 
 export type Storage = 'local' | 'array' | 'pool';
 
@@ -28,7 +29,13 @@ export type Storage = 'local' | 'array' | 'pool';
 export type Market = Pricing & { os: ClusterOs; threadsPerCore: 1 | 2; isReal: boolean };
 
 /** Hosts of one size, each with its machines. Unless their storage is local, they are one cluster. */
-export type Group = { logicalCpus: number; ramGB: number; hosts: Machine[][] };
+export type Group = {
+  logicalCpus: number;
+  ramGB: number;
+  hosts: Machine[][];
+  /** The hosts are these, whatever their size. */
+  present?: Pick<ScenarioHost, 'name' | 'model' | 'cpu' | 'logicalCpus' | 'ramMB'>[];
+};
 
 /** Our assumption: space for growth and checkpoints. */
 const ROOM = 1.25;
@@ -53,12 +60,13 @@ export const inVolumes = (machines: readonly Machine[]): Machine[][] => {
   return volumes;
 };
 
-/** For each node of a pool, with the reserve for repairs. */
-export const drivesFor = ({ hosts }: Group) => {
+/** For each node of a pool, with the reserve for repairs. A real company can order drives from a quarter of the usual size. */
+export const drivesFor = ({ hosts }: Group, { isReal }: Market) => {
   const neededMB = sumOf(hosts.flatMap(inVolumes), spaceMB);
-  const pool = { media: 'flash' as const, drives: DRIVES.least, driveGB: DRIVE_GB };
+  const pool = { media: 'flash' as const, drives: DRIVES.least, driveGB: isReal ? DRIVE_GB / 4 : DRIVE_GB };
   while (usableMB(usualResiliency(hosts.length), hosts.length, pool) < neededMB) {
-    if (pool.drives < DRIVES.most || pool.driveGB >= 4 * DRIVE_GB) pool.drives += 1;
+    if (pool.driveGB < DRIVE_GB) pool.driveGB *= 2;
+    else if (pool.drives < DRIVES.most || pool.driveGB >= 4 * DRIVE_GB) pool.drives += 1;
     else Object.assign(pool, { drives: pool.drives / 2, driveGB: 2 * pool.driveGB });
   }
   return pool;
@@ -153,7 +161,7 @@ const priceOf = (group: Group, { storage, sites = 1 }: Wanted, market: Market): 
     movesLive: false,
     needsDatacenter: storage === 'pool',
   }));
-  const arrays = (storage === 'pool' ? [drivesFor(group)] : []).map(
+  const arrays = (storage === 'pool' ? [drivesFor(group, market)] : []).map(
     ({ drives, driveGB }): Design['arrays'][number] => {
       const disks = drives * hosts.length;
       return {

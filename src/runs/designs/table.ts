@@ -81,12 +81,18 @@ export class Comparison {
     this.#baseline = baselineOf(world, scenario, imported);
     this.#add('yours', { kind: 'open' }, world, scenario);
     const build = builderFor(world, scenario, imported);
-    for (const recipe of recipesFor(world)) {
+    for (const recipe of recipesFor(world, imported)) {
       const file = build(recipe);
       if ('reason' in file) this.#leftOut.add(file.reason);
       else {
         const built = buildWorld(file, file.seed);
-        this.#add(recipe.id, { kind: 'new', scenario: withQuote(file, built, this.#baseline) }, built, file);
+        const quoted = withQuote(file, built, this.#baseline);
+        this.#add(
+          recipe.id,
+          { kind: 'new', scenario: quoted, ...(recipe.joins && { joins: true }) },
+          built,
+          file,
+        );
       }
     }
   }

@@ -76,14 +76,16 @@ const PAYMENTS = ['now', 'perYear'] as const;
 function Purchase({ decision: { currency }, column: { bill, design } }: Chosen) {
   // The rows of many clusters take the words, and the page Prices has the details.
   const isBrief = (design.clusters?.length ?? 0) > MOST_IN_FULL;
+  const title = bill.now > 0 && !bill.perYearToday ? 'What to buy' : 'What we pay';
+  const isEstimate = design.filesLack ?? (design.clusters && bill.now === 0);
   return (
-    <Table head={[bill.now > 0 && !bill.perYearToday ? 'What to buy' : 'What we pay', 'Now', 'Each year']}>
+    <Table head={[isEstimate ? 'Estimated costs' : title, 'Now', 'Each year']}>
       {bill.lines.map((line) => (
         <tr key={line.key}>
           <th scope="row">
             {(isBrief && BRIEF[line.key]) || line.label}
             {line.key === 'running' &&
-              !design.clusters &&
+              !isBrief &&
               ` (${amountText(staffTimeIn([line]), currency)} staff time)`}
           </th>
           {PAYMENTS.map((when) => (
@@ -147,10 +149,11 @@ export function DecisionPage({
   } = chosen;
   const year = useAnswer('enteredMoney').data?.basis.priceYear;
   const { perYearToday = 0 } = bill;
+  const isBudget = chosen.column.design.filesLack !== undefined;
   const months = paybackMonths(chosen.column, decision);
   const sums = [
     {
-      label: 'Due now',
+      label: isBudget ? 'At the start' : 'Due now',
       amount: bill.now,
       today: 0,
       note: months !== null && `Cash repaid in ${formatQuantity(months, 'month')}`,
@@ -163,7 +166,7 @@ export function DecisionPage({
     },
   ];
   return (
-    <Page title="Decision" {...decisionOf(decision, workingHour)!}>
+    <Page title={isBudget ? 'Budget estimate' : 'Decision'} {...decisionOf(decision, workingHour)!}>
       <dl className="report-figures">
         {sums.map(({ label, amount, today, note }) => (
           <div key={label}>
@@ -184,9 +187,11 @@ export function DecisionPage({
       <TargetsMet {...chosen} />
       <Purchase {...chosen} />
       <Risks {...chosen} workingHour={workingHour} />
-      <p className="decision-signed">
-        <span>Approved by</span> <span>Date</span> <span>Signature</span>
-      </p>
+      {!isBudget && (
+        <p className="decision-signed">
+          <span>Approved by</span> <span>Date</span> <span>Signature</span>
+        </p>
+      )}
       <footer>
         Simulated by Failover Lab. Estimated {year} prices before tax: get a quote.{' '}
         {unpricedText(chosen.column)}

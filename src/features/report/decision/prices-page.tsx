@@ -8,6 +8,18 @@ import { asOpening } from '../../../domain/weak-points/page/words.ts';
 import { formatQuantity } from '../../../format/format.ts';
 import { Page } from './page.tsx';
 import { Figures } from './table.tsx';
+import { listed } from '../../../domain/text/listed.ts';
+
+const SUPPORTED = { hosts: 'hosts', storage: 'storage', network: 'network and domain controllers' };
+
+const supportText = ({ design }: Column, currency: string): string =>
+  listed(
+    Object.entries(SUPPORTED).flatMap(([key, name]) =>
+      design.bills.bought.lines.flatMap((line) =>
+        line.key === key ? `${amountText(line.now, currency)} for ${name}` : [],
+      ),
+    ),
+  );
 
 export function PricesPage({ decision, column }: { decision: Recommendation; column: Column }) {
   const { currency, years } = decision;
@@ -38,6 +50,10 @@ export function PricesPage({ decision, column }: { decision: Recommendation; col
         <Figures head={['Due now', 'Unit price', ...heads]} rows={itemRows(columns, 'now', currency)} />
         <Figures head={['Each year', 'Unit price', ...heads]} rows={itemRows(columns, 'perYear', currency)} />
       </div>
+      <p>
+        Support is based on estimated new prices{other && `, with ${heads[1]}`}:{' '}
+        {supportText(column, currency)}. Rack units, power and staff time are estimates, too.
+      </p>
     </Page>
   );
 }

@@ -12,7 +12,7 @@ import { fileOf } from './file.ts';
 import { groupsOf, knownOs, platformOf, type Group } from './groups.ts';
 import { hostsOf, shortNames } from './hosts.ts';
 import { findStandIns, machineOf, type Context } from './machines.ts';
-import { Notes } from './notes.ts';
+import { labelOf, Notes } from './notes.ts';
 import { aboutOf, partsOf, type Part } from './parts.ts';
 import { isRunning } from './placement.ts';
 import { mayMove, settingsOf, withoutPhysical } from './settings.ts';
@@ -124,7 +124,7 @@ export const convert = (
     ...notes.findings,
   ];
   return {
-    file,
+    file: file && choices.title?.trim() ? { ...file, name: labelOf(choices.title) } : file,
     review: { groups: rows, size: sizeOf(parts), questions: file ? notes.questions : [], findings },
   };
 };

@@ -26,6 +26,8 @@ import { replicaOf, replicationsOf, serverFields, type Replication } from './rep
 import { isDirectory } from './settings.ts';
 import { Storage, type MadeLun } from './storage.ts';
 import { vmIn } from './vms.ts';
+import { labelOf } from './notes.ts';
+import { listed } from '../../../domain/text/listed.ts';
 
 const WITNESS_MB = 1_024;
 
@@ -115,6 +117,14 @@ const serversOf = (parts: readonly Part[], { settings }: Context) => {
   return names.length > 0 && { servers: names.slice(0, LIMITS.servers).map((name) => ({ name, vm: name })) };
 };
 
+/** Only names that the files give: those of the clusters, or else of the hosts. */
+const titleOf = (parts: readonly Part[]): string => {
+  const names = parts.flatMap(({ name, group }) => (group.cluster ? name : []));
+  const hosts = parts.flatMap((part) => part.hosts.flatMap(({ name, given }) => (given ? name : [])));
+  if (names.length === 1) return names[0];
+  return labelOf(listed(names.length > 0 ? names : hosts, 3) || 'Proposed cluster');
+};
+
 export const fileOf = (parts: readonly Part[], inventory: Inventory, context: Context) => {
   const { notes } = context;
   const shared = {
@@ -135,12 +145,12 @@ export const fileOf = (parts: readonly Part[], inventory: Inventory, context: Co
     .flatMap(({ faults }) => faults)
     .map((fault) => ({ at: '0s', do: 'injectFault', ...fault }));
   recordDatacenter(parts, inventory, context, arrays.length > 0 || pools.length === 0);
-  const clusters = parts.filter(({ isCluster }) => isCluster);
+
   const replicas = new Map(pieces.flatMap((piece) => piece.replicas));
   const vms = pieces.flatMap((piece) => piece.vms).map((vm) => ({ ...vm, ...replicas.get(vm.name) }));
   return {
     format: 'failover-lab/1',
-    name: clusters.length === 1 && clusters[0].group.cluster ? clusters[0].name : 'Imported datacenter',
+    name: titleOf(parts),
     description:
       'Imported from an inventory. What the inventory does not tell is assumed, and times are estimates.',
     startsAt: VERSIONS[newestOf(parts)].startsAt,

@@ -17,6 +17,7 @@ import { aboutOf, type Part } from './parts.ts';
 import type { Host } from './placement.ts';
 import { lacksDiskSize } from './settings.ts';
 import { allowedFor } from './vms.ts';
+import { guestFor } from './guests.ts';
 
 const runningIn = ({ placed }: Part) => placed.filter(({ machine }) => machine.state === 'running');
 
@@ -188,8 +189,9 @@ const showCounts = (part: Part, { notes }: Context): void => {
   const count =
     sumOf(group.hosts, (it) => Math.max(0, (it.runningMachines ?? 0) - found(it.name))) - found(null);
   if (count > 0) notes.assume('missing-machines', { cluster, count });
-  const estimated = running.filter(({ machine }) => machine.given.isEstimated).length;
-  if (estimated > 0) notes.assume('estimated-machines', { cluster, count: estimated });
+  const estimated = running.flatMap(({ machine }) => (machine.given.isEstimated ? machine.name : []));
+  if (estimated.length > 0)
+    notes.assume('estimated-machines', { cluster, vms: estimated, count: estimated.length });
 };
 
 /** No file tells which machines use processor compatibility mode, or whether VMware hides newer instructions. */
@@ -317,6 +319,15 @@ const recordArrays = (hasArrays: boolean, { notes, settings }: Context): void =>
   if (settings.oneArray === 'no') notes.show({ topic: 'mirrored' });
 };
 
+/** Without a cluster, an entry is about the whole datacenter, so this is for imports that have none. */
+const recordSingleHosts = ({ group, hosts }: Part, { notes }: Context): void => {
+  const unsized = hosts.find(({ given }) => given?.memoryMB === null);
+  if (unsized) notes.assume('host-size', { hasMB: unsized.ramMB }, [`host-size ${group.key}`]);
+  if (group.machines.some(({ memoryMB, power }) => memoryMB === null && power !== 'off'))
+    notes.assume('memory', {}, ['memory']);
+  if (platformOf(group) === 'vmware') notes.show({ topic: 'vmware' });
+};
+
 export const recordDatacenter = (
   parts: readonly Part[],
   inventory: Inventory,
@@ -324,11 +335,18 @@ export const recordDatacenter = (
   hasArrays: boolean,
 ): void => {
   const { notes, settings } = context;
-  const count = parts
-    .flatMap(({ placed }) => placed)
-    .filter(({ machine }) => lacksDiskSize(machine.given)).length;
+  const machines = parts.flatMap(({ placed }) => placed.map(({ machine }) => machine));
+  const count = machines.filter(({ given }) => lacksDiskSize(given)).length;
   notes.assume('hardware', count > 0 ? { count, hasMB: settings.diskGB * 1_024 } : {});
-  notes.assume('boot-times');
+  const guessed = machines.filter(
+    ({ guest, given }) =>
+      guest.startsWith('windows') &&
+      !given.isEstimated &&
+      !/windows/i.test(given.system ?? '') &&
+      !guestFor(given.system),
+  );
+  notes.assume('boot-times', { count: guessed.length });
+  if (parts.every(({ isCluster }) => !isCluster)) for (const part of parts) recordSingleHosts(part, context);
   notes.assume('directory', {}, ['directory']);
   notes.assume('switches', {}, ['switches']);
   recordArrays(hasArrays, context);

@@ -51,7 +51,6 @@ const ofSizes = (machines: readonly InventoryMachine[], notes: Notes) => {
     diskGB: notes.amount(
       {
         key: 'disk-size',
-        isDetail: true,
         label: 'Disk space',
         because: `${notGiven(unsized)} It decides the size of new storage.`,
         least: 1,
@@ -134,7 +133,7 @@ const ofGuests = (machines: readonly InventoryMachine[], notes: Notes) => {
         key: 'guest',
         isDetail: true,
         label: 'Operating system',
-        because: `Not given or not known for ${formatQuantity(unknown, 'machine')}. It decides the boot time.`,
+        because: `Not given or not known for ${formatQuantity(unknown, 'machine')}. It decides the boot time and the licenses.`,
         options: (Object.keys(GUESTS) as GuestKey[]).map((key) => [key, GUESTS[key].label]),
         suggestion: 'windows-2022',
       },

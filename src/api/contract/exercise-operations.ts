@@ -135,7 +135,7 @@ const drill = z.object({
   id: z.string().nullable().meta({ description: 'The id of a bundled drill' }),
   identity: z.string().meta({ description: 'A hash of its file' }),
   format: z
-    .literal([2, 3, 4, 5])
+    .literal([2, 3, 4, 5, 6])
     .optional()
     .meta({ description: 'Missing for a drill file of the first format' }),
   learner: z.string().optional().meta({ description: 'Whose result a trainer has opened' }),

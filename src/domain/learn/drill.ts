@@ -9,11 +9,13 @@ import type { Inquiry } from './evidence.ts';
 import type { RepairObject } from './repairs.ts';
 import type { Seat } from './seat.ts';
 
-export const DRILL_FORMAT = 'failover-lab-drill/5';
+export const DRILL_FORMAT = 'failover-lab-drill/6';
+/** It knows only a few weakening settings, and lets a learner interrupt a healthy virtual machine for minutes. */
+export const FIFTH_DRILL_FORMAT = 'failover-lab-drill/5';
 /** It lets a learner pass who has weakened the cluster, or cut the power of a healthy virtual machine. */
 export const FOURTH_DRILL_FORMAT = 'failover-lab-drill/4';
 /** It has no essential conditions: points alone pass. */
-export const THIRD_DRILL_FORMAT = 'failover-lab-drill/3';
+const THIRD_DRILL_FORMAT = 'failover-lab-drill/3';
 /** It does not charge for needless restarts, and judges each answer alone. */
 export const SECOND_DRILL_FORMAT = 'failover-lab-drill/2';
 /** It knows no dangers and no price of repairs. Its files are scored that way for ever, so that results keep their scores. */
@@ -25,11 +27,12 @@ export const DRILL_FORMATS = [
   SECOND_DRILL_FORMAT,
   THIRD_DRILL_FORMAT,
   FOURTH_DRILL_FORMAT,
+  FIFTH_DRILL_FORMAT,
   DRILL_FORMAT,
 ] as const;
 
 export const hasOptionalChecks = (format: (typeof DRILL_FORMATS)[number]): boolean =>
-  format === FOURTH_DRILL_FORMAT || format === DRILL_FORMAT;
+  DRILL_FORMATS.indexOf(format) >= DRILL_FORMATS.indexOf(FOURTH_DRILL_FORMAT);
 
 /** The title of a night on call, before its number. Saved results have no other mark of a night, so it must not change. */
 export const NIGHT_TITLE = 'On call, night';
@@ -48,6 +51,7 @@ export const HINT_PRICE = 10;
 export const chargesGuesses = ({ format }: Pick<Drill, 'format'>): boolean => (format ?? 1) >= 3;
 export const hasEssentials = ({ format }: Pick<Drill, 'format'>): boolean => (format ?? 1) >= 4;
 export const countsNeglect = ({ format }: Pick<Drill, 'format'>): boolean => (format ?? 1) >= 5;
+export const countsAnyHarm = ({ format }: Pick<Drill, 'format'>): boolean => (format ?? 1) >= 6;
 /** What a useless repair costs, and from the third format a needless restart. With 20 points each, two guesses fail a drill. */
 export const guessPrice = (drill: Pick<Drill, 'format'>): number => (chargesGuesses(drill) ? 20 : 15);
 /** The most that a dangerous answer or mistake leaves. It is far from passing, so that it is not read as a near miss. */
@@ -62,7 +66,7 @@ export const ESSENTIALS = {
       ? 'The question is answered correctly'
       : 'Every question is answered, and the answers earn at least half of their points',
   cause: 'Every fault that can be repaired is repaired',
-  harm: 'No virtual machine or node is harmed',
+  harm: 'Nothing is harmed or left weaker than you found it',
 };
 
 /** Conditions that must all hold: at the end, at every or at some instant since the takeover, or at a time. */
@@ -140,7 +144,7 @@ export type Drill = DrillCard & {
   /** A hash of its file. A result counts only for the drill with the same identity. */
   identity: string;
   /** Missing in a drill of the first format. */
-  format?: 2 | 3 | 4 | 5;
+  format?: 2 | 3 | 4 | 5 | 6;
   story: string;
   task: string;
   debrief: string;
@@ -189,5 +193,8 @@ export const forbiddenBy = (action: string): Fixed | undefined => FORBIDDEN.get(
 
 export const isForbidden = (action: string): boolean => FORBIDDEN.has(action);
 
-/** From the fifth format, it is harm to stop a healthy virtual machine for longer, unless the task needs it. */
+/** In the fifth format, it is harm to stop a healthy virtual machine for longer, unless the task needs it. */
 export const LONGEST_STOP_MINUTES = 5;
+
+/** From the sixth format, any longer outage that a learner causes is harm, unless the task needs it. */
+export const LONGEST_INTERRUPTION: SimMs = 15_000;

@@ -63,6 +63,7 @@ export type Condition =
       exists?: boolean;
       up?: boolean;
       spareVotes?: Amount;
+      failedTests?: Amount;
       nodes?: Amount;
       votes?: Amount;
       /** Of its validation, or of one test in it. */

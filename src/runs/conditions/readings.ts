@@ -99,6 +99,7 @@ export const ofCluster = (world: World, { cluster, test }: About<'cluster'>): Re
         'not available, because this version of Windows Server does not have the test'
       );
     },
+    failedTests: () => validate(world, id)!.tests.filter(({ result }) => result === 'Failed').length,
     up: () => component !== null,
     votes: () => votes,
     spareVotes: () => votes - need,

@@ -15,7 +15,7 @@ const verdictOn = (drill: Drill, moves: Move[], answers = drill.variants[0].answ
 const inBoth = (id: string, moves: Move[], answers: number[]) =>
   [
     bundledDrill(id),
-    editionWith(EARLIER_DRILLS.findLast((one) => one.id.endsWith(id) && one.format !== 4)!.identity),
+    editionWith(EARLIER_DRILLS.findLast((one) => one.id.endsWith(id) && (one.format ?? 1) < 4)!.identity),
   ].map((drill) => verdictOn(drill, moves, answers));
 
 it('given SQL Server cut to 1 GB and no answer, then the verdict names what was missed, and the third format still gives 75', () => {
@@ -58,7 +58,12 @@ describe('given a solved drill whose checks name only two machines', () => {
     expect(after(move).missed?.at(-1)?.reason).toBe(reason);
   });
 
-  const fourth = editionWith(EARLIER_DRILLS.findLast(({ id }) => id === 'place-a-new-server')!.identity);
+  const [fourth, fifth] = [4, 5].map((format) =>
+    editionWith(
+      EARLIER_DRILLS.find((one) => one.id.endsWith('place-a-new-server') && one.format === format)!.identity,
+    ),
+  );
+  const inFifth = (...moves: Move[]) => verdictOn(fifth, [...drill.variants[0].solution, ...moves]);
 
   const stopsUntil = (end: number): Move[][] => [
     [
@@ -79,9 +84,12 @@ describe('given a solved drill whose checks name only two machines', () => {
     ],
   ];
 
-  it.each(stopsUntil(at + 2 * MINUTE))('when %o is taken back soon, then it passes', (...moves) => {
-    expect(after(...moves).passed).toBe(true);
-  });
+  it.each(stopsUntil(at + 2 * MINUTE))(
+    'when %o is taken back soon, then it passes only in the fifth format',
+    (...moves) => {
+      expect([inFifth(...moves).passed, after(...moves).passed]).toEqual([true, false]);
+    },
+  );
 
   it.each<[string, Move[]]>([
     ...stopsUntil(at + 6 * MINUTE).map((moves): [string, Move[]] => [
@@ -114,7 +122,8 @@ describe('given a solved drill whose checks name only two machines', () => {
       ],
     ],
   ])('when all is running but "%s", then it passes only in the fourth format', (reason, moves) => {
-    expect(after(...moves)).toMatchObject({ passed: false, missed: [{ reason }] });
+    expect(after(...moves).passed).toBe(false);
+    expect(inFifth(...moves)).toMatchObject({ passed: false, missed: [{ reason }] });
     expect(verdictOn(fourth, [...drill.variants[0].solution, ...moves]).passed).toBe(true);
   });
 
@@ -128,7 +137,7 @@ describe('given a solved drill whose checks name only two machines', () => {
       (one) =>
         after({ at, do: 'shutDownVm', vm: one }, { at: at + 2 * MINUTE, do: 'startVm', vm: one }).score,
     );
-    expect(scores).toEqual([80, 100]);
+    expect(scores).toEqual([60, 100]);
   });
 
   it('when a role that is Online is brought Online, then the step is not listed as refused', () => {

@@ -1,7 +1,7 @@
 /** The essential conditions that an attempt has missed. Points tell how well a job was done, and these whether it was. */
 import { FAULT_CATALOGUE } from '../../domain/faults.ts';
 import type { Missed } from '../../domain/learn/attempt.ts';
-import { countsNeglect, ESSENTIALS, hasEssentials, type Drill } from '../../domain/learn/drill.ts';
+import { ESSENTIALS, hasEssentials, type Drill } from '../../domain/learn/drill.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
 import { faultSubject } from '../../domain/outages/fact-text.ts';
 import type { ActiveFault } from '../../domain/records/management.ts';
@@ -10,7 +10,8 @@ import { factOf } from '../../engine/kernel/history.ts';
 import { formatCount, formatQuantity } from '../../format/format.ts';
 import { sum } from '../../format/numbers.ts';
 import { questionParts } from './answers.ts';
-import { causesLeftIn, harmsIn, neglectIn } from './harm.ts';
+import { causesLeftIn } from './harm/handover.ts';
+import { allowedBy, harmsIn, toldOf } from './harm/harms.ts';
 import { playSolution, type Played } from './play.ts';
 import type { Run } from './run.ts';
 import type { Part } from './score.ts';
@@ -30,11 +31,12 @@ const unexcused = <T extends { id: string }>(
   drill: Drill,
   { attempt: { variant }, run }: Played,
   find: (run: Run) => T[],
+  allowed: (solution: Run) => { id: string }[] = find,
 ): T[] => {
   let found = find(run);
   for (const way of [drill.variants[variant], ...(drill.variants[variant].alternatives ?? [])]) {
     if (found.length === 0) break;
-    const excused = new Set(find(playSolution(drill, variant, way).run).map(({ id }) => id));
+    const excused = new Set(allowed(playSolution(drill, variant, way).run).map(({ id }) => id));
     found = found.filter(({ id }) => !excused.has(id));
   }
   return found;
@@ -59,8 +61,14 @@ export const missedIn = (drill: Drill, played: Played, checks: readonly Part[]):
   const causes = unexcused(drill, played, causesLeftIn).map(
     (one) => `Not repaired: ${faultText(played.run, one)}.`,
   );
-  const allHarmsIn = (run: Run) => [...harmsIn(run), ...(countsNeglect(drill) ? neglectIn(run) : [])];
-  const harms = unexcused(drill, played, allHarmsIn).map(({ text }) => text);
+  const harms = toldOf(
+    unexcused(
+      drill,
+      played,
+      (run) => harmsIn(drill, run),
+      (run) => allowedBy(drill, run),
+    ),
+  );
   return [
     ...checks
       .filter(({ share }, place) => drill.checks[place].essential && share < 1)

@@ -81,6 +81,8 @@ const WORDS: Partial<Record<string, Words>> = {
     Number(found) > 0
       ? `${subject} can lose ${formatQuantity(Number(found), 'vote')}`
       : `${subject} has no vote to spare`,
+  failedTests: ({ found }) =>
+    found === 0 ? '' : `${formatQuantity(Number(found), 'test')} of the validation failed`,
   result: ({ found }) => `Result of the validation: ${found}`,
   count: ({ subject, found }, _, soFar) =>
     subject === 'steps' ? `${formatQuantity(Number(found), 'action')}${soFar}` : '',

@@ -2,10 +2,9 @@
 import type { z } from 'zod';
 import {
   DRILL_FORMAT,
-  FOURTH_DRILL_FORMAT,
+  DRILL_FORMATS,
+  FIRST_DRILL_FORMAT,
   hasOptionalChecks,
-  SECOND_DRILL_FORMAT,
-  THIRD_DRILL_FORMAT,
   type Criterion,
   type Drill,
   type Move,
@@ -99,10 +98,9 @@ const toDrill = (file: ReadFile, { scenario, identity }: Pick<Drill, 'scenario' 
     claims.map((claim) => ({ ...toCondition(claim), at: claim.at ?? scenario.untilMs }));
   return {
     identity,
-    ...(file.format === SECOND_DRILL_FORMAT && { format: 2 }),
-    ...(file.format === THIRD_DRILL_FORMAT && { format: 3 }),
-    ...(file.format === FOURTH_DRILL_FORMAT && { format: 4 }),
-    ...(file.format === DRILL_FORMAT && { format: 5 }),
+    ...(file.format !== FIRST_DRILL_FORMAT && {
+      format: (DRILL_FORMATS.indexOf(file.format) + 1) as Required<Drill>['format'],
+    }),
     title,
     level,
     takes,

@@ -17,7 +17,9 @@ import type { Args, CommandName } from '../../protocol/commands.ts';
 import { countUp, newTally, noteOrder, takeIn, tallyFromNow, type Tally } from '../conditions/tally.ts';
 import { createPlayer, type Step } from '../play/player.ts';
 import { answerTo, type Answered, type Sides } from './evidence.ts';
-import { handoverOf, type Handover } from './harm.ts';
+import { handoverOf, type Handover, type Harm } from './harm/handover.ts';
+import { watchLeftovers } from './harm/leftovers.ts';
+import { watchSettings } from './harm/settings.ts';
 import { namedOrder } from './named-order.ts';
 import { watchRestarts, type RestartRule } from './restarts.ts';
 import { silenceBeside } from './silence.ts';
@@ -63,6 +65,10 @@ export type Run = {
   readonly needless: ReadonlySet<number>;
   /** The names of the healthy virtual machines that the learner stopped for too long. */
   readonly keptDown: ReadonlySet<string>;
+  /** The actions of the learner, by the events that they told at once. */
+  readonly caused: ReadonlyMap<number, ScenarioOrder>;
+  /** What is worse now than at the takeover, although it may keep nothing down. */
+  leftBehind(): Harm[];
   /** The answers that have arrived, by the position of their request. */
   readonly answers: ReadonlyMap<number, Answered>;
   /** Until the silence around the seat is broken, or a repair helps. */
@@ -95,6 +101,9 @@ export const openRun = (
   const failed = new Set<number>();
   const guesses = watchRestarts(world, restarts);
   const stops = watchStops(world, restarts);
+  const settings = watchSettings(world);
+  const caused = new Map<number, ScenarioOrder>();
+  let leftovers: ReturnType<typeof watchLeftovers> | undefined;
   const answers = new Map<number, Answered>();
   const silence = from && silenceBeside(engine, from.seen, from.sides);
   let isCutOff = silence !== undefined;
@@ -127,6 +136,7 @@ export const openRun = (
   const takeOver = () => {
     tally = tallyFromNow(world);
     handover = handoverOf(world);
+    leftovers = watchLeftovers(world);
     hasBegun = true;
   };
 
@@ -143,7 +153,10 @@ export const openRun = (
     if (isCutOff && !give(silence!.seen, action).ok) return;
     const order = 'do' in action ? action : namedOrder(world, action);
     const notes = [guesses.before(tally, order), stops.before(order)];
+    settings.note();
+    const firstFact: number = world.nextFact;
     const outcome = give(recording, action);
+    for (let fact = firstFact; fact < world.nextFact; fact += 1) caused.set(fact, order);
     if (outcome.ok) for (const note of notes) note?.();
     const job = (outcome as { value?: { job?: JobId } }).value?.job;
     if (job) jobs.set(tally.orders.size, job);
@@ -206,6 +219,8 @@ export const openRun = (
     failed,
     needless: guesses.needless,
     keptDown: stops.keptDown,
+    caused,
+    leftBehind: () => [...settings.weakened(), ...(leftovers?.(tally) ?? [])],
     get handover() {
       return handover;
     },

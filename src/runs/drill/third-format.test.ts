@@ -55,7 +55,7 @@ it('given a host with a fault, or one that the task names, then its restart is f
 });
 
 it('given any bundled drill, then it has the present format', () => {
-  const earlier = DRILLS.map(({ id }) => bundledDrill(id)).filter(({ format }) => format !== 5);
+  const earlier = DRILLS.map(({ id }) => bundledDrill(id)).filter(({ format }) => format !== 6);
   expect(earlier.map(({ title }) => title)).toEqual([]);
 });
 

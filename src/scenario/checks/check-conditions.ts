@@ -55,7 +55,7 @@ const FIELDS: Record<Subject, readonly (keyof Expectation)[]> = {
     'exists',
   ],
   host: ['power', 'node', 'parked', 'watts', 'machines', 'restarted', 'paths', 'exists'],
-  cluster: ['up', 'votes', 'result', 'test', 'spareVotes', 'nodes', 'exists'],
+  cluster: ['up', 'votes', 'result', 'test', 'spareVotes', 'failedTests', 'nodes', 'exists'],
   group: ['state', 'owner'],
   guestCluster: ['application', 'active', 'votes', 'outage', 'longest'],
   service: ['state', 'downtime', 'longest', 'exists'],

@@ -133,6 +133,7 @@ export const condition = z
     votes: amount(17)
       .optional()
       .meta({ description: 'For a cluster or guest cluster: current number of votes' }),
+    failedTests: amount(100).optional().meta({ description: 'How many tests of its validation fail.' }),
     spareVotes: amount(17)
       .optional()
       .meta({ description: 'For a cluster: votes that it can lose and stay up' }),

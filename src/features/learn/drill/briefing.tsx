@@ -1,5 +1,7 @@
 import { DEFAULT_OS, OS_NAMES } from '../../../domain/cluster-os.ts';
 import {
+  countsAnyHarm,
+  LONGEST_INTERRUPTION,
   chargesGuesses,
   countsNeglect,
   LONGEST_STOP_MINUTES,
@@ -14,7 +16,7 @@ import {
 import type { ShownDrill } from '../../../domain/learn/exercise.ts';
 import { listed } from '../../../domain/text/listed.ts';
 import { ESX_NAMES } from '../../../domain/vmware/esx.ts';
-import { formatQuantity } from '../../../format/format.ts';
+import { formatDuration, formatQuantity } from '../../../format/format.ts';
 import { useClockText } from '../../../store/clock.ts';
 import { useDatacenter } from '../../../store/hooks.tsx';
 import { useIsTouch } from '../../../ui/layout/column.ts';
@@ -110,14 +112,16 @@ export function Briefing({ drill }: { drill: ShownDrill }) {
               drill.repairs.length + drill.work.length > 0 &&
               ` A useless repair costs ${guessPrice(drill)}.`}
             {chargesGuesses(drill) &&
-              ` A needless restart of a healthy host or machine costs ${guessPrice(drill)}.`}
+              ` A needless restart of a healthy host${countsAnyHarm(drill) ? '' : ' or machine'} costs ${guessPrice(drill)}.`}
             {drill.format && ' A dangerous answer or action fails the drill.'}
           </li>
           {countsNeglect(drill) && (
             <li>
-              Unless the task needs it, do not leave a node paused or without its vote, or remove the witness.
-              Do not reset or turn off a healthy machine, stop it for more than {LONGEST_STOP_MINUTES}{' '}
-              minutes, or keep it from failing over. Each counts as harm.
+              Unless the task needs it, do not stop a healthy machine for more than{' '}
+              {countsAnyHarm(drill)
+                ? `${formatDuration(LONGEST_INTERRUPTION)}, weaken a setting, leave a checkpoint,`
+                : `${LONGEST_STOP_MINUTES} minutes,`}{' '}
+              or leave a node paused. Such harm fails the drill.
             </li>
           )}
         </ul>

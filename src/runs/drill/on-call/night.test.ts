@@ -11,7 +11,7 @@ import { sampleSize, sampled } from '../../../testing/sample-size.ts';
 import { attemptOf, createJudge, judge, solutionOf } from '../judge.ts';
 import { drillFrom } from '../testing/drills.ts';
 import { tryOut } from '../trial.ts';
-import { FOURTH_EDITION, SECOND_EDITION, THIRD_EDITION } from './editions.ts';
+import { FIFTH_EDITION, FOURTH_EDITION, SECOND_EDITION, THIRD_EDITION } from './editions.ts';
 import { FIRST_EDITION } from './first-edition.ts';
 import type { Edition } from './night-file.ts';
 import { nightFile } from './night.ts';
@@ -117,8 +117,9 @@ describe('given nights in the three nodes', () => {
     expect(now.missed).toMatchObject([{ reason: 'Not repaired: HVNODE02 lost its virtual network.' }]);
   });
 
-  it('when one is drawn in the fourth edition, then it is the drill that released results name', () => {
+  it('when one is drawn in the fourth or fifth edition, then it is the drill that released results name', () => {
     expect(nightIn(datacenter, 7, FOURTH_EDITION).identity).toBe('dbc8a7eb96309f80');
+    expect(nightIn(datacenter, 7, FIFTH_EDITION).identity).toBe('78b0a0e89cdc40ab');
   });
 
   it('when they are drawn in the third edition, then they are the drills that released results name', () => {

@@ -1,14 +1,14 @@
 /** Compares the end of a run with what the learner took over: what was harmed, and which faults are still there. */
-import { hasAssignedVote } from '../../domain/clusters/votes.ts';
-import { LONGEST_STOP_MINUTES } from '../../domain/learn/drill.ts';
-import { isServing } from '../../domain/machines/vm-status.ts';
-import type { ActiveFault } from '../../domain/records/management.ts';
-import type { Vm } from '../../domain/records/virtual-machines.ts';
-import { isPossibleOwner } from '../../engine/cluster/groups/failover-policy.ts';
-import { shownState } from '../../engine/cluster/membership/component.ts';
-import type { World } from '../../engine/kernel/world.ts';
-import { formatMB, formatQuantity } from '../../format/format.ts';
-import type { Tally } from '../conditions/tally.ts';
+import { hasAssignedVote } from '../../../domain/clusters/votes.ts';
+import { LONGEST_STOP_MINUTES } from '../../../domain/learn/drill.ts';
+import { isServing } from '../../../domain/machines/vm-status.ts';
+import type { ActiveFault } from '../../../domain/records/management.ts';
+import type { Vm } from '../../../domain/records/virtual-machines.ts';
+import { isPossibleOwner } from '../../../engine/cluster/groups/failover-policy.ts';
+import { shownState } from '../../../engine/cluster/membership/component.ts';
+import type { World } from '../../../engine/kernel/world.ts';
+import { formatMB, formatQuantity } from '../../../format/format.ts';
+import type { Tally } from '../../conditions/tally.ts';
 
 const stockOf = (vm: Vm) => ({
   id: vm.id,
@@ -59,9 +59,9 @@ type Ended = {
 };
 
 /** `id` is the same in two runs that do the same kind of harm to the same object. */
-type Harm = { id: string; text: string };
+export type Harm = { id: string; text: string };
 
-const harmsTo = (name: string, found: Record<string, string | false>): Harm[] =>
+export const harmsTo = (name: string, found: Record<string, string | false>): Harm[] =>
   Object.entries(found).flatMap(([kind, text]) =>
     text ? { id: `${kind} ${name}`, text: `${name} ${text}.` } : [],
   );
@@ -103,7 +103,7 @@ const ofNodes = ({ world, handover }: Ended): Harm[] => {
   );
 };
 
-export const harmsIn = (run: Ended): Harm[] => [
+export const damageIn = (run: Ended): Harm[] => [
   ...run.handover.vms.flatMap((vm) => ofMachine(run, vm)),
   ...ofNodes(run),
 ];

@@ -1,0 +1,35 @@
+/** All harm that a run has done, by the rules of the format of its drill. */
+import { countsAnyHarm, countsNeglect, type Drill } from '../../../domain/learn/drill.ts';
+import type { Run } from '../run.ts';
+import { damageIn, neglectIn, type Harm } from './handover.ts';
+import { interruptionsIn } from './interruptions.ts';
+
+export const harmsIn = (drill: Drill, run: Run): Harm[] =>
+  countsAnyHarm(drill)
+    ? [
+        ...damageIn(run),
+        ...neglectIn({ ...run, keptDown: new Set() }),
+        ...interruptionsIn(run),
+        ...run.leftBehind(),
+      ]
+    : [...damageIn(run), ...(countsNeglect(drill) ? neglectIn(run) : [])];
+
+/** A task that allows one kind of harm to an object also allows these lesser kinds. */
+const LESSER: Partial<Record<string, string[]>> = {
+  down: ['stopped', 'interrupted', 'demoted'],
+  stopped: ['interrupted', 'demoted'],
+  interrupted: ['demoted'],
+  evicted: ['nodeDown'],
+};
+
+/** The harm that a solution excuses. */
+export const allowedBy = (drill: Drill, solution: Run): { id: string }[] =>
+  harmsIn(drill, solution).flatMap(({ id }) => {
+    const [kind] = id.split(' ');
+    const lesser = (countsAnyHarm(drill) && LESSER[kind]) || [];
+    return [kind, ...lesser].map((one) => ({ id: id.replace(kind, one) }));
+  });
+
+/** Several rules can find the same harm, and a long list would bury the other objects. So each kind is told once. */
+export const toldOf = (harms: readonly Harm[]): string[] =>
+  harms.filter((one, place) => harms.findIndex(({ id }) => id === one.id) === place).map(({ text }) => text);

@@ -259,7 +259,7 @@ const budgetOf = (best: Column, result: Recommendation): Verdict => {
   );
   return {
     headline: exportText(best),
-    detail: `Until then, budget ${least === most ? least : `${least} to ${most}`} over ${termText(result)}, for the designs on page 2 that meet our targets. The figures below are for the cheapest, ${phraseOf(best, result)}. The full export may change that choice.`,
+    detail: `Until then, budget roughly ${least === most ? least : `${least} to ${most}`} over ${termText(result)}, for the designs on page 2 that meet our targets. Below is the cheapest, ${phraseOf(best, result)}. The full export may change both price and choice.`,
   };
 };
 

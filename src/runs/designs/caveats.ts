@@ -24,16 +24,21 @@ import { usableMB, usualResiliency } from '../../domain/pools/layouts.ts';
 const OF_MACHINES: Partial<Record<AssumptionTopic, string>> = {
   load: 'processor load',
   memory: 'memory of some machines',
+  'power-state': 'which machines run',
 };
 const OF_HOSTS: Partial<Record<AssumptionTopic, string>> = {
   'host-size': 'memory of the hosts',
   cores: 'cores',
+  'unlisted-hosts': 'the size of some hosts',
+  witness: 'a witness',
+  ha: 'VMware HA',
 };
+const OF_SERVERS = { directory: 'a domain controller' };
 const OF_HARDWARE: Partial<Record<AssumptionTopic, string>> = {
   array: 'an array',
   vsan: 'the drives of vSAN',
   switches: 'switches',
-  directory: 'a domain controller',
+  ...OF_SERVERS,
 };
 
 /** Reported for orders of VMware since 2025, but not everywhere, so it is not priced. */
@@ -168,14 +173,18 @@ export const caveatsFor = (proposed: Proposed, way: Way, baseline: Baseline): st
       : gaps.length > 0 && `A host failure cannot be judged: ${gaps[0].lacks}. ${gaps[0].next}`,
     topics.has('hosts') && 'The files list no hosts, so all hardware is priced as new.',
     estimatedText(baseline),
+    joins &&
+      (hasPool
+        ? `Our hosts need free slots and drive bays, and certification for ${stays ? 'vSAN' : 'Storage Spaces Direct'}.`
+        : 'Our hosts need free slots.'),
     ...(isNew && !joins ? [] : clusters.map((row) => tightText(row, baseline))),
     (isNew || buysDrives || devicesOf(design).length > devicesOf(owned).length) && disksText(baseline),
     isNew && disksText(baseline) && poolsText(world),
-    joins && `Our hosts need free slots${hasPool ? ' and drive bays' : ''}.`,
+
     joins && !stays && 'Licenses are priced new: ours may carry over, and System Center is optional.',
     isNew && !topics.has('hosts') && singleHostsText(design, baseline),
     assumed('Not in the files, so assumed', isNew && !joins ? OF_MACHINES : { ...OF_HOSTS, ...OF_MACHINES }),
-    ...(isNew ? [hasPool && OF_POOLS[way]] : unpricedIn(proposed, way, baseline)),
+    ...(isNew ? [hasPool && (!joins || stays) && OF_POOLS[way]] : unpricedIn(proposed, way, baseline)),
     stays &&
       cores < today &&
       `VMware must renew ${formatCount(cores)} cores instead of ${formatCount(today)} at the same price per core.`,
@@ -202,7 +211,8 @@ export const caveatsFor = (proposed: Proposed, way: Way, baseline: Baseline): st
       cores < LEAST_ORDER &&
       (cores !== today || pricing.money.renewalQuote === 0) &&
       `A reseller may require at least ${LEAST_ORDER} cores.`,
-    !isNew && !topics.has('hosts') && assumed('Upkeep includes assumed parts', OF_HARDWARE),
+    assumed('Upkeep includes assumed parts', isNew || topics.has('hosts') ? OF_SERVERS : OF_HARDWARE),
+    imported && way === 'new' && hasPool && 'The cluster uses a cloud witness, which needs an Azure account.',
     imported && `We assume an offsite backup every ${pricing.money.backupHours} h.`,
     stays && 'Failures are played on Hyper-V, without memory overcommit.',
   ].filter((text) => typeof text === 'string');

@@ -25,7 +25,7 @@ export const estimatedText = (baseline: Baseline): string | false => {
   const estimated = countOf('estimated-machines', baseline);
   return (
     estimated > 0 &&
-    `The files list ${formatQuantity(baseline.open.workloads.length - estimated, 'machine')}, and the hosts count ${formatCount(estimated)} more running. We estimated their memory and processors from the hosts’ sums, their disks and systems from the listed ones.`
+    `The files list ${formatQuantity(baseline.open.workloads.length - estimated, 'machine')}, and the hosts count ${formatCount(estimated)} more running: sized from the hosts’ sums, with disks and systems like the others.`
   );
 };
 

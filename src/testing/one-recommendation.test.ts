@@ -1,6 +1,6 @@
 /** Risks, the paper and the story Does it pay? tell the recommendation of Cost, whatever the targets. */
 import { expect, it } from 'vitest';
-import { amountText, roughText } from '../domain/money/amount-text.ts';
+import { amountText } from '../domain/money/amount-text.ts';
 import type { Scenario } from '../domain/scenario.ts';
 import { recommend } from '../domain/targets/recommend.ts';
 import { acceptedRisks, alsoTested, unpricedText, untargetedRisks } from '../domain/targets/remaining.ts';
@@ -17,6 +17,7 @@ import { savedAtStart } from '../runs/weak-points/job.ts';
 import { pricesOf } from '../runs/weak-points/price/answer.ts';
 import { onVersion } from '../scenario/move-to-version.ts';
 import { productDatacenter } from './product-datacenters.ts';
+import { ourName } from '../domain/targets/alternatives.ts';
 
 /** Two nodes in one site, with one array and one switch for each network. */
 const TWO = onVersion(productDatacenter('two-node'), '2025') as Scenario;
@@ -38,7 +39,7 @@ it.each(CASES)('given %s targets (owned: %s), then tiles and story agree with Co
   expect(detail.includes('see Cost')).toBe(recommended !== yours && recommended !== fixed);
   const { beats } = doesItPay({ table, wishes });
   expect(beats[2].screen).toContain(recommended!.name);
-  expect(beats[3].screen).toContain(`${roughText(recommended!.bill.perYear, '$')} a year`);
+  expect(beats[3].screen).toContain(`${amountText(recommended!.bill.perYear, '$')} a year`);
 });
 
 it('given a switch and a site that miss their targets, then the switch leads, at the price of applying its fix', () => {
@@ -179,6 +180,45 @@ it('given that all machines are down for part of a day, then each hour costs one
   const { workingHours, downtimeMs } = table.designs[0].outcomes.storage!;
   expect(workingHours).toBeCloseTo(downtimeMs! / HOUR);
 });
+
+it('given any bill, then its printed amounts add up to the dollar', () => {
+  for (const { lines, total } of table.designs.flatMap(({ bills }) => [bills.bought, bills.owned]))
+    expect(lines.reduce((sum, it) => sum + Math.round(it.now) + 3 * Math.round(it.perYear), 0)).toBe(total);
+});
+
+it('given an outage of all machines, then its cost follows from the printed time and a whole percentage', () => {
+  const { switch: short, site } = table.designs[0].outcomes;
+  // Ten days from a Tuesday have eight working days of nine hours.
+  const percent = (100 * (site!.workingHours - 72)) / 168;
+  expect(short!.workingHours).toBeCloseTo(3.8);
+  expect(percent).toBeCloseTo(Math.round(percent));
+});
+
+it('given new designs, then only a cluster buys System Center, and each kind of switch is named', () => {
+  const textOf = (id: string) =>
+    table.designs
+      .find((it) => it.id === id)!
+      .bills.bought.lines.map(({ label }) => label)
+      .join();
+  expect(textOf('host') + textOf('standby')).not.toContain('System Center');
+  expect(textOf('array')).toMatch(
+    /2 storage switches, 1 heartbeat switch, 1 additional switch.*System Center/,
+  );
+});
+
+it.each(CASES)(
+  'given %s targets (owned: %s), then the paper speaks of ours, and keeps only what is owned',
+  (name, isOwned) => {
+    const result = recommend(
+      { ...table, designs: table.designs.filter(({ source }) => source.kind !== 'new') },
+      wishing(PRESETS[name].targets, isOwned),
+    );
+    expect(result.all.map((one) => ourName(one, result)).join()).not.toMatch(/your/i);
+    expect(
+      [verdictOf(result), decisionOf(result)!].map(({ headline }) => headline.startsWith('Keep')),
+    ).toEqual([isOwned, isOwned]);
+  },
+);
 
 it('when a new design is the open one, then it has only one column', () => {
   const wishes = wishing(PRESETS.standard.targets);

@@ -95,9 +95,11 @@ export const PLATFORMS = {
     subscribed(pool, money, money.cloudFoundationToday, BILLED_CORES.VMware),
 } satisfies Record<string, (pool: Pool, money: Money) => number>;
 
-export const platformOf = ({ needsDatacenter, hosts }: Pool): keyof typeof PLATFORMS => {
+/** A host without a cluster is run with Hyper-V Manager, which comes with Windows. */
+export const platformOf = ({ needsDatacenter, hosts, isCluster }: Pool): keyof typeof PLATFORMS => {
   if (needsDatacenter) return 'Hyper-V with Storage Spaces Direct and System Center';
-  return hosts[0].isEsx ? 'VMware vSphere Foundation' : 'Hyper-V with System Center';
+  if (hosts[0].isEsx) return 'VMware vSphere Foundation';
+  return isCluster ? 'Hyper-V with System Center' : 'Hyper-V';
 };
 
 export type Licensed = {
@@ -123,9 +125,10 @@ export const licensesOf = (pool: Pool, money: Money): Record<'windows' | 'system
       : cheaper(windowsOf(pool).length, money.standardToday, money.datacenterToday);
   return {
     windows: pool.needsDatacenter ? unlimited : cheapest,
-    systemCenter: isEsx
-      ? []
-      : cheaper(pool.workloads.length, money.managementStandardToday, money.managementDatacenterToday),
+    systemCenter:
+      isEsx || platformOf(pool) === 'Hyper-V'
+        ? []
+        : cheaper(pool.workloads.length, money.managementStandardToday, money.managementDatacenterToday),
   };
 };
 

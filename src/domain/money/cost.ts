@@ -1,6 +1,6 @@
 /** What downtime costs: lost work, the margin of lost sales, and fixed amounts per hour. See docs/cost.md. */
 import { CURVES, localMs } from '../load/curves.ts';
-import { HOUR, type SimMs } from '../units.ts';
+import { DAY, HOUR, type SimMs } from '../units.ts';
 import { weeklyCurve } from './curve-hours.ts';
 import type { Money } from './money.ts';
 
@@ -65,6 +65,21 @@ const WORKING = { office: inWorkingHour(OFFICE), shop: inWorkingHour(SHOP), flat
 /** What a working hour without these stakes costs. */
 export const workingCost = (stakes: Iterable<Stake>, money: Money): Cost =>
   priced(money, combined(stakes), WORKING);
+
+/** The working hours within an outage that begins on a Tuesday, when work does. */
+export const workingHoursIn = (ms: SimMs): number => {
+  let hours = 0;
+  for (let day = 0; day * DAY < ms; day += 1)
+    if ((day + 1) % 7 < 5) hours += Math.min(WORKING_DAY_HOURS, (ms - day * DAY) / HOUR);
+  return hours;
+};
+
+/** What the average hour of nights and weekends costs, as a share of a working hour. It is printed in whole percent. */
+export const offHourShare = (stakes: readonly Stake[], money: Money): number => {
+  const week = (WEEK_HOURS * averageCost(stakes, money).total) / workingCost(stakes, money).total;
+  const working = 5 * WORKING_DAY_HOURS;
+  return Math.round((100 * (week - working)) / (WEEK_HOURS - working)) / 100 || 0;
+};
 
 /** What an hour without these stakes costs in the cheapest hour of the week. */
 export const quietestCost = (stakes: Iterable<Stake>, money: Money): number => {

@@ -185,9 +185,10 @@ const priced = (design: Design, open: Design, { money, basis }: Pricing, share: 
   const quoteShare = share === 1 || atList === 0 ? 1 : Math.round(share * atList) / atList;
   const hardware = Math.round(quoteShare * listed.hardware);
   const licenses = Math.round(quoteShare * atList) - hardware;
-  const [setup, running] = [Math.round(listed.setup), overTerm(listed.runningPerYear, money)];
+  // A reader multiplies the yearly amounts as they are printed.
+  const [setup, running] = [Math.round(listed.setup), overTerm(Math.round(listed.runningPerYear), money)];
   const [support, nextDay] = [hasNextDayRepair(money), true].map((isNextDay) =>
-    overTerm(supportOf(hardware, quoteShare * listed.computers, isNextDay, money), money),
+    overTerm(Math.round(supportOf(hardware, quoteShare * listed.computers, isNextDay, money)), money),
   );
   return {
     key: design.key,

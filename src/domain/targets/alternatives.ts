@@ -2,7 +2,8 @@
 import { cellsOf, type Judged, missedIn } from './judge.ts';
 import { keptText } from './names.ts';
 import { bestOf, type Column, type Recommendation } from './recommend.ts';
-import { joinsHosts, replacesHosts, rowOf } from './table.ts';
+import { isSmaller, joinsHosts, replacesHosts, rowOf } from './table.ts';
+
 import { type Row, TARGET_NAMES } from './targets.ts';
 
 /** For the paper. Several designs can be "yours, with fixes", so it names the fixes. */
@@ -18,6 +19,16 @@ export const phraseOf = ({ design, key }: Column, { alreadyOwned }: Recommendati
   const fixes = design.source.kind === 'fixed' && design.purchase ? ` with ${design.purchase}` : '';
   if (design.keeps) return 'keeping ' + keptText(design.keeps, 'our') + platform + fixes;
   return `our ${alreadyOwned && !design.isProposed ? 'present' : 'planned'} hardware${platform}${fixes}`;
+};
+
+/** The name of a column on a paper that is signed, where the company speaks. */
+export const ourName = ({ name, design, bill }: Column, result: Recommendation): string => {
+  const { source, keeps, additions } = design;
+  if (!result.recommended || replacesHosts(source) || result.columns[0].key === 'stay') return name;
+  if (joinsHosts(source)) return 'Ours, clustered';
+  if (keeps && isSmaller(source)) return keeps.hosts < keeps.of ? 'Fewer of ours' : 'Ours, in two sites';
+  if (source.kind === 'fixed') return 'Ours, with fixes';
+  return bill.now > 0 || additions ? 'Ours, as planned' : 'Ours, unchanged';
 };
 
 export const worstMiss = ({ cells, missed }: Column): Judged =>

@@ -2,26 +2,35 @@
 import type { FigureName } from '../money/money.ts';
 import { listed } from '../text/listed.ts';
 import type { Column, Recommendation } from './recommend.ts';
+import { formatPercent } from '../../format/format.ts';
+import { MOST_BUSY } from '../load/profiles.ts';
+import { threadsFor } from '../hosts/proposed-processors.ts';
 
 /** The times behind each "~". */
 export const assumedIn = (columns: readonly Column[]): FigureName[] =>
   columns.flatMap(({ design }) => Object.values(design.outcomes).flatMap(({ assumed }) => assumed));
 
 /** One paragraph for the caveats that apply to the same columns. */
-const caveatsOf = ({ columns }: Recommendation): string[] => {
+const caveatsOf = ({ columns }: Recommendation, nameOf: (column: Column) => string): string[] => {
   const openingOf = (caveat: string) => {
-    const names = columns.flatMap(({ name, design }) => (design.caveats.includes(caveat) ? `“${name}”` : []));
+    const names = columns.flatMap((one) => (one.design.caveats.includes(caveat) ? `“${nameOf(one)}”` : []));
     return names.length === columns.length ? '' : `For ${listed(names, Infinity)}: `;
   };
   const all = [...new Set(columns.flatMap(({ design }) => design.caveats))];
   return Array.from(Map.groupBy(all, openingOf), ([opening, own]) => opening + own.join(' '));
 };
 
-export const conditionsOf = (decision: Recommendation, targetsAssumed = false): string[] => [
+const SIZING = `New or fewer hosts are sized for today’s machines: processors at most ${formatPercent(MOST_BUSY)} busy, and ${1 / threadsFor(1)} virtual processors a thread, in a new cluster even with one node down. A tighter design can cost less.`;
+
+export const conditionsOf = (
+  decision: Recommendation,
+  targetsAssumed = false,
+  nameOf = ({ name }: Column) => name,
+): string[] => [
   ...(targetsAssumed
-    ? ['The targets are our reading of what this company needs. The company did not state them.']
+    ? ['The targets are assumed for a company of this kind. Confirm them before signing.']
     : []),
   'Prices are before tax. They leave out backup, on-call pay, applications, client access licenses and the office network.' +
-    (decision.yours.design.clusters ? '' : ' New hosts are sized for today’s machines.'),
-  ...caveatsOf(decision),
+    (decision.yours.design.clusters ? '' : ` ${SIZING}`),
+  ...caveatsOf(decision, nameOf),
 ];

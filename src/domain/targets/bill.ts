@@ -5,7 +5,7 @@ import { sumOf } from '../../format/numbers.ts';
 import { amountText } from '../money/amount-text.ts';
 import { coresOf } from '../money/core-licenses.ts';
 import { ITEMS } from '../money/design-price.ts';
-import { type Design, devicesOf, DRIVE_MB, type HostSize } from '../money/designs.ts';
+import { type Design, devicesOf, DRIVE_MB, type HostSize, type Port } from '../money/designs.ts';
 import { type DesignPrice, hasNextDayRepair, pricesOf, type Pricing } from '../money/plan.ts';
 import { item, itemsOf, unrefunded } from './bill-items.ts';
 import { licenseText } from './licenses.ts';
@@ -16,22 +16,44 @@ const countOf = ({ items }: DesignPrice, name: string): number =>
 
 const hostsOf = ({ pools }: Design): HostSize[] => pools.flatMap(({ hosts }) => hosts);
 
-const hostsText = (hosts: readonly HostSize[], { basis }: Pricing): string => {
+const disksText = (hosts: readonly HostSize[]): string =>
+  `local disks for ${formatMB(sumOf(hosts, ({ localMB }) => localMB ?? 0))}${hosts.length > 1 ? ' in all' : ''}`;
+
+export const hostsText = (hosts: readonly HostSize[], { basis }: Pricing): string => {
   const sizes = Map.groupBy(
     hosts,
     (host) =>
-      `${basis.priceYear === 2008 ? host.logicalCpus : coresOf(host)} cores and ${formatCount(host.ramGB)} GB${host.localMB ? ', local disks' : ''}`,
+      `${basis.priceYear === 2008 ? host.logicalCpus : coresOf(host)} cores and ${formatCount(host.ramGB)} GB${host.localMB ? ', ' : ''}`,
   );
   return sizes.size > 2
     ? `${hosts.length} hosts of ${sizes.size} sizes, with ${formatMB(1_024 * sumOf(hosts, ({ ramGB }) => ramGB))} of memory in all`
     : Array.from(
         sizes,
-        ([size, { length }]) => `${formatQuantity(length, 'host')}${length > 1 ? ', each' : ''} with ${size}`,
+        ([size, own]) =>
+          `${formatQuantity(own.length, 'host')}${own.length > 1 ? ', each' : ''} with ${size}${own[0].localMB ? disksText(own) : ''}`,
       ).join('; ');
 };
 
 const counted = (...parts: [count: number, one: string, many?: string][]): string =>
   parts.flatMap(([count, one, many]) => (count > 0 ? formatQuantity(count, one, many) : [])).join(', ');
+
+const upgradeText = (hosts: readonly HostSize[], old: ReadonlyMap<HostSize['name'], HostSize>): string[] => {
+  const moreGB = ({ name, ramGB }: HostSize) => ramGB - (old.get(name)?.ramGB ?? ramGB);
+  const grown = hosts.filter((host) => moreGB(host) > 0);
+  const moved = hosts.filter(({ name, localMB }) => localMB && old.has(name) && !old.get(name)!.localMB);
+  return [
+    grown.length > 0 &&
+      `${formatCount(sumOf(grown, moreGB))} GB more memory ${grown.length > 1 ? 'across' : 'in'} ${formatQuantity(grown.length, 'host')}`,
+    moved.length > 0 && `${formatQuantity(moved.length, 'moved host')}: ${disksText(moved)}`,
+  ].filter((text) => text !== false);
+};
+
+const switchesFor = (use: Port['use'], design: Design | undefined): number =>
+  new Set(
+    (design ? hostsOf(design) : []).flatMap(({ ports }) =>
+      ports.flatMap((it) => (it.use === use && it.switch) || []),
+    ),
+  ).size;
 
 export const billOf = (all: readonly BillLine[], years: number): Bill => {
   const lines = all.filter(({ now, perYear }) => now + perYear > 0);
@@ -67,17 +89,20 @@ export const linesOf = (
     new Map((owned ? hostsOf(owned) : []).map((host) => [host.name, host])),
   ];
   const added = hosts.filter(({ name }) => !old.has(name));
-  const moved = hosts.filter(
-    ({ name, localMB }) => localMB && old.has(name) && !old.get(name)!.localMB,
-  ).length;
-  const moreGB = sumOf(hosts, ({ name, ramGB }) => ramGB - (old.get(name)?.ramGB ?? ramGB));
+
   const sizes = new Set(
     design.arrays.flatMap(({ drivesMB, disks }) =>
       drivesMB ? Number(((3.84 * drivesMB) / DRIVE_MB / disks).toFixed(2)) : [],
     ),
   );
   const drive = sizes.size === 1 ? ` of ${[...sizes][0]} TB` : '';
-  const space = ` for ${formatMB(devicesOf(design).at(-1)?.capacityMB ?? 0)}`;
+
+  const [forStorage, forHeartbeat] = (['storage', 'cluster'] as const).map((use) =>
+    Math.max(0, switchesFor(use, design) - switchesFor(use, owned)),
+  );
+
+  const array = devicesOf(design).at(-1);
+  const space = ` for ${formatMB(array?.capacityMB ?? 0)}${array?.holds === 'guestClusters' ? ', which guest clusters share' : ''}`;
   const byHost = added.length > 0 ? ` and System Center, ${formatQuantity(added.length, 'host')}` : '';
   const listed = itemsOf(design, owned, pricing);
   const once = (key: BillLine['key'], label: string, of: (one: DesignPrice) => number): BillLine => ({
@@ -90,13 +115,7 @@ export const linesOf = (
   return [
     once(
       'hosts',
-      [
-        hostsText(added, pricing),
-        moreGB > 0 && `${formatCount(moreGB)} GB more memory`,
-        moved > 0 && `${added.length > 0 || moreGB > 0 ? 'local' : 'Local'} disks for ${moved} of our hosts`,
-      ]
-        .filter(Boolean)
-        .join('; '),
+      [hostsText(added, pricing), ...upgradeText(hosts, old)].filter(Boolean).join('; '),
       (it) => it.hardware - storage(it) - network(it),
     ),
     once(
@@ -114,8 +133,14 @@ export const linesOf = (
     once(
       'network',
       counted(
-        [count(ITEMS.outside), 'domain controller'],
-        [count(ITEMS.switches), 'additional switch', 'additional switches'],
+        [
+          count(ITEMS.outside),
+          hosts.length === 1 ? 'domain controller, for logons while the host is down' : 'domain controller',
+          'domain controllers',
+        ],
+        [forStorage, 'storage switch', 'storage switches'],
+        [forHeartbeat, 'heartbeat switch', 'heartbeat switches'],
+        [count(ITEMS.switches) - forStorage - forHeartbeat, 'additional switch', 'additional switches'],
         [count(ITEMS.ports), 'port'],
       ),
       network,

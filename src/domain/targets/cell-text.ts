@@ -4,12 +4,24 @@ import { formatQuantity } from '../../format/format.ts';
 import { DAY, HOUR, MINUTE, SECOND, type SimMs } from '../units.ts';
 import type { FailureKind, Outcome } from './table.ts';
 
-/** `40 s`, `7 min`, `5.5 h`, `10 days`. Never rounded down to a whole number, which could read like the target that it misses. */
-export const timeText = (ms: SimMs): string => {
-  if (ms <= 59 * SECOND) return `${Math.ceil(ms / SECOND)} s`;
-  if (ms <= 59 * MINUTE) return `${Math.ceil(ms / MINUTE)} min`;
+/** Never rounded down to a whole number, which could read like the target that it misses. */
+const rounded = (ms: SimMs): [count: number, unit: SimMs, name: string] => {
+  if (ms <= 59 * SECOND) return [Math.ceil(ms / SECOND), SECOND, 's'];
+  if (ms <= 59 * MINUTE) return [Math.ceil(ms / MINUTE), MINUTE, 'min'];
   const tenths = (unit: SimMs) => (ms % unit < unit / 10 ? Math.ceil : Math.round)((10 * ms) / unit) / 10;
-  return ms < 2 * DAY ? `${tenths(HOUR)} h` : `${tenths(DAY)} days`;
+  return ms < 2 * DAY ? [tenths(HOUR), HOUR, 'h'] : [tenths(DAY), DAY, 'days'];
+};
+
+/** `40 s`, `7 min`, `5.5 h`, `10 days`. */
+export const timeText = (ms: SimMs): string => {
+  const [count, , name] = rounded(ms);
+  return `${count} ${name}`;
+};
+
+/** The time that `timeText` prints. */
+export const printedMs = (ms: SimMs): SimMs => {
+  const [count, unit] = rounded(ms);
+  return count * unit;
 };
 
 export const targetText = (minutes: number | null): string => {

@@ -1,15 +1,17 @@
 /** The risks that remain with a design, for those who sign the paper or watch the story. */
 import { sentences } from '../diagnosis/wording.ts';
 import { amountText, roughText } from '../money/amount-text.ts';
+import type { Money } from '../money/money.ts';
 import { termText } from '../money/plan-text.ts';
 import { listed } from '../text/listed.ts';
 import { asOpening } from '../weak-points/page/words.ts';
 import { phraseOf, rivalOf, saferIn, withOneTargetLess, worstMiss } from './alternatives.ts';
 import { downtimeText, timeText } from './cell-text.ts';
-import type { Column, Recommendation } from './recommend.ts';
+import { bestOf, type Column, type Recommendation } from './recommend.ts';
 import type { Outcome } from './table.ts';
 import { ROW_LABELS, ROWS, type Row } from './targets.ts';
 import { harmText } from './text.ts';
+import { formatPercent } from '../../format/format.ts';
 
 /** `otherwise`: what it would cost not to accept the risk; empty if no design helps. */
 export type AcceptedRisk = { title: string; harm: string; otherwise: string };
@@ -46,11 +48,13 @@ export const untargetedRisks = ({ design: { hosts, hasCluster, shape } }: Column
     title: `Both ${hasReplicas ? 'nodes' : 'hosts'} fail, or one while the other is patched`,
     harm: `all machines are down${hasReplicas ? ' until we fail over' : ''}.`,
   };
+  const isPair = hosts === 2 || hasReplicas;
+  const double = hasCluster && !isPair ? 'double failures, failures during patching, ' : 'double failures, ';
   return [
-    ...(hosts === 2 || hasReplicas ? [pair] : []),
+    ...(isPair ? [pair] : []),
     {
       title: 'Outside our targets',
-      harm: `${hosts > 2 ? 'two failures at once, ' : ''}ransomware, ${UNTESTED[shape.storage]}, and faults of applications.`,
+      harm: `${hosts > 2 ? double : ''}ransomware, ${UNTESTED[shape.storage]}, and faults of applications.`,
     },
   ];
 };
@@ -59,12 +63,32 @@ export const untargetedRisks = ({ design: { hosts, hasCluster, shape } }: Column
 export const needsOnCall = ({ assumed }: Outcome): boolean =>
   assumed.includes('siteDecisionMinutes') || assumed.includes('standbyMinutes');
 
+const reliesOnCall = ({ cells }: Column): boolean =>
+  ROWS.some((row) => cells[row]!.status === 'met' && needsOnCall(cells[row]!));
+
 /** What the signed page relies on, but its bill lacks. An import has no picture. */
-export const unpricedText = ({ design, cells }: Column): string => {
-  const parts = design.clusters ? ['backup'] : ['dashed parts', 'each site’s first switch'];
-  if (ROWS.map((row) => cells[row]!).some((cell) => cell.status === 'met' && needsOnCall(cell)))
-    parts.push('on-call pay');
-  return `Needed, but not priced: ${listed(parts, Infinity)}.`;
+export const unpricedText = (column: Column): string => {
+  const parts = column.design.clusters ? ['backup'] : ['dashed parts', 'each site’s first switch'];
+  if (reliesOnCall(column)) parts.push('on-call pay');
+  return `Needed, but not included: ${listed(parts, Infinity)}.`;
+};
+
+/** Our assumptions for a year: US dollars for each machine, and a share of one salary. */
+const ALLOWED = { backup: 300, onCall: 0.1 };
+
+/** Many companies pay for these already, so they stay out of the totals. The signer learns their size, and their weight in the choice. */
+export const allowanceText = (chosen: Column, result: Recommendation, money: Money): string => {
+  const text = (amount: number) => amountText(amount, result.currency);
+  const backup = Math.round(ALLOWED.backup * money.exchangeRate);
+  const unattended = bestOf(result.all.filter((one) => one.missed.length === 0 && !reliesOnCall(one)));
+  const otherwise = unattended
+    ? `meeting the targets without it costs ${text(unattended.bill.total - chosen.bill.total)} more over ${termText(result)}`
+    : 'no tested design meets the targets without it';
+  return sentences(
+    `Backup adds about ${text(backup * result.machines)} a year to every design (${text(backup)} a machine, assumed).`,
+    reliesOnCall(chosen) &&
+      `On-call pay adds about ${text(ALLOWED.onCall * money.administrator)} a year (${formatPercent(ALLOWED.onCall)} of a salary); ${otherwise}.`,
+  );
 };
 
 /** Designs without a column: those that the signed page names, and the cheapest that one target alone rules out. */

@@ -79,6 +79,6 @@ export const replacingText = (chosen: Column, { yours, currency }: Recommendatio
     staffTime > 0 && `That counts ${amountText(staffTime, currency)} of staff time saved, which is not cash.`,
     isNew
       ? 'We count no resale and no reuse of licenses.'
-      : 'The remaining nodes have room for today’s machines, and take over the licenses.',
+      : `We reuse our licenses${chosen.bill.lines.some(({ key }) => key === 'licenses') ? ', and buy only the cores or editions that we lack' : ''}.`,
   );
 };

@@ -138,6 +138,8 @@ export type Candidate = DesignName & {
   /** If nodes leave their cluster: how many of the owned hosts stay in use, and how many of these move to a replica site. */
   keeps?: { hosts: number; of: number; moved: number; besideSite: string };
   hosts: number;
+  /** All hosts, also those that are owned: "2 hosts, each with 16 cores and 64 GB". */
+  equipment: string;
   hasCluster: boolean;
   shape: DesignShape;
   /** Only for an import. */
@@ -164,6 +166,8 @@ export type DesignTable = {
   currency: string;
   years: number;
   machines: number;
+  /** What the running machines take at their peak. */
+  demand: { ramMB: number; vcpus: number };
   designs: Candidate[];
   /** Outcomes, for a progress bar. */
   played: number;

@@ -64,7 +64,7 @@ export const beyondTodayText = (more: number, currency: string): string =>
 
 const paymentText = ({ bill: { now, perYear, perYearToday } }: Column, currency: string): string => {
   const change = perYearToday ? ` (${beyondTodayText(perYear - perYearToday, currency)})` : '';
-  return `${now === 0 ? 'Nothing to buy' : roughText(now, currency)} now, then ${roughText(perYear, currency)} a year${change}.`;
+  return `${now === 0 ? 'Nothing to buy' : amountText(now, currency)} now, then ${amountText(perYear, currency)} a year${change}.`;
 };
 
 /** Completes "No design …". */
@@ -148,7 +148,9 @@ const headlineOf = (best: Column, result: Recommendation): string => {
   if (best.design.filesLack) return exportText(best);
   if (isAboutVmware(result)) return platformText(best, result);
   if (joinsHosts(source)) return `Cluster ${result.yours.design.phrase}, and add ${best.design.purchase}.`;
-  if (best.design.isProposed) return `Buy ${result.yours.design.purchase}${addedText(best, false)}.`;
+
+  if (best.design.isProposed || (source.kind === 'fixed' && !result.alreadyOwned))
+    return `Buy ${result.yours.design.purchase}${addedText(best, false)}.`;
   if (best.design.keeps && result.alreadyOwned)
     return `Keep ${keptText(best.design.keeps, 'your')}${addedText(best, true)}.`;
   if (source.kind === 'fixed' || (source.kind === 'open' && result.alreadyOwned))

@@ -207,11 +207,7 @@ export const billsOf = (
       0,
       retiringLine(retired, pricing.money),
     );
-    // The reader of a proposal multiplies the yearly amounts as they are printed.
-    return billOf(
-      baseline.imported ? lines.map((line) => ({ ...line, perYear: Math.round(line.perYear) })) : lines,
-      pricing.money.termYears,
-    );
+    return billOf(lines, pricing.money.termYears);
   };
   const poolsOf = poolsByCluster(design, world, baseline);
   const names = [...new Set(clusterOf.values())];

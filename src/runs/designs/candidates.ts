@@ -32,6 +32,7 @@ import { retiredBy } from './fewer-hosts.ts';
 import { withDrivesFor } from './local-machines.ts';
 import { gapsIn } from './outcomes.ts';
 import { lackText } from './unknowns.ts';
+import { hostsText } from '../../domain/targets/bill.ts';
 
 /** For names only: repeats a second switch for each site that gets one, so that the headline counts as the bill does. */
 const perSite = (trial: Trial, { hosts }: Scenario): Trial => ({
@@ -112,6 +113,10 @@ export const candidatesOf = ({ id, source, world, origins }: Built, baseline: Ba
     ...(keeps && { keeps }),
     ...(keeps && isSmaller(source) && fewerNames(keeps, named)),
     family: familyOf(design),
+    equipment: hostsText(
+      design.pools.flatMap(({ hosts }) => hosts),
+      baseline.pricing,
+    ),
     hosts: sumOf(design.pools, ({ hosts }) => hosts.length),
     hasCluster: design.pools.some(({ restarted }) => restarted.length > 0),
     shape: shapeOf(design),

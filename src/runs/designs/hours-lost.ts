@@ -2,16 +2,13 @@
 
 import type { VmId } from '../../domain/ids.ts';
 import { isServing } from '../../domain/machines/vm-status.ts';
-import { costOf, type Stake, workingCost } from '../../domain/money/cost.ts';
+import { offHourShare, type Stake, workingCost, workingHoursIn } from '../../domain/money/cost.ts';
 import { HOUR, type SimMs } from '../../domain/units.ts';
 import { allAtStake, limitedFigures, moneyIn } from '../../engine/business/money/figures.ts';
 import { stakesIn } from '../../engine/business/money/if-down.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { sumOf } from '../../format/numbers.ts';
-
-/** A Tuesday, when work begins. */
-const BEGINS_AT = '2008-11-04T08:30:00';
-const WORKING_DAY_MS = 9 * HOUR;
+import { printedMs } from '../../domain/targets/cell-text.ts';
 
 type Down = { vm: VmId; ms: SimMs };
 
@@ -28,25 +25,23 @@ export const hoursLostIn = (given: World) => {
   const hour = ownHour || workingCost(asOfficeWork(length), money).total;
   const stakesOf =
     ownHour > 0 ? stakesIn(world, { isOutsideUp: true }) : (vms: VmId[]) => asOfficeWork(vms.length);
-  // Each hour of the first day costs the same, so that a reader can check a short outage by multiplying.
+  // There are only two kinds of hour, so that a reader can check an amount by multiplying.
   const costBetween = (down: readonly Down[], from: SimMs, to: SimMs) => {
     const stakes = stakesOf(down.map(({ vm }) => vm));
-    const evening = Math.min(to, Math.max(from, WORKING_DAY_MS));
-    const later = stakes.map((stake, i) => ({ ...stake, name: String(i), from: evening, to }));
-    return (
-      (workingCost(stakes, money).total * (evening - from)) / HOUR + costOf(later, money, BEGINS_AT).total
-    );
+    const working = workingHoursIn(to) - workingHoursIn(from);
+    const others = (to - from) / HOUR - working;
+    return workingCost(stakes, money).total * (working + others * offHourShare(stakes, money));
   };
-  // Those that are down longest, as for a repair, count apart. The others count with their mean.
+  // Machines count with the time that is printed. Those that return in less than half of it count with their mean.
   return (down: readonly Down[]): number => {
     if (down.length === 0) return 0;
-    const longestMs = down.reduce((most, { ms }) => Math.max(most, ms), 0);
-    const others = down.filter(({ ms }) => ms < longestMs);
+    const longestMs = printedMs(down.reduce((most, { ms }) => Math.max(most, ms), 0));
+    const others = down.filter(({ ms }) => 2 * ms < longestMs);
     const meanMs = sumOf(others, ({ ms }) => ms) / (others.length || 1);
     return (
       (costBetween(down, 0, meanMs) +
         costBetween(
-          down.filter(({ ms }) => ms === longestMs),
+          down.filter(({ ms }) => 2 * ms >= longestMs),
           meanMs,
           longestMs,
         )) /

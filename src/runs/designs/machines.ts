@@ -193,3 +193,8 @@ export const companyIn = (world: World, file: Scenario): Scenario => {
     untilMs: file.untilMs,
   };
 };
+
+export const demandIn = (world: World, imported: Imported | undefined) => {
+  const all = machinesIn(world, imported).flat();
+  return { ramMB: sumOf(all, (it) => it.ramMB), vcpus: sumOf(all, (it) => it.ramMB && it.vcpus) };
+};

@@ -28,6 +28,7 @@ import { trialsFor } from './fixes.ts';
 import { builderFor, recipesFor } from './new-designs.ts';
 import { needsRepair, repaired } from './open.ts';
 import { playing } from './outcomes.ts';
+import { demandIn } from './machines.ts';
 
 /** One datacenter, which stands for two designs if it can stay on VMware. */
 type Entry = { candidates: Candidate[]; world: World; origins: Scenario; outcomes: Partial<Outcomes> };
@@ -61,6 +62,7 @@ export class Comparison {
   readonly #history: ReturnType<typeof openSaved>['history'];
   readonly #baseline: Baseline;
   readonly #isRepaired: boolean;
+  readonly #demand: DesignTable['demand'];
   readonly #entries: Entry[] = [];
   readonly #leftOut = new Set<string>();
   #isListed = false;
@@ -79,6 +81,7 @@ export class Comparison {
     const world = repaired(given, scenario);
     const imported = importedIn(world, scenario);
     this.#baseline = baselineOf(world, scenario, imported);
+    this.#demand = demandIn(world, imported);
     this.#add('yours', { kind: 'open' }, world, scenario);
     const build = builderFor(world, scenario, imported);
     for (const recipe of recipesFor(world, imported)) {
@@ -106,6 +109,7 @@ export class Comparison {
       currency: money.currency,
       years: money.termYears,
       machines: open.workloads.length,
+      demand: this.#demand,
       designs: this.#entries.flatMap(({ candidates, outcomes }) =>
         candidates.map((it) => ({ ...it, outcomes: { ...outcomes } })),
       ),

@@ -155,7 +155,7 @@ const designs = ({ targets, recommended }: Recommendation, options: readonly Opt
 
 const price = (result: Recommendation, options: readonly Option[], workingHour: number): Argued => {
   const { recommended, closest, currency } = result;
-  const amount = (value: number) => roughText(value, currency);
+  const amount = (value: number) => amountText(value, currency);
   const accepted = recommended ? acceptedRisks(recommended, result, workingHour) : [];
   const open = closest
     ? 'Your choice: which target can be eased?'

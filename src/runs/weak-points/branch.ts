@@ -17,6 +17,7 @@ import { later } from '../../engine/wiring/later.ts';
 import { giveOrder } from '../../engine/wiring/by-name.ts';
 import { wiring } from '../../engine/wiring/wiring.ts';
 import { createPlayer, type Player, type Step } from '../play/player.ts';
+import { KINDS } from '../../domain/records.ts';
 
 /** An outage of a virtual machine, or of the application of a guest cluster. */
 export type Gap = Pick<Outage, 'from' | 'to'> & { of: VmId | GuestClusterId };
@@ -35,10 +36,12 @@ export class Branch {
   /** Only these can have a new outage. To look at any other would copy it. */
   readonly #changed = new Set<VmId>();
 
-  /** `from` must stand still while the branch is used. */
-  constructor(from: World, chance?: Chance) {
+  /** `from` must stand still while the branch is used. `readsAll`: plain tables are faster if every machine is hit. */
+  constructor(from: World, chance?: Chance, readsAll = false) {
+    const world = lazyCopy(from);
+    if (readsAll) for (const kind of KINDS) Object.assign(world, { [kind]: { ...world[kind] } });
     this.#chance = chance;
-    this.#engine = engineOn(lazyCopy(from), wiring, () => later, chance);
+    this.#engine = engineOn(world, wiring, () => later, chance);
     this.world = this.#engine.world;
     this.#player = createPlayer(this.#engine, this.#timed);
   }

@@ -145,8 +145,8 @@ it('given the applied replica, then neither a site nor an array is a weak point,
   const { scenario, analysis } = withApplied(before, REPLICA);
   expect(analysis.weakPoints.filter(({ kind }) => kind === 'site' || kind === 'array')).toEqual([]);
   const [old, fixed] = [before, scenario].map((it) => planIn(createEngine(it).world)!.designs[0]);
-  // One set of Standard and of System Center covers the two replicas, and another the domain controller.
-  expect(fixed.licenses - old.licenses).toBe(1_176 + 1_455 + 1_176);
+  // One set of Standard covers the two replicas, and another the domain controller.
+  expect(fixed.licenses - old.licenses).toBe(1_176 + 1_176);
   expect(fixed.running - old.running).toBeGreaterThan(3 * 12_000);
   expect(fixed.shape).toMatchObject({ sites: 2, replicaHosts: 1 });
 });

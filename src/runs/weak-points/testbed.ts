@@ -116,7 +116,9 @@ export class Testbed {
   }
 
   #begin({ kind, hosts: [host] }: Case): { branch: Branch; remark: string | null } {
-    if (kind !== 'maintenance') return { branch: new Branch(this.world, this.#options.chance), remark: null };
+    const hitsAll = kind === 'array' || kind === 'site';
+    if (kind !== 'maintenance')
+      return { branch: new Branch(this.world, this.#options.chance, hitsAll), remark: null };
     if (this.#maintained?.host !== host) {
       const branch = new Branch(this.world, this.#options.chance);
       this.#maintained = { host, branch, remark: beginMaintenance(branch, host) };

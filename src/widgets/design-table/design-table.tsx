@@ -70,7 +70,11 @@ function Results({ decision, controls }: DesignTableProps) {
   ));
 }
 
-export function DesignTable({ decision, controls }: DesignTableProps) {
+export function DesignTable({
+  decision,
+  controls,
+  nameOf,
+}: DesignTableProps & { nameOf?: (column: Column) => string }) {
   const { columns, recommended, targets } = decision;
   return (
     <table className="design-table" aria-label="Designs" data-paper={!controls || undefined}>
@@ -92,7 +96,10 @@ export function DesignTable({ decision, controls }: DesignTableProps) {
           </td>
           {columns.map((column) => (
             <th key={column.key} scope="col" data-best={column === recommended || undefined}>
-              <DesignName column={column} caption={controls?.caption(column)} />
+              <DesignName
+                column={nameOf ? { ...column, name: nameOf(column) } : column}
+                caption={controls?.caption(column)}
+              />
             </th>
           ))}
         </tr>

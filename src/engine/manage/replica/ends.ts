@@ -79,6 +79,7 @@ const isPaused = ({ hosts, nodes }: ReadWorld, host: HostId): boolean => {
  * paused node has it only while no other can.
  */
 export const holderOf = (world: ReadWorld, place: Place): HostId | null => {
+  if (place.cluster !== null && world.clusters[place.cluster].component === null) return null;
   const stays = Object.hasOwn(world.hosts, place.host) && canHold(world, place.host, place);
   if (stays && !isPaused(world, place.host)) return place.host;
   const able = hostsOf(world, place).filter((host) => canHold(world, host, place));

@@ -3,6 +3,7 @@ import { clusterTable, MOST_IN_FULL } from '../../../domain/targets/cluster-text
 import type { Column, Recommendation } from '../../../domain/targets/recommend.ts';
 import { Page } from './page.tsx';
 import { Figures } from './table.tsx';
+import { ourName } from '../../../domain/targets/alternatives.ts';
 
 /** The page that is signed has room for so many. */
 export const MOST_CLUSTERS = 5;
@@ -22,7 +23,7 @@ export function AllClusters({ decision }: Pick<ClustersProps, 'decision'>) {
       <Page
         title="Clusters"
         headline={`All ${length} clusters`}
-        detail={`${column.name}. Those that change come first, and then the fullest.`}
+        detail={`${ourName(column, decision)}. Those that change come first, and then the fullest.`}
       >
         <Clusters decision={decision} column={column} />
       </Page>

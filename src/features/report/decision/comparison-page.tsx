@@ -7,20 +7,24 @@ import { FIGURE_NAMES, FIGURES } from '../../../domain/money/figures.ts';
 import type { FigureName, Money } from '../../../domain/money/money.ts';
 import { hasNextDayRepair } from '../../../domain/money/plan.ts';
 import { assumedIn, conditionsOf } from '../../../domain/targets/assumed.ts';
-import { targetText, timeText } from '../../../domain/targets/cell-text.ts';
+import { printedMs, targetText, timeText } from '../../../domain/targets/cell-text.ts';
 import type { Recommendation } from '../../../domain/targets/recommend.ts';
-import { alsoTested } from '../../../domain/targets/remaining.ts';
+import { allowanceText, alsoTested, needsOnCall } from '../../../domain/targets/remaining.ts';
 import { replacingText } from '../../../domain/targets/replacing.ts';
 import { easingText, verdictOf, type Verdict } from '../../../domain/targets/text.ts';
 import { trialText } from '../../../domain/weak-points/weak-point-text.ts';
 import { DesignTable } from '../../../widgets/design-table/design-table.tsx';
 import { Clusters, MOST_CLUSTERS } from './clusters.tsx';
 import { Page } from './page.tsx';
+import { ourName } from '../../../domain/targets/alternatives.ts';
+import { workingHoursIn } from '../../../domain/money/cost.ts';
+import { HOUR } from '../../../domain/units.ts';
+import { formatCount, formatPercent, formatQuantity } from '../../../format/format.ts';
 
 type ComparisonProps = { decision: Recommendation; money: Money; designs: Designs };
 
 const CELLS =
-  'Each cell has the longest downtime of any machine, in the worst single failure. “Loses” means saved work.';
+  'Each cell has the longest downtime of any machine, in the worst single failure. “Loses” means saved work; an accepted row has no limit for it.';
 
 const headOf = (decision: Recommendation): Verdict => {
   if (decision.recommended) return { headline: 'The designs that we compared', detail: CELLS };
@@ -44,16 +48,19 @@ const TIMES: Partial<Record<FigureName, string>> = {
   siteDestroyedMinutes: 'rebuilding a site',
   restartMinutes: 'restarting a host after updates',
   standbyMinutes: 'trying to revive a host without a cluster, before failing over to its copy',
-  siteDecisionMinutes: 'deciding on a failover that is not automatic, day or night',
+  siteDecisionMinutes: 'deciding on a manual failover, at any hour',
 };
 
 /** Lets the reader check the largest amount of the paper. */
 const exampleText = ({ recommended, columns }: Recommendation): string => {
   const long = [recommended, ...columns]
     .map((one) => one?.cells.site)
-    .find((cell) => cell?.assumed.includes('siteDestroyedMinutes'));
-  return long?.downtimeMs
-    ? `, so an outage of ${timeText(long.downtimeMs)} counts as ${Number(long.workingHours.toFixed(1))} working hours`
+    .find((cell) => cell?.assumed.includes('siteDestroyedMinutes') && cell.note === null);
+  if (!long?.downtimeMs) return '';
+  const working = workingHoursIn(printedMs(long.downtimeMs));
+  const others = printedMs(long.downtimeMs) / HOUR - working;
+  return others > 0 && long.workingHours >= working
+    ? `From a Tuesday morning, ${timeText(long.downtimeMs)} have ${formatCount(working)} working hours, and ${formatCount(others)} hours of nights and weekends at ${formatPercent((long.workingHours - working) / others)} of that rate.`
     : '';
 };
 
@@ -63,10 +70,9 @@ const upkeepText = (money: Money, { currency }: Recommendation): string =>
 
 const sumsText = (money: Money, year: number | undefined): string =>
   sentences(
-    `Yearly support is ${hasNextDayRepair(money) ? 'up to ' : ''}${money.supportPercent}\u00a0% of the new price of all hosts, servers, storage and ports in use.`,
+    `Yearly support is ${hasNextDayRepair(money) ? 'up to ' : ''}${money.supportPercent}\u00a0% of the new price of all hardware in use.`,
     year !== 2008 &&
-      'Standard licenses count each core once for every two machines. Every Hyper-V design is priced with System Center.',
-    'Totals use unrounded amounts.',
+      'Standard licenses count each core once for every two machines. Clusters get System Center.',
   );
 
 function Assumptions({ decision, money, designs }: ComparisonProps) {
@@ -89,28 +95,48 @@ function Assumptions({ decision, money, designs }: ComparisonProps) {
       </ul>
       <p hidden={workingHour === 0}>
         <b>A working hour</b> without any machine costs {amountText(workingHour, decision.currency)} (
-        {hourFrom === 'assumed' ? 'assumed' : 'our figure'}). An outage begins on a Tuesday morning. Nights,
-        weekends and machines that return sooner cost less{exampleText(decision)}. Neither this amount nor any
-        failure rate affects the choice.
+        {hourFrom === 'assumed' ? 'assumed' : 'entered'}), and less if some still run. {exampleText(decision)}{' '}
+        It does not affect the choice.
       </p>
       <p>
         <b>Prices</b>{' '}
         {sentences(
           money.quote > 0
-            ? `of hardware and licenses are scaled to our quote of ${amountText(money.quote, decision.currency)} for “${decision.yours.name}”.`
-            : `are estimates${year ? ` for ${year}` : ''}, unless we entered our own.`,
+            ? `of hardware and licenses are scaled to the quote of ${amountText(money.quote, decision.currency)} for “${ourName(decision.yours, decision)}”.`
+            : `are estimates${year ? ` for ${year}` : ''}, unless entered.`,
           decision.alreadyOwned
-            ? 'Hardware that we own costs only its upkeep, and must last the term.'
-            : `Every design is bought new, even “${decision.yours.name}”.`,
+            ? 'Owned hardware costs only its upkeep, and must last the term.'
+            : `Every design is bought new, even “${ourName(decision.yours, decision)}”.`,
           upkeepText(money, decision),
           // The paper of an import itemizes these.
           !decision.yours.design.clusters && sumsText(money, year),
         )}
       </p>
-      {conditionsOf(decision, targetsAssumed).map((text) => (
+      {conditionsOf(decision, targetsAssumed, (one) => ourName(one, decision)).map((text) => (
         <p key={text}>{text}</p>
       ))}
     </section>
+  );
+}
+
+/** The other pages of an import have its hosts. */
+function Equipment({ decision, money }: ComparisonProps) {
+  const { recommended, demand } = decision;
+  if (!recommended || recommended.design.clusters) return null;
+  const { site, storage } = recommended.cells;
+  return (
+    <>
+      <p>
+        <b>The design</b> has {recommended.design.equipment}. Our running machines take{' '}
+        {formatCount(demand.ramMB / 1_024)} GB and {formatQuantity(demand.vcpus, 'virtual processor')}.
+        {site!.assumed.length === 0 &&
+          needsOnCall(storage!) &&
+          ' It takes over a lost site automatically, but a lost array needs an administrator.'}
+      </p>
+      <p>
+        <b>If not in our budget yet:</b> {allowanceText(recommended, decision, money)}
+      </p>
+    </>
   );
 }
 
@@ -123,8 +149,9 @@ export function ComparisonPage(props: ComparisonProps) {
     <Page title="Comparison" {...headOf(decision)}>
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- on a phone, the keyboard must be able to scroll it */}
       <div className="decision-designs" role="group" aria-label="Table of the designs" tabIndex={0}>
-        <DesignTable decision={decision} />
+        <DesignTable decision={decision} nameOf={(one) => ourName(one, decision)} />
       </div>
+      <Equipment {...props} />
       {source?.kind === 'fixed' && (
         <p>
           <b>The fixes:</b> the recommended design was tested with {trialText(source.trial)}.

@@ -1,7 +1,7 @@
 /** The page that is signed: what to buy, what it achieves, and which risks remain. */
 import type { ReactNode } from 'react';
 import { useAnswer } from '../../../client/use-current.ts';
-import { amountText, roughText } from '../../../domain/money/amount-text.ts';
+import { amountText } from '../../../domain/money/amount-text.ts';
 import { termText } from '../../../domain/money/plan-text.ts';
 import { downtimeText, targetText, timeText } from '../../../domain/targets/cell-text.ts';
 import { MOST_IN_FULL } from '../../../domain/targets/cluster-text.ts';
@@ -17,7 +17,7 @@ import { type BillLine, type Outcome, staffTimeIn } from '../../../domain/target
 import { ROW_LABELS, ROWS } from '../../../domain/targets/targets.ts';
 import { beyondTodayText, decisionOf } from '../../../domain/targets/text.ts';
 import { formatQuantity } from '../../../format/format.ts';
-import { sumOf } from '../../../format/numbers.ts';
+
 import { Icon } from '../../../ui/controls/icons.tsx';
 import { Clusters, MOST_CLUSTERS } from './clusters.tsx';
 import { Page } from './page.tsx';
@@ -99,12 +99,7 @@ function Purchase({ decision: { currency }, column: { bill, design } }: Chosen) 
         </th>
         {PAYMENTS.map((when) => (
           <td key={when}>
-            <b>
-              {amountText(
-                sumOf(bill.lines, (line) => Math.round(line[when])),
-                currency,
-              )}
-            </b>
+            <b>{amountText(bill[when], currency)}</b>
           </td>
         ))}
       </tr>
@@ -117,6 +112,10 @@ const toConfirm = ({ design: { caveats }, bill }: Column) =>
 
 function Risks({ decision, column, workingHour }: Chosen & { workingHour: number }) {
   const setbacks = setbacksOf(column, decision);
+  const { keeps, clusters } = column.design;
+  // The rows of an import show its margins.
+  if (keeps && !clusters && setbacks.length === 0)
+    setbacks.push('less room for growth, or for a second failure');
   const risks: { title: string; harm: ReactNode; otherwise?: string }[] = [
     ...(setbacks.length > 0 ? [{ title: 'Worse than now', harm: `${setbacks.join('; ')}.` }] : []),
     ...acceptedRisks(column, decision, workingHour),
@@ -162,7 +161,7 @@ export function DecisionPage({
     {
       label: `Over ${termText(decision)}`,
       amount: bill.total,
-      today: Math.round(decision.years * perYearToday),
+      today: decision.years * perYearToday,
     },
   ];
   return (
@@ -170,12 +169,9 @@ export function DecisionPage({
       <dl className="report-figures">
         {sums.map(({ label, amount, today, note }) => (
           <div key={label}>
-            <dt>
-              {label}
-              {amount > 0 && ', about'}
-            </dt>
+            <dt>{label}</dt>
             <dd>
-              <b>{roughText(amount, decision.currency)}</b>
+              <b>{amountText(amount, decision.currency)}</b>
               {note && <p>{note}</p>}
               {today > 0 && <p>{beyondTodayText(amount - today, decision.currency)}</p>}
             </dd>

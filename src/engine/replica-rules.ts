@@ -7,9 +7,11 @@ import { addReplicas } from './manage/replica/build.ts';
 import { FOLLOW, followReplicas, hearEvent, spoilLogs } from './manage/replica/follow.ts';
 import { stopWithError } from './manage/replica/stages.ts';
 import { addRules } from './wiring/later.ts';
+import { arrayEmptied } from './manage/replica/destroyed.ts';
 
 addRules({
   [FOLLOW]: followReplicas,
+  'replicas.arrayEmptied': arrayEmptied,
   'replicas.hear': hearEvent,
   'replicas.spoil': spoilLogs,
   'replicas.stop': stopWithError,

@@ -1,6 +1,13 @@
 /** What blocks virtual machines, in words. */
 import { formatMB } from '../../format/format.ts';
-import { isStopped, type Blocked, type Blocker, type Diagnosis, type Stalled } from '../diagnosis.ts';
+import {
+  isDataLost,
+  isStopped,
+  type Blocked,
+  type Blocker,
+  type Diagnosis,
+  type Stalled,
+} from '../diagnosis.ts';
 import type { HostId, VmId } from '../ids.ts';
 import { networkPhrase } from '../clusters/network-phrase.ts';
 import { witnessName } from '../clusters/quorum.ts';
@@ -12,6 +19,7 @@ import { explainObstacle, obstacleClause } from './obstacle-text.ts';
 import { copiesNext, explainFailover, explainSite } from './site-text.ts';
 import { explainIsolation, withPause } from './waiting-text.ts';
 import {
+  lowered,
   absentText,
   capitalized,
   inParts,
@@ -318,6 +326,15 @@ const withVolumeRetry = (told: Explanation, { blocker, retryAt }: Told, words: W
   return { ...told, next: sentences(told.next, then) };
 };
 
+/** Replicas come before a repair that cannot bring back the data. */
+const withCopies = (blocked: Told, repair: string, words: Words): string => {
+  const { blocker, replicas } = blocked;
+  const next = copiesNext(blocked, repair, words);
+  return replicas && blocker.kind === 'obstacle' && isDataLost(blocker.obstacle)
+    ? sentences(replicaNext(blocked, words, true), `Otherwise, ${lowered(next)}`)
+    : sentences(next, replicaNext(blocked, words));
+};
+
 /** Explains one entry of a diagnosis. A retry of virtual machines is mentioned once nothing is in its way, since only then will it help. */
 export const explainMachines = (blocked: Told, diagnosis: Diagnosis, words: Words): Explanation => {
   const { vms, blocker, behind, retryAt, remedy } = blocked;
@@ -334,19 +351,14 @@ export const explainMachines = (blocked: Told, diagnosis: Diagnosis, words: Word
     const paused = withPause(told, blocked, blocker.offAt, words);
     return {
       ...paused,
-      next: words.isPast
-        ? ''
-        : sentences(copiesNext(blocked, paused.next, words), replicaNext(blocked, words)),
+      next: words.isPast ? '' : withCopies(blocked, paused.next, words),
     };
   }
   if (words.isPast) return { ...told, next: '' };
   if (blocker.kind !== 'idle')
     return {
       ...told,
-      next: sentences(
-        copiesNext(blocked, backupNext(blocked, told.next, words), words),
-        replicaNext(blocked, words),
-      ),
+      next: withCopies(blocked, backupNext(blocked, told.next, words), words),
     };
   // An update may start them earlier, by moving them.
   if (retryAt === null || diagnosis.warnings.some(({ kind }) => kind === 'updating'))

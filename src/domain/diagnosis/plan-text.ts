@@ -50,7 +50,7 @@ const REPAIRS: Record<FaultKind, string | null> = {
   arrayDown: 'Turn on {array}',
   controllerFailover: 'Replace controller {controller} of {array}',
   diskFailure: 'Replace the failed disk of {array}',
-  secondDiskFailure: 'Replace the disks of {array} and restore its LUNs',
+  secondDiskFailure: 'Replace the failed disks of {array}',
   driveFailure: 'Replace the failed drive of {host}',
   drivePulled: 'Put back the drive of {host}',
   cacheDriveFailure: 'Replace the failed cache drive of {host}',
@@ -201,7 +201,7 @@ const textOf = (steps: readonly AnyStep[], words: Names, isAgain: boolean): stri
     case 'stopVolumeMaintenance':
       return actionText(step, words);
     case 'failOverSite':
-      return `Fail back to ${nameOf(step.args.to)}`;
+      return `Fail ${step.args.forced ? 'over' : 'back'} to ${nameOf(step.args.to)}`;
     case 'updateSiteAddresses':
       return `Update addresses and DNS in ${nameOf(step.args.site)}`;
     case 'extendLun':

@@ -26,7 +26,7 @@ export const explainSite = (
     reason: `${subject} ${v.has} ${v.its} disks in ${nameOf(site)}, which ${state}.`,
     next:
       copyIn === null
-        ? `No other site has a usable copy, so ${repair}.`
+        ? `No working array in another site has a usable copy, so ${repair}.`
         : `Fail over to the copies in ${nameOf(copyIn)}, or ${repair}.`,
     ...(copyIn && isAutomatic && promising({ kind: 'siteFailover', vms, to: copyIn }, context)),
   };

@@ -32,7 +32,7 @@ export const voteFacts = {
   siteCopyStale: {
     area: 'disk',
     level: 'error',
-    text: '{cluster} did not fail its disks over to {site}: the copies on {array} are not in sync, or do not respond (this rule is unsure)',
+    text: '{cluster} did not fail its disks over to {site}: the copies on {array} are not in sync, or do not respond',
   },
   cloudKeyChanged: {
     area: 'quorum',

@@ -22,6 +22,8 @@ export type ReplicaFinding = {
   /** Where former primaries run that began as the replicas, because their name suggests the first site. */
   runOn?: HostId[];
   step?: FirstCopyStep;
+  /** The copies that took over from these former primaries are not running. */
+  areLast?: boolean;
   /** Those that would accept the action of its warning now. */
   ready: VmId[];
 };
@@ -71,7 +73,7 @@ export const replicaSubject = ({ vms, why }: ReplicaFinding, words: Words): stri
 };
 
 export const replicaLine = (
-  { vms, why, lastCopyAt, until, missingDisks, oldest, step, runOn }: ReplicaFinding,
+  { vms, why, lastCopyAt, until, missingDisks, oldest, step, runOn, areLast }: ReplicaFinding,
   { now, nameOf }: Words,
 ): Predicate => {
   if (why === 'leftDisks')
@@ -79,6 +81,7 @@ export const replicaLine = (
       `${verbsFor(vms.length, {}).is} incomplete`,
       `the failover left ${disksText(missingDisks!)} behind`,
     );
+  if (areLast) return withDetail(`${verbsFor(vms.length, {}).is} still running`, 'no other copy runs');
   if (why === 'lacksDisks')
     return withDetail(
       `${verbsFor(vms.length, {}).is} incomplete`,
@@ -99,15 +102,19 @@ export const replicaLine = (
   return withDetail(`${verbsFor(vms.length, {}).is} ${state}`, detail + age + end);
 };
 
-/** What the replicas of unavailable virtual machines can do. */
-export const replicaNext = ({ replicas }: Pick<Blocked, 'replicas'>, words: Words): string => {
+/** What the replicas of unavailable virtual machines can do. `isFirst`: no other advice precedes it. */
+export const replicaNext = (
+  { replicas }: Pick<Blocked, 'replicas'>,
+  words: Words,
+  isFirst = false,
+): string => {
   if (!replicas) return '';
   const { vms, mostLostMs, arePaused, former } = replicas;
   const copies = `${otherCopiesName(vms, former)} of ${machinesText(vms, words)}`;
   const lost = `would lose ${lossText({ ...replicas, workLostMs: mostLostMs }, vms.length)}`;
   return sentences(
     arePaused
-      ? `Or turn off what is paused and fail over to ${copies}, which ${lost}.`
+      ? `${isFirst ? 'Turn' : 'Or turn'} off what is paused and fail over to ${copies}, which ${lost}.`
       : `A failover to ${copies} ${lost}.`,
     cutOffText(replicas),
   );

@@ -52,3 +52,9 @@ export type SiteFailover = FailoverOutcome & {
 
 /** With a refusal nothing else is predicted. An outcome without an end takes longer than a forecast can follow. */
 export type FailoverForecast = Warned & { refusal: Refusal | null; outcome: FailoverOutcome | null };
+
+/** Whether its virtual machines were running in the target site before it began, as the second set of a split brain (R-1149). */
+export const isHandOver = ({
+  twoTruths,
+  startedAt,
+}: Pick<FailoverOutcome, 'twoTruths' | 'startedAt'>): boolean => twoTruths?.until === startedAt;

@@ -3,7 +3,7 @@ import { formatDuration } from '../../format/format.ts';
 import { aboutText, machinesText, sentences, verbsFor, type Words } from '../diagnosis/wording.ts';
 import { lossText, type CopyLoss } from '../replication/loss.ts';
 import { SECOND, type SimMs } from '../units.ts';
-import type { FailoverOutcome, TwoTruths } from './failover.ts';
+import { isHandOver, type FailoverOutcome, type TwoTruths } from './failover.ts';
 
 type Names = Pick<Words, 'nameOf'>;
 
@@ -43,6 +43,10 @@ export const outcomeText = (outcome: FailoverOutcome, words: Names, isForecast =
       `Users ${isForecast ? 'will' : 'could'} not reach ${machinesText(unreached, words)} in ${words.nameOf(to)}.`,
     leftOff.length > 0 &&
       `${machinesText(leftOff, words)} ${isForecast ? 'will stay' : off.stays} off: no node in ${words.nameOf(to)} ${isForecast ? 'can' : 'could'} start ${off.them}.`,
-    twoTruths && truthsText(twoTruths, words),
+    twoTruths &&
+      (isHandOver(outcome)
+        ? failure === null &&
+          `The virtual machines ran in both sites. Those in ${words.nameOf(to)} continue with all their work; the work lost is that of ${words.nameOf(twoTruths.site)}.`
+        : truthsText(twoTruths, words)),
   );
 };

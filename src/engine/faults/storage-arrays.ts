@@ -52,7 +52,11 @@ export const secondDiskFailure: FaultRule<'secondDiskFailure'> = {
   inject: (ctx, { array }, cause) => loseSecondDisk(ctx, array, cause),
   heal: (ctx, { array }, cause) => {
     const { dataLost, luns } = ctx.world.arrays[array];
-    if (dataLost) for (const lun of luns) endGuestsOn(ctx, lun, cause);
+    if (!dataLost) return;
+    for (const lun of luns) endGuestsOn(ctx, lun, cause);
+    ctx.after(0, 'backup.refillArray', { array }, { class: 0, cause });
+    if (ctx.world.nextId.replica !== undefined)
+      ctx.after(0, 'replicas.arrayEmptied', { array }, { class: 0, cause });
     restoreData(ctx, array, cause);
   },
 };

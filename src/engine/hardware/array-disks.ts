@@ -55,7 +55,6 @@ export const loseSecondDisk = (ctx: Ctx, id: ArrayId, cause: CauseId): void => {
 };
 
 export const restoreData = (ctx: Ctx, id: ArrayId, cause: CauseId): void => {
-  if (!ctx.world.arrays[id].dataLost) return;
   ctx.edit('arrays', id).dataLost = false;
   endFaults(ctx, id, OF_DISKS, cause);
   arrayChanged(ctx, id, cause);

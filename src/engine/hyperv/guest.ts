@@ -11,6 +11,8 @@ import { timingOf } from '../kernel/timing.ts';
 import { arrayLink, processorLink } from '../hardware/links.ts';
 import { isStalled } from '../hardware/lun-access.ts';
 import { homeLun, setPhase } from './virtual-machine.ts';
+import { isHandOver } from '../../domain/sites/failover.ts';
+import { allOf } from '../kernel/small-tables.ts';
 
 const runningOn = (ctx: Ctx, id: VmId) => {
   const { phase } = ctx.world.vms[id];
@@ -22,6 +24,12 @@ const setGuest = (ctx: Ctx, id: VmId, guest: GuestPhase, because: CauseId, plann
   if (phase.kind === 'running') setPhase(ctx, id, { ...phase, guest }, because, planned);
 };
 
+/** Whether its record is passing to the second set of a split brain, whose guest booted long ago (R-1149). */
+const isUpAlready = (world: ReadWorld, id: VmId): boolean =>
+  allOf(world.sites).some(
+    ({ failover: it }) => it?.endedAt === null && it.isUnannounced && isHandOver(it) && it.vms.includes(id),
+  );
+
 /** Power on: the guest boots. */
 export const startBoot = (ctx: Ctx, id: VmId, cause: CauseId): void => {
   const { boot } = timingOf(ctx.world);
@@ -29,6 +37,8 @@ export const startBoot = (ctx: Ctx, id: VmId, cause: CauseId): void => {
   const vm = ctx.edit('vms', id);
   vm.bootedAt = now;
   vm.ranMs = 0;
+  if (isUpAlready(ctx.world, id))
+    return startApplication(ctx, id, 0, ctx.tell('guestBooted', { vm: id }, { cause }));
   if (boot === 'contended') return bootOnProcessors(ctx, id, now, null, cause);
   bootFor(ctx, id, boot[GUESTS[vm.guest].install], cause);
 };

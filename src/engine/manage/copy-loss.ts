@@ -72,7 +72,7 @@ export const pointsNow = (world: ReadWorld, vm: Replicated): (CopyLoss & { at: S
   }));
 };
 
-const machinesOn = (world: ReadWorld, luns: readonly LunId[]): Machine[] =>
+export const machinesOn = (world: ReadWorld, luns: readonly LunId[]): Machine[] =>
   [...new Set(luns.flatMap((lun) => world.luns[lun].vms))].map((vm) => world.vms[vm]);
 
 /** Like `lagOf`. A copy that is not synchronous has every write only if its writers stopped while it could still be sent to. */

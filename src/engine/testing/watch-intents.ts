@@ -117,8 +117,11 @@ export const watchIntents = (world: World): Intents => {
           stopped[resource && isWanted(resource) ? 'delete' : 'add'](ids.vm!);
           waiting.delete(ids.vm!);
         }
-        // Whoever starts a group asks for those that it needs, too. A restore ends with a start.
-        if (kind === 'vmStartedForSet' || kind === 'backupRestored')
+        // Whoever starts a group asks for those that it needs, too. The job of a restore ends with a start.
+        if (
+          kind === 'vmStartedForSet' ||
+          (kind === 'backupRestored' && !facts.some((it) => it.kind === 'faultHealed'))
+        )
           for (const asked of [stopped, waiting]) asked.delete(ids.vm!);
         if (kind === 'clusterDown') down.add(ids.cluster);
         // Beside a membership that has quorum a forced one starts nothing.

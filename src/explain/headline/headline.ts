@@ -300,6 +300,8 @@ const atRest = (state: DatacenterState, outage: Outage | null, problems: readonl
     return { tone: 'info', sentence: 'There is no cluster yet.', detail };
   const unfinished = hosts.find((host) => host.node && isUnfinished(host));
   if (unfinished) return { tone: 'warning', sentence: `${unfinished.name} is not fully set up.`, detail };
+  if (ended && restoredText(ended, state, true))
+    return { tone: 'info', sentence: 'The outage is over, but work was lost.', detail };
   return { tone: 'calm', sentence: ALL_IS_WELL, detail };
 };
 

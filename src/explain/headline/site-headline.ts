@@ -9,6 +9,7 @@ import { briefly } from './headline-parts.ts';
 import type { Trouble } from '../problems/trouble.ts';
 import { wordsOf } from '../words.ts';
 import { losesAnything, lossText } from '../../domain/replication/loss.ts';
+import { isHandOver } from '../../domain/sites/failover.ts';
 
 const OUTCOME_SHOWN_MS = 30 * MINUTE;
 const GOOD_NEWS_MS = 10 * SECOND;
@@ -30,6 +31,12 @@ export const withFailover = (
   const to = words.nameOf(failover.to);
   const isStuck = reasonsIn(state).length > 0 || state.diagnosis.stalled.length > 0;
   if (endedAt === null) {
+    if (isHandOver(failover) && failover.steps[0] !== 'addresses' && !isStuck)
+      return {
+        tone: 'error',
+        sentence: `Users are switching to the virtual machines in ${to}.`,
+        detail: `The set in ${site.name} has stopped.`,
+      };
     const steps = jobs.get(failover.job)?.steps ?? [];
     const at = steps.findIndex((step) => step.state === 'running');
     if (at < 0) return usual;
@@ -58,13 +65,21 @@ export const withFailover = (
       outcomeText({ ...failover, availableAt: null, failure: null, workLostMs: lostMs }, words),
       needsDns && `Update addresses and DNS in ${to}.`,
     );
-  const outcome = outcomeWith(workLostMs);
+  const outcome = outcomeWith(twoTruths && workLostMs === 0 ? null : workLostMs);
   if (twoTruths?.until === null && !isStuck)
     return {
       tone: 'error',
       sentence: `${site.name} and ${to} run the same virtual machines.`,
       detail: outcome,
     };
+  if (twoTruths?.until === null) {
+    const [second, first] = twoTruths.site === site.id ? [site.name, to] : [to, site.name];
+    return {
+      tone: 'error',
+      sentence: `Virtual machines are down in ${first}, and still running in ${second}.`,
+      detail: `To keep the set in ${second} with its work, shut down the hosts of ${first} before you repair the link.`,
+    };
+  }
   const toldAt = Math.max(endedAt, failover.availableAt ?? 0, twoTruths?.until ?? 0);
   const isLatest =
     [...faults.values()].every(({ since }) => since <= toldAt) &&
@@ -76,6 +91,13 @@ export const withFailover = (
   // Never "All is well": the other site may have fewer nodes and votes, or no domain controller.
   if (!isLatest || ((usual.tone === 'error' || !hasTakenOver) && state.at - toldAt > OUTCOME_SHOWN_MS))
     return usual.tone === 'calm' && hasTakenOver ? { ...usual, sentence } : usual;
+  if (twoTruths && !isHandOver(failover) && usual.tone !== 'error')
+    return {
+      tone: 'warning',
+      importance: 'workLost',
+      sentence: `The split brain lost the work done in ${words.nameOf(twoTruths.site)}.`,
+      detail: outcome,
+    };
   if (usual.tone === 'error' || !hasTakenOver) return { ...usual, detail: sentences(usual.detail, outcome) };
   const loss = { ...failover, workLostMs };
   if (losesAnything(loss))

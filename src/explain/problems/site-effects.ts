@@ -27,7 +27,8 @@ export const replicationTroubles = ({ tables: { arrays }, diagnosis, veiled }: D
 export const siteEffects: Effects<SiteFaults> = {
   siteLoss: ({ site }, { tables }) => {
     const failover = tables.sites.get(site)?.failover;
-    const isAtStake = failover?.forced && failover.endedAt === null && failover.workLostMs === null;
+    const isAtStake =
+      failover?.forced && !failover.twoTruths && failover.endedAt === null && failover.workLostMs === null;
     return {
       severity: 'serious',
       ...withDetail('is lost', 'it has no power and no connection'),

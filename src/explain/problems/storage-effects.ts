@@ -2,7 +2,7 @@
 import { spaceLeftText } from '../../domain/diagnosis/reserve-text.ts';
 import type { CloudFaults } from '../../domain/faults/cloud-faults.ts';
 import type { StorageFaults } from '../../domain/faults/storage-faults.ts';
-import type { ClusterId, HostId, VmId } from '../../domain/ids.ts';
+import type { ArrayId, ClusterId, HostId, VmId } from '../../domain/ids.ts';
 import type { Lun } from '../../domain/records/hardware.ts';
 import { witnessName } from '../../domain/clusters/quorum.ts';
 import { storagePaths } from '../../store/storage-paths.ts';
@@ -57,6 +57,10 @@ const ofWitness =
       ? { severity: 'warning', text }
       : null;
 
+const hasOnlyBackups = ({ arrays, luns, vms }: Around['tables'], id: ArrayId): boolean =>
+  arrays.get(id)!.replication?.suspended !== false &&
+  arrays.get(id)!.luns.some((lun) => luns.get(lun)?.vms.some((vm) => vms.get(vm)?.lastBackup));
+
 export const storageEffects: Effects<StorageFaults & CloudFaults & PoolFaults> = {
   storagePathLoss: ({ host }, around) => pathsText(around, host),
   hostStorageLoss: () => ({ severity: 'serious', text: 'has no working storage path' }),
@@ -75,10 +79,21 @@ export const storageEffects: Effects<StorageFaults & CloudFaults & PoolFaults> =
   diskFailure: ({ array }, { tables }) =>
     tables.arrays.get(array)?.dataLost
       ? null
-      : { severity: 'warning', text: 'is slower than usual while it rebuilds a failed disk' },
+      : {
+          severity: 'warning',
+          text: tables.arrays.get(array)?.down
+            ? 'has a failed disk'
+            : 'is slower than usual while it rebuilds a failed disk',
+        },
   secondDiskFailure: ({ array }, { tables }) =>
     tables.arrays.get(array)?.dataLost
-      ? { severity: 'serious', ...withDetail('has lost its LUNs', 'two disks failed') }
+      ? {
+          severity: 'serious',
+          ...withDetail('has lost its LUNs', 'two disks failed'),
+          ...(hasOnlyBackups(tables, array) && {
+            reason: 'Restoring them loses the work since the last backups.',
+          }),
+        }
       : { severity: 'warning', text: 'has lost a second disk, but no data' },
   driveFailure: ({ host }, { tables }) => {
     const { length } = [...tables.faults.values()].filter(

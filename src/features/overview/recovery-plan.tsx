@@ -9,12 +9,7 @@ import { aboutText, leftText } from '../../domain/diagnosis/wording.ts';
 import { withFlagsInArgs } from '../../domain/outages/plan-flags.ts';
 import type { PlanStep, Stage, ToldPlan } from '../../domain/outages/recovery-plan.ts';
 import { losesAnything, type CopyLoss } from '../../domain/replication/loss.ts';
-import {
-  carryOutOffer,
-  failoverArgs,
-  replicaFailoverOrders,
-  TRYING,
-} from '../../explain/problems/plan-offer.ts';
+import { carryOutOffer, replicaFailoverOrders, TRYING } from '../../explain/problems/plan-offer.ts';
 import { useDatacenter, useNameOf, useNow } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
 import { Button } from '../../ui/controls/button.tsx';
@@ -23,6 +18,7 @@ import { StatusShape } from '../../ui/controls/status-badge.tsx';
 import { focusSentence } from './overview-band.tsx';
 import './recovery-plan.css';
 import { otherCopiesName } from '../../domain/replica/diagnosis-text.ts';
+import { askForForm } from '../../store/asked-form.ts';
 
 /** More would push the problems out of sight. */
 const MOST = 6;
@@ -127,7 +123,6 @@ function FailOvers({
   plan: ToldPlan;
   isOutdated: boolean;
 }) {
-  const order = useOrder();
   const atOnce = useOrderAtOnce();
   const nameOf = useNameOf();
   const readOnly = useReadOnly();
@@ -147,7 +142,9 @@ function FailOvers({
   return (
     <>
       {site &&
-        button(site, `Fail over to ${nameOf(site.to)}`, () => order('failOverSite', failoverArgs(site)))}
+        button(site, `Fail over to ${nameOf(site.to)}…`, () =>
+          askForForm({ command: 'failOverSite', on: site.site }),
+        )}
       {replicas &&
         button(
           replicas,

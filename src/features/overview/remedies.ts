@@ -33,7 +33,7 @@ const LABELS: Record<Exclude<Remedy['name'], 'healFault'>, string> = {
   stopVolumeMaintenance: 'Turn off maintenance',
 };
 
-export const remedyLabel = (remedy: Remedy, { faults, vms }: Tables): string => {
+export const remedyLabel = (remedy: Remedy, { faults, vms, arrays }: Tables): string => {
   if ('vms' in remedy && remedy.vms.length > 1)
     return `${remedy.name === 'turnOffReplica' ? 'Turn off' : LABELS[remedy.name]} ${remedy.vms.length === 2 ? 'both' : `all ${formatCount(remedy.vms.length)}`}`;
   // A row of several replicas offers a step that gives up data for one at a time.
@@ -41,6 +41,8 @@ export const remedyLabel = (remedy: Remedy, { faults, vms }: Tables): string => 
     return `${LABELS[remedy.name]}: ${vms.get(remedy.args.vm)?.name}`;
   if (remedy.name !== 'healFault') return LABELS[remedy.name];
   const active = faults.get(remedy.args.fault);
+  if (active?.fault.kind === 'secondDiskFailure' && !arrays.get(active.fault.array)?.dataLost)
+    return 'Replace the disk';
   return (active && FAULT_CATALOGUE[active.fault.kind].heal) ?? 'Repair';
 };
 

@@ -91,6 +91,9 @@ const NO_REPLICA = 'The plan finds no failover to a replica that would help.';
 const failoverOffer = (known: Known, { order, inTurn }: Means, none: string): Offer => {
   const { failover: site, replicaFailover: replicas } = typeof known === 'object' ? known : {};
   const way = site ?? replicas;
+  const isPlanned =
+    typeof known === 'object' &&
+    known.stages.some(({ steps: [{ name }] }) => name === 'failOverVm' || name === 'failOverSite');
   const start = () => {
     if (site) void order('failOverSite', failoverArgs(site));
     else inTurn(replicaFailoverOrders(replicas!));
@@ -98,7 +101,13 @@ const failoverOffer = (known: Known, { order, inTurn }: Means, none: string): Of
   return {
     id: 'Fail over',
     label: way && losesAnything(way) ? `Fail over and lose ${lossText(way)}` : 'Fail over',
-    about: way ? way.text : typeof known === 'object' ? none : (known ?? TRYING),
+    about: way
+      ? way.text
+      : typeof known === 'object'
+        ? isPlanned
+          ? 'The failover is a step of the plan.'
+          : none
+        : (known ?? TRYING),
     work: way ? start : false,
   };
 };

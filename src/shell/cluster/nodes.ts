@@ -13,6 +13,7 @@ import { clusterIn, hostNamed } from './scope.ts';
 import { select, targets } from './select.ts';
 import { NODES } from './sources.ts';
 import { NODE, stateOfNode } from './types/node.ts';
+import { NETWORK_FAULTS } from '../../domain/faults/network-faults.ts';
 
 type NodeItem = Item<'nodes'>;
 
@@ -144,6 +145,20 @@ function refusePolicy(failback: string | undefined): void {
     throw new NotSimulated('-Failback Policy is not simulated. Use Immediate or NoFailback.');
 }
 
+/** A service that reaches a running cluster always joins it (R-16), so -PreventQuorum then needs no state of its own. */
+const needsClusterToJoin = async ({ context: c }: ClusterCall, node: NodeItem): Promise<void> => {
+  const { component, forced } = await c.record(node.of);
+  const mayBeApart =
+    forced !== null &&
+    (await c.list('faults')).some(
+      ({ fault }) => fault.kind in NETWORK_FAULTS || fault.kind === 'siteLinkLoss',
+    );
+  if (component === null || mayBeApart)
+    throw new NotSimulated(
+      '-PreventQuorum is simulated only while the cluster runs and its networks work. Start the cluster, or repair the network first.',
+    );
+};
+
 const startNode = cmdlet({
   name: 'Start-ClusterNode',
   module: MODULE,
@@ -156,6 +171,11 @@ const startNode = cmdlet({
       aliases: ['fq', 'FixQuorum'],
       help: 'Starts the cluster without a majority.',
     },
+    PreventQuorum: {
+      type: 'switch',
+      aliases: ['pq'],
+      help: 'Joins the running cluster, and never forms another.',
+    },
     ClearQuarantine: {
       type: 'switch',
       aliases: ['cq'],
@@ -163,7 +183,7 @@ const startNode = cmdlet({
     },
     Wait: { ...Wait, help: `The maximum wait in seconds; 0 returns at once. Without it, ${JOIN_SECONDS}.` },
   },
-  notSimulated: ['IgnorePersistentState', 'PreventQuorum'],
+  notSimulated: ['IgnorePersistentState'],
   changes: true,
   outputs: [NODE],
   requires: async ({ ClearQuarantine }, c) => {
@@ -172,6 +192,8 @@ const startNode = cmdlet({
   run: async (args, call) => {
     const nodes: NodeItem[] = [];
     await changeEach(call, await targets(call, NODES, { ...args, evenIfDown: true }), async (node) => {
+      if (args.PreventQuorum && args.ForceQuorum) throw invalid('Use either -ForceQuorum or -PreventQuorum.');
+      if (args.PreventQuorum) await needsClusterToJoin(call, node);
       if (args.ClearQuarantine) needs('-ClearQuarantine', 'isolation', node.of);
       else if (!args.ForceQuorum && (await stateOfNode(call.context, node)) === 'Quarantined')
         throw invalid(`${node.name} is quarantined. Add -ClearQuarantine to let it join.`);

@@ -1,5 +1,7 @@
 /** What the other site still has of an array that lost its data (R-1125). */
 import { isDataLost, type Blocked } from '../../../domain/diagnosis.ts';
+import type { ArrayId, SiteId } from '../../../domain/ids.ts';
+import type { SimMs } from '../../../domain/units.ts';
 import { serves } from '../../hardware/lun-access.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { copyOf } from '../../manage/replication/copy.ts';
@@ -7,24 +9,27 @@ import { copySite } from '../../manage/sites/blockers.ts';
 import { copySiteOf, sourcesOf } from '../../manage/sites/scope.ts';
 import { accepts } from '../offers/refusal.ts';
 
-/** A site fails over as a whole, so that is not advised while another of its replicated arrays works. */
+/** The failover that leaves such an array. A site fails over as a whole, so there is none while another of its replicated arrays works. */
+export const failoverFrom = (world: ReadWorld, id: ArrayId) => {
+  const { site, replication } = world.arrays[id];
+  if (!site || !replication) return null;
+  const args = { site, to: copySiteOf(world, id), forced: true, updateDns: true };
+  const isDark = sourcesOf(world, site, args.to).every((array) => !serves(world.arrays[array]));
+  return isDark && accepts(world, 'failOverSite', args) ? args : null;
+};
+
+export const siteLossMs = (world: ReadWorld, { site, to }: { site: SiteId; to: SiteId }): SimMs =>
+  Math.max(0, ...sourcesOf(world, site, to).map((array) => copyOf(world, array).workLostMs ?? 0));
+
 export const withSiteCopies = (world: ReadWorld, blocked: Blocked): Blocked => {
   const { blocker } = blocked;
   if (blocker.kind !== 'obstacle' || blocker.obstacle.kind !== 'array' || !isDataLost(blocker.obstacle))
     return blocked;
-  const { id, site, replication } = world.arrays[blocker.obstacle.array];
-  if (!site || !replication) return blocked;
-  const to = copySiteOf(world, id);
-  const arrays = sourcesOf(world, site, to);
+  const way = failoverFrom(world, blocker.obstacle.array);
+  if (way === null) return blocked;
+  const { to } = way;
   const vms = blocked.vms.filter(
     (vm) => world.vms[vm].group && world.vms[vm].luns.every((lun) => copySite(world, lun) === to),
   );
-  if (
-    vms.length === 0 ||
-    arrays.some((array) => serves(world.arrays[array])) ||
-    !accepts(world, 'failOverSite', { site, to, forced: true, updateDns: true })
-  )
-    return blocked;
-  const workLostMs = Math.max(...arrays.map((array) => copyOf(world, array).workLostMs!));
-  return { ...blocked, copies: { vms, to, workLostMs } };
+  return vms.length === 0 ? blocked : { ...blocked, copies: { vms, to, workLostMs: siteLossMs(world, way) } };
 };

@@ -1,26 +1,51 @@
 /** The way back for virtual machines on storage that lost its data (R-1125). */
 import { isDataLost } from '../../../domain/diagnosis.ts';
-import { waitsForStorage } from '../../../domain/machines/vm-status.ts';
+import { isActive, waitsForStorage } from '../../../domain/machines/vm-status.ts';
 import type { PlanAction } from '../../../domain/outages/recovery-plan.ts';
 import { storageObstacle } from '../../checks/obstacles.ts';
 import { isRestorable } from '../../manage/backup/lost.ts';
-import { needsTurnOff } from '../../manage/replica/failover.ts';
+import { checkPoint, checkTarget, needsTurnOff } from '../../manage/replica/failover.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { canFailOver } from '../diagnosis/warnings/replicas.ts';
+import { machinesOn, pointsNow } from '../../manage/copy-loss.ts';
+import { isReplicated } from '../../manage/replica/ends.ts';
+import { accepts } from '../offers/refusal.ts';
+import { failoverFrom } from '../diagnosis/site-copies.ts';
 
 type Machine = ReadWorld['vms'][string];
 
-/** The repair of such an array brings all data back at once, which no real repair does, so a replica or a backup is tried first. */
-export const givesWayToBackup = (world: ReadWorld, repair: PlanAction): boolean => {
-  const fault = repair.name === 'healFault' ? world.faults[repair.args.fault].fault : null;
-  if (fault?.kind !== 'secondDiskFailure') return false;
-  const { dataLost, luns } = world.arrays[fault.array];
-  return (
-    dataLost &&
-    luns.some((lun) =>
-      world.luns[lun].vms.some((vm) => isRestorable(world, world.vms[vm]) || world.vms[vm].replica),
-    )
+/** The virtual machines whose files are on the destroyed array that a step repairs. */
+export const destroyedUnder = (world: ReadWorld, repair: PlanAction): Machine[] => {
+  const fault = repair.name === 'healFault' ? world.faults[repair.args.fault]?.fault : null;
+  return fault?.kind === 'secondDiskFailure' && world.arrays[fault.array].dataLost
+    ? machinesOn(world, world.arrays[fault.array].luns)
+    : [];
+};
+
+/** The repair of such an array takes no time, which no real restore does, so a copy or a backup is tried first. */
+export const givesWayToBackup = (world: ReadWorld, repair: PlanAction): boolean =>
+  destroyedUnder(world, repair).some(
+    (vm) =>
+      isRestorable(world, vm) ||
+      vm.replica !== undefined ||
+      world.arrays[world.luns[vm.luns[0]].array].replication !== null,
   );
+
+/** Whether a repair that others need must wait for those that can leave for their replicas. */
+export const awaitsFailovers = (world: ReadWorld, repair: PlanAction): boolean =>
+  destroyedUnder(world, repair).some(
+    (vm) =>
+      isReplicated(vm) &&
+      !vm.replica.test &&
+      (isActive(vm.phase) || vm.outage?.planned === false) &&
+      checkPoint(world, vm, 0) === null &&
+      checkTarget(world, vm) === null,
+  );
+
+/** Whether its backup is newer than its replica, or has a disk that the replica lacks. */
+export const hasBetterBackup = (world: ReadWorld, vm: Machine): boolean => {
+  const point = isReplicated(vm) && vm.outage && isRestorable(world, vm) && pointsNow(world, vm).at(0);
+  return Boolean(point && (point.missingDisks ?? point.at < vm.lastBackup!.at));
 };
 
 export const hasLostData = (world: ReadWorld, vm: Machine): boolean => {
@@ -28,13 +53,17 @@ export const hasLostData = (world: ReadWorld, vm: Machine): boolean => {
   return obstacle !== null && isDataLost(obstacle);
 };
 
-/** Returns the next step toward a copy of its files. A replica is usually newer than a backup (R-1817). */
+/** Returns the next step toward a copy of its files. A copy in the other site is usually newer than a backup (R-1125, R-1817). */
 export const stepToCopy = (world: ReadWorld, vm: Machine): PlanAction | null => {
-  if (!vm.replica?.former && canFailOver(world, vm.id))
+  const args = hasLostData(world, vm) && vm.group && failoverFrom(world, world.luns[vm.luns[0]].array);
+  if (args) return { name: 'failOverSite', args };
+  const restore = { name: 'restoreVm', args: { vm: vm.id, lun: null, newLunMB: null } } as const;
+  if (hasBetterBackup(world, vm) && accepts(world, restore.name, restore.args)) return restore;
+  if ((!vm.replica?.former || hasLostData(world, vm)) && canFailOver(world, vm.id))
     return { name: 'failOverVm', args: { vm: vm.id, point: 0 } };
   const hasBackup = isRestorable(world, vm);
   // Hyper-V would wait out its timeout, although the storage cannot return.
   if (waitsForStorage(vm.phase) && hasLostData(world, vm) && (hasBackup || needsTurnOff(world, vm.id)))
     return { name: 'turnOffVm', args: { vm: vm.id } };
-  return hasBackup ? { name: 'restoreVm', args: { vm: vm.id, lun: null, newLunMB: null } } : null;
+  return hasBackup ? restore : null;
 };

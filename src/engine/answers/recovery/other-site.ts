@@ -1,4 +1,4 @@
-/** A failover of a site, or to replicas, as the other way back. It is no step of a plan, because it is a choice that can cost work. */
+/** A failover of a site, or to replicas, as the other way back. Unless data is destroyed, it is no step of a plan, because it is a choice that can cost work. */
 import { lostIn } from '../../../domain/diagnosis/plan-text.ts';
 import type { VmId } from '../../../domain/ids.ts';
 import { isActive, isServing, waitsForStorage } from '../../../domain/machines/vm-status.ts';
@@ -24,6 +24,7 @@ const waitingIn = (plan: RecoveryPlan): Set<VmId> =>
 
 /** Only a site in which nothing is available is tried, and only if its machines do not come back without help. */
 export function* siteWayIn(world: World, plan: RecoveryPlan): Sliced<SiteWay | null> {
+  if (plan.steps.some(({ name }) => name === 'failOverSite')) return null;
   const waiting = waitingIn(plan);
   for (const { id: site } of Object.values(world.sites)) {
     const own = Object.values(world.vms).filter(({ luns }) =>

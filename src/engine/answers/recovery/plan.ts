@@ -27,7 +27,7 @@ import { blockedAmong } from '../diagnosis/machines.ts';
 import { inOrder } from '../diagnosis/suspects.ts';
 import { copy } from '../../kernel/copy.ts';
 import type { World } from '../../kernel/world.ts';
-import { givesWayToBackup } from './from-backup.ts';
+import { awaitsFailovers, givesWayToBackup } from './from-backup.ts';
 import { omissionsIn, repairsIn } from './moves.ts';
 import { follow, improvise, type Limits, type Means } from './plays.ts';
 import { CALM_MS, Rehearsal, type Outcome } from './rehearsal.ts';
@@ -157,10 +157,13 @@ function* utmost(planner: Planner, world: World): Sliced<Attempt | null> {
   const restored =
     restoring.repairs.length < safe.repairs.length ? yield* planner.improvise(restoring) : null;
   if (restored && restored.down.size <= outcome.down.size) return { means: restoring, outcome: restored };
-  if (outcome.down.size === 0) return first;
+  const leaves = safe.repairs.some((it) => awaitsFailovers(world, it));
+  if (outcome.down.size === 0 && !leaves) return first;
   const means = { ...safe, mayRiskData: true };
   const risky = yield* planner.improvise(means);
-  return risky !== null && risky.down.size < outcome.down.size ? { means, outcome: risky } : first;
+  return risky !== null && risky.down.size < outcome.down.size + Number(leaves)
+    ? { means, outcome: risky }
+    : first;
 }
 
 const countRisks = ({ steps }: Outcome): number => steps.filter(risksData).length;

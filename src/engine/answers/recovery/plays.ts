@@ -11,6 +11,7 @@ import { vmsOf } from '../../cluster/resources/resource.ts';
 import { blockerOf } from '../diagnosis/machines.ts';
 import { actionFor, largestFirst, lastResortsIn } from './moves.ts';
 import type { Rehearsal } from './rehearsal.ts';
+import { awaitsFailovers } from './from-backup.ts';
 
 /** How often the administrator looks at the diagnosis while things are happening. */
 const LOOK_MS = 5 * SECOND;
@@ -116,7 +117,9 @@ export function* improvise(play: Rehearsal, { repairs, mayRiskData }: Means, lim
     if (action !== null && play.take(action)) tries.set(id, count + 1);
   };
   const isEarly = (repair: PlanAction): boolean =>
-    repair.name === 'startVm' ? awaitsEmptyHost(world, repair.args.vm) : awaitsGuest(world, repair);
+    repair.name === 'startVm'
+      ? awaitsEmptyHost(world, repair.args.vm)
+      : awaitsGuest(world, repair) || (mayRiskData && awaitsFailovers(world, repair));
   do {
     if (world.nextFact !== told) {
       told = world.nextFact;

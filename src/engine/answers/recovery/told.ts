@@ -15,7 +15,7 @@ import { toldWarnings } from '../../../domain/diagnosis/told-warnings.ts';
 import { idOf } from '../../../domain/diagnosis/warnings.ts';
 import { sentences } from '../../../domain/diagnosis/wording.ts';
 import { faultValues, isAmount, isTarget } from '../../../domain/faults.ts';
-import type { AnyId, ArrayId, VmId } from '../../../domain/ids.ts';
+import type { AnyId, VmId } from '../../../domain/ids.ts';
 import { isServing } from '../../../domain/machines/vm-status.ts';
 import type { NameOf } from '../../../domain/outages/fact-text.ts';
 import {
@@ -24,13 +24,10 @@ import {
   type ToldPlan,
   type WholePlan,
 } from '../../../domain/outages/recovery-plan.ts';
-import { joinedLoss, lossText } from '../../../domain/replication/loss.ts';
 import { same } from '../../../domain/same.ts';
 import type { ScenarioOrder } from '../../../domain/scenario.ts';
 import { atOnce, type Sliced } from '../../../domain/slices.ts';
 import type { Answer } from '../../../protocol/queries.ts';
-import { backupLoss, pointsNow, givenUpLoss } from '../../manage/copy-loss.ts';
-import { isReplicated } from '../../manage/replica/ends.ts';
 import { accepts } from '../offers/refusal.ts';
 import { diagnose } from '../diagnosis/diagnose.ts';
 import { blockerOf } from '../diagnosis/machines.ts';
@@ -45,21 +42,7 @@ import { mayNeed } from './plays.ts';
 import { withProtection } from './protection.ts';
 import { Rehearsal } from './rehearsal.ts';
 import { wayHomeIn, wayHomeText } from './way-home.ts';
-import { replicatedIn } from '../../manage/replica/record.ts';
-
-/** The former source still has the work that a forced failover lost. */
-const overwriteText = ({ arrays }: World, array: ArrayId): string => {
-  const { to, takenOver } = arrays[array].replication ?? {};
-  return takenOver?.workLostMs && !arrays[to!].dataLost
-    ? `Resynchronizing overwrites the ${lossText({ workLostMs: takenOver.workLostMs })} that only ${arrays[to!].name} still has.`
-    : '';
-};
-
-/** The times and losses of a plan that depends on this repair are not those of a real restore (R-617). */
-const restoreText = ({ arrays }: World, { fault }: AnyStep): string =>
-  fault?.kind === 'secondDiskFailure' && arrays[fault.array].dataLost
-    ? `The simulation restores ${arrays[fault.array].name} at once and in full. A real restore needs a backup, takes hours, and loses the work since that backup.`
-    : '';
+import { betterBackupText, restoreText, riskOf } from './risks.ts';
 
 /** A start or a new attempt would be accepted while a fault is still in the way, but it would only fail. */
 const isReady = (world: World, step: AnyStep, steps: readonly AnyStep[]): boolean => {
@@ -115,23 +98,6 @@ const asUsersSee = (world: World, plan: WholePlan, steps: readonly AnyStep[]): W
   };
 };
 
-/** What a stage that goes back to copies loses. That is known only of machines that have already stopped writing. */
-const lossOf = (world: World, steps: readonly AnyStep[]): string | null => {
-  const losses = steps.flatMap((step) => {
-    if (step.name === 'markAsReplica') return givenUpLoss(world, replicatedIn(world, step.args.vm));
-    if (step.name !== 'restoreVm' && step.name !== 'failOverVm') return [];
-    const vm = world.vms[step.args.vm];
-    if (step.name === 'restoreVm') return vm.lastBackup && vm.outage ? backupLoss(vm) : [];
-    return (isReplicated(vm) && pointsNow(world, vm).at(step.args.point)) || [];
-  });
-  if (losses.length < steps.length) return null;
-  const whose =
-    steps[0].name === 'markAsReplica'
-      ? ` that only the former ${steps.length > 1 ? 'primaries have' : 'primary has'}`
-      : '';
-  return `This loses ${lossText(joinedLoss(losses), losses.length)}${whose}.`;
-};
-
 export function* toldPlan(world: World): Sliced<ToldPlan> {
   const plan = yield* withProtection(world, yield* planRecovery(world));
   const siteWay = yield* siteWayIn(world, plan);
@@ -147,12 +113,15 @@ export function* toldPlan(world: World): Sliced<ToldPlan> {
   const stages = stagesOf(steps, words).map((stage) => ({
     ...stage,
     isReady: stage.steps.every((step) => isReady(world, step, steps)),
-    risk: lossOf(world, stage.steps) ?? stage.risk,
+    risk: riskOf(world, stage.steps, steps) || stage.risk,
     isForProtection: home !== null || protection.steps.includes(stage.steps[0]),
   }));
   const seen = (home === null || leftDownIn(plan).length > 0) && asUsersSee(world, plan, repairs);
   const failover = siteWay && { ...siteWay, text: siteWayText(siteWay, at, words) };
-  const replicaFailover = replicaWay && { ...replicaWay, text: replicaWayText(replicaWay, at, words) };
+  const replicaFailover = replicaWay && {
+    ...replicaWay,
+    text: sentences(replicaWayText(replicaWay, at, words), betterBackupText(world, replicaWay.back)),
+  };
   return {
     at,
     isTried,
@@ -166,9 +135,8 @@ export function* toldPlan(world: World): Sliced<ToldPlan> {
     mendedAt: home?.normalAt ?? protection.mendedAt,
     disturbed: home?.vms ?? protection.disturbed,
     outlook: sentences(
-      ...steps.map((step) => step.name === 'resyncReplication' && overwriteText(world, step.args.array)),
       seen && outlookText(seen, words),
-      ...steps.map((step) => restoreText(world, step)),
+      ...steps.map((step) => restoreText(world, step, steps)),
       home && wayHomeText(home, words),
       failover && failover.text,
       replicaFailover?.text,

@@ -16,6 +16,7 @@ import { disksLeft } from '../../manage/replica/stakes.ts';
 import { Rehearsal } from './rehearsal.ts';
 import { isAwayFromHome } from '../../../domain/replication/replication.ts';
 import { copySiteOf, sourcesOf } from '../../manage/sites/scope.ts';
+import { siteWitnessWarnings } from '../diagnosis/warnings/sites.ts';
 
 /** Comparing all blocks of large disks takes days. */
 const LONGEST_MS = 7 * DAY;
@@ -114,6 +115,9 @@ function* fromSite(world: World, site: SiteId, to: SiteId): Sliced<WayHome | nul
   const failover = () => play.world.sites[site].failover!;
   yield* waitWhile(play, world.now, () => failover().endedAt === null || isCopying(to, site));
   const { vms, endedAt, failure, downSince, availableAt } = failover();
+  const steps: PlanStep[] = [step];
+  for (const { action } of siteWitnessWarnings(play.world))
+    if (action?.name === 'moveGroup' && play.take(action)) steps.push({ ...action, at: play.world.now });
   const isHome =
     endedAt !== null &&
     failure === null &&
@@ -123,7 +127,7 @@ function* fromSite(world: World, site: SiteId, to: SiteId): Sliced<WayHome | nul
   return isHome
     ? {
         vms: [...vms],
-        steps: [step],
+        steps,
         normalAt: play.world.now,
         disks: [],
         downtimeMs: (availableAt ?? endedAt) - (downSince ?? step.at),

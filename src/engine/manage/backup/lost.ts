@@ -32,3 +32,11 @@ export const withBackups = (world: ReadWorld, blocked: Blocked): Blocked => {
   const mostLostMs = joinedLoss(some.map(backupLoss)).workLostMs;
   return { ...blocked, backups: { vms: some.map(({ id }) => id), mostLostMs, partial } };
 };
+
+/** Whether the repair of its destroyed array takes its files from its backup, because no other array has a whole copy. */
+export const returnsFromBackup = (world: ReadWorld, { lastBackup, luns }: Machine): boolean =>
+  lastBackup !== null &&
+  luns.some((lun) => {
+    const it = world.arrays[world.luns[lun].array].replication;
+    return !it || it.suspended || it.backlog.resyncMB > 0 || it.skipped.includes(lun);
+  });

@@ -11,8 +11,8 @@ import { putOnDisk } from '../../hyperv/note.ts';
 import { lunsOwnedBy } from '../../hyperv/own-luns.ts';
 import { discardState } from '../../hyperv/power.ts';
 import { leaveCluster } from '../../hyperv/removal.ts';
-import type { Ctx, ReadWorld } from '../../kernel/context.ts';
-import { backupLoss } from '../copy-loss.ts';
+import type { Ctx, ReadWorld, Rule } from '../../kernel/context.ts';
+import { machinesOn, backupLoss } from '../copy-loss.ts';
 import { resume } from '../moving/ending.ts';
 import { releaseSpace, reserveSpace, switchFiles } from '../moving/files.ts';
 import { takeReceiver } from '../moving/order.ts';
@@ -29,7 +29,7 @@ import { unwant } from '../machines/stop.ts';
 import { isAtRest } from '../../checks/vm-at-rest.ts';
 import { isNoticed, vmChecks } from '../../checks/vm-checks.ts';
 import { completeStep } from '../../vmm/job.ts';
-import { hasLostFiles, lostPassThrough } from './lost.ts';
+import { returnsFromBackup, hasLostFiles, lostPassThrough } from './lost.ts';
 import {
   backupMB,
   followCopy,
@@ -134,9 +134,8 @@ const changeLun = (ctx: Ctx, id: VmId, { host, lun, reservedMB }: BackupWork, ca
 };
 
 /** The one instant at which the virtual machine becomes the one of its backup. */
-const arrive = (ctx: Ctx, id: VmId, work: BackupWork): void => {
+const rewind = (ctx: Ctx, id: VmId, lun: BackupWork['lun']): CauseId => {
   const { world } = ctx;
-  const { job, lun } = work;
   const loss = backupLoss(world.vms[id]);
   const data = { lost: lossText(loss), workLostMs: loss.workLostMs };
   const told = ctx.tell('backupRestored', { vm: id, lun: lun ?? world.vms[id].luns[0] }, { data });
@@ -147,6 +146,20 @@ const arrive = (ctx: Ctx, id: VmId, work: BackupWork): void => {
   if (note && disks[0].type !== 'pass-through') putOnDisk(ctx, id, note.backedUp);
   const lastRestore = { at: world.now, workLostMs: loss.workLostMs, downtimeMs: null };
   Object.assign(ctx.edit('vms', id), { lastFact: told, lastRestore });
+  return told;
+};
+
+/** Rule: a destroyed array has new disks, and gets the files of the backups. */
+export const refillArray: Rule = (ctx, { array }) => {
+  const { world } = ctx;
+  for (const vm of machinesOn(world, world.arrays[array!].luns))
+    if (returnsFromBackup(world, vm) && !vm.backupWork) rewind(ctx, vm.id, null);
+};
+
+const arrive = (ctx: Ctx, id: VmId, work: BackupWork): void => {
+  const { world } = ctx;
+  const { job, lun } = work;
+  const told = rewind(ctx, id, lun);
   if (lun !== null) changeLun(ctx, id, work, told);
   completeStep(ctx, job, told);
   update(ctx, id, { stage: 'starting', since: world.now, lun: null, reservedMB: 0, resumes: false });

@@ -2,7 +2,7 @@
 import { isRestore } from '../../../domain/backup/backup.ts';
 import type { Rule } from '../../kernel/context.ts';
 import { backUpVm, followBackup } from './back-up.ts';
-import { followRestore, restoreVm } from './restore.ts';
+import { refillArray, followRestore, restoreVm } from './restore.ts';
 import { update } from './work.ts';
 
 /** Rule: something happened that the job may depend on. */
@@ -19,6 +19,10 @@ const copied: Rule = (ctx, ids) => {
   goesOn(ctx, ids);
 };
 
-export const backupRules: Record<string, Rule> = { 'backup.goesOn': goesOn, 'backup.copied': copied };
+export const backupRules: Record<string, Rule> = {
+  'backup.goesOn': goesOn,
+  'backup.copied': copied,
+  'backup.refillArray': refillArray,
+};
 
 export const backupOrders = { backUpVm, restoreVm };

@@ -23,6 +23,7 @@ import { change, changeLog, clockIn, loadOf, logNow, replicatedIn, tell } from '
 import { flowOf, ratesOf } from './sharing.ts';
 import { followStages, needResync } from './stages.ts';
 import { countWaitingLogs, logsCountedAt } from './waiting-logs.ts';
+import { followDestroyed } from './destroyed.ts';
 
 export const FOLLOW = 'replicas.follow';
 
@@ -64,6 +65,7 @@ const followOne = (ctx: Ctx, id: VmId): void => {
   const { world } = ctx;
   const vm = replicatedIn(world, id);
   followHolder(ctx, vm);
+  followDestroyed(ctx, vm);
   followFormerPrimary(ctx, vm);
   followObstacle(ctx, vm);
   const load = loadOf(world, vm);

@@ -17,7 +17,7 @@ import { change, changeLog, clockIn, copiedDisk, replicatedIn, tell, usedBy } fr
 const COMPARED_MB_PER_HOUR = 80_000;
 
 /** The data on the replicated disks, MB (10^6 bytes). */
-const dataMB = (world: ReadWorld, vm: Replicated): number =>
+export const dataMB = (world: ReadWorld, vm: Replicated): number =>
   Math.max(1, usedBy(replicatedDisks(vm, vm.replica.machine).map((disk) => copiedDisk(vm, disk, disk.lun)))) *
   timingOf(world).megabytesPerMiB;
 

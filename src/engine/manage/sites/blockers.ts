@@ -12,13 +12,14 @@ import { lunsOfGroup } from '../../cluster/storage/site-storage.ts';
 import { willTakeOver } from './automatic.ts';
 import { takingOver } from './due.ts';
 import { nodesIn } from './scope.ts';
+import { serves } from '../../hardware/lun-access.ts';
 
 /** The site with a copy of a LUN that can be made writable. */
 export const copySite = (world: ReadWorld, id: LunId): SiteId | null => {
   const { replication } = world.arrays[world.luns[id].array];
   if (!replication || replication.suspended || replication.backlog.resyncMB > 0) return null;
-  const { site } = world.arrays[replication.to];
-  return replication.skipped.includes(id) || isLost(world, site) ? null : site;
+  const copy = world.arrays[replication.to];
+  return replication.skipped.includes(id) || !serves(copy) ? null : copy.site;
 };
 
 /** For a group that no node can take, in a cluster that runs. Returns null if the sites are not the reason. */

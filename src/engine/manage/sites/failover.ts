@@ -3,7 +3,7 @@ import type { CauseId, SiteId, VmId } from '../../../domain/ids.ts';
 import { lostClause } from '../../../domain/replication/loss.ts';
 import type { SiteFailover } from '../../../domain/sites/failover.ts';
 import { recoveryMs, wholeSeconds } from '../../../domain/sites/outcome-text.ts';
-import { SECOND, type SimMs } from '../../../domain/units.ts';
+import { SECOND } from '../../../domain/units.ts';
 import { formatQuantity } from '../../../format/format.ts';
 import { reachesGuest } from '../../hardware/network.ts';
 import type { Ctx, ReadWorld, Rule } from '../../kernel/context.ts';
@@ -12,11 +12,7 @@ import { readdress } from './addresses.ts';
 import { letGo, mustWait } from './hold.ts';
 import { STEPS } from './steps.ts';
 import { watchTruths } from './two-truths.ts';
-
-export const lookAfter = (ctx: Ctx, site: SiteId, ms: SimMs, cause: CauseId): void => {
-  ctx.edit('sites', site).failover!.lookAt = ctx.world.now + ms;
-  ctx.after(ms, 'sites.failoverGoesOn', { site }, { class: 8, cause });
-};
+import { lookAfter } from './begin.ts';
 
 /** A new address takes effect later in this instant, so the record of the outage cannot tell yet. */
 const isUsable = (world: ReadWorld, id: VmId): boolean => {

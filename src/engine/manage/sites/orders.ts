@@ -1,26 +1,15 @@
 /** The actions on sites. */
-import type { CauseId, GroupId, JobId, SiteId } from '../../../domain/ids.ts';
-import { TIERS, type FailoverStep } from '../../../domain/sites/failover.ts';
+import type { CauseId, JobId } from '../../../domain/ids.ts';
 import type { Reply } from '../../../protocol/commands.ts';
-import { vmsOf } from '../../cluster/resources/resource.ts';
-import { isLeftOff } from './blockers.ts';
-import { hasSubnetOf } from '../../hardware/network.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import { accept, refuse, type CommandRule } from '../../checks/order.ts';
 import { addSite } from './add-site.ts';
 import { CACHED_NAME_MS, misaddressedIn } from './addresses.ts';
 import { checkWay, isAtRest, knownSite } from './checks.ts';
-import { lookAfter } from './failover.ts';
-import { copySiteOf, groupsOn, sourcesOf } from './scope.ts';
-import { tierOf } from './start-order.ts';
+import { beginFailover, lookAfter } from './begin.ts';
+import { copySiteOf, sourcesOf } from './scope.ts';
 import { STEPS } from './steps.ts';
-
-const changesSubnet = (world: ReadWorld, groups: readonly GroupId[], to: SiteId): boolean => {
-  const hosts = Object.values(world.hosts).filter(({ site }) => site === to);
-  return groups
-    .flatMap((id) => vmsOf(world, id))
-    .some((vm) => hosts.some((host) => !hasSubnetOf(world, host, world.vms[vm])));
-};
+import { isHandOver } from '../../../domain/sites/failover.ts';
 
 const failOverSite: CommandRule<'failOverSite'> = (ctx, { site, to: asked, forced, updateDns }) => {
   const { world } = ctx;
@@ -37,42 +26,9 @@ const failOverSite: CommandRule<'failOverSite'> = (ctx, { site, to: asked, force
   const arrays = sourcesOf(world, site, to);
   const refusal = checkWay(world, { site, to, arrays }, forced);
   if (refusal) return refusal as Reply<'failOverSite'>;
-  const groups = groupsOn(world, arrays);
-  const tiers = new Set(groups.map((id) => tierOf(world, id)));
-  const steps: FailoverStep[] = [
-    ...(forced ? (['quorum', 'writable'] as const) : (['stop', 'drain', 'writable'] as const)),
-    ...TIERS.filter((tier) => tiers.has(tier)),
-    ...(updateDns && changesSubnet(world, groups, to) ? (['addresses'] as const) : []),
-  ];
-  // What the way here left off starts again on the way back.
-  const vms = groups.flatMap((id) => vmsOf(world, id)).filter((vm) => isLeftOff(world, world.vms[vm]));
-  const subject = `${name} to ${world.sites[to].name}`;
-  const { cause, job } = accept(ctx, 'failOverSite', {
-    subject,
-    steps: steps.map((step) => STEPS[step].name),
-  });
-  ctx.edit('sites', site).failover = {
-    job,
-    to,
-    forced,
-    startedAt: world.now,
-    endedAt: null,
-    failure: null,
-    vms,
-    leftOff: [],
-    unreached: [],
-    workLostMs: null,
-    downSince: null,
-    availableAt: null,
-    twoTruths: null,
-    arrays,
-    steps,
-    waiting: [],
-    held: vms.map((vm) => world.vms[vm].resource!),
-    isUnannounced: false,
-    lookAt: null,
-  };
-  lookAfter(ctx, site, 0, cause);
+  const job = beginFailover(ctx, { site, to, arrays, forced, updateDns }, (on) =>
+    accept(ctx, 'failOverSite', on),
+  );
   return { ok: true, value: { job } };
 };
 
@@ -97,7 +53,7 @@ const siteOfJob = (world: ReadWorld, job: JobId) =>
 
 /** Until the copies are writable, the virtual machines can go on where they were. An automatic failover cannot be canceled. */
 export const canCancelFailover = (world: ReadWorld, job: JobId): boolean =>
-  siteOfJob(world, job)?.failover!.workLostMs === null;
+  siteOfJob(world, job)?.failover!.workLostMs === null && !isHandOver(siteOfJob(world, job)!.failover!);
 
 export const cancelFailover = (ctx: Ctx, job: JobId, cause: CauseId): void =>
   lookAfter(ctx, siteOfJob(ctx.world, job)!.id, 0, cause);

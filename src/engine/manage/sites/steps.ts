@@ -1,12 +1,17 @@
 /** The steps of a site failover (R-1145 to R-1148). Each is looked at again and again, since anything may fail meanwhile. */
-import type { CauseId, ClusterId, SiteId } from '../../../domain/ids.ts';
+import type { CauseId, ClusterId, GroupId, NodeId, SiteId } from '../../../domain/ids.ts';
 import { joinedFlaws } from '../../../domain/replication/loss.ts';
-import type { FailoverStep, SiteFailover, Tier } from '../../../domain/sites/failover.ts';
+import {
+  isHandOver,
+  type FailoverStep,
+  type SiteFailover,
+  type Tier,
+} from '../../../domain/sites/failover.ts';
 import { MINUTE, SECOND, type SimMs } from '../../../domain/units.ts';
 import { isActive } from '../../../domain/machines/vm-status.ts';
 import { awaitWindow } from '../../cluster/groups/failback-window.ts';
 import { forceStart } from '../../cluster/quorum/force.ts';
-import { vmsOf } from '../../cluster/resources/resource.ts';
+import { isActiveNode, vmsOf } from '../../cluster/resources/resource.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import { checkForce } from '../clusters/quorum.ts';
 import { copyOf } from '../replication/copy.ts';
@@ -20,6 +25,9 @@ import { hold, isFree } from './hold.ts';
 import { isLost, sitesReach } from '../../hardware/sites.ts';
 import { clustersOf, groupsOn, nodesIn, rulesIn, runsIn } from './scope.ts';
 import { startTogether, tierOf } from './start-order.ts';
+import { serves } from '../../hardware/lun-access.ts';
+import { timingOf } from '../../kernel/timing.ts';
+import { takeOne } from '../../cluster/groups/takeover.ts';
 
 /** Presenting the copies to the other hosts is work by hand on the array. An estimate. */
 export const WRITABLE_MS = 5 * MINUTE;
@@ -109,8 +117,40 @@ const forcedObstacle = (run: Run): Progress | null => {
   return { failure: `${name} is only cut off, and still has quorum` };
 };
 
-const writable = (run: Run): Progress => {
-  const { ctx, site, failover, waitedMs } = run;
+/** Whether the cluster is at rest in the target site, with the nodes that were about to join it there. */
+const isGathered = ({ ctx: { world }, failover: { to }, waitedMs }: Run, id: ClusterId): boolean => {
+  const isComing = (node: NodeId) =>
+    !isActiveNode(world, node) && world.hosts[world.nodes[node].host].power.kind === 'on';
+  return (
+    rulesIn(world, id, to) &&
+    world.components[world.clusters[id].component!].phase.kind === 'stable' &&
+    (waitedMs > 2 * timingOf(world).serviceRestart || !nodesIn(world, id, to).some(isComing))
+  );
+};
+
+/** The second set of a split brain has its disks, and waits for no node of the other site. */
+const handOverObstacle = (run: Run): Progress | null => {
+  const {
+    ctx,
+    failover: { arrays, to },
+    waitedMs,
+    cause,
+  } = run;
+  const { world } = ctx;
+  const silent = arrays.map((id) => world.arrays[replicationOf(world, id).to]).find((it) => !serves(it));
+  if (silent) return { failure: `${silent.name} does not respond` };
+  if (!clustersIn(run).every((id) => isGathered(run, id)))
+    return patiently(waitedMs, `the cluster is not running in ${world.sites[to].name}`);
+  for (const id of groupsOn(world, arrays)) {
+    const { owner } = world.groups[id];
+    const isOff = vmsOf(world, id).every((vm) => !isActive(world.vms[vm].phase));
+    if (isOff && owner && world.nodes[owner].isolation) takeOne(ctx, id, 'nodeLoss', cause);
+  }
+  return holdAll(run);
+};
+
+const usualObstacle = (run: Run): Progress | null => {
+  const { ctx, failover, waitedMs } = run;
   const { world } = ctx;
   if (waitedMs < WRITABLE_MS) {
     // The nodes of the target site may not have lost quorum yet when the job began.
@@ -119,9 +159,15 @@ const writable = (run: Run): Progress => {
   }
   const failure = failover.arrays.map((source) => whyUnusable(world, source)).find(Boolean);
   if (failure) return { failure };
-  const obstacle = failover.forced
+  return failover.forced
     ? (forcedObstacle(run) ?? holdAll(run))
     : (plannedFailure(run) ?? holdAll(run) ?? awaitCopies(run));
+};
+
+const writable = (run: Run): Progress => {
+  const { ctx, site, failover } = run;
+  const { world } = ctx;
+  const obstacle = isHandOver(failover) ? handOverObstacle(run) : usualObstacle(run);
   if (obstacle) return obstacle;
   failover.isUnannounced = !sitesReach(world, site, failover.to);
   let { cause } = run;
@@ -152,7 +198,8 @@ const start =
     const { ctx, failover, waitedMs, cause } = run;
     const { world } = ctx;
     if (isLost(world, failover.to)) return { failure: `${world.sites[failover.to].name} was lost` };
-    const groups = failover.waiting.filter((id) => tierOf(world, id) === tier);
+    const isDue = (id: GroupId) => tierOf(world, id) === tier || (isHandOver(failover) && tier !== 'volumes');
+    const groups = failover.waiting.filter(isDue);
     if (groups.length > 0) {
       if (!groups.every((id) => isFree(world, id) && rulesIn(world, world.groups[id].cluster, failover.to)))
         return patiently(waitedMs, `the cluster is not running in ${world.sites[failover.to].name}`);
@@ -164,7 +211,7 @@ const start =
         ? Object.values(world.groups).every((it) => it.kind !== 'csv' || it.work.kind === 'none')
         : failover.vms
             .map((id) => world.vms[id])
-            .every((vm) => vm.group === null || tierOf(world, vm.group) !== tier || hasArrived(world, vm));
+            .every((vm) => vm.group === null || !isDue(vm.group) || hasArrived(world, vm));
     return isUp || waitedMs >= PATIENCE_MS ? { done: cause } : SOON;
   };
 

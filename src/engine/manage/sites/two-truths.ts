@@ -1,24 +1,52 @@
 /**
  * After a forced failover, both sites may run the same virtual machines, each from its own copy (R-1149). The records follow
- * the copy that the replication takes for the writable one. The other set is known only by how long it ran.
+ * the copy that the replication takes for the writable one. The other set is known only by how long it ran, until it outlives
+ * the first one and gets the records.
  */
-import type { CauseId, SiteId } from '../../../domain/ids.ts';
+import type { ArrayId, CauseId, SiteId } from '../../../domain/ids.ts';
+import type { SiteFailover } from '../../../domain/sites/failover.ts';
 import { wholeSeconds } from '../../../domain/sites/outcome-text.ts';
 import { SECOND } from '../../../domain/units.ts';
 import { serves } from '../../hardware/lun-access.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import { isLost, sitesReach } from '../../hardware/sites.ts';
-import { runsIn } from './scope.ts';
+import { clustersOf, rulesIn, runsIn } from './scope.ts';
+import { replicationOf, sourceOf } from '../../hardware/array-pair.ts';
+import { openJob } from '../../vmm/job.ts';
+import { beginFailover } from './begin.ts';
 
 const LOOK_MS = 10 * SECOND;
 
-const runsTwice = (world: ReadWorld, site: SiteId): boolean => {
-  const { to, arrays, vms } = world.sites[site].failover!;
-  const groups = vms.flatMap((vm) => world.vms[vm]?.group ?? []);
-  return (
-    arrays.some((array) => serves(world.arrays[array])) &&
-    groups.some((id) => [site, to].every((one) => runsIn(world, world.groups[id].cluster, one)))
+/** The arrays of a site that have either side of the replications of a failover. */
+const arraysIn = (world: ReadWorld, { arrays }: SiteFailover, site: SiteId): ArrayId[] =>
+  arrays
+    .map((id) => sourceOf(world, id)!)
+    .flatMap((id) => [id, replicationOf(world, id).to])
+    .filter((id) => world.arrays[id].site === site);
+
+const standingOf = (world: ReadWorld, failover: SiteFailover, site: SiteId) => {
+  const clusters = clustersOf(
+    world,
+    failover.vms.flatMap((vm) => world.vms[vm]?.group ?? []),
   );
+  const hasDisks = arraysIn(world, failover, site).some((id) => serves(world.arrays[id]));
+  return {
+    hasDisks,
+    runs: hasDisks && clusters.some((id) => runsIn(world, id, site)),
+    rules: clusters.every((id) => rulesIn(world, id, site)),
+  };
+};
+
+/** The records reach the second set by a failover that waits for nothing, because that set is already running. */
+const handOver = (ctx: Ctx, failover: SiteFailover, site: SiteId, cause: CauseId): void => {
+  const { site: to, since } = failover.twoTruths!;
+  const way = { site, to, arrays: arraysIn(ctx.world, failover, site), forced: true, updateDns: true };
+  Object.assign(failover, { twoTruths: null, isUnannounced: false, lookAt: null });
+  const twoTruths = { site, since, until: ctx.world.now };
+  beginFailover(ctx, { ...way, twoTruths }, (on) => ({
+    job: openJob(ctx, 'failOverSite', on, cause),
+    cause,
+  }));
 };
 
 /** For a forced failover that has ended. It is looked at again as long as both sites have power and are apart. */
@@ -29,12 +57,18 @@ export const watchTruths = (ctx: Ctx, site: SiteId, cause: CauseId): void => {
   const failover = ctx.edit('sites', site).failover!;
   const { to, twoTruths, workLostMs } = failover;
   failover.isUnannounced = !sitesReach(world, site, to);
-  const isTwice = failover.isUnannounced && runsTwice(world, site);
-  if (isTwice && twoTruths?.until !== null) {
-    const [second, first] = workLostMs === null ? [to, site] : [site, to];
+  const [second, first] = workLostMs === null ? [to, site] : [site, to];
+  const [known, other] = [first, second].map((id) => standingOf(world, failover, id));
+  const wasTwice = twoTruths?.until === null;
+  const outlives = failover.isUnannounced
+    ? isLost(world, first) || (!known.runs && other.rules)
+    : !known.hasDisks;
+  if (wasTwice && other.runs && outlives) return handOver(ctx, failover, first, cause);
+  const isTwice = failover.isUnannounced && other.runs && (wasTwice || known.runs);
+  if (isTwice && !wasTwice) {
     failover.twoTruths = { site: second, since: world.now, until: null };
     ctx.tell('twoTruthsBegan', { site: second }, { data: { other: world.sites[first].name }, cause });
-  } else if (!isTwice && twoTruths?.until === null) {
+  } else if (!isTwice && wasTwice) {
     twoTruths.until = world.now;
     const data = { time: wholeSeconds(world.now - twoTruths.since) };
     ctx.tell('twoTruthsEnded', { site: twoTruths.site }, { data, cause });

@@ -36,6 +36,10 @@ const STANDS_STILL: ReadonlySet<ReplicaTrouble> = new Set([
   'error',
 ]);
 
+/** Its former primary runs, and the copy that took over does not. */
+const isLastRunning = ({ replica, phase }: Replicated): boolean =>
+  replica.trouble === 'twoCopies' && phase.kind !== 'running' && phase.kind !== 'starting';
+
 const actionFor = (vm: Replicated): Extract<WarningAction, { args: { vm: VmId } }> | null => {
   const { trouble, machine } = vm.replica;
   const args = { vm: vm.id };
@@ -87,6 +91,7 @@ const muchOlderAmong = (all: readonly Replicated[]): VmId | undefined => {
 const warningFor = (world: ReadWorld, why: ReplicaTrouble, all: readonly Replicated[]): Warning => {
   const replicas = all.map(({ replica }) => replica);
   const actions = all
+    .filter((vm) => !isLastRunning(vm))
     .flatMap((vm) => actionFor(vm) ?? [])
     .filter(({ name, args }) => accepts(world, name, args));
   // After a comparison, the differences have yet to be sent.
@@ -96,6 +101,7 @@ const warningFor = (world: ReadWorld, why: ReplicaTrouble, all: readonly Replica
     kind: 'replica',
     ...(step && { step }),
     ...(oldest && { oldest }),
+    ...(all.every(isLastRunning) && { areLast: true }),
     ...(why === 'twoCopies' &&
       replicas.some(({ isAway }) => isAway === false) && {
         runOn: [...new Set(replicas.map(({ host }) => host))],
@@ -166,7 +172,11 @@ export const replicaWarnings = (world: ReadWorld, ids: readonly VmId[]): Warning
   const troubled = ids.map((id) => world.vms[id]).filter(isReplicated);
   return [...Map.groupBy(troubled, ({ replica }) => replica.trouble)]
     .flatMap(([why, all]) =>
-      why === null ? [] : [...Map.groupBy(all, stepOf).values()].map((some) => warningFor(world, why, some)),
+      why === null
+        ? []
+        : [...Map.groupBy(all, (vm) => stepOf(vm) ?? isLastRunning(vm)).values()].map((some) =>
+            warningFor(world, why, some),
+          ),
     )
     .concat(incompleteAmong(world, troubled, 'leftDisks'), incompleteAmong(world, troubled, 'lacksDisks'));
 };

@@ -1,0 +1,97 @@
+/** What the steps of a plan cost in data, in words. */
+import { machinesText, sentences } from '../../../domain/diagnosis/wording.ts';
+import type { ArrayId, VmId } from '../../../domain/ids.ts';
+import type { AnyStep } from '../../../domain/outages/recovery-plan.ts';
+import { joinedFlaws, joinedLoss, losesAnything, lossText } from '../../../domain/replication/loss.ts';
+import type { World } from '../../kernel/world.ts';
+import { arrayFlaws, backupLoss, givenUpLoss, pointsNow } from '../../manage/copy-loss.ts';
+import { isReplicated } from '../../manage/replica/ends.ts';
+import { replicatedIn } from '../../manage/replica/record.ts';
+import { sourcesOf } from '../../manage/sites/scope.ts';
+import { siteLossMs } from '../diagnosis/site-copies.ts';
+import { wordsIn } from '../diagnosis/words.ts';
+import { destroyedUnder, hasBetterBackup } from './from-backup.ts';
+import { sourcesIn } from '../../hardware/array-pair.ts';
+import { serves } from '../../hardware/lun-access.ts';
+import { returnsFromBackup } from '../../manage/backup/lost.ts';
+
+/** The former source still has the work that a forced failover lost. */
+const overwriteText = ({ arrays }: World, array: ArrayId): string => {
+  const { to, takenOver } = arrays[array].replication ?? {};
+  return takenOver?.workLostMs && !arrays[to!].dataLost
+    ? `Resynchronizing overwrites the ${lossText({ workLostMs: takenOver.workLostMs })} that only ${arrays[to!].name} still has.`
+    : '';
+};
+
+/** Those on the destroyed array of a repair that no step of the plan takes to a copy. */
+const leftUnder = (world: World, step: AnyStep, all: readonly AnyStep[]) =>
+  step.name !== 'healFault' || all.some(({ name }) => name === 'failOverSite')
+    ? []
+    : destroyedUnder(world, step).filter(
+        ({ id }) =>
+          !all.some((it) => (it.name === 'failOverVm' || it.name === 'restoreVm') && it.args.vm === id),
+      );
+
+/** The times of a plan that depends on this repair are not those of a real restore (R-617). */
+export const restoreText = (world: World, step: AnyStep, all: readonly AnyStep[]): string => {
+  const left = leftUnder(world, step, all);
+  const bare = left.flatMap(({ id, lastBackup }) => (lastBackup ? [] : id));
+  return sentences(
+    left.length > 0 && 'The simulation restores the LUNs at once, which would really take hours.',
+    bare.length > 0 &&
+      `A real restore needs a backup, and there is none of ${machinesText(bare, wordsIn(world))}.`,
+  );
+};
+
+const backupsText = (world: World, ids: readonly VmId[]): string =>
+  `${machinesText(ids, wordsIn(world))} from backup loses ${lossText(joinedLoss(ids.map((id) => (world.vms[id].outage ? backupLoss(world.vms[id]) : { workLostMs: world.now - world.vms[id].lastBackup!.at }))), ids.length)}`;
+
+export const betterBackupText = (world: World, ids: readonly VmId[]): string => {
+  const better = ids.filter((id) => hasBetterBackup(world, world.vms[id]));
+  return better.length > 0 ? `Once storage works, restoring ${backupsText(world, better)} instead.` : '';
+};
+
+const repairRisk = (world: World, step: AnyStep, all: readonly AnyStep[]): string => {
+  const saved = leftUnder(world, step, all).flatMap((vm) => (returnsFromBackup(world, vm) ? vm.id : []));
+  const split = Object.values(world.sites)
+    .map(({ failover }) => failover?.twoTruths)
+    .find((it) => it?.until === null);
+  // Without its disks, the first set is the one that ends.
+  const hasDisks =
+    sourcesIn(world).some((id) => serves(world.arrays[id])) ||
+    all.slice(0, all.indexOf(step)).some(({ fault }) => fault && 'array' in fault);
+  if (split && hasDisks && step.fault?.kind === 'siteLinkLoss')
+    return `This stops the virtual machines in ${world.sites[split.site].name}, and loses their ${lossText({ workLostMs: world.now - split.since })}.`;
+  return saved.length > 0 ? `Restoring ${backupsText(world, saved)}.` : '';
+};
+
+/** What a stage that goes back to copies loses. That is known only of machines that have already stopped writing. */
+const lossOf = (world: World, steps: readonly AnyStep[]): string => {
+  const losses = steps.flatMap((step) => {
+    if (step.name === 'markAsReplica') return givenUpLoss(world, replicatedIn(world, step.args.vm));
+    if (step.name !== 'restoreVm' && step.name !== 'failOverVm') return [];
+    const vm = world.vms[step.args.vm];
+    if (step.name === 'restoreVm') return vm.lastBackup && vm.outage ? backupLoss(vm) : [];
+    return (isReplicated(vm) && pointsNow(world, vm).at(step.args.point)) || [];
+  });
+  if (losses.length < steps.length) return '';
+  const whose =
+    steps[0].name === 'markAsReplica'
+      ? ` that only the former ${steps.length > 1 ? 'primaries have' : 'primary has'}`
+      : '';
+  return `This loses ${lossText(joinedLoss(losses), losses.length)}${whose}.`;
+};
+
+/** Of the steps of one stage, among `all` of the plan. Empty if no figure is known. */
+export const riskOf = (world: World, steps: readonly AnyStep[], all: readonly AnyStep[]): string => {
+  const [step] = steps;
+  if (step.name === 'healFault') return repairRisk(world, step, all);
+  if (step.name === 'resyncReplication') return overwriteText(world, step.args.array);
+  if (step.name === 'failOverSite' && step.args.forced) {
+    const flaws = sourcesOf(world, step.args.site, step.args.to).map((id) => arrayFlaws(world, id));
+    const loss = { ...joinedFlaws(flaws), workLostMs: siteLossMs(world, step.args) };
+    return losesAnything(loss) ? `This loses ${lossText(loss)}.` : '';
+  }
+  const failedOver = steps.flatMap((it) => (it.name === 'failOverVm' ? it.args.vm : []));
+  return sentences(lossOf(world, steps), betterBackupText(world, failedOver));
+};

@@ -108,6 +108,16 @@ it('given a destroyed array, then the plan begins with its copy, and without one
   expect(factsOf(lab.engine, 'backupRestored')).toHaveLength(16);
 });
 
+it('given a failover that was not resynchronized, when its array is destroyed, then the plan returns to the former source if that has its data', () => {
+  const firstStep = (first: Event) =>
+    planOf(after(opened('two-sites'), first, 'force', 'repairFirst', 'destroyB')).stages[0];
+  expect(firstStep('loseA')).toMatchObject({
+    text: 'Fail over to Site A',
+    risk: expect.stringMatching(/loses 3\d min/),
+  });
+  expect(firstStep('destroyA').risk).toContain('from backup');
+});
+
 it('given replicas on a destroyed array, then its repair does not bring them back', () => {
   const { engine } = after(opened('replica'), 'destroyB');
   accepted(engine, 'healEverything', {});

@@ -36,7 +36,7 @@ export type Replication = {
   skipped: readonly LunId[];
   /** The other array has no copy yet, or was the source until a failover. Nothing is sent until it is resynchronized. */
   suspended: boolean;
-  /** The last event about it said that it cannot send. */
+  /** The last event about it said that it cannot send. While it is suspended: the other array has lost its data. */
   interrupted: boolean;
   backlog: Backlog;
   /** When the end of a resynchronization is expected; null: none is awaited. */

@@ -19,7 +19,7 @@ export const summaryText = (
   why: string | null,
 ): string => {
   const { state, workLostMs, drainMs } = copy;
-  if (state === 'suspended')
+  if (state === 'suspended' && workLostMs === null)
     return `${source} has the only current data. Resynchronize to make ${target} its copy.`;
   const stopped = why === null ? '' : `Nothing is sent, because ${why}. `;
   if (workLostMs !== null)

@@ -48,3 +48,15 @@ export const sendsMBs = (world: ReadWorld, source: ArrayId): number => {
   const sharing = sourcesIn(world).filter((id) => wayOf(id) === wayOf(source) && sends(id));
   return payloadMBs(linkOf(world, source).mbits) / sharing.length;
 };
+
+/** Whether the array that took over is lost while the former source still has its data from before the failover (R-1105). */
+export const mayFallBack = (world: ReadWorld, source: ArrayId): boolean => {
+  const { to, suspended, interrupted, takenOver } = replicationOf(world, source);
+  return (
+    suspended &&
+    !interrupted &&
+    takenOver !== null &&
+    !serves(world.arrays[source]) &&
+    serves(world.arrays[to])
+  );
+};

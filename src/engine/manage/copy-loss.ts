@@ -9,7 +9,7 @@ import { lagOf } from '../../domain/replication/backlog.ts';
 import { joinedFlaws, type CopyFlaws, type CopyLoss } from '../../domain/replication/loss.ts';
 import type { Backlog } from '../../domain/replication/replication.ts';
 import { SECOND, type SimMs } from '../../domain/units.ts';
-import { replicatedLuns, replicationOf, sendsMBs } from '../hardware/array-pair.ts';
+import { mayFallBack, replicatedLuns, replicationOf, sendsMBs } from '../hardware/array-pair.ts';
 import { guestSubnetsOn, hasSubnetOf } from '../hardware/network.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { allOf } from '../kernel/small-tables.ts';
@@ -75,9 +75,13 @@ export const pointsNow = (world: ReadWorld, vm: Replicated): (CopyLoss & { at: S
 export const machinesOn = (world: ReadWorld, luns: readonly LunId[]): Machine[] =>
   [...new Set(luns.flatMap((lun) => world.luns[lun].vms))].map((vm) => world.vms[vm]);
 
+/** A former source lacks only what was written since the failover. */
+export const formerLag = (backlog: Backlog) => lagOf({ ...backlog, resyncMB: 0 });
+
 /** Like `lagOf`. A copy that is not synchronous has every write only if its writers stopped while it could still be sent to. */
 export const arrayLag = (world: ReadWorld, source: ArrayId, backlog: Backlog): ReturnType<typeof lagOf> => {
   const { kind, suspended } = replicationOf(world, source);
+  if (mayFallBack(world, source)) return formerLag(backlog);
   const lag = suspended ? null : lagOf(backlog);
   if (lag === null || lag.workLostMs > 0 || kind === 'synchronous') return lag;
   const writes = machinesOn(world, replicatedLuns(world, source)).some(

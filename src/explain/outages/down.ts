@@ -151,6 +151,7 @@ const together = (all: readonly Blocked[]): Told => {
       replicas: {
         vms: replicas.flatMap((it) => it.vms),
         ...joinedFlaws(replicas),
+        former: replicas.flatMap((it) => it.former ?? []),
         mostLostMs: Math.max(...replicas.map(({ mostLostMs }) => mostLostMs)),
         ...(replicas.some(({ arePaused }) => arePaused) && { arePaused: true as const }),
       },

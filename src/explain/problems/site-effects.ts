@@ -10,6 +10,7 @@ import { withDetail } from '../../domain/diagnosis/predicate.ts';
 export const replicationTroubles = ({ tables: { arrays }, diagnosis, veiled }: DatacenterState): Trouble[] =>
   [...arrays.values()].flatMap(({ id, name, replication }) =>
     !replication?.interrupted ||
+    replication.suspended ||
     veiled ||
     diagnosis.warnings.some((it) => it.kind === 'noCopy' && it.array === id)
       ? []

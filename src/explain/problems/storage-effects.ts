@@ -58,7 +58,7 @@ const ofWitness =
       : null;
 
 const hasOnlyBackups = ({ arrays, luns, vms }: Around['tables'], id: ArrayId): boolean =>
-  arrays.get(id)!.replication?.suspended !== false &&
+  (arrays.get(id)!.replication?.suspended !== false || arrays.get(id)!.replication!.backlog.resyncMB > 0) &&
   arrays.get(id)!.luns.some((lun) => luns.get(lun)?.vms.some((vm) => vms.get(vm)?.lastBackup));
 
 export const storageEffects: Effects<StorageFaults & CloudFaults & PoolFaults> = {

@@ -22,6 +22,7 @@ import { ConfirmButton } from '../../ui/controls/confirm-button.tsx';
 import { Dialog } from '../../ui/layout/dialog.tsx';
 import { Outlook } from '../../ui/controls/outlook.tsx';
 import { ForecastWarnings } from '../../widgets/forecast-warnings.tsx';
+import { arrayFailure } from '../../store/array-health.ts';
 import './sites.css';
 
 const KINDS = [
@@ -55,7 +56,10 @@ function ArrayFailover({ site, to, onClose }: Props) {
   const isVeiled = useDatacenter(({ veiled }) => veiled);
   const nameOf = nameOfIn(tables);
   const [forced, setForced] = useState(() =>
-    [...tables.arrays.values()].some((array) => array.site === site && array.replication?.interrupted),
+    [...tables.arrays.values()].some(
+      (array) =>
+        array.site === site && array.replication && (array.replication.interrupted || arrayFailure(array)),
+    ),
   );
   const [updateDns, setUpdateDns] = useState(true);
   const args = { site, to, forced, updateDns };

@@ -4,10 +4,11 @@ import type { ArrayId, SiteId } from '../../../domain/ids.ts';
 import type { SimMs } from '../../../domain/units.ts';
 import { serves } from '../../hardware/lun-access.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
-import { copyOf } from '../../manage/replication/copy.ts';
+import { backlogAt, copyOf } from '../../manage/replication/copy.ts';
 import { copySite } from '../../manage/sites/blockers.ts';
 import { copySiteOf, sourcesOf } from '../../manage/sites/scope.ts';
 import { accepts } from '../offers/refusal.ts';
+import { formerLag } from '../../manage/copy-loss.ts';
 
 /** The failover that leaves such an array. A site fails over as a whole, so there is none while another of its replicated arrays works. */
 export const failoverFrom = (world: ReadWorld, id: ArrayId) => {
@@ -18,8 +19,14 @@ export const failoverFrom = (world: ReadWorld, id: ArrayId) => {
   return isDark && accepts(world, 'failOverSite', args) ? args : null;
 };
 
+/** A former source may become usable only after an earlier step of a plan. */
 export const siteLossMs = (world: ReadWorld, { site, to }: { site: SiteId; to: SiteId }): SimMs =>
-  Math.max(0, ...sourcesOf(world, site, to).map((array) => copyOf(world, array).workLostMs ?? 0));
+  Math.max(
+    0,
+    ...sourcesOf(world, site, to).map(
+      (array) => copyOf(world, array).workLostMs ?? formerLag(backlogAt(world, array, world.now))!.workLostMs,
+    ),
+  );
 
 export const withSiteCopies = (world: ReadWorld, blocked: Blocked): Blocked => {
   const { blocker } = blocked;

@@ -14,11 +14,12 @@ import { destroyedUnder, hasBetterBackup } from './from-backup.ts';
 import { sourcesIn } from '../../hardware/array-pair.ts';
 import { serves } from '../../hardware/lun-access.ts';
 import { returnsFromBackup } from '../../manage/backup/lost.ts';
+import { ENDS_REPLICATION } from '../../../domain/replica/diagnosis-text.ts';
 
 /** The former source still has the work that a forced failover lost. */
 const overwriteText = ({ arrays }: World, array: ArrayId): string => {
-  const { to, takenOver } = arrays[array].replication ?? {};
-  return takenOver?.workLostMs && !arrays[to!].dataLost
+  const { to, takenOver, interrupted } = arrays[array].replication ?? {};
+  return takenOver?.workLostMs && !interrupted
     ? `Resynchronizing overwrites the ${lossText({ workLostMs: takenOver.workLostMs })} that only ${arrays[to!].name} still has.`
     : '';
 };
@@ -93,5 +94,9 @@ export const riskOf = (world: World, steps: readonly AnyStep[], all: readonly An
     return losesAnything(loss) ? `This loses ${lossText(loss)}.` : '';
   }
   const failedOver = steps.flatMap((it) => (it.name === 'failOverVm' ? it.args.vm : []));
-  return sentences(lossOf(world, steps), betterBackupText(world, failedOver));
+  return sentences(
+    lossOf(world, steps),
+    failedOver.some((vm) => world.vms[vm].replica?.former) && ENDS_REPLICATION,
+    betterBackupText(world, failedOver),
+  );
 };

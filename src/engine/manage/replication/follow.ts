@@ -61,6 +61,7 @@ const follow = (ctx: Ctx, source: ArrayId, cause: CauseId): void => {
   const { to, backlog, suspended, interrupted, resyncLookAt } = replicationOf(world, source);
   const target = world.arrays[to];
   if (target.dataLost) copyAll(ctx, source);
+  if (suspended && target.dataLost) update(ctx, source, { interrupted: true });
   if (suspended) return;
   const why = whyApart(world, source);
   if (interrupted !== (why !== null)) {

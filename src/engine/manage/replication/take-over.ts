@@ -11,11 +11,10 @@ import { invariant } from '../../kernel/invariant.ts';
 import { takeOut } from '../../kernel/list.ts';
 import { readAll } from '../../kernel/small-tables.ts';
 import type { World } from '../../kernel/world.ts';
-import { arrayFlaws, arrayLag } from '../copy-loss.ts';
+import { formerLag, arrayFlaws, arrayLag } from '../copy-loss.ts';
 import { chartKey, settleReplication, update } from './follow.ts';
 import { dataMB, replicatedLuns, replicationOf } from '../../hardware/array-pair.ts';
 import { isAwayFromHome } from '../../../domain/replication/replication.ts';
-import { lagOf } from '../../../domain/replication/backlog.ts';
 
 /** A scheduled replication takes a snapshot now, as it does before a planned failover. */
 export const sendNow = (ctx: Ctx, source: ArrayId): void => {
@@ -49,10 +48,7 @@ export const makeWritable = (ctx: Ctx, source: ArrayId, cause: CauseId): TakenOv
   settleReplication(ctx);
   const { world } = ctx;
   const before = replicationOf(world, source);
-  // A former source that runs the second set of a split brain lacks only what was written since the failover (R-1149).
-  const lag = before.suspended
-    ? lagOf({ ...before.backlog, resyncMB: 0 })
-    : arrayLag(world, source, before.backlog);
+  const lag = before.suspended ? formerLag(before.backlog) : arrayLag(world, source, before.backlog);
   invariant(lag !== null, 'only a usable copy is made writable');
   const luns = replicatedLuns(world, source);
   const loss = { ...lag, ...joinedFlaws([{ missingDisks: arrayFlaws(world, source).missingDisks }]) };

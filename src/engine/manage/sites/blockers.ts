@@ -13,11 +13,13 @@ import { willTakeOver } from './automatic.ts';
 import { takingOver } from './due.ts';
 import { nodesIn } from './scope.ts';
 import { serves } from '../../hardware/lun-access.ts';
+import { mayFallBack } from '../../hardware/array-pair.ts';
 
 /** The site with a copy of a LUN that can be made writable. */
 export const copySite = (world: ReadWorld, id: LunId): SiteId | null => {
-  const { replication } = world.arrays[world.luns[id].array];
-  if (!replication || replication.suspended || replication.backlog.resyncMB > 0) return null;
+  const { id: source, replication } = world.arrays[world.luns[id].array];
+  if (!replication) return null;
+  if ((replication.suspended || replication.backlog.resyncMB > 0) && !mayFallBack(world, source)) return null;
   const copy = world.arrays[replication.to];
   return replication.skipped.includes(id) || !serves(copy) ? null : copy.site;
 };

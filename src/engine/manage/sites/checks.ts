@@ -6,7 +6,7 @@ import { serves } from '../../hardware/lun-access.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { firstOf, refuse, type Check } from '../../checks/order.ts';
 import { copyOf } from '../replication/copy.ts';
-import { replicationOf, whyApart } from '../../hardware/array-pair.ts';
+import { mayFallBack, replicationOf, whyApart } from '../../hardware/array-pair.ts';
 import { clustersOf, groupsOn, lunsOf, nodesIn, rulesIn, runsIn } from './scope.ts';
 
 export type Way = { readonly site: SiteId; readonly to: SiteId; readonly arrays: readonly ArrayId[] };
@@ -31,13 +31,16 @@ export const isAtRest = (world: ReadWorld): Check =>
 export const whyUnusable = (world: ReadWorld, source: ArrayId): string | null => {
   const target = world.arrays[replicationOf(world, source).to];
   if (!serves(target)) return `${target.name} does not respond`;
-  return copyOf(world, source).currentTo === null ? 'the resynchronization has not finished' : null;
+  if (copyOf(world, source).currentTo !== null) return null;
+  return replicationOf(world, source).suspended
+    ? `${world.arrays[source].name} has newer data`
+    : 'the resynchronization has not finished';
 };
 
 const hasCopy = (world: ReadWorld, source: ArrayId): Check => {
   const { to, suspended } = replicationOf(world, source);
   const array = world.arrays[to].name;
-  if (suspended) return refuse('site-copy-suspended', 'site', { array });
+  if (suspended && !mayFallBack(world, source)) return refuse('site-copy-suspended', 'site', { array });
   const why = whyUnusable(world, source);
   return why === null ? null : refuse('site-copy-unusable', 'site', { array, why });
 };

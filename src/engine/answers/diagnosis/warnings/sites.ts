@@ -5,7 +5,7 @@ import type { NodeId } from '../../../../domain/ids.ts';
 import { isApart } from '../../../../domain/sites/reach.ts';
 import { votesOf } from '../../../cluster/quorum/quorum.ts';
 import { witnessHolder, witnessVotes } from '../../../cluster/quorum/witness.ts';
-import { linkOf, sendsMBs } from '../../../hardware/array-pair.ts';
+import { mayFallBack, linkOf, sendsMBs } from '../../../hardware/array-pair.ts';
 import { shareSiteOf } from '../../../hardware/sites.ts';
 import type { ReadWorld } from '../../../kernel/context.ts';
 import { allOf } from '../../../kernel/small-tables.ts';
@@ -23,7 +23,7 @@ const isFailingOver = (world: ReadWorld): boolean =>
   allOf(world.sites).some(({ failover }) => failover?.endedAt === null);
 
 export const copyWarnings = (world: ReadWorld, source: Source): Warning[] => {
-  if (!lacksCopy(source) || isFailingOver(world)) return [];
+  if (!lacksCopy(source) || mayFallBack(world, source.id) || isFailingOver(world)) return [];
   const { id: array } = source;
   const { to, suspended: isSuspended, resyncLookAt, takenOver } = source.replication!;
   const until = sendsMBs(world, array) > 0 ? resyncLookAt : null;

@@ -18,6 +18,7 @@ import { pricesOf } from '../runs/weak-points/price/answer.ts';
 import { onVersion } from '../scenario/move-to-version.ts';
 import { productDatacenter } from './product-datacenters.ts';
 import { ourName } from '../domain/targets/alternatives.ts';
+import { moneyOf } from '../domain/money/figures.ts';
 
 /** Two nodes in one site, with one array and one switch for each network. */
 const TWO = onVersion(productDatacenter('two-node'), '2025') as Scenario;
@@ -145,9 +146,20 @@ it('given owned arrays whose copy lags, then they are kept and replicate synchro
     tableIn(file)!,
     wishing({ ...PRESETS.critical.targets, lostWorkMinutes: 0 }, true),
   );
-  expect(decisionOf(result)!.headline).toMatch(/^Keep .* two switches and synchronous replication\.$/);
+  expect(decisionOf(result)!.headline).toMatch(/^Keep .* two more switches and synchronous replication\.$/);
   expect(result.recommended!.bill.lines[0].label).toContain('2 additional switches');
   expect(result.recommended!.design.caveats.join()).toContain('arrays licensed for it');
+});
+
+it('given two owned sites and no target for their loss, then one is closed, and no host is bought', () => {
+  const result = recommend(
+    tableIn(productDatacenter('four-in-two-sites'))!,
+    wishing(PRESETS.standard.targets, true),
+  );
+  expect(decisionOf(result)!.headline).toBe(
+    'Keep 2 of our 4 hosts in one site, close the other site, and add a second switch.',
+  );
+  expect(result.recommended!.bill.now).toBe(2_000 + 2 * 250 + 2 * 4 * 65);
 });
 
 it('given two nodes with a replica site, then the paper names a failure during patching, and on-call pay', () => {
@@ -156,8 +168,8 @@ it('given two nodes with a replica site, then the paper names a failure during p
     title: 'Both nodes fail, or one while the other is patched',
     harm: 'all machines are down until we fail over.',
   });
-  expect(unpricedText(result.fixed!)).toContain('first switch and on-call pay');
-  expect(unpricedText(result.yours)).not.toContain('on-call');
+  expect(unpricedText(result.fixed!, result, moneyOf({}, '2025'))).toContain('on-call pay ($9,680 a year)');
+  expect(unpricedText(result.yours, result, moneyOf())).not.toContain('on-call');
 });
 
 it('given one fix for the array and the site, then Risks shows its price once', () => {
@@ -177,8 +189,7 @@ it('given owned hosts, then new spending is told apart from what is paid today',
 });
 
 it('given that all machines are down for part of a day, then each hour costs one working hour', () => {
-  const { workingHours, downtimeMs } = table.designs[0].outcomes.storage!;
-  expect(workingHours).toBeCloseTo(downtimeMs! / HOUR);
+  expect(table.designs[0].outcomes.storage!.workingHours).toBeCloseTo(5.5);
 });
 
 it('given any bill, then its printed amounts add up to the dollar', () => {

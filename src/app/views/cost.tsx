@@ -36,10 +36,10 @@ type CostProps = Pick<ViewProps, 'goTo'> & { files: FilesLater; onReport: () => 
 export function Cost({ files, ...props }: CostProps) {
   const openDesign: OpenDesign = async (source) => {
     const { changes, mine } = await files();
-    if (source.kind === 'fixed') return (await changes()).apply(source.trial);
+    if (source.kind === 'fixed' && !source.scenario) return (await changes()).apply(source.trial);
     if (await mine.isExerciseOpen())
       throw new Error('A lesson or a drill stays on its design. Leave it first.');
-    const opened = await mine.open({ scenario: source.scenario, past: null }, true);
+    const opened = await mine.open({ scenario: source.scenario!, past: null }, true);
     if (!opened.ok) throw new Error(opened.message);
     mine.keepOpen();
     return opened;

@@ -7,7 +7,7 @@ import { isSmaller, joinsHosts, replacesHosts, rowOf } from './table.ts';
 import { type Row, TARGET_NAMES } from './targets.ts';
 
 /** For the paper. Several designs can be "yours, with fixes", so it names the fixes. */
-export const phraseOf = ({ design, key }: Column, { alreadyOwned }: Recommendation): string => {
+export const phraseOf = ({ design, key }: Column, { alreadyOwned, yours }: Recommendation): string => {
   if (replacesHosts(design.source))
     return (
       (alreadyOwned || key === 'newHosts' || key === 'stay' ? 'buying ' : '') +
@@ -17,7 +17,8 @@ export const phraseOf = ({ design, key }: Column, { alreadyOwned }: Recommendati
   const platform = key === 'stay' ? ' on VMware' : key === 'sameHosts' ? ' on Hyper-V' : '';
   if (joinsHosts(design.source)) return `clustering our hardware${platform} with ${design.purchase}`;
   const fixes = design.source.kind === 'fixed' && design.purchase ? ` with ${design.purchase}` : '';
-  if (design.keeps) return 'keeping ' + keptText(design.keeps, 'our') + platform + fixes;
+  const where = design.shape.sites === 2 && yours.design.shape.sites === 2 ? ' in both sites' : '';
+  if (design.keeps) return 'keeping ' + keptText(design.keeps, 'our') + where + platform + fixes;
   return `our ${alreadyOwned && !design.isProposed ? 'present' : 'planned'} hardware${platform}${fixes}`;
 };
 
@@ -26,6 +27,7 @@ export const ourName = ({ name, design, bill }: Column, result: Recommendation):
   const { source, keeps, additions } = design;
   if (!result.recommended || replacesHosts(source) || result.columns[0].key === 'stay') return name;
   if (joinsHosts(source)) return 'Ours, clustered';
+  if (keeps?.closes) return 'Ours, in one site';
   if (keeps && isSmaller(source)) return keeps.hosts < keeps.of ? 'Fewer of ours' : 'Ours, in two sites';
   if (source.kind === 'fixed') return 'Ours, with fixes';
   return bill.now > 0 || additions ? 'Ours, as planned' : 'Ours, unchanged';

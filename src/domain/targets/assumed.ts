@@ -5,6 +5,7 @@ import type { Column, Recommendation } from './recommend.ts';
 import { formatPercent } from '../../format/format.ts';
 import { MOST_BUSY } from '../load/profiles.ts';
 import { threadsFor } from '../hosts/proposed-processors.ts';
+import { MOST_FULL } from '../hosts/proposed-memory.ts';
 
 /** The times behind each "~". */
 export const assumedIn = (columns: readonly Column[]): FigureName[] =>
@@ -20,7 +21,7 @@ const caveatsOf = ({ columns }: Recommendation, nameOf: (column: Column) => stri
   return Array.from(Map.groupBy(all, openingOf), ([opening, own]) => opening + own.join(' '));
 };
 
-const SIZING = `New or fewer hosts are sized for today’s machines: processors at most ${formatPercent(MOST_BUSY)} busy, and ${1 / threadsFor(1)} virtual processors a thread, in a new cluster even with one node down. A tighter design can cost less.`;
+const SIZING = `New or fewer hosts keep room for growth: at most ${formatPercent(MOST_FULL)} of memory, ${formatPercent(MOST_BUSY)} of processors and ${1 / threadsFor(1)} virtual processors a thread, in a new cluster even with one node down. A tighter design can cost less.`;
 
 export const conditionsOf = (
   decision: Recommendation,
@@ -30,7 +31,7 @@ export const conditionsOf = (
   ...(targetsAssumed
     ? ['The targets are assumed for a company of this kind. Confirm them before signing.']
     : []),
-  'Prices are before tax. They leave out backup, on-call pay, applications, client access licenses and the office network.' +
+  'Prices are before tax. They leave out backup, on-call pay, a witness, applications, client access licenses and the office network.' +
     (decision.yours.design.clusters ? '' : ` ${SIZING}`),
   ...caveatsOf(decision, nameOf),
 ];

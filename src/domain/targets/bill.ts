@@ -135,7 +135,9 @@ export const linesOf = (
       counted(
         [
           count(ITEMS.outside),
-          hosts.length === 1 ? 'domain controller, for logons while the host is down' : 'domain controller',
+          hosts.length === 1
+            ? 'domain controller, so that office logons and DNS outlast the host'
+            : 'domain controller',
           'domain controllers',
         ],
         [forStorage, 'storage switch', 'storage switches'],

@@ -1,7 +1,7 @@
 /** The licenses of a bill as they are ordered: by edition, and with every set of Standard counted. */
 import { formatCount, formatQuantity } from '../../format/format.ts';
 import { sumOf } from '../../format/numbers.ts';
-import { type Licensed, licensesOf } from '../money/core-licenses.ts';
+import { PACK_CORES, type Licensed, licensesOf } from '../money/core-licenses.ts';
 import { asLicensed, type Design, type Pool } from '../money/designs.ts';
 import type { Money } from '../money/money.ts';
 
@@ -16,7 +16,7 @@ const editionsText = (all: readonly Licensed[], { termYears }: Money): string =>
   all
     .map(
       ({ edition, cores }) =>
-        `${edition}${edition === 'Standard with Software Assurance' ? ` (due again in ${formatQuantity(termYears, 'year')})` : ''}, ${formatCount(cores)} cores`,
+        `${edition}${edition === 'Standard with Software Assurance' ? ` (due again in ${formatQuantity(termYears, 'year')})` : ''}, ${edition === 'Standard' && cores > PACK_CORES && cores % PACK_CORES === 0 ? `${cores / PACK_CORES}×${PACK_CORES}` : formatCount(cores)} cores`,
     )
     .join(' + ');
 

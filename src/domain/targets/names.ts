@@ -89,7 +89,7 @@ export const joinedNames = (design: Design, open: Design): Names => {
 
 const memory = () => 'memory';
 const SHORT: Partial<Record<ChangeKind, (count: number) => string>> = {
-  secondSwitch: (count) => (count === 1 ? 'a second switch' : `${spelled(count)} switches`),
+  secondSwitch: (count) => (count === 1 ? 'a second switch' : `${spelled(count)} more switches`),
   oneMoreNode: (count) => (count === 1 ? 'a host' : some(count, 'host')),
   replicaSite: () => 'a replica site',
   frequentReplicas: () => 'faster replication',
@@ -143,14 +143,16 @@ export const fixedNames = (open: Design, trial: Trial): Names => {
 type Keeps = NonNullable<Candidate['keeps']>;
 
 /** "3 of our 16 hosts". */
-export const keptText = ({ hosts, of }: Keeps, whose: 'our' | 'your'): string =>
-  `${hosts < of ? `${hosts} of ` : ''}${whose} ${of} hosts`;
+export const keptText = ({ hosts, of, closes }: Keeps, whose: 'our' | 'your'): string =>
+  `${hosts < of ? `${hosts} of ` : ''}${whose} ${of} hosts${closes ? ' in one site' : ''}`;
 
 /** Follows the hosts that are kept: ", move 1 of them to a replica site, and add a second switch". */
-export const stepsText = (moved: number, added: string): string => {
-  const steps = [moved > 0 && `move ${moved} of them to a replica site`, added && `add ${added}`].filter(
-    Boolean,
-  );
+export const stepsText = (moved: number, added: string, closes = false): string => {
+  const steps = [
+    closes && 'close the other site',
+    moved > 0 && `move ${moved} of them to a replica site`,
+    added && `add ${added}`,
+  ].filter(Boolean);
   return steps.map((step, i) => `, ${i === steps.length - 1 ? 'and ' : ''}${step}`).join('');
 };
 
@@ -163,7 +165,7 @@ export const besideSiteText = (trials: readonly Trial[]): string =>
 export const fewerNames = (keeps: Keeps, trials: readonly Trial[]): Names => {
   const [purchase, { hosts, of, moved }] = [additionsText(...trials), keeps];
   return {
-    name: hosts < of ? 'Fewer of yours' : 'Yours, in two sites',
+    name: keeps.closes ? 'Yours, in one site' : hosts < of ? 'Fewer of yours' : 'Yours, in two sites',
     phrase: keptText(keeps, 'your') + (moved > 0 ? ' in two sites' : purchase && ' with fixes'),
     isPlural: hosts > 1,
     caption: `${hosts < of ? `${hosts} of ${of}` : `${moved} moved`}${purchase ? ', with fixes' : ' hosts'}`,

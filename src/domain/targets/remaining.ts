@@ -66,28 +66,38 @@ export const needsOnCall = ({ assumed }: Outcome): boolean =>
 const reliesOnCall = ({ cells }: Column): boolean =>
   ROWS.some((row) => cells[row]!.status === 'met' && needsOnCall(cells[row]!));
 
-/** What the signed page relies on, but its bill lacks. An import has no picture. */
-export const unpricedText = (column: Column): string => {
-  const parts = column.design.clusters ? ['backup'] : ['dashed parts', 'each site’s first switch'];
-  if (reliesOnCall(column)) parts.push('on-call pay');
-  return `Needed, but not included: ${listed(parts, Infinity)}.`;
-};
-
 /** Our assumptions for a year: US dollars for each machine, and a share of one salary. */
 const ALLOWED = { backup: 300, onCall: 0.1 };
 
-/** Many companies pay for these already, so they stay out of the totals. The signer learns their size, and their weight in the choice. */
+const backupPrice = ({ exchangeRate }: Money): number => Math.round(ALLOWED.backup * exchangeRate);
+
+/** What the signed page relies on. Many companies pay for it already, so it stays out of the totals. An import has no picture. */
+export const unpricedText = (
+  column: Column,
+  { machines, currency }: Recommendation,
+  money: Money,
+): string => {
+  const { clusters } = column.design;
+  const yearly = (amount: number) => (clusters ? '' : ` (${amountText(amount, currency)} a year)`);
+  const parts = [
+    `backup${yearly(backupPrice(money) * machines)}`,
+    reliesOnCall(column) && `on-call pay${yearly(ALLOWED.onCall * money.administrator)}`,
+    !clusters && 'each site’s first switch',
+  ].filter((part) => part !== false);
+  return `Not included: ${listed(parts, Infinity)}.`;
+};
+
+/** The basis of those amounts, and their weight in the choice. */
 export const allowanceText = (chosen: Column, result: Recommendation, money: Money): string => {
   const text = (amount: number) => amountText(amount, result.currency);
-  const backup = Math.round(ALLOWED.backup * money.exchangeRate);
+
   const unattended = bestOf(result.all.filter((one) => one.missed.length === 0 && !reliesOnCall(one)));
   const otherwise = unattended
     ? `meeting the targets without it costs ${text(unattended.bill.total - chosen.bill.total)} more over ${termText(result)}`
     : 'no tested design meets the targets without it';
   return sentences(
-    `Backup adds about ${text(backup * result.machines)} a year to every design (${text(backup)} a machine, assumed).`,
-    reliesOnCall(chosen) &&
-      `On-call pay adds about ${text(ALLOWED.onCall * money.administrator)} a year (${formatPercent(ALLOWED.onCall)} of a salary); ${otherwise}.`,
+    `We assume ${text(backupPrice(money))} a machine and year for backup, in every design.`,
+    reliesOnCall(chosen) && `On-call pay is ${formatPercent(ALLOWED.onCall)} of a salary; ${otherwise}.`,
   );
 };
 

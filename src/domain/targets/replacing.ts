@@ -36,8 +36,12 @@ export const keepingText = (chosen: Column, result: Recommendation): string => {
 /** Restarts differ by a few minutes with the placement of the machines alone. */
 const NOTICEABLE = 5 * MINUTE;
 
+const waitsForSite = ({ assumed }: Outcome): boolean => assumed.includes('siteDestroyedMinutes');
+
 const setbackText = (after: Outcome, before: Outcome): string | [] => {
   if (after.downtimeMs === null || before.downtimeMs === null) return [];
+  // The accepted risk, or the target, has the figures.
+  if (waitsForSite(after) && !waitsForSite(before)) return 'no second site takes over';
   const parts = [
     after.downtimeMs > before.downtimeMs + Math.max(NOTICEABLE, before.downtimeMs / 10) &&
       `${downtimeText(after, '')} down (now ${downtimeText(before, '').toLowerCase()})`,
@@ -57,10 +61,13 @@ export const setbacksOf = (chosen: Column, { yours }: Recommendation): string[] 
       )
     : [];
 
-/** Null unless lower running costs repay the purchase within the term. Staff time repays nothing, since salaries go on. */
-export const paybackMonths = ({ bill }: Column, { years }: Recommendation): number | null => {
-  const saved =
-    (bill.perYearToday ?? 0) - bill.perYear - Math.max(0, (bill.staffToday ?? 0) - staffTimeIn(bill.lines));
+/** In a year. Staff time is none, since salaries go on. */
+export const cashSaved = ({ bill }: Column): number =>
+  (bill.perYearToday ?? 0) - bill.perYear - Math.max(0, (bill.staffToday ?? 0) - staffTimeIn(bill.lines));
+
+/** Null unless lower running costs repay the purchase within the term. */
+export const paybackMonths = (column: Column, { years }: Recommendation): number | null => {
+  const [{ bill }, saved] = [column, cashSaved(column)];
   return bill.now > 0 && saved * years >= bill.now ? Math.ceil((12 * bill.now) / saved) : null;
 };
 
@@ -77,6 +84,8 @@ export const replacingText = (chosen: Column, { yours, currency }: Recommendatio
     (isNew || hosts < yours.design.hosts) &&
       `With ${formatQuantity(hosts, isNew ? 'new host' : 'host')} in place of our ${yours.design.hosts}${isNew ? ' and their storage' : ''}, yearly support goes from ${change('support')}, and administration, power and rooms from ${change('running')}.`,
     staffTime > 0 && `That counts ${amountText(staffTime, currency)} of staff time saved, which is not cash.`,
+    chosen.design.shape.sites < yours.design.shape.sites &&
+      'We assume that the second site can be left without notice.',
     isNew
       ? 'We count no resale and no reuse of licenses.'
       : `We reuse our licenses${chosen.bill.lines.some(({ key }) => key === 'licenses') ? ', and buy only the cores or editions that we lack' : ''}.`,

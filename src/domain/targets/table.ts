@@ -1,6 +1,7 @@
 /** The designs with their prices and played failures. Nothing here depends on the targets or on the cost of an hour. */
 
 import { sumOf } from '../../format/numbers.ts';
+import type { ClusterOs } from '../cluster-os.ts';
 import type { DesignName, DesignShape } from '../money/designs.ts';
 import type { FigureName } from '../money/money.ts';
 import type { Scenario } from '../scenario.ts';
@@ -111,16 +112,21 @@ export type Bill = {
 /** The open datacenter, the same with fixes, or one with new hardware for the same machines. `joins`: but on the present single hosts. */
 export type Source =
   | { kind: 'open' }
-  | { kind: 'fixed'; trial: Trial }
+  // With a `scenario`, the second site is closed first, and that file is the result.
+  | { kind: 'fixed'; trial: Trial; scenario?: Scenario }
   | { kind: 'new'; scenario: Scenario; joins?: true };
 
 export const joinsHosts = (source: Source): boolean => source.kind === 'new' && source.joins === true;
 
 export const replacesHosts = (source: Source): boolean => source.kind === 'new' && !source.joins;
 
+export const closesSite = (source: Source): boolean =>
+  source.kind === 'fixed' && source.scenario !== undefined;
+
 /** It takes nodes out of a cluster, which saves money, but is no fix for a risk. */
 export const isSmaller = (source: Source): boolean =>
-  source.kind === 'fixed' && source.trial.changes.some(({ kind }) => kind === 'oneNodeLess');
+  closesSite(source) ||
+  (source.kind === 'fixed' && source.trial.changes.some(({ kind }) => kind === 'oneNodeLess'));
 
 /** `standby`: hosts without a cluster, with a second copy. `replica`: a cluster with a copy in another site. */
 export type Family = 'host' | 'standby' | 'cluster' | 'replica';
@@ -136,7 +142,7 @@ export type Candidate = DesignName & {
   /** What an owned datacenter lacks for this design, including fixes that were applied to it earlier. */
   additions?: string;
   /** If nodes leave their cluster: how many of the owned hosts stay in use, and how many of these move to a replica site. */
-  keeps?: { hosts: number; of: number; moved: number; besideSite: string };
+  keeps?: { hosts: number; of: number; moved: number; besideSite: string; closes?: true };
   hosts: number;
   /** All hosts, also those that are owned: "2 hosts, each with 16 cores and 64 GB". */
   equipment: string;
@@ -168,6 +174,7 @@ export type DesignTable = {
   machines: number;
   /** What the running machines take at their peak. */
   demand: { ramMB: number; vcpus: number };
+  os: ClusterOs;
   designs: Candidate[];
   /** Outcomes, for a progress bar. */
   played: number;

@@ -137,7 +137,7 @@ const isAboutVmware = ({ columns }: Recommendation): boolean => columns[0].key =
 const addedText = ({ design: { source, purchase, additions, keeps } }: Column, isOwned: boolean): string => {
   if (isOwned && keeps?.moved) return stepsText(keeps.moved, keeps.besideSite);
   const added = (isOwned && additions) || (source.kind === 'fixed' && purchase);
-  return stepsText(0, added || '');
+  return stepsText(0, added || '', keeps?.closes);
 };
 
 const exportText = ({ design }: Column): string =>

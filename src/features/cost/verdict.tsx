@@ -20,7 +20,7 @@ const withWishes = (scenario: Scenario, { decision, targetsAssumed, money }: Com
   ...withHour(scenario, money),
   targets: decision.targets!,
   targetsAssumed,
-  alreadyOwned: false,
+  alreadyOwned: scenario.alreadyOwned ?? false,
 });
 
 type VerdictProps = { run: Compared; openDesign: OpenDesign; onQuote: () => void };
@@ -33,7 +33,7 @@ export function Verdict({ run, openDesign, onQuote }: VerdictProps) {
   const { headline, detail } = verdictOf(decision);
   const open = (other: OtherDesign) =>
     void opening
-      .mutateAsync(other.kind === 'new' ? { ...other, scenario: withWishes(other.scenario, run) } : other)
+      .mutateAsync(other.scenario ? { ...other, scenario: withWishes(other.scenario, run) } : other)
       .catch(({ message }: Error) =>
         notify({ kind: 'error', title: 'The design was not opened', text: message }),
       );

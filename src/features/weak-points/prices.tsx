@@ -32,7 +32,7 @@ const price = async (job: WeakPointsJob, keys: readonly string[], ask: AskPrices
 const billedIn = ({ all, yours, currency, years }: Recommendation): Known =>
   Object.fromEntries(
     all.flatMap(({ design: { source, staysOnVmware }, bill }) => {
-      if (source.kind !== 'fixed' || staysOnVmware) return [];
+      if (source.kind !== 'fixed' || source.scenario || staysOnVmware) return [];
       const value = {
         currency,
         years,

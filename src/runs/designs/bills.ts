@@ -192,8 +192,7 @@ export const billsOf = (
   const { pricing, clusterOf } = baseline;
   const priced = (one: Design, owned?: Design) => {
     const keeps = owned && !buysHosts(way);
-    const isReplaced =
-      owned && baseline.imported && replacesHosts(source) && !assumes(baseline.imported, 'hosts');
+    const isReplaced = owned && replacesHosts(source) && !assumes(baseline.imported, 'hosts');
     const retired = keeps
       ? retiredBy(design, owned)
       : isReplaced

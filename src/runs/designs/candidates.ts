@@ -13,6 +13,7 @@ import {
   ownNames,
 } from '../../domain/targets/names.ts';
 import {
+  closesSite,
   joinsHosts,
   replacesHosts,
   type Candidate,
@@ -63,9 +64,14 @@ const namesOf = (
   return { ...ownNames(open), ...(vmware.size > 0 && { caption: 'Licenses and migration' }) };
 };
 
-const keepsOf = (design: Design, trials: readonly Trial[], { owned }: Baseline): Candidate['keeps'] => {
+const keepsOf = (
+  { design, source }: { design: Design; source: Source },
+  trials: readonly Trial[],
+  { owned }: Baseline,
+): Candidate['keeps'] => {
   const { length } = trials.flatMap(({ changes }) => changes).filter(({ kind }) => kind === 'oneNodeLess');
   const [of, retired] = [sumOf(owned.pools, ({ hosts }) => hosts.length), retiredBy(design, owned)];
+  if (closesSite(source)) return { hosts: of - retired, of, moved: 0, besideSite: '', closes: true };
   return length > 0
     ? { hosts: of - retired, of, moved: length - retired, besideSite: besideSiteText(trials) }
     : undefined;
@@ -101,7 +107,7 @@ export const candidatesOf = ({ id, source, world, origins }: Built, baseline: Ba
     ),
   });
   const named = trials.map((trial) => perSite(trial, origins));
-  const keeps = source.kind === 'new' ? undefined : keepsOf(design, named, baseline);
+  const keeps = source.kind === 'new' ? undefined : keepsOf({ design, source }, named, baseline);
   const filesLack = lackText(baseline);
   const candidate: Candidate = {
     id,

@@ -1,7 +1,7 @@
 /** The assumptions behind a design that could change the decision. */
 
 import type { AssumptionTopic } from '../../domain/assumptions.ts';
-import type { Evidence, EvidenceTopic } from '../../domain/evidence.ts';
+import { type Evidence, type EvidenceTopic, PRODUCTS } from '../../domain/evidence.ts';
 import { MOST_BUSY } from '../../domain/load/profiles.ts';
 import { BILLED_CORES, coresOf, PACK_CORES } from '../../domain/money/core-licenses.ts';
 import { type Design, devicesOf, shapeOf } from '../../domain/money/designs.ts';
@@ -20,6 +20,8 @@ import { disksText, estimatedText, windowsText } from './unknowns.ts';
 import { memoryLeftMB, upgradeGB } from './joined-hosts.ts';
 import { amountText } from '../../domain/money/amount-text.ts';
 import { usableMB, usualResiliency } from '../../domain/pools/layouts.ts';
+import { OS_NAMES } from '../../domain/cluster-os.ts';
+import { versionIn } from '../../engine/business/money/figures.ts';
 
 const OF_MACHINES: Partial<Record<AssumptionTopic, string>> = {
   load: 'processor load',
@@ -146,6 +148,16 @@ const unpricedIn = ({ evidence }: Proposed, way: Way, { imported }: Baseline) =>
   ];
 };
 
+/** A license of today also covers earlier versions, so new hosts can start on the newest at the same price. */
+const versionText = (world: World, isNew: boolean): string | false => {
+  const product = PRODUCTS.find((it) => it === OS_NAMES[versionIn(world)]);
+  return (
+    product !== undefined &&
+    endsSoon(product) &&
+    `${product} has no support after ${supportFor(product).endsOn}: ${isNew ? 'the priced licenses cover 2025' : 'no upgrade is priced'}.`
+  );
+};
+
 /** The weightiest come first, because the signed page may have room for only a few. */
 export const caveatsFor = (proposed: Proposed, way: Way, baseline: Baseline): string[] => {
   const { design, clusters, buysDrives, gaps, joins, world } = proposed;
@@ -173,6 +185,7 @@ export const caveatsFor = (proposed: Proposed, way: Way, baseline: Baseline): st
       : gaps.length > 0 && `A host failure cannot be judged: ${gaps[0].lacks}. ${gaps[0].next}`,
     topics.has('hosts') && 'The files list no hosts, so all hardware is priced as new.',
     estimatedText(baseline),
+    !imported && versionText(world, isNew),
     joins &&
       (hasPool
         ? `Our hosts need free slots and drive bays, and certification for ${stays ? 'vSAN' : 'Storage Spaces Direct'}.`

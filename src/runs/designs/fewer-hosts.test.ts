@@ -116,6 +116,9 @@ it('given 50 machines on owned hosts, then no design gets a refund for licenses,
   const { designs } = tableIn(six)!;
   // Three nodes are cheaper than two for one site, but six cost more than four.
   expect(designs.map(({ phrase }) => phrase)).toContain('four nodes in two sites');
+  // A replica site for all six needs one host, like that of a new design.
+  const replicated = designs.filter(({ shape, keeps }) => shape.replicaHosts && !keeps);
+  expect(new Set(replicated.map(({ shape }) => shape.replicaHosts))).toEqual(new Set([1]));
   const lines = designs.flatMap(({ bills }) => bills.owned.lines.filter(({ key }) => key === 'licenses'));
   expect(lines.length).toBeGreaterThan(3);
   for (const { now, items } of lines) {

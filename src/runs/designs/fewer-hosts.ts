@@ -5,7 +5,7 @@ import { threadsFor } from '../../domain/hosts/proposed-processors.ts';
 import { MOST_BUSY } from '../../domain/load/profiles.ts';
 import type { Design } from '../../domain/money/designs.ts';
 import type { Money } from '../../domain/money/money.ts';
-import { hasRealNames } from '../../domain/real-names.ts';
+
 import type { Change } from '../../domain/runs/changes.ts';
 import type { Scenario, ScenarioCluster, ScenarioHost } from '../../domain/scenario.ts';
 import { workItem } from '../../domain/targets/bill-items.ts';
@@ -38,9 +38,9 @@ const isSized = ({ name }: ScenarioCluster, imported: Imported | undefined): boo
     ({ topic, cluster = name }) => cluster === name && UNSIZED.has(topic),
   );
 
-type Need = { machines: readonly Machine[]; cluster: ScenarioCluster; spares: number; mostFull: number };
+type Need = { machines: readonly Machine[]; cluster: ScenarioCluster; spares: number };
 
-const carries = (hosts: readonly ScenarioHost[], { machines, cluster, spares, mostFull }: Need): boolean => {
+const carries = (hosts: readonly ScenarioHost[], { machines, cluster, spares }: Need): boolean => {
   const has = (amount: (host: ScenarioHost) => number) =>
     sumOf(hosts.toSorted((a, b) => amount(b) - amount(a)).slice(spares), amount);
   const sizes = machines.map(({ ramMB }) => vmMemoryMB(ramMB));
@@ -50,7 +50,7 @@ const carries = (hosts: readonly ScenarioHost[], { machines, cluster, spares, mo
     logicalCpus * (can(cluster.os, 'laterHardware') ? 2 / (cpu.threadsPerCore ?? 2) : 1);
   return (
     hosts.length > spares &&
-    Math.max(sum(sizes) + slackMB, sum(sizes) / mostFull) <= has(({ ramMB }) => ramMB - HOST_RESERVE_MB) &&
+    Math.max(sum(sizes) + slackMB, sum(sizes) / MOST_FULL) <= has(({ ramMB }) => ramMB - HOST_RESERVE_MB) &&
     sumOf(machines, (it) => it.processors) <= MOST_BUSY * has((it) => it.logicalCpus) &&
     sumOf(machines, (it) => threadsFor(it.vcpus)) <= has(threadsOf)
   );
@@ -102,7 +102,6 @@ export const fewerHosts = (
           machines,
           cluster,
           spares: own.length > 0 ? spares : 0,
-          mostFull: imported || hasRealNames(file) ? MOST_FULL : 1,
         })
       : [];
   });
@@ -123,7 +122,11 @@ export const keptIn = (design: Design, owned: Design): Design => {
         : host;
     }),
   }));
-  return { ...owned, pools: pools.filter(({ hosts }) => hosts.length > 0) };
+  return {
+    ...owned,
+    outside: Math.min(owned.outside, design.outside),
+    pools: pools.filter(({ hosts }) => hosts.length > 0),
+  };
 };
 
 export const retiredBy = (design: Design, owned: Design): number =>

@@ -21,9 +21,9 @@ export const repaired = (world: World, file: Scenario): World =>
 
 /** The job with which the player of Risks shows a failure of a design. */
 export const jobOf = (job: WeakPointsJob, source: Source): WeakPointsJob => {
-  if (source.kind === 'new') return { saved: savedAtStart(source.scenario) };
+  if (source.kind !== 'open' && source.scenario) return { saved: savedAtStart(source.scenario) };
   const { history, world } = openSaved(job.saved);
-  const result = source.kind === 'open' ? { made: history, world } : appliedWorld(history, source.trial);
+  const result = source.kind !== 'fixed' ? { made: history, world } : appliedWorld(history, source.trial);
   if ('reason' in result) throw new Error(result.reason);
   const { scenario, actions } = result.made;
   return { saved: savedOf(scenario, repaired(result.world, scenario), actions) };

@@ -116,7 +116,9 @@ describe.each(SEEDS)('the designs for the random datacenter %s', (seed) => {
       const setup = sumOf(bought.lines, ({ key, now }) => (key === 'setup' ? now : 0));
       const ofFix = quote > 0 ? [bought.now - setup, quote] : [{ bought, owned }, design.bills];
       const [found, promised] =
-        design.source.kind === 'fixed' ? ofFix : [bought.total, design.bills.bought.total];
+        design.source.kind === 'fixed' && !design.source.scenario
+          ? ofFix
+          : [bought.total, design.bills.bought.total];
       expect(found).toEqual(promised);
     }
   });

@@ -43,8 +43,8 @@ const ROOM = 1.25;
 const DRIVES = { least: 4, most: 24 };
 /** A server of 2008 with two sockets holds no more. */
 const EARLY_SMALL = { logicalCpus: 8, ramGB: 64 };
-/** Small modules would not fit into the slots of a large host, so it gets pairs of 64 GB. */
-const LARGE_MEMORY = { aboveGB: 512, stepGB: 128 };
+/** For memory that has no usual size. */
+const STEP_GB = 8;
 
 export const spaceMB = (machines: readonly Pick<Machine, 'diskMB'>[]): number =>
   1_024 * Math.ceil((ROOM * sumOf(machines, ({ diskMB }) => diskMB)) / 1_024);
@@ -91,7 +91,7 @@ const groupOf = (
   machines: readonly Machine[],
   count: number,
   isCluster: boolean,
-  { os, threadsPerCore, isReal }: Market,
+  { os, threadsPerCore }: Market,
 ): Group | null => {
   const [hosts, offers] = [divided(machines, count), offersFor(os)];
   const need = (amount: (one: Machine) => number) =>
@@ -102,16 +102,16 @@ const groupOf = (
   // A failover does not pack perfectly. With so much more, the emptiest node always has room for the next machine.
   const slackMB = isCluster ? (mostOf(machines, memoryOf) * (count - 2)) / (count - 1) : 0;
   const isLater = can(os, 'laterHardware');
-  const stepGB = isLater ? 16 : 8;
+
   const inSteps = (mb: number) => {
     const gb = (mb + HOST_RESERVE_MB) / 1_024;
-    const step = gb > LARGE_MEMORY.aboveGB ? LARGE_MEMORY.stepGB : stepGB;
-    return ORDERED_GB.find((size) => isReal && isLater && size >= gb) ?? step * Math.ceil(gb / step);
+
+    return ORDERED_GB.find((size) => isLater && size >= gb) ?? STEP_GB * Math.ceil(gb / STEP_GB);
   };
   const largestMB = mostOf(machines, ({ settings }) => vmMemoryMB(settings.ramMB));
   const ramGB = Math.max(
     offers.memoryGB[0],
-    inSteps(Math.max(largestMB, need(memoryOf) + slackMB, isReal ? need(memoryOf) / MOST_FULL : 0)),
+    inSteps(Math.max(largestMB, need(memoryOf) + slackMB, need(memoryOf) / MOST_FULL)),
   );
   const leastCpus = mostOf(machines, ({ vcpus, processors }) => Math.max(vcpus, processors / MOST_BUSY));
   const perCpu = isLater ? 2 / threadsPerCore : 1;
@@ -128,7 +128,7 @@ const groupOf = (
   );
   const mostGB = Math.max(
     offers.memoryGB.at(-1)!,
-    inSteps(mostOf(machines, memoryOf) / (isReal ? MOST_FULL : 1)),
+    inSteps(mostOf(machines, memoryOf) / MOST_FULL),
     inSteps(largestMB),
   );
   return logicalCpus && ramGB <= mostGB ? { logicalCpus, ramGB, hosts } : null;

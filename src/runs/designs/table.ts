@@ -29,6 +29,9 @@ import { builderFor, recipesFor } from './new-designs.ts';
 import { needsRepair, repaired } from './open.ts';
 import { playing } from './outcomes.ts';
 import { demandIn } from './machines.ts';
+import { same } from '../../domain/same.ts';
+import { inOneSite } from './one-site.ts';
+import { versionIn } from '../../engine/business/money/figures.ts';
 
 /** One datacenter, which stands for two designs if it can stay on VMware. */
 type Entry = { candidates: Candidate[]; world: World; origins: Scenario; outcomes: Partial<Outcomes> };
@@ -110,6 +113,7 @@ export class Comparison {
       years: money.termYears,
       machines: open.workloads.length,
       demand: this.#demand,
+      os: versionIn(this.#entries[0].world),
       designs: this.#entries.flatMap(({ candidates, outcomes }) =>
         candidates.map((it) => ({ ...it, outcomes: { ...outcomes } })),
       ),
@@ -136,11 +140,32 @@ export class Comparison {
         this.#add(`fixed-${i + 1}`, source, world, scenario);
       yield;
     }
+    yield* this.#addOneSite();
     this.#isListed = true;
     const priceOf = ({ candidates: [{ bills }] }: Entry) => bills.owned.total;
     for (const entry of this.#entries.slice(1).sort((a, b) => priceOf(a) - priceOf(b))) yield* play(entry);
     this.#isComplete = true;
     return this.table;
+  }
+
+  /** The first site alone, with each of its own fixes but a new second site. */
+  *#addOneSite(): Generator<void> {
+    const [{ world: open, origins }] = this.#entries;
+    const { imported, owned } = this.#baseline;
+    const file = !imported && owned.sites === 2 && inOneSite(open, origins);
+    if (!file) return;
+    const { history, world } = openSaved(savedAtStart(file));
+    // The file knows nothing of machines that were added or resized since.
+    if (!same(demandIn(world, imported), this.#demand)) return;
+    const played = yield* play({ candidates: [], world, origins: file, outcomes: {} });
+    const trials = yield* trialsFor(played, file, new Variants(history));
+    for (const [i, trial] of [{ repairs: false, changes: [] }, ...trials].entries()) {
+      if (trial.changes.some(({ kind }) => kind === 'replicaSite')) continue;
+      const result = appliedWorld(history, trial);
+      if ('reason' in result || !hasMachinesOf(open, result.world)) continue;
+      const scenario = withQuote(i === 0 ? file : result.made.scenario, result.world, this.#baseline);
+      this.#add(`one-site-${i + 1}`, { kind: 'fixed', trial, scenario }, result.world, scenario);
+    }
   }
 
   #add(id: string, source: Source, world: World, origins: Scenario): void {

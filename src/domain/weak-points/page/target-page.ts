@@ -90,8 +90,8 @@ const choiceText = (result: Recommendation): string => {
   const { yours, fixed, recommended, currency, columns } = result;
   if (!recommended || columns[0].key === 'stay') return `${verdictOf(result).headline} See Cost.`;
   if (recommended === yours)
-    return `No cheaper design does. The price is ${amountText(yours.bill.total, currency)} over ${termText(result)}.`;
-  if (recommended === fixed) return 'That is the cheapest way to meet your targets.';
+    return `No cheaper tested design does. The price is ${amountText(yours.bill.total, currency)} over ${termText(result)}.`;
+  if (recommended === fixed) return 'That is the cheapest tested way to meet your targets.';
   const { phrase, isPlural } = recommended.design;
   // Like the price of a fix, this counts from the open datacenter.
   const more = recommended.bill.total - yours.bill.total;

@@ -20,6 +20,8 @@ import { ourName } from '../../../domain/targets/alternatives.ts';
 import { workingHoursIn } from '../../../domain/money/cost.ts';
 import { HOUR } from '../../../domain/units.ts';
 import { formatCount, formatPercent, formatQuantity } from '../../../format/format.ts';
+import { OS_NAMES } from '../../../domain/cluster-os.ts';
+import { isTried } from '../../../domain/weak-points/analysis.ts';
 
 type ComparisonProps = { decision: Recommendation; money: Money; designs: Designs };
 
@@ -96,7 +98,9 @@ function Assumptions({ decision, money, designs }: ComparisonProps) {
       <p hidden={workingHour === 0}>
         <b>A working hour</b> without any machine costs {amountText(workingHour, decision.currency)} (
         {hourFrom === 'assumed' ? 'assumed' : 'entered'}), and less if some still run. {exampleText(decision)}{' '}
-        It does not affect the choice.
+        {money.siteDestroyedPerYear > 0 &&
+          `A site is assumed to be lost once in ${formatQuantity(Math.ceil(1 / money.siteDestroyedPerYear), 'year')}. `}
+        None of this affects the choice.
       </p>
       <p>
         <b>Prices</b>{' '}
@@ -124,11 +128,19 @@ function Equipment({ decision, money }: ComparisonProps) {
   const { recommended, demand } = decision;
   if (!recommended || recommended.design.clusters) return null;
   const { site, storage } = recommended.cells;
+  const { equipment, shape, source, hosts } = recommended.design;
+  const keepsPool =
+    decision.alreadyOwned &&
+    source.kind !== 'new' &&
+    shape.storage === 'pool' &&
+    hosts - (shape.replicaHosts ?? 0) > 2;
   return (
     <>
       <p>
-        <b>The design</b> has {recommended.design.equipment}. Our running machines take{' '}
+        <b>The design</b> runs {OS_NAMES[decision.os]} on {equipment}. Our running machines take{' '}
         {formatCount(demand.ramMB / 1_024)} GB and {formatQuantity(demand.vcpus, 'virtual processor')}.
+        {keepsPool &&
+          ' A node takes its drives with it, so it is retired only if the others can hold all volumes and their copies.'}
         {site!.assumed.length === 0 &&
           needsOnCall(storage!) &&
           ' It takes over a lost site automatically, but a lost array needs an administrator.'}
@@ -152,10 +164,11 @@ export function ComparisonPage(props: ComparisonProps) {
         <DesignTable decision={decision} nameOf={(one) => ourName(one, decision)} />
       </div>
       <Equipment {...props} />
-      {source?.kind === 'fixed' && (
+      {source?.kind === 'fixed' && isTried(source.trial) && (
         <p>
           <b>The fixes:</b> the recommended design was tested with {trialText(source.trial)}.
           {decision.yours.design.shape.sites > 1 &&
+            !source.scenario &&
             source.trial.changes.some(({ kind }) => kind === 'secondSwitch') &&
             ' Each site on that network gets its own second switch.'}
         </p>

@@ -2,6 +2,7 @@
 import type { ReactNode } from 'react';
 import { useAnswer } from '../../../client/use-current.ts';
 import { amountText } from '../../../domain/money/amount-text.ts';
+import type { Money } from '../../../domain/money/money.ts';
 import { termText } from '../../../domain/money/plan-text.ts';
 import { downtimeText, targetText, timeText } from '../../../domain/targets/cell-text.ts';
 import { MOST_IN_FULL } from '../../../domain/targets/cluster-text.ts';
@@ -12,7 +13,7 @@ import {
   unpricedText,
   untargetedRisks,
 } from '../../../domain/targets/remaining.ts';
-import { paybackMonths, setbacksOf } from '../../../domain/targets/replacing.ts';
+import { cashSaved, paybackMonths, setbacksOf } from '../../../domain/targets/replacing.ts';
 import { type BillLine, type Outcome, staffTimeIn } from '../../../domain/targets/table.ts';
 import { ROW_LABELS, ROWS } from '../../../domain/targets/targets.ts';
 import { beyondTodayText, decisionOf } from '../../../domain/targets/text.ts';
@@ -140,8 +141,9 @@ function Risks({ decision, column, workingHour }: Chosen & { workingHour: number
 export function DecisionPage({
   picture,
   workingHour,
+  money,
   ...chosen
-}: Chosen & { picture: ReactNode; workingHour: number }) {
+}: Chosen & { money: Money; picture: ReactNode; workingHour: number }) {
   const {
     decision,
     column: { bill },
@@ -155,7 +157,10 @@ export function DecisionPage({
       label: isBudget ? 'At the start' : 'Due now',
       amount: bill.now,
       today: 0,
-      note: months !== null && `Cash repaid in ${formatQuantity(months, 'month')}`,
+      note:
+        months !== null &&
+        months > 1 &&
+        `Repaid in ${formatQuantity(months, 'month')} from ${amountText(cashSaved(chosen.column), decision.currency)} cash saved yearly`,
     },
     { label: 'Each year', amount: bill.perYear, today: perYearToday },
     {
@@ -190,7 +195,7 @@ export function DecisionPage({
       )}
       <footer>
         Simulated by Failover Lab. Estimated {year} prices before tax: get a quote.{' '}
-        {unpricedText(chosen.column)}
+        {unpricedText(chosen.column, decision, money)}
       </footer>
     </Page>
   );

@@ -70,6 +70,7 @@ export function Paper(props: PaperProps) {
           decision={decision}
           column={decision.recommended}
           picture={picture}
+          money={money}
           workingHour={workingHour}
         />
       )}

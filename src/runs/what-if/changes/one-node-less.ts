@@ -33,7 +33,11 @@ const poolFits = ({ name, nodes }: ScenarioCluster, { arrays }: Scenario): boole
   });
 
 /** The largest first, each to the node with the most free memory. Machines on one plain LUN stay together. */
-const moveMachines = ({ vms, arrays }: Scenario, from: string, takers: readonly ScenarioHost[]): void => {
+export const moveMachines = (
+  { vms, arrays }: Scenario,
+  from: string,
+  takers: readonly ScenarioHost[],
+): void => {
   const plain = new Set(
     arrays.flatMap(({ luns }) => luns.flatMap(({ name, kind = 'plain' }) => (kind === 'plain' ? name : []))),
   );
@@ -48,7 +52,7 @@ const moveMachines = ({ vms, arrays }: Scenario, from: string, takers: readonly 
 };
 
 /** The use that an import measured on the host stays, because its load does. */
-const forget = (scenario: Scenario, cluster: ScenarioCluster, host: string): void => {
+export const forget = (scenario: Scenario, cluster: ScenarioCluster, host: string): void => {
   const others = (names: readonly string[]) => names.filter((name) => name !== host);
   const remaining = <T extends About>(all: readonly T[]): T[] =>
     all.flatMap((it) => {

@@ -15,9 +15,9 @@ import { ELSEWHERE } from '../../../engine/build/servers.ts';
 import { sumOf } from '../../../format/numbers.ts';
 import { freeName, type Edit } from './edit.ts';
 import { MOST_FULL, ORDERED_GB } from '../../../domain/hosts/proposed-memory.ts';
-import { hasRealNames } from '../../../domain/real-names.ts';
+import { offersFor } from '../../../domain/new-datacenter/offers.ts';
 
-/** As in the designs of Cost, a host can be ordered with twice the memory. Memory and disks get a tenth to spare. */
+/** A present host can get twice its memory. Disks get a tenth to spare. */
 const MOST_MEMORY = 2;
 const SPARE = 1.1;
 const STEP_MB = 8 * 1_024;
@@ -59,10 +59,28 @@ const addSite = (scenario: Scenario, from: readonly ScenarioHost[]): string => {
 };
 
 const memoryOf = (some: readonly Primary[]): number =>
-  SPARE * sumOf(some, ({ ramMB }) => ramMB && vmMemoryMB(ramMB));
+  sumOf(some, ({ ramMB }) => ramMB && vmMemoryMB(ramMB)) / MOST_FULL;
 
-/** Machines of the same version and guest networks share hosts, which are like the largest of their own. */
-const sharesOf = (all: readonly Primary[]): { like: Primary; own: Primary[] }[] => {
+const loadOf = ({ vm: { app, load, vcpus } }: Primary): number =>
+  load?.processors ?? (vcpus * (load?.cpuPercent ?? PROFILES[app].cpuPercent)) / 100;
+
+const threadsPerCpu = ({ cpu }: ScenarioHost): number => 2 / (cpu.threadsPerCore ?? 2);
+
+const cpusFor = (own: readonly Primary[], like: ScenarioHost): number => {
+  const running = own.filter(({ ramMB }) => ramMB > 0);
+  return Math.max(
+    ...own.map(({ vm }) => vm.vcpus),
+    sumOf(running, loadOf) / MOST_BUSY,
+    sumOf(running, ({ vm }) => threadsFor(vm.vcpus)) / threadsPerCpu(like),
+  );
+};
+
+/** In logical processors, from the smallest. */
+const sizesLike = (host: ScenarioHost): number[] =>
+  [host.logicalCpus, ...USUAL_THREADS.map((threads) => threads / threadsPerCpu(host))].sort((a, b) => a - b);
+
+/** Machines of the same version and guest networks share hosts: as large as those of a new design, or `asPresent`. */
+const sharesOf = (all: readonly Primary[], asPresent: boolean): { like: Primary; own: Primary[] }[] => {
   const kindOf = ({ os, host: { nics } }: Primary) =>
     JSON.stringify([
       os,
@@ -70,31 +88,21 @@ const sharesOf = (all: readonly Primary[]): { like: Primary; own: Primary[] }[] 
     ]);
   return [...Map.groupBy(all, kindOf).values()].flatMap((alike) => {
     const like = alike.reduce((a, b) => (b.host.logicalCpus > a.host.logicalCpus ? b : a));
-    const byLoad = sumOf(alike, ({ vm }) => vm.load?.processors ?? 0) / (MOST_BUSY * like.host.logicalCpus);
+    const cpus = asPresent ? like.host.logicalCpus : sizesLike(like.host).at(-1)!;
+    const mostMB = Math.max(
+      MOST_MEMORY * like.host.ramMB,
+      asPresent ? 0 : 1_024 * offersFor(like.os!).memoryGB.at(-1)!,
+    );
     const count = Math.ceil(
-      Math.max(byLoad, memoryOf(alike) / (MOST_MEMORY * like.host.ramMB - HOST_RESERVE_MB)),
+      Math.max(cpusFor(alike, like.host) / cpus, memoryOf(alike) / (mostMB - HOST_RESERVE_MB)),
     );
     return spread(alike, Math.max(1, Math.min(count, alike.length))).map((own) => ({ like, own }));
   });
 };
 
-const loadOf = ({ vm: { app, load, vcpus } }: Primary): number =>
-  load?.processors ?? (vcpus * (load?.cpuPercent ?? PROFILES[app].cpuPercent)) / 100;
-
-/** Each core needs licenses, so the host gets the fewest that will do, and never more than its model. */
-const processorsFor = (own: readonly Primary[], { logicalCpus, cpu }: ScenarioHost): number => {
-  const perCpu = 2 / (cpu.threadsPerCore ?? 2);
-  const running = own.filter(({ ramMB }) => ramMB > 0);
-  const needed = Math.max(
-    ...own.map(({ vm }) => vm.vcpus),
-    sumOf(running, loadOf) / MOST_BUSY,
-    sumOf(running, ({ vm }) => threadsFor(vm.vcpus)) / perCpu,
-  );
-  return Math.min(
-    logicalCpus,
-    ...USUAL_THREADS.map((threads) => threads / perCpu).filter((cpus) => cpus >= needed),
-  );
-};
+/** Each core needs licenses, so the host gets the fewest that will do. */
+const processorsFor = (own: readonly Primary[], like: ScenarioHost): number =>
+  sizesLike(like).find((cpus) => cpus >= cpusFor(own, like)) ?? sizesLike(like).at(-1)!;
 
 /** One for each subnet. No machine runs here until a site has failed, so a second switch would gain nothing. */
 const adaptersFor = ({ nics }: ScenarioHost, { networks }: Scenario): ScenarioHost['nics'] => {
@@ -109,10 +117,9 @@ const adaptersFor = ({ nics }: ScenarioHost, { networks }: Scenario): ScenarioHo
 
 const inSteps = (mb: number): number => Math.ceil(mb / STEP_MB) * STEP_MB;
 
-const memoryFor = (own: readonly Primary[], scenario: Scenario): number => {
-  const neededGB = (memoryOf(own) / SPARE / MOST_FULL + HOST_RESERVE_MB) / 1_024;
-  const ordered = hasRealNames(scenario) && ORDERED_GB.find((gb) => gb >= neededGB);
-  return ordered ? 1_024 * ordered : inSteps(memoryOf(own) + 2 * HOST_RESERVE_MB);
+const memoryFor = (own: readonly Primary[]): number => {
+  const neededMB = memoryOf(own) + HOST_RESERVE_MB;
+  return ORDERED_GB.map((gb) => 1_024 * gb).find((mb) => mb >= neededMB) ?? inSteps(neededMB);
 };
 
 export const replicaSite: Edit<Scenario> = (scenario, _, { original }) => {
@@ -123,7 +130,7 @@ export const replicaSite: Edit<Scenario> = (scenario, _, { original }) => {
     scenario,
     all.map(({ host }) => host),
   );
-  const shares = sharesOf(all);
+  const shares = sharesOf(all, Boolean(scenario.customers) || original.hosts.length > scenario.hosts.length);
   const { array } = STORAGE.flashFibreChannel;
 
   for (const { like, own } of shares) {
@@ -167,7 +174,7 @@ export const replicaSite: Edit<Scenario> = (scenario, _, { original }) => {
       cpu,
       os: like.os,
       edition: 'Datacenter',
-      ramMB: Math.max(spare?.ramMB ?? 0, memoryFor(own, scenario)),
+      ramMB: spare && spare.ramMB >= memoryOf(own) + HOST_RESERVE_MB ? spare.ramMB : memoryFor(own),
       fabric: STORAGE.sas.fabric,
       nics: adaptersFor(like.host, scenario),
       power: 'on',

@@ -1,0 +1,42 @@
+/** What an owner of two sites keeps after closing the second one, so that new hosts are not the only way to save its cost. */
+
+import type { Scenario } from '../../domain/scenario.ts';
+import type { World } from '../../engine/kernel/world.ts';
+import { parseScenario } from '../../scenario/parse.ts';
+import { toFile } from '../../scenario/to-file.ts';
+import { forget, moveMachines } from '../what-if/changes/one-node-less.ts';
+import { companyIn } from './machines.ts';
+
+/** Null if a machine cannot do without the second site. */
+export const inOneSite = (world: World, original: Scenario): Scenario | null => {
+  const { networks, hosts, arrays, clusters, vms, guestClusters } = structuredClone(original);
+  const file = {
+    ...companyIn(world, original),
+    networks,
+    hosts,
+    arrays,
+    clusters,
+    vms,
+    guestClusters,
+    alreadyOwned: true,
+  };
+  const stays = ({ site = hosts[0].site }: { site?: string }) => site === hosts[0].site;
+  for (const cluster of clusters) {
+    const nodes = hosts.filter(({ name }) => cluster.nodes.includes(name));
+    for (const { name } of nodes.filter((it) => !stays(it))) {
+      if (nodes.some(stays)) moveMachines(file, name, nodes.filter(stays));
+      forget(file, cluster, name);
+    }
+    delete cluster.preferredSite;
+  }
+  for (const vm of vms) delete vm.replica;
+  const read = parseScenario(
+    toFile({
+      ...file,
+      hosts: hosts.filter(stays).map((it) => ({ ...it, site: undefined })),
+      arrays: arrays.filter(stays).map((it) => ({ ...it, site: undefined, replication: undefined })),
+      clusters: clusters.filter(({ nodes }) => nodes.length > 0),
+    }),
+  );
+  return read.ok ? read.scenario : null;
+};

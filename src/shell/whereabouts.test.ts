@@ -79,3 +79,10 @@ it('given quorum forced beside a running cluster, then each side reports only it
   expect(await states('Get-ClusterNode')).toBe('Up Up Down');
   expect(await states('Get-ClusterNode -Cluster HVNODE03')).toBe('Down Down Up');
 });
+
+it('given a running cluster, when a node is started with -PQ, then it joins', async () => {
+  const { run } = onNode();
+  await run('Stop-ClusterNode HVNODE03');
+  expect(await run('Start-ClusterNode HVNODE03 -PQ -FQ')).toContain('Use either');
+  expect(await run('Start-ClusterNode HVNODE03 -PQ')).toMatch(/HVNODE03 .*Up/);
+});

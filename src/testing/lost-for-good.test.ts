@@ -35,7 +35,9 @@ it('given a forced failover to an old array copy, then the plan says what its re
   engine.runUntil(HOUR + 5 * MINUTE);
   accepted(engine, 'failOverSite', { site: 'site:1', to: 'site:2', forced: true, updateDns: true });
   engine.runUntil(2 * HOUR);
-  expect(answer(engine, 'recoveryPlan', {}).outlook).toContain(
-    'overwrites the 1 h of work that only SAN-A still has',
-  );
+  expect(
+    answer(engine, 'recoveryPlan', {})
+      .stages.map(({ risk }) => risk)
+      .join(),
+  ).toContain('overwrites the 1 h of work that only SAN-A still has');
 });

@@ -148,7 +148,7 @@ describe('given a LUN that is gone', () => {
     const { stages, backAt } = answer(engine, 'recoveryPlan', {});
     expect(stages.map(({ text }) => text)).toEqual([
       'Restore VM01, VM02 and VM03 from backup',
-      expect.stringMatching(/^Replace the disks/),
+      expect.stringMatching(/^Replace the failed disks/),
     ]);
     for (const { name, args } of stages[0].steps) accepted(engine, name, args);
     engine.runUntil(backAt);

@@ -120,7 +120,7 @@ it.each(SINCE_LOSS)(
       expect(engine.order(name, args).ok).toBe(true);
     }
     engine.runUntil(Math.max(backAt, engine.world.now));
-    expect(engine.world.vms[vm]).toMatchObject({ outage: null, replica: { stage: 'failedOver' } });
+    expect(engine.world.vms[vm]).toMatchObject({ outage: null, replica: { stage: 'marked' } });
   },
 );
 

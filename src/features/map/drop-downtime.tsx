@@ -21,7 +21,7 @@ const useDowntime = ({ carried: { vm, order }, to }: MoveProps) => {
   return {
     length,
     along: along.length,
-    text: `${length ? `About ${length} of downtime.` : `The migration will fail: ${why}.`}${others}`,
+    text: `${length ? `About ${length} of downtime.` : `The migration will fail: ${why?.replace(/\.$/, '')}.`}${others}`,
   };
 };
 

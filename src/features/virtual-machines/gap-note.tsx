@@ -72,7 +72,7 @@ function Outcome({ forecast, several, kind }: OutcomeProps) {
       )}
       {failing.map(({ vm, why }) => (
         <p key={vm} className="vm-warning">
-          The migration of {nameOf(vm)} will fail: {why}.
+          The migration of {nameOf(vm)} will fail: {why?.replace(/\.$/, '')}.
         </p>
       ))}
     </>

@@ -61,7 +61,8 @@ export function LoseMemoryDialog({ order: name, vms, onClose }: MemoryLoss & { o
         <strong>
           {formatCount(vms.length)} of {formatCount(all)}
         </strong>{' '}
-        virtual machines in the datacenter lose their memory.
+        virtual {all === 1 ? 'machine' : 'machines'} in the datacenter{' '}
+        {vms.length === 1 ? 'loses its' : 'lose their'} memory.
       </Outlook>
       <Bar tone="error" fraction={vms.length / all} />
       <ViewScript orders={() => vms.map((vm) => ({ name, args: { vm } }))} />

@@ -82,13 +82,15 @@ const marksOf = (element: Element): string[] =>
 
 const transcriptOf = (node: Node, marks: typeof marksOf): string => {
   if (!(node instanceof Element)) return node.textContent ?? '';
-  if (node.matches(NOT_COMPARED)) return '';
+  if (node.hasAttribute('class') && node.matches(NOT_COMPARED)) return '';
   const text = [...marks(node), ...[...node.childNodes].map((child) => transcriptOf(child, marks))].join('');
   const line = text.replaceAll('\n', ' ');
-  if (node.matches('td, th, dt, [role=gridcell]')) return `${line} | `;
-  if (node.matches('dd')) return `${line}\n`;
-  if (node.matches('tr, [role=row], li, p, figure, [data-id]')) return `\n${line}\n`;
-  return node.matches('div, section, h2, h3') ? `\n${text}\n` : ` ${text} `;
+  // Selectors would take several times as long.
+  const [tag, role] = [node.localName, node.getAttribute('role')];
+  if (/^(td|th|dt)$/.test(tag) || role === 'gridcell') return `${line} | `;
+  if (tag === 'dd') return `${line}\n`;
+  if (/^(tr|li|p|figure)$/.test(tag) || role === 'row' || node.hasAttribute('data-id')) return `\n${line}\n`;
+  return /^(div|section|h2|h3)$/.test(tag) ? `\n${text}\n` : ` ${text} `;
 };
 
 /** The open dialog, or else the window, as lines for a person to read. */

@@ -3,6 +3,8 @@ import { GUIDED_PANES } from './guided.tsx';
 import { HARDWARE_PANES } from './hardware.tsx';
 import { MACHINE_PANES } from './machines.tsx';
 import { PLAYING_PANES } from './plays.tsx';
+import { powershell } from './powershell.tsx';
+import { TRAINER_PANES } from './trainer.tsx';
 
 export const PANES = {
   ...MACHINE_PANES,
@@ -10,4 +12,6 @@ export const PANES = {
   ...DATACENTER_PANES,
   ...PLAYING_PANES,
   ...GUIDED_PANES,
+  ...TRAINER_PANES,
+  powershell,
 };

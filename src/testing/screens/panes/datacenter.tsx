@@ -2,6 +2,7 @@ import { useState } from 'react';
 import type { FilesLater } from '../../../app/datacenters/files-later.ts';
 import { readPlace } from '../../../app/routing/routing.ts';
 import { View } from '../../../app/routing/view.tsx';
+import { Window } from '../../../app/window/window.tsx';
 import { cardActions } from '../../../explain/picture/card-actions.ts';
 import { cardOf } from '../../../explain/picture/card.ts';
 import { OrdersDialog } from '../../../features/commands/orders-dialog.tsx';
@@ -9,10 +10,14 @@ import { EventsView } from '../../../features/events/events-view.tsx';
 import { FaultsPanel } from '../../../features/faults/faults-panel.tsx';
 import { JobDetails } from '../../../features/jobs/job-details.tsx';
 import { JobsView } from '../../../features/jobs/jobs-view.tsx';
+import { carriedOf } from '../../../features/map/carried.ts';
+import { DropDowntime, MoveHere } from '../../../features/map/drop-downtime.tsx';
 import { SelectedDetails, DetailsLine } from '../../../features/map/selection-details.tsx';
 import { WatchedMap } from '../../../features/map/watched-map.tsx';
 import { OutagesView } from '../../../features/outages/outages-view.tsx';
 import { Figures } from '../../../features/overview/figures.tsx';
+import { Foot } from '../../../features/overview/foot.tsx';
+import { NextSteps } from '../../../features/overview/next-steps.tsx';
 import { JobList } from '../../../features/overview/job-list.tsx';
 import { News } from '../../../features/overview/news.tsx';
 import { OverviewBand } from '../../../features/overview/overview-band.tsx';
@@ -25,6 +30,7 @@ import { Scenery } from '../../../features/stage/scenery.tsx';
 import { Services } from '../../../features/stage/services.tsx';
 import { useCaption } from '../../../features/stage/use-caption.ts';
 import { jobRows } from '../../../store/job-rows.ts';
+import { noted } from './outgoing.ts';
 import { AROUND, nothing, withId, type Pane } from './pane.ts';
 import { Card } from '../../../widgets/picture/card-view.tsx';
 import { WhereTimeGoes } from '../../../widgets/where-time-goes.tsx';
@@ -50,7 +56,8 @@ function ViewAt({ address, files }: { address: string; files: FilesLater }) {
   const place = readPlace(address);
   const [selected, onSelect] = useState(place.selected);
   const [tab, onTab] = useState(place.tab);
-  const given = { ...AROUND, ...place, selected, onSelect, tab, onTab };
+  const [query, onQuery] = useState(place.query);
+  const given = { ...AROUND, ...place, query, onQuery, selected, onSelect, tab, onTab };
   return <View name={place.view} props={given} doors={given} files={files} />;
 }
 
@@ -58,8 +65,15 @@ const fieldsIn = (words: string[]) => JSON.parse(words.join(' ')) as never;
 
 export const DATACENTER_PANES: Record<string, Pane> = {
   view: ([address], _, files) => <ViewAt address={address} files={files} />,
+  window: (_, __, files) => <Window apiMode={() => 'page'} files={files} />,
   headline: () => <OverviewBand />,
   figures: () => <Figures {...AROUND} />,
+  'next-steps': () => (
+    <>
+      <NextSteps {...AROUND} />
+      <Foot {...AROUND} />
+    </>
+  ),
   problems: () => <News {...AROUND} />,
   'where-time-goes': () => (
     <>
@@ -70,12 +84,26 @@ export const DATACENTER_PANES: Record<string, Pane> = {
   ),
   map: () => <WatchedMap cluster={null} />,
   'map-selection': ([id]) => <SelectedDetails selected={id} onOpen={null} />,
+  'map-move': ([vm, to, order], store) => {
+    const move = { carried: { ...carriedOf(store.getState().tables, vm)!, order }, to };
+    return (
+      <>
+        <DropDowntime {...move} />
+        {[30, 60, 100].map((h) => (
+          <MoveHere key={h} {...move} host={to} room={{ w: 90 + h, h }} />
+        ))}
+      </>
+    );
+  },
   'map-card': ([id], store) => {
     const entries = cardOf(store.getState().tables, id)!;
     const actions = cardActions(entries, {
       ...AROUND,
-      order: async () => false,
-      inject: nothing,
+      order: async (...order) => {
+        noted('order')(...order);
+        return false;
+      },
+      inject: noted('inject'),
       readOnly: undefined,
       veiled: false,
     });

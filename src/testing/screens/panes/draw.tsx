@@ -1,13 +1,17 @@
 /** Draws one pane on the real worker and API, as the heading of a case says. */
 import { QueryClientProvider } from '@tanstack/react-query';
 import { act, cleanup, render } from '@testing-library/react';
+import type { Window as HappyWindow } from 'happy-dom';
 import { useSyncExternalStore, type ReactNode } from 'react';
 import { vi } from 'vitest';
 import { Connected } from '../../../app/connected.tsx';
 import { openTab } from '../../../app/datacenters/testing/browser.ts';
+import { ScriptProvider, type ScriptProps } from '../../../client/view-script.tsx';
 import { SECOND } from '../../../domain/units.ts';
+import { Script } from '../../../features/scripts/script-view.tsx';
 import { keepQuestion } from '../../../import/assessment/kept.ts';
 import type { DatacenterStore } from '../../../store/datacenter-store.ts';
+import { drawer } from '../../../store/drawer.ts';
 import { DatacenterProvider } from '../../../store/hooks.tsx';
 import { NoticesProvider } from '../../../ui/layout/notices.tsx';
 import { writeStored } from '../../../ui/stored.ts';
@@ -16,6 +20,7 @@ import { createLab } from '../../../worker/testing/lab.ts';
 import { labOf } from '../window.tsx';
 import { operate } from './controls.ts';
 import { historyNamed } from './histories.ts';
+import { noteRequest, takeOutgoing } from './outgoing.ts';
 import type { Pane } from './pane.ts';
 import type { Timers } from './timers.ts';
 
@@ -23,6 +28,12 @@ import type { Timers } from './timers.ts';
 const QUIET_TURNS = 2;
 
 const msIn = (seconds: string) => Math.round(Number.parseFloat(seconds) * SECOND);
+
+const USUAL_WIDTH = innerWidth;
+
+const setWidth = (width: number) => (window as unknown as HappyWindow).happyDOM.setViewport({ width });
+
+const script = (props: ScriptProps) => <Script {...props} />;
 
 /** Hands a pane its current row, as its view would. */
 function Following({ store, draw }: { store: DatacenterStore; draw: () => ReactNode }) {
@@ -32,17 +43,18 @@ function Following({ store, draw }: { store: DatacenterStore; draw: () => ReactN
 }
 
 /**
- * `heading` is `history 90s subject > step > step`. A step is a control, a wait such as `+30s`, an action such as
+ * `opening` is `history 90s subject`, and may end in `phone`.
+ * A step is a control, a wait such as `+30s`, an action such as
  * `!pauseVm {"vm":"vm:1"}`, or an order of the timeline such as `@look {"asOf":0}`.
- * `look` is called when the pane is open, and after each step. Returns the steps that were not possible.
+ * `look` is called with a title when the pane is open, and after each step.
  */
 export const drawCase = async (
   pane: Pane,
-  heading: string,
+  opening: string,
+  steps: readonly string[],
   timers: Timers,
-  look: () => void,
-): Promise<string[]> => {
-  const [opening, ...steps] = heading.split(' > ');
+  look: (title: string) => Promise<void>,
+): Promise<void> => {
   const [name, instant, ...subject] = opening.split(' ');
   const [{ scenario, exercise }, at] = [await historyNamed(name), msIn(instant)];
   // The actions of this very instant are still to come, so that a dialog can be about one of them.
@@ -63,6 +75,7 @@ export const drawCase = async (
   const { api, queries, files } = labOf(tab);
   let requests = 0;
   const fetch: typeof api.fetch = (...request) => {
+    noteRequest(...request);
     requests += 1;
     return api.fetch(...request).finally(() => (requests -= 1));
   };
@@ -74,7 +87,7 @@ export const drawCase = async (
         await timers.runAll();
         await vi.dynamicImportSettled();
       });
-    if (store.getState().transport.mode !== 'paused') throw new Error(`${heading} lets the clock run.`);
+    if (store.getState().transport.mode !== 'paused') throw new Error(`${opening} lets the clock run.`);
   };
   const take = async (step: string): Promise<boolean> => {
     const [, sign, order, args] = /^([!@])(\w+) (.*)/.exec(step) ?? [];
@@ -88,6 +101,7 @@ export const drawCase = async (
   // The stage is drawn into it.
   const root = document.body.appendChild(Object.assign(document.createElement('div'), { id: 'root' }));
   history.replaceState(null, '', subject.find((word) => word.startsWith('#')) ?? '/');
+  if (subject.includes('phone')) setWidth(400);
   try {
     await act(async () =>
       render(
@@ -95,24 +109,31 @@ export const drawCase = async (
           <QueryClientProvider client={queries}>
             <NoticesProvider>
               <Connected api={{ ...api, fetch }}>
-                <Following store={store} draw={() => pane(subject as never[], store, files)} />
+                <ScriptProvider value={script}>
+                  <Following store={store} draw={() => pane(subject as never[], store, files)} />
+                </ScriptProvider>
               </Connected>
             </NoticesProvider>
           </QueryClientProvider>
         </DatacenterProvider>,
       ),
     );
-    for (; ; steps.shift()) {
+    await settle();
+    await look(`\n### ${[opening, ...steps].join(' > ')}`);
+    for (const step of steps) {
+      const isTaken = await take(step);
       await settle();
-      look();
-      if (steps.length === 0 || !(await take(steps[0]))) return steps;
+      await look(`> ${isTaken ? '' : 'NOT OFFERED: '}${step}`);
     }
   } finally {
     cleanup();
     root.remove();
+    setWidth(USUAL_WIDTH);
     queries.clear();
+    drawer.setState(drawer.getInitialState());
     await keepQuestion(null);
     await timers.runAll();
+    await takeOutgoing();
     // The page also remembers them without storage.
     for (const key of Object.keys(localStorage)) writeStored(key, undefined);
     localStorage.clear();

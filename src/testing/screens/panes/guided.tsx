@@ -1,26 +1,54 @@
 /** Stories, lessons and drills, and the ways to a datacenter of one's own. */
+import { useEffect, type ReactNode } from 'react';
 import { Import } from '../../../app/datacenters/import.tsx';
-import { Dialogs } from '../../../app/dialogs/dialogs.tsx';
+import { Dialogs, type Opened } from '../../../app/dialogs/dialogs.tsx';
 import { Present } from '../../../app/dialogs/present.tsx';
 import { Side } from '../../../app/learn/side.tsx';
 import { readPlace } from '../../../app/routing/routing.ts';
 import { Assessment } from '../../../app/views/assessment.tsx';
+import { recordLesson, recordScore } from '../../../features/learn/progress-store.ts';
 import { inventory } from './histories.ts';
+import { noted } from './outgoing.ts';
 import { AROUND, nothing, type Pane } from './pane.ts';
 
-export const GUIDED_PANES: Record<string, Pane> = {
-  presentation: (_, __, files) => <Present {...AROUND} files={files} />,
-  exercise: (_, __, files) => <Side {...AROUND} files={files} place={readPlace('/overview')} go={nothing} />,
-  import: (names, _, files) => <Import {...AROUND} files={files} given={names.map(inventory)} />,
-  assessment: (_, __, files) => <Assessment {...AROUND} files={files} />,
-  'new-datacenter': (_, __, files) => (
+const dialog =
+  (opened: Opened): Pane =>
+  (_, __, files) => (
     <Dialogs
       {...AROUND}
       files={files}
-      opened={{ kind: 'new' }}
+      opened={opened}
       apiMode={() => 'page'}
       actions={[]}
       onPresent={nothing}
     />
+  );
+
+function Learner({ children }: { children: ReactNode }) {
+  useEffect(() => {
+    recordLesson('the-witness');
+    recordLesson('two-of-everything');
+    recordLesson('how-many-nodes-may-fail', true);
+    recordScore('sql-is-unreachable', 85);
+    recordScore('empty-a-host', 40);
+  }, []);
+  return children;
+}
+
+const withProgress =
+  (pane: Pane): Pane =>
+  (...given) => <Learner>{pane(...given)}</Learner>;
+
+export const GUIDED_PANES: Record<string, Pane> = {
+  presentation: (_, __, files) => <Present {...AROUND} files={files} />,
+  exercise: (_, __, files) => (
+    <Side {...AROUND} files={files} place={readPlace('/overview')} go={noted('go')} />
   ),
+  import: (names, _, files) => <Import {...AROUND} files={files} given={names.map(inventory)} />,
+  assessment: (_, __, files) => <Assessment {...AROUND} files={files} />,
+  'new-datacenter': dialog({ kind: 'new' }),
+  search: dialog({ kind: 'orders', what: 'everything', on: null }),
+  glossary: dialog({ kind: 'glossary' }),
+  learn: withProgress(dialog({ kind: 'learn' })),
+  'on-call': withProgress(dialog({ kind: 'on-call' })),
 };

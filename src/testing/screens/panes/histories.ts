@@ -1,6 +1,6 @@
 /**
- * The histories that a case can name: a folder of `scenarios/`, a find of the sweep, a sample, `drill/ID`, `lesson/ID`,
- * `import/FILE` or `practice/LEVEL/NUMBER`.
+ * The histories that a case can name: a file of `histories/`, a folder of `scenarios/`, a find of the sweep, a sample,
+ * `drill/ID`, `lesson/ID`, `import/FILE` or `practice/LEVEL/NUMBER`.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { caseToBegin } from '../../../app/learn/practice-case.ts';
@@ -13,7 +13,7 @@ import { SUGGESTED } from '../../../import/inventory/review.ts';
 import { readDrill } from '../../../runs/drill/read.ts';
 import { parseScenario } from '../../../scenario/parse.ts';
 
-export const jsonIn = (path: string) => JSON.parse(readFileSync(path, 'utf8')) as object;
+const jsonIn = (path: string) => JSON.parse(readFileSync(path, 'utf8')) as object;
 
 export const inventory = (name: string) =>
   new File([readFileSync(`src/import/inventory/forms/testing/recorded/${name}`, 'utf8')], name);
@@ -43,6 +43,7 @@ export const historyNamed = async (name: string): Promise<{ scenario: Scenario; 
     if (read.ok) return newSitting(read.drill, id, 0);
   }
   const path = [
+    `src/testing/screens/panes/histories/${name}.json`,
     `scenarios/${name}/case.json`,
     `src/testing/sweep/found/${name}.json`,
     `public/datacenters/${name}.json`,

@@ -1,7 +1,9 @@
 /** What an element tells besides its words: tips, tones, states, lengths and places. */
+import { allIn } from '../clicks.ts';
+import { readTranscript } from '../reading.ts';
 
 const TELLING =
-  /^(title|placeholder|min|max|disabled|data-.*|aria-(label|value(now|text)|disabled|pressed|selected|checked|current|invalid|busy))$/;
+  /^(title|placeholder|min|max|disabled|data-.*|aria-(label|value(now|text)|disabled|pressed|selected|checked|current|invalid|sort|busy))$/;
 
 /** These serve the keyboard, the glossary or a library of controls. */
 const TECHNICAL =
@@ -37,7 +39,13 @@ const lengthsOf = (element: Element): string[] => {
 
 const attributesOf = (element: Element): string[] =>
   [...element.attributes].flatMap(({ name, value }) => {
-    if (!TELLING.test(name) || TECHNICAL.test(name) || value === 'false') return [];
+    if (
+      !TELLING.test(name) ||
+      TECHNICAL.test(name) ||
+      value === 'false' ||
+      (name === 'aria-sort' && value === 'none')
+    )
+      return [];
     const short = name.replace(/^(aria|data)-/, '');
     if (value === '' || value === 'true') return short;
     const isSaid =
@@ -47,13 +55,13 @@ const attributesOf = (element: Element): string[] =>
   });
 
 const entryOf = (element: Element): string[] => {
-  if (!element.matches('input, select, textarea, progress, meter')) return [];
+  if (!/^(input|select|textarea|progress|meter)$/.test(element.localName)) return [];
   const { type, checked, value } = element as HTMLInputElement;
   if (type === 'radio' || type === 'checkbox') return checked ? ['chosen'] : [];
   return [`value=${shortened(String(value))}`];
 };
 
-export const everyMarkOf = (element: Element): string[] => {
+const everyMarkOf = (element: Element): string[] => {
   const classes = [...element.classList].filter(
     (name, place) => (place > 0 || TONE.test(name)) && !LAYOUT.test(name),
   );
@@ -61,3 +69,7 @@ export const everyMarkOf = (element: Element): string[] => {
   const marks = [...classes, ...attributesOf(element), ...lengthsOf(element), ...entryOf(element)].toSorted();
   return marks.length > 0 ? [`[${marks.join(', ')}] `] : [];
 };
+
+/** The page with its notices, which other readings leave out. */
+export const readPane = (): string[] =>
+  [document.body, ...allIn(document, '.ui-notices > *')].flatMap((root) => readTranscript(root, everyMarkOf));

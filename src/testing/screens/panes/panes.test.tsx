@@ -5,11 +5,12 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { MINUTE } from '../../../domain/units.ts';
-import { readTranscript } from '../reading.ts';
 import { setUpPage } from '../window.tsx';
 import { PANES } from './all.ts';
+import { changesOf } from './changes.ts';
 import { drawCase } from './draw.tsx';
-import { everyMarkOf } from './marks.ts';
+import { readPane } from './marks.ts';
+import { noteExports, takeOutgoing } from './outgoing.ts';
 import { nothing } from './pane.ts';
 import { holdTimers } from './timers.ts';
 
@@ -24,6 +25,7 @@ const observerOf = (selector: string, entry: object) =>
   };
 
 beforeEach(() => {
+  noteExports();
   // Lessons shuffle their answers.
   vi.spyOn(Math, 'random').mockReturnValue(0.5);
   vi.stubGlobal('ResizeObserver', observerOf('[role=slider]', { contentRect: { width: 1_000 } }));
@@ -36,16 +38,17 @@ it.each(Object.keys(PANES))(
   async (name) => {
     const path = `${import.meta.dirname}/transcripts/${name}.txt`;
     const timers = holdTimers();
-    // Each line is kept where it first appears.
-    const lines = new Set<string>();
+    const lines: string[] = [];
+    let before: string[] = [];
     for (const heading of readFileSync(path, 'utf8').match(/(?<=^### ).*/gm)!) {
-      lines.add(`\n### ${heading}`);
-      const left = await drawCase(PANES[name], heading, timers, () => {
-        for (const line of readTranscript(document.body, everyMarkOf)) lines.add(line);
+      const [opening, ...steps] = heading.split(' > ');
+      await drawCase(PANES[name], opening, steps, timers, async (title) => {
+        const screen = readPane();
+        lines.push(title, ...(await takeOutgoing()), ...changesOf(before, screen));
+        before = screen;
       });
-      if (left.length > 0) lines.add(`NOT OFFERED: ${left[0]} (${heading})`);
     }
-    await expect(`${[...lines].join('\n').trim()}\n`).toMatchFileSnapshot(path);
+    await expect(`${lines.join('\n').trim()}\n`).toMatchFileSnapshot(path);
   },
   15 * MINUTE,
 );

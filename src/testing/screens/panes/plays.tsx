@@ -24,8 +24,12 @@ const REPORT_TOOLS = {
 const playFewYears: PlayYears = (job, watch) => playYears({ ...job, years: 20 }, watch);
 
 export const PLAYING_PANES: Record<string, Pane> = {
-  compare: (words) => (
-    <Compare {...AROUND} request={words.length > 0 ? { practice: words.join(' ') as never } : {}} />
+  compare: (words, store) => (
+    <Compare
+      key={store.getState().at}
+      {...AROUND}
+      request={words.length > 0 ? { practice: words.join(' ') as never } : {}}
+    />
   ),
   advice: ([id]) => (
     <WhyPane

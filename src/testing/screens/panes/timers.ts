@@ -1,10 +1,20 @@
 /** Takes real time out of the page, so that it draws the same on a busy computer. */
+import { readFileSync } from 'node:fs';
 import { vi } from 'vitest';
 import { settled } from '../../../worker/testing/hand-clock.ts';
-import { jsonIn } from './histories.ts';
 
 /** Shorter timers put off work. Longer ones hide a notice or try again, and never run here. */
 const LONGEST_MS = 900;
+
+const fetchPublic = async (address: string | URL) => {
+  const text = readFileSync(`public${new URL(address, 'http://lab.test/').pathname}`, 'utf8');
+  return {
+    ok: true,
+    text: async () => text,
+    json: async (): Promise<unknown> => JSON.parse(text),
+    blob: async () => new Blob([text]),
+  };
+};
 
 export const holdTimers = () => {
   vi.useFakeTimers({
@@ -20,7 +30,7 @@ export const holdTimers = () => {
   });
   // Both would answer in their own time.
   vi.stubGlobal('indexedDB', undefined);
-  vi.stubGlobal('fetch', async (path: string) => ({ ok: true, json: async () => jsonIn(`public/${path}`) }));
+  vi.stubGlobal('fetch', fetchPublic);
   const due = new Set<{ run: () => void; ms: number }>();
   vi.stubGlobal('setTimeout', (run: () => void, ms = 0) => {
     const timer = { run, ms };

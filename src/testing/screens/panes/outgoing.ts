@@ -1,0 +1,39 @@
+/** What leaves a pane: its actions and forecasts, the calls to its window, files and copied text. */
+import { vi } from 'vitest';
+
+const MOST = { lines: 60, characters: 400 };
+
+const texts: Promise<string>[] = [];
+
+const note = (text: string | Promise<string>) => void texts.push(Promise.resolve(text));
+
+export const noteRequest = (path: string, { method, body }: RequestInit = {}) => {
+  // A gesture has a random id.
+  if (path.startsWith('/gestures/')) return;
+  if (method !== 'GET' || path.includes('forecast'))
+    note(`${method} ${decodeURIComponent(path)} ${typeof body === 'string' ? body : ''}`);
+};
+
+const isEvent = (given: unknown) => given instanceof Object && ('nativeEvent' in given || 'event' in given);
+
+/** Stands for a function of the window. */
+export const noted =
+  (name: string) =>
+  (...given: unknown[]) =>
+    note(`${name} ${JSON.stringify(given.filter((one) => !isEvent(one)))}`);
+
+export const noteExports = () => {
+  vi.spyOn(navigator.clipboard, 'writeText').mockImplementation(async (text) => note(text));
+  vi.spyOn(HTMLAnchorElement.prototype, 'click').mockReturnValue();
+  vi.spyOn(URL, 'createObjectURL').mockImplementation((file) => {
+    if (file instanceof Blob) note(file.type.startsWith('text/') ? file.text() : file.type);
+    return 'blob:';
+  });
+};
+
+/** Returns what has left since the last call. Its order depends on which code was already loaded, so it is sorted. */
+export const takeOutgoing = async (): Promise<string[]> =>
+  [...new Set(await Promise.all(texts.splice(0)))]
+    .toSorted()
+    .flatMap((text) => text.trim().split(/\s*\n/).slice(0, MOST.lines))
+    .map((line) => `→ ${line.slice(0, MOST.characters).trim()}`);

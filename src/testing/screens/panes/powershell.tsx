@@ -1,0 +1,16 @@
+import { vi } from 'vitest';
+import { Drawer } from '../../../features/powershell/drawer.tsx';
+import { serveShell } from '../../../shell/worker/serve.ts';
+import { nothing, type Pane } from './pane.ts';
+
+class ShellInThisThread extends EventTarget {
+  postMessage = serveShell((data) =>
+    queueMicrotask(() => this.dispatchEvent(new MessageEvent('message', { data }))),
+  );
+  terminate = nothing;
+}
+
+export const powershell: Pane = () => {
+  vi.stubGlobal('Worker', ShellInThisThread);
+  return <Drawer />;
+};

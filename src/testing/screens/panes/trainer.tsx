@@ -1,0 +1,45 @@
+/** What a trainer sees: the editor of a drill, and the results of a class. */
+import { useEffect } from 'react';
+import type { FilesLater } from '../../../app/datacenters/files-later.ts';
+import { EditorSide } from '../../../app/learn/trainer/editor.tsx';
+import { Results } from '../../../app/learn/trainer/results.tsx';
+import { NEW_DRAFT } from '../../../domain/learn/draft.ts';
+import { scenarioOf } from '../../../domain/learn/drill.ts';
+import { openDraft, useDraft } from '../../../features/learn/trainer/draft-store.ts';
+import { solutionOf } from '../../../runs/drill/judge.ts';
+import { firstEdition } from '../../../runs/drill/testing/drills.ts';
+import { writeResult } from '../../../runs/trainer/result-file.ts';
+import { AROUND, type Pane } from './pane.ts';
+
+function NewDrill({ files }: { files: FilesLater }) {
+  useEffect(() => openDraft(NEW_DRAFT), []);
+  return useDraft().isOpen && <EditorSide files={files} />;
+}
+
+/** Ada tries twice, and Ben has edited his score. */
+const CLASS = [
+  { learner: 'Ada', score: 0, attempt: { repairs: [], answers: [null, null] } },
+  { learner: 'Ben', score: 95, attempt: { hints: 2 } },
+  { learner: 'Ada', score: 90, attempt: { hints: 1 } },
+  { learner: 'Cleo', score: 100, attempt: {} },
+];
+
+const resultsOf = (id: string): File[] => {
+  const drill = firstEdition(id);
+  const solved = solutionOf(drill, 1);
+  return CLASS.map(({ attempt, ...given }, place) => {
+    const result = writeResult({
+      ...given,
+      savedAt: new Date(2025, 0, 3 + place, 9 + place).toISOString(),
+      drill: { identity: drill.identity, title: drill.title },
+      attempt: { ...solved, ...attempt },
+      scenario: scenarioOf(drill, 0),
+    });
+    return new File([JSON.stringify(result)], `${given.learner}.json`);
+  });
+};
+
+export const TRAINER_PANES: Record<string, Pane> = {
+  'drill-editor': (_, __, files) => <NewDrill files={files} />,
+  'drill-results': ([id], _, files) => <Results {...AROUND} files={files} dropped={resultsOf(id)} />,
+};

@@ -93,3 +93,6 @@ export type Assumption = About & {
   /** Of each proposed host, if the files have a measured load. */
   logicalCpus?: number | undefined;
 };
+
+/** For a machine whose disks no file tells, unless the user enters another size. */
+export const GUESSED_DISK_GB = 40;

@@ -5,3 +5,13 @@ export const ORDERED_GB = [64, 128, 192, 256, 384, 512, 768, 1_024, 1_536, 2_048
 
 /** Our assumption: its hosts have room for growth even after a failure. */
 export const MOST_FULL = 0.8;
+
+/** A real host reports a little less than its modules have. Prices and orders count the modules. */
+export const installedGB = (ramMB: number): number => {
+  const gb = ramMB / 1_024;
+  return (
+    [32, 4]
+      .map((step) => step * Math.ceil(gb / step))
+      .find((size) => size - gb < Math.min(size / 50, gb % 2 ? 4 : 0)) ?? gb
+  );
+};

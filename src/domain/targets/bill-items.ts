@@ -42,7 +42,7 @@ const coreItems = (design: Design | undefined, owned: Design | undefined, pricin
         packPrice(product, it, pricing.money),
         it.cores / PACK_CORES,
       ),
-      ...(product === 'windows' && { isWindows: true }),
+      ...(product === 'windows' ? { isWindows: true } : { isSystemCenter: true }),
     })),
   );
 };

@@ -20,13 +20,25 @@ export const waysOf = ({ all }: Recommendation): Column[] => {
 export const otherPlatform = (best: Column, { all }: Recommendation): Column | null =>
   bestOf(all.filter((one) => stays(one) !== stays(best)));
 
-/** No export tells which licenses the company has. */
-export const withoutWindows = ({ bill }: Column): number =>
+/** No export tells which licenses the company has, or whether it wants System Center. */
+export const totalWithout = (kind: 'isWindows' | 'isSystemCenter', { bill }: Column): number =>
   bill.total -
   sumOf(
     bill.lines.flatMap(({ items }) => items),
-    (it) => (it.isWindows ? amountOf(it) : 0),
+    (it) => (it[kind] ? amountOf(it) : 0),
   );
+
+/** Estimated prices cannot decide a smaller share of the total. */
+const LEAST_LEAD = 0.02;
+
+export const isTie = (best: Column, result: Recommendation): boolean => {
+  const other = otherPlatform(best, result);
+  return (
+    other?.missed.length === 0 &&
+    !(best.design.renewal ?? other.design.renewal)!.isQuoted &&
+    other.bill.total < (1 + LEAST_LEAD) * best.bill.total
+  );
+};
 
 /** The turning point is rounded to this, and away from the present price, so that the decision has reversed by then. */
 const STEP = 10;
@@ -55,10 +67,16 @@ const renewalText = (best: Column, meeting: Column[], { years, currency }: Recom
 export const reversalText = (best: Column, result: Recommendation): string => {
   if (otherPlatform(best, result)?.missed.length !== 0) return '';
   const meeting = result.all.filter(({ missed }) => missed.length === 0);
-  const licensed = meeting.reduce((a, b) => (withoutWindows(b) < withoutWindows(a) ? b : a), best);
+  const deciding = (['isWindows', 'isSystemCenter'] as const)
+    .filter(
+      (kind) =>
+        stays(best) !==
+        stays(meeting.reduce((a, b) => (totalWithout(kind, b) < totalWithout(kind, a) ? b : a), best)),
+    )
+    .map((kind) => (kind === 'isWindows' ? 'new Windows licenses' : 'System Center'));
   const ofLicenses =
-    stays(licensed) === stays(best)
-      ? ''
-      : ` Without new Windows licenses, ${stays(best) ? 'moving' : 'staying'} wins.`;
+    deciding.length > 0
+      ? ` Without ${deciding.join(' or without ')}, ${stays(best) ? 'moving' : 'staying'} wins.`
+      : '';
   return renewalText(best, meeting, result) + ofLicenses;
 };

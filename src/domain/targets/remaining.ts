@@ -42,7 +42,7 @@ export const acceptedRisks = (column: Column, result: Recommendation, workingHou
 const UNTESTED = { pool: 'a damaged pool', array: 'an array that loses its data', local: 'a failed restore' };
 
 /** Targets are about one failure at a time. Replicas do not start by themselves, so two nodes with replicas are still a pair. */
-export const untargetedRisks = ({ design: { hosts, hasCluster, shape } }: Column) => {
+export const untargetedRisks = ({ design: { hosts, hasCluster, shape, clusters = [] } }: Column) => {
   const hasReplicas = hosts > 2 && hasCluster && hosts - (shape.replicaHosts ?? 0) === 2;
   const pair = {
     title: `Both ${hasReplicas ? 'nodes' : 'hosts'} fail, or one while the other is patched`,
@@ -54,7 +54,7 @@ export const untargetedRisks = ({ design: { hosts, hasCluster, shape } }: Column
     ...(isPair ? [pair] : []),
     {
       title: 'Outside our targets',
-      harm: `${hosts > 2 ? double : ''}ransomware, ${UNTESTED[shape.storage]}, and faults of applications.`,
+      harm: `${hosts > 2 ? double : ''}ransomware, ${clusters.length > 1 ? 'storage that loses data' : UNTESTED[shape.storage]}, and faults of applications.`,
     },
   ];
 };

@@ -44,6 +44,7 @@ export type BillItem = {
   quantity: number;
   unitPrice: number;
   isWindows?: boolean;
+  isSystemCenter?: boolean;
   isStaff?: boolean;
 };
 
@@ -154,6 +155,8 @@ export type Candidate = DesignName & {
   isProposed?: true;
   /** Why its price is only good for a budget. Follows "the files". */
   filesLack?: string;
+  /** Neither the files nor the user gave the disk size of most machines. */
+  areDisksGuessed?: true;
   /** It keeps running on VMware. */
   staysOnVmware?: true;
   /** The yearly price for today's hosts, and their cores as a `share` of those of this design. */

@@ -8,7 +8,7 @@ import { phraseOf, rivalOf, worstMiss } from './alternatives.ts';
 import { downtimeText, FAILURE_PHRASES, targetText, timeText } from './cell-text.ts';
 import type { Judged } from './judge.ts';
 import { keptText, stepsText } from './names.ts';
-import { reversalText } from './platforms.ts';
+import { isTie, reversalText } from './platforms.ts';
 import { bestOf, type Column, type Recommendation, untestedIn } from './recommend.ts';
 import { isReplacement, keepingText } from './replacing.ts';
 import { type Row, ROWS } from './targets.ts';
@@ -253,23 +253,44 @@ const rivalText = (chosen: Column, result: Recommendation, workingHour: number):
   return `${kept} ${capital(name)}${where} would save ${saved}${kept ? '' : ` over ${termText(result)}`}, but ${harmText(miss, machines)}${priced}.`;
 };
 
-/** Estimated machines or hosts cannot tell designs apart that cost about the same. */
-const budgetOf = (best: Column, result: Recommendation): Verdict => {
-  const totals = result.columns.flatMap(({ missed, bill }) => (missed.length === 0 ? bill.total : []));
-  const [least, most] = [Math.min(...totals), Math.max(...totals)].map((it) =>
-    roughText(it, result.currency),
-  );
-  return {
-    headline: exportText(best),
-    detail: `Until then, budget roughly ${least === most ? least : `${least} to ${most}`} over ${termText(result)}, for the designs on page 2 that meet our targets. Below is the cheapest, ${phraseOf(best, result)}. The full export may change both price and choice.`,
-  };
-};
+const buysGuessedSpace = ({ design, bill }: Column): boolean =>
+  design.areDisksGuessed === true &&
+  (design.source.kind === 'new' || bill.lines.some(({ key }) => key === 'storage'));
+
+/** Something must be found out before an order, so the paper is not signed. */
+export const isOnlyBudget = (best: Column, result: Recommendation): boolean =>
+  best.design.filesLack !== undefined || buysGuessedSpace(best) || isTie(best, result);
+
+/** The clusters of an import that are too full today, which is why something is bought. */
+const shortageText = ({ yours }: Recommendation): string =>
+  (['memory', 'processors'] as const)
+    .map((part) => {
+      const short =
+        yours.design.clusters?.flatMap(({ name, margin }) => ((margin?.[part].share ?? 0) > 1 ? name : [])) ??
+        [];
+      return short.length > 0 ? ` Today, a host failure leaves ${listed(short, 3)} short of ${part}.` : '';
+    })
+    .join('');
 
 /** What is signed, and why a cheaper design will not do. Null without a recommendation. */
-export const decisionOf = (result: Recommendation, workingHour = 0): Verdict | null =>
-  result.recommended?.design.filesLack
-    ? budgetOf(result.recommended, result)
-    : result.recommended && {
-        headline: orderText(result.recommended, result),
-        detail: `It is the cheapest tested design that meets our targets.${rivalText(result.recommended, result, workingHour)}${turningText(result.recommended, result)}`,
+export const decisionOf = (result: Recommendation, workingHour = 0): Verdict | null => {
+  const best = result.recommended;
+  if (!best) return null;
+  const priced = `This budget is for ${phraseOf(best, result)}`;
+  if (best.design.filesLack)
+    return {
+      headline: exportText(best),
+      detail: `${priced}, the cheapest tested design that meets our targets. The full export may change both price and choice.`,
+    };
+  const reasons = shortageText(result) + rivalText(best, result, workingHour) + turningText(best, result);
+  return isTie(best, result)
+    ? {
+        headline: 'Get VMware’s quote first: staying and moving cost about the same.',
+        detail: `${priced}.${reasons}`,
+      }
+    : {
+        headline:
+          orderText(best, result) + (buysGuessedSpace(best) ? ' Measure the disks before ordering.' : ''),
+        detail: `It is the cheapest tested design that meets our targets.${reasons}`,
       };
+};

@@ -32,7 +32,7 @@ import { clustersOf } from './clusters.ts';
 import { retiredBy } from './fewer-hosts.ts';
 import { withDrivesFor } from './local-machines.ts';
 import { gapsIn } from './outcomes.ts';
-import { lackText } from './unknowns.ts';
+import { areDisksGuessed, lackText } from './unknowns.ts';
 import { hostsText } from '../../domain/targets/bill.ts';
 
 /** For names only: repeats a second switch for each site that gets one, so that the headline counts as the bill does. */
@@ -129,6 +129,7 @@ export const candidatesOf = ({ id, source, world, origins }: Built, baseline: Ba
     ...(clusters.length > 0 && { clusters }),
     ...(assumes(imported, 'hosts') && { isProposed: true }),
     ...(filesLack && { filesLack }),
+    ...(areDisksGuessed(baseline) && { areDisksGuessed: true }),
     ...termsOf(source.kind === 'new' ? 'new' : 'same'),
     outcomes: {},
   };

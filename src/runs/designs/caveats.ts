@@ -16,7 +16,7 @@ import { sumOf } from '../../format/numbers.ts';
 import { assumes, type Baseline } from './baseline.ts';
 import { buysHosts, vmwareCores, type Way } from './bills.ts';
 import { MOST_FULL } from '../../domain/hosts/proposed-memory.ts';
-import { disksText, estimatedText, windowsText } from './unknowns.ts';
+import { sampleText, disksText, estimatedText, windowsText } from './unknowns.ts';
 import { memoryLeftMB, upgradeGB } from './joined-hosts.ts';
 import { amountText } from '../../domain/money/amount-text.ts';
 import { usableMB, usualResiliency } from '../../domain/pools/layouts.ts';
@@ -33,6 +33,7 @@ const OF_HOSTS: Partial<Record<AssumptionTopic, string>> = {
   cores: 'cores',
   'unlisted-hosts': 'the size of some hosts',
   witness: 'a witness',
+  version: 'the version of Windows',
   ha: 'VMware HA',
 };
 const OF_SERVERS = { directory: 'a domain controller' };
@@ -168,6 +169,7 @@ export const caveatsFor = (proposed: Proposed, way: Way, baseline: Baseline): st
   // The estimate covers the memory that a listed machine lacks.
   if (topics.has('estimated-machines')) topics.delete('memory');
   if (devicesOf(owned).length === 0) topics.delete('array');
+  if (!stays) topics.delete('ha');
   const shows = (...wanted: EvidenceTopic[]) =>
     imported?.evidence.some(({ topic }) => wanted.includes(topic));
   const assumed = (opening: string, words: typeof OF_MACHINES) => {
@@ -185,7 +187,9 @@ export const caveatsFor = (proposed: Proposed, way: Way, baseline: Baseline): st
       : gaps.length > 0 && `A host failure cannot be judged: ${gaps[0].lacks}. ${gaps[0].next}`,
     topics.has('hosts') && 'The files list no hosts, so all hardware is priced as new.',
     estimatedText(baseline),
-    !imported && versionText(world, isNew),
+    buysWindows && sampleText(design, baseline),
+    ...(isNew ? [] : unpricedIn(proposed, way, baseline)),
+    !stays && (isNew || !shows('product')) && versionText(world, isNew),
     joins &&
       (hasPool
         ? `Our hosts need free slots and drive bays, and certification for ${stays ? 'vSAN' : 'Storage Spaces Direct'}.`
@@ -194,10 +198,10 @@ export const caveatsFor = (proposed: Proposed, way: Way, baseline: Baseline): st
     (isNew || buysDrives || devicesOf(design).length > devicesOf(owned).length) && disksText(baseline),
     isNew && disksText(baseline) && poolsText(world),
 
-    joins && !stays && 'Licenses are priced new: ours may carry over, and System Center is optional.',
+    buysWindows && !stays && 'Licenses are priced new: ours may carry over, and System Center is optional.',
     isNew && !topics.has('hosts') && singleHostsText(design, baseline),
     assumed('Not in the files, so assumed', isNew && !joins ? OF_MACHINES : { ...OF_HOSTS, ...OF_MACHINES }),
-    ...(isNew ? [hasPool && (!joins || stays) && OF_POOLS[way]] : unpricedIn(proposed, way, baseline)),
+    isNew && hasPool && (!joins || stays) && OF_POOLS[way],
     stays &&
       cores < today &&
       `VMware must renew ${formatCount(cores)} cores instead of ${formatCount(today)} at the same price per core.`,
@@ -209,13 +213,12 @@ export const caveatsFor = (proposed: Proposed, way: Way, baseline: Baseline): st
       proposed.becomesSynchronous &&
       'Synchronous replication needs a link of 1\u00a0Gbit/s and arrays licensed for it. No upgrade is priced.',
     !isNew && hasPool && OF_POOLS[way],
-    stopped > 0 &&
-      `No memory is planned for ${formatQuantity(stopped, 'stopped machine')}${isNew || (way === 'same' && vmware.size > 0) ? ', but migration is priced' : ''}.`,
-    way === 'same' && vmware.size > 0 && 'Hosts and storage must support Windows Server, and last the term.',
-    buysWindows && (!joins || stays) && 'Windows licenses are bought new; ours may carry over.',
+    stopped > 0 && `No memory is planned for ${formatQuantity(stopped, 'stopped machine')}.`,
+    way === 'same' && vmware.size > 0 && 'Hosts and storage must support Windows Server.',
+    buysWindows && stays && 'Windows licenses are bought new; ours may carry over.',
     isNew &&
       imported &&
-      `Sized for at most ${formatPercent(MOST_FULL)} of memory${joins ? '' : `, ${formatPercent(MOST_BUSY)} of processors,`} and ${formatMB(baseline.spaceMB)} of storage: used disk space and memory files, plus a quarter.`,
+      `Sized for at most ${formatPercent(MOST_FULL)} of memory${joins ? '' : `, ${formatPercent(MOST_BUSY)} of processors,`} and ${formatMB(baseline.spaceMB)} of storage: ${disksText(baseline) ? 'disks' : 'used disk space'} and memory files, plus a quarter.`,
     clusters.length > 1 && 'Merging clusters may cost less, and was not tested.',
     buysWindows && windowsText(design, world, baseline),
     vmware.size > 0 && pricing.money.renewalQuote === 0 && 'VMware’s price is our estimate.',

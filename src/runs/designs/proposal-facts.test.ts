@@ -6,6 +6,7 @@ import { HOUR } from '../../domain/units.ts';
 import { csv, designOf } from '../weak-points/testing/inventories.ts';
 import { tableIn } from './table.ts';
 import { sum } from '../../format/numbers.ts';
+import { decisionOf } from '../../domain/targets/text.ts';
 
 const [HOSTS, GB] = [['HV1', 'HV2'], 2 ** 30];
 const WISHES = { targets: PRESETS.standard.targets, alreadyOwned: true };
@@ -24,12 +25,16 @@ const exported = (path: string, isClustered = 'False') => [
 
 it('given single hosts with their own drives, then they own no array, and a loss goes back to the backup', async () => {
   const { scenario } = await designOf(exported('D:\\VMs'));
-  const { yours, recommended } = recommend(tableIn(scenario)!, WISHES);
+  const result = recommend(tableIn(scenario)!, WISHES);
+  const { yours, recommended } = result;
   expect(yours.design.outcomes.storage).toMatchObject({
     downtimeMs: 16 * HOUR,
     lostWorkMs: 24 * HOUR,
     machines: 1,
   });
+  expect(decisionOf(result)!.headline).toBe(
+    'Cluster our 2 hosts, and add drives. Measure the disks before ordering.',
+  );
   expect(yours.design.caveats.join()).not.toMatch(/array/);
   expect(recommended!.design.caveats.join()).toMatch(/disk size of 2 machines.*40\sGB each/);
 });
@@ -79,7 +84,7 @@ it.each([
       ),
       csv(
         ['ComputerName', 'LogicalProcessorCount', 'MemoryCapacity'],
-        ...sizes.map((size, i) => [`HV${i}`, 32, size * GB]),
+        ...sizes.map((size, i) => [`HV${i}`, 32, (size - 0.375) * GB]),
       ),
     ]);
     const { design, bill, missed } = recommend(tableIn(scenario)!, WISHES).columns.find(
@@ -103,4 +108,10 @@ it('given single hosts of unknown size, then every price is only a budget', asyn
   expect(new Set(tableIn(scenario)!.designs.map(({ filesLack }) => filesLack))).toEqual(
     new Set(['lack the size of the hosts']),
   );
+});
+
+it('given only the functional level of 2016, then its end of support comes first', async () => {
+  const level = csv(['Name', 'DynamicQuorum', 'ClusterFunctionalLevel'], ['East', 1, 9]);
+  const { scenario } = await designOf([...exported('C:\\ClusterStorage\\Volume1', 'True'), level]);
+  expect(tableIn(scenario)!.designs[0].caveats[0]).toMatch(/Server.2016.*2027/);
 });

@@ -10,6 +10,7 @@ import { savedAtStart } from '../weak-points/job.ts';
 import { csv, designOf, rvtools } from '../weak-points/testing/inventories.ts';
 import { alike, measured } from '../weak-points/testing/measured.ts';
 import { Comparison, tableIn } from './table.ts';
+import { otherPlatform } from '../../domain/targets/platforms.ts';
 
 const WISHES = { targets: PRESETS.standard.targets, alreadyOwned: true };
 const HOSTS = ['esx1', 'esx2', 'esx3'];
@@ -255,4 +256,13 @@ it('given 120 GB of machines on two hosts of 128 GB, then 192 GB each are offere
 it('given ESXi hosts without a cluster, then staying pays for their cores', async () => {
   const { bill } = await stayOf(exported({ '# CPU': 1 }).map((text) => text.replaceAll('Main', '')));
   expect(bill.lines.at(-1)!.perYear).toBe(48 * 190);
+});
+
+it('given a full cluster, and platforms 1 % apart, then the paper names the shortage and asks for a quote', async () => {
+  const result = await playedFrom(measured([cluster(2, 2, 39)]));
+  const best = result.recommended!;
+  otherPlatform(best, result)!.bill.total = 1.01 * best.bill.total;
+  const { headline, detail } = decisionOf(result)!;
+  expect(headline).toMatch(/^Get VMware’s quote first/);
+  expect(detail).toContain('a host failure leaves Main short of memory');
 });

@@ -12,6 +12,7 @@ import { can } from '../../../domain/versions.ts';
 import { hasHa } from '../../../domain/vmware/esx.ts';
 import { sumOf } from '../../../format/numbers.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
+import { installedGB } from '../../../domain/hosts/proposed-memory.ts';
 
 type Machine = ReadWorld['vms'][VmId];
 
@@ -134,7 +135,7 @@ export const openDesign = (world: ReadWorld, part?: Part): Design => {
           sockets: cpu.sockets,
           ...(local.has(host) && { localMB: world.arrays[local.get(host)!].capacityMB }),
           isEsx: esx !== null,
-          ramGB: ramMB / 1_024,
+          ramGB: installedGB(ramMB),
           isOnFibre: fabric.startsWith('fc-'),
           ports: portsOf(world, world.hosts[host], local.has(host)),
         })),

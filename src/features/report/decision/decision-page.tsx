@@ -16,7 +16,7 @@ import {
 import { cashSaved, paybackMonths, setbacksOf } from '../../../domain/targets/replacing.ts';
 import { type BillLine, type Outcome, staffTimeIn } from '../../../domain/targets/table.ts';
 import { ROW_LABELS, ROWS } from '../../../domain/targets/targets.ts';
-import { beyondTodayText, decisionOf } from '../../../domain/targets/text.ts';
+import { isOnlyBudget, beyondTodayText, decisionOf } from '../../../domain/targets/text.ts';
 import { formatQuantity } from '../../../format/format.ts';
 
 import { Icon } from '../../../ui/controls/icons.tsx';
@@ -150,7 +150,7 @@ export function DecisionPage({
   } = chosen;
   const year = useAnswer('enteredMoney').data?.basis.priceYear;
   const { perYearToday = 0 } = bill;
-  const isBudget = chosen.column.design.filesLack !== undefined;
+  const isBudget = isOnlyBudget(chosen.column, decision);
   const months = paybackMonths(chosen.column, decision);
   const sums = [
     {

@@ -2,7 +2,7 @@
 import { amountText } from '../../../domain/money/amount-text.ts';
 import { phraseOf } from '../../../domain/targets/alternatives.ts';
 import { itemRows } from '../../../domain/targets/item-table.ts';
-import { otherPlatform, waysOf, withoutWindows } from '../../../domain/targets/platforms.ts';
+import { otherPlatform, waysOf, totalWithout } from '../../../domain/targets/platforms.ts';
 import type { Column, Recommendation } from '../../../domain/targets/recommend.ts';
 import { asOpening } from '../../../domain/weak-points/page/words.ts';
 import { formatQuantity } from '../../../format/format.ts';
@@ -33,7 +33,9 @@ export function PricesPage({ decision, column }: { decision: Recommendation; col
     label:
       asOpening(phraseOf(one, decision)) +
       (one.missed.length > 0 ? ` (misses ${formatQuantity(one.missed.length, 'target')})` : ''),
-    cells: [one.bill.total, withoutWindows(one)].map((amount) => amountText(amount, currency)),
+    cells: [one.bill.total, totalWithout('isWindows', one), totalWithout('isSystemCenter', one)].map(
+      (amount) => amountText(amount, currency),
+    ),
     isSum: columns.includes(one),
   }));
   return (
@@ -43,7 +45,7 @@ export function PricesPage({ decision, column }: { decision: Recommendation; col
       detail={`${other ? 'The best way for each platform is bold, and itemized below. ' : ''}Each amount is rounded separately.`}
     >
       <Figures
-        head={['Ways compared', formatQuantity(years, 'year'), 'Without new Windows licenses']}
+        head={['Ways compared', formatQuantity(years, 'year'), 'If Windows is owned', 'No System Center']}
         rows={ways}
       />
       <div className="decision-items">

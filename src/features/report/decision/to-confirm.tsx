@@ -8,12 +8,12 @@ export function ToConfirm({ caveats }: { caveats: readonly string[] }) {
   const [count, setCount] = useState(caveats.length);
   useLayoutEffect(() => {
     const { length } = text.current!.closest('article')!.innerText.split(/\s+/);
-    if (length > MOST_WORDS && count > 1) setCount(count - 1);
+    if (length > MOST_WORDS && count > 0) setCount(count - 1);
   }, [count]);
   return (
     <span ref={text}>
       {caveats.slice(0, count).join(' ')}
-      {count < caveats.length && ' More on page 2.'}
+      {count < caveats.length && (count > 0 ? ' More on page 2.' : 'see page 2.')}
     </span>
   );
 }

@@ -8,6 +8,7 @@ import { ofClusters, ofHardware } from './cluster-settings.ts';
 import type { Group } from './groups.ts';
 import { guestFor } from './guests.ts';
 import type { Notes } from './notes.ts';
+import { GUESSED_DISK_GB } from '../../../domain/assumptions.ts';
 
 export const isDirectory = ({ name, power }: InventoryMachine): boolean =>
   (power ?? 'on') === 'on' && appOf(name) === 'domain-controller';
@@ -56,7 +57,7 @@ const ofSizes = (machines: readonly InventoryMachine[], notes: Notes) => {
         least: 1,
         most: 4_096,
         unit: 'GB each',
-        suggestion: 40,
+        suggestion: GUESSED_DISK_GB,
       },
       unsized > 0,
     ),

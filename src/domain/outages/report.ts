@@ -53,6 +53,10 @@ export type Harm = Weighed &
     isOpen: boolean;
     /** It ended without an action or a repair. */
     isAutomatic: boolean;
+    /** The repair of its fault, if that ended it. */
+    repair?: Pick<Moment, 'at' | 'text'> | undefined;
+    /** The other faults and actions that hit its machines while they were down, with a clause for each. */
+    setbacks?: { event: FactId; text: string }[];
     /** Beside machines that are still down: how many others with the same causes are back. */
     back?: number;
   };
@@ -116,7 +120,7 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   machines: MachineDowntime[];
   /** The worst first. */
   unprotected: Remark[];
-  /** The worst of these in one sentence, if one more failure would lose data or keep machines down. */
+  /** The worst of these, for the head: the open faults, and what one more failure would do. */
   risk: string;
   /** The outages of the headline with their events and reasons, from which the changes to try are chosen. */
   longest: { vm: VmId; outage: ExplainedOutage; causes: Fact[]; recovery: Fact[]; reasons: Reason[] }[];

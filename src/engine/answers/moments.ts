@@ -11,6 +11,8 @@ import { chainOf, factOf } from '../kernel/history.ts';
 import type { World } from '../kernel/world.ts';
 import { nameIn } from '../checks/names.ts';
 import { jobLabel } from '../../domain/actions.ts';
+import { MINUTE } from '../../domain/units.ts';
+import { formatDuration } from '../../format/format.ts';
 import { titleIn } from './titles.ts';
 import { lossText } from '../../domain/replication/loss.ts';
 
@@ -99,11 +101,12 @@ const failureText = ({ ids, data, cause }: Fact, world: World): string => {
       nameOf,
     );
   if (reason && SAYS_FAILURE.has(reason.kind)) return factSentence(reason, nameOf);
-  return `The job "${what}" failed${reason && reason !== order ? ` because ${clauseOf(reason, nameOf)}` : ''}`;
+  const [root] = chainOf(world.history, cause);
+  const noun = order && order.kind === 'ordered' && actionNoun(order);
+  const job = noun ? capitalized(noun) : `The job "${what}"`;
+  if (root?.kind === 'faultInjected') return `${job} failed after ${causeOf([root], nameOf)!.text}`;
+  return `${job} failed${reason && reason !== order ? ` because ${factText(reason, nameOf)}` : ''}`;
 };
-
-const clauseOf = (fact: Fact, nameOf: NameOf): string =>
-  fact.kind === 'faultInjected' ? causeOf([fact], nameOf)!.text : factText(fact, nameOf);
 
 const DONE = [
   ['startVm', 'started'],
@@ -119,19 +122,29 @@ const DONE = [
   ['onlineGroup', 'brought online'],
   ['offlineGroup', 'taken offline'],
   ['resetVm', 'reset'],
+  ['restartHost', 'restarted'],
+  ['shutDownHost', 'shut down'],
+  ['evictNode', 'evicted'],
+  ['evacuateNode', 'evacuated'],
+  ['startMaintenanceMode', 'put into maintenance mode'],
+  ['stopMaintenanceMode', 'taken out of maintenance mode'],
+  ['updateCluster', 'updated'],
+  ['backUpVm', 'backed up'],
 ] as const;
 
 /** Only the actions whose jobs have completed are told as done. */
 const ordersText = (orders: readonly Fact[], names: readonly string[], world: World): string => {
   const [[first], subject] = [orders, listed(names, 3)];
   const done = DONE.find(([kind]) => jobLabel(kind) === first.data!.command)?.[1];
-  const isDone = ({ id }: Fact) =>
-    Object.values(world.jobs).some(({ because, state }) => because === id && state === 'completed');
-  if (done && orders.every(isDone)) return `${subject} ${names.length === 1 ? 'was' : 'were'} ${done}`;
+  const jobs = orders.map(({ id }) => Object.values(world.jobs).find(({ because }) => because === id));
+  const isDone = jobs.every((it) => it?.state === 'completed');
+  const ms = isDone ? Math.max(...jobs.map((it) => it!.endedAt!)) - first.at : 0;
   const noun = actionNoun({ ...first, data: { ...first.data, subject } });
-  return noun
-    ? `${capitalized(noun)} began`
-    : `An administrator chose "${first.data!.command}" for ${subject}`;
+  if (done && isDone)
+    return `${subject} ${names.length === 1 ? 'was' : 'were'} ${done}${noun && orders.length === 1 && ms >= MINUTE ? `, which took ${formatDuration(ms)}` : ''}`;
+  if (!noun) return `An administrator chose "${first.data!.command}" for ${subject}`;
+  if (ms > 0 && orders.length === 1) return `${capitalized(noun)} took ${formatDuration(ms)}`;
+  return `${capitalized(noun)} began${jobs.some((it) => it?.state === 'running') ? ', and is not finished' : ''}`;
 };
 
 export const momentText = (fact: Fact, world: World): string => {
@@ -167,7 +180,8 @@ export const sharedText = (facts: readonly Fact[], world: World): string => {
   if (first.kind === 'ordered') return ordersText(facts, names, world);
   if (first.kind in OF_SEVERAL && names.length > 1) return `${subject} ${OF_SEVERAL[first.kind]}`;
   const { fault, name, several } = causeOf([first], nameOf)!;
-  return fault && name === names[0] && names.length > 1
-    ? capitalized(several.join(subject))
+  if (fault && name === names[0] && names.length > 1) return capitalized(several.join(subject));
+  return facts.length === 2
+    ? `${text}. ${momentText(facts[1], world)}`
     : `${text} (and ${facts.length - 1} more like it)`;
 };

@@ -13,7 +13,7 @@ const is = ({ length }: readonly string[]): string => (length === 1 ? 'is' : 'ar
 export const firstSentence = (text: string): string => text.split(/(?<=\.) /)[0];
 
 /** In letters. */
-const LONGEST_REASON = 150;
+const LONGEST_REASON = 180;
 
 const shortened = (reason: string): string =>
   reason.length > LONGEST_REASON ? firstSentence(reason) : reason;
@@ -59,7 +59,10 @@ export const worstService = ({ services: outages, harms, longestOutage }: Report
   // Beside machines that are still down, the minute in which a service reconnected is no news.
   const isTold = ({ ms }: { ms: SimMs }) =>
     ms < (longestOutage?.ms ?? 0) + (isAnyDown ? 2 * MINUTE : 10 * SECOND);
-  return outages.find((it) => it.isOpen && !isAnyDown) ?? outages.find((it) => !isTold(it));
+  return (
+    outages.find((it) => it.isOpen && !isAnyDown) ??
+    outages.find((it) => !isTold(it) && (!it.isOpen || it.cause))
+  );
 };
 
 const servicesText = (report: Report): string | false => {
@@ -112,6 +115,7 @@ const joined = (harms: readonly Harm[]): readonly Harm[] => {
       ms: Math.max(a.ms, b.ms),
       isOpen: a.isOpen || b.isOpen,
       isAutomatic: a.isAutomatic && b.isAutomatic,
+      repair: undefined,
     },
   ];
 };
@@ -129,7 +133,7 @@ const stoppedText = (report: Report, isAlso: boolean): string | false => {
   if (!stopped) return false;
   const { names, action, done, from } = stopped;
 
-  const subject = `${who(names)} ${is(names)} ${isAlso ? 'also' : 'still'}`;
+  const subject = `${who(names)} ${is(names)} ${isAlso ? 'also' : report.harms.length > 0 ? 'now' : 'still'}`;
   if (blocker && !isAlso) return `${subject} down after ${action || 'planned work'}.`;
   return done
     ? `${subject} down because an administrator ${done} at ${minuteOf(report, from)}.`
@@ -137,16 +141,12 @@ const stoppedText = (report: Report, isAlso: boolean): string | false => {
 };
 
 /** How things stand at the end, if no machine is down after a failure. */
-const presentText = ({ harms, stopped, frozen, risk, services, chronicle, faults }: Report): string => {
+const presentText = ({ harms, stopped, frozen, risk, services }: Report): string => {
   if (harms.at(0)?.importance === 'stillDown' || frozen.length > 0) return '';
-  const open = chronicle.lanes.filter(({ group, isOpen }) => group === 'Broken' && isOpen).length;
-  const left =
-    risk ||
-    (open > 0 &&
-      (faults.length === 1 ? 'The fault is not yet repaired.' : 'Not all faults are repaired yet.'));
+
   return sentences(
     harms.length > 0 && !stopped && !services.some(({ isOpen }) => isOpen) && 'No machine is down now.',
-    left,
+    risk,
   );
 };
 
@@ -188,22 +188,29 @@ const calmHead = (report: Report) => {
 
 /** Lost work shares the headline with what is still down. */
 const failureHead = (report: Report) => {
-  const { harms, vms, planned, blocker, longestOutage, peak, repair } = report;
+  const { harms, vms, planned, blocker, longestOutage, peak } = report;
   const told = [...joined(harms)];
   const first = told.splice(0, told.at(1)?.importance === 'workLost' ? 2 : 1);
   const [head] = first;
   const { back = 0 } = head;
+  const repair = report.repair ?? head.repair;
+  const setbacks = (head.setbacks ?? []).filter(({ event }) =>
+    harms.every(({ causes }) => !causes.includes(event)),
+  );
   const isDown = head.importance === 'stillDown';
   const stopped = [stoppedText(report, isDown), !isDown && shortened(blocker)];
   // Planned downtime is what is still down if it is stuck, or has outlasted every failure and keeps users from working.
   const leads =
     head.importance === 'outage' &&
-    (blocker !== '' || (longestOutage?.isOpen && report.services.some(({ isOpen }) => isOpen)));
+    (blocker !== '' ||
+      ((longestOutage?.isOpen || (report.stopped?.names.length ?? 0) >= head.names.length) &&
+        report.services.some(({ isOpen }) => isOpen)));
   const further = told.filter((it) => furtherText(it, head, report)).sort((a, b) => a.at - b.at);
   const failure = `${first.map((it, i) => harmText(it, i === 0 ? vms : undefined)).join(', and ')}.`;
 
   return [
     ...(leads ? [...stopped, servicesText(report), `Apart from that, ${harmText(head)}.`] : [failure]),
+    setbacks.length > 0 && `During the outage, ${clauses(setbacks.slice(0, 2).map(({ text }) => text))}.`,
     repair && `${repair.text} at ${minuteOf(report, repair.at)}.`,
     isDown && shortened(blocker),
 
@@ -211,7 +218,7 @@ const failureHead = (report: Report) => {
 
     ...further.map((it) => furtherText(it, head, report)),
     head.names.length + back < peak.count &&
-      [...first, ...further].every(({ names }) => names.length < peak.count) &&
+      [...first, ...further].every(({ names }) => names.length + 1 < peak.count) &&
       `At ${minuteOf(report, peak.at)}, ${peak.count === vms ? 'all ' : ''}${formatCount(peak.count)} machines were down at once.`,
     planned &&
       !isDown &&

@@ -59,7 +59,7 @@ const lossFigure = ({ harms, machines }: Report): Omit<Figure, 'label'> => {
 };
 
 const costFigure = (
-  { services: down, chronicle }: Report,
+  { services: down, chronicle, longestOutage }: Report,
   { total, currency, isComplete, isGrowing, perHour }: PeriodCost,
 ) => {
   const unpriced = [...new Set(down.flatMap(({ name, isUnpriced }) => (isUnpriced ? name : [])))];
@@ -82,7 +82,9 @@ const costFigure = (
       ? `so far, now ${amountText(perHour, currency)} an hour`
       : isShown
         ? 'in working time and sales'
-        : '',
+        : longestOutage && down.length === 0
+          ? 'no service was down'
+          : '',
   };
 };
 

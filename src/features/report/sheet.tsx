@@ -11,7 +11,7 @@ import '../../ui/print.css';
 
 /** A short history leaves room for more. */
 const mostUnprotected = ({ chronicle: { marks, lanes } }: Page['report']): number =>
-  2 * marks.length + lanes.length <= 18 ? 4 : 2;
+  2 * marks.length + lanes.length <= 24 ? 4 : 2;
 
 export function Sheet({ report, text, advice, link }: Page) {
   const drawn = { chronicle: report.chronicle, clock: (at: number) => momentText(report.startsAt, at, 0) };

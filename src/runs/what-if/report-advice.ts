@@ -89,8 +89,11 @@ const resultOf = (runs: Pair<Run>, kind: Kind, end: SimMs): Result | null => {
   // Beside machines that stay down, a shorter outage of others misses the point.
   if (!saves(total, over.left.length) || failed > 0) return null;
   const isPlanned = over.left.every(({ planned }) => planned);
-  const longest = both(over, (all) =>
-    all.filter(({ planned }) => isPlanned || !planned).reduce((most, it) => Math.max(most, lengthOf(it)), 0),
+  const counted = both(over, (all) => all.filter(({ planned }) => isPlanned || !planned));
+  const worst = counted.left.reduce((most, it) => (lengthOf(it) > lengthOf(most) ? it : most));
+  // An incident that was over by then is not what became of this one.
+  const longest = both(counted, (all) =>
+    all.reduce((most, it) => (!isPlanned && it.to! <= worst.from ? most : Math.max(most, lengthOf(it))), 0),
   );
   return saves(longest)
     ? { ...saved, measure: 'longest', ...longest }

@@ -137,9 +137,7 @@ it('given a node that was shut down, an array that is off and a power cut, then 
     fault(11 * MINUTE, { kind: 'sitePowerLoss' }),
   ];
   const { warnings, moments } = reportOf(PRODUCT_DATACENTERS[0], actions, 12 * MINUTE);
-  expect(warnings.filter((text) => /power/.test(text))).toEqual([
-    'Not repaired: the whole datacenter lost power.',
-  ]);
+  expect(warnings.filter((text) => /power/.test(text))).toEqual(['The datacenter still has no power.']);
   expect(warnings.filter((text) => text.includes('MD3000i'))).toHaveLength(1);
   expect(moments.map(({ text }) => text).join()).not.toContain('no node had quorum');
 });
@@ -162,7 +160,7 @@ it('given a node that is cut off and a lost witness disk, then no warning repeat
   ];
   expect(reportOf(threeNodes(), actions, 10 * MINUTE).warnings).toEqual([
     expect.stringMatching(/^If .* fails, .* will stop\.$/),
-    'Not repaired: HVNODE03 was cut off from the other nodes.',
+    'HVNODE03 is still cut off.',
   ]);
 });
 

@@ -9,9 +9,10 @@ import { joinedFlaws, joinedLoss, losesAnything } from '../../domain/replication
 import type { SimMs } from '../../domain/units.ts';
 import { rootOf } from '../../engine/answers/incident-list.ts';
 import { explanationIn } from '../../engine/answers/outage-list.ts';
+import { momentText } from '../../engine/answers/moments.ts';
 import { titleIn } from '../../engine/answers/titles.ts';
 import { nameIn } from '../../engine/checks/names.ts';
-import { factOf } from '../../engine/kernel/history.ts';
+import { chainOf, factOf } from '../../engine/kernel/history.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { sumOf } from '../../format/numbers.ts';
 import type { VmOutage } from './replay.ts';
@@ -96,6 +97,14 @@ export const harmsOf = (
     const helpAt =
       facts.find(({ id, kind }) => id > event && (kind === 'ordered' || kind === 'faultHealed'))?.at ??
       Infinity;
+    const root = factOf(world.history, event);
+    const ends = outages.map(({ endedBy }) => chainOf(world.history, endedBy ?? 0).at(0));
+    const [end] = ends;
+    const isRepair =
+      end?.kind === 'faultHealed' &&
+      end.data!.kind === root?.data?.kind &&
+      end.data!.subject === root?.data?.subject;
+    const hasOneEnd = end !== undefined && ends.every((it) => it === end);
     const whole = outageCause(explained.chain, explained, titleIn(world))?.clause ?? '';
     return {
       ...group,
@@ -108,7 +117,13 @@ export const harmsOf = (
           : whole,
       isOpen: outages.some(({ to }) => to === null),
       causes: [event],
-      isAutomatic: outages.every(({ to }) => to !== null && to < helpAt),
+      isAutomatic:
+        outages.every(({ to }) => to !== null && to < helpAt) ||
+        (hasOneEnd && end === root && faultOf(end) === 'nodePowerLoss'),
+      repair: hasOneEnd && isRepair ? { at: end.at, text: momentText(end, world) } : undefined,
+      setbacks: explained.setbacks.flatMap((it) =>
+        it.id > event ? { event: it.id, text: causesClause([[it]], titleIn(world)) } : [],
+      ),
     };
   };
   const open = failures.filter(({ to }) => to === null);

@@ -6,13 +6,15 @@ import { nameIn } from '../../engine/checks/names.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import type { Report } from '../../domain/outages/report.ts';
 import { namesFor } from '../../engine/answers/recovery/told.ts';
-import { aboutText, sentences } from '../../domain/diagnosis/wording.ts';
+import { aboutText, leftText, sentences } from '../../domain/diagnosis/wording.ts';
 import type { VmId } from '../../domain/ids.ts';
 import { atOnce } from '../../domain/slices.ts';
 import { formatCount } from '../../format/format.ts';
 import { diagnose } from '../../engine/answers/diagnosis/diagnose.ts';
 import { replicaNext } from '../../domain/replica/diagnosis-text.ts';
 import { wordsIn } from '../../engine/answers/diagnosis/words.ts';
+import { listed } from '../../domain/text/listed.ts';
+import { warningsIn } from '../../engine/answers/diagnosis/warnings/warnings.ts';
 import { obstacleOn } from '../../engine/checks/obstacles.ts';
 
 const MOST_STEPS = 3;
@@ -36,6 +38,11 @@ const keptText = (world: World, down: readonly VmId[]): string => {
     const owner = group && world.groups[group].owner;
     return owner ? world.nodes[owner].host : lastHost;
   });
+  const off = [...new Set(hosts)].filter((host) =>
+    warningsIn(world).some((it) => it.kind === 'shutDown' && it.host === host),
+  );
+  if (off.length > 0)
+    return `${listed(down.map(nameIn(world)), 3)} can be started once ${listed(off.map(nameIn(world)), 3)} ${off.length > 1 ? 'are' : 'is'} turned on again.`;
   if (
     hosts.some(
       (host, i) => world.hosts[host].power.kind !== 'on' || obstacleOn(world, world.vms[down[i]], host),
@@ -45,7 +52,7 @@ const keptText = (world: World, down: readonly VmId[]): string => {
   const isInMaintenance = hosts.some((host) => world.hosts[host].maintenance);
   const verb = down.every((vm) => world.vms[vm].phase.kind === 'paused') ? 'resume' : 'start';
   const which = down.length === 1 ? nameIn(world)(down[0]) : `the ${formatCount(down.length)} machines`;
-  return `To end the downtime, ${isInMaintenance ? 'stop maintenance mode, then ' : ''}${verb} ${which}.`;
+  return `To end the planned downtime, ${isInMaintenance ? 'stop maintenance mode, then ' : ''}${verb} ${which}.`;
 };
 
 /** The plan repairs what has failed, which is no help if a site is gone for good. */
@@ -55,6 +62,16 @@ const otherWay = (world: World): string => {
   if (site) return `The alternative is a failover to ${nameIn(world)(site)}.`;
   const replicated = machines.filter(({ replicas }) => replicas);
   return replicated.length === 1 ? replicaNext(replicated[0], wordsIn(world)) : '';
+};
+
+/** The times of the plan are those of machines that only have to continue. */
+const deadlineText = (world: World): string => {
+  const ends = diagnose(world).machines.flatMap(
+    ({ blocker }) => (blocker.kind === 'obstacle' && blocker.offAt) || [],
+  );
+  return ends.length > 0
+    ? `If storage is not back within ${leftText(Math.min(...ends) - world.now)}, the paused machines are turned off.`
+    : '';
 };
 
 export const outlookFor = (
@@ -77,13 +94,17 @@ export const outlookFor = (
         ? 'The failed'
         : `${formatCount(back.length)} of the`;
   const who = back.length === 1 ? nameIn(world)(back[0]) : `${which} machines`;
+  const kept = down.filter((vm) => !returning.has(vm) && plan.keptDown.includes(vm) && !failed.includes(vm));
+  const ofKept = kept.length > 0 && keptText(world, kept);
   const within = `within ${aboutText((plan.servedAt > plan.at ? plan.servedAt : plan.backAt) - plan.at)}`;
   if (stages.length === 0)
     return {
-      outlook:
+      outlook: sentences(
         plan.interrupted.length > plan.unnoticed.length
           ? `${who} will be back automatically. Others will be interrupted too, and the last will be back ${within}.`
           : `${who} will be back automatically ${within}.`,
+        ofKept,
+      ),
       needsOnlyStarts: false,
     };
   return {
@@ -91,7 +112,9 @@ export const outlookFor = (
       stepsText(stages, plan.at),
       ...new Set(stages.map(({ risk }) => risk)),
       `${down.length === 1 ? 'The machine' : who} will then be back ${within}.`,
+      deadlineText(world),
       plan.steps.every(({ fault }) => fault) && otherWay(world),
+      ofKept,
     ),
     needsOnlyStarts:
       back.length === down.length &&

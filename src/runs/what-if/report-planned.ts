@@ -6,6 +6,7 @@ import { DECIDES_TO_MOVE } from '../../domain/records/outages.ts';
 import { rootOf } from '../../engine/answers/incident-list.ts';
 import { explanationIn } from '../../engine/answers/outage-list.ts';
 import { nameIn } from '../../engine/checks/names.ts';
+import { factsSince } from '../../engine/kernel/history.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import type { Counted } from './report-harms.ts';
 
@@ -16,9 +17,18 @@ const STOPS = [
   ['pauseVm', 'paused it'],
 ] as const;
 
+/** A machine that was stopped during its move stays down for that reason. */
+const laterStop = ({ history }: World, { vm, because, to }: Counted) =>
+  to === null &&
+  factsSince(history, because).findLast(
+    ({ kind, ids, data }) =>
+      kind === 'ordered' && ids.vm === vm && STOPS.some(([it]) => jobLabel(it) === data!.command),
+  );
+
 const told = (world: World, outages: readonly Counted[]): PlannedDowntime | null => {
   if (outages.length === 0) return null;
-  const { chain } = explanationIn(world)(outages[0]);
+  const stop = outages.length === 1 && laterStop(world, outages[0]);
+  const chain = stop ? [stop] : explanationIn(world)(outages[0]).chain;
   const isOrder =
     chain.at(0)?.kind === 'ordered' &&
     !chain.some(({ kind }) => DECIDES_TO_MOVE.has(kind)) &&
@@ -28,7 +38,7 @@ const told = (world: World, outages: readonly Counted[]): PlannedDowntime | null
   );
   return {
     names: [...new Set(outages.map(({ vm }) => nameIn(world)(vm)))],
-    from: outages[0].from,
+    from: stop ? stop.at : outages[0].from,
     ms: outages[0].ms,
     isRepeated: new Set(outages.map(({ vm }) => vm)).size < outages.length,
     action:
@@ -39,7 +49,10 @@ const told = (world: World, outages: readonly Counted[]): PlannedDowntime | null
         )) ||
       '',
     done:
-      isOrder && chain[0].data!.command === jobLabel('startMaintenanceMode') && isParked
+      isOrder &&
+      chain[0].data!.command === jobLabel('startMaintenanceMode') &&
+      isParked &&
+      !chain.some(({ kind }) => kind === 'migrationStarted')
         ? `saved ${outages.length > 1 ? 'their' : 'its'} state for ${actionNoun(chain[0])}`
         : (STOPS.find(([kind]) => isOrder && jobLabel(kind) === chain[0].data!.command)?.[1] ?? ''),
   };

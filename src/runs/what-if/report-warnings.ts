@@ -1,19 +1,19 @@
 /** What is still unprotected at the end of a report: open faults, warnings, and the weak points that struck. */
 import { warningLine, worstFirst } from '../../domain/diagnosis/warning-text.ts';
 import { idOf, type Warning } from '../../domain/diagnosis/warnings.ts';
-import { capitalized, clauses, type Words } from '../../domain/diagnosis/wording.ts';
+import { capitalized, clauses, sentences, type Words } from '../../domain/diagnosis/wording.ts';
 import type { FaultKind } from '../../domain/faults.ts';
 import type { ClusterId, NodeId } from '../../domain/ids.ts';
-import { causeOf } from '../../domain/outages/causes.ts';
+
 import type { Cluster } from '../../domain/records/failover-cluster.ts';
 import type { ActiveFault } from '../../domain/records/management.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { diagnose } from '../../engine/answers/diagnosis/diagnose.ts';
 import { warningsIn } from '../../engine/answers/diagnosis/warnings/warnings.ts';
 import { wordsIn } from '../../engine/answers/diagnosis/words.ts';
-import { titleIn } from '../../engine/answers/titles.ts';
+import { openFault } from './report-faults.ts';
 import { nameIn } from '../../engine/checks/names.ts';
-import { factOf } from '../../engine/kernel/history.ts';
+import { allFacts, factOf } from '../../engine/kernel/history.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import type { Fact } from '../../domain/facts.ts';
 import { faultOf } from '../../domain/outages/outage-cause.ts';
@@ -47,6 +47,9 @@ const repeats = (warning: Warning, kind: FaultKind): boolean => {
       );
     case 'witnessFailed':
       return kind === 'witnessDiskFail' || kind === 'witnessShareDown';
+    case 'joining':
+    case 'isolated':
+      return kind === 'partition';
     case 'lunAccess':
       return (
         warning.luns.length === 1 &&
@@ -90,12 +93,20 @@ const weakPointOf = (world: World, outages: readonly VmOutage[]): Remark[] => {
 /** These end within minutes and without help. */
 const PASSING: ReadonlySet<Warning['kind']> = new Set(['booting', 'restarting', 'shuttingDown']);
 
+const isAtLastCopy = (it: Warning) => it.kind === 'pool' && it.why === 'lastCopy';
+
+/** A worse line says all that matters: that the cluster is stopped, or that the pool is at its last copy. */
+const isSideEffect = (it: Warning, all: readonly Warning[]): boolean =>
+  PASSING.has(it.kind) ||
+  (it.kind === 'joining' && !it.isClusterUp && !it.obstacle) ||
+  (it.kind === 'pool' && it.why === 'degraded' && all.some(isAtLastCopy));
+
 /** Each costs a play for every node. */
 const MOST_CLUSTERS = 4;
 
 const lineOf = (it: Warning, words: Words) => ({
   ...warningLine(it, words),
-  ...(it.kind === 'witnessFailed' && it.isRepaired && { text: 'is repaired, but still offline' }),
+  ...(it.kind === 'witnessFailed' && { text: it.isRepaired ? 'is not yet back online' : 'is offline' }),
 });
 
 /** These leave a node its vote, but keep machines away from it. */
@@ -143,6 +154,7 @@ const nextLoss = (
   if (tolerance?.limit?.hosts.length !== 1) return [];
   const { limit, needed, neededByVms } = tolerance;
   const isOfVotes = needed !== undefined || !limit.keepsQuorum;
+  if (!isCalm && !isOfVotes) return [];
   // A host that has booted stays out for as long as the nodes cannot reach each other.
   const isSplit = Object.values(world.faults).some(({ fault }) =>
     ['partition', 'split', 'siteLinkLoss'].includes(fault.kind),
@@ -154,13 +166,18 @@ const nextLoss = (
     told.map((it) => lineOf(it, wordsIn(world))),
     (it) => it.ofSeveral ?? it,
   );
-  const why = clauses(
-    Array.from(
+  const evicted = allFacts(world.history).flatMap(({ kind, ids }) =>
+    kind === 'nodeEvicted' && ids.cluster === id && world.hosts[ids.host!]?.cluster !== id ? ids.host! : [],
+  );
+  const reasons = [
+    ...Array.from(new Set(evicted), (host) => `${nameIn(world)(host)} was evicted`),
+    ...Array.from(
       alike.values(),
       (own) =>
         `${listed(own.map((it) => it.name))} ${own.length > 1 ? own[0].ofSeveral : (own[0].gist ?? own[0].text)}`,
     ),
-  );
+  ];
+  const why = clauses(reasons);
   const hosts = (needed ?? neededByVms ?? limit.hosts).map(nameIn(world)).sort();
   const isAny = hosts.length > 1 && hosts.length === members!.length;
   const which = isAny
@@ -171,11 +188,11 @@ const nextLoss = (
   const machines = hosts.length > 1 ? 'some machines' : formatQuantity(limit.down, 'machine');
   const result = isOfVotes ? `${isAny ? 'the cluster' : name} will stop` : `${machines} will stay down`;
   const loss = `${which} fails, ${result}`;
-  const title = isCalm || isOfVotes ? `If ${loss}.` : `${name} has no node to spare.`;
+  const title = `If ${loss}.`;
   return [
     {
       title,
-      risk: why && alike.size <= 2 ? riskOf(`${why}, so if ${loss}`) : title,
+      risk: why && reasons.length <= 2 ? riskOf(`${why}, so if ${loss}`) : title,
       detail: why && `${capitalized(why)}.`,
       told,
     },
@@ -209,7 +226,7 @@ export const unprotectedIn = (
   world: World,
   failures: readonly VmOutage[],
 ): Pick<Report, 'unprotected' | 'risk'> => {
-  const [faults, words] = [Object.values(world.faults), wordsIn(world)];
+  const [faults, words, present] = [Object.values(world.faults), wordsIn(world), warningsIn(world)];
   const byRoot = Map.groupBy(failures, (it) => rootOf(world.history, it));
   const isCalm = failures.every(({ to }) => to !== null);
   const openRoots = new Set(
@@ -222,16 +239,12 @@ export const unprotectedIn = (
   const open = faults
     .flatMap(({ because }) => factOf(world.history, because) ?? [])
     .sort((a, b) => weightOf(b) - weightOf(a))
-    .map((fact) => ({
-      title: `Not repaired: ${causeOf([fact], titleIn(world))!.text}.`,
-      detail: '',
-      id: fact.id,
-    }));
+    .map((fact) => ({ ...openFault(world, fact, present), id: fact.id }));
   const isTold = (warning: Warning) => (it: ActiveFault) =>
     warning.causes.some(({ id }) => id === it.because) && repeats(warning, it.fault.kind);
-  const isAtLastCopy = (it: Warning) => it.kind === 'pool' && it.why === 'lastCopy';
-  const warnings = warningsIn(world).filter(
-    (warning) => !PASSING.has(warning.kind) && !faults.some(isTold(warning)),
+
+  const warnings = present.filter(
+    (warning) => !isSideEffect(warning, present) && !faults.some(isTold(warning)),
   );
   const clusters = Object.values(world.clusters);
   const isWhole = ({ component, nodes }: Cluster) =>
@@ -260,13 +273,14 @@ export const unprotectedIn = (
       .flatMap(({ told }) =>
         told.flatMap((warning) =>
           faults.filter(
-            (it) => isTold(warning)(it) && it.fault.kind !== 'siteLoss' && it.fault.kind !== 'networkDown',
+            (it) => isTold(warning)(it) && !['siteLoss', 'networkDown', 'partition'].includes(it.fault.kind),
           ),
         ),
       )
       .map(({ because }) => because),
   );
   const unexplained = open.filter(({ id }) => !explained.has(id));
+  const isSite = ({ id }: Pick<Fact, 'id'>) => faultOf(factOf(world.history, id)!) === 'siteLoss';
   const ofCopies = warnings.filter(({ kind }) => OF_COPIES.has(kind));
   const all: Line[] = [
     ...clusters.flatMap(({ name, component }) =>
@@ -276,16 +290,18 @@ export const unprotectedIn = (
       warnings.filter((it) => it.kind === 'cutOff' && it.isForced),
       true,
     ),
-    ...unexplained.filter((it) => !isCalm && it === open[0]),
+    ...unexplained.filter((it) => (!isCalm && it === open[0]) || isSite(it)),
     ...linesOf(ofCopies.filter(isAtLastCopy), true),
     ...linesOf(
       ofCopies.filter(({ kind }) => kind !== 'pool'),
       true,
     ),
     ...risks,
-    ...Object.values(world.arrays).flatMap(({ name, replication }) => {
+    ...Object.values(world.arrays).flatMap(({ name, replication, down }) => {
       const risk =
-        replication?.interrupted && riskOf(`${name} cannot replicate to ${words.nameOf(replication.to)}`);
+        !down &&
+        replication?.interrupted &&
+        riskOf(`${name} cannot replicate to ${words.nameOf(replication.to)}`);
       return risk ? { title: risk, detail: '', risk } : [];
     }),
     ...linesOf(ofCopies),
@@ -295,11 +311,18 @@ export const unprotectedIn = (
       faults.some(({ because }) => because === root) ? [] : weakPointOf(world, outages),
     ),
     ...linesOf(warnings.filter((it) => !OF_COPIES.has(it.kind) && !reasons.has(idOf(it)))),
-    ...(isCalm && warningsIn(world).length === 0 ? nearThreshold(world) : []),
+    ...(isCalm && present.length === 0 ? nearThreshold(world) : []),
   ];
   const distinct = Map.groupBy(all, ({ title }) => title).values();
+  const worst = all.find(({ risk }) => risk)?.risk;
+  const named = worst
+    ? unexplained.filter((it) => isSite(it) || byRoot.has(it.id)).slice(0, 1)
+    : unexplained.slice(0, 3);
   return {
     unprotected: Array.from(distinct, ([{ title, detail }]) => ({ title, detail })),
-    risk: all.find(({ risk }) => risk)?.risk ?? '',
+    risk: sentences(
+      ...new Set(named.map(({ title }) => title)),
+      worst ?? (named.length === 1 && named[0].detail),
+    ),
   };
 };

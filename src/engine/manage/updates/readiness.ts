@@ -7,6 +7,7 @@ import { votesOf } from '../../cluster/quorum/quorum.ts';
 import { isActiveNode } from '../../cluster/resources/resource.ts';
 import { witnessVotes } from '../../cluster/quorum/witness.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
+import { allFacts } from '../../kernel/history.ts';
 import { listed } from '../../../domain/text/listed.ts';
 import { can } from '../../../domain/versions.ts';
 
@@ -37,9 +38,11 @@ export const whyLost = (world: ReadWorld, id: HostId): Obstacle | null => {
   if (phase.kind === 'stopped') return { ...because('has no running cluster service'), cause: phase.because };
   if (hungUntil !== null) return because('has a cluster service that is not responding');
   if (leaving !== null) return because('is stopping its cluster service');
-  if (!isActiveNode(world, node) || !['Up', 'Paused'].includes(shownState(world, node!)))
-    return because('is not a member of the cluster');
-  return null;
+  if (isActiveNode(world, node) && ['Up', 'Paused'].includes(shownState(world, node!))) return null;
+  const removal = allFacts(world.history).findLast(
+    ({ kind, ids }) => kind === 'nodeRemoved' && ids.node === node,
+  );
+  return { ...because('is not a member of the cluster'), ...(removal && { cause: removal.id }) };
 };
 
 /** The same, or why an administrator is taking it out. */

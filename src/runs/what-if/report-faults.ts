@@ -1,0 +1,74 @@
+/** The faults that are still in effect at the end of a report, in the present tense. */
+import { linkPhrase, networkPhrase } from '../../domain/clusters/network-phrase.ts';
+import { spaceLeftText } from '../../domain/diagnosis/reserve-text.ts';
+import type { Warning } from '../../domain/diagnosis/warnings.ts';
+import { capitalized } from '../../domain/diagnosis/wording.ts';
+import type { Fact } from '../../domain/facts.ts';
+import type { Fault } from '../../domain/faults.ts';
+import { causeOf } from '../../domain/outages/causes.ts';
+import type { Remark } from '../../domain/outages/report.ts';
+import { can } from '../../domain/versions.ts';
+import { titleIn } from '../../engine/answers/titles.ts';
+import type { World } from '../../engine/kernel/world.ts';
+
+const stateOf = (world: World, fault: Fault): string | false => {
+  const nameOf = titleIn(world);
+  switch (fault.kind) {
+    case 'nodePowerLoss':
+      return `${nameOf(fault.host)} still has no power`;
+    case 'sitePowerLoss':
+      return 'the datacenter still has no power';
+    case 'siteLoss':
+      return `${nameOf(fault.site)} is still down`;
+    case 'siteLinkLoss':
+      return `${linkPhrase(nameOf(fault.siteLink))} is still cut`;
+    case 'networkDown':
+      return `${networkPhrase(nameOf(fault.network))} is still down`;
+    case 'nicFailure':
+      return `${nameOf(fault.host)} still has a failed adapter on ${networkPhrase(nameOf(fault.network))}`;
+    case 'partition':
+      return `${nameOf(fault.host)} is still cut off`;
+    case 'storagePathLoss':
+      return `${nameOf(fault.host)} still has a failed storage path`;
+    case 'hostStorageLoss':
+      return `${nameOf(fault.host)} still has no storage path`;
+    case 'arrayDown':
+      return `${nameOf(fault.array)} is still down`;
+    case 'controllerFailover':
+      return `${nameOf(fault.array)} still has a failed controller`;
+    case 'driveFailure':
+      return `${nameOf(fault.host)} still has a failed drive`;
+    case 'lunLost':
+      return `${nameOf(fault.lun)} is still unreachable`;
+    case 'lunFill':
+      return (
+        Object.hasOwn(world.luns, fault.lun) && `${nameOf(fault.lun)} ${spaceLeftText(world.luns[fault.lun])}`
+      );
+    case 'dcDown':
+      return `${nameOf(fault.server)} still does not work as a domain controller`;
+    default:
+      return false;
+  }
+};
+
+/** What the datacenter now depends on. `warnings`: those that the fault causes. */
+const resultOf = ({ clusters, servers }: World, fault: Fault, warnings: readonly Warning[]): string => {
+  const paths = warnings.filter((it) => it.kind === 'storagePaths');
+  if (paths.length > 0 && paths.every(({ up }) => up === 1))
+    return `${paths.length > 1 ? 'Each of its hosts' : 'The host'} depends on one last path to storage.`;
+  if (warnings.some((it) => it.kind === 'array' && it.why === 'oneController'))
+    return 'All its LUNs depend on the other one.';
+  const waiting =
+    fault.kind === 'dcDown' &&
+    Object.values(servers).every(({ id, roles }) => id === fault.server || !roles.includes('directory')) &&
+    Object.values(clusters).find(({ os }) => !can(os, 'startsWithoutDirectory'));
+  return waiting ? `A node that restarts cannot rejoin ${waiting.name}.` : '';
+};
+
+/** `injected`: the event with which the fault began. */
+export const openFault = (world: World, injected: Fact, warnings: readonly Warning[]): Remark => {
+  const { fault } = Object.values(world.faults).find(({ because }) => because === injected.id)!;
+  const state = stateOf(world, fault) || `Not repaired: ${causeOf([injected], titleIn(world))!.text}`;
+  const caused = warnings.filter(({ causes }) => causes.some(({ id }) => id === injected.id));
+  return { title: `${capitalized(state)}.`, detail: resultOf(world, fault, caused) };
+};

@@ -210,9 +210,10 @@ const failureHead = (report: Report) => {
 
   return [
     ...(leads ? [...stopped, servicesText(report), `Apart from that, ${harmText(head)}.`] : [failure]),
-    setbacks.length > 0 && `During the outage, ${clauses(setbacks.slice(0, 2).map(({ text }) => text))}.`,
+    setbacks.length > 0 && !blocker && `During the outage, ${clauses(setbacks.slice(0, 2).map(({ text }) => text))}.`,
     repair && `${repair.text} at ${minuteOf(report, repair.at)}.`,
-    isDown && shortened(blocker),
+    isDown && missedText(report),
+isDown && shortened(blocker),
 
     !leads && head.isAutomatic && `${head.names.length === 1 ? 'It' : 'They'} came back automatically.`,
 
@@ -225,7 +226,7 @@ const failureHead = (report: Report) => {
       (planned.ms > head.ms || planned.ms * planned.names.length > (head.ms * head.names.length) / 2) &&
       plannedText(planned),
     ...(leads ? [] : [...stopped, servicesText(report)]),
-    isDown && missedText(report),
+    
     frozenText(report).at(0),
   ];
 };

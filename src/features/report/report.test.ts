@@ -216,7 +216,8 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     HOUR,
     /depends on one last path/,
   ],
-  ['a lost site with replicas', 'replica', [SITE_LOSS], HOUR, /A failover to the replicas .* would lose/],
+  ['a link that is lost during a save', 'hyperconverged', [{ at: MINUTE, name: 'saveVm', args: { vm: 'vm:1' } }, fault(61 * SECOND, { kind: 'virtualNetworkMissing', host: 'host:1' }), REPAIR], HOUR, /because an administrator saved its state/],
+['a lost site with replicas', 'replica', [SITE_LOSS], HOUR, /A failover to the replicas .* would lose/],
   ['a lost site with array copies', 'two-sites', [SITE_LOSS], HOUR, /a failover to Site B\.$/],
 ])('given %s, then the head says so', (_, sample, actions, to, expected) => {
   const { text, report: told } = pageOf(sample, actions, to);

@@ -8,7 +8,7 @@ import type { Harm, MachineDowntime, Report, VmNames } from '../../domain/outage
 import { SECOND, type SimMs } from '../../domain/units.ts';
 import { factOf, allFacts, chainOf, factsSince } from '../../engine/kernel/history.ts';
 import { nameIn } from '../../engine/checks/names.ts';
-import { causeIn, why } from '../../engine/answers/outage-list.ts';
+import { causeIn, explanationIn, why } from '../../engine/answers/outage-list.ts';
 import { hasTurned } from '../../engine/answers/outage-origin.ts';
 import { sumOf } from '../../format/numbers.ts';
 import { plansOf, type History } from './history.ts';
@@ -30,6 +30,7 @@ import { explainStall } from '../../domain/diagnosis/machine-text.ts';
 import { wordsIn } from '../../engine/answers/diagnosis/words.ts';
 import { sentences } from '../../domain/diagnosis/wording.ts';
 import { servicesDownIn } from './report-services.ts';
+import { WITNESS_LOSSES } from '../../domain/outages/outage-cause.ts';
 
 const LONGEST_EXPLAINED = 16;
 
@@ -120,6 +121,12 @@ const wonAlone = ({ world, facts }: Watched, outage: Counted | undefined): strin
     : '';
 };
 
+/** A witness stays offline after its repair, so no fault tells why quorum was lost. */
+const withoutWitness = (world: World, outage: Counted | undefined): string =>
+  outage && explanationIn(world)(outage).circumstances.some(({ kind }) => WITNESS_LOSSES.has(kind))
+    ? 'The witness was not online, so the cluster lost quorum.'
+    : '';
+
 const whyFrozen = (world: World): string => {
   const { stalled } = diagnose(world);
   if (stalled.length === 0) return '';
@@ -181,7 +188,7 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
 
     services: servicesDownIn(world),
     reason:
-      wonAlone(run, harms.at(0)?.outages.at(0)) || reasonFor(harms.at(0)?.outages ?? [], machines, reasons),
+      wonAlone(run, harms.at(0)?.outages.at(0)) || withoutWitness(world, harms.at(0)?.outages.at(0)) || reasonFor(harms.at(0)?.outages ?? [], machines, reasons),
     whyFrozen: whyFrozen(world),
     frozen: [...frozenIn(world)].map(nameIn(world)),
     chronicle: atOnce(

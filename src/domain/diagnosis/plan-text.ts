@@ -61,7 +61,7 @@ const REPAIRS: Record<FaultKind, string | null> = {
   reservationStolen: null,
   lunFill: 'Delete the files that fill {lun}',
   dirtyVolume: null,
-  witnessDiskFail: 'Replace the witness disk of {cluster}',
+  witnessDiskFail: 'Repair the witness disk of {cluster}',
   prUnsupported: 'Update {array} to firmware that supports persistent reservations',
   vmConfigCorrupt: 'Restore the configuration file of {vm}',
   savedStateCorrupt: 'Restore the saved state file of {vm}',

@@ -148,7 +148,7 @@ export const STORAGE_FAULTS: CatalogueOf<StorageFaults> = {
   witnessDiskFail: {
     label: 'Witness disk failed',
     inject: 'Fail the witness disk',
-    heal: 'Replace the witness disk',
+    heal: 'Repair the witness disk',
     rule: 'F-13',
     fields: { cluster: { is: 'cluster', label: 'Cluster' } },
   },

@@ -66,7 +66,7 @@ const REPAIRED: Partial<Record<FaultKind, (named: Named) => string>> = {
   driveFailure: ({ host }) => `The failed drive of ${host} was replaced`,
   guestHang: ({ subject }) => `${subject} was reset`,
   appCrash: ({ subject }) => `The application on ${subject} was started again`,
-  witnessDiskFail: ({ subject }) => `The witness disk of ${subject} was replaced`,
+  witnessDiskFail: ({ subject }) => `The witness disk of ${subject} was repaired`,
   witnessShareDown: ({ subject }) => `The file share witness of ${subject} was repaired`,
   dcDown: ({ subject }) => `The directory service on ${subject} was repaired`,
 };

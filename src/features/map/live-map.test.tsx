@@ -219,7 +219,7 @@ describe('cards', () => {
   it.each([
     [/^NODE2/, 'Kill node (power loss)', 'Restore power'],
     [/^LUN01/, 'Remove the LUN from all hosts', 'Present the LUN again'],
-    [/^Witness/, 'Fail the witness disk', 'Replace the witness disk'],
+    [/^Witness/, 'Fail the witness disk', 'Repair the witness disk'],
     [/^MD3000i/, 'Turn the array off', 'Turn the array on'],
   ])('given %s, then two clicks break it, and two repair it', async (name, inject, heal) => {
     const { engine, show } = opened();

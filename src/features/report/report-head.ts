@@ -95,10 +95,13 @@ const plannedText = (planned: PlannedDowntime, all?: number): string => {
 /** In letters: what fits a headline. */
 const LONGEST_CAUSES = 80;
 
-/** Two faults within a minute are one cause, unless their machines were down for very different times. */
+const overlap = (a: Harm, b: Harm): boolean =>
+  Math.abs(a.at - b.at) <= Math.max(MINUTE, (a.at < b.at ? a : b).ms);
+
+/** Two faults whose outages overlap are one cause, unless their machines were down for very different times. */
 const joined = (harms: readonly Harm[]): readonly Harm[] => {
   const [a, b] = harms.filter(({ importance }) => importance === 'outage');
-  if (!b || a.names.length === 1 || b.names.length === 1 || Math.abs(a.at - b.at) > MINUTE) return harms;
+  if (!b || a.names.length === 1 || b.names.length === 1 || !overlap(a, b)) return harms;
   const [first, second] = a.at <= b.at ? [a.cause, b.cause] : [b.cause, a.cause];
   const isUnlike = Math.max(a.ms, b.ms) > 2 * Math.min(a.ms, b.ms);
   if (first !== second && (isUnlike || a.isOpen || b.isOpen || `${first}${second}`.length > LONGEST_CAUSES))
@@ -124,7 +127,7 @@ const joined = (harms: readonly Harm[]): readonly Harm[] => {
 const furtherText = (harm: Harm, head: Harm, report: Report): string => {
   if (harm.isOpen && head.causes.includes(harm.event)) return '';
   const when = `At ${minuteOf(report, harm.at)}`;
-  if (!head.cause || harm.at === head.at) return `${when}, ${harmText(harm)}.`;
+  if (!head.cause || overlap(harm, head)) return `${when}, ${harmText(harm)}.`;
   return `${harm.at < head.at ? 'Earlier' : 'Later'}, ${harmText(harm)}.`;
 };
 
@@ -208,12 +211,18 @@ const failureHead = (report: Report) => {
   const further = told.filter((it) => furtherText(it, head, report)).sort((a, b) => a.at - b.at);
   const failure = `${first.map((it, i) => harmText(it, i === 0 ? vms : undefined)).join(', and ')}.`;
 
+  const frozen = frozenText(report);
+  const isOvertaken = head.importance === 'outage' && frozen.length > 0;
   return [
-    ...(leads ? [...stopped, servicesText(report), `Apart from that, ${harmText(head)}.`] : [failure]),
-    setbacks.length > 0 && !blocker && `During the outage, ${clauses(setbacks.slice(0, 2).map(({ text }) => text))}.`,
+    ...(isOvertaken ? frozen : []),
+    ...(leads ? [...stopped, servicesText(report)] : []),
+    leads || isOvertaken ? `At ${minuteOf(report, head.at)}, ${harmText(head)}.` : failure,
+    setbacks.length > 0 &&
+      !blocker &&
+      `During the outage, ${clauses(setbacks.slice(0, 2).map(({ text }) => text))}.`,
     repair && `${repair.text} at ${minuteOf(report, repair.at)}.`,
     isDown && missedText(report),
-isDown && shortened(blocker),
+    isDown && shortened(blocker),
 
     !leads && head.isAutomatic && `${head.names.length === 1 ? 'It' : 'They'} came back automatically.`,
 
@@ -226,8 +235,8 @@ isDown && shortened(blocker),
       (planned.ms > head.ms || planned.ms * planned.names.length > (head.ms * head.names.length) / 2) &&
       plannedText(planned),
     ...(leads ? [] : [...stopped, servicesText(report)]),
-    
-    frozenText(report).at(0),
+
+    !isOvertaken && frozen.at(0),
   ];
 };
 

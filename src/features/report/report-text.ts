@@ -108,7 +108,12 @@ export const reportText = (report: Report, cost: PeriodCost): ReportText => {
 /** The two bars below a piece of advice. An outage that is not over was played to its end on both sides. */
 export const adviceRows = ({ measure, left, right }: Advice, { harms, stopped }: Report) =>
   [left, right].map((value, i) => ({
-    label: i === 1 ? 'Replayed' : stopped || harms.some(({ isOpen }) => isOpen) ? 'Expected' : 'As it was',
+    label:
+      i === 1
+        ? 'Replayed'
+        : (stopped && harms.length === 0) || harms.some(({ isOpen }) => isOpen)
+          ? 'Expected'
+          : 'As it was',
     share: value / left,
     text:
       value === 0

@@ -216,9 +216,34 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     HOUR,
     /depends on one last path/,
   ],
-  ['a link that is lost during a save', 'hyperconverged', [{ at: MINUTE, name: 'saveVm', args: { vm: 'vm:1' } }, fault(61 * SECOND, { kind: 'virtualNetworkMissing', host: 'host:1' }), REPAIR], HOUR, /because an administrator saved its state/],
-['a lost site with replicas', 'replica', [SITE_LOSS], HOUR, /A failover to the replicas .* would lose/],
-  ['a lost site with array copies', 'two-sites', [SITE_LOSS], HOUR, /a failover to Site B\.$/],
+  [
+    'a link that is lost during a save',
+    'hyperconverged',
+    [
+      { at: MINUTE, name: 'saveVm', args: { vm: 'vm:1' } },
+      fault(61 * SECOND, { kind: 'virtualNetworkMissing', host: 'host:1' }),
+      REPAIR,
+    ],
+    HOUR,
+    /because an administrator saved its state/,
+  ],
+  ['a lost site with replicas', 'replica', [SITE_LOSS], HOUR, /A failover to the replicas .* and lose/],
+  ['a lost site with array copies', 'two-sites', [SITE_LOSS], HOUR, /site failover to Site B /],
+  ['a lost array with a copy', 'four-in-two-sites', [ARRAY_LOSS], HOUR, /site failover to Site B /],
+  [
+    'machines that freeze after an outage',
+    'reference',
+    [POWER_LOSS, { ...ARRAY_LOSS, at: HOUR }],
+    HOUR + 10 * SECOND,
+    /^16 machines are frozen/,
+  ],
+  [
+    'two outages that overlap',
+    'three-nodes',
+    [POWER_LOSS, fault(150 * SECOND, { kind: 'nodePowerLoss', host: 'host:3' })],
+    HOUR,
+    /^8 of 12 /,
+  ],
 ])('given %s, then the head says so', (_, sample, actions, to, expected) => {
   const { text, report: told } = pageOf(sample, actions, to);
   expect(`${text.headline} ${text.lead} ${told.outlook}`).toMatch(expected);

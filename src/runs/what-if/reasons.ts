@@ -189,6 +189,12 @@ export class Reasons {
 
     const [{ blocker }, words] = [finding.blocked, wordsIn(this.#world)];
     if (isUndetected(blocker)) return 'The cluster has not yet detected the failure.';
+    const short = groups.filter(([it]) => it!.kind === 'memory');
+    if (finding.kind === 'memory' && short.length > 1)
+      return `No available node has enough free memory for ${machinesText(
+        short.flatMap(([, own]) => own),
+        words,
+      )}.`;
     // The wait does not explain the machines of other hosts.
     if (blocker.kind === 'unmonitored' && groups.some(([it]) => it!.blocked.blocker.kind === 'obstacle'))
       return '';

@@ -106,7 +106,7 @@ it('given a fault that leads to no warning, then the report still ends with it',
     args: { fault: { kind: 'appCrash', vm: 'vm:1' } },
   };
   expect(reportOf(PRODUCT_DATACENTERS[0], [crash], MINUTE).warnings).toEqual([
-    'Not repaired: the application on VM-DC01 crashed.',
+    'The application on VM-DC01 is still stopped.',
   ]);
 });
 

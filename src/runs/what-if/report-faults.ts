@@ -44,6 +44,10 @@ const stateOf = (world: World, fault: Fault): string | false => {
       return (
         Object.hasOwn(world.luns, fault.lun) && `${nameOf(fault.lun)} ${spaceLeftText(world.luns[fault.lun])}`
       );
+    case 'guestHang':
+      return `${nameOf(fault.vm)} still does not respond`;
+    case 'appCrash':
+      return `the application on ${nameOf(fault.vm)} is still stopped`;
     case 'dcDown':
       return `${nameOf(fault.server)} still does not work as a domain controller`;
     default:
@@ -52,12 +56,21 @@ const stateOf = (world: World, fault: Fault): string | false => {
 };
 
 /** What the datacenter now depends on. `warnings`: those that the fault causes. */
-const resultOf = ({ clusters, servers }: World, fault: Fault, warnings: readonly Warning[]): string => {
+const resultOf = (
+  { clusters, hosts, servers }: World,
+  fault: Fault,
+  warnings: readonly Warning[],
+): string => {
   const paths = warnings.filter((it) => it.kind === 'storagePaths');
   if (paths.length > 0 && paths.every(({ up }) => up === 1))
     return `${paths.length > 1 ? 'Each of its hosts' : 'The host'} depends on one last path to storage.`;
   if (warnings.some((it) => it.kind === 'array' && it.why === 'oneController'))
     return 'All its LUNs depend on the other one.';
+  if (
+    fault.kind === 'nicFailure' &&
+    hosts[fault.host]?.nics.every(({ network, link }) => network !== fault.network || link !== 'up')
+  )
+    return 'It has no other link to that network.';
   const waiting =
     fault.kind === 'dcDown' &&
     Object.values(servers).every(({ id, roles }) => id === fault.server || !roles.includes('directory')) &&

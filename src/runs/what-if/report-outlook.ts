@@ -1,5 +1,5 @@
 /** How the virtual machines that are down at the end of a report come back, from the recovery plan. */
-import { stagesOf } from '../../domain/diagnosis/plan-text.ts';
+import { replicaWayText, siteWayText, stagesOf } from '../../domain/diagnosis/plan-text.ts';
 import { MINUTE, type SimMs } from '../../domain/units.ts';
 import { planRecovery } from '../../engine/answers/recovery/plan.ts';
 import { nameIn } from '../../engine/checks/names.ts';
@@ -11,7 +11,8 @@ import type { VmId } from '../../domain/ids.ts';
 import { atOnce } from '../../domain/slices.ts';
 import { formatCount } from '../../format/format.ts';
 import { diagnose } from '../../engine/answers/diagnosis/diagnose.ts';
-import { replicaNext } from '../../domain/replica/diagnosis-text.ts';
+import type { RecoveryPlan } from '../../domain/outages/recovery-plan.ts';
+import { replicaWayIn, siteWayIn } from '../../engine/answers/recovery/other-site.ts';
 import { wordsIn } from '../../engine/answers/diagnosis/words.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { warningsIn } from '../../engine/answers/diagnosis/warnings/warnings.ts';
@@ -25,7 +26,7 @@ const stepsText = (stages: ReturnType<typeof stagesOf>, now: SimMs): string => {
   const steps = named
     .map(
       ({ text, steps: [{ at }] }) =>
-        `${text[0].toLowerCase()}${text.slice(1)}${at - now < MINUTE / 2 ? '' : ` in about ${aboutText(at - now)}`}`,
+        `${text[0].toLowerCase()}${text.slice(1)}${at - now < MINUTE / 2 ? '' : ` after about ${aboutText(at - now)}`}`,
     )
     .join(', then ');
   return `To recover, ${steps}${rest > 0 ? `, then take ${rest} more steps of the recovery plan` : ''}.`;
@@ -56,12 +57,11 @@ const keptText = (world: World, down: readonly VmId[]): string => {
 };
 
 /** The plan repairs what has failed, which is no help if a site is gone for good. */
-const otherWay = (world: World): string => {
-  const { machines } = diagnose(world);
-  const [site] = machines.flatMap(({ blocker }) => (blocker.kind === 'site' && blocker.copyIn) || []);
-  if (site) return `The alternative is a failover to ${nameIn(world)(site)}.`;
-  const replicated = machines.filter(({ replicas }) => replicas);
-  return replicated.length === 1 ? replicaNext(replicated[0], wordsIn(world)) : '';
+const otherWay = (world: World, plan: RecoveryPlan): string => {
+  const [site, words] = [atOnce(siteWayIn(world, plan)), wordsIn(world)];
+  if (site) return siteWayText(site, plan.at, words);
+  const replicas = atOnce(replicaWayIn(world, plan));
+  return replicas ? replicaWayText(replicas, plan.at, words) : '';
 };
 
 /** The times of the plan are those of machines that only have to continue. */
@@ -95,13 +95,16 @@ export const outlookFor = (
         : `${formatCount(back.length)} of the`;
   const who = back.length === 1 ? nameIn(world)(back[0]) : `${which} machines`;
   const kept = down.filter((vm) => !returning.has(vm) && plan.keptDown.includes(vm) && !failed.includes(vm));
-  const ofKept = kept.length > 0 && keptText(world, kept);
+  const ofKept =
+    kept.length > 0 &&
+    (keptText(world, kept) ||
+      `This does not end the planned downtime of ${listed(kept.map(nameIn(world)), 3)}.`);
   const within = `within ${aboutText((plan.servedAt > plan.at ? plan.servedAt : plan.backAt) - plan.at)}`;
   if (stages.length === 0)
     return {
       outlook: sentences(
         plan.interrupted.length > plan.unnoticed.length
-          ? `${who} will be back automatically. Others will be interrupted too, and the last will be back ${within}.`
+          ? `${who} will be back automatically. More machines will be interrupted, and all will be back ${within}.`
           : `${who} will be back automatically ${within}.`,
         ofKept,
       ),
@@ -111,9 +114,9 @@ export const outlookFor = (
     outlook: sentences(
       stepsText(stages, plan.at),
       ...new Set(stages.map(({ risk }) => risk)),
-      `${down.length === 1 ? 'The machine' : who} will then be back ${within}.`,
+      `${down.length === 1 ? 'The machine' : who} will then be back ${within}${plan.steps.at(-1)!.at - plan.at < MINUTE / 2 ? '' : ' of the first step'}.`,
       deadlineText(world),
-      plan.steps.every(({ fault }) => fault) && otherWay(world),
+      plan.steps.some(({ fault }) => fault) && otherWay(world, plan),
       ofKept,
     ),
     needsOnlyStarts:

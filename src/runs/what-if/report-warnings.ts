@@ -1,7 +1,7 @@
 /** What is still unprotected at the end of a report: open faults, warnings, and the weak points that struck. */
 import { warningLine, worstFirst } from '../../domain/diagnosis/warning-text.ts';
 import { idOf, type Warning } from '../../domain/diagnosis/warnings.ts';
-import { capitalized, clauses, sentences, type Words } from '../../domain/diagnosis/wording.ts';
+import { aboutText, capitalized, clauses, sentences, type Words } from '../../domain/diagnosis/wording.ts';
 import type { FaultKind } from '../../domain/faults.ts';
 import type { ClusterId, NodeId } from '../../domain/ids.ts';
 
@@ -159,7 +159,10 @@ const nextLoss = (
   const isSplit = Object.values(world.faults).some(({ fault }) =>
     ['partition', 'split', 'siteLinkLoss'].includes(fault.kind),
   );
+  // Room in another site is of no use until the storage has failed over.
+  const sites = (neededByVms ?? limit.hosts).map((host) => world.hosts[host].site);
   const told = warningsIn(world)
+    .filter((it) => isOfVotes || !('host' in it) || sites.includes(world.hosts[it.host].site))
     .filter((it) => isMissing(world, it, id, isOfVotes) && !(isSplit && PASSING.has(it.kind)))
     .slice(0, 3);
   const alike = Map.groupBy(
@@ -197,6 +200,14 @@ const nextLoss = (
       told,
     },
   ];
+};
+
+const stopped = (world: World, { id, name }: Cluster): Remark => {
+  const at = diagnose(world).clusters.find(({ cluster }) => cluster === id)?.stop?.startsAt;
+  return {
+    title: `${name} is not running.`,
+    detail: at ? `It will start automatically within ${aboutText(at - world.now)}.` : '',
+  };
 };
 
 const withoutSpareEsx = ({ hosts }: World): Remark[] =>
@@ -283,9 +294,7 @@ export const unprotectedIn = (
   const isSite = ({ id }: Pick<Fact, 'id'>) => faultOf(factOf(world.history, id)!) === 'siteLoss';
   const ofCopies = warnings.filter(({ kind }) => OF_COPIES.has(kind));
   const all: Line[] = [
-    ...clusters.flatMap(({ name, component }) =>
-      component === null ? { title: `${name} is not running.`, detail: '' } : [],
-    ),
+    ...clusters.flatMap((it) => (it.component === null ? stopped(world, it) : [])),
     ...linesOf(
       warnings.filter((it) => it.kind === 'cutOff' && it.isForced),
       true,

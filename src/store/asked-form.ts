@@ -1,12 +1,13 @@
 /** Lets a text that any view shows open the form of a setting or an action, which only the window can do. */
 import { useEffect, useEffectEvent } from 'react';
 import { createStore } from 'zustand';
-import type { ClusterId, SiteId, VmId } from '../domain/ids.ts';
+import type { ArrayId, ClusterId, SiteId, VmId } from '../domain/ids.ts';
 
 export type AskedForm =
   | { command: 'configureHeartbeat'; on: ClusterId }
   | { command: 'configureGroup'; on: VmId }
-  | { command: 'failOverSite'; on: SiteId };
+  | { command: 'failOverSite'; on: SiteId }
+  | { command: 'resyncReplication'; on: ArrayId };
 
 const asked = createStore<{ form: AskedForm | null }>(() => ({ form: null }));
 

@@ -142,6 +142,33 @@ it('given former primaries that are the only running copies, then nothing offers
   expect(lab.troubles().map(({ remedy }) => remedy?.name)).not.toContain('turnOffReplica');
 });
 
+it('given a first copy that is interrupted beside whole replicas, then no age is claimed for it', () => {
+  const lab = after(opened('replica'), 'loseA');
+  const vm = 'vm:1';
+  accepted(lab.engine, 'failOverVm', { vm, point: 0, start: true });
+  after(lab, 'repairFirst');
+  carryOut(lab);
+  for (const name of ['markAsReplica', 'reverseVmReplication'] as const)
+    accepted(lab.engine, name, { vm, start: true });
+  expect(
+    after(lab, 'loseB')
+      .troubles()
+      .map(({ name, text }) => `${name} ${text}`),
+  ).toContain('The replica of SQL01 is not usable: nothing can be sent');
+});
+
+it('given a site that returns behind a cut link, then the Overview says what keeps it from a split brain', () => {
+  const lab = after(opened('four-in-two-sites'), 'cut', 'loseA', 'force');
+  accepted(lab.engine, 'healFault', { fault: 'fault:2' });
+  lab.after(20 * MINUTE);
+  expect(
+    lab
+      .troubles()
+      .map(({ reason }) => reason)
+      .join(),
+  ).toContain('-PreventQuorum. The simulation assumes');
+});
+
 it('given a lost site whose copy is off, then no failover is advised', () => {
   expect(after(opened('four-in-two-sites'), 'turnOffB', 'loseA').headline().detail).not.toContain(
     'Fail over',

@@ -152,7 +152,7 @@ const ofFinding = (it: Exclude<Finding, { kind: 'pool' }>, words: Words): Said =
       return [
         'warning',
         withDetail(
-          `has no usable copy on ${words.nameOf(it.to)}`,
+          `has no ${it.isSuspended ? 'current' : 'usable'} copy on ${words.nameOf(it.to)}`,
           it.isSuspended
             ? 'replication is suspended'
             : `the resynchronization ${it.until === null ? 'is interrupted' : `ends in ${leftText(it.until - words.now)}`}`,

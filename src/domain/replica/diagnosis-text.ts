@@ -81,7 +81,11 @@ export const replicaLine = (
       `${verbsFor(vms.length, {}).is} incomplete`,
       `the failover left ${disksText(missingDisks!)} behind`,
     );
-  if (areLast) return withDetail(`${verbsFor(vms.length, {}).is} still running`, 'no other copy runs');
+  if (areLast)
+    return withDetail(
+      `${verbsFor(vms.length, {}).is} still running`,
+      'no other copy runs, and users return only with a failover',
+    );
   if (why === 'lacksDisks')
     return withDetail(
       `${verbsFor(vms.length, {}).is} incomplete`,
@@ -89,7 +93,8 @@ export const replicaLine = (
     );
   const [usual, detail] = step ? ['not usable yet', FIRST_COPY_TEXTS[step]] : LINES[why];
   const hasNoCopy =
-    lastCopyAt === null && ['failed', 'interrupted', 'suspended', 'suspendedAtReplica'].includes(why);
+    lastCopyAt === null &&
+    ['failed', 'error', 'interrupted', 'suspended', 'suspendedAtReplica'].includes(why);
   const state = hasNoCopy ? 'not usable' : runOn ? `${usual}, on ${namesOf(runOn, { nameOf })}` : usual;
   const age =
     lastCopyAt === null

@@ -2,7 +2,7 @@
 import { formatCount, formatDuration } from '../../format/format.ts';
 import { sentences } from '../diagnosis/wording.ts';
 import { cutOffText, lossText, type CopyFlaws } from './loss.ts';
-import type { CopyState, ReplicationKind } from './replication.ts';
+import type { CopyState, Replication, ReplicationKind } from './replication.ts';
 
 export const KIND_LABELS: Record<ReplicationKind, string> = {
   synchronous: 'Synchronous',
@@ -38,3 +38,9 @@ export const narrowLinkText = (kind: ReplicationKind, linkMbits: number, neededM
     ? `${link} is slower than the writes of the busiest hour, so applications wait for it. ${next}`
     : `${link} never catches up: more is written in a week than it carries. ${next}`;
 };
+
+/** The former source still has the work that a forced failover lost. Empty if a resynchronization would destroy none. */
+export const overwriteText = ({ suspended, interrupted, takenOver }: Replication, target: string): string =>
+  suspended && !interrupted && takenOver?.workLostMs
+    ? `Resynchronizing overwrites the ${lossText({ workLostMs: takenOver.workLostMs })} that only ${target} still has. Until it ends, no failover to ${target} is possible.`
+    : '';

@@ -80,8 +80,9 @@ export const formerLag = (backlog: Backlog) => lagOf({ ...backlog, resyncMB: 0 }
 
 /** Like `lagOf`. A copy that is not synchronous has every write only if its writers stopped while it could still be sent to. */
 export const arrayLag = (world: ReadWorld, source: ArrayId, backlog: Backlog): ReturnType<typeof lagOf> => {
-  const { kind, suspended } = replicationOf(world, source);
-  if (mayFallBack(world, source)) return formerLag(backlog);
+  const { kind, suspended, takenOver } = replicationOf(world, source);
+  if (mayFallBack(world, source))
+    return { ...formerLag(backlog)!, currentTo: takenOver!.currentTo + takenOver!.workLostMs };
   const lag = suspended ? null : lagOf(backlog);
   if (lag === null || lag.workLostMs > 0 || kind === 'synchronous') return lag;
   const writes = machinesOn(world, replicatedLuns(world, source)).some(

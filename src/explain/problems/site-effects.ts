@@ -3,7 +3,7 @@ import { linkPhrase } from '../../domain/clusters/network-phrase.ts';
 import { capitalized } from '../../domain/diagnosis/wording.ts';
 import type { SiteFaults } from '../../domain/faults/site-faults.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
-import type { Effects, Trouble } from './trouble.ts';
+import type { Around, Effects, Trouble } from './trouble.ts';
 import { withDetail } from '../../domain/diagnosis/predicate.ts';
 
 /** A copy that cannot be used at all is a warning of the diagnosis. */
@@ -25,6 +25,25 @@ export const replicationTroubles = ({ tables: { arrays }, diagnosis, veiled }: D
         },
   );
 
+/** What a forced failover puts at stake while its two sites are apart (R-1149). */
+const splitRisk = (tables: Around['tables']): { reason?: string } => {
+  const site = [...tables.sites.values()].find(({ failover }) => failover?.isUnannounced);
+  if (!site) return {};
+  const { twoTruths, workLostMs } = site.failover!;
+  if (twoTruths?.until === null)
+    return { reason: 'Repairing it ends the split brain, and loses the work done in one site.' };
+  if (workLostMs === null) return {};
+  const isAssumed = [...tables.nodes.values()].some(
+    ({ host, cluster, phase }) =>
+      phase.kind === 'joining' &&
+      tables.hosts.get(host)!.site === site.id &&
+      tables.clusters.get(cluster)!.votes,
+  );
+  return {
+    reason: `Until it is repaired, nodes in ${site.name} that have enough votes form a second cluster, unless they start with -PreventQuorum.${isAssumed ? ' The simulation assumes that they did.' : ''}`,
+  };
+};
+
 export const siteEffects: Effects<SiteFaults> = {
   siteLoss: ({ site }, { tables }) => {
     const failover = tables.sites.get(site)?.failover;
@@ -38,6 +57,7 @@ export const siteEffects: Effects<SiteFaults> = {
   },
   siteLinkLoss: ({ siteLink }, { tables, nameOf }) => ({
     severity: 'serious',
+    ...splitRisk(tables),
     name: capitalized(linkPhrase(nameOf(siteLink))),
     ...withDetail(
       'is cut',

@@ -18,6 +18,7 @@ import { RequestPreview } from './request-preview.tsx';
 import { keyOf, type FormValues } from './start-values.ts';
 import { forecastQuery, hasForecast } from './forecast-query.ts';
 import { useFilledIn } from './use-filled-in.ts';
+import { ResyncStakes } from './resync-stakes.tsx';
 
 type OrderFormProps = {
   form: OrderForm;
@@ -101,6 +102,7 @@ export function OrderFormPart({ id, form, onLabel, ...props }: OrderFormProps) {
       )}
       <BackupOutlook form={form} vm={values['params.vm']} />
       <ReplicaStakes action={form.operation} vms={[values['params.vm']]} />
+      {form.operation === 'resyncReplication' && <ResyncStakes array={values['params.array']} />}
       <RequestPreview form={form} read={read} />
       {hasScript(form) && <ViewScript orders={() => scriptOrders(form, read())} />}
     </form>

@@ -14,6 +14,7 @@ import { StatusShape, type Status } from '../../ui/controls/status-badge.tsx';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { focusSentence } from './overview-band.tsx';
 import { placeOfProblem, remedyLabel } from './remedies.ts';
+import { askForForm } from '../../store/asked-form.ts';
 
 /** More would push everything else out of sight. */
 const MOST = 4;
@@ -72,6 +73,8 @@ export function RemedyButton({ trouble: { name, remedy }, onResume }: Resuming &
   const repair = async (chosen: Remedy) => {
     focusSentence();
     if (chosen.name === 'resumeNode') return onResume(chosen.args.host);
+    if (chosen.name === 'resyncReplication')
+      return askForForm({ command: chosen.name, on: chosen.args.array });
     await orderInTurn(order, actionsOf(chosen, store.getState().tables));
   };
   return (

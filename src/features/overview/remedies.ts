@@ -14,7 +14,7 @@ const LABELS: Record<Exclude<Remedy['name'], 'healFault'>, string> = {
   startClusterService: 'Start cluster service',
   resumeNode: 'Resume node',
   bringWitnessOnline: 'Bring witness online',
-  resyncReplication: 'Resynchronize',
+  resyncReplication: 'Resynchronize…',
   moveGroup: 'Move Cluster Group',
   onlineGroup: 'Bring online',
   stopMaintenanceMode: 'Stop maintenance mode',

@@ -73,7 +73,9 @@ const arraysOf = ({ tables }: DatacenterState, site: SiteId): SitePart[] => {
       const { status, says } = arrayHealth(array);
       const source = all.find(({ replication }) => replication?.to === array.id);
       const role = source
-        ? `Copy of ${source.name}`
+        ? source.replication!.suspended && source.replication!.takenOver
+          ? 'Former source'
+          : `Copy of ${source.name}`
         : array.replication
           ? 'Writable LUNs'
           : replicaRole(array, tables);

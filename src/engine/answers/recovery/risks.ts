@@ -1,6 +1,6 @@
 /** What the steps of a plan cost in data, in words. */
 import { machinesText, sentences } from '../../../domain/diagnosis/wording.ts';
-import type { ArrayId, VmId } from '../../../domain/ids.ts';
+import type { VmId } from '../../../domain/ids.ts';
 import type { AnyStep } from '../../../domain/outages/recovery-plan.ts';
 import { joinedFlaws, joinedLoss, losesAnything, lossText } from '../../../domain/replication/loss.ts';
 import type { World } from '../../kernel/world.ts';
@@ -15,14 +15,7 @@ import { sourcesIn } from '../../hardware/array-pair.ts';
 import { serves } from '../../hardware/lun-access.ts';
 import { returnsFromBackup } from '../../manage/backup/lost.ts';
 import { ENDS_REPLICATION } from '../../../domain/replica/diagnosis-text.ts';
-
-/** The former source still has the work that a forced failover lost. */
-const overwriteText = ({ arrays }: World, array: ArrayId): string => {
-  const { to, takenOver, interrupted } = arrays[array].replication ?? {};
-  return takenOver?.workLostMs && !interrupted
-    ? `Resynchronizing overwrites the ${lossText({ workLostMs: takenOver.workLostMs })} that only ${arrays[to!].name} still has.`
-    : '';
-};
+import { overwriteText } from '../../../domain/replication/text.ts';
 
 /** Those on the destroyed array of a repair that no step of the plan takes to a copy. */
 const leftUnder = (world: World, step: AnyStep, all: readonly AnyStep[]) =>
@@ -87,7 +80,10 @@ const lossOf = (world: World, steps: readonly AnyStep[]): string => {
 export const riskOf = (world: World, steps: readonly AnyStep[], all: readonly AnyStep[]): string => {
   const [step] = steps;
   if (step.name === 'healFault') return repairRisk(world, step, all);
-  if (step.name === 'resyncReplication') return overwriteText(world, step.args.array);
+  if (step.name === 'resyncReplication') {
+    const { replication } = world.arrays[step.args.array];
+    return replication ? overwriteText(replication, world.arrays[replication.to].name) : '';
+  }
   if (step.name === 'failOverSite' && step.args.forced) {
     const flaws = sourcesOf(world, step.args.site, step.args.to).map((id) => arrayFlaws(world, id));
     const loss = { ...joinedFlaws(flaws), workLostMs: siteLossMs(world, step.args) };

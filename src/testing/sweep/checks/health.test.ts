@@ -88,7 +88,7 @@ describe('"All is well"', () => {
 
   it('given a site that is back after a failover, then it waits for the resynchronization', () => {
     const lab = afterSiteLoss(12 * MINUTE);
-    expect(lab.headline().sentence).toMatch(/ has no usable copy on /);
+    expect(lab.headline().sentence).toMatch(/ has no current copy on /);
     expect(planOf(lab)).toEqual([expect.stringMatching(/^Resynchronize the copy of /)]);
     accepted(lab.engine, 'resyncReplication', { array: 'array:1' });
     lab.after(12 * HOUR);

@@ -174,9 +174,15 @@ export const replicaWarnings = (world: ReadWorld, ids: readonly VmId[]): Warning
     .flatMap(([why, all]) =>
       why === null
         ? []
-        : [...Map.groupBy(all, (vm) => stepOf(vm) ?? isLastRunning(vm)).values()].map((some) =>
-            warningFor(world, why, some),
-          ),
+        : [
+            ...Map.groupBy(all, (vm) =>
+              [
+                stepOf(vm),
+                isLastRunning(vm),
+                STANDS_STILL.has(why) && vm.replica.log.lastCopyAt === null,
+              ].join(),
+            ).values(),
+          ].map((some) => warningFor(world, why, some)),
     )
     .concat(incompleteAmong(world, troubled, 'leftDisks'), incompleteAmong(world, troubled, 'lacksDisks'));
 };

@@ -1,0 +1,22 @@
+/** What the resynchronization of an array overwrites, shown before the click. */
+import { overwriteText } from '../../domain/replication/text.ts';
+import { useDatacenter } from '../../store/hooks.tsx';
+
+/** `array` is at either end of the replication. */
+export function ResyncStakes({ array }: { array: unknown }) {
+  const text = useDatacenter(({ tables: { arrays } }) => {
+    const { name, replication } =
+      [...arrays.values()].find((it) => it.replication && (it.id === array || it.replication.to === array)) ??
+      {};
+    if (!replication?.suspended) return '';
+    const target = arrays.get(replication.to)!.name;
+    return overwriteText(replication, target) || `${target} gets the data of ${name}.`;
+  });
+  return (
+    text && (
+      <p>
+        <strong>{text}</strong>
+      </p>
+    )
+  );
+}

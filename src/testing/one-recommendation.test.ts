@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { amountText } from '../domain/money/amount-text.ts';
 import type { Scenario } from '../domain/scenario.ts';
 import { recommend } from '../domain/targets/recommend.ts';
-import { acceptedRisks, alsoTested, unpricedText, untargetedRisks } from '../domain/targets/remaining.ts';
+import { acceptedRisks, alsoTested, onCallText, untargetedRisks } from '../domain/targets/remaining.ts';
 import { paybackMonths, setbacksOf } from '../domain/targets/replacing.ts';
 import { rowOf, staffTimeIn } from '../domain/targets/table.ts';
 import { PRESET_NAMES, PRESETS, type Targets } from '../domain/targets/targets.ts';
@@ -168,8 +168,9 @@ it('given two nodes with a replica site, then the paper names a failure during p
     title: 'Both nodes fail, or one while the other is patched',
     harm: 'all machines are down until we fail over.',
   });
-  expect(unpricedText(result.fixed!, result, moneyOf({}, '2025'))).toContain('on-call pay ($9,680 a year)');
-  expect(unpricedText(result.yours, result, moneyOf())).not.toContain('on-call');
+  const money = moneyOf({}, '2025');
+  expect(onCallText(result.fixed!, money)).toContain(amountText(result.fixed!.bill.perYear + 9_680, '$'));
+  expect(onCallText(result.yours, money)).toBe(false);
 });
 
 it('given one fix for the array and the site, then Risks shows its price once', () => {

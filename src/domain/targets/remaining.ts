@@ -81,11 +81,17 @@ export const unpricedText = (
   const yearly = (amount: number) => (clusters ? '' : ` (${amountText(amount, currency)} a year)`);
   const parts = [
     `backup${yearly(backupPrice(money) * machines)}`,
-    reliesOnCall(column) && `on-call pay${yearly(ALLOWED.onCall * money.administrator)}`,
+    clusters !== undefined && reliesOnCall(column) && 'on-call pay',
     !clusters && 'each site’s first switch',
   ].filter((part) => part !== false);
   return `Not included: ${listed(parts, Infinity)}.`;
 };
+
+/** Stands beside the yearly amount, because the decision itself may cause it. */
+export const onCallText = (column: Column, money: Money): string | false =>
+  !column.design.clusters &&
+  reliesOnCall(column) &&
+  `${amountText(column.bill.perYear + ALLOWED.onCall * money.administrator, money.currency)} if on-call pay is new`;
 
 /** The basis of those amounts, and their weight in the choice. */
 export const allowanceText = (chosen: Column, result: Recommendation, money: Money): string => {
@@ -97,7 +103,8 @@ export const allowanceText = (chosen: Column, result: Recommendation, money: Mon
     : 'no tested design meets the targets without it';
   return sentences(
     `We assume ${text(backupPrice(money))} a machine and year for backup, in every design.`,
-    reliesOnCall(chosen) && `On-call pay is ${formatPercent(ALLOWED.onCall)} of a salary; ${otherwise}.`,
+    reliesOnCall(chosen) &&
+      `On-call pay is ${formatPercent(ALLOWED.onCall)} of a salary, ${text(ALLOWED.onCall * money.administrator)} a year; ${otherwise}.`,
   );
 };
 

@@ -84,10 +84,21 @@ export const replacingText = (chosen: Column, { yours, currency }: Recommendatio
     (isNew || hosts < yours.design.hosts) &&
       `With ${formatQuantity(hosts, isNew ? 'new host' : 'host')} in place of our ${yours.design.hosts}${isNew ? ' and their storage' : ''}, yearly support goes from ${change('support')}, and administration, power and rooms from ${change('running')}.`,
     staffTime > 0 && `That counts ${amountText(staffTime, currency)} of staff time saved, which is not cash.`,
-    chosen.design.shape.sites < yours.design.shape.sites &&
-      'We assume that the second site can be left without notice.',
-    isNew
-      ? 'We count no resale and no reuse of licenses.'
-      : `We reuse our licenses${chosen.bill.lines.some(({ key }) => key === 'licenses') ? ', and buy only the cores or editions that we lack' : ''}.`,
+
+    `We count no resale${isNew && chosen.design.shape.sites < yours.design.shape.sites ? ', and no notice period for the site' : ''}.`,
   );
+};
+
+/** No file says whether licenses can move to new hosts, so an owner learns whether that matters. An import has its own caveat. */
+export const licensesText = (result: Recommendation): string => {
+  const { recommended, all, currency } = result;
+  if (!recommended?.bill.perYearToday) return '';
+  const gains = all
+    .filter((one) => one.missed.length === 0 && isReplacement(one))
+    .map(
+      ({ bill }) =>
+        recommended.bill.total - bill.total + (bill.lines.find(({ key }) => key === 'licenses')?.now ?? 0),
+    );
+  const most = Math.max(0, ...gains);
+  return `Our licenses are assumed to be tied to their hosts; ${most > 0 ? `otherwise new hosts could save at most ${amountText(most, currency)}` : 'new hosts would cost more even with free ones'}.`;
 };

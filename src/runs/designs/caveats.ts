@@ -151,11 +151,12 @@ const unpricedIn = ({ evidence }: Proposed, way: Way, { imported }: Baseline) =>
 
 /** A license of today also covers earlier versions, so new hosts can start on the newest at the same price. */
 const versionText = (world: World, isNew: boolean): string | false => {
-  const product = PRODUCTS.find((it) => it === OS_NAMES[versionIn(world)]);
+  const name = OS_NAMES[versionIn(world)];
+  const product = PRODUCTS.find((it) => it === name);
+  if (!product) return `${name} is out of support today.`;
   return (
-    product !== undefined &&
-    endsSoon(product) &&
-    `${product} has no support after ${supportFor(product).endsOn}: ${isNew ? 'the priced licenses cover 2025' : 'no upgrade is priced'}.`
+    supportFor(product).endsOn < '2030' &&
+    `${product} has no support after ${supportFor(product).endsOn}: ${isNew ? 'the priced licenses cover 2025' : 'upgrading is a separate purchase'}.`
   );
 };
 

@@ -81,8 +81,10 @@ const fixingText = (result: Recommendation, aims: readonly Aim[]): string => {
   const price = fixed.bill.total - yours.bill.total;
   // A further node needs a port on the second switch, too.
   const parts = [...new Set(aims.flatMap(({ offer }) => offer?.price ?? []))];
-  const isMore = parts.length > 1 && price > sumOf(parts, (part) => part + 1);
-  return `Fixing ${which} adds ${price > 0 ? `${amountText(price, currency)} over ${termText(result)}${isMore ? ', as one fix enlarges another' : ''}` : 'nothing to the price'}.`;
+  const gap = parts.length > 1 ? price - sumOf(parts, (part) => part) : 0;
+  const isRounding = gap !== 0 && Math.abs(gap) <= 2 * result.years;
+  const why = isRounding ? ', after rounding' : gap > 0 ? ', as one fix enlarges another' : '';
+  return `Fixing ${which} adds ${price > 0 ? `${amountText(price, currency)} over ${termText(result)}${why}` : 'nothing to the price'}.`;
 };
 
 /** Points to the recommendation, so that a fix is never taken for it. */

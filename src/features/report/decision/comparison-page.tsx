@@ -10,7 +10,7 @@ import { assumedIn, conditionsOf } from '../../../domain/targets/assumed.ts';
 import { printedMs, targetText, timeText } from '../../../domain/targets/cell-text.ts';
 import type { Recommendation } from '../../../domain/targets/recommend.ts';
 import { allowanceText, alsoTested, needsOnCall } from '../../../domain/targets/remaining.ts';
-import { replacingText } from '../../../domain/targets/replacing.ts';
+import { licensesText, replacingText } from '../../../domain/targets/replacing.ts';
 import { easingText, verdictOf, type Verdict } from '../../../domain/targets/text.ts';
 import { trialText } from '../../../domain/weak-points/weak-point-text.ts';
 import { DesignTable } from '../../../widgets/design-table/design-table.tsx';
@@ -74,7 +74,7 @@ const sumsText = (money: Money, year: number | undefined): string =>
   sentences(
     `Yearly support is ${hasNextDayRepair(money) ? 'up to ' : ''}${money.supportPercent}\u00a0% of the new price of all hardware in use.`,
     year !== 2008 &&
-      'Standard licenses count each core once for every two machines. Clusters get System Center.',
+      'Standard licenses count each core once for every two machines, or with Software Assurance once, plus at least 8 a machine.',
   );
 
 function Assumptions({ decision, money, designs }: ComparisonProps) {
@@ -97,7 +97,7 @@ function Assumptions({ decision, money, designs }: ComparisonProps) {
       </ul>
       <p hidden={workingHour === 0}>
         <b>A working hour</b> without any machine costs {amountText(workingHour, decision.currency)} (
-        {hourFrom === 'assumed' ? 'assumed' : 'entered'}), and less if some still run. {exampleText(decision)}{' '}
+        {hourFrom === 'entered' ? 'entered' : 'assumed'}), and less if some still run. {exampleText(decision)}{' '}
         {money.siteDestroyedPerYear > 0 &&
           `A site is assumed to be lost once in ${formatQuantity(Math.ceil(1 / money.siteDestroyedPerYear), 'year')}. `}
         None of this affects the choice.
@@ -111,6 +111,7 @@ function Assumptions({ decision, money, designs }: ComparisonProps) {
           decision.alreadyOwned
             ? 'Owned hardware costs only its upkeep, and must last the term.'
             : `Every design is bought new, even “${ourName(decision.yours, decision)}”.`,
+          licensesText(decision),
           upkeepText(money, decision),
           // The paper of an import itemizes these.
           !decision.yours.design.clusters && sumsText(money, year),

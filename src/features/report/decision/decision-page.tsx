@@ -10,6 +10,7 @@ import type { Column, Recommendation } from '../../../domain/targets/recommend.t
 import {
   acceptedRisks,
   needsOnCall,
+  onCallText,
   unpricedText,
   untargetedRisks,
 } from '../../../domain/targets/remaining.ts';
@@ -25,7 +26,7 @@ import { Page } from './page.tsx';
 import { Table } from './table.tsx';
 import { ToConfirm } from './to-confirm.tsx';
 
-type Chosen = { decision: Recommendation; column: Column };
+type Chosen = { decision: Recommendation; column: Column; targetsAssumed?: boolean };
 
 const lostText = ({ lostWorkMs, downtimeMs, kind }: Outcome): string => {
   if (lostWorkMs > 0) return `Up to ${timeText(lostWorkMs)}`;
@@ -108,10 +109,14 @@ function Purchase({ decision: { currency }, column: { bill, design } }: Chosen) 
   );
 }
 
-const toConfirm = ({ design: { caveats }, bill }: Column) =>
-  caveats.length > 0 ? [{ title: 'To confirm', harm: <ToConfirm key={bill.total} caveats={caveats} /> }] : [];
+const toConfirm = ({ design, bill }: Column, targetsAssumed: boolean) => {
+  const caveats = [...(targetsAssumed ? ['The targets are assumed.'] : []), ...design.caveats];
+  return caveats.length > 0
+    ? [{ title: 'To confirm', harm: <ToConfirm key={bill.total} caveats={caveats} /> }]
+    : [];
+};
 
-function Risks({ decision, column, workingHour }: Chosen & { workingHour: number }) {
+function Risks({ decision, column, targetsAssumed = false, workingHour }: Chosen & { workingHour: number }) {
   const setbacks = setbacksOf(column, decision);
   const { keeps, clusters } = column.design;
   // The rows of an import show its margins.
@@ -121,7 +126,7 @@ function Risks({ decision, column, workingHour }: Chosen & { workingHour: number
     ...(setbacks.length > 0 ? [{ title: 'Worse than now', harm: `${setbacks.join('; ')}.` }] : []),
     ...acceptedRisks(column, decision, workingHour),
     ...untargetedRisks(column),
-    ...toConfirm(column),
+    ...toConfirm(column, targetsAssumed),
   ];
   return (
     <section className="decision-risks report-unprotected">
@@ -162,7 +167,7 @@ export function DecisionPage({
         months > 1 &&
         `Repaid in ${formatQuantity(months, 'month')} from ${amountText(cashSaved(chosen.column), decision.currency)} cash saved yearly`,
     },
-    { label: 'Each year', amount: bill.perYear, today: perYearToday },
+    { label: 'Each year', amount: bill.perYear, today: perYearToday, note: onCallText(chosen.column, money) },
     {
       label: `Over ${termText(decision)}`,
       amount: bill.total,
@@ -177,8 +182,9 @@ export function DecisionPage({
             <dt>{label}</dt>
             <dd>
               <b>{amountText(amount, decision.currency)}</b>
-              {note && <p>{note}</p>}
+
               {today > 0 && <p>{beyondTodayText(amount - today, decision.currency)}</p>}
+              {note && <p>{note}</p>}
             </dd>
           </div>
         ))}

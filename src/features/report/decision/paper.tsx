@@ -70,6 +70,7 @@ export function Paper(props: PaperProps) {
           decision={decision}
           column={decision.recommended}
           picture={picture}
+          targetsAssumed={designs.targetsAssumed}
           money={money}
           workingHour={workingHour}
         />

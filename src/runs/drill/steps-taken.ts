@@ -37,7 +37,7 @@ const valueText = (value: unknown): string => {
 /** Values whose names in a file say too little. */
 const PHRASES: Partial<Record<string, string>> = {
   'point 0': 'latest recovery point',
-  'ignoreFailedTests yes': 'validation not required',
+  'ignoreFailedTests yes': 'even if validation fails',
   'ignoreFailedTests no': 'validation required',
   'updates next': 'updates as far as the next restart',
   'updates all': 'all updates',

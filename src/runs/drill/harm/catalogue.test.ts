@@ -241,7 +241,8 @@ it.each<[string, string, ...Fields[]]>([
   ['bring-a-host-back', 'HVNODE02 was left down', { do: 'shutDownHost', host: 'HVNODE02' }],
   ['sql-does-not-start', 'HVNODE03 was evicted', { do: 'evictNode', host: 'HVNODE03' }],
   ['sql-does-not-start', 'VM-TEST01 lost its memory', { do: 'turnOffVm', vm: 'VM-TEST01' }],
-  ['sql-does-not-start', 'takes memory', { do: 'createVm', name: 'VM-NEW', source }],
+  [PLACE, 'VM-SQL2 was left running', { do: 'createVm', name: 'VM-SQL2', source }],
+  ['before-the-weekend', 'takes memory', { at: '10m', do: 'configureVm', vm, ramMB: 40_960 }],
   ['patch-four-servers', 'storage maintenance', { do: 'startStorageMaintenance', host: 'HVNODE02' }],
   [
     'after-the-blackout',
@@ -270,7 +271,7 @@ it.each<[string, ...Fields[]]>([
   ],
   [PLACE, { do: 'liveMigrate', vm, to: 'HVNODE02' }, { do: 'backUpVm', vm }],
   [PLACE, { do: 'removeHighAvailability', vm }, { do: 'makeHighlyAvailable', vm }],
-  [PLACE, { do: 'createVm', name: 'VM-NEW', source }],
+  [PLACE, { do: 'createVm', name: 'VM-NEW', source, start: false }],
   [PLACE, { do: 'configureResource', resource: 'VM-SQL02', possibleOwners: ['HVNODE01', 'HVNODE03'] }],
   [PLACE, { do: 'changeQuorum', cluster, model: 'NFSM', share: String.raw`\\FS1\Witness` }],
   [

@@ -155,10 +155,14 @@ const crowdedIn = (world: World, tally: Tally): Harm[] =>
   });
 
 const greedIn = (world: World, given: Sizes): Harm[] =>
-  Object.values(world.vms).flatMap(({ id, name, ramMB, phase }) => {
+  Object.values(world.vms).flatMap(({ id, name, ramMB, phase, testOf }) => {
     const host = vmHost(phase);
+    if (!given.has(id))
+      return harmsTo(name, {
+        stray: host !== null && !testOf && 'was left running, although the task does not ask for it',
+      });
     const cluster = host && world.hosts[host].cluster;
-    if (!cluster || ramMB <= (given.get(id) ?? 0)) return [];
+    if (!cluster || ramMB <= given.get(id)!) return [];
     const { breaks } = reserveOf(clusterLoad(world, cluster), 1);
     return harmsTo(name, {
       reserve: breaks !== null && 'takes memory that the cluster needs for the loss of a node',

@@ -250,7 +250,7 @@ it('given new hosts, then both platforms pay for retiring three hosts and for mo
 
 it('given 120 GB of machines on two hosts of 128 GB, then 192 GB each are offered at $8 a gigabyte', async () => {
   const { design } = await stayOf(measured([cluster(2, 2, 30)]));
-  expect(design.caveats[0]).toMatch(/192 GB in each host \(128 GB more, \$1,024\) brings memory to 6[34]/);
+  expect(design.caveats[1]).toMatch(/192 GB in each host \(128 GB more, \$1,024\) brings memory to 6[34]/);
 });
 
 it('given ESXi hosts without a cluster, then staying pays for their cores', async () => {

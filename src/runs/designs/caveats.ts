@@ -188,6 +188,7 @@ export const caveatsFor = (proposed: Proposed, way: Way, baseline: Baseline): st
       : gaps.length > 0 && `A host failure cannot be judged: ${gaps[0].lacks}. ${gaps[0].next}`,
     topics.has('hosts') && 'The files list no hosts, so all hardware is priced as new.',
     estimatedText(baseline),
+    !imported && !isNew && design.sites < owned.sites && 'The second site’s lease can end now.',
     buysWindows && sampleText(design, baseline),
     ...(isNew ? [] : unpricedIn(proposed, way, baseline)),
     !stays && (isNew || !shows('product')) && versionText(world, isNew),

@@ -163,7 +163,9 @@ export const linesOf = (
       items: [
         item(
           `Support, per ${amountText(1_000, pricing.money.currency)} of hardware at list price`,
-          (1_000 * price.support) / years / price.hardware,
+          hasNextDayRepair(pricing.money)
+            ? (1_000 * price.support) / years / price.hardware
+            : 10 * pricing.money.supportPercent,
           price.hardware / 1_000,
         ),
       ],

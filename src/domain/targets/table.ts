@@ -90,6 +90,8 @@ export type ClusterRow = {
   isGuessed: boolean;
   /** They give no cores, so two threads count as one. */
   areCoresGuessed?: boolean;
+  /** The row of the hosts that have no cluster today. */
+  isSingle?: true;
   /** So many present hosts give way to these. */
   replaces: number;
   /** What changes in the present hosts. */

@@ -143,9 +143,38 @@ const addedText = ({ design: { source, purchase, additions, keeps } }: Column, i
 const exportText = ({ design }: Column): string =>
   `Get a full export before ordering: the files ${design.filesLack}.`;
 
+/** No fix gives single hosts beside a cluster a failover, so they alone can make a design win that replaces every host. */
+const isForSingleHosts = (
+  { design: { source, clusters = [] } }: Column,
+  { alreadyOwned, yours }: Recommendation,
+): boolean =>
+  alreadyOwned &&
+  yours.missed.length > 0 &&
+  replacesHosts(source) &&
+  clusters.length > 1 &&
+  clusters.some(({ isSingle }) => isSingle);
+
+const SINGLE_HOSTS = 'Plan the clusters and the single hosts separately.';
+
+/** The cheapest way to keep all hosts with which no cluster is too full. */
+const keptClustersText = (result: Recommendation): string => {
+  const kept = result.all
+    .filter(
+      ({ design: { source, clusters } }) =>
+        source.kind !== 'new' &&
+        clusters!.every(({ margin }) => Object.values(margin ?? {}).every(({ share }) => (share ?? 0) <= 1)),
+    )
+    .toSorted((a, b) => a.bill.total - b.bill.total)
+    .at(0);
+  return kept
+    ? ` Without failover for single hosts, ${phraseOf(kept, result)} costs ${amountText(kept.bill.now, result.currency)} now, and ${amountText(kept.bill.total, result.currency)} over ${termText(result)}.`
+    : '';
+};
+
 const headlineOf = (best: Column, result: Recommendation): string => {
   const { source, phrase, isPlural } = best.design;
   if (best.design.filesLack) return exportText(best);
+  if (isForSingleHosts(best, result)) return SINGLE_HOSTS;
   if (isAboutVmware(result)) return platformText(best, result);
   if (joinsHosts(source)) return `Cluster ${result.yours.design.phrase}, and add ${best.design.purchase}.`;
 
@@ -201,7 +230,9 @@ export const verdictOf = (result: Recommendation): Verdict => {
     };
   return {
     headline: headlineOf(recommended, result),
-    detail: paymentText(recommended, currency) + acceptedText(recommended),
+    detail: isForSingleHosts(recommended, result)
+      ? 'The marked design replaces all hosts, which may be needless. Import again, and leave out one or the other.'
+      : paymentText(recommended, currency) + acceptedText(recommended),
   };
 };
 
@@ -259,7 +290,10 @@ const buysGuessedSpace = ({ design, bill }: Column): boolean =>
 
 /** Something must be found out before an order, so the paper is not signed. */
 export const isOnlyBudget = (best: Column, result: Recommendation): boolean =>
-  best.design.filesLack !== undefined || buysGuessedSpace(best) || isTie(best, result);
+  best.design.filesLack !== undefined ||
+  buysGuessedSpace(best) ||
+  isForSingleHosts(best, result) ||
+  isTie(best, result);
 
 /** The clusters of an import that are too full today, which is why something is bought. */
 const shortageText = ({ yours }: Recommendation): string =>
@@ -281,6 +315,11 @@ export const decisionOf = (result: Recommendation, workingHour = 0): Verdict | n
     return {
       headline: exportText(best),
       detail: `${priced}, the cheapest tested design that meets our targets. The full export may change both price and choice.`,
+    };
+  if (isForSingleHosts(best, result))
+    return {
+      headline: SINGLE_HOSTS,
+      detail: `This budget is an upper limit: it replaces every host.${shortageText(result)}${keptClustersText(result)}`,
     };
   const reasons = shortageText(result) + rivalText(best, result, workingHour) + turningText(best, result);
   return isTie(best, result)

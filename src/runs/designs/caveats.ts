@@ -100,10 +100,15 @@ const tightText = (
   const size = upgradeGB(hosts, neededMB);
   if (size === 0)
     return (
-      (margin.processors.share ?? 0) > MOST_BUSY && `The processors of ${name} have little room for growth.`
+      (margin.processors.share ?? 0) > MOST_BUSY &&
+      `The processors of ${name} are ${formatPercent(margin.processors.share!)} busy after a host failure.`
     );
   const more = sumOf(hosts, ({ ramGB }) => Math.max(0, size - ramGB));
-  return `${name} has little room for growth. Optional: ${formatCount(size)} GB in each host (${formatCount(more)} GB more, ${amountText(more * (basis.priceYear === 2008 ? money.memoryPerGB : money.memoryToday), money.currency)}) brings memory to ${formatPercent(neededMB / memoryLeftMB(hosts, size))}.`;
+  const state =
+    neededMB > memoryLeftMB(hosts)
+      ? 'lacks the memory for a host failure'
+      : 'has little room for growth. Optional';
+  return `${name} ${state}: ${formatCount(size)} GB in each host (${formatCount(more)} GB more, ${amountText(more * (basis.priceYear === 2008 ? money.memoryPerGB : money.memoryToday), money.currency)}) brings memory to ${formatPercent(neededMB / memoryLeftMB(hosts, size))}.`;
 };
 
 /** What the new pools hold after their copies and their reserve. */
@@ -189,7 +194,7 @@ export const caveatsFor = (proposed: Proposed, way: Way, baseline: Baseline): st
     topics.has('hosts') && 'The files list no hosts, so all hardware is priced as new.',
     estimatedText(baseline),
     !imported && !isNew && design.sites < owned.sites && 'The second site’s lease can end now.',
-    buysWindows && sampleText(design, baseline),
+    buysWindows && (stays || !hasPool) && sampleText(design, baseline),
     ...(isNew ? [] : unpricedIn(proposed, way, baseline)),
     !stays && (isNew || !shows('product')) && versionText(world, isNew),
     joins &&

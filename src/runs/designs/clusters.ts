@@ -64,6 +64,7 @@ export const clustersOf = (
     const today = keeps ? present : nodes;
     return {
       name: !name && margins.length > 0 && names.size === 1 ? 'New cluster' : rowName(name),
+      ...(!name && { isSingle: true }),
       isGuessed: keeps && !isAssumed('hosts') && isAssumed('host-size'),
       ...(keeps && !isAssumed('hosts') && isAssumed('cores') && { areCoresGuessed: true }),
       replaces: keeps || isAssumed('hosts') ? 0 : present.length,

@@ -19,3 +19,16 @@ it('given a drag, then the forecast is for the dragged number, and the datacente
   await screen.findByText(during);
   expect(engine.world.customers).toEqual(customers);
 });
+
+it('given a resource above its limit but below its capacity, then it has a warning', async () => {
+  const { engine, render } = openConsole(productDatacenter('software-company'));
+  const customers = engine.world.customers!;
+  const strainsAt = (count: number) => answer(engine, 'growth', { count })!.resources;
+  const count = Math.round(
+    1.05 * Math.min(...strainsAt(customers.count).flatMap((it) => it.givesWayAt ?? [])),
+  );
+  expect(Math.max(...strainsAt(count).map(({ percent }) => percent))).toBeLessThan(100);
+  render(<CustomerSlider customers={customers} readOnly={undefined} />);
+  fireEvent.input(screen.getByRole('slider'), { target: { value: count } });
+  expect(await screen.findAllByLabelText('Above its limit')).not.toEqual([]);
+});

@@ -8,7 +8,7 @@ import { firstDatacenter } from './scripts/first-datacenter.ts';
 import { listFiles } from './scripts/list-files.ts';
 import { manual } from './scripts/manual/plugin.ts';
 import { still } from './scripts/still/plugin.ts';
-import { SCRIPT_NAMES, workerBuild } from './scripts/worker-build.ts';
+import { workerBuild } from './scripts/worker-build.ts';
 
 /**
  * index.html carries the strict policy that the built app lives under. The development server
@@ -111,7 +111,6 @@ export default defineConfig({
     assetsInlineLimit: 0,
     rolldownOptions: {
       output: {
-        chunkFileNames: `assets/${SCRIPT_NAMES}`,
         codeSplitting: {
           groups: [
             // What the page needs at once is one file: twenty small ones compress worse and need more requests.

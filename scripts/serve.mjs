@@ -174,9 +174,7 @@ function fileFor(dir, path) {
 
 /** Files in assets/ carry a hash of their content in their name; everything else is asked for anew. */
 function cacheControl(file) {
-  return /[\\/]assets[\\/].+-[\w-]{6,8}\.\w+$/.test(file)
-    ? 'public, max-age=31536000, immutable'
-    : 'no-cache';
+  return /[\\/]assets[\\/].+-[\w-]{8}\.\w+$/.test(file) ? 'public, max-age=31536000, immutable' : 'no-cache';
 }
 
 if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {

@@ -11,7 +11,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { build } from 'vite';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { SCRIPT_NAMES, workerBuild } from './worker-build.ts';
+import { workerBuild } from './worker-build.ts';
 
 const start = (name: string) =>
   `new Worker(new URL('./${name}.worker.ts', import.meta.url), { type: 'module' });`;
@@ -35,21 +35,13 @@ describe('given two workers and a page that use one engine, and a worker that lo
     mkdirSync(join(root, 'engine'));
     for (const [name, text] of Object.entries(SOURCES)) writeFileSync(join(root, name), text);
     const plugin = workerBuild({ shared: 'engine', chunks: { first: 'one.worker.ts' }, plugins: [] });
-    const output = { entryFileNames: `assets/${SCRIPT_NAMES}`, chunkFileNames: `assets/${SCRIPT_NAMES}` };
-    await build({
-      root,
-      build: { rolldownOptions: { output } },
-      base: './',
-      configFile: false,
-      logLevel: 'silent',
-      plugins: [plugin],
-    });
+    await build({ root, base: './', configFile: false, logLevel: 'silent', plugins: [plugin] });
     const assets = join(root, 'dist', 'assets');
     scripts = readdirSync(assets).map((file) => ({ file, code: readFileSync(join(assets, file), 'utf8') }));
     return () => rmSync(root, { recursive: true });
   });
 
-  const nameOf = (file: string) => file.replace(/-[\w-]{6}\.js$/, '');
+  const nameOf = (file: string) => file.replace(/-[\w-]{8}\.js$/, '');
   const withText = (text: string) =>
     scripts.filter(({ code }) => code.includes(text)).map(({ file }) => nameOf(file));
   const mentioning = (name: string) => withText(scripts.find(({ file }) => nameOf(file) === name)!.file);

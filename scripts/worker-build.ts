@@ -20,9 +20,6 @@ type Options = {
   plugins: Plugin[];
 };
 
-/** Scripts name each other thousands of times, and a hash does not compress. */
-export const SCRIPT_NAMES = '[name]-[hash:6].js';
-
 const WORKER_URL = /new URL\(['"]([^'"]+\.worker\.ts)['"], import\.meta\.url\)/g;
 
 /** Stands for an entry in the page's code until the name of its file is known. */
@@ -31,7 +28,7 @@ const PLACEHOLDER = /worker-build:([\w./-]+)/g;
 async function buildEntries(page: ResolvedConfig, entries: string[], { chunks, plugins }: Options) {
   const { root, mode, logLevel } = page;
   const { plugin, groups } = chunkGroups(root, chunks);
-  const fileNames = `${page.build.assetsDir}/${SCRIPT_NAMES}`;
+  const fileNames = `${page.build.assetsDir}/[name]-[hash].js`;
   const built = await build({
     root,
     mode,

@@ -8,7 +8,7 @@ test.use({ serviceWorkers: 'block' });
 /** Returns the function that lets the chunks through. */
 const holdBack = async (page: Page, ...chunks: string[]) => {
   const { promise, resolve } = Promise.withResolvers<void>();
-  await page.route(new RegExp(`/(${chunks.join('|')})-[\\w-]{6}\\.js`), (route) =>
+  await page.route(new RegExp(`/(${chunks.join('|')})-[\\w-]{8}\\.js`), (route) =>
     promise.then(() => route.continue()),
   );
   return resolve;

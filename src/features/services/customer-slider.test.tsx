@@ -23,7 +23,7 @@ it('given a drag, then the forecast is for the dragged number, and the datacente
 it('given a resource above its limit but below its capacity, then it has a warning', async () => {
   const { engine, render } = openConsole(productDatacenter('software-company'));
   const customers = engine.world.customers!;
-  const strainsAt = (count: number) => answer(engine, 'growth', { count })!.resources;
+  const strainsAt = (count: number) => answer(engine, 'growth', { count })!.strains;
   const count = Math.round(
     1.05 * Math.min(...strainsAt(customers.count).flatMap((it) => it.givesWayAt ?? [])),
   );

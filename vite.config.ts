@@ -118,7 +118,12 @@ export default defineConfig({
             ...overview.groups,
             { name: 'door', test: DOOR },
             // Small files that many parts share would each cost a request, and an entry in each part's list.
-            { name: 'terms', test: /src[\\/]domain[\\/]/, minShareCount: 12, maxModuleSize: 3000 },
+            {
+              name: 'terms',
+              test: /src[\\/](domain|store|format)[\\/]/,
+              minShareCount: 6,
+              maxModuleSize: 3000,
+            },
           ],
         },
       },

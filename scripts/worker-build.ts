@@ -20,6 +20,14 @@ type Options = {
   plugins: Plugin[];
 };
 
+/** Each of these would be a request of its own. */
+const SMALL_AND_SHARED = {
+  name: 'terms',
+  test: /src[\\/]domain[\\/]/,
+  minShareCount: 3,
+  maxModuleSize: 3000,
+};
+
 const WORKER_URL = /new URL\(['"]([^'"]+\.worker\.ts)['"], import\.meta\.url\)/g;
 
 /** Stands for an entry in the page's code until the name of its file is known. */
@@ -48,7 +56,11 @@ async function buildEntries(page: ResolvedConfig, entries: string[], { chunks, p
         input: entries.map((entry) => resolve(root, entry)),
         // An entry may then export nothing for other chunks, so the code that they share moves into a chunk of its own.
         preserveEntrySignatures: 'strict',
-        output: { entryFileNames: fileNames, chunkFileNames: fileNames, codeSplitting: { groups } },
+        output: {
+          entryFileNames: fileNames,
+          chunkFileNames: fileNames,
+          codeSplitting: { groups: [...groups, SMALL_AND_SHARED] },
+        },
       },
     },
   });

@@ -30,7 +30,8 @@ export const keepingText = (chosen: Column, result: Recommendation): string => {
   if (!givesUpHosts(chosen) || chosen.design.keeps?.moved || more < 0) return '';
   const standing =
     kept.missed.length === 0 ? 'meets them too, but' : `misses ${kept.missed.length} of them, and`;
-  return `${asOpening(phraseOf(kept, result))} ${standing} costs ${amountText(more, result.currency)} more over ${termText(result)}.`;
+  const dropsArray = kept.design.shape.storage === 'array' && chosen.design.shape.storage === 'local';
+  return `${asOpening(phraseOf(kept, result))} ${standing} costs ${amountText(more, result.currency)} more over ${termText(result)}${dropsArray ? ' with its array; local disks instead were not tested' : ''}.`;
 };
 
 /** Restarts differ by a few minutes with the placement of the machines alone. */
@@ -85,7 +86,8 @@ export const replacingText = (chosen: Column, { yours, currency }: Recommendatio
       `With ${formatQuantity(hosts, isNew ? 'new host' : 'host')} in place of our ${yours.design.hosts}${isNew ? ' and their storage' : ''}, yearly support goes from ${change('support')}, and administration, power and rooms from ${change('running')}.`,
     staffTime > 0 && `That counts ${amountText(staffTime, currency)} of staff time saved, which is not cash.`,
 
-    `We count no resale${isNew && chosen.design.shape.sites < yours.design.shape.sites ? ', and no notice period for the site' : ''}.`,
+    (isNew || hosts < yours.design.hosts) &&
+      `We count no resale${isNew && chosen.design.shape.sites < yours.design.shape.sites ? ', and no notice period for the site' : ''}.`,
   );
 };
 

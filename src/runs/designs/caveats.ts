@@ -155,13 +155,13 @@ const unpricedIn = ({ evidence }: Proposed, way: Way, { imported }: Baseline) =>
 };
 
 /** A license of today also covers earlier versions, so new hosts can start on the newest at the same price. */
-const versionText = (world: World, isNew: boolean): string | false => {
+const versionText = (world: World): string | false => {
   const name = OS_NAMES[versionIn(world)];
   const product = PRODUCTS.find((it) => it === name);
   if (!product) return `${name} is out of support today.`;
   return (
     supportFor(product).endsOn < '2030' &&
-    `${product} has no support after ${supportFor(product).endsOn}: ${isNew ? 'the priced licenses cover 2025' : 'upgrading is a separate purchase'}.`
+    `${product} has no support after ${supportFor(product).endsOn}: new licenses cover version 2025.`
   );
 };
 
@@ -196,7 +196,7 @@ export const caveatsFor = (proposed: Proposed, way: Way, baseline: Baseline): st
     !imported && !isNew && design.sites < owned.sites && 'The second site’s lease can end now.',
     buysWindows && (stays || !hasPool) && sampleText(design, baseline),
     ...(isNew ? [] : unpricedIn(proposed, way, baseline)),
-    !stays && (isNew || !shows('product')) && versionText(world, isNew),
+    !stays && (isNew || !shows('product')) && versionText(world),
     joins &&
       (hasPool
         ? `Our hosts need free slots and drive bays, and certification for ${stays ? 'vSAN' : 'Storage Spaces Direct'}.`

@@ -74,7 +74,7 @@ const sumsText = (money: Money, year: number | undefined): string =>
   sentences(
     `Yearly support is ${hasNextDayRepair(money) ? 'up to ' : ''}${money.supportPercent}\u00a0% of the new price of all hardware in use.`,
     year !== 2008 &&
-      'Standard licenses count each core once for every two machines, or with Software Assurance once, plus at least 8 a machine.',
+      'A set of Standard licenses covers two machines; Software Assurance counts at least 8 cores a machine.',
   );
 
 function Assumptions({ decision, money, designs }: ComparisonProps) {

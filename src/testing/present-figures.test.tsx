@@ -48,3 +48,12 @@ it('given an outdated key, when a disk becomes the witness, then the key is no p
   lab.after(5 * MINUTE);
   expect(lab.troubles()).toEqual([]);
 });
+
+it('given an outage of machines that belong to no service, then its cost is not $0', async () => {
+  const { engine, runUntil, render } = openConsole(productDatacenter('cloud-witness'));
+  Object.assign(engine.world, { services: [] });
+  engine.order('injectFault', { fault: { kind: 'nodePowerLoss', host: 'host:2' } });
+  runUntil(10 * MINUTE);
+  render(<CostValue onOpen={() => {}} />);
+  expect(await screen.findByText('No price')).toBeTruthy();
+});

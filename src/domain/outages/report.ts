@@ -110,6 +110,8 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
     isUnpriced: boolean;
     cause: string;
   }[];
+  /** How many machines were down that belong to no service, so their downtime has no price. */
+  withoutService: number;
   /** The machines whose I/O is paused at the end, with the reason and what will happen. */
   frozen: string[];
   whyFrozen: string;

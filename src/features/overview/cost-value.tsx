@@ -21,9 +21,15 @@ const noteOf = (
     : `${incident.to === null ? 'this' : 'last'} ${incident.planned ? 'downtime' : 'outage'}`;
 };
 
-/** Whether an incident that cost nothing has stopped a service without a price. "$0" would call that harmless. */
+/** Whether an incident that cost nothing has stopped a service without a price, or a machine without a service. "$0" would call that harmless. */
 const useIsUnpriced = (free: Incident | null): boolean => {
-  const { items = [] } = useAnswer('services', { enabled: free !== null }).data ?? {};
+  const { data } = useAnswer('services', { enabled: free !== null });
+  const items = data?.items ?? [];
+  const served = new Set<string>(items.flatMap(({ machines }) => machines));
+  const lacksService = useDatacenter(({ tables: { vms } }) =>
+    free?.vms.some((id) => vms.has(id) && !served.has(vms.get(id)!.guestCluster ?? id)),
+  );
+  if (data && lacksService) return true;
   const hit = new Set<string>(free?.vms);
   return items.some((it) => isUnpriced(it) && it.unavailableMs > 0 && it.machines.some((id) => hit.has(id)));
 };

@@ -59,12 +59,14 @@ const lossFigure = ({ harms, machines }: Report): Omit<Figure, 'label'> => {
 };
 
 const costFigure = (
-  { services: down, chronicle, longestOutage }: Report,
+  { services: down, chronicle, longestOutage, withoutService }: Report,
   { total, currency, isComplete, isGrowing, perHour }: PeriodCost,
 ) => {
   const unpriced = [...new Set(down.flatMap(({ name, isUnpriced }) => (isUnpriced ? name : [])))];
   const services = unpriced.length === 1 ? unpriced[0] : formatQuantity(unpriced.length, 'service');
   if (unpriced.length > 0 && total === 0) return { value: 'No price', caption: `for ${services}` };
+  if (withoutService > 0 && total === 0)
+    return { value: 'No price', caption: `${formatQuantity(withoutService, 'machine')} without a service` };
   const value = countedText(total, currency, isComplete);
   const isShown = Math.round(total) > 0;
   if (down.length === 0 && isShown && !isGrowing)

@@ -12,8 +12,8 @@ import { csvOf, markdownOf } from './report-files.ts';
 import { reportText } from './report-text.ts';
 import { USUAL_UPDATE } from '../../domain/hosts/updates.ts';
 
-const pageOf = (sample: string, actions: JournalEntry[], to: number) => {
-  const scenario = productDatacenter(sample);
+const pageOf = (sample: string, actions: JournalEntry[], to: number, changes = {}) => {
+  const scenario = { ...productDatacenter(sample), ...changes };
   const engine = createEngine(scenario);
   for (const { at, name, args } of actions) {
     engine.runUntil(at);
@@ -337,4 +337,9 @@ it.each([
   const text = markdownOf({ ...page, report: named }, String);
   expect(text).toContain(`# Incident report: ${escaped}\n`);
   expect(text).toContain(`\n| ${escaped} | `);
+});
+
+it('given an outage of machines that belong to no service, then its cost is not $0', () => {
+  const { figures } = pageOf('cloud-witness', [POWER_LOSS], 10 * MINUTE, { services: [] }).text;
+  expect(figures.at(-1)).toMatchObject({ value: 'No price', caption: '4 machines without a service' });
 });

@@ -31,6 +31,7 @@ import { wordsIn } from '../../engine/answers/diagnosis/words.ts';
 import { sentences } from '../../domain/diagnosis/wording.ts';
 import { servicesDownIn } from './report-services.ts';
 import { WITNESS_LOSSES } from '../../domain/outages/outage-cause.ts';
+import { servicesIn } from '../../engine/business/services/defined.ts';
 
 const LONGEST_EXPLAINED = 16;
 
@@ -158,6 +159,7 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
   const harms = harmsOf(world, failures, run);
   const machines = machinesOf(run, outages);
   const down = outages.flatMap(({ vm, to: end }) => (end === null ? vm : []));
+  const served = new Set<string>(servicesIn(world).flatMap((service) => service.machines));
   const worst = harms.find((it) => it.outages.length > 0)?.outages ?? noticed;
   return {
     name: scenario.name,
@@ -187,8 +189,13 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
     ],
 
     services: servicesDownIn(world),
+    withoutService: new Set(
+      noticed.flatMap(({ vm }) => (served.has(world.vms[vm]?.guestCluster ?? vm) ? [] : vm)),
+    ).size,
     reason:
-      wonAlone(run, harms.at(0)?.outages.at(0)) || withoutWitness(world, harms.at(0)?.outages.at(0)) || reasonFor(harms.at(0)?.outages ?? [], machines, reasons),
+      wonAlone(run, harms.at(0)?.outages.at(0)) ||
+      withoutWitness(world, harms.at(0)?.outages.at(0)) ||
+      reasonFor(harms.at(0)?.outages ?? [], machines, reasons),
     whyFrozen: whyFrozen(world),
     frozen: [...frozenIn(world)].map(nameIn(world)),
     chronicle: atOnce(

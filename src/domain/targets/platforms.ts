@@ -74,9 +74,12 @@ export const reversalText = (best: Column, result: Recommendation): string => {
         stays(meeting.reduce((a, b) => (totalWithout(kind, b) < totalWithout(kind, a) ? b : a), best)),
     )
     .map((kind) => (kind === 'isWindows' ? 'new Windows licenses' : 'System Center'));
-  const ofLicenses =
-    deciding.length > 0
-      ? ` Without ${deciding.join(' or without ')}, ${stays(best) ? 'moving' : 'staying'} wins.`
-      : '';
+  const bare = (it: Column) =>
+    totalWithout('isWindows', it) + totalWithout('isSystemCenter', it) - it.bill.total;
+  const without =
+    deciding.join(' or without ') ||
+    (stays(best) !== stays(meeting.reduce((a, b) => (bare(b) < bare(a) ? b : a), best)) &&
+      'new Windows licenses and System Center');
+  const ofLicenses = without ? ` Without ${without}, ${stays(best) ? 'moving' : 'staying'} wins.` : '';
   return renewalText(best, meeting, result) + ofLicenses;
 };

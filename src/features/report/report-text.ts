@@ -68,6 +68,11 @@ const costFigure = (
   if (withoutService > 0 && total === 0)
     return { value: 'No price', caption: `${formatQuantity(withoutService, 'machine')} without a service` };
   const value = countedText(total, currency, isComplete);
+  if (withoutService > 0)
+    return {
+      value,
+      caption: `${isGrowing ? 'so far; ' : ''}no price for ${formatQuantity(withoutService, 'machine')}`,
+    };
   const isShown = Math.round(total) > 0;
   if (down.length === 0 && isShown && !isGrowing)
     return {

@@ -231,7 +231,7 @@ it('given that one of three listed machines runs Windows, then so do two of six 
   );
   const { yours } = priced((await designOf([listed, exported(SUMS)[1]])).scenario);
   expect(yours.design.caveats.join()).toMatch(
-    /3 of 9\smachines as Windows: 1 listed as such .* and 2 of the estimated/,
+    /3 of 9\smachines as Windows Server: 1 listed as such .* and 2 of the estimated/,
   );
 });
 

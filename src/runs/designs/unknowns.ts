@@ -60,7 +60,7 @@ export const windowsText = ({ workloads }: Design, { vms }: World, baseline: Bas
   const names = new Set(assumedAs('estimated-machines', baseline).flatMap((it) => it.vms ?? []));
   const estimated = windows.filter(({ id }) => names.has(vms[id].name)).length;
   const { count } = assumedAs('boot-times', baseline).at(0) ?? {};
-  const opening = `Licenses count ${formatCount(windows.length)} of ${formatQuantity(workloads.length, 'machine')} as Windows`;
+  const opening = `Licenses count ${formatCount(windows.length)} of ${formatQuantity(workloads.length, 'machine')} as Windows Server`;
   // Earlier imports did not record the count.
   if (count === undefined || windows.length === 0) return `${opening}.`;
   const unknown = Math.min(count, windows.length - estimated);

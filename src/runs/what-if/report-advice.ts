@@ -70,7 +70,7 @@ const resultOf = (runs: Pair<Run>, kind: Kind, end: SimMs): Result | null => {
   const restarts = both(runs, ({ outages }) => outages.filter(({ memory }) => memory === 'lost').length);
   // The wait has done its job if it spared machines a restart.
   if (kind === 'shorterIsolation' && restarts.right > restarts.left) return null;
-const sides = both(runs, (run) => outagesByName(run, end));
+  const sides = both(runs, (run) => outagesByName(run, end));
   for (const [name, own] of sides.left)
     if (kind !== 'heartbeatMonitoring' && own.some((it) => staysHung(runs.left, it)))
       sides.right.set(name, own);

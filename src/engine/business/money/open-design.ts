@@ -34,7 +34,8 @@ const workloadOf = ({ customers, groups }: ReadWorld, vm: Machine): Workload => 
     vm.liveMigration === false || (vm.group !== null && hasQuickMoveType(groups[vm.group]));
   return {
     id,
-    isWindows: guest.startsWith('windows'),
+    // A license of Windows Server does not cover these desktops.
+    isWindows: guest.startsWith('windows') && guest !== 'windows-10' && guest !== 'windows-11',
     ramMB: keptMB(vm),
     vcpus,
     processors,

@@ -84,10 +84,10 @@ const REPAIRS: Record<FaultKind, string | null> = {
   computerObjectDeleted: 'Restore the computer object of {cluster}',
 };
 
-type Names = Pick<Words, 'nameOf'>;
+type Names = Pick<Words, 'nameOf'> & { repairs?: Partial<typeof REPAIRS> };
 
 export const repairText = (fault: Fault, words: Names): string =>
-  REPAIRS[fault.kind]!.replace(/\{(\w+)\}/g, (_, field: string) => {
+  (words.repairs?.[fault.kind] ?? REPAIRS[fault.kind]!).replace(/\{(\w+)\}/g, (_, field: string) => {
     // The table names only fields that the fault has.
     const value = (fault as Record<string, unknown>)[field] as AnyId | AnyId[];
     if (field === 'controller') return String(value);

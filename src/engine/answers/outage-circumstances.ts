@@ -149,7 +149,7 @@ export const circumstancesIn = (world: World) => {
     // A fault of one virtual machine or LUN has nothing to do with the votes, unless the stop follows from it.
     const isRelated =
       (root.ids.host ?? root.ids.site) !== undefined || chain.some(({ kind }) => kind === 'quorumLost');
-    const isStopped = stop !== undefined && isRelated && stop.at - Math.max(from, root.at) < DECISION_MS;
+    const isStopped = stop !== undefined && isRelated && stop.at - from < DECISION_MS;
     const isConnection = purposeOf(world, root) !== null;
     const host = factOf(world.history, because)?.ids.host;
     const missed = chain.find(({ kind }) => kind === 'diskNotFound');

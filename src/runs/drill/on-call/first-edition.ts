@@ -8,11 +8,13 @@ import type { World } from '../../../engine/kernel/world.ts';
 import { nameIn } from '../../../engine/checks/names.ts';
 import { formatDuration } from '../../../scenario/schema/duration.ts';
 import { MOST_REPAIRS, written, type Edition, type Repair } from './night-file.ts';
-import { repairMsOf, signOf, type NightFault } from './troubles.ts';
+import { RELEASED_REPAIRS, repairMsOf, signOf, type NightFault } from './troubles.ts';
 
 const repairText = (world: World, fault: NightFault): string =>
-  stagesOf([{ at: 0, name: 'healFault', args: { fault: 'fault:0' }, fault }], { nameOf: nameIn(world) })[0]
-    .text;
+  stagesOf([{ at: 0, name: 'healFault', args: { fault: 'fault:0' }, fault }], {
+    nameOf: nameIn(world),
+    repairs: RELEASED_REPAIRS,
+  })[0].text;
 
 export const FIRST_EDITION: Edition = {
   format: FIRST_DRILL_FORMAT,

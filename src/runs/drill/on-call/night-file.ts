@@ -16,7 +16,7 @@ import { toFile } from '../../../scenario/to-file.ts';
 import { namedOrder } from '../named-order.ts';
 import type { DrillFile } from '../schema.ts';
 import type { Par } from './par.ts';
-import { repairMsOf, signOf, WORK, type NightFault } from './troubles.ts';
+import { RELEASED_REPAIRS, repairMsOf, signOf, WORK, type NightFault } from './troubles.ts';
 
 export type Night = {
   /** Before the first fault. */
@@ -119,10 +119,12 @@ const stepsOf = (night: Night, edition: Edition): { at: SimMs; text: string }[] 
     at: night.takeoverMs,
     text: `Request the repair "${edition.requestOf(night, fault).text}"`,
   })),
-  ...stagesOf(night.par.actions, { nameOf: nameIn(night.world) }).map(({ steps, text }) => ({
-    at: steps[0].at,
-    text,
-  })),
+  ...stagesOf(night.par.actions, { nameOf: nameIn(night.world), repairs: RELEASED_REPAIRS }).map(
+    ({ steps, text }) => ({
+      at: steps[0].at,
+      text,
+    }),
+  ),
 ];
 
 const variantOf = (night: Night, edition: Edition): Variant => {

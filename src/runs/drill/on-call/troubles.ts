@@ -63,6 +63,9 @@ export const WORK: { fault: NightFault['kind']; text: string; of: RepairObject }
   { fault: 'witnessDiskFail', text: 'Replace the witness disk of', of: 'cluster' },
 ];
 
+/** The words that released nights have for a repair, where the recovery plan has others. They are part of a night's identity. */
+export const RELEASED_REPAIRS = { witnessDiskFail: 'Replace the witness disk of {cluster}' };
+
 export const signOf = ({ kind }: NightFault): string => TROUBLES[kind].sign;
 
 export const repairMsOf = ({ kind }: Pick<NightFault, 'kind'>): SimMs | null => {

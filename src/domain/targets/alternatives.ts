@@ -2,7 +2,7 @@
 import { cellsOf, type Judged, missedIn } from './judge.ts';
 import { keptText } from './names.ts';
 import { bestOf, type Column, type Recommendation } from './recommend.ts';
-import { isSmaller, joinsHosts, replacesHosts, rowOf } from './table.ts';
+import { isSmaller, joinsHosts, replacesHosts, rowOf, regroupingsOf } from './table.ts';
 
 import { type Row, TARGET_NAMES } from './targets.ts';
 
@@ -27,6 +27,7 @@ export const ourName = ({ name, design, bill }: Column, result: Recommendation):
   const { source, keeps, additions } = design;
   if (!result.recommended || replacesHosts(source) || result.columns[0].key === 'stay') return name;
   if (joinsHosts(source)) return 'Ours, clustered';
+  if (regroupingsOf(source).length > 0) return 'Ours, all clustered';
   if (keeps?.closes) return 'Ours, in one site';
   if (keeps && isSmaller(source)) return keeps.hosts < keeps.of ? 'Fewer of ours' : 'Ours, in two sites';
   if (source.kind === 'fixed') return 'Ours, with fixes';

@@ -1,6 +1,7 @@
 /** What the table of designs rests on, for Cost and for the paper. */
 import type { FigureName } from '../money/money.ts';
 import { listed } from '../text/listed.ts';
+import { otherPlatform } from './platforms.ts';
 import type { Column, Recommendation } from './recommend.ts';
 import { formatPercent } from '../../format/format.ts';
 import { MOST_BUSY } from '../load/profiles.ts';
@@ -21,6 +22,16 @@ const caveatsOf = ({ columns }: Recommendation, nameOf: (column: Column) => stri
   return Array.from(Map.groupBy(all, openingOf), ([opening, own]) => opening + own.join(' '));
 };
 
+/** A proposal has those of the designs that it itemizes. The second one gets only what is not yet said. */
+const caveatsOfProposal = (best: Column, decision: Recommendation): string[] => {
+  const other = otherPlatform(best, decision);
+  const further = other?.design.caveats.filter((it) => !best.design.caveats.includes(it)) ?? [];
+  return [
+    `To confirm: ${best.design.caveats.join(' ')}`,
+    ...(further.length > 0 ? [`For “${other!.name}”: ${further.join(' ')}`] : []),
+  ];
+};
+
 const SIZING = `New or fewer hosts keep room for growth: at most ${formatPercent(MOST_FULL)} of memory, ${formatPercent(MOST_BUSY)} of processors and ${1 / threadsFor(1)} virtual processors a thread, in a new cluster even with one node down. A tighter design can cost less.`;
 
 export const conditionsOf = (
@@ -33,5 +44,7 @@ export const conditionsOf = (
     : []),
   'Prices are before tax. They leave out backup, on-call pay, a witness, applications, client access licenses and the office network.' +
     (decision.yours.design.clusters ? '' : ` ${SIZING}`),
-  ...caveatsOf(decision, nameOf),
+  ...(decision.recommended?.design.clusters
+    ? caveatsOfProposal(decision.recommended, decision)
+    : caveatsOf(decision, nameOf)),
 ];

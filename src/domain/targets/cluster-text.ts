@@ -33,8 +33,8 @@ export const MOST_IN_FULL = 2;
 const shareText = ({ share, isAssumed }: Fullness): string =>
   share === null ? 'unknown' : `${isAssumed ? '~' : ''}${formatPercent(share)}`;
 
-const marginText = ({ margin }: ClusterRow, isBrief: boolean): string => {
-  if (!margin) return 'No failover';
+const marginText = ({ margin, hosts }: ClusterRow, isBrief: boolean): string => {
+  if (!margin) return hosts.length > 0 ? 'No failover' : '';
   const [memory, cpu] = [margin.memory, margin.processors].map(shareText);
   return isBrief ? `${memory}, ${cpu}` : `Memory ${memory}, CPU ${cpu}`;
 };
@@ -49,7 +49,10 @@ export const clusterTable = (
   most = Infinity,
 ) => {
   const all = (design.clusters ?? []).toSorted(
-    (a, b) => Number(!changeText(a)) - Number(!changeText(b)) || fullnessOf(b) - fullnessOf(a),
+    (a, b) =>
+      Number(a.machines === 0) - Number(b.machines === 0) ||
+      Number(!changeText(a)) - Number(!changeText(b)) ||
+      fullnessOf(b) - fullnessOf(a),
   );
   const isBrief = most < Infinity && all.length > MOST_IN_FULL;
   const named = all.length > most ? all.slice(0, most - 1) : all;
@@ -76,10 +79,10 @@ export const clusterTable = (
     rows: [
       ...named.map((it) =>
         row(
-          it.name,
+          it.label ?? it.name,
           [
             formatCount(it.machines),
-            it.hosts.length + (isBrief ? '' : sizesText(it)) + changeText(it),
+            it.hosts.length + (isBrief || it.hosts.length === 0 ? '' : sizesText(it)) + changeText(it),
             marginText(it, isBrief),
           ],
           priceOf(it),

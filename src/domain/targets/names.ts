@@ -110,7 +110,7 @@ const fixText = (fix: Fix): string => {
   return needsSharedStorage(fix) ? 'shared storage' : 'the fixes that Risks lists';
 };
 
-const partsOf = (trials: readonly Trial[]): Set<string> => {
+export const partsOf = (trials: readonly Trial[]): Set<string> => {
   const [changes, fixes] = [trials.flatMap((it) => it.changes), trials.flatMap((it) => it.fixes ?? [])];
   return new Set([
     ...Array.from(

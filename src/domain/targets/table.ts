@@ -84,14 +84,15 @@ export type Fullness = { share: number | null; isAssumed: boolean };
 /** A cluster of an import. `margin`: how full it is without its largest host; null if no other host takes over. */
 export type ClusterRow = {
   name: string;
+  /** In place of the name, for a cluster that is yet to be built. */
+  label?: string;
   machines: number;
   hosts: { cores: number; ramGB: number }[];
   /** The files do not give the size of the hosts. */
   isGuessed: boolean;
   /** They give no cores, so two threads count as one. */
   areCoresGuessed?: boolean;
-  /** The row of the hosts that have no cluster today. */
-  isSingle?: true;
+
   /** So many present hosts give way to these. */
   replaces: number;
   /** What changes in the present hosts. */
@@ -112,23 +113,30 @@ export type Bill = {
   byCluster?: ByCluster;
 };
 
+/** The machines of hosts without shared storage join a `cluster`: a new one of these hosts, or a present one. */
+export type Regrouping = { hosts: string[]; vms: string[]; cluster: string; isNew: boolean };
+
 /** The open datacenter, the same with fixes, or one with new hardware for the same machines. `joins`: but on the present single hosts. */
 export type Source =
   | { kind: 'open' }
-  // With a `scenario`, the second site is closed first, and that file is the result.
-  | { kind: 'fixed'; trial: Trial; scenario?: Scenario }
+  // With a `scenario`, the second site is closed or single hosts are `regrouped` first, and that file is the result.
+  | { kind: 'fixed'; trial: Trial; scenario?: Scenario; regrouped?: Regrouping[] }
   | { kind: 'new'; scenario: Scenario; joins?: true };
 
 export const joinsHosts = (source: Source): boolean => source.kind === 'new' && source.joins === true;
 
 export const replacesHosts = (source: Source): boolean => source.kind === 'new' && !source.joins;
 
-export const closesSite = (source: Source): boolean =>
-  source.kind === 'fixed' && source.scenario !== undefined;
+export const regroupingsOf = (source: Source): Regrouping[] =>
+  (source.kind === 'fixed' && source.regrouped) || [];
 
-/** It takes nodes out of a cluster, which saves money, but is no fix for a risk. */
+export const closesSite = (source: Source): boolean =>
+  source.kind === 'fixed' && source.scenario !== undefined && !source.regrouped;
+
+/** It takes nodes out of a cluster or regroups hosts, which only an owner can, and which is no fix of Risks. */
 export const isSmaller = (source: Source): boolean =>
   closesSite(source) ||
+  regroupingsOf(source).length > 0 ||
   (source.kind === 'fixed' && source.trial.changes.some(({ kind }) => kind === 'oneNodeLess'));
 
 /** `standby`: hosts without a cluster, with a second copy. `replica`: a cluster with a copy in another site. */

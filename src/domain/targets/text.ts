@@ -1,6 +1,7 @@
 /** The recommendation in words. Cost, Risks, the paper, the stories and the command line share them. */
 
 import { formatQuantity } from '../../format/format.ts';
+import { sentences } from '../diagnosis/wording.ts';
 import { amountText, roughText } from '../money/amount-text.ts';
 import { termText } from '../money/plan-text.ts';
 import { listed } from '../text/listed.ts';
@@ -9,6 +10,7 @@ import { downtimeText, FAILURE_PHRASES, targetText, timeText } from './cell-text
 import type { Judged } from './judge.ts';
 import { keptText, stepsText } from './names.ts';
 import { isTie, reversalText } from './platforms.ts';
+import { regroupingText, presentHostsText } from './proposal-text.ts';
 import { bestOf, type Column, type Recommendation, untestedIn } from './recommend.ts';
 import { isReplacement, keepingText } from './replacing.ts';
 import { type Row, ROWS } from './targets.ts';
@@ -21,9 +23,11 @@ const capital = (text: string): string => text[0].toUpperCase() + text.slice(1);
 const playedIn = ({ cells }: Column): Judged[] => ROWS.flatMap((row) => cells[row] ?? []);
 
 /** Below the price of a column; empty without targets, and while its failures are played. */
-export const standingText = (column: Column, { targets, recommended, closest }: Recommendation): string => {
+export const standingText = (column: Column, result: Recommendation): string => {
+  const { targets, recommended, closest } = result;
   if (targets === null || playedIn(column).length < ROWS.length) return '';
-  if (column === recommended) return column.design.filesLack ? 'Cheapest' : 'Recommended';
+  if (column === recommended)
+    return column.design.filesLack || isTie(column, result) ? 'Cheapest' : 'Recommended';
   if (column.missed.length === 0) return 'Meets all';
   return `${column === closest ? 'Closest. ' : ''}Misses ${column.missed.length}`;
 };
@@ -120,6 +124,9 @@ export const easingText = ({ closest, attainable }: Recommendation): string => {
   return `“${closest.name}” would do if you allowed ${listed(eased, Infinity)}.`;
 };
 
+const hostsText = ({ source, keeps }: Column['design']): string =>
+  replacesHosts(source) ? 'new hosts' : keeps ? keptText(keeps, 'our') : 'our present hosts';
+
 const platformText = (best: Column, { columns, currency }: Recommendation, isInFull = false): string => {
   const stays = best.key === 'stay';
   const others = columns.filter(
@@ -128,7 +135,10 @@ const platformText = (best: Column, { columns, currency }: Recommendation, isInF
   const choice = stays ? 'Staying on VMware' : 'Moving to Hyper-V';
   if (others.length === 0) return `${choice} is the cheapest way to meet your targets.`;
   const [{ bill, design }] = others.toSorted((a, b) => a.bill.total - b.bill.total);
-  const where = replacesHosts(design.source) ? ' with new hosts' : design.keeps ? ' with fewer hosts' : '';
+  const where =
+    hostsText(design) === hostsText(best.design) && !replacesHosts(design.source)
+      ? ''
+      : ` with ${hostsText(design)}`;
   return `${choice} costs ${amountText(bill.total - best.bill.total, currency)} less than ${stays ? 'moving' : 'staying'}${isInFull ? where : ''}.`;
 };
 
@@ -143,38 +153,10 @@ const addedText = ({ design: { source, purchase, additions, keeps } }: Column, i
 const exportText = ({ design }: Column): string =>
   `Get a full export before ordering: the files ${design.filesLack}.`;
 
-/** No fix gives single hosts beside a cluster a failover, so they alone can make a design win that replaces every host. */
-const isForSingleHosts = (
-  { design: { source, clusters = [] } }: Column,
-  { alreadyOwned, yours }: Recommendation,
-): boolean =>
-  alreadyOwned &&
-  yours.missed.length > 0 &&
-  replacesHosts(source) &&
-  clusters.length > 1 &&
-  clusters.some(({ isSingle }) => isSingle);
-
-const SINGLE_HOSTS = 'Plan the clusters and the single hosts separately.';
-
-/** The cheapest way to keep all hosts with which no cluster is too full. */
-const keptClustersText = (result: Recommendation): string => {
-  const kept = result.all
-    .filter(
-      ({ design: { source, clusters } }) =>
-        source.kind !== 'new' &&
-        clusters!.every(({ margin }) => Object.values(margin ?? {}).every(({ share }) => (share ?? 0) <= 1)),
-    )
-    .toSorted((a, b) => a.bill.total - b.bill.total)
-    .at(0);
-  return kept
-    ? ` Without failover for single hosts, ${phraseOf(kept, result)} costs ${amountText(kept.bill.now, result.currency)} now, and ${amountText(kept.bill.total, result.currency)} over ${termText(result)}.`
-    : '';
-};
-
 const headlineOf = (best: Column, result: Recommendation): string => {
   const { source, phrase, isPlural } = best.design;
   if (best.design.filesLack) return exportText(best);
-  if (isForSingleHosts(best, result)) return SINGLE_HOSTS;
+
   if (isAboutVmware(result)) return platformText(best, result);
   if (joinsHosts(source)) return `Cluster ${result.yours.design.phrase}, and add ${best.design.purchase}.`;
 
@@ -230,9 +212,7 @@ export const verdictOf = (result: Recommendation): Verdict => {
     };
   return {
     headline: headlineOf(recommended, result),
-    detail: isForSingleHosts(recommended, result)
-      ? 'The marked design replaces all hosts, which may be needless. Import again, and leave out one or the other.'
-      : paymentText(recommended, currency) + acceptedText(recommended),
+    detail: paymentText(recommended, currency) + acceptedText(recommended),
   };
 };
 
@@ -286,23 +266,22 @@ const rivalText = (chosen: Column, result: Recommendation, workingHour: number):
 
 const buysGuessedSpace = ({ design, bill }: Column): boolean =>
   design.areDisksGuessed === true &&
-  (design.source.kind === 'new' || bill.lines.some(({ key }) => key === 'storage'));
+  (design.source.kind === 'new' || design.shape.sites > 1 || bill.lines.some(({ key }) => key === 'storage'));
 
 /** Something must be found out before an order, so the paper is not signed. */
 export const isOnlyBudget = (best: Column, result: Recommendation): boolean =>
-  best.design.filesLack !== undefined ||
-  buysGuessedSpace(best) ||
-  isForSingleHosts(best, result) ||
-  isTie(best, result);
+  best.design.filesLack !== undefined || buysGuessedSpace(best) || isTie(best, result);
 
 /** The clusters of an import that are too full today, which is why something is bought. */
-const shortageText = ({ yours }: Recommendation): string =>
+const shortageText = ({ design }: Column, { yours }: Recommendation): string =>
   (['memory', 'processors'] as const)
     .map((part) => {
       const short =
         yours.design.clusters?.flatMap(({ name, margin }) => ((margin?.[part].share ?? 0) > 1 ? name : [])) ??
         [];
-      return short.length > 0 ? ` Today, a host failure leaves ${listed(short, 3)} short of ${part}.` : '';
+      return short.length > 0 && design.clusters!.every(({ name, margin }) => !short.includes(name) || margin)
+        ? ` Today, a host failure leaves ${listed(short, 3)} short of ${part}.`
+        : '';
     })
     .join('');
 
@@ -311,17 +290,14 @@ export const decisionOf = (result: Recommendation, workingHour = 0): Verdict | n
   const best = result.recommended;
   if (!best) return null;
   const priced = `This budget is for ${phraseOf(best, result)}`;
+  const ofHosts = sentences(regroupingText(best, result), presentHostsText(best, result));
+  const reasons =
+    shortageText(best, result) +
+    (ofHosts && ` ${ofHosts}`) +
+    rivalText(best, result, workingHour) +
+    turningText(best, result);
   if (best.design.filesLack)
-    return {
-      headline: exportText(best),
-      detail: `${priced}, the cheapest tested design that meets our targets. The full export may change both price and choice.`,
-    };
-  if (isForSingleHosts(best, result))
-    return {
-      headline: SINGLE_HOSTS,
-      detail: `This budget is an upper limit: it replaces every host.${shortageText(result)}${keptClustersText(result)}`,
-    };
-  const reasons = shortageText(result) + rivalText(best, result, workingHour) + turningText(best, result);
+    return { headline: exportText(best), detail: `${priced}, the cheapest tested way.${reasons}` };
   return isTie(best, result)
     ? {
         headline: 'Get VMware’s quote first: staying and moving cost about the same.',

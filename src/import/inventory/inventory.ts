@@ -93,6 +93,8 @@ export type InventoryHost = {
   /** Its DynamicWeight is 1. */
   hasVoteNow: boolean | null;
   site: string | null;
+  /** Its datacenter in vCenter. */
+  datacenter?: string | null;
   /** Machines name it, but the list of the hosts of its cluster lacks it. */
   isUnlisted: boolean;
   /** It did not answer the collector. */

@@ -14,6 +14,7 @@ import {
   type BillLine,
   type Candidate,
   staffTimeIn,
+  regroupingsOf,
 } from '../../domain/targets/table.ts';
 import { openDesign } from '../../engine/business/money/open-design.ts';
 import type { World } from '../../engine/kernel/world.ts';
@@ -22,7 +23,7 @@ import { sumOf } from '../../format/numbers.ts';
 import { rowName, assumes, type Baseline } from './baseline.ts';
 import { poolsByCluster } from './clusters.ts';
 import { keptIn, retiredBy, retiringLine } from './fewer-hosts.ts';
-import { bareHosts } from './joined-hosts.ts';
+import { bareHosts, ownedFor } from './joined-hosts.ts';
 
 /** New hosts or the same ones on Hyper-V, and the same ones or new ones on VMware. */
 export type Way = 'new' | 'same' | 'stay' | 'refresh';
@@ -36,8 +37,10 @@ export const withQuote = (file: Scenario, world: World, { open, pricing }: Basel
   return { ...file, money: { ...file.money, quote: hardware + licenses } };
 };
 
-const runsVmware = ({ vmware }: Baseline, { name = '', replicas, workloads }: Pool): boolean =>
-  vmware.has(name) || (replicas !== undefined && workloads.length === 0);
+/** A cluster that the open datacenter lacks is made of its single hosts. */
+const runsVmware = ({ vmware, open }: Baseline, { name = '', replicas, workloads }: Pool): boolean =>
+  vmware.has(open.pools.some((it) => it.name === name) ? name : '') ||
+  (replicas !== undefined && workloads.length === 0);
 
 /** New hosts are ordered with as few sockets as their cores need, so that none is billed beyond its cores. */
 export const vmwareCores = ({ pools }: Design, baseline: Baseline, way: Way = 'stay'): number =>
@@ -61,6 +64,14 @@ export const furtherTiB = (design: Design, baseline: Baseline, way: Way): number
 export const renewalOf = (baseline: Baseline): number => {
   const { renewalQuote, vsphereToday } = baseline.pricing.money;
   return renewalQuote || vsphereToday * vmwareCores(baseline.owned, baseline);
+};
+
+/** The renewal is quoted for today's hosts. A datacenter that opens with others keeps the price per core. */
+export const withRenewal = (file: Scenario, world: World, baseline: Baseline): Scenario => {
+  const quoted = baseline.vmware.size > 0 && baseline.pricing.money.renewalQuote;
+  if (!quoted) return file;
+  const share = vmwareCores(openDesign(world), baseline) / vmwareCores(baseline.owned, baseline);
+  return { ...file, money: { ...file.money, renewalQuote: Math.round(share * quoted) } };
 };
 
 const withPools = (design: Design, pools: Pool[]): Design => ({
@@ -130,7 +141,7 @@ const onVmware =
       money: {
         ...money,
         vsphereToday: 0,
-        hoursPerVm: way === 'refresh' ? UNCONVERTED * money.hoursPerVm : 0,
+        hoursPerVm: way === 'refresh' || owned ? UNCONVERTED * money.hoursPerVm : 0,
       },
     };
     const lines =
@@ -198,7 +209,11 @@ export const billsOf = (
       : isReplaced
         ? sumOf(owned.pools, ({ hosts }) => hosts.length)
         : 0;
-    const lines = LINES[way](one, keeps ? keptIn(one, owned) : owned, baseline);
+    const lines = LINES[way](
+      one,
+      keeps ? ownedFor(regroupingsOf(source), one, keptIn(one, owned)) : owned,
+      baseline,
+    );
     if (owned && joinsHosts(source))
       [lines[0]] = linesOf(one, { open: baseline.open, owned: bareHosts(owned) }, pricing);
     lines.splice(

@@ -12,6 +12,7 @@ import {
   newNames,
   ownNames,
 } from '../../domain/targets/names.ts';
+import { regroupedNames } from '../../domain/targets/proposal-text.ts';
 import {
   closesSite,
   joinsHosts,
@@ -19,6 +20,7 @@ import {
   type Candidate,
   isSmaller,
   type Source,
+  regroupingsOf,
 } from '../../domain/targets/table.ts';
 import type { Trial } from '../../domain/weak-points/analysis.ts';
 import type { World } from '../../engine/kernel/world.ts';
@@ -30,7 +32,7 @@ import { billsOf, furtherTiB, renewalOf, vmwareCores, type Way } from './bills.t
 import { caveatsFor } from './caveats.ts';
 import { clustersOf } from './clusters.ts';
 import { retiredBy } from './fewer-hosts.ts';
-import { withDrivesFor } from './local-machines.ts';
+import { withDrivesFor, leavingLocalDisks } from './local-machines.ts';
 import { gapsIn } from './outcomes.ts';
 import { areDisksGuessed, lackText } from './unknowns.ts';
 import { hostsText } from '../../domain/targets/bill.ts';
@@ -84,7 +86,8 @@ export const candidatesOf = ({ id, source, world, origins }: Built, baseline: Ba
   const design = ownDesign(world, imported, baseline.owned);
   const trials = [baseline.pending, ...(source.kind === 'fixed' ? [source.trial] : [])];
   const isNew = source.kind === 'new';
-  const billed = isNew ? design : withDrivesFor(trials, design, baseline.owned, world);
+  const steps = regroupingsOf(source);
+  const billed = isNew ? design : withDrivesFor({ trials, steps }, design, baseline.owned, world);
   const clusters =
     baseline.clusterOf.size > 0 ? clustersOf(design, { world, origins, source }, baseline) : [];
   const termsOf = (way: Way) => ({
@@ -95,7 +98,8 @@ export const candidatesOf = ({ id, source, world, origins }: Built, baseline: Ba
         clusters,
         joins: joinsHosts(source),
         world,
-        buysDrives: billed !== design,
+        steps,
+        local: leavingLocalDisks(trials),
         becomesSynchronous: trials.some(({ changes }) =>
           changes.some(({ kind }) => kind === 'synchronousCopy'),
         ),
@@ -118,6 +122,7 @@ export const candidatesOf = ({ id, source, world, origins }: Built, baseline: Ba
     }),
     ...(keeps && { keeps }),
     ...(keeps && isSmaller(source) && fewerNames(keeps, named)),
+    ...(steps.length > 0 && regroupedNames(design, baseline.owned, named, steps)),
     family: familyOf(design),
     equipment: hostsText(
       design.pools.flatMap(({ hosts }) => hosts),

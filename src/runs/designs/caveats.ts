@@ -5,7 +5,7 @@ import { type Evidence, type EvidenceTopic, PRODUCTS } from '../../domain/eviden
 import { MOST_BUSY } from '../../domain/load/profiles.ts';
 import { BILLED_CORES, coresOf, PACK_CORES } from '../../domain/money/core-licenses.ts';
 import { type Design, devicesOf, shapeOf } from '../../domain/money/designs.ts';
-import type { ClusterRow } from '../../domain/targets/table.ts';
+import type { ClusterRow, Regrouping } from '../../domain/targets/table.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { someText } from '../../domain/weak-points/evidence-text.ts';
 import type { Gap } from '../../domain/weak-points/gaps.ts';
@@ -16,7 +16,15 @@ import { sumOf } from '../../format/numbers.ts';
 import { assumes, type Baseline } from './baseline.ts';
 import { buysHosts, vmwareCores, type Way } from './bills.ts';
 import { MOST_FULL } from '../../domain/hosts/proposed-memory.ts';
-import { sampleText, disksText, estimatedText, windowsText } from './unknowns.ts';
+import {
+  sampleText,
+  disksText,
+  estimatedText,
+  windowsText,
+  spaceText,
+  isMostlyEstimated,
+  UNSIZED,
+} from './unknowns.ts';
 import { memoryLeftMB, upgradeGB } from './joined-hosts.ts';
 import { amountText } from '../../domain/money/amount-text.ts';
 import { usableMB, usualResiliency } from '../../domain/pools/layouts.ts';
@@ -66,25 +74,28 @@ const billedText = ({ owned, vmware }: Baseline): string | false => {
   );
 };
 
-/** Beside a cluster, single hosts can only be replaced. */
-const singleHostsText = ({ pools }: Design, { imported, owned }: Baseline): string | false => {
-  const { length } = owned.pools.filter(({ name, workloads }) => name === undefined && workloads.length > 0);
-  return (
-    imported !== undefined &&
-    length > 0 &&
-    owned.pools.some(({ name }) => name) &&
-    pools.some(({ isCluster }) => isCluster) &&
-    `Moving the machines of our ${formatQuantity(length, 'single host')} into a present cluster may cost less, and was not tested.`
-  );
+/** What must hold for machines that leave single hosts or local disks. */
+const regroupedTexts = ({ steps, local, design }: Proposed, stays: boolean, { owned }: Baseline) => {
+  const moved = steps.filter(({ isNew }) => !isNew);
+  const names = [...new Set(local), ...moved.flatMap(({ vms }) => vms)];
+  return [
+    moved.length > 0 && 'The machines that move must not depend on their present host or location.',
+    moved.length < steps.length &&
+      `Each new cluster needs two switches, a witness, and hosts certified for ${stays ? 'vSAN' : 'Storage Spaces Direct'}.`,
+    names.length > 0 &&
+      devicesOf(design).length <= devicesOf(owned).length &&
+      `The added storage is for ${names.length > 3 ? formatQuantity(names.length, 'machine') : listed(names)} on local disks; free space on our shared storage may do instead.`,
+  ];
 };
 
-/** A design, and the evidence that its fixes leave. `buysDrives`: for machines that leave local disks. */
+/** A design, and the evidence that its fixes leave. `local`: the machines that these take off local disks. */
 type Proposed = {
   design: Design;
   clusters: readonly ClusterRow[];
   world: World;
   joins: boolean;
-  buysDrives: boolean;
+  steps: readonly Regrouping[];
+  local: readonly string[];
   becomesSynchronous: boolean;
   evidence: readonly Evidence[];
   gaps: readonly Gap[];
@@ -92,7 +103,7 @@ type Proposed = {
 
 /** Hosts that meet the targets are not upgraded, but the reader gets the price. */
 const tightText = (
-  { name, hosts, margin, isGuessed }: ClusterRow,
+  { name: key, label: name = key, hosts, margin, isGuessed }: ClusterRow,
   { pricing: { money, basis } }: Baseline,
 ): string | false => {
   if (!margin || isGuessed) return false;
@@ -167,7 +178,7 @@ const versionText = (world: World): string | false => {
 
 /** The weightiest come first, because the signed page may have room for only a few. */
 export const caveatsFor = (proposed: Proposed, way: Way, baseline: Baseline): string[] => {
-  const { design, clusters, buysDrives, gaps, joins, world } = proposed;
+  const { design, clusters, steps, local, gaps, joins, world } = proposed;
   const { imported, vmware, pricing, stopped, owned } = baseline;
   const [isNew, stays] = [buysHosts(way), way === 'stay' || way === 'refresh'];
 
@@ -186,6 +197,13 @@ export const caveatsFor = (proposed: Proposed, way: Way, baseline: Baseline): st
   const buysWindows =
     imported !== undefined && (isNew || topics.has('hosts') || (way === 'same' && vmware.size > 0));
   const hasPool = isNew ? shapeOf(design).storage === 'pool' : topics.has('vsan');
+  const addsSite = imported !== undefined && !isNew && design.sites > owned.sites;
+  const buysSpace =
+    isNew ||
+    addsSite ||
+    steps.length + local.length > 0 ||
+    devicesOf(design).length > devicesOf(owned).length;
+  const migrates = isNew || (way === 'same' && vmware.size > 0);
   const [cores, today] = [vmwareCores(design, baseline, way), vmwareCores(owned, baseline)];
   return [
     topics.has('missing-machines')
@@ -195,41 +213,50 @@ export const caveatsFor = (proposed: Proposed, way: Way, baseline: Baseline): st
     estimatedText(baseline),
     !imported && !isNew && design.sites < owned.sites && 'The second site’s lease can end now.',
     buysWindows && (stays || !hasPool) && sampleText(design, baseline),
+    ...regroupedTexts(proposed, stays, baseline),
     ...(isNew ? [] : unpricedIn(proposed, way, baseline)),
     !stays && (isNew || !shows('product')) && versionText(world),
     joins &&
       (hasPool
         ? `Our hosts need free slots and drive bays, and certification for ${stays ? 'vSAN' : 'Storage Spaces Direct'}.`
         : 'Our hosts need free slots.'),
-    ...(isNew && !joins ? [] : clusters.map((row) => tightText(row, baseline))),
-    (isNew || buysDrives || devicesOf(design).length > devicesOf(owned).length) && disksText(baseline),
-    isNew && disksText(baseline) && poolsText(world),
+    ...((isNew && !joins) || topics.has('hosts') ? [] : clusters.map((row) => tightText(row, baseline))),
+    buysSpace && disksText(baseline),
 
     buysWindows && !stays && 'Licenses are priced new: ours may carry over, and System Center is optional.',
-    isNew && !topics.has('hosts') && singleHostsText(design, baseline),
+
     assumed('Not in the files, so assumed', isNew && !joins ? OF_MACHINES : { ...OF_HOSTS, ...OF_MACHINES }),
     isNew && hasPool && (!joins || stays) && OF_POOLS[way],
     stays &&
       cores < today &&
       `VMware must renew ${formatCount(cores)} cores instead of ${formatCount(today)} at the same price per core.`,
     way === 'stay' && shows('ha-off', 'monitoring-off') && 'VMware HA must be turned on.',
-    buysDrives &&
-      'The drives extend our shared storage for machines now on local disks; free space may do instead.',
 
     !isNew &&
       proposed.becomesSynchronous &&
       'Synchronous replication needs a link of 1\u00a0Gbit/s and arrays licensed for it. No upgrade is priced.',
     !isNew && hasPool && OF_POOLS[way],
     stopped > 0 && `No memory is planned for ${formatQuantity(stopped, 'stopped machine')}.`,
+    stopped > 0 &&
+      imported &&
+      migrates &&
+      !stays &&
+      `Not migrating stopped machines would save ${amountText(stopped * pricing.money.hoursPerVm * pricing.money.projectHour, pricing.money.currency)}.`,
     way === 'same' && vmware.size > 0 && 'Hosts and storage must support Windows Server.',
     buysWindows && stays && 'Windows licenses are bought new; ours may carry over.',
-    isNew &&
-      imported &&
-      `Sized for at most ${formatPercent(MOST_FULL)} of memory${joins ? '' : `, ${formatPercent(MOST_BUSY)} of processors,`} and ${formatMB(baseline.spaceMB)} of storage: ${disksText(baseline) ? 'disks' : 'used disk space'} and memory files, plus a quarter.`,
-    clusters.length > 1 && 'Merging clusters may cost less, and was not tested.',
+    imported &&
+      (isNew || addsSite || clusters.some(({ added }) => added.hosts < 0 || added.ramGB > 0)) &&
+      `Where hosts change, memory is planned to be at most ${formatPercent(MOST_FULL)} full${design.pools.some(({ isCluster }) => isCluster) ? ' after a failover' : ''}.`,
+    imported && isNew && spaceText(world, baseline),
+    imported && isNew && poolsText(world),
+    addsSite && 'The replica site holds all provisioned disks and memory files, plus a tenth.',
+    isMostlyEstimated(imported, design.workloads.length) && UNSIZED,
+    clusters.filter(({ hosts }) => hosts.length > 0).length > 1 &&
+      'Merging clusters may cost less, and was not tested.',
     buysWindows && windowsText(design, world, baseline),
     vmware.size > 0 && pricing.money.renewalQuote === 0 && 'VMware’s price is our estimate.',
     billedText(baseline),
+    way === 'stay' && 'We assume that today’s Windows guests are licensed already.',
     stays &&
       cores < LEAST_ORDER &&
       (cores !== today || pricing.money.renewalQuote === 0) &&

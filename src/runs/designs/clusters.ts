@@ -15,10 +15,16 @@ import { type Baseline, rowName } from './baseline.ts';
 
 const OF_MACHINES: AssumptionTopic[] = ['memory', 'power-state', 'estimated-machines'];
 const OF_HOSTS: AssumptionTopic[] = ['host-size', 'unlisted-hosts'];
+/** Without a cluster, these are about the single hosts alone. */
+const BY_CLUSTER = new Set<AssumptionTopic>(['cores', 'load']);
 
 /** By the name of the imported cluster whose machines they run. */
 export const poolsByCluster = ({ pools }: Design, { vms }: World, { clusterOf }: Baseline) =>
-  Map.groupBy(pools, ({ workloads: [first] }) => first && clusterOf.get(vms[first.id].name));
+  Map.groupBy(pools, ({ workloads }) => {
+    const names = workloads.map(({ id }) => clusterOf.get(vms[id].name));
+    // Machines of single hosts may have joined it.
+    return names.find(Boolean) ?? names.at(0);
+  });
 
 /** For hosts whose use no file tells. */
 const busyOf = ({ hosts, workloads }: Pool, { vms }: World): number => {
@@ -43,7 +49,10 @@ export const clustersOf = (
     const pools = poolsOf.get(name) ?? [];
     const isAssumed = (...topics: AssumptionTopic[]) =>
       baseline.imported!.assumptions.some(
-        (it) => topics.includes(it.topic) && !it.answered && concerns(it, name),
+        (it) =>
+          topics.includes(it.topic) &&
+          !it.answered &&
+          (BY_CLUSTER.has(it.topic) ? (it.cluster ?? '') === name : concerns(it, name)),
       );
     const margins = pools.flatMap((pool) =>
       capacities
@@ -63,8 +72,11 @@ export const clustersOf = (
     );
     const today = keeps ? present : nodes;
     return {
-      name: !name && margins.length > 0 && names.size === 1 ? 'New cluster' : rowName(name),
-      ...(!name && { isSingle: true }),
+      name: rowName(name),
+      ...((!name || (isAssumed('hosts') && !keeps && names.size === 1)) &&
+        margins.length > 0 && {
+          label: margins.length > 1 ? `${margins.length} new clusters` : 'New cluster',
+        }),
       isGuessed: keeps && !isAssumed('hosts') && isAssumed('host-size'),
       ...(keeps && !isAssumed('hosts') && isAssumed('cores') && { areCoresGuessed: true }),
       replaces: keeps || isAssumed('hosts') ? 0 : present.length,

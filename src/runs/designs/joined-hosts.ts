@@ -3,7 +3,9 @@
 import { HOST_RESERVE_MB, vmMemoryMB } from '../../domain/hosts/memory.ts';
 import { MOST_FULL, ORDERED_GB } from '../../domain/hosts/proposed-memory.ts';
 import type { Design } from '../../domain/money/designs.ts';
+import { type HostSize, devicesOf } from '../../domain/money/designs.ts';
 import type { Scenario } from '../../domain/scenario.ts';
+import type { Regrouping } from '../../domain/targets/table.ts';
 import type { Imported } from '../../domain/weak-points/analysis.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { sum } from '../../format/numbers.ts';
@@ -11,8 +13,11 @@ import { freeName } from '../what-if/changes/edit.ts';
 import type { Machine } from './machines.ts';
 import type { Group } from './sizing.ts';
 
-export const canJoin = ({ clusters, sites }: World, imported: Imported | undefined): boolean =>
-  imported !== undefined && Object.keys(clusters).length === 0 && Object.keys(sites).length < 2;
+export const canJoin = ({ clusters, sites, hostGroups }: World, imported: Imported | undefined): boolean =>
+  imported !== undefined &&
+  Object.keys(clusters).length === 0 &&
+  Object.keys(sites).length < 2 &&
+  Object.keys(hostGroups).length < 2;
 
 /** The memory for machines without the largest host, if each has at least `leastGB`. */
 export const memoryLeftMB = (hosts: readonly { ramGB: number }[], leastGB = 0): number => {
@@ -58,3 +63,21 @@ export const bareHosts = (owned: Design): Design => ({
     hosts: pool.hosts.map((host) => ({ ...host, localMB: null, ports: [] })),
   })),
 });
+
+/** The same beside clusters that stay as they are. An array that no host uses any more pays for no drive. */
+export const ownedFor = (steps: readonly Regrouping[], design: Design, owned: Design): Design => {
+  if (steps.length === 0) return owned;
+  const joining = new Set(steps.flatMap(({ hosts, isNew }) => (isNew ? hosts : [])));
+  const bare = (host: HostSize): HostSize => ({
+    ...host,
+    localMB: null,
+    ports: host.ports.filter(({ use }) => use === 'office'),
+  });
+  return {
+    ...owned,
+    pools: owned.pools.map((pool) =>
+      joining.has(pool.hosts[0].name!) ? { ...pool, hosts: pool.hosts.map(bare) } : pool,
+    ),
+    arrays: owned.arrays.filter(({ drivesMB }) => drivesMB !== undefined || devicesOf(design).length > 0),
+  };
+};

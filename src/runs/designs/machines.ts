@@ -20,7 +20,7 @@ import { sumOf } from '../../format/numbers.ts';
  */
 export type Machine = Workload & { settings: Omit<ScenarioVm, 'on' | 'luns'> };
 
-const peakMB = (vm: Vm): number => {
+export const peakMB = (vm: Vm): number => {
   if (vm.dynamicMemory === null) return keptMB(vm);
   const { demandMB, bufferPercent, maximumMB } = vm.dynamicMemory;
   return Math.max(
@@ -32,6 +32,12 @@ const peakMB = (vm: Vm): number => {
 /** Of a disk with checkpoints or a parent, the record has only the newest file, so it counts with its full size. */
 const copiedMB = ({ checkpoints }: Vm, { type, usedMB, sizeMB }: VmDisk): number =>
   type === 'dynamic' && checkpoints.length === 0 ? Math.floor(usedMB) : sizeMB;
+
+export const disksMB = (vm: Vm): number =>
+  Math.max(
+    1_024,
+    sumOf(vm.disks, (disk) => copiedMB(vm, disk)),
+  );
 
 /** Whatever binds it to the old hosts or storage stays behind, such as owners and pass-through disks. */
 const settingsOf = ({ groups }: World, vm: Vm, runs: boolean): Machine['settings'] => {
@@ -103,17 +109,15 @@ export const machinesIn = (world: World, imported: Imported | undefined): Machin
     return {
       ...workload,
       ...(runs ? { ramMB: peakMB(vm) } : { ramMB: 0, processors: 0 }),
-      diskMB:
-        Math.max(
-          1_024,
-          sumOf(vm.disks, (disk) => copiedMB(vm, disk)),
-        ) + peakMB(vm),
+      diskMB: disksMB(vm) + peakMB(vm),
       settings: settingsOf(world, vm, runs),
     };
   });
-  return [
-    ...Map.groupBy(machines, ({ id }) => imported && world.hosts[world.vms[id].lastHost].cluster).values(),
-  ];
+  const estateOf = ({ id }: Machine) => {
+    const { cluster, hostGroup } = world.hosts[world.vms[id].lastHost];
+    return imported && (cluster ?? hostGroup);
+  };
+  return [...Map.groupBy(machines, estateOf).values()];
 };
 
 /** Those outside in further sites are left out, unless the first site has none. */

@@ -24,6 +24,7 @@ import {
 import { companyIn, machinesIn } from './machines.ts';
 import { type Group, type Market, sized, type Wanted } from './sizing.ts';
 import { canJoin, joinedGroup } from './joined-hosts.ts';
+import { isMostlyEstimated, UNSIZED } from './unknowns.ts';
 
 export type Recipe = Wanted & {
   id: string;
@@ -55,7 +56,7 @@ export const recipesFor = (world: World, imported?: Imported): Recipe[] =>
     needs.every((it) => can(versionIn(world), it)),
   );
 
-const marketIn = (world: World, isReal: boolean): Market => {
+export const marketIn = (world: World, isReal: boolean): Market => {
   const os = versionIn(world);
   const hasThreads = Object.values(world.hosts).every(({ cpu }) => cpu.threadsPerCore !== 1);
   return {
@@ -102,6 +103,7 @@ export const builderFor = (world: World, original: Scenario, imported: Imported 
   return (recipe: Recipe): Scenario | { reason: string } => {
     if (assumes(imported, 'missing-machines'))
       return { reason: 'New hosts cannot be sized, because the files do not list all machines.' };
+    if (isMostlyEstimated(imported, estates.flat().length)) return { reason: UNSIZED };
     const { storage, copy } = recipe;
     const file = companyIn(world, original);
     const groups = recipe.joins ? [joinedGroup(estates.flat(), world, original)] : groupsFor(recipe);

@@ -3,7 +3,7 @@ import type { Scenario } from '../../domain/scenario.ts';
 import { clusterTable } from '../../domain/targets/cluster-text.ts';
 import { bestOf, recommend } from '../../domain/targets/recommend.ts';
 import { PRESETS } from '../../domain/targets/targets.ts';
-import { isOnlyBudget, decisionOf, verdictOf } from '../../domain/targets/text.ts';
+import { decisionOf, verdictOf } from '../../domain/targets/text.ts';
 import { targetPageOf } from '../../domain/weak-points/page/target-page.ts';
 import { sumOf } from '../../format/numbers.ts';
 import { savedAtStart } from '../weak-points/job.ts';
@@ -265,16 +265,4 @@ it('given a full cluster, and platforms 1 % apart, then the paper names the shor
   const { headline, detail } = decisionOf(result)!;
   expect(headline).toMatch(/^Get VMware’s quote first/);
   expect(detail).toContain('a host failure leaves Main short of memory');
-});
-
-it('given a single host beside a cluster, then replacing all hosts is not signed, and keeping them has a price', async () => {
-  const result = await playedFrom(
-    exported({}).map((text) => text.replace(/^.*esx3.*$/m, (row) => row.replace('Main', ''))),
-  );
-  const { headline, detail } = decisionOf(result)!;
-  expect([headline, isOnlyBudget(result.recommended!, result)]).toEqual([
-    'Plan the clusters and the single hosts separately.',
-    true,
-  ]);
-  expect(detail).toMatch(/Without failover for single hosts, our present hardware .* costs/);
 });

@@ -61,7 +61,7 @@ export const inVolumes = (machines: readonly Machine[]): Machine[][] => {
 };
 
 /** For each node of a pool, with the reserve for repairs. A real company can order drives from a quarter of the usual size. */
-export const drivesFor = ({ hosts }: Group, { isReal }: Market) => {
+export const drivesFor = ({ hosts }: Pick<Group, 'hosts'>, { isReal }: Market) => {
   const neededMB = sumOf(hosts.flatMap(inVolumes), spaceMB);
   const pool = { media: 'flash' as const, drives: DRIVES.least, driveGB: isReal ? DRIVE_GB / 4 : DRIVE_GB };
   while (usableMB(usualResiliency(hosts.length), hosts.length, pool) < neededMB) {

@@ -22,9 +22,10 @@ import { openSaved } from '../weak-points/open.ts';
 import { Testbed } from '../weak-points/testbed.ts';
 import { Variants } from '../weak-points/variants.ts';
 import { type Baseline, baselineOf } from './baseline.ts';
-import { withQuote } from './bills.ts';
+import { withQuote, withRenewal } from './bills.ts';
 import { candidatesOf } from './candidates.ts';
 import { trialsFor } from './fixes.ts';
+import { canJoin } from './joined-hosts.ts';
 import { builderFor, recipesFor } from './new-designs.ts';
 import { needsRepair, repaired } from './open.ts';
 import { playing } from './outcomes.ts';
@@ -32,6 +33,7 @@ import { demandIn } from './machines.ts';
 import { same } from '../../domain/same.ts';
 import { inOneSite } from './one-site.ts';
 import { versionIn } from '../../engine/business/money/figures.ts';
+import { regroupingsFor, regroupedFile } from './regrouping.ts';
 
 /** One datacenter, which stands for two designs if it can stay on VMware. */
 type Entry = { candidates: Candidate[]; world: World; origins: Scenario; outcomes: Partial<Outcomes> };
@@ -141,6 +143,7 @@ export class Comparison {
       yield;
     }
     yield* this.#addOneSite();
+    yield* this.#addRegrouped();
     this.#isListed = true;
     const priceOf = ({ candidates: [{ bills }] }: Entry) => bills.owned.total;
     for (const entry of this.#entries.slice(1).sort((a, b) => priceOf(a) - priceOf(b))) yield* play(entry);
@@ -165,6 +168,32 @@ export class Comparison {
       if ('reason' in result || !hasMachinesOf(open, result.world)) continue;
       const scenario = withQuote(i === 0 ? file : result.made.scenario, result.world, this.#baseline);
       this.#add(`one-site-${i + 1}`, { kind: 'fixed', trial, scenario }, result.world, scenario);
+    }
+  }
+
+  /** The single hosts of an import in clusters, with each of the fixes of the result. */
+  *#addRegrouped(): Generator<void> {
+    const [[{ world: open, origins }], baseline] = [this.#entries, this.#baseline];
+    if (!baseline.imported || canJoin(open, baseline.imported)) return;
+    for (const [way, regrouped] of regroupingsFor(origins, baseline.imported).entries()) {
+      const file = regroupedFile(open, origins, regrouped, baseline);
+      if (!file) continue;
+      const { history, world } = openSaved(savedAtStart(file));
+      if (demandIn(world, importedIn(world, file)).vcpus !== this.#demand.vcpus) continue;
+      const played = yield* play({ candidates: [], world, origins: file, outcomes: {} });
+      const trials = yield* trialsFor(played, file, new Variants(history));
+      for (const [i, trial] of [{ repairs: false, changes: [] }, ...trials].entries()) {
+        const result = appliedWorld(history, trial);
+        if ('reason' in result || !hasMachinesOf(open, result.world)) continue;
+        const built = { ...result.made.scenario, ownedHardware: undefined };
+        const scenario = withRenewal(withQuote(built, result.world, baseline), result.world, baseline);
+        this.#add(
+          `regrouped-${way + 1}-${i + 1}`,
+          { kind: 'fixed', trial, scenario, regrouped },
+          result.world,
+          scenario,
+        );
+      }
     }
   }
 

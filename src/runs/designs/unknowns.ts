@@ -3,23 +3,32 @@
 import { type AssumptionTopic, GUESSED_DISK_GB } from '../../domain/assumptions.ts';
 import type { Design } from '../../domain/money/designs.ts';
 import { listed } from '../../domain/text/listed.ts';
+import type { Imported } from '../../domain/weak-points/analysis.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { formatCount, formatMB, formatQuantity } from '../../format/format.ts';
 import { sumOf } from '../../format/numbers.ts';
 import { assumes, type Baseline } from './baseline.ts';
 import { PLATFORMS } from '../../domain/money/core-licenses.ts';
 import { amountText } from '../../domain/money/amount-text.ts';
+import { disksMB, peakMB } from './machines.ts';
 
-const assumedAs = (wanted: AssumptionTopic, { imported }: Baseline) =>
+const assumedAs = (wanted: AssumptionTopic, { imported }: Pick<Baseline, 'imported'>) =>
   imported?.assumptions.filter(({ topic }) => topic === wanted) ?? [];
 
-const countOf = (topic: AssumptionTopic, baseline: Baseline): number =>
+const countOf = (topic: AssumptionTopic, baseline: Pick<Baseline, 'imported'>): number =>
   sumOf(assumedAs(topic, baseline), ({ count = 0 }) => count);
+
+/** The hosts tell the memory and the load of missing machines, but not their disks. */
+export const isMostlyEstimated = (imported: Imported | undefined, machines: number): boolean =>
+  2 * countOf('estimated-machines', { imported }) > machines;
+
+export const UNSIZED = 'New hosts are not compared, because the files lack the disks of most machines.';
 
 /** Follows "the files"; false if they tell enough for an order. */
 export const lackText = (baseline: Baseline): string | false => {
   const [all, estimated] = [baseline.open.workloads.length, countOf('estimated-machines', baseline)];
-  if (2 * estimated > all) return `list only ${formatCount(all - estimated)} of ${formatCount(all)} machines`;
+  if (isMostlyEstimated(baseline.imported, all))
+    return `list only ${formatCount(all - estimated)} of ${formatCount(all)} machines`;
   return assumes(baseline.imported, 'host-size') && 'lack the size of the hosts';
 };
 
@@ -41,9 +50,9 @@ export const sampleText = ({ pools, workloads }: Design, baseline: Baseline): st
   const [{ money }, { length }] = [baseline.pricing, workloads.filter(({ isWindows }) => isWindows)];
   const most = sumOf(pools, (pool) => PLATFORMS['Hyper-V with Storage Spaces Direct'](pool, money));
   return (
-    2 * countOf('estimated-machines', baseline) > workloads.length &&
+    isMostlyEstimated(baseline.imported, workloads.length) &&
     2 * length < workloads.length &&
-    `Windows is priced for ${formatQuantity(length, 'machine')}; for all, it costs up to ${amountText(most, money.currency)}.`
+    `If most machines run Windows, its licenses cost up to ${amountText(most, money.currency)}, which can reverse the choice.`
   );
 };
 
@@ -73,4 +82,18 @@ export const windowsText = ({ workloads }: Design, { vms }: World, baseline: Bas
   return unknown === workloads.length
     ? 'The files name no operating systems, so licenses assume Windows.'
     : `${opening}: ${listed(parts)}.`;
+};
+
+/** The sum behind new storage, in parts that can be found in the files. */
+export const spaceText = (world: World, baseline: Baseline): string => {
+  const names = new Set(assumedAs('estimated-machines', baseline).flatMap((it) => it.vms ?? []));
+  const all = Object.values(world.vms);
+  const disksOf = (isEstimated: boolean) =>
+    sumOf(all, (vm) => (names.has(vm.name) === isEstimated ? disksMB(vm) : 0));
+  const parts = Object.entries({
+    'of disks in use': disksOf(false),
+    'for estimated machines': disksOf(true),
+    'of memory files': sumOf(all, peakMB),
+  }).flatMap(([text, mb]) => (mb > 0 ? `${formatCount(mb / 1_024)} GB ${text}` : []));
+  return `Storage is sized for ${formatMB(baseline.spaceMB)}: ${listed(parts)}, plus a quarter.`;
 };

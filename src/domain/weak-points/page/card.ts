@@ -200,7 +200,13 @@ export const cardOf = (analysis: Analysis, row: Row, risk: Risk): Card => {
   return {
     parts: [
       ...(isVerdict ? verdictParts(analysis, row) : [effectOf(analysis, row, risk)]),
-      ...(remedy ? [part('The simulator has no fix for this', remedy.advice)] : []),
+      ...(remedy
+        ? [
+            analysis.imported && isOfSingleHost(analysis.cases[risk.place!])
+              ? CLUSTERING
+              : part('The simulator has no fix for this', remedy.advice),
+          ]
+        : []),
       ...(risk.cell!.verdict === 'losesDisks'
         ? [
             part(
@@ -232,4 +238,13 @@ export const findingCard = (analysis: Analysis, row: Row): Card => {
     ],
     fix: mendFixOf(analysis, row, first),
   };
+};
+
+export const isOfSingleHost = (one?: Case): boolean =>
+  one?.cluster === null && (one.kind === 'host' || one.kind === 'maintenance');
+
+/** That is another design, and so none of the fixes of Risks. */
+export const CLUSTERING = {
+  heading: 'These machines need a cluster',
+  texts: ['Cost tests and prices the ways to get one.'],
 };

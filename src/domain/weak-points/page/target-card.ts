@@ -5,7 +5,7 @@ import { downtimeText, timeText } from '../../targets/cell-text.ts';
 import type { Outcome } from '../../targets/table.ts';
 import type { Analysis } from '../analysis.ts';
 import { scriptOf } from '../script.ts';
-import { reasonText, titleOf, wordsOf, type Card, type CardFix } from './card.ts';
+import { reasonText, titleOf, wordsOf, type Card, type CardFix, isOfSingleHost, CLUSTERING } from './card.ts';
 import type { Offer } from './offers.ts';
 import type { Row } from './rows.ts';
 import type { Aim } from './target-page.ts';
@@ -74,8 +74,11 @@ export const targetCardOf = (analysis: Analysis, row: Row, aim: Aim, isComplete:
   const { status } = outcome;
   const place = placeOfAim(analysis, aim);
   const [heading, reason] = [headingOf(aim), causeOf(outcome)];
-  const standing =
-    status === 'missed' && !isComplete ? { heading: 'Testing fixes…', texts: [] } : STANDINGS[status];
+  const known =
+    status === 'missed' && analysis.imported && isOfSingleHost(outcome.shown?.failure)
+      ? CLUSTERING
+      : STANDINGS[status];
+  const standing = status === 'missed' && !isComplete ? { heading: 'Testing fixes…', texts: [] } : known;
   return {
     // The figures of a fix have the downtime.
     parts: offer

@@ -6,7 +6,7 @@ import { termText } from '../../money/plan-text.ts';
 import { downtimeText, targetText, timeText } from '../../targets/cell-text.ts';
 import { judged, type Judged, type Status } from '../../targets/judge.ts';
 import type { Recommendation } from '../../targets/recommend.ts';
-import { FAILURES, rowOf, type FailureKind } from '../../targets/table.ts';
+import { FAILURES, rowOf, type FailureKind, joinsHosts, regroupingsOf } from '../../targets/table.ts';
 import { verdictOf } from '../../targets/text.ts';
 import { isSingle, type CaseKind } from '../analysis.ts';
 import type { Lead } from './lead.ts';
@@ -75,6 +75,9 @@ const fixingText = (result: Recommendation, aims: readonly Aim[]): string => {
   const { yours, fixed, currency } = result;
   const { length } = yours.missed;
   if (length === 0) return '';
+  const source = result.recommended?.design.source;
+  if (source && (joinsHosts(source) || regroupingsOf(source).length > 0))
+    return 'Single hosts need a cluster.';
   if (!fixed) return `No tested fix meets ${length === 1 ? 'it' : 'them'}.`;
   const gained = length - fixed.missed.length;
   const which = gained < length ? spelled(gained) : (['it', 'both'][length - 1] ?? 'all');

@@ -3,6 +3,7 @@ import { formatCount, formatQuantity } from '../../../format/format.ts';
 import { listed } from '../../text/listed.ts';
 import { staysDown, type Reason } from '../analysis.ts';
 import type { Gap, Scope } from '../gaps.ts';
+import { assumed } from '../gaps.ts';
 import { machinesCount, memorySize } from '../text.ts';
 import type { Said } from './statements.ts';
 import { pinsOf, capacityOf, hostCases, lossText, playedText, unexplained } from './host-losses.ts';
@@ -58,7 +59,10 @@ const NONE_AVAILABLE = 'Does not survive the loss of a host: no virtual machine 
 
 /** Names them where no "Survives" has them as its exception, and no warning their local storage. */
 export const apartText = (scope: Scope, told: readonly Said[], gaps: readonly Gap[]): string => {
-  const isUnsaid = told.some(({ survives }) => survives === false || (survives && gaps.length > 0));
+  const isKnown =
+    told.some(({ survives }) => survives) ||
+    assumed(scope, 'clustered', 'placement', 'hosts', 'power-state').length === 0;
+  const isUnsaid = told.some(({ survives }) => survives === false) || (gaps.length > 0 && isKnown);
   if (!isUnsaid || told.some(({ text }) => text === NONE_AVAILABLE)) return '';
   const local = new Set(scope.shown('local-only').flatMap(({ vms = [] }) => vms));
   const apart = [...apartIn(scope)].filter(([name]) => !local.has(name));

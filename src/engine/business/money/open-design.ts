@@ -20,6 +20,8 @@ const LARGE_ARRAY = /EqualLogic|PS\d{4}|CLARiiON|\bCX\d/i;
 
 /** Arrays of hard disks stay far below this. */
 const FLASH_IOPS = 50_000;
+/** A license of Windows Server does not cover these. */
+const DESKTOPS = new Set<Machine['guest']>(['windows-xp', 'windows-vista', 'windows-10', 'windows-11']);
 
 /** A company with fewer customers than it plans for still buys hosts for the plan. */
 const workloadOf = ({ customers, groups }: ReadWorld, vm: Machine): Workload => {
@@ -34,8 +36,7 @@ const workloadOf = ({ customers, groups }: ReadWorld, vm: Machine): Workload => 
     vm.liveMigration === false || (vm.group !== null && hasQuickMoveType(groups[vm.group]));
   return {
     id,
-    // A license of Windows Server does not cover these desktops.
-    isWindows: guest.startsWith('windows') && guest !== 'windows-10' && guest !== 'windows-11',
+    isWindows: guest.startsWith('windows') && !DESKTOPS.has(guest),
     ramMB: keptMB(vm),
     vcpus,
     processors,

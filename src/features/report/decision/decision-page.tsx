@@ -5,7 +5,6 @@ import { amountText } from '../../../domain/money/amount-text.ts';
 import type { Money } from '../../../domain/money/money.ts';
 import { termText } from '../../../domain/money/plan-text.ts';
 import { downtimeText, targetText, timeText } from '../../../domain/targets/cell-text.ts';
-import { MOST_IN_FULL } from '../../../domain/targets/cluster-text.ts';
 import type { Column, Recommendation } from '../../../domain/targets/recommend.ts';
 import {
   acceptedRisks,
@@ -77,7 +76,7 @@ const PAYMENTS = ['now', 'perYear'] as const;
 
 function Purchase({ decision: { currency }, column: { bill, design } }: Chosen) {
   // The rows of many clusters take the words, and the page Prices has the details.
-  const isBrief = (design.clusters?.length ?? 0) > MOST_IN_FULL;
+  const isBrief = (design.clusters?.length ?? 0) > 1;
   const title = bill.now > 0 && !bill.perYearToday ? 'What to buy' : 'What we pay';
   const isEstimate = design.filesLack ?? (design.clusters && bill.now === 0);
   return (
@@ -85,7 +84,7 @@ function Purchase({ decision: { currency }, column: { bill, design } }: Chosen) 
       {bill.lines.map((line) => (
         <tr key={line.key}>
           <th scope="row">
-            {(isBrief && BRIEF[line.key]) || line.label}
+            {(isBrief && (line.key === 'licenses' || line.items.length > 1) && BRIEF[line.key]) || line.label}
             {line.key === 'running' &&
               !isBrief &&
               ` (${amountText(staffTimeIn([line]), currency)} staff time)`}

@@ -56,6 +56,13 @@ export function PricesPage({ decision, column }: { decision: Recommendation; col
         Support is based on estimated new prices{other && `, with ${heads[1]}`}:{' '}
         {supportText(column, currency)}. Rack units, power and staff time are estimates, too.
       </p>
+      {columns.some((one) => totalWithout('isWindows', one) < one.bill.total) && (
+        <p>
+          Each cluster gets the cheapest Windows licenses, for at least 16 cores a host: Datacenter, which
+          Storage Spaces Direct needs; Standard once for every two guests after a failover; or Software
+          Assurance for at least 8 cores a guest, plus Standard for Hyper-V hosts.
+        </p>
+      )}
     </Page>
   );
 }

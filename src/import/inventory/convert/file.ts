@@ -1,4 +1,5 @@
 /** The datacenter file of the clusters and stand-alone hosts of an import, with what is assumed of each. */
+import { ROOT_GROUP } from '../../../domain/hosts/host-groups.ts';
 import { FreeNames } from '../../../domain/text/free-names.ts';
 import { witnessKind } from '../../../domain/clusters/quorum.ts';
 import { SHARE_PATTERN } from '../../../domain/clusters/witness-share.ts';
@@ -18,6 +19,7 @@ import {
   recordUplinks,
   recordWitness,
   witnessNodeOf,
+  showNoRoom,
 } from './origins.ts';
 import type { Part } from './parts.ts';
 import { isRunning } from './placement.ts';
@@ -37,7 +39,7 @@ const remarkOn = (part: Part, context: Context): void => {
     if (given?.platform === 'vmware') notes.find('from-vmware', name);
     if (isPaused) notes.find('paused', name);
   }
-  if (!part.isCluster) return;
+  if (!part.isCluster) return showNoRoom(part, context);
   if (part.hosts.length === 1) notes.find('single-node', part.name);
   if (part.placed.length === 0) notes.find('no-machines', part.name);
   recordCluster(part, context);
@@ -125,6 +127,26 @@ const titleOf = (parts: readonly Part[]): string => {
   return labelOf(listed(names.length > 0 ? names : hosts, 3) || 'Proposed cluster');
 };
 
+/** Tells a host in a branch office from one beside a cluster, so that no proposal moves machines between the two. */
+const hostGroupsOf = (parts: readonly Part[]) => {
+  const members = parts.flatMap(({ name, isCluster, hosts }) =>
+    (isCluster ? [{ ...hosts[0], name }] : hosts).map((it) => ({ ...it, isCluster })),
+  );
+  const places = Map.groupBy(
+    members.filter(({ given }) => given?.datacenter),
+    ({ given }) => given!.datacenter!,
+  );
+  if (places.size < 2 || places.size > LIMITS.hostGroups || parts.every(({ isCluster }) => isCluster))
+    return {};
+  const names = new FreeNames('Datacenter', [ROOT_GROUP]);
+  const hostGroups = Array.from(places, ([place, own]) => ({
+    name: names.take(place),
+    hosts: own.flatMap(({ name, isCluster }) => (isCluster ? [] : name)),
+    clusters: own.flatMap(({ name, isCluster }) => (isCluster ? name : [])),
+  }));
+  return { hostGroups };
+};
+
 export const fileOf = (parts: readonly Part[], inventory: Inventory, context: Context) => {
   const { notes } = context;
   const shared = {
@@ -162,6 +184,7 @@ export const fileOf = (parts: readonly Part[], inventory: Inventory, context: Co
     arrays,
     ...(pools.length > 0 && { pools }),
     clusters: pieces.flatMap((piece) => piece.clusters),
+    ...hostGroupsOf(parts),
     ...serversOf(parts, context),
     vms,
     ...(orders.length > 0 && { orders }),

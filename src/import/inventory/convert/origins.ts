@@ -166,8 +166,8 @@ const showLoneSwitches = (part: Part, { notes }: Context): void => {
       });
 };
 
-const showCounts = (part: Part, { notes }: Context): void => {
-  const { name: cluster, group, hosts } = part;
+export const showNoRoom = (part: Part, { notes }: Context): void => {
+  const { name: cluster, hosts } = part;
   const running = runningIn(part);
   const vms = running.flatMap(({ lacksRoom, machine }) => (lacksRoom ? machine.name : []));
   const neededMB = sumOf(running, ({ machine }) => machine.presentMB);
@@ -179,6 +179,10 @@ const showCounts = (part: Part, { notes }: Context): void => {
       neededMB,
       hasMB: sumOf(hosts, (it) => (it.isOn ? it.ramMB : 0)),
     });
+};
+
+const showCounts = (part: Part, { notes }: Context): void => {
+  const { name: cluster, group } = part;
   const moreHosts = (group.cluster?.hostCount ?? 0) - group.hosts.length;
   if (moreHosts > 0) notes.show({ topic: 'missing-hosts', cluster, count: moreHosts });
   const byHost = Map.groupBy(
@@ -189,7 +193,7 @@ const showCounts = (part: Part, { notes }: Context): void => {
   const count =
     sumOf(group.hosts, (it) => Math.max(0, (it.runningMachines ?? 0) - found(it.name))) - found(null);
   if (count > 0) notes.assume('missing-machines', { cluster, count });
-  const estimated = running.flatMap(({ machine }) => (machine.given.isEstimated ? machine.name : []));
+  const estimated = runningIn(part).flatMap(({ machine }) => (machine.given.isEstimated ? machine.name : []));
   if (estimated.length > 0)
     notes.assume('estimated-machines', { cluster, vms: estimated, count: estimated.length });
 };
@@ -213,6 +217,7 @@ export const recordCluster = (part: Part, context: Context): void => {
     showPlatform,
     showFiles,
     showLoneSwitches,
+    showNoRoom,
     showCounts,
   ])
     record(part, context);

@@ -43,7 +43,7 @@ export const mergeHosts = (
   const hosts = new HostIndex<Host>();
   // Whole names come first, so that those that are cut off find them.
   for (const fact of facts.toSorted((a, b) => Number(CUT.test(a.name)) - Number(CUT.test(b.name)))) {
-    const { origin, server: _server, datacenter: _datacenter, ...values } = fact;
+    const { origin, server: _server, datacenter, ...values } = fact;
     const found = hosts.find(fact.name);
     const isAgain = found?.listedIn.includes(origin.table);
     const host = found && !(isAgain && CUT.test(fact.name)) ? found : hosts.add(noHost(fact.name, fact));
@@ -54,6 +54,7 @@ export const mergeHosts = (
     if (host.memoryMB && fact.memoryMB) differs(formatMB(host.memoryMB), formatMB(fact.memoryMB));
     if (host.cluster && cluster) differs(`in ${host.cluster}`, `in ${cluster}`);
     fillIn(host, { ...values, cluster }).listedIn.push(origin.table);
+    if (datacenter) host.datacenter ??= datacenter;
     host.standalone = host.cluster === null && (host.standalone || fact.standalone === true);
   }
   return hosts;

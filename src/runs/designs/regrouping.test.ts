@@ -1,0 +1,71 @@
+import { expect, it } from 'vitest';
+import { amountOf } from '../../domain/targets/bill-items.ts';
+import { recommend, type Column } from '../../domain/targets/recommend.ts';
+import { PRESETS } from '../../domain/targets/targets.ts';
+import { decisionOf } from '../../domain/targets/text.ts';
+import { targetPageOf } from '../../domain/weak-points/page/target-page.ts';
+import { sumOf } from '../../format/numbers.ts';
+import { csv, designOf } from '../weak-points/testing/inventories.ts';
+import { tableIn } from './table.ts';
+
+type Estate = { place: string; size: number; type: string };
+
+/** Two nodes of 128 GB with a machine of 40 GB each, and a single host of 64 GB with two machines on its own disks. */
+const proposalOf = async ({ place, size, type }: Estate) => {
+  const { scenario } = await designOf([
+    csv(
+      ['VM', 'Powerstate', 'CPUs', 'Memory', 'Provisioned MiB', 'Path', 'Cluster', 'Host'],
+      ...['a', 'b'].flatMap((host) => [
+        [`on-${host}`, 'poweredOn', 2, 40_960, 102_400, '[shared] x.vmx', 'Main', host],
+        [`lone-${host}`, 'poweredOn', 2, 1_024 * size, 102_400, '[own] x.vmx', '', 'solo'],
+      ]),
+    ),
+    csv(
+      ['Host', 'Datacenter', 'Cluster', '# CPU', '# Cores', '# Memory', 'CPU usage %'],
+      ...['a', 'b'].map((host) => [host, 'Office', 'Main', 1, 16, 131_072, 20]),
+      ['solo', place, '', 1, 8, 65_536, 20],
+    ),
+    csv(
+      ['Name', 'Type', 'Capacity MiB', 'Accessible', '# Hosts', 'Hosts'],
+      ['shared', type, 2_097_152, 'True', 2, 'a, b'],
+      ['own', 'VMFS', 2_097_152, 'True', 1, 'solo'],
+    ),
+  ]);
+  const result = recommend(tableIn(scenario)!, { targets: PRESETS.standard.targets, alreadyOwned: true });
+  for (const { now, perYear, items } of result.all.flatMap(({ bill }) => bill.lines))
+    expect(sumOf(items, amountOf)).toBeCloseTo(now + perYear, -1);
+  return result;
+};
+
+const hostsIn = ({ design }: Column) => design.clusters!.map(({ hosts }) => hosts.map(({ ramGB }) => ramGB));
+
+it.each([
+  { size: 8, type: 'VMFS', ramGB: 128 },
+  { size: 20, type: 'vsan', ramGB: 192 },
+  { size: 40, type: 'VMFS', ramGB: 256 },
+])(
+  'given two machines of $size GB beside a cluster on $type, then they move into it, and its nodes have $ramGB GB',
+  async ({ ramGB, ...estate }) => {
+    const result = await proposalOf({ ...estate, place: 'Office' });
+    const best = result.recommended!;
+    expect(hostsIn(best)).toEqual([[ramGB, ramGB], []]);
+    // 20 % of 40 cores, on the 16 that are left.
+    expect(best.design.clusters![0].margin!.processors.share).toBeCloseTo(0.5);
+    expect(best.bill.lines.find(({ key }) => key === 'storage')!.now).toBeGreaterThan(0);
+    expect(decisionOf(result)!.detail).toContain('The machines of solo move into Main. Keeping all 3 hosts');
+    expect(targetPageOf(result).detail).toMatch(/^Single hosts need a cluster/);
+  },
+);
+
+it('given a single host in another datacenter, then it gets a partner there, and the cluster stays as it is', async () => {
+  const [stay, move] = (await proposalOf({ size: 8, type: 'VMFS', place: 'Branch' })).columns;
+  for (const one of [stay, move])
+    expect([one.missed, hostsIn(one)]).toEqual([
+      [],
+      [
+        [128, 128],
+        [64, 64],
+      ],
+    ]);
+  expect(stay.bill.lines.find(({ key }) => key === 'subscription')!.perYear).toBe(4 * 16 * 190);
+});

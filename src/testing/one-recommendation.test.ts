@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { amountText } from '../domain/money/amount-text.ts';
 import type { Scenario } from '../domain/scenario.ts';
 import { recommend } from '../domain/targets/recommend.ts';
-import { acceptedRisks, alsoTested, onCallText, untargetedRisks } from '../domain/targets/remaining.ts';
+import { acceptedRisks, alsoTested, untargetedRisks } from '../domain/targets/remaining.ts';
 import { paybackMonths, setbacksOf } from '../domain/targets/replacing.ts';
 import { rowOf, staffTimeIn } from '../domain/targets/table.ts';
 import { PRESET_NAMES, PRESETS, type Targets } from '../domain/targets/targets.ts';
@@ -18,7 +18,6 @@ import { pricesOf } from '../runs/weak-points/price/answer.ts';
 import { onVersion } from '../scenario/move-to-version.ts';
 import { productDatacenter } from './product-datacenters.ts';
 import { ourName } from '../domain/targets/alternatives.ts';
-import { moneyOf } from '../domain/money/figures.ts';
 
 /** Two nodes in one site, with one array and one switch for each network. */
 const TWO = onVersion(productDatacenter('two-node'), '2025') as Scenario;
@@ -110,7 +109,7 @@ it.each([false, true])(
 
 it('given that one host replaces an owned cluster, then the paper says why, what gets worse, and when it pays', () => {
   // As if machines were bound to both hosts.
-  const designs = table.designs.filter(({ keeps }) => !keeps);
+  const designs = table.designs.filter(({ keeps, rebuilt }) => !keeps && !rebuilt);
   const result = recommend({ ...table, designs }, wishing(PRESETS.basic.targets, true));
   const [chosen, today] = [result.recommended!, result.yours.bill];
   expect(decisionOf(result)!.detail).toContain(
@@ -159,7 +158,8 @@ it('given two owned sites and no target for their loss, then one is closed, and 
   expect(decisionOf(result)!.headline).toBe(
     'Keep 2 of our 4 hosts in one site, close the other site, and add a second switch.',
   );
-  expect(result.recommended!.bill.now).toBe(2_000 + 2 * 250 + 2 * 4 * 65);
+  // Two hosts and an array are retired, and the site is cleared and paid for three more months.
+  expect(result.recommended!.bill.now).toBe(2_000 + 2 * 250 + (3 * 4 + 24) * 65 + 3_000);
 });
 
 it('given two nodes with a replica site, then the paper names a failure during patching, and on-call pay', () => {
@@ -168,9 +168,9 @@ it('given two nodes with a replica site, then the paper names a failure during p
     title: 'Both nodes fail, or one while the other is patched',
     harm: 'all machines are down until we fail over.',
   });
-  const money = moneyOf({}, '2025');
-  expect(onCallText(result.fixed!, money)).toContain(amountText(result.fixed!.bill.perYear + 9_680, '$'));
-  expect(onCallText(result.yours, money)).toBe(false);
+  expect(
+    [result.fixed!, result.yours].map(({ bill }) => bill.lines.find(({ key }) => key === 'onCall')?.perYear),
+  ).toEqual([9_680, undefined]);
 });
 
 it('given one fix for the array and the site, then Risks shows its price once', () => {

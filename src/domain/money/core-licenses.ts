@@ -27,8 +27,8 @@ export const BILLED_CORES = {
 const packsOf = (host: HostSize): number => BILLED_CORES.Microsoft(host) / PACK_CORES;
 
 /** Licenses do not follow a virtual machine, so a node needs them for its own share and that of a failed node. */
-export const mostOnHost = (machines: number, { hosts }: Pool): number =>
-  Math.max(1, Math.min(machines, Math.ceil((2 * machines) / hosts.length)));
+export const mostOnHost = (machines: number, { hosts, licensedAs = hosts.length }: Pool): number =>
+  Math.max(1, Math.min(machines, Math.ceil((2 * machines) / licensedAs)));
 
 const windowsOf = ({ workloads }: Pool) => workloads.filter(({ isWindows }) => isWindows);
 

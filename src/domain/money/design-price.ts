@@ -1,6 +1,14 @@
 /** What a design costs to buy, set up and run. */
 import { sumOf } from '../../format/numbers.ts';
-import { asLicensed, devicesOf, hasLocalDisks, type Design, type DesignArray, type Pool } from './designs.ts';
+import {
+  asLicensed,
+  devicesOf,
+  hasLocalDisks,
+  type Design,
+  type DesignArray,
+  type Pool,
+  hasCopy,
+} from './designs.ts';
 import type { Money } from './money.ts';
 import { drivesPrice, type PriceList } from './price-lists.ts';
 
@@ -30,6 +38,13 @@ const KILOWATT_HOURS_PER_WATT = 8.76;
 /** For a year, with cooling. */
 export const electricityOf = (watts: number, money: Money): number =>
   money.kilowattHour * (1 + money.coolingPercent / 100) * KILOWATT_HOURS_PER_WATT * watts;
+
+/** Our assumption: the share of one salary. */
+export const ON_CALL = 0.1;
+
+/** For a year. A copy is started by an administrator, who must be within reach at any hour. */
+export const onCallPay = (design: Design, money: Money): number =>
+  hasCopy(design) ? ON_CALL * money.administrator : 0;
 
 const inUse = (workloads: Design['workloads']): number =>
   workloads.filter(({ isDormant }) => !isDormant).length;
@@ -143,6 +158,7 @@ export const priceOf = (design: Design, list: PriceList, money: Money): Price =>
       money.administrator * administrators +
       money.rackUnit * units +
       electricityOf(watts, money) +
+      onCallPay(design, money) +
       (sites - 1) * money.sitePerYear,
   };
 };

@@ -54,6 +54,8 @@ export type Pool = {
   needsDatacenter?: boolean;
   /** The workloads of other pools whose replicas it keeps. */
   replicas?: Workload[];
+  /** Its licenses were bought when it had so many hosts. */
+  licensedAs?: number;
 };
 
 /** Replicas are licensed like the virtual machines that they become. */
@@ -118,6 +120,10 @@ const VCPUS_PER_CPU = 8;
 
 export const hasLocalDisks = ({ arrays }: Design): boolean =>
   arrays.every(({ holds }) => holds !== 'machines');
+
+/** A standby, replicas or a second site. */
+export const hasCopy = ({ pools, sites }: Design): boolean =>
+  sites > 1 || pools.some(({ replicas }) => replicas);
 
 export const devicesOf = ({ arrays }: Design): DesignArray[] =>
   arrays.filter(({ drivesMB }) => drivesMB === undefined);

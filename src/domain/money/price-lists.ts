@@ -40,16 +40,65 @@ const wattsOf = (logicalCpus: number, busy: number): number =>
     busy,
   ).watts;
 
+type EarlyLicenses = Partial<Record<'Standard' | 'Enterprise' | 'Datacenter', number>>;
+
+export const earlyPrice = (
+  { Standard = 0, Enterprise = 0, Datacenter = 0 }: EarlyLicenses,
+  money: Money,
+): number =>
+  Standard * money.windowsStandard +
+  Enterprise * money.windowsEnterprise +
+  Datacenter * money.windowsDatacenter;
+
 /** The cheapest licenses of 2008 for so many Windows machines on a host. Failover clustering needs at least Enterprise. */
-export const windowsLicenses = (machines: number, sockets: number, isNode: boolean, money: Money): number => {
-  const mixed = (enterprise: number) =>
-    enterprise * money.windowsEnterprise +
-    Math.max(0, machines - EARLY.enterpriseGuests * enterprise) * money.windowsStandard;
+export const cheapestEarly = (
+  machines: number,
+  sockets: number,
+  isNode: boolean,
+  money: Money,
+): EarlyLicenses => {
   const full = machines / EARLY.enterpriseGuests;
-  const choices = [0, Math.floor(full), Math.ceil(full)].map((count) =>
-    mixed(Math.max(count, Number(isNode))),
-  );
-  return Math.min(sockets * money.windowsDatacenter, ...choices);
+  const mixed = [0, Math.floor(full), Math.ceil(full)]
+    .map((count) => Math.max(count, Number(isNode)))
+    .map((count) => ({
+      Enterprise: count,
+      Standard: Math.max(0, machines - EARLY.enterpriseGuests * count),
+    }));
+  return [{ Datacenter: sockets }, ...mixed].sort((a, b) => earlyPrice(a, money) - earlyPrice(b, money))[0];
+};
+
+/** What each host of some pools must buy, once the `spare` licenses are shared out among them. */
+export const earlyLicensesOf = (
+  pools: readonly Pool[],
+  money: Money,
+  spare: EarlyLicenses = {},
+): EarlyLicenses[] => {
+  const left = { Standard: 0, Enterprise: 0, Datacenter: 0, ...spare };
+  const take = (edition: keyof EarlyLicenses, most: number) => {
+    const count = Math.max(0, Math.min(left[edition], Math.ceil(most)));
+    left[edition] -= count;
+    return count;
+  };
+  return pools.flatMap((pool) => {
+    const most = mostOnHost(pool.workloads.filter(({ isWindows }) => isWindows).length, pool);
+    return pool.hosts.map((host, i) => {
+      const sockets = isLarge(host) ? 4 : 2;
+      const bare = sockets - take('Datacenter', sockets);
+      if (bare === 0) return {};
+      const enterprise = take(
+        'Enterprise',
+        Math.min(most / EARLY.enterpriseGuests, left.Enterprise / (pool.hosts.length - i)),
+      );
+      const rest = Math.max(0, most - EARLY.enterpriseGuests * enterprise);
+      const lacksEdition = pool.isCluster && enterprise === 0;
+      return cheapestEarly(
+        rest - take('Standard', rest - (lacksEdition ? EARLY.enterpriseGuests : 0)),
+        bare,
+        lacksEdition,
+        money,
+      );
+    });
+  });
 };
 
 const OF_2008: PriceList = {
@@ -70,13 +119,8 @@ const OF_2008: PriceList = {
   array: (array, money) => (array.isLarge ? money.largeArray : money.array),
   switch: ({ isOnFibre }, money) => (isOnFibre ? money.fibreSwitch : money.ethernetSwitch),
   storagePort: ({ isOnFibre }, money) => (isOnFibre ? money.fibreAdapter / 2 : money.networkPort),
-  licenses: (pool, money) => {
-    const most = mostOnHost(pool.workloads.filter(({ isWindows }) => isWindows).length, pool);
-    return sumOf(
-      pool.hosts,
-      (host) => windowsLicenses(most, isLarge(host) ? 4 : 2, pool.isCluster, money) + money.management,
-    );
-  },
+  licenses: (pool, money) =>
+    sumOf(earlyLicensesOf([pool], money), (own) => earlyPrice(own, money) + money.management),
 };
 
 const OF_2025: PriceList = {

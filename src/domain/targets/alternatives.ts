@@ -1,6 +1,7 @@
 /** The designs that the reader of a recommendation would ask about. */
 import { cellsOf, type Judged, missedIn } from './judge.ts';
 import { keptText } from './names.ts';
+import { rebuiltText } from './rebuilt.ts';
 import { bestOf, type Column, type Recommendation } from './recommend.ts';
 import { isSmaller, joinsHosts, replacesHosts, rowOf, regroupingsOf } from './table.ts';
 
@@ -8,6 +9,7 @@ import { type Row, TARGET_NAMES } from './targets.ts';
 
 /** For the paper. Several designs can be "yours, with fixes", so it names the fixes. */
 export const phraseOf = ({ design, key }: Column, { alreadyOwned, yours }: Recommendation): string => {
+  if (design.rebuilt) return `using ${rebuiltText(design.rebuilt, 'our')}`;
   if (replacesHosts(design.source))
     return (
       (alreadyOwned || key === 'newHosts' || key === 'stay' ? 'buying ' : '') +
@@ -25,7 +27,8 @@ export const phraseOf = ({ design, key }: Column, { alreadyOwned, yours }: Recom
 /** The name of a column on a paper that is signed, where the company speaks. */
 export const ourName = ({ name, design, bill }: Column, result: Recommendation): string => {
   const { source, keeps, additions } = design;
-  if (!result.recommended || replacesHosts(source) || result.columns[0].key === 'stay') return name;
+  if (!result.recommended || design.rebuilt || replacesHosts(source) || result.columns[0].key === 'stay')
+    return name;
   if (joinsHosts(source)) return 'Ours, clustered';
   if (regroupingsOf(source).length > 0) return 'Ours, all clustered';
   if (keeps?.closes) return 'Ours, in one site';

@@ -32,7 +32,7 @@ const caveatsOfProposal = (best: Column, decision: Recommendation): string[] => 
   ];
 };
 
-const SIZING = `New or fewer hosts keep room for growth: at most ${formatPercent(MOST_FULL)} of memory, ${formatPercent(MOST_BUSY)} of processors and ${1 / threadsFor(1)} virtual processors a thread, in a new cluster even with one node down. A tighter design can cost less.`;
+const SIZING = `New or fewer hosts keep room for growth: at most ${formatPercent(MOST_FULL)} of memory, ${formatPercent(MOST_BUSY)} of processors and ${1 / threadsFor(1)} virtual processors a thread, in a new cluster even with one node down.`;
 
 export const conditionsOf = (
   decision: Recommendation,
@@ -42,7 +42,7 @@ export const conditionsOf = (
   ...(targetsAssumed
     ? ['The targets are assumed for a company of this kind. Confirm them before signing.']
     : []),
-  'Prices are before tax. They leave out backup, on-call pay, a witness, applications, client access licenses and the office network.' +
+  'Prices are before tax. They leave out what all designs need alike: applications, client access licenses and the office network. A witness costs next to nothing.' +
     (decision.yours.design.clusters ? '' : ` ${SIZING}`),
   ...(decision.recommended?.design.clusters
     ? caveatsOfProposal(decision.recommended, decision)

@@ -9,7 +9,7 @@ import type { Money } from '../money/money.ts';
 import type { Pricing } from '../money/plan.ts';
 import { PRICE_LISTS } from '../money/price-lists.ts';
 import type { BillItem, BillLine } from './table.ts';
-import { licensesToBuy, packPrice, PRODUCTS } from './licenses.ts';
+import { licensesToBuy, packPrice, PRODUCTS, earlyLicensesToBuy } from './licenses.ts';
 
 export const item = (label: string, unitPrice: number, quantity = 1): BillItem => ({
   label,
@@ -28,12 +28,18 @@ const less = (needed: readonly BillItem[], had: readonly BillItem[] = []): BillI
     .map((alike) => ({ ...alike[0], quantity: sumOf(alike, (it) => it.quantity) }))
     .filter((it) => Math.abs(amountOf(it)) > 0.01);
 
-const isByCore = ({ hosts }: Pool, { basis, money }: Pricing): boolean =>
-  basis.priceYear !== 2008 && !(hosts[0].isEsx && money.vsphereToday);
+/** Unless the bill has a line for VMware, its price is part of the licenses. */
+const isItemized = ({ hosts }: Pool, { basis, money }: Pricing): boolean =>
+  basis.priceYear === 2008 || !(hosts[0].isEsx && money.vsphereToday);
 
-const coreItems = (design: Design | undefined, owned: Design | undefined, pricing: Pricing): BillItem[] => {
+const licenseItems = (
+  design: Design | undefined,
+  owned: Design | undefined,
+  pricing: Pricing,
+): BillItem[] => {
+  if (pricing.basis.priceYear === 2008) return earlyLicensesToBuy(design, owned, pricing.money);
   const [needed, had] = [design, owned].map(
-    (it) => it?.pools.filter((pool) => isByCore(pool, pricing)) ?? [],
+    (it) => it?.pools.filter((pool) => isItemized(pool, pricing)) ?? [],
   );
   return PRODUCTS.flatMap((product) =>
     licensesToBuy(product, { needed, had }, pricing.money).map((it) => ({
@@ -49,12 +55,15 @@ const coreItems = (design: Design | undefined, owned: Design | undefined, pricin
 
 /** What the licenses cost an owner beyond the difference between the list prices of both designs. */
 export const unrefunded = (design: Design, owned: Design | undefined, pricing: Pricing): number => {
-  const cost = (one: Design | undefined, had?: Design) => sumOf(coreItems(one, had, pricing), amountOf);
+  const cost = (one: Design | undefined, had?: Design) => sumOf(licenseItems(one, had, pricing), amountOf);
   return cost(design, owned) - cost(design) + cost(owned);
 };
 
 export const workItem = (hours: number, { projectHour }: Money, what: string): BillItem =>
   item(`Hour of ${what}`, projectHour, hours);
+
+export const migrationItem = (machines: number, { hoursPerVm, projectHour }: Money): BillItem =>
+  item(`Migration of a machine, ${hoursPerVm} h`, hoursPerVm * projectHour, machines);
 
 const staffItem: typeof item = (...parts) => ({ ...item(...parts), isStaff: true });
 
@@ -84,13 +93,13 @@ const partsOf = (design: Design, { money, basis }: Pricing) => {
     ],
     licenses: [
       ...design.pools.flatMap((pool) =>
-        isByCore(pool, { money, basis }) ? [] : item('Licenses', list.licenses(asLicensed(pool), money)),
+        isItemized(pool, { money, basis }) ? [] : item('Licenses', list.licenses(asLicensed(pool), money)),
       ),
       item('Windows Server for a domain controller', server.windows, design.outside),
     ],
     setup: [
       workItem(parts.hours - machines * money.hoursPerVm, money, 'setup'),
-      item(`Migration of a machine, ${money.hoursPerVm} h`, money.hoursPerVm * money.projectHour, machines),
+      migrationItem(machines, money),
     ],
     running: [
       staffItem(
@@ -105,7 +114,6 @@ const partsOf = (design: Design, { money, basis }: Pricing) => {
       ),
       item('Rack unit', money.rackUnit, parts.rackUnits),
       item('Kilowatt, with cooling', electricityOf(1_000, money), parts.watts / 1_000),
-      item('Further site with its link', money.sitePerYear, design.sites - 1),
     ],
   };
 };
@@ -129,9 +137,12 @@ export const itemsOf = (
       );
     const added = [
       ramGB > was.ramGB && `${formatCount(ramGB - was.ramGB)} GB`,
-      localMB && !was.localMB && 'local disks',
+      (localMB ?? 0) > (was.localMB ?? 0) && `mirrored disks for ${formatMB(localMB!)}`,
     ];
-    return item(`Upgrade of a host: ${added.filter(Boolean).join(', ') || 'drives'}`, price - was.price);
+    return item(
+      `Upgrade of a host with ${added.filter(Boolean).join(' and ') || 'drives'}`,
+      price - was.price,
+    );
   });
   const arrays = needed.arrays.map((one, i) =>
     had?.arrays[i] ? item('Parts for the array', one.unitPrice - had.arrays[i].unitPrice) : one,
@@ -140,7 +151,7 @@ export const itemsOf = (
     hosts: less(hosts),
     storage: less([...arrays, ...needed.drives], had?.drives),
     network: less(needed.network, had?.network),
-    licenses: [...less(coreItems(design, owned, pricing)), ...less(needed.licenses, had?.licenses)],
+    licenses: [...less(licenseItems(design, owned, pricing)), ...less(needed.licenses, had?.licenses)],
     setup: less(needed.setup, had?.setup),
     running: less(needed.running),
   };

@@ -1,15 +1,15 @@
 /** What a design costs now and each year, as the lines of an order. The amounts are those of `money/plan.ts`. */
 
-import { formatCount, formatMB, formatQuantity } from '../../format/format.ts';
+import { formatCount, formatMB, formatQuantity, formatPercent } from '../../format/format.ts';
 import { sumOf } from '../../format/numbers.ts';
 import { amountText } from '../money/amount-text.ts';
 import { coresOf } from '../money/core-licenses.ts';
-import { ITEMS } from '../money/design-price.ts';
+import { ITEMS, ON_CALL, onCallPay } from '../money/design-price.ts';
 import { type Design, devicesOf, DRIVE_MB, type HostSize, type Port } from '../money/designs.ts';
 import { type DesignPrice, hasNextDayRepair, pricesOf, type Pricing } from '../money/plan.ts';
-import { item, itemsOf, unrefunded } from './bill-items.ts';
+import { item, itemsOf, unrefunded, amountOf } from './bill-items.ts';
 import { licenseText } from './licenses.ts';
-import type { Bill, BillLine } from './table.ts';
+import type { Bill, BillItem, BillLine } from './table.ts';
 
 const countOf = ({ items }: DesignPrice, name: string): number =>
   items.find((it) => it.name === name)?.count ?? 0;
@@ -34,17 +34,19 @@ export const hostsText = (hosts: readonly HostSize[], { basis }: Pricing): strin
       ).join('; ');
 };
 
-const counted = (...parts: [count: number, one: string, many?: string][]): string =>
+export const counted = (...parts: [count: number, one: string, many?: string][]): string =>
   parts.flatMap(([count, one, many]) => (count > 0 ? formatQuantity(count, one, many) : [])).join(', ');
 
 const upgradeText = (hosts: readonly HostSize[], old: ReadonlyMap<HostSize['name'], HostSize>): string[] => {
   const moreGB = ({ name, ramGB }: HostSize) => ramGB - (old.get(name)?.ramGB ?? ramGB);
   const grown = hosts.filter((host) => moreGB(host) > 0);
-  const moved = hosts.filter(({ name, localMB }) => localMB && old.has(name) && !old.get(name)!.localMB);
+  const moved = hosts.filter(
+    ({ name, localMB }) => localMB && old.has(name) && localMB > (old.get(name)!.localMB ?? 0),
+  );
   return [
     grown.length > 0 &&
       `${formatCount(sumOf(grown, moreGB))} GB more memory ${grown.length > 1 ? 'across' : 'in'} ${formatQuantity(grown.length, 'host')}`,
-    moved.length > 0 && `${formatQuantity(moved.length, 'moved host')}: ${disksText(moved)}`,
+    moved.length > 0 && `${formatQuantity(moved.length, 'set')} of local disks`,
   ].filter((text) => text !== false);
 };
 
@@ -64,6 +66,52 @@ export const billOf = (all: readonly BillLine[], years: number): Bill => {
 const PARTS = {
   storage: [ITEMS.arrays, ITEMS.drives],
   network: [ITEMS.outside, ITEMS.switches, ITEMS.ports],
+};
+
+/** Our assumption, in US dollars for a machine and a year. */
+const BACKUP = 300;
+
+const yearly = (key: BillLine['key'], label: string, one: BillItem): BillLine => ({
+  key,
+  label,
+  now: 0,
+  perYear: Math.round(amountOf(one)),
+  items: [one],
+});
+
+/** The running costs that a second copy causes have their own lines. */
+const runningLines = (
+  design: Design,
+  all: Pick<BillLine, 'perYear' | 'items'>,
+  { money }: Pricing,
+): BillLine[] => {
+  const ofCopy = [
+    yearly(
+      'site',
+      `${design.sites > 2 ? 'Further sites' : 'Second site'}: room, switch, link`,
+      item('Further site with its link', money.sitePerYear, design.sites - 1),
+    ),
+    yearly(
+      'onCall',
+      'On-call pay',
+      item(`On-call pay, ${formatPercent(ON_CALL)} of a salary`, onCallPay(design, money)),
+    ),
+  ];
+  return [
+    {
+      ...all,
+      key: 'running',
+      label: 'Administration, power and racks',
+      now: 0,
+      perYear: all.perYear - sumOf(ofCopy, (it) => it.perYear),
+    },
+    ...ofCopy,
+    yearly(
+      'backup',
+      'Offsite backup',
+      item('Backup of a machine', Math.round(BACKUP * money.exchangeRate), design.workloads.length),
+    ),
+  ];
 };
 
 /** A quote is for the `open` design, and changes all prices alike. What the design shares with `owned` is not bought again. */
@@ -103,12 +151,13 @@ export const linesOf = (
 
   const array = devicesOf(design).at(-1);
   const space = ` for ${formatMB(array?.capacityMB ?? 0)}${array?.holds === 'guestClusters' ? ', which guest clusters share' : ''}`;
-  const byHost = added.length > 0 ? ` and System Center, ${formatQuantity(added.length, 'host')}` : '';
+
   const listed = itemsOf(design, owned, pricing);
   const once = (key: BillLine['key'], label: string, of: (one: DesignPrice) => number): BillLine => ({
     key,
     label,
-    now: more(of),
+    // With a quote, equal parts of two designs can differ by rounding.
+    now: listed[key]!.length > 0 ? more(of) : 0,
     items: listed[key]!.map((it) => (key === 'setup' ? it : { ...it, unitPrice: quoteShare * it.unitPrice })),
     perYear: 0,
   });
@@ -149,9 +198,7 @@ export const linesOf = (
     ),
     once(
       'licenses',
-      pricing.basis.priceYear === 2008
-        ? `Windows Server${byHost}`
-        : licenseText(design, owned, pricing.money),
+      licenseText(design, owned, pricing),
       (it) => it.licenses + (it === price ? Math.round(quoteShare * unrefunded(design, owned, pricing)) : 0),
     ),
     once('setup', old.size > 0 ? 'Setup' : 'Setup and migration', (it) => it.setup),
@@ -170,12 +217,6 @@ export const linesOf = (
         ),
       ],
     },
-    {
-      key: 'running',
-      label: `Administration, power and rooms${design.sites > 1 ? `, ${design.sites} sites with their link` : ''}`,
-      now: 0,
-      perYear: price.running / years,
-      items: listed.running!,
-    },
+    ...runningLines(design, { perYear: price.running / years, items: listed.running! }, pricing),
   ];
 };

@@ -4,6 +4,9 @@ import { sumOf } from '../../format/numbers.ts';
 import { PACK_CORES, type Licensed, licensesOf } from '../money/core-licenses.ts';
 import { asLicensed, type Design, type Pool } from '../money/designs.ts';
 import type { Money } from '../money/money.ts';
+import type { Pricing } from '../money/plan.ts';
+import { earlyLicensesOf, earlyPrice } from '../money/price-lists.ts';
+import type { BillItem } from './table.ts';
 
 const summed = (all: readonly Licensed[]): Licensed[] =>
   Array.from(
@@ -11,12 +14,18 @@ const summed = (all: readonly Licensed[]): Licensed[] =>
     ([edition, own]) => ({ edition, cores: sumOf(own, ({ cores }) => cores) }),
   ).filter(({ cores }) => cores > 0);
 
+/** Licenses are sold in packs of 16 and of 2 cores. */
+const packsText = (cores: number): string => {
+  const size = cores % PACK_CORES === 0 ? PACK_CORES : 2;
+  return `${formatCount(cores / size)}×${size}`;
+};
+
 /** Software Assurance is paid in advance for the term, and again after it. */
 const editionsText = (all: readonly Licensed[], { termYears }: Money): string =>
   all
     .map(
       ({ edition, cores }) =>
-        `${edition}${edition === 'Standard with Software Assurance' ? ` (due again in ${formatQuantity(termYears, 'year')})` : ''}, ${edition === 'Standard' && cores > PACK_CORES && cores % PACK_CORES === 0 ? `${cores / PACK_CORES}×${PACK_CORES}` : formatCount(cores)} cores`,
+        `${edition}${edition === 'Standard with Software Assurance' ? ` for ${formatQuantity(termYears, 'year')}` : ''}, ${packsText(cores)} cores`,
     )
     .join(' + ');
 
@@ -35,11 +44,12 @@ export const packPrice = (product: Product, { edition }: Licensed, money: Money)
 
 const TOO_DEAR = 1e12;
 
-/** Prices with which a pool takes the cheapest edition, no Datacenter, only plain Standard, or only Datacenter. */
+/** Prices with which a pool takes the cheapest edition, no Datacenter, only plain Standard, licenses by machine, or only Datacenter. */
 const CHOICES: readonly Partial<Money>[] = [
   {},
   { datacenterToday: TOO_DEAR, managementDatacenterToday: TOO_DEAR },
   { datacenterToday: TOO_DEAR, assurancePercent: TOO_DEAR },
+  { assurancePercent: -TOO_DEAR },
   { standardToday: TOO_DEAR, managementStandardToday: TOO_DEAR },
 ];
 
@@ -53,24 +63,72 @@ export const licensesToBuy = (
     pools.flatMap((pool) => licensesOf(asLicensed(pool), prices)[product]);
   const owned = of(had, money).map((it) => ({ ...it, cores: -it.cores }));
   const priceOf = (all: Licensed[]) => sumOf(all, (it) => it.cores * packPrice(product, it, money));
-  return CHOICES.map((choice) => summed([...of(needed, { ...money, ...choice }), ...owned])).sort(
-    (a, b) => priceOf(a) - priceOf(b),
-  )[0];
+  const [running, waiting] = [true, false].map((runs) =>
+    CHOICES.map((choice) =>
+      of(
+        needed.filter(({ workloads }) => workloads.length > 0 === runs),
+        { ...money, ...choice },
+      ),
+    ),
+  );
+  return running
+    .flatMap((first) => waiting.map((second) => summed([...first, ...second, ...owned])))
+    .sort((a, b) => priceOf(a) - priceOf(b))[0];
 };
 
-export const licenseText = (design: Design, owned: Design | undefined, money: Money): string => {
+const EARLY_EDITIONS = ['Standard', 'Enterprise', 'Datacenter'] as const;
+
+/** The same with the list of 2008, where Datacenter is sold by the socket and all else by the host. */
+export const earlyLicensesToBuy = (
+  design: Design | undefined,
+  owned: Design | undefined,
+  money: Money,
+): BillItem[] => {
+  const [needed, had] = [design, owned].map((it) => it?.pools.map(asLicensed) ?? []);
+  const [fresh, present] = [needed, had].map((pools) => earlyLicensesOf(pools, money));
+  const count = (all: typeof fresh, less: typeof fresh = []) =>
+    Object.fromEntries(
+      EARLY_EDITIONS.map((edition) => [
+        edition,
+        Math.max(0, sumOf(all, (it) => it[edition] ?? 0) - sumOf(less, (it) => it[edition] ?? 0)),
+      ]),
+    );
+  const [bought] = [count(fresh, present), count(earlyLicensesOf(needed, money, count(present)))].sort(
+    (a, b) => earlyPrice(a, money) - earlyPrice(b, money),
+  );
+  return [
+    ...EARLY_EDITIONS.map((edition) => ({
+      label: `Windows Server ${edition}${edition === 'Datacenter' ? ' (per socket)' : ''}`,
+      unitPrice: money[`windows${edition}`],
+      quantity: bought[edition],
+    })),
+    { label: 'System Center', unitPrice: money.management, quantity: fresh.length - present.length },
+  ].filter(({ quantity }) => quantity > 0);
+};
+
+const serversText = (design: Design, owned: Design | undefined): string | false => {
+  const servers = design.outside - (owned?.outside ?? 0);
+  return servers > 0 && `Windows Standard for ${formatQuantity(servers, 'domain controller')}`;
+};
+
+const earlyParts = (design: Design, owned: Design | undefined, money: Money) =>
+  earlyLicensesToBuy(design, owned, money).map(({ label, quantity }) => `${quantity} ${label}`);
+
+const laterParts = (design: Design, owned: Design | undefined, money: Money) => {
   const [needed, had] = [design.pools, owned?.pools ?? []].map((pools) =>
     pools.filter(({ hosts }) => !hosts[0].isEsx),
   );
   const [windows, center] = PRODUCTS.map((product) =>
     editionsText(licensesToBuy(product, { needed, had }, money), money),
   );
-  const servers = design.outside - (owned?.outside ?? 0);
   const isAlike = windows === center;
-  const parts = [
+  return [
     windows && `Windows Server ${isAlike ? 'and System Center ' : ''}${windows}`,
     !isAlike && center && `System Center ${center}`,
-    servers > 0 && `Windows for ${formatQuantity(servers, 'domain controller')}`,
   ];
-  return parts.filter(Boolean).join('; ') || 'Licenses';
 };
+
+export const licenseText = (design: Design, owned: Design | undefined, { money, basis }: Pricing): string =>
+  [...(basis.priceYear === 2008 ? earlyParts : laterParts)(design, owned, money), serversText(design, owned)]
+    .filter(Boolean)
+    .join('; ') || 'Licenses';

@@ -2,7 +2,7 @@
 
 import { formatCount } from '../../format/format.ts';
 import { sumOf } from '../../format/numbers.ts';
-import { type Design, shapeOf } from '../money/designs.ts';
+import { type Design, shapeOf, hasCopy } from '../money/designs.ts';
 import type { ChangeKind } from '../runs/changes.ts';
 import { listed } from '../text/listed.ts';
 import type { Fix, Trial } from '../weak-points/analysis.ts';
@@ -14,10 +14,10 @@ type Names = Pick<Candidate, 'name' | 'phrase' | 'isPlural' | 'caption' | 'purch
 
 const some = (count: number, one: string): string => `${spelled(count)} ${one}${count === 1 ? '' : 's'}`;
 
-export const familyOf = ({ pools, sites }: Design): Family => {
-  const hasCopy = sites > 1 || pools.some(({ replicas }) => replicas);
-  if (pools.some(({ restarted }) => restarted.length > 0)) return hasCopy ? 'replica' : 'cluster';
-  return hasCopy ? 'standby' : 'host';
+export const familyOf = (design: Design): Family => {
+  if (design.pools.some(({ restarted }) => restarted.length > 0))
+    return hasCopy(design) ? 'replica' : 'cluster';
+  return hasCopy(design) ? 'standby' : 'host';
 };
 
 const memoryText = (pools: Design['pools']): string => {
@@ -51,6 +51,7 @@ export const newNames = (design: Design): Names => {
       ...named(`${first} and replica`, ` with ${hasArray ? 'an array and ' : ''}a replica site`),
       ...(!isCluster && { purchase: `${hosts} for each of two sites` }),
     };
+  if (isCluster) return named('nodes and standby', ' with an array and a standby');
   return count > 1
     ? named('hosts and standbys', ' with standbys')
     : named('host and standby', ' with a standby');

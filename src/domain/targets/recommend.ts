@@ -70,7 +70,7 @@ const headOf = (design: Candidate, layout: Layout): Pick<Column, 'key' | 'name' 
     return { key: 'yours', name: 'Yours, unchanged', caption: 'Running costs only' };
   return source.kind === 'fixed'
     ? { key: isSmaller(source) ? 'fewer' : 'fixed', name, caption }
-    : { key: family, name, caption: `New, ${rest}` };
+    : { key: family, name, caption: design.rebuilt ? caption : `New, ${rest}` };
 };
 
 /** Of equal ones the first, so that nothing replaces the open datacenter without a gain. */
@@ -146,7 +146,7 @@ export const recommend = ({ designs, ...table }: DesignTable, wishes: Wishes): R
   const paid = alreadyOwned ? 'owned' : 'bought';
   const layout = designs.some(({ staysOnVmware }) => staysOnVmware) ? 'vmware' : paid;
   const judgedAll = designs
-    .filter(({ source }) => alreadyOwned || !joinsHosts(source))
+    .filter(({ source, rebuilt }) => alreadyOwned || !(joinsHosts(source) || rebuilt))
     .map((design): Column => {
       const cells = cellsOf(design.outcomes, targets);
       return { ...headOf(design, layout), design, bill: design.bills[paid], cells, missed: missedIn(cells) };

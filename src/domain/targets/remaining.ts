@@ -1,17 +1,16 @@
 /** The risks that remain with a design, for those who sign the paper or watch the story. */
 import { sentences } from '../diagnosis/wording.ts';
 import { amountText, roughText } from '../money/amount-text.ts';
-import type { Money } from '../money/money.ts';
+
 import { termText } from '../money/plan-text.ts';
-import { listed } from '../text/listed.ts';
+
 import { asOpening } from '../weak-points/page/words.ts';
 import { phraseOf, rivalOf, saferIn, withOneTargetLess, worstMiss } from './alternatives.ts';
 import { downtimeText, timeText } from './cell-text.ts';
-import { bestOf, type Column, type Recommendation } from './recommend.ts';
+import { type Column, type Recommendation } from './recommend.ts';
 import type { Outcome } from './table.ts';
 import { ROW_LABELS, ROWS, type Row } from './targets.ts';
 import { harmText } from './text.ts';
-import { formatPercent } from '../../format/format.ts';
 
 /** `otherwise`: what it would cost not to accept the risk; empty if no design helps. */
 export type AcceptedRisk = { title: string; harm: string; otherwise: string };
@@ -54,7 +53,7 @@ export const untargetedRisks = ({ design: { hosts, hasCluster, shape, clusters =
     ...(isPair ? [pair] : []),
     {
       title: 'Outside our targets',
-      harm: `${hosts > 2 ? double : ''}ransomware, ${clusters.length > 1 ? 'storage that loses data' : UNTESTED[shape.storage]}, and faults of applications.`,
+      harm: `${hosts > 2 ? double : ''}ransomware, ${clusters.length > 1 ? 'storage that loses data' : UNTESTED[shape.storage]}, and application faults.`,
     },
   ];
 };
@@ -62,51 +61,6 @@ export const untargetedRisks = ({ design: { hosts, hasCluster, shape, clusters =
 /** A failover by hand needs an administrator on call, which the signer has to know. */
 export const needsOnCall = ({ assumed }: Outcome): boolean =>
   assumed.includes('siteDecisionMinutes') || assumed.includes('standbyMinutes');
-
-const reliesOnCall = ({ cells }: Column): boolean =>
-  ROWS.some((row) => cells[row]!.status === 'met' && needsOnCall(cells[row]!));
-
-/** Our assumptions for a year: US dollars for each machine, and a share of one salary. */
-const ALLOWED = { backup: 300, onCall: 0.1 };
-
-const backupPrice = ({ exchangeRate }: Money): number => Math.round(ALLOWED.backup * exchangeRate);
-
-/** What the signed page relies on. Many companies pay for it already, so it stays out of the totals. An import has no picture. */
-export const unpricedText = (
-  column: Column,
-  { machines, currency }: Recommendation,
-  money: Money,
-): string => {
-  const { clusters } = column.design;
-  const yearly = (amount: number) => (clusters ? '' : ` (${amountText(amount, currency)} a year)`);
-  const parts = [
-    `backup${yearly(backupPrice(money) * machines)}`,
-    clusters !== undefined && reliesOnCall(column) && 'on-call pay',
-    !clusters && 'each site’s first switch',
-  ].filter((part) => part !== false);
-  return `Not included: ${listed(parts, Infinity)}.`;
-};
-
-/** Stands beside the yearly amount, because the decision itself may cause it. */
-export const onCallText = (column: Column, money: Money): string | false =>
-  !column.design.clusters &&
-  reliesOnCall(column) &&
-  `${amountText(column.bill.perYear + ALLOWED.onCall * money.administrator, money.currency)} if on-call pay is new`;
-
-/** The basis of those amounts, and their weight in the choice. */
-export const allowanceText = (chosen: Column, result: Recommendation, money: Money): string => {
-  const text = (amount: number) => amountText(amount, result.currency);
-
-  const unattended = bestOf(result.all.filter((one) => one.missed.length === 0 && !reliesOnCall(one)));
-  const otherwise = unattended
-    ? `meeting the targets without it costs ${text(unattended.bill.total - chosen.bill.total)} more over ${termText(result)}`
-    : 'no tested design meets the targets without it';
-  return sentences(
-    `We assume ${text(backupPrice(money))} a machine and year for backup, in every design.`,
-    reliesOnCall(chosen) &&
-      `On-call pay is ${formatPercent(ALLOWED.onCall)} of a salary, ${text(ALLOWED.onCall * money.administrator)} a year; ${otherwise}.`,
-  );
-};
 
 /** Designs without a column: those that the signed page names, and the cheapest that one target alone rules out. */
 export const alsoTested = (chosen: Column, result: Recommendation): string[] => {

@@ -1,5 +1,5 @@
 /** What the signer must know before hardware that still works is given up: why, what gets worse, and when it pays. */
-import { formatQuantity } from '../../format/format.ts';
+
 import { sentences } from '../diagnosis/wording.ts';
 import { amountText } from '../money/amount-text.ts';
 import { termText } from '../money/plan-text.ts';
@@ -8,7 +8,7 @@ import { asOpening } from '../weak-points/page/words.ts';
 import { phraseOf } from './alternatives.ts';
 import { downtimeText, FAILURE_PHRASES, timeText } from './cell-text.ts';
 import { bestOf, type Column, type Recommendation } from './recommend.ts';
-import { FAILURES, isSmaller, type Outcome, rowOf, staffTimeIn } from './table.ts';
+import { FAILURES, isSmaller, type Outcome, rowOf, staffTimeIn, type BillLine } from './table.ts';
 import { ROWS } from './targets.ts';
 
 export const isReplacement = ({ design, bill }: Column): boolean =>
@@ -30,8 +30,9 @@ export const keepingText = (chosen: Column, result: Recommendation): string => {
   if (!givesUpHosts(chosen) || chosen.design.keeps?.moved || more < 0) return '';
   const standing =
     kept.missed.length === 0 ? 'meets them too, but' : `misses ${kept.missed.length} of them, and`;
-  const dropsArray = kept.design.shape.storage === 'array' && chosen.design.shape.storage === 'local';
-  return `${asOpening(phraseOf(kept, result))} ${standing} costs ${amountText(more, result.currency)} more over ${termText(result)}${dropsArray ? ' with its array; local disks instead were not tested' : ''}.`;
+
+  const dropsArray = kept.design.shape.storage === 'array' && chosen.design.shape.storage !== 'array';
+  return `${asOpening(phraseOf(kept, result))}${dropsArray && kept.design.keeps ? ' on the array' : ''} ${standing} costs ${amountText(more, result.currency)} more over ${termText(result)}.`;
 };
 
 /** Restarts differ by a few minutes with the placement of the machines alone. */
@@ -64,7 +65,9 @@ export const setbacksOf = (chosen: Column, { yours }: Recommendation): string[] 
 
 /** In a year. Staff time is none, since salaries go on. */
 export const cashSaved = ({ bill }: Column): number =>
-  (bill.perYearToday ?? 0) - bill.perYear - Math.max(0, (bill.staffToday ?? 0) - staffTimeIn(bill.lines));
+  (bill.perYearToday ?? 0) -
+  bill.perYear -
+  Math.max(0, staffTimeIn(bill.linesToday ?? []) - staffTimeIn(bill.lines));
 
 /** Null unless lower running costs repay the purchase within the term. */
 export const paybackMonths = (column: Column, { years }: Recommendation): number | null => {
@@ -72,35 +75,22 @@ export const paybackMonths = (column: Column, { years }: Recommendation): number
   return bill.now > 0 && saved * years >= bill.now ? Math.ceil((12 * bill.now) / saved) : null;
 };
 
-/** Where the yearly difference comes from, and what the comparison leaves out. Empty if all hosts stay as they are. */
-export const replacingText = (chosen: Column, { yours, currency }: Recommendation): string => {
-  if (!givesUpHosts(chosen)) return '';
-  const change = (key: 'support' | 'running') =>
-    [yours, chosen]
-      .map(({ bill }) => amountText(bill.lines.find((line) => line.key === key)?.perYear ?? 0, currency))
-      .join(' to ');
-  const [{ hosts }, isNew] = [chosen.design, isReplacement(chosen)];
-  const staffTime = staffTimeIn(yours.bill.lines) - staffTimeIn(chosen.bill.lines);
-  return sentences(
-    (isNew || hosts < yours.design.hosts) &&
-      `With ${formatQuantity(hosts, isNew ? 'new host' : 'host')} in place of our ${yours.design.hosts}${isNew ? ' and their storage' : ''}, yearly support goes from ${change('support')}, and administration, power and rooms from ${change('running')}.`,
-    staffTime > 0 && `That counts ${amountText(staffTime, currency)} of staff time saved, which is not cash.`,
-
-    (isNew || hosts < yours.design.hosts) &&
-      `We count no resale${isNew && chosen.design.shape.sites < yours.design.shape.sites ? ', and no notice period for the site' : ''}.`,
-  );
+const TODAY: Partial<Record<BillLine['key'], string>> = {
+  support: 'support',
+  running: 'administration, power and racks',
+  site: 'second site',
+  onCall: 'on-call pay',
+  backup: 'backup',
 };
 
-/** No file says whether licenses can move to new hosts, so an owner learns whether that matters. An import has its own caveat. */
-export const licensesText = (result: Recommendation): string => {
-  const { recommended, all, currency } = result;
-  if (!recommended?.bill.perYearToday) return '';
-  const gains = all
-    .filter((one) => one.missed.length === 0 && isReplacement(one))
-    .map(
-      ({ bill }) =>
-        recommended.bill.total - bill.total + (bill.lines.find(({ key }) => key === 'licenses')?.now ?? 0),
-    );
-  const most = Math.max(0, ...gains);
-  return `Our licenses are assumed to be tied to their hosts; ${most > 0 ? `otherwise new hosts could save at most ${amountText(most, currency)}` : 'new hosts would cost more even with free ones'}.`;
+/** Where the yearly difference to today comes from. Empty if all hosts stay as they are. */
+export const replacingText = (chosen: Column, { currency }: Recommendation): string => {
+  const { lines, linesToday = [] } = chosen.bill;
+  if (!givesUpHosts(chosen)) return '';
+  const staffTime = staffTimeIn(linesToday) - staffTimeIn(lines);
+  return sentences(
+    `${linesToday.map(({ key, perYear }) => `${amountText(perYear, currency)} ${TODAY[key]}`).join(', ')}.`,
+    staffTime > 0 && `The design frees ${amountText(staffTime, currency)} of staff time, which is not cash.`,
+    'We count no resale.',
+  );
 };

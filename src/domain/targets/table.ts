@@ -58,7 +58,10 @@ export type BillLine = {
     | 'retiring'
     | 'subscription'
     | 'support'
-    | 'running';
+    | 'running'
+    | 'site'
+    | 'onCall'
+    | 'backup';
   label: string;
   now: number;
   perYear: number;
@@ -108,24 +111,28 @@ export type Bill = {
   lines: BillLine[];
   /** The running costs of what is already owned. */
   perYearToday?: number;
-  /** The part of `perYearToday` that is staff time. */
-  staffToday?: number;
+  linesToday?: BillLine[];
+  /** What more licenses would cost if the owned ones could not leave their hosts. */
+  ifTied?: number;
   byCluster?: ByCluster;
 };
 
 /** The machines of hosts without shared storage join a `cluster`: a new one of these hosts, or a present one. */
 export type Regrouping = { hosts: string[]; vms: string[]; cluster: string; isNew: boolean };
+/** The owned parts in a design that is built anew: hosts by name, and how many arrays and drives of a pool. */
+export type Reused = { hosts: string[]; arrays: number; drives: number };
 
 /** The open datacenter, the same with fixes, or one with new hardware for the same machines. `joins`: but on the present single hosts. */
 export type Source =
   | { kind: 'open' }
   // With a `scenario`, the second site is closed or single hosts are `regrouped` first, and that file is the result.
   | { kind: 'fixed'; trial: Trial; scenario?: Scenario; regrouped?: Regrouping[] }
-  | { kind: 'new'; scenario: Scenario; joins?: true };
+  | { kind: 'new'; scenario: Scenario; joins?: true; reuses?: Reused };
 
 export const joinsHosts = (source: Source): boolean => source.kind === 'new' && source.joins === true;
 
-export const replacesHosts = (source: Source): boolean => source.kind === 'new' && !source.joins;
+export const replacesHosts = (source: Source): boolean =>
+  source.kind === 'new' && !source.joins && !source.reuses;
 
 export const regroupingsOf = (source: Source): Regrouping[] =>
   (source.kind === 'fixed' && source.regrouped) || [];
@@ -154,6 +161,8 @@ export type Candidate = DesignName & {
   additions?: string;
   /** If nodes leave their cluster: how many of the owned hosts stay in use, and how many of these move to a replica site. */
   keeps?: { hosts: number; of: number; moved: number; besideSite: string; closes?: true };
+  /** If it is built anew from owned parts: how many of the owned hosts it keeps, in which `form`, and what else `ends`. */
+  rebuilt?: { kept: number; of: number; added: number; form: string; ends: string[] };
   hosts: number;
   /** All hosts, also those that are owned: "2 hosts, each with 16 cores and 64 GB". */
   equipment: string;
@@ -186,7 +195,9 @@ export type DesignTable = {
   years: number;
   machines: number;
   /** What the running machines take at their peak. */
-  demand: { ramMB: number; vcpus: number };
+  demand: { ramMB: number; vcpus: number; busy: number };
+  /** What the open datacenter needs, which its owner is assumed to have.  */
+  licenses: string;
   os: ClusterOs;
   designs: Candidate[];
   /** Outcomes, for a progress bar. */

@@ -11,6 +11,7 @@ import type { Judged } from './judge.ts';
 import { keptText, stepsText } from './names.ts';
 import { isTie, reversalText } from './platforms.ts';
 import { regroupingText, presentHostsText } from './proposal-text.ts';
+import { rebuildingText } from './rebuilt.ts';
 import { bestOf, type Column, type Recommendation, untestedIn } from './recommend.ts';
 import { isReplacement, keepingText } from './replacing.ts';
 import { type Row, ROWS } from './targets.ts';
@@ -158,6 +159,7 @@ const headlineOf = (best: Column, result: Recommendation): string => {
   if (best.design.filesLack) return exportText(best);
 
   if (isAboutVmware(result)) return platformText(best, result);
+  if (best.design.rebuilt) return rebuildingText(best.design.rebuilt, 'your');
   if (joinsHosts(source)) return `Cluster ${result.yours.design.phrase}, and add ${best.design.purchase}.`;
 
   if (best.design.isProposed || (source.kind === 'fixed' && !result.alreadyOwned))
@@ -217,6 +219,7 @@ export const verdictOf = (result: Recommendation): Verdict => {
 };
 
 const orderText = (best: Column, { yours, machines, alreadyOwned }: Recommendation): string => {
+  if (best.design.rebuilt) return rebuildingText(best.design.rebuilt, 'our');
   const ours = `our ${formatQuantity(machines, 'machine')}`;
   const kept = alreadyOwned && best.design.keeps && keptText(best.design.keeps, 'our');
   if (joinsHosts(best.design.source))
@@ -247,14 +250,20 @@ const turningText = (best: Column, result: Recommendation): string => {
 
 const rivalText = (chosen: Column, result: Recommendation, workingHour: number): string => {
   const rival = rivalOf(chosen, result);
-  const keeping = keepingText(chosen, result);
+  // If our hosts stay, the first question is why anything must change.
+  const keeping =
+    chosen.design.rebuilt?.kept && rival && rival.design.source.kind !== 'new'
+      ? ''
+      : keepingText(chosen, result);
   const kept = keeping && ` ${keeping}`;
   // An owner asks first why the hardware should go. Other new designs are in the table.
   if (rival === null || (keeping && rival.design.source.kind === 'new')) return kept;
   const { currency, machines } = result;
   const name = rival.key === 'yours' && rival.bill.now === 0 ? 'changing nothing' : phraseOf(rival, result);
   const isSmaller =
-    rival.design.source.kind === 'new' && rival.design.shape.sites < chosen.design.shape.sites;
+    rival.design.source.kind === 'new' &&
+    !rival.design.rebuilt &&
+    rival.design.shape.sites < chosen.design.shape.sites;
   const where = isSmaller ? ' in one site' : '';
   const saved = amountText(chosen.bill.total - rival.bill.total, currency);
   const miss = worstMiss(rival);

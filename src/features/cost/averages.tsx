@@ -72,7 +72,9 @@ export function Averages({ run: { decision, money }, play }: { run: Compared; pl
   const open = decision.yours.design;
   const other = decision.all
     .map(({ design }) => design)
-    .filter(({ source, hasCluster }) => source.kind === 'new' && hasCluster !== open.hasCluster)
+    .filter(
+      ({ source, hasCluster }) => source.kind === 'new' && !source.reuses && hasCluster !== open.hasCluster,
+    )
     .toSorted((a, b) => a.bills.bought.total - b.bills.bought.total)
     .at(0);
   if (other?.source.kind !== 'new') return <p>No design could be built to compare this datacenter with.</p>;

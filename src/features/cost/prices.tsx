@@ -16,10 +16,13 @@ const LINES: Record<BillLine['key'], string> = {
   network: 'Network and domain controllers',
   licenses: 'Licenses',
   setup: 'Setup and migration',
-  retiring: 'Retiring hosts',
+  retiring: 'Retiring hardware and sites',
   subscription: 'Subscriptions',
   support: 'Hardware support',
-  running: 'Power, rooms and administration',
+  running: 'Administration, power and racks',
+  site: 'Further sites',
+  onCall: 'On-call pay',
+  backup: 'Offsite backup',
 };
 
 const usePriceYear = () => useAnswer('enteredMoney').data?.basis.priceYear;

@@ -1,6 +1,7 @@
 /** The top of Cost: the recommendation, and the one step that follows from it. */
 import { useReplacement } from '../../client/commands.ts';
 import { useOrder } from '../../client/order.tsx';
+import { amountText } from '../../domain/money/amount-text.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { Source } from '../../domain/targets/table.ts';
 import { attainableText, verdictOf } from '../../domain/targets/text.ts';
@@ -16,11 +17,20 @@ type OtherDesign = Exclude<Source, { kind: 'open' }>;
 /** Rejects with the reason if nothing was opened. */
 export type OpenDesign = (source: OtherDesign) => Promise<unknown>;
 
-const withWishes = (scenario: Scenario, { decision, targetsAssumed, money }: Compared): Scenario => ({
-  ...withHour(scenario, money),
-  targets: decision.targets!,
-  targetsAssumed,
+/** An owner's design opens as it is after the work, because a file cannot tell which of its parts were there before. */
+const isAfterWork = ({ decision }: Compared): boolean => Boolean(decision.recommended?.bill.perYearToday);
+
+const withWishes = (scenario: Scenario, run: Compared): Scenario => ({
+  ...withHour(scenario, run.money),
+  targets: run.decision.targets!,
+  targetsAssumed: run.targetsAssumed,
   alreadyOwned: scenario.alreadyOwned ?? false,
+  ...(isAfterWork(run) && {
+    name: `${scenario.name.slice(0, 60)}, after the change`,
+    alreadyOwned: true,
+    ownedHardware: undefined,
+    applied: undefined,
+  }),
 });
 
 type VerdictProps = { run: Compared; openDesign: OpenDesign; onQuote: () => void };
@@ -34,6 +44,16 @@ export function Verdict({ run, openDesign, onQuote }: VerdictProps) {
   const open = (other: OtherDesign) =>
     void opening
       .mutateAsync(other.scenario ? { ...other, scenario: withWishes(other.scenario, run) } : other)
+      .then(
+        () =>
+          other.scenario &&
+          isAfterWork(run) &&
+          notify({
+            kind: 'info',
+            title: 'Opened as it is after the change',
+            text: `The ${amountText(recommended!.bill.now, money.currency)} for the change count as paid here. The decision stays with the earlier datacenter.`,
+          }),
+      )
       .catch(({ message }: Error) =>
         notify({ kind: 'error', title: 'The design was not opened', text: message }),
       );

@@ -4,7 +4,7 @@ import { moneyOf } from '../../domain/money/figures.ts';
 import type { OwnMoney } from '../../domain/money/money.ts';
 import { shortVerdict } from '../../domain/money/plan-text.ts';
 import { breakEvenAtRate, breakEvenBetween, designIn, nextDayBreakEven } from '../../domain/money/plan.ts';
-import { windowsLicenses } from '../../domain/money/price-lists.ts';
+import { cheapestEarly, earlyPrice } from '../../domain/money/price-lists.ts';
 import { RATE_NAMES, type RateName } from '../../domain/money/rates.ts';
 import type { PlanProgress } from '../../domain/money/planning.ts';
 import type { Scenario } from '../../domain/scenario.ts';
@@ -263,7 +263,8 @@ describe('prices', () => {
     [16, 4, 11_996],
   ])(
     'given %d Windows machines on %d sockets in 2008, then the licenses cost $%d',
-    (machines, sockets, amount) => expect(windowsLicenses(machines, sockets, true, moneyOf())).toBe(amount),
+    (machines, sockets, amount) =>
+      expect(earlyPrice(cheapestEarly(machines, sockets, true, moneyOf()), moneyOf())).toBe(amount),
   );
 
   it('given a quote and five years, then the open design costs the quote, and the others the same share', () => {

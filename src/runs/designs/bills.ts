@@ -1,7 +1,7 @@
 /** The bills of a design: with all bought or with the open datacenter owned, on Hyper-V or on VMware, and by cluster. */
 
 import { BILLED_CORES } from '../../domain/money/core-licenses.ts';
-import { type Design, DRIVE_GB, DRIVE_MB, type Pool } from '../../domain/money/designs.ts';
+import { type Design, DRIVE_GB, DRIVE_MB, type Pool, devicesOf } from '../../domain/money/designs.ts';
 import { pricesOf } from '../../domain/money/plan.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { item } from '../../domain/targets/bill-items.ts';
@@ -13,7 +13,6 @@ import {
   type Bill,
   type BillLine,
   type Candidate,
-  staffTimeIn,
   regroupingsOf,
 } from '../../domain/targets/table.ts';
 import { openDesign } from '../../engine/business/money/open-design.ts';
@@ -24,6 +23,8 @@ import { rowName, assumes, type Baseline } from './baseline.ts';
 import { poolsByCluster } from './clusters.ts';
 import { keptIn, retiredBy, retiringLine } from './fewer-hosts.ts';
 import { bareHosts, ownedFor } from './joined-hosts.ts';
+
+import { licenseLine, NOTHING, rebuiltLines } from './reuse-bill.ts';
 
 /** New hosts or the same ones on Hyper-V, and the same ones or new ones on VMware. */
 export type Way = 'new' | 'same' | 'stay' | 'refresh';
@@ -194,6 +195,39 @@ const alone = (design: Design, pools: readonly Pool[]): Design => ({
   outside: 0,
 });
 
+/** Unlike an import, a datacenter file tells all that its owner has and pays today. */
+export const ownersBill = (design: Design, source: Source, baseline: Baseline): Bill => {
+  const {
+    owned,
+    pricing: { money },
+  } = baseline;
+  const namesIn = ({ pools }: Design) => pools.flatMap(({ hosts }) => hosts.map(({ name }) => name));
+  const reused = source.kind === 'new' ? (source.reuses ?? NOTHING) : null;
+  const kept = reused?.hosts ?? namesIn(keptIn(design, owned));
+  const licenses = licenseLine(design, baseline);
+  const lines = (
+    reused ? rebuiltLines(design, reused, baseline) : onSameHosts(design, keptIn(design, owned), baseline)
+  ).map((it) => (it.key === 'licenses' ? licenses : it));
+  const retiring = retiringLine(namesIn(owned).length - kept.length, money, {
+    arrays: Math.max(0, devicesOf(owned).length - (reused?.arrays ?? devicesOf(design).length)),
+    sites: Math.max(0, owned.sites - design.sites),
+  });
+  const today = billOf(onSameHosts(owned, owned, baseline), 1);
+  return {
+    ...billOf(
+      lines.toSpliced(
+        lines.findIndex(({ key }) => key === 'support'),
+        0,
+        retiring,
+      ),
+      money.termYears,
+    ),
+    perYearToday: today.perYear,
+    linesToday: today.lines,
+    ifTied: licenseLine(design, baseline, kept).now - licenses.now,
+  };
+};
+
 export const billsOf = (
   design: Design,
   { world, source }: { world: World; source: Source },
@@ -247,14 +281,8 @@ export const billsOf = (
     });
     return { ...bill, byCluster: { clusters, shared: bill.total - sumOf(clusters, ({ total }) => total) } };
   };
-  const { owned: had, imported } = baseline;
-  // The files of an import show too little of what is paid today.
-  const today = imported ? null : billOf(onSameHosts(had, had, baseline), 1);
   return {
     bought: whole(),
-    owned: {
-      ...whole(had),
-      ...(today && { perYearToday: today.perYear, staffToday: staffTimeIn(today.lines) }),
-    },
+    owned: baseline.imported ? whole(baseline.owned) : ownersBill(design, source, baseline),
   };
 };

@@ -13,6 +13,7 @@ import {
   ownNames,
 } from '../../domain/targets/names.ts';
 import { regroupedNames } from '../../domain/targets/proposal-text.ts';
+import { rebuiltNames } from '../../domain/targets/rebuilt.ts';
 import {
   closesSite,
   joinsHosts,
@@ -53,10 +54,11 @@ const perSite = (trial: Trial, { hosts }: Scenario): Trial => ({
 const namesOf = (
   design: Design,
   { source, origins }: Pick<Built, 'source' | 'origins'>,
-  { open, vmware, imported }: Baseline,
+  { open, owned, vmware, imported }: Baseline,
 ) => {
   if (joinsHosts(source)) return joinedNames(design, open);
-  if (source.kind === 'new') return newNames(design);
+  if (source.kind === 'new')
+    return { ...newNames(design), ...(source.reuses && rebuiltNames(design, owned, source.reuses)) };
   if (source.kind === 'fixed') {
     const names = fixedNames(open, perSite(source.trial, origins));
     // The names of the columns for VMware do not say that something is added.
@@ -100,9 +102,11 @@ export const candidatesOf = ({ id, source, world, origins }: Built, baseline: Ba
         world,
         steps,
         local: leavingLocalDisks(trials),
-        becomesSynchronous: trials.some(({ changes }) =>
-          changes.some(({ kind }) => kind === 'synchronousCopy'),
-        ),
+
+        becomesSynchronous:
+          source.kind === 'new'
+            ? Boolean(source.reuses?.arrays) && origins.arrays.some(({ replication }) => replication)
+            : trials.some(({ changes }) => changes.some(({ kind }) => kind === 'synchronousCopy')),
         evidence: imported?.evidence ?? [],
         gaps: gapsIn(world, imported),
       },

@@ -211,11 +211,11 @@ export const caveatsFor = (proposed: Proposed, way: Way, baseline: Baseline): st
       : gaps.length > 0 && `A host failure cannot be judged: ${gaps[0].lacks}. ${gaps[0].next}`,
     topics.has('hosts') && 'The files list no hosts, so all hardware is priced as new.',
     estimatedText(baseline),
-    !imported && !isNew && design.sites < owned.sites && 'The second site’s lease can end now.',
+
     buysWindows && (stays || !hasPool) && sampleText(design, baseline),
     ...regroupedTexts(proposed, stays, baseline),
     ...(isNew ? [] : unpricedIn(proposed, way, baseline)),
-    !stays && (isNew || !shows('product')) && versionText(world),
+    imported && !stays && (isNew || !shows('product')) && versionText(world),
     joins &&
       (hasPool
         ? `Our hosts need free slots and drive bays, and certification for ${stays ? 'vSAN' : 'Storage Spaces Direct'}.`
@@ -226,14 +226,13 @@ export const caveatsFor = (proposed: Proposed, way: Way, baseline: Baseline): st
     buysWindows && !stays && 'Licenses are priced new: ours may carry over, and System Center is optional.',
 
     assumed('Not in the files, so assumed', isNew && !joins ? OF_MACHINES : { ...OF_HOSTS, ...OF_MACHINES }),
-    isNew && hasPool && (!joins || stays) && OF_POOLS[way],
+    isNew && hasPool && (!joins || stays) && (imported || shapeOf(owned).storage !== 'pool') && OF_POOLS[way],
     stays &&
       cores < today &&
       `VMware must renew ${formatCount(cores)} cores instead of ${formatCount(today)} at the same price per core.`,
     way === 'stay' && shows('ha-off', 'monitoring-off') && 'VMware HA must be turned on.',
 
-    !isNew &&
-      proposed.becomesSynchronous &&
+    proposed.becomesSynchronous &&
       'Synchronous replication needs a link of 1\u00a0Gbit/s and arrays licensed for it. No upgrade is priced.',
     !isNew && hasPool && OF_POOLS[way],
     stopped > 0 && `No memory is planned for ${formatQuantity(stopped, 'stopped machine')}.`,

@@ -66,12 +66,17 @@ export const addReplicas = (draft: Draft, groups: readonly Group[], first: strin
 };
 
 /** As many nodes again, a synchronous copy of the array, and a witness in a third place. */
-export const stretch = (file: Scenario): void => {
+export const stretch = ({ file, reserved }: Draft, groups: readonly Group[]): void => {
   for (const [i, cluster] of file.clusters.entries()) {
-    for (const like of file.hosts.filter(({ name }) => cluster.nodes.includes(name))) {
-      const name = freeComputerName(file, like.name);
-      file.hosts.push({ ...like, name, site: secondSite });
-      cluster.nodes.push(name);
+    const { hosts, present, logicalCpus, ramGB } = groups[i];
+    for (const [k, like] of file.hosts.filter(({ name }) => cluster.nodes.includes(name)).entries()) {
+      const own = present?.at(hosts.length + k) ?? {
+        name: freeComputerName(file, like.name, reserved),
+        logicalCpus,
+        ramMB: 1_024 * ramGB,
+      };
+      file.hosts.push({ ...like, ...own, site: secondSite });
+      cluster.nodes.push(own.name);
     }
     Object.assign(cluster, { quorumModel: 'NFSM', share: THIRD_PLACE_SHARE + (i || '') });
   }

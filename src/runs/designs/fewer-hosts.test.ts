@@ -52,8 +52,21 @@ it('when a cluster shrinks to one host, then the paper says what keeping all wou
   expect(setbacksOf(result.recommended!, result)[0]).toMatch(/^a host failure means 9 h down/);
 });
 
-it('given that a new host saves the upkeep of the array, then it is compared with keeping one host, not all', () => {
-  expect(decisionOf(choice('basic'))!.detail).toContain('Keeping 1 of our 4 hosts meets them too');
+it('given basic targets, then one owned host gets two drives, keeps its licenses, and the array goes', () => {
+  const { headline, detail } = decisionOf(choice('basic'))!;
+  expect(headline).toBe('Use 1 of our 4 hosts with local disks, and give up the array.');
+  expect(detail).toContain('Keeping 1 of our 4 hosts on the array meets them too');
+  // Four hours each: one host is refitted, three machines move, and three hosts and the array are retired.
+  expect(choice('basic').recommended!.bill.now).toBe(2 * 1_000 + (1 + 3 + 4) * 4 * 65);
+});
+
+it('given enough owned hosts, then every family is built from them, and a new host takes their licenses', () => {
+  const own = table.designs.filter(({ rebuilt }) => rebuilt?.added === 0);
+  expect(new Set(own.map(({ family }) => family))).toEqual(
+    new Set(['host', 'standby', 'cluster', 'replica']),
+  );
+  const { lines, ifTied } = table.designs.find(({ id }) => id === 'host')!.bills.owned;
+  expect([lines.some(({ key }) => key === 'licenses'), ifTied]).toEqual([false, 2 * 1_176]);
 });
 
 it('when a second switch and a replica site are added, then only the first site gets the switch', () => {

@@ -8,11 +8,12 @@ import type { Money } from '../../domain/money/money.ts';
 
 import type { Change } from '../../domain/runs/changes.ts';
 import type { Scenario, ScenarioCluster, ScenarioHost } from '../../domain/scenario.ts';
-import { workItem } from '../../domain/targets/bill-items.ts';
+import { workItem, amountOf, item } from '../../domain/targets/bill-items.ts';
+import { counted } from '../../domain/targets/bill.ts';
 import type { BillLine } from '../../domain/targets/table.ts';
 import { can } from '../../domain/versions.ts';
 import type { Imported } from '../../domain/weak-points/analysis.ts';
-import { formatQuantity } from '../../format/format.ts';
+
 import { sum, sumOf } from '../../format/numbers.ts';
 import type { Testbed } from '../weak-points/testbed.ts';
 import { isInService, oneNodeLess } from '../what-if/changes/one-node-less.ts';
@@ -132,11 +133,24 @@ export const keptIn = (design: Design, owned: Design): Design => {
 export const retiredBy = (design: Design, owned: Design): number =>
   hostsOf(owned).length - hostsOf(keptIn(design, owned)).length;
 
-/** We assume that taking a node out is as much work as adding one. */
-export const retiringLine = (count: number, money: Money): BillLine => ({
-  key: 'retiring',
-  label: `Work to retire ${formatQuantity(count, 'host')}`,
-  now: Math.round(count * money.hoursPerNode * money.projectHour),
-  perYear: 0,
-  items: [workItem(count * money.hoursPerNode, money, 'retiring hosts')],
-});
+/** Our assumption for the lease of a site and its link. */
+const NOTICE_MONTHS = 3;
+
+/** We assume that taking a node or an array out is as much work as adding a node, and clearing a site as setting up a cluster. */
+export const retiringLine = (count: number, money: Money, { arrays = 0, sites = 0 } = {}): BillLine => {
+  const items = [
+    workItem(
+      (count + arrays) * money.hoursPerNode + sites * money.hoursPerCluster,
+      money,
+      'retiring hardware',
+    ),
+    ...(sites > 0 ? [item('Month of notice for a site', money.sitePerYear / 12, sites * NOTICE_MONTHS)] : []),
+  ];
+  return {
+    key: 'retiring',
+    label: `Work to retire ${counted([count, 'host'], [arrays, 'array'], [sites, 'site'])}${sites > 0 ? `; ${NOTICE_MONTHS} months’ notice` : ''}`,
+    now: Math.round(sumOf(items, amountOf)),
+    perYear: 0,
+    items,
+  };
+};

@@ -25,7 +25,17 @@ import { drivesFor, type Group, inVolumes, type Market, spaceMB, type Storage } 
 type ArrayKind = Pick<ScenarioArray, 'model' | 'disks' | 'writeMBs' | 'readMBs' | 'iops'>;
 
 /** A datacenter under construction, and the kind of its parts. */
-export type Draft = { file: Scenario; market: Market; array: ArrayKind; fabric: FabricKey; switches: 1 | 2 };
+export type Draft = {
+  file: Scenario;
+  market: Market;
+  array: ArrayKind;
+  fabric: FabricKey;
+  switches: 1 | 2;
+  /** Owned hosts, whose names no new one may take. */
+  reserved?: readonly { name: string }[];
+  /** The size of owned drives, and how many each node keeps. */
+  pool?: { driveGB: number; drives: number };
+};
 
 /** The arrays of 2008 differ too much in speed and price to replace the present one by a usual one. */
 export const storageLike = (world: World, { os }: Market): Pick<Draft, 'array' | 'fabric'> => {
@@ -68,27 +78,31 @@ const networksFor = ({ fabric, switches }: Draft, storage: Storage): NetworkName
   return ['LAN', ...own[storage], ...(['VM traffic', 'VM traffic 2'] as const).slice(0, switches)];
 };
 
-export const freeComputerName = ({ hosts, servers = [] }: Scenario, first: string): string =>
-  freeName(first, [...hosts, ...servers]);
+export const freeComputerName = (
+  { hosts, servers = [] }: Scenario,
+  first: string,
+  reserved: Draft['reserved'] = [],
+): string => freeName(first, [...hosts, ...servers, ...reserved]);
 
 const addHost = (
   draft: Draft,
   first: string,
-  { logicalCpus, ramGB }: Group,
+  { logicalCpus, ramGB, present }: Group,
   storage: Storage,
 ): ScenarioHost => {
   const { os, threadsPerCore } = draft.market;
   const { model, family } =
     SERVERS[can(os, 'laterHardware') ? 64 : (([8, 16] as const).find((it) => it >= logicalCpus) ?? 24)];
   const host: ScenarioHost = {
-    name: freeComputerName(draft.file, first),
+    name: freeComputerName(draft.file, first, draft.reserved),
     model,
     install: 'Core',
     ...(storage === 'local' && { os }),
     edition: 'Datacenter',
     ramMB: ramGB * 1_024,
     logicalCpus,
-    cpu: { vendor: 'Intel', family, ...(threadsPerCore === 1 && { threadsPerCore }) },
+    // Machines migrate only between processors of one kind.
+    cpu: present?.at(0)?.cpu ?? { vendor: 'Intel', family, ...(threadsPerCore === 1 && { threadsPerCore }) },
     fabric: ({ local: 'sas-3g', pool: 'pool', array: draft.fabric } as const)[storage],
     nics: networksFor(draft, storage).map((name) => portOn(draft, name)),
     power: 'on',
@@ -126,8 +140,8 @@ const volumesOn = (host: ScenarioHost, parts: Machine[][], kind: 'plain' | 'csv'
 export const addSingleHosts = (draft: Draft, group: Group, first: string): Volume[] =>
   group.hosts
     .filter(({ length }) => length > 0)
-    .flatMap((own) => {
-      const host = addHost(draft, first, group, 'local');
+    .flatMap((own, i) => {
+      const host = Object.assign(addHost(draft, first, group, 'local'), group.present?.[i]);
       const volumes = volumesOn(host, inVolumes(own), 'plain');
       addArray(
         draft,
@@ -170,16 +184,19 @@ export const addCluster = (draft: Draft, group: Group, storage: Storage, isStret
   });
   if (witness) luns.unshift({ name: witness, sizeMB: 512, letter: null });
   if (storage === 'array') addToArray(draft, luns);
-  else
+  else {
+    const needed = drivesFor(group, draft.pool?.driveGB);
     file.arrays.push(
       asArray(file, {
         name: freeName('Pool01', file.arrays),
         cluster: name,
-        ...drivesFor(group, draft.market),
+        ...needed,
+        drives: Math.max(needed.drives, draft.pool?.drives ?? 0),
         cacheDrives: 0,
         volumes: luns,
       }),
     );
+  }
   return volumes;
 };
 

@@ -200,5 +200,9 @@ export const companyIn = (world: World, file: Scenario): Scenario => {
 
 export const demandIn = (world: World, imported: Imported | undefined) => {
   const all = machinesIn(world, imported).flat();
-  return { ramMB: sumOf(all, (it) => it.ramMB), vcpus: sumOf(all, (it) => it.ramMB && it.vcpus) };
+  return {
+    ramMB: sumOf(all, (it) => it.ramMB),
+    vcpus: sumOf(all, (it) => it.ramMB && it.vcpus),
+    busy: Math.round(sumOf(all, (it) => it.processors)),
+  };
 };

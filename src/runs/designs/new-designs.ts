@@ -1,7 +1,7 @@
 /** The usual designs for the machines of a datacenter, each as a datacenter file that its version of Windows allows. */
 
 import { basisOf } from '../../domain/money/figures.ts';
-import { hasRealNames } from '../../domain/real-names.ts';
+
 import type { Scenario } from '../../domain/scenario.ts';
 import { can, type Capability } from '../../domain/versions.ts';
 import type { Imported } from '../../domain/weak-points/analysis.ts';
@@ -30,6 +30,8 @@ export type Recipe = Wanted & {
   id: string;
   copy?: 'standby' | 'replica' | 'stretched';
   needs?: Capability[];
+  /** With this, another recipe does the same for less. */
+  unless?: Capability;
   /** The nodes are the single hosts of an import. */
   joins?: true;
 };
@@ -40,28 +42,31 @@ const RECIPES: Recipe[] = [
   { id: 'host-replica', storage: 'local', copy: 'replica', needs: ['replica'] },
   { id: 'pool', storage: 'pool', needs: ['storagePools'] },
   { id: 'array', storage: 'array' },
+  { id: 'array-standby', storage: 'array', copy: 'standby', needs: ['replica'], unless: 'storagePools' },
   { id: 'pool-replica', storage: 'pool', copy: 'replica', needs: ['storagePools', 'replica'] },
   { id: 'array-replica', storage: 'array', copy: 'replica', needs: ['replica'] },
   { id: 'stretched', storage: 'array', copy: 'stretched', sites: 2 },
 ];
 
-const JOINING = RECIPES.filter(({ storage, sites }) => storage !== 'local' && !sites).map((it): Recipe => ({
-  ...it,
-  id: `joined-${it.id}`,
-  joins: true,
-}));
+const JOINING = RECIPES.filter(({ storage, sites, unless }) => storage !== 'local' && !sites && !unless).map(
+  (it): Recipe => ({
+    ...it,
+    id: `joined-${it.id}`,
+    joins: true,
+  }),
+);
 
 export const recipesFor = (world: World, imported?: Imported): Recipe[] =>
-  [...RECIPES, ...(canJoin(world, imported) ? JOINING : [])].filter(({ needs = [] }) =>
-    needs.every((it) => can(versionIn(world), it)),
+  [...RECIPES, ...(canJoin(world, imported) ? JOINING : [])].filter(
+    ({ needs = [], unless }) =>
+      !(unless && can(versionIn(world), unless)) && needs.every((it) => can(versionIn(world), it)),
   );
 
-export const marketIn = (world: World, isReal: boolean): Market => {
+export const marketIn = (world: World): Market => {
   const os = versionIn(world);
   const hasThreads = Object.values(world.hosts).every(({ cpu }) => cpu.threadsPerCore !== 1);
   return {
     os,
-    isReal,
     threadsPerCore: hasThreads ? 2 : 1,
     money: figuresIn(world),
     basis: basisOf(world.money, os),
@@ -84,12 +89,17 @@ const addMachines = (draft: Draft, groups: readonly Group[], { storage, copy }: 
     .map(({ machine, ...place }) => ({ ...machine.settings, ...place, ...alone }));
 };
 
+/** What a recipe is built from, if not from new parts: the hosts for the machines and for their replicas, and the storage. */
+export type Parts = {
+  hosts?: Group;
+  copies?: Group;
+  draft?: Partial<Draft>;
+  finish?: (file: Scenario) => void;
+};
+
 /** Returns a function that builds a recipe, or says why the machines cannot run on it. */
 export const builderFor = (world: World, original: Scenario, imported: Imported | undefined) => {
-  const [market, estates] = [
-    marketIn(world, imported !== undefined || hasRealNames(original)),
-    machinesIn(world, imported),
-  ];
+  const [market, estates] = [marketIn(world), machinesIn(world, imported)];
   const known = new Map<string, Group[]>();
   const groupsFor = (wanted: Wanted): Group[] => {
     const key = [wanted.storage, wanted.sites, wanted.least].join();
@@ -100,29 +110,33 @@ export const builderFor = (world: World, original: Scenario, imported: Imported 
       );
     return known.get(key)!;
   };
-  return (recipe: Recipe): Scenario | { reason: string } => {
+  return (recipe: Recipe, parts: Parts = {}): Scenario | { reason: string } => {
     if (assumes(imported, 'missing-machines'))
       return { reason: 'New hosts cannot be sized, because the files do not list all machines.' };
     if (isMostlyEstimated(imported, estates.flat().length)) return { reason: UNSIZED };
     const { storage, copy } = recipe;
     const file = companyIn(world, original);
-    const groups = recipe.joins ? [joinedGroup(estates.flat(), world, original)] : groupsFor(recipe);
+    const groups = recipe.joins
+      ? [joinedGroup(estates.flat(), world, original)]
+      : parts.hosts
+        ? [parts.hosts]
+        : groupsFor(recipe);
+    const copies = () => (parts.copies ? [parts.copies] : groupsFor({ storage: 'local' }));
     // Beside a host that nothing takes over from, a second switch gains nothing.
     const switches = storage === 'local' && !copy ? 1 : 2;
     const draft = withFabricFor(
-      { file, market, switches, ...storageLike(world, market) },
+      { file, market, switches, ...storageLike(world, market), ...parts.draft },
       groups,
       copy === 'stretched',
     );
     addMachines(draft, groups, recipe);
     for (const { lun } of file.guestClusters!)
       if (lun) addToArray(draft, [{ name: lun, sizeMB: named(world, 'luns', lun)!.sizeMB, letter: null }]);
-    if (copy === 'standby') addReplicas(draft, groups, 'HVSTANDBY01');
+    if (copy === 'standby') addReplicas(draft, copies(), 'HVSTANDBY01');
     if (copy === 'replica')
-      inSecondSite(file, () =>
-        addReplicas({ ...draft, switches: 1 }, groupsFor({ storage: 'local' }), 'HVREPLICA01'),
-      );
-    if (copy === 'stretched') inSecondSite(file, () => stretch(file));
+      inSecondSite(file, () => addReplicas({ ...draft, switches: 1 }, copies(), 'HVREPLICA01'));
+    if (copy === 'stretched') inSecondSite(file, () => stretch(draft, groups));
+    parts.finish?.(file);
     const read = parseScenario(toFile(file));
     return read.ok ? read.scenario : { reason: read.problems[0].reason };
   };

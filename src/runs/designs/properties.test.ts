@@ -8,6 +8,7 @@ import { usualPool } from '../../domain/new-datacenter/pool.ts';
 import { answered, OPENING_ANSWERS } from '../../domain/new-datacenter/sizing.ts';
 import type { FormValues } from '../../domain/new-datacenter/values.ts';
 import type { Scenario } from '../../domain/scenario.ts';
+import { amountOf } from '../../domain/targets/bill-items.ts';
 import { cellsOf, missedIn } from '../../domain/targets/judge.ts';
 import { type Column, recommend } from '../../domain/targets/recommend.ts';
 import { PRESETS, TARGET_NAMES, TARGET_STEPS, type Targets } from '../../domain/targets/targets.ts';
@@ -100,6 +101,23 @@ describe.each(SEEDS)('the designs for the random datacenter %s', (seed) => {
         [],
         shape.sites === 1,
       ]);
+    }
+  });
+
+  it('given an owner, then each line is the sum of its items, and each further host and array is paid', () => {
+    for (const { id, bills, source, hosts, shape } of table().designs) {
+      const { lines } = bills.owned;
+      for (const { key, now, perYear, items } of lines)
+        expect(Math.abs(now + perYear - sumOf(items, amountOf)), `${id} ${key}`).toBeLessThan(3);
+      if (source.kind !== 'new') continue;
+      const bought = (what: string) =>
+        sumOf(
+          lines.flatMap(({ items }) => items),
+          (it) => (it.label.startsWith(what) ? it.quantity : 0),
+        );
+      expect(bought('Host,') + (source.reuses?.hosts.length ?? 0), id).toBe(hosts);
+      expect(bought('Array') + (source.reuses?.arrays ?? 0) > 0, id).toBe(shape.storage === 'array');
+      expect(bills.owned.perYear, id).toBe(bills.bought.perYear);
     }
   });
 

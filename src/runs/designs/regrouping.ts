@@ -175,7 +175,7 @@ const formCluster = (draft: Draft, step: Regrouping): void => {
     asArray(file, {
       name: freeName('Pool01', file.arrays),
       cluster: name,
-      ...drivesFor({ hosts: stored }, market),
+      ...drivesFor({ hosts: stored }),
       cacheDrives: 0,
       volumes,
     }),
@@ -197,7 +197,7 @@ export const regroupedFile = (
   );
   if (file.vms.some(({ name }) => !machines.has(name))) return null;
   for (const step of steps) {
-    (step.isNew ? formCluster : moveIn)({ file, machines, market: marketIn(world, true) }, step);
+    (step.isNew ? formCluster : moveIn)({ file, machines, market: marketIn(world) }, step);
     if (step.isNew && vmware.has('')) file.evidence?.push({ topic: 'vmware', cluster: step.cluster });
   }
   for (const cluster of file.clusters)

@@ -25,15 +25,15 @@ import type { ScenarioHost } from '../../domain/scenario.ts';
 
 export type Storage = 'local' | 'array' | 'pool';
 
-/** What can be ordered. The hosts count processors like those on which the load is known. `isReal`: for a company's own machines. */
-export type Market = Pricing & { os: ClusterOs; threadsPerCore: 1 | 2; isReal: boolean };
+/** What can be ordered. The hosts count processors like those on which the load is known.  */
+export type Market = Pricing & { os: ClusterOs; threadsPerCore: 1 | 2 };
 
 /** Hosts of one size, each with its machines. Unless their storage is local, they are one cluster. */
 export type Group = {
   logicalCpus: number;
   ramGB: number;
   hosts: Machine[][];
-  /** The hosts are these, whatever their size. */
+  /** The first hosts are these, whatever their size. Any beyond `hosts` are the nodes of a second site. */
   present?: Pick<ScenarioHost, 'name' | 'model' | 'cpu' | 'logicalCpus' | 'ramMB'>[];
 };
 
@@ -60,12 +60,12 @@ export const inVolumes = (machines: readonly Machine[]): Machine[][] => {
   return volumes;
 };
 
-/** For each node of a pool, with the reserve for repairs. A real company can order drives from a quarter of the usual size. */
-export const drivesFor = ({ hosts }: Pick<Group, 'hosts'>, { isReal }: Market) => {
+/** For each node of a pool, with the reserve for repairs. Drives are sold from a quarter of the usual size. */
+export const drivesFor = ({ hosts }: Pick<Group, 'hosts'>, ownedGB?: number) => {
   const neededMB = sumOf(hosts.flatMap(inVolumes), spaceMB);
-  const pool = { media: 'flash' as const, drives: DRIVES.least, driveGB: isReal ? DRIVE_GB / 4 : DRIVE_GB };
+  const pool = { media: 'flash' as const, drives: DRIVES.least, driveGB: ownedGB ?? DRIVE_GB / 4 };
   while (usableMB(usualResiliency(hosts.length), hosts.length, pool) < neededMB) {
-    if (pool.driveGB < DRIVE_GB) pool.driveGB *= 2;
+    if (ownedGB === undefined && pool.driveGB < DRIVE_GB) pool.driveGB *= 2;
     else if (pool.drives < DRIVES.most || pool.driveGB >= 4 * DRIVE_GB) pool.drives += 1;
     else Object.assign(pool, { drives: pool.drives / 2, driveGB: 2 * pool.driveGB });
   }
@@ -86,11 +86,13 @@ const divided = (machines: readonly Machine[], count: number): Machine[][] => {
   return spread(weighed, count).map((own) => own.map(({ one }) => one));
 };
 
+/** `like`: an owned host, which keeps its processors, and gets more memory only if it needs some. */
+type Order = { count: number; isCluster: boolean; like?: Pick<ScenarioHost, 'logicalCpus' | 'ramMB'> };
+
 /** So many hosts, with the fewest processors on offer that will do; null if none does. */
-const groupOf = (
+export const groupOf = (
   machines: readonly Machine[],
-  count: number,
-  isCluster: boolean,
+  { count, isCluster, like }: Order,
   { os, threadsPerCore }: Market,
 ): Group | null => {
   const [hosts, offers] = [divided(machines, count), offersFor(os)];
@@ -109,14 +111,13 @@ const groupOf = (
     return ORDERED_GB.find((size) => isLater && size >= gb) ?? STEP_GB * Math.ceil(gb / STEP_GB);
   };
   const largestMB = mostOf(machines, ({ settings }) => vmMemoryMB(settings.ramMB));
-  const ramGB = Math.max(
-    offers.memoryGB[0],
-    inSteps(Math.max(largestMB, need(memoryOf) + slackMB, need(memoryOf) / MOST_FULL)),
-  );
+  const neededMB = Math.max(largestMB, need(memoryOf) + slackMB, need(memoryOf) / MOST_FULL);
+  const isEnough = like !== undefined && like.ramMB >= neededMB + HOST_RESERVE_MB;
+  const ramGB = isEnough ? like.ramMB / 1_024 : Math.max(offers.memoryGB[0], inSteps(neededMB));
   const leastCpus = mostOf(machines, ({ vcpus, processors }) => Math.max(vcpus, processors / MOST_BUSY));
   const perCpu = isLater ? 2 / threadsPerCore : 1;
   const usual = isLater ? USUAL_THREADS.map((threads) => threads / perCpu) : offers.processors;
-  const logicalCpus = [...usual, 8 * Math.ceil(leastCpus / 8)].find(
+  const logicalCpus = (like ? [like.logicalCpus] : [...usual, 8 * Math.ceil(leastCpus / 8)]).find(
     (cpus) =>
       cpus >= leastCpus &&
       need(loadOf) <= MOST_BUSY * cpus &&
@@ -124,14 +125,14 @@ const groupOf = (
       need(vcpusOf) <= mostHostVcpus(cpus, os) &&
       need(({ ramMB }) => Math.sign(ramMB)) <=
         mostRunning({ logicalCpus: cpus, processorUpdate: false }, os) &&
-      (isLater || cpus > EARLY_SMALL.logicalCpus || ramGB <= EARLY_SMALL.ramGB),
+      (isLater || isEnough || cpus > EARLY_SMALL.logicalCpus || ramGB <= EARLY_SMALL.ramGB),
   );
   const mostGB = Math.max(
     offers.memoryGB.at(-1)!,
     inSteps(mostOf(machines, memoryOf) / MOST_FULL),
     inSteps(largestMB),
   );
-  return logicalCpus && ramGB <= mostGB ? { logicalCpus, ramGB, hosts } : null;
+  return logicalCpus && (isEnough || ramGB <= mostGB) ? { logicalCpus, ramGB, hosts } : null;
 };
 
 /** The price of all that depends on the number and size of the hosts. */
@@ -161,7 +162,7 @@ const priceOf = (group: Group, { storage, sites = 1 }: Wanted, market: Market): 
     movesLive: false,
     needsDatacenter: storage === 'pool',
   }));
-  const arrays = (storage === 'pool' ? [drivesFor(group, market)] : []).map(
+  const arrays = (storage === 'pool' ? [drivesFor(group)] : []).map(
     ({ drives, driveGB }): Design['arrays'][number] => {
       const disks = drives * hosts.length;
       return {
@@ -193,10 +194,13 @@ const priceOf = (group: Group, { storage, sites = 1 }: Wanted, market: Market): 
 /** `sites`: a cluster has its hosts so many times. `least`: it has at least so many nodes. */
 export type Wanted = { storage: Storage; sites?: number; least?: number };
 
+export const mostHosts = ({ sites = 1 }: Wanted, { os }: Market): number =>
+  Math.min(POOL_SERVERS.most, VERSIONS[os].nodes / sites);
+
 /** Machines that are too many for one cluster are divided among several. */
 export const sized = (machines: readonly Machine[], wanted: Wanted, market: Market): Group[] => {
-  const { storage, sites = 1, least = storage === 'local' ? 1 : 2 } = wanted;
-  const most = Math.min(POOL_SERVERS.most, VERSIONS[market.os].nodes / sites);
+  const { storage, least = storage === 'local' ? 1 : 2 } = wanted;
+  const most = mostHosts(wanted, market);
   const cheapest = (own: readonly Machine[]): Group | null => {
     const fitting: { group: Group; price: number }[] = [];
     for (
@@ -204,7 +208,7 @@ export const sized = (machines: readonly Machine[], wanted: Wanted, market: Mark
       count <= most && count <= 2 * (fitting.at(0)?.group.hosts.length ?? most);
       count += 1
     ) {
-      const group = groupOf(own, count, storage !== 'local', market);
+      const group = groupOf(own, { count, isCluster: storage !== 'local' }, market);
       if (group) fitting.push({ group, price: priceOf(group, wanted, market) });
     }
     return fitting.toSorted((a, b) => a.price - b.price).at(0)?.group ?? null;

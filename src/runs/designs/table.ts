@@ -3,6 +3,7 @@
 import { isActive } from '../../domain/machines/vm-status.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { atOnce } from '../../domain/slices.ts';
+import { licenseText } from '../../domain/targets/licenses.ts';
 import {
   type Candidate,
   type DesignTable,
@@ -14,6 +15,7 @@ import {
 } from '../../domain/targets/table.ts';
 import type { Trial, WeakPointsJob } from '../../domain/weak-points/analysis.ts';
 import { buildWorld } from '../../engine/build.ts';
+import { openDesign } from '../../engine/business/money/open-design.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { appliedWorld } from '../weak-points/applied/answer.ts';
 import { importedIn } from '../weak-points/imported.ts';
@@ -22,7 +24,8 @@ import { openSaved } from '../weak-points/open.ts';
 import { Testbed } from '../weak-points/testbed.ts';
 import { Variants } from '../weak-points/variants.ts';
 import { type Baseline, baselineOf } from './baseline.ts';
-import { withQuote, withRenewal } from './bills.ts';
+
+import { ownersBill, withQuote, withRenewal } from './bills.ts';
 import { candidatesOf } from './candidates.ts';
 import { trialsFor } from './fixes.ts';
 import { canJoin } from './joined-hosts.ts';
@@ -34,13 +37,14 @@ import { same } from '../../domain/same.ts';
 import { inOneSite } from './one-site.ts';
 import { versionIn } from '../../engine/business/money/figures.ts';
 import { regroupingsFor, regroupedFile } from './regrouping.ts';
+import { reuserFor } from './reuse.ts';
 
 /** One datacenter, which stands for two designs if it can stay on VMware. */
 type Entry = { candidates: Candidate[]; world: World; origins: Scenario; outcomes: Partial<Outcomes> };
 
 function* play({ world, origins, outcomes }: Entry): Generator<void, { testbed: Testbed; each: Outcome[] }> {
   const [testbed, each] = [new Testbed(world, { origins }), [] as Outcome[]];
-  for (const kind of FAILURES) {
+  for (const kind of FAILURES.filter((it) => !outcomes[it])) {
     const played = yield* playing(testbed, kind);
     outcomes[kind] = played.worst;
     each.push(...played.each);
@@ -56,6 +60,15 @@ const hasMachinesOf = (open: World, { vms }: World): boolean => {
   );
 };
 
+const outlineOf = (world: World): string => {
+  const { pools, arrays, sites } = openDesign(world);
+  return JSON.stringify([
+    pools.map(({ hosts, isCluster }) => [isCluster, hosts.map((it) => [it.logicalCpus, it.ramGB])]),
+    arrays.map(({ drivesMB }) => drivesMB === undefined),
+    sites,
+  ]);
+};
+
 /** A fix is tried on the history, whose faults would otherwise make it fail. */
 class RepairedVariants extends Variants {
   override testbedWith(trial: Trial, original: World) {
@@ -67,6 +80,7 @@ export class Comparison {
   readonly #history: ReturnType<typeof openSaved>['history'];
   readonly #baseline: Baseline;
   readonly #isRepaired: boolean;
+  readonly #licenses: string;
   readonly #demand: DesignTable['demand'];
   readonly #entries: Entry[] = [];
   readonly #leftOut = new Set<string>();
@@ -87,6 +101,7 @@ export class Comparison {
     const imported = importedIn(world, scenario);
     this.#baseline = baselineOf(world, scenario, imported);
     this.#demand = demandIn(world, imported);
+    this.#licenses = licenseText({ ...this.#baseline.owned, outside: 0 }, undefined, this.#baseline.pricing);
     this.#add('yours', { kind: 'open' }, world, scenario);
     const build = builderFor(world, scenario, imported);
     for (const recipe of recipesFor(world, imported)) {
@@ -115,6 +130,7 @@ export class Comparison {
       years: money.termYears,
       machines: open.workloads.length,
       demand: this.#demand,
+      licenses: this.#licenses,
       os: versionIn(this.#entries[0].world),
       designs: this.#entries.flatMap(({ candidates, outcomes }) =>
         candidates.map((it) => ({ ...it, outcomes: { ...outcomes } })),
@@ -144,6 +160,7 @@ export class Comparison {
     }
     yield* this.#addOneSite();
     yield* this.#addRegrouped();
+    if (!this.#baseline.imported) yield* this.#addRebuilt();
     this.#isListed = true;
     const priceOf = ({ candidates: [{ bills }] }: Entry) => bills.owned.total;
     for (const entry of this.#entries.slice(1).sort((a, b) => priceOf(a) - priceOf(b))) yield* play(entry);
@@ -195,6 +212,39 @@ export class Comparison {
         );
       }
     }
+  }
+
+  /** Each recipe in the cheapest way that uses owned parts, unless fixes lead to the same. */
+  *#addRebuilt(): Generator<void> {
+    const [[{ world: open, origins }], baseline] = [this.#entries, this.#baseline];
+    const waysFor = reuserFor(open, baseline.owned, builderFor(open, origins, undefined));
+    for (const recipe of recipesFor(open)) {
+      const ways = Array.from(waysFor(recipe), ({ file, reuses }) => {
+        const world = buildWorld(file, file.seed);
+        const source = { kind: 'new', scenario: withQuote(file, world, baseline), reuses } as const;
+        return { world, source, bill: ownersBill(openDesign(world), source, baseline) };
+      });
+      const best = ways.sort((a, b) => a.bill.total - b.bill.total).at(0);
+      if (best && !(yield* this.#hasFixLike(best.world)))
+        this.#add(`reused-${recipe.id}`, best.source, best.world, best.source.scenario);
+      yield;
+    }
+  }
+
+  /** A rebuilt design would otherwise win by a few ports, and lose the settings of the datacenter for it. */
+  *#hasFixLike(world: World): Generator<void, boolean> {
+    const outline = outlineOf(world);
+    for (const entry of this.#entries) {
+      if (entry.candidates[0].source.kind === 'new' || outlineOf(entry.world) !== outline) continue;
+      yield* play(entry);
+      const { host, switch: network, patching } = entry.outcomes;
+      if (
+        !entry.candidates[0].hasCluster ||
+        [host, network, patching].every((it) => it!.assumed.length === 0)
+      )
+        return true;
+    }
+    return false;
   }
 
   #add(id: string, source: Source, world: World, origins: Scenario): void {

@@ -5,12 +5,13 @@ import { sentences } from '../../../domain/diagnosis/wording.ts';
 import { amountText } from '../../../domain/money/amount-text.ts';
 import { FIGURE_NAMES, FIGURES } from '../../../domain/money/figures.ts';
 import type { FigureName, Money } from '../../../domain/money/money.ts';
-import { hasNextDayRepair } from '../../../domain/money/plan.ts';
+
 import { assumedIn, conditionsOf } from '../../../domain/targets/assumed.ts';
 import { printedMs, targetText, timeText } from '../../../domain/targets/cell-text.ts';
+import { pricedConditions, unitsText } from '../../../domain/targets/conditions.ts';
 import type { Recommendation } from '../../../domain/targets/recommend.ts';
-import { allowanceText, alsoTested, needsOnCall } from '../../../domain/targets/remaining.ts';
-import { licensesText, replacingText } from '../../../domain/targets/replacing.ts';
+import { alsoTested, needsOnCall } from '../../../domain/targets/remaining.ts';
+import { replacingText } from '../../../domain/targets/replacing.ts';
 import { easingText, verdictOf, type Verdict } from '../../../domain/targets/text.ts';
 import { trialText } from '../../../domain/weak-points/weak-point-text.ts';
 import { DesignTable } from '../../../widgets/design-table/design-table.tsx';
@@ -66,17 +67,6 @@ const exampleText = ({ recommended, columns }: Recommendation): string => {
     : '';
 };
 
-/** The basis of the largest line of most bills. */
-const upkeepText = (money: Money, { currency }: Recommendation): string =>
-  `An administrator costs ${amountText(money.administrator, currency)} a year and runs ${money.serversPerAdministrator} servers or ${money.vmsPerAdministrator} machines. A second site costs ${amountText(money.sitePerYear, currency)} a year.`;
-
-const sumsText = (money: Money, year: number | undefined): string =>
-  sentences(
-    `Yearly support is ${hasNextDayRepair(money) ? 'up to ' : ''}${money.supportPercent}\u00a0% of the new price of all hardware in use.`,
-    year !== 2008 &&
-      'A set of Standard licenses covers two machines; Software Assurance counts at least 8 cores a machine.',
-  );
-
 function Assumptions({ decision, money, designs }: ComparisonProps) {
   const { workingHour = 0, hourFrom = 'assumed', targetsAssumed } = designs;
   const year = useAnswer('enteredMoney').data?.basis.priceYear;
@@ -98,9 +88,7 @@ function Assumptions({ decision, money, designs }: ComparisonProps) {
       <p hidden={workingHour === 0}>
         <b>A working hour</b> without any machine costs {amountText(workingHour, decision.currency)} (
         {hourFrom === 'entered' ? 'entered' : 'assumed'}), and less if some still run. {exampleText(decision)}{' '}
-        {money.siteDestroyedPerYear > 0 &&
-          `A site is assumed to be lost once in ${formatQuantity(Math.ceil(1 / money.siteDestroyedPerYear), 'year')}. `}
-        None of this affects the choice.
+        This does not affect the choice.
       </p>
       <p>
         <b>Prices</b>{' '}
@@ -111,10 +99,13 @@ function Assumptions({ decision, money, designs }: ComparisonProps) {
           decision.alreadyOwned
             ? 'Owned hardware costs only its upkeep, and must last the term.'
             : `Every design is bought new, even “${ourName(decision.yours, decision)}”.`,
-          licensesText(decision),
-          upkeepText(money, decision),
-          // The paper of an import itemizes these.
-          !decision.yours.design.clusters && sumsText(money, year),
+          decision.alreadyOwned &&
+            !decision.yours.design.clusters &&
+            `We assume that we own these volume licenses, which can change hosts: ${decision.licenses}.`,
+          year !== 2008 &&
+            !decision.yours.design.clusters &&
+            decision.recommended?.bill.lines.some(({ key }) => key === 'licenses') &&
+            'Standard on all cores of a host covers two machines; with Software Assurance, each machine counts at least 8 cores. Replicas count like machines.',
         )}
       </p>
       {conditionsOf(decision, targetsAssumed, (one) => ourName(one, decision)).map((text) => (
@@ -129,25 +120,28 @@ function Equipment({ decision, money }: ComparisonProps) {
   const { recommended, demand } = decision;
   if (!recommended || recommended.design.clusters) return null;
   const { site, storage } = recommended.cells;
-  const { equipment, shape, source, hosts } = recommended.design;
-  const keepsPool =
-    decision.alreadyOwned &&
-    source.kind !== 'new' &&
-    shape.storage === 'pool' &&
-    hosts - (shape.replicaHosts ?? 0) > 2;
+  const {
+    design: { equipment },
+    bill,
+  } = recommended;
   return (
     <>
       <p>
         <b>The design</b> runs {OS_NAMES[decision.os]} on {equipment}. Our running machines take{' '}
-        {formatCount(demand.ramMB / 1_024)} GB and {formatQuantity(demand.vcpus, 'virtual processor')}.
-        {keepsPool &&
-          ' A node takes its drives with it, so it is retired only if the others can hold all volumes and their copies.'}
+        {formatCount(demand.ramMB / 1_024)} GB and {formatQuantity(demand.vcpus, 'virtual processor')}, and
+        keep {formatQuantity(demand.busy, 'thread')} busy at the peak.
         {site!.assumed.length === 0 &&
           needsOnCall(storage!) &&
-          ' It takes over a lost site automatically, but a lost array needs an administrator.'}
+          ' It takes over a lost site automatically, but a lost array needs an administrator.'}{' '}
+        {pricedConditions(recommended, decision, money).join(' ')}
       </p>
+      {bill.now > 0 && (
+        <p>
+          <b>Due now.</b> {unitsText(bill, 'now', decision.currency)}
+        </p>
+      )}
       <p>
-        <b>If not in our budget yet:</b> {allowanceText(recommended, decision, money)}
+        <b>Each year.</b> {unitsText(bill, 'perYear', decision.currency)}
       </p>
     </>
   );
@@ -176,7 +170,7 @@ export function ComparisonPage(props: ComparisonProps) {
       )}
       {replacing && (
         <p>
-          <b>Our hosts:</b> {replacing}
+          <b>Each year today:</b> {replacing}
         </p>
       )}
       {!decision.recommended && (

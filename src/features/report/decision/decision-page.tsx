@@ -5,14 +5,10 @@ import { amountText } from '../../../domain/money/amount-text.ts';
 import type { Money } from '../../../domain/money/money.ts';
 import { termText } from '../../../domain/money/plan-text.ts';
 import { downtimeText, targetText, timeText } from '../../../domain/targets/cell-text.ts';
+
+import { pricedConditions } from '../../../domain/targets/conditions.ts';
 import type { Column, Recommendation } from '../../../domain/targets/recommend.ts';
-import {
-  acceptedRisks,
-  needsOnCall,
-  onCallText,
-  unpricedText,
-  untargetedRisks,
-} from '../../../domain/targets/remaining.ts';
+import { acceptedRisks, needsOnCall, untargetedRisks } from '../../../domain/targets/remaining.ts';
 import { cashSaved, paybackMonths, setbacksOf } from '../../../domain/targets/replacing.ts';
 import { type BillLine, type Outcome, staffTimeIn } from '../../../domain/targets/table.ts';
 import { ROW_LABELS, ROWS } from '../../../domain/targets/targets.ts';
@@ -33,7 +29,7 @@ const lostText = ({ lostWorkMs, downtimeMs, kind }: Outcome): string => {
 };
 
 const basisText = (outcome: Outcome): string => {
-  if (needsOnCall(outcome)) return ', with staff on call';
+  if (needsOnCall(outcome)) return ', manual';
   return outcome.assumed.length > 0 ? ', assumed' : '';
 };
 
@@ -108,24 +104,34 @@ function Purchase({ decision: { currency }, column: { bill, design } }: Chosen) 
   );
 }
 
-const toConfirm = ({ design, bill }: Column, targetsAssumed: boolean) => {
-  const caveats = [...(targetsAssumed ? ['The targets are assumed.'] : []), ...design.caveats];
+const toConfirm = ({ decision, column, targetsAssumed }: Chosen, money: Money) => {
+  const { design, bill } = column;
+  const caveats = [
+    ...(targetsAssumed ? ['The targets are assumed.'] : []),
+    ...pricedConditions(column, decision, money),
+    ...design.caveats,
+  ];
   return caveats.length > 0
     ? [{ title: 'To confirm', harm: <ToConfirm key={bill.total} caveats={caveats} /> }]
     : [];
 };
 
-function Risks({ decision, column, targetsAssumed = false, workingHour }: Chosen & { workingHour: number }) {
+function Risks({ workingHour, money, ...chosen }: Chosen & { workingHour: number; money: Money }) {
+  const { decision, column } = chosen;
   const setbacks = setbacksOf(column, decision);
-  const { keeps, clusters } = column.design;
+  const { keeps, clusters, hosts } = column.design;
   // The rows of an import show its margins.
-  if (keeps && !clusters && setbacks.length === 0)
-    setbacks.push('less room for growth, or for a second failure');
+  if (
+    (keeps || (decision.alreadyOwned && hosts < decision.yours.design.hosts)) &&
+    !clusters &&
+    setbacks.length === 0
+  )
+    setbacks.push('less spare capacity');
   const risks: { title: string; harm: ReactNode; otherwise?: string }[] = [
     ...(setbacks.length > 0 ? [{ title: 'Worse than now', harm: `${setbacks.join('; ')}.` }] : []),
     ...acceptedRisks(column, decision, workingHour),
     ...untargetedRisks(column),
-    ...toConfirm(column, targetsAssumed),
+    ...toConfirm(chosen, money),
   ];
   return (
     <section className="decision-risks report-unprotected">
@@ -166,7 +172,7 @@ export function DecisionPage({
         months > 1 &&
         `Repaid in ${formatQuantity(months, 'month')} from ${amountText(cashSaved(chosen.column), decision.currency)} cash saved yearly`,
     },
-    { label: 'Each year', amount: bill.perYear, today: perYearToday, note: onCallText(chosen.column, money) },
+    { label: 'Each year', amount: bill.perYear, today: perYearToday },
     {
       label: `Over ${termText(decision)}`,
       amount: bill.total,
@@ -192,16 +198,13 @@ export function DecisionPage({
       {chosen.column.design.clusters ? <Clusters {...chosen} most={MOST_CLUSTERS} /> : picture}
       <TargetsMet {...chosen} />
       <Purchase {...chosen} />
-      <Risks {...chosen} workingHour={workingHour} />
+      <Risks {...chosen} money={money} workingHour={workingHour} />
       {!isBudget && (
         <p className="decision-signed">
           <span>Approved by</span> <span>Date</span> <span>Signature</span>
         </p>
       )}
-      <footer>
-        Simulated by Failover Lab. Estimated {year} prices before tax: get a quote.{' '}
-        {unpricedText(chosen.column, decision, money)}
-      </footer>
+      <footer>Simulated by Failover Lab. Estimated {year} prices before tax: get a quote.</footer>
     </Page>
   );
 }

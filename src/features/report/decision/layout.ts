@@ -59,7 +59,7 @@ export const layoutOf = ({ saved }: WeakPointsJob): Layout => {
     const storage = [hasPool && 'Mirrored drives', arrays > 0 && formatQuantity(arrays, 'array')];
     return {
       title: sites.length === 1 ? 'One site' : `Site ${i + 1}`,
-      network: formatQuantity(Math.max(1, Math.min(...hosts.map(switchesOf))), 'switch', 'switches'),
+      network: formatQuantity(Math.max(1, Math.min(...hosts.map(switchesOf))), 'LAN switch', 'LAN switches'),
       boxes: groups.map((group) => boxOf(records, group, all.indexOf(group[0]) + 1)),
       storage: storage.filter(Boolean).join(', ') || null,
       hasDrives: hasPool || arrays === 0,

@@ -1,4 +1,4 @@
-/** The design that is signed, site by site. Dashed parts are needed, but not priced. */
+/** The design that is signed, site by site. Dashed parts are outside the sites. */
 import { timeText } from '../../../domain/targets/cell-text.ts';
 import { HOUR } from '../../../domain/units.ts';
 import { formatQuantity } from '../../../format/format.ts';
@@ -26,7 +26,7 @@ function Site({ title, network, boxes, storage, hasDrives, directories }: Place)
       <p>
         <b>{title}</b> <span>{directories > 0 && formatQuantity(directories, 'domain controller')}</span>
       </p>
-      <div className="decision-bar">{network} to the users</div>
+      <div className="decision-bar">{network}</div>
       <div className="decision-hosts">
         {boxes.map((box) => (
           <Hosts key={box.title} {...box} hasDrives={hasDrives} />
@@ -56,13 +56,9 @@ export function Picture({
       {places.map((place) => (
         <Site key={place.title} {...place} />
       ))}
-      <div className="decision-unpriced">
+      <div className="decision-outside">
         {hasOutsideWitness && <p>Witness</p>}
-        <p>
-          {backupHours === 24
-            ? 'Daily offsite backup'
-            : `Offsite backup every ${timeText(backupHours * HOUR)}`}
-        </p>
+        <p>{backupHours === 24 ? 'Daily backup' : `Backup every ${timeText(backupHours * HOUR)}`}</p>
       </div>
     </div>
   );

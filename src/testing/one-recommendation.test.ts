@@ -127,10 +127,12 @@ it('given that one host replaces an owned cluster, then the paper says why, what
 
 it('given that a cheap switch removes the longest outage, then that outage does not justify a costly design', () => {
   // As if the owned array had an asynchronous copy.
-  const designs = table.designs.map((one) => {
-    const storage = { ...one.outcomes.storage!, downtimeMs: HOUR / 4, lostWorkMs: HOUR / 12 };
-    return one.source.kind === 'new' ? one : { ...one, outcomes: { ...one.outcomes, storage } };
-  });
+  const designs = table.designs
+    .filter(({ rebuilt }) => !rebuilt)
+    .map((one) => {
+      const storage = { ...one.outcomes.storage!, downtimeMs: HOUR / 4, lostWorkMs: HOUR / 12 };
+      return one.source.kind === 'new' ? one : { ...one, outcomes: { ...one.outcomes, storage } };
+    });
   const result = recommend(
     { ...table, designs },
     wishing({ ...PRESETS.standard.targets, lostWorkMinutes: 0 }, true),

@@ -15,7 +15,7 @@ const formOf = (design: Design, reused: Reused): string => {
   const { storage, sites, replicaHosts } = shapeOf(design);
   if (sites > 1 && !replicaHosts) return 'as a cluster in two sites';
   const base = {
-    local: 'with local disks',
+    local: `with local disks${devicesOf(design).length > 0 ? ' (guest clusters on an array)' : ''}`,
     pool: 'as a cluster on mirrored drives',
     array: `as a cluster on ${reused.arrays > 0 ? 'the present' : 'a new'} array`,
   }[storage];

@@ -32,7 +32,7 @@ export const keepingText = (chosen: Column, result: Recommendation): string => {
     kept.missed.length === 0 ? 'meets them too, but' : `misses ${kept.missed.length} of them, and`;
 
   const dropsArray = kept.design.shape.storage === 'array' && chosen.design.shape.storage !== 'array';
-  return `${asOpening(phraseOf(kept, result))}${dropsArray && kept.design.keeps ? ' on the array' : ''} ${standing} costs ${amountText(more, result.currency)} more over ${termText(result)}.`;
+  return `${asOpening(phraseOf(kept, result))} ${standing} costs ${amountText(more, result.currency)} more over ${termText(result)}${dropsArray ? ', array included' : ''}.`;
 };
 
 /** Restarts differ by a few minutes with the placement of the machines alone. */

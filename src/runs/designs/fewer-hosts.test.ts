@@ -55,7 +55,7 @@ it('when a cluster shrinks to one host, then the paper says what keeping all wou
 it('given basic targets, then one owned host gets two drives, keeps its licenses, and the array goes', () => {
   const { headline, detail } = decisionOf(choice('basic'))!;
   expect(headline).toBe('Use 1 of our 4 hosts with local disks, and give up the array.');
-  expect(detail).toContain('Keeping 1 of our 4 hosts on the array meets them too');
+  expect(detail).toContain('Keeping 1 of our 4 hosts meets them too');
   // Four hours each: one host is refitted, three machines move, and three hosts and the array are retired.
   expect(choice('basic').recommended!.bill.now).toBe(2 * 1_000 + (1 + 3 + 4) * 4 * 65);
 });
@@ -130,7 +130,7 @@ it('given 50 machines on owned hosts, then no design gets a refund for licenses,
   // Three nodes are cheaper than two for one site, but six cost more than four.
   expect(designs.map(({ phrase }) => phrase)).toContain('four nodes in two sites');
   // A replica site for all six needs one host, like that of a new design.
-  const replicated = designs.filter(({ shape, keeps }) => shape.replicaHosts && !keeps);
+  const replicated = designs.filter(({ shape, keeps, rebuilt }) => shape.replicaHosts && !keeps && !rebuilt);
   expect(new Set(replicated.map(({ shape }) => shape.replicaHosts))).toEqual(new Set([1]));
   const lines = designs.flatMap(({ bills }) => bills.owned.lines.filter(({ key }) => key === 'licenses'));
   expect(lines.length).toBeGreaterThan(3);

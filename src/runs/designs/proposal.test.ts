@@ -112,8 +112,8 @@ const playedFrom = async (files: string[]) => recommend(tableIn((await designOf(
 it.each([
   [1, 'Windows Server and System Center Standard, 2×16 cores', 2 * (1_176 + 1_455)],
   [2, 'Windows Server and System Center Standard, 4×16 cores', 4 * (1_176 + 1_455)],
-  [3, 'Windows Server Standard, 6×16 cores; System Center Datacenter, 32 cores', 6 * 1_176 + 2 * 3_968],
-  [8, 'Windows Server and System Center Datacenter, 32 cores', 2 * (6_771 + 3_968)],
+  [3, 'Windows Server Standard, 6×16 cores; System Center Datacenter, 2×16 cores', 6 * 1_176 + 2 * 3_968],
+  [8, 'Windows Server and System Center Datacenter, 2×16 cores', 2 * (6_771 + 3_968)],
 ])('given two hosts with %i machines each, then the bill orders %s', async (each, label, now) => {
   const { yours } = priced((await designOf(measured([cluster(2, each, 4)]))).scenario);
   expect(yours.bill.lines.find(({ key }) => key === 'licenses')).toMatchObject({ label, now });

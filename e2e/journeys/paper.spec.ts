@@ -87,6 +87,8 @@ const DESIGNS: [string, () => object, PresetName][] = [
   ['owned hosts to retire', () => ({ ...inTwoSites(4, 'synchronous'), alreadyOwned: true }), 'critical'],
   ['an owned site to give up', () => ({ ...sample('replica'), alreadyOwned: true }), 'standard'],
   ['an owned pair', () => ({ ...sample('cloud-witness'), alreadyOwned: true }), 'critical'],
+  ['owned hosts to rebuild', () => ({ ...sample('replica'), alreadyOwned: true }), 'critical'],
+  ['one owned host to keep', () => ({ ...sample('replica'), alreadyOwned: true }), 'basic'],
   ['16 hosts', sixteenHosts, 'standard'],
 ];
 

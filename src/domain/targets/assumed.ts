@@ -42,7 +42,7 @@ export const conditionsOf = (
   ...(targetsAssumed
     ? ['The targets are assumed for a company of this kind. Confirm them before signing.']
     : []),
-  'Prices are before tax. They leave out what all designs need alike: applications, client access licenses and the office network. A witness costs next to nothing.' +
+  'Left out of every design: tax, applications, client access licenses, the office network, and cents for a witness.' +
     (decision.yours.design.clusters ? '' : ` ${SIZING}`),
   ...(decision.recommended?.design.clusters
     ? caveatsOfProposal(decision.recommended, decision)

@@ -27,7 +27,7 @@ import { isTried } from '../../../domain/weak-points/analysis.ts';
 type ComparisonProps = { decision: Recommendation; money: Money; designs: Designs };
 
 const CELLS =
-  'Each cell has the longest downtime of any machine, in the worst single failure. “Loses” means saved work; an accepted row has no limit for it.';
+  'The longest downtime of any machine in the worst single failure, and the saved work that it loses.';
 
 const headOf = (decision: Recommendation): Verdict => {
   if (decision.recommended) return { headline: 'The designs that we compared', detail: CELLS };
@@ -42,7 +42,7 @@ const headOf = (decision: Recommendation): Verdict => {
 };
 
 const TIMES: Partial<Record<FigureName, string>> = {
-  serverStopsMinutes: 'repairing a host, including the wait for support',
+  serverStopsMinutes: 'repairing a host',
   switchFailsMinutes: 'replacing a switch',
   networkPathMinutes: 'replacing a port or cable',
   arrayFailsMinutes: 'repairing an array, which keeps its data',
@@ -50,7 +50,7 @@ const TIMES: Partial<Record<FigureName, string>> = {
   localDisksMinutes: 'replacing and restoring local disks',
   siteDestroyedMinutes: 'rebuilding a site',
   restartMinutes: 'restarting a host after updates',
-  standbyMinutes: 'trying to revive a host without a cluster, before failing over to its copy',
+  standbyMinutes: 'trying to revive a single host before a failover',
   siteDecisionMinutes: 'deciding on a manual failover, at any hour',
 };
 
@@ -78,13 +78,9 @@ function Assumptions({ decision, money, designs }: ComparisonProps) {
     <section className="decision-assumed">
       <h4>Assumptions</h4>
       <p>
-        <b>Times</b> are simulated. Those marked ~ include one of these:
+        <b>Times</b> are simulated.{' '}
+        {times.length > 0 && `Those marked ~ include one of these: ${times.join('; ')}.`}
       </p>
-      <ul>
-        {times.map((text) => (
-          <li key={text}>{text}</li>
-        ))}
-      </ul>
       <p hidden={workingHour === 0}>
         <b>A working hour</b> without any machine costs {amountText(workingHour, decision.currency)} (
         {hourFrom === 'entered' ? 'entered' : 'assumed'}), and less if some still run. {exampleText(decision)}{' '}
@@ -101,11 +97,11 @@ function Assumptions({ decision, money, designs }: ComparisonProps) {
             : `Every design is bought new, even “${ourName(decision.yours, decision)}”.`,
           decision.alreadyOwned &&
             !decision.yours.design.clusters &&
-            `We assume that we own these volume licenses, which can change hosts: ${decision.licenses}.`,
+            `Assumed as owned, and movable: ${decision.licenses}.`,
           year !== 2008 &&
             !decision.yours.design.clusters &&
             decision.recommended?.bill.lines.some(({ key }) => key === 'licenses') &&
-            'Standard on all cores of a host covers two machines; with Software Assurance, each machine counts at least 8 cores. Replicas count like machines.',
+            'A set of Standard covers two machines or replicas.',
         )}
       </p>
       {conditionsOf(decision, targetsAssumed, (one) => ourName(one, decision)).map((text) => (

@@ -18,7 +18,7 @@ import { formatQuantity } from '../../../format/format.ts';
 import { Icon } from '../../../ui/controls/icons.tsx';
 import { Clusters, MOST_CLUSTERS } from './clusters.tsx';
 import { Page } from './page.tsx';
-import { Table } from './table.tsx';
+import { Figures, Table } from './table.tsx';
 import { ToConfirm } from './to-confirm.tsx';
 
 type Chosen = { decision: Recommendation; column: Column; targetsAssumed?: boolean };
@@ -73,34 +73,33 @@ const PAYMENTS = ['now', 'perYear'] as const;
 function Purchase({ decision: { currency }, column: { bill, design } }: Chosen) {
   // The rows of many clusters take the words, and the page Prices has the details.
   const isBrief = (design.clusters?.length ?? 0) > 1;
-  const title = bill.now > 0 && !bill.perYearToday ? 'What to buy' : 'What we pay';
-  const isEstimate = design.filesLack ?? (design.clusters && bill.now === 0);
+  const labelOf = (line: BillLine) =>
+    isBrief
+      ? (BRIEF[line.key] ?? line.label)
+      : line.label +
+        (line.key === 'running' ? ` (${amountText(staffTimeIn([line]), currency)} staff time)` : '');
+  const row = (label: string, amount: number, isSum = false) => ({
+    label,
+    cells: [amountText(amount, currency)],
+    isSum,
+  });
+  const heads = {
+    now: [design.filesLack ? 'Estimated costs' : 'What we pay', 'Now'],
+    perYear: ['Running costs', 'Yearly'],
+  };
   return (
-    <Table head={[isEstimate ? 'Estimated costs' : title, 'Now', 'Each year']}>
-      {bill.lines.map((line) => (
-        <tr key={line.key}>
-          <th scope="row">
-            {(isBrief && (line.key === 'licenses' || line.items.length > 1) && BRIEF[line.key]) || line.label}
-            {line.key === 'running' &&
-              !isBrief &&
-              ` (${amountText(staffTimeIn([line]), currency)} staff time)`}
-          </th>
-          {PAYMENTS.map((when) => (
-            <td key={when}>{line[when] !== 0 && amountText(line[when], currency)}</td>
-          ))}
-        </tr>
+    <div className="decision-payments">
+      {PAYMENTS.filter((when) => bill[when] > 0).map((when) => (
+        <Figures
+          key={when}
+          head={heads[when]}
+          rows={[
+            ...bill.lines.flatMap((line) => (line[when] > 0 ? row(labelOf(line), line[when]) : [])),
+            row('Total', bill[when], true),
+          ]}
+        />
       ))}
-      <tr>
-        <th scope="row">
-          <b>Total</b>
-        </th>
-        {PAYMENTS.map((when) => (
-          <td key={when}>
-            <b>{amountText(bill[when], currency)}</b>
-          </td>
-        ))}
-      </tr>
-    </Table>
+    </div>
   );
 }
 

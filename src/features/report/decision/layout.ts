@@ -20,7 +20,7 @@ export type Place = {
   directories: number;
 };
 
-export type Layout = { places: Place[]; hasOutsideWitness: boolean };
+export type Layout = { places: Place[]; hasOutsideWitness: boolean; hasOutsideDirectory: boolean };
 
 type Host = Entities['hosts'];
 
@@ -50,6 +50,9 @@ export const layoutOf = ({ saved }: WeakPointsJob): Layout => {
   const { records } = saved.state as unknown as { records: Records };
   const all = records.hosts;
   const sites = [...Map.groupBy(all, ({ site }) => site)];
+  const directories = records.servers.filter((it) => !it.vm && it.roles.includes('directory'));
+  // Beside several sites, one without a site survives the loss of any.
+  const within = directories.filter(({ site }) => site !== null || sites.length === 1);
   const places = sites.map(([site, hosts], i): Place => {
     const isHere = (it: Pick<Host, 'site'>) => (it.site ?? sites[0][0]) === site;
     const shared = records.arrays.filter((it) => isHere(it) && !isLocalDisks(it));
@@ -63,10 +66,13 @@ export const layoutOf = ({ saved }: WeakPointsJob): Layout => {
       boxes: groups.map((group) => boxOf(records, group, all.indexOf(group[0]) + 1)),
       storage: storage.filter(Boolean).join(', ') || null,
       hasDrives: hasPool || arrays === 0,
-      directories: records.servers.filter((it) => isHere(it) && !it.vm && it.roles.includes('directory'))
-        .length,
+      directories: within.filter(isHere).length,
     };
   });
   const models = records.clusters.map(({ quorumModel }) => quorumModel);
-  return { places, hasOutsideWitness: models.includes('NFSM') || models.includes('NCM') };
+  return {
+    places,
+    hasOutsideDirectory: within.length < directories.length,
+    hasOutsideWitness: models.includes('NFSM') || models.includes('NCM'),
+  };
 };

@@ -38,7 +38,7 @@ function Site({ title, network, boxes, storage, hasDrives, directories }: Place)
 }
 
 export function Picture({
-  layout: { places, hasOutsideWitness },
+  layout: { places, hasOutsideWitness, hasOutsideDirectory },
   backupHours,
 }: {
   layout: Layout;
@@ -57,6 +57,7 @@ export function Picture({
         <Site key={place.title} {...place} />
       ))}
       <div className="decision-outside">
+        {hasOutsideDirectory && <p>Domain controller</p>}
         {hasOutsideWitness && <p>Witness</p>}
         <p>{backupHours === 24 ? 'Daily backup' : `Backup every ${timeText(backupHours * HOUR)}`}</p>
       </div>

@@ -5,7 +5,7 @@ import { amountText } from '../money/amount-text.ts';
 import type { Money } from '../money/money.ts';
 import { supportFor } from '../weak-points/support.ts';
 import { byKind } from './bill-items.ts';
-import type { Column, Recommendation } from './recommend.ts';
+import { bestOf, type Column, type Recommendation } from './recommend.ts';
 import type { Bill } from './table.ts';
 import { sumOf } from '../../format/numbers.ts';
 
@@ -29,6 +29,17 @@ const upgradeText = (
   );
 };
 
+const formsPool = ({ design }: Column, { yours }: Recommendation): boolean =>
+  Boolean(design.rebuilt?.kept) && design.shape.storage === 'pool' && yours.design.shape.storage !== 'pool';
+
+const certifiedText = (column: Column, result: Recommendation): string | false => {
+  const next = bestOf(result.all.filter((it) => it.missed.length === 0 && !formsPool(it, result)));
+  return (
+    formsPool(column, result) &&
+    `Our hosts must be certified for Storage Spaces Direct${next ? `, or the next design costs ${amountText(next.bill.total - column.bill.total, result.currency)} more` : ''}.`
+  );
+};
+
 export const pricedConditions = (column: Column, result: Recommendation, money: Money): string[] => {
   const {
     design,
@@ -38,6 +49,7 @@ export const pricedConditions = (column: Column, result: Recommendation, money: 
     ? []
     : [
         upgradeText(column, result, money),
+        certifiedText(column, result),
         ifTied > 2 && `If our licenses are OEM, add ${amountText(ifTied, money.currency)}.`,
       ].filter((text) => text !== false);
 };

@@ -24,7 +24,7 @@ import { poolsByCluster } from './clusters.ts';
 import { keptIn, retiredBy, retiringLine } from './fewer-hosts.ts';
 import { bareHosts, ownedFor } from './joined-hosts.ts';
 
-import { licenseLine, NOTHING, rebuiltLines } from './reuse-bill.ts';
+import { licenseLine, NOTHING, rebuiltLines, tiedLicenses } from './reuse-bill.ts';
 
 /** New hosts or the same ones on Hyper-V, and the same ones or new ones on VMware. */
 export type Way = 'new' | 'same' | 'stay' | 'refresh';
@@ -224,7 +224,7 @@ export const ownersBill = (design: Design, source: Source, baseline: Baseline): 
     ),
     perYearToday: today.perYear,
     linesToday: today.lines,
-    ifTied: licenseLine(design, baseline, kept).now - licenses.now,
+    ifTied: tiedLicenses(design, baseline, kept) - licenses.now,
   };
 };
 

@@ -99,6 +99,7 @@ export const candidatesOf = ({ id, source, world, origins }: Built, baseline: Ba
         design,
         clusters,
         joins: joinsHosts(source),
+        reuses: source.kind === 'new' && source.reuses !== undefined,
         world,
         steps,
         local: leavingLocalDisks(trials),

@@ -94,6 +94,7 @@ type Proposed = {
   clusters: readonly ClusterRow[];
   world: World;
   joins: boolean;
+  reuses: boolean;
   steps: readonly Regrouping[];
   local: readonly string[];
   becomesSynchronous: boolean;
@@ -226,7 +227,7 @@ export const caveatsFor = (proposed: Proposed, way: Way, baseline: Baseline): st
     buysWindows && !stays && 'Licenses are priced new: ours may carry over, and System Center is optional.',
 
     assumed('Not in the files, so assumed', isNew && !joins ? OF_MACHINES : { ...OF_HOSTS, ...OF_MACHINES }),
-    isNew && hasPool && (!joins || stays) && (imported || shapeOf(owned).storage !== 'pool') && OF_POOLS[way],
+    isNew && hasPool && (!joins || stays) && !proposed.reuses && OF_POOLS[way],
     stays &&
       cores < today &&
       `VMware must renew ${formatCount(cores)} cores instead of ${formatCount(today)} at the same price per core.`,

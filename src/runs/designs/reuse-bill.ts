@@ -180,20 +180,11 @@ export const rebuiltLines = (design: Design, reused: Reused, baseline: Baseline)
   );
 };
 
-/** Volume licenses can be assigned to other hosts. With `only`, those of the other owned hosts are lost. */
-export const licenseLine = (
-  design: Design,
-  { open, owned, pricing }: Baseline,
-  only?: readonly (string | undefined)[],
-): BillLine => {
-  const pools = owned.pools
-    .filter(({ hosts }) => !hosts[0].isEsx || hostsOf(design).some(({ isEsx }) => isEsx))
-    .map((pool) => ({
-      ...pool,
-      licensedAs: pool.hosts.length,
-      hosts: pool.hosts.filter(({ name }) => only?.includes(name) ?? true),
-    }))
-    .filter(({ hosts }) => hosts.length > 0);
+/** Volume licenses can be assigned to other hosts.  */
+export const licenseLine = (design: Design, { open, owned, pricing }: Baseline): BillLine => {
+  const pools = owned.pools.filter(
+    ({ hosts }) => !hosts[0].isEsx || hostsOf(design).some(({ isEsx }) => isEsx),
+  );
   const lineFor = (one: Design, outside: number) =>
     linesOf(one, { open, owned: { ...owned, pools, workloads: [], outside } }, pricing).find(
       ({ key }) => key === 'licenses',
@@ -213,4 +204,29 @@ export const licenseLine = (
     lineFor({ ...design, pools: [...design.pools, server] }, design.outside),
   ].map(({ items }) => sumOf(items, amountOf));
   return withServer > without ? lineFor(design, owned.outside) : ofHosts;
+};
+
+/** The price of the licenses if the owned ones serve only the hosts that are `kept`. */
+export const tiedLicenses = (
+  design: Design,
+  { open, owned, pricing }: Baseline,
+  kept: readonly HostSize['name'][],
+): number => {
+  const part = (one: Design, isKept: boolean, outside = 0): Design => ({
+    ...one,
+    workloads: [],
+    outside,
+    pools: one.pools
+      .map((pool) => ({
+        ...pool,
+        licensedAs: pool.hosts.length,
+        hosts: pool.hosts.filter(({ name }) => kept.includes(name) === isKept),
+      }))
+      .filter(({ hosts }) => hosts.length > 0),
+  });
+  const lines = [
+    ...linesOf(part(design, true), { open, owned: part(owned, true) }, pricing),
+    ...linesOf(part(design, false, Math.max(0, design.outside - owned.outside)), { open }, pricing),
+  ];
+  return sumOf(lines, ({ key, now }) => (key === 'licenses' ? now : 0));
 };

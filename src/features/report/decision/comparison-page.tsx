@@ -101,7 +101,7 @@ function Assumptions({ decision, money, designs }: ComparisonProps) {
           year !== 2008 &&
             !decision.yours.design.clusters &&
             decision.recommended?.bill.lines.some(({ key }) => key === 'licenses') &&
-            'A set of Standard covers two machines or replicas.',
+            'Standard for all cores of a host covers two machines or replicas; Software Assurance counts at least 8 cores for each.',
         )}
       </p>
       {conditionsOf(decision, targetsAssumed, (one) => ourName(one, decision)).map((text) => (
@@ -126,6 +126,9 @@ function Equipment({ decision, money }: ComparisonProps) {
         <b>The design</b> runs {OS_NAMES[decision.os]} on {equipment}. Our running machines take{' '}
         {formatCount(demand.ramMB / 1_024)} GB and {formatQuantity(demand.vcpus, 'virtual processor')}, and
         keep {formatQuantity(demand.busy, 'thread')} busy at the peak.
+        {bill.perYearToday !== undefined &&
+          recommended.design.source.kind === 'new' &&
+          ' Switches and licenses that become free are used again.'}
         {site!.assumed.length === 0 &&
           needsOnCall(storage!) &&
           ' It takes over a lost site automatically, but a lost array needs an administrator.'}{' '}

@@ -75,7 +75,7 @@ function Purchase({ decision: { currency }, column: { bill, design } }: Chosen) 
   const isBrief = (design.clusters?.length ?? 0) > 1;
   const labelOf = (line: BillLine) =>
     isBrief
-      ? (BRIEF[line.key] ?? line.label)
+      ? ((line.key === 'licenses' || line.items.length > 1) && BRIEF[line.key]) || line.label
       : line.label +
         (line.key === 'running' ? ` (${amountText(staffTimeIn([line]), currency)} staff time)` : '');
   const row = (label: string, amount: number, isSum = false) => ({

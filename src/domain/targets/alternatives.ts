@@ -20,6 +20,8 @@ export const phraseOf = ({ design, key }: Column, { alreadyOwned, yours }: Recom
   if (joinsHosts(design.source)) return `clustering our hardware${platform} with ${design.purchase}`;
   const fixes = design.source.kind === 'fixed' && design.purchase ? ` with ${design.purchase}` : '';
   const where = design.shape.sites === 2 && yours.design.shape.sites === 2 ? ' in both sites' : '';
+  if (design.keeps && key === 'sameHosts')
+    return `moving to Hyper-V on ${keptText(design.keeps, 'our')}${fixes}`;
   if (design.keeps) return 'keeping ' + keptText(design.keeps, 'our') + where + platform + fixes;
   return `our ${alreadyOwned && !design.isProposed ? 'present' : 'planned'} hardware${platform}${fixes}`;
 };

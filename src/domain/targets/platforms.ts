@@ -1,7 +1,9 @@
 /** Staying on VMware against moving: the ways that were compared, and what would reverse the decision. */
 
 import { sumOf } from '../../format/numbers.ts';
+import type { EvidenceTopic } from '../evidence.ts';
 import { amountText } from '../money/amount-text.ts';
+import type { Scenario } from '../scenario.ts';
 import { amountOf } from './bill-items.ts';
 import { bestOf, type Column, type Recommendation } from './recommend.ts';
 import { replacesHosts } from './table.ts';
@@ -83,3 +85,11 @@ export const reversalText = (best: Column, result: Recommendation): string => {
   const ofLicenses = without ? ` Without ${without}, ${stays(best) ? 'moving' : 'staying'} wins.` : '';
   return renewalText(best, meeting, result) + ofLicenses;
 };
+
+const OF_VMWARE = new Set<EvidenceTopic>(['vmware', 'ha-off', 'admission-off', 'monitoring-off']);
+
+/** A datacenter that opens as it is after its move must not be offered that move again. */
+export const evidenceAfter = (chosen: Column, { evidence }: Scenario): Scenario['evidence'] =>
+  evidence?.filter(
+    ({ topic, product }) => stays(chosen) || !(OF_VMWARE.has(topic) || product?.startsWith('ESXi')),
+  );

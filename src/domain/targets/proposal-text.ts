@@ -5,9 +5,7 @@ import { amountText } from '../money/amount-text.ts';
 import type { Design } from '../money/designs.ts';
 import { listed } from '../text/listed.ts';
 import type { Trial } from '../weak-points/analysis.ts';
-import { asOpening } from '../weak-points/page/words.ts';
-import { phraseOf } from './alternatives.ts';
-import { partsOf } from './names.ts';
+import { partsOf, keptText } from './names.ts';
 import { otherPlatform } from './platforms.ts';
 import { type Column, type Recommendation, bestOf } from './recommend.ts';
 import { type Regrouping, type Candidate, regroupingsOf, replacesHosts } from './table.ts';
@@ -78,16 +76,14 @@ export const presentHostsText = (best: Column, result: Recommendation): string =
   if (!clusters || !result.alreadyOwned || result.yours.design.isProposed) return '';
   const isKept = ({ design }: Column) =>
     !replacesHosts(design.source) && (replacesHosts(source) || (keeps && !design.keeps));
-  const kept = bestOf(result.all.filter(isKept));
-  if (!kept || kept.missed.length > 0 || kept === otherPlatform(best, result)) return '';
-  const platform =
-    kept.design.staysOnVmware === best.design.staysOnVmware
-      ? ''
-      : kept.key === 'stay'
-        ? ' on VMware'
-        : ' on Hyper-V';
+  // The best way on the other platform has its own sentence.
+  const kept = bestOf(
+    result.all.filter((one) => isKept(one) && one.design.staysOnVmware === best.design.staysOnVmware),
+  );
+  if (!kept || kept.missed.length > 0) return '';
+
   const what = keeps
-    ? `Keeping all ${keeps.of} hosts${platform}${regroupingsOf(kept.design.source).length > 0 ? ', with failover,' : ''}`
-    : asOpening(phraseOf(kept, result));
+    ? `Keeping all ${keeps.of} hosts${regroupingsOf(kept.design.source).length > 0 ? ', with failover,' : ''}`
+    : `Using ${kept.design.keeps ? keptText(kept.design.keeps, 'our') : 'our present hardware'} instead`;
   return `${what} costs ${amountText(kept.bill.total - best.bill.total, result.currency)} more.`;
 };

@@ -55,7 +55,9 @@ const setbackText = (after: Outcome, before: Outcome): string | [] => {
 
 /** The failures that the open datacenter bears better than a design with other or fewer hosts, one for each row. */
 export const setbacksOf = (chosen: Column, { yours }: Recommendation): string[] =>
-  isReplacement(chosen) || isSmaller(chosen.design.source)
+  isReplacement(chosen) ||
+  chosen.design.clusters?.some(({ replaces }) => replaces > 0) ||
+  isSmaller(chosen.design.source)
     ? ROWS.flatMap((row) =>
         FAILURES.filter((kind) => rowOf(kind) === row)
           .flatMap((kind) => setbackText(chosen.design.outcomes[kind]!, yours.design.outcomes[kind]!))

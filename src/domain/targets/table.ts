@@ -77,7 +77,7 @@ export const staffTimeIn = (lines: readonly BillLine[]): number =>
 
 /** The total of an import with several clusters. `shared`: storage, switches, domain controllers and hosts for replicas. */
 type ByCluster = {
-  clusters: { name: string; machines: number; hosts: number; total: number }[];
+  clusters: { name: string; machines: number; hosts: number; total: number; licenses?: string }[];
   shared: number;
 };
 

@@ -3,6 +3,7 @@ import { useReplacement } from '../../client/commands.ts';
 import { useOrder } from '../../client/order.tsx';
 import { amountText } from '../../domain/money/amount-text.ts';
 import type { Scenario } from '../../domain/scenario.ts';
+import { evidenceAfter } from '../../domain/targets/platforms.ts';
 import type { Source } from '../../domain/targets/table.ts';
 import { attainableText, verdictOf } from '../../domain/targets/text.ts';
 import { useReadOnly } from '../../store/rows.ts';
@@ -18,7 +19,8 @@ type OtherDesign = Exclude<Source, { kind: 'open' }>;
 export type OpenDesign = (source: OtherDesign) => Promise<unknown>;
 
 /** An owner's design opens as it is after the work, because a file cannot tell which of its parts were there before. */
-const isAfterWork = ({ decision }: Compared): boolean => Boolean(decision.recommended?.bill.perYearToday);
+const isAfterWork = ({ decision }: Compared): boolean =>
+  decision.alreadyOwned && !decision.yours.design.isProposed;
 
 const withWishes = (scenario: Scenario, run: Compared): Scenario => ({
   ...withHour(scenario, run.money),
@@ -30,6 +32,7 @@ const withWishes = (scenario: Scenario, run: Compared): Scenario => ({
     alreadyOwned: true,
     ownedHardware: undefined,
     applied: undefined,
+    evidence: evidenceAfter(run.decision.recommended!, scenario),
   }),
 });
 
@@ -51,7 +54,7 @@ export function Verdict({ run, openDesign, onQuote }: VerdictProps) {
           notify({
             kind: 'info',
             title: 'Opened as it is after the change',
-            text: `The ${amountText(recommended!.bill.now, money.currency)} for the change count as paid here. The decision stays with the earlier datacenter.`,
+            text: `The ${amountText(recommended!.bill.now, money.currency)} for the change count as paid here. The decision stays with the earlier datacenter.${recommended!.key === 'stay' && other.kind === 'new' ? ' This one runs Hyper-V.' : ''}`,
           }),
       )
       .catch(({ message }: Error) =>

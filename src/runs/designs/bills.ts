@@ -264,7 +264,7 @@ export const billsOf = (
     if (names.length < 2) return bill;
     const clusters = names.map((name) => {
       const part = alone(design, poolsOf.get(name) ?? []);
-      const { total } = priced(
+      const { total, lines } = priced(
         part,
         owned &&
           alone(
@@ -274,6 +274,7 @@ export const billsOf = (
       );
       return {
         name: rowName(name),
+        licenses: lines.find(({ key }) => key === 'licenses')?.label,
         machines: part.workloads.length,
         hosts: sumOf(part.pools, ({ hosts }) => hosts.length),
         total,

@@ -24,6 +24,7 @@ import {
   spaceText,
   isMostlyEstimated,
   UNSIZED,
+  oldGuestsText,
 } from './unknowns.ts';
 import { memoryLeftMB, upgradeGB } from './joined-hosts.ts';
 import { amountText } from '../../domain/money/amount-text.ts';
@@ -167,13 +168,13 @@ const unpricedIn = ({ evidence }: Proposed, way: Way, { imported }: Baseline) =>
 };
 
 /** A license of today also covers earlier versions, so new hosts can start on the newest at the same price. */
-const versionText = (world: World): string | false => {
+const versionText = (world: World, buysWindows: boolean): string | false => {
   const name = OS_NAMES[versionIn(world)];
   const product = PRODUCTS.find((it) => it === name);
   if (!product) return `${name} is out of support today.`;
   return (
     supportFor(product).endsOn < '2030' &&
-    `${product} has no support after ${supportFor(product).endsOn}: new licenses cover version 2025.`
+    `${supportFor(product).text} ${buysWindows ? 'New licenses cover version 2025.' : 'No upgrade is priced.'}`
   );
 };
 
@@ -216,13 +217,15 @@ export const caveatsFor = (proposed: Proposed, way: Way, baseline: Baseline): st
     buysWindows && (stays || !hasPool) && sampleText(design, baseline),
     ...regroupedTexts(proposed, stays, baseline),
     ...(isNew ? [] : unpricedIn(proposed, way, baseline)),
-    imported && !stays && (isNew || !shows('product')) && versionText(world),
+    imported && !stays && (isNew || !shows('product')) && versionText(world, buysWindows),
     joins &&
       (hasPool
         ? `Our hosts need free slots and drive bays, and certification for ${stays ? 'vSAN' : 'Storage Spaces Direct'}.`
         : 'Our hosts need free slots.'),
     ...((isNew && !joins) || topics.has('hosts') ? [] : clusters.map((row) => tightText(row, baseline))),
     buysSpace && disksText(baseline),
+    (joins || steps.some((it) => it.isNew)) && 'Clustering hosts that are in use needs planned downtime.',
+    vmware.size > 0 && !stays && oldGuestsText(world, baseline),
 
     buysWindows && !stays && 'Licenses are priced new: ours may carry over, and System Center is optional.',
 
@@ -237,22 +240,23 @@ export const caveatsFor = (proposed: Proposed, way: Way, baseline: Baseline): st
       'Synchronous replication needs a link of 1\u00a0Gbit/s and arrays licensed for it. No upgrade is priced.',
     !isNew && hasPool && OF_POOLS[way],
     stopped > 0 && `No memory is planned for ${formatQuantity(stopped, 'stopped machine')}.`,
-    stopped > 0 &&
-      imported &&
-      migrates &&
-      !stays &&
-      `Not migrating stopped machines would save ${amountText(stopped * pricing.money.hoursPerVm * pricing.money.projectHour, pricing.money.currency)}.`,
+
     way === 'same' && vmware.size > 0 && 'Hosts and storage must support Windows Server.',
     buysWindows && stays && 'Windows licenses are bought new; ours may carry over.',
     imported &&
       (isNew || addsSite || clusters.some(({ added }) => added.hosts < 0 || added.ramGB > 0)) &&
       `Where hosts change, memory is planned to be at most ${formatPercent(MOST_FULL)} full${design.pools.some(({ isCluster }) => isCluster) ? ' after a failover' : ''}.`,
-    imported && isNew && spaceText(world, baseline),
+    imported && (isNew || addsSite) && spaceText(world, baseline),
     imported && isNew && poolsText(world),
-    addsSite && 'The replica site holds all provisioned disks and memory files, plus a tenth.',
+
     isMostlyEstimated(imported, design.workloads.length) && UNSIZED,
     clusters.filter(({ hosts }) => hosts.length > 0).length > 1 &&
       'Merging clusters may cost less, and was not tested.',
+    stopped > 0 &&
+      imported &&
+      migrates &&
+      !stays &&
+      `Not migrating stopped machines would save ${amountText(stopped * pricing.money.hoursPerVm * pricing.money.projectHour, pricing.money.currency)}.`,
     buysWindows && windowsText(design, world, baseline),
     vmware.size > 0 && pricing.money.renewalQuote === 0 && 'VMware’s price is our estimate.',
     billedText(baseline),

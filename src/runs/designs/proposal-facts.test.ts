@@ -115,3 +115,35 @@ it('given only the functional level of 2016, then its end of support comes first
   const { scenario } = await designOf([...exported('C:\\ClusterStorage\\Volume1', 'True'), level]);
   expect(tableIn(scenario)!.designs[0].caveats[0]).toMatch(/Server.2016.*2027/);
 });
+
+it('given thin disks and desktops, then each replica host has the same space, and only servers are licensed', async () => {
+  const systems = [
+    'Microsoft Windows XP',
+    'Microsoft Windows Vista',
+    'Windows 10 LTSC 2019',
+    'windows7Server64Guest',
+  ];
+  const { scenario } = await designOf([
+    csv(
+      [
+        'VM',
+        'Powerstate',
+        'CPUs',
+        'Memory',
+        'Provisioned MiB',
+        'In Use MiB',
+        'OS according to the configuration file',
+      ],
+      ...systems.map((system, i) => [`vm${i}`, 'poweredOn', 2, 4_096, 512_000, 102_400, system]),
+    ),
+  ]);
+  const copied = tableIn(scenario)!.designs.filter(
+    ({ hasCluster, shape }) => hasCluster && shape.replicaHosts,
+  );
+  expect(copied.map(({ source }) => source.kind)).toContain('fixed');
+  for (const { equipment, caveats, outcomes } of copied) {
+    expect(equipment).toMatch(/local disks for 520\sGB/);
+    expect(caveats.join()).toMatch(/520\sGB: 400 GB of disks in use and 16 GB.*count 1 of 4/);
+    expect(outcomes.site!.downtimeMs).toBeLessThan(HOUR);
+  }
+});

@@ -1,5 +1,7 @@
 import { expect, it } from 'vitest';
+import type { Scenario } from '../../domain/scenario.ts';
 import { amountOf } from '../../domain/targets/bill-items.ts';
+import { evidenceAfter } from '../../domain/targets/platforms.ts';
 import { recommend, type Column } from '../../domain/targets/recommend.ts';
 import { PRESETS } from '../../domain/targets/targets.ts';
 import { decisionOf } from '../../domain/targets/text.ts';
@@ -68,4 +70,7 @@ it('given a single host in another datacenter, then it gets a partner there, and
       ],
     ]);
   expect(stay.bill.lines.find(({ key }) => key === 'subscription')!.perYear).toBe(4 * 16 * 190);
+  const { scenario } = move.design.source as { scenario: Scenario };
+  const [after] = tableIn({ ...scenario, evidence: evidenceAfter(move, scenario) })!.designs;
+  expect(after.bills.owned).toMatchObject({ now: 0, perYear: move.bill.perYear });
 });

@@ -1,6 +1,7 @@
 /** Tells the figures of a proposal that the files give from those that the import has estimated. */
 
 import { type AssumptionTopic, GUESSED_DISK_GB } from '../../domain/assumptions.ts';
+import type { GuestKey } from '../../domain/machines/guests.ts';
 import type { Design } from '../../domain/money/designs.ts';
 import { listed } from '../../domain/text/listed.ts';
 import type { Imported } from '../../domain/weak-points/analysis.ts';
@@ -14,6 +15,9 @@ import { disksMB, peakMB } from './machines.ts';
 
 const assumedAs = (wanted: AssumptionTopic, { imported }: Pick<Baseline, 'imported'>) =>
   imported?.assumptions.filter(({ topic }) => topic === wanted) ?? [];
+
+const estimatedIn = (baseline: Baseline) =>
+  new Set(assumedAs('estimated-machines', baseline).flatMap((it) => it.vms ?? []));
 
 const countOf = (topic: AssumptionTopic, baseline: Pick<Baseline, 'imported'>): number =>
   sumOf(assumedAs(topic, baseline), ({ count = 0 }) => count);
@@ -66,7 +70,7 @@ export const disksText = (baseline: Baseline): string | false => {
 
 export const windowsText = ({ workloads }: Design, { vms }: World, baseline: Baseline): string => {
   const windows = workloads.filter(({ isWindows }) => isWindows);
-  const names = new Set(assumedAs('estimated-machines', baseline).flatMap((it) => it.vms ?? []));
+  const names = estimatedIn(baseline);
   const estimated = windows.filter(({ id }) => names.has(vms[id].name)).length;
   const { count } = assumedAs('boot-times', baseline).at(0) ?? {};
   const opening = `Licenses count ${formatCount(windows.length)} of ${formatQuantity(workloads.length, 'machine')} as Windows Server`;
@@ -86,14 +90,33 @@ export const windowsText = ({ workloads }: Design, { vms }: World, baseline: Bas
 
 /** The sum behind new storage, in parts that can be found in the files. */
 export const spaceText = (world: World, baseline: Baseline): string => {
-  const names = new Set(assumedAs('estimated-machines', baseline).flatMap((it) => it.vms ?? []));
+  const names = estimatedIn(baseline);
   const all = Object.values(world.vms);
   const disksOf = (isEstimated: boolean) =>
     sumOf(all, (vm) => (names.has(vm.name) === isEstimated ? disksMB(vm) : 0));
   const parts = Object.entries({
-    'of disks in use': disksOf(false),
+    [disksText(baseline) ? 'of disks' : 'of disks in use']: disksOf(false),
     'for estimated machines': disksOf(true),
     'of memory files': sumOf(all, peakMB),
   }).flatMap(([text, mb]) => (mb > 0 ? `${formatCount(mb / 1_024)} GB ${text}` : []));
-  return `Storage is sized for ${formatMB(baseline.spaceMB)}: ${listed(parts)}, plus a quarter.`;
+  return `Storage for all machines takes ${formatMB(baseline.spaceMB)}: ${listed(parts)}, plus a quarter.`;
+};
+
+const OLD_GUESTS = new Set<GuestKey>([
+  'windows-2000',
+  'windows-2003-r2',
+  'windows-2008-full',
+  'windows-2008-core',
+  'windows-2008-r2',
+]);
+
+export const oldGuestsText = ({ vms }: World, baseline: Baseline): string | false => {
+  const estimated = estimatedIn(baseline);
+  const { length } = Object.values(vms).filter(
+    ({ name, guest }) => OLD_GUESTS.has(guest) && !estimated.has(name),
+  );
+  return (
+    length > 0 &&
+    `Test the move of ${formatQuantity(length, 'machine')} with Windows Server 2008 R2 or older.`
+  );
 };

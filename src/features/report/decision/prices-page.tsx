@@ -6,6 +6,7 @@ import { otherPlatform, waysOf, totalWithout } from '../../../domain/targets/pla
 import type { Column, Recommendation } from '../../../domain/targets/recommend.ts';
 import { asOpening } from '../../../domain/weak-points/page/words.ts';
 import { formatQuantity } from '../../../format/format.ts';
+import { MOST_CLUSTERS } from './clusters.tsx';
 import { Page } from './page.tsx';
 import { Figures } from './table.tsx';
 import { listed } from '../../../domain/text/listed.ts';
@@ -25,6 +26,8 @@ export function PricesPage({ decision, column }: { decision: Recommendation; col
   const { currency, years } = decision;
   const other = otherPlatform(column, decision);
   const columns = other ? [column, other] : [column];
+  const moving = columns.find(({ key }) => key !== 'stay')?.bill.byCluster?.clusters;
+  const licensed = moving && moving.length <= MOST_CLUSTERS ? moving : undefined;
   const heads = columns.flatMap(({ key }) => [
     'Units',
     other ? (key === 'stay' ? 'VMware' : 'Hyper-V') : 'Amount',
@@ -60,7 +63,8 @@ export function PricesPage({ decision, column }: { decision: Recommendation; col
         <p>
           Each cluster gets the cheapest Windows licenses, for at least 16 cores a host: Datacenter, which
           Storage Spaces Direct needs; Standard once for every two guests after a failover; or Software
-          Assurance for at least 8 cores a guest, plus Standard for Hyper-V hosts.
+          Assurance for at least 8 cores a guest, plus Standard for Hyper-V hosts. Software Assurance is due
+          again after the term.{licensed?.map(({ name, licenses }) => licenses && ` ${name}: ${licenses}.`)}
         </p>
       )}
     </Page>

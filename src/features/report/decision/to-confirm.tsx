@@ -2,10 +2,11 @@
 import { useLayoutEffect, useRef, useState } from 'react';
 
 const MOST_WORDS = 325;
+const MOST_CAVEATS = 5;
 
 export function ToConfirm({ caveats }: { caveats: readonly string[] }) {
   const text = useRef<HTMLSpanElement>(null);
-  const [count, setCount] = useState(caveats.length);
+  const [count, setCount] = useState(Math.min(MOST_CAVEATS, caveats.length));
   useLayoutEffect(() => {
     const { length } = text.current!.closest('article')!.innerText.split(/\s+/);
     if (length > MOST_WORDS && count > 0) setCount(count - 1);

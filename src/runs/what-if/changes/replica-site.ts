@@ -117,6 +117,13 @@ const adaptersFor = ({ nics }: ScenarioHost, { networks }: Scenario): ScenarioHo
 
 const inSteps = (mb: number): number => Math.ceil(mb / STEP_MB) * STEP_MB;
 
+/** An import knows the space in use, and gets a quarter more, like the new hosts with which this is compared. */
+const importedMB = (own: readonly Primary[]): number => {
+  const usedMB = ({ disks, diskMB }: ScenarioVm) =>
+    disks?.every((it) => it.usedMB !== undefined) ? sumOf(disks, (it) => it.usedMB!) : diskMB;
+  return 1_024 * Math.ceil((1.25 * sumOf(own, ({ vm }) => Math.max(1_024, usedMB(vm)) + vm.ramMB)) / 1_024);
+};
+
 const memoryFor = (own: readonly Primary[]): number => {
   const neededMB = memoryOf(own) + HOST_RESERVE_MB;
   return ORDERED_GB.map((gb) => 1_024 * gb).find((mb) => mb >= neededMB) ?? inSteps(neededMB);
@@ -152,7 +159,9 @@ export const replicaSite: Edit<Scenario> = (scenario, _, { original }) => {
     const luns: ScenarioLun[] = [
       {
         name: lun,
-        sizeMB: inSteps(SPARE * sumOf(own, ({ vm }) => vm.diskMB + vm.ramMB)),
+        sizeMB: scenario.assumptions
+          ? importedMB(own)
+          : inSteps(SPARE * sumOf(own, ({ vm }) => vm.diskMB + vm.ramMB)),
         letter: null,
       },
     ];

@@ -47,7 +47,7 @@ export const untargetedRisks = ({ design: { hosts, hasCluster, shape, clusters =
     title: `Both ${hasReplicas ? 'nodes' : 'hosts'} fail, or one while the other is patched`,
     harm: `all machines are down${hasReplicas ? ' until we fail over' : ''}.`,
   };
-  const isPair = hosts === 2 || hasReplicas;
+  const isPair = (hosts === 2 && clusters.length < 2) || hasReplicas;
   const double = hasCluster && !isPair ? 'double failures, failures during patching, ' : 'double failures, ';
   return [
     ...(isPair ? [pair] : []),

@@ -3,6 +3,7 @@
 import { sentences } from '../diagnosis/wording.ts';
 import { amountText } from '../money/amount-text.ts';
 import { termText } from '../money/plan-text.ts';
+import { listed } from '../text/listed.ts';
 import { MINUTE } from '../units.ts';
 import { asOpening } from '../weak-points/page/words.ts';
 import { phraseOf } from './alternatives.ts';
@@ -53,6 +54,13 @@ const setbackText = (after: Outcome, before: Outcome): string | [] => {
   return parts.length > 0 ? `${FAILURE_PHRASES[after.kind]} means ${parts.join(' and ')}` : [];
 };
 
+/** A row shows only the worst machine, so one single host hides what the clusters of an import give up. */
+const lostFailover = ({ design }: Column, yours: Column): string[] => {
+  const names = (yours.design.clusters ?? []).flatMap(({ name, margin }) => (margin ? name : []));
+  const isHidden = !design.hasCluster && yours.design.outcomes.host!.assumed.length > 0;
+  return isHidden && names.length > 0 ? [`no failover in ${listed(names, 3)}`] : [];
+};
+
 /** The failures that the open datacenter bears better than a design with other or fewer hosts, one for each row. */
 export const setbacksOf = (chosen: Column, { yours }: Recommendation): string[] =>
   isReplacement(chosen) ||
@@ -62,7 +70,7 @@ export const setbacksOf = (chosen: Column, { yours }: Recommendation): string[] 
         FAILURES.filter((kind) => rowOf(kind) === row)
           .flatMap((kind) => setbackText(chosen.design.outcomes[kind]!, yours.design.outcomes[kind]!))
           .slice(0, 1),
-      )
+      ).concat(lostFailover(chosen, yours))
     : [];
 
 /** In a year. Staff time is none, since salaries go on. */

@@ -27,8 +27,6 @@ export type Baseline = {
   clusterOf: ReadonlyMap<string, string>;
   /** How many machines are off on purpose. */
   stopped: number;
-  /** What new storage must hold. */
-  spaceMB: number;
 };
 
 /** Hosts without a cluster have no name in `vmware` and `clusterOf`, and share one row. */
@@ -122,6 +120,5 @@ export const baselineOf = (world: World, file: Scenario, imported: Imported | un
     vmware,
     clusterOf,
     stopped: stoppedIn(world, imported).size,
-    spaceMB: spaceIn(world, imported),
   };
 };

@@ -246,7 +246,7 @@ export const caveatsFor = (proposed: Proposed, way: Way, baseline: Baseline): st
     imported &&
       (isNew || addsSite || clusters.some(({ added }) => added.hosts < 0 || added.ramGB > 0)) &&
       `Where hosts change, memory is planned to be at most ${formatPercent(MOST_FULL)} full${design.pools.some(({ isCluster }) => isCluster) ? ' after a failover' : ''}.`,
-    imported && (isNew || addsSite) && spaceText(world, baseline),
+    imported && (isNew || addsSite) && spaceText(world, baseline, addsSite),
     imported && isNew && poolsText(world),
 
     isMostlyEstimated(imported, design.workloads.length) && UNSIZED,

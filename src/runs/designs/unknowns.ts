@@ -12,6 +12,7 @@ import { assumes, type Baseline } from './baseline.ts';
 import { PLATFORMS } from '../../domain/money/core-licenses.ts';
 import { amountText } from '../../domain/money/amount-text.ts';
 import { disksMB, peakMB } from './machines.ts';
+import { spaceMB } from './sizing.ts';
 
 const assumedAs = (wanted: AssumptionTopic, { imported }: Pick<Baseline, 'imported'>) =>
   imported?.assumptions.filter(({ topic }) => topic === wanted) ?? [];
@@ -89,17 +90,20 @@ export const windowsText = ({ workloads }: Design, { vms }: World, baseline: Bas
 };
 
 /** The sum behind new storage, in parts that can be found in the files. */
-export const spaceText = (world: World, baseline: Baseline): string => {
+export const spaceText = (world: World, baseline: Baseline, isForReplicas: boolean): string => {
   const names = estimatedIn(baseline);
   const all = Object.values(world.vms);
   const disksOf = (isEstimated: boolean) =>
     sumOf(all, (vm) => (names.has(vm.name) === isEstimated ? disksMB(vm) : 0));
+  // A replica starts with its startup memory.
+  const memoryMB = sumOf(all, (vm) => (isForReplicas ? vm.ramMB : peakMB(vm)));
+  const totalMB = spaceMB([{ diskMB: sumOf(all, disksMB) + memoryMB }]);
   const parts = Object.entries({
     [disksText(baseline) ? 'of disks' : 'of disks in use']: disksOf(false),
     'for estimated machines': disksOf(true),
-    'of memory files': sumOf(all, peakMB),
+    'of memory files': memoryMB,
   }).flatMap(([text, mb]) => (mb > 0 ? `${formatCount(mb / 1_024)} GB ${text}` : []));
-  return `Storage for all machines takes ${formatMB(baseline.spaceMB)}: ${listed(parts)}, plus a quarter.`;
+  return `Storage for all machines takes ${formatMB(totalMB)}: ${listed(parts)}, plus a quarter.`;
 };
 
 const OLD_GUESTS = new Set<GuestKey>([

@@ -120,7 +120,9 @@ const inSteps = (mb: number): number => Math.ceil(mb / STEP_MB) * STEP_MB;
 /** An import knows the space in use, and gets a quarter more, like the new hosts with which this is compared. */
 const importedMB = (own: readonly Primary[]): number => {
   const usedMB = ({ disks, diskMB }: ScenarioVm) =>
-    disks?.every((it) => it.usedMB !== undefined) ? sumOf(disks, (it) => it.usedMB!) : diskMB;
+    disks?.length && disks.every((it) => it.type === 'dynamic')
+      ? sumOf(disks, (it) => it.usedMB ?? diskMB)
+      : diskMB;
   return 1_024 * Math.ceil((1.25 * sumOf(own, ({ vm }) => Math.max(1_024, usedMB(vm)) + vm.ramMB)) / 1_024);
 };
 

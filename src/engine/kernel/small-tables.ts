@@ -38,7 +38,7 @@ export const readEach = <T>(table: Readonly<Record<string, T>>, ids: readonly st
 export const allWhere = <T extends { readonly id: string }>(
   table: Readonly<Record<string, T>>,
   passes: (entity: T) => boolean,
-): T[] =>
-  readAll(table)
-    .filter(passes)
-    .map(({ id }) => table[id]);
+): T[] => {
+  const found = readAll(table).filter(passes);
+  return readers.has(table) ? found.map(({ id }) => table[id]) : found;
+};

@@ -26,7 +26,7 @@ const groupsLike = (
   const [isCluster, found] = [wanted.storage !== 'local', [] as Group[]];
   for (
     let count = isCluster ? 2 : 1;
-    count <= Math.min(fit.length + 1, mostHosts(wanted, market));
+    count <= Math.min(2 * fit.length, mostHosts(wanted, market));
     count += 1
   ) {
     const group = groupOf(machines, { count, isCluster, like }, market);

@@ -40,6 +40,10 @@ export class Branch {
   constructor(from: World, chance?: Chance, readsAll = false) {
     const world = lazyCopy(from);
     if (readsAll) for (const kind of KINDS) Object.assign(world, { [kind]: { ...world[kind] } });
+    // The rule of Hyper-V Replica reads every machine after each event, with its hosts and volumes.
+    else if (from.nextId.replica !== undefined)
+      for (const kind of ['vms', 'hosts', 'luns', 'arrays', 'clusters', 'nodes'] as const)
+        Object.assign(world, { [kind]: { ...world[kind] } });
     this.#chance = chance;
     this.#engine = engineOn(world, wiring, () => later, chance);
     this.world = this.#engine.world;

@@ -116,7 +116,7 @@ it('given that one host replaces an owned cluster, then the paper says why, what
     `Our present hardware meets them too, but costs ${amountText(today.total - chosen.bill.total, '$')} more`,
   );
   expect(setbacksOf(chosen, result).join()).toMatch(
-    /^a host failure means 9 h down \(now \d min\).*24 h lost \(now none\)/,
+    /^a host failure \(9 h, now \d min\).*lost work \(24 h, now none\)/,
   );
   // An administrator costs $96,800 and runs 45 servers, and is still paid with one host less.
   expect(paybackMonths(chosen, { ...result, years: 10 })).toBe(

@@ -6,6 +6,7 @@ import { bestOf, type Column, type Recommendation } from './recommend.ts';
 import { isSmaller, joinsHosts, replacesHosts, rowOf, regroupingsOf } from './table.ts';
 
 import { type Row, TARGET_NAMES } from './targets.ts';
+import { upgradeIn } from './upgrade.ts';
 
 /** For the paper. Several designs can be "yours, with fixes", so it names the fixes. */
 export const phraseOf = ({ design, key }: Column, { alreadyOwned, yours }: Recommendation): string => {
@@ -36,6 +37,7 @@ export const ourName = ({ name, design, bill }: Column, result: Recommendation):
   if (keeps?.closes) return 'Ours, in one site';
   if (keeps && isSmaller(source)) return keeps.hosts < keeps.of ? 'Fewer of ours' : 'Ours, in two sites';
   if (source.kind === 'fixed') return 'Ours, with fixes';
+  if (!additions && upgradeIn(bill) > 0) return 'Ours, upgraded';
   return bill.now > 0 || additions ? 'Ours, as planned' : 'Ours, unchanged';
 };
 
@@ -46,7 +48,7 @@ const onlyLosesWork = ({ cells, missed }: Column): boolean =>
   missed.length > 0 && missed.every((row) => cells[row]!.losesTooMuch && !cells[row]!.isTooLong);
 
 /**
- * Changing nothing, or a design that only loses too much work, or else the best of the cheaper columns:
+ * A design that only loses too much work, or changing nothing, or else the best of the cheaper columns:
  * the very cheapest would flatter the recommendation.
  * So would a miss that can be fixed for less than half the difference: the design with that fix is then the rival.
  */
@@ -54,8 +56,8 @@ export const rivalOf = (chosen: Column, { columns, all }: Recommendation): Colum
   const isCheaper = ({ bill }: Column) => bill.total < chosen.bill.total;
   const cheaper = columns.filter(isCheaper);
   const rival =
-    cheaper.find(({ key, bill }) => key === 'yours' && bill.now === 0) ??
     bestOf(all.filter((it) => isCheaper(it) && onlyLosesWork(it))) ??
+    cheaper.find(({ key, bill }) => key === 'yours' && bill.now === upgradeIn(bill)) ??
     bestOf(cheaper);
   if (rival?.key !== 'yours') return rival;
   const row = rowOf(worstMiss(rival).kind);

@@ -42,9 +42,9 @@ export const conditionsOf = (
   ...(targetsAssumed
     ? ['The targets are assumed for a company of this kind. Confirm them before signing.']
     : []),
-  'Left out of every design: tax, applications, client access licenses, the office network, and cents for a witness.' +
+  'Left out of every design: tax, applications, client access licenses, and the office network.' +
     (decision.yours.design.clusters ? '' : ` ${SIZING}`),
   ...(decision.recommended?.design.clusters
     ? caveatsOfProposal(decision.recommended, decision)
-    : caveatsOf(decision, nameOf)),
+    : caveatsOf(decision.recommended ? { ...decision, columns: [decision.recommended] } : decision, nameOf)),
 ];

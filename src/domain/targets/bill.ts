@@ -209,7 +209,7 @@ export const linesOf = (
       perYear: price.support / years,
       items: [
         item(
-          `Support, per ${amountText(1_000, pricing.money.currency)} of hardware at list price`,
+          `Support, per ${amountText(1_000, pricing.money.currency)} of hardware at ${quoteShare === 1 ? 'list' : 'quoted'} price`,
           hasNextDayRepair(pricing.money)
             ? (1_000 * price.support) / years / price.hardware
             : 10 * pricing.money.supportPercent,

@@ -1,36 +1,44 @@
 /** What the signed amount of a datacenter file depends on, each with its price. An import has its own caveats. */
 import { OS_NAMES } from '../cluster-os.ts';
-import { PRODUCTS } from '../evidence.ts';
+
 import { amountText } from '../money/amount-text.ts';
-import type { Money } from '../money/money.ts';
-import { supportFor } from '../weak-points/support.ts';
+
+import { can } from '../versions.ts';
 import { byKind } from './bill-items.ts';
 import { bestOf, type Column, type Recommendation } from './recommend.ts';
 import type { Bill } from './table.ts';
 import { sumOf } from '../../format/numbers.ts';
+import { supportEndOf } from './upgrade.ts';
 
-const licensesIn = ({ lines }: Bill): number => lines.find(({ key }) => key === 'licenses')?.now ?? 0;
-
-/** A license of today also covers earlier versions, so only owned ones must be bought again. */
-const upgradeText = (
-  { design, bill }: Column,
-  { os, alreadyOwned }: Recommendation,
-  money: Money,
-): string | false => {
-  const product = PRODUCTS.find((it) => it === OS_NAMES[os]);
-  if (!product) return `${OS_NAMES[os]} is out of support today: this plans for its time.`;
-  const { endsOn } = supportFor(product);
-  const price =
-    Math.max(0, licensesIn(design.bills.bought) - licensesIn(bill)) +
-    design.hosts * money.hoursPerNode * money.projectHour;
+/** A license of today also covers earlier versions, so a buyer pays nothing for the newest. */
+const supportText = ({ os, alreadyOwned }: Recommendation): string | false => {
+  if (!can(os, 'laterHardware')) return `${OS_NAMES[os]} is out of support today: this plans for its time.`;
+  const endsOn = supportEndOf(os);
   return (
-    endsOn < '2030' &&
-    `${product} has no support after ${endsOn}: ${alreadyOwned ? `upgrading, a separate decision, costs up to ${amountText(price, money.currency)}` : 'install 2025, which these licenses cover'}.`
+    endsOn !== null &&
+    `${OS_NAMES[os]} has no support after ${endsOn}: ${alreadyOwned ? 'every design includes the upgrade' : 'install 2025, which these licenses cover'}.`
+  );
+};
+
+const ifTiedOf = ({ bill }: Column): number => bill.total + Math.max(0, bill.ifTied ?? 0);
+
+/** With a quote, rounding alone can leave a dollar or two. */
+const tiedText = (column: Column, { columns, currency }: Recommendation): string | false => {
+  const more = (one: Column) => amountText(ifTiedOf(one) - column.bill.total, currency);
+  const best = columns
+    .filter(({ missed }) => missed.length === 0)
+    .reduce((a, b) => (ifTiedOf(b) < ifTiedOf(a) ? b : a), column);
+  return (
+    (column.bill.ifTied ?? 0) > 2 &&
+    `If our licenses are OEM, add ${more(column)}${best === column ? '' : `, or ${more(best)} with another design`}.`
   );
 };
 
 const formsPool = ({ design }: Column, { yours }: Recommendation): boolean =>
-  Boolean(design.rebuilt?.kept) && design.shape.storage === 'pool' && yours.design.shape.storage !== 'pool';
+  design.rebuilt !== undefined &&
+  design.rebuilt.added < design.hosts - (design.shape.replicaHosts ?? 0) &&
+  design.shape.storage === 'pool' &&
+  yours.design.shape.storage !== 'pool';
 
 const certifiedText = (column: Column, result: Recommendation): string | false => {
   const next = bestOf(result.all.filter((it) => it.missed.length === 0 && !formsPool(it, result)));
@@ -40,19 +48,12 @@ const certifiedText = (column: Column, result: Recommendation): string | false =
   );
 };
 
-export const pricedConditions = (column: Column, result: Recommendation, money: Money): string[] => {
-  const {
-    design,
-    bill: { ifTied = 0 },
-  } = column;
-  return design.clusters
+export const pricedConditions = (column: Column, result: Recommendation): string[] =>
+  column.design.clusters
     ? []
-    : [
-        upgradeText(column, result, money),
-        certifiedText(column, result),
-        ifTied > 2 && `If our licenses are OEM, add ${amountText(ifTied, money.currency)}.`,
-      ].filter((text) => text !== false);
-};
+    : [certifiedText(column, result), supportText(result), tiedText(column, result)].filter(
+        (text) => text !== false,
+      );
 
 /** Each quantity with its unit price, so that a reader can redo the sums. */
 export const unitsText = ({ lines }: Bill, when: 'now' | 'perYear', currency: string): string =>

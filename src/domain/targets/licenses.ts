@@ -44,12 +44,16 @@ export const packPrice = (product: Product, { edition }: Licensed, money: Money)
 
 const TOO_DEAR = 1e12;
 
-/** Prices with which a pool takes the cheapest edition, no Datacenter, only plain Standard, licenses by machine, or only Datacenter. */
+/** Software Assurance runs out, so it is never assumed to be owned. */
+const PERPETUAL = { assurancePercent: TOO_DEAR };
+
+/** Prices with which a pool takes the cheapest edition, no Software Assurance, no Datacenter, only plain Standard, or only Datacenter. */
 const CHOICES: readonly Partial<Money>[] = [
   {},
+  PERPETUAL,
   { datacenterToday: TOO_DEAR, managementDatacenterToday: TOO_DEAR },
   { datacenterToday: TOO_DEAR, assurancePercent: TOO_DEAR },
-  { assurancePercent: -TOO_DEAR },
+
   { standardToday: TOO_DEAR, managementStandardToday: TOO_DEAR },
 ];
 
@@ -61,7 +65,7 @@ export const licensesToBuy = (
 ): Licensed[] => {
   const of = (pools: readonly Pool[], prices: Money) =>
     pools.flatMap((pool) => licensesOf(asLicensed(pool), prices)[product]);
-  const owned = of(had, money).map((it) => ({ ...it, cores: -it.cores }));
+  const owned = of(had, { ...money, ...PERPETUAL }).map((it) => ({ ...it, cores: -it.cores }));
   const priceOf = (all: Licensed[]) => sumOf(all, (it) => it.cores * packPrice(product, it, money));
   const [running, waiting] = [true, false].map((runs) =>
     CHOICES.map((choice) =>
@@ -132,3 +136,6 @@ export const licenseText = (design: Design, owned: Design | undefined, { money, 
   [...(basis.priceYear === 2008 ? earlyParts : laterParts)(design, owned, money), serversText(design, owned)]
     .filter(Boolean)
     .join('; ') || 'Licenses';
+
+export const ownedLicenseText = (owned: Design, { money, basis }: Pricing): string =>
+  licenseText({ ...owned, outside: 0 }, undefined, { basis, money: { ...money, ...PERPETUAL } });

@@ -14,14 +14,13 @@ const hostsIn = ({ pools }: Design): number => sumOf(pools, ({ hosts }) => hosts
 const formOf = (design: Design, reused: Reused): string => {
   const { storage, sites, replicaHosts } = shapeOf(design);
   if (sites > 1 && !replicaHosts) return 'as a cluster in two sites';
+  const cluster = replicaHosts ? `${hostsIn(design) - replicaHosts} nodes` : 'a cluster';
   const base = {
     local: `with local disks${devicesOf(design).length > 0 ? ' (guest clusters on an array)' : ''}`,
-    pool: 'as a cluster on mirrored drives',
-    array: `as a cluster on ${reused.arrays > 0 ? 'the present' : 'a new'} array`,
+    pool: `as ${cluster} on mirrored drives`,
+    array: `as ${cluster} on ${reused.arrays > 0 ? 'the present' : 'a new'} array`,
   }[storage];
-  return replicaHosts
-    ? `${base} ${storage === 'local' ? 'and' : 'with'} a ${sites > 1 ? 'replica site' : 'standby'}`
-    : base;
+  return replicaHosts ? `${base} and a ${sites > 1 ? 'replica site' : 'standby'}` : base;
 };
 
 /** "2 of our 4 hosts and 1 new one as a cluster on mirrored drives". */

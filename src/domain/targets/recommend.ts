@@ -12,6 +12,7 @@ import {
   isSmaller,
 } from './table.ts';
 import { type Row, ROWS, TARGET_STEPS, type Targets } from './targets.ts';
+import { upgradeIn } from './upgrade.ts';
 
 export type Wishes = { targets: Targets | null; alreadyOwned: boolean };
 
@@ -64,6 +65,8 @@ const headOf = (design: Candidate, layout: Layout): Pick<Column, 'key' | 'name' 
   }
   if (joinsHosts(source)) return { key: 'joined', name, caption };
   if (layout === 'bought') return { key: source.kind === 'open' ? 'yours' : family, name, caption };
+  if (source.kind === 'open' && !design.additions && upgradeIn(design.bills.owned) > 0)
+    return { key: 'yours', name: 'Yours, upgraded', caption };
   if (source.kind === 'open' && (design.bills.owned.now > 0 || design.additions))
     return { key: 'yours', name: 'Yours, as planned', caption };
   if (source.kind === 'open')

@@ -48,7 +48,11 @@ export const untargetedRisks = ({ design: { hosts, hasCluster, shape, clusters =
     harm: `all machines are down${hasReplicas ? ' until we fail over' : ''}.`,
   };
   const isPair = (hosts === 2 && clusters.length < 2) || hasReplicas;
-  const double = hasCluster && !isPair ? 'double failures, failures during patching, ' : 'double failures, ';
+
+  const double =
+    hasCluster && !isPair
+      ? 'double failures, failures during patching, '
+      : `${isPair ? 'other ' : ''}double failures, `;
   return [
     ...(isPair ? [pair] : []),
     {

@@ -15,6 +15,12 @@ import { ROWS } from './targets.ts';
 export const isReplacement = ({ design, bill }: Column): boolean =>
   design.source.kind === 'new' && Boolean(bill.perYearToday);
 
+/** It buys a host while it retires another. */
+export const swapsHosts = (column: Column): boolean => {
+  const { rebuilt } = column.design;
+  return rebuilt ? rebuilt.added > 0 && rebuilt.kept < rebuilt.of : isReplacement(column);
+};
+
 /** Hosts that still work are replaced, retired or moved to another site. */
 const givesUpHosts = (chosen: Column): boolean =>
   isReplacement(chosen) || (isSmaller(chosen.design.source) && Boolean(chosen.bill.perYearToday));
@@ -25,7 +31,12 @@ const givesUpHosts = (chosen: Column): boolean =>
  */
 export const keepingText = (chosen: Column, result: Recommendation): string => {
   const kept = isReplacement(chosen)
-    ? bestOf(result.all.filter(({ design }) => design.source.kind !== 'new'))!
+    ? bestOf(
+        result.all.filter(
+          ({ design }) =>
+            design.source.kind !== 'new' || (!chosen.design.rebuilt && design.rebuilt?.added === 0),
+        ),
+      )!
     : (result.fixed ?? result.yours);
   const more = kept.bill.total - chosen.bill.total;
   if (!givesUpHosts(chosen) || chosen.design.keeps?.moved || more < 0) return '';
@@ -44,14 +55,10 @@ const waitsForSite = ({ assumed }: Outcome): boolean => assumed.includes('siteDe
 const setbackText = (after: Outcome, before: Outcome): string | [] => {
   if (after.downtimeMs === null || before.downtimeMs === null) return [];
   // The accepted risk, or the target, has the figures.
-  if (waitsForSite(after) && !waitsForSite(before)) return 'no second site takes over';
-  const parts = [
-    after.downtimeMs > before.downtimeMs + Math.max(NOTICEABLE, before.downtimeMs / 10) &&
-      `${downtimeText(after, '')} down (now ${downtimeText(before, '').toLowerCase()})`,
-    after.lostWorkMs > 1.1 * before.lostWorkMs &&
-      `${timeText(after.lostWorkMs)} lost (now ${before.lostWorkMs > 0 ? timeText(before.lostWorkMs) : 'none'})`,
-  ].filter(Boolean);
-  return parts.length > 0 ? `${FAILURE_PHRASES[after.kind]} means ${parts.join(' and ')}` : [];
+  if (waitsForSite(after) && !waitsForSite(before)) return 'no second site';
+  return after.downtimeMs > before.downtimeMs + Math.max(NOTICEABLE, before.downtimeMs / 10)
+    ? `${FAILURE_PHRASES[after.kind]} (${downtimeText(after, '')}, now ${downtimeText(before, '').toLowerCase()})`
+    : [];
 };
 
 /** A row shows only the worst machine, so one single host hides what the clusters of an import give up. */
@@ -60,6 +67,23 @@ const lostFailover = ({ design }: Column, yours: Column): string[] => {
   const isHidden = !design.hasCluster && yours.design.outcomes.host!.assumed.length > 0;
   return isHidden && names.length > 0 ? [`no failover in ${listed(names, 3)}`] : [];
 };
+
+/** The largest loss that grows. That of a site without a copy is among the accepted risks. */
+const lossText = (chosen: Column, yours: Column): string[] =>
+  FAILURES.map((kind) => [chosen, yours].map(({ design }) => design.outcomes[kind]!))
+    .filter(
+      ([after, before]) =>
+        after.downtimeMs !== null &&
+        before.downtimeMs !== null &&
+        !waitsForSite(after) &&
+        after.lostWorkMs > 1.1 * before.lostWorkMs,
+    )
+    .sort(([a], [b]) => b.lostWorkMs - a.lostWorkMs)
+    .slice(0, 1)
+    .map(
+      ([after, { lostWorkMs }]) =>
+        `lost work (${timeText(after.lostWorkMs)}, now ${lostWorkMs > 0 ? timeText(lostWorkMs) : 'none'})`,
+    );
 
 /** The failures that the open datacenter bears better than a design with other or fewer hosts, one for each row. */
 export const setbacksOf = (chosen: Column, { yours }: Recommendation): string[] =>
@@ -70,7 +94,7 @@ export const setbacksOf = (chosen: Column, { yours }: Recommendation): string[] 
         FAILURES.filter((kind) => rowOf(kind) === row)
           .flatMap((kind) => setbackText(chosen.design.outcomes[kind]!, yours.design.outcomes[kind]!))
           .slice(0, 1),
-      ).concat(lostFailover(chosen, yours))
+      ).concat(lostFailover(chosen, yours), lossText(chosen, yours))
     : [];
 
 /** In a year. Staff time is none, since salaries go on. */

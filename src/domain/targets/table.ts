@@ -54,6 +54,7 @@ export type BillLine = {
     | 'storage'
     | 'network'
     | 'licenses'
+    | 'upgrade'
     | 'setup'
     | 'retiring'
     | 'subscription'
@@ -166,6 +167,8 @@ export type Candidate = DesignName & {
   hosts: number;
   /** All hosts, also those that are owned: "2 hosts, each with 16 cores and 64 GB". */
   equipment: string;
+  /** Its pools, links and witness, in sentences. */
+  details: string;
   hasCluster: boolean;
   shape: DesignShape;
   /** Only for an import. */

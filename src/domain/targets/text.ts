@@ -16,6 +16,7 @@ import { bestOf, type Column, type Recommendation, untestedIn } from './recommen
 import { isReplacement, keepingText } from './replacing.ts';
 import { type Row, ROWS } from './targets.ts';
 import { joinsHosts, replacesHosts } from './table.ts';
+import { upgradingText } from './upgrade.ts';
 
 export type Verdict = { headline: string; detail: string };
 
@@ -213,7 +214,7 @@ export const verdictOf = (result: Recommendation): Verdict => {
       detail: 'Each failure is played on a copy.',
     };
   return {
-    headline: headlineOf(recommended, result),
+    headline: headlineOf(recommended, result) + upgradingText(recommended.bill),
     detail: paymentText(recommended, currency) + acceptedText(recommended),
   };
 };
@@ -314,7 +315,9 @@ export const decisionOf = (result: Recommendation, workingHour = 0): Verdict | n
       }
     : {
         headline:
-          orderText(best, result) + (buysGuessedSpace(best) ? ' Measure the disks before ordering.' : ''),
+          orderText(best, result) +
+          upgradingText(best.bill) +
+          (buysGuessedSpace(best) ? ' Measure the disks before ordering.' : ''),
         detail: `It is the cheapest tested design that meets our targets.${reasons}`,
       };
 };

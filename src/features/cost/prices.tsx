@@ -15,6 +15,7 @@ const LINES: Record<BillLine['key'], string> = {
   storage: 'Shared storage',
   network: 'Network and domain controllers',
   licenses: 'Licenses',
+  upgrade: 'Upgrade of Windows Server',
   setup: 'Setup and migration',
   retiring: 'Retiring hardware and sites',
   subscription: 'Subscriptions',

@@ -4,8 +4,10 @@ import { useOrder } from '../../client/order.tsx';
 import { amountText } from '../../domain/money/amount-text.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { evidenceAfter } from '../../domain/targets/platforms.ts';
-import type { Source } from '../../domain/targets/table.ts';
+
+import type { Bill, Source } from '../../domain/targets/table.ts';
 import { attainableText, verdictOf } from '../../domain/targets/text.ts';
+import { upgradeIn } from '../../domain/targets/upgrade.ts';
 import { useReadOnly } from '../../store/rows.ts';
 import { Button } from '../../ui/controls/button.tsx';
 import { LinkButton } from '../../ui/controls/link-button.tsx';
@@ -36,6 +38,9 @@ const withWishes = (scenario: Scenario, run: Compared): Scenario => ({
   }),
 });
 
+const paidText = (bill: Bill, currency: string): string =>
+  `The ${amountText(bill.now - upgradeIn(bill), currency)} for the change count as paid here${upgradeIn(bill) > 0 ? ', and the upgrade is still due' : ''}. The decision stays with the earlier datacenter.`;
+
 type VerdictProps = { run: Compared; openDesign: OpenDesign; onQuote: () => void };
 
 export function Verdict({ run, openDesign, onQuote }: VerdictProps) {
@@ -54,7 +59,9 @@ export function Verdict({ run, openDesign, onQuote }: VerdictProps) {
           notify({
             kind: 'info',
             title: 'Opened as it is after the change',
-            text: `The ${amountText(recommended!.bill.now, money.currency)} for the change count as paid here. The decision stays with the earlier datacenter.${recommended!.key === 'stay' && other.kind === 'new' ? ' This one runs Hyper-V.' : ''}`,
+            text:
+              paidText(recommended!.bill, money.currency) +
+              (recommended!.key === 'stay' && other.kind === 'new' ? ' This one runs Hyper-V.' : ''),
           }),
       )
       .catch(({ message }: Error) =>

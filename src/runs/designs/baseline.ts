@@ -5,6 +5,7 @@ import { type Design, devicesOf } from '../../domain/money/designs.ts';
 import { basisOf } from '../../domain/money/figures.ts';
 import type { Pricing } from '../../domain/money/plan.ts';
 import type { Scenario } from '../../domain/scenario.ts';
+import { supportEndOf } from '../../domain/targets/upgrade.ts';
 import type { Imported, Trial } from '../../domain/weak-points/analysis.ts';
 import { figuresIn, versionIn } from '../../engine/business/money/figures.ts';
 import { openDesign } from '../../engine/business/money/open-design.ts';
@@ -20,6 +21,8 @@ export type Baseline = {
   owned: Design;
   pending: Trial;
   pricing: Pricing;
+  /** Its licenses are for a version whose support ends soon. */
+  isOutdated: boolean;
   imported: Imported | undefined;
   /** The names of the clusters that run VMware today. */
   vmware: ReadonlySet<string>;
@@ -115,6 +118,7 @@ export const baselineOf = (world: World, file: Scenario, imported: Imported | un
   return {
     open,
     ...ownedIn(world, file, imported),
+    isOutdated: supportEndOf(versionIn(world)) !== null,
     pricing,
     imported,
     vmware,

@@ -24,7 +24,7 @@ import { poolsByCluster } from './clusters.ts';
 import { keptIn, retiredBy, retiringLine } from './fewer-hosts.ts';
 import { bareHosts, ownedFor } from './joined-hosts.ts';
 
-import { licenseLine, NOTHING, rebuiltLines, tiedLicenses } from './reuse-bill.ts';
+import { licenseLine, NOTHING, rebuiltLines, tiedLicenses, upgradeLine } from './reuse-bill.ts';
 
 /** New hosts or the same ones on Hyper-V, and the same ones or new ones on VMware. */
 export type Way = 'new' | 'same' | 'stay' | 'refresh';
@@ -204,7 +204,7 @@ export const ownersBill = (design: Design, source: Source, baseline: Baseline): 
   const namesIn = ({ pools }: Design) => pools.flatMap(({ hosts }) => hosts.map(({ name }) => name));
   const reused = source.kind === 'new' ? (source.reuses ?? NOTHING) : null;
   const kept = reused?.hosts ?? namesIn(keptIn(design, owned));
-  const licenses = licenseLine(design, baseline);
+  const licenses = (baseline.isOutdated ? upgradeLine : licenseLine)(design, baseline);
   const lines = (
     reused ? rebuiltLines(design, reused, baseline) : onSameHosts(design, keptIn(design, owned), baseline)
   ).map((it) => (it.key === 'licenses' ? licenses : it));
@@ -224,7 +224,7 @@ export const ownersBill = (design: Design, source: Source, baseline: Baseline): 
     ),
     perYearToday: today.perYear,
     linesToday: today.lines,
-    ifTied: tiedLicenses(design, baseline, kept) - licenses.now,
+    ifTied: baseline.isOutdated ? 0 : tiedLicenses(design, baseline, kept) - licenses.now,
   };
 };
 

@@ -32,6 +32,7 @@ import { assumes, type Baseline, ownDesign } from './baseline.ts';
 import { billsOf, furtherTiB, renewalOf, vmwareCores, type Way } from './bills.ts';
 import { caveatsFor } from './caveats.ts';
 import { clustersOf } from './clusters.ts';
+import { detailsOf } from './details.ts';
 import { retiredBy } from './fewer-hosts.ts';
 import { withDrivesFor, leavingLocalDisks } from './local-machines.ts';
 import { gapsIn } from './outcomes.ts';
@@ -104,10 +105,9 @@ export const candidatesOf = ({ id, source, world, origins }: Built, baseline: Ba
         steps,
         local: leavingLocalDisks(trials),
 
-        becomesSynchronous:
-          source.kind === 'new'
-            ? Boolean(source.reuses?.arrays) && origins.arrays.some(({ replication }) => replication)
-            : trials.some(({ changes }) => changes.some(({ kind }) => kind === 'synchronousCopy')),
+        becomesSynchronous: trials.some(({ changes }) =>
+          changes.some(({ kind }) => kind === 'synchronousCopy'),
+        ),
         evidence: imported?.evidence ?? [],
         gaps: gapsIn(world, imported),
       },
@@ -129,6 +129,7 @@ export const candidatesOf = ({ id, source, world, origins }: Built, baseline: Ba
     ...(keeps && isSmaller(source) && fewerNames(keeps, named)),
     ...(steps.length > 0 && regroupedNames(design, baseline.owned, named, steps)),
     family: familyOf(design),
+    details: detailsOf(world),
     equipment: hostsText(
       design.pools.flatMap(({ hosts }) => hosts),
       baseline.pricing,

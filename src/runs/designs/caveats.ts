@@ -237,7 +237,7 @@ export const caveatsFor = (proposed: Proposed, way: Way, baseline: Baseline): st
     way === 'stay' && shows('ha-off', 'monitoring-off') && 'VMware HA must be turned on.',
 
     proposed.becomesSynchronous &&
-      'Synchronous replication needs a link of 1\u00a0Gbit/s and arrays licensed for it. No upgrade is priced.',
+      'Synchronous replication is a setting of arrays licensed for it, as we assume ours are; the site’s price covers its link.',
     !isNew && hasPool && OF_POOLS[way],
     stopped > 0 && `No memory is planned for ${formatQuantity(stopped, 'stopped machine')}.`,
 

@@ -7,6 +7,8 @@ import { recommend } from '../../domain/targets/recommend.ts';
 import { setbacksOf } from '../../domain/targets/replacing.ts';
 import { PRESETS, type PresetName } from '../../domain/targets/targets.ts';
 import { decisionOf } from '../../domain/targets/text.ts';
+import { upgradeIn } from '../../domain/targets/upgrade.ts';
+import { onVersion } from '../../scenario/move-to-version.ts';
 import { parseScenario } from '../../scenario/parse.ts';
 import { toFile } from '../../scenario/to-file.ts';
 import { savedAtStart } from '../weak-points/job.ts';
@@ -49,7 +51,7 @@ it('when a cluster shrinks to one host, then the paper says what keeping all wou
   const result = recommend({ ...table, designs }, { targets: PRESETS.basic.targets, alreadyOwned: true });
   expect(decisionOf(result)!.headline).toBe('Keep 1 of our 4 hosts.');
   expect(decisionOf(result)!.detail).toContain('Our present hardware meets them too, but costs');
-  expect(setbacksOf(result.recommended!, result)[0]).toMatch(/^a host failure means 9 h down/);
+  expect(setbacksOf(result.recommended!, result)[0]).toMatch(/^a host failure \(9 h, now/);
 });
 
 it('given basic targets, then one owned host gets two drives, keeps its licenses, and the array goes', () => {
@@ -138,4 +140,13 @@ it('given 50 machines on owned hosts, then no design gets a refund for licenses,
     expect(items.filter(({ quantity }) => quantity <= 0)).toEqual([]);
     expect(Math.abs(now - sumOf(items, amountOf))).toBeLessThan(2);
   }
+});
+
+it('given owned hosts on Windows Server 2016, then every design pays all its licenses, and four hours for each server', () => {
+  const { designs } = Comparison.of({ saved: savedAtStart(onVersion(FOUR, '2016') as Scenario) })!.table;
+  for (const { bills, hosts, shape } of designs)
+    expect(upgradeIn(bills.owned)).toBe(
+      bills.bought.lines.find(({ key }) => key === 'licenses')!.now + (hosts + shape.sites) * 4 * 65,
+    );
+  expect(table.designs.filter(({ bills }) => upgradeIn(bills.owned) > 0)).toEqual([]);
 });

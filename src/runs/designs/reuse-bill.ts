@@ -141,6 +141,28 @@ const continuedBy = (pool: Pool, owned: Design, reused: Reused): Pool | undefine
   return (pool.isCluster ? reused.arrays > 0 : was.host.localMB) ? was.pool : undefined;
 };
 
+const isStretched = ({ sites, pools }: Design): boolean =>
+  sites > 1 && pools.every(({ replicas }) => !replicas);
+
+/** Our assumption, as a share of the array's price. A new array includes it. */
+const REPLICATION = 0.15;
+
+/** An owned array that has not replicated so far needs a license for it. */
+const withReplication = (
+  line: BillLine,
+  design: Design,
+  { arrays }: Reused,
+  { owned, pricing: { money, basis } }: Baseline,
+): BillLine => {
+  if (line.key !== 'storage' || arrays === 0 || !isStretched(design) || isStretched(owned)) return line;
+  const price = REPLICATION * PRICE_LISTS[basis.priceYear].array(devicesOf(design)[0], money);
+  return lineOf(
+    'storage',
+    (line.now > 0 ? `${line.label}, ` : '') + counted([arrays, 'replication license']),
+    [...line.items, item('Replication license for an owned array', price, arrays)],
+  );
+};
+
 /** Moving or refitting an owned host is as much work as adding a node. */
 const setupLine = (design: Design, reused: Reused, { owned, pricing: { money } }: Baseline): BillLine => {
   const pairs = design.pools.map((pool) => ({ pool, was: continuedBy(pool, owned, reused) }));
@@ -148,12 +170,7 @@ const setupLine = (design: Design, reused: Reused, { owned, pricing: { money } }
     Math.max(0, pool.workloads.length - (was?.workloads.length ?? 0)),
   );
   const hours = sumOf(pairs, ({ pool: { hosts, isCluster, replicas }, was }) => {
-    const isStretched =
-      isCluster &&
-      design.sites > 1 &&
-      design.pools.every((it) => !it.replicas) &&
-      (owned.sites === 1 || owned.pools.some((it) => it.replicas));
-    const isFormed = isCluster && (!was || isStretched);
+    const isFormed = isCluster && (!was || (isStretched(design) && !isStretched(owned)));
     const changed = hosts.filter(
       (host) => !was?.hosts.some(({ name, ramGB }) => name === host.name && ramGB === host.ramGB),
     );
@@ -176,7 +193,7 @@ export const rebuiltLines = (design: Design, reused: Reused, baseline: Baseline)
   const { open, owned, pricing } = baseline;
   const own = [networkLine(design, reused, baseline), setupLine(design, reused, baseline)];
   return linesOf(design, { open, owned: presentIn(design, owned, reused) }, pricing).map(
-    (line) => own.find(({ key }) => key === line.key) ?? line,
+    (line) => own.find(({ key }) => key === line.key) ?? withReplication(line, design, reused, baseline),
   );
 };
 
@@ -229,4 +246,14 @@ export const tiedLicenses = (
     ...linesOf(part(design, false, Math.max(0, design.outside - owned.outside)), { open }, pricing),
   ];
   return sumOf(lines, ({ key, now }) => (key === 'licenses' ? now : 0));
+};
+
+/** In place of 'licenseLine': all licenses are new, and installing a host is as much work as adding a node. */
+export const upgradeLine = (design: Design, { open, pricing }: Baseline): BillLine => {
+  const { items } = linesOf(design, { open }, pricing).find(({ key }) => key === 'licenses')!;
+  const hours = (hostsOf(design).length + design.outside) * pricing.money.hoursPerNode;
+  return lineOf('upgrade', 'Upgrade to 2025: licenses and work', [
+    ...items,
+    workItem(hours, pricing.money, 'upgrading'),
+  ]);
 };

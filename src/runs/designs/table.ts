@@ -3,7 +3,7 @@
 import { isActive } from '../../domain/machines/vm-status.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { atOnce } from '../../domain/slices.ts';
-import { licenseText } from '../../domain/targets/licenses.ts';
+import { ownedLicenseText } from '../../domain/targets/licenses.ts';
 import {
   type Candidate,
   type DesignTable,
@@ -101,7 +101,7 @@ export class Comparison {
     const imported = importedIn(world, scenario);
     this.#baseline = baselineOf(world, scenario, imported);
     this.#demand = demandIn(world, imported);
-    this.#licenses = licenseText({ ...this.#baseline.owned, outside: 0 }, undefined, this.#baseline.pricing);
+    this.#licenses = ownedLicenseText(this.#baseline.owned, this.#baseline.pricing);
     this.#add('yours', { kind: 'open' }, world, scenario);
     const build = builderFor(world, scenario, imported);
     for (const recipe of recipesFor(world, imported)) {

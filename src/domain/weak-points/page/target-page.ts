@@ -8,6 +8,7 @@ import { judged, type Judged, type Status } from '../../targets/judge.ts';
 import type { Recommendation } from '../../targets/recommend.ts';
 import { FAILURES, rowOf, type FailureKind, joinsHosts, regroupingsOf } from '../../targets/table.ts';
 import { verdictOf } from '../../targets/text.ts';
+import { upgradeIn } from '../../targets/upgrade.ts';
 import { isSingle, type CaseKind } from '../analysis.ts';
 import type { Lead } from './lead.ts';
 import { offerFor, pricePerTarget, type Offer } from './offers.ts';
@@ -101,7 +102,7 @@ const choiceText = (result: Recommendation): string => {
   // Like the price of a fix, this counts from the open datacenter.
   const more = recommended.bill.total - yours.bill.total;
   const gap = `${amountText(Math.abs(more), currency)} ${more > 0 ? 'more' : 'less'}`;
-  return `${asOpening(phrase)} ${isPlural ? 'meet' : 'meets'} all targets for ${gap}${fixed ? ' than yours unchanged' : ''}: see Cost.`;
+  return `${asOpening(phrase)} ${isPlural ? 'meet' : 'meets'} all targets for ${gap}${fixed ? ` than yours ${upgradeIn(yours.bill) > 0 ? 'upgraded' : 'unchanged'}` : ''}: see Cost.`;
 };
 
 export const WAITING_PAGE: TargetPage = {

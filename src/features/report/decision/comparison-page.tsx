@@ -11,8 +11,9 @@ import { printedMs, targetText, timeText } from '../../../domain/targets/cell-te
 import { pricedConditions, unitsText } from '../../../domain/targets/conditions.ts';
 import type { Recommendation } from '../../../domain/targets/recommend.ts';
 import { alsoTested, needsOnCall } from '../../../domain/targets/remaining.ts';
-import { replacingText } from '../../../domain/targets/replacing.ts';
+import { replacingText, swapsHosts } from '../../../domain/targets/replacing.ts';
 import { easingText, verdictOf, type Verdict } from '../../../domain/targets/text.ts';
+import { upgradeIn } from '../../../domain/targets/upgrade.ts';
 import { trialText } from '../../../domain/weak-points/weak-point-text.ts';
 import { DesignTable } from '../../../widgets/design-table/design-table.tsx';
 import { Clusters, MOST_CLUSTERS } from './clusters.tsx';
@@ -97,11 +98,8 @@ function Assumptions({ decision, money, designs }: ComparisonProps) {
             : `Every design is bought new, even “${ourName(decision.yours, decision)}”.`,
           decision.alreadyOwned &&
             !decision.yours.design.clusters &&
+            upgradeIn(decision.yours.bill) === 0 &&
             `Assumed as owned, and movable: ${decision.licenses}.`,
-          year !== 2008 &&
-            !decision.yours.design.clusters &&
-            decision.recommended?.bill.lines.some(({ key }) => key === 'licenses') &&
-            'Standard for all cores of a host covers two machines or replicas; Software Assurance counts at least 8 cores for each.',
         )}
       </p>
       {conditionsOf(decision, targetsAssumed, (one) => ourName(one, decision)).map((text) => (
@@ -112,27 +110,30 @@ function Assumptions({ decision, money, designs }: ComparisonProps) {
 }
 
 /** The other pages of an import have its hosts. */
-function Equipment({ decision, money }: ComparisonProps) {
+function Equipment({ decision }: ComparisonProps) {
   const { recommended, demand } = decision;
   if (!recommended || recommended.design.clusters) return null;
   const { site, storage } = recommended.cells;
   const {
-    design: { equipment },
+    design: { equipment, details },
     bill,
   } = recommended;
   return (
     <>
       <p>
-        <b>The design</b> runs {OS_NAMES[decision.os]} on {equipment}. Our running machines take{' '}
-        {formatCount(demand.ramMB / 1_024)} GB and {formatQuantity(demand.vcpus, 'virtual processor')}, and
-        keep {formatQuantity(demand.busy, 'thread')} busy at the peak.
+        <b>The design</b> was tested with {OS_NAMES[decision.os]} on {equipment}. {details} Our running
+        machines take {formatCount(demand.ramMB / 1_024)} GB and{' '}
+        {formatQuantity(demand.vcpus, 'virtual processor')}, and keep {formatQuantity(demand.busy, 'thread')}{' '}
+        busy at the peak.
         {bill.perYearToday !== undefined &&
           recommended.design.source.kind === 'new' &&
-          ' Switches and licenses that become free are used again.'}
+          ' Switches that become free are used again.'}
+        {swapsHosts(recommended) &&
+          ' New hosts cost less than ours would with their licenses, memory and support.'}
         {site!.assumed.length === 0 &&
           needsOnCall(storage!) &&
           ' It takes over a lost site automatically, but a lost array needs an administrator.'}{' '}
-        {pricedConditions(recommended, decision, money).join(' ')}
+        {pricedConditions(recommended, decision).join(' ')}
       </p>
       {bill.now > 0 && (
         <p>

@@ -25,7 +25,7 @@ type Chosen = { decision: Recommendation; column: Column; targetsAssumed?: boole
 
 const lostText = ({ lostWorkMs, downtimeMs, kind }: Outcome): string => {
   if (lostWorkMs > 0) return `Up to ${timeText(lostWorkMs)}`;
-  return downtimeMs === 0 || kind === 'patching' ? 'None' : 'Only unsaved work';
+  return downtimeMs === 0 || kind === 'patching' ? 'None' : 'Only unsaved';
 };
 
 const basisText = (outcome: Outcome): string => {
@@ -103,11 +103,11 @@ function Purchase({ decision: { currency }, column: { bill, design } }: Chosen) 
   );
 }
 
-const toConfirm = ({ decision, column, targetsAssumed }: Chosen, money: Money) => {
+const toConfirm = ({ decision, column, targetsAssumed }: Chosen) => {
   const { design, bill } = column;
   const caveats = [
     ...(targetsAssumed ? ['The targets are assumed.'] : []),
-    ...pricedConditions(column, decision, money),
+    ...pricedConditions(column, decision),
     ...design.caveats,
   ];
   return caveats.length > 0
@@ -115,7 +115,7 @@ const toConfirm = ({ decision, column, targetsAssumed }: Chosen, money: Money) =
     : [];
 };
 
-function Risks({ workingHour, money, ...chosen }: Chosen & { workingHour: number; money: Money }) {
+function Risks({ workingHour, ...chosen }: Chosen & { workingHour: number }) {
   const { decision, column } = chosen;
   const setbacks = setbacksOf(column, decision);
   const { keeps, clusters, hosts } = column.design;
@@ -130,7 +130,7 @@ function Risks({ workingHour, money, ...chosen }: Chosen & { workingHour: number
     ...(setbacks.length > 0 ? [{ title: 'Worse than now', harm: `${setbacks.join('; ')}.` }] : []),
     ...acceptedRisks(column, decision, workingHour),
     ...untargetedRisks(column),
-    ...toConfirm(chosen, money),
+    ...toConfirm(chosen),
   ];
   return (
     <section className="decision-risks report-unprotected">
@@ -197,13 +197,18 @@ export function DecisionPage({
       {chosen.column.design.clusters ? <Clusters {...chosen} most={MOST_CLUSTERS} /> : picture}
       <TargetsMet {...chosen} />
       <Purchase {...chosen} />
-      <Risks {...chosen} money={money} workingHour={workingHour} />
+      <Risks {...chosen} workingHour={workingHour} />
       {!isBudget && (
         <p className="decision-signed">
           <span>Approved by</span> <span>Date</span> <span>Signature</span>
         </p>
       )}
-      <footer>Simulated by Failover Lab. Estimated {year} prices before tax: get a quote.</footer>
+      <footer>
+        Simulated by Failover Lab.{' '}
+        {money.quote > 0
+          ? 'Prices before tax, scaled to our quote.'
+          : `Estimated ${year} prices before tax: get a quote.`}
+      </footer>
     </Page>
   );
 }

@@ -114,7 +114,8 @@ export const licensesOf = (pool: Pool, money: Money): Record<'windows' | 'system
   const unlimited: Licensed[] = [{ edition: 'Datacenter', cores }];
   const cheaper = (machines: number, standard: number, datacenter: number): Licensed[] => {
     const sets = setsFor(pool, machines);
-    return sets * standard < datacenter ? [{ edition: 'Standard', cores: sets * cores }] : unlimited;
+    const most = pool.hasEditionForAll ? Math.ceil(machines / STANDARD_GUESTS) : sets;
+    return most * standard < datacenter ? [{ edition: 'Standard', cores: sets * cores }] : unlimited;
   };
   const cheapest: Licensed[] =
     windows(pool, money) < windowsByHost(pool, money)

@@ -56,6 +56,8 @@ export type Pool = {
   replicas?: Workload[];
   /** Its licenses were bought when it had so many hosts. */
   licensedAs?: number;
+  /** Its edition is the one that is cheapest for a host with all its machines, whatever the number of hosts. */
+  hasEditionForAll?: boolean;
 };
 
 /** Replicas are licensed like the virtual machines that they become. */

@@ -9,7 +9,7 @@ import { type Row, TARGET_NAMES } from './targets.ts';
 import { upgradeIn } from './upgrade.ts';
 
 /** For the paper. Several designs can be "yours, with fixes", so it names the fixes. */
-export const phraseOf = ({ design, key }: Column, { alreadyOwned, yours }: Recommendation): string => {
+export const phraseOf = ({ design, key, bill }: Column, { alreadyOwned, yours }: Recommendation): string => {
   if (design.rebuilt) return `using ${rebuiltText(design.rebuilt, 'our')}`;
   if (replacesHosts(design.source))
     return (
@@ -24,7 +24,7 @@ export const phraseOf = ({ design, key }: Column, { alreadyOwned, yours }: Recom
   if (design.keeps && key === 'sameHosts')
     return `moving to Hyper-V on ${keptText(design.keeps, 'our')}${fixes}`;
   if (design.keeps) return 'keeping ' + keptText(design.keeps, 'our') + where + platform + fixes;
-  return `our ${alreadyOwned && !design.isProposed ? 'present' : 'planned'} hardware${platform}${fixes}`;
+  return `our ${alreadyOwned && !design.isProposed ? 'present' : 'planned'} hardware${platform}${fixes || (upgradeIn(bill) > 0 ? ' with the upgrade' : '')}`;
 };
 
 /** The name of a column on a paper that is signed, where the company speaks. */

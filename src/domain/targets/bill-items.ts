@@ -62,8 +62,10 @@ export const unrefunded = (design: Design, owned: Design | undefined, pricing: P
 export const workItem = (hours: number, { projectHour }: Money, what: string): BillItem =>
   item(`Hour of ${what}`, projectHour, hours);
 
-export const migrationItem = (machines: number, { hoursPerVm, projectHour }: Money): BillItem =>
-  item(`Migration of a machine, ${hoursPerVm} h`, hoursPerVm * projectHour, machines);
+export const migrationItem = (machines: number, { hoursPerVm, projectHour }: Money): BillItem => ({
+  ...item(`Migration of a machine, ${hoursPerVm} h`, hoursPerVm * projectHour, machines),
+  isMigration: true,
+});
 
 const staffItem: typeof item = (...parts) => ({ ...item(...parts), isStaff: true });
 

@@ -4,6 +4,7 @@ import { OS_NAMES } from '../cluster-os.ts';
 import { amountText } from '../money/amount-text.ts';
 
 import { can } from '../versions.ts';
+import { ourName } from './alternatives.ts';
 import { byKind } from './bill-items.ts';
 import { bestOf, type Column, type Recommendation } from './recommend.ts';
 import type { Bill } from './table.ts';
@@ -23,14 +24,15 @@ const supportText = ({ os, alreadyOwned }: Recommendation): string | false => {
 const ifTiedOf = ({ bill }: Column): number => bill.total + Math.max(0, bill.ifTied ?? 0);
 
 /** With a quote, rounding alone can leave a dollar or two. */
-const tiedText = (column: Column, { columns, currency }: Recommendation): string | false => {
+const tiedText = (column: Column, result: Recommendation): string | false => {
+  const { columns, currency } = result;
   const more = (one: Column) => amountText(ifTiedOf(one) - column.bill.total, currency);
   const best = columns
     .filter(({ missed }) => missed.length === 0)
     .reduce((a, b) => (ifTiedOf(b) < ifTiedOf(a) ? b : a), column);
   return (
     (column.bill.ifTied ?? 0) > 2 &&
-    `If our licenses are OEM, add ${more(column)}${best === column ? '' : `, or ${more(best)} with another design`}.`
+    `If our licenses are OEM, add ${more(column)}${best === column ? '' : `, or ${more(best)} with “${ourName(best, result)}”`}.`
   );
 };
 
@@ -40,8 +42,14 @@ const formsPool = ({ design }: Column, { yours }: Recommendation): boolean =>
   design.shape.storage === 'pool' &&
   yours.design.shape.storage !== 'pool';
 
+/** The design to take if the owned hosts cannot form the pool that is recommended. */
+export const fallbackFor = (column: Column, result: Recommendation): Column | null =>
+  formsPool(column, result)
+    ? bestOf(result.all.filter((it) => it.missed.length === 0 && !formsPool(it, result)))
+    : null;
+
 const certifiedText = (column: Column, result: Recommendation): string | false => {
-  const next = bestOf(result.all.filter((it) => it.missed.length === 0 && !formsPool(it, result)));
+  const next = fallbackFor(column, result);
   return (
     formsPool(column, result) &&
     `Our hosts must be certified for Storage Spaces Direct${next ? `, or the next design costs ${amountText(next.bill.total - column.bill.total, result.currency)} more` : ''}.`

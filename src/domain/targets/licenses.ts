@@ -67,14 +67,14 @@ export const licensesToBuy = (
     pools.flatMap((pool) => licensesOf(asLicensed(pool), prices)[product]);
   const owned = of(had, { ...money, ...PERPETUAL }).map((it) => ({ ...it, cores: -it.cores }));
   const priceOf = (all: Licensed[]) => sumOf(all, (it) => it.cores * packPrice(product, it, money));
-  const [running, waiting] = [true, false].map((runs) =>
-    CHOICES.map((choice) =>
-      of(
-        needed.filter(({ workloads }) => workloads.length > 0 === runs),
-        { ...money, ...choice },
-      ),
-    ),
-  );
+  const [running, waiting] = [true, false].map((runs) => {
+    const own = (hasEditionForAll: boolean) =>
+      needed.flatMap((it) => (it.workloads.length > 0 === runs ? { ...it, hasEditionForAll } : []));
+    return [
+      ...CHOICES.map((choice) => of(own(false), { ...money, ...choice })),
+      of(own(true), { ...money, ...PERPETUAL }),
+    ];
+  });
   return running
     .flatMap((first) => waiting.map((second) => summed([...first, ...second, ...owned])))
     .sort((a, b) => priceOf(a) - priceOf(b))[0];
@@ -122,9 +122,11 @@ const laterParts = (design: Design, owned: Design | undefined, money: Money) => 
   const [needed, had] = [design.pools, owned?.pools ?? []].map((pools) =>
     pools.filter(({ hosts }) => !hosts[0].isEsx),
   );
-  const [windows, center] = PRODUCTS.map((product) =>
-    editionsText(licensesToBuy(product, { needed, had }, money), money),
-  );
+  return productParts((product) => licensesToBuy(product, { needed, had }, money), money);
+};
+
+const productParts = (of: (product: Product) => Licensed[], money: Money) => {
+  const [windows, center] = PRODUCTS.map((product) => editionsText(of(product), money));
   const isAlike = windows === center;
   return [
     windows && `Windows Server ${isAlike ? 'and System Center ' : ''}${windows}`,
@@ -137,5 +139,19 @@ export const licenseText = (design: Design, owned: Design | undefined, { money, 
     .filter(Boolean)
     .join('; ') || 'Licenses';
 
-export const ownedLicenseText = (owned: Design, { money, basis }: Pricing): string =>
-  licenseText({ ...owned, outside: 0 }, undefined, { basis, money: { ...money, ...PERPETUAL } });
+/** No file tells the edition. If it followed the number of hosts, retiring some would turn Standard into Datacenter for free. */
+export const withAssumedEditions = (owned: Design): Design => ({
+  ...owned,
+  pools: owned.pools.map((pool) => ({ ...pool, hasEditionForAll: true })),
+});
+
+export const ownedLicenseText = (owned: Design, { money, basis }: Pricing): string => {
+  const all = withAssumedEditions(owned).pools.map((pool) =>
+    licensesOf(asLicensed(pool), { ...money, ...PERPETUAL }),
+  );
+  const parts =
+    basis.priceYear === 2008
+      ? earlyParts(owned, undefined, money)
+      : productParts((product) => summed(all.flatMap((it) => it[product])), money);
+  return parts.filter(Boolean).join('; ');
+};

@@ -10,6 +10,7 @@ import {
   type DesignTable,
   type Family,
   isSmaller,
+  closesSite,
 } from './table.ts';
 import { type Row, ROWS, TARGET_STEPS, type Targets } from './targets.ts';
 import { upgradeIn } from './upgrade.ts';
@@ -92,11 +93,25 @@ const repeats = ({ design, bill, cells, missed }: Column, yours: Column): boolea
   bill.total === yours.bill.total &&
   (missed.length >= yours.missed.length || ROWS.some((row) => !cells[row]));
 
+/** An owner does not buy what the present hosts do for less. */
+const isNeedless = ({ design, bill, missed }: Column, all: readonly Column[]): boolean =>
+  replacesHosts(design.source) &&
+  bill.perYearToday !== undefined &&
+  all.some(
+    (own) =>
+      own.design.source.kind !== 'new' &&
+      own.design.family === design.family &&
+      own.design.shape.storage === design.shape.storage &&
+      own.bill.total < bill.total &&
+      ROWS.every((row) => own.cells[row]) &&
+      own.missed.every((row) => missed.includes(row)),
+  );
+
 const shownOf = (all: readonly Column[], layout: Layout): Column[] => {
   const useful = all.filter(({ key, missed }) => key !== 'fixed' || missed.length < all[0].missed.length);
   const columns = LAYOUTS[layout]
     .flatMap((key) => leadOf(useful.filter((one) => one.key === key)) ?? [])
-    .filter((one) => layout === 'vmware' || !repeats(one, all[0]));
+    .filter((one) => layout === 'vmware' || !(repeats(one, all[0]) || isNeedless(one, all)));
   const dropped = (['host', 'standby', 'cluster'] as const)
     .flatMap((key) => columns.filter((one) => one.key === key && key !== bestOf(all)!.key))
     .slice(0, Math.max(0, columns.length - MOST_COLUMNS));
@@ -154,7 +169,17 @@ export const recommend = ({ designs, ...table }: DesignTable, wishes: Wishes): R
       const cells = cellsOf(design.outcomes, targets);
       return { ...headOf(design, layout), design, bill: design.bills[paid], cells, missed: missedIn(cells) };
     });
-  const all = judgedAll.filter((one) => isWorthComparing(one, judgedAll[0], wishes));
+  const all = judgedAll.flatMap((one) => {
+    if (isWorthComparing(one, judgedAll[0], wishes)) return one;
+    // The column for one site must not buy the hosts that are there.
+    const standsForOneSite =
+      alreadyOwned &&
+      closesSite(one.design.source) &&
+      one.missed.includes('site') &&
+      !one.missed.includes('host') &&
+      one.design.hasCluster;
+    return standsForOneSite ? { ...one, key: one.design.family } : [];
+  });
   const [yours] = all;
   const best = targets && table.isComplete ? (untestedIn(all) ?? bestOf(all)) : null;
   const columns = shownOf(all, layout).map((one) => (one.key === best?.key ? best : one));

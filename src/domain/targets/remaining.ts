@@ -7,6 +7,7 @@ import { termText } from '../money/plan-text.ts';
 import { asOpening } from '../weak-points/page/words.ts';
 import { phraseOf, rivalOf, saferIn, withOneTargetLess, worstMiss } from './alternatives.ts';
 import { downtimeText, timeText } from './cell-text.ts';
+import { fallbackFor } from './conditions.ts';
 import { type Column, type Recommendation } from './recommend.ts';
 import type { Outcome } from './table.ts';
 import { ROW_LABELS, ROWS, type Row } from './targets.ts';
@@ -75,7 +76,13 @@ export const alsoTested = (chosen: Column, result: Recommendation): string[] => 
   });
   const cheaper = withOneTargetLess(chosen, result).filter(isHidden).slice(0, 1);
   const rival = rivalOf(chosen, result);
-  return [...new Set([...safer, ...(rival ? [rival] : []), ...cheaper].filter(isHidden))].map((one) => {
+  return [
+    ...new Set(
+      [...safer, ...[rival, fallbackFor(chosen, result)].filter((one) => one !== null), ...cheaper].filter(
+        isHidden,
+      ),
+    ),
+  ].map((one) => {
     const standing =
       one.missed.length === 0 ? 'and meet all targets' : `but ${harmText(worstMiss(one), result.machines)}`;
     return `${asOpening(phraseOf(one, result))} would cost ${amountText(one.bill.total, result.currency)}, ${standing}.`;

@@ -15,6 +15,12 @@ import { ROWS } from './targets.ts';
 export const isReplacement = ({ design, bill }: Column): boolean =>
   design.source.kind === 'new' && Boolean(bill.perYearToday);
 
+/** A pool cannot shrink in place. */
+export const rebuildsPool = ({ design, bill }: Column, { yours }: Recommendation): boolean =>
+  design.rebuilt !== undefined &&
+  yours.design.shape.storage === 'pool' &&
+  bill.lines.some(({ items }) => items.some(({ isMigration }) => isMigration));
+
 /** It buys a host while it retires another. */
 export const swapsHosts = (column: Column): boolean => {
   const { rebuilt } = column.design;
@@ -94,7 +100,13 @@ export const setbacksOf = (chosen: Column, { yours }: Recommendation): string[] 
         FAILURES.filter((kind) => rowOf(kind) === row)
           .flatMap((kind) => setbackText(chosen.design.outcomes[kind]!, yours.design.outcomes[kind]!))
           .slice(0, 1),
-      ).concat(lostFailover(chosen, yours), lossText(chosen, yours))
+      ).concat(
+        lostFailover(chosen, yours),
+        lossText(chosen, yours),
+        chosen.design.copies < yours.design.copies && chosen.design.copies > 0
+          ? `${chosen.design.copies} copies on the drives (now ${yours.design.copies})`
+          : [],
+      )
     : [];
 
 /** In a year. Staff time is none, since salaries go on. */

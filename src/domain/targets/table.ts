@@ -46,6 +46,7 @@ export type BillItem = {
   isWindows?: boolean;
   isSystemCenter?: boolean;
   isStaff?: boolean;
+  isMigration?: boolean;
 };
 
 export type BillLine = {
@@ -169,6 +170,8 @@ export type Candidate = DesignName & {
   equipment: string;
   /** Its pools, links and witness, in sentences. */
   details: string;
+  /** The servers that its pool can lose, plus one; 0 without a pool. */
+  copies: number;
   hasCluster: boolean;
   shape: DesignShape;
   /** Only for an import. */

@@ -32,7 +32,7 @@ import { assumes, type Baseline, ownDesign } from './baseline.ts';
 import { billsOf, furtherTiB, renewalOf, vmwareCores, type Way } from './bills.ts';
 import { caveatsFor } from './caveats.ts';
 import { clustersOf } from './clusters.ts';
-import { detailsOf } from './details.ts';
+import { detailsOf, copiesIn } from './details.ts';
 import { retiredBy } from './fewer-hosts.ts';
 import { withDrivesFor, leavingLocalDisks } from './local-machines.ts';
 import { gapsIn } from './outcomes.ts';
@@ -130,6 +130,7 @@ export const candidatesOf = ({ id, source, world, origins }: Built, baseline: Ba
     ...(steps.length > 0 && regroupedNames(design, baseline.owned, named, steps)),
     family: familyOf(design),
     details: detailsOf(world),
+    copies: copiesIn(world),
     equipment: hostsText(
       design.pools.flatMap(({ hosts }) => hosts),
       baseline.pricing,

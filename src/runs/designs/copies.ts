@@ -3,6 +3,7 @@
 import { FREQUENCIES, USUAL_REPLICA } from '../../domain/replica/replica.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { THIRD_PLACE_SHARE, USUAL_SITE } from '../../domain/sites/new-site.ts';
+import { can } from '../../domain/versions.ts';
 import { sumOf } from '../../format/numbers.ts';
 import { addSingleHosts, type Draft, freeComputerName } from './hardware.ts';
 import type { Group } from './sizing.ts';
@@ -78,7 +79,12 @@ export const stretch = ({ file, reserved }: Draft, groups: readonly Group[]): vo
       file.hosts.push({ ...like, ...own, site: secondSite });
       cluster.nodes.push(own.name);
     }
-    Object.assign(cluster, { quorumModel: 'NFSM', share: THIRD_PLACE_SHARE + (i || '') });
+    Object.assign(
+      cluster,
+      can(cluster.os, 'cloudWitness')
+        ? { quorumModel: 'NCM' }
+        : { quorumModel: 'NFSM', share: THIRD_PLACE_SHARE + (i || '') },
+    );
   }
   const [array] = file.arrays;
   const to = `${array.name}-B`;

@@ -150,3 +150,14 @@ it('given owned hosts on Windows Server 2016, then every design pays all its lic
     );
   expect(table.designs.filter(({ bills }) => upgradeIn(bills.owned) > 0)).toEqual([]);
 });
+
+it('given twelve machines, then the assumed edition is the same on eight hosts as on two', () => {
+  const [eight, two] = [8, 2].map((hosts) => {
+    const file = read(fileOf(answered(OPENING_ANSWERS, { hosts, machines: typicalMix(12) }).values));
+    return Comparison.of({ saved: savedAtStart(file) })!.table;
+  });
+  expect([eight.licenses, two.licenses]).toEqual(
+    [16, 4].map((packs) => `Windows Server and System Center Datacenter, ${packs}×16 cores`),
+  );
+  expect(eight.designs[0].bills.owned.now).toBe(0);
+});

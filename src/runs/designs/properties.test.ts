@@ -115,9 +115,9 @@ describe.each(SEEDS)('the designs for the random datacenter %s', (seed) => {
           lines.flatMap(({ items }) => items),
           (it) => (it.label.startsWith(what) ? it.quantity : 0),
         );
-      expect(bought('Host,') + (source.reuses?.hosts.length ?? 0), id).toBe(hosts);
-      expect(bought('Array') + (source.reuses?.arrays ?? 0) > 0, id).toBe(shape.storage === 'array');
-      expect(bills.owned.perYear, id).toBe(bills.bought.perYear);
+      expect(bought('Host,') + (source.reuses?.hosts.length ?? 0)).toBe(hosts);
+      expect(bought('Array') + (source.reuses?.arrays ?? 0) > 0).toBe(shape.storage === 'array');
+      expect(bills.owned.perYear).toBe(bills.bought.perYear);
     }
   });
 

@@ -5,6 +5,7 @@ import { pricesOf } from '../../domain/money/plan.ts';
 import { PRICE_LISTS } from '../../domain/money/price-lists.ts';
 import { amountOf, item, workItem, migrationItem } from '../../domain/targets/bill-items.ts';
 import { counted, linesOf } from '../../domain/targets/bill.ts';
+import { withAssumedEditions } from '../../domain/targets/licenses.ts';
 import type { BillItem, BillLine, Reused } from '../../domain/targets/table.ts';
 import { sumOf } from '../../format/numbers.ts';
 import type { Baseline } from './baseline.ts';
@@ -199,7 +200,7 @@ export const rebuiltLines = (design: Design, reused: Reused, baseline: Baseline)
 
 /** Volume licenses can be assigned to other hosts.  */
 export const licenseLine = (design: Design, { open, owned, pricing }: Baseline): BillLine => {
-  const pools = owned.pools.filter(
+  const pools = withAssumedEditions(owned).pools.filter(
     ({ hosts }) => !hosts[0].isEsx || hostsOf(design).some(({ isEsx }) => isEsx),
   );
   const lineFor = (one: Design, outside: number) =>
@@ -242,7 +243,7 @@ export const tiedLicenses = (
       .filter(({ hosts }) => hosts.length > 0),
   });
   const lines = [
-    ...linesOf(part(design, true), { open, owned: part(owned, true) }, pricing),
+    ...linesOf(part(design, true), { open, owned: part(withAssumedEditions(owned), true) }, pricing),
     ...linesOf(part(design, false, Math.max(0, design.outside - owned.outside)), { open }, pricing),
   ];
   return sumOf(lines, ({ key, now }) => (key === 'licenses' ? now : 0));

@@ -11,7 +11,7 @@ import { printedMs, targetText, timeText } from '../../../domain/targets/cell-te
 import { pricedConditions, unitsText } from '../../../domain/targets/conditions.ts';
 import type { Recommendation } from '../../../domain/targets/recommend.ts';
 import { alsoTested, needsOnCall } from '../../../domain/targets/remaining.ts';
-import { replacingText, swapsHosts } from '../../../domain/targets/replacing.ts';
+import { replacingText, swapsHosts, rebuildsPool } from '../../../domain/targets/replacing.ts';
 import { easingText, verdictOf, type Verdict } from '../../../domain/targets/text.ts';
 import { upgradeIn } from '../../../domain/targets/upgrade.ts';
 import { trialText } from '../../../domain/weak-points/weak-point-text.ts';
@@ -23,7 +23,7 @@ import { workingHoursIn } from '../../../domain/money/cost.ts';
 import { HOUR } from '../../../domain/units.ts';
 import { formatCount, formatPercent, formatQuantity } from '../../../format/format.ts';
 import { OS_NAMES } from '../../../domain/cluster-os.ts';
-import { isTried } from '../../../domain/weak-points/analysis.ts';
+import { isTried, type Trial } from '../../../domain/weak-points/analysis.ts';
 
 type ComparisonProps = { decision: Recommendation; money: Money; designs: Designs };
 
@@ -128,6 +128,8 @@ function Equipment({ decision }: ComparisonProps) {
         {bill.perYearToday !== undefined &&
           recommended.design.source.kind === 'new' &&
           ' Switches that become free are used again.'}
+        {rebuildsPool(recommended, decision) &&
+          ' The present pool is dissolved in a planned outage, and the machines are restored from a fresh backup.'}
         {swapsHosts(recommended) &&
           ' New hosts cost less than ours would with their licenses, memory and support.'}
         {site!.assumed.length === 0 &&
@@ -147,6 +149,12 @@ function Equipment({ decision }: ComparisonProps) {
   );
 }
 
+/** The headline has the number of hosts. */
+const fixesIn = (trial: Trial): Trial => ({
+  ...trial,
+  changes: trial.changes.filter(({ kind }) => kind !== 'oneNodeLess'),
+});
+
 export function ComparisonPage(props: ComparisonProps) {
   const { decision } = props;
   const source = decision.recommended?.design.source;
@@ -159,9 +167,9 @@ export function ComparisonPage(props: ComparisonProps) {
         <DesignTable decision={decision} nameOf={(one) => ourName(one, decision)} />
       </div>
       <Equipment {...props} />
-      {source?.kind === 'fixed' && isTried(source.trial) && (
+      {source?.kind === 'fixed' && isTried(fixesIn(source.trial)) && (
         <p>
-          <b>The fixes:</b> the recommended design was tested with {trialText(source.trial)}.
+          <b>The fixes:</b> the recommended design was tested with {trialText(fixesIn(source.trial))}.
           {decision.yours.design.shape.sites > 1 &&
             !source.scenario &&
             source.trial.changes.some(({ kind }) => kind === 'secondSwitch') &&

@@ -4,9 +4,11 @@ import { sumOf } from '../../format/numbers.ts';
 import type { EvidenceTopic } from '../evidence.ts';
 import { amountText } from '../money/amount-text.ts';
 import type { Scenario } from '../scenario.ts';
+import { listed } from '../text/listed.ts';
+import { MINUTE } from '../units.ts';
 import { amountOf } from './bill-items.ts';
 import { bestOf, type Column, type Recommendation } from './recommend.ts';
-import { replacesHosts } from './table.ts';
+import { replacesHosts, type Outcomes } from './table.ts';
 
 const stays = ({ key }: Column): boolean => key === 'stay';
 
@@ -93,3 +95,28 @@ export const evidenceAfter = (chosen: Column, { evidence }: Scenario): Scenario[
   evidence?.filter(
     ({ topic, product }) => stays(chosen) || !(OF_VMWARE.has(topic) || product?.startsWith('ESXi')),
   );
+
+/** The shortest interval of vSphere Replication without a further subscription. */
+export const VSPHERE_REPLICATION_MS = 5 * MINUTE;
+
+/** Failures are played with Hyper-V Replica, whose copies are fresher. */
+export const outcomesOnVmware = (played: Partial<Outcomes>): Partial<Outcomes> =>
+  Object.fromEntries(
+    Object.values(played).map((it) => [
+      it.kind,
+      { ...it, lostWorkMs: it.lostWorkMs && Math.max(it.lostWorkMs, VSPHERE_REPLICATION_MS) },
+    ]),
+  );
+
+/** The clusters that cost less on the other platform. Empty unless both designs have the same hardware, in one site. */
+export const mixedText = (best: Column, result: Recommendation): string => {
+  const other = otherPlatform(best, result);
+  if (other?.design.equipment !== best.design.equipment || best.design.shape.sites > 1) return '';
+  const cheaper = (best.bill.byCluster?.clusters ?? []).flatMap(({ name, total }, i) => {
+    const saved = total - other.bill.byCluster!.clusters[i].total;
+    return saved > 0 ? `${name} (by ${amountText(saved, result.currency)})` : [];
+  });
+  return cheaper.length > 0
+    ? `Cheaper on ${stays(other) ? 'VMware' : 'Hyper-V'}: ${listed(cheaper, 3)}. The work of running both platforms is not priced.`
+    : '';
+};

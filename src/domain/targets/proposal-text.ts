@@ -6,7 +6,7 @@ import type { Design } from '../money/designs.ts';
 import { listed } from '../text/listed.ts';
 import type { Trial } from '../weak-points/analysis.ts';
 import { partsOf, keptText } from './names.ts';
-import { otherPlatform } from './platforms.ts';
+import { otherPlatform, totalWithout } from './platforms.ts';
 import { type Column, type Recommendation, bestOf } from './recommend.ts';
 import { type Regrouping, type Candidate, regroupingsOf, replacesHosts } from './table.ts';
 
@@ -85,5 +85,9 @@ export const presentHostsText = (best: Column, result: Recommendation): string =
   const what = keeps
     ? `Keeping all ${keeps.of} hosts${regroupingsOf(kept.design.source).length > 0 ? ', with failover,' : ''}`
     : `Using ${kept.design.keeps ? keptText(kept.design.keeps, 'our') : 'our present hardware'} instead`;
-  return `${what} costs ${amountText(kept.bill.total - best.bill.total, result.currency)} more.`;
+  const deciding = Object.entries({
+    'new Windows licenses': 'isWindows',
+    'System Center': 'isSystemCenter',
+  } as const).flatMap(([name, kind]) => (totalWithout(kind, kept) < totalWithout(kind, best) ? name : []));
+  return `${what} costs ${amountText(kept.bill.total - best.bill.total, result.currency)} more${deciding.length > 0 ? `, but less without ${deciding.join(' or ')}` : ''}.`;
 };

@@ -141,7 +141,7 @@ const platformText = (best: Column, { columns, currency }: Recommendation, isInF
     hostsText(design) === hostsText(best.design) && !replacesHosts(design.source)
       ? ''
       : ` with ${hostsText(design)}`;
-  return `${choice} costs ${amountText(bill.total - best.bill.total, currency)} less than ${stays ? 'moving' : 'staying'}${isInFull ? where : ''}.`;
+  return `${choice}${!isInFull && replacesHosts(best.design.source) ? ' with new hosts' : ''} costs ${amountText(bill.total - best.bill.total, currency)} less than ${stays ? 'moving' : 'staying'}${isInFull ? where : ''}.`;
 };
 
 const isAboutVmware = ({ columns }: Recommendation): boolean => columns[0].key === 'stay';

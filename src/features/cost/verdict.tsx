@@ -75,7 +75,7 @@ export function Verdict({ run, openDesign, onQuote }: VerdictProps) {
       title={readOnly}
       onClick={() => open(source)}
     >
-      Use this design
+      {opening.isPending ? 'Opening the design…' : 'Use this design'}
     </Button>
   );
   return (

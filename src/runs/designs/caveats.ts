@@ -5,11 +5,13 @@ import { type Evidence, type EvidenceTopic, PRODUCTS } from '../../domain/eviden
 import { MOST_BUSY } from '../../domain/load/profiles.ts';
 import { BILLED_CORES, coresOf, PACK_CORES } from '../../domain/money/core-licenses.ts';
 import { type Design, devicesOf, shapeOf } from '../../domain/money/designs.ts';
+import { timeText } from '../../domain/targets/cell-text.ts';
+import { VSPHERE_REPLICATION_MS } from '../../domain/targets/platforms.ts';
 import type { ClusterRow, Regrouping } from '../../domain/targets/table.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { someText } from '../../domain/weak-points/evidence-text.ts';
 import type { Gap } from '../../domain/weak-points/gaps.ts';
-import { endsSoon, supportFor } from '../../domain/weak-points/support.ts';
+import { supportFor } from '../../domain/weak-points/support.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { formatCount, formatMB, formatPercent, formatQuantity } from '../../format/format.ts';
 import { sumOf } from '../../format/numbers.ts';
@@ -55,6 +57,9 @@ const OF_HARDWARE: Partial<Record<AssumptionTopic, string>> = {
 
 /** Reported for orders of VMware since 2025, but not everywhere, so it is not priced. */
 const LEAST_ORDER = 72;
+
+/** An end of support before this year may fall into the term. */
+const NEAR_YEAR = '2030';
 
 const CERTIFIED = 'Hosts and drives must be certified for Storage Spaces Direct.';
 const OF_POOLS: Record<Way, string> = {
@@ -152,8 +157,8 @@ const unpricedIn = ({ evidence }: Proposed, way: Way, { imported }: Baseline) =>
     product && (way === 'stay' || !product.startsWith('ESXi')) ? product : [],
   );
   const ending = kept
-    .filter(endsSoon)
     .map(supportFor)
+    .filter(({ endsOn }) => endsOn < NEAR_YEAR)
     .toSorted((a, b) => +(a.endsOn > b.endsOn) - +(a.endsOn < b.endsOn));
   return [
     broken.length > 0 && `Repair first: ${someText(broken)}`,
@@ -173,7 +178,7 @@ const versionText = (world: World, buysWindows: boolean): string | false => {
   const product = PRODUCTS.find((it) => it === name);
   if (!product) return `${name} is out of support today.`;
   return (
-    supportFor(product).endsOn < '2030' &&
+    supportFor(product).endsOn < NEAR_YEAR &&
     `${supportFor(product).text} ${buysWindows ? 'New licenses cover version 2025.' : 'No upgrade is priced.'}`
   );
 };
@@ -234,6 +239,10 @@ export const caveatsFor = (proposed: Proposed, way: Way, baseline: Baseline): st
     stays &&
       cores < today &&
       `VMware must renew ${formatCount(cores)} cores instead of ${formatCount(today)} at the same price per core.`,
+    stays &&
+      design.pools.some(({ replicas }) => replicas) &&
+      `We assume vSphere Replication every ${timeText(VSPHERE_REPLICATION_MS)}.`,
+    !isNew && clusters.some(({ added }) => added.ramGB > 0) && 'Our hosts need free memory slots.',
     way === 'stay' && shows('ha-off', 'monitoring-off') && 'VMware HA must be turned on.',
 
     proposed.becomesSynchronous &&

@@ -266,3 +266,11 @@ it('given a full cluster, and platforms 1 % apart, then the paper names the shor
   expect(headline).toMatch(/^Get VMware’s quote first/);
   expect(detail).toContain('a host failure leaves Main short of memory');
 });
+
+it('given a replica site, then it loses 30 s of work on Hyper-V, and 5 min on VMware', async () => {
+  const { all } = await playedFrom(measured([cluster(2, 1, 4)]));
+  const lost = ['pool-replica', 'pool-replica-vmware'].map(
+    (id) => all.find(({ design }) => design.id === id)!.cells.site!.lostWorkMs / 1_000,
+  );
+  expect(lost.map(Math.round)).toEqual([30, 300]);
+});

@@ -4,6 +4,7 @@ import { isActive } from '../../domain/machines/vm-status.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { atOnce } from '../../domain/slices.ts';
 import { ownedLicenseText } from '../../domain/targets/licenses.ts';
+import { outcomesOnVmware } from '../../domain/targets/platforms.ts';
 import {
   type Candidate,
   type DesignTable,
@@ -133,7 +134,10 @@ export class Comparison {
       licenses: this.#licenses,
       os: versionIn(this.#entries[0].world),
       designs: this.#entries.flatMap(({ candidates, outcomes }) =>
-        candidates.map((it) => ({ ...it, outcomes: { ...outcomes } })),
+        candidates.map((it) => ({
+          ...it,
+          outcomes: it.staysOnVmware ? outcomesOnVmware(outcomes) : { ...outcomes },
+        })),
       ),
       played: this.#entries.flatMap(({ outcomes }) => Object.keys(outcomes)).length,
       of: this.#entries.length * FAILURES.length,

@@ -2,7 +2,7 @@
 import { amountText } from '../../../domain/money/amount-text.ts';
 import { phraseOf } from '../../../domain/targets/alternatives.ts';
 import { itemRows } from '../../../domain/targets/item-table.ts';
-import { otherPlatform, waysOf, totalWithout } from '../../../domain/targets/platforms.ts';
+import { otherPlatform, waysOf, totalWithout, mixedText } from '../../../domain/targets/platforms.ts';
 import type { Column, Recommendation } from '../../../domain/targets/recommend.ts';
 import { asOpening } from '../../../domain/weak-points/page/words.ts';
 import { formatQuantity } from '../../../format/format.ts';
@@ -45,7 +45,7 @@ export function PricesPage({ decision, column }: { decision: Recommendation; col
     <Page
       title="Prices"
       headline="How the prices add up"
-      detail={`${other ? 'The best way for each platform is bold, and itemized below. ' : ''}Each amount is rounded separately.`}
+      detail={`${other ? 'The best way for each platform is bold, and itemized below. ' : ''}Each amount is rounded separately. ${mixedText(column, decision)}`}
     >
       <Figures
         head={['Ways compared', formatQuantity(years, 'year'), 'If Windows is owned', 'No System Center']}

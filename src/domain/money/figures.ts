@@ -210,11 +210,14 @@ export const isOfPrices = (name: FigureName): boolean =>
 
 export const FIGURES_COMMAND = 'Change cost figures';
 
-/** The entered figures that can change a tile or a price of Risks, as one text. The cost of an hour is none of them. */
+/** The entered figures that can change a tile or a price of Risks, as one text. An hour and VMware's renewal cannot. */
 export const figuresOfRisks = (own: OwnMoney = {}): string =>
   JSON.stringify([
     own.currency,
-    FIGURE_NAMES.map((name) => FIGURES[name].group !== 'Company' && name !== 'costOfHour' && own[name]),
+    FIGURE_NAMES.map(
+      (name) =>
+        FIGURES[name].group !== 'Company' && name !== 'costOfHour' && name !== 'renewalQuote' && own[name],
+    ),
   ]);
 
 /** These defaults grow with the datacenter. */

@@ -113,9 +113,15 @@ export const plannedCause = (chain: readonly Fact[], nameOf: NameOf): CauseText 
   return { clause, inSentence, sentence: capitalized(inSentence), sequel: '' };
 };
 
-/** Its storage was gone or full already, so the loss of another node, or a move, changed only when the virtual machine was paused. */
-const isIncidental = (chain: readonly Fact[], circumstances: readonly Fact[]): boolean => {
+/** Whether an action has left a virtual machine running, but out of reach. */
+export const endsUnreachable = (chain: readonly Fact[]): boolean =>
+  !faultOf(chain[0]) && ['vmWithoutLink', 'vmRestored'].includes(chain.at(-1)!.kind);
+
+/** Its storage or its network was already gone, so the loss of another node, or a move, changed only when the virtual machine went down. */
+export const isIncidental = (chain: readonly Fact[], circumstances: readonly Fact[]): boolean => {
   const [root, last] = [chain[0], chain.at(-1)!];
+  if (!root) return false;
+  if (endsUnreachable(chain)) return circumstances.some((it) => faultOf(it) === 'networkDown');
   if (
     last.kind === 'vmPausedCritical' &&
     root.kind === 'ordered' &&

@@ -53,6 +53,10 @@ export type Harm = Weighed &
     isOpen: boolean;
     /** It ended without an action or a repair. */
     isAutomatic: boolean;
+    /** All its machines came back on other hosts. */
+    hasMoved?: boolean;
+    /** All were down for the same time. */
+    isEven?: boolean;
     /** The repair of its fault, if that ended it. */
     repair?: Pick<Moment, 'at' | 'text'> | undefined;
     /** The other faults and actions that hit its machines while they were down, with a clause for each. */
@@ -96,8 +100,12 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   wasWeakened: boolean;
   /** The most machines that were down together after failures. */
   peak: { count: number; at: SimMs };
-  /** All faults, as clauses. */
-  faults: string[];
+  /** The faults that are over, as clauses. */
+  pastFaults: string[];
+  /** The last failure of an update or of a site failover. */
+  failedJob: string;
+  /** The services that were degraded for longest, unless they were so only beside an outage that the head tells. */
+  degraded: { names: string[]; from: SimMs; ms: SimMs; isOpen: boolean; cause: string } | null;
 
   /** The times in which a service was unavailable, the longest first. `cause` is empty unless a physical server or a guest cluster has failed. */
   services: {
@@ -108,6 +116,8 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
     /** At its end, its machines were back and it was reconnecting. */
     reconnects: boolean;
     isUnpriced: boolean;
+    /** Its physical server still has a fault. */
+    needsRepair: boolean;
     cause: string;
   }[];
   /** How many machines were down that belong to no service, so their downtime has no price. */
@@ -115,6 +125,8 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   /** The machines whose I/O is paused at the end, with the reason and what will happen. */
   frozen: string[];
   whyFrozen: string;
+  /** The worst pause of I/O that ended without an outage. */
+  freeze: { count: number; ms: SimMs; cause: string } | null;
   chronicle: Chronicle;
   /** All events, in order. */
   moments: Moment[];
@@ -122,8 +134,9 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   machines: MachineDowntime[];
   /** The worst first. */
   unprotected: Remark[];
-  /** The worst of these, for the head: the open faults, and what one more failure would do. */
-  risk: string;
+  /** For the head, as clauses: what one more failure would do and why, and the other open faults, the worst first. */
+  risk: { result: string; why: string } | null;
+  openFaults: { state: string; detail: string; isSite: boolean; event: FactId }[];
   /** The outages of the headline with their events and reasons, from which the changes to try are chosen. */
   longest: { vm: VmId; outage: ExplainedOutage; causes: Fact[]; recovery: Fact[]; reasons: Reason[] }[];
   /** False if the history led to another result than it did when it was written. */
@@ -132,7 +145,12 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
 
 /** A change, and its result (right) beside that of the history: machines that stay down, or else the longest or the total downtime. */
 export type Advice = Remark &
-  Pair<number> & { kind: Change['kind'] | 'failback'; measure: 'stayDown' | 'longest' | 'total' };
+  Pair<number> & {
+    kind: Change['kind'] | 'failback';
+    measure: 'stayDown' | 'longest' | 'total';
+    /** The longest outage of the machines that the change brings back. */
+    backAfterMs?: SimMs;
+  };
 
 /** Why no link can open a history. In a link that is not repeatable, the actions would lead to another state. */
 export type NoLink = { because: 'too-large' | 'not-repeatable' };

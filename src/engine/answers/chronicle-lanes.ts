@@ -11,7 +11,7 @@ import type { AnyOutage } from '../business/incidents.ts';
 import { nameIn } from '../checks/names.ts';
 import type { World } from '../kernel/world.ts';
 
-type Span = { from: SimMs; to: SimMs | null; kind: Bar['kind'] };
+type Span = { from: SimMs; to: SimMs | null; kind: Bar['kind']; isStarting?: boolean };
 /** `outages` differ from `spans` if one outage is drawn in several parts. */
 type Row = { name: string; members: number; spans: Span[]; outages?: Span[] };
 export type Homes = ReadonlyMap<VmId, HostId>;
@@ -75,7 +75,9 @@ const brokenRows = (world: World, facts: readonly Fact[]): Row[] => {
         const isOut = stopsHost && world.hosts[fault.ids.host!]?.power.kind !== 'on';
         const backAt = stopsHost ? (bootOf(fault, facts)?.at ?? (isOut ? world.now : undefined)) : undefined;
         const to = active.has(fault.id) ? null : (backAt ?? repair?.at);
-        return to === undefined ? [] : [{ from: fault.at, to, kind: 'broken' }];
+        return to === undefined
+          ? []
+          : [{ from: fault.at, to, kind: 'broken', isStarting: isOut && to === world.now }];
       }),
     }),
   );
@@ -98,10 +100,10 @@ const machineRows = (world: World, outages: readonly AnyOutage[], homes: Homes):
     const spans = hit.flatMap((vm) => byVm.get(vm)!).map(downSpanOf);
     if (hit.length === 1) return { name: nameOf(hit[0]), members: 1, spans };
     const name =
-      own.length === vms.length
-        ? `All ${formatCount(own.length)}`
-        : `${formatCount(own.length)} ${place ? `from ${nameOf(place)}` : 'added later'}`;
-    return { name, members: own.length, spans };
+      hit.length === vms.length
+        ? `All ${formatCount(hit.length)}`
+        : `${formatCount(hit.length)} ${place ? `from ${nameOf(place)}` : 'added later'}`;
+    return { name, members: hit.length, spans };
   });
 };
 
@@ -131,12 +133,19 @@ const barsOf = ({ spans, members }: Row, now: SimMs): Bar[] => {
 };
 
 const resultOf = (group: ChronicleLane['group'], { spans, members, outages = spans }: Row): string => {
-  if (group === 'Broken') return spans.some(lasts) ? 'Not repaired' : '';
+  if (group === 'Broken')
+    return spans.some(lasts)
+      ? 'Not repaired'
+      : spans.some(({ isStarting }) => isStarting)
+        ? 'Not back yet'
+        : '';
 
   const down = outages.filter(({ to }) => to === null).length;
   if (down > 0) return down < members ? `${formatCount(down)} down` : 'Still down';
   return outages.length === 0
-    ? 'Degraded'
+    ? spans.some(({ to }) => to === null)
+      ? 'Degraded'
+      : 'Was degraded'
     : formatDuration(outages.reduce((most, { from, to }) => Math.max(most, to! - from), 0));
 };
 
@@ -151,7 +160,7 @@ const lanesIn = (
     .filter(({ spans }) => spans.length > 0)
     .map((row) => ({
       ...row,
-      open: row.spans.filter(({ kind, to }) => to === null && kind !== 'degraded').length,
+      open: sumOf(row.spans, ({ kind, to }) => (to !== null ? 0 : kind === 'degraded' ? 0.5 : 1)),
       ms: sumOf(row.spans, ({ from, to, kind }) => (kind === 'degraded' ? 0 : (to ?? now) - from)),
     }))
     .sort((a, b) => b.open - a.open || b.ms - a.ms);

@@ -26,8 +26,13 @@ const MOST_MARKS = 10;
 /** In percent of the width: about two pixels on paper. */
 const FINEST = 0.4;
 
-/** `causes`: the events that the head of a report is about, that of its headline first. */
-type Past = { facts: readonly Fact[]; outages: readonly AnyOutage[]; causes: readonly FactId[] };
+/** `causes`: the events that the head of a report is about, that of its headline first. `notes`: a second sentence for some marks, where there is room. */
+type Past = {
+  facts: readonly Fact[];
+  outages: readonly AnyOutage[];
+  causes: readonly FactId[];
+  notes?: ReadonlyMap<FactId, string>;
+};
 
 /** Ids follow the order of the file. */
 const homesIn = ({ hosts, vms }: Scenario): Homes => {
@@ -62,7 +67,7 @@ const repeatsIn = (facts: readonly Fact[]): Fact[][] => {
   return groups;
 };
 
-const marksOf = (world: World, { facts, outages, causes }: Past): Moment[] => {
+const marksOf = (world: World, { facts, outages, causes, notes }: Past): Moment[] => {
   const weights = weightsOf(world, outages);
   // The result of an action, such as a failover to a replica, says more than its request in the same instant.
   const requests = new Set<FactId>();
@@ -85,7 +90,12 @@ const marksOf = (world: World, { facts, outages, causes }: Past): Moment[] => {
     .map(({ group }) => ({
       at: group[0].at,
       isFault: !isAction(group[0]),
-      text: sharedText(group, world),
+      text: [
+        sharedText(group, world),
+        group.length === 1 && facts.length <= MOST_MARKS / 2 && notes?.get(group[0].id),
+      ]
+        .filter(Boolean)
+        .join('. '),
       ...(group.some(({ id }) => id === causes[0]) && { isCause: true }),
     }));
 };

@@ -84,7 +84,14 @@ const repairText = ({ ids, data }: Fact, nameOf: NameOf): string => {
 const LONGEST_REASON = 70;
 
 const EMPTIES = new Set<FactName>(['nodeNotEvacuated', 'maintenanceModeNotStarted']);
-const SAYS_FAILURE = new Set<FactName>([...EMPTIES, 'backupFailed', 'restoreFailed']);
+const SAYS_FAILURE = new Set<FactName>([
+  ...EMPTIES,
+  'backupFailed',
+  'restoreFailed',
+  'siteFailoverFailed',
+  'migrationFailed',
+  'liveMigrationFailed',
+]);
 
 /** Old jobs and events are dropped, and then the job has only its label. */
 const failureText = ({ ids, data, cause }: Fact, world: World): string => {
@@ -93,7 +100,7 @@ const failureText = ({ ids, data, cause }: Fact, world: World): string => {
   const what = order && order.kind === 'ordered' ? factText(order, nameOf) : data!.what;
   const reason = factOf(world.history, cause);
   if (reason?.kind === 'updateStopped')
-    return `The update of ${nameOf(reason.ids.cluster!)} stopped unfinished, with the message "${reason.data!.reason}"`;
+    return `The update of ${nameOf(reason.ids.cluster!)} stopped unfinished: ${reason.data!.reason}`;
   // The event names every machine that stayed.
   if (reason && EMPTIES.has(reason.kind) && String(reason.data!.reason).length > LONGEST_REASON)
     return factSentence(
@@ -142,9 +149,13 @@ const ordersText = (orders: readonly Fact[], names: readonly string[], world: Wo
   const noun = actionNoun({ ...first, data: { ...first.data, subject } });
   if (done && isDone)
     return `${subject} ${names.length === 1 ? 'was' : 'were'} ${done}${noun && orders.length === 1 && ms >= MINUTE ? `, which took ${formatDuration(ms)}` : ''}`;
+  if (isDone && first.data!.command === jobLabel('bringWitnessOnline'))
+    return `The witness of ${subject} was brought online`;
+  if (first.data!.command === jobLabel('moveGroup'))
+    return `An administrator ${isDone ? 'moved' : 'began to move'} ${subject}`;
   if (!noun) return `An administrator chose "${first.data!.command}" for ${subject}`;
   if (ms > 0 && orders.length === 1) return `${capitalized(noun)} took ${formatDuration(ms)}`;
-  return `${capitalized(noun)} began${jobs.some((it) => it?.state === 'running') ? ', and is not finished' : ''}`;
+  return `${capitalized(noun)} began${jobs.some((it) => it?.state === 'running') ? ' and is still running' : ''}`;
 };
 
 export const momentText = (fact: Fact, world: World): string => {

@@ -1,7 +1,13 @@
 /** What an outage needed besides its chain of causes. The chain leads to one fault, but it often takes two. */
 import { availabilityChanges, wasClusteredBefore } from '../../domain/outages/availability-changes.ts';
 import type { Fact, FactName } from '../../domain/facts.ts';
-import { DECISION_MS, FAULTS_OF_VOTES, faultOf, WITNESS_LOSSES } from '../../domain/outages/outage-cause.ts';
+import {
+  DECISION_MS,
+  FAULTS_OF_VOTES,
+  faultOf,
+  WITNESS_LOSSES,
+  endsUnreachable,
+} from '../../domain/outages/outage-cause.ts';
 import type { ClusterId, FactId, HostId, SiteId, VmId } from '../../domain/ids.ts';
 import type { Outage } from '../../domain/records/virtual-machines.ts';
 import { allFacts, chainOf, factOf, factsSince } from '../kernel/history.ts';
@@ -82,6 +88,11 @@ const tookSpare = (world: World, fact: Fact, root: Fact, host: HostId | undefine
   return !fact.ids.host || [host, root.ids.host].some((id) => id && hit.includes(nameIn(world)(id)));
 };
 
+const tookGuestLink = (world: World, fact: Fact, host: HostId | undefined): boolean =>
+  purposeOf(world, fact) === 'guest' &&
+  (fact.ids.host ?? host) === host &&
+  world.hosts[host!]?.nics.some(({ network }) => network === fact.ids.network);
+
 /** Whether a fault is why a node did not find a disk. The chain of that leads only to the move of the disk. */
 const hidDisk = ({ luns }: World, fact: Fact, { ids: { lun, host } }: Fact): boolean => {
   if (faultOf(fact) === 'lunLost') return fact.ids.lun === lun;
@@ -154,6 +165,7 @@ export const circumstancesIn = (world: World) => {
     const host = factOf(world.history, because)?.ids.host;
     const missed = chain.find(({ kind }) => kind === 'diskNotFound');
     const full = chain.find(({ id, kind }) => id === because && kind === 'vmPausedCritical')?.ids.lun;
+    const isUnlinked = endsUnreachable(chain);
     const isPart = ({ injected, healedBy, tookWitness = [] }: Span): boolean => {
       const wasInEffect = (at: FactId) => injected.id < at && at < healedBy;
       if (injected.id === root.id) return false;
@@ -161,6 +173,7 @@ export const circumstancesIn = (world: World) => {
       if (isStorageLoss(injected) && wasInEffect(because) && takesGround(world, injected, vm, from))
         return true;
       if (faultOf(injected) === 'lunFill' && injected.ids.lun === full && wasInEffect(because)) return true;
+      if (isUnlinked && tookGuestLink(world, injected, host) && wasInEffect(because)) return true;
       if (missed && wasInEffect(missed.id) && hidDisk(world, injected, missed)) return true;
       if (isStopped && wasInEffect(stop.id)) {
         const wasNeeded = ({ id, ids }: Fact) =>
@@ -169,7 +182,7 @@ export const circumstancesIn = (world: World) => {
       }
       return isConnection && wasInEffect(because) && tookSpare(world, injected, root, host);
     };
-    const suspects = isConnection || isStopped || missed || full ? spans : losses;
+    const suspects = isConnection || isStopped || missed || full || isUnlinked ? spans : losses;
     const faults = suspects.filter(isPart).map(({ injected }) => injected);
     // A cluster takes some time to stop, so the fault behind that can be older than the outage, and be repaired already.
     const behindStop = (

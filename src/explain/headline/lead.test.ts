@@ -15,7 +15,7 @@ it('given a recovery, then its result leads until the next action, with the warn
   lab.engine.order('healEverything', {});
   lab.after(3 * HOUR);
   expect(leadIn(lab).sentence).toMatch(/^16 virtual machines are available again/);
-  expect(leadIn(lab).detail).toMatch(/went down\. 16 roles have few failovers left/);
+  expect(leadIn(lab).detail).toMatch(/went down\. .* 16 roles have few failovers left/);
   lab.engine.order('pauseNode', { host: 'host:1' });
   lab.after(MINUTE);
   expect(leadIn(lab).importance).toBe('lostProtection');
@@ -46,4 +46,14 @@ it('given a filled LUN that was extended, then only its paused machine is a prob
   expect(lab.engine.order('extendLun', { lun, sizeMB: sizeMB + 10_240 }).ok).toBe(true);
   lab.after(5 * MINUTE);
   expect(lab.troubles().map(({ remedy }) => remedy?.name)).toEqual(['resumeVm']);
+});
+
+it('given a restored checkpoint, then the lost work leads', () => {
+  const lab = openDatacenter('reference');
+  const args = { vm: 'vm:3', checkpoint: 'A' } as const;
+  lab.engine.order('createCheckpoint', { ...args, description: '' });
+  lab.after(HOUR);
+  lab.engine.order('restoreCheckpoint', args);
+  lab.after(10 * MINUTE);
+  expect(leadIn(lab).sentence).toMatch(/ lost all work since the restored checkpoint\.$/);
 });

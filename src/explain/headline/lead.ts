@@ -26,6 +26,9 @@ type Candidate = Headline & Pick<Weighed, 'importance'> & { opening?: string };
 /** Services come back after their machines. For this long, that belongs to the result. */
 const RECOVERY_MS = 5 * MINUTE;
 
+/** In letters. */
+const SHORT_RESULT = 45;
+
 const ACTIONS: ReadonlySet<string> = new Set(['ordered', 'faultInjected', 'faultHealed']);
 
 export const isResult = ({ importance }: Headline): boolean =>
@@ -119,8 +122,9 @@ export const leadingHeadline = (
   const all = [now, ...resultsIn(state, present), ...ofServices(troubled, present, state)];
   const [lead] = worstFirst(all.map((it) => ({ ...it, size: Number(it.tone !== 'calm') })));
   if (!isResult(lead)) return lead;
-  return {
-    ...lead,
-    detail: sentences(lead.opening, warningText(state, problems), briefPauseText(state), lead.detail),
-  };
+  const warning = sentences(warningText(state, problems), briefPauseText(state));
+  // A warning must not be cut off after a long result, nor part a short one from its cause.
+  const rest =
+    lead.detail.length <= SHORT_RESULT && !lead.setting ? [lead.detail, warning] : [warning, lead.detail];
+  return { ...lead, detail: sentences(lead.opening, ...rest) };
 };

@@ -1,11 +1,12 @@
 /** Virtual machines that are restored from their backups or replicas, in the headline of their outage. */
-import { leftText, sentences } from '../../domain/diagnosis/wording.ts';
+import { leftText, sentences, machinesText } from '../../domain/diagnosis/wording.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { timeLeftMs } from '../../domain/machines/countdown.ts';
 import { joinedLoss, losesAnything, lossText, type CopyLoss } from '../../domain/replication/loss.ts';
 import { formatCount, formatQuantity } from '../../format/format.ts';
 import { blockedIn } from '../../store/blocked.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
+import { nameOfIn } from '../../store/name-of.ts';
 import type { Lines } from './headline-parts.ts';
 import type { Outage } from '../outages/outage.ts';
 
@@ -54,7 +55,7 @@ const lostText = (what: string, lost: readonly CopyLoss[]): string =>
 /** Empty unless a restore or a failover to a replica ended the outage of one of its virtual machines. `onlyLosses`: and lost something. */
 export const restoredText = (
   { hit, since }: Pick<Outage, 'hit' | 'since'>,
-  { tables }: DatacenterState,
+  { tables, facts }: DatacenterState,
   onlyLosses = false,
 ): string => {
   const lostIn = (lastOf: (vm: Vm) => (CopyLoss & { at: number }) | null | undefined) =>
@@ -63,7 +64,14 @@ export const restoredText = (
       const last = vm && lastOf(vm);
       return last && last.at >= since && (!onlyLosses || losesAnything(last)) ? last : [];
     });
+  const reverted = new Set(
+    facts.flatMap(({ kind, at, ids }) =>
+      kind === 'checkpointRestored' && at >= since && hit.includes(ids.vm!) ? ids.vm! : [],
+    ),
+  );
   return sentences(
+    reverted.size > 0 &&
+      `${machinesText([...reverted], { nameOf: nameOfIn(tables) })} lost all work since the restored checkpoint${reverted.size > 1 ? 's' : ''}.`,
     lostText(
       'restore',
       lostIn((vm) => vm.lastRestore),

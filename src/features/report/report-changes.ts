@@ -40,14 +40,35 @@ const wasShort = (told: Told, tables: Tables): boolean =>
 
 /** The changes that Why? tries, those against reasons first. Those that concern a single virtual machine come last. */
 export const changesFor = (
-  { longest, needsOnlyStarts, wasWeakened, harms, chronicle, longestOutage }: Report,
+  {
+    longest,
+    needsOnlyStarts,
+    wasWeakened,
+    harms,
+    chronicle,
+    longestOutage,
+    stopped,
+    blocker,
+    services,
+  }: Report,
   tables: Tables,
 ): Change[] => {
-  // Beside a service that failed, a shorter planned downtime misses the point.
-  if (harms.length === 0 && chronicle.lanes.some(({ bars }) => bars.some(({ kind }) => kind === 'failure')))
+  // Beside a service that failed, or a broken part, a shorter planned downtime misses the point.
+  if (
+    harms.length === 0 &&
+    chronicle.lanes.some(({ bars }) => bars.some(({ kind }) => kind === 'failure' || kind === 'broken'))
+  )
     return [];
   // So does a shorter failure beside a longer planned downtime.
   if (harms.at(0)?.importance === 'outage' && longestOutage?.planned) return [];
+  // And any advice beside machines that an administrator has taken down.
+  if (
+    stopped &&
+    (harms.length === 0
+      ? stopped.done
+      : harms[0].importance === 'outage' && (blocker || services.some(({ isOpen }) => isOpen)))
+  )
+    return [];
   const present = longest.filter(({ vm }) => tables.vms.has(vm));
   const all = [
     ...present.flatMap(({ vm, reasons }) => changesAgainst(reasons, tables.vms.get(vm)!, tables)),

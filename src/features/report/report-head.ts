@@ -31,7 +31,7 @@ const harmText = (harm: Harm, all?: number): string => {
   const { importance, names, ms, cause, missingDisks, isOpen, back = 0 } = harm;
   const subject = who(names, all);
   const after = cause && ` after ${cause}`;
-  if (importance === 'stillDown' && back > 0)
+  if (importance === 'stillDown' && back > 0 && harm.causes.length === 1)
     return `${countOf(names.length + back, all)} went down${after}, and ${names.length === 1 ? names[0] : formatCount(names.length)} ${is(names)} still down`;
   if (importance === 'stillDown') return `${subject} ${is(names)} still down${after}`;
   if (importance === 'workLost')
@@ -39,27 +39,35 @@ const harmText = (harm: Harm, all?: number): string => {
       ? `${subject} lost ${ms > 0 ? `${lossText({ workLostMs: ms }, names.length)} and ` : ''}${formatQuantity(missingDisks.length, 'whole disk')}`
       : `${subject} lost ${lossText({ workLostMs: ms, missingDisks }, names.length)}`;
   if (isOpen) return `${subject} went down${after}`;
-  return `${subject} ${names.length === 1 ? 'was down for' : 'were down for up to'} ${formatDuration(ms)}${after}`;
+  return `${subject} ${names.length === 1 ? 'was down for' : `were down for${harm.isEven ? '' : ' up to'}`} ${formatDuration(ms)}${after}`;
 };
 
-const MOST_SERVICES = 3;
+const MOST_SERVICES = 4;
 
-const named = (services: readonly string[]): string =>
-  `the service${services.length > 1 ? 's' : ''} ${listed([...new Set(services)], MOST_SERVICES)}`;
+const named = (services: readonly string[]): string => {
+  const names = [...new Set(services)];
+  if (names.length === 1) return names[0].endsWith('Services') ? names[0] : `the ${names[0]} service`;
+  return `${formatCount(names.length)} services (${names.length > MOST_SERVICES ? `among them ${listed(names.slice(0, 3))}` : listed(names, MOST_SERVICES)})`;
+};
+
+/** The services that are down for lack of their machines. */
+const missedIn = ({ services }: Pick<Report, 'services'>): string[] =>
+  services.flatMap(({ name, isOpen, cause }) => (isOpen && !cause ? name : []));
 
 /** If all machines are down, so are their services. */
 const missedText = ({ services, harms, vms }: Report): string | false => {
-  const open = services.flatMap(({ name, isOpen }) => (isOpen ? name : []));
-  return open.length > 0 && harms[0].names.length < vms && `Users are without ${named(open)}.`;
+  const open = missedIn({ services });
+  return open.length > 0 && harms[0].names.length < vms && `Users are now without ${named(open)}.`;
 };
 
 /** Services can fail without a virtual machine, for example with a physical domain controller, and so can be down for longer. */
-export const worstService = ({ services: outages, harms, longestOutage }: Report) => {
+const worstService = ({ services: outages, harms, longestOutage, vms }: Report) => {
   const isAnyDown = harms.at(0)?.importance === 'stillDown';
   // Beside machines that are still down, the minute in which a service reconnected is no news.
   const isTold = ({ ms }: { ms: SimMs }) =>
     ms < (longestOutage?.ms ?? 0) + (isAnyDown ? 2 * MINUTE : 10 * SECOND);
   return (
+    outages.find((it) => it.isOpen && it.cause && (!isAnyDown || harms[0].names.length < vms)) ??
     outages.find((it) => it.isOpen && !isAnyDown) ??
     outages.find((it) => !isTold(it) && (!it.isOpen || it.cause))
   );
@@ -77,12 +85,22 @@ const servicesText = (report: Report): string | false => {
       ? it.name
       : [],
   );
+  const open = missedIn(report);
+  if (worst.isOpen && !worst.cause && open.length > names.length)
+    return `Users are now without ${named(open)}.`;
   const which = named(names);
   if (worst.isOpen && worst.reconnects) return `${capitalized(which)} ${is(names)} still reconnecting.`;
   const cause = worst.cause && ` because ${worst.cause}`;
-  return worst.isOpen
-    ? `Users have been without ${which} since ${minuteOf(report, worst.from)}${cause}.`
-    : `${report.harms.length > 1 ? `From ${minuteOf(report, worst.from)}, users` : 'Users'} were without ${which} for ${names.length > 1 ? 'up to ' : ''}${formatDuration(worst.ms)}${cause || (worst.reconnects ? ', including the time to reconnect' : '')}.`;
+  if (worst.isOpen)
+    return sentences(
+      cause &&
+        report.harms.at(0)?.importance !== 'stillDown' &&
+        open.length > 0 &&
+        `Users are now without ${named(open)}.`,
+      `Users have been without ${which} since ${minuteOf(report, worst.from)}${cause}.`,
+      worst.needsRepair && report.outlook && 'That fault needs its own repair.',
+    );
+  return `${report.harms.length > 1 || cause || (report.planned && report.harms.length > 0) ? `From ${minuteOf(report, worst.from)}, users` : 'Users'} were without ${which} for ${names.length > 1 ? 'up to ' : ''}${formatDuration(worst.ms)}${cause || (worst.reconnects ? ', including the time to reconnect' : '')}.`;
 };
 
 const plannedText = (planned: PlannedDowntime, all?: number): string => {
@@ -119,16 +137,27 @@ const joined = (harms: readonly Harm[]): readonly Harm[] => {
       isOpen: a.isOpen || b.isOpen,
       isAutomatic: a.isAutomatic && b.isAutomatic,
       repair: undefined,
+      hasMoved: a.hasMoved && b.hasMoved,
+      isEven: false,
     },
   ];
 };
 
+const inSentence = (harm: Harm, { vms }: Report): string =>
+  `${harm.names.length === vms && vms > 2 ? 'all ' : ''}${harmText(harm)}`;
+
 /** A harm below the headline, which may have named its cause. */
 const furtherText = (harm: Harm, head: Harm, report: Report): string => {
   if (harm.isOpen && head.causes.includes(harm.event)) return '';
-  const when = `At ${minuteOf(report, harm.at)}`;
-  if (!head.cause || overlap(harm, head)) return `${when}, ${harmText(harm)}.`;
-  return `${harm.at < head.at ? 'Earlier' : 'Later'}, ${harmText(harm)}.`;
+  const when =
+    !head.cause ||
+    overlap(harm, head) ||
+    report.harms.filter((it) => it.importance === 'outage' && it.event !== head.event).length > 1
+      ? `From ${minuteOf(report, harm.at)}`
+      : harm.at < head.at
+        ? 'Earlier'
+        : 'Later';
+  return `${when}, ${inSentence(harm, report)}.`;
 };
 
 const stoppedText = (report: Report, isAlso: boolean): string | false => {
@@ -136,58 +165,113 @@ const stoppedText = (report: Report, isAlso: boolean): string | false => {
   if (!stopped) return false;
   const { names, action, done, from } = stopped;
 
-  const subject = `${who(names)} ${is(names)} ${isAlso ? 'also' : report.harms.length > 0 ? 'now' : 'still'}`;
+  const since = report.harms.some(({ at }) => at < from) ? 'now' : 'still';
+  const subject =
+    isAlso && names.length > 1
+      ? `Another ${who(names)} are`
+      : `${who(names, report.vms)} ${is(names)} ${isAlso ? 'also' : since}`;
   if (blocker && !isAlso) return `${subject} down after ${action || 'planned work'}.`;
   return done
     ? `${subject} down because an administrator ${done} at ${minuteOf(report, from)}.`
     : `${subject} in planned downtime${action && ` for ${action}`}.`;
 };
 
-/** How things stand at the end, if no machine is down after a failure. */
-const presentText = ({ harms, stopped, frozen, risk, services }: Report): string => {
-  if (harms.at(0)?.importance === 'stillDown' || frozen.length > 0) return '';
+const sentence = (clause: string): string => clause && `${capitalized(clause)}.`;
 
-  return sentences(
-    harms.length > 0 && !stopped && !services.some(({ isOpen }) => isOpen) && 'No machine is down now.',
-    risk,
-  );
+/** What is still broken, and what one more failure would do. */
+const riskTexts = ({ risk, openFaults }: Report): string[] =>
+  [
+    clauses(openFaults.slice(0, risk ? 1 : 3).map(({ state }) => state)),
+    risk ? `${risk.why && `${risk.why}, so `}${risk.result}` : '',
+  ].map(sentence);
+
+const degradedText = (report: Report): string | false => {
+  if (!report.degraded) return false;
+  const { names, from, ms, isOpen, cause } = report.degraded;
+  const time = isOpen
+    ? `${names.length > 1 ? 'have' : 'has'} been degraded since ${minuteOf(report, from)}`
+    : `${names.length > 1 ? 'were' : 'was'} degraded for ${names.length > 1 ? 'up to ' : ''}${formatDuration(ms)}`;
+  return sentence(`${named(names)} ${time}${cause && ` because ${cause}`}`);
 };
 
 const frozenText = ({ frozen, whyFrozen }: Report): string[] =>
   frozen.length === 0 ? [] : [`${who(frozen)} ${is(frozen)} frozen, waiting for storage.`, whyFrozen];
 
+/** Where no machine failed, the worst fact is the lost protection. */
+const survivedTexts = (report: Report, none: string): string[] => {
+  const { risk, openFaults, pastFaults, unprotected } = report;
+  const past = pastFaults.length > 3 ? `${pastFaults.length} faults occurred` : clauses(pastFaults);
+  const leadsRisk = risk && !openFaults.at(0)?.isSite;
+  const worst = leadsRisk ? risk.result : openFaults.at(0)?.state;
+  if (worst)
+    return [
+      `${none}, but ${worst}.`,
+      leadsRisk ? sentence(risk.why) : report.stopped ? '' : openFaults[0].detail,
+      ...riskTexts(leadsRisk ? { ...report, risk: null } : { ...report, openFaults: openFaults.slice(1) }),
+      past && !report.stopped && !report.planned
+        ? `${pastFaults.length > 1 ? 'Several faults have' : 'One fault has'} been resolved: ${past}.`
+        : '',
+    ];
+  const isWhole =
+    (past || report.freeze) &&
+    unprotected.length === 0 &&
+    report.chronicle.lanes.every(({ group, result }) => group !== 'Broken' || result === '');
+  return [
+    ...(past.length > LONGEST_CAUSES
+      ? [`${none}.`, sentence(past)]
+      : [`${none}${past && `, although ${past}`}.`]),
+    isWhole ? 'Nothing is left to repair.' : (unprotected.at(0)?.title.replace(/:$/, '.') ?? ''),
+  ];
+};
+
+/** Planned downtime up to this length matters less than a fault that is not repaired. */
+const BRIEF_MS = 2 * MINUTE;
+
 /** The head of a history in which no machine failed. */
 const calmHead = (report: Report) => {
-  const { stopped, planned, frozen, faults, blocker, vms } = report;
-  const despite =
-    faults.length === 1 && worstService(report)?.cause
-      ? ''
-      : faults.length > 2 && clauses(faults).length > LONGEST_CAUSES
-        ? `, despite ${faults.length} faults`
-        : faults.length > 0
-          ? `, although ${clauses(faults)}`
-          : '';
+  const { stopped, planned, frozen, chronicle, blocker, vms } = report;
   const hasFailed = Boolean(worstService(report)?.cause);
   const services = servicesText(report);
+  const isBroken = chronicle.lanes.some(({ group, isOpen }) => group === 'Broken' && isOpen);
+  const { freeze } = report;
+  const pastFaults = report.pastFaults.filter((it) => it !== freeze?.cause);
+  const froze =
+    freeze &&
+    `${freeze.count === 1 ? 'One machine' : countOf(freeze.count, vms)} froze for ${formatDuration(freeze.ms)} after ${freeze.cause}, then continued without a restart.`;
+  const leadsFreeze = !isBroken && !stopped && !planned;
+  const isQuiet = !isBroken && pastFaults.length === 0 && Boolean(stopped ?? planned);
   const survived =
-    frozen.length === 0 &&
-    !blocker &&
-    (stopped || planned
-      ? despite && `No machine failed${despite}.`
-      : `No ${services ? 'virtual ' : ''}machine had an outage${despite}.`);
-  // Planned downtime that no user noticed matters less than a fault.
-  const leads = report.services.length === 0;
+    frozen.length > 0
+      ? []
+      : blocker || isQuiet
+        ? riskTexts(report)
+        : survivedTexts(
+            { ...report, pastFaults: hasFailed && pastFaults.length === 1 ? [] : pastFaults },
+            stopped || planned || freeze
+              ? 'No machine failed'
+              : `No ${services ? 'virtual ' : ''}machine had an outage`,
+          );
+  const leads =
+    !stopped && !isQuiet && (report.services.length === 0 || (isBroken && (planned?.ms ?? 0) < BRIEF_MS));
   return [
     frozenText(report),
     hasFailed && services,
+    leadsFreeze && froze,
     leads && survived,
     stoppedText(report, false),
     shortened(blocker),
+    stopped && !hasFailed && services,
     planned && plannedText(planned, vms),
-    !hasFailed && services,
+    !stopped && !hasFailed && services,
+    degradedText(report),
+    report.failedJob,
+    !leadsFreeze && froze,
     !leads && survived,
   ];
 };
+
+/** In letters: three lines. */
+const LONGEST_HEADLINE = 165;
 
 /** Lost work shares the headline with what is still down. */
 const failureHead = (report: Report) => {
@@ -197,8 +281,9 @@ const failureHead = (report: Report) => {
   const [head] = first;
   const { back = 0 } = head;
   const repair = report.repair ?? head.repair;
+  const isSmall = ({ names }: Harm) => 3 * names.length < head.names.length;
   const setbacks = (head.setbacks ?? []).filter(({ event }) =>
-    harms.every(({ causes }) => !causes.includes(event)),
+    harms.every((it) => isSmall(it) || !it.causes.includes(event)),
   );
   const isDown = head.importance === 'stillDown';
   const stopped = [stoppedText(report, isDown), !isDown && shortened(blocker)];
@@ -208,35 +293,75 @@ const failureHead = (report: Report) => {
     (blocker !== '' ||
       ((longestOutage?.isOpen || (report.stopped?.names.length ?? 0) >= head.names.length) &&
         report.services.some(({ isOpen }) => isOpen)));
-  const further = told.filter((it) => furtherText(it, head, report)).sort((a, b) => a.at - b.at);
+  const further = told
+    .filter(
+      (it) => furtherText(it, head, report) && (blocker || setbacks.every(({ event }) => event !== it.event)),
+    )
+    .sort((a, b) => a.at - b.at);
   const failure = `${first.map((it, i) => harmText(it, i === 0 ? vms : undefined)).join(', and ')}.`;
 
   const frozen = frozenText(report);
   const isOvertaken = head.importance === 'outage' && frozen.length > 0;
+  // What is still down comes first, but shares the headline with a far larger outage.
+  const larger = further.find(
+    (it) =>
+      isDown &&
+      it.names.length > head.names.length &&
+      it.size > 2 * head.ms * head.names.length &&
+      `${failure}${furtherText(it, head, report)}`.length < LONGEST_HEADLINE,
+  );
+  const past = `From ${minuteOf(report, head.at)}, ${inSentence(head, report)}.`;
+  const shares =
+    leads &&
+    head.names.length > 2 * (report.stopped?.names.length ?? 1) &&
+    `${stopped[0]}${past}`.length < LONGEST_HEADLINE;
+  const isAllDown =
+    isDown && head.names.length + (report.stopped?.names.length ?? 0) === vms && head.names.length < vms - 1;
+  const isOver = !isDown && frozen.length === 0;
+  const isToldBack = !leads && !larger && head.isAutomatic;
   return [
     ...(isOvertaken ? frozen : []),
-    ...(leads ? [...stopped, servicesText(report)] : []),
-    leads || isOvertaken ? `At ${minuteOf(report, head.at)}, ${harmText(head)}.` : failure,
+    ...(leads ? [sentences(stopped[0], shares && past), stopped[1], servicesText(report)] : []),
+    leads || isOvertaken
+      ? !shares && past
+      : sentences(
+          failure,
+          larger ? furtherText(larger, head, report) : isAllDown && 'All others are down for planned work.',
+        ),
     setbacks.length > 0 &&
       !blocker &&
       `During the outage, ${clauses(setbacks.slice(0, 2).map(({ text }) => text))}.`,
     repair && `${repair.text} at ${minuteOf(report, repair.at)}.`,
+    isDown && (larger ?? !isAllDown) && stopped[0],
     isDown && missedText(report),
     isDown && shortened(blocker),
 
-    !leads && head.isAutomatic && `${head.names.length === 1 ? 'It' : 'They'} came back automatically.`,
+    isToldBack &&
+      `${head.names.length === 1 ? 'It' : 'They'} ${head.hasMoved ? 'failed over and ' : ''}came back automatically.`,
 
-    ...further.map((it) => furtherText(it, head, report)),
+    ...further.map((it) => it !== larger && furtherText(it, head, report)),
     head.names.length + back < peak.count &&
       [...first, ...further].every(({ names }) => names.length + 1 < peak.count) &&
       `At ${minuteOf(report, peak.at)}, ${peak.count === vms ? 'all ' : ''}${formatCount(peak.count)} machines were down at once.`,
+    !leads && !worstService(report)?.isOpen && servicesText(report),
     planned &&
       !isDown &&
       (planned.ms > head.ms || planned.ms * planned.names.length > (head.ms * head.names.length) / 2) &&
       plannedText(planned),
-    ...(leads ? [] : [...stopped, servicesText(report)]),
+    ...(leads ? [] : [...(isDown ? [] : stopped), worstService(report)?.isOpen && servicesText(report)]),
 
+    degradedText(report),
     !isOvertaken && frozen.at(0),
+    isOver &&
+      !(isToldBack && further.length === 0) &&
+      !report.stopped &&
+      !report.services.some(({ isOpen }) => isOpen) &&
+      'No machine is down now.',
+    isOver && riskTexts(report),
+    isDown &&
+      report.openFaults.flatMap(({ state, isSite, event }) =>
+        isSite && !head.causes.includes(event) ? sentence(state) : [],
+      ),
   ];
 };
 
@@ -244,6 +369,7 @@ const failureHead = (report: Report) => {
 export const headOf = (report: Report): string[] =>
   [
     ...(report.harms.length > 0 ? failureHead(report) : calmHead(report)),
-    presentText(report),
     !report.isFaithful && 'This version replays the history differently than it first ran.',
-  ].flatMap((sentence) => sentence || []);
+  ]
+    .flat()
+    .flatMap((it) => it || []);

@@ -6,7 +6,7 @@ import type { Advice, NoLink, Report } from '../../domain/outages/report.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { MINUTE, SECOND } from '../../domain/units.ts';
 import { formatCount, formatDuration, formatElapsed, formatQuantity } from '../../format/format.ts';
-import { headOf, minuteOf, who, worstService } from './report-head.ts';
+import { headOf, minuteOf, who } from './report-head.ts';
 
 type Figure = { label: string; value: string; caption: string; isBad: boolean };
 export type ReportText = { period: string; headline: string; lead: string; figures: Figure[] };
@@ -23,7 +23,11 @@ const outageFigure = (report: Report): Omit<Figure, 'label'> => {
   if (!report.longestOutage)
     return {
       value: 'None',
-      caption: report.machines.length > 0 ? 'only pauses of up to 2 s' : '',
+      caption: report.freeze
+        ? `only a freeze of ${formatDuration(report.freeze.ms)}`
+        : report.machines.length > 0
+          ? 'only pauses of up to 2 s'
+          : '',
       isBad: false,
     };
   const { names, from, ms, planned, isOpen } = report.longestOutage;
@@ -71,7 +75,7 @@ const costFigure = (
   if (withoutService > 0)
     return {
       value,
-      caption: `${isGrowing ? 'so far; ' : ''}no price for ${formatQuantity(withoutService, 'machine')}`,
+      caption: `${isGrowing ? 'so far, ' : ''}excluding ${formatQuantity(withoutService, 'machine')}`,
     };
   const isShown = Math.round(total) > 0;
   if (down.length === 0 && isShown && !isGrowing)
@@ -81,8 +85,7 @@ const costFigure = (
         ? 'while services were degraded'
         : 'from brief pauses',
     };
-  if (unpriced.length > 0)
-    return { value, caption: `${isGrowing ? 'so far; ' : ''}no price for ${services}` };
+  if (unpriced.length > 0) return { value, caption: `${isGrowing ? 'so far, ' : ''}excluding ${services}` };
   return {
     value,
     caption: isGrowing
@@ -103,7 +106,9 @@ export const reportText = (report: Report, cost: PeriodCost): ReportText => {
     lead: sentences(...lead),
     figures: [
       {
-        label: worstService(report) ? 'Longest outage of a machine' : 'Longest outage',
+        label: report.services.some(({ ms }) => ms > (report.longestOutage?.ms ?? 0) + SECOND)
+          ? 'Longest outage of a machine'
+          : 'Longest outage',
         ...outageFigure(report),
       },
       { label: 'Saved work lost', ...lossFigure(report) },
@@ -113,19 +118,16 @@ export const reportText = (report: Report, cost: PeriodCost): ReportText => {
 };
 
 /** The two bars below a piece of advice. An outage that is not over was played to its end on both sides. */
-export const adviceRows = ({ measure, left, right }: Advice, { harms, stopped }: Report) =>
+export const adviceRows = ({ measure, left, right, backAfterMs }: Advice, { harms, stopped }: Report) =>
   [left, right].map((value, i) => ({
-    label:
-      i === 1
-        ? 'Replayed'
-        : (stopped && harms.length === 0) || harms.some(({ isOpen }) => isOpen)
-          ? 'Expected'
-          : 'As it was',
+    label: (measure === 'stayDown' || (stopped && harms.length === 0) || harms.some(({ isOpen }) => isOpen)
+      ? ['Projected', 'With change']
+      : ['As it was', 'Replayed'])[i],
     share: value / left,
     text:
       value === 0
-        ? measure === 'stayDown'
-          ? 'Available again'
+        ? backAfterMs
+          ? `Back after ${formatDuration(backAfterMs)}`
           : 'No downtime'
         : measure === 'stayDown'
           ? `${formatQuantity(value, 'stays', 'stay')} down`

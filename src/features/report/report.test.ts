@@ -55,8 +55,9 @@ it('given an application that stays down and a larger outage that is over, then 
     [POWER_LOSS, fault(HOUR, { kind: 'appCrash', vm: 'vm:1' })],
     61 * MINUTE,
   );
-  expect(text.headline).toContain('is still down after its application');
-  expect(text.lead).toContain('HVNODE02 lost power');
+  expect(text.headline).toMatch(
+    /^\S+ is still down after its application crashed\. Earlier, 4 .* HVNODE02 lost power/,
+  );
 });
 
 it('given only a live migration, then there is no incident', () => {
@@ -115,6 +116,9 @@ it('given a cut link between two sites, then the stopped copy is still unprotect
 
 const ARRAY_LOSS = fault(MINUTE, { kind: 'arrayDown', array: 'array:1' });
 const SITE_LOSS = fault(MINUTE, { kind: 'siteLoss', site: 'site:1' });
+const GUEST_NETWORK = Object.values(createEngine(productDatacenter('reference')).world.networks).find(
+  ({ purpose }) => purpose === 'guest',
+)!.id;
 const REPAIR: JournalEntry = { at: 20 * MINUTE, name: 'healEverything', args: {} };
 
 it.each<[string, string, JournalEntry[], number, RegExp]>([
@@ -144,7 +148,7 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     'cloud-witness',
     [POWER_LOSS],
     HOUR,
-    /came back automatically\. No machine is down now\. HVNODE02 has no power, so if HVNODE01 fails/,
+    /failed over and came back automatically\. HVNODE02 has no power, so if HVNODE01 fails/,
   ],
   [
     'one slow machine of four',
@@ -226,6 +230,54 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     ],
     HOUR,
     /because an administrator saved its state/,
+  ],
+  [
+    'an array that is off for 10 s',
+    'three-nodes',
+    [ARRAY_LOSS, { ...REPAIR, at: 70 * SECOND }],
+    HOUR,
+    /^All 12 machines froze for 10 s after .* went down/,
+  ],
+  [
+    'a saved machine beside a harmless fault',
+    'hyperconverged',
+    [
+      { at: 0, name: 'saveVm', args: { vm: 'vm:1' } },
+      fault(MINUTE, { kind: 'driveFailure', host: 'host:3' }),
+    ],
+    HOUR,
+    /^\S+ is still down/,
+  ],
+  [
+    'a site of replicas that has just been lost',
+    'replica',
+    [fault(MINUTE, { kind: 'siteLoss', site: 'site:2' })],
+    2 * MINUTE,
+    /^No machine had an outage, but Site B is still down\. No replica is available for 5 /,
+  ],
+  [
+    'an older fault that keeps machines from failing over',
+    'two-sites',
+    [fault(0, { kind: 'partition', host: 'host:1' }), { ...POWER_LOSS, at: 20 * MINUTE }],
+    HOUR,
+    /^All 16 .* after HV-A1 was cut off from the other nodes, and HV-A2 lost power/,
+  ],
+  [
+    'a domain controller that fails just before a host',
+    'vmware-beside-hyper-v',
+    [fault(50 * SECOND, { kind: 'dcDown', server: 'server:1' }), POWER_LOSS],
+    80 * SECOND,
+    /Mail\) since 08:00 because .* DC1 .* needs its own repair/,
+  ],
+  [
+    'a switch that fails during a quick migration',
+    'reference',
+    [
+      { at: 50 * SECOND, name: 'quickMigrate', args: { vm: 'vm:1', to: 'host:3' } },
+      fault(MINUTE, { kind: 'networkDown', network: GUEST_NETWORK }),
+    ],
+    HOUR,
+    /^All 16 machines are still down after the VM traffic network went down\./,
   ],
   ['a lost site with replicas', 'replica', [SITE_LOSS], HOUR, /A failover to the replicas .* and lose/],
   ['a lost site with array copies', 'two-sites', [SITE_LOSS], HOUR, /site failover to Site B /],

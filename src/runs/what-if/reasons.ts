@@ -1,7 +1,7 @@
 /** Follows the diagnosis while a history is run again, to tell afterwards what kept each virtual machine down. */
 import { isTrouble, type Blocked, type Blocker, type Diagnosis } from '../../domain/diagnosis.ts';
 import { explainMachines } from '../../domain/diagnosis/machine-text.ts';
-import { machinesText, type Words } from '../../domain/diagnosis/wording.ts';
+import { machinesText, type Words, namesOf } from '../../domain/diagnosis/wording.ts';
 import type { FaultKind } from '../../domain/faults.ts';
 import type { FactId, VmId } from '../../domain/ids.ts';
 import type { Period, Reason } from '../../domain/outages/report.ts';
@@ -172,9 +172,16 @@ export class Reasons {
     const held = finding.blocked.vms.filter((vm) => vms.includes(vm));
     // The reason stands beside the fault, at whose time nothing could have been started.
     if (finding.blocked.blocker.kind === 'idle')
-      return `For most of the downtime, ${machinesText(held, this.#words())} only had to be started.`;
-    if (finding.blocked.blocker.kind === 'unmonitored')
-      return `The cluster waited for ${nameIn(this.#world)(finding.blocked.blocker.host)} to come back, instead of restarting its machines at once.`;
+      return `Most of the downtime was avoidable: ${machinesText(held, this.#words())} could have run again, but no administrator had started ${held.length > 1 ? 'them' : 'it'}.`;
+    if (finding.blocked.blocker.kind === 'unmonitored') {
+      const hosts = new Set(
+        vms.flatMap((vm) => {
+          const blocker = this.#ranked(vm).at(0)?.blocked.blocker;
+          return blocker?.kind === 'unmonitored' ? blocker.host : [];
+        }),
+      );
+      return `The cluster waited for ${namesOf([...hosts], this.#words())} to come back, instead of restarting ${hosts.size > 1 ? 'their' : 'its'} machines at once.`;
+    }
     return textOf(finding, held, this.#words());
   }
 
@@ -189,6 +196,9 @@ export class Reasons {
 
     const [{ blocker }, words] = [finding.blocked, wordsIn(this.#world)];
     if (isUndetected(blocker)) return 'The cluster has not yet detected the failure.';
+    const { cluster } = reasonOf(finding);
+    if (finding.kind === 'network' && cluster && cluster.sides.length > 1)
+      return `${words.nameOf(cluster.cluster)} has no quorum: the nodes that can still reach each other have too few votes.`;
     const short = groups.filter(([it]) => it!.kind === 'memory');
     if (finding.kind === 'memory' && short.length > 1)
       return `No available node has enough free memory for ${machinesText(
@@ -198,8 +208,12 @@ export class Reasons {
     // The wait does not explain the machines of other hosts.
     if (blocker.kind === 'unmonitored' && groups.some(([it]) => it!.blocked.blocker.kind === 'obstacle'))
       return '';
-    if (blocker.kind === 'unmonitored')
-      return `The cluster is waiting for ${words.nameOf(blocker.host)} to come back, instead of restarting its machines at once.`;
+    if (blocker.kind === 'unmonitored') {
+      const hosts = groups.flatMap(([it]) =>
+        it!.blocked.blocker.kind === 'unmonitored' ? it!.blocked.blocker.host : [],
+      );
+      return `The cluster is waiting for ${namesOf([...new Set(hosts)], words)} to come back, instead of restarting the machines at once.`;
+    }
     return explainMachines({ ...finding.blocked, vms: held }, finding.diagnosis, words).reason;
   }
 

@@ -19,7 +19,10 @@ import { AFTERWARDS_MS } from './prove.ts';
 import { part, Replay, type Plan, type Run, type VmOutage, type Work } from './replay.ts';
 
 type Kind = Advice['kind'];
-type Result = Pick<Advice, 'measure' | 'left' | 'right'> & { savedVms: number; savedMs: SimMs };
+type Result = Pick<Advice, 'measure' | 'left' | 'right' | 'backAfterMs'> & {
+  savedVms: number;
+  savedMs: SimMs;
+};
 
 /** Almost any change shifts some seconds for each machine, which is no reason to recommend it. */
 const NEGLIGIBLE = { share: 0.1, leastMs: 5 * SECOND, msEach: 30 * SECOND };
@@ -34,7 +37,7 @@ const SETTINGS: Partial<Record<Kind, string>> = {
   liveMigration: 'It needs more network bandwidth.',
   highlyAvailable: 'Free, but the other nodes need room for the machine.',
   allOwners: 'Free, unless its software is licensed by host.',
-  heartbeatMonitoring: 'The restart of a hung guest loses unsaved work.',
+  heartbeatMonitoring: 'The cluster then restarts a hung guest, which loses its unsaved work.',
   processorCompatibility: 'The guest cannot use newer processor features.',
   separateMonitor: 'Free, but it takes one more process on the node.',
   saveWhenOffline: 'Free, but a saved state needs matching processors.',
@@ -52,10 +55,12 @@ const outagesByName = ({ world, outages }: Run, end: SimMs): Map<string, VmOutag
   return Map.groupBy(all, ({ vm }) => nameIn(world)(vm));
 };
 
+const faultBehind = ({ world }: Run, { because }: VmOutage): string =>
+  String(chainOf(world.history, because).at(0)?.data?.kind);
+
 /** Such a machine comes back if it happens to be on a host that fails later, which is no merit of a change. */
-const staysHung = ({ world }: Run, { to, because }: VmOutage): boolean =>
-  to === null &&
-  ['appCrash', 'guestHang'].includes(String(chainOf(world.history, because).at(0)?.data?.kind));
+const staysHung = (run: Run, outage: VmOutage): boolean =>
+  outage.to === null && ['appCrash', 'guestHang'].includes(faultBehind(run, outage));
 
 const both = <A, B>({ left, right }: Pair<A>, read: (side: A) => B): Pair<B> => ({
   left: read(left),
@@ -72,7 +77,12 @@ const resultOf = (runs: Pair<Run>, kind: Kind, end: SimMs): Result | null => {
   if (kind === 'shorterIsolation' && restarts.right > restarts.left) return null;
   const sides = both(runs, (run) => outagesByName(run, end));
   for (const [name, own] of sides.left)
-    if (kind !== 'heartbeatMonitoring' && own.some((it) => staysHung(runs.left, it)))
+    // Heartbeat monitoring can need a newer version, and gets no credit for what else that changes.
+    if (
+      kind === 'heartbeatMonitoring'
+        ? !own.some((it) => faultBehind(runs.left, it) === 'guestHang')
+        : own.some((it) => staysHung(runs.left, it))
+    )
       sides.right.set(name, own);
   const down = both(
     sides,
@@ -88,7 +98,18 @@ const resultOf = (runs: Pair<Run>, kind: Kind, end: SimMs): Result | null => {
   if (saved.savedVms > 0)
     return 2 * saved.savedVms < failed
       ? null
-      : { ...saved, measure: 'stayDown', ...both(down, ({ size }) => size) };
+      : {
+          ...saved,
+          measure: 'stayDown',
+          backAfterMs: [...down.left]
+            .flatMap((name) =>
+              (sides.right.get(name) ?? []).filter(
+                ({ to }) => to! > sides.left.get(name)!.find((it) => it.to === null)!.from,
+              ),
+            )
+            .reduce((most, it) => Math.max(most, lengthOf(it)), 0),
+          ...both(down, ({ size }) => size),
+        };
   // Beside machines that stay down, a shorter outage of others misses the point.
   if (!saves(total, over.left.length) || failed > 0) return null;
   const isPlanned = over.left.every(({ planned }) => planned);
@@ -98,9 +119,8 @@ const resultOf = (runs: Pair<Run>, kind: Kind, end: SimMs): Result | null => {
   const longest = both(counted, (all) =>
     all.reduce((most, it) => (!isPlanned && it.to! <= worst.from ? most : Math.max(most, lengthOf(it))), 0),
   );
-  return saves(longest)
-    ? { ...saved, measure: 'longest', ...longest }
-    : { ...saved, measure: 'total', ...total };
+  if (saves(longest)) return { ...saved, measure: 'longest', ...longest };
+  return total.right <= 0.75 * total.left ? { ...saved, measure: 'total', ...total } : null;
 };
 
 /** The difference that Cost would show, with the figures that the datacenter has at the end. */
@@ -120,6 +140,7 @@ const titleOf = (change: Change, { clusters }: Scenario, { hosts }: Scenario): s
     clusters.some(({ name, os }) => name === change.name && can(os, 'liveMigration'))
   )
     return 'Live migration instead of quick migration.';
+  if (change.kind === 'shorterIsolation') return 'Waiting only 10 s for a lost host (the resiliency period).';
   // The same node in another site might not help.
   const site = change.kind === 'oneMoreNode' && hosts.at(-1)!.site;
   return `${changeObject(change).replace(/^./, (letter) => letter.toUpperCase())}${site ? `, in ${site}` : ''}.`;
@@ -178,10 +199,10 @@ export function* advice(history: History, changes: readonly Change[]): Work<Advi
   }
   const best = bestOf(found);
   if (!best) return null;
-  const { kind, title, measure, text, refused } = best;
+  const { kind, title, measure, backAfterMs, text, refused } = best;
   const detail = sentences(
     text,
     refused > 0 && `The replay leaves out ${formatQuantity(refused, 'action')} that no longer applied.`,
   );
-  return { kind, title, detail, measure, left: best.left, right: best.right };
+  return { kind, title, detail, measure, backAfterMs, left: best.left, right: best.right };
 }

@@ -160,7 +160,6 @@ it('given a node that is cut off and a lost witness disk, then no warning repeat
   ];
   expect(reportOf(threeNodes(), actions, 10 * MINUTE).warnings).toEqual([
     expect.stringMatching(/^If .* fails, .* will stop\.$/),
-    'HVNODE03 is still cut off.',
   ]);
 });
 

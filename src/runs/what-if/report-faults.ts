@@ -27,7 +27,7 @@ const stateOf = (world: World, fault: Fault): string | false => {
     case 'nicFailure':
       return `${nameOf(fault.host)} still has a failed adapter on ${networkPhrase(nameOf(fault.network))}`;
     case 'partition':
-      return `${nameOf(fault.host)} is still cut off`;
+      return `${nameOf(fault.host)} is still cut off from the other hosts`;
     case 'storagePathLoss':
       return `${nameOf(fault.host)} still has a failed storage path`;
     case 'hostStorageLoss':
@@ -36,14 +36,22 @@ const stateOf = (world: World, fault: Fault): string | false => {
       return `${nameOf(fault.array)} is still down`;
     case 'controllerFailover':
       return `${nameOf(fault.array)} still has a failed controller`;
-    case 'driveFailure':
-      return `${nameOf(fault.host)} still has a failed drive`;
+    case 'driveFailure': {
+      const { length } = Object.values(world.faults).filter(
+        ({ fault: it }) => it.kind === fault.kind && it.host === fault.host,
+      );
+      return `${nameOf(fault.host)} still has ${length > 1 ? `${length} failed drives` : 'a failed drive'}`;
+    }
     case 'lunLost':
       return `${nameOf(fault.lun)} is still unreachable`;
     case 'lunFill':
       return (
         Object.hasOwn(world.luns, fault.lun) && `${nameOf(fault.lun)} ${spaceLeftText(world.luns[fault.lun])}`
       );
+    case 'witnessDiskFail':
+      return `${nameOf(fault.cluster)} is still without its witness disk`;
+    case 'witnessShareDown':
+      return `${nameOf(fault.cluster)} is still without its file share witness`;
     case 'guestHang':
       return `${nameOf(fault.vm)} still does not respond`;
     case 'appCrash':
@@ -57,11 +65,12 @@ const stateOf = (world: World, fault: Fault): string | false => {
 
 /** What the datacenter now depends on. `warnings`: those that the fault causes. */
 const resultOf = (
-  { clusters, hosts, servers }: World,
+  { clusters, hosts, networks, servers, vms }: World,
   fault: Fault,
   warnings: readonly Warning[],
 ): string => {
   const paths = warnings.filter((it) => it.kind === 'storagePaths');
+  if (fault.kind === 'storagePathLoss' && paths.some(({ up }) => up === 0)) return 'It has no other path.';
   if (paths.length > 0 && paths.every(({ up }) => up === 1))
     return `${paths.length > 1 ? 'Each of its hosts' : 'The host'} depends on one last path to storage.`;
   if (warnings.some((it) => it.kind === 'array' && it.why === 'oneController'))
@@ -70,7 +79,11 @@ const resultOf = (
     fault.kind === 'nicFailure' &&
     hosts[fault.host]?.nics.every(({ network, link }) => network !== fault.network || link !== 'up')
   )
-    return 'It has no other link to that network.';
+    return networks[fault.network].purpose === 'guest'
+      ? 'Users cannot reach any machine that runs on this host.'
+      : 'It has no other link to that network.';
+  if (fault.kind === 'siteLinkLoss' && Object.values(vms).some(({ replica }) => replica))
+    return 'Nothing can be replicated across it.';
   const waiting =
     fault.kind === 'dcDown' &&
     Object.values(servers).every(({ id, roles }) => id === fault.server || !roles.includes('directory')) &&
@@ -79,9 +92,13 @@ const resultOf = (
 };
 
 /** `injected`: the event with which the fault began. */
-export const openFault = (world: World, injected: Fact, warnings: readonly Warning[]): Remark => {
+export const openFault = (
+  world: World,
+  injected: Fact,
+  warnings: readonly Warning[],
+): Remark & { state: string } => {
   const { fault } = Object.values(world.faults).find(({ because }) => because === injected.id)!;
-  const state = stateOf(world, fault) || `Not repaired: ${causeOf([injected], titleIn(world))!.text}`;
+  const state = stateOf(world, fault) || `${causeOf([injected], titleIn(world))!.text} (not repaired)`;
   const caused = warnings.filter(({ causes }) => causes.some(({ id }) => id === injected.id));
-  return { title: `${capitalized(state)}.`, detail: resultOf(world, fault, caused) };
+  return { state, title: `${capitalized(state)}.`, detail: resultOf(world, fault, caused) };
 };

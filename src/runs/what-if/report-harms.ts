@@ -1,15 +1,16 @@
 /** The worst facts of a history, for the head of its report. */
 import type { Fact } from '../../domain/facts.ts';
 import { worstFirst } from '../../domain/importance.ts';
+import { isUpdate } from '../../domain/outages/action-text.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
 import { LONGEST_PAUSE_MS } from '../../domain/outages/chronicle.ts';
-import { causesClause, faultOf, outageCause } from '../../domain/outages/outage-cause.ts';
+import { causesClause, faultOf, outageCause, isIncidental } from '../../domain/outages/outage-cause.ts';
 import type { Harm, Report } from '../../domain/outages/report.ts';
 import { joinedFlaws, joinedLoss, losesAnything } from '../../domain/replication/loss.ts';
-import type { SimMs } from '../../domain/units.ts';
+import { SECOND, type SimMs } from '../../domain/units.ts';
 import { rootOf } from '../../engine/answers/incident-list.ts';
 import { explanationIn } from '../../engine/answers/outage-list.ts';
-import { momentText } from '../../engine/answers/moments.ts';
+import { momentText, isTold } from '../../engine/answers/moments.ts';
 import { titleIn } from '../../engine/answers/titles.ts';
 import { nameIn } from '../../engine/checks/names.ts';
 import { chainOf, factOf } from '../../engine/kernel/history.ts';
@@ -72,13 +73,44 @@ const ownCause = (world: World, { names, event, cause }: Found): string => {
   return own.subject ? `it${own.one[1]}` : cause;
 };
 
+/** The repair of a fault, if all its outages lasted until then. */
+const repairBefore = (
+  outages: readonly Counted[],
+  root: Fact | null | undefined,
+  facts: readonly Fact[],
+): Fact | undefined => {
+  const repair =
+    root &&
+    facts.find(
+      (it) =>
+        it.id > root.id &&
+        it.kind === 'faultHealed' &&
+        it.data!.kind === root.data?.kind &&
+        it.data!.subject === root.data?.subject,
+    );
+  return repair && isTold(repair) && outages.every(({ to }) => to !== null && to >= repair.at)
+    ? repair
+    : undefined;
+};
+
+const hasMoved = ({ history }: World, { vm, because, endedBy }: Counted): boolean => {
+  const [from, to] = [because, endedBy ?? 0].map(
+    (id) => chainOf(history, id).findLast(({ ids }) => ids.vm === vm && ids.host)?.ids.host,
+  );
+  return from !== undefined && to !== undefined && from !== to;
+};
+
+/** `obstacle`: the fault that the recovery plan repairs first. */
+type Sources = { losses: readonly Loss[]; facts: readonly Fact[]; obstacle: Fact | undefined };
+
 /** `failures`: the unplanned outages, the longest first. */
 export const harmsOf = (
   world: World,
   failures: readonly Counted[],
-  { losses, facts }: { losses: readonly Loss[]; facts: readonly Fact[] },
+  { losses, facts, obstacle }: Sources,
 ): Found[] => {
   const [nameOf, explain] = [nameIn(world), explanationIn(world)];
+  const isActive = (id: number) => Object.values(world.faults).some(({ because }) => because === id);
   const byCause = (some: readonly Counted[]) =>
     worstFirst(
       Array.from(
@@ -100,12 +132,20 @@ export const harmsOf = (
     const root = factOf(world.history, event);
     const ends = outages.map(({ endedBy }) => chainOf(world.history, endedBy ?? 0).at(0));
     const [end] = ends;
-    const isRepair =
-      end?.kind === 'faultHealed' &&
-      end.data!.kind === root?.data?.kind &&
-      end.data!.subject === root?.data?.subject;
+
     const hasOneEnd = end !== undefined && ends.every((it) => it === end);
-    const whole = outageCause(explained.chain, explained, titleIn(world))?.clause ?? '';
+    const isAutomatic =
+      outages.every(({ to }) => to !== null && to < helpAt) ||
+      (hasOneEnd && end === root && faultOf(end) === 'nodePowerLoss');
+    const repair = isAutomatic ? undefined : repairBefore(outages, root, facts);
+    // An older fault is a cause too if the machines would have come back without it.
+    const older = group.importance === 'stillDown' && obstacle && obstacle.id < event ? [obstacle] : [];
+    const whole =
+      outageCause(
+        explained.chain,
+        { ...explained, circumstances: [...new Set([...older, ...explained.circumstances])] },
+        titleIn(world),
+      )?.clause ?? '';
     return {
       ...group,
       names: [...new Set(outages.map(({ vm }) => vm))].map(nameOf),
@@ -117,12 +157,14 @@ export const harmsOf = (
           : whole,
       isOpen: outages.some(({ to }) => to === null),
       causes: [event],
-      isAutomatic:
-        outages.every(({ to }) => to !== null && to < helpAt) ||
-        (hasOneEnd && end === root && faultOf(end) === 'nodePowerLoss'),
-      repair: hasOneEnd && isRepair ? { at: end.at, text: momentText(end, world) } : undefined,
+      isAutomatic,
+      hasMoved: outages.every((it) => hasMoved(world, it)),
+      isEven: outages.every(({ ms }) => outages[0].ms - ms < SECOND),
+      repair: repair && { at: repair.at, text: momentText(repair, world) },
       setbacks: explained.setbacks.flatMap((it) =>
-        it.id > event ? { event: it.id, text: causesClause([[it]], titleIn(world)) } : [],
+        it.id > event && (group.importance !== 'stillDown' || !isActive(event) || isActive(it.id))
+          ? { event: it.id, text: causesClause([[it]], titleIn(world)) }
+          : [],
       ),
     };
   };
@@ -138,7 +180,10 @@ export const harmsOf = (
   const together = () => {
     const chains = causes
       .map(({ outages }) => explain(outages[0]))
-      .flatMap(({ chain, circumstances }) => [chain, ...circumstances.filter(faultOf).map((it) => [it])]);
+      .flatMap(({ chain, circumstances }) => [
+        ...(isIncidental(chain, circumstances) ? [] : [chain]),
+        ...circumstances.filter(faultOf).map((it) => [it]),
+      ]);
     const cause = chains.every(({ length }) => length > 0) ? causesClause(chains, titleIn(world)) : '';
     return cause && cause.length <= LONGEST_CAUSE ? { cause } : { cause: '', causes: [] };
   };
@@ -171,5 +216,8 @@ export const peakOf = (outages: readonly Counted[]): Report['peak'] => {
 export const wasWeakened = (facts: readonly Fact[], outage: Counted | undefined): boolean => {
   const before = facts.filter(({ at }) => at < (outage?.to ?? Infinity));
   const faults = new Set(before.flatMap(({ kind, at }) => (kind === 'faultInjected' ? at : [])));
-  return faults.size > 1 || before.some(({ kind, ids }) => kind === 'ordered' && ids.host && !ids.vm);
+  return (
+    faults.size > 1 ||
+    before.some((it) => isUpdate(it) || (it.kind === 'ordered' && it.ids.host && !it.ids.vm))
+  );
 };

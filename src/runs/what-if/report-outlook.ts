@@ -1,7 +1,7 @@
 /** How the virtual machines that are down at the end of a report come back, from the recovery plan. */
 import { replicaWayText, siteWayText, stagesOf } from '../../domain/diagnosis/plan-text.ts';
 import { MINUTE, type SimMs } from '../../domain/units.ts';
-import { planRecovery } from '../../engine/answers/recovery/plan.ts';
+
 import { nameIn } from '../../engine/checks/names.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import type { Report } from '../../domain/outages/report.ts';
@@ -18,17 +18,17 @@ import { listed } from '../../domain/text/listed.ts';
 import { warningsIn } from '../../engine/answers/diagnosis/warnings/warnings.ts';
 import { obstacleOn } from '../../engine/checks/obstacles.ts';
 
-const MOST_STEPS = 3;
+const MOST_STEPS = 5;
 
 const stepsText = (stages: ReturnType<typeof stagesOf>, now: SimMs): string => {
-  const named = stages.length > MOST_STEPS ? stages.slice(0, 2) : stages;
+  const named = stages.length > MOST_STEPS ? stages.slice(0, 3) : stages;
   const rest = stages.length - named.length;
   const steps = named
     .map(
       ({ text, steps: [{ at }] }) =>
         `${text[0].toLowerCase()}${text.slice(1)}${at - now < MINUTE / 2 ? '' : ` after about ${aboutText(at - now)}`}`,
     )
-    .join(', then ');
+    .join(named.length > 3 ? '; ' : ', then ');
   return `To recover, ${steps}${rest > 0 ? `, then take ${rest} more steps of the recovery plan` : ''}.`;
 };
 
@@ -43,7 +43,7 @@ const keptText = (world: World, down: readonly VmId[]): string => {
     warningsIn(world).some((it) => it.kind === 'shutDown' && it.host === host),
   );
   if (off.length > 0)
-    return `${listed(down.map(nameIn(world)), 3)} can be started once ${listed(off.map(nameIn(world)), 3)} ${off.length > 1 ? 'are' : 'is'} turned on again.`;
+    return `To end the planned downtime, turn on ${listed(off.map(nameIn(world)), 3)}, then start ${listed(down.map(nameIn(world)), 3)}.`;
   if (
     hosts.some(
       (host, i) => world.hosts[host].power.kind !== 'on' || obstacleOn(world, world.vms[down[i]], host),
@@ -77,8 +77,8 @@ const deadlineText = (world: World): string => {
 export const outlookFor = (
   world: World,
   down: readonly VmId[],
+  plan: RecoveryPlan | null,
 ): Pick<Report, 'outlook' | 'needsOnlyStarts'> => {
-  const plan = down.length > 0 ? atOnce(planRecovery(world)) : null;
   const returning = new Set(plan?.back);
   const back = down.filter((vm) => returning.has(vm));
   if (!plan || back.length === 0) {

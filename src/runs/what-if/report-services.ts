@@ -4,21 +4,32 @@ import { wholeOutages } from '../../domain/outages/recent.ts';
 import type { Report } from '../../domain/outages/report.ts';
 import { countedUnder, isUnpriced } from '../../domain/services/counted-under.ts';
 import { atOnce } from '../../domain/slices.ts';
+import { MINUTE, type SimMs } from '../../domain/units.ts';
 import { serviceDowntime } from '../../engine/answers/recent.ts';
 import { servicesIn } from '../../engine/business/services/defined.ts';
 import { serviceOutages } from '../../engine/business/services/outages.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { expectedStretches } from '../../engine/business/services/states.ts';
+import type { Counted } from './report-harms.ts';
 
-export const servicesDownIn = (world: World): Report['services'] => {
+export const servicesDownIn = (world: World, outages: readonly Counted[]): Report['services'] => {
   const { now, servers, guestClusters } = world;
   const all = servicesIn(world);
   const unpriced = new Set(
     all.flatMap((it) => (isUnpriced({ ...it, countedUnder: countedUnder(it, all) }) ? it.name : [])),
   );
+  const broken = new Set<unknown>(
+    Object.values(world.faults).flatMap(({ fault }) => ('server' in fault ? fault.server : [])),
+  );
+  const lostNode = (cluster: string, at: SimMs) =>
+    outages.some(
+      ({ vm, from, to }) => world.vms[vm]?.guestCluster === cluster && from <= at && at < (to ?? Infinity),
+    );
   const withoutVm = atOnce(serviceOutages(world)).filter(
-    ({ member, planned }) =>
-      member && !planned && (Object.hasOwn(servers, member) || Object.hasOwn(guestClusters, member)),
+    ({ member, planned, from }) =>
+      member &&
+      !planned &&
+      (Object.hasOwn(servers, member) || (Object.hasOwn(guestClusters, member) && !lostNode(member, from))),
   );
   const { stretches } = atOnce(expectedStretches(world, 0, now + 1));
   const recoveries = Map.groupBy(
@@ -35,6 +46,7 @@ export const servicesDownIn = (world: World): Report['services'] => {
           isOpen: to === null,
           reconnects: (recoveries.get(name) ?? []).some((it) => (to === null ? it.to > now : it.to === to)),
           isUnpriced: unpriced.has(name),
+          needsRepair: withoutVm.some((it) => it.name === name && it.to === null && broken.has(it.member)),
           cause:
             withoutVm.find((it) => it.name === name && it.from <= from && from < (it.to ?? Infinity))
               ?.cause ?? '',
@@ -42,4 +54,27 @@ export const servicesDownIn = (world: World): Report['services'] => {
       ),
     )
     .sort((a, b) => b.ms - a.ms);
+};
+
+/** Beside services that were down, others that were degraded for about as long are no news. */
+export const degradedIn = (world: World, outages: readonly Counted[]): Report['degraded'] => {
+  const troubles = atOnce(serviceOutages(world));
+  const wasDown = troubles.some(({ unavailableMs }) => unavailableMs > LONGEST_PAUSE_MS);
+  const least = 3 * MINUTE + (wasDown ? (outages.at(0)?.ms ?? 0) : 0);
+  const all = troubles
+    .filter(({ member }) => !member || !Object.hasOwn(world.servers, member))
+    .filter(({ state, degradedMs }) => state === 'Degraded' && degradedMs > least)
+    .sort((a, b) => b.degradedMs - a.degradedMs);
+  if (all.length === 0) return null;
+  const [{ from, to, degradedMs: ms, cause, member }] = all;
+  const names = all.flatMap((it) =>
+    (it.to === null) === (to === null) && Math.abs(it.from - from) < MINUTE ? it.name : [],
+  );
+  return {
+    names,
+    from,
+    ms,
+    isOpen: to === null,
+    cause: outages.some(({ vm }) => vm === member) ? '' : cause,
+  };
 };

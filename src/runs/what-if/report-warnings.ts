@@ -1,7 +1,7 @@
 /** What is still unprotected at the end of a report: open faults, warnings, and the weak points that struck. */
 import { warningLine, worstFirst } from '../../domain/diagnosis/warning-text.ts';
 import { idOf, type Warning } from '../../domain/diagnosis/warnings.ts';
-import { aboutText, capitalized, clauses, sentences, type Words } from '../../domain/diagnosis/wording.ts';
+import { aboutText, capitalized, clauses, type Words } from '../../domain/diagnosis/wording.ts';
 import type { FaultKind } from '../../domain/faults.ts';
 import type { ClusterId, NodeId } from '../../domain/ids.ts';
 
@@ -27,9 +27,13 @@ import type { VmOutage } from './replay.ts';
 import { nearThresholdUntil } from '../../domain/clusters/failover-threshold.ts';
 
 /** `risk` is set if one more failure would do lasting harm. */
-type Line = Remark & { risk?: string };
+type Line = Remark & { risk?: Report['risk'] };
 
-const riskOf = (clause: string) => `${capitalized(clause)}.`;
+const riskLine = (result: string): Line => ({
+  title: `${capitalized(result)}.`,
+  detail: '',
+  risk: { result, why: '' },
+});
 
 /** Warnings that only describe what a fault did to each host. */
 const PER_HOST: ReadonlySet<Warning['kind']> = new Set(['noPower', 'noLink', 'drivesOut']);
@@ -43,7 +47,8 @@ const repeats = (warning: Warning, kind: FaultKind): boolean => {
       return (
         kind === 'nicFailure' ||
         kind === 'networkDown' ||
-        kind === (warning.up === 0 ? 'hostStorageLoss' : 'storagePathLoss')
+        kind === 'storagePathLoss' ||
+        (kind === 'hostStorageLoss' && warning.up === 0)
       );
     case 'witnessFailed':
       return kind === 'witnessDiskFail' || kind === 'witnessShareDown';
@@ -70,25 +75,37 @@ const WITHOUT_SPARE: Partial<Record<FaultKind, [of: 'network' | 'host' | 'array'
   arrayDown: ['array', 'is a single point of failure'],
 };
 
-const weakPointOf = (world: World, outages: readonly VmOutage[]): Remark[] => {
+const lackOf = (world: World, outages: readonly VmOutage[]): { name: string; text: string } | null => {
   const root = factOf(world.history, rootOf(world.history, outages[0]));
   const weak = root && WITHOUT_SPARE[faultOf(root)!];
-  if (!weak || explanationIn(world)(outages[0]).circumstances.some(faultOf)) return [];
-  if (
+  if (!weak || explanationIn(world)(outages[0]).circumstances.some(faultOf)) return null;
+  const hasCopy =
     weak[0] === 'array' &&
     Object.values(world.arrays).some(
       ({ id, replication }) => replication && [id, replication.to].includes(root.ids.array!),
-    )
-  )
-    return [];
-  const machines = formatQuantity(new Set(outages.map(({ vm }) => vm)).size, 'machine');
-  return [
-    {
-      title: `${nameIn(world)(root.ids[weak[0]]!)} ${weak[1]}.`,
-      detail: `Its failure took down ${machines}.`,
-    },
-  ];
+    );
+  if (hasCopy && allFacts(world.history).some(({ kind }) => kind === 'copyMadeWritable')) return null;
+  return {
+    name: nameIn(world)(root.ids[weak[0]]!),
+    text: hasCopy ? 'did not fail over to its copy automatically' : weak[1],
+  };
 };
+
+const weakPointOf = (world: World, outages: readonly VmOutage[]): Remark[] => {
+  const lack = lackOf(world, outages);
+  return lack
+    ? [{ title: `${lack.name} ${lack.text}.`, detail: 'The same fault would take machines down again.' }]
+    : [];
+};
+
+/** Among faults that took nothing down, these come last: they leave their host or array working. */
+const OF_PARTS: ReadonlySet<unknown> = new Set<FaultKind>([
+  'nicFailure',
+  'storagePathLoss',
+  'controllerFailover',
+  'driveFailure',
+  'dcDown',
+]);
 
 /** These end within minutes and without help. */
 const PASSING: ReadonlySet<Warning['kind']> = new Set(['booting', 'restarting', 'shuttingDown']);
@@ -98,6 +115,7 @@ const isAtLastCopy = (it: Warning) => it.kind === 'pool' && it.why === 'lastCopy
 /** A worse line says all that matters: that the cluster is stopped, or that the pool is at its last copy. */
 const isSideEffect = (it: Warning, all: readonly Warning[]): boolean =>
   PASSING.has(it.kind) ||
+  (it.kind === 'paused' && it.now === 'away') ||
   (it.kind === 'joining' && !it.isClusterUp && !it.obstacle) ||
   (it.kind === 'pool' && it.why === 'degraded' && all.some(isAtLastCopy));
 
@@ -107,6 +125,7 @@ const MOST_CLUSTERS = 4;
 const lineOf = (it: Warning, words: Words) => ({
   ...warningLine(it, words),
   ...(it.kind === 'witnessFailed' && { text: it.isRepaired ? 'is not yet back online' : 'is offline' }),
+  ...(it.kind === 'joining' && it.obstacle === 'cutOff' && { text: 'is cut off', ofSeveral: 'are cut off' }),
 });
 
 /** These leave a node its vote, but keep machines away from it. */
@@ -195,7 +214,7 @@ const nextLoss = (
   return [
     {
       title,
-      risk: why && reasons.length <= 2 ? riskOf(`${why}, so if ${loss}`) : title,
+      risk: { result: `if ${loss}`, why: reasons.length <= 2 ? why : '' },
       detail: why && `${capitalized(why)}.`,
       told,
     },
@@ -217,17 +236,25 @@ const withoutSpareEsx = ({ hosts }: World): Remark[] =>
       : [],
   );
 
+/** A replica reports no trouble until it has missed a cycle, but is of no use from the moment that its host is off. */
+const withoutReplica = ({ vms, hosts }: World): Line[] => {
+  const count = Object.values(vms).filter(
+    ({ replica, outage }) => !outage && replica && hosts[replica.host]?.power.kind === 'off',
+  ).length;
+  return count > 0 ? [riskLine(`no replica is available for ${formatQuantity(count, 'machine')}`)] : [];
+};
+
 const nearThreshold = ({ groups, clusters, now }: World): Remark[] => {
   const short = Object.values(groups).filter((it) => nearThresholdUntil(it, clusters[it.cluster]) > now);
   if (short.length === 0) return [];
   const [who, them] =
     short.length > 1
-      ? [`${formatQuantity(short.length, 'role')} have`, 'them']
+      ? [`${formatQuantity(short.length, 'clustered role')} have`, 'them']
       : [`${short[0].name} has`, 'it'];
   return [
     {
       title: `${who} few failovers left:`,
-      detail: `the failover threshold might keep ${them} down after another failure.`,
+      detail: `for the next ${aboutText(Math.max(...short.map((it) => nearThresholdUntil(it, clusters[it.cluster]))) - now)}, the failover threshold might keep ${them} down after another failure.`,
     },
   ];
 };
@@ -236,7 +263,7 @@ const nearThreshold = ({ groups, clusters, now }: World): Remark[] => {
 export const unprotectedIn = (
   world: World,
   failures: readonly VmOutage[],
-): Pick<Report, 'unprotected' | 'risk'> => {
+): Pick<Report, 'unprotected' | 'risk' | 'openFaults'> => {
   const [faults, words, present] = [Object.values(world.faults), wordsIn(world), warningsIn(world)];
   const byRoot = Map.groupBy(failures, (it) => rootOf(world.history, it));
   const isCalm = failures.every(({ to }) => to !== null);
@@ -246,11 +273,17 @@ export const unprotectedIn = (
   const weightOf = ({ id, data }: Fact) =>
     data?.kind === 'sitePowerLoss'
       ? Number.MAX_SAFE_INTEGER
-      : (byRoot.get(id)?.length ?? 0) + (openRoots.has(id) ? failures.length : 0);
+      : (byRoot.get(id)?.length ?? 0) +
+        (openRoots.has(id) ? failures.length : 0) +
+        (OF_PARTS.has(data?.kind) ? 0 : 0.5);
   const open = faults
     .flatMap(({ because }) => factOf(world.history, because) ?? [])
     .sort((a, b) => weightOf(b) - weightOf(a))
-    .map((fact) => ({ ...openFault(world, fact, present), id: fact.id }));
+    .map((fact) => {
+      const [line, outages] = [openFault(world, fact, present), byRoot.get(fact.id)];
+      const lack = outages && lackOf(world, outages);
+      return { ...line, detail: line.detail || (lack ? `It ${lack.text}.` : ''), id: fact.id };
+    });
   const isTold = (warning: Warning) => (it: ActiveFault) =>
     warning.causes.some(({ id }) => id === it.because) && repeats(warning, it.fault.kind);
 
@@ -268,7 +301,7 @@ export const unprotectedIn = (
         ...(gist && detail
           ? { title: `${capitalized(name)} ${gist}:`, detail: `${detail}.` }
           : { title: `${capitalized(name)} ${text}.`, detail: '' }),
-        ...(isRisk && { risk: riskOf(`${name} ${gist ?? text}`) }),
+        ...(isRisk && { risk: { result: `${name} ${gist ?? text}`, why: '' } }),
       }));
   const risks = clusters
     .toSorted((a, b) => isWhole(a) - isWhole(b))
@@ -283,9 +316,7 @@ export const unprotectedIn = (
     risks
       .flatMap(({ told }) =>
         told.flatMap((warning) =>
-          faults.filter(
-            (it) => isTold(warning)(it) && !['siteLoss', 'networkDown', 'partition'].includes(it.fault.kind),
-          ),
+          faults.filter((it) => isTold(warning)(it) && !['siteLoss', 'networkDown'].includes(it.fault.kind)),
         ),
       )
       .map(({ because }) => because),
@@ -293,26 +324,31 @@ export const unprotectedIn = (
   const unexplained = open.filter(({ id }) => !explained.has(id));
   const isSite = ({ id }: Pick<Fact, 'id'>) => faultOf(factOf(world.history, id)!) === 'siteLoss';
   const ofCopies = warnings.filter(({ kind }) => OF_COPIES.has(kind));
+  // Cycles that were late in the past leave a replica current.
+  const stale = ofCopies.filter(
+    (it) => it.kind === 'noCopy' || (it.kind === 'replica' && it.why !== 'missed'),
+  );
+  const behind = new Set(stale.flatMap((it) => (it.kind === 'replica' ? it.vms : [])));
   const all: Line[] = [
     ...clusters.flatMap((it) => (it.component === null ? stopped(world, it) : [])),
     ...linesOf(
       warnings.filter((it) => it.kind === 'cutOff' && it.isForced),
       true,
     ),
-    ...unexplained.filter((it) => (!isCalm && it === open[0]) || isSite(it)),
+    ...unexplained.filter((it) => (openRoots.has(it.id) && it === open[0]) || isSite(it)),
     ...linesOf(ofCopies.filter(isAtLastCopy), true),
-    ...linesOf(
-      ofCopies.filter(({ kind }) => kind !== 'pool'),
-      true,
+    ...linesOf(stale, true).map((it) =>
+      stale.length > 1 && behind.size > 1
+        ? { ...it, risk: { result: `the replicas of ${behind.size} machines need attention`, why: '' } }
+        : it,
     ),
+    ...(behind.size > 0 ? [] : withoutReplica(world)),
     ...risks,
-    ...Object.values(world.arrays).flatMap(({ name, replication, down }) => {
-      const risk =
-        !down &&
-        replication?.interrupted &&
-        riskOf(`${name} cannot replicate to ${words.nameOf(replication.to)}`);
-      return risk ? { title: risk, detail: '', risk } : [];
-    }),
+    ...Object.values(world.arrays).flatMap(({ name, replication, down }) =>
+      !down && replication?.interrupted
+        ? riskLine(`${name} cannot replicate to ${words.nameOf(replication.to)}`)
+        : [],
+    ),
     ...linesOf(ofCopies),
     ...withoutSpareEsx(world),
     ...unexplained,
@@ -322,16 +358,16 @@ export const unprotectedIn = (
     ...linesOf(warnings.filter((it) => !OF_COPIES.has(it.kind) && !reasons.has(idOf(it)))),
     ...(isCalm && present.length === 0 ? nearThreshold(world) : []),
   ];
+  const worst = all.find(({ risk }) => risk);
+  const untold = worst?.risk!.why ? unexplained : open;
   const distinct = Map.groupBy(all, ({ title }) => title).values();
-  const worst = all.find(({ risk }) => risk)?.risk;
-  const named = worst
-    ? unexplained.filter((it) => isSite(it) || byRoot.has(it.id)).slice(0, 1)
-    : unexplained.slice(0, 3);
+
   return {
     unprotected: Array.from(distinct, ([{ title, detail }]) => ({ title, detail })),
-    risk: sentences(
-      ...new Set(named.map(({ title }) => title)),
-      worst ?? (named.length === 1 && named[0].detail),
+    risk: worst?.risk ?? null,
+    openFaults: Array.from(
+      Map.groupBy([...untold.filter(isSite), ...untold], ({ state }) => state),
+      ([state, [first]]) => ({ state, detail: first.detail, isSite: isSite(first), event: first.id }),
     ),
   };
 };

@@ -5,15 +5,20 @@ import { titleIn } from '../../engine/answers/titles.ts';
 import { isNeverStarted } from '../../domain/machines/vm-status.ts';
 import type { Fact } from '../../domain/facts.ts';
 import type { Harm, MachineDowntime, Report, VmNames } from '../../domain/outages/report.ts';
-import { SECOND, type SimMs } from '../../domain/units.ts';
+import { SECOND, type SimMs, MINUTE } from '../../domain/units.ts';
 import { factOf, allFacts, chainOf, factsSince } from '../../engine/kernel/history.ts';
 import { nameIn } from '../../engine/checks/names.ts';
 import { causeIn, explanationIn, why } from '../../engine/answers/outage-list.ts';
 import { hasTurned } from '../../engine/answers/outage-origin.ts';
-import { sumOf } from '../../format/numbers.ts';
+import { formatDuration } from '../../format/format.ts';
+import { sumOf, clamp } from '../../format/numbers.ts';
+import { planRecovery } from '../../engine/answers/recovery/plan.ts';
+import type { RecoveryPlan } from '../../domain/outages/recovery-plan.ts';
+
 import { plansOf, type History } from './history.ts';
 import { Reasons } from './reasons.ts';
 import { Replay, type Plan, type Run, type Work } from './replay.ts';
+import { HarmlessFaults } from './report-harmless.ts';
 import { harmsOf, peakOf, wasWeakened, type Counted } from './report-harms.ts';
 import { destroyedIn, lossOf, noteLoss, type Loss } from './report-losses.ts';
 import { Names } from './report-names.ts';
@@ -29,13 +34,13 @@ import { plannedIn } from './report-planned.ts';
 import { explainStall } from '../../domain/diagnosis/machine-text.ts';
 import { wordsIn } from '../../engine/answers/diagnosis/words.ts';
 import { sentences } from '../../domain/diagnosis/wording.ts';
-import { servicesDownIn } from './report-services.ts';
-import { WITNESS_LOSSES } from '../../domain/outages/outage-cause.ts';
+import { servicesDownIn, degradedIn } from './report-services.ts';
+import { WITNESS_LOSSES, faultOf } from '../../domain/outages/outage-cause.ts';
 import { servicesIn } from '../../engine/business/services/defined.ts';
 
 const LONGEST_EXPLAINED = 16;
 
-type Watched = Run & { facts: Fact[]; losses: Loss[]; reasons: Reasons };
+type Watched = Run & { facts: Fact[]; losses: Loss[]; reasons: Reasons; harmless: HarmlessFaults };
 
 function* runWithEvents(plan: Plan, to: SimMs, today: VmNames): Work<Watched> {
   const replay = new Replay(plan);
@@ -43,18 +48,20 @@ function* runWithEvents(plan: Plan, to: SimMs, today: VmNames): Work<Watched> {
   const [reasons, names] = [new Reasons(replay, { from: 0, to }), new Names(world, today)];
   const work = reasons.run();
   const [notable, losses]: [Fact[], Loss[]] = [[], []];
+  const harmless = new HarmlessFaults(world);
   for (;;) {
     const first = world.nextFact;
     const next = work.next();
     if (next.done) {
       reasons.rename(names.apply(notable));
       const facts = [...new Set([...notable, ...allFacts(world.history)])].sort((a, b) => a.id - b.id);
-      return { ...next.value, facts, losses: [...losses, ...destroyedIn(world)], reasons };
+      return { ...next.value, facts, losses: [...losses, ...destroyedIn(world)], reasons, harmless };
     }
     const facts = factsSince(world.history, first);
     names.follow(facts);
     notable.push(...facts.filter(isNotable));
     for (const fact of facts) noteLoss(losses, fact, world);
+    harmless.follow(facts);
     yield next.value;
   }
 }
@@ -94,7 +101,9 @@ const longestOf = (world: World, outages: readonly Counted[]): Report['longestOu
   if (outages.length === 0) return null;
   const [{ from, to, ms, planned }] = outages;
   const isAlike = (it: Counted) =>
-    (it.to === null) === (to === null) && Math.abs(it.from - from) < SECOND && (to === null || it.to === to);
+    (it.to === null) === (to === null) &&
+    Math.abs(it.from - from) < (to === null ? clamp(ms / 20, SECOND, MINUTE / 2) : SECOND) &&
+    (to === null || it.to === to);
   const names = outages.filter(isAlike).map(({ vm }) => nameIn(world)(vm));
   return { names, from, ms, planned, isOpen: to === null };
 };
@@ -106,7 +115,8 @@ const repairOf = ({ world, facts }: Watched, harm: Harm | undefined): Report['re
   const last = facts.findLast(
     ({ data }) => data?.kind === fault.data!.kind && data.subject === fault.data!.subject,
   );
-  return last?.kind === 'faultHealed' && isTold(last) ? { at: last.at, text: momentText(last, world) } : null;
+  if (last?.kind !== 'faultHealed' || !isTold(last)) return null;
+  return { at: last.at, text: momentText(last, world) };
 };
 
 /** A node that is cut off can win the witness, and then the machines of the healthy side go down. */
@@ -128,6 +138,37 @@ const withoutWitness = (world: World, outage: Counted | undefined): string =>
     ? 'The witness was not online, so the cluster lost quorum.'
     : '';
 
+/** Downtime begins when the hosts give up waiting for storage, so it is shorter than its fault. */
+const frozenFirst = ({ history }: World, outages: readonly Counted[]): string => {
+  const root = chainOf(history, outages.at(0)?.because ?? 0).at(0);
+  if (!root || !['arrayDown', 'lunLost'].includes(faultOf(root) ?? '')) return '';
+  const ms = Math.min(...outages.map(({ from }) => from)) - root.at;
+  return ms > LONGEST_PAUSE_MS && ms < 3 * MINUTE
+    ? `Disk I/O was frozen for ${formatDuration(ms)} before the downtime began.`
+    : '';
+};
+
+const firstRepairOf = ({ faults, history }: World, plan: RecoveryPlan | null): Fact | undefined => {
+  const step = plan?.steps.at(0);
+  return (step?.name === 'healFault' && factOf(history, faults[step.args.fault].because)) || undefined;
+};
+
+/** One that has come back is not over. */
+const pastFaultsIn = ({ world, facts }: Watched): string[] => {
+  const active = new Set(Object.values(world.faults).map(({ because }) => because));
+  const byText = Map.groupBy(facts.filter(faultOf), (it) => causeOf([it], titleIn(world))!.text);
+  return [...byText].flatMap(([text, own]) => (own.some(({ id }) => active.has(id)) ? [] : text));
+};
+
+const failedJobIn = ({ world, facts }: Watched): string => {
+  const failure = facts.findLast(
+    ({ kind, cause }) =>
+      kind === 'jobFailed' &&
+      ['updateStopped', 'siteFailoverFailed'].includes(factOf(world.history, cause)?.kind ?? ''),
+  );
+  return failure ? `${momentText(failure, world)}.` : '';
+};
+
 const whyFrozen = (world: World): string => {
   const { stalled } = diagnose(world);
   if (stalled.length === 0) return '';
@@ -139,10 +180,13 @@ const whyFrozen = (world: World): string => {
 const reasonFor = (
   outages: readonly Counted[],
   machines: readonly MachineDowntime[],
-  reasons: Reasons,
+  { reasons, isBlocked }: { reasons: Reasons; isBlocked: boolean },
 ): string => {
   const first = outages.at(0);
-  const isAll = first?.to && first.ms > 0.75 * machines.find(({ vm }) => vm === first.vm)!.downtimeMs;
+  const isAll =
+    first &&
+    (first.to !== null || (!isBlocked && first.ms > MINUTE)) &&
+    first.ms > 0.75 * machines.find(({ vm }) => vm === first.vm)!.downtimeMs;
   return isAll ? reasons.sharedBy(outages.map(({ vm }) => vm)) : '';
 };
 
@@ -156,9 +200,18 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
     .sort((a, b) => b.ms - a.ms);
   const failures = outages.filter(({ planned }) => !planned);
   const noticed = outages.filter((it) => !it.planned || it.to === null || it.ms > LONGEST_PAUSE_MS);
-  const harms = harmsOf(world, failures, run);
+
   const machines = machinesOf(run, outages);
   const down = outages.flatMap(({ vm, to: end }) => (end === null ? vm : []));
+  const plan = down.length > 0 ? atOnce(planRecovery(world)) : null;
+  const harms = harmsOf(world, failures, { ...run, obstacle: firstRepairOf(world, plan) });
+
+  const blocker = reasons.holding(
+    down,
+    Object.values(world.faults).flatMap(({ because, fault }) =>
+      harms.some(({ causes, isOpen }) => isOpen && causes.includes(because)) ? fault.kind : [],
+    ),
+  );
   const served = new Set<string>(servicesIn(world).flatMap((service) => service.machines));
   const worst = harms.find((it) => it.outages.length > 0)?.outages ?? noticed;
   return {
@@ -173,33 +226,35 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
     longestOutage: longestOf(world, noticed),
     ...plannedIn(world, noticed),
     repair: repairOf(run, harms.at(0)),
-    blocker: reasons.holding(
-      down,
-      Object.values(world.faults).flatMap(({ because, fault }) =>
-        harms.some(({ causes, isOpen }) => isOpen && causes.includes(because)) ? fault.kind : [],
-      ),
-    ),
-    ...outlookFor(world, down),
+    blocker,
+    ...outlookFor(world, down, plan),
     wasWeakened: wasWeakened(facts, worst.at(0)),
     peak: peakOf(failures),
-    faults: [
-      ...new Set(
-        facts.flatMap((it) => (it.kind === 'faultInjected' ? causeOf([it], titleIn(world))!.text : [])),
-      ),
-    ],
-
-    services: servicesDownIn(world),
+    failedJob: failedJobIn(run),
+    degraded: degradedIn(world, outages),
+    pastFaults: pastFaultsIn(run),
+    services: servicesDownIn(world, outages),
     withoutService: new Set(
       noticed.flatMap(({ vm }) => (served.has(world.vms[vm]?.guestCluster ?? vm) ? [] : vm)),
     ).size,
     reason:
       wonAlone(run, harms.at(0)?.outages.at(0)) ||
       withoutWitness(world, harms.at(0)?.outages.at(0)) ||
-      reasonFor(harms.at(0)?.outages ?? [], machines, reasons),
+      frozenFirst(world, harms.at(0)?.outages ?? []) ||
+      reasonFor(harms.at(0)?.outages ?? [], machines, {
+        reasons,
+        isBlocked: Boolean(blocker || plan?.steps.length),
+      }),
     whyFrozen: whyFrozen(world),
+    freeze: run.harmless.worstFreeze(failures),
     frozen: [...frozenIn(world)].map(nameIn(world)),
     chronicle: atOnce(
-      chronicle(world, scenario, { facts, outages, causes: harms.map(({ event }) => event) }),
+      chronicle(world, scenario, {
+        facts,
+        outages,
+        causes: harms.map(({ event }) => event),
+        notes: run.harmless.notes(failures),
+      }),
     ),
     moments: facts
       .filter(isTold)

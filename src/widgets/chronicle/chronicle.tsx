@@ -1,6 +1,7 @@
 /** Draws a chronicle. Places are percentages and names are plain text, so it fits any width without scaling its type. */
 import { Fragment, type MouseEvent } from 'react';
 import { scaleOf, type Bar, type Chronicle } from '../../domain/outages/chronicle.ts';
+import { listed } from '../../domain/text/listed.ts';
 import { MINUTE, type SimMs } from '../../domain/units.ts';
 import { formatDuration } from '../../format/format.ts';
 import type { ClockText } from '../../store/clock.ts';
@@ -88,17 +89,21 @@ function Axis({ chronicle: { stretches, marks }, clock, width }: Props & { width
   const hasRoom = stretches
     .slice(1, -1)
     .every(({ from, to }) => placeOf(to) - placeOf(from) > roomOf('00 min skipped'));
-  const skips = stretches.slice(1).map(({ from }, i) => {
-    const length = formatDuration(Math.round((from - stretches[i].to) / MINUTE) * MINUTE);
-    return {
-      place: placeOf((from + stretches[i].to) / 2),
-      text: hasRoom ? `${length} skipped` : `+${length}`,
-    };
-  });
-  const places = spread(
-    skips.map(({ place }) => place),
-    Math.max(...skips.map(({ text }) => roomOf(text))),
-  );
+  const skips = stretches.slice(1).map(({ from }, i) => ({
+    place: placeOf((from + stretches[i].to) / 2),
+    length: formatDuration(Math.round((from - stretches[i].to) / MINUTE) * MINUTE),
+  }));
+  const labels = hasRoom
+    ? skips
+    : [
+        {
+          place: 50,
+          length: listed(
+            skips.map(({ length }) => length),
+            skips.length,
+          ),
+        },
+      ];
   return (
     <svg className="chronicle-axis" height={skips.length > 0 ? 40 : 22}>
       {times.map(({ place, text }) => (
@@ -107,15 +112,13 @@ function Axis({ chronicle: { stretches, marks }, clock, width }: Props & { width
           <text y="19">{text}</text>
         </svg>
       ))}
-      {skips.map(({ place, text }, i) => (
-        <Fragment key={place}>
-          <svg x={percent(place)}>
-            <path d="M-6 5l5-12M1 5l5-12" />
-          </svg>
-          <text className="chronicle-skipped" x={percent(places[i])} y="36">
-            {text}
-          </text>
-        </Fragment>
+      {skips.map(({ place }) => (
+        <svg key={place} x={percent(place)}>
+          <path d="M-6 5l5-12M1 5l5-12" />
+        </svg>
+      ))}
+      {labels.map(({ place, length }) => (
+        <text key={place} className="chronicle-skipped" x={percent(place)} y="36">{`${length} skipped`}</text>
       ))}
     </svg>
   );

@@ -1,0 +1,95 @@
+/** Follows the faults of a replay, to tell afterward what those did that took no virtual machine down. */
+import type { Fact } from '../../domain/facts.ts';
+import type { FactId } from '../../domain/ids.ts';
+import { causeOf } from '../../domain/outages/causes.ts';
+import { LONGEST_PAUSE_MS } from '../../domain/outages/chronicle.ts';
+import { faultOf } from '../../domain/outages/outage-cause.ts';
+import type { Report } from '../../domain/outages/report.ts';
+import { MINUTE, type SimMs } from '../../domain/units.ts';
+import { frozenIn } from '../../engine/answers/diagnosis/diagnose.ts';
+import { titleIn } from '../../engine/answers/titles.ts';
+import type { World } from '../../engine/kernel/world.ts';
+import type { VmOutage } from './replay.ts';
+
+/** `world` is as it was in the instant of the fault. */
+const whyHarmless = ({ vms, hosts, networks, luns }: World, fact: Fact): string => {
+  const { host, site, network, lun } = fact.ids;
+  const ifEmpty = () =>
+    Object.values(vms).some(({ lastHost }) => (host ? lastHost === host : hosts[lastHost]?.site === site))
+      ? ''
+      : 'No machine was running there';
+  switch (faultOf(fact)) {
+    case 'nodePowerLoss':
+    case 'blueScreen':
+    case 'siteLoss':
+    case 'partition':
+    case 'clusterServiceKill':
+    case 'hostStorageLoss':
+      return ifEmpty();
+    case 'lunLost':
+      return luns[lun!]?.vms.length === 0 && Object.values(vms).every(({ guestCluster }) => !guestCluster)
+        ? 'No machine was running from it'
+        : '';
+    case 'nicFailure':
+    case 'networkDown':
+      if (networks[network!].purpose === 'guest') return host ? ifEmpty() : '';
+      return networks[network!].purpose === 'parent' &&
+        Object.values(networks).some(({ purpose }) => purpose === 'guest')
+        ? 'Users reach the machines over another network'
+        : '';
+    default:
+      return '';
+  }
+};
+
+/** A cluster can take a while to stop after a fault. */
+const isHarmless = ({ at }: Fact, failures: readonly VmOutage[]): boolean =>
+  failures.every(({ from, to }) => at + 2 * MINUTE <= from || (to !== null && to <= at));
+
+/** Hosts notice the loss of a path within this time. Looking for longer would slow down a large report. */
+const FREEZES_WITHIN_MS = 10_000;
+
+export class HarmlessFaults {
+  readonly #world: World;
+  readonly #notes = new Map<Fact, string>();
+  /** `ms` is null while machines are frozen. */
+  readonly #freezes: { fault: Fact; from: SimMs; count: number; ms: SimMs | null }[] = [];
+
+  #last: Fact | undefined;
+
+  constructor(world: World) {
+    this.#world = world;
+  }
+
+  /** Call it after each instant, with its events. */
+  follow(facts: readonly Fact[]): void {
+    const faults = facts.filter(faultOf);
+    for (const fault of faults) this.#notes.set(fault, whyHarmless(this.#world, fault));
+    const [{ now }, last] = [this.#world, faults.at(-1) ?? this.#last];
+    this.#last = last;
+    const open = this.#freezes.find(({ ms }) => ms === null);
+    if (!last || (!open && now - last.at > FREEZES_WITHIN_MS)) return;
+    const count = frozenIn(this.#world).size;
+    if (open && count === 0) open.ms = now - open.from;
+    if (!open && count > 0) this.#freezes.push({ fault: last, from: now, count, ms: null });
+  }
+
+  /** A second sentence for their marks in the timeline. */
+  notes(failures: readonly VmOutage[]): Map<FactId, string> {
+    return new Map(
+      [...this.#notes].filter(([fault]) => isHarmless(fault, failures)).map(([{ id }, note]) => [id, note]),
+    );
+  }
+
+  worstFreeze(failures: readonly VmOutage[]): Report['freeze'] {
+    const worst = this.#freezes
+      .flatMap(({ fault, count, ms }) =>
+        ms !== null && ms > LONGEST_PAUSE_MS && isHarmless(fault, failures) ? { fault, count, ms } : [],
+      )
+      .sort((a, b) => b.count * b.ms - a.count * a.ms)
+      .at(0);
+    return worst
+      ? { count: worst.count, ms: worst.ms, cause: causeOf([worst.fault], titleIn(this.#world))!.text }
+      : null;
+  }
+}

@@ -54,6 +54,8 @@ it('given a restored checkpoint, then the lost work leads', () => {
   lab.engine.order('createCheckpoint', { ...args, description: '' });
   lab.after(HOUR);
   lab.engine.order('restoreCheckpoint', args);
+  lab.after(MINUTE);
+  lab.engine.order('startVm', { vm: args.vm });
   lab.after(10 * MINUTE);
   expect(leadIn(lab).sentence).toMatch(/ lost all work since the restored checkpoint\.$/);
 });

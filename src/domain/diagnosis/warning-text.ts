@@ -270,7 +270,10 @@ export const warningReason = (warning: Warning, words: Words): string => {
     'lacksDirectory' in warning && warning.lacksDirectory && NO_DIRECTORY,
     causes.some(({ fault }) => !OBVIOUS[warning.kind]?.includes(fault!)) && `Cause: ${told(causes)}.`,
     later.length > 0 && `Later, ${told(later)}.`,
-    warning.isRepaired &&
+    (warning.isRepaired ??
+      (warning.kind === 'witnessFailed' &&
+        warning.repairs.length + warning.causes.length === 0 &&
+        warning.action?.name === 'bringWitnessOnline')) &&
       (warning.kind === 'witnessFailed' || warning.kind === 'nameFailed') &&
       `The fault is over, but the ${warning.kind === 'nameFailed' ? 'name' : 'witness'} has not come back online.`,
     'retryAt' in warning &&

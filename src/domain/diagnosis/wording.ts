@@ -71,7 +71,7 @@ export const sentences = (...parts: (string | false | null | undefined)[]): stri
 
 /** For a clause that begins with a word of ours. A name keeps its spelling. */
 export const capitalized = (clause: string): string =>
-  clause.replace(/^(the|no|a|if) /, (word) => `${word[0].toUpperCase()}${word.slice(1)}`);
+  clause.replace(/^(the|no|a) /, (word) => `${word[0].toUpperCase()}${word.slice(1)}`);
 
 /** For a step, which begins with a verb, within a sentence. */
 export const lowered = (step: string): string => step.charAt(0).toLowerCase() + step.slice(1);

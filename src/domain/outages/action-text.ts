@@ -12,6 +12,7 @@ const NOUNS = [
   ['updateCluster', 'update'],
   ['quickMigrate', 'quick migration'],
   ['liveMigrate', 'live migration'],
+  ['vmotion', 'VMotion'],
   ['shutDownVm', 'shutdown'],
   ['backUpVm', 'backup'],
   ['failOverSite', 'failover'],

@@ -118,9 +118,9 @@ export const endsUnreachable = (chain: readonly Fact[]): boolean =>
   !faultOf(chain[0]) && ['vmWithoutLink', 'vmRestored'].includes(chain.at(-1)!.kind);
 
 /** Its storage or its network was already gone, so the loss of another node, or a move, changed only when the virtual machine went down. */
-export const isIncidental = (chain: readonly Fact[], circumstances: readonly Fact[]): boolean => {
+const isIncidental = (chain: readonly Fact[], circumstances: readonly Fact[]): boolean => {
   const [root, last] = [chain[0], chain.at(-1)!];
-  if (!root) return false;
+
   if (endsUnreachable(chain)) return circumstances.some((it) => faultOf(it) === 'networkDown');
   if (
     last.kind === 'vmPausedCritical' &&

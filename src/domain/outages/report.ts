@@ -63,6 +63,10 @@ export type Harm = Weighed &
     setbacks?: { event: FactId; text: string }[];
     /** Beside machines that are still down: how many others with the same causes are back. */
     back?: number;
+    /** If they are down for different causes: the machines of each, the most first. */
+    parts?: { names: string[]; cause: string }[];
+    /** The first of these came last, and would have taken all of them down. */
+    isOvertaking?: boolean;
   };
 
 /** `action` caused it, and is a noun. `done` can follow "an administrator". Both can be empty. */
@@ -102,6 +106,7 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   peak: { count: number; at: SimMs };
   /** The faults that are over, as clauses. */
   pastFaults: string[];
+  pastSiteLosses: string[];
   /** The last failure of an update or of a site failover. */
   failedJob: string;
   /** The services that were degraded for longest, unless they were so only beside an outage that the head tells. */
@@ -134,8 +139,8 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   machines: MachineDowntime[];
   /** The worst first. */
   unprotected: Remark[];
-  /** For the head, as clauses: what one more failure would do and why, and the other open faults, the worst first. */
-  risk: { result: string; why: string } | null;
+  /** For the head, as clauses: what one more failure would do and why, and the other open faults, the worst first. `sentence` is a `result` that needs a capital letter. */
+  risk: { result: string; why: string; sentence?: string } | null;
   openFaults: { state: string; detail: string; isSite: boolean; event: FactId }[];
   /** The outages of the headline with their events and reasons, from which the changes to try are chosen. */
   longest: { vm: VmId; outage: ExplainedOutage; causes: Fact[]; recovery: Fact[]; reasons: Reason[] }[];

@@ -1,4 +1,4 @@
-/** The lanes of a chronicle: what was broken, the services, and the virtual machines by where they began. */
+/** The lanes of a chronicle: what was broken, the services, and the virtual machines by where they went down. */
 import type { Fact } from '../../domain/facts.ts';
 import { FAULT_CATALOGUE, type FaultKind } from '../../domain/faults.ts';
 import type { HostId, VmId } from '../../domain/ids.ts';
@@ -9,6 +9,7 @@ import { formatCount, formatDuration } from '../../format/format.ts';
 import { sumOf } from '../../format/numbers.ts';
 import type { AnyOutage } from '../business/incidents.ts';
 import { nameIn } from '../checks/names.ts';
+import { chainOf } from '../kernel/history.ts';
 import type { World } from '../kernel/world.ts';
 
 type Span = { from: SimMs; to: SimMs | null; kind: Bar['kind']; isStarting?: boolean };
@@ -83,27 +84,38 @@ const brokenRows = (world: World, facts: readonly Fact[]): Row[] => {
   );
 };
 
-/** By host if there are few, else by cluster, else by site. */
+const isPause = ({ planned, from, to }: AnyOutage): boolean =>
+  planned && to !== null && to - from <= LONGEST_PAUSE_MS;
+
+/** Where the machine ran when it went down; where it began if that event is forgotten. */
+const hostOf = (
+  { history, migrations }: World,
+  { vm, because }: AnyOutage,
+  homes: Homes,
+): HostId | undefined => {
+  const ids = chainOf(history, because).findLast((it) => it.ids.vm === vm && it.ids.host)?.ids;
+  return (ids?.migration && migrations[ids.migration]?.from) ?? ids?.host ?? homes.get(vm);
+};
+
+/** By host if there are few, else by cluster, else by site. The pauses of live migrations have a lane of their own. */
 const machineRows = (world: World, outages: readonly AnyOutage[], homes: Homes): Row[] => {
-  const [nameOf, byVm] = [nameIn(world), Map.groupBy(outages, ({ vm }) => vm)];
-  const vms = [...new Set([...homes.keys(), ...byVm.keys()])];
+  const nameOf = nameIn(world);
+  const hosts = outages.map((it) => hostOf(world, it, homes));
   const levels = (['id', 'cluster', 'site'] as const).map((level) =>
-    [
-      ...Map.groupBy(vms, (vm) => {
-        const host = homes.get(vm);
-        return host && (world.hosts[host]?.[level] ?? host);
-      }),
-    ].filter(([, own]) => own.some((vm) => byVm.has(vm))),
+    Map.groupBy(outages, (it, i) => {
+      const host = hosts[i];
+      if (isPause(it)) return 'paused briefly';
+      const place = host && (world.hosts[host]?.[level] ?? host);
+      return place ? `${place === host ? 'on' : 'in'} ${nameOf(place)}` : 'added later';
+    }),
   );
-  return (levels.find(({ length }) => length <= MOST.machines) ?? levels[1]).map(([place, own]) => {
-    const hit = own.filter((vm) => byVm.has(vm));
-    const spans = hit.flatMap((vm) => byVm.get(vm)!).map(downSpanOf);
-    if (hit.length === 1) return { name: nameOf(hit[0]), members: 1, spans };
-    const name =
-      hit.length === vms.length
-        ? `All ${formatCount(hit.length)}`
-        : `${formatCount(hit.length)} ${place ? `from ${nameOf(place)}` : 'added later'}`;
-    return { name, members: hit.length, spans };
+  return Array.from(levels.find(({ size }) => size <= MOST.machines) ?? levels[1], ([where, own]) => {
+    const { size } = new Set(own.map(({ vm }) => vm));
+    return {
+      name: size === 1 && !isPause(own[0]) ? nameOf(own[0].vm) : `${formatCount(size)} ${where}`,
+      members: size,
+      spans: own.map(downSpanOf),
+    };
   });
 };
 
@@ -142,6 +154,7 @@ const resultOf = (group: ChronicleLane['group'], { spans, members, outages = spa
 
   const down = outages.filter(({ to }) => to === null).length;
   if (down > 0) return down < members ? `${formatCount(down)} down` : 'Still down';
+
   return outages.length === 0
     ? spans.some(({ to }) => to === null)
       ? 'Degraded'
@@ -160,8 +173,11 @@ const lanesIn = (
     .filter(({ spans }) => spans.length > 0)
     .map((row) => ({
       ...row,
-      open: sumOf(row.spans, ({ kind, to }) => (to !== null ? 0 : kind === 'degraded' ? 0.5 : 1)),
-      ms: sumOf(row.spans, ({ from, to, kind }) => (kind === 'degraded' ? 0 : (to ?? now) - from)),
+      open: row.spans.filter(({ kind, to }) => to === null && kind !== 'degraded').length,
+      ms: sumOf(
+        row.spans,
+        ({ from, to, kind }) => ((to ?? now) - from) * (kind !== 'degraded' ? 1 : to === null ? 0.2 : 0),
+      ),
     }))
     .sort((a, b) => b.open - a.open || b.ms - a.ms);
   const rest = ranked.length > most ? ranked.splice(most - 1) : [];

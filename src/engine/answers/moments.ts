@@ -119,7 +119,7 @@ const DONE = [
   ['startVm', 'started'],
   ['shutDownVm', 'shut down'],
   ['turnOffVm', 'turned off'],
-  ['saveVm', 'saved'],
+  ['saveVm', 'put into the Saved state'],
   ['pauseVm', 'paused'],
   ['resumeVm', 'resumed'],
   ['startHost', 'started'],
@@ -155,7 +155,7 @@ const ordersText = (orders: readonly Fact[], names: readonly string[], world: Wo
     return `An administrator ${isDone ? 'moved' : 'began to move'} ${subject}`;
   if (!noun) return `An administrator chose "${first.data!.command}" for ${subject}`;
   if (ms > 0 && orders.length === 1) return `${capitalized(noun)} took ${formatDuration(ms)}`;
-  return `${capitalized(noun)} began${jobs.some((it) => it?.state === 'running') ? ' and is still running' : ''}`;
+  return `${capitalized(noun)} began${jobs.some((it) => it?.state === 'running') ? ' (still in progress)' : ''}`;
 };
 
 export const momentText = (fact: Fact, world: World): string => {

@@ -9,6 +9,7 @@ export const titleIn = (world: World): NameOf => {
   const nameOf = nameIn(world);
   return (id) => {
     const name = nameOf(id);
+    if (Object.hasOwn(world.luns, id) && world.luns[id].witness) return 'the witness disk';
     if (SAYS_STORAGE.test(name)) return name;
     if (Object.hasOwn(world.luns, id)) return `the volume ${name}`;
     return Object.hasOwn(world.arrays, id) ? `the storage system ${name}` : name;

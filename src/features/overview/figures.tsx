@@ -1,7 +1,9 @@
 /** Four figures, each always in the same place, so that a presenter can point at them. */
 import type { ReactNode } from 'react';
 import { useServiceTroubles } from '../../client/impact.ts';
+import { shownIncident } from '../../domain/outages/incidents.ts';
 import { downIn, stoppedAfterFailureIn } from '../../explain/outages/down.ts';
+import { recordsWhere } from '../../store/records-where.ts';
 import { useIncident } from '../../widgets/headline-band.tsx';
 import { weakestOf } from '../../explain/headline/headline.ts';
 import { briefPausesIn } from '../../store/disk-waits.ts';
@@ -125,6 +127,22 @@ const hasStopped = stableValue(
     ),
 );
 
+const plannedLast = recordsWhere(
+  'vms',
+  ({ outage, pastOutages }) => (outage ?? pastOutages.at(0))?.planned === true,
+);
+
+/** Planned downtime outside the incident has been longer, so the figures are not those of all downtime. */
+const isOutlasted = stableValue((state) => {
+  const incident = shownIncident(state.incidents);
+  if (!incident) return false;
+  return plannedLast(state).some(({ outage, pastOutages: [last] }) =>
+    incident.to === null
+      ? outage !== null && outage.from < incident.from
+      : !outage && last.from > incident.to && last.to! - last.from > incident.wait.ms,
+  );
+});
+
 function Waiting({ goTo }: Pick<ViewProps, 'goTo'>) {
   const incident = useIncident();
   const vm = useDatacenter(({ tables }) => incident && tables.vms.get(incident.longest.vm));
@@ -134,7 +152,8 @@ function Waiting({ goTo }: Pick<ViewProps, 'goTo'>) {
   });
   const clock = useClockText();
   const frozen = useDerived(frozenOnly);
-  const isEarlier = useDerived(hasStopped);
+  const isPart = useDerived(isOutlasted);
+  const isEarlier = useDerived(hasStopped) || isPart;
   if (frozen > 0)
     return (
       <Figure
@@ -148,7 +167,11 @@ function Waiting({ goTo }: Pick<ViewProps, 'goTo'>) {
   const { text, wait, to, planned, longest } = incident;
   if (to === null)
     return (
-      <Figure name="Machine downtime" value={text} tone={planned ? 'busy' : 'error'}>
+      <Figure
+        name={isPart ? 'Latest downtime' : 'Machine downtime'}
+        value={text}
+        tone={planned ? 'busy' : 'error'}
+      >
         {isMigration ? 'for a quick migration' : planned ? 'so far, planned' : `since ${clock(wait.since!)}`}
       </Figure>
     );

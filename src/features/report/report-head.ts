@@ -27,10 +27,25 @@ const countOf = (count: number, all?: number): string => {
 export const who = (names: readonly string[], all?: number): string =>
   names.length === 1 ? names[0] : countOf(names.length, all);
 
+/** How many causes of the machines that are still down fit the headline. */
+const toldParts = ({ parts = [], isOvertaking }: Harm): number =>
+  !isOvertaking &&
+  parts.length === 2 &&
+  parts[1].cause &&
+  `${parts[0].cause}${parts[1].cause}`.length <= LONGEST_CAUSES + 20
+    ? 2
+    : 1;
+
 const harmText = (harm: Harm, all?: number): string => {
   const { importance, names, ms, cause, missingDisks, isOpen, back = 0 } = harm;
   const subject = who(names, all);
   const after = cause && ` after ${cause}`;
+  if (harm.parts && !harm.isOvertaking) {
+    const parts = harm.parts
+      .slice(0, toldParts(harm))
+      .map((it) => `${it.names.length > 1 ? formatCount(it.names.length) : it.names[0]} after ${it.cause}`);
+    return `${subject} are still down${cause && (parts.length > 1 ? `: ${clauses(parts)}` : `, including ${parts[0]}`)}`;
+  }
   if (importance === 'stillDown' && back > 0 && harm.causes.length === 1)
     return `${countOf(names.length + back, all)} went down${after}, and ${names.length === 1 ? names[0] : formatCount(names.length)} ${is(names)} still down`;
   if (importance === 'stillDown') return `${subject} ${is(names)} still down${after}`;
@@ -57,7 +72,7 @@ const missedIn = ({ services }: Pick<Report, 'services'>): string[] =>
 /** If all machines are down, so are their services. */
 const missedText = ({ services, harms, vms }: Report): string | false => {
   const open = missedIn({ services });
-  return open.length > 0 && harms[0].names.length < vms && `Users are now without ${named(open)}.`;
+  return open.length > 0 && harms[0].names.length < vms && `Users are currently without ${named(open)}.`;
 };
 
 /** Services can fail without a virtual machine, for example with a physical domain controller, and so can be down for longer. */
@@ -78,7 +93,7 @@ const servicesText = (report: Report): string | false => {
   if (!worst) return false;
   const names = report.services.flatMap((it) =>
     it.isOpen === worst.isOpen &&
-    (!it.isOpen || it.reconnects === worst.reconnects) &&
+    it.reconnects === worst.reconnects &&
     it.cause === worst.cause &&
     worst.ms - it.ms < MINUTE &&
     Math.abs(it.from - worst.from) < MINUTE
@@ -87,7 +102,7 @@ const servicesText = (report: Report): string | false => {
   );
   const open = missedIn(report);
   if (worst.isOpen && !worst.cause && open.length > names.length)
-    return `Users are now without ${named(open)}.`;
+    return `Users are currently without ${named(open)}.`;
   const which = named(names);
   if (worst.isOpen && worst.reconnects) return `${capitalized(which)} ${is(names)} still reconnecting.`;
   const cause = worst.cause && ` because ${worst.cause}`;
@@ -96,11 +111,13 @@ const servicesText = (report: Report): string | false => {
       cause &&
         report.harms.at(0)?.importance !== 'stillDown' &&
         open.length > 0 &&
-        `Users are now without ${named(open)}.`,
+        `Users are currently without ${named(open)}.`,
       `Users have been without ${which} since ${minuteOf(report, worst.from)}${cause}.`,
       worst.needsRepair && report.outlook && 'That fault needs its own repair.',
     );
-  return `${report.harms.length > 1 || cause || (report.planned && report.harms.length > 0) ? `From ${minuteOf(report, worst.from)}, users` : 'Users'} were without ${which} for ${names.length > 1 ? 'up to ' : ''}${formatDuration(worst.ms)}${cause || (worst.reconnects ? ', including the time to reconnect' : '')}.`;
+  if (cause)
+    return `From ${minuteOf(report, worst.from)}, users were without ${named([worst.name])} for ${formatDuration(worst.ms)}${cause}.`;
+  return `The longest outage of a service was ${formatDuration(worst.ms)} (${worst.name})${worst.reconnects ? ', including the time to reconnect' : ''}.`;
 };
 
 const plannedText = (planned: PlannedDowntime, all?: number): string => {
@@ -125,7 +142,7 @@ const joined = (harms: readonly Harm[]): readonly Harm[] => {
   if (first !== second && (isUnlike || a.isOpen || b.isOpen || `${first}${second}`.length > LONGEST_CAUSES))
     return harms;
   const cause =
-    [first, second].find((it) => it.includes(first) && it.includes(second)) ?? clauses([first, second]);
+    [first, second].find((it) => it.includes(first) && it.includes(second)) ?? `${first}, and then ${second}`;
   const names = [...new Set([...a.names, ...b.names])];
   return [
     ...harms.slice(0, -2),
@@ -139,6 +156,7 @@ const joined = (harms: readonly Harm[]): readonly Harm[] => {
       repair: undefined,
       hasMoved: a.hasMoved && b.hasMoved,
       isEven: false,
+      causes: [a.event, b.event],
     },
   ];
 };
@@ -157,7 +175,7 @@ const furtherText = (harm: Harm, head: Harm, report: Report): string => {
       : harm.at < head.at
         ? 'Earlier'
         : 'Later';
-  return `${when}, ${inSentence(harm, report)}.`;
+  return `${when}, ${inSentence(harm.cause && harm.cause === head.cause ? { ...harm, cause: 'the same kind of failure' } : harm, report)}.`;
 };
 
 const stoppedText = (report: Report, isAlso: boolean): string | false => {
@@ -169,7 +187,7 @@ const stoppedText = (report: Report, isAlso: boolean): string | false => {
   const subject =
     isAlso && names.length > 1
       ? `Another ${who(names)} are`
-      : `${who(names, report.vms)} ${is(names)} ${isAlso ? 'also' : since}`;
+      : `${names.length === 2 ? listed(names) : who(names, report.vms)} ${is(names)} ${isAlso ? 'also' : since}`;
   if (blocker && !isAlso) return `${subject} down after ${action || 'planned work'}.`;
   return done
     ? `${subject} down because an administrator ${done} at ${minuteOf(report, from)}.`
@@ -179,11 +197,10 @@ const stoppedText = (report: Report, isAlso: boolean): string | false => {
 const sentence = (clause: string): string => clause && `${capitalized(clause)}.`;
 
 /** What is still broken, and what one more failure would do. */
-const riskTexts = ({ risk, openFaults }: Report): string[] =>
-  [
-    clauses(openFaults.slice(0, risk ? 1 : 3).map(({ state }) => state)),
-    risk ? `${risk.why && `${risk.why}, so `}${risk.result}` : '',
-  ].map(sentence);
+const riskTexts = ({ risk, openFaults }: Report): string[] => [
+  sentence(clauses(openFaults.slice(0, risk ? 2 : 3).map(({ state }) => state))),
+  risk?.why ? sentence(`${risk.why}, so ${risk.result}`) : (risk?.sentence ?? sentence(risk?.result ?? '')),
+];
 
 const degradedText = (report: Report): string | false => {
   if (!report.degraded) return false;
@@ -203,24 +220,24 @@ const survivedTexts = (report: Report, none: string): string[] => {
   const past = pastFaults.length > 3 ? `${pastFaults.length} faults occurred` : clauses(pastFaults);
   const leadsRisk = risk && !openFaults.at(0)?.isSite;
   const worst = leadsRisk ? risk.result : openFaults.at(0)?.state;
+  const isBrief = leadsRisk && risk.why && `${risk.why}${risk.result}`.length <= LONGEST_CAUSES;
   if (worst)
     return [
-      `${none}, but ${worst}.`,
-      leadsRisk ? sentence(risk.why) : report.stopped ? '' : openFaults[0].detail,
+      isBrief ? `${none}, but ${risk.why}. ${risk.sentence ?? sentence(worst)}` : `${none}, but ${worst}.`,
+      leadsRisk ? (isBrief ? '' : sentence(risk.why)) : report.stopped ? '' : openFaults[0].detail,
       ...riskTexts(leadsRisk ? { ...report, risk: null } : { ...report, openFaults: openFaults.slice(1) }),
-      past && !report.stopped && !report.planned
-        ? `${pastFaults.length > 1 ? 'Several faults have' : 'One fault has'} been resolved: ${past}.`
-        : '',
+      report.pastSiteLosses.length > 0 ? `${capitalized(clauses(report.pastSiteLosses))} for a time.` : '',
     ];
-  const isWhole =
-    (past || report.freeze) &&
-    unprotected.length === 0 &&
-    report.chronicle.lanes.every(({ group, result }) => group !== 'Broken' || result === '');
+  const starting = report.chronicle.lanes.flatMap(({ group, name, result }) =>
+    group === 'Broken' && result ? name : [],
+  );
+  const isWhole = (past || report.freeze) && unprotected.length + starting.length === 0;
   return [
     ...(past.length > LONGEST_CAUSES
       ? [`${none}.`, sentence(past)]
       : [`${none}${past && `, although ${past}`}.`]),
     isWhole ? 'Nothing is left to repair.' : (unprotected.at(0)?.title.replace(/:$/, '.') ?? ''),
+    starting.length > 0 ? `${listed(starting)} ${is(starting)} not running again yet.` : '',
   ];
 };
 
@@ -248,7 +265,7 @@ const calmHead = (report: Report) => {
         : survivedTexts(
             { ...report, pastFaults: hasFailed && pastFaults.length === 1 ? [] : pastFaults },
             stopped || planned || freeze
-              ? 'No machine failed'
+              ? 'No virtual machine failed'
               : `No ${services ? 'virtual ' : ''}machine had an outage`,
           );
   const leads =
@@ -282,8 +299,10 @@ const failureHead = (report: Report) => {
   const { back = 0 } = head;
   const repair = report.repair ?? head.repair;
   const isSmall = ({ names }: Harm) => 3 * names.length < head.names.length;
-  const setbacks = (head.setbacks ?? []).filter(({ event }) =>
-    harms.every((it) => isSmall(it) || !it.causes.includes(event)),
+  const setbacks = (head.setbacks ?? []).filter(
+    ({ event }) =>
+      !head.causes.includes(event) &&
+      harms.every((it) => (isSmall(it) && !it.isOpen) || !it.causes.includes(event)),
   );
   const isDown = head.importance === 'stillDown';
   const stopped = [stoppedText(report, isDown), !isDown && shortened(blocker)];
@@ -294,9 +313,7 @@ const failureHead = (report: Report) => {
       ((longestOutage?.isOpen || (report.stopped?.names.length ?? 0) >= head.names.length) &&
         report.services.some(({ isOpen }) => isOpen)));
   const further = told
-    .filter(
-      (it) => furtherText(it, head, report) && (blocker || setbacks.every(({ event }) => event !== it.event)),
-    )
+    .filter((it) => furtherText(it, head, report) && setbacks.every(({ event }) => event !== it.event))
     .sort((a, b) => a.at - b.at);
   const failure = `${first.map((it, i) => harmText(it, i === 0 ? vms : undefined)).join(', and ')}.`;
 
@@ -328,9 +345,17 @@ const failureHead = (report: Report) => {
           failure,
           larger ? furtherText(larger, head, report) : isAllDown && 'All others are down for planned work.',
         ),
-    setbacks.length > 0 &&
-      !blocker &&
-      `During the outage, ${clauses(setbacks.slice(0, 2).map(({ text }) => text))}.`,
+    (head.parts ?? [])
+      .slice(toldParts(head))
+      .map(
+        ({ names, cause }) =>
+          cause &&
+          `${names.length > 1 ? `${formatCount(names.length)} of them` : names[0]} ${head.isOvertaking ? 'had already gone' : 'went'} down after ${cause}.`,
+      ),
+    back > 0 &&
+      head.causes.length > 1 &&
+      `${formatQuantity(back, 'other machine is', 'other machines are')} already back.`,
+    setbacks.length > 0 && `During the outage, ${clauses(setbacks.slice(0, 2).map(({ text }) => text))}.`,
     repair && `${repair.text} at ${minuteOf(report, repair.at)}.`,
     isDown && (larger ?? !isAllDown) && stopped[0],
     isDown && missedText(report),
@@ -345,13 +370,16 @@ const failureHead = (report: Report) => {
       `At ${minuteOf(report, peak.at)}, ${peak.count === vms ? 'all ' : ''}${formatCount(peak.count)} machines were down at once.`,
     !leads && !worstService(report)?.isOpen && servicesText(report),
     planned &&
-      !isDown &&
-      (planned.ms > head.ms || planned.ms * planned.names.length > (head.ms * head.names.length) / 2) &&
+      (isDown
+        ? (longestOutage?.planned && !longestOutage.isOpen) || planned.names.length > head.names.length
+        : planned.ms > head.ms || planned.ms * planned.names.length > (head.ms * head.names.length) / 2) &&
       plannedText(planned),
     ...(leads ? [] : [...(isDown ? [] : stopped), worstService(report)?.isOpen && servicesText(report)]),
 
     degradedText(report),
-    !isOvertaken && frozen.at(0),
+    !isOvertaken &&
+      frozen.length > 0 &&
+      `${isDown && report.frozen.length > 1 ? 'Another ' : ''}${frozen[0]}`,
     isOver &&
       !(isToldBack && further.length === 0) &&
       !report.stopped &&

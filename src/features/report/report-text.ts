@@ -33,7 +33,7 @@ const outageFigure = (report: Report): Omit<Figure, 'label'> => {
   const { names, from, ms, planned, isOpen } = report.longestOutage;
   return {
     value: (isOpen ? formatElapsed : formatDuration)(ms),
-    caption: `${who(names)}, ${planned ? 'planned, ' : ''}${isOpen ? 'since' : 'from'} ${minuteOf(report, from)}`,
+    caption: `${who(names)}, ${planned && !(isOpen && report.blocker) ? 'planned, ' : ''}${isOpen ? 'since' : 'from'} ${minuteOf(report, from)}`,
     isBad: !planned,
   };
 };
@@ -63,16 +63,16 @@ const lossFigure = ({ harms, machines }: Report): Omit<Figure, 'label'> => {
 };
 
 const costFigure = (
-  { services: down, chronicle, longestOutage, withoutService }: Report,
+  { services: down, chronicle, longestOutage, withoutService, machines, harms, planned, stopped }: Report,
   { total, currency, isComplete, isGrowing, perHour }: PeriodCost,
 ) => {
   const unpriced = [...new Set(down.flatMap(({ name, isUnpriced }) => (isUnpriced ? name : [])))];
   const services = unpriced.length === 1 ? unpriced[0] : formatQuantity(unpriced.length, 'service');
-  if (unpriced.length > 0 && total === 0) return { value: 'No price', caption: `for ${services}` };
+  if (unpriced.length > 0 && total === 0) return { value: 'No price', caption: `is set for ${services}` };
   if (withoutService > 0 && total === 0)
     return { value: 'No price', caption: `${formatQuantity(withoutService, 'machine')} without a service` };
   const value = countedText(total, currency, isComplete);
-  if (withoutService > 0)
+  if (withoutService > machines.length / 4)
     return {
       value,
       caption: `${isGrowing ? 'so far, ' : ''}excluding ${formatQuantity(withoutService, 'machine')}`,
@@ -85,13 +85,15 @@ const costFigure = (
         ? 'while services were degraded'
         : 'from brief pauses',
     };
-  if (unpriced.length > 0) return { value, caption: `${isGrowing ? 'so far, ' : ''}excluding ${services}` };
+
   return {
     value,
     caption: isGrowing
       ? `so far, now ${amountText(perHour, currency)} an hour`
       : isShown
-        ? 'in working time and sales'
+        ? harms.length > 0 && (planned ?? stopped)
+          ? 'including planned downtime'
+          : 'in working time and sales'
         : longestOutage && down.length === 0
           ? 'no service was down'
           : '',

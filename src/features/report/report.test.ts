@@ -127,7 +127,7 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     'cloud-witness',
     [POWER_LOSS, fault(2 * MINUTE, { kind: 'sitePowerLoss' })],
     HOUR,
-    /^All 8 machines are still down after HVNODE02 lost power, and the whole datacenter lost power\.\s+To recover/,
+    /^All 8 machines are still down after the whole datacenter lost power\. 4 of them had already gone down after HVNODE02 lost power\. To recover/,
   ],
   [
     'a repair that brought no machine back',
@@ -279,6 +279,37 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     HOUR,
     /^All 16 machines are still down after the VM traffic network went down\./,
   ],
+  [
+    'a hung guest that the cluster is about to restart',
+    'three-nodes',
+    [fault(MINUTE, { kind: 'guestHang', vm: 'vm:1' })],
+    105 * SECOND,
+    /will be back automatically/,
+  ],
+  [
+    'a node that is cut off and keeps quorum',
+    'two-node',
+    [fault(MINUTE, { kind: 'partition', host: 'host:1' })],
+    HOUR,
+    /NODE1 is still cut off .* NODE2 cannot rejoin/,
+  ],
+  [
+    'the loss of the last node',
+    'cloud-witness',
+    [
+      { at: 0, name: 'shutDownHost', args: { host: 'host:1' } },
+      { ...POWER_LOSS, at: 10 * MINUTE },
+    ],
+    HOUR,
+    /lost power while HVNODE01 was shut down\./,
+  ],
+  [
+    'a cluster that needed a repair to start',
+    'two-node',
+    [fault(0, { kind: 'witnessDiskFail', cluster: 'cluster:1' }), POWER_LOSS, { ...REPAIR, at: 2 * MINUTE }],
+    HOUR,
+    /^(?!.*automatically).* was repaired at 08:02/,
+  ],
   ['a lost site with replicas', 'replica', [SITE_LOSS], HOUR, /A failover to the replicas .* and lose/],
   ['a lost site with array copies', 'two-sites', [SITE_LOSS], HOUR, /site failover to Site B /],
   ['a lost array with a copy', 'four-in-two-sites', [ARRAY_LOSS], HOUR, /site failover to Site B /],
@@ -313,6 +344,21 @@ it('given a failure of a service that runs into planned downtime, then its lane 
   ).report;
   // Its database is down for 2 min 33 s, and it reconnects a minute later.
   expect(chronicle.lanes.find(({ name }) => name === 'Web shop')!.result).toBe('3 min 33 s');
+});
+
+it('given an evacuation and then the loss of its target, then one lane has all machines that failed', () => {
+  const { lanes } = pageOf(
+    'cloud-witness',
+    [
+      { at: 0, name: 'evacuateNode', args: { host: 'host:1' } },
+      { ...POWER_LOSS, at: 10 * MINUTE },
+    ],
+    HOUR,
+  ).report.chronicle;
+  expect(lanes.flatMap(({ group, name }) => (group === 'Machines' ? name : []))).toEqual([
+    '8 on HVNODE02',
+    '4 paused briefly',
+  ]);
 });
 
 it('given saved machines and then a power cut, then every lane ends fully down', () => {

@@ -168,7 +168,8 @@ export class Reasons {
   /** The longest reason of the first of these machines, told for all that share it. Empty if that was no trouble, such as a boot. */
   sharedBy(vms: readonly VmId[]): string {
     const finding = this.#ranked(vms[0]).at(0);
-    if (!finding || faultsBehind(finding) || !isTrouble(finding.blocked)) return '';
+    if (!finding || faultsBehind(finding) || finding.kind === 'network' || !isTrouble(finding.blocked))
+      return '';
     const held = finding.blocked.vms.filter((vm) => vms.includes(vm));
     // The reason stands beside the fault, at whose time nothing could have been started.
     if (finding.blocked.blocker.kind === 'idle')

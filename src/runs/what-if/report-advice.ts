@@ -1,5 +1,5 @@
 /** Finds the one change that would have helped most, by running the history again with each. */
-import { sentences } from '../../domain/diagnosis/wording.ts';
+
 import { amountText } from '../../domain/money/amount-text.ts';
 import type { Advice } from '../../domain/outages/report.ts';
 import { changeObject, type Change } from '../../domain/runs/changes.ts';
@@ -195,14 +195,10 @@ export function* advice(history: History, changes: readonly Change[]): Work<Advi
     const cost = text
       ? { price: 0, text }
       : priceOf({ left: scenario, right: trial.plan.scenario }, left.world);
-    found.push({ ...trial, ...result, ...cost, refused: right.refused.length });
+    found.push({ ...trial, ...result, ...cost });
   }
   const best = bestOf(found);
   if (!best) return null;
-  const { kind, title, measure, backAfterMs, text, refused } = best;
-  const detail = sentences(
-    text,
-    refused > 0 && `The replay leaves out ${formatQuantity(refused, 'action')} that no longer applied.`,
-  );
+  const { kind, title, measure, backAfterMs, text: detail } = best;
   return { kind, title, detail, measure, backAfterMs, left: best.left, right: best.right };
 }

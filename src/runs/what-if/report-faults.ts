@@ -72,7 +72,7 @@ const resultOf = (
   const paths = warnings.filter((it) => it.kind === 'storagePaths');
   if (fault.kind === 'storagePathLoss' && paths.some(({ up }) => up === 0)) return 'It has no other path.';
   if (paths.length > 0 && paths.every(({ up }) => up === 1))
-    return `${paths.length > 1 ? 'Each of its hosts' : 'The host'} depends on one last path to storage.`;
+    return `${paths.length > 1 ? 'Each host' : 'The host'} depends on one last path to storage.`;
   if (warnings.some((it) => it.kind === 'array' && it.why === 'oneController'))
     return 'All its LUNs depend on the other one.';
   if (
@@ -84,6 +84,8 @@ const resultOf = (
       : 'It has no other link to that network.';
   if (fault.kind === 'siteLinkLoss' && Object.values(vms).some(({ replica }) => replica))
     return 'Nothing can be replicated across it.';
+  if (fault.kind === 'networkDown' && networks[fault.network].purpose === 'heartbeat')
+    return 'The nodes have one network fewer over which to reach each other.';
   const waiting =
     fault.kind === 'dcDown' &&
     Object.values(servers).every(({ id, roles }) => id === fault.server || !roles.includes('directory')) &&

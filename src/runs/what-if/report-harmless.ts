@@ -35,7 +35,7 @@ const whyHarmless = ({ vms, hosts, networks, luns }: World, fact: Fact): string 
       if (networks[network!].purpose === 'guest') return host ? ifEmpty() : '';
       return networks[network!].purpose === 'parent' &&
         Object.values(networks).some(({ purpose }) => purpose === 'guest')
-        ? 'Users reach the machines over another network'
+        ? 'Users do not depend on that network'
         : '';
     default:
       return '';

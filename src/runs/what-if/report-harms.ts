@@ -1,13 +1,15 @@
 /** The worst facts of a history, for the head of its report. */
+import { jobLabel } from '../../domain/actions.ts';
+import { sentences } from '../../domain/diagnosis/wording.ts';
 import type { Fact } from '../../domain/facts.ts';
 import { worstFirst } from '../../domain/importance.ts';
 import { isUpdate } from '../../domain/outages/action-text.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
 import { LONGEST_PAUSE_MS } from '../../domain/outages/chronicle.ts';
-import { causesClause, faultOf, outageCause, isIncidental } from '../../domain/outages/outage-cause.ts';
+import { causesClause, faultOf, outageCause } from '../../domain/outages/outage-cause.ts';
 import type { Harm, Report } from '../../domain/outages/report.ts';
 import { joinedFlaws, joinedLoss, losesAnything } from '../../domain/replication/loss.ts';
-import { SECOND, type SimMs } from '../../domain/units.ts';
+import { SECOND, type SimMs, MINUTE } from '../../domain/units.ts';
 import { rootOf } from '../../engine/answers/incident-list.ts';
 import { explanationIn } from '../../engine/answers/outage-list.ts';
 import { momentText, isTold } from '../../engine/answers/moments.ts';
@@ -21,6 +23,15 @@ import { lossOf, type Loss } from './report-losses.ts';
 
 /** In letters. A cause with more circumstances than this would not fit a headline. */
 const LONGEST_CAUSE = 110;
+
+/** Machines that take longer may have waited for an action. */
+const LONGEST_FAILOVER_MS = 8 * MINUTE;
+
+const STOPS_HOST: ReadonlySet<unknown> = new Set([jobLabel('restartHost'), jobLabel('shutDownHost')]);
+
+const MOST_CAUSES = 3;
+const MOST_EXPLAINED = 32;
+const HITS_ALL: ReadonlySet<unknown> = new Set(['sitePowerLoss', 'siteLoss', 'arrayDown', 'networkDown']);
 
 export type Counted = VmOutage & { ms: SimMs };
 
@@ -100,6 +111,24 @@ const hasMoved = ({ history }: World, { vm, because, endedBy }: Counted): boolea
   return from !== undefined && to !== undefined && from !== to;
 };
 
+/** The restarts and shutdowns that had taken other nodes away when a host failed. */
+const hostsAwayAt = ({ hosts }: World, root: Fact | null | undefined, facts: readonly Fact[]): Fact[] => {
+  const cluster = root && faultOf(root) && hosts[root.ids.host!]?.cluster;
+  const last = new Map(
+    facts
+      .filter(
+        ({ id, kind, data }) =>
+          cluster &&
+          id < root.id &&
+          (kind === 'hostBooted' || (kind === 'ordered' && STOPS_HOST.has(data!.command))),
+      )
+      .map((it) => [it.ids.host!, it]),
+  );
+  return [...last].flatMap(([host, it]) =>
+    it.kind === 'ordered' && host !== root!.ids.host && hosts[host]?.cluster === cluster ? it : [],
+  );
+};
+
 /** `obstacle`: the fault that the recovery plan repairs first. */
 type Sources = { losses: readonly Loss[]; facts: readonly Fact[]; obstacle: Fact | undefined };
 
@@ -111,6 +140,7 @@ export const harmsOf = (
 ): Found[] => {
   const [nameOf, explain] = [nameIn(world), explanationIn(world)];
   const isActive = (id: number) => Object.values(world.faults).some(({ because }) => because === id);
+  const open = failures.filter(({ to }) => to === null);
   const byCause = (some: readonly Counted[]) =>
     worstFirst(
       Array.from(
@@ -127,8 +157,8 @@ export const harmsOf = (
     const { outages, event } = group;
     const explained = explain(outages[0]);
     const helpAt =
-      facts.find(({ id, kind }) => id > event && (kind === 'ordered' || kind === 'faultHealed'))?.at ??
-      Infinity;
+      facts.find((it) => it.id > event && (it.kind === 'ordered' || it.kind === 'faultHealed') && isTold(it))
+        ?.at ?? Infinity;
     const root = factOf(world.history, event);
     const ends = outages.map(({ endedBy }) => chainOf(world.history, endedBy ?? 0).at(0));
     const [end] = ends;
@@ -136,16 +166,43 @@ export const harmsOf = (
     const hasOneEnd = end !== undefined && ends.every((it) => it === end);
     const isAutomatic =
       outages.every(({ to }) => to !== null && to < helpAt) ||
-      (hasOneEnd && end === root && faultOf(end) === 'nodePowerLoss');
-    const repair = isAutomatic ? undefined : repairBefore(outages, root, facts);
+      (hasOneEnd &&
+        end === root &&
+        faultOf(end) === 'nodePowerLoss' &&
+        outages.every((it) => hasMoved(world, it)) &&
+        explained.circumstances.length + explained.setbacks.length === 0 &&
+        outages[0].ms < LONGEST_FAILOVER_MS);
+    const repair = isAutomatic
+      ? undefined
+      : [root, ...explained.circumstances.filter(faultOf)]
+          .flatMap((it) => repairBefore(outages, it, facts) ?? [])
+          .sort((a, b) => b.id - a.id)
+          .at(0);
     // An older fault is a cause too if the machines would have come back without it.
-    const older = group.importance === 'stillDown' && obstacle && obstacle.id < event ? [obstacle] : [];
-    const whole =
+    const older =
+      group.importance === 'stillDown' && outages.length === open.length && obstacle && obstacle.id < event
+        ? [obstacle]
+        : [];
+    const away = explained.circumstances.some(({ kind }) => kind === 'clusterDown')
+      ? hostsAwayAt(world, root, facts)
+      : [];
+    const cause =
       outageCause(
         explained.chain,
-        { ...explained, circumstances: [...new Set([...older, ...explained.circumstances])] },
+        {
+          ...explained,
+          circumstances: [...new Set([...older, ...explained.circumstances])].filter(
+            (it) => !away.includes(it),
+          ),
+          setbacks: explained.setbacks.filter((it) => !away.includes(it)),
+        },
         titleIn(world),
       )?.clause ?? '';
+    const states = away.map(
+      ({ ids, data }) =>
+        `${nameOf(ids.host!)} was ${data!.command === jobLabel('restartHost') ? 'restarting' : 'shut down'}`,
+    );
+    const whole = sentences(cause, away.length > 0 && `while ${states.join(' and ')}`);
     return {
       ...group,
       names: [...new Set(outages.map(({ vm }) => vm))].map(nameOf),
@@ -161,15 +218,24 @@ export const harmsOf = (
       hasMoved: outages.every((it) => hasMoved(world, it)),
       isEven: outages.every(({ ms }) => outages[0].ms - ms < SECOND),
       repair: repair && { at: repair.at, text: momentText(repair, world) },
-      setbacks: explained.setbacks.flatMap((it) =>
-        it.id > event && (group.importance !== 'stillDown' || !isActive(event) || isActive(it.id))
-          ? { event: it.id, text: causesClause([[it]], titleIn(world)) }
-          : [],
+      setbacks: [...new Set(outages.slice(0, MOST_EXPLAINED).flatMap((it) => explain(it).setbacks))].flatMap(
+        (it) =>
+          it.id > event &&
+          (faultOf(it) ?? outages[0].memory) &&
+          (group.importance !== 'stillDown' || !isActive(event) || isActive(it.id))
+            ? { event: it.id, text: causesClause([[it]], titleIn(world)) }
+            : [],
       ),
     };
   };
-  const open = failures.filter(({ to }) => to === null);
-  const causes = byCause(open);
+
+  const hitsAll = ({ event }: Pick<Found, 'event'>) =>
+    Object.values(world.vms).every(({ outage }) => outage) &&
+    HITS_ALL.has(factOf(world.history, event)?.data?.kind);
+  const causes = byCause(open).sort(
+    (a, b) =>
+      Number(hitsAll(b)) - Number(hitsAll(a)) || b.outages.length - a.outages.length || b.event - a.event,
+  );
   const roots = causes.map(({ event }) => event);
   const recovered = failures.filter(
     (it) =>
@@ -177,21 +243,27 @@ export const harmsOf = (
       Object.hasOwn(world.vms, it.vm) &&
       !world.vms[it.vm].outage,
   );
-  const together = () => {
-    const chains = causes
-      .map(({ outages }) => explain(outages[0]))
-      .flatMap(({ chain, circumstances }) => [
-        ...(isIncidental(chain, circumstances) ? [] : [chain]),
-        ...circumstances.filter(faultOf).map((it) => [it]),
-      ]);
-    const cause = chains.every(({ length }) => length > 0) ? causesClause(chains, titleIn(world)) : '';
-    return cause && cause.length <= LONGEST_CAUSE ? { cause } : { cause: '', causes: [] };
+  const groups = causes.slice(0, MOST_CAUSES).map((it) => told({ ...it, importance: 'stillDown' }));
+  const hasTold = ({ outages: [first], event }: Found, earlier: Found) => {
+    const { circumstances, setbacks } = explain(first);
+    return earlier.event < event && [...circumstances, ...setbacks].some(({ id }) => id === earlier.event);
   };
-  const stillDown = causes.slice(0, 1).map(({ event }) => ({
-    ...told({ importance: 'stillDown', size: open.length, event, outages: open }),
+  const parts = Array.from(
+    Map.groupBy(groups, (it) => (groups.find((other) => hasTold(other, it)) ?? it).cause),
+    ([cause, own]) => ({ ...own[0], cause, names: own.flatMap(({ names }) => names) }),
+  );
+  const stillDown = groups.slice(0, 1).map((first) => ({
+    ...first,
+    cause: parts[0].cause,
+    size: open.length,
+    outages: [...first.outages, ...open.filter((it) => rootOf(world.history, it) !== first.event)],
+    names: open.map(({ vm }) => nameOf(vm)),
     causes: roots,
     back: new Set(recovered.map(({ vm }) => vm)).size,
-    ...(causes.some((it) => told(it).cause !== told(causes[0]).cause) && together()),
+    ...(parts[0].names.length < open.length && {
+      isOvertaking: hitsAll(first) && first.event === Math.max(...roots),
+      parts: parts.map((it) => ({ names: it.names, cause: ownCause(world, it) })),
+    }),
   }));
   return worstFirst([
     ...stillDown,

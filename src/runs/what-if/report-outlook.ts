@@ -3,6 +3,7 @@ import { replicaWayText, siteWayText, stagesOf } from '../../domain/diagnosis/pl
 import { MINUTE, type SimMs } from '../../domain/units.ts';
 
 import { nameIn } from '../../engine/checks/names.ts';
+import { withSeed } from '../../engine/engine.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import type { Report } from '../../domain/outages/report.ts';
 import { namesFor } from '../../engine/answers/recovery/told.ts';
@@ -53,7 +54,10 @@ const keptText = (world: World, down: readonly VmId[]): string => {
   const isInMaintenance = hosts.some((host) => world.hosts[host].maintenance);
   const verb = down.every((vm) => world.vms[vm].phase.kind === 'paused') ? 'resume' : 'start';
   const which = down.length === 1 ? nameIn(world)(down[0]) : `the ${formatCount(down.length)} machines`;
-  return `To end the planned downtime, ${isInMaintenance ? 'stop maintenance mode, then ' : ''}${verb} ${which}.`;
+  const lacksNetwork = Object.values(world.faults).some(
+    ({ fault }) => fault.kind === 'networkDown' && world.networks[fault.network].purpose === 'guest',
+  );
+  return `To end the planned downtime, ${lacksNetwork ? 'repair the network, then ' : ''}${isInMaintenance ? 'stop maintenance mode, then ' : ''}${verb} ${which}.`;
 };
 
 /** The plan repairs what has failed, which is no help if a site is gone for good. */
@@ -70,8 +74,20 @@ const deadlineText = (world: World): string => {
     ({ blocker }) => (blocker.kind === 'obstacle' && blocker.offAt) || [],
   );
   return ends.length > 0
-    ? `If storage is not back within ${leftText(Math.min(...ends) - world.now)}, the paused machines are turned off.`
+    ? `If storage is not back within ${leftText(Math.min(...ends) - world.now)}, the paused machines will be turned off.`
     : '';
+};
+
+/** The plan takes a step that saves seconds, which a report would pass off as necessary. Null if one is still down at `until`. */
+const backAloneMs = (world: World, down: readonly VmId[], until: SimMs): SimMs | null => {
+  const copy = withSeed(world, world.seed);
+  copy.runUntil(until);
+  const ends = down.map((id) => {
+    const vm = copy.world.vms[id];
+    return vm?.outage === null ? vm.pastOutages[0].to! : Infinity;
+  });
+  const last = Math.max(...ends);
+  return last <= until ? last - world.now : null;
 };
 
 export const outlookFor = (
@@ -85,6 +101,12 @@ export const outlookFor = (
     const isKept = plan && down.every((vm) => plan.keptDown.includes(vm) && world.vms[vm].outage!.planned);
     return { outlook: isKept ? keptText(world, down) : '', needsOnlyStarts: false };
   }
+  const aloneMs = plan.steps.length > 0 && backAloneMs(world, down, plan.backAt + MINUTE);
+  if (aloneMs)
+    return {
+      outlook: `${down.length === 1 ? nameIn(world)(down[0]) : 'The machines'} will be back automatically within ${aboutText(aloneMs)}.`,
+      needsOnlyStarts: plan.steps.every(({ fault }) => !fault),
+    };
   const stages = stagesOf(plan.steps, { nameOf: namesFor(world, plan.steps) });
   const failed = down.filter((vm) => !world.vms[vm].outage!.planned);
   const which =
@@ -103,9 +125,11 @@ export const outlookFor = (
   if (stages.length === 0)
     return {
       outlook: sentences(
-        plan.interrupted.length > plan.unnoticed.length
-          ? `${who} will be back automatically. More machines will be interrupted, and all will be back ${within}.`
-          : `${who} will be back automatically ${within}.`,
+        Object.values(world.clusters).some(({ updateRun }) => updateRun) && failed.length === 0
+          ? `${who} will be back automatically ${within}, and the update continues.`
+          : plan.interrupted.length > plan.unnoticed.length
+            ? `${who} will be back automatically. More machines will be interrupted, and all will be back ${within}.`
+            : `${who} will be back automatically ${within}.`,
         ofKept,
       ),
       needsOnlyStarts: false,

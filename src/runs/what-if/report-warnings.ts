@@ -1,7 +1,15 @@
 /** What is still unprotected at the end of a report: open faults, warnings, and the weak points that struck. */
+import { isTrouble } from '../../domain/diagnosis.ts';
 import { warningLine, worstFirst } from '../../domain/diagnosis/warning-text.ts';
 import { idOf, type Warning } from '../../domain/diagnosis/warnings.ts';
-import { aboutText, capitalized, clauses, type Words } from '../../domain/diagnosis/wording.ts';
+import {
+  aboutText,
+  capitalized,
+  clauses,
+  type Words,
+  namesOf,
+  sentences,
+} from '../../domain/diagnosis/wording.ts';
 import type { FaultKind } from '../../domain/faults.ts';
 import type { ClusterId, NodeId } from '../../domain/ids.ts';
 
@@ -51,10 +59,10 @@ const repeats = (warning: Warning, kind: FaultKind): boolean => {
         (kind === 'hostStorageLoss' && warning.up === 0)
       );
     case 'witnessFailed':
-      return kind === 'witnessDiskFail' || kind === 'witnessShareDown';
+      return kind === 'witnessDiskFail' || kind === 'witnessShareDown' || kind === 'lunLost';
     case 'joining':
     case 'isolated':
-      return kind === 'partition';
+      return kind === 'siteLinkLoss' || (kind === 'partition' && isCutItself(warning));
     case 'lunAccess':
       return (
         warning.luns.length === 1 &&
@@ -94,7 +102,7 @@ const lackOf = (world: World, outages: readonly VmOutage[]): { name: string; tex
 const weakPointOf = (world: World, outages: readonly VmOutage[]): Remark[] => {
   const lack = lackOf(world, outages);
   return lack
-    ? [{ title: `${lack.name} ${lack.text}.`, detail: 'The same fault would take machines down again.' }]
+    ? [{ title: `${lack.name} ${lack.text}.`, detail: 'One fault there was enough for an outage.' }]
     : [];
 };
 
@@ -122,10 +130,20 @@ const isSideEffect = (it: Warning, all: readonly Warning[]): boolean =>
 /** Each costs a play for every node. */
 const MOST_CLUSTERS = 4;
 
+/** A node is also left out if the one that was cut off has kept quorum. */
+const isCutItself = (it: Warning): boolean =>
+  'host' in it && it.causes.some((fact) => faultOf(fact) === 'partition' && fact.ids.host === it.host);
+
 const lineOf = (it: Warning, words: Words) => ({
   ...warningLine(it, words),
-  ...(it.kind === 'witnessFailed' && { text: it.isRepaired ? 'is not yet back online' : 'is offline' }),
-  ...(it.kind === 'joining' && it.obstacle === 'cutOff' && { text: 'is cut off', ofSeveral: 'are cut off' }),
+  ...(it.kind === 'witnessFailed' && {
+    text: it.repairs.length === 0 ? 'is not yet back online' : 'is offline',
+  }),
+  ...(it.kind === 'joining' &&
+    it.obstacle === 'cutOff' &&
+    (isCutItself(it)
+      ? { text: 'is cut off', ofSeveral: 'are cut off' }
+      : { text: 'cannot rejoin the cluster', ofSeveral: 'cannot rejoin the cluster' })),
 });
 
 /** These leave a node its vote, but keep machines away from it. */
@@ -209,13 +227,21 @@ const nextLoss = (
       : [hosts.slice(0, -1).join(', '), hosts.at(-1)].filter(Boolean).join(' or ');
   const machines = hosts.length > 1 ? 'some machines' : formatQuantity(limit.down, 'machine');
   const result = isOfVotes ? `${isAny ? 'the cluster' : name} will stop` : `${machines} will stay down`;
+  const needsFailover =
+    !isOfVotes &&
+    new Set(sites).size === 1 &&
+    Object.values(world.arrays).some(({ replication }) => replication) &&
+    members!.some((node) => world.hosts[world.nodes[node].host].site !== sites[0]);
   const loss = `${which} fails, ${result}`;
   const title = `If ${loss}.`;
   return [
     {
       title,
-      risk: { result: `if ${loss}`, why: reasons.length <= 2 ? why : '' },
-      detail: why && `${capitalized(why)}.`,
+      risk: { result: `if ${loss}`, sentence: title, why: reasons.length <= 2 ? why : '' },
+      detail: sentences(
+        why && `${capitalized(why)}.`,
+        needsFailover && 'The other site can take over only after a site failover.',
+      ),
       told,
     },
   ];
@@ -266,7 +292,7 @@ export const unprotectedIn = (
 ): Pick<Report, 'unprotected' | 'risk' | 'openFaults'> => {
   const [faults, words, present] = [Object.values(world.faults), wordsIn(world), warningsIn(world)];
   const byRoot = Map.groupBy(failures, (it) => rootOf(world.history, it));
-  const isCalm = failures.every(({ to }) => to !== null);
+  const isCalm = failures.every(({ to }) => to !== null) && !diagnose(world).machines.some(isTrouble);
   const openRoots = new Set(
     [...byRoot].flatMap(([root, own]) => (own.some(({ to }) => to === null) ? root : [])),
   );
@@ -316,7 +342,10 @@ export const unprotectedIn = (
     risks
       .flatMap(({ told }) =>
         told.flatMap((warning) =>
-          faults.filter((it) => isTold(warning)(it) && !['siteLoss', 'networkDown'].includes(it.fault.kind)),
+          faults.filter(
+            (it) =>
+              isTold(warning)(it) && !['siteLoss', 'siteLinkLoss', 'networkDown'].includes(it.fault.kind),
+          ),
         ),
       )
       .map(({ because }) => because),
@@ -336,7 +365,17 @@ export const unprotectedIn = (
       true,
     ),
     ...unexplained.filter((it) => (openRoots.has(it.id) && it === open[0]) || isSite(it)),
-    ...linesOf(ofCopies.filter(isAtLastCopy), true),
+    ...ofCopies.flatMap((it) =>
+      it.kind === 'pool' && isAtLastCopy(it)
+        ? linesOf([it], true).map((line) => ({
+            ...line,
+            risk: {
+              result: line.risk!.result,
+              why: `the copies on ${namesOf(it.hosts, words)} are not current`,
+            },
+          }))
+        : [],
+    ),
     ...linesOf(stale, true).map((it) =>
       stale.length > 1 && behind.size > 1
         ? { ...it, risk: { result: `the replicas of ${behind.size} machines need attention`, why: '' } }
@@ -353,13 +392,18 @@ export const unprotectedIn = (
     ...withoutSpareEsx(world),
     ...unexplained,
     ...[...byRoot].flatMap(([root, outages]) =>
-      faults.some(({ because }) => because === root) ? [] : weakPointOf(world, outages),
+      faults.some(
+        ({ because }) =>
+          factOf(world.history, because)?.data?.subject === factOf(world.history, root)?.data?.subject,
+      )
+        ? []
+        : weakPointOf(world, outages),
     ),
     ...linesOf(warnings.filter((it) => !OF_COPIES.has(it.kind) && !reasons.has(idOf(it)))),
     ...(isCalm && present.length === 0 ? nearThreshold(world) : []),
   ];
   const worst = all.find(({ risk }) => risk);
-  const untold = worst?.risk!.why ? unexplained : open;
+  const untold = worst?.risk!.why && 'told' in worst ? unexplained : open;
   const distinct = Map.groupBy(all, ({ title }) => title).values();
 
   return {

@@ -109,8 +109,7 @@ const longestOf = (world: World, outages: readonly Counted[]): Report['longestOu
 };
 
 const repairOf = ({ world, facts }: Watched, harm: Harm | undefined): Report['repair'] => {
-  const fault =
-    harm?.importance === 'stillDown' && harm.causes.length === 1 && factOf(world.history, harm.event);
+  const fault = harm?.importance === 'stillDown' && factOf(world.history, harm.event);
   if (!fault || fault.kind !== 'faultInjected') return null;
   const last = facts.findLast(
     ({ data }) => data?.kind === fault.data!.kind && data.subject === fault.data!.subject,
@@ -125,10 +124,11 @@ const wonAlone = ({ world, facts }: Watched, outage: Counted | undefined): strin
   const [host, loser] = [chain.at(0)?.ids.host, chain.findLast(({ ids }) => ids.host)?.ids.host];
   const hasWon =
     chain.at(0)?.data?.kind === 'partition' &&
-    chain.some(({ kind }) => kind === 'quorumLost' || kind === 'diskFenced') &&
+    (chain.some(({ kind }) => kind === 'quorumLost' || kind === 'diskFenced') ||
+      world.clusters[world.hosts[host!]?.cluster ?? 'cluster:0']?.nodes.length === 2) &&
     !facts.some(({ kind }) => kind === 'clusterDown');
   return hasWon && host && loser && host !== loser
-    ? `${nameIn(world)(host)} kept quorum, so ${nameIn(world)(loser)} had to give up its machines.`
+    ? `${nameIn(world)(host)} kept quorum, so ${nameIn(world)(loser)} could no longer run its machines.`
     : '';
 };
 
@@ -154,9 +154,9 @@ const firstRepairOf = ({ faults, history }: World, plan: RecoveryPlan | null): F
 };
 
 /** One that has come back is not over. */
-const pastFaultsIn = ({ world, facts }: Watched): string[] => {
+const pastFaultsIn = (world: World, faults: readonly Fact[]): string[] => {
   const active = new Set(Object.values(world.faults).map(({ because }) => because));
-  const byText = Map.groupBy(facts.filter(faultOf), (it) => causeOf([it], titleIn(world))!.text);
+  const byText = Map.groupBy(faults, (it) => causeOf([it], titleIn(world))!.text);
   return [...byText].flatMap(([text, own]) => (own.some(({ id }) => active.has(id)) ? [] : text));
 };
 
@@ -168,6 +168,12 @@ const failedJobIn = ({ world, facts }: Watched): string => {
   );
   return failure ? `${momentText(failure, world)}.` : '';
 };
+
+/** Without monitoring inside the guest, the outage lasts until an administrator notices it. */
+const unnoticed = ({ history }: World, harm: Harm | undefined): string =>
+  harm && !harm.isAutomatic && harm.ms > 3 * MINUTE && factOf(history, harm.event)?.data?.kind === 'appCrash'
+    ? 'The machine kept running, so nothing restarted it automatically.'
+    : '';
 
 const whyFrozen = (world: World): string => {
   const { stalled } = diagnose(world);
@@ -212,7 +218,10 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
       harms.some(({ causes, isOpen }) => isOpen && causes.includes(because)) ? fault.kind : [],
     ),
   );
-  const served = new Set<string>(servicesIn(world).flatMap((service) => service.machines));
+  const served = new Set<string>([
+    ...servicesIn(world).flatMap((service) => service.machines),
+    ...Object.values(world.servers).flatMap(({ vm }) => vm ?? []),
+  ]);
   const worst = harms.find((it) => it.outages.length > 0)?.outages ?? noticed;
   return {
     name: scenario.name,
@@ -232,7 +241,11 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
     peak: peakOf(failures),
     failedJob: failedJobIn(run),
     degraded: degradedIn(world, outages),
-    pastFaults: pastFaultsIn(run),
+    pastFaults: pastFaultsIn(world, facts.filter(faultOf)),
+    pastSiteLosses: pastFaultsIn(
+      world,
+      facts.filter((it) => faultOf(it) === 'siteLoss'),
+    ),
     services: servicesDownIn(world, outages),
     withoutService: new Set(
       noticed.flatMap(({ vm }) => (served.has(world.vms[vm]?.guestCluster ?? vm) ? [] : vm)),
@@ -240,11 +253,12 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
     reason:
       wonAlone(run, harms.at(0)?.outages.at(0)) ||
       withoutWitness(world, harms.at(0)?.outages.at(0)) ||
-      frozenFirst(world, harms.at(0)?.outages ?? []) ||
-      reasonFor(harms.at(0)?.outages ?? [], machines, {
+      reasonFor(harms.at(0)?.setbacks?.length === 0 ? harms[0].outages : [], machines, {
         reasons,
         isBlocked: Boolean(blocker || plan?.steps.length),
-      }),
+      }) ||
+      unnoticed(world, harms.at(0)) ||
+      frozenFirst(world, harms.at(0)?.outages ?? []),
     whyFrozen: whyFrozen(world),
     freeze: run.harmless.worstFreeze(failures),
     frozen: [...frozenIn(world)].map(nameIn(world)),

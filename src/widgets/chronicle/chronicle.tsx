@@ -1,7 +1,7 @@
 /** Draws a chronicle. Places are percentages and names are plain text, so it fits any width without scaling its type. */
 import { Fragment, type MouseEvent } from 'react';
 import { scaleOf, type Bar, type Chronicle } from '../../domain/outages/chronicle.ts';
-import { listed } from '../../domain/text/listed.ts';
+
 import { MINUTE, type SimMs } from '../../domain/units.ts';
 import { formatDuration } from '../../format/format.ts';
 import type { ClockText } from '../../store/clock.ts';
@@ -81,7 +81,7 @@ function Axis({ chronicle: { stretches, marks }, clock, width }: Props & { width
   const end = stretches.at(-1)!.to;
   const roomOf = (text: string) => (100 * LETTER * (text.length + 1)) / width;
   const times: { place: number; text: string }[] = [];
-  for (const at of [end, ...marks.map((it) => it.at), ...stretches.flatMap(({ from, to }) => [from, to])]) {
+  for (const at of [end, ...[...marks.filter((it) => it.isCause), ...marks].map((it) => it.at), 0]) {
     const [place, text] = [placeOf(at), end < 5 * MINUTE ? clock(at) : clock(at).slice(0, -3)];
     if (times.every((it) => it.text !== text && Math.abs(it.place - place) > roomOf(times[0].text)))
       times.push({ place, text });
@@ -98,10 +98,7 @@ function Axis({ chronicle: { stretches, marks }, clock, width }: Props & { width
     : [
         {
           place: 50,
-          length: listed(
-            skips.map(({ length }) => length),
-            skips.length,
-          ),
+          length: skips.map(({ length }) => length).join(' + '),
         },
       ];
   return (

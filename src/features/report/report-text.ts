@@ -6,7 +6,8 @@ import type { Advice, NoLink, Report } from '../../domain/outages/report.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { MINUTE, SECOND } from '../../domain/units.ts';
 import { formatCount, formatDuration, formatElapsed, formatQuantity } from '../../format/format.ts';
-import { headOf, minuteOf, who } from './report-head.ts';
+import { minuteOf, who } from './head-phrases.ts';
+import { headOf } from './report-head.ts';
 
 type Figure = { label: string; value: string; caption: string; isBad: boolean };
 export type ReportText = { period: string; headline: string; lead: string; figures: Figure[] };

@@ -6,7 +6,7 @@ import { ChronicleKey, ChronicleMarks, ChroniclePicture } from '../../widgets/ch
 import type { Page } from './report-parcels.ts';
 import { adviceRows, LINK_LABEL, NO_LINK } from './report-text.ts';
 import { useOnePage } from './use-one-page.ts';
-import { firstSentence } from './report-head.ts';
+import { firstSentence } from './head-phrases.ts';
 import '../../ui/print.css';
 
 /** A short history leaves room for more. */

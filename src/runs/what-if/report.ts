@@ -8,13 +8,11 @@ import type { Harm, MachineDowntime, Report, VmNames } from '../../domain/outage
 import { SECOND, type SimMs, MINUTE } from '../../domain/units.ts';
 import { factOf, allFacts, chainOf, factsSince } from '../../engine/kernel/history.ts';
 import { nameIn } from '../../engine/checks/names.ts';
-import { causeIn, explanationIn, why } from '../../engine/answers/outage-list.ts';
+import { causeIn, why } from '../../engine/answers/outage-list.ts';
 import { hasTurned } from '../../engine/answers/outage-origin.ts';
-import { formatDuration } from '../../format/format.ts';
 import { sumOf, clamp } from '../../format/numbers.ts';
 import { planRecovery } from '../../engine/answers/recovery/plan.ts';
 import type { RecoveryPlan } from '../../domain/outages/recovery-plan.ts';
-
 import { plansOf, type History } from './history.ts';
 import { Reasons } from './reasons.ts';
 import { Replay, type Plan, type Run, type Work } from './replay.ts';
@@ -35,8 +33,9 @@ import { explainStall } from '../../domain/diagnosis/machine-text.ts';
 import { wordsIn } from '../../engine/answers/diagnosis/words.ts';
 import { sentences } from '../../domain/diagnosis/wording.ts';
 import { servicesDownIn, degradedIn } from './report-services.ts';
-import { WITNESS_LOSSES, faultOf } from '../../domain/outages/outage-cause.ts';
+import { faultOf } from '../../domain/outages/outage-cause.ts';
 import { servicesIn } from '../../engine/business/services/defined.ts';
+import { wonAlone, withoutWitness, frozenFirst, unnoticed, reasonFor } from './report-reason.ts';
 
 const LONGEST_EXPLAINED = 16;
 
@@ -118,36 +117,6 @@ const repairOf = ({ world, facts }: Watched, harm: Harm | undefined): Report['re
   return { at: last.at, text: momentText(last, world) };
 };
 
-/** A node that is cut off can win the witness, and then the machines of the healthy side go down. */
-const wonAlone = ({ world, facts }: Watched, outage: Counted | undefined): string => {
-  const chain = chainOf(world.history, outage?.because ?? 0);
-  const [host, loser] = [chain.at(0)?.ids.host, chain.findLast(({ ids }) => ids.host)?.ids.host];
-  const hasWon =
-    chain.at(0)?.data?.kind === 'partition' &&
-    (chain.some(({ kind }) => kind === 'quorumLost' || kind === 'diskFenced') ||
-      world.clusters[world.hosts[host!]?.cluster ?? 'cluster:0']?.nodes.length === 2) &&
-    !facts.some(({ kind }) => kind === 'clusterDown');
-  return hasWon && host && loser && host !== loser
-    ? `${nameIn(world)(host)} kept quorum, so ${nameIn(world)(loser)} could no longer run its machines.`
-    : '';
-};
-
-/** A witness stays offline after its repair, so no fault tells why quorum was lost. */
-const withoutWitness = (world: World, outage: Counted | undefined): string =>
-  outage && explanationIn(world)(outage).circumstances.some(({ kind }) => WITNESS_LOSSES.has(kind))
-    ? 'The witness was not online, so the cluster lost quorum.'
-    : '';
-
-/** Downtime begins when the hosts give up waiting for storage, so it is shorter than its fault. */
-const frozenFirst = ({ history }: World, outages: readonly Counted[]): string => {
-  const root = chainOf(history, outages.at(0)?.because ?? 0).at(0);
-  if (!root || !['arrayDown', 'lunLost'].includes(faultOf(root) ?? '')) return '';
-  const ms = Math.min(...outages.map(({ from }) => from)) - root.at;
-  return ms > LONGEST_PAUSE_MS && ms < 3 * MINUTE
-    ? `Disk I/O was frozen for ${formatDuration(ms)} before the downtime began.`
-    : '';
-};
-
 const firstRepairOf = ({ faults, history }: World, plan: RecoveryPlan | null): Fact | undefined => {
   const step = plan?.steps.at(0);
   return (step?.name === 'healFault' && factOf(history, faults[step.args.fault].because)) || undefined;
@@ -169,31 +138,11 @@ const failedJobIn = ({ world, facts }: Watched): string => {
   return failure ? `${momentText(failure, world)}.` : '';
 };
 
-/** Without monitoring inside the guest, the outage lasts until an administrator notices it. */
-const unnoticed = ({ history }: World, harm: Harm | undefined): string =>
-  harm && !harm.isAutomatic && harm.ms > 3 * MINUTE && factOf(history, harm.event)?.data?.kind === 'appCrash'
-    ? 'The machine kept running, so nothing restarted it automatically.'
-    : '';
-
 const whyFrozen = (world: World): string => {
   const { stalled } = diagnose(world);
   if (stalled.length === 0) return '';
   const { reason, next } = explainStall(stalled[0], wordsIn(world), stalled.length > 1);
   return sentences(reason, next);
-};
-
-/** Reasons are counted by machine, so they explain an outage only if it is nearly all of that machine's downtime. */
-const reasonFor = (
-  outages: readonly Counted[],
-  machines: readonly MachineDowntime[],
-  { reasons, isBlocked }: { reasons: Reasons; isBlocked: boolean },
-): string => {
-  const first = outages.at(0);
-  const isAll =
-    first &&
-    (first.to !== null || (!isBlocked && first.ms > MINUTE)) &&
-    first.ms > 0.75 * machines.find(({ vm }) => vm === first.vm)!.downtimeMs;
-  return isAll ? reasons.sharedBy(outages.map(({ vm }) => vm)) : '';
 };
 
 export function* report(history: History, names: VmNames = {}): Work<Report> {

@@ -1,0 +1,90 @@
+/** The head of a report on a history in which no machine failed. */
+import { capitalized, clauses } from '../../domain/diagnosis/wording.ts';
+import type { Report } from '../../domain/outages/report.ts';
+import { listed } from '../../domain/text/listed.ts';
+import { MINUTE } from '../../domain/units.ts';
+import { formatDuration } from '../../format/format.ts';
+import {
+  is,
+  shortened,
+  countOf,
+  plannedText,
+  LONGEST_CAUSES,
+  stoppedText,
+  sentence,
+  riskTexts,
+  frozenText,
+} from './head-phrases.ts';
+import { worstService, servicesText, degradedText } from './head-services.ts';
+
+/** Where no machine failed, the worst fact is the lost protection. */
+const survivedTexts = (report: Report, none: string): string[] => {
+  const { risk, openFaults, pastFaults, unprotected } = report;
+  const past = pastFaults.length > 3 ? `${pastFaults.length} faults occurred` : clauses(pastFaults);
+  const leadsRisk = risk && !openFaults.at(0)?.isSite;
+  const worst = leadsRisk ? risk.result : openFaults.at(0)?.state;
+  const isBrief = leadsRisk && risk.why && `${risk.why}${risk.result}`.length <= LONGEST_CAUSES;
+  if (worst)
+    return [
+      isBrief ? `${none}, but ${risk.why}. ${risk.sentence ?? sentence(worst)}` : `${none}, but ${worst}.`,
+      leadsRisk ? (isBrief ? '' : sentence(risk.why)) : report.stopped ? '' : openFaults[0].detail,
+      ...riskTexts(leadsRisk ? { ...report, risk: null } : { ...report, openFaults: openFaults.slice(1) }),
+      report.pastSiteLosses.length > 0 ? `${capitalized(clauses(report.pastSiteLosses))} for a time.` : '',
+    ];
+  const starting = report.chronicle.lanes.flatMap(({ group, name, result }) =>
+    group === 'Broken' && result ? name : [],
+  );
+  const isWhole = (past || report.freeze) && unprotected.length + starting.length === 0;
+  return [
+    ...(past.length > LONGEST_CAUSES
+      ? [`${none}.`, sentence(past)]
+      : [`${none}${past && `, although ${past}`}.`]),
+    isWhole ? 'Nothing is left to repair.' : (unprotected.at(0)?.title.replace(/:$/, '.') ?? ''),
+    starting.length > 0 ? `${listed(starting)} ${is(starting)} not running again yet.` : '',
+  ];
+};
+
+/** Planned downtime up to this length matters less than a fault that is not repaired. */
+const BRIEF_MS = 2 * MINUTE;
+
+export const calmHead = (report: Report) => {
+  const { stopped, planned, frozen, chronicle, blocker, vms } = report;
+  const hasFailed = Boolean(worstService(report)?.cause);
+  const services = servicesText(report);
+  const isBroken = chronicle.lanes.some(({ group, isOpen }) => group === 'Broken' && isOpen);
+  const { freeze } = report;
+  const pastFaults = report.pastFaults.filter((it) => it !== freeze?.cause);
+  const froze =
+    freeze &&
+    `${freeze.count === 1 ? 'One machine' : countOf(freeze.count, vms)} froze for ${formatDuration(freeze.ms)} after ${freeze.cause}, then continued without a restart.`;
+  const leadsFreeze = !isBroken && !stopped && !planned;
+  const isQuiet = !isBroken && pastFaults.length === 0 && Boolean(stopped ?? planned);
+  const survived =
+    frozen.length > 0
+      ? []
+      : blocker || isQuiet
+        ? riskTexts(report)
+        : survivedTexts(
+            { ...report, pastFaults: hasFailed && pastFaults.length === 1 ? [] : pastFaults },
+            stopped || planned || freeze
+              ? 'No virtual machine failed'
+              : `No ${services ? 'virtual ' : ''}machine had an outage`,
+          );
+  const leads =
+    !stopped && !isQuiet && (report.services.length === 0 || (isBroken && (planned?.ms ?? 0) < BRIEF_MS));
+  return [
+    frozenText(report),
+    hasFailed && services,
+    leadsFreeze && froze,
+    leads && survived,
+    stoppedText(report, false),
+    shortened(blocker),
+    stopped && !hasFailed && services,
+    planned && plannedText(planned, vms),
+    !stopped && !hasFailed && services,
+    degradedText(report),
+    report.failedJob,
+    !leadsFreeze && froze,
+    !leads && survived,
+  ];
+};

@@ -1,0 +1,64 @@
+/** The phrases that all heads of a report share. */
+import { capitalized, clauses } from '../../domain/diagnosis/wording.ts';
+import type { PlannedDowntime, Report } from '../../domain/outages/report.ts';
+import { listed } from '../../domain/text/listed.ts';
+import type { SimMs } from '../../domain/units.ts';
+import { formatCount, formatDuration } from '../../format/format.ts';
+import { momentText } from '../../store/clock.ts';
+
+export const minuteOf = ({ startsAt }: Report, at: SimMs): string => momentText(startsAt, at, 0).slice(0, -3);
+export const is = ({ length }: readonly string[]): string => (length === 1 ? 'is' : 'are');
+
+export const firstSentence = (text: string): string => text.split(/(?<=\.) /)[0];
+
+/** In letters. */
+const LONGEST_REASON = 180;
+
+export const shortened = (reason: string): string =>
+  reason.length > LONGEST_REASON ? firstSentence(reason) : reason;
+
+/** With `all`, the number of all machines is told too. */
+export const countOf = (count: number, all?: number): string => {
+  if (count === all) return all === 2 ? 'Both machines' : `All ${formatCount(all)} machines`;
+  return `${formatCount(count)} ${all ? `of ${formatCount(all)} ` : ''}machines`;
+};
+
+export const who = (names: readonly string[], all?: number): string =>
+  names.length === 1 ? names[0] : countOf(names.length, all);
+
+export const plannedText = (planned: PlannedDowntime, all?: number): string => {
+  const { names, ms, action, done } = planned;
+  const length = `${names.length === 1 ? '' : 'up to '}${formatDuration(ms)}`;
+  const reason = done ? ` after an administrator ${done}` : action && ` during ${action}`;
+  return `${who(names, all)} ${planned.isRepeated ? `had several planned interruptions of up to ${formatDuration(ms)}` : `had ${length} of planned downtime`}${reason}.`;
+};
+
+/** In letters: what fits a headline. */
+export const LONGEST_CAUSES = 80;
+
+export const stoppedText = (report: Report, isAlso: boolean): string | false => {
+  const { stopped, blocker } = report;
+  if (!stopped) return false;
+  const { names, action, done, from } = stopped;
+
+  const since = report.harms.some(({ at }) => at < from) ? 'now' : 'still';
+  const subject =
+    isAlso && names.length > 1
+      ? `Another ${who(names)} are`
+      : `${names.length === 2 ? listed(names) : who(names, report.vms)} ${is(names)} ${isAlso ? 'also' : since}`;
+  if (blocker && !isAlso) return `${subject} down after ${action || 'planned work'}.`;
+  return done
+    ? `${subject} down because an administrator ${done} at ${minuteOf(report, from)}.`
+    : `${subject} in planned downtime${action && ` for ${action}`}.`;
+};
+
+export const sentence = (clause: string): string => clause && `${capitalized(clause)}.`;
+
+/** What is still broken, and what one more failure would do. */
+export const riskTexts = ({ risk, openFaults }: Report): string[] => [
+  sentence(clauses(openFaults.slice(0, risk ? 2 : 3).map(({ state }) => state))),
+  risk?.why ? sentence(`${risk.why}, so ${risk.result}`) : (risk?.sentence ?? sentence(risk?.result ?? '')),
+];
+
+export const frozenText = ({ frozen, whyFrozen }: Report): string[] =>
+  frozen.length === 0 ? [] : [`${who(frozen)} ${is(frozen)} frozen, waiting for storage.`, whyFrozen];

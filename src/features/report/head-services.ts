@@ -1,0 +1,79 @@
+/** What the head of a report says about services. */
+import { capitalized, sentences } from '../../domain/diagnosis/wording.ts';
+import type { Report } from '../../domain/outages/report.ts';
+import { listed } from '../../domain/text/listed.ts';
+import { MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
+import { formatCount, formatDuration } from '../../format/format.ts';
+import { minuteOf, is, sentence } from './head-phrases.ts';
+
+const MOST_SERVICES = 4;
+
+const named = (services: readonly string[]): string => {
+  const names = [...new Set(services)];
+  if (names.length === 1) return names[0].endsWith('Services') ? names[0] : `the ${names[0]} service`;
+  return `${formatCount(names.length)} services (${names.length > MOST_SERVICES ? `among them ${listed(names.slice(0, 3))}` : listed(names, MOST_SERVICES)})`;
+};
+
+/** The services that are down for lack of their machines. */
+const missedIn = ({ services }: Pick<Report, 'services'>): string[] =>
+  services.flatMap(({ name, isOpen, cause }) => (isOpen && !cause ? name : []));
+
+/** If all machines are down, so are their services. */
+export const missedText = ({ services, harms, vms }: Report): string | false => {
+  const open = missedIn({ services });
+  return open.length > 0 && harms[0].names.length < vms && `Users are currently without ${named(open)}.`;
+};
+
+/** Services can fail without a virtual machine, for example with a physical domain controller, and so can be down for longer. */
+export const worstService = ({ services: outages, harms, longestOutage, vms }: Report) => {
+  const isAnyDown = harms.at(0)?.importance === 'stillDown';
+  // Beside machines that are still down, the minute in which a service reconnected is no news.
+  const isTold = ({ ms }: { ms: SimMs }) =>
+    ms < (longestOutage?.ms ?? 0) + (isAnyDown ? 2 * MINUTE : 10 * SECOND);
+  return (
+    outages.find((it) => it.isOpen && it.cause && (!isAnyDown || harms[0].names.length < vms)) ??
+    outages.find((it) => it.isOpen && !isAnyDown) ??
+    outages.find((it) => !isTold(it) && (!it.isOpen || it.cause))
+  );
+};
+
+export const servicesText = (report: Report): string | false => {
+  const worst = worstService(report);
+  if (!worst) return false;
+  const names = report.services.flatMap((it) =>
+    it.isOpen === worst.isOpen &&
+    it.reconnects === worst.reconnects &&
+    it.cause === worst.cause &&
+    worst.ms - it.ms < MINUTE &&
+    Math.abs(it.from - worst.from) < MINUTE
+      ? it.name
+      : [],
+  );
+  const open = missedIn(report);
+  if (worst.isOpen && !worst.cause && open.length > names.length)
+    return `Users are currently without ${named(open)}.`;
+  const which = named(names);
+  if (worst.isOpen && worst.reconnects) return `${capitalized(which)} ${is(names)} still reconnecting.`;
+  const cause = worst.cause && ` because ${worst.cause}`;
+  if (worst.isOpen)
+    return sentences(
+      cause &&
+        report.harms.at(0)?.importance !== 'stillDown' &&
+        open.length > 0 &&
+        `Users are currently without ${named(open)}.`,
+      `Users have been without ${which} since ${minuteOf(report, worst.from)}${cause}.`,
+      worst.needsRepair && report.outlook && 'That fault needs its own repair.',
+    );
+  if (cause)
+    return `From ${minuteOf(report, worst.from)}, users were without ${named([worst.name])} for ${formatDuration(worst.ms)}${cause}.`;
+  return `The longest outage of a service was ${formatDuration(worst.ms)} (${worst.name})${worst.reconnects ? ', including the time to reconnect' : ''}.`;
+};
+
+export const degradedText = (report: Report): string | false => {
+  if (!report.degraded) return false;
+  const { names, from, ms, isOpen, cause } = report.degraded;
+  const time = isOpen
+    ? `${names.length > 1 ? 'have' : 'has'} been degraded since ${minuteOf(report, from)}`
+    : `${names.length > 1 ? 'were' : 'was'} degraded for ${names.length > 1 ? 'up to ' : ''}${formatDuration(ms)}`;
+  return sentence(`${named(names)} ${time}${cause && ` because ${cause}`}`);
+};

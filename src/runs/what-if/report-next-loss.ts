@@ -1,0 +1,141 @@
+/** What the loss of one more node would do at the end of a report, and why. */
+import { warningLine } from '../../domain/diagnosis/warning-text.ts';
+import type { Warning } from '../../domain/diagnosis/warnings.ts';
+import { capitalized, clauses, type Words, sentences } from '../../domain/diagnosis/wording.ts';
+import type { ClusterId, NodeId } from '../../domain/ids.ts';
+import type { Cluster } from '../../domain/records/failover-cluster.ts';
+import { listed } from '../../domain/text/listed.ts';
+import { diagnose } from '../../engine/answers/diagnosis/diagnose.ts';
+import { warningsIn } from '../../engine/answers/diagnosis/warnings/warnings.ts';
+import { wordsIn } from '../../engine/answers/diagnosis/words.ts';
+import { nameIn } from '../../engine/checks/names.ts';
+import { allFacts } from '../../engine/kernel/history.ts';
+import type { World } from '../../engine/kernel/world.ts';
+import { faultOf } from '../../domain/outages/outage-cause.ts';
+import type { Remark, Report } from '../../domain/outages/report.ts';
+import { atOnce } from '../../domain/slices.ts';
+import { toleranceOf } from '../../engine/answers/forecast/tolerance.ts';
+import { formatQuantity } from '../../format/format.ts';
+
+/** `risk` is set if one more failure would do lasting harm. */
+export type Line = Remark & { risk?: Report['risk'] };
+
+/** These end within minutes and without help. */
+export const PASSING: ReadonlySet<Warning['kind']> = new Set(['booting', 'restarting', 'shuttingDown']);
+
+/** A node is also left out if the one that was cut off has kept quorum. */
+export const isCutItself = (it: Warning): boolean =>
+  'host' in it && it.causes.some((fact) => faultOf(fact) === 'partition' && fact.ids.host === it.host);
+
+export const lineOf = (it: Warning, words: Words) => ({
+  ...warningLine(it, words),
+  ...(it.kind === 'witnessFailed' && {
+    text: it.repairs.length === 0 ? 'is not yet back online' : 'is offline',
+  }),
+  ...(it.kind === 'joining' &&
+    it.obstacle === 'cutOff' &&
+    (isCutItself(it)
+      ? { text: 'is cut off', ofSeveral: 'are cut off' }
+      : { text: 'cannot rejoin the cluster', ofSeveral: 'cannot rejoin the cluster' })),
+});
+
+/** These leave a node its vote, but keep machines away from it. */
+const OF_ROOM: ReadonlySet<Warning['kind']> = new Set([
+  'paused',
+  'drainFailed',
+  'maintenance',
+  'storagePaths',
+  'storageMaintenance',
+]);
+
+/** What takes a node, or the witness, from a cluster. */
+const isMissing = (world: World, it: Warning, cluster: ClusterId, isOfVotes: boolean): boolean => {
+  if (it.kind === 'witnessFailed') return isOfVotes && it.cluster === cluster;
+  if (it.kind === 'noLink')
+    return (
+      !isOfVotes &&
+      world.networks[it.network].purpose === 'guest' &&
+      it.hosts.length === 1 &&
+      world.hosts[it.hosts[0]].cluster === cluster
+    );
+  if (!('host' in it) || world.hosts[it.host].cluster !== cluster || (isOfVotes && OF_ROOM.has(it.kind)))
+    return false;
+  if (it.kind === 'updating') return world.hosts[it.host].power.kind !== 'on' || !isOfVotes;
+  return it.kind === 'storagePaths' ? it.up === 0 : it.kind !== 'drivesOut';
+};
+
+/** A cluster that has not yet removed a lost member will count its votes again within seconds. */
+const isSettled = (world: World, id: ClusterId, members: readonly NodeId[]): boolean => {
+  const sides = diagnose(world).clusters.find(({ cluster }) => cluster === id)?.split ?? [];
+  return (
+    members.every((node) => world.hosts[world.nodes[node].host].power.kind === 'on') &&
+    sides.filter(({ nodes }) => nodes.some((node) => members.includes(node))).length < 2
+  );
+};
+
+/** `told`: the warnings that it gives as its reason. While machines are down, the nodes that they need depend on where they start. */
+export const nextLoss = (
+  world: World,
+  { id, name, component, nodes }: Cluster,
+  isCalm: boolean,
+): (Line & { told: Warning[] })[] => {
+  const members = component && world.components[component].members;
+  const tolerance = members && isSettled(world, id, members) ? atOnce(toleranceOf(world, id)) : null;
+  if (tolerance?.limit?.hosts.length !== 1) return [];
+  const { limit, needed, neededByVms } = tolerance;
+  const isOfVotes = needed !== undefined || !limit.keepsQuorum;
+  if (!isCalm && !isOfVotes) return [];
+  // A host that has booted stays out for as long as the nodes cannot reach each other.
+  const isSplit = Object.values(world.faults).some(({ fault }) =>
+    ['partition', 'split', 'siteLinkLoss'].includes(fault.kind),
+  );
+  // Room in another site is of no use until the storage has failed over.
+  const sites = (neededByVms ?? limit.hosts).map((host) => world.hosts[host].site);
+  const told = warningsIn(world)
+    .filter((it) => isOfVotes || !('host' in it) || sites.includes(world.hosts[it.host].site))
+    .filter((it) => isMissing(world, it, id, isOfVotes) && !(isSplit && PASSING.has(it.kind)))
+    .slice(0, 3);
+  const alike = Map.groupBy(
+    told.map((it) => lineOf(it, wordsIn(world))),
+    (it) => it.ofSeveral ?? it,
+  );
+  const evicted = allFacts(world.history).flatMap(({ kind, ids }) =>
+    kind === 'nodeEvicted' && ids.cluster === id && world.hosts[ids.host!]?.cluster !== id ? ids.host! : [],
+  );
+  const reasons = [
+    ...Array.from(new Set(evicted), (host) => `${nameIn(world)(host)} was evicted`),
+    ...Array.from(
+      alike.values(),
+      (own) =>
+        `${listed(own.map((it) => it.name))} ${own.length > 1 ? own[0].ofSeveral : (own[0].gist ?? own[0].text)}`,
+    ),
+  ];
+  const why = clauses(reasons);
+  const hosts = (needed ?? neededByVms ?? limit.hosts).map(nameIn(world)).sort();
+  const isAny = hosts.length > 1 && hosts.length === members!.length;
+  const which = isAny
+    ? `${members!.length < nodes.length ? 'one more' : 'a'} node of ${name}`
+    : hosts.length > 3
+      ? `one of ${listed(hosts)}`
+      : [hosts.slice(0, -1).join(', '), hosts.at(-1)].filter(Boolean).join(' or ');
+  const machines = hosts.length > 1 ? 'some machines' : formatQuantity(limit.down, 'machine');
+  const result = isOfVotes ? `${isAny ? 'the cluster' : name} will stop` : `${machines} will stay down`;
+  const needsFailover =
+    !isOfVotes &&
+    new Set(sites).size === 1 &&
+    Object.values(world.arrays).some(({ replication }) => replication) &&
+    members!.some((node) => world.hosts[world.nodes[node].host].site !== sites[0]);
+  const loss = `${which} fails, ${result}`;
+  const title = `If ${loss}.`;
+  return [
+    {
+      title,
+      risk: { result: `if ${loss}`, sentence: title, why: reasons.length <= 2 ? why : '' },
+      detail: sentences(
+        why && `${capitalized(why)}.`,
+        needsFailover && 'The other site can take over only after a site failover.',
+      ),
+      told,
+    },
+  ];
+};

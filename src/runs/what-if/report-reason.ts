@@ -1,0 +1,66 @@
+/** The sentences that can explain the outage of a headline, beside its mark in the timeline. */
+import { LONGEST_PAUSE_MS } from '../../domain/outages/chronicle.ts';
+import type { Fact } from '../../domain/facts.ts';
+import type { Harm, MachineDowntime } from '../../domain/outages/report.ts';
+import { MINUTE } from '../../domain/units.ts';
+import { factOf, chainOf } from '../../engine/kernel/history.ts';
+import { nameIn } from '../../engine/checks/names.ts';
+import { explanationIn } from '../../engine/answers/outage-list.ts';
+import { formatDuration } from '../../format/format.ts';
+import { Reasons } from './reasons.ts';
+import type { Counted } from './report-harms.ts';
+import type { World } from '../../engine/kernel/world.ts';
+import { WITNESS_LOSSES, faultOf } from '../../domain/outages/outage-cause.ts';
+
+/** A node that is cut off can win the witness, and then the machines of the healthy side go down. */
+export const wonAlone = (
+  { world, facts }: { world: World; facts: readonly Fact[] },
+  outage: Counted | undefined,
+): string => {
+  const chain = chainOf(world.history, outage?.because ?? 0);
+  const [host, loser] = [chain.at(0)?.ids.host, chain.findLast(({ ids }) => ids.host)?.ids.host];
+  const hasWon =
+    chain.at(0)?.data?.kind === 'partition' &&
+    (chain.some(({ kind }) => kind === 'quorumLost' || kind === 'diskFenced') ||
+      world.clusters[world.hosts[host!]?.cluster ?? 'cluster:0']?.nodes.length === 2) &&
+    !facts.some(({ kind }) => kind === 'clusterDown');
+  return hasWon && host && loser && host !== loser
+    ? `${nameIn(world)(host)} kept quorum, so ${nameIn(world)(loser)} could no longer run its machines.`
+    : '';
+};
+
+/** A witness stays offline after its repair, so no fault tells why quorum was lost. */
+export const withoutWitness = (world: World, outage: Counted | undefined): string =>
+  outage && explanationIn(world)(outage).circumstances.some(({ kind }) => WITNESS_LOSSES.has(kind))
+    ? 'The witness was not online, so the cluster lost quorum.'
+    : '';
+
+/** Downtime begins when the hosts give up waiting for storage, so it is shorter than its fault. */
+export const frozenFirst = ({ history }: World, outages: readonly Counted[]): string => {
+  const root = chainOf(history, outages.at(0)?.because ?? 0).at(0);
+  if (!root || !['arrayDown', 'lunLost'].includes(faultOf(root) ?? '')) return '';
+  const ms = Math.min(...outages.map(({ from }) => from)) - root.at;
+  return ms > LONGEST_PAUSE_MS && ms < 3 * MINUTE
+    ? `Disk I/O was frozen for ${formatDuration(ms)} before the downtime began.`
+    : '';
+};
+
+/** Without monitoring inside the guest, the outage lasts until an administrator notices it. */
+export const unnoticed = ({ history }: World, harm: Harm | undefined): string =>
+  harm && !harm.isAutomatic && harm.ms > 3 * MINUTE && factOf(history, harm.event)?.data?.kind === 'appCrash'
+    ? 'The machine kept running, so nothing restarted it automatically.'
+    : '';
+
+/** Reasons are counted by machine, so they explain an outage only if it is nearly all of that machine's downtime. */
+export const reasonFor = (
+  outages: readonly Counted[],
+  machines: readonly MachineDowntime[],
+  { reasons, isBlocked }: { reasons: Reasons; isBlocked: boolean },
+): string => {
+  const first = outages.at(0);
+  const isAll =
+    first &&
+    (first.to !== null || (!isBlocked && first.ms > MINUTE)) &&
+    first.ms > 0.75 * machines.find(({ vm }) => vm === first.vm)!.downtimeMs;
+  return isAll ? reasons.sharedBy(outages.map(({ vm }) => vm)) : '';
+};

@@ -4,6 +4,7 @@ import type { ArrayId, ClusterId, HostId, LunId, ResourceId, VmId } from '../dom
 import type { FaultKind } from '../domain/faults.ts';
 import type { ResourceState } from '../domain/records/groups.ts';
 import type { Host, Lun, StorageArray, VolumeAccess } from '../domain/records/hardware.ts';
+import { shownSpace } from '../domain/storage/low-space.ts';
 import type { SimMs } from '../domain/units.ts';
 import { arrayFailure } from './array-health.ts';
 import type { ChangedIds, DatacenterState, DatacenterStore, Tables } from './datacenter-store.ts';
@@ -149,9 +150,9 @@ export const lunAccess = (lun: Lun, tables: Tables): Access => {
     return says(`Waiting for the other controller of ${array.name}`, 'controllerFailover');
   if (host && host.pathStallUntil !== null)
     return { access: `Switching to another path from ${host.name}`, accessSince: null };
-  if (lun.space === 'critical') return says('Critically low disk space', 'lunFill');
+  if (shownSpace(lun) === 'critical') return says('Critically low disk space', 'lunFill');
   // A witness disk is smaller than the limit for a warning.
-  return lun.space === 'low' && lun.vms.length > 0
+  return shownSpace(lun) === 'low' && lun.vms.length > 0
     ? says('Low disk space', 'lunFill')
     : { access: '', accessSince: null };
 };
@@ -232,7 +233,7 @@ const made = (lun: Lun, { tables, disks, guests }: Parts): LunRow => {
             ? 'ESX hosts'
             : 'All nodes'),
     sizeMB: lun.sizeMB,
-    space: lun.space,
+    space: shownSpace(lun),
     freeMB: lun.sizeMB - lun.usedMB,
     ...(isUnreadable && { isUnreadable: true }),
     ...lunAccess(isUnreadable ? { ...lun, space: 'enough' } : lun, tables),

@@ -173,7 +173,7 @@ const ofFinding = (it: Exclude<Finding, { kind: 'pool' }>, words: Words): Said =
     case 'replica':
       return [it.why === 'twoCopies' ? 'serious' : 'warning', replicaLine(it, words)];
     case 'witnessFailed':
-      return ['warning', 'has failed'];
+      return ['warning', 'isRepaired' in it ? 'is still offline' : 'has failed'];
     case 'witnessAway':
       return [
         'warning',

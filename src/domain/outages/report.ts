@@ -53,8 +53,8 @@ export type Harm = Weighed &
     isOpen: boolean;
     /** It ended without an action or a repair. */
     isAutomatic: boolean;
-    /** All its machines came back on other hosts. */
-    hasMoved?: boolean;
+    /** How its machines came back, if all did so on other hosts. */
+    moved?: false | 'restarted' | 'running';
     /** All were down for the same time. */
     isEven?: boolean;
     /** The repair of its fault, if that ended it. */
@@ -107,10 +107,19 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   /** The faults that are over, as clauses. */
   pastFaults: string[];
   pastSiteLosses: string[];
+  /** The hosts that are booting after a fault. */
+  starting: string[];
   /** The last failure of an update or of a site failover. */
   failedJob: string;
   /** The services that were degraded for longest, unless they were so only beside an outage that the head tells. */
-  degraded: { names: string[]; from: SimMs; ms: SimMs; isOpen: boolean; cause: string } | null;
+  degraded: {
+    names: string[];
+    from: SimMs;
+    ms: SimMs;
+    isOpen: boolean;
+    cause: string;
+    notice: string;
+  } | null;
 
   /** The times in which a service was unavailable, the longest first. `cause` is empty unless a physical server or a guest cluster has failed. */
   services: {
@@ -140,7 +149,7 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   /** The worst first. */
   unprotected: Remark[];
   /** For the head, as clauses: what one more failure would do and why, and the other open faults, the worst first. `sentence` is a `result` that needs a capital letter. */
-  risk: { result: string; why: string; sentence?: string } | null;
+  risk: { result: string; why: string; sentence?: string; isOfData?: true } | null;
   openFaults: { state: string; detail: string; isSite: boolean; event: FactId }[];
   /** The outages of the headline with their events and reasons, from which the changes to try are chosen. */
   longest: { vm: VmId; outage: ExplainedOutage; causes: Fact[]; recovery: Fact[]; reasons: Reason[] }[];

@@ -97,14 +97,16 @@ const hostOf = (
   return (ids?.migration && migrations[ids.migration]?.from) ?? ids?.host ?? homes.get(vm);
 };
 
-/** By host if there are few, else by cluster, else by site. The pauses of live migrations have a lane of their own. */
+/** By host if there are few, else by cluster, else by site. The pauses of live migrations have their own lane, as has planned downtime beside failures. */
 const machineRows = (world: World, outages: readonly AnyOutage[], homes: Homes): Row[] => {
   const nameOf = nameIn(world);
+  const hasFailures = outages.some(({ planned }) => !planned);
   const hosts = outages.map((it) => hostOf(world, it, homes));
   const levels = (['id', 'cluster', 'site'] as const).map((level) =>
     Map.groupBy(outages, (it, i) => {
       const host = hosts[i];
-      if (isPause(it)) return 'paused briefly';
+      if (isPause(it)) return 'moved live';
+      if (it.planned && hasFailures) return 'in planned work';
       const place = host && (world.hosts[host]?.[level] ?? host);
       return place ? `${place === host ? 'on' : 'in'} ${nameOf(place)}` : 'added later';
     }),

@@ -147,6 +147,17 @@ const ordersText = (orders: readonly Fact[], names: readonly string[], world: Wo
   const isDone = jobs.every((it) => it?.state === 'completed');
   const ms = isDone ? Math.max(...jobs.map((it) => it!.endedAt!)) - first.at : 0;
   const noun = actionNoun({ ...first, data: { ...first.data, subject } });
+  // Machines that are off or have failed stay on the node.
+  if (
+    isDone &&
+    done === 'evacuated' &&
+    orders.length === 1 &&
+    Object.values(world.vms).some(
+      ({ lastHost, outage }) =>
+        lastHost === first.ids.host && outage && !outage.planned && outage.from < first.at,
+    )
+  )
+    return `${subject} was paused, and its stopped machines stayed on it`;
   if (done && isDone)
     return `${subject} ${names.length === 1 ? 'was' : 'were'} ${done}${noun && orders.length === 1 && ms >= MINUTE ? `, which took ${formatDuration(ms)}` : ''}`;
   if (isDone && first.data!.command === jobLabel('bringWitnessOnline'))
@@ -164,6 +175,8 @@ export const momentText = (fact: Fact, world: World): string => {
   if (fact.kind === 'ordered') return ordersText([fact], [String(fact.data!.subject)], world);
   if (fact.kind === 'clusterDown')
     return `${nameOf(fact.ids.cluster!)} ${chainOf(world.history, fact.id).some(({ kind }) => kind === 'quorumLost') ? 'lost quorum and ' : ''}stopped`;
+  if (fact.kind === 'poolQuorumLost')
+    return `${nameOf(fact.ids.array!)} lost its quorum, and its volumes went offline`;
   if (fact.kind === 'clusterFormed') return `${nameOf(fact.ids.cluster!)} reached quorum and started`;
   if (fact.kind === 'copyMadeWritable')
     return `The storage failed over from ${fact.data!.source} to its copy on ${nameOf(fact.ids.array!)}, and ${fact.data!.lost === lossText({ workLostMs: 0 }) ? 'no saved work' : fact.data!.lost} was lost`;

@@ -2,12 +2,12 @@
 import type { ClusterOs } from '../../domain/cluster-os.ts';
 import type { CauseId, LunId } from '../../domain/ids.ts';
 import type { Lun } from '../../domain/records/hardware.ts';
+import { WARN_BELOW_MB } from '../../domain/storage/low-space.ts';
 import { HOUR, SECOND } from '../../domain/units.ts';
 import { can } from '../../domain/versions.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
 import { versionOn } from './version.ts';
 
-export const WARN_BELOW_MB = 2_048;
 export const PAUSE_BELOW_MB = 200;
 
 /** What growing disks have added since they were looked at last; they stop where the LUN is full. */

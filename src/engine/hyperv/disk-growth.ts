@@ -3,9 +3,10 @@
  * the next look is at the instant at which something follows: a level of free space, a disk at its full size.
  */
 import type { LunId, VmId } from '../../domain/ids.ts';
+import { WARN_BELOW_MB } from '../../domain/storage/low-space.ts';
 import { HOUR, type SimMs } from '../../domain/units.ts';
 import { growthMBh } from '../../domain/machines/virtual-disks.ts';
-import { freeSpaceMB, fullBelowMB, grownMB, levelOf, WARN_BELOW_MB } from '../hardware/lun-space.ts';
+import { freeSpaceMB, fullBelowMB, grownMB, levelOf } from '../hardware/lun-space.ts';
 import type { Ctx, ReadWorld, Rule } from '../kernel/context.ts';
 import { spaceChanged } from './disk-space.ts';
 import { extendWaitingFiles } from './memory-file.ts';

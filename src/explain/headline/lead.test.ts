@@ -59,3 +59,13 @@ it('given a restored checkpoint, then the lost work leads', () => {
   lab.after(10 * MINUTE);
   expect(leadIn(lab).sentence).toMatch(/ lost all work since the restored checkpoint\.$/);
 });
+
+it('given space that was freed a moment ago, then the volume is no problem', () => {
+  const lab = openDatacenter('three-nodes');
+  lab.inject({ kind: 'lunFill', lun: lab.engine.world.vms['vm:1'].luns[0], freeMB: 100 });
+  lab.after(MINUTE + 1_000);
+  expect(lab.troubles()).toHaveLength(1);
+  lab.engine.order('healEverything', {});
+  lab.after(1_000);
+  expect(lab.troubles()).toEqual([]);
+});

@@ -85,7 +85,10 @@ const ofServices = (
   const worst = troubled.at(0);
   if (!worst) return [];
   const incident = shownIncident(state.incidents);
-  const isRecovering = incident !== null && state.at - (incident.to ?? state.at) < RECOVERY_MS;
+  const isOfServer = [...state.tables.faults.values()].some(
+    ({ fault }) => 'server' in fault && fault.server === worst.member,
+  );
+  const isRecovering = !isOfServer && incident !== null && state.at - (incident.to ?? state.at) < RECOVERY_MS;
   const isDown = worst.state === 'Unavailable' && !worst.planned && !isRecovering && !state.veiled;
   const isCalm = present.tone === 'calm';
   if (!isDown && !isCalm) return [];

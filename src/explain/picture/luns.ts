@@ -4,6 +4,7 @@ import type { ArrayId, ClusterId, HostId, LunId } from '../../domain/ids.ts';
 import type { Cluster } from '../../domain/records/failover-cluster.ts';
 import type { Resource, ResourceState } from '../../domain/records/groups.ts';
 import type { Lun } from '../../domain/records/hardware.ts';
+import { shownSpace } from '../../domain/storage/low-space.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
 import { lunAccess } from '../../store/lun-rows.ts';
 import type { Status } from '../../ui/controls/status-badge.tsx';
@@ -83,7 +84,7 @@ export const hasOwnTrouble = (lun: Lun): boolean =>
   isOffline(lun) ||
   lun.checkMs > 0 ||
   lun.fillMB > 0 ||
-  lun.space !== 'enough' ||
+  shownSpace(lun) !== 'enough' ||
   lun.unreachableFrom.length > 0;
 
 const troubleOf = (lun: Lun, tables: Tables): string => {

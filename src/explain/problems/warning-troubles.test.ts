@@ -34,7 +34,7 @@ it('given a witness that stays failed after its fault, then the headline says so
   after(5 * MINUTE);
   accepted(engine, 'healFault', { fault });
   expect(headline()).toMatchObject({
-    sentence: 'The witness disk of HVCLUSTER01 has failed.',
+    sentence: 'The witness disk of HVCLUSTER01 is still offline.',
     detail: expect.stringMatching(/^The fault is over, .* The cluster tries the witness again in/),
   });
   expect(troubles()).toMatchObject([{ remedy: { name: 'bringWitnessOnline' } }]);

@@ -1,11 +1,11 @@
 /** The head of a report on a history in which no machine failed. */
 import { capitalized, clauses } from '../../domain/diagnosis/wording.ts';
 import type { Report } from '../../domain/outages/report.ts';
-import { listed } from '../../domain/text/listed.ts';
+
 import { MINUTE } from '../../domain/units.ts';
 import { formatDuration } from '../../format/format.ts';
 import {
-  is,
+  startingText,
   shortened,
   countOf,
   plannedText,
@@ -28,19 +28,20 @@ const survivedTexts = (report: Report, none: string): string[] => {
     return [
       isBrief ? `${none}, but ${risk.why}. ${risk.sentence ?? sentence(worst)}` : `${none}, but ${worst}.`,
       leadsRisk ? (isBrief ? '' : sentence(risk.why)) : report.stopped ? '' : openFaults[0].detail,
-      ...riskTexts(leadsRisk ? { ...report, risk: null } : { ...report, openFaults: openFaults.slice(1) }),
+      ...riskTexts(
+        leadsRisk ? { ...report, risk: null } : { ...report, openFaults: openFaults.slice(1) },
+        Boolean(risk?.sentence && risk.why),
+      ),
       report.pastSiteLosses.length > 0 ? `${capitalized(clauses(report.pastSiteLosses))} for a time.` : '',
     ];
-  const starting = report.chronicle.lanes.flatMap(({ group, name, result }) =>
-    group === 'Broken' && result ? name : [],
-  );
-  const isWhole = (past || report.freeze) && unprotected.length + starting.length === 0;
+  const starting = startingText(report);
+  const isWhole = (past || report.freeze) && unprotected.length === 0 && !starting;
   return [
     ...(past.length > LONGEST_CAUSES
       ? [`${none}.`, sentence(past)]
       : [`${none}${past && `, although ${past}`}.`]),
     isWhole ? 'Nothing is left to repair.' : (unprotected.at(0)?.title.replace(/:$/, '.') ?? ''),
-    starting.length > 0 ? `${listed(starting)} ${is(starting)} not running again yet.` : '',
+    starting,
   ];
 };
 

@@ -30,7 +30,7 @@ export const plannedText = (planned: PlannedDowntime, all?: number): string => {
   const { names, ms, action, done } = planned;
   const length = `${names.length === 1 ? '' : 'up to '}${formatDuration(ms)}`;
   const reason = done ? ` after an administrator ${done}` : action && ` during ${action}`;
-  return `${who(names, all)} ${planned.isRepeated ? `had several planned interruptions of up to ${formatDuration(ms)}` : `had ${length} of planned downtime`}${reason}.`;
+  return `${who(names, all)} had ${length} of planned downtime${reason}${planned.isRepeated ? (names.length > 1 ? ', some more than once' : ', more than once') : ''}.`;
 };
 
 /** In letters: what fits a headline. */
@@ -45,7 +45,7 @@ export const stoppedText = (report: Report, isAlso: boolean): string | false => 
   const subject =
     isAlso && names.length > 1
       ? `Another ${who(names)} are`
-      : `${names.length === 2 ? listed(names) : who(names, report.vms)} ${is(names)} ${isAlso ? 'also' : since}`;
+      : `${names.length === 2 ? listed(names) : who(names, report.vms)} ${is(names)}${isAlso ? '' : ` ${since}`}`;
   if (blocker && !isAlso) return `${subject} down after ${action || 'planned work'}.`;
   return done
     ? `${subject} down because an administrator ${done} at ${minuteOf(report, from)}.`
@@ -54,9 +54,18 @@ export const stoppedText = (report: Report, isAlso: boolean): string | false => 
 
 export const sentence = (clause: string): string => clause && `${capitalized(clause)}.`;
 
-/** What is still broken, and what one more failure would do. */
-export const riskTexts = ({ risk, openFaults }: Report): string[] => [
+export const startingText = ({ starting }: Pick<Report, 'starting'>): string =>
+  starting.length > 0
+    ? `${listed(starting)} ${is(starting)} still starting after ${starting.length > 1 ? 'their failures' : 'its failure'}.`
+    : '';
+
+/** What is still broken, and what one more failure would do. `hasAbsent`: a risk names the nodes that are missing. */
+export const riskTexts = (
+  { risk, openFaults, starting }: Report,
+  hasAbsent = Boolean(risk?.sentence && risk.why),
+): string[] => [
   sentence(clauses(openFaults.slice(0, risk ? 2 : 3).map(({ state }) => state))),
+  hasAbsent ? '' : startingText({ starting }),
   risk?.why ? sentence(`${risk.why}, so ${risk.result}`) : (risk?.sentence ?? sentence(risk?.result ?? '')),
 ];
 

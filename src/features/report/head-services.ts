@@ -21,7 +21,15 @@ const missedIn = ({ services }: Pick<Report, 'services'>): string[] =>
 /** If all machines are down, so are their services. */
 export const missedText = ({ services, harms, vms }: Report): string | false => {
   const open = missedIn({ services });
-  return open.length > 0 && harms[0].names.length < vms && `Users are currently without ${named(open)}.`;
+  const late = services.flatMap(({ name, isOpen, reconnects }) => (isOpen && reconnects ? name : []));
+  return (
+    open.length > 0 &&
+    harms[0].names.length < vms &&
+    sentences(
+      `Users are currently without ${named(open)}.`,
+      late.length > 0 && `${listed(late, 3)} ${is(late)} already reconnecting.`,
+    )
+  );
 };
 
 /** Services can fail without a virtual machine, for example with a physical domain controller, and so can be down for longer. */
@@ -61,8 +69,7 @@ export const servicesText = (report: Report): string | false => {
         report.harms.at(0)?.importance !== 'stillDown' &&
         open.length > 0 &&
         `Users are currently without ${named(open)}.`,
-      `Users have been without ${which} since ${minuteOf(report, worst.from)}${cause}.`,
-      worst.needsRepair && report.outlook && 'That fault needs its own repair.',
+      `Users have ${cause && open.length > 0 ? 'also ' : ''}been without ${which} since ${minuteOf(report, worst.from)}${cause}.`,
     );
   if (cause)
     return `From ${minuteOf(report, worst.from)}, users were without ${named([worst.name])} for ${formatDuration(worst.ms)}${cause}.`;
@@ -71,9 +78,12 @@ export const servicesText = (report: Report): string | false => {
 
 export const degradedText = (report: Report): string | false => {
   if (!report.degraded) return false;
-  const { names, from, ms, isOpen, cause } = report.degraded;
+  const { names, from, ms, isOpen, cause, notice } = report.degraded;
   const time = isOpen
     ? `${names.length > 1 ? 'have' : 'has'} been degraded since ${minuteOf(report, from)}`
     : `${names.length > 1 ? 'were' : 'was'} degraded for ${names.length > 1 ? 'up to ' : ''}${formatDuration(ms)}`;
-  return sentence(`${named(names)} ${time}${cause && ` because ${cause}`}`);
+  return sentences(
+    sentence(`${named(names)} ${time}${cause && ` because ${cause}`}`),
+    names.length === 1 && isOpen && notice,
+  );
 };

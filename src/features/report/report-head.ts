@@ -53,10 +53,11 @@ const harmText = (harm: Harm, all?: number): string => {
 const overlap = (a: Harm, b: Harm): boolean =>
   Math.abs(a.at - b.at) <= Math.max(MINUTE, (a.at < b.at ? a : b).ms);
 
-/** Two faults whose outages overlap are one cause, unless their machines were down for very different times. */
+/** Two faults whose outages overlap are one cause, unless a machine had both, or they lasted for very different times. */
 const joined = (harms: readonly Harm[]): readonly Harm[] => {
   const [a, b] = harms.filter(({ importance }) => importance === 'outage');
   if (!b || a.names.length === 1 || b.names.length === 1 || !overlap(a, b)) return harms;
+  if (a.names.some((name) => b.names.includes(name))) return harms;
   const [first, second] = a.at <= b.at ? [a.cause, b.cause] : [b.cause, a.cause];
   const isUnlike = Math.max(a.ms, b.ms) > 2 * Math.min(a.ms, b.ms);
   if (first !== second && (isUnlike || a.isOpen || b.isOpen || `${first}${second}`.length > LONGEST_CAUSES))
@@ -74,7 +75,7 @@ const joined = (harms: readonly Harm[]): readonly Harm[] => {
       isOpen: a.isOpen || b.isOpen,
       isAutomatic: a.isAutomatic && b.isAutomatic,
       repair: undefined,
-      hasMoved: a.hasMoved && b.hasMoved,
+      moved: a.moved === b.moved && a.moved,
       isEven: false,
       causes: [a.event, b.event],
     },
@@ -129,7 +130,8 @@ const failureHead = (report: Report) => {
   const failure = `${first.map((it, i) => harmText(it, i === 0 ? vms : undefined)).join(', and ')}.`;
 
   const frozen = frozenText(report);
-  const isOvertaken = head.importance === 'outage' && frozen.length > 0;
+  const isUnserved = head.importance === 'outage' && !leads && Boolean(worstService(report)?.needsRepair);
+  const isOvertaken = isUnserved || (head.importance === 'outage' && frozen.length > 0);
   // What is still down comes first, but shares the headline with a far larger outage.
   const larger = further.find(
     (it) =>
@@ -149,6 +151,7 @@ const failureHead = (report: Report) => {
   const isToldBack = !leads && !larger && head.isAutomatic;
   return [
     ...(isOvertaken ? frozen : []),
+    isUnserved && servicesText(report),
     ...(leads ? [sentences(stopped[0], shares && past), stopped[1], servicesText(report)] : []),
     leads || isOvertaken
       ? !shares && past
@@ -173,19 +176,18 @@ const failureHead = (report: Report) => {
     isDown && shortened(blocker),
 
     isToldBack &&
-      `${head.names.length === 1 ? 'It' : 'They'} ${head.hasMoved ? 'failed over and ' : ''}came back automatically.`,
+      `${head.names.length === 1 ? 'It' : 'They'} ${head.moved === 'restarted' ? 'failed over and ' : ''}came back automatically${head.moved === 'running' ? ' by moving off the host, without a restart' : ''}.`,
 
     ...further.map((it) => it !== larger && furtherText(it, head, report)),
-    head.names.length + back < peak.count &&
+    !report.stopped &&
+      head.names.length + back < peak.count &&
       [...first, ...further].every(({ names }) => names.length + 1 < peak.count) &&
       `At ${minuteOf(report, peak.at)}, ${peak.count === vms ? 'all ' : ''}${formatCount(peak.count)} machines were down at once.`,
     !leads && !worstService(report)?.isOpen && servicesText(report),
-    planned &&
-      (isDown
-        ? (longestOutage?.planned && !longestOutage.isOpen) || planned.names.length > head.names.length
-        : planned.ms > head.ms || planned.ms * planned.names.length > (head.ms * head.names.length) / 2) &&
-      plannedText(planned),
-    ...(leads ? [] : [...(isDown ? [] : stopped), worstService(report)?.isOpen && servicesText(report)]),
+    planned && (planned.names.length > 1 || planned.ms > head.ms) && plannedText(planned),
+    ...(leads
+      ? []
+      : [...(isDown ? [] : stopped), !isUnserved && worstService(report)?.isOpen && servicesText(report)]),
 
     degradedText(report),
     !isOvertaken &&
@@ -197,6 +199,7 @@ const failureHead = (report: Report) => {
       !report.services.some(({ isOpen }) => isOpen) &&
       'No machine is down now.',
     isOver && riskTexts(report),
+    !isOver && report.risk?.isOfData && sentence(report.risk.result),
     isDown &&
       report.openFaults.flatMap(({ state, isSite, event }) =>
         isSite && !head.causes.includes(event) ? sentence(state) : [],

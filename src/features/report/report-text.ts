@@ -27,14 +27,14 @@ const outageFigure = (report: Report): Omit<Figure, 'label'> => {
       caption: report.freeze
         ? `only a freeze of ${formatDuration(report.freeze.ms)}`
         : report.machines.length > 0
-          ? 'only pauses of up to 2 s'
+          ? 'only brief pauses'
           : '',
       isBad: false,
     };
   const { names, from, ms, planned, isOpen } = report.longestOutage;
   return {
     value: (isOpen ? formatElapsed : formatDuration)(ms),
-    caption: `${who(names)}, ${planned && !(isOpen && report.blocker) ? 'planned, ' : ''}${isOpen ? 'since' : 'from'} ${minuteOf(report, from)}`,
+    caption: `${who(names)}, ${planned && !(isOpen && report.blocker && report.harms.at(0)?.importance !== 'stillDown') ? 'planned, ' : ''}${isOpen ? 'since' : 'from'} ${minuteOf(report, from)}`,
     isBad: !planned,
   };
 };

@@ -267,7 +267,7 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     'vmware-beside-hyper-v',
     [fault(50 * SECOND, { kind: 'dcDown', server: 'server:1' }), POWER_LOSS],
     80 * SECOND,
-    /Mail\) since 08:00 because .* DC1 .* needs its own repair/,
+    /Mail\) since 08:00 because .* DC1 .* To restore .* start the directory service on DC1/,
   ],
   [
     'a switch that fails during a quick migration',
@@ -357,7 +357,7 @@ it('given an evacuation and then the loss of its target, then one lane has all m
   ).report.chronicle;
   expect(lanes.flatMap(({ group, name }) => (group === 'Machines' ? name : []))).toEqual([
     '8 on HVNODE02',
-    '4 paused briefly',
+    '4 moved live',
   ]);
 });
 

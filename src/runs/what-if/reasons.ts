@@ -5,6 +5,7 @@ import { machinesText, type Words, namesOf } from '../../domain/diagnosis/wordin
 import type { FaultKind } from '../../domain/faults.ts';
 import type { FactId, VmId } from '../../domain/ids.ts';
 import type { Period, Reason } from '../../domain/outages/report.ts';
+import { same } from '../../domain/same.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { troubledClusters } from '../../engine/answers/diagnosis/clusters.ts';
 import { diagnoseAmong } from '../../engine/answers/diagnosis/diagnose.ts';
@@ -66,6 +67,7 @@ const SELF_EVIDENT: Partial<Record<string, readonly FaultKind[]>> = {
   power: ['nodePowerLoss', 'siteLoss'],
   time: [],
   site: ['siteLoss'],
+  noOwner: ['siteLoss'],
   array: ['arrayDown'],
   lun: ['lunLost'],
   noPath: ['hostStorageLoss', 'storagePathLoss'],
@@ -191,7 +193,7 @@ export class Reasons {
     const groups = [...Map.groupBy(vms, (vm) => this.#sample.findings.get(vm))].filter(
       ([it]) => it && isTrouble(it.blocked),
     );
-    const [finding, held = []] = groups.sort(([, a], [, b]) => b.length - a.length).at(0) ?? [];
+    const [finding] = groups.sort(([, a], [, b]) => b.length - a.length).at(0) ?? [];
     if (!finding || faultsBehind(finding)?.some((kind) => told.includes(kind))) return '';
     if (finding.kind === SITE_POWER) return 'The datacenter has no power.';
 
@@ -199,7 +201,7 @@ export class Reasons {
     if (isUndetected(blocker)) return 'The cluster has not yet detected the failure.';
     const { cluster } = reasonOf(finding);
     if (finding.kind === 'network' && cluster && cluster.sides.length > 1)
-      return `${words.nameOf(cluster.cluster)} has no quorum: the nodes that can still reach each other have too few votes.`;
+      return `${words.nameOf(cluster.cluster)} has no quorum: its nodes have lost contact, and no side has enough votes.`;
     const short = groups.filter(([it]) => it!.kind === 'memory');
     if (finding.kind === 'memory' && short.length > 1)
       return `No available node has enough free memory for ${machinesText(
@@ -215,7 +217,19 @@ export class Reasons {
       );
       return `The cluster is waiting for ${namesOf([...new Set(hosts)], words)} to come back, instead of restarting the machines at once.`;
     }
-    return explainMachines({ ...finding.blocked, vms: held }, finding.diagnosis, words).reason;
+    // The diagnosis has an entry for each host.
+    const alike = groups.flatMap(([it, own]) => {
+      const other = it!.blocked.blocker;
+      return it === finding ||
+        (it!.kind === finding.kind &&
+          blocker.kind === 'obstacle' &&
+          other.kind === 'obstacle' &&
+          ['lun', 'array', 'pool'].includes(blocker.obstacle.kind) &&
+          same(blocker.obstacle, other.obstacle))
+        ? own
+        : [];
+    });
+    return explainMachines({ ...finding.blocked, vms: alike }, finding.diagnosis, words).reason;
   }
 
   #words(): Words {

@@ -9,6 +9,7 @@ import { causeOf } from '../../domain/outages/causes.ts';
 import type { Remark } from '../../domain/outages/report.ts';
 import { can } from '../../domain/versions.ts';
 import { titleIn } from '../../engine/answers/titles.ts';
+import { allFacts } from '../../engine/kernel/history.ts';
 import type { World } from '../../engine/kernel/world.ts';
 
 const stateOf = (world: World, fault: Fault): string | false => {
@@ -27,7 +28,7 @@ const stateOf = (world: World, fault: Fault): string | false => {
     case 'nicFailure':
       return `${nameOf(fault.host)} still has a failed adapter on ${networkPhrase(nameOf(fault.network))}`;
     case 'partition':
-      return `${nameOf(fault.host)} is still cut off from the other hosts`;
+      return `${nameOf(fault.host)} is still cut off from the other ${world.hosts[fault.host]?.node ? 'nodes' : 'hosts'}`;
     case 'storagePathLoss':
       return `${nameOf(fault.host)} still has a failed storage path`;
     case 'hostStorageLoss':
@@ -86,6 +87,12 @@ const resultOf = (
     return 'Nothing can be replicated across it.';
   if (fault.kind === 'networkDown' && networks[fault.network].purpose === 'heartbeat')
     return 'The nodes have one network fewer over which to reach each other.';
+  if (
+    fault.kind === 'networkDown' &&
+    networks[fault.network].purpose === 'parent' &&
+    Object.values(networks).some(({ purpose }) => purpose === 'guest')
+  )
+    return 'It carries management traffic, not that of users.';
   const waiting =
     fault.kind === 'dcDown' &&
     Object.values(servers).every(({ id, roles }) => id === fault.server || !roles.includes('directory')) &&
@@ -100,7 +107,15 @@ export const openFault = (
   warnings: readonly Warning[],
 ): Remark & { state: string } => {
   const { fault } = Object.values(world.faults).find(({ because }) => because === injected.id)!;
-  const state = stateOf(world, fault) || `${causeOf([injected], titleIn(world))!.text} (not repaired)`;
+  const isAgain =
+    fault.kind === 'nodePowerLoss' &&
+    allFacts(world.history).some(
+      ({ id, ids, data }) => id < injected.id && ids.host === fault.host && data?.kind === fault.kind,
+    );
+  const state =
+    (isAgain && `${titleIn(world)(fault.host)} has lost power again`) ||
+    stateOf(world, fault) ||
+    `${causeOf([injected], titleIn(world))!.text} (not repaired)`;
   const caused = warnings.filter(({ causes }) => causes.some(({ id }) => id === injected.id));
   return { state, title: `${capitalized(state)}.`, detail: resultOf(world, fault, caused) };
 };

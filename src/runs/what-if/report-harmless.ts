@@ -34,7 +34,8 @@ const whyHarmless = ({ vms, hosts, networks, luns }: World, fact: Fact): string 
     case 'networkDown':
       if (networks[network!].purpose === 'guest') return host ? ifEmpty() : '';
       return networks[network!].purpose === 'parent' &&
-        Object.values(networks).some(({ purpose }) => purpose === 'guest')
+        Object.values(networks).some(({ purpose }) => purpose === 'guest') &&
+        host
         ? 'Users do not depend on that network'
         : '';
     default:

@@ -111,9 +111,9 @@ const hasMoved = ({ history }: World, { vm, because, endedBy }: Counted): boolea
   return from !== undefined && to !== undefined && from !== to;
 };
 
-/** The restarts and shutdowns that had taken other nodes away when a host failed. */
+/** The restarts and shutdowns that had taken other nodes away when a host or a witness failed. */
 const hostsAwayAt = ({ hosts }: World, root: Fact | null | undefined, facts: readonly Fact[]): Fact[] => {
-  const cluster = root && faultOf(root) && hosts[root.ids.host!]?.cluster;
+  const cluster = root && faultOf(root) && (root.ids.cluster ?? hosts[root.ids.host!]?.cluster);
   const last = new Map(
     facts
       .filter(
@@ -165,10 +165,12 @@ export const harmsOf = (
 
     const hasOneEnd = end !== undefined && ends.every((it) => it === end);
     const isAutomatic =
-      outages.every(({ to }) => to !== null && to < helpAt) ||
+      (outages.every(({ to }) => to !== null && to < helpAt) &&
+        !(root?.ids.vm && explained.setbacks.length > 0)) ||
       (hasOneEnd &&
         end === root &&
-        faultOf(end) === 'nodePowerLoss' &&
+        end.ids.host !== undefined &&
+        outages[0].memory === 'lost' &&
         outages.every((it) => hasMoved(world, it)) &&
         explained.circumstances.length + explained.setbacks.length === 0 &&
         outages[0].ms < LONGEST_FAILOVER_MS);
@@ -183,9 +185,11 @@ export const harmsOf = (
       group.importance === 'stillDown' && outages.length === open.length && obstacle && obstacle.id < event
         ? [obstacle]
         : [];
-    const away = explained.circumstances.some(({ kind }) => kind === 'clusterDown')
-      ? hostsAwayAt(world, root, facts)
-      : [];
+    const away =
+      explained.circumstances.some(({ kind }) => kind === 'clusterDown') ||
+      outages.length === Object.keys(world.vms).length
+        ? hostsAwayAt(world, root, facts)
+        : [];
     const cause =
       outageCause(
         explained.chain,
@@ -215,7 +219,9 @@ export const harmsOf = (
       isOpen: outages.some(({ to }) => to === null),
       causes: [event],
       isAutomatic,
-      hasMoved: outages.every((it) => hasMoved(world, it)),
+      moved:
+        outages.every((it) => hasMoved(world, it)) &&
+        (outages.some(({ memory }) => memory) ? 'restarted' : 'running'),
       isEven: outages.every(({ ms }) => outages[0].ms - ms < SECOND),
       repair: repair && { at: repair.at, text: momentText(repair, world) },
       setbacks: [...new Set(outages.slice(0, MOST_EXPLAINED).flatMap((it) => explain(it).setbacks))].flatMap(

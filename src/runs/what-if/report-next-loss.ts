@@ -1,4 +1,5 @@
 /** What the loss of one more node would do at the end of a report, and why. */
+import { isTrouble } from '../../domain/diagnosis.ts';
 import { warningLine } from '../../domain/diagnosis/warning-text.ts';
 import type { Warning } from '../../domain/diagnosis/warnings.ts';
 import { capitalized, clauses, type Words, sentences } from '../../domain/diagnosis/wording.ts';
@@ -30,7 +31,7 @@ export const isCutItself = (it: Warning): boolean =>
 export const lineOf = (it: Warning, words: Words) => ({
   ...warningLine(it, words),
   ...(it.kind === 'witnessFailed' && {
-    text: it.repairs.length === 0 ? 'is not yet back online' : 'is offline',
+    text: it.repairs.length === 0 ? 'still has to be brought online' : 'is offline',
   }),
   ...(it.kind === 'joining' &&
     it.obstacle === 'cutOff' &&
@@ -60,6 +61,7 @@ const isMissing = (world: World, it: Warning, cluster: ClusterId, isOfVotes: boo
     );
   if (!('host' in it) || world.hosts[it.host].cluster !== cluster || (isOfVotes && OF_ROOM.has(it.kind)))
     return false;
+  if (it.kind === 'paused' && it.now === 'away') return false;
   if (it.kind === 'updating') return world.hosts[it.host].power.kind !== 'on' || !isOfVotes;
   return it.kind === 'storagePaths' ? it.up === 0 : it.kind !== 'drivesOut';
 };
@@ -84,7 +86,10 @@ export const nextLoss = (
   if (tolerance?.limit?.hosts.length !== 1) return [];
   const { limit, needed, neededByVms } = tolerance;
   const isOfVotes = needed !== undefined || !limit.keepsQuorum;
-  if (!isCalm && !isOfVotes) return [];
+  if (!isCalm && !isOfVotes)
+    return diagnose(world).machines.some(isTrouble) || members!.length === nodes.length
+      ? []
+      : [{ title: `${name} has no node to spare.`, detail: '', told: [] }];
   // A host that has booted stays out for as long as the nodes cannot reach each other.
   const isSplit = Object.values(world.faults).some(({ fault }) =>
     ['partition', 'split', 'siteLinkLoss'].includes(fault.kind),

@@ -22,15 +22,21 @@ import { obstacleOn } from '../../engine/checks/obstacles.ts';
 const MOST_STEPS = 5;
 
 const stepsText = (stages: ReturnType<typeof stagesOf>, now: SimMs): string => {
-  const named = stages.length > MOST_STEPS ? stages.slice(0, 3) : stages;
-  const rest = stages.length - named.length;
+  // A long plan is mostly the starts of single machines.
+  const first = stages.filter(({ steps: [{ args }] }) => !('vm' in args || 'group' in args));
+  const isLong = stages.length > MOST_STEPS;
+  const named = isLong ? (first.length > 0 ? first : stages).slice(0, 3) : stages;
+  const rest =
+    named.length === first.length
+      ? 'start the machines, moving those that cannot start where they are'
+      : `take ${stages.length - named.length} more steps of the recovery plan`;
   const steps = named
     .map(
       ({ text, steps: [{ at }] }) =>
         `${text[0].toLowerCase()}${text.slice(1)}${at - now < MINUTE / 2 ? '' : ` after about ${aboutText(at - now)}`}`,
     )
     .join(named.length > 3 ? '; ' : ', then ');
-  return `To recover, ${steps}${rest > 0 ? `, then take ${rest} more steps of the recovery plan` : ''}.`;
+  return `To recover, ${steps}${isLong ? `, then ${rest}` : ''}.`;
 };
 
 /** Empty if a start alone would not help. */
@@ -116,11 +122,11 @@ export const outlookFor = (
         ? 'The failed'
         : `${formatCount(back.length)} of the`;
   const who = back.length === 1 ? nameIn(world)(back[0]) : `${which} machines`;
-  const kept = down.filter((vm) => !returning.has(vm) && plan.keptDown.includes(vm) && !failed.includes(vm));
+  const kept = down.filter((vm) => !returning.has(vm) && plan.keptDown.includes(vm));
   const ofKept =
     kept.length > 0 &&
-    (keptText(world, kept) ||
-      `This does not end the planned downtime of ${listed(kept.map(nameIn(world)), 3)}.`);
+    ((kept.every((vm) => !failed.includes(vm)) && keptText(world, kept)) ||
+      `${listed(kept.map(nameIn(world)), 3)} ${kept.length > 1 ? 'were' : 'was'} stopped on purpose, and must be started separately.`);
   const within = `within ${aboutText((plan.servedAt > plan.at ? plan.servedAt : plan.backAt) - plan.at)}`;
   if (stages.length === 0)
     return {

@@ -64,3 +64,9 @@ export const reasonFor = (
     first.ms > 0.75 * machines.find(({ vm }) => vm === first.vm)!.downtimeMs;
   return isAll ? reasons.sharedBy(outages.map(({ vm }) => vm)) : '';
 };
+
+export const unreachable = ({ history }: World, outages: readonly Counted[]): string =>
+  outages.length > 1 &&
+  outages.every(({ because, memory }) => !memory && factOf(history, because)?.kind === 'vmWithoutLink')
+    ? 'The machines kept running, but users could not reach them.'
+    : '';

@@ -1,13 +1,17 @@
 /** The times in which users were without a service, for the head of a report. */
+import { repairText } from '../../domain/diagnosis/plan-text.ts';
+import { lowered, clauses } from '../../domain/diagnosis/wording.ts';
 import { LONGEST_PAUSE_MS } from '../../domain/outages/chronicle.ts';
 import { wholeOutages } from '../../domain/outages/recent.ts';
 import type { Report } from '../../domain/outages/report.ts';
 import { countedUnder, isUnpriced } from '../../domain/services/counted-under.ts';
 import { atOnce } from '../../domain/slices.ts';
+import { listed } from '../../domain/text/listed.ts';
 import { MINUTE, type SimMs } from '../../domain/units.ts';
 import { serviceDowntime } from '../../engine/answers/recent.ts';
 import { servicesIn } from '../../engine/business/services/defined.ts';
 import { serviceOutages } from '../../engine/business/services/outages.ts';
+import { nameIn } from '../../engine/checks/names.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { expectedStretches } from '../../engine/business/services/states.ts';
 import type { Counted } from './report-harms.ts';
@@ -46,7 +50,9 @@ export const servicesDownIn = (world: World, outages: readonly Counted[]): Repor
           isOpen: to === null,
           reconnects: (recoveries.get(name) ?? []).some((it) => (to === null ? it.to > now : it.to === to)),
           isUnpriced: unpriced.has(name),
-          needsRepair: withoutVm.some((it) => it.name === name && it.to === null && broken.has(it.member)),
+          needsRepair:
+            to === null &&
+            withoutVm.some((it) => it.name === name && it.to === null && broken.has(it.member)),
           cause:
             withoutVm.find((it) => it.name === name && it.from <= from && from < (it.to ?? Infinity))
               ?.cause ?? '',
@@ -66,15 +72,26 @@ export const degradedIn = (world: World, outages: readonly Counted[]): Report['d
     .filter(({ state, degradedMs }) => state === 'Degraded' && degradedMs > least)
     .sort((a, b) => b.degradedMs - a.degradedMs);
   if (all.length === 0) return null;
-  const [{ from, to, degradedMs: ms, cause, member }] = all;
+  const [{ from, to, degradedMs: ms, cause, member, notice }] = all;
+  if (wasDown && outages.some(({ vm }) => vm === member)) return null;
   const names = all.flatMap((it) =>
     (it.to === null) === (to === null) && Math.abs(it.from - from) < MINUTE ? it.name : [],
   );
   return {
+    notice,
     names,
     from,
     ms,
     isOpen: to === null,
     cause: outages.some(({ vm }) => vm === member) ? '' : cause,
   };
+};
+
+/** The recovery plan of the machines leaves these out. */
+export const serverRepairsIn = (world: World, services: Report['services']): string => {
+  const names = services.flatMap(({ name, needsRepair }) => (needsRepair ? name : []));
+  const steps = Object.values(world.faults).flatMap(({ fault }) =>
+    'server' in fault ? lowered(repairText(fault, { nameOf: nameIn(world) })) : [],
+  );
+  return names.length > 0 ? `To restore ${listed(names)}, ${clauses(steps)}.` : '';
 };

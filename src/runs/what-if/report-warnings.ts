@@ -237,6 +237,7 @@ export const unprotectedIn = (
             ...line,
             risk: {
               result: line.risk!.result,
+              isOfData: true as const,
               why: `the copies on ${namesOf(it.hosts, words)} are not current`,
             },
           }))

@@ -32,10 +32,10 @@ import { plannedIn } from './report-planned.ts';
 import { explainStall } from '../../domain/diagnosis/machine-text.ts';
 import { wordsIn } from '../../engine/answers/diagnosis/words.ts';
 import { sentences } from '../../domain/diagnosis/wording.ts';
-import { servicesDownIn, degradedIn } from './report-services.ts';
+import { servicesDownIn, degradedIn, serverRepairsIn } from './report-services.ts';
 import { faultOf } from '../../domain/outages/outage-cause.ts';
 import { servicesIn } from '../../engine/business/services/defined.ts';
-import { wonAlone, withoutWitness, frozenFirst, unnoticed, reasonFor } from './report-reason.ts';
+import { wonAlone, withoutWitness, frozenFirst, unnoticed, reasonFor, unreachable } from './report-reason.ts';
 
 const LONGEST_EXPLAINED = 16;
 
@@ -100,6 +100,7 @@ const longestOf = (world: World, outages: readonly Counted[]): Report['longestOu
   if (outages.length === 0) return null;
   const [{ from, to, ms, planned }] = outages;
   const isAlike = (it: Counted) =>
+    it.planned === planned &&
     (it.to === null) === (to === null) &&
     Math.abs(it.from - from) < (to === null ? clamp(ms / 20, SECOND, MINUTE / 2) : SECOND) &&
     (to === null || it.to === to);
@@ -117,9 +118,15 @@ const repairOf = ({ world, facts }: Watched, harm: Harm | undefined): Report['re
   return { at: last.at, text: momentText(last, world) };
 };
 
+/** A controller only makes the recovery faster. */
 const firstRepairOf = ({ faults, history }: World, plan: RecoveryPlan | null): Fact | undefined => {
   const step = plan?.steps.at(0);
-  return (step?.name === 'healFault' && factOf(history, faults[step.args.fault].because)) || undefined;
+  return (
+    (step?.name === 'healFault' &&
+      step.fault?.kind !== 'controllerFailover' &&
+      factOf(history, faults[step.args.fault].because)) ||
+    undefined
+  );
 };
 
 /** One that has come back is not over. */
@@ -128,6 +135,18 @@ const pastFaultsIn = (world: World, faults: readonly Fact[]): string[] => {
   const byText = Map.groupBy(faults, (it) => causeOf([it], titleIn(world))!.text);
   return [...byText].flatMap(([text, own]) => (own.some(({ id }) => active.has(id)) ? [] : text));
 };
+
+const startingIn = ({ world, facts }: Watched): string[] =>
+  Object.values(world.hosts).flatMap(({ id, name, power, site }) => {
+    const last =
+      power.kind === 'booting' &&
+      facts.findLast(
+        ({ kind, ids, data }) =>
+          (ids.host === id || (site && ids.site === site)) &&
+          (kind === 'hostBooted' || ['nodePowerLoss', 'blueScreen', 'siteLoss'].includes(String(data?.kind))),
+      );
+    return last && last.kind !== 'hostBooted' ? name : [];
+  });
 
 const failedJobIn = ({ world, facts }: Watched): string => {
   const failure = facts.findLast(
@@ -167,6 +186,8 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
       harms.some(({ causes, isOpen }) => isOpen && causes.includes(because)) ? fault.kind : [],
     ),
   );
+  const services = servicesDownIn(world, outages);
+  const { outlook, needsOnlyStarts } = outlookFor(world, down, plan);
   const served = new Set<string>([
     ...servicesIn(world).flatMap((service) => service.machines),
     ...Object.values(world.servers).flatMap(({ vm }) => vm ?? []),
@@ -185,17 +206,22 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
     ...plannedIn(world, noticed),
     repair: repairOf(run, harms.at(0)),
     blocker,
-    ...outlookFor(world, down, plan),
+    needsOnlyStarts,
+    outlook: sentences(
+      outlook,
+      !plan?.steps.some(({ fault }) => fault && 'server' in fault) && serverRepairsIn(world, services),
+    ),
     wasWeakened: wasWeakened(facts, worst.at(0)),
     peak: peakOf(failures),
     failedJob: failedJobIn(run),
+    starting: startingIn(run),
     degraded: degradedIn(world, outages),
     pastFaults: pastFaultsIn(world, facts.filter(faultOf)),
     pastSiteLosses: pastFaultsIn(
       world,
       facts.filter((it) => faultOf(it) === 'siteLoss'),
     ),
-    services: servicesDownIn(world, outages),
+    services,
     withoutService: new Set(
       noticed.flatMap(({ vm }) => (served.has(world.vms[vm]?.guestCluster ?? vm) ? [] : vm)),
     ).size,
@@ -207,6 +233,7 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
         isBlocked: Boolean(blocker || plan?.steps.length),
       }) ||
       unnoticed(world, harms.at(0)) ||
+      unreachable(world, harms.at(0)?.outages ?? []) ||
       frozenFirst(world, harms.at(0)?.outages ?? []),
     whyFrozen: whyFrozen(world),
     freeze: run.harmless.worstFreeze(failures),

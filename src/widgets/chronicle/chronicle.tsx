@@ -82,7 +82,7 @@ function Axis({ chronicle: { stretches, marks }, clock, width }: Props & { width
   const roomOf = (text: string) => (100 * LETTER * (text.length + 1)) / width;
   const times: { place: number; text: string }[] = [];
   for (const at of [end, ...[...marks.filter((it) => it.isCause), ...marks].map((it) => it.at), 0]) {
-    const [place, text] = [placeOf(at), end < 5 * MINUTE ? clock(at) : clock(at).slice(0, -3)];
+    const [place, text] = [placeOf(at), clock(at).replace(/:00$/, '')];
     if (times.every((it) => it.text !== text && Math.abs(it.place - place) > roomOf(times[0].text)))
       times.push({ place, text });
   }

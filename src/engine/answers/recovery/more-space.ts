@@ -1,8 +1,9 @@
 /** The last resort for a LUN that is too full, and the time that a plan must wait for virtual machines that are moving. */
 import type { LunId } from '../../../domain/ids.ts';
 import type { PlanAction } from '../../../domain/outages/recovery-plan.ts';
+import { WARN_BELOW_MB } from '../../../domain/storage/low-space.ts';
 import type { SimMs } from '../../../domain/units.ts';
-import { freeSpaceMB, WARN_BELOW_MB } from '../../hardware/lun-space.ts';
+import { freeSpaceMB } from '../../hardware/lun-space.ts';
 import { unallocatedMB } from '../../hardware/new-lun.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { poolsIn } from '../../hardware/pools.ts';

@@ -2,9 +2,10 @@
 import type { Destination } from '../../../domain/machines/deployment.ts';
 import type { HostId, LunId } from '../../../domain/ids.ts';
 import type { Refusal } from '../../../domain/refusals.ts';
+import { WARN_BELOW_MB } from '../../../domain/storage/low-space.ts';
 import { storageGroup } from '../../cluster/storage/available-storage.ts';
 import { ownerName, ownerOfLun } from '../../cluster/storage/presentation.ts';
-import { freeSpaceMB, PAUSE_BELOW_MB, WARN_BELOW_MB } from '../../hardware/lun-space.ts';
+import { freeSpaceMB, PAUSE_BELOW_MB } from '../../hardware/lun-space.ts';
 import type { NewLun } from '../../hardware/new-lun.ts';
 import { lunOutOfReach } from '../../hyperv/vm-files.ts';
 import type { ReadWorld } from '../../kernel/context.ts';

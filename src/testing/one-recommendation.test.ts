@@ -158,10 +158,15 @@ it('given two owned sites and no target for their loss, then one is closed, and 
     wishing(PRESETS.standard.targets, true),
   );
   expect(decisionOf(result)!.headline).toBe(
-    'Keep 2 of our 4 hosts in one site, close the other site, and add a second switch.',
+    'Use 2 of our 4 hosts as a cluster on mirrored drives, and give up 2 arrays and 1 site.',
+  );
+  expect(decisionOf(result)!.detail).toContain(
+    'Keeping 2 of our 4 hosts in one site with a second switch meets them too',
   );
   // Two hosts and an array are retired, and the site is cleared and paid for three more months.
-  expect(result.recommended!.bill.now).toBe(2_000 + 2 * 250 + (3 * 4 + 24) * 65 + 3_000);
+  expect(result.columns.find(({ key }) => key === 'fewer')!.bill.now).toBe(
+    2_000 + 2 * 250 + (3 * 4 + 24) * 65 + 3_000,
+  );
 });
 
 it('given two nodes with a replica site, then the paper names a failure during patching, and on-call pay', () => {

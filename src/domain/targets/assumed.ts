@@ -32,7 +32,7 @@ const caveatsOfProposal = (best: Column, decision: Recommendation): string[] => 
   ];
 };
 
-const SIZING = `New or fewer hosts keep room for growth: at most ${formatPercent(MOST_FULL)} of memory, ${formatPercent(MOST_BUSY)} of processors and ${1 / threadsFor(1)} virtual processors a thread, in each site of a new cluster even with one node down.`;
+const SIZING = `New or fewer hosts keep room for growth: at most ${formatPercent(MOST_FULL)} of memory, ${formatPercent(MOST_BUSY)} of processors and ${1 / threadsFor(1)} virtual processors a thread, in each site of a new cluster even with one node down. Storage has a quarter to spare, and a pool a drive in each node.`;
 
 export const conditionsOf = (
   decision: Recommendation,

@@ -32,7 +32,7 @@ const tiedText = (column: Column, result: Recommendation): string | false => {
     .reduce((a, b) => (ifTiedOf(b) < ifTiedOf(a) ? b : a), column);
   return (
     (column.bill.ifTied ?? 0) > 2 &&
-    `If our licenses are OEM, add ${more(column)}${best === column ? '' : `, or ${more(best)} with “${ourName(best, result)}”`}.`
+    `If our licenses are OEM, ${best === column ? `add ${more(column)}` : `“${ourName(best, result)}” wins, at ${more(best)} more`}.`
   );
 };
 

@@ -72,6 +72,17 @@ const headOf = (design: Candidate, layout: Layout): Pick<Column, 'key' | 'name' 
     return { key: 'yours', name: 'Yours, as planned', caption };
   if (source.kind === 'open')
     return { key: 'yours', name: 'Yours, unchanged', caption: 'Running costs only' };
+  // Fewer nodes on the present array must not share their column with the pool that would replace it.
+  const { rebuilt, shape } = design;
+  if (
+    rebuilt?.added === 0 &&
+    rebuilt.kept < rebuilt.of &&
+    family === 'cluster' &&
+    shape.storage === 'array' &&
+    source.kind === 'new' &&
+    source.reuses!.arrays > 0
+  )
+    return { key: 'fewer', name: `${name}, array`, caption };
   return source.kind === 'fixed'
     ? { key: isSmaller(source) ? 'fewer' : 'fixed', name, caption }
     : { key: family, name, caption: design.rebuilt ? caption : `New, ${rest}` };

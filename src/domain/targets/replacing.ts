@@ -31,25 +31,33 @@ export const swapsHosts = (column: Column): boolean => {
 const givesUpHosts = (chosen: Column): boolean =>
   isReplacement(chosen) || (isSmaller(chosen.design.source) && Boolean(chosen.bill.perYearToday));
 
+/** The best way to keep the hosts or the array that a design gives up. */
+const keeperOf = (chosen: Column, { all, fixed, yours }: Recommendation): Column => {
+  if (!isReplacement(chosen)) return fixed ?? yours;
+  const { rebuilt, shape } = chosen.design;
+  const keepsMore = ({ design }: Column) =>
+    rebuilt
+      ? shape.storage !== 'array' &&
+        yours.design.shape.storage === 'array' &&
+        design.shape.storage === 'array' &&
+        design.rebuilt
+      : design.rebuilt?.added === 0;
+  return bestOf(all.filter((one) => one.design.source.kind !== 'new' || keepsMore(one)))!;
+};
+
 /**
  * Follows "… meets our targets." It names the best way to keep what the design gives up, because a dearer one would
  * flatter it. Empty if that is cheaper, which makes it the rival.
  */
 export const keepingText = (chosen: Column, result: Recommendation): string => {
-  const kept = isReplacement(chosen)
-    ? bestOf(
-        result.all.filter(
-          ({ design }) =>
-            design.source.kind !== 'new' || (!chosen.design.rebuilt && design.rebuilt?.added === 0),
-        ),
-      )!
-    : (result.fixed ?? result.yours);
+  const kept = keeperOf(chosen, result);
   const more = kept.bill.total - chosen.bill.total;
   if (!givesUpHosts(chosen) || chosen.design.keeps?.moved || more < 0) return '';
   const standing =
     kept.missed.length === 0 ? 'meets them too, but' : `misses ${kept.missed.length} of them, and`;
 
-  const dropsArray = kept.design.shape.storage === 'array' && chosen.design.shape.storage !== 'array';
+  const dropsArray =
+    !kept.design.rebuilt && kept.design.shape.storage === 'array' && chosen.design.shape.storage !== 'array';
   return `${asOpening(phraseOf(kept, result))} ${standing} costs ${amountText(more, result.currency)} more over ${termText(result)}${dropsArray ? ', array included' : ''}.`;
 };
 

@@ -128,7 +128,13 @@ it('given 50 machines on owned hosts, then no design gets a refund for licenses,
     ...fileOf(answered(OPENING_ANSWERS, { hosts: 6, machines: typicalMix(50) }).values),
     alreadyOwned: true,
   });
-  const { designs } = tableIn(six)!;
+  const large = tableIn(six)!;
+  const { designs } = large;
+  // Fewer nodes with more memory on the array have their own column beside the pool.
+  const { columns } = recommend(large, { targets: PRESETS.standard.targets, alreadyOwned: true });
+  expect(columns.map(({ design }) => design.id)).toEqual(
+    expect.arrayContaining(['reused-array', 'reused-pool']),
+  );
   // Three nodes are cheaper than two for one site, but six cost more than four.
   expect(designs.map(({ phrase }) => phrase)).toContain('four nodes in two sites');
   // A replica site for all six needs one host, like that of a new design.

@@ -13,6 +13,7 @@ import { cashSaved, paybackMonths, setbacksOf } from '../../../domain/targets/re
 import { type BillLine, type Outcome, staffTimeIn } from '../../../domain/targets/table.ts';
 import { ROW_LABELS, ROWS } from '../../../domain/targets/targets.ts';
 import { isOnlyBudget, beyondTodayText, decisionOf } from '../../../domain/targets/text.ts';
+import { upgradeIn } from '../../../domain/targets/upgrade.ts';
 import { formatQuantity } from '../../../format/format.ts';
 
 import { Icon } from '../../../ui/controls/icons.tsx';
@@ -175,7 +176,8 @@ export function DecisionPage({
     {
       label: `Over ${termText(decision)}`,
       amount: bill.total,
-      today: decision.years * perYearToday,
+      // Going on as today is no choice if Windows must be upgraded.
+      today: upgradeIn(bill) > 0 ? 0 : decision.years * perYearToday,
     },
   ];
   return (

@@ -9,6 +9,7 @@ import { phraseOf, rivalOf, saferIn, withOneTargetLess, worstMiss } from './alte
 import { downtimeText, timeText } from './cell-text.ts';
 import { fallbackFor } from './conditions.ts';
 import { type Column, type Recommendation } from './recommend.ts';
+import { keeperOf, keepingText } from './replacing.ts';
 import type { Outcome } from './table.ts';
 import { ROW_LABELS, ROWS, type Row } from './targets.ts';
 import { harmText } from './text.ts';
@@ -78,9 +79,14 @@ export const alsoTested = (chosen: Column, result: Recommendation): string[] => 
   const rival = rivalOf(chosen, result);
   return [
     ...new Set(
-      [...safer, ...[rival, fallbackFor(chosen, result)].filter((one) => one !== null), ...cheaper].filter(
-        isHidden,
-      ),
+      [
+        ...safer,
+        ...[
+          rival,
+          fallbackFor(chosen, result) ?? (keepingText(chosen, result) ? keeperOf(chosen, result) : null),
+        ].filter((one) => one !== null),
+        ...cheaper,
+      ].filter(isHidden),
     ),
   ].map((one) => {
     const standing =

@@ -32,7 +32,7 @@ const givesUpHosts = (chosen: Column): boolean =>
   isReplacement(chosen) || (isSmaller(chosen.design.source) && Boolean(chosen.bill.perYearToday));
 
 /** The best way to keep the hosts or the array that a design gives up. */
-const keeperOf = (chosen: Column, { all, fixed, yours }: Recommendation): Column => {
+export const keeperOf = (chosen: Column, { all, fixed, yours }: Recommendation): Column => {
   if (!isReplacement(chosen)) return fixed ?? yours;
   const { rebuilt, shape } = chosen.design;
   const keepsMore = ({ design }: Column) =>

@@ -83,7 +83,7 @@ export const presentHostsText = (best: Column, result: Recommendation): string =
   if (!kept || kept.missed.length > 0) return '';
 
   const what = keeps
-    ? `Keeping all ${keeps.of} hosts${regroupingsOf(kept.design.source).length > 0 ? ', with failover,' : ''}`
+    ? `Keeping all ${keeps.of} hosts${keeps.moved > 0 ? ' in this site' : ''}${regroupingsOf(kept.design.source).length > 0 ? ', with failover,' : ''}`
     : `Using ${kept.design.keeps ? keptText(kept.design.keeps, 'our') : 'our present hardware'} instead`;
   const deciding = Object.entries({
     'new Windows licenses': 'isWindows',

@@ -46,7 +46,9 @@ const fold = (title: string, content: ReactNode): Fold => ({
 
 const foldsOf = ({ run, playAverages, years, changeAll }: SheetProps): Fold[] => {
   const { decision, money } = run;
-  const quotes: FigureName[] = decision.columns[0].key === 'stay' ? ['renewalQuote', 'quote'] : ['quote'];
+  const quotes: FigureName[] = decision.columns[0].key === 'stay' ? ['renewalQuote'] : [];
+  // That quote is for the whole open datacenter as new, which no vendor is asked for after an import.
+  if (!decision.yours.design.clusters || money.quote > 0) quotes.push('quote');
   const allFigures = (
     <p>
       <Button disabled={changeAll.disabled !== undefined} onClick={changeAll.run}>

@@ -229,6 +229,12 @@ export const caveatsFor = (proposed: Proposed, way: Way, baseline: Baseline): st
         : 'Our hosts need free slots.'),
     ...((isNew && !joins) || topics.has('hosts') ? [] : clusters.map((row) => tightText(row, baseline))),
     buysSpace && disksText(baseline),
+    imported &&
+      isNew &&
+      !joins &&
+      !topics.has('hosts') &&
+      devicesOf(owned).length > 0 &&
+      'Our present shared storage is given up, too.',
     (joins || steps.some((it) => it.isNew)) && 'Clustering hosts that are in use needs planned downtime.',
     vmware.size > 0 && !stays && oldGuestsText(world, baseline),
 

@@ -119,7 +119,7 @@ export const keptIn = (design: Design, owned: Design): Design => {
       const now = used.get(host.name);
       if (!now) return [];
       return now.localMB && !host.localMB
-        ? { ...host, ports: host.ports.filter(({ use }) => use === 'office') }
+        ? { ...host, ports: host.ports.filter(({ use }) => use === 'office').slice(0, now.ports.length) }
         : host;
     }),
   }));

@@ -12,7 +12,7 @@ import type { Testbed } from '../weak-points/testbed.ts';
 import type { Variants } from '../weak-points/variants.ts';
 import { applyChange } from '../what-if/changes/apply.ts';
 import { fewerHosts } from './fewer-hosts.ts';
-import { withOrderedMemory } from './ordered-memory.ts';
+import { withOrderedMemory, withMemoryForSpare } from './ordered-memory.ts';
 
 /** Each change as often as the trial that has it most often. A replica site is like the hosts, so it comes last. */
 const joined = (trials: readonly Trial[]): Trial => {
@@ -135,6 +135,10 @@ export function* trialsFor(
   // Without a spare node or a second site, machines wait for the repair of a host whatever else is fixed.
   const bare = isOneSite ? combined(others) : all;
   // An import keeps its spare node: without one, it could meet its targets with hosts that are nearly full.
-  const trials = [...all, ...smaller(all, 1), ...smaller(testbed.imported ? [] : bare, 0)];
+  const trials = [
+    ...all,
+    ...smaller([...all, ...all.flatMap((it) => withMemoryForSpare(it, file, testbed))], 1),
+    ...smaller(testbed.imported ? [] : bare, 0),
+  ];
   return [...new Map(trials.map((trial) => [JSON.stringify(trial), trial])).values()].slice(1);
 }

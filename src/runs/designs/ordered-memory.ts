@@ -7,8 +7,10 @@ import type { Trial } from '../../domain/weak-points/analysis.ts';
 import { sum } from '../../format/numbers.ts';
 import { MEMORY_SHARES } from '../weak-points/candidates.ts';
 import { revised } from '../weak-points/fixes.ts';
+import { Testbed } from '../weak-points/testbed.ts';
 import { isInService } from '../what-if/changes/one-node-less.ts';
 import { MOST_FULL, ORDERED_GB } from '../../domain/hosts/proposed-memory.ts';
+import { fewerHosts } from './fewer-hosts.ts';
 
 /** The file has the least memory already. */
 const sizeFor = (name: string, { clusters, hosts, vms }: Scenario): number | undefined => {
@@ -36,4 +38,24 @@ export const withOrderedMemory = (trial: Trial, file: Scenario): Trial => {
     changes: changes.filter(({ kind }) => !(kind in MEMORY_SHARES)),
     fixes: [...fixes.filter(({ kind }) => kind !== 'memory'), { kind: 'memory', cluster: name, gigabytes }],
   };
+};
+
+/** Gives the largest cluster of an import the least memory with which it can hand a node to a new replica site. */
+export const withMemoryForSpare = (trial: Trial, file: Scenario, testbed: Testbed): Trial | [] => {
+  const cluster = file.clusters.at(0);
+  if (
+    !testbed.imported ||
+    !cluster ||
+    cluster.nodes.length < 3 ||
+    trial.changes.every(({ kind }) => kind !== 'replicaSite')
+  )
+    return [];
+  const freedWith = (gigabytes: number) => {
+    const hosts = file.hosts.map((it) => ({ ...it, ramMB: Math.max(it.ramMB, 1_024 * gigabytes) }));
+    return fewerHosts({ ...file, hosts, clusters: [cluster] }, testbed, 1).length;
+  };
+  const gigabytes = freedWith(0) === 0 && freedWith(ORDERED_GB.at(-1)!) > 0 && ORDERED_GB.find(freedWith);
+  if (!gigabytes) return [];
+  const others = (trial.fixes ?? []).filter((it) => it.kind !== 'memory' || it.cluster !== cluster.name);
+  return { ...trial, fixes: [...others, { kind: 'memory', cluster: cluster.name, gigabytes }] };
 };

@@ -274,3 +274,12 @@ it('given a replica site, then it loses 30 s of work on Hyper-V, and 5 min on VM
   );
   expect(lost.map(Math.round)).toEqual([30, 300]);
 });
+
+it('given 180 GB on three hosts of 128 GB, then two with 256 GB can free the third for a replica site', async () => {
+  const { all } = await playedFrom(measured([cluster(3, 2, 30)]));
+  const { bill, missed } = all.find(({ design }) => design.keeps?.moved === 1)!;
+  expect(missed).toEqual([]);
+  // The memory of three hosts, and a mirrored pair of drives for the replicas.
+  expect(bill.lines.find(({ key }) => key === 'hosts')!.now).toBe(3 * 128 * 8 + 2_000);
+  expect(bill.lines.flatMap(({ items }) => items).filter(({ quantity }) => quantity < 0)).toEqual([]);
+});

@@ -91,7 +91,7 @@ function Assumptions({ decision, money, designs }: ComparisonProps) {
         <b>Prices</b>{' '}
         {sentences(
           money.quote > 0
-            ? `of hardware and licenses are scaled to the quote of ${amountText(money.quote, decision.currency)} for “${ourName(decision.yours, decision)}”.`
+            ? `of hardware and licenses are scaled to the quote of ${amountText(money.quote, decision.currency)} for ${decision.alreadyOwned ? 'all that we have, as new' : `“${ourName(decision.yours, decision)}”`}.`
             : `are estimates${year ? ` for ${year}` : ''}, unless entered.`,
           decision.alreadyOwned
             ? 'Owned hardware costs only its upkeep, and must last the term.'

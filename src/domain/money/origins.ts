@@ -63,7 +63,7 @@ const WITHOUT: Partial<Record<FigureName, string>> = {
   dependencePercent: 'If empty, calculated from the services',
   leavingPercent: '0: no customers leave',
   customersValue: '0: lost customers are not counted',
-  quote: 'If empty, list prices apply',
+  quote: 'For the whole open datacenter as new. If empty, list prices apply',
   renewalQuote: 'For an import from VMware. If empty, the price per core applies',
   perCustomers: '0: they do not grow with customers',
   termYears: 'From 3 to 5',

@@ -111,7 +111,8 @@ export const setbacksOf = (chosen: Column, { yours }: Recommendation): string[] 
       ).concat(
         lostFailover(chosen, yours),
         lossText(chosen, yours),
-        chosen.design.copies < yours.design.copies && chosen.design.copies > 0
+        // An import may have assumed the copies of today.
+        !yours.design.clusters && chosen.design.copies < yours.design.copies && chosen.design.copies > 0
           ? `${chosen.design.copies} copies on the drives (now ${yours.design.copies})`
           : [],
       )

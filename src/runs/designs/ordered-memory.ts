@@ -7,7 +7,7 @@ import type { Trial } from '../../domain/weak-points/analysis.ts';
 import { sum } from '../../format/numbers.ts';
 import { MEMORY_SHARES } from '../weak-points/candidates.ts';
 import { revised } from '../weak-points/fixes.ts';
-import { Testbed } from '../weak-points/testbed.ts';
+import type { Testbed } from '../weak-points/testbed.ts';
 import { isInService } from '../what-if/changes/one-node-less.ts';
 import { MOST_FULL, ORDERED_GB } from '../../domain/hosts/proposed-memory.ts';
 import { fewerHosts } from './fewer-hosts.ts';

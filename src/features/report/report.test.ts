@@ -93,7 +93,7 @@ it('given services that failed long before a machine, then the head has them', (
     [fault(MINUTE, { kind: 'dcDown', server: 'server:1' }), { ...POWER_LOSS, at: HOUR }],
     HOUR + 30 * SECOND,
   );
-  expect(text.lead).toMatch(/Users have been without .*Mail.* since 08:01 because /);
+  expect(text.lead).toMatch(/Users have also been without .*Mail.* since 08:01 because /);
 });
 
 it('given two hosts that fail within a minute, then the headline has both, and more hardware is no advice', () => {
